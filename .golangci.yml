@@ -86,17 +86,9 @@ linters:
         pebble:
           list-mode: lax
           files:
-            - "!**/internal/pebbledb/**"
-            - "!**/internal/entrystore/**"
-            - "!**/internal/logstore/**"
-            - "!**/internal/recheck/**"
-            - "!**/internal/bodystore/**"
-            - "!**/internal/ledger/**" # leaf, body and records share one synced batch
-            - "!**/internal/trillianapi/**"
-            # Its live records share the batch that holds the leaves.
             - "!**/internal/ledger/**"
-            - "!**/internal/peerstore/**"
-            - "!**/internal/mirrorstore/**"
+            - "!**/internal/serve/trillianapi/**"
+            - "!**/internal/peers/peerstore/**"
             - "!**/*_test.go"
           deny:
             - { pkg: github.com/cockroachdb/pebble, desc: "through pebbledb, entrystore, logstore, recheck, bodystore or ledger" }
@@ -104,7 +96,7 @@ linters:
         trillian:
           list-mode: lax
           files:
-            - "!**/internal/trillianapi/**"
+            - "!**/internal/serve/trillianapi/**"
             - "!**/internal/node/**" # registers it
             - "!**/*_test.go"
           deny:
@@ -128,7 +120,7 @@ linters:
         linters: [unparam, errorlint] # a test may ask for this very error
       # Pebble and Trillian count in int and int64: these packages convert on every line, behind checks that this one
       # doesn't see. Everywhere else a conversion says why it holds.
-      - path: ^internal/(logstore|pebbledb|trillianapi)/
+      - path: ^internal/(ledger/logstore|ledger/pebbledb|serve/trillianapi)/
         linters: [gosec]
         text: "G115:"
       # What a test can't close is gone when it ends.

@@ -18,9 +18,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/checkpoint"
-	"github.com/cityproof/cityproof/internal/client"
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/demo"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // alliance is an alliance of invented cities, whose nodes are processes of their own. The first member is the secretariat, which keeps

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/draft"
+	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
 type backedUp struct {

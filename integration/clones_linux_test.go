@@ -6,7 +6,7 @@ import (
 	"os"
 	"testing"
 
-	protocol "github.com/cityproof/cityproof/internal/witness"
+	protocol "github.com/cityproof/cityproof/internal/peers/witness"
 )
 
 // halted is what a node says that signs no more, because it saw a head of its log that it did not sign.

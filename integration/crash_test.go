@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/draft"
 	"github.com/cityproof/cityproof/internal/ledger"
+	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
 // placed is what an officer holds a receipt of.

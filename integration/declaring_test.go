@@ -10,11 +10,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/checkpoint"
-	"github.com/cityproof/cityproof/internal/client"
-	"github.com/cityproof/cityproof/internal/declaration"
-	"github.com/cityproof/cityproof/internal/signingkey"
-	protocol "github.com/cityproof/cityproof/internal/witness"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	protocol "github.com/cityproof/cityproof/internal/peers/witness"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // What follows is what the members of an alliance declare, and what others find of it.

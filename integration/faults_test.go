@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/draft"
-	"github.com/cityproof/cityproof/internal/testenv"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // batch publishes new declarations as one batch; it returns what was answered, or what to send again.

@@ -15,8 +15,8 @@ import (
 	"google.golang.org/grpc/status"
 
 	gossipv1 "github.com/cityproof/cityproof/api/cityproof/gossip/v1"
-	"github.com/cityproof/cityproof/internal/gossipnet"
-	"github.com/cityproof/cityproof/internal/signingkey"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/peers/gossipnet"
 )
 
 // callsOf connects a member to another's gossip, with its own key.

@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/checkpoint"
-	"github.com/cityproof/cityproof/internal/signingkey"
-	protocol "github.com/cityproof/cityproof/internal/witness"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	protocol "github.com/cityproof/cityproof/internal/peers/witness"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // thief signs heads of a log with keys that were taken from a node's folder.

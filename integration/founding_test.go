@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cityproof/cityproof/internal/checkpoint"
 	"github.com/cityproof/cityproof/internal/demo"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // An alliance is founded, a city joins it later, and what both declare is final. Whoever has root.json, and nothing else, verifies the

@@ -19,7 +19,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit"
-	"github.com/cityproof/cityproof/internal/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // freezeAlliance makes TestFrozenAlliance first write a new directory. See testdata/frozen/README.md.

@@ -16,10 +16,10 @@ import (
 
 	"golang.org/x/mod/sumdb/tlog"
 
-	"github.com/cityproof/cityproof/internal/checkpoint"
-	"github.com/cityproof/cityproof/internal/declaration"
-	"github.com/cityproof/cityproof/internal/receipt"
-	"github.com/cityproof/cityproof/internal/signingkey"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // freeze makes TestFrozenFormats first write a new directory. See testdata/frozen/README.md.

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/testenv"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // killAt attaches strace to a running node. The node is killed when it enters one of the system calls with the path:

@@ -19,7 +19,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/cityproof/cityproof/internal/testenv"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // wire is the way from one host to another. Its zero value is fast and loses nothing.

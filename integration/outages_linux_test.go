@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/draft"
+	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
 // publishing is an officer who publishes one declaration after the other, whatever happens to the nodes.

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/receipt"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
 )
 
 // sensors is an officer's own file.

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cityproof/cityproof/internal/checkpoint"
-	"github.com/cityproof/cityproof/internal/testenv"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // killFinal kills the node when all that it signed is final: what no mirror holds yet is lost with a disk.

@@ -17,8 +17,8 @@ import (
 	"google.golang.org/grpc/status"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
-	"github.com/cityproof/cityproof/internal/declaration"
-	"github.com/cityproof/cityproof/internal/signingkey"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
 // refuser offers a node what it must refuse, over gRPC and REST.
@@ -99,7 +99,7 @@ func TestRejectVectorsThroughTheNode(t *testing.T) {
 	untrusting := p.refuser(n)
 	body := []byte(`{"language":"nl"}`) // nobody comes to look at it
 
-	envelopes := vectors(t, "declaration/testdata/envelopes.txtar")
+	envelopes := vectors(t, "register/declaration/testdata/envelopes.txtar")
 	trusts := func(v rejected) bool { return slices.Contains(v.lines["key"], vectorKey) }
 	for _, v := range envelopes {
 		if strings.HasPrefix(v.name, "forged/") && !trusts(v) {
@@ -119,14 +119,14 @@ func TestRejectVectorsThroughTheNode(t *testing.T) {
 			r.refuse(v.name, []byte(v.input), body, codes.PermissionDenied, v.why())
 		}
 	}
-	for _, v := range vectors(t, "declaration/testdata/statements.txtar") {
+	for _, v := range vectors(t, "register/declaration/testdata/statements.txtar") {
 		words := v.why()
 		if strings.HasPrefix(v.name, "unknown/") {
 			words = "schema " + v.lines["schema"][0]
 		}
 		r.refuse(v.name, r.seal(v.input), body, codes.InvalidArgument, words)
 	}
-	for _, v := range vectors(t, "declaration/testdata/bodies.txtar") {
+	for _, v := range vectors(t, "register/declaration/testdata/bodies.txtar") {
 		today, err := declaration.ParseDate(time.Now().UTC().Format(time.DateOnly))
 		if err != nil {
 			t.Fatal(err)
@@ -138,7 +138,7 @@ func TestRejectVectorsThroughTheNode(t *testing.T) {
 		}
 		r.refuse(v.name, r.seal(string(st.Format())), []byte(v.input), codes.InvalidArgument, v.why())
 	}
-	want := archives["declaration/testdata/envelopes.txtar"] + archives["declaration/testdata/statements.txtar"] + archives["declaration/testdata/bodies.txtar"]
+	want := archives["register/declaration/testdata/envelopes.txtar"] + archives["register/declaration/testdata/statements.txtar"] + archives["register/declaration/testdata/bodies.txtar"]
 	if r.tried != want {
 		t.Errorf("%d vectors were offered, want %d", r.tried, want)
 	}

@@ -18,24 +18,24 @@ import (
 // is lost or new, or an archive that goes through no door, fails the test.
 var archives = map[string]int{
 	// What is published: TestRejectVectorsThroughTheNode.
-	"declaration/testdata/envelopes.txtar":  43,
-	"declaration/testdata/statements.txtar": 156,
-	"declaration/testdata/bodies.txtar":     40,
+	"register/declaration/testdata/envelopes.txtar":  43,
+	"register/declaration/testdata/statements.txtar": 156,
+	"register/declaration/testdata/bodies.txtar":     40,
 	// What is verified: TestRejectVectorsThroughTheVerifyingPrograms.
-	"proof/testdata/tlogproof.txtar":       39,
-	"checkpoint/testdata/note.txtar":       41,
-	"checkpoint/testdata/checkpoint.txtar": 36,
-	"checkpoint/testdata/verify.txtar":     17,
-	"checkpoint/testdata/vkey.txtar":       40,
-	"checkpoint/testdata/ed25519key.txtar": 54,
-	"tile/testdata/path.txtar":             47,
-	"tile/testdata/bundle.txtar":           10,
+	"tlog/proof/testdata/tlogproof.txtar":       39,
+	"tlog/checkpoint/testdata/note.txtar":       41,
+	"tlog/checkpoint/testdata/checkpoint.txtar": 36,
+	"tlog/checkpoint/testdata/verify.txtar":     17,
+	"tlog/checkpoint/testdata/vkey.txtar":       40,
+	"tlog/checkpoint/testdata/ed25519key.txtar": 54,
+	"tlog/tile/testdata/path.txtar":             47,
+	"tlog/tile/testdata/bundle.txtar":           10,
 	// Arithmetic on hashes whose leaves are no declarations, so that no file of ours can hold them. Packages proof and
 	// client test them, the second behind a node that lies.
-	"proof/testdata/inclusion.txtar":   73,
-	"proof/testdata/consistency.txtar": 71,
+	"tlog/proof/testdata/inclusion.txtar":   73,
+	"tlog/proof/testdata/consistency.txtar": 71,
 	// No program takes evidence in yet: package evidence tests it.
-	"evidence/testdata/evidence.txtar": 47,
+	"alliance/evidence/testdata/evidence.txtar": 47,
 }
 
 // rejected is a vector that must not be accepted.

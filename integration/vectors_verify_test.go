@@ -19,10 +19,10 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 
 	"github.com/cityproof/cityproof/internal/audit"
-	"github.com/cityproof/cityproof/internal/checkpoint"
-	"github.com/cityproof/cityproof/internal/client"
-	"github.com/cityproof/cityproof/internal/receipt"
-	"github.com/cityproof/cityproof/internal/signingkey"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // TestRejectVectorsThroughTheVerifyingPrograms gives what the formats refuse to whom a visitor would give it. The log is
@@ -41,13 +41,13 @@ func TestRejectVectorsThroughTheVerifyingPrograms(t *testing.T) {
 
 	t.Run("proofs", func(t *testing.T) { tlogProofVectors(t, p, strings.TrimSuffix(file, "yaml")+"receipt") })
 	t.Run("notes", func(t *testing.T) {
-		for _, v := range vectors(t, "checkpoint/testdata/note.txtar") {
+		for _, v := range vectors(t, "tlog/checkpoint/testdata/note.txtar") {
 			refuseHead(t, v.name, v.input, trust, v.why())
 		}
 	})
 	t.Run("checkpoints", func(t *testing.T) {
 		key := frozenKey(t, signingkey.Log, "log", signingkey.Ed25519)
-		for _, v := range vectors(t, "checkpoint/testdata/checkpoint.txtar") {
+		for _, v := range vectors(t, "tlog/checkpoint/testdata/checkpoint.txtar") {
 			words := strings.TrimPrefix(v.why(), "parsing checkpoint: malformed: ")
 			if !strings.HasSuffix(v.input, "\n") {
 				words = "no blank line before signatures" // such a text can't be in a note
@@ -64,7 +64,7 @@ func TestRejectVectorsThroughTheVerifyingPrograms(t *testing.T) {
 // tilePathVectors asks the node for what is no tile.
 func tilePathVectors(t *testing.T, n *process) {
 	ask := http.Client{CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
-	for _, v := range vectors(t, "tile/testdata/path.txtar") {
+	for _, v := range vectors(t, "tlog/tile/testdata/path.txtar") {
 		u, err := url.Parse(n.http)
 		if err != nil {
 			t.Fatal(err)
@@ -104,7 +104,7 @@ func tlogProofVectors(t *testing.T, p *place, receiptFile string) {
 		return p.must(want, cityproof, "verify", p.write("x.tlog-proof", proof), "--entry", entry, "--body", body, "--trust", p.trust)
 	}
 	verify(0, string(good))
-	for _, v := range vectors(t, "proof/testdata/tlogproof.txtar") {
+	for _, v := range vectors(t, "tlog/proof/testdata/tlogproof.txtar") {
 		want := 1
 		if !strings.HasPrefix(v.input, "c2sp.org/tlog-proof@v1\n") {
 			want = 2 // no bare proof at all
@@ -142,7 +142,7 @@ func signText(t *testing.T, text string, key *signingkey.Key, as *checkpoint.Ver
 // headVectors has keys of its own. Of witnesses an audit of one log knows nothing, so the three that only a witness's
 // signature spoils go to the package that the audit asks.
 func headVectors(t *testing.T) {
-	const archive = "checkpoint/testdata/verify.txtar"
+	const archive = "tlog/checkpoint/testdata/verify.txtar"
 	ar, err := txtar.ParseFile(filepath.Join("..", "internal", filepath.FromSlash(archive)))
 	if err != nil {
 		t.Fatal(err)
@@ -193,7 +193,7 @@ func vkeyVectors(t *testing.T, p *place, receiptFile string) {
 		return p.write("other-trust.json", string(b))
 	}
 	p.must(0, cityproof, "verify", receiptFile, "--trust", with(p.vkey()))
-	for _, v := range vectors(t, "checkpoint/testdata/vkey.txtar") {
+	for _, v := range vectors(t, "tlog/checkpoint/testdata/vkey.txtar") {
 		if out := p.must(2, cityproof, "verify", receiptFile, "--trust", with(v.input)); !strings.Contains(oneLine(out), oneLine(v.why())) {
 			t.Errorf("%s: %q, want %q in it", v.name, out, v.why())
 		}
@@ -203,7 +203,7 @@ func vkeyVectors(t *testing.T, p *place, receiptFile string) {
 // publisherKeyVectors offers each to a node as a key that may publish.
 func publisherKeyVectors(t *testing.T, p *place) {
 	before := sumOf(t, p.trust)
-	for _, v := range vectors(t, "checkpoint/testdata/ed25519key.txtar") {
+	for _, v := range vectors(t, "tlog/checkpoint/testdata/ed25519key.txtar") {
 		raw, err := hex.DecodeString(v.input)
 		if err != nil {
 			t.Fatal(err)
@@ -218,7 +218,7 @@ func publisherKeyVectors(t *testing.T, p *place) {
 // bundleVectors serves each as the first bundle.
 func bundleVectors(t *testing.T) {
 	unasked := 0
-	for _, v := range vectors(t, "tile/testdata/bundle.txtar") {
+	for _, v := range vectors(t, "tlog/tile/testdata/bundle.txtar") {
 		w, data, _ := strings.Cut(v.input, " ")
 		width, err := strconv.Atoi(w)
 		if err != nil {

@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/checkpoint"
-	"github.com/cityproof/cityproof/internal/watch"
+	"github.com/cityproof/cityproof/internal/audit/watch"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // watcher is a running cityproof watch.

@@ -15,9 +15,9 @@ import (
 
 	"golang.org/x/mod/sumdb/tlog"
 
-	"github.com/cityproof/cityproof/internal/checkpoint"
-	"github.com/cityproof/cityproof/internal/proof"
-	protocol "github.com/cityproof/cityproof/internal/witness"
+	protocol "github.com/cityproof/cityproof/internal/peers/witness"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // newWitness makes the node of another city that witnesses the log of p.

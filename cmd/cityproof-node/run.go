@@ -9,8 +9,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/buildinfo"
-	"github.com/cityproof/cityproof/internal/config"
 	"github.com/cityproof/cityproof/internal/node"
+	"github.com/cityproof/cityproof/internal/node/config"
 )
 
 func runCommand() *cobra.Command {

@@ -15,10 +15,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
-	"github.com/cityproof/cityproof/internal/declaration"
-	"github.com/cityproof/cityproof/internal/draft"
-	"github.com/cityproof/cityproof/internal/shorthand"
-	"github.com/cityproof/cityproof/internal/signingkey"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/shorthand"
 )
 
 //go:embed declaration.yaml

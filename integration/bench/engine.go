@@ -6,8 +6,8 @@ import (
 	"errors"
 	"os"
 
-	"github.com/cityproof/cityproof/internal/logstore"
-	"github.com/cityproof/cityproof/internal/pebbledb"
+	"github.com/cityproof/cityproof/internal/ledger/logstore"
+	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 )
 
 // engine is our log engine, called in process. It refuses duplicates: a leaf's identity is the SHA-256 of its entry.

@@ -16,8 +16,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
-	"github.com/cityproof/cityproof/internal/proof"
-	"github.com/cityproof/cityproof/internal/receipt"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // raw passes messages as the bytes that they are: the publishers share the machine with the node, and encode nothing

@@ -13,8 +13,8 @@ import (
 	"runtime/pprof"
 	"syscall"
 
-	"github.com/cityproof/cityproof/internal/config"
 	"github.com/cityproof/cityproof/internal/node"
+	"github.com/cityproof/cityproof/internal/node/config"
 )
 
 // maxNodeMemory bounds the node, in bytes.

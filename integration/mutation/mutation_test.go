@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/testenv"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // mutate returns the text of a mutant's file. Each text that is to be replaced must be there, and once.
@@ -87,7 +87,7 @@ func TestMutantsAreCaught(t *testing.T) {
 		theirs := "does not use it"
 		if m.underTrillian() {
 			theirs = "**passes**"
-			if _, err := m.test(t, root, []string{"./internal/trillianapi"}, "TestTrillianIntegrationSuite"); err != nil {
+			if _, err := m.test(t, root, []string{"./internal/serve/trillianapi"}, "TestTrillianIntegrationSuite"); err != nil {
 				theirs = "fails"
 			}
 		}
@@ -100,7 +100,7 @@ func TestMutantsAreCaught(t *testing.T) {
 // underTrillian says whether the mutant is below package trillianapi, on whose scratch trees Trillian's own suite
 // (github.com/google/trillian/integration) runs unchanged.
 func (m mutant) underTrillian() bool {
-	for _, dir := range []string{"internal/logstore/", "internal/entrystore/", "internal/pebbledb/"} {
+	for _, dir := range []string{"internal/ledger/logstore/", "internal/ledger/entrystore/", "internal/ledger/pebbledb/"} {
 		if strings.HasPrefix(m.file, dir) {
 			return true
 		}

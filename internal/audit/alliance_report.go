@@ -1,7 +1,7 @@
 package audit
 
 import (
-	"github.com/cityproof/cityproof/internal/logtime"
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
 )
 
 // AllianceReport is what an audit of an alliance found out. From the same heads, and as of the same moment, everybody gets the

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cityproof/cityproof/internal/act"
+	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/audit"
-	"github.com/cityproof/cityproof/internal/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // anchor is a head of the city's own, as its log writes it down: with the Ed25519 line alone.

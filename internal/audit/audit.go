@@ -8,10 +8,10 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/cityproof/cityproof/internal/client"
-	"github.com/cityproof/cityproof/internal/proof"
-	"github.com/cityproof/cityproof/internal/receipt"
-	"github.com/cityproof/cityproof/internal/roster"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // Options say what to audit, from where, and whom to believe.

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit"
-	"github.com/cityproof/cityproof/internal/declaration"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
 // BenchmarkAudit audits a log of 5,001 declarations, 3 KB each, that is held in

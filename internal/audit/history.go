@@ -3,8 +3,8 @@ package audit
 import (
 	"fmt"
 
-	"github.com/cityproof/cityproof/internal/declaration"
-	"github.com/cityproof/cityproof/internal/logtime"
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
 // Entry is one entry of a log, as far as it can be judged without its body.

@@ -4,12 +4,12 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/cityproof/cityproof/internal/client"
-	"github.com/cityproof/cityproof/internal/evidence"
-	"github.com/cityproof/cityproof/internal/logtime"
-	"github.com/cityproof/cityproof/internal/receipt"
-	"github.com/cityproof/cityproof/internal/roster"
-	"github.com/cityproof/cityproof/internal/tile"
+	"github.com/cityproof/cityproof/internal/alliance/evidence"
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // Live follows the log of a member from one final head to the next. It takes only entries that are proven to belong to a head that

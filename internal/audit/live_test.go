@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/alliancetest"
 	"github.com/cityproof/cityproof/internal/audit"
-	"github.com/cityproof/cityproof/internal/client"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 )
 
 // spoil flips a bit of the last byte of a file.

@@ -3,8 +3,8 @@ package audit
 import (
 	"context"
 
-	"github.com/cityproof/cityproof/internal/proof"
-	"github.com/cityproof/cityproof/internal/publication"
+	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 const (

@@ -4,9 +4,9 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/cityproof/cityproof/internal/checkpoint"
-	"github.com/cityproof/cityproof/internal/client"
-	"github.com/cityproof/cityproof/internal/evidence"
+	"github.com/cityproof/cityproof/internal/alliance/evidence"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // sighting is a verified head of a log, and where it was shown.

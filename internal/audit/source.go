@@ -7,7 +7,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/cityproof/cityproof/internal/client"
+	"github.com/cityproof/cityproof/internal/audit/client"
 )
 
 // trouble is why something could not be had from any source. The worst one counts:

@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/audit"
-	"github.com/cityproof/cityproof/internal/client"
-	"github.com/cityproof/cityproof/internal/logtime"
+	"github.com/cityproof/cityproof/internal/audit/client"
 )
 
 // hear reads the end of a member's log at its node. It counts the anchors that are judged.

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/cityproof/cityproof/internal/declaration"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
 // An answer that can't be checked leaves what was signed in NAME.pending; the same command again, with what it lacked, sends it

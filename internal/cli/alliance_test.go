@@ -10,10 +10,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
-	"github.com/cityproof/cityproof/internal/act"
-	"github.com/cityproof/cityproof/internal/alliancetest"
-	"github.com/cityproof/cityproof/internal/root"
-	"github.com/cityproof/cityproof/internal/signingkey"
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 )
 
 // T-11: what is kept at first contact is signed, and kept only if a person says that it is the right one. Later versions are taken

@@ -13,7 +13,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/cityproof/cityproof/internal/buildinfo"
-	"github.com/cityproof/cityproof/internal/signingkey"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 )
 
 // App is what the command gets from its process.

@@ -9,8 +9,8 @@ import (
 	"path/filepath"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/client"
-	"github.com/cityproof/cityproof/internal/publication"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
 // saveAttachments fetches the files that a verified record names, checks each

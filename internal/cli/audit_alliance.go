@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/audit"
-	"github.com/cityproof/cityproof/internal/logtime"
 )
 
 // auditAlliance audits the logs of all members, or of those named, from their nodes and mirrors, and compares what these show.

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cityproof/cityproof/internal/alliancetest"
-	"github.com/cityproof/cityproof/internal/client"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 )
 
 func TestAudit(t *testing.T) {

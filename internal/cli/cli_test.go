@@ -25,7 +25,7 @@ func TestMain(m *testing.M) {
 // TestScript runs the verbs that need no node, as whole programs. $R holds a receipt
 // with the trust file that it is true under.
 func TestScript(t *testing.T) {
-	vectors, err := filepath.Abs("../receipt/testdata")
+	vectors, err := filepath.Abs("../audit/receipt/testdata")
 	if err != nil {
 		t.Fatal(err)
 	}

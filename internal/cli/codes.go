@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/cityproof/cityproof/internal/vocabulary"
+	"github.com/cityproof/cityproof/internal/register/vocabulary"
 )
 
 func (a *App) codes() *cobra.Command {

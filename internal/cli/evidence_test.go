@@ -5,11 +5,11 @@ import (
 	"encoding/json"
 	"testing"
 
-	"github.com/cityproof/cityproof/internal/alliancetest"
-	"github.com/cityproof/cityproof/internal/client"
-	"github.com/cityproof/cityproof/internal/evidence"
-	"github.com/cityproof/cityproof/internal/proof"
-	"github.com/cityproof/cityproof/internal/signingkey"
+	"github.com/cityproof/cityproof/internal/alliance/evidence"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // A log that signed two histories is in doubt until its keys are changed and the root holders settle the proof.

@@ -18,11 +18,11 @@ import (
 	"github.com/spf13/cobra"
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
-	"github.com/cityproof/cityproof/internal/act"
-	"github.com/cityproof/cityproof/internal/checkpoint"
-	"github.com/cityproof/cityproof/internal/config"
-	"github.com/cityproof/cityproof/internal/root"
-	"github.com/cityproof/cityproof/internal/signingkey"
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // version is what the verbs are told that write a version of root.json.

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cityproof/cityproof/internal/act"
-	"github.com/cityproof/cityproof/internal/roster"
-	"github.com/cityproof/cityproof/internal/signingkey"
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 )
 
 // nodeFolder makes the keys and the configuration of a node, as cityproof-node init does. more goes into the configuration.

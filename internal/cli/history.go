@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/cityproof/cityproof/internal/client"
+	"github.com/cityproof/cityproof/internal/audit/client"
 )
 
 func (a *App) history() *cobra.Command {

@@ -14,10 +14,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/cityproof/cityproof/internal/declaration"
-	"github.com/cityproof/cityproof/internal/draft"
-	"github.com/cityproof/cityproof/internal/importer"
-	"github.com/cityproof/cityproof/internal/shorthand"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/shorthand"
 )
 
 func (a *App) importRegister() *cobra.Command {

@@ -15,8 +15,8 @@ import (
 	"github.com/spf13/cobra"
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
-	"github.com/cityproof/cityproof/internal/act"
-	"github.com/cityproof/cityproof/internal/signingkey"
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 )
 
 func (a *App) key() *cobra.Command {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/cityproof/cityproof/internal/shorthand"
+	"github.com/cityproof/cityproof/internal/register/shorthand"
 )
 
 func (a *App) newCase() *cobra.Command {

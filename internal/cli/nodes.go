@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/client"
-	"github.com/cityproof/cityproof/internal/root"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/client"
 )
 
 // nodes are the nodes that one run of the command reads from, and folders that are laid out like one. It is safe for concurrent use.

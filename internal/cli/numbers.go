@@ -4,9 +4,9 @@ import (
 	"context"
 	"errors"
 
-	"github.com/cityproof/cityproof/internal/client"
-	"github.com/cityproof/cityproof/internal/declaration"
-	"github.com/cityproof/cityproof/internal/draft"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
 // numbers asks the node for numbers and nicknames. What earlier files of the same

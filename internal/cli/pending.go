@@ -9,7 +9,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/cityproof/cityproof/internal/draft"
+	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
 // pending is the file NAME.pending: what was signed and is on its way. It is

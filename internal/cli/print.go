@@ -15,7 +15,7 @@ import (
 
 	"github.com/schollz/progressbar/v3"
 
-	"github.com/cityproof/cityproof/internal/draft"
+	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
 // printable escapes what could drive a terminal or turn a line around: control

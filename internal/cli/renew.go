@@ -8,11 +8,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/cityproof/cityproof/internal/checkpoint"
-	"github.com/cityproof/cityproof/internal/client"
-	"github.com/cityproof/cityproof/internal/receipt"
-	"github.com/cityproof/cityproof/internal/root"
-	"github.com/cityproof/cityproof/internal/tile"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 func (a *App) receipt() *cobra.Command {

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
-	"github.com/cityproof/cityproof/internal/root"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 )
 
 // versionBefore reads the version before v from a file, or from the profile. What the profile has counts: a file may have come with v.

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/cityproof/cityproof/internal/draft"
-	"github.com/cityproof/cityproof/internal/shorthand"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/shorthand"
 )
 
 // source is one file of declarations: all or nothing, as far as a node takes it at

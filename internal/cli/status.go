@@ -11,9 +11,9 @@ import (
 	"github.com/spf13/cobra"
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
-	"github.com/cityproof/cityproof/internal/act"
-	"github.com/cityproof/cityproof/internal/root"
-	"github.com/cityproof/cityproof/internal/roster"
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 )
 
 func (a *App) allianceShow() *cobra.Command {

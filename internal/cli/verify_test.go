@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cityproof/cityproof/internal/receipt"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
 )
 
-const vectors = "../receipt/testdata/"
+const vectors = "../audit/receipt/testdata/"
 
 // good is a true receipt, and trust a copy of the trust file under which it is.
 func good(t *testing.T) (file []byte, trust string) {

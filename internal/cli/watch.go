@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/audit"
-	"github.com/cityproof/cityproof/internal/watch"
+	"github.com/cityproof/cityproof/internal/audit/watch"
 )
 
 // watching is what the verb is told.

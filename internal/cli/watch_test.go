@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/audit"
-	"github.com/cityproof/cityproof/internal/logtime"
-	"github.com/cityproof/cityproof/internal/watch"
+	"github.com/cityproof/cityproof/internal/audit/watch"
 )
 
 // T-43: what a city writes into its records, or a node into an error, is shown and drives no terminal: one event, one line.

@@ -18,13 +18,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/alliancetest"
-	"github.com/cityproof/cityproof/internal/authority"
+	"github.com/cityproof/cityproof/internal/alliance/authority"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli"
-	"github.com/cityproof/cityproof/internal/client"
-	"github.com/cityproof/cityproof/internal/root"
-	"github.com/cityproof/cityproof/internal/signingkey"
-	"github.com/cityproof/cityproof/internal/tile"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // world is an alliance of four whose nodes answer over HTTP, with a folder for files and another for one person's settings.

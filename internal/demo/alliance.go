@@ -12,9 +12,9 @@ import (
 	"strings"
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
-	"github.com/cityproof/cityproof/internal/act"
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node"
-	"github.com/cityproof/cityproof/internal/signingkey"
 )
 
 // The alliance is invented, and so are its members.

@@ -14,9 +14,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli"
-	"github.com/cityproof/cityproof/internal/client"
-	"github.com/cityproof/cityproof/internal/receipt"
 )
 
 //go:embed samples

@@ -11,11 +11,11 @@ import (
 	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/declaration"
-	"github.com/cityproof/cityproof/internal/draft"
-	"github.com/cityproof/cityproof/internal/proof"
-	"github.com/cityproof/cityproof/internal/publication"
-	"github.com/cityproof/cityproof/internal/shorthand"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/register/shorthand"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // now is a day on which the demo could run. The samples hold on any later day too:

@@ -7,10 +7,10 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"github.com/cityproof/cityproof/internal/bodystore"
-	"github.com/cityproof/cityproof/internal/entry"
-	"github.com/cityproof/cityproof/internal/logstore"
-	"github.com/cityproof/cityproof/internal/proof"
+	"github.com/cityproof/cityproof/internal/alliance/entry"
+	"github.com/cityproof/cityproof/internal/ledger/bodystore"
+	"github.com/cityproof/cityproof/internal/ledger/logstore"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // Append appends an entry that is no statement, an act or an anchor, with the files

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/declaration"
-	"github.com/cityproof/cityproof/internal/publication"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
 // MalformedError says that a submission is not in the one form that it may have.

@@ -3,8 +3,8 @@ package ledger
 import (
 	"github.com/cockroachdb/pebble/v2"
 
-	"github.com/cityproof/cityproof/internal/declaration"
-	"github.com/cityproof/cityproof/internal/publication"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
 // StageFound lists subjects under a key, as publishing bodies that have it would.

@@ -3,7 +3,7 @@ package ledger
 import (
 	"fmt"
 
-	"github.com/cityproof/cityproof/internal/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // staleState says in words for an operator that the state is older than the data:

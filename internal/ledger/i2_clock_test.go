@@ -7,7 +7,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"github.com/cityproof/cityproof/internal/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // signedAt reads a note and the time that it was signed at, in seconds.

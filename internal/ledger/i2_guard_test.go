@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/ledger"
-	"github.com/cityproof/cityproof/internal/pebbledb"
-	"github.com/cityproof/cityproof/internal/signingkey"
+	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 )
 
 // forgetSignature puts the disk back to when note was signed last, as if the crash

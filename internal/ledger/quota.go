@@ -6,7 +6,7 @@ import (
 
 	"golang.org/x/time/rate"
 
-	"github.com/cityproof/cityproof/internal/declaration"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
 // Quota bounds what one publisher key may add. It is counted per key, never per

@@ -8,11 +8,11 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"github.com/cityproof/cityproof/internal/bodystore"
-	"github.com/cityproof/cityproof/internal/declaration"
-	"github.com/cityproof/cityproof/internal/proof"
-	"github.com/cityproof/cityproof/internal/publication"
-	"github.com/cityproof/cityproof/internal/tile"
+	"github.com/cityproof/cityproof/internal/ledger/bodystore"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // Declaration is one revision of a subject, with the exact bytes.

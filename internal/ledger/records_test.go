@@ -4,10 +4,10 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/cityproof/cityproof/internal/declaration"
 	"github.com/cityproof/cityproof/internal/ledger"
-	"github.com/cityproof/cityproof/internal/pebbledb"
-	"github.com/cityproof/cityproof/internal/publication"
+	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
 func TestI8FindReturnsTheNewestOfEachKind(t *testing.T) {

@@ -9,12 +9,12 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"github.com/cityproof/cityproof/internal/bodystore"
-	"github.com/cityproof/cityproof/internal/checkpoint"
-	"github.com/cityproof/cityproof/internal/entry"
-	"github.com/cityproof/cityproof/internal/logstore"
-	"github.com/cityproof/cityproof/internal/mirrorstore"
-	"github.com/cityproof/cityproof/internal/tile"
+	"github.com/cityproof/cityproof/internal/alliance/entry"
+	"github.com/cityproof/cityproof/internal/ledger/bodystore"
+	"github.com/cityproof/cityproof/internal/ledger/logstore"
+	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // Loss says what of a log is lost on this disk.

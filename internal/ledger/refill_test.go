@@ -8,11 +8,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cityproof/cityproof/internal/checkpoint"
 	"github.com/cityproof/cityproof/internal/ledger"
-	"github.com/cityproof/cityproof/internal/mirrorstore"
-	"github.com/cityproof/cityproof/internal/pebbledb"
-	"github.com/cityproof/cityproof/internal/tile"
+	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
+	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // copyOf is what a mirror has of a ledger: entries, and the bodies that it did not have erased.

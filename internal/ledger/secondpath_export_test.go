@@ -3,9 +3,9 @@ package ledger
 import (
 	"context"
 
-	"github.com/cityproof/cityproof/internal/logstore"
-	"github.com/cityproof/cityproof/internal/pebbledb"
-	"github.com/cityproof/cityproof/internal/recheck"
+	"github.com/cityproof/cityproof/internal/ledger/logstore"
+	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
+	"github.com/cityproof/cityproof/internal/ledger/recheck"
 )
 
 // Commit is the first half of Publish: the batch is durable and not signed. It

@@ -19,13 +19,13 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"github.com/cityproof/cityproof/internal/bodystore"
 	"github.com/cityproof/cityproof/internal/ledger"
-	"github.com/cityproof/cityproof/internal/logstore"
-	"github.com/cityproof/cityproof/internal/pebbledb"
-	"github.com/cityproof/cityproof/internal/recheck"
-	"github.com/cityproof/cityproof/internal/signingkey"
-	"github.com/cityproof/cityproof/internal/testenv"
+	"github.com/cityproof/cityproof/internal/ledger/bodystore"
+	"github.com/cityproof/cityproof/internal/ledger/logstore"
+	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
+	"github.com/cityproof/cityproof/internal/ledger/recheck"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // flipper is a ledger whose disk and memory are flipped between commit and

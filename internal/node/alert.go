@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/config"
+	"github.com/cityproof/cityproof/internal/node/config"
 )
 
 // alertTimeout bounds each way of waking somebody.

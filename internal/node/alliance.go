@@ -12,16 +12,16 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/client"
-	"github.com/cityproof/cityproof/internal/config"
-	"github.com/cityproof/cityproof/internal/cosigning"
-	"github.com/cityproof/cityproof/internal/declaration"
-	"github.com/cityproof/cityproof/internal/gossipnet"
-	"github.com/cityproof/cityproof/internal/mirror"
-	"github.com/cityproof/cityproof/internal/registry"
-	"github.com/cityproof/cityproof/internal/root"
-	"github.com/cityproof/cityproof/internal/roster"
-	"github.com/cityproof/cityproof/internal/telemetry"
+	"github.com/cityproof/cityproof/internal/alliance/registry"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/telemetry"
+	"github.com/cityproof/cityproof/internal/peers/cosigning"
+	"github.com/cityproof/cityproof/internal/peers/gossipnet"
+	"github.com/cityproof/cityproof/internal/peers/mirror"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
 // alliance is what this node knows of its alliance, for all logs that it keeps: the versions of root.json, the registry, the places

@@ -14,8 +14,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/config"
-	"github.com/cityproof/cityproof/internal/pebbledb"
+	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
+	"github.com/cityproof/cityproof/internal/node/config"
 )
 
 // The control socket of a member lies in its state directory, where only the node's user comes. It takes what the

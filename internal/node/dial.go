@@ -8,7 +8,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/config"
+	"github.com/cityproof/cityproof/internal/node/config"
 )
 
 // peerClient connects to other members. Whatever a name in somebody's entry was resolved to, it knocks at no door of this

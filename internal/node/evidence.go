@@ -9,10 +9,10 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/client"
-	"github.com/cityproof/cityproof/internal/evidence"
-	"github.com/cityproof/cityproof/internal/evidencestore"
-	"github.com/cityproof/cityproof/internal/mirror"
+	"github.com/cityproof/cityproof/internal/alliance/evidence"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/peers/evidencestore"
+	"github.com/cityproof/cityproof/internal/peers/mirror"
 )
 
 // accusations are the proofs of misbehaviour that this node has.

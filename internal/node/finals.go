@@ -10,9 +10,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/checkpoint"
-	"github.com/cityproof/cityproof/internal/client"
-	"github.com/cityproof/cityproof/internal/tile"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // Any node of an alliance tells the newest final head of any log, with the authority that proves whose it is: receipts can be renewed

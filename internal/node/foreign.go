@@ -14,10 +14,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/checkpoint"
-	"github.com/cityproof/cityproof/internal/client"
-	"github.com/cityproof/cityproof/internal/cosigning"
-	"github.com/cityproof/cityproof/internal/evidence"
+	"github.com/cityproof/cityproof/internal/alliance/evidence"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/peers/cosigning"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 const (

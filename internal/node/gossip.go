@@ -9,13 +9,13 @@ import (
 	"net"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/evidence"
-	"github.com/cityproof/cityproof/internal/gossip"
-	"github.com/cityproof/cityproof/internal/gossipnet"
-	"github.com/cityproof/cityproof/internal/proof"
-	"github.com/cityproof/cityproof/internal/signingkey"
-	"github.com/cityproof/cityproof/internal/tile"
-	"github.com/cityproof/cityproof/internal/witness"
+	"github.com/cityproof/cityproof/internal/alliance/evidence"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/peers/gossip"
+	"github.com/cityproof/cityproof/internal/peers/gossipnet"
+	"github.com/cityproof/cityproof/internal/peers/witness"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // maxClockOffset is how far this node's clock may be from the witnesses' median while it cosigns.

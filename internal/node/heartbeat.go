@@ -10,13 +10,13 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit"
-	"github.com/cityproof/cityproof/internal/client"
-	"github.com/cityproof/cityproof/internal/logtime"
-	"github.com/cityproof/cityproof/internal/mirrorstore"
-	"github.com/cityproof/cityproof/internal/roster"
-	"github.com/cityproof/cityproof/internal/telemetry"
-	"github.com/cityproof/cityproof/internal/tile"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
+	"github.com/cityproof/cityproof/internal/node/telemetry"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // heartbeats is when the logs that a member has, its own and the mirrored ones, showed their last sign of life: the anchors in

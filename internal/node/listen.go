@@ -13,7 +13,7 @@ import (
 	"golang.org/x/crypto/acme"
 	"golang.org/x/crypto/acme/autocert"
 
-	"github.com/cityproof/cityproof/internal/config"
+	"github.com/cityproof/cityproof/internal/node/config"
 )
 
 // listen opens a public port, its connections counted.

@@ -13,9 +13,9 @@ import (
 	"golang.org/x/sync/errgroup"
 	"google.golang.org/grpc"
 
-	"github.com/cityproof/cityproof/internal/config"
-	"github.com/cityproof/cityproof/internal/priority"
-	"github.com/cityproof/cityproof/internal/telemetry"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/telemetry"
+	"github.com/cityproof/cityproof/internal/serve/priority"
 )
 
 // Options are what a node gets from its process.

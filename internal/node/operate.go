@@ -9,10 +9,10 @@ import (
 	"io/fs"
 	"slices"
 
-	"github.com/cityproof/cityproof/internal/checkpoint"
-	"github.com/cityproof/cityproof/internal/config"
-	"github.com/cityproof/cityproof/internal/receipt"
-	"github.com/cityproof/cityproof/internal/signingkey"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // Check looks at everything that a start needs and that can be looked at without

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
-	"github.com/cityproof/cityproof/internal/declaration"
-	"github.com/cityproof/cityproof/internal/roster"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
 // publisher says whose signature counts for the entry at an index: as the registry says, once the city is in it. At the end of the log

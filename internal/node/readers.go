@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"strconv"
 
-	"github.com/cityproof/cityproof/internal/priority"
+	"github.com/cityproof/cityproof/internal/serve/priority"
 )
 
 // gated makes readers pass a gate until the first byte of their answer.

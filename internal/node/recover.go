@@ -10,10 +10,10 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/checkpoint"
 	"github.com/cityproof/cityproof/internal/ledger"
-	"github.com/cityproof/cityproof/internal/recovery"
-	"github.com/cityproof/cityproof/internal/signingkey"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/peers/recovery"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // lostMark is a file in the state directory of a log of which the state was lost. It is there until the witnesses have said which head

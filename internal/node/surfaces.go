@@ -21,12 +21,12 @@ import (
 	gossipv1 "github.com/cityproof/cityproof/api/cityproof/gossip/v1"
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
 	"github.com/cityproof/cityproof/api/openapi"
-	"github.com/cityproof/cityproof/internal/gossipnet"
-	"github.com/cityproof/cityproof/internal/grpcapi"
-	"github.com/cityproof/cityproof/internal/mirror"
-	"github.com/cityproof/cityproof/internal/tileserver"
-	"github.com/cityproof/cityproof/internal/trillianapi"
-	"github.com/cityproof/cityproof/internal/witness"
+	"github.com/cityproof/cityproof/internal/peers/gossipnet"
+	"github.com/cityproof/cityproof/internal/peers/mirror"
+	"github.com/cityproof/cityproof/internal/peers/witness"
+	"github.com/cityproof/cityproof/internal/serve/grpcapi"
+	"github.com/cityproof/cityproof/internal/serve/tileserver"
+	"github.com/cityproof/cityproof/internal/serve/trillianapi"
 )
 
 // api is the gRPC surface: one server for the public port, and one in memory

@@ -9,12 +9,12 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/checkpoint"
-	"github.com/cityproof/cityproof/internal/client"
-	"github.com/cityproof/cityproof/internal/gossip"
-	"github.com/cityproof/cityproof/internal/registry"
-	"github.com/cityproof/cityproof/internal/root"
-	"github.com/cityproof/cityproof/internal/takeover"
+	"github.com/cityproof/cityproof/internal/alliance/registry"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/peers/gossip"
+	"github.com/cityproof/cityproof/internal/peers/takeover"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // takeover is the member's witness, as one of a new group or of the one before.

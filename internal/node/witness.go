@@ -8,15 +8,15 @@ import (
 	"log/slog"
 	"net/http"
 
-	"github.com/cityproof/cityproof/internal/act"
-	"github.com/cityproof/cityproof/internal/checkpoint"
-	"github.com/cityproof/cityproof/internal/config"
-	"github.com/cityproof/cityproof/internal/peerstore"
-	"github.com/cityproof/cityproof/internal/registry"
-	"github.com/cityproof/cityproof/internal/root"
-	"github.com/cityproof/cityproof/internal/signingkey"
-	"github.com/cityproof/cityproof/internal/takeover"
-	"github.com/cityproof/cityproof/internal/witness"
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/registry"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/peers/peerstore"
+	"github.com/cityproof/cityproof/internal/peers/takeover"
+	"github.com/cityproof/cityproof/internal/peers/witness"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // witnessed are the logs that a member's witness cosigns: those that the configuration names, and those of its alliance, where

@@ -133,7 +133,7 @@ func (Format) EnumDescriptor() ([]byte, []int) {
 }
 
 // Scheme says which vocabulary a Term's code comes from. Sources and versions
-// are named in internal/vocabulary.
+// are named in internal/register/vocabulary.
 type Scheme int32
 
 const (

@@ -108,7 +108,7 @@ type Names struct {
 	// First 8 bytes of SHA-256 of the origin, big-endian.
 	Origins []uint64 `protobuf:"fixed64,1,rep,packed,name=origins,proto3" json:"origins,omitempty"`
 	Sizes   []uint64 `protobuf:"varint,2,rep,packed,name=sizes,proto3" json:"sizes,omitempty"`
-	// What stands for the root: internal/gossip/PROTOCOL.md.
+	// What stands for the root: internal/peers/gossip/PROTOCOL.md.
 	Checks        []uint64 `protobuf:"fixed64,3,rep,packed,name=checks,proto3" json:"checks,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

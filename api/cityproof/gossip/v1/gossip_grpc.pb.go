@@ -29,7 +29,7 @@ const (
 // For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
 //
 // GossipService is spoken between the nodes of an alliance, over mutual TLS with the
-// keys of the roster. internal/gossip/PROTOCOL.md says what a node does with what it
+// keys of the roster. internal/peers/gossip/PROTOCOL.md says what a node does with what it
 // gets. Nothing is believed for having come over this channel: heads and evidence
 // prove themselves.
 type GossipServiceClient interface {
@@ -87,7 +87,7 @@ func (c *gossipServiceClient) GetHead(ctx context.Context, in *GetHeadRequest, o
 // for forward compatibility.
 //
 // GossipService is spoken between the nodes of an alliance, over mutual TLS with the
-// keys of the roster. internal/gossip/PROTOCOL.md says what a node does with what it
+// keys of the roster. internal/peers/gossip/PROTOCOL.md says what a node does with what it
 // gets. Nothing is believed for having come over this channel: heads and evidence
 // prove themselves.
 type GossipServiceServer interface {

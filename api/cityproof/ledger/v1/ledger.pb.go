@@ -1187,7 +1187,7 @@ func (*UploadAttachmentRequest_Header) isUploadAttachmentRequest_Part() {}
 func (*UploadAttachmentRequest_Chunk) isUploadAttachmentRequest_Part() {}
 
 // AttachmentHeader names a file before it is sent. The signature is over the
-// upload statement of internal/declaration/FORMAT.md.
+// upload statement of internal/register/declaration/FORMAT.md.
 type AttachmentHeader struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	Sha256 []byte                 `protobuf:"bytes,1,opt,name=sha256,proto3" json:"sha256,omitempty"`

@@ -22,7 +22,7 @@ const (
 )
 
 // Authority is what a receipt carries so that somebody who has root.json alone knows whose
-// keys count (internal/authority/FORMAT.md).
+// keys count (internal/alliance/authority/FORMAT.md).
 type Authority struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// A final head of the registry, which the same witnesses signed after the city's head.

@@ -144,7 +144,7 @@ func (MemberKind) EnumDescriptor() ([]byte, []int) {
 
 // Act is a signed decision about one member: the payload of an envelope of type
 // application/vnd.cityproof.act.v1+json. The envelope is a file of the registry.
-// internal/act/FORMAT.md shows the bytes, internal/roster/FORMAT.md who must sign what.
+// internal/alliance/act/FORMAT.md shows the bytes, internal/alliance/roster/FORMAT.md who must sign what.
 type Act struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Which alliance: the origin of its first registry.

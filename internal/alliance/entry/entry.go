@@ -1,0 +1,112 @@
+package entry
+
+import (
+	"crypto/sha256"
+	"fmt"
+
+	"github.com/cityproof/cityproof/internal/register/canonical"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+)
+
+// Kind says what an entry is.
+type Kind int
+
+// The kinds of entries.
+const (
+	Statement Kind = iota + 1
+	Anchor
+	Registered
+)
+
+func (k Kind) String() string {
+	switch k {
+	case Statement:
+		return "statement"
+	case Anchor:
+		return "anchor"
+	case Registered:
+		return "entry of a registry"
+	}
+	return fmt.Sprintf("Kind(%d)", int(k))
+}
+
+// File is what an entry commits to and does not hold: a statement's body, a file of the registry.
+type File struct {
+	Sum [sha256.Size]byte
+	// Size in bytes; 0 where the entry does not say it, which is then at most MaxFile.
+	Size uint32
+}
+
+// MaxFile is the largest file that an entry commits to, in bytes: root.json.
+const MaxFile = 1 << 20
+
+// Entry is an entry whose form was checked.
+type Entry struct {
+	Kind Kind
+	// Identity is what a log knows the entry by: of an envelope whatever its signatures, of an anchor all of it.
+	Identity [sha256.Size]byte
+	Files    []File
+
+	Signed   *declaration.Signed    // of a Statement
+	Head     *checkpoint.Checkpoint // of an Anchor
+	Registry *Registry              // of Registered
+}
+
+// IsAnchor reports whether an entry is an anchor: a signed note, not an envelope and not of a registry.
+func IsAnchor(b []byte) bool { return len(b) > 0 && b[0] != '{' && !IsRegistry(b) }
+
+// Parse reads an entry. What is well-formed and of a kind or version that this program does not know gives
+// *declaration.PayloadTypeError or *declaration.UnknownSchemaError.
+func Parse(b []byte) (*Entry, error) {
+	if IsRegistry(b) {
+		return parseRegistered(b)
+	}
+	if IsAnchor(b) {
+		return parseAnchor(b)
+	}
+	e, err := declaration.ParseEnvelope(b)
+	if err != nil {
+		return nil, err
+	}
+	if e.PayloadType != declaration.PayloadType {
+		return nil, &declaration.PayloadTypeError{PayloadType: e.PayloadType}
+	}
+	s, err := declaration.ParseSigned(b)
+	if err != nil {
+		return nil, err
+	}
+	return &Entry{Kind: Statement, Identity: e.Identity(), Signed: s, Files: []File{{s.Statement.BodySHA256, s.Statement.BodySize}}}, nil
+}
+
+func parseRegistered(b []byte) (*Entry, error) {
+	r, err := ParseRegistry(b)
+	if err != nil {
+		return nil, err
+	}
+	return &Entry{Kind: Registered, Identity: sha256.Sum256(b), Files: []File{{Sum: r.File}}, Registry: r}, nil
+}
+
+func parseAnchor(b []byte) (*Entry, error) {
+	n, err := checkpoint.ParseNote(b)
+	if err != nil {
+		return nil, fmt.Errorf("reading entry: neither an envelope nor a note: %w", err)
+	}
+	c, err := checkpoint.ParseCheckpoint(n.Text)
+	if err != nil {
+		return nil, fmt.Errorf("reading anchor %s: %w", canonical.Quote(n.Text), err)
+	}
+	return &Entry{Kind: Anchor, Identity: sha256.Sum256(b), Head: &c}, nil
+}
+
+// Identity is what a log knows an entry by. It reads no more of it than that.
+func Identity(b []byte) ([sha256.Size]byte, error) {
+	if len(b) > 0 && b[0] != '{' {
+		return sha256.Sum256(b), nil
+	}
+	e, err := declaration.ParseEnvelope(b)
+	if err != nil {
+		return [sha256.Size]byte{}, err
+	}
+	return e.Identity(), nil
+}

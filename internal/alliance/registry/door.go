@@ -1,0 +1,104 @@
+package registry
+
+import (
+	"context"
+	"fmt"
+	"sync"
+
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+)
+
+// Log is the registry's own log, on the node that keeps it.
+type Log interface {
+	Source
+	// Checkpoint returns the newest signed head; nil while the log is empty.
+	Checkpoint(ctx context.Context) ([]byte, error)
+	// Append appends an entry with its file, and returns its index once it is durable and signed.
+	Append(ctx context.Context, entry, file []byte) (index uint64, err error)
+}
+
+// RefusedError says which rule a file would break.
+type RefusedError struct{ Err error }
+
+func (e *RefusedError) Error() string { return fmt.Sprintf("refused: %v", e.Err) }
+
+// Unwrap returns the rule.
+func (e *RefusedError) Unwrap() error { return e.Err }
+
+// Door lets files into the registry, one at a time: what one does depends on all before it.
+type Door struct {
+	log Log
+
+	appending sync.Mutex // held from judging a file until its entry is applied
+
+	mu     sync.Mutex // guards roster
+	roster *roster.Roster
+}
+
+// NewDoor returns the door of a log.
+func NewDoor(log Log) *Door { return &Door{log: log, roster: &roster.Roster{}} }
+
+// Roster is what the log's entries make, final or not. It does not change.
+func (d *Door) Roster() *roster.Roster {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return d.roster
+}
+
+// Update replays what the log has and the door does not know: all of it after a start.
+func (d *Door) Update(ctx context.Context) error {
+	d.appending.Lock()
+	defer d.appending.Unlock()
+	return d.update(ctx)
+}
+
+func (d *Door) update(ctx context.Context) error {
+	note, err := d.log.Checkpoint(ctx)
+	if err != nil || note == nil {
+		return err
+	}
+	head, err := checkpoint.Unverified(note)
+	if err != nil || head.Size == d.Roster().Size() {
+		return err
+	}
+	r := d.Roster().Clone()
+	if err := Replay(ctx, r, d.log, head); err != nil {
+		return fmt.Errorf("reading this node's own registry: %w", err)
+	}
+	d.mu.Lock()
+	d.roster = r
+	d.mu.Unlock()
+	return nil
+}
+
+// Judge says what a file would do as the next one, or gives a *RefusedError. Many may ask at a time.
+func (d *Door) Judge(file []byte) (roster.Event, error) {
+	_, event, err := d.Roster().Entry(file)
+	if err != nil {
+		return event, &RefusedError{err}
+	}
+	return event, nil
+}
+
+// Submit enters a file that keeps the rules. Errors: *RefusedError where it does not, else of Log.
+func (d *Door) Submit(ctx context.Context, file []byte) (index uint64, err error) {
+	if _, err := d.Judge(file); err != nil { // reject bad files before taking the lock
+		return 0, err
+	}
+	d.appending.Lock()
+	defer d.appending.Unlock()
+	if err := d.update(ctx); err != nil {
+		return 0, err
+	}
+	entry, _, err := d.Roster().Entry(file)
+	if err != nil {
+		return 0, &RefusedError{err}
+	}
+	// Finish the append even if the caller disconnects: the next file must be judged with this one.
+	ctx = context.WithoutCancel(ctx)
+	if index, err = d.log.Append(ctx, entry, file); err != nil {
+		return 0, err
+	}
+	return index, d.update(ctx)
+}

@@ -1,0 +1,436 @@
+package registry
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/entry"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
+)
+
+// Source is a place where the registry's files lie: a node, a mirror, a folder.
+type Source interface {
+	// Bundle returns the first width entries of an entry bundle.
+	Bundle(ctx context.Context, index uint64, width int) ([][]byte, error)
+	// File returns the file of an entry by its SHA-256.
+	File(ctx context.Context, sum [sha256.Size]byte) ([]byte, error)
+}
+
+// ForkError says that two histories of the registry are signed.
+type ForkError struct {
+	Size         uint64 // at which both have a root
+	Ours, Theirs proof.Hash
+	Note         []byte // a head of theirs, signed
+}
+
+func (e *ForkError) Error() string {
+	return fmt.Sprintf("the registry at size %d has the root %v here and the root %v there", e.Size, e.Ours, e.Theirs)
+}
+
+// InvalidError says that an entry of the registry breaks a rule: no head that holds it is ever signed by an honest witness.
+type InvalidError struct {
+	Index uint64
+	Err   error
+}
+
+func (e *InvalidError) Error() string {
+	return fmt.Sprintf("entry %d of the registry breaks a rule: %v", e.Index, e.Err)
+}
+
+// Unwrap returns the rule.
+func (e *InvalidError) Unwrap() error { return e.Err }
+
+// At is the roster of a size, where it is one of those that the follower has at hand; else nil.
+func (f *Follower) At(size uint64) *roster.Roster {
+	for _, r := range []*roster.Roster{f.Roster(), f.checked.Load()} {
+		if r.Root() != nil && r.Size() == size {
+			return r
+		}
+	}
+	return nil
+}
+
+// State is a registry up to a final head. It does not change.
+type State struct {
+	Roster *roster.Roster
+	// Note is the head as its witnesses signed it; nil while nothing is known of the registry.
+	Note []byte
+
+	signed int64 // when Note was final, by the witnesses' clocks
+}
+
+// Follower follows a registry. It is safe for concurrent use, and locks nothing while a source is slow.
+type Follower struct {
+	state   atomic.Pointer[State]
+	checked atomic.Pointer[roster.Roster] // the largest that Check has replayed
+
+	mu       sync.Mutex   // guards versions
+	versions []*root.Root // of root.json, from the one it began with
+}
+
+// NewFollower begins with a version of root.json that somebody has compared.
+func NewFollower(v *root.Root) (*Follower, error) {
+	if err := v.Verify(); err != nil {
+		return nil, fmt.Errorf("following registry: %w", err)
+	}
+	f := &Follower{versions: []*root.Root{v}}
+	f.state.Store(&State{Roster: &roster.Roster{}})
+	f.checked.Store(&roster.Roster{})
+	return f, nil
+}
+
+// State returns where the follower stands. Nobody may apply entries to its roster.
+func (f *Follower) State() *State { return f.state.Load() }
+
+// Roster is the roster of State.
+func (f *Follower) Roster() *roster.Roster { return f.State().Roster }
+
+// Root is the newest version of root.json that is known.
+func (f *Follower) Root() *root.Root {
+	all := f.Versions()
+	return all[len(all)-1]
+}
+
+// Versions are all versions of root.json that are known, from the one that the follower began with. They are not changed.
+func (f *Follower) Versions() []*root.Root {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return slices.Clip(f.versions)
+}
+
+// Version is a version of root.json by its number; nil if it is not known.
+func (f *Follower) Version(n int64) *root.Root {
+	for _, v := range slices.Concat(f.Versions(), f.Newest().Roots()) {
+		if v.Version == n {
+			return v
+		}
+	}
+	return nil
+}
+
+// Newest is the newest roster that is known, be its head final or not: what this node has checked as a witness binds it.
+func (f *Follower) Newest() *roster.Roster {
+	final, checked := f.Roster(), f.checked.Load()
+	if ahead(checked, final) {
+		return checked
+	}
+	return final
+}
+
+// ahead reports whether a roster is newer than another: by its version of root.json, for the registry may have moved, then by size.
+func ahead(a, b *roster.Roster) bool {
+	if a.Root() == nil || b.Root() == nil {
+		return a.Root() != nil
+	}
+	if va, vb := a.Root().Version, b.Root().Version; va != vb {
+		return va > vb
+	}
+	return a.Size() > b.Size()
+}
+
+// Adopt takes the next version of root.json. One that is known already changes nothing, and of two versions with one number the
+// first one counts. It never goes back.
+func (f *Follower) Adopt(next *root.Root) error {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for _, known := range f.versions {
+		if known.Version == next.Version && !known.Same(next) {
+			return fmt.Errorf("another version %d of root.json is known, with the fingerprint %s: two were signed", next.Version, known.ID)
+		}
+	}
+	newest := f.versions[len(f.versions)-1]
+	if next.Version <= newest.Version {
+		return nil
+	}
+	if err := newest.VerifyNext(next); err != nil {
+		return err
+	}
+	if err := root.CheckWitnesses(f.versions, next); err != nil {
+		return err
+	}
+	f.versions = append(f.versions, next)
+	return nil
+}
+
+// Follow replays a source up to a final head of the registry. A head that is not newer changes nothing. After an error the
+// follower stands where it stood. Errors: *ForkError, *InvalidError, of root.Root.Final, or of the source.
+func (f *Follower) Follow(ctx context.Context, src Source, note []byte) error {
+	if err := f.follow(ctx, src, note); err != nil {
+		return fmt.Errorf("following registry: %w", err)
+	}
+	return nil
+}
+
+func (f *Follower) follow(ctx context.Context, src Source, note []byte) error {
+	head, err := f.verify(note)
+	if err != nil {
+		return err
+	}
+	known, err := holds(f.Roster(), head, note)
+	if err != nil || known && head.Size < f.Roster().Size() {
+		return err
+	}
+	r, err := f.replay(ctx, src, head, note)
+	if err != nil {
+		return err
+	}
+	v := f.Root()
+	log, err := act.Verifiers(v.Log[0])
+	if err != nil {
+		return err
+	}
+	final, err := v.Final(note, log)
+	if err != nil {
+		return err
+	}
+	next := &State{Roster: r, Note: note, signed: final.Time()}
+	for { // another call may have come further meanwhile
+		now := f.State()
+		if ahead(now.Roster, r) || !ahead(r, now.Roster) && now.signed >= next.signed {
+			return nil
+		}
+		if f.state.CompareAndSwap(now, next) {
+			return nil
+		}
+	}
+}
+
+// Check replays a source up to a head that the registry's keys have signed, and says whether all entries keep the rules: a witness
+// asks this before it signs. Errors are those of Follow, but for finality.
+func (f *Follower) Check(ctx context.Context, src Source, note []byte) error {
+	head, err := f.verify(note)
+	if err != nil {
+		return err
+	}
+	for _, r := range []*roster.Roster{f.Roster(), f.checked.Load()} {
+		if _, err := holds(r, head, note); err != nil {
+			return err
+		}
+	}
+	r, err := f.replay(ctx, src, head, note)
+	if err != nil {
+		return err
+	}
+	if r.Root().Version < f.Root().Version {
+		return fmt.Errorf("the registry does not hold version %d of root.json yet", f.Root().Version)
+	}
+	for {
+		was := f.checked.Load()
+		if !ahead(r, was) || f.checked.CompareAndSwap(was, r) {
+			return nil
+		}
+	}
+}
+
+// verify reads a head that the registry's keys have signed.
+func (f *Follower) verify(note []byte) (checkpoint.Checkpoint, error) {
+	v := f.Root()
+	head, err := checkpoint.Unverified(note)
+	if err != nil {
+		return head, err
+	}
+	if want := v.Terms.Registry.Origin; head.Origin != want {
+		return head, fmt.Errorf("the head is of %s; by version %d of root.json the registry is %s", head.Origin, v.Version, want)
+	}
+	log, err := act.Verifiers(v.Log[:]...)
+	if err != nil {
+		return head, err
+	}
+	_, err = checkpoint.Verify(note, log, nil)
+	return head, err
+}
+
+// holds reports whether a roster has replayed the size of a head. Where that has another root it returns a *ForkError.
+func holds(r *roster.Roster, head checkpoint.Checkpoint, note []byte) (bool, error) {
+	if !isOf(r, head.Origin) {
+		return false, nil
+	}
+	own, ok := r.RootAt(head.Size)
+	if ok && own != head.Root {
+		return true, &ForkError{Size: head.Size, Ours: own, Theirs: head.Root, Note: note}
+	}
+	return ok, nil
+}
+
+// isOf reports whether a roster is of the registry with an origin.
+func isOf(r *roster.Roster, origin string) bool {
+	return r.Root() != nil && r.Root().Terms.Registry.Origin == origin
+}
+
+// replay returns the roster at a head, and adopts the versions of root.json that come with it. It goes on from a roster that is known,
+// or begins anew where the head does not extend that: a registry may have signed two histories, of which one is final.
+func (f *Follower) replay(ctx context.Context, src Source, head checkpoint.Checkpoint, note []byte) (r *roster.Roster, err error) {
+	if err := f.checkNews(head, note); err != nil {
+		return nil, err
+	}
+	final := f.Roster()
+	from := []*roster.Roster{f.checked.Load(), final}
+	if from[0].Size() < final.Size() {
+		slices.Reverse(from)
+	}
+	for _, r = range append(from, &roster.Roster{}) {
+		if r.Size() > 0 && (!isOf(r, head.Origin) || r.Size() > head.Size) {
+			continue
+		}
+		if own, ok := r.RootAt(head.Size); ok && r.Size() == head.Size && own == head.Root && r.Root() != nil {
+			err = nil
+			break // the same head, signed anew: nothing is replayed
+		}
+		r = r.Clone()
+		if err = Replay(ctx, r, src, head); !errors.Is(err, errElsewhere) {
+			break
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	if r.Root() == nil {
+		return nil, errors.New("the registry is empty")
+	}
+	switch theirs, ok := r.RootAt(final.Size()); { // what was final stays, also where the registry has moved since
+	case ok && theirs != final.TreeRoot():
+		return nil, &ForkError{Size: final.Size(), Ours: final.TreeRoot(), Theirs: theirs, Note: note}
+	case !ok && !isOf(final, head.Origin):
+		return nil, fmt.Errorf("%s has %d entries, and %d were final in the registry before it", head.Origin, r.Size(), final.Size())
+	}
+	roots := r.Roots()
+	f.agree(roots) // each follows the one before it, by fingerprint: roster checks that
+	for _, v := range roots {
+		if err := f.Adopt(v); err != nil {
+			return nil, err
+		}
+	}
+	return r, nil
+}
+
+// Precede takes the version of root.json before the oldest one that is known. Who must know what was final in former times needs all.
+func (f *Follower) Precede(v *root.Root) error {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	// Its signatures prove nothing: anybody can name the holders of the next version beside himself, and sign alone.
+	if first := f.versions[0]; !first.Follows(v) {
+		return fmt.Errorf("version %d of root.json follows another one than this version %d, with the fingerprint %s", first.Version, v.Version, v.ID)
+	}
+	if err := errors.Join(v.Verify(), v.VerifyNext(f.versions[0])); err != nil {
+		return err
+	}
+	f.versions = slices.Insert(slices.Clone(f.versions), 0, v)
+	return nil
+}
+
+// agree takes the registry's versions of root.json before one that is known here. Two holders may have signed a draft that was then given
+// up, and a third one may sign it later: who saw that one first goes on with the others as soon as a version follows that both accept.
+func (f *Follower) agree(roots []*root.Root) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	first, newest := f.versions[0], f.versions[len(f.versions)-1]
+	if newest.Version <= int64(len(roots)) && roots[newest.Version-1].Same(newest) && roots[first.Version-1].Same(first) {
+		f.versions = slices.Clone(roots[:newest.Version])
+	}
+}
+
+// MaxNews is how many new entries are read for a head that no quorum has signed: the registry's keys alone can sign any size.
+const MaxNews = 1 << 19
+
+func (f *Follower) checkNews(head checkpoint.Checkpoint, note []byte) error {
+	known := f.Newest().Size()
+	if head.Size <= known+MaxNews {
+		return nil
+	}
+	v := f.Root()
+	log, err := act.Verifiers(v.Log[0])
+	if err == nil {
+		_, err = v.Final(note, log)
+	}
+	if err != nil {
+		return fmt.Errorf("the head has %d entries more than are known, and is not final: %w", head.Size-known, err)
+	}
+	return nil
+}
+
+// errElsewhere says that entries do not lead to a head: they are others than the log signed, or it signed another history.
+var errElsewhere = errors.New("its entries do not lead to the head")
+
+// Replay applies a source's entries to a roster, up to a head. It applies nothing before all of them are known to lead to the head: an
+// entry that breaks a rule is then the registry's, and not the lie of a mirror.
+func Replay(ctx context.Context, r *roster.Roster, src Source, head checkpoint.Checkpoint) error {
+	entries, err := entriesTo(ctx, r, src, head)
+	if err != nil {
+		return err
+	}
+	for _, b := range entries {
+		e, err := entry.ParseRegistry(b)
+		if err != nil {
+			return &InvalidError{r.Size(), err}
+		}
+		file, err := src.File(ctx, e.File)
+		if err != nil {
+			return fmt.Errorf("the file of entry %d: %w", r.Size(), err)
+		}
+		if sha256.Sum256(file) != e.File {
+			return fmt.Errorf("the source returned the wrong file for entry %d", r.Size())
+		}
+		if _, err := r.Apply(b, file); err != nil {
+			return &InvalidError{r.Size(), err}
+		}
+	}
+	return nil
+}
+
+// maxEntry is larger than any entry.
+const maxEntry = 256
+
+// entriesTo returns the entries between a roster and a head, which they lead to. Of several places each is asked by itself: one may lie.
+func entriesTo(ctx context.Context, r *roster.Roster, src Source, head checkpoint.Checkpoint) ([][]byte, error) {
+	places := []Source{src}
+	if all, ok := src.(interface{ Each() []Source }); ok {
+		places = all.Each()
+	}
+	errs := []error{errors.New("nobody shows the registry's entries")}
+	for _, p := range places {
+		entries, err := entriesFrom(ctx, r, p, head)
+		if err == nil || ctx.Err() != nil {
+			return entries, err
+		}
+		errs = append(errs, err)
+	}
+	return nil, errors.Join(errs...)
+}
+
+func entriesFrom(ctx context.Context, r *roster.Roster, src Source, head checkpoint.Checkpoint) ([][]byte, error) {
+	var entries [][]byte
+	tree := r.Tree()
+	for tree.Size() < head.Size {
+		first := tree.Size() &^ (tile.FullWidth - 1)
+		width := int(min(tile.FullWidth, head.Size-first))
+		bundle, err := src.Bundle(ctx, first/tile.FullWidth, width)
+		if err == nil && len(bundle) != width {
+			err = fmt.Errorf("bundle %d has %d entries, want %d", first/tile.FullWidth, len(bundle), width)
+		}
+		if err != nil {
+			return nil, err
+		}
+		bundle = bundle[tree.Size()-first:]
+		for _, b := range bundle {
+			if len(b) > maxEntry {
+				return nil, fmt.Errorf("entry %d there has %d bytes, and none of a registry has more than %d", tree.Size(), len(b), maxEntry)
+			}
+			tree.Append(proof.LeafHash(b))
+		}
+		entries = append(entries, bundle...)
+	}
+	if got := tree.Root(); got != head.Root {
+		return nil, fmt.Errorf("%w: they have the root %v at size %d, it says %v", errElsewhere, got, head.Size, head.Root)
+	}
+	return entries, nil
+}

@@ -1,0 +1,117 @@
+package root
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+)
+
+// Mirrors is how many witnesses' mirrors, run by others than the log, must hold a head of a city's log before a witness signs it.
+const Mirrors = 2
+
+// ErrNotFinal is wrapped by errors about a head that too few witnesses have signed.
+var ErrNotFinal = errors.New("the head is not final")
+
+// Final is a head that a quorum of the witnesses has signed.
+type Final struct {
+	Head checkpoint.Checkpoint
+	// Times says when each witness signed it, by its own clock, Unix seconds; by member id.
+	Times map[string]int64
+}
+
+// Final checks that a note is signed by the keys of its log and by a quorum of the witnesses. Errors wrap ErrNotFinal where only
+// cosignatures are missing.
+func (r *Root) Final(note []byte, log []*checkpoint.Verifier) (*Final, error) {
+	f, err := r.Cosigned(note, log)
+	if err != nil {
+		return nil, err
+	}
+	if len(f.Times) < r.Terms.Quorum {
+		return nil, fmt.Errorf("%w: %d of %d witnesses signed it, want %d", ErrNotFinal, len(f.Times), len(r.Witnesses), r.Terms.Quorum)
+	}
+	return f, nil
+}
+
+// Cosigned checks a note by the keys of its log, and returns which witnesses have signed it, be they enough or not.
+func (r *Root) Cosigned(note []byte, log []*checkpoint.Verifier) (*Final, error) {
+	keys := make([]*checkpoint.Verifier, len(r.Witnesses))
+	for i := range r.Witnesses {
+		keys[i] = r.Witnesses[i].Key
+	}
+	v, err := checkpoint.Verify(note, log, keys)
+	if err != nil {
+		return nil, err
+	}
+	f := &Final{Head: v.Checkpoint, Times: map[string]int64{}}
+	for _, s := range v.Cosignatures {
+		i := slices.IndexFunc(keys, func(k *checkpoint.Verifier) bool { return k.Key().Equal(s.Key) })
+		f.Times[r.Witnesses[i].Member] = int64(s.Timestamp) //nolint:gosec // package checkpoint bounds it by 2^63-1
+	}
+	return f, nil
+}
+
+// CheckMirrored checks that so many mirrors of witnesses hold a head, neither of nor run by the members of besides. Of a city's log
+// Mirrors are wanted. Of the registry it is a quorum: a registry that shows two histories would else stop all who have signed one of
+// them, and with them all cities.
+func (r *Root) CheckMirrored(note []byte, log []*checkpoint.Verifier, want int, besides ...string) error {
+	var keys []*checkpoint.Verifier
+	for _, w := range r.Witnesses {
+		if !slices.Contains(besides, w.Member) && !slices.Contains(besides, w.Operator) {
+			keys = append(keys, w.MirrorKey)
+		}
+	}
+	v, err := checkpoint.Verify(note, log, keys)
+	if err != nil {
+		return err
+	}
+	if n := len(v.Cosignatures); n < want {
+		return fmt.Errorf("mirrors of %d other witnesses hold it, want %d", n, want)
+	}
+	return nil
+}
+
+// Trim keeps of a note the lines of these keys and those of the witnesses: what anchors and receipts need. A note has room for 16
+// lines.
+func (r *Root) Trim(note []byte, keys ...checkpoint.VKey) ([]byte, error) {
+	for _, w := range r.Witnesses {
+		keys = append(keys, w.Key.Key())
+	}
+	return checkpoint.OnlyBy(note, keys...)
+}
+
+// Time is when the head was final: the median of the witnesses' clocks, of two the later.
+func (f *Final) Time() int64 {
+	times := slices.Sorted(maps.Values(f.Times))
+	return times[len(times)/2]
+}
+
+// Witnesses are the member ids of those who signed.
+func (f *Final) Witnesses() []string { return slices.Sorted(maps.Keys(f.Times)) }
+
+// SignedAfter counts the witnesses that signed both heads, f at least gap seconds after other by their own clocks. A quorum of
+// them shows the order of the two heads whatever the other witnesses do, and whatever the clocks say (roster/FORMAT.md, "Order").
+func (f *Final) SignedAfter(other *Final, gap int64) (n int) {
+	for w, at := range other.Times {
+		if t, ok := f.Times[w]; ok && t >= at+gap {
+			n++
+		}
+	}
+	return n
+}
+
+// Policy writes the policy of a log for any C2SP tool (c2sp.org/tlog-policy). url is where the log is read.
+func (r *Root) Policy(log checkpoint.VKey, url string) []byte {
+	var b strings.Builder
+	fmt.Fprintf(&b, "# %s, root.json version %d\nlog %s %s\n", log.Name, r.Version, checkpoint.FormatVKey(log), url)
+	var names []string
+	for i, w := range r.Witnesses {
+		names = append(names, fmt.Sprintf("w%d", i+1))
+		fmt.Fprintf(&b, "witness %s %s %s/witness\n", names[i], w.Witness, w.URL)
+	}
+	fmt.Fprintf(&b, "group witnesses %d %s\nquorum witnesses\n", r.Terms.Quorum, strings.Join(names, " "))
+	return []byte(b.String())
+}

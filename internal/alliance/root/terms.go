@@ -1,0 +1,288 @@
+package root
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+)
+
+// How many witnesses there are.
+const (
+	MinWitnesses = 4  // with fewer, one that is corrupt could decide
+	MaxWitnesses = 14 // a note has room for 16 lines, and its log takes two
+
+	maxName  = 100 // characters
+	maxURL   = 200
+	maxHeads = 1000
+)
+
+// Terms is what an alliance adds to root metadata.
+type Terms struct {
+	// Alliance is the origin of the first registry. It names the alliance in acts and never changes.
+	Alliance string `json:"alliance"`
+	// Previous is the fingerprint of the version before: who has a version can take that one from anybody. Version 1 has none.
+	Previous    []byte      `json:"previous,omitempty"`
+	Name        string      `json:"name"`
+	Registry    Registry    `json:"registry"`
+	Secretariat Secretariat `json:"secretariat"`
+	// Quorum is how many witnesses make a head final: Quorum(len(Witnesses)).
+	Quorum    int     `json:"quorum"`
+	Witnesses []Party `json:"witnesses"`
+	// WitnessesSince is the version that brought these witnesses.
+	WitnessesSince int64 `json:"witnesses_since"`
+	// Heads are where new witnesses begin, of logs whose old witnesses can't say it any more.
+	Heads []Head `json:"heads,omitempty"`
+}
+
+// Registry says where the registry is, and by whose keys.
+type Registry struct {
+	Origin   string   `json:"origin"`
+	URL      string   `json:"url"`
+	Operator string   `json:"operator"` // member id of who runs it
+	VKeys    []string `json:"vkeys"`
+}
+
+// Secretariat has the keys that admit members.
+type Secretariat struct {
+	Keys      [][]byte `json:"keys"`
+	Threshold int      `json:"threshold"`
+}
+
+// Party is a witness as the file names it.
+type Party struct {
+	Member   string `json:"member"`
+	Operator string `json:"operator"`
+	Name     string `json:"name"`
+	Witness  string `json:"witness"` // vkey
+	Mirror   string `json:"mirror"`  // vkey
+	URL      string `json:"url"`     // of its node, as in "https://log.tsukuba.example"
+}
+
+// Witness is a Party with its keys read.
+type Witness struct {
+	Party
+	Key, MirrorKey *checkpoint.Verifier
+}
+
+// Head names a head of a log.
+type Head struct {
+	Origin string `json:"origin"`
+	Size   int64  `json:"size"`
+	Root   []byte `json:"root"`
+}
+
+// Checkpoint is the head as package checkpoint has it.
+func (h *Head) Checkpoint() checkpoint.Checkpoint {
+	return checkpoint.Checkpoint{Origin: h.Origin, Size: uint64(h.Size), Root: [sha256.Size]byte(h.Root)} //nolint:gosec // not negative
+}
+
+// Quorum is how many of n witnesses make a head final: two such groups share more witnesses than may be corrupt.
+func Quorum(n int) int { return 2*n/3 + 1 }
+
+// HeadOf returns the head from which new witnesses of a log begin; nil where the old ones are asked.
+func (r *Root) HeadOf(origin string) *Head {
+	for i := range r.Terms.Heads {
+		if r.Terms.Heads[i].Origin == origin {
+			return &r.Terms.Heads[i]
+		}
+	}
+	return nil
+}
+
+// Witness returns the witness of a member; nil if it is none.
+func (r *Root) Witness(member string) *Witness {
+	for i := range r.Witnesses {
+		if r.Witnesses[i].Member == member {
+			return &r.Witnesses[i]
+		}
+	}
+	return nil
+}
+
+func (r *Root) checkTerms() error {
+	t := &r.Terms
+	if err := declaration.CheckOrigin(t.Alliance); err != nil {
+		return fmt.Errorf("alliance: %w", err)
+	}
+	if n := len(t.Previous); r.Version == 1 && n != 0 || r.Version > 1 && n != sha256.Size {
+		return errors.New("previous must be the fingerprint of the version before, and not be there in version 1")
+	}
+	if err := checkName(t.Name); err != nil {
+		return err
+	}
+	used := map[string]string{}
+	for _, k := range r.Keys {
+		used[string(k)] = "a root key"
+	}
+	for _, check := range []func(used map[string]string) error{r.checkRegistry, r.checkSecretariat, r.checkWitnesses} {
+		if err := check(used); err != nil {
+			return err
+		}
+	}
+	if t.WitnessesSince < 1 || t.WitnessesSince > r.Version {
+		return errors.New("witnesses_since must be this version or an earlier one")
+	}
+	if n := len(t.Heads); n > 0 && t.WitnessesSince != r.Version || n > maxHeads {
+		return fmt.Errorf("heads has %d heads; only a version with new witnesses has any, at most %d", n, maxHeads)
+	}
+	for i := range t.Heads {
+		if err := t.Heads[i].check(); err != nil {
+			return fmt.Errorf("heads[%d]: %w", i, err)
+		}
+		if i > 0 && t.Heads[i-1].Origin >= t.Heads[i].Origin {
+			return errors.New("heads must be distinct and in ascending order of origins")
+		}
+	}
+	return nil
+}
+
+// claim notes what a key is for. It refuses a second use.
+func claim(used map[string]string, key []byte, what string) error {
+	if other, ok := used[string(key)]; ok {
+		return fmt.Errorf("%s is %s too", what, other)
+	}
+	used[string(key)] = what
+	return nil
+}
+
+func (r *Root) checkRegistry(used map[string]string) error {
+	reg := &r.Terms.Registry
+	if err := declaration.CheckOrigin(reg.Origin); err != nil {
+		return fmt.Errorf("registry.origin: %w", err)
+	}
+	if !declaration.IsRegistry(reg.Origin) {
+		return fmt.Errorf("registry.origin is %s, want one that ends in /registry/log", reg.Origin)
+	}
+	if err := declaration.CheckMemberID(reg.Operator); err != nil {
+		return fmt.Errorf("registry.operator: %w", err)
+	}
+	if err := checkURL(reg.URL); err != nil {
+		return fmt.Errorf("registry.url: %w", err)
+	}
+	if len(reg.VKeys) != len(r.Log) {
+		return errors.New("registry.vkeys must be two: Ed25519, ML-DSA-44")
+	}
+	for i, typ := range []checkpoint.KeyType{checkpoint.TypeEd25519, checkpoint.TypeMLDSA44} {
+		k, err := checkpoint.ParseVKey(reg.VKeys[i])
+		if err != nil {
+			return fmt.Errorf("registry.vkeys[%d]: %w", i, err)
+		}
+		if k.Type != typ || k.Name != reg.Origin {
+			return fmt.Errorf("registry.vkeys[%d] is %v, want the type %v and the name %q", i, k, typ, reg.Origin)
+		}
+		if err := claim(used, k.Key, fmt.Sprintf("registry.vkeys[%d]", i)); err != nil {
+			return err
+		}
+		r.Log[i] = k
+	}
+	if r.Version == 1 && reg.Origin != r.Terms.Alliance {
+		return errors.New("version 1 names the first registry: alliance must be its origin")
+	}
+	return nil
+}
+
+func (r *Root) checkSecretariat(used map[string]string) error {
+	s := &r.Terms.Secretariat
+	if len(s.Keys) > MaxKeys || s.Threshold < MinKeys || s.Threshold > len(s.Keys) {
+		return fmt.Errorf("secretariat.threshold is %d of %d keys, want at least %d and no more than there are, and at most %d keys", s.Threshold, len(s.Keys), MinKeys, MaxKeys)
+	}
+	for i, k := range s.Keys {
+		if err := checkpoint.CheckEd25519Key(k); err != nil {
+			return fmt.Errorf("secretariat.keys[%d]: %w", i, err)
+		}
+		if i > 0 && bytes.Compare(s.Keys[i-1], k) >= 0 {
+			return errors.New("secretariat.keys must be distinct and in ascending order")
+		}
+		if err := claim(used, k, fmt.Sprintf("secretariat.keys[%d]", i)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r *Root) checkWitnesses(used map[string]string) error {
+	t := &r.Terms
+	if n := len(t.Witnesses); n < MinWitnesses || n > MaxWitnesses || t.Quorum != Quorum(n) {
+		return fmt.Errorf("%d witnesses and a quorum of %d, want %d to %d witnesses and a quorum of more than two thirds of them, here %d", n, t.Quorum, MinWitnesses, MaxWitnesses, Quorum(n))
+	}
+	operators := map[string]bool{}
+	for i, p := range t.Witnesses {
+		w, err := p.read(used)
+		if err != nil {
+			return fmt.Errorf("witnesses[%d]: %w", i, err)
+		}
+		if i > 0 && t.Witnesses[i-1].Member >= p.Member {
+			return errors.New("witnesses must be distinct and in ascending order of members")
+		}
+		if operators[p.Operator] {
+			return fmt.Errorf("two witnesses are run by %s", p.Operator)
+		}
+		operators[p.Operator] = true
+		r.Witnesses = append(r.Witnesses, w)
+	}
+	return nil
+}
+
+func (p Party) read(used map[string]string) (Witness, error) {
+	w := Witness{Party: p}
+	if err := declaration.CheckMemberID(p.Member); err != nil {
+		return w, fmt.Errorf("member: %w", err)
+	}
+	if err := declaration.CheckMemberID(p.Operator); err != nil {
+		return w, fmt.Errorf("operator: %w", err)
+	}
+	if err := checkName(p.Name); err != nil {
+		return w, err
+	}
+	if err := checkURL(p.URL); err != nil {
+		return w, fmt.Errorf("url: %w", err)
+	}
+	for _, k := range []struct {
+		field, text string
+		into        **checkpoint.Verifier
+	}{{"witness", p.Witness, &w.Key}, {"mirror", p.Mirror, &w.MirrorKey}} {
+		v, err := checkpoint.ParseVerifier(k.text)
+		if err != nil {
+			return w, fmt.Errorf("%s: %w", k.field, err)
+		}
+		if v.Key().Type != checkpoint.TypeEd25519Cosignature {
+			return w, fmt.Errorf("%s: %v is no key for cosigning", k.field, v.Key())
+		}
+		if err := claim(used, v.Key().Key, fmt.Sprintf("the %s key of %s", k.field, p.Member)); err != nil {
+			return w, err
+		}
+		*k.into = v
+	}
+	return w, nil
+}
+
+func (h *Head) check() error {
+	if h.Size < 0 || len(h.Root) != sha256.Size {
+		return errors.New("a head has a size and a root of 32 bytes")
+	}
+	return declaration.CheckOrigin(h.Origin)
+}
+
+// checkName refuses what would show as something else: controls, and overrides of direction (T-04).
+func checkName(name string) error {
+	hidden := func(c rune) bool { return !unicode.IsGraphic(c) || unicode.Is(unicode.Bidi_Control, c) }
+	if n := utf8.RuneCountInString(name); n < 1 || n > maxName || strings.ContainsFunc(name, hidden) {
+		return fmt.Errorf("name must have 1 to %d characters and no controls", maxName)
+	}
+	return nil
+}
+
+func checkURL(url string) error {
+	if !strings.HasPrefix(url, "https://") && !strings.HasPrefix(url, "http://") || len(url) > maxURL || strings.HasSuffix(url, "/") ||
+		strings.ContainsFunc(url, func(r rune) bool { return r <= ' ' || r > '~' || r == '?' || r == '#' }) {
+		return fmt.Errorf("want an address like https://log.tsukuba.example, at most %d bytes", maxURL)
+	}
+	return nil
+}

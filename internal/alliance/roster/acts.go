@@ -1,0 +1,333 @@
+package roster
+
+import (
+	"crypto/ed25519"
+	"errors"
+	"fmt"
+	"slices"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+)
+
+// memberKeys is how many of its own keys a member's act needs: one stolen key must decide nothing.
+const memberKeys = 2
+
+// maxOwnStanding is how many bytes a standing has at most after an act that the root holders did not sign.
+const maxOwnStanding = 48 << 10
+
+// ErrTooFew is wrapped where more of those who have a say must sign.
+var ErrTooFew = errors.New("too few have signed")
+
+// judgeAct checks an act by the rules of FORMAT.md and says what it does.
+func (r *Roster) judgeAct(file []byte) (*change, error) {
+	a, err := act.Parse(file)
+	if err != nil {
+		return nil, err
+	}
+	if got, want := a.Message.GetAlliance(), r.Root().Terms.Alliance; got != want {
+		return nil, fmt.Errorf("the act is of the alliance %s, this is %s", got, want)
+	}
+	id := a.Member.ID()
+	m := r.members[id]
+	switch {
+	case a.Kind() == act.Admit && m != nil:
+		return nil, fmt.Errorf("the id %s was used before; a former member returns by RESTORE", id)
+	case a.Kind() != act.Admit && m == nil:
+		return nil, fmt.Errorf("%s is no member", id)
+	case m != nil && a.Previous != m.LastAct && (a.Kind() != act.Remove || !slices.Contains(m.acts, a.Previous)):
+		return nil, fmt.Errorf("the act does not follow the last one about %s: make and sign it anew", id)
+	case m != nil && m.Left && a.Kind() != act.Restore:
+		return nil, fmt.Errorf("%s is no member any more; the root holders can take it back by RESTORE", id)
+	}
+	if err := r.checkSigners(a, m); err != nil {
+		return nil, err
+	}
+	next := &Member{Member: a.Member, LastAct: a.Hash()}
+	if m != nil {
+		next.Stopped, next.Left, next.Doubts, next.Earlier, next.acts = m.Stopped, m.Left, m.Doubts, m.Earlier, m.acts
+	}
+	if err := r.rules(a, m, next); err != nil {
+		return nil, err
+	}
+	holders := r.holders()
+	byHolders := holders.signed(a) >= holders.want
+	if byHolders {
+		next.acts = nil // they take back a REMOVE that they signed before
+	}
+	next.acts = append(slices.Clip(next.acts), a.Hash())
+	if err := r.checkKeys(next.Member, m); err != nil {
+		return nil, err
+	}
+	r.stopKeys(next, m)
+	if !byHolders {
+		if err := checkGrowth(next); err != nil {
+			return nil, err
+		}
+	}
+	return &change{what: act.Word(a.Kind()), member: next}, nil
+}
+
+// checkGrowth bounds what two keys of a member can add to its standing, for every receipt carries that.
+func checkGrowth(m *Member) error {
+	b, err := m.Format()
+	if err == nil && len(b) > maxOwnStanding {
+		err = fmt.Errorf("%s has stopped so many keys that only the root holders can change its entry now", m.ID())
+	}
+	return err
+}
+
+// checkSigners checks that those who have a say in an act have signed it, enough of them, and every new key.
+func (r *Roster) checkSigners(a *act.Act, m *Member) error {
+	var voices []voice
+	var old *act.Member
+	switch a.Kind() {
+	case act.Admit:
+		s := r.Root().Terms.Secretariat
+		voices = []voice{{"the secretariat's keys", toKeys(s.Keys), s.Threshold}}
+	case act.Change, act.Leave:
+		own := voice{"the member's keys (officers' and recovery)", append(m.Officers(), m.Entry.GetRecoveryKey()), memberKeys}
+		voices = []voice{own, r.holders()}
+	default:
+		voices = []voice{r.holders()}
+	}
+	if m != nil {
+		old = m.Member
+	}
+	if a.Kind() == act.Remove {
+		old = a.Member // the entry in it changes nothing, so no key is new
+	}
+	var may []ed25519.PublicKey
+	for _, k := range a.Member.NewKeys(old) {
+		if k.Ed25519() {
+			may = append(may, k.Raw)
+		}
+	}
+	for _, v := range voices {
+		may = append(may, v.keys...)
+	}
+	if err := a.Verify(may...); err != nil {
+		return err
+	}
+	if err := a.VerifyPossession(old); err != nil {
+		return err
+	}
+	var errs []error
+	for _, v := range voices {
+		n := v.signed(a)
+		if n >= v.want {
+			return nil
+		}
+		errs = append(errs, fmt.Errorf("%w: %d of %s, want %d", ErrTooFew, n, v.who, v.want))
+	}
+	return errors.Join(errs...)
+}
+
+// voice is a group of keys that decide together.
+type voice struct {
+	who  string
+	keys []ed25519.PublicKey
+	want int
+}
+
+func (r *Roster) holders() voice { return voice{"the root keys", r.Root().Keys, r.Root().Threshold} }
+
+// signed counts the keys that are among the signers.
+func (v voice) signed(a *act.Act) (n int) {
+	for _, k := range v.keys {
+		if a.SignedBy(k) {
+			n++
+		}
+	}
+	return n
+}
+
+func toKeys(raw [][]byte) []ed25519.PublicKey {
+	out := make([]ed25519.PublicKey, len(raw))
+	for i, k := range raw {
+		out[i] = k
+	}
+	return out
+}
+
+// rules checks what an act of each kind may change, and does what is more than another entry.
+func (r *Roster) rules(a *act.Act, m, next *Member) error {
+	switch a.Kind() {
+	case act.Admit:
+		return r.admit(a.Member)
+	case act.Leave:
+		next.Left = true
+		if !a.Member.Equal(m.Member) {
+			return errors.New("an act that ends a membership changes nothing else of the entry")
+		}
+		return nil
+	case act.Remove:
+		// The root holders sign for days. What the member has changed since they began stays changed, and does not save it.
+		next.Left, next.Member = true, m.Member
+		return nil
+	case act.Restore:
+		if err := r.restore(a, m, next); err != nil {
+			return err
+		}
+	case act.Move:
+		return r.move(a, m, next)
+	}
+	return unchanged(m.Member, a.Member, "id", "kind", "country", "origin")
+}
+
+func (r *Roster) admit(m *act.Member) error {
+	if other, ok := r.skeletons[act.Skeleton(m.ID())]; ok {
+		return fmt.Errorf("the id %s can be taken for %s", m.ID(), other)
+	}
+	if _, ok := r.origins[m.Origin()]; ok {
+		return fmt.Errorf("the origin %s was used before", m.Origin())
+	}
+	if w := r.Root().Witness(m.ID()); w != nil {
+		return matches(w, m)
+	}
+	return nil
+}
+
+// restore takes a former member back, and settles proofs whose keys are gone.
+func (r *Roster) restore(a *act.Act, m, next *Member) error {
+	if !m.Left && len(a.Message.GetSettled()) == 0 {
+		return fmt.Errorf("%s is a member, and the act settles nothing", m.ID())
+	}
+	next.Left, next.Doubts = false, nil
+	left := len(a.Message.GetSettled())
+	for _, d := range m.Doubts {
+		if !slices.ContainsFunc(a.Message.GetSettled(), func(h []byte) bool { return [32]byte(h) == d.Proof }) {
+			next.Doubts = append(next.Doubts, d)
+			continue
+		}
+		left--
+		if slices.ContainsFunc(a.Member.Keys(), func(k act.Key) bool { return string(k.Raw) == string(d.Key.Key) }) {
+			return fmt.Errorf("the proof %x accuses %v, which %s still uses: change the key first", d.Proof[:8], d.Key, m.ID())
+		}
+		if r.witness(d.Key) != nil {
+			return fmt.Errorf("the proof %x accuses %v, which root.json still names: replace the witness first", d.Proof[:8], d.Key)
+		}
+	}
+	if left > 0 {
+		return fmt.Errorf("the act settles %d proofs that are not open against %s", left, m.ID())
+	}
+	return nil
+}
+
+// move lets the member's log go on under another origin, with keys of its own.
+func (r *Roster) move(a *act.Act, m, next *Member) error {
+	if err := unchanged(m.Member, a.Member, "id", "kind", "country"); err != nil {
+		return err
+	}
+	if _, ok := r.origins[a.Member.Origin()]; ok {
+		return fmt.Errorf("the origin %s was used before", a.Member.Origin())
+	}
+	if string(a.Member.Log[0].Key) == string(m.Log[0].Key) {
+		return errors.New("a log that moves needs new keys: the old ones may have signed two histories")
+	}
+	next.Earlier = slices.Clone(m.Earlier)
+	last := len(next.Earlier) - 1
+	if last < 0 || next.Earlier[last].End != nil { // otherwise the log has not started yet, and the new one takes its place
+		next.Earlier = append(next.Earlier, Earlier{Origin: m.Origin(), at: r.Size()})
+		last++
+	}
+	return m.nameEnd(&next.Earlier[last], a.Message.GetEnd())
+}
+
+// nameEnd notes where a log ends that the root holders move. They must say it where it showed two histories. It ends behind all that was
+// final by END.
+func (m *Member) nameEnd(of *Earlier, end *registryv1.LogHead) error {
+	if end == nil {
+		if slices.ContainsFunc(m.Doubts, func(d Doubt) bool { return d.Key.Name == of.Origin }) {
+			return fmt.Errorf("there is a proof that %s showed two histories: the act must name the head at which it ends", of.Origin)
+		}
+		return nil
+	}
+	if end.GetOrigin() != of.Origin {
+		return fmt.Errorf("end is of %s, and the log whose end is to be named is %s", end.GetOrigin(), of.Origin)
+	}
+	least := uint64(0)
+	for _, s := range m.Stopped {
+		if s.End != nil {
+			least = max(least, *s.End)
+		}
+	}
+	for _, e := range m.Earlier {
+		if e.End != nil {
+			least = max(least, e.End.Size)
+		}
+	}
+	if end.GetSize() < least {
+		return fmt.Errorf("%s can't end at size %d: size %d was final when a key ended there", of.Origin, end.GetSize(), least)
+	}
+	of.End = &End{end.GetSize(), proof.Hash(end.GetRoot())}
+	return nil
+}
+
+// unchanged refuses an entry that changes one of these fields.
+func unchanged(old, now *act.Member, fields ...string) error {
+	a, b := old.Entry.ProtoReflect(), now.Entry.ProtoReflect()
+	for _, f := range fields {
+		d := a.Descriptor().Fields().ByName(protoreflect.Name(f))
+		if !a.Get(d).Equal(b.Get(d)) {
+			return fmt.Errorf("this act can't change %s of %s", f, old.ID())
+		}
+	}
+	return nil
+}
+
+// checkKeys refuses keys that were ever used before, but for those that root.json has reserved for the member (T-06).
+func (r *Roster) checkKeys(now *act.Member, m *Member) error {
+	var old *act.Member
+	if m != nil {
+		old = m.Member
+	}
+	logs := 0
+	for _, k := range now.NewKeys(old) {
+		if was := r.claimed(k.Raw); was != "" && (m != nil || was != use(k.Role, now.ID())) {
+			return fmt.Errorf("the new %s key with the id %s is %s already, or was", k.Role, declaration.KeyIDOf(k.Raw), was)
+		}
+		if k.Role == act.RoleLog {
+			logs++
+		}
+	}
+	if logs == 1 {
+		return errors.New("the two log keys are changed together")
+	}
+	return nil
+}
+
+// stopKeys notes which officers' and log keys the new entry lacks. Where they end, an END says.
+func (r *Roster) stopKeys(next, m *Member) {
+	if m == nil {
+		return
+	}
+	next.Stopped = slices.Clone(next.Stopped)
+	for _, key := range m.Officers() {
+		if !next.Has(act.Key{Role: act.RolePublisher, Raw: key}) {
+			next.Stopped = append(next.Stopped, Stopped{Officer: key, at: r.Size()})
+		}
+	}
+	if !next.Log[0].Equal(m.Log[0]) {
+		next.Stopped = append(next.Stopped, Stopped{Log: &m.Log, at: r.Size()})
+	}
+	if n := len(next.Earlier); n > 0 && next.Earlier[n-1].End != nil {
+		endLog(next.Stopped, next.Earlier[n-1].Origin, next.Earlier[n-1].End.Size)
+	}
+	if next.Origin() != m.Origin() && next.From(next.Origin()).Origin != m.Origin() { // the log of now never began
+		endLog(next.Stopped, m.Origin(), 0)
+	}
+}
+
+// endLog ends all keys of a log that wait for it.
+func endLog(stopped []Stopped, origin string, size uint64) {
+	for i := range stopped {
+		if s := &stopped[i]; s.End == nil && s.Log != nil && s.Log[0].Name == origin {
+			s.End = &size
+		}
+	}
+}

@@ -1,0 +1,131 @@
+package roster
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+)
+
+// judgeHead takes a final head: of the registry it is an anchor, of a member's log an END.
+func (r *Roster) judgeHead(note []byte) (*change, error) {
+	head, err := checkpoint.Unverified(note)
+	if err != nil {
+		return nil, fmt.Errorf("the file is no act, root.json, proof or signed head: %w", err)
+	}
+	if head.Origin == r.Root().Terms.Registry.Origin {
+		return r.judgeAnchor(note, head)
+	}
+	return r.judgeEnd(note, head)
+}
+
+// judgeAnchor checks an anchor: a final head of this very registry, newer than the last anchor.
+func (r *Roster) judgeAnchor(note []byte, head checkpoint.Checkpoint) (*change, error) {
+	own, ok := r.RootAt(head.Size)
+	if !ok || own != head.Root {
+		return nil, fmt.Errorf("the anchor has the root %v at size %d, which this registry has not", head.Root, head.Size)
+	}
+	if last, ok := r.clock.Last(); ok && head.Size <= last.Index {
+		return nil, logtime.ErrOldHead
+	}
+	log, err := act.Verifiers(r.Root().Log[0])
+	if err != nil {
+		return nil, err
+	}
+	f, err := r.Root().Final(note, log)
+	if err != nil {
+		return nil, fmt.Errorf("the anchor: %w", err)
+	}
+	return &change{what: "anchor", anchor: f}, nil
+}
+
+// judgeEnd lets stopped keys of a member end, and logs that moved. The head must be signed after an anchor that covers the stop,
+// by a quorum that signed both: so no larger head was final before the stop, and the end never reaches back (FORMAT.md, "Order").
+func (r *Roster) judgeEnd(note []byte, head checkpoint.Checkpoint) (*change, error) {
+	m := r.ByOrigin(head.Origin)
+	if m == nil {
+		return nil, fmt.Errorf("the head is of %s, which is no member's log", head.Origin)
+	}
+	// Former witnesses may have signed this head for a quorum that was larger: only an anchor over the version that brought the
+	// witnesses of now shows that these have taken over.
+	if r.anchor == nil || r.anchor.Head.Size <= r.witnessesAt {
+		return nil, errors.New("a head ends keys only after an anchor by the witnesses of now")
+	}
+	keys, err := m.LogKeys(note)
+	if err != nil {
+		return nil, err
+	}
+	f, err := r.Root().Final(note, keys[:1])
+	if err != nil {
+		return nil, fmt.Errorf("the head: %w", err)
+	}
+	if n := f.SignedAfter(r.anchor, 1); n < r.Root().Terms.Quorum {
+		return nil, fmt.Errorf("%d witnesses signed the head after the registry's last anchor, want %d", n, r.Root().Terms.Quorum)
+	}
+	if from := m.From(head.Origin); from != nil && (from.End == nil || head.Size < from.End.Size) {
+		return nil, fmt.Errorf("%s goes on from %s, and the head does not have all entries of that", head.Origin, from.Origin)
+	}
+	next := *m
+	next.Stopped, next.Earlier = slices.Clone(m.Stopped), slices.Clone(m.Earlier)
+	ended := false
+	covered := func(at uint64) bool { return at < r.anchor.Head.Size }
+	newest := head.Origin == m.Origin() // or the log that the newest one goes on from: no officer has signed anything larger
+	for i := range next.Earlier {
+		if e := &next.Earlier[i]; e.End == nil && covered(e.at) && e.Origin == head.Origin {
+			e.End, ended, newest = &End{head.Size, head.Root}, true, true
+		}
+	}
+	for i := range next.Stopped {
+		s := &next.Stopped[i]
+		if s.End == nil && covered(s.at) && (s.Log == nil && newest || s.Log != nil && s.Log[0].Name == head.Origin) {
+			s.End, ended = &head.Size, true
+		}
+	}
+	if !ended {
+		return nil, fmt.Errorf("no key of %s waits for an end that this head could give", m.ID())
+	}
+	return &change{what: "end", member: &next}, nil
+}
+
+// Anchored reports whether the last anchor is by the witnesses of now, and covers all that a member has stopped: else there can be no END.
+func (r *Roster) Anchored(m *Member) bool {
+	if r.anchor == nil || r.anchor.Head.Size <= r.witnessesAt {
+		return false
+	}
+	late := func(at uint64) bool { return at >= r.anchor.Head.Size }
+	return !slices.ContainsFunc(m.Stopped, func(s Stopped) bool { return s.End == nil && late(s.at) }) &&
+		!slices.ContainsFunc(m.Earlier, func(e Earlier) bool { return e.End == nil && late(e.at) })
+}
+
+// Waiting are the members with keys or logs that were stopped and have no end yet.
+func (r *Roster) Waiting() (out []*Member) {
+	for _, m := range r.Members() {
+		if slices.ContainsFunc(m.Stopped, func(s Stopped) bool { return s.End == nil }) || slices.ContainsFunc(m.Earlier, func(e Earlier) bool { return e.End == nil }) {
+			out = append(out, m)
+		}
+	}
+	return out
+}
+
+// Heartbeat judges an anchor that stands at an index of a member's log: by the version of root.json whose witnesses signed it.
+// That its root is the log's, and that it covers the anchor before, the caller checks (logtime.Clock).
+func (r *Roster) Heartbeat(m *Member, index uint64, note []byte) (logtime.Anchor, error) {
+	keys, err := m.LogKeys(note)
+	if err != nil {
+		return logtime.Anchor{}, err
+	}
+	var f *root.Final
+	for _, v := range slices.Backward(r.roots) {
+		if f, err = v.Final(note, keys[:1]); err == nil {
+			return logtime.Anchor{Index: index, Size: f.Head.Size, Time: f.Time()}, nil
+		}
+		if !errors.Is(err, root.ErrNotFinal) {
+			break
+		}
+	}
+	return logtime.Anchor{}, err
+}

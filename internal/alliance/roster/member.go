@@ -1,0 +1,278 @@
+package roster
+
+import (
+	"crypto/ed25519"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+
+	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/register/canonical"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+)
+
+// Member is the standing of a member: all that the registry says of it. It is not changed.
+type Member struct {
+	*act.Member
+	// Stopped are keys that sign nothing new, the first one first.
+	Stopped []Stopped
+	// Left says that the member has left, or was removed.
+	Left bool
+	// Doubts are proofs of misbehaviour that are not settled.
+	Doubts []Doubt
+	// LastAct is the hash of the last signed act about the member.
+	LastAct act.Hash
+	// Earlier are the logs from which the member's log goes on, the oldest first.
+	Earlier []Earlier
+
+	acts []act.Hash // the last one that the root holders signed, or ADMIT, and those after it
+}
+
+// Stopped is an officer's key or the two keys of a log.
+type Stopped struct {
+	Officer ed25519.PublicKey
+	Log     *[2]checkpoint.VKey
+	// End is where it ends: an officer's key counts for entries below it, log keys for heads up to it. Nil until the registry has
+	// an END: then nothing newer can be told.
+	End *uint64
+
+	at uint64 // size of the registry before the entry that stopped it
+}
+
+// Doubt is a proof that a key of the member signed what contradicts itself.
+type Doubt struct {
+	Proof [sha256.Size]byte
+	Key   checkpoint.VKey
+}
+
+// Earlier is a log whose entries the member's log begins with.
+type Earlier struct {
+	Origin string
+	End    *End // nil until the registry has an END
+
+	at uint64
+}
+
+// End is the head at which a log ended.
+type End struct {
+	Size uint64
+	Root proof.Hash
+}
+
+// InDoubt reports whether there is a proof against the member's log that is not settled: then its witnesses sign no larger head.
+func (m *Member) InDoubt() bool {
+	return slices.ContainsFunc(m.Doubts, func(d Doubt) bool { return d.Key.Name == m.Origin() })
+}
+
+// Ended reports whether a log that the member had has its END: until then its last head is still to be signed.
+func (m *Member) Ended(origin string) bool {
+	return slices.ContainsFunc(m.Earlier, func(e Earlier) bool { return e.Origin == origin && e.End != nil })
+}
+
+// From returns the log from which a log of the member goes on; nil if it began by itself, or is none of the member's.
+func (m *Member) From(origin string) *Earlier {
+	for i := range m.Earlier {
+		if i+1 < len(m.Earlier) && m.Earlier[i+1].Origin == origin || i+1 == len(m.Earlier) && m.Origin() == origin {
+			return &m.Earlier[i]
+		}
+	}
+	return nil
+}
+
+// Publisher finds the officer's key of an id that counts for the entry at an index of the member's log. A key that was stopped
+// and has no end yet still counts: Pending tells.
+func (m *Member) Publisher(id declaration.KeyID, index uint64) (ed25519.PublicKey, bool) {
+	for _, key := range m.Officers() {
+		if declaration.KeyIDOf(key) == id {
+			return key, true
+		}
+	}
+	for _, s := range m.Stopped {
+		if s.Officer != nil && declaration.KeyIDOf(s.Officer) == id {
+			return s.Officer, s.End == nil || index < *s.End
+		}
+	}
+	return nil, false
+}
+
+// Pending reports whether an officer's key was stopped and has no end yet: whether its newest entries count can't be told.
+func (m *Member) Pending(id declaration.KeyID) bool {
+	return slices.ContainsFunc(m.Stopped, func(s Stopped) bool { return s.Officer != nil && s.End == nil && declaration.KeyIDOf(s.Officer) == id })
+}
+
+// Officers are the keys that may sign declarations now, in the order of the entry.
+func (m *Member) Officers() []ed25519.PublicKey {
+	var out []ed25519.PublicKey
+	for _, p := range m.Entry.GetPublishers() {
+		out = append(out, p.GetKey())
+	}
+	return out
+}
+
+// LogKeys returns the keys that must all have signed a checkpoint of one of the member's logs: those of now, or those that were
+// stopped and count for its size. Which of them, the lines of the note say.
+func (m *Member) LogKeys(note []byte) ([]*checkpoint.Verifier, error) {
+	n, err := checkpoint.ParseNote(note)
+	if err != nil {
+		return nil, err
+	}
+	c, err := checkpoint.ParseCheckpoint(n.Text)
+	if err != nil {
+		return nil, err
+	}
+	for _, keys := range m.logKeys(c.Origin, c.Size) {
+		if signed(n, keys[0]) {
+			return act.Verifiers(keys[:]...)
+		}
+	}
+	return nil, fmt.Errorf("%w: no key that %s has for its log signed this head of %s", ErrUnknownKey, m.ID(), c.Origin)
+}
+
+// ErrUnknownKey is wrapped by errors about a head that is signed by no key that counts for it.
+var ErrUnknownKey = errors.New("signed by no key that counts for it")
+
+// signed reports whether a note has a line by a key.
+func signed(n *checkpoint.Note, k checkpoint.VKey) bool {
+	return slices.ContainsFunc(n.Sigs, func(s checkpoint.Signature) bool { return s.Name == k.Name && s.KeyID == k.ID() })
+}
+
+// logKeys are the pairs of keys that count for a head of an origin and size, those of now first.
+func (m *Member) logKeys(origin string, size uint64) (out [][2]checkpoint.VKey) {
+	if m.Origin() == origin {
+		out = append(out, m.Log)
+	}
+	for _, s := range m.Stopped {
+		if s.Log != nil && s.Log[0].Name == origin && (s.End == nil || size <= *s.End) {
+			out = append(out, *s.Log)
+		}
+	}
+	return out
+}
+
+// SigningKeys returns, in pairs, the keys that may sign the next head of a log that the member has, or of one that moved and has no END
+// yet; and keys that were replaced, in whose name the last head is signed anew.
+func (m *Member) SigningKeys(origin string) (now, replaced [][]*checkpoint.Verifier, err error) {
+	var pairs [][2]checkpoint.VKey // the newest one last
+	for _, s := range m.Stopped {
+		if s.Log != nil && s.Log[0].Name == origin && s.End == nil {
+			pairs = append(pairs, *s.Log)
+		}
+	}
+	if m.Origin() == origin {
+		pairs = append(pairs, m.Log)
+	}
+	for _, p := range pairs {
+		v, err := act.Verifiers(p[:]...)
+		if err != nil {
+			return nil, nil, err
+		}
+		replaced = append(replaced, v)
+	}
+	if n := len(replaced); n > 0 {
+		now, replaced = replaced[n-1:], replaced[:n-1]
+	}
+	return now, replaced, nil
+}
+
+// Format returns the standing as canonical JSON: a leaf of the roster's tree.
+func (m *Member) Format() ([]byte, error) {
+	s := &registryv1.Standing{Entry: m.Entry, LastAct: m.LastAct[:]}
+	if m.Left {
+		s.Left = &m.Left
+	}
+	for _, k := range m.Stopped {
+		out := &registryv1.StoppedKey{Officer: k.Officer, End: k.End}
+		if k.Log != nil {
+			out.LogVkeys = []string{checkpoint.FormatVKey(k.Log[0]), checkpoint.FormatVKey(k.Log[1])}
+		}
+		s.Stopped = append(s.Stopped, out)
+	}
+	for _, d := range m.Doubts {
+		vkey := checkpoint.FormatVKey(d.Key)
+		s.Doubts = append(s.Doubts, &registryv1.Doubt{Proof: d.Proof[:], Vkey: &vkey})
+	}
+	for _, e := range m.Earlier {
+		out := &registryv1.EarlierLog{Origin: &e.Origin}
+		if e.End != nil {
+			out.Size, out.Root = &e.End.Size, e.End.Root[:]
+		}
+		s.Earlier = append(s.Earlier, out)
+	}
+	return codec().Marshal(s)
+}
+
+// ParseMember reads a standing. It is as good as the proof that goes with it.
+func ParseMember(b []byte) (*Member, error) {
+	s := &registryv1.Standing{}
+	if err := codec().Unmarshal(b, s); err != nil {
+		return nil, fmt.Errorf("reading a member's standing: %w", err)
+	}
+	m, err := fromStanding(s)
+	if err != nil {
+		return nil, fmt.Errorf("reading a member's standing: %w", err)
+	}
+	return m, nil
+}
+
+func fromStanding(s *registryv1.Standing) (*Member, error) {
+	if s.GetEntry() == nil || len(s.GetLastAct()) != sha256.Size {
+		return nil, errors.New("it has no entry, or no last act")
+	}
+	m := &Member{Left: s.GetLeft(), LastAct: act.Hash(s.GetLastAct())}
+	var err error
+	if m.Member, err = act.NewMember(s.GetEntry()); err != nil {
+		return nil, err
+	}
+	for _, k := range s.GetStopped() {
+		stopped, err := parseStopped(k)
+		if err != nil {
+			return nil, fmt.Errorf("a stopped key: %w", err)
+		}
+		m.Stopped = append(m.Stopped, stopped)
+	}
+	for _, d := range s.GetDoubts() {
+		key, err := checkpoint.ParseVKey(d.GetVkey())
+		if err != nil || len(d.GetProof()) != sha256.Size {
+			return nil, errors.New("a doubt names no proof or no key")
+		}
+		m.Doubts = append(m.Doubts, Doubt{[sha256.Size]byte(d.GetProof()), key})
+	}
+	for _, e := range s.GetEarlier() {
+		out := Earlier{Origin: e.GetOrigin()}
+		if e.Size != nil {
+			if len(e.GetRoot()) != sha256.Size {
+				return nil, errors.New("an earlier log has a size and no root")
+			}
+			out.End = &End{e.GetSize(), proof.Hash(e.GetRoot())}
+		}
+		m.Earlier = append(m.Earlier, out)
+	}
+	return m, nil
+}
+
+func parseStopped(k *registryv1.StoppedKey) (Stopped, error) {
+	out := Stopped{End: k.End}
+	switch {
+	case k.Officer != nil && len(k.GetLogVkeys()) == 0:
+		out.Officer = k.GetOfficer()
+		return out, checkpoint.CheckEd25519Key(k.GetOfficer())
+	case k.Officer == nil && len(k.GetLogVkeys()) == 2:
+		out.Log = &[2]checkpoint.VKey{}
+		for i, text := range k.GetLogVkeys() {
+			var err error
+			if out.Log[i], err = checkpoint.ParseVKey(text); err != nil {
+				return out, err
+			}
+		}
+		return out, nil
+	}
+	return out, errors.New("want an officer's key or two log keys")
+}
+
+// codec is derived from the proto once. A proto that has no single encoding fails the first test.
+var codec = sync.OnceValue(func() *canonical.Codec { return canonical.MustCodec(&registryv1.Standing{}) })

@@ -1,0 +1,383 @@
+package roster
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/entry"
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+)
+
+// Roster is the state of an alliance at a size of its registry. The zero value is that of an empty registry. It is not safe for
+// concurrent use while Apply runs.
+type Roster struct {
+	roots []*root.Root // all versions, the first one first
+
+	tree   proof.Range
+	leaves []proof.Hash // by index
+	heads  []proof.Hash // roots of the tree by size, from 1
+	last   []byte       // the newest entry
+
+	members map[string]*Member // by id; never changed, only replaced
+	ids     []string           // in ascending order: the places in the roster's tree
+	hashes  []proof.Hash       // of the members' standings, by place
+	hash    proof.Hash         // of the roster's tree
+
+	keys      map[string]string // raw key to what it is or was, in words: no key is ever used for anything else
+	skeletons map[string]string // act.Skeleton to id
+	origins   map[string]string // origin to the member that has or had it; empty for the registry's
+	since     map[string]int64  // origin to the version of root.json in force when it came in
+
+	anchor *root.Final // the newest anchor
+	clock  logtime.Clock
+	// witnessesAt is the index of the version of root.json that brought the witnesses of now.
+	witnessesAt uint64
+}
+
+// Event says what an entry did.
+type Event struct {
+	// What is "root", "anchor", "end", "proof", or the word of an act (act.Word).
+	What string
+	// Member is the id of the member that changed; empty if none did.
+	Member string
+}
+
+// change is what an entry does, before it is done.
+type change struct {
+	what   string
+	root   *root.Root
+	anchor *root.Final
+	member *Member
+}
+
+// Apply takes the registry's next entry with its file. An error says which rule the entry breaks, and leaves the roster as it was.
+func (r *Roster) Apply(b, file []byte) (Event, error) {
+	e, err := entry.ParseRegistry(b)
+	if err != nil {
+		return Event{}, err
+	}
+	if sha256.Sum256(file) != e.File {
+		return Event{}, errors.New("the file is not the one that the entry names")
+	}
+	c, err := r.judge(file)
+	if err != nil {
+		return Event{}, err
+	}
+	hashes, hash, err := r.after(c)
+	if err != nil {
+		return Event{}, err
+	}
+	if hash != e.Roster {
+		return Event{}, fmt.Errorf("the entry says that the roster has the hash %v after it, computed %v", e.Roster, hash)
+	}
+	r.commit(c, hashes, hash)
+	r.append(b)
+	return c.event(), nil
+}
+
+// Entry returns the entry by which a file comes into the registry next. An error says which rule that would break.
+func (r *Roster) Entry(file []byte) ([]byte, Event, error) {
+	c, err := r.judge(file)
+	if err != nil {
+		return nil, Event{}, err
+	}
+	_, hash, err := r.after(c)
+	if err != nil {
+		return nil, Event{}, err
+	}
+	return (&entry.Registry{File: sha256.Sum256(file), Roster: hash}).Format(), c.event(), nil
+}
+
+// judge says what a file does as the next one. Files tell what they are by how they begin.
+func (r *Roster) judge(file []byte) (*change, error) {
+	switch {
+	case bytes.HasPrefix(file, []byte(`{"signatures":`)):
+		return r.judgeRoot(file)
+	case len(r.roots) == 0:
+		return nil, errors.New("the registry begins with version 1 of root.json")
+	case bytes.HasPrefix(file, []byte("{")):
+		return r.judgeAct(file)
+	case bytes.HasPrefix(file, []byte("cityproof/evidence/")):
+		return r.judgeProof(file)
+	}
+	return r.judgeHead(file)
+}
+
+func (c *change) event() Event {
+	e := Event{What: c.what}
+	if c.member != nil {
+		e.Member = c.member.ID()
+	}
+	return e
+}
+
+// after computes the roster's tree as it is after a change.
+func (r *Roster) after(c *change) ([]proof.Hash, proof.Hash, error) {
+	if c.member == nil {
+		if len(r.ids) == 0 {
+			return nil, proof.EmptyRoot(), nil
+		}
+		return r.hashes, r.hash, nil
+	}
+	standing, err := c.member.Format()
+	if err != nil {
+		return nil, proof.Hash{}, err
+	}
+	hashes := slices.Clone(r.hashes)
+	i, known := slices.BinarySearch(r.ids, c.member.ID())
+	if !known {
+		hashes = slices.Insert(hashes, i, proof.Hash{})
+	}
+	hashes[i] = proof.LeafHash(standing)
+	var tree proof.Range
+	for _, h := range hashes {
+		tree.Append(h)
+	}
+	return hashes, tree.Root(), nil
+}
+
+func (r *Roster) commit(c *change, hashes []proof.Hash, hash proof.Hash) {
+	if r.members == nil {
+		r.members, r.keys, r.skeletons, r.origins = map[string]*Member{}, map[string]string{}, map[string]string{}, map[string]string{}
+		r.since = map[string]int64{}
+	}
+	r.hashes, r.hash = hashes, hash
+	if c.root != nil {
+		r.roots = append(slices.Clip(r.roots), c.root)
+		for key, what := range keysOfRoot(c.root) {
+			if r.claimed([]byte(key)) == "" {
+				r.keys[key] = what
+			}
+		}
+		r.claimOrigin(c.root.Terms.Registry.Origin, "")
+		if c.root.Terms.WitnessesSince == c.root.Version {
+			r.witnessesAt = r.Size()
+		}
+	}
+	if c.anchor != nil {
+		r.anchor = c.anchor
+		// judgeHead has checked what the clock would refuse.
+		_ = r.clock.Add(logtime.Anchor{Index: r.Size(), Size: c.anchor.Head.Size, Time: c.anchor.Time()})
+	}
+	if m := c.member; m != nil {
+		id := m.ID()
+		if i, known := slices.BinarySearch(r.ids, id); !known {
+			r.ids = slices.Insert(slices.Clone(r.ids), i, id)
+		}
+		r.members[id] = m
+		r.skeletons[act.Skeleton(id)] = id
+		r.claimOrigin(m.Origin(), id)
+		for _, k := range m.Keys() {
+			r.keys[string(k.Raw)] = use(k.Role, id)
+		}
+	}
+}
+
+func (r *Roster) claimOrigin(origin, id string) {
+	if _, known := r.origins[origin]; !known {
+		r.since[origin] = r.Root().Version
+	}
+	r.origins[origin] = id
+}
+
+func (r *Roster) append(b []byte) {
+	leaf := proof.LeafHash(b)
+	r.tree.Append(leaf)
+	r.leaves, r.heads, r.last = append(r.leaves, leaf), append(r.heads, r.tree.Root()), b
+}
+
+// Clone returns a roster that shares nothing with r that Apply changes. What was cloned may be read while r goes on.
+func (r *Roster) Clone() *Roster {
+	c := *r
+	c.tree = r.tree.Clone()
+	c.leaves, c.heads = slices.Clip(r.leaves), slices.Clip(r.heads) // only ever appended to
+	c.members, c.keys, c.skeletons, c.origins = maps.Clone(r.members), maps.Clone(r.keys), maps.Clone(r.skeletons), maps.Clone(r.origins)
+	c.since = maps.Clone(r.since)
+	c.clock = r.clock.Clone()
+	return &c
+}
+
+// Size is the number of entries that were applied.
+func (r *Roster) Size() uint64 { return r.tree.Size() }
+
+// TreeRoot is the registry's root at Size, computed from the entries.
+func (r *Roster) TreeRoot() proof.Hash { return r.tree.Root() }
+
+// Tree is the registry's tree, to be grown further by whoever asks.
+func (r *Roster) Tree() proof.Range { return r.tree.Clone() }
+
+// RootAt returns the registry's root at a size; ok is false for one above Size.
+func (r *Roster) RootAt(size uint64) (hash proof.Hash, ok bool) {
+	switch {
+	case size == 0:
+		return proof.EmptyRoot(), true
+	case size > uint64(len(r.heads)):
+		return proof.Hash{}, false
+	}
+	return r.heads[size-1], true
+}
+
+// Root is the newest version of root.json in the registry; nil while that is empty.
+func (r *Roster) Root() *root.Root {
+	if len(r.roots) == 0 {
+		return nil
+	}
+	return r.roots[len(r.roots)-1]
+}
+
+// Roots are all versions of root.json in the registry, the first one first. They are not changed.
+func (r *Roster) Roots() []*root.Root { return r.roots }
+
+// Clock is registry time: what its anchors say.
+func (r *Roster) Clock() logtime.Clock { return r.clock }
+
+// Anchor is the newest anchor; nil before the first.
+func (r *Roster) Anchor() *root.Final { return r.anchor }
+
+// Members returns all members that ever were, by id.
+func (r *Roster) Members() []*Member {
+	out := make([]*Member, len(r.ids))
+	for i, id := range r.ids {
+		out[i] = r.members[id]
+	}
+	return out
+}
+
+// Member returns a member by id, or nil.
+func (r *Roster) Member(id string) *Member { return r.members[id] }
+
+// ByOrigin returns the member whose log has or had this origin, or nil.
+func (r *Roster) ByOrigin(origin string) *Member { return r.members[r.origins[origin]] }
+
+// Proof proves the standing of a member to whoever has a final head of the registry and its last entry.
+type Proof struct {
+	Standing       []byte
+	Place, Members uint64
+	Path           []proof.Hash
+}
+
+// Prove proves the standing of a member; nil if there is none with this id.
+func (r *Roster) Prove(id string) *Proof {
+	i, known := slices.BinarySearch(r.ids, id)
+	if !known {
+		return nil
+	}
+	standing, err := r.members[id].Format()
+	if err != nil {
+		panic(fmt.Sprintf("roster: a standing that is in the tree has no bytes: %v", err))
+	}
+	return &Proof{Standing: standing, Place: uint64(i), Members: uint64(len(r.ids)), Path: proof.InclusionPath(r.hashes, i)} //nolint:gosec // a place in a slice
+}
+
+// Last returns the newest entry with its inclusion proof in the tree of Size.
+func (r *Roster) Last() (entry []byte, path []proof.Hash) {
+	return r.last, proof.InclusionPath(r.leaves, len(r.leaves)-1)
+}
+
+// Leaves are the leaf hashes of the registry, by index. They are not changed.
+func (r *Roster) Leaves() []proof.Hash { return r.leaves }
+
+// use says what a key is for.
+func use(role act.Role, id string) string { return fmt.Sprintf("the %s key of %s", role, id) }
+
+// claimed says what a key of somebody is; "" if nobody ever had it.
+func (r *Roster) claimed(key []byte) string { return r.keys[string(key)] }
+
+const registrysKey = "a key of the registry"
+
+// keysOfRoot are the keys that a version of root.json names, with what they are for.
+func keysOfRoot(v *root.Root) map[string]string {
+	out := map[string]string{}
+	for _, k := range v.Keys {
+		out[string(k)] = "a root key"
+	}
+	for _, k := range v.Terms.Secretariat.Keys {
+		out[string(k)] = "a key of the secretariat"
+	}
+	for _, k := range v.Log {
+		out[string(k.Key)] = registrysKey
+	}
+	for _, w := range v.Witnesses {
+		out[string(w.Key.Key().Key)] = use(act.RoleWitness, w.Member)
+		out[string(w.MirrorKey.Key().Key)] = use(act.RoleMirror, w.Member)
+	}
+	return out
+}
+
+// judgeRoot takes the first version of root.json, or the one after the newest.
+func (r *Roster) judgeRoot(file []byte) (*change, error) {
+	next, err := root.Parse(file)
+	if err != nil {
+		return nil, err
+	}
+	if len(r.roots) == 0 {
+		if next.Version != 1 {
+			return nil, fmt.Errorf("the registry begins with version 1 of root.json, not %d", next.Version)
+		}
+		return &change{what: "root", root: next}, next.Verify()
+	}
+	if err := r.Root().VerifyNext(next); err != nil {
+		return nil, err
+	}
+	if !next.Follows(r.Root()) {
+		return nil, fmt.Errorf("it follows another version %d than the registry has, whose fingerprint is %s", r.Root().Version, r.Root().ID)
+	}
+	if err := r.CheckVersion(next); err != nil {
+		return nil, err
+	}
+	return &change{what: "root", root: next}, nil
+}
+
+// CheckVersion checks a next version of root.json by all that the registry knows: for whoever writes it, and whatever its signatures
+// and root.Root.CheckNext say.
+func (r *Roster) CheckVersion(next *root.Root) error {
+	if origin := next.Terms.Registry.Origin; origin != r.Root().Terms.Registry.Origin {
+		if _, ok := r.origins[origin]; ok {
+			return fmt.Errorf("the origin %s was used before", origin)
+		}
+	}
+	if err := root.CheckWitnesses(r.roots, next); err != nil {
+		return err
+	}
+	return r.checkKeysOfRoot(next)
+}
+
+// checkKeysOfRoot checks that the witnesses of the next version have keys that were theirs in the registry, and that no other key
+// of it had another use in an earlier version.
+//
+// No act of a member can make a version invalid that was valid when its holders signed it. Old witnesses sign nothing more once
+// they are shown a new version: if that could not come in, the alliance would stand still. So a witness may have changed its keys
+// or left since, and a key of the version may be a member's: the next version can answer that.
+func (r *Roster) checkKeysOfRoot(next *root.Root) error {
+	now := keysOfRoot(next)
+	for _, v := range r.roots {
+		for key, was := range keysOfRoot(v) {
+			if what := now[key]; what != "" && what != was {
+				return fmt.Errorf("%s in it is %s, or was", what, was)
+			}
+		}
+	}
+	for _, w := range next.Witnesses {
+		for role, key := range map[act.Role][]byte{act.RoleWitness: w.Key.Key().Key, act.RoleMirror: w.MirrorKey.Key().Key} {
+			if r.claimed(key) != use(role, w.Member) {
+				return fmt.Errorf("the %s key of the witness %s in it was never in that member's entry", role, w.Member)
+			}
+		}
+	}
+	return nil
+}
+
+// matches checks that a witness comes into the registry with what root.json says of it.
+func matches(w *root.Witness, m *act.Member) error {
+	if w.Operator != m.Entry.GetOperator() || !w.Key.Key().Equal(m.Witness) || !w.MirrorKey.Key().Equal(m.Mirror) {
+		return fmt.Errorf("the operator or a key of the witness %s is another in its entry than in root.json", w.Member)
+	}
+	return nil
+}

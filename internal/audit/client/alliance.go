@@ -1,0 +1,145 @@
+package client
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/alliance/authority"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+)
+
+// Final is the newest final head of a log with what proves the city's keys. Nothing in it is verified.
+type Final struct {
+	// Checkpoint is the head, signed by the log and a quorum of the witnesses.
+	Checkpoint []byte
+	// Authority proves whose log it is; nil of the registry, which root.json names.
+	Authority *authority.Authority
+}
+
+// finalJSON is how a node tells it.
+type finalJSON struct {
+	Checkpoint string          `json:"checkpoint"`
+	Authority  json.RawMessage `json:"authority,omitempty"`
+}
+
+// Format writes it as a node tells it.
+func (f *Final) Format() ([]byte, error) {
+	out := finalJSON{Checkpoint: string(f.Checkpoint)}
+	if f.Authority != nil {
+		b, err := f.Authority.Format()
+		if err != nil {
+			return nil, err
+		}
+		out.Authority = b
+	}
+	var b bytes.Buffer
+	e := json.NewEncoder(&b)
+	e.SetEscapeHTML(false) // the authority has one encoding
+	err := e.Encode(out)
+	return b.Bytes(), err
+}
+
+// FinalPath is where a node tells the newest final head of a log, below its address.
+func FinalPath(origin string) string { return fmt.Sprintf("final/%x", sha256.Sum256([]byte(origin))) }
+
+// GetFinal asks any node of an alliance for the newest final head of a log.
+func GetFinal(ctx context.Context, node Getter, origin string) (*Final, error) {
+	b, err := node.Get(ctx, FinalPath(origin), checkpoint.MaxNoteSize+2*authority.MaxSize)
+	if err != nil {
+		return nil, err
+	}
+	var in finalJSON
+	if err := json.Unmarshal(b, &in); err != nil {
+		return nil, fmt.Errorf("the final head that %s tells: %w", node, err)
+	}
+	out := &Final{Checkpoint: []byte(in.Checkpoint)}
+	if in.Authority != nil {
+		if out.Authority, err = authority.Parse(in.Authority); err != nil {
+			return nil, fmt.Errorf("the final head that %s tells: %w", node, err)
+		}
+	}
+	return out, nil
+}
+
+// RootPath is where a node serves a version of root.json, below its address; 0 is the newest that it knows.
+func RootPath(version int64) string {
+	if version == 0 {
+		return "root.json"
+	}
+	return fmt.Sprintf("roots/%d.json", version)
+}
+
+// GetRoot asks a node for a version of root.json: its form is checked, its signatures are not.
+func GetRoot(ctx context.Context, node Getter, version int64) (*root.Root, error) {
+	b, err := node.Get(ctx, RootPath(version), root.MaxFile)
+	if err != nil {
+		return nil, err
+	}
+	r, err := root.Parse(b)
+	if err == nil && version != 0 && r.Version != version {
+		err = fmt.Errorf("it is version %d", r.Version)
+	}
+	if err != nil {
+		return nil, &DamagedError{From: node.String(), Path: RootPath(version), Err: err}
+	}
+	return r, nil
+}
+
+// RefusedError is the registry's word why a file breaks a rule.
+type RefusedError struct{ Reason string }
+
+func (e *RefusedError) Error() string { return "the registry refuses it: " + e.Reason }
+
+// Submitted is what a registry says of a file that it took.
+type Submitted struct {
+	Index  uint64 `json:"index"`            // of the entry
+	What   string `json:"what"`             // roster.Event
+	Member string `json:"member,omitempty"` // whose standing changed
+}
+
+// Submit sends a file to a registry, whose address root.json names: an act, a proof of misbehaviour, a final head or a version of
+// root.json. When it returns, the entry is signed by the registry; the witnesses' word comes a moment later. Errors: *RefusedError,
+// or what kept the answer away.
+func Submit(ctx context.Context, registry *Web, file []byte) (*Submitted, error) {
+	ctx, cancel := context.WithTimeout(ctx, registry.opts.Timeout)
+	defer cancel()
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, registry.base+"/submit", bytes.NewReader(file))
+	if err != nil {
+		return nil, fmt.Errorf("submitting to %s: %w", registry, err)
+	}
+	req.Header.Set("Content-Type", "application/octet-stream")
+	resp, err := registry.client.Do(req)
+	if err != nil {
+		return nil, fmt.Errorf("submitting to %s: %w", registry, err)
+	}
+	defer resp.Body.Close()
+	answer, err := io.ReadAll(io.LimitReader(resp.Body, 64<<10))
+	if err != nil {
+		return nil, fmt.Errorf("submitting to %s: %w", registry, err)
+	}
+	switch resp.StatusCode {
+	case http.StatusOK:
+		out := &Submitted{}
+		if err := json.Unmarshal(answer, out); err != nil {
+			return nil, fmt.Errorf("submitting to %s: its answer: %w", registry, err)
+		}
+		return out, nil
+	case http.StatusUnprocessableEntity:
+		return nil, &RefusedError{printable(strings.TrimSpace(string(answer)))}
+	}
+	return nil, fmt.Errorf("submitting to %s: it answers %d: %s", registry, resp.StatusCode, printable(strings.TrimSpace(string(answer))))
+}
+
+// IsNotFound reports whether a server answered that it has no such file.
+func IsNotFound(err error) bool {
+	var missing *NotFoundError
+	return errors.As(err, &missing)
+}

@@ -1,0 +1,87 @@
+package client
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"io/fs"
+	"net"
+
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+)
+
+// NodesFor returns the addresses of the nodes that show a log of an alliance: its own, then the witnesses', which mirror every log.
+// The registry's own is v.Terms.Registry.URL.
+func NodesFor(v *root.Root, own string) []string {
+	out := []string{own}
+	for _, w := range v.Witnesses {
+		if w.URL != own {
+			out = append(out, w.URL)
+		}
+	}
+	return out
+}
+
+// LogAt opens a log at a node, or in a folder that is laid out like one: the node's mirror of it, or the node's own log. It also
+// returns the newest head that is shown there. Nothing is verified. Errors: *NotFoundError if the node has no such log, else as of
+// Getter.Get.
+func LogAt(ctx context.Context, open func(base string) (Getter, error), node, origin string) (*LogReader, []byte, error) {
+	for _, at := range []string{MirrorURL(node, origin), node + "/log"} {
+		get, err := open(at)
+		if errors.Is(err, fs.ErrNotExist) {
+			continue
+		}
+		if err != nil {
+			return nil, nil, err
+		}
+		log := NewLogReader(get)
+		note, err := log.Checkpoint(ctx)
+		if IsNotFound(err) {
+			continue
+		}
+		if err != nil {
+			return nil, nil, err
+		}
+		head, err := checkpoint.Unverified(note)
+		if err != nil {
+			return nil, nil, &DamagedError{From: log.String(), Path: "checkpoint", Err: err}
+		}
+		if head.Origin == origin {
+			return log, note, nil
+		}
+	}
+	return nil, nil, &NotFoundError{From: node, Path: "copy of " + origin}
+}
+
+// IsAway reports whether an error says that a server was not reached, or is too slow, and not what it answered.
+func IsAway(err error) bool {
+	var unreached net.Error
+	return errors.As(err, &unreached)
+}
+
+// RegistryReader reads an alliance's registry as package registry asks for it. It gets the files of a whole bundle at once where the
+// server has them so: most entries of a registry are small. It is not safe for concurrent use.
+type RegistryReader struct {
+	*LogReader
+	files map[[sha256.Size]byte][]byte // of the last bundle
+}
+
+// Bundle returns the first width entries of an entry bundle.
+func (r *RegistryReader) Bundle(ctx context.Context, index uint64, width int) ([][]byte, error) {
+	r.files = map[[sha256.Size]byte][]byte{}
+	if files, err := r.Files(ctx, index, width); err == nil {
+		for _, f := range files {
+			r.files[sha256.Sum256(f)] = f
+		}
+	}
+	return r.LogReader.Bundle(ctx, index, width)
+}
+
+// File returns the file of an entry by its SHA-256.
+func (r *RegistryReader) File(ctx context.Context, sum [sha256.Size]byte) ([]byte, error) {
+	if f, ok := r.files[sum]; ok {
+		return f, nil
+	}
+	return r.LogReader.File(ctx, sum)
+}

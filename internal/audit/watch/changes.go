@@ -1,0 +1,57 @@
+package watch
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// changes tells what the registry says since an earlier state.
+func (w *Watcher) changes(before, now *roster.Roster) {
+	for _, v := range now.Roots()[len(before.Roots()):] {
+		w.tell(Event{Kind: Root, Text: fmt.Sprintf("version %d of root.json, with the fingerprint %s: %d witnesses, %d of which must sign", v.Version, v.ID, len(v.Witnesses), v.Terms.Quorum)})
+	}
+	for _, m := range now.Members() {
+		if what := difference(before.Member(m.ID()), m); len(what) > 0 {
+			w.tell(Event{City: m.ID(), Kind: Member, Text: "the registry: " + strings.Join(what, "; ")})
+		}
+	}
+}
+
+// difference says what is new about a member; was is nil of a new one.
+func difference(was, now *roster.Member) (out []string) {
+	if was == now {
+		return nil
+	}
+	if was == nil {
+		return []string{"it is admitted"}
+	}
+	if was.Left != now.Left {
+		out = append(out, map[bool]string{true: "it has left the alliance, or was removed", false: "it is a member again"}[now.Left])
+	}
+	if was.Origin() != now.Origin() {
+		out = append(out, fmt.Sprintf("its log goes on as %s", now.Origin()))
+	}
+	for _, k := range now.NewKeys(was.Member) {
+		if k.Ed25519() { // a log's other key comes with it
+			out = append(out, fmt.Sprintf("a new %s key, %s", k.Role, declaration.KeyIDOf(k.Raw)))
+		}
+	}
+	for _, k := range was.NewKeys(now.Member) {
+		if k.Ed25519() {
+			out = append(out, fmt.Sprintf("the %s key %s was stopped", k.Role, declaration.KeyIDOf(k.Raw)))
+		}
+	}
+	switch {
+	case len(now.Doubts) > len(was.Doubts):
+		out = append(out, fmt.Sprintf("there is a proof against its key %v", now.Doubts[len(now.Doubts)-1].Key))
+	case len(now.Doubts) < len(was.Doubts):
+		out = append(out, "proofs against it are settled")
+	}
+	if len(out) == 0 && !was.Equal(now.Member) {
+		out = append(out, "its entry has changed")
+	}
+	return out
+}

@@ -1,0 +1,161 @@
+package watch
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+
+	"github.com/cityproof/cityproof/internal/alliance/evidence"
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/audit"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// city is one member's log as it is followed. Its methods are called one at a time.
+type city struct {
+	w    *Watcher
+	id   string
+	away bool // its own node
+	turn int  // which other node is asked next
+
+	origin string // of the log; another one begins anew
+	live   *audit.Live
+	bodies map[declaration.Subject]bodyRef
+	begun  bool // what the log held at first was read: the rest is news
+	told   bool // how it is was told
+	light  logtime.Light
+}
+
+// bodyRef is what a statement says of its body.
+type bodyRef struct {
+	sum  [sha256.Size]byte
+	size uint32
+}
+
+// city returns a member's state.
+func (w *Watcher) city(id string) *city {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.cities[id] == nil {
+		w.cities[id] = &city{w: w, id: id}
+	}
+	return w.cities[id]
+}
+
+func (c *city) tell(e Event) {
+	e.City = c.id
+	c.w.tell(e)
+}
+
+// look takes one city's news.
+func (c *city) look(ctx context.Context) {
+	r := c.w.follower.Roster()
+	m := r.Member(c.id)
+	if c.origin != m.Origin() {
+		c.origin, c.live, c.bodies, c.begun, c.told = m.Origin(), audit.NewLive(), map[declaration.Subject]bodyRef{}, false, false
+	}
+	patience := c.w.opts.Patience
+	if !c.begun {
+		patience *= 20 // all that was ever written is read
+	}
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	own := m.Entry.GetHttp()
+	answered := c.w.ask(ctx, own, &c.turn, func(ctx context.Context, node string) bool {
+		err := c.read(ctx, r, m, node)
+		if node == own && !errors.Is(err, context.Canceled) {
+			var bad *client.DamagedError
+			c.presence(err != nil && !client.IsNotFound(err) && !errors.As(err, &bad))
+		}
+		return err == nil
+	})
+	if answered {
+		c.sayLag(m)
+	}
+}
+
+// read takes what a node shows of the log. It returns an error if the node does not show the log; of other troubles it tells.
+func (c *city) read(ctx context.Context, r *roster.Roster, m *roster.Member, node string) error {
+	log, _, err := client.LogAt(ctx, c.w.opts.Open, node, c.origin)
+	if err != nil {
+		c.trouble(node, err)
+		return err
+	}
+	get, err := c.w.opts.Open(node)
+	if err != nil {
+		return err
+	}
+	if known, err := client.Evidence(ctx, get); err == nil {
+		for _, k := range known {
+			if e, err := evidence.Parse(k.Evidence); err == nil {
+				c.w.proven(e)
+			}
+		}
+	}
+	final, err := client.GetFinal(ctx, get, c.origin)
+	if err == nil {
+		first := !c.begun
+		err = c.live.Update(ctx, r, m, log, final.Checkpoint, func(e audit.Entry) { c.entry(ctx, log, e, first) })
+		c.begun = c.begun || err == nil
+	}
+	c.trouble(node, err)
+	return nil
+}
+
+// presence tells once that the city's node is away, and once that it is back.
+func (c *city) presence(away bool) {
+	switch {
+	case away == c.away:
+	case away:
+		c.tell(Event{Kind: Away, Text: "its node does not answer; its log is followed from the copies that others keep"})
+	default:
+		c.tell(Event{Kind: Back, Text: "its node answers again"})
+	}
+	c.away = away
+}
+
+// trouble tells of what a place shows and should not: two histories, or what nobody signed.
+func (c *city) trouble(node string, err error) {
+	var two *audit.TwoHistoriesError
+	var bad *client.DamagedError
+	switch {
+	case errors.As(err, &two):
+		c.w.proven(two.Evidence)
+	case errors.As(err, &bad):
+		c.w.once(Event{City: c.id, Kind: Trouble, Text: fmt.Sprintf("%s: %v", node, err)})
+	}
+}
+
+// sayLag tells how the log is, when it is first seen and whenever its light changes.
+func (c *city) sayLag(m *roster.Member) {
+	lag := c.live.Clock().Lag(c.w.opts.Now().Unix(), c.w.opts.Thresholds)
+	if c.told {
+		c.w.sayLag(c.id, "its log", c.light, lag)
+	} else {
+		c.told = true
+		state := Event{Kind: State, Size: c.live.Size(), Light: lag.Light, Text: c.state(m, lag)}
+		if m.InDoubt() {
+			state.Light = logtime.Red
+		}
+		c.tell(state)
+	}
+	c.light = lag.Light
+}
+
+// state is how a log is when watching begins.
+func (c *city) state(m *roster.Member, lag logtime.Lag) string {
+	text := fmt.Sprintf("%s: %d entries, %s, %s", c.origin, c.live.Size(), lag.Light, heartbeat(lag))
+	if !c.begun {
+		text = c.origin + ": no head was seen that enough witnesses signed"
+	}
+	if m.InDoubt() { // that it shows signs of life is no comfort
+		text = fmt.Sprintf("%s: RED, there is proof that it signed two histories; %d entries", c.origin, c.live.Size())
+	}
+	if m.Left {
+		text += ", has left the alliance"
+	}
+	return text
+}

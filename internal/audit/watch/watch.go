@@ -1,0 +1,298 @@
+package watch
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/alliance/evidence"
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/alliance/registry"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/audit"
+	"github.com/cityproof/cityproof/internal/audit/client"
+)
+
+// Options of New. Root, Open and Emit are required.
+type Options struct {
+	// Root is a version of root.json that a person has compared.
+	Root *root.Root
+	// Members are the ids of those whose logs are watched; none: all that have not left.
+	Members []string
+	// Open and From are as in audit.AllianceOptions.
+	Open func(base string) (client.Getter, error)
+	From []string
+	// Every is how often each city is looked at; default 5 s.
+	Every time.Duration
+	// Patience is how long one look may take; default 30 s.
+	Patience time.Duration
+	// Thresholds of the lag; zero: logtime.Default.
+	Thresholds logtime.Thresholds
+	// Now is the clock; default time.Now.
+	Now func() time.Time
+	// Emit is told what happens, one event after the other.
+	Emit func(Event)
+}
+
+func (o *Options) setDefaults() {
+	if o.Every == 0 {
+		o.Every = 5 * time.Second
+	}
+	if o.Patience == 0 {
+		o.Patience = 30 * time.Second
+	}
+	if o.Thresholds == (logtime.Thresholds{}) {
+		o.Thresholds = logtime.Default
+	}
+	if o.Now == nil {
+		o.Now = time.Now
+	}
+}
+
+// Watcher watches an alliance.
+type Watcher struct {
+	opts     Options
+	follower *registry.Follower
+
+	turn  int            // which other node is asked for the registry next
+	known *roster.Roster // of which was told; nil before the first
+	light logtime.Light  // of the registry
+	lost  bool           // the registry can't be read now
+
+	mu     sync.Mutex // guards the following, and Emit
+	cities map[string]*city
+	said   map[string]bool // what is told once
+	grave  bool
+	unsure bool
+}
+
+// New makes a watcher. Nothing is read yet.
+func New(opts Options) (*Watcher, error) {
+	opts.setDefaults()
+	f, err := registry.NewFollower(opts.Root)
+	if err != nil {
+		return nil, err
+	}
+	return &Watcher{opts: opts, follower: f, cities: map[string]*city{}, said: map[string]bool{}}, nil
+}
+
+// Round looks once at everything, one city after the other.
+func (w *Watcher) Round(ctx context.Context) error {
+	w.registry(ctx)
+	members, err := w.members()
+	if err != nil {
+		return err
+	}
+	for _, m := range members {
+		w.city(m.ID()).look(ctx)
+	}
+	return ctx.Err()
+}
+
+// Run watches until ctx ends, each city by itself, so that a slow one holds up nobody. It returns an error only where somebody
+// is to be watched who is no member.
+func (w *Watcher) Run(ctx context.Context) error {
+	var g sync.WaitGroup
+	defer g.Wait()
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	watched := map[string]bool{}
+	for {
+		w.registry(ctx)
+		members, err := w.members()
+		if err != nil {
+			return err
+		}
+		for _, m := range members {
+			if !watched[m.ID()] {
+				watched[m.ID()] = true
+				c := w.city(m.ID())
+				g.Go(func() { w.repeat(ctx, c.look) })
+			}
+		}
+		if !w.pause(ctx) {
+			return nil
+		}
+	}
+}
+
+func (w *Watcher) repeat(ctx context.Context, look func(context.Context)) {
+	for {
+		look(ctx)
+		if !w.pause(ctx) {
+			return
+		}
+	}
+}
+
+// pause waits for the next look; false once ctx has ended.
+func (w *Watcher) pause(ctx context.Context) bool {
+	t := time.NewTimer(w.opts.Every)
+	defer t.Stop()
+	select {
+	case <-ctx.Done():
+		return false
+	case <-t.C:
+		return true
+	}
+}
+
+// Verdict sums up what was seen so far: false where there is proof or an alarm, could not tell where something can't be read.
+func (w *Watcher) Verdict() audit.Verdict {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	switch {
+	case w.grave || slices.ContainsFunc(w.follower.Roster().Members(), (*roster.Member).InDoubt):
+		return audit.False
+	case w.unsure:
+		return audit.CouldNotTell
+	}
+	return audit.True
+}
+
+// tell emits an event.
+func (w *Watcher) tell(e Event) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.emit(e)
+}
+
+// emit is tell for who holds mu.
+func (w *Watcher) emit(e Event) {
+	e.Time = w.opts.Now().UTC().Truncate(time.Second)
+	w.grave = w.grave || e.Kind.Grave()
+	w.unsure = w.unsure || e.Kind == Away || e.Kind == Trouble
+	w.opts.Emit(e)
+}
+
+// maxSaid bounds what is remembered of what was told.
+const maxSaid = 100_000
+
+// once tells an event, unless one with the same words was told before.
+func (w *Watcher) once(e Event) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if what := e.City + " " + e.Text; !w.said[what] && len(w.said) < maxSaid {
+		w.said[what] = true
+		w.emit(e)
+	}
+}
+
+// members are those who are watched, as the registry is known now.
+func (w *Watcher) members() (out []*roster.Member, err error) {
+	r := w.follower.Roster()
+	for _, id := range w.opts.Members {
+		if r.Size() > 0 && r.Member(id) == nil {
+			return nil, &audit.UnknownMemberError{ID: id}
+		}
+	}
+	for _, m := range r.Members() {
+		if slices.Contains(w.opts.Members, m.ID()) || len(w.opts.Members) == 0 && !m.Left {
+			out = append(out, m)
+		}
+	}
+	return out, nil
+}
+
+// ask has look read from a log's own node and from another one, in turn, each within its time: so a node that is frozen hides
+// nothing for long. While none has answered it goes on to the next. It reports whether one did.
+func (w *Watcher) ask(ctx context.Context, own string, turn *int, look func(ctx context.Context, node string) (answered bool)) (answered bool) {
+	nodes := w.opts.From
+	if len(nodes) == 0 {
+		nodes = client.NodesFor(w.follower.Root(), own)
+	}
+	deadline, _ := ctx.Deadline()
+	each := time.Until(deadline) / 3
+	try := func(node string) bool {
+		one, cancel := context.WithTimeout(ctx, each)
+		defer cancel()
+		return look(one, node)
+	}
+	answered = try(nodes[0])
+	for range nodes[1:] {
+		*turn++
+		answered = try(nodes[1+*turn%(len(nodes)-1)]) || answered
+		if answered || ctx.Err() != nil {
+			break
+		}
+	}
+	return answered
+}
+
+// registry takes the news of the registry.
+func (w *Watcher) registry(ctx context.Context) {
+	look, cancel := context.WithTimeout(ctx, w.opts.Patience)
+	defer cancel()
+	read := w.ask(look, w.follower.Root().Terms.Registry.URL, &w.turn, func(ctx context.Context, node string) bool {
+		err := audit.FollowRegistry(ctx, w.follower, w.opts.Open, node)
+		var fork *registry.ForkError
+		var invalid *registry.InvalidError
+		var bad *client.DamagedError
+		switch {
+		case errors.As(err, &fork), errors.As(err, &invalid):
+			w.once(Event{Kind: Alarm, Text: fmt.Sprintf("the registry's keys signed what can't be: %v", err)})
+			return true
+		case errors.As(err, &bad):
+			w.once(Event{Kind: Trouble, Text: err.Error()})
+		}
+		return err == nil
+	})
+	switch {
+	case ctx.Err() != nil:
+		return // nobody waits for an answer any more
+	case read && w.lost:
+		w.tell(Event{Kind: Back, Text: "the registry can be read again"})
+	case !read && !w.lost:
+		w.tell(Event{Kind: Away, Text: "the registry can't be read anywhere: members and keys are as they were known"})
+	}
+	w.lost = !read
+	w.registryNews()
+}
+
+// registryNews tells how the registry is, and what it says since the last time.
+func (w *Watcher) registryNews() {
+	r := w.follower.Roster()
+	if r.Size() == 0 {
+		return
+	}
+	clock := r.Clock()
+	lag := clock.Lag(w.opts.Now().Unix(), w.opts.Thresholds)
+	if w.known == nil {
+		w.tell(Event{Kind: State, Size: r.Size(), Light: lag.Light, Text: fmt.Sprintf("%s: registry of %d entries, %d members, root.json version %d, %s",
+			r.Root().Terms.Name, r.Size(), len(r.Members()), r.Root().Version, heartbeat(lag))})
+	} else {
+		w.changes(w.known, r)
+		w.sayLag("", "the registry", w.light, lag)
+	}
+	w.known, w.light = r, lag.Light
+}
+
+// sayLag tells when a log fell silent, or lives again.
+func (w *Watcher) sayLag(city, log string, before logtime.Light, now logtime.Lag) {
+	switch {
+	case before == now.Light:
+	case now.Light == logtime.Green:
+		w.tell(Event{City: city, Kind: Lag, Light: now.Light, Text: log + " lives again: " + heartbeat(now)})
+	default:
+		w.tell(Event{City: city, Kind: Lag, Light: now.Light, Text: fmt.Sprintf("%s is silent (%s): %s", log, now.Light, heartbeat(now))})
+	}
+}
+
+func heartbeat(l logtime.Lag) string {
+	if !l.Known {
+		return "no anchor"
+	}
+	return "last anchor " + time.Unix(l.Last.Time, 0).UTC().Format(time.RFC3339)
+}
+
+// proven tells of evidence that verifies, once.
+func (w *Watcher) proven(e *evidence.Evidence) {
+	r := w.follower.Roster()
+	if f, err := e.Verify(r.EvidenceKeys()); err == nil {
+		w.once(Event{City: audit.Accused(r, f), Kind: Evidence, Text: fmt.Sprintf("there is proof (%s): %s", f.Kind, f), Proof: e.Format()})
+	}
+}

@@ -1,0 +1,142 @@
+package mirror
+
+import (
+	"errors"
+	"fmt"
+	"log/slog"
+	"math"
+	"sync"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
+)
+
+// Limits bound what a mirror takes for others (threat T-45). 0 is no bound.
+type Limits struct {
+	// DailyBytes is how much the copy of one log may grow in a day (UTC); one entry a day is always taken.
+	DailyBytes int64
+	// DiskBytes is how much all copies may take on the disk. Of what is left each log gets a part every day.
+	DiskBytes int64
+	// BytesPerSecond is how much is fetched, of all logs together, on average. Those that are being fetched have equal parts.
+	BytesPerSecond int64
+}
+
+// LimitError says that a copy is not brought up to a head because of this node's own limits. The log is not at fault.
+type LimitError struct{ Reason string }
+
+// Error implements error.
+func (e *LimitError) Error() string { return e.Reason }
+
+// bounds keeps what is known of the limits.
+type bounds struct {
+	limits Limits
+	logs   func() []string // that are mirrored
+	now    func() time.Time
+	logger *slog.Logger
+	debts  *debts
+
+	mu        sync.Mutex        // guards the following
+	exhausted map[string]uint64 // origin to the day on which no more fits
+	said      map[string]string // origin to why it was stopped, as it was logged
+}
+
+func newBounds(l Limits, logs func() []string, now func() time.Time, logger *slog.Logger) *bounds {
+	return &bounds{
+		limits: l, logs: logs, now: now, logger: logger, debts: &debts{rate: l.BytesPerSecond, due: map[string]time.Time{}},
+		exhausted: map[string]uint64{}, said: map[string]string{},
+	}
+}
+
+// day is the number of the day since 1970.
+func (b *bounds) day() uint64 { return uint64(max(b.now().Unix(), 0)) / (24 * 60 * 60) }
+
+// allowance is by how many bytes a copy that takes own bytes may grow in a day, where all copies take all of a disk. While little is
+// taken a log may have much, but it leaves more free than it has: so none fills the disk alone. Beyond three quarters of it each log
+// gets a part of what is free, every day anew: an eighth for the registry, without which nothing becomes final, and half for those others
+// together that have less than their share of half the disk. So the disk is never full, and whoever takes much stops nobody else.
+func allowance(disk, own, all int64, registry bool, logs func() []string) int64 {
+	switch {
+	case own < disk-disk/4-all:
+		return math.MaxInt64
+	case registry:
+		return (disk - all) / 8
+	}
+	n := int64(2 * max(len(logs()), 1))
+	if own >= disk/n {
+		return 0
+	}
+	return (disk - all) / n
+}
+
+// left is how many bytes the copy of a log may still grow today, and whether the next entry is taken though it is larger; its error is
+// a *LimitError, or of the storage.
+func (b *bounds) left(log *mirrorstore.Log, origin string, registry bool) (bytes int64, fresh bool, err error) {
+	day := b.day()
+	grown, err := log.Grown(day)
+	if err != nil {
+		return 0, false, err
+	}
+	bytes, fresh = math.MaxInt64, grown == 0
+	if b.limits.DailyBytes > 0 {
+		bytes = b.limits.DailyBytes
+	}
+	// No number that changes: it would be logged again with each.
+	what := fmt.Sprintf("the %d bytes by which its copy here may grow in a day (mirror.daily_bytes_per_log)", bytes)
+	if disk := b.limits.DiskBytes; disk > 0 {
+		own, all := log.DiskUsed()
+		if part := allowance(disk, int64(own), int64(all), registry, b.logs); part < bytes { //nolint:gosec // bytes on a disk
+			bytes, fresh = part, false
+			what = fmt.Sprintf("its part, for today, of what is left of the %d bytes that all copies may take on this node's disk (mirror.max_disk_bytes; raise it)", disk)
+		}
+	}
+	b.mu.Lock()
+	full := b.exhausted[origin] == day
+	b.mu.Unlock()
+	if bytes -= int64(grown); full || bytes <= 0 { //nolint:gosec // bytes on a disk
+		return 0, false, &LimitError{fmt.Sprintf("this log has used up %s: it goes on at midnight UTC", what)}
+	}
+	return bytes, fresh, nil
+}
+
+// exhaust notes that what comes next does not fit into today; left says so from then on.
+func (b *bounds) exhaust(origin string) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.exhausted[origin] = b.day()
+}
+
+// say logs once that a log is stopped by a limit, and once that it goes on.
+func (b *bounds) say(origin string, err error) {
+	why := ""
+	var limit *LimitError
+	if errors.As(err, &limit) {
+		why = limit.Reason
+	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	old := b.said[origin]
+	switch {
+	case old == why || why == "" && err != nil: // it fails for another reason: nothing is known to have changed
+		return
+	case why != "":
+		b.said[origin] = why
+		b.logger.Warn("a log is neither mirrored further nor cosigned as a mirror", slog.String("log", origin), slog.String("reason", why))
+	default:
+		delete(b.said, origin)
+		b.logger.Info("a log is mirrored further", slog.String("log", origin))
+	}
+}
+
+// stopped is how many logs are stopped by a limit now.
+func (b *bounds) stopped() int {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return len(b.said)
+}
+
+// Stopped says why the copy of a log is not brought further by this node's own limits; empty while it is.
+func (m *Mirror) Stopped(origin string) string {
+	m.bounds.mu.Lock()
+	defer m.bounds.mu.Unlock()
+	return m.bounds.said[origin]
+}

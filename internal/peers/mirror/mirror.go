@@ -1,0 +1,244 @@
+package mirror
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"log/slog"
+	"sync/atomic"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
+	"github.com/cityproof/cityproof/internal/peers/peerstore"
+	"github.com/cityproof/cityproof/internal/peers/witness"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
+)
+
+// Label sets a mirror's heads apart from the witness's in one store.
+const Label = "cityproof/mirror/v1"
+
+// Log is what a mirror knows of a log that it keeps. Begin is asked only where the log must not grow: a first copy needs a head that may be held.
+type Log struct {
+	witness.Log
+	Publisher Publisher
+	// Registry says that it is the alliance's registry, whose copy has a larger part of the disk.
+	Registry bool
+	// Trust is how answers that a body was erased are judged; nil: none is believed.
+	Trust *receipt.Trust
+	// AnchoredAt checks an anchor of the log and returns its time in Unix seconds. Default: anchors tell no time.
+	AnchoredAt func(anchor []byte) (int64, error)
+	// Sources are where it is fetched from, the best first.
+	Sources []Source
+}
+
+// Logs finds the logs that are mirrored; it is asked anew each time.
+type Logs interface {
+	Mirrored(origin string) (Log, bool)
+	// Origins names them all.
+	Origins() []string
+}
+
+// Options of New. Store, Heads, Signer and Logs are required.
+type Options struct {
+	Store  *mirrorstore.Store
+	Heads  *peerstore.Store   // of what was cosigned; outside backups
+	Signer *checkpoint.Signer // of TypeEd25519Cosignature
+	Logs   Logs
+	// Ready returns why nothing may be signed now. Default: nil.
+	Ready func() error
+	// Seen is told of each note whose log signatures hold. Default: nobody is told.
+	Seen func(note []byte)
+	// Conflict is told of two notes of one size with two roots, both signed by the log. Default: nobody is told.
+	Conflict func(cosigned, shown []byte)
+	// Shown returns the newest note of a log that this node knows from elsewhere, for example as its witness; nil for none.
+	// Default: none.
+	Shown func(origin string) ([]byte, error)
+	// Limits bound what is taken. The zero value is no bound.
+	Limits Limits
+	// Now is the clock of days and of waiting. Default: time.Now.
+	Now func() time.Time
+	// Logger gets what an operator must know. Default: none.
+	Logger *slog.Logger
+}
+
+// Mirror keeps logs. It is safe for concurrent use.
+type Mirror struct {
+	*witness.Witness // cosigns what is held, by the rules of a witness
+	opts             Options
+	damages          *damages
+	bounds           *bounds
+	challenges       *challenges
+	scrubbed, cycles atomic.Uint64
+	erased           atomic.Uint64
+}
+
+// New returns a mirror.
+func New(opts Options) (*Mirror, error) {
+	if opts.Logger == nil {
+		opts.Logger = slog.New(slog.DiscardHandler)
+	}
+	if opts.Now == nil {
+		opts.Now = time.Now
+	}
+	if opts.Seen == nil {
+		opts.Seen = func([]byte) {}
+	}
+	m := &Mirror{
+		opts: opts, damages: newDamages(opts.Logger), bounds: newBounds(opts.Limits, opts.Logs.Origins, opts.Now, opts.Logger),
+		challenges: newChallenges(opts.Store, opts.Now, opts.Logger),
+	}
+	var err error
+	m.Witness, err = witness.New(witness.Options{
+		Logs: asWitnessed{opts.Logs}, Store: opts.Heads, Signer: opts.Signer, Ready: opts.Ready, Label: Label,
+		Hold: m.hold, Kept: m.kept, Seen: opts.Seen, Conflict: opts.Conflict,
+	})
+	return m, err
+}
+
+type asWitnessed struct{ logs Logs }
+
+// Log implements witness.Logs. A mirror has all of a log, and cosigns it from its beginning whoever the witnesses are.
+func (l asWitnessed) Log(origin string) (witness.Log, bool) {
+	log, ok := l.logs.Mirrored(origin)
+	log.Label = ""
+	if log.Frozen == "" {
+		log.Begin = nil
+	}
+	return log.Log, ok
+}
+
+// holdFunc is as witness.Options.Hold.
+type holdFunc func(ctx context.Context, c checkpoint.Checkpoint, note []byte) error
+
+// hold brings the copy of a log up to a head that the log signed, bodies included.
+func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, _ []byte) error {
+	known, ok := m.opts.Logs.Mirrored(c.Origin)
+	if !ok {
+		return errUnknown
+	}
+	if known.Frozen != "" && known.Begin != nil {
+		// Its keys may be stolen by now: what can't be signed must not fill the place of what can.
+		if size, _, err := m.cosigned(c.Origin); err != nil || size == 0 {
+			if err = errors.Join(err, known.Begin(ctx, c, true)); err != nil {
+				return err
+			}
+		}
+	}
+	log, err := m.opts.Store.Log(sha256.Sum256([]byte(c.Origin)))
+	if err != nil {
+		return err
+	}
+	err = follow(ctx, follower{log: log, head: c, by: known.Publisher, bounds: m.bounds, registry: known.Registry, trust: known.Trust, time: known.AnchoredAt}, known.Sources)
+	m.bounds.say(c.Origin, err)
+	m.challenges.heard(ctx, log, c, err)
+	return err
+}
+
+// kept reports whether the copy still has all that a head covers: a damaged database is made anew.
+func (m *Mirror) kept(c checkpoint.Checkpoint) bool {
+	log, err := m.opts.Store.Find(sha256.Sum256([]byte(c.Origin)))
+	if err != nil || log == nil {
+		return false
+	}
+	owed, err := log.Owed(c.Size)
+	return err == nil && owed == mirrorstore.Owed{}
+}
+
+var (
+	errUnknown = errors.New("the log is not mirrored here")
+	errTried   = errors.New("it shows the same head")
+)
+
+// Follow brings the copy of a log up to the newest head that a source shows and the log signed, and cosigns it.
+func (m *Mirror) Follow(ctx context.Context, origin string) error {
+	known, ok := m.opts.Logs.Mirrored(origin)
+	if !ok {
+		return errUnknown
+	}
+	_ = m.Withheld(origin)         // what was open before a restart is again, also if nobody shows a head
+	tried := map[proof.Hash]bool{} // each head once: all sources are asked for what it covers
+	hold := func(ctx context.Context, c checkpoint.Checkpoint, note []byte) error {
+		if tried[c.Root] {
+			return errTried
+		}
+		tried[c.Root] = true
+		return m.hold(ctx, c, note)
+	}
+	var errs []error
+	for _, src := range known.Sources {
+		err := m.follow(ctx, origin, known, src, hold)
+		if err == nil {
+			errs = nil
+			break
+		}
+		errs = append(errs, err)
+		if ctx.Err() != nil {
+			break
+		}
+	}
+	return errors.Join(append(errs, m.catchUp(ctx, origin, known, hold))...)
+}
+
+// Checkpointer is a source that shows a head.
+type Checkpointer interface {
+	Checkpoint(ctx context.Context) ([]byte, error)
+}
+
+func (m *Mirror) follow(ctx context.Context, origin string, known Log, src Source, hold holdFunc) error {
+	shows, ok := src.(Checkpointer)
+	if !ok {
+		return fmt.Errorf("%s shows no head", src)
+	}
+	note, err := shows.Checkpoint(ctx)
+	if err != nil {
+		return err
+	}
+	v, err := known.Verify(note)
+	if err != nil {
+		return err
+	}
+	head := v.Checkpoint
+	if head.Origin != origin {
+		return fmt.Errorf("%s shows the log %s", src, head.Origin)
+	}
+	cosigned, root, err := m.cosigned(origin)
+	if err != nil || head.Size < cosigned {
+		return err // nothing new
+	}
+	log, err := m.opts.Store.Log(sha256.Sum256([]byte(origin)))
+	if err != nil {
+		return err
+	}
+	if held, _ := log.Head(); head.Size == cosigned && head.Root == root && held >= cosigned {
+		return nil
+	}
+	if err := hold(ctx, head, note); err != nil {
+		m.opts.Seen(note) // a log that shows two histories can't prove the second one
+		return err
+	}
+	if head.Size == cosigned && head.Root == root {
+		return nil
+	}
+	r := witness.Request{Old: cosigned, Note: note}
+	if cosigned > 0 && cosigned < head.Size {
+		if r.Proof, err = tile.ConsistencyProof(ctx, log, cosigned, head.Size); err != nil {
+			return err
+		}
+	}
+	_, err = m.AddCheckpoint(ctx, r.Format())
+	return err
+}
+
+// cosigned is the head that was cosigned last.
+func (m *Mirror) cosigned(origin string) (size uint64, root proof.Hash, err error) {
+	note, ok, err := m.Checkpoint(sha256.Sum256([]byte(origin)))
+	if err != nil || !ok {
+		return 0, proof.EmptyRoot(), err
+	}
+	c, err := checkpoint.Unverified(note)
+	return c.Size, c.Root, err
+}

@@ -1,0 +1,129 @@
+package recovery
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+)
+
+// askAtOnce is how many members are asked at a time.
+const askAtOnce = 32
+
+// Witnesses are those who are asked for the newest head of a log.
+type Witnesses struct {
+	Members []string // ids
+	Quorum  int      // so many must answer
+	// Keys are what must have signed a head that a note names; the first, the Ed25519 key, is enough here.
+	Keys func(note []byte) ([]*checkpoint.Verifier, error)
+	// Patience is how long the others are waited for once a quorum has answered. Default: until each has answered, or failed to.
+	Patience time.Duration
+}
+
+// AskFunc asks a member for the newest head of the log that it knows, nil if it never saw one. It must authenticate the
+// member and reject old answers.
+type AskFunc func(ctx context.Context, member string) (note []byte, err error)
+
+// SilentError says that too few of the witnesses have answered.
+type SilentError struct {
+	Answered, Want int
+	Missing        []string // why, by member
+}
+
+func (e *SilentError) Error() string {
+	return fmt.Sprintf("%d witnesses have named the log's newest head, want %d (%s)", e.Answered, e.Want, strings.Join(e.Missing, "; "))
+}
+
+// answer is what one member said.
+type answer struct {
+	member string
+	note   []byte
+	err    error
+}
+
+// Newest asks all witnesses and returns the largest head that one of them named and the log's key has signed, with the note; size 0
+// and no note where nobody ever saw one. It fails with *SilentError below the quorum.
+func (w *Witnesses) Newest(ctx context.Context, origin string, ask AskFunc) (checkpoint.Checkpoint, []byte, error) {
+	heads, err := w.Heads(ctx, origin, ask)
+	if err != nil {
+		return checkpoint.Checkpoint{}, nil, err
+	}
+	best := heads[0]
+	for _, h := range heads {
+		if h.Size > best.Size {
+			best = h
+		}
+	}
+	return best.Checkpoint, best.Note, nil
+}
+
+// Named is a head that a witness named; of size 0 if it never saw one.
+type Named struct {
+	checkpoint.Checkpoint
+	Note []byte
+}
+
+// Heads asks all witnesses and returns the head that each named and the log's key has signed. It fails with *SilentError below the quorum.
+// Answers with invalid notes don't count.
+func (w *Witnesses) Heads(ctx context.Context, origin string, ask AskFunc) (heads []Named, err error) {
+	var missing []string
+	for _, a := range w.askAll(ctx, ask) {
+		head, err := checkpoint.Checkpoint{Origin: origin, Root: proof.EmptyRoot()}, a.err
+		if err == nil && len(a.note) > 0 {
+			head, err = w.verify(origin, a.note)
+		}
+		if err != nil {
+			missing = append(missing, fmt.Sprintf("%s: %v", a.member, err))
+			continue
+		}
+		heads = append(heads, Named{head, a.note})
+	}
+	if len(heads) < w.Quorum {
+		return heads, &SilentError{len(heads), w.Quorum, missing}
+	}
+	return heads, nil
+}
+
+// verify checks a note by the log's Ed25519 key.
+func (w *Witnesses) verify(origin string, note []byte) (checkpoint.Checkpoint, error) {
+	c, err := checkpoint.Unverified(note)
+	if err != nil {
+		return c, err
+	}
+	if c.Origin != origin {
+		return c, fmt.Errorf("it names a head of %s", c.Origin)
+	}
+	keys, err := w.Keys(note)
+	if err != nil {
+		return c, err
+	}
+	_, err = checkpoint.Verify(note, keys[:1], nil)
+	return c, err
+}
+
+// askAll asks members side by side and returns their answers in the order of the members.
+func (w *Witnesses) askAll(ctx context.Context, ask AskFunc) []answer {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	out := make([]answer, len(w.Members))
+	room := make(chan struct{}, askAtOnce)
+	var answered atomic.Int64
+	var wg sync.WaitGroup
+	for i, m := range w.Members {
+		wg.Go(func() {
+			room <- struct{}{}
+			defer func() { <-room }()
+			out[i].member = m
+			if out[i].note, out[i].err = ask(ctx, m); out[i].err == nil && answered.Add(1) == int64(w.Quorum) && w.Patience > 0 {
+				time.AfterFunc(w.Patience, cancel)
+			}
+		})
+	}
+	wg.Wait()
+	return out
+}

@@ -1,0 +1,454 @@
+package witness
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"sync"
+	"time"
+
+	"golang.org/x/time/rate"
+
+	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
+	"github.com/cityproof/cityproof/internal/peers/peerstore"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+)
+
+// Default rate of one log: a round takes one request or two, and none is shorter than a second.
+const (
+	defaultRate  = 10 // a second
+	defaultBurst = 50
+)
+
+// Log is a log that is witnessed.
+type Log struct {
+	// Keys are groups of keys: all of one group must have signed a checkpoint. Each has at least one key, of TypeEd25519 or
+	// TypeMLDSA44.
+	Keys [][]*checkpoint.Verifier
+	// Replaced are such groups in whose name the last head is signed anew, and none that is larger.
+	Replaced [][]*checkpoint.Verifier
+	// Frozen says in words why no larger head is signed; empty while the log may grow. Its last head is signed anew all the same.
+	Frozen string
+	// Label sets the heads of one group of witnesses apart from those of the next: with each, witnessing begins anew.
+	Label string
+	// Begin is asked before the first head is signed under Label, and returns why not: it must hold all that the witnesses before made
+	// final, and all that this one has signed with its key. Where last is set, the log must not grow any more, and only a head will do
+	// that was signed before. Default: any head will do.
+	Begin func(ctx context.Context, c checkpoint.Checkpoint, last bool) error
+}
+
+// Verify checks a checkpoint by the keys of the log. Errors are those of checkpoint.Verify.
+func (l *Log) Verify(note []byte) (*checkpoint.Verified, error) { return verifyByOne(note, l.Keys) }
+
+func verifyByOne(note []byte, groups [][]*checkpoint.Verifier) (*checkpoint.Verified, error) {
+	if len(groups) == 0 {
+		return nil, fmt.Errorf("%w: no key of the log is known", checkpoint.ErrSignature)
+	}
+	var errs []error
+	for _, keys := range groups {
+		v, err := checkpoint.Verify(note, keys, nil)
+		if err == nil || !errors.Is(err, checkpoint.ErrSignature) {
+			return v, err
+		}
+		errs = append(errs, err)
+	}
+	return nil, errors.Join(errs...)
+}
+
+// Logs says which logs a node witnesses.
+type Logs interface {
+	// Log returns a log by its origin; ok is false if it is not witnessed.
+	Log(origin string) (log Log, ok bool)
+}
+
+// Options of New.
+type Options struct {
+	Logs   Logs
+	Store  *peerstore.Store
+	Signer *checkpoint.Signer // of TypeEd25519Cosignature
+
+	// Ready returns why nothing may be signed now: a clock that is off, a state directory of another machine. It is asked
+	// before each cosignature, with the log's turn held. Default: nil.
+	Ready func() error
+	// Label, where it is set, sets the heads in Store apart from those of another role of the same node.
+	Label string
+	// Labels are all that Log.Label ever was, the newest first. Default: the empty one.
+	Labels func() []string
+	// Hold is asked before a head is cosigned that is larger than the last one, or that others have signed last, and returns why
+	// not: a mirror first stores all that is new, a witness of a registry checks its entries. It may take long: nothing is locked
+	// meanwhile. A *RefusedError is passed on, anything else means that the log should ask again. Default: nil.
+	Hold func(ctx context.Context, c checkpoint.Checkpoint, note []byte) error
+	// Kept reports whether what Hold got for the last head is still here. If not, Hold is asked before that head is signed anew.
+	// It must be quick. Default: it is here.
+	Kept func(c checkpoint.Checkpoint) bool
+	// Seen is told of each note whose log signatures hold, also of one that is then refused. Default: nobody is told.
+	Seen func(note []byte)
+	// Conflict is told of two notes of one size with two roots, both signed by the log: of the one that was cosigned, and of
+	// the one that was shown now. Default: nobody is told.
+	Conflict func(cosigned, shown []byte)
+	// Now is the clock. Default: time.Now.
+	Now func() time.Time
+	// Rate and Burst bound how often one log may grow, a second. Only what would be cosigned counts: anybody can show a
+	// checkpoint that the log made public. Default: 10 and 50.
+	Rate  rate.Limit
+	Burst int
+}
+
+func (o *Options) setDefaults() {
+	if o.Ready == nil {
+		o.Ready = func() error { return nil }
+	}
+	if o.Labels == nil {
+		o.Labels = func() []string { return []string{""} }
+	}
+	if o.Hold == nil {
+		o.Hold = func(context.Context, checkpoint.Checkpoint, []byte) error { return nil }
+	}
+	if o.Kept == nil {
+		o.Kept = func(checkpoint.Checkpoint) bool { return true }
+	}
+	if o.Seen == nil {
+		o.Seen = func([]byte) {}
+	}
+	if o.Conflict == nil {
+		o.Conflict = func([]byte, []byte) {}
+	}
+	if o.Now == nil {
+		o.Now = time.Now
+	}
+	if o.Rate == 0 {
+		o.Rate, o.Burst = defaultRate, defaultBurst
+	}
+}
+
+// Witness cosigns checkpoints. It is safe for concurrent use.
+type Witness struct {
+	opts     Options
+	verifier *checkpoint.Verifier // of its own cosignatures
+
+	mu     sync.Mutex // guards the following
+	growth map[string]*rate.Limiter
+	places map[string]int // by origin: requests that are with Begin or Hold
+}
+
+// New returns a witness.
+func New(opts Options) (*Witness, error) {
+	opts.setDefaults()
+	if t := opts.Signer.Key().Type; t != checkpoint.TypeEd25519Cosignature {
+		return nil, fmt.Errorf("a witness signs with a key of type %v, not %v", checkpoint.TypeEd25519Cosignature, t)
+	}
+	v, err := checkpoint.NewVerifier(opts.Signer.Key())
+	return &Witness{opts: opts, verifier: v, growth: map[string]*rate.Limiter{}, places: map[string]int{}}, err
+}
+
+// Key is what its cosignatures are verified by.
+func (w *Witness) Key() checkpoint.VKey { return w.opts.Signer.Key() }
+
+// RefusedError is why a checkpoint was not cosigned, with the status that tlog-witness gives it.
+type RefusedError struct {
+	// Status is an HTTP status: 400, 403, 404, 409, 422, 429 or 503.
+	Status int
+	// Size was cosigned last; of status 409.
+	Size uint64
+	// RetryAfter is how long to wait; of status 429.
+	RetryAfter time.Duration
+	Err        error
+}
+
+func (e *RefusedError) Error() string { return e.Err.Error() }
+
+// Unwrap returns the cause.
+func (e *RefusedError) Unwrap() error { return e.Err }
+
+func refuse(status int, format string, args ...any) *RefusedError {
+	return &RefusedError{Status: status, Err: fmt.Errorf(format, args...)}
+}
+
+// AddCheckpoint takes an add-checkpoint request and returns the line of the cosignature, once the head is stored. Errors that are
+// the request's are *RefusedError; others are this node's.
+func (w *Witness) AddCheckpoint(ctx context.Context, request []byte) ([]byte, error) {
+	r, err := ParseRequest(request)
+	if err != nil {
+		return nil, refuse(http.StatusBadRequest, "malformed request: %w", err)
+	}
+	log, h, err := w.verify(r)
+	if err != nil {
+		return nil, err
+	}
+	w.opts.Seen(r.Note)
+	key := w.key(sha256.Sum256([]byte(h.c.Origin)), log.Label)
+	last, err := w.prepare(ctx, r, h, log, key)
+	var sig checkpoint.Signature
+	if err == nil {
+		err = w.opts.Store.Update(key, func(stored peerstore.Head) (next peerstore.Head, err error) {
+			last = stored
+			// The time comes first: what this witness knew then is known below.
+			at := w.now()
+			// Preparing may have taken long: what is known of the log now counts.
+			now, ok := w.opts.Logs.Log(h.c.Origin)
+			switch {
+			case !ok:
+				return stored, errUnknown()
+			case now.Label != log.Label || !sameKeys(now, log) || stored.Time == 0 && now.Begin != nil && now.Frozen != log.Frozen:
+				return stored, refuse(http.StatusServiceUnavailable, "what is known of the log has changed meanwhile: ask again")
+			}
+			if err := check(r, h, now, stored); err != nil {
+				return stored, err
+			}
+			next, sig, err = w.cosign(h, stored, at)
+			return next, err
+		})
+	}
+	if err != nil {
+		if len(last.Note) > 0 && last.Size == h.c.Size && last.Root != h.c.Root { // whatever else is wrong with the request
+			w.opts.Conflict(last.Note, r.Note)
+		}
+		return nil, halted(err)
+	}
+	return checkpoint.FormatSignatures([]checkpoint.Signature{sig})
+}
+
+// sameKeys reports whether the same keys may sign for two logs.
+func sameKeys(a, b Log) bool {
+	return slices.EqualFunc(a.Keys, b.Keys, func(x, y []*checkpoint.Verifier) bool {
+		return slices.EqualFunc(x, y, func(v, w *checkpoint.Verifier) bool { return v.Key().Equal(w.Key()) })
+	})
+}
+
+// prepare does what may take long, with nothing locked: it finds where witnessing begins, and asks Hold. It returns the last head.
+func (w *Witness) prepare(ctx context.Context, r *Request, h *head, log Log, key [sha256.Size]byte) (peerstore.Head, error) {
+	last, known, err := w.opts.Store.Head(key)
+	if err == nil {
+		err = check(r, h, log, last)
+	}
+	if err != nil {
+		return last, err
+	}
+	if known && h.c.Size == last.Size && (h.c.Size == 0 || w.opts.Kept(h.c)) {
+		return last, nil
+	}
+	leave, err := w.enter(h.c.Origin)
+	if err != nil {
+		return last, err
+	}
+	defer leave()
+	if h.c.Size > 0 {
+		err = w.opts.Hold(ctx, h.c, r.Note)
+	}
+	var refused *RefusedError
+	if err != nil && !errors.As(err, &refused) {
+		return last, refuse(http.StatusServiceUnavailable, "%w", err)
+	}
+	if err == nil && !known && log.Begin != nil { // it asks others: not for whoever shows something that nobody holds
+		if err := log.Begin(ctx, h.c, log.Frozen != "" || h.replaced); err != nil {
+			return last, refuse(http.StatusServiceUnavailable, "this witness can't go on with this head from where those before it ended: %w", err)
+		}
+	}
+	return last, err
+}
+
+// maxPlaces is how many requests of one log may take long at a time: a log that is slow must not take the places of others.
+const maxPlaces = 4
+
+// enter takes a place of a log; leave gives it back.
+func (w *Witness) enter(origin string) (leave func(), err error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.places[origin] >= maxPlaces {
+		return nil, refuse(http.StatusServiceUnavailable, "other heads of this log are being looked at")
+	}
+	w.places[origin]++
+	return func() {
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		if w.places[origin]--; w.places[origin] == 0 {
+			delete(w.places, origin)
+		}
+	}, nil
+}
+
+// key is where Store has the head of the log whose origin has this hash.
+func (w *Witness) key(origin [sha256.Size]byte, label string) [sha256.Size]byte {
+	for _, l := range []string{w.opts.Label, label} {
+		if l != "" {
+			origin = sha256.Sum256(append([]byte(l+"\n"), origin[:]...))
+		}
+	}
+	return origin
+}
+
+// halted is for errors of a store: one that has halted said so once, to its logger, and needs not be told again for each
+// request.
+func halted(err error) error {
+	if errors.Is(err, pebbledb.ErrHalted) {
+		return refuse(http.StatusServiceUnavailable, "this witness can't store anything any more: its operator must look at its disk")
+	}
+	return err
+}
+
+func errUnknown() error { return refuse(http.StatusNotFound, "this witness does not know the log") }
+
+// head is a checkpoint whose log signatures were checked.
+type head struct {
+	c        checkpoint.Checkpoint
+	text     string
+	lines    []checkpoint.Signature // of the log, as they were checked
+	empty    error                  // the root of an empty tree is not that of one
+	replaced bool                   // signed by keys of Log.Replaced
+}
+
+// verify finds the log and checks its signatures.
+func (w *Witness) verify(r *Request) (Log, *head, error) {
+	n, err := checkpoint.ParseNote(r.Note)
+	if err != nil {
+		return Log{}, nil, refuse(http.StatusBadRequest, "malformed checkpoint: %w", err)
+	}
+	h := &head{text: n.Text}
+	if h.c, err = checkpoint.ParseCheckpoint(n.Text); err != nil {
+		return Log{}, nil, refuse(http.StatusBadRequest, "malformed checkpoint: %w", err)
+	}
+	log, ok := w.opts.Logs.Log(h.c.Origin)
+	if !ok || len(log.Keys) == 0 {
+		return log, nil, errUnknown()
+	}
+	v, err := log.Verify(r.Note)
+	if errors.Is(err, checkpoint.ErrSignature) && len(log.Replaced) > 0 {
+		v, err = verifyByOne(r.Note, log.Replaced)
+		h.replaced = true
+	}
+	switch {
+	case errors.Is(err, proof.ErrMismatch): // asked last, after the signatures and only of a size 0
+		h.empty = err
+	case errors.Is(err, checkpoint.ErrSignature):
+		return log, nil, refuse(http.StatusForbidden, "%w", err)
+	case err != nil:
+		return log, nil, err // the keys that this node has for the log are at fault
+	default:
+		for _, s := range v.Log {
+			h.lines = append(h.lines, s.Signature)
+		}
+	}
+	return log, h, nil
+}
+
+// check compares a request with what is stored and known of its log, in the order of the specification.
+func check(r *Request, h *head, log Log, stored peerstore.Head) error {
+	size, root := stored.Size, stored.Root
+	if size == 0 {
+		root = proof.EmptyRoot()
+	}
+	begins := stored.Time == 0 && log.Begin != nil // which looks at the first head
+	if log.Frozen != "" && h.c.Size > size && !begins {
+		return refuse(http.StatusForbidden, "no larger head of this log is signed: %s", log.Frozen)
+	}
+	if h.replaced && h.c.Size > size && !begins {
+		return refuse(http.StatusForbidden, "no larger head of this log is signed by the keys that signed this one: they were replaced")
+	}
+	if r.Old > h.c.Size {
+		return refuse(http.StatusBadRequest, "old size %d is above the checkpoint's, %d", r.Old, h.c.Size)
+	}
+	if r.Old != size {
+		return &RefusedError{Status: http.StatusConflict, Size: size, Err: fmt.Errorf("this witness is at size %d, not %d", size, r.Old)}
+	}
+	if h.empty != nil {
+		return refuse(http.StatusUnprocessableEntity, "%w", h.empty)
+	}
+	if err := proof.VerifyConsistency(size, h.c.Size, root, h.c.Root, r.Proof); err != nil {
+		return refuse(http.StatusUnprocessableEntity, "the checkpoint is not proven to extend size %d: %w", size, err)
+	}
+	return nil
+}
+
+// now is the clock's time, or that of the latest cosignature if the clock went back.
+func (w *Witness) now() time.Time {
+	now, latest := w.opts.Now(), int64(max(w.opts.Store.Latest(), 1)) //nolint:gosec // was a clock's once
+	if now.Unix() < latest {
+		return time.Unix(latest, 0)
+	}
+	return now
+}
+
+// cosign makes the cosignature and the head to be stored with it. Nobody is shown either before that is done.
+func (w *Witness) cosign(h *head, stored peerstore.Head, at time.Time) (next peerstore.Head, sig checkpoint.Signature, err error) {
+	if err := w.opts.Ready(); err != nil {
+		return next, sig, refuse(http.StatusServiceUnavailable, "this witness signs nothing now: %w", err)
+	}
+	if grown := h.c.Size > stored.Size || stored.Time == 0; grown {
+		if err := w.takeRate(h.c.Origin, w.opts.Now()); err != nil {
+			return next, sig, err
+		}
+	}
+	if stored.Size == h.c.Size && stored.Time == uint64(at.Unix()) { //nolint:gosec // at least 1
+		same, ok, err := w.again(h, stored)
+		if ok || err != nil {
+			return stored, same, err
+		}
+	}
+	if sig, err = w.opts.Signer.Sign(h.text, at); err != nil {
+		return next, sig, err
+	}
+	note, err := checkpoint.FormatNote(&checkpoint.Note{Text: h.text, Sigs: append(h.lines, sig)})
+	if err != nil {
+		return next, sig, refuse(http.StatusBadRequest, "the checkpoint leaves no room for a cosignature: %w", err)
+	}
+	return peerstore.Head{Size: h.c.Size, Root: h.c.Root, Time: uint64(at.Unix()), Note: note}, sig, nil //nolint:gosec // at least 1
+}
+
+// again finds the cosignature that this very checkpoint got in this very second: another would be the same, byte for byte.
+// So whoever shows public heads again and again makes this witness write once a second for each log, and needs no other
+// limit. ok is false where the stored one is by another key, or by none.
+func (w *Witness) again(h *head, stored peerstore.Head) (sig checkpoint.Signature, ok bool, err error) {
+	n, err := checkpoint.ParseNote(stored.Note)
+	if err != nil {
+		return sig, false, fmt.Errorf("reading the witnessed head of %s: %w", h.c.Origin, err)
+	}
+	if n.Text != h.text { // other extension lines
+		return sig, false, &RefusedError{Status: http.StatusTooManyRequests, RetryAfter: time.Second, Err: errors.New("another checkpoint of that size was cosigned in this second")}
+	}
+	sig = n.Sigs[len(n.Sigs)-1]
+	at, err := w.verifier.Verify(h.text, sig)
+	return sig, err == nil && at == stored.Time, nil
+}
+
+// takeRate counts a log's growth. Only logs that are witnessed come here, so there are not many.
+func (w *Witness) takeRate(origin string, now time.Time) error {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	limit := w.growth[origin]
+	if limit == nil {
+		limit = rate.NewLimiter(w.opts.Rate, w.opts.Burst)
+		w.growth[origin] = limit
+	}
+	res := limit.ReserveN(now, 1)
+	wait := res.DelayFrom(now)
+	if wait > 0 {
+		res.CancelAt(now)
+		return &RefusedError{Status: http.StatusTooManyRequests, RetryAfter: wait, Err: errors.New("this log grows too often")}
+	}
+	return nil
+}
+
+// Checkpoint returns the note that was cosigned last of the log whose origin has this hash, with the log's signatures and
+// the cosignature; ok is false if there is none. It waits for a cosignature that is being stored.
+func (w *Witness) Checkpoint(origin [sha256.Size]byte) (note []byte, ok bool, err error) {
+	for _, label := range w.opts.Labels() {
+		h, _, err := w.Head(origin, label)
+		if err != nil {
+			return nil, false, err
+		}
+		if len(h.Note) > 0 {
+			return h.Note, true, nil
+		}
+	}
+	return nil, false, nil
+}
+
+// Head returns the last head of a log that was cosigned under a label.
+func (w *Witness) Head(origin [sha256.Size]byte, label string) (h peerstore.Head, ok bool, err error) {
+	h, ok, err = w.opts.Store.Head(w.key(origin, label))
+	return h, ok, halted(err)
+}

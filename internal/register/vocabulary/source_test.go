@@ -11,20 +11,8 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
-
-// sourceDir returns the directory of a source vocabulary's own files, which are not part of the repository.
-func sourceDir(t *testing.T, name string) string {
-	t.Helper()
-	dir := filepath.Join("..", "..", "..", "..", "shared", "data", name)
-	if _, err := os.Stat(dir); err != nil {
-		if strings.Contains(os.Getenv("CITYPROOF_REQUIRE"), "data") {
-			t.Fatalf("source vocabulary %s is missing, and CITYPROOF_REQUIRE asks for data: %v", name, err)
-		}
-		t.Skipf("source vocabulary %s is not here", name)
-	}
-	return dir
-}
 
 // class is one row of a DPV extension's table.
 type class struct {
@@ -74,7 +62,7 @@ func named(rows []class, names string) []class {
 }
 
 func TestDPVCodesAndParentsAreThoseOfTheSource(t *testing.T) {
-	dir := sourceDir(t, "dpv")
+	dir := testenv.Shared(t, "dpv")
 	dpv := readDPV(t, dir, "dpv")
 	const ns = "https://w3id.org/dpv#"
 	// Sorted as in the taken part: what the scheme's file says in its notice.
@@ -123,7 +111,7 @@ func TestDPVCodesAndParentsAreThoseOfTheSource(t *testing.T) {
 
 // TestSpecialCategoriesAreThoseOfTheSource holds the parent chain against the source's own marks.
 func TestSpecialCategoriesAreThoseOfTheSource(t *testing.T) {
-	for _, c := range readDPV(t, sourceDir(t, "dpv"), "pd") {
+	for _, c := range readDPV(t, testenv.Shared(t, "dpv"), "pd") {
 		want := slices.Contains(c.types, "https://w3id.org/dpv#SpecialCategoryPersonalData") || c.term == "Ethnicity"
 		if got := vocabulary.SpecialCategoryData(vocabulary.DPVPD, c.term); got != want {
 			t.Errorf("SpecialCategoryData(%q) = %v, want %v", c.term, got, want)
@@ -157,7 +145,7 @@ var (
 )
 
 func TestDTPRCodesAreThoseOfTheSource(t *testing.T) {
-	dir := sourceDir(t, "dtpr-taxonomy")
+	dir := testenv.Shared(t, "dtpr-taxonomy")
 	byCategory := make(map[string]map[string]bool)
 	add := func(category, id string) {
 		if byCategory[category] == nil {

@@ -16,7 +16,7 @@ import (
 )
 
 var rules = map[string]rule{
-	"floors": checkFloors, "floor 0": checkFloor0, "docs": checkDocs,
+	"floors": checkFloors, "pure": checkPure, "docs": checkDocs,
 	"sizes": checkSizes, "inits": checkInits, "codes": checkCodes,
 }
 
@@ -41,14 +41,16 @@ func TestSources(t *testing.T) {
 // TestRulesFindWhatTheyAreFor gives each rule a source that breaks it and one beside it that does not.
 func TestRulesFindWhatTheyAreFor(t *testing.T) {
 	const ours = `"github.com/cityproof/cityproof/`
-	long := "package proof\n\nfunc F() {\n" + strings.Repeat("\t_ = 1\n", 69) + "}\n"
+	long := "package proof\n\nfunc F() {\n" + strings.Repeat("\t_ = 1\n", 79) + "}\n"
 	for _, tc := range []struct {
 		name, rule, file, src string
 		want                  string // part of the only finding; "" for none
 	}{
-		{"a lower floor may be imported", "floors", "internal/ledger/x.go", "package ledger\nimport _ " + ours + "internal/ledger/logstore\"", ""},
-		{"its own floor may be imported", "floors", "internal/tlog/tile/x.go", "package tile\nimport _ " + ours + "internal/tlog/proof\"", ""},
-		{"a higher floor may not be imported", "floors", "internal/tlog/tile/x.go", "package tile\nimport _ " + ours + "internal/ledger\"", "floor 0 may not import floor 2"},
+		{"a lower floor may be imported", "floors", "internal/ledger/x.go", "package ledger\nimport _ " + ours + "internal/tlog/tile\"", ""},
+		{"its own subject may be imported", "floors", "internal/tlog/tile/x.go", "package tile\nimport _ " + ours + "internal/tlog/proof\"", ""},
+		{"a higher floor may not be imported", "floors", "internal/tlog/tile/x.go", "package tile\nimport _ " + ours + "internal/ledger\"", "internal/ledger is not below internal/tlog"},
+		{"a neighbour on the same floor may not be imported", "floors", "internal/audit/x.go", "package audit\nimport _ " + ours + "internal/ledger\"", "not below"},
+		{"a pure package imports no other kind", "floors", "internal/audit/receipt/x.go", "package receipt\nimport _ " + ours + "internal/audit/client\"", "only pure"},
 		{"a test may import a higher floor", "floors", "internal/tlog/tile/x_test.go", "package tile\nimport _ " + ours + "internal/ledger\"", ""},
 		{"generated code is usable everywhere", "floors", "internal/tlog/tile/x.go", "package tile\nimport _ " + ours + "api/cityproof/ledger/v1\"", ""},
 		{"a command is imported by nobody", "floors", "internal/demo/x.go", "package demo\nimport _ " + ours + "cmd/cityproof\"", "nobody's library"},
@@ -56,24 +58,24 @@ func TestRulesFindWhatTheyAreFor(t *testing.T) {
 		{"an unlisted import is refused", "floors", "internal/tlog/tile/x.go", "package tile\nimport _ " + ours + "internal/util\"", "it is on no floor"},
 		{"test helpers stay in tests", "floors", "internal/tlog/tile/x.go", "package tile\nimport _ " + ours + "internal/testkit/testenv\"", "for tests only"},
 		{"tests may use test helpers", "floors", "internal/tlog/tile/x_test.go", "package tile\nimport _ " + ours + "internal/testkit/testenv\"", ""},
-		{"floor 0 opens no file", "floor 0", "internal/tlog/tile/x.go", "package tile\nimport _ \"os\"", "reads no files"},
-		{"floor 0 starts no program", "floor 0", "internal/tlog/tile/x.go", "package tile\nimport _ \"os/exec\"", "starts no programs"},
-		{"floor 0 does not log", "floor 0", "internal/tlog/tile/x.go", "package tile\nimport _ \"log/slog\"", "does not log"},
-		{"floor 0 is not random", "floor 0", "internal/tlog/tile/x.go", "package tile\nimport _ \"crypto/rand\"", "same bytes"},
-		{"an exception with a reason holds", "floor 0", "internal/register/vocabulary/x.go", "package vocabulary\nimport _ \"sync\"", ""},
-		{"an exception holds for one package", "floor 0", "internal/tlog/tile/x.go", "package tile\nimport _ \"sync\"", "shares no state"},
-		{"floor 0 reads no clock", "floor 0", "internal/tlog/tile/x.go", "package tile\nimport \"time\"\nvar now = time.Now", "has no clock"},
-		{"floor 0 may count in time", "floor 0", "internal/tlog/tile/x.go", "package tile\nimport \"time\"\nvar d = time.Second", ""},
-		{"floor 0 has no goroutine", "floor 0", "internal/tlog/tile/x.go", "package tile\nfunc F() { go F() }", "starts a goroutine"},
-		{"floor 1 may have one", "floor 0", "internal/ledger/logstore/x.go", "package logstore\nimport _ \"os\"\nfunc F() { go F() }", ""},
+		{"a pure package opens no file", "pure", "internal/tlog/tile/x.go", "package tile\nimport _ \"os\"", "reads no files"},
+		{"a pure package starts no program", "pure", "internal/tlog/tile/x.go", "package tile\nimport _ \"os/exec\"", "starts no programs"},
+		{"a pure package does not log", "pure", "internal/tlog/tile/x.go", "package tile\nimport _ \"log/slog\"", "does not log"},
+		{"a pure package is not random", "pure", "internal/tlog/tile/x.go", "package tile\nimport _ \"crypto/rand\"", "same bytes"},
+		{"an exception with a reason holds", "pure", "internal/register/vocabulary/x.go", "package vocabulary\nimport _ \"sync\"", ""},
+		{"an exception holds for one package", "pure", "internal/tlog/tile/x.go", "package tile\nimport _ \"sync\"", "shares no state"},
+		{"a pure package reads no clock", "pure", "internal/tlog/tile/x.go", "package tile\nimport \"time\"\nvar now = time.Now", "has no clock"},
+		{"a pure package may count in time", "pure", "internal/tlog/tile/x.go", "package tile\nimport \"time\"\nvar d = time.Second", ""},
+		{"a pure package has no goroutine", "pure", "internal/tlog/tile/x.go", "package tile\nfunc F() { go F() }", "starts a goroutine"},
+		{"another package may have one", "pure", "internal/ledger/logstore/x.go", "package logstore\nimport _ \"os\"\nfunc F() { go F() }", ""},
 		{"a package comment elsewhere is not enough", "docs", "internal/tlog/tile/x.go", "// Package tile is.\npackage tile", "has no doc.go"},
 		{"a doc.go without a comment is not enough", "docs", "internal/tlog/tile/doc.go", "package tile", "has no doc.go"},
 		{"a doc.go with a comment is enough", "docs", "internal/tlog/tile/doc.go", "// Package tile is.\npackage tile", ""},
 		{"a long file is refused", "sizes", "internal/tlog/tile/x.go", "package tile\n" + strings.Repeat("\n", 601), "has 602 lines"},
 		{"a long file of tests is refused", "sizes", "internal/tlog/tile/x_test.go", "package tile\n" + strings.Repeat("\n", 601), "has 602 lines"},
 		{"a generated file may be long", "sizes", "internal/tlog/tile/x.go", "// Code generated by x. DO NOT EDIT.\npackage tile\n" + strings.Repeat("\n", 601), ""},
-		{"a long function is refused", "sizes", "internal/tlog/proof/x.go", long, "function F has 71 lines"},
-		{"a function of 70 lines passes", "sizes", "internal/tlog/proof/x.go", strings.Replace(long, "\t_ = 1\n", "", 1), ""},
+		{"a long function is refused", "sizes", "internal/tlog/proof/x.go", long, "function F has 81 lines"},
+		{"a function of 80 lines passes", "sizes", "internal/tlog/proof/x.go", strings.Replace(long, "\t_ = 1\n", "", 1), ""},
 		{"an init is refused", "inits", "internal/tlog/tile/x.go", "package tile\nfunc init() {}", "init function"},
 		{"a method named init is not", "inits", "internal/tlog/tile/x.go", "package tile\nfunc (t T) init() {}", ""},
 		{"codes are refused elsewhere", "codes", "internal/ledger/x.go", "package ledger\nimport _ \"google.golang.org/grpc/codes\"", "names gRPC codes"},

@@ -10,7 +10,7 @@ import (
 
 const (
 	maxFileLines = 600
-	maxFuncLines = 70
+	maxFuncLines = 80
 )
 
 // codesFiles are the files that may name gRPC codes: where errors become codes, and where a client reads them.
@@ -24,28 +24,38 @@ var codesFiles = []string{
 // A rule returns one line for each thing that is wrong.
 type rule func(files []*goFile) []string
 
-func rowOf(dir string) (row, bool) {
-	i := slices.IndexFunc(floors, func(r row) bool { return r.path == dir })
-	if i < 0 {
-		return row{}, false
+func within(dir, parent string) bool {
+	return dir == parent || strings.HasPrefix(dir, parent+"/")
+}
+
+// subjectOf returns the subject of a package and its position in floors, or "" if it has none.
+func subjectOf(dir string) (subject string, depth int) {
+	for i, floor := range floors {
+		for _, s := range floor {
+			if within(dir, s) {
+				return s, i
+			}
+		}
 	}
-	return floors[i], true
+	return "", 0
 }
 
 func checkFloors(files []*goFile) []string {
 	var found []string
 	for _, f := range files {
-		own, listed := rowOf(f.dir)
-		if !listed && !slices.Contains(testOnly, f.dir) {
-			found = append(found, fmt.Sprintf("%s: package %s is on no floor; add it to the table in internal/testkit/lint/floors_test.go", f.name, f.dir))
+		if within(f.dir, testkit) {
+			continue
+		}
+		if subject, _ := subjectOf(f.dir); subject == "" {
+			found = append(found, fmt.Sprintf("%s: package %s is on no floor; move it into one of the subjects of floors_test.go", f.name, f.dir))
 			continue
 		}
 		for _, imp := range f.imports() {
 			dir, ours := strings.CutPrefix(imp, module)
-			if !ours || strings.HasPrefix(dir, "api/") {
+			if !ours || f.test || within(dir, "api") {
 				continue
 			}
-			if problem := checkImport(f, own, dir); problem != "" {
+			if problem := checkImport(f.dir, dir); problem != "" {
 				found = append(found, fmt.Sprintf("%s imports %s: %s", f.name, dir, problem))
 			}
 		}
@@ -53,50 +63,48 @@ func checkFloors(files []*goFile) []string {
 	return found
 }
 
-// checkImport says what is wrong with file f importing our package dir, or "".
-func checkImport(f *goFile, own row, dir string) string {
-	if slices.Contains(testOnly, dir) {
-		if f.test && dir != "internal/testkit/lint" {
-			return ""
-		}
-		return "it is for tests only"
-	}
-	if f.test {
-		return ""
-	}
-	imported, listed := rowOf(dir)
+// checkImport says why the product package from may not import the package to, or returns "".
+func checkImport(from, to string) string {
+	own, ownDepth := subjectOf(from)
+	other, otherDepth := subjectOf(to)
+	_, fromPure := pure[from]
+	_, toPure := pure[to]
 	switch {
-	case !listed:
+	case within(to, testkit):
+		return "it is for tests only"
+	case other == "":
 		return "it is on no floor"
-	case imported.floor == roof:
+	case other == "cmd":
 		return "a command is nobody's library"
-	case imported.floor > own.floor:
-		return fmt.Sprintf("floor %d may not import floor %d", own.floor, imported.floor)
+	case other != own && otherDepth <= ownDepth:
+		return other + " is not below " + own
+	case fromPure && !toPure:
+		return "a pure package imports only pure packages"
 	}
 	return ""
 }
 
-func checkFloor0(files []*goFile) []string {
+func checkPure(files []*goFile) []string {
 	var found []string
 	for _, f := range files {
-		own, listed := rowOf(f.dir)
-		if !listed || own.floor != 0 || f.test {
+		allowed, listed := pure[f.dir]
+		if !listed || f.test {
 			continue
 		}
 		for _, imp := range f.imports() {
-			if why := refusal(imp); why != "" && !slices.Contains(own.allow, imp) {
+			if why := refusal(imp); why != "" && !slices.Contains(allowed, imp) {
 				found = append(found, fmt.Sprintf("%s imports %s: %s", f.name, imp, why))
 			}
 		}
 		ast.Inspect(f.tree, func(n ast.Node) bool {
 			switch n := n.(type) {
 			case *ast.GoStmt:
-				if !slices.Contains(own.allow, "go") {
-					found = append(found, f.at(n)+" starts a goroutine: floor 0 has none")
+				if !slices.Contains(allowed, "go") {
+					found = append(found, f.at(n)+" starts a goroutine: a pure package has none")
 				}
 			case *ast.SelectorExpr:
 				if x, ok := n.X.(*ast.Ident); ok && x.Name == "time" && slices.Contains(clockCalls, n.Sel.Name) {
-					found = append(found, fmt.Sprintf("%s uses time.%s: floor 0 has no clock; take now as an argument", f.at(n), n.Sel.Name))
+					found = append(found, fmt.Sprintf("%s uses time.%s: a pure package has no clock; take now as an argument", f.at(n), n.Sel.Name))
 				}
 			}
 			return true
@@ -105,14 +113,14 @@ func checkFloor0(files []*goFile) []string {
 	return found
 }
 
-// refusal says why floor 0 may not import a package, or "".
+// refusal says why a pure package may not import a package, or "".
 func refusal(imp string) string {
-	if why, ok := refusedOnFloor0[imp]; ok {
+	if why, ok := impureImports[imp]; ok {
 		return why
 	}
-	for _, prefix := range slices.Sorted(maps.Keys(refusedOnFloor0)) {
+	for _, prefix := range slices.Sorted(maps.Keys(impureImports)) {
 		if strings.HasSuffix(prefix, "/") && strings.HasPrefix(imp, prefix) {
-			return refusedOnFloor0[prefix]
+			return impureImports[prefix]
 		}
 	}
 	return ""

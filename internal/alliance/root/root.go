@@ -9,11 +9,9 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/secure-systems-lab/go-securesystemslib/cjson"
-	"github.com/theupdateframework/go-tuf/v2/metadata"
 
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
@@ -48,11 +46,9 @@ type Root struct {
 	// Witnesses are those of Terms, in its order.
 	Witnesses []Witness
 
-	meta *metadata.Metadata[metadata.RootType]
+	file    tufFile
+	payload []byte // what holders sign: file.Signed as TUF's canonical JSON
 }
-
-// field is the name of Terms in the metadata.
-const field = "cityproof"
 
 // Parse reads root metadata: its form, not its signatures. It accepts exactly what Format writes.
 func Parse(b []byte) (*Root, error) {
@@ -67,13 +63,25 @@ func parse(b []byte) (*Root, error) {
 	if len(b) > MaxFile {
 		return nil, fmt.Errorf("%d bytes, more than %d", len(b), MaxFile)
 	}
-	meta, err := (&metadata.Metadata[metadata.RootType]{}).FromBytes(b)
-	if err != nil {
+	r := &Root{}
+	d := json.NewDecoder(bytes.NewReader(b))
+	d.DisallowUnknownFields()
+	if err := d.Decode(&r.file); err != nil {
 		return nil, err
 	}
-	r, err := fromMetadata(meta)
-	if err != nil {
+	s := &r.file.Signed
+	r.Version, r.Expires, r.Terms = s.Version, s.Expires, s.Terms
+	if s.Type != "root" || s.Version < 1 || s.SpecVersion != specVersion || s.ConsistentSnapshot {
+		return nil, fmt.Errorf("want _type root, a version from 1, spec_version %q and consistent_snapshot false", specVersion)
+	}
+	if s.Expires.Location() != time.UTC || s.Expires.Nanosecond() != 0 {
+		return nil, errors.New("expires must be in whole seconds, in UTC")
+	}
+	if err := errors.Join(r.readKeys(), r.checkSignatureList()); err != nil {
 		return nil, err
+	}
+	if err := r.checkTerms(); err != nil {
+		return nil, fmt.Errorf("cityproof: %w", err)
 	}
 	again, err := r.Format()
 	if err != nil {
@@ -82,40 +90,34 @@ func parse(b []byte) (*Root, error) {
 	if !bytes.Equal(again, b) {
 		return nil, errors.New("it is not written as it must be: a key twice, space, another order, or something unknown")
 	}
+	if r.payload, err = cjson.EncodeCanonical(s); err != nil {
+		return nil, err
+	}
+	r.ID = sha256.Sum256(r.payload)
 	return r, nil
 }
 
-// fromMetadata checks the form of metadata and reads what this package adds.
-func fromMetadata(meta *metadata.Metadata[metadata.RootType]) (*Root, error) {
-	s := &meta.Signed
-	r := &Root{Version: s.Version, Expires: s.Expires, meta: meta}
-	if s.Version < 1 || s.SpecVersion != metadata.SPECIFICATION_VERSION || s.ConsistentSnapshot || len(meta.UnrecognizedFields) > 0 {
-		return nil, fmt.Errorf("want a version from 1, spec_version %q, consistent_snapshot false and nothing else", metadata.SPECIFICATION_VERSION)
+// checkSignatureList checks that the signatures have one spelling. It does not verify them.
+func (r *Root) checkSignatureList() error {
+	sigs := r.file.Signatures
+	if sigs == nil {
+		return errors.New("signatures must be a list")
 	}
-	if !s.Expires.Equal(s.Expires.UTC().Truncate(time.Second)) {
-		return nil, errors.New("expires must be in whole seconds")
+	for i, s := range sigs {
+		if i > 0 && sigs[i-1].KeyID >= s.KeyID {
+			return errors.New("signatures must be in ascending order of keyid, one for each key")
+		}
+		if raw, err := hex.DecodeString(s.Sig); err != nil || hex.EncodeToString(raw) != s.Sig {
+			return fmt.Errorf("the signature by %q is not in lower-case hexadecimal", s.KeyID)
+		}
 	}
-	if err := r.readKeys(); err != nil {
-		return nil, err
-	}
-	if err := r.readTerms(); err != nil {
-		return nil, fmt.Errorf("%s: %w", field, err)
-	}
-	payload, err := cjson.EncodeCanonical(s)
-	if err != nil {
-		return nil, err
-	}
-	r.ID = sha256.Sum256(payload)
-	return r, nil
+	return nil
 }
 
 // readKeys takes the keys of the role: each Ed25519, in use, and there once.
 func (r *Root) readKeys() error {
-	s := &r.meta.Signed
-	role := s.Roles[metadata.ROOT]
-	if len(s.Roles) != 1 || role == nil || len(role.UnrecognizedFields) > 0 {
-		return errors.New("want the role root and no other")
-	}
+	s := &r.file.Signed
+	role := s.Roles.Root
 	if len(role.KeyIDs) != len(s.Keys) || len(s.Keys) > MaxKeys {
 		return fmt.Errorf("the role has %d keys of %d, want all of them, at most %d", len(role.KeyIDs), len(s.Keys), MaxKeys)
 	}
@@ -127,19 +129,18 @@ func (r *Root) readKeys() error {
 	}
 	r.Threshold = role.Threshold
 	for i, id := range role.KeyIDs {
-		key := s.Keys[id]
-		if key == nil || i > 0 && role.KeyIDs[i-1] == id {
+		key, listed := s.Keys[id]
+		if !listed || i > 0 && role.KeyIDs[i-1] == id {
 			return fmt.Errorf("key %q is not listed, or twice", id)
 		}
-		raw, err := hex.DecodeString(key.Value.PublicKey)
-		if err != nil || key.Type != metadata.KeyTypeEd25519 || key.Scheme != metadata.KeySchemeEd25519 ||
-			hex.EncodeToString(raw) != key.Value.PublicKey || len(key.UnrecognizedFields)+len(key.Value.UnrecognizedFields) > 0 {
+		raw, err := hex.DecodeString(key.Value.Public)
+		if err != nil || key != newTUFKey(raw) {
 			return fmt.Errorf("key %q is not an Ed25519 key in lower-case hexadecimal", id)
 		}
 		if err := checkpoint.CheckEd25519Key(raw); err != nil {
 			return fmt.Errorf("key %q: %w", id, err)
 		}
-		if own, err := key.ID(); err != nil || own != id {
+		if keyID(raw) != id {
 			return fmt.Errorf("key %q is listed under an id that is not its own", id)
 		}
 		r.Keys = append(r.Keys, raw)
@@ -147,28 +148,5 @@ func (r *Root) readKeys() error {
 	return nil
 }
 
-func (r *Root) readTerms() error {
-	fields := r.meta.Signed.UnrecognizedFields
-	if len(fields) != 1 || fields[field] == nil {
-		return errors.New("want exactly one custom field")
-	}
-	b, err := json.Marshal(fields[field])
-	if err != nil {
-		return err
-	}
-	d := json.NewDecoder(bytes.NewReader(b))
-	d.DisallowUnknownFields()
-	if err := d.Decode(&r.Terms); err != nil {
-		return err
-	}
-	// Format uses Terms. What JSON reads leniently (nulls, other cases of a name) would not come back.
-	fields[field] = r.Terms
-	return r.checkTerms()
-}
-
 // Format writes the file: JSON without space, signatures in ascending order of key ids.
-func (r *Root) Format() ([]byte, error) {
-	sigs := slices.Clone(r.meta.Signatures)
-	slices.SortFunc(sigs, func(a, b metadata.Signature) int { return strings.Compare(a.KeyID, b.KeyID) })
-	return json.Marshal(map[string]any{"signed": r.meta.Signed, "signatures": sigs})
-}
+func (r *Root) Format() ([]byte, error) { return json.Marshal(r.file) }

@@ -3,15 +3,14 @@ package root
 import (
 	"crypto"
 	"crypto/ed25519"
+	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
-
-	"github.com/secure-systems-lab/go-securesystemslib/cjson"
-	"github.com/theupdateframework/go-tuf/v2/metadata"
 )
 
 // Draft is what a version shall say.
@@ -25,22 +24,15 @@ type Draft struct {
 
 // New makes an unsigned version. It refuses what Parse would.
 func New(d Draft) (*Root, error) {
-	meta := metadata.Root(d.Expires.UTC().Truncate(time.Second))
-	meta.Signed.Version = d.Version
-	meta.Signed.ConsistentSnapshot = false
-	meta.Signed.Roles = map[string]*metadata.Role{metadata.ROOT: {KeyIDs: []string{}, Threshold: d.Threshold}}
-	for _, k := range d.Keys {
-		key, err := metadata.KeyFromPublicKey(k)
-		if err != nil {
-			return nil, fmt.Errorf("making root metadata: %w", err)
-		}
-		if err := meta.Signed.AddKey(key, metadata.ROOT); err != nil {
-			return nil, fmt.Errorf("making root metadata: %w", err)
-		}
+	s := tufSigned{
+		Type: "root", SpecVersion: specVersion, Version: d.Version, Expires: d.Expires.UTC().Truncate(time.Second),
+		Terms: d.Terms, Keys: map[string]tufKey{},
 	}
-	slices.Sort(meta.Signed.Roles[metadata.ROOT].KeyIDs)
-	meta.Signed.UnrecognizedFields = map[string]any{field: d.Terms}
-	b, err := json.Marshal(map[string]any{"signed": meta.Signed, "signatures": meta.Signatures})
+	for _, k := range d.Keys {
+		s.Keys[keyID(k)] = newTUFKey(k)
+	}
+	s.Roles.Root.KeyIDs, s.Roles.Root.Threshold = slices.Sorted(maps.Keys(s.Keys)), d.Threshold
+	b, err := json.Marshal(tufFile{Signatures: []tufSignature{}, Signed: s})
 	if err != nil {
 		return nil, fmt.Errorf("making root metadata: %w", err)
 	}
@@ -57,56 +49,34 @@ func (r *Root) Sign(prev *Root, signer crypto.Signer) (*Root, error) {
 	if !r.has(pub) && (prev == nil || !prev.has(pub)) {
 		return nil, errors.New("signing root metadata: the key is no root key of this version, nor of the one before")
 	}
-	payload, err := r.payload()
+	sig, err := signer.Sign(nil, r.payload, crypto.Hash(0))
 	if err != nil {
 		return nil, fmt.Errorf("signing root metadata: %w", err)
 	}
-	sig, err := signer.Sign(nil, payload, crypto.Hash(0))
-	if err != nil {
-		return nil, fmt.Errorf("signing root metadata: %w", err)
-	}
-	if !verifyEd25519(pub, payload, sig) {
+	if !ed25519.Verify(pub, r.payload, sig) {
 		return nil, errors.New("signing root metadata: the key made a bad signature")
 	}
-	id, err := keyID(pub)
-	if err != nil {
-		return nil, fmt.Errorf("signing root metadata: %w", err)
-	}
-	signed := *r.meta
-	signed.Signatures = slices.DeleteFunc(slices.Clone(signed.Signatures), func(s metadata.Signature) bool { return s.KeyID == id })
-	signed.Signatures = append(signed.Signatures, metadata.Signature{KeyID: id, Signature: sig})
-	slices.SortFunc(signed.Signatures, func(a, b metadata.Signature) int { return strings.Compare(a.KeyID, b.KeyID) })
-	return fromMetadata(&signed)
+	id := keyID(pub)
+	sigs := slices.DeleteFunc(slices.Clone(r.file.Signatures), func(s tufSignature) bool { return s.KeyID == id })
+	sigs = append(sigs, tufSignature{KeyID: id, Sig: hex.EncodeToString(sig)})
+	slices.SortFunc(sigs, func(a, b tufSignature) int { return strings.Compare(a.KeyID, b.KeyID) })
+	signed := *r
+	signed.file.Signatures = sigs
+	return &signed, nil
 }
-
-// payload is what is signed: the signed part as TUF's canonical JSON.
-func (r *Root) payload() ([]byte, error) { return cjson.EncodeCanonical(r.meta.Signed) }
 
 func (r *Root) has(pub ed25519.PublicKey) bool {
 	return slices.ContainsFunc(r.Keys, func(k ed25519.PublicKey) bool { return k.Equal(pub) })
 }
 
-func (r *Root) signature(pub ed25519.PublicKey) []byte {
-	id, err := keyID(pub)
-	if err != nil {
-		return nil
-	}
-	for _, s := range r.meta.Signatures {
+// signedBy reports whether the file has a valid signature by the key.
+func (r *Root) signedBy(pub ed25519.PublicKey) bool {
+	id := keyID(pub)
+	for _, s := range r.file.Signatures {
 		if s.KeyID == id {
-			return s.Signature
+			sig, err := hex.DecodeString(s.Sig)
+			return err == nil && ed25519.Verify(pub, r.payload, sig)
 		}
 	}
-	return nil
-}
-
-func keyID(pub ed25519.PublicKey) (string, error) {
-	key, err := metadata.KeyFromPublicKey(pub)
-	if err != nil {
-		return "", err
-	}
-	return key.ID()
-}
-
-func verifyEd25519(pub ed25519.PublicKey, payload, sig []byte) bool {
-	return len(sig) == ed25519.SignatureSize && ed25519.Verify(pub, payload, sig)
+	return false
 }

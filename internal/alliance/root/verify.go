@@ -7,15 +7,13 @@ import (
 	"slices"
 	"strings"
 	"time"
-
-	"github.com/theupdateframework/go-tuf/v2/metadata"
 )
 
 // Verify checks that a version is signed by a threshold of its own keys. That is all that can be said of a version without the
 // ones before it. Errors wrap ErrNotSigned.
 func (r *Root) Verify() error {
-	if err := r.meta.VerifyDelegate(metadata.ROOT, r.meta); err != nil {
-		return fmt.Errorf("%w: version %d by its own keys: %w", ErrNotSigned, r.Version, err)
+	if have, want := r.Signed(nil); have < want {
+		return fmt.Errorf("%w: version %d by its own keys: %d signatures, want %d", ErrNotSigned, r.Version, have, want)
 	}
 	return nil
 }
@@ -29,8 +27,8 @@ func (r *Root) VerifyNext(next *Root) error {
 	if err := r.CheckNext(next); err != nil {
 		return err
 	}
-	if err := r.meta.VerifyDelegate(metadata.ROOT, next.meta); err != nil {
-		return fmt.Errorf("%w: version %d by the keys of version %d: %w", ErrNotSigned, next.Version, r.Version, err)
+	if have, want := next.Signed(r); have < want {
+		return fmt.Errorf("%w: version %d by the keys of version %d: %d signatures, want %d", ErrNotSigned, next.Version, r.Version, have, want)
 	}
 	return next.Verify()
 }
@@ -109,7 +107,7 @@ func (r *Root) checkRegistryMove(next *Root) error {
 }
 
 // ExpiredAt reports whether the version had expired at a time.
-func (r *Root) ExpiredAt(t time.Time) bool { return r.meta.Signed.IsExpired(t) }
+func (r *Root) ExpiredAt(t time.Time) bool { return t.After(r.Expires) }
 
 // Signed returns how many signatures the file has by keys of r, or of prev where that is not nil, and how many are wanted.
 // Only valid ones count.
@@ -118,12 +116,8 @@ func (r *Root) Signed(prev *Root) (have, want int) {
 	if prev != nil {
 		by = prev
 	}
-	payload, err := r.payload()
-	if err != nil {
-		return 0, by.Threshold
-	}
 	for _, key := range by.Keys {
-		if sig := r.signature(key); sig != nil && verifyEd25519(key, payload, sig) {
+		if r.signedBy(key) {
 			have++
 		}
 	}

@@ -123,8 +123,8 @@ func TestCommandStaysLight(t *testing.T) {
 	}
 }
 
-// heavyLinks returns what a command links of heavyForCommand.
-func heavyLinks(t *testing.T, command string) []string {
+// links returns the packages that a command links.
+func links(t *testing.T, command string) []string {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), "go", "list", "-deps", command)
 	cmd.Dir = testenv.Root(t)
@@ -132,8 +132,14 @@ func heavyLinks(t *testing.T, command string) []string {
 	if err != nil {
 		t.Fatalf("listing what %s links: %v", command, err)
 	}
+	return strings.Fields(string(out))
+}
+
+// heavyLinks returns what a command links of heavyForCommand.
+func heavyLinks(t *testing.T, command string) []string {
+	t.Helper()
 	var heavy []string
-	for dep := range strings.FieldsSeq(string(out)) {
+	for _, dep := range links(t, command) {
 		if dep == module+"internal/ledger/signingkey" || dep == module+"internal/node/config" {
 			continue // The command reads key files and a node's configuration.
 		}
@@ -182,6 +188,16 @@ func TestStrangersPattern(t *testing.T) {
 	} {
 		if got := strangers.MatchString(line); got != want {
 			t.Errorf("strangers matches %q: %v, want %v", line, got, want)
+		}
+	}
+}
+
+// TestCommandCarriesNoBaggage keeps error reporters and container clients out of what a journalist runs.
+func TestCommandCarriesNoBaggage(t *testing.T) {
+	baggage := regexp.MustCompile(`sentry|sigstore|containerregistry`)
+	for _, dep := range links(t, "./cmd/cityproof") {
+		if baggage.MatchString(dep) {
+			t.Errorf("cmd/cityproof links %s", dep)
 		}
 	}
 }

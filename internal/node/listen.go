@@ -14,6 +14,7 @@ import (
 	"golang.org/x/crypto/acme/autocert"
 
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/serve/crowd"
 )
 
 // listen opens a public port, its connections counted.
@@ -25,7 +26,7 @@ func (n *node) listen(addr string) (net.Listener, error) {
 		}
 		return nil, fmt.Errorf("listening on %s: %w", addr, err)
 	}
-	return newCrowd(l, n.cfg.Limits.Connections), nil
+	return crowd.Listen(l, n.cfg.Limits.Connections), nil
 }
 
 // listenPrivate opens a port that only this machine can reach: unix:PATH or a

@@ -24,6 +24,7 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/gossipnet"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/peers/witness"
+	"github.com/cityproof/cityproof/internal/serve/crowd"
 	"github.com/cityproof/cityproof/internal/serve/grpcapi"
 	"github.com/cityproof/cityproof/internal/serve/tileserver"
 	"github.com/cityproof/cityproof/internal/serve/trillianapi"
@@ -54,7 +55,7 @@ func (n *node) newAPI(listening string) *api {
 	a := &api{health: grpchealth.NewServer()}
 	opts := grpcapi.ServerOptions(time.Duration(n.cfg.Limits.RequestTimeout), n.observeCall, n.opts.Logger)
 	a.internal = grpc.NewServer(opts...) // its readers have passed the gate at the HTTP port
-	opts = append(append(countUnread(), opts...), grpcapi.Gated(n.gate), grpc.MaxConcurrentStreams(callsAtOnce))
+	opts = append(append(crowd.CountAnswers(), opts...), grpcapi.Gated(n.gate), grpc.MaxConcurrentStreams(callsAtOnce), grpc.ReadBufferSize(readBuffer))
 	speaks := n.gossips()
 	switch {
 	case speaks != nil:
@@ -196,23 +197,27 @@ func bounded(next http.Handler) http.Handler {
 // was read.
 const callsAtOnce = 8
 
+// readBuffer is what every gRPC connection holds, idle or not. The default of 32 KiB adds up to 128 MiB on a full port.
+const readBuffer = 4 << 10
+
 func (n *node) httpServer(handler http.Handler) *http.Server {
 	timeout := time.Duration(n.cfg.Limits.RequestTimeout)
-	return &http.Server{
+	s := &http.Server{
 		Handler:           handler,
 		ReadHeaderTimeout: min(timeout, 10*time.Second),
 		ReadTimeout:       timeout,
 		WriteTimeout:      2 * timeout,
 		IdleTimeout:       2 * time.Minute,
 		MaxHeaderBytes:    16 << 10,
-		ConnContext:       withGuest,
 	}
+	crowd.CountHTTP(s)
+	return s
 }
 
 // counted counts requests by surface and class of status.
 func (n *node) counted(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		sw := &statusWriter{ResponseWriter: w, guest: r.Context().Value(guestKey{}).(*guest), status: http.StatusOK}
+		sw := &statusWriter{ResponseWriter: w, status: http.StatusOK}
 		next.ServeHTTP(sw, r)
 		n.metrics.HTTPRequests.WithLabelValues(surface(r.Pattern), fmt.Sprintf("%dxx", sw.status/100)).Inc()
 	})
@@ -228,7 +233,6 @@ func surface(pattern string) string {
 
 type statusWriter struct {
 	http.ResponseWriter
-	guest  *guest
 	status int
 }
 
@@ -237,12 +241,8 @@ func (w *statusWriter) WriteHeader(status int) {
 	w.ResponseWriter.WriteHeader(status)
 }
 
-// Write implements http.ResponseWriter.
-func (w *statusWriter) Write(b []byte) (int, error) {
-	w.guest.owe(len(b))
-	defer w.guest.owe(-len(b))
-	return w.ResponseWriter.Write(b)
-}
+// Unwrap lets handlers set deadlines through http.ResponseController.
+func (w *statusWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
 // private is a listener that only this machine reaches, and what it serves.
 type private struct {

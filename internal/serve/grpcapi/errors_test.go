@@ -4,15 +4,19 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"log/slog"
+	"net"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"google.golang.org/genproto/googleapis/rpc/errdetails"
+	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/status"
+	"google.golang.org/grpc/test/bufconn"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
 	"github.com/cityproof/cityproof/internal/ledger"
@@ -77,15 +81,32 @@ func TestUnknownErrorsStayInside(t *testing.T) {
 	}
 }
 
-func TestT27StreamThatSendsNothingEnds(t *testing.T) {
-	ctx, cancel := context.WithCancel(t.Context())
-	silent := make(chan struct{})
-	defer close(silent)
-	cancel()
-	_, err := receive(ctx, func() (int, error) { <-silent; return 0, io.EOF })
-	if !errors.Is(err, context.Canceled) {
-		t.Errorf("receive: %v, want the context's error", err)
-	}
+func TestT27CallThatSendsNothingEnds(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		logger := slog.New(slog.DiscardHandler)
+		server := grpc.NewServer(ServerOptions(time.Second, func(string, error) {}, logger)...)
+		ledgerv1.RegisterLedgerServiceServer(server, New([]Member{{}}, Options{Logger: logger}))
+		l := bufconn.Listen(1 << 16)
+		go func() { _ = server.Serve(l) }()
+		defer server.Stop()
+		conn, err := grpc.NewClient("passthrough:///test", grpc.WithTransportCredentials(insecure.NewCredentials()),
+			grpc.WithContextDialer(func(ctx context.Context, _ string) (net.Conn, error) { return l.DialContext(ctx) }))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer conn.Close()
+		ctx, cancel := context.WithCancel(t.Context()) // A deadline would be sent to the server.
+		defer time.AfterFunc(time.Minute, cancel).Stop()
+		for _, method := range []string{"Publish", "PublishBatch", "UploadAttachment"} {
+			stream, err := conn.NewStream(ctx, &grpc.StreamDesc{ClientStreams: true}, "/cityproof.ledger.v1.LedgerService/"+method)
+			if err == nil {
+				err = stream.RecvMsg(&ledgerv1.PublishResponse{})
+			}
+			if status.Code(err) != codes.DeadlineExceeded {
+				t.Errorf("%s: %v, want DeadlineExceeded", method, err)
+			}
+		}
+	})
 }
 
 func TestT27StreamsHeldInMemoryAreBounded(t *testing.T) {

@@ -13,10 +13,12 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/keepalive"
 	"google.golang.org/grpc/metadata"
+	"google.golang.org/grpc/tap"
 	"google.golang.org/protobuf/encoding/protojson"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/crowd"
 	"github.com/cityproof/cityproof/internal/serve/priority"
 )
 
@@ -40,10 +42,9 @@ func ServerOptions(timeout time.Duration, observe func(method string, err error)
 		grpc.ConnectionTimeout(10 * time.Second),
 		grpc.KeepaliveParams(keepalive.ServerParameters{MaxConnectionIdle: 5 * time.Minute, Time: time.Minute, Timeout: 20 * time.Second}),
 		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: 10 * time.Second, PermitWithoutStream: true}),
+		grpc.InTapHandle(beginCall(timeout)),
 		grpc.ChainUnaryInterceptor(
 			func(ctx context.Context, req any, info *grpc.UnaryServerInfo, next grpc.UnaryHandler) (any, error) {
-				ctx, cancel := context.WithTimeout(ctx, timeout)
-				defer cancel()
 				resp, err := next(ctx, req)
 				observe(info.FullMethod, err)
 				return resp, err
@@ -52,10 +53,7 @@ func ServerOptions(timeout time.Duration, observe func(method string, err error)
 		),
 		grpc.ChainStreamInterceptor(
 			func(srv any, ss grpc.ServerStream, info *grpc.StreamServerInfo, next grpc.StreamHandler) error {
-				// A batch of 64 MiB over a slow line needs longer than a call.
-				ctx, cancel := context.WithTimeout(ss.Context(), streamFactor*timeout)
-				defer cancel()
-				err := next(srv, timedStream{ss, ctx})
+				err := next(srv, ss)
 				observe(info.FullMethod, err)
 				return err
 			},
@@ -83,12 +81,21 @@ func Gated(gate *priority.Gate) grpc.ServerOption {
 // streamFactor is how much longer a stream may take than a single call.
 const streamFactor = 10
 
-type timedStream struct {
-	grpc.ServerStream
-	ctx context.Context //nolint:containedctx // a stream's context is how grpc passes it
+// beginCall starts a call's deadline when its headers arrive. An interceptor would be too late: it runs only after the
+// whole request has come.
+func beginCall(timeout time.Duration) tap.ServerInHandle {
+	return func(ctx context.Context, info *tap.Info) (context.Context, error) {
+		limit := timeout
+		switch info.FullMethodName {
+		case ledgerv1.LedgerService_PublishBatch_FullMethodName, ledgerv1.LedgerService_UploadAttachment_FullMethodName:
+			limit *= streamFactor // 64 MiB may come over a slow line.
+		}
+		limited, cancel := context.WithTimeout(ctx, limit)
+		context.AfterFunc(ctx, cancel)
+		crowd.BeginCall(limited)
+		return limited, nil
+	}
 }
-
-func (s timedStream) Context() context.Context { return s.ctx }
 
 // Gateway returns the REST twin of a member's API, answered through conn.
 func Gateway(ctx context.Context, conn *grpc.ClientConn, city string) (http.Handler, error) {

@@ -179,7 +179,7 @@ func (s *Server) receiveBatch(stream ledgerv1.LedgerService_PublishBatchServer) 
 		}
 	}()
 	for total := 0; ; {
-		req, rerr := receive(stream.Context(), stream.Recv)
+		req, rerr := stream.Recv()
 		if errors.Is(rerr, io.EOF) {
 			return subs, release, nil
 		}
@@ -250,7 +250,7 @@ func (s *Server) UploadAttachment(stream ledgerv1.LedgerService_UploadAttachment
 	if err != nil {
 		return err
 	}
-	first, err := receive(stream.Context(), stream.Recv)
+	first, err := stream.Recv()
 	if err != nil {
 		return s.status(err)
 	}
@@ -282,7 +282,7 @@ func (s *Server) receiveFile(stream ledgerv1.LedgerService_UploadAttachmentServe
 	defer release()
 	data := make([]byte, 0, up.Size) // AdmitUpload has bounded it
 	for {
-		req, rerr := receive(stream.Context(), stream.Recv)
+		req, rerr := stream.Recv()
 		if errors.Is(rerr, io.EOF) {
 			return m.Ledger.StoreUpload(up, data)
 		}
@@ -303,28 +303,6 @@ func (s *Server) takeStream() (release func(), err error) {
 		return func() { <-s.streams }, nil
 	default:
 		return nil, s.status(&logstore.OverloadError{RetryAfter: time.Second})
-	}
-}
-
-// receive gives up when ctx ends: a stream's own Recv waits for as long as the
-// peer likes. The goroutine left behind ends when the handler returns, because
-// that ends the stream.
-func receive[T any](ctx context.Context, recv func() (T, error)) (T, error) {
-	type result struct {
-		msg T
-		err error
-	}
-	ch := make(chan result, 1)
-	go func() {
-		msg, err := recv()
-		ch <- result{msg, err}
-	}()
-	select {
-	case r := <-ch:
-		return r.msg, r.err
-	case <-ctx.Done():
-		var none T
-		return none, ctx.Err()
 	}
 }
 

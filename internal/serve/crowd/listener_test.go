@@ -1,4 +1,4 @@
-package node
+package crowd
 
 import (
 	"errors"
@@ -32,7 +32,7 @@ func (v visitor) RemoteAddr() net.Addr { a, _ := net.ResolveTCPAddr("tcp", v.fro
 func TestNobodyHoldsAllConnections(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		q := make(queue, 10)
-		c := newCrowd(q, 4)
+		c := Listen(q, 4)
 		come := func(from string) (theirs, ours net.Conn) {
 			t.Helper()
 			theirs, ours = net.Pipe()

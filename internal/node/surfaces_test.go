@@ -1,0 +1,32 @@
+package node
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"testing"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/telemetry"
+	"github.com/cityproof/cityproof/internal/serve/crowd"
+	"github.com/cityproof/cityproof/internal/serve/priority"
+)
+
+// The witness and the registry's door set deadlines of their own. A wrapper without Unwrap would silently drop them.
+func TestReadDeadlineReachesTheConnection(t *testing.T) {
+	n := &node{cfg: &config.Config{}, metrics: telemetry.New("test")}
+	s := httptest.NewUnstartedServer(nil)
+	s.Listener = crowd.Listen(s.Listener, 1)
+	s.Config = n.httpServer(n.counted(gated(priority.New(), http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		if err := http.NewResponseController(w).SetReadDeadline(time.Now().Add(time.Minute)); err != nil {
+			t.Errorf("SetReadDeadline: %v", err)
+		}
+	}))))
+	s.Start()
+	defer s.Close()
+	resp, err := s.Client().Get(s.URL)
+	if err != nil {
+		t.Fatal(err)
+	}
+	resp.Body.Close()
+}

@@ -1,0 +1,37 @@
+package crowd
+
+import (
+	"context"
+	"net"
+	"net/http"
+)
+
+type connKey struct{}
+
+// CountHTTP makes a server that listens on a Listener count its open requests and unread answers.
+func CountHTTP(s *http.Server) {
+	s.ConnContext = func(ctx context.Context, c net.Conn) context.Context {
+		return context.WithValue(ctx, connKey{}, c.RemoteAddr().(addr).conn)
+	}
+	next := s.Handler
+	s.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		c := r.Context().Value(connKey{}).(*conn)
+		defer c.beginRequest()()
+		next.ServeHTTP(countingWriter{w, c}, r)
+	})
+}
+
+type countingWriter struct {
+	http.ResponseWriter
+	conn *conn
+}
+
+// Write implements http.ResponseWriter.
+func (w countingWriter) Write(b []byte) (int, error) {
+	w.conn.addUnread(len(b))
+	defer w.conn.addUnread(-len(b))
+	return w.ResponseWriter.Write(b)
+}
+
+// Unwrap lets handlers set deadlines through http.ResponseController.
+func (w countingWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }

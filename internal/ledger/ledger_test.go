@@ -349,7 +349,8 @@ func TestHistoryFollowsTheChain(t *testing.T) {
 	mustPublish(t, l, two)
 	three := p.seal("not/1", owed("a better report"), next(declaration.Withdraw, 3, leafOf(two)))
 	mustPublish(t, l, three)
-	history, err := l.History(declaration.Subject{Kind: declaration.Notice, Number: 1})
+	page, err := l.History(declaration.Subject{Kind: declaration.Notice, Number: 1}, 0, 10)
+	history := page.Declarations
 	if err != nil || len(history) != 3 {
 		t.Fatalf("History: %d revisions, %v, want 3", len(history), err)
 	}
@@ -363,7 +364,8 @@ func TestHistoryFollowsTheChain(t *testing.T) {
 		t.Errorf("AMEND after WITHDRAW: %v, want *StaleError", err)
 	}
 	mustPublish(t, l, p.seal("not/1", owed("again"), next(declaration.Reinstate, 4, leafOf(three))))
-	list, err := l.List("", declaration.Subject{}, false, 10)
+	page, err = l.List("", declaration.Subject{}, false, 10)
+	list := page.Declarations
 	if err != nil || len(list) != 1 || list[0].Revision != 4 {
 		t.Errorf("List: %v, %v, want revision 4 alone", list, err)
 	}

@@ -1,10 +1,12 @@
 package ledger
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"math"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -128,7 +130,7 @@ func (l *Ledger) publishedSize(size uint64) (uint64, error) {
 	return size, nil
 }
 
-// published limits what readers see of the records to the published tree, so that
+// visible limits what readers see of the records to the published tree, so that
 // a record never runs ahead of its proof.
 func (l *Ledger) visible(rev *revision) bool {
 	p := l.Published()
@@ -161,59 +163,80 @@ func (l *Ledger) Lookup(k declaration.Kind, nickname string) (s declaration.Subj
 	return s, ok, nil
 }
 
-// Declaration returns a subject's newest revision, or the one asked for.
+// Declaration returns a revision of a subject, or the newest one if number is 0.
 func (l *Ledger) Declaration(s declaration.Subject, number uint32) (*Declaration, error) {
-	history, err := l.revisions(s)
-	if err != nil {
+	var found *revision
+	err := records{l.db.Reader()}.scan(appendSubject([]byte{prefixRevision}, s), func(it *pebble.Iterator) (err error) {
+		found, err = l.lastVisible(it, s, cmp.Or(number, math.MaxUint32))
+		return err
+	})
+	switch {
+	case err != nil:
 		return nil, err
-	}
-	for i := len(history) - 1; i >= 0; i-- {
-		if number == 0 || history[i].Number == number {
-			return l.declaration(s, history[i])
-		}
-	}
-	what := s.String()
-	if number != 0 {
-		what = fmt.Sprintf("revision %d of %s", number, s)
-	}
-	return nil, &NotFoundError{what}
-}
-
-// History returns all published revisions of a subject, the first one first.
-func (l *Ledger) History(s declaration.Subject) ([]*Declaration, error) {
-	history, err := l.revisions(s)
-	if err != nil {
-		return nil, err
-	}
-	if len(history) == 0 {
+	case number != 0 && (found == nil || found.Number != number):
+		return nil, &NotFoundError{fmt.Sprintf("revision %d of %s", number, s)}
+	case found == nil:
 		return nil, &NotFoundError{s.String()}
 	}
-	var out []*Declaration
-	for _, rev := range history {
-		d, err := l.declaration(s, rev)
-		if err != nil {
-			return nil, err
-		}
-		out = append(out, d)
-	}
-	return out, nil
+	return l.declaration(s, *found)
 }
 
-func (l *Ledger) revisions(s declaration.Subject) (out []revision, err error) {
-	prefix := appendSubject([]byte{prefixRevision}, s)
-	err = records{l.db.Reader()}.scan(prefix, func(it *pebble.Iterator) error {
-		for it.First(); it.Valid(); it.Next() {
-			rev, perr := parseRevision(it.Key(), it.Value())
-			if perr != nil {
-				return perr
+// lastVisible returns the newest published revision of a subject up to a number, or nil. It moves the iterator.
+func (l *Ledger) lastVisible(it *pebble.Iterator, s declaration.Subject, upTo uint32) (*revision, error) {
+	for it.SeekLT(append(revisionKey(s, upTo), 0)); it.Valid() && parseSubject(it.Key()[1:]) == s; it.Prev() {
+		rev, err := parseRevision(it.Key(), it.Value())
+		if err != nil || l.visible(&rev) {
+			return &rev, err
+		}
+	}
+	return nil, it.Error()
+}
+
+// Limits of a Page. Its bytes leave room for one more declaration below gRPC's 4 MiB.
+const (
+	MaxPage      = 1000
+	maxPageBytes = 3 << 20
+)
+
+// Page is a part of a list.
+type Page struct {
+	Declarations []*Declaration
+	// Full reports that the page reached a limit, so more may follow.
+	Full bool
+
+	bytes int
+}
+
+// extend adds a revision to a page of at most n.
+func (l *Ledger) extend(p *Page, n int, s declaration.Subject, rev revision) error {
+	d, err := l.declaration(s, rev)
+	if err != nil {
+		return err
+	}
+	p.Declarations = append(p.Declarations, d)
+	p.bytes += len(d.Envelope) + len(d.Body)
+	p.Full = len(p.Declarations) >= min(n, MaxPage) || p.bytes >= maxPageBytes
+	return nil
+}
+
+// History returns up to n published revisions of a subject that follow revision number last, oldest first.
+func (l *Ledger) History(s declaration.Subject, last uint32, n int) (page Page, err error) {
+	err = records{l.db.Reader()}.scan(appendSubject([]byte{prefixRevision}, s), func(it *pebble.Iterator) error {
+		for it.SeekGE(append(revisionKey(s, last), 0)); it.Valid() && !page.Full; it.Next() {
+			rev, err := parseRevision(it.Key(), it.Value())
+			if err != nil || !l.visible(&rev) {
+				return err
 			}
-			if l.visible(&rev) {
-				out = append(out, rev)
+			if err := l.extend(&page, n, s, rev); err != nil {
+				return err
 			}
 		}
 		return nil
 	})
-	return out, err
+	if err == nil && last == 0 && len(page.Declarations) == 0 {
+		err = &NotFoundError{s.String()}
+	}
+	return page, err
 }
 
 func (l *Ledger) declaration(s declaration.Subject, rev revision) (*Declaration, error) {
@@ -232,68 +255,33 @@ func (l *Ledger) declaration(s declaration.Subject, rev revision) (*Declaration,
 	return d, nil
 }
 
-// MaxPage is the most that List returns at once.
-const MaxPage = 1000
-
-// List returns the newest revision of up to n subjects after the one given (the
-// zero subject: from the start), in order of kind and number. kind "" means all.
-func (l *Ledger) List(kind declaration.Kind, after declaration.Subject, withdrawn bool, n int) ([]*Declaration, error) {
-	newest, err := l.newestAfter(kind, after, withdrawn, min(n, MaxPage))
-	if err != nil {
-		return nil, err
-	}
-	var out []*Declaration
-	for _, s := range newest {
-		d, err := l.declaration(s.subject, s.rev)
-		if err != nil {
-			return nil, err
-		}
-		out = append(out, d)
-	}
-	return out, nil
-}
-
-type subjectRevision struct {
-	subject declaration.Subject
-	rev     revision
-}
-
-func (l *Ledger) newestAfter(kind declaration.Kind, from declaration.Subject, withdrawn bool, n int) (out []subjectRevision, err error) {
+// List returns the newest revision of up to n subjects that follow last, in order of kind and number. The zero subject
+// starts at the beginning, and the empty kind lists all kinds.
+func (l *Ledger) List(kind declaration.Kind, last declaration.Subject, withdrawn bool, n int) (page Page, err error) {
 	prefix := []byte{prefixRevision}
 	if kind != "" {
 		prefix = append(prefix, kindByte(kind))
 	}
+	next := func() []byte {
+		if last.IsZero() {
+			return prefix
+		}
+		return after(appendSubject([]byte{prefixRevision}, last))
+	}
 	err = records{l.db.Reader()}.scan(prefix, func(it *pebble.Iterator) error {
-		start := prefix
-		if !from.IsZero() {
-			start = after(appendSubject([]byte{prefixRevision}, from))
-		}
-		var last *subjectRevision // newest seen of the subject at hand
-		flush := func() {
-			if last != nil && (withdrawn || !last.rev.head().Withdrawn()) {
-				out = append(out, *last)
+		for !page.Full && it.SeekGE(next()) {
+			last = parseSubject(it.Key()[1:])
+			rev, err := l.lastVisible(it, last, math.MaxUint32)
+			if err == nil && rev != nil && (withdrawn || !rev.head().Withdrawn()) {
+				err = l.extend(&page, n, last, *rev)
 			}
-			last = nil
-		}
-		for it.SeekGE(start); it.Valid() && len(out) < n; it.Next() {
-			rev, perr := parseRevision(it.Key(), it.Value())
-			if perr != nil {
-				return perr
+			if err != nil {
+				return err
 			}
-			s := parseSubject(it.Key()[1:])
-			if last != nil && last.subject != s {
-				flush()
-			}
-			if l.visible(&rev) && len(out) < n {
-				last = &subjectRevision{s, rev}
-			}
-		}
-		if len(out) < n {
-			flush()
 		}
 		return nil
 	})
-	return out, err
+	return page, err
 }
 
 // Body returns the exact bytes of a body. Errors: *NotFoundError, *ErasedError.

@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 func TestListGivesEveryNewestRevision(t *testing.T) {
@@ -129,5 +130,27 @@ func TestListBelievesNoList(t *testing.T) {
 	var unproven *client.UnverifiedError
 	if err := through.List(ctx, declaration.Deployment, false, func(*client.Record) error { return nil }); !errors.As(err, &unproven) {
 		t.Errorf("another kind: %v, want UnverifiedError", err)
+	}
+}
+
+func TestLongHistoryComesInPages(t *testing.T) {
+	c := startTown(t)
+	cl := dial(t, client.Options{Node: c.http, Trust: c.trust})
+	const revisions = 130
+	var head *declaration.Head
+	var batch []draft.Submission
+	for n := range uint32(revisions) {
+		batch = append(batch, seal(t, 1, head))
+		head = &declaration.Head{Revision: n + 1, Leaf: proof.LeafHash(batch[n].Envelope)}
+	}
+	_, err := cl.Publish(t.Context(), batch)
+	must(t, err)
+	p, _ := startProxy(t, c)
+	page, err := p.node.ListHistory(t.Context(), &ledgerv1.ListHistoryRequest{Subject: "com/1"})
+	if n := len(page.GetDeclarations()); err != nil || n != 100 {
+		t.Errorf("the first page has %d revisions (%v), want 100", n, err)
+	}
+	if all, err := cl.History(t.Context(), "com/1", ""); err != nil || len(all) != revisions {
+		t.Errorf("History: %d revisions (%v), want %d", len(all), err, revisions)
 	}
 }

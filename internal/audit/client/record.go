@@ -215,21 +215,38 @@ func asked(rec *Record, subject string, kind declaration.Kind) error {
 // maxHistory bounds the revisions of one subject that History returns.
 const maxHistory = 10_000
 
+// historyIndexes returns where the node claims that a subject's revisions stand.
+func (c *Client) historyIndexes(ctx context.Context, subject string, kind declaration.Kind) (indexes []uint64, err error) {
+	req := &ledgerv1.ListHistoryRequest{Subject: subject, Kind: kind.Prefix()}
+	for {
+		resp, err := call(ctx, c, readTimeout, subject, c.rpc.ListHistory, req)
+		if err != nil {
+			return nil, err
+		}
+		for _, d := range resp.GetDeclarations() {
+			indexes = append(indexes, d.GetIndex())
+		}
+		if len(indexes) > maxHistory {
+			return nil, &UnverifiedError{subject, fmt.Errorf("it lists more than %d revisions", maxHistory)}
+		}
+		if req.PageToken = resp.GetNextPageToken(); req.PageToken == "" || len(resp.GetDeclarations()) == 0 {
+			return indexes, nil
+		}
+	}
+}
+
 // History returns every revision of a subject, the first one first: each proven to
 // be in the log, and each naming the one before it. As with Newest, that the last
 // one is the newest is the node's word.
 func (c *Client) History(ctx context.Context, subject string, kind declaration.Kind) ([]*Record, error) {
-	resp, err := call(ctx, c, readTimeout, subject, c.rpc.ListHistory, &ledgerv1.ListHistoryRequest{Subject: subject, Kind: kind.Prefix()})
+	indexes, err := c.historyIndexes(ctx, subject, kind)
 	if err != nil {
 		return nil, err
 	}
-	if len(resp.GetDeclarations()) > maxHistory {
-		return nil, &UnverifiedError{subject, fmt.Errorf("it lists %d revisions, more than %d", len(resp.GetDeclarations()), maxHistory)}
-	}
 	var out []*Record
 	var before *declaration.Head
-	for _, d := range resp.GetDeclarations() {
-		rec, err := c.Receipt(ctx, d.GetIndex())
+	for _, index := range indexes {
+		rec, err := c.Receipt(ctx, index)
 		if err != nil {
 			return nil, err
 		}

@@ -1,19 +1,18 @@
 package grpcapi
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
+	"strconv"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-const (
-	defaultPage = 100
-	// maxAnswer bounds what one answer holds, in bytes: below gRPC's 4 MiB.
-	maxAnswer = 3 << 20
-)
+const defaultPage = 100
 
 // ListDeclarations implements ledgerv1.LedgerServiceServer. A page token is the
 // last subject of the page before.
@@ -41,23 +40,16 @@ func (s *Server) ListDeclarations(ctx context.Context, req *ledgerv1.ListDeclara
 	case n > ledger.MaxPage:
 		return nil, invalid("page_size is at most %d", ledger.MaxPage)
 	}
-	list, err := m.Ledger.List(kind, after, req.GetIncludeWithdrawn(), n)
+	page, err := m.Ledger.List(kind, after, req.GetIncludeWithdrawn(), n)
 	if err != nil {
 		return nil, s.status(err)
 	}
 	resp := &ledgerv1.ListDeclarationsResponse{}
-	size := 0
-	for i, d := range list {
-		// A page of large bodies ends early: an answer has at most 4 MiB.
-		if size += len(d.Envelope) + len(d.Body); size > maxAnswer && i > 0 {
-			list = list[:i]
-			n = i
-			break
-		}
+	for _, d := range page.Declarations {
 		resp.Declarations = append(resp.Declarations, toProto(d))
-	}
-	if len(list) == n && n > 0 {
-		resp.NextPageToken = list[n-1].Subject.String()
+		if page.Full {
+			resp.NextPageToken = d.Subject.String()
+		}
 	}
 	return resp, nil
 }
@@ -89,17 +81,20 @@ func (s *Server) ListHistory(ctx context.Context, req *ledgerv1.ListHistoryReque
 	if err != nil {
 		return nil, err
 	}
-	history, err := m.Ledger.History(subject)
+	last, err := strconv.ParseUint(cmp.Or(req.GetPageToken(), "0"), 10, 32)
+	if err != nil {
+		return nil, invalid("page_token is not one that this list gave")
+	}
+	page, err := m.Ledger.History(subject, uint32(last), defaultPage)
 	if err != nil {
 		return nil, s.status(err)
 	}
 	resp := &ledgerv1.ListHistoryResponse{}
-	size := 0
-	for _, d := range history {
-		if size += len(d.Envelope) + len(d.Body); size > maxAnswer {
-			d.Body = nil // the reader fetches it by its hash
-		}
+	for _, d := range page.Declarations {
 		resp.Declarations = append(resp.Declarations, toProto(d))
+		if page.Full {
+			resp.NextPageToken = fmt.Sprint(d.Revision)
+		}
 	}
 	return resp, nil
 }

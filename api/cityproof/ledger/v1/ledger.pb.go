@@ -1661,9 +1661,11 @@ func (x *GetDeclarationResponse) GetDeclaration() *Declaration {
 }
 
 type ListHistoryRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Subject       string                 `protobuf:"bytes,1,opt,name=subject,proto3" json:"subject,omitempty"`
-	Kind          string                 `protobuf:"bytes,2,opt,name=kind,proto3" json:"kind,omitempty"`
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Subject string                 `protobuf:"bytes,1,opt,name=subject,proto3" json:"subject,omitempty"`
+	Kind    string                 `protobuf:"bytes,2,opt,name=kind,proto3" json:"kind,omitempty"`
+	// The next_page_token of the page before; empty for the first page.
+	PageToken     string `protobuf:"bytes,3,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1712,9 +1714,18 @@ func (x *ListHistoryRequest) GetKind() string {
 	return ""
 }
 
+func (x *ListHistoryRequest) GetPageToken() string {
+	if x != nil {
+		return x.PageToken
+	}
+	return ""
+}
+
 type ListHistoryResponse struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Declarations  []*Declaration         `protobuf:"bytes,1,rep,name=declarations,proto3" json:"declarations,omitempty"`
+	state        protoimpl.MessageState `protogen:"open.v1"`
+	Declarations []*Declaration         `protobuf:"bytes,1,rep,name=declarations,proto3" json:"declarations,omitempty"`
+	// Empty on the last page.
+	NextPageToken string `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1754,6 +1765,13 @@ func (x *ListHistoryResponse) GetDeclarations() []*Declaration {
 		return x.Declarations
 	}
 	return nil
+}
+
+func (x *ListHistoryResponse) GetNextPageToken() string {
+	if x != nil {
+		return x.NextPageToken
+	}
+	return ""
 }
 
 type GetReceiptRequest struct {
@@ -2418,12 +2436,15 @@ const file_cityproof_ledger_v1_ledger_proto_rawDesc = "" +
 	"\brevision\x18\x02 \x01(\rR\brevision\x12\x12\n" +
 	"\x04kind\x18\x03 \x01(\tR\x04kind\"\\\n" +
 	"\x16GetDeclarationResponse\x12B\n" +
-	"\vdeclaration\x18\x01 \x01(\v2 .cityproof.ledger.v1.DeclarationR\vdeclaration\"B\n" +
+	"\vdeclaration\x18\x01 \x01(\v2 .cityproof.ledger.v1.DeclarationR\vdeclaration\"a\n" +
 	"\x12ListHistoryRequest\x12\x18\n" +
 	"\asubject\x18\x01 \x01(\tR\asubject\x12\x12\n" +
-	"\x04kind\x18\x02 \x01(\tR\x04kind\"[\n" +
+	"\x04kind\x18\x02 \x01(\tR\x04kind\x12\x1d\n" +
+	"\n" +
+	"page_token\x18\x03 \x01(\tR\tpageToken\"\x83\x01\n" +
 	"\x13ListHistoryResponse\x12D\n" +
-	"\fdeclarations\x18\x01 \x03(\v2 .cityproof.ledger.v1.DeclarationR\fdeclarations\")\n" +
+	"\fdeclarations\x18\x01 \x03(\v2 .cityproof.ledger.v1.DeclarationR\fdeclarations\x12&\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\")\n" +
 	"\x11GetReceiptRequest\x12\x14\n" +
 	"\x05index\x18\x01 \x01(\x04R\x05index\"L\n" +
 	"\x12GetReceiptResponse\x126\n" +

@@ -69,7 +69,7 @@ type LedgerServiceClient interface {
 	// GetDeclaration returns a subject's newest revision, or the one asked for.
 	// The subject may be a nickname.
 	GetDeclaration(ctx context.Context, in *GetDeclarationRequest, opts ...grpc.CallOption) (*GetDeclarationResponse, error)
-	// ListHistory returns every revision of a subject, the first one first.
+	// ListHistory returns the revisions of a subject in pages, oldest first.
 	ListHistory(ctx context.Context, in *ListHistoryRequest, opts ...grpc.CallOption) (*ListHistoryResponse, error)
 	// GetReceipt returns what verifies offline that a leaf is in the log.
 	GetReceipt(ctx context.Context, in *GetReceiptRequest, opts ...grpc.CallOption) (*GetReceiptResponse, error)
@@ -262,7 +262,7 @@ type LedgerServiceServer interface {
 	// GetDeclaration returns a subject's newest revision, or the one asked for.
 	// The subject may be a nickname.
 	GetDeclaration(context.Context, *GetDeclarationRequest) (*GetDeclarationResponse, error)
-	// ListHistory returns every revision of a subject, the first one first.
+	// ListHistory returns the revisions of a subject in pages, oldest first.
 	ListHistory(context.Context, *ListHistoryRequest) (*ListHistoryResponse, error)
 	// GetReceipt returns what verifies offline that a leaf is in the log.
 	GetReceipt(context.Context, *GetReceiptRequest) (*GetReceiptResponse, error)

@@ -8,6 +8,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/node/config"
 )
 
@@ -42,7 +43,7 @@ func refusePrivate(_, address string, _ syscall.RawConn) error {
 		return err
 	}
 	a := ap.Addr().Unmap()
-	if !a.IsGlobalUnicast() || a.IsPrivate() {
+	if !client.IsPublic(a) {
 		return fmt.Errorf("%s is in a private network: peers.allow_private is not set", a)
 	}
 	return nil

@@ -123,7 +123,7 @@ func (a *auditor) read(ctx context.Context, b *bundle) error {
 		if err != nil {
 			return nil, err
 		}
-		if hashes = hashAll(entries); !b.holds(hashes) {
+		if hashes = tile.LeafHashes(entries); !b.holds(hashes) {
 			return nil, &client.DamagedError{From: r.String(), Path: id.Path(), Err: errTree}
 		}
 		return entries, nil
@@ -146,7 +146,7 @@ func (b *bundle) holds(hashes []proof.Hash) bool {
 	if b.want == nil {
 		return slices.Equal(hashes, b.last)
 	}
-	return fold(hashes) == *b.want
+	return tile.Hash(hashes) == *b.want
 }
 
 // checkTile compares the hash tile over a bundle with the leaves. The audit itself

@@ -105,15 +105,7 @@ func newSpine(ctx context.Context, places *sources, head client.Head) (*spine, t
 // leafHashes hashes the entries of a bundle.
 func leafHashes(ctx context.Context, r *client.LogReader, index uint64, width int) ([]proof.Hash, error) {
 	entries, err := r.Bundle(ctx, index, width)
-	return hashAll(entries), err
-}
-
-func hashAll(entries [][]byte) []proof.Hash {
-	hashes := make([]proof.Hash, len(entries))
-	for i, e := range entries {
-		hashes[i] = proof.LeafHash(e)
-	}
-	return hashes
+	return tile.LeafHashes(entries), err
 }
 
 // bundle returns the root of the subtree over the full bundle of that index.
@@ -150,7 +142,7 @@ func (s *spine) tile(ctx context.Context, level int, index uint64) ([]proof.Hash
 		if err != nil {
 			return nil, err
 		}
-		if fold(hashes) != want {
+		if tile.Hash(hashes) != want {
 			return nil, &client.DamagedError{From: r.String(), Path: id.Path(), Err: errTree}
 		}
 		return hashes, nil
@@ -158,11 +150,3 @@ func (s *spine) tile(ctx context.Context, level int, index uint64) ([]proof.Hash
 }
 
 var errTree = fmt.Errorf("it does not belong to the signed tree")
-
-func fold(hashes []proof.Hash) proof.Hash {
-	var r proof.Range
-	for _, h := range hashes {
-		r.Append(h)
-	}
-	return r.Root()
-}

@@ -2,6 +2,7 @@ package audit
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
@@ -9,6 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
@@ -45,9 +47,9 @@ func (l *Live) Update(ctx context.Context, r *roster.Roster, m *roster.Member, s
 		return fmt.Errorf("%s shows a head of %s that is not final", src, head.Origin)
 	}
 	if l.head != nil {
-		proof, err := compareHeads(ctx, []*client.LogReader{src}, l.head, head)
-		if proof != nil {
-			return &TwoHistoriesError{proof}
+		fork, err := compareHeads(ctx, []*client.LogReader{src}, l.head, head)
+		if fork != nil {
+			return &TwoHistoriesError{fork}
 		}
 		if err != nil || head.Size < l.head.Size {
 			return err
@@ -59,21 +61,15 @@ func (l *Live) Update(ctx context.Context, r *roster.Roster, m *roster.Member, s
 	}
 	l.head = head
 	a := newAuditor(Options{Trust: trust, Roster: r})
-	by := &prover{log: src, head: head.Checkpoint}
-	for l.Size() < head.Size {
-		first := l.Size() &^ (tile.FullWidth - 1)
-		entries, err := src.Bundle(ctx, first/tile.FullWidth, int(min(tile.FullWidth, head.Size-first)))
+	for e, err := range tile.NewTree(src, head.Size, head.Root).Entries(ctx, l.Size()) {
+		if errors.Is(err, proof.ErrMismatch) {
+			return &client.DamagedError{From: src.String(), Path: fmt.Sprintf("entry bundle %d", l.Size()/tile.FullWidth), Err: errTree}
+		}
 		if err != nil {
 			return err
 		}
-		hashes, err := by.check(ctx, first/tile.FullWidth, entries)
-		if err != nil {
-			return err
-		}
-		for i := l.Size() - first; i < uint64(len(entries)); i++ {
-			it := a.judge(first+i, hashes[i], entries[i])
-			each(l.past.take(&it))
-		}
+		it := a.judge(e.Index, e.Leaf, e.Bytes)
+		each(l.past.take(&it))
 	}
 	return nil
 }

@@ -89,13 +89,3 @@ func (s *sources) classify(r *client.LogReader, path string, err error) trouble 
 	s.observe(Observation{From: r.String(), Path: path, Problem: "not readable: " + err.Error()})
 	return unreachable
 }
-
-// why is the error behind a trouble; err is that of from.
-func (s *sources) why(t trouble, err error) error {
-	if t == fine || err != nil {
-		return err
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.last
-}

@@ -17,6 +17,15 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
+// Stored is a log on this node's disk: the city's own *Ledger, or a *mirrorstore.Log. Both check what they read against
+// their tree.
+type Stored interface {
+	tile.Log
+	Head() (size uint64, root proof.Hash)
+	Body(sum [sha256.Size]byte) ([]byte, error)
+	Attachment(sum [sha256.Size]byte) ([]byte, error)
+}
+
 // Declaration is one revision of a subject, with the exact bytes.
 type Declaration struct {
 	Subject   declaration.Subject
@@ -38,21 +47,39 @@ type Receipt struct {
 	Note     []byte
 }
 
-// Tile returns the bytes of a hash tile or entry bundle that a published
-// checkpoint implies (invariant I3).
-func (l *Ledger) Tile(ctx context.Context, id tile.ID) ([]byte, error) {
-	p := l.Published()
-	if p == nil || !id.Within(p.Checkpoint.Size) {
-		return nil, &NotFoundError{id.Path()}
+// Head returns the size and root of the published tree.
+func (l *Ledger) Head() (uint64, proof.Hash) {
+	if p := l.Published(); p != nil {
+		return p.Checkpoint.Size, p.Checkpoint.Root
 	}
-	if id.Entries {
-		return l.log.Bundle(id.Index, id.Width)
+	return 0, proof.EmptyRoot()
+}
+
+// Tile implements tile.Log for the published tree (invariant I3).
+func (l *Ledger) Tile(ctx context.Context, level int, index uint64, width int) ([]proof.Hash, error) {
+	if err := l.checkPublished(tile.ID{Level: level, Index: index, Width: width}); err != nil {
+		return nil, err
 	}
-	hashes, err := l.log.Tile(ctx, id.Level, id.Index, id.Width)
+	return l.log.Tile(ctx, level, index, width)
+}
+
+// Bundle implements tile.Log for the published tree (invariant I3).
+func (l *Ledger) Bundle(_ context.Context, index uint64, width int) ([][]byte, error) {
+	if err := l.checkPublished(tile.ID{Entries: true, Index: index, Width: width}); err != nil {
+		return nil, err
+	}
+	b, err := l.log.Bundle(index, width)
 	if err != nil {
 		return nil, err
 	}
-	return tile.AppendTile(nil, hashes), nil
+	return tile.ParseBundle(b, width)
+}
+
+func (l *Ledger) checkPublished(id tile.ID) error {
+	if size, _ := l.Head(); !id.Within(size) {
+		return &NotFoundError{id.Path()}
+	}
+	return nil
 }
 
 // Receipt returns the receipt of a published leaf, by the final head if that covers

@@ -100,11 +100,7 @@ func (r *refill) run(ctx context.Context) error {
 // bundle stores what is not stored yet of an entry bundle: entries, and the files that they commit to.
 func (r *refill) bundle(ctx context.Context, first uint64) error {
 	width := int(min(tile.FullWidth, r.head.Size-first))
-	raw, err := r.from.Bundle(first/tile.FullWidth, width)
-	if err != nil {
-		return err
-	}
-	entries, err := tile.ParseBundle(raw, width)
+	entries, err := r.from.Bundle(ctx, first/tile.FullWidth, width)
 	if err != nil {
 		return err
 	}

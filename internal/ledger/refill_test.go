@@ -12,7 +12,6 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
-	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // copyOf is what a mirror has of a ledger: entries, and the bodies that it did not have erased.
@@ -27,11 +26,8 @@ type copyOf struct {
 func mirrored(t *testing.T, l *ledger.Ledger) *copyOf {
 	t.Helper()
 	c := &copyOf{head: l.Published().Checkpoint}
-	b, err := l.Tile(t.Context(), tile.ID{Entries: true, Width: int(c.head.Size)})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if c.entries, err = tile.ParseBundle(b, int(c.head.Size)); err != nil {
+	var err error
+	if c.entries, err = l.Bundle(t.Context(), 0, int(c.head.Size)); err != nil {
 		t.Fatal(err)
 	}
 	for i := range c.entries {

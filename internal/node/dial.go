@@ -15,14 +15,10 @@ import (
 // peerClient connects to other members. Whatever a name in somebody's entry was resolved to, it knocks at no door of this
 // machine and its own networks, unless the operator allows that (threat T-41). It follows no redirects.
 func peerClient(cfg config.Peers) *http.Client {
-	dialer := &net.Dialer{Timeout: 10 * time.Second}
-	if !cfg.AllowPrivate {
-		dialer.Control = refusePrivate
-	}
 	return &http.Client{
 		Transport: &http.Transport{
 			Proxy:                  http.ProxyFromEnvironment,
-			DialContext:            dialer.DialContext,
+			DialContext:            peerDialer(cfg).DialContext,
 			TLSHandshakeTimeout:    10 * time.Second,
 			ForceAttemptHTTP2:      true,
 			MaxIdleConnsPerHost:    4,
@@ -34,6 +30,14 @@ func peerClient(cfg config.Peers) *http.Client {
 		},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
+}
+
+func peerDialer(cfg config.Peers) *net.Dialer {
+	dialer := &net.Dialer{Timeout: 10 * time.Second}
+	if !cfg.AllowPrivate {
+		dialer.Control = refusePrivate
+	}
+	return dialer
 }
 
 // refusePrivate refuses what no other network routes to.

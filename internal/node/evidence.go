@@ -11,42 +11,8 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
 	"github.com/cityproof/cityproof/internal/audit/client"
-	"github.com/cityproof/cityproof/internal/peers/evidencestore"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 )
-
-// accusations are the proofs of misbehaviour that this node has.
-type accusations struct {
-	alliance *alliance
-	store    *evidencestore.Store
-	alert    func(subject, text string)
-	fresh    chan struct{} // there is a proof that the registry may not have
-}
-
-// openEvidence reads what is known against others.
-func (a *alliance) openEvidence(state string, alert func(subject, text string)) error {
-	store, err := evidencestore.Open(state)
-	a.evidence = &accusations{alliance: a, store: store, alert: alert, fresh: make(chan struct{}, 1)}
-	return err
-}
-
-// conflict is told of two notes of one size with two roots, both signed by a log.
-func (m *member) conflict(one, other []byte) {
-	a := m.alliance
-	if a == nil {
-		return // of a log outside the alliance: witness.extra_logs
-	}
-	e, err := a.twoRoots(one, other)
-	if err == nil {
-		err = a.evidence.add(e)
-	}
-	if err == nil && a.gossip != nil {
-		a.gossip.AddEvidence(e.Format())
-	}
-	if err != nil {
-		a.logger.Error("two heads that seem to contradict each other", slog.Any("err", err))
-	}
-}
 
 // twoRoots builds E1 of two notes, by the Ed25519 key that signed each.
 func (a *alliance) twoRoots(notes ...[]byte) (*evidence.Evidence, error) {
@@ -61,31 +27,37 @@ func (a *alliance) twoRoots(notes ...[]byte) (*evidence.Evidence, error) {
 	return evidence.NewE1(heads[0], heads[1])
 }
 
-// add verifies a proof, keeps it, and wakes the operator. What was known before is no news.
-func (a *accusations) add(e *evidence.Evidence) error {
-	f, err := e.Verify(a.alliance.follower.Newest().EvidenceKeys())
+// addEvidence verifies a proof, keeps it, and wakes the operator. What was known before is no news.
+func (a *alliance) addEvidence(e *evidence.Evidence) error {
+	f, err := e.Verify(a.follower.Newest().EvidenceKeys())
 	if err != nil {
 		return err
 	}
-	a.alliance.foreignIn(e)
-	fresh, err := a.store.Add(e, f)
+	notes, err := e.Notes()
+	if err != nil {
+		return err
+	}
+	for _, note := range notes { // The proof may be about a log of this node.
+		a.onOwnHead(note)
+	}
+	fresh, err := a.evidence.Add(e, f)
 	if err != nil || !fresh {
 		return err
 	}
-	a.alliance.logger.Error("ALARM: there is a proof of misbehaviour", slog.String("says", f.String()), slog.String("kind", f.Kind.String()), slog.String("evidence", f.Key()))
+	a.logger.Error("ALARM: there is a proof of misbehaviour", slog.String("says", f.String()), slog.String("kind", f.Kind.String()), slog.String("evidence", f.Key()))
 	text := f.Explain() + fmt.Sprintf("\nThe proof is %s.evidence in state/evidence of this node; anybody checks it with: cityproof evidence verify FILE\n", f.Key())
 	a.alert("Cityproof: "+f.String(), text)
 	select {
-	case a.fresh <- struct{}{}:
+	case a.newEvidence <- struct{}{}:
 	default: // a wake-up is already pending
 	}
 	return nil
 }
 
-// against says why no larger head of a log is signed; empty if no proof speaks against a key that it still uses.
-func (a *accusations) against(origin string) string {
-	keys := a.alliance.follower.Newest().EvidenceKeys()
-	for _, it := range a.store.Items() {
+// evidenceAgainst says why no larger head of a log is signed; empty if no proof speaks against a key that it still uses.
+func (a *alliance) evidenceAgainst(origin string) string {
+	keys := a.follower.Newest().EvidenceKeys()
+	for _, it := range a.evidence.Items() {
 		if it.Evidence.Origin() != origin {
 			continue
 		}
@@ -99,8 +71,8 @@ func (a *accusations) against(origin string) string {
 // submitRetry is how long a proof waits that the registry could not take.
 const submitRetry = time.Minute
 
-// submitAll brings the proofs of this node into the registry, until ctx ends. The registry knows which of them change something.
-func (a *accusations) submitAll(ctx context.Context) {
+// submitEvidence brings the proofs of this node into the registry, until ctx ends. The registry knows which of them change something.
+func (a *alliance) submitEvidence(ctx context.Context) {
 	again := time.NewTimer(0)
 	defer again.Stop()
 	done := map[string]bool{} // by this process
@@ -108,29 +80,29 @@ func (a *accusations) submitAll(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 			return
-		case <-a.fresh:
+		case <-a.newEvidence:
 		case <-again.C:
 		}
-		for _, it := range a.store.Items() {
+		for _, it := range a.evidence.Items() {
 			if done[it.Key] {
 				continue
 			}
-			err := a.submit(ctx, it.Evidence)
+			err := a.submitProof(ctx, it.Evidence)
 			var refused *client.RefusedError
 			done[it.Key] = err == nil || errors.As(err, &refused)
 			if err != nil && ctx.Err() == nil {
-				a.alliance.logger.Info("the registry did not take a proof", slog.String("evidence", it.Key), slog.Any("err", err))
+				a.logger.Info("the registry did not take a proof", slog.String("evidence", it.Key), slog.Any("err", err))
 			}
 		}
 		again.Reset(submitRetry)
 	}
 }
 
-func (a *accusations) submit(ctx context.Context, e *evidence.Evidence) error {
-	if _, _, err := a.alliance.roster().Entry(e.Format()); err != nil {
+func (a *alliance) submitProof(ctx context.Context, e *evidence.Evidence) error {
+	if _, _, err := a.roster().Entry(e.Format()); err != nil {
 		return &client.RefusedError{Reason: err.Error()}
 	}
-	web, err := a.alliance.places.web(a.alliance.follower.Root().Terms.Registry.URL)
+	web, err := a.places.web(a.follower.Root().Terms.Registry.URL)
 	if err == nil {
 		_, err = client.Submit(ctx, web, e.Format())
 	}
@@ -149,14 +121,14 @@ type shownEvidence struct {
 	Evidence []byte   `json:"evidence"` // the proof itself, base64
 }
 
-// list serves all that is known, for people and other nodes, and the open challenges, which prove nothing.
-func (a *accusations) list(w http.ResponseWriter, _ *http.Request) {
+// serveEvidence serves all that is known, for people and other nodes, and the open challenges, which prove nothing.
+func (a *alliance) serveEvidence(w http.ResponseWriter, _ *http.Request) {
 	out, challenges := []shownEvidence{}, []mirror.Challenge{}
-	if m := a.alliance.speaker().mirror; m != nil {
+	if m := a.local[0].mirror; m != nil {
 		challenges = append(challenges, m.Challenges()...)
 	}
-	keys := a.alliance.follower.Newest().EvidenceKeys()
-	for _, it := range a.store.Items() {
+	keys := a.follower.Newest().EvidenceKeys()
+	for _, it := range a.evidence.Items() {
 		s := shownEvidence{Key: it.Key, Kind: it.Evidence.Kind().String(), Origin: it.Evidence.Origin(), Evidence: it.Evidence.Format()}
 		if f, err := it.Evidence.Verify(keys); err == nil {
 			s.Kind, s.Accused, s.Says = f.Kind.String(), f.Accused.String(), f.String()

@@ -47,13 +47,11 @@ func (a *alliance) final(ctx context.Context, origin string) (*client.Final, err
 	if m == nil {
 		return nil, errNoLog
 	}
-	for _, own := range a.logs {
-		if own.origin == m.Origin() {
-			if f := own.final.Load(); f != nil {
-				return f, nil
-			}
-			return nil, errNoFinal
+	if own := a.local.own(m.Origin()); own != nil {
+		if f := own.final.Load(); f != nil {
+			return f, nil
 		}
+		return nil, errNoFinal
 	}
 	a.asked.mu.Lock()
 	asked := a.asked.of[m.Origin()]
@@ -102,24 +100,16 @@ func (a *alliance) finalOfOther(ctx context.Context, city, origin, operator stri
 // then the log's own node, then the witnesses' mirrors.
 func (a *alliance) newestHead(ctx context.Context, origin string) ([]byte, tile.Source, error) {
 	errs := []error{errNoFinal}
-	for _, m := range a.logs {
-		if m.origin == origin {
-			return m.ledger.Published().Note, ownTiles{m.ledger}, nil
-		}
-		if m.mirror == nil {
-			continue
-		}
-		if note, err := (ownCopy{m, origin}).Checkpoint(ctx); err == nil {
-			return note, m.tilesHere(origin), nil
-		}
+	note := a.local.note(origin) // Read it first: the log must reach at least as far.
+	if log, err := a.local.log(origin); err == nil && note != nil {
+		return note, log, nil
 	}
 	for _, url := range a.placesOf(origin) {
 		r, err := a.places.reader(url)
 		if err != nil {
 			continue
 		}
-		note, err := r.Checkpoint(ctx)
-		if err == nil {
+		if note, err = r.Checkpoint(ctx); err == nil {
 			return note, r, nil
 		}
 		errs = append(errs, err)

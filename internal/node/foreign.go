@@ -9,14 +9,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
-	"slices"
-	"strings"
-	"sync"
-	"time"
 
-	"github.com/cityproof/cityproof/internal/alliance/evidence"
-	"github.com/cityproof/cityproof/internal/audit/client"
-	"github.com/cityproof/cityproof/internal/peers/cosigning"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -57,28 +50,10 @@ func (m *member) foreignHead(note []byte) {
 		attrs = append(attrs, slog.Any("err", err))
 	}
 	m.alliance.logger.Error("ALARM: others hold a head of this log that this node did not sign; it signs nothing any more", attrs...)
-	m.alliance.evidence.alert("Cityproof: somebody else signs for "+m.origin, (&foreignError{head}).Error()+"\n"+
+	m.alliance.alert("Cityproof: somebody else signs for "+m.origin, (&foreignError{head}).Error()+"\n"+
 		"Until this is settled the node only reads. If a copy of it runs on another machine, stop one of the two for ever.\n"+
 		"If no copy runs, somebody has the log's keys: replace them (cityproof member change --new), and ask the root holders to settle the proof.\n"+
 		"If you put back an older disk, put back the newer one.\n")
-}
-
-// foreignHead is told of heads of the logs that this node keeps, as others show them.
-func (a *alliance) foreignHead(note []byte) {
-	for _, m := range a.logs {
-		m.foreignHead(note)
-	}
-}
-
-// foreignIn is told of a proof. It may speak of a log that this node keeps.
-func (a *alliance) foreignIn(e *evidence.Evidence) {
-	notes, err := e.Notes()
-	if err != nil {
-		return // it was verified: it has them
-	}
-	for _, note := range notes {
-		a.foreignHead(note)
-	}
 }
 
 // foreign is why this node signs no more because somebody else signs for its log, nil where nobody is known to. Its witness
@@ -166,78 +141,4 @@ func (m *member) findForeign(logger *slog.Logger) error {
 		}
 	}
 	return nil
-}
-
-// claims are what witnesses and mirrors say of larger heads than they were shown. Some lie: nothing that a publisher waits for may rest
-// on a claim that nobody can show.
-type claims struct {
-	open chan *cosigning.AheadError // to be looked into
-
-	mu      sync.Mutex // guards doubted
-	doubted map[string]time.Time
-}
-
-// doubtFor is for how long a claim does not count of one who could not show the last one.
-const doubtFor = 10 * time.Minute
-
-func newClaims() claims {
-	return claims{open: make(chan *cosigning.AheadError, 16), doubted: map[string]time.Time{}}
-}
-
-func (c *claims) add(e *cosigning.AheadError) {
-	select {
-	case c.open <- e:
-	default: // it will say so again
-	}
-}
-
-func (c *claims) doubt(e *cosigning.AheadError) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.doubted[e.URL] = time.Now()
-}
-
-func (c *claims) believed(e *cosigning.AheadError) bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return time.Since(c.doubted[e.URL]) > doubtFor
-}
-
-// lookInto asks witnesses and mirrors that have cosigned more of a log of this node than they were shown for that head, until ctx ends. One
-// that the node did not sign is an alarm; a mirror that has followed the log by itself shows one of this node's own.
-func (a *alliance) lookInto(ctx context.Context) {
-	for {
-		var e *cosigning.AheadError
-		select {
-		case <-ctx.Done():
-			return
-		case e = <-a.claims.open:
-		}
-		if !a.claims.believed(e) || !slices.ContainsFunc(a.logs, func(m *member) bool { return m.origin == e.Origin }) {
-			continue // another's log has grown
-		}
-		asking, cancel := context.WithTimeout(ctx, askAhead)
-		note, err := a.cosignedBy(asking, e)
-		cancel()
-		if err != nil && ctx.Err() == nil {
-			a.claims.doubt(e)
-			a.logger.Warn("a witness says that it has seen more of this log than there is, and does not show it", slog.Any("says", e), slog.Any("err", err))
-		}
-		if err == nil {
-			a.foreignHead(note)
-		}
-	}
-}
-
-// cosignedBy reads the head of a log that a witness or mirror cosigned last.
-func (a *alliance) cosignedBy(ctx context.Context, e *cosigning.AheadError) ([]byte, error) {
-	url := e.URL
-	if node, ok := strings.CutSuffix(url, "/witness"); ok { // a mirror's names the log already
-		url = client.WitnessURL(node, e.Origin)
-	}
-	r, err := a.places.reader(url)
-	if err != nil {
-		return nil, err
-	}
-	return r.Checkpoint(ctx)
 }

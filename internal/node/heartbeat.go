@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"fmt"
 	"log/slog"
 	"math"
 	"slices"
@@ -14,9 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
-	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/node/telemetry"
-	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // heartbeats is when the logs that a member has, its own and the mirrored ones, showed their last sign of life: the anchors in
@@ -49,10 +46,13 @@ func (a *alliance) listen(ctx context.Context) {
 // beat looks for a member's last anchor, where its log is here and has grown.
 func (a *alliance) beat(ctx context.Context, m *roster.Member) error {
 	r, origin := a.roster(), m.Origin()
-	src, head, err := a.stored(origin)
-	before := a.beats.of(origin)
-	if err != nil || src == nil || before.Size == head.Size {
+	src, err := a.local.log(origin)
+	if err != nil {
 		return err
+	}
+	head, before := client.Head{Origin: origin}, a.beats.of(origin)
+	if head.Size, head.Root = src.Head(); head.Size == before.Size {
+		return nil
 	}
 	heard, err := audit.Tail(ctx, src, head, before, func(index uint64, note []byte) (logtime.Anchor, error) {
 		return r.Heartbeat(m, index, note)
@@ -62,49 +62,6 @@ func (a *alliance) beat(ctx context.Context, m *roster.Member) error {
 	}
 	a.beats.set(origin, heard)
 	return nil
-}
-
-// stored is a log on this node's disk with its newest head; nil if it is not here.
-func (a *alliance) stored(origin string) (audit.TailSource, client.Head, error) {
-	for _, m := range a.logs {
-		if m.origin != origin {
-			continue
-		}
-		p := m.ledger.Published()
-		if p == nil {
-			return nil, client.Head{}, nil
-		}
-		c := p.Checkpoint
-		return ownFiles{ownLog{m.ledger}, ownTiles{m.ledger}}, client.Head{Origin: origin, Size: c.Size, Root: c.Root}, nil
-	}
-	copies := a.speaker().copies
-	if copies == nil {
-		return nil, client.Head{}, nil
-	}
-	log, err := copies.Find(originHash(origin))
-	if err != nil || log == nil {
-		return nil, client.Head{}, err
-	}
-	size, root := log.Head()
-	return copiedFiles{log}, client.Head{Origin: origin, Size: size, Root: root}, nil
-}
-
-// ownFiles are the files of this node's own log, copiedFiles those of a log that it mirrors.
-type (
-	ownFiles struct {
-		ownLog
-		ownTiles
-	}
-	copiedFiles struct{ *mirrorstore.Log }
-)
-
-// Bundle implements audit.TailSource.
-func (c copiedFiles) Bundle(_ context.Context, index uint64, width int) ([][]byte, error) {
-	b, err := c.Log.Bundle(index, width)
-	if err != nil {
-		return nil, fmt.Errorf("reading the copy: %w", err)
-	}
-	return tile.ParseBundle(b, width)
 }
 
 func (h *heartbeats) of(origin string) audit.Heard {

@@ -7,10 +7,9 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"maps"
 	"net/http"
-	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/time/rate"
@@ -20,34 +19,80 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
-	"github.com/cityproof/cityproof/internal/peers/cosigning"
+	"github.com/cityproof/cityproof/internal/ledger"
+	"github.com/cityproof/cityproof/internal/peers/takeover"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// What follows is the part of the node that keeps the registry.
+// keeper runs the alliance's registry: it takes files at the door, and enters new versions of root.json and the ends of keys.
+type keeper struct {
+	*holding
+	alliance *alliance
+	door     *registry.Door
+	changes  changes
+	parsing  chan struct{}                         // has an element for each submitted file that is being parsed
+	start    atomic.Pointer[checkpoint.Checkpoint] // the head with which a moved registry begins
+
+	// Only the goroutine that runs member.cosign uses these.
+	ends   time.Time           // when to look again for the ends of stopped keys
+	tried  map[act.Hash]endTry // by the act that stopped the key
+	ending sync.WaitGroup      // searches under way
+}
+
+func newKeeper(h *holding, a *alliance) *keeper {
+	return &keeper{
+		holding: h, alliance: a, door: registry.NewDoor(registryLog{storedRegistry{h.ledger}, h.ledger}),
+		parsing: make(chan struct{}, parsing), tried: map[act.Hash]endTry{},
+	}
+}
+
+// registryLog is the registry's ledger as its door uses it.
+type registryLog struct {
+	storedRegistry
+	ledger *ledger.Ledger
+}
+
+// Checkpoint implements registry.Log.
+func (l registryLog) Checkpoint(context.Context) ([]byte, error) {
+	if p := l.ledger.Published(); p != nil {
+		return p.Note, nil
+	}
+	return nil, nil
+}
+
+// Append implements registry.Log.
+func (l registryLog) Append(ctx context.Context, entry, file []byte) (uint64, error) {
+	out, err := l.ledger.Append(ctx, entry, [][]byte{file})
+	if err != nil {
+		return 0, err
+	}
+	return out.Placed[0].Index, nil
+}
 
 const (
 	// maxSubmitted is the largest file that the registry takes: root.json.
 	maxSubmitted = root.MaxFile
 	// submitTimeout is how long a file may take to come.
 	submitTimeout = 10 * time.Second
+	// parsing is how many submitted files are parsed at once: some take a hundred times their size in memory.
+	parsing = 4
 )
 
 // enterRoot writes the newest version of root.json into the registry, where it is not there yet: the first one is entry 0, and the
 // witnesses of a new one sign no head without it.
-func (m *member) enterRoot(ctx context.Context) error {
-	if m.lost() {
+func (k *keeper) enterRoot(ctx context.Context) error {
+	if k.lost() {
 		return nil
 	}
-	if err := m.door.Update(ctx); err != nil { // the log may have been brought back since
+	if err := k.door.Update(ctx); err != nil { // the log may have been brought back since
 		return err
 	}
 	for {
 		known := int64(0)
-		if v := m.door.Roster().Root(); v != nil {
+		if v := k.door.Roster().Root(); v != nil {
 			known = v.Version
 		}
-		next := m.alliance.follower.Version(known + 1)
+		next := k.alliance.follower.Version(known + 1)
 		if next == nil {
 			return nil
 		}
@@ -55,27 +100,27 @@ func (m *member) enterRoot(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if _, err := m.door.Submit(ctx, b); err != nil {
+		if _, err := k.door.Submit(ctx, b); err != nil {
 			return fmt.Errorf("entering version %d of root.json into the registry: %w", next.Version, err)
 		}
 	}
 }
 
 // submit takes a file into the registry: POST REGISTRY/submit.
-func (m *member) submit(w http.ResponseWriter, r *http.Request) {
+func (k *keeper) submit(w http.ResponseWriter, r *http.Request) {
 	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(submitTimeout))
 	file, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxSubmitted))
 	if err != nil {
 		http.Error(w, fmt.Sprintf("the file was cut, or has more than %d bytes", maxSubmitted), http.StatusBadRequest)
 		return
 	}
-	if why := m.ledger.ReadOnly(); why != "" {
+	if why := k.ledger.ReadOnly(); why != "" {
 		http.Error(w, "the registry takes nothing now: "+why, http.StatusServiceUnavailable)
 		return
 	}
 	select {
-	case m.parsing <- struct{}{}:
-		defer func() { <-m.parsing }()
+	case k.parsing <- struct{}{}:
+		defer func() { <-k.parsing }()
 	case <-time.After(submitTimeout):
 		w.Header().Set("Retry-After", "10")
 		http.Error(w, "others are handing in files: try again", http.StatusServiceUnavailable)
@@ -83,18 +128,18 @@ func (m *member) submit(w http.ResponseWriter, r *http.Request) {
 	case <-r.Context().Done():
 		return
 	}
-	event, err := m.door.Judge(file)
+	event, err := k.door.Judge(file)
 	if err == nil && event.What == "anchor" { // keys end by the newest anchor: a new one each second would put that off for ever
 		err = &registry.RefusedError{Err: errors.New("the registry's node writes the anchors itself")}
 	}
-	if err == nil && !m.changes.may(event) {
+	if err == nil && !k.changes.may(event) {
 		w.Header().Set("Retry-After", "3600")
 		http.Error(w, event.Member+" has changed its entry too often today: try again in an hour", http.StatusTooManyRequests)
 		return
 	}
 	var index uint64
 	if err == nil {
-		index, err = m.door.Submit(r.Context(), file)
+		index, err = k.door.Submit(r.Context(), file)
 	}
 	var refused *registry.RefusedError
 	switch {
@@ -102,11 +147,11 @@ func (m *member) submit(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, refused.Err.Error(), http.StatusUnprocessableEntity)
 		return
 	case err != nil:
-		m.alliance.logger.Error("taking a file into the registry", slog.Any("err", err))
+		k.alliance.logger.Error("taking a file into the registry", slog.Any("err", err))
 		http.Error(w, "this node has a problem of its own", http.StatusInternalServerError)
 		return
 	}
-	m.wake()
+	k.wake()
 	w.Header().Set("Content-Type", "application/json")
 	_ = json.NewEncoder(w).Encode(client.Submitted{Index: index, What: event.What, Member: event.Member})
 }
@@ -137,135 +182,55 @@ func (c *changes) may(e roster.Event) bool {
 	return c.of[e.Member].Allow()
 }
 
-const (
-	// retryEnds is how long after the first try in which a stopped key got no end the next begins. Each next one waits twice as long, up to
-	// maxRetryEnds: the log may be gone, and each try costs an anchor.
-	retryEnds    = time.Minute
-	maxRetryEnds = time.Hour
-	// endTimeout is how long a member's newest head may take to be read and signed.
-	endTimeout = 30 * time.Second
-	// parsing is how many files of strangers are looked at side by side: some take a hundred times their size in memory.
-	parsing = 4
-)
-
-// endTry is when the end of a stopped key was looked for last, and how long after that it is looked for again.
-type endTry struct {
-	at   time.Time
-	wait time.Duration
+// takesNoFiles says why this registry takes none. Empty: it takes them.
+func (k *keeper) takesNoFiles() string {
+	v := k.alliance.follower.Root()
+	switch {
+	case k.origin != v.Terms.Registry.Origin:
+		return fmt.Sprintf("by version %d of root.json the registry is %s, and this one is %s", v.Version, v.Terms.Registry.Origin, k.origin)
+	case k.waitsForEntries(v):
+		return "it goes on from the registry before, whose entries are not here yet"
+	}
+	return ""
 }
 
-func (t endTry) next() time.Time { return t.at.Add(t.wait) }
-
-// endStopped looks for the ends of keys that were stopped, and of logs that moved: it anchors the registry's head over the stop, and then has
-// the witnesses of the anchor sign the newest head of the member's log. It reports whether it entered an anchor.
-func (m *member) endStopped(ctx context.Context) (anchored bool, err error) {
-	r := m.door.Roster()
-	defer m.planEnds(r)
-	due := slices.DeleteFunc(r.Waiting(), func(of *roster.Member) bool { return time.Now().Before(m.tried[of.LastAct].next()) })
-	if len(due) == 0 || m.ledger.Final().Checkpoint.Size < r.Size() { // the anchor must cover the stop
-		return false, nil
+// waitsForEntries reports whether this is the registry by v and goes on from another one, whose entries it does not have yet.
+func (k *keeper) waitsForEntries(v *root.Root) bool {
+	if k.origin != v.Terms.Registry.Origin || k.origin == v.Terms.Alliance {
+		return false
 	}
-	v := m.alliance.follower.Root()
-	// After a try that failed there is a new anchor: perhaps not all honest witnesses have signed the last one.
-	if slices.ContainsFunc(due, func(of *roster.Member) bool { return m.tried[of.LastAct].wait > 0 || !r.Anchored(of) }) {
-		if err := m.anchorStop(ctx, v); err != nil {
-			return false, err
-		}
-		anchored = true
+	if begun := k.door.Roster().Root(); begun != nil && begun.Terms.Registry.Origin == k.origin {
+		return false
 	}
-	signers := m.door.Roster().Anchor().Times
-	var again []cosigning.Witness
-	for i, w := range witnessesOf(v) {
-		if _, ok := signers[v.Witnesses[i].Member]; ok {
-			again = append(again, w)
-		}
-	}
-	for _, of := range due {
-		m.tried[of.LastAct] = endTry{time.Now(), min(max(2*m.tried[of.LastAct].wait, retryEnds), maxRetryEnds)}
-		m.ending.Go(func() { // a city whose node hangs holds up nobody
-			limited, cancel := context.WithTimeout(ctx, endTimeout)
-			defer cancel()
-			if err := m.end(limited, v, again, of); err != nil {
-				m.alliance.logger.Warn("a stopped key has no end yet", slog.String("member", of.ID()), slog.Any("err", err))
-			}
-			m.wake()
-		})
-	}
-	return anchored, nil
+	start := k.start.Load()
+	size, _, _ := k.ledger.State()
+	return start == nil || size < start.Size
 }
 
-// planEnds sets when endStopped is called again, and forgets the tries for what has its end.
-func (m *member) planEnds(r *roster.Roster) {
-	waiting := r.Waiting()
-	maps.DeleteFunc(m.tried, func(stop act.Hash, _ endTry) bool {
-		return !slices.ContainsFunc(waiting, func(of *roster.Member) bool { return of.LastAct == stop })
-	})
-	m.ends = time.Now().Add(maxRetryEnds)
-	for _, of := range waiting {
-		if next := m.tried[of.LastAct].next(); next.Before(m.ends) {
-			m.ends = next
-		}
-	}
-	if soonest := time.Now().Add(retryRound); m.ends.Before(soonest) {
-		m.ends = soonest
-	}
-}
+// waitForAll is for how many polls a new registry waits for each witness to say where the one before ended. One that has not heard of the
+// new registry yet may still sign the old one.
+const waitForAll = 30
 
-// anchorStop writes an anchor over what was stopped, signed by all witnesses that answer: one of them may refuse to sign the city's head.
-func (m *member) anchorStop(ctx context.Context, v *root.Root) error {
-	head := cosigning.Head{Note: m.ledger.Final().Note, Prover: ownLog{m.ledger}}
-	anchor, err := m.signedBy(ctx, v, witnessesOf(v), len(v.Witnesses), head, v.Log[:])
-	if err == nil {
-		_, err = m.door.Submit(ctx, anchor)
-	}
-	if err != nil {
-		return fmt.Errorf("the anchor over a stopped key: %w", err)
-	}
-	m.anchored.Store(time.Now().Unix())
-	select { // the city's head must be signed in a later second than the anchor
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-time.After(time.Second):
-		return nil
-	}
-}
-
-// end has witnesses sign the newest head of a member's log, or of the one that it moved from, and enters it.
-func (m *member) end(ctx context.Context, v *root.Root, witnesses []cosigning.Witness, of *roster.Member) error {
-	origin := of.Origin()
-	for _, e := range of.Earlier {
-		if e.End == nil {
-			origin = e.Origin
+// findBeginning asks the witnesses for the last head of the registry from which this one goes on. since is when the search began.
+func (k *keeper) findBeginning(ctx context.Context, since time.Time) error {
+	ctx, cancel := context.WithTimeout(ctx, followTimeout)
+	defer cancel()
+	a := k.alliance
+	var silent atomic.Int64
+	w := &takeover.Witness{Follower: a.follower, Extends: a.extends, Copies: a.copiesUpTo, Ask: func(ctx context.Context, member, origin string, version []byte) ([]byte, error) {
+		note, err := a.signedLastAt(ctx, member, origin, version)
+		if err != nil {
+			silent.Add(1)
 		}
-	}
-	note, src, err := m.alliance.newestHead(ctx, origin)
-	if err != nil {
+		return note, err
+	}}
+	start, err := w.Beginning(ctx, k.origin)
+	switch n := silent.Load(); {
+	case err != nil:
 		return err
+	case n > 0 && time.Since(since) < waitForAll*a.poll:
+		return fmt.Errorf("%d witnesses have not said yet where the one before ended; it goes on without them %v after the first try", n, waitForAll*a.poll)
 	}
-	keys, err := of.LogKeys(note)
-	if err != nil {
-		return err
-	}
-	head, err := m.signedBy(ctx, v, witnesses, v.Terms.Quorum, cosigning.Head{Note: note, Prover: tilesProver{src}}, []checkpoint.VKey{keys[0].Key(), keys[1].Key()}, of.ID(), of.Entry.GetOperator())
-	if err != nil {
-		return err
-	}
-	_, err = m.door.Submit(ctx, head)
-	return err
-}
-
-// signedBy has want of these witnesses sign a head that a log's keys signed, and returns it with the log's first line. A quorum is enough
-// at the end of a round. besides are whose mirrors don't count.
-func (m *member) signedBy(ctx context.Context, v *root.Root, witnesses []cosigning.Witness, want int, head cosigning.Head, keys []checkpoint.VKey, besides ...string) (note []byte, err error) {
-	if head.Note, err = checkpoint.OnlyBy(head.Note, keys...); err != nil {
-		return nil, err
-	}
-	if head, err = m.alliance.mirrored(ctx, v, head, besides...); err != nil {
-		return nil, err
-	}
-	signed, err := m.alliance.collect(ctx, witnesses, want, v.Terms.Quorum, head)
-	if err != nil {
-		return nil, fmt.Errorf("%w: %w", root.ErrNotFinal, err)
-	}
-	return v.Trim(signed[0], keys[0])
+	k.start.Store(&start)
+	return nil
 }

@@ -11,57 +11,41 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/alliance/act"
-	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/bodystore"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
-	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/ledger/scrub"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
-	"github.com/cityproof/cityproof/internal/peers/mirror"
-	"github.com/cityproof/cityproof/internal/peers/peerstore"
-	"github.com/cityproof/cityproof/internal/peers/witness"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// member is one city's open log.
+// member runs one log: a city's, or the registry. It uses the alliance, which sees only the member's holding.
 type member struct {
-	cfg    config.Member
-	origin string
+	holding
 	trust  *trustFile
 	db     *pebbledb.DB
 	log    *logstore.Log
 	state  *signingkey.State
 	signer *signingkey.LogSigner
 	bodies *bodystore.Store
-	ledger *ledger.Ledger
 
 	damages *scrub.Damages
-	scrub   *scrub.Scrubber // nil: off
+	scrub   *scrub.Scrubber // nil if scrubbing is off
 
-	peers   *peerstore.Store // nil: no witness
-	witness *witness.Witness // nil: it has no key
-
-	alliance  *alliance                             // nil: none
-	mirrorKey *checkpoint.Signer                    // nil: it has none
-	copies    *mirrorstore.Store                    // nil: it mirrors nothing
-	mirror    *mirror.Mirror                        // as copies
-	door      *registry.Door                        // of a registry; else nil
-	changes   changes                               // of the members of that registry
-	parsing   chan struct{}                         // has an element for each file that is handed in there
-	start     atomic.Pointer[checkpoint.Checkpoint] // with which a registry begins that goes on from another one
+	alliance  *alliance          // nil for a lone log
+	keeper    *keeper            // nil unless the log is the registry
+	mirrorKey *checkpoint.Signer // nil if there is none
 	rounds
 
 	stateLost bool        // the state directory was lost, and the witnesses have not answered yet
-	begun     atomic.Bool // the log begins as it must, where it goes on from another one
+	begun     atomic.Bool // a moved log was checked to begin with the entries of the old one
 }
 
 // openMember opens everything that belongs to one city, or nothing.
 func openMember(ctx context.Context, cfg config.Member, others []*member, whole *config.Config, logger *slog.Logger) (m *member, err error) {
-	m = &member{cfg: cfg, parsing: make(chan struct{}, parsing), rounds: rounds{published: make(chan struct{}, 1), tried: map[act.Hash]endTry{}}}
+	m = &member{holding: holding{cfg: cfg, changed: make(chan struct{}, 1)}}
 	defer func() {
 		if err != nil {
 			err = errors.Join(fmt.Errorf("opening %s: %w", cfg.City, err), m.close())
@@ -78,7 +62,7 @@ func openMember(ctx context.Context, cfg config.Member, others []*member, whole 
 	if err = m.openTrust(); err != nil {
 		return m, err
 	}
-	if err = m.joinAlliance(others, whole, logger); err != nil {
+	if m.alliance, err = allianceFor(cfg, others, whole, logger); err != nil {
 		return m, err
 	}
 	if err = m.openLog(ctx, whole, logger); err != nil {
@@ -86,8 +70,8 @@ func openMember(ctx context.Context, cfg config.Member, others []*member, whole 
 	}
 	m.openScrub(whole.Scrub, logger)
 	if cfg.Registry {
-		m.door = registry.NewDoor(ownLog{m.ledger})
-		return m, m.door.Update(ctx)
+		m.keeper = newKeeper(&m.holding, m.alliance)
+		return m, m.keeper.door.Update(ctx)
 	}
 	if err = m.openWitness(whole.Witness, logger); err != nil {
 		return m, err
@@ -219,11 +203,9 @@ func openMembers(ctx context.Context, cfg *config.Config, logger *slog.Logger) (
 		}
 		members = append(members, m)
 	}
-	for _, m := range members {
-		if m.alliance != nil && m.alliance.speaker() == m {
-			if err := m.alliance.openGossip(); err != nil {
-				return nil, errors.Join(err, closeMembers(members))
-			}
+	for _, a := range alliancesOf(members) {
+		if err := connect(ctx, a, members); err != nil {
+			return nil, errors.Join(err, closeMembers(members))
 		}
 	}
 	return members, nil

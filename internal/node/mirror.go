@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"net/http"
 	"slices"
 	"sync"
 	"time"
@@ -30,38 +29,6 @@ const (
 	// followsAtOnce is how many logs are fetched side by side.
 	followsAtOnce = 4
 )
-
-// places are where other nodes serve their files.
-type places struct {
-	transport http.RoundTripper
-
-	mu   sync.Mutex // guards webs
-	webs map[string]*client.Web
-}
-
-// web gets the files below a URL.
-func (p *places) web(url string) (*client.Web, error) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if w := p.webs[url]; w != nil {
-		return w, nil
-	}
-	w, err := client.NewWeb(url, client.HTTPOptions{Transport: p.transport, Tries: 1})
-	if err != nil {
-		return nil, err
-	}
-	p.webs[url] = w
-	return w, nil
-}
-
-// reader reads the log at a URL.
-func (p *places) reader(url string) (*client.LogReader, error) {
-	w, err := p.web(url)
-	if err != nil {
-		return nil, err
-	}
-	return client.NewLogReader(w), nil
-}
 
 // openMirror opens the member's mirror, if it is in an alliance and has the key and its heads.
 func (m *member) openMirror(cfg config.Mirror, logger *slog.Logger) error {
@@ -128,7 +95,7 @@ func (l mirrored) Mirrored(origin string) (mirror.Log, bool) {
 	}
 	log := mirror.Log{Log: known}
 	if m := a.follower.Newest().ByOrigin(origin); m != nil {
-		log = a.mirrorLog(m)
+		log = a.describeForMirror(m)
 		log.Log = known
 	}
 	log.Begin = func(ctx context.Context, c checkpoint.Checkpoint, _ bool) error { return a.wasFinal(ctx, c, known) }
@@ -147,7 +114,7 @@ func (a *alliance) wasFinal(ctx context.Context, c checkpoint.Checkpoint, log wi
 	errs := []error{fmt.Errorf("no witness shows that size %d of %s, which must not grow, is final", c.Size, c.Origin)}
 	for _, w := range v.Witnesses {
 		web, err := a.places.web(w.URL)
-		if err != nil || a.keepsNodeOf(w.Member) {
+		if err != nil || a.local.hasCity(w.Member) {
 			continue
 		}
 		f, err := client.GetFinal(ctx, web, c.Origin)
@@ -165,7 +132,7 @@ func (a *alliance) wasFinal(ctx context.Context, c checkpoint.Checkpoint, log wi
 }
 
 // mirrorLog is what a mirror must know of a member's log.
-func (a *alliance) mirrorLog(m *roster.Member) mirror.Log {
+func (a *alliance) describeForMirror(m *roster.Member) mirror.Log {
 	log := mirror.Log{Publisher: m.Publisher, AnchoredAt: func(anchor []byte) (int64, error) {
 		beat, err := a.follower.Newest().Heartbeat(m, 0, anchor)
 		return beat.Time, err
@@ -176,24 +143,6 @@ func (a *alliance) mirrorLog(m *roster.Member) mirror.Log {
 	return log
 }
 
-// placesOf are where a log lies: its own node, then the witnesses' mirrors, beginning with another one for each node and log.
-func (a *alliance) placesOf(origin string) []string {
-	v := a.follower.Root()
-	var urls []string
-	if origin == v.Terms.Registry.Origin {
-		urls = append(urls, v.Terms.Registry.URL+"/log")
-	} else if m := a.follower.Newest().ByOrigin(origin); m != nil && m.Origin() == origin {
-		urls = append(urls, m.Entry.GetHttp()+"/log")
-	}
-	first := int(originHash(a.speaker().cfg.City + origin)[0]) % len(v.Witnesses)
-	for _, w := range slices.Concat(v.Witnesses[first:], v.Witnesses[:first]) {
-		if !a.keepsNodeOf(w.Member) {
-			urls = append(urls, client.MirrorURL(w.URL, origin))
-		}
-	}
-	return urls
-}
-
 // ownCopies are the copies of the member's own log that others keep, and what a mirror would know of it. A log that goes on from another
 // one finds its first entries there.
 func (m *member) ownCopies() mirror.Log {
@@ -201,7 +150,7 @@ func (m *member) ownCopies() mirror.Log {
 	log := mirror.Log{Publisher: m.publisher}
 	origins := []string{m.origin}
 	if own := m.own(); own != nil {
-		log = a.mirrorLog(own)
+		log = a.describeForMirror(own)
 		for _, e := range slices.Backward(own.Earlier) {
 			origins = append(origins, e.Origin)
 		}
@@ -217,21 +166,6 @@ func (m *member) ownCopies() mirror.Log {
 		log.Sources = append(log.Sources, src)
 	}
 	return log
-}
-
-// copiesOf are the witnesses' mirrors of logs.
-func (a *alliance) copiesOf(origins ...string) (out []*client.LogReader) {
-	for _, o := range origins {
-		for _, w := range a.follower.Root().Witnesses {
-			if a.keepsNodeOf(w.Member) {
-				continue
-			}
-			if r, err := a.places.reader(client.MirrorURL(w.URL, o)); err == nil {
-				out = append(out, r)
-			}
-		}
-	}
-	return out
 }
 
 // mirrorLogs keeps the copies up to date until ctx ends.

@@ -2,7 +2,6 @@ package node
 
 import (
 	"crypto/ed25519"
-	"crypto/sha256"
 	"slices"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
@@ -81,6 +80,3 @@ func (m *member) earlier() (out []*ledgerv1.EarlierLog) {
 	}
 	return out
 }
-
-// originHash names a log in the paths of witnesses and mirrors.
-func originHash(origin string) [sha256.Size]byte { return sha256.Sum256([]byte(origin)) }

@@ -10,7 +10,6 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/peers/recovery"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -49,12 +48,6 @@ func (m *member) openState() error {
 
 func (m *member) lostMark() string { return filepath.Join(m.cfg.State, lostMark) }
 
-// lost reports whether something of the member's log is lost on this disk, and is being brought back.
-func (m *member) lost() bool {
-	loss, _ := m.ledger.Lost()
-	return loss != ledger.NotLost
-}
-
 // recover brings the member's log back where some of it is lost, and fills one that goes on from another with that one's entries.
 func (m *member) recover(ctx context.Context) {
 	a := m.alliance
@@ -62,11 +55,11 @@ func (m *member) recover(ctx context.Context) {
 	defer tick.Stop()
 	var waits time.Time // since when it looks for where the registry before ended
 	for {
-		if m.waitsForEntries(a.follower.Root()) {
+		if m.keeper != nil && m.keeper.waitsForEntries(a.follower.Root()) {
 			if waits.IsZero() {
 				waits = time.Now()
 			}
-			if err := m.findBeginning(ctx, waits); err != nil && ctx.Err() == nil {
+			if err := m.keeper.findBeginning(ctx, waits); err != nil && ctx.Err() == nil {
 				a.logger.Warn("where the registry goes on is not known yet", slog.Any("err", err))
 			}
 		}
@@ -109,7 +102,7 @@ func (m *member) askedWitnesses() (*recovery.Witnesses, error) {
 		return a.follower.Newest().LogKeys(note)
 	}}
 	for _, w := range v.Witnesses {
-		if !a.keepsNodeOf(w.Member) { // what this node's own witness knew is lost as well
+		if !a.local.hasCity(w.Member) { // what this node's own witness knew is lost as well
 			out.Members = append(out.Members, w.Member)
 		}
 	}
@@ -132,7 +125,7 @@ func (m *member) ownVerifiers() ([]*checkpoint.Verifier, error) {
 // beginning is the head that the member's log must begin with, because it goes on from another one; nil where it does not.
 func (m *member) beginning() *checkpoint.Checkpoint {
 	if m.cfg.Registry {
-		return m.start.Load()
+		return m.keeper.start.Load()
 	}
 	own := m.own()
 	if own == nil || len(own.Earlier) == 0 || own.Earlier[len(own.Earlier)-1].End == nil {
@@ -147,8 +140,8 @@ func (m *member) takesNothing() string {
 	if why := m.damages.Reason(); why != "" || m.alliance == nil {
 		return why
 	}
-	if m.cfg.Registry {
-		return m.takesNoFiles()
+	if m.keeper != nil {
+		return m.keeper.takesNoFiles()
 	}
 	e := m.alliance.roster().Member(m.cfg.City)
 	switch {

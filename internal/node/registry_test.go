@@ -24,7 +24,7 @@ func inAlliance(t *testing.T, a *alliancetest.Alliance, city string) *member {
 	if err := f.Follow(t.Context(), a.Registry, a.RegistryNote()); err != nil {
 		t.Fatal(err)
 	}
-	return &member{origin: a.Cities[city].Origin, cfg: config.Member{City: city}, alliance: &alliance{follower: f, cfg: &config.Config{}}}
+	return &member{holding: holding{origin: a.Cities[city].Origin, cfg: config.Member{City: city}}, alliance: &alliance{follower: f, cfg: &config.Config{}}}
 }
 
 func found(t *testing.T) *alliancetest.Alliance {

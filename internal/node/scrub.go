@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/telemetry"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // watchDamage makes the list of what is damaged, before anything that reads is
@@ -89,7 +90,7 @@ func (m *member) mend(ctx context.Context, key []byte) error {
 
 // copyOfLog is a copy of the member's log, and of what its entries commit to.
 type copyOfLog interface {
-	logstore.Source
+	tile.Log
 	File(ctx context.Context, sum [sha256.Size]byte) ([]byte, error)
 	Attachment(ctx context.Context, sum [sha256.Size]byte) ([]byte, error)
 }

@@ -22,7 +22,6 @@ import (
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
 	"github.com/cityproof/cityproof/api/openapi"
 	"github.com/cityproof/cityproof/internal/peers/gossipnet"
-	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/peers/witness"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
 	"github.com/cityproof/cityproof/internal/serve/grpcapi"
@@ -76,6 +75,16 @@ func (n *node) newAPI(listening string) *api {
 	return a
 }
 
+// gossips returns the alliance in which this node gossips, or nil. A port shows one key, so there is at most one.
+func (n *node) gossips() *alliance {
+	for _, a := range alliancesOf(n.members) {
+		if a.gossip != nil {
+			return a
+		}
+	}
+	return nil
+}
+
 func (a *api) setServing(on bool) {
 	state := healthv1.HealthCheckResponse_NOT_SERVING
 	if on {
@@ -115,32 +124,31 @@ func (n *node) observeCall(method string, err error) {
 func (n *node) handler(ctx context.Context, conn *grpc.ClientConn, addr net.Addr) (http.Handler, error) {
 	mux := http.NewServeMux()
 	newHealth(n.members, addr, n.tls.config != nil).routes(mux)
+	files := tileserver.New(n.gate, n.opts.Logger)
 	for _, m := range n.members {
 		base := m.cfg.BasePath
-		files := http.NewServeMux()
-		tileserver.New(m.ledger, n.opts.Logger).Routes(files, base)
-		mux.Handle(base+"/log/", gated(n.gate, files))
+		files.Ledger(mux, base, m.ledger)
 		if m.witness != nil {
 			witness.NewHandler(m.witness, n.opts.Logger).Routes(mux, base)
 		}
 		if m.mirror != nil {
-			mirror.NewHandler(m.mirror, n.opts.Logger).Routes(mux, base)
+			files.Mirror(mux, base, m.mirror)
 		}
 		if m.alliance != nil {
 			mux.HandleFunc("GET "+base+"/root.json", m.alliance.rootJSON)
 			mux.HandleFunc("GET "+base+"/roots/{version}", m.alliance.rootJSON)
 			mux.HandleFunc("GET "+base+"/final/{origin}", m.alliance.serveFinal)
-			mux.HandleFunc("GET "+base+"/api/v1/evidence", m.alliance.evidence.list)
+			mux.HandleFunc("GET "+base+"/api/v1/evidence", m.alliance.serveEvidence)
 		}
 		if m.cfg.Registry {
-			mux.HandleFunc("POST "+base+"/submit", m.submit)
+			mux.HandleFunc("POST "+base+"/submit", m.keeper.submit)
 			continue
 		}
 		rest, err := grpcapi.Gateway(ctx, conn, m.cfg.City)
 		if err != nil {
 			return nil, err
 		}
-		mux.Handle(base+"/api/v1/", http.StripPrefix(base, gated(n.gate, bounded(rest))))
+		mux.Handle(base+"/api/v1/", http.StripPrefix(base, n.gate.Handler(bounded(rest))))
 		mux.HandleFunc("GET "+base+"/api/v1/openapi.json", func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set("Content-Type", "application/json")
 			_, _ = w.Write(openapi.Ledger)

@@ -17,7 +17,7 @@ func TestReadDeadlineReachesTheConnection(t *testing.T) {
 	n := &node{cfg: &config.Config{}, metrics: telemetry.New("test")}
 	s := httptest.NewUnstartedServer(nil)
 	s.Listener = crowd.Listen(s.Listener, 1)
-	s.Config = n.httpServer(n.counted(gated(priority.New(), http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+	s.Config = n.httpServer(n.counted(priority.New().Handler(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		if err := http.NewResponseController(w).SetReadDeadline(time.Now().Add(time.Minute)); err != nil {
 			t.Errorf("SetReadDeadline: %v", err)
 		}

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
-	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
@@ -18,14 +17,13 @@ import (
 )
 
 // takeover is the member's witness, as one of a new group or of the one before.
-func (m *member) takeover() *takeover.Witness {
-	a := m.alliance
+func (a *alliance) takeover(m *holding) *takeover.Witness {
 	return &takeover.Witness{
 		Witness: m.witness, Member: m.cfg.City, Follower: a.follower, Extends: a.extends,
 		Signed: func(key checkpoint.VKey) bool { return m.peers.Knows(checkpoint.FormatVKey(key)) },
 		Ask: func(ctx context.Context, member, origin string, version []byte) ([]byte, error) {
 			switch {
-			case a.keepsNodeOf(member):
+			case a.local.hasCity(member):
 				return a.signedLast(origin, version)
 			case a.gossip == nil:
 				return nil, errors.New("without its TLS key this node can't ask the witnesses before")
@@ -42,9 +40,9 @@ func (a *alliance) signedLast(origin string, version []byte) ([]byte, error) {
 		return nil, err
 	}
 	old := a.follower.Version(v.Version - 1)
-	for _, m := range a.logs {
+	for _, m := range a.local {
 		if m.witness != nil && old != nil && old.Witness(m.cfg.City) != nil {
-			note, err := m.takeover().Last(origin, version)
+			note, err := a.takeover(m).Last(origin, version)
 			if err == nil { // also after a restart it signs nothing by an older version
 				err = a.versions.keep(a.follower.Versions(), a.logger)
 			}
@@ -52,59 +50,6 @@ func (a *alliance) signedLast(origin string, version []byte) ([]byte, error) {
 		}
 	}
 	return nil, errors.New("this node was no witness before")
-}
-
-// takesNoFiles says why this registry takes none. Empty: it takes them.
-func (m *member) takesNoFiles() string {
-	v := m.alliance.follower.Root()
-	switch {
-	case m.origin != v.Terms.Registry.Origin:
-		return fmt.Sprintf("by version %d of root.json the registry is %s, and this one is %s", v.Version, v.Terms.Registry.Origin, m.origin)
-	case m.waitsForEntries(v):
-		return "it goes on from the registry before, whose entries are not here yet"
-	}
-	return ""
-}
-
-// waitsForEntries reports whether this is the registry by v and goes on from another one, whose entries it does not have yet.
-func (m *member) waitsForEntries(v *root.Root) bool {
-	if m.door == nil || m.origin != v.Terms.Registry.Origin || m.origin == v.Terms.Alliance {
-		return false
-	}
-	if begun := m.door.Roster().Root(); begun != nil && begun.Terms.Registry.Origin == m.origin {
-		return false
-	}
-	start := m.start.Load()
-	size, _ := m.log.Head()
-	return start == nil || size < start.Size
-}
-
-// waitForAll is for how many polls a new registry waits for each witness to say where the one before ended. One that has not heard of the
-// new registry yet may still sign the old one.
-const waitForAll = 30
-
-// findBeginning asks the witnesses for the last head of the registry from which this one goes on. since is when the search began.
-func (m *member) findBeginning(ctx context.Context, since time.Time) error {
-	ctx, cancel := context.WithTimeout(ctx, followTimeout)
-	defer cancel()
-	a := m.alliance
-	var silent atomic.Int64
-	w := &takeover.Witness{Follower: a.follower, Extends: a.extends, Copies: a.copiesUpTo, Ask: func(ctx context.Context, member, origin string, version []byte) ([]byte, error) {
-		note, err := a.signedLastAt(ctx, member, origin, version)
-		if err != nil {
-			silent.Add(1)
-		}
-		return note, err
-	}}
-	start, err := w.Beginning(ctx, m.origin)
-	switch n := silent.Load(); {
-	case err != nil:
-		return err
-	case n > 0 && time.Since(since) < waitForAll*a.poll:
-		return fmt.Errorf("%d witnesses have not said yet where the one before ended; it goes on without them %v after the first try", n, waitForAll*a.poll)
-	}
-	m.start.Store(&start)
-	return nil
 }
 
 // signedLastAt reads at a witness's node which head of a log it signed last, once it knows a version of root.json: it signs nothing more

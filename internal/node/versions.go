@@ -190,7 +190,7 @@ func (a *alliance) findVersions(ctx context.Context) error {
 }
 
 func (a *alliance) nextVersion(ctx context.Context, newest *root.Root) (*root.Root, error) {
-	file := fmt.Sprintf("%s.%d.json", strings.TrimSuffix(a.speaker().cfg.Root, ".json"), newest.Version+1)
+	file := fmt.Sprintf("%s.%d.json", strings.TrimSuffix(a.local[0].cfg.Root, ".json"), newest.Version+1)
 	next, err := readRoot(file)
 	if err == nil {
 		return next, nil
@@ -220,7 +220,7 @@ func (a *alliance) askVersion(ctx context.Context, newest *root.Root, ask []root
 	replies := make(chan reply, len(ask))
 	for _, w := range ask {
 		go func() {
-			if a.keepsNodeOf(w.Member) {
+			if a.local.hasCity(w.Member) {
 				replies <- reply{none: true}
 				return
 			}
@@ -246,16 +246,6 @@ func (a *alliance) askVersion(ctx context.Context, newest *root.Root, ask []root
 		a.versions.confirmed.Store(newest.Version)
 	}
 	return nil
-}
-
-// keepsNodeOf reports whether a city's log is here, and with it its witness and mirror. A registry may be at a node of its own.
-func (a *alliance) keepsNodeOf(city string) bool {
-	for _, m := range a.logs {
-		if m.cfg.City == city && !m.cfg.Registry {
-			return true
-		}
-	}
-	return false
 }
 
 // errUnconfirmed is why a witness signs nothing yet.

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"log/slog"
 	"net/http"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/registry"
@@ -46,7 +47,7 @@ func (l witnessed) Log(origin string) (witness.Log, bool) {
 	log, ok := a.known(origin)
 	log.Label = takeover.Label(v.Terms.WitnessesSince)
 	log.Begin = func(ctx context.Context, c checkpoint.Checkpoint, last bool) error {
-		return l.member.takeover().Accept(ctx, c, v, last)
+		return a.takeover(&l.member.holding).Accept(ctx, c, v, last)
 	}
 	if log.Frozen == "" && l.member.mirror != nil {
 		log.Frozen = l.member.mirror.Withheld(origin)
@@ -60,7 +61,7 @@ func (a *alliance) known(origin string) (log witness.Log, ok bool) {
 	// The registry is not frozen: a quorum of mirrors holds what is signed of it, so that only one history can go on. If some witnesses had
 	// signed a head that others must not sign any more, no city would get a receipt.
 	if log.Frozen == "" && origin != a.registryOrigin() {
-		log.Frozen = a.evidence.against(origin)
+		log.Frozen = a.evidenceAgainst(origin)
 	}
 	return log, ok
 }
@@ -184,4 +185,55 @@ func readExtraLogs(vkeys []string) (map[string]witness.Log, error) {
 		logs[v.Key().Name] = log
 	}
 	return logs, nil
+}
+
+// maxClockOffset is how far this node's clock may be from the witnesses' median while it cosigns.
+const maxClockOffset = 5 * time.Minute
+
+// ready says why nothing may be cosigned now.
+func (m *member) ready() error {
+	err := errors.Join(m.state.InPlace(), m.foreign())
+	if err != nil || m.alliance == nil {
+		return err
+	}
+	if err := m.alliance.current(); err != nil || m.alliance.gossip == nil {
+		return err
+	}
+	v := m.alliance.follower.Root()
+	var others []string
+	for _, w := range v.Witnesses {
+		if w.Member != m.cfg.City {
+			others = append(others, w.Member)
+		}
+	}
+	// Only clocks of witnesses count, and only if most of them are honest: else members whom nobody knows could stop all witnesses.
+	corrupt := len(v.Witnesses) - v.Terms.Quorum
+	if off, n := m.alliance.gossip.ClockOffset(others...); n > 2*corrupt && off.Abs() > maxClockOffset {
+		return fmt.Errorf("this node's clock is %v from the median of %d witnesses", off.Abs().Round(time.Second), n)
+	}
+	return nil
+}
+
+func (m *member) seen(note []byte) {
+	if m.alliance != nil {
+		m.alliance.seen(note)
+	}
+}
+
+// conflict is told of two notes of one size with two roots, both signed by a log.
+func (m *member) conflict(one, other []byte) {
+	a := m.alliance
+	if a == nil {
+		return // of a log outside the alliance: witness.extra_logs
+	}
+	e, err := a.twoRoots(one, other)
+	if err == nil {
+		err = a.addEvidence(e)
+	}
+	if err == nil && a.gossip != nil {
+		a.gossip.AddEvidence(e.Format())
+	}
+	if err != nil {
+		a.logger.Error("two heads that seem to contradict each other", slog.Any("err", err))
+	}
 }

@@ -20,8 +20,7 @@ import (
 
 // Source is a place where the registry's files lie: a node, a mirror, a folder.
 type Source interface {
-	// Bundle returns the first width entries of an entry bundle.
-	Bundle(ctx context.Context, index uint64, width int) ([][]byte, error)
+	tile.Bundles
 	// File returns the file of an entry by its SHA-256.
 	File(ctx context.Context, sum [sha256.Size]byte) ([]byte, error)
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 
 	"github.com/cockroachdb/pebble/v2"
@@ -158,9 +159,9 @@ func (c *Checker) leafTile(out *Checked, h *head, n uint64, leaves []proof.Hash)
 	}
 	parent, known := c.parent(h, 0, n)
 	switch {
-	case stored != nil && (!known || fold(stored) == parent):
+	case stored != nil && (!known || tile.Hash(stored) == parent):
 		return stored
-	case len(leaves) > 0 && known && fold(leaves) == parent:
+	case len(leaves) > 0 && known && tile.Hash(leaves) == parent:
 		if stored != nil {
 			out.report(pebbledb.TileKey(0, n), "its hashes are not those of the entries and of the tree above")
 		}
@@ -173,7 +174,7 @@ func (c *Checker) leafTile(out *Checked, h *head, n uint64, leaves []proof.Hash)
 	case len(leaves) == 0:
 		out.report(pebbledb.TileKey(0, n), "it does not have the hash that the tree above has for it")
 		return nil
-	case equal(stored, leaves): // then it is the tile above that is wrong, and is found when it is checked itself
+	case slices.Equal(stored, leaves): // then it is the tile above that is wrong, and is found when it is checked itself
 		c.blameEdge(out, h, 0, n)
 		return stored
 	}
@@ -199,7 +200,7 @@ func (c *Checker) Tile(level int, n uint64) (out Checked) {
 	out.Bytes += tileSize
 	parent, known := c.parent(h, level, n)
 	switch {
-	case !known || fold(stored) == parent:
+	case !known || tile.Hash(stored) == parent:
 	case level > 0 && c.borneOut(level, n, stored): // then it is the tile above that is wrong
 		c.blameEdge(&out, h, level, n)
 	default:
@@ -219,7 +220,7 @@ func (c *Checker) blameEdge(out *Checked, h *head, level int, n uint64) {
 func (c *Checker) borneOut(level int, n uint64, hashes []proof.Hash) bool {
 	for i, hash := range hashes {
 		below, err := readTile(c.r, level-1, n*tile.FullWidth+uint64(i))
-		if err != nil || fold(below) != hash {
+		if err != nil || tile.Hash(below) != hash {
 			return false
 		}
 	}
@@ -241,27 +242,6 @@ func (c *Checker) parent(h *head, level int, n uint64) (proof.Hash, bool) {
 		return proof.Hash{}, false // a right edge that could not be rebuilt
 	}
 	return h.partial[level+1][i], true
-}
-
-// fold returns the hash of a full tile.
-func fold(hashes []proof.Hash) proof.Hash {
-	var f proof.Range
-	for _, h := range hashes {
-		f.Append(h)
-	}
-	return f.Root()
-}
-
-func equal(a, b []proof.Hash) bool {
-	if len(a) != len(b) {
-		return false
-	}
-	for i := range a {
-		if a[i] != b[i] {
-			return false
-		}
-	}
-	return true
 }
 
 func bundleKey(n uint64) []byte { return pebbledb.Uint64Key(pebbledb.PrefixEntry, n) }
@@ -320,7 +300,7 @@ func (f edgeFinder) fromTile(_ *head, level int, n uint64) (proof.Hash, error) {
 	if err != nil {
 		return proof.Hash{}, err
 	}
-	return fold(hashes), nil
+	return tile.Hash(hashes), nil
 }
 
 // fromBelow returns the hash of a full tile from the tiles below it, or from the entries.

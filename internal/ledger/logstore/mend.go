@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/cityproof/cityproof/internal/ledger/entrystore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
@@ -15,19 +16,12 @@ import (
 // ErrNotMendable is wrapped by the errors for a damage that other copies of the log can't mend.
 var ErrNotMendable = errors.New("no other copy of the log can mend that")
 
-// Source is another copy of the log.
-type Source interface {
-	tile.Source
-	// Bundle returns the first width entries of an entry bundle.
-	Bundle(ctx context.Context, n uint64, width int) ([][]byte, error)
-}
-
 // Mend puts right what a Checker found damaged under the key of an entry bundle or of a tile, while the log is in use. What
 // src gives is written only if the tree has it there, which was compared with the signed root: no source can change the log.
 // A tile is computed again from what is below it, if that is whole.
 //
 // A disk that fails meanwhile halts the database, as it does when the log is written.
-func (l *Log) Mend(ctx context.Context, key []byte, src Source) error {
+func (l *Log) Mend(ctx context.Context, key []byte, src tile.Log) error {
 	h := l.head.Load()
 	rest := key[min(1, len(key)):]
 	switch {
@@ -43,7 +37,7 @@ func (l *Log) Mend(ctx context.Context, key []byte, src Source) error {
 	return fmt.Errorf("mending key %x: %w", key, ErrNotMendable)
 }
 
-func (l *Log) mendBundle(ctx context.Context, h *head, n uint64, src Source) error {
+func (l *Log) mendBundle(ctx context.Context, h *head, n uint64, src tile.Log) error {
 	if n > h.size/tile.FullWidth || n*tile.FullWidth == h.size {
 		return fmt.Errorf("mending entry bundle %d: %w", n, ErrOutOfRange)
 	}
@@ -60,31 +54,28 @@ func (l *Log) mendBundle(ctx context.Context, h *head, n uint64, src Source) err
 }
 
 // fetched returns entries of bundle n that were compared with the tree.
-func (l *Log) fetched(ctx context.Context, h *head, n uint64, width int, src Source) ([][]byte, error) {
+func (l *Log) fetched(ctx context.Context, h *head, n uint64, width int, src tile.Log) ([][]byte, error) {
 	entries, err := src.Bundle(ctx, n, width)
 	if err != nil {
 		return nil, fmt.Errorf("fetching entry bundle %d: %w", n, err)
 	}
 	want := h.partial[0]
-	leaves := make([]proof.Hash, len(entries))
-	for i, e := range entries {
-		leaves[i] = proof.LeafHash(e)
-	}
+	leaves := tile.LeafHashes(entries)
 	if width == tile.FullWidth {
 		root, err := l.hashAbove(h, 0, n)
 		if err != nil {
 			return nil, err
 		}
-		if len(entries) == width && fold(leaves) == root {
+		if len(entries) == width && tile.Hash(leaves) == root {
 			return entries, nil
 		}
-	} else if equal(leaves, want) {
+	} else if slices.Equal(leaves, want) {
 		return entries, nil
 	}
 	return nil, fmt.Errorf("fetching entry bundle %d: these are not its entries", n)
 }
 
-func (l *Log) mendTile(ctx context.Context, h *head, level int, n uint64, src Source) error {
+func (l *Log) mendTile(ctx context.Context, h *head, level int, n uint64, src tile.Log) error {
 	want, err := l.hashAbove(h, level, n)
 	if err != nil {
 		return err
@@ -96,7 +87,7 @@ func (l *Log) mendTile(ctx context.Context, h *head, level int, n uint64, src So
 		if hashes, err = src.Tile(ctx, level, n, tile.FullWidth); err != nil {
 			return fmt.Errorf("fetching a tile: %w", err)
 		}
-		if len(hashes) != tile.FullWidth || fold(hashes) != want {
+		if len(hashes) != tile.FullWidth || tile.Hash(hashes) != want {
 			return fmt.Errorf("fetching %v: these are not its hashes", tile.ID{Level: level, Index: n, Width: tile.FullWidth})
 		}
 	}

@@ -150,7 +150,7 @@ func (l *Log) tileFromBelow(h *head, level int, n uint64, want proof.Hash) *tile
 			if err != nil {
 				return nil
 			}
-			hashes = append(hashes, fold(below))
+			hashes = append(hashes, tile.Hash(below))
 		}
 	}
 	if nodes := tile.NewExpanded(hashes); nodes.Root() == want {

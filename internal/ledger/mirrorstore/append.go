@@ -59,10 +59,7 @@ var ErrMoved = errors.New("the mirrored log has grown meanwhile")
 
 // Append stores a chunk, durably, all or nothing. Chunks of one log come one after the other.
 func (l *Log) Append(c *Chunk) error {
-	leaves := make([]proof.Hash, len(c.Entries))
-	for i, e := range c.Entries {
-		leaves[i] = proof.LeafHash(e)
-	}
+	leaves := tile.LeafHashes(c.Entries)
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.edge.Size() != c.First {

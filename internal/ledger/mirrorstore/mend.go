@@ -69,18 +69,18 @@ func (e *DamagedError) Error() string {
 // Check reads a part and compares it as those do who serve it. It returns the bytes read, and a *DamagedError also for a
 // part that is not there, unless it was erased.
 func (l *Log) Check(p Part) (n int, err error) {
-	var b []byte
 	switch p.Kind {
 	case Bundle:
-		size, _ := l.Head()
-		b, err = l.Bundle(p.Index, int(min(tile.FullWidth, size-p.Index*tile.FullWidth)))
+		entries, err := l.bundle(p.Index)
+		for _, e := range entries {
+			n += 2 + len(e)
+		}
+		return n, err
 	case Tile:
 		_, err = l.full(p.Level, p.Index)
-		n = tile.FullWidth * sha256.Size
-	default:
-		return l.checkFile(p)
+		return tile.FullWidth * sha256.Size, err
 	}
-	return n + len(b), err
+	return l.checkFile(p)
 }
 
 func (l *Log) checkFile(p Part) (n int, err error) {
@@ -109,7 +109,7 @@ func (l *Log) MendBundle(n uint64, entries [][]byte) error {
 			return err
 		}
 	}
-	if len(entries) != tile.FullWidth || fold(leaves) != want {
+	if len(entries) != tile.FullWidth || tile.Hash(leaves) != want {
 		return fmt.Errorf("mending entry bundle %d: these are not its entries", n)
 	}
 	return l.db.write(func(b *pebble.Batch) error {
@@ -123,7 +123,7 @@ func (l *Log) MendTile(level int, n uint64, hashes []proof.Hash) error {
 	if err != nil {
 		return err
 	}
-	if len(hashes) != tile.FullWidth || fold(hashes) != want {
+	if len(hashes) != tile.FullWidth || tile.Hash(hashes) != want {
 		return fmt.Errorf("mending tile %d of level %d: these are not its hashes", n, level)
 	}
 	return l.set(l.tileKey(level, n), tile.AppendTile(nil, hashes))
@@ -132,22 +132,15 @@ func (l *Log) MendTile(level int, n uint64, hashes []proof.Hash) error {
 // Below computes the hashes of a full tile from what is stored below it.
 func (l *Log) Below(level int, n uint64) (hashes []proof.Hash, err error) {
 	if level == 0 {
-		b, err := l.raw(n, tile.FullWidth)
-		if err != nil {
-			return nil, err
-		}
-		entries, err := tile.ParseBundle(b, tile.FullWidth)
-		for _, e := range entries {
-			hashes = append(hashes, proof.LeafHash(e))
-		}
-		return hashes, err
+		entries, err := l.storedBundle(n)
+		return tile.LeafHashes(entries), err
 	}
 	for i := range uint64(tile.FullWidth) {
 		below, err := l.storedTile(level-1, n*tile.FullWidth+i)
 		if err != nil {
 			return nil, err
 		}
-		hashes = append(hashes, fold(below))
+		hashes = append(hashes, tile.Hash(below))
 	}
 	return hashes, nil
 }

@@ -2,8 +2,6 @@ package mirrorstore
 
 import (
 	"context"
-	"encoding/binary"
-	"errors"
 	"fmt"
 
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -48,7 +46,7 @@ func (l *Log) full(level int, n uint64) ([]proof.Hash, error) {
 	if err != nil {
 		return nil, err
 	}
-	if fold(hashes) != want {
+	if tile.Hash(hashes) != want {
 		return nil, &DamagedError{Part{Kind: Tile, Level: level, Index: n}, "it does not have the hash that the tree above has for it"}
 	}
 	return hashes, nil
@@ -83,24 +81,23 @@ func (l *Log) storedTile(level int, n uint64) ([]proof.Hash, error) {
 	return hashes, nil
 }
 
-func fold(hashes []proof.Hash) proof.Hash {
-	var f proof.Range
-	for _, h := range hashes {
-		f.Append(h)
-	}
-	return f.Root()
-}
-
-// Bundle returns the first width entries of an entry bundle, as tlog-tiles has them. Entries that are not those of the
-// tree are a *DamagedError.
-func (l *Log) Bundle(index uint64, width int) ([]byte, error) {
-	b, err := l.raw(index, width)
+// Bundle implements tile.Log. It returns a *DamagedError if the stored entries are not those of the tree.
+func (l *Log) Bundle(_ context.Context, index uint64, width int) ([][]byte, error) {
+	entries, err := l.bundle(index)
 	if err != nil {
 		return nil, err
 	}
-	entries, err := tile.ParseBundle(b, width)
+	if width > len(entries) {
+		return nil, fmt.Errorf("entry bundle %d is beyond the end of the copy", index)
+	}
+	return entries[:width], nil
+}
+
+// bundle returns all entries of a bundle, checked against the tree.
+func (l *Log) bundle(index uint64) ([][]byte, error) {
+	entries, err := l.storedBundle(index)
 	if err != nil {
-		return nil, &DamagedError{Part{Kind: Bundle, Index: index}, err.Error()}
+		return nil, err
 	}
 	hashes, ok := l.edgeTile(0, index)
 	if !ok {
@@ -113,56 +110,35 @@ func (l *Log) Bundle(index uint64, width int) ([]byte, error) {
 			return nil, &DamagedError{Part{Kind: Bundle, Index: index}, fmt.Sprintf("entry %d does not have the leaf hash of the tree", index*tile.FullWidth+uint64(i))}
 		}
 	}
-	return b, nil
+	return entries, nil
 }
 
-// raw returns the first width entries of a bundle as they are stored.
-func (l *Log) raw(index uint64, width int) ([]byte, error) {
+// storedBundle returns the entries of a bundle, unchecked.
+func (l *Log) storedBundle(index uint64) (entries [][]byte, err error) {
 	l.mu.RLock()
-	size, whole := l.edge.Size(), l.partial
+	size, b := l.edge.Size(), l.partial
 	l.mu.RUnlock()
-	if index != size/tile.FullWidth {
-		v, ok, err := l.get(l.numbered(kindEntries, index))
-		if err != nil {
+	id, ok := tile.At(0, index, size)
+	if !ok {
+		return nil, fmt.Errorf("entry bundle %d is beyond the end of the copy", index)
+	}
+	if id.Width == tile.FullWidth {
+		if b, _, err = l.get(l.numbered(kindEntries, index)); err != nil {
 			return nil, fmt.Errorf("entry bundle %d: %w", index, err)
 		}
-		if !ok {
-			return nil, &DamagedError{Part{Kind: Bundle, Index: index}, "it is missing"}
-		}
-		whole = v
 	}
-	b, err := cut(whole, width)
-	if err != nil {
-		return nil, &DamagedError{Part{Kind: Bundle, Index: index}, err.Error()}
+	if entries, err = tile.ParseBundle(b, id.Width); err != nil {
+		return nil, &DamagedError{Part{Kind: Bundle, Index: index}, "it is missing or cut short"}
 	}
-	return b, nil
+	return entries, nil
 }
 
 // Entry returns the entry at an index below the size; it is compared with the tree as Bundle's are.
 func (l *Log) Entry(index uint64) ([]byte, error) {
 	width := int(index%tile.FullWidth) + 1
-	b, err := l.Bundle(index/tile.FullWidth, width)
-	if err != nil {
-		return nil, err
-	}
-	entries, err := tile.ParseBundle(b, width)
+	entries, err := l.Bundle(context.Background(), index/tile.FullWidth, width)
 	if err != nil {
 		return nil, err
 	}
 	return entries[width-1], nil
-}
-
-// cut returns the first n entries of a bundle.
-func cut(bundle []byte, n int) ([]byte, error) {
-	at := 0
-	for range n {
-		if at+2 > len(bundle) {
-			return nil, fmt.Errorf("the bundle has fewer than %d entries", n)
-		}
-		at += 2 + int(binary.BigEndian.Uint16(bundle[at:]))
-	}
-	if at > len(bundle) {
-		return nil, errors.New("the bundle is cut short")
-	}
-	return bundle[:at], nil
 }

@@ -15,6 +15,8 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
+	"github.com/cityproof/cityproof/internal/serve/priority"
+	"github.com/cityproof/cityproof/internal/serve/tileserver"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
@@ -28,7 +30,7 @@ func BenchmarkFollow(b *testing.B) {
 	w.log.Declare(n, "officer-1")
 	w.mustFollow()
 	mux := http.NewServeMux()
-	mirror.NewHandler(w.mirror, slog.New(slog.DiscardHandler)).Routes(mux, "")
+	tileserver.New(priority.New(), slog.New(slog.DiscardHandler)).Mirror(mux, "", w.mirror)
 	srv := httptest.NewServer(mux)
 	defer srv.Close()
 	web, err := client.NewWeb(fmt.Sprintf("%s/mirror/%x", srv.URL, sha256.Sum256([]byte(w.city.Origin))), client.HTTPOptions{})

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"runtime"
 	"slices"
 	"time"
 
@@ -26,9 +25,7 @@ import (
 
 // Source is a place where a log's files lie: the city's node or another mirror. *client.LogReader is one.
 type Source interface {
-	tile.Source
-	// Bundle returns the first width entries of an entry bundle.
-	Bundle(ctx context.Context, index uint64, width int) ([][]byte, error)
+	tile.Log
 	// File returns what an entry commits to, by its SHA-256.
 	File(ctx context.Context, sum [sha256.Size]byte) ([]byte, error)
 	// Files returns the first files of the entries of a bundle, nil for those that it has not. It may give fewer than it has.
@@ -207,10 +204,8 @@ func within(read []read, left int64, fresh bool) []read {
 
 // prove shows that the entries continue what is stored and lead to the head.
 func (f *follower) prove(ctx context.Context, size uint64, entries [][]byte) error {
-	leaves := make([]proof.Hash, len(entries))
-	each(len(entries), func(i int) { leaves[i] = proof.LeafHash(entries[i]) })
 	grown := size + uint64(len(entries))
-	root, err := f.log.RootWith(size, leaves)
+	root, err := f.log.RootWith(size, tile.LeafHashes(entries))
 	if err != nil {
 		return err
 	}
@@ -534,24 +529,3 @@ func (f *follower) fillBodies(ctx context.Context) (still int, more bool, err er
 
 // ErrIncomplete says that bodies are missing that no notice in the log erased.
 var ErrIncomplete = errors.New("bodies or attachments are missing")
-
-// each calls f for 0 to n−1, on all cores where there are many.
-func each(n int, f func(i int)) {
-	workers := runtime.GOMAXPROCS(0)
-	if n < 64 || workers == 1 {
-		for i := range n {
-			f(i)
-		}
-		return
-	}
-	var g errgroup.Group
-	for w := range workers {
-		g.Go(func() error {
-			for i := w; i < n; i += workers {
-				f(i)
-			}
-			return nil
-		})
-	}
-	_ = g.Wait() // f reports through what it closes over
-}

@@ -84,6 +84,11 @@ func (d *damages) forget() {
 	clear(d.items)
 }
 
+// ReportDamage queues a damaged part that a reader found, for Heal to mend.
+func (m *Mirror) ReportDamage(origin [sha256.Size]byte, e *mirrorstore.DamagedError) {
+	m.damages.add(origin, e)
+}
+
 // retryHeal is how often what could not be mended is tried again.
 const retryHeal = time.Minute
 

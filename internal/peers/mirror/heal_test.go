@@ -19,6 +19,8 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
+	"github.com/cityproof/cityproof/internal/serve/priority"
+	"github.com/cityproof/cityproof/internal/serve/tileserver"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
@@ -47,7 +49,7 @@ func (w *world) rot(kind byte, rest []byte, at int) {
 
 func (w *world) handler() http.Handler {
 	mux := http.NewServeMux()
-	mirror.NewHandler(w.mirror, slog.New(slog.DiscardHandler)).Routes(mux, "")
+	tileserver.New(priority.New(), slog.New(slog.DiscardHandler)).Mirror(mux, "", w.mirror)
 	return mux
 }
 
@@ -332,7 +334,7 @@ func TestIncident2RottenDatabaseIsMadeAnewWhileTheMirrorRuns(t *testing.T) {
 			t.Fatal("the damaged database is still in use after a minute")
 		}
 	}
-	if _, err := before.Bundle(1, 256); !errors.Is(err, mirrorstore.ErrRetired) {
+	if _, err := before.Bundle(t.Context(), 1, 256); !errors.Is(err, mirrorstore.ErrRetired) {
 		t.Errorf("the copy of before answers %v", err)
 	}
 	cancel()

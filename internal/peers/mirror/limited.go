@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"errors"
-	"fmt"
 	"maps"
 	"sync"
 	"time"
@@ -157,13 +156,4 @@ func (l limited) Files(ctx context.Context, index uint64, width int) ([][]byte, 
 
 func (l limited) Attachment(ctx context.Context, sum [sha256.Size]byte) ([]byte, error) {
 	return get(ctx, l, func(ctx context.Context) ([]byte, error) { return l.Source.Attachment(ctx, sum) }, func(b []byte) int { return len(b) })
-}
-
-// Checkpoint implements Checkpointer where the source does.
-func (l limited) Checkpoint(ctx context.Context) ([]byte, error) {
-	shows, ok := l.Source.(Checkpointer)
-	if !ok {
-		return nil, fmt.Errorf("%s shows no head", l.Source)
-	}
-	return shows.Checkpoint(ctx)
 }

@@ -242,3 +242,8 @@ func (m *Mirror) cosigned(origin string) (size uint64, root proof.Hash, err erro
 	c, err := checkpoint.Unverified(note)
 	return c.Size, c.Root, err
 }
+
+// Copy returns the copy of the log whose origin has this hash, or nil. Don't keep it: a damaged database is replaced.
+func (m *Mirror) Copy(origin [sha256.Size]byte) (*mirrorstore.Log, error) {
+	return m.opts.Store.Find(origin)
+}

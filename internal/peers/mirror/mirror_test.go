@@ -22,6 +22,8 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/peers/peerstore"
 	"github.com/cityproof/cityproof/internal/peers/witness"
+	"github.com/cityproof/cityproof/internal/serve/priority"
+	"github.com/cityproof/cityproof/internal/serve/tileserver"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -224,7 +226,7 @@ func TestCopyIsTheLogByteForByte(t *testing.T) {
 	testenv.SkipInRace(t)
 	w := newWorld(t)
 	mux := http.NewServeMux()
-	mirror.NewHandler(w.mirror, slog.New(slog.DiscardHandler)).Routes(mux, "/city")
+	tileserver.New(priority.New(), slog.New(slog.DiscardHandler)).Mirror(mux, "/city", w.mirror)
 	srv := httptest.NewServer(mux)
 	defer srv.Close()
 	for _, more := range []int{1, 2, 252, 1, 1, 300, 5000} { // around bundles and chunks
@@ -234,7 +236,7 @@ func TestCopyIsTheLogByteForByte(t *testing.T) {
 	w.close()
 	w.open() // what is not durable is gone
 	mux = http.NewServeMux()
-	mirror.NewHandler(w.mirror, slog.New(slog.DiscardHandler)).Routes(mux, "/city")
+	tileserver.New(priority.New(), slog.New(slog.DiscardHandler)).Mirror(mux, "/city", w.mirror)
 	srv.Config.Handler = mux
 	web, err := client.NewWeb(fmt.Sprintf("%s/city/mirror/%x", srv.URL, sha256.Sum256([]byte(w.city.Origin))), client.HTTPOptions{Tries: 1})
 	if err != nil {

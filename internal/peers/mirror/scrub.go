@@ -142,7 +142,7 @@ func (m *Mirror) scrubLog(ctx context.Context, origin string, from uint64, step 
 	s := &scrubber{m: m, hash: hash, log: log, known: known}
 	size, _ := log.Head()
 	for n := from; n*tile.FullWidth < size; n++ {
-		read, err := s.bundle(n, int(min(tile.FullWidth, size-n*tile.FullWidth)))
+		read, err := s.bundle(ctx, n, int(min(tile.FullWidth, size-n*tile.FullWidth)))
 		if err != nil {
 			return err
 		}
@@ -198,19 +198,15 @@ func (s *scrubber) check(p mirrorstore.Part) (n int, err error) {
 }
 
 // bundle checks a bundle and what its entries commit to.
-func (s *scrubber) bundle(n uint64, width int) (read int, err error) {
+func (s *scrubber) bundle(ctx context.Context, n uint64, width int) (read int, err error) {
 	read, err = s.check(mirrorstore.Part{Kind: mirrorstore.Bundle, Index: n})
 	if err != nil {
 		return read, err
 	}
-	b, err := s.log.Bundle(n, width)
+	entries, err := s.log.Bundle(ctx, n, width)
 	if isDamaged(err) {
 		return read, nil // it is listed; what it commits to is looked at when it is mended
 	}
-	if err != nil {
-		return read, err
-	}
-	entries, err := tile.ParseBundle(b, width)
 	if err != nil {
 		return read, err
 	}

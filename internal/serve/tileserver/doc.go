@@ -1,5 +1,5 @@
-// Package tileserver serves one log over HTTP as C2SP tlog-tiles says, with the
-// bodies and attachments beside it: static files as far as a reader or a cache can
+// Package tileserver serves a node's own logs and its copies of others as C2SP tlog-tiles, with the
+// bodies and attachments beside them: static files as far as a reader or a cache can
 // tell. One path has one answer; queries are ignored, so a cache that drops them
 // can't mix answers (threat T-39).
 //

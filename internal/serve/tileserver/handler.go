@@ -1,222 +1,183 @@
 package tileserver
 
 import (
+	"bytes"
 	"compress/gzip"
+	"context"
+	"crypto/sha256"
 	"encoding/hex"
 	"errors"
-	"log/slog"
+	"fmt"
 	"net/http"
 	"strings"
+	"sync"
 
 	"github.com/cityproof/cityproof/internal/alliance/entry"
-	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger"
+	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
+// Values of Cache-Control.
 const (
 	immutable = "public, max-age=31536000, immutable"
-	fresh     = "public, max-age=2" // checkpoint: "a few seconds at most"
+	erasable  = "public, max-age=3600"
+	fresh     = "public, max-age=2"
 )
 
-// Handler serves /log/… of one log.
-type Handler struct {
-	ledger *ledger.Ledger
-	logger *slog.Logger
+const octets = "application/octet-stream"
+
+var errBadPath = errors.New("bad path")
+
+// served is a log that a request names.
+type served struct {
+	ledger.Stored
+	notice  func(ctx context.Context, index uint64) ([]byte, error) // returns the receipt file of an erasure notice
+	damaged func(*mirrorstore.DamagedError)                         // set for copies
 }
 
-// New returns the handler of a log's static files.
-func New(l *ledger.Ledger, logger *slog.Logger) *Handler { return &Handler{l, logger} }
-
-// Routes adds the handler's paths to mux, each behind base ("" or "/path").
-func (h *Handler) Routes(mux *http.ServeMux, base string) {
-	mux.HandleFunc("GET "+base+"/log/checkpoint", h.checkpoint)
-	mux.HandleFunc("GET "+base+"/log/final", h.final)
-	mux.HandleFunc("GET "+base+"/log/tile/", func(w http.ResponseWriter, r *http.Request) {
-		h.tile(w, r, strings.TrimPrefix(r.URL.Path, base+"/log/"))
-	})
-	mux.HandleFunc("GET "+base+"/log/bodies/bundle/", func(w http.ResponseWriter, r *http.Request) {
-		h.bodies(w, r, "tile/entries/"+strings.TrimPrefix(r.URL.Path, base+"/log/bodies/bundle/"))
-	})
-	mux.HandleFunc("GET "+base+"/log/bodies/{hash}", h.body)
-	mux.HandleFunc("GET "+base+"/log/attachments/{hash}", h.attachment)
+func serveNote(head func() *ledger.Published, missing int, why string) http.HandlerFunc {
+	return func(w http.ResponseWriter, _ *http.Request) {
+		allowAll(w)
+		if p := head(); p != nil {
+			write(w, "text/plain; charset=utf-8", fresh, p.Note)
+			return
+		}
+		http.Error(w, why, missing)
+	}
 }
 
-// open lets pages of any origin read: verifiers in a browser come from anywhere,
-// and all this is public.
-func open(w http.ResponseWriter) {
+// tileAt parses the path of a tile that the log has.
+func (l *served) tileAt(path string) (tile.ID, error) {
+	id, err := tile.ParsePath(path)
+	if err != nil {
+		return id, fmt.Errorf("%w: no such tile: %w", errBadPath, err)
+	}
+	if size, _ := l.Head(); !id.Within(size) {
+		return id, &ledger.NotFoundError{What: path}
+	}
+	return id, nil
+}
+
+func (l *served) serveTile(w http.ResponseWriter, r *http.Request) error {
+	id, err := l.tileAt("tile/" + r.PathValue("path"))
+	if err != nil {
+		return err
+	}
+	if !id.Entries {
+		hashes, err := l.Tile(r.Context(), id.Level, id.Index, id.Width)
+		if err == nil {
+			write(w, octets, immutable, tile.AppendTile(nil, hashes))
+		}
+		return err
+	}
+	entries, err := l.Bundle(r.Context(), id.Index, id.Width)
+	if err != nil {
+		return err
+	}
+	var bundle []byte
+	for _, e := range entries {
+		if bundle, err = tile.AppendEntry(bundle, e); err != nil {
+			return err
+		}
+	}
+	write(w, octets, immutable, compress(w, r, bundle))
+	return nil
+}
+
+// serveBodies serves all bodies of an entry bundle at once, for mirrors.
+func (l *served) serveBodies(w http.ResponseWriter, r *http.Request) error {
+	id, err := l.tileAt("tile/entries/" + r.PathValue("path"))
+	if err != nil {
+		return err
+	}
+	entries, err := l.Bundle(r.Context(), id.Index, id.Width)
+	if err != nil {
+		return err
+	}
+	write(w, octets, fresh, entry.Bundled(entries, func(f entry.File) []byte {
+		body, err := l.Body(f.Sum)
+		if err != nil {
+			return nil // The reader then asks for it by hash, and learns why it is missing.
+		}
+		return body
+	}))
+	return nil
+}
+
+func (l *served) serveBody(w http.ResponseWriter, r *http.Request) error {
+	sum, err := parseHash(r.PathValue("hash"))
+	if err != nil {
+		return err
+	}
+	body, err := l.Body(sum)
+	if err == nil {
+		write(w, "application/json", erasable, compress(w, r, body))
+	}
+	return err
+}
+
+func (l *served) serveAttachment(w http.ResponseWriter, r *http.Request) error {
+	sum, err := parseHash(r.PathValue("hash"))
+	if err != nil {
+		return err
+	}
+	file, err := l.Attachment(sum)
+	if err == nil { // An uploaded file must never be shown as a page of this host.
+		w.Header().Set("Content-Disposition", `attachment; filename="`+hex.EncodeToString(sum[:8])+`"`)
+		write(w, octets, erasable, file)
+	}
+	return err
+}
+
+// serveGone answers with the receipt of the erasure notice. Without it, a 410 would prove no more than a 404.
+func (l *served) serveGone(w http.ResponseWriter, r *http.Request, notice uint64) error {
+	file, err := l.notice(r.Context(), notice)
+	if err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(http.StatusGone)
+	_, _ = w.Write(file)
+	return nil
+}
+
+func parseHash(s string) (sum [sha256.Size]byte, err error) {
+	b, err := hex.DecodeString(s)
+	if err != nil || len(b) != len(sum) || hex.EncodeToString(b) != s {
+		return sum, fmt.Errorf("%w: want a SHA-256 as 64 lower-case hexadecimal digits", errBadPath)
+	}
+	return [sha256.Size]byte(b), nil
+}
+
+// allowAll lets pages of any origin read the answer, and keeps browsers from running it.
+func allowAll(w http.ResponseWriter) {
 	w.Header().Set("Access-Control-Allow-Origin", "*")
 	w.Header().Set("X-Content-Type-Options", "nosniff")
 	w.Header().Set("Content-Security-Policy", "default-src 'none'; sandbox")
 }
 
-func (h *Handler) checkpoint(w http.ResponseWriter, _ *http.Request) {
-	open(w)
-	p := h.ledger.Published()
-	if p == nil {
-		http.Error(w, "no checkpoint is published yet", http.StatusServiceUnavailable)
-		return
-	}
-	serveNote(w, p)
+func write(w http.ResponseWriter, media, cache string, b []byte) {
+	w.Header().Set("Content-Type", media)
+	w.Header().Set("Cache-Control", cache)
+	_, _ = w.Write(b) //nolint:gosec // never shown as a page: see allowAll
 }
 
-// final serves the newest head that the witnesses made final.
-func (h *Handler) final(w http.ResponseWriter, _ *http.Request) {
-	open(w)
-	p := h.ledger.Final()
-	if p == nil {
-		http.Error(w, "no head of this log is final", http.StatusNotFound)
-		return
-	}
-	serveNote(w, p)
-}
-
-func serveNote(w http.ResponseWriter, p *ledger.Published) {
-	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
-	w.Header().Set("Cache-Control", fresh)
-	_, _ = w.Write(p.Note)
-}
-
-func (h *Handler) tile(w http.ResponseWriter, r *http.Request, path string) {
-	open(w)
-	id, err := tile.ParsePath(path)
-	if err != nil {
-		http.Error(w, "no such tile: "+err.Error(), http.StatusBadRequest)
-		return
-	}
-	data, err := h.ledger.Tile(r.Context(), id)
-	if err != nil {
-		h.fail(w, r, err)
-		return
-	}
-	w.Header().Set("Content-Type", "application/octet-stream")
-	w.Header().Set("Cache-Control", immutable)
-	if id.Entries { // hash tiles don't compress
-		writeCompressed(w, r, data)
-		return
-	}
-	_, _ = w.Write(data) //nolint:gosec // never shown as a page: octet-stream or JSON, nosniff, sandboxed
-}
-
-func (h *Handler) body(w http.ResponseWriter, r *http.Request) {
-	open(w)
-	hash, ok := parseHash(w, r)
-	if !ok {
-		return
-	}
-	data, err := h.ledger.Body(hash)
-	if err != nil {
-		h.fail(w, r, err)
-		return
-	}
-	w.Header().Set("Content-Type", "application/json")
-	w.Header().Set("Cache-Control", "public, max-age=3600") // it may be erased
-	writeCompressed(w, r, data)
-}
-
-// bodies serves the bodies of an entry bundle at once, for mirrors.
-func (h *Handler) bodies(w http.ResponseWriter, r *http.Request, path string) {
-	open(w)
-	id, err := tile.ParsePath(path)
-	if err != nil {
-		http.Error(w, "no such bundle: "+err.Error(), http.StatusBadRequest)
-		return
-	}
-	data, err := h.ledger.Tile(r.Context(), id)
-	if err != nil {
-		h.fail(w, r, err)
-		return
-	}
-	entries, err := tile.ParseBundle(data, id.Width)
-	if err != nil {
-		h.fail(w, r, err)
-		return
-	}
-	w.Header().Set("Content-Type", "application/octet-stream")
-	w.Header().Set("Cache-Control", fresh) // a body may be erased
-	files := entry.Bundled(entries, func(f entry.File) []byte {
-		body, err := h.ledger.Body(f.Sum)
-		if err != nil {
-			return nil // who wants it asks for it by its hash, and is told why
-		}
-		return body
-	})
-	_, _ = w.Write(files) //nolint:gosec // never shown as a page: octet-stream, nosniff, sandboxed
-}
-
-func (h *Handler) attachment(w http.ResponseWriter, r *http.Request) {
-	open(w)
-	hash, ok := parseHash(w, r)
-	if !ok {
-		return
-	}
-	data, err := h.ledger.Attachment(hash)
-	if err != nil {
-		h.fail(w, r, err)
-		return
-	}
-	// A file that somebody uploaded is never shown as a page of this host.
-	w.Header().Set("Content-Type", "application/octet-stream")
-	w.Header().Set("Content-Disposition", `attachment; filename="`+hex.EncodeToString(hash[:8])+`"`)
-	w.Header().Set("Cache-Control", "public, max-age=3600")
-	_, _ = w.Write(data)
-}
-
-func parseHash(w http.ResponseWriter, r *http.Request) (hash [32]byte, ok bool) {
-	s := r.PathValue("hash")
-	b, err := hex.DecodeString(s)
-	if err != nil || len(b) != len(hash) || hex.EncodeToString(b) != s {
-		http.Error(w, "want a SHA-256 as 64 lower-case hexadecimal digits", http.StatusBadRequest)
-		return hash, false
-	}
-	return [32]byte(b), true
-}
-
-func writeCompressed(w http.ResponseWriter, r *http.Request, data []byte) {
+// compress gzips b if the reader accepts that. It finishes before anything is sent: a compressor takes about a
+// megabyte, and a slow reader must not hold one.
+func compress(w http.ResponseWriter, r *http.Request, b []byte) []byte {
 	w.Header().Set("Vary", "Accept-Encoding")
 	if !strings.Contains(r.Header.Get("Accept-Encoding"), "gzip") {
-		_, _ = w.Write(data) //nolint:gosec // never shown as a page: octet-stream or JSON, nosniff, sandboxed
-		return
+		return b
 	}
 	w.Header().Set("Content-Encoding", "gzip")
-	gz := gzip.NewWriter(w)
-	_, _ = gz.Write(data)
+	var out bytes.Buffer
+	gz := compressors.Get().(*gzip.Writer)
+	defer compressors.Put(gz)
+	gz.Reset(&out)
+	_, _ = gz.Write(b) // A bytes.Buffer can't fail.
 	_ = gz.Close()
+	return out.Bytes()
 }
 
-func (h *Handler) fail(w http.ResponseWriter, r *http.Request, err error) {
-	var notFound *ledger.NotFoundError
-	var erased *ledger.ErasedError
-	switch {
-	case errors.As(err, &notFound):
-		w.Header().Set("Cache-Control", fresh) // it may come
-		http.Error(w, err.Error(), http.StatusNotFound)
-	case errors.As(err, &erased):
-		h.gone(w, r, erased)
-	case r.Context().Err() != nil: // the visitor went away
-	default:
-		h.logger.Error("reading the log for a visitor", slog.String("origin", h.ledger.Origin()), slog.Any("err", err))
-		http.Error(w, "this node can't read that now", http.StatusInternalServerError)
-	}
-}
-
-// gone answers a request for something erased with the receipt file of the notice
-// that says so: without one that verifies, a 410 means no more than "missing". The
-// file goes out as it is, for a receipt wrapped in other JSON is none.
-func (h *Handler) gone(w http.ResponseWriter, r *http.Request, erased *ledger.ErasedError) {
-	rc, err := h.ledger.Receipt(r.Context(), erased.Notice)
-	if err != nil {
-		h.logger.Error("reading an erasure notice", slog.String("origin", h.ledger.Origin()), slog.Uint64("index", erased.Notice), slog.Any("err", err))
-		http.Error(w, "erased, but its notice can't be read now", http.StatusInternalServerError)
-		return
-	}
-	file, err := receipt.New(rc.Envelope, rc.Body, rc.Index, rc.Path, rc.Note).Format()
-	if err != nil {
-		h.logger.Error("writing an erasure notice", slog.String("origin", h.ledger.Origin()), slog.Uint64("index", erased.Notice), slog.Any("err", err))
-		http.Error(w, "erased, but its notice can't be written now", http.StatusInternalServerError)
-		return
-	}
-	w.Header().Set("Content-Type", "application/json")
-	w.WriteHeader(http.StatusGone)
-	_, _ = w.Write(file)
-}
+var compressors = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}

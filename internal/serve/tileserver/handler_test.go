@@ -25,6 +25,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/serve/priority"
 	"github.com/cityproof/cityproof/internal/serve/tileserver"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -77,7 +78,7 @@ func newSite(t *testing.T) *site {
 		City: city, DB: db, Log: log, Bodies: bodystore.New(db), Signer: signer,
 		Publisher: func(id declaration.KeyID, i uint64) (ed25519.PublicKey, bool) { return s.trust.Publisher(id, i) },
 	}))
-	tileserver.New(s.ledger, slog.New(slog.DiscardHandler)).Routes(s.mux, "/b")
+	tileserver.New(priority.New(), slog.New(slog.DiscardHandler)).Ledger(s.mux, "/b", s.ledger)
 	return s
 }
 

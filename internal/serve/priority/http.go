@@ -1,24 +1,22 @@
-package node
+package priority
 
 import (
 	"errors"
 	"net/http"
 	"strconv"
-
-	"github.com/cityproof/cityproof/internal/serve/priority"
 )
 
-// gated makes readers pass a gate until the first byte of their answer.
-func gated(gate *priority.Gate, next http.Handler) http.Handler {
+// Handler makes GET and HEAD requests pass the gate. They hold their place until the first byte of the answer.
+func (g *Gate) Handler(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodGet && r.Method != http.MethodHead {
 			next.ServeHTTP(w, r)
 			return
 		}
-		release, err := gate.Read(r.Context())
+		release, err := g.Read(r.Context())
 		if err != nil {
-			if errors.Is(err, priority.ErrBusy) {
-				w.Header().Set("Retry-After", strconv.Itoa(int(priority.RetryAfter.Seconds())))
+			if errors.Is(err, ErrBusy) {
+				w.Header().Set("Retry-After", strconv.Itoa(int(RetryAfter.Seconds())))
 				w.Header().Set("Access-Control-Allow-Origin", "*")
 				http.Error(w, err.Error(), http.StatusServiceUnavailable)
 			}

@@ -1,0 +1,140 @@
+package node
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"sync/atomic"
+
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/ledger"
+	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/peers/mirror"
+	"github.com/cityproof/cityproof/internal/peers/peerstore"
+	"github.com/cityproof/cityproof/internal/peers/witness"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
+)
+
+// holding is what one member has on this node's disk. It knows nothing of the alliance, which reads from it.
+type holding struct {
+	cfg     config.Member
+	origin  string
+	ledger  *ledger.Ledger
+	peers   *peerstore.Store   // nil without a witness
+	witness *witness.Witness   // nil without its key or its heads
+	copies  *mirrorstore.Store // nil without a mirror
+	mirror  *mirror.Mirror
+
+	final   atomic.Pointer[client.Final] // the newest final head, with its authority
+	changed chan struct{}                // signals that the log has a new head, or that others must sign it
+}
+
+// wake starts a round of cosigning.
+func (h *holding) wake() {
+	select {
+	case h.changed <- struct{}{}:
+	default: // a wake-up is already pending
+	}
+}
+
+// lost reports whether a part of the log is lost on this disk and is being recovered.
+func (h *holding) lost() bool {
+	loss, _ := h.ledger.Lost()
+	return loss != ledger.NotLost
+}
+
+// holdings are those of all members of one alliance on this node. The first member speaks for them in gossip.
+type holdings []*holding
+
+// own returns the holding whose own log has this origin, or nil.
+func (hs holdings) own(origin string) *holding {
+	for _, h := range hs {
+		if h.origin == origin {
+			return h
+		}
+	}
+	return nil
+}
+
+// hasCity reports whether a city's log, witness and mirror run here. Its registry may run on another node.
+func (hs holdings) hasCity(city string) bool {
+	return slices.ContainsFunc(hs, func(h *holding) bool { return h.cfg.City == city && !h.cfg.Registry })
+}
+
+// log returns a log from this node's disk: the original, or else a copy.
+func (hs holdings) log(origin string) (ledger.Stored, error) {
+	if h := hs.own(origin); h != nil {
+		return h.ledger, nil
+	}
+	for _, h := range hs {
+		if h.copies == nil {
+			continue
+		}
+		if log, err := h.copies.Find(originHash(origin)); err == nil && log != nil {
+			return log, nil
+		}
+	}
+	return nil, fmt.Errorf("this node has no copy of %s", origin)
+}
+
+// note returns the newest head up to which this node has all of a log, or nil.
+func (hs holdings) note(origin string) []byte {
+	if h := hs.own(origin); h != nil {
+		if p := h.ledger.Published(); p != nil {
+			return p.Note
+		}
+		return nil
+	}
+	for _, h := range hs {
+		if h.mirror == nil {
+			continue
+		}
+		if note, ok, err := h.mirror.Checkpoint(originHash(origin)); err == nil && ok {
+			return note
+		}
+	}
+	return nil
+}
+
+// rootAt returns the root of a log at a size.
+func (hs holdings) rootAt(ctx context.Context, origin string, size uint64) (proof.Hash, error) {
+	log, err := hs.log(origin)
+	if err != nil {
+		return proof.Hash{}, err
+	}
+	return tile.Root(ctx, log, size)
+}
+
+// consistencyProof proves that a log only grew between two sizes. It never asks another node.
+func (hs holdings) consistencyProof(ctx context.Context, origin string, small, large uint64) ([]proof.Hash, error) {
+	log, err := hs.log(origin)
+	if err != nil {
+		return nil, err
+	}
+	return tile.ConsistencyProof(ctx, log, small, large)
+}
+
+// cosigned returns the notes of a log that this node's witnesses and mirrors have cosigned.
+func (hs holdings) cosigned(origin string) [][]byte {
+	var out [][]byte
+	keep := func(w *witness.Witness) {
+		if note, ok, err := w.Checkpoint(originHash(origin)); err == nil && ok {
+			out = append(out, note)
+		}
+	}
+	for _, h := range hs {
+		if h.witness != nil {
+			keep(h.witness)
+		}
+		if h.mirror != nil {
+			keep(h.mirror.Witness)
+		}
+	}
+	return out
+}
+
+// originHash names a log in the paths of witnesses and mirrors.
+func originHash(origin string) [sha256.Size]byte { return sha256.Sum256([]byte(origin)) }

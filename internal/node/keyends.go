@@ -1,0 +1,146 @@
+package node
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/peers/cosigning"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+)
+
+const (
+	// retryEnds is how long after the first try in which a stopped key got no end the next begins. Each next one waits twice as long, up to
+	// maxRetryEnds: the log may be gone, and each try costs an anchor.
+	retryEnds    = time.Minute
+	maxRetryEnds = time.Hour
+	// endTimeout is how long a member's newest head may take to be read and signed.
+	endTimeout = 30 * time.Second
+)
+
+// endTry is when the end of a stopped key was looked for last, and how long after that it is looked for again.
+type endTry struct {
+	at   time.Time
+	wait time.Duration
+}
+
+func (t endTry) next() time.Time { return t.at.Add(t.wait) }
+
+// endStopped looks for the ends of keys that were stopped, and of logs that moved: it anchors the registry's head over the stop, and then has
+// the witnesses of the anchor sign the newest head of the member's log. It reports whether it entered an anchor.
+func (k *keeper) endStopped(ctx context.Context) (anchored bool, err error) {
+	r := k.door.Roster()
+	defer k.planEnds(r)
+	due := slices.DeleteFunc(r.Waiting(), func(of *roster.Member) bool { return time.Now().Before(k.tried[of.LastAct].next()) })
+	if len(due) == 0 || k.ledger.Final().Checkpoint.Size < r.Size() { // the anchor must cover the stop
+		return false, nil
+	}
+	v := k.alliance.follower.Root()
+	// After a try that failed there is a new anchor: perhaps not all honest witnesses have signed the last one.
+	if slices.ContainsFunc(due, func(of *roster.Member) bool { return k.tried[of.LastAct].wait > 0 || !r.Anchored(of) }) {
+		if err := k.anchorStop(ctx, v); err != nil {
+			return false, err
+		}
+		anchored = true
+	}
+	signers := k.door.Roster().Anchor().Times
+	var again []cosigning.Witness
+	for i, w := range witnessesOf(v) {
+		if _, ok := signers[v.Witnesses[i].Member]; ok {
+			again = append(again, w)
+		}
+	}
+	for _, of := range due {
+		k.tried[of.LastAct] = endTry{time.Now(), min(max(2*k.tried[of.LastAct].wait, retryEnds), maxRetryEnds)}
+		k.ending.Go(func() { // a city whose node hangs holds up nobody
+			limited, cancel := context.WithTimeout(ctx, endTimeout)
+			defer cancel()
+			if err := k.end(limited, v, again, of); err != nil {
+				k.alliance.logger.Warn("a stopped key has no end yet", slog.String("member", of.ID()), slog.Any("err", err))
+			}
+			k.wake()
+		})
+	}
+	return anchored, nil
+}
+
+// planEnds sets when endStopped is called again, and forgets the tries for what has its end.
+func (k *keeper) planEnds(r *roster.Roster) {
+	waiting := r.Waiting()
+	maps.DeleteFunc(k.tried, func(stop act.Hash, _ endTry) bool {
+		return !slices.ContainsFunc(waiting, func(of *roster.Member) bool { return of.LastAct == stop })
+	})
+	k.ends = time.Now().Add(maxRetryEnds)
+	for _, of := range waiting {
+		if next := k.tried[of.LastAct].next(); next.Before(k.ends) {
+			k.ends = next
+		}
+	}
+	if soonest := time.Now().Add(retryRound); k.ends.Before(soonest) {
+		k.ends = soonest
+	}
+}
+
+// anchorStop writes an anchor over what was stopped, signed by all witnesses that answer: one of them may refuse to sign the city's head.
+func (k *keeper) anchorStop(ctx context.Context, v *root.Root) error {
+	head := cosigning.Head{Note: k.ledger.Final().Note, Prover: tilesProver{k.ledger}}
+	anchor, err := k.signedBy(ctx, v, witnessesOf(v), len(v.Witnesses), head, v.Log[:])
+	if err == nil {
+		_, err = k.door.Submit(ctx, anchor)
+	}
+	if err != nil {
+		return fmt.Errorf("the anchor over a stopped key: %w", err)
+	}
+	select { // the city's head must be signed in a later second than the anchor
+	case <-ctx.Done():
+		return ctx.Err()
+	case <-time.After(time.Second):
+		return nil
+	}
+}
+
+// end has witnesses sign the newest head of a member's log, or of the one that it moved from, and enters it.
+func (k *keeper) end(ctx context.Context, v *root.Root, witnesses []cosigning.Witness, of *roster.Member) error {
+	origin := of.Origin()
+	for _, e := range of.Earlier {
+		if e.End == nil {
+			origin = e.Origin
+		}
+	}
+	note, src, err := k.alliance.newestHead(ctx, origin)
+	if err != nil {
+		return err
+	}
+	keys, err := of.LogKeys(note)
+	if err != nil {
+		return err
+	}
+	head, err := k.signedBy(ctx, v, witnesses, v.Terms.Quorum, cosigning.Head{Note: note, Prover: tilesProver{src}}, []checkpoint.VKey{keys[0].Key(), keys[1].Key()}, of.ID(), of.Entry.GetOperator())
+	if err != nil {
+		return err
+	}
+	_, err = k.door.Submit(ctx, head)
+	return err
+}
+
+// signedBy has want of these witnesses sign a head that a log's keys signed, and returns it with the log's first line. A quorum is enough
+// at the end of a round. besides are whose mirrors don't count.
+func (k *keeper) signedBy(ctx context.Context, v *root.Root, witnesses []cosigning.Witness, want int, head cosigning.Head, keys []checkpoint.VKey, besides ...string) (note []byte, err error) {
+	if head.Note, err = checkpoint.OnlyBy(head.Note, keys...); err != nil {
+		return nil, err
+	}
+	if head, err = k.alliance.mirrored(ctx, v, head, besides...); err != nil {
+		return nil, err
+	}
+	signed, err := k.alliance.collect(ctx, witnesses, want, v.Terms.Quorum, head)
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", root.ErrNotFinal, err)
+	}
+	return v.Trim(signed[0], keys[0])
+}

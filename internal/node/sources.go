@@ -1,0 +1,195 @@
+package node
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"net/http"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/alliance/registry"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/ledger"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
+)
+
+// places are where other nodes serve their files.
+type places struct {
+	transport http.RoundTripper
+
+	mu   sync.Mutex // guards webs
+	webs map[string]*client.Web
+}
+
+// web gets the files below a URL.
+func (p *places) web(url string) (*client.Web, error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if w := p.webs[url]; w != nil {
+		return w, nil
+	}
+	w, err := client.NewWeb(url, client.HTTPOptions{Transport: p.transport, Tries: 1})
+	if err != nil {
+		return nil, err
+	}
+	p.webs[url] = w
+	return w, nil
+}
+
+// reader reads the log at a URL.
+func (p *places) reader(url string) (*client.LogReader, error) {
+	w, err := p.web(url)
+	if err != nil {
+		return nil, err
+	}
+	return client.NewLogReader(w), nil
+}
+
+// placesOf are where a log lies: its own node, then the witnesses' mirrors, beginning with another one for each node and log.
+func (a *alliance) placesOf(origin string) []string {
+	v := a.follower.Root()
+	var urls []string
+	if origin == v.Terms.Registry.Origin {
+		urls = append(urls, v.Terms.Registry.URL+"/log")
+	} else if m := a.follower.Newest().ByOrigin(origin); m != nil && m.Origin() == origin {
+		urls = append(urls, m.Entry.GetHttp()+"/log")
+	}
+	first := int(originHash(a.local[0].cfg.City + origin)[0]) % len(v.Witnesses)
+	for _, w := range slices.Concat(v.Witnesses[first:], v.Witnesses[:first]) {
+		if !a.local.hasCity(w.Member) {
+			urls = append(urls, client.MirrorURL(w.URL, origin))
+		}
+	}
+	return urls
+}
+
+// copiesOf are the witnesses' mirrors of logs.
+func (a *alliance) copiesOf(origins ...string) (out []*client.LogReader) {
+	for _, o := range origins {
+		for _, w := range a.follower.Root().Witnesses {
+			if a.local.hasCity(w.Member) {
+				continue
+			}
+			if r, err := a.places.reader(client.MirrorURL(w.URL, o)); err == nil {
+				out = append(out, r)
+			}
+		}
+	}
+	return out
+}
+
+// tilesOf are where the tiles of a log are: here, at the log's own node, and in the witnesses' mirrors. Of a log that this node keeps the
+// mirrors have what this node has not where another node signs for it.
+func (a *alliance) tilesOf(origin string) (out []tile.Source) {
+	if src, err := a.local.log(origin); err == nil {
+		out = append(out, src)
+	}
+	for _, url := range a.placesOf(origin) {
+		if r, err := a.places.reader(url); err == nil {
+			out = append(out, r)
+		}
+	}
+	return out
+}
+
+// registrySource reads the registry where it lies: this node's own copy first, then its own node and the witnesses' mirrors.
+func (a *alliance) registrySource() anyOf { return a.registryOf(a.follower.Root()) }
+
+// registryOf reads the registry that a version of root.json names.
+func (a *alliance) registryOf(v *root.Root) anyOf {
+	out := anyOf{}
+	origin := v.Terms.Registry.Origin
+	if log, err := a.local.log(origin); err == nil {
+		out = append(out, storedRegistry{log})
+	}
+	urls := []string{v.Terms.Registry.URL + "/log"}
+	for _, w := range a.follower.Root().Witnesses {
+		urls = append(urls, client.MirrorURL(w.URL, origin))
+	}
+	for _, url := range urls {
+		if r, err := a.places.reader(url); err == nil {
+			out = append(out, r)
+		}
+	}
+	return out
+}
+
+// storedRegistry reads a registry from this node's disk.
+type storedRegistry struct{ ledger.Stored }
+
+// File implements registry.Source.
+func (s storedRegistry) File(_ context.Context, sum [sha256.Size]byte) ([]byte, error) {
+	return s.Body(sum)
+}
+
+// tilesProver proves that a log only grew, from its tiles.
+type tilesProver struct{ tile.Source }
+
+// ConsistencyProof implements cosigning.Prover.
+func (p tilesProver) ConsistencyProof(ctx context.Context, old, size uint64) ([]proof.Hash, error) {
+	return tile.ConsistencyProof(ctx, p.Source, old, size)
+}
+
+// registryProver proves that the registry only grew, from whoever has its tiles.
+type registryProver struct{ alliance *alliance }
+
+// ConsistencyProof implements cosigning.Prover.
+func (p registryProver) ConsistencyProof(ctx context.Context, old, size uint64) ([]proof.Hash, error) {
+	var errs []error
+	for _, src := range p.alliance.tilesOf(p.alliance.registryOrigin()) {
+		path, err := tile.ConsistencyProof(ctx, src, old, size)
+		if err == nil {
+			return path, nil
+		}
+		errs = append(errs, err)
+	}
+	return nil, errors.Join(errs...)
+}
+
+// anyOf reads a registry from the first place that has what is asked for.
+type anyOf []registry.Source
+
+// Each are the places by themselves, for whoever finds out that one lies.
+func (a anyOf) Each() (out []registry.Source) {
+	for _, s := range a {
+		out = append(out, anyOf{s})
+	}
+	return out
+}
+
+// Bundle implements registry.Source.
+func (a anyOf) Bundle(ctx context.Context, index uint64, width int) ([][]byte, error) {
+	return firstOf(ctx, a, func(ctx context.Context, s registry.Source) ([][]byte, error) { return s.Bundle(ctx, index, width) })
+}
+
+// File implements registry.Source.
+func (a anyOf) File(ctx context.Context, sum [sha256.Size]byte) ([]byte, error) {
+	return firstOf(ctx, a, func(ctx context.Context, s registry.Source) ([]byte, error) {
+		b, err := s.File(ctx, sum)
+		if err == nil && sha256.Sum256(b) != sum {
+			err = errors.New("it is another file")
+		}
+		return b, err
+	})
+}
+
+// sourceTimeout is how long one place may take for a file of the registry before the next one is asked.
+const sourceTimeout = 2 * time.Second
+
+func firstOf[T any](ctx context.Context, all anyOf, get func(context.Context, registry.Source) (T, error)) (out T, err error) {
+	errs := []error{errors.New("nobody has it")}
+	for _, s := range all {
+		once, cancel := context.WithTimeout(ctx, sourceTimeout)
+		out, err = get(once, s)
+		cancel()
+		if err == nil || ctx.Err() != nil {
+			return out, err
+		}
+		errs = append(errs, err)
+	}
+	return out, errors.Join(errs...)
+}

@@ -1,0 +1,130 @@
+package tile
+
+import (
+	"context"
+	"fmt"
+	"iter"
+
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+)
+
+// Bundles gives the entries of a log.
+type Bundles interface {
+	// Bundle returns the first width entries of an entry bundle.
+	Bundle(ctx context.Context, index uint64, width int) ([][]byte, error)
+}
+
+// Log is a place that has a log's tiles and entries: a node's own log, its copy of another, or a URL.
+type Log interface {
+	Source
+	Bundles
+}
+
+// LeafHashes returns the leaf hash of each entry.
+func LeafHashes(entries [][]byte) []proof.Hash {
+	hashes := make([]proof.Hash, len(entries))
+	for i, e := range entries {
+		hashes[i] = proof.LeafHash(e)
+	}
+	return hashes
+}
+
+// Hash returns the hash that stands for a full tile in the tile above it.
+func Hash(hashes []proof.Hash) proof.Hash {
+	var r proof.Range
+	for _, h := range hashes {
+		r.Append(h)
+	}
+	return r.Root()
+}
+
+// Tree reads an untrusted Log and verifies what it reads against a trusted root. It is not safe for concurrent use.
+type Tree struct {
+	size  uint64
+	root  proof.Hash
+	tiles cache
+}
+
+// NewTree returns a reader of the tree with the given size and root.
+func NewTree(log Log, size uint64, root proof.Hash) *Tree {
+	return &Tree{size, root, cache{log, map[ID][]proof.Hash{}}}
+}
+
+// Entry is an entry that was proven to be in a Tree.
+type Entry struct {
+	Index uint64
+	Leaf  proof.Hash
+	Bytes []byte
+}
+
+// Entries yields the entries from an index to the end of the tree, and stops after an error. If the log returned wrong
+// entries or tiles, the error wraps proof.ErrMismatch.
+func (t *Tree) Entries(ctx context.Context, from uint64) iter.Seq2[Entry, error] {
+	return func(yield func(Entry, error) bool) {
+		for next := from; next < t.size; {
+			entries, leaves, err := t.bundle(ctx, next/FullWidth)
+			if err != nil {
+				yield(Entry{}, fmt.Errorf("entry bundle %d: %w", next/FullWidth, err))
+				return
+			}
+			for i := next % FullWidth; i < uint64(len(entries)); i, next = i+1, next+1 {
+				if !yield(Entry{next, leaves[i], entries[i]}, nil) {
+					return
+				}
+			}
+		}
+	}
+}
+
+func (t *Tree) bundle(ctx context.Context, index uint64) ([][]byte, []proof.Hash, error) {
+	id, _ := At(0, index, t.size)
+	entries, err := t.tiles.log.Bundle(ctx, index, id.Width)
+	if err != nil {
+		return nil, nil, err
+	}
+	if len(entries) != id.Width {
+		return nil, nil, fmt.Errorf("%w: %d entries, want %d", proof.ErrMismatch, len(entries), id.Width)
+	}
+	if len(t.tiles.known) >= maxCached {
+		clear(t.tiles.known)
+	}
+	// The path of the first entry is computed from the other entries of the bundle, so it proves them all.
+	leaves, first := LeafHashes(entries), index*FullWidth
+	t.tiles.known[id] = leaves
+	path, err := InclusionProof(ctx, t.tiles, first, t.size)
+	if err != nil {
+		return nil, nil, err
+	}
+	return entries, leaves, proof.VerifyInclusion(first, t.size, leaves[0], path, t.root)
+}
+
+// VerifyPrefix checks that the tree begins with the tree of the given size and root.
+func (t *Tree) VerifyPrefix(ctx context.Context, size uint64, root proof.Hash) error {
+	path, err := ConsistencyProof(ctx, t.tiles, size, t.size)
+	if err != nil {
+		return err
+	}
+	return proof.VerifyConsistency(size, t.size, root, t.root, path)
+}
+
+// maxCached is about how many tiles a Tree remembers: 2 MiB.
+const maxCached = 256
+
+// cache remembers tiles, unverified, so that successive proofs don't fetch them again.
+type cache struct {
+	log   Log
+	known map[ID][]proof.Hash
+}
+
+// Tile implements Source.
+func (c cache) Tile(ctx context.Context, level int, index uint64, width int) ([]proof.Hash, error) {
+	id := ID{Level: level, Index: index, Width: width}
+	if hashes, ok := c.known[id]; ok {
+		return hashes, nil
+	}
+	hashes, err := c.log.Tile(ctx, level, index, width)
+	if err == nil {
+		c.known[id] = hashes
+	}
+	return hashes, err
+}

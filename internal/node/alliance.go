@@ -41,9 +41,12 @@ type alliance struct {
 
 	turn atomic.Uint64 // which witness is asked next for the registry's newest head
 
-	looking  chan struct{}     // has an element while the registry is asked for news; guards the following
-	looked   time.Time         // when that ended last
-	stranger declaration.KeyID // the key for which it was asked last
+	looking     chan struct{}     // has an element while the registry is asked for news; guards the following
+	looked      time.Time         // when that ended last
+	stranger    declaration.KeyID // the key for which it was asked last
+	heardQuorum bool              // a quorum of witnesses has shown its registry since the start
+
+	missed atomic.Uint64 // size of the largest final head of the registry that could not be followed
 
 	beats  heartbeats
 	asked  finals // final heads of other members' logs

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/registry"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
@@ -106,25 +107,14 @@ func (a *alliance) look(ctx context.Context) error {
 			return err
 		}
 	}
-	v := a.follower.Root()
-	nodes := []string{v.Terms.Registry.URL}
-	if n := uint64(len(v.Witnesses)); n > 0 {
-		nodes = append(nodes, v.Witnesses[a.turn.Add(1)%n].URL)
-	}
-	var errs []error
-	for _, node := range nodes {
-		if err := a.followAt(ctx, node); err != nil {
-			errs = append(errs, fmt.Errorf("%s: %w", node, err))
-		}
-	}
-	if a.roster() != before && a.roster().Size() != before.Size() {
+	err := a.askAround(ctx)
+	if a.roster().Size() != before.Size() {
 		a.news() // keys may have changed
 	}
-	if len(errs) < len(nodes) {
-		return nil
+	if err != nil {
+		a.readSignedRegistry(ctx)
 	}
-	a.readSignedRegistry(ctx)
-	return errors.Join(errs...)
+	return err
 }
 
 // readStoredRegistry replays the registry from this node's disk, so that officers can publish while the network is down.
@@ -165,19 +155,57 @@ func (a *alliance) followOwn(ctx context.Context, m *holding) error {
 	return a.take(ctx, storedRegistry{m.ledger}, f.Note)
 }
 
-// followAt asks a node for the registry's newest final head, and reads what is new.
-func (a *alliance) followAt(ctx context.Context, node string) error {
+// askAround asks other nodes for the registry's newest final head, and follows the newest one. After a start it asks all
+// witnesses until a quorum has answered, so that nobody can feed the node an old registry. Later it asks one in turn.
+func (a *alliance) askAround(ctx context.Context) error {
+	v := a.follower.Root()
+	urls := []string{v.Terms.Registry.URL}
+	turn := a.turn.Add(1) % uint64(len(v.Witnesses))
+	for i, w := range v.Witnesses {
+		if !a.heardQuorum || uint64(i) == turn {
+			urls = append(urls, w.URL)
+		}
+	}
 	ctx, cancel := context.WithTimeout(ctx, followTimeout)
 	defer cancel()
-	web, err := a.places.web(node)
-	if err != nil {
-		return err
+	var errs []error
+	followed := 0
+	for f, err := range askAll(ctx, a.places, urls, func(ctx context.Context, web *client.Web) (*client.Final, error) {
+		return client.GetFinal(ctx, web, v.Terms.Registry.Origin)
+	}) {
+		if err == nil {
+			if err = a.take(ctx, a.registrySource(), f.Checkpoint); err != nil {
+				a.noteMissed(v, f.Checkpoint)
+			}
+		}
+		if err != nil {
+			errs = append(errs, err)
+			continue
+		}
+		followed++
 	}
-	f, err := client.GetFinal(ctx, web, a.registryOrigin())
-	if err != nil {
-		return err
+	a.heardQuorum = a.heardQuorum || followed > v.Terms.Quorum // One answer may be the registry's own.
+	if followed > 0 {
+		return nil
 	}
-	return a.take(ctx, a.registrySource(), f.Checkpoint)
+	return errors.Join(errs...)
+}
+
+// noteMissed remembers a head of the registry that could not be followed. Only a final head counts: the registry's keys
+// alone can sign any size, and would stop every node with it.
+func (a *alliance) noteMissed(v *root.Root, note []byte) {
+	if f, err := v.Final(note, registryKeys(v)); err == nil && f.Head.Size > a.missed.Load() {
+		a.missed.Store(f.Head.Size)
+	}
+}
+
+// behind says why this node's registry is known to be out of date, or returns "".
+func (a *alliance) behind() string {
+	if have, want := a.follower.Newest().Size(), a.missed.Load(); have < want {
+		return fmt.Sprintf("the registry has %d final entries and this node could read only %d, so it can't tell which keys still count; "+
+			"check that it reaches the witnesses", want, have)
+	}
+	return ""
 }
 
 // take follows the registry to a final head. Two histories are told to gossip, which makes evidence of them.

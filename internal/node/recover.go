@@ -143,6 +143,9 @@ func (m *member) takesNothing() string {
 	if m.keeper != nil {
 		return m.keeper.takesNoFiles()
 	}
+	if why := m.alliance.behind(); why != "" {
+		return why
+	}
 	e := m.alliance.roster().Member(m.cfg.City)
 	switch {
 	case e == nil:

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"errors"
+	"iter"
 	"net/http"
 	"slices"
 	"sync"
@@ -192,4 +193,47 @@ func firstOf[T any](ctx context.Context, all anyOf, get func(context.Context, re
 		errs = append(errs, err)
 	}
 	return out, errors.Join(errs...)
+}
+
+// askTimeout bounds a small question to another node.
+const askTimeout = 5 * time.Second
+
+// askAll puts a question to several nodes at once, and yields their answers as they arrive.
+func askAll[T any](ctx context.Context, p *places, urls []string, ask func(context.Context, *client.Web) (T, error)) iter.Seq2[T, error] {
+	type answer struct {
+		value T
+		err   error
+	}
+	return func(yield func(T, error) bool) {
+		var g sync.WaitGroup
+		defer g.Wait()
+		limited, cancel := context.WithTimeout(ctx, askTimeout)
+		defer cancel()
+		answers := make(chan answer, len(urls))
+		for _, url := range urls {
+			g.Go(func() {
+				var value T
+				web, err := p.web(url)
+				if err == nil {
+					value, err = ask(limited, web)
+				}
+				answers <- answer{value, err}
+			})
+		}
+		for range urls {
+			if a := <-answers; !yield(a.value, a.err) {
+				return
+			}
+		}
+	}
+}
+
+// remoteURLs returns the addresses of the witnesses that don't run on this node.
+func (a *alliance) remoteURLs(witnesses []root.Witness) (urls []string) {
+	for _, w := range witnesses {
+		if !a.local.hasCity(w.Member) {
+			urls = append(urls, w.URL)
+		}
+	}
+	return urls
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"iter"
 	"log/slog"
 	"net/http"
 	"os"
@@ -14,7 +15,6 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
-	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
@@ -97,31 +97,21 @@ func (a *alliance) findOlder(ctx context.Context) {
 	}
 }
 
-// askOlder takes the version before the first one from whoever answers first with it: the first one has its fingerprint.
+// askOlder fetches the version before first from any witness. first names it by fingerprint, so nobody can forge it.
 func (a *alliance) askOlder(ctx context.Context, first *root.Root) (found bool) {
-	ctx, cancel := context.WithTimeout(ctx, versionTimeout)
-	defer cancel()
-	ask := slices.Concat(a.follower.Root().Witnesses, first.Witnesses)
-	replies := make(chan *root.Root, len(ask))
-	for _, w := range ask {
-		go func() {
-			web, err := a.places.web(w.URL)
-			var older *root.Root
-			if err == nil {
-				older, err = client.GetRoot(ctx, web, first.Version-1)
-			}
-			if err != nil {
-				older = nil
-			}
-			replies <- older
-		}()
-	}
-	for range ask {
-		if older := <-replies; older != nil && a.follower.Precede(older) == nil {
+	urls := a.remoteURLs(slices.Concat(a.follower.Root().Witnesses, first.Witnesses))
+	for older, err := range a.askRoot(ctx, urls, first.Version-1) {
+		if err == nil && a.follower.Precede(older) == nil {
 			return true
 		}
 	}
 	return false
+}
+
+func (a *alliance) askRoot(ctx context.Context, urls []string, version int64) iter.Seq2[*root.Root, error] {
+	return askAll(ctx, a.places, urls, func(ctx context.Context, web *client.Web) (*root.Root, error) {
+		return client.GetRoot(ctx, web, version)
+	})
 }
 
 func (v *versions) file(version int64) string {
@@ -206,39 +196,15 @@ func (a *alliance) nextVersion(ctx context.Context, newest *root.Root) (*root.Ro
 	return a.askVersion(ctx, newest, ask), nil
 }
 
-// versionTimeout bounds the question for a newer version.
-const versionTimeout = 5 * time.Second
-
 // askVersion asks witnesses for the version after the newest one. Once a quorum says that there is none, this node may sign.
 func (a *alliance) askVersion(ctx context.Context, newest *root.Root, ask []root.Witness) *root.Root {
-	ctx, cancel := context.WithTimeout(ctx, versionTimeout)
-	defer cancel()
-	type reply struct {
-		next *root.Root
-		none bool
-	}
-	replies := make(chan reply, len(ask))
-	for _, w := range ask {
-		go func() {
-			if a.local.hasCity(w.Member) {
-				replies <- reply{none: true}
-				return
-			}
-			web, err := a.places.web(w.URL)
-			var next *root.Root
-			if err == nil {
-				next, err = client.GetRoot(ctx, web, newest.Version+1)
-			}
-			replies <- reply{next, client.IsNotFound(err)}
-		}()
-	}
-	none := 0
-	for range ask {
-		r := <-replies
-		if r.next != nil && newest.VerifyNext(r.next) == nil {
-			return r.next
+	urls := a.remoteURLs(ask)
+	none := len(ask) - len(urls) // This node's own witnesses know no newer one.
+	for next, err := range a.askRoot(ctx, urls, newest.Version+1) {
+		if err == nil && newest.VerifyNext(next) == nil {
+			return next
 		}
-		if r.none {
+		if client.IsNotFound(err) {
 			none++
 		}
 	}

@@ -1,0 +1,84 @@
+package node
+
+import (
+	"fmt"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"strings"
+	"testing"
+
+	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+)
+
+// internet carries a node's requests to an alliance in memory. It refuses URLs that contain hide.
+type internet struct {
+	*alliancetest.Internet
+	hide string
+}
+
+func (n *internet) RoundTrip(r *http.Request) (*http.Response, error) {
+	site, _ := n.Open("https://" + r.URL.Host)
+	b, err := site.Get(r.Context(), r.URL.Path[1:], 1<<20)
+	w := httptest.NewRecorder()
+	if err != nil || n.hide != "" && strings.Contains(r.URL.Path, n.hide) {
+		w.WriteHeader(http.StatusNotFound)
+	}
+	_, _ = w.Write(b)
+	return w.Result(), nil
+}
+
+// afterRetirement returns a member that knows the registry from before one of its two officers was retired. The
+// registry's node and the named witnesses still show that old registry.
+func afterRetirement(t *testing.T, stale ...string) (*member, *internet) {
+	t.Helper()
+	n := &internet{Internet: alliancetest.NewInternet(t)}
+	m := inAlliance(t, n.Alliance, "kr-busan")
+	m.alliance.places = &places{transport: n, webs: map[string]*client.Web{}}
+	m.watchDamage(slog.New(slog.DiscardHandler))
+	n.show(t, alliancetest.RegistryURL, n.RegistryNote())
+	for _, id := range stale {
+		n.show(t, n.Cities[id].Entry.GetHttp(), n.RegistryNote())
+	}
+	retired := n.Cities["kr-busan"].Edit(func(e *registryv1.Member) { e.Publishers = e.Publishers[1:] })
+	n.Do(retired, act.Change, "kr-busan officer-1", "kr-busan officer-2")
+	return m, n
+}
+
+// show makes a node claim that note is the registry's newest final head.
+func (n *internet) show(t *testing.T, node string, note []byte) {
+	t.Helper()
+	b, err := (&client.Final{Checkpoint: note}).Format()
+	if err != nil {
+		t.Fatal(err)
+	}
+	n.Instead[fmt.Sprintf("%s/final/%x", node, originHash(n.Registry.City.Origin))] = b
+}
+
+func TestT32OldRegistryRevivesNoKey(t *testing.T) {
+	witnesses := []string{"jp-minato", "kr-busan", "nl-kanaalstad", "xx-secretariat"}
+	for i, honest := range witnesses {
+		m, _ := afterRetirement(t, slices.Concat(witnesses[:i], witnesses[i+1:])...)
+		if err := m.alliance.askAround(t.Context()); err != nil || len(m.publishers()) != 1 {
+			t.Errorf("only %s is up to date: %d officers after the first look (%v), want 1", honest, len(m.publishers()), err)
+		}
+	}
+}
+
+func TestT32NodeTakesNothingWhileItsRegistryIsBehind(t *testing.T) {
+	m, n := afterRetirement(t)
+	n.hide = "/tile/"
+	_ = m.alliance.askAround(t.Context())
+	if why := m.takesNothing(); !strings.Contains(why, "could read only") {
+		t.Errorf("takesNothing() = %q, want that the registry is behind", why)
+	}
+	n.hide = ""
+	n.show(t, alliancetest.RegistryURL, n.Lie(n.Registry.City, 1000, n.Witnesses()[0]))
+	if err := m.alliance.askAround(t.Context()); err != nil || m.takesNothing() != "" {
+		t.Errorf("after catching up, with a larger head that is not final: %v, %q", err, m.takesNothing())
+	}
+}

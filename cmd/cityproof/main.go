@@ -8,11 +8,12 @@ import (
 	"syscall"
 
 	"github.com/cityproof/cityproof/internal/cli"
+	"github.com/cityproof/cityproof/internal/cli/app"
 )
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	code := cli.Process(rand.Reader).Main(ctx, os.Args[1:])
+	code := cli.Main(ctx, app.Process(rand.Reader), os.Args[1:])
 	stop()
 	os.Exit(code)
 }

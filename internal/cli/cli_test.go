@@ -14,11 +14,12 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"github.com/cityproof/cityproof/internal/cli"
+	"github.com/cityproof/cityproof/internal/cli/app"
 )
 
 func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){
-		"cityproof": func() { os.Exit(cli.Process(rand.Reader).Main(context.Background(), os.Args[1:])) },
+		"cityproof": func() { os.Exit(cli.Main(context.Background(), app.Process(rand.Reader), os.Args[1:])) },
 	})
 }
 
@@ -68,7 +69,7 @@ func run(t *testing.T, args ...string) ran {
 	t.Helper()
 	var out, errs bytes.Buffer
 	config := t.TempDir()
-	a := &cli.App{
+	a := &app.App{
 		In: strings.NewReader(""), Out: &out, Err: &errs,
 		Now: time.Now, Rand: rand.Reader,
 		Getenv: func(name string) string {
@@ -79,7 +80,7 @@ func run(t *testing.T, args ...string) ran {
 		},
 		ReadPassword: func() ([]byte, error) { return nil, errors.New("nobody is here") },
 	}
-	code := a.Main(t.Context(), args)
+	code := cli.Main(t.Context(), a, args)
 	return ran{code, out.String(), errs.String()}
 }
 

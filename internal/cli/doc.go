@@ -1,6 +1,6 @@
-// Package cli is the command cityproof: what an officer publishes with and what
-// anybody checks with. A file is named for its verb, or for what verbs share: an act on its
-// way from signer to signer (decide.go), the registry (follow.go), the nodes (nodes.go).
+// Package cli is the command cityproof. Its subcommands are grouped by who types them:
+// publish (a city's officer), check (anybody) and alliance (members, the secretariat and
+// the root key holders). They share the packages app and term and do not import each other.
 //
 // Exit codes: 0 true or done, 1 verification failed or refused, 2 usage, 3 could
 // not tell (network, missing data). Errors print "error:" then "hint:". Text that

@@ -10,9 +10,10 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/cityproof/cityproof/internal/buildinfo"
+	"github.com/cityproof/cityproof/internal/cli/app"
 )
 
-func (a *App) man() *cobra.Command {
+func manCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "man DIR",
 		Short: "Write the man pages into a folder",
@@ -33,7 +34,7 @@ func writeManPages(dir string, c *cobra.Command) error {
 	if c.Hidden || c.Name() == "help" {
 		return nil
 	}
-	if err := writeFile(filepath.Join(dir, manName(c)+".1"), []byte(manPage(c))); err != nil {
+	if err := app.WriteFile(filepath.Join(dir, manName(c)+".1"), []byte(manPage(c))); err != nil {
 		return err
 	}
 	for _, below := range c.Commands() {

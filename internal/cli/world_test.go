@@ -22,6 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli"
+	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
@@ -198,13 +199,13 @@ func (w *world) key(name string, role signingkey.Role) string {
 func (w *world) ask(answer string, args ...string) ran {
 	w.t.Helper()
 	var out, errs bytes.Buffer
-	a := &cli.App{
+	a := &app.App{
 		In: strings.NewReader(answer), Out: &out, Err: &errs, Terminal: answer != "", Rand: rand.Reader,
 		Now:          func() time.Time { return alliancetest.FoundedAt },
 		Getenv:       func(name string) string { return map[string]string{"XDG_CONFIG_HOME": w.settings}[name] },
 		ReadPassword: func() ([]byte, error) { return nil, errors.New("nobody is here") },
 	}
-	code := a.Main(w.t.Context(), args)
+	code := cli.Main(w.t.Context(), a, args)
 	return ran{code, out.String(), errs.String()}
 }
 

@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli"
+	"github.com/cityproof/cityproof/internal/cli/app"
 )
 
 //go:embed samples
@@ -230,9 +231,9 @@ func (d *demo) quiet(ctx context.Context, args ...string) error {
 }
 
 func (d *demo) cityproof(ctx context.Context, want int, out io.Writer, args []string) error {
-	app := cli.Process(rand.Reader)
-	app.In, app.Out, app.Err, app.Terminal = strings.NewReader(""), out, out, false
-	if got := app.Main(ctx, args); got != want {
+	a := app.Process(rand.Reader)
+	a.In, a.Out, a.Err, a.Terminal = strings.NewReader(""), out, out, false
+	if got := cli.Main(ctx, a, args); got != want {
 		return fmt.Errorf("cityproof %s: exit code %d, want %d", args[0], got, want)
 	}
 	return nil

@@ -1,0 +1,167 @@
+package alliance
+
+import (
+	"bytes"
+	"context"
+	"encoding/hex"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/cli/app"
+)
+
+func allianceCommand(a *app.App) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "alliance",
+		Short: "Found an alliance, decide about its members, see how it is",
+		Long: `An alliance is one file, root.json, which names its witnesses, and a public
+registry of its members. The secretariat admits members: that is all it can do.
+The holders of the root keys, people of different cities, can change everything
+together. Who decides signs a file, with a key that never leaves their machine,
+and hands it to the next signer.`,
+	}
+	cmd.AddCommand(allianceInitCommand(a), allianceNextRootCommand(a), allianceSignCommand(a), allianceSubmitCommand(a),
+		countersignCommand(a, "admit FILE.join.json…", "Admit cities, with the secretariat's keys", "  cityproof alliance admit nl-kanaalstad.join.json --key secretariat-1.key --key secretariat-2.key", act.Admit),
+		countersignCommand(a, "move FILE", "Let a city's log go on elsewhere, as cityproof member change asks, with root keys", "  cityproof alliance move nl-kanaalstad.move.json --key root-1.key", act.Move),
+		decideCommand(a, "remove MEMBER", "End a membership, with root keys", "  cityproof alliance remove ca-riviere --reason \"no city any more\" --key root-1.key", act.Remove),
+		decideCommand(a, "restore MEMBER", "Take a former member back, or settle proofs against one, with root keys",
+			"  cityproof alliance show ca-riviere\n  cityproof alliance restore ca-riviere --settles 3e0961163b12a75d --key root-1.key", act.Restore),
+		allianceShowCommand(a), allianceStatusCommand(a))
+	return cmd
+}
+
+// countersignCommand makes a verb that signs what a city asks for.
+func countersignCommand(a *app.App, use, short, example string, kind act.Kind) *cobra.Command {
+	var s signing
+	cmd := &cobra.Command{
+		Use: use, Short: short, Example: example, Args: cobra.MinimumNArgs(1),
+		RunE: func(cmd *cobra.Command, files []string) error { return countersign(cmd.Context(), a, &s, files, kind) },
+	}
+	s.flags(cmd)
+	_ = cmd.MarkFlagRequired("key")
+	return cmd
+}
+
+// countersign signs acts of these kinds that others wrote, and enters those that enough have signed.
+func countersign(ctx context.Context, a *app.App, s *signing, files []string, kinds ...act.Kind) error {
+	var papers []*actFile
+	for _, file := range files {
+		p, err := readActFile(file, kinds...)
+		if err != nil {
+			return err
+		}
+		papers = append(papers, p)
+	}
+	in, err := a.ReadRegistry(ctx, s.root)
+	if err != nil {
+		return err
+	}
+	return decide(ctx, a, s, in, papers...)
+}
+
+// decideCommand makes a verb by which the root holders decide about a member.
+func decideCommand(a *app.App, use, short, example string, kind act.Kind) *cobra.Command {
+	var s signing
+	var settles []string
+	cmd := &cobra.Command{Use: use, Short: short, Example: example, Args: cobra.ExactArgs(1)}
+	s.flags(cmd)
+	_ = cmd.MarkFlagRequired("key")
+	if kind == act.Restore {
+		cmd.Flags().StringArrayVar(&settles, "settles", nil, "a `proof` that is dealt with, as alliance show names it (repeat)")
+	}
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		in, m, err := findMember(cmd.Context(), a, s.root, args[0])
+		if err != nil {
+			return err
+		}
+		what := actOn(a, in, m, kind, m.Entry, s.reason)
+		for _, name := range settles {
+			n := len(what.Settled)
+			for _, d := range m.Doubts {
+				if strings.HasPrefix(hex.EncodeToString(d.Proof[:]), name) {
+					what.Settled = append(what.Settled, d.Proof[:])
+				}
+			}
+			if len(what.Settled) == n {
+				return app.Usage(fmt.Errorf("no open proof against %s is called %q", m.ID(), name), "cityproof alliance show "+m.ID()+" lists them")
+			}
+		}
+		slices.SortFunc(what.Settled, bytes.Compare)
+		return decide(cmd.Context(), a, &s, in, &actFile{file: fmt.Sprintf("%s.%s.json", m.ID(), act.Word(kind)), what: what})
+	}
+	return cmd
+}
+
+func allianceSignCommand(a *app.App) *cobra.Command {
+	var s signing
+	cmd := &cobra.Command{
+		Use:   "sign FILE --key KEY",
+		Short: "Sign a root.json or a decision that others sign too, offline",
+		Long: `Says what a file would do, signs it, and writes it back for the next signer. It
+asks nobody: root keys belong on machines that are never on a network. Of a
+later version of root.json, --root names the version before.`,
+		Example: "  cityproof alliance sign root.json --key root-2.key",
+		Args:    cobra.ExactArgs(1),
+		RunE: func(_ *cobra.Command, args []string) error {
+			if v, err := app.ReadRoot(args[0]); err == nil {
+				return signRoot(a, &s, args[0], v)
+			}
+			p, err := readActFile(args[0])
+			if err != nil {
+				return err
+			}
+			if err := sayAct(a, p, nil); err != nil {
+				return err
+			}
+			signers, err := confirmSigners(a, &s)
+			if err == nil {
+				err = p.sign(signers)
+			}
+			if err != nil {
+				return err
+			}
+			a.Say("Signed by %d keys. Hand it to the next signer, or when enough have signed:\n  cityproof alliance submit %s", len(p.signed.Envelope.Signatures), p.file)
+			return app.WriteFile(p.file, p.signed.Format())
+		},
+	}
+	s.flags(cmd)
+	_ = cmd.MarkFlagRequired("key")
+	return cmd
+}
+
+func allianceSubmitCommand(a *app.App) *cobra.Command {
+	var rootFile string
+	cmd := &cobra.Command{
+		Use:   "submit FILE",
+		Short: "Hand a file to the registry: root.json, a decision that enough have signed, a proof",
+		Long: `Hands a file to the registry, which takes whatever keeps the alliance's rules: a
+version of root.json, a decision that enough have signed, a proof of
+misbehaviour. Anybody may do it.`,
+		Example: "  cityproof alliance submit root.json",
+		Args:    cobra.ExactArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			b, err := app.ReadLimited(args[0], root.MaxFile)
+			if err != nil {
+				return err
+			}
+			v, err := root.Parse(b) // it names the registry that takes it
+			if err != nil {
+				if v, err = a.NewestRoot(cmd.Context(), rootFile); err != nil {
+					return err
+				}
+			}
+			done, err := submit(cmd.Context(), a, v, b)
+			if err == nil {
+				a.Say("The registry has it, as entry %d.", done.Index)
+			}
+			return err
+		},
+	}
+	app.RootFlag(cmd, &rootFile)
+	return cmd
+}

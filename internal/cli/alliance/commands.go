@@ -1,0 +1,18 @@
+package alliance
+
+import (
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/cli/app"
+)
+
+// Commands returns the commands of this package.
+func Commands(a *app.App) []*cobra.Command {
+	return []*cobra.Command{
+		useCommand(a),
+		keyCommand(a),
+		joinRequestCommand(a),
+		memberCommand(a),
+		allianceCommand(a),
+	}
+}

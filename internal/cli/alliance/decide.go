@@ -1,0 +1,270 @@
+package alliance
+
+import (
+	"cmp"
+	"context"
+	"crypto"
+	"crypto/ed25519"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"google.golang.org/protobuf/proto"
+
+	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// signing is what the verbs that sign acts are told.
+type signing struct {
+	root, passphraseFile, reason string
+	keys                         []string
+	yes                          bool
+}
+
+func (s *signing) flags(cmd *cobra.Command) {
+	app.RootFlag(cmd, &s.root)
+	cmd.Flags().StringArrayVar(&s.keys, "key", nil, "key `file` that signs (repeat for more)")
+	cmd.Flags().StringVar(&s.passphraseFile, "passphrase-file", "", "read the keys' passphrase from this `file`")
+	cmd.Flags().StringVar(&s.reason, "reason", "", "why, for people to read")
+	cmd.Flags().BoolVar(&s.yes, "yes", false, "sign without asking")
+}
+
+// openKeys reads key files.
+func openKeys(a *app.App, files []string, passphraseFile string) (out []*signingkey.Key, err error) {
+	for _, f := range files {
+		k, err := a.ReadKey(f, passphraseFile)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, k)
+	}
+	return out, nil
+}
+
+// confirmSigners asks a person who is there whether what was shown shall be signed, and opens the keys that do.
+func confirmSigners(a *app.App, s *signing) (out []crypto.Signer, err error) {
+	if err := a.Confirm(s.yes || !a.Terminal, "Sign this?", "", "nothing was signed"); err != nil {
+		return nil, err
+	}
+	keys, err := openKeys(a, s.keys, s.passphraseFile)
+	for _, k := range keys {
+		out = append(out, k.Signer())
+	}
+	return out, err
+}
+
+// actFile is an act that goes from signer to signer, as a file.
+type actFile struct {
+	file   string
+	what   *registryv1.Act
+	signed *act.Act        // nil before the first signature
+	new    []crypto.Signer // keys that come into the entry: they sign, too
+}
+
+// readActFile reads an act of one of these kinds; of any if none is named.
+func readActFile(file string, kinds ...act.Kind) (*actFile, error) {
+	b, err := app.ReadLimited(file, declaration.MaxEntry)
+	if err != nil {
+		return nil, err
+	}
+	signed, err := act.Parse(b)
+	if err == nil && len(kinds) > 0 && !slices.Contains(kinds, signed.Kind()) {
+		err = fmt.Errorf("it would %s", headline(signed.Message))
+	}
+	if err != nil {
+		return nil, app.Refused(fmt.Errorf("%s: %w", file, err), "is this the right file, as the command before wrote it?")
+	}
+	return &actFile{file: file, what: signed.Message, signed: signed}, nil
+}
+
+// sign adds the signatures of keys that have not signed yet.
+func (p *actFile) sign(signers []crypto.Signer) (err error) {
+	for _, s := range append(signers, p.new...) {
+		pub, ok := s.Public().(ed25519.PublicKey)
+		switch {
+		case p.signed == nil:
+			p.signed, err = act.Sign(p.what, s)
+		case !ok || !p.signed.SignedBy(pub):
+			p.signed, err = p.signed.Countersign(s)
+		}
+		if err != nil {
+			return app.Usage(err, "mend what it says and run the same again")
+		}
+	}
+	return nil
+}
+
+// newAct begins an act with a member's entry as it will be.
+func newAct(a *app.App, kind act.Kind, alliance string, entry *registryv1.Member) *registryv1.Act {
+	return &registryv1.Act{Alliance: &alliance, Kind: kind.Enum(), Member: entry, DeclaredAt: proto.String(a.Now().UTC().Format("2006-01-02T15:04:05Z"))}
+}
+
+// actOn is newAct about somebody who is a member now.
+func actOn(a *app.App, in *app.Registry, m *roster.Member, kind act.Kind, entry *registryv1.Member, reason string) *registryv1.Act {
+	what := newAct(a, kind, in.Root().Terms.Alliance, entry)
+	if what.Previous = m.LastAct[:]; reason != "" {
+		what.Reason = &reason
+	}
+	return what
+}
+
+// decide shows acts and signs them. Those that enough have signed it enters into the registry, the others it writes for the next
+// signer.
+func decide(ctx context.Context, a *app.App, s *signing, in *app.Registry, papers ...*actFile) error {
+	for _, p := range papers {
+		if err := sayAct(a, p, in.Member(p.what.GetMember().GetId())); err != nil {
+			return err
+		}
+	}
+	signers, err := confirmSigners(a, s)
+	if err != nil {
+		return err
+	}
+	after, size := in.Clone(), uint64(0)
+	for _, p := range papers {
+		if err := p.sign(signers); err != nil {
+			return err
+		}
+		file := p.signed.Format()
+		entry, _, err := after.Entry(file)
+		switch {
+		case err == nil:
+			_, err = after.Apply(entry, file)
+		case errors.Is(err, declaration.ErrUnknownKey):
+			return app.Refused(err, "nothing was signed: one of these keys may not sign this")
+		case errors.Is(err, roster.ErrTooFew), errors.Is(err, act.ErrNotSigned):
+			if err := passOn(a, p, err); err != nil {
+				return err
+			}
+			if m := in.Member(p.what.GetMember().GetId()); p.signed.Kind() == act.Change && m != nil && len(m.Officers()) < 2 {
+				a.Say("If %s has no other key left, holders of the root keys sign in its place:\n  cityproof alliance sign %s --key ROOT.key", m.ID(), p.file)
+			}
+			continue
+		}
+		if err != nil {
+			return app.Refused(fmt.Errorf("the alliance's rules forbid this: %w", err), "nothing was entered")
+		}
+		done, err := submit(ctx, a, in.Newest, file)
+		if err != nil {
+			return err
+		}
+		size = done.Index + 1
+		a.Say("Done, as entry %d of the registry: %s.", done.Index, headline(p.what))
+	}
+	if size > 0 { // what comes next shall find it
+		_, err = a.AwaitRegistry(ctx, in.Newest, size)
+	}
+	return err
+}
+
+// submit hands a file to the registry.
+func submit(ctx context.Context, a *app.App, v *root.Root, file []byte) (*client.Submitted, error) {
+	registry, err := a.Nodes.Web(v.Terms.Registry.URL)
+	if err != nil {
+		return nil, err
+	}
+	return client.Submit(ctx, registry, file)
+}
+
+// passOn writes an act for its next signer.
+func passOn(a *app.App, p *actFile, missing error) error {
+	why, _, _ := strings.Cut(missing.Error(), "\n")
+	a.Say("Signed %s. It has no effect yet: %s.", p.file, term.Line(why))
+	next := map[act.Kind]string{
+		act.Admit: "cityproof alliance admit %s --key SECRETARIAT.key", act.Change: "cityproof key approve %s", act.Leave: "cityproof key approve %s",
+	}[p.signed.Kind()]
+	a.Say("Hand it to the next signer:\n  "+cmp.Or(next, "cityproof alliance sign %s --key ROOT.key"), p.file)
+	if next == "" {
+		a.Say("When enough have signed:\n  cityproof alliance submit %s", p.file)
+	}
+	return app.WriteFile(p.file, p.signed.Format())
+}
+
+// headline says what an act does.
+func headline(what *registryv1.Act) string {
+	text := map[act.Kind]string{
+		act.Admit: "admit %s", act.Change: "change the entry of %s", act.Leave: "end the membership of %s, as it wishes",
+		act.Remove: "remove %s from the alliance", act.Restore: "take %s back", act.Move: "let the log of %s go on elsewhere",
+	}[what.GetKind()]
+	if len(what.GetSettled()) > 0 {
+		text = "settle proofs against %s"
+	}
+	return fmt.Sprintf(text, term.Line(what.GetMember().GetId()))
+}
+
+// sayAct tells what an act does, for who is about to sign it: what it changes where the member is known, else all that it says.
+func sayAct(a *app.App, p *actFile, known *roster.Member) error {
+	m, err := act.NewMember(p.what.GetMember())
+	if err != nil {
+		return app.Usage(err, "mend what it says and run the same again")
+	}
+	a.Say("This would %s (%s):", headline(p.what), term.Line(m.Entry.GetName()))
+	rows, newKeys := facts(m), true
+	if known != nil {
+		rows, newKeys = differences(facts(known.Member), rows), len(m.NewKeys(known.Member)) > 0
+	}
+	if end := p.what.GetEnd(); end != nil {
+		rows = append(rows, []string{"  ends", fmt.Sprintf("%s at size %d", end.GetOrigin(), end.GetSize())})
+	}
+	for _, sum := range p.what.GetSettled() {
+		rows = append(rows, []string{"  proof", fmt.Sprintf("%x", sum)})
+	}
+	if why := p.what.GetReason(); why != "" {
+		rows = append(rows, []string{"  reason", term.Line(why)})
+	}
+	term.Table(a.Out, rows, a.Width())
+	if p.signed != nil && newKeys {
+		a.Say("Ask the city, by telephone or face to face, whether the new keys are theirs.")
+	}
+	return nil
+}
+
+// facts lists what an entry says, in rows for a table.
+func facts(m *act.Member) (rows [][]string) {
+	e := m.Entry
+	for _, f := range [][2]string{{"name", e.GetName()}, {"country", e.GetCountry()}, {"region", e.GetRegion()}, {"run by", e.GetOperator()}, {"log", e.GetOrigin()}, {"address", e.GetHttp()}, {"grpc", e.GetGrpc()}} {
+		if f[1] != "" {
+			rows = append(rows, []string{"  " + f[0], term.Line(f[1])})
+		}
+	}
+	for _, p := range e.GetPublishers() {
+		rows = append(rows, []string{"  officer", fmt.Sprintf("%s, key %s", p.GetLabel(), keyName(p.GetKey()))})
+	}
+	for _, k := range m.Keys() {
+		if k.Role != act.RolePublisher {
+			rows = append(rows, []string{fmt.Sprintf("  %s key", k.Role), keyName(k.Raw)})
+		}
+	}
+	return rows
+}
+
+// keyName is a public key as people compare it: 80 bits of its SHA-256.
+func keyName(raw []byte) string {
+	id := declaration.KeyIDOf(raw).String()
+	return strings.Join([]string{id[:4], id[4:8], id[8:12], id[12:16], id[16:20]}, "-")
+}
+
+// differences lists which facts go, and which come.
+func differences(was, now [][]string) (rows [][]string) {
+	for _, d := range []struct {
+		what      string
+		rows, not [][]string
+	}{{"  until now", was, now}, {"  from now on", now, was}} {
+		for _, row := range d.rows {
+			if !slices.ContainsFunc(d.not, func(o []string) bool { return slices.Equal(o, row) }) {
+				rows = append(rows, []string{d.what, strings.TrimSpace(row[0]), row[1]})
+			}
+		}
+	}
+	return rows
+}

@@ -1,0 +1,400 @@
+package alliance
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+)
+
+// version is what the verbs are told that write a version of root.json.
+type version struct {
+	roots, secretariat  []string // public keys
+	years               int
+	registry, root, out string
+	witnesses           []string // ids
+	heads               bool
+}
+
+func (v *version) flags(cmd *cobra.Command) {
+	f := cmd.Flags()
+	f.StringArrayVar(&v.roots, "root-key", nil, "public `key` of a holder (repeat: all of them, usually 5)")
+	f.StringArrayVar(&v.secretariat, "secretariat-key", nil, "public `key` of the secretariat (repeat: all of them, usually 3)")
+	f.IntVar(&v.years, "years", 1, "for how long the file is good")
+	f.StringVarP(&v.out, "out", "o", "", "`file` to write")
+}
+
+func allianceInitCommand(a *app.App) *cobra.Command {
+	var v version
+	var name, keyDir string
+	cmd := &cobra.Command{
+		Use:   "init --config SECRETARIAT/node.yaml --name NAME FOUNDER.join.json…",
+		Short: "Found an alliance: write its first root.json",
+		Long: `Writes the first root.json of an alliance, for the holders of the root keys to
+sign. The founders are its witnesses: 4 to 14 cities, each with a node of its
+own.
+
+ 1. Each founder:     cityproof-node init --alliance …  (secretariat: --registry)
+                      cityproof join-request …
+ 2. Five people of different cities make a root key each, on machines that are
+    never on a network, and three of the secretariat a key as well:
+                      cityproof keygen FILE --role root  (or secretariat)
+ 3. The secretariat:  cityproof alliance init …  with all the public keys
+ 4. Three holders:    cityproof alliance sign root.json --key ROOT.key
+ 5. Each founder puts root.json beside its node.yaml, and starts the node.
+ 6. The secretariat:  cityproof alliance admit *.join.json --root root.json …
+ 7. Everybody publishes the file's fingerprint. Outsiders compare it:
+                      cityproof use HOST
+
+--make-keys makes the keys of step 2 in a folder: for a trial, or to be handed
+out.`,
+		Example: `  cityproof alliance init --config secretariat/node.yaml --name "Harbour alliance" --make-keys keys *.join.json`,
+		Args:    cobra.MinimumNArgs(1),
+		RunE: func(_ *cobra.Command, files []string) error {
+			if keyDir != "" {
+				if err := makeKeys(a, &v, keyDir); err != nil {
+					return err
+				}
+			}
+			return foundAlliance(a, &v, name, files)
+		},
+	}
+	v.flags(cmd)
+	cmd.Flags().StringVar(&v.registry, "config", "", "configuration `file` of the node that keeps the registry")
+	cmd.Flags().StringVar(&name, "name", "", "the alliance as people call it")
+	cmd.Flags().StringVar(&keyDir, "make-keys", "", "make five root keys and three of the secretariat in this `folder`, not encrypted")
+	_ = cmd.MarkFlagRequired("config")
+	_ = cmd.MarkFlagRequired("name")
+	return cmd
+}
+
+// makeKeys makes the keys by which an alliance decides.
+func makeKeys(a *app.App, v *version, dir string) error {
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	for _, k := range []struct {
+		name string
+		n    int
+		role signingkey.Role
+		into *[]string
+	}{{"root", 5, signingkey.Root, &v.roots}, {"secretariat", 3, signingkey.Secretariat, &v.secretariat}} {
+		for i := range k.n {
+			key, err := readOrMakeKey(a, filepath.Join(dir, fmt.Sprintf("%s-%d.key", k.name, i+1)), k.role, nil, "")
+			if err != nil {
+				return err
+			}
+			*k.into = append(*k.into, base64.StdEncoding.EncodeToString(key.Public()))
+		}
+	}
+	return nil
+}
+
+func foundAlliance(a *app.App, v *version, name string, files []string) error {
+	registry, err := registryOf(v.registry)
+	if err != nil {
+		return err
+	}
+	var founders []*act.Member
+	for _, file := range files {
+		p, err := readActFile(file, act.Admit)
+		if err != nil {
+			return err
+		}
+		if got := p.what.GetAlliance(); got != registry.Origin {
+			err = fmt.Errorf("it asks to join %s, and this alliance is %s", term.Line(got), registry.Origin)
+		} else {
+			err = p.signed.VerifyPossession(nil)
+		}
+		if err != nil {
+			return app.Refused(fmt.Errorf("%s: %w", file, err), "the city runs cityproof join-request --alliance "+registry.Origin+" again")
+		}
+		if e := p.signed.Member.Entry; e.GetId() == registry.Operator {
+			registry.URL = registryURL(e)
+		}
+		founders = append(founders, p.signed.Member)
+	}
+	return writeVersion(a, v, &root.Draft{Version: 1, Terms: root.Terms{Alliance: registry.Origin, Name: name, Registry: registry}}, founders, nil)
+}
+
+// registryURL is where a member's node is reached for its registry, which need not be the log's name.
+func registryURL(e *registryv1.Member) string { return e.GetHttp() + "/registry" }
+
+// registryOf is the registry that a node's configuration has.
+func registryOf(file string) (out root.Registry, err error) {
+	cfg, err := config.Load(file)
+	if err != nil {
+		return out, app.Usage(err, "give the node.yaml of the node that keeps the registry")
+	}
+	i := slices.IndexFunc(cfg.Members, func(m config.Member) bool { return m.Registry })
+	if i < 0 {
+		return out, app.Usage(fmt.Errorf("%s has no member with registry: true", file), "make the secretariat's node with cityproof-node init --alliance --registry")
+	}
+	m := cfg.Members[i]
+	if out.Origin, err = m.Origin(); err != nil {
+		return out, err
+	}
+	out.URL, out.Operator = strings.TrimSuffix(m.URL, "/"), m.City
+	for _, file := range []string{m.Keys.LogEd25519, m.Keys.LogMLDSA44} {
+		key, err := signingkey.ReadFile(file, signingkey.PassphraseFile(m.Keys.PassphraseFile))
+		if err != nil {
+			return out, err
+		}
+		vkey, err := vkeyOf(out.Origin, logType(key), key)
+		if err != nil {
+			return out, err
+		}
+		out.VKeys = append(out.VKeys, *vkey)
+	}
+	return out, nil
+}
+
+// writeVersion writes a version with these witnesses, unsigned. in is the alliance so far, or nil.
+func writeVersion(a *app.App, v *version, d *root.Draft, witnesses []*act.Member, in *app.Registry) error {
+	var prev *root.Root
+	if in != nil {
+		prev = in.Newest
+	}
+	out := cmp.Or(v.out, map[bool]string{true: "root.json", false: fmt.Sprintf("root.%d.json", d.Version)}[prev == nil])
+	if _, err := os.Lstat(out); !errors.Is(err, fs.ErrNotExist) {
+		return app.Usage(fmt.Errorf("%s exists already", out), "somebody may have signed it: choose another file with --out")
+	}
+	if err := v.enterKeys(d); err != nil {
+		return err
+	}
+	d.Expires, d.Terms.Quorum = a.Now().UTC().AddDate(v.years, 0, 0), root.Quorum(len(witnesses))
+	d.Terms.Witnesses, d.Terms.WitnessesSince = nil, d.Version
+	for _, m := range witnesses {
+		e := m.Entry
+		d.Terms.Witnesses = append(d.Terms.Witnesses, root.Party{
+			Member: e.GetId(), Operator: e.GetOperator(), Name: e.GetName(), Witness: e.GetWitnessVkey(), Mirror: e.GetMirrorVkey(), URL: e.GetHttp(),
+		})
+	}
+	slices.SortFunc(d.Terms.Witnesses, func(a, b root.Party) int { return strings.Compare(a.Member, b.Member) })
+	r, err := root.New(*d)
+	if err == nil && prev != nil && prev.SameWitnesses(r) {
+		d.Terms.WitnessesSince = prev.Terms.WitnessesSince
+		r, err = root.New(*d)
+	}
+	if err == nil && prev != nil {
+		err = prev.CheckNext(r)
+	}
+	if err == nil && prev != nil && prev.Same(in.Root()) { // else the registry's node will say what is wrong
+		err = in.CheckVersion(r)
+	}
+	if err != nil {
+		return app.Refused(err, "nothing was written; cityproof alliance init --help says what is needed, and from whom")
+	}
+	b, err := r.Format()
+	if err != nil {
+		return err
+	}
+	sayVersion(a, r)
+	if prev != nil {
+		sayChanges(a, prev, r)
+	}
+	saySigned(a, out, r, prev)
+	return app.WriteFile(out, b)
+}
+
+// enterKeys puts the keys that were named in the place of those that are there. More than half of them must sign.
+func (v *version) enterKeys(d *root.Draft) error {
+	for _, k := range []struct {
+		texts []string
+		enter func(keys [][]byte, threshold int)
+	}{
+		{v.secretariat, func(keys [][]byte, n int) { d.Terms.Secretariat = root.Secretariat{Keys: keys, Threshold: n} }},
+		{v.roots, func(keys [][]byte, n int) {
+			d.Keys, d.Threshold = nil, n
+			for _, k := range keys {
+				d.Keys = append(d.Keys, ed25519.PublicKey(k))
+			}
+		}},
+	} {
+		var keys [][]byte
+		for _, text := range k.texts {
+			b, err := base64.StdEncoding.Strict().DecodeString(text)
+			if err == nil {
+				err = checkpoint.CheckEd25519Key(b)
+			}
+			if err != nil {
+				return app.Usage(fmt.Errorf("%q is no public key: %w", text, err), "cityproof keygen FILE --public prints it: 44 characters")
+			}
+			keys = append(keys, b)
+		}
+		if len(keys) > 0 {
+			slices.SortFunc(keys, bytes.Compare)
+			k.enter(keys, max(root.MinKeys, len(keys)/2+1))
+		}
+	}
+	return nil
+}
+
+func allianceNextRootCommand(a *app.App) *cobra.Command {
+	var v version
+	cmd := &cobra.Command{
+		Use:   "next-root",
+		Short: "Write the next version of root.json, for the holders of the root keys to sign",
+		Long: `Writes the version after the newest one, good for another year. What is not
+named stays as it is; the witnesses' keys and addresses come from the registry.
+Holders of the old keys and of the new ones sign it; then cityproof alliance
+submit.
+
+A registry whose keys signed two histories, or whose node is gone, goes on at
+another node: --registry-config names that node's configuration
+(cityproof-node init --registry makes it, also for a member that has a node
+already). The witnesses stay the same in such a version. They sign nothing more of
+the old registry, and tell the new node where it ended. Put this file and the
+version before it beside that configuration.`,
+		Example: "  cityproof alliance next-root\n  cityproof alliance next-root --witness nl-kanaalstad --witness jp-minato --witness kr-busan --witness fr-lyon",
+		Args:    cobra.NoArgs,
+		RunE:    func(cmd *cobra.Command, _ []string) error { return nextVersion(cmd.Context(), a, &v) },
+	}
+	v.flags(cmd)
+	app.RootFlag(cmd, &v.root)
+	f := cmd.Flags()
+	f.StringArrayVar(&v.witnesses, "witness", nil, "`id` of a member that is a witness from now on (repeat: all of them)")
+	f.StringVar(&v.registry, "registry-config", "", "configuration `file` of the node where the registry goes on")
+	f.BoolVar(&v.heads, "heads", false, "name each log's last head, where too few old witnesses are left to tell it")
+	return cmd
+}
+
+func nextVersion(ctx context.Context, a *app.App, v *version) error {
+	in, err := a.ReadRegistry(ctx, v.root)
+	if err != nil {
+		return err
+	}
+	prev := in.Newest
+	d := root.Draft{Version: prev.Version + 1, Keys: prev.Keys, Threshold: prev.Threshold, Terms: prev.Terms}
+	d.Terms.Previous, d.Terms.Heads = prev.ID[:], nil
+	if len(v.witnesses) == 0 {
+		for _, w := range prev.Witnesses {
+			v.witnesses = append(v.witnesses, w.Member)
+		}
+	}
+	var witnesses []*act.Member
+	for _, id := range v.witnesses {
+		m := in.Member(id)
+		if m == nil || m.Left {
+			return app.Usage(fmt.Errorf("the witness %s is no member", id), "name all witnesses from now on: cityproof alliance next-root"+witnessFlags(in))
+		}
+		witnesses = append(witnesses, m.Member)
+	}
+	headOf := func(c checkpoint.Checkpoint) *root.Head {
+		return &root.Head{Origin: c.Origin, Size: int64(c.Size), Root: c.Root[:]} //nolint:gosec // package checkpoint bounds it
+	}
+	if v.registry != "" {
+		if d.Terms.Registry, err = registryOf(v.registry); err != nil {
+			return err
+		}
+		name, _, _ := strings.Cut(d.Terms.Registry.Origin, "/")
+		if m := in.Member(d.Terms.Registry.Operator); m != nil && strings.HasPrefix(m.Origin(), name+"/") { // else it is at a node of its own
+			d.Terms.Registry.URL = registryURL(m.Entry)
+		}
+	}
+	if v.heads {
+		logs := []string{prev.Terms.Registry.Origin}
+		for _, m := range in.Members() {
+			logs = append(logs, m.Origin())
+		}
+		for _, origin := range logs {
+			head, err := a.AskFinal(ctx, prev, origin)
+			if err != nil {
+				return err
+			}
+			if head != nil { // else it begins anew
+				d.Terms.Heads = append(d.Terms.Heads, *headOf(head.Head))
+			}
+		}
+	}
+	slices.SortFunc(d.Terms.Heads, func(a, b root.Head) int { return strings.Compare(a.Origin, b.Origin) })
+	return writeVersion(a, v, &d, witnesses, in)
+}
+
+// signRoot signs a version of root.json.
+func signRoot(a *app.App, s *signing, file string, v *root.Root) error {
+	var prev *root.Root
+	sayVersion(a, v)
+	if v.Version > 1 { // nobody signs without seeing what changes
+		var err error
+		if prev, err = versionBefore(a, s.root, v); err != nil {
+			return app.Usage(fmt.Errorf("what %s changes can't be shown: %w", file, err), fmt.Sprintf("name version %d with --root", v.Version-1))
+		}
+		sayChanges(a, prev, v)
+	}
+	signers, err := confirmSigners(a, s)
+	if err != nil {
+		return err
+	}
+	for _, k := range signers {
+		if v, err = v.Sign(prev, k); err != nil {
+			return app.Refused(err, "is this the key whose public half was given for root.json?")
+		}
+	}
+	b, err := v.Format()
+	if err != nil {
+		return err
+	}
+	saySigned(a, file, v, prev)
+	return app.WriteFile(file, b)
+}
+
+// sayVersion tells what a version of root.json says, for who compares or signs it.
+func sayVersion(a *app.App, v *root.Root) {
+	t := &v.Terms
+	a.Say("%s: root.json version %d, good until %s", term.Line(t.Name), v.Version, v.Expires.Format(time.DateOnly))
+	rows := [][]string{
+		{"  fingerprint", v.ID.String()},
+		{"  registry", term.Line(t.Registry.URL) + ", run by " + t.Registry.Operator},
+		{"  root keys", fmt.Sprintf("%d, of which %d must sign", len(v.Keys), v.Threshold)},
+		{"  secretariat", fmt.Sprintf("%d keys, of which %d must sign", len(t.Secretariat.Keys), t.Secretariat.Threshold)},
+		{"  witnesses", fmt.Sprintf("%d, of which %d must sign", len(v.Witnesses), t.Quorum)},
+	}
+	for _, w := range v.Witnesses {
+		rows = append(rows, []string{"", w.Member + " " + term.Line(w.URL)})
+	}
+	for _, h := range t.Heads {
+		rows = append(rows, []string{"  last head", fmt.Sprintf("%s at size %d, root %x…", h.Origin, h.Size, h.Root[:10])})
+	}
+	term.Table(a.Out, rows, a.Width())
+}
+
+// saySigned tells whose signatures a version still needs, and what comes next.
+func saySigned(a *app.App, file string, v, prev *root.Root) {
+	have, want := v.Signed(nil)
+	a.Say("%s: signed by %d of its root keys; %d must.", file, have, want)
+	missing := have < want
+	if prev != nil {
+		have, want = v.Signed(prev)
+		a.Say("Signed by %d root keys of the version before; %d must.", have, want)
+		missing = missing || have < want
+	}
+	switch {
+	case missing:
+		a.Say("The next holder compares the fingerprint by telephone, then runs\n  cityproof alliance sign %s --key ROOT.key", file)
+	case v.Version > 1:
+		a.Say("Next:\n  cityproof alliance submit %s", file)
+	default:
+		a.Say("Put it beside each founder's node.yaml, and start the nodes. Then:\n  cityproof alliance admit *.join.json --root %s --key SECRETARIAT.key", file)
+	}
+}

@@ -1,0 +1,183 @@
+package alliance
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+)
+
+func keyCommand(a *app.App) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "key",
+		Short: "Officers' keys: ask for one, approve a colleague's, retire a lost one, check them all",
+		Long: `Each officer has a key of their own, made on their own machine and never shared.
+A key comes in or goes by two signatures of your city's keys: officers', or the
+recovery key.
+
+  the new officer   cityproof key request --label officer-3
+  two colleagues    cityproof key approve nl-kanaalstad.officer-3.json
+
+A lost or stolen key goes by cityproof key retire officer-3, and a colleague
+approves that, too.`,
+	}
+	var req, ret changing
+	var label string
+	var plain bool
+	request := &cobra.Command{
+		Use: "request --label LABEL", Short: "Make a key of your own, and ask that it counts", Args: cobra.NoArgs,
+		Long: `Makes your key, unless the file is there already, and writes a request that
+colleagues approve: your city's entry with your key in it, signed by your key.
+Nothing in it is secret. The label names the office, never a person: officer-3.`,
+		Example: "  cityproof key request --label officer-3 --city nl-kanaalstad",
+		RunE:    func(cmd *cobra.Command, _ []string) error { return requestKey(cmd.Context(), a, &req, label, plain) },
+	}
+	req.flags(request)
+	request.Flags().StringVar(&label, "label", "", "name of the office")
+	request.Flags().BoolVar(&plain, "plain", false, "do not encrypt the file of a new key")
+	_ = request.MarkFlagRequired("label")
+	retire := &cobra.Command{
+		Use: "retire LABEL", Short: "End an officer's key: it is lost or stolen, or the officer left", Args: cobra.ExactArgs(1),
+		Long: `Ends the key of an officer of your city. What it signed so far stays true;
+nothing that it signs from now on counts. It can't be undone: the officer asks
+for a new key.`,
+		Example: "  cityproof key retire officer-3 --reason \"a stolen laptop\"",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			ret.drop = args
+			return changeEntry(cmd.Context(), a, &ret)
+		},
+	}
+	ret.flags(retire)
+	cmd.AddCommand(request, keyApproveCommand(a), retire, keyDoctorCommand(a))
+	return cmd
+}
+
+func requestKey(ctx context.Context, a *app.App, c *changing, label string, plain bool) error {
+	if len(c.keys) == 0 {
+		c.keys = []string{a.ConfigFile("publisher.key")}
+		if err := os.MkdirAll(a.ConfigFile(""), 0o700); err != nil {
+			return err
+		}
+	}
+	_, m, err := ownCity(ctx, a, c)
+	if err != nil {
+		return err
+	}
+	key, err := a.ReadKey(c.keys[0], c.passphraseFile)
+	if errors.Is(err, fs.ErrNotExist) {
+		if slices.ContainsFunc(m.Entry.GetPublishers(), func(p *registryv1.PublisherKey) bool { return p.GetLabel() == label }) {
+			return app.Usage(fmt.Errorf("%s has an officer %s already", m.ID(), label), "give --label "+freeLabel(m))
+		}
+		key, err = a.MakeKey(c.keys[0], signingkey.Publisher, label, signingkey.Ed25519, a.ChoosePassphrase(plain, c.passphraseFile))
+	}
+	if err == nil && key.Label != label {
+		err = app.Usage(fmt.Errorf("the key %s is labelled %s", c.keys[0], key.Label), "give --label "+key.Label+", or --key NEW-FILE for another key")
+	}
+	if err != nil {
+		return err
+	}
+	c.newKeys, c.out = c.keys[:1], cmp.Or(c.out, m.ID()+"."+label+".json")
+	return changeEntry(ctx, a, c)
+}
+
+func keyApproveCommand(a *app.App) *cobra.Command {
+	var s signing
+	cmd := &cobra.Command{
+		Use:   "approve FILE…",
+		Short: "Sign what a colleague asks for: a new key, the end of one, another address",
+		Long: `Shows what a colleague's request would change in your city's entry, and signs it
+with your key. Before you say yes to a new key, ask its owner by telephone or
+face to face whether the key that is shown is theirs: nothing else tells a
+colleague from a stranger. What two of the city's keys have signed is entered at
+once.`,
+		Example: "  cityproof key approve nl-kanaalstad.officer-3.json\n  cityproof key approve nl-kanaalstad.officer-3.json --key officer-1.key --key recovery.key",
+		Args:    cobra.MinimumNArgs(1),
+		RunE: func(cmd *cobra.Command, files []string) error {
+			if len(s.keys) == 0 {
+				s.keys = []string{a.ConfigFile("publisher.key")}
+			}
+			return countersign(cmd.Context(), a, &s, files, act.Change, act.Leave)
+		},
+	}
+	s.flags(cmd)
+	return cmd
+}
+
+func keyDoctorCommand(a *app.App) *cobra.Command {
+	var rootFile, passphraseFile string
+	var files []string
+	cmd := &cobra.Command{
+		Use:   "doctor",
+		Short: "Check that your keys open, and that they count",
+		Long: `Opens each key that lies in your settings or that --key names, and looks it up
+in the alliance's registry. Rehearse the recovery key once a year, where its
+copy lies. Exits with 0 only if nothing is wrong.`,
+		Example: "  cityproof key doctor --key /media/safe/recovery.key",
+		Args:    cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			in, err := a.ReadRegistry(cmd.Context(), rootFile)
+			if err != nil {
+				return err
+			}
+			own, err := filepath.Glob(a.ConfigFile("*.key"))
+			if err != nil {
+				return err
+			}
+			if files = append(own, files...); len(files) == 0 {
+				return app.Usage(errors.New("no key is here"), "cityproof key request --label officer-2 makes one; --key names one that lies elsewhere")
+			}
+			var worst error
+			for _, file := range files {
+				key, err := a.ReadKey(file, passphraseFile)
+				is := ""
+				if err == nil {
+					if is = purpose(in, key); is == "" {
+						err = app.Refused(fmt.Errorf("%s: the registry does not know this %s key, or it was retired", file, key.Role), "cityproof key request asks for an officer's key, cityproof member change --new enters another")
+					}
+				}
+				if err != nil {
+					a.Say("WRONG  %s", term.Line(err.Error()))
+					worst = err
+					continue
+				}
+				a.Say("good   %s\n       %s, %s", term.Line(file), term.Line(is), keyName(key.Public()))
+			}
+			return worst
+		},
+	}
+	app.RootFlag(cmd, &rootFile)
+	cmd.Flags().StringArrayVar(&files, "key", nil, "a further key `file` to check (repeat)")
+	cmd.Flags().StringVar(&passphraseFile, "passphrase-file", "", "read the keys' passphrase from this `file`")
+	return cmd
+}
+
+// purpose says what a key is for in the alliance; empty if it is for nothing now.
+func purpose(in *app.Registry, key *signingkey.Key) string {
+	own := func(raw []byte) bool { return bytes.Equal(raw, key.Public()) }
+	switch v := in.Newest; {
+	case slices.ContainsFunc(v.Keys, func(k ed25519.PublicKey) bool { return own(k) }):
+		return "a root key of the alliance"
+	case slices.ContainsFunc(v.Terms.Secretariat.Keys, own):
+		return "a key of the secretariat"
+	}
+	for _, m := range in.Members() {
+		if m.Has(act.Key{Role: act.Role(key.Role), Raw: key.Public()}) {
+			return fmt.Sprintf("%s of %s, a %s key", key.Label, m.ID(), key.Role)
+		}
+	}
+	return ""
+}

@@ -1,0 +1,197 @@
+package alliance
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/spf13/cobra"
+	"google.golang.org/protobuf/proto"
+
+	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+)
+
+// changing is what the verbs are told by which a city decides about itself.
+type changing struct {
+	signing
+	config, city, workspace, end, out string
+	set, newKeys, drop                []string
+}
+
+func (c *changing) flags(cmd *cobra.Command) {
+	c.signing.flags(cmd)
+	cmd.Flags().StringVar(&c.city, "city", "", "member `id` of your city (default: that of cityproof.yaml)")
+	cmd.Flags().StringVar(&c.workspace, "workspace", "", "workspace `file` (default: cityproof.yaml here or above)")
+	cmd.Flags().StringVarP(&c.out, "out", "o", "", "`file` for the next signer (default: named after city and deed)")
+}
+
+func memberCommand(a *app.App) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "member",
+		Short: "Change your own city's entry in the alliance, or leave",
+		Long: `Two keys of a city decide about its entry: two officers', or an officer's and
+the recovery key. Where one signs, a file is written for the other: cityproof
+key approve FILE.`,
+	}
+	var c, l changing
+	change := &cobra.Command{
+		Use:   "change [--set FIELD=VALUE…] [--new KEY…] [--drop OFFICER…]",
+		Short: "Change addresses or keys of your city, or let its log go on elsewhere",
+		Long: `Changes what the alliance's registry says of your city. A new key takes the
+place of the one of the same role; an officer's key is added. A key that goes
+signs nothing more; what it signed before stays true. A log's two keys go
+together: name the new ones in node.yaml, too, as next_log_ed25519 and
+next_log_mldsa44. A new witness or mirror key counts once the next root.json
+names it.
+
+Where --config names a node with another log than your city's, this asks that
+the log goes on there; the holders of the root keys sign that. It is for a log
+whose keys signed two histories, or that needs another name. Make the new log
+with cityproof-node init, and publish nothing there: it will begin with all
+entries of the old one.`,
+		Example: `  cityproof member change --set address=https://log.kanaalstad.example --key officer-1.key --key officer-2.key
+  cityproof member change --new tls-2.key --drop officer-3 --key officer-1.key --key recovery.key
+  cityproof member change --config new/node.yaml`,
+		Args: cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error { return changeEntry(cmd.Context(), a, &c) },
+	}
+	c.flags(change)
+	f := change.Flags()
+	f.StringVar(&c.config, "config", "", "your node's configuration `file`: it says which city, and which log")
+	f.StringArrayVar(&c.set, "set", nil, "`field=value`: name, address, grpc, operator, region (repeat)")
+	f.StringArrayVar(&c.newKeys, "new", nil, "`file` of a new key (repeat)")
+	f.StringArrayVar(&c.drop, "drop", nil, "`label` of an officer whose key goes (repeat)")
+	f.StringVar(&c.end, "end", "", "`file` with the old log's last head that counts, if its witnesses signed two")
+	leave := &cobra.Command{
+		Use: "leave", Short: "End your city's membership", Args: cobra.NoArgs,
+		Long:    "Ends your city's membership. What it declared stays, and stays true.",
+		Example: "  cityproof member leave --reason \"the council decided so on 3 May\" --key officer-1.key --key officer-2.key",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			in, m, err := ownCity(cmd.Context(), a, &l)
+			if err != nil {
+				return err
+			}
+			return decideOwn(cmd.Context(), a, &l, in, m, actOn(a, in, m, act.Leave, m.Entry, l.reason), nil)
+		},
+	}
+	l.flags(leave)
+	cmd.AddCommand(change, leave)
+	return cmd
+}
+
+// ownCity finds the city in the registry.
+func ownCity(ctx context.Context, a *app.App, c *changing) (*app.Registry, *roster.Member, error) {
+	if c.city == "" {
+		ws, err := app.FindWorkspace(c.workspace, ".")
+		if err != nil {
+			return nil, nil, err
+		}
+		if c.city = ws.City; c.city == "" {
+			return nil, nil, app.Usage(errors.New("which city?"), "give --city ID, or write city: ID into cityproof.yaml")
+		}
+	}
+	return findMember(ctx, a, c.root, c.city)
+}
+
+// findMember replays the registry and finds a member in it.
+func findMember(ctx context.Context, a *app.App, rootFile, id string) (*app.Registry, *roster.Member, error) {
+	in, err := a.ReadRegistry(ctx, rootFile)
+	if err != nil {
+		return nil, nil, err
+	}
+	m := in.Member(id)
+	if m == nil {
+		return nil, nil, app.Usage(fmt.Errorf("%q is no member of %s", id, term.Line(in.Root().Terms.Name)), "cityproof alliance status lists the members")
+	}
+	return in, m, nil
+}
+
+// changeEntry has a city change its entry.
+func changeEntry(ctx context.Context, a *app.App, c *changing) error {
+	var node *nodeFile
+	if c.config != "" {
+		var err error
+		if node, err = readNode(c.config, c.city); err != nil {
+			return err
+		}
+		c.city = node.City
+	}
+	in, m, err := ownCity(ctx, a, c)
+	if err != nil {
+		return err
+	}
+	e, kind := proto.CloneOf(m.Entry), act.Change
+	keys, err := openKeys(a, c.newKeys, c.passphraseFile)
+	if err == nil {
+		err = putKeys(e, keys...)
+	}
+	if err != nil {
+		return err
+	}
+	if node != nil && node.origin != m.Origin() {
+		more, err := enterNode(a, e, node)
+		if err != nil {
+			return err
+		}
+		kind, keys = act.Move, append(keys, more...)
+	}
+	for _, label := range c.drop {
+		n := len(e.Publishers)
+		e.Publishers = slices.DeleteFunc(e.Publishers, func(p *registryv1.PublisherKey) bool { return p.GetLabel() == label })
+		if len(e.Publishers) == n {
+			return app.Usage(fmt.Errorf("%s has no officer %q", m.ID(), label), "cityproof alliance show "+m.ID()+" lists them")
+		}
+	}
+	if len(e.Publishers) == 0 {
+		return app.Usage(fmt.Errorf("this is the only officer's key of %s", m.ID()),
+			fmt.Sprintf("ask for another one first: cityproof key request --label %s --city %s. Where no officer's key is left, the recovery key signs, and then the holders of the root keys", freeLabel(m), m.ID()))
+	}
+	if err := setFields(e, c.set); err != nil {
+		return err
+	}
+	if proto.Equal(e, m.Entry) {
+		return app.Usage(errors.New("this would change nothing"), "say what shall change: cityproof member change --help")
+	}
+	what := actOn(a, in, m, kind, e, c.reason)
+	if c.end != "" {
+		note, err := app.ReadLimited(c.end, checkpoint.MaxNoteSize)
+		if err != nil {
+			return err
+		}
+		head, err := checkpoint.Unverified(note)
+		if err != nil {
+			return app.Refused(fmt.Errorf("%s: %w", c.end, err), "want a file that the old log served as its checkpoint")
+		}
+		what.End = &registryv1.LogHead{Origin: &head.Origin, Size: &head.Size, Root: head.Root[:]}
+	}
+	if err := decideOwn(ctx, a, c, in, m, what, keys); err != nil || kind == act.Move {
+		return err
+	}
+	for i, k := range keys {
+		if slices.Contains([]signingkey.Role{signingkey.Node, signingkey.TLS, signingkey.Witness, signingkey.Mirror}, k.Role) {
+			a.Say("When the registry has it, put %s\ninto the place of the %s key that node.yaml names, and restart the node.", c.newKeys[i], k.Role)
+		}
+	}
+	return nil
+}
+
+// decideOwn signs what a city decides about itself, with the keys that are new in its entry, too.
+func decideOwn(ctx context.Context, a *app.App, c *changing, in *app.Registry, m *roster.Member, what *registryv1.Act, keys []*signingkey.Key) (err error) {
+	if len(c.keys) == 0 && what.GetKind() != act.Move { // about which a city's own keys have no say
+		c.keys = []string{a.ConfigFile("publisher.key")}
+	}
+	keys = slices.DeleteFunc(keys, func(k *signingkey.Key) bool { return m.Has(act.Key{Role: act.Role(k.Role), Raw: k.Public()}) })
+	p := &actFile{file: cmp.Or(c.out, m.ID()+"."+act.Word(what.GetKind())+".json"), what: what}
+	if p.new, what.Checkpoint, err = possession(a, what.GetMember().GetOrigin(), keys); err != nil {
+		return err
+	}
+	return decide(ctx, a, &c.signing, in, p)
+}

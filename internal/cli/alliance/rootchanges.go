@@ -1,0 +1,65 @@
+package alliance
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+)
+
+// versionBefore reads the version before v from a file, or from the profile. What the profile has counts: a file may have come with v.
+func versionBefore(a *app.App, file string, v *root.Root) (*root.Root, error) {
+	kept := a.ConfigFile(fmt.Sprintf("root.%d.json", v.Version-1))
+	prev, err := app.ReadRoot(cmp.Or(file, kept))
+	if err != nil {
+		return nil, err
+	}
+	if own, err := app.ReadRoot(kept); err == nil && !own.Same(prev) {
+		return nil, fmt.Errorf("%s is another version %d than you follow, %s", file, own.Version, kept)
+	}
+	if !v.Follows(prev) {
+		return nil, fmt.Errorf("it does not follow version %d with the fingerprint %s", prev.Version, prev.ID)
+	}
+	return prev, prev.CheckNext(v)
+}
+
+// sayChanges tells what a version of root.json changes, for who signs it: a key that only counts would hide whose it is.
+func sayChanges(a *app.App, prev, v *root.Root) {
+	a.Say("It changes version %d, which has the fingerprint\n  %s:", prev.Version, prev.ID)
+	rows := differences(termsOf(prev), termsOf(v))
+	if len(rows) == 0 {
+		rows = [][]string{{"  nothing but how long it is good"}}
+	}
+	term.Table(a.Out, rows, a.Width())
+}
+
+// termsOf lists all that a version says and that CheckNext leaves open, in rows for a table. Named heads are shown with the version.
+func termsOf(v *root.Root) (rows [][]string) {
+	add := func(what, format string, args ...any) {
+		rows = append(rows, []string{what, fmt.Sprintf(format, args...)})
+	}
+	t := &v.Terms
+	add("name", "%s", term.Line(t.Name))
+	add("registry", "%s, run by %s", t.Registry.Origin, t.Registry.Operator)
+	add("registry at", "%s", term.Line(t.Registry.URL))
+	for _, k := range v.Log {
+		add("registry key", "%s", keyName(k.Key))
+	}
+	add("root keys", "%d of %d must sign", v.Threshold, len(v.Keys))
+	for _, k := range v.Keys {
+		add("root key", "%s", keyName(k))
+	}
+	add("secretariat", "%d of %d keys must sign", t.Secretariat.Threshold, len(t.Secretariat.Keys))
+	for _, k := range t.Secretariat.Keys {
+		add("secretariat", "key %s", keyName(k))
+	}
+	add("witnesses", "%d of %d must sign", t.Quorum, len(v.Witnesses))
+	for _, w := range v.Witnesses {
+		add("witness", "%s (%s), run by %s, %s", w.Member, term.Line(w.Name), w.Operator, term.Line(w.URL))
+		add("witness key", "%s %s", w.Key.Key().Name, keyName(w.Key.Key().Key))
+		add("mirror key", "%s %s", w.MirrorKey.Key().Name, keyName(w.MirrorKey.Key().Key))
+	}
+	return rows
+}

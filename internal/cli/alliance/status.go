@@ -1,0 +1,233 @@
+package alliance
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+)
+
+func allianceShowCommand(a *app.App) *cobra.Command {
+	var rootFile string
+	var asJSON bool
+	cmd := &cobra.Command{
+		Use: "show CITY", Short: "Show what the registry says of a member: keys, addresses, doubts", Args: cobra.ExactArgs(1),
+		Example: "  cityproof alliance show nl-kanaalstad",
+	}
+	app.RootFlag(cmd, &rootFile)
+	cmd.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		in, m, err := findMember(cmd.Context(), a, rootFile, args[0])
+		if err != nil {
+			return err
+		}
+		if asJSON {
+			b, err := m.Format()
+			if err != nil {
+				return err
+			}
+			return term.PrintJSON(a.Out, json.RawMessage(b))
+		}
+		a.Say("%s: %s", m.ID(), standingOf(in, m))
+		term.Table(a.Out, append(facts(m.Member), history(in, m)...), a.Width())
+		return nil
+	}
+	return cmd
+}
+
+// standingOf is what a member is now, in a few words.
+func standingOf(in *app.Registry, m *roster.Member) string {
+	var out []string
+	switch w := in.Newest.Witness(m.ID()); {
+	case m.Left:
+		out = append(out, "has left")
+	case w != nil:
+		out = append(out, "member and witness")
+	default:
+		out = append(out, "member")
+	}
+	if len(m.Doubts) > 0 {
+		out = append(out, "IN DOUBT")
+	}
+	return strings.Join(out, ", ")
+}
+
+// history lists what the registry holds of a member beside its entry, in rows for a table.
+func history(in *app.Registry, m *roster.Member) (rows [][]string) {
+	add := func(what, format string, args ...any) {
+		rows = append(rows, []string{"  " + what, fmt.Sprintf(format, args...)})
+	}
+	for _, s := range m.Stopped {
+		switch {
+		case s.Officer != nil && s.End == nil:
+			add("stopped", "officer's key %s; from which entry on, the registry will say in a moment", keyName(s.Officer))
+		case s.Officer != nil:
+			add("stopped", "officer's key %s: it counts for entries below %d", keyName(s.Officer), *s.End)
+		case s.End == nil:
+			add("stopped", "log key %s; from which size on, the registry will say in a moment", keyName(s.Log[0].Key))
+		default:
+			add("stopped", "log key %s: it counts up to size %d", keyName(s.Log[0].Key), *s.End)
+		}
+	}
+	for _, e := range m.Earlier {
+		add("before", "the log %s, with which this one begins", e.Origin)
+	}
+	for _, d := range m.Doubts {
+		add("DOUBT", "there is proof that the key %s signed two things that contradict each other: proof %x", keyName(d.Key.Key), d.Proof[:8])
+	}
+	if m.InDoubt() {
+		add("", "What was final stays true. Nothing newer in its log counts until the key is changed and the root holders settle the proof.")
+	}
+	for _, file := range slices.Backward(in.Acts) {
+		if last, err := act.Parse(file); err == nil && last.Hash() == m.LastAct {
+			add("last act", "%s, %s %s", act.Word(last.Kind()), last.Message.GetDeclaredAt(), term.Line(last.Message.GetReason()))
+			break
+		}
+	}
+	return rows
+}
+
+// witnessFlags names in flags the witnesses that are members still, and as many others as there must be.
+func witnessFlags(in *app.Registry) (flags string) {
+	var still, others []string
+	for _, m := range in.Members() {
+		switch {
+		case m.Left:
+		case in.Newest.Witness(m.ID()) != nil:
+			still = append(still, m.ID())
+		default:
+			others = append(others, m.ID())
+		}
+	}
+	if n := root.MinWitnesses - len(still); n > 0 {
+		still = append(still, others[:min(n, len(others))]...)
+	}
+	for _, id := range still {
+		flags += " --witness " + id
+	}
+	return flags
+}
+
+// freeLabel is the first name of an office that no officer of a member has.
+func freeLabel(m *roster.Member) string {
+	for i := 1; ; i++ {
+		label := fmt.Sprintf("officer-%d", i)
+		if !slices.ContainsFunc(m.Entry.GetPublishers(), func(p *registryv1.PublisherKey) bool { return p.GetLabel() == label }) {
+			return label
+		}
+	}
+}
+
+// problem is something to do, with the command that helps.
+type problem struct {
+	What string `json:"what"`
+	Hint string `json:"hint"`
+}
+
+// shownStatus is what is told of an alliance as a whole.
+type shownStatus struct {
+	Name         string            `json:"name"`
+	Fingerprint  string            `json:"fingerprint"` // of the newest root.json
+	RootVersion  int64             `json:"root_version"`
+	RootExpires  time.Time         `json:"root_expires"`
+	RegistrySize uint64            `json:"registry_size"`
+	Members      map[string]string `json:"members"` // by id: what each is now
+	ToDo         []problem         `json:"to_do"`
+}
+
+func allianceStatusCommand(a *app.App) *cobra.Command {
+	var rootFile string
+	var th app.Thresholds
+	var asJSON bool
+	cmd := &cobra.Command{
+		Use: "status", Short: "List the members, and what is due or wrong, with the command that helps", Args: cobra.NoArgs,
+	}
+	app.RootFlag(cmd, &rootFile)
+	th.Flags(cmd)
+	cmd.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		in, err := a.ReadRegistry(cmd.Context(), rootFile)
+		if err != nil {
+			return err
+		}
+		s := statusOf(cmd.Context(), a, in, th)
+		if asJSON {
+			return term.PrintJSON(a.Out, s)
+		}
+		sayVersion(a, in.Newest)
+		a.Say("\n%d members, registry at size %d:", len(s.Members), s.RegistrySize)
+		var rows [][]string
+		for _, m := range in.Members() {
+			rows = append(rows, []string{"  " + m.ID(), s.Members[m.ID()], term.Line(m.Entry.GetName())})
+		}
+		term.Table(a.Out, rows, a.Width())
+		sayProblems(a, s.ToDo)
+		return nil
+	}
+	return cmd
+}
+
+func sayProblems(a *app.App, list []problem) {
+	if len(list) == 0 {
+		a.Say("\nAll is well.")
+		return
+	}
+	a.Say("\nTo do:")
+	for _, p := range list {
+		a.Say("%s\n      %s", term.Hang("  ! ", term.Line(p.What), a.Width()), term.Line(p.Hint))
+	}
+}
+
+// renewBefore is how long before its end root.json is to be followed by the next version.
+const renewBefore = 60 * 24 * time.Hour
+
+func statusOf(ctx context.Context, a *app.App, in *app.Registry, th app.Thresholds) *shownStatus {
+	v := in.Newest
+	s := &shownStatus{
+		Name: v.Terms.Name, Fingerprint: v.ID.String(), RootVersion: v.Version, RootExpires: v.Expires, RegistrySize: in.Size(),
+		Members: map[string]string{}, ToDo: []problem{},
+	}
+	todo := func(hint, format string, args ...any) {
+		s.ToDo = append(s.ToDo, problem{fmt.Sprintf(format, args...), hint})
+	}
+	if v.ExpiredAt(a.Now().Add(renewBefore)) {
+		todo("cityproof alliance next-root", "root.json is good until %s: the root holders sign the next version before", v.Expires.Format(time.DateOnly))
+	}
+	if v.Version > in.Root().Version {
+		todo(fmt.Sprintf("cityproof alliance submit root.%d.json", v.Version), "version %d of root.json is not in the registry yet", v.Version)
+	}
+	for _, w := range v.Witnesses {
+		if m := in.Member(w.Member); m == nil {
+			todo("cityproof alliance admit "+w.Member+".join.json --key SECRETARIAT.key", "the witness %s is no member yet", w.Member)
+		} else if m.Left {
+			todo("cityproof alliance next-root"+witnessFlags(in), "the witness %s has left", w.Member)
+		} else if !m.Witness.Equal(w.Key.Key()) || m.Entry.GetHttp() != w.URL {
+			todo("cityproof alliance next-root", "the witness %s has another key or address than root.json says", w.Member)
+		}
+	}
+	for _, m := range in.Members() {
+		s.Members[m.ID()] = standingOf(in, m)
+		if len(m.Doubts) > 0 {
+			todo("cityproof alliance show "+m.ID(), "there is proof against %s that is not settled", m.ID())
+		}
+		if len(m.Officers()) < 2 && !m.Left {
+			todo(fmt.Sprintf("cityproof key request --label %s --city %s", freeLabel(m), m.ID()), "%s has one officer: if that key is lost, nobody publishes", m.ID())
+		}
+	}
+	for _, m := range in.Waiting() {
+		todo("cityproof alliance show "+m.ID(), "a stopped key of %s has no end yet: the registry's node enters it once the log has a final head", m.ID())
+	}
+	s.ToDo = append(s.ToDo, lags(ctx, a, in, th.Thresholds)...)
+	return s
+}

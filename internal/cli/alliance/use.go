@@ -1,0 +1,114 @@
+package alliance
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+)
+
+// keepOlder keeps the versions before one, too: each has the fingerprint of the one before it. Receipts of former times rest on them.
+func keepOlder(ctx context.Context, a *app.App, node client.Getter, v *root.Root) error {
+	for v.Version > 1 {
+		older, err := client.GetRoot(ctx, node, v.Version-1)
+		if err == nil && !v.Follows(older) {
+			err = fmt.Errorf("the node serves another version %d of root.json than version %d follows", older.Version, v.Version)
+		}
+		var b []byte
+		if err == nil {
+			b, err = older.Format()
+		}
+		if err == nil {
+			err = app.WriteFile(a.ConfigFile(fmt.Sprintf("root.%d.json", older.Version)), b)
+		}
+		if err != nil {
+			return app.Unknown(err, "the newest version is kept. Those before it are missing: receipts of former times must be renewed before they can be checked")
+		}
+		v = older
+	}
+	return nil
+}
+
+func useCommand(a *app.App) *cobra.Command {
+	var yes bool
+	cmd := &cobra.Command{
+		Use:   "use HOST",
+		Short: "Get to know an alliance, once: fetch its root.json, and keep it",
+		Long: `Fetches root.json from a member's node and prints its fingerprint. Compare that
+with two other cities, by telephone or on paper: all that is checked later rests
+on it. Then it is kept, and no command needs an address or --root any more.
+Later versions are taken by themselves, each proven by the one before.`,
+		Example: "  cityproof use log.kanaalstad.example",
+		Args:    cobra.ExactArgs(1),
+	}
+	cmd.Flags().BoolVar(&yes, "yes", false, "keep it without asking")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		host := args[0]
+		if !strings.Contains(host, "://") {
+			host = "https://" + host
+		}
+		return fetchRoot(cmd.Context(), a, host, yes)
+	}
+	return cmd
+}
+
+// fetchRoot takes root.json from a node: the first one if a person says so, later ones if they are proven.
+func fetchRoot(ctx context.Context, a *app.App, host string, yes bool) error {
+	node, err := a.Nodes.Open(host)
+	if err != nil {
+		return app.Usage(err, "give the address of a member's node")
+	}
+	served, err := client.GetRoot(ctx, node, 0)
+	if client.IsNotFound(err) {
+		return app.Unknown(fmt.Errorf("%s has no root.json", node), "it is no node of a city, or its city is in no alliance; ask for the address of a member")
+	}
+	if err != nil {
+		return app.Unknown(err, "is this the address of a member's node? One without https needs http:// in front")
+	}
+	if err := served.Verify(); err != nil {
+		return app.Refused(fmt.Errorf("what %s serves is no root.json of an alliance: %w", node, err), "do not use it; ask another member")
+	}
+	known, err := a.KnownRoot("")
+	if _, missing := os.Stat(a.ConfigFile("root.json")); errors.Is(missing, fs.ErrNotExist) {
+		sayVersion(a, served)
+		a.Say("Compare the fingerprint with two of the witnesses, by telephone or on paper. Don't ask\nthe node that you got it from.")
+		if err := a.Confirm(yes, "Is it the same?", "all that is checked later rests on it", "nothing was kept"); err != nil {
+			return err
+		}
+		if err := a.KeepRoot(served); err != nil {
+			return err
+		}
+		a.Say("Kept as %s.", a.ConfigFile("root.json"))
+		return keepOlder(ctx, a, node, served)
+	}
+	if err != nil {
+		return err
+	}
+	if known.Terms.Alliance != served.Terms.Alliance {
+		return app.Refused(fmt.Errorf("you follow another alliance: %s", term.Line(known.Terms.Name)),
+			"move "+a.ConfigFile("root.json")+" away first, or name this one's root.json with --root each time")
+	}
+	for known.Version < served.Version {
+		if known, err = a.NextRoot(ctx, host, known); err != nil {
+			return app.Refused(err, "this node's root.json does not follow from yours: do not use it, and tell other cities")
+		}
+		if err := a.KeepRoot(known); err != nil {
+			return err
+		}
+	}
+	if known.Version == served.Version && !known.Same(served) {
+		return app.Refused(fmt.Errorf("there are two versions %d of root.json: yours has the fingerprint %s, that of %s %s", known.Version, known.ID, node, served.ID),
+			"keep both, and tell other cities at once")
+	}
+	a.Say("You know it: %s, root.json version %d.\nFingerprint %s", term.Line(known.Terms.Name), known.Version, known.ID)
+	return nil
+}

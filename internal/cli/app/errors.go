@@ -1,0 +1,107 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"net"
+
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/register/draft"
+)
+
+// The exit codes.
+const (
+	ExitTrue    = 0
+	ExitFalse   = 1 // verification failed, or refused
+	ExitUsage   = 2
+	ExitUnknown = 3 // could not tell
+)
+
+// HintError is an error with what to do about it.
+type HintError struct {
+	Err  error
+	Hint string
+	Code int
+}
+
+func (e *HintError) Error() string { return e.Err.Error() }
+
+func (e *HintError) Unwrap() error { return e.Err }
+
+func Usage(err error, hint string) error { return &HintError{err, hint, ExitUsage} }
+
+func Refused(err error, hint string) error { return &HintError{err, hint, ExitFalse} }
+
+func Unknown(err error, hint string) error { return &HintError{err, hint, ExitUnknown} }
+
+// SilentError is an error whose reason has been printed already, in full.
+type SilentError struct{ Code int }
+
+func (e *SilentError) Error() string { return "" }
+
+// Explain says which exit code an error is, and what to do about it.
+func Explain(err error) (code int, hint string) {
+	var (
+		withHint  *HintError
+		printed   *SilentError
+		falsified *receipt.FalseError
+		unproven  *client.UnverifiedError
+		history   *client.HistoryError
+		rules     *client.RuleError
+		stale     *client.StaleError
+		node      *client.NodeError
+		registry  *client.RefusedError
+		problems  draft.Problems
+		network   net.Error
+	)
+	switch {
+	case errors.As(err, &withHint):
+		return withHint.Code, withHint.Hint
+	case errors.As(err, &printed):
+		return printed.Code, ""
+	case errors.As(err, &falsified):
+		return ExitFalse, "keep the file: it shows what somebody tried, or what got damaged; ask the city for a fresh receipt"
+	case errors.As(err, &history):
+		return ExitFalse, "keep both checkpoints: together they may prove that the log was rewritten; show them to other cities"
+	case errors.As(err, &unproven):
+		return ExitFalse, "do not rely on this node's answer; compare with another copy of the log"
+	case errors.As(err, &rules):
+		return ExitFalse, "nothing was published; mend the declaration and publish again"
+	case errors.As(err, &stale):
+		return ExitFalse, "somebody else published meanwhile; look at it with cityproof show, then publish again"
+	case errors.As(err, &problems):
+		return ExitUsage, "nothing was published; mend the file and try again"
+	case errors.As(err, &node):
+		return explainNode(node)
+	case errors.As(err, &registry):
+		return ExitFalse, "nothing changed. If more must sign: cityproof alliance sign FILE; if something came in between, write it anew with the same command"
+	case errors.Is(err, signingkey.ErrPassphrase):
+		return ExitUsage, "try again; without its passphrase a key is lost and must be retired"
+	case errors.Is(err, fs.ErrNotExist):
+		return ExitUsage, "check the file's name and folder"
+	case errors.Is(err, fs.ErrPermission):
+		return ExitUsage, "this account may not do that with the file: ask whose file it is"
+	case errors.Is(err, context.Canceled):
+		return ExitUnknown, "interrupted; what was sent may still be published: run the same command again, it sends the same bytes"
+	case errors.As(err, &network):
+		return ExitUnknown, "is the address right, does the node run, and is there a way to it?"
+	}
+	return ExitUnknown, ""
+}
+
+func explainNode(e *client.NodeError) (int, string) {
+	switch e.Refusal {
+	case client.Malformed:
+		return ExitFalse, "the node refuses the request's form: is this program as new as the node?"
+	case client.Forbidden:
+		return ExitFalse, "check city, node and key: in an alliance cityproof key doctor says what is wrong; alone, the operator lists whose keys may publish with cityproof-node publisher add"
+	case client.Missing:
+		return ExitUnknown, "check the name: cityproof show lists nothing under it at this node"
+	case client.Busy:
+		return ExitUnknown, "the node asks to wait; run the same command again later, it sends the same bytes"
+	}
+	return ExitUnknown, "is the node's address right, and does it run? Its operator sees more in its log"
+}

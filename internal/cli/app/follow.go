@@ -1,0 +1,177 @@
+package app
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/authority"
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/alliance/registry"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+)
+
+// Registry is what the registry says, up to a final head.
+type Registry struct {
+	*roster.Roster
+	Newest *root.Root // version of root.json; the registry may not have it yet
+	head   checkpoint.Checkpoint
+	Acts   [][]byte // files, the first one first
+}
+
+// FinalHead is the newest final head of a log that a node knows.
+type FinalHead struct {
+	*root.Final
+	told *client.Final
+	// city is what the registry says of the log's owner; nil of the registry itself.
+	city *authority.Verified
+	node string
+}
+
+// finalAt asks a node for the newest final head of a log. If the log goes on elsewhere, it is of that one. Errors:
+// *client.NotFoundError if there is none by the witnesses of v, *client.DamagedError if the answer is about another log.
+func (a *App) finalAt(ctx context.Context, address string, v *root.Root, origin string) (*FinalHead, error) {
+	node, err := a.Nodes.Open(address)
+	if err != nil {
+		return nil, err
+	}
+	what := "final head of " + origin
+	none := &client.NotFoundError{From: address, Path: what}
+	another := func(log string) error {
+		return &client.DamagedError{From: address, Path: what, Err: fmt.Errorf("it is of %s", log)}
+	}
+	h := &FinalHead{node: address}
+	if h.told, err = client.GetFinal(ctx, node, origin); err != nil {
+		return nil, err
+	}
+	log, err := act.Verifiers(v.Log[0])
+	if origin != v.Terms.Registry.Origin {
+		if h.told.Authority == nil {
+			return nil, none
+		}
+		if h.city, err = h.told.Authority.Verify(v); err != nil {
+			return nil, err
+		}
+		m := h.city.Member
+		if now := m.Origin(); now != origin {
+			if !slices.ContainsFunc(m.Earlier, func(e roster.Earlier) bool { return e.Origin == origin }) {
+				return nil, another(now)
+			}
+			return a.finalAt(ctx, address, v, now) // it ends: no origin is used twice, so logs only move forwards
+		}
+		log, err = m.LogKeys(h.told.Checkpoint)
+	}
+	if err != nil {
+		return nil, err
+	}
+	h.Final, err = v.Final(h.told.Checkpoint, log[:1])
+	switch {
+	case errors.Is(err, root.ErrNotFinal):
+		return nil, none
+	case err != nil:
+		return nil, err
+	case h.Head.Origin != origin: // the member's keys of before count for its log of before
+		return nil, another(h.Head.Origin)
+	}
+	return h, nil
+}
+
+// AskFinal asks the witnesses for the newest final head of a log; nil if they know none.
+func (a *App) AskFinal(ctx context.Context, v *root.Root, origin string) (best *FinalHead, err error) {
+	heads, err := askWitnesses(ctx, v, func(ctx context.Context, node string) (*FinalHead, error) { return a.finalAt(ctx, node, v, origin) })
+	for _, h := range heads {
+		if best == nil || h.Head.Size > best.Head.Size || h.Head.Size == best.Head.Size && h.Time() > best.Time() {
+			best = h
+		}
+	}
+	return best, err
+}
+
+// How long to wait for the witnesses to sign the registry, and how often to look.
+const (
+	patience     = time.Minute
+	pollInterval = 250 * time.Millisecond
+)
+
+// ReadRegistry replays the registry of the alliance that root.json names.
+func (a *App) ReadRegistry(ctx context.Context, rootFile string) (*Registry, error) {
+	v, err := a.NewestRoot(ctx, rootFile)
+	if err != nil {
+		return nil, err
+	}
+	return a.AwaitRegistry(ctx, v, 1)
+}
+
+// AwaitRegistry waits until the witnesses have signed a head of the registry with so many entries, and replays it.
+func (a *App) AwaitRegistry(ctx context.Context, v *root.Root, size uint64) (*Registry, error) {
+	waiting, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	for {
+		head, err := a.AskFinal(ctx, v, v.Terms.Registry.Origin)
+		if err != nil {
+			return nil, err
+		}
+		if head != nil && head.Head.Size >= size {
+			return a.replay(ctx, v, head)
+		}
+		select {
+		case <-waiting.Done():
+			return nil, Unknown(fmt.Errorf("the witnesses have not signed the registry at size %d yet", size),
+				"do enough of the witnesses' nodes run, and that of the registry? Then try again")
+		case <-time.After(pollInterval):
+		}
+	}
+}
+
+// replay reads the registry up to a final head: from the witness that told it, from the registry itself, or from another witness.
+func (a *App) replay(ctx context.Context, v *root.Root, head *FinalHead) (*Registry, error) {
+	var trouble error
+	for _, node := range append([]string{head.node}, client.NodesFor(v, v.Terms.Registry.URL)...) {
+		f, err := registry.NewFollower(v)
+		if err != nil {
+			return nil, Refused(err, "get root.json again, by a way that you trust")
+		}
+		log, _, err := client.LogAt(ctx, a.Nodes.Open, node, head.Head.Origin)
+		if err == nil {
+			src := &actsReader{RegistryReader: client.RegistryReader{LogReader: log}}
+			if err = f.Follow(ctx, src, head.told.Checkpoint); err == nil {
+				return &Registry{f.Roster(), v, head.Head, src.acts}, nil
+			}
+		}
+		trouble = err
+	}
+	return nil, Unknown(trouble, "no copy of the registry could be read to its end; try again later")
+}
+
+// actsReader reads a registry and remembers its acts.
+type actsReader struct {
+	client.RegistryReader
+	acts [][]byte
+}
+
+// File implements registry.Source.
+func (r *actsReader) File(ctx context.Context, sum [sha256.Size]byte) ([]byte, error) {
+	f, err := r.RegistryReader.File(ctx, sum)
+	if bytes.HasPrefix(f, []byte(`{"payload"`)) {
+		r.acts = append(r.acts, f)
+	}
+	return f, err
+}
+
+// Thresholds are the silences from which a log is shown amber and red.
+type Thresholds struct{ logtime.Thresholds }
+
+func (t *Thresholds) Flags(cmd *cobra.Command) {
+	cmd.Flags().DurationVar(&t.Amber, "amber", logtime.Default.Amber, "show a log amber that has been silent for so long")
+	cmd.Flags().DurationVar(&t.Red, "red", logtime.Default.Red, "and red after so long")
+}

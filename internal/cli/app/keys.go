@@ -1,0 +1,123 @@
+package app
+
+import (
+	"errors"
+	"fmt"
+	"path/filepath"
+	"strings"
+	"sync"
+
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+)
+
+// ChoosePassphrase returns the passphrase of new keys, which a person chooses once; nil where keys are not encrypted.
+func (a *App) ChoosePassphrase(plain bool, passphraseFile string) func() (string, error) {
+	if plain {
+		return nil
+	}
+	return sync.OnceValues(func() (string, error) { return a.newPassphrase(passphraseFile) })
+}
+
+// ReadKey reads a key file.
+func (a *App) ReadKey(file, passphraseFile string) (*signingkey.Key, error) {
+	if k := a.keys[file]; k != nil {
+		return k, nil
+	}
+	k, err := signingkey.ReadFile(file, a.Passphrase(passphraseFile))
+	a.rememberKey(file, k)
+	return k, err
+}
+
+// MakeKey makes a key and writes its file, encrypted with what choose returns; plain where choose is nil.
+func (a *App) MakeKey(file string, role signingkey.Role, label string, alg signingkey.Algorithm, choose func() (string, error)) (*signingkey.Key, error) {
+	key, err := signingkey.Generate(role, label, alg)
+	if err != nil {
+		return nil, Usage(err, "the label names an office, never a person; for example: cityproof keygen officer-2.key --label officer-2")
+	}
+	content := key.Format()
+	if choose != nil {
+		pass, err := choose()
+		if err != nil {
+			return nil, err
+		}
+		if content, err = key.Encrypt(pass); err != nil {
+			return nil, err
+		}
+	}
+	if err := signingkey.WriteFile(file, content); err != nil {
+		return nil, err
+	}
+	a.rememberKey(file, key)
+	a.Note("Made %s, a new %s key. Keep a copy in a safe place.", file, role)
+	return key, nil
+}
+
+// LabelFrom makes a label of a file's name.
+func LabelFrom(path string) string {
+	base := strings.ToLower(strings.TrimSuffix(filepath.Base(path), filepath.Ext(path)))
+	return strings.Map(func(r rune) rune {
+		switch {
+		case r >= 'a' && r <= 'z', r >= '0' && r <= '9', r == '-':
+			return r
+		case r == '_', r == ' ', r == '.':
+			return '-'
+		}
+		return -1
+	}, base)
+}
+
+// Passphrase asks for the passphrase of an existing key.
+func (a *App) Passphrase(file string) signingkey.Passphrase {
+	if file != "" {
+		return signingkey.PassphraseFile(file)
+	}
+	return func(key string) (string, error) {
+		if !a.Terminal {
+			return "", Usage(errors.New("the key is encrypted, and there is no terminal to ask for its passphrase"), "give --passphrase-file FILE")
+		}
+		fmt.Fprintf(a.Err, "Passphrase of %s: ", term.Printable(key))
+		b, err := a.ReadPassword()
+		fmt.Fprintln(a.Err)
+		return string(b), err
+	}
+}
+
+// minPassphrase is the fewest characters of a new passphrase. A key file can be
+// tried offline by whoever copies it.
+const minPassphrase = 10
+
+func (a *App) newPassphrase(file string) (string, error) {
+	if file != "" {
+		return signingkey.PassphraseFile(file)("")
+	}
+	if !a.Terminal {
+		return "", Usage(errors.New("a new passphrase is asked for on a terminal"), "give --passphrase-file FILE, or --plain for a key without one")
+	}
+	fmt.Fprint(a.Err, "Choose a passphrase (a few words): ")
+	first, err := a.ReadPassword()
+	fmt.Fprintln(a.Err)
+	if err != nil {
+		return "", err
+	}
+	if len([]rune(string(first))) < minPassphrase {
+		return "", Usage(fmt.Errorf("a passphrase has at least %d characters", minPassphrase), "three or four words are easy to keep in mind")
+	}
+	fmt.Fprint(a.Err, "Again: ")
+	second, err := a.ReadPassword()
+	fmt.Fprintln(a.Err)
+	if err != nil {
+		return "", err
+	}
+	if string(first) != string(second) {
+		return "", Usage(errors.New("the two are not the same"), "try again; nothing was written")
+	}
+	return string(first), nil
+}
+
+func (a *App) rememberKey(file string, key *signingkey.Key) {
+	if a.keys == nil {
+		a.keys = map[string]*signingkey.Key{}
+	}
+	a.keys[file] = key
+}

@@ -1,0 +1,89 @@
+package app
+
+import (
+	"bufio"
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"github.com/schollz/progressbar/v3"
+
+	"github.com/cityproof/cityproof/internal/cli/term"
+)
+
+// Confirm asks a person. It returns an error unless they, or --yes, say yes. why is what --yes answers for; kept says what is
+// the case where they say no.
+func (a *App) Confirm(yes bool, question, why, kept string) error {
+	if yes {
+		return nil
+	}
+	if !a.Terminal {
+		return Usage(errors.New("this asks for confirmation and needs a terminal"), "use --yes in scripts; "+why)
+	}
+	fmt.Fprint(a.Out, question+" [y/N] ")
+	answer, err := bufio.NewReader(io.LimitReader(a.In, 1<<10)).ReadString('\n')
+	if err != nil && !errors.Is(err, io.EOF) {
+		return err
+	}
+	switch strings.ToLower(strings.TrimSpace(answer)) {
+	case "y", "yes":
+		return nil
+	}
+	return Refused(errors.New("not confirmed"), kept)
+}
+
+// Say prints one formatted line. Arguments that come from outside go through line
+// or printable first.
+func (a *App) Say(format string, args ...any) { fmt.Fprintf(a.Out, format+"\n", args...) }
+
+// Note prints one formatted line beside the output proper.
+func (a *App) Note(format string, args ...any) { fmt.Fprintf(a.Err, format+"\n", args...) }
+
+// Exact writes bytes as they are, but not what could drive a terminal to one.
+func (a *App) Exact(b []byte) error {
+	if a.Columns > 0 && bytes.IndexFunc(b, term.Hidden) >= 0 {
+		return Refused(errors.New("what was asked for holds characters that could drive your terminal"), "send the output into a file")
+	}
+	_, err := a.Out.Write(b)
+	return err
+}
+
+// Progress returns what reports how far long work is: a bar on a terminal once it
+// has taken a second, nothing otherwise.
+func (a *App) Progress(what string) (report func(done, total uint64), end func()) {
+	if !a.Terminal {
+		return func(uint64, uint64) {}, func() {}
+	}
+	var bar *progressbar.ProgressBar
+	start := a.Now()
+	return func(done, total uint64) {
+			if bar == nil {
+				if a.Now().Sub(start) < time.Second {
+					return
+				}
+				bar = progressbar.NewOptions64(int64(total), //nolint:gosec // far below 2^63
+					progressbar.OptionSetWriter(a.Err), progressbar.OptionSetDescription(what),
+					progressbar.OptionShowCount(), progressbar.OptionSetWidth(30), progressbar.OptionClearOnFinish(),
+					progressbar.OptionThrottle(100*time.Millisecond), progressbar.OptionSetPredictTime(true))
+			}
+			_ = bar.Set64(int64(done)) //nolint:gosec // as above
+		}, func() {
+			if bar != nil {
+				_ = bar.Finish()
+			}
+		}
+}
+
+// maxColumns is the widest text that is still easy to read.
+const maxColumns = 100
+
+// Width is how wide lines may get.
+func (a *App) Width() int {
+	if a.Columns <= 0 {
+		return 80
+	}
+	return min(max(a.Columns, 40), maxColumns)
+}

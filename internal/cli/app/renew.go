@@ -1,0 +1,89 @@
+package app
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
+)
+
+// Renew rewrites receipts with a final head from the first place that proves them, and waits for one if there is time.
+func (a *App) Renew(ctx context.Context, v *root.Root, places []string, wait time.Duration, files []string) error {
+	begun, seen := a.Now(), ""
+	report, end := a.Progress("waiting for the witnesses")
+	defer end()
+	for i, file := range files {
+		b, err := ReadLimited(file, receipt.MaxFile)
+		if err != nil {
+			return err
+		}
+		old, err := receipt.Parse(b)
+		if err != nil {
+			return err
+		}
+		for {
+			for _, place := range places {
+				if b, seen, err = a.renewAt(ctx, place, v, old); err == nil {
+					break
+				}
+			}
+			if !client.IsNotFound(err) || a.Now().Sub(begun) >= wait || ctx.Err() != nil {
+				break
+			}
+			time.Sleep(pollInterval)
+		}
+		if err != nil {
+			return Unknown(fmt.Errorf("%s: %w", file, err), "the receipt is unchanged, and as good as it was; try again later: cityproof receipt renew "+file)
+		}
+		if err := WriteFile(file, b); err != nil {
+			return err
+		}
+		report(uint64(i+1), uint64(len(files)))
+	}
+	end()
+	a.Say("Final: %s.", term.Line(seen))
+	return nil
+}
+
+// renewAt proves the entry of a receipt into the newest final head that a node knows of its log. It returns the new file, and who
+// signed the head.
+func (a *App) renewAt(ctx context.Context, place string, v *root.Root, old *receipt.Receipt) (file []byte, seen string, err error) {
+	was, err := checkpoint.Unverified(old.Proof.Checkpoint)
+	if err != nil {
+		return nil, "", err
+	}
+	now, err := a.finalAt(ctx, place, v, was.Origin)
+	if err != nil {
+		return nil, "", err
+	}
+	if old.Proof.Index >= now.Head.Size {
+		return nil, "", &client.NotFoundError{From: place, Path: fmt.Sprintf("final head with entry %d", old.Proof.Index)}
+	}
+	log, _, err := client.LogAt(ctx, a.Nodes.Open, place, now.Head.Origin)
+	if err != nil {
+		return nil, "", err
+	}
+	path, err := tile.InclusionProof(ctx, log, old.Proof.Index, now.Head.Size)
+	if err != nil {
+		return nil, "", err
+	}
+	fresh := receipt.New(old.Statement, old.Body, old.Proof.Index, path, now.told.Checkpoint)
+	fresh.Authority = now.told.Authority
+	verdict, err := receipt.VerifyIn(fresh, v)
+	if err != nil {
+		return nil, "", err
+	}
+	for _, c := range verdict.Claims {
+		if c.Name == receipt.ClaimWitness {
+			seen = c.Text
+		}
+	}
+	file, err = fresh.Format()
+	return file, seen, err
+}

@@ -1,0 +1,372 @@
+package check
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/audit"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+)
+
+func auditCommand(a *app.App) *cobra.Command {
+	var v auditor
+	cmd := &cobra.Command{
+		Use:   "audit [URL|DIR…|CITY…]",
+		Short: "Check a whole log, from its public files alone",
+		Long: `Reads a city's log from a web server or a folder (the node of the workspace if
+none is named) and checks it against a trust file: every signature, every hash
+up to the signed root, every subject's chain, every body and every publication
+rule. A file that one place does not have is taken from the next.
+
+With --root root.json (or --alliance, or a member's id, after cityproof use) the
+members of an alliance are audited, all or those named by id: the registry is
+replayed, each log is read from its node and the others' mirrors, and what these
+show is compared. If a node is offline, its mirrors are read. A registry
+older than a day tells nothing for sure. The same heads and the same --as-of
+give the same report, but for what servers did.
+
+With --save FILE the head that was audited is kept; with --since FILE a later
+audit proves that the log still begins with it.`,
+		Example: "  cityproof audit --root root.json\n  cityproof audit https://kanaalstad.example --save kanaalstad.head\n" +
+			"  cityproof audit archive/ --since kanaalstad.head --no-bodies",
+	}
+	cmd.Flags().StringVar(&v.trust, "trust", "", "trust `file` (default: trust.json of your settings)")
+	cmd.Flags().StringVar(&v.workspace, "workspace", "", "workspace `file` (default: cityproof.yaml here or above)")
+	cmd.Flags().BoolVar(&v.noBodies, "no-bodies", false, "leave out bodies and publication rules")
+	cmd.Flags().StringVar(&v.save, "save", "", "keep the head that was found true in this `file`")
+	cmd.Flags().StringVar(&v.since, "since", "", "the log must continue the head in this `file`")
+	cmd.Flags().BoolVar(&v.asJSON, "json", false, "print JSON")
+	cmd.Flags().BoolVar(&v.alliance, "alliance", false, "audit the members named, or all, from their nodes and mirrors")
+	cmd.Flags().StringVar(&v.asOf, "as-of", "", "of an alliance: tell lag and age for this `date` (default: now)")
+	cmd.Flags().StringArrayVar(&v.from, "from", nil, "of an alliance: read from the node at this `address` alone, or from a folder with a copy of it (repeat for more)")
+	app.RootFlag(cmd, &v.root)
+	v.lag.Flags(cmd)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error { return runAudit(cmd.Context(), a, &v, args) }
+	return cmd
+}
+
+type auditor struct {
+	trust, root, workspace, save, since, asOf string
+	from                                      []string
+	noBodies, asJSON, alliance                bool
+	lag                                       app.Thresholds
+}
+
+// isMember reports whether a place is a member's id, and no folder of that name.
+func isMember(place string) bool {
+	_, err := os.Stat(place)
+	return errors.Is(err, fs.ErrNotExist) && declaration.CheckMemberID(place) == nil
+}
+
+func runAudit(ctx context.Context, a *app.App, v *auditor, places []string) error {
+	v.alliance = v.alliance || v.trust == "" && len(places) > 0 && !slices.ContainsFunc(places, func(p string) bool { return !isMember(p) })
+	if !v.alliance && v.root == "" && (v.asOf != "" || len(v.from) > 0) {
+		return app.Usage(errors.New("--as-of and --from need an alliance"), "add --root root.json, or --alliance after cityproof use HOST")
+	}
+	if v.alliance || v.root != "" {
+		return auditAlliance(ctx, a, v, places)
+	}
+	trust, err := a.NeedTrust(v.trust)
+	if err != nil {
+		return err
+	}
+	if places, err = v.places(places); err != nil {
+		return err
+	}
+	opts := audit.Options{Trust: trust, WithoutBodies: v.noBodies}
+	if v.since != "" {
+		if opts.Since, err = readHead(v.since, trust); err != nil {
+			return err
+		}
+	}
+	for _, place := range places {
+		log, err := openLog(ctx, place)
+		if err != nil {
+			return err
+		}
+		defer log.close()
+		opts.Sources = append(opts.Sources, log.LogReader)
+	}
+	// The head is pinned here, so that its very bytes can be kept.
+	if opts.Checkpoint, err = newestHead(ctx, opts.Sources, trust); err != nil {
+		return err
+	}
+	report, end := a.Progress("auditing")
+	opts.Progress = report
+	rep, err := audit.Run(ctx, opts)
+	end()
+	if err != nil {
+		return err
+	}
+	if v.asJSON {
+		err = term.PrintJSON(a.Out, rep)
+	} else {
+		printAudit(a, rep, v.noBodies)
+	}
+	if err == nil && v.save != "" {
+		err = saveHead(a, v, rep, opts.Checkpoint)
+	}
+	if err != nil || rep.Verdict == audit.True {
+		return err
+	}
+	if rep.Verdict == audit.False {
+		return app.Refused(errors.New("the log broke a rule"),
+			"keep a copy of the log's files as they are served now, and show them to the city and to others who audit it")
+	}
+	return app.Unknown(errors.New("the audit is incomplete"), "nothing was found false; audit again, or name a further copy of the log")
+}
+
+// places are the logs named, or the workspace's node.
+func (v *auditor) places(args []string) ([]string, error) {
+	if len(args) > 0 {
+		return args, nil
+	}
+	ws, err := app.FindWorkspace(v.workspace, ".")
+	if err != nil {
+		return nil, err
+	}
+	if ws.Node == "" {
+		return nil, app.Usage(errors.New("which log?"), "name a URL or a folder, or write node: URL into cityproof.yaml")
+	}
+	return []string{ws.Node}, nil
+}
+
+// openedLog is a log's files at one place.
+type openedLog struct {
+	*client.LogReader
+	close func()
+}
+
+// openLog opens a log at a URL or in a folder: at the place itself, or below it in
+// log/ as a node serves it.
+func openLog(ctx context.Context, place string) (*openedLog, error) {
+	open := openDir
+	if strings.Contains(place, "://") {
+		open = openWeb
+	}
+	below := strings.TrimSuffix(place, "/") + "/log"
+	for _, at := range []string{place, below} {
+		log, err := open(at)
+		if errors.Is(err, os.ErrNotExist) && at == below {
+			break
+		}
+		if err != nil {
+			return nil, err
+		}
+		_, err = log.Checkpoint(ctx)
+		var none *client.NotFoundError
+		if !errors.As(err, &none) {
+			return log, nil // whatever else is wrong, the audit says
+		}
+		log.close()
+	}
+	return nil, app.Unknown(fmt.Errorf("%s has no log: neither checkpoint nor log/checkpoint is there", place),
+		"name the address of a city's node, or a folder with a copy of its log")
+}
+
+func openWeb(place string) (*openedLog, error) {
+	web, err := client.NewWeb(place, client.HTTPOptions{})
+	if err != nil {
+		return nil, app.Usage(err, "give an address like https://kanaalstad.example")
+	}
+	return &openedLog{client.NewLogReader(web), web.Close}, nil
+}
+
+func openDir(place string) (*openedLog, error) {
+	root, err := os.OpenRoot(place) // no link leads out of it
+	if err != nil {
+		return nil, err
+	}
+	return &openedLog{client.NewLogReader(client.NewDir(root.FS(), place)), func() { _ = root.Close() }}, nil
+}
+
+// newestHead is the checkpoint of the largest size that a source gives and that
+// verifies; nil where none does, which the audit then reports. An error says that the trust file is another log's.
+func newestHead(ctx context.Context, sources []*client.LogReader, trust *receipt.Trust) (newest []byte, err error) {
+	var size uint64
+	var other string
+	for _, r := range sources {
+		note, err := r.Checkpoint(ctx)
+		if err != nil {
+			continue
+		}
+		v, err := checkpoint.Verify(note, trust.Log, nil)
+		if err == nil && (newest == nil || v.Checkpoint.Size > size) {
+			newest, size = note, v.Checkpoint.Size
+		}
+		if c, cerr := checkpoint.Unverified(note); errors.Is(err, checkpoint.ErrOrigin) && cerr == nil {
+			other = c.Origin
+		}
+	}
+	if newest == nil && other != "" {
+		return nil, app.Usage(fmt.Errorf("this is the log %s, and the trust file is for %s", term.Line(other), trust.Origin), "give --trust with the trust.json of this city")
+	}
+	return newest, nil
+}
+
+// readHead reads and verifies a head that an earlier audit kept.
+func readHead(file string, trust *receipt.Trust) (*client.Head, error) {
+	note, err := app.ReadLimited(file, checkpoint.MaxNoteSize)
+	if err != nil {
+		return nil, err
+	}
+	v, err := checkpoint.Verify(note, trust.Log, nil)
+	if err != nil {
+		return nil, app.Usage(fmt.Errorf("%s is no head of %s: %w", file, trust.Origin, err), "give a file that cityproof audit --save wrote")
+	}
+	return &client.Head{Origin: v.Checkpoint.Origin, Size: v.Checkpoint.Size, Root: v.Checkpoint.Root}, nil
+}
+
+// saveHead keeps the head, if all of the log below it was found true. Whoever
+// continued from another would call a rewritten log unbroken.
+func saveHead(a *app.App, v *auditor, rep *audit.Report, note []byte) error {
+	if rep.Verdict != audit.True || note == nil {
+		a.Note("The head is not kept: not all of it was found true.")
+		return nil
+	}
+	return app.WriteFile(v.save, note)
+}
+
+func printAudit(a *app.App, r *audit.Report, noBodies bool) {
+	city := ""
+	if r.City != "" {
+		city = " of " + term.Line(r.City)
+	}
+	a.Say("%s%s: %d %s", term.Line(r.Origin), city, r.Size, term.Plural(int(r.Size), "entry", "entries")) //nolint:gosec // 0 to 2
+	if r.Root != "" {
+		a.Say("root %s", r.Root)
+	}
+	a.Say("")
+	printProven(a, r, noBodies)
+	printUnproven(a, r)
+	a.Say("%s", auditVerdict(r, noBodies))
+}
+
+// printProven prints what was checked and holds.
+func printProven(a *app.App, r *audit.Report, noBodies bool) {
+	rows := [][]string{
+		{"in the signed tree", fmt.Sprint(r.Leaves), "entries"},
+		{"signed and in their chains", fmt.Sprint(r.Statements), "statements about " + fmt.Sprint(r.Subjects) + " subjects"},
+		{"", "", term.CountsOf(r.Kinds)},
+		{"", "", term.CountsOf(r.Operations)},
+		{"", "", term.CountsOf(r.Provenances)},
+	}
+	if r.Pending > 0 {
+		rows = append(rows, []string{"by a key that was stopped", fmt.Sprint(r.Pending), "the registry does not say yet from which entry on"})
+	}
+	if r.Anchors > 0 {
+		rows = append(rows, []string{"anchors of its clock", fmt.Sprint(r.Anchors), "each a head of this very log"})
+	}
+	if noBodies {
+		rows = append(rows, []string{"bodies and rules", "-", "not looked at"})
+	} else {
+		rows = append(rows, []string{"bodies that are what was signed", fmt.Sprint(r.Bodies.Verified), ""})
+		if r.Bodies.Erased > 0 {
+			rows = append(rows, []string{"bodies erased", fmt.Sprint(r.Bodies.Erased), "each with its notice in this log"})
+		}
+		rows = append(rows, []string{"records that break a rule", fmt.Sprint(r.Marked), ""})
+		if len(r.Warnings) > 0 {
+			rows = append(rows, []string{"remarks", "", term.CountsOf(r.Warnings)})
+		}
+	}
+	if r.Repeats > 0 {
+		rows = append(rows, []string{"repeats", fmt.Sprint(r.Repeats), "of a statement that the log had: they count for nothing"})
+	}
+	rows = slices.DeleteFunc(rows, func(row []string) bool { return row[0] == "" && row[2] == "" })
+	if s := r.Since; s != nil {
+		rows = append(rows, []string{"continues the head at size", fmt.Sprint(s.Size), strings.TrimSpace(string(s.Verdict) + " " + term.Line(s.Why))})
+	}
+	term.Columns(a.Out, rows)
+	a.Say("")
+}
+
+// printUnproven prints everything that a person should look at.
+func printUnproven(a *app.App, r *audit.Report) {
+	var void, late, newer, marks, erased, missing, lost, observed []string
+	for _, n := range r.VoidLeaves {
+		void = append(void, fmt.Sprintf("entry %d: %s", n.Index, term.Line(n.Why)))
+	}
+	for _, n := range r.LateLeaves {
+		late = append(late, fmt.Sprintf("entry %d: %s", n.Index, term.Line(n.Why)))
+	}
+	for _, n := range r.NewerLeaves {
+		newer = append(newer, fmt.Sprintf("entry %d: %s", n.Index, term.Line(n.Why)))
+	}
+	for _, m := range r.Marks {
+		marks = append(marks, fmt.Sprintf("%s  %s revision %d (entry %d) %s: %s", term.Line(m.Rule), term.Line(m.Subject), m.Revision, m.Index, term.Line(m.Field), term.Line(m.Message)))
+	}
+	for _, b := range r.Erased {
+		erased = append(erased, fmt.Sprintf("entry %d, %s: by the notice in entry %d", b.Index, term.Line(b.Subject), *b.Notice))
+	}
+	for _, b := range r.Missing {
+		missing = append(missing, fmt.Sprintf("entry %d, %s: %s", b.Index, term.Line(b.Subject), term.Line(b.Why)))
+	}
+	for _, l := range r.Lost {
+		lost = append(lost, fmt.Sprintf("%s: %s", term.Line(l.Path), term.Line(l.Why)))
+	}
+	for _, o := range r.Observed {
+		observed = append(observed, fmt.Sprintf("%s  %s: %s", term.Line(o.From), term.Line(o.Path), term.Line(o.Problem)))
+	}
+	printItems(a, "Void: in the log, and part of no record", void, r.Void)
+	printItems(a, "By a key that had ended, taken before the node knew: they count for nothing", late, r.Late)
+	printItems(a, "Marked: published against a rule", marks, r.Marked)
+	if r.RulesUntil != nil {
+		a.Say("Stopped checking the rules after entry %d: too many failures.\n", *r.RulesUntil)
+	}
+	printItems(a, "Erased bodies", erased, r.Bodies.Erased)
+	printItems(a, "Missing or damaged bodies", missing, r.Bodies.Missing+r.Bodies.Damaged)
+	printItems(a, "Files of the log that are not to be had", lost, uint64(len(r.Lost)))
+	printItems(a, "Needs a newer program", newer, r.Newer)
+	printItems(a, "What the servers did on the way", observed, uint64(len(r.Observed)))
+}
+
+// printItems prints a list under a title; total counts what the list leaves out, too.
+func printItems(a *app.App, title string, items []string, total uint64) {
+	if len(items) == 0 {
+		return
+	}
+	a.Say("%s (%d):", title, total)
+	for i, item := range items {
+		if i == term.MaxItems {
+			a.Say("  … and more (--json)")
+			break
+		}
+		a.Say("%s", term.Hang("  ", item, a.Width()))
+	}
+	a.Say("")
+}
+
+// auditVerdict is the last line.
+func auditVerdict(r *audit.Report, noBodies bool) string {
+	why := make([]string, len(r.Reasons))
+	for i, reason := range r.Reasons {
+		why[i] = term.Line(reason)
+	}
+	switch r.Verdict {
+	case audit.True:
+		said := "TRUE: everything that this log holds was read and is what its keys signed"
+		if noBodies {
+			said = "TRUE: every entry was read and is what its keys signed; bodies were not looked at"
+		}
+		if r.Marked > 0 {
+			said += fmt.Sprintf("; %d %s a publication rule", r.Marked, term.Plural(int(min(r.Marked, 2)), "record breaks", "records break"))
+		}
+		return said
+	case audit.False:
+		return "FALSE: " + strings.Join(why, "; ")
+	default:
+		return "COULD NOT TELL: " + strings.Join(why, "; ")
+	}
+}

@@ -1,0 +1,156 @@
+package check
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/audit"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+)
+
+// auditAlliance audits the logs of all members, or of those named, from their nodes and mirrors, and compares what these show.
+func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) error {
+	known, err := a.KnownRoot(v.root)
+	if err != nil {
+		return err
+	}
+	asOf, err := parseAsOf(a, v.asOf)
+	if err != nil {
+		return err
+	}
+	opts := audit.AllianceOptions{
+		Root: known, Members: ids, Open: a.Nodes.Open, From: v.from, AsOf: asOf, Thresholds: v.lag.Thresholds, WithoutBodies: v.noBodies,
+		Progress: func(member string) (func(uint64, uint64), func()) { return a.Progress("auditing " + member) },
+	}
+	r, err := audit.Alliance(ctx, opts)
+	var none *audit.UnknownMemberError
+	if errors.As(err, &none) {
+		return app.Usage(err, "cityproof alliance status lists the members")
+	}
+	if err != nil {
+		return err
+	}
+	if v.asJSON {
+		err = term.PrintJSON(a.Out, r)
+	} else {
+		printAlliance(a, r)
+	}
+	switch {
+	case err != nil || r.Verdict == audit.True:
+		return err
+	case r.Verdict == audit.False:
+		return app.Refused(errors.New("the registry or a log broke a rule"), "keep a copy of what is served now (--json has the proofs), and show it to other cities")
+	}
+	return app.Unknown(errors.New("the audit could not tell all"), "nothing was found false; what is missing is said above")
+}
+
+// parseAsOf reads a moment: a day, which counts to its end, or a time; empty is now.
+func parseAsOf(a *app.App, s string) (time.Time, error) {
+	if s == "" {
+		return a.Now(), nil
+	}
+	if day, err := time.Parse(time.DateOnly, s); err == nil {
+		return day.AddDate(0, 0, 1).Add(-time.Second), nil
+	}
+	t, err := time.Parse(time.RFC3339, s)
+	if err != nil {
+		return t, app.Usage(fmt.Errorf("--as-of %q is no date", s), "write it like 2026-12-31, or 2026-12-31T14:00:00Z")
+	}
+	return t, nil
+}
+
+// printAlliance prints what an audit of an alliance found, the verdict last.
+func printAlliance(a *app.App, r *audit.AllianceReport) {
+	a.Say("%s, as of %s", term.Line(r.Name), r.AsOf)
+	g := &r.Registry
+	sayFound(a, g.Verdict, "the registry: %d entries, root.json version %d%s", g.Size, g.RootVersion, shownLag(g.Lag))
+	sayReasons(a, g.Findings)
+	agree := map[string]int{}
+	for _, h := range r.Observed.Heads {
+		if h.Agrees {
+			agree[h.Member]++
+		}
+	}
+	for _, m := range r.Members {
+		printMember(a, &m, agree[m.ID])
+	}
+	var troubles []string
+	for _, o := range r.Observed.Troubles {
+		if !strings.Contains(o.Problem, o.From) {
+			o.Problem = o.From + " " + o.Path + ": " + o.Problem
+		}
+		troubles = append(troubles, term.Line(o.Member+" "+o.Problem))
+	}
+	a.Say("")
+	printItems(a, "What the servers did on the way", troubles, uint64(len(troubles)))
+	if r.Verdict == audit.True {
+		a.Say("TRUE: everything that could be read of the registry and these logs holds, and nobody showed anything else")
+		return
+	}
+	a.Say("%s: %s", strings.ToUpper(string(r.Verdict)), term.Line(strings.Join(r.Reasons, "; ")))
+}
+
+func printMember(a *app.App, m *audit.MemberReport, agree int) {
+	size, status := uint64(0), ""
+	if m.Log != nil {
+		size = m.Log.Size
+	}
+	if m.Left {
+		status = " (has left)"
+	}
+	sayFound(a, m.Verdict, "%s%s: %d entries, %d of them final%s; %d heads agree", m.ID, status, size, m.Final, shownLag(m.Lag), agree)
+	sayReasons(a, m.Findings)
+	if m.Log != nil && m.Log.LogTime != nil {
+		a.Say("  %s", logTime(m.Log))
+	}
+	for _, origin := range m.GoesOnFrom {
+		a.Say("  It goes on from the log %s, with the same entries.", term.Line(origin))
+	}
+	for _, p := range m.Evidence {
+		if p.Accused != "log" {
+			a.Say("  There is proof, which does not speak against this log: %s", term.Line(p.Says))
+		}
+	}
+	if m.Log != nil {
+		printUnproven(a, m.Log)
+	}
+}
+
+// logTime says up to which entry a log's anchors tell when it was seen.
+func logTime(r *audit.Report) string {
+	t := r.LogTime
+	switch {
+	case t.Anchors == 0:
+		return "no anchor tells when its entries were seen"
+	case t.Below == 0:
+		return fmt.Sprintf("seen while empty at %s; all entries are pending", t.Heartbeat)
+	}
+	return fmt.Sprintf("seen up to entry %d at %s; %d later ones are pending", t.Below-1, t.Heartbeat, r.Size-t.Below)
+}
+
+// sayFound says what was found of a log.
+func sayFound(a *app.App, v audit.Verdict, format string, args ...any) {
+	a.Say("%s", term.Hang(term.Padded(strings.ToUpper(string(v)), 16), term.Line(fmt.Sprintf(format, args...)), a.Width()))
+}
+
+func sayReasons(a *app.App, f audit.Findings) {
+	for _, why := range f.Reasons {
+		a.Say("%s", term.Hang("  ", term.Line(why), a.Width()))
+	}
+}
+
+// shownLag is the end of a line about a log: nothing where it is green.
+func shownLag(l *audit.ShownLag) string {
+	switch {
+	case l == nil || l.Light == logtime.Green:
+		return ""
+	case l.Heartbeat == "":
+		return ", " + term.LightWord(l.Light) + " (no anchor)"
+	}
+	return fmt.Sprintf(", %s (silent for %s)", term.LightWord(l.Light), term.Span(time.Duration(l.Silence)*time.Second))
+}

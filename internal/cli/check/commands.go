@@ -1,0 +1,21 @@
+package check
+
+import (
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/cli/app"
+)
+
+// Commands returns the commands of this package.
+func Commands(a *app.App) []*cobra.Command {
+	return []*cobra.Command{
+		showCommand(a),
+		historyCommand(a),
+		verifyCommand(a),
+		receiptCommand(a),
+		auditCommand(a),
+		watchCommand(a),
+		exportCommand(a),
+		evidenceCommand(a),
+	}
+}

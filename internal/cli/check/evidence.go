@@ -1,0 +1,156 @@
+package check
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/alliance/evidence"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+)
+
+func evidenceCommand(a *app.App) *cobra.Command {
+	var rootFile, node, out string
+	var asJSON bool
+	cmd := &cobra.Command{
+		Use:   "evidence",
+		Short: "Proofs that a log or a witness signed two things that contradict each other",
+	}
+	list := &cobra.Command{
+		Use: "list --node URL", Short: "List the proofs that a node keeps, each checked here", Args: cobra.NoArgs,
+		Example: "  cityproof evidence list --node https://minato.example",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			kept, err := nodeEvidence(cmd.Context(), a, node)
+			if err != nil {
+				return err
+			}
+			_, err = checkEvidence(cmd.Context(), a, rootFile, kept, asJSON)
+			return err
+		},
+	}
+	show := &cobra.Command{
+		Use: "show NAME --node URL", Short: "Print a proof that a node keeps, every byte of it, or write it to a file", Args: cobra.ExactArgs(1),
+		Example: "  cityproof evidence show 3e09 --node https://minato.example --out fork.evidence",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			kept, err := nodeEvidence(cmd.Context(), a, node)
+			if err != nil {
+				return err
+			}
+			for _, k := range kept {
+				switch {
+				case !strings.HasPrefix(k.Key, args[0]):
+				case out != "":
+					return app.WriteFile(out, k.Evidence)
+				default:
+					return a.Exact(k.Evidence)
+				}
+			}
+			return app.Unknown(fmt.Errorf("%s keeps no proof %s", node, args[0]), "cityproof evidence list shows what there is")
+		},
+	}
+	verify := &cobra.Command{
+		Use: "verify FILE…", Short: "Check proofs, and say in plain words what they show", Args: cobra.MinimumNArgs(1),
+		Long:    "Checks proofs of misbehaviour by the keys that the alliance's registry has, or had. Nobody's word counts.",
+		Example: "  cityproof evidence verify 3e0961163b12a75d.evidence",
+		RunE: func(cmd *cobra.Command, files []string) error {
+			return verifyEvidence(cmd.Context(), a, rootFile, files, asJSON)
+		},
+	}
+	for _, c := range []*cobra.Command{list, show} {
+		c.Flags().StringVar(&node, "node", "", "`address` of a member's node")
+		_ = c.MarkFlagRequired("node")
+	}
+	for _, c := range []*cobra.Command{list, verify} {
+		app.RootFlag(c, &rootFile)
+		c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	}
+	show.Flags().StringVarP(&out, "out", "o", "", "`file` to write it to")
+	cmd.AddCommand(list, show, verify)
+	return cmd
+}
+
+// nodeEvidence gets the proofs that a node keeps.
+func nodeEvidence(ctx context.Context, a *app.App, address string) ([]client.KnownEvidence, error) {
+	node, err := a.Nodes.Open(address)
+	if err != nil {
+		return nil, app.Usage(err, "give the address of a member's node")
+	}
+	kept, err := client.Evidence(ctx, node)
+	if err != nil {
+		return nil, app.Unknown(err, "is this a member's node?")
+	}
+	return kept, nil
+}
+
+func verifyEvidence(ctx context.Context, a *app.App, rootFile string, files []string, asJSON bool) error {
+	var proofs []client.KnownEvidence
+	for _, file := range files {
+		b, err := app.ReadLimited(file, evidence.MaxSize)
+		if err != nil {
+			return err
+		}
+		proofs = append(proofs, client.KnownEvidence{Key: file, Evidence: b})
+	}
+	worst, err := checkEvidence(ctx, a, rootFile, proofs, asJSON)
+	switch {
+	case err != nil || worst == app.ExitTrue:
+		return err
+	case worst == app.ExitUnknown:
+		return app.Unknown(errors.New("could not tell"), "is the proof about this alliance, and this program as new as the proof?")
+	}
+	return app.Refused(errors.New("not everything is proven"), "ignore the proofs that fail")
+}
+
+// checkedProof is what was found about one proof.
+type checkedProof struct {
+	Name    string `json:"name"`
+	Verdict string `json:"verdict"` // "proven", "not proven" or "could not tell"
+	Accused string `json:"accused,omitempty"`
+	Says    string `json:"says"` // what it shows, or why nothing
+}
+
+// checkEvidence verifies proofs by the keys that the registry has or had, and says what they show. worst is the gravest exit code.
+func checkEvidence(ctx context.Context, a *app.App, rootFile string, proofs []client.KnownEvidence, asJSON bool) (worst int, err error) {
+	in, err := a.ReadRegistry(ctx, rootFile)
+	if err != nil {
+		return app.ExitUnknown, err
+	}
+	all := []checkedProof{}
+	for _, p := range proofs {
+		e, err := evidence.Parse(p.Evidence)
+		var f *evidence.Finding
+		if err == nil {
+			f, err = e.Verify(in.EvidenceKeys())
+		}
+		j, code := checkedProof{Name: p.Key}, app.ExitTrue
+		switch {
+		case errors.Is(err, evidence.ErrUnknownKey), errors.Is(err, evidence.ErrLaterVersion):
+			j.Verdict, j.Says, code = "could not tell", err.Error(), app.ExitUnknown
+		case err != nil:
+			j.Verdict, j.Says, code = "not proven", err.Error(), app.ExitFalse
+		default:
+			j.Verdict, j.Says, j.Accused = "proven", f.Explain(), f.Accused.String()
+		}
+		if all = append(all, j); graver(code, worst) {
+			worst = code
+		}
+	}
+	if asJSON {
+		return worst, term.PrintJSON(a.Out, all)
+	}
+	for _, j := range all {
+		a.Say("%s: %s", strings.ToUpper(j.Verdict), term.Line(j.Name))
+		for p := range strings.Lines(j.Says) {
+			a.Say("%s", term.Hang("  ", term.Line(p), a.Width()))
+		}
+	}
+	if len(all) == 0 {
+		a.Say("This node knows of no proof against anybody.")
+	}
+	return worst, nil
+}

@@ -1,0 +1,88 @@
+package check
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+)
+
+func historyCommand(a *app.App) *cobra.Command {
+	var q query
+	cmd := &cobra.Command{
+		Use:     "history SUBJECT|NICKNAME",
+		Short:   "List the revisions of a record, each with its reason",
+		Example: "  cityproof history plaza-video",
+		Args:    cobra.ExactArgs(1),
+	}
+	q.flags(cmd)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		ctx := cmd.Context()
+		c, kind, err := connect(ctx, a, &q)
+		if err != nil {
+			return err
+		}
+		defer c.Close()
+		records, err := c.History(ctx, args[0], kind)
+		if err != nil {
+			return err
+		}
+		if q.asJSON {
+			out := []*recordJSON{}
+			for _, rec := range records {
+				out = append(out, asRecordJSON(rec))
+			}
+			return term.PrintJSON(a.Out, out)
+		}
+		printHistory(a, records, q.lang)
+		return nil
+	}
+	return cmd
+}
+
+func printHistory(a *app.App, records []*client.Record, lang string) {
+	newest := records[len(records)-1]
+	title := newest.Statement.Subject.String()
+	if n := newest.Body.GetNickname(); n != "" {
+		title += "  " + term.Line(n)
+	}
+	a.Say("%s of %s, in %s", title, term.Line(newest.Statement.City), term.Line(newest.Head.Origin))
+	rows := [][]string{{"revision", "", "effective on", "declared at", "entry", "key"}}
+	reasons := []string{""}
+	for _, rec := range records {
+		s := rec.Statement
+		p := &term.BodyPrinter{Columns: a.Width(), Base: rec.Body.GetLanguage(), Lang: lang}
+		why := ""
+		if rec.Body.GetReason() != nil {
+			why = term.Line(p.Text(rec.Body.GetReason()))
+		}
+		if rec.ErasedBy != nil {
+			why = fmt.Sprintf("the body is erased, by the notice in entry %d", rec.ErasedBy.Index)
+		}
+		var keys []string
+		for _, id := range signersOf(rec) {
+			keys = append(keys, id[:8])
+		}
+		rows = append(rows, []string{fmt.Sprint(s.Revision), operationWords(s.Operation), s.EffectiveOn.String(),
+			s.DeclaredAt.Format(time.RFC3339), fmt.Sprint(rec.Index), strings.Join(keys, " ")})
+		reasons = append(reasons, why)
+	}
+	var aligned strings.Builder
+	term.Columns(&aligned, rows)
+	for i, row := range strings.Split(strings.TrimSuffix(aligned.String(), "\n"), "\n") {
+		a.Say("%s", row)
+		if reasons[i] != "" {
+			a.Say("%s", term.Hang("          ", reasons[i], a.Width()))
+		}
+	}
+	basis := "Each is in the log and names the one before it. That the last is the newest is the node's word."
+	if !newest.Trusted {
+		basis = "Each names the one before it. CHECKED AGAINST " + unchecked + "."
+	}
+	a.Say("%s", term.Hang("", basis, a.Width()))
+}

@@ -1,0 +1,99 @@
+package check
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/audit"
+	"github.com/cityproof/cityproof/internal/audit/watch"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+)
+
+// watching is what the verb is told.
+type watching struct {
+	root         string
+	lag          app.Thresholds
+	every        time.Duration
+	once, asJSON bool
+}
+
+func watchCommand(a *app.App) *cobra.Command {
+	var v watching
+	cmd := &cobra.Command{
+		Use:   "watch [CITY…]",
+		Short: "Follow an alliance live: what is declared and weakened, who falls silent, who is caught lying",
+		Long: `Follows the logs of all members, or of those named, and the registry, from their
+nodes and from the copies that others keep, and prints one line for each thing
+that happens. Nothing is printed that was not verified first: each head is
+proven to continue the one before, each entry and body to be what was signed,
+each proof of misbehaviour by itself.
+
+It begins with how things are, goes on until Ctrl-C, and finds its way back by
+itself when a city or the network was away. --once prints how things are and
+ends: with 0 if all is well, 1 if there is an alarm or a proof, 3 if something
+could not be read.`,
+		Example: "  cityproof watch --root root.json\n  cityproof watch nl-kanaalstad --json | jq 'select(.kind == \"weakened\")'",
+	}
+	app.RootFlag(cmd, &v.root)
+	v.lag.Flags(cmd)
+	cmd.Flags().DurationVar(&v.every, "every", 5*time.Second, "how often each city is looked at")
+	cmd.Flags().BoolVar(&v.once, "once", false, "print how things are and end")
+	cmd.Flags().BoolVar(&v.asJSON, "json", false, "print a JSON object on each line")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error { return runWatch(cmd.Context(), a, &v, args) }
+	return cmd
+}
+
+func runWatch(ctx context.Context, a *app.App, v *watching, members []string) error {
+	if v.every < 100*time.Millisecond {
+		return app.Usage(errors.New("--every is too short"), "give at least 100ms: shorter intervals overload the nodes")
+	}
+	known, err := a.KnownRoot(v.root)
+	if err != nil {
+		return err
+	}
+	opts := watch.Options{
+		Root: known, Members: members, Open: a.Nodes.Open, Every: v.every, Thresholds: v.lag.Thresholds, Now: a.Now,
+		Emit: func(e watch.Event) { sayEvent(a, e, v.asJSON) },
+	}
+	w, err := watch.New(opts)
+	if err != nil {
+		return app.Refused(err, "get root.json again, by a way that you trust")
+	}
+	run := w.Run
+	if v.once {
+		run = w.Round
+	}
+	err = run(ctx)
+	var none *audit.UnknownMemberError
+	switch {
+	case errors.As(err, &none):
+		return app.Usage(err, "cityproof alliance status lists the members")
+	case err != nil || !v.once:
+		return err
+	}
+	switch w.Verdict() {
+	case audit.False:
+		return app.Refused(errors.New("there is an alarm, or a proof of misbehaviour"), "it is said above; show it to other cities")
+	case audit.CouldNotTell:
+		return app.Unknown(errors.New("not everything could be read"), "what is missing is said above")
+	}
+	return nil
+}
+
+// sayEvent prints an event on one line. Errors of the output end the program otherwise: a closed pipe by its signal.
+func sayEvent(a *app.App, e watch.Event, asJSON bool) {
+	if asJSON {
+		_ = term.PrintJSONLine(a.Out, e)
+		return
+	}
+	who := e.City
+	if who == "" {
+		who = "(alliance)"
+	}
+	a.Say("%s  %-16s %-9s %s", e.Time.Format(time.RFC3339), who, strings.ToUpper(string(e.Kind)), term.Line(e.Text))
+}

@@ -1,0 +1,23 @@
+package publish
+
+import (
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/cli/app"
+)
+
+// Commands returns the commands of this package.
+func Commands(a *app.App) []*cobra.Command {
+	return []*cobra.Command{
+		keygenCommand(a),
+		newCommand(a),
+		codesCommand(a),
+		validateCommand(a),
+		publishCommand(a),
+		amendCommand(a),
+		withdrawCommand(a),
+		reinstateCommand(a),
+		eraseCommand(a),
+		importCommand(a),
+	}
+}

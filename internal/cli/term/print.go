@@ -1,0 +1,101 @@
+package term
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+	"unicode"
+	"unicode/utf16"
+	"unicode/utf8"
+
+	"github.com/cityproof/cityproof/internal/register/draft"
+)
+
+// Printable escapes what could drive a terminal or turn a line around: control
+// characters but line feeds and tabs, and marks that change the direction of text
+// (threat T-43).
+func Printable(s string) string {
+	var b strings.Builder
+	for _, r := range s {
+		if !Hidden(r) {
+			b.WriteRune(r)
+			continue
+		}
+		q := strconv.QuoteRune(r)
+		b.WriteString(q[1 : len(q)-1])
+	}
+	return b.String()
+}
+
+// Hidden reports whether a character is not seen, and may do something instead.
+func Hidden(r rune) bool {
+	if r == '\n' || r == '\t' || r == '\u200c' || r == '\u200d' {
+		return false // layout, and the joiners that Persian and Indic scripts need
+	}
+	return !unicode.IsPrint(r) || draft.IsBidiControl(r)
+}
+
+// Line is printable on one line.
+func Line(s string) string {
+	return strings.Join(strings.Fields(Printable(s)), " ")
+}
+
+// PrintJSON prints a value as JSON. What could drive a terminal is escaped, which to
+// a reader of JSON is the same.
+func PrintJSON(w io.Writer, v any) error { return encodeJSON(w, v, "  ") }
+
+// PrintJSONLine is printJSON on one line.
+func PrintJSONLine(w io.Writer, v any) error { return encodeJSON(w, v, "") }
+
+func encodeJSON(w io.Writer, v any, indent string) error {
+	var b bytes.Buffer
+	enc := json.NewEncoder(&b)
+	enc.SetEscapeHTML(false)
+	enc.SetIndent("", indent)
+	if err := enc.Encode(v); err != nil {
+		return err
+	}
+	out := b.Bytes()
+	if bytes.IndexFunc(out, Hidden) >= 0 {
+		out = nil
+		for _, r := range b.String() {
+			switch {
+			case !Hidden(r):
+				out = utf8.AppendRune(out, r)
+			case r > 0xffff:
+				hi, lo := utf16.EncodeRune(r)
+				out = fmt.Appendf(out, `\u%04x\u%04x`, hi, lo)
+			default:
+				out = fmt.Appendf(out, `\u%04x`, r)
+			}
+		}
+	}
+	_, err := w.Write(out)
+	return err
+}
+
+// Columns prints rows with their columns aligned, two spaces apart.
+func Columns(w io.Writer, rows [][]string) {
+	var width []int
+	for _, row := range rows {
+		for i, cell := range row {
+			if i == len(width) {
+				width = append(width, 0)
+			}
+			width[i] = max(width[i], len([]rune(cell)))
+		}
+	}
+	for _, row := range rows {
+		var b strings.Builder
+		for i, cell := range row {
+			b.WriteString(cell)
+			if i < len(row)-1 {
+				b.WriteString(strings.Repeat(" ", width[i]-len([]rune(cell))+2))
+			}
+		}
+		fmt.Fprintln(w, strings.TrimRight(b.String(), " "))
+	}
+}

@@ -1,0 +1,60 @@
+package term
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
+)
+
+// CountsOf lists counts by name, the largest first.
+func CountsOf(m map[string]uint64) string {
+	names := slices.SortedFunc(maps.Keys(m), func(x, y string) int {
+		if m[x] != m[y] {
+			return int(min(m[y], 1<<30)) - int(min(m[x], 1<<30))
+		}
+		return strings.Compare(x, y)
+	})
+	for i, name := range names {
+		names[i] = fmt.Sprintf("%d %s", m[name], Line(name))
+	}
+	return strings.Join(names, ", ")
+}
+
+// MaxItems bounds what is printed of each list; --json has up to 1,000.
+const MaxItems = 20
+
+// Clip cuts a text to at most n characters.
+func Clip(s string, n int) string {
+	r := []rune(s)
+	if len(r) <= n {
+		return s
+	}
+	return string(r[:n-1]) + "…"
+}
+
+// LightWord is a light as text shows it; green is nothing to look at.
+func LightWord(l logtime.Light) string { return strings.ToUpper(string(l)) }
+
+// Span is a duration as people read it, in its two largest units.
+func Span(d time.Duration) string {
+	switch {
+	case d < time.Minute:
+		return fmt.Sprintf("%d s", d/time.Second)
+	case d < time.Hour:
+		return fmt.Sprintf("%d min", d/time.Minute)
+	case d < 48*time.Hour:
+		return fmt.Sprintf("%d h %d min", d/time.Hour, d%time.Hour/time.Minute)
+	}
+	return fmt.Sprintf("%d days", d/(24*time.Hour))
+}
+
+func Plural(n int, one, many string) string {
+	if n == 1 {
+		return one
+	}
+	return many
+}

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"crypto/rand"
 	"os"
 	"os/signal"
 	"syscall"
@@ -13,7 +12,7 @@ import (
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	code := cli.Main(ctx, app.Process(rand.Reader), os.Args[1:])
+	code := cli.Main(ctx, app.Process(), os.Args[1:])
 	stop()
 	os.Exit(code)
 }

@@ -19,7 +19,7 @@ import (
 
 func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){
-		"cityproof": func() { os.Exit(cli.Main(context.Background(), app.Process(rand.Reader), os.Args[1:])) },
+		"cityproof": func() { os.Exit(cli.Main(context.Background(), app.Process(), os.Args[1:])) },
 	})
 }
 

@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/cityproof/cityproof/internal/buildinfo"
 	"github.com/cityproof/cityproof/internal/cli/app"
 )
 
@@ -52,7 +51,7 @@ func manPage(c *cobra.Command) string {
 	var b strings.Builder
 	section := func(name string) { fmt.Fprintf(&b, ".SH %s\n", name) }
 	verbatim := func(text string) { fmt.Fprintf(&b, ".nf\n%s\n.fi\n", roff(text)) }
-	fmt.Fprintf(&b, ".TH \"%s\" 1 \"\" \"cityproof %s\"\n", roff(strings.ToUpper(manName(c))), roff(buildinfo.Version()))
+	fmt.Fprintf(&b, ".TH \"%s\" 1 \"\" \"cityproof %s\"\n", roff(strings.ToUpper(manName(c))), roff(app.Version()))
 	section("NAME")
 	fmt.Fprintf(&b, "%s \\- %s\n", roff(manName(c)), roff(c.Short))
 	section("SYNOPSIS")

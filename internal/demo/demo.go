@@ -2,7 +2,6 @@ package demo
 
 import (
 	"context"
-	"crypto/rand"
 	"embed"
 	"errors"
 	"fmt"
@@ -231,7 +230,7 @@ func (d *demo) quiet(ctx context.Context, args ...string) error {
 }
 
 func (d *demo) cityproof(ctx context.Context, want int, out io.Writer, args []string) error {
-	a := app.Process(rand.Reader)
+	a := app.Process()
 	a.In, a.Out, a.Err, a.Terminal = strings.NewReader(""), out, out, false
 	if got := cli.Main(ctx, a, args); got != want {
 		return fmt.Errorf("cityproof %s: exit code %d, want %d", args[0], got, want)

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"crypto/rand"
 	"io"
 	"os"
 	"path/filepath"
@@ -30,14 +31,14 @@ type App struct {
 }
 
 // Process returns the App of this process.
-func Process(rnd io.Reader) *App {
+func Process() *App {
 	columns, _, _ := term.GetSize(int(os.Stdout.Fd())) // 0 where it is no terminal
 	return &App{
 		In: os.Stdin, Out: os.Stdout, Err: os.Stderr,
 		Terminal: term.IsTerminal(int(os.Stdin.Fd())) && term.IsTerminal(int(os.Stderr.Fd())),
 		Columns:  columns,
 		Now:      time.Now,
-		Rand:     rnd,
+		Rand:     rand.Reader,
 		Getenv:   os.Getenv,
 		ReadPassword: func() ([]byte, error) {
 			return term.ReadPassword(int(os.Stdin.Fd()))

@@ -54,8 +54,7 @@ func (n *Nodes) Web(base string) (*client.Web, error) {
 	return n.webs[server].Beside(base)
 }
 
-// Close closes the idle connections.
-func (n *Nodes) Close() {
+func (n *Nodes) close() {
 	for _, w := range n.webs {
 		w.Close()
 	}

@@ -51,30 +51,32 @@ func (a *App) Exact(b []byte) error {
 	return err
 }
 
-// Progress returns what reports how far long work is: a bar on a terminal once it
-// has taken a second, nothing otherwise.
-func (a *App) Progress(what string) (report func(done, total uint64), end func()) {
-	if !a.Terminal {
-		return func(uint64, uint64) {}, func() {}
-	}
+// Progress returns functions that update and remove a progress bar. The bar appears only on
+// a terminal, after the work has taken a second.
+func (a *App) Progress(what string, options ...progressbar.Option) (report func(done, total uint64), end func()) {
 	var bar *progressbar.ProgressBar
 	start := a.Now()
-	return func(done, total uint64) {
-			if bar == nil {
-				if a.Now().Sub(start) < time.Second {
-					return
-				}
-				bar = progressbar.NewOptions64(int64(total), //nolint:gosec // far below 2^63
-					progressbar.OptionSetWriter(a.Err), progressbar.OptionSetDescription(what),
-					progressbar.OptionShowCount(), progressbar.OptionSetWidth(30), progressbar.OptionClearOnFinish(),
-					progressbar.OptionThrottle(100*time.Millisecond), progressbar.OptionSetPredictTime(true))
-			}
-			_ = bar.Set64(int64(done)) //nolint:gosec // as above
-		}, func() {
-			if bar != nil {
-				_ = bar.Finish()
-			}
+	report = func(done, total uint64) {
+		if !a.Terminal || a.Now().Sub(start) < time.Second {
+			return
 		}
+		n, limit := int64(done), int64(total) //nolint:gosec // far below 2^63
+		if bar == nil {
+			bar = progressbar.NewOptions64(limit, append(options,
+				progressbar.OptionSetWriter(a.Err), progressbar.OptionSetDescription(what),
+				progressbar.OptionShowCount(), progressbar.OptionSetWidth(20), progressbar.OptionClearOnFinish(),
+				progressbar.OptionThrottle(100*time.Millisecond), progressbar.OptionSetPredictTime(true))...)
+		}
+		if bar.GetMax64() != limit {
+			bar.ChangeMax64(limit)
+		}
+		_ = bar.Set64(n)
+	}
+	return report, func() {
+		if bar != nil {
+			_ = bar.Finish()
+		}
+	}
 }
 
 // maxColumns is the widest text that is still easy to read.

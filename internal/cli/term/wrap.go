@@ -3,6 +3,7 @@ package term
 import (
 	"fmt"
 	"io"
+	"math"
 	"strings"
 
 	"github.com/rivo/uniseg"
@@ -65,3 +66,6 @@ func Table(w io.Writer, rows [][]string, columns int) {
 		fmt.Fprintln(w, strings.TrimRight(Hang(head, row[len(row)-1], columns), " "))
 	}
 }
+
+// Columns prints rows with aligned columns, each row on one line.
+func Columns(w io.Writer, rows [][]string) { Table(w, rows, math.MaxInt) }

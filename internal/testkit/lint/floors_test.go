@@ -13,7 +13,6 @@ var floors = [][]string{
 	{"internal/alliance"},
 	{"internal/register"},
 	{"internal/tlog"},
-	{"internal/buildinfo"},
 }
 
 // testkit holds the packages that only tests may import.

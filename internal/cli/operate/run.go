@@ -1,4 +1,4 @@
-package main
+package operate
 
 import (
 	"encoding/json"
@@ -8,12 +8,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/cityproof/cityproof/internal/buildinfo"
+	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/node"
 	"github.com/cityproof/cityproof/internal/node/config"
 )
 
-func runCommand() *cobra.Command {
+func runCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "run --config FILE",
 		Short: "Run the node until interrupted",
@@ -26,20 +26,20 @@ func runCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		logger, level := cfg.Log.Logger(os.Stderr)
+		logger, level := cfg.Log.Logger(a.Err)
 		hup := make(chan os.Signal, 1)
 		signal.Notify(hup, syscall.SIGHUP)
 		defer signal.Stop(hup)
 		return node.Run(cmd.Context(), cfg, node.Options{
-			Version: buildinfo.Version(),
+			Version: app.Version(),
 			Logger:  logger,
 			Level:   level,
 			Reload:  hup,
-			Ready: func(a node.Addresses) error {
+			Ready: func(listening node.Addresses) error {
 				if *addresses == "" {
 					return nil
 				}
-				b, err := json.Marshal(a)
+				b, err := json.Marshal(listening)
 				if err != nil {
 					return err
 				}

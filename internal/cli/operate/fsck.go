@@ -1,19 +1,18 @@
-package main
+package operate
 
 import (
 	"fmt"
 	"log/slog"
-	"os"
-	"time"
 
 	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
-	"golang.org/x/term"
 
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/node"
 )
 
-func fsckCommand() *cobra.Command {
+func fsckCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "fsck --config FILE",
 		Short: "Check what is stored against the log's tree; with --deep every byte of it (the node must be stopped)",
@@ -38,17 +37,19 @@ Nothing is changed. The exit code is 0 if all is good, and 1 if anything is dama
 			return err
 		}
 		var damages []string
+		report, end := a.Progress("checking", progressbar.OptionShowBytes(true))
 		result, err := node.Fsck(cmd.Context(), m, *deep, func(d string) {
 			damages = append(damages, d)
 			if !*asJSON {
-				fmt.Fprintln(cmd.OutOrStdout(), "damaged:", d)
+				fmt.Fprintln(a.Out, "damaged:", d)
 			}
-		}, bar("checking"), slog.New(slog.DiscardHandler))
+		}, report, slog.New(slog.DiscardHandler))
+		end()
 		if err != nil {
 			return err
 		}
 		if *asJSON {
-			if err := printJSON(cmd.OutOrStdout(), map[string]any{
+			if err := term.PrintJSON(a.Out, map[string]any{
 				"deep": *deep, "bytes": result.Bytes,
 				"size": result.Size, "root": result.Root.String(), "tiles": result.Tiles, "bodies": result.Bodies, "damages": damages,
 			}); err != nil {
@@ -61,34 +62,11 @@ Nothing is changed. The exit code is 0 if all is good, and 1 if anything is dama
 		switch {
 		case *asJSON:
 		case *deep:
-			fmt.Fprintf(cmd.OutOrStdout(), "good: a log of size %d, root %s; full tiles %d, bodies and attachments %d\n", result.Size, result.Root, result.Tiles, result.Bodies)
+			a.Say("good: a log of size %d, root %s; full tiles %d, bodies and attachments %d", result.Size, result.Root, result.Tiles, result.Bodies)
 		default:
-			fmt.Fprintf(cmd.OutOrStdout(), "good: the tree of size %d, root %s; full tiles %d; --deep reads the entries and bodies too\n", result.Size, result.Root, result.Tiles)
+			a.Say("good: the tree of size %d, root %s; full tiles %d; --deep reads the entries and bodies too", result.Size, result.Root, result.Tiles)
 		}
 		return nil
 	}
 	return cmd
-}
-
-// bar is a progress bar in bytes on a terminal, for work that takes over a second.
-func bar(what string) func(done, total uint64) {
-	if !term.IsTerminal(int(os.Stderr.Fd())) {
-		return nil
-	}
-	start := time.Now()
-	var b *progressbar.ProgressBar
-	return func(done, total uint64) {
-		if b == nil {
-			if time.Since(start) < time.Second {
-				return
-			}
-			b = progressbar.NewOptions64(int64(total), progressbar.OptionSetWriter(os.Stderr), //nolint:gosec // far below 2^63
-				progressbar.OptionSetDescription(what), progressbar.OptionShowBytes(true), progressbar.OptionSetPredictTime(true),
-				progressbar.OptionThrottle(100*time.Millisecond), progressbar.OptionClearOnFinish())
-		}
-		if b.GetMax64() != int64(total) { //nolint:gosec // as above
-			b.ChangeMax64(int64(total)) //nolint:gosec // as above
-		}
-		_ = b.Set64(int64(done)) //nolint:gosec // as above
-	}
 }

@@ -1,29 +1,30 @@
-package main
+package operate
 
 import (
 	"cmp"
 	"crypto/ed25519"
 	"encoding/base64"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"log/slog"
 
+	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
 
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/node"
 	"github.com/cityproof/cityproof/internal/node/config"
 )
 
-func checkCommand() *cobra.Command {
+func checkCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "check --config FILE",
 		Short: "Check configuration, keys and trust, and exit",
 		Args:  cobra.NoArgs,
 	}
 	file := configFlag(cmd)
-	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+	cmd.RunE = func(_ *cobra.Command, _ []string) error {
 		cfg, err := config.Load(*file)
 		if err != nil {
 			return err
@@ -31,13 +32,13 @@ func checkCommand() *cobra.Command {
 		if err := node.Check(cfg); err != nil {
 			return err
 		}
-		fmt.Fprintf(cmd.OutOrStdout(), "%s is good: %d member(s)\n", *file, len(cfg.Members))
+		a.Say("%s is good: %d member(s)", *file, len(cfg.Members))
 		return nil
 	}
 	return cmd
 }
 
-func initCommand() *cobra.Command {
+func initCommand(a *app.App) *cobra.Command {
 	var opts node.InitOptions
 	var publishers []string
 	cmd := &cobra.Command{
@@ -59,7 +60,7 @@ func initCommand() *cobra.Command {
 	for _, name := range []string{"city", "url", "dir"} {
 		_ = cmd.MarkFlagRequired(name)
 	}
-	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+	cmd.RunE = func(_ *cobra.Command, _ []string) error {
 		for _, p := range publishers {
 			key, err := parsePublisher(p)
 			if err != nil {
@@ -72,22 +73,21 @@ func initCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		out := cmd.OutOrStdout()
-		fmt.Fprintf(out, "Made %s for the log %s.\n", opts.Dir, made.Origin)
-		fmt.Fprintf(out, "  Copy %[1]s/keys to a safe place now: without them the log ends. With %[1]s/node.yaml\n  and trust.json beside them, an alliance gets it back after a lost disk.\n", opts.Dir)
+		a.Say("Made %s for the log %s.", opts.Dir, made.Origin)
+		a.Say("  Copy %[1]s/keys to a safe place now: without them the log ends. With %[1]s/node.yaml\n  and trust.json beside them, an alliance gets it back after a lost disk.", opts.Dir)
 		if !opts.Alliance {
-			fmt.Fprintf(out, "  Hand out %s: with it anybody checks your receipts.\n", made.Trust)
+			a.Say("  Hand out %s: with it anybody checks your receipts.", made.Trust)
 			if len(publishers) == 0 {
-				fmt.Fprintf(out, "  Nobody may publish yet: cityproof-node publisher add --config %s KEY\n", made.Config)
+				a.Say("  Nobody may publish yet: cityproof-node publisher add --config %s KEY", made.Config)
 			}
-			fmt.Fprintf(out, "  Start it: cityproof-node run --config %s\n", made.Config)
+			a.Say("  Start it: cityproof-node run --config %s", made.Config)
 			return nil
 		}
 		if made.Registry != "" {
-			fmt.Fprintf(out, "  It keeps the registry %s. Tell the other cities this name.\n", made.Registry)
+			a.Say("  It keeps the registry %s. Tell the other cities this name.", made.Registry)
 		}
-		fmt.Fprintf(out, "  Ask to join: cityproof join-request --config %s --alliance %s --name NAME\n", made.Config, cmp.Or(made.Registry, "REGISTRY"))
-		fmt.Fprintf(out, "  Put root.json into %s, then start it: cityproof-node run --config %s\n", opts.Dir, made.Config)
+		a.Say("  Ask to join: cityproof join-request --config %s --alliance %s --name NAME", made.Config, cmp.Or(made.Registry, "REGISTRY"))
+		a.Say("  Put root.json into %s, then start it: cityproof-node run --config %s", opts.Dir, made.Config)
 		return nil
 	}
 	return cmd
@@ -96,7 +96,7 @@ func initCommand() *cobra.Command {
 func parsePublisher(s string) (ed25519.PublicKey, error) {
 	b, err := base64.StdEncoding.Strict().DecodeString(s)
 	if err != nil || len(b) != ed25519.PublicKeySize {
-		return nil, &usageError{fmt.Errorf("%q is no public key", s), "cityproof keygen prints it: 44 characters of base64"}
+		return nil, app.Usage(fmt.Errorf("%q is no public key", s), "cityproof keygen prints it: 44 characters of base64")
 	}
 	return b, nil
 }
@@ -120,7 +120,7 @@ func memberOf(file, city string) (config.Member, error) {
 	if city == "" && len(cities) == 1 {
 		return cities[0], nil
 	}
-	return config.Member{}, &usageError{errors.New("which member?"), "name it with --city"}
+	return config.Member{}, app.Usage(errors.New("which member?"), "name it with --city")
 }
 
 func cityFlag(cmd *cobra.Command) *string {
@@ -130,7 +130,7 @@ func cityFlag(cmd *cobra.Command) *string {
 // maxShownVKey is the longest verifier key that is printed whole, in bytes: one of ML-DSA-44 would fill the screen.
 const maxShownVKey = 400
 
-func keysCommand() *cobra.Command {
+func keysCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "keys --config FILE",
 		Short: "List this node's keys, what each is for, and what to do when it is lost",
@@ -138,7 +138,7 @@ func keysCommand() *cobra.Command {
 	}
 	file, city := configFlag(cmd), cityFlag(cmd)
 	asJSON := cmd.Flags().Bool("json", false, "print JSON")
-	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+	cmd.RunE = func(_ *cobra.Command, _ []string) error {
 		m, err := memberOf(*file, *city)
 		if err != nil {
 			return err
@@ -148,38 +148,32 @@ func keysCommand() *cobra.Command {
 			return err
 		}
 		if *asJSON {
-			return printJSON(cmd.OutOrStdout(), keys)
+			return term.PrintJSON(a.Out, keys)
 		}
 		for _, k := range keys {
 			vkey := k.VKey
 			if len(vkey) > maxShownVKey {
 				vkey = vkey[:60] + "… (whole with --json)"
 			}
-			fmt.Fprintf(cmd.OutOrStdout(), "%s\n  %s\n  vkey: %s\n  %s\n\n", k.File, k.For, vkey, k.IfLost)
+			a.Say("%s\n  %s\n  vkey: %s\n  %s\n", k.File, k.For, vkey, k.IfLost)
 		}
 		return nil
 	}
 	return cmd
 }
 
-func printJSON(w io.Writer, v any) error {
-	enc := json.NewEncoder(w)
-	enc.SetIndent("", "  ")
-	return enc.Encode(v)
-}
-
-func publisherCommand() *cobra.Command {
+func publisherCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "publisher",
 		Short: "Say whose keys may publish",
 	}
 	cmd.AddCommand(
-		publisherAction("add KEY", "Let a key publish from now on (then: kill -HUP the node)",
+		publisherAction(a, "add KEY", "Let a key publish from now on (then: kill -HUP the node)",
 			func(m config.Member, key ed25519.PublicKey) (string, error) {
 				from, err := node.AddPublisher(m, key)
 				return fmt.Sprintf("It may publish from entry %d on. A running node takes it up on SIGHUP.", from), err
 			}),
-		publisherAction("end KEY", "End a key; what it signed before stays valid (the node must be stopped)",
+		publisherAction(a, "end KEY", "End a key; what it signed before stays valid (the node must be stopped)",
 			func(m config.Member, key ed25519.PublicKey) (string, error) {
 				to, err := node.EndPublisher(m, key)
 				return fmt.Sprintf("It may publish no more: its last entry is before %d.", to), err
@@ -187,10 +181,10 @@ func publisherCommand() *cobra.Command {
 	return cmd
 }
 
-func publisherAction(use, short string, do func(config.Member, ed25519.PublicKey) (string, error)) *cobra.Command {
+func publisherAction(a *app.App, use, short string, do func(config.Member, ed25519.PublicKey) (string, error)) *cobra.Command {
 	cmd := &cobra.Command{Use: use, Short: short, Args: cobra.ExactArgs(1)}
 	file, city := configFlag(cmd), cityFlag(cmd)
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+	cmd.RunE = func(_ *cobra.Command, args []string) error {
 		key, err := parsePublisher(args[0])
 		if err != nil {
 			return err
@@ -203,13 +197,13 @@ func publisherAction(use, short string, do func(config.Member, ed25519.PublicKey
 		if err != nil {
 			return err
 		}
-		fmt.Fprintln(cmd.OutOrStdout(), said)
+		fmt.Fprintln(a.Out, said)
 		return nil
 	}
 	return cmd
 }
 
-func backupCommand() *cobra.Command {
+func backupCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "backup DIR --config FILE",
 		Short: "Copy the log, bodies and trust.json into a folder, never keys or state",
@@ -228,14 +222,16 @@ is gone from the folder too, then.`,
 		if err != nil {
 			return err
 		}
-		got, err := node.Backup(cmd.Context(), m, args[0], bar("copying"), slog.New(slog.DiscardHandler))
+		report, end := a.Progress("copying", progressbar.OptionShowBytes(true))
+		got, err := node.Backup(cmd.Context(), m, args[0], report, slog.New(slog.DiscardHandler))
+		end()
 		if err != nil {
 			return err
 		}
 		if *asJSON {
-			return printJSON(cmd.OutOrStdout(), got)
+			return term.PrintJSON(a.Out, got)
 		}
-		fmt.Fprintf(cmd.OutOrStdout(), "Backed up a log of size %d to %s: %s copied, %s there already.\nKeys are not in it; keep their safe copy apart.\n",
+		a.Say("Backed up a log of size %d to %s: %s copied, %s there already.\nKeys are not in it; keep their safe copy apart.",
 			got.Size, args[0], size(got.Copied), size(got.Kept))
 		return nil
 	}
@@ -255,7 +251,7 @@ func size(n int64) string {
 	return fmt.Sprintf("%.1f GiB", float64(n)/(1<<30))
 }
 
-func restoreCommand() *cobra.Command {
+func restoreCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "restore DIR --config FILE",
 		Short: "Put a backup's data in place of lost ones",
@@ -271,11 +267,10 @@ func restoreCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		out := cmd.OutOrStdout()
-		fmt.Fprintf(out, "Restored a log of size %d.\n", got.Size)
+		a.Say("Restored a log of size %d.", got.Size)
 		if got.Size < got.Signed {
-			fmt.Fprintf(out, "But size %d is signed already: the node will only serve readers. Restore a newer backup;\n"+
-				"do not delete state/, or the log could sign a second history.\n", got.Signed)
+			a.Say("But size %d is signed already: the node will only serve readers. Restore a newer backup;\n"+
+				"do not delete state/, or the log could sign a second history.", got.Signed)
 		}
 		return nil
 	}

@@ -1,11 +1,11 @@
-package main
+package operate
 
 import (
 	"errors"
-	"fmt"
 
 	"github.com/spf13/cobra"
 
+	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/node"
 )
 
@@ -29,7 +29,7 @@ histories; begin another log instead (cityproof-node init in another folder).
 If you can't be sure, don't. Start the node where it ran before. The node must not
 run while you adopt. Adopting changes state/identity and nothing else.`
 
-func adoptCommand() *cobra.Command {
+func adoptCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "adopt --config FILE --yes-the-other-copy-is-destroyed",
 		Short: "Let this machine sign with a state directory that was copied or moved here",
@@ -39,27 +39,26 @@ func adoptCommand() *cobra.Command {
 	file, city := configFlag(cmd), cityFlag(cmd)
 	sure := cmd.Flags().Bool("yes-the-other-copy-is-destroyed", false,
 		"I know that no other copy of this state will ever sign, and that this one was made after the last signature")
-	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+	cmd.RunE = func(_ *cobra.Command, _ []string) error {
 		m, err := memberOf(*file, *city)
 		if err != nil {
 			return err
 		}
 		if !*sure {
-			return &usageError{errors.New("nothing was changed: adopting needs your word. If another copy of this state can still sign, or signed after this one was made, " +
+			return app.Usage(errors.New("nothing was changed: adopting needs your word. If another copy of this state can still sign, or signed after this one was made, "+
 				"the log would get two histories and be dead for ever"),
-				"read cityproof-node adopt --help; if all of it is true, repeat with --yes-the-other-copy-is-destroyed"}
+				"read cityproof-node adopt --help; if all of it is true, repeat with --yes-the-other-copy-is-destroyed")
 		}
 		got, err := node.Adopt(m)
 		if err != nil {
 			return err
 		}
-		out := cmd.OutOrStdout()
 		if got.Was == nil {
-			fmt.Fprintf(out, "Nothing to adopt: %s is in its own place. Nothing was changed.\n", m.State)
+			a.Say("Nothing to adopt: %s is in its own place. Nothing was changed.", m.State)
 			return nil
 		}
-		fmt.Fprintf(out, "Adopted %s: from now on this machine signs for %s, after size %d, which was signed last.\n"+
-			"No other copy may ever be started again.\n", m.State, m.City, got.Signed)
+		a.Say("Adopted %s: from now on this machine signs for %s, after size %d, which was signed last.\n"+
+			"No other copy may ever be started again.", m.State, m.City, got.Signed)
 		return nil
 	}
 	return cmd

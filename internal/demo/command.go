@@ -1,13 +1,12 @@
-package main
+package demo
 
 import (
 	"github.com/spf13/cobra"
-
-	"github.com/cityproof/cityproof/internal/demo"
 )
 
-func demoCommand() *cobra.Command {
-	var opts demo.Options
+// Command returns the command "cityproof-node demo".
+func Command() *cobra.Command {
+	var opts Options
 	cmd := &cobra.Command{
 		Use:   "demo",
 		Short: "Show everything on this machine: an alliance, declarations, receipts, an audit, a liar caught",
@@ -27,7 +26,7 @@ After that the alliance goes on until you stop it.`,
 	cmd.Flags().StringArrayVar(&opts.Import, "import", nil, "publish this register too, as `FORMAT=FILE` (repeat for more)")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		opts.Out = cmd.OutOrStdout()
-		return demo.Run(cmd.Context(), opts)
+		return Run(cmd.Context(), opts)
 	}
 	return cmd
 }

@@ -1,0 +1,66 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"runtime/debug"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/cli/term"
+)
+
+// Execute runs a program's root command with args and returns the exit code. It adds the
+// version command and prints any error. explain maps an error to its exit code and hint.
+func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string, explain func(error) (code int, hint string)) int {
+	defer a.Nodes.close()
+	program.SilenceErrors, program.SilenceUsage, program.Version = true, true, Version()
+	program.AddCommand(&cobra.Command{
+		Use: "version", Short: "Print the version", Args: cobra.NoArgs,
+		Run: func(*cobra.Command, []string) { a.Say("%s %s", program.Name(), program.Version) },
+	})
+	program.SetFlagErrorFunc(func(c *cobra.Command, err error) error {
+		return Usage(err, c.CommandPath()+" --help shows the options")
+	})
+	program.SetArgs(args)
+	program.SetIn(a.In)
+	program.SetOut(a.Out)
+	program.SetErr(a.Err)
+	understood := false // whether the command line is valid
+	program.PersistentPreRun = func(c *cobra.Command, _ []string) { understood = c.ValidateRequiredFlags() == nil }
+	cmd, err := program.ExecuteContextC(ctx)
+	if err == nil {
+		return ExitTrue
+	}
+	code, hint := explain(err)
+	if !understood {
+		code = ExitUsage
+		hint = cmp.Or(hint, cmd.CommandPath()+" --help shows how it is used")
+	}
+	if msg := err.Error(); msg != "" {
+		fmt.Fprintln(a.Err, "error:", term.Printable(msg))
+	}
+	if hint != "" {
+		fmt.Fprintln(a.Err, "hint:", hint)
+	}
+	return code
+}
+
+// Version is the module's version, or the commit that it was built from, as the Go
+// toolchain recorded it; "devel" where it recorded nothing.
+func Version() string {
+	info, ok := debug.ReadBuildInfo()
+	if !ok {
+		return "devel"
+	}
+	if v := info.Main.Version; v != "" && v != "(devel)" {
+		return v
+	}
+	for _, s := range info.Settings {
+		if s.Key == "vcs.revision" && len(s.Value) >= 12 {
+			return "devel-" + s.Value[:12]
+		}
+	}
+	return "devel"
+}

@@ -1,0 +1,43 @@
+package operate
+
+import (
+	"context"
+	"errors"
+	"io"
+
+	"github.com/spf13/cobra"
+	"google.golang.org/grpc/grpclog"
+
+	"github.com/cityproof/cityproof/internal/cli/app"
+)
+
+// Main runs cityproof-node with args, which exclude the program's name, and returns the exit
+// code. extra holds commands from packages that this one may not import.
+func Main(ctx context.Context, a *app.App, args []string, extra ...*cobra.Command) int {
+	// gRPC would write a line to stderr for each bad request. The node logs its own errors.
+	grpclog.SetLoggerV2(grpclog.NewLoggerV2(io.Discard, io.Discard, io.Discard))
+	cmd := &cobra.Command{
+		Use:   "cityproof-node",
+		Short: "One city's node: publishes signed declarations in a log that anybody can check",
+	}
+	cmd.AddCommand(runCommand(a), checkCommand(a), initCommand(a), keysCommand(a), publisherCommand(a),
+		fsckCommand(a), backupCommand(a), restoreCommand(a), adoptCommand(a))
+	cmd.AddCommand(extra...)
+	return a.Execute(ctx, cmd, args, explain)
+}
+
+// explain returns the exit code and the hint for an error.
+func explain(err error) (code int, hint string) {
+	var hinted *app.HintError
+	if errors.As(err, &hinted) {
+		return hinted.Code, hinted.Hint
+	}
+	return app.ExitFalse, ""
+}
+
+// configFlag adds --config, which most commands need.
+func configFlag(cmd *cobra.Command) *string {
+	file := cmd.Flags().String("config", "node.yaml", "configuration `file`")
+	_ = cmd.MarkFlagFilename("config", "yaml")
+	return file
+}

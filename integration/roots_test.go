@@ -79,7 +79,7 @@ func TestRegistryThatBreaksARuleGoesOnElsewhere(t *testing.T) {
 	secretariat.stop()
 	lawless{secretariat}.enter(read(t, outsider.request())) // whom nobody has admitted
 	for _, w := range a.all[1:] {
-		w.logged("ALARM: the registry's node has entered what breaks a rule")
+		w.logged("ALARM: the registry's node has appended an entry that breaks a rule")
 	}
 	a.verify(0, first, city.declare(0, patience))
 	secretariat.kill()

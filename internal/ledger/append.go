@@ -13,11 +13,9 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// Append appends an entry that is no statement, an act or an anchor, with the files
-// that it commits to, and returns when it is durable and under a signed checkpoint.
-// Whether it may stand in this log is for the caller to have judged. Errors:
-// *MalformedError, *ReadOnlyError, *logstore.OverloadError, or of the context or
-// the disk.
+// Append appends a registry entry or an anchor with its files, and returns once it is durable and under a signed
+// checkpoint. The caller must have checked that it is allowed. Errors: *MalformedError, *ReadOnlyError,
+// *logstore.OverloadError, or a context or disk error.
 func (l *Ledger) Append(ctx context.Context, b []byte, files [][]byte) (*Outcome, error) {
 	if why := l.ReadOnly(); why != "" {
 		return nil, &ReadOnlyError{why}

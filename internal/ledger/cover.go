@@ -48,9 +48,8 @@ func (l *Ledger) cover(ctx context.Context, need uint64) (*Published, error) {
 	return p, nil
 }
 
-// TurnKeys lets the log's next keys sign from now on (signingkey.LogSigner), and has
-// them sign the published head as well, where again says so: the old ones have no say
-// at its size.
+// TurnKeys switches to the log's next keys (signingkey.LogSigner). If again is set, they also sign the published head,
+// for which the old keys no longer count.
 func (l *Ledger) TurnKeys(again bool) error {
 	l.signing.Lock()
 	defer l.signing.Unlock()
@@ -74,10 +73,8 @@ func (l *Ledger) TurnKeys(again bool) error {
 // NextVKeys are the keys that TurnKeys lets sign; nil if there are none.
 func (l *Ledger) NextVKeys() []string { return l.signer.NextVKeys() }
 
-// prove shows in two ways that share no code that the tree to be signed begins
-// with last, the last signed one: by the second path, which reads back all that is
-// new, and by a consistency proof from the tiles. If it can't be shown, nothing is
-// signed any more. The end of ctx halts nothing: the next caller tries again.
+// prove checks in two independent ways that the new tree extends last: package recheck reads back everything new, and
+// the tiles give a consistency proof. If either fails, signing halts. A cancelled ctx does not halt it.
 func (l *Ledger) prove(ctx context.Context, last *Published, size uint64, root proof.Hash) error {
 	if l.secondPath == nil {
 		return &ReadOnlyError{l.ReadOnly()}
@@ -97,8 +94,8 @@ func (l *Ledger) prove(ctx context.Context, last *Published, size uint64, root p
 	return nil
 }
 
-// openSecondPath makes ready to verify what was stored since last was signed. If
-// what was signed is not there any more as it was, signing halts.
+// openSecondPath prepares the check of everything stored since last was signed. It halts signing if the signed data has
+// changed.
 func (l *Ledger) openSecondPath(last checkpoint.Checkpoint) error {
 	checker, err := recheck.Open(recheck.Store{
 		DB: l.db.Reader(), FS: l.db.FS(), Entries: l.db.EntriesDir(), Identity: entry.Identity,

@@ -117,7 +117,7 @@ func (l *Ledger) finishErasures(ctx context.Context) error {
 	}
 	for _, o := range due {
 		if p := l.Published(); p == nil || o.notice >= p.Checkpoint.Size {
-			continue // not signed yet: whoever signs it comes by again
+			continue // The notice is not signed yet. The caller that signs it will finish this.
 		}
 		if err := l.erase(ctx, o.body, o.notice); err != nil {
 			return fmt.Errorf("erasing body %x: %w", o.body, err)

@@ -14,9 +14,8 @@ import (
 // metaFinal is the key of the newest final note.
 var metaFinal = append([]byte{pebbledb.PrefixMeta}, "final"...)
 
-// Finalize remembers a published head with the cosignatures that make it final,
-// which the caller has verified. Receipts of what it covers carry it from then on. A
-// head that is not newer is ignored, but for fresher cosignatures of the same.
+// Finalize stores a published head with its cosignatures, which the caller has verified. Receipts then use it. It
+// ignores older heads, but accepts fresher cosignatures for the same head.
 func (l *Ledger) Finalize(ctx context.Context, note []byte) error {
 	c, err := parseStoredNote(note)
 	if err != nil {
@@ -40,8 +39,7 @@ func (l *Ledger) Finalize(ctx context.Context, note []byte) error {
 // Final returns the newest final head; nil before the first.
 func (l *Ledger) Final() *Published { return l.final.Load() }
 
-// openFinal shows the final head of the last run again. One that the data don't bear
-// out, such as of data that were restored, is forgotten: the next round makes another.
+// openFinal loads the final head of the last run. It drops a head that the data lacks, for example after a restore.
 func (l *Ledger) openFinal(ctx context.Context) error {
 	note, err := l.db.Get(metaFinal)
 	if errors.Is(err, pebble.ErrNotFound) {

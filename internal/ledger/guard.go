@@ -6,11 +6,9 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// staleState says in words for an operator that the state is older than the data:
-// they hold a note that was signed after the last one the state knows of. The
-// state is written first and synced, so no crash leaves that; an old copy does.
-// Whoever put it back may have data that are old too, and newer signatures out in
-// the world. Empty: it is not.
+// staleState tells the operator if the data holds a newer signed note than the state does, and otherwise returns "". A
+// crash can't cause that, because the state is synced first. An old copy was restored, and newer signatures may exist
+// elsewhere.
 func staleState(last checkpoint.Checkpoint, stored []byte) (string, error) {
 	if stored == nil {
 		return "", nil

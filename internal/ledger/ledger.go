@@ -42,9 +42,7 @@ type Options struct {
 	Quota Quota
 	// Now is the clock; default time.Now.
 	Now func() time.Time
-	// Damaged says in words what of the stored data is known to be damaged, or why else
-	// the log has ended; empty if neither is so: meanwhile no declarations are taken.
-	// Default: never.
+	// Damaged returns a reason to refuse all declarations, such as damaged data, or "". Default: always "".
 	Damaged func() string
 	// Known means that this log existed before: if nothing was signed here, its state was lost.
 	Known bool
@@ -160,8 +158,8 @@ func (l *Ledger) start(ctx context.Context) error {
 	return fmt.Errorf("signing size %d, root %s: %w", size, root, err)
 }
 
-// contradiction says in words for an operator how the data disagree with what
-// this machine signed, and what of the two is lost; empty if they don't.
+// contradiction tells the operator how the data disagrees with what this machine signed, and which of the two is lost.
+// It returns "" if they agree.
 func (l *Ledger) contradiction(ctx context.Context, last checkpoint.Checkpoint, signed bool, size uint64) (string, Loss, error) {
 	stored, err := l.storedNote()
 	if err != nil {
@@ -241,7 +239,7 @@ func (l *Ledger) ReadOnly() string {
 	if why := l.readOnly.Load(); why != nil {
 		return *why
 	}
-	if l.log.Halted() != nil { // why is in the node's own log: it names files, and this is shown to everybody
+	if l.log.Halted() != nil { // The cause names files, so only the node's log has it. This text is public.
 		return "its storage has failed: the operator must look at the disk and then restart the node, whose log says what failed"
 	}
 	if err := l.signer.Halted(); err != nil {

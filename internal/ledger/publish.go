@@ -72,7 +72,7 @@ func (l *Ledger) Publish(ctx context.Context, batch []Submission) (*Outcome, err
 	if err != nil {
 		return nil, err
 	}
-	if err = l.judge(in); err != nil {
+	if err = l.checkRecords(in); err != nil {
 		return nil, err
 	}
 	out := &Outcome{}
@@ -122,9 +122,7 @@ func (l *Ledger) admit(batch []Submission) ([]admitted, error) {
 	return in, nil
 }
 
-// Vouch checks of one submission what the door checks first: that it has the right
-// form and place, and is signed by keys that may publish. Errors: *MalformedError,
-// *ForbiddenError.
+// Vouch checks only a submission's form, log and signatures. Errors: *MalformedError, *ForbiddenError.
 func (l *Ledger) Vouch(sub Submission) error {
 	_, err := l.admitOne(0, sub)
 	return err
@@ -179,10 +177,10 @@ func (l *Ledger) keysAt(index uint64) func(declaration.KeyID) (ed25519.PublicKey
 	return func(id declaration.KeyID) (ed25519.PublicKey, bool) { return l.publisher(id, index) }
 }
 
-// judge runs the rules that need only the record on the statements that the log
+// checkRecords runs the rules that need only the record on the statements that the log
 // does not have yet, and charges their publisher. A repeat is free, and is not
 // judged by today's clock.
-func (l *Ledger) judge(in []admitted) error {
+func (l *Ledger) checkRecords(in []admitted) error {
 	bytes, n := 0, 0
 	var judged []*admitted
 	for i := range in {

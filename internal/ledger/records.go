@@ -172,9 +172,8 @@ func findPrefix(key publication.Key) []byte {
 	return append([]byte{prefixFind}, sum[:16]...)
 }
 
-// subjectsUnder returns the subjects behind a prefix in ascending order, of each
-// kind the last publication.MaxFound: this runs in the log's writer, where a key
-// that thousands share must not cost every later declaration a walk over them.
+// subjectsUnder returns the subjects under a prefix in ascending order, at most the last publication.MaxFound of each
+// kind. It runs in the log's writer, so a key that thousands share must stay cheap.
 func (v records) subjectsUnder(prefix []byte) (out []declaration.Subject, err error) {
 	err = v.scan(prefix, func(it *pebble.Iterator) error {
 		n := 0
@@ -221,8 +220,7 @@ type change struct {
 	new     *declarationv1.Body
 }
 
-// stage writes changes in order: what a later one of the same subject removes is
-// what an earlier one wrote.
+// stage writes changes in order, because a later change may remove what an earlier one wrote.
 func stage(w pebble.Writer, changes []change) error {
 	for _, c := range changes {
 		if err := w.Set(revisionKey(c.subject, c.rev.Number), c.rev.format(), nil); err != nil {

@@ -29,22 +29,21 @@ const (
 	LostState
 )
 
-// Lost says what is lost, and the newest head that this disk knows to be signed. A log of which something is lost only reads,
-// until Refill has brought it back.
+// Lost returns what is lost, and the last signed head that this disk knows. After a loss the log is read-only until
+// Refill succeeds.
 func (l *Ledger) Lost() (Loss, checkpoint.Checkpoint) {
 	last, _, _ := l.signer.Last()
 	return Loss(l.lost.Load()), last
 }
 
-// MustBegin says which head the log has to hold, because it goes on from another log with the same entries. While the data end
-// below it, the log is one of which something is lost.
+// MustBegin sets the head with which a moved log begins. Until the data reaches it, the log counts as lost.
 func (l *Ledger) MustBegin(head checkpoint.Checkpoint) {
 	if size, _ := l.log.Head(); size < head.Size && l.lost.CompareAndSwap(int32(NotLost), int32(LostData)) {
 		l.SayRecovering(fmt.Sprintf("it goes on from another log, whose %d entries are not here yet", head.Size))
 	}
 }
 
-// SayRecovering replaces the words for an operator why the log only reads.
+// SayRecovering sets the reason that ReadOnly gives during a recovery.
 func (l *Ledger) SayRecovering(why string) {
 	if l.lost.Load() != int32(NotLost) {
 		l.readOnly.Store(&why)
@@ -53,10 +52,9 @@ func (l *Ledger) SayRecovering(why string) {
 
 var errNotLost = errors.New("nothing of this log is lost")
 
-// Refill fills a log of which something is lost from a copy of it, signs, and lets it take declarations again. head is the
-// newest head that the log's keys have signed, as far as those who must be asked know; the copy was proven into it, and nothing
-// is judged again. The data must lead to it, and to what this disk knows to be signed, or nothing is signed. A crash loses
-// nothing: the next Refill goes on.
+// Refill restores a lost log from a verified copy, signs it, and opens it for declarations. head is the newest head
+// known to be signed. The data must lead to it and to this disk's last signed head, or nothing is signed. After a crash
+// the next Refill resumes.
 func (l *Ledger) Refill(ctx context.Context, from *mirrorstore.Log, head checkpoint.Checkpoint) error {
 	r := &refill{l: l, from: from, head: head}
 	if err := r.run(ctx); err != nil {
@@ -137,9 +135,8 @@ func (r *refill) bundle(ctx context.Context, first uint64) error {
 	return err
 }
 
-// file returns what an entry commits to if it is to be stored; nil where it is here, or was erased. What a notice erased and the
-// copy still keeps is stored, with the order to erase it; what the copy has no more is marked as erased: the notice is under a
-// signed head.
+// file returns a file that must be stored, or nil if it is present or erased. If a notice erased it and the copy still
+// has it, it is stored with an order to erase it. If the copy no longer has it, it is marked as erased.
 func (r *refill) file(ctx context.Context, f entry.File) ([]byte, error) {
 	here, err := r.l.bodies.HasBody(f.Sum)
 	if err != nil {

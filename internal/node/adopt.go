@@ -10,13 +10,12 @@ import (
 
 // Adopted says what an adoption found.
 type Adopted struct {
-	Was    error  // why the state belonged elsewhere; nil: it did not, and nothing was changed
+	Was    error  // why the state belonged to another machine; nil if it did not, and nothing was changed
 	Signed uint64 // size of the last signed checkpoint
 }
 
-// Adopt makes a member's state directory this machine's own, after it was copied
-// or moved here. That is the operator's word that no other copy signs any more, and
-// that none signed after this one was made: nothing on this disk could tell.
+// Adopt binds a copied or moved state directory to this machine. By calling it the operator promises that no other copy
+// has signed since, or ever will. Nothing on this disk can check that.
 func Adopt(m config.Member) (*Adopted, error) {
 	was, note, err := signingkey.Adopt(m.State)
 	if err != nil {

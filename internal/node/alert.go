@@ -18,11 +18,11 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 )
 
-// alertTimeout bounds each way of waking somebody.
+// alertTimeout bounds the delivery of one alert.
 const alertTimeout = 30 * time.Second
 
-// alerts wakes the operator in every way that is configured. None waits for another, and one that fails is logged: the
-// node's own log has the alarm anyway.
+// alerts returns a function that notifies the operator through all configured channels in parallel. Failures are only
+// logged, since the node's log has the alarm anyway.
 func alerts(cfg config.Alerts, logger *slog.Logger) func(subject, text string) {
 	ways := map[string]func(ctx context.Context, subject, text string) error{}
 	if cfg.Webhook != "" {

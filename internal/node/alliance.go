@@ -78,9 +78,9 @@ func (a *alliance) registryOrigin() string { return a.follower.Root().Terms.Regi
 // run takes part in the alliance until ctx ends.
 func (a *alliance) run(ctx context.Context) {
 	var g sync.WaitGroup
-	g.Go(func() { a.follow(ctx) })
-	g.Go(func() { a.listen(ctx) })
-	g.Go(func() { a.lookInto(ctx) })
+	g.Go(func() { a.pollRegistry(ctx) })
+	g.Go(func() { a.watchHeartbeats(ctx) })
+	g.Go(func() { a.checkClaims(ctx) })
 	g.Go(func() { a.submitEvidence(ctx) })
 	if a.gossip != nil {
 		g.Go(func() { a.gossip.Run(ctx) })
@@ -88,8 +88,8 @@ func (a *alliance) run(ctx context.Context) {
 	g.Wait()
 }
 
-// news wakes those who have logs cosigned.
-func (a *alliance) news() {
+// wakeAll starts a round of cosigning for every local log.
+func (a *alliance) wakeAll() {
 	for _, m := range a.local {
 		m.wake()
 	}

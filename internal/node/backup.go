@@ -25,12 +25,12 @@ type BackedUp struct {
 	Kept   int64  `json:"bytes_kept"` // of the backup before, not copied again
 }
 
-// Backup copies a member's data and trust.json into dir, also while the node runs. If dir holds an earlier backup of the
-// log, only what is new is copied, and the new backup takes the old one's place when it is whole and could be opened:
-// whatever ends this, dir holds one of the two.
+// Backup copies a member's data and trust.json into dir, even while the node runs. If dir holds an earlier backup, only
+// new files are copied. The new backup replaces the old one only once it is complete and opens, so dir always holds one
+// of the two.
 //
-// Keys and state are left out on purpose: keys have a safe copy of their own, and a state that was put back would let the
-// log sign a second history. progress, if set, is told of the bytes done and all.
+// Keys and state are left out on purpose: keys have their own safe copy, and a restored state would let the log sign a
+// second history. progress, if set, receives the bytes done and the total.
 func Backup(ctx context.Context, m config.Member, dir string, progress func(done, total uint64), logger *slog.Logger) (*BackedUp, error) {
 	out, err := backup(ctx, m, dir, progress, logger)
 	if err != nil {
@@ -40,7 +40,7 @@ func Backup(ctx context.Context, m config.Member, dir string, progress func(done
 }
 
 func backup(ctx context.Context, m config.Member, dir string, progress func(done, total uint64), logger *slog.Logger) (_ *BackedUp, err error) {
-	// Opening a database for writing makes it where there is none: a backup of nothing would look like one.
+	// Opening a missing database would create it, and the empty backup would look like a real one.
 	if _, serr := os.Stat(filepath.Join(m.Data, "FORMAT")); serr != nil {
 		return nil, fmt.Errorf("%s holds no data: %w", m.Data, serr)
 	}
@@ -93,9 +93,8 @@ type Restored struct {
 	Signed uint64 // of the last signed checkpoint
 }
 
-// Restore puts a backup's data in place of a member's, whose data directory must
-// be absent or empty, and opens them to see that they are whole. A log whose data
-// end before what is signed comes up read-only.
+// Restore copies a backup into the member's data directory, which must be absent or empty, and checks that it opens. If
+// the backup is older than the last signed checkpoint, the log starts read-only.
 func Restore(ctx context.Context, m config.Member, dir string, logger *slog.Logger) (_ *Restored, err error) {
 	state, err := signingkey.OpenState(m.State) // so that no node runs meanwhile
 	if err != nil {

@@ -14,8 +14,8 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// backupDir is a folder of backups: data/ is the backup, trust.json goes with it. While one is made it lies in data.new/;
-// in the instant when it takes the old one's place, that lies in data.old/ and data/ is missing.
+// backupDir is a folder with a backup in data/ and its trust.json. A new backup is written to data.new/. While it
+// replaces the old one, data/ is briefly missing and the old one is data.old/.
 type backupDir struct{ path string }
 
 func (b *backupDir) at(name string) string { return filepath.Join(b.path, name) }
@@ -34,8 +34,7 @@ func (b *backupDir) hasOld() bool {
 	return err == nil
 }
 
-// openBackupDir makes the folder if it is missing, and puts in order what a killed backup left. A folder that holds
-// anything else is refused.
+// openBackupDir creates the folder if needed and cleans up after a killed backup. It refuses a folder with other files.
 func openBackupDir(path string) (*backupDir, error) {
 	b := &backupDir{path}
 	entries, err := os.ReadDir(path)
@@ -60,7 +59,7 @@ func openBackupDir(path string) (*backupDir, error) {
 	return b, errors.Join(os.RemoveAll(b.next()), os.RemoveAll(b.at("data.old")))
 }
 
-// checkSameLog refuses to put the log in source in the place of another one, or of a longer one.
+// checkSameLog refuses to overwrite the backup of another log, or of a longer one.
 func (b *backupDir) checkSameLog(ctx context.Context, source string, logger *slog.Logger) error {
 	if _, err := os.Stat(b.at("data")); errors.Is(err, fs.ErrNotExist) {
 		return nil
@@ -84,8 +83,8 @@ func (b *backupDir) checkSameLog(ctx context.Context, source string, logger *slo
 	})
 }
 
-// copy brings the files of source into data.new/. A file that the earlier backup has, of the same name, size and time, is
-// linked: tables and full entry files never change, and a restored log, whose numbers may come again, has other times.
+// copy copies the files of source into data.new/. It links a file if the earlier backup has one with the same name,
+// size and time. The time matters because a restored log may reuse file numbers.
 func (b *backupDir) copy(ctx context.Context, source string, progress func(done, total uint64)) (copied, kept int64, err error) {
 	folders, files, total, err := contentsOf(source)
 	if err != nil {
@@ -101,7 +100,7 @@ func (b *backupDir) copy(ctx context.Context, source string, progress func(done,
 			return copied, kept, errors.Join(err, os.RemoveAll(b.next()))
 		}
 		linked, err := b.bring(source, f)
-		if err != nil { // such as a full disk: give back what this took
+		if err != nil { // The disk may be full, so free the space again.
 			return copied, kept, errors.Join(fmt.Errorf("copying %s: %w", f.path, err), os.RemoveAll(b.next()))
 		}
 		if linked {
@@ -122,7 +121,7 @@ type file struct {
 	info fs.FileInfo
 }
 
-// contentsOf lists what is in a folder and below it, each folder, "." first, before what it holds. total counts bytes.
+// contentsOf lists the folders and files below dir, parents first, and their total size in bytes.
 func contentsOf(dir string) (folders []string, files []file, total int64, err error) {
 	err = filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
 		if err != nil {
@@ -165,8 +164,7 @@ func (b *backupDir) bring(source string, f file) (linked bool, err error) {
 	return false, os.Chtimes(target, f.info.ModTime(), f.info.ModTime())
 }
 
-// immutable says whether a file of a data directory is written once: a table, or entries; of the last entry file, which
-// grows, size and time tell.
+// immutable reports whether a file is never rewritten. The last entry file grows, but its size and time show that.
 func immutable(path string) bool {
 	return strings.HasSuffix(path, ".sst") || strings.HasSuffix(path, ".bundles")
 }

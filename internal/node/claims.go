@@ -11,8 +11,8 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/cosigning"
 )
 
-// claims are what witnesses and mirrors say of larger heads than they were shown. Some lie: nothing that a publisher waits for may rest
-// on a claim that nobody can show.
+// claims tracks witnesses and mirrors that say they have signed a larger head than they were shown. They may lie, so a
+// claim without a head to back it must never delay a publisher.
 type claims struct {
 	open chan *cosigning.AheadError // to be looked into
 
@@ -20,7 +20,7 @@ type claims struct {
 	doubted map[string]time.Time
 }
 
-// doubtFor is for how long a claim does not count of one who could not show the last one.
+// doubtFor is how long a witness's claims are ignored after it failed to back one.
 const doubtFor = 10 * time.Minute
 
 func newClaims() claims {
@@ -46,9 +46,9 @@ func (c *claims) believed(e *cosigning.AheadError) bool {
 	return time.Since(c.doubted[e.URL]) > doubtFor
 }
 
-// lookInto asks witnesses and mirrors that have cosigned more of a log of this node than they were shown for that head, until ctx ends. One
-// that the node did not sign is an alarm; a mirror that has followed the log by itself shows one of this node's own.
-func (a *alliance) lookInto(ctx context.Context) {
+// checkClaims fetches the heads that others claim to have of this node's logs, until ctx ends. A head that this node did
+// not sign raises an alarm. Usually a mirror has simply fetched a newer head on its own.
+func (a *alliance) checkClaims(ctx context.Context) {
 	for {
 		var e *cosigning.AheadError
 		select {
@@ -75,7 +75,7 @@ func (a *alliance) lookInto(ctx context.Context) {
 // cosignedBy reads the head of a log that a witness or mirror cosigned last.
 func (a *alliance) cosignedBy(ctx context.Context, e *cosigning.AheadError) ([]byte, error) {
 	url := e.URL
-	if node, ok := strings.CutSuffix(url, "/witness"); ok { // a mirror's names the log already
+	if node, ok := strings.CutSuffix(url, "/witness"); ok { // A mirror's URL already names the log.
 		url = client.WitnessURL(node, e.Origin)
 	}
 	r, err := a.places.reader(url)

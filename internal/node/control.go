@@ -18,8 +18,8 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 )
 
-// The control socket of a member lies in its state directory, where only the node's user comes. It takes what the
-// operator's commands ask of a running node: so far, a checkpoint of the database to copy.
+// The control socket is in the member's state directory, which only the node's user can enter. The backup command uses
+// it to get a checkpoint of the database from a running node.
 
 // maxSocketPath is what sun_path takes without its final zero byte.
 const maxSocketPath = 107
@@ -29,7 +29,7 @@ func controlSocket(m config.Member) string { return filepath.Join(m.State, "cont
 // checkpointDir is where a checkpoint lies while it is copied: on the same disk, so that its tables are links.
 func checkpointDir(m config.Member) string { return filepath.Clean(m.Data) + ".checkpoint" }
 
-// openControl opens the control socket. A node whose socket's path is too long runs without, and says so.
+// openControl opens the control socket. If its path is too long, the node logs a warning and runs without it.
 func (n *node) openControl(m *member) (*private, error) {
 	path := controlSocket(m.cfg)
 	if len(path) > maxSocketPath {
@@ -58,7 +58,7 @@ type checkpointed struct {
 	Dir string `json:"dir"`
 }
 
-// serve makes a checkpoint, says where it is, and removes it when the caller goes away, whatever became of it.
+// serve makes a checkpoint, answers with its path, and removes it when the caller disconnects.
 func (c *checkpoints) serve(w http.ResponseWriter, r *http.Request) {
 	if !c.mu.TryLock() {
 		http.Error(w, "another backup of this log is running", http.StatusConflict)
@@ -72,7 +72,7 @@ func (c *checkpoints) serve(w http.ResponseWriter, r *http.Request) {
 	}
 	defer func() {
 		if err := remove(); err != nil {
-			c.logger.Error("removing a checkpoint: what is erased stays on the disk until it is gone", slog.Any("err", err))
+			c.logger.Error("removing a checkpoint: erased bodies stay on the disk until it is removed", slog.Any("err", err))
 		}
 	}()
 	if err := json.NewEncoder(w).Encode(checkpointed{dir}); err != nil {

@@ -13,11 +13,11 @@ import (
 )
 
 const (
-	// retryRound is how long after a round that was not final the next begins.
+	// retryRound is the pause after a round that did not make the head final.
 	retryRound = 2 * time.Second
-	// repeatWarning is how often it is logged that the newest head is not final.
+	// repeatWarning is the interval between warnings that the newest head is not final.
 	repeatWarning = 5 * time.Minute
-	// askAhead bounds how long is asked, after a round, what witnesses hold that they were not shown.
+	// askAhead bounds the request for a larger head that a witness claims to have.
 	askAhead = 5 * time.Second
 )
 
@@ -28,7 +28,7 @@ type rounds struct {
 	said     time.Time    // when the last "not final" warning was logged; zero if the newest head is final
 }
 
-// cosign has each new head of the member's log signed by the witnesses, and writes anchors, until ctx ends.
+// cosign collects the witnesses' signatures for each new head and writes anchors, until ctx ends.
 func (m *member) cosign(ctx context.Context) {
 	interval := time.Duration(m.alliance.cfg.Anchor.Interval)
 	wait := time.NewTimer(0)
@@ -108,7 +108,7 @@ func (m *member) step(ctx context.Context, interval time.Duration) error {
 	return m.anchor(ctx)
 }
 
-// finalize has a head of the member's own log signed, and remembers what proves it.
+// finalize makes a head of the member's log final and stores the proof.
 func (m *member) finalize(ctx context.Context, note []byte) error {
 	v := m.alliance.follower.Root()
 	h, err := m.shown(note)
@@ -129,12 +129,12 @@ func (m *member) finalize(ctx context.Context, note []byte) error {
 	m.final.Store(f)
 	m.version = v.Version
 	if m.cfg.Registry {
-		return m.alliance.take(ctx, storedRegistry{m.ledger}, f.Checkpoint)
+		return m.alliance.followTo(ctx, storedRegistry{m.ledger}, f.Checkpoint)
 	}
 	return nil
 }
 
-// shown is a head of the member's own log as it is shown to witnesses.
+// shown prepares a head of the member's log for the witnesses.
 func (m *member) shown(note []byte) (shownHead, error) {
 	h := shownHead{note: note, prover: tilesProver{m.ledger}, city: m.cfg.City, operator: m.cfg.City}
 	for _, text := range m.ledger.VKeys() {
@@ -152,7 +152,7 @@ func (m *member) shown(note []byte) (shownHead, error) {
 	return h, nil
 }
 
-// turnKeys lets the log's next keys sign once the registry says that they do, the newest head first.
+// turnKeys switches to the log's next keys once the registry names them, and signs the newest head again.
 func (m *member) turnKeys() (turned bool, err error) {
 	want := m.alliance.follower.Root().Terms.Registry.VKeys
 	if !m.cfg.Registry {
@@ -162,7 +162,7 @@ func (m *member) turnKeys() (turned bool, err error) {
 	case slices.Equal(want, m.ledger.VKeys()):
 		return false, nil
 	case !slices.Equal(want, m.ledger.NextVKeys()):
-		return false, fmt.Errorf("by the registry other keys sign this log than this node has: %q", want)
+		return false, fmt.Errorf("the registry names log keys that this node does not have: %q", want)
 	}
 	m.alliance.logger.Info("the log is signed with its new keys", slog.String("log", m.origin))
 	defer m.wake()

@@ -12,8 +12,8 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 )
 
-// peerClient connects to other members. Whatever a name in somebody's entry was resolved to, it knocks at no door of this
-// machine and its own networks, unless the operator allows that (threat T-41). It follows no redirects.
+// peerClient returns the HTTP client for other members. It refuses loopback and private addresses, after name
+// resolution, unless the operator allows them (T-41). It follows no redirects.
 func peerClient(cfg config.Peers) *http.Client {
 	return &http.Client{
 		Transport: &http.Transport{
@@ -25,7 +25,7 @@ func peerClient(cfg config.Peers) *http.Client {
 			IdleConnTimeout:        90 * time.Second,
 			MaxResponseHeaderBytes: 64 << 10,
 			DisableCompression:     true,
-			// Many requests share a connection, and one that leads nowhere any more is else noticed after minutes.
+			// Many requests share a connection. Without pings, a dead one would be noticed only after minutes.
 			HTTP2: &http.HTTP2Config{SendPingTimeout: 10 * time.Second, PingTimeout: 5 * time.Second},
 		},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
@@ -40,7 +40,7 @@ func peerDialer(cfg config.Peers) *net.Dialer {
 	return dialer
 }
 
-// refusePrivate refuses what no other network routes to.
+// refusePrivate is a net.Dialer.Control that allows only public addresses.
 func refusePrivate(_, address string, _ syscall.RawConn) error {
 	ap, err := netip.ParseAddrPort(address)
 	if err != nil {

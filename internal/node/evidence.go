@@ -27,7 +27,7 @@ func (a *alliance) twoRoots(notes ...[]byte) (*evidence.Evidence, error) {
 	return evidence.NewE1(heads[0], heads[1])
 }
 
-// addEvidence verifies a proof, keeps it, and wakes the operator. What was known before is no news.
+// addEvidence verifies and stores a proof, and alerts the operator if it is new.
 func (a *alliance) addEvidence(e *evidence.Evidence) error {
 	f, err := e.Verify(a.follower.Newest().EvidenceKeys())
 	if err != nil {
@@ -54,7 +54,7 @@ func (a *alliance) addEvidence(e *evidence.Evidence) error {
 	return nil
 }
 
-// evidenceAgainst says why no larger head of a log is signed; empty if no proof speaks against a key that it still uses.
+// evidenceAgainst describes a proof against a key that the log still uses, or returns "". Such a log must not grow.
 func (a *alliance) evidenceAgainst(origin string) string {
 	keys := a.follower.Newest().EvidenceKeys()
 	for _, it := range a.evidence.Items() {
@@ -68,10 +68,11 @@ func (a *alliance) evidenceAgainst(origin string) string {
 	return ""
 }
 
-// submitRetry is how long a proof waits that the registry could not take.
+// submitRetry is the pause before a proof is sent to the registry again.
 const submitRetry = time.Minute
 
-// submitEvidence brings the proofs of this node into the registry, until ctx ends. The registry knows which of them change something.
+// submitEvidence sends this node's proofs to the registry until ctx ends. The registry refuses those that change
+// nothing.
 func (a *alliance) submitEvidence(ctx context.Context) {
 	again := time.NewTimer(0)
 	defer again.Stop()
@@ -109,7 +110,7 @@ func (a *alliance) submitProof(ctx context.Context, e *evidence.Evidence) error 
 	return err
 }
 
-// shownEvidence is what is told of a proof.
+// shownEvidence is a proof as /api/v1/evidence lists it.
 type shownEvidence struct {
 	Key      string   `json:"key"`
 	Kind     string   `json:"kind"`
@@ -121,7 +122,7 @@ type shownEvidence struct {
 	Evidence []byte   `json:"evidence"` // the proof itself, base64
 }
 
-// serveEvidence serves all that is known, for people and other nodes, and the open challenges, which prove nothing.
+// serveEvidence lists all stored proofs. It also lists the open challenges, although they prove nothing.
 func (a *alliance) serveEvidence(w http.ResponseWriter, _ *http.Request) {
 	out, challenges := []shownEvidence{}, []mirror.Challenge{}
 	if m := a.local[0].mirror; m != nil {

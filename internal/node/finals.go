@@ -15,10 +15,10 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// Any node of an alliance tells the newest final head of any log, with the authority that proves whose it is: receipts can be renewed
-// where the city's own node is gone.
+// Every node serves the newest final head of every log, with its authority. So receipts can be renewed even if the
+// city's own node is gone.
 
-// finals are the final heads of other members' logs that somebody has asked for.
+// finals caches the final heads of other members' logs.
 type finals struct {
 	mu sync.Mutex // guards of
 	of map[string]*askedFinal
@@ -32,7 +32,7 @@ type askedFinal struct {
 	err   error
 }
 
-// finalAge is for how long an answer is repeated, unless the registry has news.
+// finalAge is how long an answer is cached, unless the registry grows.
 const finalAge = 10 * time.Second
 
 // final is the newest final head of a log.
@@ -96,8 +96,8 @@ func (a *alliance) finalOfOther(ctx context.Context, city, origin, operator stri
 	})
 }
 
-// newestHead is the newest head of a log that a place shows with both signatures, and the tiles that prove it: this node's own copy,
-// then the log's own node, then the witnesses' mirrors.
+// newestHead returns the newest signed head of a log and a source of its tiles. It tries this node's disk, then the
+// log's own node, then the witnesses' mirrors.
 func (a *alliance) newestHead(ctx context.Context, origin string) ([]byte, tile.Source, error) {
 	errs := []error{errNoFinal}
 	note := a.local.note(origin) // Read it first: the log must reach at least as far.

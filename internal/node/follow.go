@@ -14,15 +14,15 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// follow asks for news of root.json and the registry.
-func (a *alliance) follow(ctx context.Context) {
+// pollRegistry polls for new versions of root.json and new registry entries until ctx ends.
+func (a *alliance) pollRegistry(ctx context.Context) {
 	failed := 0 // times in a row
 	for {
 		err := a.update(ctx)
 		if ctx.Err() != nil {
 			return
 		}
-		witnesses := len(a.follower.Root().Witnesses) // each time another one was asked
+		witnesses := len(a.follower.Root().Witnesses) // Warn only after each of them had its turn.
 		if err != nil {
 			if failed++; failed == witnesses {
 				a.logger.Warn("the registry can't be followed", slog.Any("err", err))
@@ -46,14 +46,13 @@ func (a *alliance) follow(ctx context.Context) {
 	}
 }
 
-// beginPoll is how often a node asks that has just started and does not know the registry yet.
+// beginPoll is the polling interval of a node that does not know the registry yet.
 const beginPoll = time.Second
 
-// followTimeout bounds one look at the registry at one place: a slow server costs this long.
+// followTimeout bounds one attempt to catch up with the registry.
 const followTimeout = time.Minute
 
-// update takes the next versions of root.json, and the newest final head of the registry: from this node's own registry, or from
-// the registry's node and one of the witnesses, each time another one. So one that shows old heads delays nobody for long.
+// update fetches new versions of root.json and the registry's newest final head.
 func (a *alliance) update(ctx context.Context) error {
 	select {
 	case a.looking <- struct{}{}:
@@ -64,8 +63,8 @@ func (a *alliance) update(ctx context.Context) error {
 	return a.look(ctx)
 }
 
-// refresh looks for news of the registry where somebody shows an officer's key that it does not have here: it may have been admitted a
-// moment ago. Strangers make a node look once a second, and once in a while for each key.
+// refresh polls the registry when a declaration comes with an unknown key, which may just have been added. Strangers
+// can trigger it at most once a second.
 func (a *alliance) refresh(key declaration.KeyID) {
 	ctx, cancel := context.WithTimeout(context.Background(), refreshTimeout)
 	defer cancel()
@@ -96,7 +95,7 @@ func (a *alliance) look(ctx context.Context) error {
 	}
 	defer func() {
 		if a.follower.Root().Version != version {
-			a.news()
+			a.wakeAll()
 		}
 	}()
 	before := a.roster()
@@ -109,7 +108,7 @@ func (a *alliance) look(ctx context.Context) error {
 	}
 	err := a.askAround(ctx)
 	if a.roster().Size() != before.Size() {
-		a.news() // keys may have changed
+		a.wakeAll() // keys may have changed
 	}
 	if err != nil {
 		a.readSignedRegistry(ctx)
@@ -152,7 +151,7 @@ func (a *alliance) followOwn(ctx context.Context, m *holding) error {
 	if f == nil || m.lost() {
 		return nil
 	}
-	return a.take(ctx, storedRegistry{m.ledger}, f.Note)
+	return a.followTo(ctx, storedRegistry{m.ledger}, f.Note)
 }
 
 // askAround asks other nodes for the registry's newest final head, and follows the newest one. After a start it asks all
@@ -174,7 +173,7 @@ func (a *alliance) askAround(ctx context.Context) error {
 		return client.GetFinal(ctx, web, v.Terms.Registry.Origin)
 	}) {
 		if err == nil {
-			if err = a.take(ctx, a.registrySource(), f.Checkpoint); err != nil {
+			if err = a.followTo(ctx, a.registrySource(), f.Checkpoint); err != nil {
 				a.noteMissed(v, f.Checkpoint)
 			}
 		}
@@ -208,8 +207,9 @@ func (a *alliance) behind() string {
 	return ""
 }
 
-// take follows the registry to a final head. Two histories are told to gossip, which makes evidence of them.
-func (a *alliance) take(ctx context.Context, src registry.Source, note []byte) error {
+// followTo follows the registry to a final head. If it finds a fork, it hands both heads to gossip, which builds the
+// evidence.
+func (a *alliance) followTo(ctx context.Context, src registry.Source, note []byte) error {
 	err := a.follower.Follow(ctx, src, note)
 	var fork *registry.ForkError
 	if errors.As(err, &fork) {

@@ -14,13 +14,14 @@ import (
 )
 
 const (
-	// foreignDir is where, in the state directory, heads of the own log are kept that this node did not sign.
+	// foreignDir, in the state directory, holds heads of the member's log that this node did not sign.
 	foreignDir = "foreign"
 	// maxForeign is how many of them are kept: one is enough to halt.
 	maxForeign = 8
 )
 
-// foreignError is why a node signs no more: a clone of it, a thief of its keys, or a disk that went back.
+// foreignError says that the log's keys signed a head that this node did not: there is a clone or a thief, or the disk
+// was rolled back.
 type foreignError struct{ head checkpoint.Checkpoint }
 
 func (e *foreignError) Error() string {
@@ -28,12 +29,11 @@ func (e *foreignError) Error() string {
 		"signed by the log's key, which this node did not sign. Stop every other copy of this node; the head is in state/%s", e.head.Size, e.head.Root, foreignDir)
 }
 
-// foreignHead is told of each head of the member's own log that others show. One that the log's key signed and that does not
-// belong to the history that this node signed ends signing (T-20). It is kept, so that the
-// node finds it again when it is started; once its history has come here, it halts nothing any more.
+// foreignHead checks a head that another node showed. If the log's key signed it and it is not in this node's history,
+// signing halts (T-20). The head is stored so that the halt survives a restart, until the log contains that head.
 func (m *member) foreignHead(note []byte) {
 	if m.lost() {
-		return // it knows that others hold more, and signs nothing before it has that
+		return // A recovering log expects others to have more, and signs nothing anyway.
 	}
 	head, err := m.ownHead(note)
 	if err != nil || m.signedHere(head) {
@@ -56,8 +56,8 @@ func (m *member) foreignHead(note []byte) {
 		"If you put back an older disk, put back the newer one.\n")
 }
 
-// foreign is why this node signs no more because somebody else signs for its log, nil where nobody is known to. Its witness
-// and mirror sign no more either: who runs a clone of the log runs clones of them.
+// foreign returns an error if somebody else is known to sign for the log. The witness and mirror then stop too, since a
+// clone of the node also has their keys.
 func (m *member) foreign() error {
 	var f *foreignError
 	if errors.As(m.signer.Halted(), &f) {
@@ -66,7 +66,7 @@ func (m *member) foreign() error {
 	return nil
 }
 
-// ownHead reads a head of the own log, signed by one of its keys.
+// ownHead parses a note and verifies it with one of the log's keys.
 func (m *member) ownHead(note []byte) (c checkpoint.Checkpoint, err error) {
 	for _, vkey := range m.signer.VKeys() {
 		var key *checkpoint.Verifier
@@ -81,10 +81,10 @@ func (m *member) ownHead(note []byte) (c checkpoint.Checkpoint, err error) {
 	return c, err
 }
 
-// signedHere reports whether a head belongs to the history that this node signed. What can't be read accuses nobody: the
-// disk's own alarms say that.
+// signedHere reports whether a head is in the history that this node signed. A read error counts as yes, since disk
+// faults raise their own alarm.
 func (m *member) signedHere(c checkpoint.Checkpoint) bool {
-	last, _, ok := m.signer.Last() // is written before anybody is shown what was signed
+	last, _, ok := m.signer.Last() // This is stored before a signature is published.
 	switch {
 	case ok && c.Size == last.Size:
 		return c.Root == last.Root

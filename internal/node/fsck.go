@@ -19,12 +19,9 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 )
 
-// Fsck compares what a member has stored: tiles with each other up to the root,
-// places of entries, the number of keys of the indexes, and the last signed
-// checkpoint. With deep it also reads everything: every entry, body and attachment
-// is hashed, each entry looked up in both indexes, and the live records made again
-// from the log and compared; on all cores. report is told of each damage, one at a
-// time; it goes on after it. The node must not run.
+// Fsck checks a stopped member's tiles, entry positions, index sizes and last signed checkpoint. With deep it also
+// hashes every entry, body and attachment, looks up each entry in both indexes, and rebuilds and compares the live
+// records. It calls report for each problem, never concurrently, and continues.
 func Fsck(ctx context.Context, m config.Member, deep bool, report func(string), progress func(done, total uint64), logger *slog.Logger) (_ logstore.FsckResult, err error) {
 	db, err := pebbledb.Open(m.Data, pebbledb.Options{ReadOnly: true, Logger: logger})
 	if err != nil {

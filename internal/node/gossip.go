@@ -17,7 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// openGossip makes the gossip of this node ready, if its first member has the key.
+// openGossip sets up gossip if the first member has a TLS key.
 func (a *alliance) openGossip() error {
 	m := a.local[0]
 	key, err := signingkey.ReadFile(m.cfg.Keys.TLS, passphrase(m.cfg.Keys))
@@ -73,15 +73,15 @@ func (a *alliance) heard(p gossip.Proof) {
 	}
 }
 
-// seen is told of each head whose log signature the witness or mirror checked, also of one that it refused: where two
-// histories are shown to different nodes, this is how they meet.
+// seen passes a head with a valid log signature to gossip, even if the witness or mirror refused it. That is how two
+// histories meet that were shown to different nodes.
 func (a *alliance) seen(note []byte) {
 	if a.gossip != nil && note != nil {
 		a.gossip.Learn(note)
 	}
 }
 
-// prove answers a question of gossip from the log's own node or its mirrors, whoever gives a proof that holds.
+// prove fetches a consistency proof from the first source that has a valid one.
 func (a *alliance) prove(ctx context.Context, origin string, q gossip.Question) (*proof.Hash, []proof.Hash, error) {
 	var errs []error
 	for _, src := range a.tilesOf(origin) {

@@ -32,15 +32,15 @@ type health struct {
 	trouble error // that was found then
 }
 
-// readyFor is for how long an answer holds: strangers who ask for more make no more work.
+// readyFor is how long a result is cached, so that strangers can't cause more work.
 const readyFor = time.Second
 
 func newHealth(members []*member, addr net.Addr, encrypted bool) *health {
 	h := &health{members: members, client: &http.Client{
 		Timeout: 5 * time.Second,
 		Transport: &http.Transport{
-			// It asks itself by address, where no certificate fits; what it reads
-			// is checked by the log's signatures.
+			// The node calls itself by IP address, which no certificate covers. The log's signatures protect the
+			// answer.
 			TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, //nolint:gosec // see above
 		},
 	}}
@@ -82,7 +82,7 @@ func (h *health) ready(ctx context.Context) error {
 
 func (h *health) look(ctx context.Context) error {
 	for _, m := range h.members {
-		// Why nothing is published explains what can't be read, and not the other way round.
+		// Report this first: it usually explains why reads fail.
 		if why := m.ledger.ReadOnly(); why != "" {
 			return fmt.Errorf("%s: %w", m.origin, &ledger.ReadOnlyError{Reason: why})
 		}

@@ -16,15 +16,15 @@ import (
 	"github.com/cityproof/cityproof/internal/node/telemetry"
 )
 
-// heartbeats is when the logs that a member has, its own and the mirrored ones, showed their last sign of life: the anchors in
-// them, and not what was fetched or cosigned last (T-23).
+// heartbeats records the last anchors of the logs on this node's disk. Only an anchor is a sign of life: an old head
+// can be fetched or cosigned again at any time (T-23).
 type heartbeats struct {
 	mu   sync.Mutex // guards logs
 	logs map[string]audit.Heard
 }
 
-// listen reads the ends of the logs until ctx ends.
-func (a *alliance) listen(ctx context.Context) {
+// watchHeartbeats updates the heartbeats until ctx ends.
+func (a *alliance) watchHeartbeats(ctx context.Context) {
 	tick := time.NewTicker(a.poll)
 	defer tick.Stop()
 	for {
@@ -43,7 +43,7 @@ func (a *alliance) listen(ctx context.Context) {
 	}
 }
 
-// beat looks for a member's last anchor, where its log is here and has grown.
+// beat reads a member's newest anchors if its log has grown.
 func (a *alliance) beat(ctx context.Context, m *roster.Member) error {
 	r, origin := a.roster(), m.Origin()
 	src, err := a.local.log(origin)

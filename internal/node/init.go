@@ -92,7 +92,7 @@ func Init(opts InitOptions) (*Initialised, error) {
 			return nil, err
 		}
 	}
-	// Here and now the state belongs to this machine; a copy of the folder won't.
+	// Creating the state now binds it to this machine, so a copy of the folder can't sign.
 	for _, m := range cfg.Members {
 		state, err := signingkey.MakeState(m.State)
 		if err != nil {
@@ -102,7 +102,7 @@ func Init(opts InitOptions) (*Initialised, error) {
 			return nil, fmt.Errorf("making the node's state: %w", err)
 		}
 	}
-	// Last, so that a folder with a configuration is whole.
+	// Write the configuration last, so that its presence means the folder is complete.
 	if err := os.WriteFile(out.Config, []byte(text), 0o600); err != nil {
 		return nil, fmt.Errorf("writing configuration: %w", err)
 	}

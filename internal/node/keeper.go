@@ -78,8 +78,8 @@ const (
 	parsing = 4
 )
 
-// enterRoot writes the newest version of root.json into the registry, where it is not there yet: the first one is entry 0, and the
-// witnesses of a new one sign no head without it.
+// enterRoot appends the versions of root.json that the registry lacks. Version 1 is entry 0, and the witnesses of a
+// later version sign no head without it.
 func (k *keeper) enterRoot(ctx context.Context) error {
 	if k.lost() {
 		return nil
@@ -129,7 +129,7 @@ func (k *keeper) submit(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	event, err := k.door.Judge(file)
-	if err == nil && event.What == "anchor" { // keys end by the newest anchor: a new one each second would put that off for ever
+	if err == nil && event.What == "anchor" { // A key ends after the newest anchor, so a stream of anchors would postpone that for ever.
 		err = &registry.RefusedError{Err: errors.New("the registry's node writes the anchors itself")}
 	}
 	if err == nil && !k.changes.may(event) {
@@ -156,8 +156,8 @@ func (k *keeper) submit(w http.ResponseWriter, r *http.Request) {
 	_ = json.NewEncoder(w).Encode(client.Submitted{Index: index, What: event.What, Member: event.Member})
 }
 
-// changes counts how often members change their entries. All mirrors keep the registry, and one that grows too fast is not final any
-// more.
+// changes limits how often members change their entries. If the registry outgrew the mirrors' daily limit, it would
+// stop becoming final.
 type changes struct {
 	mu sync.Mutex // guards of
 	of map[string]*rate.Limiter
@@ -166,7 +166,7 @@ type changes struct {
 // changesAtOnce is how often a member may change its entry at once; after that it is once an hour.
 const changesAtOnce = 30
 
-// may reports whether a member may do what a file does, and counts it.
+// may reports whether an event is within its member's limit, and counts it.
 func (c *changes) may(e roster.Event) bool {
 	if e.What != act.Word(act.Change) {
 		return true
@@ -182,7 +182,7 @@ func (c *changes) may(e roster.Event) bool {
 	return c.of[e.Member].Allow()
 }
 
-// takesNoFiles says why this registry takes none. Empty: it takes them.
+// takesNoFiles says why this registry refuses all files, or returns "".
 func (k *keeper) takesNoFiles() string {
 	v := k.alliance.follower.Root()
 	switch {
@@ -194,7 +194,7 @@ func (k *keeper) takesNoFiles() string {
 	return ""
 }
 
-// waitsForEntries reports whether this is the registry by v and goes on from another one, whose entries it does not have yet.
+// waitsForEntries reports whether v moved the registry here and the old entries have not arrived yet.
 func (k *keeper) waitsForEntries(v *root.Root) bool {
 	if k.origin != v.Terms.Registry.Origin || k.origin == v.Terms.Alliance {
 		return false
@@ -207,8 +207,8 @@ func (k *keeper) waitsForEntries(v *root.Root) bool {
 	return start == nil || size < start.Size
 }
 
-// waitForAll is for how many polls a new registry waits for each witness to say where the one before ended. One that has not heard of the
-// new registry yet may still sign the old one.
+// waitForAll is how many polls a moved registry waits for all witnesses to name the old registry's last head. A witness
+// that has not heard of the move may still sign the old one.
 const waitForAll = 30
 
 // findBeginning asks the witnesses for the last head of the registry from which this one goes on. since is when the search began.

@@ -16,15 +16,15 @@ import (
 )
 
 const (
-	// retryEnds is how long after the first try in which a stopped key got no end the next begins. Each next one waits twice as long, up to
-	// maxRetryEnds: the log may be gone, and each try costs an anchor.
+	// retryEnds is the first pause after a failed attempt to end a stopped key. It doubles up to maxRetryEnds, because
+	// the log may be gone and each attempt costs an anchor.
 	retryEnds    = time.Minute
 	maxRetryEnds = time.Hour
 	// endTimeout is how long a member's newest head may take to be read and signed.
 	endTimeout = 30 * time.Second
 )
 
-// endTry is when the end of a stopped key was looked for last, and how long after that it is looked for again.
+// endTry records the last attempt to end a key, and the pause after it.
 type endTry struct {
 	at   time.Time
 	wait time.Duration
@@ -42,7 +42,7 @@ func (k *keeper) endStopped(ctx context.Context) (anchored bool, err error) {
 		return false, nil
 	}
 	v := k.alliance.follower.Root()
-	// After a try that failed there is a new anchor: perhaps not all honest witnesses have signed the last one.
+	// Write a new anchor after a failure: some honest witnesses may not have signed the last one.
 	if slices.ContainsFunc(due, func(of *roster.Member) bool { return k.tried[of.LastAct].wait > 0 || !r.Anchored(of) }) {
 		if err := k.anchorStop(ctx, v); err != nil {
 			return false, err
@@ -70,7 +70,7 @@ func (k *keeper) endStopped(ctx context.Context) (anchored bool, err error) {
 	return anchored, nil
 }
 
-// planEnds sets when endStopped is called again, and forgets the tries for what has its end.
+// planEnds schedules the next call of endStopped, and forgets keys that have ended.
 func (k *keeper) planEnds(r *roster.Roster) {
 	waiting := r.Waiting()
 	maps.DeleteFunc(k.tried, func(stop act.Hash, _ endTry) bool {
@@ -87,7 +87,8 @@ func (k *keeper) planEnds(r *roster.Roster) {
 	}
 }
 
-// anchorStop writes an anchor over what was stopped, signed by all witnesses that answer: one of them may refuse to sign the city's head.
+// anchorStop writes an anchor that covers the stop. It collects all signatures, not just a quorum, because one signer
+// may later refuse the city's head.
 func (k *keeper) anchorStop(ctx context.Context, v *root.Root) error {
 	head := cosigning.Head{Note: k.ledger.Final().Note, Prover: tilesProver{k.ledger}}
 	anchor, err := k.signedBy(ctx, v, witnessesOf(v), len(v.Witnesses), head, v.Log[:])
@@ -129,8 +130,8 @@ func (k *keeper) end(ctx context.Context, v *root.Root, witnesses []cosigning.Wi
 	return err
 }
 
-// signedBy has want of these witnesses sign a head that a log's keys signed, and returns it with the log's first line. A quorum is enough
-// at the end of a round. besides are whose mirrors don't count.
+// signedBy collects want cosignatures for a head, or a quorum if the round times out. The result keeps only the log's
+// first signature. Mirrors of the members in besides don't count.
 func (k *keeper) signedBy(ctx context.Context, v *root.Root, witnesses []cosigning.Witness, want int, head cosigning.Head, keys []checkpoint.VKey, besides ...string) (note []byte, err error) {
 	if head.Note, err = checkpoint.OnlyBy(head.Note, keys...); err != nil {
 		return nil, err

@@ -36,8 +36,7 @@ func listenPrivate(addr string) (net.Listener, error) {
 	if !ok {
 		return net.Listen("tcp", addr)
 	}
-	// A socket that a killed process left behind is in the way; one that answers
-	// is somebody's.
+	// Remove a socket that a killed process left behind, but not one that still answers.
 	if c, err := net.Dial("unix", path); err == nil {
 		_ = c.Close()
 		return nil, fmt.Errorf("listening on %s: another process answers there", path)

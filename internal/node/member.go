@@ -79,9 +79,9 @@ func openMember(ctx context.Context, cfg config.Member, others []*member, whole 
 	return m, m.openMirror(whole.Mirror, logger)
 }
 
-// openLog opens the city's own log. What others hold against it is known by then: nothing is signed that must not be.
+// openLog opens the member's log. It reads the stored foreign heads first, so that a halted log signs nothing.
 func (m *member) openLog(ctx context.Context, whole *config.Config, logger *slog.Logger) (err error) {
-	if err = os.RemoveAll(checkpointDir(m.cfg)); err != nil { // of a process that was killed; it would keep what is erased
+	if err = os.RemoveAll(checkpointDir(m.cfg)); err != nil { // A checkpoint left by a killed process would keep erased bodies on disk.
 		return err
 	}
 	if m.db, err = pebbledb.Open(m.cfg.Data, pebbledb.Options{Logger: logger}); err != nil {
@@ -128,7 +128,7 @@ func (m *member) openSigner() (*signingkey.LogSigner, error) {
 	return signingkey.NewTurningLogSigner(m.origin, ed, pq, nextEd, nextPQ, m.state)
 }
 
-// openTrust reads who may publish, which must be of the log that this node signs. In a registry nobody does.
+// openTrust reads trust.json and checks that it is for this log. A registry has none.
 func (m *member) openTrust() error {
 	if m.cfg.Registry {
 		return nil
@@ -173,7 +173,7 @@ func readLogKeys(keys config.Keys) (ed, pq *signingkey.Key, err error) {
 	return ed, pq, err
 }
 
-// close gives back what is open, in the order in which it depends on each other.
+// close closes everything that is open, users before what they use.
 func (m *member) close() error {
 	var errs []error
 	if m.log != nil {

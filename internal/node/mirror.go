@@ -24,7 +24,7 @@ import (
 )
 
 const (
-	// mirrorAll is how many logs an alliance may have for every member to begin a copy of every log.
+	// mirrorAll is the largest number of logs at which every member still mirrors every log.
 	mirrorAll = 100
 	// followsAtOnce is how many logs are fetched side by side.
 	followsAtOnce = 4
@@ -56,15 +56,15 @@ func (m *member) witnessedNote(origin string) ([]byte, error) {
 	return note, err
 }
 
-// mirrored are the logs that a member mirrors: a witness all of its alliance, others all of a small one. Where there are more, others
-// mirror those that the operator names, and go on with the copies that they have.
+// mirrored selects the logs that a member mirrors. A witness mirrors all. Above mirrorAll logs, other members mirror
+// only those that the operator names or that they already have.
 type mirrored struct{ member *member }
 
 // Origins implements mirror.Logs.
 func (l mirrored) Origins() (out []string) {
 	a := l.member.alliance
 	all := []string{a.registryOrigin()}
-	for _, m := range a.roster().Members() { // former ones, too: what was final does not go with them
+	for _, m := range a.roster().Members() { // This includes former members, whose final entries must stay available.
 		all = append(all, m.Origin())
 	}
 	if a.follower.Root().Witness(l.member.cfg.City) == nil && len(all) > mirrorAll {
@@ -80,7 +80,7 @@ func (l mirrored) Origins() (out []string) {
 	return out
 }
 
-// copied reports whether there is a copy of a log, or whether that can't be told.
+// copied reports whether there is a copy of a log. An error counts as yes.
 func (l mirrored) copied(origin string) bool {
 	log, err := l.member.copies.Find(originHash(origin))
 	return log != nil || err != nil
@@ -108,7 +108,7 @@ func (l mirrored) Mirrored(origin string) (mirror.Log, bool) {
 	return log, true
 }
 
-// wasFinal checks that a head of a log that must not grow is final: a member that came later may copy it, and become the witness of it.
+// wasFinal checks that a head of a frozen log is final. A member that joined later may then copy and witness it.
 func (a *alliance) wasFinal(ctx context.Context, c checkpoint.Checkpoint, log witness.Log) error {
 	v := a.follower.Root()
 	errs := []error{fmt.Errorf("no witness shows that size %d of %s, which must not grow, is final", c.Size, c.Origin)}
@@ -131,7 +131,7 @@ func (a *alliance) wasFinal(ctx context.Context, c checkpoint.Checkpoint, log wi
 	return errors.Join(errs...)
 }
 
-// mirrorLog is what a mirror must know of a member's log.
+// describeForMirror returns what a mirror must know about a member's log.
 func (a *alliance) describeForMirror(m *roster.Member) mirror.Log {
 	log := mirror.Log{Publisher: m.Publisher, AnchoredAt: func(anchor []byte) (int64, error) {
 		beat, err := a.follower.Newest().Heartbeat(m, 0, anchor)
@@ -143,8 +143,8 @@ func (a *alliance) describeForMirror(m *roster.Member) mirror.Log {
 	return log
 }
 
-// ownCopies are the copies of the member's own log that others keep, and what a mirror would know of it. A log that goes on from another
-// one finds its first entries there.
+// ownCopies describes the member's own log with other nodes' mirrors as its sources. For a moved log these include the
+// copies of its predecessors.
 func (m *member) ownCopies() mirror.Log {
 	a := m.alliance
 	log := mirror.Log{Publisher: m.publisher}
@@ -200,8 +200,8 @@ func (m *member) mirrorLogs(ctx context.Context) {
 	}
 }
 
-// passOn shows a log to all witnesses if it was there before them and this one has not signed it yet. Its own node may be off, and when it is
-// back too few of the witnesses may be left that know where it ended.
+// passOn gets a log signed by new witnesses that have not signed it yet. The log's own node may be off, and by the time
+// it returns too few old witnesses may be left to say where it ended.
 func (m *member) passOn(ctx context.Context, origin string) {
 	a := m.alliance
 	v := a.follower.Root()
@@ -217,7 +217,7 @@ func (m *member) passOn(ctx context.Context, origin string) {
 	}
 }
 
-// keepCopies reads again what is mirrored, within the period of the node's own scrub, and mends what is damaged.
+// keepCopies scrubs and mends the copies until ctx ends.
 func (m *member) keepCopies(ctx context.Context, cfg config.Scrub) {
 	var g sync.WaitGroup
 	g.Go(func() { m.mirror.Heal(ctx) })

@@ -15,8 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// Check looks at everything that a start needs and that can be looked at without
-// taking a lock: the configuration (which Load has checked), key files, trust.
+// Check validates the key files, trust files and certificates that a start needs. It takes no locks.
 func Check(cfg *config.Config) error {
 	var errs []error
 	for _, m := range cfg.Members {
@@ -59,7 +58,7 @@ func checkMember(m config.Member) error {
 	return errors.Join(errs...)
 }
 
-// memberVKeys derives the log's vkeys from its key files: of those that sign, and of the next ones where there are some.
+// memberVKeys derives the log's current vkeys from its key files, and the next ones if there are any.
 func memberVKeys(m config.Member) ([][]string, error) {
 	origin, err := m.Origin()
 	if err != nil {
@@ -110,7 +109,7 @@ func Keys(m config.Member) ([]KeyInfo, error) {
 		return nil, err
 	}
 	vkeys := all[0]
-	const ifLost = "Lost: put it back from its safe copy; without one this log can never be signed again; in an alliance the root holders give it new keys (cityproof member change --new) . " +
+	const ifLost = "Lost: put it back from its safe copy; without one this log can never be signed again; in an alliance the root holders give it new keys (cityproof member change --new). " +
 		"Stolen: stop the node and tell everybody who reads this log; a thief can sign a second history, and whoever sees both can prove it. In an alliance replace both at once: cityproof member change --new."
 	keys := []KeyInfo{
 		{m.Keys.LogEd25519, vkeys[0], "signs every checkpoint (Ed25519: any C2SP tool checks it)", ifLost},
@@ -129,7 +128,7 @@ func Keys(m config.Member) ([]KeyInfo, error) {
 	return allianceKeys(m, keys)
 }
 
-// allianceKeys adds the keys with which the node takes part in an alliance; a node of before has none.
+// allianceKeys appends those of the mirror, node and TLS keys that exist.
 func allianceKeys(m config.Member, keys []KeyInfo) ([]KeyInfo, error) {
 	const rotate = "make another (cityproof keygen FILE --plain --role …) and change the city's entry (cityproof member change --new FILE)."
 	for _, k := range []struct{ file, purpose, lost string }{
@@ -212,7 +211,7 @@ func EndPublisher(m config.Member, key ed25519.PublicKey) (to uint64, err error)
 	if m.Root == "" || slices.ContainsFunc(t.Publishers, func(p receipt.Publisher) bool { return bytes.Equal(p.Key, key) }) {
 		return 0, fmt.Errorf("%s lists no such key that may still publish", m.Trust)
 	}
-	// The registry lets it publish, and will hear of it later.
+	// Only the registry lists this key. Record its end here, so that the door refuses it before the registry does.
 	t.Publishers = append(t.Publishers, receipt.Publisher{Key: key, ToSize: &to})
 	return to, writeTrust(m.Trust, t)
 }

@@ -9,8 +9,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// publisher says whose signature counts for the entry at an index: as the registry says, once the city is in it. At the end of the log
-// only keys count that were not stopped.
+// publisher returns the key with this id if it may sign the entry at index. Once the city is a member, the registry
+// decides. A stopped key may sign no new entry.
 func (m *member) publisher(id declaration.KeyID, index uint64) (ed25519.PublicKey, bool) {
 	if m.cfg.Registry {
 		return nil, false
@@ -39,8 +39,8 @@ func (m *member) publisherNow(id declaration.KeyID, index, size uint64) (ed25519
 	return key, ok && slices.ContainsFunc(m.officers(own), func(k ed25519.PublicKey) bool { return k.Equal(key) })
 }
 
-// officers are the keys of the member that count now. After a restart the newest final registry that is known may be older than what
-// this node has checked as a witness: a key that was stopped since does not count again.
+// officers returns the member's current publisher keys. After a restart the known final registry may be older than one
+// that this node checked as a witness, so a key must be valid in both.
 func (m *member) officers(own *roster.Member) []ed25519.PublicKey {
 	keys := own.Officers()
 	if newest := m.alliance.follower.Newest().Member(own.ID()); newest != nil {

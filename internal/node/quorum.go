@@ -24,8 +24,8 @@ type shownHead struct {
 	operator string // who runs it: others' mirrors must hold it
 }
 
-// makeFinal shows a head to the mirrors of other witnesses until enough hold it, then to all witnesses. Of a city's log they sign, after
-// it, the registry's newest head: together the two prove to anybody who has root.json that the city's keys count.
+// makeFinal shows a head to other witnesses' mirrors until enough hold it, and then to all witnesses. For a city's log
+// the witnesses also sign the registry's newest head. Together the two heads prove that the city's keys count.
 func (a *alliance) makeFinal(ctx context.Context, h shownHead) (*client.Final, error) {
 	v := a.follower.Root()
 	head, err := checkpoint.Unverified(h.note)
@@ -55,8 +55,8 @@ func (a *alliance) makeFinal(ctx context.Context, h shownHead) (*client.Final, e
 		return out, err
 	}
 	registry, err := v.Trim(signed[1], v.Log[:]...)
-	if err == nil { // what receipts rest on is what this node tells of the registry
-		err = a.take(ctx, a.registrySource(), registry)
+	if err == nil { // Serve a registry at least as new as the one in the receipts.
+		err = a.followTo(ctx, a.registrySource(), registry)
 	}
 	if err != nil {
 		return nil, err
@@ -103,8 +103,8 @@ func (a *alliance) mirrored(ctx context.Context, v *root.Root, h cosigning.Head,
 // registryTries is how often a head is shown again because the registry has grown meanwhile.
 const registryTries = 3
 
-// signWithRegistry has the witnesses sign a head, and after it the newest final head of the registry; if one of them has a larger one,
-// that. It returns both notes, and the roster at the second.
+// signWithRegistry collects signatures for a head and then for the registry's newest head. If a witness knows a larger
+// registry head, it retries with that. It returns both notes and the roster at the second.
 func (a *alliance) signWithRegistry(ctx context.Context, v *root.Root, shown cosigning.Head) ([][]byte, *roster.Roster, error) {
 	state := a.follower.State()
 	r := state.Roster
@@ -140,8 +140,8 @@ func (a *alliance) signWithRegistry(ctx context.Context, v *root.Root, shown cos
 	}
 }
 
-// newerRegistry is a larger head of the registry that one of the witnesses has signed which said so, once its entries were checked here;
-// nil if there is none.
+// newerRegistry fetches and checks a larger registry head that a witness claimed in a failed round. It returns nil if
+// there is none.
 func (a *alliance) newerRegistry(ctx context.Context, v *root.Root, why error) ([]byte, *roster.Roster) {
 	var short *shortError
 	if !errors.As(why, &short) {
@@ -162,7 +162,7 @@ func (a *alliance) newerRegistry(ctx context.Context, v *root.Root, why error) (
 			if err == nil {
 				note, err = checkpoint.OnlyBy(note, v.Log[:]...)
 			}
-			if err == nil { // what a quorum of mirrors holds is the one history that can be final
+			if err == nil { // Only the history that a quorum of mirrors holds can become final.
 				_, err = a.mirrored(ctx, v, cosigning.Head{Note: note, Prover: registryProver{a}})
 			}
 			if err == nil {
@@ -205,8 +205,8 @@ func (e *shortError) Error() string {
 	return fmt.Sprintf("%d signed, want %d: %v", e.signed, e.want, errors.Join(who...))
 }
 
-// collect shows heads and returns their notes once want have signed them, or at the end of a round if enough have. Whoever knows more of
-// a log of this node than it was shown is asked for that, beside all this: somebody else may sign for it.
+// collect returns the cosigned notes once want witnesses have signed, or at the end of the round if enough have. Claims
+// of larger heads are checked in the background, since they may reveal a clone.
 func (a *alliance) collect(ctx context.Context, witnesses []cosigning.Witness, want, enough int, heads ...cosigning.Head) ([][]byte, error) {
 	r, err := a.collector.Collect(ctx, witnesses, want, heads...)
 	if err != nil {

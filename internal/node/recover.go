@@ -15,12 +15,11 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// lostMark is a file in the state directory of a log of which the state was lost. It is there until the witnesses have said which head
-// was signed last: without it a restart in between would take the log for a new one.
+// lostMark is a file in a state directory that replaces a lost one. It stays until the witnesses have named the last
+// signed head. Without it, a restart would treat the log as new.
 const lostMark = "lost"
 
-// openState opens the member's state directory. One that is missing, of a log in an alliance, is made anew, and then the witnesses
-// are asked before anything is signed.
+// openState opens the member's state directory. In an alliance it creates a missing one and marks it as lost.
 func (m *member) openState() error {
 	state, err := signingkey.OpenState(m.cfg.State)
 	if err != nil {
@@ -48,12 +47,12 @@ func (m *member) openState() error {
 
 func (m *member) lostMark() string { return filepath.Join(m.cfg.State, lostMark) }
 
-// recover brings the member's log back where some of it is lost, and fills one that goes on from another with that one's entries.
+// recover restores lost parts of the member's log, and fills a moved log with its predecessor's entries.
 func (m *member) recover(ctx context.Context) {
 	a := m.alliance
 	tick := time.NewTicker(a.poll)
 	defer tick.Stop()
-	var waits time.Time // since when it looks for where the registry before ended
+	var waits time.Time // when the search for the old registry's end began
 	for {
 		if m.keeper != nil && m.keeper.waitsForEntries(a.follower.Root()) {
 			if waits.IsZero() {
@@ -85,7 +84,7 @@ func (m *member) recover(ctx context.Context) {
 	}
 }
 
-// askedWitnesses are those who say which head of the member's log was signed last.
+// askedWitnesses returns the witnesses to ask for the log's last signed head.
 func (m *member) askedWitnesses() (*recovery.Witnesses, error) {
 	a := m.alliance
 	v := a.follower.Root()
@@ -122,7 +121,7 @@ func (m *member) ownVerifiers() ([]*checkpoint.Verifier, error) {
 	return out, nil
 }
 
-// beginning is the head that the member's log must begin with, because it goes on from another one; nil where it does not.
+// beginning returns the head with which a moved log must begin, or nil.
 func (m *member) beginning() *checkpoint.Checkpoint {
 	if m.cfg.Registry {
 		return m.keeper.start.Load()
@@ -135,7 +134,7 @@ func (m *member) beginning() *checkpoint.Checkpoint {
 	return &checkpoint.Checkpoint{Origin: m.origin, Size: end.Size, Root: end.Root}
 }
 
-// takesNothing says why the log takes no declarations: damage, or the registry's word. Empty: it takes them.
+// takesNothing says why the log refuses all declarations, or returns "".
 func (m *member) takesNothing() string {
 	if why := m.damages.Reason(); why != "" || m.alliance == nil {
 		return why
@@ -174,7 +173,7 @@ func (m *member) waitsForBeginning(moved bool) string {
 	}
 	hash, err := m.log.Root(context.Background(), begin.Size)
 	if err != nil {
-		return fmt.Sprintf("whether it begins as it must can't be told: %v", err)
+		return fmt.Sprintf("its first entries can't be checked: %v", err)
 	}
 	if hash != begin.Root {
 		return fmt.Sprintf("it must begin with the %d entries of the log from which it goes on, and begins with others: no witness will sign it. Make another new log and move there", begin.Size)

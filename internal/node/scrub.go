@@ -20,20 +20,19 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// watchDamage makes the list of what is damaged, before anything that reads is
-// opened.
+// watchDamage creates the damage list. Call it before opening the stores that report to it.
 func (m *member) watchDamage(logger *slog.Logger) {
 	m.damages = scrub.NewDamages(logger.With(slog.String("origin", m.origin)))
 }
 
-// openBodies opens the store of bodies, whose readers tell of damage.
+// openBodies opens the body store and connects it to the damage list.
 func (m *member) openBodies() *bodystore.Store {
 	m.bodies = bodystore.New(m.db)
 	m.bodies.OnDamage(func(d *bodystore.DamagedError) { m.damages.FoundKey(d.Key, d.Error()) })
 	return m.bodies
 }
 
-// foundDamage is told what a reader of the log found.
+// foundDamage lists damage that a reader of the log found.
 func (m *member) foundDamage(d *logstore.DamagedError) {
 	if d.Key == nil {
 		m.damages.Found(d.Error())
@@ -42,8 +41,8 @@ func (m *member) foundDamage(d *logstore.DamagedError) {
 	m.damages.FoundKey(d.Key, d.Error())
 }
 
-// openScrub makes the scrubber ready, unless it is off. What was damaged before the
-// last stop is damaged from here on until the scrubber has looked at it again.
+// openScrub creates the scrubber, unless it is off. Damage known before the last stop stays listed until the scrubber
+// has checked it again.
 func (m *member) openScrub(cfg config.Scrub, logger *slog.Logger) {
 	logger = logger.With(slog.String("origin", m.origin))
 	if cfg.Period == config.Off {
@@ -56,7 +55,7 @@ func (m *member) openScrub(cfg config.Scrub, logger *slog.Logger) {
 	})
 }
 
-// runScrub scrubs, and has mended what is damaged, until ctx ends.
+// runScrub scrubs and mends the log until ctx ends.
 func (m *member) runScrub(ctx context.Context) {
 	if m.scrub == nil {
 		return
@@ -70,7 +69,7 @@ func (m *member) runScrub(ctx context.Context) {
 // askedToMend is how many mirrors are asked for what is damaged here.
 const askedToMend = 8
 
-// mend puts right what is damaged in the member's own log, with what others hold of it.
+// mend repairs a damaged part of the member's log, from other nodes' mirrors if needed.
 func (m *member) mend(ctx context.Context, key []byte) error {
 	errs := []error{m.mendFrom(ctx, key, nobody{})} // a tile can be computed again
 	if errs[0] == nil {
@@ -112,7 +111,7 @@ func (m *member) mendFrom(ctx context.Context, key []byte, src copyOfLog) error 
 	return m.bodies.Mend(key, content)
 }
 
-// ownMirrors are the nearest of those who mirror the member's log.
+// ownMirrors returns up to askedToMend mirrors of the member's log.
 func (m *member) ownMirrors() []*client.LogReader {
 	if m.alliance == nil {
 		return nil
@@ -124,7 +123,7 @@ func (m *member) ownMirrors() []*client.LogReader {
 // nobody is an empty source.
 type nobody struct{}
 
-var errNobody = errors.New("it can't be computed again from what this node has, and is fetched only from mirrors")
+var errNobody = errors.New("this node can't compute it again and needs a mirror's copy")
 
 func (nobody) Bundle(context.Context, uint64, int) ([][]byte, error)         { return nil, errNobody }
 func (nobody) Tile(context.Context, int, uint64, int) ([]proof.Hash, error)  { return nil, errNobody }

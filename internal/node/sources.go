@@ -18,7 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// places are where other nodes serve their files.
+// places caches an HTTP getter for each URL of another node.
 type places struct {
 	transport http.RoundTripper
 
@@ -50,7 +50,8 @@ func (p *places) reader(url string) (*client.LogReader, error) {
 	return client.NewLogReader(w), nil
 }
 
-// placesOf are where a log lies: its own node, then the witnesses' mirrors, beginning with another one for each node and log.
+// placesOf returns the URLs of a log: its own node, then the witnesses' mirrors. Their order varies by node and log to
+// spread the load.
 func (a *alliance) placesOf(origin string) []string {
 	v := a.follower.Root()
 	var urls []string
@@ -83,8 +84,8 @@ func (a *alliance) copiesOf(origins ...string) (out []*client.LogReader) {
 	return out
 }
 
-// tilesOf are where the tiles of a log are: here, at the log's own node, and in the witnesses' mirrors. Of a log that this node keeps the
-// mirrors have what this node has not where another node signs for it.
+// tilesOf returns the sources of a log's tiles, this node's disk first. Mirrors are listed even for a local log: they
+// may hold what a clone signed.
 func (a *alliance) tilesOf(origin string) (out []tile.Source) {
 	if src, err := a.local.log(origin); err == nil {
 		out = append(out, src)
@@ -97,7 +98,8 @@ func (a *alliance) tilesOf(origin string) (out []tile.Source) {
 	return out
 }
 
-// registrySource reads the registry where it lies: this node's own copy first, then its own node and the witnesses' mirrors.
+// registrySource reads the registry from this node's disk, then from the registry's node, then from the witnesses'
+// mirrors.
 func (a *alliance) registrySource() anyOf { return a.registryOf(a.follower.Root()) }
 
 // registryOf reads the registry that a version of root.json names.
@@ -154,7 +156,7 @@ func (p registryProver) ConsistencyProof(ctx context.Context, old, size uint64) 
 // anyOf reads a registry from the first place that has what is asked for.
 type anyOf []registry.Source
 
-// Each are the places by themselves, for whoever finds out that one lies.
+// Each returns the sources one by one, so that the caller can skip one that lies.
 func (a anyOf) Each() (out []registry.Source) {
 	for _, s := range a {
 		out = append(out, anyOf{s})

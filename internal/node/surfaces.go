@@ -201,8 +201,7 @@ func bounded(next http.Handler) http.Handler {
 	})
 }
 
-// callsAtOnce is how many gRPC calls a visitor may have open on one connection. Each holds a message in memory until all of it has come, or
-// was read.
+// callsAtOnce limits the open gRPC calls on one connection. Each can hold a message in memory.
 const callsAtOnce = 8
 
 // readBuffer is what every gRPC connection holds, idle or not. The default of 32 KiB adds up to 128 MiB on a full port.
@@ -231,7 +230,7 @@ func (n *node) counted(next http.Handler) http.Handler {
 	})
 }
 
-// surface is a closed set: the pattern that matched, not what a visitor asked for.
+// surface returns a metric label from a closed set: the matched pattern, never the visitor's path.
 func surface(pattern string) string {
 	if pattern == "" {
 		return "none"

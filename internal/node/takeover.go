@@ -16,7 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// takeover is the member's witness, as one of a new group or of the one before.
+// takeover wraps a local witness for a change of witnesses, in which it may be an old one, a new one or both.
 func (a *alliance) takeover(m *holding) *takeover.Witness {
 	return &takeover.Witness{
 		Witness: m.witness, Member: m.cfg.City, Follower: a.follower, Extends: a.extends,
@@ -33,7 +33,7 @@ func (a *alliance) takeover(m *holding) *takeover.Witness {
 	}
 }
 
-// signedLast answers a new witness, which shows the version of root.json that brought it.
+// signedLast tells a new witness which head this node signed last. version is the root.json that appointed the asker.
 func (a *alliance) signedLast(origin string, version []byte) ([]byte, error) {
 	v, err := root.Parse(version)
 	if err != nil {
@@ -43,7 +43,7 @@ func (a *alliance) signedLast(origin string, version []byte) ([]byte, error) {
 	for _, m := range a.local {
 		if m.witness != nil && old != nil && old.Witness(m.cfg.City) != nil {
 			note, err := a.takeover(m).Last(origin, version)
-			if err == nil { // also after a restart it signs nothing by an older version
+			if err == nil { // Store the version, so that a restart can't bring the old one back.
 				err = a.versions.keep(a.follower.Versions(), a.logger)
 			}
 			return note, err
@@ -52,8 +52,8 @@ func (a *alliance) signedLast(origin string, version []byte) ([]byte, error) {
 	return nil, errors.New("this node was no witness before")
 }
 
-// signedLastAt reads at a witness's node which head of a log it signed last, once it knows a version of root.json: it signs nothing more
-// by the one before.
+// signedLastAt fetches the last head that a witness signed. It first checks that the witness knows version, and so has
+// stopped signing under the one before.
 func (a *alliance) signedLastAt(ctx context.Context, member, origin string, version []byte) ([]byte, error) {
 	v, err := root.Parse(version)
 	if err != nil {
@@ -98,8 +98,8 @@ func (a *alliance) copiesUpTo(ctx context.Context, head checkpoint.Checkpoint) i
 	return int(n.Load())
 }
 
-// extends checks that a head begins with a smaller one, by proofs from wherever the log lies. All entries of a registry must keep the rules,
-// too: no honest witness has signed others.
+// extends checks that large begins with small. For a registry it also checks every entry, since no honest witness signs
+// an invalid one.
 func (a *alliance) extends(ctx context.Context, small, large checkpoint.Checkpoint) error {
 	for _, v := range slices.Backward(a.follower.Versions()) {
 		if v.Terms.Registry.Origin != large.Origin {

@@ -12,12 +12,11 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// trustFile is who may publish, until a registry says so. It is read again when
-// the operator asks for it (SIGHUP).
+// trustFile lists who may publish until the city is in a registry. SIGHUP reloads it.
 type trustFile struct {
 	path   string
 	origin string
-	vkeys  [][]string // that sign the log, or will: the file names one of these
+	vkeys  [][]string // the log's current and next keys; the file must name one set
 	now    atomic.Pointer[receipt.Trust]
 }
 

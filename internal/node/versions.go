@@ -63,7 +63,7 @@ func (v *versions) open(cfg config.Member) (*registry.Follower, error) {
 	}
 }
 
-// openOlder reads the versions before the configured one. That is kept, too: the operator may put a newer one into its place.
+// openOlder stores the configured version, which the operator may later replace, and reads the versions before it.
 func (v *versions) openOlder(f *registry.Follower, first *root.Root) error {
 	b, err := first.Format()
 	if err == nil {
@@ -74,14 +74,14 @@ func (v *versions) openOlder(f *registry.Follower, first *root.Root) error {
 	}
 	for n := first.Version - 1; n > 0 && err == nil; n-- {
 		older, err := readRoot(v.file(n))
-		if err != nil || f.Precede(older) != nil { // none is here, or a draft that was given up: it is asked for
+		if err != nil || f.Precede(older) != nil { // It is missing or an abandoned draft; findOlder will fetch it.
 			return nil
 		}
 	}
 	return err
 }
 
-// findOlder asks witnesses, of today and of then, for the versions before the oldest one that is known.
+// findOlder asks current and former witnesses for the versions before the oldest known one.
 func (a *alliance) findOlder(ctx context.Context) {
 	for first := a.follower.Versions()[0]; first.Version > 1; first = a.follower.Versions()[0] {
 		if !a.askOlder(ctx, first) {
@@ -147,7 +147,7 @@ func (v *versions) keep(all []*root.Root, logger *slog.Logger) error {
 	return nil
 }
 
-// replaceFile writes a file that is there whole or not at all, also after a power loss.
+// replaceFile writes a file atomically and durably.
 func replaceFile(path string, b []byte, mode fs.FileMode) error {
 	f, err := os.OpenFile(path+".new", os.O_WRONLY|os.O_CREATE|os.O_TRUNC, mode)
 	if err != nil {
@@ -160,8 +160,8 @@ func replaceFile(path string, b []byte, mode fs.FileMode) error {
 	return errors.Join(os.Rename(path+".new", path), syncFolder(filepath.Dir(path)))
 }
 
-// findVersions takes the next versions: from files that the operator put beside root.json (root.2.json, root.3.json), and from the
-// witnesses. While it is not known whether there is a newer one, it asks all of them; later one at a time.
+// findVersions adopts newer versions from files beside root.json (root.2.json, root.3.json) and from the witnesses. It
+// asks all witnesses until a quorum confirms the newest version, and one at a time after that.
 func (a *alliance) findVersions(ctx context.Context) error {
 	a.findOlder(ctx)
 	for {
@@ -215,9 +215,9 @@ func (a *alliance) askVersion(ctx context.Context, newest *root.Root, ask []root
 }
 
 // errUnconfirmed is why a witness signs nothing yet.
-var errUnconfirmed = errors.New("whether there is a newer root.json is not known yet: a quorum of its witnesses must answer first")
+var errUnconfirmed = errors.New("this node does not know yet whether there is a newer root.json: a quorum of its witnesses must answer first")
 
-// current says why this node may not sign as a witness: there may be a newer root.json that names others.
+// current returns an error while there may be a newer root.json. The witness must not sign until then.
 func (a *alliance) current() error {
 	if a.versions.confirmed.Load() != a.follower.Root().Version {
 		return errUnconfirmed

@@ -55,19 +55,19 @@ func (l witnessed) Log(origin string) (witness.Log, bool) {
 	return log, ok
 }
 
-// known is what the newest registry, final or not, and the proofs that this node has say of a log.
+// known describes a log by the newest registry, final or not, and by this node's evidence.
 func (a *alliance) known(origin string) (log witness.Log, ok bool) {
 	log, ok = takeover.Known(a.follower, origin)
-	// The registry is not frozen: a quorum of mirrors holds what is signed of it, so that only one history can go on. If some witnesses had
-	// signed a head that others must not sign any more, no city would get a receipt.
+	// Evidence never freezes the registry. A quorum of mirrors already allows only one history, and witnesses frozen at
+	// different heads could give no city a receipt.
 	if log.Frozen == "" && origin != a.registryOrigin() {
 		log.Frozen = a.evidenceAgainst(origin)
 	}
 	return log, ok
 }
 
-// hold looks at a larger head before the member's witness signs it: enough mirrors must hold it, and all entries of a registry must keep
-// the rules.
+// hold checks a larger head before the witness signs it: enough mirrors must hold it, and a registry's entries must be
+// valid.
 func (m *member) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte) error {
 	a := m.alliance
 	if a == nil {
@@ -81,7 +81,7 @@ func (m *member) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 		err := a.follower.Check(ctx, a.registrySource(), note)
 		var invalid *registry.InvalidError
 		if errors.As(err, &invalid) {
-			a.logger.Error("ALARM: the registry's node has entered what breaks a rule; this witness does not sign it", slog.Any("err", err))
+			a.logger.Error("ALARM: the registry's node has appended an entry that breaks a rule; this witness does not sign it", slog.Any("err", err))
 			return forbidden(err)
 		}
 		return err
@@ -110,7 +110,7 @@ func registryKeys(v *root.Root) []*checkpoint.Verifier {
 	return keys
 }
 
-// cosigner reads a member's key of the role witness or mirror, which is named after the log beside it.
+// cosigner reads the member's witness or mirror key, and names it after the log's host.
 func cosigner(m config.Member, role signingkey.Role, file string) (*checkpoint.Signer, error) {
 	key, err := signingkey.ReadFile(file, passphrase(m.Keys))
 	if err != nil {
@@ -148,7 +148,7 @@ func (m *member) openWitness(cfg config.Witness, logger *slog.Logger) error {
 		return err
 	}
 	if errors.Is(m.signer.Foreign(), signingkey.ErrUnmade) {
-		logger.Error("this node witnesses nobody: what its witness has signed is not known here either")
+		logger.Error("this node witnesses nobody: the heads that its witness signed are unknown too")
 		return nil
 	}
 	m.peers, err = peerstore.Open(m.cfg.State, vkeys, peerstore.Options{Logger: logger, Lost: m.stateLost})
@@ -206,7 +206,8 @@ func (m *member) ready() error {
 			others = append(others, w.Member)
 		}
 	}
-	// Only clocks of witnesses count, and only if most of them are honest: else members whom nobody knows could stop all witnesses.
+	// Compare only with witnesses, and only with enough for an honest majority. Otherwise ordinary members could stop
+	// all witnesses with a wrong time.
 	corrupt := len(v.Witnesses) - v.Terms.Quorum
 	if off, n := m.alliance.gossip.ClockOffset(others...); n > 2*corrupt && off.Abs() > maxClockOffset {
 		return fmt.Errorf("this node's clock is %v from the median of %d witnesses", off.Abs().Round(time.Second), n)
@@ -220,7 +221,7 @@ func (m *member) seen(note []byte) {
 	}
 }
 
-// conflict is told of two notes of one size with two roots, both signed by a log.
+// conflict builds evidence from two signed notes with the same size and different roots.
 func (m *member) conflict(one, other []byte) {
 	a := m.alliance
 	if a == nil {

@@ -14,13 +14,13 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// Chunk is what follows on what is stored.
+// Chunk is a run of entries to append to a copy.
 type Chunk struct {
 	First   uint64 // index of the first entry
 	Entries [][]byte
 	// Files are the bodies and other files that the entries commit to.
 	Files [][]byte
-	// Absent are those that were not to be had.
+	// Absent are the files that no source had.
 	Absent []Absent
 	// Erased are the bodies that valid notices among the entries speak of.
 	Erased []Erasure
@@ -28,9 +28,9 @@ type Chunk struct {
 	Anchors []Anchor
 	// Uses are the attachments that the entries' bodies name; only those of revision 1 that name none may be left out.
 	Uses []Use
-	// Lacking are the attachments among them that were not to be had.
+	// Lacking are the attachments that no source had.
 	Lacking [][sha256.Size]byte
-	// Day is that on which it was fetched, counted from 1970: Grown adds up by days.
+	// Day is the day of fetching, counted from 1970, for Grown.
 	Day uint64
 }
 
@@ -40,7 +40,7 @@ type Absent struct {
 	Sum   [sha256.Size]byte
 }
 
-// RootWith returns the root that the log would have after more leaves behind a size, which must be that of now: else ErrMoved.
+// RootWith returns the root after appending leaves. It returns ErrMoved if size is not the current size.
 func (l *Log) RootWith(size uint64, leaves []proof.Hash) (proof.Hash, error) {
 	l.mu.RLock()
 	edge := l.edge.Clone()
@@ -89,8 +89,8 @@ func (l *Log) Append(c *Chunk) error {
 	return nil
 }
 
-// stageEntries writes entries and the tiles that they fill. The edge grows by them; partial are the entries behind the last
-// full bundle, and then those of now.
+// stageEntries writes entries and the tiles that they fill, and extends edge. It takes the unfinished bundle and
+// returns the new one.
 func (l *Log) stageEntries(b *pebble.Batch, entries [][]byte, leaves []proof.Hash, edge *tile.Edge, partial []byte) ([]byte, error) {
 	for i, e := range entries {
 		var err error
@@ -136,8 +136,8 @@ func (l *Log) stageFiles(b *pebble.Batch, c *Chunk) error {
 // EntryOverhead is about how many bytes an entry takes on the disk beside its own: a hash in a tile, mostly.
 const EntryOverhead = 40
 
-// grow counts to a day what the batch holds so far, keys included, and entries that follow. These are not counted as they are written:
-// the last ones are written again with each chunk until their bundle is full. l.day is held until the batch is committed.
+// grow adds the batch's size and the entries' size to the day's growth. Entries are counted separately, because an
+// unfinished bundle is rewritten with each chunk. The caller holds l.day until the commit.
 func (l *Log) grow(b *pebble.Batch, day uint64, entries [][]byte) error {
 	n, err := l.Grown(day)
 	if err != nil {
@@ -191,8 +191,7 @@ func (l *Log) Owed(size uint64) (o Owed, err error) {
 	return o, errors.Join(append(errs, err, lerr)...)
 }
 
-// DiskUsed is about how many bytes this copy takes on the disk, and how many all take; without the last few MiB that were written, and
-// without what is there for the time of a compaction.
+// DiskUsed estimates the disk space of this copy and of all copies. It leaves out memtables and running compactions.
 func (l *Log) DiskUsed() (own, all uint64) {
 	_ = l.db.use(func(db *pebbledb.DB) error {
 		own, all = db.Estimate(l.prefix, behind(l.prefix)), db.Estimate([]byte{pebbledb.PrefixMirror}, []byte{pebbledb.PrefixMirror + 1})

@@ -11,12 +11,11 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 )
 
-// ErrRetired is wrapped by the errors of a Log that was read from a database that is damaged and gone: Store.Log and
-// Store.Find return the new copy.
+// ErrRetired means that a Log belongs to a database that was replaced. Store.Log and Store.Find return the new copy.
 var ErrRetired = errors.New("the mirror's database was damaged and is made anew")
 
-// database is one opening of the store's files. A Log belongs to the one that it was read from: what it knows of the end of
-// its copy is true of that one alone. Nothing else touches the database, which must not be used once it is closed.
+// database guards one opening of the store against use after Close. A Log stays bound to its database, because its
+// cached right edge is valid only there.
 type database struct {
 	pebble *pebbledb.DB
 
@@ -55,7 +54,7 @@ func (d *database) checkLayout() error {
 	})
 }
 
-// use lets f use the database. Uses may be nested; when it is retired meanwhile, those within fail.
+// use calls f with the database. Calls may be nested, but an inner one fails if the database was retired meanwhile.
 func (d *database) use(f func(db *pebbledb.DB) error) error {
 	d.mu.Lock()
 	if d.retired {

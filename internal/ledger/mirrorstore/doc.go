@@ -2,8 +2,7 @@
 // bodies of all of them in one database, so that thirty logs cost the memory of one.
 // FORMAT.md shows the keys.
 //
-// It stores what it is given, whole chunks at a time, and computes the tree itself.
-// That a chunk belongs to a log which somebody signed, the caller has proven. What it
-// reads it compares with that tree: bytes that rot are a *DamagedError, never an
-// answer, and are replaced only by those that belong there (incident 2).
+// It stores whole chunks and computes the tree itself. The caller must have proven that a chunk belongs to a signed
+// head. Every read is checked against the tree: damaged bytes give a *DamagedError, and only the right bytes can
+// replace them (incident 2).
 package mirrorstore

@@ -11,8 +11,8 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// The right edge of a log is what all else is compared with: it was proven into a head that the log signed. So its record
-// carries a hash of itself, and the log begins anew rather than to trust one that is damaged.
+// Everything else is checked against the right edge, so its record carries its own hash. If that is damaged, the copy
+// starts over.
 
 // formatHead makes the value of the head's key.
 func formatHead(e *tile.Edge) []byte {
@@ -49,8 +49,8 @@ func parseHead(b []byte) (size uint64, root proof.Hash, partial [][]proof.Hash, 
 	return size, root, partial, nil
 }
 
-// load reads the right edge. Where the unfinished bundle is damaged, the log ends with the last full one, and where the
-// edge is, it is empty: what is behind is fetched again.
+// load reads the right edge. If the unfinished bundle is damaged, the copy ends at the last full one. If the edge is
+// damaged, the copy is empty. The rest is fetched again.
 func (l *Log) load() error {
 	if err := l.each(kindErased, nil, func(_, _ []byte) bool { l.erasures.Store(true); return false }); err != nil {
 		return err

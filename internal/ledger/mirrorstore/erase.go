@@ -37,7 +37,7 @@ func (e *Erasure) pending(at uint64) []byte {
 	return append(v, 0)
 }
 
-// stageErasures notes what notices say, and what time it is by the log.
+// stageErasures records the chunk's erasure notices and advances the log's time.
 func (l *Log) stageErasures(b *pebble.Batch, c *Chunk) error {
 	fresh := map[[sha256.Size]byte]Erasure{}
 	for _, e := range c.Erased {
@@ -132,9 +132,8 @@ func (l *Log) Due(keep uint64) (out []Erasure, err error) {
 	return out, err
 }
 
-// Erase deletes bodies, and of the attachments that each names those that no live record names any more. When it returns
-// without error, no file of the database holds their bytes. After an error or a crash they are deleted, and a later call,
-// also one without erasures, takes them off the disk.
+// Erase deletes bodies, and their attachments unless a live record still names them. On success no database file holds
+// their bytes. After an error or a crash, any later call finishes the job.
 func (l *Log) Erase(ctx context.Context, erasures []Erasure, attachments func(body []byte) [][sha256.Size]byte) error {
 	if !l.erasures.Load() {
 		return nil
@@ -225,7 +224,7 @@ func (l *Log) purge(ctx context.Context) error {
 	})
 }
 
-// FindLeaves looks in all that is stored for leaves by their hashes, and returns the index of the first with each.
+// FindLeaves scans the copy for leaf hashes, and returns the first index of each.
 func (l *Log) FindLeaves(wanted map[[sha256.Size]byte]bool) (map[[sha256.Size]byte]uint64, error) {
 	found := map[[sha256.Size]byte]uint64{}
 	size, _ := l.Head()

@@ -77,7 +77,7 @@ func (l *Log) ErasedBy(sum [sha256.Size]byte) (notice uint64, ok bool, err error
 	return binary.BigEndian.Uint64(v), true, nil
 }
 
-// IsAbsent reports whether a file is noted as one that was not to be had.
+// IsAbsent reports whether a file is recorded as missing.
 func (l *Log) IsAbsent(a Absent) (bool, error) {
 	_, ok, err := l.get(l.absentKey(a))
 	return ok, err
@@ -103,5 +103,5 @@ func (l *Log) Challenge() ([]byte, error) {
 	return b, err
 }
 
-// SetChallenge keeps, durably, what the log owes an answer to; nothing for nil.
+// SetChallenge durably stores the log's open challenge. nil clears it.
 func (l *Log) SetChallenge(b []byte) error { return l.set(l.key(kindChallenge), b) }

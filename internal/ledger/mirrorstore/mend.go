@@ -55,7 +55,7 @@ func (p Part) String() string {
 	return fmt.Sprintf("%v %x", p.Kind, p.Sum)
 }
 
-// DamagedError says that what is stored is not what was stored.
+// DamagedError says that stored bytes have changed.
 type DamagedError struct {
 	Part   Part
 	Detail string
@@ -66,8 +66,8 @@ func (e *DamagedError) Error() string {
 	return fmt.Sprintf("the mirrored %v is damaged: %s", e.Part, e.Detail)
 }
 
-// Check reads a part and compares it as those do who serve it. It returns the bytes read, and a *DamagedError also for a
-// part that is not there, unless it was erased.
+// Check verifies a part and returns the number of bytes read. A missing part gives a *DamagedError too, unless it was
+// erased.
 func (l *Log) Check(p Part) (n int, err error) {
 	switch p.Kind {
 	case Bundle:

@@ -8,8 +8,8 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// What is read is compared with the tree: entries with their leaf hashes, a tile with its hash in the tile above, that one
-// likewise, up to the right edge in memory.
+// Every read is checked against the tree: entries against their leaf hashes, and each tile against the one above, up to
+// the right edge in memory.
 
 // Tile implements tile.Source, of what is stored. A tile that is not part of the tree is a *DamagedError.
 func (l *Log) Tile(_ context.Context, level int, index uint64, width int) ([]proof.Hash, error) {

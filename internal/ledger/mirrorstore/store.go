@@ -57,12 +57,11 @@ func (s *Store) database() *database {
 	return s.db
 }
 
-// Halted is closed when the database of now halts: for good, unless Renew mends it.
+// Halted is closed when the current database halts.
 func (s *Store) Halted() <-chan struct{} { return s.database().pebble.Halted() }
 
-// Renew makes the database anew, empty, if a damaged file has halted it: these are copies, and others have them. It reports
-// whether it did. Logs that were read before have errors that wrap ErrRetired from then on. After an error the store has
-// nothing, and Renew may be called again.
+// Renew replaces the database with an empty one if a damaged file has halted it, and reports whether it did. Logs
+// obtained earlier then return ErrRetired. After an error Renew may be called again.
 func (s *Store) Renew() (renewed bool, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -101,8 +100,8 @@ func (s *Store) Log(origin [sha256.Size]byte) (*Log, error) {
 	return l, nil
 }
 
-// Find returns the copy of a log of which something is stored; nil if nothing is. Visitors name hashes at will: nothing is
-// kept in memory for those of no log.
+// Find returns the copy of a log, or nil if nothing is stored. Unlike Log, it allocates nothing for an unknown hash, so
+// visitors may choose the hash.
 func (s *Store) Find(origin [sha256.Size]byte) (*Log, error) {
 	s.mu.Lock()
 	known, db := s.logs[origin], s.db
@@ -111,7 +110,7 @@ func (s *Store) Find(origin [sha256.Size]byte) (*Log, error) {
 		return known, nil
 	}
 	prefix := append([]byte{pebbledb.PrefixMirror}, origin[:]...)
-	for _, kind := range []byte{kindHead, kindChallenge} { // of a log that hands out nothing there is only the latter
+	for _, kind := range []byte{kindHead, kindChallenge} { // A log that withholds everything has only a challenge.
 		if _, ok, err := db.get(append(prefix, kind)); err != nil {
 			return nil, err
 		} else if ok {
@@ -178,8 +177,8 @@ func (l *Log) set(key, value []byte) error {
 	return l.db.write(func(b *pebble.Batch) error { return b.Set(key, value, nil) })
 }
 
-// each calls f with the rest of each key of a kind that begins with some bytes, and its value, in order. Both are f's. f
-// returns false to end it.
+// each calls f in order for the keys of a kind that start with begin, until f returns false. f gets copies of the rest
+// of the key and of the value.
 func (l *Log) each(kind byte, begin []byte, f func(rest, value []byte) bool) error {
 	prefix := l.key(kind, begin...)
 	return l.db.use(func(db *pebbledb.DB) (err error) {

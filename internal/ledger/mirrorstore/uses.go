@@ -156,8 +156,7 @@ func (l *Log) used(sum [sha256.Size]byte) (index uint64, ok bool, err error) {
 	return 0, false, err
 }
 
-// Lacking returns the attachments, at most limit, that live records name and that were not to be had. Those that no live
-// record names any more are forgotten.
+// Lacking returns at most limit missing attachments that live records name. It forgets those that are no longer named.
 func (l *Log) Lacking(limit int) (out []Absent, err error) {
 	var all [][sha256.Size]byte
 	if err := l.each(kindLacking, nil, func(rest, _ []byte) bool {
@@ -184,7 +183,7 @@ func (l *Log) Lacking(limit int) (out []Absent, err error) {
 	return out, nil
 }
 
-// IsLacking reports whether an attachment is noted as one that was not to be had.
+// IsLacking reports whether an attachment is recorded as missing.
 func (l *Log) IsLacking(sum [sha256.Size]byte) (bool, error) {
 	_, ok, err := l.get(l.key(kindLacking, sum[:]...))
 	return ok, err

@@ -7,13 +7,12 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// compactions lets Pebble run as many compactions at once as it wants to, until the database halts. Pebble tries what failed
-// again at once, and for ever: after a halt, when nothing can be written, that would keep a core busy. Its own scheduler, which
-// this one stands for, can't be told to stop.
+// compactions replaces Pebble's scheduler with one that stops when the database halts. Pebble retries a failed
+// compaction at once and for ever, which would keep a core busy.
 type compactions struct {
 	halted <-chan struct{}
 	db     pebble.DBForCompaction
-	news   chan struct{} // a word that more may be allowed, or fewer run
+	news   chan struct{} // signals that another compaction may be able to start
 	quit   chan struct{}
 	ended  chan struct{}
 
@@ -23,7 +22,7 @@ type compactions struct {
 
 var _ pebble.CompactionScheduler = (*compactions)(nil)
 
-// sample is how often it is asked how many may run: not every change is told.
+// sample is the interval for polling the allowed concurrency, since Pebble does not report every change.
 const sample = 100 * time.Millisecond
 
 func newCompactions(halted <-chan struct{}) *compactions {
@@ -48,11 +47,11 @@ func (c *compactions) UpdateGetAllowedWithoutPermission() { c.look() }
 func (c *compactions) look() {
 	select {
 	case c.news <- struct{}{}:
-	default: // a word is waiting already
+	default: // a wake-up is already pending
 	}
 }
 
-// TrySchedule implements pebble.CompactionScheduler. Who is refused waits for grant.
+// TrySchedule implements pebble.CompactionScheduler. A refused compaction waits for grant.
 func (c *compactions) TrySchedule() (bool, pebble.CompactionGrantHandle) {
 	return c.begin(), granted{c}
 }
@@ -79,7 +78,7 @@ func (c *compactions) end() {
 	c.look()
 }
 
-// grant lets what waits run as soon as it may.
+// grant starts waiting compactions as soon as they are allowed.
 func (c *compactions) grant() {
 	defer close(c.ended)
 	tick := time.NewTicker(sample)
@@ -98,7 +97,7 @@ func (c *compactions) grant() {
 			if waiting, _ := c.db.GetWaitingCompaction(); !waiting || !c.begin() {
 				break
 			}
-			if !c.db.Schedule(granted{c}) { // it waits no more; who was refused meanwhile does
+			if !c.db.Schedule(granted{c}) { // It no longer waits, but another may have been refused meanwhile.
 				c.end()
 				break
 			}
@@ -106,7 +105,7 @@ func (c *compactions) grant() {
 	}
 }
 
-// granted is leave to run one compaction.
+// granted is the permission to run one compaction.
 type granted struct{ c *compactions }
 
 // Started, MeasureCPU, CumulativeStats and Done implement pebble.CompactionGrantHandle.

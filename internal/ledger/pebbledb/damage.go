@@ -10,13 +10,13 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// errDamagedFile is in the cause of a halt for a file of the database that does not hold what was written to it.
+// errDamagedFile marks a halt that a corrupt file caused.
 var errDamagedFile = errors.New("a file of the database is damaged")
 
-// Damaged reports whether the database has halted for a damaged file. One of copies is thrown away when it is opened next.
+// Damaged reports whether a damaged file has halted the database. With Options.Copies, the next Open discards it.
 func (d *DB) Damaged() bool { return errors.Is(d.fence.err(), errDamagedFile) }
 
-// damagedName is a file that says so of a database of copies (Options.Copies), for the next Open.
+// damagedName is the marker file that tells the next Open to discard a database of copies.
 const damagedName = "DAMAGED"
 
 // wayOut is what helps against a damaged file.
@@ -37,8 +37,8 @@ func markDamaged(fsys vfs.FS, dir string) error {
 	return errors.Join(err, f.Sync(), f.Close())
 }
 
-// dropDamaged throws a database away of which an earlier run said that it is damaged. It can be cut off at any point: the mark
-// goes last.
+// dropDamaged discards a database that an earlier run marked as damaged. It removes the mark last, so it is safe to
+// interrupt.
 func dropDamaged(fsys vfs.FS, dir string, log *slog.Logger) error {
 	mark := fsys.PathJoin(dir, damagedName)
 	if _, err := fsys.Stat(mark); errors.Is(err, fs.ErrNotExist) {

@@ -78,12 +78,10 @@ type Options struct {
 	// ReadOnly opens an existing database without changing a byte of it, also on a read-only medium.
 	ReadOnly bool
 
-	// MustExist refuses a directory in which there is no database yet, with an error that wraps ErrNoDatabase, for a caller
-	// to whom an empty one would be a lost one.
+	// MustExist makes Open fail with ErrNoDatabase instead of creating a database.
 	MustExist bool
 
-	// Copies says that all of it can be had again elsewhere: a database in which a file turned out to be damaged is thrown away
-	// when it is opened next, and an empty one takes its place. Default: it is opened as it is, or refused.
+	// Copies says that the data can be fetched again, so Open replaces a damaged database with an empty one.
 	Copies bool
 
 	// MemTableSize is how many bytes are kept in memory before they go to a table; default 16 MiB. Tests make it small, so
@@ -355,8 +353,8 @@ func (d *DB) Commit(b *pebble.Batch) error {
 	return d.SyncWait(b)
 }
 
-// Apply begins a commit that SyncWait, which must be called before b is closed, ends: in between b can be read, and later
-// batches can be applied. Batches become durable in the order in which they were applied. The errors are those of Commit.
+// Apply starts a commit. The caller must call SyncWait before closing b. In between, b's writes are visible and later
+// batches can be applied. Batches become durable in order. Errors are those of Commit.
 //
 // It first waits while flushes or compactions are behind. Pebble would do so too, but nothing could end that wait after a
 // failure, so its own limits are set out of reach.

@@ -4,7 +4,7 @@
 //	LOCK      locked while a process has the directory open
 //	pebble/   a Pebble v2 database; FORMAT.md lists every key prefix
 //
-// It adds to Pebble what a log needs that must never answer before its data is on disk:
+// It adds what a log needs so that it never answers before its data is on disk:
 //
 //   - Commit returns only after the batch is synced, and never says yes after any write has failed (I1).
 //   - The first failed write, sync or background job halts the database for the rest of the process: nothing more

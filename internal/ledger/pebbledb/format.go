@@ -108,7 +108,7 @@ func makeDir(fsys vfs.FS, dir string) error {
 		return err
 	}
 	for _, d := range parents {
-		// Where one may not look one cannot have made a directory either.
+		// If this process can't open the parent, it did not create a directory there.
 		if err := syncDir(fsys, d); err != nil && !errors.Is(err, fs.ErrPermission) {
 			return err
 		}

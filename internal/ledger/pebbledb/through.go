@@ -7,9 +7,8 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// ReadThrough reads the keys and values of a span for the sake of their checksums, at most about so many at a time that
-// nobody has to wait for its iterator. It returns where to go on, nil at the end of the span, and the bytes read. With an
-// error, next is where it could not go on.
+// ReadThrough reads up to maxKeys keys or maxBytes bytes of a span, so that Pebble verifies their checksums. It returns
+// the key to resume at, nil at the end, and the bytes read. After an error, next is where it failed.
 func (d *DB) ReadThrough(span Span, maxKeys, maxBytes int) (next []byte, n int, err error) {
 	it, err := d.pebble.NewIter(&pebble.IterOptions{LowerBound: span.Start, UpperBound: span.End})
 	if err != nil {

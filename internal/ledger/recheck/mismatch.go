@@ -32,7 +32,7 @@ type MismatchError struct {
 
 // Error implements error.
 func (e *MismatchError) Error() string {
-	return fmt.Sprintf("the stored log does not bear out size %d: %s, found at entry %d, is %s, should be %s. "+
+	return fmt.Sprintf("the stored log is inconsistent at size %d: %s, found at entry %d, is %s, should be %s. "+
 		"Nothing is signed, readers are served. Keep a copy of the data directory, test memory and disk, run fsck, then restart",
 		e.Size, e.What, e.Index, digest(e.Stored), digest(e.Computed))
 }

@@ -14,7 +14,7 @@ const maxListed = 10_000
 // Damages is the list of what is known to be damaged. Its methods may be called from several goroutines.
 type Damages struct {
 	logger *slog.Logger
-	news   chan struct{} // a word that something new is on the list
+	news   chan struct{} // signals a new item
 
 	mu    sync.Mutex
 	items map[string]item // by key of the damaged thing, or by what was said of it
@@ -35,10 +35,10 @@ func NewDamages(logger *slog.Logger) *Damages {
 	return &Damages{logger: logger, news: make(chan struct{}, 1), items: map[string]item{}}
 }
 
-// Found is told what an ordinary read found to be damaged.
+// Found lists damage that an ordinary read found.
 func (d *Damages) Found(what string) { d.add("read: "+what, what, false) }
 
-// FoundKey is told that the thing under a database key is damaged.
+// FoundKey lists damage under a database key.
 func (d *Damages) FoundKey(key []byte, what string) { d.add(string(key), what, true) }
 
 func (d *Damages) add(id, what string, key bool) {
@@ -57,15 +57,15 @@ func (d *Damages) add(id, what string, key bool) {
 	d.items[id] = item{what, key, d.cycle, d.next}
 	d.next++
 	d.total++
-	d.logger.Error("stored data are damaged: what is damaged is not served, nothing new is taken; it is fetched from mirrors, if there are any; if it is not whole soon, "+
+	d.logger.Error("stored data are damaged: the node refuses declarations and tries to fetch the damaged part from mirrors; if that does not help soon, "+
 		"stop the node, keep a copy of its data directory, run cityproof-node fsck --deep, and put back the damaged file or the whole directory from a backup", slog.String("damaged", what))
 	select {
 	case d.news <- struct{}{}:
-	default: // a word is waiting already
+	default: // a wake-up is already pending
 	}
 }
 
-// whole says that the things whose keys lie in [start, end) were looked at, and that only those in bad are damaged.
+// whole removes the keys in [start, end) from the list, except those in bad.
 func (d *Damages) whole(start, end []byte, bad map[string]bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -88,7 +88,7 @@ func (d *Damages) begin() {
 	d.cycle++
 }
 
-// end drops what was last seen before the cycle that ends now has begun: it has looked at everything there is.
+// end finishes a cycle, and drops the damage that it did not find again.
 func (d *Damages) end() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -138,5 +138,5 @@ func (d *Damages) Reason() string {
 		more = fmt.Sprintf(", and %d more (see the node's log)", n)
 	}
 	return fmt.Sprintf("stored data are damaged: %s%s. Readers are served, except for what is damaged. "+
-		"What mirrors hold is fetched from there. If that does not help: stop the node, keep a copy of its data directory, run cityproof-node fsck --deep, and put back the damaged file or the whole directory from a backup", first.what, more)
+		"The node tries to fetch it from mirrors. If that does not help: stop the node, keep a copy of its data directory, run cityproof-node fsck --deep, and put back the damaged file or the whole directory from a backup", first.what, more)
 }

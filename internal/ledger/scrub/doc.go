@@ -1,7 +1,6 @@
-// Package scrub reads again, all the time, what a node has stored: every entry, tile, body and attachment is hashed and
-// compared within a period, paced evenly over it and never faster than a ceiling, so that a byte that rots is found while
-// there still are good copies elsewhere (incident 2). What is damaged is kept in a list that readiness and metrics show,
-// together with what ordinary reads stumble upon.
+// Package scrub continually checks what a node has stored. It hashes every entry, tile, body and attachment once per
+// period, at an even and bounded pace, so that damage is found while good copies still exist elsewhere (incident 2).
+// Readiness and metrics show the damage that it or ordinary reads have found.
 //
 // The comparing itself is logstore.Checker and bodystore.Check, which fsck --deep uses too: this package only decides what
 // is next and when. All other keys are read without a look at what they mean: Pebble compares the checksums of their blocks.
@@ -16,7 +15,6 @@
 //     known, leaves after the next whole cycle that did not find it.
 //   - It holds no snapshot, and iterators only for a moment, so that erasures need not wait.
 //
-// What it finds it has mended by Options.Mend, which fetches good copies from elsewhere, and looks again: what is whole then
-// leaves the list. What can't be mended is tried again every minute. By itself it repairs nothing, and does not see through the page cache of the kernel or Pebble's block cache of 32 MiB: a byte that
-// rots under a page in memory is found when that page is gone.
+// It calls Options.Mend for each damaged part, checks the part again, and retries every minute. It reads through the
+// kernel's and Pebble's caches, so it finds damage under a cached page only after that page is evicted.
 package scrub

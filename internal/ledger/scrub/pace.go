@@ -33,7 +33,7 @@ func (s *Scrubber) weigh() {
 	s.weights = w
 }
 
-// remaining is the weight of what a cycle that is at a position has not done yet.
+// remaining returns the weight of the work after a position.
 func (s *Scrubber) remaining(at position) float64 {
 	w, sum := &s.weights, 0.0
 	switch at.Stage {

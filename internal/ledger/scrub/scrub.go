@@ -23,7 +23,7 @@ type Options struct {
 	// Visit is called with every good entry, and may return the key of something that should be there and is not, and why.
 	Visit func(index uint64, entry []byte) (key []byte, err error)
 
-	// Mend is asked to put right what is damaged, by its database key. Whether it did is looked at again.
+	// Mend repairs the part with a database key. The scrubber checks the result.
 	Mend func(ctx context.Context, key []byte) error
 
 	// Period is how long one cycle takes; above 0.
@@ -150,9 +150,8 @@ func (s *Scrubber) left(now time.Time) time.Duration {
 	return min(s.Period, max(0, s.saved.Began.Add(s.Period).Sub(now)))
 }
 
-// pause is how long to wait after a step that began at a time, read n bytes, and was a share of what remained: so long that
-// the rest of the work takes the rest of the period but for a twentieth of it, in which the cycle can be late and still be in
-// time; and no more than MaxRate bytes are read in a second.
+// pause returns how long to wait after a step that read n bytes and did a share of the remaining work. It spreads the
+// work over 95 % of the period, and keeps below MaxRate.
 func (s *Scrubber) pause(began time.Time, n int, share float64) time.Duration {
 	even := time.Duration(share * float64(s.left(began)-s.Period/20))
 	ceiling := time.Duration(float64(n) / float64(s.MaxRate) * float64(time.Second))

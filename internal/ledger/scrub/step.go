@@ -46,9 +46,9 @@ func bundleKey(n uint64) []byte { return pebbledb.Uint64Key(pebbledb.PrefixEntry
 
 func headKey() []byte { return append([]byte{pebbledb.PrefixMeta}, "head"...) }
 
-// check runs a check of the thing that has a key, again if it finds damage, lists what it finds both times, and has it mended.
+// check runs look, lists the damage that a second run confirms, and tries to mend it.
 func (s *Scrubber) check(ctx context.Context, key []byte, look func() logstore.Checked) int {
-	c := s.judge(key, look)
+	c := s.checkTwice(key, look)
 	if len(c.Damages) == 0 || s.Mend == nil {
 		return c.Bytes
 	}
@@ -57,12 +57,12 @@ func (s *Scrubber) check(ctx context.Context, key []byte, look func() logstore.C
 		mended = s.mend(ctx, d.Key) || mended
 	}
 	if mended {
-		s.judge(key, look)
+		s.checkTwice(key, look)
 	}
 	return c.Bytes
 }
 
-func (s *Scrubber) judge(key []byte, look func() logstore.Checked) logstore.Checked {
+func (s *Scrubber) checkTwice(key []byte, look func() logstore.Checked) logstore.Checked {
 	c := look()
 	if len(c.Damages) > 0 {
 		c = look()
@@ -95,7 +95,7 @@ func (s *Scrubber) mend(ctx context.Context, key []byte) bool {
 // retryMend is how often what could not be mended is tried again.
 const retryMend = time.Minute
 
-// MendFound has what is on the list mended, whoever found it, until ctx ends. It may run beside Run.
+// MendFound mends listed damage until ctx ends. It may run beside Run.
 func (s *Scrubber) MendFound(ctx context.Context) {
 	tick := time.NewTicker(retryMend)
 	defer tick.Stop()
@@ -183,8 +183,7 @@ func firstLine(err error) string {
 	return line
 }
 
-// beyond returns a key well behind one near which a table is damaged: nearly all keys are hashes, of which a block holds a
-// few, and this leaves out 1/65536 of them.
+// beyond returns a key past a damaged block. Keys are mostly hashes, so it skips about 1/65536 of them.
 func beyond(key []byte) []byte {
 	var at [3]byte
 	copy(at[:], key)

@@ -109,27 +109,27 @@ type Limits struct {
 	RequestTimeout    Duration `yaml:"request_timeout"`
 }
 
-// Scrub is how the node reads again, all the time, what it has stored.
+// Scrub configures the background check of all stored data.
 type Scrub struct {
-	// Period is how long it takes to read everything once; Off: it doesn't.
+	// Period is the time for one full pass, or Off.
 	Period            Period `yaml:"period"`
 	MaxBytesPerSecond int64  `yaml:"max_bytes_per_second"`
 }
 
-// Mirror is what copies of other members' logs this node keeps, and what they may take; 0 means the default.
+// Mirror selects and limits the copies of other members' logs. 0 means the default.
 type Mirror struct {
-	// Logs are the origins that a node mirrors that is no witness, in an alliance of more than 100 logs, beside those of which it has
-	// a copy. In a smaller one it mirrors all, and a witness always does.
+	// Logs lists extra origins to mirror. It matters only for a node that is no witness, in an alliance of more than
+	// 100 logs. All other nodes mirror everything.
 	Logs []string `yaml:"logs"`
 	// DailyBytesPerLog is how much the copy of one log may grow in a day (UTC).
 	DailyBytesPerLog int64 `yaml:"daily_bytes_per_log"`
-	// MaxDiskBytes is how much all copies may take on the disk; of what is left each log gets a part every day.
+	// MaxDiskBytes limits all copies together. Each log gets a daily share of the free space.
 	MaxDiskBytes int64 `yaml:"max_disk_bytes"`
 	// MaxBytesPerSecond is how fast they are fetched, all together.
 	MaxBytesPerSecond int64 `yaml:"max_bytes_per_second"`
 }
 
-// Witness is whose logs this node's witnesses cosign.
+// Witness configures which other logs this node cosigns.
 type Witness struct {
 	// ExtraLogs are verifier keys of logs outside the alliance. All keys of one origin must sign.
 	ExtraLogs []string `yaml:"extra_logs"`
@@ -168,7 +168,7 @@ type Mail struct {
 // written "off". 0 is not set.
 type Period time.Duration
 
-// Off is the Period of what never happens.
+// Off is the Period that disables a task.
 const Off Period = -1
 
 // UnmarshalYAML implements yaml.BytesUnmarshaler.
@@ -449,7 +449,7 @@ func (m *Member) check() error {
 		return errors.New("root: a registry needs root.json, which names its witnesses")
 	}
 	if sub, err := filepath.Rel(m.Data, m.State); err == nil && sub != ".." && !strings.HasPrefix(sub, "../") {
-		return errors.New("state: it must not lie in data: what must never roll back may not be copied or restored with it")
+		return errors.New("state: it must not lie in data: restoring the data would roll it back")
 	}
 	return nil
 }

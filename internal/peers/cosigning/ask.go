@@ -22,7 +22,7 @@ const (
 	maxAsked  = 3        // requests: the witness may move on between two, if another process shows it heads
 )
 
-// askAll gets a witness's cosignatures of all heads, side by side. One that is signed earlier than a head before it is signed again.
+// askAll gets one witness's cosignatures for all heads in parallel. It asks again if their times are out of order.
 func (c *Collector) askAll(ctx context.Context, w Witness, heads []shown) ([]checkpoint.Signature, error) {
 	sigs, times, errs := make([]checkpoint.Signature, len(heads)), make([]uint64, len(heads)), make([]error, len(heads))
 	var g sync.WaitGroup

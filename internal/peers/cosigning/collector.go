@@ -16,7 +16,7 @@ import (
 // defaultTimeout is how long a round lasts at most.
 const defaultTimeout = 5 * time.Second
 
-// Witness is one that is asked: a witness, or a mirror, which first fetches and stores all that is new.
+// Witness is a witness or a mirror to ask.
 type Witness struct {
 	// Key verifies its cosignatures: of TypeEd25519Cosignature.
 	Key *checkpoint.Verifier
@@ -33,11 +33,12 @@ type Prover interface {
 // Head is a head that is shown: a note signed by its log.
 type Head struct {
 	Note []byte
-	// Held is the same note with lines of mirrors, which witnesses want to see and the note has no room to keep. Default: Note.
+	// Held is Note with the mirrors' signatures, which witnesses require but the final note has no room for. Default:
+	// Note.
 	Held   []byte
 	Prover Prover
-	// Grows, where it is set, is asked when a witness says that it has signed a larger head: a round ends if the caller believes that,
-	// and will show the larger one.
+	// Grows, if set, is called when a witness claims a larger head. If it returns true, the round ends so that the
+	// caller can show that head.
 	Grows func(*AheadError) bool
 }
 
@@ -64,13 +65,13 @@ func New(client *http.Client, timeout time.Duration) *Collector {
 	return &Collector{client: client, timeout: timeout, sizes: map[place]uint64{}}
 }
 
-// Round is what came of showing heads.
+// Round is the result of Collect.
 type Round struct {
-	// Notes are the notes that were shown, in their order, each with the cosignatures that came, in the order in which they came.
+	// Notes are the shown notes, each with its cosignatures in order of arrival.
 	Notes [][]byte
 	// Signed counts the witnesses whose cosignatures are in all notes.
 	Signed int
-	// Missing says of each other witness why not. Once enough have signed, the others are not waited for.
+	// Missing has an error for each witness that did not sign, or was not waited for.
 	Missing map[string]error // by the witness's name
 }
 

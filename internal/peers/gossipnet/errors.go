@@ -10,7 +10,7 @@ import (
 )
 
 var (
-	errStrangerCalls = status.Error(codes.PermissionDenied, "members of the alliance alone, with the TLS key that the roster gives for them")
+	errStrangerCalls = status.Error(codes.PermissionDenied, "only members of the alliance may call this, with their TLS key from the registry")
 	errTooOften      = status.Error(codes.ResourceExhausted, "this member asks too often")
 	errNoHead        = status.Error(codes.NotFound, "this node knows no head of that log")
 	errNoProof       = errors.New("this node has no copy of that log")

@@ -17,19 +17,19 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// patience is how long a log may withhold what a head of its own covers, before its heads are not cosigned any more.
-// It is never evidence: whoever does not answer may be out of reach.
+// patience is how long a log may withhold signed data before cosigning stops. Silence is never evidence, since the node
+// may be unreachable.
 const patience = time.Hour
 
-// Challenge says that a log signed a head and that nobody hands out all that it covers.
+// Challenge records that no source serves all the data of a signed head.
 type Challenge struct {
 	Origin string `json:"origin"`
 	Size   uint64 `json:"size"` // of the head
 	Root   string `json:"root"` // base64, as in the checkpoint
-	// Since is when something was handed out last, or the head was first seen: there was no answer since then.
+	// Since is when missing data last arrived, or else when the head was first seen.
 	Since   time.Time `json:"since"`
-	Missing string    `json:"missing"` // what was asked for in vain, in words
-	// Owed is what is missing below Size: more came whenever it became less.
+	Missing string    `json:"missing"` // describes the missing data
+	// Owed counts what is missing below Size. A decrease counts as an answer.
 	Owed mirrorstore.Owed `json:"owed"`
 	// Stopped says that the log is therefore not cosigned now.
 	Stopped bool `json:"stopped"`
@@ -43,7 +43,7 @@ type challenges struct {
 
 	mu   sync.Mutex            // guards of
 	of   map[string]*Challenge // by origin; nil: none is open
-	said map[string]bool       // origins of which it was logged that they are stopped
+	said map[string]bool       // origins whose stop has been logged
 }
 
 func newChallenges(store *mirrorstore.Store, now func() time.Time, logger *slog.Logger) *challenges {
@@ -74,19 +74,19 @@ func (c *challenges) open(origin string) *Challenge {
 	return ch
 }
 
-// noWitness reports whether an error says nothing of the log: it is this node's own, or the caller's, or worse than silence.
-func noWitness(ctx context.Context, err error) bool {
+// notWithheld reports whether an error is no sign of withholding: a local fault, a cancelled call, or a fork.
+func notWithheld(ctx context.Context, err error) bool {
 	var limit *LimitError
 	return ctx.Err() != nil || errors.As(err, &limit) || isDamaged(err) || errors.Is(err, ErrRewritten) || errors.Is(err, mirrorstore.ErrMoved) ||
 		errors.Is(err, pebbledb.ErrHalted) || errors.Is(err, errUnknown) || errors.Is(err, errUnfinished)
 }
 
-// heard is told how it ended when a copy was brought up to a head that its log signed.
+// heard opens, updates or closes a challenge after an attempt to copy a log up to head.
 func (c *challenges) heard(ctx context.Context, log *mirrorstore.Log, head checkpoint.Checkpoint, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	ch := c.open(head.Origin)
-	if ch == nil && err == nil || err != nil && noWitness(ctx, err) {
+	if ch == nil && err == nil || err != nil && notWithheld(ctx, err) {
 		return
 	}
 	var owed mirrorstore.Owed
@@ -169,8 +169,8 @@ func (m *Mirror) Withheld(origin string) string {
 	return why
 }
 
-// Challenges returns those that are open now, in the order of their logs; those of before a restart from when their logs were
-// looked at again.
+// Challenges returns the open challenges, sorted by origin. After a restart a challenge appears once its log has been
+// polled.
 func (m *Mirror) Challenges() []Challenge {
 	c := m.challenges
 	c.mu.Lock()

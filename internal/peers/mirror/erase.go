@@ -19,8 +19,8 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// keepErased is how long a mirror keeps a body after its erasure notice, by the log's own time: so
-// long anybody can look at what a city wants gone, and why (T-36, F12).
+// keepErased is how long a mirror keeps a body after its erasure notice, in log time. Until then anybody can see what
+// the city wants to remove (T-36, F12).
 const keepErased = 14 * 24 * time.Hour
 
 // claim is an erasure notice whose leaf has not been looked at yet.
@@ -47,8 +47,8 @@ func erasureIn(body *declarationv1.Body) *declarationv1.Erasure {
 	return e
 }
 
-// erasures returns what the valid ones of the claims erase: those that name an earlier leaf of this log which commits to that
-// body, and is no erasure notice itself: without that nobody could say why something is gone. fresh are entries that follow on size and are not stored yet.
+// erasures returns the valid claims. A claim must name an earlier leaf that commits to the body. That leaf must not be
+// an erasure notice, or the reason for another gap would vanish. fresh are the unstored entries after size.
 func (f *follower) erasures(claims []claim, size uint64, fresh [][]byte) (out []mirrorstore.Erasure, err error) {
 	if len(claims) == 0 {
 		return nil, nil
@@ -94,7 +94,7 @@ func (f *follower) erasures(claims []claim, size uint64, fresh [][]byte) (out []
 	return out, nil
 }
 
-// goneByNotice looks whether an answer that a body is gone proves a notice that erased it: one in a later head of the same log.
+// goneByNotice returns the erasure that a 410 answer proves, or nil. The notice may be in a later head of the log.
 func (f *follower) goneByNotice(err error, b []byte, e *entry.Entry) *mirrorstore.Erasure {
 	var gone *client.GoneError
 	if !errors.As(err, &gone) || e.Kind != entry.Statement || f.trust == nil {
@@ -109,8 +109,7 @@ func (f *follower) goneByNotice(err error, b []byte, e *entry.Entry) *mirrorstor
 	return &out
 }
 
-// Erase takes off the disk the bodies of a log whose notices are old enough by the log's own time, and what a court ordered
-// to be gone at once.
+// Erase removes the bodies whose notices are keepErased old, or cite a court's emergency order.
 func (m *Mirror) Erase(ctx context.Context, origin string) error {
 	log, err := m.opts.Store.Find(sha256.Sum256([]byte(origin)))
 	if err != nil || log == nil {
@@ -134,8 +133,8 @@ func (m *Mirror) Erase(ctx context.Context, origin string) error {
 	return nil
 }
 
-// Notice returns the receipt of a notice in a mirrored log, under the head that was cosigned last: what proves to anybody that
-// something is gone by right. Its error wraps mirrorstore.ErrNotFound while that head does not cover the notice.
+// Notice returns the receipt of an erasure notice under the last cosigned head. The error wraps mirrorstore.ErrNotFound
+// until that head covers the notice.
 func (m *Mirror) Notice(ctx context.Context, origin [sha256.Size]byte, log *mirrorstore.Log, index uint64) ([]byte, error) {
 	note, ok, err := m.Checkpoint(origin)
 	if err != nil || !ok {

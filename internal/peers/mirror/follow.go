@@ -28,7 +28,7 @@ type Source interface {
 	tile.Log
 	// File returns what an entry commits to, by its SHA-256.
 	File(ctx context.Context, sum [sha256.Size]byte) ([]byte, error)
-	// Files returns the first files of the entries of a bundle, nil for those that it has not. It may give fewer than it has.
+	// Files returns the first file of each entry in a bundle. Any of them may be nil.
 	Files(ctx context.Context, index uint64, width int) ([][]byte, error)
 	// Attachment returns a file that a body names, by its SHA-256.
 	Attachment(ctx context.Context, sum [sha256.Size]byte) ([]byte, error)
@@ -48,9 +48,8 @@ const (
 	fetches = 8
 )
 
-// Follow brings a copy up to a head that the log's keys have signed, which the caller has verified. It takes what it can
-// from the first source, and from the next what that one lacks; a source that is slow on purpose costs no more time than the others
-// get. What was proven before an error stays. It goes on as long as anything comes: it is for a log that must be had whole.
+// Follow copies a log up to a head that the caller has verified. It tries the sources in order, gives each the same
+// time, and continues as long as data arrives. Data proven before an error stays stored.
 func Follow(ctx context.Context, log *mirrorstore.Log, head checkpoint.Checkpoint, known Log) error {
 	f := follower{log: log, head: head, by: known.Publisher, bounds: newBounds(Limits{}, nil, time.Now, nil), trust: known.Trust, time: known.AnchoredAt}
 	for {
@@ -67,16 +66,16 @@ type follower struct {
 	by   Publisher
 	src  limited
 
-	whole bool // a source that lacks a file is left for another one
+	whole bool // skip to the next source if this one lacks a file
 	came  bool // it brought something in this turn
 
 	bounds   *bounds
 	registry bool
-	trust    *receipt.Trust                            // of the log; nil: no answer that something is gone is believed
+	trust    *receipt.Trust                            // verifies erasure notices; if nil, none is believed
 	time     func(anchor []byte) (at int64, err error) // nil: anchors tell no time
 }
 
-// ErrRewritten says that what is stored does not lead to a head that the log signed: one of the two histories is another.
+// ErrRewritten says that a signed head contradicts the stored copy.
 var ErrRewritten = errors.New("the log signed another history than the one that is mirrored")
 
 func (f *follower) run(ctx context.Context) error {
@@ -131,7 +130,7 @@ func (f *follower) chunk(ctx context.Context, size uint64) error {
 				return err
 			}
 		}
-		claims = r.tell(c, index, claims)
+		claims = r.addTo(c, index, claims)
 	}
 	erased, err := f.erasures(claims, size, c.Entries)
 	if err != nil {
@@ -172,8 +171,8 @@ func (f *follower) keep(c *mirrorstore.Chunk, index uint64, r *read, file entry.
 	return err
 }
 
-// tell puts into a chunk what an entry says beside its files, and adds what it claims to erase.
-func (r *read) tell(c *mirrorstore.Chunk, index uint64, claims []claim) []claim {
+// addTo adds the entry's anchor, attachments and proven erasure to a chunk, and appends its erasure claim to claims.
+func (r *read) addTo(c *mirrorstore.Chunk, index uint64, claims []claim) []claim {
 	if r.gone != nil {
 		c.Erased = append(c.Erased, *r.gone)
 	}
@@ -189,7 +188,7 @@ func (r *read) tell(c *mirrorstore.Chunk, index uint64, claims []claim) []claim 
 	return claims
 }
 
-// within returns the first of what was read that fit into a number of bytes: at least one, if that would be the first today.
+// within returns the longest prefix of read that fits into left bytes. If fresh is set, it returns at least one entry.
 func within(read []read, left int64, fresh bool) []read {
 	for i, r := range read {
 		if left -= int64(mirrorstore.EntryOverhead + len(r.entry) + len(r.got)); left < 0 {
@@ -244,7 +243,7 @@ type says struct {
 	attachments [][sha256.Size]byte
 }
 
-// use is what a statement says of attachments; ok is false where there is nothing to be known.
+// use returns the attachments that a statement names. ok is false if there is nothing to record.
 func (r *read) use(index uint64) (u mirrorstore.Use, ok bool) {
 	if r.signed == nil || r.signed.Statement.Revision == 1 && len(r.attachments) == 0 {
 		return u, false
@@ -287,7 +286,7 @@ func (f *follower) bundle(ctx context.Context, index, size uint64) ([]read, erro
 	first := index * tile.FullWidth
 	width := int(min(tile.FullWidth, f.head.Size-first))
 	var entries, files [][]byte
-	g, both := errgroup.WithContext(ctx) // side by side: a declaration is final only after the way there and back
+	g, both := errgroup.WithContext(ctx) // Fetch both at once: it saves a round trip on the way to final.
 	g.Go(func() (err error) {
 		entries, err = f.src.Bundle(both, index, width)
 		return err
@@ -309,7 +308,7 @@ func (f *follower) bundle(ctx context.Context, index, size uint64) ([]read, erro
 	out := make([]read, width-skip)
 	for i := range out {
 		at := skip + i
-		out[i] = f.judge(first+uint64(at), entries[at])
+		out[i] = f.parseEntry(first+uint64(at), entries[at])
 		if len(out[i].files) == 0 {
 			continue
 		}
@@ -329,7 +328,7 @@ func (f *follower) bundle(ctx context.Context, index, size uint64) ([]read, erro
 	return out, nil
 }
 
-// file gets by itself a file that entry b commits to; nil where the source does not have it, with the erasure that it proves.
+// file fetches one file of entry b. If the source lacks it, file returns nil and any erasure that the source proved.
 func (f *follower) file(ctx context.Context, sum [sha256.Size]byte, b []byte) ([]byte, *mirrorstore.Erasure, error) {
 	if erased, err := f.log.IsErased(sum); erased || err != nil {
 		return nil, nil, err
@@ -354,9 +353,8 @@ func (f *follower) file(ctx context.Context, sum [sha256.Size]byte, b []byte) ([
 	return nil, f.goneByNotice(err, b, e), nil
 }
 
-// judge reads an entry. One that is no entry, or signed by nobody who may, commits to nothing that counts; it belongs to the
-// log all the same, and is kept.
-func (f *follower) judge(index uint64, b []byte) read {
+// parseEntry parses an entry. A malformed or wrongly signed entry needs no files, but is still stored as part of the log.
+func (f *follower) parseEntry(index uint64, b []byte) read {
 	r := read{entry: b}
 	e, err := entry.Parse(b)
 	if err != nil || !counts(e, index, f.by) {
@@ -371,7 +369,7 @@ func (f *follower) judge(index uint64, b []byte) read {
 	return r
 }
 
-// counts reports whether somebody signed an entry who may.
+// counts reports whether an entry is signed by a valid key, or needs no signature.
 func counts(e *entry.Entry, index uint64, by Publisher) bool {
 	if e.Kind != entry.Statement {
 		return true
@@ -394,8 +392,7 @@ func hear(b []byte) (s says) {
 	return s
 }
 
-// attach fetches the attachments of uses that are not here, one at a time, for they are large. It returns those that were
-// not to be had.
+// attach fetches missing attachments one at a time, because they are large. It returns those that the source lacks.
 func (f *follower) attach(ctx context.Context, uses []mirrorstore.Use) (lacking [][sha256.Size]byte, err error) {
 	for _, u := range uses {
 		for _, sum := range u.Attachments {
@@ -441,7 +438,7 @@ func (f *follower) attachment(ctx context.Context, sum [sha256.Size]byte) (bool,
 // maxAbsent is how many missing files are asked for again at a time.
 const maxAbsent = 1000
 
-// fill asks once more for what was absent. What is still absent and not erased keeps the head from being complete.
+// fill retries the missing files. It returns ErrIncomplete if some are still missing and not erased.
 func (f *follower) fill(ctx context.Context) error {
 	still := 0
 	for more := true; more; {
@@ -469,8 +466,8 @@ func (f *follower) fill(ctx context.Context) error {
 	return nil
 }
 
-// fillBodies asks for at most maxAbsent bodies. still is how many of them are missing below the head, and more whether there
-// are others that were not asked for.
+// fillBodies requests at most maxAbsent bodies. still counts those below the head that remain missing, and more reports
+// whether to call it again.
 func (f *follower) fillBodies(ctx context.Context) (still int, more bool, err error) {
 	absent, err := f.log.Absent(maxAbsent)
 	if err != nil || len(absent) == 0 {
@@ -490,7 +487,7 @@ func (f *follower) fillBodies(ctx context.Context) (still int, more bool, err er
 		if err != nil {
 			return 0, false, err
 		}
-		r := f.judge(a.Index, e)
+		r := f.parseEntry(a.Index, e)
 		r.anchor = nil
 		if r.got, r.gone, err = f.file(ctx, a.Sum, e); err != nil {
 			return 0, false, err
@@ -502,7 +499,7 @@ func (f *follower) fillBodies(ctx context.Context) (still int, more bool, err er
 		case r.gone == nil && a.Index < f.head.Size:
 			still++
 		}
-		claims = r.tell(c, a.Index, claims)
+		claims = r.addTo(c, a.Index, claims)
 	}
 	size, _ := f.log.Head()
 	erased, err := f.erasures(claims, size, nil)

@@ -36,7 +36,7 @@ func newDamages(logger *slog.Logger) *damages {
 	return &damages{logger: logger, news: make(chan struct{}, 1), items: map[damage]bool{}}
 }
 
-// add lists a damage, which is logged once, and wakes who mends.
+// add lists a damaged part, logs it once, and wakes Heal.
 func (d *damages) add(origin [sha256.Size]byte, e *mirrorstore.DamagedError) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -50,7 +50,7 @@ func (d *damages) add(origin [sha256.Size]byte, e *mirrorstore.DamagedError) {
 		slog.String("origin_hash", fmt.Sprintf("%x", origin)), slog.String("damaged", e.Error()))
 	select {
 	case d.news <- struct{}{}:
-	default: // a word is waiting already
+	default: // a wake-up is already pending
 	}
 }
 
@@ -77,7 +77,7 @@ func (d *damages) of(origin [sha256.Size]byte) (parts []mirrorstore.Part) {
 	return parts
 }
 
-// forget empties the list: what it tells of is gone.
+// forget empties the list after the database was replaced.
 func (d *damages) forget() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -113,8 +113,9 @@ func (m *Mirror) Heal(ctx context.Context) {
 	}
 }
 
-// renew makes the database anew if a damaged file has halted it; followers then fetch all copies again, and nothing smaller than
-// before is cosigned, for what was cosigned is kept elsewhere. It returns a channel that signals the next halt, or nil if the store is still halted.
+// renew replaces a database that a damaged file has halted, and all copies are fetched again. The cosigned heads are
+// stored elsewhere, so the mirror never signs a smaller one. It returns a channel that signals the next halt, or nil if
+// the store is still halted.
 func (m *Mirror) renew() <-chan struct{} {
 	renewed, err := m.opts.Store.Renew()
 	if err != nil {
@@ -168,7 +169,7 @@ func (m *Mirror) heal(ctx context.Context, origin string, p mirrorstore.Part, so
 	return err
 }
 
-// mend mends a part, and first what it is compared with.
+// mend repairs a part, after any damaged tiles above it.
 func mend(ctx context.Context, log *mirrorstore.Log, p mirrorstore.Part, sources []Source) error {
 	for range tile.Levels {
 		err := mendOne(ctx, log, p, sources)

@@ -11,15 +11,14 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// turn is how long a source may let a mirror wait, all its requests together. A line that brings 2 Mbit/s is fast enough for the
-// largest step.
+// turn is the total time that one source gets for its requests. At 2 Mbit/s that is enough for the largest step.
 const turn = time.Minute
 
 // errSlow says that a source has had its turn.
 var errSlow = errors.New("it takes too long")
 
-// limited is a source of a log that has one turn. Before it is asked, what came of the log before is paid for with the limit of bytes
-// per second, which takes nothing of its turn: so a slow limit makes no single answer late.
+// limited restricts a source to one turn and to the byte rate. Waiting for the rate does not use up the turn, so a low
+// rate causes no timeouts.
 type limited struct {
 	Source
 	origin string
@@ -32,8 +31,8 @@ func (b *bounds) limit(src Source, origin string) limited {
 	return limited{src, origin, b.debts, &watch{}}
 }
 
-// debts are what was fetched and is not paid for yet with the limit of bytes per second. The logs that are being fetched have equal
-// parts of the limit, and each waits for its own debt: what one sends makes no other wait.
+// debts enforces the limit of bytes per second. Logs that are being fetched share it equally, and each waits only for
+// its own bytes.
 type debts struct {
 	rate int64 // bytes per second; 0: no limit
 
@@ -104,7 +103,7 @@ func (w *watch) read() time.Duration {
 	return w.used
 }
 
-// late reports whether half of the turn is over: what came is then stored before more is asked for.
+// late reports whether half of the turn is over. The follower then stores what it has before it asks for more.
 func (w *watch) late() bool { return w.read() > turn/2 }
 
 // get waits, asks, and charges what came.

@@ -15,7 +15,7 @@ import (
 type Limits struct {
 	// DailyBytes is how much the copy of one log may grow in a day (UTC); one entry a day is always taken.
 	DailyBytes int64
-	// DiskBytes is how much all copies may take on the disk. Of what is left each log gets a part every day.
+	// DiskBytes limits all copies together. Each log gets a daily share of the free space.
 	DiskBytes int64
 	// BytesPerSecond is how much is fetched, of all logs together, on average. Those that are being fetched have equal parts.
 	BytesPerSecond int64
@@ -50,10 +50,10 @@ func newBounds(l Limits, logs func() []string, now func() time.Time, logger *slo
 // day is the number of the day since 1970.
 func (b *bounds) day() uint64 { return uint64(max(b.now().Unix(), 0)) / (24 * 60 * 60) }
 
-// allowance is by how many bytes a copy that takes own bytes may grow in a day, where all copies take all of a disk. While little is
-// taken a log may have much, but it leaves more free than it has: so none fills the disk alone. Beyond three quarters of it each log
-// gets a part of what is free, every day anew: an eighth for the registry, without which nothing becomes final, and half for those others
-// together that have less than their share of half the disk. So the disk is never full, and whoever takes much stops nobody else.
+// allowance returns how many bytes a copy may grow today. own is its size and all is the size of all copies. It is
+// unlimited while it leaves more of the first three quarters of the disk free than it uses. After that the registry
+// gets an eighth of the free space each day, and the logs below their equal share of half the disk split half of it. So
+// the disk never fills, and a large log stops no other.
 func allowance(disk, own, all int64, registry bool, logs func() []string) int64 {
 	switch {
 	case own < disk-disk/4-all:
@@ -68,8 +68,8 @@ func allowance(disk, own, all int64, registry bool, logs func() []string) int64 
 	return (disk - all) / n
 }
 
-// left is how many bytes the copy of a log may still grow today, and whether the next entry is taken though it is larger; its error is
-// a *LimitError, or of the storage.
+// left returns how many bytes a copy may still grow today, and whether one larger entry is allowed. It returns a
+// *LimitError if nothing is left.
 func (b *bounds) left(log *mirrorstore.Log, origin string, registry bool) (bytes int64, fresh bool, err error) {
 	day := b.day()
 	grown, err := log.Grown(day)
@@ -80,13 +80,13 @@ func (b *bounds) left(log *mirrorstore.Log, origin string, registry bool) (bytes
 	if b.limits.DailyBytes > 0 {
 		bytes = b.limits.DailyBytes
 	}
-	// No number that changes: it would be logged again with each.
+	// Keep changing numbers out of the text: each new text is logged.
 	what := fmt.Sprintf("the %d bytes by which its copy here may grow in a day (mirror.daily_bytes_per_log)", bytes)
 	if disk := b.limits.DiskBytes; disk > 0 {
 		own, all := log.DiskUsed()
 		if part := allowance(disk, int64(own), int64(all), registry, b.logs); part < bytes { //nolint:gosec // bytes on a disk
 			bytes, fresh = part, false
-			what = fmt.Sprintf("its part, for today, of what is left of the %d bytes that all copies may take on this node's disk (mirror.max_disk_bytes; raise it)", disk)
+			what = fmt.Sprintf("today's share of the free part of the %d bytes that all copies may take on this node's disk (mirror.max_disk_bytes; raise it)", disk)
 		}
 	}
 	b.mu.Lock()
@@ -134,7 +134,7 @@ func (b *bounds) stopped() int {
 	return len(b.said)
 }
 
-// Stopped says why the copy of a log is not brought further by this node's own limits; empty while it is.
+// Stopped says which of this node's limits stops a copy, or returns "".
 func (m *Mirror) Stopped(origin string) string {
 	m.bounds.mu.Lock()
 	defer m.bounds.mu.Unlock()

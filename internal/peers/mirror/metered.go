@@ -7,13 +7,13 @@ import (
 	"sync/atomic"
 )
 
-// Metered is a transport for Sources. A mirror charges a log what is read through it, also where that is rubbish and a Source returns
-// nothing but an error.
+// Metered wraps the transport of Sources, so that a log is charged for every byte read, even if the answer can't be
+// parsed.
 func Metered(t http.RoundTripper) http.RoundTripper { return metered{t} }
 
 type metered struct{ http.RoundTripper }
 
-// meterKey is the key of a context's *atomic.Int64, to which is added what is read.
+// meterKey is the context key of an *atomic.Int64 that counts the bytes read.
 type meterKey struct{}
 
 // RoundTrip implements http.RoundTripper.
@@ -36,7 +36,7 @@ func (b meteredBody) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// withMeter returns a context for a request, and what will have been read of its answer.
+// withMeter returns a context for a request and a counter of its answer's bytes.
 func withMeter(ctx context.Context) (context.Context, *atomic.Int64) {
 	read := new(atomic.Int64)
 	return context.WithValue(ctx, meterKey{}, read), read

@@ -21,13 +21,13 @@ import (
 // Label sets a mirror's heads apart from the witness's in one store.
 const Label = "cityproof/mirror/v1"
 
-// Log is what a mirror knows of a log that it keeps. Begin is asked only where the log must not grow: a first copy needs a head that may be held.
+// Log describes a mirrored log. Begin is called only for the first copy of a frozen log.
 type Log struct {
 	witness.Log
 	Publisher Publisher
 	// Registry says that it is the alliance's registry, whose copy has a larger part of the disk.
 	Registry bool
-	// Trust is how answers that a body was erased are judged; nil: none is believed.
+	// Trust verifies answers that a body was erased. If it is nil, none is believed.
 	Trust *receipt.Trust
 	// AnchoredAt checks an anchor of the log and returns its time in Unix seconds. Default: anchors tell no time.
 	AnchoredAt func(anchor []byte) (int64, error)
@@ -121,7 +121,7 @@ func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, _ []byte) er
 		return errUnknown
 	}
 	if known.Frozen != "" && known.Begin != nil {
-		// Its keys may be stolen by now: what can't be signed must not fill the place of what can.
+		// The keys may be stolen by now. Check first, or a false history would take the place of the final one.
 		if size, _, err := m.cosigned(c.Origin); err != nil || size == 0 {
 			if err = errors.Join(err, known.Begin(ctx, c, true)); err != nil {
 				return err
@@ -159,7 +159,7 @@ func (m *Mirror) Follow(ctx context.Context, origin string) error {
 	if !ok {
 		return errUnknown
 	}
-	_ = m.Withheld(origin)         // what was open before a restart is again, also if nobody shows a head
+	_ = m.Withheld(origin)         // This reloads a stored challenge, even if no source shows a head.
 	tried := map[proof.Hash]bool{} // each head once: all sources are asked for what it covers
 	hold := func(ctx context.Context, c checkpoint.Checkpoint, note []byte) error {
 		if tried[c.Root] {

@@ -38,7 +38,7 @@ func (m *Mirror) State() State {
 	return State{m.scrubbed.Load(), m.cycles.Load(), m.damages.found, m.damages.mended, len(m.damages.items), m.bounds.stopped(), m.erased.Load(), len(challenges), withheld}
 }
 
-// scrubPlace is where a scrub goes on after a restart: before a bundle, or behind all bundles a tile, of one log.
+// scrubPlace is where a scrub resumes after a restart.
 type scrubPlace struct {
 	Began  time.Time `json:"began"`
 	Origin string    `json:"origin"` // logs go in the order of their names
@@ -48,8 +48,8 @@ type scrubPlace struct {
 // savePlace is how often the place is kept.
 const savePlace = time.Minute
 
-// Scrub reads all copies again, within each period once and never faster than maxRate bytes a second, until ctx ends. What
-// it finds damaged, Heal mends. It goes on where the last process came to.
+// Scrub checks all copies once per period, at most maxRate bytes a second, until ctx ends. It resumes where the last
+// process stopped, and reports damage to Heal.
 func (m *Mirror) Scrub(ctx context.Context, period time.Duration, maxRate int64) {
 	var at scrubPlace
 	if b, err := m.opts.Store.Place(); err == nil && b != nil && json.Unmarshal(b, &at) != nil {
@@ -93,7 +93,7 @@ type pace struct {
 	left   float64 // bytes, about
 }
 
-// step is told that n bytes were read, and which bundle is next, and waits.
+// step records n bytes read and the next bundle, and then pauses.
 func (p *pace) step(ctx context.Context, next uint64, n int) error {
 	p.at.Bundle = next
 	p.m.scrubbed.Add(uint64(n)) //nolint:gosec // not negative
@@ -186,7 +186,7 @@ type scrubber struct {
 	known Log
 }
 
-// check lists a part if it is damaged. Its error is of the storage.
+// check lists a part if it is damaged. It returns only storage errors.
 func (s *scrubber) check(p mirrorstore.Part) (n int, err error) {
 	n, err = s.log.Check(p)
 	var d *mirrorstore.DamagedError

@@ -15,8 +15,8 @@ var (
 
 // follow takes a log from its sources, the best first. Each has a turn, and goes on where the one before it ended.
 //
-// In the first round a source is left as soon as it lacks a file: so one that hands out entries and nothing else, or each file just
-// before the time-out, delays the others once and not for each file. What no source has whole is taken in a second round, as it is.
+// In the first round a source is skipped as soon as it lacks a file, so it delays the others once and not for every
+// file. The second round accepts incomplete data.
 func follow(ctx context.Context, f follower, sources []Source) error {
 	var errs []error
 	unfinished := false

@@ -19,7 +19,7 @@ const askAtOnce = 32
 type Witnesses struct {
 	Members []string // ids
 	Quorum  int      // so many must answer
-	// Keys are what must have signed a head that a note names; the first, the Ed25519 key, is enough here.
+	// Keys returns the log keys for a note. Only the first, the Ed25519 key, is checked.
 	Keys func(note []byte) ([]*checkpoint.Verifier, error)
 	// Patience is how long the others are waited for once a quorum has answered. Default: until each has answered, or failed to.
 	Patience time.Duration

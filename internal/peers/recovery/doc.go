@@ -1,13 +1,9 @@
-// Package recovery brings back a city's log of which this disk has lost something.
-// Where the data are older than what was signed, copies fill them up. Where nobody
-// here knows what was signed last, the witnesses must say first: as many as make a
-// head final have to name the newest head of the log that they know, each over a
-// connection that shows its key. Nothing is signed before the data lead to the newest
-// head that anybody named and the log's keys have signed (I2).
+// Package recovery restores a log after its node lost data or state. Missing entries come from mirrors. If the last
+// signed head is unknown, a quorum of witnesses must first name the newest head they know, over authenticated
+// connections. The log signs nothing until it contains the newest validly signed head that any of them named (I2).
 //
-// Witnesses sign only what two mirrors of others hold, so what they name can be
-// fetched. Who lies can hide a head only together with all who signed it, and can't
-// invent one: it needs the log's keys.
+// Witnesses sign only what two other mirrors hold, so a named head can be fetched. A liar can't invent a head without
+// the log's keys, and can hide one only if all its signers lie too.
 //
 // New witnesses ask the old ones in the same way (Witnesses.Heads).
 //

@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	// giveUp is how long a head may be served by nobody before the operator is told of the way out.
+	// giveUp is how long recovery tries before it advises the operator to move the log.
 	giveUp = time.Hour
 	// defaultRetry is the pause after a failed try.
 	defaultRetry = 5 * time.Second
@@ -25,10 +25,10 @@ const (
 // Options of Run. All but Retry, Now and Logger are required.
 type Options struct {
 	Ledger *ledger.Ledger
-	// Witnesses are who is asked; it is called anew before each try, and fails while they are not known.
+	// Witnesses returns whom to ask. It is called before each attempt, and may fail while they are unknown.
 	Witnesses func() (*Witnesses, error)
 	Ask       AskFunc
-	// Begin is the head that the log must hold at least, of a log that goes on from another; nil: none. Default: none.
+	// Begin returns the head with which a moved log must begin, or nil. Default: nil.
 	Begin func() *checkpoint.Checkpoint
 	// Copies says where others keep the log, and how what they give is judged.
 	Copies func() mirror.Log
@@ -135,7 +135,7 @@ func (r *run) newest(ctx context.Context, loss ledger.Loss) (checkpoint.Checkpoi
 	return head, err
 }
 
-// signed is the newest head of the log that was signed. The state's own word is enough where it is there.
+// signed returns the log's last signed head: from the state if that survived, or else from the witnesses.
 func (r *run) signed(ctx context.Context, loss ledger.Loss) (checkpoint.Checkpoint, error) {
 	_, last := r.Ledger.Lost()
 	if loss == ledger.LostData {

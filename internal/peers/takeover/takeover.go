@@ -23,7 +23,7 @@ type Witness struct {
 	*witness.Witness
 	Member   string
 	Follower *registry.Follower
-	// Signed reports whether what a key has signed is known here: not where the disk was lost since.
+	// Signed reports whether this node still has the heads that a key signed.
 	Signed func(key checkpoint.VKey) bool
 	// Ask shows a version of root.json to a witness of the group before, which answers as Last does.
 	Ask func(ctx context.Context, member, origin string, version []byte) (note []byte, err error)
@@ -38,7 +38,8 @@ var ErrTwoHistories = errors.New("the witnesses before signed two histories of t
 
 var errLarger = errors.New("the witnesses before have signed a larger head")
 
-// Label sets the heads of the witnesses that a version brought apart from those of others. The first ones have none.
+// Label names the group of witnesses that a version appointed, to keep its heads apart in the store. The first group
+// has none.
 func Label(since int64) string {
 	if since <= 1 {
 		return ""
@@ -58,7 +59,7 @@ func Labels(f *registry.Follower) []string {
 	return out
 }
 
-// Known is what the registry, final or not, says of a log to those who witness it; ok is false if it knows no such log.
+// Known describes a log for its witnesses, by the newest registry, final or not. ok is false for an unknown log.
 func Known(f *registry.Follower, origin string) (log witness.Log, ok bool) {
 	if v := f.Root(); origin == v.Terms.Registry.Origin {
 		keys, err := act.Verifiers(v.Log[:]...)
@@ -82,8 +83,8 @@ func Known(f *registry.Follower, origin string) (log witness.Log, ok bool) {
 	return log, err == nil && len(log.Keys) > 0
 }
 
-// Accept checks that a head holds all that was final of its log before the witnesses of v: it is the first one that this witness, one of them,
-// signs. Where last is set, the log must not grow any more, and only a head will do that was signed before.
+// Accept checks the first head of a log that this witness signs under v. The head must contain everything that was
+// final before. If last is set, the log is frozen, and the head must have been signed before.
 func (w *Witness) Accept(ctx context.Context, c checkpoint.Checkpoint, v *root.Root, last bool) error {
 	if err := w.knowsAll(); err != nil {
 		return err
@@ -133,8 +134,8 @@ func (w *Witness) extends(ctx context.Context, small, large checkpoint.Checkpoin
 	return w.Extends(ctx, small, large)
 }
 
-// start is the head with which a log begins by the registry and root.json: one that the root holders named, or the end of the log from which
-// it goes on. A registry has at least what is known to be final.
+// start returns the head that a log must begin with: one that the root holders named, or the end of its predecessor.
+// For a registry it is at least the known final head.
 func (w *Witness) start(origin string) (c checkpoint.Checkpoint, err error) {
 	versions := w.Follower.Versions()
 	if slices.ContainsFunc(versions, func(v *root.Root) bool { return v.Terms.Registry.Origin == origin }) {
@@ -162,11 +163,11 @@ func (w *Witness) start(origin string) (c checkpoint.Checkpoint, err error) {
 
 // holds checks that a head holds all that was final of a log before a version brought other witnesses, or another registry.
 //
-// A quorum has signed the last final head, and as many may be corrupt as a quorum leaves out. So at least honest of the answers are by honest
-// witnesses that have signed it: where the head lacks fewer, it has one of these, and all that was final with it. And corrupt witnesses stop
-// nobody: the largest head of the honest ones passes, if enough of them answer.
+// A quorum signed the last final head, and at most corrupt witnesses did not. At most corrupt others lie. So at least
+// len(heads) - 2*corrupt answers come from honest signers of that head. If c fails to extend fewer answers than that,
+// it extends one of theirs. Liars can't block the largest honest head if enough honest witnesses answer.
 func (w *Witness) holds(ctx context.Context, c checkpoint.Checkpoint, origin string, since int64, last bool) error {
-	came := max(w.Follower.Roster().Since(origin), 1)  // in what is final: the registry's node alone can show its entries in another order
+	came := max(w.Follower.Roster().Since(origin), 1)  // Use the final roster: the registry's node could show its other entries in any order.
 	if _, moved := w.movedFrom(origin); moved != nil { // the new registry may not have been read yet
 		came = max(came, moved.Version)
 	}
@@ -204,7 +205,7 @@ func (w *Witness) holds(ctx context.Context, c checkpoint.Checkpoint, origin str
 	}
 	corrupt := len(old.Witnesses) - old.Terms.Quorum
 	enough := len(heads) - 2*corrupt
-	if silent != nil { // the holders have named a head, as too few are left: who contradicts it counts where not all of them can be corrupt
+	if silent != nil { // Too few are left, and the holders named a head. Objections count only if one must be honest.
 		enough = corrupt + 1
 	}
 	switch {
@@ -212,7 +213,7 @@ func (w *Witness) holds(ctx context.Context, c checkpoint.Checkpoint, origin str
 		return why
 	case (has > corrupt || named) && last && larger <= corrupt:
 		return errGrown
-	case has > corrupt || named: // one of them is honest, and has itself gone on from those before it
+	case has > corrupt || named: // One of them is honest, and has checked the earlier groups itself.
 		return nil
 	}
 	return w.holds(ctx, c, origin, old.Terms.WitnessesSince, last)
@@ -220,7 +221,7 @@ func (w *Witness) holds(ctx context.Context, c checkpoint.Checkpoint, origin str
 
 var errGrown = errors.New("the log must not grow any more, and this head was not signed before")
 
-// movedFrom is the registry from which one goes on, and the version that moved it; nil where it does not.
+// movedFrom returns a registry's predecessor and the version that moved it, or nil.
 func (w *Witness) movedFrom(origin string) (before string, moved *root.Root) {
 	for _, v := range w.Follower.Versions() {
 		if old := w.Follower.Version(v.Version - 1); old != nil && v.Terms.Registry.Origin == origin && old.Terms.Registry.Origin != origin {
@@ -261,8 +262,8 @@ func (w *Witness) ask(ctx context.Context, origin string, brought, old *root.Roo
 	})
 }
 
-// Beginning is the head with which a registry begins that goes on from another one: of those that the witnesses signed, the one that holds
-// most of the others. They accept it.
+// Beginning chooses the first head of a moved registry: of the witnesses' last heads, the one that extends the most
+// others. Accept passes it.
 func (w *Witness) Beginning(ctx context.Context, origin string) (best checkpoint.Checkpoint, err error) {
 	if err := w.knowsAll(); err != nil {
 		return best, err
@@ -310,8 +311,8 @@ func (w *Witness) logKeys(note []byte) ([]*checkpoint.Verifier, error) {
 	return w.Follower.Newest().LogKeys(note)
 }
 
-// Last answers a new witness, which shows the version that brought the group after this one: with the last head of a log that this
-// witness signed or took over in its own group, and nil if there is none. From then on it signs nothing by an older version.
+// Last returns the last head of a log that this witness signed in its group, or nil. version is the root.json that
+// appoints the next group. After this call the witness signs nothing under an older version.
 func (w *Witness) Last(origin string, version []byte) ([]byte, error) {
 	v, err := root.Parse(version)
 	if err == nil {
@@ -327,7 +328,7 @@ func (w *Witness) Last(origin string, version []byte) ([]byte, error) {
 	if own := old.Witness(w.Member); own == nil || !w.Signed(own.Key.Key()) {
 		return nil, errors.New("this node was no witness before, or has lost what its witness signed")
 	}
-	// It waits for a signature that is under way; none follows it, for the witness has the new version now.
+	// Head waits for a signature in progress. No other can follow, since the witness now has the new version.
 	h, _, err := w.Head(sha256.Sum256([]byte(origin)), Label(old.Terms.WitnessesSince))
 	return h.Note, err
 }

@@ -281,8 +281,7 @@ func (w *Witness) key(origin [sha256.Size]byte, label string) [sha256.Size]byte 
 	return origin
 }
 
-// halted is for errors of a store: one that has halted said so once, to its logger, and needs not be told again for each
-// request.
+// halted maps a halted store to 503. The store has already logged the cause.
 func halted(err error) error {
 	if errors.Is(err, pebbledb.ErrHalted) {
 		return refuse(http.StatusServiceUnavailable, "this witness can't store anything any more: its operator must look at its disk")

@@ -148,7 +148,9 @@ func (n *node) handler(ctx context.Context, conn *grpc.ClientConn, addr net.Addr
 		if err != nil {
 			return nil, err
 		}
-		mux.Handle(base+"/api/v1/", http.StripPrefix(base, n.gate.Handler(bounded(rest))))
+		rest = http.StripPrefix(base, n.gate.Handler(bounded(rest)))
+		mux.Handle(base+"/api/v1/", rest)
+		mux.Handle(base+"/api/v1/log", rest) // A lane of its own: every publish begins with it.
 		mux.HandleFunc("GET "+base+"/api/v1/openapi.json", func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set("Content-Type", "application/json")
 			_, _ = w.Write(openapi.Ledger)

@@ -43,7 +43,7 @@ func (l *Listener) Accept() (net.Conn, error) {
 		if err != nil {
 			return nil, err
 		}
-		c := &conn{Conn: raw, listener: l, from: networkOf(raw.RemoteAddr())}
+		c := &conn{Conn: raw, listener: l, from: Network(raw.RemoteAddr().String())}
 		c.last.Store(time.Now().UnixNano())
 		if l.enter(c) {
 			return c, nil
@@ -52,13 +52,13 @@ func (l *Listener) Accept() (net.Conn, error) {
 	}
 }
 
-// networkOf returns an IPv4 address, or the /64 of an IPv6 address: one client can use all of that.
-func networkOf(a net.Addr) netip.Prefix {
-	addr, err := netip.ParseAddrPort(a.String())
+// Network returns an IPv4 address, or the /64 of an IPv6 address: one client can use all of that.
+func Network(hostPort string) netip.Prefix {
+	a, err := netip.ParseAddrPort(hostPort)
 	if err != nil {
 		return netip.Prefix{}
 	}
-	ip := addr.Addr().Unmap()
+	ip := a.Addr().Unmap()
 	p, _ := ip.Prefix(min(ip.BitLen(), 64))
 	return p
 }

@@ -13,6 +13,7 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/keepalive"
 	"google.golang.org/grpc/metadata"
+	"google.golang.org/grpc/peer"
 	"google.golang.org/grpc/tap"
 	"google.golang.org/protobuf/encoding/protojson"
 
@@ -69,7 +70,8 @@ func Gated(gate *priority.Gate) grpc.ServerOption {
 		case ledgerv1.LedgerService_Publish_FullMethodName, ledgerv1.LedgerService_NextSubject_FullMethodName, ledgerv1.LedgerService_GetLog_FullMethodName:
 			return next(ctx, req)
 		}
-		release, err := gate.Read(ctx)
+		p, _ := peer.FromContext(ctx)
+		release, err := gate.Read(ctx, priority.Lane{From: crowd.Network(p.Addr.String()), Route: info.FullMethod})
 		if err != nil {
 			return nil, busy(err)
 		}

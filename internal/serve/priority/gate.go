@@ -3,6 +3,7 @@ package priority
 import (
 	"context"
 	"errors"
+	"net/netip"
 	"runtime"
 	"sync"
 	"sync/atomic"
@@ -17,7 +18,7 @@ const (
 	// maxPause bounds that wait, so that one long answer does not close the gate for readers.
 	maxPause = 50 * time.Millisecond
 
-	// maxWaiting and maxWait bound how many readers wait and for how long.
+	// maxWaiting and maxWait bound how many readers wait in one lane and for how long.
 	maxWaiting = 1024
 	maxWait    = 2 * time.Second
 )
@@ -26,20 +27,34 @@ const (
 const RetryAfter = time.Second
 
 // ErrBusy refuses a reader because too many wait, or because it waited for too long.
-var ErrBusy = errors.New("the node is busy taking declarations: ask again in a second")
+var ErrBusy = errors.New("the node is busy: ask again in a second")
+
+// Lane is a queue at the gate. Lanes take turns, so a flood delays only the readers who ask the same kind of
+// question from the same network.
+type Lane struct {
+	From  netip.Prefix
+	Route string // a gRPC method or an HTTP pattern
+}
+
+type queue struct {
+	front   chan struct{} // held by the one reader of the lane who waits for a slot
+	waiting int
+}
 
 // Gate lets readers through. The zero value is not usable. Its methods may be called from several goroutines.
 type Gate struct {
 	publishing atomic.Int64
-	waiting    atomic.Int64
 	slots      chan struct{} // a token for each reader that may compute
 
-	mu   sync.Mutex // guards next
-	next time.Time  // while something is being published no reader begins earlier
+	mu    sync.Mutex // guards the following
+	lanes map[Lane]*queue
+	next  time.Time // while something is being published no reader begins earlier
 }
 
 // New returns a gate for the processors of this machine.
-func New() *Gate { return &Gate{slots: make(chan struct{}, runtime.GOMAXPROCS(0))} }
+func New() *Gate {
+	return &Gate{slots: make(chan struct{}, runtime.GOMAXPROCS(0)), lanes: map[Lane]*queue{}}
+}
 
 // Publishing says that something is being published until done is called.
 func (g *Gate) Publishing() (done func()) {
@@ -49,19 +64,9 @@ func (g *Gate) Publishing() (done func()) {
 
 // Read waits for a reader's turn. After nil, release must be called as soon as the answer is computed; calling it again
 // does nothing. The error is ErrBusy or that of ctx.
-func (g *Gate) Read(ctx context.Context) (release func(), err error) {
-	defer g.waiting.Add(-1)
-	if g.waiting.Add(1) > maxWaiting {
-		return nil, ErrBusy
-	}
-	timer := time.NewTimer(maxWait)
-	defer timer.Stop()
-	select {
-	case g.slots <- struct{}{}:
-	case <-timer.C:
-		return nil, ErrBusy
-	case <-ctx.Done():
-		return nil, ctx.Err()
+func (g *Gate) Read(ctx context.Context, lane Lane) (release func(), err error) {
+	if err := g.takeSlot(ctx, lane); err != nil {
+		return nil, err
 	}
 	if err := g.pause(ctx); err != nil {
 		<-g.slots
@@ -72,6 +77,43 @@ func (g *Gate) Read(ctx context.Context) (release func(), err error) {
 		g.took(time.Since(start))
 		<-g.slots
 	}), nil
+}
+
+func (g *Gate) takeSlot(ctx context.Context, lane Lane) error {
+	front, waiting := g.count(lane, 1)
+	defer g.count(lane, -1)
+	if waiting > maxWaiting {
+		return ErrBusy
+	}
+	ctx, cancel := context.WithTimeoutCause(ctx, maxWait, ErrBusy)
+	defer cancel()
+	select {
+	case front <- struct{}{}:
+		defer func() { <-front }()
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	}
+	select {
+	case g.slots <- struct{}{}:
+		return nil
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	}
+}
+
+// count changes the number of readers who wait in a lane.
+func (g *Gate) count(lane Lane, delta int) (front chan struct{}, waiting int) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	q := g.lanes[lane]
+	if q == nil {
+		q = &queue{front: make(chan struct{}, 1)}
+		g.lanes[lane] = q
+	}
+	if q.waiting += delta; q.waiting == 0 {
+		delete(g.lanes, lane)
+	}
+	return q.front, q.waiting
 }
 
 // pause waits until readers may go on, if something is being published.

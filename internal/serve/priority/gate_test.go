@@ -18,7 +18,7 @@ func read(g *Gate, readers int, took, during time.Duration) (answers int) {
 	for range readers {
 		wg.Go(func() {
 			for time.Now().Before(end) {
-				release, err := g.Read(context.Background())
+				release, err := g.Read(context.Background(), Lane{})
 				if err != nil {
 					continue
 				}
@@ -59,7 +59,7 @@ func TestALongAnswerClosesTheGateForABoundedTime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := New()
 		defer g.Publishing()()
-		release, err := g.Read(t.Context())
+		release, err := g.Read(t.Context(), Lane{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -67,7 +67,7 @@ func TestALongAnswerClosesTheGateForABoundedTime(t *testing.T) {
 		release()
 		release() // as a handler that writes in parts does
 		start := time.Now()
-		release, err = g.Read(t.Context())
+		release, err = g.Read(t.Context(), Lane{})
 		if err != nil || time.Since(start) != maxPause {
 			t.Errorf("the next reader waited %v, %v, want %v", time.Since(start), err, maxPause)
 		}
@@ -79,26 +79,26 @@ func TestReadersAreRefusedAfterAWhile(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := New()
 		for range runtime.GOMAXPROCS(0) {
-			if _, err := g.Read(t.Context()); err != nil { // never released
+			if _, err := g.Read(t.Context(), Lane{}); err != nil { // never released
 				t.Fatal(err)
 			}
 		}
 		start := time.Now()
-		if _, err := g.Read(t.Context()); !errors.Is(err, ErrBusy) || time.Since(start) != maxWait {
+		if _, err := g.Read(t.Context(), Lane{}); !errors.Is(err, ErrBusy) || time.Since(start) != maxWait {
 			t.Errorf("Read = %v after %v, want ErrBusy after %v", err, time.Since(start), maxWait)
 		}
 		ctx, cancel := context.WithCancel(t.Context())
 		var wg sync.WaitGroup
 		for range maxWaiting {
 			wg.Go(func() {
-				if _, err := g.Read(ctx); !errors.Is(err, context.Canceled) {
+				if _, err := g.Read(ctx, Lane{}); !errors.Is(err, context.Canceled) {
 					t.Errorf("a waiting reader got %v", err)
 				}
 			})
 		}
 		synctest.Wait()
 		start = time.Now()
-		if _, err := g.Read(t.Context()); !errors.Is(err, ErrBusy) || time.Since(start) != 0 {
+		if _, err := g.Read(t.Context(), Lane{}); !errors.Is(err, ErrBusy) || time.Since(start) != 0 {
 			t.Errorf("one too many: %v after %v, want ErrBusy at once", err, time.Since(start))
 		}
 		cancel()
@@ -112,7 +112,7 @@ func TestAReaderThatGoesAwayLeavesItsPlace(t *testing.T) {
 		defer g.Publishing()()
 		for range 3 * cap(g.slots) {
 			ctx, cancel := context.WithTimeout(t.Context(), maxPause/2)
-			release, err := g.Read(ctx)
+			release, err := g.Read(ctx, Lane{})
 			if err == nil {
 				time.Sleep(time.Second)
 				release()
@@ -121,8 +121,34 @@ func TestAReaderThatGoesAwayLeavesItsPlace(t *testing.T) {
 			}
 			cancel()
 		}
-		if len(g.slots) != 0 || g.waiting.Load() != 0 {
-			t.Errorf("%d slots are taken and %d readers wait", len(g.slots), g.waiting.Load())
+		if len(g.slots) != 0 || len(g.lanes) != 0 {
+			t.Errorf("%d slots are taken and %d lanes wait", len(g.slots), len(g.lanes))
+		}
+	})
+}
+
+func TestFloodDelaysNoOtherLane(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := New()
+		var flood sync.WaitGroup
+		defer flood.Wait()
+		const work = 100 * time.Millisecond
+		for range 2 * maxWaiting {
+			flood.Go(func() {
+				if release, err := g.Read(t.Context(), Lane{Route: "list"}); err == nil {
+					time.Sleep(work)
+					release()
+				}
+			})
+		}
+		synctest.Wait()
+		start := time.Now()
+		release, err := g.Read(t.Context(), Lane{Route: "tile"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if release(); time.Since(start) > 2*work {
+			t.Errorf("a reader in another lane waited %v, want at most %v", time.Since(start), 2*work)
 		}
 	})
 }

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"net/http"
 	"strconv"
+
+	"github.com/cityproof/cityproof/internal/serve/crowd"
 )
 
 // Handler makes GET and HEAD requests pass the gate. They hold their place until the first byte of the answer.
@@ -13,7 +15,7 @@ func (g *Gate) Handler(next http.Handler) http.Handler {
 			next.ServeHTTP(w, r)
 			return
 		}
-		release, err := g.Read(r.Context())
+		release, err := g.Read(r.Context(), Lane{crowd.Network(r.RemoteAddr), r.Pattern})
 		if err != nil {
 			if errors.Is(err, ErrBusy) {
 				w.Header().Set("Retry-After", strconv.Itoa(int(RetryAfter.Seconds())))

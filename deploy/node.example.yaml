@@ -100,7 +100,7 @@ limits:
   statements_per_hour: 20000
   bytes_per_day: 1073741824
   # Open connections on the public ports, together.
-  connections: 4096
+  connections: 1024
   # For one request, reading it included.
   request_timeout: 30s
 

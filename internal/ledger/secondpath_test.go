@@ -166,7 +166,7 @@ func (f *flipper) wantFoundAtRestart(what string, before uint64, lastsigned stri
 	case err != nil:
 		f.t.Errorf("%s: restart: %v", what, err)
 	default:
-		if !strings.Contains(f.l.ReadOnly(), "bear out") && !strings.Contains(f.l.ReadOnly(), "is damaged") {
+		if !strings.Contains(f.l.ReadOnly(), "is inconsistent") && !strings.Contains(f.l.ReadOnly(), "is damaged") {
 			f.t.Errorf("%s: after a restart ReadOnly() = %q, want the mismatch", what, f.l.ReadOnly())
 		}
 		if p := f.l.Published(); p != nil && p.Checkpoint.Size != before {

@@ -206,7 +206,7 @@ func bounded(next http.Handler) http.Handler {
 // callsAtOnce limits the open gRPC calls on one connection. Each can hold a message in memory.
 const callsAtOnce = 8
 
-// readBuffer is what every gRPC connection holds, idle or not. The default of 32 KiB adds up to 128 MiB on a full port.
+// readBuffer is what every gRPC connection holds, idle or not. The default of 32 KiB adds up to 32 MiB on a full port.
 const readBuffer = 4 << 10
 
 func (n *node) httpServer(handler http.Handler) *http.Server {

@@ -243,7 +243,7 @@ func (c *Config) setDefaults() {
 	set(&c.Log.Level, "info")
 	set(&c.Log.Format, "text")
 	if c.Limits.Connections == 0 {
-		c.Limits.Connections = 4096
+		c.Limits.Connections = 1024
 	}
 	if c.Limits.RequestTimeout == 0 {
 		c.Limits.RequestTimeout = Duration(30 * time.Second)

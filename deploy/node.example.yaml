@@ -99,7 +99,9 @@ limits:
   # high: a stolen key fills the disk. 0 means the default.
   statements_per_hour: 20000
   bytes_per_day: 1073741824
-  # Open connections on the public ports, together.
+  # Open connections on each public port, about 30 KiB each. On a full port the
+  # address with the most connections loses its longest idle one. A witness in a
+  # large alliance should allow a few for each member.
   connections: 1024
   # For one request, reading it included.
   request_timeout: 30s

@@ -201,3 +201,30 @@ func TestCommandCarriesNoBaggage(t *testing.T) {
 		}
 	}
 }
+
+// TestPromisesNameRealTests keeps SECURITY.md from citing a test that was renamed or deleted.
+func TestPromisesNameRealTests(t *testing.T) {
+	tree := os.DirFS(testenv.Root(t))
+	var sources []byte
+	err := fs.WalkDir(tree, ".", func(name string, _ fs.DirEntry, err error) error {
+		if err != nil || !strings.HasSuffix(name, "_test.go") {
+			return err
+		}
+		b, err := fs.ReadFile(tree, name)
+		sources = append(sources, b...)
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	promises, err := fs.ReadFile(tree, "SECURITY.md")
+	names := regexp.MustCompile(`\b(Test|Fuzz)[A-Z]\w+`).FindAllString(string(promises), -1)
+	if len(names) == 0 {
+		t.Fatalf("SECURITY.md names no test (%v)", err)
+	}
+	for _, name := range names {
+		if !bytes.Contains(sources, []byte("func "+name+"(")) {
+			t.Errorf("SECURITY.md names %s, which does not exist", name)
+		}
+	}
+}

@@ -27,6 +27,8 @@ type step struct {
 	unread  string             // why the right bytes are no body
 	record  publication.Record // with its keys worked out
 	results []publication.Result
+
+	unexplained declaration.Unexplained
 }
 
 const (
@@ -124,15 +126,12 @@ func (a *auditor) fetch(ctx context.Context, st *step) error {
 	if st.trouble = t; t != fine || err != nil {
 		return err
 	}
-	body, err := declaration.ParseBody(raw)
-	if err == nil {
-		err = statement.CheckBody(raw, body)
-	}
+	body, unexplained, err := statement.ReadBody(raw)
 	if err != nil {
 		st.unread = err.Error()
 		return nil
 	}
-	st.body = body
+	st.body, st.unexplained = body, unexplained
 	st.record = publication.Record{Statement: statement, Body: body}.WithKeys()
 	// Without a clock: nobody can ask years later what the door's clock showed.
 	st.results = publication.CheckRecord(st.record, time.Time{})

@@ -186,6 +186,10 @@ func (f *follower) body(st *step) {
 		f.absent = append(f.absent, absent{st.index, st.hash, s.Subject, s.BodySHA256, st.trouble})
 	default:
 		f.report.Bodies.Verified++
+		if len(st.unexplained) > 0 {
+			f.report.Unexplained++
+			list(&f.report.UnexplainedLeaves, Note{st.index, st.unexplained.String()})
+		}
 		if n := st.body.GetNotice(); n.GetType() == declarationv1.NoticeType_NOTICE_TYPE_ERASURE && !f.gap {
 			f.erases(n.GetErasure(), st.index)
 		}

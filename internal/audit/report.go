@@ -113,6 +113,10 @@ type Report struct {
 	// told.
 	Unfollowed uint64 `json:"unfollowed"`
 	Bodies     Bodies `json:"bodies"`
+	// Unexplained counts the verified statements that have fields or values of a later
+	// schema. They don't change the verdict.
+	Unexplained       uint64 `json:"unexplained,omitempty"`
+	UnexplainedLeaves []Note `json:"unexplained_leaves,omitempty"`
 	// Marked records break a publication rule of level REJECT.
 	Marked uint64 `json:"marked"`
 	// Warnings are counted by rule.

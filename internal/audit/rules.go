@@ -34,7 +34,9 @@ func (f *follower) rules(ctx context.Context, st *step) error {
 			return err
 		}
 		for _, r := range append(results, live...) {
-			f.report.result(st, r)
+			if !r.Concerns(st.unexplained) {
+				f.report.result(st, r)
+			}
 		}
 		if f.report.Marked > maxMarks {
 			f.unruled = true

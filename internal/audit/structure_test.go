@@ -166,12 +166,12 @@ func TestLaterFormatsCouldNotTell(t *testing.T) {
 	}
 	c := newCity(t)
 	c.squares(1, 1)
-	c.append(sign(declaration.PayloadType, `{"schema":2,"subject":"use/1"}`, officer(1)))
+	c.append(sign(declaration.PayloadType, `{"schema":99,"subject":"use/1"}`, officer(1)))
 	c.append(sign("application/vnd.cityproof.act.v1+json", `{}`, officer(5)))
 	raw, err := declaration.FormatBody(reason(video(1), "langer"))
 	must(t, err)
 	st := c.statement("use/1", declaration.Amend, raw)
-	st.Revision, st.Previous = 3, proof.LeafHash([]byte("revision 2, in schema 2"))
+	st.Revision, st.Previous = 3, proof.LeafHash([]byte("revision 2, in schema 99"))
 	c.append(c.entry(st, 1))
 	c.sign()
 	r := run(t, c.options())
@@ -181,7 +181,7 @@ func TestLaterFormatsCouldNotTell(t *testing.T) {
 	}
 
 	// Signed by nobody whom the trust file lists, it is void in any version.
-	c.append(sign(declaration.PayloadType, `{"schema":2}`, officer(9)))
+	c.append(sign(declaration.PayloadType, `{"schema":99}`, officer(9)))
 	c.sign()
 	wantVerdict(t, run(t, c.options()), audit.False)
 }
@@ -307,5 +307,33 @@ func TestCityOfTheFirstLeafIsTheOwner(t *testing.T) {
 	wantVerdict(t, r, audit.False)
 	if r.City != owner || r.Void != 1 || r.VoidLeaves[0].Index != 3 {
 		t.Errorf("city %q, void %v; want %q and entry 3", r.City, r.VoidLeaves, owner)
+	}
+}
+
+// A later schema neither changes the verdict nor excuses a record from the rules.
+func TestLaterSchemaIsAudited(t *testing.T) {
+	for name, tc := range map[string]struct {
+		schema              int64
+		old, new            string
+		unexplained, marked uint64
+	}{
+		"a new field":                           {99, `{"data_use":{`, `{"data_use":{"aa":1,`, 1, 0},
+		"a new enum value":                      {99, `"ARCHITECTURE_`, `"ARCHITECTURE_NEW_`, 1, 0},
+		"a new scheme":                          {99, `"SCHEME_DPV_PD"`, `"SCHEME_NEW"`, 1, 0},
+		"a new field instead of a required one": {99, `"architecture"`, `"aa"`, 1, 1},
+		"a new field in a known schema":         {declaration.Schema, `{"data_use":{`, `{"data_use":{"aa":1,`, 0, 1},
+	} {
+		c := newCity(t)
+		raw, err := declaration.FormatBody(video(1))
+		must(t, err)
+		st := c.statement("use/1", declaration.Publish, []byte(strings.Replace(string(raw), tc.old, tc.new, 1)))
+		st.Schema = tc.schema
+		c.append(c.entry(st, 1))
+		c.sign()
+		r := run(t, c.options())
+		wantVerdict(t, r, audit.True)
+		if r.Statements != 1 || r.Unexplained != tc.unexplained || r.Marked != tc.marked {
+			t.Errorf("%s: %d statements, unexplained %v, marks %v", name, r.Statements, r.UnexplainedLeaves, r.Marks)
+		}
 	}
 }

@@ -53,7 +53,7 @@ func (l *Ledger) checkErasure(body *declarationv1.Body) ([]publication.Result, e
 		return refuse("leaf", fmt.Sprintf("%x", e.GetLeaf()), "The notice must name "+st.Subject.String()+" under about."), nil
 	}
 	if told, err := l.bodies.Body(st.BodySHA256); err == nil {
-		if b, err := declaration.ParseBody(told); err == nil && b.GetNotice().GetErasure() != nil {
+		if b, err := declaration.PeekBody(told); err == nil && b.GetNotice().GetErasure() != nil {
 			return refuse("leaf", fmt.Sprintf("%x", e.GetLeaf()), "It is the notice of an erasure: without it nobody could say why something is gone."), nil
 		}
 	}
@@ -154,7 +154,7 @@ func (l *Ledger) erase(ctx context.Context, hash [32]byte, notice uint64) error 
 // forget removes from the live records what the body put there, and returns the
 // files that no other live record names.
 func (l *Ledger) forget(_ context.Context, hash [32]byte, raw []byte, notice uint64) ([][32]byte, error) {
-	body, err := declaration.ParseBody(raw)
+	body, err := declaration.PeekBody(raw)
 	if err != nil {
 		return nil, err
 	}
@@ -204,7 +204,7 @@ func (l *Ledger) subjectErasedBy(notice uint64) (declaration.Subject, error) {
 	if err != nil {
 		return declaration.Subject{}, err
 	}
-	body, err := declaration.ParseBody(raw)
+	body, err := declaration.PeekBody(raw)
 	if err != nil {
 		return declaration.Subject{}, err
 	}

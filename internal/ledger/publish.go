@@ -161,11 +161,14 @@ func (l *Ledger) admitOne(i int, sub Submission) (a admitted, err error) {
 	if err = a.signed.Envelope.Verify(l.keysAt(size)); err != nil {
 		return a, &ForbiddenError{i, err}
 	}
-	if a.body, err = declaration.ParseBody(sub.Body); err != nil {
+	if st.Schema > declaration.Schema {
+		return a, &MalformedError{i, fmt.Errorf("the statement is of schema %d, and this node knows schemas up to %d: update the node", st.Schema, declaration.Schema)}
+	}
+	if a.body, _, err = st.ReadBody(sub.Body); err != nil {
 		return a, &MalformedError{i, err}
 	}
-	if err := st.CheckBody(sub.Body, a.body); err != nil {
-		return a, &MalformedError{i, err}
+	if lowest := declaration.SchemaOf(a.body); st.Schema != lowest {
+		return a, &MalformedError{i, fmt.Errorf("the statement says schema %d, want %d: the lowest that holds the body", st.Schema, lowest)}
 	}
 	a.identity = a.signed.Envelope.Identity()
 	a.leaf = proof.LeafHash(sub.Envelope)

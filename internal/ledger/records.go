@@ -262,6 +262,6 @@ func parseStored(r pebble.Reader, hash [32]byte) (*declarationv1.Body, error) {
 	if err != nil {
 		return nil, err
 	}
-	body, err := declaration.ParseBody(value)
+	body, err := declaration.PeekBody(value)
 	return body, errors.Join(err, closer.Close())
 }

@@ -39,6 +39,8 @@ type Record struct {
 	// Raw is the body's exact bytes and Body its value; both nil once it is erased.
 	Raw  []byte
 	Body *declarationv1.Body
+	// Unexplained lists what a later schema added: it is in Raw, but not in Body.
+	Unexplained declaration.Unexplained
 	// ErasedBy is the verified notice by which the body is gone.
 	ErasedBy *Record
 }

@@ -78,14 +78,11 @@ func (k *keys) receipt(r *ledgerv1.Receipt) (*Leaf, error) {
 
 // record adds a body to a leaf.
 func record(l *Leaf, raw []byte) (*Record, error) {
-	body, err := declaration.ParseBody(raw)
+	body, unexplained, err := l.Statement.ReadBody(raw)
 	if err != nil {
 		return nil, err
 	}
-	if err := l.Statement.CheckBody(raw, body); err != nil {
-		return nil, err
-	}
-	return &Record{Leaf: l, Raw: raw, Body: body}, nil
+	return &Record{Leaf: l, Raw: raw, Body: body, Unexplained: unexplained}, nil
 }
 
 // erasure verifies that a notice allows the body of l to be gone: a statement of

@@ -13,6 +13,7 @@ const (
 	ClaimPlace      = "place"      // it was made for that log
 	ClaimCity       = "city"       // by the log's owner
 	ClaimBody       = "body"       // the body is what was signed
+	ClaimSchema     = "schema"     // this program knows every field; listed only if it does not
 	ClaimWitness    = "witness"    // others have seen the same log
 	ClaimAuthority  = "authority"  // who says whose keys count
 )

@@ -32,7 +32,7 @@ type Verdict struct {
 	// Claims in the order in which they were checked, up to the first that is false.
 	Claims []Claim
 
-	Statement  *declaration.Statement // nil if of an unknown schema
+	Statement  *declaration.Statement // nil if this program can't read it
 	Body       *declarationv1.Body    // nil if not in the receipt, or unknown
 	Index      uint64
 	Leaf       proof.Hash
@@ -213,15 +213,15 @@ func (v *Verdict) body(raw []byte) error {
 	if raw == nil {
 		return &CouldNotTellError{ClaimBody, errors.New("the receipt has no body: if it was erased, the log has a notice that says why")}
 	}
-	body, err := declaration.ParseBody(raw)
+	body, unexplained, err := v.Statement.ReadBody(raw)
 	if err != nil {
-		return &FalseError{ClaimBody, err}
-	}
-	if err := v.Statement.CheckBody(raw, body); err != nil {
 		return &FalseError{ClaimBody, err}
 	}
 	v.Body = body
 	v.tell(ClaimBody, fmt.Sprintf("its SHA-256 in the statement, %x", v.Statement.BodySHA256),
 		"the body, a %s of %d bytes in %s, is what was signed", v.Statement.Subject.Kind, len(raw), canonical.Quote(body.GetLanguage()))
+	if len(unexplained) > 0 {
+		v.untold(ClaimSchema, "the declaration is of schema %d: %s", v.Statement.Schema, unexplained)
+	}
 	return nil
 }

@@ -2,7 +2,9 @@ package receipt_test
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 
@@ -141,12 +143,12 @@ func TestVerifyFindsWhatIsWrong(t *testing.T) {
 			return r
 		}},
 		// What is of a later version must still be in the log and signed.
-		{"schema 2, not signed by a publisher", receipt.ClaimSignature, func(t *testing.T, w *world, _ *receipt.Receipt, _ *receipt.Trust) *receipt.Receipt {
-			w.entries[at] = sign(t, declaration.PayloadType, []byte(`{"schema":2}`), "stranger")
+		{"schema 99, not signed by a publisher", receipt.ClaimSignature, func(t *testing.T, w *world, _ *receipt.Receipt, _ *receipt.Trust) *receipt.Receipt {
+			w.entries[at] = sign(t, declaration.PayloadType, []byte(`{"schema":99}`), "stranger")
 			return w.receipt(at, nil)
 		}},
-		{"schema 2, not in the log", receipt.ClaimInclusion, func(t *testing.T, _ *world, r *receipt.Receipt, _ *receipt.Trust) *receipt.Receipt {
-			r.Statement = sign(t, declaration.PayloadType, []byte(`{"schema":2}`))
+		{"schema 99, not in the log", receipt.ClaimInclusion, func(t *testing.T, _ *world, r *receipt.Receipt, _ *receipt.Trust) *receipt.Receipt {
+			r.Statement = sign(t, declaration.PayloadType, []byte(`{"schema":99}`))
 			return r
 		}},
 	} {
@@ -254,7 +256,7 @@ func TestVerifyCouldNotTell(t *testing.T) {
 		make  func(w *world, r *receipt.Receipt) *receipt.Receipt
 	}{
 		"a later schema": {receipt.ClaimStatement, func(w *world, _ *receipt.Receipt) *receipt.Receipt {
-			w.entries[at] = sign(t, declaration.PayloadType, []byte(`{"schema":2,"who":"knows"}`))
+			w.entries[at] = sign(t, declaration.PayloadType, []byte(`{"schema":99,"who":"knows"}`))
 			return w.receipt(at, []byte(`{"a":1}`))
 		}},
 		"another type of entry": {receipt.ClaimStatement, func(w *world, _ *receipt.Receipt) *receipt.Receipt {
@@ -384,5 +386,32 @@ func TestVerifyParsesAgain(t *testing.T) {
 		if _, err := receipt.Verify(&changed, w.trust()); !errors.As(err, &no) || no.Claim != claim {
 			t.Errorf("Verify = %v, want false: %s", err, claim)
 		}
+	}
+}
+
+func TestUnknownFieldIsTrueOnlyInALaterSchema(t *testing.T) {
+	const body = `{"language":"nl","service":{"zone":"north"}}`
+	verify := func(schema int64, shown string) (*receipt.Verdict, error) {
+		w, _ := sample(t)
+		w.entries[at], _ = declare(t, "x", func(s *declaration.Statement) {
+			s.Schema, s.BodySHA256, s.BodySize = schema, sha256.Sum256([]byte(body)), uint32(len(body))
+		})
+		r, err := receipt.Parse(format(t, w.receipt(at, []byte(shown))))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return receipt.Verify(r, w.trust())
+	}
+	v, err := verify(99, body)
+	want := receipt.Claim{Name: receipt.ClaimSchema, Text: `the declaration is of schema 99: this program can't explain "service.zone"; get a newer one`}
+	if err != nil || !slices.Contains(v.Claims, want) {
+		t.Errorf("a later schema: %v, %+v", err, v.Claims)
+	}
+	var wrong *receipt.FalseError
+	if _, err := verify(99, strings.Replace(body, "north", "south", 1)); !errors.As(err, &wrong) {
+		t.Errorf("an unknown field was altered: %v, want false", err)
+	}
+	if _, err := verify(declaration.Schema, body); !errors.As(err, &wrong) {
+		t.Errorf("an unknown field in a known schema: %v, want false", err)
 	}
 }

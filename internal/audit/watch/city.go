@@ -2,7 +2,6 @@ package watch
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 
@@ -23,16 +22,10 @@ type city struct {
 
 	origin string // of the log; another one begins anew
 	live   *audit.Live
-	bodies map[declaration.Subject]bodyRef
+	bodies map[declaration.Subject]*declaration.Statement
 	begun  bool // what the log held at first was read: the rest is news
 	told   bool // how it is was told
 	light  logtime.Light
-}
-
-// bodyRef is what a statement says of its body.
-type bodyRef struct {
-	sum  [sha256.Size]byte
-	size uint32
 }
 
 // city returns a member's state.
@@ -55,7 +48,7 @@ func (c *city) look(ctx context.Context) {
 	r := c.w.follower.Roster()
 	m := r.Member(c.id)
 	if c.origin != m.Origin() {
-		c.origin, c.live, c.bodies, c.begun, c.told = m.Origin(), audit.NewLive(), map[declaration.Subject]bodyRef{}, false, false
+		c.origin, c.live, c.bodies, c.begun, c.told = m.Origin(), audit.NewLive(), map[declaration.Subject]*declaration.Statement{}, false, false
 	}
 	patience := c.w.opts.Patience
 	if !c.begun {

@@ -2,6 +2,7 @@ package watch
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 
@@ -23,7 +24,7 @@ func (c *city) entry(ctx context.Context, src *client.LogReader, e audit.Entry, 
 		if !first {
 			c.declared(ctx, src, e)
 		}
-		c.bodies[e.Statement.Subject] = bodyRef{e.Statement.BodySHA256, e.Statement.BodySize}
+		c.bodies[e.Statement.Subject] = e.Statement
 	}
 }
 
@@ -31,7 +32,7 @@ func (c *city) entry(ctx context.Context, src *client.LogReader, e audit.Entry, 
 func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entry) {
 	s := e.Statement
 	out := Event{Kind: Declared, Subject: s.Subject.String(), Revision: s.Revision, Index: &e.Index}
-	body, err := bodyAt(ctx, src, bodyRef{s.BodySHA256, s.BodySize})
+	body, unexplained, err := bodyAt(ctx, src, s)
 	switch {
 	case err != nil:
 		out.Text = fmt.Sprintf("%s revision %d (entry %d): its body can't be read: %v", s.Subject, s.Revision, e.Index, err)
@@ -42,6 +43,9 @@ func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entr
 	if e.Previous != nil {
 		c.changed(ctx, src, e, body, &out)
 	}
+	if len(unexplained) > 0 {
+		out.Text += "; " + unexplained.String()
+	}
 	c.tell(out)
 }
 
@@ -51,7 +55,7 @@ func (c *city) changed(ctx context.Context, src *client.LogReader, e audit.Entry
 	out.Kind = Changed
 	does := map[declaration.Operation]string{declaration.Amend: "amended", declaration.Withdraw: "WITHDRAWN", declaration.Reinstate: "reinstated"}[s.Operation]
 	out.Text = fmt.Sprintf("%s %q revision %d, %s (entry %d)", s.Subject, out.Title, s.Revision, does, e.Index)
-	old, err := bodyAt(ctx, src, c.bodies[s.Subject])
+	old, _, err := bodyAt(ctx, src, c.bodies[s.Subject])
 	if err != nil || body == nil {
 		out.Text += "; what it changes can't be told: a body is gone, or can't be read now"
 		return
@@ -75,13 +79,16 @@ func (c *city) changed(ctx context.Context, src *client.LogReader, e audit.Entry
 	}
 }
 
-// bodyAt reads a body and checks that it is the one that was committed to.
-func bodyAt(ctx context.Context, src *client.LogReader, ref bodyRef) (*declarationv1.Body, error) {
-	raw, err := src.Body(ctx, ref.sum, ref.size)
-	if err != nil {
-		return nil, err
+// bodyAt fetches and verifies the body of s, which is nil for a revision that did not count.
+func bodyAt(ctx context.Context, src *client.LogReader, s *declaration.Statement) (*declarationv1.Body, declaration.Unexplained, error) {
+	if s == nil {
+		return nil, nil, errors.New("no such revision")
 	}
-	return declaration.ParseBody(raw)
+	raw, err := src.Body(ctx, s.BodySHA256, s.BodySize)
+	if err != nil {
+		return nil, nil, err
+	}
+	return s.ReadBody(raw)
 }
 
 // title names a record: by its name in its first language, or its nickname.

@@ -294,12 +294,15 @@ func printProven(a *app.App, r *audit.Report, noBodies bool) {
 
 // printUnproven prints everything that a person should look at.
 func printUnproven(a *app.App, r *audit.Report) {
-	var void, late, newer, marks, erased, missing, lost, observed []string
+	var void, late, newer, unexplained, marks, erased, missing, lost, observed []string
 	for _, n := range r.VoidLeaves {
 		void = append(void, fmt.Sprintf("entry %d: %s", n.Index, term.Line(n.Why)))
 	}
 	for _, n := range r.LateLeaves {
 		late = append(late, fmt.Sprintf("entry %d: %s", n.Index, term.Line(n.Why)))
+	}
+	for _, n := range r.UnexplainedLeaves {
+		unexplained = append(unexplained, fmt.Sprintf("entry %d: %s", n.Index, term.Line(n.Why)))
 	}
 	for _, n := range r.NewerLeaves {
 		newer = append(newer, fmt.Sprintf("entry %d: %s", n.Index, term.Line(n.Why)))
@@ -329,6 +332,7 @@ func printUnproven(a *app.App, r *audit.Report) {
 	printItems(a, "Missing or damaged bodies", missing, r.Bodies.Missing+r.Bodies.Damaged)
 	printItems(a, "Files of the log that are not to be had", lost, uint64(len(r.Lost)))
 	printItems(a, "Needs a newer program", newer, r.Newer)
+	printItems(a, "Verified, with fields of a later schema", unexplained, r.Unexplained)
 	printItems(a, "What the servers did on the way", observed, uint64(len(r.Observed)))
 }
 

@@ -175,12 +175,18 @@ func printRecord(a *app.App, rec *client.Record, lang string, newest bool) {
 		a.Say("")
 		p.Body(rec.Body)
 	}
+	if len(rec.Unexplained) > 0 {
+		p.Say("Not shown", rec.Unexplained.String())
+	}
 	if rec.ErasedBy != nil {
 		a.Say("")
 		a.Say("%s", term.Hang("", "The body is erased. This notice, in the same log, says why:", p.Columns))
 		p.Base = rec.ErasedBy.Body.GetLanguage()
 		p.Say("Notice", fmt.Sprintf("%s, entry %d", rec.ErasedBy.Statement.Subject, rec.ErasedBy.Index))
 		p.Body(rec.ErasedBy.Body)
+		if skipped := rec.ErasedBy.Unexplained; len(skipped) > 0 {
+			p.Say("Not shown", skipped.String())
+		}
 	}
 	a.Say("")
 	printBasis(a, p, rec)

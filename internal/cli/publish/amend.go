@@ -149,6 +149,9 @@ func applyAmendments(ctx context.Context, a *app.App, p *publisher, s *source, d
 			return nil, app.Refused(fmt.Errorf("the body of %s was erased, so there is nothing to go on from", current.Statement.Subject),
 				"publish a new record that says replaces: "+current.Statement.Subject.String())
 		}
+		if len(current.Unexplained) > 0 {
+			return nil, app.Refused(fmt.Errorf("a new revision of %s would lose fields of a later schema", current.Statement.Subject), current.Unexplained.String())
+		}
 		d.Target = current.Statement.Subject.String()
 		if err := shorthand.Amend(d, current.Body, p.ws, s.files); err != nil {
 			return nil, err

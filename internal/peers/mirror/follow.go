@@ -322,7 +322,7 @@ func (f *follower) bundle(ctx context.Context, index, size uint64) ([]read, erro
 			return nil, errLacks
 		}
 		if out[i].got != nil {
-			out[i].says = hear(out[i].got)
+			out[i].readBody()
 		}
 	}
 	return out, nil
@@ -377,9 +377,19 @@ func counts(e *entry.Entry, index uint64, by Publisher) bool {
 	return e.Signed.Envelope.Verify(func(id declaration.KeyID) (ed25519.PublicKey, bool) { return by(id, index) }) == nil
 }
 
-// hear reads what a body says.
+// readBody sets r.says from r.got. An erasure counts only if an audit would accept its body.
+func (r *read) readBody() {
+	if r.says = hear(r.got); r.says.erases == nil || r.signed == nil {
+		return
+	}
+	if _, _, err := r.signed.Statement.ReadBody(r.got); err != nil {
+		r.says.erases = nil
+	}
+}
+
+// hear reads the erasure and the attachments from a body of any schema.
 func hear(b []byte) (s says) {
-	body, err := declaration.ParseBody(b)
+	body, err := declaration.PeekBody(b)
 	if err != nil {
 		return s
 	}
@@ -495,7 +505,7 @@ func (f *follower) fillBodies(ctx context.Context) (still int, more bool, err er
 		switch {
 		case r.got != nil:
 			c.Files, bytes = append(c.Files, r.got), bytes+len(r.got)
-			r.says = hear(r.got)
+			r.readBody()
 		case r.gone == nil && a.Index < f.head.Size:
 			still++
 		}

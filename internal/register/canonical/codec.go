@@ -131,7 +131,15 @@ func (p *plan) decode(d *Decoder, m protoreflect.Message) error {
 		for next < len(p.fields) && p.fields[next].name < string(key) {
 			next++
 		}
+		if s := d.skipped; s != nil {
+			s.path = append(s.path, string(key))
+			defer func() { s.path = s.path[:len(s.path)-1] }()
+		}
 		if next == len(p.fields) || p.fields[next].name != string(key) {
+			if d.skipped != nil {
+				d.skipped.add("")
+				return d.Skip()
+			}
 			d.i -= len(key) + len(`"":`) // back to the key
 			return d.fail("unknown key " + Quote(key))
 		}
@@ -149,7 +157,7 @@ func (f *field) decode(d *Decoder, m protoreflect.Message) error {
 			return f.sub.decode(d, m.Mutable(f.desc).Message())
 		}
 		v, err := f.scalar(d)
-		if err != nil {
+		if err != nil || !v.IsValid() {
 			return err
 		}
 		m.Set(f.desc, v)
@@ -161,7 +169,7 @@ func (f *field) decode(d *Decoder, m protoreflect.Message) error {
 			return atItem(i, f.sub.decode(d, list.AppendMutable().Message()))
 		}
 		v, err := f.scalar(d)
-		if err != nil {
+		if err != nil || !v.IsValid() {
 			return atItem(i, err)
 		}
 		list.Append(v)
@@ -169,6 +177,7 @@ func (f *field) decode(d *Decoder, m protoreflect.Message) error {
 	})
 }
 
+// scalar reads one value. It returns an invalid Value for a skipped enum value.
 func (f *field) scalar(d *Decoder) (protoreflect.Value, error) {
 	switch f.desc.Kind() {
 	case protoreflect.BytesKind:
@@ -184,6 +193,10 @@ func (f *field) scalar(d *Decoder) (protoreflect.Value, error) {
 			return protoreflect.Value{}, err
 		}
 		n, ok := f.enums[s]
+		if !ok && d.skipped != nil && isEnumName(s) {
+			d.skipped.add(s)
+			return protoreflect.Value{}, nil
+		}
 		if !ok {
 			d.i = start
 			return protoreflect.Value{}, d.fail("unknown value " + Quote(s))

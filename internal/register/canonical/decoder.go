@@ -33,6 +33,8 @@ func (e *SyntaxError) Error() string {
 type Decoder struct {
 	b []byte
 	i int
+
+	skipped *skipped // set only by Codec.UnmarshalKnown
 }
 
 // NewDecoder reads from b, which must not change meanwhile.

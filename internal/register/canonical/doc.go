@@ -13,6 +13,9 @@
 // would have put it. That the two agree with protojson followed by a JCS library
 // is fuzzed (FuzzParseBody and its siblings in package declaration).
 //
+// Being canonical is a property of the text, so it can be checked without knowing
+// the fields: Codec.UnmarshalKnown and Decoder.Skip do that for later versions.
+//
 // It does not check what values mean: lengths, dates and codes are package
 // publication's.
 package canonical

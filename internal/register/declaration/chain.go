@@ -7,7 +7,7 @@ import (
 )
 
 // PlaceError says that a statement belongs to another log, or speaks for another
-// city than the log's owner (T-09; frozen for schema 1).
+// city than the log's owner (T-09; the same in every schema).
 type PlaceError struct {
 	Field     string // "log" or "city"
 	Got, Want string
@@ -40,7 +40,7 @@ type Head struct {
 func (h Head) Withdrawn() bool { return h.Operation == Withdraw }
 
 // ChainError says why a statement does not follow its subject's newest revision
-// (V-02, frozen for schema 1).
+// (V-02, the same in every schema).
 type ChainError struct {
 	Subject Subject
 	Head    *Head // nil: the subject does not exist

@@ -1,6 +1,8 @@
 package declaration_test
 
 import (
+	"bytes"
+	"crypto/sha256"
 	"errors"
 	"strings"
 	"testing"
@@ -85,31 +87,38 @@ func TestT09CheckPlace(t *testing.T) {
 	}
 }
 
-func TestCheckBody(t *testing.T) {
+func TestReadBody(t *testing.T) {
 	s := sampleStatement(t, declaration.Deployment)
-	raw, body := sampleBytes(t, declaration.Deployment), sample(t, declaration.Deployment)
-	if err := s.CheckBody(raw, body); err != nil {
-		t.Fatalf("CheckBody = %v", err)
+	raw := sampleBytes(t, declaration.Deployment)
+	read := func(s declaration.Statement, raw []byte) error {
+		_, _, err := s.ReadBody(raw)
+		return err
+	}
+	if err := read(*s, raw); err != nil {
+		t.Fatalf("ReadBody = %v", err)
 	}
 	for name, check := range map[string]func(s declaration.Statement) error{
 		"a body one bit off": func(s declaration.Statement) error {
-			changed := append([]byte(nil), raw...)
-			changed[len(changed)/2] ^= 1
-			return s.CheckBody(changed, body)
+			changed := bytes.Clone(raw)
+			changed[bytes.Index(raw, []byte(`"language":"`))+len(`"language":"`)] ^= 1 // it still parses
+			return read(s, changed)
 		},
-		"a shorter body": func(s declaration.Statement) error { return s.CheckBody(raw[1:], body) },
+		"a shorter body": func(s declaration.Statement) error { return read(s, raw[1:]) },
 		"another size": func(s declaration.Statement) error {
 			s.BodySize++
-			return s.CheckBody(raw, body)
+			return read(s, raw)
 		},
 		"a body of another kind": func(s declaration.Statement) error {
 			s.Subject.Kind = declaration.Service
-			return s.CheckBody(raw, body)
+			return read(s, raw)
 		},
-		"a body without a record": func(s declaration.Statement) error { return s.CheckBody(raw, nil) },
+		"a body without a record": func(s declaration.Statement) error {
+			s.BodySHA256, s.BodySize = sha256.Sum256([]byte("{}")), 2
+			return read(s, []byte("{}"))
+		},
 	} {
 		if err := check(*s); err == nil {
-			t.Errorf("CheckBody accepted %s", name)
+			t.Errorf("ReadBody accepted %s", name)
 		}
 	}
 }

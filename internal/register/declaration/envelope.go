@@ -233,8 +233,8 @@ func (e *PayloadTypeError) Error() string {
 	return fmt.Sprintf("reading entry: payload type %s is not a statement's", canonical.Quote(e.PayloadType))
 }
 
-// ParseSigned reads an entry that holds a statement. Of what is well-formed and
-// no statement of schema 1, errors are *PayloadTypeError and *UnknownSchemaError.
+// ParseSigned reads an entry that holds a statement. For a well-formed entry that
+// this program can't read, it returns *PayloadTypeError or *UnknownSchemaError.
 func ParseSigned(entry []byte) (*Signed, error) {
 	e, err := ParseEnvelope(entry)
 	if err != nil {

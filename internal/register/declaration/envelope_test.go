@@ -300,10 +300,10 @@ func TestParseSignedTellsUnknownFromMalformed(t *testing.T) {
 	if _, err := declaration.ParseSigned(sampleEntry(t)); err != nil {
 		t.Fatalf("ParseSigned = %v", err)
 	}
-	later := sign(t, []byte(`{"schema":2}`), 1)
+	later := sign(t, []byte(`{"schema":99}`), 1)
 	var schema *declaration.UnknownSchemaError
-	if _, err := declaration.ParseSigned(later.Format()); !errors.As(err, &schema) || schema.Schema != 2 || !strings.Contains(err.Error(), "schema 2") {
-		t.Errorf("ParseSigned of schema 2 = %v", err)
+	if _, err := declaration.ParseSigned(later.Format()); !errors.As(err, &schema) || schema.Schema != 99 || !strings.Contains(err.Error(), "schema 99") {
+		t.Errorf("ParseSigned of schema 99 = %v", err)
 	}
 	later.PayloadType = "application/vnd.cityproof.act.v1+json"
 	var typ *declaration.PayloadTypeError

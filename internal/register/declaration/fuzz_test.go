@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"testing"
 
+	"google.golang.org/protobuf/proto"
+
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
@@ -15,6 +17,9 @@ func FuzzParseBody(f *testing.F) {
 	seed(f, "bodies.txtar")
 	f.Fuzz(func(t *testing.T, b []byte) {
 		body, err := declaration.ParseBody(b)
+		if peeked, perr := declaration.PeekBody(b); perr == nil && !isJCS(b) || err == nil && !proto.Equal(body, peeked) {
+			t.Fatalf("PeekBody(%q) = %v, %v", b, peeked, perr)
+		}
 		if got, want := err == nil, oracleBody(b); got != want {
 			t.Fatalf("ParseBody(%q): %v, oracle accepts: %v", b, err, want)
 		}
@@ -31,6 +36,12 @@ func FuzzParseStatement(f *testing.F) {
 	seed(f, "statements.txtar")
 	f.Fuzz(func(t *testing.T, b []byte) {
 		s, err := declaration.ParseStatement(b)
+		if err == nil && s.Unexplained != nil {
+			if s.Schema <= declaration.Schema || !isJCS(b) || !oracleStatement(s.Format()) {
+				t.Fatalf("ParseStatement(%q) skipped %v", b, s.Unexplained)
+			}
+			return
+		}
 		if got, want := err == nil, oracleStatement(b); got != want {
 			t.Fatalf("ParseStatement(%q): %v, oracle accepts: %v", b, err, want)
 		}

@@ -119,7 +119,7 @@ func oracleStatement(b []byte) bool {
 		t, err := time.Parse(time.DateOnly, s[:10])
 		return err == nil && t.Format(time.DateOnly) == s[:10]
 	}
-	return p.Schema == 1 && p.Revision >= 1 && p.Revision <= 999_999_999 &&
+	return p.Schema >= 1 && p.Schema < 1<<53 && p.Revision >= 1 && p.Revision <= 999_999_999 &&
 		p.Body.Size >= 2 && p.Body.Size <= 262_144 && hashPattern.MatchString(p.Body.SHA256) &&
 		(p.Revision == 1) == (p.Previous == nil) &&
 		(p.Previous == nil || hashPattern.MatchString(*p.Previous) && *p.Previous != hexOf(make([]byte, 32))) &&
@@ -188,7 +188,10 @@ var parsers = []struct {
 	oracle        func([]byte) bool
 }{
 	{"body", "bodies.txtar", func(b []byte) bool { _, err := declaration.ParseBody(b); return err == nil }, oracleBody},
-	{"statement", "statements.txtar", func(b []byte) bool { _, err := declaration.ParseStatement(b); return err == nil }, oracleStatement},
+	{"statement", "statements.txtar", func(b []byte) bool {
+		s, err := declaration.ParseStatement(b)
+		return err == nil && s.Unexplained == nil
+	}, oracleStatement},
 	{"envelope", "envelopes.txtar", func(b []byte) bool { _, err := declaration.ParseEnvelope(b); return err == nil }, oracleEnvelope},
 }
 
@@ -225,4 +228,10 @@ func TestI7ParsersAgreeWithLibraries(t *testing.T) {
 			t.Logf("%d of %d accepted", accepted, n)
 		})
 	}
+}
+
+// isJCS reports whether a JCS library leaves b unchanged.
+func isJCS(b []byte) bool {
+	again, err := jcs.Transform(b)
+	return err == nil && bytes.Equal(again, b)
 }

@@ -2,6 +2,7 @@ package declaration_test
 
 import (
 	"bytes"
+	"reflect"
 	"testing"
 	"time"
 
@@ -43,7 +44,7 @@ func TestI7StatementRoundTrip(t *testing.T) {
 		if err != nil {
 			t.Fatalf("parsing %s: %v", b, err)
 		}
-		if *again != *s {
+		if !reflect.DeepEqual(again, s) {
 			t.Fatalf("Parse(Format(x)) = %+v, want %+v", again, s)
 		}
 		if !oracleStatement(b) {
@@ -54,8 +55,9 @@ func TestI7StatementRoundTrip(t *testing.T) {
 
 func anyStatement(t *rapid.T) *declaration.Statement {
 	s := &declaration.Statement{
-		Log:  rapid.StringMatching(`[a-z0-9]{1,20}(\.[a-z]{2,9}){0,2}(:[0-9]{1,5})?(/[a-z0-9~_-]{1,12}){0,3}`).Draw(t, "log"),
-		City: rapid.StringMatching(`[a-z]{2}(-[a-z0-9]{1,9}){1,6}`).Draw(t, "city"),
+		Schema: rapid.Int64Range(1, 1<<53-1).Draw(t, "schema"),
+		Log:    rapid.StringMatching(`[a-z0-9]{1,20}(\.[a-z]{2,9}){0,2}(:[0-9]{1,5})?(/[a-z0-9~_-]{1,12}){0,3}`).Draw(t, "log"),
+		City:   rapid.StringMatching(`[a-z]{2}(-[a-z0-9]{1,9}){1,6}`).Draw(t, "city"),
 		Subject: declaration.Subject{
 			Kind:   rapid.SampledFrom(declaration.Kinds()).Draw(t, "kind"),
 			Number: rapid.Uint32Range(1, 999_999_999).Draw(t, "number"),

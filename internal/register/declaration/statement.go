@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 	"unicode/utf8"
 
@@ -19,9 +20,6 @@ const (
 	MaxBody       = 256 << 10 // of a canonical body
 	MaxAttachment = 10 << 20
 )
-
-// Schema is the version of the format that this package writes and reads.
-const Schema = 1
 
 // Operation says what a statement does to its subject.
 type Operation string
@@ -51,6 +49,7 @@ func (p Provenance) Imported() bool { return p == ImportedByCity || p == Importe
 // Statement is the signed payload: what is declared, where it belongs, and the
 // hash of the body that says it.
 type Statement struct {
+	Schema      int64      // SchemaOf the body; 0 is written as 1
 	Log         string     // origin of the log that it is for: nothing replays elsewhere
 	City        string     // member id of the log's owner
 	Subject     Subject    // never reused
@@ -62,18 +61,22 @@ type Statement struct {
 	Provenance  Provenance
 	BodySHA256  [sha256.Size]byte
 	BodySize    uint32 // bytes
+	// Unexplained lists the members that a later schema added. Format leaves them out.
+	Unexplained Unexplained
 }
 
-// UnknownSchemaError says that a statement is of a version that this program
-// doesn't know. It is neither true nor false.
+// UnknownSchemaError reports a statement of a later schema that this program can't
+// place in a chain, such as one of a new kind or operation. It is neither true nor
+// false.
 type UnknownSchemaError struct{ Schema int64 }
 
 func (e *UnknownSchemaError) Error() string {
 	return fmt.Sprintf("statement of schema %d; this program knows schema %d: use a newer version", e.Schema, Schema)
 }
 
-// ParseStatement reads a payload of at most MaxEntry bytes. It accepts exactly
-// what Format writes; a payload of a later schema gives *UnknownSchemaError.
+// ParseStatement reads a payload of at most MaxEntry bytes. Up to Schema it accepts
+// exactly what Format writes. A payload of a later schema may have more members;
+// if it differs in any other way, the error is *UnknownSchemaError.
 func ParseStatement(payload []byte) (*Statement, error) {
 	if len(payload) > MaxEntry {
 		return nil, fmt.Errorf("parsing statement: %d bytes, more than %d", len(payload), MaxEntry)
@@ -88,10 +91,8 @@ func ParseStatement(payload []byte) (*Statement, error) {
 	return nil, fmt.Errorf("parsing statement: %w", err)
 }
 
-// laterSchema reports the schema of a payload from after this program's time. Of
-// such a payload only this is known: a JSON object with a member "schema", an
-// integer above ours in the spelling that is canonical here. What spells it
-// otherwise is malformed, not unknown.
+// laterSchema reports whether payload is a JSON object whose member "schema" is a
+// canonical integer above Schema, and returns that integer.
 func laterSchema(payload []byte) (int64, bool) {
 	var members map[string]json.RawMessage
 	if !utf8.Valid(payload) || json.Unmarshal(payload, &members) != nil {
@@ -102,8 +103,8 @@ func laterSchema(payload []byte) (int64, bool) {
 	return n, err == nil && d.End() == nil && n > Schema
 }
 
-// statementFields counts the keys that are always there; "previous" is extra.
-const statementFields = 11
+// statementKeys are the keys that every statement has; "previous" is optional.
+var statementKeys = []string{"body", "city", "declared_at", "effective_on", "kind", "log", "operation", "provenance", "revision", "schema", "subject"}
 
 func parseStatement(payload []byte) (*Statement, error) {
 	d := canonical.NewDecoder(payload)
@@ -111,19 +112,26 @@ func parseStatement(payload []byte) (*Statement, error) {
 	var kind string
 	seen := 0
 	if err := d.Object(func(key []byte) error {
-		seen++
-		if string(key) == "previous" {
-			seen--
+		switch name := string(key); {
+		case name == "previous":
 			return s.parsePrevious(d)
+		case slices.Contains(statementKeys, name):
+			seen++
+			return s.parseField(d, name, &kind)
+		case len(s.Unexplained) < canonical.MaxUnknown:
+			s.Unexplained = append(s.Unexplained, canonical.Unknown{Path: name})
 		}
-		return s.parseField(d, string(key), &kind)
+		return d.Skip()
 	}); err != nil {
 		return nil, err
 	}
 	if err := d.End(); err != nil {
 		return nil, err
 	}
-	if seen != statementFields {
+	if len(s.Unexplained) > 0 && s.Schema <= Schema {
+		return nil, fmt.Errorf("unknown key %s", canonical.Quote(s.Unexplained[0].Path))
+	}
+	if seen != len(statementKeys) {
 		return nil, errors.New("a field is missing")
 	}
 	if kind != string(s.Subject.Kind) {
@@ -156,8 +164,10 @@ func (s *Statement) parseField(d *canonical.Decoder, key string, kind *string) (
 		switch {
 		case err != nil:
 			return err
-		case key == "schema" && n != Schema:
-			return fmt.Errorf("schema %d, want %d", n, Schema)
+		case key == "schema" && n < 1:
+			return fmt.Errorf("schema %d, want 1 or later", n)
+		case key == "schema":
+			s.Schema = n
 		case key == "revision" && (n < 1 || n > maxSubjectNumber):
 			return fmt.Errorf("revision %d is out of range", n)
 		case key == "revision":
@@ -193,9 +203,7 @@ func (s *Statement) parseField(d *canonical.Decoder, key string, kind *string) (
 	case "effective_on":
 		s.EffectiveOn, err = ParseDate(v)
 	case "declared_at":
-		s.DeclaredAt, err = parseTime(v)
-	default:
-		return fmt.Errorf("unknown key %s", canonical.Quote(key))
+		s.DeclaredAt, err = ParseTime(v)
 	}
 	return err
 }
@@ -243,7 +251,8 @@ func parseHex(v string) (h [sha256.Size]byte, err error) {
 	return h, nil
 }
 
-func parseTime(v string) (time.Time, error) {
+// ParseTime reads an RFC 3339 time in UTC and whole seconds.
+func ParseTime(v string) (time.Time, error) {
 	t, err := time.Parse(time.RFC3339, v)
 	if err != nil || t.UTC().Format(time.RFC3339) != v || t.Year() < 1000 {
 		return time.Time{}, fmt.Errorf("%s is no time: want UTC in whole seconds, for example 2026-11-23T04:00:00Z", canonical.Quote(v))
@@ -279,7 +288,7 @@ func (s *Statement) Format() []byte {
 	b = append(b, `,"revision":`...)
 	b = canonical.AppendInteger(b, int64(s.Revision))
 	b = append(b, `,"schema":`...)
-	b = canonical.AppendInteger(b, Schema)
+	b = canonical.AppendInteger(b, max(s.Schema, 1))
 	str("subject", s.Subject.String())
 	return append(b, '}')
 }

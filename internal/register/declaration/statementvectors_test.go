@@ -63,9 +63,9 @@ func acceptedStatements(t *testing.T, first, second string) []vector {
 		edit(t, "accept/largest-number", "", first, `"dep/18"`, `"dep/999999999"`),
 		edit(t, "accept/largest-revision", "", second, `"revision":2`, `"revision":999999999`),
 		edit(t, "accept/imported", "", first, `"CITY_OWN"`, `"IMPORTED_BY_OTHERS"`),
-		{name: "unknown/schema-2", reason: "a later schema may have any members", input: `{"schema":2,"who":["knows"]}`},
-		edit(t, "unknown/schema-2-of-the-same-form", "nothing else says so", first, `"schema":1`, `"schema":2`),
-		edit(t, "unknown/largest-schema", "", first, `"schema":1`, `"schema":9007199254740991`),
+		edit(t, "accept/schema-2", "", first, `"schema":1`, `"schema":2`),
+		edit(t, "accept/largest-schema", "", first, `"schema":1`, `"schema":9007199254740991`),
+		{name: "unknown/schema-99", reason: "a later schema may have any members", input: `{"schema":99,"who":["knows"]}`},
 	}
 	for _, kind := range declaration.Kinds() {
 		vectors = append(vectors, vector{name: "accept/" + string(kind), input: string(sampleStatement(t, kind).Format())})
@@ -138,6 +138,7 @@ var statementNumbers = [][4]string{
 	{"revision-2^64+1", "beyond what every reader keeps", `"revision":1`, `"revision":18446744073709551617`},
 	{"revision-10^9", "at most nine digits", `"revision":1`, `"revision":1000000000`},
 	{"revision-2-without-previous", "previous must be present after revision 1", `"revision":1`, `"revision":2`},
+	{"unknown-key-in-schema-2", "schema 2 has no such key", `"schema":1`, `"schema":2,"sector":1`},
 	{"schema-0", "no such schema", `"schema":1`, `"schema":0`},
 	{"schema-minus-1", "no such schema", `"schema":1`, `"schema":-1`},
 	{"schema-as-string", "a number, not a string", `"schema":1`, `"schema":"1"`},

@@ -159,10 +159,10 @@ hexadecimal. The lines that follow are "key: value". accept/ must be accepted, r
 "error" is what the Go program answers, which other programs need not repeat.`
 
 func TestT01StatementVectors(t *testing.T) {
-	runVectors(t, "statements.txtar", `Payloads of schema 1, made by TestT01StatementVectors.
+	runVectors(t, "statements.txtar", `Payloads, made by TestT01StatementVectors.
 `+vectorSyntax+`
 
-"identity" is SHA-256 of the DSSE pre-authentication encoding of the payload. unknown/ is neither: of a later schema.`,
+"identity" is SHA-256 of the DSSE pre-authentication encoding of the payload. unknown/ is neither: of a later schema and another form.`,
 		statementVectors(t), func(v vector) outcome {
 			_, err := declaration.ParseStatement([]byte(v.input))
 			var unknown *declaration.UnknownSchemaError

@@ -23,7 +23,7 @@ type fieldChange struct {
 const unsaid = "–"
 
 // notChange are fields of Body that say nothing of the thing declared.
-var notChange = []protoreflect.Name{"nonce", "language", "reason", "nickname", "source_id", "imported_from"}
+var notChange = []protoreflect.Name{"nonce", "language", "reason", "nickname", "source_id", "imported_from", "source"}
 
 // diff lists what differs but for wording: another text in the same field is no
 // change, a text that comes or goes is one.
@@ -35,6 +35,10 @@ func diff(old, new *declarationv1.Body) []fieldChange {
 		if fd := fields.Get(i); !slices.Contains(notChange, fd.Name()) {
 			out = diffField(out, string(fd.Name()), fd, a, b)
 		}
+	}
+	// A register's words are comparable only if the same reader read both.
+	if x, y := old.GetSource(), new.GetSource(); x != nil && y != nil && x.GetReader() == y.GetReader() {
+		out = diffField(out, "source.said", x.ProtoReflect().Descriptor().Fields().ByName("said"), x.ProtoReflect(), y.ProtoReflect())
 	}
 	return out
 }

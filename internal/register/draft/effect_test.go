@@ -1,6 +1,7 @@
 package draft_test
 
 import (
+	"fmt"
 	"testing"
 
 	"google.golang.org/protobuf/proto"
@@ -100,5 +101,23 @@ func TestCompareOfDatesAndWithdrawals(t *testing.T) {
 	}
 	if got := draft.Compare(declaration.Amend, &declarationv1.Body{}, &declarationv1.Body{}); len(got) != 0 {
 		t.Errorf("two empty bodies: %+v", got)
+	}
+}
+
+func TestCompareSourceUnderOneReader(t *testing.T) {
+	read := func(at string, reader uint32, value string) *declarationv1.Body {
+		b := watched()
+		b.Source = &declarationv1.Source{ReadAt: &at, Reader: &reader, Said: []*declarationv1.SourceCell{{Column: proto.String("dpia"), Value: &value}}}
+		return b
+	}
+	old := read("2026-06-12T07:50:41Z", 3, "Ja")
+	for next, want := range map[*declarationv1.Body]string{
+		read("2026-06-13T07:50:41Z", 3, "Ja"):  "[]",
+		read("2026-06-13T07:50:41Z", 4, "yes"): "[]",
+		read("2026-06-13T07:50:41Z", 3, "Nee"): "[{source.said[dpia].value Ja Nee NEUTRAL}]",
+	} {
+		if got := fmt.Sprint(draft.Compare(declaration.Amend, old, next)); got != want {
+			t.Errorf("Compare with %v = %s, want %s", next.Source, got, want)
+		}
 	}
 }

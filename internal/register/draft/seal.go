@@ -53,7 +53,8 @@ func Seal(d *Draft, place Place, nonce [16]byte, now time.Time, signers ...crypt
 		return fail(err)
 	}
 	s := &declaration.Statement{
-		Log: place.Log, City: place.City, Subject: d.Subject,
+		Schema: declaration.SchemaOf(body),
+		Log:    place.Log, City: place.City, Subject: d.Subject,
 		Revision: place.Revision, Previous: place.Previous,
 		Operation: d.Operation, EffectiveOn: d.EffectiveOn,
 		DeclaredAt: now.UTC().Truncate(time.Second),

@@ -67,7 +67,7 @@ func TestSealWritesWhatVerifies(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := signed.Statement
-	if err := s.CheckBody(sub.Body, body); err != nil {
+	if _, _, err := s.ReadBody(sub.Body); err != nil {
 		t.Error(err)
 	}
 	if !bytes.Equal(body.GetNonce(), nonce[:]) || body.GetNickname() != "a" {

@@ -2,6 +2,7 @@ package publication
 
 import (
 	"fmt"
+	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
@@ -16,6 +17,9 @@ func (c *checker) checkDeployment(d *declarationv1.Deployment) {
 	c.checkHighRisk(d)
 	c.checkDeploymentDates(d)
 	c.checkSites(d)
+	if amount := d.GetBudget().GetAmount(); strings.HasPrefix(amount, "-") {
+		c.wrong("V-01", "deployment.budget.amount", amount, "A budget can't be negative.", "for example:  budget: 120000 EUR per year")
+	}
 }
 
 func sensesPeople(d *declarationv1.Deployment) bool {

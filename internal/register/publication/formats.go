@@ -36,6 +36,9 @@ func formatProblem(f declarationv1.Format, s string) (problem, hint string) {
 		return urlProblem(s), "Write the full address, for example https://kanaalstad.example/cameras"
 	case declarationv1.Format_FORMAT_DATE:
 		return dateProblem(s), "Write a day, a month or a year: 2026-12-14, 2026-12 or 2026"
+	case declarationv1.Format_FORMAT_TIME:
+		_, err := declaration.ParseTime(s)
+		return unless(err == nil, "is not a time"), "Write UTC in whole seconds, for example 2026-06-12T07:50:41Z"
 	case declarationv1.Format_FORMAT_COUNTRY:
 		return unless(isCountry(s), "is no country code"), "Write the two capital letters of ISO 3166, for example NL"
 	case declarationv1.Format_FORMAT_SUBJECT, declarationv1.Format_FORMAT_FOREIGN_SUBJECT:

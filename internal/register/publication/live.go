@@ -123,6 +123,22 @@ func (b *batch) checkChain(i int) {
 		b.reports[i].wrong("V-02", string(st.Subject.Kind), "", "A withdrawal repeats the last record unchanged, and this differs from it.",
 			"Withdraw with cityproof withdraw, which repeats it; to change it as well, amend it first.")
 	}
+	if st.Operation == declaration.Amend && st.Schema <= declaration.Schema && onlyReadAgain(old.Body, b.records[i].Body) {
+		b.reports[i].wrong("V-02", "source", "", "The register says the same as before: a new read_at, file or reader alone makes no revision.",
+			"Publish again when the register's row has changed.")
+	}
+}
+
+// onlyReadAgain reports whether next comes from another reading of the source
+// register than old, and otherwise says the same.
+func onlyReadAgain(old, next *declarationv1.Body) bool {
+	if old.GetSource() == nil || next.GetSource() == nil || proto.Equal(old.Source, next.Source) {
+		return false
+	}
+	next = proto.CloneOf(next)
+	next.Nonce, next.Reason = old.Nonce, old.Reason
+	next.Source.ReadAt, next.Source.File, next.Source.Reader = old.Source.ReadAt, old.Source.File, old.Source.Reader
+	return proto.Equal(old, next)
 }
 
 func recordOf(body *declarationv1.Body) proto.Message {

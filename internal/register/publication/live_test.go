@@ -399,3 +399,29 @@ func TestEveryRuleIsExercised(t *testing.T) {
 		t.Errorf("the tables expect %s, which Rules does not list", id)
 	}
 }
+
+func TestAnotherReadingAloneIsNoRevision(t *testing.T) {
+	read := func() publication.Record {
+		b := videoBody()
+		b.Source = &pb.Source{Register: ptr("nl-algoritmeregister"), ReadAt: ptr("2026-06-12T07:50:41Z"), Reader: ptr(uint32(3)),
+			Said: []*pb.SourceCell{{Column: ptr("doel"), Value: ptr("two\nlines")}}}
+		return record("use/1", b)
+	}
+	for name, tc := range map[string]struct {
+		change  func(*pb.Source)
+		refused bool
+	}{
+		"read_at":    {func(s *pb.Source) { s.ReadAt = ptr("2026-06-13T07:50:41Z") }, true},
+		"file":       {func(s *pb.Source) { s.File = &pb.SourceFile{Sha256: hash(1), Size: ptr(uint32(9))} }, true},
+		"reader":     {func(s *pb.Source) { s.Reader = ptr(uint32(4)) }, true},
+		"said":       {func(s *pb.Source) { s.ReadAt, s.Said[0].Value = ptr("2026-06-13T07:50:41Z"), nil }, false},
+		"registered": {func(s *pb.Source) { s.Registered = ptr("2026-06-13") }, false},
+	} {
+		next := revise(read(), declaration.Amend, 0, func(b *pb.Body) { tc.change(b.Source) })
+		matches(t, publication.CheckRecord(next, next.Statement.DeclaredAt), nil)
+		got, err := publication.CheckLive([]publication.Record{next}, nil, city(read()))
+		if err != nil || publication.Rejects(got[0]) != tc.refused {
+			t.Errorf("a new %s: %v, %v; want refused: %v", name, got, err, tc.refused)
+		}
+	}
+}

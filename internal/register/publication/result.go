@@ -201,3 +201,15 @@ func firstText(t *declarationv1.LocalizedText) string {
 	}
 	return t.GetTexts()[0].GetValue()
 }
+
+// Concerns reports whether r is about a field whose value was skipped. The rules
+// see such a field as absent, although the city has filled it in.
+func (r Result) Concerns(skipped declaration.Unexplained) bool {
+	for _, u := range skipped {
+		// A term is reported as a whole, not by its scheme.
+		if u.Value != "" && strings.TrimSuffix(u.Path, ".scheme") == withoutIndexes(r.Field) {
+			return true
+		}
+	}
+	return false
+}

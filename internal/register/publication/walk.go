@@ -229,7 +229,7 @@ func (c *checker) number(f *field, v protoreflect.Value) {
 
 // str checks a string that is no text of a person: a name, a code, an address.
 func (c *checker) str(f *field, s string) {
-	if !c.chars(s, false, f.maxChars, "") {
+	if !c.chars(s, f.format == declarationv1.Format_FORMAT_PROSE, f.maxChars, "") {
 		return
 	}
 	switch f.format {

@@ -24,6 +24,21 @@ func readAffected(v value, m *declarationv1.Affected) {
 	}
 }
 
+// budgetText allows two decimals at most: in many countries 120.000 means 120000.
+var budgetText = regexp.MustCompile(`^([0-9]+(?:\.[0-9]{1,2})?) ([A-Z]{3}) (.+)$`)
+
+func readBudget(v value, m *declarationv1.Budget) {
+	parts := budgetText.FindStringSubmatch(v.text)
+	if parts == nil {
+		v.badForm(m, "want an amount without thousands separators, a currency and a period")
+		return
+	}
+	m.Amount, m.Currency = &parts[1], &parts[2]
+	if e, ok := enumOf[declarationv1.BudgetPeriod](v.part(parts[3])); ok {
+		m.Period = e
+	}
+}
+
 func readExemption(v value, m *declarationv1.Exemption) {
 	if date, ok := strings.CutPrefix(v.text, "owed by "); ok {
 		m.Ground = declarationv1.ExemptionGround_EXEMPTION_GROUND_NOT_YET_ASSESSED.Enum()

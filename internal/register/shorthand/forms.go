@@ -31,6 +31,8 @@ func formTable() []form {
 		{"Assessor", "NAME[ (COUNTRY)], INDEPENDENCE", "Privacy Advies Noord BV, external",
 			"who assessed; the name may hold commas, the last part is the independence", typed(readAssessor)},
 		{"Attachment", "FILE", "plaza-pia.pdf", "a file beside this one: hashed, and uploaded when publishing", typed(readAttachment)},
+		{"Budget", "AMOUNT CURRENCY per year|per month|in total", "120000 EUR per year",
+			"the amount in plain digits, with a point before any fraction; the currency as in ISO 4217", typed(readBudget)},
 		{"Channel", "KIND PLACE-OR-URL[ - LANGUAGES][ - ACCESSIBILITY]", "web https://kanaalstad.example/geboorte - nl, en - WCAG_2_2_AA",
 			"a way to reach a service; of the parts after the place, the last may be an accessibility, the one before it are languages", typed(readChannel)},
 		{"Condition", "TEXT[ - by DATE][ - met|not met]", "Borden bij elke ingang - by 2027-01-01 - not met",

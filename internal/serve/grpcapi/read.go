@@ -142,7 +142,7 @@ func toProto(d *ledger.Declaration) *ledgerv1.Declaration {
 		Body:      d.Body,
 		ErasedBy:  d.ErasedBy,
 	}
-	if body, err := declaration.ParseBody(d.Body); err == nil {
+	if body, err := declaration.PeekBody(d.Body); err == nil {
 		p.Nickname = body.GetNickname()
 	}
 	return p

@@ -105,12 +105,19 @@ func (l *Log) Say(body *declarationv1.Body, officer string, edit func(*declarati
 	if err != nil {
 		l.t.Fatal(err)
 	}
+	return l.SayRaw(raw, declaration.SchemaOf(body), officer, edit)
+}
+
+// SayRaw is Say for a body that this program may be unable to write.
+func (l *Log) SayRaw(raw []byte, schema int64, officer string, edit func(*declaration.Statement)) [sha256.Size]byte {
+	l.t.Helper()
 	subject, err := declaration.ParseSubject(fmt.Sprintf("dep/%d", len(l.Entries)+1))
 	if err != nil {
 		l.t.Fatal(err)
 	}
 	st := &declaration.Statement{
-		Log: l.City.Origin, City: l.City.ID, Subject: subject, Revision: 1, Operation: declaration.Publish,
+		Schema: schema,
+		Log:    l.City.Origin, City: l.City.ID, Subject: subject, Revision: 1, Operation: declaration.Publish,
 		EffectiveOn: declaration.DateOf(FoundedAt), DeclaredAt: FoundedAt, Provenance: declaration.CityOwn,
 		BodySHA256: sha256.Sum256(raw), BodySize: uint32(len(raw)), //nolint:gosec // a few bytes
 	}

@@ -43,6 +43,8 @@ type Body struct {
 	Nickname *string `protobuf:"bytes,9,opt,name=nickname,proto3,oneof" json:"nickname,omitempty"`
 	// Subjects that this one continues: history and diff go through them.
 	Replaces []string `protobuf:"bytes,8,rep,name=replaces,proto3" json:"replaces,omitempty"`
+	// What another register said. The row's id is source_id.
+	Source *Source `protobuf:"bytes,10,opt,name=source,proto3" json:"source,omitempty"`
 	// Types that are valid to be assigned to Record:
 	//
 	//	*Body_Member
@@ -147,6 +149,13 @@ func (x *Body) GetNickname() string {
 func (x *Body) GetReplaces() []string {
 	if x != nil {
 		return x.Replaces
+	}
+	return nil
+}
+
+func (x *Body) GetSource() *Source {
+	if x != nil {
+		return x.Source
 	}
 	return nil
 }
@@ -282,11 +291,211 @@ func (*Body_Notice) isBody_Record() {}
 
 func (*Body_Finding) isBody_Record() {}
 
+// Source is what another register said of a record, word for word. A new
+// read_at, file or reader alone makes no revision (V-02).
+type Source struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Short name of the register, for example "nl-algoritmeregister".
+	Register *string     `protobuf:"bytes,1,opt,name=register,proto3,oneof" json:"register,omitempty"`
+	ReadAt   *string     `protobuf:"bytes,2,opt,name=read_at,json=readAt,proto3,oneof" json:"read_at,omitempty"`
+	File     *SourceFile `protobuf:"bytes,3,opt,name=file,proto3" json:"file,omitempty"`
+	// Goes up when the importer or the register's columns change. Values of said
+	// are compared only under one reader.
+	Reader *uint32 `protobuf:"varint,4,opt,name=reader,proto3,oneof" json:"reader,omitempty"`
+	// The register's own date of the row.
+	Registered *string `protobuf:"bytes,5,opt,name=registered,proto3,oneof" json:"registered,omitempty"`
+	// The columns that may be published; never the whole row.
+	Said          []*SourceCell `protobuf:"bytes,6,rep,name=said,proto3" json:"said,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Source) Reset() {
+	*x = Source{}
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Source) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Source) ProtoMessage() {}
+
+func (x *Source) ProtoReflect() protoreflect.Message {
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Source.ProtoReflect.Descriptor instead.
+func (*Source) Descriptor() ([]byte, []int) {
+	return file_cityproof_declaration_v1_body_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *Source) GetRegister() string {
+	if x != nil && x.Register != nil {
+		return *x.Register
+	}
+	return ""
+}
+
+func (x *Source) GetReadAt() string {
+	if x != nil && x.ReadAt != nil {
+		return *x.ReadAt
+	}
+	return ""
+}
+
+func (x *Source) GetFile() *SourceFile {
+	if x != nil {
+		return x.File
+	}
+	return nil
+}
+
+func (x *Source) GetReader() uint32 {
+	if x != nil && x.Reader != nil {
+		return *x.Reader
+	}
+	return 0
+}
+
+func (x *Source) GetRegistered() string {
+	if x != nil && x.Registered != nil {
+		return *x.Registered
+	}
+	return ""
+}
+
+func (x *Source) GetSaid() []*SourceCell {
+	if x != nil {
+		return x.Said
+	}
+	return nil
+}
+
+// SourceFile names the bytes that were read, so that a second observer can
+// confirm them. The file is not an attachment: nodes don't store it.
+type SourceFile struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Sha256 []byte                 `protobuf:"bytes,1,opt,name=sha256,proto3,oneof" json:"sha256,omitempty"`
+	// Bytes.
+	Size          *uint32 `protobuf:"varint,2,opt,name=size,proto3,oneof" json:"size,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SourceFile) Reset() {
+	*x = SourceFile{}
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SourceFile) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SourceFile) ProtoMessage() {}
+
+func (x *SourceFile) ProtoReflect() protoreflect.Message {
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SourceFile.ProtoReflect.Descriptor instead.
+func (*SourceFile) Descriptor() ([]byte, []int) {
+	return file_cityproof_declaration_v1_body_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *SourceFile) GetSha256() []byte {
+	if x != nil {
+		return x.Sha256
+	}
+	return nil
+}
+
+func (x *SourceFile) GetSize() uint32 {
+	if x != nil && x.Size != nil {
+		return *x.Size
+	}
+	return 0
+}
+
+// SourceCell is one column of a register's row.
+type SourceCell struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Column *string                `protobuf:"bytes,1,opt,name=column,proto3,oneof" json:"column,omitempty"`
+	// Absent if the cell was empty.
+	Value         *string `protobuf:"bytes,2,opt,name=value,proto3,oneof" json:"value,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SourceCell) Reset() {
+	*x = SourceCell{}
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SourceCell) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SourceCell) ProtoMessage() {}
+
+func (x *SourceCell) ProtoReflect() protoreflect.Message {
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SourceCell.ProtoReflect.Descriptor instead.
+func (*SourceCell) Descriptor() ([]byte, []int) {
+	return file_cityproof_declaration_v1_body_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *SourceCell) GetColumn() string {
+	if x != nil && x.Column != nil {
+		return *x.Column
+	}
+	return ""
+}
+
+func (x *SourceCell) GetValue() string {
+	if x != nil && x.Value != nil {
+		return *x.Value
+	}
+	return ""
+}
+
 var File_cityproof_declaration_v1_body_proto protoreflect.FileDescriptor
 
 const file_cityproof_declaration_v1_body_proto_rawDesc = "" +
 	"\n" +
-	"#cityproof/declaration/v1/body.proto\x12\x18cityproof.declaration.v1\x1a)cityproof/declaration/v1/assessment.proto\x1a)cityproof/declaration/v1/commitment.proto\x1a%cityproof/declaration/v1/common.proto\x1a'cityproof/declaration/v1/data_use.proto\x1a)cityproof/declaration/v1/deployment.proto\x1a*cityproof/declaration/v1/field_rules.proto\x1a&cityproof/declaration/v1/finding.proto\x1a%cityproof/declaration/v1/member.proto\x1a%cityproof/declaration/v1/notice.proto\x1a&cityproof/declaration/v1/service.proto\"\xb1\b\n" +
+	"#cityproof/declaration/v1/body.proto\x12\x18cityproof.declaration.v1\x1a)cityproof/declaration/v1/assessment.proto\x1a)cityproof/declaration/v1/commitment.proto\x1a%cityproof/declaration/v1/common.proto\x1a'cityproof/declaration/v1/data_use.proto\x1a)cityproof/declaration/v1/deployment.proto\x1a*cityproof/declaration/v1/field_rules.proto\x1a&cityproof/declaration/v1/finding.proto\x1a%cityproof/declaration/v1/member.proto\x1a%cityproof/declaration/v1/notice.proto\x1a&cityproof/declaration/v1/service.proto\"\xf3\b\n" +
 	"\x04Body\x12#\n" +
 	"\x05nonce\x18\x01 \x01(\fB\b\xaa\xd4\x18\x04\b\x01X\x10H\x01R\x05nonce\x88\x01\x01\x12)\n" +
 	"\blanguage\x18\x02 \x01(\tB\b\xaa\xd4\x18\x04\b\x018\x04H\x02R\blanguage\x88\x01\x01\x12H\n" +
@@ -298,7 +507,9 @@ const file_cityproof_declaration_v1_body_proto_rawDesc = "" +
 	"8\x01P\x01R\fimportedFrom\x12)\n" +
 	"\tsource_id\x18\a \x01(\tB\a\xaa\xd4\x18\x03 \xc8\x01H\x03R\bsourceId\x88\x01\x01\x12'\n" +
 	"\bnickname\x18\t \x01(\tB\x06\xaa\xd4\x18\x028\fH\x04R\bnickname\x88\x01\x01\x12(\n" +
-	"\breplaces\x18\b \x03(\tB\f\xaa\xd4\x18\b\x18\x148\x05P\x01h\x01R\breplaces\x12:\n" +
+	"\breplaces\x18\b \x03(\tB\f\xaa\xd4\x18\b\x18\x148\x05P\x01h\x01R\breplaces\x12@\n" +
+	"\x06source\x18\n" +
+	" \x01(\v2 .cityproof.declaration.v1.SourceB\x06\xaa\xd4\x18\x02p\x02R\x06source\x12:\n" +
 	"\x06member\x18\x14 \x01(\v2 .cityproof.declaration.v1.MemberH\x00R\x06member\x12F\n" +
 	"\n" +
 	"deployment\x18\x15 \x01(\v2$.cityproof.declaration.v1.DeploymentH\x00R\n" +
@@ -318,7 +529,33 @@ const file_cityproof_declaration_v1_body_proto_rawDesc = "" +
 	"\t_languageB\f\n" +
 	"\n" +
 	"_source_idB\v\n" +
-	"\t_nicknameBKZIgithub.com/cityproof/cityproof/api/cityproof/declaration/v1;declarationv1b\x06proto3"
+	"\t_nickname\"\xde\x02\n" +
+	"\x06Source\x12)\n" +
+	"\bregister\x18\x01 \x01(\tB\b\xaa\xd4\x18\x04\b\x018\fH\x00R\bregister\x88\x01\x01\x12&\n" +
+	"\aread_at\x18\x02 \x01(\tB\b\xaa\xd4\x18\x04\b\x018\x11H\x01R\x06readAt\x88\x01\x01\x128\n" +
+	"\x04file\x18\x03 \x01(\v2$.cityproof.declaration.v1.SourceFileR\x04file\x12%\n" +
+	"\x06reader\x18\x04 \x01(\rB\b\xaa\xd4\x18\x04\b\x01(\x01H\x02R\x06reader\x88\x01\x01\x12+\n" +
+	"\n" +
+	"registered\x18\x05 \x01(\tB\x06\xaa\xd4\x18\x028\x02H\x03R\n" +
+	"registered\x88\x01\x01\x12@\n" +
+	"\x04said\x18\x06 \x03(\v2$.cityproof.declaration.v1.SourceCellB\x06\xaa\xd4\x18\x02\x18dR\x04saidB\v\n" +
+	"\t_registerB\n" +
+	"\n" +
+	"\b_read_atB\t\n" +
+	"\a_readerB\r\n" +
+	"\v_registered\"h\n" +
+	"\n" +
+	"SourceFile\x12%\n" +
+	"\x06sha256\x18\x01 \x01(\fB\b\xaa\xd4\x18\x04\b\x01X H\x00R\x06sha256\x88\x01\x01\x12\x1f\n" +
+	"\x04size\x18\x02 \x01(\rB\x06\xaa\xd4\x18\x02\b\x01H\x01R\x04size\x88\x01\x01B\t\n" +
+	"\a_sha256B\a\n" +
+	"\x05_size\"l\n" +
+	"\n" +
+	"SourceCell\x12&\n" +
+	"\x06column\x18\x01 \x01(\tB\t\xaa\xd4\x18\x05\b\x01 \xc8\x01H\x00R\x06column\x88\x01\x01\x12!\n" +
+	"\x05value\x18\x02 \x01(\tB\x06\xaa\xd4\x18\x028\x12H\x01R\x05value\x88\x01\x01B\t\n" +
+	"\a_columnB\b\n" +
+	"\x06_valueBKZIgithub.com/cityproof/cityproof/api/cityproof/declaration/v1;declarationv1b\x06proto3"
 
 var (
 	file_cityproof_declaration_v1_body_proto_rawDescOnce sync.Once
@@ -332,38 +569,44 @@ func file_cityproof_declaration_v1_body_proto_rawDescGZIP() []byte {
 	return file_cityproof_declaration_v1_body_proto_rawDescData
 }
 
-var file_cityproof_declaration_v1_body_proto_msgTypes = make([]protoimpl.MessageInfo, 1)
+var file_cityproof_declaration_v1_body_proto_msgTypes = make([]protoimpl.MessageInfo, 4)
 var file_cityproof_declaration_v1_body_proto_goTypes = []any{
 	(*Body)(nil),          // 0: cityproof.declaration.v1.Body
-	(*LocalizedText)(nil), // 1: cityproof.declaration.v1.LocalizedText
-	(*Attachment)(nil),    // 2: cityproof.declaration.v1.Attachment
-	(*Withheld)(nil),      // 3: cityproof.declaration.v1.Withheld
-	(*Member)(nil),        // 4: cityproof.declaration.v1.Member
-	(*Deployment)(nil),    // 5: cityproof.declaration.v1.Deployment
-	(*DataUse)(nil),       // 6: cityproof.declaration.v1.DataUse
-	(*Assessment)(nil),    // 7: cityproof.declaration.v1.Assessment
-	(*Commitment)(nil),    // 8: cityproof.declaration.v1.Commitment
-	(*Service)(nil),       // 9: cityproof.declaration.v1.Service
-	(*Notice)(nil),        // 10: cityproof.declaration.v1.Notice
-	(*Finding)(nil),       // 11: cityproof.declaration.v1.Finding
+	(*Source)(nil),        // 1: cityproof.declaration.v1.Source
+	(*SourceFile)(nil),    // 2: cityproof.declaration.v1.SourceFile
+	(*SourceCell)(nil),    // 3: cityproof.declaration.v1.SourceCell
+	(*LocalizedText)(nil), // 4: cityproof.declaration.v1.LocalizedText
+	(*Attachment)(nil),    // 5: cityproof.declaration.v1.Attachment
+	(*Withheld)(nil),      // 6: cityproof.declaration.v1.Withheld
+	(*Member)(nil),        // 7: cityproof.declaration.v1.Member
+	(*Deployment)(nil),    // 8: cityproof.declaration.v1.Deployment
+	(*DataUse)(nil),       // 9: cityproof.declaration.v1.DataUse
+	(*Assessment)(nil),    // 10: cityproof.declaration.v1.Assessment
+	(*Commitment)(nil),    // 11: cityproof.declaration.v1.Commitment
+	(*Service)(nil),       // 12: cityproof.declaration.v1.Service
+	(*Notice)(nil),        // 13: cityproof.declaration.v1.Notice
+	(*Finding)(nil),       // 14: cityproof.declaration.v1.Finding
 }
 var file_cityproof_declaration_v1_body_proto_depIdxs = []int32{
-	1,  // 0: cityproof.declaration.v1.Body.reason:type_name -> cityproof.declaration.v1.LocalizedText
-	2,  // 1: cityproof.declaration.v1.Body.attachments:type_name -> cityproof.declaration.v1.Attachment
-	3,  // 2: cityproof.declaration.v1.Body.withheld:type_name -> cityproof.declaration.v1.Withheld
-	4,  // 3: cityproof.declaration.v1.Body.member:type_name -> cityproof.declaration.v1.Member
-	5,  // 4: cityproof.declaration.v1.Body.deployment:type_name -> cityproof.declaration.v1.Deployment
-	6,  // 5: cityproof.declaration.v1.Body.data_use:type_name -> cityproof.declaration.v1.DataUse
-	7,  // 6: cityproof.declaration.v1.Body.assessment:type_name -> cityproof.declaration.v1.Assessment
-	8,  // 7: cityproof.declaration.v1.Body.commitment:type_name -> cityproof.declaration.v1.Commitment
-	9,  // 8: cityproof.declaration.v1.Body.service:type_name -> cityproof.declaration.v1.Service
-	10, // 9: cityproof.declaration.v1.Body.notice:type_name -> cityproof.declaration.v1.Notice
-	11, // 10: cityproof.declaration.v1.Body.finding:type_name -> cityproof.declaration.v1.Finding
-	11, // [11:11] is the sub-list for method output_type
-	11, // [11:11] is the sub-list for method input_type
-	11, // [11:11] is the sub-list for extension type_name
-	11, // [11:11] is the sub-list for extension extendee
-	0,  // [0:11] is the sub-list for field type_name
+	4,  // 0: cityproof.declaration.v1.Body.reason:type_name -> cityproof.declaration.v1.LocalizedText
+	5,  // 1: cityproof.declaration.v1.Body.attachments:type_name -> cityproof.declaration.v1.Attachment
+	6,  // 2: cityproof.declaration.v1.Body.withheld:type_name -> cityproof.declaration.v1.Withheld
+	1,  // 3: cityproof.declaration.v1.Body.source:type_name -> cityproof.declaration.v1.Source
+	7,  // 4: cityproof.declaration.v1.Body.member:type_name -> cityproof.declaration.v1.Member
+	8,  // 5: cityproof.declaration.v1.Body.deployment:type_name -> cityproof.declaration.v1.Deployment
+	9,  // 6: cityproof.declaration.v1.Body.data_use:type_name -> cityproof.declaration.v1.DataUse
+	10, // 7: cityproof.declaration.v1.Body.assessment:type_name -> cityproof.declaration.v1.Assessment
+	11, // 8: cityproof.declaration.v1.Body.commitment:type_name -> cityproof.declaration.v1.Commitment
+	12, // 9: cityproof.declaration.v1.Body.service:type_name -> cityproof.declaration.v1.Service
+	13, // 10: cityproof.declaration.v1.Body.notice:type_name -> cityproof.declaration.v1.Notice
+	14, // 11: cityproof.declaration.v1.Body.finding:type_name -> cityproof.declaration.v1.Finding
+	2,  // 12: cityproof.declaration.v1.Source.file:type_name -> cityproof.declaration.v1.SourceFile
+	3,  // 13: cityproof.declaration.v1.Source.said:type_name -> cityproof.declaration.v1.SourceCell
+	14, // [14:14] is the sub-list for method output_type
+	14, // [14:14] is the sub-list for method input_type
+	14, // [14:14] is the sub-list for extension type_name
+	14, // [14:14] is the sub-list for extension extendee
+	0,  // [0:14] is the sub-list for field type_name
 }
 
 func init() { file_cityproof_declaration_v1_body_proto_init() }
@@ -391,13 +634,16 @@ func file_cityproof_declaration_v1_body_proto_init() {
 		(*Body_Notice)(nil),
 		(*Body_Finding)(nil),
 	}
+	file_cityproof_declaration_v1_body_proto_msgTypes[1].OneofWrappers = []any{}
+	file_cityproof_declaration_v1_body_proto_msgTypes[2].OneofWrappers = []any{}
+	file_cityproof_declaration_v1_body_proto_msgTypes[3].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cityproof_declaration_v1_body_proto_rawDesc), len(file_cityproof_declaration_v1_body_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   1,
+			NumMessages:   4,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -21,6 +21,60 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
+// BudgetPeriod is the time that an amount covers.
+type BudgetPeriod int32
+
+const (
+	BudgetPeriod_BUDGET_PERIOD_UNSPECIFIED BudgetPeriod = 0
+	// The whole life of the deployment.
+	BudgetPeriod_BUDGET_PERIOD_IN_TOTAL  BudgetPeriod = 1
+	BudgetPeriod_BUDGET_PERIOD_PER_YEAR  BudgetPeriod = 2
+	BudgetPeriod_BUDGET_PERIOD_PER_MONTH BudgetPeriod = 3
+)
+
+// Enum value maps for BudgetPeriod.
+var (
+	BudgetPeriod_name = map[int32]string{
+		0: "BUDGET_PERIOD_UNSPECIFIED",
+		1: "BUDGET_PERIOD_IN_TOTAL",
+		2: "BUDGET_PERIOD_PER_YEAR",
+		3: "BUDGET_PERIOD_PER_MONTH",
+	}
+	BudgetPeriod_value = map[string]int32{
+		"BUDGET_PERIOD_UNSPECIFIED": 0,
+		"BUDGET_PERIOD_IN_TOTAL":    1,
+		"BUDGET_PERIOD_PER_YEAR":    2,
+		"BUDGET_PERIOD_PER_MONTH":   3,
+	}
+)
+
+func (x BudgetPeriod) Enum() *BudgetPeriod {
+	p := new(BudgetPeriod)
+	*p = x
+	return p
+}
+
+func (x BudgetPeriod) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (BudgetPeriod) Descriptor() protoreflect.EnumDescriptor {
+	return file_cityproof_declaration_v1_deployment_proto_enumTypes[0].Descriptor()
+}
+
+func (BudgetPeriod) Type() protoreflect.EnumType {
+	return &file_cityproof_declaration_v1_deployment_proto_enumTypes[0]
+}
+
+func (x BudgetPeriod) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use BudgetPeriod.Descriptor instead.
+func (BudgetPeriod) EnumDescriptor() ([]byte, []int) {
+	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{0}
+}
+
 // DeploymentType says what kind of thing is deployed.
 type DeploymentType int32
 
@@ -79,11 +133,11 @@ func (x DeploymentType) String() string {
 }
 
 func (DeploymentType) Descriptor() protoreflect.EnumDescriptor {
-	return file_cityproof_declaration_v1_deployment_proto_enumTypes[0].Descriptor()
+	return file_cityproof_declaration_v1_deployment_proto_enumTypes[1].Descriptor()
 }
 
 func (DeploymentType) Type() protoreflect.EnumType {
-	return &file_cityproof_declaration_v1_deployment_proto_enumTypes[0]
+	return &file_cityproof_declaration_v1_deployment_proto_enumTypes[1]
 }
 
 func (x DeploymentType) Number() protoreflect.EnumNumber {
@@ -92,7 +146,7 @@ func (x DeploymentType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use DeploymentType.Descriptor instead.
 func (DeploymentType) EnumDescriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{0}
+	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{1}
 }
 
 // Space says where it works.
@@ -141,11 +195,11 @@ func (x Space) String() string {
 }
 
 func (Space) Descriptor() protoreflect.EnumDescriptor {
-	return file_cityproof_declaration_v1_deployment_proto_enumTypes[1].Descriptor()
+	return file_cityproof_declaration_v1_deployment_proto_enumTypes[2].Descriptor()
 }
 
 func (Space) Type() protoreflect.EnumType {
-	return &file_cityproof_declaration_v1_deployment_proto_enumTypes[1]
+	return &file_cityproof_declaration_v1_deployment_proto_enumTypes[2]
 }
 
 func (x Space) Number() protoreflect.EnumNumber {
@@ -154,7 +208,7 @@ func (x Space) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Space.Descriptor instead.
 func (Space) EnumDescriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{1}
+	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{2}
 }
 
 // SensesPeople follows DTPR "affected": subject (YES), bystander (INCIDENTALLY).
@@ -194,11 +248,11 @@ func (x SensesPeople) String() string {
 }
 
 func (SensesPeople) Descriptor() protoreflect.EnumDescriptor {
-	return file_cityproof_declaration_v1_deployment_proto_enumTypes[2].Descriptor()
+	return file_cityproof_declaration_v1_deployment_proto_enumTypes[3].Descriptor()
 }
 
 func (SensesPeople) Type() protoreflect.EnumType {
-	return &file_cityproof_declaration_v1_deployment_proto_enumTypes[2]
+	return &file_cityproof_declaration_v1_deployment_proto_enumTypes[3]
 }
 
 func (x SensesPeople) Number() protoreflect.EnumNumber {
@@ -207,7 +261,7 @@ func (x SensesPeople) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SensesPeople.Descriptor instead.
 func (SensesPeople) EnumDescriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{2}
+	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{3}
 }
 
 // Autonomy is DTPR's functional modes' autonomy.
@@ -250,11 +304,11 @@ func (x Autonomy) String() string {
 }
 
 func (Autonomy) Descriptor() protoreflect.EnumDescriptor {
-	return file_cityproof_declaration_v1_deployment_proto_enumTypes[3].Descriptor()
+	return file_cityproof_declaration_v1_deployment_proto_enumTypes[4].Descriptor()
 }
 
 func (Autonomy) Type() protoreflect.EnumType {
-	return &file_cityproof_declaration_v1_deployment_proto_enumTypes[3]
+	return &file_cityproof_declaration_v1_deployment_proto_enumTypes[4]
 }
 
 func (x Autonomy) Number() protoreflect.EnumNumber {
@@ -263,7 +317,7 @@ func (x Autonomy) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Autonomy.Descriptor instead.
 func (Autonomy) EnumDescriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{3}
+	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{4}
 }
 
 // ImpactClass maps the Dutch register's A, B, C and OMB's high-impact.
@@ -306,11 +360,11 @@ func (x ImpactClass) String() string {
 }
 
 func (ImpactClass) Descriptor() protoreflect.EnumDescriptor {
-	return file_cityproof_declaration_v1_deployment_proto_enumTypes[4].Descriptor()
+	return file_cityproof_declaration_v1_deployment_proto_enumTypes[5].Descriptor()
 }
 
 func (ImpactClass) Type() protoreflect.EnumType {
-	return &file_cityproof_declaration_v1_deployment_proto_enumTypes[4]
+	return &file_cityproof_declaration_v1_deployment_proto_enumTypes[5]
 }
 
 func (x ImpactClass) Number() protoreflect.EnumNumber {
@@ -319,7 +373,7 @@ func (x ImpactClass) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ImpactClass.Descriptor instead.
 func (ImpactClass) EnumDescriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{4}
+	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{5}
 }
 
 // Relationship is DTPR's "affected" relationship.
@@ -359,11 +413,11 @@ func (x Relationship) String() string {
 }
 
 func (Relationship) Descriptor() protoreflect.EnumDescriptor {
-	return file_cityproof_declaration_v1_deployment_proto_enumTypes[5].Descriptor()
+	return file_cityproof_declaration_v1_deployment_proto_enumTypes[6].Descriptor()
 }
 
 func (Relationship) Type() protoreflect.EnumType {
-	return &file_cityproof_declaration_v1_deployment_proto_enumTypes[5]
+	return &file_cityproof_declaration_v1_deployment_proto_enumTypes[6]
 }
 
 func (x Relationship) Number() protoreflect.EnumNumber {
@@ -372,7 +426,7 @@ func (x Relationship) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Relationship.Descriptor instead.
 func (Relationship) EnumDescriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{5}
+	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{6}
 }
 
 // SitePrecision says how exact a site is.
@@ -415,11 +469,11 @@ func (x SitePrecision) String() string {
 }
 
 func (SitePrecision) Descriptor() protoreflect.EnumDescriptor {
-	return file_cityproof_declaration_v1_deployment_proto_enumTypes[6].Descriptor()
+	return file_cityproof_declaration_v1_deployment_proto_enumTypes[7].Descriptor()
 }
 
 func (SitePrecision) Type() protoreflect.EnumType {
-	return &file_cityproof_declaration_v1_deployment_proto_enumTypes[6]
+	return &file_cityproof_declaration_v1_deployment_proto_enumTypes[7]
 }
 
 func (x SitePrecision) Number() protoreflect.EnumNumber {
@@ -428,7 +482,7 @@ func (x SitePrecision) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SitePrecision.Descriptor instead.
 func (SitePrecision) EnumDescriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{6}
+	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{7}
 }
 
 // ExemptionGround is why there is no assessment.
@@ -483,11 +537,11 @@ func (x ExemptionGround) String() string {
 }
 
 func (ExemptionGround) Descriptor() protoreflect.EnumDescriptor {
-	return file_cityproof_declaration_v1_deployment_proto_enumTypes[7].Descriptor()
+	return file_cityproof_declaration_v1_deployment_proto_enumTypes[8].Descriptor()
 }
 
 func (ExemptionGround) Type() protoreflect.EnumType {
-	return &file_cityproof_declaration_v1_deployment_proto_enumTypes[7]
+	return &file_cityproof_declaration_v1_deployment_proto_enumTypes[8]
 }
 
 func (x ExemptionGround) Number() protoreflect.EnumNumber {
@@ -496,7 +550,7 @@ func (x ExemptionGround) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ExemptionGround.Descriptor instead.
 func (ExemptionGround) EnumDescriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{7}
+	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{8}
 }
 
 // SignageKind says which signs stand there.
@@ -536,11 +590,11 @@ func (x SignageKind) String() string {
 }
 
 func (SignageKind) Descriptor() protoreflect.EnumDescriptor {
-	return file_cityproof_declaration_v1_deployment_proto_enumTypes[8].Descriptor()
+	return file_cityproof_declaration_v1_deployment_proto_enumTypes[9].Descriptor()
 }
 
 func (SignageKind) Type() protoreflect.EnumType {
-	return &file_cityproof_declaration_v1_deployment_proto_enumTypes[8]
+	return &file_cityproof_declaration_v1_deployment_proto_enumTypes[9]
 }
 
 func (x SignageKind) Number() protoreflect.EnumNumber {
@@ -549,7 +603,7 @@ func (x SignageKind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SignageKind.Descriptor instead.
 func (SignageKind) EnumDescriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{8}
+	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{9}
 }
 
 // Deployment is a technology that a city has put to use, or means to: a camera
@@ -600,6 +654,7 @@ type Deployment struct {
 	Signage       *Signage          `protobuf:"bytes,32,opt,name=signage,proto3" json:"signage,omitempty"`
 	SourceCode    *string           `protobuf:"bytes,33,opt,name=source_code,json=sourceCode,proto3,oneof" json:"source_code,omitempty"`
 	PublicPage    *string           `protobuf:"bytes,34,opt,name=public_page,json=publicPage,proto3,oneof" json:"public_page,omitempty"`
+	Budget        *Budget           `protobuf:"bytes,35,opt,name=budget,proto3" json:"budget,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -872,6 +927,75 @@ func (x *Deployment) GetPublicPage() string {
 	return ""
 }
 
+func (x *Deployment) GetBudget() *Budget {
+	if x != nil {
+		return x.Budget
+	}
+	return nil
+}
+
+// Budget is the money that the city has set aside for a deployment.
+type Budget struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// In the currency's main unit (euros, not cents); not negative.
+	Amount        *string       `protobuf:"bytes,1,opt,name=amount,proto3,oneof" json:"amount,omitempty"`
+	Currency      *string       `protobuf:"bytes,2,opt,name=currency,proto3,oneof" json:"currency,omitempty"`
+	Period        *BudgetPeriod `protobuf:"varint,3,opt,name=period,proto3,enum=cityproof.declaration.v1.BudgetPeriod,oneof" json:"period,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Budget) Reset() {
+	*x = Budget{}
+	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Budget) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Budget) ProtoMessage() {}
+
+func (x *Budget) ProtoReflect() protoreflect.Message {
+	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Budget.ProtoReflect.Descriptor instead.
+func (*Budget) Descriptor() ([]byte, []int) {
+	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *Budget) GetAmount() string {
+	if x != nil && x.Amount != nil {
+		return *x.Amount
+	}
+	return ""
+}
+
+func (x *Budget) GetCurrency() string {
+	if x != nil && x.Currency != nil {
+		return *x.Currency
+	}
+	return ""
+}
+
+func (x *Budget) GetPeriod() BudgetPeriod {
+	if x != nil && x.Period != nil {
+		return *x.Period
+	}
+	return BudgetPeriod_BUDGET_PERIOD_UNSPECIFIED
+}
+
 // Affected is a group of people and how it meets the technology (DTPR).
 type Affected struct {
 	state        protoimpl.MessageState `protogen:"open.v1"`
@@ -885,7 +1009,7 @@ type Affected struct {
 
 func (x *Affected) Reset() {
 	*x = Affected{}
-	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[1]
+	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -897,7 +1021,7 @@ func (x *Affected) String() string {
 func (*Affected) ProtoMessage() {}
 
 func (x *Affected) ProtoReflect() protoreflect.Message {
-	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[1]
+	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -910,7 +1034,7 @@ func (x *Affected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Affected.ProtoReflect.Descriptor instead.
 func (*Affected) Descriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{1}
+	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *Affected) GetGroup() *Term {
@@ -949,7 +1073,7 @@ type Site struct {
 
 func (x *Site) Reset() {
 	*x = Site{}
-	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[2]
+	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -961,7 +1085,7 @@ func (x *Site) String() string {
 func (*Site) ProtoMessage() {}
 
 func (x *Site) ProtoReflect() protoreflect.Message {
-	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[2]
+	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -974,7 +1098,7 @@ func (x *Site) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Site.ProtoReflect.Descriptor instead.
 func (*Site) Descriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{2}
+	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Site) GetPoint() *Point {
@@ -1027,7 +1151,7 @@ type Exemption struct {
 
 func (x *Exemption) Reset() {
 	*x = Exemption{}
-	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[3]
+	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1039,7 +1163,7 @@ func (x *Exemption) String() string {
 func (*Exemption) ProtoMessage() {}
 
 func (x *Exemption) ProtoReflect() protoreflect.Message {
-	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[3]
+	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1052,7 +1176,7 @@ func (x *Exemption) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Exemption.ProtoReflect.Descriptor instead.
 func (*Exemption) Descriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{3}
+	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Exemption) GetGround() ExemptionGround {
@@ -1102,7 +1226,7 @@ type ForeignSubject struct {
 
 func (x *ForeignSubject) Reset() {
 	*x = ForeignSubject{}
-	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[4]
+	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1114,7 +1238,7 @@ func (x *ForeignSubject) String() string {
 func (*ForeignSubject) ProtoMessage() {}
 
 func (x *ForeignSubject) ProtoReflect() protoreflect.Message {
-	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[4]
+	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1127,7 +1251,7 @@ func (x *ForeignSubject) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForeignSubject.ProtoReflect.Descriptor instead.
 func (*ForeignSubject) Descriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{4}
+	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *ForeignSubject) GetOrigin() string {
@@ -1155,7 +1279,7 @@ type Signage struct {
 
 func (x *Signage) Reset() {
 	*x = Signage{}
-	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[5]
+	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1167,7 +1291,7 @@ func (x *Signage) String() string {
 func (*Signage) ProtoMessage() {}
 
 func (x *Signage) ProtoReflect() protoreflect.Message {
-	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[5]
+	mi := &file_cityproof_declaration_v1_deployment_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1180,7 +1304,7 @@ func (x *Signage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Signage.ProtoReflect.Descriptor instead.
 func (*Signage) Descriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{5}
+	return file_cityproof_declaration_v1_deployment_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Signage) GetKind() SignageKind {
@@ -1201,7 +1325,7 @@ var File_cityproof_declaration_v1_deployment_proto protoreflect.FileDescriptor
 
 const file_cityproof_declaration_v1_deployment_proto_rawDesc = "" +
 	"\n" +
-	")cityproof/declaration/v1/deployment.proto\x12\x18cityproof.declaration.v1\x1a%cityproof/declaration/v1/common.proto\x1a*cityproof/declaration/v1/field_rules.proto\"\xed\x12\n" +
+	")cityproof/declaration/v1/deployment.proto\x12\x18cityproof.declaration.v1\x1a%cityproof/declaration/v1/common.proto\x1a*cityproof/declaration/v1/field_rules.proto\"\xaf\x13\n" +
 	"\n" +
 	"Deployment\x12E\n" +
 	"\x04name\x18\x01 \x01(\v2'.cityproof.declaration.v1.LocalizedTextB\b\xaa\xd4\x18\x04\b\x01 dR\x04name\x12L\n" +
@@ -1248,7 +1372,8 @@ const file_cityproof_declaration_v1_deployment_proto_rawDesc = "" +
 	"\vsource_code\x18! \x01(\tB\x06\xaa\xd4\x18\x028\x01H\vR\n" +
 	"sourceCode\x88\x01\x01\x12,\n" +
 	"\vpublic_page\x18\" \x01(\tB\x06\xaa\xd4\x18\x028\x01H\fR\n" +
-	"publicPage\x88\x01\x01B\a\n" +
+	"publicPage\x88\x01\x01\x12@\n" +
+	"\x06budget\x18# \x01(\v2 .cityproof.declaration.v1.BudgetB\x06\xaa\xd4\x18\x02p\x02R\x06budgetB\a\n" +
 	"\x05_typeB\t\n" +
 	"\a_statusB\f\n" +
 	"\n" +
@@ -1264,7 +1389,16 @@ const file_cityproof_declaration_v1_deployment_proto_rawDesc = "" +
 	"\n" +
 	"_review_onB\x0e\n" +
 	"\f_source_codeB\x0e\n" +
-	"\f_public_page\"\xe9\x01\n" +
+	"\f_public_page\"\xcc\x01\n" +
+	"\x06Budget\x12'\n" +
+	"\x06amount\x18\x01 \x01(\tB\n" +
+	"\xaa\xd4\x18\x06\b\x01 (8\tH\x00R\x06amount\x88\x01\x01\x12)\n" +
+	"\bcurrency\x18\x02 \x01(\tB\b\xaa\xd4\x18\x04\b\x018\n" +
+	"H\x01R\bcurrency\x88\x01\x01\x12K\n" +
+	"\x06period\x18\x03 \x01(\x0e2&.cityproof.declaration.v1.BudgetPeriodB\x06\xaa\xd4\x18\x02\b\x01H\x02R\x06period\x88\x01\x01B\t\n" +
+	"\a_amountB\v\n" +
+	"\t_currencyB\t\n" +
+	"\a_period\"\xe9\x01\n" +
 	"\bAffected\x12?\n" +
 	"\x05group\x18\x01 \x01(\v2\x1e.cityproof.declaration.v1.TermB\t\xaa\xd4\x18\x05\b\x01B\x01\x0fR\x05group\x12W\n" +
 	"\frelationship\x18\x02 \x01(\x0e2&.cityproof.declaration.v1.RelationshipB\x06\xaa\xd4\x18\x02\b\x01H\x00R\frelationship\x88\x01\x01\x12#\n" +
@@ -1306,7 +1440,12 @@ const file_cityproof_declaration_v1_deployment_proto_rawDesc = "" +
 	"\x04kind\x18\x01 \x01(\x0e2%.cityproof.declaration.v1.SignageKindB\x06\xaa\xd4\x18\x02\b\x01H\x00R\x04kind\x88\x01\x01\x12\x1d\n" +
 	"\x03url\x18\x02 \x01(\tB\x06\xaa\xd4\x18\x028\x01H\x01R\x03url\x88\x01\x01B\a\n" +
 	"\x05_kindB\x06\n" +
-	"\x04_url*\xfe\x02\n" +
+	"\x04_url*\x94\x01\n" +
+	"\fBudgetPeriod\x12\x1d\n" +
+	"\x19BUDGET_PERIOD_UNSPECIFIED\x10\x00\x12 \n" +
+	"\x16BUDGET_PERIOD_IN_TOTAL\x10\x01\x1a\x04\xb0\xd4\x18\x02\x12 \n" +
+	"\x16BUDGET_PERIOD_PER_YEAR\x10\x02\x1a\x04\xb0\xd4\x18\x02\x12!\n" +
+	"\x17BUDGET_PERIOD_PER_MONTH\x10\x03\x1a\x04\xb0\xd4\x18\x02*\xfe\x02\n" +
 	"\x0eDeploymentType\x12\x1f\n" +
 	"\x1bDEPLOYMENT_TYPE_UNSPECIFIED\x10\x00\x12\"\n" +
 	"\x1eDEPLOYMENT_TYPE_SENSOR_NETWORK\x10\x01\x12!\n" +
@@ -1385,69 +1524,73 @@ func file_cityproof_declaration_v1_deployment_proto_rawDescGZIP() []byte {
 	return file_cityproof_declaration_v1_deployment_proto_rawDescData
 }
 
-var file_cityproof_declaration_v1_deployment_proto_enumTypes = make([]protoimpl.EnumInfo, 9)
-var file_cityproof_declaration_v1_deployment_proto_msgTypes = make([]protoimpl.MessageInfo, 6)
+var file_cityproof_declaration_v1_deployment_proto_enumTypes = make([]protoimpl.EnumInfo, 10)
+var file_cityproof_declaration_v1_deployment_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
 var file_cityproof_declaration_v1_deployment_proto_goTypes = []any{
-	(DeploymentType)(0),    // 0: cityproof.declaration.v1.DeploymentType
-	(Space)(0),             // 1: cityproof.declaration.v1.Space
-	(SensesPeople)(0),      // 2: cityproof.declaration.v1.SensesPeople
-	(Autonomy)(0),          // 3: cityproof.declaration.v1.Autonomy
-	(ImpactClass)(0),       // 4: cityproof.declaration.v1.ImpactClass
-	(Relationship)(0),      // 5: cityproof.declaration.v1.Relationship
-	(SitePrecision)(0),     // 6: cityproof.declaration.v1.SitePrecision
-	(ExemptionGround)(0),   // 7: cityproof.declaration.v1.ExemptionGround
-	(SignageKind)(0),       // 8: cityproof.declaration.v1.SignageKind
-	(*Deployment)(nil),     // 9: cityproof.declaration.v1.Deployment
-	(*Affected)(nil),       // 10: cityproof.declaration.v1.Affected
-	(*Site)(nil),           // 11: cityproof.declaration.v1.Site
-	(*Exemption)(nil),      // 12: cityproof.declaration.v1.Exemption
-	(*ForeignSubject)(nil), // 13: cityproof.declaration.v1.ForeignSubject
-	(*Signage)(nil),        // 14: cityproof.declaration.v1.Signage
-	(*LocalizedText)(nil),  // 15: cityproof.declaration.v1.LocalizedText
-	(Sector)(0),            // 16: cityproof.declaration.v1.Sector
-	(Status)(0),            // 17: cityproof.declaration.v1.Status
-	(*Term)(nil),           // 18: cityproof.declaration.v1.Term
-	(*Party)(nil),          // 19: cityproof.declaration.v1.Party
-	(*Point)(nil),          // 20: cityproof.declaration.v1.Point
-	(*Area)(nil),           // 21: cityproof.declaration.v1.Area
+	(BudgetPeriod)(0),      // 0: cityproof.declaration.v1.BudgetPeriod
+	(DeploymentType)(0),    // 1: cityproof.declaration.v1.DeploymentType
+	(Space)(0),             // 2: cityproof.declaration.v1.Space
+	(SensesPeople)(0),      // 3: cityproof.declaration.v1.SensesPeople
+	(Autonomy)(0),          // 4: cityproof.declaration.v1.Autonomy
+	(ImpactClass)(0),       // 5: cityproof.declaration.v1.ImpactClass
+	(Relationship)(0),      // 6: cityproof.declaration.v1.Relationship
+	(SitePrecision)(0),     // 7: cityproof.declaration.v1.SitePrecision
+	(ExemptionGround)(0),   // 8: cityproof.declaration.v1.ExemptionGround
+	(SignageKind)(0),       // 9: cityproof.declaration.v1.SignageKind
+	(*Deployment)(nil),     // 10: cityproof.declaration.v1.Deployment
+	(*Budget)(nil),         // 11: cityproof.declaration.v1.Budget
+	(*Affected)(nil),       // 12: cityproof.declaration.v1.Affected
+	(*Site)(nil),           // 13: cityproof.declaration.v1.Site
+	(*Exemption)(nil),      // 14: cityproof.declaration.v1.Exemption
+	(*ForeignSubject)(nil), // 15: cityproof.declaration.v1.ForeignSubject
+	(*Signage)(nil),        // 16: cityproof.declaration.v1.Signage
+	(*LocalizedText)(nil),  // 17: cityproof.declaration.v1.LocalizedText
+	(Sector)(0),            // 18: cityproof.declaration.v1.Sector
+	(Status)(0),            // 19: cityproof.declaration.v1.Status
+	(*Term)(nil),           // 20: cityproof.declaration.v1.Term
+	(*Party)(nil),          // 21: cityproof.declaration.v1.Party
+	(*Point)(nil),          // 22: cityproof.declaration.v1.Point
+	(*Area)(nil),           // 23: cityproof.declaration.v1.Area
 }
 var file_cityproof_declaration_v1_deployment_proto_depIdxs = []int32{
-	15, // 0: cityproof.declaration.v1.Deployment.name:type_name -> cityproof.declaration.v1.LocalizedText
-	15, // 1: cityproof.declaration.v1.Deployment.summary:type_name -> cityproof.declaration.v1.LocalizedText
-	0,  // 2: cityproof.declaration.v1.Deployment.type:type_name -> cityproof.declaration.v1.DeploymentType
-	16, // 3: cityproof.declaration.v1.Deployment.sectors:type_name -> cityproof.declaration.v1.Sector
-	17, // 4: cityproof.declaration.v1.Deployment.status:type_name -> cityproof.declaration.v1.Status
-	1,  // 5: cityproof.declaration.v1.Deployment.space:type_name -> cityproof.declaration.v1.Space
-	2,  // 6: cityproof.declaration.v1.Deployment.senses_people:type_name -> cityproof.declaration.v1.SensesPeople
-	18, // 7: cityproof.declaration.v1.Deployment.tech:type_name -> cityproof.declaration.v1.Term
-	18, // 8: cityproof.declaration.v1.Deployment.capabilities:type_name -> cityproof.declaration.v1.Term
-	3,  // 9: cityproof.declaration.v1.Deployment.autonomy:type_name -> cityproof.declaration.v1.Autonomy
-	4,  // 10: cityproof.declaration.v1.Deployment.impact_class:type_name -> cityproof.declaration.v1.ImpactClass
-	10, // 11: cityproof.declaration.v1.Deployment.affected:type_name -> cityproof.declaration.v1.Affected
-	18, // 12: cityproof.declaration.v1.Deployment.purpose:type_name -> cityproof.declaration.v1.Term
-	15, // 13: cityproof.declaration.v1.Deployment.purpose_text:type_name -> cityproof.declaration.v1.LocalizedText
-	15, // 14: cityproof.declaration.v1.Deployment.alternatives_considered:type_name -> cityproof.declaration.v1.LocalizedText
-	15, // 15: cityproof.declaration.v1.Deployment.human_oversight:type_name -> cityproof.declaration.v1.LocalizedText
-	15, // 16: cityproof.declaration.v1.Deployment.appeal:type_name -> cityproof.declaration.v1.LocalizedText
-	11, // 17: cityproof.declaration.v1.Deployment.sites:type_name -> cityproof.declaration.v1.Site
-	19, // 18: cityproof.declaration.v1.Deployment.parties:type_name -> cityproof.declaration.v1.Party
-	15, // 19: cityproof.declaration.v1.Deployment.no_live_feed:type_name -> cityproof.declaration.v1.LocalizedText
-	12, // 20: cityproof.declaration.v1.Deployment.exemption:type_name -> cityproof.declaration.v1.Exemption
-	13, // 21: cityproof.declaration.v1.Deployment.based_on:type_name -> cityproof.declaration.v1.ForeignSubject
-	14, // 22: cityproof.declaration.v1.Deployment.signage:type_name -> cityproof.declaration.v1.Signage
-	18, // 23: cityproof.declaration.v1.Affected.group:type_name -> cityproof.declaration.v1.Term
-	5,  // 24: cityproof.declaration.v1.Affected.relationship:type_name -> cityproof.declaration.v1.Relationship
-	20, // 25: cityproof.declaration.v1.Site.point:type_name -> cityproof.declaration.v1.Point
-	21, // 26: cityproof.declaration.v1.Site.area:type_name -> cityproof.declaration.v1.Area
-	6,  // 27: cityproof.declaration.v1.Site.precision:type_name -> cityproof.declaration.v1.SitePrecision
-	7,  // 28: cityproof.declaration.v1.Exemption.ground:type_name -> cityproof.declaration.v1.ExemptionGround
-	15, // 29: cityproof.declaration.v1.Exemption.text:type_name -> cityproof.declaration.v1.LocalizedText
-	8,  // 30: cityproof.declaration.v1.Signage.kind:type_name -> cityproof.declaration.v1.SignageKind
-	31, // [31:31] is the sub-list for method output_type
-	31, // [31:31] is the sub-list for method input_type
-	31, // [31:31] is the sub-list for extension type_name
-	31, // [31:31] is the sub-list for extension extendee
-	0,  // [0:31] is the sub-list for field type_name
+	17, // 0: cityproof.declaration.v1.Deployment.name:type_name -> cityproof.declaration.v1.LocalizedText
+	17, // 1: cityproof.declaration.v1.Deployment.summary:type_name -> cityproof.declaration.v1.LocalizedText
+	1,  // 2: cityproof.declaration.v1.Deployment.type:type_name -> cityproof.declaration.v1.DeploymentType
+	18, // 3: cityproof.declaration.v1.Deployment.sectors:type_name -> cityproof.declaration.v1.Sector
+	19, // 4: cityproof.declaration.v1.Deployment.status:type_name -> cityproof.declaration.v1.Status
+	2,  // 5: cityproof.declaration.v1.Deployment.space:type_name -> cityproof.declaration.v1.Space
+	3,  // 6: cityproof.declaration.v1.Deployment.senses_people:type_name -> cityproof.declaration.v1.SensesPeople
+	20, // 7: cityproof.declaration.v1.Deployment.tech:type_name -> cityproof.declaration.v1.Term
+	20, // 8: cityproof.declaration.v1.Deployment.capabilities:type_name -> cityproof.declaration.v1.Term
+	4,  // 9: cityproof.declaration.v1.Deployment.autonomy:type_name -> cityproof.declaration.v1.Autonomy
+	5,  // 10: cityproof.declaration.v1.Deployment.impact_class:type_name -> cityproof.declaration.v1.ImpactClass
+	12, // 11: cityproof.declaration.v1.Deployment.affected:type_name -> cityproof.declaration.v1.Affected
+	20, // 12: cityproof.declaration.v1.Deployment.purpose:type_name -> cityproof.declaration.v1.Term
+	17, // 13: cityproof.declaration.v1.Deployment.purpose_text:type_name -> cityproof.declaration.v1.LocalizedText
+	17, // 14: cityproof.declaration.v1.Deployment.alternatives_considered:type_name -> cityproof.declaration.v1.LocalizedText
+	17, // 15: cityproof.declaration.v1.Deployment.human_oversight:type_name -> cityproof.declaration.v1.LocalizedText
+	17, // 16: cityproof.declaration.v1.Deployment.appeal:type_name -> cityproof.declaration.v1.LocalizedText
+	13, // 17: cityproof.declaration.v1.Deployment.sites:type_name -> cityproof.declaration.v1.Site
+	21, // 18: cityproof.declaration.v1.Deployment.parties:type_name -> cityproof.declaration.v1.Party
+	17, // 19: cityproof.declaration.v1.Deployment.no_live_feed:type_name -> cityproof.declaration.v1.LocalizedText
+	14, // 20: cityproof.declaration.v1.Deployment.exemption:type_name -> cityproof.declaration.v1.Exemption
+	15, // 21: cityproof.declaration.v1.Deployment.based_on:type_name -> cityproof.declaration.v1.ForeignSubject
+	16, // 22: cityproof.declaration.v1.Deployment.signage:type_name -> cityproof.declaration.v1.Signage
+	11, // 23: cityproof.declaration.v1.Deployment.budget:type_name -> cityproof.declaration.v1.Budget
+	0,  // 24: cityproof.declaration.v1.Budget.period:type_name -> cityproof.declaration.v1.BudgetPeriod
+	20, // 25: cityproof.declaration.v1.Affected.group:type_name -> cityproof.declaration.v1.Term
+	6,  // 26: cityproof.declaration.v1.Affected.relationship:type_name -> cityproof.declaration.v1.Relationship
+	22, // 27: cityproof.declaration.v1.Site.point:type_name -> cityproof.declaration.v1.Point
+	23, // 28: cityproof.declaration.v1.Site.area:type_name -> cityproof.declaration.v1.Area
+	7,  // 29: cityproof.declaration.v1.Site.precision:type_name -> cityproof.declaration.v1.SitePrecision
+	8,  // 30: cityproof.declaration.v1.Exemption.ground:type_name -> cityproof.declaration.v1.ExemptionGround
+	17, // 31: cityproof.declaration.v1.Exemption.text:type_name -> cityproof.declaration.v1.LocalizedText
+	9,  // 32: cityproof.declaration.v1.Signage.kind:type_name -> cityproof.declaration.v1.SignageKind
+	33, // [33:33] is the sub-list for method output_type
+	33, // [33:33] is the sub-list for method input_type
+	33, // [33:33] is the sub-list for extension type_name
+	33, // [33:33] is the sub-list for extension extendee
+	0,  // [0:33] is the sub-list for field type_name
 }
 
 func init() { file_cityproof_declaration_v1_deployment_proto_init() }
@@ -1463,13 +1606,14 @@ func file_cityproof_declaration_v1_deployment_proto_init() {
 	file_cityproof_declaration_v1_deployment_proto_msgTypes[3].OneofWrappers = []any{}
 	file_cityproof_declaration_v1_deployment_proto_msgTypes[4].OneofWrappers = []any{}
 	file_cityproof_declaration_v1_deployment_proto_msgTypes[5].OneofWrappers = []any{}
+	file_cityproof_declaration_v1_deployment_proto_msgTypes[6].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cityproof_declaration_v1_deployment_proto_rawDesc), len(file_cityproof_declaration_v1_deployment_proto_rawDesc)),
-			NumEnums:      9,
-			NumMessages:   6,
+			NumEnums:      10,
+			NumMessages:   7,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

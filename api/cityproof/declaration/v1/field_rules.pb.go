@@ -61,6 +61,10 @@ const (
 	// Subject of another city's log, for example "use/31": its shape is checked,
 	// but it is not looked up.
 	Format_FORMAT_FOREIGN_SUBJECT Format = 16
+	// RFC 3339 time in UTC and whole seconds, for example "2026-06-12T07:50:41Z".
+	Format_FORMAT_TIME Format = 17
+	// Text that may have several lines.
+	Format_FORMAT_PROSE Format = 18
 )
 
 // Enum value maps for Format.
@@ -83,6 +87,8 @@ var (
 		14: "FORMAT_FIELD_PATH",
 		15: "FORMAT_MEDIA_TYPE",
 		16: "FORMAT_FOREIGN_SUBJECT",
+		17: "FORMAT_TIME",
+		18: "FORMAT_PROSE",
 	}
 	Format_value = map[string]int32{
 		"FORMAT_UNSPECIFIED":     0,
@@ -102,6 +108,8 @@ var (
 		"FORMAT_FIELD_PATH":      14,
 		"FORMAT_MEDIA_TYPE":      15,
 		"FORMAT_FOREIGN_SUBJECT": 16,
+		"FORMAT_TIME":            17,
+		"FORMAT_PROSE":           18,
 	}
 )
 
@@ -269,8 +277,10 @@ type FieldRules struct {
 	MayWithhold bool `protobuf:"varint,12,opt,name=may_withhold,json=mayWithhold,proto3" json:"may_withhold,omitempty"`
 	// The reference may name a withdrawn subject (V-16).
 	MayBeWithdrawn bool `protobuf:"varint,13,opt,name=may_be_withdrawn,json=mayBeWithdrawn,proto3" json:"may_be_withdrawn,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// The schema that added the field; 0 means that it is as old as its message.
+	Since         uint32 `protobuf:"varint,14,opt,name=since,proto3" json:"since,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *FieldRules) Reset() {
@@ -394,6 +404,13 @@ func (x *FieldRules) GetMayBeWithdrawn() bool {
 	return false
 }
 
+func (x *FieldRules) GetSince() uint32 {
+	if x != nil {
+		return x.Since
+	}
+	return 0
+}
+
 var file_cityproof_declaration_v1_field_rules_proto_extTypes = []protoimpl.ExtensionInfo{
 	{
 		ExtendedType:  (*descriptorpb.FieldOptions)(nil),
@@ -401,6 +418,14 @@ var file_cityproof_declaration_v1_field_rules_proto_extTypes = []protoimpl.Exten
 		Field:         50501,
 		Name:          "cityproof.declaration.v1.rules",
 		Tag:           "bytes,50501,opt,name=rules",
+		Filename:      "cityproof/declaration/v1/field_rules.proto",
+	},
+	{
+		ExtendedType:  (*descriptorpb.EnumValueOptions)(nil),
+		ExtensionType: (*uint32)(nil),
+		Field:         50502,
+		Name:          "cityproof.declaration.v1.since",
+		Tag:           "varint,50502,opt,name=since",
 		Filename:      "cityproof/declaration/v1/field_rules.proto",
 	},
 }
@@ -411,11 +436,19 @@ var (
 	E_Rules = &file_cityproof_declaration_v1_field_rules_proto_extTypes[0]
 )
 
+// Extension fields to descriptorpb.EnumValueOptions.
+var (
+	// The schema that added the value; 0 means that it is as old as its enum.
+	//
+	// optional uint32 since = 50502;
+	E_Since = &file_cityproof_declaration_v1_field_rules_proto_extTypes[1]
+)
+
 var File_cityproof_declaration_v1_field_rules_proto protoreflect.FileDescriptor
 
 const file_cityproof_declaration_v1_field_rules_proto_rawDesc = "" +
 	"\n" +
-	"*cityproof/declaration/v1/field_rules.proto\x12\x18cityproof.declaration.v1\x1a google/protobuf/descriptor.proto\"\xd1\x03\n" +
+	"*cityproof/declaration/v1/field_rules.proto\x12\x18cityproof.declaration.v1\x1a google/protobuf/descriptor.proto\"\xe7\x03\n" +
 	"\n" +
 	"FieldRules\x12\x1a\n" +
 	"\brequired\x18\x01 \x01(\bR\brequired\x12\x1b\n" +
@@ -431,9 +464,10 @@ const file_cityproof_declaration_v1_field_rules_proto_rawDesc = "" +
 	" \x01(\bR\bdistinct\x12\x16\n" +
 	"\x06length\x18\v \x01(\rR\x06length\x12!\n" +
 	"\fmay_withhold\x18\f \x01(\bR\vmayWithhold\x12(\n" +
-	"\x10may_be_withdrawn\x18\r \x01(\bR\x0emayBeWithdrawnB\x06\n" +
+	"\x10may_be_withdrawn\x18\r \x01(\bR\x0emayBeWithdrawn\x12\x14\n" +
+	"\x05since\x18\x0e \x01(\rR\x05sinceB\x06\n" +
 	"\x04_minB\x06\n" +
-	"\x04_max*\xec\x02\n" +
+	"\x04_max*\x8f\x03\n" +
 	"\x06Format\x12\x16\n" +
 	"\x12FORMAT_UNSPECIFIED\x10\x00\x12\x0e\n" +
 	"\n" +
@@ -453,7 +487,9 @@ const file_cityproof_declaration_v1_field_rules_proto_rawDesc = "" +
 	"\x11FORMAT_HEX_SHA256\x10\r\x12\x15\n" +
 	"\x11FORMAT_FIELD_PATH\x10\x0e\x12\x15\n" +
 	"\x11FORMAT_MEDIA_TYPE\x10\x0f\x12\x1a\n" +
-	"\x16FORMAT_FOREIGN_SUBJECT\x10\x10*\x88\x03\n" +
+	"\x16FORMAT_FOREIGN_SUBJECT\x10\x10\x12\x0f\n" +
+	"\vFORMAT_TIME\x10\x11\x12\x10\n" +
+	"\fFORMAT_PROSE\x10\x12*\x88\x03\n" +
 	"\x06Scheme\x12\x16\n" +
 	"\x12SCHEME_UNSPECIFIED\x10\x00\x12\x1b\n" +
 	"\x17SCHEME_DTPR_DEVICE_TECH\x10\x01\x12\x17\n" +
@@ -472,7 +508,8 @@ const file_cityproof_declaration_v1_field_rules_proto_rawDesc = "" +
 	"\x0fSCHEME_STANDARD\x10\r\x12\x10\n" +
 	"\fSCHEME_LOCAL\x10\x0e\x12\x1b\n" +
 	"\x17SCHEME_DPV_DATA_SUBJECT\x10\x0f:[\n" +
-	"\x05rules\x12\x1d.google.protobuf.FieldOptions\x18Ŋ\x03 \x01(\v2$.cityproof.declaration.v1.FieldRulesR\x05rulesBKZIgithub.com/cityproof/cityproof/api/cityproof/declaration/v1;declarationv1b\x06proto3"
+	"\x05rules\x12\x1d.google.protobuf.FieldOptions\x18Ŋ\x03 \x01(\v2$.cityproof.declaration.v1.FieldRulesR\x05rules:9\n" +
+	"\x05since\x12!.google.protobuf.EnumValueOptions\x18Ɗ\x03 \x01(\rR\x05sinceBKZIgithub.com/cityproof/cityproof/api/cityproof/declaration/v1;declarationv1b\x06proto3"
 
 var (
 	file_cityproof_declaration_v1_field_rules_proto_rawDescOnce sync.Once
@@ -489,20 +526,22 @@ func file_cityproof_declaration_v1_field_rules_proto_rawDescGZIP() []byte {
 var file_cityproof_declaration_v1_field_rules_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
 var file_cityproof_declaration_v1_field_rules_proto_msgTypes = make([]protoimpl.MessageInfo, 1)
 var file_cityproof_declaration_v1_field_rules_proto_goTypes = []any{
-	(Format)(0),                       // 0: cityproof.declaration.v1.Format
-	(Scheme)(0),                       // 1: cityproof.declaration.v1.Scheme
-	(*FieldRules)(nil),                // 2: cityproof.declaration.v1.FieldRules
-	(*descriptorpb.FieldOptions)(nil), // 3: google.protobuf.FieldOptions
+	(Format)(0),                           // 0: cityproof.declaration.v1.Format
+	(Scheme)(0),                           // 1: cityproof.declaration.v1.Scheme
+	(*FieldRules)(nil),                    // 2: cityproof.declaration.v1.FieldRules
+	(*descriptorpb.FieldOptions)(nil),     // 3: google.protobuf.FieldOptions
+	(*descriptorpb.EnumValueOptions)(nil), // 4: google.protobuf.EnumValueOptions
 }
 var file_cityproof_declaration_v1_field_rules_proto_depIdxs = []int32{
 	0, // 0: cityproof.declaration.v1.FieldRules.format:type_name -> cityproof.declaration.v1.Format
 	1, // 1: cityproof.declaration.v1.FieldRules.schemes:type_name -> cityproof.declaration.v1.Scheme
 	3, // 2: cityproof.declaration.v1.rules:extendee -> google.protobuf.FieldOptions
-	2, // 3: cityproof.declaration.v1.rules:type_name -> cityproof.declaration.v1.FieldRules
-	4, // [4:4] is the sub-list for method output_type
-	4, // [4:4] is the sub-list for method input_type
-	3, // [3:4] is the sub-list for extension type_name
-	2, // [2:3] is the sub-list for extension extendee
+	4, // 3: cityproof.declaration.v1.since:extendee -> google.protobuf.EnumValueOptions
+	2, // 4: cityproof.declaration.v1.rules:type_name -> cityproof.declaration.v1.FieldRules
+	5, // [5:5] is the sub-list for method output_type
+	5, // [5:5] is the sub-list for method input_type
+	4, // [4:5] is the sub-list for extension type_name
+	2, // [2:4] is the sub-list for extension extendee
 	0, // [0:2] is the sub-list for field type_name
 }
 
@@ -519,7 +558,7 @@ func file_cityproof_declaration_v1_field_rules_proto_init() {
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cityproof_declaration_v1_field_rules_proto_rawDesc), len(file_cityproof_declaration_v1_field_rules_proto_rawDesc)),
 			NumEnums:      2,
 			NumMessages:   1,
-			NumExtensions: 1,
+			NumExtensions: 2,
 			NumServices:   0,
 		},
 		GoTypes:           file_cityproof_declaration_v1_field_rules_proto_goTypes,

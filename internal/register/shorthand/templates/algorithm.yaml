@@ -25,6 +25,8 @@ impact: ?  # e.g. high
 purpose: ?  # e.g. FraudPreventionAndDetection - Choosing files for re-examination
 # human_oversight: A member of staff reads every file before anything is decided.
 # appeal: Object within six weeks.
+# AMOUNT CURRENCY, then per year, per month or in total
+# budget: 120000 EUR per year
 {{- if not .Accountable}}
 # The body that answers for it: NAME (COUNTRY)
 accountable: ?  # e.g. City of Kanaalstad, social affairs

@@ -17,6 +17,8 @@ tech: []
 impact: ?  # e.g. low
 # CODE - what for; list: cityproof codes purpose
 purpose: ?  # e.g. agency_interaction - One place for dealing with the city
+# AMOUNT CURRENCY, then per year, per month or in total
+# budget: 120000 EUR per year
 {{- if not .Accountable}}
 # The body that answers for it: NAME (COUNTRY)
 accountable: ?  # e.g. City of Kanaalstad, public services

@@ -27,6 +27,8 @@ purpose: ?  # e.g. safety_security - Looking back after an incident
 # units: 12
 # Places: a file with camera_id, location, longitude, latitude; or LABEL - LATITUDE LONGITUDE
 # sites: cameras.csv
+# AMOUNT CURRENCY, then per year, per month or in total
+# budget: 120000 EUR per year
 {{- if not .Accountable}}
 # The body that answers for it: NAME (COUNTRY)
 accountable: ?  # e.g. City of Kanaalstad, public space department

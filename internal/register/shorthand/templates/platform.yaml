@@ -18,6 +18,8 @@ tech: []
 impact: ?  # e.g. low
 # CODE - what for; list: cityproof codes purpose
 purpose: ?  # e.g. planning_decision_making - Planning roads and bus lines
+# AMOUNT CURRENCY, then per year, per month or in total
+# budget: 120000 EUR per year
 {{- if not .Accountable}}
 # The body that answers for it: NAME (COUNTRY)
 accountable: ?  # e.g. City of Kanaalstad, mobility

@@ -24,6 +24,8 @@ purpose: ?  # e.g. planning_decision_making - Seeing what a plan changes
 no_live_feed: ?  # e.g. The model is made from maps and drawings once a year.
 # Deployments in the street that it mirrors
 # mirrors: [quay-lights]
+# AMOUNT CURRENCY, then per year, per month or in total
+# budget: 120000 EUR per year
 {{- if not .Accountable}}
 # The body that answers for it: NAME (COUNTRY)
 accountable: ?  # e.g. City of Kanaalstad, urban planning

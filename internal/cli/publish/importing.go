@@ -149,22 +149,13 @@ func (im *importing) options(ws shorthand.Workspace) error {
 	return nil
 }
 
-// read imports with the options as they stand.
-func (im *importing) read(only string) ([]*draft.Draft, *importer.Report, error) {
-	opts := im.opts
-	opts.Only = only
-	drafts, rep, err := importer.Import(im.format, bytes.NewReader(im.data), opts)
-	if err != nil {
-		return nil, nil, app.Usage(err, "cityproof import lists the formats and what their files look like")
-	}
-	return drafts, rep, nil
-}
+const formatsHint = "cityproof import lists the formats and what their files look like"
 
 // importAll writes one file.
 func importAll(a *app.App, im *importing) (*imported, error) {
-	drafts, rep, err := im.read(im.only)
+	drafts, rep, err := importer.Import(im.format, bytes.NewReader(im.data), im.opts)
 	if err != nil {
-		return nil, err
+		return nil, app.Usage(err, formatsHint)
 	}
 	done := newImported()
 	done.Rows = rep.Rows
@@ -201,7 +192,7 @@ func (im *importing) noDraftsError(done *imported) error {
 		}
 		return app.Usage(fmt.Errorf("no row is of %q", im.only), hint)
 	}
-	return app.Usage(fmt.Errorf("none of %d rows gave a draft", done.Rows), "cityproof import lists the formats and what their files look like")
+	return app.Usage(fmt.Errorf("none of %d rows gave a draft", done.Rows), formatsHint)
 }
 
 // importByCity writes a folder for each organisation.
@@ -227,12 +218,12 @@ func importByCity(ctx context.Context, a *app.App, im *importing) (*imported, er
 			done.Nameless, done.Skipped = org.Rows, done.Skipped+org.Rows
 			continue
 		}
-		drafts, rep, err := im.read(org.Name)
+		drafts, rep, err := org.Import(im.opts)
 		if err != nil {
-			return nil, err
+			return nil, app.Usage(err, formatsHint)
 		}
 		done.add(drafts, rep, im.opts.City, a.Now())
-		done.Skipped += rep.Skipped - (rep.Rows - org.Rows)
+		done.Skipped += rep.Skipped
 		done.Unread = rep.Unread // of the whole file, every time
 		if len(drafts) > 0 {
 			path := filepath.Join(dir, folderName(org.Name, folders), "drafts.jsonl")

@@ -41,10 +41,10 @@ func importATRS(im *importer, data []byte) error {
 		return nil
 	}
 	if isJSON(data) {
-		_, err := eachJSON(data, []string{"records"}, each)
+		_, err := im.eachJSON(data, []string{"records"}, each)
 		return err
 	}
-	return eachCSV(data, []string{"tool_name", "url"}, each)
+	return im.eachCSV(data, []string{"tool_name", "url"}, each)
 }
 
 func (im *importer) atrs(rec *record) {

@@ -52,7 +52,7 @@ func cameraCSVFormat() Format {
 
 func importCameraCSV(im *importer, data []byte) error {
 	list := newCameraList(im)
-	if err := eachCSV(data, nil, func(rec *record) error {
+	if err := im.eachCSV(data, nil, func(rec *record) error {
 		if rec.num == 1 {
 			if err := checkCameraColumns(rec); err != nil {
 				return err
@@ -195,7 +195,7 @@ func (r *row) site(id string) *declarationv1.Site {
 // runs is not the city's to state, and such lists are often put together by third
 // parties; in a score they would count for or against a city that has no say.
 func (l *cameraList) finish() error {
-	if l.im.counting != nil {
+	if l.im.groups != nil {
 		return nil
 	}
 	ownNames := 0

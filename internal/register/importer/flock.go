@@ -38,7 +38,7 @@ const (
 )
 
 func importFlock(im *importer, data []byte) error {
-	return eachCSV(data, []string{"agency", "url", "data_retention_in_days"}, func(rec *record) error {
+	return im.eachCSV(data, []string{"agency", "url", "data_retention_in_days"}, func(rec *record) error {
 		return im.flock(rec)
 	})
 }

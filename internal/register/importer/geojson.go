@@ -29,11 +29,11 @@ func cameraJSONFormat() Format {
 
 func importCameraJSON(im *importer, data []byte) error {
 	list := newCameraList(im)
-	if _, err := eachJSON(data, []string{"features"}, func(rec *record) error {
+	if _, err := im.eachJSON(data, []string{"features"}, func(rec *record) error {
 		if rec.has("sensorType") {
 			return im.sensor(rec)
 		}
-		if rec.text("type") == "Feature" {
+		if rec.text("type") == "Feature" && im.parsed == nil {
 			if err := flatten(rec); err != nil {
 				return err
 			}
@@ -41,7 +41,7 @@ func importCameraJSON(im *importer, data []byte) error {
 		if err := checkCameraColumns(rec); err != nil {
 			return err
 		}
-		if im.opt.As == "" && im.counting == nil {
+		if im.opt.As == "" && im.groups == nil {
 			return errors.New("a camera list becomes one deployment: give it a nickname (--as)")
 		}
 		if im.lang == "" {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -78,4 +79,30 @@ func printReport(rep *importer.Report) []byte {
 		fmt.Fprintf(&b, "# file %s: %q\n", f.Name, f.Content)
 	}
 	return b.Bytes()
+}
+
+// One reading of the file gives each organisation the drafts that Options.Only gives it.
+func TestOrganisationsImportFromOneReading(t *testing.T) {
+	for _, g := range goldens {
+		data, err := os.ReadFile(filepath.Join("testdata", g.file))
+		if err != nil {
+			t.Fatal(err)
+		}
+		list, err := importer.Organisations(g.format, bytes.NewReader(data))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, org := range slices.DeleteFunc(list, func(o importer.Organisation) bool { return o.Name == "" }) {
+			got, rep, err := org.Import(g.opt)
+			if err != nil || rep.Rows != org.Rows {
+				t.Fatalf("%s, %s: %+v, %v; want %d rows", g.file, org.Name, rep, err, org.Rows)
+			}
+			only := g.opt
+			only.Only = org.Name
+			want, _ := importTwice(t, g.format, data, only)
+			if diff := cmp.Diff(string(draft.Format(want)), string(draft.Format(got))); diff != "" {
+				t.Errorf("%s, %s (-want +got):\n%s", g.file, org.Name, diff)
+			}
+		}
+	}
 }

@@ -212,8 +212,8 @@ func TestOptions(t *testing.T) {
 		t.Errorf("%d drafts, %d skipped, provenance %s, effective %v", len(drafts), rep.Skipped, drafts[0].Provenance, drafts[0].EffectiveOn)
 	}
 	organisations, err := importer.Organisations("nl-algorithm-register", bytes.NewReader(data))
-	want := []importer.OrganisationCount{{Name: "Gemeente Duinwijk", Rows: 1}, {Name: "Gemeente Kanaalstad", Rows: 2}, {Name: "NA", Rows: 1}}
-	if err != nil || !slices.Equal(organisations, want) {
+	want := []importer.Organisation{{Name: "Gemeente Duinwijk", Rows: 1}, {Name: "Gemeente Kanaalstad", Rows: 2}, {Name: "NA", Rows: 1}}
+	if err != nil || !slices.EqualFunc(organisations, want, func(a, b importer.Organisation) bool { return a.Name == b.Name && a.Rows == b.Rows }) {
 		t.Errorf("Organisations = %v, %v; want %v", organisations, err, want)
 	}
 	if _, err := importer.Organisations("xlsx", nil); err == nil {

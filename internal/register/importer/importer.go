@@ -92,19 +92,28 @@ func Import(format string, r io.Reader, opt Options) ([]*draft.Draft, *Report, e
 	if err != nil {
 		return nil, nil, err
 	}
-	if err := opt.check(f); err != nil {
-		return nil, nil, fmt.Errorf("importing %s: %w", format, err)
-	}
 	data, err := readAll(r)
 	if err != nil {
 		return nil, nil, fmt.Errorf("importing %s: %w", format, err)
 	}
-	im := &importer{format: f, opt: opt, lang: f.lang, rep: newTally(), ids: map[string]int{}, nicknames: map[string]int{}}
+	return newImporter(f, opt).run(data)
+}
+
+func newImporter(f Format, opt Options) *importer {
+	return &importer{format: f, opt: opt, lang: f.lang, rep: newTally(), ids: map[string]int{}, nicknames: map[string]int{}}
+}
+
+// run makes the drafts of im.parsed, or of data if that is nil.
+func (im *importer) run(data []byte) ([]*draft.Draft, *Report, error) {
+	f, opt := im.format, &im.opt
+	if err := opt.check(f); err != nil {
+		return nil, nil, fmt.Errorf("importing %s: %w", f.Name, err)
+	}
 	if im.lang == "" {
 		im.lang = opt.Language
 	}
 	if err := f.run(im, data); err != nil {
-		return nil, nil, fmt.Errorf("importing %s: %w", format, err)
+		return nil, nil, fmt.Errorf("importing %s: %w", f.Name, err)
 	}
 	for _, d := range im.drafts {
 		for _, u := range d.Unknown {
@@ -146,15 +155,30 @@ func (o *Options) check(f Format) error {
 	return nil
 }
 
-// OrganisationCount is how many rows an organisation has.
-type OrganisationCount struct {
+// Organisation is the part of a file that belongs to one organisation.
+type Organisation struct {
 	Name string // as it stands in the rows, cleaned; empty: rows that name none
 	Rows int
+
+	file *importer // the pass that parsed the file
 }
 
-// Organisations counts the rows of each organisation, in alphabetical order of the
+// Import imports the organisation's rows without parsing the file again. The report
+// counts only those rows, except Unread, which is of the whole file.
+func (o Organisation) Import(opt Options) ([]*draft.Draft, *Report, error) {
+	opt.Only = o.Name
+	im := newImporter(o.file.format, opt)
+	im.parsed, im.fetched = o.file.groups[o.Name], o.file.fetched
+	drafts, rep, err := im.run(nil)
+	if err == nil {
+		rep.Unread = counts(o.file.rep.unread)
+	}
+	return drafts, rep, err
+}
+
+// Organisations groups the rows by organisation, in alphabetical order of the
 // names. A format whose rows name none gives an error.
-func Organisations(format string, r io.Reader) ([]OrganisationCount, error) {
+func Organisations(format string, r io.Reader) ([]Organisation, error) {
 	f, err := formatByName(format)
 	if err != nil {
 		return nil, err
@@ -166,16 +190,17 @@ func Organisations(format string, r io.Reader) ([]OrganisationCount, error) {
 	if err != nil {
 		return nil, fmt.Errorf("counting organisations: %w", err)
 	}
-	im := &importer{format: f, rep: newTally(), ids: map[string]int{}, nicknames: map[string]int{}, counting: map[string]int{}}
+	im := newImporter(f, Options{})
+	im.groups = map[string][]*record{}
 	im.lang = "und" // no draft is made
 	if err := f.run(im, data); err != nil {
 		return nil, fmt.Errorf("counting organisations: %w", err)
 	}
-	out := make([]OrganisationCount, 0, len(im.counting))
-	for name, n := range im.counting {
-		out = append(out, OrganisationCount{name, n})
+	out := make([]Organisation, 0, len(im.groups))
+	for name, rows := range im.groups {
+		out = append(out, Organisation{name, len(rows), im})
 	}
-	slices.SortFunc(out, func(a, b OrganisationCount) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortFunc(out, func(a, b Organisation) int { return strings.Compare(a.Name, b.Name) })
 	return out, nil
 }
 
@@ -188,8 +213,9 @@ type importer struct {
 	ids       map[string]int // source id → row that had it first
 	nicknames map[string]int // nickname → the last number that was put behind it
 	drafts    []*draft.Draft
-	fetched   declaration.Date // when the file was made, if it says so
-	counting  map[string]int   // organisation → rows; not nil: count only
+	fetched   declaration.Date     // when the file was made, if it says so
+	groups    map[string][]*record // if not nil, rows are only collected here, by organisation
+	parsed    []*record            // if not nil, these rows are read instead of the file
 }
 
 // begin starts the row: it counts it, and leaves it out when it is of an
@@ -209,8 +235,8 @@ func (im *importer) begin(rec *record) (*row, bool) {
 			break
 		}
 	}
-	if im.counting != nil {
-		im.counting[org]++
+	if im.groups != nil {
+		im.groups[org] = append(im.groups[org], rec)
 		return nil, false
 	}
 	if im.opt.Only != "" && org != im.opt.Only {

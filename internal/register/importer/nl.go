@@ -53,7 +53,7 @@ var nlImpact = map[string]declarationv1.ImpactClass{
 var nlLanguages = map[string]string{"nld": "nl", "eng": "en", "fry": "fy"}
 
 func importNL(im *importer, data []byte) error {
-	top, err := eachJSON(data, []string{"algoritmes"}, func(rec *record) error {
+	top, err := im.eachJSON(data, []string{"algoritmes"}, func(rec *record) error {
 		if rec.has("organization") {
 			im.nlStandard(rec)
 		} else {

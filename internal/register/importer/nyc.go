@@ -39,7 +39,7 @@ type nycYear struct {
 
 func importNYC(im *importer, data []byte) error {
 	tools := map[nycTool][]nycYear{}
-	if err := eachCSV(data, []string{"year", "agency", "tool_name"}, func(rec *record) error {
+	if err := im.eachCSV(data, []string{"year", "agency", "tool_name"}, func(rec *record) error {
 		im.nyc(rec, tools)
 		return nil
 	}); err != nil {

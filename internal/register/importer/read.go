@@ -111,7 +111,10 @@ func (r *record) object(column string) *record {
 
 // eachCSV calls fn with each row of a CSV file (RFC 4180, comma). The header must
 // name every column of required.
-func eachCSV(data []byte, required []string, fn func(*record) error) error {
+func (im *importer) eachCSV(data []byte, required []string, fn func(*record) error) error {
+	if im.parsed != nil {
+		return im.eachParsed(fn)
+	}
 	cr := csv.NewReader(bytes.NewReader(data))
 	header, err := cr.Read()
 	if errors.Is(err, io.EOF) {
@@ -149,6 +152,16 @@ func eachCSV(data []byte, required []string, fn func(*record) error) error {
 	}
 }
 
+// eachParsed calls fn with each of the rows that an earlier pass has parsed.
+func (im *importer) eachParsed(fn func(*record) error) error {
+	for _, rec := range im.parsed {
+		if err := fn(rec); err != nil {
+			return &RowError{Row: rec.num, Line: rec.line, Err: err}
+		}
+	}
+	return nil
+}
+
 func checkHeader(cells, required []string) ([]string, error) {
 	if len(cells) > maxColumns {
 		return nil, fmt.Errorf("the header has %d columns, more than %d", len(cells), maxColumns)
@@ -172,7 +185,10 @@ func checkHeader(cells, required []string) ([]string, error) {
 // eachJSON calls fn with each row of a JSON file: of the list at the top, of the
 // list under one of the keys of the object at the top, or else that object as the
 // only row. It returns what else stands in the object at the top.
-func eachJSON(data []byte, lists []string, fn func(*record) error) (*record, error) {
+func (im *importer) eachJSON(data []byte, lists []string, fn func(*record) error) (*record, error) {
+	if im.parsed != nil {
+		return &record{}, im.eachParsed(fn)
+	}
 	p := &jsonParser{dec: json.NewDecoder(bytes.NewReader(data)), lists: lists, fn: fn}
 	p.dec.UseNumber()
 	top, err := p.file()

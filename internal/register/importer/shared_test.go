@@ -150,7 +150,7 @@ func open(t *testing.T, name string) *os.File {
 	return f
 }
 
-func organisationsOf(t *testing.T, format, name string) []importer.OrganisationCount {
+func organisationsOf(t *testing.T, format, name string) []importer.Organisation {
 	t.Helper()
 	organisations, err := importer.Organisations(format, open(t, name))
 	if err != nil {

@@ -148,10 +148,10 @@ func TestWatchTellsWhatIsNewAndWhatItWeakens(t *testing.T) {
 	n.Logs[city].State("use/9", declaration.Amend, video("P2D"), "officer-2")
 	n.Logs[city].State("use/9", declaration.Withdraw, video("P2D"), "officer-2")
 	events = n.round()
-	if e := n.want(events, city, watch.Weakened, "WEAKENS", "P3D → P14D"); len(e.Changes) != 1 || e.Revision != 2 {
+	if e := n.want(events, city, watch.Weakened, "WEAKENS", "3 days → 14 days"); len(e.Changes) != 1 || e.Revision != 2 {
 		t.Errorf("%+v", e)
 	}
-	n.want(events, city, watch.Changed, "P14D → P2D")
+	n.want(events, city, watch.Changed, "14 days → 2 days")
 	n.want(events, city, watch.Changed, "WITHDRAWN")
 	n.Beat(time.Minute)
 	n.quiet("anchors are no news")

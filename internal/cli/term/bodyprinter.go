@@ -133,7 +133,7 @@ func (p *BodyPrinter) inline(fd protoreflect.FieldDescriptor, v protoreflect.Val
 		return hex.EncodeToString(v.Bytes()), true
 	case protoreflect.StringKind:
 		if draft.RulesOf(fd).GetFormat() == declarationv1.Format_FORMAT_DURATION {
-			return durationWords(Line(v.String())), true
+			return draft.DurationWords(Line(v.String())), true
 		}
 		return Printable(v.String()), true
 	}
@@ -146,6 +146,8 @@ func (p *BodyPrinter) inlineMessage(m protoreflect.Message) (string, bool) {
 		return p.Text(m), true
 	case *declarationv1.Term:
 		return p.term(m), true
+	case *declarationv1.Budget:
+		return Line(m.GetAmount()+" "+m.GetCurrency()) + " " + enumWords(m.GetPeriod().Descriptor(), m.GetPeriod().Number()), true
 	case *declarationv1.Point:
 		return degrees(m.GetLatitudeE7()) + ", " + degrees(m.GetLongitudeE7()), true
 	}
@@ -266,35 +268,6 @@ var acronyms = map[string]bool{"pia": true, "dpia": true, "fria": true, "iama": 
 var band = regexp.MustCompile(`^(\d+) (\d+)$`)
 
 func degrees(e7 int32) string { return strconv.FormatFloat(float64(e7)/1e7, 'f', 7, 64) }
-
-var (
-	duration     = regexp.MustCompile(`^P(?:\d+[YMWD])*(?:T(?:\d+[HM])+)?$`)
-	durationPart = regexp.MustCompile(`(\d+)([YMWDH])`)
-)
-
-// durationWords is an ISO 8601 duration in words: "P28D" is 28 days.
-func durationWords(s string) string {
-	if !duration.MatchString(s) {
-		return s
-	}
-	date, clock, _ := strings.Cut(s, "T")
-	var out []string
-	say := func(part string, unit map[string]string) {
-		for _, m := range durationPart.FindAllStringSubmatch(part, -1) {
-			name := unit[m[2]]
-			if m[1] == "1" {
-				name = strings.TrimSuffix(name, "s")
-			}
-			out = append(out, m[1]+" "+name)
-		}
-	}
-	say(date, map[string]string{"Y": "years", "M": "months", "W": "weeks", "D": "days"})
-	say(clock, map[string]string{"H": "hours", "M": "minutes"})
-	if len(out) == 0 {
-		return s
-	}
-	return strings.Join(out, " ")
-}
 
 // RecordField is the first of the named fields that the record has, as text for a
 // cell; empty if it has none.

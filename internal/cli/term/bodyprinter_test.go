@@ -12,6 +12,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	pb "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
 // fill sets every field of a message, each string to a word of its own, two items in
@@ -175,7 +176,7 @@ func TestTextChoosesItsLanguage(t *testing.T) {
 func TestWordsOfValues(t *testing.T) {
 	for in, want := range map[string]string{"P28D": "28 days", "P1Y": "1 year", "P1Y6M": "1 year 6 months", "PT5M": "5 minutes",
 		"P2W": "2 weeks", "P1DT12H": "1 day 12 hours", "P": "P", "28 days": "28 days", "": ""} {
-		if got := durationWords(in); got != want {
+		if got := draft.DurationWords(in); got != want {
 			t.Errorf("durationWords(%q) = %q, want %q", in, got, want)
 		}
 	}

@@ -64,6 +64,10 @@ func diffField(out []fieldChange, path string, fd protoreflect.FieldDescriptor, 
 		if isText(fd) {
 			return out
 		}
+		if from, ok := a.Get(fd).Message().Interface().(*declarationv1.Point); ok && !a.Get(fd).Equal(b.Get(fd)) {
+			to, _ := b.Get(fd).Message().Interface().(*declarationv1.Point)
+			return append(out, fieldChange{path, pointWords(from), pointWords(to) + " (moved " + distanceWords(from, to) + ")", fd, a.Get(fd), b.Get(fd)})
+		}
 		return diffMessage(out, path, a.Get(fd).Message(), b.Get(fd).Message())
 	case !a.Get(fd).Equal(b.Get(fd)):
 		return append(out, fieldChange{path, said(fd, a), said(fd, b), fd, a.Get(fd), b.Get(fd)})
@@ -156,6 +160,9 @@ func brief(fd protoreflect.FieldDescriptor, v protoreflect.Value) string {
 	switch fd.Kind() {
 	case protoreflect.MessageKind:
 		m := v.Message()
+		if p, ok := m.Interface().(*declarationv1.Point); ok {
+			return pointWords(p)
+		}
 		for i := range m.Descriptor().Fields().Len() {
 			sub := m.Descriptor().Fields().Get(i)
 			if m.Has(sub) && sub.Name() != "scheme" && sub.Name() != "lang" {
@@ -168,6 +175,9 @@ func brief(fd protoreflect.FieldDescriptor, v protoreflect.Value) string {
 	case protoreflect.BytesKind:
 		return fmt.Sprintf("%x", v.Bytes())
 	default:
+		if RulesOf(fd).GetFormat() == declarationv1.Format_FORMAT_DURATION {
+			return shorten(DurationWords(v.String()), maxShown)
+		}
 		return shorten(v.String(), maxShown)
 	}
 }

@@ -192,7 +192,7 @@ func TestChangeNotice(t *testing.T) {
 		lines string
 		want  []string // none: no notice
 	}{
-		"retention":       {1, "set: {\"keeps[blurred video]\": 60 days}", []string{"Omdat het moet.\n", "data_use.retention[blurred video].duration: P28D → P60D"}},
+		"retention":       {1, "set: {\"keeps[blurred video]\": 60 days}", []string{"Omdat het moet.\n", "data_use.retention[blurred video].duration: 28 days → 60 days"}},
 		"status":          {0, "set: {status: retired}", []string{"deployment.status: in_use → retired"}},
 		"item gone":       {0, "remove: [\"tech[de_identified_video]\"]", []string{"deployment.tech[de_identified_video]: de_identified_video → –"}},
 		"item new":        {0, "add: {tech: microphone}", []string{"deployment.tech[microphone]: – → microphone"}},
@@ -224,6 +224,21 @@ func TestChangeNotice(t *testing.T) {
 			if text := notice.GetText().GetTexts()[0].GetValue(); !strings.Contains(text, want) {
 				t.Errorf("%s: text %q, want %q in it", name, text, want)
 			}
+		}
+	}
+}
+
+func TestChangeNoticeUsesPeoplesUnits(t *testing.T) {
+	for _, tc := range []struct{ head, old, next, want string }{
+		{"use: x\nkeeps: video - none - ", "24 hours", "7 days", "24 hours → 7 days"},
+		{"deployment: x\nsites: ", "[Kerkstraat - 51.9251 4.4111]", "[Kerkstraat - 51.9261 4.4111]", "[Kerkstraat].point: 51.9251° N 4.4111° E → 51.9261° N 4.4111° E (moved 111 m)"},
+		{"deployment: x\nsites: ", "[]", "[Rua Larga - -22.9 -43.2]", "[Rua Larga]: – → 22.9° S 43.2° W"},
+	} {
+		d := mustParse(t, tc.head+tc.next+"\nreason: Daarom.")[0]
+		d.Operation = declaration.Amend
+		notice := draft.ChangeNotice(d, mustParse(t, tc.head+tc.old)[0].Body)
+		if got := notice.Body.GetNotice().GetText().GetTexts()[0].GetValue(); !strings.Contains(got, tc.want) {
+			t.Errorf("the notice says %q, want %q in it", got, tc.want)
 		}
 	}
 }

@@ -1,0 +1,35 @@
+package cli_test
+
+import (
+	"encoding/base64"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/register/shorthand"
+)
+
+func TestOfficerPublishesABudget(t *testing.T) {
+	c := startTown(t)
+	dir := t.TempDir()
+	key := write(t, dir, "officer.key", fmt.Appendf(nil, "cityproof-key 1\nrole publisher\nlabel officer-1\nalgorithm ed25519\nseed %s\n", base64.StdEncoding.EncodeToString(officer().Seed())))
+	write(t, dir, "cityproof.yaml", []byte("city: nl-kanaalstad\nlanguage: en\n"))
+	text, _, _, err := shorthand.Template("camera", shorthand.Workspace{Language: "en"})
+	must(t, err)
+	file := func(budget string) string {
+		return write(t, dir, "camera.yaml", []byte(shorthand.Answered(text)+"budget: "+budget+"\n"))
+	}
+	run(t, "validate", file("120.000 EUR per year")).exit(t, 2, "without thousands separators")
+	if r := run(t, "validate", file("{amount: -5, currency: EUR, period: in total}")); r.code != 1 || !strings.Contains(r.out, "can't be negative") {
+		t.Errorf("a negative budget: exit %d, %s", r.code, r.out)
+	}
+	c.ask("publish", file("120000 EUR per year"), "--key", key, "--yes").exit(t, 0)
+	c.ask("show", "dep/1").exit(t, 0, "Budget", "120000 EUR per year")
+	for subject, want := range map[string]int64{"dep/1": 2, "use/1": 1} {
+		rec, err := c.cl.Newest(t.Context(), subject, "")
+		must(t, err)
+		if rec.Statement.Schema != want {
+			t.Errorf("%s has schema %d, want %d", subject, rec.Statement.Schema, want)
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package shorthand
 
 import (
+	"cmp"
 	"embed"
 	"errors"
 	"fmt"
@@ -18,15 +19,18 @@ var templates embed.FS
 
 // Cases lists the cases that Template knows, in the order of help texts.
 func Cases() []string {
-	return []string{"camera", "algorithm", "platform", "twin", "app", "assessment", "service", "incident", "none", "commitment", "member"}
+	return []string{"camera", "algorithm", "platform", "twin", "app", "data_use", "assessment", "service", "incident", "none", "commitment", "member", "finding"}
 }
+
+// caseOfKind gives the usual case for the kinds of record that have no case of their own name.
+var caseOfKind = map[string]string{"deployment": "camera", "notice": "incident"}
 
 // Template returns a commented file for a case, in which the questions to answer are
 // values of "?", each with an example behind it; what the workspace says is not
 // asked. questions counts the question marks, filled the values that the workspace
 // gives to the records once all is answered.
 func Template(caseName string, ws Workspace) (text string, questions, filled int, err error) {
-	source, err := templates.ReadFile("templates/" + caseName + ".yaml")
+	source, err := templates.ReadFile("templates/" + cmp.Or(caseOfKind[caseName], caseName) + ".yaml")
 	if err != nil {
 		return "", 0, 0, unknownCase(caseName)
 	}
@@ -52,7 +56,7 @@ func unknownCase(name string) error {
 }
 
 // question is a line to answer, with its example.
-var question = regexp.MustCompile(`(?m)^( *(?:- )?[a-z_]+: )\?  # e\.g\. (.+)$`)
+var question = regexp.MustCompile(`(?m)^( *(?:- )?[a-z0-9_]+: )\?  # e\.g\. (.+)$`)
 
 // Answered returns a template's text with each question answered by its example.
 func Answered(text string) string { return question.ReplaceAllString(text, "$1$2") }

@@ -126,3 +126,15 @@ func TestUnknownCase(t *testing.T) {
 		t.Error("a path was taken for a case")
 	}
 }
+
+func TestEveryKindHasATemplate(t *testing.T) {
+	for _, kind := range declaration.Kinds() {
+		text, _, _, err := shorthand.Template(string(kind), workspace(t))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := mustParse(t, shorthand.Answered(text))[0].Kind(); got != kind {
+			t.Errorf("the template %s makes a %s", kind, got)
+		}
+	}
+}

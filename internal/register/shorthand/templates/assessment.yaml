@@ -7,7 +7,7 @@ assessment: ?  # e.g. plaza-pia
 kind: ?  # e.g. DPIA
 # What it is about, by nicknames or numbers
 covers: ?  # e.g. [plaza-video]
-# NAME, internal, external or authority
+# NAME, then self, other_office, external, authority or citizen_panel
 assessor: ?  # e.g. Privacy Advies Noord BV, external
 # The standard or the national model that it follows
 # method: ISO/IEC 29134

@@ -44,7 +44,7 @@ func codesCommand(a *app.App) *cobra.Command {
 		}
 		if len(terms) == 0 {
 			return app.Unknown(fmt.Errorf("no %s code is like %q", args[0], words),
-				"cityproof codes "+args[0]+" lists them all; where none fits, write other: \"your words\"")
+				"cityproof codes "+args[0]+" lists them all; where none fits, write other (your words)")
 		}
 		var rows [][]string
 		for _, t := range terms {

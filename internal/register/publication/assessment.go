@@ -54,7 +54,7 @@ func (c *checker) checkCriteria(a *declarationv1.Assessment) {
 	}
 	for i, r := range a.GetRisks() {
 		field := item("assessment.risks", i)
-		const example = "for example:  civil_liberties_harm - pictures leak unblurred - 2x4 - blurred in the camera - 1"
+		const example = "for example:  risks: [civil_liberties_harm - pictures leak unblurred - 2x4 - blurred in the camera - 1]"
 		switch {
 		case r.Likelihood == nil:
 			c.absent("V-32", field+".likelihood", r.GetHarm().GetCode(), "Say how likely the risk is, from 1 to 5.", example)

@@ -114,7 +114,7 @@ func (c *checker) checkAttachments() {
 	for _, at := range Attachments(c.body) {
 		if at.Attachment.Sha256 == nil && !said(at.Attachment.GetUrl()) {
 			c.absent("V-01", at.Field, at.Attachment.GetTitle(), "The attachment has neither a file nor an address.",
-				"Name the file, for example  report: plaza-pia.pdf")
+				"Name the file, for example  attachments: [plaza-pia.pdf]        or, in an assessment:  report: plaza-pia.pdf")
 		}
 	}
 }

@@ -117,7 +117,7 @@ func (c *checker) checkBasis(b *declarationv1.LegalBasis, field string) {
 	}
 	if !hasText(b.GetWithdrawal()) && vocabulary.ConsentLegalBasis(scheme, code) {
 		c.absent("V-29", field+".withdrawal", "", "People consent, so say how they take it back.",
-			"for example:  withdrawal: In the app under Settings, or at any counter.")
+			"for example:  legal_basis: {term: consent, withdrawal: In the app under Settings or at any counter.}")
 	}
 }
 
@@ -150,7 +150,7 @@ func (c *checker) checkRefusal(u *declarationv1.DataUse) {
 	case declarationv1.RefusalConsequence_REFUSAL_CONSEQUENCE_PENALTY, declarationv1.RefusalConsequence_REFUSAL_CONSEQUENCE_SERVICE_DENIED:
 		if !said(r.GetCitation()) {
 			c.absent("V-22", "data_use.refusal.citation", words(r.GetConsequence().String(), "RefusalConsequence"),
-				"Who refuses is punished or gets no service, so say by which law.", "Give the article, for example  citation: Participatiewet art. 17")
+				"Who refuses is punished or gets no service, so say by which law.", "Give the article, for example  refusal: service_denied, Participatiewet art. 17")
 		}
 	}
 }
@@ -172,7 +172,7 @@ func (c *checker) checkAccess(u *declarationv1.DataUse) {
 	}
 	if a.GetCircumstances() == declarationv1.Circumstances_CIRCUMSTANCES_CRISIS_ONLY && a.GetCrisisEndsOn() == "" && !hasText(a.GetCrisisTrigger()) {
 		c.absent("V-28", "data_use.government_access.crisis_ends_on", "", "Access is for a crisis only, so say when it ends or what sets it off.",
-			"for example:  crisis_ends_on: 2027-03-31        or:  crisis_trigger: A flood alarm of level 3.")
+			"Give crisis_ends_on or crisis_trigger. Instead of the police line, write for example  government_access: {mode: conditional, levels: law_enforcement, circumstances: crisis_only, authorisation: court_order, legal_basis: 'legal_obligation, Politiewet art. 3', crisis_ends_on: 2027-03-31}")
 	}
 }
 
@@ -229,7 +229,7 @@ func (c *checker) checkOperators(u *declarationv1.DataUse) {
 		}
 	}
 	c.absent("V-27", "data_use.storage", "", "You say that several operators share the data, so name at least two.",
-		"for example:  stored: [third_party_cloud NL Zicht Systemen BV, local NL Gemeente Kanaalstad]")
+		"for example:  stored: ['third_party_cloud NL, Zicht Systemen BV', 'local NL, Gemeente Kanaalstad']")
 }
 
 // fold makes names comparable: lower case, single spaces.

@@ -142,7 +142,7 @@ func accessCases() []recordCase {
 			want{"V-26", reject, "data_use.government_access.legal_basis.citation", "by which law", "police: "}),
 
 		named("a crisis without end", access(func(a *pb.GovernmentAccess) { a.Circumstances = pb.Circumstances_CIRCUMSTANCES_CRISIS_ONLY.Enum() }),
-			want{"V-28", reject, "data_use.government_access.crisis_ends_on", "when it ends or what sets it off", "crisis_trigger:"}),
+			want{"V-28", reject, "data_use.government_access.crisis_ends_on", "when it ends or what sets it off", "crisis_ends_on or crisis_trigger"}),
 		named("a crisis with an end", access(func(a *pb.GovernmentAccess) {
 			a.Circumstances, a.CrisisEndsOn = pb.Circumstances_CIRCUMSTANCES_CRISIS_ONLY.Enum(), ptr("2027-03-31")
 		})),

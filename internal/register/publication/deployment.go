@@ -17,6 +17,7 @@ func (c *checker) checkDeployment(d *declarationv1.Deployment) {
 	c.checkHighRisk(d)
 	c.checkDeploymentDates(d)
 	c.checkSites(d)
+	c.checkExchanged(d)
 	if amount := d.GetBudget().GetAmount(); strings.HasPrefix(amount, "-") {
 		c.wrong("V-01", "deployment.budget.amount", amount, "A budget can't be negative.", "for example:  budget: 120000 EUR per year")
 	}
@@ -61,7 +62,7 @@ func (c *checker) checkDataOf(d *declarationv1.Deployment) {
 			return
 		}
 		c.absent("V-10", "deployment.data_uses", "", "Say which data it uses, or that it uses no personal data and why.",
-			"for example:  data: [benefit-files]        or:  assessment: no_personal_data - It only sees water levels.")
+			"for example:  data: [benefit-files]        or:  exemption: no_personal_data - It only sees water levels.")
 		return
 	default:
 		return
@@ -164,7 +165,7 @@ func (c *checker) checkDeploymentDates(d *declarationv1.Deployment) {
 		from = at
 	}
 	if start, ok := date(d.GetStartsOn()); ok && running(d.GetStatus()) && start.First().After(from.AddDate(1, 0, 0)) {
-		c.warn("V-15", "deployment.starts_on", d.GetStartsOn(), "You say it is in use, and this is more than a year away.", "for example:  status: planned since "+d.GetStartsOn())
+		c.warn("V-15", "deployment.starts_on", d.GetStartsOn(), "You say it is in use, and this is more than a year away.", fmt.Sprintf("for example:  status: planned since %s", d.GetStartsOn()))
 	}
 	if owed, ok := date(d.GetExemption().GetReviewOn()); ok && owed.Last().After(from.AddDate(0, maxReviewMonths, 0)) {
 		c.warn("V-15", "deployment.exemption.review_on", d.GetExemption().GetReviewOn(), fmt.Sprintf("This is more than %d months away.", maxReviewMonths), "Name an earlier day, or say why there is no assessment.")

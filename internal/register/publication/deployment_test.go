@@ -1,6 +1,10 @@
 package publication_test
 
 import (
+	"strings"
+	"testing"
+	"time"
+
 	pb "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/publication"
@@ -134,5 +138,29 @@ func v10to12Cases() []recordCase {
 		}), []want{{"V-01", reject, "deployment.parties", "Say which body is accountable", "accountable: "}}},
 		{"two accountable", "camera", dep(func(d *pb.Deployment) { d.Parties[1].Role = pb.PartyRole_PARTY_ROLE_ACCOUNTABLE.Enum() }),
 			[]want{{"V-01", reject, "deployment.parties[1]", "exactly one", "vendor, operator"}}},
+	}
+}
+
+func TestExchangedCoordinates(t *testing.T) {
+	warns := func(country string, lat, lon int32) bool {
+		r := one("camera", dep(func(d *pb.Deployment) {
+			d.Parties[0].Country = nil
+			d.Sites = []*pb.Site{{Point: &pb.Point{LatitudeE7: ptr(lat * 1e7), LongitudeE7: ptr(lon * 1e7)}}}
+		}))
+		r.Statement.City = country + "-city"
+		return strings.Contains(show(publication.CheckRecord(r, time.Time{})), "seem to be exchanged")
+	}
+	for name, tc := range map[string]struct {
+		country  string
+		lat, lon int32
+		noticed  bool // when exchanged
+	}{
+		"Rotterdam": {"nl", 52, 4, true}, "Marseille": {"fr", 43, 5, true}, "Mumbai": {"in", 19, 73, true},
+		"Miami": {"us", 26, -80, true}, "Cape Town": {"za", -34, 18, true}, "Rio": {"br", -23, -43, true},
+		"Van": {"tr", 38, 43, false}, "Aswan": {"eg", 24, 33, false}, "Bonaire": {"nl", 12, -68, false},
+	} {
+		if right, exchanged := warns(tc.country, tc.lat, tc.lon), warns(tc.country, tc.lon, tc.lat); right || exchanged != tc.noticed {
+			t.Errorf("%s: warns %v, and exchanged %v; want false, %v", name, right, exchanged, tc.noticed)
+		}
 	}
 }

@@ -10,6 +10,6 @@ import (
 func (c *checker) checkMember(m *declarationv1.Member) {
 	if id := m.GetId(); id != "" && id != c.statement.City {
 		c.wrong("V-01", "member.id", id, fmt.Sprintf("This is the log of %s, and a member describes only itself.", c.statement.City),
-			fmt.Sprintf("Write  id: %s", c.statement.City))
+			fmt.Sprintf("Write  member: %s", c.statement.City))
 	}
 }

@@ -170,7 +170,7 @@ func fieldCases() []recordCase {
 		{"an attachment is nowhere", "camera", inBody(func(b *pb.Body) { b.Attachments[0].Sha256 = nil }),
 			[]want{{"V-01", reject, "attachments[0]", "neither a file nor an address", "report: plaza-pia.pdf"}}},
 		{"another member's description", "member", inBody(func(b *pb.Body) { b.GetMember().Id = ptr("jp-tsukuba") }),
-			[]want{{"V-01", reject, "member.id", "log of nl-kanaalstad", "id: nl-kanaalstad"}}},
+			[]want{{"V-01", reject, "member.id", "log of nl-kanaalstad", "member: nl-kanaalstad"}}},
 
 		{"a language is none", "camera", dep(func(d *pb.Deployment) { d.Name.Texts[1].Lang = ptr("zz") }),
 			[]want{{"V-03", reject, "deployment.name", "is no language tag", "nl, en-GB or zh-Hant"}}},
@@ -188,7 +188,7 @@ func fieldCases() []recordCase {
 		{"a code is of a wrong list", "camera", dep(func(d *pb.Deployment) { d.Tech[0] = term(pb.Scheme_SCHEME_DPV_AI, "FaceRecognition") }),
 			[]want{{"V-04", reject, "deployment.tech[0]", "A code of the list DPV_AI does not belong here.", "cityproof codes tech"}}},
 		{"other without words", "camera", dep(func(d *pb.Deployment) { d.Tech[0] = term(pb.Scheme_SCHEME_DTPR_DEVICE_TECH, "other") }),
-			[]want{{"V-04", reject, "deployment.tech[0]", "say in your own words", "other - "}}},
+			[]want{{"V-04", reject, "deployment.tech[0]", "say in your own words", "other ("}}},
 		{"words beside a code", "camera", dep(func(d *pb.Deployment) { d.Tech[0].Other = nl("camera") }),
 			[]want{{"V-04", reject, "deployment.tech[0]", "already says it", "Leave the words out"}}},
 		{"a term without a code", "camera", dep(func(d *pb.Deployment) { d.Tech[0] = &pb.Term{} }),

@@ -44,7 +44,7 @@ var rules = []Rule{
 	{"V-14", Reject, true, ListAbsent, "Face recognition, biometric identification or categorisation and emotion recognition have a high impact and a data use of special categories."},
 	{"V-15", Reject, false, RefuseImports, "Ends are not before beginnings; days that can hardly be meant are shown, such as a start to come of what is in use."},
 	{"V-16", Reject, true, RefuseImports, "A reference names an existing record of the right kind that is not withdrawn."},
-	{"V-17", Reject, false, RefuseImports, "Coordinates are on the globe; (0, 0) is shown."},
+	{"V-17", Reject, false, RefuseImports, "Coordinates are on the globe; (0, 0) and exchanged latitude and longitude give a warning."},
 	{"V-18", Reject, true, RefuseImports, "A nickname names one record; a second record of the same content, source id, name or sites is shown."},
 	{"V-20", Reject, false, ListAbsent, "Personal data have a legal basis, and a right with somebody to ask."},
 	{"V-21", Reject, false, ListAbsent, "A legal obligation, public interest or official authority cites its law."},

@@ -389,7 +389,7 @@ func (c *checker) term(f *field, t *declarationv1.Term) {
 	}
 	switch {
 	case code == vocabulary.Other && t.GetOther() == nil:
-		c.absent("V-04", c.field(), code, "You say \"other\", so say in your own words what it is.", "For example:  other - a word or two that name it")
+		c.absent("V-04", c.field(), code, "You say \"other\", so say in your own words what it is.", "Put your words in brackets, for example  tech: other (water level gauge)")
 	case code != vocabulary.Other && t.GetOther() != nil:
 		c.wrong("V-04", c.field(), code, "Your own words stand beside a code that already says it.", "Leave the words out, or use the code other.")
 	}

@@ -5,7 +5,10 @@ import (
 	"regexp"
 	"strings"
 
+	"google.golang.org/protobuf/reflect/protoreflect"
+
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
 func readConformity(v value, m *declarationv1.Conformity) {
@@ -137,6 +140,30 @@ func readPopulation(v value, m *declarationv1.Population) {
 	if n, ok := v.part(parts[2]).integer(1900, 9999); ok {
 		m.Year = ptr(uint32(n)) //nolint:gosec // bounded by the call
 	}
+}
+
+// readChannels reads a list of channels. YAML splits [web URL - nl, en] at the comma,
+// so an item that begins with a language is joined to the channel before it.
+func readChannels(v value, m protoreflect.Message) {
+	list := *v.n
+	list.Items = nil
+	for rest := v.n.Items; len(rest) > 0; {
+		item, parts := *rest[0], []string{rest[0].Text}
+		open := item.Plain && strings.Contains(item.Text, " - ")
+		for rest = rest[1:]; open && len(rest) > 0 && rest[0].Line == item.Line && beginsWithLanguage(rest[0]); rest = rest[1:] {
+			parts = append(parts, rest[0].Text)
+		}
+		item.Text = strings.Join(parts, ", ")
+		list.Items = append(list.Items, &item)
+	}
+	v.n = &list
+	v.assign(m, m.Descriptor().Fields().ByName("channels"))
+}
+
+// beginsWithLanguage excludes the kinds of channel: some are language tags too.
+func beginsWithLanguage(n *draft.Node) bool {
+	word, _, _ := strings.Cut(n.Text, " - ")
+	return n.Plain && isLanguage(word) && !isEnum[declarationv1.ChannelKind](word)
 }
 
 func readChannel(v value, m *declarationv1.Channel) {

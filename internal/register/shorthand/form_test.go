@@ -243,3 +243,11 @@ func TestPolice(t *testing.T) {
 		}
 	}
 }
+
+func TestCommaBetweenLanguagesOfAChannel(t *testing.T) {
+	flow := mustParse(t, "service: x\nchannels: [web https://a.example - nl, en, fy - WCAG_2_2_AA, counter Stadhuis - nl, en, app]")
+	block := mustParse(t, "service: x\nchannels:\n- web https://a.example - nl, en, fy - WCAG_2_2_AA\n- counter Stadhuis - nl, en\n- app")
+	if !proto.Equal(flow[0].Body, block[0].Body) || len(flow[0].Body.GetService().GetChannels()) != 3 {
+		t.Errorf("got %v, want %v", flow[0].Body, block[0].Body)
+	}
+}

@@ -72,6 +72,7 @@ func shortTable() []shortName {
 
 		{"Service", "sector", []string{"sectors"}, "", "", nil},
 		{"Service", "status", []string{"status", "starts_on"}, "STATUS[ since DATE]", "", typedMessage(readStatus)},
+		{"Service", "channels", []string{"channels"}, "", "inside [ ], a comma between languages does not end the channel", readChannels},
 		{"Service", "competent_body", []string{"competent_body"}, "NAME[ (COUNTRY)]", "the workspace's accountable body where left out", readCompetentBody},
 		{"Service", "contact", []string{"competent_body"}, "ROLE MAILBOX or telephone number", "the competent body's; the workspace's where left out", readContact},
 		{"Service", "data", []string{"data_uses"}, "a list of data uses, each with use: NICKNAME, or of references", "", readData},
@@ -85,6 +86,7 @@ func shortTable() []shortName {
 		{"Member", "name", []string{"names"}, "", "", nil},
 		{"Member", "roles", []string{"responsible_roles"}, "", "", nil},
 
+		{"Body", "source_register", []string{"source"}, "", "needed in a data use, which has a field source of its own", nil},
 		{"Attachment", "file", []string{"title", "sha256", "media_type", "size"}, "FILE", "title is the file's name where left out", typedMessage(readAttachmentFile)},
 		{"Point", "latitude", []string{"latitude_e7"}, "degrees, at most 7 decimals", "", readDegrees("latitude_e7", 90)},
 		{"Point", "longitude", []string{"longitude_e7"}, "degrees, at most 7 decimals", "", readDegrees("longitude_e7", 180)},

@@ -134,6 +134,9 @@ func TestEveryFieldReachable(t *testing.T) {
 		fields := structured(want.ProtoReflect())
 		delete(fields, string(fd.Name()))
 		delete(fields, "nickname")
+		if fd.Name() == "data_use" {
+			fields["source_register"] = fields["source"]
+		}
 		for k, v := range structured(record) {
 			fields[k] = v
 		}

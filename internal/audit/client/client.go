@@ -7,6 +7,8 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"net/http/httptrace"
+	"net/netip"
 	"time"
 
 	"google.golang.org/grpc"
@@ -52,6 +54,8 @@ type Client struct {
 	rpc  ledgerv1.LedgerServiceClient
 	keys *keys
 	info Info
+
+	webAddr netip.Addr // where web was reached; zero behind a proxy
 }
 
 // Deadlines of one try of one call.
@@ -81,6 +85,7 @@ func Dial(ctx context.Context, opts Options) (_ *Client, err error) {
 	}()
 	addr, secure := opts.GRPC, true
 	var resp *ledgerv1.GetLogResponse
+	var guard []grpc.DialOption
 	if opts.Node != "" {
 		if c.web, err = NewWeb(opts.Node, HTTPOptions{TLS: opts.TLS, UserAgent: opts.UserAgent}); err != nil {
 			return nil, err
@@ -89,13 +94,14 @@ func Dial(ctx context.Context, opts Options) (_ *Client, err error) {
 			return nil, err
 		}
 		if addr == "" {
-			if addr, err = c.discovered(resp); err != nil {
+			addr = resp.GetGrpcAddr()
+			if guard, err = c.guard(addr); err != nil {
 				return nil, err
 			}
 		}
 		secure = c.web.secure()
 	}
-	if err := c.connect(addr, secure); err != nil {
+	if err := c.connect(addr, secure, guard); err != nil {
 		return nil, err
 	}
 	if resp == nil {
@@ -129,6 +135,11 @@ func (c *Client) Close() {
 
 // askWeb reads GetLog's answer from its REST twin, before gRPC's address is known.
 func (c *Client) askWeb(ctx context.Context) (*ledgerv1.GetLogResponse, error) {
+	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(got httptrace.GotConnInfo) {
+		if remote, ok := got.Conn.RemoteAddr().(*net.TCPAddr); ok && !proxied(c.web.host()) {
+			c.webAddr = remote.AddrPort().Addr()
+		}
+	}})
 	data, err := c.web.Get(ctx, "api/v1/log", 256<<10)
 	if err != nil {
 		return nil, fmt.Errorf("asking which log it has: %w", err)
@@ -144,21 +155,24 @@ func (c *Client) askRPC(ctx context.Context) (*ledgerv1.GetLogResponse, error) {
 	return call(ctx, c, readTimeout, "which log it has", c.rpc.GetLog, &ledgerv1.GetLogRequest{})
 }
 
-// discovered is the gRPC address that a node says it has. One elsewhere may not
-// send this machine to a port of its own (threat T-41).
-func (c *Client) discovered(resp *ledgerv1.GetLogResponse) (string, error) {
-	host, _, err := net.SplitHostPort(resp.GetGrpcAddr())
+// guard returns the options for dialling addr, the gRPC address that the node named. They keep the
+// connection out of private networks that the node itself is not in (threat T-41).
+func (c *Client) guard(addr string) ([]grpc.DialOption, error) {
+	host, _, err := net.SplitHostPort(addr)
 	if err != nil {
-		return "", fmt.Errorf("%s does not say where it takes declarations (gRPC): give its address", c.web)
+		return nil, fmt.Errorf("%s does not say where it takes declarations (gRPC): give its address", c.web)
 	}
-	if isLoopback(host) && !isLoopback(c.web.host()) {
-		return "", fmt.Errorf("%s says that it takes declarations at %q, which is this machine: give its real address", c.web, printable(resp.GetGrpcAddr()))
+	if to, ok := literalAddr(host); ok {
+		return nil, checkReferral(c.webAddr, to)
 	}
-	return resp.GetGrpcAddr(), nil
+	if proxied(addr) { // the proxy resolves the name, and a dialer would bypass it
+		return nil, nil
+	}
+	return []grpc.DialOption{grpc.WithContextDialer(referralDialer(c.webAddr))}, nil
 }
 
 // connect prepares the gRPC connection; nothing is sent yet.
-func (c *Client) connect(addr string, secure bool) error {
+func (c *Client) connect(addr string, secure bool, options []grpc.DialOption) error {
 	host, _, err := net.SplitHostPort(addr)
 	if err != nil {
 		return fmt.Errorf("reading gRPC address %q: want host:port, for example kanaalstad.example:8443", printable(addr))
@@ -167,13 +181,13 @@ func (c *Client) connect(addr string, secure bool) error {
 	if isLoopback(host) && (c.opts.Node == "" || !secure) && c.opts.TLS == nil {
 		creds = insecure.NewCredentials()
 	}
-	c.conn, err = grpc.NewClient("passthrough:///"+addr,
+	c.conn, err = grpc.NewClient("passthrough:///"+addr, append(options,
 		grpc.WithTransportCredentials(creds),
 		grpc.WithUserAgent(c.opts.UserAgent),
 		grpc.WithDisableServiceConfig(), // retries are ours: see call
 		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxAnswer)),
 		grpc.WithMaxHeaderListSize(64<<10),
-	)
+	)...)
 	if err != nil {
 		return fmt.Errorf("connecting to %s: %w", addr, err)
 	}

@@ -226,3 +226,9 @@ func worthRetry(err error) (after time.Duration, again bool) {
 	}
 	return e.RetryAfter, true
 }
+
+// IsMissing reports whether a node answered over gRPC that it has no such record or entry.
+func IsMissing(err error) bool {
+	var node *NodeError
+	return errors.As(err, &node) && node.Refusal == Missing
+}

@@ -1,8 +1,16 @@
 package client
 
 import (
+	"context"
+	"fmt"
+	"net"
+	"net/http"
 	"net/netip"
+	"net/url"
 	"slices"
+	"syscall"
+
+	"github.com/cityproof/cityproof/internal/alliance/root"
 )
 
 // special are the ranges that netip counts as global unicast although they lead into private networks or nowhere.
@@ -31,4 +39,55 @@ func IsPublic(a netip.Addr) bool {
 		return false
 	}
 	return !slices.ContainsFunc(special, func(p netip.Prefix) bool { return p.Contains(a) })
+}
+
+// literalAddr returns the address of a host that needs no DNS lookup.
+func literalAddr(host string) (netip.Addr, bool) {
+	if host == "localhost" {
+		return netip.IPv6Loopback(), true
+	}
+	a, err := netip.ParseAddr(host)
+	return a, err == nil
+}
+
+// QuorumIsPrivate reports whether every quorum of v includes a witness whose URL names a private
+// address. It does not look up host names.
+func QuorumIsPrivate(v *root.Root) bool {
+	public := len(v.Witnesses)
+	for _, w := range v.Witnesses {
+		if u, err := url.Parse(w.URL); err == nil {
+			if a, ok := literalAddr(u.Hostname()); ok && !IsPublic(a) {
+				public--
+			}
+		}
+	}
+	return public < v.Terms.Quorum
+}
+
+// checkReferral returns an error if a node at the address from may not send us to the address to.
+// Only a node inside a private network may name an address there (T-41).
+func checkReferral(from, to netip.Addr) error {
+	from, to = from.Unmap(), to.Unmap()
+	if IsPublic(to) || to == from || from.IsLoopback() || from.IsPrivate() && to.IsPrivate() {
+		return nil
+	}
+	return fmt.Errorf("the node's gRPC address %s is in a private network; if that is intended, name it with --grpc", to)
+}
+
+// referralDialer applies checkReferral to each address that a host name resolves to.
+func referralDialer(from netip.Addr) func(context.Context, string) (net.Conn, error) {
+	d := &net.Dialer{Control: func(_, address string, _ syscall.RawConn) error {
+		to, err := netip.ParseAddrPort(address)
+		if err != nil {
+			return err
+		}
+		return checkReferral(from, to.Addr())
+	}}
+	return func(ctx context.Context, addr string) (net.Conn, error) { return d.DialContext(ctx, "tcp", addr) }
+}
+
+// proxied reports whether HTTPS and gRPC connections to host go through a proxy.
+func proxied(host string) bool {
+	proxy, _ := http.ProxyFromEnvironment(&http.Request{URL: &url.URL{Scheme: "https", Host: host}})
+	return proxy != nil
 }

@@ -6,6 +6,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -270,4 +271,9 @@ func (c *Client) History(ctx context.Context, subject string, kind declaration.K
 		return nil, &UnverifiedError{subject, err}
 	}
 	return out, nil
+}
+
+// Receipt returns the record as a receipt, without an authority.
+func (r *Record) Receipt() *receipt.Receipt {
+	return receipt.New(r.Envelope, r.Raw, r.Index, r.Path, r.Checkpoint)
 }

@@ -126,11 +126,14 @@ func (c *city) trouble(node string, err error) {
 func (c *city) sayLag(m *roster.Member) {
 	lag := c.live.Clock().Lag(c.w.opts.Now().Unix(), c.w.opts.Thresholds)
 	if c.told {
+		if c.w.forked(m) { // signs of life do not turn it green again
+			return
+		}
 		c.w.sayLag(c.id, "its log", c.light, lag)
 	} else {
 		c.told = true
 		state := Event{Kind: State, Size: c.live.Size(), Light: lag.Light, Text: c.state(m, lag)}
-		if m.InDoubt() {
+		if c.w.forked(m) {
 			state.Light = logtime.Red
 		}
 		c.tell(state)
@@ -140,12 +143,16 @@ func (c *city) sayLag(m *roster.Member) {
 
 // state is how a log is when watching begins.
 func (c *city) state(m *roster.Member, lag logtime.Lag) string {
-	text := fmt.Sprintf("%s: %d entries, %s, %s", c.origin, c.live.Size(), lag.Light, heartbeat(lag))
+	size := fmt.Sprintf("%d entries", c.live.Size())
+	if c.live.Size() == 1 {
+		size = "1 entry"
+	}
+	text := fmt.Sprintf("%s: %s, %s, %s", c.origin, size, lag.Light, heartbeat(lag))
 	if !c.begun {
 		text = c.origin + ": no head was seen that enough witnesses signed"
 	}
-	if m.InDoubt() { // that it shows signs of life is no comfort
-		text = fmt.Sprintf("%s: RED, there is proof that it signed two histories; %d entries", c.origin, c.live.Size())
+	if c.w.forked(m) { // that it shows signs of life is no comfort
+		text = fmt.Sprintf("%s: RED, there is proof that it signed two histories; %s", c.origin, size)
 	}
 	if m.Left {
 		text += ", has left the alliance"

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // Options of New. Root, Open and Emit are required.
@@ -63,11 +64,12 @@ type Watcher struct {
 	light logtime.Light  // of the registry
 	lost  bool           // the registry can't be read now
 
-	mu     sync.Mutex // guards the following, and Emit
-	cities map[string]*city
-	said   map[string]bool // what is told once
-	grave  bool
-	unsure bool
+	mu      sync.Mutex // guards the following, and Emit
+	cities  map[string]*city
+	said    map[string]bool   // what is told once
+	accused []checkpoint.VKey // keys that verified evidence accuses
+	grave   bool
+	unsure  bool
 }
 
 // New makes a watcher. Nothing is read yet.
@@ -192,7 +194,11 @@ func (w *Watcher) members() (out []*roster.Member, err error) {
 	}
 	for _, m := range r.Members() {
 		if slices.Contains(w.opts.Members, m.ID()) || len(w.opts.Members) == 0 && !m.Left {
-			out = append(out, m)
+			at := len(out)
+			if m.InDoubt() { // a fork comes first
+				at = 0
+			}
+			out = slices.Insert(out, at, m)
 		}
 	}
 	return out, nil
@@ -293,6 +299,20 @@ func heartbeat(l logtime.Lag) string {
 func (w *Watcher) proven(e *evidence.Evidence) {
 	r := w.follower.Roster()
 	if f, err := e.Verify(r.EvidenceKeys()); err == nil {
+		w.mu.Lock()
+		for _, k := range f.Keys {
+			if !slices.ContainsFunc(w.accused, k.Equal) {
+				w.accused = append(w.accused, k)
+			}
+		}
+		w.mu.Unlock()
 		w.once(Event{City: audit.Accused(r, f), Kind: Evidence, Text: fmt.Sprintf("there is proof (%s): %s", f.Kind, f), Proof: e.Format()})
 	}
+}
+
+// forked reports whether there is proof that m's log signed two histories, in the registry or not.
+func (w *Watcher) forked(m *roster.Member) bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return m.InDoubt() || slices.ContainsFunc(w.accused, m.Log[0].Equal) || slices.ContainsFunc(w.accused, m.Log[1].Equal)
 }

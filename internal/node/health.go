@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -82,6 +83,9 @@ func (h *health) ready(ctx context.Context) error {
 
 func (h *health) look(ctx context.Context) error {
 	for _, m := range h.members {
+		if a := m.alliance; a != nil && !a.cfg.Peers.AllowPrivate && client.QuorumIsPrivate(a.follower.Root()) {
+			return errors.New("the witnesses have private addresses: set peers.allow_private in node.yaml and restart the node")
+		}
 		// Report this first: it usually explains why reads fail.
 		if why := m.ledger.ReadOnly(); why != "" {
 			return fmt.Errorf("%s: %w", m.origin, &ledger.ReadOnlyError{Reason: why})

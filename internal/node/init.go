@@ -31,6 +31,8 @@ type InitOptions struct {
 	Alliance bool
 	// Registry says that it keeps the alliance's registry too.
 	Registry bool
+	// AllowPrivate sets peers.allow_private. A URL on this machine implies it.
+	AllowPrivate bool
 }
 
 // Initialised is what Init has made.
@@ -54,7 +56,7 @@ func Init(opts InitOptions) (*Initialised, error) {
 	out := &Initialised{Config: filepath.Join(opts.Dir, "node.yaml"), Trust: filepath.Join(opts.Dir, "trust.json"), Origin: origin}
 	local := opts.listenLocally()
 	text := configText(opts)
-	if local {
+	if local || opts.AllowPrivate {
 		text += "peers:\n  allow_private: true\n"
 	}
 	cfg, err := config.Parse([]byte(text), opts.Dir)

@@ -23,6 +23,7 @@ import (
 	"github.com/cityproof/cityproof/api/openapi"
 	"github.com/cityproof/cityproof/internal/peers/gossipnet"
 	"github.com/cityproof/cityproof/internal/peers/witness"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
 	"github.com/cityproof/cityproof/internal/serve/grpcapi"
 	"github.com/cityproof/cityproof/internal/serve/tileserver"
@@ -148,7 +149,7 @@ func (n *node) handler(ctx context.Context, conn *grpc.ClientConn, addr net.Addr
 		if err != nil {
 			return nil, err
 		}
-		rest = http.StripPrefix(base, n.gate.Handler(bounded(rest)))
+		rest = http.StripPrefix(base, n.gate.Handler(bounded(m.receiptFiles(rest, n.opts.Logger))))
 		mux.Handle(base+"/api/v1/", rest)
 		mux.Handle(base+"/api/v1/log", rest) // A lane of its own: every publish begins with it.
 		mux.HandleFunc("GET "+base+"/api/v1/openapi.json", func(w http.ResponseWriter, _ *http.Request) {
@@ -168,18 +169,29 @@ func (m *member) welcome(w http.ResponseWriter, _ *http.Request) {
 	if p != nil {
 		size = p.Checkpoint.Size
 	}
+	var records uint32
+	for _, kind := range declaration.Kinds() {
+		next, err := m.ledger.NextNumber(kind)
+		if err != nil {
+			http.Error(w, "the log cannot be read now", http.StatusServiceUnavailable)
+			return
+		}
+		records += next - 1
+	}
 	base := m.cfg.BasePath
 	fmt.Fprintf(w, `Cityproof: the public log of %s
 
-This log has %d entries: declarations, and hourly signs of life. Nothing here needs to be believed: check it
-with the command "cityproof audit".
+Records declared: %d
+Entries in the log: %d (every revision of a record, and hourly signs of life)
+You need not trust this server: check it with the command "cityproof audit".
 
   checkpoint    %s/log/checkpoint
   tiles         %s/log/tile/…        (C2SP tlog-tiles)
   bodies        %s/log/bodies/<sha256>
   declarations  %s/api/v1/declarations
+  receipts      %s/api/v1/receipts/<entry>.receipt
   API           %s/api/v1/openapi.json
-`, m.cfg.City, size, base, base, base, base, base)
+`, m.cfg.City, records, size, base, base, base, base, base, base)
 }
 
 // Limits of request bodies on the REST API, in bytes: base64 and JSON around what

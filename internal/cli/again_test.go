@@ -1,6 +1,7 @@
 package cli_test
 
 import (
+	"crypto/ed25519"
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
@@ -30,7 +31,7 @@ func TestPublishAgainAfterAnAnswerThatCouldNotBeChecked(t *testing.T) {
 	}
 	publish(write(t, dir, "without.json", b)).exit(t, 1, "may not sign here")
 	left := read(t, filepath.Join(dir, "none.pending"))
-	write(t, dir, "none.pending", forAnotherLog(t, left))
+	write(t, dir, "none.pending", signedAgain(t, left, "old.example/log", officer()))
 	publish(c.trust).exit(t, 2, "none.pending was signed for the log old.example/log, and this is kanaalstad.example/log", "the city's log has moved")
 	write(t, dir, "none.pending", left)
 	publish(c.trust).exit(t, 0, "In the log: entry 0")
@@ -55,8 +56,8 @@ func TestPublishAgainAfterAWrongKey(t *testing.T) {
 	publish(keyFile("right.key", officer().Seed())).exit(t, 0, "In the log: entry 0")
 }
 
-// forAnotherLog is a pending file whose statements are for old.example/log.
-func forAnotherLog(t *testing.T, pending []byte) []byte {
+// signedAgain returns a pending file with its statements signed by key for log.
+func signedAgain(t *testing.T, pending []byte, log string, key ed25519.PrivateKey) []byte {
 	t.Helper()
 	var p map[string]any
 	must(t, json.Unmarshal(pending, &p))
@@ -68,8 +69,8 @@ func forAnotherLog(t *testing.T, pending []byte) []byte {
 		must(t, err)
 		st, err := declaration.ParseStatement(e.Payload)
 		must(t, err)
-		st.Log = "old.example/log"
-		e, err = declaration.Sign(declaration.PayloadType, st.Format(), officer())
+		st.Log = log
+		e, err = declaration.Sign(declaration.PayloadType, st.Format(), key)
 		must(t, err)
 		record["envelope"] = base64.StdEncoding.EncodeToString(e.Format())
 	}

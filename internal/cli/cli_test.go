@@ -67,6 +67,11 @@ type ran struct {
 // run runs the command in this process, in a folder of its own settings.
 func run(t *testing.T, args ...string) ran {
 	t.Helper()
+	return runProgram(t, cli.Main, args...)
+}
+
+func runProgram(t *testing.T, main func(context.Context, *app.App, []string) int, args ...string) ran {
+	t.Helper()
 	var out, errs bytes.Buffer
 	config := t.TempDir()
 	a := &app.App{
@@ -80,7 +85,7 @@ func run(t *testing.T, args ...string) ran {
 		},
 		ReadPassword: func() ([]byte, error) { return nil, errors.New("nobody is here") },
 	}
-	code := cli.Main(t.Context(), a, args)
+	code := main(t.Context(), a, args)
 	return ran{code, out.String(), errs.String()}
 }
 

@@ -3,6 +3,7 @@ package cli_test
 import (
 	"encoding/hex"
 	"encoding/json"
+	"strings"
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
@@ -36,7 +37,22 @@ func TestProofAgainstALogIsShownAndSettled(t *testing.T) {
 	w.do("evidence", "show", "3e", "--node", w.url+"/jp-minato").exit(t, 0, string(e.Format()))
 	w.do("evidence", "show", "4f", "--node", w.url+"/jp-minato").exit(t, 3, "keeps no proof 4f")
 
+	// The fork comes first and in red, whether or not the registry has the proof.
+	forkComesFirst := func() {
+		t.Helper()
+		w.columns = 80
+		defer func() { w.columns = 0 }()
+		if out := w.do("alliance", "status").out; !strings.HasPrefix(out, "\x1b[31mFORK: there is proof that the log kanaalstad.example/log") || strings.Contains(out, "All is well") {
+			t.Errorf("status prints:\n%s", out)
+		}
+		w.do("watch", "--once").exit(t, 1, "\x1b[31m", "kanaalstad.example/log: RED")
+	}
+	forkComesFirst()
 	w.do("alliance", "submit", file).exit(t, 0)
+	forkComesFirst()
+	if out := w.do("watch", "--once").out; strings.Index(out, city.ID+"    STATE") > strings.Index(out, "jp-minato") || strings.Contains(out, "\x1b") {
+		t.Errorf("watch prints to a pipe:\n%s", out)
+	}
 	w.do("alliance", "show", city.ID).exit(t, 0, "IN DOUBT", "there is proof that the key", "What was final stays true")
 	w.do("alliance", "status").exit(t, 0, "there is proof against nl-kanaalstad", "cityproof alliance show nl-kanaalstad")
 	name := w.Roster.Member(city.ID).Doubts[0].Proof
@@ -50,6 +66,7 @@ func TestProofAgainstALogIsShownAndSettled(t *testing.T) {
 	w.do(append(change, "--new", dir+"/keys/log-mldsa44.key")...).exit(t, 0, "Done")
 	w.do(settle...).exit(t, 0, "settle proofs against nl-kanaalstad")
 	w.do("alliance", "show", city.ID).exit(t, 0, "nl-kanaalstad: member and witness\n", "stopped")
+	w.do("alliance", "status", "--json").exit(t, 0, `"forked": []`)
 }
 
 // After lost keys or a fork a log goes on elsewhere: the city asks with its new node's keys, the root holders sign.

@@ -53,33 +53,10 @@ func startTown(t *testing.T) *town {
 		Publishers: []ed25519.PublicKey{officer().Public().(ed25519.PublicKey)},
 	})
 	must(t, err)
-	cfg, err := config.Load(made.Config)
-	must(t, err)
-	ctx, stop := context.WithCancel(context.Background())
-	up, down := make(chan node.Addresses, 1), make(chan error, 1)
-	go func() {
-		down <- node.Run(ctx, cfg, node.Options{
-			Version: "test", Logger: slog.New(slog.DiscardHandler), Level: &slog.LevelVar{},
-			Ready: func(a node.Addresses) error { up <- a; return nil },
-		})
-	}()
-	t.Cleanup(func() {
-		stop()
-		if err := <-down; err != nil {
-			t.Errorf("stopping the node: %v", err)
-		}
-	})
-	c := &town{t: t, trust: made.Trust}
-	select {
-	case a := <-up:
-		c.url = "http://" + a.HTTP
-	case err := <-down:
-		down <- err
-		t.Fatalf("starting the node: %v", err)
-	}
+	c := &town{t: t, trust: made.Trust, url: runNode(t, made.Config)}
 	trust, err := receipt.ParseTrust(read(t, made.Trust))
 	must(t, err)
-	c.cl, err = client.Dial(ctx, client.Options{Node: c.url, Trust: trust})
+	c.cl, err = client.Dial(t.Context(), client.Options{Node: c.url, Trust: trust})
 	must(t, err)
 	t.Cleanup(c.cl.Close)
 	return c
@@ -171,4 +148,33 @@ func (c *town) copyLog(bodies ...client.Placed) string {
 		must(c.t, os.WriteFile(path, data, 0o600))
 	}
 	return dir
+}
+
+// runNode runs the node of a configuration file until the test ends.
+func runNode(t *testing.T, file string) (url string) {
+	t.Helper()
+	cfg, err := config.Load(file)
+	must(t, err)
+	ctx, stop := context.WithCancel(context.Background())
+	up, down := make(chan node.Addresses, 1), make(chan error, 1)
+	go func() {
+		down <- node.Run(ctx, cfg, node.Options{
+			Version: "test", Logger: slog.New(slog.DiscardHandler), Level: &slog.LevelVar{},
+			Ready: func(a node.Addresses) error { up <- a; return nil },
+		})
+	}()
+	t.Cleanup(func() {
+		stop()
+		if err := <-down; err != nil {
+			t.Errorf("stopping the node: %v", err)
+		}
+	})
+	select {
+	case a := <-up:
+		url = "http://" + a.HTTP
+	case err := <-down:
+		down <- err
+		t.Fatalf("starting the node: %v", err)
+	}
+	return url
 }

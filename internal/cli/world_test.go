@@ -34,6 +34,7 @@ type world struct {
 	t             *testing.T
 	url           string
 	dir, settings string
+	columns       int                          // of the terminal; 0: none
 	logs          map[string]*alliancetest.Log // of cities, by origin
 
 	mu   sync.Mutex // guards what the nodes serve
@@ -200,7 +201,7 @@ func (w *world) ask(answer string, args ...string) ran {
 	w.t.Helper()
 	var out, errs bytes.Buffer
 	a := &app.App{
-		In: strings.NewReader(answer), Out: &out, Err: &errs, Terminal: answer != "", Rand: rand.Reader,
+		In: strings.NewReader(answer), Out: &out, Err: &errs, Terminal: answer != "", Columns: w.columns, Rand: rand.Reader,
 		Now:          func() time.Time { return alliancetest.FoundedAt },
 		Getenv:       func(name string) string { return map[string]string{"XDG_CONFIG_HOME": w.settings}[name] },
 		ReadPassword: func() ([]byte, error) { return nil, errors.New("nobody is here") },

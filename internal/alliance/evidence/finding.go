@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -143,4 +144,9 @@ func clock(seconds uint64) string {
 		return fmt.Sprintf("second %d after 1970", seconds)
 	}
 	return time.Unix(int64(seconds), 0).UTC().Format(time.RFC3339)
+}
+
+// Against reports whether the finding accuses one of keys.
+func (f *Finding) Against(keys ...checkpoint.VKey) bool {
+	return slices.ContainsFunc(f.Keys, func(k checkpoint.VKey) bool { return slices.ContainsFunc(keys, k.Equal) })
 }

@@ -130,8 +130,12 @@ func (v *Verdict) checkpoint(note []byte, t *Trust) error {
 			v.LogTime = time.Unix(int64(s.Timestamp), 0).UTC() //nolint:gosec // package checkpoint bounds it by 2^63-1
 		}
 	}
+	entries := "entries"
+	if c.Checkpoint.Size == 1 {
+		entries = "entry"
+	}
 	v.tell(ClaimCheckpoint, "signatures by all keys of the log in the trust file: "+strings.Join(names, ", "),
-		"the log %s had %d entries under the root %s", c.Checkpoint.Origin, c.Checkpoint.Size, c.Checkpoint.Root)
+		"the log %s had %d %s under the root %s", c.Checkpoint.Origin, c.Checkpoint.Size, entries, c.Checkpoint.Root)
 	if v.LogTime.IsZero() {
 		v.untold(ClaimTime, "the log does not say when it signed that")
 	} else {

@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
 )
 
 func allianceCommand(a *app.App) *cobra.Command {
@@ -125,7 +126,7 @@ later version of root.json, --root names the version before.`,
 			if err != nil {
 				return err
 			}
-			a.Say("Signed by %d keys. Hand it to the next signer, or when enough have signed:\n  cityproof alliance submit %s", len(p.signed.Envelope.Signatures), p.file)
+			a.Say("Signed by %s. Hand it to the next signer, or when enough have signed:\n  cityproof alliance submit %s", term.Count(len(p.signed.Envelope.Signatures), "key", "keys"), p.file)
 			return app.WriteFile(p.file, p.signed.Format())
 		},
 	}

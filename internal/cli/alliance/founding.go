@@ -20,6 +20,7 @@ import (
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
@@ -395,6 +396,9 @@ func saySigned(a *app.App, file string, v, prev *root.Root) {
 	case v.Version > 1:
 		a.Say("Next:\n  cityproof alliance submit %s", file)
 	default:
+		if client.QuorumIsPrivate(v) {
+			a.Say("%s", term.Hang("", app.PrivateHint, a.Width()))
+		}
 		a.Say("Put it beside each founder's node.yaml, and start the nodes. Then:\n  cityproof alliance admit *.join.json --root %s --key SECRETARIAT.key", file)
 	}
 }

@@ -67,6 +67,9 @@ func logIsSilent(ctx context.Context, a *app.App, in *app.Registry, m *roster.Me
 		return "could not tell how long it has been silent: " + err.Error()
 	}
 	if head == nil {
+		if client.QuorumIsPrivate(in.Newest) {
+			return "nothing in it is final yet. " + app.PrivateHint
+		}
 		return "nothing in it is final yet"
 	}
 	silence := a.Now().Sub(time.Unix(head.Time(), 0))

@@ -12,8 +12,10 @@ import (
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/evidence"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 )
@@ -143,6 +145,7 @@ type shownStatus struct {
 	RootExpires  time.Time         `json:"root_expires"`
 	RegistrySize uint64            `json:"registry_size"`
 	Members      map[string]string `json:"members"` // by id: what each is now
+	Forked       []string          `json:"forked"`  // origins of the logs that signed two histories
 	ToDo         []problem         `json:"to_do"`
 }
 
@@ -164,6 +167,9 @@ func allianceStatusCommand(a *app.App) *cobra.Command {
 		s := statusOf(cmd.Context(), a, in, th)
 		if asJSON {
 			return term.PrintJSON(a.Out, s)
+		}
+		for _, origin := range s.Forked {
+			a.Say("%s\n", a.Red(term.Hang("FORK: ", "there is proof that the log "+origin+" signed two histories. Do not rely on its new entries.", a.Width())))
 		}
 		sayVersion(a, in.Newest)
 		a.Say("\n%d members, registry at size %d:", len(s.Members), s.RegistrySize)
@@ -196,10 +202,15 @@ func statusOf(ctx context.Context, a *app.App, in *app.Registry, th app.Threshol
 	v := in.Newest
 	s := &shownStatus{
 		Name: v.Terms.Name, Fingerprint: v.ID.String(), RootVersion: v.Version, RootExpires: v.Expires, RegistrySize: in.Size(),
-		Members: map[string]string{}, ToDo: []problem{},
+		Members: map[string]string{}, Forked: forkedLogs(ctx, a, in), ToDo: []problem{},
 	}
 	todo := func(hint, format string, args ...any) {
 		s.ToDo = append(s.ToDo, problem{fmt.Sprintf(format, args...), hint})
+	}
+	for _, origin := range s.Forked {
+		if m := in.ByOrigin(origin); m == nil || !m.InDoubt() {
+			todo("cityproof watch --once", "a witness holds proof against %s that the registry does not list", origin)
+		}
 	}
 	if v.ExpiredAt(a.Now().Add(renewBefore)) {
 		todo("cityproof alliance next-root", "root.json is good until %s: the root holders sign the next version before", v.Expires.Format(time.DateOnly))
@@ -230,4 +241,33 @@ func statusOf(ctx context.Context, a *app.App, in *app.Registry, th app.Threshol
 	}
 	s.ToDo = append(s.ToDo, lags(ctx, a, in, th.Thresholds)...)
 	return s
+}
+
+// forkedLogs returns the origins of the logs that are proven to have signed two histories. It also
+// asks the witnesses, because the registry may be down, or may be the log that forked.
+func forkedLogs(ctx context.Context, a *app.App, in *app.Registry) []string {
+	origins, current := []string{}, slices.Clone(in.Newest.Log[:])
+	for _, m := range in.Members() {
+		if m.InDoubt() {
+			origins = append(origins, m.Origin())
+		}
+		current = append(current, m.Log[:]...)
+	}
+	// The error is dropped because lags reports the witnesses that do not answer.
+	kept, _ := app.AskWitnesses(ctx, in.Newest, func(ctx context.Context, address string) ([]client.KnownEvidence, error) {
+		node, err := a.Nodes.Open(address)
+		if err != nil {
+			return nil, err
+		}
+		return client.Evidence(ctx, node)
+	})
+	for _, k := range slices.Concat(kept...) {
+		if e, err := evidence.Parse(k.Evidence); err == nil {
+			if f, err := e.Verify(in.EvidenceKeys()); err == nil && f.Against(current...) {
+				origins = append(origins, f.Origin)
+			}
+		}
+	}
+	slices.Sort(origins)
+	return slices.Compact(origins)
 }

@@ -17,12 +17,12 @@ import (
 )
 
 // Connection is what a verb that talks to a node is told by its flags.
-type Connection struct{ Node, grpc, trust, Workspace, Root string }
+type Connection struct{ Node, grpc, Trust, Workspace, Root string }
 
 func (c *Connection) Flags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&c.Node, "node", "", "`address` of the city's node (default: the workspace's)")
 	cmd.Flags().StringVar(&c.grpc, "grpc", "", "host:port of its gRPC service (default: the node says it)")
-	cmd.Flags().StringVar(&c.trust, "trust", "", "trust `file` of a city in no alliance (default: trust.json of your settings)")
+	cmd.Flags().StringVar(&c.Trust, "trust", "", "trust `file` of a city in no alliance (default: trust.json of your settings)")
 	cmd.Flags().StringVar(&c.Workspace, "workspace", "", "workspace `file` (default: cityproof.yaml here or above)")
 	RootFlag(cmd, &c.Root)
 }
@@ -48,11 +48,14 @@ func (a *App) readTrust(file string) (*receipt.Trust, error) {
 	return t, nil
 }
 
+// ErrNoTrust means that the user has neither named nor saved a trust file.
+var ErrNoTrust = errors.New("there is no trust file, so there is nothing to check against")
+
 // NeedTrust is readTrust where nothing can be said without one.
 func (a *App) NeedTrust(file string) (*receipt.Trust, error) {
 	t, err := a.readTrust(file)
 	if err == nil && t == nil {
-		return nil, Unknown(errors.New("there is no trust file, so there is nothing to check against"),
+		return nil, Unknown(ErrNoTrust,
 			"give --trust trust.json, from the city by a way that you trust; a receipt never brings keys along")
 	}
 	return t, err
@@ -66,13 +69,13 @@ func (a *App) Dial(ctx context.Context, c Connection, ws shorthand.Workspace) (*
 		return nil, Usage(errors.New("which node?"), "give --node URL, or write node: URL into cityproof.yaml")
 	}
 	var err error
-	if _, none := os.Stat(a.ConfigFile("root.json")); c.trust == "" && (c.Root != "" || none == nil) {
+	if c.Trust == "" && a.UsesAlliance(c.Root, "") {
 		if opts.Trust, err = a.trustIn(ctx, c.Root, opts); err != nil {
 			return nil, err
 		}
 	}
 	if opts.Trust == nil {
-		if opts.Trust, err = a.readTrust(c.trust); err != nil {
+		if opts.Trust, err = a.readTrust(c.Trust); err != nil {
 			return nil, err
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io/fs"
 	"net"
+	"os"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
@@ -56,7 +57,10 @@ func Explain(err error) (code int, hint string) {
 		registry  *client.RefusedError
 		problems  draft.Problems
 		network   net.Error
+		path      *fs.PathError
+		link      *os.LinkError
 	)
+	isFile := errors.As(err, &path) || errors.As(err, &link)
 	switch {
 	case errors.As(err, &withHint):
 		return withHint.Code, withHint.Hint
@@ -80,10 +84,12 @@ func Explain(err error) (code int, hint string) {
 		return ExitFalse, "nothing changed. If more must sign: cityproof alliance sign FILE; if something came in between, write it anew with the same command"
 	case errors.Is(err, signingkey.ErrPassphrase):
 		return ExitUsage, "try again; without its passphrase a key is lost and must be retired"
+	case isFile && errors.Is(err, fs.ErrPermission):
+		return ExitUsage, "check the file's owner and permissions"
 	case errors.Is(err, fs.ErrNotExist):
 		return ExitUsage, "check the file's name and folder"
-	case errors.Is(err, fs.ErrPermission):
-		return ExitUsage, "this account may not do that with the file: ask whose file it is"
+	case isFile: // before net.Error, which every system call's error implements
+		return ExitUnknown, "check the file's name and folder, and that the disk has room"
 	case errors.Is(err, context.Canceled):
 		return ExitUnknown, "interrupted; what was sent may still be published: run the same command again, it sends the same bytes"
 	case errors.As(err, &network):

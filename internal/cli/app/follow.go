@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -88,7 +89,7 @@ func (a *App) finalAt(ctx context.Context, address string, v *root.Root, origin 
 
 // AskFinal asks the witnesses for the newest final head of a log; nil if they know none.
 func (a *App) AskFinal(ctx context.Context, v *root.Root, origin string) (best *FinalHead, err error) {
-	heads, err := askWitnesses(ctx, v, func(ctx context.Context, node string) (*FinalHead, error) { return a.finalAt(ctx, node, v, origin) })
+	heads, err := AskWitnesses(ctx, v, func(ctx context.Context, node string) (*FinalHead, error) { return a.finalAt(ctx, node, v, origin) })
 	for _, h := range heads {
 		if best == nil || h.Head.Size > best.Head.Size || h.Head.Size == best.Head.Size && h.Time() > best.Time() {
 			best = h
@@ -116,13 +117,16 @@ func (a *App) ReadRegistry(ctx context.Context, rootFile string) (*Registry, err
 func (a *App) AwaitRegistry(ctx context.Context, v *root.Root, size uint64) (*Registry, error) {
 	waiting, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	for {
+	for try := 0; ; try++ {
 		head, err := a.AskFinal(ctx, v, v.Terms.Registry.Origin)
 		if err != nil {
 			return nil, err
 		}
 		if head != nil && head.Head.Size >= size {
 			return a.replay(ctx, v, head)
+		}
+		if head == nil && try == 0 && client.QuorumIsPrivate(v) {
+			a.Note("Waiting for the witnesses to sign the registry.\n%s", term.Hang("", PrivateHint, a.Width()))
 		}
 		select {
 		case <-waiting.Done():
@@ -175,3 +179,6 @@ func (t *Thresholds) Flags(cmd *cobra.Command) {
 	cmd.Flags().DurationVar(&t.Amber, "amber", logtime.Default.Amber, "show a log amber that has been silent for so long")
 	cmd.Flags().DurationVar(&t.Red, "red", logtime.Default.Red, "and red after so long")
 }
+
+// PrivateHint is the advice for an alliance that is rehearsed on one machine or one network.
+const PrivateHint = "The witnesses have private addresses, so each node needs peers.allow_private in its node.yaml. cityproof-node init --allow-private sets it."

@@ -60,9 +60,9 @@ func (n *Nodes) close() {
 	}
 }
 
-// askWitnesses asks all witnesses at once. It returns what came when a quorum of them has answered, or when nobody is left who could:
+// AskWitnesses asks all witnesses at once. It returns what came when a quorum of them has answered, or when nobody is left who could:
 // among a quorum is one who is honest and up to date. That a node has no such file is an answer, too. Errors: if nobody answers.
-func askWitnesses[T any](ctx context.Context, v *root.Root, ask func(ctx context.Context, node string) (T, error)) ([]T, error) {
+func AskWitnesses[T any](ctx context.Context, v *root.Root, ask func(ctx context.Context, node string) (T, error)) ([]T, error) {
 	type answer struct {
 		value T
 		err   error

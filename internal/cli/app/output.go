@@ -89,3 +89,11 @@ func (a *App) Width() int {
 	}
 	return min(max(a.Columns, 40), maxColumns)
 }
+
+// Red returns text in red if the output is a terminal that shows colours.
+func (a *App) Red(text string) string {
+	if a.Columns <= 0 || a.Getenv("NO_COLOR") != "" || a.Getenv("TERM") == "dumb" {
+		return text
+	}
+	return "\x1b[31m" + text + "\x1b[0m"
+}

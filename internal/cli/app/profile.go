@@ -38,6 +38,9 @@ func (a *App) KnownRoot(file string) (*root.Root, error) {
 	if errors.Is(err, fs.ErrNotExist) && file == "" {
 		return nil, Usage(errors.New("which alliance?"), "say it once with cityproof use HOST, where HOST is any member's node; or give --root root.json")
 	}
+	if errors.Is(err, fs.ErrNotExist) && a.UsesAlliance("", "") {
+		return nil, Usage(err, "leave out --root to use the root.json that cityproof use saved")
+	}
 	if err == nil {
 		err = v.Verify()
 	}
@@ -49,7 +52,7 @@ func (a *App) NewestRoot(ctx context.Context, file string) (*root.Root, error) {
 	v, err := a.KnownRoot(file)
 	for err == nil {
 		var next []*root.Root
-		next, err = askWitnesses(ctx, v, func(ctx context.Context, node string) (*root.Root, error) { return a.NextRoot(ctx, node, v) })
+		next, err = AskWitnesses(ctx, v, func(ctx context.Context, node string) (*root.Root, error) { return a.NextRoot(ctx, node, v) })
 		if err != nil || len(next) == 0 {
 			break
 		}
@@ -84,4 +87,11 @@ func (a *App) KeepRoot(v *root.Root) error {
 		return err
 	}
 	return errors.Join(WriteFile(a.ConfigFile(fmt.Sprintf("root.%d.json", v.Version)), b), WriteFile(a.ConfigFile("root.json"), b))
+}
+
+// UsesAlliance reports whether a command gets its keys from an alliance, given its --root and
+// --trust flags. Without either flag, it does if cityproof use has saved a root.json.
+func (a *App) UsesAlliance(rootFile, trustFile string) bool {
+	_, err := os.Stat(a.ConfigFile("root.json"))
+	return rootFile != "" || trustFile == "" && err == nil
 }

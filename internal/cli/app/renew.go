@@ -29,7 +29,7 @@ func (a *App) Renew(ctx context.Context, v *root.Root, places []string, wait tim
 		}
 		for {
 			for _, place := range places {
-				if b, seen, err = a.renewAt(ctx, place, v, old); err == nil {
+				if b, seen, err = a.RenewAt(ctx, place, v, old); err == nil {
 					break
 				}
 			}
@@ -51,9 +51,9 @@ func (a *App) Renew(ctx context.Context, v *root.Root, places []string, wait tim
 	return nil
 }
 
-// renewAt proves the entry of a receipt into the newest final head that a node knows of its log. It returns the new file, and who
+// RenewAt proves the entry of a receipt into the newest final head that a node knows of its log. It returns the new file, and who
 // signed the head.
-func (a *App) renewAt(ctx context.Context, place string, v *root.Root, old *receipt.Receipt) (file []byte, seen string, err error) {
+func (a *App) RenewAt(ctx context.Context, place string, v *root.Root, old *receipt.Receipt) (file []byte, seen string, err error) {
 	was, err := checkpoint.Unverified(old.Proof.Checkpoint)
 	if err != nil {
 		return nil, "", err

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
@@ -78,19 +79,16 @@ func runAudit(ctx context.Context, a *app.App, v *auditor, places []string) erro
 	if v.alliance || v.root != "" {
 		return auditAlliance(ctx, a, v, places)
 	}
-	trust, err := a.NeedTrust(v.trust)
-	if err != nil {
+	places, err := v.places(places)
+	switch {
+	case err != nil:
 		return err
+	case len(places) == 0 && a.UsesAlliance("", v.trust) && v.save == "" && v.since == "":
+		return auditAlliance(ctx, a, v, nil)
+	case len(places) == 0:
+		return app.Usage(errors.New("which log?"), "name a URL or a folder, or write node: URL into cityproof.yaml")
 	}
-	if places, err = v.places(places); err != nil {
-		return err
-	}
-	opts := audit.Options{Trust: trust, WithoutBodies: v.noBodies}
-	if v.since != "" {
-		if opts.Since, err = readHead(v.since, trust); err != nil {
-			return err
-		}
-	}
+	opts := audit.Options{WithoutBodies: v.noBodies}
 	for _, place := range places {
 		log, err := openLog(ctx, place)
 		if err != nil {
@@ -99,8 +97,16 @@ func runAudit(ctx context.Context, a *app.App, v *auditor, places []string) erro
 		defer log.close()
 		opts.Sources = append(opts.Sources, log.LogReader)
 	}
+	if opts.Trust, opts.Roster, err = v.keys(ctx, a, opts.Sources); err != nil {
+		return err
+	}
+	if v.since != "" {
+		if opts.Since, err = readHead(v.since, opts.Trust); err != nil {
+			return err
+		}
+	}
 	// The head is pinned here, so that its very bytes can be kept.
-	if opts.Checkpoint, err = newestHead(ctx, opts.Sources, trust); err != nil {
+	if opts.Checkpoint, err = newestHead(ctx, opts.Sources, opts.Trust); err != nil {
 		return err
 	}
 	report, end := a.Progress("auditing")
@@ -128,19 +134,54 @@ func runAudit(ctx context.Context, a *app.App, v *auditor, places []string) erro
 	return app.Unknown(errors.New("the audit is incomplete"), "nothing was found false; audit again, or name a further copy of the log")
 }
 
-// places are the logs named, or the workspace's node.
+// places returns the logs that args name, or else the workspace's node, if any.
 func (v *auditor) places(args []string) ([]string, error) {
 	if len(args) > 0 {
 		return args, nil
 	}
 	ws, err := app.FindWorkspace(v.workspace, ".")
-	if err != nil {
+	if err != nil || ws.Node == "" {
 		return nil, err
 	}
-	if ws.Node == "" {
-		return nil, app.Usage(errors.New("which log?"), "name a URL or a folder, or write node: URL into cityproof.yaml")
-	}
 	return []string{ws.Node}, nil
+}
+
+// keys returns the keys to audit a log with: those of the trust file or, if there is none, those
+// that the registry of the saved alliance lists for the log.
+func (v *auditor) keys(ctx context.Context, a *app.App, sources []*client.LogReader) (*receipt.Trust, *roster.Roster, error) {
+	trust, err := a.NeedTrust(v.trust)
+	if !errors.Is(err, app.ErrNoTrust) || !a.UsesAlliance("", v.trust) {
+		return trust, nil, err
+	}
+	var note []byte
+	for _, source := range sources {
+		if note, err = source.Checkpoint(ctx); err == nil {
+			break
+		}
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	head, err := checkpoint.Unverified(note)
+	if err != nil {
+		return nil, nil, err
+	}
+	in, err := a.ReadRegistry(ctx, "")
+	if err != nil {
+		return nil, nil, err
+	}
+	m := in.ByOrigin(head.Origin)
+	if m == nil || m.Origin() != head.Origin {
+		return nil, nil, app.Usage(fmt.Errorf("%s is not the current log of any member", head.Origin), "give --trust with the trust.json of this city")
+	}
+	if m.InDoubt() {
+		return nil, nil, app.Refused(fmt.Errorf("there is proof that %s signed two histories", head.Origin), "cityproof audit "+m.ID()+" shows the proof and compares all copies")
+	}
+	if trust, err = receipt.TrustIn(m); err != nil {
+		return nil, nil, err
+	}
+	trust.Log, err = m.LogKeys(note)
+	return trust, in.Roster, err
 }
 
 // openedLog is a log's files at one place.
@@ -211,7 +252,7 @@ func newestHead(ctx context.Context, sources []*client.LogReader, trust *receipt
 		}
 	}
 	if newest == nil && other != "" {
-		return nil, app.Usage(fmt.Errorf("this is the log %s, and the trust file is for %s", term.Line(other), trust.Origin), "give --trust with the trust.json of this city")
+		return nil, app.Usage(fmt.Errorf("wrong trust file: this is the log %s, and the trust file is for %s", term.Line(other), trust.Origin), "give --trust with the trust.json of this city")
 	}
 	return newest, nil
 }
@@ -244,7 +285,7 @@ func printAudit(a *app.App, r *audit.Report, noBodies bool) {
 	if r.City != "" {
 		city = " of " + term.Line(r.City)
 	}
-	a.Say("%s%s: %d %s", term.Line(r.Origin), city, r.Size, term.Plural(int(r.Size), "entry", "entries")) //nolint:gosec // 0 to 2
+	a.Say("%s%s: %s", term.Line(r.Origin), city, term.Count(r.Size, "entry", "entries"))
 	if r.Root != "" {
 		a.Say("root %s", r.Root)
 	}
@@ -365,7 +406,7 @@ func auditVerdict(r *audit.Report, noBodies bool) string {
 			said = "TRUE: every entry was read and is what its keys signed; bodies were not looked at"
 		}
 		if r.Marked > 0 {
-			said += fmt.Sprintf("; %d %s a publication rule", r.Marked, term.Plural(int(min(r.Marked, 2)), "record breaks", "records break"))
+			said += fmt.Sprintf("; %s a publication rule", term.Count(r.Marked, "record breaks", "records break"))
 		}
 		return said
 	case audit.False:

@@ -68,7 +68,7 @@ func parseAsOf(a *app.App, s string) (time.Time, error) {
 func printAlliance(a *app.App, r *audit.AllianceReport) {
 	a.Say("%s, as of %s", term.Line(r.Name), r.AsOf)
 	g := &r.Registry
-	sayFound(a, g.Verdict, "the registry: %d entries, root.json version %d%s", g.Size, g.RootVersion, shownLag(g.Lag))
+	sayFound(a, g.Verdict, "the registry: %s, root.json version %d%s", term.Count(g.Size, "entry", "entries"), g.RootVersion, shownLag(g.Lag))
 	sayReasons(a, g.Findings)
 	agree := map[string]int{}
 	for _, h := range r.Observed.Heads {
@@ -103,7 +103,8 @@ func printMember(a *app.App, m *audit.MemberReport, agree int) {
 	if m.Left {
 		status = " (has left)"
 	}
-	sayFound(a, m.Verdict, "%s%s: %d entries, %d of them final%s; %d heads agree", m.ID, status, size, m.Final, shownLag(m.Lag), agree)
+	sayFound(a, m.Verdict, "%s%s: %s, %d of them final%s; %s", m.ID, status, term.Count(size, "entry", "entries"),
+		m.Final, shownLag(m.Lag), term.Count(agree, "head agrees", "heads agree"))
 	sayReasons(a, m.Findings)
 	if m.Log != nil && m.Log.LogTime != nil {
 		a.Say("  %s", logTime(m.Log))

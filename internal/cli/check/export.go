@@ -78,7 +78,7 @@ func runExport(ctx context.Context, a *app.App, e *exporter) (err error) {
 		return buffered.Flush()
 	})
 	if err == nil {
-		a.Say("%d %s in %s", n, term.Plural(n, "record", "records"), e.out)
+		a.Say("%s in %s", term.Count(n, "record", "records"), e.out)
 	}
 	return err
 }

@@ -1,16 +1,143 @@
 package check
 
 import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
 func receiptCommand(a *app.App) *cobra.Command {
+	var f fetcher
+	cmd := &cobra.Command{
+		Use:   "receipt SUBJECT|NICKNAME|ENTRY… | --all",
+		Short: "Fetch receipts from a city's node, or renew them",
+		Long: `Fetches the receipt of a record's newest revision, or of the log entry with a
+given number, checks it and saves it for cityproof verify. The receipt of dep/1
+is saved as dep-1.receipt, that of its second revision as dep-1.r2.receipt.`,
+		Example: "  cityproof receipt dep/1\n  cityproof receipt 17\n  cityproof receipt --all --out receipts",
+		Args:    cobra.ArbitraryArgs,
+		RunE:    func(cmd *cobra.Command, args []string) error { return f.run(cmd.Context(), a, args) },
+	}
+	f.Flags(cmd)
+	cmd.Flags().StringVar(&f.kind, "kind", "", "only this kind: mem, dep, use, asm, com, svc, not, fin")
+	cmd.Flags().BoolVar(&f.all, "all", false, "fetch the receipt of every revision of every record")
+	cmd.Flags().StringVarP(&f.out, "out", "o", ".", "`folder` to save the receipts in")
+	cmd.AddCommand(renewCommand(a))
+	return cmd
+}
+
+// fetcher holds the flags of receipt.
+type fetcher struct {
+	query
+	all bool
+	out string
+}
+
+func (f *fetcher) run(ctx context.Context, a *app.App, names []string) error {
+	if f.all == (len(names) > 0) {
+		return app.Usage(errors.New("which receipts?"), "either name records or entries, as in cityproof receipt dep/1, or give --all")
+	}
+	c, kind, err := connect(ctx, a, &f.query)
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	if !c.Known().Trusted {
+		a.Note("warning: checked against %s", unchecked)
+	}
+	v, node, err := f.finalSource(ctx, a, c)
+	if err != nil {
+		return err
+	}
+	if err := os.MkdirAll(f.out, 0o755); err != nil { //nolint:gosec // receipts are public
+		return err
+	}
+	saved := 0
+	err = f.each(ctx, c, kind, names, func(rec *client.Record) error {
+		file, err := rec.Receipt().Format()
+		if err != nil {
+			return err
+		}
+		path := filepath.Join(f.out, receiptName(rec.Statement))
+		if v != nil {
+			if final, _, err := a.RenewAt(ctx, node, v, rec.Receipt()); err == nil {
+				file = final
+			} else {
+				a.Note("warning: %s is not final: %s", path, term.Line(err.Error()))
+			}
+		}
+		// An older receipt may hold a body that was erased since, or prove another history.
+		if _, err := os.Lstat(path); err == nil {
+			a.Say("Kept %s, which already exists", path)
+			return nil
+		}
+		if err := app.WriteFile(path, file); err != nil {
+			return err
+		}
+		saved++
+		a.Say("Saved %s (entry %d)", path, rec.Index)
+		return nil
+	})
+	if err == nil && f.all {
+		a.Say("%s saved.", term.Count(saved, "receipt", "receipts"))
+	}
+	return err
+}
+
+// each fetches and verifies the requested records and calls save for each.
+func (f *fetcher) each(ctx context.Context, c *client.Client, kind declaration.Kind, names []string, save func(*client.Record) error) error {
+	for _, name := range names {
+		var rec *client.Record
+		index, err := strconv.ParseUint(name, 10, 64)
+		if err == nil {
+			rec, err = c.Receipt(ctx, index)
+		} else {
+			rec, err = c.Newest(ctx, name, kind)
+		}
+		if err == nil {
+			err = save(rec)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if !f.all {
+		return nil
+	}
+	return c.List(ctx, kind, true, func(newest *client.Record) error {
+		if newest.Statement.Revision == 1 {
+			return save(newest)
+		}
+		revisions, err := c.History(ctx, newest.Statement.Subject.String(), "")
+		for _, rec := range revisions {
+			err = errors.Join(err, save(rec))
+		}
+		return err
+	})
+}
+
+func receiptName(s *declaration.Statement) string {
+	name := strings.ReplaceAll(s.Subject.String(), "/", "-")
+	if s.Revision > 1 {
+		name += fmt.Sprintf(".r%d", s.Revision)
+	}
+	return name + ".receipt"
+}
+
+func renewCommand(a *app.App) *cobra.Command {
 	var rootFile, node string
-	cmd := &cobra.Command{Use: "receipt", Short: "Renew receipts"}
 	renew := &cobra.Command{
 		Use:   "renew FILE.receipt…",
 		Short: "Prove receipts anew, by the witnesses of today",
@@ -39,6 +166,5 @@ witnesses, who have copies of every log.`,
 		}
 		return a.Renew(cmd.Context(), v, places, 0, files)
 	}
-	cmd.AddCommand(renew)
-	return cmd
+	return renew
 }

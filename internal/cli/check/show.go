@@ -4,10 +4,12 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
@@ -99,7 +101,7 @@ func showCommand(a *app.App) *cobra.Command {
 		case q.asJSON:
 			return term.PrintJSON(a.Out, asRecordJSON(rec))
 		}
-		printRecord(a, rec, q.lang, revision == 0)
+		printRecord(a, rec, q.lang, q.witnesses(ctx, a, c, rec), revision == 0)
 		return nil
 	}
 	return cmd
@@ -158,7 +160,7 @@ func signersOf(rec *client.Record) []string {
 
 // printRecord prints a record for people: what it is, what it says, and what that
 // rests on.
-func printRecord(a *app.App, rec *client.Record, lang string, newest bool) {
+func printRecord(a *app.App, rec *client.Record, lang, witnesses string, newest bool) {
 	p := &term.BodyPrinter{W: a.Out, Columns: a.Width(), Base: rec.Body.GetLanguage(), Lang: lang}
 	s := rec.Statement
 	title := s.Subject.String()
@@ -189,19 +191,19 @@ func printRecord(a *app.App, rec *client.Record, lang string, newest bool) {
 		}
 	}
 	a.Say("")
-	printBasis(a, p, rec)
+	printBasis(p, rec)
+	p.Say("Witnesses", witnesses)
 	if newest {
 		p.Say("Newest revision", "on the node's word; cityproof audit reads the whole log and can tell")
 	}
 }
 
 // printBasis prints what a record rests on.
-func printBasis(a *app.App, p *term.BodyPrinter, rec *client.Record) {
+func printBasis(p *term.BodyPrinter, rec *client.Record) {
 	p.Say("Declared at", rec.Statement.DeclaredAt.Format(time.RFC3339)+", by the city's own clock")
-	p.Say("Log time", "not told here: a final receipt has it, where the log has witnesses")
 	p.Say("In the log", fmt.Sprintf("%s, entry %d of %d", term.Line(rec.Head.Origin), rec.Index, rec.Head.Size))
 	for _, id := range signersOf(rec) {
-		p.Say("Signed by", "key "+id)
+		p.Say("Signed by key", id[:32]+"\n"+id[32:])
 	}
 	if rec.Trusted {
 		p.Say("Checked against", "the city's keys, as the alliance's registry or your trust file has them: the proof, the log's signatures and the publisher's")
@@ -241,4 +243,35 @@ func provenanceWords(p declaration.Provenance) string {
 		return "imported by others: not the city's words, and never scored"
 	}
 	return string(p)
+}
+
+// finalSource returns the alliance's newest root.json and a node to ask for final heads of c's log.
+// v is nil if the user has named no alliance.
+func (q *query) finalSource(ctx context.Context, a *app.App, c *client.Client) (v *root.Root, node string, err error) {
+	if !a.UsesAlliance(q.Root, q.Trust) {
+		return nil, "", nil
+	}
+	if v, err = a.NewestRoot(ctx, q.Root); err != nil {
+		return nil, "", err
+	}
+	if node = c.String(); !strings.Contains(node, "://") { // only --grpc was given
+		node = v.Witnesses[0].URL
+	}
+	return v, node, nil
+}
+
+// witnesses checks and describes which witnesses have signed a head that includes rec.
+func (q *query) witnesses(ctx context.Context, a *app.App, c *client.Client, rec *client.Record) string {
+	v, node, err := q.finalSource(ctx, a, c)
+	seen := "not checked: that needs the alliance's root.json (cityproof use HOST)"
+	if v != nil {
+		_, seen, err = a.RenewAt(ctx, node, v, rec.Receipt())
+	}
+	switch {
+	case client.IsNotFound(err):
+		return "the node shows no witnessed head that includes this entry yet"
+	case err != nil:
+		return "NOT CONFIRMED: " + term.Line(err.Error())
+	}
+	return term.Line(seen)
 }

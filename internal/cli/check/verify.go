@@ -119,7 +119,7 @@ func checker(a *app.App, v *verifier) (func(*receipt.Receipt) (*receipt.Verdict,
 		return nil, app.Usage(errors.New("--root goes with a receipt, and without --trust"), "a receipt of an alliance has all that it needs beside root.json inside")
 	}
 	var newest *root.Root
-	if _, none := os.Stat(a.ConfigFile("root.json")); v.root != "" || v.trust == "" && none == nil {
+	if a.UsesAlliance(v.root, v.trust) {
 		var err error
 		if newest, err = a.KnownRoot(v.root); err != nil {
 			return nil, err
@@ -154,7 +154,7 @@ type toVerify struct {
 // can't be read; what is wrong inside one is part of the verdict.
 func (v *verifier) read(file string) (*toVerify, error) {
 	if st, err := os.Stat(file); err == nil && st.IsDir() {
-		return nil, app.Usage(fmt.Errorf("%s is a folder", file), "name the receipts in it, for example "+filepath.Join(file, "*.receipt"))
+		return nil, app.Usage(fmt.Errorf("%s is a folder, not a receipt", file), "name the receipts in it, for example "+filepath.Join(file, "*.receipt"))
 	}
 	b, err := app.ReadLimited(file, receipt.MaxFile)
 	if err != nil {

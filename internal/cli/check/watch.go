@@ -3,11 +3,13 @@ package check
 import (
 	"context"
 	"errors"
+	"fmt"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/watch"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -95,5 +97,9 @@ func sayEvent(a *app.App, e watch.Event, asJSON bool) {
 	if who == "" {
 		who = "(alliance)"
 	}
-	a.Say("%s  %-16s %-9s %s", e.Time.Format(time.RFC3339), who, strings.ToUpper(string(e.Kind)), term.Line(e.Text))
+	text := fmt.Sprintf("%s  %-16s %-9s %s", e.Time.Format(time.RFC3339), who, strings.ToUpper(string(e.Kind)), term.Line(e.Text))
+	if e.Kind.Grave() || e.Light == logtime.Red {
+		text = a.Red(text)
+	}
+	a.Say("%s", text)
 }

@@ -3,10 +3,8 @@ package operate
 import (
 	"context"
 	"errors"
-	"io"
 
 	"github.com/spf13/cobra"
-	"google.golang.org/grpc/grpclog"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 )
@@ -14,8 +12,6 @@ import (
 // Main runs cityproof-node with args, which exclude the program's name, and returns the exit
 // code. extra holds commands from packages that this one may not import.
 func Main(ctx context.Context, a *app.App, args []string, extra ...*cobra.Command) int {
-	// gRPC would write a line to stderr for each bad request. The node logs its own errors.
-	grpclog.SetLoggerV2(grpclog.NewLoggerV2(io.Discard, io.Discard, io.Discard))
 	cmd := &cobra.Command{
 		Use:   "cityproof-node",
 		Short: "One city's node: publishes signed declarations in a log that anybody can check",

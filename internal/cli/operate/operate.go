@@ -52,11 +52,12 @@ func initCommand(a *app.App) *cobra.Command {
 	cmd.Flags().StringVar(&opts.URL, "url", "", "public `address`; it fixes the log's name for ever")
 	cmd.Flags().StringVar(&opts.LogName, "log-name", "", "last part of the log's `name`, for a log that goes on elsewhere (default log)")
 	cmd.Flags().StringVar(&opts.Dir, "dir", "", "`folder` to make")
-	cmd.Flags().StringVar(&opts.HTTP, "http", "", "`address` to listen on for HTTP (default 127.0.0.1:8080)")
-	cmd.Flags().StringVar(&opts.GRPC, "grpc", "", "`address` to listen on for gRPC (default 127.0.0.1:9090)")
+	cmd.Flags().StringVar(&opts.HTTP, "http", "", "`address` to listen on for HTTP (default 127.0.0.1:8080, or the port of a localhost URL)")
+	cmd.Flags().StringVar(&opts.GRPC, "grpc", "", "`address` to listen on for gRPC (default 127.0.0.1:9090, or that port + 1010)")
 	cmd.Flags().StringArrayVar(&publishers, "publisher", nil, "public `key` of an officer who may publish (repeat for more)")
 	cmd.Flags().BoolVar(&opts.Alliance, "alliance", false, "the city joins an alliance: the node starts once root.json lies in its folder")
 	cmd.Flags().BoolVar(&opts.Registry, "registry", false, "the node keeps the registry of its alliance too")
+	cmd.Flags().BoolVar(&opts.AllowPrivate, "allow-private", false, "connect to members on this machine or a private network (default for a localhost URL)")
 	for _, name := range []string{"city", "url", "dir"} {
 		_ = cmd.MarkFlagRequired(name)
 	}

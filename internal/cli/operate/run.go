@@ -2,11 +2,13 @@ package operate
 
 import (
 	"encoding/json"
+	"io"
 	"os"
 	"os/signal"
 	"syscall"
 
 	"github.com/spf13/cobra"
+	"google.golang.org/grpc/grpclog"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/node"
@@ -26,6 +28,8 @@ func runCommand(a *app.App) *cobra.Command {
 		if err != nil {
 			return err
 		}
+		// gRPC would write a line to stderr for each bad request. The node logs its own errors.
+		grpclog.SetLoggerV2(grpclog.NewLoggerV2(io.Discard, io.Discard, io.Discard))
 		logger, level := cfg.Log.Logger(a.Err)
 		hup := make(chan os.Signal, 1)
 		signal.Notify(hup, syscall.SIGHUP)

@@ -5,12 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"google.golang.org/protobuf/proto"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -178,3 +180,32 @@ func firstOf(t *declarationv1.LocalizedText) string {
 
 // indent puts two spaces in front of each line.
 func indent(s string) string { return "  " + strings.ReplaceAll(s, "\n", "\n  ") }
+
+// warnLiveDataUses lists the data uses that stay in force although the jobs withdraw a deployment or
+// a service that names them. It does not withdraw them, because other records may share them.
+func warnLiveDataUses(ctx context.Context, a *app.App, c *client.Client, jobs []*job) error {
+	var withdrawn []*draft.Draft
+	for _, j := range jobs {
+		for _, d := range j.rest {
+			if d.Operation == declaration.Withdraw {
+				withdrawn = append(withdrawn, d)
+			}
+		}
+	}
+	for _, d := range withdrawn {
+		for _, use := range slices.Concat(d.Body.GetDeployment().GetDataUses(), d.Body.GetService().GetDataUses()) {
+			if slices.ContainsFunc(withdrawn, func(other *draft.Draft) bool { return other.Subject.String() == use }) {
+				continue
+			}
+			rec, err := c.Newest(ctx, use, "")
+			if err != nil && !client.IsMissing(err) {
+				return err
+			}
+			if err == nil && rec.Statement.Operation != declaration.Withdraw {
+				a.Say("The data use %s of %s stays in force. If it ends too:\n  cityproof withdraw %s --reason TEXT",
+					term.Line(use+" "+rec.Body.GetNickname()), d.Subject, rec.Statement.Subject)
+			}
+		}
+	}
+	return nil
+}

@@ -142,12 +142,12 @@ func printImported(a *app.App, im *importing, m *imported) {
 	for kind, n := range m.Kinds {
 		kinds[kind] = uint64(n) //nolint:gosec // a count
 	}
-	a.Say("%d %s read, %d %s made: %s", m.Rows, term.Plural(m.Rows, "row", "rows"), m.Drafts, term.Plural(m.Drafts, "draft", "drafts"), term.CountsOf(kinds))
+	a.Say("%s read, %s made: %s", term.Count(m.Rows, "row", "rows"), term.Count(m.Drafts, "draft", "drafts"), term.CountsOf(kinds))
 	if m.Skipped > 0 {
-		a.Say("%d %s skipped: of other organisations, repeats, or unusable", m.Skipped, term.Plural(m.Skipped, "row", "rows"))
+		a.Say("%s skipped: of other organisations, repeats, or unusable", term.Count(m.Skipped, "row", "rows"))
 	}
 	if m.Nameless > 0 {
-		a.Say("%d %s skipped: no organisation", m.Nameless, term.Plural(m.Nameless, "row", "rows"))
+		a.Say("%s skipped: no organisation", term.Count(m.Nameless, "row", "rows"))
 	}
 	printUnsaid(a, "What stays unsaid of the file:", m.Unsaid)
 	printUnsaid(a, "Words that were chosen, to be confirmed:", m.Confirm)

@@ -2,7 +2,6 @@ package publish
 
 import (
 	"context"
-	"errors"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -29,8 +28,7 @@ func (r *numbers) Lookup(kind declaration.Kind, nickname string) (declaration.Su
 		return s, true, nil
 	}
 	rec, err := r.client.Newest(r.ctx, nickname, kind)
-	var node *client.NodeError
-	if errors.As(err, &node) && node.Refusal == client.Missing {
+	if client.IsMissing(err) {
 		return declaration.Subject{}, false, nil
 	}
 	if err != nil {

@@ -7,10 +7,12 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
@@ -28,6 +30,7 @@ func publishCommand(a *app.App) *cobra.Command {
 		Long: `Reads declarations (shorthand, or the long form that validate --expand and import
 write), checks them, shows what will be published, signs and sends them, and writes
 a receipt beside each file. The records of one file are published all or nothing.
+In a folder, files that already have a receipt from this log are skipped.
 
 After a lost connection run the same command again: what was signed lies in
 NAME.pending and is sent again, byte for byte.`,
@@ -91,6 +94,13 @@ func runPublish(ctx context.Context, a *app.App, p *publisher, near string, read
 	if err != nil {
 		return err
 	}
+	if len(jobs) == 0 {
+		a.Say("Nothing new to publish.")
+		return nil
+	}
+	if err := warnLiveDataUses(ctx, a, p.client, jobs); err != nil {
+		return err
+	}
 	if err := confirmPublishing(a, p, jobs); err != nil {
 		return err
 	}
@@ -111,31 +121,6 @@ type job struct {
 
 func (j *job) pendingFile() string { return j.name + ".pending" }
 
-// resume takes up what an earlier run left of this source, for a log.
-func (j *job) resume(log string) (err error) {
-	if j.left, err = readPending(j.pendingFile()); err != nil || j.left == nil {
-		return err
-	}
-	for i, r := range j.left.Records {
-		if i >= len(j.drafts) || j.drafts[i].Nickname() != "" && j.drafts[i].Nickname() != r.Name {
-			return app.Usage(fmt.Errorf("%s was changed after a run that %s remembers", j.file, j.pendingFile()),
-				"put the records back into their order and run again, or look with cityproof show what is in the log, then remove "+j.pendingFile())
-		}
-	}
-	for _, r := range j.left.Records[j.left.Done:] {
-		signed, err := declaration.ParseSigned(r.Envelope)
-		if err != nil {
-			return fmt.Errorf("%s: %w", j.pendingFile(), err)
-		}
-		if signed.Statement.Log != log {
-			return app.Usage(fmt.Errorf("%s was signed for the log %s, and this is %s", j.pendingFile(), signed.Statement.Log, log),
-				"the city's log has moved, or this is another city's node; look with cityproof show what is in the log, then remove "+j.pendingFile())
-		}
-	}
-	j.rest = j.drafts[len(j.left.Records):]
-	return nil
-}
-
 // prepare brings drafts up to date with the log (amendments), numbers them, and
 // checks them with the rules that need only the record.
 func prepare(ctx context.Context, a *app.App, p *publisher, sources []*source) ([]*job, error) {
@@ -145,12 +130,18 @@ func prepare(ctx context.Context, a *app.App, p *publisher, sources []*source) (
 	for _, s := range sources {
 		j := &job{source: s, rest: s.drafts}
 		written := len(s.drafts) // an amendment's notice is added below
-		if err := j.resume(p.client.Known().Origin); err != nil {
+		skip, err := j.skipPublished(ctx, a, p.client)
+		if err != nil {
+			return nil, err
+		}
+		if skip {
+			continue
+		}
+		if err := j.resume(ctx, p); err != nil {
 			return nil, err
 		}
 		jobs = append(jobs, j)
 		unsigned := len(j.rest)
-		var err error
 		if j.rest, err = applyAmendments(ctx, a, p, s, j.rest); err != nil {
 			return nil, err
 		}
@@ -183,14 +174,30 @@ func confirmPublishing(a *app.App, p *publisher, jobs []*job) error {
 		for _, d := range j.rest {
 			if shownSoFar++; shownSoFar <= few {
 				a.Say("  %s", describe(d))
+				if !p.yes {
+					preview(a, d)
+				}
 			}
 		}
 	}
 	if shownSoFar > few {
-		a.Say("  … and %d more", shownSoFar-few)
+		a.Say("  … and %d more; cityproof validate --expand prints them all", shownSoFar-few)
 	}
 	return a.Confirm(p.yes, "Published words can't be unsaid, only amended. Publish?",
 		"published words can't be unsaid, only amended", "nothing was published")
+}
+
+// preview prints a draft as cityproof show will, in all its languages. Of a withdrawal or a
+// reinstatement it prints only the reason, because the record does not change.
+func preview(a *app.App, d *draft.Draft) {
+	body := d.Body
+	if d.Operation == declaration.Withdraw || d.Operation == declaration.Reinstate {
+		body = &declarationv1.Body{Reason: body.GetReason()}
+	}
+	var b strings.Builder
+	printer := term.BodyPrinter{W: &b, Columns: a.Width() - 4, Base: d.Body.GetLanguage(), AllLanguages: true}
+	printer.Body(body)
+	a.Say("%s", indent(indent(strings.TrimSuffix(b.String(), "\n"))))
 }
 
 func summary(jobs []*job) string {
@@ -201,10 +208,7 @@ func summary(jobs []*job) string {
 			n += len(j.left.Records) - j.left.Done
 		}
 	}
-	if n == 1 {
-		return "1 record"
-	}
-	return fmt.Sprintf("%d records", n)
+	return term.Count(n, "record", "records")
 }
 
 // describe is one draft in one line: number, nickname, what happens to it.
@@ -247,7 +251,7 @@ func sendAll(ctx context.Context, a *app.App, p *publisher, jobs []*job) error {
 		if err != nil {
 			end()
 			if receipts > 0 {
-				a.Say("%d records are in the log with their receipts; then it stopped.", receipts)
+				a.Say("Published %s before the error; the receipts are saved.", term.Count(receipts, "record", "records"))
 			}
 			return printRefusal(a, j, err)
 		}
@@ -286,7 +290,7 @@ func printRefusal(a *app.App, j *job, err error) error {
 	if !errors.As(err, &rules) {
 		return err
 	}
-	n := printFailures(a, j.source, fromNode(j.drafts[j.left.Done:], rules))
+	n := printFailures(a, j.source, fromNode(j.drafts[min(j.left.Done, len(j.drafts)):], rules))
 	if rules.Omitted > 0 {
 		a.Say("The node reported %d more problems without details.", rules.Omitted)
 		n += rules.Omitted

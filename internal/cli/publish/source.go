@@ -22,6 +22,7 @@ type source struct {
 	data   []byte
 	drafts []*draft.Draft
 	files  folder
+	listed bool // found by listing a folder, not named by the user
 }
 
 // folder gives the files beside a declaring file, and none outside of it.
@@ -87,6 +88,7 @@ func load(paths []string, ws shorthand.Workspace) ([]*source, error) {
 	var problems draft.Problems
 	for _, file := range files {
 		s := &source{file: file, name: strings.TrimSuffix(file, filepath.Ext(file)), files: folder{filepath.Dir(file)}}
+		s.listed = !slices.Contains(paths, file)
 		if s.data, err = os.ReadFile(file); err != nil {
 			return nil, err
 		}

@@ -129,7 +129,7 @@ func validateSources(a *app.App, sources []*source, city string, asJSON bool) er
 	} else if rejects > 0 {
 		a.Say("%d to fix before publishing.", rejects)
 	} else {
-		a.Say("%d %s, nothing to fix%s.", records, term.Plural(records, "record", "records"), shownLater(warnings))
+		a.Say("%s, nothing to fix%s.", term.Count(records, "record", "records"), shownLater(warnings))
 	}
 	if rejects > 0 {
 		return &app.SilentError{Code: app.ExitFalse}
@@ -146,7 +146,7 @@ func shownLater(warnings int) string {
 	if warnings == 0 {
 		return ""
 	}
-	return fmt.Sprintf("; %d %s will show once published", warnings, term.Plural(warnings, "remark", "remarks"))
+	return fmt.Sprintf("; %s will show once published", term.Count(warnings, "remark", "remarks"))
 }
 
 // assumed stands for the city's records where no node is asked: numbers from 1,

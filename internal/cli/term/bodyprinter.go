@@ -24,6 +24,8 @@ type BodyPrinter struct {
 	Columns int
 	Base    string // the body's language
 	Lang    string // preferred language of texts; empty: the body's
+
+	AllLanguages bool // print every translation of a text
 }
 
 // labelWidth is how far values stand in.
@@ -178,6 +180,13 @@ func (p *BodyPrinter) inlineMessage(m protoreflect.Message) (string, bool) {
 // Text is a text in the preferred language, or else in the body's, then with its
 // language behind it.
 func (p *BodyPrinter) Text(t *declarationv1.LocalizedText) string {
+	if p.AllLanguages && len(t.GetTexts()) > 1 {
+		var all []string
+		for _, one := range t.GetTexts() {
+			all = append(all, Printable(one.GetValue())+" ["+Line(one.GetLang())+"]")
+		}
+		return strings.Join(all, "\n")
+	}
 	var found *declarationv1.Text
 	for _, want := range []string{p.Lang, p.Base} {
 		for _, one := range t.GetTexts() {

@@ -52,9 +52,10 @@ func Span(d time.Duration) string {
 	return fmt.Sprintf("%d days", d/(24*time.Hour))
 }
 
-func Plural(n int, one, many string) string {
+// Count returns n and the noun that fits it: "1 entry", "2 entries".
+func Count[N int | uint64](n N, one, many string) string {
 	if n == 1 {
-		return one
+		return "1 " + one
 	}
-	return many
+	return fmt.Sprintf("%d %s", n, many)
 }

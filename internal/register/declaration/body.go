@@ -11,8 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/canonical"
 )
 
-// bodyCodec is compiled once; that it compiles at all is a property of the
-// protos, which the tests hold.
+// bodyCodec is compiled on first use. The tests check that the protos allow it.
 var bodyCodec = sync.OnceValue(func() *canonical.Codec { return canonical.MustCodec(&declarationv1.Body{}) })
 
 // ParseBody reads a canonical body of at most MaxBody bytes. It accepts exactly
@@ -50,8 +49,8 @@ func parseBody(b []byte, skipUnknown bool) (body *declarationv1.Body, skipped Un
 
 var errNoRecord = errors.New("it holds no record")
 
-// FormatBody writes the canonical bytes of a body: what is hashed and stored. It
-// writes nothing that ParseBody would not read.
+// FormatBody returns the canonical bytes of a body, which are hashed and stored. ParseBody
+// accepts everything that it writes.
 func FormatBody(body *declarationv1.Body) ([]byte, error) {
 	if _, ok := KindOf(body); !ok {
 		return nil, fmt.Errorf("formatting body: %w", errNoRecord)

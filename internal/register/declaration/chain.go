@@ -29,14 +29,14 @@ func (s *Statement) CheckPlace(origin, city string) error {
 	return nil
 }
 
-// Head is what the next revision of a subject must follow.
+// Head is the newest revision of a subject, which the next one must follow.
 type Head struct {
 	Revision  uint32
 	Leaf      proof.Hash // leaf hash of that revision
 	Operation Operation
 }
 
-// Withdrawn reports whether nothing but REINSTATE may follow.
+// Withdrawn reports whether the subject is withdrawn. Only REINSTATE may follow then.
 func (h Head) Withdrawn() bool { return h.Operation == Withdraw }
 
 // ChainError says why a statement does not follow its subject's newest revision

@@ -7,8 +7,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/canonical"
 )
 
-// Date is a day, or a month or year of which no more is known: Day, then Month,
-// are 0 where the text doesn't give them. The zero value is no date.
+// Date is a day, a month or a year. Day and Month are 0 if they are not known. The zero
+// value means no date.
 type Date struct {
 	Year, Month, Day int
 }
@@ -32,7 +32,7 @@ func ParseDate(s string) (Date, error) {
 		d, ok = Date{t.Year(), int(t.Month()), t.Day()}, err == nil
 	}
 	if !ok || d.Year < 1000 || (len(s) == 7 && (d.Month < 1 || d.Month > 12)) {
-		return Date{}, fmt.Errorf("%s is no date: want YYYY, YYYY-MM or YYYY-MM-DD", canonical.Quote(s))
+		return Date{}, fmt.Errorf("%s is not a date: want YYYY, YYYY-MM or YYYY-MM-DD", canonical.Quote(s))
 	}
 	return d, nil
 }

@@ -7,7 +7,7 @@
 // kept as received and never encoded again.
 //
 // What makes a leaf part of a subject's chain (envelope, signature, place,
-// revision, previous) is the same in every schema and lives here. Whether a
-// declaration says enough is package publication's: a verifier marks a record
+// revision, previous) is the same in every schema and lives here. Package publication
+// checks whether a declaration is complete: a verifier marks a record
 // that breaks such a rule, but never disagrees about the chain.
 package declaration

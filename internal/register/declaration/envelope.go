@@ -19,7 +19,8 @@ import (
 // statements, acts and evidence, so none passes for another.
 const PayloadType = "application/vnd.cityproof.statement.v1+json"
 
-// maxSignatures of one envelope: a request to join is signed by every key of a member.
+// maxSignatures bounds an envelope. It is large because every key of a member signs its
+// request to join.
 const maxSignatures = 32
 
 // KeyID names a publisher key: SHA-256 of its 32 raw bytes.
@@ -112,8 +113,8 @@ func (e *Envelope) parseSignature(d *canonical.Decoder, i int) error {
 	return nil
 }
 
-// Format writes the envelope as it goes into the log. It must hold what
-// ParseEnvelope and Sign let through; Format does not check that.
+// Format returns the envelope as it goes into the log. It does not validate: e must be an
+// envelope that ParseEnvelope or Sign could return.
 func (e *Envelope) Format() []byte {
 	b := append(make([]byte, 0, len(e.Payload)*4/3+400), `{"payload":`...)
 	b = canonical.AppendBytes(b, e.Payload)
@@ -176,17 +177,16 @@ func (e *Envelope) Verify(key func(KeyID) (ed25519.PublicKey, bool)) error {
 	return nil
 }
 
-// Sign wraps a payload and signs it with each key. Signers must be Ed25519, 1 to
-// 32 in number, no key twice.
+// Sign wraps a payload and signs it with 1 to 32 distinct Ed25519 keys.
 //
-// Each signature is verified before it is returned: one made wrong by a fault is
-// useless, and with Ed25519 gives the private key away.
+// Sign verifies each signature before returning it, because a faulty Ed25519 signature can
+// reveal the private key.
 func Sign(payloadType string, payload []byte, signers ...crypto.Signer) (*Envelope, error) {
 	return (&Envelope{PayloadType: payloadType, Payload: payload}).Countersign(signers...)
 }
 
-// Countersign returns the envelope with the signatures of more keys, as Sign makes
-// them. Whether those already there verify is not checked.
+// Countersign returns a copy of the envelope with more signatures. It does not verify the
+// existing ones.
 func (e *Envelope) Countersign(signers ...crypto.Signer) (*Envelope, error) {
 	if len(signers) == 0 || len(e.Signatures)+len(signers) > maxSignatures {
 		return nil, fmt.Errorf("signing envelope: %d keys and %d signatures, want 1 to %d", len(signers), len(e.Signatures), maxSignatures)
@@ -226,7 +226,7 @@ type Signed struct {
 	Statement *Statement
 }
 
-// PayloadTypeError says that an envelope holds something else than a statement.
+// PayloadTypeError reports an envelope that does not hold a statement.
 type PayloadTypeError struct{ PayloadType string }
 
 func (e *PayloadTypeError) Error() string {

@@ -65,8 +65,8 @@ func KindByPrefix(prefix string) (Kind, error) {
 // maxSubjectNumber follows from the nine digits of the subject pattern.
 const maxSubjectNumber = 999_999_999
 
-// Subject is a thing that a city declares, stable and never reused: a kind and a
-// number, so that no name can slip in. The zero value is no subject.
+// Subject identifies a record of a city and is never reused. It is only a kind and a
+// number, so that it can't carry a name into the log. The zero value means no subject.
 type Subject struct {
 	Kind   Kind
 	Number uint32 // 1 to 999,999,999
@@ -77,7 +77,7 @@ type Subject struct {
 func ParseSubject(s string) (Subject, error) {
 	prefix, number, ok := strings.Cut(s, "/")
 	if !ok {
-		return Subject{}, fmt.Errorf("%s is no subject: want for example dep/17", canonical.Quote(s))
+		return Subject{}, fmt.Errorf("%s is not a subject: want for example dep/17", canonical.Quote(s))
 	}
 	kind, err := KindByPrefix(prefix)
 	if err != nil {
@@ -85,7 +85,7 @@ func ParseSubject(s string) (Subject, error) {
 	}
 	n, err := strconv.ParseUint(number, 10, 32)
 	if err != nil || n == 0 || n > maxSubjectNumber || strconv.FormatUint(n, 10) != number {
-		return Subject{}, fmt.Errorf("%s is no subject: the number must be 1 to %d", canonical.Quote(s), maxSubjectNumber)
+		return Subject{}, fmt.Errorf("%s is not a subject: the number must be 1 to %d", canonical.Quote(s), maxSubjectNumber)
 	}
 	return Subject{Kind: kind, Number: uint32(n)}, nil
 }
@@ -94,5 +94,5 @@ func (s Subject) String() string {
 	return s.Kind.Prefix() + "/" + strconv.FormatUint(uint64(s.Number), 10)
 }
 
-// IsZero reports whether s is no subject.
+// IsZero reports whether s is the zero Subject.
 func (s Subject) IsZero() bool { return s == Subject{} }

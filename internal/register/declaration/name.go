@@ -15,11 +15,11 @@ func CheckMemberID(id string) error {
 	country, slug, ok := strings.Cut(id, "-")
 	if !ok || len(country) != 2 || !lower(country[0]) || !lower(country[1]) ||
 		slug == "" || len(id) > 64 || slug[0] == '-' || slug[len(slug)-1] == '-' || strings.Contains(slug, "--") {
-		return fmt.Errorf("%s is no member id: want a country and a short name, for example jp-tsukuba", canonical.Quote(id))
+		return fmt.Errorf("%s is not a member id: want a country and a short name, for example jp-tsukuba", canonical.Quote(id))
 	}
 	for i := range len(slug) {
 		if c := slug[i]; !lower(c) && (c < '0' || c > '9') && c != '-' {
-			return fmt.Errorf("%s is no member id: only a-z, 0-9 and hyphens", canonical.Quote(id))
+			return fmt.Errorf("%s is not a member id: only a-z, 0-9 and hyphens", canonical.Quote(id))
 		}
 	}
 	return nil
@@ -34,7 +34,7 @@ func lower(c byte) bool { return c >= 'a' && c <= 'z' }
 // tlog-checkpoint, "Note text".
 func CheckOrigin(origin string) error {
 	bad := func() error {
-		return fmt.Errorf("%s is no origin of a log: want a host and a path without https://, for example tsukuba.example/log",
+		return fmt.Errorf("%s is not an origin of a log: want a host and a path without https://, for example tsukuba.example/log",
 			canonical.Quote(origin))
 	}
 	if len(origin) > 255 {
@@ -55,6 +55,6 @@ func CheckOrigin(origin string) error {
 	return nil
 }
 
-// IsRegistry reports whether an origin is one of registries. No city's log has such a name: else a city could take that of a registry whose
-// root.json is still being signed.
+// IsRegistry reports whether an origin is reserved for registries. Otherwise a city could
+// take the origin of a registry whose root.json is still being signed.
 func IsRegistry(origin string) bool { return strings.HasSuffix(origin, "/registry/log") }

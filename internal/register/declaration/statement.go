@@ -32,7 +32,7 @@ const (
 	Reinstate Operation = "REINSTATE"
 )
 
-// Provenance says whose words a declaration is.
+// Provenance says who wrote a declaration's content.
 type Provenance string
 
 // The provenances. Imports are labelled everywhere; IMPORTED_BY_OTHERS never
@@ -255,7 +255,7 @@ func parseHex(v string) (h [sha256.Size]byte, err error) {
 func ParseTime(v string) (time.Time, error) {
 	t, err := time.Parse(time.RFC3339, v)
 	if err != nil || t.UTC().Format(time.RFC3339) != v || t.Year() < 1000 {
-		return time.Time{}, fmt.Errorf("%s is no time: want UTC in whole seconds, for example 2026-11-23T04:00:00Z", canonical.Quote(v))
+		return time.Time{}, fmt.Errorf("%s is not a time: want UTC in whole seconds, for example 2026-11-23T04:00:00Z", canonical.Quote(v))
 	}
 	return t.UTC(), nil
 }

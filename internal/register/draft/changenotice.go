@@ -12,21 +12,20 @@ import (
 // noticed are the kinds of record whose changes are announced.
 var noticed = []declaration.Kind{declaration.Deployment, declaration.DataUse, declaration.Assessment, declaration.Commitment}
 
-// maxChangeText is the room for the list of changes in a notice, in characters; with
-// a reason of 2,000 it stays below the 5,000 of a text.
+// maxChangeText bounds the list of changes in a notice, in characters. Together with a
+// reason of 2,000 characters it fits into a text of 5,000.
 const maxChangeText = 2800
 
-// ChangeNotice returns the notice of type CHANGE to publish in the same batch as d,
-// or nil where none is called for. d is an amendment, withdrawal or reinstatement
-// whose Body is complete; old is the body that it follows.
+// ChangeNotice returns the notice of type CHANGE to publish in the same batch as d, or nil
+// if none is needed. d is an amendment, withdrawal or reinstatement with a complete Body;
+// old is the previous body.
 //
-// O-23 asks for the notice when a change weakens a declaration. Until package rules
-// classes changes, every change of a deployment, data use, assessment or commitment
-// is announced but one of wording, and so is every withdrawal of one: a notice too
-// many costs a city nothing, one too few is an obligation missed.
+// O-23 requires a notice when a change weakens a declaration. To be safe, ChangeNotice
+// announces every withdrawal and every change, except of wording, of a deployment, data
+// use, assessment or commitment.
 //
-// The text is the reason, in each of its languages, and a list of the fields that
-// changed, old → new.
+// The notice's text is the reason, in each of its languages, and a list of the changed
+// fields: old → new.
 func ChangeNotice(d *Draft, old *declarationv1.Body) *Draft {
 	kind, _ := declaration.KindOf(old)
 	if !slices.Contains(noticed, kind) || d.Operation == declaration.Publish {

@@ -11,8 +11,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 )
 
-// fieldChange is one field that two bodies say differently; "–" is what one of them
-// does not say.
+// fieldChange is a field that differs between two bodies. An absent value is shown as "–".
 type fieldChange struct {
 	path, old, new string
 
@@ -22,11 +21,11 @@ type fieldChange struct {
 
 const unsaid = "–"
 
-// notChange are fields of Body that say nothing of the thing declared.
+// notChange lists the fields of Body that don't describe the declared thing.
 var notChange = []protoreflect.Name{"nonce", "language", "reason", "nickname", "source_id", "imported_from", "source"}
 
-// diff lists what differs but for wording: another text in the same field is no
-// change, a text that comes or goes is one.
+// diff lists the fields that differ. It ignores a reworded text, but not one that is added
+// or removed.
 func diff(old, new *declarationv1.Body) []fieldChange {
 	var out []fieldChange
 	a, b := old.ProtoReflect(), new.ProtoReflect()
@@ -75,7 +74,7 @@ func diffField(out []fieldChange, path string, fd protoreflect.FieldDescriptor, 
 	return out
 }
 
-// valueOf is a field's value; invalid where it is not said.
+// valueOf returns a field's value, or an invalid Value if the field is absent.
 func valueOf(fd protoreflect.FieldDescriptor, m protoreflect.Message) protoreflect.Value {
 	if !m.Has(fd) {
 		return protoreflect.Value{}
@@ -94,7 +93,7 @@ func said(fd protoreflect.FieldDescriptor, m protoreflect.Message) string {
 	return brief(fd, m.Get(fd))
 }
 
-// diffList pairs items that have a label in common; the others came or went.
+// diffList pairs the items that share a label. The others count as added or removed.
 func diffList(out []fieldChange, path string, fd protoreflect.FieldDescriptor, a, b protoreflect.List) []fieldChange {
 	paired := make([]bool, b.Len())
 	for i := range a.Len() {
@@ -116,8 +115,8 @@ func diffList(out []fieldChange, path string, fd protoreflect.FieldDescriptor, a
 	return out
 }
 
-// counterpart finds the item of b that is x as it is now: an equal one, else the
-// first with the same best label.
+// counterpart returns the index of the unpaired item of b that equals x, or else of the
+// first that has x's best label. It returns -1 if there is none.
 func counterpart(fd protoreflect.FieldDescriptor, x protoreflect.Value, b protoreflect.List, paired []bool) int {
 	for j := range b.Len() {
 		if !paired[j] && x.Equal(b.Get(j)) {
@@ -148,7 +147,7 @@ func itemPath(path string, fd protoreflect.FieldDescriptor, x protoreflect.Value
 	return path + "[" + shorten(label, 60) + "]"
 }
 
-// brief shows a value in few words: a message by its values.
+// brief formats a value in a few words. For a message it lists the values of its fields.
 func brief(fd protoreflect.FieldDescriptor, v protoreflect.Value) string {
 	var words []string
 	if list, ok := v.Interface().(protoreflect.List); ok {
@@ -182,7 +181,7 @@ func brief(fd protoreflect.FieldDescriptor, v protoreflect.Value) string {
 	}
 }
 
-// shorten cuts at a number of characters, and shows that it did.
+// shorten cuts s to limit characters, ending with an ellipsis.
 func shorten(s string, limit int) string {
 	r := []rune(s)
 	if len(r) <= limit {

@@ -1,19 +1,16 @@
-// Package draft is a declaration before it is signed: the record as far as it is
-// known, names instead of numbers, and where each field was written. Drafts come
-// from the officer's shorthand (package shorthand), from other registers (package
-// importer) and from the long form that this package reads and writes (FORMAT.md in
-// this folder); they become submissions once subjects are numbered, references
-// resolved and the statement signed.
+// Package draft holds declarations before they are signed: the record as far as it is
+// known, nicknames instead of numbers, and the source line of each field. Drafts come from
+// package shorthand, from package importer, and from the long form that this package reads
+// and writes (FORMAT.md). Number and Seal turn them into submissions.
 //
-// Read turns YAML and JSON into nodes of text, for this package and for shorthand:
-// the one place where a file that somebody wrote is bounded and checked for what
-// can't be seen or is said twice.
+// Read turns YAML and JSON into nodes of text, also for package shorthand. It is the one
+// place that bounds a hand-written file and checks it for invisible characters and repeated
+// keys.
 //
-// Invariants: I7, Parse(Format(x)) = x; I8, every file has a size, a count and a
-// depth bound before anything recurses over it; nothing that was written is cut,
-// rounded or read as another type without an error; Seal signs only bytes that the
-// strict parsers of package declaration read back.
+// Invariants: I7, Parse(Format(x)) = x; I8, a file's size, count and depth are bounded
+// before any recursion. No value is silently cut, rounded or converted. Seal signs only
+// bytes that package declaration parses.
 //
-// It reads no files and asks no node: the registry of numbers, randomness, time and
-// signers are arguments. Whether a record says enough is package publication's.
+// The package reads no files and calls no node: numbers, randomness, time and signers are
+// arguments. Package publication checks whether a record is complete.
 package draft

@@ -24,10 +24,9 @@ type Draft struct {
 	// Target names what an AMEND, WITHDRAW or REINSTATE is about: a subject or a
 	// nickname. Empty for PUBLISH, whose nickname is in Body.
 	Target string
-	// Set holds an amendment's changes, in the order written. The record that
-	// they apply to is fetched and verified first; Body holds only what stands
-	// beside the record (language, reason) until shorthand.Amend has applied them
-	// and emptied Set.
+	// Set holds an amendment's changes, in the order written. Body holds only language and
+	// reason until shorthand.Amend applies the changes to the verified current record and
+	// empties Set.
 	Set []Change
 
 	// Body is what will be declared. Until Number has run, references to other
@@ -37,7 +36,7 @@ type Draft struct {
 	// Files are attachments to upload before publishing.
 	Files []File
 
-	// Unknown lists what an import could not tell, in the source's words.
+	// Unknown lists the source's values that an import could not map to a field.
 	Unknown []Unknown
 
 	// Subject is set by Number.
@@ -65,14 +64,14 @@ type Change struct {
 	Line   int
 }
 
-// File is an attachment beside the file that names it.
+// File is an attachment stored next to the draft's file.
 type File struct {
 	Name   string // as written, relative to the declaring file
 	SHA256 [sha256.Size]byte
 	Size   uint32 // bytes, at most declaration.MaxAttachment
 }
 
-// Unknown is a value of a source register that no field could be made of.
+// Unknown is a value of a source register that could not be mapped to a field.
 type Unknown struct {
 	Column string // of the source
 	Value  string // as it stands there
@@ -87,8 +86,8 @@ func (d *Draft) Kind() declaration.Kind {
 	return k
 }
 
-// Nickname is the officer's name for the subject: of the body, or an amendment's
-// target where that is not a number.
+// Nickname returns the officer's name for the subject: the body's nickname, or an
+// amendment's target if that is not a number.
 func (d *Draft) Nickname() string {
 	if n := d.Body.GetNickname(); n != "" {
 		return n
@@ -99,9 +98,8 @@ func (d *Draft) Nickname() string {
 	return d.Target
 }
 
-// Line returns the line of the file where the field stands: that of the longest
-// known beginning of the path, so that a rule about "data_use.legal_basis[0].citation"
-// points at the line that wrote the legal basis. It is 0 when nothing is known.
+// Line returns the source line of a field, or 0 if it is unknown. It uses the longest known
+// prefix of path, so "data_use.legal_basis[0].citation" gives the line of the legal basis.
 func Line(d *Draft, fieldPath string) int {
 	for path := fieldPath; ; {
 		if line, ok := d.Lines[path]; ok {

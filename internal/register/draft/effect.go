@@ -11,7 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// Effect is what a change does to what a city has said.
+// Effect says whether a change weakens or strengthens a declaration.
 type Effect string
 
 // The effects.
@@ -21,7 +21,8 @@ const (
 	Neutral     Effect = "NEUTRAL"
 )
 
-// Difference is one field that a later revision says differently; Old or New is "–" where it is not said.
+// Difference is a field that differs between two revisions. Old or New is "–" if the field
+// is absent.
 type Difference struct {
 	Path   string `json:"field"`
 	Old    string `json:"old"`
@@ -29,9 +30,9 @@ type Difference struct {
 	Effect Effect `json:"effect"`
 }
 
-// Compare holds two revisions of a record against each other and classes what changed, by the table of declarations.md, section 3, as far as
-// two bodies alone can tell: not across the records that a deployment is linked with. Another wording is no change. old and
-// new are of one kind.
+// Compare lists the differences between two revisions of a record and classifies them by
+// the table in declarations.md, section 3. It ignores rewording and linked records. old and
+// new must be of the same kind.
 func Compare(op declaration.Operation, old, new *declarationv1.Body) []Difference {
 	var out []Difference
 	for _, c := range diff(old, new) {
@@ -47,7 +48,7 @@ func Compare(op declaration.Operation, old, new *declarationv1.Body) []Differenc
 	return out
 }
 
-// measure is how a field's values compare: which of two says less for people.
+// measure says which change of a field weakens people's protection.
 type measure int
 
 const (
@@ -59,7 +60,7 @@ const (
 	fewer                        // a value or an item that goes weakens
 )
 
-// measures is the table, by message and field.
+// measures gives the measure of each field, by message and field name.
 var measures = map[string]measure{
 	"DataUse.identifiability":         rises,
 	"DataUse.automated_decision":      rises,
@@ -99,7 +100,7 @@ var measures = map[string]measure{
 	"Consequence.citation":            fewer,
 }
 
-// effect classes a change.
+// effect classifies a change.
 func (c fieldChange) effect() Effect {
 	m := measures[string(c.fd.ContainingMessage().Name())+"."+string(c.fd.Name())]
 	was, become := c.was.IsValid(), c.become.IsValid()
@@ -132,7 +133,7 @@ func (c fieldChange) effect() Effect {
 	return Neutral
 }
 
-// rise compares two values of an enum; those that have no place in its order are equal to all.
+// rise compares two values of an enum. It returns 0 if they have no order.
 func (c fieldChange) rise() int {
 	was, become := c.was.Enum(), c.become.Enum()
 	switch c.fd.Enum().Name() {
@@ -149,7 +150,7 @@ func (c fieldChange) rise() int {
 	return cmp.Compare(become, was)
 }
 
-// minutes is about how long an ISO 8601 duration is, as publication's rules accept it; -1 for what is none.
+// minutes returns the approximate length of an ISO 8601 duration, or -1 if s is not one.
 func minutes(s string) int {
 	day, clock, _ := strings.Cut(strings.TrimPrefix(s, "P"), "T")
 	units := map[byte]int{'Y': 365 * 1440, 'M': 30 * 1440, 'W': 7 * 1440, 'D': 1440}

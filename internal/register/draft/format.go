@@ -15,9 +15,9 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// Format writes drafts in the long form, as YAML that Parse reads back to the same
-// drafts (but for File and Lines): every field under its own name, in the protos'
-// order, nothing implied. Bodies must hold what a canonical body may.
+// Format writes drafts as YAML in the long form: every field under its own name, in proto
+// order. Parse reads back the same drafts, except for File and Lines. Each body must have a
+// canonical encoding.
 func Format(drafts []*Draft) []byte {
 	w := &writer{}
 	for i, d := range drafts {
@@ -81,8 +81,8 @@ func (w *writer) changes(changes []Change) {
 	}
 }
 
-// node writes a value as it was read; every scalar in quotes, since nobody decided
-// its type yet.
+// node writes a value as it was read. It quotes every scalar, because the type is not known
+// yet.
 func (w *writer) node(indent int, n *Node) {
 	pad := strings.Repeat("  ", indent)
 	switch {
@@ -113,8 +113,8 @@ func (w *writer) line(key, value string) {
 	w.WriteString(key + ": " + value + "\n")
 }
 
-// message writes the fields of m, each on lines of its own, after "key:", or after
-// "-" with the first field on the same line.
+// message writes the fields of m on separate lines. In a list, the first field shares the
+// line of the "-".
 func (w *writer) message(indent int, m protoreflect.Message, item bool) {
 	fields := m.Descriptor().Fields()
 	written := 0
@@ -180,8 +180,8 @@ func scalar(fd protoreflect.FieldDescriptor, v protoreflect.Value) string {
 	}
 }
 
-// plainText is what every YAML reader takes for the same text without quotes,
-// apart from the words below.
+// plainText matches text that needs no quotes in any YAML reader, except for the words
+// below.
 var plainText = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9_./-]*$`)
 
 var yamlWords = map[string]bool{"true": true, "false": true, "yes": true, "no": true, "on": true, "off": true,
@@ -194,8 +194,8 @@ func quote(s string) string {
 	return alwaysQuote(s)
 }
 
-// alwaysQuote writes s in double quotes with escapes that YAML and JSON share;
-// what Read refuses to see is escaped.
+// alwaysQuote quotes s with the escapes that YAML and JSON share. It escapes the characters
+// that Read refuses.
 func alwaysQuote(s string) string {
 	b := make([]byte, 0, len(s)+2)
 	b = append(b, '"')

@@ -36,7 +36,7 @@ func readJSON(file string, data []byte) ([]*Node, error) {
 		}
 	}
 	if len(docs) == 0 {
-		return nil, Problems{{File: file, Problem: "the file holds nothing"}}
+		return nil, Problems{{File: file, Problem: "the file has no records"}}
 	}
 	return docs, nil
 }
@@ -45,12 +45,12 @@ type jsonReader struct {
 	file string
 	data []byte
 	dec  *json.Decoder
-	// line of the byte at offset, counted as reading goes on.
+	// line is the line of the byte at offset. Both advance during reading.
 	line, offset int
 	values       int
 }
 
-// here is the line of what was read last.
+// here returns the line of the last token read.
 func (r *jsonReader) here() int {
 	end := int(r.dec.InputOffset())
 	r.line += bytes.Count(r.data[r.offset:end], []byte("\n"))
@@ -111,7 +111,7 @@ func (r *jsonReader) object(n *Node, depth int) *SourceError {
 			return p
 		}
 		if seen[key] {
-			return r.fail(key, "the key stands twice", "join the two")
+			return r.fail(key, "the key is repeated", "join the two")
 		}
 		seen[key] = true
 		line := r.here()
@@ -149,8 +149,8 @@ func (r *jsonReader) end() *SourceError {
 	return nil
 }
 
-// checkString refuses a lone surrogate in the string that was read last: the
-// decoder puts U+FFFD in its place without a word (T-01).
+// checkString refuses a lone surrogate in the last string read. The decoder would silently
+// replace it with U+FFFD (T-01).
 func (r *jsonReader) checkString() *SourceError {
 	end := int(r.dec.InputOffset())
 	start := end - 2 // inside the closing quote
@@ -168,10 +168,10 @@ func (r *jsonReader) checkString() *SourceError {
 		}
 		switch hi := hex4(raw[i+2:]); {
 		case hi >= 0xdc00 && hi <= 0xdfff:
-			return r.fail(string(raw[i:i+6]), "half a character stands alone", "")
+			return r.fail(string(raw[i:i+6]), "the text has an unpaired surrogate", "")
 		case hi >= 0xd800 && hi <= 0xdbff:
 			if i+12 > len(raw) || raw[i+6] != '\\' || raw[i+7] != 'u' || hex4(raw[i+8:]) < 0xdc00 || hex4(raw[i+8:]) > 0xdfff {
-				return r.fail(string(raw[i:i+6]), "half a character stands alone", "")
+				return r.fail(string(raw[i:i+6]), "the text has an unpaired surrogate", "")
 			}
 			i += 11
 		default:

@@ -12,9 +12,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// FormatLines writes drafts in the long form as JSON Lines, one draft a line, which
-// Parse reads back to the same drafts as from Format. It refuses amendments whose
-// changes have not been applied: those are for people, in YAML.
+// FormatLines is Format for JSON Lines, one draft per line. It refuses amendments with
+// unapplied changes, which only YAML supports.
 func FormatLines(drafts []*Draft) ([]byte, error) {
 	var b []byte
 	for i, d := range drafts {
@@ -55,7 +54,7 @@ func FormatLines(drafts []*Draft) ([]byte, error) {
 	return escapeHidden(b), nil
 }
 
-// escapeHidden escapes in JSON what Read refuses to see. All of it can only stand in
+// escapeHidden escapes the characters that Read refuses. In JSON they occur only inside
 // strings.
 func escapeHidden(b []byte) []byte {
 	refused := func(r rune) bool {

@@ -108,7 +108,7 @@ func TestParseRefuses(t *testing.T) {
 		"unknown top key":          {"operation:", "operatoin:", 2, "did you mean operation?"},
 		"unknown field":            {"rule_id:", "rule_idd:", 7, "did you mean rule_id?"},
 		"camelCase (T-02)":         {"rule_id:", "ruleId:", 7, "unknown key"},
-		"repeated key (T-01)":      {"    tree_size: 12", "    tree_size: 12\n    tree_size: 12", 10, "stands twice, first on line 9"},
+		"repeated key (T-01)":      {"    tree_size: 12", "    tree_size: 12\n    tree_size: 12", 10, "is repeated, first on line 9"},
 		"enum as number (T-02)":    {"FINDING_TYPE_OBLIGATION", "1", 6, "unknown value"},
 		"enum unspecified":         {"FINDING_TYPE_OBLIGATION", "FINDING_TYPE_UNSPECIFIED", 6, "unknown value"},
 		"enum in short":            {"FINDING_TYPE_OBLIGATION", "obligation", 6, "write the full name"},
@@ -143,8 +143,8 @@ func TestParseRefuses(t *testing.T) {
 		"target of PUBLISH":        {"operation: PUBLISH", "operation: PUBLISH\ntarget: fin/1", 3, "has no target"},
 		"AMEND without target":     {"PUBLISH", "AMEND", 2, "target is missing"},
 		"subject of another kind":  {"operation:", "subject: dep/1\noperation:", 2, "the body holds a finding"},
-		"subject with zero":        {"operation:", "subject: fin/01\noperation:", 2, "no subject"},
-		"date that does not exist": {"operation:", "effective_on: 2026-02-30\noperation:", 2, "no date"},
+		"subject with zero":        {"operation:", "subject: fin/01\noperation:", 2, "not a subject"},
+		"date that does not exist": {"operation:", "effective_on: 2026-02-30\noperation:", 2, "not a date"},
 		"empty list":               {"  language: en", "  language: en\n  replaces: []", 5, "at least one item"},
 	} {
 		refuse(t, name, replace(t, c.old, c.new), c.line, c.want)
@@ -174,8 +174,8 @@ func TestReadRefuses(t *testing.T) {
 		line int
 		want string
 	}{
-		"nothing":                        {"", 0, "holds nothing"},
-		"only comments":                  {"# a\n---\n# b\n", 0, "holds nothing"},
+		"nothing":                        {"", 0, "has no records"},
+		"only comments":                  {"# a\n---\n# b\n", 0, "has no records"},
 		"bad UTF-8 (T-01)":               {small + "# \xff\n", 10, "not valid UTF-8"},
 		"bidi override":                  {small + "# \u202e\n", 10, "direction control U+202E"},
 		"escape (T-43)":                  {"a: \x1b[2J\n", 1, "U+001B"},
@@ -188,10 +188,10 @@ func TestReadRefuses(t *testing.T) {
 		"deep dashes":                    {strings.Repeat("- ", 100) + "x\n", 1, "nested too deeply"},
 		"over 1 MiB":                     {"a: " + strings.Repeat("x", 1<<20) + "\n", 1, "more than 1048576"},
 		"JSON null (T-02)":               {"{\"record\":\n null}", 2, "null says nothing"},
-		"JSON repeated key":              {"{\"record\":\"a\",\n\"record\":\"b\"}", 2, "stands twice"},
-		"JSON lone surrogate":            {`{"record":"\ud800"}`, 1, "half a character"},
-		"JSON low surrogate":             {`{"record":"\udc00"}`, 1, "half a character"},
-		"JSON surrogate in key":          {`{"\ud83d":1}`, 1, "half a character"},
+		"JSON repeated key":              {"{\"record\":\"a\",\n\"record\":\"b\"}", 2, "is repeated"},
+		"JSON lone surrogate":            {`{"record":"\ud800"}`, 1, "unpaired surrogate"},
+		"JSON low surrogate":             {`{"record":"\udc00"}`, 1, "unpaired surrogate"},
+		"JSON surrogate in key":          {`{"\ud83d":1}`, 1, "unpaired surrogate"},
 		"JSON tail":                      {`{"record":"a"} x`, 1, "not JSON"},
 		"JSON unclosed":                  {`{"record":"a"`, 1, "ends too early"},
 		"JSON deep":                      {strings.Repeat(`[`, 100) + strings.Repeat(`]`, 100), 1, "nested too deeply"},

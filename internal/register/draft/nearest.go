@@ -6,12 +6,11 @@ import (
 	"strings"
 )
 
-// maxSuggestions of one error.
+// maxSuggestions bounds the suggestions of one error.
 const maxSuggestions = 3
 
-// Nearest returns up to 3 of the candidates that somebody who wrote word may have
-// meant, likeliest first, by how few letters have to change; case and punctuation
-// don't count.
+// Nearest returns up to 3 candidates that are close to word by edit distance, closest
+// first. It ignores case and punctuation.
 func Nearest(word string, candidates []string) []string {
 	w := foldWord(word)
 	if w == "" || len(w) > maxShown {
@@ -28,7 +27,7 @@ func Nearest(word string, candidates []string) []string {
 			continue
 		}
 		d := distance(w, f)
-		// A long name that merely begins or goes on differently is still near.
+		// A prefix of four or more letters counts as close.
 		if len(w) >= 4 && (strings.HasPrefix(f, w) || strings.HasPrefix(w, f) && len(f) >= 4) {
 			d = min(d, 1)
 		}

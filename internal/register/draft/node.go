@@ -1,6 +1,6 @@
 package draft
 
-// Shape is what a node of a file is.
+// Shape is the type of a node: scalar, map or list.
 type Shape uint8
 
 // The shapes.
@@ -10,8 +10,8 @@ const (
 	List
 )
 
-// Node is a value of a YAML or JSON file, before anybody decided what it means:
-// scalars are text, whatever YAML would make of "no", "1e3" or "~".
+// Node is an uninterpreted value of a YAML or JSON file. All scalars are text, including
+// "no", "1e3" and "~".
 type Node struct {
 	Shape Shape
 	Line  int // of its first character, from 1

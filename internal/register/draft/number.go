@@ -17,31 +17,28 @@ type Registry interface {
 	Lookup(kind declaration.Kind, nickname string) (declaration.Subject, bool, error)
 }
 
-// NicknameLister is what a Registry may also be, for better suggestions.
+// NicknameLister is an optional interface of a Registry. It improves suggestions.
 type NicknameLister interface {
 	// Nicknames lists the nicknames of the kind's subjects.
 	Nicknames(kind declaration.Kind) ([]string, error)
 }
 
-// Assumer is what a Registry may also be where the city's subjects can't be looked
-// up: it stands a subject of one of the kinds in for each nickname that is
-// referred to and not given in the batch.
+// Assumer is an optional interface of a Registry that can't look up the city's subjects.
+// Assume returns a placeholder of one of the kinds for a nickname that the batch does not
+// define.
 type Assumer interface {
 	Assume(kinds []declaration.Kind, nickname string) declaration.Subject
 }
 
-// naming is a reference that Number resolved: what was written, and what it put
-// there.
+// naming records that Number replaced a nickname with a subject.
 type naming struct{ nickname, subject string }
 
-// Number gives each new draft the next number of its kind, finds the subject of
-// each amendment, withdrawal and reinstatement, and puts subjects in place of the
-// nicknames in every reference, to drafts of the batch (earlier or later) or to
-// what the registry knows.
+// Number gives each new draft the next number of its kind, and finds the subject of each
+// amendment, withdrawal and reinstatement. It replaces the nicknames in references with
+// subjects from anywhere in the batch or from the registry.
 //
-// It may be called again after a lost race: it starts from the nicknames again.
-// Problems with what was written are returned as Problems, all at once; an error
-// of the registry is returned as it is.
+// Number may be called again after a lost race: it starts over from the nicknames. It
+// returns all mistakes in the drafts at once as Problems, or else the registry's error.
 func Number(drafts []*Draft, reg Registry) error {
 	n := &numbering{reg: reg, drafts: drafts, next: map[declaration.Kind]uint32{}}
 	for _, d := range drafts {
@@ -60,7 +57,7 @@ func Number(drafts []*Draft, reg Registry) error {
 	return nil
 }
 
-// forget undoes an earlier Number, where nobody has written over it since.
+// forget undoes an earlier Number, except in fields that have changed since.
 func (d *Draft) forget() {
 	for _, ref := range references(d.Body) {
 		if was, ok := d.named[ref.path]; ok && was.subject == ref.value {
@@ -197,8 +194,7 @@ func (n *numbering) checkKind(d *Draft, ref reference) {
 	}
 }
 
-// inBatch finds the nickname among the drafts: those to publish by their own name,
-// the others by what they amend.
+// inBatch looks the nickname up among the new drafts and the targets of the other drafts.
 func (n *numbering) inBatch(kinds []declaration.Kind, nickname string) []declaration.Subject {
 	var found []declaration.Subject
 	for _, d := range n.drafts {

@@ -15,10 +15,9 @@ import (
 // applies to has not been fetched.
 const Unresolved = "unresolved"
 
-// Parse reads drafts in the long form, which FORMAT.md describes: YAML documents,
-// JSON, or JSON Lines. It refuses unknown and repeated keys and values of another
-// type; what the values mean is package publication's to check. Errors are
-// Problems: everything that is wrong, with lines.
+// Parse reads drafts in the long form (FORMAT.md) from YAML, JSON or JSON Lines. It refuses
+// unknown keys, repeated keys and values of the wrong type; package publication checks
+// their meaning. It returns all mistakes at once as Problems.
 func Parse(file string, data []byte) ([]*Draft, error) {
 	docs, err := Read(file, data)
 	if err != nil {
@@ -77,7 +76,7 @@ func ParseNode(file string, doc *Node) (*Draft, Problems) {
 	return r.d, nil
 }
 
-// whole checks what several keys say together.
+// whole checks the constraints between keys.
 func (r *longReader) whole(doc *Node, record string) {
 	d := r.d
 	at := func(key string) *Node {
@@ -141,7 +140,7 @@ func (r *longReader) fields(n *Node, path string, known map[string]func(*Node, s
 }
 
 func (r *longReader) unknownKey(e Entry, path string, known []string) {
-	do := "the long form knows here: " + strings.Join(known, ", ")
+	do := "the keys here are: " + strings.Join(known, ", ")
 	if len(known) > 12 {
 		do = "FORMAT.md of the long form lists the fields"
 	}
@@ -159,7 +158,7 @@ func (r *longReader) list(n *Node, path string, item func(*Node, string)) {
 	}
 }
 
-// text reads a scalar as text; it reports and returns "" what is none.
+// text reads a scalar as text. For any other node it reports a problem and returns "".
 func (r *longReader) text(n *Node, path string) string {
 	switch {
 	case n.Absent:
@@ -263,7 +262,7 @@ func (r *longReader) attachedFile(n *Node, path string) {
 
 func (r *longReader) unknown(n *Node, path string) {
 	var u Unknown
-	// An import's blank is a fact: the value may be empty.
+	// The value may be empty: the source's cell was blank.
 	text := func(to *string) func(*Node, string) {
 		return func(n *Node, p string) { *to = r.text(n, p) }
 	}

@@ -73,8 +73,8 @@ func (r *longReader) field(n *Node, path string, m protoreflect.Message, fd prot
 	}
 }
 
-// value reads one scalar by the field's type; YAML's own idea of types is never
-// asked, and no other spelling of a value passes (T-02).
+// value reads a scalar by the field's type, not by YAML's rules. Each value has only one
+// accepted spelling (T-02).
 func (r *longReader) value(n *Node, path string, fd protoreflect.FieldDescriptor) (protoreflect.Value, bool) {
 	shown := join("body", path)
 	none := protoreflect.Value{}

@@ -9,9 +9,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
-// Preview is the record that a numbered draft will be, as the publication rules
-// look at it before anything is signed: by city, declared at now, with a nonce in
-// the form that Seal will add.
+// Preview returns the record that Seal would make of a numbered draft for city at now, with
+// a placeholder nonce. It lets the publication rules run before signing.
 func Preview(d *Draft, city string, now time.Time) publication.Record {
 	body := proto.CloneOf(d.Body)
 	body.Nonce = make([]byte, 16)

@@ -5,16 +5,14 @@ import (
 	"strings"
 )
 
-// SourceError is one thing that is wrong with what somebody wrote: where, what,
-// and what to do about it.
+// SourceError describes a mistake in a source file: its place, the problem, and the remedy.
 type SourceError struct {
 	File string
 	Line int // from 1; 0 when it is about the whole file
 	// Path names the field as it was written ("data[0].keeps[1]") or, in the long
 	// form, as the model has it ("body.data_use.retention[1].mode").
 	Path string
-	// Value is the offending text, cut to a readable length; empty where the
-	// problem is not a value's.
+	// Value is the offending text, if any. Error cuts it to a readable length.
 	Value   string
 	Problem string // what is wrong, without a full stop
 	Do      string // what to do; may be empty
@@ -65,8 +63,8 @@ func (p Problems) Error() string {
 	return strings.Join(lines, "\n")
 }
 
-// Limited returns the first MaxProblems, and one more that says how many are left
-// out: nobody reads a million lines, and a hostile file must not make them.
+// Limited returns the first MaxProblems, followed by one that counts the rest. This bounds
+// the output for a hostile file.
 func (p Problems) Limited() Problems {
 	if len(p) <= MaxProblems {
 		return p
@@ -84,7 +82,7 @@ func (p Problems) Unwrap() []error {
 	return out
 }
 
-// maxShown is how many bytes of somebody's text a message repeats.
+// maxShown is how many bytes of input a message repeats.
 const maxShown = 120
 
 func clip(s string) string {
@@ -94,11 +92,11 @@ func clip(s string) string {
 	return strings.ToValidUTF8(s[:maxShown], "") + "…"
 }
 
-// printable is visible, cut to a readable length.
+// printable clips s and escapes its hidden characters.
 func printable(s string) string { return visible(clip(s)) }
 
-// visible returns s with escapes in place of what a terminal would act on or nobody
-// would see: names and other programs' messages come from files, too.
+// visible escapes control and invisible characters. Names and other programs' messages can
+// contain them too.
 func visible(s string) string {
 	if !strings.ContainsFunc(s, hidden) {
 		return s

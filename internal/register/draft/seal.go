@@ -22,8 +22,8 @@ type Place struct {
 	Previous proof.Hash // leaf hash of revision − 1; zero at revision 1
 }
 
-// Submission is what is sent to a node, byte for byte, also again after a lost
-// answer: a second Seal would be another statement.
+// Submission is the exact bytes sent to a node. After a lost answer, send the same bytes
+// again: a second Seal makes a different statement.
 type Submission struct {
 	Envelope, Body []byte
 }
@@ -48,7 +48,7 @@ func Seal(d *Draft, place Place, nonce [16]byte, now time.Time, signers ...crypt
 	if err != nil {
 		return fail(err)
 	}
-	// What the door would refuse must not be signed: a signature can't be unsaid.
+	// Check before signing: a signature can't be taken back.
 	if _, err := declaration.ParseBody(raw); err != nil {
 		return fail(err)
 	}

@@ -123,8 +123,8 @@ func TestSealRefuses(t *testing.T) {
 		"no key":           {func(*draft.Draft) {}, first, []crypto.Signer{}, "no key to sign with"},
 		"another kind key": {func(*draft.Draft) {}, first, []crypto.Signer{other}, "not Ed25519"},
 		"the same key":     {func(*draft.Draft) {}, first, []crypto.Signer{key(1), key(1)}, "distinct"},
-		"bad origin":       {func(*draft.Draft) {}, draft.Place{Log: "https://x", City: first.City, Revision: 1}, nil, "no origin"},
-		"bad city":         {func(*draft.Draft) {}, draft.Place{Log: first.Log, City: "Kanaalstad", Revision: 1}, nil, "no member id"},
+		"bad origin":       {func(*draft.Draft) {}, draft.Place{Log: "https://x", City: first.City, Revision: 1}, nil, "not an origin"},
+		"bad city":         {func(*draft.Draft) {}, draft.Place{Log: first.Log, City: "Kanaalstad", Revision: 1}, nil, "not a member id"},
 		"unspecified enum": {func(d *draft.Draft) {
 			d.Body.GetDeployment().Status = declarationv1.Status_STATUS_UNSPECIFIED.Enum()
 		}, first, nil, "enum value 0"},

@@ -14,13 +14,13 @@ import (
 	"github.com/goccy/go-yaml/token"
 )
 
-// Limits of what is read. A city's whole catalogue fits; a bomb doesn't.
+// Limits of the input. They leave room for a city's whole catalogue.
 const (
 	// MaxDocument is the size in bytes of one document of a file.
 	MaxDocument = 1 << 20
 	// MaxSource is the size in bytes of one file of many documents.
 	MaxSource = 64 << 20
-	// MaxDocuments of one file.
+	// MaxDocuments is the most documents in one file.
 	MaxDocuments = 10_000
 
 	// MaxProblems is how many problems of one file are reported.
@@ -31,11 +31,10 @@ const (
 	maxKeys   = 1_000   // of one map; the largest has 34
 )
 
-// Read splits a YAML or JSON file into its documents: YAML separated by "---",
-// JSON as one object, a list of objects, or one object a line (JSON Lines). JSON is
-// what begins with "{" or "[". Nothing is interpreted: no type is guessed, and
-// anchors, aliases, tags, merge keys, repeated keys and everything else by which
-// YAML says a thing twice or otherwise than it looks are Problems.
+// Read splits a YAML or JSON file into documents. YAML documents are separated by "---". A
+// file that begins with "{" or "[" is JSON: one object, a list of objects, or JSON Lines.
+// Read guesses no types. It reports anchors, aliases, tags, merge keys, repeated keys and
+// similar YAML features as Problems.
 func Read(file string, data []byte) ([]*Node, error) {
 	if len(data) > MaxSource {
 		return nil, Problems{{File: file, Problem: fmt.Sprintf("the file has %d bytes, more than %d", len(data), MaxSource),
@@ -52,7 +51,7 @@ func Read(file string, data []byte) ([]*Node, error) {
 	return readYAML(file, bytes.ReplaceAll(data, []byte("\r\n"), []byte("\n")))
 }
 
-// checkText refuses what no text file of ours holds: a reader must see what the
+// checkText refuses invalid UTF-8 and hidden characters, so that a person sees what the
 // program sees (T-01, T-43).
 func checkText(file string, data []byte) *SourceError {
 	line := 1
@@ -65,11 +64,11 @@ func checkText(file string, data []byte) *SourceError {
 		case r == '\n':
 			line++
 		case r == '\r' && (i+1 == len(data) || data[i+1] != '\n'):
-			problem = "a carriage return stands alone"
+			problem = "a carriage return is not followed by a line feed"
 		case r < 0x20 && r != '\t' && r != '\r', r >= 0x7f && r <= 0x9f, r == '\u2028', r == '\u2029', r == '\ufeff':
-			problem = fmt.Sprintf("the control character U+%04X stands here", r)
+			problem = fmt.Sprintf("the control character U+%04X is not allowed", r)
 		case IsBidiControl(r):
-			problem = fmt.Sprintf("the invisible direction control U+%04X stands here: what is read is not what is written", r)
+			problem = fmt.Sprintf("the invisible direction control U+%04X is not allowed: it changes how the text is displayed", r)
 		}
 		if problem != "" {
 			return &SourceError{File: file, Line: line, Problem: problem, Do: "remove it, or save the file as UTF-8 text"}
@@ -79,8 +78,8 @@ func checkText(file string, data []byte) *SourceError {
 	return nil
 }
 
-// IsBidiControl reports whether r overrides, embeds or isolates text direction
-// (V-06); the marks that Arabic, Persian and Hebrew need are not meant.
+// IsBidiControl reports whether r overrides, embeds or isolates text direction (V-06). It
+// is false for the marks that Arabic, Persian and Hebrew need.
 func IsBidiControl(r rune) bool {
 	return r >= '\u202a' && r <= '\u202e' || r >= '\u2066' && r <= '\u2069'
 }
@@ -102,7 +101,7 @@ func readYAML(file string, data []byte) ([]*Node, error) {
 		return nil, problems.Limited()
 	}
 	if len(docs) == 0 {
-		return nil, Problems{{File: file, Problem: "the file holds nothing"}}
+		return nil, Problems{{File: file, Problem: "the file has no records"}}
 	}
 	return docs, nil
 }
@@ -173,8 +172,7 @@ func (y *yamlReader) document(text []byte) (root *Node) {
 	return root
 }
 
-// checkTokens refuses what can't be read safely or plainly, before anything
-// recurses over it.
+// checkTokens refuses unsafe and ambiguous YAML before the recursive parser runs.
 func (y *yamlReader) checkTokens(tokens token.Tokens) bool {
 	if bad := tokens.InvalidToken(); bad != nil {
 		y.fail(bad.Position.Line, bad.Value, bad.Error, quoteAdvice)
@@ -221,8 +219,8 @@ func (y *yamlReader) checkTokens(tokens token.Tokens) bool {
 	return len(y.problems) == 0
 }
 
-// keyCounter counts the keys of each block map that is open: the parser's time grows
-// with the square of them.
+// keyCounter counts the keys of each open block map. The parser's time is quadratic in
+// their number.
 type keyCounter []struct{ column, keys int }
 
 // count returns how many keys the map at the token's column has so far.
@@ -281,7 +279,7 @@ func (y *yamlReader) node(n ast.Node, depth int) *Node {
 	case *ast.StringNode, *ast.IntegerNode, *ast.FloatNode, *ast.BoolNode, *ast.NullNode, *ast.InfinityNode, *ast.NanNode:
 		y.scalar(out, tk)
 	default:
-		y.fail(tk.Position.Line, tk.Value, "this is not read here", "write plain keys, lists and values")
+		y.fail(tk.Position.Line, tk.Value, "this YAML feature is not supported", "write plain keys, lists and values")
 	}
 	if out.Shape != Scalar && len(out.Entries) > 0 {
 		out.Line = out.Entries[0].Line
@@ -301,9 +299,9 @@ func (y *yamlReader) scalar(out *Node, tk *token.Token) {
 	}
 }
 
-// hashFollows reports whether a "#" stands so close behind a plain scalar that it
-// may have been meant as text: YAML would drop the rest of the line without a word.
-// A comment that is surely one has two spaces before it and one after its "#".
+// hashFollows reports whether a "#" after a plain scalar may be meant as text, which YAML
+// would silently drop. An unambiguous comment has two spaces before the "#" and one after
+// it.
 func hashFollows(tk *token.Token) bool {
 	next := tk.Next
 	if next == nil || next.Type != token.CommentType || next.Position.Line != tk.Position.Line {
@@ -319,10 +317,10 @@ func (y *yamlReader) entries(m *Node, values []*ast.MappingValueNode, depth int)
 		tk, ok := plainKey(e)
 		switch first, twice := lines[tk.Value]; {
 		case !ok:
-			y.fail(tk.Position.Line, tk.Value, "this is no plain key", "write a word and a colon")
+			y.fail(tk.Position.Line, tk.Value, "this is not a plain key", "write a word and a colon")
 			continue
 		case twice:
-			y.fail(tk.Position.Line, tk.Value, fmt.Sprintf("the key stands twice, first on line %d", first), "join the two")
+			y.fail(tk.Position.Line, tk.Value, fmt.Sprintf("the key is repeated, first on line %d", first), "join the two")
 			continue
 		}
 		line := tk.Position.Line + y.offset

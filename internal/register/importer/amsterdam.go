@@ -4,9 +4,9 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 )
 
-// sensor imports a record of Amsterdam's sensor register: one deployment, because
-// each record has a goal, an owner and an end of its own. The record stands in
-// feature.properties.originalData, and again, reshaped for a map, around it.
+// sensor imports a record of Amsterdam's sensor register as one deployment, because each
+// record has its own goal, owner and end. The original is in
+// feature.properties.originalData; the outer object repeats it for a map.
 func (im *importer) sensor(rec *record) error {
 	r, ok := im.begin(rec)
 	if !ok {
@@ -111,7 +111,7 @@ func (r *row) sensorPlace() {
 	}
 }
 
-// child is object for a record that may be nil.
+// child is like object, but the receiver may be nil.
 func (r *record) child(column string) *record {
 	if r == nil {
 		return nil
@@ -119,7 +119,7 @@ func (r *record) child(column string) *record {
 	return r.object(column)
 }
 
-// merge lays the inner record under the outer one: what both have, the outer says.
+// merge combines two records. Where both have a column, the outer one wins.
 func merge(outer, inner *record) *record {
 	m := &record{num: outer.num, line: outer.line, vals: map[string]any{}}
 	for _, r := range []*record{outer, inner} {

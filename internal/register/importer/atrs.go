@@ -66,7 +66,7 @@ func (im *importer) atrs(rec *record) {
 	if r.summary("description", text) {
 		text = ""
 	}
-	// A description that fits is a summary and no more: what the tool is for is not said.
+	// A short description becomes only the summary: it does not state the tool's purpose.
 	r.dep.PurposeText = r.longText("description", "deployment.purpose_text", paragraphs(whole, text))
 	org := "publishing_body"
 	if !rec.has(org) {
@@ -74,7 +74,7 @@ func (im *importer) atrs(rec *record) {
 	}
 	r.accountable(org, "GB")
 	r.mapped("phase", "deployment.status", func(s string) bool {
-		status, ok := atrsPhase[fold(s)]
+		status, ok := atrsPhase[enumKey(s)]
 		if ok {
 			r.dep.Status = &status
 		}

@@ -11,12 +11,12 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// maxSites of a deployment; more go into an attachment.
+// maxSites bounds the sites of a deployment. Longer lists go into an attachment.
 const maxSites = 2000
 
-// cameraColumns are the names under which lists give a camera's place, id and so
-// on, in the order in which they are asked. A list with two latitudes or longitudes
-// is refused: which is meant would be a guess.
+// cameraColumns lists the accepted column names for a camera's place, id and so on, in
+// order of preference. A list with two latitude or longitude columns is ambiguous and is
+// refused.
 var cameraColumns = struct{ latitude, longitude, label, id, owner, network, purpose []string }{
 	latitude:  []string{"latitude", "lat"},
 	longitude: []string{"longitude", "lng", "lon", "long"},
@@ -34,7 +34,7 @@ func cameraKnown() []string {
 	for _, names := range [][]string{c.latitude, c.longitude, c.label, c.id, c.owner, c.network, c.purpose} {
 		all = append(all, names...)
 	}
-	// Said of every camera alike, or of the collector's work: left out.
+	// Ignored: these are the same for every camera, or describe the collector's work.
 	return append(all, "random_id", "data_source", "last_updated", "type", "coverage", "direction", "suburb", "detection_types", "geometry", "properties")
 }
 
@@ -101,7 +101,7 @@ func (r *record) first(columns []string) (column, text string) {
 	return columns[0], ""
 }
 
-// cameraGroup is what becomes one deployment: an owner's network.
+// cameraGroup is one owner's network. It becomes one deployment.
 type cameraGroup struct {
 	owner, network string
 	rows           int
@@ -158,7 +158,7 @@ func (l *cameraList) add(rec *record) error {
 	return nil
 }
 
-// optional is a cleaned value whose absence is not worth a note.
+// optional returns a cleaned value, and makes no note if it is absent.
 func (r *row) optional(columns []string) string {
 	column, s := r.rec.first(columns)
 	if s == "" {
@@ -167,8 +167,8 @@ func (r *row) optional(columns []string) string {
 	return r.value(column, "")
 }
 
-// site makes the camera's site. A place that can't be is reported, and the site
-// keeps its label alone; without a label there is nothing to say.
+// site makes the camera's site. If the coordinates are invalid, it reports them and keeps
+// only the label. Without a label there is no site then.
 func (r *row) site(id string) *declarationv1.Site {
 	const field = "deployment.sites"
 	label := cmp.Or(r.optional(cameraColumns.label), id)
@@ -190,10 +190,9 @@ func (r *row) site(id string) *declarationv1.Site {
 	return site
 }
 
-// finish makes the drafts. Cameras of an owner other than the city become a
-// deployment of their own with provenance IMPORTED_BY_OTHERS: what another body
-// runs is not the city's to state, and such lists are often put together by third
-// parties; in a score they would count for or against a city that has no say.
+// finish makes the drafts. Cameras of another owner become a separate deployment with
+// provenance IMPORTED_BY_OTHERS. The city does not control them and third parties often
+// compile such lists, so they must not count in the city's score.
 func (l *cameraList) finish() error {
 	if l.im.groups != nil {
 		return nil
@@ -225,7 +224,7 @@ func (l *cameraList) draft(g *cameraGroup, nickname string) error {
 	r := &row{im: l.im, lang: l.im.lang, rec: &record{vals: map[string]any{"owner": g.owner, "network": g.network, "purpose": purpose}}}
 	r.deployment(declarationv1.DeploymentType_DEPLOYMENT_TYPE_CAMERA_SYSTEM)
 	r.d.Body.Nickname = ptr(l.im.nickname(nickname))
-	// A list has no id of its own: the nickname is what a later import goes by.
+	// A list has no id, so later imports identify it by its nickname.
 	r.d.Body.SourceId = ptr(l.im.format.Name + ":" + r.d.Body.GetNickname())
 	r.dep.Units = ptr(uint32(g.rows)) //nolint:gosec // at most MaxRows
 	if g.network != "" {

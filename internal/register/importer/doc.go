@@ -18,7 +18,7 @@
 //   - A field is filled only with what the row, the register as a whole, or the
 //     workspace says. No personal address gets into a body.
 //
-// It does not fetch, write files, number, sign or publish, and does not judge
-// whether a draft says enough: that is package publication's, and an import may
+// It does not fetch, write files, number, sign or publish, and leaves the check for
+// completeness to package publication. An import may
 // be published incomplete, labelled as one (declarations.md 2.11).
 package importer

@@ -130,9 +130,8 @@ func (r *row) flockData(agency string) error {
 	return nil
 }
 
-// splitNames splits a list of names at its commas, but not inside parentheses:
-// "A (closed, see B), C" is two. What is not said twice can't be told from a name
-// with a comma; FORMAT.md says so.
+// splitNames splits a list at the commas outside parentheses: "A (closed, see B), C" has
+// two names. It also splits a name that contains a comma; see FORMAT.md.
 func splitNames(s string) []string {
 	balanced := strings.Count(s, "(") == strings.Count(s, ")")
 	depth := 0

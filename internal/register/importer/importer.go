@@ -22,15 +22,14 @@ const (
 // words that a person should look at before they are published.
 const Confirm = "confirm: "
 
-// Options say what the file itself does not. The zero value imports a register
-// whose rows name their organisation.
+// Options supply the facts that the file lacks. The zero value imports a register whose
+// rows name their organisation.
 type Options struct {
 	City     string // member id of the city, for the parties that are the city itself; may be empty
 	Language string // BCP 47, for camera lists, which don't say in which language they are
 	Country  string // ISO 3166-1 alpha-2, for formats that belong to no country
-	// Accountable is the workspace's accountable body. Camera lists without an
-	// owner column need it; rows that name their organisation don't use it but to
-	// tell which are the city's own.
+	// Accountable is the workspace's accountable body. Camera lists without an owner column
+	// need it. Other formats use it only to recognise the city's own rows.
 	Accountable string
 	Contact     string // mailbox of the accountable body; goes only to rows that are the city's own
 	// As is the nickname of what a camera list becomes: one deployment with many
@@ -39,8 +38,8 @@ type Options struct {
 	Only string // exact name of an organisation: rows of others are left out
 	// Provenance of the drafts; IMPORTED_BY_CITY when empty.
 	Provenance declaration.Provenance
-	// Retrieved is the day on which the register said so: the drafts' EffectiveOn.
-	// Zero: the day that the file gives, else the day of signing.
+	// Retrieved is the day on which the register was read, and becomes the drafts'
+	// EffectiveOn. The default is the file's own date, or else the day of signing.
 	Retrieved declaration.Date
 }
 
@@ -146,7 +145,7 @@ func (o *Options) check(f Format) error {
 	case f.asked == asRequired && o.As == "":
 		return errors.New("a camera list becomes one deployment: give it a nickname (--as)")
 	case o.As != "" && !isNickname(o.As):
-		return fmt.Errorf("%q is no nickname: want lower-case letters, digits and hyphens, at most %d", clip(o.As), maxNickname)
+		return fmt.Errorf("%q is not a nickname: want lower-case letters, digits and hyphens, at most %d", clip(o.As), maxNickname)
 	case f.lang == "" && o.Language == "" && f.asked == asRequired:
 		return errors.New("the file doesn't say its language: set it in the workspace")
 	case o.Only != "" && len(f.orgs) == 0:
@@ -251,9 +250,8 @@ func (im *importer) own(org string) bool {
 	return org != "" && (org == im.opt.Accountable || org == im.opt.Only)
 }
 
-// nickname makes a nickname that no other draft of the file has. Where it must
-// count up it goes on from the last number: a file of a hundred thousand rows
-// without names would else take for ever.
+// nickname returns a nickname that is unique in the file. It remembers the last suffix of
+// each name, so that many nameless rows don't take quadratic time.
 func (im *importer) nickname(words ...string) string {
 	base := slug(strings.Join(words, " "))
 	name := base

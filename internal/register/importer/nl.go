@@ -99,7 +99,7 @@ func (im *importer) nlExtract(rec *record) {
 
 func (r *row) nlStatus() {
 	r.mapped("status", "deployment.status", func(s string) bool {
-		status, ok := nlStatus[fold(s)]
+		status, ok := nlStatus[enumKey(s)]
 		if ok {
 			r.dep.Status = &status
 		}
@@ -107,11 +107,11 @@ func (r *row) nlStatus() {
 	})
 }
 
-// nlAssessed notes what the extract says of impact assessments. "Ja" doesn't name
-// the kind: a text about a DPIA, an IAMA or a scan all give it.
+// nlAssessed notes the extract's answer on impact assessments. "Ja" may mean a DPIA, an
+// IAMA or a scan.
 func (r *row) nlAssessed() {
 	const column, field = "impactassessment", "deployment.assessments"
-	switch v := r.value(column, field); fold(v) {
+	switch v := r.value(column, field); enumKey(v) {
 	case "":
 	case "ja":
 		r.unknown(column, field, "the register says that one was made, not of which kind: add the assessment")
@@ -165,7 +165,7 @@ func (im *importer) nlStandard(rec *record) {
 	im.add(r.d)
 }
 
-// nlLanguage is the language of the record; the register's, if it names none.
+// nlLanguage returns the record's language, or by default the register's.
 func (r *row) nlLanguage() string {
 	for _, column := range []string{"lang", "language"} {
 		if lang, ok := nlLanguages[strings.ToLower(r.rec.text(column))]; ok {
@@ -180,7 +180,7 @@ func (r *row) nlLanguage() string {
 
 func (r *row) nlImpact() {
 	r.mapped("publication_category", "deployment.impact_class", func(s string) bool {
-		class, ok := nlImpact[fold(s)]
+		class, ok := nlImpact[enumKey(s)]
 		if ok {
 			r.dep.ImpactClass = &class
 		}
@@ -200,8 +200,7 @@ func (r *row) nlParties() {
 	}
 }
 
-// nlNoField notes the columns that describe the algorithm where our record
-// describes data or an assessment.
+// nlNoField notes the columns whose content belongs in a data use or an assessment.
 func (r *row) nlNoField() {
 	for _, c := range []struct{ column, field string }{
 		{"category", "deployment.sectors"},

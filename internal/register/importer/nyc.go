@@ -28,7 +28,7 @@ func nycFormat() Format {
 	}
 }
 
-// nycTool is what the report knows a tool by.
+// nycTool identifies a tool in the report.
 type nycTool struct{ agency, name string }
 
 // nycYear is one year's report of a tool.
@@ -133,7 +133,7 @@ func (r *row) nycAnalysis() {
 	}
 	words := strings.Split(s, ";")
 	if len(words) > maxAnalyses {
-		r.unknown(column, field, "a list too long to be one of kinds of analysis")
+		r.unknown(column, field, "too many kinds of analysis")
 		return
 	}
 	for _, word := range words {
@@ -150,9 +150,9 @@ func (r *row) nycAnalysis() {
 	}
 }
 
-// continueYears makes each year's record of a tool replace the one before, so that
-// history and diff go through them. Agency and name are all that the report knows
-// a tool by, so the officer is asked to confirm.
+// continueYears makes each year's record of a tool replace the previous year's, which links
+// their histories. Tools match only by agency and name, so the officer must confirm the
+// link.
 func (im *importer) continueYears(years []nycYear) {
 	slices.SortStableFunc(years, func(a, b nycYear) int { return strings.Compare(a.year, b.year) })
 	for i := 1; i < len(years); i++ {

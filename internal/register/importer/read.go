@@ -35,9 +35,8 @@ func (e *RowError) Error() string {
 
 func (e *RowError) Unwrap() error { return e.Err }
 
-// readAll reads a file of at most MaxInput bytes of UTF-8, without a byte order
-// mark. Other encodings are refused: read as UTF-8 they would put wrong letters
-// into words that nobody can take back.
+// readAll reads at most MaxInput bytes of UTF-8 and drops a byte order mark. It refuses
+// other encodings, which would put wrong letters into permanent records.
 func readAll(r io.Reader) ([]byte, error) {
 	data, err := io.ReadAll(io.LimitReader(r, MaxInput+1))
 	if err != nil {
@@ -182,9 +181,9 @@ func checkHeader(cells, required []string) ([]string, error) {
 	return header, nil
 }
 
-// eachJSON calls fn with each row of a JSON file: of the list at the top, of the
-// list under one of the keys of the object at the top, or else that object as the
-// only row. It returns what else stands in the object at the top.
+// eachJSON calls fn with each row of a JSON file. The rows are the top-level list, or the
+// list under one of the given keys, or else the top-level object itself. It returns the
+// other members of the top-level object.
 func (im *importer) eachJSON(data []byte, lists []string, fn func(*record) error) (*record, error) {
 	if im.parsed != nil {
 		return &record{}, im.eachParsed(fn)
@@ -296,8 +295,7 @@ func (p *jsonParser) rows() error {
 	return nil
 }
 
-// key reads an object's next key. One that stands there already is refused: of two
-// values nobody can tell which is meant.
+// key reads an object's next key. It refuses a repeated key.
 func (p *jsonParser) key(r *record) (string, error) {
 	tok, err := p.dec.Token()
 	if err != nil {
@@ -308,7 +306,7 @@ func (p *jsonParser) key(r *record) (string, error) {
 		return "", errors.New("want a key")
 	}
 	if r.has(key) {
-		return "", fmt.Errorf("the key %q stands twice", clip(key))
+		return "", fmt.Errorf("the key %q is repeated", clip(key))
 	}
 	return key, nil
 }

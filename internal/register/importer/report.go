@@ -24,8 +24,8 @@ type Report struct {
 	Drafts  int // drafts made: a row may give several, or many rows one
 	Skipped int // rows that gave none: of other organisations, repeats, unusable
 
-	// Unknown sums what the drafts' Unknown say, by column, field and reason, and
-	// what is noted of single cameras of a list.
+	// Unknown counts the drafts' Unknown values and the notes on single cameras, by column,
+	// field and reason.
 	Unknown []UnknownCount
 	// Unread are columns that the format doesn't know, with the rows that filled them.
 	Unread []ValueCount
@@ -67,8 +67,8 @@ type File struct {
 	Content []byte
 }
 
-// UnknownRows is in how many rows the column had exactly this value (as it stands
-// in the file, up to 64 characters) and it could not become a field.
+// UnknownRows counts the rows in which the column had exactly this value (of up to 64
+// characters) and it was not mapped to a field.
 func (r *Report) UnknownRows(column, value string) int {
 	n := 0
 	for _, u := range r.Unknown {
@@ -81,7 +81,7 @@ func (r *Report) UnknownRows(column, value string) int {
 	return n
 }
 
-// tally is a report while it is made.
+// tally accumulates a Report.
 type tally struct {
 	rows, skipped int
 	unknown       map[[3]string]*unknownTally
@@ -153,8 +153,7 @@ func clip(s string) string {
 	return strings.ToValidUTF8(s[:most], "") + "…"
 }
 
-// Reasons is how many rows noted the column's value against the field, for a
-// reason other than that it was blank.
+// Reasons counts the rows whose column was not blank and has a note about the field.
 func (r *Report) Reasons(column, field string) int {
 	n := 0
 	for _, u := range r.Unknown {

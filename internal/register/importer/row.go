@@ -12,8 +12,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
-// Limits of the fields that imports fill, in characters; the protos' own rules,
-// which a test compares.
+// Limits of the fields that imports fill, in characters. A test compares them with the
+// protos.
 const (
 	maxName    = 100
 	maxSummary = 400
@@ -56,13 +56,13 @@ func (r *row) skip(column, value, why string) {
 	r.problem(column, value, why)
 }
 
-// unknown notes that the column's value became no field.
+// unknown notes that the column's value was not mapped to a field.
 func (r *row) unknown(column, field, why string) {
 	r.unknownValue(column, r.rec.text(column), field, why)
 }
 
-// unknownValue is unknown for a value that is only part of a column. A person's
-// address is left out even here: drafts are passed around.
+// unknownValue is like unknown, for part of a column. It masks personal e-mail addresses,
+// because drafts get passed around.
 func (r *row) unknownValue(column, value, field, why string) {
 	u := draft.Unknown{Column: column, Value: maskMail(value), Field: field, Why: why}
 	if r.d == nil { // a camera: one row of a deployment
@@ -77,17 +77,16 @@ func (r *row) confirm(column, field, why string) { r.unknown(column, field, Conf
 
 const (
 	whyBlank    = "blank in the source"
-	whyNothing  = "the source says that it doesn't say"
-	whyUnlisted = "this word is not one that the format is known to use"
+	whyNothing  = "the source marks it as unknown"
+	whyUnlisted = "unknown value for this format"
 	whyNoField  = "no field of the draft takes this text: add it where it belongs"
 )
 
-// value returns what the column says, cleaned, on one line. A blank, and a word
-// that says nothing, are noted against the field and give "". A column that the
-// file doesn't have is not noted.
+// value returns the column's cleaned text on one line. For a blank or a placeholder such as
+// "NA" it makes a note and returns "". It makes no note if the file lacks the column.
 func (r *row) value(column, field string) string { return r.said(column, field, false) }
 
-// words is value for a text of several lines.
+// words is like value, but keeps line breaks.
 func (r *row) words(column, field string) string { return r.said(column, field, true) }
 
 func (r *row) said(column, field string, lines bool) string {
@@ -130,8 +129,8 @@ func (r *row) longText(column, field, s string) *declarationv1.LocalizedText {
 	return r.local(short)
 }
 
-// name fills the deployment's name. One that is too long is cut at a space and
-// returned whole, to be put before the purpose: nothing gets lost.
+// name sets the deployment's name. It shortens a long name at a space and returns the full
+// one, which the caller puts before the purpose.
 func (r *row) name(column, s string) (whole string) {
 	if s == "" {
 		return ""
@@ -230,7 +229,7 @@ func (r *row) importedFrom() string {
 	return u
 }
 
-// date returns the column's date as text, or notes why it is none.
+// date returns the column's date as text, or notes that it is invalid.
 func (r *row) date(column, field string) *string {
 	s := r.value(column, field)
 	if s == "" {
@@ -244,10 +243,8 @@ func (r *row) date(column, field string) *string {
 	return ptr(d.String())
 }
 
-// claim gives the row its source id and nickname, and reports whether the row may
-// go on. The second row with an id gives no draft: the id is the key of
-// re-imports, so two records with one could never be told apart, and an id of our
-// own making would not be found again.
+// claim sets the row's source id and nickname. It returns false if an earlier row has the
+// same id: re-imports find records by id, so ids must be unique and can't be invented.
 func (r *row) claim(id string, nickname ...string) bool {
 	r.id = id
 	if utf8.RuneCountInString(id) > maxSourceID-len(r.im.format.source)-1 {
@@ -265,7 +262,7 @@ func (r *row) claim(id string, nickname ...string) bool {
 		r.im.ids[id] = r.rec.num
 		r.sourceID(id)
 	case len(r.d.Body.GetImportedFrom()) == 0:
-		// An import has to say where it is from, and this is all there is.
+		// An import must name its source, and the row has only its nickname.
 		r.sourceID(name)
 		r.unknownValue("", name, "source_id", Confirm+"the row has no id of its own: the nickname stands for it")
 	}
@@ -274,8 +271,8 @@ func (r *row) claim(id string, nickname ...string) bool {
 
 func (r *row) sourceID(id string) { r.d.Body.SourceId = ptr(r.im.format.source + ":" + id) }
 
-// fold makes enum words of registers comparable: "In gebruik" and "in_gebruik".
-func fold(s string) string {
+// enumKey makes enum words of registers comparable: "In gebruik" and "in_gebruik".
+func enumKey(s string) string {
 	return strings.NewReplacer("_", " ", "-", " ").Replace(strings.ToLower(s))
 }
 
@@ -290,7 +287,7 @@ func paragraphs(texts ...string) string {
 	return strings.Join(out, "\n\n")
 }
 
-// mailbox is what the door takes as one.
+// mailbox matches the addresses that the publication rules accept.
 var mailbox = regexp.MustCompile(`^[A-Za-z0-9](?:[A-Za-z0-9._%+-]{0,62}[A-Za-z0-9])?@[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?(?:\.[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?)+$`)
 
 // contact fills a party's contact with the column's mailbox, if it is an office's.

@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 )
 
-// change is one kind of thing that clean did to a text.
+// change is a kind of edit that clean makes.
 type change string
 
 const (
@@ -44,7 +44,7 @@ var mail = regexp.MustCompile(`[\p{L}\p{N}._%+'-]{1,64}@(?:[\p{L}\p{N}-]{1,63}\.
 //     one-line field every break becomes a space.
 //
 // Only 1, 2, removals of 3, and 4 are worth a report; the words stay as they are.
-// That text like "=cmd()" is a formula to a spreadsheet is for whoever writes one.
+// That text like "=cmd()" is a formula in a spreadsheet must be handled on export.
 func clean(s string, lines bool) (string, []change) {
 	var changes []change
 	note := func(c change, was, is string) string {
@@ -135,9 +135,8 @@ var roles = func() map[string]bool {
 	return m
 }()
 
-// roleMailbox reports whether an address is plainly an office's. Anything else is
-// treated as a person's: an address dropped by mistake is easily added, one
-// published by mistake never leaves the log.
+// roleMailbox reports whether an address clearly belongs to an office. All others count as
+// personal: a dropped address is easy to add, but a published one stays in the log.
 func roleMailbox(address string) bool {
 	local, _, _ := strings.Cut(strings.ToLower(address), "@")
 	first := strings.FieldsFunc(local, func(r rune) bool { return strings.ContainsRune("._-+", r) })
@@ -160,15 +159,15 @@ func shorten(s string, limit int) (string, bool) {
 	return strings.TrimRightFunc(string(cut), func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(",;:", r) }) + "…", true
 }
 
-// abbreviations end with a point that ends no sentence.
+// abbreviations end with a full stop that does not end a sentence.
 var abbreviations = map[string]bool{
 	"art": true, "artt": true, "nr": true, "nrs": true, "no": true, "dr": true, "mr": true, "mrs": true, "ms": true, "prof": true,
 	"bijv": true, "bv": true, "jo": true, "incl": true, "excl": true, "evt": true, "ca": true, "resp": true,
 	"vs": true, "etc": true, "inc": true, "ltd": true, "st": true, "approx": true, "fig": true, "max": true, "min": true,
 }
 
-// firstSentence returns the text up to the end of its first sentence or line.
-// Abbreviations may fool it; who calls it asks a person to look.
+// firstSentence returns the text up to the end of its first sentence or line. Abbreviations
+// can mislead it, so callers ask for confirmation.
 func firstSentence(s string) string {
 	runes := []rune(s)
 	for i, r := range runes {

@@ -19,14 +19,14 @@ const (
 	maxAttachment = declaration.MaxAttachment
 )
 
-// unsaidWords are what registers write into a cell that says nothing.
+// unsaidWords are the placeholders that registers write into empty cells.
 var unsaidWords = map[string]bool{
 	"": true, "na": true, "n/a": true, "n.a.": true, "nan": true, "null": true, "nvt": true, "n.v.t.": true, "n.v.t": true,
 	"-": true, "--": true, "?": true, "unknown": true, "onbekend": true, "inconnu": true, "inconnue": true, "tbd": true,
 	"data unavailable": true, "not available": true, "not disclosable": true,
 }
 
-// said reports whether a cell says anything.
+// said reports whether a cell holds more than a placeholder.
 func said(s string) bool { return !unsaidWords[strings.ToLower(s)] }
 
 // What the door takes as a URL (V-06) after "https://": a host of letters, digits,
@@ -49,14 +49,13 @@ func checkURL(s string) error {
 	case !ok:
 		return errors.New("it does not begin with https://")
 	case len(host) > 253 || !urlHost.MatchString(host) || !urlRest.MatchString(rest[len(host):]):
-		return errors.New("it holds something that an address can't have")
+		return errors.New("it contains characters that are not allowed in a URL")
 	}
 	return nil
 }
 
-// date reads a date as registers write it: YYYY-MM-DD, YYYY-MM, YYYY, the same
-// with slashes, or the day of an RFC 3339 time. Orders that can be mistaken
-// (01-02-2026) are no date here.
+// date reads YYYY-MM-DD, YYYY-MM, YYYY, the same with slashes, or the day of an RFC 3339
+// time. It refuses ambiguous orders such as 01-02-2026.
 func date(s string) (declaration.Date, error) {
 	if len(s) > 11 && s[10] == 'T' && strings.HasSuffix(s, "Z") {
 		s = s[:10]
@@ -72,17 +71,17 @@ func date(s string) (declaration.Date, error) {
 func count(s string) (uint32, error) {
 	n, err := strconv.ParseUint(s, 10, 31)
 	if err != nil || strconv.FormatUint(n, 10) != s {
-		return 0, errors.New("it is no whole number")
+		return 0, errors.New("it is not a whole number")
 	}
 	return uint32(n), nil
 }
 
-// days reads "30 days", "1 day" or "30" as days, more than none.
+// days reads a positive number of days: "30 days", "1 day" or "30".
 func days(s string) (int, error) {
 	digits, unit, _ := strings.Cut(s, " ")
 	n, err := strconv.Atoi(digits)
 	if err != nil || n <= 0 || n > 100_000 || strconv.Itoa(n) != digits || (unit != "" && unit != "day" && unit != "days") {
-		return 0, errors.New("it is no number of days")
+		return 0, errors.New("it is not a number of days")
 	}
 	return n, nil
 }
@@ -93,7 +92,7 @@ func days(s string) (int, error) {
 func degrees(s string, most int64) (int32, error) {
 	rest, negative := strings.CutPrefix(s, "-")
 	whole, fraction, point := strings.Cut(rest, ".")
-	bad := errors.New("it is no decimal number of degrees")
+	bad := errors.New("it is not a decimal number of degrees")
 	if whole == "" || len(whole) > 3 || (point && fraction == "") || len(fraction) > 40 || !allDigits(whole) || !allDigits(fraction) {
 		return 0, bad
 	}
@@ -134,7 +133,7 @@ func point(latitude, longitude string) (*declarationv1.Point, error) {
 		return nil, fmt.Errorf("longitude: %w", err)
 	}
 	if lat == 0 && lon == 0 {
-		return nil, errors.New("(0,0) is no place of a city")
+		return nil, errors.New("(0,0) is not in any city")
 	}
 	return &declarationv1.Point{LatitudeE7: &lat, LongitudeE7: &lon}, nil
 }

@@ -6,7 +6,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 )
 
-// highResidual is the residual risk from which no harm can't be claimed (V-33).
+// highResidual is the lowest residual risk that contradicts a claim of no harm (V-33).
 const highResidual = 4
 
 func (c *checker) checkAssessment(a *declarationv1.Assessment) {
@@ -25,11 +25,11 @@ func (c *checker) checkAssessment(a *declarationv1.Assessment) {
 	until, ok2 := date(a.GetValidUntil())
 	if ok1 && ok2 && until.Last().After(done.First().AddDate(maxValidYears, 0, 0)) {
 		c.wrong("V-01", "assessment.valid_until", a.GetValidUntil(), fmt.Sprintf("This is more than %d years after it was completed.", maxValidYears),
-			"Name an earlier day: what is assessed changes, and so do people's minds.")
+			"Name an earlier day: an assessment must be renewed.")
 	}
 }
 
-// checkCompleted is V-30.
+// checkCompleted checks V-30.
 func (c *checker) checkCompleted(a *declarationv1.Assessment) {
 	ask := func(missing bool, field, message, hint string) {
 		if missing {
@@ -44,7 +44,7 @@ func (c *checker) checkCompleted(a *declarationv1.Assessment) {
 		"for example:  public_summary: Faces are blurred inside the camera. The remaining risk is small.")
 }
 
-// checkCriteria is V-32.
+// checkCriteria checks V-32.
 func (c *checker) checkCriteria(a *declarationv1.Assessment) {
 	for i, x := range a.GetCriteria() {
 		if x.Result == nil {
@@ -67,7 +67,7 @@ func (c *checker) checkCriteria(a *declarationv1.Assessment) {
 	}
 }
 
-// checkNoHarm is V-33.
+// checkNoHarm checks V-33.
 func (c *checker) checkNoHarm(a *declarationv1.Assessment) {
 	if !a.GetNoHarm().GetClaimed() {
 		return

@@ -14,18 +14,17 @@ const (
 	firstYear = 1900
 	// clockSkew is how far the city's clock may be from the door's (V-07).
 	clockSkew = 5 * time.Minute
-	// maxReview is how far away a deployment's next review may be.
+	// maxReviewMonths is how far away a deployment's next review may be.
 	maxReviewMonths = 36
 	// maxValidYears is how long an assessment may claim to hold.
 	maxValidYears = 3
-	// farEndYears is when an end is so far away that it is none (V-15).
+	// farEndYears is how far away an end date may be without a warning (V-15).
 	farEndYears = 10
 )
 
-// CheckRecord runs the rules that need only the record. now is the door's clock
-// for V-07; the zero time leaves V-07's clock part out: an auditor years later
-// can't ask it. The results stand in the order of the fields; nil means that every
-// such rule is kept. Both parts of rec must be there.
+// CheckRecord runs the rules that need only the record, and returns the failures in field
+// order. now is the node's clock for V-07; auditors pass the zero time to skip that check.
+// rec must have a statement and a body.
 func CheckRecord(rec Record, now time.Time) []Result {
 	c := &checker{report: newReport(rec.Statement), statement: rec.Statement, body: rec.Body}
 	if kind, ok := declaration.KindOf(rec.Body); !ok || kind != rec.Statement.Subject.Kind {
@@ -65,7 +64,7 @@ func CheckRecord(rec Record, now time.Time) []Result {
 	return c.results
 }
 
-// checkStatement checks what the statement says beside the record.
+// checkStatement checks the statement's own fields.
 func (c *checker) checkStatement(now time.Time) {
 	s := c.statement
 	if s.Operation != declaration.Publish && !hasText(c.body.GetReason()) {
@@ -91,7 +90,7 @@ func (c *checker) checkStatement(now time.Time) {
 	}
 }
 
-// AttachmentAt is an attachment and where it stands.
+// AttachmentAt is an attachment with its field path.
 type AttachmentAt struct {
 	Field      string // path, for example "attachments[0]"
 	Attachment *declarationv1.Attachment
@@ -119,7 +118,8 @@ func (c *checker) checkAttachments() {
 	}
 }
 
-// date reads a date that the walk has checked; ok is false for none.
+// date parses a date. ok is false if it is absent or invalid; the walk reports invalid
+// dates.
 func date(s string) (d declaration.Date, ok bool) {
 	if s == "" {
 		return d, false
@@ -128,8 +128,8 @@ func date(s string) (d declaration.Date, ok bool) {
 	return d, err == nil
 }
 
-// inOrder reports under V-15 a later date that is before the earlier one under
-// every reading: a coarse date is refused only where it can't be true.
+// inOrder reports V-15 if later is before earlier. A month or a year fails only if every
+// day that it may mean does.
 func (c *checker) inOrder(earlier, later, laterField, what string) {
 	first, ok1 := date(earlier)
 	last, ok2 := date(later)
@@ -138,8 +138,7 @@ func (c *checker) inOrder(earlier, later, laterField, what string) {
 	}
 }
 
-// presence reports a part of a record that must stand exactly with one kind of it
-// (V-01).
+// presence checks that a field is present exactly if the record's kind needs it (V-01).
 func (c *checker) presence(has, wanted bool, field, kind, example string) {
 	switch {
 	case wanted && !has:
@@ -151,7 +150,7 @@ func (c *checker) presence(has, wanted bool, field, kind, example string) {
 
 func lastPart(field string) string { return field[strings.LastIndexByte(field, '.')+1:] }
 
-// personal is what "personal" means in every rule.
+// personal reports whether data count as personal. All rules use this definition.
 func personal(i declarationv1.Identifiability) bool {
 	return i >= declarationv1.Identifiability_IDENTIFIABILITY_PSEUDONYMOUS
 }

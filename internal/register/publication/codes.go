@@ -1,8 +1,8 @@
 package publication
 
-// The lists below are frozen with the schema, so that two builds judge a record
-// alike (I9). A library's list moves with its releases, and the one at hand still
-// takes SU and YU for countries and lacks the currencies of the last decade.
+// The lists below are frozen with the schema, so that all builds give the same results
+// (I9). A library's lists change with its releases, and golang.org/x/text still accepts SU
+// and YU and lacks recent currencies.
 
 // countries are the codes of ISO 3166-1 alpha-2 as of 2026, and XK, by which
 // Kosovo goes until it has one; each is followed by a space.

@@ -33,7 +33,7 @@ func (c *checker) checkCommitment(m *declarationv1.Commitment) {
 	c.inOrder(m.GetNegative().GetSince(), m.GetNegative().GetUntil(), "commitment.negative.until", "This is before it begins")
 }
 
-// checkPledge is V-41.
+// checkPledge checks V-41.
 func (c *checker) checkPledge(m *declarationv1.Commitment) {
 	done := m.GetState() == declarationv1.CommitmentState_COMMITMENT_STATE_DONE
 	switch {
@@ -52,7 +52,7 @@ func (c *checker) checkPledge(m *declarationv1.Commitment) {
 	}
 }
 
-// checkCertificate is V-42.
+// checkCertificate checks V-42.
 func (c *checker) checkCertificate(k *declarationv1.Conformity) {
 	if k.GetKind() != declarationv1.ConformityKind_CONFORMITY_KIND_CERTIFIED {
 		return

@@ -28,8 +28,8 @@ func looksLikePerson(contact string) bool {
 	return len(parts[len(parts)-1]) > 1
 }
 
-// roleWord reports whether a word is one of an office, in the languages of cities
-// that publish registers today.
+// roleWord reports whether a word names an office, in the languages of cities that publish
+// registers.
 func roleWord(w string) bool {
 	_, found := slices.BinarySearch(roleWords, w)
 	return found

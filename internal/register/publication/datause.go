@@ -20,8 +20,8 @@ func (c *checker) checkDataUse(u *declarationv1.DataUse) {
 	c.checkOperators(u)
 }
 
-// checkIdentifiability holds the stated identifiability to the highest of what is
-// kept (V-01), so that blurring can't hide raw video.
+// checkIdentifiability requires the stated identifiability to be at least that of every
+// retention entry (V-01), so that blurring can't hide raw video.
 func (c *checker) checkIdentifiability(u *declarationv1.DataUse) {
 	stated := u.GetIdentifiability()
 	if stated == 0 {
@@ -30,16 +30,16 @@ func (c *checker) checkIdentifiability(u *declarationv1.DataUse) {
 	for i, r := range u.GetRetention() {
 		if r.GetIdentifiability() > stated {
 			c.wrong("V-01", "data_use.identifiability", words(stated.String(), "Identifiability"),
-				fmt.Sprintf("Retention entry %d (%s) is %s, which is more.", i+1, quoted(firstText(r.GetWhat())),
+				fmt.Sprintf("Retention entry %d (%s) is %s, which is a higher level.", i+1, quoted(firstText(r.GetWhat())),
 					words(r.GetIdentifiability().String(), "Identifiability")),
-				"State the highest of all that is collected or kept, also for a moment.")
+				"State the highest identifiability of any data that you collect or keep, even briefly.")
 			return
 		}
 	}
 }
 
-// checkSpecial warns under V-14, whose data use has to be of a special category,
-// of kinds of data that are one while the data use says otherwise.
+// checkSpecial warns (V-14) if a data use lists a special category of data but says that it
+// has none.
 func (c *checker) checkSpecial(u *declarationv1.DataUse) {
 	if u.SpecialCategory == nil || u.GetSpecialCategory() {
 		return
@@ -53,7 +53,7 @@ func (c *checker) checkSpecial(u *declarationv1.DataUse) {
 	}
 }
 
-// checkRetention is V-23: each mode says what it needs and no other's.
+// checkRetention checks V-23: an entry has the field of its mode, and none of another mode.
 func (c *checker) checkRetention(u *declarationv1.DataUse) {
 	for i, r := range u.GetRetention() {
 		field := item("data_use.retention", i)
@@ -87,7 +87,7 @@ func (c *checker) retentionPart(mode, of declarationv1.RetentionMode, has bool, 
 	}
 }
 
-// checkBases is V-20's legal basis, V-21 and V-29.
+// checkBases checks V-20's legal basis, V-21 and V-29.
 func (c *checker) checkBases(u *declarationv1.DataUse) {
 	if personal(u.GetIdentifiability()) && len(u.GetLegalBasis()) == 0 {
 		c.absent("V-20", "data_use.legal_basis", "", "These are personal data, so say by what right they are used.",
@@ -106,7 +106,7 @@ func (c *checker) checkBases(u *declarationv1.DataUse) {
 			c.checkBasis(r.GetLegalBasis(), item("data_use.recipients", i)+".legal_basis")
 		}
 	}
-	// Of government_access V-26 asks for the citation whatever the basis is.
+	// For government_access, V-26 requires a citation with every basis.
 }
 
 func (c *checker) checkBasis(b *declarationv1.LegalBasis, field string) {
@@ -121,7 +121,7 @@ func (c *checker) checkBasis(b *declarationv1.LegalBasis, field string) {
 	}
 }
 
-// checkRights is V-20's right with a contact.
+// checkRights checks V-20's right with a contact.
 func (c *checker) checkRights(u *declarationv1.DataUse) {
 	if !personal(u.GetIdentifiability()) {
 		return
@@ -135,7 +135,7 @@ func (c *checker) checkRights(u *declarationv1.DataUse) {
 		"for example:  rights: [access, correction, object]        contact: privacy@kanaalstad.example")
 }
 
-// checkRefusal is V-22.
+// checkRefusal checks V-22.
 func (c *checker) checkRefusal(u *declarationv1.DataUse) {
 	fromPeople := u.GetSource() == declarationv1.DataSource_DATA_SOURCE_DATA_SUBJECT || u.GetSource() == declarationv1.DataSource_DATA_SOURCE_SENSOR
 	r := u.GetRefusal()
@@ -150,12 +150,12 @@ func (c *checker) checkRefusal(u *declarationv1.DataUse) {
 	case declarationv1.RefusalConsequence_REFUSAL_CONSEQUENCE_PENALTY, declarationv1.RefusalConsequence_REFUSAL_CONSEQUENCE_SERVICE_DENIED:
 		if !said(r.GetCitation()) {
 			c.absent("V-22", "data_use.refusal.citation", words(r.GetConsequence().String(), "RefusalConsequence"),
-				"Who refuses is punished or gets no service, so say by which law.", "Give the article, for example  refusal: service_denied, Participatiewet art. 17")
+				"People who refuse are punished or get no service, so say by which law.", "Give the article, for example  refusal: service_denied, Participatiewet art. 17")
 		}
 	}
 }
 
-// checkAccess is V-24 for data that a company collects, V-25, V-26 and V-28.
+// checkAccess checks V-24 for data that a company collects, V-25, V-26 and V-28.
 func (c *checker) checkAccess(u *declarationv1.DataUse) {
 	a := u.GetGovernmentAccess()
 	if a == nil {
@@ -178,13 +178,13 @@ func (c *checker) checkAccess(u *declarationv1.DataUse) {
 
 const accessExample = "for example:  police: none        or:  police: conditional, normal_times, statutory_request, legal_obligation, Wetboek van Strafvordering art. 126nda"
 
-// companyCollects reports whether a private body has a hand in collecting.
+// companyCollects reports whether a company collects the data, alone or jointly.
 func companyCollects(u *declarationv1.DataUse) bool {
 	return u.GetCollectedBy() == declarationv1.CollectedBy_COLLECTED_BY_COMPANY || u.GetCollectedBy() == declarationv1.CollectedBy_COLLECTED_BY_JOINT
 }
 
-// checkNoAccess: with levels, the city says it of those alone ("police: none");
-// without, of every public body.
+// checkNoAccess checks V-25. Mode NONE applies to the listed levels ("police: none"), or to
+// every public body if none is listed.
 func (c *checker) checkNoAccess(u *declarationv1.DataUse, a *declarationv1.GovernmentAccess) {
 	for i, r := range u.GetRecipients() {
 		if r.GetLevel() != 0 && (len(a.GetLevels()) == 0 || slices.Contains(a.GetLevels(), r.GetLevel())) {
@@ -212,7 +212,7 @@ func (c *checker) checkSomeAccess(a *declarationv1.GovernmentAccess) {
 	}
 }
 
-// checkOperators is V-27. Operators are told apart by their names, case and spaces
+// checkOperators checks V-27. Operators are told apart by their names, case and spaces
 // aside. Withheld storage is unknown, not missing.
 func (c *checker) checkOperators(u *declarationv1.DataUse) {
 	if u.GetArchitecture() != declarationv1.Architecture_ARCHITECTURE_DECENTRALISED_MULTI_OPERATOR || c.isWithheld("data_use.storage") {
@@ -220,7 +220,7 @@ func (c *checker) checkOperators(u *declarationv1.DataUse) {
 	}
 	first := ""
 	for _, s := range u.GetStorage() {
-		switch name := fold(s.GetOperator()); {
+		switch name := normalName(s.GetOperator()); {
 		case name == "":
 		case first == "":
 			first = name
@@ -232,5 +232,5 @@ func (c *checker) checkOperators(u *declarationv1.DataUse) {
 		"for example:  stored: ['third_party_cloud NL, Zicht Systemen BV', 'local NL, Gemeente Kanaalstad']")
 }
 
-// fold makes names comparable: lower case, single spaces.
-func fold(s string) string { return strings.ToLower(strings.Join(strings.Fields(s), " ")) }
+// normalName makes names comparable: lower case, single spaces.
+func normalName(s string) string { return strings.ToLower(strings.Join(strings.Fields(s), " ")) }

@@ -16,7 +16,7 @@ func dataUseCases() []recordCase {
 	deIdentified := pb.Identifiability_IDENTIFIABILITY_DE_IDENTIFIED.Enum()
 	return append(accessCases(), []recordCase{
 		{"kept higher than said", "video", use(func(u *pb.DataUse) { u.Identifiability = deIdentified }),
-			[]want{{"V-01", reject, "data_use.identifiability", "Retention entry 1 (ruw beeld) is identifiable, which is more.", "the highest"}}},
+			[]want{{"V-01", reject, "data_use.identifiability", "Retention entry 1 (ruw beeld) is identifiable, which is a higher level.", "the highest"}}},
 
 		{"health that is not special", "video", use(func(u *pb.DataUse) { u.Categories[0] = term(pb.Scheme_SCHEME_DPV_PD, "Health") }),
 			[]want{{"V-14", warn, "data_use.special_category", "You name Health", "special_category: yes"}}},
@@ -69,7 +69,7 @@ func dataUseCases() []recordCase {
 		{"not kept for 28 days", "video", use(func(u *pb.DataUse) { u.Retention[1].Mode = pb.RetentionMode_RETENTION_MODE_NOT_RETAINED.Enum() }),
 			[]want{{"V-23", reject, "data_use.retention[1].duration", "The mode is not_retained", "Make the mode fixed"}}},
 		{"minus infinity days", "video", use(func(u *pb.DataUse) { u.Retention[1].Duration = ptr("-Infinity days") }),
-			[]want{{"V-23", reject, "data_use.retention[1].duration", "is no duration", "28 days (P28D"}}},
+			[]want{{"V-23", reject, "data_use.retention[1].duration", "is not a duration", "28 days (P28D"}}},
 		{"personal data without an end", "video", use(func(u *pb.DataUse) { u.Retention[0].Mode = pb.RetentionMode_RETENTION_MODE_ENDLESS.Enum() }),
 			[]want{{"V-23", warn, "data_use.retention[0].mode", "without an end", "5 years"}}},
 		{"blurred data without an end", "video", use(func(u *pb.DataUse) {

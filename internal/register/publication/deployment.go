@@ -27,7 +27,8 @@ func sensesPeople(d *declarationv1.Deployment) bool {
 	return d.GetSensesPeople() > declarationv1.SensesPeople_SENSES_PEOPLE_NO
 }
 
-// checkSenses is V-11, and V-10's list of those who claim to sense nobody.
+// checkSenses checks V-11, and warns (V-10) of cameras and the like that claim to sense
+// nobody.
 func (c *checker) checkSenses(d *declarationv1.Deployment) {
 	if sensesPeople(d) && len(d.GetTech()) == 0 && len(d.GetCapabilities()) == 0 {
 		c.absent("V-11", "deployment.tech", "", "You say it senses people, so name the technology.",
@@ -45,8 +46,8 @@ func (c *checker) checkSenses(d *declarationv1.Deployment) {
 	}
 }
 
-// checkDataOf is the part of V-10 that asks for a data use; that an assessment is
-// there takes other records.
+// checkDataOf checks the part of V-10 that requires a data use. CheckLive checks the
+// assessment.
 func (c *checker) checkDataOf(d *declarationv1.Deployment) {
 	if len(d.GetDataUses()) > 0 {
 		return
@@ -86,7 +87,7 @@ func running(s declarationv1.Status) bool {
 	return s == declarationv1.Status_STATUS_PILOT || s == declarationv1.Status_STATUS_IN_USE
 }
 
-// checkStart is V-12 but for the accountable body.
+// checkStart checks the start date for V-12.
 func (c *checker) checkStart(d *declarationv1.Deployment) {
 	if running(d.GetStatus()) && d.GetStartsOn() == "" && !d.GetStartUnknown() {
 		c.absent("V-12", "deployment.starts_on", "", "It is in use, so say since when.",
@@ -120,7 +121,7 @@ func (c *checker) checkAccountable(d *declarationv1.Deployment) {
 	c.absent(rule, "deployment.parties", "", message, "for example:  accountable: Gemeente Kanaalstad, afdeling Openbare Ruimte")
 }
 
-// checkTwin is V-13.
+// checkTwin checks V-13.
 func (c *checker) checkTwin(d *declarationv1.Deployment) {
 	switch d.GetType() {
 	case declarationv1.DeploymentType_DEPLOYMENT_TYPE_DIGITAL_TWIN, declarationv1.DeploymentType_DEPLOYMENT_TYPE_VIRTUAL_CITY:
@@ -141,7 +142,7 @@ func highRisk(d *declarationv1.Deployment) *declarationv1.Term {
 	return nil
 }
 
-// checkHighRisk is V-14's impact; the data use takes another record.
+// checkHighRisk checks the impact class for V-14. CheckLive checks the data use.
 func (c *checker) checkHighRisk(d *declarationv1.Deployment) {
 	t := highRisk(d)
 	if t == nil || d.GetImpactClass() == declarationv1.ImpactClass_IMPACT_CLASS_HIGH || d.GetImpactClass() == 0 {
@@ -151,15 +152,15 @@ func (c *checker) checkHighRisk(d *declarationv1.Deployment) {
 		fmt.Sprintf("It can do %s, so its impact is high.", t.GetCode()), "Write  impact: high")
 }
 
-// checkDeploymentDates is V-15, and the limit of review_on.
+// checkDeploymentDates checks V-15, and the limit of review_on.
 func (c *checker) checkDeploymentDates(d *declarationv1.Deployment) {
 	c.inOrder(d.GetStartsOn(), d.GetEndsOn(), "deployment.ends_on", "This is before it starts")
 	if end, ok := date(d.GetEndsOn()); ok && end.Last().After(c.statement.EffectiveOn.First().AddDate(farEndYears, 0, 0)) {
-		c.warn("V-15", "deployment.ends_on", d.GetEndsOn(), fmt.Sprintf("This is more than %d years away: no end that anybody can expect.", farEndYears),
+		c.warn("V-15", "deployment.ends_on", d.GetEndsOn(), fmt.Sprintf("This is more than %d years away, which looks like a placeholder.", farEndYears),
 			"Leave the end out if none is decided.")
 	}
-	// A record about 2019 that is written today may name a review to come: so the
-	// later of the two days counts.
+	// A record about 2019 that is written today may name a future review, so count from the
+	// later of the two days.
 	from := c.statement.EffectiveOn.First()
 	if at := c.statement.DeclaredAt; at.After(from) {
 		from = at
@@ -176,14 +177,14 @@ func (c *checker) checkDeploymentDates(d *declarationv1.Deployment) {
 	}
 }
 
-// checkSites is V-17's warning, and that a site says where it is.
+// checkSites checks that each site has a place, and warns of (0, 0) (V-17).
 func (c *checker) checkSites(d *declarationv1.Deployment) {
 	for i, s := range d.GetSites() {
 		switch p := s.GetPoint(); {
 		case p != nil && s.GetArea() != nil:
 			c.wrong("V-01", item("deployment.sites", i), s.GetLabel(), "The site has a point and an area.", "Keep one of the two.")
 		case p != nil && p.LatitudeE7 != nil && p.LongitudeE7 != nil && p.GetLatitudeE7() == 0 && p.GetLongitudeE7() == 0:
-			c.warn("V-17", item("deployment.sites", i)+".point", "0, 0", "This is in the sea off Africa: an empty cell of a table, it seems.",
+			c.warn("V-17", item("deployment.sites", i)+".point", "0, 0", "This is in the sea off Africa; it probably comes from empty cells in a table.",
 				"Give the coordinates, or leave the point out.")
 		case p == nil && s.GetArea() == nil && !said(s.GetLabel()) && s.GetPrecision() == 0 &&
 			!c.isWithheld(item("deployment.sites", i)+".point"):

@@ -55,7 +55,7 @@ func deploymentCases() []recordCase {
 			d.Assessments, d.Exemption = nil, &pb.Exemption{Ground: pb.ExemptionGround_EXEMPTION_GROUND_NOT_YET_ASSESSED.Enum(), ReviewOn: ptr("2099")}
 		}), []want{{"V-15", warn, "deployment.exemption.review_on", "more than 36 months away", "earlier day"}}},
 		{"no such day", "camera", dep(func(d *pb.Deployment) { d.EndsOn = ptr("2030-02-30") }),
-			[]want{{"V-01", reject, "deployment.ends_on", "is no date", "2026-12-14, 2026-12 or 2026"}}},
+			[]want{{"V-01", reject, "deployment.ends_on", "is not a date", "2026-12-14, 2026-12 or 2026"}}},
 		{"a date before 1900", "camera", dep(func(d *pb.Deployment) { d.StartsOn = ptr("1899") }),
 			[]want{{"V-01", reject, "deployment.starts_on", "is before 1900", ""}}},
 		{"a review in 36 months", "camera", dep(func(d *pb.Deployment) { d.ReviewOn = ptr("2029-11-23") }), nil},

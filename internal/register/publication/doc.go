@@ -1,4 +1,4 @@
-// Package publication is the rules that a declaration has to keep to be published:
+// Package publication checks the rules that a declaration must meet to be published:
 // V-01 to V-63 of the design's section 2.10, without V-50, which is the registry's. The
 // publishing node refuses what breaks one of level Reject; every verifier marks it,
 // and never disagrees about the chain because of it (note F13 of the threat model).
@@ -12,8 +12,7 @@
 // # How the rules read
 //
 // Personal means identifiability PSEUDONYMOUS or above. A withheld field counts as
-// there; a rule that needs its value can't tell and stays silent. A body that was
-// erased (Newest.Body nil) likewise.
+// there; a rule that needs its value is skipped. So is a rule that needs an erased body.
 //
 // Coarse dates are read to the city's disadvantage where a rule sets a limit: an end
 // more than 10 years away (V-15), a review more than 36 months away and an
@@ -29,7 +28,7 @@
 //
 // The body of a WITHDRAW carries the reason and repeats the last record unchanged, so
 // that whoever shows a withdrawn subject needs no other body (V-02; not where that
-// body was erased). It owes nothing more: what is absent is not reported, and the
+// body was erased). Missing fields are not reported, and the
 // rules V-10 and above are not run on it. What live records refer to can't be withdrawn unless they are
 // amended or withdrawn in the same batch (V-16).
 //
@@ -48,5 +47,5 @@
 // # What it does not do
 //
 // It parses nothing and checks no signature, hash or address. It doesn't judge what
-// a city does, only whether the record says it: the obligations are package rules'.
+// a city does, only whether the record says it: obligations are checked elsewhere.
 package publication

@@ -28,8 +28,8 @@ func formatRule(f declarationv1.Format) string {
 	return "V-01"
 }
 
-// formatProblem says what is wrong with s and what to write instead; problem is
-// empty if s is well formed. Language tags are the walk's, which remembers them.
+// formatProblem says what is wrong with s and what to write instead; problem is empty if s
+// is well formed. Language tags are checked and cached by checker.tag.
 func formatProblem(f declarationv1.Format, s string) (problem, hint string) {
 	switch f {
 	case declarationv1.Format_FORMAT_URL:
@@ -40,33 +40,33 @@ func formatProblem(f declarationv1.Format, s string) (problem, hint string) {
 		_, err := declaration.ParseTime(s)
 		return unless(err == nil, "is not a time"), "Write UTC in whole seconds, for example 2026-06-12T07:50:41Z"
 	case declarationv1.Format_FORMAT_COUNTRY:
-		return unless(isCountry(s), "is no country code"), "Write the two capital letters of ISO 3166, for example NL"
+		return unless(isCountry(s), "is not a country code"), "Write the two capital letters of ISO 3166, for example NL"
 	case declarationv1.Format_FORMAT_SUBJECT, declarationv1.Format_FORMAT_FOREIGN_SUBJECT:
 		_, err := declaration.ParseSubject(s)
 		return unless(err == nil, "names no record"), "Write a kind and a number, for example use/31"
 	case declarationv1.Format_FORMAT_MEMBER:
-		return unless(declaration.CheckMemberID(s) == nil, "is no member id"),
+		return unless(declaration.CheckMemberID(s) == nil, "is not a member id"),
 			"Write the country and a short name, for example jp-tsukuba"
 	case declarationv1.Format_FORMAT_DURATION:
-		return unless(isDuration(s), "is no duration"),
+		return unless(isDuration(s), "is not a duration"),
 			"Write whole years, months, weeks, days, hours or minutes, for example 28 days (P28D in the long form)"
 	case declarationv1.Format_FORMAT_CONTACT:
 		return unless(isContact(s), "is neither a mailbox nor a telephone number"),
 			"Write the mailbox of a role or a number, for example privacy@kanaalstad.example or +31 20 123 4567"
 	case declarationv1.Format_FORMAT_DECIMAL:
-		return unless(isDecimal(s), "is no number"), "Write digits, with a point before any fraction, for example 12.5"
+		return unless(isDecimal(s), "is not a number"), "Write digits, with a point before any fraction, for example 12.5"
 	case declarationv1.Format_FORMAT_CURRENCY:
-		return unless(isCurrency(s), "is no currency code"), "Write the three capital letters of ISO 4217, for example EUR"
+		return unless(isCurrency(s), "is not a currency code"), "Write the three capital letters of ISO 4217, for example EUR"
 	case declarationv1.Format_FORMAT_ORIGIN:
-		return unless(declaration.CheckOrigin(s) == nil, "is no name of a log"),
+		return unless(declaration.CheckOrigin(s) == nil, "is not a name of a log"),
 			"Write host and path without https://, for example tsukuba.example/log"
 	case declarationv1.Format_FORMAT_NICKNAME:
-		return unless(isNickname(s), "is no nickname"),
+		return unless(isNickname(s), "is not a nickname"),
 			"Use lower-case letters, digits and hyphens, at most 64, for example plaza-cameras"
 	case declarationv1.Format_FORMAT_HEX_SHA256:
-		return unless(isHexSHA256(s), "is no SHA-256"), "Write 64 lower-case hexadecimal digits"
+		return unless(isHexSHA256(s), "is not a SHA-256 hash"), "Write 64 lower-case hexadecimal digits"
 	case declarationv1.Format_FORMAT_MEDIA_TYPE:
-		return unless(isMediaType(s), "is no media type"), "Write for example application/pdf"
+		return unless(isMediaType(s), "is not a media type"), "Write for example application/pdf"
 	}
 	return "", ""
 }
@@ -84,7 +84,7 @@ func unless(ok bool, problem string) string {
 func languageProblem(s string) string {
 	tag, err := language.BCP47.Parse(s)
 	if err != nil {
-		return "is no language tag"
+		return "is not a language tag"
 	}
 	if canonical := tag.String(); canonical != s {
 		return fmt.Sprintf("is not the usual form of that language tag, which is %s", canonical)
@@ -124,7 +124,7 @@ func urlProblem(s string) string {
 		return "holds a user name"
 	}
 	if !isHost(host) || !goodPercents(rest) {
-		return "is no address"
+		return "is not an address"
 	}
 	return ""
 }
@@ -176,7 +176,7 @@ func dateProblem(s string) string {
 	d, err := declaration.ParseDate(s)
 	switch {
 	case err != nil:
-		return "is no date"
+		return "is not a date"
 	case d.Year < firstYear:
 		return fmt.Sprintf("is before %d", firstYear)
 	}

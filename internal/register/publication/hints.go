@@ -22,8 +22,7 @@ func article(word string) string {
 	return "a " + word
 }
 
-// asks says what a missing field is asked for, by its name, where "the" and the name
-// would be no English.
+// asks gives the wording for missing fields whose names don't fit into "Say the …".
 var asks = map[string]string{
 	"senses_people":      "whether it senses people",
 	"special_category":   "whether the data are of a special category",

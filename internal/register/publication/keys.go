@@ -42,14 +42,14 @@ func hashKey(prefix string, data []byte) Key {
 	return Key(prefix + hex.EncodeToString(sum[:16]))
 }
 
-// keySet is a body's keys by what they are for; empty ones don't apply.
+// keySet holds a body's keys by purpose. A key that does not apply is empty.
 type keySet struct {
 	nickname, source, name, sites, body, none, member Key
 	terms                                             []Key
 }
 
-// Keys returns the keys of a body, each once, in a fixed order. Whoever keeps live
-// records lists them for each subject's newest revision.
+// Keys returns the distinct keys of a body in a fixed order. An implementation of Live
+// indexes each subject's newest revision under them.
 func Keys(body *declarationv1.Body) []Key {
 	return keysOf(body).all()
 }
@@ -97,8 +97,8 @@ func keysOf(body *declarationv1.Body) keySet {
 	return s
 }
 
-// bodyKey is the content apart from nonce, reason and nickname: two bodies that say
-// the same have the same. A body that has no canonical form has none.
+// bodyKey hashes a body without nonce, reason, nickname, replaces and source, so that
+// bodies of equal content have equal keys. It returns "" if the body has no canonical form.
 func bodyKey(body *declarationv1.Body) Key {
 	raw, err := declaration.FormatBody(&declarationv1.Body{
 		Language: body.Language, Attachments: body.Attachments, Withheld: body.Withheld,
@@ -114,7 +114,7 @@ func bodyKey(body *declarationv1.Body) Key {
 func nameKey(kind declaration.Kind, body *declarationv1.Body, name *declarationv1.LocalizedText) Key {
 	for _, t := range name.GetTexts() {
 		if t.GetLang() == body.GetLanguage() && said(t.GetValue()) {
-			return hashKey("name/"+kind.Prefix()+"/", []byte(fold(t.GetValue())))
+			return hashKey("name/"+kind.Prefix()+"/", []byte(normalName(t.GetValue())))
 		}
 	}
 	return ""
@@ -152,9 +152,8 @@ func bytesOf(points [][8]byte) [][]byte {
 	return out
 }
 
-// carried returns a key for each term that a deployment carries by what it names:
-// the terms themselves and all wider ones, and those of another scheme that can't
-// be had without them.
+// carried returns the keys of a deployment's terms, of their wider terms, and of the terms
+// of other schemes that they imply.
 func carried(d *declarationv1.Deployment) []Key {
 	var keys []Key
 	add := func(k Key) {

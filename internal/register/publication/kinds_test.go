@@ -101,7 +101,7 @@ func commitmentCases() []recordCase {
 		{"a position on nothing", "policy", com(func(c *pb.Commitment) { c.Kind = pb.CommitmentKind_COMMITMENT_KIND_STANDARDS_POSITION.Enum() }),
 			[]want{{"V-01", reject, "commitment.position", "so say the position", "stance"}}},
 		{"a number that is none", "policy", com(func(c *pb.Commitment) { c.Measure.Actual = ptr("62,5") }),
-			[]want{{"V-01", reject, "commitment.measure.actual", "is no number", "12.5"}}},
+			[]want{{"V-01", reject, "commitment.measure.actual", "is not a number", "12.5"}}},
 	}
 }
 
@@ -110,10 +110,10 @@ func serviceCases() []recordCase {
 		{"no way to reach it", "service", svc(func(s *pb.Service) { s.Channels = nil }),
 			[]want{{"V-60", reject, "service.channels", "how people reach the service", "channels: [web"}}},
 		{"who are you, and for what", "service", svc(func(s *pb.Service) { s.DataUses = nil }),
-			[]want{{"V-61", reject, "service.data_uses", "what is done with it", "use: birth-register"}}},
+			[]want{{"V-61", reject, "service.data_uses", "what is done with their data", "use: birth-register"}}},
 		{"nobody asks who you are", "service", svc(func(s *pb.Service) { s.DataUses, s.IdentityNeeded = nil, ptr(false) }), nil},
 		{"a channel's language is none", "service", svc(func(s *pb.Service) { s.Channels[1].Languages = []string{"nl", "dutch!"} }),
-			[]want{{"V-62", reject, "service.channels[1].languages[1]", "is no language tag", "BCP 47"}}},
+			[]want{{"V-62", reject, "service.channels[1].languages[1]", "is not a language tag", "BCP 47"}}},
 		{"a channel's language twice", "service", svc(func(s *pb.Service) { s.Channels[0].Languages = []string{"ar", "ar"} }),
 			[]want{{"V-62", reject, "service.channels[0].languages[1]", "listed twice", "Take one"}}},
 		{"an access point of a wrong kind", "service", svc(func(s *pb.Service) { s.AccessPoint = ptr("use/31") }),

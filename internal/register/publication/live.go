@@ -12,15 +12,15 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// batch is what CheckLive knows while it runs.
+// batch is the state of one call of CheckLive.
 type batch struct {
 	records []Record
 	reports []report
-	// before is the city as it stands, after is the city with all of the batch.
+	// before and after are the city's records without and with the batch.
 	before, after *view
 	last          map[declaration.Subject]int // index of a subject's last record
 	keys          []keySet                    // by record
-	judged        map[declaration.Subject]bool
+	checked       map[declaration.Subject]bool
 }
 
 // CheckLive runs the rules that look at other records, for a batch that is
@@ -32,13 +32,13 @@ type batch struct {
 //
 // leaves holds each record's leaf hash, for chains inside the batch; it may be nil
 // where none are known yet and no subject stands twice. The results are by record;
-// an error is only ever live's.
+// every error comes from live.
 func CheckLive(records []Record, leaves []proof.Hash, live Live) ([][]Result, error) {
 	st := &store{live: live, known: map[declaration.Subject]*Newest{}}
 	b := &batch{
 		records: records, reports: make([]report, len(records)), keys: make([]keySet, len(records)),
 		before: newView(st), after: newView(st),
-		last: make(map[declaration.Subject]int, len(records)), judged: map[declaration.Subject]bool{},
+		last: make(map[declaration.Subject]int, len(records)), checked: map[declaration.Subject]bool{},
 	}
 	byLast := make(map[declaration.Subject][]Key, len(records))
 	for i, rec := range records {
@@ -100,8 +100,7 @@ func (b *batch) check(i int) {
 	}
 }
 
-// checkChain is V-02. It runs before record i is applied to b.after, which
-// therefore is the city as the records before it leave it.
+// checkChain checks V-02. It runs when b.after holds only the records before i.
 func (b *batch) checkChain(i int) {
 	st := b.records[i].Statement
 	old := b.after.newest(st.Subject)
@@ -115,7 +114,7 @@ func (b *batch) checkChain(i int) {
 		b.reports[i].add(Result{
 			Rule: "V-02", Level: Reject, Field: "revision", Value: fmt.Sprint(st.Revision), Chain: chain,
 			Message: fmt.Sprintf("This does not follow what the log has of %s.", err),
-			Hint:    "Somebody published in between, it seems. Look at the newest revision (cityproof show) and sign again.",
+			Hint:    "Somebody probably published in the meantime. Look at the newest revision (cityproof show) and sign again.",
 		})
 		return
 	}
@@ -150,7 +149,7 @@ func recordOf(body *declarationv1.Body) proto.Message {
 	return m.Get(fd).Message().Interface()
 }
 
-// checkReferences is V-16 for what a record names.
+// checkReferences checks that a record's references are valid (V-16).
 func (b *batch) checkReferences(i int) {
 	own, r := b.records[i].Statement.Subject, &b.reports[i]
 	eachReference(b.records[i].Body, func(ref reference) {
@@ -171,7 +170,7 @@ func (b *batch) checkReferences(i int) {
 	})
 }
 
-// checkReferrers is V-16 for those that name what is withdrawn.
+// checkReferrers checks that no live record refers to a withdrawn one (V-16).
 func (b *batch) checkReferrers(i int) {
 	s := b.records[i].Statement.Subject
 	if b.after.isLive(s) {
@@ -183,7 +182,7 @@ func (b *batch) checkReferrers(i int) {
 	}
 }
 
-// checkDuplicates is V-18. Of two that stand in the batch the later one is told.
+// checkDuplicates checks V-18. Of two duplicates in the batch it reports the later one.
 func (b *batch) checkDuplicates(i int) {
 	st, keys, r := b.records[i].Statement, b.keys[i], &b.reports[i]
 	if twins := b.others(i, keys.nickname, false); len(twins) > 0 {
@@ -209,8 +208,7 @@ func (b *batch) checkDuplicates(i int) {
 	}
 }
 
-// others returns the other subjects with a key; those later in the batch are left
-// to tell of it themselves.
+// others returns the other subjects with a key, except those later in the batch.
 func (b *batch) others(i int, k Key, withdrawn bool) []declaration.Subject {
 	own := b.records[i].Statement.Subject
 	return slices.DeleteFunc(b.after.find(k), func(s declaration.Subject) bool {
@@ -228,14 +226,13 @@ func (b *batch) continues(i int, s declaration.Subject) bool {
 	return n != nil && slices.Contains(n.Body.GetReplaces(), b.records[i].Statement.Subject.String())
 }
 
-// checkFinder is V-01's question who may publish findings: only the secretariat's
-// own log holds them.
+// checkFinder allows findings only in the secretariat's log (V-01).
 func (b *batch) checkFinder(i int) {
 	for _, s := range b.after.find(memberKey(declarationv1.MemberKind_MEMBER_KIND_SECRETARIAT)) {
 		if b.after.isLive(s) {
 			return
 		}
 	}
-	b.reports[i].wrong("V-01", "finding", b.records[i].Statement.City, "Findings stand only in the secretariat's log.",
+	b.reports[i].wrong("V-01", "finding", b.records[i].Statement.City, "Findings belong only in the secretariat's log.",
 		"To contradict a finding about your city, publish a notice of type dispute.")
 }

@@ -334,7 +334,7 @@ func otherLiveCases() []liveCase {
 	return []liveCase{
 		{name: "a service denied and nothing on another way", live: []publication.Record{deny},
 			batch: []publication.Record{one("service", svc(func(s *pb.Service) { s.OfflineAlternative = nil }))},
-			want:  [][]want{{{"V-63", warn, "service.offline_alternative", "Who refuses use/31 gets no service", "offline_alternative: yes"}}}},
+			want:  [][]want{{{"V-63", warn, "service.offline_alternative", "People who refuse use/31 get no service", "offline_alternative: yes"}}}},
 		{name: "a service denied and no other way, said so", live: []publication.Record{deny},
 			batch: []publication.Record{one("service", svc(func(s *pb.Service) { s.OfflineAlternative = ptr(false) }))}},
 		{name: "a finding in a city's log", live: []publication.Record{complete()["member"]}, batch: []publication.Record{complete()["finding"]},

@@ -15,12 +15,12 @@ type problem struct {
 	warn          bool
 	field, value  string // in the deployment
 	message, hint string
-	// other is what to say where a data use or an assessment is published
-	// instead; it follows "dep/18 ".
+	// other is the message for a data use or an assessment that causes the problem. It follows
+	// the deployment's subject, as in "dep/18 …".
 	other string
 }
 
-// deploymentProblems judges a deployment in a view of the city.
+// deploymentProblems checks a deployment against a view of the city's records.
 func deploymentProblems(v *view, s declaration.Subject, d *declarationv1.Deployment) []problem {
 	var out []problem
 	uses := usesOf(v, d)
@@ -73,8 +73,8 @@ func assessmentsOf(v *view, s declaration.Subject, d *declarationv1.Deployment) 
 	return out
 }
 
-// unassessed is the part of V-10 that asks for an assessment. A city that has none
-// says when it is owed: refusing it would only make it silent.
+// unassessed checks the part of V-10 that requires an assessment. A date by which it is
+// owed is enough: otherwise the city would publish nothing.
 func unassessed(d *declarationv1.Deployment, uses []*declarationv1.DataUse, assessed bool) *problem {
 	var why string
 	switch {
@@ -100,7 +100,7 @@ func unassessed(d *declarationv1.Deployment, uses []*declarationv1.DataUse, asse
 	}
 }
 
-// unclassified is V-14's data use.
+// unclassified checks that V-14's data use of a special category exists.
 func unclassified(d *declarationv1.Deployment, uses []*declarationv1.DataUse) *problem {
 	t := highRisk(d)
 	if t == nil || slices.ContainsFunc(uses, (*declarationv1.DataUse).GetSpecialCategory) {
@@ -114,8 +114,8 @@ func unclassified(d *declarationv1.Deployment, uses []*declarationv1.DataUse) *p
 	}
 }
 
-// unsaidAccess is V-24 for data from public space. Where a company collects, the
-// data use's own check has said so.
+// unsaidAccess checks V-24 for data from public space. checkAccess covers data that a
+// company collects.
 func unsaidAccess(v *view, d *declarationv1.Deployment) []problem {
 	if d.GetSpace() != declarationv1.Space_SPACE_PUBLIC_SPACE {
 		return nil
@@ -140,7 +140,7 @@ func unsaidAccess(v *view, d *declarationv1.Deployment) []problem {
 	return out
 }
 
-// checkLiveDeployment is what a deployment breaks together with other records.
+// checkLiveDeployment checks a deployment against the other records.
 func (b *batch) checkLiveDeployment(i int, d *declarationv1.Deployment) {
 	s, r := b.records[i].Statement.Subject, &b.reports[i]
 	if b.last[s] != i {
@@ -192,14 +192,13 @@ func (b *batch) checkCovered(i int) {
 	}
 }
 
-// checkOutside reports at record i what it would break of a deployment outside the
-// batch: the problems that the deployment has with the batch and had not without.
-// fields says which field of record i each rule is about.
+// checkOutside reports, at record i, the new problems that the batch causes for a
+// deployment outside it. fields maps each rule to the field of record i to report.
 func (b *batch) checkOutside(i int, s declaration.Subject, fields map[string]string) {
-	if _, inBatch := b.last[s]; inBatch || b.judged[s] {
+	if _, inBatch := b.last[s]; inBatch || b.checked[s] {
 		return
 	}
-	b.judged[s] = true
+	b.checked[s] = true
 	d := b.after.body(s).GetDeployment()
 	if d == nil {
 		return
@@ -214,8 +213,7 @@ func (b *batch) checkOutside(i int, s declaration.Subject, fields map[string]str
 		if field == "" || slices.ContainsFunc(before, func(q problem) bool { return q.rule == p.rule && q.field == p.field }) {
 			continue
 		}
-		// Not absent: the deployment's own words were complete, and this record,
-		// imported or not, would break them.
+		// Refuse imports too: this record would break a deployment that was complete.
 		message := fmt.Sprintf("%s %s", s, p.other)
 		if p.warn {
 			b.reports[i].warn(p.rule, field, "", message, p.hint)

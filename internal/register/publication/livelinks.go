@@ -21,7 +21,7 @@ func endsBefore(a, b span) bool {
 	return !a.to.IsZero() && !b.from.IsZero() && a.to.Before(b.from)
 }
 
-// spanOf reads two dates to the longest time that they may mean.
+// spanOf returns the longest span that two dates may mean.
 func spanOf(from, to string) span {
 	var s span
 	if d, ok := date(from); ok {
@@ -33,13 +33,13 @@ func spanOf(from, to string) span {
 	return s
 }
 
-// contradicts reports whether a deployment is there while its city says that it has
-// nothing of the kind.
+// contradicts reports whether a deployment exists during the period of a negative
+// statement.
 func contradicts(d *declarationv1.Deployment, n *declarationv1.Negative) bool {
 	return spanOf(d.GetStartsOn(), d.GetEndsOn()).overlaps(spanOf(n.GetSince(), n.GetUntil()))
 }
 
-// checkNegative is V-43 where the city says that it has none.
+// checkNegative checks V-43 for a new negative statement.
 func (b *batch) checkNegative(i int, c *declarationv1.Commitment) {
 	n := c.GetNegative()
 	code := n.GetTerm().GetCode()
@@ -57,9 +57,9 @@ func (b *batch) checkNegative(i int, c *declarationv1.Commitment) {
 	}
 }
 
-// checkCarried is V-43 where a deployment brings what the city says it lacks. The
-// deployment is the news and is accepted; the statement has to go. A statement of
-// the same batch is refused where it stands.
+// checkCarried checks V-43 for a new deployment that contradicts a negative statement. It
+// accepts the deployment and asks to withdraw the statement. checkNegative refuses a
+// statement in the same batch.
 func (b *batch) checkCarried(i int, d *declarationv1.Deployment) {
 	for _, k := range b.keys[i].terms {
 		name := string(k[len("term/"):])
@@ -78,9 +78,9 @@ func selfAssessed(a *declarationv1.Assessment) bool {
 	return a.GetAssessor().GetIndependence() == declarationv1.Independence_INDEPENDENCE_SELF
 }
 
-const selfHint = "It is accepted and shown. An office apart, an expert or an authority would be more convincing."
+const selfHint = "It is accepted and shown. Another office, an expert or an authority would be more convincing."
 
-// checkOwnAssessor is V-31's warning where the assessment is published.
+// checkOwnAssessor gives V-31's warning for a new assessment.
 func (b *batch) checkOwnAssessor(i int, a *declarationv1.Assessment) {
 	if !selfAssessed(a) {
 		return
@@ -98,8 +98,7 @@ func (b *batch) checkOwnAssessor(i int, a *declarationv1.Assessment) {
 	}
 }
 
-// checkAssessors is V-31's warning where the deployment is published and the
-// assessment stands already.
+// checkAssessors gives V-31's warning for a new deployment with an existing assessment.
 func (b *batch) checkAssessors(i int, d *declarationv1.Deployment) {
 	if d.GetImpactClass() != declarationv1.ImpactClass_IMPACT_CLASS_HIGH {
 		return
@@ -111,13 +110,13 @@ func (b *batch) checkAssessors(i int, d *declarationv1.Deployment) {
 	}
 }
 
-// deniesService reports whether who refuses a data use gets no service.
+// deniesService reports whether people who refuse a data use lose a service.
 func deniesService(v *view, name string) bool {
 	s, err := declaration.ParseSubject(name)
 	return err == nil && v.body(s).GetDataUse().GetRefusal().GetConsequence() == declarationv1.RefusalConsequence_REFUSAL_CONSEQUENCE_SERVICE_DENIED
 }
 
-// checkOffline is V-63 where the service is published.
+// checkOffline checks V-63 for a new service.
 func (b *batch) checkOffline(i int, s *declarationv1.Service) {
 	if s.OfflineAlternative != nil {
 		return
@@ -125,14 +124,13 @@ func (b *batch) checkOffline(i int, s *declarationv1.Service) {
 	for _, name := range s.GetDataUses() {
 		if deniesService(b.after, name) {
 			b.reports[i].warn("V-63", "service.offline_alternative", "",
-				fmt.Sprintf("Who refuses %s gets no service, so say whether there is a way without it.", name), "Write  offline_alternative: yes  or  no")
+				fmt.Sprintf("People who refuse %s get no service, so say whether there is a way without it.", name), "Write  offline_alternative: yes  or  no")
 			return
 		}
 	}
 }
 
-// checkOfflineOutside is V-63 where the data use is published and the service
-// stands already.
+// checkOfflineOutside checks V-63 for a new data use of an existing service.
 func (b *batch) checkOfflineOutside(i int, by declaration.Subject) {
 	use := b.records[i].Statement.Subject.String()
 	service := b.after.body(by).GetService()

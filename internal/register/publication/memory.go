@@ -8,13 +8,11 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// Memory keeps a city's records in memory: for auditors, who replay a log, and for
-// validation before anything is published. It implements Live. It is not safe for
-// concurrent use while Apply runs.
+// Memory implements Live in memory, for auditors and for validation before publishing. It
+// is not safe for concurrent use while Apply runs.
 //
-// Find and Linking return of each kind at most the MaxFound highest numbers. A log of
-// a hundred thousand records of one name would otherwise keep an auditor busy for
-// hours, and a mark that only an older one could give is not worth that.
+// Find and Linking return only the MaxFound highest numbers of each kind. This can miss a
+// mark, but without it a hundred thousand records of one name would take hours to audit.
 type Memory struct {
 	newest  map[declaration.Subject]*Newest
 	keys    map[Key][]declaration.Subject                 // sorted
@@ -24,7 +22,7 @@ type Memory struct {
 // MaxFound bounds the answers of Memory.
 const MaxFound = 256
 
-// NewMemory returns a city that has said nothing yet.
+// NewMemory returns an empty Memory.
 func NewMemory() *Memory {
 	return &Memory{
 		newest:  map[declaration.Subject]*Newest{},

@@ -4,7 +4,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 )
 
-// checkNotice asks of each type for what it can't do without (V-01).
+// checkNotice checks the fields that each type of notice requires (V-01).
 func (c *checker) checkNotice(n *declarationv1.Notice) {
 	t := n.GetType()
 	if t == 0 {
@@ -29,12 +29,12 @@ func (c *checker) checkNotice(n *declarationv1.Notice) {
 	}
 }
 
-// checkNoticeNeeds is about fields that other types may have as well.
+// checkNoticeNeeds checks the required fields that are optional for other types.
 func (c *checker) checkNoticeNeeds(n *declarationv1.Notice) {
 	switch n.GetType() {
 	case declarationv1.NoticeType_NOTICE_TYPE_INCIDENT:
 		if n.GetDiscoveredOn() == "" {
-			c.absent("V-01", "notice.discovered_on", "", "Say when the incident was discovered: the time to tell runs from there.",
+			c.absent("V-01", "notice.discovered_on", "", "Say when the incident was discovered: the deadline for reporting it starts then.",
 				"for example:  discovered: 2026-12-20")
 		}
 	case declarationv1.NoticeType_NOTICE_TYPE_FORTHCOMING:
@@ -54,7 +54,7 @@ func (c *checker) checkNoticeNeeds(n *declarationv1.Notice) {
 	}
 }
 
-// checkErasure keeps the exception from the 14 days to courts (section 2.1).
+// checkErasure allows only a court to skip the 14 days before an erasure (section 2.1).
 func (c *checker) checkErasure(e *declarationv1.Erasure) {
 	if e.GetEmergency() && e.GetGround() != declarationv1.ErasureGround_ERASURE_GROUND_COURT_ORDER {
 		c.wrong("V-01", "notice.erasure.emergency", "yes", "Only a court's order is an emergency.", "Leave it out: the body goes after 14 days.")
@@ -70,8 +70,8 @@ func (c *checker) checkSanction(s *declarationv1.Sanction) {
 	}
 }
 
-// checkFinding asks of each type for what others need to compute it again (V-01).
-// Who may publish findings at all takes another record.
+// checkFinding requires the fields that others need to recompute a finding (V-01).
+// checkFinder checks who may publish it.
 func (c *checker) checkFinding(f *declarationv1.Finding) {
 	switch f.GetType() {
 	case declarationv1.FindingType_FINDING_TYPE_OBLIGATION:

@@ -10,17 +10,17 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// Limits where an annotation says none (field_rules.proto).
+// Default limits (field_rules.proto).
 const (
 	defaultMaxItems = 1000
 	defaultMaxChars = 5000
 )
 
-// lineChars is the most characters of a text that is a name rather than prose:
-// such a text has no line breaks.
+// lineChars separates names from prose: a field with at most this many characters allows no
+// line breaks.
 const lineChars = 200
 
-// plan is what the protos' annotations say of one message type, compiled.
+// plan holds the compiled annotations of one message type.
 type plan struct {
 	fields []field
 }
@@ -57,12 +57,11 @@ type field struct {
 	enumMax                  protoreflect.EnumNumber // enums here are numbered 0 to enumMax
 	sub                      *plan                   // of shapeMessage
 
-	// The rules that a failure counts under, where they aren't V-01.
+	// The rules to report for a wrong count and a wrong range; V-01 by default.
 	countRule, rangeRule string
 }
 
-// plans holds the compiled annotations of all messages. A verifier that starts
-// for one receipt pays for it once, about a millisecond.
+// plans compiles the annotations of all messages on first use, in about a millisecond.
 var plans = sync.OnceValue(func() *plan {
 	return compile((&declarationv1.Body{}).ProtoReflect().Descriptor(), map[protoreflect.FullName]*plan{})
 })

@@ -173,7 +173,7 @@ func fieldCases() []recordCase {
 			[]want{{"V-01", reject, "member.id", "log of nl-kanaalstad", "member: nl-kanaalstad"}}},
 
 		{"a language is none", "camera", dep(func(d *pb.Deployment) { d.Name.Texts[1].Lang = ptr("zz") }),
-			[]want{{"V-03", reject, "deployment.name", "is no language tag", "nl, en-GB or zh-Hant"}}},
+			[]want{{"V-03", reject, "deployment.name", "is not a language tag", "nl, en-GB or zh-Hant"}}},
 		{"a language stands twice", "camera", dep(func(d *pb.Deployment) { d.Name.Texts[1].Lang = ptr("nl") }),
 			[]want{{"V-03", reject, "deployment.name", "two texts in nl", "Keep one"}}},
 		{"a text has no tag", "camera", dep(func(d *pb.Deployment) { d.Name.Texts[1].Lang = nil }),
@@ -181,7 +181,7 @@ func fieldCases() []recordCase {
 		{"the default language is missing", "camera", dep(func(d *pb.Deployment) { d.Name.Texts = d.Name.Texts[1:] }),
 			[]want{{"V-03", reject, "deployment.name", "not said in nl", "{nl: …}"}}},
 		{"the default language is none", "policy", inBody(func(b *pb.Body) { b.Language = ptr("dutch!") }),
-			[]want{{"V-03", reject, "language", "is no language tag", "nl, en-GB"}}},
+			[]want{{"V-03", reject, "language", "is not a language tag", "nl, en-GB"}}},
 
 		{"a code is unknown", "camera", dep(func(d *pb.Deployment) { d.Tech[0] = term(pb.Scheme_SCHEME_DTPR_DEVICE_TECH, "videocamera") }),
 			[]want{{"V-04", reject, "deployment.tech[0]", "Did you mean video_camera", "cityproof codes tech"}}},
@@ -190,7 +190,7 @@ func fieldCases() []recordCase {
 		{"other without words", "camera", dep(func(d *pb.Deployment) { d.Tech[0] = term(pb.Scheme_SCHEME_DTPR_DEVICE_TECH, "other") }),
 			[]want{{"V-04", reject, "deployment.tech[0]", "say in your own words", "other ("}}},
 		{"words beside a code", "camera", dep(func(d *pb.Deployment) { d.Tech[0].Other = nl("camera") }),
-			[]want{{"V-04", reject, "deployment.tech[0]", "already says it", "Leave the words out"}}},
+			[]want{{"V-04", reject, "deployment.tech[0]", "only with the code other", "Leave the words out"}}},
 		{"a term without a code", "camera", dep(func(d *pb.Deployment) { d.Tech[0] = &pb.Term{} }),
 			[]want{{"V-01", reject, "deployment.tech[0]", "names nothing", "cityproof codes tech"}}},
 		{"a scheme of the future", "camera", dep(func(d *pb.Deployment) { d.Tech[0].Scheme = pb.Scheme(99).Enum() }),

@@ -13,8 +13,8 @@ type reference struct {
 	field string // path, without the item's index
 	index int    // −1: not a list's item
 	value string
-	// link: the reference is broken when its subject is withdrawn. What may name
-	// a withdrawn subject (a notice's about, replaces) makes no link.
+	// link is true if withdrawing the subject breaks the reference. It is false for a notice's
+	// about and for replaces.
 	link bool
 }
 
@@ -28,12 +28,11 @@ func (r reference) path() string {
 // maxReferences is the longest list of references that any field may hold.
 const maxReferences = 50
 
-// eachReference calls visit for each reference in the order of the fields. It is
-// written out because it runs for each of a city's records whenever one is looked
-// at; a test holds it to the protos' annotations.
+// eachReference calls visit for each reference in field order. It avoids reflection because
+// it runs on every look-up of a record. A test compares it with the protos' annotations.
 func eachReference(body *declarationv1.Body, visit func(reference)) {
 	many := func(field string, link bool, values []string) {
-		// What is beyond any list's limit is refused by the walk.
+		// The walk has already refused longer lists.
 		for i, v := range values[:min(len(values), maxReferences)] {
 			visit(reference{field, i, v, link})
 		}
@@ -75,9 +74,8 @@ func eachReference(body *declarationv1.Body, visit func(reference)) {
 	}
 }
 
-// Links returns the subjects that a body names in fields that make a link: those
-// that can't be withdrawn before it. Each stands once, in the order of kinds and
-// numbers.
+// Links returns the subjects that can't be withdrawn while this body is live. They are
+// distinct and sorted by kind and number.
 func Links(body *declarationv1.Body) []declaration.Subject {
 	var out []declaration.Subject
 	eachReference(body, func(r reference) {

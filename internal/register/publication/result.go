@@ -9,7 +9,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// Level says what follows from a rule that is not kept.
+// Level is the severity of a broken rule.
 type Level int
 
 // The levels.
@@ -28,7 +28,7 @@ func (l Level) String() string {
 	return fmt.Sprintf("Level(%d)", int(l))
 }
 
-// Result is one rule that a record does not keep.
+// Result describes a rule that a record breaks.
 type Result struct {
 	Rule  string // for example "V-11"
 	Level Level
@@ -36,8 +36,8 @@ type Result struct {
 	// "data_use.retention[1].duration"; of the statement's own fields only their
 	// name ("declared_at"). Items count from 0.
 	Field string
-	// Value is what stands there, cut to 60 characters; empty where nothing does.
-	// It is somebody else's text: quote it before printing.
+	// Value is the field's value, if any, cut to 60 characters. It is untrusted: quote it
+	// before printing.
 	Value string
 	// Message says what is wrong and Hint what to do, in plain English for an
 	// officer. Both are printable on one line.
@@ -45,8 +45,8 @@ type Result struct {
 	// Incomplete says that the level would be Reject if the record were not
 	// imported: it lists what an import still lacks.
 	Incomplete bool
-	// Chain is set where the statement does not follow its subject's newest
-	// revision: whoever lost a race finds there what to follow instead.
+	// Chain is set if the statement does not follow its subject's newest revision. It gives
+	// the loser of a race the revision to follow.
 	Chain *declaration.ChainError
 }
 
@@ -68,9 +68,9 @@ type Record struct {
 	keys *keySet // of Body, where WithKeys has worked them out
 }
 
-// WithKeys returns the record with the keys of its body worked out, which CheckLive
-// and Memory.Apply do again each time without it. An auditor does it for many records
-// side by side. The body must not change afterwards.
+// WithKeys returns the record with its body's keys precomputed for CheckLive and
+// Memory.Apply, so that an auditor can compute them in parallel. The body must not change
+// afterwards.
 func (r Record) WithKeys() Record {
 	keys := keysOf(r.Body)
 	r.keys = &keys
@@ -84,16 +84,16 @@ func (r Record) keySet() keySet {
 	return keysOf(r.Body)
 }
 
-// maxResults bounds what one record can be told at once: a hostile body of 256 KiB
-// could break a rule in each of its items.
+// maxResults bounds the results of one record: a hostile body could break a rule in each of
+// its items.
 const maxResults = 100
 
 // report collects what is wrong with one record.
 type report struct {
 	results []Result
-	// imported: what is absent is listed instead of refused.
+	// imported turns missing fields into warnings.
 	imported bool
-	// withdrawn: the record only repeats what stood there, so nothing is owed.
+	// withdrawn ignores missing fields: a withdrawal only repeats the last record.
 	withdrawn bool
 }
 
@@ -109,15 +109,13 @@ func (r *report) add(res Result) {
 	}
 }
 
-// wrong reports a value that is malformed or contradicts another: refused whoever
-// publishes it.
+// wrong reports a malformed or contradictory value. Imports are refused too.
 func (r *report) wrong(rule, field, value, message, hint string) {
 	r.add(Result{Rule: rule, Level: Reject, Field: field, Value: shorten(value), Message: message, Hint: hint})
 }
 
-// absent reports something that is left unsaid. An import can't know what its
-// source doesn't say, so there it is listed (declarations, section 2.11); a
-// withdrawal owes nothing any more.
+// absent reports a missing field. For an import it is only a warning (declarations, section
+// 2.11), and for a withdrawal it is ignored.
 func (r *report) absent(rule, field, value, message, hint string) {
 	if r.withdrawn {
 		return
@@ -129,14 +127,14 @@ func (r *report) absent(rule, field, value, message, hint string) {
 	r.add(res)
 }
 
-// warn reports what is accepted and shown.
+// warn adds a warning.
 func (r *report) warn(rule, field, value, message, hint string) {
 	r.add(Result{Rule: rule, Level: Warn, Field: field, Value: shorten(value), Message: message, Hint: hint})
 }
 
 const maxValue = 60
 
-// shorten cuts a value to what a message can repeat.
+// shorten cuts a value to maxValue characters.
 func shorten(s string) string {
 	if len(s) <= maxValue {
 		return s
@@ -151,8 +149,8 @@ func shorten(s string) string {
 	return s
 }
 
-// quoted is a value inside a message: cut, and harmless on a terminal, because the
-// rules that follow the walk also see what the walk has refused.
+// quoted shortens and quotes a value for a message. Later rules also see values that the
+// walk has refused, so they may hold control characters.
 func quoted(s string) string {
 	s = shorten(s)
 	if _, problem := scan(s, false); problem != "" {
@@ -167,11 +165,11 @@ func item(field string, i int) string { return fmt.Sprintf("%s[%d]", field, i) }
 // words turns an enum value's name into what an officer writes:
 // RETENTION_MODE_FIXED of RetentionMode is "fixed".
 func words(name, enum string) string {
-	return strings.ToLower(strings.TrimPrefix(name, screaming(enum)+"_"))
+	return strings.ToLower(strings.TrimPrefix(name, upperSnakeCase(enum)+"_"))
 }
 
-// screaming turns CamelCase into CAMEL_CASE.
-func screaming(s string) string {
+// upperSnakeCase turns CamelCase into CAMEL_CASE.
+func upperSnakeCase(s string) string {
 	var b strings.Builder
 	for i, c := range []byte(s) {
 		if i > 0 && c >= 'A' && c <= 'Z' {

@@ -2,17 +2,16 @@ package publication
 
 import "slices"
 
-// Imports says what a rule does to an imported record, of which the city knows no
-// more than its source says.
+// Imports says how a rule treats imported records, which may be incomplete.
 type Imports int
 
 // What a rule does to imports.
 const (
-	// RefuseImports: the rule is about form, codes, order or contradiction, and an
-	// import must be right there like everybody's words.
+	// RefuseImports treats an import like any other record. It is for rules about form, codes,
+	// order and contradiction.
 	RefuseImports Imports = iota
-	// ListAbsent: what is left unsaid is listed as a warning ("imported,
-	// incomplete"); what is said wrongly is refused as ever.
+	// ListAbsent turns a missing field into a warning ("imported, incomplete"), and still
+	// refuses wrong values.
 	ListAbsent
 )
 
@@ -26,8 +25,8 @@ type Rule struct {
 	Text    string // one line in plain words
 }
 
-// rules is declarations.md, section 2.10, in its order. V-50 is not here: it holds
-// a Member record to the registry's act.
+// rules follows declarations.md, section 2.10. It leaves out V-50, which compares a Member
+// record with the registry's act.
 var rules = []Rule{
 	{"V-01", Reject, true, ListAbsent, "Every required field is there, values are known, and lengths, counts and ranges stay within limits."},
 	{"V-02", Reject, true, RefuseImports, "Each revision follows the one before it, a change gives its reason, and a withdrawal repeats the record."},
@@ -36,22 +35,22 @@ var rules = []Rule{
 	{"V-05", Reject, false, ListAbsent, "At least one sector, none twice."},
 	{"V-06", Reject, false, RefuseImports, "Addresses are https without a user name, hashes have their length, and no text holds control or hidden characters."},
 	{"V-07", Reject, false, RefuseImports, "The signing clock is within 5 minutes of the node's, and nothing takes effect before 1900."},
-	{"V-08", Warn, false, RefuseImports, "A mailbox that looks like a person's (first.last@) stands in a contact."},
-	{"V-10", Reject, true, ListAbsent, "What senses people, uses personal data or has a high impact names its data and its assessment, or when that is owed."},
-	{"V-11", Reject, false, ListAbsent, "What senses people names its technology or capability."},
-	{"V-12", Reject, false, ListAbsent, "What is in use says since when, and which body is accountable."},
+	{"V-08", Warn, false, RefuseImports, "A contact's mailbox looks like a person's (first.last@)."},
+	{"V-10", Reject, true, ListAbsent, "A deployment that senses people, uses personal data or has a high impact names its data and its assessment, or when that is owed."},
+	{"V-11", Reject, false, ListAbsent, "A deployment that senses people names its technology or capability."},
+	{"V-12", Reject, false, ListAbsent, "A deployment in use says since when, and which body is accountable."},
 	{"V-13", Warn, false, RefuseImports, "A digital twin names what feeds it, or says that nothing live does."},
 	{"V-14", Reject, true, ListAbsent, "Face recognition, biometric identification or categorisation and emotion recognition have a high impact and a data use of special categories."},
-	{"V-15", Reject, false, RefuseImports, "Ends are not before beginnings; days that can hardly be meant are shown, such as a start to come of what is in use."},
+	{"V-15", Reject, false, RefuseImports, "Dates are in order; unlikely dates give a warning, such as a future start of a deployment in use."},
 	{"V-16", Reject, true, RefuseImports, "A reference names an existing record of the right kind that is not withdrawn."},
 	{"V-17", Reject, false, RefuseImports, "Coordinates are on the globe; (0, 0) and exchanged latitude and longitude give a warning."},
 	{"V-18", Reject, true, RefuseImports, "A nickname names one record; a second record of the same content, source id, name or sites is shown."},
 	{"V-20", Reject, false, ListAbsent, "Personal data have a legal basis, and a right with somebody to ask."},
 	{"V-21", Reject, false, ListAbsent, "A legal obligation, public interest or official authority cites its law."},
-	{"V-22", Reject, false, ListAbsent, "Data from people or sensors say what happens to who refuses; a penalty or denial cites its law."},
+	{"V-22", Reject, false, ListAbsent, "Data from people or sensors say what happens to people who refuse; a penalty or denial cites its law."},
 	{"V-23", Reject, false, ListAbsent, "How long each kind of data is kept is said; personal data kept without an end are shown."},
 	{"V-24", Reject, true, ListAbsent, "Personal data that a company collects, or that come from public space, say whether public bodies may look."},
-	{"V-25", Reject, false, RefuseImports, "Who says that no public body may look lists none as a recipient."},
+	{"V-25", Reject, false, RefuseImports, "A data use that denies access to public bodies lists none as a recipient."},
 	{"V-26", Reject, false, ListAbsent, "Access of public bodies says who, when, what they need for it, and by which law."},
 	{"V-27", Reject, false, ListAbsent, "A decentralised architecture names at least two operators."},
 	{"V-28", Reject, false, ListAbsent, "Access in a crisis only says when the crisis ends or what sets it off."},

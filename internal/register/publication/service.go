@@ -13,7 +13,7 @@ func (c *checker) checkService(s *declarationv1.Service) {
 			"for example:  channels: [web https://kanaalstad.example/geboorte - nl, en - WCAG_2_2_AA]")
 	}
 	if s.GetIdentityNeeded() && len(s.GetDataUses()) == 0 { // V-61
-		c.absent("V-61", "service.data_uses", "", "People must say who they are, so say what is done with it.",
+		c.absent("V-61", "service.data_uses", "", "People must say who they are, so say what is done with their data.",
 			"for example:  data: [birth-register]        and declare  use: birth-register")
 	}
 	for i, ch := range s.GetChannels() {
@@ -27,7 +27,7 @@ func (c *checker) checkService(s *declarationv1.Service) {
 // maxChannelLanguages is how many languages a channel may list (service.proto).
 const maxChannelLanguages = 40
 
-// checkChannelLanguages is V-62.
+// checkChannelLanguages checks V-62.
 func (c *checker) checkChannelLanguages(ch *declarationv1.Channel, field string) {
 	languages := ch.GetLanguages()
 	for j, lang := range languages[:min(len(languages), maxChannelLanguages)] {

@@ -5,10 +5,9 @@ import (
 	"unicode/utf8"
 )
 
-// scan counts the characters of s (Unicode code points) and says what is wrong
-// with the first that may not stand there; problem is empty if all may. prose
-// allows line breaks and the invisible characters with which some scripts break
-// lines; in names they would make two that look alike (T-04).
+// scan counts the code points of s and describes the first forbidden one, if any. prose
+// allows line breaks and the invisible line-breaking characters of some scripts, which
+// would let two different names look alike (T-04).
 func scan(s string, prose bool) (chars int, problem string) {
 	i := 0
 	for ; i < len(s) && s[i] >= 0x20 && s[i] < 0x7f; i++ {
@@ -39,14 +38,12 @@ func scan(s string, prose bool) (chars int, problem string) {
 	return chars, problem
 }
 
-// refused names what r is if it may not follow last, or returns "".
+// refused describes r if it is forbidden after last, and returns "" otherwise.
 //
-// Refused everywhere are controls (they act on terminals and break lines of
-// logs), bidi overrides, embeddings and isolates (they make text read otherwise
-// than it is: "Trojan Source"), invisible characters in which words can be hidden
-// from readers but not from programs, and what no other machine can show. The
-// marks that Arabic, Persian, Hebrew and Indic writing need stay: LRM, RLM, ALM,
-// ZWJ and ZWNJ (note F24 of the threat model).
+// It always refuses control characters, bidi overrides, embeddings and isolates ("Trojan
+// Source"), invisible characters that can hide text, and private characters. It allows the
+// marks that Arabic, Persian, Hebrew and Indic scripts need: LRM, RLM, ALM, ZWJ and ZWNJ
+// (note F24 of the threat model).
 func refused(r, last rune, prose bool) string {
 	switch {
 	case r >= 0x20 && r < 0x7f:
@@ -64,7 +61,7 @@ func refused(r, last rune, prose bool) string {
 	case r >= 0xfff9 && r <= 0xfffb:
 		return "an invisible annotation mark"
 	case r >= 0xfdd0 && r <= 0xfdef || r&0xfffe == 0xfffe:
-		return "a code that is no character"
+		return "a code that is not a character"
 	case r >= 0xe000 && r <= 0xf8ff || r >= 0xf0000:
 		return "a private character that other machines can't show"
 	case variationSelector(r) && (variationSelector(last) || last == ' ' || last == '\n'):
@@ -116,9 +113,8 @@ func refusedPunctuation(r rune, prose bool) string {
 	return ""
 }
 
-// variationSelector reports whether r only changes the look of the character
-// before it: emoji, and the forms of Han characters in Japanese names. One after
-// another they would be hidden text.
+// variationSelector reports whether r selects a form of the previous character, as in emoji
+// and Japanese names. A run of selectors could hide text.
 func variationSelector(r rune) bool {
 	return r >= 0xfe00 && r <= 0xfe0f || r >= 0xe0100 && r <= 0xe01ef
 }

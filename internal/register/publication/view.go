@@ -12,13 +12,11 @@ import (
 // Newest is the newest revision of a subject.
 type Newest struct {
 	Head declaration.Head
-	// Body is nil where it was erased: rules that need it can't tell and stay
-	// silent.
+	// Body is nil if it was erased. Rules that need it are skipped.
 	Body *declarationv1.Body
 }
 
-// Live is a city's records as the rules look at them. Its lists may stand in any
-// order.
+// Live gives the rules access to a city's records. Its lists may be in any order.
 type Live interface {
 	// Newest returns the newest revision of a subject, also of a withdrawn one;
 	// nil if there is none.
@@ -32,7 +30,7 @@ type Live interface {
 	Find(key Key) ([]declaration.Subject, error)
 }
 
-// store is a Live that is asked each thing once and keeps the first error.
+// store caches the answers of a Live and keeps its first error.
 type store struct {
 	live  Live
 	known map[declaration.Subject]*Newest
@@ -52,7 +50,8 @@ func (s *store) newest(subject declaration.Subject) *Newest {
 	return n
 }
 
-// view is a city's records after some batch, or before it where the maps are empty.
+// view is a city's records with a batch applied. With empty maps it shows the stored
+// records.
 type view struct {
 	*store
 	batch map[declaration.Subject]*Newest
@@ -64,7 +63,7 @@ func newView(s *store) *view {
 	return &view{s, map[declaration.Subject]*Newest{}, map[Key][]declaration.Subject{}, map[declaration.Subject][]declaration.Subject{}}
 }
 
-// apply puts a record over what was there. index must be called after the last.
+// apply makes rec its subject's newest revision. Call index after the last apply.
 func (v *view) apply(rec Record, leaf proof.Hash) {
 	st := rec.Statement
 	v.batch[st.Subject] = &Newest{declaration.Head{Revision: st.Revision, Leaf: leaf, Operation: st.Operation}, rec.Body}
@@ -95,8 +94,7 @@ func (v *view) isLive(s declaration.Subject) bool {
 	return n != nil && !n.Head.Withdrawn()
 }
 
-// body returns a live subject's body; nil if there is none to be had. The getters
-// of protobuf messages take nil for empty.
+// body returns a live subject's body, or nil. Protobuf getters treat nil as empty.
 func (v *view) body(s declaration.Subject) *declarationv1.Body {
 	if !v.isLive(s) {
 		return nil
@@ -130,7 +128,8 @@ func (v *view) find(k Key) []declaration.Subject {
 	return v.merge(stored, v.keys[k])
 }
 
-// merge joins what is stored of subjects outside the batch with the batch's.
+// merge returns the batch's subjects and the stored subjects that the batch does not
+// replace.
 func (v *view) merge(stored, batch []declaration.Subject) []declaration.Subject {
 	out := slices.Clone(batch)
 	for _, s := range stored {

@@ -12,7 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 )
 
-// maxDepth is more than the deepest field of a body; a test holds it.
+// maxDepth exceeds the depth of every field of a body; a test checks that.
 const maxDepth = 12
 
 // maxTags is how many different language tags one body's check remembers:
@@ -32,8 +32,8 @@ type step struct {
 	index int // −1: not an item of a list
 }
 
-// checker looks at one record. Rules of V-01, V-03 to V-06, V-17 and V-23 that a
-// field's annotation holds are one walk over the populated fields.
+// checker checks one record. One walk over the populated fields checks their annotations
+// (V-01, V-03 to V-06, V-17 and V-23).
 type checker struct {
 	report
 	statement *declaration.Statement
@@ -113,10 +113,10 @@ func (c *checker) list(f *field, list protoreflect.List) {
 	}
 	if n > f.maxItems {
 		c.wrong(f.countRule, c.field(), "", fmt.Sprintf("There are %d; at most %d may be listed.", n, f.maxItems),
-			"Keep the most telling ones here and put the full list into an attachment.")
+			"Keep the most important ones here and put the full list into an attachment.")
 	}
-	// What is beyond the limit is refused already: looking at it would only let a
-	// hostile body cost more.
+	// Skip the items beyond the limit: the list is already refused, and they would only cost
+	// time.
 	for i := range min(n, f.maxItems) {
 		c.at(i)
 		c.value(f, list.Get(i))
@@ -157,7 +157,7 @@ func term(v protoreflect.Value) *declarationv1.Term {
 	return t
 }
 
-// show is a value as a message repeats it.
+// show formats a value for a message.
 func (c *checker) show(f *field, v protoreflect.Value) string {
 	switch f.shape {
 	case shapeString:
@@ -227,7 +227,7 @@ func (c *checker) number(f *field, v protoreflect.Value) {
 	}
 }
 
-// str checks a string that is no text of a person: a name, a code, an address.
+// str checks a string that is not a LocalizedText, such as a name, a code or an address.
 func (c *checker) str(f *field, s string) {
 	if !c.chars(s, f.format == declarationv1.Format_FORMAT_PROSE, f.maxChars, "") {
 		return
@@ -247,7 +247,7 @@ func (c *checker) str(f *field, s string) {
 		case declarationv1.Format_FORMAT_CONTACT:
 			if looksLikePerson(s) {
 				c.warn("V-08", c.field(), s, "This mailbox looks like a person's.",
-					"Nothing in the log can be unsaid: give the mailbox of a role, for example privacy@kanaalstad.example")
+					"The log is permanent: give the mailbox of a role, for example privacy@kanaalstad.example")
 			}
 		}
 	}
@@ -391,7 +391,7 @@ func (c *checker) term(f *field, t *declarationv1.Term) {
 	case code == vocabulary.Other && t.GetOther() == nil:
 		c.absent("V-04", c.field(), code, "You say \"other\", so say in your own words what it is.", "Put your words in brackets, for example  tech: other (water level gauge)")
 	case code != vocabulary.Other && t.GetOther() != nil:
-		c.wrong("V-04", c.field(), code, "Your own words stand beside a code that already says it.", "Leave the words out, or use the code other.")
+		c.wrong("V-04", c.field(), code, "Your own words are allowed only with the code other.", "Leave the words out, or use the code other.")
 	}
 }
 

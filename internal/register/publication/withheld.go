@@ -10,8 +10,8 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 )
 
-// isWithheld reports whether a field's value is withheld: then it is there, only
-// not shown, and rules that need it can't tell.
+// isWithheld reports whether a field is withheld. Such a field counts as present, and rules
+// that need its value are skipped.
 func (c *checker) isWithheld(path string) bool {
 	for _, w := range c.listedWithheld() {
 		if w.GetFieldPath() == path {
@@ -30,9 +30,8 @@ func (c *checker) listedWithheld() []*declarationv1.Withheld {
 	return w[:min(len(w), maxWithheld)]
 }
 
-// withheld checks what Body.withheld names: only fields on the published list
-// (may_withhold in the protos), or parts of them, and only what is not there as
-// well. Otherwise withholding would be the way round every rule (T-37).
+// withheld checks that Body.withheld names only absent fields that are marked may_withhold,
+// or parts of them. Otherwise a city could evade every rule by withholding (T-37).
 func (c *checker) withheld() {
 	for i, w := range c.listedWithheld() {
 		path := w.GetFieldPath()
@@ -60,11 +59,11 @@ func (c *checker) withheld() {
 	}
 }
 
-// located is what a path leads to.
+// located is the result of lookupPath.
 type located struct{ exists, mayWithhold, present bool }
 
-// lookupPath follows a path such as "deployment.parties[1].contract_ref" from m.
-// All but the path's last part must be there; items must be of a list's length.
+// lookupPath follows a path such as "deployment.parties[1].contract_ref" from m. Every part
+// but the last must be present, and indexes must be in range.
 func lookupPath(p *plan, m protoreflect.Message, path string) located {
 	at := located{}
 	for {

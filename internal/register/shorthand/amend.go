@@ -15,13 +15,11 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
-// Amend completes an amendment, withdrawal or reinstatement once the current record
-// is known and verified: Body becomes the current one with the changes of Set
-// applied and the draft's reason, and Set is emptied. A withdrawal repeats the record
-// as it is. A draft whose body holds a whole record already (the long form) is left
-// alone.
+// Amend applies an amendment, withdrawal or reinstatement to the verified current record.
+// It sets d.Body to that record with the changes in d.Set and the draft's reason, and
+// empties d.Set. It does nothing if d.Body already holds a whole record (the long form).
 //
-// Errors are draft.Problems; the draft is then as it was.
+// Errors are draft.Problems, and leave d unchanged.
 func Amend(d *draft.Draft, current *declarationv1.Body, ws Workspace, files Files) error {
 	kind, ok := declaration.KindOf(current)
 	if !ok || d.Operation == declaration.Publish {
@@ -60,8 +58,8 @@ func Amend(d *draft.Draft, current *declarationv1.Body, ws Workspace, files File
 	return nil
 }
 
-// raise keeps identifiability at the highest among what is kept; it never lowers
-// what the city has said.
+// raise lifts identifiability to the highest value among the retention entries. It never
+// lowers it.
 func raise(use *declarationv1.DataUse) {
 	if high := highest(use.GetRetention()); high > use.GetIdentifiability() {
 		use.Identifiability = high.Enum()
@@ -77,7 +75,7 @@ func (v value) apply(kind declaration.Kind, m protoreflect.Message, c draft.Chan
 	at := v.at(n, string(kind), c.Path)
 	steps, ok := parsePath(c.Path)
 	if !ok {
-		at.part("").fail("this is no path of a field", "write for example keeps[blurred video] or refusal.text")
+		at.part("").fail("this is not a field path", "write for example keeps[blurred video] or refusal.text")
 		return
 	}
 	v.rec.mode = c.Action
@@ -147,7 +145,7 @@ func (v value) step(m protoreflect.Message, steps []step) bool {
 	}
 	switch last := len(steps) == 1; {
 	case s.picks && !fd.IsList():
-		v.part(s.item).fail(s.key+" is no list", "leave the brackets out")
+		v.part(s.item).fail(s.key+" is not a list", "leave the brackets out")
 	case s.picks:
 		v.inItem(m, fd, short, s, steps[1:])
 	case last:
@@ -179,7 +177,7 @@ func (v value) whole(m protoreflect.Message, fd protoreflect.FieldDescriptor, sh
 		v.tryKeyAs(m, key)
 	case draft.Add:
 		if !fd.IsList() {
-			v.fail("this is no list", "write it under set:")
+			v.fail("this is not a list", "write it under set:")
 			return
 		}
 		if short == nil || short.read == nil {
@@ -193,8 +191,7 @@ func (v value) whole(m protoreflect.Message, fd protoreflect.FieldDescriptor, sh
 	}
 }
 
-// tryKeyAs reads the value as if key had been written in m's place; the message for
-// people keeps the whole path.
+// tryKeyAs reads the value as the entry key of m. Error messages still show the whole path.
 func (v value) tryKeyAs(m protoreflect.Message, key string) {
 	at := v
 	at.shown = strings.TrimSuffix(strings.TrimSuffix(v.shown, key), ".")
@@ -261,8 +258,8 @@ func (v value) inItem(m protoreflect.Message, fd protoreflect.FieldDescriptor, s
 	}
 }
 
-// setItem gives an item a new value: some of its fields, the part of it that a short
-// text can only mean, or its whole one-line form.
+// setItem changes an item. The value is a map of fields, a short text that can mean only
+// one part of the item, or its whole one-line form.
 func (v value) setItem(list protoreflect.List, fd protoreflect.FieldDescriptor, short *shortName, i int) {
 	if fd.Kind() != protoreflect.MessageKind {
 		if x, ok := v.value(fd); ok {
@@ -306,8 +303,8 @@ func (v value) conditionPart(c *declarationv1.Condition) {
 	switch {
 	case due:
 		c.DueOn, _ = v.part(date).date()
-	case fold(v.text) == "met" || fold(v.text) == "not_met":
-		c.Met = ptr(fold(v.text) == "met")
+	case snakeCase(v.text) == "met" || snakeCase(v.text) == "not_met":
+		c.Met = ptr(snakeCase(v.text) == "met")
 	default:
 		v.fail("this is neither met, not met nor by DATE", "")
 	}
@@ -320,7 +317,7 @@ func (v value) pick(list protoreflect.List, fd protoreflect.FieldDescriptor, s s
 	for i := range list.Len() {
 		labels := itemLabels(fd, list.Get(i))
 		all = append(all, labels...)
-		if slices.ContainsFunc(labels, func(l string) bool { return l == s.item || fold(l) == fold(s.item) }) {
+		if slices.ContainsFunc(labels, func(l string) bool { return l == s.item || snakeCase(l) == snakeCase(s.item) }) {
 			found = append(found, i)
 		}
 	}
@@ -329,7 +326,7 @@ func (v value) pick(list protoreflect.List, fd protoreflect.FieldDescriptor, s s
 	case len(found) == 1:
 		return found[0], true
 	case len(found) > 1:
-		at.fail(fmt.Sprintf("%d items of %s are called so", len(found), s.key), "write the item's number, from 1")
+		at.fail(fmt.Sprintf("%d items of %s have this name", len(found), s.key), "write the item's number, from 1")
 		return 0, false
 	}
 	if n, err := strconv.Atoi(s.item); err == nil && n >= 1 && n <= list.Len() {
@@ -339,7 +336,7 @@ func (v value) pick(list protoreflect.List, fd protoreflect.FieldDescriptor, s s
 	if len(all) > 0 && len(all) <= 12 {
 		do = s.key + " has " + strings.Join(all, ", ")
 	}
-	at.fail("no item of "+s.key+" is called so", do, draft.Nearest(s.item, all)...)
+	at.fail("no item of "+s.key+" has this name", do, draft.Nearest(s.item, all)...)
 	return 0, false
 }
 
@@ -365,7 +362,7 @@ func itemLabels(fd protoreflect.FieldDescriptor, x protoreflect.Value) []string 
 func (v value) inLanguage(t *declarationv1.LocalizedText, steps []step) bool {
 	lang := steps[0].key
 	if len(steps) > 1 || steps[0].picks || !isLanguage(lang) {
-		v.part(lang).fail("this is no language tag", "write for example summary.en")
+		v.part(lang).fail("this is not a language tag", "write for example summary.en")
 		return true
 	}
 	if v.rec.mode == draft.Remove {

@@ -12,8 +12,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
-// mediaTypes are those of files that a city publishes, by extension. Nothing looks
-// into the file to find out: what is served must not depend on it.
+// mediaTypes maps file extensions to media types. The content is never sniffed, so it can't
+// influence how a file is served.
 var mediaTypes = map[string]string{
 	".pdf": "application/pdf", ".txt": "text/plain", ".md": "text/markdown", ".csv": "text/csv",
 	".json": "application/json", ".geojson": "application/geo+json", ".xml": "application/xml", ".yaml": "application/yaml",
@@ -23,11 +23,11 @@ var mediaTypes = map[string]string{
 	".png":  "image/png", ".jpg": "image/jpeg", ".jpeg": "image/jpeg", ".zip": "application/zip",
 }
 
-// read gets a file beside the declaring one. Whatever the name says, it can't lead
-// out of the folder (T-43).
+// read reads a file next to the source file. It refuses names that lead out of the folder
+// (T-43).
 func (v value) read(name string) ([]byte, bool) {
 	if !insideFolder(name) {
-		v.fail("this is no file beside this one", "write its name, or folder/name below this folder, with forward slashes")
+		v.fail("this is not a file in this folder", "write its name, or folder/name below this folder, with forward slashes")
 		return nil, false
 	}
 	if v.rec.files == nil {
@@ -88,8 +88,8 @@ func readAttachment(v value, m *declarationv1.Attachment) {
 	}
 }
 
-// readAttachmentFile is the key file: beside title:, url: and as_of:. A title may
-// stand before or after it.
+// readAttachmentFile reads an attachment's key "file". The key "title" may come before or
+// after it.
 func readAttachmentFile(v value, m *declarationv1.Attachment) {
 	if !v.words("a file") {
 		return
@@ -97,7 +97,7 @@ func readAttachmentFile(v value, m *declarationv1.Attachment) {
 	said := m.Title != nil
 	v.attach(v.text, m)
 	if !said {
-		// Not claimed: a title: that follows is the officer's, and replaces it.
+		// Don't mark the title as set: a later "title" key replaces it.
 		v.rec.d.Lines[joinPath(v.path, "title")] = v.n.Line
 	}
 }

@@ -7,9 +7,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
-// defaults fills in what the workspace or the record itself says. Nothing is
-// guessed: units are not counted from sites, autonomy is not derived, and a field
-// that the record names keeps what it says.
+// defaults fills absent fields from the workspace and from the record itself. It guesses
+// nothing: for example, it derives neither units from sites nor autonomy.
 func (rec *record) defaults(m protoreflect.Message) {
 	switch r := m.Interface().(type) {
 	case *declarationv1.Deployment:
@@ -31,7 +30,7 @@ func (rec *record) defaults(m protoreflect.Message) {
 	}
 }
 
-// accountable adds the workspace's body, first, where no party is accountable.
+// accountable adds the workspace's accountable body if no party has that role.
 func (rec *record) accountable(r *declarationv1.Deployment) {
 	for _, p := range r.Parties {
 		if p.GetRole() == declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE {
@@ -40,7 +39,7 @@ func (rec *record) accountable(r *declarationv1.Deployment) {
 		}
 	}
 	if rec.ws.Accountable != "" {
-		// At the end: the lines of the parties that were written stay right.
+		// Append, so that the source lines of the other parties stay right.
 		r.Parties = append(r.Parties, rec.workspaceBody())
 		rec.giveContact(r.Parties[len(r.Parties)-1])
 	}
@@ -77,7 +76,7 @@ func (rec *record) dataUse(r *declarationv1.DataUse) {
 	}
 }
 
-// highest is the most that anything kept tells of a person: the enum's order.
+// highest returns the highest identifiability among the retention entries.
 func highest(kept []*declarationv1.Retention) declarationv1.Identifiability {
 	var high declarationv1.Identifiability
 	for _, k := range kept {

@@ -1,17 +1,15 @@
-// Package shorthand reads what an officer writes: short YAML files, one file one
-// batch, in which a camera network with its data use and its assessment is some
-// fifty values. It makes drafts of them; the long form that is signed is package
-// draft's. FORMAT.md in this folder is the reference that an officer reads.
+// Package shorthand turns an officer's short YAML files into drafts. One file is one batch;
+// a camera network with its data use and assessment takes about fifty values. FORMAT.md is
+// the officer's reference. Package draft has the long form.
 //
-// Short names and one-line forms are data (table.go, forms.go); every field of the
-// model can also be written under its own name in a structured form.
+// Short names and one-line forms are tables (table.go, forms.go). Every field can also be
+// written in a structured form.
 //
-// Invariants: nothing is guessed and nothing is cut. Scalars are read as text and
-// parsed by the field's type; a one-line form that could be read in two ways is an
-// error that says how to write it; a default comes only from the workspace file or
-// from what the same record says, and is shown by `validate --expand`. All
-// problems of a file are reported at once, each with its line and what to do.
+// Invariants: nothing is guessed or cut. Scalars are read as text and parsed by the field's
+// type. An ambiguous one-line form is an error. Defaults come only from the workspace file
+// or the same record, and `validate --expand` shows them. All problems of a file are
+// reported at once, each with its line and a remedy.
 //
-// It reads no files (they come through Files) and doesn't judge whether a
-// declaration says enough: the V rules are package publication's.
+// The package reads files only through Files. Package publication checks whether a
+// declaration is complete.
 package shorthand

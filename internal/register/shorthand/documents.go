@@ -11,10 +11,9 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
-// The documents whose first line is no nickname.
+// This file reads the documents that don't begin with a new nickname.
 
-// targetSchemes are the schemes that a kind of commitment may be about; those not
-// listed take all of the field's.
+// targetSchemes restricts the target's schemes for some kinds of commitment.
 var targetSchemes = map[declarationv1.CommitmentKind][]declarationv1.Scheme{
 	declarationv1.CommitmentKind_COMMITMENT_KIND_ADOPT_POLICY:         {declarationv1.Scheme_SCHEME_GSCA_POLICY},
 	declarationv1.CommitmentKind_COMMITMENT_KIND_STANDARD_CONFORMANCE: {declarationv1.Scheme_SCHEME_STANDARD},
@@ -122,7 +121,7 @@ func member(root, head value, rest []draft.Entry) {
 	head.path = "member"
 	if head.scalar("a member id") {
 		if err := declaration.CheckMemberID(head.text); err != nil {
-			head.fail("this is no member id", "write a country and a short name, for example nl-kanaalstad")
+			head.fail("this is not a member id", "write a country and a short name, for example nl-kanaalstad")
 		} else if ws := root.rec.ws.City; ws != "" && ws != head.text {
 			head.fail("this is not the workspace's city", "write "+ws+", or publish from the other city's folder")
 		}
@@ -131,8 +130,8 @@ func member(root, head value, rest []draft.Entry) {
 	root.record(declaration.Member, rest)
 }
 
-// amendment reads amend, withdraw and reinstate: what Amend applies once the current
-// record is known.
+// amendment reads amend, withdraw and reinstate. Amend applies them once the current record
+// is known.
 func amendment(op declaration.Operation) func(root, head value, rest []draft.Entry) {
 	return func(root, head value, rest []draft.Entry) {
 		d := root.rec.d

@@ -7,7 +7,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 )
 
-// readAssessor: the party's role is AUDITOR, DPV's nearest to who assesses.
+// readAssessor gives the party the role AUDITOR, the closest that DPV has to an assessor.
 func readAssessor(v value, m *declarationv1.Assessor) {
 	name, independence, ok := cutLast(v.text, ", ")
 	if !ok || !v.words("an assessor") {
@@ -22,7 +22,7 @@ func readAssessor(v value, m *declarationv1.Assessor) {
 	}
 }
 
-// resultWords are the results that people write otherwise than their enum.
+// resultWords are alternative spellings of results.
 var resultWords = map[string]string{"n/a": "not_applicable", "na": "not_applicable"}
 
 func readCriterion(v value, m *declarationv1.Criterion) {
@@ -40,7 +40,7 @@ func readCriterion(v value, m *declarationv1.Criterion) {
 }
 
 func readResult(v value, m *declarationv1.Criterion) {
-	if w, ok := resultWords[fold(v.text)]; ok {
+	if w, ok := resultWords[snakeCase(v.text)]; ok {
 		v.text = w
 	}
 	if e, ok := enumOf[declarationv1.CriterionResult](v); ok {
@@ -129,8 +129,8 @@ func readCondition(v value, m *declarationv1.Condition) {
 	if !ok || !v.words("a condition") {
 		return
 	}
-	if last := len(parts) - 1; last > 0 && (fold(parts[last]) == "met" || fold(parts[last]) == "not_met") {
-		m.Met = ptr(fold(parts[last]) == "met")
+	if last := len(parts) - 1; last > 0 && (snakeCase(parts[last]) == "met" || snakeCase(parts[last]) == "not_met") {
+		m.Met = ptr(snakeCase(parts[last]) == "met")
 		parts = parts[:last]
 	}
 	if last := len(parts) - 1; last > 0 && strings.HasPrefix(parts[last], "by ") && startsWithDigit(parts[last][3:]) {

@@ -53,8 +53,7 @@ func readRetention(v value, m *declarationv1.Retention) {
 	readHowLong(v.part(parts[2]), m)
 }
 
-// readHowLong sets mode, duration, until, event and citation; what an amendment
-// gives as "keeps[blurred video]: 60 days".
+// readHowLong sets mode, duration, until, event and citation from a text such as "60 days".
 func readHowLong(v value, m *declarationv1.Retention) {
 	m.Mode, m.Duration, m.Until, m.Event, m.Citation = nil, nil, nil, nil, nil
 	if event, ok := strings.CutPrefix(v.text, "until "); ok {
@@ -74,7 +73,7 @@ func readHowLong(v value, m *declarationv1.Retention) {
 	if cited {
 		m.Citation = &citation
 	}
-	switch fold(how) {
+	switch snakeCase(how) {
 	case "none", "not_retained":
 		m.Mode = declarationv1.RetentionMode_RETENTION_MODE_NOT_RETAINED.Enum()
 	case "indeterminate":
@@ -139,8 +138,8 @@ func readRecipient(v value, m *declarationv1.Recipient) {
 }
 
 func readNoAccess(v value, m *declarationv1.GovernmentAccess) {
-	if fold(v.text) != "none" {
-		v.badForm(m, "one word says too little")
+	if snakeCase(v.text) != "none" {
+		v.badForm(m, "only none has a one-line form")
 		return
 	}
 	m.Mode = declarationv1.AccessMode_ACCESS_MODE_NONE.Enum()
@@ -148,11 +147,11 @@ func readNoAccess(v value, m *declarationv1.GovernmentAccess) {
 
 const policeForm = "none, or MODE, CIRCUMSTANCES, AUTHORISATION, BASIS, CITATION"
 
-// readPolice is government access at level LAW_ENFORCEMENT. "none" says it of the
-// police alone: it claims nothing of other public bodies.
+// readPolice reads government access at level LAW_ENFORCEMENT. "none" applies only to the
+// police, not to other public bodies.
 func readPolice(v value, m *declarationv1.GovernmentAccess) {
 	m.Levels = []declarationv1.GovernmentLevel{declarationv1.GovernmentLevel_GOVERNMENT_LEVEL_LAW_ENFORCEMENT}
-	if fold(v.text) == "none" {
+	if snakeCase(v.text) == "none" {
 		m.Mode = declarationv1.AccessMode_ACCESS_MODE_NONE.Enum()
 		return
 	}

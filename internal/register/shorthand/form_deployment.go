@@ -10,7 +10,7 @@ import (
 
 func readAffected(v value, m *declarationv1.Affected) {
 	parts := strings.Split(v.text, ", ")
-	if len(parts) == 3 && fold(parts[2]) == "vulnerable" {
+	if len(parts) == 3 && snakeCase(parts[2]) == "vulnerable" {
 		m.Vulnerable = ptr(true)
 	} else if len(parts) != 2 {
 		v.badForm(m, "this is not a group and a relationship")
@@ -95,8 +95,8 @@ func readSignage(v value, m *declarationv1.Signage) {
 	}
 }
 
-// fileLike is text that looks like a file's name, which a label never should: a
-// misspelled list would become a place.
+// fileLike matches file names. They are refused as labels, so that a misspelled file of
+// sites does not become a site.
 var fileLike = regexp.MustCompile(`^\S+\.[A-Za-z][A-Za-z0-9]{1,6}$`)
 
 func readSite(v value, m *declarationv1.Site) {

@@ -11,8 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
-// The readers of the table's keys that set more than one field, or read one
-// otherwise than its type would be read.
+// This file reads the keys that set several fields or have a syntax of their own.
 
 // readStatus reads "in use since 2021-05 until 2030" for deployments and services.
 func readStatus(v value, m statusHolder) {
@@ -141,7 +140,8 @@ func readCompleted(v value, m protoreflect.Message) {
 	v.stateIs(m, declarationv1.AssessmentState_ASSESSMENT_STATE_COMPLETED)
 }
 
-// readStarted leaves the state to completed, whichever comes first.
+// readStarted sets the state to started. The key "completed" overrides it, wherever it
+// appears.
 func readStarted(v value, m protoreflect.Message) {
 	v.dateInto(m, "started_on")
 	if m.Interface().(*declarationv1.Assessment).State == nil {
@@ -158,7 +158,7 @@ func (v value) stateIs(m protoreflect.Message, state declarationv1.AssessmentSta
 
 func readLifecycle(v value, m protoreflect.Message) {
 	fd := m.Descriptor().Fields().ByName("lifecycle")
-	if v.n.Shape != draft.Scalar || fold(v.text) != "all" {
+	if v.n.Shape != draft.Scalar || snakeCase(v.text) != "all" {
 		v.assign(m, fd)
 		return
 	}
@@ -228,8 +228,8 @@ func readCompetentBody(v value, m protoreflect.Message) {
 	}
 }
 
-// readContact takes what the document was searched for beforehand (newRecord), or
-// changes the contacts that a record has.
+// readContact reads the contact, which newRecord has already looked up for a new record. In
+// an amendment it replaces the record's contacts.
 func readContact(v value, m protoreflect.Message) {
 	if !v.words("a contact") {
 		return

@@ -32,7 +32,7 @@ func Parse(file string, data []byte, ws Workspace, files Files) ([]*draft.Draft,
 	return r.out, nil
 }
 
-// tidy sorts problems by line. What several records share is reported once.
+// tidy sorts problems by line and removes duplicates.
 func tidy(problems draft.Problems) draft.Problems {
 	slices.SortStableFunc(problems, func(a, b *draft.SourceError) int { return a.Line - b.Line })
 	return slices.CompactFunc(problems, func(a, b *draft.SourceError) bool { return a.Error() == b.Error() }).Limited()
@@ -50,7 +50,7 @@ type reader struct {
 	forms map[string]*form         // by message
 }
 
-// heads are the keys that begin a document, with what they begin.
+// heads maps the first key of a document to its kind and reader.
 var heads = map[string]struct {
 	kind declaration.Kind
 	read func(root value, head value, rest []draft.Entry)
@@ -92,13 +92,13 @@ func (r *reader) document(doc *draft.Node) {
 	names := slices.Sorted(maps.Keys(heads))
 	begin := "begin with one of " + strings.Join(names, ", ")
 	if doc.Shape != draft.Map || len(doc.Entries) == 0 {
-		fail(doc.Line, "", "this is no record", begin)
+		fail(doc.Line, "", "this is not a record", begin)
 		return
 	}
 	first := doc.Entries[0]
 	h, ok := heads[first.Key]
 	if !ok {
-		fail(first.Line, first.Key, "no record begins so", begin, draft.Nearest(first.Key, names)...)
+		fail(first.Line, first.Key, "no record begins with this key", begin, draft.Nearest(first.Key, names)...)
 		return
 	}
 	rec := r.newRecord(doc)
@@ -116,7 +116,8 @@ func (r *reader) document(doc *draft.Node) {
 	root.record(h.kind, doc.Entries[1:])
 }
 
-// newNickname reads a nickname that a record gets; a number is the node's to give.
+// newNickname reads the nickname of a new record. It refuses a number, because the node
+// assigns those.
 func (v value) newNickname() (string, bool) {
 	if !v.scalar("a nickname") {
 		return "", false
@@ -191,8 +192,8 @@ func (v value) record(kind declaration.Kind, entries []draft.Entry) {
 	v.rec.defaults(m)
 }
 
-// statementEntry reads what stands in the signed statement, not in the record.
-// Language was read beforehand.
+// statementEntry reports whether lookAhead has already read the entry. It also checks the
+// language.
 func (v value) statementEntry(e draft.Entry) bool {
 	switch e.Key {
 	case "effective", "provenance":
@@ -201,7 +202,7 @@ func (v value) statementEntry(e draft.Entry) bool {
 		at := v.at(e.Value, "language", joinPath(v.shown, e.Key))
 		at.mark()
 		if at.scalar("a language") && !isLanguage(at.text) {
-			at.fail("this is no language tag", "write for example nl or pt-BR")
+			at.fail("this is not a language tag", "write for example nl or pt-BR")
 		}
 		return true
 	}
@@ -221,7 +222,7 @@ func (v value) statementKey(key string, n *draft.Node) {
 		if !at.scalar("a provenance") {
 			return
 		}
-		p := declaration.Provenance(strings.ToUpper(fold(at.text)))
+		p := declaration.Provenance(strings.ToUpper(snakeCase(at.text)))
 		if p != declaration.CityOwn && !p.Imported() {
 			at.fail("unknown provenance", "write city_own, imported_by_city or imported_by_others")
 			return

@@ -19,15 +19,15 @@ type record struct {
 	contact string
 	// said remembers which key gave a field, so that no second one overrides it.
 	said map[string]string
-	// mode is what an amendment does: what is read replaces what the record says, or
-	// is added to it. Empty while a new record is read.
+	// mode says whether an amendment replaces values or adds to them. It is empty for a new
+	// record.
 	mode draft.Action
 }
 
 func rulesOf(fd protoreflect.FieldDescriptor) *declarationv1.FieldRules { return draft.RulesOf(fd) }
 
-// into returns the place of one of the message's fields for this value, and false
-// after a report when another key has given that field already.
+// into returns v with the path of the named field of m. If another key has already set that
+// field, it reports a problem and returns false.
 func (v value) into(m protoreflect.Message, name protoreflect.Name) (value, bool) {
 	out := v
 	out.path = joinPath(v.path, string(name))
@@ -43,7 +43,7 @@ func (v value) into(m protoreflect.Message, name protoreflect.Name) (value, bool
 	return out, true
 }
 
-// keys reads a map's entries into m, whose place v is.
+// keys reads a map's entries into m, the message at v's path.
 func (v value) keys(m protoreflect.Message, entries []draft.Entry) {
 	for _, e := range entries {
 		v.key(m, e)
@@ -64,7 +64,7 @@ func (v value) key(m protoreflect.Message, e draft.Entry) {
 func (v value) tryKey(m protoreflect.Message, e draft.Entry) bool {
 	n := e.Value
 	if n.Shape != draft.Scalar && n.Line != e.Line {
-		// What is wrong with a list as a whole stands where its key does.
+		// Report problems with a whole list at the line of its key.
 		copied := *n
 		copied.Line, n = e.Line, &copied
 	}
@@ -146,8 +146,8 @@ func (v value) single(m protoreflect.Message, fd protoreflect.FieldDescriptor) {
 	}
 }
 
-// message reads a message in its structured or its one-line form; false after a
-// report that leaves nothing to keep.
+// message reads a message in its structured or one-line form. It returns false if a problem
+// leaves m unusable.
 func (v value) message(m protoreflect.Message, fd protoreflect.FieldDescriptor) bool {
 	if _, isText := m.Interface().(*declarationv1.LocalizedText); isText {
 		t, ok := v.localizedNode()
@@ -161,7 +161,7 @@ func (v value) message(m protoreflect.Message, fd protoreflect.FieldDescriptor) 
 		v.keys(m, v.n.Entries)
 		return true
 	case v.n.Shape == draft.List:
-		v.fail("a list stands where one value belongs", "")
+		v.fail("want one value, not a list", "")
 		return false
 	}
 	if _, isTerm := m.Interface().(*declarationv1.Term); isTerm {

@@ -19,7 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
-// maxSites of one record; a longer list is an attachment.
+// maxSites bounds the sites of one record. A longer list becomes an attachment.
 const maxSites = 2000
 
 var decimalDegrees = regexp.MustCompile(`^(-?)([0-9]{1,3})(?:\.([0-9]+))?$`)
@@ -29,7 +29,7 @@ var decimalDegrees = regexp.MustCompile(`^(-?)([0-9]{1,3})(?:\.([0-9]+))?$`)
 func (v value) degrees(limit int64) (*int32, bool) {
 	m := decimalDegrees.FindStringSubmatch(v.text)
 	if m == nil {
-		v.fail("this is no number of degrees", "write for example 52.3701 (a point, no comma, no exponent)")
+		v.fail("this is not a number of degrees", "write for example 52.3701 (a point, no comma, no exponent)")
 		return nil, false
 	}
 	fraction := strings.TrimRight(m[3], "0")
@@ -45,7 +45,7 @@ func (v value) degrees(limit int64) (*int32, bool) {
 		n = -n
 	}
 	if n > limit*1e7 || n < -limit*1e7 {
-		v.fail(fmt.Sprintf("the degrees are out of range: -%d to %d", limit, limit), "is latitude taken for longitude?")
+		v.fail(fmt.Sprintf("the degrees are out of range: -%d to %d", limit, limit), "are latitude and longitude exchanged?")
 		return nil, false
 	}
 	return ptr(int32(n)), true
@@ -99,8 +99,7 @@ func readSites(v value, m protoreflect.Message) {
 	}
 }
 
-// siteList collects the sites of a file; of those beyond maxSites only the number. Their
-// values are checked all the same.
+// siteList collects the sites of a file. Beyond maxSites it only checks and counts them.
 type siteList struct {
 	v      value
 	sites  []*declarationv1.Site
@@ -108,7 +107,8 @@ type siteList struct {
 	failed int
 }
 
-// maxSiteProblems of one file: a wrong column is wrong in every row.
+// maxSiteProblems bounds the problems of one file, because a wrong column fails in every
+// row.
 const maxSiteProblems = 10
 
 func (l *siteList) add(s *declarationv1.Site) {
@@ -172,7 +172,7 @@ func (l *siteList) csv(data []byte) {
 			break
 		}
 		if err != nil {
-			l.problems(func() { l.v.fail("the file is no CSV: "+err.Error(), "") })
+			l.problems(func() { l.v.fail("the file is not valid CSV: "+err.Error(), "") })
 			return
 		}
 		line, _ := r.FieldPos(0)
@@ -199,7 +199,7 @@ func (l *siteList) csvRow(at value, columns map[string]int, row []string) {
 func site(at value, label, latitude, longitude string) *declarationv1.Site {
 	s := &declarationv1.Site{}
 	if strings.ContainsFunc(label, hidden) {
-		at.part(label).fail("a control character stands in it", "remove it")
+		at.part(label).fail("it contains a control character", "remove it")
 	}
 	if label != "" {
 		s.Label = &label
@@ -239,11 +239,11 @@ func (l *siteList) geoJSON(data []byte) {
 	dec := json.NewDecoder(bytes.NewReader(data))
 	dec.UseNumber()
 	if err := dec.Decode(&c); err != nil {
-		l.problems(func() { l.v.fail("the file is no GeoJSON: "+err.Error(), "") })
+		l.problems(func() { l.v.fail("the file is not valid GeoJSON: "+err.Error(), "") })
 		return
 	}
 	if c.Type != "FeatureCollection" || len(c.Features) == 0 {
-		l.problems(func() { l.v.fail("the file is no FeatureCollection with features", "") })
+		l.problems(func() { l.v.fail("the file is not a FeatureCollection with features", "") })
 		return
 	}
 	for i, f := range c.Features {

@@ -9,8 +9,8 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 )
 
-// A one-line form's fixed fields come first, up to " - " or ", "; what may hold
-// these marks itself comes last, or is bounded by parts that only one pattern fits.
+// A one-line form begins with its fixed fields, separated by " - " or ", ". Free text may
+// contain these separators, so it comes last or between parts of a fixed pattern.
 
 // dashed splits at " - ". A dash at either end is a forgotten part.
 func (v value) dashed() ([]string, bool) {
@@ -22,7 +22,7 @@ func (v value) dashed() ([]string, bool) {
 	parts := strings.Split(t, " - ")
 	for i, p := range parts {
 		if parts[i] = strings.TrimSpace(p); parts[i] == "" || parts[i] == "-" || strings.HasPrefix(parts[i], "- ") {
-			v.fail(`nothing stands between two " - "`, "put the text into a structured form if it holds dashes")
+			v.fail(`a part is missing between two " - "`, "put the text into a structured form if it holds dashes")
 			return nil, false
 		}
 	}
@@ -43,7 +43,7 @@ func (v value) commas(n int) ([]string, bool) {
 	parts := strings.SplitN(v.text, ", ", n)
 	for i, p := range parts {
 		if parts[i] = strings.TrimSpace(p); parts[i] == "" || strings.HasSuffix(v.text, ",") {
-			v.fail("nothing stands beside a comma", "")
+			v.fail("a part is missing before or after a comma", "")
 			return nil, false
 		}
 	}
@@ -54,8 +54,8 @@ func joinDashes(parts []string) string { return strings.Join(parts, " - ") }
 
 var nameCountry = regexp.MustCompile(`^(.+) \(([A-Z]{2})\)$`)
 
-// noSeat are countries of ISO 3166-1 without a firm's seat, since nobody lives
-// there: in brackets behind a name they mean something else, as "(BV)" does.
+// noSeat lists ISO 3166-1 codes of uninhabited places. After a company's name they mean
+// something else, as "(BV)" does.
 var noSeat = map[string]bool{"AQ": true, "BV": true, "GS": true, "HM": true, "IO": true, "TF": true, "UM": true}
 
 // party reads "NAME" or "NAME (COUNTRY)".
@@ -66,7 +66,7 @@ func (v value) party(role declarationv1.PartyRole) (*declarationv1.Party, bool) 
 		return p, v.words("a name")
 	}
 	if !isCountry(m[2]) || noSeat[m[2]] {
-		v.fail("("+m[2]+") is no country that a body is from",
+		v.fail("("+m[2]+") is not an inhabited country",
 			"write NAME (COUNTRY), or {name: …} where the brackets belong to the name")
 		return nil, false
 	}

@@ -18,8 +18,8 @@ type shortName struct {
 	read func(v value, m protoreflect.Message)
 }
 
-// partyKeys are the keys for the parties in one role, of deployments and, but for
-// the first, of services.
+// partyKeys are the keys for a deployment's parties, by role. Services have all but the
+// first.
 var partyKeys = []struct {
 	key   string
 	role  declarationv1.PartyRole
@@ -36,8 +36,8 @@ var partyKeys = []struct {
 	{"third_party", declarationv1.PartyRole_PARTY_ROLE_THIRD_PARTY, ""},
 }
 
-// shortTable is the table of FORMAT.md. A test holds it to the protos: every target
-// exists, and no key hides a field of the same name.
+// shortTable lists the short names of FORMAT.md. A test checks that every target exists and
+// that no key hides a field.
 func shortTable() []shortName {
 	table := []shortName{
 		{"Deployment", "sector", []string{"sectors"}, "", "", nil},
@@ -103,7 +103,7 @@ func shortTable() []shortName {
 	return table
 }
 
-// role returns the role of the parties that the key is about, where it is about one.
+// role returns the party role that the key sets, if any.
 func (s *shortName) role() (declarationv1.PartyRole, bool) {
 	for _, p := range partyKeys {
 		if s != nil && p.key == s.key && s.to[0] == "parties" {
@@ -123,8 +123,8 @@ func typedMessage[M any](read func(v value, m M)) func(value, protoreflect.Messa
 	}
 }
 
-// newReader makes a reader with the tables: built once a file, since a table of
-// functions that look things up in it can't be a variable.
+// newReader builds the tables for each file. As package variables they would form an
+// initialization cycle.
 func newReader(file string, ws Workspace, files Files) *reader {
 	r := &reader{file: file, ws: ws, files: files, short: map[[2]string]*shortName{}, forms: map[string]*form{}}
 	for _, s := range shortTable() {
@@ -150,7 +150,7 @@ func fieldOf(md protoreflect.MessageDescriptor, key string) protoreflect.FieldDe
 	return md.Fields().ByName(protoreflect.Name(key + "_on"))
 }
 
-// keysOf lists what may be written in a message's place, for "did you mean".
+// keysOf lists the keys of a message, for suggestions.
 func keysOf(md protoreflect.MessageDescriptor) []string {
 	var keys []string
 	for _, s := range shortTable() {

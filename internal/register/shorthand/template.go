@@ -25,10 +25,9 @@ func Cases() []string {
 // caseOfKind gives the usual case for the kinds of record that have no case of their own name.
 var caseOfKind = map[string]string{"deployment": "camera", "notice": "incident"}
 
-// Template returns a commented file for a case, in which the questions to answer are
-// values of "?", each with an example behind it; what the workspace says is not
-// asked. questions counts the question marks, filled the values that the workspace
-// gives to the records once all is answered.
+// Template returns a commented file for a case. Each question is a value "?" followed by an
+// example; it leaves out those that the workspace answers. questions counts the question
+// marks, and filled the values that the workspace supplies.
 func Template(caseName string, ws Workspace) (text string, questions, filled int, err error) {
 	source, err := templates.ReadFile("templates/" + cmp.Or(caseOfKind[caseName], caseName) + ".yaml")
 	if err != nil {

@@ -22,7 +22,7 @@ const (
 	hashAdvice  = "put the text into quotes, or write two spaces before the # and one after it"
 )
 
-// value is something written, on its way into a field.
+// value is a node of the source file together with the field that it fills.
 type value struct {
 	rec   *record
 	n     *draft.Node
@@ -77,7 +77,7 @@ func (v value) scalar(want string) bool {
 	case v.text == "":
 		v.fail("the text is empty", "write "+want+", or leave the key out")
 	case strings.ContainsFunc(v.text, hidden):
-		v.fail("a control character or an invisible direction control stands in it: what is read is not what is written", "remove it")
+		v.fail("the text contains a control character or an invisible direction control", "remove it")
 	default:
 		return true
 	}
@@ -89,8 +89,8 @@ func hidden(r rune) bool {
 	return r < 0x20 && r != '\n' && r != '\t' || r >= 0x7f && r <= 0x9f || r == '\u2028' || r == '\u2029' || r == '\ufeff' || draft.IsBidiControl(r)
 }
 
-// words is scalar for what holds free text: there a close "#" is an error, because
-// YAML cut the text at it.
+// words is like scalar, for free text. It also refuses an ambiguous "#", at which YAML has
+// cut the text.
 func (v value) words(want string) bool {
 	if !v.scalar(want) {
 		return false
@@ -127,7 +127,7 @@ func (v value) localizedNode() (*declarationv1.LocalizedText, bool) {
 		t := v.at(e.Value, v.path, joinPath(v.shown, e.Key))
 		if !isLanguage(e.Key) {
 			ok = false
-			t.part(e.Key).fail("this is no language tag", "write for example {nl: …, en: …}")
+			t.part(e.Key).fail("this is not a language tag", "write for example {nl: …, en: …}")
 			continue
 		}
 		if !t.words("a text") {
@@ -146,7 +146,7 @@ func (v value) date() (*string, bool) {
 	}
 	d, err := declaration.ParseDate(v.text)
 	if err != nil {
-		v.fail("this is no date", "write YYYY-MM-DD, or YYYY-MM or YYYY where no more is known")
+		v.fail("this is not a date", "write YYYY-MM-DD, or YYYY-MM or YYYY where no more is known")
 		return nil, false
 	}
 	s := d.String()
@@ -177,7 +177,7 @@ func (v value) integer(low, high int64) (int64, bool) {
 	}
 	n, err := strconv.ParseInt(v.text, 10, 64)
 	if err != nil || strconv.FormatInt(n, 10) != v.text {
-		v.fail("this is no whole number in plain digits", "write for example 1200")
+		v.fail("this is not a whole number in plain digits", "write for example 1200")
 		return 0, false
 	}
 	if n < low || n > high {
@@ -187,8 +187,8 @@ func (v value) integer(low, high int64) (int64, bool) {
 	return n, true
 }
 
-// fold makes "In use", "in-use" and "IN_USE" one word.
-func fold(s string) string {
+// snakeCase makes "In use", "in-use" and "IN_USE" one word.
+func snakeCase(s string) string {
 	return strings.NewReplacer(" ", "_", "-", "_").Replace(strings.ToLower(strings.TrimSpace(s)))
 }
 
@@ -211,7 +211,7 @@ func enumWords(ed protoreflect.EnumDescriptor) (names []string, numbers map[stri
 // tryEnum looks text up in an enum, without a report.
 func tryEnum(text string, ed protoreflect.EnumDescriptor) (protoreflect.EnumNumber, bool) {
 	_, numbers := enumWords(ed)
-	n, ok := numbers[fold(text)]
+	n, ok := numbers[snakeCase(text)]
 	return n, ok
 }
 
@@ -266,8 +266,8 @@ func (v value) term(schemes []declarationv1.Scheme) (*declarationv1.Term, bool) 
 	return &declarationv1.Term{Scheme: schemeEnum(t.Scheme), Code: &t.Code}, true
 }
 
-// resolve takes the vocabulary's kind with these very schemes where there is one:
-// it leaves out the local terms that belong to other fields.
+// resolve looks a word up in the schemes. It prefers the vocabulary kind with exactly these
+// schemes, which excludes the local terms of other fields.
 func resolve(schemes []vocabulary.Scheme, word string) (vocabulary.Term, error) {
 	if k := kindOf(schemes); k != "" {
 		return vocabulary.ResolveKind(k, word)
@@ -361,8 +361,8 @@ var (
 	isoDuration  = regexp.MustCompile(`^P([0-9]+Y)?([0-9]+M)?([0-9]+W)?([0-9]+D)?(T([0-9]+H)?([0-9]+M)?)?$`)
 )
 
-// tryDuration reads "28 days" or an ISO 8601 duration, which it only recognises:
-// its limits are the rules' to check.
+// tryDuration reads "28 days" or an ISO 8601 duration. The publication rules check its
+// limits.
 func tryDuration(text string) (string, bool) {
 	if m := wordDuration.FindStringSubmatch(text); m != nil {
 		if w, ok := durationWords[m[2]]; ok {
@@ -381,7 +381,7 @@ func (v value) duration() (*string, bool) {
 	}
 	d, ok := tryDuration(v.text)
 	if !ok {
-		v.fail("this is no duration", "write for example 28 days, 6 months, 5 years or P28D")
+		v.fail("this is not a duration", "write for example 28 days, 6 months, 5 years or P28D")
 	}
 	return &d, ok
 }
@@ -391,7 +391,7 @@ func (v value) country() (*string, bool) {
 		return nil, false
 	}
 	if !isCountry(v.text) {
-		v.fail("this is no country", "write two capital letters of ISO 3166-1, for example NL")
+		v.fail("this is not a country", "write two capital letters of ISO 3166-1, for example NL")
 		return nil, false
 	}
 	return ptr(v.text), true
@@ -410,7 +410,7 @@ func (v value) str(rules *declarationv1.FieldRules) (string, bool) {
 		s, ok = v.country()
 	case declarationv1.Format_FORMAT_LANGUAGE:
 		if ok = v.scalar("a language"); ok && !isLanguage(v.text) {
-			v.fail("this is no language tag", "write for example nl or pt-BR")
+			v.fail("this is not a language tag", "write for example nl or pt-BR")
 			ok = false
 		}
 		s = &v.text
@@ -428,21 +428,20 @@ func (v value) str(rules *declarationv1.FieldRules) (string, bool) {
 
 var nickname = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,63}$`)
 
-// reference reads a subject or a nickname; which record it names is draft.Number's
-// to find.
+// reference reads a subject or a nickname. draft.Number resolves it.
 func (v value) reference() (string, bool) {
 	if !v.scalar("a nickname or number") {
 		return "", false
 	}
 	if strings.Contains(v.text, "/") {
 		if _, err := declaration.ParseSubject(v.text); err != nil {
-			v.fail("this is no number of a record", "write for example dep/17, or a nickname")
+			v.fail("this is not a record number", "write for example dep/17, or a nickname")
 			return "", false
 		}
 		return v.text, true
 	}
 	if !nickname.MatchString(v.text) {
-		v.fail("this is no nickname", "use lower-case letters, digits and hyphens, at most 64; or a number such as dep/17")
+		v.fail("this is not a nickname", "use lower-case letters, digits and hyphens, at most 64; or a number such as dep/17")
 		return "", false
 	}
 	return v.text, true

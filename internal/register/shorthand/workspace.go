@@ -85,14 +85,14 @@ func checkWorkspaceValue(key, value string) string {
 		}
 	case "language":
 		if !isLanguage(value) {
-			return "this is no language tag: want for example nl or pt-BR"
+			return "this is not a language tag: want for example nl or pt-BR"
 		}
 	case "country":
 		if !isCountry(value) {
-			return "this is no country: want two capital letters of ISO 3166-1, for example NL"
+			return "this is not a country: want two capital letters of ISO 3166-1, for example NL"
 		}
 	case "stored":
-		// Read as if it stood in a data use, so that a mistake is found once, here.
+		// Parse it here, so that a mistake is reported once and not in every data use.
 		r := newReader(WorkspaceFile, Workspace{}, nil)
 		r.checkStored(value)
 		if len(r.problems) > 0 {

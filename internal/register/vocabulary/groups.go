@@ -2,8 +2,8 @@ package vocabulary
 
 import "slices"
 
-// The groups below are what rules ask about a code. They work on scheme and code as a declaration carries
-// them; a code that the scheme lacks, and "other", belong to no group.
+// The rules ask whether a code belongs to the groups below. Unknown codes and "other"
+// belong to no group.
 
 // IsA reports whether code is ancestor or, through parents, a narrower term of it, both in one scheme.
 func IsA(scheme Scheme, code, ancestor string) bool {
@@ -30,9 +30,9 @@ func isAny(scheme Scheme, code string, ancestors ...string) bool {
 	return slices.ContainsFunc(ancestors, func(a string) bool { return IsA(scheme, code, a) })
 }
 
-// peopleTech is camera, microphone and Wi-Fi technology by code, and what takes its place under other names:
-// Bluetooth sensors and cell-site simulators see phones as Wi-Fi sensors do. A sound level meter is not here
-// (it keeps loudness only), nor a drone (its camera is named beside it).
+// peopleTech lists camera, microphone and Wi-Fi technology. It includes Bluetooth sensors
+// and cell-site simulators, which also detect phones. It excludes sound level meters (they
+// record only loudness) and drones (their cameras are declared separately).
 var peopleTech = map[Scheme][]string{
 	DTPRDeviceTech: {
 		"video_camera", "video_camera_infrared", "identifiable_video", "de_identified_video", "non_identifiable_video",
@@ -120,9 +120,9 @@ func (w WatchTerm) Matches(scheme Scheme, code string) bool {
 	return Carries(scheme, code, w.Term.Scheme, w.Term.Code)
 }
 
-// Carries reports whether a record that names code thereby names the term wanted: it is the same code, a
-// narrower one of the same scheme, or one of another scheme that can't be used without it. A nil statement
-// about wanted is contradicted by a live deployment that carries it (V-43).
+// Carries reports whether code implies the term wanted: it is the same code, a narrower
+// one, or a code of another scheme that depends on it. A live deployment that carries a
+// term contradicts a negative statement about it (V-43).
 func Carries(scheme Scheme, code string, wantedScheme Scheme, wanted string) bool {
 	if code == Other {
 		return false
@@ -130,7 +130,7 @@ func Carries(scheme Scheme, code string, wantedScheme Scheme, wanted string) boo
 	if scheme == wantedScheme {
 		return IsA(scheme, code, wanted)
 	}
-	// A sensor that tells one phone's Wi-Fi from another's is what Wi-Fi tracking is done with.
+	// A sensor that identifies phones by Wi-Fi implies Wi-Fi tracking.
 	return wantedScheme == Local && wanted == "wifi_tracking" &&
 		scheme == DTPRDeviceTech && code == "identifiable_wifi_sensor"
 }

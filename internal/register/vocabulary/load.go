@@ -103,7 +103,7 @@ func loadTable(fsys fs.FS, s Scheme) (*table, error) {
 		}
 		t.byCode[term.Code] = term
 		for _, w := range append([]string{term.Code}, term.row.aliases...) {
-			f := fold(w)
+			f := lettersAndDigits(w)
 			if !slices.Contains(t.byFold[f], term) {
 				t.byFold[f] = append(t.byFold[f], term)
 			}

@@ -7,14 +7,14 @@ import (
 	"unicode"
 )
 
-// maxWord is the longest word, in bytes, that is searched for or repeated in a message. No code, alias or label
-// comes near it, and comparing a longer one with every label would let a hostile input cost too much (I8).
+// maxWord bounds, in bytes, a word that is searched for or repeated in a message. All codes
+// and labels are far shorter, and longer words would make a search too costly (I8).
 const maxWord = 200
 
 // maxSuggestions is how many "did you mean" terms an error carries.
 const maxSuggestions = 3
 
-// An UnknownError says that a word is no code, with what may have been meant.
+// An UnknownError reports a word that is not a code, with suggestions.
 type UnknownError struct {
 	Word        string
 	Schemes     []Scheme // where it was looked up
@@ -44,10 +44,9 @@ func (e *AmbiguousError) Error() string {
 	return fmt.Sprintf("code %q could be %s; write the one you mean exactly", clip(e.Word), joinTerms(e.Matches))
 }
 
-// Resolve returns the term that a person means by word in the given schemes: the one with exactly this code
-// in the first scheme that has it, else the only one whose code or alias is the same but for case, spaces,
-// hyphens, underscores and other punctuation. It never guesses: any other word is an [*UnknownError], and
-// one that fits several terms an [*AmbiguousError].
+// Resolve finds the term for a typed word. It returns the exact code from the first scheme
+// that has it, or else the only term whose code or alias matches when case and punctuation
+// are ignored. No match is an [*UnknownError], and several are an [*AmbiguousError].
 func Resolve(schemes []Scheme, word string) (Term, error) {
 	return builtin.resolve(schemes, word, func(Term) bool { return true })
 }
@@ -88,7 +87,7 @@ func (c *catalog) resolve(schemes []Scheme, word string, accept func(Term) bool)
 
 // folded returns the terms whose code or alias equals word but for case and punctuation.
 func (c *catalog) folded(schemes []Scheme, word string, accept func(Term) bool) []Term {
-	f := fold(word)
+	f := lettersAndDigits(word)
 	if f == "" {
 		return nil
 	}
@@ -125,9 +124,9 @@ func (c *catalog) unknown(schemes []Scheme, word string, accept func(Term) bool)
 	return e
 }
 
-// fold reduces a word to its letters and digits in lower case, so that "Wi-Fi tracking", "wifi_tracking" and
+// lettersAndDigits reduces a word to its letters and digits in lower case, so that "Wi-Fi tracking", "wifi_tracking" and
 // "WifiTracking" are one.
-func fold(s string) string {
+func lettersAndDigits(s string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsLetter(r) || unicode.IsDigit(r) {
 			return unicode.ToLower(r)

@@ -23,7 +23,8 @@ func Search(kind, words string) []Term {
 	return search(k.terms(builtin), words)
 }
 
-// Suggest returns up to 3 terms of a scheme that somebody who wrote wrong may have meant, likeliest first.
+// Suggest returns up to 3 terms of a scheme that are close to a misspelled word, closest
+// first.
 func Suggest(scheme Scheme, wrong string) []Term {
 	return suggest(builtin.table(scheme).terms, wrong)
 }
@@ -44,7 +45,7 @@ const (
 )
 
 func search(terms []Term, query string) []Term {
-	if fold(query) == "" {
+	if lettersAndDigits(query) == "" {
 		return terms
 	}
 	if len(query) > maxWord {
@@ -88,13 +89,13 @@ func search(terms []Term, query string) []Term {
 
 // match returns how many chunks of the query fit the term, and the worst rank among those.
 func match(t Term, query string, chunks []string) (matched, rank int) {
-	q := fold(query)
+	q := lettersAndDigits(query)
 	switch {
-	case q == fold(t.Code):
+	case q == lettersAndDigits(t.Code):
 		return len(chunks), rankExact
-	case slices.ContainsFunc(t.row.aliases, func(a string) bool { return fold(a) == q }):
+	case slices.ContainsFunc(t.row.aliases, func(a string) bool { return lettersAndDigits(a) == q }):
 		return len(chunks), rankAlias
-	case strings.HasPrefix(fold(t.row.label), q):
+	case strings.HasPrefix(lettersAndDigits(t.row.label), q):
 		return len(chunks), rankLabelPrefix
 	}
 	code, label, gloss := tokens(t.Code), tokens(t.row.label), tokens(t.row.gloss)
@@ -113,7 +114,7 @@ func match(t Term, query string, chunks []string) (matched, rank int) {
 // matchChunk ranks one word of the query. A CamelCase or hyphenated word counts as one ("Wi-Fi") or, failing
 // that, as its parts ("FraudPrevention").
 func matchChunk(chunk string, code, label, gloss []string) int {
-	best := matchWord(fold(chunk), code, label, gloss)
+	best := matchWord(lettersAndDigits(chunk), code, label, gloss)
 	if parts := splitWords(chunk); len(parts) > 1 {
 		worst := 0
 		for _, p := range parts {
@@ -129,7 +130,7 @@ func matchWord(w string, code, label, gloss []string) int {
 	equal := func(tok string) bool { return tok == w }
 	prefix := func(tok string) bool { return strings.HasPrefix(tok, w) }
 	inside := func(tok string) bool { return len(w) >= 3 && strings.Contains(tok, w) }
-	// A number with another digit is another number, not a slip: ISO 37122 is not ISO 37123.
+	// Numbers must match exactly: ISO 37122 is not ISO 37123.
 	typo := func(tok string) bool {
 		return len(w) >= 4 && !strings.ContainsAny(w, "0123456789") && distance(tok, w, 1) <= 1
 	}
@@ -162,7 +163,7 @@ func tokens(s string) []string {
 		parts := splitWords(chunk)
 		out = append(out, parts...)
 		if len(parts) > 1 {
-			out = append(out, fold(chunk))
+			out = append(out, lettersAndDigits(chunk))
 		}
 	}
 	return out
@@ -198,7 +199,7 @@ func splitWords(s string) []string {
 
 // suggest ranks by how few letters have to change, then by what Search finds.
 func suggest(terms []Term, wrong string) []Term {
-	w := fold(wrong)
+	w := lettersAndDigits(wrong)
 	if w == "" || len(wrong) > maxWord {
 		return nil
 	}
@@ -212,9 +213,9 @@ func suggest(terms []Term, wrong string) []Term {
 		if t.Flags&FlagOther != 0 {
 			continue
 		}
-		d := distance(fold(t.Code), w, limit)
+		d := distance(lettersAndDigits(t.Code), w, limit)
 		for _, a := range append([]string{t.row.label}, t.row.aliases...) {
-			d = min(d, distance(fold(a), w, limit))
+			d = min(d, distance(lettersAndDigits(a), w, limit))
 		}
 		if d <= limit {
 			near = append(near, candidate{t, d})
@@ -258,7 +259,8 @@ func distance(a, b string, limit int) int {
 			}
 			lowest = min(lowest, cur[j])
 		}
-		// A swap reaches back one row further, so a row over the limit ends it only once that is over too.
+		// A swap uses the row before the previous one, so allow one more than the limit before
+		// giving up.
 		if lowest > limit+1 {
 			return limit + 1
 		}

@@ -2,7 +2,8 @@ package vocabulary
 
 import "strings"
 
-// Other is the code that every scheme has for what its list lacks (V-04: it needs the city's own words).
+// Other is the code for anything that a scheme does not list. It needs the city's own words
+// (V-04).
 const Other = "other"
 
 // Flags are marks on single terms that the source lists don't express through parents.

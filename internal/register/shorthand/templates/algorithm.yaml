@@ -1,6 +1,6 @@
 # An algorithm or AI: what it does, the data that it uses, and its assessment.
-# Answer each ? (an example stands behind it), then: cityproof validate FILE
-# Lines that begin with # are not read; take the # away where one applies.
+# Answer each ? (an example follows it), then: cityproof validate FILE
+# Lines that begin with # are ignored; remove the # from those that apply.
 
 deployment: ?  # e.g. benefit-risk-model
 # The name and what it does, in words for residents; {nl: …, en: …} gives more languages.

@@ -1,6 +1,6 @@
 # An assessment: who looked at what, what could go wrong, who was heard, and what was decided.
-# Answer each ? (an example stands behind it), then: cityproof validate FILE
-# Lines that begin with # are not read; take the # away where one applies.
+# Answer each ? (an example follows it), then: cityproof validate FILE
+# Lines that begin with # are ignored; remove the # from those that apply.
 
 assessment: ?  # e.g. plaza-pia
 # PIA, DPIA, pre_scan, FRIA, IAMA, FRAIA, AIIA, AIA, social_impact, security, equality, other

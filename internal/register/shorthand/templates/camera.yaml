@@ -1,6 +1,6 @@
 # Cameras: the network, the data that it takes, and its assessment. One file, one batch.
-# Answer each ? (an example stands behind it), then: cityproof validate FILE
-# Lines that begin with # are not read; take the # away where one applies.
+# Answer each ? (an example follows it), then: cityproof validate FILE
+# Lines that begin with # are ignored; remove the # from those that apply.
 
 deployment: ?  # e.g. plaza-cameras
 # The name and what it does, in words for residents; {nl: …, en: …} gives more languages.

@@ -1,6 +1,6 @@
 # A pledge: what the city binds itself to, by when, and what follows if it fails.
-# Answer each ? (an example stands behind it), then: cityproof validate FILE
-# Lines that begin with # are not read; take the # away where one applies.
+# Answer each ? (an example follows it), then: cityproof validate FILE
+# Lines that begin with # are ignored; remove the # from those that apply.
 
 # KIND TARGET: adopt_policy (list: cityproof codes policy), standard_conformance (cityproof codes standard),
 # pledge with a principle (cityproof codes principle) or with nothing behind it

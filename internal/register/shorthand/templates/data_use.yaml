@@ -1,6 +1,6 @@
 # A data use: which data are collected, why, for how long, and who may see them.
-# Answer each ? (an example stands behind it), then: cityproof validate FILE
-# Lines that begin with # are not read; take the # away where one applies.
+# Answer each ? (an example follows it), then: cityproof validate FILE
+# Lines that begin with # are ignored; remove the # from those that apply.
 
 use: ?  # e.g. plaza-video
 name: ?  # e.g. Blurred pictures of Market Square

@@ -1,6 +1,6 @@
 # A finding: whether a city's record meets an obligation. Only the secretariat publishes findings.
-# Answer each ? (an example stands behind it), then: cityproof validate FILE
-# Lines that begin with # are not read; take the # away where one applies.
+# Answer each ? (an example follows it), then: cityproof validate FILE
+# Lines that begin with # are ignored; remove the # from those that apply.
 
 finding: obligation
 about:

@@ -1,6 +1,6 @@
 # An incident: something went wrong with a deployment or with data.
-# Answer each ? (an example stands behind it), then: cityproof validate FILE
-# Lines that begin with # are not read; take the # away where one applies.
+# Answer each ? (an example follows it), then: cityproof validate FILE
+# Lines that begin with # are ignored; remove the # from those that apply.
 
 notice: incident
 # What it is about, by nickname or number

@@ -1,6 +1,6 @@
 # How the city describes itself, in its own log.
-# Answer each ? (an example stands behind it), then: cityproof validate FILE
-# Lines that begin with # are not read; take the # away where one applies.
+# Answer each ? (an example follows it), then: cityproof validate FILE
+# Lines that begin with # are ignored; remove the # from those that apply.
 
 {{if .City}}member: {{.City}}{{else}}member: ?  # e.g. nl-kanaalstad{{end}}
 name: ?  # e.g. Kanaalstad

@@ -1,5 +1,5 @@
 # What the city does NOT use: one statement for each term. Saying no is not the same as silence.
-# Answer each ? (an example stands behind it), then: cityproof validate FILE
+# Answer each ? (an example follows it), then: cityproof validate FILE
 
 # The watched terms are these four; list: cityproof codes capability
 declares_none: ?  # e.g. [FaceRecognition, licence_plate_recognition, predictive_policing, wifi_tracking]

@@ -1,6 +1,6 @@
 # A data platform: what it joins, for whom, and whether there are personal data in it.
-# Answer each ? (an example stands behind it), then: cityproof validate FILE
-# Lines that begin with # are not read; take the # away where one applies.
+# Answer each ? (an example follows it), then: cityproof validate FILE
+# Lines that begin with # are ignored; remove the # from those that apply.
 
 deployment: ?  # e.g. mobility-platform
 # The name and what it does, in words for residents; {nl: …, en: …} gives more languages.

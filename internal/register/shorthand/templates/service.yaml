@@ -1,6 +1,6 @@
 # A public service as residents meet it.
-# Answer each ? (an example stands behind it), then: cityproof validate FILE
-# Lines that begin with # are not read; take the # away where one applies.
+# Answer each ? (an example follows it), then: cityproof validate FILE
+# Lines that begin with # are ignored; remove the # from those that apply.
 
 service: ?  # e.g. birth-registration
 # The name and what it is, in words for residents; {nl: …, en: …} gives more languages.

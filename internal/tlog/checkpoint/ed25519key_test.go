@@ -6,11 +6,12 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/testkit/vectors"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 func TestT07SmallOrderKeys(t *testing.T) {
-	runVectors(t, "ed25519key.txtar", func(input string) ([]string, error) {
+	vectors.Run(t, "ed25519key.txtar", func(input string) ([]string, error) {
 		raw, err := hex.DecodeString(input)
 		if err != nil {
 			t.Fatal(err)

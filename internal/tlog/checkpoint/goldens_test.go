@@ -10,6 +10,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/txtar"
 
+	"github.com/cityproof/cityproof/internal/testkit/vectors"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -38,7 +39,7 @@ func newVerifyVectors(t *testing.T, p party) *verifyVectors {
 	}{{"log-ed25519", p.logEd}, {"log-mldsa44", p.logPQ}, {"w1", p.w1}, {"w2", p.w2}, {"pq", p.pq}} {
 		v.names = append(v.names, k.name)
 		v.verifiers[k.name] = verifierOf(t, k.signer)
-		keys.Data = append(keys.Data, fieldLine(k.name, checkpoint.FormatVKey(k.signer.Key()))+"\n"...)
+		keys.Data = append(keys.Data, vectors.Line(k.name, checkpoint.FormatVKey(k.signer.Key()))+"\n"...)
 	}
 	v.ar.Files = append(v.ar.Files, keys)
 	return v
@@ -66,11 +67,11 @@ func (v *verifyVectors) add(t *testing.T, name string, note []byte, log, witness
 	}
 	var logKeys, witnessKeys []*checkpoint.Verifier
 	for _, k := range log {
-		f.Data = append(f.Data, fieldLine("log", k)+"\n"...)
+		f.Data = append(f.Data, vectors.Line("log", k)+"\n"...)
 		logKeys = append(logKeys, v.verifiers[k])
 	}
 	for _, k := range witnesses {
-		f.Data = append(f.Data, fieldLine("witness", k)+"\n"...)
+		f.Data = append(f.Data, vectors.Line("witness", k)+"\n"...)
 		witnessKeys = append(witnessKeys, v.verifiers[k])
 	}
 	got := v.verdict(checkpoint.Verify(note, logKeys, witnessKeys))
@@ -169,5 +170,5 @@ func TestVerifyVectors(t *testing.T) {
 	empty := &checkpoint.Note{Text: emptyText, Sigs: []checkpoint.Signature{sign(t, p.logEd, emptyText)}}
 	v.add(t, "reject/size-0-with-another-root", format(t, empty), ed, nil, "error: root")
 
-	checkGolden(t, "verify.txtar", txtar.Format(&v.ar))
+	vectors.Golden(t, "verify.txtar", txtar.Format(&v.ar))
 }

@@ -15,44 +15,45 @@ import (
 	formatsnote "github.com/transparency-dev/formats/note"
 	"golang.org/x/mod/sumdb/note"
 
+	"github.com/cityproof/cityproof/internal/testkit/vectors"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 func TestT05NoteVectors(t *testing.T) {
-	runVectors(t, "note.txtar", func(input string) ([]string, error) {
+	vectors.Run(t, "note.txtar", func(input string) ([]string, error) {
 		n, err := checkpoint.ParseNote([]byte(input))
 		if err != nil {
 			wantMalformed(t, err)
 			return nil, err
 		}
 		checkNote(t, []byte(input), n)
-		lines := []string{fieldLine("text", fmt.Sprintf("%q", n.Text))}
+		lines := []string{vectors.Line("text", fmt.Sprintf("%q", n.Text))}
 		for _, s := range n.Sigs {
-			lines = append(lines, fieldLine("signature", fmt.Sprintf("%s+%08x %x", s.Name, s.KeyID, s.Sig)))
+			lines = append(lines, vectors.Line("signature", fmt.Sprintf("%s+%08x %x", s.Name, s.KeyID, s.Sig)))
 		}
 		return lines, nil
 	})
 }
 
 func TestT05CheckpointVectors(t *testing.T) {
-	runVectors(t, "checkpoint.txtar", func(input string) ([]string, error) {
+	vectors.Run(t, "checkpoint.txtar", func(input string) ([]string, error) {
 		c, err := checkpoint.ParseCheckpoint(input)
 		if err != nil {
 			wantMalformed(t, err)
 			return nil, err
 		}
 		checkCheckpoint(t, input, c)
-		lines := []string{fieldLine("origin", c.Origin), fieldLine("size", c.Size), fieldLine("root", c.Root)}
+		lines := []string{vectors.Line("origin", c.Origin), vectors.Line("size", c.Size), vectors.Line("root", c.Root)}
 		for _, e := range c.Extensions {
-			lines = append(lines, fieldLine("extension", e))
+			lines = append(lines, vectors.Line("extension", e))
 		}
 		return lines, nil
 	})
 }
 
 func TestVKeyVectors(t *testing.T) {
-	runVectors(t, "vkey.txtar", func(input string) ([]string, error) {
+	vectors.Run(t, "vkey.txtar", func(input string) ([]string, error) {
 		k, err := checkpoint.ParseVKey(input)
 		if err != nil {
 			wantMalformed(t, err)
@@ -60,8 +61,8 @@ func TestVKeyVectors(t *testing.T) {
 		}
 		checkVKey(t, input, k)
 		return []string{
-			fieldLine("name", k.Name), fieldLine("id", fmt.Sprintf("%08x", k.ID())),
-			fieldLine("type", fmt.Sprintf("%#02x", byte(k.Type))), fieldLine("key", fmt.Sprintf("%x", k.Key)),
+			vectors.Line("name", k.Name), vectors.Line("id", fmt.Sprintf("%08x", k.ID())),
+			vectors.Line("type", fmt.Sprintf("%#02x", byte(k.Type))), vectors.Line("key", fmt.Sprintf("%x", k.Key)),
 		}, nil
 	})
 }
@@ -321,7 +322,7 @@ func TestI7VKey(t *testing.T) {
 func FuzzParseNote(f *testing.F) {
 	p := newParty(f)
 	f.Add(format(f, cosigned(f, p, testCheckpoint(), p.w1)))
-	for _, s := range seeds(f, "note.txtar") {
+	for _, s := range vectors.Seeds(f, "note.txtar") {
 		f.Add([]byte(s))
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {
@@ -337,7 +338,7 @@ func FuzzParseCheckpoint(f *testing.F) {
 		f.Fatal(err)
 	}
 	f.Add(text)
-	for _, s := range seeds(f, "checkpoint.txtar") {
+	for _, s := range vectors.Seeds(f, "checkpoint.txtar") {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
@@ -352,7 +353,7 @@ func FuzzParseVKey(f *testing.F) {
 	f.Add(checkpoint.FormatVKey(p.logEd.Key()))
 	f.Add(checkpoint.FormatVKey(p.w1.Key()))
 	f.Add(checkpoint.FormatVKey(p.logPQ.Key()))
-	for _, s := range seeds(f, "vkey.txtar") {
+	for _, s := range vectors.Seeds(f, "vkey.txtar") {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {

@@ -13,11 +13,12 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 	formats "github.com/transparency-dev/formats/proof"
 
+	"github.com/cityproof/cityproof/internal/testkit/vectors"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 func TestTLogProofVectors(t *testing.T) {
-	runVectors(t, "tlogproof.txtar", func(input string) ([]string, error) {
+	vectors.Run(t, "tlogproof.txtar", func(input string) ([]string, error) {
 		p, err := proof.ParseTLogProof([]byte(input))
 		if err != nil {
 			return nil, err
@@ -25,13 +26,13 @@ func TestTLogProofVectors(t *testing.T) {
 		checkTLogProof(t, []byte(input), p)
 		var lines []string
 		if p.Extra != nil {
-			lines = append(lines, fieldLine("extra-hex", fmt.Sprintf("%x", p.Extra)))
+			lines = append(lines, vectors.Line("extra-hex", fmt.Sprintf("%x", p.Extra)))
 		}
-		lines = append(lines, fieldLine("index", p.Index))
+		lines = append(lines, vectors.Line("index", p.Index))
 		for _, h := range p.Path {
-			lines = append(lines, fieldLine("path", h))
+			lines = append(lines, vectors.Line("path", h))
 		}
-		return append(lines, fieldLine("checkpoint-bytes", len(p.Checkpoint))), nil
+		return append(lines, vectors.Line("checkpoint-bytes", len(p.Checkpoint))), nil
 	})
 }
 
@@ -240,8 +241,8 @@ func TestProofVectors(t *testing.T) {
 			consistency.add(t, "reject/"+name+"-hash-less", errShape, consistencyLines(p[0], p[1], oldRoot, newRoot, path[1:]))
 		}
 	}
-	checkGolden(t, "inclusion.txtar", inclusion.bytes(inclusionComment))
-	checkGolden(t, "consistency.txtar", consistency.bytes(consistencyComment))
+	vectors.Golden(t, "inclusion.txtar", inclusion.bytes(inclusionComment))
+	vectors.Golden(t, "consistency.txtar", consistency.bytes(consistencyComment))
 }
 
 const (
@@ -279,17 +280,17 @@ func (v *vectorFile) bytes(comment string) []byte {
 }
 
 func inclusionLines(index, size uint64, leaf proof.Hash, path []proof.Hash, root proof.Hash) []string {
-	lines := []string{fieldLine("index", index), fieldLine("size", size), fieldLine("leaf", leaf), fieldLine("root", root)}
+	lines := []string{vectors.Line("index", index), vectors.Line("size", size), vectors.Line("leaf", leaf), vectors.Line("root", root)}
 	for _, h := range path {
-		lines = append(lines, fieldLine("path", h))
+		lines = append(lines, vectors.Line("path", h))
 	}
 	return lines
 }
 
 func consistencyLines(oldSize, newSize uint64, oldRoot, newRoot proof.Hash, path []proof.Hash) []string {
-	lines := []string{fieldLine("old-size", oldSize), fieldLine("new-size", newSize), fieldLine("old-root", oldRoot), fieldLine("new-root", newRoot)}
+	lines := []string{vectors.Line("old-size", oldSize), vectors.Line("new-size", newSize), vectors.Line("old-root", oldRoot), vectors.Line("new-root", newRoot)}
 	for _, h := range path {
-		lines = append(lines, fieldLine("path", h))
+		lines = append(lines, vectors.Line("path", h))
 	}
 	return lines
 }
@@ -297,7 +298,7 @@ func consistencyLines(oldSize, newSize uint64, oldRoot, newRoot proof.Hash, path
 func verifyVector(t *testing.T, f txtar.File) error {
 	t.Helper()
 	number := func(key string) uint64 {
-		n, err := proof.ParseSize(fields(f, key)[0])
+		n, err := proof.ParseSize(vectors.Fields(f, key)[0])
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -305,7 +306,7 @@ func verifyVector(t *testing.T, f txtar.File) error {
 	}
 	hashes := func(key string) []proof.Hash {
 		var hs []proof.Hash
-		for _, s := range fields(f, key) {
+		for _, s := range vectors.Fields(f, key) {
 			h, err := proof.ParseHash(s)
 			if err != nil {
 				t.Fatal(err)
@@ -314,7 +315,7 @@ func verifyVector(t *testing.T, f txtar.File) error {
 		}
 		return hs
 	}
-	if len(fields(f, "old-size")) > 0 {
+	if len(vectors.Fields(f, "old-size")) > 0 {
 		return proof.VerifyConsistency(number("old-size"), number("new-size"), hashes("old-root")[0], hashes("new-root")[0], hashes("path"))
 	}
 	return proof.VerifyInclusion(number("index"), number("size"), hashes("leaf")[0], hashes("path"), hashes("root")[0])
@@ -328,7 +329,7 @@ func FuzzParseTLogProof(f *testing.F) {
 		}
 		f.Add(b)
 	}
-	for _, s := range seeds(f, "tlogproof.txtar") {
+	for _, s := range vectors.Seeds(f, "tlogproof.txtar") {
 		f.Add([]byte(s))
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {

@@ -7,13 +7,14 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/testkit/vectors"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // In the bundle vectors the input is the width, a space and the bytes in hex.
 func TestBundleVectors(t *testing.T) {
-	runVectors(t, "bundle.txtar", func(input string) ([]string, error) {
+	vectors.Run(t, "bundle.txtar", func(input string) ([]string, error) {
 		data, width := bundleInput(t, input)
 		entries, err := tile.ParseBundle(data, width)
 		if err != nil {
@@ -22,7 +23,7 @@ func TestBundleVectors(t *testing.T) {
 		checkBundle(t, data, entries)
 		var lines []string
 		for _, e := range entries {
-			lines = append(lines, fieldLine("entry", hex.EncodeToString(e)))
+			lines = append(lines, vectors.Line("entry", hex.EncodeToString(e)))
 		}
 		return lines, nil
 	})
@@ -118,7 +119,7 @@ func TestI7Tile(t *testing.T) {
 }
 
 func FuzzParseBundle(f *testing.F) {
-	for _, s := range seeds(f, "bundle.txtar") {
+	for _, s := range vectors.Seeds(f, "bundle.txtar") {
 		data, width := bundleInput(f, s)
 		f.Add(data, width)
 	}

@@ -8,20 +8,21 @@ import (
 
 	"golang.org/x/mod/sumdb/tlog"
 
+	"github.com/cityproof/cityproof/internal/testkit/vectors"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 func TestPathVectors(t *testing.T) {
-	runVectors(t, "path.txtar", func(input string) ([]string, error) {
+	vectors.Run(t, "path.txtar", func(input string) ([]string, error) {
 		id, err := tile.ParsePath(input)
 		if err != nil {
 			return nil, err
 		}
 		checkPath(t, input, id)
 		return []string{
-			fieldLine("entries", id.Entries), fieldLine("level", id.Level),
-			fieldLine("index", id.Index), fieldLine("width", id.Width),
+			vectors.Line("entries", id.Entries), vectors.Line("level", id.Level),
+			vectors.Line("index", id.Index), vectors.Line("width", id.Width),
 		}, nil
 	})
 }
@@ -173,7 +174,7 @@ func TestWithinAndAt(t *testing.T) {
 }
 
 func FuzzParsePath(f *testing.F) {
-	for _, s := range seeds(f, "path.txtar") {
+	for _, s := range vectors.Seeds(f, "path.txtar") {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, path string) {

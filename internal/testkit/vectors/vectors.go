@@ -1,4 +1,4 @@
-package tile_test
+package vectors
 
 import (
 	"encoding/json"
@@ -14,12 +14,8 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the expectations in testdata")
 
-// Vector files are read by Go and by the TypeScript verifier. Each archive file is one vector, named accept/… or
-// reject/…. Lines that begin with a double quote are JSON strings: joined, they are the input. The others are
-// "key: value": what the parser must find, or the error of the Go parser.
-
-// runVectors checks each vector of testdata/name. describe parses an input and gives the lines of what it found.
-func runVectors(t *testing.T, name string, describe func(input string) ([]string, error)) {
+// Run checks each vector of testdata/name. describe parses an input and gives the lines of what it found.
+func Run(t *testing.T, name string, describe func(input string) ([]string, error)) {
 	t.Helper()
 	file := filepath.Join("testdata", name)
 	ar, err := txtar.ParseFile(file)
@@ -59,8 +55,8 @@ func runVectors(t *testing.T, name string, describe func(input string) ([]string
 	}
 }
 
-// seeds gives a fuzz target the inputs of the vectors in testdata/name.
-func seeds(f *testing.F, name string) []string {
+// Seeds gives a fuzz target the inputs of the vectors in testdata/name.
+func Seeds(f *testing.F, name string) []string {
 	f.Helper()
 	ar, err := txtar.ParseFile(filepath.Join("testdata", name))
 	if err != nil {
@@ -91,13 +87,42 @@ func splitVector(t testing.TB, f txtar.File) (input, quoted, want string) {
 	return input, quoted, want
 }
 
+// Golden compares got with the file and rewrites the file under -update.
+func Golden(t *testing.T, name string, got []byte) {
+	t.Helper()
+	file := filepath.Join("testdata", name)
+	if *update {
+		writeGolden(t, file, got)
+		return
+	}
+	want, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if string(got) != string(want) {
+		t.Errorf("%s differs from what the test makes; run with -update and read the diff", file)
+	}
+}
+
 func writeGolden(t *testing.T, file string, data []byte) {
 	t.Helper()
-	if err := os.WriteFile(file, data, 0o644); err != nil {
+	if err := os.WriteFile(file, data, 0o644); err != nil { //nolint:gosec // test data are public
 		t.Fatal(err)
 	}
 }
 
-func fieldLine(key string, value any) string {
+// Fields returns the values of the "key: value" lines of a vector with that key.
+func Fields(f txtar.File, key string) []string {
+	var values []string
+	for line := range strings.Lines(string(f.Data)) {
+		if v, ok := strings.CutPrefix(line, key+": "); ok {
+			values = append(values, strings.TrimSuffix(v, "\n"))
+		}
+	}
+	return values
+}
+
+// Line formats a "key: value" line.
+func Line(key string, value any) string {
 	return fmt.Sprintf("%s: %v", key, value)
 }

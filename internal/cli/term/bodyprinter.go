@@ -12,6 +12,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 )
@@ -134,7 +135,7 @@ func (p *BodyPrinter) inline(fd protoreflect.FieldDescriptor, v protoreflect.Val
 	case protoreflect.BytesKind:
 		return hex.EncodeToString(v.Bytes()), true
 	case protoreflect.StringKind:
-		if draft.RulesOf(fd).GetFormat() == declarationv1.Format_FORMAT_DURATION {
+		if declaration.RulesOf(fd).GetFormat() == declarationv1.Format_FORMAT_DURATION {
 			return draft.DurationWords(Line(v.String())), true
 		}
 		return Printable(v.String()), true

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
+	"strings"
 	"unicode/utf8"
 )
 
@@ -366,4 +367,12 @@ func ParseBase64(s string) ([]byte, error) {
 		return nil, errors.New("not standard base64 with padding and zero unused bits")
 	}
 	return b, nil
+}
+
+// Clip shortens s for a message: it keeps at most limit bytes, and marks a cut with "…".
+func Clip(s string, limit int) string {
+	if len(s) <= limit {
+		return s
+	}
+	return strings.ToValidUTF8(s[:limit], "") + "…"
 }

@@ -58,8 +58,7 @@ var bodyAdditions = sync.OnceValue(func() []addition {
 func additions(md protoreflect.MessageDescriptor) (out []addition) {
 	for i := range md.Fields().Len() {
 		fd := md.Fields().Get(i)
-		rules, _ := proto.GetExtension(fd.Options(), declarationv1.E_Rules).(*declarationv1.FieldRules)
-		a := addition{field: fd, since: rules.GetSince(), values: map[protoreflect.EnumNumber]uint32{}}
+		a := addition{field: fd, since: RulesOf(fd).GetSince(), values: map[protoreflect.EnumNumber]uint32{}}
 		if fd.Message() != nil {
 			a.inside = additions(fd.Message())
 		}
@@ -101,4 +100,12 @@ func (a addition) schemaOf(v protoreflect.Value) (schema int64) {
 		schema = int64(a.values[v])
 	}
 	return schema
+}
+
+// RulesOf returns a field's annotations; never nil.
+func RulesOf(fd protoreflect.FieldDescriptor) *declarationv1.FieldRules {
+	if r, ok := proto.GetExtension(fd.Options(), declarationv1.E_Rules).(*declarationv1.FieldRules); ok && r != nil {
+		return r
+	}
+	return &declarationv1.FieldRules{}
 }

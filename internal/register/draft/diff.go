@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
 // fieldChange is a field that differs between two bodies. An absent value is shown as "–".
@@ -174,7 +175,7 @@ func brief(fd protoreflect.FieldDescriptor, v protoreflect.Value) string {
 	case protoreflect.BytesKind:
 		return fmt.Sprintf("%x", v.Bytes())
 	default:
-		if RulesOf(fd).GetFormat() == declarationv1.Format_FORMAT_DURATION {
+		if declaration.RulesOf(fd).GetFormat() == declarationv1.Format_FORMAT_DURATION {
 			return shorten(DurationWords(v.String()), maxShown)
 		}
 		return shorten(v.String(), maxShown)

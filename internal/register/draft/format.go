@@ -207,7 +207,7 @@ func alwaysQuote(s string) string {
 			b = append(b, '\\', 'n')
 		case r == '\t':
 			b = append(b, '\\', 't')
-		case hidden(r):
+		case IsHidden(r):
 			b = fmt.Appendf(b, `\u%04x`, r)
 		default:
 			b = utf8.AppendRune(b, r)

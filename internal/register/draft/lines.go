@@ -58,7 +58,7 @@ func FormatLines(drafts []*Draft) ([]byte, error) {
 // strings.
 func escapeHidden(b []byte) []byte {
 	refused := func(r rune) bool {
-		return r >= 0x7f && r <= 0x9f || r == '\u2028' || r == '\u2029' || r == '\ufeff' || IsBidiControl(r)
+		return r >= 0x7f && IsHidden(r)
 	}
 	if bytes.IndexFunc(b, refused) < 0 {
 		return b

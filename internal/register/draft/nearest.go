@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"github.com/cityproof/cityproof/internal/register/vocabulary"
 )
 
 // maxSuggestions bounds the suggestions of one error.
@@ -26,7 +28,7 @@ func Nearest(word string, candidates []string) []string {
 		if f == "" || len(f) > maxShown || slices.ContainsFunc(found, func(n near) bool { return n.name == c }) {
 			continue
 		}
-		d := distance(w, f)
+		d := vocabulary.Distance(w, f, len(w))
 		// A prefix of four or more letters counts as close.
 		if len(w) >= 4 && (strings.HasPrefix(f, w) || strings.HasPrefix(w, f) && len(f) >= 4) {
 			d = min(d, 1)
@@ -50,27 +52,4 @@ func foldWord(s string) string {
 		}
 		return r
 	}, strings.ToLower(s))
-}
-
-// distance is the Levenshtein distance in bytes, a swap of neighbours counting 1.
-func distance(a, b string) int {
-	before, prev, cur := make([]int, len(b)+1), make([]int, len(b)+1), make([]int, len(b)+1)
-	for j := range prev {
-		prev[j] = j
-	}
-	for i := 1; i <= len(a); i++ {
-		cur[0] = i
-		for j := 1; j <= len(b); j++ {
-			cost := 1
-			if a[i-1] == b[j-1] {
-				cost = 0
-			}
-			cur[j] = min(prev[j]+1, cur[j-1]+1, prev[j-1]+cost)
-			if i > 1 && j > 1 && a[i-1] == b[j-2] && a[i-2] == b[j-1] {
-				cur[j] = min(cur[j], before[j-2]+1)
-			}
-		}
-		before, prev, cur = prev, cur, before
-	}
-	return prev[len(b)]
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
@@ -92,7 +93,7 @@ func (r *longReader) whole(doc *Node, record string) {
 	case hasRecord && record != string(kind):
 		r.failValue(at("record"), "record", record, fmt.Sprintf("the body holds a %s", kind), "")
 	case !hasRecord && (record != Unresolved || d.Operation == declaration.Publish):
-		r.failValue(at("body"), "body", "", fmt.Sprintf("the body holds no %s", clip(record)), "")
+		r.failValue(at("body"), "body", "", fmt.Sprintf("the body holds no %s", canonical.Clip(record, maxShown)), "")
 	}
 	switch publish := d.Operation == declaration.Publish; {
 	case publish && d.Target != "":

@@ -3,6 +3,8 @@ package draft
 import (
 	"fmt"
 	"strings"
+
+	"github.com/cityproof/cityproof/internal/register/canonical"
 )
 
 // SourceError describes a mistake in a source file: its place, the problem, and the remedy.
@@ -36,7 +38,7 @@ func (e *SourceError) Error() string {
 		b.WriteString(": ")
 	}
 	if e.Value != "" {
-		fmt.Fprintf(&b, "%q: ", clip(e.Value))
+		fmt.Fprintf(&b, "%q: ", canonical.Clip(e.Value, maxShown))
 	}
 	b.WriteString(visible(e.Problem))
 	if len(e.Suggestions) > 0 {
@@ -85,25 +87,18 @@ func (p Problems) Unwrap() []error {
 // maxShown is how many bytes of input a message repeats.
 const maxShown = 120
 
-func clip(s string) string {
-	if len(s) <= maxShown {
-		return s
-	}
-	return strings.ToValidUTF8(s[:maxShown], "") + "…"
-}
-
 // printable clips s and escapes its hidden characters.
-func printable(s string) string { return visible(clip(s)) }
+func printable(s string) string { return visible(canonical.Clip(s, maxShown)) }
 
 // visible escapes control and invisible characters. Names and other programs' messages can
 // contain them too.
 func visible(s string) string {
-	if !strings.ContainsFunc(s, hidden) {
+	if !strings.ContainsFunc(s, IsHidden) {
 		return s
 	}
 	var b strings.Builder
 	for _, r := range s {
-		if hidden(r) {
+		if IsHidden(r) {
 			fmt.Fprintf(&b, `\u%04x`, r)
 		} else {
 			b.WriteRune(r)
@@ -112,7 +107,7 @@ func visible(s string) string {
 	return b.String()
 }
 
-// hidden reports whether r is a control character or directs the text around it.
-func hidden(r rune) bool {
+// IsHidden reports whether r is a control character or directs the text around it.
+func IsHidden(r rune) bool {
 	return r < 0x20 || r >= 0x7f && r <= 0x9f || r == '\u2028' || r == '\u2029' || r == '\ufeff' || IsBidiControl(r)
 }

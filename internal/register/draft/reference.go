@@ -3,20 +3,11 @@ package draft
 import (
 	"fmt"
 
-	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
-
-// RulesOf returns what the protos say of a field; never nil.
-func RulesOf(fd protoreflect.FieldDescriptor) *declarationv1.FieldRules {
-	if r, ok := proto.GetExtension(fd.Options(), declarationv1.E_Rules).(*declarationv1.FieldRules); ok && r != nil {
-		return r
-	}
-	return &declarationv1.FieldRules{}
-}
 
 // reference is a string field that names another subject of the city.
 type reference struct {
@@ -39,7 +30,7 @@ func collect(refs []reference, prefix string, m protoreflect.Message) []referenc
 			continue
 		}
 		path := join(prefix, string(fd.Name()))
-		isRef := fd.Kind() == protoreflect.StringKind && RulesOf(fd).GetFormat() == declarationv1.Format_FORMAT_SUBJECT
+		isRef := fd.Kind() == protoreflect.StringKind && declaration.RulesOf(fd).GetFormat() == declarationv1.Format_FORMAT_SUBJECT
 		switch {
 		case fd.IsList():
 			list := m.Mutable(fd).List()
@@ -67,7 +58,7 @@ func collect(refs []reference, prefix string, m protoreflect.Message) []referenc
 // every kind.
 func kindsOf(fd protoreflect.FieldDescriptor) []declaration.Kind {
 	var kinds []declaration.Kind
-	for _, k := range RulesOf(fd).GetRefersTo() {
+	for _, k := range declaration.RulesOf(fd).GetRefersTo() {
 		kinds = append(kinds, declaration.Kind(k))
 	}
 	if kinds == nil {

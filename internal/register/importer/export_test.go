@@ -35,3 +35,28 @@ const (
 	MaxParty      = maxParty
 	MaxSourceID   = maxSourceID
 )
+
+// UnknownRows counts the rows in which the column had exactly this value (of up to 64
+// characters) and it was not mapped to a field.
+func (r *Report) UnknownRows(column, value string) int {
+	n := 0
+	for _, u := range r.Unknown {
+		for _, v := range u.Values {
+			if u.Column == column && v.Value == value {
+				n += v.Rows
+			}
+		}
+	}
+	return n
+}
+
+// Reasons counts the rows whose column was not blank and has a note about the field.
+func (r *Report) Reasons(column, field string) int {
+	n := 0
+	for _, u := range r.Unknown {
+		if u.Column == column && u.Field == field && u.Why != whyBlank && u.Why != whyNothing {
+			n += u.Rows
+		}
+	}
+	return n
+}

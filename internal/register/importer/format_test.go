@@ -9,7 +9,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/importer"
 )
 
@@ -53,7 +53,7 @@ func TestLimitsAreTheProtos(t *testing.T) {
 		if fd == nil {
 			t.Fatalf("no field %s", name)
 		}
-		return draft.RulesOf(fd)
+		return declaration.RulesOf(fd)
 	}
 	dep, use := &declarationv1.Deployment{}, &declarationv1.DataUse{}
 	compare(t, []counted{

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
@@ -80,7 +81,7 @@ func formatByName(name string) (Format, error) {
 		}
 		names = append(names, f.Name)
 	}
-	return Format{}, fmt.Errorf("unknown format %q: want one of %s", clip(name), strings.Join(names, ", "))
+	return Format{}, fmt.Errorf("unknown format %q: want one of %s", canonical.Clip(name, maxShown), strings.Join(names, ", "))
 }
 
 // Import reads a register of the named format. The drafts are in the order of the
@@ -145,7 +146,7 @@ func (o *Options) check(f Format) error {
 	case f.asked == asRequired && o.As == "":
 		return errors.New("a camera list becomes one deployment: give it a nickname (--as)")
 	case o.As != "" && !isNickname(o.As):
-		return fmt.Errorf("%q is not a nickname: want lower-case letters, digits and hyphens, at most %d", clip(o.As), maxNickname)
+		return fmt.Errorf("%q is not a nickname: want lower-case letters, digits and hyphens, at most %d", canonical.Clip(o.As, maxShown), maxNickname)
 	case f.lang == "" && o.Language == "" && f.asked == asRequired:
 		return errors.New("the file doesn't say its language: set it in the workspace")
 	case o.Only != "" && len(f.orgs) == 0:

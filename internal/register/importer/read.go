@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/cityproof/cityproof/internal/register/canonical"
 )
 
 // Bounds of one row.
@@ -169,7 +171,7 @@ func checkHeader(cells, required []string) ([]string, error) {
 	for i, cell := range cells {
 		name := strings.TrimSpace(cell)
 		if slices.Contains(header[:i], name) {
-			return nil, fmt.Errorf("the header names the column %q twice", clip(name))
+			return nil, fmt.Errorf("the header names the column %q twice", canonical.Clip(name, maxShown))
 		}
 		header[i] = name
 	}
@@ -306,7 +308,7 @@ func (p *jsonParser) key(r *record) (string, error) {
 		return "", errors.New("want a key")
 	}
 	if r.has(key) {
-		return "", fmt.Errorf("the key %q is repeated", clip(key))
+		return "", fmt.Errorf("the key %q is repeated", canonical.Clip(key, maxShown))
 	}
 	return key, nil
 }

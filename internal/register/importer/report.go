@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
@@ -67,20 +68,6 @@ type File struct {
 	Content []byte
 }
 
-// UnknownRows counts the rows in which the column had exactly this value (of up to 64
-// characters) and it was not mapped to a field.
-func (r *Report) UnknownRows(column, value string) int {
-	n := 0
-	for _, u := range r.Unknown {
-		for _, v := range u.Values {
-			if u.Column == column && v.Value == value {
-				n += v.Rows
-			}
-		}
-	}
-	return n
-}
-
 // tally accumulates a Report.
 type tally struct {
 	rows, skipped int
@@ -119,7 +106,7 @@ func (t *tally) problem(p RowProblem) {
 		t.more++
 		return
 	}
-	p.Value = clip(p.Value)
+	p.Value = canonical.Clip(p.Value, maxShown)
 	t.problems = append(t.problems, p)
 }
 
@@ -144,22 +131,5 @@ func counts(m map[string]int) []ValueCount {
 	return out
 }
 
-// clip shortens a value for a message.
-func clip(s string) string {
-	const most = 200 // bytes
-	if len(s) <= most {
-		return s
-	}
-	return strings.ToValidUTF8(s[:most], "") + "…"
-}
-
-// Reasons counts the rows whose column was not blank and has a note about the field.
-func (r *Report) Reasons(column, field string) int {
-	n := 0
-	for _, u := range r.Unknown {
-		if u.Column == column && u.Field == field && u.Why != whyBlank && u.Why != whyNothing {
-			n += u.Rows
-		}
-	}
-	return n
-}
+// maxShown is how many bytes of input a message repeats.
+const maxShown = 200

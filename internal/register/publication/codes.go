@@ -29,7 +29,8 @@ const currencies = "" +
 	"SLE SOS SRD SSP STN SVC SYP SZL THB TJS TMT TND TOP TRY TTD TWD TZS UAH UGX USD " +
 	"UYU UZS VED VES VND VUV WST XAF XCD XCG XOF XPF YER ZAR ZMW ZWG "
 
-func isCountry(s string) bool { return len(s) == 2 && listed(countries, s) }
+// IsCountry reports whether s is an ISO 3166-1 alpha-2 code that the rules accept.
+func IsCountry(s string) bool { return len(s) == 2 && listed(countries, s) }
 
 func isCurrency(s string) bool { return len(s) == 3 && listed(currencies, s) }
 

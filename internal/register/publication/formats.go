@@ -40,7 +40,7 @@ func formatProblem(f declarationv1.Format, s string) (problem, hint string) {
 		_, err := declaration.ParseTime(s)
 		return unless(err == nil, "is not a time"), "Write UTC in whole seconds, for example 2026-06-12T07:50:41Z"
 	case declarationv1.Format_FORMAT_COUNTRY:
-		return unless(isCountry(s), "is not a country code"), "Write the two capital letters of ISO 3166, for example NL"
+		return unless(IsCountry(s), "is not a country code"), "Write the two capital letters of ISO 3166, for example NL"
 	case declarationv1.Format_FORMAT_SUBJECT, declarationv1.Format_FORMAT_FOREIGN_SUBJECT:
 		_, err := declaration.ParseSubject(s)
 		return unless(err == nil, "names no record"), "Write a kind and a number, for example use/31"

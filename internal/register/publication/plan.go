@@ -3,7 +3,6 @@ package publication
 import (
 	"sync"
 
-	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -78,16 +77,8 @@ func compile(md protoreflect.MessageDescriptor, done map[protoreflect.FullName]*
 	return p
 }
 
-// rulesOf returns a field's annotations; never nil.
-func rulesOf(fd protoreflect.FieldDescriptor) *declarationv1.FieldRules {
-	if r, ok := proto.GetExtension(fd.Options(), declarationv1.E_Rules).(*declarationv1.FieldRules); ok && r != nil {
-		return r
-	}
-	return &declarationv1.FieldRules{}
-}
-
 func compileField(fd protoreflect.FieldDescriptor, done map[protoreflect.FullName]*plan) field {
-	r := rulesOf(fd)
+	r := declaration.RulesOf(fd)
 	f := field{
 		desc: fd, name: string(fd.Name()), list: fd.IsList(),
 		required: r.GetRequired(), distinct: r.GetDistinct(), mayWithhold: r.GetMayWithhold(),

@@ -11,6 +11,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
 )
@@ -110,7 +111,7 @@ func cell(s string) string { return strings.ReplaceAll(s, "|", "\\|") }
 
 // kindOf says what a field takes.
 func kindOf(fd protoreflect.FieldDescriptor) string {
-	rules := draft.RulesOf(fd)
+	rules := declaration.RulesOf(fd)
 	what := ""
 	switch fd.Kind() {
 	case protoreflect.BoolKind:

@@ -4,6 +4,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
 // form is how a message is written in one line.
@@ -87,5 +88,5 @@ func (v value) badForm(m interface{ ProtoReflect() protoreflect.Message }, probl
 
 // schemesOf returns the schemes that a message's field takes.
 func schemesOf(m interface{ ProtoReflect() protoreflect.Message }, field protoreflect.Name) []declarationv1.Scheme {
-	return rulesOf(m.ProtoReflect().Descriptor().Fields().ByName(field)).GetSchemes()
+	return declaration.RulesOf(m.ProtoReflect().Descriptor().Fields().ByName(field)).GetSchemes()
 }

@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
@@ -23,8 +24,6 @@ type record struct {
 	// record.
 	mode draft.Action
 }
-
-func rulesOf(fd protoreflect.FieldDescriptor) *declarationv1.FieldRules { return draft.RulesOf(fd) }
 
 // into returns v with the path of the named field of m. If another key has already set that
 // field, it reports a problem and returns false.
@@ -165,7 +164,7 @@ func (v value) message(m protoreflect.Message, fd protoreflect.FieldDescriptor) 
 		return false
 	}
 	if _, isTerm := m.Interface().(*declarationv1.Term); isTerm {
-		t, ok := v.term(rulesOf(fd).GetSchemes())
+		t, ok := v.term(declaration.RulesOf(fd).GetSchemes())
 		if ok {
 			copyInto(m, t.ProtoReflect())
 		}
@@ -194,7 +193,7 @@ func copyInto(to, from protoreflect.Message) {
 
 // value reads a scalar by the field's type.
 func (v value) value(fd protoreflect.FieldDescriptor) (protoreflect.Value, bool) {
-	rules := rulesOf(fd)
+	rules := declaration.RulesOf(fd)
 	low, high := int64(0), int64(1<<32-1)
 	if fd.Kind() == protoreflect.Int32Kind {
 		low, high = -1<<31, 1<<31-1

@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
 // A one-line form begins with its fixed fields, separated by " - " or ", ". Free text may
@@ -65,7 +66,7 @@ func (v value) party(role declarationv1.PartyRole) (*declarationv1.Party, bool) 
 	if m == nil {
 		return p, v.words("a name")
 	}
-	if !isCountry(m[2]) || noSeat[m[2]] {
+	if !publication.IsCountry(m[2]) || noSeat[m[2]] {
 		v.fail("("+m[2]+") is not an inhabited country",
 			"write NAME (COUNTRY), or {name: …} where the brackets belong to the name")
 		return nil, false

@@ -13,6 +13,7 @@ import (
 	"google.golang.org/protobuf/testing/protocmp"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
 )
@@ -227,7 +228,7 @@ func fillValid(m protoreflect.Message) {
 }
 
 func validScalar(fd protoreflect.FieldDescriptor, n int) protoreflect.Value {
-	rules := draft.RulesOf(fd)
+	rules := declaration.RulesOf(fd)
 	switch fd.Kind() {
 	case protoreflect.BoolKind:
 		return protoreflect.ValueOfBool(n == 1)

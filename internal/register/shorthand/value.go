@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -14,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 )
 
@@ -84,10 +86,8 @@ func (v value) scalar(want string) bool {
 	return false
 }
 
-// hidden are characters that a quoted escape can bring in and no reader would see.
-func hidden(r rune) bool {
-	return r < 0x20 && r != '\n' && r != '\t' || r >= 0x7f && r <= 0x9f || r == '\u2028' || r == '\u2029' || r == '\ufeff' || draft.IsBidiControl(r)
-}
+// hidden reports whether r is not allowed in a value. A quoted escape can bring it in.
+func hidden(r rune) bool { return draft.IsHidden(r) && r != '\n' && r != '\t' }
 
 // words is like scalar, for free text. It also refuses an ambiguous "#", at which YAML has
 // cut the text.
@@ -244,7 +244,7 @@ func (v value) term(schemes []declarationv1.Scheme) (*declarationv1.Term, bool) 
 	word := v.text
 	if prefix, rest, ok := strings.Cut(word, ":"); ok {
 		if s := vocabulary.Scheme(strings.ToUpper(prefix)); s.Valid() {
-			if !containsScheme(allowed, s) {
+			if !slices.Contains(allowed, s) {
 				v.fail(fmt.Sprintf("this field takes no codes of %s", s), "the schemes are "+joinSchemes(allowed))
 				return nil, false
 			}
@@ -311,15 +311,6 @@ func (v value) termProblem(err error, schemes []vocabulary.Scheme) {
 	default:
 		v.fail(err.Error(), do)
 	}
-}
-
-func containsScheme(list []vocabulary.Scheme, s vocabulary.Scheme) bool {
-	for _, l := range list {
-		if l == s {
-			return true
-		}
-	}
-	return false
 }
 
 func joinSchemes(schemes []vocabulary.Scheme) string {
@@ -390,7 +381,7 @@ func (v value) country() (*string, bool) {
 	if !v.scalar("a country") {
 		return nil, false
 	}
-	if !isCountry(v.text) {
+	if !publication.IsCountry(v.text) {
 		v.fail("this is not a country", "write two capital letters of ISO 3166-1, for example NL")
 		return nil, false
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
 // WorkspaceFile is the name of the file with a folder's defaults.
@@ -88,7 +89,7 @@ func checkWorkspaceValue(key, value string) string {
 			return "this is not a language tag: want for example nl or pt-BR"
 		}
 	case "country":
-		if !isCountry(value) {
+		if !publication.IsCountry(value) {
 			return "this is not a country: want two capital letters of ISO 3166-1, for example NL"
 		}
 	case "stored":
@@ -106,13 +107,4 @@ func checkWorkspaceValue(key, value string) string {
 func isLanguage(s string) bool {
 	tag, err := language.Raw.Parse(s)
 	return err == nil && tag.String() == s && tag != language.Und
-}
-
-// isCountry reports whether s is an ISO 3166-1 alpha-2 code of a country.
-func isCountry(s string) bool {
-	if len(s) != 2 || strings.ToUpper(s) != s {
-		return false
-	}
-	region, err := language.ParseRegion(s)
-	return err == nil && region.IsCountry() && region.Canonicalize().String() == s
 }

@@ -131,11 +131,11 @@ func TestDistance(t *testing.T) {
 		{"ab", "ba", 1, 1},
 		{"xabcd", "xbadc", 2, 2},
 	} {
-		if got := distance(c.a, c.b, c.limit); got != c.want {
-			t.Errorf("distance(%q, %q, %d) = %d, want %d", c.a, c.b, c.limit, got, c.want)
+		if got := Distance(c.a, c.b, c.limit); got != c.want {
+			t.Errorf("Distance(%q, %q, %d) = %d, want %d", c.a, c.b, c.limit, got, c.want)
 		}
-		if got := distance(c.b, c.a, c.limit); got != c.want {
-			t.Errorf("distance(%q, %q, %d) = %d, want %d", c.b, c.a, c.limit, got, c.want)
+		if got := Distance(c.b, c.a, c.limit); got != c.want {
+			t.Errorf("Distance(%q, %q, %d) = %d, want %d", c.b, c.a, c.limit, got, c.want)
 		}
 	}
 }

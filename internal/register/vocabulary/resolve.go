@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"github.com/cityproof/cityproof/internal/register/canonical"
 )
 
 // maxWord bounds, in bytes, a word that is searched for or repeated in a message. All codes
@@ -24,7 +26,7 @@ type UnknownError struct {
 
 func (e *UnknownError) Error() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "unknown code %q in %s", clip(e.Word), joinSchemes(e.Schemes))
+	fmt.Fprintf(&b, "unknown code %q in %s", canonical.Clip(e.Word, maxWord), joinSchemes(e.Schemes))
 	if len(e.Elsewhere) > 0 {
 		fmt.Fprintf(&b, "; %s is a code of %s", e.Elsewhere[0].Code, e.Elsewhere[0].Scheme)
 	}
@@ -41,7 +43,7 @@ type AmbiguousError struct {
 }
 
 func (e *AmbiguousError) Error() string {
-	return fmt.Sprintf("code %q could be %s; write the one you mean exactly", clip(e.Word), joinTerms(e.Matches))
+	return fmt.Sprintf("code %q could be %s; write the one you mean exactly", canonical.Clip(e.Word, maxWord), joinTerms(e.Matches))
 }
 
 // Resolve finds the term for a typed word. It returns the exact code from the first scheme
@@ -66,7 +68,7 @@ func unknownKind(kind string) error {
 	for i, k := range kinds {
 		names[i] = k.Name
 	}
-	return fmt.Errorf("unknown kind of code %q; the kinds are %s", clip(kind), strings.Join(names, ", "))
+	return fmt.Errorf("unknown kind of code %q; the kinds are %s", canonical.Clip(kind, maxWord), strings.Join(names, ", "))
 }
 
 func (c *catalog) resolve(schemes []Scheme, word string, accept func(Term) bool) (Term, error) {
@@ -133,13 +135,6 @@ func lettersAndDigits(s string) string {
 		}
 		return -1
 	}, s)
-}
-
-func clip(s string) string {
-	if len(s) <= maxWord {
-		return s
-	}
-	return strings.ToValidUTF8(s[:maxWord], "") + "…"
 }
 
 func joinSchemes(schemes []Scheme) string {

@@ -23,12 +23,6 @@ func Search(kind, words string) []Term {
 	return search(k.terms(builtin), words)
 }
 
-// Suggest returns up to 3 terms of a scheme that are close to a misspelled word, closest
-// first.
-func Suggest(scheme Scheme, wrong string) []Term {
-	return suggest(builtin.table(scheme).terms, wrong)
-}
-
 // Ranks of a match, best first. A term's rank is the worst of its matched words.
 const (
 	rankExact = iota
@@ -132,7 +126,7 @@ func matchWord(w string, code, label, gloss []string) int {
 	inside := func(tok string) bool { return len(w) >= 3 && strings.Contains(tok, w) }
 	// Numbers must match exactly: ISO 37122 is not ISO 37123.
 	typo := func(tok string) bool {
-		return len(w) >= 4 && !strings.ContainsAny(w, "0123456789") && distance(tok, w, 1) <= 1
+		return len(w) >= 4 && !strings.ContainsAny(w, "0123456789") && Distance(tok, w, 1) <= 1
 	}
 	switch {
 	case w == "":
@@ -213,9 +207,9 @@ func suggest(terms []Term, wrong string) []Term {
 		if t.Flags&FlagOther != 0 {
 			continue
 		}
-		d := distance(lettersAndDigits(t.Code), w, limit)
+		d := Distance(lettersAndDigits(t.Code), w, limit)
 		for _, a := range append([]string{t.row.label}, t.row.aliases...) {
-			d = min(d, distance(lettersAndDigits(a), w, limit))
+			d = min(d, Distance(lettersAndDigits(a), w, limit))
 		}
 		if d <= limit {
 			near = append(near, candidate{t, d})
@@ -234,9 +228,9 @@ func suggest(terms []Term, wrong string) []Term {
 	return out[:min(maxSuggestions, len(out))]
 }
 
-// distance returns how many letters must be added, dropped, replaced or swapped with their neighbour to turn
+// Distance returns how many letters must be added, dropped, replaced or swapped with their neighbour to turn
 // a into b (optimal string alignment), or limit+1 when it is more than limit.
-func distance(a, b string, limit int) int {
+func Distance(a, b string, limit int) int {
 	ra, rb := []rune(a), []rune(b)
 	if d := len(ra) - len(rb); d > limit || -d > limit {
 		return limit + 1

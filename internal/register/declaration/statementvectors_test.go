@@ -66,6 +66,7 @@ func acceptedStatements(t *testing.T, first, second string) []vector {
 		edit(t, "accept/schema-2", "", first, `"schema":1`, `"schema":2`),
 		edit(t, "accept/largest-schema", "", first, `"schema":1`, `"schema":9007199254740991`),
 		{name: "unknown/schema-99", reason: "a later schema may have any members", input: `{"schema":99,"who":["knows"]}`},
+		edit(t, "unknown/schema-99-of-a-new-kind", "its chain can not be followed", first, `"schema":1,"subject":"dep/18"`, `"schema":99,"subject":"zon/18"`),
 	}
 	for _, kind := range declaration.Kinds() {
 		vectors = append(vectors, vector{name: "accept/" + string(kind), input: string(sampleStatement(t, kind).Format())})

@@ -21,32 +21,33 @@ import (
 
 // AllianceOptions say which alliance to audit, from where, and as of when.
 type AllianceOptions struct {
-	// Root is a version of root.json that a person has compared. Required: everything rests on it.
+	// Root is a trusted version of root.json. Required.
 	Root *root.Root
-	// Members are the ids of those whose logs are audited; none: all that have not left.
+	// Members lists the ids of the members to audit. Default: all current members.
 	Members []string
-	// Open reaches the files below an address of From, or of a node. It must be safe for concurrent use. Required.
+	// Open returns the files below a node's address or an element of From. It must be safe for concurrent use.
+	// Required.
 	Open func(base string) (client.Getter, error)
-	// From are the only places to read from: addresses of nodes, or folders with copies of what nodes serve, if Open reads these.
-	// None: all nodes that root.json and the registry name.
+	// From restricts the sources to these node addresses, or folders if Open supports them. Default: all nodes that
+	// root.json and the registry name.
 	From []string
-	// AsOf is the moment for which lag, the registry's age and the expiry of root.json are told. Required.
+	// AsOf is the time at which lag, the registry's age and the expiry of root.json are evaluated. Required.
 	AsOf time.Time
-	// Thresholds of the lag; zero: logtime.Default. From Red on a registry is too old to tell anything from.
+	// Thresholds rate the lag; default logtime.Default. A red registry is too old to support a verdict.
 	Thresholds logtime.Thresholds
 	// WithoutBodies is as in Options.
 	WithoutBodies bool
-	// Progress is asked for who is told how far the audit of a member's log is, and when it ended. Default: nobody.
+	// Progress, if set, returns the callbacks that report the progress and the end of a member's audit.
 	Progress func(member string) (report func(done, total uint64), end func())
 }
 
-// UnknownMemberError says that somebody is to be audited who is no member.
+// UnknownMemberError reports that a requested id is not a member.
 type UnknownMemberError struct{ ID string }
 
 func (e *UnknownMemberError) Error() string { return e.ID + " is no member of the alliance" }
 
-// Alliance audits the registry and the logs of an alliance from whatever nodes and mirrors can be reached, and compares what
-// these show. An error says that there is no report: a member that is none (*UnknownMemberError), or ctx ended.
+// Alliance audits an alliance's registry and logs from all reachable nodes and mirrors, and compares their heads. It
+// returns an error only for an unknown member (*UnknownMemberError) or when ctx ends.
 func Alliance(ctx context.Context, opts AllianceOptions) (*AllianceReport, error) {
 	if opts.Thresholds == (logtime.Thresholds{}) {
 		opts.Thresholds = logtime.Default
@@ -92,10 +93,10 @@ type allianceAuditor struct {
 	accused  map[string][]Proof // by id of the member; empty: the registry
 }
 
-// smallAlliance is up to how many members all nodes mirror all logs.
+// smallAlliance is the largest number of members at which every node mirrors every log.
 const smallAlliance = 100
 
-// nodes are where a log may be read, its own first. Of a small alliance they are all nodes, else those of the witnesses.
+// nodes returns the nodes that serve a log, its own first: all nodes in a small alliance, otherwise the witnesses.
 func (a *allianceAuditor) nodes(own string) (out []string) {
 	all := a.opts.From
 	if len(all) == 0 {
@@ -116,13 +117,13 @@ func (a *allianceAuditor) nodes(own string) (out []string) {
 	return out
 }
 
-// observe notes a trouble with a node. One that does not answer is asked no more.
+// observe records a problem with a node. A node that does not answer is not asked again.
 func (a *allianceAuditor) observe(member, node string, err error) {
 	list(&a.report.Observed.Troubles, MemberObservation{member, Observation{From: node, Problem: err.Error()}})
 	a.away[node] = a.away[node] || client.IsAway(err)
 }
 
-// registry replays the registry as far as any node shows it: one that is behind takes nothing away from the others (T-32).
+// registry replays the registry up to the newest head that any node serves, so a stale node can't hide entries (T-32).
 func (a *allianceAuditor) registry(ctx context.Context) {
 	out := &a.report.Registry
 	asked := map[string]bool{}
@@ -177,7 +178,7 @@ func (a *allianceAuditor) registryHeads(ctx context.Context) {
 	out.Evidence = a.against("", &out.Findings)
 }
 
-// evidence asks all nodes for what they know against logs and witnesses, and keeps what proves itself.
+// evidence fetches the evidence of all nodes and keeps what verifies.
 func (a *allianceAuditor) evidence(ctx context.Context) {
 	nodes := a.nodes(a.follower.Root().Terms.Registry.URL)
 	answers := make([][]client.KnownEvidence, len(nodes))
@@ -201,7 +202,7 @@ func (a *allianceAuditor) evidence(ctx context.Context) {
 	}
 }
 
-// accuse files evidence under whom it speaks against, once.
+// accuse records evidence under the accused member, without duplicates.
 func (a *allianceAuditor) accuse(e *evidence.Evidence) {
 	r := a.follower.Roster()
 	f, err := e.Verify(r.EvidenceKeys())
@@ -216,7 +217,7 @@ func (a *allianceAuditor) accuse(e *evidence.Evidence) {
 	}
 }
 
-// Accused is the id of the member whose log, witness or key a finding speaks against; empty if it is the registry's.
+// Accused returns the id of the member whose log, witness or key a finding accuses, or "" for the registry.
 func Accused(r *roster.Roster, f *evidence.Finding) string {
 	if f.Kind != evidence.WitnessFault {
 		if m := r.ByOrigin(f.Origin); m != nil {
@@ -234,7 +235,7 @@ func Accused(r *roster.Roster, f *evidence.Finding) string {
 	return ""
 }
 
-// against lists what was proven against a member, or the registry. What accuses a log makes its findings false.
+// against lists the proofs against a member or the registry. A proof against a log makes its verdict false.
 func (a *allianceAuditor) against(member string, out *Findings) []Proof {
 	for _, p := range a.accused[member] {
 		if p.Accused == evidence.AccusedLog.String() {

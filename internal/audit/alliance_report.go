@@ -4,8 +4,8 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 )
 
-// AllianceReport is what an audit of an alliance found out. From the same heads, and as of the same moment, everybody gets the
-// same report, byte for byte as JSON, but for Observed (invariant I9).
+// AllianceReport is the result of auditing an alliance. The same heads and time give the same JSON, except for Observed
+// (invariant I9).
 type AllianceReport struct {
 	Version  int    `json:"version"`  // of this format: 1
 	Alliance string `json:"alliance"` // the origin of its first registry
@@ -45,7 +45,7 @@ type RegistryReport struct {
 	Findings
 	Lag         *ShownLag `json:"lag,omitempty"`
 	RootVersion int64     `json:"root_version"`
-	// Evidence speaks against the registry's keys.
+	// Evidence holds the proofs against the registry's keys.
 	Evidence []Proof `json:"evidence,omitempty"`
 }
 
@@ -59,10 +59,10 @@ type MemberReport struct {
 	Findings
 	// GoesOnFrom are the logs with whose entries this one begins, oldest first.
 	GoesOnFrom []string `json:"goes_on_from,omitempty"`
-	// Final is the size up to which enough witnesses vouch for the log; 0: nothing that could be read shows it.
+	// Final is the size of the newest final head, or 0 if none was found.
 	Final uint64    `json:"final"`
 	Lag   *ShownLag `json:"lag,omitempty"`
-	// Evidence speaks against the log, or the member's witness.
+	// Evidence holds the proofs against the member's log or witness.
 	Evidence []Proof `json:"evidence,omitempty"`
 	// Log is the audit of the log itself; absent where no head could be read. What servers did is in
 	// AllianceReport.Observed.
@@ -79,12 +79,12 @@ type Proof struct {
 
 // AllianceObserved is what depends on the servers that were asked.
 type AllianceObserved struct {
-	// Heads are the verified heads that places showed.
+	// Heads are the verified heads that the sources served.
 	Heads    []Sighting          `json:"heads,omitempty"`
 	Troubles []MemberObservation `json:"troubles,omitempty"`
 }
 
-// Sighting is a head that a place showed.
+// Sighting is a head that a source served.
 type Sighting struct {
 	Member string `json:"member"` // whose log
 	From   string `json:"from"`
@@ -94,7 +94,7 @@ type Sighting struct {
 	Agrees bool `json:"agrees"`
 }
 
-// MemberObservation is a trouble with a server, about a member's log; of the registry's replay the member is empty.
+// MemberObservation is a server problem that concerns a member's log. The member is empty for the registry.
 type MemberObservation struct {
 	Member string `json:"member,omitempty"`
 	Observation

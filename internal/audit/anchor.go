@@ -9,7 +9,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// anchor is an entry by which a log keeps its time: an earlier head of its own, as its witnesses signed it.
+// anchor is an entry that timestamps a log: one of its earlier heads, cosigned by the witnesses.
 type anchor struct {
 	checkpoint.Checkpoint
 	seen logtime.Anchor
@@ -18,7 +18,7 @@ type anchor struct {
 
 var errNoWitnesses = errors.New("the log's witnesses are not known")
 
-// readAnchor reads an entry that is no envelope.
+// readAnchor parses an entry that is not an envelope.
 func (a *auditor) readAnchor(index uint64, b []byte) (*anchor, error) {
 	head, err := checkpoint.Unverified(b)
 	if err != nil {
@@ -37,10 +37,11 @@ func (a *auditor) readAnchor(index uint64, b []byte) (*anchor, error) {
 // trail is a log's tree, and enough of its past to tell the root at any size since the last anchor.
 type trail struct {
 	now, past proof.Range
-	between   []proof.Hash // leaves of now that past lacks
+	between   []proof.Hash // leaves that past does not have yet
 }
 
-// maxTrail is how many leaves a trail remembers where no anchor comes: an hour of the busiest city, many times over.
+// maxTrail limits the leaves that a trail keeps between anchors. It is many times what the busiest city writes in an
+// hour.
 const maxTrail = 1 << 20
 
 func (t *trail) append(leaf proof.Hash) {
@@ -51,7 +52,8 @@ func (t *trail) append(leaf proof.Hash) {
 	t.between = append(t.between, leaf)
 }
 
-// root returns the root at a size, and forgets what lies before it. ok is false for a size that is forgotten, or is yet to come.
+// root returns the root at a size and discards earlier leaves. ok is false if the size was discarded or not reached
+// yet.
 func (t *trail) root(size uint64) (root proof.Hash, ok bool) {
 	if size < t.past.Size() || size > t.now.Size() {
 		return root, false

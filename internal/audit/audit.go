@@ -29,16 +29,15 @@ type Options struct {
 	// WithoutBodies leaves out bodies and publication rules: signatures, hashes and
 	// chains only. The verdict is then about those.
 	WithoutBodies bool
-	// Roster is that of the alliance in which Trust.City is a member; nil: Trust is all that is known. With it the anchors in
-	// the log tell when its entries were seen. And what the log's node took by an officer's key that had ended, before it could
-	// know, counts for nothing, is listed, and is no fault of the log.
+	// Roster is the roster of Trust.City's alliance, or nil. With a roster, the audit derives log time from the
+	// anchors. It also lists and ignores entries that the node accepted before it learned that the officer's key had
+	// ended; they are not the log's fault.
 	Roster *roster.Roster
-	// Progress is told, in order, how many leaves are done. Called from one
-	// goroutine, once for each bundle of leaves.
+	// Progress receives the number of finished leaves after each bundle. It is called in order from one goroutine.
 	Progress func(done, total uint64)
-	// Workers compute; default: one for each processor.
+	// Workers is the number of computing goroutines; default: one per processor.
 	Workers int
-	// Fetches are how many bodies may be asked for at once; default 32.
+	// Fetches limits concurrent requests for bodies; default 32.
 	Fetches int
 }
 
@@ -54,8 +53,8 @@ func (o *Options) setDefaults() {
 	}
 }
 
-// Run audits a log. What is wrong with the log is in the report; an error says that
-// there is none, because the options make no sense or ctx ended.
+// Run audits a log and reports its faults in the result. It returns an error only if the options are invalid or ctx
+// ends.
 func Run(ctx context.Context, opts Options) (*Report, error) {
 	if opts.Trust == nil || len(opts.Sources) == 0 {
 		return nil, errors.New("auditing: a trust file and a place to read from are needed")
@@ -84,7 +83,7 @@ func newAuditor(opts Options) *auditor {
 	return a
 }
 
-// run fills the report. Only ctx's end is an error.
+// run fills the report. It fails only when ctx ends.
 func (a *auditor) run(ctx context.Context) error {
 	head, ok, err := a.head(ctx)
 	if err != nil || !ok {
@@ -105,11 +104,10 @@ func (a *auditor) run(ctx context.Context) error {
 	return a.replay(ctx, head, edge)
 }
 
-// replay runs the pipeline: bundles are fetched and checked side by side, their
-// bodies fetched side by side, and their leaves followed one after the other.
+// replay runs the pipeline. It fetches and checks bundles and bodies concurrently, and then processes the leaves in
+// order.
 func (a *auditor) replay(ctx context.Context, head client.Head, edge *spine) error {
-	// Whatever ends the replay early, a stop for too much trouble too, ends the
-	// other stages.
+	// If the replay ends early for any reason, stop the other stages.
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	group, ctx := errgroup.WithContext(ctx)

@@ -14,17 +14,16 @@ import (
 	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
-// step is a leaf with its body. Who receives it waits for ready before reading the
-// last group of fields.
+// step is a leaf with its body. The receiver must wait for ready before reading the last group of fields.
 type step struct {
 	leaf
-	end    *bundle // that this is the last leaf of, else nil; of a lost bundle, the only step
-	weight int64   // of the body in memory; who is done with the step gives it back
+	end    *bundle // set on a bundle's last leaf, and on the only step of a lost bundle
+	weight int64 // memory reserved for the body; released when the step is done
 
 	ready   chan struct{}
 	trouble trouble // why the body is not there
 	body    *declarationv1.Body
-	unread  string             // why the right bytes are no body
+	unread  string // the hash matches, but the body does not parse
 	record  publication.Record // with its keys worked out
 	results []publication.Result
 
@@ -32,16 +31,15 @@ type step struct {
 }
 
 const (
-	// bodiesAhead bounds the bodies in memory, in bytes as they are read; parsed
-	// they take a few times as much. It must exceed what follow looks ahead.
+	// bodiesAhead limits the raw bytes of bodies in memory; parsed bodies take a few times as much. It must exceed the
+	// look-ahead of follow.
 	bodiesAhead = 96 << 20
 	// stepsAhead bounds the leaves between this stage and the next.
 	stepsAhead = 1024
 )
 
-// bodies starts the stage that fetches bodies side by side and checks what needs
-// only one record. Leaves come out in the order of the log, and memory is given to
-// them in that order, so that no later leaf can keep an earlier one waiting.
+// bodies starts the stage that fetches bodies concurrently and runs the single-record checks. It emits leaves and
+// reserves their memory in log order, so a later leaf can't block an earlier one.
 func (a *auditor) bodies(ctx context.Context, group *errgroup.Group, in <-chan *bundle) *steps {
 	s := &steps{ch: make(chan *step, stepsAhead), memory: semaphore.NewWeighted(bodiesAhead)}
 	work := make(chan *step, stepsAhead)
@@ -80,7 +78,7 @@ type steps struct {
 	memory *semaphore.Weighted
 }
 
-// closed is what a step that needs no body waits for.
+// closed is the ready channel of steps that need no body.
 var closed = func() chan struct{} {
 	ch := make(chan struct{})
 	close(ch)
@@ -133,7 +131,7 @@ func (a *auditor) fetch(ctx context.Context, st *step) error {
 	}
 	st.body, st.unexplained = body, unexplained
 	st.record = publication.Record{Statement: statement, Body: body}.WithKeys()
-	// Without a clock: nobody can ask years later what the door's clock showed.
+	// Skip the checks that need a clock: the node's time at publication is unknown.
 	st.results = publication.CheckRecord(st.record, time.Time{})
 	return nil
 }

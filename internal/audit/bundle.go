@@ -17,8 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// bundle is a bundle of leaves on its way through the pipeline. Who receives it
-// waits for ready before reading the rest.
+// bundle is a bundle of leaves in the pipeline. The receiver must wait for ready before reading the other fields.
 type bundle struct {
 	first uint64 // index of its first leaf
 	width int
@@ -27,29 +26,29 @@ type bundle struct {
 
 	ready   chan struct{} // closed when the following are set
 	trouble trouble       // fine, or why the entries are not there
-	orphan  bool          // with trouble: not even its root could be learned
+	orphan  bool // set with trouble if the bundle's root is unknown too
 	tile    trouble       // fine, or what is wrong with the hash tile over it
 	leaves  []leaf
 }
 
-// leaf is one entry, read and judged by itself.
+// leaf is one entry, parsed and checked in isolation.
 type leaf struct {
 	index   uint64
 	hash    proof.Hash
 	signed  *declaration.Signed // of a statement, else nil
 	anchor  *anchor             // of an anchor, else nil
 	id      identity
-	void    string // why it is no leaf of any chain
-	late    bool   // by a key that had ended: a statement is in its chain, and is otherwise nothing
+	void    string // why it belongs to no chain
+	late    bool // signed by an ended key: it stays in its chain and is otherwise ignored
 	pending bool   // by a key that was stopped and has no end yet
 	newer   string // why this program can't tell
 }
 
-// identity is the beginning of a statement's identity; as long as that, so that no
-// two statements can be made to share it by chance or, usefully, by work.
+// identity is a prefix of a statement's identity. It is long enough to rule out accidental collisions and useful
+// deliberate ones.
 type identity [16]byte
 
-// ahead is how many bundles are in hand at once: they bound the memory.
+// ahead limits the bundles in memory.
 const ahead = 16
 
 // bundles starts the stage that reads and checks bundles side by side. They come
@@ -65,7 +64,7 @@ func (a *auditor) bundles(ctx context.Context, group *errgroup.Group, head clien
 			if err != nil {
 				return err
 			}
-			// out before work: out is what bounds how many are in hand.
+			// Send to out first, because its capacity limits the bundles in memory.
 			if !send(ctx, out, b) {
 				return ctx.Err()
 			}
@@ -113,7 +112,7 @@ func (s *spine) next(ctx context.Context, first uint64) (*bundle, error) {
 	return b, err
 }
 
-// read gets a bundle's entries, proves them into the tree, and judges each.
+// read fetches a bundle's entries, verifies them against the tree, and checks each.
 func (a *auditor) read(ctx context.Context, b *bundle) error {
 	index := b.first / tile.FullWidth
 	id := tile.ID{Entries: true, Index: index, Width: b.width}
@@ -149,8 +148,8 @@ func (b *bundle) holds(hashes []proof.Hash) bool {
 	return tile.Hash(hashes) == *b.want
 }
 
-// checkTile compares the hash tile over a bundle with the leaves. The audit itself
-// has no need of it, but everybody who checks a single proof has.
+// checkTile compares a bundle's hash tile with its leaves. The audit does not need the tile, but clients that build
+// proofs do.
 func (a *auditor) checkTile(ctx context.Context, index uint64, hashes []proof.Hash) (trouble, error) {
 	id := tile.ID{Index: index, Width: len(hashes)}
 	_, t, err := from(ctx, a.sources, id.Path(), func(r *client.LogReader) (struct{}, error) {
@@ -163,7 +162,7 @@ func (a *auditor) checkTile(ctx context.Context, index uint64, hashes []proof.Ha
 	return t, err
 }
 
-// judge reads one entry: everything about it that needs no other entry.
+// judge parses one entry and runs the checks that need no other entry.
 func (a *auditor) judge(index uint64, hash proof.Hash, b []byte) leaf {
 	l := leaf{index: index, hash: hash}
 	var err error
@@ -182,7 +181,7 @@ func (a *auditor) judge(index uint64, hash proof.Hash, b []byte) leaf {
 	return l
 }
 
-// ownTypes begins the payload types of this project. Of those that this version does not know, a log may hold some later.
+// ownTypes is the prefix of this project's payload types. Later versions may add types.
 const ownTypes = "application/vnd.cityproof."
 
 func (a *auditor) readStatement(l *leaf, b []byte) error {

@@ -38,11 +38,11 @@ func readHead(r *roster.Roster, note []byte) (*signedHead, error) {
 	return &signedHead{v.Checkpoint, note, keys, false}, nil
 }
 
-// errUnproven is why nothing can be told of two heads.
+// errUnproven means that two heads could not be compared.
 var errUnproven = errors.New("nobody proves that the two heads are of one history")
 
-// compareHeads proves that one of two heads of a log extends the other, with the tiles of any source, or returns the evidence that
-// none does. An error says that this can't be told.
+// compareHeads uses tiles from any source to prove that one head extends the other, or returns evidence of a fork. It
+// returns an error if it can prove neither.
 func compareHeads(ctx context.Context, sources []*client.LogReader, x, y *signedHead) (*evidence.Evidence, error) {
 	if x.Size > y.Size {
 		x, y = y, x
@@ -63,7 +63,7 @@ func compareHeads(ctx context.Context, sources []*client.LogReader, x, y *signed
 		if err = proof.VerifyConsistency(x.Size, y.Size, x.Root, y.Root, path); err == nil {
 			return nil, nil
 		}
-		// The proof must hold for the root that the larger head really has there, before it speaks against anybody.
+		// Before accusing the log, verify that this root belongs to the larger head's history.
 		root, rerr := tile.Root(ctx, src, x.Size)
 		if rerr == nil && root != x.Root && proof.VerifyConsistency(x.Size, y.Size, root, y.Root, path) == nil {
 			return evidence.NewE2(a, b, evidence.Fork{Root: root, Path: path})

@@ -22,21 +22,18 @@
 //
 // # Verdicts
 //
-// True: everything was read and holds. False: something was served that does not
-// belong to the signed tree, the tree does not continue the head seen before, or it
-// holds void leaves; void leaves count for nothing, but the node's door must not let
-// them in, and a trust file that lacks a key shows itself the same way. Could not
-// tell: something is missing, out of reach, or made for a newer program, or signed
-// with a key that was stopped a moment ago. Marks and repeated leaves do not change
-// the verdict.
+// The verdict is true if everything was read and verified. It is false if a server sent data that does not belong to
+// the signed tree, the tree does not extend the head seen before, or the log holds void leaves. A node must never
+// accept void leaves, but a trust file that lacks a key also makes leaves void. The verdict is "could not tell" if
+// something is missing, unreachable, made for a newer program, or signed with a key that was just stopped. Marks and
+// repeated leaves do not change the verdict.
 //
 // Invariants: I8 (memory is bounded by a window of leaves, work by what servers
 // deliver, whatever size a checkpoint claims), I9 (the same head gives the same
 // bytes; what differs between servers is kept apart under "observed"), I10.
 //
-// What grows with the log: some 50 bytes for each statement (its identity), some 150
-// for each subject (its head), and package publication's memory of the live records,
-// which is by far the most; an audit without bodies goes without that.
+// Memory grows with the log: about 50 bytes per statement, about 150 per subject, and package publication's index of
+// live records. That index is by far the largest part; an audit without bodies does not build it.
 //
 // # An alliance
 //

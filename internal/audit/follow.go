@@ -13,8 +13,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 )
 
-// follower takes the leaves one after the other: chains, rules over the live
-// records, counts.
+// follower processes the leaves in order. It builds chains, runs the rules over live records, and counts.
 type follower struct {
 	a      *auditor
 	report *Report
@@ -31,10 +30,10 @@ type follower struct {
 	stream *steps
 	ahead  []*step // received and not yet followed
 	weight int64   // of ahead
-	done   bool    // the report is whole, or given up on purpose
+	done   bool // the report is complete, or the audit gave up
 }
 
-// absent is a leaf whose body no source gives.
+// absent is a leaf whose body no source serves.
 type absent struct {
 	index   uint64
 	leaf    proof.Hash
@@ -49,9 +48,8 @@ type erasure struct {
 	notice uint64 // its index
 }
 
-// maxTroubles is how many lost bundles, damaged tiles and unreachable bodies an audit
-// goes through before it gives up: a server that answers nothing, or a checkpoint
-// that claims 2^62 leaves, can't hold it for ever.
+// maxTroubles is the number of lost bundles, damaged tiles and unreachable bodies after which an audit gives up.
+// Otherwise a silent server, or a checkpoint that claims 2^62 leaves, could keep it running for ever.
 const maxTroubles = 256
 
 func newFollower(a *auditor, head client.Head) *follower {
@@ -62,7 +60,7 @@ func newFollower(a *auditor, head client.Head) *follower {
 	}
 }
 
-// follow runs to the end of the log. An error is ctx's.
+// follow runs to the end of the log. It fails only when ctx ends.
 func (f *follower) follow(ctx context.Context, stream *steps) error {
 	f.stream = stream
 	for {
@@ -181,7 +179,7 @@ func (f *follower) body(st *step) {
 	case f.a.opts.WithoutBodies:
 	case st.trouble != fine:
 		if st.trouble == unreachable {
-			f.troubles++ // it costs a deadline, where "missing" is answered at once
+			f.troubles++ // an unreachable body costs a timeout; a missing one does not
 		}
 		f.absent = append(f.absent, absent{st.index, st.hash, s.Subject, s.BodySHA256, st.trouble})
 	default:
@@ -196,8 +194,7 @@ func (f *follower) body(st *step) {
 	}
 }
 
-// erases remembers what a notice erases. What it says must be hashes; publication's
-// rules mark one that says less.
+// erases records what a notice erases. It ignores invalid hashes, which the publication rules report.
 func (f *follower) erases(e *declarationv1.Erasure, notice uint64) {
 	if len(e.GetBodySha256()) == sha256.Size && len(e.GetLeaf()) == sha256.Size {
 		sum := [sha256.Size]byte(e.GetBodySha256())
@@ -205,7 +202,7 @@ func (f *follower) erases(e *declarationv1.Erasure, notice uint64) {
 	}
 }
 
-// settle says of each absent body whether a notice in the log erased it.
+// settle decides for each absent body whether a notice in the log erased it.
 func (f *follower) settle() {
 	for _, ab := range f.absent {
 		notice, ok := f.noticeFor(ab)

@@ -53,9 +53,8 @@ func (a *auditor) head(ctx context.Context) (h client.Head, ok bool, err error) 
 	return h, true, nil
 }
 
-// spine gives the hashes of full bundles in rising order, each proven to lead to the
-// root: the tiles at the right edge lead there together, and every full tile leads
-// to a hash in the tile above it. It keeps one tile of each level.
+// spine returns the hashes of full bundles in ascending order, verified against the root. The tiles at the right edge
+// together hash to the root, and every full tile hashes to a node in the tile above it. It keeps one tile per level.
 type spine struct {
 	sources *sources
 	size    uint64

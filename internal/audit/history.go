@@ -10,22 +10,22 @@ import (
 // Entry is one entry of a log, as far as it can be judged without its body.
 type Entry struct {
 	Index uint64
-	// Statement stands in its subject's chain, and counts; nil of any other entry.
+	// Statement is set only for a valid statement in its subject's chain.
 	Statement *declaration.Statement
 	// Previous is the head of the subject's chain before it; nil for a first revision.
 	Previous *declaration.Head
-	// Anchor says that it is an earlier head of the log. NoTime says why it makes no log time.
+	// Anchor is set if the entry is an earlier head of the log. NoTime is the reason if it gives no log time.
 	Anchor bool
 	NoTime error
-	// Void says which rule the entry breaks, Newer why this program can't tell.
+	// Void names the rule that the entry breaks. Newer explains why checking it needs a newer program.
 	Void, Newer string
 	// Repeats is the index of the first entry with the same statement; this one counts for nothing.
 	Repeats *uint64
-	// Late says that a key signed it which had ended: it stands in its subject's chain, and counts for nothing else.
+	// Late is set if the signing key had ended. The entry stays in its subject's chain and is otherwise ignored.
 	Late bool
 }
 
-// history is what the entries of a log make, one after the other.
+// history is the state built from a log's entries in order.
 type history struct {
 	city  string // whose log it is; empty: not known yet
 	heads map[declaration.Subject]declaration.Head
@@ -39,7 +39,7 @@ func newHistory(city string) history {
 	return history{city: city, heads: map[declaration.Subject]declaration.Head{}, ids: map[identity]uint64{}}
 }
 
-// take follows the next entry.
+// take processes the next entry.
 func (h *history) take(l *leaf) Entry {
 	out := Entry{Index: l.index, Void: l.void, Newer: l.newer, Anchor: l.anchor != nil, Late: l.late}
 	switch {

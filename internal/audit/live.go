@@ -14,8 +14,8 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// Live follows the log of a member from one final head to the next. It takes only entries that are proven to belong to a head that
-// continues the one before. Bodies and publication rules it leaves to others. It is not safe for concurrent use.
+// Live follows a member's log from one final head to the next. It accepts only entries that are proven to belong to a
+// head that extends the previous one. It does not check bodies or publication rules. It is not safe for concurrent use.
 type Live struct {
 	past history
 	head *signedHead // the newest that was shown; nil before the first
@@ -35,9 +35,9 @@ type TwoHistoriesError struct{ Evidence *evidence.Evidence }
 
 func (e *TwoHistoriesError) Error() string { return "the log's keys signed two histories" }
 
-// Update reads a member's log from src up to a final head, and calls each with every entry that came. A head that is not newer
-// changes nothing. After an error the next call goes on behind the last entry. Errors: *NotFinalError, *TwoHistoriesError,
-// *client.DamagedError, or why src can't be read.
+// Update reads a member's log from src up to a final head and calls each for every new entry. It ignores a head that is
+// not newer. After an error, the next call resumes after the last entry. It returns *NotFinalError, *TwoHistoriesError,
+// *client.DamagedError, or an error from src.
 func (l *Live) Update(ctx context.Context, r *roster.Roster, m *roster.Member, src *client.LogReader, note []byte, each func(Entry)) error {
 	head, err := readHead(r, note)
 	if err != nil {

@@ -7,9 +7,10 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 )
 
-// FollowRegistry brings a follower up to what a node shows, or a folder that is laid out like one: first the versions of root.json
-// after the newest known one, then the registry up to its newest final head. Errors are those of registry.Follower.Follow, or why
-// the node can't be read. A *registry.InvalidError says that the registry's own keys have signed an entry that breaks a rule.
+// FollowRegistry updates a follower from a node, or from a folder with the same layout. It reads newer versions of
+// root.json first, and then the registry up to its newest final head. It returns read errors and those of
+// registry.Follower.Follow. A *registry.InvalidError means that the registry's own keys signed an entry that breaks a
+// rule.
 func FollowRegistry(ctx context.Context, f *registry.Follower, open func(base string) (client.Getter, error), node string) error {
 	get, err := open(node)
 	if err != nil {

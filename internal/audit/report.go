@@ -34,7 +34,7 @@ func (v Verdict) ExitCode() int {
 	}
 }
 
-// Findings are a verdict and why it is not true: first what is false, then what could not be told.
+// Findings holds a verdict and its reasons: failed checks first, then checks that could not be made.
 type Findings struct {
 	Verdict Verdict  `json:"verdict"`
 	Reasons []string `json:"reasons,omitempty"`
@@ -51,7 +51,7 @@ func (f *Findings) fail(why string) {
 	}
 }
 
-// unknown records what could not be told.
+// unknown records a check that could not be made.
 func (f *Findings) unknown(why string) {
 	if f.Verdict != False {
 		f.Verdict = CouldNotTell
@@ -72,8 +72,8 @@ func (f *Findings) add(part Findings) {
 	}
 }
 
-// Report is what an audit found out. Two audits of one head with one trust file have
-// the same report, byte for byte as JSON, but for Observed (invariant I9).
+// Report is the result of an audit. The same head and trust file give the same JSON, except for Observed (invariant
+// I9).
 //
 // Lists hold at most 1,000 items; the counts beside them count all.
 type Report struct {
@@ -101,16 +101,13 @@ type Report struct {
 	Operations  map[string]uint64 `json:"operations"`
 	Provenances map[string]uint64 `json:"provenances"`
 	Void        uint64            `json:"void"`
-	// Late leaves were signed with a key that the alliance had ended, and taken before the
-	// node knew. They count for nothing.
+	// Late leaves were accepted before the node learned that their key had ended. They are ignored.
 	Late uint64 `json:"late,omitempty"`
-	// Pending leaves are counted, and were signed with a key that was stopped: the registry
-	// does not say yet from which entry on.
+	// Pending leaves were signed with a stopped key whose end is not in the registry yet. They are counted.
 	Pending uint64 `json:"pending,omitempty"`
 	Repeats uint64 `json:"repeats"`
 	Newer   uint64 `json:"newer"`
-	// Unfollowed stand behind a gap: their signatures hold, their chains can't be
-	// told.
+	// Unfollowed leaves come after a gap. Their signatures are valid, but their chains can't be checked.
 	Unfollowed uint64 `json:"unfollowed"`
 	Bodies     Bodies `json:"bodies"`
 	// Unexplained counts the verified statements that have fields or values of a later
@@ -121,8 +118,8 @@ type Report struct {
 	Marked uint64 `json:"marked"`
 	// Warnings are counted by rule.
 	Warnings map[string]uint64 `json:"warnings"`
-	// RulesUntil is the entry behind which the rules were given up, for too many
-	// marks; absent: they were run on all.
+	// RulesUntil is the entry after which the audit stopped running the rules because of too many marks. It is absent
+	// if they ran on all entries.
 	RulesUntil *uint64 `json:"rules_until,omitempty"`
 
 	VoidLeaves  []Note   `json:"void_leaves,omitempty"`
@@ -132,7 +129,7 @@ type Report struct {
 	Marks       []Mark   `json:"marks,omitempty"`
 	Erased      []Absent `json:"erased,omitempty"`
 	Missing     []Absent `json:"missing,omitempty"`
-	// Lost are the files that no source gives as they must be.
+	// Lost lists the files that no source serves intact.
 	Lost []Lost `json:"lost,omitempty"`
 
 	// Observed is what the servers did on the way; it depends on them and not on the
@@ -148,8 +145,8 @@ type Report struct {
 
 // LogTime sums up when the leaves of a log were seen.
 type LogTime struct {
-	// Anchors have their quorum of witnesses, and show something new. Uncounted don't: they
-	// make no log time.
+	// Anchors counts the anchors that have a quorum and a new head. Uncounted counts the others, which give no log
+	// time.
 	Anchors   uint64 `json:"anchors"`
 	Uncounted uint64 `json:"uncounted"`
 	// Heartbeat is the time of the last anchor; empty: there is none.
@@ -160,10 +157,10 @@ type LogTime struct {
 	WithoutTime []Note `json:"without_time,omitempty"`
 }
 
-// Clock tells the log time of each leaf. It has no anchors where nobody judged them.
+// Clock returns the log time of each leaf. It is empty if the anchors were not verified.
 func (r *Report) Clock() *logtime.Clock { return &r.clock }
 
-// entry records an entry that is no statement, or none that counts.
+// entry records an entry that is not a valid statement.
 func (r *Report) entry(e *Entry) {
 	switch {
 	case e.Void != "":
@@ -201,7 +198,7 @@ type Bodies struct {
 	Verified uint64 `json:"verified"`
 	Erased   uint64 `json:"erased"`  // by a notice in the log
 	Missing  uint64 `json:"missing"` // not given by any source
-	Damaged  uint64 `json:"damaged"` // given, and not what was committed to
+	Damaged  uint64 `json:"damaged"` // served, but different from the commitment
 }
 
 // Comparison says whether the log continues a head seen before.
@@ -238,13 +235,13 @@ type Absent struct {
 	Why     string  `json:"why,omitempty"`
 }
 
-// Lost is a file of the log that no source gives as it must be.
+// Lost is a file of the log that no source serves intact.
 type Lost struct {
 	Path string `json:"path"`
 	Why  string `json:"why"` // "damaged", "missing" or "unreachable"
 }
 
-// Observation is a trouble with one server.
+// Observation is a problem with one server.
 type Observation struct {
 	From    string `json:"from"`
 	Path    string `json:"path"`
@@ -281,7 +278,7 @@ func list[T any](to *[]T, v T) {
 
 func (r *Report) setHead(h client.Head) { r.Size, r.Root = h.Size, h.Root.String() }
 
-// compare holds the log's tree against the head seen before, once it has grown to its size.
+// compare checks the tree against the head seen before, once the tree reaches that head's size.
 func (r *Report) compare(tree *proof.Range) {
 	if r.Since == nil || r.Since.Size != tree.Size() {
 		return
@@ -334,8 +331,7 @@ func (r *Report) newer(index uint64, why string) {
 	list(&r.NewerLeaves, Note{index, why})
 }
 
-// lost records a bundle that no source gives. Where its root could not even be
-// learned, the tile above it is what is lost.
+// lost records a bundle that no source serves. If its root is unknown too, it records the tile above instead.
 func (r *Report) lost(b *bundle) {
 	id := tile.ID{Entries: true, Index: b.first / tile.FullWidth, Width: b.width}
 	if b.orphan {
@@ -344,7 +340,7 @@ func (r *Report) lost(b *bundle) {
 	r.lostFile(id, b.trouble)
 }
 
-// lostTile records a hash tile over a bundle that no source gives as it must be.
+// lostTile records a bundle's hash tile that no source serves intact.
 func (r *Report) lostTile(b *bundle) {
 	r.lostFile(tile.ID{Index: b.first / tile.FullWidth, Width: b.width}, b.tile)
 }

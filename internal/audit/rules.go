@@ -8,7 +8,7 @@ import (
 )
 
 const (
-	// A node takes batches of at most this many records and bytes, so no record of a batch is further from another.
+	// A batch has at most this many records and bytes, which limits the distance between two of its records.
 	maxBatch      = 2000
 	maxBatchBytes = 64 << 20
 	// maxMarks is how many records may break a rule before the rules are given up:
@@ -23,7 +23,7 @@ func (f *follower) rules(ctx context.Context, st *step) error {
 		f.report.result(st, publication.Result{Rule: "V-01", Level: publication.Reject, Message: st.unread})
 	}
 	if st.body == nil {
-		// Erased, missing or no body at all: what others say of it can't be judged.
+		// The body is erased, missing or invalid, so references to it can't be checked.
 		f.live.Apply(publication.Record{Statement: st.signed.Statement}, st.hash)
 		return nil
 	}
@@ -47,11 +47,9 @@ func (f *follower) rules(ctx context.Context, st *step) error {
 	return nil
 }
 
-// liveResults runs the rules that look at other records. A log does not say which
-// leaves came as one batch, and within a batch a record may name one that follows.
-// So a rule counts as broken only if it is broken both when the record is taken
-// alone and when it is taken with all that can have been in its batch: what an
-// unknown batch might excuse is not held against a city.
+// liveResults runs the rules that depend on other records. A record may refer to a later one in its batch, and the log
+// does not record batch boundaries. So a rule counts as broken only if it fails both for the record alone and for the
+// record with everything that could have been in its batch.
 func (f *follower) liveResults(ctx context.Context, st *step) ([]publication.Result, error) {
 	alone, err := f.checkLive(st, 0)
 	if err != nil || !publication.Rejects(alone) {
@@ -73,8 +71,7 @@ func (f *follower) liveResults(ctx context.Context, st *step) ([]publication.Res
 	}
 }
 
-// lookAhead receives leaves until n are ahead. more is false where there are no
-// more, or no more that can be of one batch.
+// lookAhead receives leaves until n are buffered. more is false at the end of the log or of the largest possible batch.
 func (f *follower) lookAhead(ctx context.Context, n int) (more bool, err error) {
 	for len(f.ahead) < n {
 		if f.weight > maxBatchBytes {
@@ -103,8 +100,7 @@ func (f *follower) checkLive(st *step, n int) ([]publication.Result, error) {
 	return results[0], nil
 }
 
-// stillBroken keeps of the rejections in alone those that with has too. Warnings
-// stay as they are.
+// stillBroken keeps the rejections that occur in both alone and with. It keeps all warnings.
 func stillBroken(alone, with []publication.Result) []publication.Result {
 	type at struct{ rule, field string }
 	broken := map[at]bool{}

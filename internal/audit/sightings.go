@@ -92,7 +92,7 @@ func newestOf(heads []sighting) (out *signedHead) {
 	return out
 }
 
-// compare holds all heads of a log against the audited one: each must belong to its history (T-16).
+// compare checks that every head of a log is consistent with the audited one (T-16).
 func (a *allianceAuditor) compare(ctx context.Context, member string, out *Findings, logs []*client.LogReader, audited *signedHead, heads []sighting) {
 	proofs, errs := make([]*evidence.Evidence, len(heads)), make([]error, len(heads))
 	sideBySide(len(heads), func(i int) { proofs[i], errs[i] = compareHeads(ctx, logs, audited, heads[i].signedHead) })

@@ -10,15 +10,15 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 )
 
-// trouble is why something could not be had from any source. The worst one counts:
-// damaged bytes are evidence, absent ones are not.
+// trouble is the reason why no source delivered a file. The worst reason wins: damaged bytes are evidence, missing ones
+// are not.
 type trouble int
 
 const (
 	fine        trouble = iota
 	unreachable         // no answer, or none that makes sense
 	missing             // every source answers that it has no such file
-	damaged             // bytes that are not what they must be
+	damaged // the bytes fail verification
 )
 
 // sources are the places to read from, and what was seen of them.
@@ -30,7 +30,7 @@ type sources struct {
 	last error // the newest trouble
 }
 
-// maxObservations bounds what is kept of the troubles of servers.
+// maxObservations limits the recorded server problems.
 const maxObservations = 1000
 
 func (s *sources) observe(o Observation) {
@@ -51,8 +51,8 @@ func (s *sources) problems() []Observation {
 	return slices.Compact(s.seen)
 }
 
-// from takes a value from the first source that gives one. get checks what it reads
-// and reports what does not hold as *client.DamagedError. The error is ctx's.
+// from returns a value from the first source that delivers one. get verifies what it reads and returns
+// *client.DamagedError for invalid data. from returns an error only when ctx ends.
 func from[T any](ctx context.Context, s *sources, path string, get func(*client.LogReader) (T, error)) (v T, t trouble, err error) {
 	for _, r := range s.readers {
 		var err error
@@ -83,7 +83,7 @@ func (s *sources) classify(r *client.LogReader, path string, err error) trouble 
 		s.observe(Observation{From: r.String(), Path: cmp.Or(none.Path, path), Problem: "not there"})
 		return missing
 	case errors.As(err, &gone):
-		// No observation: whether it is erased by right is for the log to say.
+		// Not a server problem: the log decides whether the erasure was allowed.
 		return missing
 	}
 	s.observe(Observation{From: r.String(), Path: path, Problem: "not readable: " + err.Error()})

@@ -11,8 +11,8 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// tails are how many bundles are looked through for anchors, one attempt after the other. An hour of more leaves than the last
-// of them holds looks like silence, to whoever does not audit the whole log.
+// tails lists how many bundles each attempt searches for anchors. A log that writes more than the largest number
+// between two anchors looks silent, except to a full audit.
 var tails = []uint64{2, 16, 128}
 
 // Heard is what Tail found in a log up to a size; the zero value: nothing yet.
@@ -21,13 +21,13 @@ type Heard struct {
 	Clock logtime.Clock
 }
 
-// maxHeard is how many anchors are kept from one Tail to the next: who wants to know how long a log is silent needs the last one
-// that is not of the future.
+// maxHeard is the number of anchors kept between calls of Tail. Computing the lag needs the last anchor that is not in
+// the future.
 const maxHeard = 64
 
-// Tail reads the anchors at the end of a log without the rest: enough to tell its heartbeat. Every leaf that it looks at is
-// proven into the head, whose signatures the caller has checked; judge is as in Options.Anchor. What was heard before, if
-// anything was, is not judged again. A clock without anchors says that none stands there.
+// Tail reads only the anchors at the end of a log, to find its heartbeat. It verifies every leaf that it reads against
+// the head, whose signatures the caller must have checked. It does not check anchors from an earlier call again. The
+// clock is empty if it finds no anchor.
 func Tail(ctx context.Context, src tile.Log, head client.Head, before Heard, judge func(index uint64, note []byte) (logtime.Anchor, error)) (Heard, error) {
 	last := (head.Size + tile.FullWidth - 1) / tile.FullWidth
 	if before.Size > head.Size || before.Clock.Len() == 0 {

@@ -51,7 +51,7 @@ type Act struct {
 	Previous Hash
 }
 
-// ErrNotSigned is wrapped by errors about signatures that an act must have and has not.
+// ErrNotSigned is wrapped by errors about required signatures that are missing.
 var ErrNotSigned = errors.New("the act is not signed as it must be")
 
 // Parse reads an act: its form, not its signatures.
@@ -74,7 +74,7 @@ func Parse(b []byte) (*Act, error) {
 	return a, nil
 }
 
-// Sign makes an act of its parts and signs it with each key: Ed25519, 1 to 32, none twice.
+// Sign builds an act and signs it with each key. It takes 1 to 32 distinct Ed25519 keys.
 func Sign(m *registryv1.Act, signers ...crypto.Signer) (*Act, error) {
 	payload, err := codecs().act.Marshal(m)
 	if err != nil {
@@ -105,7 +105,7 @@ func (a *Act) Hash() Hash { return sha256.Sum256(a.Envelope.Payload) }
 // Kind says what the act does.
 func (a *Act) Kind() Kind { return a.Message.GetKind() }
 
-// Word is a kind as people type it: "admit", "change".
+// Word returns the name that people type for a kind: "admit", "change".
 func Word(k Kind) string {
 	return strings.ToLower(strings.TrimPrefix(k.String(), "ACT_KIND_"))
 }
@@ -116,8 +116,8 @@ func (a *Act) SignedBy(key ed25519.PublicKey) bool {
 	return slices.ContainsFunc(a.Envelope.Signatures, func(s declaration.Signature) bool { return s.KeyID == id })
 }
 
-// Verify checks that every signature verifies and is by one of the given keys. A signature by anybody else makes the act invalid:
-// with it the same act would be another file.
+// Verify checks that every signature is valid and made by one of the given keys. Any other signature makes the act
+// invalid, so that a stranger can't turn one act into several files.
 func (a *Act) Verify(keys ...ed25519.PublicKey) error {
 	err := a.Envelope.Verify(func(id declaration.KeyID) (ed25519.PublicKey, bool) {
 		for _, k := range keys {
@@ -133,8 +133,8 @@ func (a *Act) Verify(keys ...ed25519.PublicKey) error {
 	return nil
 }
 
-// VerifyPossession checks that every key of the entry that old lacks has signed: Ed25519 keys the act itself, log keys a
-// checkpoint. old is nil where the member is new.
+// VerifyPossession checks that every key in the entry that is not in old has signed. Ed25519 keys sign the act itself,
+// and log keys sign a checkpoint. old is nil for a new member.
 func (a *Act) VerifyPossession(old *Member) error {
 	logs := false
 	for _, k := range a.Member.NewKeys(old) {

@@ -48,7 +48,7 @@ const (
 // Key is one of a member's public keys.
 type Key struct {
 	Role Role
-	// Raw is the key itself: 32 bytes of Ed25519, or of RoleLog also 1,312 of ML-DSA-44.
+	// Raw is the public key: 32 bytes for Ed25519, or 1,312 bytes for ML-DSA-44 (RoleLog only).
 	Raw []byte
 }
 
@@ -144,7 +144,7 @@ func (m *Member) checkNames() error {
 	return nil
 }
 
-// checkText refuses what would show as something else: controls, and overrides of direction (T-04).
+// checkText rejects control characters and bidirectional overrides, which can disguise text (T-04).
 func checkText(field, s string, maxChars int) error {
 	if n := utf8.RuneCountInString(s); n < 1 || n > maxChars {
 		return fmt.Errorf("%s has %d characters, want 1 to %d", field, n, maxChars)
@@ -160,7 +160,7 @@ func checkText(field, s string, maxChars int) error {
 	return nil
 }
 
-// Host is what the names of a member's witness and mirror begin with: the origin without its last part.
+// Host returns the origin without its last path element. The names of the member's witness and mirror start with it.
 func Host(origin string) string {
 	if i := strings.LastIndexByte(origin, '/'); i >= 0 {
 		return origin[:i]
@@ -212,7 +212,7 @@ func (m *Member) checkPublishers() error {
 	return nil
 }
 
-// checkKeys refuses keys that prove nothing, and one key in two roles (T-06, T-07).
+// checkKeys rejects weak keys and keys that are used in two roles (T-06, T-07).
 func (m *Member) checkKeys() error {
 	seen := map[string]Role{}
 	for _, k := range m.Keys() {

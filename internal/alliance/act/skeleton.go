@@ -2,14 +2,14 @@ package act
 
 import "strings"
 
-// Skeleton maps ids that a reader takes for each other to one string (T-04): "jp-tsukuba1" and "jp-tsukubal", "nl-arnhem" and
-// "nl-amhem". Two members never have the same.
+// Skeleton maps ids that look alike to the same string (T-04): "jp-tsukuba1" and "jp-tsukubal", "nl-arnhem" and
+// "nl-amhem". No two members have the same skeleton.
 func Skeleton(id string) string {
 	return pairs.Replace(letters.Replace(strings.ToLower(id)))
 }
 
-// What looks alike in common fonts within the letters that an id may have; hyphens are overlooked. Letters come first: "c1" looks
-// like "cl", and that like "d".
+// These characters of an id look alike in common fonts, and hyphens are ignored. Single characters are replaced first,
+// because "c1" looks like "cl", which looks like "d".
 var (
 	letters = strings.NewReplacer("0", "o", "1", "l", "i", "l", "5", "s", "-", "")
 	pairs   = strings.NewReplacer("rn", "m", "vv", "w", "cl", "d")

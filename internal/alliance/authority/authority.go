@@ -15,13 +15,13 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// MaxSize is the most bytes of an authority's text.
+// MaxSize is the maximum size of an authority's text, in bytes.
 const MaxSize = 128 << 10
 
-// ErrCouldNotTell is wrapped by errors of Verify where nothing is false, but this root.json can't judge the authority.
+// ErrCouldNotTell is wrapped by Verify when it finds nothing false but can't check the authority with this root.json.
 var ErrCouldNotTell = errors.New("it could not be told")
 
-// Authority is what a receipt carries. Nothing in it is verified.
+// Authority is the part of a receipt that proves the city's keys. Nothing in it is verified.
 type Authority struct{ message *registryv1.Authority }
 
 // New makes the authority of a member. note is a final head of the registry of exactly the roster's size.
@@ -62,7 +62,7 @@ func Parse(b []byte) (*Authority, error) {
 	return &Authority{m}, nil
 }
 
-// Format writes it: canonical JSON in one line.
+// Format returns the authority as one line of canonical JSON.
 func (a *Authority) Format() ([]byte, error) {
 	b, err := codec().Marshal(a.message)
 	if err != nil {
@@ -73,13 +73,13 @@ func (a *Authority) Format() ([]byte, error) {
 
 // Verified is what an authority proves.
 type Verified struct {
-	// Registry is the head as of which Member is what the registry says.
+	// Registry is the registry head at which Member was proven.
 	Registry *root.Final
 	Member   *roster.Member
 }
 
-// Verify checks an authority with a version of root.json. Errors wrap ErrCouldNotTell where other witnesses or another registry
-// than those of this version signed it; any other error says that something in it is false.
+// Verify checks an authority against a version of root.json. The error wraps ErrCouldNotTell if the authority was
+// signed by witnesses or a registry that this version does not name. Any other error means that the authority is false.
 func (a *Authority) Verify(v *root.Root) (*Verified, error) {
 	out := &Verified{}
 	var err error

@@ -1,7 +1,5 @@
-// Package entry tells what stands in a leaf of a log: a statement about a
-// deployment, an anchor of log time, or an entry of a registry. It reads the
-// form; who may have signed it, and what it does, others say (packages
-// publication and roster).
+// Package entry parses the entries of a log: statements, anchors of log time, and registry entries. It checks only
+// their form. Packages publication and roster decide who may sign an entry and what it does.
 //
 // It does no input or output and never looks at a clock.
 package entry

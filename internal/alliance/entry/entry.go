@@ -31,10 +31,10 @@ func (k Kind) String() string {
 	return fmt.Sprintf("Kind(%d)", int(k))
 }
 
-// File is what an entry commits to and does not hold: a statement's body, a file of the registry.
+// File describes data that an entry commits to by hash: a statement's body or a registry file.
 type File struct {
 	Sum [sha256.Size]byte
-	// Size in bytes; 0 where the entry does not say it, which is then at most MaxFile.
+	// Size is in bytes. It is 0 if the entry does not state it; the limit is then MaxFile.
 	Size uint32
 }
 
@@ -44,7 +44,8 @@ const MaxFile = 1 << 20
 // Entry is an entry whose form was checked.
 type Entry struct {
 	Kind Kind
-	// Identity is what a log knows the entry by: of an envelope whatever its signatures, of an anchor all of it.
+	// Identity is the key by which a log detects duplicates. It covers an envelope without its signatures, or a whole
+	// anchor.
 	Identity [sha256.Size]byte
 	Files    []File
 
@@ -99,7 +100,7 @@ func parseAnchor(b []byte) (*Entry, error) {
 	return &Entry{Kind: Anchor, Identity: sha256.Sum256(b), Head: &c}, nil
 }
 
-// Identity is what a log knows an entry by. It reads no more of it than that.
+// Identity returns the key by which a log detects duplicates of an entry. It parses only as much as it needs.
 func Identity(b []byte) ([sha256.Size]byte, error) {
 	if len(b) > 0 && b[0] != '{' {
 		return sha256.Sum256(b), nil

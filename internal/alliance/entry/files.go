@@ -6,14 +6,14 @@ import (
 	"fmt"
 )
 
-// MaxFilesBundle is the most bytes of a bundle of files that is served at once.
+// MaxFilesBundle is the maximum size of a bundle of files, in bytes.
 const MaxFilesBundle = 16 << 20
 
-// A bundle of files has, for each entry of an entry bundle, the length of the first file that the entry commits to as u32,
-// big-endian, and the file. Length 0 stands for one that is not given here: there is none, it was erased, or the bundle
-// would be too large. It is a courtesy to mirrors: each file can also be had by its hash.
+// A bundle of files holds the first file of each entry in an entry bundle, prefixed by its length as a big-endian u32.
+// Length 0 means that the entry has no file, the file was erased, or it did not fit. Bundles only save mirrors
+// requests: each file is also served by its hash.
 
-// AppendFile appends the next entry's file to a bundle of files; nil stands for none, and one without room is left out.
+// AppendFile appends the next entry's file to a bundle of files. It writes length 0 if the file is nil or does not fit.
 func AppendFile(dst, file []byte) []byte {
 	if len(dst)+4+len(file) > MaxFilesBundle {
 		file = nil
@@ -41,7 +41,7 @@ func ParseFiles(b []byte, width int) ([][]byte, error) {
 	return out, nil
 }
 
-// Bundled makes the bundle of files of entries. get returns a file, nil if it is not to be had.
+// Bundled builds the bundle of files for entries. get returns a file, or nil if it is unavailable.
 func Bundled(entries [][]byte, get func(f File) []byte) []byte {
 	var out []byte
 	for _, b := range entries {

@@ -22,7 +22,7 @@ type Registry struct {
 
 const registryHeader = "cityproof/registry/v1\n"
 
-// IsRegistry reports whether an entry begins as those of a registry do.
+// IsRegistry reports whether an entry has the prefix of a registry entry.
 func IsRegistry(b []byte) bool { return bytes.HasPrefix(b, []byte(registryHeader)) }
 
 // Format writes the entry.

@@ -8,31 +8,30 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// Head is a signed note and the key whose signature on it is to be shown. The note may have any other lines.
+// Head is a signed note and the key whose signature goes into the evidence. The note may have other signature lines.
 type Head struct {
 	Note []byte
 	Key  *checkpoint.Verifier
 }
 
-// The builders take the two heads in any order, keep of each note the text and the line of its key, and refuse what does
-// not prove with an error that wraps ErrNotProven. They don't ask whether a key is anybody's: that is for
-// Evidence.Verify. Other errors mean that heads are unfit for evidence: malformed, of keys of another role, or with a
-// text beyond MaxText.
+// The builders accept the two heads in any order and keep only each note's text and the signature line of its key. If
+// the heads prove nothing, the error wraps ErrNotProven. Other errors mean that a head is malformed, is signed by a key
+// of the wrong role, or has a text longer than MaxText. The builders don't check who owns a key; Evidence.Verify does.
 
 // NewE1 proves that a log signed two roots of one size.
 func NewE1(a, b Head) (*Evidence, error) {
 	return build(&Evidence{kind: TwoRoots}, a, b)
 }
 
-// NewE2 proves that a log signed a history and a larger one which does not begin with it. The fork is in the history of
-// the larger head; it comes from whoever has that, with the consistency proof for the two sizes. Root must be given
-// along: for sizes that are powers of two the proof does not contain it.
+// NewE2 proves that a log signed a history and a larger one that does not extend it. The fork is computed from the
+// history of the larger head. It must include Root, because the consistency proof omits it for sizes that are powers of
+// two.
 func NewE2(a, b Head, fork Fork) (*Evidence, error) {
 	return build(&Evidence{kind: Rewritten, fork: &fork}, a, b)
 }
 
-// NewE3 proves that a log signed two histories with different leaves at index: leafA is that of the head a, say of a
-// receipt, leafB that of b. The sizes must differ; else it is E1.
+// NewE3 proves that a log signed two histories with different leaves at index. leafA belongs to head a and leafB to
+// head b. The sizes must differ; use NewE1 for equal sizes.
 func NewE3(index uint64, a Head, leafA Leaf, b Head, leafB Leaf) (*Evidence, error) {
 	return build(&Evidence{kind: TwoLeaves, index: index, leaves: &[2]Leaf{leafA, leafB}}, a, b)
 }
@@ -68,7 +67,7 @@ func build(e *Evidence, a, b Head) (*Evidence, error) {
 	if err != nil {
 		return nil, fmt.Errorf("building %v: %w", e.kind, err)
 	}
-	// What is evidence is what can be read again.
+	// Return only evidence that Parse accepts.
 	e, err = Parse(e.Format())
 	if err != nil {
 		return nil, fmt.Errorf("building evidence: %w", err)
@@ -76,8 +75,8 @@ func build(e *Evidence, a, b Head) (*Evidence, error) {
 	return e, nil
 }
 
-// reduce keeps the text and the line that names the key. A note with several of them is none that anybody accepts, so the
-// first will do; whether it verifies is seen when the evidence is proven.
+// reduce keeps the note's text and the first signature line that names the key. No verifier accepts a note with several
+// such lines. The signature is verified later, by prove.
 func (h Head) reduce() (head, error) {
 	n, err := checkpoint.ParseNote(h.Note)
 	if err != nil {

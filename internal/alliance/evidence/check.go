@@ -55,8 +55,8 @@ func newHead(text string, key checkpoint.VKey, sig checkpoint.Signature) (head, 
 	return h, nil
 }
 
-// check holds the rules of form that parsing and building share: roles of keys, the order of the heads, which parts
-// there are. It needs no key and no hash; prove does the rest.
+// check enforces the rules of form that parsing and building share: the roles of the keys, the order of the heads, and
+// the required parts. It verifies no signature or hash; prove does that.
 func (e *Evidence) check() error {
 	a, b := &e.heads[0], &e.heads[1]
 	if a.Origin != b.Origin {
@@ -123,8 +123,8 @@ func (e *Evidence) needsFork() bool {
 	return false
 }
 
-// prove checks what hashing and signatures decide, with the verifiers of the two heads' keys. Hashing comes first: it
-// costs less. Every error wraps ErrNotProven.
+// prove verifies the hashes and then the signatures of the two heads. Hashes come first because they are cheaper. Every
+// error wraps ErrNotProven.
 func (e *Evidence) prove(verifiers [2]*checkpoint.Verifier) error {
 	a, b := &e.heads[0], &e.heads[1]
 	if e.fork != nil {

@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	// MaxSize is the most bytes of evidence.
+	// MaxSize is the maximum size of evidence, in bytes.
 	MaxSize = 16 << 10
 
 	// MaxText is the most bytes of a head's text, without signature lines. Two heads with texts up to it fit into
@@ -25,11 +25,11 @@ var (
 	// ErrLaterVersion is wrapped by the error about evidence of a version that this program does not know.
 	ErrLaterVersion = errors.New("evidence of a later version")
 
-	// ErrUnknownKey is wrapped by the error about a key that the verifier does not believe in: it could not tell.
+	// ErrUnknownKey is wrapped when the verifier does not know a key and so can't check the evidence.
 	ErrUnknownKey = errors.New("key is not known")
 
-	// ErrNotProven is wrapped by every error about what was checked and proves nothing: heads that don't contradict each
-	// other, signatures that don't verify, proofs that don't hold.
+	// ErrNotProven is wrapped when evidence proves nothing: the heads don't contradict each other, or a signature or
+	// proof is invalid.
 	ErrNotProven = errors.New("nothing is proven")
 )
 
@@ -41,7 +41,7 @@ const (
 	TwoRoots     Kind = iota + 1 // E1: a log signed two roots of one size
 	Rewritten                    // E2: a log signed a history, and another that does not begin with it
 	TwoLeaves                    // E3: a log signed two histories with different leaves at one index
-	WitnessFault                 // E4: a witness vouched for what can't both be true
+	WitnessFault // E4: a witness cosigned two contradicting heads
 )
 
 // String returns E1 to E4.
@@ -67,7 +67,7 @@ type head struct {
 	time uint64 // in the cosignature, Unix seconds; 0 for a log's
 }
 
-// Fork shows that the larger of two heads has another root at the smaller one's size than the smaller one says.
+// Fork shows that the larger head's history has a different root at the smaller head's size.
 type Fork struct {
 	// Root is the root at the smaller size in the history of the larger head.
 	Root proof.Hash
@@ -84,8 +84,8 @@ type Leaf struct {
 // Kind returns the kind of the evidence.
 func (e *Evidence) Kind() Kind { return e.kind }
 
-// Heads returns what the two heads claim to be, in their order in the evidence: E1 and E4 of one size by root, others by
-// size. Nothing in them is verified: text that comes from outside may hold anything but control characters.
+// Heads returns the two heads in their order in the evidence: by root if the sizes are equal, otherwise by size. They
+// are not verified, and their text may hold anything except control characters.
 func (e *Evidence) Heads() [2]SignedHead {
 	var heads [2]SignedHead
 	for i, h := range e.heads {

@@ -2,9 +2,8 @@ package evidence
 
 import "strings"
 
-// Explain says in plain words what was proven, what that means, what not to conclude from it, and what to do first: what
-// a command or an alert prints for somebody who was woken up. It is text of several paragraphs, ending in a newline,
-// each paragraph one line.
+// Explain returns the text that commands and alerts print: what was proven, what it means, what not to conclude, and
+// what to do first. Each paragraph is one line, and the text ends in a newline.
 func (f *Finding) Explain() string {
 	text := f.advice()
 	paragraphs := []string{"Proven: " + f.String(), "What it means: " + text.means}
@@ -16,7 +15,7 @@ func (f *Finding) Explain() string {
 	return strings.Join(paragraphs, "\n") + "\n"
 }
 
-// advice is what a person needs beside the proof.
+// advice is the guidance that goes with a proof.
 type advice struct {
 	means string
 	first []string

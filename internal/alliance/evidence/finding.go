@@ -12,7 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// Accused is whom a finding speaks against.
+// Accused is the party that a finding blames.
 type Accused int
 
 // Whom evidence accuses: FORMAT.md, "Whom it accuses".
@@ -33,21 +33,21 @@ func (a Accused) String() string {
 	return "key"
 }
 
-// Finding is what evidence proved to a verifier. A finding that was made stays: see FORMAT.md, "Whom it accuses".
+// Finding is the result of verifying evidence. A finding is permanent: see FORMAT.md, "Whom it accuses".
 type Finding struct {
 	Kind    Kind
 	Accused Accused
 	// Registry says that the keys are those of the alliance's registry.
 	Registry bool
-	// Keys are the one or two keys that the finding speaks against.
+	// Keys are the one or two accused keys.
 	Keys []checkpoint.VKey
-	// Origin is the log that the heads are of; with AccusedWitness that log is not accused.
+	// Origin names the log that the heads belong to. With AccusedWitness, that log is not accused.
 	Origin string
-	// Heads are what was signed, in the order of the evidence, which is not that of time.
+	// Heads are the signed heads in the order of the evidence, which is not chronological.
 	Heads [2]SignedHead
 	// ForkRoot is the root that the second head has at the first one's size, where that was shown.
 	ForkRoot *proof.Hash
-	// Index and Leaves are of TwoLeaves: the leaf hash of each head there.
+	// Index and Leaves are set for TwoLeaves. Leaves holds each head's leaf hash at Index.
 	Index  uint64
 	Leaves [2]proof.Hash
 }
@@ -136,7 +136,7 @@ func entries(n uint64) string {
 	return fmt.Sprintf("%d entries", n)
 }
 
-// lastYear is the end of the year 9999; a witness may claim any second beyond.
+// lastYear is the end of the year 9999. A witness can claim a later time.
 const lastYear = 253_402_300_799
 
 func clock(seconds uint64) string {

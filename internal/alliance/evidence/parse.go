@@ -37,7 +37,7 @@ func malformed(err error) error {
 	return fmt.Errorf("parsing evidence: %w: %w", ErrMalformed, err)
 }
 
-// otherVersion tells evidence of a later program from what is no evidence.
+// otherVersion distinguishes evidence of a later version from malformed input.
 func otherVersion(first string) error {
 	if number, ok := strings.CutPrefix(first, versionPrefix); ok {
 		if n, err := proof.ParseSize(number); err == nil && n > 1 {

@@ -7,14 +7,13 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// Keys are the keys that a verifier believes in, of the past too: a node's roster, or a file that somebody gave a
-// journalist. Both methods are asked for a key that the evidence names, and answer false for one that they don't know
-// under that name, in that role and of that type. The answer holds the verifier's own copy of the key; one that differs
-// counts as not known.
+// Keys holds the current and former keys that a verifier trusts, such as a node's roster or a trust file. Both methods
+// look up a key that the evidence names, and return false unless they know it with that name, role and type. The result
+// holds the verifier's own copy of the key. If the copy differs, the key counts as unknown.
 type Keys interface {
-	// LogKey returns what is known of a key that belongs or belonged to the log after which it is named.
+	// LogKey looks up a current or former key of the log that the key is named after.
 	LogKey(checkpoint.VKey) (LogKey, bool)
-	// WitnessKey returns what is known of a key that belongs or belonged to the witness or mirror after which it is named.
+	// WitnessKey looks up a current or former key of the witness or mirror that the key is named after.
 	WitnessKey(checkpoint.VKey) (WitnessKey, bool)
 }
 
@@ -31,15 +30,14 @@ type LogKey struct {
 // WitnessKey is what a verifier knows of a witness's key.
 type WitnessKey struct {
 	Verifier *checkpoint.Verifier
-	// Stopped says that the witness signs with another key now, or for nobody. Contradictions accuse the key alone.
+	// Stopped is set if the witness has replaced the key or is no longer a witness. Contradictions accuse only the key.
 	Stopped bool
 }
 
-// Verify checks the evidence with the keys of a verifier, and says what it proves. It costs two signatures and at most
-// some 250 hashes; for a key that is not known, nothing.
+// Verify checks the evidence against a verifier's keys and returns what it proves. It verifies two signatures and
+// computes at most about 250 hashes. It does neither if a key is unknown.
 //
-// Errors wrap ErrUnknownKey, if a key is not known and nothing was checked, or ErrNotProven. Neither says anything
-// against anybody.
+// Errors wrap ErrUnknownKey or ErrNotProven. Neither accuses anybody.
 func (e *Evidence) Verify(keys Keys) (*Finding, error) {
 	f := &Finding{Kind: e.kind, Origin: e.Origin(), Heads: e.Heads()}
 	var verifiers [2]*checkpoint.Verifier
@@ -74,7 +72,7 @@ func (e *Evidence) Verify(keys Keys) (*Finding, error) {
 	return f, nil
 }
 
-// accuse names whom the finding speaks against. stopped says which heads are by a key that was stopped.
+// accuse decides whom the finding blames. stopped marks the heads that were signed by a stopped key.
 func (f *Finding) accuse(stopped [2]bool) {
 	f.Accused = AccusedLog
 	if f.Kind == WitnessFault {

@@ -7,27 +7,28 @@ import (
 	"slices"
 )
 
-// Anchor is an anchor that has its quorum.
+// Anchor is an anchor that a quorum of witnesses has signed.
 type Anchor struct {
-	// Index is where it stands in the log.
+	// Index is the anchor's index in the log.
 	Index uint64
-	// Size of the head that it vouches for: it covers the leaves below.
+	// Size is the size of the anchored head. The anchor covers the leaves below it.
 	Size uint64
-	// Time is the median of its witnesses' times, of two the later, Unix seconds.
+	// Time is the upper median of the witnesses' timestamps, in Unix seconds.
 	Time int64
 }
 
-// Clock is what the anchors of one log say. The zero value is a log without anchors. Anchors are only ever appended, so a
-// copy of a Clock stays what it is while the original goes on.
+// Clock holds the anchors of one log. The zero value has none. Anchors are only appended, so a copy of a Clock is not
+// affected when the original grows.
 type Clock struct {
-	anchors []Anchor // rising in Index, Size and, but for equal ones, in Time
+	anchors []Anchor // Index and Size increase; Time never decreases
 }
 
-// ErrOldHead is returned for an anchor whose head lies before the last anchor: it shows no life (T-23).
+// ErrOldHead is returned for an anchor whose head does not cover the last anchor. It does not show that the log is
+// alive (T-23).
 var ErrOldHead = errors.New("its head does not cover the last anchor")
 
-// Add takes the next anchor, in the order of the log. An error says why it does not count; the clock is then unmoved. A time
-// before the last one counts as the last one.
+// Add appends the next anchor in log order. On error the clock is unchanged. A time earlier than the last anchor's is
+// raised to that time.
 func (c *Clock) Add(a Anchor) error {
 	if a.Size > a.Index {
 		return fmt.Errorf("it is of size %d at index %d", a.Size, a.Index)
@@ -54,7 +55,7 @@ func (c *Clock) Last() (a Anchor, ok bool) {
 	return c.anchors[len(c.anchors)-1], true
 }
 
-// LastAt returns the last anchor whose time is not behind t, Unix seconds: the heartbeat as it was seen then.
+// LastAt returns the last anchor at or before t, in Unix seconds.
 func (c *Clock) LastAt(t int64) (a Anchor, ok bool) {
 	n := len(c.anchors)
 	for n > 0 && c.anchors[n-1].Time > t {
@@ -79,7 +80,7 @@ func (c *Clock) Of(leaf uint64) (a Anchor, ok bool) {
 	return c.anchors[i], true
 }
 
-// At returns the anchor that stands at an index; ok is false where none does that counts.
+// At returns the anchor at an index. ok is false if there is no valid anchor there.
 func (c *Clock) At(index uint64) (a Anchor, ok bool) {
 	i, ok := slices.BinarySearchFunc(c.anchors, index, func(a Anchor, index uint64) int { return cmp.Compare(a.Index, index) })
 	if !ok {
@@ -91,5 +92,5 @@ func (c *Clock) At(index uint64) (a Anchor, ok bool) {
 // Newest returns a clock of the last n anchors.
 func (c *Clock) Newest(n int) Clock { return Clock{slices.Clone(c.anchors[max(0, len(c.anchors)-n):])} }
 
-// Clone returns a clock to which anchors can be added without the other one noticing.
+// Clone returns an independent copy of the clock.
 func (c *Clock) Clone() Clock { return Clock{slices.Clip(c.anchors)} }

@@ -2,6 +2,6 @@
 // been silent. A checkpoint carries no time, and cosignatures differ between observers; an anchor is a leaf like others, so that
 // everybody computes the same.
 //
-// It takes anchors that count: whose signatures, quorum and root others have checked (packages roster and audit). It knows no
-// clock: where now is needed, it is an argument.
+// The caller checks each anchor's signatures, quorum and root first (packages roster and audit). The package never
+// reads the system clock: the current time is an argument.
 package logtime

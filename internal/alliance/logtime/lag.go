@@ -2,23 +2,23 @@ package logtime
 
 import "time"
 
-// Light says how alive a log is.
+// Light rates how recently a log was anchored.
 type Light string
 
 // The lights.
 const (
 	Green Light = "green"
 	Amber Light = "amber" // no anchor for a while
-	Red   Light = "red"   // none for long, or none at all
+	Red   Light = "red" // no anchor for a long time, or none at all
 )
 
-// Thresholds are the silences from which a log is amber and red. Who has other intervals than an hour scales them.
+// Thresholds are the periods of silence after which a log turns amber and red. Scale them if logs do not anchor hourly.
 type Thresholds struct{ Amber, Red time.Duration }
 
 // Default are the thresholds of logs that anchor every hour.
 var Default = Thresholds{Amber: 2 * time.Hour, Red: 24 * time.Hour}
 
-// Judge says how alive a log is that has been silent for so long.
+// Judge returns the light for a period of silence.
 func (th Thresholds) Judge(silence time.Duration) Light {
 	switch {
 	case silence >= th.Red:
@@ -34,13 +34,12 @@ type Lag struct {
 	Light Light
 	// Silence since the last anchor, in whole seconds, not below 0.
 	Silence time.Duration
-	// Last is the heartbeat, the last anchor up to then; Known is false where there was none, and nothing can be told but
-	// that the log is red.
+	// Last is the last anchor up to that moment. If there was none, Known is false and the log is red.
 	Last  Anchor
 	Known bool
 }
 
-// skew is how far the witnesses' clocks may be ahead of whoever looks, in seconds.
+// skew is how far the witnesses' clocks may be ahead of the caller's, in seconds.
 const skew = 300
 
 // Lag tells how long the log had been silent at a moment, Unix seconds.

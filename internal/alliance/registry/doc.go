@@ -1,8 +1,7 @@
-// Package registry follows an alliance's registry and keeps its roster: who is a
-// member, and whose keys count. A follower believes no server: it replays all entries
-// by the rules of package roster, and takes them only where the witnesses that the
-// newest root.json names have signed the head that they lead to.
+// Package registry follows an alliance's registry and keeps its roster of members and keys. A follower trusts no
+// server. It replays all entries by the rules of package roster, and accepts them only if the witnesses in the newest
+// root.json have signed the resulting head.
 //
-// The same replay serves a witness before it signs a head of the registry, and the
-// door by which files come into it.
+// Witnesses run the same replay before they sign a registry head, and so does the Door, which appends files to the
+// registry.
 package registry

@@ -26,11 +26,11 @@ func (e *RefusedError) Error() string { return fmt.Sprintf("refused: %v", e.Err)
 // Unwrap returns the rule.
 func (e *RefusedError) Unwrap() error { return e.Err }
 
-// Door lets files into the registry, one at a time: what one does depends on all before it.
+// Door appends files to the registry one at a time, because the effect of each depends on all earlier ones.
 type Door struct {
 	log Log
 
-	appending sync.Mutex // held from judging a file until its entry is applied
+	appending sync.Mutex // held from checking a file until its entry is applied
 
 	mu     sync.Mutex // guards roster
 	roster *roster.Roster
@@ -39,14 +39,14 @@ type Door struct {
 // NewDoor returns the door of a log.
 func NewDoor(log Log) *Door { return &Door{log: log, roster: &roster.Roster{}} }
 
-// Roster is what the log's entries make, final or not. It does not change.
+// Roster returns the roster after all entries of the log, final or not. The result is immutable.
 func (d *Door) Roster() *roster.Roster {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.roster
 }
 
-// Update replays what the log has and the door does not know: all of it after a start.
+// Update replays the entries that the door has not applied yet. After a start, that is the whole log.
 func (d *Door) Update(ctx context.Context) error {
 	d.appending.Lock()
 	defer d.appending.Unlock()
@@ -72,7 +72,7 @@ func (d *Door) update(ctx context.Context) error {
 	return nil
 }
 
-// Judge says what a file would do as the next one, or gives a *RefusedError. Many may ask at a time.
+// Judge returns the effect that a file would have as the next entry, or a *RefusedError. It is safe for concurrent use.
 func (d *Door) Judge(file []byte) (roster.Event, error) {
 	_, event, err := d.Roster().Entry(file)
 	if err != nil {
@@ -81,7 +81,7 @@ func (d *Door) Judge(file []byte) (roster.Event, error) {
 	return event, nil
 }
 
-// Submit enters a file that keeps the rules. Errors: *RefusedError where it does not, else of Log.
+// Submit appends a file. It returns a *RefusedError if the file breaks a rule; other errors come from Log.
 func (d *Door) Submit(ctx context.Context, file []byte) (index uint64, err error) {
 	if _, err := d.Judge(file); err != nil { // reject bad files before taking the lock
 		return 0, err

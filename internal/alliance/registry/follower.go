@@ -18,7 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// Source is a place where the registry's files lie: a node, a mirror, a folder.
+// Source provides the registry's files. It is a node, a mirror or a folder.
 type Source interface {
 	tile.Bundles
 	// File returns the file of an entry by its SHA-256.
@@ -49,7 +49,7 @@ func (e *InvalidError) Error() string {
 // Unwrap returns the rule.
 func (e *InvalidError) Unwrap() error { return e.Err }
 
-// At is the roster of a size, where it is one of those that the follower has at hand; else nil.
+// At returns the roster at a size, or nil if the follower does not hold that roster.
 func (f *Follower) At(size uint64) *roster.Roster {
 	for _, r := range []*roster.Roster{f.Roster(), f.checked.Load()} {
 		if r.Root() != nil && r.Size() == size {
@@ -77,7 +77,7 @@ type Follower struct {
 	versions []*root.Root // of root.json, from the one it began with
 }
 
-// NewFollower begins with a version of root.json that somebody has compared.
+// NewFollower returns a follower that starts from a trusted version of root.json.
 func NewFollower(v *root.Root) (*Follower, error) {
 	if err := v.Verify(); err != nil {
 		return nil, fmt.Errorf("following registry: %w", err)
@@ -88,7 +88,7 @@ func NewFollower(v *root.Root) (*Follower, error) {
 	return f, nil
 }
 
-// State returns where the follower stands. Nobody may apply entries to its roster.
+// State returns the current state. The caller must not apply entries to its roster.
 func (f *Follower) State() *State { return f.state.Load() }
 
 // Roster is the roster of State.
@@ -117,7 +117,8 @@ func (f *Follower) Version(n int64) *root.Root {
 	return nil
 }
 
-// Newest is the newest roster that is known, be its head final or not: what this node has checked as a witness binds it.
+// Newest returns the newest known roster, even if its head is not final. A witness must respect what it has already
+// checked.
 func (f *Follower) Newest() *roster.Roster {
 	final, checked := f.Roster(), f.checked.Load()
 	if ahead(checked, final) {
@@ -126,7 +127,8 @@ func (f *Follower) Newest() *roster.Roster {
 	return final
 }
 
-// ahead reports whether a roster is newer than another: by its version of root.json, for the registry may have moved, then by size.
+// ahead reports whether one roster is newer than another. It compares root.json versions first, because the registry
+// may have moved, and then sizes.
 func ahead(a, b *roster.Roster) bool {
 	if a.Root() == nil || b.Root() == nil {
 		return a.Root() != nil
@@ -137,8 +139,8 @@ func ahead(a, b *roster.Roster) bool {
 	return a.Size() > b.Size()
 }
 
-// Adopt takes the next version of root.json. One that is known already changes nothing, and of two versions with one number the
-// first one counts. It never goes back.
+// Adopt adds the next version of root.json. It ignores known versions, keeps the first of two versions with the same
+// number, and never rolls back.
 func (f *Follower) Adopt(next *root.Root) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -161,8 +163,8 @@ func (f *Follower) Adopt(next *root.Root) error {
 	return nil
 }
 
-// Follow replays a source up to a final head of the registry. A head that is not newer changes nothing. After an error the
-// follower stands where it stood. Errors: *ForkError, *InvalidError, of root.Root.Final, or of the source.
+// Follow replays a source up to a final head of the registry. It ignores a head that is not newer. On error the state
+// is unchanged. It returns *ForkError, *InvalidError, or an error from root.Root.Final or the source.
 func (f *Follower) Follow(ctx context.Context, src Source, note []byte) error {
 	if err := f.follow(ctx, src, note); err != nil {
 		return fmt.Errorf("following registry: %w", err)
@@ -204,8 +206,8 @@ func (f *Follower) follow(ctx context.Context, src Source, note []byte) error {
 	}
 }
 
-// Check replays a source up to a head that the registry's keys have signed, and says whether all entries keep the rules: a witness
-// asks this before it signs. Errors are those of Follow, but for finality.
+// Check replays a source up to a head signed by the registry's keys and checks that all entries obey the rules. A
+// witness calls it before signing. It returns the same errors as Follow, but does not require a final head.
 func (f *Follower) Check(ctx context.Context, src Source, note []byte) error {
 	head, err := f.verify(note)
 	if err != nil {
@@ -249,7 +251,7 @@ func (f *Follower) verify(note []byte) (checkpoint.Checkpoint, error) {
 	return head, err
 }
 
-// holds reports whether a roster has replayed the size of a head. Where that has another root it returns a *ForkError.
+// holds reports whether a roster has been replayed up to a head's size. It returns a *ForkError if the roots differ.
 func holds(r *roster.Roster, head checkpoint.Checkpoint, note []byte) (bool, error) {
 	if !isOf(r, head.Origin) {
 		return false, nil
@@ -261,13 +263,14 @@ func holds(r *roster.Roster, head checkpoint.Checkpoint, note []byte) (bool, err
 	return ok, nil
 }
 
-// isOf reports whether a roster is of the registry with an origin.
+// isOf reports whether a roster belongs to the registry with the given origin.
 func isOf(r *roster.Roster, origin string) bool {
 	return r.Root() != nil && r.Root().Terms.Registry.Origin == origin
 }
 
-// replay returns the roster at a head, and adopts the versions of root.json that come with it. It goes on from a roster that is known,
-// or begins anew where the head does not extend that: a registry may have signed two histories, of which one is final.
+// replay returns the roster at a head and adopts the root.json versions in it. It continues from a known roster, or
+// starts over if the head does not extend that roster: the registry may have signed two histories, of which one is
+// final.
 func (f *Follower) replay(ctx context.Context, src Source, head checkpoint.Checkpoint, note []byte) (r *roster.Roster, err error) {
 	if err := f.checkNews(head, note); err != nil {
 		return nil, err
@@ -296,7 +299,7 @@ func (f *Follower) replay(ctx context.Context, src Source, head checkpoint.Check
 	if r.Root() == nil {
 		return nil, errors.New("the registry is empty")
 	}
-	switch theirs, ok := r.RootAt(final.Size()); { // what was final stays, also where the registry has moved since
+	switch theirs, ok := r.RootAt(final.Size()); { // final entries stay final, even if the registry has moved
 	case ok && theirs != final.TreeRoot():
 		return nil, &ForkError{Size: final.Size(), Ours: final.TreeRoot(), Theirs: theirs, Note: note}
 	case !ok && !isOf(final, head.Origin):
@@ -312,11 +315,13 @@ func (f *Follower) replay(ctx context.Context, src Source, head checkpoint.Check
 	return r, nil
 }
 
-// Precede takes the version of root.json before the oldest one that is known. Who must know what was final in former times needs all.
+// Precede adds the version of root.json before the oldest known one. Checking old heads for finality needs all
+// versions.
 func (f *Follower) Precede(v *root.Root) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	// Its signatures prove nothing: anybody can name the holders of the next version beside himself, and sign alone.
+	// Its signatures prove nothing: an attacker can list the next version's holders next to his own keys and sign
+	// without them.
 	if first := f.versions[0]; !first.Follows(v) {
 		return fmt.Errorf("version %d of root.json follows another one than this version %d, with the fingerprint %s", first.Version, v.Version, v.ID)
 	}
@@ -327,8 +332,9 @@ func (f *Follower) Precede(v *root.Root) error {
 	return nil
 }
 
-// agree takes the registry's versions of root.json before one that is known here. Two holders may have signed a draft that was then given
-// up, and a third one may sign it later: who saw that one first goes on with the others as soon as a version follows that both accept.
+// agree replaces the follower's root.json versions with the registry's, up to a version that both have. They can differ
+// if two holders signed a draft that was abandoned and a third signed it later. A node that saw the draft first rejoins
+// the others at the next version that both accept.
 func (f *Follower) agree(roots []*root.Root) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -338,7 +344,8 @@ func (f *Follower) agree(roots []*root.Root) {
 	}
 }
 
-// MaxNews is how many new entries are read for a head that no quorum has signed: the registry's keys alone can sign any size.
+// MaxNews limits the new entries that are read for a head without a quorum, because the registry's keys alone can sign
+// any size.
 const MaxNews = 1 << 19
 
 func (f *Follower) checkNews(head checkpoint.Checkpoint, note []byte) error {
@@ -357,11 +364,12 @@ func (f *Follower) checkNews(head checkpoint.Checkpoint, note []byte) error {
 	return nil
 }
 
-// errElsewhere says that entries do not lead to a head: they are others than the log signed, or it signed another history.
+// errElsewhere means that the entries do not hash to the head. Either the source changed them or the log signed another
+// history.
 var errElsewhere = errors.New("its entries do not lead to the head")
 
-// Replay applies a source's entries to a roster, up to a head. It applies nothing before all of them are known to lead to the head: an
-// entry that breaks a rule is then the registry's, and not the lie of a mirror.
+// Replay applies a source's entries to a roster, up to a head. It first checks that they hash to the head, so an entry
+// that breaks a rule is the registry's fault and not a mirror's forgery.
 func Replay(ctx context.Context, r *roster.Roster, src Source, head checkpoint.Checkpoint) error {
 	entries, err := entriesTo(ctx, r, src, head)
 	if err != nil {
@@ -389,7 +397,8 @@ func Replay(ctx context.Context, r *roster.Roster, src Source, head checkpoint.C
 // maxEntry is larger than any entry.
 const maxEntry = 256
 
-// entriesTo returns the entries between a roster and a head, which they lead to. Of several places each is asked by itself: one may lie.
+// entriesTo returns the entries between a roster and a head, verified against the head. It tries each source
+// separately, because one may lie.
 func entriesTo(ctx context.Context, r *roster.Roster, src Source, head checkpoint.Checkpoint) ([][]byte, error) {
 	places := []Source{src}
 	if all, ok := src.(interface{ Each() []Source }); ok {

@@ -10,7 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// Mirrors is how many witnesses' mirrors, run by others than the log, must hold a head of a city's log before a witness signs it.
+// Mirrors is the number of other members' witness mirrors that must hold a city's head before a witness signs it.
 const Mirrors = 2
 
 // ErrNotFinal is wrapped by errors about a head that too few witnesses have signed.
@@ -36,7 +36,7 @@ func (r *Root) Final(note []byte, log []*checkpoint.Verifier) (*Final, error) {
 	return f, nil
 }
 
-// Cosigned checks a note by the keys of its log, and returns which witnesses have signed it, be they enough or not.
+// Cosigned verifies a note with its log's keys and returns the witnesses that signed it, even if they are not a quorum.
 func (r *Root) Cosigned(note []byte, log []*checkpoint.Verifier) (*Final, error) {
 	keys := make([]*checkpoint.Verifier, len(r.Witnesses))
 	for i := range r.Witnesses {
@@ -54,9 +54,9 @@ func (r *Root) Cosigned(note []byte, log []*checkpoint.Verifier) (*Final, error)
 	return f, nil
 }
 
-// CheckMirrored checks that so many mirrors of witnesses hold a head, neither of nor run by the members of besides. Of a city's log
-// Mirrors are wanted. Of the registry it is a quorum: a registry that shows two histories would else stop all who have signed one of
-// them, and with them all cities.
+// CheckMirrored checks that enough witness mirrors hold a head, not counting those of the members in besides. A city's
+// log needs Mirrors of them. The registry needs a quorum: otherwise a registry that shows two histories could block the
+// witnesses that signed one of them, and so all cities.
 func (r *Root) CheckMirrored(note []byte, log []*checkpoint.Verifier, want int, besides ...string) error {
 	var keys []*checkpoint.Verifier
 	for _, w := range r.Witnesses {
@@ -74,8 +74,8 @@ func (r *Root) CheckMirrored(note []byte, log []*checkpoint.Verifier, want int, 
 	return nil
 }
 
-// Trim keeps of a note the lines of these keys and those of the witnesses: what anchors and receipts need. A note has room for 16
-// lines.
+// Trim removes all signature lines except those of the given keys and the witnesses, which anchors and receipts need. A
+// note has room for 16 lines.
 func (r *Root) Trim(note []byte, keys ...checkpoint.VKey) ([]byte, error) {
 	for _, w := range r.Witnesses {
 		keys = append(keys, w.Key.Key())
@@ -83,7 +83,7 @@ func (r *Root) Trim(note []byte, keys ...checkpoint.VKey) ([]byte, error) {
 	return checkpoint.OnlyBy(note, keys...)
 }
 
-// Time is when the head was final: the median of the witnesses' clocks, of two the later.
+// Time returns when the head became final: the upper median of the witnesses' timestamps.
 func (f *Final) Time() int64 {
 	times := slices.Sorted(maps.Values(f.Times))
 	return times[len(times)/2]
@@ -92,8 +92,9 @@ func (f *Final) Time() int64 {
 // Witnesses are the member ids of those who signed.
 func (f *Final) Witnesses() []string { return slices.Sorted(maps.Keys(f.Times)) }
 
-// SignedAfter counts the witnesses that signed both heads, f at least gap seconds after other by their own clocks. A quorum of
-// them shows the order of the two heads whatever the other witnesses do, and whatever the clocks say (roster/FORMAT.md, "Order").
+// SignedAfter counts the witnesses that signed f at least gap seconds after other, each by its own clock. A quorum of
+// them proves the order of the two heads, regardless of other witnesses and of clock offsets (roster/FORMAT.md,
+// "Order").
 func (f *Final) SignedAfter(other *Final, gap int64) (n int) {
 	for w, at := range other.Times {
 		if t, ok := f.Times[w]; ok && t >= at+gap {

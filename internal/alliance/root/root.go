@@ -114,7 +114,7 @@ func (r *Root) checkSignatureList() error {
 	return nil
 }
 
-// readKeys takes the keys of the role: each Ed25519, in use, and there once.
+// readKeys reads the role's keys. Each must be Ed25519, in use, and listed once.
 func (r *Root) readKeys() error {
 	s := &r.file.Signed
 	role := s.Roles.Root

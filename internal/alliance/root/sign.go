@@ -13,7 +13,7 @@ import (
 	"time"
 )
 
-// Draft is what a version shall say.
+// Draft is the content of a new version.
 type Draft struct {
 	Version   int64
 	Expires   time.Time

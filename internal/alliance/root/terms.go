@@ -13,9 +13,9 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// How many witnesses there are.
+// Limits on the number of witnesses.
 const (
-	MinWitnesses = 4  // with fewer, one that is corrupt could decide
+	MinWitnesses = 4 // with fewer, one corrupt witness could decide
 	MaxWitnesses = 14 // a note has room for 16 lines, and its log takes two
 
 	maxName  = 100 // characters
@@ -27,7 +27,8 @@ const (
 type Terms struct {
 	// Alliance is the origin of the first registry. It names the alliance in acts and never changes.
 	Alliance string `json:"alliance"`
-	// Previous is the fingerprint of the version before: who has a version can take that one from anybody. Version 1 has none.
+	// Previous is the fingerprint of the preceding version, which can therefore be fetched from an untrusted source.
+	// Version 1 has none.
 	Previous    []byte      `json:"previous,omitempty"`
 	Name        string      `json:"name"`
 	Registry    Registry    `json:"registry"`
@@ -37,11 +38,11 @@ type Terms struct {
 	Witnesses []Party `json:"witnesses"`
 	// WitnessesSince is the version that brought these witnesses.
 	WitnessesSince int64 `json:"witnesses_since"`
-	// Heads are where new witnesses begin, of logs whose old witnesses can't say it any more.
+	// Heads are the starting points for new witnesses, for logs whose old witnesses can no longer be asked.
 	Heads []Head `json:"heads,omitempty"`
 }
 
-// Registry says where the registry is, and by whose keys.
+// Registry holds the registry's location and keys.
 type Registry struct {
 	Origin   string   `json:"origin"`
 	URL      string   `json:"url"`
@@ -65,7 +66,7 @@ type Party struct {
 	URL      string `json:"url"`     // of its node, as in "https://log.tsukuba.example"
 }
 
-// Witness is a Party with its keys read.
+// Witness is a Party with parsed keys.
 type Witness struct {
 	Party
 	Key, MirrorKey *checkpoint.Verifier
@@ -78,15 +79,15 @@ type Head struct {
 	Root   []byte `json:"root"`
 }
 
-// Checkpoint is the head as package checkpoint has it.
+// Checkpoint converts the head to a checkpoint.
 func (h *Head) Checkpoint() checkpoint.Checkpoint {
 	return checkpoint.Checkpoint{Origin: h.Origin, Size: uint64(h.Size), Root: [sha256.Size]byte(h.Root)} //nolint:gosec // not negative
 }
 
-// Quorum is how many of n witnesses make a head final: two such groups share more witnesses than may be corrupt.
+// Quorum returns how many of n witnesses make a head final. Any two quorums share more witnesses than may be corrupt.
 func Quorum(n int) int { return 2*n/3 + 1 }
 
-// HeadOf returns the head from which new witnesses of a log begin; nil where the old ones are asked.
+// HeadOf returns the head from which new witnesses of a log start, or nil if they must ask the old witnesses.
 func (r *Root) HeadOf(origin string) *Head {
 	for i := range r.Terms.Heads {
 		if r.Terms.Heads[i].Origin == origin {
@@ -96,7 +97,7 @@ func (r *Root) HeadOf(origin string) *Head {
 	return nil
 }
 
-// Witness returns the witness of a member; nil if it is none.
+// Witness returns a member's witness, or nil if the member is not a witness.
 func (r *Root) Witness(member string) *Witness {
 	for i := range r.Witnesses {
 		if r.Witnesses[i].Member == member {
@@ -143,7 +144,7 @@ func (r *Root) checkTerms() error {
 	return nil
 }
 
-// claim notes what a key is for. It refuses a second use.
+// claim records a key's purpose and rejects a second use.
 func claim(used map[string]string, key []byte, what string) error {
 	if other, ok := used[string(key)]; ok {
 		return fmt.Errorf("%s is %s too", what, other)
@@ -270,7 +271,7 @@ func (h *Head) check() error {
 	return declaration.CheckOrigin(h.Origin)
 }
 
-// checkName refuses what would show as something else: controls, and overrides of direction (T-04).
+// checkName rejects control characters and bidirectional overrides, which can disguise text (T-04).
 func checkName(name string) error {
 	hidden := func(c rune) bool { return !unicode.IsGraphic(c) || unicode.Is(unicode.Bidi_Control, c) }
 	if n := utf8.RuneCountInString(name); n < 1 || n > maxName || strings.ContainsFunc(name, hidden) {

@@ -18,7 +18,7 @@ func (r *Root) Verify() error {
 	return nil
 }
 
-// Follows reports whether r names prev as the version before it. So prev is as good as r, whoever handed it over.
+// Follows reports whether r names prev as its preceding version. If so, trust in r extends to prev.
 func (r *Root) Follows(prev *Root) bool { return bytes.Equal(r.Terms.Previous, prev.ID[:]) }
 
 // VerifyNext checks that next is the version after r: of the same alliance, and signed by thresholds of r's keys and of its own
@@ -33,7 +33,7 @@ func (r *Root) VerifyNext(next *Root) error {
 	return next.Verify()
 }
 
-// CheckNext is VerifyNext without the signatures: for whoever writes the version.
+// CheckNext is like VerifyNext but ignores signatures. It is used for drafts.
 func (r *Root) CheckNext(next *Root) error {
 	if next.Version != r.Version+1 {
 		return fmt.Errorf("version %d follows version %d: want %d", next.Version, r.Version, r.Version+1)
@@ -51,11 +51,11 @@ func (r *Root) CheckNext(next *Root) error {
 	return r.checkRegistryMove(next)
 }
 
-// CheckWitnesses checks the witnesses of a version against those of all versions before it, the first one first. A head that too few
-// signed was not final, perhaps because the others knew better: a key had ended, or the log shows two histories. Fewer witnesses must
-// not make it final by the old signatures.
+// CheckWitnesses checks a version's witnesses against all earlier versions, given oldest first. A head may have missed
+// its quorum for a good reason, such as an ended key or a fork. A smaller set of witnesses must not make it final with
+// the old signatures.
 func CheckWitnesses(before []*Root, next *Root) error {
-	// So many honest witnesses make a head final when all corrupt ones help them.
+	// This many honest witnesses make a head final if all corrupt ones sign too.
 	enough := 2*next.Terms.Quorum - len(next.Witnesses)
 	last := before[len(before)-1]
 	for _, v := range before {
@@ -78,8 +78,8 @@ func CheckWitnesses(before []*Root, next *Root) error {
 	return nil
 }
 
-// hasWitness reports whether a version has a witness with the same key. A cosignature holds under any name of its key, and a key has another
-// name when its log moves to another host: that makes no new key.
+// hasWitness reports whether a version has a witness with the same key. It ignores names: a key is renamed when its log
+// moves to another host, and a cosignature verifies under any name.
 func (r *Root) hasWitness(w *Witness) bool {
 	return slices.ContainsFunc(r.Witnesses, func(own Witness) bool { return bytes.Equal(own.Key.Key().Key, w.Key.Key().Key) })
 }
@@ -89,8 +89,8 @@ func (r *Root) SameWitnesses(other *Root) bool {
 	return slices.EqualFunc(r.Terms.Witnesses, other.Terms.Witnesses, func(a, b Party) bool { return a.Member == b.Member && a.Witness == b.Witness })
 }
 
-// checkRegistryMove checks that another registry has keys of its own, for the old ones may have signed two histories, and the old
-// witnesses: each knows the last head of the old registry that it signed, and demands that the new one begins with that.
+// checkRegistryMove checks that a new registry has new keys and the same witnesses. The old keys may have signed two
+// histories. Each witness requires the new registry to extend the last head that it signed for the old one.
 func (r *Root) checkRegistryMove(next *Root) error {
 	if r.Terms.Registry.Origin == next.Terms.Registry.Origin {
 		return nil
@@ -109,8 +109,8 @@ func (r *Root) checkRegistryMove(next *Root) error {
 // ExpiredAt reports whether the version had expired at a time.
 func (r *Root) ExpiredAt(t time.Time) bool { return t.After(r.Expires) }
 
-// Signed returns how many signatures the file has by keys of r, or of prev where that is not nil, and how many are wanted.
-// Only valid ones count.
+// Signed returns the number of valid signatures and the threshold. It uses the keys of prev, or those of r if prev is
+// nil.
 func (r *Root) Signed(prev *Root) (have, want int) {
 	by := r
 	if prev != nil {
@@ -124,5 +124,5 @@ func (r *Root) Signed(prev *Root) (have, want int) {
 	return have, by.Threshold
 }
 
-// Same reports whether two files are the same version, whoever has signed them so far.
+// Same reports whether two files are the same version, ignoring signatures.
 func (r *Root) Same(other *Root) bool { return r.ID == other.ID }

@@ -14,16 +14,16 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// memberKeys is how many of its own keys a member's act needs: one stolen key must decide nothing.
+// memberKeys is the number of its own keys that must sign a member's act, so that one stolen key is not enough.
 const memberKeys = 2
 
-// maxOwnStanding is how many bytes a standing has at most after an act that the root holders did not sign.
+// maxOwnStanding is the maximum size of a standing, in bytes, after an act that the root holders did not sign.
 const maxOwnStanding = 48 << 10
 
-// ErrTooFew is wrapped where more of those who have a say must sign.
+// ErrTooFew is wrapped when too few authorized keys have signed.
 var ErrTooFew = errors.New("too few have signed")
 
-// judgeAct checks an act by the rules of FORMAT.md and says what it does.
+// judgeAct checks an act by the rules of FORMAT.md and returns its effect.
 func (r *Roster) judgeAct(file []byte) (*change, error) {
 	a, err := act.Parse(file)
 	if err != nil {
@@ -72,7 +72,7 @@ func (r *Roster) judgeAct(file []byte) (*change, error) {
 	return &change{what: act.Word(a.Kind()), member: next}, nil
 }
 
-// checkGrowth bounds what two keys of a member can add to its standing, for every receipt carries that.
+// checkGrowth limits what a member's own keys can add to its standing, because every receipt carries the standing.
 func checkGrowth(m *Member) error {
 	b, err := m.Format()
 	if err == nil && len(b) > maxOwnStanding {
@@ -81,7 +81,7 @@ func checkGrowth(m *Member) error {
 	return err
 }
 
-// checkSigners checks that those who have a say in an act have signed it, enough of them, and every new key.
+// checkSigners checks that enough authorized keys, and every new key, have signed an act.
 func (r *Roster) checkSigners(a *act.Act, m *Member) error {
 	var voices []voice
 	var old *act.Member
@@ -154,7 +154,7 @@ func toKeys(raw [][]byte) []ed25519.PublicKey {
 	return out
 }
 
-// rules checks what an act of each kind may change, and does what is more than another entry.
+// rules checks what each kind of act may change, and applies its effects beyond replacing the member's entry.
 func (r *Roster) rules(a *act.Act, m, next *Member) error {
 	switch a.Kind() {
 	case act.Admit:
@@ -166,7 +166,8 @@ func (r *Roster) rules(a *act.Act, m, next *Member) error {
 		}
 		return nil
 	case act.Remove:
-		// The root holders sign for days. What the member has changed since they began stays changed, and does not save it.
+		// Collecting the root holders' signatures takes days. Changes that the member made meanwhile are kept, but do
+		// not invalidate the act.
 		next.Left, next.Member = true, m.Member
 		return nil
 	case act.Restore:
@@ -192,7 +193,7 @@ func (r *Roster) admit(m *act.Member) error {
 	return nil
 }
 
-// restore takes a former member back, and settles proofs whose keys are gone.
+// restore readmits a former member and settles the proofs against keys that were replaced.
 func (r *Roster) restore(a *act.Act, m, next *Member) error {
 	if !m.Left && len(a.Message.GetSettled()) == 0 {
 		return fmt.Errorf("%s is a member, and the act settles nothing", m.ID())
@@ -218,7 +219,7 @@ func (r *Roster) restore(a *act.Act, m, next *Member) error {
 	return nil
 }
 
-// move lets the member's log go on under another origin, with keys of its own.
+// move continues the member's log under a new origin with new keys.
 func (r *Roster) move(a *act.Act, m, next *Member) error {
 	if err := unchanged(m.Member, a.Member, "id", "kind", "country"); err != nil {
 		return err
@@ -238,8 +239,8 @@ func (r *Roster) move(a *act.Act, m, next *Member) error {
 	return m.nameEnd(&next.Earlier[last], a.Message.GetEnd())
 }
 
-// nameEnd notes where a log ends that the root holders move. They must say it where it showed two histories. It ends behind all that was
-// final by END.
+// nameEnd records the end of a log that the root holders move. They must name the end if the log has forked. The end
+// must cover everything that an END made final.
 func (m *Member) nameEnd(of *Earlier, end *registryv1.LogHead) error {
 	if end == nil {
 		if slices.ContainsFunc(m.Doubts, func(d Doubt) bool { return d.Key.Name == of.Origin }) {
@@ -280,7 +281,7 @@ func unchanged(old, now *act.Member, fields ...string) error {
 	return nil
 }
 
-// checkKeys refuses keys that were ever used before, but for those that root.json has reserved for the member (T-06).
+// checkKeys rejects keys that were used before, except those that root.json reserves for the member (T-06).
 func (r *Roster) checkKeys(now *act.Member, m *Member) error {
 	var old *act.Member
 	if m != nil {
@@ -301,7 +302,7 @@ func (r *Roster) checkKeys(now *act.Member, m *Member) error {
 	return nil
 }
 
-// stopKeys notes which officers' and log keys the new entry lacks. Where they end, an END says.
+// stopKeys marks the officer and log keys that are missing from the new entry as stopped. A later END sets their end.
 func (r *Roster) stopKeys(next, m *Member) {
 	if m == nil {
 		return
@@ -323,7 +324,7 @@ func (r *Roster) stopKeys(next, m *Member) {
 	}
 }
 
-// endLog ends all keys of a log that wait for it.
+// endLog sets the end of a log's stopped keys that have none yet.
 func endLog(stopped []Stopped, origin string, size uint64) {
 	for i := range stopped {
 		if s := &stopped[i]; s.End == nil && s.Log != nil && s.Log[0].Name == origin {

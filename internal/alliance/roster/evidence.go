@@ -11,7 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// judgeProof takes a proof of misbehaviour against a member's log or witness. One open proof for a key is enough.
+// judgeProof checks a proof of misbehaviour against a member's log or witness. A key needs only one open proof.
 func (r *Roster) judgeProof(file []byte) (*change, error) {
 	e, err := evidence.Parse(file)
 	if err != nil {
@@ -43,7 +43,7 @@ func (r *Roster) judgeProof(file []byte) (*change, error) {
 	return &change{what: "proof", member: &next}, nil
 }
 
-// EvidenceKeys is what the roster knows of the keys of all logs and witnesses, those of the past too.
+// EvidenceKeys returns the current and former keys of all logs and witnesses.
 func (r *Roster) EvidenceKeys() evidence.Keys { return knownKeys{r} }
 
 type knownKeys struct{ r *Roster }
@@ -89,7 +89,7 @@ func (k knownKeys) WitnessKey(key checkpoint.VKey) (evidence.WitnessKey, bool) {
 	return evidence.WitnessKey{}, false
 }
 
-// witness is the witness of now that has a key, as witness or mirror; nil if none has.
+// witness returns the current witness that uses a key as its witness or mirror key, or nil.
 func (r *Roster) witness(key checkpoint.VKey) *root.Witness {
 	v := r.Root()
 	for i := range v.Witnesses {

@@ -11,7 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// judgeHead takes a final head: of the registry it is an anchor, of a member's log an END.
+// judgeHead checks a final head. A head of the registry is an anchor; a head of a member's log is an END.
 func (r *Roster) judgeHead(note []byte) (*change, error) {
 	head, err := checkpoint.Unverified(note)
 	if err != nil {
@@ -43,15 +43,16 @@ func (r *Roster) judgeAnchor(note []byte, head checkpoint.Checkpoint) (*change, 
 	return &change{what: "anchor", anchor: f}, nil
 }
 
-// judgeEnd lets stopped keys of a member end, and logs that moved. The head must be signed after an anchor that covers the stop,
-// by a quorum that signed both: so no larger head was final before the stop, and the end never reaches back (FORMAT.md, "Order").
+// judgeEnd checks an END, which ends a member's stopped keys and moved logs. A quorum must have signed the head after
+// signing an anchor that covers the stop. So no larger head was final before the stop, and the end is never retroactive
+// (FORMAT.md, "Order").
 func (r *Roster) judgeEnd(note []byte, head checkpoint.Checkpoint) (*change, error) {
 	m := r.ByOrigin(head.Origin)
 	if m == nil {
 		return nil, fmt.Errorf("the head is of %s, which is no member's log", head.Origin)
 	}
-	// Former witnesses may have signed this head for a quorum that was larger: only an anchor over the version that brought the
-	// witnesses of now shows that these have taken over.
+	// Former witnesses may have signed this head when the quorum was larger. Only an anchor that covers the version
+	// naming the current witnesses shows that they have taken over.
 	if r.anchor == nil || r.anchor.Head.Size <= r.witnessesAt {
 		return nil, errors.New("a head ends keys only after an anchor by the witnesses of now")
 	}
@@ -91,7 +92,8 @@ func (r *Roster) judgeEnd(note []byte, head checkpoint.Checkpoint) (*change, err
 	return &change{what: "end", member: &next}, nil
 }
 
-// Anchored reports whether the last anchor is by the witnesses of now, and covers all that a member has stopped: else there can be no END.
+// Anchored reports whether the last anchor is signed by the current witnesses and covers everything that a member has
+// stopped. An END requires this.
 func (r *Roster) Anchored(m *Member) bool {
 	if r.anchor == nil || r.anchor.Head.Size <= r.witnessesAt {
 		return false
@@ -111,8 +113,8 @@ func (r *Roster) Waiting() (out []*Member) {
 	return out
 }
 
-// Heartbeat judges an anchor that stands at an index of a member's log: by the version of root.json whose witnesses signed it.
-// That its root is the log's, and that it covers the anchor before, the caller checks (logtime.Clock).
+// Heartbeat verifies the anchor at an index of a member's log, using the version of root.json whose witnesses signed
+// it. The caller checks that its root matches the log and that it covers the previous anchor (logtime.Clock).
 func (r *Roster) Heartbeat(m *Member, index uint64, note []byte) (logtime.Anchor, error) {
 	keys, err := m.LogKeys(note)
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// Origins names all logs of the alliance, those of the past too: the registry's, then the members'.
+// Origins returns the origins of all current and former logs: the registry's first, then the members'.
 func (r *Roster) Origins() []string {
 	var out []string
 	for _, v := range r.roots {
@@ -25,8 +25,8 @@ func (r *Roster) Origins() []string {
 	return out
 }
 
-// Since is the version of root.json that was in force when a log came in: no witnesses of before can have signed it. It is 0 for a log
-// that is not known.
+// Since returns the version of root.json that was in force when a log was added, or 0 for an unknown log. Earlier
+// witnesses can't have signed the log.
 func (r *Roster) Since(origin string) int64 { return r.since[origin] }
 
 // LogKeys returns the keys that must all have signed a checkpoint of a log of the alliance: the Ed25519 key first.

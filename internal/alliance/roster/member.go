@@ -16,10 +16,10 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// Member is the standing of a member: all that the registry says of it. It is not changed.
+// Member is a member's standing: everything that the registry records about it. It is immutable.
 type Member struct {
 	*act.Member
-	// Stopped are keys that sign nothing new, the first one first.
+	// Stopped lists the keys that may no longer sign, oldest first.
 	Stopped []Stopped
 	// Left says that the member has left, or was removed.
 	Left bool
@@ -27,7 +27,7 @@ type Member struct {
 	Doubts []Doubt
 	// LastAct is the hash of the last signed act about the member.
 	LastAct act.Hash
-	// Earlier are the logs from which the member's log goes on, the oldest first.
+	// Earlier lists the logs that the member's log continues, oldest first.
 	Earlier []Earlier
 
 	acts []act.Hash // the last one that the root holders signed, or ADMIT, and those after it
@@ -37,14 +37,14 @@ type Member struct {
 type Stopped struct {
 	Officer ed25519.PublicKey
 	Log     *[2]checkpoint.VKey
-	// End is where it ends: an officer's key counts for entries below it, log keys for heads up to it. Nil until the registry has
-	// an END: then nothing newer can be told.
+	// End limits the key: an officer's key is valid for entries below it, log keys for heads up to it. It is nil until
+	// the registry has an END; until then the validity of newer entries is unknown.
 	End *uint64
 
 	at uint64 // size of the registry before the entry that stopped it
 }
 
-// Doubt is a proof that a key of the member signed what contradicts itself.
+// Doubt is a proof that one of the member's keys signed contradicting heads.
 type Doubt struct {
 	Proof [sha256.Size]byte
 	Key   checkpoint.VKey
@@ -69,12 +69,12 @@ func (m *Member) InDoubt() bool {
 	return slices.ContainsFunc(m.Doubts, func(d Doubt) bool { return d.Key.Name == m.Origin() })
 }
 
-// Ended reports whether a log that the member had has its END: until then its last head is still to be signed.
+// Ended reports whether a former log of the member has its END. Until then its last head still needs signatures.
 func (m *Member) Ended(origin string) bool {
 	return slices.ContainsFunc(m.Earlier, func(e Earlier) bool { return e.Origin == origin && e.End != nil })
 }
 
-// From returns the log from which a log of the member goes on; nil if it began by itself, or is none of the member's.
+// From returns the log that the given log continues. It returns nil if there is none or the log is not the member's.
 func (m *Member) From(origin string) *Earlier {
 	for i := range m.Earlier {
 		if i+1 < len(m.Earlier) && m.Earlier[i+1].Origin == origin || i+1 == len(m.Earlier) && m.Origin() == origin {
@@ -84,8 +84,8 @@ func (m *Member) From(origin string) *Earlier {
 	return nil
 }
 
-// Publisher finds the officer's key of an id that counts for the entry at an index of the member's log. A key that was stopped
-// and has no end yet still counts: Pending tells.
+// Publisher returns the officer's key with the given id if it is valid at an index of the member's log. A stopped key
+// without an end is still valid; see Pending.
 func (m *Member) Publisher(id declaration.KeyID, index uint64) (ed25519.PublicKey, bool) {
 	for _, key := range m.Officers() {
 		if declaration.KeyIDOf(key) == id {
@@ -100,7 +100,8 @@ func (m *Member) Publisher(id declaration.KeyID, index uint64) (ed25519.PublicKe
 	return nil, false
 }
 
-// Pending reports whether an officer's key was stopped and has no end yet: whether its newest entries count can't be told.
+// Pending reports whether an officer's key is stopped but has no end yet. The validity of its newest entries is then
+// unknown.
 func (m *Member) Pending(id declaration.KeyID) bool {
 	return slices.ContainsFunc(m.Stopped, func(s Stopped) bool { return s.Officer != nil && s.End == nil && declaration.KeyIDOf(s.Officer) == id })
 }
@@ -114,8 +115,8 @@ func (m *Member) Officers() []ed25519.PublicKey {
 	return out
 }
 
-// LogKeys returns the keys that must all have signed a checkpoint of one of the member's logs: those of now, or those that were
-// stopped and count for its size. Which of them, the lines of the note say.
+// LogKeys returns the keys that must all have signed a checkpoint of one of the member's logs. The note's signature
+// lines select either the current keys or stopped keys that are valid for its size.
 func (m *Member) LogKeys(note []byte) ([]*checkpoint.Verifier, error) {
 	n, err := checkpoint.ParseNote(note)
 	if err != nil {
@@ -133,7 +134,7 @@ func (m *Member) LogKeys(note []byte) ([]*checkpoint.Verifier, error) {
 	return nil, fmt.Errorf("%w: no key that %s has for its log signed this head of %s", ErrUnknownKey, m.ID(), c.Origin)
 }
 
-// ErrUnknownKey is wrapped by errors about a head that is signed by no key that counts for it.
+// ErrUnknownKey is wrapped when a head is not signed by a key that is valid for it.
 var ErrUnknownKey = errors.New("signed by no key that counts for it")
 
 // signed reports whether a note has a line by a key.
@@ -141,7 +142,7 @@ func signed(n *checkpoint.Note, k checkpoint.VKey) bool {
 	return slices.ContainsFunc(n.Sigs, func(s checkpoint.Signature) bool { return s.Name == k.Name && s.KeyID == k.ID() })
 }
 
-// logKeys are the pairs of keys that count for a head of an origin and size, those of now first.
+// logKeys returns the key pairs that are valid for an origin and size, the current pair first.
 func (m *Member) logKeys(origin string, size uint64) (out [][2]checkpoint.VKey) {
 	if m.Origin() == origin {
 		out = append(out, m.Log)
@@ -154,8 +155,8 @@ func (m *Member) logKeys(origin string, size uint64) (out [][2]checkpoint.VKey) 
 	return out
 }
 
-// SigningKeys returns, in pairs, the keys that may sign the next head of a log that the member has, or of one that moved and has no END
-// yet; and keys that were replaced, in whose name the last head is signed anew.
+// SigningKeys returns the key pairs that may sign the next head of the member's log, or of a moved log without an END.
+// It includes replaced keys, whose last head is cosigned again.
 func (m *Member) SigningKeys(origin string) (now, replaced [][]*checkpoint.Verifier, err error) {
 	var pairs [][2]checkpoint.VKey // the newest one last
 	for _, s := range m.Stopped {
@@ -206,7 +207,7 @@ func (m *Member) Format() ([]byte, error) {
 	return codec().Marshal(s)
 }
 
-// ParseMember reads a standing. It is as good as the proof that goes with it.
+// ParseMember parses a standing. The caller must verify its inclusion proof.
 func ParseMember(b []byte) (*Member, error) {
 	s := &registryv1.Standing{}
 	if err := codec().Unmarshal(b, s); err != nil {

@@ -18,7 +18,7 @@ import (
 // Roster is the state of an alliance at a size of its registry. The zero value is that of an empty registry. It is not safe for
 // concurrent use while Apply runs.
 type Roster struct {
-	roots []*root.Root // all versions, the first one first
+	roots []*root.Root // all versions, oldest first
 
 	tree   proof.Range
 	leaves []proof.Hash // by index
@@ -30,14 +30,14 @@ type Roster struct {
 	hashes  []proof.Hash       // of the members' standings, by place
 	hash    proof.Hash         // of the roster's tree
 
-	keys      map[string]string // raw key to what it is or was, in words: no key is ever used for anything else
+	keys      map[string]string // raw key to a description of its use; a key never gets a second use
 	skeletons map[string]string // act.Skeleton to id
 	origins   map[string]string // origin to the member that has or had it; empty for the registry's
 	since     map[string]int64  // origin to the version of root.json in force when it came in
 
 	anchor *root.Final // the newest anchor
 	clock  logtime.Clock
-	// witnessesAt is the index of the version of root.json that brought the witnesses of now.
+	// witnessesAt is the index of the root.json version that introduced the current witnesses.
 	witnessesAt uint64
 }
 
@@ -49,7 +49,7 @@ type Event struct {
 	Member string
 }
 
-// change is what an entry does, before it is done.
+// change is the effect of an entry that has not been applied yet.
 type change struct {
 	what   string
 	root   *root.Root
@@ -82,7 +82,7 @@ func (r *Roster) Apply(b, file []byte) (Event, error) {
 	return c.event(), nil
 }
 
-// Entry returns the entry by which a file comes into the registry next. An error says which rule that would break.
+// Entry returns the entry that would append a file to the registry, or an error that names the rule it would break.
 func (r *Roster) Entry(file []byte) ([]byte, Event, error) {
 	c, err := r.judge(file)
 	if err != nil {
@@ -95,7 +95,7 @@ func (r *Roster) Entry(file []byte) ([]byte, Event, error) {
 	return (&entry.Registry{File: sha256.Sum256(file), Roster: hash}).Format(), c.event(), nil
 }
 
-// judge says what a file does as the next one. Files tell what they are by how they begin.
+// judge checks a file as the next entry and returns its effect. The file's prefix determines its kind.
 func (r *Roster) judge(file []byte) (*change, error) {
 	switch {
 	case bytes.HasPrefix(file, []byte(`{"signatures":`)):
@@ -193,7 +193,7 @@ func (r *Roster) append(b []byte) {
 	r.leaves, r.heads, r.last = append(r.leaves, leaf), append(r.heads, r.tree.Root()), b
 }
 
-// Clone returns a roster that shares nothing with r that Apply changes. What was cloned may be read while r goes on.
+// Clone returns a copy that Apply on r does not affect. The copy may be read while r changes.
 func (r *Roster) Clone() *Roster {
 	c := *r
 	c.tree = r.tree.Clone()
@@ -210,7 +210,7 @@ func (r *Roster) Size() uint64 { return r.tree.Size() }
 // TreeRoot is the registry's root at Size, computed from the entries.
 func (r *Roster) TreeRoot() proof.Hash { return r.tree.Root() }
 
-// Tree is the registry's tree, to be grown further by whoever asks.
+// Tree returns a copy of the registry's tree, which the caller may extend.
 func (r *Roster) Tree() proof.Range { return r.tree.Clone() }
 
 // RootAt returns the registry's root at a size; ok is false for one above Size.
@@ -232,7 +232,7 @@ func (r *Roster) Root() *root.Root {
 	return r.roots[len(r.roots)-1]
 }
 
-// Roots are all versions of root.json in the registry, the first one first. They are not changed.
+// Roots returns all versions of root.json in the registry, oldest first. The caller must not modify them.
 func (r *Roster) Roots() []*root.Root { return r.roots }
 
 // Clock is registry time: what its anchors say.
@@ -241,7 +241,7 @@ func (r *Roster) Clock() logtime.Clock { return r.clock }
 // Anchor is the newest anchor; nil before the first.
 func (r *Roster) Anchor() *root.Final { return r.anchor }
 
-// Members returns all members that ever were, by id.
+// Members returns all current and former members, sorted by id.
 func (r *Roster) Members() []*Member {
 	out := make([]*Member, len(r.ids))
 	for i, id := range r.ids {
@@ -287,7 +287,7 @@ func (r *Roster) Leaves() []proof.Hash { return r.leaves }
 // use says what a key is for.
 func use(role act.Role, id string) string { return fmt.Sprintf("the %s key of %s", role, id) }
 
-// claimed says what a key of somebody is; "" if nobody ever had it.
+// claimed describes the use of a key, or returns "" if it was never used.
 func (r *Roster) claimed(key []byte) string { return r.keys[string(key)] }
 
 const registrysKey = "a key of the registry"
@@ -311,7 +311,7 @@ func keysOfRoot(v *root.Root) map[string]string {
 	return out
 }
 
-// judgeRoot takes the first version of root.json, or the one after the newest.
+// judgeRoot checks the first or the next version of root.json.
 func (r *Roster) judgeRoot(file []byte) (*change, error) {
 	next, err := root.Parse(file)
 	if err != nil {
@@ -335,8 +335,8 @@ func (r *Roster) judgeRoot(file []byte) (*change, error) {
 	return &change{what: "root", root: next}, nil
 }
 
-// CheckVersion checks a next version of root.json by all that the registry knows: for whoever writes it, and whatever its signatures
-// and root.Root.CheckNext say.
+// CheckVersion checks a draft of the next root.json against the registry. It does not check signatures or repeat
+// root.Root.CheckNext.
 func (r *Roster) CheckVersion(next *root.Root) error {
 	if origin := next.Terms.Registry.Origin; origin != r.Root().Terms.Registry.Origin {
 		if _, ok := r.origins[origin]; ok {
@@ -352,9 +352,9 @@ func (r *Roster) CheckVersion(next *root.Root) error {
 // checkKeysOfRoot checks that the witnesses of the next version have keys that were theirs in the registry, and that no other key
 // of it had another use in an earlier version.
 //
-// No act of a member can make a version invalid that was valid when its holders signed it. Old witnesses sign nothing more once
-// they are shown a new version: if that could not come in, the alliance would stand still. So a witness may have changed its keys
-// or left since, and a key of the version may be a member's: the next version can answer that.
+// A member's act must not invalidate a version that was valid when its holders signed it. Old witnesses stop signing
+// once they see a new version, so rejecting it would halt the alliance. A witness may therefore have changed its keys
+// or left since, and a member may have claimed one of the version's keys. The next version can correct that.
 func (r *Roster) checkKeysOfRoot(next *root.Root) error {
 	now := keysOfRoot(next)
 	for _, v := range r.roots {
@@ -374,7 +374,7 @@ func (r *Roster) checkKeysOfRoot(next *root.Root) error {
 	return nil
 }
 
-// matches checks that a witness comes into the registry with what root.json says of it.
+// matches checks that a witness's registry entry agrees with root.json.
 func matches(w *root.Witness, m *act.Member) error {
 	if w.Operator != m.Entry.GetOperator() || !w.Key.Key().Equal(m.Witness) || !w.MirrorKey.Key().Equal(m.Mirror) {
 		return fmt.Errorf("the operator or a key of the witness %s is another in its entry than in root.json", w.Member)

@@ -16,21 +16,21 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// Final is the newest final head of a log with what proves the city's keys. Nothing in it is verified.
+// Final is a log's newest final head with the proof of the city's keys. Nothing in it is verified.
 type Final struct {
 	// Checkpoint is the head, signed by the log and a quorum of the witnesses.
 	Checkpoint []byte
-	// Authority proves whose log it is; nil of the registry, which root.json names.
+	// Authority proves who owns the log. It is nil for the registry, which root.json names.
 	Authority *authority.Authority
 }
 
-// finalJSON is how a node tells it.
+// finalJSON is the wire format of Final.
 type finalJSON struct {
 	Checkpoint string          `json:"checkpoint"`
 	Authority  json.RawMessage `json:"authority,omitempty"`
 }
 
-// Format writes it as a node tells it.
+// Format returns the JSON that a node serves.
 func (f *Final) Format() ([]byte, error) {
 	out := finalJSON{Checkpoint: string(f.Checkpoint)}
 	if f.Authority != nil {
@@ -47,7 +47,7 @@ func (f *Final) Format() ([]byte, error) {
 	return b.Bytes(), err
 }
 
-// FinalPath is where a node tells the newest final head of a log, below its address.
+// FinalPath returns the path at which a node serves a log's newest final head.
 func FinalPath(origin string) string { return fmt.Sprintf("final/%x", sha256.Sum256([]byte(origin))) }
 
 // GetFinal asks any node of an alliance for the newest final head of a log.
@@ -93,21 +93,20 @@ func GetRoot(ctx context.Context, node Getter, version int64) (*root.Root, error
 	return r, nil
 }
 
-// RefusedError is the registry's word why a file breaks a rule.
+// RefusedError holds the registry's reason for rejecting a file.
 type RefusedError struct{ Reason string }
 
 func (e *RefusedError) Error() string { return "the registry refuses it: " + e.Reason }
 
-// Submitted is what a registry says of a file that it took.
+// Submitted is the registry's response to an accepted file.
 type Submitted struct {
 	Index  uint64 `json:"index"`            // of the entry
 	What   string `json:"what"`             // roster.Event
 	Member string `json:"member,omitempty"` // whose standing changed
 }
 
-// Submit sends a file to a registry, whose address root.json names: an act, a proof of misbehaviour, a final head or a version of
-// root.json. When it returns, the entry is signed by the registry; the witnesses' word comes a moment later. Errors: *RefusedError,
-// or what kept the answer away.
+// Submit sends an act, a proof of misbehaviour, a final head or a version of root.json to the registry. On success the
+// registry has signed the entry; the witnesses cosign it shortly after. It returns *RefusedError or a transport error.
 func Submit(ctx context.Context, registry *Web, file []byte) (*Submitted, error) {
 	ctx, cancel := context.WithTimeout(ctx, registry.opts.Timeout)
 	defer cancel()

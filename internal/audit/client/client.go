@@ -30,11 +30,10 @@ type Options struct {
 	Node string
 	// GRPC is the host and port of the gRPC service; empty: the node is asked.
 	GRPC string
-	// City is the member meant where a node hosts several; empty: what the node at
-	// Node says of itself.
+	// City selects the member if a node hosts several. Default: the member that the node reports.
 	City string
-	// Trust says which keys the log and its publishers have. Nil: answers are
-	// checked against the node's own keys, and say so.
+	// Trust holds the keys of the log and its publishers. If nil, answers are checked against the node's own keys and
+	// marked as untrusted.
 	Trust *receipt.Trust
 	// TLS is for both transports; default: the system's roots. Only loopback
 	// addresses are spoken to without TLS.
@@ -129,11 +128,11 @@ func (c *Client) Close() {
 		c.web.Close()
 	}
 	if c.conn != nil {
-		_ = c.conn.Close() // it only says that it was closed before
+		_ = c.conn.Close() // fails only if already closed
 	}
 }
 
-// askWeb reads GetLog's answer from its REST twin, before gRPC's address is known.
+// askWeb calls GetLog over REST, because the gRPC address is not known yet.
 func (c *Client) askWeb(ctx context.Context) (*ledgerv1.GetLogResponse, error) {
 	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(got httptrace.GotConnInfo) {
 		if remote, ok := got.Conn.RemoteAddr().(*net.TCPAddr); ok && !proxied(c.web.host()) {
@@ -205,10 +204,10 @@ type Info struct {
 	// Skew is by how much the node's clock is ahead of ours; a round trip is in it.
 	Skew       time.Duration
 	Version    string
-	ReadOnly   string // why it takes no declarations; empty: it does
+	ReadOnly   string // why the node rejects declarations; empty if it accepts them
 	Publishers []ed25519.PublicKey
 	GRPC       string // host:port
-	// Earlier are the logs from which it goes on.
+	// Earlier lists the logs that this log continues.
 	Earlier []receipt.Earlier
 	// Trusted says that the keys are those of a trust file, not the node's word.
 	Trusted bool
@@ -220,7 +219,7 @@ type Limits struct {
 	BatchStatements, BatchBytes int
 }
 
-// Our own limits, for a node that names none, or impossible ones.
+// These limits apply if a node reports none or invalid ones.
 var ownLimits = Limits{
 	Entry: declaration.MaxEntry, Body: declaration.MaxBody, Attachment: declaration.MaxAttachment,
 	BatchStatements: 2000, BatchBytes: 64 << 20,
@@ -241,8 +240,7 @@ func limits(l *ledgerv1.Limits) Limits {
 	}
 }
 
-// learn takes what a node says of its log, and decides what answers are checked
-// against.
+// learn stores the node's description of its log and selects the keys that verify its answers.
 func (c *Client) learn(resp *ledgerv1.GetLogResponse) error {
 	info, err := c.readInfo(resp)
 	if err != nil {
@@ -346,7 +344,7 @@ func (c *Client) outgoing(ctx context.Context) context.Context {
 	return metadata.AppendToOutgoingContext(ctx, cityKey, city)
 }
 
-// tries of a call that a busy or unreachable node answers.
+// tries limits the attempts to call a busy or unreachable node.
 const tries = 5
 
 // call makes a call with a deadline. While the node is busy or out of reach the
@@ -366,8 +364,7 @@ func call[Q, A any](ctx context.Context, c *Client, timeout time.Duration, what 
 	})
 }
 
-// again tries until it works, the trouble is not the moment's, or the tries or the
-// caller's time are used up.
+// again retries until the call succeeds, the error is permanent, or the attempts or the caller's time run out.
 func again[A any](ctx context.Context, try func() (A, error)) (A, error) {
 	for n := 1; ; n++ {
 		resp, err := try()

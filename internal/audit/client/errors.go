@@ -16,14 +16,13 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// NotFoundError says that a server has no such file. That it should have one is
-// for the caller to know.
+// NotFoundError reports that a server has no such file. The caller decides whether that is a fault.
 type NotFoundError struct{ From, Path string }
 
 func (e *NotFoundError) Error() string { return fmt.Sprintf("%s has no %s", e.From, e.Path) }
 
-// GoneError says that a server had a body and has erased it, on its own word. Its
-// Answer may prove that a notice in the log allows that: see CheckGone.
+// GoneError reports that a server claims to have erased a body. CheckGone checks whether Answer proves an erasure
+// notice.
 type GoneError struct {
 	From, Path string
 	Answer     []byte
@@ -33,7 +32,7 @@ func (e *GoneError) Error() string {
 	return fmt.Sprintf("%s says that %s is erased", e.From, e.Path)
 }
 
-// DamagedError says that bytes were served which are not what they must be.
+// DamagedError reports that a server sent invalid bytes.
 type DamagedError struct {
 	From, Path string
 	Err        error
@@ -60,10 +59,9 @@ func (e *UnverifiedError) Error() string {
 // Unwrap returns the cause.
 func (e *UnverifiedError) Unwrap() error { return e.Err }
 
-// RuleResult is one publication rule's word on one submission, as the node gives
-// it.
+// RuleResult is the node's result of one publication rule for one submission.
 type RuleResult struct {
-	Submission int    // which of those given, from 0
+	Submission int // index of the submission, from 0
 	Rule       string // for example "V-11"
 	Reject     bool   // false: a warning
 	Field      string // for example "deployment.tech"
@@ -75,7 +73,7 @@ type RuleResult struct {
 // RuleError says which publication rules kept a batch from being published.
 type RuleError struct {
 	Results []RuleResult
-	Omitted int // how many more there were, of which the node told nothing
+	Omitted int // number of further results that the node left out
 }
 
 func (e *RuleError) Error() string {
@@ -87,10 +85,10 @@ func (e *RuleError) Error() string {
 	return "a publication rule is broken"
 }
 
-// StaleError says that a submission does not follow its subject's newest revision:
-// somebody was faster. Sign again from what it says.
+// StaleError reports that a submission does not follow its subject's newest revision, because another was published
+// first. Use its fields to sign again.
 type StaleError struct {
-	Submission int // which of those given, from 0
+	Submission int // index of the submission, from 0
 	Subject    declaration.Subject
 	NextNumber uint32     // next free number of the kind, when the number is taken
 	Revision   uint32     // newest revision; 0 if there is none
@@ -110,7 +108,7 @@ type Refusal int
 
 // The refusals.
 const (
-	Malformed   Refusal = iota + 1 // the request is not in the form that it must have
+	Malformed   Refusal = iota + 1 // the request is malformed
 	Forbidden                      // another city, another log, or a key that may not publish
 	Missing                        // there is no such thing
 	Busy                           // too much at once, or a quota is used up: RetryAfter
@@ -121,7 +119,7 @@ const (
 // NodeError is a node's refusal.
 type NodeError struct {
 	Refusal Refusal
-	// Message is the node's, made fit to print.
+	// Message is the node's message, sanitized for printing.
 	Message string
 	// RetryAfter is how long the node asks to wait; 0 if it doesn't say.
 	RetryAfter time.Duration
@@ -196,7 +194,7 @@ func ruleResults(in []*ledgerv1.RuleResult, first int) []RuleResult {
 	return out
 }
 
-// maxText is how many bytes of a node's words are repeated.
+// maxText limits the bytes quoted from a node's message.
 const maxText = 1000
 
 // printable makes a node's words fit for a terminal: nothing in them can move its
@@ -217,8 +215,7 @@ func printable(s string) string {
 	}, s)
 }
 
-// worthRetry reports whether the same bytes may be sent again: nothing is wrong
-// with them, only with the moment.
+// worthRetry reports whether an error is temporary, so that the same request may be sent again.
 func worthRetry(err error) (after time.Duration, again bool) {
 	var e *NodeError
 	if !errors.As(err, &e) || e.Refusal != Busy && e.Refusal != Unavailable {

@@ -6,16 +6,16 @@ import (
 	"fmt"
 )
 
-// KnownEvidence is a proof as a node tells of it. Nothing in it is believed but Evidence, which proves itself.
+// KnownEvidence is a proof as a node lists it. Only Evidence can be verified; don't trust the other fields.
 type KnownEvidence struct {
 	Key      string `json:"key"`
 	Evidence []byte `json:"evidence"`
 }
 
-// maxEvidenceList bounds what a node tells of evidence, in bytes.
+// maxEvidenceList limits a node's list of evidence, in bytes.
 const maxEvidenceList = 16 << 20
 
-// Evidence asks a node, by the files below its address, for the proofs of misbehaviour that it keeps.
+// Evidence fetches the proofs of misbehaviour that a node keeps.
 func Evidence(ctx context.Context, node Getter) ([]KnownEvidence, error) {
 	b, err := node.Get(ctx, "api/v1/evidence", maxEvidenceList)
 	if err != nil {

@@ -11,10 +11,9 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// CheckGone finds out whether the answer of a server that has erased a body (a
-// *GoneError's) proves that it did so by right: it must be the receipt of an erasure
-// notice in the same log about that leaf and that body. Anything else means that the
-// body is missing (threat T-36). It returns the notice and its index.
+// CheckGone checks that the answer in a *GoneError justifies the erasure. It must be the receipt of an erasure notice
+// in the same log for that leaf and body. Otherwise the body counts as missing (threat T-36). CheckGone returns the
+// notice and its index.
 func CheckGone(answer []byte, t *receipt.Trust, st *declaration.Statement, leaf proof.Hash) (*declarationv1.Notice, uint64, error) {
 	fail := func(err error) (*declarationv1.Notice, uint64, error) {
 		return nil, 0, fmt.Errorf("checking an erasure: %w", err)

@@ -20,7 +20,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// HTTPOptions say how a web server is spoken to. The zero value works.
+// HTTPOptions configure requests to a web server. The zero value works.
 type HTTPOptions struct {
 	// TLS is for https; default: the system's roots, TLS 1.2 and later.
 	TLS *tls.Config
@@ -29,9 +29,9 @@ type HTTPOptions struct {
 	// Timeout is for one try of one file, to its last byte. Default 30 s. A slow
 	// server costs this long and not more.
 	Timeout time.Duration
-	// Tries of one file where the server or the network is in trouble; default 3.
+	// Tries limits the attempts per file after server or network errors; default 3.
 	Tries int
-	// Patient tries again, for up to 20 s, what a server answers with the time after which it knows more.
+	// Patient keeps retrying for up to 20 s while the server answers with Retry-After.
 	Patient bool
 	// Transport replaces the connections to the network; TLS is then not used. A
 	// test sets it; default: connections of our own.
@@ -126,14 +126,13 @@ func parseBase(base string) (*url.URL, error) {
 	return u, nil
 }
 
-// isLoopback reports whether a host names this machine without asking anybody.
+// isLoopback reports whether a host names this machine. It does no DNS lookup.
 func isLoopback(host string) bool {
 	ip := net.ParseIP(host)
 	return host == "localhost" || ip != nil && ip.IsLoopback()
 }
 
-// onlyLoopback keeps what is not encrypted on this machine, whatever the name was
-// resolved to.
+// onlyLoopback rejects unencrypted connections to other machines, whatever the name resolved to.
 func onlyLoopback(scheme string) func(network, address string, _ syscall.RawConn) error {
 	if scheme != "http" {
 		return nil
@@ -153,9 +152,8 @@ func tlsConfig(c *tls.Config) *tls.Config {
 	return c.Clone()
 }
 
-// sameHost lets redirects lead to other paths of the same server only: a log's
-// files are where its address says, and a redirect elsewhere could make this
-// machine knock at doors of its own network (threat T-41).
+// sameHost allows redirects only within the same server. Other redirects could point into this machine's private
+// network (threat T-41).
 func sameHost(req *http.Request, via []*http.Request) error {
 	first := via[0].URL
 	if req.URL.Scheme != first.Scheme || req.URL.Host != first.Host {
@@ -187,10 +185,11 @@ func (w *Web) String() string { return w.base }
 // Close ends the connections that are kept open. The value must not be used again.
 func (w *Web) Close() { w.client.CloseIdleConnections() }
 
-// patience is for how long HTTPOptions.Patient tries one file: a witness whose clock is wrong asks to come again for ever.
+// patience limits how long HTTPOptions.Patient retries one file. A witness with a wrong clock would ask for retries for
+// ever.
 const patience = 20 * time.Second
 
-// Get implements Getter. Trouble of the server or the network is tried again.
+// Get implements Getter. It retries after server and network errors.
 func (w *Web) Get(ctx context.Context, path string, limit int) ([]byte, error) {
 	begun := time.Now()
 	for try := 1; ; try++ {
@@ -205,7 +204,7 @@ func (w *Web) Get(ctx context.Context, path string, limit int) ([]byte, error) {
 	}
 }
 
-// troubleError is worth another try.
+// troubleError is a temporary error.
 type troubleError struct {
 	from, path string
 	retryAfter time.Duration
@@ -215,7 +214,7 @@ type troubleError struct {
 func (e *troubleError) Error() string {
 	cause := e.err
 	if u := (*url.Error)(nil); errors.As(cause, &u) {
-		cause = u.Err // the address stands here already
+		cause = u.Err // the message already has the URL
 	}
 	return fmt.Sprintf("reading %s from %s: %v", e.path, e.from, cause)
 }
@@ -266,8 +265,8 @@ func (w *Web) try(ctx context.Context, path string, limit int) ([]byte, error) {
 
 var errEncoding = errors.New("its content encoding can't be read")
 
-// readBody reads an answer, compressed or not. An endless run of gzip members that
-// hold nothing is bounded by what comes over the line.
+// readBody reads a plain or compressed response. It also limits the compressed bytes, to stop an endless stream of
+// empty gzip members.
 func readBody(resp *http.Response, limit int) ([]byte, error) {
 	switch encoding := resp.Header.Get("Content-Encoding"); encoding {
 	case "", "identity":
@@ -285,7 +284,7 @@ func readBody(resp *http.Response, limit int) ([]byte, error) {
 	}
 }
 
-// gzipError tells bytes that are no gzip from a line that broke.
+// gzipError distinguishes invalid gzip data from a broken connection.
 func gzipError(err error) error {
 	if errors.Is(err, gzip.ErrHeader) || errors.Is(err, gzip.ErrChecksum) {
 		return fmt.Errorf("%w: %w", errEncoding, err)
@@ -312,7 +311,7 @@ func (b *boundedReader) Read(p []byte) (int, error) {
 // notice, in base64 inside JSON.
 const maxGone = 2 * (declaration.MaxBody + declaration.MaxEntry + checkpoint.MaxNoteSize)
 
-// maxPause is the longest that a client waits on a server's word.
+// maxPause caps the delay that a server can request.
 const maxPause = 30 * time.Second
 
 func retryAfter(resp *http.Response) time.Duration {
@@ -323,9 +322,8 @@ func retryAfter(resp *http.Response) time.Duration {
 	return time.Duration(seconds) * time.Second
 }
 
-// backoff is how long to wait after a failed try: what the server asks for, or
-// 250 ms that double, each with some chance so that many clients don't come back
-// at once.
+// backoff returns the delay after a failed attempt: what the server requested, or 250 ms doubled per attempt. It adds
+// jitter so that clients don't all retry at once.
 func backoff(try int, asked time.Duration) time.Duration {
 	d := max(asked, 250*time.Millisecond<<min(try-1, 6))
 	return min(d+rand.N(d/4+1), maxPause) //nolint:gosec // spreads clients in time: nothing to guess

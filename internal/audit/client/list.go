@@ -13,16 +13,14 @@ import (
 const (
 	// maxListed bounds the subjects that List goes through.
 	maxListed = 1_000_000
-	// listPage is how many declarations are asked for at once, and listAhead how many
-	// of their receipts: an answer has at most maxAnswer bytes.
+	// listPage is the page size, and listAhead limits the concurrent requests for receipts. Each answer has at most
+	// maxAnswer bytes.
 	listPage  = 100
 	listAhead = 8
 )
 
-// List hands the newest revision of every subject to each, in the node's order, and
-// stops at each's first error. Every record is proven to be in the log; that the
-// list is complete, and that there are no newer revisions, is the node's word: only
-// an audit can tell.
+// List calls each with the newest revision of every subject, in the node's order, and stops at the first error. It
+// verifies that every record is in the log. Only an audit can verify that the list is complete and up to date.
 //
 // An empty kind stands for all. Withdrawn subjects are left out unless withdrawn is
 // set.
@@ -58,8 +56,7 @@ func (c *Client) List(ctx context.Context, kind declaration.Kind, withdrawn bool
 	}
 }
 
-// listed gets and verifies the records that a page lists, side by side. Of what the
-// page itself says only the place in the log is used.
+// listed fetches and verifies a page's records concurrently. It uses only their indexes from the page.
 func (c *Client) listed(ctx context.Context, page []*ledgerv1.Declaration, kind declaration.Kind) ([]*Record, error) {
 	if len(page) > listPage {
 		return nil, &UnverifiedError{"the list of declarations", fmt.Errorf("a page of it has %d, asked for %d", len(page), listPage)}

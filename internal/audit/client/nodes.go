@@ -54,14 +54,14 @@ func LogAt(ctx context.Context, open func(base string) (Getter, error), node, or
 	return nil, nil, &NotFoundError{From: node, Path: "copy of " + origin}
 }
 
-// IsAway reports whether an error says that a server was not reached, or is too slow, and not what it answered.
+// IsAway reports whether an error means that a server was unreachable or too slow.
 func IsAway(err error) bool {
 	var unreached net.Error
 	return errors.As(err, &unreached)
 }
 
-// RegistryReader reads an alliance's registry as package registry asks for it. It gets the files of a whole bundle at once where the
-// server has them so: most entries of a registry are small. It is not safe for concurrent use.
+// RegistryReader implements registry.Source. Most registry files are small, so it fetches them in bundles if the server
+// offers those. It is not safe for concurrent use.
 type RegistryReader struct {
 	*LogReader
 	files map[[sha256.Size]byte][]byte // of the last bundle

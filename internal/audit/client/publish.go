@@ -12,11 +12,11 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
-// Outcome is what became of submissions.
+// Outcome is the result of Publish.
 type Outcome struct {
 	// Placed has one for each submission, in order.
 	Placed []Placed
-	// Warnings are what the publication rules say of what was accepted.
+	// Warnings are the publication rules' warnings about accepted submissions.
 	Warnings []RuleResult
 }
 
@@ -24,21 +24,19 @@ type Outcome struct {
 // the node's word.
 type Placed struct {
 	*Record
-	// Repeat says that the log had the statement before; Index is its first place.
+	// Repeat is set if the log already had the statement. Index is then its original index.
 	Repeat bool
 }
 
-// Publish sends submissions and returns once they are in the log, durable and under
-// a signed checkpoint, which it verifies. They are all or nothing, up to the node's
-// Limits; more are sent as several batches in order, and then what was placed
-// before an error is returned beside it.
+// Publish sends submissions and returns once they are durable under a signed checkpoint, which it verifies. Submissions
+// within the node's Limits form one atomic batch. Larger sets are sent as several batches in order; after an error, the
+// outcome lists those already published.
 //
-// While the node is busy or out of reach the same bytes are sent again, which is
-// safe: a node answers a statement that it has with its first place. So it is also
-// safe to call Publish again with the same submissions after any error.
+// Publish retries while the node is busy or unreachable. A node answers a duplicate with its original index, so it is
+// also safe to call Publish again with the same submissions after any error.
 //
-// Errors: *RuleError, *StaleError, *NodeError, *UnverifiedError, or of the context.
-// The submissions that they number are those given here.
+// It returns *RuleError, *StaleError, *NodeError, *UnverifiedError or the context's error. Submission numbers in errors
+// refer to this call's arguments.
 func (c *Client) Publish(ctx context.Context, subs []draft.Submission) (*Outcome, error) {
 	if len(subs) == 0 {
 		return nil, errors.New("publishing: there is nothing to publish")
@@ -62,8 +60,7 @@ func (c *Client) Publish(ctx context.Context, subs []draft.Submission) (*Outcome
 	return out, nil
 }
 
-// checkOwn finds out here what the node would say anyway, and what would make its
-// answer impossible to check.
+// checkOwn rejects submissions that the node would refuse or whose receipts could not be verified.
 func (c *Client) checkOwn(sub draft.Submission) error {
 	if len(sub.Envelope) > c.info.Limits.Entry || len(sub.Body) > c.info.Limits.Body {
 		return fmt.Errorf("statement of %d and body of %d bytes: this node takes %d and %d",
@@ -114,7 +111,7 @@ func (c *Client) publishBatch(ctx context.Context, subs []draft.Submission, firs
 	return placed, ruleResults(resp.GetWarnings(), first), nil
 }
 
-// placed verifies where the node says that a submission is.
+// placed verifies the index that the node reports for a submission.
 func (c *Client) placed(ctx context.Context, sub draft.Submission, p *ledgerv1.Placed, head Head, note []byte) (*Record, error) {
 	l, err := c.keys.leaf(sub.Envelope, p.GetIndex(), p.GetInclusionPath(), head)
 	if err != nil && p.GetRepeat() {

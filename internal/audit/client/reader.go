@@ -25,9 +25,8 @@ type Getter interface {
 	String() string
 }
 
-// LogReader reads one log's files. What it returns has the right form; bodies and
-// attachments have the right hash. Whether tiles and entries belong to a tree, the
-// caller finds out. It is safe for concurrent use and implements tile.Source.
+// LogReader reads one log's files. It checks their form, and the hashes of bodies and attachments. The caller must
+// verify tiles and entries against a tree. It is safe for concurrent use and implements tile.Source.
 type LogReader struct {
 	get Getter
 }
@@ -76,9 +75,8 @@ func (r *LogReader) Bundle(ctx context.Context, index uint64, width int) ([][]by
 	return entries[:width], nil
 }
 
-// either gets a tile, or where a partial one is gone the full one that begins with
-// it: logs may delete partials once the full tile is there (c2sp.org/tlog-tiles,
-// "Partial Tiles").
+// either fetches a tile, and falls back to the full tile if a partial one is gone. Logs may delete partial tiles once
+// the full tile exists (c2sp.org/tlog-tiles, "Partial Tiles").
 func (r *LogReader) either(ctx context.Context, id tile.ID, fullLimit int, parse func(data []byte, width int) error) error {
 	limit := fullLimit / tile.FullWidth * id.Width
 	data, err := r.get.Get(ctx, id.Path(), limit)
@@ -105,9 +103,7 @@ func (r *LogReader) parsed(id tile.ID, data []byte, err error, parse func([]byte
 	return nil
 }
 
-// Body returns the bytes of a body that a statement commits to by hash and size.
-// A *GoneError says no more than that the server has it no longer: CheckGone finds
-// out whether that is by right.
+// Body returns the body with the given hash and size. After a *GoneError, call CheckGone to verify the erasure.
 func (r *LogReader) Body(ctx context.Context, sum [sha256.Size]byte, size uint32) ([]byte, error) {
 	return r.hashed(ctx, "bodies/", sum, size, declaration.MaxBody)
 }
@@ -138,8 +134,8 @@ func (r *LogReader) File(ctx context.Context, sum [sha256.Size]byte) ([]byte, er
 	return r.hashed(ctx, "bodies/", sum, 0, entry.MaxFile)
 }
 
-// Files returns the first file of each entry of a bundle, nil where the server gives
-// none. Whether they are what the entries commit to, the caller finds out.
+// Files returns the first file of each entry in a bundle, or nil for files that the server omits. The caller must check
+// their hashes.
 func (r *LogReader) Files(ctx context.Context, index uint64, width int) ([][]byte, error) {
 	id := tile.ID{Entries: true, Index: index, Width: width}
 	path := "bodies/bundle/" + strings.TrimPrefix(id.Path(), "tile/entries/")

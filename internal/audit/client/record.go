@@ -24,13 +24,12 @@ type Leaf struct {
 	Hash      proof.Hash
 	Envelope  []byte // the exact bytes
 	Statement *declaration.Statement
-	// Path proves it into Head, which Checkpoint signs.
+	// Path is the inclusion proof for Head, which Checkpoint signs.
 	Path       []proof.Hash
 	Head       Head
 	Checkpoint []byte
-	// Trusted says that the log's keys and the statement's signers are those of the
-	// trust file. Without one only the proof was computed, under the node's own
-	// keys, and nobody's signature of the statement was checked.
+	// Trusted is set if the log's keys and the statement's signers match the trust file. Without a trust file, the
+	// proof is checked against the node's own keys and the statement's signatures are not checked.
 	Trusted bool
 }
 
@@ -100,8 +99,8 @@ func (c *Client) Extends(ctx context.Context, old, new Head) error {
 	return nil
 }
 
-// NextNumber returns the next free number of a kind, on the node's word. It
-// reserves nothing: who loses a race is told so by *StaleError.
+// NextNumber returns the next free number of a kind, as the node reports it. It reserves nothing: the loser of a race
+// gets a *StaleError.
 func (c *Client) NextNumber(ctx context.Context, kind declaration.Kind) (uint32, error) {
 	resp, err := call(ctx, c, readTimeout, "the next number", c.rpc.NextSubject, &ledgerv1.NextSubjectRequest{Kind: kind.Prefix()})
 	if err != nil {
@@ -138,8 +137,7 @@ func (c *Client) leafAt(ctx context.Context, index uint64) (*Leaf, []byte, error
 	return l, resp.GetReceipt().GetBody(), nil
 }
 
-// withBody makes a record of a leaf: with the body that came, or the one that the
-// node has, or the notice by which it is gone.
+// withBody completes a leaf with the given body, a body fetched from the node, or the erasure notice.
 func (c *Client) withBody(ctx context.Context, what string, l *Leaf, raw []byte) (*Record, error) {
 	if len(raw) == 0 {
 		resp, err := call(ctx, c, readTimeout, "the body of "+what, c.rpc.GetBody,
@@ -163,8 +161,8 @@ func (c *Client) withBody(ctx context.Context, what string, l *Leaf, raw []byte)
 	return rec, nil
 }
 
-// Newest returns a subject's newest revision. That there is none newer is the
-// node's word: only an audit, which reads the whole log, can tell.
+// Newest returns the revision that the node reports as a subject's newest. Only an audit of the whole log can verify
+// that there is no newer one.
 //
 // The subject is for example "dep/17" or a nickname; kind says which is meant where
 // a nickname stands for several, and may be empty.
@@ -238,9 +236,8 @@ func (c *Client) historyIndexes(ctx context.Context, subject string, kind declar
 	}
 }
 
-// History returns every revision of a subject, the first one first: each proven to
-// be in the log, and each naming the one before it. As with Newest, that the last
-// one is the newest is the node's word.
+// History returns all revisions of a subject, oldest first. It verifies that each is in the log and names its
+// predecessor. As with Newest, it can't verify that the last one is the newest.
 func (c *Client) History(ctx context.Context, subject string, kind declaration.Kind) ([]*Record, error) {
 	indexes, err := c.historyIndexes(ctx, subject, kind)
 	if err != nil {

@@ -10,21 +10,19 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// keys are what answers are checked against: a trust file's, or for want of one
-// the node's own.
+// keys verify a node's answers. They come from the trust file, or from the node if there is none.
 type keys struct {
 	origin   string
 	originAt func(index uint64) string // for which log a statement was made
 	city     string                    // empty: not known, not checked
 	log      []*checkpoint.Verifier
-	// publisher is nil without a trust file: then a statement's signatures are
-	// not checked, because nobody has said whose they must be.
+	// publisher is nil without a trust file. Statement signatures are then not checked.
 	publisher func(id declaration.KeyID, index uint64) (ed25519.PublicKey, bool)
 }
 
 func (k *keys) trusted() bool { return k.publisher != nil }
 
-// head verifies a checkpoint's signatures, all that the log must give.
+// head verifies that all keys of the log have signed a checkpoint.
 func (k *keys) head(note []byte) (Head, error) {
 	v, err := checkpoint.Verify(note, k.log, nil)
 	if err != nil {
@@ -33,8 +31,8 @@ func (k *keys) head(note []byte) (Head, error) {
 	return Head{Origin: v.Checkpoint.Origin, Size: v.Checkpoint.Size, Root: v.Checkpoint.Root}, nil
 }
 
-// leaf verifies that an entry stands at index in the tree of head, and that it is a
-// statement of this log, or of one from which this log goes on.
+// leaf verifies that an entry is at index in the tree of head, and that it is a statement of this log or of a log that
+// it continues.
 func (k *keys) leaf(entry []byte, index uint64, path [][]byte, head Head) (*Leaf, error) {
 	hashes, err := parseHashes(path)
 	if err != nil {
@@ -85,8 +83,7 @@ func record(l *Leaf, raw []byte) (*Record, error) {
 	return &Record{Leaf: l, Raw: raw, Body: body, Unexplained: unexplained}, nil
 }
 
-// erasure verifies that a notice allows the body of l to be gone: a statement of
-// this log that says so, with its own body.
+// erasure verifies that a notice is a statement of this log, comes with its body, and erases the body of l.
 func (k *keys) erasure(from *ledgerv1.Receipt, l *Leaf) (*Record, error) {
 	n, err := k.receipt(from)
 	if err != nil {

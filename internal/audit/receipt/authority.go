@@ -14,9 +14,9 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// VerifyIn checks every claim of a receipt by a version of an alliance's root.json: its witnesses must have signed the city's head
-// and, after it, the head of the registry from which the receipt has the city's keys. It reads no file, clock or network. Errors
-// are as of Verify; a receipt that is true and not final could not be told.
+// VerifyIn checks every claim of a receipt against a version of root.json. Its witnesses must have signed the city's
+// head, and after that the registry head that proves the city's keys. VerifyIn reads no file, clock or network. It
+// returns the same errors as Verify; a valid receipt that is not final gives *CouldNotTellError.
 func VerifyIn(r *Receipt, v *root.Root) (*Verdict, error) {
 	out := &Verdict{Index: r.Proof.Index, Leaf: proof.LeafHash(r.Statement)}
 	if r.Authority == nil {
@@ -47,7 +47,7 @@ func VerifyIn(r *Receipt, v *root.Root) (*Verdict, error) {
 	return out, out.stands(known.Member)
 }
 
-// trustOf is what a trust file would say of the log that signed a head.
+// trustOf builds the Trust for the log that signed a head.
 func trustOf(m *roster.Member, note []byte) (*Trust, error) {
 	head, err := checkpoint.Unverified(note)
 	if err != nil {
@@ -69,7 +69,7 @@ func trustOf(m *roster.Member, note []byte) (*Trust, error) {
 	return newTrust(m, keys), nil
 }
 
-// TrustIn is what a trust file of a member would say: the keys that sign its log now, and its publishers.
+// TrustIn builds the Trust for a member from its current log keys and its publishers.
 func TrustIn(m *roster.Member) (*Trust, error) {
 	keys, err := m.LogVerifiers()
 	if err != nil {
@@ -96,8 +96,8 @@ func newTrust(m *roster.Member, keys []*checkpoint.Verifier) *Trust {
 	return t
 }
 
-// final checks that a quorum of the witnesses signed the checkpoint, and after it the registry's head: a key that was stopped
-// before can't count any more then.
+// final checks that a quorum of witnesses signed the checkpoint and then the registry's head. This order rules out keys
+// that were stopped before the checkpoint.
 func (v *Verdict) final(note []byte, r *root.Root, t *Trust, registry *root.Final) error {
 	f, err := r.Final(note, t.Log)
 	if errors.Is(err, root.ErrNotFinal) {
@@ -122,7 +122,7 @@ func (v *Verdict) final(note []byte, r *root.Root, t *Trust, registry *root.Fina
 	return nil
 }
 
-// stands says what the registry holds against the city or its keys. It takes nothing back that is final.
+// stands reports what the registry records against the city or its keys. Final entries stay valid.
 func (v *Verdict) stands(m *roster.Member) error {
 	for _, id := range v.Signers {
 		if m.Pending(id) {

@@ -10,6 +10,6 @@
 // Invariants kept here: I7 for receipt files (Parse and Format are inverse in both
 // directions, so a changed byte is a changed receipt), I8 (MaxFile, MaxTrust).
 //
-// The package has no say in whether a declaration is true, complete or still in
-// force: only in whether these words stand in that log under those keys.
+// The package proves only that a declaration is in a log under certain keys. It does not check that the declaration is
+// true, complete or still in force.
 package receipt

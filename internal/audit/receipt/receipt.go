@@ -13,8 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// MaxFile is the most bytes of a receipt file. Newlines and quotes of the proof
-// take two bytes each in JSON.
+// MaxFile is the maximum size of a receipt file, in bytes. The proof's newlines and quotes take two bytes each in JSON.
 const MaxFile = declaration.MaxEntry + declaration.MaxBody + authority.MaxSize + 2*proof.MaxProofSize + 128
 
 // Receipt is what a receipt file holds. Nothing in it is verified.
@@ -39,8 +38,8 @@ func New(envelope, body []byte, index uint64, path []proof.Hash, checkpoint []by
 	}
 }
 
-// The lines of a file begin and end with these. What is between is canonical JSON,
-// which has no line breaks, so whoever cuts a line has the exact bytes.
+// These are the prefixes and suffixes of a file's lines. The canonical JSON between them has no line breaks, so cutting
+// out a line yields the exact bytes.
 const (
 	statementPrefix = `{"statement":`
 	bodyPrefix      = `"body":`
@@ -51,8 +50,8 @@ const (
 // Parse reads a receipt file of at most MaxFile bytes. It accepts exactly what
 // Format writes.
 //
-// A file with members from after this program's time gives *CouldNotTellError, any
-// other that is not as Format writes it *FalseError.
+// It returns *CouldNotTellError for a file with JSON members from a newer version, and *FalseError for any other
+// malformed file.
 func Parse(b []byte) (*Receipt, error) {
 	if len(b) > MaxFile {
 		return nil, &FalseError{ClaimFile, fmt.Errorf("%d bytes, more than %d", len(b), MaxFile)}

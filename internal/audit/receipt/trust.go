@@ -21,8 +21,7 @@ const (
 	maxEarlier    = 64
 )
 
-// Trust is what a verifier believes beforehand about one log: its keys, and the
-// keys that may publish in it. It is not changed after it was read.
+// Trust holds the trusted keys of one log and of its publishers. It is immutable once parsed.
 type Trust struct {
 	// Origin is the log's name.
 	Origin string
@@ -33,12 +32,12 @@ type Trust struct {
 	Log []*checkpoint.Verifier
 	// Publishers may be none. No key is listed twice, nor is one of the log's.
 	Publishers []Publisher
-	// Earlier are the logs of which this one holds the first entries and goes on behind them, oldest first: of a city that
-	// lost its log's keys, or whose log forked.
+	// Earlier lists the logs that this log continues, oldest first. A city continues in a new log after losing its keys
+	// or after a fork.
 	Earlier []Earlier
 }
 
-// Earlier is a log whose entries below Size are those of the log that goes on from it.
+// Earlier is a former log. Its entries below Size are also the first entries of its successor.
 type Earlier struct {
 	Origin string
 	Size   uint64
@@ -54,8 +53,7 @@ func (t *Trust) OriginAt(index uint64) string {
 	return t.Origin
 }
 
-// Publisher is a key that may sign the leaves from FromSize on, up to and without
-// ToSize.
+// Publisher is a key that may sign the leaves in [FromSize, ToSize).
 type Publisher struct {
 	Key      ed25519.PublicKey
 	FromSize uint64

@@ -14,9 +14,8 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// ParseTrust reads a trust file of at most MaxTrust bytes. People edit it, so space
-// and order are free; but a member that is unknown, repeated or spelled in another
-// case is refused, for it would be believed to do something.
+// ParseTrust parses a trust file of at most MaxTrust bytes. People edit the file, so white space and order are free.
+// Unknown, repeated or wrongly capitalized members are errors, because the author would expect them to have an effect.
 func ParseTrust(b []byte) (*Trust, error) {
 	t, err := parseTrust(b)
 	if err == nil {
@@ -140,7 +139,7 @@ func readSize(d *json.Decoder) (*uint64, error) {
 	return n, err
 }
 
-// readNumber reads an integer, where null is none.
+// readNumber reads an integer and rejects null.
 func readNumber(d *json.Decoder) (uint64, error) {
 	n, err := readSize(d)
 	if err == nil && n == nil {

@@ -8,7 +8,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// changes tells what the registry says since an earlier state.
+// changes reports how the registry differs from an earlier state.
 func (w *Watcher) changes(before, now *roster.Roster) {
 	for _, v := range now.Roots()[len(before.Roots()):] {
 		w.tell(Event{Kind: Root, Text: fmt.Sprintf("version %d of root.json, with the fingerprint %s: %d witnesses, %d of which must sign", v.Version, v.ID, len(v.Witnesses), v.Terms.Quorum)})
@@ -20,7 +20,7 @@ func (w *Watcher) changes(before, now *roster.Roster) {
 	}
 }
 
-// difference says what is new about a member; was is nil of a new one.
+// difference describes how a member changed. was is nil for a new member.
 func difference(was, now *roster.Member) (out []string) {
 	if was == now {
 		return nil

@@ -20,7 +20,7 @@ type city struct {
 	away bool // its own node
 	turn int  // which other node is asked next
 
-	origin string // of the log; another one begins anew
+	origin string // of the log; a new origin resets the state
 	live   *audit.Live
 	bodies map[declaration.Subject]*declaration.Statement
 	begun  bool // what the log held at first was read: the rest is news
@@ -70,7 +70,8 @@ func (c *city) look(ctx context.Context) {
 	}
 }
 
-// read takes what a node shows of the log. It returns an error if the node does not show the log; of other troubles it tells.
+// read updates the log from a node. It returns an error if the node does not serve the log, and reports other problems
+// as events.
 func (c *city) read(ctx context.Context, r *roster.Roster, m *roster.Member, node string) error {
 	log, _, err := client.LogAt(ctx, c.w.opts.Open, node, c.origin)
 	if err != nil {
@@ -98,7 +99,7 @@ func (c *city) read(ctx context.Context, r *roster.Roster, m *roster.Member, nod
 	return nil
 }
 
-// presence tells once that the city's node is away, and once that it is back.
+// presence reports once when the city's node becomes unreachable and once when it returns.
 func (c *city) presence(away bool) {
 	switch {
 	case away == c.away:
@@ -110,7 +111,7 @@ func (c *city) presence(away bool) {
 	c.away = away
 }
 
-// trouble tells of what a place shows and should not: two histories, or what nobody signed.
+// trouble reports a source that serves a fork or unsigned data.
 func (c *city) trouble(node string, err error) {
 	var two *audit.TwoHistoriesError
 	var bad *client.DamagedError
@@ -122,7 +123,7 @@ func (c *city) trouble(node string, err error) {
 	}
 }
 
-// sayLag tells how the log is, when it is first seen and whenever its light changes.
+// sayLag reports the log's state when it is first seen and whenever its light changes.
 func (c *city) sayLag(m *roster.Member) {
 	lag := c.live.Clock().Lag(c.w.opts.Now().Unix(), c.w.opts.Thresholds)
 	if c.told {
@@ -141,7 +142,7 @@ func (c *city) sayLag(m *roster.Member) {
 	c.light = lag.Light
 }
 
-// state is how a log is when watching begins.
+// state describes a log when watching begins.
 func (c *city) state(m *roster.Member, lag logtime.Lag) string {
 	size := fmt.Sprintf("%d entries", c.live.Size())
 	if c.live.Size() == 1 {

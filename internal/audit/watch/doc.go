@@ -1,12 +1,12 @@
-// Package watch follows an alliance live, from whatever nodes answer, and tells what happens: declarations and what they weaken,
-// changes of members and of their keys, new versions of root.json, silence, absence, and proofs of misbehaviour.
+// Package watch follows an alliance live from any reachable nodes. It reports declarations and what they weaken,
+// changes of members and keys, new versions of root.json, silent logs, unreachable nodes, and proofs of misbehaviour.
 //
-// Nothing is told that was not verified first, and nothing that could be taken back: every entry is proven into a head that is
-// final and continues the one before (audit.Live), every body by its hash, every change of members by replaying the registry, every
-// proof by itself. A city that is away is followed from the copies that the witnesses keep.
+// It reports only verified and final facts. It checks every entry against a final head that extends the previous one
+// (audit.Live), every body against its hash, and every change of members by replaying the registry. It verifies every
+// proof. It follows an unreachable city through the witnesses' mirrors.
 //
 // Invariants: I8 (every read is bounded, and each place has a deadline), I10.
 //
-// It keeps nothing on disk: what happened before it was started is state, and no news. Whether all publication rules are kept,
-// an audit tells.
+// It keeps nothing on disk, so earlier events appear only in the initial state. It does not check publication rules; an
+// audit does.
 package watch

@@ -13,7 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
-// entry tells of an entry that came. What stood in the log when it was first read is no news.
+// entry reports a new entry. It skips the entries that the log held when it was first read.
 func (c *city) entry(ctx context.Context, src *client.LogReader, e audit.Entry, first bool) {
 	switch {
 	case e.Void != "":
@@ -28,7 +28,7 @@ func (c *city) entry(ctx context.Context, src *client.LogReader, e audit.Entry, 
 	}
 }
 
-// declared tells of a statement, and of a later revision what it changes.
+// declared reports a statement and, for a later revision, its changes.
 func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entry) {
 	s := e.Statement
 	out := Event{Kind: Declared, Subject: s.Subject.String(), Revision: s.Revision, Index: &e.Index}
@@ -49,7 +49,7 @@ func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entr
 	c.tell(out)
 }
 
-// changed tells what a later revision says differently.
+// changed reports the changes in a later revision.
 func (c *city) changed(ctx context.Context, src *client.LogReader, e audit.Entry, body *declarationv1.Body, out *Event) {
 	s := e.Statement
 	out.Kind = Changed
@@ -102,7 +102,7 @@ func title(b *declarationv1.Body) string {
 	return b.GetNickname()
 }
 
-// some lists the first of many.
+// some lists the first few items.
 func some(texts []string) string {
 	const shown = 5
 	if len(texts) > shown {

@@ -21,20 +21,20 @@ const (
 	Lag      Kind = "lag"      // a log fell silent, or lives again
 	Away     Kind = "away"     // a city's node does not answer
 	Back     Kind = "back"     // it answers again
-	Trouble  Kind = "trouble"  // a place shows what nobody signed, or damaged files
+	Trouble  Kind = "trouble" // a source serves unsigned or damaged data
 	Alarm    Kind = "alarm"    // an entry that breaks a rule
 	Evidence Kind = "evidence" // a proof of misbehaviour
 )
 
-// Grave reports whether somebody must look.
+// Grave reports whether the event needs a person's attention.
 func (k Kind) Grave() bool { return k == Alarm || k == Evidence }
 
 // Event is one thing that happened.
 type Event struct {
 	Time time.Time `json:"time"` // when it was seen here, in UTC
-	City string    `json:"city"` // member id; empty of the alliance as a whole
+	City string    `json:"city"` // member id; empty for the whole alliance
 	Kind Kind      `json:"kind"`
-	// Text says it in plain words. It may hold what came from outside.
+	// Text describes the event in plain words. It may contain untrusted text.
 	Text string `json:"text"`
 
 	// Of entries.

@@ -20,22 +20,22 @@ import (
 
 // Options of New. Root, Open and Emit are required.
 type Options struct {
-	// Root is a version of root.json that a person has compared.
+	// Root is a trusted version of root.json.
 	Root *root.Root
-	// Members are the ids of those whose logs are watched; none: all that have not left.
+	// Members lists the ids of the members to watch. Default: all current members.
 	Members []string
 	// Open and From are as in audit.AllianceOptions.
 	Open func(base string) (client.Getter, error)
 	From []string
-	// Every is how often each city is looked at; default 5 s.
+	// Every is the polling interval for each city; default 5 s.
 	Every time.Duration
-	// Patience is how long one look may take; default 30 s.
+	// Patience is the timeout of one poll; default 30 s.
 	Patience time.Duration
 	// Thresholds of the lag; zero: logtime.Default.
 	Thresholds logtime.Thresholds
 	// Now is the clock; default time.Now.
 	Now func() time.Time
-	// Emit is told what happens, one event after the other.
+	// Emit receives the events, one at a time.
 	Emit func(Event)
 }
 
@@ -60,7 +60,7 @@ type Watcher struct {
 	follower *registry.Follower
 
 	turn  int            // which other node is asked for the registry next
-	known *roster.Roster // of which was told; nil before the first
+	known *roster.Roster // the last one reported; nil at first
 	light logtime.Light  // of the registry
 	lost  bool           // the registry can't be read now
 
@@ -82,7 +82,7 @@ func New(opts Options) (*Watcher, error) {
 	return &Watcher{opts: opts, follower: f, cities: map[string]*city{}, said: map[string]bool{}}, nil
 }
 
-// Round looks once at everything, one city after the other.
+// Round polls everything once, one city after the other.
 func (w *Watcher) Round(ctx context.Context) error {
 	w.registry(ctx)
 	members, err := w.members()
@@ -95,8 +95,8 @@ func (w *Watcher) Round(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// Run watches until ctx ends, each city by itself, so that a slow one holds up nobody. It returns an error only where somebody
-// is to be watched who is no member.
+// Run watches until ctx ends. It polls each city separately, so a slow one delays no other. It returns an error only if
+// a requested id is not a member.
 func (w *Watcher) Run(ctx context.Context) error {
 	var g sync.WaitGroup
 	defer g.Wait()
@@ -163,7 +163,7 @@ func (w *Watcher) tell(e Event) {
 	w.emit(e)
 }
 
-// emit is tell for who holds mu.
+// emit is like report, but the caller holds mu.
 func (w *Watcher) emit(e Event) {
 	e.Time = w.opts.Now().UTC().Truncate(time.Second)
 	w.grave = w.grave || e.Kind.Grave()
@@ -171,10 +171,10 @@ func (w *Watcher) emit(e Event) {
 	w.opts.Emit(e)
 }
 
-// maxSaid bounds what is remembered of what was told.
+// maxSaid limits the events remembered for deduplication.
 const maxSaid = 100_000
 
-// once tells an event, unless one with the same words was told before.
+// once reports an event unless one with the same text was already reported.
 func (w *Watcher) once(e Event) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -184,7 +184,7 @@ func (w *Watcher) once(e Event) {
 	}
 }
 
-// members are those who are watched, as the registry is known now.
+// members returns the watched members from the current roster.
 func (w *Watcher) members() (out []*roster.Member, err error) {
 	r := w.follower.Roster()
 	for _, id := range w.opts.Members {
@@ -204,8 +204,8 @@ func (w *Watcher) members() (out []*roster.Member, err error) {
 	return out, nil
 }
 
-// ask has look read from a log's own node and from another one, in turn, each within its time: so a node that is frozen hides
-// nothing for long. While none has answered it goes on to the next. It reports whether one did.
+// ask calls look for a log's own node and for one other node in rotation, each with a timeout, so a stale node can't
+// hide entries for long. It tries further nodes until one answers, and reports whether any did.
 func (w *Watcher) ask(ctx context.Context, own string, turn *int, look func(ctx context.Context, node string) (answered bool)) (answered bool) {
 	nodes := w.opts.From
 	if len(nodes) == 0 {
@@ -229,7 +229,7 @@ func (w *Watcher) ask(ctx context.Context, own string, turn *int, look func(ctx 
 	return answered
 }
 
-// registry takes the news of the registry.
+// registry fetches new registry entries.
 func (w *Watcher) registry(ctx context.Context) {
 	look, cancel := context.WithTimeout(ctx, w.opts.Patience)
 	defer cancel()
@@ -259,7 +259,7 @@ func (w *Watcher) registry(ctx context.Context) {
 	w.registryNews()
 }
 
-// registryNews tells how the registry is, and what it says since the last time.
+// registryNews reports the registry's state and its changes since the last call.
 func (w *Watcher) registryNews() {
 	r := w.follower.Roster()
 	if r.Size() == 0 {
@@ -277,7 +277,7 @@ func (w *Watcher) registryNews() {
 	w.known, w.light = r, lag.Light
 }
 
-// sayLag tells when a log fell silent, or lives again.
+// sayLag reports when a log falls silent or resumes.
 func (w *Watcher) sayLag(city, log string, before logtime.Light, now logtime.Lag) {
 	switch {
 	case before == now.Light:
@@ -295,7 +295,7 @@ func heartbeat(l logtime.Lag) string {
 	return "last anchor " + time.Unix(l.Last.Time, 0).UTC().Format(time.RFC3339)
 }
 
-// proven tells of evidence that verifies, once.
+// proven reports valid evidence once.
 func (w *Watcher) proven(e *evidence.Evidence) {
 	r := w.follower.Roster()
 	if f, err := e.Verify(r.EvidenceKeys()); err == nil {

@@ -137,7 +137,7 @@ func (a *allianceAuditor) registry(ctx context.Context) {
 			err := FollowRegistry(ctx, a.follower, a.opts.Open, node)
 			var invalid *registry.InvalidError
 			if errors.As(err, &invalid) {
-				out.fail(fmt.Sprintf("the registry's keys signed what breaks its rules: %v", invalid))
+				out.fail(fmt.Sprintf("the registry's keys signed an invalid entry: %v", invalid))
 			}
 			if err != nil && ctx.Err() == nil {
 				a.observe("", node, err)
@@ -147,7 +147,7 @@ func (a *allianceAuditor) registry(ctx context.Context) {
 	r := a.follower.Roster()
 	out.Origin = a.follower.Root().Terms.Registry.Origin
 	if r.Root() == nil {
-		out.unknown("no place that could be reached shows a registry that its witnesses signed")
+		out.unknown("no reachable source shows a registry that its witnesses signed")
 		return
 	}
 	clock := r.Clock()
@@ -157,7 +157,7 @@ func (a *allianceAuditor) registry(ctx context.Context) {
 	case !lag.Known:
 		out.unknown("the registry has no anchor, so nobody can tell how old it is")
 	case lag.Light == logtime.Red:
-		out.unknown(fmt.Sprintf("the newest registry to be had is from %s: members may have been admitted, and keys stopped, since", out.Lag.Heartbeat))
+		out.unknown(fmt.Sprintf("the newest available registry is from %s: members may have been admitted, and keys stopped, since", out.Lag.Heartbeat))
 	}
 	if r.Root().ExpiredAt(a.opts.AsOf) {
 		out.unknown(fmt.Sprintf("version %d of root.json had expired on %s", r.Root().Version, r.Root().Expires.UTC().Format(time.DateOnly)))
@@ -261,11 +261,11 @@ func (a *allianceAuditor) member(ctx context.Context, m *roster.Member) error {
 	newest := newestOf(heads)
 	switch {
 	case newest == nil:
-		out.unknown("no place that could be reached shows a head that the log's keys signed")
+		out.unknown("no reachable source shows a head that the log's keys signed")
 	case newest.final:
 		out.Final = newest.Size
 	default:
-		out.unknown("nothing that could be read shows a head that enough witnesses signed: no entry is final")
+		out.unknown("no reachable source shows a head that enough witnesses signed: no entry is final")
 	}
 	if newest != nil {
 		if err := a.log(ctx, m, &out, logs, newest); err != nil {

@@ -225,7 +225,7 @@ func TestInvalidEntryOfTheRegistry(t *testing.T) {
 	size := n.Roster.Size()
 	n.spoil(client.MirrorURL(minatoNode, alliancetest.RegistryOrigin), fmt.Sprintf("tile/entries/000.p/%d", size))
 	r := n.audit(from(minatoNode))
-	wantFindings(t, "a lying mirror", r.Registry.Findings, audit.CouldNotTell, "no place that could be reached")
+	wantFindings(t, "a lying mirror", r.Registry.Findings, audit.CouldNotTell, "no reachable source")
 	wantFindings(t, "with honest ones", n.audit(nil).Registry.Findings, audit.True)
 
 	n = alive(t)
@@ -253,7 +253,7 @@ func TestT16SplitViewBetweenNodes(t *testing.T) {
 		}
 	}
 	n.Instead[lieAt] = n.Lie(n.Cities[busan], 9) // of entries that nobody shows
-	wantMember(t, n.audit(nil), busan, audit.CouldNotTell, "nobody proves")
+	wantMember(t, n.audit(nil), busan, audit.CouldNotTell, "no source proves")
 }
 
 func TestAuditFromMirrorsWhileNodesAreAway(t *testing.T) {
@@ -268,7 +268,7 @@ func TestAuditFromMirrorsWhileNodesAreAway(t *testing.T) {
 	}
 	n.Away[busanNode] = true
 	r = n.audit(nil)
-	wantFindings(t, "with nobody there", r.Registry.Findings, audit.CouldNotTell, "no place that could be reached")
+	wantFindings(t, "with nobody there", r.Registry.Findings, audit.CouldNotTell, "no reachable source")
 	if r.Verdict != audit.CouldNotTell || len(r.Members) != 0 {
 		t.Errorf("with nobody there: %+v", r)
 	}

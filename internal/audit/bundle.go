@@ -135,7 +135,7 @@ func (a *auditor) read(ctx context.Context, b *bundle) error {
 	}
 	b.leaves = make([]leaf, len(entries))
 	for i, e := range entries {
-		b.leaves[i] = a.judge(b.first+uint64(i), hashes[i], e)
+		b.leaves[i] = a.checkEntry(b.first+uint64(i), hashes[i], e)
 	}
 	return nil
 }
@@ -162,8 +162,8 @@ func (a *auditor) checkTile(ctx context.Context, index uint64, hashes []proof.Ha
 	return t, err
 }
 
-// judge parses one entry and runs the checks that need no other entry.
-func (a *auditor) judge(index uint64, hash proof.Hash, b []byte) leaf {
+// checkEntry parses one entry and runs the checks that need no other entry.
+func (a *auditor) checkEntry(index uint64, hash proof.Hash, b []byte) leaf {
 	l := leaf{index: index, hash: hash}
 	var err error
 	if entry.IsAnchor(b) {
@@ -191,7 +191,7 @@ func (a *auditor) readStatement(l *leaf, b []byte) error {
 	}
 	if envelope.PayloadType != declaration.PayloadType {
 		if !strings.HasPrefix(envelope.PayloadType, ownTypes) {
-			return fmt.Errorf("the payload type %.100q is none of a city's log", envelope.PayloadType)
+			return fmt.Errorf("the payload type %.100q does not belong in a city's log", envelope.PayloadType)
 		}
 		l.newer = "an entry of type " + envelope.PayloadType
 		return nil

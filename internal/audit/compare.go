@@ -39,7 +39,7 @@ func readHead(r *roster.Roster, note []byte) (*signedHead, error) {
 }
 
 // errUnproven means that two heads could not be compared.
-var errUnproven = errors.New("nobody proves that the two heads are of one history")
+var errUnproven = errors.New("no source proves that the two heads are of one history")
 
 // compareHeads uses tiles from any source to prove that one head extends the other, or returns evidence of a fork. It
 // returns an error if it can prove neither.

@@ -79,12 +79,12 @@ func (f *follower) follow(ctx context.Context, stream *steps) error {
 			f.a.opts.Progress(st.end.first+uint64(st.end.width), f.total) //nolint:gosec // at most 256
 		}
 		if f.troubles > maxTroubles {
-			f.report.unknown(fmt.Sprintf("given up at entry %d after more than %d troubles", st.index, maxTroubles))
+			f.report.unknown(fmt.Sprintf("given up at entry %d after more than %d read errors", st.index, maxTroubles))
 			break
 		}
 	}
 	f.settle()
-	f.report.tellTime(f.past.clock)
+	f.report.setLogTime(f.past.clock)
 	f.done = true
 	return nil
 }

@@ -68,7 +68,7 @@ func (l *Live) Update(ctx context.Context, r *roster.Roster, m *roster.Member, s
 		if err != nil {
 			return err
 		}
-		it := a.judge(e.Index, e.Leaf, e.Bytes)
+		it := a.checkEntry(e.Index, e.Leaf, e.Bytes)
 		each(l.past.take(&it))
 	}
 	return nil

@@ -90,7 +90,7 @@ func TestT23OldHeadWithFreshCosignaturesMovesNothing(t *testing.T) {
 		r := n.auditLog(minato)
 		wantVerdict(t, r, audit.True)
 		lag, want := r.Clock().Lag(n.Now.Unix(), logtime.Default), n.Now.Sub(died)
-		if lag.Silence != want || lag.Light != logtime.Default.Judge(want) {
+		if lag.Silence != want || lag.Light != logtime.Default.Light(want) {
 			t.Errorf("after %v: %+v", want, lag)
 		}
 	}

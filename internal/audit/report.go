@@ -182,8 +182,8 @@ func (r *Report) entry(e *Entry) {
 	}
 }
 
-// tellTime sums up the log's time.
-func (r *Report) tellTime(clock logtime.Clock) {
+// setLogTime sums up the log's time.
+func (r *Report) setLogTime(clock logtime.Clock) {
 	r.clock = clock
 	if last, ok := clock.Last(); ok && r.LogTime != nil {
 		r.LogTime.Anchors, r.LogTime.Heartbeat, r.LogTime.Below = uint64(clock.Len()), timeOf(last.Time), last.Size //nolint:gosec // a length
@@ -402,7 +402,7 @@ func (r *Report) finish(observed []Observation) {
 		r.fail(some(r.Bodies.Damaged, "body is damaged", "bodies are damaged"))
 	}
 	if r.absentFiles > 0 {
-		r.unknown(some(r.absentFiles, "tile is not to be had", "tiles are not to be had"))
+		r.unknown(some(r.absentFiles, "tile is unavailable", "tiles are unavailable"))
 	}
 	if r.Bodies.Missing > 0 {
 		r.unknown(some(r.Bodies.Missing, "body is missing", "bodies are missing"))
@@ -411,10 +411,10 @@ func (r *Report) finish(observed []Observation) {
 		r.unknown(some(r.Newer, "leaf needs a newer program", "leaves need a newer program"))
 	}
 	if r.Pending > 0 {
-		r.unknown(some(r.Pending, "leaf was signed with a key that was stopped", "leaves were signed with a key that was stopped") + ": from which entry on, the registry will say in a few minutes")
+		r.unknown(some(r.Pending, "leaf was signed with a key that was stopped", "leaves were signed with a key that was stopped") + ": the registry will record the key's end in a few minutes")
 	}
 	if r.Unfollowed > 0 {
-		r.unknown(some(r.Unfollowed, "leaf stands behind a gap", "leaves stand behind a gap"))
+		r.unknown(some(r.Unfollowed, "leaf follows a gap", "leaves follow a gap"))
 	}
 	if r.Verdict == "" {
 		r.Verdict = True

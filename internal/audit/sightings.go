@@ -99,10 +99,10 @@ func (a *allianceAuditor) compare(ctx context.Context, member string, out *Findi
 	for i, h := range heads {
 		switch {
 		case proofs[i] != nil:
-			out.fail(fmt.Sprintf("the log's keys signed two histories: size %d with the root %s is none of the audited one", h.Size, h.Root))
+			out.fail(fmt.Sprintf("the log's keys signed two histories: size %d with the root %s is not part of the audited one", h.Size, h.Root))
 			a.accuse(proofs[i])
 		case errs[i] != nil:
-			out.unknown(fmt.Sprintf("nobody proves that the head of size %d, which the log signed, belongs to the same history", h.Size))
+			out.unknown(fmt.Sprintf("no source proves that the head of size %d, which the log signed, belongs to the same history", h.Size))
 		}
 		list(&a.report.Observed.Heads, Sighting{member, h.from, h.Size, h.Root.String(), proofs[i] == nil && errs[i] == nil})
 	}

@@ -128,7 +128,7 @@ func (k *keeper) submit(w http.ResponseWriter, r *http.Request) {
 	case <-r.Context().Done():
 		return
 	}
-	event, err := k.door.Judge(file)
+	event, err := k.door.Check(file)
 	if err == nil && event.What == "anchor" { // A key ends after the newest anchor, so a stream of anchors would postpone that for ever.
 		err = &registry.RefusedError{Err: errors.New("the registry's node writes the anchors itself")}
 	}

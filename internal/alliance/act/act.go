@@ -52,7 +52,7 @@ type Act struct {
 }
 
 // ErrNotSigned is wrapped by errors about required signatures that are missing.
-var ErrNotSigned = errors.New("the act is not signed as it must be")
+var ErrNotSigned = errors.New("the act lacks a required signature")
 
 // Parse reads an act: its form, not its signatures.
 func Parse(b []byte) (*Act, error) {

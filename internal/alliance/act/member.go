@@ -122,7 +122,7 @@ func (m *Member) checkNames() error {
 		return err
 	}
 	if declaration.IsRegistry(e.GetOrigin()) {
-		return fmt.Errorf("the origin %s ends in /registry/log, as only that of a registry does", e.GetOrigin())
+		return fmt.Errorf("the origin %s ends in /registry/log, which is reserved for registries", e.GetOrigin())
 	}
 	if err := declaration.CheckMemberID(e.GetOperator()); err != nil {
 		return fmt.Errorf("operator: %w", err)

@@ -29,7 +29,7 @@ func newHead(text string, key checkpoint.VKey, sig checkpoint.Signature) (head, 
 		return head{}, err
 	}
 	if c.Size == 0 && c.Root != proof.EmptyRoot() {
-		return head{}, errors.New("root of the empty tree is another")
+		return head{}, errors.New("wrong root for the empty tree")
 	}
 	if sig.Name != key.Name || sig.KeyID != key.ID() {
 		return head{}, fmt.Errorf("signature line is not by %v", key)
@@ -102,7 +102,7 @@ func (h *head) checkKey(kind Kind) error {
 		return nil
 	}
 	if h.key.Type == checkpoint.TypeEd25519 || h.key.Name == h.Origin {
-		return fmt.Errorf("%v is no witness's key", h.key)
+		return fmt.Errorf("%v is not a witness key", h.key)
 	}
 	if h.key.Type == checkpoint.TypeMLDSA44 && len(h.Extensions) > 0 {
 		// They could be changed without the witness.

@@ -18,8 +18,8 @@ type Thresholds struct{ Amber, Red time.Duration }
 // Default are the thresholds of logs that anchor every hour.
 var Default = Thresholds{Amber: 2 * time.Hour, Red: 24 * time.Hour}
 
-// Judge returns the light for a period of silence.
-func (th Thresholds) Judge(silence time.Duration) Light {
+// Light returns the light for a period of silence.
+func (th Thresholds) Light(silence time.Duration) Light {
 	switch {
 	case silence >= th.Red:
 		return Red
@@ -49,5 +49,5 @@ func (c *Clock) Lag(now int64, th Thresholds) Lag {
 		return Lag{Light: Red}
 	}
 	silence := time.Duration(max(now-last.Time, 0)) * time.Second
-	return Lag{Light: th.Judge(silence), Silence: silence, Last: last, Known: true}
+	return Lag{Light: th.Light(silence), Silence: silence, Last: last, Known: true}
 }

@@ -72,8 +72,8 @@ func (d *Door) update(ctx context.Context) error {
 	return nil
 }
 
-// Judge returns the effect that a file would have as the next entry, or a *RefusedError. It is safe for concurrent use.
-func (d *Door) Judge(file []byte) (roster.Event, error) {
+// Check returns the effect that a file would have as the next entry, or a *RefusedError. It is safe for concurrent use.
+func (d *Door) Check(file []byte) (roster.Event, error) {
 	_, event, err := d.Roster().Entry(file)
 	if err != nil {
 		return event, &RefusedError{err}
@@ -83,7 +83,7 @@ func (d *Door) Judge(file []byte) (roster.Event, error) {
 
 // Submit appends a file. It returns a *RefusedError if the file breaks a rule; other errors come from Log.
 func (d *Door) Submit(ctx context.Context, file []byte) (index uint64, err error) {
-	if _, err := d.Judge(file); err != nil { // reject bad files before taking the lock
+	if _, err := d.Check(file); err != nil { // reject bad files before taking the lock
 		return 0, err
 	}
 	d.appending.Lock()

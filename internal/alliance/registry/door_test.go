@@ -114,12 +114,12 @@ func TestDoorRefusesWhatBreaksARule(t *testing.T) {
 		"version 1 of root.json": {a.Registry.FileOf(0), "version 1 follows version 1"},
 		"no act":                 {[]byte("{}"), ""},
 		"nothing":                {nil, ""},
-		"an anchor of nothing":   {a.Signed(a.Registry.City, 2, proof.LeafHash(nil)), "which this registry has not"},
+		"an anchor of nothing":   {a.Signed(a.Registry.City, 2, proof.LeafHash(nil)), "which does not match this registry"},
 		"an end of nothing":      {a.Signed(lyon, 7, proof.LeafHash(nil)), ""},
 	} {
-		_, judged := d.Judge(c.file)
+		_, judged := d.Check(c.file)
 		_, err := d.Submit(t.Context(), c.file)
-		for what, err := range map[string]error{"Judge": judged, "Submit": err} {
+		for what, err := range map[string]error{"Check": judged, "Submit": err} {
 			var refused *registry.RefusedError
 			if !errors.As(err, &refused) || !strings.Contains(err.Error(), c.want) {
 				t.Errorf("%s: %s = %v, want it refused: %q", name, what, err, c.want)
@@ -184,8 +184,8 @@ func TestT27RefusalsWaitForNobody(t *testing.T) {
 	if _, err := d.Submit(t.Context(), []byte("{}")); !errors.As(err, &refused) {
 		t.Errorf("Submit = %v, want it refused", err)
 	}
-	if event, err := d.Judge(admit(t, a.Roster, "es-sevilla")); err != nil || event.Member != "es-sevilla" {
-		t.Errorf("Judge = %+v, %v", event, err)
+	if event, err := d.Check(admit(t, a.Roster, "es-sevilla")); err != nil || event.Member != "es-sevilla" {
+		t.Errorf("Check = %+v, %v", event, err)
 	}
 	close(release)
 	if err := <-done; err != nil {

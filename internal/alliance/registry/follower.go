@@ -323,7 +323,7 @@ func (f *Follower) Precede(v *root.Root) error {
 	// Its signatures prove nothing: an attacker can list the next version's holders next to his own keys and sign
 	// without them.
 	if first := f.versions[0]; !first.Follows(v) {
-		return fmt.Errorf("version %d of root.json follows another one than this version %d, with the fingerprint %s", first.Version, v.Version, v.ID)
+		return fmt.Errorf("version %d of root.json does not follow this version %d, with the fingerprint %s", first.Version, v.Version, v.ID)
 	}
 	if err := errors.Join(v.Verify(), v.VerifyNext(f.versions[0])); err != nil {
 		return err
@@ -404,7 +404,7 @@ func entriesTo(ctx context.Context, r *roster.Roster, src Source, head checkpoin
 	if all, ok := src.(interface{ Each() []Source }); ok {
 		places = all.Each()
 	}
-	errs := []error{errors.New("nobody shows the registry's entries")}
+	errs := []error{errors.New("no source serves the registry's entries")}
 	for _, p := range places {
 		entries, err := entriesFrom(ctx, r, p, head)
 		if err == nil || ctx.Err() != nil {
@@ -431,7 +431,7 @@ func entriesFrom(ctx context.Context, r *roster.Roster, src Source, head checkpo
 		bundle = bundle[tree.Size()-first:]
 		for _, b := range bundle {
 			if len(b) > maxEntry {
-				return nil, fmt.Errorf("entry %d there has %d bytes, and none of a registry has more than %d", tree.Size(), len(b), maxEntry)
+				return nil, fmt.Errorf("entry %d there has %d bytes, but a registry entry has at most %d", tree.Size(), len(b), maxEntry)
 			}
 			tree.Append(proof.LeafHash(b))
 		}

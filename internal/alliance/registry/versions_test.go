@@ -44,7 +44,7 @@ func TestAdopt(t *testing.T) {
 		"another of the newest's number":    {[]*root.Root{v1, v2}, other2, false, "two were signed"},
 		"another of an older one's number":  {[]*root.Root{v1, v2, v3}, other2, false, "two were signed"},
 		"the next one of another branch":    {[]*root.Root{v1, v2, v3}, other3, false, "two were signed"},
-		"too few signed":                    {[]*root.Root{v1}, sign(t, v1, same, holders[:2]...), false, "not signed as it must be"},
+		"too few signed":                    {[]*root.Root{v1}, sign(t, v1, same, holders[:2]...), false, "lacks a required signature"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFollower(t, c.known[0])

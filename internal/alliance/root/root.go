@@ -24,7 +24,7 @@ const (
 )
 
 // ErrNotSigned is wrapped by errors about too few or wrong signatures.
-var ErrNotSigned = errors.New("root metadata is not signed as it must be")
+var ErrNotSigned = errors.New("root metadata lacks a required signature")
 
 // Hash is SHA-256 of the signed part of a version. People compare it as a fingerprint.
 type Hash [sha256.Size]byte
@@ -88,7 +88,7 @@ func parse(b []byte) (*Root, error) {
 		return nil, err
 	}
 	if !bytes.Equal(again, b) {
-		return nil, errors.New("it is not written as it must be: a key twice, space, another order, or something unknown")
+		return nil, errors.New("it is not canonical: it has a repeated key, white space, a wrong order or an unknown field")
 	}
 	if r.payload, err = cjson.EncodeCanonical(s); err != nil {
 		return nil, err

@@ -254,7 +254,7 @@ func (p Party) read(used map[string]string) (Witness, error) {
 			return w, fmt.Errorf("%s: %w", k.field, err)
 		}
 		if v.Key().Type != checkpoint.TypeEd25519Cosignature {
-			return w, fmt.Errorf("%s: %v is no key for cosigning", k.field, v.Key())
+			return w, fmt.Errorf("%s: %v is not a cosigning key", k.field, v.Key())
 		}
 		if err := claim(used, v.Key().Key, fmt.Sprintf("the %s key of %s", k.field, p.Member)); err != nil {
 			return w, err

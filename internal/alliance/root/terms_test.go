@@ -79,7 +79,7 @@ func TestTermsWithBadForm(t *testing.T) {
 		"a witness without a name":        {party(func(p *root.Party) { p.Name = "" }), "witnesses[1]: name"},
 		"a witness without an address":    {party(func(p *root.Party) { p.URL = "busan.example" }), "witnesses[1]: url"},
 		"a witness key that is none":      {party(func(p *root.Party) { p.Witness = "x" }), "witnesses[1]: witness"},
-		"a log's key as a witness's":      {party(func(p *root.Party) { p.Witness = other.GetLogVkeys()[0] }), "is no key for cosigning"},
+		"a log's key as a witness's":      {party(func(p *root.Party) { p.Witness = other.GetLogVkeys()[0] }), "is not a cosigning key"},
 		"one key as witness and mirror":   {party(func(p *root.Party) { p.Mirror = p.Witness }), "the mirror key of kr-busan is the witness key of kr-busan too"},
 		"a witness with another's mirror": {func(d *root.Draft) { d.Terms.Witnesses[1].Mirror = d.Terms.Witnesses[0].Mirror }, "is the mirror key of jp-minato too"},
 	} {

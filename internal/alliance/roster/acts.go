@@ -23,8 +23,8 @@ const maxOwnStanding = 48 << 10
 // ErrTooFew is wrapped when too few authorized keys have signed.
 var ErrTooFew = errors.New("too few have signed")
 
-// judgeAct checks an act by the rules of FORMAT.md and returns its effect.
-func (r *Roster) judgeAct(file []byte) (*change, error) {
+// checkAct checks an act by the rules of FORMAT.md and returns its effect.
+func (r *Roster) checkAct(file []byte) (*change, error) {
 	a, err := act.Parse(file)
 	if err != nil {
 		return nil, err
@@ -83,17 +83,17 @@ func checkGrowth(m *Member) error {
 
 // checkSigners checks that enough authorized keys, and every new key, have signed an act.
 func (r *Roster) checkSigners(a *act.Act, m *Member) error {
-	var voices []voice
+	var groups []keyGroup
 	var old *act.Member
 	switch a.Kind() {
 	case act.Admit:
 		s := r.Root().Terms.Secretariat
-		voices = []voice{{"the secretariat's keys", toKeys(s.Keys), s.Threshold}}
+		groups = []keyGroup{{"the secretariat's keys", toKeys(s.Keys), s.Threshold}}
 	case act.Change, act.Leave:
-		own := voice{"the member's keys (officers' and recovery)", append(m.Officers(), m.Entry.GetRecoveryKey()), memberKeys}
-		voices = []voice{own, r.holders()}
+		own := keyGroup{"the member's keys (officers' and recovery)", append(m.Officers(), m.Entry.GetRecoveryKey()), memberKeys}
+		groups = []keyGroup{own, r.holders()}
 	default:
-		voices = []voice{r.holders()}
+		groups = []keyGroup{r.holders()}
 	}
 	if m != nil {
 		old = m.Member
@@ -107,7 +107,7 @@ func (r *Roster) checkSigners(a *act.Act, m *Member) error {
 			may = append(may, k.Raw)
 		}
 	}
-	for _, v := range voices {
+	for _, v := range groups {
 		may = append(may, v.keys...)
 	}
 	if err := a.Verify(may...); err != nil {
@@ -117,7 +117,7 @@ func (r *Roster) checkSigners(a *act.Act, m *Member) error {
 		return err
 	}
 	var errs []error
-	for _, v := range voices {
+	for _, v := range groups {
 		n := v.signed(a)
 		if n >= v.want {
 			return nil
@@ -127,17 +127,17 @@ func (r *Roster) checkSigners(a *act.Act, m *Member) error {
 	return errors.Join(errs...)
 }
 
-// voice is a group of keys that decide together.
-type voice struct {
+// keyGroup is a group of keys that decide together.
+type keyGroup struct {
 	who  string
 	keys []ed25519.PublicKey
 	want int
 }
 
-func (r *Roster) holders() voice { return voice{"the root keys", r.Root().Keys, r.Root().Threshold} }
+func (r *Roster) holders() keyGroup { return keyGroup{"the root keys", r.Root().Keys, r.Root().Threshold} }
 
 // signed counts the keys that are among the signers.
-func (v voice) signed(a *act.Act) (n int) {
+func (v keyGroup) signed(a *act.Act) (n int) {
 	for _, k := range v.keys {
 		if a.SignedBy(k) {
 			n++

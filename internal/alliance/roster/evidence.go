@@ -11,8 +11,8 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// judgeProof checks a proof of misbehaviour against a member's log or witness. A key needs only one open proof.
-func (r *Roster) judgeProof(file []byte) (*change, error) {
+// checkProof checks a proof of misbehaviour against a member's log or witness. A key needs only one open proof.
+func (r *Roster) checkProof(file []byte) (*change, error) {
 	e, err := evidence.Parse(file)
 	if err != nil {
 		return nil, err

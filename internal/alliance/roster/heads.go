@@ -11,23 +11,23 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// judgeHead checks a final head. A head of the registry is an anchor; a head of a member's log is an END.
-func (r *Roster) judgeHead(note []byte) (*change, error) {
+// checkHead checks a final head. A head of the registry is an anchor; a head of a member's log is an END.
+func (r *Roster) checkHead(note []byte) (*change, error) {
 	head, err := checkpoint.Unverified(note)
 	if err != nil {
 		return nil, fmt.Errorf("the file is no act, root.json, proof or signed head: %w", err)
 	}
 	if head.Origin == r.Root().Terms.Registry.Origin {
-		return r.judgeAnchor(note, head)
+		return r.checkAnchor(note, head)
 	}
-	return r.judgeEnd(note, head)
+	return r.checkEnd(note, head)
 }
 
-// judgeAnchor checks an anchor: a final head of this very registry, newer than the last anchor.
-func (r *Roster) judgeAnchor(note []byte, head checkpoint.Checkpoint) (*change, error) {
+// checkAnchor checks an anchor: a final head of this very registry, newer than the last anchor.
+func (r *Roster) checkAnchor(note []byte, head checkpoint.Checkpoint) (*change, error) {
 	own, ok := r.RootAt(head.Size)
 	if !ok || own != head.Root {
-		return nil, fmt.Errorf("the anchor has the root %v at size %d, which this registry has not", head.Root, head.Size)
+		return nil, fmt.Errorf("the anchor has the root %v at size %d, which does not match this registry", head.Root, head.Size)
 	}
 	if last, ok := r.clock.Last(); ok && head.Size <= last.Index {
 		return nil, logtime.ErrOldHead
@@ -43,10 +43,10 @@ func (r *Roster) judgeAnchor(note []byte, head checkpoint.Checkpoint) (*change, 
 	return &change{what: "anchor", anchor: f}, nil
 }
 
-// judgeEnd checks an END, which ends a member's stopped keys and moved logs. A quorum must have signed the head after
+// checkEnd checks an END, which ends a member's stopped keys and moved logs. A quorum must have signed the head after
 // signing an anchor that covers the stop. So no larger head was final before the stop, and the end is never retroactive
 // (FORMAT.md, "Order").
-func (r *Roster) judgeEnd(note []byte, head checkpoint.Checkpoint) (*change, error) {
+func (r *Roster) checkEnd(note []byte, head checkpoint.Checkpoint) (*change, error) {
 	m := r.ByOrigin(head.Origin)
 	if m == nil {
 		return nil, fmt.Errorf("the head is of %s, which is no member's log", head.Origin)
@@ -54,7 +54,7 @@ func (r *Roster) judgeEnd(note []byte, head checkpoint.Checkpoint) (*change, err
 	// Former witnesses may have signed this head when the quorum was larger. Only an anchor that covers the version
 	// naming the current witnesses shows that they have taken over.
 	if r.anchor == nil || r.anchor.Head.Size <= r.witnessesAt {
-		return nil, errors.New("a head ends keys only after an anchor by the witnesses of now")
+		return nil, errors.New("a head ends keys only after an anchor by the current witnesses")
 	}
 	keys, err := m.LogKeys(note)
 	if err != nil {
@@ -68,7 +68,7 @@ func (r *Roster) judgeEnd(note []byte, head checkpoint.Checkpoint) (*change, err
 		return nil, fmt.Errorf("%d witnesses signed the head after the registry's last anchor, want %d", n, r.Root().Terms.Quorum)
 	}
 	if from := m.From(head.Origin); from != nil && (from.End == nil || head.Size < from.End.Size) {
-		return nil, fmt.Errorf("%s goes on from %s, and the head does not have all entries of that", head.Origin, from.Origin)
+		return nil, fmt.Errorf("%s goes on from %s, and the head does not cover all entries of that log", head.Origin, from.Origin)
 	}
 	next := *m
 	next.Stopped, next.Earlier = slices.Clone(m.Stopped), slices.Clone(m.Earlier)

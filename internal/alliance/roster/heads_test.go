@@ -30,10 +30,10 @@ func TestAnchor(t *testing.T) {
 		}, "not final"},
 		"another root": {func(_ *testing.T, a *alliancetest.Alliance) []byte {
 			return a.Final(a.Registry.City, a.Roster.Size(), seven)
-		}, "which this registry has not"},
+		}, "which does not match this registry"},
 		"a head that is larger than the registry": {func(_ *testing.T, a *alliancetest.Alliance) []byte {
 			return a.Final(a.Registry.City, a.Roster.Size()+1, seven)
-		}, "which this registry has not"},
+		}, "which does not match this registry"},
 		"the anchor before": {func(_ *testing.T, a *alliancetest.Alliance) []byte {
 			head := a.RegistryHead()
 			a.Put(head)
@@ -182,7 +182,7 @@ func TestALogEndsBehindAllThatWasFinal(t *testing.T) {
 		t.Fatal(err)
 	}
 	a.Anchor()
-	if _, err := a.Try(a.Final(y, 0, proof.EmptyRoot())); err == nil || !strings.Contains(err.Error(), "does not have all entries") {
+	if _, err := a.Try(a.Final(y, 0, proof.EmptyRoot())); err == nil || !strings.Contains(err.Error(), "does not cover all entries") {
 		t.Errorf("a log that goes on from size 7 ends at size 0: %v", err)
 	}
 	a.Put(a.Final(y, 7, seven))

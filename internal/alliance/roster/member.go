@@ -135,7 +135,7 @@ func (m *Member) LogKeys(note []byte) ([]*checkpoint.Verifier, error) {
 }
 
 // ErrUnknownKey is wrapped when a head is not signed by a key that is valid for it.
-var ErrUnknownKey = errors.New("signed by no key that counts for it")
+var ErrUnknownKey = errors.New("not signed by a key that is valid for it")
 
 // signed reports whether a note has a line by a key.
 func signed(n *checkpoint.Note, k checkpoint.VKey) bool {

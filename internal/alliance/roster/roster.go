@@ -66,7 +66,7 @@ func (r *Roster) Apply(b, file []byte) (Event, error) {
 	if sha256.Sum256(file) != e.File {
 		return Event{}, errors.New("the file is not the one that the entry names")
 	}
-	c, err := r.judge(file)
+	c, err := r.checkFile(file)
 	if err != nil {
 		return Event{}, err
 	}
@@ -84,7 +84,7 @@ func (r *Roster) Apply(b, file []byte) (Event, error) {
 
 // Entry returns the entry that would append a file to the registry, or an error that names the rule it would break.
 func (r *Roster) Entry(file []byte) ([]byte, Event, error) {
-	c, err := r.judge(file)
+	c, err := r.checkFile(file)
 	if err != nil {
 		return nil, Event{}, err
 	}
@@ -95,19 +95,19 @@ func (r *Roster) Entry(file []byte) ([]byte, Event, error) {
 	return (&entry.Registry{File: sha256.Sum256(file), Roster: hash}).Format(), c.event(), nil
 }
 
-// judge checks a file as the next entry and returns its effect. The file's prefix determines its kind.
-func (r *Roster) judge(file []byte) (*change, error) {
+// checkFile checks a file as the next entry and returns its effect. The file's prefix determines its kind.
+func (r *Roster) checkFile(file []byte) (*change, error) {
 	switch {
 	case bytes.HasPrefix(file, []byte(`{"signatures":`)):
-		return r.judgeRoot(file)
+		return r.checkRoot(file)
 	case len(r.roots) == 0:
 		return nil, errors.New("the registry begins with version 1 of root.json")
 	case bytes.HasPrefix(file, []byte("{")):
-		return r.judgeAct(file)
+		return r.checkAct(file)
 	case bytes.HasPrefix(file, []byte("cityproof/evidence/")):
-		return r.judgeProof(file)
+		return r.checkProof(file)
 	}
-	return r.judgeHead(file)
+	return r.checkHead(file)
 }
 
 func (c *change) event() Event {
@@ -163,7 +163,7 @@ func (r *Roster) commit(c *change, hashes []proof.Hash, hash proof.Hash) {
 	}
 	if c.anchor != nil {
 		r.anchor = c.anchor
-		// judgeHead has checked what the clock would refuse.
+		// checkHead has checked what the clock would refuse.
 		_ = r.clock.Add(logtime.Anchor{Index: r.Size(), Size: c.anchor.Head.Size, Time: c.anchor.Time()})
 	}
 	if m := c.member; m != nil {
@@ -311,8 +311,8 @@ func keysOfRoot(v *root.Root) map[string]string {
 	return out
 }
 
-// judgeRoot checks the first or the next version of root.json.
-func (r *Roster) judgeRoot(file []byte) (*change, error) {
+// checkRoot checks the first or the next version of root.json.
+func (r *Roster) checkRoot(file []byte) (*change, error) {
 	next, err := root.Parse(file)
 	if err != nil {
 		return nil, err
@@ -377,7 +377,7 @@ func (r *Roster) checkKeysOfRoot(next *root.Root) error {
 // matches checks that a witness's registry entry agrees with root.json.
 func matches(w *root.Witness, m *act.Member) error {
 	if w.Operator != m.Entry.GetOperator() || !w.Key.Key().Equal(m.Witness) || !w.MirrorKey.Key().Equal(m.Mirror) {
-		return fmt.Errorf("the operator or a key of the witness %s is another in its entry than in root.json", w.Member)
+		return fmt.Errorf("the operator or a key of the witness %s differs between its entry and root.json", w.Member)
 	}
 	return nil
 }

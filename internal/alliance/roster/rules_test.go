@@ -95,8 +95,8 @@ func TestAFounderHasTheKeysOfRootJSON(t *testing.T) {
 		refused string
 	}{
 		"its own keys":                       {founders[3], ""},
-		"another witness key":                {founders[3].Renew(t, "", map[string]string{"witness": "new"}), "another in its entry than in root.json"},
-		"another operator":                   {founders[3].Edit(func(m *registryv1.Member) { m.Operator = &founders[1].ID }), "another in its entry than in root.json"},
+		"another witness key":                {founders[3].Renew(t, "", map[string]string{"witness": "new"}), "differs between its entry and root.json"},
+		"another operator":                   {founders[3].Edit(func(m *registryv1.Member) { m.Operator = &founders[1].ID }), "differs between its entry and root.json"},
 		"the witness key of another founder": {alliancetest.NewCity(t, "fr-lyon").Renew(t, "", map[string]string{"witness": "kr-busan witness"}), "already, or was"},
 	} {
 		t.Run(name, func(t *testing.T) {

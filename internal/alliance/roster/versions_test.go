@@ -52,7 +52,7 @@ func TestRoot(t *testing.T) {
 				t.Fatal(err)
 			}
 			return b
-		}, "not signed as it must be"},
+		}, "lacks a required signature"},
 		"a new member as witness": {func(t *testing.T, a *alliancetest.Alliance) []byte {
 			a.Admit(alliancetest.NewCity(t, "fr-lyon"))
 			return version(t, a, witnesses(a, a.Cities["fr-lyon"]))

@@ -58,12 +58,12 @@ func GetFinal(ctx context.Context, node Getter, origin string) (*Final, error) {
 	}
 	var in finalJSON
 	if err := json.Unmarshal(b, &in); err != nil {
-		return nil, fmt.Errorf("the final head that %s tells: %w", node, err)
+		return nil, fmt.Errorf("the final head from %s: %w", node, err)
 	}
 	out := &Final{Checkpoint: []byte(in.Checkpoint)}
 	if in.Authority != nil {
 		if out.Authority, err = authority.Parse(in.Authority); err != nil {
-			return nil, fmt.Errorf("the final head that %s tells: %w", node, err)
+			return nil, fmt.Errorf("the final head from %s: %w", node, err)
 		}
 	}
 	return out, nil

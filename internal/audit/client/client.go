@@ -293,7 +293,7 @@ func (c *Client) readInfo(resp *ledgerv1.GetLogResponse) (*Info, error) {
 	}
 	for _, key := range resp.GetPublishers() {
 		if len(key) != ed25519.PublicKeySize {
-			return nil, errors.New("it names a publisher key that is none")
+			return nil, errors.New("it names an invalid publisher key")
 		}
 		info.Publishers = append(info.Publishers, key)
 	}

@@ -44,7 +44,7 @@ func (d *Dir) Get(ctx context.Context, path string, limit int) ([]byte, error) {
 	return data, nil
 }
 
-var errTooLarge = errors.New("it is larger than it may be")
+var errTooLarge = errors.New("it exceeds the size limit")
 
 // readAll reads to the end, but no more than limit bytes.
 func readAll(r io.Reader, limit int) ([]byte, error) {

@@ -25,7 +25,7 @@ func Evidence(ctx context.Context, node Getter) ([]KnownEvidence, error) {
 		Evidence []KnownEvidence `json:"evidence"`
 	}
 	if err := json.Unmarshal(b, &list); err != nil {
-		return nil, fmt.Errorf("what %s tells of evidence: %w", node, err)
+		return nil, fmt.Errorf("the list of evidence from %s: %w", node, err)
 	}
 	return list.Evidence, nil
 }

@@ -37,7 +37,7 @@ func erases(body *declarationv1.Body, st *declaration.Statement, leaf proof.Hash
 	n := body.GetNotice()
 	switch e := n.GetErasure(); {
 	case n.GetType() != declarationv1.NoticeType_NOTICE_TYPE_ERASURE || e == nil:
-		return errors.New("it is no erasure notice")
+		return errors.New("it is not an erasure notice")
 	case !bytes.Equal(e.GetBodySha256(), st.BodySHA256[:]):
 		return errors.New("the erasure notice is about another body")
 	case !bytes.Equal(e.GetLeaf(), leaf[:]):

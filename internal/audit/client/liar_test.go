@@ -104,7 +104,7 @@ func TestNoFalseErasureIsVerified(t *testing.T) {
 	cl := dial(t, client.Options{GRPC: addr, Trust: c.trust})
 	p.receipt = func(r *ledgerv1.Receipt) { r.Body = nil }
 	real := &ledgerv1.Receipt{Envelope: first.Envelope, Body: first.Raw, Index: 0, Checkpoint: first.Checkpoint}
-	for name, notice := range map[string]*ledgerv1.Receipt{"no notice": nil, "no erasure notice": real} {
+	for name, notice := range map[string]*ledgerv1.Receipt{"no notice": nil, "not an erasure notice": real} {
 		p.body = func(r *ledgerv1.GetBodyResponse) {
 			r.Body, r.Erased = nil, &ledgerv1.ErasedBody{Notice: notice}
 		}

@@ -50,7 +50,7 @@ func (c *Client) List(ctx context.Context, kind declaration.Kind, withdrawn bool
 			return nil
 		}
 		if len(page) == 0 {
-			return &UnverifiedError{"the list of declarations", fmt.Errorf("a page of it is empty, and it goes on")}
+			return &UnverifiedError{"the list of declarations", fmt.Errorf("a page before the last one is empty")}
 		}
 		req.PageToken = resp.GetNextPageToken()
 	}

@@ -121,7 +121,7 @@ func (t *Trust) check() error {
 		k := v.Key()
 		switch {
 		case k.Name != t.Origin:
-			return fmt.Errorf("log_vkeys: %v is named otherwise than the origin %s", k, t.Origin)
+			return fmt.Errorf("log_vkeys: %v is not named after the origin %s", k, t.Origin)
 		case k.Type == checkpoint.TypeEd25519Cosignature:
 			return fmt.Errorf("log_vkeys: %v is a witness's key, not a log's", k)
 		case seen[string(k.Key)]:
@@ -163,7 +163,7 @@ func (p *Publisher) check() error {
 		return err
 	}
 	if p.FromSize > proof.MaxSize || p.ToSize != nil && (*p.ToSize > proof.MaxSize || *p.ToSize < p.FromSize) {
-		return errors.New("from_size and to_size are no range of a log")
+		return errors.New("from_size and to_size are not a valid range")
 	}
 	return nil
 }

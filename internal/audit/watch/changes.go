@@ -11,11 +11,11 @@ import (
 // changes reports how the registry differs from an earlier state.
 func (w *Watcher) changes(before, now *roster.Roster) {
 	for _, v := range now.Roots()[len(before.Roots()):] {
-		w.tell(Event{Kind: Root, Text: fmt.Sprintf("version %d of root.json, with the fingerprint %s: %d witnesses, %d of which must sign", v.Version, v.ID, len(v.Witnesses), v.Terms.Quorum)})
+		w.report(Event{Kind: Root, Text: fmt.Sprintf("version %d of root.json, with the fingerprint %s: %d witnesses, %d of which must sign", v.Version, v.ID, len(v.Witnesses), v.Terms.Quorum)})
 	}
 	for _, m := range now.Members() {
 		if what := difference(before.Member(m.ID()), m); len(what) > 0 {
-			w.tell(Event{City: m.ID(), Kind: Member, Text: "the registry: " + strings.Join(what, "; ")})
+			w.report(Event{City: m.ID(), Kind: Member, Text: "the registry: " + strings.Join(what, "; ")})
 		}
 	}
 }

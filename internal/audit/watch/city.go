@@ -38,9 +38,9 @@ func (w *Watcher) city(id string) *city {
 	return w.cities[id]
 }
 
-func (c *city) tell(e Event) {
+func (c *city) report(e Event) {
 	e.City = c.id
-	c.w.tell(e)
+	c.w.report(e)
 }
 
 // look takes one city's news.
@@ -104,9 +104,9 @@ func (c *city) presence(away bool) {
 	switch {
 	case away == c.away:
 	case away:
-		c.tell(Event{Kind: Away, Text: "its node does not answer; its log is followed from the copies that others keep"})
+		c.report(Event{Kind: Away, Text: "its node does not answer; its log is followed from the copies that others keep"})
 	default:
-		c.tell(Event{Kind: Back, Text: "its node answers again"})
+		c.report(Event{Kind: Back, Text: "its node answers again"})
 	}
 	c.away = away
 }
@@ -137,7 +137,7 @@ func (c *city) sayLag(m *roster.Member) {
 		if c.w.forked(m) {
 			state.Light = logtime.Red
 		}
-		c.tell(state)
+		c.report(state)
 	}
 	c.light = lag.Light
 }

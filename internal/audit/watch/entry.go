@@ -17,9 +17,9 @@ import (
 func (c *city) entry(ctx context.Context, src *client.LogReader, e audit.Entry, first bool) {
 	switch {
 	case e.Void != "":
-		c.tell(Event{Kind: Alarm, Index: &e.Index, Text: fmt.Sprintf("entry %d is void: %s", e.Index, e.Void)})
+		c.report(Event{Kind: Alarm, Index: &e.Index, Text: fmt.Sprintf("entry %d is void: %s", e.Index, e.Void)})
 	case e.Newer != "" && !first:
-		c.tell(Event{Kind: Trouble, Index: &e.Index, Text: fmt.Sprintf("entry %d needs a newer program: %s", e.Index, e.Newer)})
+		c.report(Event{Kind: Trouble, Index: &e.Index, Text: fmt.Sprintf("entry %d needs a newer program: %s", e.Index, e.Newer)})
 	case e.Statement != nil:
 		if !first {
 			c.declared(ctx, src, e)
@@ -57,7 +57,7 @@ func (c *city) changed(ctx context.Context, src *client.LogReader, e audit.Entry
 	out.Text = fmt.Sprintf("%s %q revision %d, %s (entry %d)", s.Subject, out.Title, s.Revision, does, e.Index)
 	old, _, err := bodyAt(ctx, src, c.bodies[s.Subject])
 	if err != nil || body == nil {
-		out.Text += "; what it changes can't be told: a body is gone, or can't be read now"
+		out.Text += "; its changes are unknown: a body is gone, or can't be read now"
 		return
 	}
 	out.Changes = draft.Compare(s.Operation, old, body)

@@ -157,7 +157,7 @@ func (w *Watcher) Verdict() audit.Verdict {
 }
 
 // tell emits an event.
-func (w *Watcher) tell(e Event) {
+func (w *Watcher) report(e Event) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.emit(e)
@@ -240,7 +240,7 @@ func (w *Watcher) registry(ctx context.Context) {
 		var bad *client.DamagedError
 		switch {
 		case errors.As(err, &fork), errors.As(err, &invalid):
-			w.once(Event{Kind: Alarm, Text: fmt.Sprintf("the registry's keys signed what can't be: %v", err)})
+			w.once(Event{Kind: Alarm, Text: fmt.Sprintf("the registry's keys signed an invalid history: %v", err)})
 			return true
 		case errors.As(err, &bad):
 			w.once(Event{Kind: Trouble, Text: err.Error()})
@@ -251,9 +251,9 @@ func (w *Watcher) registry(ctx context.Context) {
 	case ctx.Err() != nil:
 		return // nobody waits for an answer any more
 	case read && w.lost:
-		w.tell(Event{Kind: Back, Text: "the registry can be read again"})
+		w.report(Event{Kind: Back, Text: "the registry can be read again"})
 	case !read && !w.lost:
-		w.tell(Event{Kind: Away, Text: "the registry can't be read anywhere: members and keys are as they were known"})
+		w.report(Event{Kind: Away, Text: "the registry can't be read anywhere: using the last known members and keys"})
 	}
 	w.lost = !read
 	w.registryNews()
@@ -268,7 +268,7 @@ func (w *Watcher) registryNews() {
 	clock := r.Clock()
 	lag := clock.Lag(w.opts.Now().Unix(), w.opts.Thresholds)
 	if w.known == nil {
-		w.tell(Event{Kind: State, Size: r.Size(), Light: lag.Light, Text: fmt.Sprintf("%s: registry of %d entries, %d members, root.json version %d, %s",
+		w.report(Event{Kind: State, Size: r.Size(), Light: lag.Light, Text: fmt.Sprintf("%s: registry of %d entries, %d members, root.json version %d, %s",
 			r.Root().Terms.Name, r.Size(), len(r.Members()), r.Root().Version, heartbeat(lag))})
 	} else {
 		w.changes(w.known, r)
@@ -282,9 +282,9 @@ func (w *Watcher) sayLag(city, log string, before logtime.Light, now logtime.Lag
 	switch {
 	case before == now.Light:
 	case now.Light == logtime.Green:
-		w.tell(Event{City: city, Kind: Lag, Light: now.Light, Text: log + " lives again: " + heartbeat(now)})
+		w.report(Event{City: city, Kind: Lag, Light: now.Light, Text: log + " lives again: " + heartbeat(now)})
 	default:
-		w.tell(Event{City: city, Kind: Lag, Light: now.Light, Text: fmt.Sprintf("%s is silent (%s): %s", log, now.Light, heartbeat(now))})
+		w.report(Event{City: city, Kind: Lag, Light: now.Light, Text: fmt.Sprintf("%s is silent (%s): %s", log, now.Light, heartbeat(now))})
 	}
 }
 

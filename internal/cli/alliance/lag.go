@@ -73,7 +73,7 @@ func logIsSilent(ctx context.Context, a *app.App, in *app.Registry, m *roster.Me
 		return "nothing in it is final yet"
 	}
 	silence := a.Now().Sub(time.Unix(head.Time(), 0))
-	if light := th.Judge(silence); light != logtime.Green {
+	if light := th.Light(silence); light != logtime.Green {
 		return fmt.Sprintf("%s, silent for %s", term.LightWord(light), term.Span(silence))
 	}
 	return ""

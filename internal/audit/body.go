@@ -18,12 +18,12 @@ import (
 type step struct {
 	leaf
 	end    *bundle // set on a bundle's last leaf, and on the only step of a lost bundle
-	weight int64 // memory reserved for the body; released when the step is done
+	weight int64   // memory reserved for the body; released when the step is done
 
 	ready   chan struct{}
 	trouble trouble // why the body is not there
 	body    *declarationv1.Body
-	unread  string // the hash matches, but the body does not parse
+	unread  string             // the hash matches, but the body does not parse
 	record  publication.Record // with its keys worked out
 	results []publication.Result
 

@@ -26,7 +26,7 @@ type bundle struct {
 
 	ready   chan struct{} // closed when the following are set
 	trouble trouble       // fine, or why the entries are not there
-	orphan  bool // set with trouble if the bundle's root is unknown too
+	orphan  bool          // set with trouble if the bundle's root is unknown too
 	tile    trouble       // fine, or what is wrong with the hash tile over it
 	leaves  []leaf
 }
@@ -39,7 +39,7 @@ type leaf struct {
 	anchor  *anchor             // of an anchor, else nil
 	id      identity
 	void    string // why it belongs to no chain
-	late    bool // signed by an ended key: it stays in its chain and is otherwise ignored
+	late    bool   // signed by an ended key: it stays in its chain and is otherwise ignored
 	pending bool   // by a key that was stopped and has no end yet
 	newer   string // why this program can't tell
 }

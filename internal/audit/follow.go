@@ -30,7 +30,7 @@ type follower struct {
 	stream *steps
 	ahead  []*step // received and not yet followed
 	weight int64   // of ahead
-	done   bool // the report is complete, or the audit gave up
+	done   bool    // the report is complete, or the audit gave up
 }
 
 // absent is a leaf whose body no source serves.

@@ -18,7 +18,7 @@ const (
 	fine        trouble = iota
 	unreachable         // no answer, or none that makes sense
 	missing             // every source answers that it has no such file
-	damaged // the bytes fail verification
+	damaged             // the bytes fail verification
 )
 
 // sources are the places to read from, and what was seen of them.

@@ -41,7 +41,7 @@ const (
 	TwoRoots     Kind = iota + 1 // E1: a log signed two roots of one size
 	Rewritten                    // E2: a log signed a history, and another that does not begin with it
 	TwoLeaves                    // E3: a log signed two histories with different leaves at one index
-	WitnessFault // E4: a witness cosigned two contradicting heads
+	WitnessFault                 // E4: a witness cosigned two contradicting heads
 )
 
 // String returns E1 to E4.

@@ -9,7 +9,7 @@ type Light string
 const (
 	Green Light = "green"
 	Amber Light = "amber" // no anchor for a while
-	Red   Light = "red" // no anchor for a long time, or none at all
+	Red   Light = "red"   // no anchor for a long time, or none at all
 )
 
 // Thresholds are the periods of silence after which a log turns amber and red. Scale them if logs do not anchor hourly.

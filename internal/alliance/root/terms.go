@@ -15,7 +15,7 @@ import (
 
 // Limits on the number of witnesses.
 const (
-	MinWitnesses = 4 // with fewer, one corrupt witness could decide
+	MinWitnesses = 4  // with fewer, one corrupt witness could decide
 	MaxWitnesses = 14 // a note has room for 16 lines, and its log takes two
 
 	maxName  = 100 // characters

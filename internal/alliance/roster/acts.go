@@ -134,7 +134,9 @@ type keyGroup struct {
 	want int
 }
 
-func (r *Roster) holders() keyGroup { return keyGroup{"the root keys", r.Root().Keys, r.Root().Threshold} }
+func (r *Roster) holders() keyGroup {
+	return keyGroup{"the root keys", r.Root().Keys, r.Root().Threshold}
+}
 
 // signed counts the keys that are among the signers.
 func (v keyGroup) signed(a *act.Act) (n int) {

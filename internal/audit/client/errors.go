@@ -61,7 +61,7 @@ func (e *UnverifiedError) Unwrap() error { return e.Err }
 
 // RuleResult is the node's result of one publication rule for one submission.
 type RuleResult struct {
-	Submission int // index of the submission, from 0
+	Submission int    // index of the submission, from 0
 	Rule       string // for example "V-11"
 	Reject     bool   // false: a warning
 	Field      string // for example "deployment.tech"

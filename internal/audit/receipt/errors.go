@@ -9,7 +9,7 @@ const (
 	ClaimCheckpoint = "checkpoint" // the log's keys signed a size and a root
 	ClaimTime       = "time"       // when they did
 	ClaimInclusion  = "inclusion"  // the statement is in that tree, at that index
-	ClaimSignature  = "signature" // its signers were allowed to publish at that index
+	ClaimSignature  = "signature"  // its signers were allowed to publish at that index
 	ClaimPlace      = "place"      // it was made for that log
 	ClaimCity       = "city"       // by the log's owner
 	ClaimBody       = "body"       // the body is what was signed

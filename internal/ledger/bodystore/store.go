@@ -15,7 +15,7 @@ import (
 )
 
 var (
-	// ErrNotFound is wrapped by the errors for content that is not, and was not, here.
+	// ErrNotFound is wrapped by errors about content that was never stored.
 	ErrNotFound = errors.New("not in the store")
 
 	// ErrErased is what errors.Is finds in an *ErasedError.
@@ -36,7 +36,7 @@ func (e *ErasedError) Error() string {
 // Is makes errors.Is(err, ErrErased) true.
 func (e *ErasedError) Is(target error) bool { return target == ErrErased }
 
-// DamagedError says that the stored bytes are not those that were stored.
+// DamagedError reports that stored content does not match its hash.
 type DamagedError struct {
 	Key []byte // the database key: prefix and the hash that the content should have
 	Got [32]byte
@@ -55,8 +55,8 @@ type Store struct {
 	mending sync.Mutex // held while content is mended or marked as erased
 }
 
-// OnDamage sets what is called with each damaged content that a read finds, in the goroutine that reads. It must be set
-// before the store is used.
+// OnDamage sets a function that the reading goroutine calls when it finds damaged content. Call it before using the
+// store.
 func (s *Store) OnDamage(f func(*DamagedError)) { s.onDamage = f }
 
 // New returns the store in db.
@@ -114,8 +114,8 @@ func (s *Store) read(prefix byte, hash [32]byte) ([]byte, error) {
 	return content, nil
 }
 
-// Mend stores a body or attachment again in place of one that is damaged or missing, by its database key. The content must
-// have the hash. What was erased stays so: then it does nothing.
+// Mend replaces the damaged or missing body or attachment under a database key. The content must match the hash. Mend
+// does nothing if the content was erased.
 func (s *Store) Mend(key, content []byte) error {
 	if len(key) != 1+sha256.Size || key[0] != pebbledb.PrefixBody && key[0] != pebbledb.PrefixAttachment {
 		return fmt.Errorf("mending content: %x is no key of any", key)
@@ -203,10 +203,9 @@ type Checked struct {
 	Next  []byte // where to go on; nil at the end of the span
 }
 
-// Check hashes the bodies and attachments whose keys lie in span, and calls report for each that does not match its key or
-// cannot be read, and for each that is still here although it is marked as erased. With maxBytes above 0 it stops after as
-// many bytes or 1,024 keys, so that nobody has to wait for its iterator. An error says that a damaged table hides what comes
-// after Next.
+// Check hashes the bodies and attachments in span. It calls report for each that is unreadable, does not match its key,
+// or is marked as erased but still stored. If maxBytes is positive, it stops after that many bytes or 1,024 keys, to
+// release its iterator soon. An error means that a damaged table hides the keys after Next.
 //
 // If r is not a snapshot, content that is being erased at that very moment may be reported: look again before believing it.
 func Check(ctx context.Context, r pebble.Reader, span pebbledb.Span, maxBytes int, report func(key []byte, err error)) (c Checked, err error) {

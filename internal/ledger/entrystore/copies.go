@@ -10,9 +10,9 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 )
 
-// A commit of few bytes does not wait for its entries' file: its batch, which is synced anyway, has a copy of them. Two
-// syncs would be nearly all that such a commit takes. The file is synced, and the copies are deleted, once they are
-// maxCopies bytes, with a commit of more than maxCopy bytes, and at the end of a file.
+// A small commit does not sync the entry file, because a second sync would nearly double its cost. It stores a copy of
+// its entries in its batch, which is synced anyway. The file is synced and the copies are deleted when they reach
+// maxCopies bytes, when a commit exceeds maxCopy bytes, and at the end of a file.
 const (
 	maxCopy   = 32 << 10
 	maxCopies = 256 << 10
@@ -23,15 +23,15 @@ type copies struct {
 	keys  [][]byte // in order
 	bytes uint64
 
-	// The content, the index of the first and of the entry behind the last, and where the first begins in its file. A
-	// view that is written to has it in the file alone.
+	// The content, the range of entry indexes, and the first entry's offset in its file. A view that is being written
+	// keeps the content only in the file.
 	data        []byte
 	first, next uint64
 	start       uint64
 }
 
-// fill fills in what it has of a range of the file with the entry at index, and returns how many bytes at the end of data
-// that is.
+// fill copies into data the part of a file range that the copies cover, and returns its length. That part is at the end
+// of data. index selects the file.
 func (c *copies) fill(data []byte, index, off uint64) int {
 	end := off + uint64(len(data))
 	if len(c.data) == 0 || index/FileEntries != c.first/FileEntries || end <= c.start || end > c.start+uint64(len(c.data)) {
@@ -114,7 +114,7 @@ func (c copies) add(b pebble.Writer, first uint64, data []byte) (copies, error) 
 	return copies{keys: append(c.keys, key), bytes: c.bytes + uint64(len(data))}, b.Set(key, data, nil)
 }
 
-// drop deletes the copies, mostly before a memtable with them became a table, so that they are written but once.
+// drop deletes the copies. This usually happens before their memtable is flushed, so they are written only once.
 func (c copies) drop(b pebble.Writer) error {
 	for _, key := range c.keys {
 		if err := b.Delete(key, nil); err != nil {

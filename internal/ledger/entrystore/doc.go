@@ -2,12 +2,11 @@
 // database: an entry's bytes are written once, and a bundle is read as one range of a file. In Pebble each byte would be
 // written at least twice, to the write-ahead log and to a table, and again with every compaction.
 //
-// The database is what makes entries count: it is told how far they reach in the caller's batch, and what lies behind that
-// end after a crash means nothing and is written over (I1, I3). Append makes them durable first by a sync of the file, or,
-// when they are few, in that batch itself, as copies that are dropped with a later sync: one sync is most of what a small
-// commit costs. What is before the end is never changed, so readers need no lock and a backup can link a full file; only
-// Mend writes there, what should be there anyway.
+// The database decides which entries exist: the caller's batch records where they end. After a crash, bytes past that
+// end are ignored and overwritten (I1, I3). Append makes entries durable by syncing the file. For small commits it
+// saves that sync by putting copies into the batch, which a later sync drops. Bytes before the end never change, except
+// when Mend restores them. So readers need no lock, and a backup can link a full file.
 //
-// It knows nothing of hashes: whether the bytes are those that were appended is for package logstore to say, which
-// compares them with the tree. Files and records are in ../pebbledb/FORMAT.md.
+// The package checks no hashes; package logstore compares entries with the tree. ../pebbledb/FORMAT.md describes the
+// files and records.
 package entrystore

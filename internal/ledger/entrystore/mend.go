@@ -10,15 +10,14 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// ErrPlace is wrapped by the errors of Mend where it is not known where a bundle belongs: its neighbours must be mended first.
+// ErrPlace is wrapped by Mend when a bundle's offset is unknown. Its neighbours must be mended first.
 var ErrPlace = errors.New("the bundles beside it do not say where it lies")
 
-// ErrUnsure is wrapped by the errors of Mend after which it is not known what the file holds.
+// ErrUnsure is wrapped by Mend when a failure leaves the file's content unknown.
 var ErrUnsure = errors.New("the file could not be written")
 
-// Mend writes bundle n again, durably: its entries, all that the view has of it, to where they lie in their file, and the
-// record of that place. The caller has made sure that these are the entries that were appended. It may run while others read
-// and append.
+// Mend durably rewrites the entries of bundle n and the record of their position. The caller must have verified the
+// entries. Mend may run concurrently with reads and appends.
 func (v *View) Mend(db *pebbledb.DB, n uint64, entries [][]byte) error {
 	if err := v.mend(db, n, entries); err != nil {
 		return fmt.Errorf("mending entry bundle %d: %w", n, err)
@@ -62,8 +61,8 @@ func (v *View) mend(db *pebbledb.DB, n uint64, entries [][]byte) error {
 	return db.Commit(b)
 }
 
-// startOf works out where the full bundle n begins, whose length is known, from the bundles before and behind it. What they
-// say must agree: nothing is written over another bundle.
+// startOf computes the offset of the full bundle n from its length and its two neighbours. They must agree, so that no
+// other bundle is overwritten.
 func (v *View) startOf(db *pebbledb.DB, n, length uint64) (uint64, error) {
 	const perFile = FileEntries / tile.FullWidth
 	var start uint64

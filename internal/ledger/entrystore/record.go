@@ -11,7 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// record says where a bundle lies in its file: where it begins, and where each entry ends, counted from there.
+// record holds a bundle's offset in its file and the end of each entry relative to that offset.
 type record struct {
 	start uint64
 	ends  []uint32

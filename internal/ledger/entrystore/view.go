@@ -19,7 +19,7 @@ const FileEntries = 1 << 16
 
 const lengthSize = 2 // bytes before each entry that say how long it is
 
-// DamagedError says that entries are not where they should be, or not of the form they should have.
+// DamagedError reports missing or malformed entries.
 type DamagedError struct {
 	Bundle uint64
 	Detail string
@@ -41,13 +41,13 @@ type View struct {
 	dir  string
 	size uint64
 
-	end uint64 // in use of the file with the last entry
+	end uint64 // bytes in use in the last file
 
-	// The bundle that is not full yet begins at start and has its entries' ends, counted from there, in ends.
+	// The partial bundle begins at start. ends holds the ends of its entries, relative to start.
 	start uint64
 	ends  []uint32
 
-	copies copies // what is read from there, not from the file; empty but after Open
+	copies copies // read instead of the file; set only by Open
 }
 
 // Open returns a view of the first size entries of the log in db; end is how many bytes of the file with the last entry
@@ -99,7 +99,8 @@ func (v *View) readUnfinished(r pebble.Reader) error {
 	return nil
 }
 
-// FindEnd works out the end for Open from the lengths of the entries, for a log of whose head only the size is known.
+// FindEnd computes the end for Open from the entries' lengths. It is for logs whose size is known but whose head is
+// lost.
 func FindEnd(db *pebbledb.DB, r pebble.Reader, size uint64) (uint64, error) {
 	c, err := readCopies(r)
 	if err != nil {
@@ -169,8 +170,8 @@ func (v *View) Bundle(r pebble.Reader, n uint64, width int) ([]byte, error) {
 	return v.read(n, at.start, int(at.ends[width-1]))
 }
 
-// Entries returns the entries from to to-1 of bundle n, or the first of them, but at least one, if they have more than
-// maxBytes. The slices are parts of one array. Only their lengths are checked. The view must have these entries.
+// Entries returns the entries [from, to) of bundle n, which the view must have. It stops at maxBytes but returns at
+// least one. The slices share one array. Only their lengths are checked.
 func (v *View) Entries(r pebble.Reader, n uint64, from, to, maxBytes int) ([][]byte, error) {
 	at, err := v.place(r, n)
 	if err != nil {

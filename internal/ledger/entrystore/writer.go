@@ -25,8 +25,8 @@ const keepBuffer = 8 << 20
 // NewWriter returns a writer that appends after the entries of v.
 func NewWriter(v *View) *Writer { return &Writer{view: v} }
 
-// Restore writes to the file what the view has from copies, which a crash may have taken from there, and returns a view
-// that reads the file alone.
+// Restore writes the copies back to the file, which may have lost them in a crash. It returns a view that reads only
+// the file.
 func (w *Writer) Restore() (*View, error) {
 	v := *w.view
 	if c := v.copies; len(c.data) > 0 {

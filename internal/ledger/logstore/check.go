@@ -15,7 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// Damage is one thing that is not as it should be.
+// Damage describes one piece of stored data that is missing or wrong.
 type Damage struct {
 	Key    []byte // the database key that holds or should hold it
 	Detail string
@@ -40,10 +40,9 @@ func (c *Checked) report(key []byte, format string, args ...any) {
 	c.Damages = append(c.Damages, Damage{Key: bytes.Clone(key), Detail: detail})
 }
 
-// Checker compares what is stored with the tree, a bundle or a tile at a time: each bundle with the tile above it, each
-// tile with its hash in the tile above it, the uppermost ones with the right edge, and that with the root. If all of them
-// are whole, all of the log is. It reads from the store itself and uses no cache of this package. It is the one way in
-// which stored data are checked: the scrub of a running node and fsck both go through it.
+// Checker compares stored data with the tree, one bundle or tile at a time. It checks each bundle against its tile,
+// each tile against the tile above, the top tiles against the right edge, and the edge against the root. If all checks
+// pass, the whole log is intact. It bypasses this package's caches. Both the scrub and fsck use it.
 //
 // It may be used from several goroutines.
 type Checker struct {
@@ -55,9 +54,9 @@ type Checker struct {
 	each func(out *Checked, index uint64, entry []byte, hash proof.Hash, ok bool)
 }
 
-// Checker checks the log while it is in use. Each call sees the log as it is then. It holds nothing open in between, so
-// that erasures need not wait. visit, if set, is called with every entry that is found to be what was appended; an error
-// of it is a damage of the key that it returns.
+// Checker returns a Checker for a log in use. Each check sees the current log and holds nothing open afterwards, so
+// erasures need not wait. visit, if set, is called with every intact entry; if it fails, the key that it returns is
+// reported as damaged.
 func (l *Log) Checker(visit func(index uint64, entry []byte) (key []byte, err error)) *Checker {
 	c := &Checker{r: l.db.Reader(), head: l.head.Load}
 	if visit != nil {
@@ -148,8 +147,8 @@ func (c *Checker) compareEntries(out *Checked, n uint64, leaves, want []proof.Ha
 	}
 }
 
-// leafTile checks the tile of level 0 over the full bundle n, whose entries have the given leaf hashes; none if they can't
-// be read. It returns the leaf hashes as the tree above bears them out; nil if there are none.
+// leafTile checks the level-0 tile of the full bundle n against the given leaf hashes, which are empty if the entries
+// are unreadable. It returns the leaf hashes that the tile above confirms, or nil.
 func (c *Checker) leafTile(out *Checked, h *head, n uint64, leaves []proof.Hash) []proof.Hash {
 	stored, err := readTile(c.r, 0, n)
 	if err != nil {
@@ -174,7 +173,7 @@ func (c *Checker) leafTile(out *Checked, h *head, n uint64, leaves []proof.Hash)
 	case len(leaves) == 0:
 		out.report(pebbledb.TileKey(0, n), "it does not have the hash that the tree above has for it")
 		return nil
-	case slices.Equal(stored, leaves): // then it is the tile above that is wrong, and is found when it is checked itself
+	case slices.Equal(stored, leaves): // the tile above is wrong; its own check reports that
 		c.blameEdge(out, h, 0, n)
 		return stored
 	}
@@ -209,14 +208,15 @@ func (c *Checker) Tile(level int, n uint64) (out Checked) {
 	return out
 }
 
-// blameEdge reports the right edge if it is what tile n lies under. A stored tile above is found when it is checked itself.
+// blameEdge reports the right edge as damaged if it is the parent of tile n. A stored parent is reported by its own
+// check.
 func (c *Checker) blameEdge(out *Checked, h *head, level int, n uint64) {
 	if n/tile.FullWidth == h.size>>(tile.Height*(level+1))/tile.FullWidth {
 		out.report(headKey(), "the right edge of the tree has another hash for %v", tile.ID{Level: level, Index: n, Width: tile.FullWidth})
 	}
 }
 
-// borneOut says whether all tiles below have the hashes that tile n at a level, above 0, has for them.
+// borneOut reports whether tile n, at a level above 0, matches the hashes of all tiles below it.
 func (c *Checker) borneOut(level int, n uint64, hashes []proof.Hash) bool {
 	for i, hash := range hashes {
 		below, err := readTile(c.r, level-1, n*tile.FullWidth+uint64(i))
@@ -249,8 +249,8 @@ func bundleKey(n uint64) []byte { return pebbledb.Uint64Key(pebbledb.PrefixEntry
 // edgeFinder rebuilds the right edge for fsck, of a log whose tiles may be damaged.
 type edgeFinder struct{ *Checker }
 
-// partials returns the right edge from the tiles; where they don't give the stored root, from what is below them. errs
-// holds what could not be read either way.
+// partials computes the right edge from the tiles, or from the level below if that does not give the stored root. errs
+// lists what neither way could read.
 func (f edgeFinder) partials(h *head) (partial [tile.Levels][]proof.Hash, err error) {
 	partial, err = f.fill(h, f.fromTile)
 	if err == nil && rootOf(h.size, partial) == h.root {

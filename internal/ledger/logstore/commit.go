@@ -39,8 +39,8 @@ func (l *Log) write() {
 	}
 }
 
-// gather gives way to the callers that are ready to run, for as long as the queue grows by that: those who were all
-// answered at once come back one by one, and each commit costs a sync, whatever it holds. (16 callers: a third more.)
+// gather yields to runnable callers as long as that grows the queue. Callers that were answered together come back one
+// by one, and each commit costs a sync regardless of its size. With 16 callers this gains a third.
 func (l *Log) gather() {
 	for before, now := -1, 0; now != before; {
 		before = now
@@ -105,8 +105,8 @@ type applied struct {
 	head    *head         // after it; nil with batch
 }
 
-// finish publishes commits as they become durable, in their order, and answers their requests. Also those that wrote
-// nothing wait for the ones before, in which the leaves that they repeat may be.
+// finish publishes commits in order as they become durable, and answers their requests. A commit that wrote nothing
+// waits too, because its duplicates may refer to leaves in earlier commits.
 func (l *Log) finish() {
 	defer close(l.done)
 	for a := range l.applied {
@@ -128,7 +128,7 @@ func (l *Log) finish() {
 	}
 }
 
-// commit is one batch in the making.
+// commit is a batch being assembled.
 type commit struct {
 	log     *Log
 	batch   *pebble.Batch // what the callers staged; indexed, so that later groups see it
@@ -238,7 +238,7 @@ func (c *commit) add(r *request) error {
 	return nil
 }
 
-// call runs a caller's function. A panic in it is that caller's error, not the end of the writer.
+// call runs a caller's function and turns a panic into that caller's error, so the writer survives.
 func (c *commit) call(what string, f func() error) (err error) {
 	defer func() {
 		if r := recover(); r != nil {
@@ -250,8 +250,8 @@ func (c *commit) call(what string, f func() error) (err error) {
 	return f()
 }
 
-// grow writes the new entries, and adds to b what the callers staged, the indexes of the new leaves, the tiles that they
-// make full and the new head, which it returns. It does not commit b.
+// grow writes the new entries and returns the new head. It adds the staged keys, the indexes, the full tiles and the
+// head to b, but does not commit b.
 func (c *commit) grow(b *pebble.Batch) (*head, error) {
 	if err := b.Apply(c.batch, nil); err != nil {
 		return nil, fmt.Errorf("collecting a commit: %w", err)

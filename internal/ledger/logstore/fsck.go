@@ -21,15 +21,14 @@ import (
 
 // FsckOptions say what Fsck looks at and compares with.
 type FsckOptions struct {
-	// Structure leaves out what is inside: entries, bodies and attachments are not read, and the indexes are only counted.
+	// Structure skips the contents: entries, bodies and attachments are not read, and the indexes are only counted.
 	Structure bool
 
-	// Identity computes the identity of a leaf from its entry, as whoever appends to the log does. Without it the
-	// index by identity is checked for its number of keys only.
+	// Identity computes a leaf's identity from its entry, as the log's writer does. If nil, the identity index is only
+	// counted.
 	Identity func(entry []byte) ([32]byte, error)
 
-	// Report is called with each damage that is found, one at a time, in the order of what is checked, whatever the number
-	// of workers.
+	// Report is called with each damage, one at a time. The order does not depend on the number of workers.
 	Report func(Damage)
 
 	// Workers is how many goroutines read and hash; default 1.
@@ -109,10 +108,10 @@ type fsck struct {
 	total    uint64 // bytes, about
 
 	mu sync.Mutex
-	// How many entries are the one that the index by leaf hash, or by identity, names for them. If the index has as many
-	// keys, each key was seen, and none is left over.
+	// These count the entries that the leaf hash index and the identity index point to. If an index has exactly that
+	// many keys, it has no stray keys.
 	byLeafHash, byIdentity uint64
-	damagedEntries         map[uint64]bool // reported as entries, so not again as what the indexes say of them
+	damagedEntries         map[uint64]bool // damaged entries; their index keys are not reported again
 }
 
 func (f *fsck) report(key []byte, format string, args ...any) {
@@ -135,8 +134,8 @@ func (f *fsck) took(c Checked) {
 	}
 }
 
-// readHead opens the entries and sets the size and the stored root. Of a head that cannot be right the size is taken from
-// the identities, of which there is one for each entry.
+// readHead opens the entries and sets the size and the stored root. If the head is invalid, it takes the size from the
+// number of identities.
 func (f *fsck) readHead(db *pebbledb.DB) {
 	stored, err := readHead(f.r)
 	if err != nil {
@@ -149,13 +148,13 @@ func (f *fsck) readHead(db *pebbledb.DB) {
 				f.report(headKey(), "says size %d, but there are %d identities", stored.size, size)
 			}
 			stored.size = size
-			stored.end, _ = entrystore.FindEnd(db, f.r, size) // what is wrong is reported where it is missed
+			stored.end, _ = entrystore.FindEnd(db, f.r, size) // the check that needs the data reports the damage
 		}
 	}
 	f.result.Size = stored.size
 	f.head = &head{size: stored.size, root: stored.root}
-	// A view that comes with an error reads the full bundles; what it can't read is reported where it is missed, apart
-	// from copies, which nothing misses.
+	// A view returned with an error still reads the full bundles. Later checks report what it can't read, except for
+	// copies, which no later check reads.
 	var damaged *entrystore.DamagedError
 	if f.head.entries, err = entrystore.Open(db, f.r, stored.size, stored.end); errors.As(err, &damaged) && damaged.Copy != nil {
 		f.report(damaged.Copy, "%v", damaged)
@@ -192,7 +191,7 @@ func (f *fsck) estimate(db *pebbledb.DB) {
 	}
 }
 
-// EntryBytes returns the size of the files of entries; what can't be looked at counts as nothing.
+// EntryBytes returns the total size of the entry files. It skips files that it can't stat.
 func EntryBytes(db *pebbledb.DB) (total uint64) {
 	names, err := db.FS().List(db.EntriesDir())
 	if err != nil {
@@ -261,8 +260,8 @@ func (f *fsck) contentPart(ctx context.Context, prefix, part byte) (out Checked)
 	return out
 }
 
-// parallel runs check for 0 to n-1 with all workers, and takes what they find in that order. A worker takes a run of
-// numbers at a time, so that what it reads lies together.
+// parallel runs check for 0 to n-1 on all workers and collects the results in order. Each worker takes consecutive
+// numbers, so its reads are sequential.
 func (f *fsck) parallel(ctx context.Context, n uint64, check func(uint64) Checked) error {
 	const run = 8
 	runs := (n + run - 1) / run
@@ -413,7 +412,7 @@ func (f *fsck) identityIndex(context.Context) error {
 	return f.strayKeys(pebbledb.PrefixIdentity, &f.byIdentity, f.Identity)
 }
 
-// strayKeys counts the keys of an index; only if they are not as many as wanted does it look each up.
+// strayKeys counts the keys of an index, and looks each one up only if the count is wrong.
 func (f *fsck) strayKeys(prefix byte, want *uint64, keyOf func(entry []byte) ([32]byte, error)) error {
 	var got uint64
 	err := f.walk(prefix, 0, func(key, value []byte) {
@@ -436,7 +435,7 @@ func (f *fsck) strayKeys(prefix byte, want *uint64, keyOf func(entry []byte) ([3
 		index := binary.BigEndian.Uint64(value)
 		entry := f.entry(index)
 		if entry == nil || f.damagedEntries[index] {
-			return // as an entry it was reported, and beyond the end as a value
+			return // already reported as a damaged entry or a value beyond the end
 		}
 		if hash, err := keyOf(entry); err == nil && !bytes.Equal(hash[:], key[1:]) {
 			f.report(key, "says %d, but that entry has another key", index)
@@ -464,7 +463,7 @@ func (f *fsck) walk(prefix byte, from uint64, visit func(key, value []byte)) err
 		visit(it.Key(), value)
 	}
 	if err := it.Error(); err != nil {
-		f.report([]byte{prefix}, "%v", err) // what comes after is reported where it is missed
+		f.report([]byte{prefix}, "%v", err) // later checks report the keys that follow
 	}
 	return nil
 }

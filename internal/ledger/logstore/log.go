@@ -93,8 +93,8 @@ type Options struct {
 	MaxCommitLeaves int
 	MaxCommitBytes  int
 
-	// PureIdentity promises that equal entries are appended with equal identities. Then a new identity is a new leaf hash
-	// too, which saves looking that up. A broken promise makes the index by leaf hash name a later leaf than the first.
+	// PureIdentity promises that equal entries have equal identities. A new identity then implies a new leaf hash,
+	// which saves a lookup. If the promise is broken, the leaf hash index may point to a later leaf than the first.
 	PureIdentity bool
 
 	// TileCacheBytes bounds the memory for tiles that proofs and readers asked for; default 32 MiB.
@@ -145,7 +145,7 @@ type Log struct {
 	head  atomic.Pointer[head]
 	tiles *tileCache
 
-	// The writer's; ahead of head while commits are on their way to the disk.
+	// Owned by the writer. These are ahead of head while commits are being synced.
 	edge    *tile.Edge
 	entries *entrystore.Writer
 	tip     *head
@@ -215,7 +215,7 @@ func (l *Log) Close() {
 	l.stopOnce.Do(func() {
 		close(l.stop)
 		<-l.done
-		_ = l.entries.Close() // all that counts in it is synced
+		_ = l.entries.Close() // all committed data is already synced
 	})
 }
 

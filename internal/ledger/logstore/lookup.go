@@ -18,11 +18,10 @@ type known struct {
 	leafHash bool // an earlier leaf has its leaf hash
 }
 
-// lookUpAll fills in what is known of every leaf of the requests, whether their leaf hash is there only if withHashes.
+// lookUpAll looks up the identity of every leaf in the requests, and its leaf hash if withHashes is set.
 //
-// Nearly all that is asked for is not there. One iterator for all, in the order of the keys and with the Bloom filters of
-// the lowest level too, answers that from memory; single Gets read a block of the lowest level for each leaf, which was
-// 60 % of the writer's time.
+// Almost all lookups miss. One iterator that seeks in key order and uses the lowest level's Bloom filters answers them
+// from memory. Single Gets read a block for each leaf, which took 60 % of the writer's time.
 func lookUpAll(r pebble.Reader, requests []*request, withHashes bool) error {
 	var identities, leafHashes []probe
 	for _, q := range requests {

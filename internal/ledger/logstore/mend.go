@@ -13,12 +13,12 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// ErrNotMendable is wrapped by the errors for a damage that other copies of the log can't mend.
+// ErrNotMendable is wrapped by errors about damage that other copies of the log can't repair.
 var ErrNotMendable = errors.New("no other copy of the log can mend that")
 
-// Mend puts right what a Checker found damaged under the key of an entry bundle or of a tile, while the log is in use. What
-// src gives is written only if the tree has it there, which was compared with the signed root: no source can change the log.
-// A tile is computed again from what is below it, if that is whole.
+// Mend repairs the entry bundle or tile under a key that a Checker reported, while the log is in use. It writes data
+// from src only if it matches the tree, so no source can change the log. It recomputes a tile from the level below if
+// that is intact.
 //
 // A disk that fails meanwhile halts the database, as it does when the log is written.
 func (l *Log) Mend(ctx context.Context, key []byte, src tile.Log) error {

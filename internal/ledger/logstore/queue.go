@@ -112,7 +112,7 @@ func (q *queue) push(r *request) error {
 	return nil
 }
 
-// retryAfter guesses that what is queued now takes as long again as its oldest part has waited.
+// retryAfter estimates the time to drain the queue as the age of its oldest request.
 func (q *queue) retryAfter(now time.Time) time.Duration {
 	const least, most = 50 * time.Millisecond, 5 * time.Second
 	if len(q.items) == 0 {

@@ -16,7 +16,7 @@ import (
 
 const tileSize = tile.FullWidth * len(proof.Hash{})
 
-// What one call of Entries returns at most: a reader must not be able to ask for the whole log at once (I8).
+// Limits of one call of Entries, so that a reader can't ask for the whole log at once (I8).
 const (
 	MaxEntries      = 1024
 	maxEntriesBytes = 8 << 20
@@ -115,7 +115,8 @@ func (l *Log) compareBundle(n uint64, width int, data []byte) error {
 	return l.compare(n, 0, entries)
 }
 
-// tellDamage passes an error on, after it has told Options.OnDamage if it is a damage, also one that Pebble found.
+// tellDamage returns the error. If it describes damage, including corruption that Pebble found, it first calls
+// Options.OnDamage.
 func (l *Log) tellDamage(err error) error {
 	var d *DamagedError
 	if pebble.IsCorruptionError(err) && !errors.As(err, &d) {

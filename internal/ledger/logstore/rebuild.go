@@ -26,7 +26,7 @@ func (e *DamagedError) Error() string {
 	return "the stored log is damaged (run fsck --deep, then restore from a backup or a mirror): " + e.Detail
 }
 
-// damaged gives damage that package entrystore found this package's type; it returns any other error as it is.
+// damaged converts an entrystore.DamagedError to a *DamagedError. It returns other errors unchanged.
 func damaged(err error) error {
 	var d *entrystore.DamagedError
 	if errors.As(err, &d) {
@@ -155,7 +155,7 @@ func checkEnd(r pebble.Reader, size uint64) error {
 	return err
 }
 
-// fullBundles returns the number after that of the last full entry bundle.
+// fullBundles returns the number of the last full entry bundle plus one.
 func fullBundles(r pebble.Reader) (uint64, error) {
 	key, err := edgeKey(r, pebbledb.PrefixEntry, (*pebble.Iterator).Last)
 	if err != nil || key == nil {

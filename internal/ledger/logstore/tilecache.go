@@ -17,13 +17,13 @@ var _ tile.ExpandedSource = (*Log)(nil)
 // expandedSize is about what a full tile takes in the cache, in bytes: its hashes, its inner nodes and the list.
 const expandedSize = 9728
 
-// tileCache keeps the full tiles that were asked for last. It holds only what was compared with the tree.
+// tileCache is an LRU cache of full tiles that were verified against the tree.
 type tileCache struct {
 	tiles int // at most
 
 	mu    sync.Mutex // guards the fields below
 	items map[tileAt]*list.Element
-	order *list.List // of cached, the one used last in front
+	order *list.List // of cached, most recently used first
 }
 
 type tileAt struct {
@@ -52,7 +52,7 @@ func (c *tileCache) get(at tileAt) *tile.Expanded {
 	return item.Value.(cached).nodes
 }
 
-// add puts a tile in, and the one used longest ago out if there are too many.
+// add inserts a tile and evicts the least recently used one if the cache is full.
 func (c *tileCache) add(at tileAt, nodes *tile.Expanded) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -65,7 +65,8 @@ func (c *tileCache) add(at tileAt, nodes *tile.Expanded) {
 	}
 }
 
-// edge is the unfinished tile of a level, expanded when first asked for: most heads are followed by the next before.
+// edge is the partial tile of a level. It is expanded lazily, because most heads are replaced before anybody reads
+// them.
 type edge struct {
 	once  sync.Once
 	nodes *tile.Expanded
@@ -77,10 +78,9 @@ func (h *head) expand(level int) *tile.Expanded {
 	return e.nodes
 }
 
-// Expanded implements tile.ExpandedSource. What it returns is part of the tree that has the root of the head, whatever the
-// disk says: a stored tile is compared with its hash in the tile above, that one likewise, up to the right edge, which is
-// in memory and was compared with the root. One that differs is computed again from what is below it, and Options.OnDamage
-// is told; if that can't be done, it is a *DamagedError.
+// Expanded implements tile.ExpandedSource. It verifies a stored tile against the tiles above it, up to the right edge
+// in memory, so the result always matches the head's root. It recomputes a damaged tile from the level below and calls
+// Options.OnDamage. If that fails, it returns a *DamagedError.
 func (l *Log) Expanded(_ context.Context, level int, n uint64, width int) (*tile.Expanded, error) {
 	nodes, err := l.expanded(level, n, width)
 	return nodes, l.tellDamage(err)

@@ -34,7 +34,7 @@ type Checker struct {
 	tree   tree
 	bundle int64             // where the bundle with the next entry begins
 	ends   [tileWidth]uint32 // where its entries end, counted from there
-	passed struct {          // what Check or Open was content with last
+	passed struct {          // last verified by Check or Open
 		size uint64
 		root Hash
 	}
@@ -43,9 +43,9 @@ type Checker struct {
 	failed error                 // every later Check returns it
 }
 
-// Open makes a Checker that takes the tree of size and root, which was signed, for verified. It rebuilds the right edge
-// of that tree from the store, which costs at most 255 entries and 255 tiles for each level, and compares its root: a
-// difference is a *MismatchError.
+// Open returns a Checker that starts from the signed tree with the given size and root. It rebuilds that tree's right
+// edge from the store, reading at most 255 entries and 255 tiles per level. It returns a *MismatchError if the root
+// differs.
 func Open(s Store, size uint64, root Hash) (*Checker, error) {
 	c := &Checker{store: s, entries: entries{fs: s.FS, dir: s.Entries}}
 	c.passed.size, c.passed.root = size, root
@@ -61,9 +61,9 @@ func Open(s Store, size uint64, root Hash) (*Checker, error) {
 	return c, nil
 }
 
-// Check verifies the leaves from the last verified size on, all that became full with them, and that size has root. All
-// of it must be durable; the store may hold more already. Any difference is a *MismatchError. After an error other than
-// that of ctx every later Check fails with the same.
+// Check verifies the leaves added since the last check, the bundles and tiles that they filled, and the root at size.
+// All of them must be durable; the store may already hold more. Any difference is a *MismatchError. Errors other than
+// ctx's are permanent.
 func (c *Checker) Check(ctx context.Context, size uint64, root Hash) error {
 	if c.failed != nil {
 		return c.failed
@@ -81,7 +81,7 @@ func (c *Checker) Check(ctx context.Context, size uint64, root Hash) error {
 	return c.failed
 }
 
-// explain adds to the evidence what was asked for.
+// explain adds the requested size and root to the evidence.
 func (c *Checker) explain(err error, size uint64, root Hash) error {
 	var m *MismatchError
 	if errors.As(err, &m) {
@@ -164,8 +164,8 @@ func (c *Checker) where(p place) string {
 	return fmt.Sprintf("%s at byte %d", c.entries.name(p.next/fileEntries), p.start())
 }
 
-// checkIndexes looks the entry that follows up by its leaf hash and by its identity. Equal entries have equal identities
-// and so are one leaf: both must lead to this very entry.
+// checkIndexes looks up the next entry by leaf hash and by identity. Equal entries are stored only once, so both
+// indexes must point to this entry.
 func (c *Checker) checkIndexes(entry []byte, leaf Hash) error {
 	if len(entry) == 0 {
 		return &MismatchError{What: fmt.Sprintf("the length of entry %d", c.at.next), Where: c.where(c.at), Stored: []byte{0, 0}}
@@ -226,8 +226,7 @@ func (c *Checker) checkTiles() error {
 	return nil
 }
 
-// checkHead compares the stored head. A later commit may have written it; then its entries, which are not to be signed
-// yet, must reach as far as it says.
+// checkHead checks the stored head. If a later commit wrote it, that commit's entries must end where the head says.
 func (c *Checker) checkHead(ctx context.Context) error {
 	key := []byte("mhead")
 	stored, err := c.get(key)
@@ -281,8 +280,7 @@ func (c *Checker) compare(what string, key, want []byte) error {
 	return err
 }
 
-// differs makes the evidence of a value that is missing or not what it should be; with another error of the database
-// that is all it returns.
+// differs builds the evidence for a missing or wrong value. It returns other database errors without evidence.
 func differs(what string, key, value []byte, closer io.Closer, err error, want []byte) (*MismatchError, error) {
 	m := &MismatchError{What: what, Where: fmt.Sprintf("key %q %x", key[:1], key[1:]), Computed: want}
 	if errors.Is(err, pebble.ErrNotFound) {

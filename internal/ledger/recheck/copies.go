@@ -8,8 +8,8 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// copyOf is what is left to be compared of one copy in the database. What is not in a synced file yet comes back from
-// there after a power loss: a flipped bit in it would be in the log then.
+// copyOf is the unchecked rest of one copy in the database. After a power loss, unsynced entries are restored from the
+// copies, so a flipped bit there would enter the log.
 type copyOf struct {
 	key   []byte
 	next  uint64 // index of the entry that rest begins with

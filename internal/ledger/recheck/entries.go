@@ -97,8 +97,7 @@ func (e *entries) bytes(start int64, n int) ([]byte, error) {
 	return nil, err
 }
 
-// close gives the file back and forgets what was read ahead: behind the last entry that may be bytes of a commit that
-// was just being written.
+// close closes the file and discards the read-ahead buffer, which may hold part of an unfinished commit.
 func (e *entries) close() {
 	if e.file != nil {
 		_ = e.file.Close() // only read

@@ -10,13 +10,13 @@ import (
 // maxShown bounds each piece of evidence, in bytes: a hash tile.
 const maxShown = tileWidth * sha256.Size
 
-// MismatchError says that the store does not bear out what was to be signed. It carries the evidence.
+// MismatchError reports that the stored data does not match the head to be signed. It carries the evidence.
 type MismatchError struct {
 	What  string // what is wrong, as "hash tile 3 of level 0"
 	Where string // its key or file; empty for the root to be signed
 
-	// Stored is what is there, nil if nothing is; of the root to be signed it is that root. Computed is what the stored
-	// entries say it should be, nil if that can't be known.
+	// Stored is the value found, or nil if it is missing; for a root mismatch it is the root to be signed. Computed is
+	// the value derived from the stored entries, or nil if unknown.
 	Stored, Computed []byte
 
 	// Entry is the stored entry at which it was found, nil if none.
@@ -48,7 +48,7 @@ func digest(b []byte) string {
 	return fmt.Sprintf("%d bytes with SHA-256 %x", len(b), sha256.Sum256(b))
 }
 
-// Evidence is the whole of it as text for a human, at most 64 KiB.
+// Evidence returns all details as readable text of at most 64 KiB.
 func (e *MismatchError) Evidence() []byte {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "The second path before signing found the stored log to be wrong.\n\n")

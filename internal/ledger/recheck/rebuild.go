@@ -10,8 +10,8 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// rebuild makes the tree of a size again, from the top: the full tiles below each unfinished one, then the last entries.
-// Whether it is the tree that was signed is for the caller to compare.
+// rebuild reconstructs the tree at a size from the top down: first the full tiles below each partial tile, then the
+// last entries. The caller compares it with the signed root.
 func (c *Checker) rebuild(size uint64) error {
 	for level := len(c.tree.rows) - 1; level > 0; level-- {
 		end := size >> (tileHeight * level)

@@ -17,8 +17,8 @@ type peak struct {
 	hash   Hash
 }
 
-// tree is what is needed of a tree to let it grow: its perfect subtrees from left to right, each lower than the one
-// before, and the hashes of the tiles that are not full yet.
+// tree holds the state needed to extend a tree: its perfect subtrees from left to right, in decreasing height, and the
+// hashes of its partial tiles.
 type tree struct {
 	peaks []peak
 	rows  [tileHeight][]Hash // by level of tiles; 8 of them hold 2^64 leaves

@@ -1,5 +1,4 @@
-// Package signingkey holds private keys and what keeps a log key from signing
-// twice.
+// Package signingkey stores private keys and the state that keeps a log key from signing two histories.
 //
 // A key file is text (FORMAT.md), encrypted with age unless its owner said
 // otherwise. Keys are used behind crypto.Signer, so that one may live in an agent

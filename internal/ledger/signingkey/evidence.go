@@ -9,13 +9,11 @@ import (
 	"strings"
 )
 
-// maxEvidence bounds the files of evidence in a state directory: a node that finds
-// the same every time it is started must not fill the disk.
+// maxEvidence limits the evidence files in a state directory, so that a fault found at every start can't fill the disk.
 const maxEvidence = 16
 
-// KeepEvidence writes why size was not signed beside lastsigned, where no backup of
-// the data and no repair of them takes it away. It returns the file's path. What is
-// there already for that size is kept: the first time counts.
+// KeepEvidence writes the reason why size was not signed, and returns the file's path. The file is next to lastsigned,
+// where restoring or repairing the data does not remove it. An existing file for that size is kept.
 func (s *LogSigner) KeepEvidence(size uint64, text []byte) (string, error) {
 	return s.state.keepEvidence(size, text)
 }

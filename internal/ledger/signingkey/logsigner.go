@@ -11,12 +11,10 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// ErrHalted says that a log signer has met something that it can't explain and
-// signs no more until an operator has looked.
+// ErrHalted means that a log signer found an inconsistency and signs nothing until an operator intervenes.
 var ErrHalted = errors.New("signing is halted")
 
-// RollbackError says that a checkpoint was asked for that does not go forward
-// from the last signed one (invariant I2).
+// RollbackError reports a request for a checkpoint that does not advance from the last signed one (invariant I2).
 type RollbackError struct {
 	Last, Asked checkpoint.Checkpoint
 }
@@ -32,7 +30,7 @@ type LogSigner struct {
 
 	mu     sync.Mutex // guards the following
 	keys   *logKeys   // that sign
-	next   *logKeys   // that will, once Turn was called; nil: none
+	next   *logKeys   // used after Turn; may be nil
 	state  *State
 	last   *checkpoint.Verified // nil: nothing signed yet
 	lastBy *logKeys             // that signed last
@@ -84,9 +82,8 @@ func NewLogSigner(origin string, ed, pq *Key, state *State) (*LogSigner, error) 
 	return NewTurningLogSigner(origin, ed, pq, nil, nil, state)
 }
 
-// NewTurningLogSigner is NewLogSigner for a log whose keys an alliance replaces: the
-// next ones, where they are not nil, sign once Turn was called, or if they signed the
-// last note already.
+// NewTurningLogSigner is like NewLogSigner for a log whose keys are being rotated. The next keys, if not nil, take over
+// when Turn is called, or at once if they signed the last note.
 func NewTurningLogSigner(origin string, ed, pq, nextEd, nextPQ *Key, state *State) (*LogSigner, error) {
 	s := &LogSigner{origin: origin, state: state}
 	var err error
@@ -122,8 +119,8 @@ func (s *LogSigner) readLast() (err error) {
 	return nil
 }
 
-// NextVKeys are the keys that will sign once Turn was called, as VKeys returns those
-// that do; nil if there are none, or they do already.
+// NextVKeys is like VKeys for the keys that take over after Turn. It returns nil if there are none or they are already
+// in use.
 func (s *LogSigner) NextVKeys() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -133,8 +130,7 @@ func (s *LogSigner) NextVKeys() []string {
 	return s.next.vkeys()
 }
 
-// Turn lets the next keys sign from now on; for the last signed head too, if that is
-// asked for once more.
+// Turn switches to the next keys. They also sign the last head again if it is requested.
 func (s *LogSigner) Turn() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -188,9 +184,8 @@ func (s *LogSigner) Sign(size uint64, root proof.Hash, now time.Time) ([]byte, e
 	return note, nil
 }
 
-// make signs, but keeps and shows nothing: the note may leave this package only
-// when the state has swapped it in. It returns s.last itself where that is what was
-// asked for.
+// make signs a note without storing it. The note must not leave this package until the state has stored it. make
+// returns s.last if that is the requested note.
 func (s *LogSigner) make(size uint64, root proof.Hash, now time.Time) (*checkpoint.Verified, []byte, error) {
 	c := checkpoint.Checkpoint{Origin: s.origin, Size: size, Root: root}
 	if s.last != nil {
@@ -199,7 +194,7 @@ func (s *LogSigner) make(size uint64, root proof.Hash, now time.Time) (*checkpoi
 		case last.Size == size && last.Root == root:
 			if s.lastBy == s.keys {
 				return s.last, s.state.Last(), nil
-			} // else the keys have turned since: the same head by the new ones
+			} // otherwise the keys were rotated: sign the same head with the new ones
 		case last.Size >= size:
 			return nil, nil, &RollbackError{Last: last, Asked: c}
 		}
@@ -247,7 +242,7 @@ func (s *LogSigner) Halt(cause error) {
 	_ = s.halt(cause)
 }
 
-// HaltKeys stops signing with the present keys: somebody else has them. Turn ends that.
+// HaltKeys stops signing until Turn is called, because the current keys are compromised.
 func (s *LogSigner) HaltKeys(cause error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -256,5 +251,5 @@ func (s *LogSigner) HaltKeys(cause error) {
 	}
 }
 
-// Close gives the state directory back.
+// Close unlocks the state directory.
 func (s *LogSigner) Close() error { return s.state.Close() }

@@ -34,7 +34,7 @@ var ErrSwapped = errors.New("the state directory was changed by somebody else: a
 // back. It is safe for concurrent use.
 type State struct {
 	path    string   // as it was opened
-	root    *os.Root // the directory itself: it stays the same one when path comes to name another
+	root    *os.Root // the open directory, even if path is replaced
 	lock    *os.File
 	foreign error // why nothing may be signed from here; nil: it may
 
@@ -60,9 +60,8 @@ func OpenState(dir string) (*State, error) {
 	return s, nil
 }
 
-// MakeState opens a state directory as OpenState does, and lets one that holds nothing
-// sign. Whoever calls it has just made the log's keys, or has others tell what they
-// signed before they sign again.
+// MakeState is like OpenState, but allows signing from an empty directory. The caller must have just generated the
+// log's keys, or must learn from other nodes what they signed before using them.
 func MakeState(dir string) (*State, error) {
 	s, err := OpenState(dir)
 	if err != nil {
@@ -99,8 +98,7 @@ func lockState(dir string) (*State, error) {
 	return s, nil
 }
 
-// load decides whether this process may sign from here, and makes what it reads
-// durable before anybody acts on it.
+// load decides whether this process may sign from the directory, and syncs the note that it reads before it is used.
 func (s *State) load() (err error) {
 	if s.last, err = s.read(); err != nil {
 		return err
@@ -134,8 +132,7 @@ func (s *State) read() ([]byte, error) {
 	return readNote(f, err)
 }
 
-// readNote reads the note of a file that was just opened, with what opening it
-// returned: nil if there is no such file.
+// readNote takes the results of opening a file and reads the note in it. It returns nil if the file does not exist.
 func readNote(f *os.File, err error) ([]byte, error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
@@ -174,9 +171,8 @@ func (s *State) Last() []byte {
 // ErrUnmade, or nil where this process may sign.
 func (s *State) Foreign() error { return s.foreign }
 
-// InPlace says why nothing may be signed from the directory at this moment: what
-// Foreign says, or ErrSwapped where another directory or LOCK has come to stand in
-// its place. It asks the file system each time, and waits for no Swap.
+// InPlace returns the error of Foreign, or ErrSwapped if the directory or its LOCK was replaced. It checks the file
+// system on each call and does not wait for a Swap.
 func (s *State) InPlace() error {
 	if s.foreign != nil {
 		return s.foreign
@@ -205,12 +201,10 @@ type step struct {
 	do   func() error
 }
 
-// swap lists the steps that make note the last signed one. The note may be shown
-// to others when all of them have succeeded, and not before. The new file is made
-// first: that only one can exist is a second lock from there to the rename. The
-// comparison comes last before the rename, so that little time lies between. What
-// was confirmed is synced, not the other way round: else a second signer could put
-// the same note there again after the sync, and power loss take it away.
+// swap lists the steps that make note the last signed one. The note may be published only after all have succeeded. The
+// new file is created first and exclusively, so it acts as a second lock until the rename. The comparison comes right
+// before the rename, to keep the gap short. The sync comes after the confirmation: otherwise a second signer could
+// write the same note after the sync, and a power loss could undo that write.
 func (s *State) swap(note []byte) []step {
 	var tmp *os.File
 	return []step{

@@ -11,8 +11,8 @@ import (
 	"strings"
 )
 
-// identity is what a copy of a state directory can't keep (FORMAT.md). A field
-// that this machine doesn't tell is "-".
+// identity holds the properties of a state directory that change when it is copied (FORMAT.md). Unavailable fields are
+// "-".
 type identity struct {
 	inode, born string // of LOCK
 	device      string // that LOCK is on
@@ -52,8 +52,8 @@ func parseIdentity(b []byte) (i identity, err error) {
 	return i, nil
 }
 
-// foreignTo says what shows that a state with this identity is not in its own
-// place when now is what is found; empty: it is. Why these rules: FORMAT.md.
+// foreignTo compares a stored identity with the current one. It describes the sign of a copy or move, or returns "".
+// FORMAT.md explains the rules.
 func (i identity) foreignTo(now identity) string {
 	known := func(a, b string) bool { return a != unknown && b != unknown }
 	switch {
@@ -73,7 +73,7 @@ func (i identity) foreignTo(now identity) string {
 	return ""
 }
 
-// ForeignError says that a state directory is not where its log was signed last.
+// ForeignError reports that a state directory was copied or moved since it last signed.
 type ForeignError struct{ What string }
 
 func (e *ForeignError) Error() string {
@@ -82,14 +82,13 @@ func (e *ForeignError) Error() string {
 		"tell this machine so: cityproof-node adopt --config FILE --yes-the-other-copy-is-destroyed"
 }
 
-// ErrUnmade says that a state directory holds nothing: whether its log was ever
-// signed nobody knows who has lost the one that did.
+// ErrUnmade means that a state directory is empty. It may replace a lost one, so the log may have signed before.
 var ErrUnmade = errors.New("the state directory is empty: what this log has signed is not known here. If its keys have signed before, put back the state directory of the machine " +
 	"that signed last; if it is lost, begin another log (cityproof-node init in another folder), or the two histories of this one would make it dead for ever. " +
 	"Only if these keys have never signed anything, say so: cityproof-node adopt --config FILE --yes-the-other-copy-is-destroyed")
 
-// identify compares the directory with its identity file, and renews that where its
-// lesser parts have changed. It sets s.foreign; an error says that it could not tell.
+// identify compares the directory with its identity file and sets s.foreign. It updates the file if only minor fields
+// changed. An error means that the comparison failed.
 func (s *State) identify() error {
 	b, found, err := s.readIdentity()
 	if err != nil {
@@ -126,7 +125,7 @@ func (s *State) identify() error {
 	return nil
 }
 
-// signed names what shows that keys have signed from this directory; empty: nothing.
+// signed describes the evidence that keys have signed from this directory, or returns "".
 func (s *State) signed() (string, error) {
 	if s.last != nil {
 		return lastFile, nil
@@ -189,7 +188,7 @@ func (s *State) claim() error {
 
 func (s *State) writeIdentity(i identity) error { return replace(s.root, identityFile, i.format()) }
 
-// replace puts a file into a directory in the place of an older one, durably.
+// replace durably replaces a file in a directory.
 func replace(root *os.Root, name string, content []byte) error {
 	tmp := name + ".new"
 	f, err := root.OpenFile(tmp, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
@@ -206,10 +205,9 @@ func replace(root *os.Root, name string, content []byte) error {
 	return syncIn(root, ".")
 }
 
-// Adopt makes a state directory this machine's own. Only an operator may ask for
-// it, who knows that no other copy will ever sign again and that this one was made
-// after the last signature: else the log signs two histories. It returns what made
-// the directory foreign, nil if nothing did, and the last signed note.
+// Adopt binds a state directory to this machine. The operator must know that no other copy will sign again and that
+// this copy was made after the last signature; otherwise the log forks. Adopt returns the reason why the directory was
+// foreign, if any, and the last signed note.
 func Adopt(dir string) (was error, last []byte, err error) {
 	if _, err = os.Stat(dir); err != nil {
 		return nil, nil, fmt.Errorf("adopting state: %w", err)

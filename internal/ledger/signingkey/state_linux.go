@@ -8,9 +8,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// lockIdentity is what the file system says of an open file and lets nobody set:
-// its inode, when it was made, and the device. The inode alone would not do: ext4
-// gives the number of a removed file to the next one that is made there.
+// lockIdentity returns the properties of an open file that no user can set: inode, creation time and device. The inode
+// alone is not enough, because ext4 reuses inode numbers.
 func lockIdentity(f *os.File) (identity, error) {
 	var st unix.Statx_t
 	if err := unix.Statx(int(f.Fd()), "", unix.AT_EMPTY_PATH, unix.STATX_INO|unix.STATX_BTIME, &st); err != nil {

@@ -8,8 +8,8 @@ import (
 	"syscall"
 )
 
-// lockIdentity is what the file system says of an open file and lets nobody set.
-// Nodes run on Linux; elsewhere the time when the file was made is not asked for.
+// lockIdentity returns the properties of an open file that no user can set. It omits the creation time, which is read
+// only on Linux, where nodes run.
 func lockIdentity(f *os.File) (identity, error) {
 	st, err := f.Stat()
 	if err != nil {

@@ -26,18 +26,16 @@ const (
 // ErrMark says that a witness mark is not as it was written.
 var ErrMark = errors.New("state/" + markFile + " is damaged")
 
-// WitnessMark says that a witness's keys have signed, or may have, and which database
-// remembers what: the file witness-key of a state directory (package peerstore, FORMAT.md).
+// WitnessMark records that a witness's keys may have signed, and which database holds their heads. It is the file
+// witness-key in a state directory (package peerstore, FORMAT.md).
 type WitnessMark struct {
 	// VKeys are the verifier keys of the witness: one, or two while one takes over.
 	VKeys []string
-	// Store is what a copy of the database can't keep: "inode N born T", as Birth
-	// returns it.
+	// Store identifies the database and differs for a copy: "inode N born T", as Birth returns it.
 	Store string
 }
 
-// Birth is what the file system says of a file or directory and lets nobody set:
-// its inode, and when it was made. A copy of it differs.
+// Birth returns the inode and creation time of a file or directory. No user can set them, so they differ for a copy.
 func Birth(path string) (string, error) {
 	f, err := os.Open(path)
 	if err != nil {
@@ -91,7 +89,7 @@ func parseMark(text string) (*WitnessMark, bool) {
 	return m, ok && m.Store != ""
 }
 
-// Write puts the mark into a state directory in the place of an older one, durably.
+// Write durably replaces the mark in a state directory.
 func (m WitnessMark) Write(state string) error {
 	root, err := os.OpenRoot(state)
 	if err != nil {
@@ -108,9 +106,8 @@ func (m WitnessMark) Write(state string) error {
 	return nil
 }
 
-// adoptWitness makes the mark speak of the database that is here. It returns what
-// made that foreign, nil if nothing did. Where the database is missing or the mark
-// damaged, nothing is changed: no word of an operator brings the heads back.
+// adoptWitness binds the mark to the database in this directory. It returns the reason why the database was foreign, if
+// any. It changes nothing if the database is missing or the mark is damaged, because adoption can't restore lost heads.
 func adoptWitness(state string) (was, err error) {
 	m, err := ReadWitnessMark(state)
 	if errors.Is(err, ErrMark) || err == nil && m == nil {

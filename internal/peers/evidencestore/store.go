@@ -38,7 +38,7 @@ type Store struct {
 	items []Item     // by key
 }
 
-// Open reads the evidence in a state directory, which it makes ready.
+// Open prepares the evidence folder of a state directory and reads it.
 func Open(state string) (*Store, error) {
 	s := &Store{dir: filepath.Join(state, dirName)}
 	if err := s.open(); err != nil {

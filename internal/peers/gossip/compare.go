@@ -10,11 +10,11 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// maxOpen is how many heads of a log wait to be compared. The last place is for the one that others are told of: it must not be lost
-// because smaller ones have come meanwhile.
+// maxOpen limits the heads of a log that wait to be compared. The last place is reserved for the head that this node
+// announces, so smaller heads can't displace it.
 const maxOpen = 16
 
-// more is what a slot needs while heads of its log wait to be compared.
+// more is a slot's extra state while heads wait to be compared.
 type more struct {
 	open   []*Head // in the order in which they came
 	next   int     // open[next:] are to be asked for
@@ -32,7 +32,7 @@ func (s *State) take(h *Head, from string) {
 		s.replace(sl, h, from)
 	case sl.held != nil && h.Size < sl.held.Size:
 		s.checks = append(s.checks, Question{Small: h, Large: sl.held, Here: true})
-	case sl.held != nil: // the copy will cover it soon; if not, Grown has others asked
+	case sl.held != nil: // the copy should cover it soon; otherwise Grown asks peers
 		if h.Size < old.Size || sl.more != nil && sl.more.vain {
 			sl.keep(h, maxOpen-1)
 			return
@@ -80,8 +80,8 @@ func (sl *slot) at(size uint64) *Head {
 	return nil
 }
 
-// keep keeps a head until it is compared, if there are fewer than so many. A newer one takes no other's place, unless that is of more than
-// twice its size: so nobody fills the places for ever with heads that he can't back.
+// keep stores a head until it is compared, up to a limit. A new head displaces only one of more than twice its size, so
+// an attacker can't fill the places for ever with unprovable heads.
 func (sl *slot) keep(h *Head, places int) {
 	if sl.more == nil {
 		sl.more = &more{}
@@ -122,8 +122,8 @@ func (s *State) Held(log int) *Head {
 	return s.slots[log].held
 }
 
-// Grown takes the newest signed head that this node's own copy of a log holds. Heads that the copy covers now are compared with it
-// (Checks). For larger ones others are asked: they may hold another history.
+// Grown records the newest signed head in this node's copy of a log. It queues the heads that the copy now covers for
+// Checks. It asks peers about larger heads, which may belong to another history.
 func (s *State) Grown(h *Head) {
 	sl := s.slot(h.Log)
 	s.met(sl, h)
@@ -149,7 +149,7 @@ func (s *State) Grown(h *Head) {
 			s.checks = append(s.checks, Question{Small: w, Large: h, Here: true})
 		}
 	}
-	// A head that nobody proves is told no more: others must hear of those that are proven.
+	// Stop announcing an unproven head, so that peers learn the proven ones.
 	if old == nil || old != h && (old.Size <= h.Size || sl.more.vain) {
 		s.replace(sl, h, "")
 	}
@@ -167,7 +167,7 @@ func (s *State) Checks() []Question {
 	return q
 }
 
-// ask has others asked for the open heads of a log.
+// ask queues questions to peers about a log's open heads.
 func (s *State) ask(log int) {
 	sl := &s.slots[log]
 	m := sl.more
@@ -209,9 +209,8 @@ func (s *State) Question() (q Question, ok bool) {
 
 var errNoProof = errors.New("the proof shows nothing")
 
-// Proven takes the answer to a question: a consistency proof from Small to Large, and where it shows another root at the
-// smaller size, that root; nil for the smaller head's own. An error says that nothing was shown: the question stays open, and
-// Unanswered closes it.
+// Proven records the answer to a question: a consistency proof from Small to Large, and the root that it proves at the
+// smaller size, or nil if that is Small's root. After an error the question stays open until Unanswered closes it.
 func (s *State) Proven(q Question, root *proof.Hash, path []proof.Hash) error {
 	sl := s.slot(q.Small.Log)
 	if root == nil || *root == q.Small.Root {

@@ -1,6 +1,4 @@
-// Package gossip decides what a node tells others about heads of logs and what it
-// makes of what it is told: PROTOCOL.md. It is a state machine without input, output,
-// goroutines or a clock: messages go in, messages come out, time and chance are
-// arguments. So the very code that runs between cities runs in a simulation of ten
-// thousand of them (simulation_test.go).
+// Package gossip decides which heads a node sends to its peers and how it handles those it receives; see PROTOCOL.md.
+// It is a state machine without I/O, goroutines or a clock: time and randomness are arguments. So the code that runs
+// between cities also runs in a simulation of ten thousand nodes (simulation_test.go).
 package gossip

@@ -33,13 +33,13 @@ func (s *State) hello(self Self, salt nonce, now time.Time) *gossipv1.Hello {
 	}
 }
 
-// maxNews is how many changes are told in an exchange, the newest ones. Where 10,000 logs have a new head each minute that is
-// what changed in a round and a half, and what is older has reached everybody, or is overtaken, or waits for a full reconcile.
-// With all changes since the last exchange each peer would be told nearly everything each time, since nobody meets twice.
+// maxNews limits an exchange to the newest changes. If 10,000 logs each have a new head every minute, it covers a round
+// and a half. Older changes have spread, are superseded, or wait for a full reconcile. Without the limit each exchange
+// would carry nearly everything, because the same peers rarely meet twice.
 const maxNews = 2500
 
-// news are the logs whose heads changed since the last exchange with a peer and did not come from it, but for those that it
-// was answered about: the newest first.
+// news returns the logs whose heads changed since the last exchange with a peer, newest first. It omits heads that came
+// from the peer or that the answer already covers.
 func (s *State) news(to string, p *peer, answered map[int]bool) []int {
 	var out []int
 	for _, c := range slices.Backward(s.changes) {
@@ -53,7 +53,7 @@ func (s *State) news(to string, p *peer, answered map[int]bool) []int {
 	return out
 }
 
-// unsent is evidence of which it is not known that a peer has it.
+// unsent returns the evidence that a peer is not known to have.
 func (s *State) unsent(p *peer) [][]byte {
 	var out [][]byte
 	for _, proof := range s.proofs[p.proofs:] {
@@ -65,7 +65,7 @@ func (s *State) unsent(p *peer) [][]byte {
 	return out
 }
 
-// MisbehavedError says that a peer sent what no honest node sends. It is left alone for a minute.
+// MisbehavedError reports a message that no honest node sends. The peer is ignored for a minute.
 type MisbehavedError struct {
 	Peer string
 	Err  error
@@ -110,7 +110,7 @@ func (s *State) Answer(from string, r *gossipv1.ExchangeRequest, self Self, now 
 
 var errBounds = fmt.Errorf("more than %d names, %d heads or %d proofs", MaxHave, MaxHeads, MaxEvidence)
 
-// begin meets a peer, and measures its clock; the salt is that of its message.
+// begin starts an exchange with a peer and measures its clock offset. It uses the salt of the peer's message.
 func (s *State) begin(from string, hello *gossipv1.Hello, now time.Time) (*peer, nonce, error) {
 	p := s.peer(from)
 	if now.Before(p.banned) {
@@ -141,7 +141,7 @@ func (s *State) Take(from string, r *gossipv1.ExchangeResponse, now time.Time) (
 	if err != nil {
 		return nil, err
 	}
-	// Only an answer shows that the request arrived: what a lost one told is told again.
+	// Only an answer shows that the request arrived. The content of a lost request is sent again.
 	p.sent, p.proofs = max(p.sent, p.telling), max(p.proofs, p.giving)
 	if len(r.GetHave().GetOrigins()) > MaxHave || len(r.GetEvidence()) > MaxEvidence || len(r.GetWant()) > MaxHeads || len(r.GetHeads()) > MaxHeads {
 		return nil, s.misbehaved(from, now, errBounds)
@@ -171,7 +171,7 @@ func (s *State) Take(from string, r *gossipv1.ExchangeResponse, now time.Time) (
 	return out, nil
 }
 
-// held are the logs of origins that a peer wants, each once, as far as this node has heads of them.
+// held returns the requested logs for which this node has a head, without duplicates.
 func (s *State) held(origins []uint64) []int {
 	var out []int
 	seen := map[int]bool{}
@@ -203,7 +203,7 @@ func (s *State) TakeDelivered(from string, r *gossipv1.DeliverResponse, now time
 	return s.heads(from, r.GetHeads(), now)
 }
 
-// heads verifies what came and compares it with what is known.
+// heads verifies received heads and compares them with the known ones.
 func (s *State) heads(from string, notes [][]byte, now time.Time) error {
 	for _, note := range notes {
 		h, err := s.view.Verify(note)
@@ -218,7 +218,7 @@ func (s *State) heads(from string, notes [][]byte, now time.Time) error {
 	return nil
 }
 
-// evidence verifies what came and keeps what is new.
+// evidence verifies received proofs and keeps the new ones.
 func (s *State) evidence(from string, list [][]byte, now time.Time) error {
 	for _, b := range list {
 		p, err := s.view.VerifyEvidence(b)

@@ -8,8 +8,8 @@ import (
 	gossipv1 "github.com/cityproof/cityproof/api/cityproof/gossip/v1"
 )
 
-// nonce, the salt of one message, makes the checks in it ones that nobody could know when its heads were signed (PROTOCOL.md,
-// "An exchange").
+// nonce is the salt of one message. It makes the message's checks unpredictable at the time when heads are signed
+// (PROTOCOL.md, "An exchange").
 type nonce [16]byte
 
 // salt draws a new one.
@@ -20,7 +20,7 @@ func (s *State) salt() nonce {
 	return b
 }
 
-// check stands for the root of a log's head.
+// check is a salted digest of a head's root.
 func (s *State) check(salt nonce, log int, h *Head) uint64 {
 	b := append(make([]byte, 0, 64), salt[:]...)
 	b = binary.BigEndian.AppendUint64(b, uint64(s.view.Short(log)))
@@ -43,8 +43,8 @@ func (s *State) names(salt nonce, logs []int) *gossipv1.Names {
 	return n
 }
 
-// compare looks at the heads that a peer names: want are the origins of which it has more, ours the logs of which this node
-// has more, and answered all that it names.
+// compare compares a peer's heads with ours. want lists the origins where the peer is ahead, ours the logs where this
+// node is ahead, and answered all logs that the peer named.
 func (s *State) compare(salt nonce, names *gossipv1.Names) (want []uint64, ours []int, answered map[int]bool, err error) {
 	sizes, checks := names.GetSizes(), names.GetChecks()
 	if len(sizes) != len(names.GetOrigins()) || len(checks) != len(sizes) {
@@ -54,7 +54,7 @@ func (s *State) compare(salt nonce, names *gossipv1.Names) (want []uint64, ours 
 	for i, origin := range names.GetOrigins() {
 		log, ok := s.view.Lookup(Short(origin))
 		if !ok || answered[log] {
-			continue // it knows more of the roster, or less; or it repeats itself
+			continue // the peer has a different roster, or named the log twice
 		}
 		answered[log] = true
 		mine := s.Head(log)
@@ -64,7 +64,7 @@ func (s *State) compare(salt nonce, names *gossipv1.Names) (want []uint64, ours 
 			wants = true
 		case mine.Size > sizes[i]:
 			gives = true
-		default: // another check is a fork, if it is true: both must see both
+		default: // different checks may mean a fork: exchange both heads
 			wants = s.check(salt, log, mine) != checks[i]
 			gives = wants
 		}
@@ -78,7 +78,7 @@ func (s *State) compare(salt nonce, names *gossipv1.Names) (want []uint64, ours 
 	return want, ours, answered, nil
 }
 
-// buckets is into how many a full reconcile puts all heads, by the first byte of a log's short name.
+// buckets is the number of groups in a full reconcile. The first byte of a log's short name selects its group.
 const buckets = 256
 
 func (s *State) bucket(log int) int { return int(s.view.Short(log) >> 56) }
@@ -94,7 +94,8 @@ func (s *State) digests(salt nonce) []uint64 {
 	return out
 }
 
-// differing are the logs in buckets whose digests are others than a peer's, but for those that it was answered about.
+// differing returns the logs in buckets whose digests differ from a peer's, except those that the answer already
+// covers.
 func (s *State) differing(ours, theirs []uint64, answered map[int]bool) []int {
 	var out []int
 	for log := range s.slots {

@@ -12,9 +12,9 @@ const peersPerRound = 3
 // tries is how many peers are drawn to find one that will do.
 const tries = 32
 
-// Choose picks the peers of a round: one at random, the one that was tried least recently, and one of another country than
-// home. Tried, not heard: with peers that are down, waiting for those would waste the place. An alliance that is too small for
-// three different ones has fewer.
+// Choose picks up to three peers for a round: a random one, the least recently tried one, and one outside the home
+// country. It counts attempts and not answers, because otherwise peers that are down would always take the second
+// place.
 func (s *State) Choose(home string, now time.Time) []Peer {
 	all := s.view.Peers()
 	var out []Peer
@@ -37,7 +37,7 @@ func (s *State) Choose(home string, now time.Time) []Peer {
 	if s.turn == 0 {
 		s.turn = 1 + s.rand.IntN(len(all)) // nodes don't all begin with the same one
 	}
-	for range min(len(all), tries) { // whoever stands longest in the cycle
+	for range min(len(all), tries) { // the least recently tried peer
 		p := all[s.turn%len(all)]
 		s.turn++
 		if fits(p) {
@@ -55,10 +55,11 @@ func (s *State) Choose(home string, now time.Time) []Peer {
 	return out
 }
 
-// clockAge is for how long a peer's clock counts.
+// clockAge is how long a measurement of a peer's clock stays valid.
 const clockAge = 30 * time.Minute
 
-// ClockOffset is the median of these peers' clocks minus this node's, of those that were heard lately, and how many they are.
+// ClockOffset returns the median offset of the given peers' clocks from this node's, and the number of recent
+// measurements that it used.
 func (s *State) ClockOffset(now time.Time, peers ...string) (median time.Duration, n int) {
 	var all []time.Duration
 	for _, id := range peers {

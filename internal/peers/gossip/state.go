@@ -49,8 +49,7 @@ type Proof struct {
 	Bytes []byte
 }
 
-// ErrUnknown is wrapped by errors of a View about logs and keys that its roster does not know: who sends them may know a
-// newer one.
+// ErrUnknown is wrapped by a View for logs and keys that are not in its roster. The sender may have a newer roster.
 var ErrUnknown = errors.New("not in this roster")
 
 // View is what a node knows of its alliance. What it answers may change between calls, but the number of a log never does.
@@ -112,8 +111,8 @@ type change struct {
 
 // peer is what is known of another node.
 type peer struct {
-	sent     uint64 // changes up to this number were told, and heard
-	proofs   int    // so many of the proofs were given, and came in
+	sent     uint64 // the peer has acknowledged changes up to this number
+	proofs   int    // number of proofs that the peer has acknowledged
 	telling  uint64 // as sent, in the request that is not answered
 	giving   int
 	salt     nonce // of that request
@@ -122,8 +121,8 @@ type peer struct {
 	measured time.Time
 }
 
-// New returns the state of a node that knows nothing yet. chance picks its peers and salts what it says: who can foresee it
-// can prepare two heads that look alike, so that only a cryptographic source will do outside of a simulation.
+// New returns an empty state. chance picks peers and salts messages. It must be a cryptographic source outside of
+// simulations: an attacker who predicts it can prepare two heads with the same check.
 func New(self string, view View, chance rand.Source) *State {
 	return &State{
 		self: self, view: view, rand: rand.New(chance), //nolint:gosec // the source is the caller's

@@ -95,8 +95,8 @@ func (v *RosterView) Verify(note []byte) (*Head, error) {
 	return &Head{Log: log, Size: c.Size, Root: c.Root, Note: b}, nil
 }
 
-// key is the Ed25519 key of the log that signed a head. A roster that is older or newer than the sender's may have another: then
-// nothing can be told.
+// key returns the log's Ed25519 key that signed a head. It may be unknown if this roster is older or newer than the
+// sender's.
 func (v *RosterView) key(note []byte) (*checkpoint.Verifier, error) {
 	keys, err := v.r.LogKeys(note)
 	if err != nil {

@@ -22,12 +22,12 @@ func (e *Engine) exchange(ctx context.Context, id string, full bool) error {
 		return err
 	}
 	if err = e.exchangeOver(ctx, c, id, full); errors.Is(ctx.Err(), context.DeadlineExceeded) {
-		e.hangUp(id) // it may lead nowhere any more, which TCP notices after minutes
+		e.hangUp(id) // the connection may be dead, and TCP takes minutes to notice
 	}
 	return err
 }
 
-// hangUp has the next exchange with a peer connect anew.
+// hangUp makes the next exchange with a peer reconnect.
 func (e *Engine) hangUp(id string) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -44,8 +44,8 @@ func (e *Engine) hangUpAll() {
 	e.closing.Wait()
 }
 
-// close closes the connection to a peer, if there is one. mu is held. Closing waits for a peer that reads slowly, and nobody waits for that
-// but Run, at its end.
+// close closes the connection to a peer, if any. The caller holds mu. A slow peer can block closing, so it happens in
+// the background and Run waits for it before returning.
 func (e *Engine) close(id string) {
 	if c := e.conns[id]; c != nil {
 		e.closing.Go(func() { _ = c.Close() })
@@ -79,7 +79,7 @@ func (e *Engine) self() gossip.Self {
 	return gossip.Self{RegistrySize: r.Size(), RegistryRoot: r.TreeRoot()}
 }
 
-// dial returns the connection to a peer, as the roster says where it is and which key it holds.
+// dial returns a connection to a peer, using the address and key in the roster.
 func (e *Engine) dial(id string) (*grpc.ClientConn, error) {
 	m := e.roster().Member(id)
 	if m == nil {
@@ -108,9 +108,9 @@ func (e *Engine) dial(id string) (*grpc.ClientConn, error) {
 	return c, nil
 }
 
-// Head asks a member for the newest head of a log that it knows, or, where root is a version of root.json that brought new witnesses, for
-// the one that its witness signed last before. It returns a note that nothing is checked of, or nil where the member says that there is
-// none. The answer is the member's own and of now: the connection shows its key.
+// Head asks a member for the newest head that it knows of a log. If root is a version of root.json with new witnesses,
+// it asks for the last head that the member's witness signed before that version. It returns an unverified note, or nil
+// if the member has none. TLS proves that the answer is fresh and comes from the member.
 func (e *Engine) Head(ctx context.Context, id, origin string, root []byte) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()

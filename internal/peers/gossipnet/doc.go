@@ -1,7 +1,6 @@
-// Package gossipnet carries gossip between nodes: gRPC over mutual TLS, where the one
-// and the other side must hold the TLS key that the roster gives for its member. No
-// certificate authority has a say. What makes a claim true is never the channel; it
-// says whose quota a call spends.
+// Package gossipnet carries gossip between nodes over gRPC with mutual TLS. Each side must hold the TLS key that the
+// roster lists for its member; no certificate authority is involved. The channel only decides whose quota a call uses.
+// It never makes a claim true.
 //
-// What to say and what to make of what is said, package gossip decides.
+// Package gossip decides what to send and how to handle what arrives.
 package gossipnet

@@ -28,8 +28,8 @@ const (
 	// callsPerSecond and callsAtOnce are each member's quota.
 	callsPerSecond = 10
 	callsAtOnce    = 60
-	// headsPerSecond and headsAtOnce are how many heads each member may bring: each is a signature to verify. With 10,000 logs that
-	// make a head a minute all members together bring 170.
+	// headsPerSecond and headsAtOnce limit the heads that each member may send, because each costs a signature check.
+	// 10,000 logs with one head a minute produce 170 per second in total.
 	headsPerSecond = 200
 	headsAtOnce    = 4 * gossip.MaxHeads
 	// maxMessage bounds one message in bytes: 1,024 heads with room.
@@ -41,31 +41,31 @@ const (
 // Options of New. Self, Roster, Certificate and Prove are required.
 type Options struct {
 	Self string
-	// Roster is the newest roster, nil while none was read. It is asked anew each time, and answers at once.
+	// Roster returns the newest roster, or nil if none was read yet. It must not block.
 	Roster func() *roster.Roster
 	// Certificate is what this node shows; its key is in the roster.
 	Certificate tls.Certificate
 	// Dial connects to a peer's address.
 	Dial func(ctx context.Context, addr string) (net.Conn, error)
-	// Prove has others answer a question: with the root at the smaller size in the history of the larger head, nil for the smaller
-	// head's own, and the consistency proof.
+	// Prove asks other nodes to answer a question. It returns the consistency proof and the root that the larger head's
+	// history has at the smaller size, or nil if that is the smaller head's root.
 	Prove func(ctx context.Context, origin string, q gossip.Question) (*proof.Hash, []proof.Hash, error)
-	// Held returns the newest note that the log signed and this node's own copy of the log holds, the node's own log among them;
-	// nil: there is no copy. RootHere and ProveHere read the root at a size and a consistency proof from that copy. They ask nobody
-	// else: each head that arrives is compared with the copy, and members are answered from it. Default: nothing is held.
+	// Held returns the newest signed note in this node's copy of a log (or its own log), or nil if there is no copy.
+	// RootHere and ProveHere read a root and a consistency proof from that copy. They must not use the network, because
+	// they run for every incoming head. Default: no copies.
 	Held      func(origin string) []byte
 	RootHere  func(ctx context.Context, origin string, size uint64) (proof.Hash, error)
 	ProveHere func(ctx context.Context, origin string, small, large uint64) ([]proof.Hash, error)
 	// Kept returns the notes of a log that this node has kept, such as those that it cosigned. Default: none.
 	Kept func(origin string) [][]byte
-	// LastSigned answers a witness that a new version of root.json brought: it returns the note of a log that this node's witness
-	// signed last before, nil if it never signed one. After that the witness signs nothing by an earlier version. The member that asks
-	// is shown the error. Default: this node was no witness.
+	// LastSigned answers a witness that a new version of root.json added. It returns the last note of a log that this
+	// node's witness signed before that version, or nil. Afterwards the witness signs nothing under earlier versions.
+	// Errors are sent to the caller. Default: this node was not a witness.
 	LastSigned func(origin string, root []byte) (note []byte, err error)
-	// Evidence is told of each proof, once.
+	// Evidence is called once for each proof.
 	Evidence func(p gossip.Proof)
-	// Origins are the logs that this node keeps. Own is told of each head of them that is newer than those before, the node's own among them:
-	// one that it did not sign shows that somebody else signs for it.
+	// Origins are this node's own logs. Own is called with each newer head of them, including heads that the node
+	// signed. A head that it did not sign shows that somebody else has its keys.
 	Origins []string
 	Own     func(note []byte)
 	// Period of rounds. Default: 10 s.
@@ -115,7 +115,7 @@ type Engine struct {
 	asks    chan struct{}  // there are questions for others
 	closing sync.WaitGroup // connections
 
-	// Nothing that reads a disk or waits for somebody is done with mu held.
+	// mu is never held during disk or network access.
 	mu     sync.Mutex // guards the following
 	view   *gossip.RosterView
 	state  *gossip.State
@@ -156,7 +156,7 @@ func (e *Engine) roster() *roster.Roster {
 	return &roster.Roster{}
 }
 
-// with gives f the state, compares what came with this node's own copies, and tells what came of it.
+// with calls f with the state, checks new heads against this node's copies, and runs the callbacks.
 func (e *Engine) with(f func(s *gossip.State)) {
 	own, proofs, checks := e.locked(f)
 	for _, note := range own {
@@ -170,8 +170,8 @@ func (e *Engine) with(f func(s *gossip.State)) {
 	}
 }
 
-// locked gives f the state, brought up to the newest roster. It returns what Own and Evidence must be told, and the questions for this
-// node's own copies.
+// locked updates the state to the newest roster and calls f with it. It returns the arguments for Own and Evidence, and
+// the questions for this node's copies.
 func (e *Engine) locked(f func(s *gossip.State)) (own [][]byte, proofs []gossip.Proof, checks []gossip.Question) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -219,14 +219,15 @@ func (e *Engine) check(q gossip.Question) {
 	}
 }
 
-// origin is that of the log which a question is about.
+// origin returns the origin of a question's log.
 func (e *Engine) origin(q gossip.Question) string {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	return e.view.Origin(q.Small.Log)
 }
 
-// answer gives the state the answer to a question, and returns why it shows nothing: that is evidence of nothing.
+// answer passes the answer to a question to the state. An error means that the answer proves nothing; it accuses
+// nobody.
 func (e *Engine) answer(q gossip.Question, root *proof.Hash, path []proof.Hash, err error) error {
 	e.with(func(s *gossip.State) {
 		if err == nil {
@@ -239,8 +240,8 @@ func (e *Engine) answer(q gossip.Question, root *proof.Hash, path []proof.Hash, 
 	return err
 }
 
-// Grown has heads that arrived before compared with this node's own copy of a log. It is to be called whenever the node has looked for
-// more of the log, also if there was none.
+// Grown compares waiting heads with this node's copy of a log. Call it after every attempt to fetch more of the log,
+// even if there was nothing new.
 func (e *Engine) Grown(origin string) {
 	note := e.opts.Held(origin)
 	if note == nil {
@@ -284,7 +285,7 @@ func (e *Engine) AddEvidence(b []byte) {
 	})
 }
 
-// ClockOffset is the median of these peers' clocks minus this node's, and of how many.
+// ClockOffset returns the median offset of the given peers' clocks from this node's, and the number of measurements.
 func (e *Engine) ClockOffset(peers ...string) (off time.Duration, n int) {
 	e.with(func(s *gossip.State) { off, n = s.ClockOffset(e.opts.Now(), peers...) })
 	return off, n
@@ -340,7 +341,7 @@ func (e *Engine) round(ctx context.Context, full bool) {
 	g.Wait()
 }
 
-// ask has others answer questions until ctx ends.
+// ask sends questions to other nodes until ctx ends.
 func (e *Engine) ask(ctx context.Context) {
 	for ctx.Err() == nil {
 		var q gossip.Question

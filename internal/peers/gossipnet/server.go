@@ -19,7 +19,7 @@ type Server struct {
 // NewServer returns the service of an engine.
 func NewServer(e *Engine) *Server { return &Server{engine: e} }
 
-// admit says which member calls, and charges its quota for the call and the heads that it brings.
+// admit identifies the calling member and charges its quota for the call and its heads.
 func (s *Server) admit(ctx context.Context, heads int) (id string, err error) {
 	key, ok := caller(ctx)
 	if ok {
@@ -83,7 +83,7 @@ func (s *Server) GetHead(ctx context.Context, r *gossipv1.GetHeadRequest) (*goss
 	return &gossipv1.GetHeadResponse{Note: note}, nil
 }
 
-// newest is the newest head of a log that this node knows: from gossip, or from what it cosigned before it was started last.
+// newest returns the newest head of a log that this node learned from gossip or cosigned before its last start.
 func (e *Engine) newest(origin string) []byte {
 	kept := e.opts.Kept(origin)
 	var best *gossip.Head

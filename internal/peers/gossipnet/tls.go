@@ -19,7 +19,7 @@ import (
 	"google.golang.org/grpc/peer"
 )
 
-// serverName tells a server that gossip is meant, and not its public face, which may stand on the same port.
+// serverName selects gossip on a port that may also serve the public API.
 const serverName = "gossip.cityproof.invalid"
 
 // Certificate makes the certificate that a node shows: self-signed, for the key that the roster gives for it.
@@ -40,7 +40,7 @@ func Certificate(key crypto.Signer) (tls.Certificate, error) {
 	return tls.Certificate{Certificate: [][]byte{der}, PrivateKey: key}, nil
 }
 
-// keyOf is the key that the other side showed. TLS has checked that it holds it.
+// keyOf returns the peer's public key. TLS has verified that the peer holds the private key.
 func keyOf(state tls.ConnectionState) (ed25519.PublicKey, error) {
 	if len(state.PeerCertificates) != 1 {
 		return nil, errors.New("want one certificate")
@@ -52,7 +52,7 @@ func keyOf(state tls.ConnectionState) (ed25519.PublicKey, error) {
 	return key, nil
 }
 
-// byKey is TLS 1.3 in which check decides by the other side's key alone.
+// byKey returns a TLS 1.3 configuration in which check accepts or rejects the peer by its key alone.
 func byKey(own tls.Certificate, check func(ed25519.PublicKey) error) *tls.Config {
 	return &tls.Config{
 		MinVersion: tls.VersionTLS13, Certificates: []tls.Certificate{own}, ServerName: serverName, NextProtos: []string{"h2"},
@@ -68,11 +68,11 @@ func byKey(own tls.Certificate, check func(ed25519.PublicKey) error) *tls.Config
 	}
 }
 
-// errStranger is for a key that the roster has for nobody.
+// errStranger is returned for a key that is not in the roster.
 var errStranger = errors.New("the roster has no member with this TLS key")
 
-// ServerCredentials let members of the roster speak gossip, by their keys, on a port that also serves everybody: over TLS
-// with the node's public certificate where it has one (public is not nil), else without, behind a proxy.
+// ServerCredentials authenticate members by their roster keys on a port that also serves the public. Public clients use
+// TLS with the certificate public or, if that is nil, plain text behind a proxy.
 func ServerCredentials(own tls.Certificate, public *tls.Config, known func(ed25519.PublicKey) bool) credentials.TransportCredentials {
 	gossip := byKey(own, func(key ed25519.PublicKey) error {
 		if !known(key) {
@@ -92,7 +92,7 @@ func ServerCredentials(own tls.Certificate, public *tls.Config, known func(ed255
 	return &either{TransportCredentials: credentials.NewTLS(whole), plain: public == nil}
 }
 
-// either takes TLS, and where plain is set also connections without.
+// either accepts TLS connections and, if plain is set, unencrypted ones.
 type either struct {
 	credentials.TransportCredentials
 	plain bool

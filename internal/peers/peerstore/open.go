@@ -26,7 +26,7 @@ var ErrLost = errors.New("the heads that this witness signed are lost: what it s
 // Open opens or makes the store in a node's state directory. vkeys are the verifier keys that sign from it: the witness's, and the
 // mirror's. The directory has been opened as a signingkey.State, whose lock keeps others out, and is not foreign.
 //
-// The error wraps ErrLost where one of the keys has signed before, or may have, and its heads are missing or not those that it left:
+// The error wraps ErrLost if one of the keys may have signed before and its heads are missing or were replaced.
 // FORMAT.md lists the cases.
 func Open(state string, vkeys []string, opts Options) (*Store, error) {
 	s, err := open(state, vkeys, opts)
@@ -68,7 +68,7 @@ func open(state string, vkeys []string, opts Options) (*Store, error) {
 		return nil, err
 	}
 	signed := slices.Clone(vkeys)
-	if mark != nil && mark.Store == born { // what the keys before these signed is here, too
+	if mark != nil && mark.Store == born { // the store also holds the heads of earlier keys
 		signed = slices.Compact(slices.Sorted(slices.Values(append(signed, mark.VKeys...))))
 	}
 	if mark == nil || !slices.Equal(mark.VKeys, signed) {
@@ -83,13 +83,13 @@ func open(state string, vkeys []string, opts Options) (*Store, error) {
 	return s, nil
 }
 
-// What stands in a mark for a store that a copy can't be told from, and for one that is gone.
+// Values in a mark for a store that can't be distinguished from a copy, and for a lost store.
 const (
 	memStore  = "in memory"
 	lostStore = "lost"
 )
 
-// birth is what a mark says of the store that is here; empty if there is none.
+// birth returns the store's identity as a mark records it, or "" if there is no store.
 func birth(state string, onDisk bool) (string, error) {
 	if !onDisk {
 		return memStore, nil
@@ -101,8 +101,8 @@ func birth(state string, onDisk bool) (string, error) {
 	return born, err
 }
 
-// begin marks that these keys sign from this store from now on. A key that is new may have the heads of the one before it, but
-// heads that no mark speaks of are of a key that nobody knows.
+// begin records that these keys now sign from this store. A new key may inherit its predecessor's heads, but heads
+// without a mark belong to an unknown key.
 func begin(state string, vkeys []string, db *pebbledb.DB, mark *signingkey.WitnessMark, onDisk bool) error {
 	if mark == nil {
 		it, err := db.Reader().NewIter(&pebble.IterOptions{})

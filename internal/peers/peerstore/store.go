@@ -26,12 +26,12 @@ type Head struct {
 	Root proof.Hash
 	// Time of the cosignature, Unix seconds, at least 1.
 	Time uint64
-	// Note is what monitors are served: the checkpoint with the log's signatures that were checked, and the cosignature. Where
-	// this witness took the head over from others and has not signed it yet, the cosignature is missing, or all of the note.
+	// Note is served to monitors: the checkpoint with the log's verified signatures and the cosignature. If the head
+	// was taken over from other witnesses and not signed yet, the cosignature or the whole note is missing.
 	Note []byte
 }
 
-// equal says whether nothing tells the heads apart.
+// equal reports whether two heads are identical.
 func (h Head) equal(other Head) bool {
 	return h.Size == other.Size && h.Root == other.Root && h.Time == other.Time && bytes.Equal(h.Note, other.Note)
 }
@@ -41,8 +41,8 @@ type Options struct {
 	FS     vfs.FS       // default: the operating system's; the mark is always there
 	Logger *slog.Logger // default: none
 
-	// Lost says that the node's state directory went missing, whatever shows that: a first start is then none, and the key
-	// must be retired. It is remembered.
+	// Lost is set if the caller knows that the state directory was lost. The key must then be retired, even though this
+	// looks like a first start. The store records this.
 	Lost bool
 }
 
@@ -54,18 +54,18 @@ type Store struct {
 	vkeys  []string // that sign from it, or have
 }
 
-// Knows reports whether the store has what a verifier key has signed. It has not where the disk was lost since.
+// Knows reports whether the store holds the heads that a verifier key has signed. It is false after a lost disk.
 func (s *Store) Knows(vkey string) bool { return slices.Contains(s.vkeys, vkey) }
 
 // Close closes the store. No other call may run.
 func (s *Store) Close() error { return s.db.Close() }
 
-// Err says why the store stores and reads nothing any more: a *pebbledb.HaltedError once a write or sync has failed, for the
-// rest of the process. Else nil.
+// Err returns a *pebbledb.HaltedError once a write or sync has failed, and nil before. A halted store refuses reads and
+// writes until a restart.
 func (s *Store) Err() error { return s.db.Err() }
 
-// Latest is the latest time of a head of any log. A witness whose clock goes back signs with no
-// earlier time, so that the times of two logs' heads tell in which order it signed them.
+// Latest returns the latest timestamp of any stored head. A witness never signs with an earlier time, even if its clock
+// goes back, so timestamps order its cosignatures across logs.
 func (s *Store) Latest() uint64 { return s.latest.Load() }
 
 func (s *Store) heard(at uint64) {
@@ -99,9 +99,9 @@ func (s *Store) Head(origin [sha256.Size]byte) (h Head, ok bool, err error) {
 	return h, h.Time != 0, nil
 }
 
-// Update replaces the head of the log whose origin has this hash by what next makes of the old one, which is the zero Head
-// if there is none. When it returns nil, a power loss takes that back no more. It refuses to go back (I4). An error of next
-// is returned as it is, and nothing is stored; a head equal to the old one is not written again.
+// Update durably replaces the head of the log whose origin has this hash with next(old). old is the zero Head if there
+// is none. Update refuses to go back (I4). If next fails, Update returns its error and stores nothing. An unchanged
+// head is not written again.
 //
 // Updates of one log run one after the other, next included; those of different logs share syncs. After an error of the disk
 // the store has halted, and whether the head was stored shows at the next start.
@@ -132,7 +132,7 @@ func (s *Store) Update(origin [sha256.Size]byte, next func(old Head) (Head, erro
 	return nil
 }
 
-// forward says what is wrong with h after old.
+// forward returns an error if h may not follow old.
 func forward(old, h Head) error {
 	switch {
 	case h.Time == 0:
@@ -145,8 +145,8 @@ func forward(old, h Head) error {
 	return nil
 }
 
-// read returns the head that the database shows; the log's turn is held. Once the store has halted it returns the reason:
-// what the database shows then may be what failed to reach the disk.
+// read returns the stored head. The caller holds the log's turn. After a halt it returns the cause, because the
+// database may show a value that never reached the disk.
 func (s *Store) read(origin [sha256.Size]byte) (Head, error) {
 	v, err := s.db.Get(key(origin))
 	if halted := s.db.Err(); halted != nil {

@@ -5,8 +5,7 @@ import (
 	"sync"
 )
 
-// turns lets one caller at a time work on an origin. It remembers only origins that somebody works on or waits for: anybody
-// may ask for any.
+// turns is a lock per origin. It keeps only origins that are in use, because strangers can ask for any origin.
 type turns struct {
 	mu   sync.Mutex // guards the following, and users in it
 	held map[[sha256.Size]byte]*turn
@@ -17,7 +16,7 @@ type turn struct {
 	users int // who hold it or wait for it
 }
 
-// take waits for the origin's turn, and returns what ends it.
+// take locks an origin and returns the function that unlocks it.
 func (ts *turns) take(origin [sha256.Size]byte) (end func()) {
 	ts.mu.Lock()
 	t := ts.held[origin]

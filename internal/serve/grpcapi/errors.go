@@ -24,14 +24,13 @@ import (
 	"github.com/cityproof/cityproof/internal/serve/priority"
 )
 
-// invalid is an argument that can't be read at all.
+// invalid returns the status for a malformed argument.
 func invalid(format string, args ...any) error {
 	return status.Errorf(codes.InvalidArgument, format, args...)
 }
 
-// toStatus maps an error of the ledger to a gRPC status. What it doesn't know
-// becomes INTERNAL without detail, and is logged: it may hold what is nobody's
-// business.
+// toStatus maps a ledger error to a gRPC status. It logs unknown errors and returns them as INTERNAL without detail,
+// because they may hold private information.
 func toStatus(err error, logger *slog.Logger) error {
 	var (
 		malformed *ledger.MalformedError
@@ -65,7 +64,7 @@ func toStatus(err error, logger *slog.Logger) error {
 		return detailed(codes.ResourceExhausted, err, retryIn(overload.RetryAfter))
 	case errors.As(err, &readOnly):
 		return status.Error(codes.Unavailable, err.Error())
-	case errors.Is(err, pebbledb.ErrHalted): // it was logged when it came about
+	case errors.Is(err, pebbledb.ErrHalted): // already logged when it happened
 		return status.Error(codes.Unavailable, "the node's storage has failed: its operator must look at the disk and restart it. "+
 			"There is no receipt; sending the same declaration again is safe")
 	case errors.As(err, &notFound):
@@ -113,8 +112,8 @@ func staleSubject(e *ledger.StaleError) *ledgerv1.StaleSubject {
 	return s
 }
 
-// maxFailure bounds a RuleFailure, in bytes. gRPC sends it in base64 in a trailer: a client that takes less than that gets no
-// reason at all, and clients of C take 8 KiB to 16 KiB by default.
+// maxFailure limits a RuleFailure, in bytes. gRPC sends it in base64 in a trailer, and a client with a lower limit gets
+// no reason at all. C clients accept 8 KiB to 16 KiB by default.
 const maxFailure = 5 << 10
 
 func ruleFailure(bySubmission [][]publication.Result) *ledgerv1.RuleFailure {

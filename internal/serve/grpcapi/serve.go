@@ -109,7 +109,7 @@ func Gateway(ctx context.Context, conn *grpc.ClientConn, city string) (http.Hand
 		runtime.WithMetadata(func(context.Context, *http.Request) metadata.MD {
 			return metadata.Pairs(CityKey, city)
 		}),
-		// Of a visitor's headers nothing is passed on: none means anything here.
+		// Forward no request headers: the API uses none.
 		runtime.WithIncomingHeaderMatcher(func(string) (string, bool) { return "", false }),
 		runtime.WithOutgoingHeaderMatcher(func(string) (string, bool) { return "", false }),
 		runtime.WithDisablePathLengthFallback(), // which honours X-HTTP-Method-Override

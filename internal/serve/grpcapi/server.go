@@ -26,21 +26,20 @@ type Member struct {
 	Ledger *ledger.Ledger
 	// Publishers returns the raw keys that may publish now.
 	Publishers func() []ed25519.PublicKey
-	// Earlier returns the logs from which the member's log goes on, oldest first.
+	// Earlier returns the logs that the member's log continues, oldest first.
 	Earlier func() []*ledgerv1.EarlierLog
 }
 
-// Options say what a server tells of itself besides its ledgers. Version, Public
-// and Logger are required.
+// Options configure a server. Version, Public and Logger are required.
 type Options struct {
 	// Version of the software.
 	Version string
 	// Public is the host:port under which others reach this gRPC server.
 	Public string
-	// Observe is told of each publication: the log, how many declarations, how
-	// long it took, and the error that the caller gets. Default: nobody is told.
+	// Observe, if set, is called after each publication with the log, the number of declarations, the duration and the
+	// caller's error.
 	Observe func(origin string, n int, took time.Duration, err error)
-	// Gate is told while something is published; default: one of its own.
+	// Gate is notified during each publication; default: a new gate.
 	Gate *priority.Gate
 	// Now is the clock; default time.Now.
 	Now    func() time.Time
@@ -164,9 +163,8 @@ func (s *Server) PublishBatch(stream ledgerv1.LedgerService_PublishBatchServer) 
 	return stream.SendAndClose(resp)
 }
 
-// receiveBatch holds a batch in memory until release. Only who shows a first
-// declaration that a publisher of this log has signed gets a place: a stranger
-// could hold all of them.
+// receiveBatch holds a batch in memory until release is called. It takes a slot only after verifying that a publisher
+// signed the first declaration, so strangers can't occupy the slots.
 func (s *Server) receiveBatch(stream ledgerv1.LedgerService_PublishBatchServer) (subs []*ledgerv1.Submission, release func(), err error) {
 	m, err := s.member(stream.Context())
 	if err != nil {

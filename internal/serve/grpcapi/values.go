@@ -7,8 +7,8 @@ import (
 	"github.com/grpc-ecosystem/grpc-gateway/v2/runtime"
 )
 
-// maxValue bounds one JSON value that a visitor sends, in bytes: a message of gRPC, as text. All of it lies in memory before it is looked
-// at, however many may follow in one request.
+// maxValue limits one JSON value in a request, in bytes: one gRPC message as text. Each value is buffered whole before
+// it is parsed, and a request may hold many.
 const maxValue = 2 * maxMessage
 
 // json reads and writes the messages of the REST API.
@@ -24,7 +24,7 @@ func (j *json) NewDecoder(r io.Reader) runtime.Decoder {
 	})
 }
 
-// valueReader reads so many bytes until it is told that another value begins.
+// valueReader limits the bytes read per JSON value.
 type valueReader struct {
 	r    io.Reader
 	left int

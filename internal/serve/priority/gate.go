@@ -11,8 +11,7 @@ import (
 )
 
 const (
-	// share is what readers leave: after an answer that took some time, the next begins that many times later while
-	// something is being published.
+	// share throttles readers during a publication: after an answer, the next one waits this many times its duration.
 	share = 9
 
 	// maxPause bounds that wait, so that one long answer does not close the gate for readers.
@@ -136,7 +135,7 @@ func (g *Gate) pause(ctx context.Context) error {
 	return nil
 }
 
-// took counts what an answer cost, if it took that from a publisher.
+// took charges an answer's duration to the readers if a publication is running.
 func (g *Gate) took(d time.Duration) {
 	if g.publishing.Load() == 0 {
 		return

@@ -22,7 +22,7 @@ func (g *Gate) Handler(next http.Handler) http.Handler {
 				w.Header().Set("Access-Control-Allow-Origin", "*")
 				http.Error(w, err.Error(), http.StatusServiceUnavailable)
 			}
-			return // else nobody is there any more
+			return // otherwise the client is gone
 		}
 		defer release()
 		next.ServeHTTP(&gatedWriter{w, release}, r)

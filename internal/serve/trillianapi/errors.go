@@ -50,7 +50,7 @@ func leafStatus(err error) *spb.Status {
 	return status.Convert(err).Proto()
 }
 
-// rpcError maps an error of the engine. What is not in the table says nothing of its cause to the caller.
+// rpcError maps an engine error to a status. It hides the cause of unknown errors from the caller.
 func rpcError(err error) error {
 	if err == nil {
 		return nil

@@ -91,7 +91,7 @@ func (t *tree) complete(index uint64, entry []byte) (*trillian.LogLeaf, error) {
 	}
 	value, err := t.Scratch.Get(pebbledb.Uint64Key(pebbledb.PrefixScratch, index))
 	if errors.Is(err, pebble.ErrNotFound) {
-		return leaf, nil // appended past this interface
+		return leaf, nil // not appended through this service
 	}
 	if err != nil {
 		return nil, fmt.Errorf("reading extra data of leaf %d: %w", index, err)

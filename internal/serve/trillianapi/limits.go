@@ -12,8 +12,8 @@ import (
 // MaxConnections is how many connections the listener of the service should accept at once. Others wait in the kernel.
 const MaxConnections = 16
 
-// Limits of one connection. What a client that never reads can keep in memory is MaxConnections × maxStreams ×
-// (maxLeavesBytes + maxMessage + window), about 55 MiB and as much of garbage, and not for longer than maxAge.
+// Limits of one connection. Clients that never read can hold MaxConnections × maxStreams × (maxLeavesBytes + maxMessage
+// + window) bytes for at most maxAge. That is about 55 MiB, plus as much garbage.
 const (
 	maxStreams = 8
 	// maxMessage has room for one leaf of any size with its extra data. Longer messages are RESOURCE_EXHAUSTED.
@@ -22,15 +22,15 @@ const (
 	maxHeaders = 8 << 10
 	// window is gRPC's smallest. Without one set, gRPC lets it grow to 16 MiB a stream, also for what no handler reads.
 	window = 64 << 10
-	// An idle connection makes room for another after maxIdle, any after maxAge: one that answers pings but does not
-	// read its answers looks alive for ever.
+	// An idle connection is closed after maxIdle. Every connection is closed after maxAge, because one that answers
+	// pings but reads no answers never looks idle.
 	maxIdle  = time.Minute
 	maxAge   = 10 * time.Minute
 	ageGrace = 30 * time.Second
 )
 
-// ServerOptions are the limits under which a server of this service does not let its clients use up the process that it
-// is part of. They are for a read-only service of short calls; given after others, they replace them.
+// ServerOptions returns limits that keep clients from exhausting the process. They suit a read-only service with short
+// calls, and override earlier options.
 func ServerOptions() []grpc.ServerOption {
 	return []grpc.ServerOption{
 		grpc.MaxRecvMsgSize(maxMessage),

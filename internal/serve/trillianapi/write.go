@@ -90,7 +90,7 @@ func (s *Server) QueueLeaf(ctx context.Context, req *trillian.QueueLeafRequest) 
 	return &trillian.QueueLeafResponse{QueuedLeaf: queued}, nil
 }
 
-// Limits of a call that writes: the answer repeats each leaf, and one of AddSequencedLeaves those that are there instead.
+// Limits of a write call. The answer repeats each leaf; for AddSequencedLeaves it may hold the stored leaves instead.
 const (
 	maxLeaves = 1024
 	maxExtra  = tile.MaxEntrySize

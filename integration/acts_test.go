@@ -15,6 +15,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // own has two keys of a member decide about its entry.
@@ -38,6 +40,7 @@ func (m *member) newLogKeys() (ed, pq string) {
 // A city lets an officer in and retires one. Two of its own keys decide, and nobody else does. What the retired key signed before stays
 // true.
 func TestCityDecidesAboutItsOfficers(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	a := newAlliance(t, 3)
 	m, second, request := a.all[1], a.all[1].file("officer-2.key"), a.all[1].file("officer-2.json")
@@ -98,6 +101,7 @@ func (a *alliance) floodDoor() (stop func()) {
 // One witness of four signs the registry's anchors, faster than an honest one, and refuses all heads of cities. It keeps no retired key
 // alive.
 func TestOneWitnessKeepsNoKeyAlive(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	a := onThisMachine(t, quick)
 	house := a.house
@@ -135,6 +139,7 @@ func TestOneWitnessKeepsNoKeyAlive(t *testing.T) {
 
 // A city gives its running node new log keys, moves to another address, and leaves. What it declared stays true.
 func TestCityDecidesAboutItsLog(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	a := newAlliance(t, 3)
 	m := a.all[1]
@@ -167,6 +172,7 @@ func TestCityDecidesAboutItsLog(t *testing.T) {
 
 // The holders of the root keys remove a member and take it back. One signs after another, on files.
 func TestHoldersDecideAboutMembership(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	a := newAlliance(t, 4)
 	m := a.all[4]
@@ -200,6 +206,7 @@ func TestHoldersDecideAboutMembership(t *testing.T) {
 
 // A log goes on elsewhere: at another node, with another name and other keys. Its entries, their numbers and their receipts stay.
 func TestLogGoesOnElsewhere(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	a := newAlliance(t, 4)
 	m := a.all[4]
@@ -232,6 +239,7 @@ func (a *alliance) move(m *member) (next *member) {
 
 // The operator of a city lets an officer go on whose key was stopped. Everybody sees the declaration, and nobody takes it for the city's.
 func TestStoppedKeySignsNothingThatCounts(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	a := newAlliance(t, 4)
 	m, key := a.all[1], a.all[1].file("officer-2.key")

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	protocol "github.com/cityproof/cityproof/internal/peers/witness"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // halted is what a node says that signs no more, because it saw a head of its log that it did not sign.
@@ -15,6 +16,7 @@ const halted = "somebody else signs for this log"
 // T-20: a copy of a node, which its operator has said may sign, runs beside it. As soon as it meets the others it sees a head that it did
 // not sign and signs nothing: there is no second history, and the first goes on.
 func TestT20CloneSignsNothing(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	c := newCities(t, 3, far, quick)
 	c.begin()
@@ -46,6 +48,7 @@ func TestT20CloneSignsNothing(t *testing.T) {
 
 // T-20: where clones can't meet anybody both sign. Once they do, everybody has the proof, and both stop.
 func TestT20ClonesThatBothSignedAreProven(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	c := newCities(t, 3, far, quick)
 	c.begin()
@@ -78,6 +81,7 @@ func (m *member) signsAlone() {
 // T-16: behind one address stand two machines of a city, with two histories: a visitor reaches the one, everybody else the other. The
 // visitor who compares with the others' copies finds out, and who brings them what he was shown makes it proof.
 func TestT16SplitViewByAddress(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	c := newCities(t, 3, far, quick)
 	c.begin()

@@ -12,6 +12,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // placed is what an officer holds a receipt of.
@@ -26,7 +27,7 @@ type placed struct {
 // CITYPROOF_SEED repeats the choice of points.
 func TestI1T44NothingReceiptedIsLostWhenTheNodeIsKilled(t *testing.T) {
 	t.Parallel()
-	seed, kills := uint64(time.Now().UnixNano()), uint64(10)
+	seed, kills := uint64(time.Now().UnixNano()), testenv.Pick[uint64](3, 10)
 	for name, to := range map[string]*uint64{"CITYPROOF_SEED": &seed, "CITYPROOF_KILLS": &kills} {
 		if s := os.Getenv(name); s != "" {
 			var err error

@@ -4,6 +4,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // far is the way between two cities: 50 ms there and back, and one packet in a hundred lost.
@@ -11,6 +13,7 @@ var far = wire{delay: 25 * time.Millisecond, loss: 0.01}
 
 // An alliance whose members are far apart: what each publishes becomes final, and anybody verifies that without a network.
 func TestAllianceFarApart(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	c := newCities(t, 4, far, quick)
 	c.begin()
@@ -28,6 +31,7 @@ func TestAllianceFarApart(t *testing.T) {
 // Cut into two halves, nothing is final on either side, and receipts say so. Cut so that one side has the quorum, that side alone goes on.
 // Once all meet again, every mirror holds every head, and all of it becomes final.
 func TestPartitionHeals(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	c := newCities(t, 7, far, quick) // of eight witnesses six are wanted
 	c.begin()
@@ -59,6 +63,7 @@ func TestPartitionHeals(t *testing.T) {
 
 // A witness that answers nobody, and one that answers slowly, keep no head from becoming final: none of twenty waits for them.
 func TestSilentAndSlowMembersDelayNobody(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	c := newCities(t, 7, wire{}, quick)
 	c.begin()

@@ -17,6 +17,7 @@ import (
 	gossipv1 "github.com/cityproof/cityproof/api/cityproof/gossip/v1"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/peers/gossipnet"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // callsOf connects a member to another's gossip, with its own key.
@@ -46,6 +47,7 @@ func (m *member) callsOf(o *member) gossipv1.GossipServiceClient {
 // T-27 in gossip: a member asks all the others without end and sends what is no evidence. It spends its own quota; what the others publish
 // becomes final as before.
 func TestT27MemberThatFloodsGossip(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	c := newCities(t, 4, far, quick)
 	c.begin()

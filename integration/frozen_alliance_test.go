@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -43,6 +44,7 @@ type frozenMember struct {
 
 // TestFrozenAlliance audits what an alliance of an earlier program published, and verifies its receipts, from files alone.
 func TestFrozenAlliance(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	if *freezeAlliance != "" {
 		newFrozenAlliance(t)

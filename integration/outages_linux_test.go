@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // publishing is an officer who publishes one declaration after the other, whatever happens to the nodes.
@@ -79,6 +80,7 @@ func (p *publishing) end() {
 // I1, I4: every node in turn is killed and comes back with a new configuration while a city publishes; what was acknowledged stays and
 // becomes final.
 func TestI1EveryNodeIsKilledWhileACityPublishes(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	c := newCities(t, 4, far, quick) // of five witnesses four are wanted
 	c.begin()
@@ -120,6 +122,7 @@ func (c *cities) silent(light string) {
 // others publish what a day brings. When it comes back with a wrong clock it signs nothing; when that is right it catches up with all, and
 // what it publishes becomes final. The clocks of all programs are the test's.
 func TestT23CityThatWasAwayForADayCatchesUp(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	c := newCities(t, 4, wire{}, quick)
 	clock := c.ownClock()
@@ -166,6 +169,7 @@ func TestT23CityThatWasAwayForADayCatchesUp(t *testing.T) {
 // T-22: a witness whose clock is ten years off signs nothing, neither in the future nor in the past, and moves no log's time. The others go
 // on without it, and with it once its clock is right.
 func TestT22ClockTenYearsOff(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	c := newCities(t, 4, wire{}, quick)
 	c.ownClock()

@@ -86,6 +86,7 @@ func TestI2LostDiskComesBackFromTheOthers(t *testing.T) {
 
 // Incident 6 for the registry and its operator: the mirrors have both logs.
 func TestI2LostRegistryComesBackFromTheOthers(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	a := newAlliance(t, 4)
 	m := a.all[0]
@@ -103,6 +104,7 @@ func TestI2LostRegistryComesBackFromTheOthers(t *testing.T) {
 
 // Incident 6: data from an old backup are filled up from the mirrors, beside the newest state, and without any.
 func TestI2OldBackupIsFilledUp(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	a := newAlliance(t, 4)
 	m, backup := a.all[1], a.file("backup")
@@ -119,6 +121,7 @@ func TestI2OldBackupIsFilledUp(t *testing.T) {
 
 // T-34: below the quorum a node that lost its state signs nothing, and says whom it waits for.
 func TestT34NothingIsSignedBeforeTheQuorumAnswers(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	a := newAlliance(t, 4) // of five witnesses four are wanted
 	m := a.all[1]
@@ -140,6 +143,7 @@ func TestT34NothingIsSignedBeforeTheQuorumAnswers(t *testing.T) {
 // its witness has kept its heads. Then a byte rots in the file of its entries, and one in the database of another's mirror: both are mended
 // while the nodes run.
 func TestIncident2RottenFilesComeBackFromTheOthers(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	a := newAlliance(t, 4)
 	m, o := a.all[1], a.all[2]

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/watch"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -109,6 +110,7 @@ func (w *watcher) interrupt() {
 
 // T-14, T-16, T-23: whoever watches is told of what is declared and weakened, of silence, and of a lie.
 func TestWatchTellsOfDeclarationsWeakeningsAndLies(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	a := newAlliance(t, 3)
 	m := a.all[1]

@@ -127,7 +127,7 @@ func (m mutant) test(t *testing.T, root string, packages []string, run string) (
 	args := append([]string{"test", "-failfast", "-vet=off", "-short", "-count=1", "-timeout=90s", "-run", run}, packages...)
 	cmd := exec.Command("go", args...)
 	cmd.Dir = root
-	cmd.Env = append(os.Environ(), "CITYPROOF_MUTANTS=", "GOFLAGS=-overlay="+overlay) // also for the programs that tests build
+	cmd.Env = append(os.Environ(), "CITYPROOF_MUTANTS=", testenv.LongVar+"=1", "GOFLAGS=-overlay="+overlay) // also for the programs that tests build
 	out, err := cmd.CombinedOutput()
 	return string(out), err
 }

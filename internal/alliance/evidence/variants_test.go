@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -30,7 +31,7 @@ func TestT25VariantsAreRefusedOrTheSame(t *testing.T) {
 		}
 		try(real, "itself")
 		stride := 1 + len(real)/4096*12 // an ML-DSA-44 signature is long, and all of it alike
-		for pos := 0; pos < len(real); pos += stride {
+		for pos := 0; pos < len(real); pos += stride * testenv.Pick(19, 1) {
 			b := slices.Clone(real)
 			for bit := range 8 {
 				b[pos] = real[pos] ^ 1<<bit
@@ -53,8 +54,8 @@ func TestT25VariantsAreRefusedOrTheSame(t *testing.T) {
 			}
 		}
 	}
-	if tried < 100_000 {
-		t.Errorf("%d variants, want 10^5", tried)
+	if want := testenv.Pick(5_000, 100_000); tried < want {
+		t.Errorf("%d variants, want %d", tried, want)
 	}
 	t.Logf("%d variants", tried)
 }
@@ -97,7 +98,7 @@ func TestT25SignersVariantsHaveOneKey(t *testing.T) {
 		bytesOf[string(e.Format())] = true
 		ids[find(t, e, keys).Key()] = true
 	}
-	const n = 500
+	n := testenv.Pick(50, 500)
 	a := h.bare(t, p.log, 7, start)
 	for i := range n {
 		note := signed(t, text(7, o.root(t, 7), fmt.Sprint("extension ", i)), start, p.log)

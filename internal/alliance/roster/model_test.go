@@ -20,10 +20,10 @@ import (
 // tries every order of honest files and of files by a thief, who has one set of keys, and asserts in each state what the design
 // promises.
 
-const (
-	victim = "nl-kanaalstad"
-	depth  = 4 // files after the founding
-)
+const victim = "nl-kanaalstad"
+
+// depth is the number of files after the founding.
+var depth = testenv.Pick(3, 4)
 
 // scene is a state of the model.
 type scene struct {
@@ -170,7 +170,7 @@ func TestNobodyCheatsAlone(t *testing.T) {
 			r := &robbery{model: m, thief: th, seen: map[*scene]bool{}}
 			r.explore(start)
 			t.Logf("%d states, %d files by the thief, %d of which came in", len(r.seen), r.tried, r.entered)
-			if len(r.seen) < 100 || r.entered == 0 {
+			if len(r.seen) < testenv.Pick(25, 100) || r.entered == 0 {
 				t.Error("the search has found too little to say anything")
 			}
 		})

@@ -16,6 +16,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -126,10 +127,7 @@ func TestEveryByteCounts(t *testing.T) {
 	if err := check(file, trust); err != nil {
 		t.Fatalf("the receipt itself: %v", err)
 	}
-	masks := []byte{1, 2, 4, 8, 16, 32, 64, 128}
-	if testing.Short() {
-		masks = []byte{1, 32}
-	}
+	masks := testenv.Pick([]byte{1}, []byte{1, 2, 4, 8, 16, 32, 64, 128})
 	claims := map[string]int{}
 	for i := range file {
 		for _, mask := range masks {

@@ -112,6 +112,9 @@ func TestIncident2OwnLogIsMendedFromMirrors(t *testing.T) {
 		"an attachment": func(s *store) { s.flip(fileKey, 100) },
 	} {
 		t.Run(name, func(t *testing.T) {
+			if name != "entries and their tile" && name != "a body" {
+				testenv.Long(t)
+			}
 			s := openMaster(t)
 			harm(s)
 			o := s.options(time.Hour, fast)

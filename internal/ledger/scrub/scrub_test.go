@@ -264,8 +264,8 @@ func TestEachKindOfDamageIsFoundAndRefused(t *testing.T) {
 			return err
 		}, nil},
 	} {
-		if testing.Short() && i%4 != 0 {
-			continue // hashing is slow under the race detector, and this is one goroutine
+		if i%testenv.Pick(4, 1) != 0 {
+			continue // each case scrubs a log of 66,000 leaves
 		}
 		t.Run(tc.name, func(t *testing.T) {
 			s := openMaster(t)
@@ -505,7 +505,7 @@ func TestAWholeLogInUseHasNoDamage(t *testing.T) {
 	done := make(chan struct{})
 	go func() { sc.Run(ctx); close(done) }()
 	bodies := bodystore.New(s.db)
-	rounds := 12
+	rounds := testenv.Pick(3, 12)
 	if testing.Short() {
 		rounds = 3
 	}

@@ -54,6 +54,7 @@ func (p protocol) search(look ...wrong) found {
 // crashes at every step, power loss, restores, clocks that jump, copies and a lost
 // lock.
 func TestI2ModelNeverSignsASecondRoot(t *testing.T) {
+	testenv.Long(t)
 	testenv.SkipInRace(t)
 	for name, clones := range map[string]bool{"one directory": false, "a directory and its copy": true} {
 		t.Run(name, func(t *testing.T) {
@@ -118,6 +119,9 @@ func TestI2ModelFindsWhatEachDefenceIsFor(t *testing.T) {
 		"no lock; the new file and the comparisons hold": {with(func(p *protocol) { p.noLock = true }), ""},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if name != "publish before the swap" && name != "a clock that is believed" {
+				testenv.Long(t)
+			}
 			t.Parallel()
 			look := []wrong{tc.want}
 			if tc.want == "" {

@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/peerstore"
 	"github.com/cityproof/cityproof/internal/peers/witness"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -176,7 +177,7 @@ func (l *oneLog) Log(string) (witness.Log, bool) { return l.log, true }
 // broken one, and with the right one for another history. The clock is said to be off, so that what passes all checks is
 // answered with 503 and the witness stays where it began. TestT05AllSizePairs goes on to the cosignature.
 func TestT05EverySizePair(t *testing.T) {
-	most := int64(1025)
+	most := testenv.Pick[int64](65, 1025)
 	if testing.Short() {
 		most = 65
 	}

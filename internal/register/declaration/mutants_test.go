@@ -11,16 +11,14 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // TestI7NoTwoEnvelopesOfOneMeaning is T-03: whatever is done to an envelope's
 // bytes, the result does not parse, or formats to itself. If it parses and all its
 // signatures verify, it is the same statement, so a log holds it once.
 func TestI7NoTwoEnvelopesOfOneMeaning(t *testing.T) {
-	n := 300_000
-	if testing.Short() {
-		n = 20_000
-	}
+	n := testenv.Pick(20_000, 300_000)
 	base := sampleEntry(t)
 	identity := mustParse(t, base).Identity()
 	seen := map[string]bool{string(base): true}
@@ -85,10 +83,7 @@ var spice = [][]byte{
 func TestI7RewrappedEnvelopes(t *testing.T) {
 	base := mustParse(t, sampleEntry(t))
 	r := rand.New(rand.NewPCG(1, 2))
-	n := 20_000
-	if testing.Short() {
-		n = 2_000
-	}
+	n := testenv.Pick(2_000, 20_000)
 	canonical := string(base.Format())
 	refused := 0
 	for range n {

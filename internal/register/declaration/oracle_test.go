@@ -19,6 +19,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // The oracles say what the parsers must accept, by the way that a program without
@@ -198,10 +199,7 @@ var parsers = []struct {
 // TestI7ParsersAgreeWithLibraries mutates the vectors at random and holds the
 // parsers to the oracles.
 func TestI7ParsersAgreeWithLibraries(t *testing.T) {
-	n := 60_000
-	if testing.Short() {
-		n = 5_000
-	}
+	n := testenv.Pick(5_000, 60_000)
 	for _, p := range parsers {
 		t.Run(p.name, func(t *testing.T) {
 			seeds := vectorInputs(t, p.vectors)

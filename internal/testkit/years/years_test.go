@@ -24,12 +24,13 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 var (
-	seeds = flag.Int("seeds", 3, "how many lives to simulate")
+	seeds = flag.Int("seeds", testenv.Pick(1, 3), "how many lives to simulate")
 	first = flag.Uint64("first", 1, "the first seed; the others follow it")
 	years = flag.Float64("years", 0.2, "how long each life lasts")
 )

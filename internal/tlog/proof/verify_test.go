@@ -9,16 +9,14 @@ import (
 	"github.com/transparency-dev/merkle/rfc6962"
 	"golang.org/x/mod/sumdb/tlog"
 
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// maxPair returns the largest tree whose size pairs are all tried: 1,025 by T-05. With -short (and -race, on each push)
-// it stops just past the first full tile.
+// maxPair returns the largest tree whose size pairs are all tried: 1,025 by T-05. The quick run
+// stops just past the first full tile.
 func maxPair() uint64 {
-	if testing.Short() {
-		return 257
-	}
-	return 1025
+	return testenv.Pick[uint64](257, 1025)
 }
 
 func TestT05AllInclusionPairs(t *testing.T) {

@@ -83,14 +83,17 @@ func TestT17WithheldFilesStopALog(t *testing.T) {
 	front := c.front(m)
 	c.begin()
 	m.declare(0, patience)
-	stopped := func() bool {
+	shows := func(text string) bool {
 		b, _, err := m.get(o, "/api/v1/evidence")
-		return err == nil && bytes.Contains(b, []byte(`"stopped":true`))
+		return err == nil && bytes.Contains(b, []byte(text))
 	}
+	challenged := func() bool { return shows(`"stopped":`) }
+	stopped := func() bool { return shows(`"stopped":true`) }
 	for i, paths := range []string{"/log/bodies/", "/log/tile/entries/", "/log/tile/"} {
 		front.withhold(paths)
 		receipt := m.declare(3, 2*time.Second)
 		c.verify(3, receipt)
+		until(t, "a challenge is open for "+paths, challenged) // the hour starts only then
 		if stopped() {
 			t.Errorf("the log is stopped at once, without %s", paths)
 		}
@@ -98,6 +101,7 @@ func TestT17WithheldFilesStopALog(t *testing.T) {
 		until(t, "others say that the log withholds "+paths, stopped)
 		front.withhold("nothing")
 		c.renew(receipt)
+		until(t, "the challenge is closed", func() bool { return !challenged() })
 	}
 	c.audit(o, m)
 }

@@ -41,7 +41,7 @@ type Record struct {
 	Body *declarationv1.Body
 	// Unexplained lists what a later schema added: it is in Raw, but not in Body.
 	Unexplained declaration.Unexplained
-	// ErasedBy is the verified notice by which the body is gone.
+	// ErasedBy is the verified notice that erased the body.
 	ErasedBy *Record
 }
 

@@ -23,8 +23,8 @@ type city struct {
 	origin string // of the log; a new origin resets the state
 	live   *audit.Live
 	bodies map[declaration.Subject]*declaration.Statement
-	begun  bool // what the log held at first was read: the rest is news
-	told   bool // how it is was told
+	begun  bool // the initial entries were read; later ones are reported
+	told   bool // the initial state was reported
 	light  logtime.Light
 }
 

@@ -46,7 +46,7 @@ func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entr
 	if len(unexplained) > 0 {
 		out.Text += "; " + unexplained.String()
 	}
-	c.tell(out)
+	c.report(out)
 }
 
 // changed reports the changes in a later revision.

@@ -194,6 +194,9 @@ func TestErasedBytesLeaveTheDisk(t *testing.T) {
 		{name: "an attachment", before: 10, after: 10, attachments: true},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
+			if tc.before >= 100 {
+				testenv.Long(t)
+			}
 			dir := t.TempDir()
 			rnd := rand.NewChaCha8([32]byte{7})
 			random := func(n int) []byte {

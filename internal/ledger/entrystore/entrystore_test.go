@@ -11,6 +11,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/ledger/entrystore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
@@ -105,7 +106,8 @@ func TestEveryBoundaryIsReadBack(t *testing.T) {
 	const file = entrystore.FileEntries
 	db := openDB(t)
 	v := open(t, db, 0, 0)
-	for _, size := range []uint64{1, 255, 256, 257, 511, 1024, file - 1, file, file + 1, file + 256, 2 * file, 2*file + 300} {
+	large := testenv.Pick([]uint64{file}, []uint64{file - 1, file, file + 1, file + 256, 2 * file, 2*file + 300})
+	for _, size := range append([]uint64{1, 255, 256, 257, 511, 1024}, large...) {
 		v = grow(t, db, v, size)
 		check(t, db, v)
 		again := open(t, db, size, v.End())

@@ -81,7 +81,7 @@ func TestAuditWithoutWhatItNeeds(t *testing.T) {
 		{"nobody there", []string{"http://127.0.0.1:1"}, 3, "COULD NOT TELL"},
 		{"no TLS to elsewhere", []string{"http://kanaalstad.example"}, 2, "error:"},
 		{"no place", nil, 2, "which log?"},
-		{"a head that is none", []string{c.url, "--since", c.trust}, 2, "is no head"},
+		{"a head that is none", []string{c.url, "--since", c.trust}, 2, "is not a checkpoint"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			run(t, append([]string{"audit", "--trust", c.trust}, tc.args...)...).exit(t, tc.code, tc.want)
@@ -100,7 +100,7 @@ func TestT43AuditPrintsNothingThatDrivesATerminal(t *testing.T) {
 	r.exit(t, 1, "FALSE", `\x1b[2J`)
 	clean(t, r.out+r.err)
 	clean(t, run(t, "audit", "--trust", c.trust, dir, "--json").out)
-	if !strings.Contains(r.out, "What the servers did") {
+	if !strings.Contains(r.out, "Problems with the servers") {
 		t.Errorf("does not say what the folder did:\n%s", r.out)
 	}
 }

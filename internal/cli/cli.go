@@ -20,16 +20,18 @@ func rootCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "cityproof",
 		Short: "Publish a city's declarations, and check anybody's",
-		Long: `cityproof publishes signed declarations of what a city deploys and which data it
-uses, into the city's public log, and checks what stands there without believing
-anybody's server.
+		Long: `cityproof publishes a city's signed declarations, of what it deploys and which
+data it uses, in the city's public log. It also checks any city's log without
+trusting the server.
 
-To publish:   keygen  key  new  codes  validate  publish  amend  withdraw  reinstate  erase
+To publish:   keygen  key  new  codes  validate  publish  amend  withdraw
+              reinstate  erase
 To check:     show  history  verify  receipt  audit  watch
 To move data: import  export
 An alliance:  use  join-request  member  alliance  evidence
 
-Exit codes: 0 true or done, 1 verification failed or refused, 2 usage, 3 could not tell.`,
+Exit codes: 0 true or done, 1 verification failed or refused, 2 usage, 3 could
+not tell.`,
 	}
 	cmd.AddCommand(publish.Commands(a)...)
 	cmd.AddCommand(check.Commands(a)...)

@@ -89,7 +89,7 @@ func TestJoinRequestTakesKeysThatAreThere(t *testing.T) {
 	if string(read(t, "recovery.key")) != string(first) {
 		t.Error("a key was made anew")
 	}
-	run(t, append(join, "--set", "mayor=me")...).exit(t, 2, "says nothing that can be set")
+	run(t, append(join, "--set", "mayor=me")...).exit(t, 2, "has an unknown field or value")
 	a, err := act.Parse(read(t, "nl-kanaalstad.join.json"))
 	must(t, err)
 	if a.Member.Entry.GetPublishers()[0].GetLabel() != "clerk" || a.VerifyPossession(nil) != nil {

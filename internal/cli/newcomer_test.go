@@ -182,3 +182,7 @@ func TestStatusNamesAllowPrivate(t *testing.T) {
 	delete(w.logs, origin)
 	w.do("alliance", "status").exit(t, 0, "nothing in it is final yet", "peers.allow_private")
 }
+
+func TestMissingRequiredFlagIsWrongUsage(t *testing.T) {
+	run(t, "erase", "dep/1").exit(t, 2, "required flag", "cityproof erase --help")
+}

@@ -81,7 +81,7 @@ func TestVerifyExitCodes(t *testing.T) {
 		{"an empty file", []string{write(t, dir, "empty.receipt", nil)}, 2, "is no receipt"},
 		{"no file at all", nil, 2, "error:"},
 		{"an unknown option", []string{ok, "--network"}, 2, "verify --help"},
-		{"an entry for a receipt", []string{ok, "--entry", ok}, 2, "is no bare proof"},
+		{"an entry for a receipt", []string{ok, "--entry", ok}, 2, "is not a bare proof"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			run(t, append([]string{"verify", "--trust", trust}, tc.args...)...).exit(t, tc.code, tc.want)

@@ -38,7 +38,7 @@ const (
 	maxCities = 31
 )
 
-// person is the n-th member; behind the named ones there are towns.
+// person returns the n-th member. Members beyond the named ones are numbered towns.
 func person(n int) (id, name, host string) {
 	if n < len(people) {
 		return people[n].id, people[n].name, people[n].host
@@ -50,14 +50,14 @@ func person(n int) (id, name, host string) {
 const (
 	// rootThreshold is how many root keys must sign.
 	rootThreshold = 3
-	// witnesses is how many members witness all logs, where there are as many.
+	// witnesses is the most members that act as witnesses.
 	witnesses = 13
 )
 
 // member is one member with its node.
 type member struct {
 	id, name, host string
-	dir            string // of everything
+	dir            string // holds all its files
 	http, grpc     string // addresses
 	process        *process
 }
@@ -76,12 +76,12 @@ func (m *member) role() string {
 func (d *demo) rootFile() string { return filepath.Join(d.opts.Dir, "root.json") }
 func (d *demo) holders() string  { return filepath.Join(d.opts.Dir, "holders") }
 
-// key is the file of a key that decides: of "root" or "secretariat".
+// key returns the path of the n-th "root" or "secretariat" key.
 func (d *demo) key(whose string, n int) string {
 	return filepath.Join(d.holders(), fmt.Sprintf("%s-%d.key", whose, n))
 }
 
-// assemble says who takes part and where.
+// assemble lists the members and their folders.
 func (d *demo) assemble() error {
 	n := d.opts.Cities
 	if n == 0 {
@@ -103,7 +103,7 @@ func (d *demo) prepare(ctx context.Context) error {
 		return err
 	}
 	if _, err := os.Stat(d.rootFile()); err == nil {
-		d.tell("Going on with the alliance in %s.", d.opts.Dir)
+		d.say("Going on with the alliance in %s.", d.opts.Dir)
 		return d.readAddresses()
 	}
 	d.fresh = true
@@ -118,7 +118,7 @@ func (d *demo) prepare(ctx context.Context) error {
 			return err
 		}
 	}
-	d.tell("Made the nodes of %s and %d cities, with keys for their officers.", d.members[0].id, len(d.members)-1)
+	d.say("Made the nodes of %s and %d cities, with keys for their officers.", d.members[0].id, len(d.members)-1)
 	if err := d.found(ctx); err != nil {
 		return err
 	}
@@ -154,7 +154,7 @@ func (d *demo) readAddresses() error {
 	return nil
 }
 
-// entry is what the member asked to join with.
+// entry returns the entry in the member's join request.
 func (m *member) entry() (*registryv1.Member, error) {
 	b, err := os.ReadFile(m.request())
 	if err != nil {
@@ -188,10 +188,11 @@ func (d *demo) makeNode(m *member) error {
 	return appendTo(m.config(), d.settings())
 }
 
-// pace is by how much slower than four nodes all that share the machine do things: each anchor is work for all others.
+// pace returns the factor by which intervals grow with the number of nodes. They share one machine, and each
+// anchor is work for all of them.
 func (d *demo) pace() int { return max(1, len(d.members)/4) }
 
-// settings are what a demo's nodes have beside what init writes. A demo does in seconds what takes hours elsewhere.
+// settings returns what the demo appends to each node.yaml. It shortens intervals from hours to seconds.
 func (d *demo) settings() string {
 	pace := d.pace()
 	text := fmt.Sprintf("anchor:\n  interval: %ds\npeers:\n  allow_private: true\n  poll: %dms\n  gossip: %dms\n", 2*pace, 500*pace, 500*pace)
@@ -237,7 +238,7 @@ func (d *demo) found(ctx context.Context) error {
 	if err := d.quiet(ctx, init...); err != nil {
 		return err
 	}
-	d.tell("\nThree of the five holders of root keys sign root.json, one after another:")
+	d.say("\nThree of the five holders of root keys sign root.json, one after another:")
 	for n := 1; n <= rootThreshold; n++ {
 		if err := d.run(ctx, 0, "alliance", "sign", d.rootFile(), "--key", d.key("root", n), "--yes"); err != nil {
 			return err
@@ -257,7 +258,7 @@ func (d *demo) found(ctx context.Context) error {
 
 // admit lets all members in: each has signed its request with all its keys, and the secretariat signs them.
 func (d *demo) admit(ctx context.Context) error {
-	d.tell("\nThe secretariat admits all who asked, with two of its three keys:")
+	d.say("\nThe secretariat admits all who asked, with two of its three keys:")
 	args := []string{"alliance", "admit", "--root", d.rootFile(), "--key", d.key("secretariat", 1), "--key", d.key("secretariat", 2), "--yes"}
 	for _, m := range d.members {
 		args = append(args, m.request())

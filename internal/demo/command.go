@@ -9,12 +9,12 @@ func Command() *cobra.Command {
 	var opts Options
 	cmd := &cobra.Command{
 		Use:   "demo",
-		Short: "Show everything on this machine: an alliance, declarations, receipts, an audit, a liar caught",
-		Long: `Founds an alliance of a secretariat and three invented cities, each a process of its
-own. One publishes its declarations, the others cosign and mirror them until they are
-final; every receipt is verified and the log audited as a stranger would. Then one city
-lies (a fault mode of the demo alone), the others catch it, and the proof is checked.
-After that the alliance goes on until you stop it.`,
+		Short: "Run a sample alliance on this machine",
+		Long: `Founds an alliance of a secretariat and three invented cities, each a process of
+its own. One publishes its declarations, the others cosign and mirror them until
+they are final; every receipt is verified and the log audited as a stranger
+would. Then one city lies (a fault mode of the demo alone), the others catch it,
+and the proof is checked. After that the alliance goes on until you stop it.`,
 		Args:    cobra.NoArgs,
 		Example: "  cityproof-node demo --once\n  cityproof-node demo --dir demo --port 8080 --import nl-algorithm-register=algoritmes.json",
 	}

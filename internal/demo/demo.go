@@ -36,15 +36,14 @@ type Options struct {
 	Once bool
 	// Import lists further registers to publish, as FORMAT=FILE.
 	Import []string
-	// Out gets what the demo tells.
+	// Out receives the demo's output.
 	Out io.Writer
 	// Node is the program to run as node, with its first arguments; default: this
 	// one.
 	Node []string
 }
 
-// Run shows the demo. It returns an error unless everything was proven that it set
-// out to prove.
+// Run runs the demo. It returns an error if any step does not end as expected.
 func Run(ctx context.Context, opts Options) (err error) {
 	if opts.Dir == "" {
 		if opts.Dir, err = os.MkdirTemp("", "cityproof-demo-"); err != nil {
@@ -74,7 +73,7 @@ func Run(ctx context.Context, opts Options) (err error) {
 	if opts.Once {
 		return nil
 	}
-	d.tell("\nThe alliance goes on. Read %s's log at %s/ ; stop with Ctrl-C.", d.city.id, d.city.url())
+	d.say("\nThe alliance goes on. Read %s's log at %s/ ; stop with Ctrl-C.", d.city.id, d.city.url())
 	return d.ended(ctx)
 }
 
@@ -82,12 +81,12 @@ type demo struct {
 	opts         Options
 	declarations string // folder of the officer's files
 	members      []*member
-	city         *member // that publishes
+	city         *member // the city that publishes
 	fresh        bool    // the folder is new: nothing is published yet
-	release      func()  // of the ports
+	release      func()  // releases the ports
 }
 
-func (d *demo) tell(format string, args ...any) { fmt.Fprintf(d.opts.Out, format+"\n", args...) }
+func (d *demo) say(format string, args ...any) { fmt.Fprintf(d.opts.Out, format+"\n", args...) }
 
 func copySamples(to string) error {
 	return fs.WalkDir(samples, "samples", func(path string, e fs.DirEntry, err error) error {
@@ -106,10 +105,10 @@ func copySamples(to string) error {
 	})
 }
 
-// show does what an officer, a journalist and a liar do, in their order.
+// show plays an officer, a journalist and a lying city, in that order.
 func (d *demo) show(ctx context.Context) error {
 	for _, m := range d.members {
-		d.tell("%-15s process %d, HTTP %s, gRPC %s", m.id, m.process.cmd.Process.Pid, m.url(), m.grpc)
+		d.say("%-15s process %d, HTTP %s, gRPC %s", m.id, m.process.cmd.Process.Pid, m.url(), m.grpc)
 	}
 	if d.fresh {
 		if err := d.admit(ctx); err != nil {
@@ -123,39 +122,39 @@ func (d *demo) show(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	d.tell("\nA journalist checks all %d receipts offline, against root.json alone:", len(receipts))
+	d.say("\nA journalist checks all %d receipts offline, against root.json alone:", len(receipts))
 	start := time.Now()
 	if err := d.quiet(ctx, slices.Concat([]string{"verify", "--root", d.rootFile()}, receipts)...); err != nil {
 		return err
 	}
-	d.tell("  all true and final, in %v.", time.Since(start).Round(time.Millisecond))
+	d.say("  all true and final, in %v.", time.Since(start).Round(time.Millisecond))
 	if err := d.forge(ctx, receipts[0]); err != nil {
 		return err
 	}
-	d.tell("\nA resident fetches the report of an assessment; it is the file that was signed for:")
+	d.say("\nA resident fetches the report of an assessment; it is the file that was signed for:")
 	if err := d.run(ctx, 0, "show", "sluisplein-pia", "--node", d.city.url(), "--trust", d.city.trust(),
 		"--attachments", filepath.Join(d.opts.Dir, "files")); err != nil {
 		return err
 	}
-	d.tell("\nThe journalist audits the city's whole log, from the copy that another city keeps:")
+	d.say("\nThe journalist audits the city's whole log, from the copy that another city keeps:")
 	if err := d.run(ctx, 0, "audit", d.copyOf(d.city, d.members[2]), "--trust", d.city.trust()); err != nil {
 		return err
 	}
 	return d.showFork(ctx)
 }
 
-// copyOf is where a member's mirror serves another's log.
+// copyOf returns the URL at which mirror serves the log of m.
 func (d *demo) copyOf(m, mirror *member) string {
 	return client.MirrorURL(mirror.url(), m.origin())
 }
 
 func (d *demo) publish(ctx context.Context) error {
 	at := []string{"--node", d.city.url(), "--trust", d.city.trust(), "--key", d.city.officer(), "--root", d.rootFile(), "--yes", "--final", "--wait", (time.Duration(d.pace()) * time.Minute).String()}
-	d.tell("\nThe officer of %s publishes the city's declarations, and waits until others have cosigned them:", d.city.id)
+	d.say("\nThe officer of %s publishes the city's declarations, and waits until others have cosigned them:", d.city.id)
 	if err := d.run(ctx, 0, slices.Concat([]string{"publish", d.declarations}, at)...); err != nil {
 		return err
 	}
-	d.tell("\nLater the city keeps a video longer. Nobody can hide that:")
+	d.say("\nLater the city keeps a video longer. Nobody can hide that:")
 	if err := d.run(ctx, 0, slices.Concat([]string{"publish", filepath.Join(d.declarations, "later")}, at)...); err != nil {
 		return err
 	}
@@ -165,7 +164,7 @@ func (d *demo) publish(ctx context.Context) error {
 			return fmt.Errorf("--import %s: want FORMAT=FILE", spec)
 		}
 		drafts := filepath.Join(d.opts.Dir, fmt.Sprintf("import-%d.jsonl", i+1))
-		d.tell("\nThe city's existing register comes along:")
+		d.say("\nThe city imports its existing register:")
 		if err := d.run(ctx, 0, "import", format, file, "--out", drafts, "--workspace", filepath.Join(d.declarations, "cityproof.yaml")); err != nil {
 			return err
 		}
@@ -176,7 +175,7 @@ func (d *demo) publish(ctx context.Context) error {
 	return nil
 }
 
-// receipts are the files that publishing has written.
+// receipts returns the receipt files in the demo's folder.
 func (d *demo) receipts() ([]string, error) {
 	var out []string
 	err := filepath.WalkDir(d.opts.Dir, func(path string, _ fs.DirEntry, err error) error {
@@ -208,22 +207,22 @@ func (d *demo) forge(ctx context.Context, file string) error {
 	if err = os.WriteFile(forged, b, 0o644); err != nil { //nolint:gosec // nothing in it is secret
 		return err
 	}
-	d.tell("\nSomebody changes one letter of a receipt:")
+	d.say("\nSomebody changes one letter of a receipt:")
 	err = d.run(ctx, 1, "verify", "--root", d.rootFile(), forged)
 	return errors.Join(err, os.Remove(forged))
 }
 
-// run runs the command cityproof, showing what it prints, and wants its exit code.
+// run runs cityproof and shows its output. It returns an error unless the exit code is want.
 func (d *demo) run(ctx context.Context, want int, args ...string) error {
-	d.tell("  $ cityproof %s", strings.Join(d.short(args), " "))
+	d.say("  $ cityproof %s", strings.Join(d.short(args), " "))
 	return d.cityproof(ctx, want, &indented{w: d.opts.Out, fresh: true}, args)
 }
 
-// quiet runs it without showing anything, unless it doesn't do what it should.
+// quiet runs cityproof and shows its output only if it fails.
 func (d *demo) quiet(ctx context.Context, args ...string) error {
 	var out strings.Builder
 	if err := d.cityproof(ctx, 0, &out, args); err != nil {
-		d.tell("%s", out.String())
+		d.say("%s", out.String())
 		return err
 	}
 	return nil
@@ -247,7 +246,7 @@ func (d *demo) short(args []string) []string {
 	return out
 }
 
-// indented writes each line behind four spaces.
+// indented indents each line by four spaces.
 type indented struct {
 	w     io.Writer
 	fresh bool // at the start of a line

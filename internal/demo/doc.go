@@ -1,5 +1,5 @@
-// Package demo shows the whole of Cityproof on one machine: it makes a city's node,
-// runs it as a process of its own, and then does with the command cityproof what an
+// Package demo shows the whole of Cityproof on one machine: it founds an alliance,
+// runs each node as a process, and then does with the command cityproof what an
 // officer and a journalist would do: publish, verify every receipt, try to pass a
 // forged one, and audit the log from its files alone.
 //

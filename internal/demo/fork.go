@@ -21,13 +21,14 @@ import (
 // The fault mode. A node has no way to do what follows: its signer never signs two roots of one size. So the demo takes the
 // last city's log keys from its disk, as a thief or a second machine would, and signs a second history with them.
 
-// forkTries is how often the second history is shown: the first one grows meanwhile, and two heads of one size are wanted.
+// forkTries limits the attempts to show the second history. An attempt fails if the real log grows meanwhile,
+// because the proof needs two heads of one size.
 const forkTries = 40
 
 // showFork lets the last city lie, and the others catch it.
 func (d *demo) showFork(ctx context.Context) error {
 	liar, caught := d.members[len(d.members)-1], d.members[1]
-	d.tell("\nFAULT MODE. With the keys of %s a second history of its log is signed, and shown to %s alone.", liar.id, caught.id)
+	d.say("\nFAULT MODE. The demo signs a second history with the keys of %s and shows it only to %s.", liar.id, caught.id)
 	begun := time.Now()
 	if err := d.fork(ctx, liar, caught); err != nil {
 		return fmt.Errorf("%s: %w", caught.id, err)
@@ -37,7 +38,7 @@ func (d *demo) showFork(ctx context.Context) error {
 			return fmt.Errorf("%s: %w", m.id, err)
 		}
 	}
-	d.tell("It refuses, keeps the proof and cosigns %s no more; by gossip all others have it, %v after the lie:", liar.origin(), time.Since(begun).Round(10*time.Millisecond))
+	d.say("It refuses, keeps the proof and cosigns %s no more; by gossip all others have it, %v after the lie:", liar.origin(), time.Since(begun).Round(10*time.Millisecond))
 	asked := d.members[2]
 	if err := d.run(ctx, 0, "evidence", "list", "--node", asked.url(), "--root", d.rootFile()); err != nil {
 		return err
@@ -47,7 +48,7 @@ func (d *demo) showFork(ctx context.Context) error {
 		return err
 	}
 	file := filepath.Join(d.opts.Dir, known[0][:16]+".evidence")
-	d.tell("\nA stranger takes the proof along and checks it by the keys that the registry has:")
+	d.say("\nA stranger takes the proof along and checks it by the keys that the registry has:")
 	if err := d.quiet(ctx, "evidence", "show", known[0], "--node", asked.url(), "--out", file); err != nil {
 		return err
 	}
@@ -120,7 +121,7 @@ func logSigners(m *member) ([]*checkpoint.Signer, error) {
 	return out, nil
 }
 
-// cosigned is the head of a log that a city's witness signed last.
+// cosigned returns the last head of a log that a city's witness signed.
 func (d *demo) cosigned(ctx context.Context, of, by *member) (c checkpoint.Checkpoint, err error) {
 	note, code, err := d.fetch(ctx, http.MethodGet, client.WitnessURL(by.url(), of.origin())+"/checkpoint", nil)
 	if err != nil || code == http.StatusNotFound {

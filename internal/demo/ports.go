@@ -7,15 +7,15 @@ import (
 	"strconv"
 )
 
-// The ports for nodes: below those that a system gives to outgoing connections and to who asks for any port (from 32768 on Linux, from
-// 49152 elsewhere). One of these could be taken between the choice and the node's start, or while the node is started anew.
+// Nodes use ports below the ephemeral range (from 32768 on Linux, from
+// 49152 elsewhere). The system could hand out an ephemeral port before a node starts, or while it restarts.
 const (
 	firstPort = 20000
 	ports     = 10000
 )
 
-// FreePorts chooses n addresses of this machine, for nodes that start later. Nobody listens there, and no other call, of this process or
-// another, gets them before release: until then their UDP ports are held, which no node uses.
+// FreePorts reserves n unused loopback addresses for nodes that start later. It holds the UDP ports with the same
+// numbers until release is called, so that no other call, in any process, picks them.
 func FreePorts(n int) (addrs []string, release func(), err error) {
 	var held []net.PacketConn
 	release = func() {

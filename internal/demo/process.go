@@ -24,7 +24,7 @@ type process struct {
 // startTimeout is how long a node may take to be ready.
 const startTimeout = 30 * time.Second
 
-// startAll runs all nodes and waits until they are ready. After an error none runs.
+// startAll starts all nodes and waits until they are ready. On error it stops them.
 func (d *demo) startAll(ctx context.Context) error {
 	for _, m := range d.members {
 		if err := d.start(m); err != nil {
@@ -34,7 +34,7 @@ func (d *demo) startAll(ctx context.Context) error {
 	for i, m := range d.members {
 		at := "/readyz"
 		if !d.fresh && i == len(d.members)-1 {
-			at = "/healthz" // it lives, and signs no more: in the last run somebody signed with its keys
+			at = "/healthz" // the last run forked this log, so its node is never ready
 		}
 		if err := m.waitFor(ctx, at); err != nil {
 			return errors.Join(fmt.Errorf("%s: %w", m.id, err), d.stopAll())
@@ -69,7 +69,7 @@ func (d *demo) start(m *member) error {
 	return nil
 }
 
-// waitFor waits until a node says yes at one of its health paths.
+// waitFor waits until the node answers 200 at path.
 func (m *member) waitFor(ctx context.Context, path string) error {
 	ctx, cancel := context.WithTimeout(ctx, startTimeout)
 	defer cancel()
@@ -123,7 +123,7 @@ func (d *demo) stopAll() error {
 	return errors.Join(errs...)
 }
 
-// ended waits until ctx ends, or says which node ended by itself.
+// ended waits until ctx ends. It returns an error if a node exits first.
 func (d *demo) ended(ctx context.Context) error {
 	gone := make(chan string, len(d.members))
 	for _, m := range d.members {

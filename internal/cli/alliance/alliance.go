@@ -19,24 +19,23 @@ import (
 func allianceCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "alliance",
-		Short: "Found an alliance, decide about its members, see how it is",
-		Long: `An alliance is one file, root.json, which names its witnesses, and a public
-registry of its members. The secretariat admits members: that is all it can do.
-The holders of the root keys, people of different cities, can change everything
-together. Who decides signs a file, with a key that never leaves their machine,
-and hands it to the next signer.`,
+		Short: "Found an alliance, manage its members, see its status",
+		Long: `An alliance consists of root.json, which names its witnesses, and a public
+registry of its members. The secretariat can only admit members. The root key
+holders, who come from different cities, can together change anything. Each
+signer signs a file on their own machine and passes it to the next.`,
 	}
 	cmd.AddCommand(allianceInitCommand(a), allianceNextRootCommand(a), allianceSignCommand(a), allianceSubmitCommand(a),
 		countersignCommand(a, "admit FILE.join.json…", "Admit cities, with the secretariat's keys", "  cityproof alliance admit nl-kanaalstad.join.json --key secretariat-1.key --key secretariat-2.key", act.Admit),
-		countersignCommand(a, "move FILE", "Let a city's log go on elsewhere, as cityproof member change asks, with root keys", "  cityproof alliance move nl-kanaalstad.move.json --key root-1.key", act.Move),
+		countersignCommand(a, "move FILE", "Approve the move of a city's log, with root keys", "  cityproof alliance move nl-kanaalstad.move.json --key root-1.key", act.Move),
 		decideCommand(a, "remove MEMBER", "End a membership, with root keys", "  cityproof alliance remove ca-riviere --reason \"no city any more\" --key root-1.key", act.Remove),
-		decideCommand(a, "restore MEMBER", "Take a former member back, or settle proofs against one, with root keys",
+		decideCommand(a, "restore MEMBER", "Readmit a member or settle proofs against it, with root keys",
 			"  cityproof alliance show ca-riviere\n  cityproof alliance restore ca-riviere --settles 3e0961163b12a75d --key root-1.key", act.Restore),
 		allianceShowCommand(a), allianceStatusCommand(a))
 	return cmd
 }
 
-// countersignCommand makes a verb that signs what a city asks for.
+// countersignCommand returns a command that signs a city's request.
 func countersignCommand(a *app.App, use, short, example string, kind act.Kind) *cobra.Command {
 	var s signing
 	cmd := &cobra.Command{
@@ -48,7 +47,7 @@ func countersignCommand(a *app.App, use, short, example string, kind act.Kind) *
 	return cmd
 }
 
-// countersign signs acts of these kinds that others wrote, and enters those that enough have signed.
+// countersign signs act files of the given kinds and submits those that have enough signatures.
 func countersign(ctx context.Context, a *app.App, s *signing, files []string, kinds ...act.Kind) error {
 	var papers []*actFile
 	for _, file := range files {
@@ -65,7 +64,7 @@ func countersign(ctx context.Context, a *app.App, s *signing, files []string, ki
 	return decide(ctx, a, s, in, papers...)
 }
 
-// decideCommand makes a verb by which the root holders decide about a member.
+// decideCommand returns a command with which the root key holders decide about a member.
 func decideCommand(a *app.App, use, short, example string, kind act.Kind) *cobra.Command {
 	var s signing
 	var settles []string
@@ -73,7 +72,7 @@ func decideCommand(a *app.App, use, short, example string, kind act.Kind) *cobra
 	s.flags(cmd)
 	_ = cmd.MarkFlagRequired("key")
 	if kind == act.Restore {
-		cmd.Flags().StringArrayVar(&settles, "settles", nil, "a `proof` that is dealt with, as alliance show names it (repeat)")
+		cmd.Flags().StringArrayVar(&settles, "settles", nil, "a `proof` to settle, as alliance show names it (repeat)")
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		in, m, err := findMember(cmd.Context(), a, s.root, args[0])
@@ -103,9 +102,9 @@ func allianceSignCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "sign FILE --key KEY",
 		Short: "Sign a root.json or a decision that others sign too, offline",
-		Long: `Says what a file would do, signs it, and writes it back for the next signer. It
-asks nobody: root keys belong on machines that are never on a network. Of a
-later version of root.json, --root names the version before.`,
+		Long: `Shows what a file would do, signs it, and saves it for the next signer. It works
+offline, because root keys belong on machines without a network. To sign a later
+version of root.json, name the previous version with --root.`,
 		Example: "  cityproof alliance sign root.json --key root-2.key",
 		Args:    cobra.ExactArgs(1),
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -139,10 +138,10 @@ func allianceSubmitCommand(a *app.App) *cobra.Command {
 	var rootFile string
 	cmd := &cobra.Command{
 		Use:   "submit FILE",
-		Short: "Hand a file to the registry: root.json, a decision that enough have signed, a proof",
-		Long: `Hands a file to the registry, which takes whatever keeps the alliance's rules: a
-version of root.json, a decision that enough have signed, a proof of
-misbehaviour. Anybody may do it.`,
+		Short: "Send a root.json, a signed decision or a proof to the registry",
+		Long: `Sends the registry a version of root.json, a decision with enough signatures, or
+a proof of misbehaviour. Anybody may submit: the registry accepts any file that
+follows the alliance's rules.`,
 		Example: "  cityproof alliance submit root.json",
 		Args:    cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -150,7 +149,7 @@ misbehaviour. Anybody may do it.`,
 			if err != nil {
 				return err
 			}
-			v, err := root.Parse(b) // it names the registry that takes it
+			v, err := root.Parse(b) // a root.json names its own registry
 			if err != nil {
 				if v, err = a.NewestRoot(cmd.Context(), rootFile); err != nil {
 					return err

@@ -24,7 +24,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// signing is what the verbs that sign acts are told.
+// signing holds the flags of the commands that sign acts.
 type signing struct {
 	root, passphraseFile, reason string
 	keys                         []string
@@ -51,7 +51,7 @@ func openKeys(a *app.App, files []string, passphraseFile string) (out []*signing
 	return out, nil
 }
 
-// confirmSigners asks a person who is there whether what was shown shall be signed, and opens the keys that do.
+// confirmSigners asks for confirmation if there is a terminal, then opens the signing keys.
 func confirmSigners(a *app.App, s *signing) (out []crypto.Signer, err error) {
 	if err := a.Confirm(s.yes || !a.Terminal, "Sign this?", "", "nothing was signed"); err != nil {
 		return nil, err
@@ -63,15 +63,15 @@ func confirmSigners(a *app.App, s *signing) (out []crypto.Signer, err error) {
 	return out, err
 }
 
-// actFile is an act that goes from signer to signer, as a file.
+// actFile is an act that passes from signer to signer as a file.
 type actFile struct {
 	file   string
 	what   *registryv1.Act
 	signed *act.Act        // nil before the first signature
-	new    []crypto.Signer // keys that come into the entry: they sign, too
+	new    []crypto.Signer // keys that the act adds, which must also sign
 }
 
-// readActFile reads an act of one of these kinds; of any if none is named.
+// readActFile reads an act. If kinds are given, the act must be one of them.
 func readActFile(file string, kinds ...act.Kind) (*actFile, error) {
 	b, err := app.ReadLimited(file, declaration.MaxEntry)
 	if err != nil {
@@ -82,7 +82,7 @@ func readActFile(file string, kinds ...act.Kind) (*actFile, error) {
 		err = fmt.Errorf("it would %s", headline(signed.Message))
 	}
 	if err != nil {
-		return nil, app.Refused(fmt.Errorf("%s: %w", file, err), "is this the right file, as the command before wrote it?")
+		return nil, app.Refused(fmt.Errorf("%s: %w", file, err), "check that this is the file that the previous command wrote")
 	}
 	return &actFile{file: file, what: signed.Message, signed: signed}, nil
 }
@@ -98,18 +98,18 @@ func (p *actFile) sign(signers []crypto.Signer) (err error) {
 			p.signed, err = p.signed.Countersign(s)
 		}
 		if err != nil {
-			return app.Usage(err, "mend what it says and run the same again")
+			return app.Usage(err, "fix this and run the command again")
 		}
 	}
 	return nil
 }
 
-// newAct begins an act with a member's entry as it will be.
+// newAct returns an unsigned act. entry is the member's entry after the act.
 func newAct(a *app.App, kind act.Kind, alliance string, entry *registryv1.Member) *registryv1.Act {
 	return &registryv1.Act{Alliance: &alliance, Kind: kind.Enum(), Member: entry, DeclaredAt: proto.String(a.Now().UTC().Format("2006-01-02T15:04:05Z"))}
 }
 
-// actOn is newAct about somebody who is a member now.
+// actOn is like newAct for an existing member.
 func actOn(a *app.App, in *app.Registry, m *roster.Member, kind act.Kind, entry *registryv1.Member, reason string) *registryv1.Act {
 	what := newAct(a, kind, in.Root().Terms.Alliance, entry)
 	if what.Previous = m.LastAct[:]; reason != "" {
@@ -118,8 +118,8 @@ func actOn(a *app.App, in *app.Registry, m *roster.Member, kind act.Kind, entry 
 	return what
 }
 
-// decide shows acts and signs them. Those that enough have signed it enters into the registry, the others it writes for the next
-// signer.
+// decide shows and signs acts. It submits those that have enough signatures to the registry and writes the others
+// to files for the next signer.
 func decide(ctx context.Context, a *app.App, s *signing, in *app.Registry, papers ...*actFile) error {
 	for _, p := range papers {
 		if err := sayAct(a, p, in.Member(p.what.GetMember().GetId())); err != nil {
@@ -161,7 +161,7 @@ func decide(ctx context.Context, a *app.App, s *signing, in *app.Registry, paper
 		size = done.Index + 1
 		a.Say("Done, as entry %d of the registry: %s.", done.Index, headline(p.what))
 	}
-	if size > 0 { // what comes next shall find it
+	if size > 0 { // wait, so that the next command sees the acts
 		_, err = a.AwaitRegistry(ctx, in.Newest, size)
 	}
 	return err
@@ -202,11 +202,11 @@ func headline(what *registryv1.Act) string {
 	return fmt.Sprintf(text, term.Line(what.GetMember().GetId()))
 }
 
-// sayAct tells what an act does, for who is about to sign it: what it changes where the member is known, else all that it says.
+// sayAct shows an act to its signer: the changes if the member is known, else the whole entry.
 func sayAct(a *app.App, p *actFile, known *roster.Member) error {
 	m, err := act.NewMember(p.what.GetMember())
 	if err != nil {
-		return app.Usage(err, "mend what it says and run the same again")
+		return app.Usage(err, "fix this and run the command again")
 	}
 	a.Say("This would %s (%s):", headline(p.what), term.Line(m.Entry.GetName()))
 	rows, newKeys := facts(m), true
@@ -229,7 +229,7 @@ func sayAct(a *app.App, p *actFile, known *roster.Member) error {
 	return nil
 }
 
-// facts lists what an entry says, in rows for a table.
+// facts returns a member's entry as table rows.
 func facts(m *act.Member) (rows [][]string) {
 	e := m.Entry
 	for _, f := range [][2]string{{"name", e.GetName()}, {"country", e.GetCountry()}, {"region", e.GetRegion()}, {"run by", e.GetOperator()}, {"log", e.GetOrigin()}, {"address", e.GetHttp()}, {"grpc", e.GetGrpc()}} {
@@ -248,13 +248,13 @@ func facts(m *act.Member) (rows [][]string) {
 	return rows
 }
 
-// keyName is a public key as people compare it: 80 bits of its SHA-256.
+// keyName returns a public key's fingerprint: the first 80 bits of its SHA-256.
 func keyName(raw []byte) string {
 	id := declaration.KeyIDOf(raw).String()
 	return strings.Join([]string{id[:4], id[4:8], id[8:12], id[12:16], id[16:20]}, "-")
 }
 
-// differences lists which facts go, and which come.
+// differences returns the rows that were removed and the rows that were added.
 func differences(was, now [][]string) (rows [][]string) {
 	for _, d := range []struct {
 		what      string

@@ -16,7 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// vkeyOf writes a key as others verify it.
+// vkeyOf returns the verifier key of k.
 func vkeyOf(name string, typ checkpoint.KeyType, k *signingkey.Key) (*string, error) {
 	v, err := checkpoint.NewVKey(name, typ, k.Public())
 	if err != nil {
@@ -34,7 +34,8 @@ func logType(k *signingkey.Key) checkpoint.KeyType {
 	return checkpoint.TypeMLDSA44
 }
 
-// putKeys enters keys into a city's entry, by their roles. Each takes the place of another of the same role; officers may be several.
+// putKeys puts keys into a city's entry. An officer's key is added. Any other key replaces the one with the same
+// role.
 func putKeys(e *registryv1.Member, keys ...*signingkey.Key) (err error) {
 	host := act.Host(e.GetOrigin())
 	for _, k := range keys {
@@ -57,7 +58,7 @@ func putKeys(e *registryv1.Member, keys ...*signingkey.Key) (err error) {
 		case signingkey.Publisher:
 			e.Publishers = append(e.Publishers, &registryv1.PublisherKey{Key: k.Public(), Label: &k.Label})
 		default:
-			err = app.Usage(fmt.Errorf("%s is a %s key, which no city has in its entry", k.Label, k.Role), "root keys and the secretariat's stand in root.json: cityproof alliance next-root")
+			err = app.Usage(fmt.Errorf("%s is a %s key, which does not belong in a city's entry", k.Label, k.Role), "root keys and the secretariat's stand in root.json: cityproof alliance next-root")
 		}
 		if err != nil {
 			return err
@@ -66,8 +67,8 @@ func putKeys(e *registryv1.Member, keys ...*signingkey.Key) (err error) {
 	return nil
 }
 
-// possession returns what shows that keys are at hand: those that sign the act, and a checkpoint by the log's keys, if these are
-// among them. It says that the log once was empty, which is true of every log.
+// possession returns the proof that the city holds keys: the signers for the act and, if keys include the log's, a
+// signed checkpoint. That checkpoint is for size 0, so it cannot contradict any other.
 func possession(a *app.App, origin string, keys []*signingkey.Key) (signers []crypto.Signer, note []byte, err error) {
 	var log []*checkpoint.Signer
 	for _, k := range keys {
@@ -103,13 +104,13 @@ func setFields(e *registryv1.Member, fields []string) error {
 		case name == "kind" && known:
 			e.Kind = registryv1.MemberKind(kind).Enum()
 		default:
-			return app.Usage(fmt.Errorf("--set %s says nothing that can be set", f), "set name, region, operator, address or grpc, as in --set address=https://log.kanaalstad.example; of a new member also kind: city, region or secretariat")
+			return app.Usage(fmt.Errorf("--set %s has an unknown field or value", f), "set name, region, operator, address or grpc, as in --set address=https://log.kanaalstad.example; of a new member also kind: city, region or secretariat")
 		}
 	}
 	return nil
 }
 
-// readOrMakeKey reads a key file, or makes it where there is none.
+// readOrMakeKey reads a key file, or creates it if it does not exist.
 func readOrMakeKey(a *app.App, file string, role signingkey.Role, choose func() (string, error), passphraseFile string) (*signingkey.Key, error) {
 	if _, err := os.Lstat(file); !errors.Is(err, fs.ErrNotExist) {
 		return a.ReadKey(file, passphraseFile)

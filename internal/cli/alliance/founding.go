@@ -28,7 +28,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// version is what the verbs are told that write a version of root.json.
+// version holds the flags of the commands that write a version of root.json.
 type version struct {
 	roots, secretariat  []string // public keys
 	years               int
@@ -41,7 +41,7 @@ func (v *version) flags(cmd *cobra.Command) {
 	f := cmd.Flags()
 	f.StringArrayVar(&v.roots, "root-key", nil, "public `key` of a holder (repeat: all of them, usually 5)")
 	f.StringArrayVar(&v.secretariat, "secretariat-key", nil, "public `key` of the secretariat (repeat: all of them, usually 3)")
-	f.IntVar(&v.years, "years", 1, "for how long the file is good")
+	f.IntVar(&v.years, "years", 1, "years until the file expires")
 	f.StringVarP(&v.out, "out", "o", "", "`file` to write")
 }
 
@@ -82,14 +82,14 @@ out.`,
 	}
 	v.flags(cmd)
 	cmd.Flags().StringVar(&v.registry, "config", "", "configuration `file` of the node that keeps the registry")
-	cmd.Flags().StringVar(&name, "name", "", "the alliance as people call it")
+	cmd.Flags().StringVar(&name, "name", "", "the alliance's name")
 	cmd.Flags().StringVar(&keyDir, "make-keys", "", "make five root keys and three of the secretariat in this `folder`, not encrypted")
 	_ = cmd.MarkFlagRequired("config")
 	_ = cmd.MarkFlagRequired("name")
 	return cmd
 }
 
-// makeKeys makes the keys by which an alliance decides.
+// makeKeys creates the root keys and the secretariat's keys in dir.
 func makeKeys(a *app.App, v *version, dir string) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
@@ -138,10 +138,10 @@ func foundAlliance(a *app.App, v *version, name string, files []string) error {
 	return writeVersion(a, v, &root.Draft{Version: 1, Terms: root.Terms{Alliance: registry.Origin, Name: name, Registry: registry}}, founders, nil)
 }
 
-// registryURL is where a member's node is reached for its registry, which need not be the log's name.
+// registryURL returns the URL of the registry on a member's node. It may differ from the registry's origin.
 func registryURL(e *registryv1.Member) string { return e.GetHttp() + "/registry" }
 
-// registryOf is the registry that a node's configuration has.
+// registryOf reads the registry's origin, URL and keys from a node's configuration.
 func registryOf(file string) (out root.Registry, err error) {
 	cfg, err := config.Load(file)
 	if err != nil {
@@ -170,7 +170,7 @@ func registryOf(file string) (out root.Registry, err error) {
 	return out, nil
 }
 
-// writeVersion writes a version with these witnesses, unsigned. in is the alliance so far, or nil.
+// writeVersion writes an unsigned root.json with the given witnesses. in is nil for a new alliance.
 func writeVersion(a *app.App, v *version, d *root.Draft, witnesses []*act.Member, in *app.Registry) error {
 	var prev *root.Root
 	if in != nil {
@@ -218,7 +218,7 @@ func writeVersion(a *app.App, v *version, d *root.Draft, witnesses []*act.Member
 	return app.WriteFile(out, b)
 }
 
-// enterKeys puts the keys that were named in the place of those that are there. More than half of them must sign.
+// enterKeys replaces the keys of d with those from the flags, and sets each threshold to a majority.
 func (v *version) enterKeys(d *root.Draft) error {
 	for _, k := range []struct {
 		texts []string
@@ -239,7 +239,7 @@ func (v *version) enterKeys(d *root.Draft) error {
 				err = checkpoint.CheckEd25519Key(b)
 			}
 			if err != nil {
-				return app.Usage(fmt.Errorf("%q is no public key: %w", text, err), "cityproof keygen FILE --public prints it: 44 characters")
+				return app.Usage(fmt.Errorf("%q is not a public key: %w", text, err), "cityproof keygen FILE --public prints it: 44 characters")
 			}
 			keys = append(keys, b)
 		}
@@ -255,18 +255,17 @@ func allianceNextRootCommand(a *app.App) *cobra.Command {
 	var v version
 	cmd := &cobra.Command{
 		Use:   "next-root",
-		Short: "Write the next version of root.json, for the holders of the root keys to sign",
-		Long: `Writes the version after the newest one, good for another year. What is not
-named stays as it is; the witnesses' keys and addresses come from the registry.
-Holders of the old keys and of the new ones sign it; then cityproof alliance
-submit.
+		Short: "Write the next root.json, for the root key holders to sign",
+		Long: `Writes the next version of root.json, valid for another year. It changes only
+what the flags name, and takes the witnesses' keys and addresses from the
+registry. The holders of both the old and the new root keys sign it. Then run
+cityproof alliance submit.
 
-A registry whose keys signed two histories, or whose node is gone, goes on at
-another node: --registry-config names that node's configuration
-(cityproof-node init --registry makes it, also for a member that has a node
-already). The witnesses stay the same in such a version. They sign nothing more of
-the old registry, and tell the new node where it ended. Put this file and the
-version before it beside that configuration.`,
+If the registry has forked or its node is lost, move it to another node: name
+that node's configuration with --registry-config. cityproof-node init --registry
+creates one, even for a member that already has a node. Such a version keeps the
+same witnesses. They stop signing the old registry and tell the new node where
+it ended. Put the new and the previous root.json beside that configuration.`,
 		Example: "  cityproof alliance next-root\n  cityproof alliance next-root --witness nl-kanaalstad --witness jp-minato --witness kr-busan --witness fr-lyon",
 		Args:    cobra.NoArgs,
 		RunE:    func(cmd *cobra.Command, _ []string) error { return nextVersion(cmd.Context(), a, &v) },
@@ -275,8 +274,8 @@ version before it beside that configuration.`,
 	app.RootFlag(cmd, &v.root)
 	f := cmd.Flags()
 	f.StringArrayVar(&v.witnesses, "witness", nil, "`id` of a member that is a witness from now on (repeat: all of them)")
-	f.StringVar(&v.registry, "registry-config", "", "configuration `file` of the node where the registry goes on")
-	f.BoolVar(&v.heads, "heads", false, "name each log's last head, where too few old witnesses are left to tell it")
+	f.StringVar(&v.registry, "registry-config", "", "configuration `file` of the node that the registry moves to")
+	f.BoolVar(&v.heads, "heads", false, "name each log's last head, if too few old witnesses remain to report it")
 	return cmd
 }
 
@@ -323,7 +322,7 @@ func nextVersion(ctx context.Context, a *app.App, v *version) error {
 			if err != nil {
 				return err
 			}
-			if head != nil { // else it begins anew
+			if head != nil { // a log without a final head starts from size 0
 				d.Terms.Heads = append(d.Terms.Heads, *headOf(head.Head))
 			}
 		}
@@ -360,7 +359,7 @@ func signRoot(a *app.App, s *signing, file string, v *root.Root) error {
 	return app.WriteFile(file, b)
 }
 
-// sayVersion tells what a version of root.json says, for who compares or signs it.
+// sayVersion prints a summary of a version of root.json.
 func sayVersion(a *app.App, v *root.Root) {
 	t := &v.Terms
 	a.Say("%s: root.json version %d, good until %s", term.Line(t.Name), v.Version, v.Expires.Format(time.DateOnly))
@@ -380,7 +379,7 @@ func sayVersion(a *app.App, v *root.Root) {
 	term.Table(a.Out, rows, a.Width())
 }
 
-// saySigned tells whose signatures a version still needs, and what comes next.
+// saySigned prints how many signatures a version has and needs, and the next step.
 func saySigned(a *app.App, file string, v, prev *root.Root) {
 	have, want := v.Signed(nil)
 	a.Say("%s: signed by %d of its root keys; %d must.", file, have, want)

@@ -18,7 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 )
 
-// joining is one run of the verb join-request.
+// joining holds the flags of join-request.
 type joining struct {
 	config, city, alliance, name, passphraseFile, out string
 	keys, set                                         []string
@@ -29,16 +29,17 @@ func joinRequestCommand(a *app.App) *cobra.Command {
 	var j joining
 	cmd := &cobra.Command{
 		Use:   "join-request --config node.yaml --alliance ORIGIN --name NAME",
-		Short: "Ask to join an alliance: your city's entry, signed by each of its keys",
+		Short: "Write your city's signed request to join an alliance",
 		Long: `Writes CITY.join.json: your city's entry in the alliance, signed by every key in
 it, so that nobody can enter a key that they don't hold. Run it where the node's
 configuration and keys lie; the node need not run. Hand the file to the
 secretariat. Nothing in it is secret.
 
-A city needs two officers' keys and a recovery key: two of the three decide
-about the city's entry, so that one may be lost. A file that is not there yet is
-made; whose name says recovery is the recovery key. Give each officer their key,
-and take the recovery key away from this machine, to a safe place.`,
+A city needs two officers' keys and a recovery key. Any two of them can change
+the city's entry, so losing one does no harm. The command creates the key files
+that do not exist; a file with "recovery" in its name becomes the recovery key.
+Give each officer their key, and move the recovery key from this machine to a
+safe place.`,
 		Example: `  cityproof join-request --config node.yaml --alliance secretariat.example/registry/log --name "City of Kanaalstad"`,
 		Args:    cobra.NoArgs,
 		RunE:    func(*cobra.Command, []string) error { return join(a, &j) },
@@ -46,8 +47,8 @@ and take the recovery key away from this machine, to a safe place.`,
 	f := cmd.Flags()
 	f.StringVar(&j.config, "config", "", "the node's configuration `file`")
 	f.StringVar(&j.city, "city", "", "which member, where the node has several")
-	f.StringVar(&j.alliance, "alliance", "", "`origin` of its registry (default: of the alliance that cityproof use has kept)")
-	f.StringVar(&j.name, "name", "", "your city as people call it")
+	f.StringVar(&j.alliance, "alliance", "", "`origin` of its registry (default: of the alliance that cityproof use saved)")
+	f.StringVar(&j.name, "name", "", "your city's name")
 	f.StringArrayVar(&j.keys, "key", nil, "key `file` of an officer, or for recovery (repeat; default: officer-1.key, officer-2.key and recovery.key, beside the configuration)")
 	f.StringArrayVar(&j.set, "set", nil, "another `field=value`: address, grpc, operator, region, kind (repeat)")
 	f.BoolVar(&j.plain, "plain", false, "do not encrypt new keys")
@@ -95,13 +96,13 @@ func join(a *app.App, j *joining) error {
 	if err := app.WriteFile(p.file, p.signed.Format()); err != nil {
 		return err
 	}
-	a.Say("Wrote %s: %s asks to join %s.\nIts keys, as the secretariat will ask for them by telephone:", p.file, node.City, j.alliance)
+	a.Say("Wrote %s: %s asks to join %s.\nThe secretariat will compare these fingerprints with you by telephone:", p.file, node.City, j.alliance)
 	term.Table(a.Out, slices.DeleteFunc(facts(p.signed.Member), func(row []string) bool { return !strings.Contains(row[0]+row[1], "key") }), a.Width())
 	a.Say("Hand it to the secretariat, which runs\n  cityproof alliance admit %s --key SECRETARIAT.key", p.file)
 	return nil
 }
 
-// peoplesKeys opens or makes the keys of the officers and for recovery.
+// peoplesKeys opens or creates the officers' keys and the recovery key.
 func peoplesKeys(a *app.App, j *joining) (out []*signingkey.Key, err error) {
 	if dir := filepath.Dir(j.config); len(j.keys) == 0 {
 		j.keys = []string{filepath.Join(dir, "officer-1.key"), filepath.Join(dir, "officer-2.key"), filepath.Join(dir, "recovery.key")}
@@ -127,7 +128,7 @@ type nodeFile struct {
 	origin, grpc string
 }
 
-// readNode reads a node's configuration and finds a city in it: the only one, where none is named.
+// readNode returns a city from a node's configuration. city may be empty if the node has only one.
 func readNode(file, city string) (*nodeFile, error) {
 	cfg, err := config.Load(file)
 	if err != nil {
@@ -146,7 +147,7 @@ func enterNode(a *app.App, e *registryv1.Member, n *nodeFile) ([]*signingkey.Key
 	e.Origin, e.Http, e.Grpc, e.LogVkeys = &n.origin, proto.String(strings.TrimSuffix(n.URL, "/")), &n.grpc, make([]string, 2)
 	keys, err := openKeys(a, []string{n.Keys.LogEd25519, n.Keys.LogMLDSA44, n.Keys.Witness, n.Keys.Mirror, n.Keys.Node, n.Keys.TLS}, n.Keys.PassphraseFile)
 	if err != nil {
-		return nil, app.Usage(err, "run this where the node's keys lie, as a user who may read them")
+		return nil, app.Usage(err, "run this on the machine with the node's keys, as a user who may read them")
 	}
 	return keys, putKeys(e, keys...)
 }

@@ -24,22 +24,21 @@ import (
 func keyCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "key",
-		Short: "Officers' keys: ask for one, approve a colleague's, retire a lost one, check them all",
-		Long: `Each officer has a key of their own, made on their own machine and never shared.
-A key comes in or goes by two signatures of your city's keys: officers', or the
-recovery key.
+		Short: "Request, approve, retire and check officers' keys",
+		Long: `Each officer makes a key on their own machine and never shares it. Adding or
+retiring a key takes two signatures, by officers' keys or the recovery key.
 
   the new officer   cityproof key request --label officer-3
   two colleagues    cityproof key approve nl-kanaalstad.officer-3.json
 
-A lost or stolen key goes by cityproof key retire officer-3, and a colleague
-approves that, too.`,
+To retire a lost or stolen key, run cityproof key retire officer-3 and have a
+colleague approve it.`,
 	}
 	var req, ret changing
 	var label string
 	var plain bool
 	request := &cobra.Command{
-		Use: "request --label LABEL", Short: "Make a key of your own, and ask that it counts", Args: cobra.NoArgs,
+		Use: "request --label LABEL", Short: "Make your key and ask colleagues to approve it", Args: cobra.NoArgs,
 		Long: `Makes your key, unless the file is there already, and writes a request that
 colleagues approve: your city's entry with your key in it, signed by your key.
 Nothing in it is secret. The label names the office, never a person: officer-3.`,
@@ -98,12 +97,11 @@ func keyApproveCommand(a *app.App) *cobra.Command {
 	var s signing
 	cmd := &cobra.Command{
 		Use:   "approve FILE…",
-		Short: "Sign what a colleague asks for: a new key, the end of one, another address",
+		Short: "Sign a colleague's request to change your city's entry",
 		Long: `Shows what a colleague's request would change in your city's entry, and signs it
-with your key. Before you say yes to a new key, ask its owner by telephone or
-face to face whether the key that is shown is theirs: nothing else tells a
-colleague from a stranger. What two of the city's keys have signed is entered at
-once.`,
+with your key. Before you approve a new key, compare its fingerprint with its
+owner by telephone or in person: a stranger could have written the request. The
+second signature submits the request to the registry.`,
 		Example: "  cityproof key approve nl-kanaalstad.officer-3.json\n  cityproof key approve nl-kanaalstad.officer-3.json --key officer-1.key --key recovery.key",
 		Args:    cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, files []string) error {
@@ -122,10 +120,10 @@ func keyDoctorCommand(a *app.App) *cobra.Command {
 	var files []string
 	cmd := &cobra.Command{
 		Use:   "doctor",
-		Short: "Check that your keys open, and that they count",
-		Long: `Opens each key that lies in your settings or that --key names, and looks it up
-in the alliance's registry. Rehearse the recovery key once a year, where its
-copy lies. Exits with 0 only if nothing is wrong.`,
+		Short: "Check that your keys open and are in the registry",
+		Long: `Opens the keys in your settings folder and those named with --key, and looks
+them up in the alliance's registry. Test the recovery key once a year, where it
+is stored. Exits with 0 only if all keys are valid.`,
 		Example: "  cityproof key doctor --key /media/safe/recovery.key",
 		Args:    cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -138,7 +136,7 @@ copy lies. Exits with 0 only if nothing is wrong.`,
 				return err
 			}
 			if files = append(own, files...); len(files) == 0 {
-				return app.Usage(errors.New("no key is here"), "cityproof key request --label officer-2 makes one; --key names one that lies elsewhere")
+				return app.Usage(errors.New("no key is here"), "cityproof key request --label officer-2 makes one; --key names one in another folder")
 			}
 			var worst error
 			for _, file := range files {
@@ -165,7 +163,7 @@ copy lies. Exits with 0 only if nothing is wrong.`,
 	return cmd
 }
 
-// purpose says what a key is for in the alliance; empty if it is for nothing now.
+// purpose describes a key's current role in the alliance. It returns "" if the key has none.
 func purpose(in *app.Registry, key *signingkey.Key) string {
 	own := func(raw []byte) bool { return bytes.Equal(raw, key.Public()) }
 	switch v := in.Newest; {

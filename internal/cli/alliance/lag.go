@@ -15,11 +15,11 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 )
 
-// lagsAtOnce is how many logs are looked at side by side.
+// lagsAtOnce is how many logs are checked in parallel.
 const lagsAtOnce = 8
 
-// lags lists the members whose nodes or witnesses are silent, and those whose logs are. A log that lives has its witnesses sign a new head
-// once an hour, also when nothing happens.
+// lags lists the silent nodes, witnesses and logs. A healthy log gets a new final head every hour, even if nothing
+// is published.
 func lags(ctx context.Context, a *app.App, in *app.Registry, th logtime.Thresholds) (out []problem) {
 	members := in.Members()
 	found := make([][]problem, len(members))
@@ -37,11 +37,11 @@ func lags(ctx context.Context, a *app.App, in *app.Registry, th logtime.Threshol
 			return nil
 		})
 	}
-	_ = group.Wait() // each has said why
+	_ = group.Wait() // the goroutines return no errors
 	return slices.Concat(found...)
 }
 
-// nodeIsSilent looks whether a member's node answers, and whether its witness signs.
+// nodeIsSilent returns a problem if a member's node does not answer or its witness does not sign.
 func nodeIsSilent(ctx context.Context, a *app.App, in *app.Registry, m *roster.Member) []problem {
 	place, w := m.Entry.GetHttp()+"/log", in.Newest.Witness(m.ID())
 	if w != nil {
@@ -60,7 +60,7 @@ func nodeIsSilent(ctx context.Context, a *app.App, in *app.Registry, m *roster.M
 	return []problem{{"the node of " + m.ID() + " does not answer", "ask the city whether it runs, at " + m.Entry.GetHttp()}}
 }
 
-// logIsSilent says for how long nothing of a member's log became final, if that is too long.
+// logIsSilent describes how long a member's log has had no new final head. It returns "" if the log is green.
 func logIsSilent(ctx context.Context, a *app.App, in *app.Registry, m *roster.Member, th logtime.Thresholds) string {
 	head, err := a.AskFinal(ctx, in.Newest, m.Origin())
 	if err != nil {

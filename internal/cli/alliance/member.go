@@ -19,7 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// changing is what the verbs are told by which a city decides about itself.
+// changing holds the flags of the commands with which a city changes its own entry.
 type changing struct {
 	signing
 	config, city, workspace, end, out string
@@ -30,33 +30,32 @@ func (c *changing) flags(cmd *cobra.Command) {
 	c.signing.flags(cmd)
 	cmd.Flags().StringVar(&c.city, "city", "", "member `id` of your city (default: that of cityproof.yaml)")
 	cmd.Flags().StringVar(&c.workspace, "workspace", "", "workspace `file` (default: cityproof.yaml here or above)")
-	cmd.Flags().StringVarP(&c.out, "out", "o", "", "`file` for the next signer (default: named after city and deed)")
+	cmd.Flags().StringVarP(&c.out, "out", "o", "", "`file` for the next signer (default: named after the city and the act)")
 }
 
 func memberCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "member",
 		Short: "Change your own city's entry in the alliance, or leave",
-		Long: `Two keys of a city decide about its entry: two officers', or an officer's and
-the recovery key. Where one signs, a file is written for the other: cityproof
-key approve FILE.`,
+		Long: `Changing a city's entry takes two of its keys: two officers' keys, or one and
+the recovery key. With only one, the command writes a file that the second
+signer signs with cityproof key approve FILE.`,
 	}
 	var c, l changing
 	change := &cobra.Command{
 		Use:   "change [--set FIELD=VALUE…] [--new KEY…] [--drop OFFICER…]",
-		Short: "Change addresses or keys of your city, or let its log go on elsewhere",
-		Long: `Changes what the alliance's registry says of your city. A new key takes the
-place of the one of the same role; an officer's key is added. A key that goes
-signs nothing more; what it signed before stays true. A log's two keys go
-together: name the new ones in node.yaml, too, as next_log_ed25519 and
-next_log_mldsa44. A new witness or mirror key counts once the next root.json
-names it.
+		Short: "Change your city's addresses or keys, or move its log",
+		Long: `Changes your city's entry in the alliance's registry. An officer's key is added;
+any other new key replaces the one with the same role. A replaced key can no
+longer sign, but its earlier signatures stay valid. Replace the log's two keys
+together, and name the new ones in node.yaml as next_log_ed25519 and
+next_log_mldsa44. A new witness or mirror key takes effect with the next
+root.json.
 
-Where --config names a node with another log than your city's, this asks that
-the log goes on there; the holders of the root keys sign that. It is for a log
-whose keys signed two histories, or that needs another name. Make the new log
-with cityproof-node init, and publish nothing there: it will begin with all
-entries of the old one.`,
+If --config names a node with a different log, the command requests a move to
+that log, which the root key holders must sign. Use this if your log has forked
+or needs another name. Create the new log with cityproof-node init and publish
+nothing there: it will start with all entries of the old one.`,
 		Example: `  cityproof member change --set address=https://log.kanaalstad.example --key officer-1.key --key officer-2.key
   cityproof member change --new tls-2.key --drop officer-3 --key officer-1.key --key recovery.key
   cityproof member change --config new/node.yaml`,
@@ -68,7 +67,7 @@ entries of the old one.`,
 	f.StringVar(&c.config, "config", "", "your node's configuration `file`: it says which city, and which log")
 	f.StringArrayVar(&c.set, "set", nil, "`field=value`: name, address, grpc, operator, region (repeat)")
 	f.StringArrayVar(&c.newKeys, "new", nil, "`file` of a new key (repeat)")
-	f.StringArrayVar(&c.drop, "drop", nil, "`label` of an officer whose key goes (repeat)")
+	f.StringArrayVar(&c.drop, "drop", nil, "`label` of an officer whose key is retired (repeat)")
 	f.StringVar(&c.end, "end", "", "`file` with the old log's last head that counts, if its witnesses signed two")
 	leave := &cobra.Command{
 		Use: "leave", Short: "End your city's membership", Args: cobra.NoArgs,
@@ -114,7 +113,7 @@ func findMember(ctx context.Context, a *app.App, rootFile, id string) (*app.Regi
 	return in, m, nil
 }
 
-// changeEntry has a city change its entry.
+// changeEntry builds and signs an act that changes a city's entry or moves its log.
 func changeEntry(ctx context.Context, a *app.App, c *changing) error {
 	var node *nodeFile
 	if c.config != "" {
@@ -158,7 +157,7 @@ func changeEntry(ctx context.Context, a *app.App, c *changing) error {
 		return err
 	}
 	if proto.Equal(e, m.Entry) {
-		return app.Usage(errors.New("this would change nothing"), "say what shall change: cityproof member change --help")
+		return app.Usage(errors.New("this would change nothing"), "name a change: cityproof member change --help")
 	}
 	what := actOn(a, in, m, kind, e, c.reason)
 	if c.end != "" {
@@ -183,9 +182,9 @@ func changeEntry(ctx context.Context, a *app.App, c *changing) error {
 	return nil
 }
 
-// decideOwn signs what a city decides about itself, with the keys that are new in its entry, too.
+// decideOwn signs a city's act about itself. The keys that the act adds sign it too.
 func decideOwn(ctx context.Context, a *app.App, c *changing, in *app.Registry, m *roster.Member, what *registryv1.Act, keys []*signingkey.Key) (err error) {
-	if len(c.keys) == 0 && what.GetKind() != act.Move { // about which a city's own keys have no say
+	if len(c.keys) == 0 && what.GetKind() != act.Move { // only the root keys decide a move
 		c.keys = []string{a.ConfigFile("publisher.key")}
 	}
 	keys = slices.DeleteFunc(keys, func(k *signingkey.Key) bool { return m.Has(act.Key{Role: act.Role(k.Role), Raw: k.Public()}) })

@@ -9,7 +9,8 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 )
 
-// versionBefore reads the version before v from a file, or from the profile. What the profile has counts: a file may have come with v.
+// versionBefore reads the version before v from file or from the user's settings. If both exist they must match,
+// because file may come from the same sender as v.
 func versionBefore(a *app.App, file string, v *root.Root) (*root.Root, error) {
 	kept := a.ConfigFile(fmt.Sprintf("root.%d.json", v.Version-1))
 	prev, err := app.ReadRoot(cmp.Or(file, kept))
@@ -25,17 +26,19 @@ func versionBefore(a *app.App, file string, v *root.Root) (*root.Root, error) {
 	return prev, prev.CheckNext(v)
 }
 
-// sayChanges tells what a version of root.json changes, for who signs it: a key that only counts would hide whose it is.
+// sayChanges shows a signer what a version of root.json changes. It lists each key, because a count would hide a
+// replaced one.
 func sayChanges(a *app.App, prev, v *root.Root) {
 	a.Say("It changes version %d, which has the fingerprint\n  %s:", prev.Version, prev.ID)
 	rows := differences(termsOf(prev), termsOf(v))
 	if len(rows) == 0 {
-		rows = [][]string{{"  nothing but how long it is good"}}
+		rows = [][]string{{"  only the expiry date"}}
 	}
 	term.Table(a.Out, rows, a.Width())
 }
 
-// termsOf lists all that a version says and that CheckNext leaves open, in rows for a table. Named heads are shown with the version.
+// termsOf returns, as table rows, everything that a next version may change. It omits the named heads, which
+// sayVersion prints.
 func termsOf(v *root.Root) (rows [][]string) {
 	add := func(what, format string, args ...any) {
 		rows = append(rows, []string{what, fmt.Sprintf(format, args...)})

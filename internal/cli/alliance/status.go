@@ -48,7 +48,7 @@ func allianceShowCommand(a *app.App) *cobra.Command {
 	return cmd
 }
 
-// standingOf is what a member is now, in a few words.
+// standingOf returns a member's status in a few words.
 func standingOf(in *app.Registry, m *roster.Member) string {
 	var out []string
 	switch w := in.Newest.Witness(m.ID()); {
@@ -65,7 +65,7 @@ func standingOf(in *app.Registry, m *roster.Member) string {
 	return strings.Join(out, ", ")
 }
 
-// history lists what the registry holds of a member beside its entry, in rows for a table.
+// history returns a member's stopped keys, earlier logs, open proofs and last act as table rows.
 func history(in *app.Registry, m *roster.Member) (rows [][]string) {
 	add := func(what, format string, args ...any) {
 		rows = append(rows, []string{"  " + what, fmt.Sprintf(format, args...)})
@@ -73,11 +73,11 @@ func history(in *app.Registry, m *roster.Member) (rows [][]string) {
 	for _, s := range m.Stopped {
 		switch {
 		case s.Officer != nil && s.End == nil:
-			add("stopped", "officer's key %s; from which entry on, the registry will say in a moment", keyName(s.Officer))
+			add("stopped", "officer's key %s; the registry has not yet recorded its last entry", keyName(s.Officer))
 		case s.Officer != nil:
 			add("stopped", "officer's key %s: it counts for entries below %d", keyName(s.Officer), *s.End)
 		case s.End == nil:
-			add("stopped", "log key %s; from which size on, the registry will say in a moment", keyName(s.Log[0].Key))
+			add("stopped", "log key %s; the registry has not yet recorded its last size", keyName(s.Log[0].Key))
 		default:
 			add("stopped", "log key %s: it counts up to size %d", keyName(s.Log[0].Key), *s.End)
 		}
@@ -100,7 +100,8 @@ func history(in *app.Registry, m *roster.Member) (rows [][]string) {
 	return rows
 }
 
-// witnessFlags names in flags the witnesses that are members still, and as many others as there must be.
+// witnessFlags returns --witness flags for the witnesses that are still members, adding other members to reach the
+// minimum.
 func witnessFlags(in *app.Registry) (flags string) {
 	var still, others []string
 	for _, m := range in.Members() {
@@ -121,7 +122,7 @@ func witnessFlags(in *app.Registry) (flags string) {
 	return flags
 }
 
-// freeLabel is the first name of an office that no officer of a member has.
+// freeLabel returns the first label officer-N that the member does not use.
 func freeLabel(m *roster.Member) string {
 	for i := 1; ; i++ {
 		label := fmt.Sprintf("officer-%d", i)
@@ -131,13 +132,13 @@ func freeLabel(m *roster.Member) string {
 	}
 }
 
-// problem is something to do, with the command that helps.
+// problem is an item on the to-do list of alliance status.
 type problem struct {
 	What string `json:"what"`
 	Hint string `json:"hint"`
 }
 
-// shownStatus is what is told of an alliance as a whole.
+// shownStatus is the output of alliance status.
 type shownStatus struct {
 	Name         string            `json:"name"`
 	Fingerprint  string            `json:"fingerprint"` // of the newest root.json
@@ -154,7 +155,7 @@ func allianceStatusCommand(a *app.App) *cobra.Command {
 	var th app.Thresholds
 	var asJSON bool
 	cmd := &cobra.Command{
-		Use: "status", Short: "List the members, and what is due or wrong, with the command that helps", Args: cobra.NoArgs,
+		Use: "status", Short: "List the members, and any problems with their remedies", Args: cobra.NoArgs,
 	}
 	app.RootFlag(cmd, &rootFile)
 	th.Flags(cmd)
@@ -195,7 +196,7 @@ func sayProblems(a *app.App, list []problem) {
 	}
 }
 
-// renewBefore is how long before its end root.json is to be followed by the next version.
+// renewBefore is how long before root.json expires status asks for the next version.
 const renewBefore = 60 * 24 * time.Hour
 
 func statusOf(ctx context.Context, a *app.App, in *app.Registry, th app.Thresholds) *shownStatus {
@@ -213,7 +214,7 @@ func statusOf(ctx context.Context, a *app.App, in *app.Registry, th app.Threshol
 		}
 	}
 	if v.ExpiredAt(a.Now().Add(renewBefore)) {
-		todo("cityproof alliance next-root", "root.json is good until %s: the root holders sign the next version before", v.Expires.Format(time.DateOnly))
+		todo("cityproof alliance next-root", "root.json is good until %s: the root key holders must sign the next version by then", v.Expires.Format(time.DateOnly))
 	}
 	if v.Version > in.Root().Version {
 		todo(fmt.Sprintf("cityproof alliance submit root.%d.json", v.Version), "version %d of root.json is not in the registry yet", v.Version)

@@ -16,7 +16,8 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 )
 
-// keepOlder keeps the versions before one, too: each has the fingerprint of the one before it. Receipts of former times rest on them.
+// keepOlder fetches and saves the versions before v, checking each against the fingerprint in its successor. Older
+// receipts need them.
 func keepOlder(ctx context.Context, a *app.App, node client.Getter, v *root.Root) error {
 	for v.Version > 1 {
 		older, err := client.GetRoot(ctx, node, v.Version-1)
@@ -31,7 +32,7 @@ func keepOlder(ctx context.Context, a *app.App, node client.Getter, v *root.Root
 			err = app.WriteFile(a.ConfigFile(fmt.Sprintf("root.%d.json", older.Version)), b)
 		}
 		if err != nil {
-			return app.Unknown(err, "the newest version is kept. Those before it are missing: receipts of former times must be renewed before they can be checked")
+			return app.Unknown(err, "the newest version is saved, but earlier ones are missing; renew old receipts before you verify them")
 		}
 		v = older
 	}
@@ -42,11 +43,11 @@ func useCommand(a *app.App) *cobra.Command {
 	var yes bool
 	cmd := &cobra.Command{
 		Use:   "use HOST",
-		Short: "Get to know an alliance, once: fetch its root.json, and keep it",
-		Long: `Fetches root.json from a member's node and prints its fingerprint. Compare that
-with two other cities, by telephone or on paper: all that is checked later rests
-on it. Then it is kept, and no command needs an address or --root any more.
-Later versions are taken by themselves, each proven by the one before.`,
+		Short: "Fetch an alliance's root.json and make it the default",
+		Long: `Fetches root.json from a member's node and prints its fingerprint. Compare the
+fingerprint with two other cities, by telephone or on paper, because all later
+checks depend on it. The file is then saved, and commands no longer need --root.
+They fetch later versions automatically and verify each against the one before.`,
 		Example: "  cityproof use log.kanaalstad.example",
 		Args:    cobra.ExactArgs(1),
 	}
@@ -61,7 +62,8 @@ Later versions are taken by themselves, each proven by the one before.`,
 	return cmd
 }
 
-// fetchRoot takes root.json from a node: the first one if a person says so, later ones if they are proven.
+// fetchRoot fetches root.json from a node and saves it. The user must confirm the first version. Later versions
+// are verified against the saved one.
 func fetchRoot(ctx context.Context, a *app.App, host string, yes bool) error {
 	node, err := a.Nodes.Open(host)
 	if err != nil {
@@ -69,7 +71,7 @@ func fetchRoot(ctx context.Context, a *app.App, host string, yes bool) error {
 	}
 	served, err := client.GetRoot(ctx, node, 0)
 	if client.IsNotFound(err) {
-		return app.Unknown(fmt.Errorf("%s has no root.json", node), "it is no node of a city, or its city is in no alliance; ask for the address of a member")
+		return app.Unknown(fmt.Errorf("%s has no root.json", node), "this is not the node of an alliance member; ask for the address of a member")
 	}
 	if err != nil {
 		return app.Unknown(err, "is this the address of a member's node? One without https needs http:// in front")
@@ -81,7 +83,7 @@ func fetchRoot(ctx context.Context, a *app.App, host string, yes bool) error {
 	if _, missing := os.Stat(a.ConfigFile("root.json")); errors.Is(missing, fs.ErrNotExist) {
 		sayVersion(a, served)
 		a.Say("Compare the fingerprint with two of the witnesses, by telephone or on paper. Don't ask\nthe node that you got it from.")
-		if err := a.Confirm(yes, "Is it the same?", "all that is checked later rests on it", "nothing was kept"); err != nil {
+		if err := a.Confirm(yes, "Is it the same?", "all later checks depend on this file", "nothing was kept"); err != nil {
 			return err
 		}
 		if err := a.KeepRoot(served); err != nil {

@@ -12,13 +12,13 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 )
 
-// App is what the command gets from its process.
+// App holds the streams, clock and environment of one run of a program.
 type App struct {
 	In       io.Reader
 	Out, Err io.Writer
-	// Terminal says that a person sits in front of In and Err.
+	// Terminal reports whether In and Err are a terminal.
 	Terminal bool
-	// Columns is how wide Out is; 0 if nobody knows.
+	// Columns is the width of Out, or 0 if it is not a terminal.
 	Columns int
 	Now     func() time.Time
 	Rand    io.Reader
@@ -27,12 +27,12 @@ type App struct {
 	ReadPassword func() ([]byte, error)
 
 	Nodes Nodes
-	keys  map[string]*signingkey.Key // by file: of each a passphrase is asked for once
+	keys  map[string]*signingkey.Key // by file name, so that each passphrase is asked for once
 }
 
 // Process returns the App of this process.
 func Process() *App {
-	columns, _, _ := term.GetSize(int(os.Stdout.Fd())) // 0 where it is no terminal
+	columns, _, _ := term.GetSize(int(os.Stdout.Fd())) // 0 if it is not a terminal
 	return &App{
 		In: os.Stdin, Out: os.Stdout, Err: os.Stderr,
 		Terminal: term.IsTerminal(int(os.Stdin.Fd())) && term.IsTerminal(int(os.Stderr.Fd())),
@@ -46,7 +46,7 @@ func Process() *App {
 	}
 }
 
-// ConfigFile is a file of this user's settings, which may not exist.
+// ConfigFile returns the path of a file in the user's settings folder. The file may not exist.
 func (a *App) ConfigFile(name string) string {
 	dir := a.Getenv("XDG_CONFIG_HOME")
 	if dir == "" {

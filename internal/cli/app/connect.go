@@ -16,19 +16,20 @@ import (
 	"github.com/cityproof/cityproof/internal/register/shorthand"
 )
 
-// Connection is what a verb that talks to a node is told by its flags.
+// Connection holds the flags of a command that talks to a node.
 type Connection struct{ Node, grpc, Trust, Workspace, Root string }
 
+// Flags adds the flags to cmd.
 func (c *Connection) Flags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&c.Node, "node", "", "`address` of the city's node (default: the workspace's)")
-	cmd.Flags().StringVar(&c.grpc, "grpc", "", "host:port of its gRPC service (default: the node says it)")
-	cmd.Flags().StringVar(&c.Trust, "trust", "", "trust `file` of a city in no alliance (default: trust.json of your settings)")
+	cmd.Flags().StringVar(&c.grpc, "grpc", "", "host:port of its gRPC service (default: ask the node)")
+	cmd.Flags().StringVar(&c.Trust, "trust", "", "trust `file` of a city in no alliance (default: trust.json in your settings folder)")
 	cmd.Flags().StringVar(&c.Workspace, "workspace", "", "workspace `file` (default: cityproof.yaml here or above)")
 	RootFlag(cmd, &c.Root)
 }
 
-// readTrust reads the trust file that was named, or the one of the user's
-// settings; nil if there is none and none was named.
+// readTrust reads the named trust file or, if file is empty, the one in the user's settings. It returns nil if
+// that default file does not exist.
 func (a *App) readTrust(file string) (*receipt.Trust, error) {
 	named := file != ""
 	if !named {
@@ -39,11 +40,11 @@ func (a *App) readTrust(file string) (*receipt.Trust, error) {
 		return nil, nil
 	}
 	if err != nil {
-		return nil, Usage(fmt.Errorf("reading trust: %w", err), "get trust.json from the city, by a way that you trust")
+		return nil, Usage(fmt.Errorf("reading trust: %w", err), "get trust.json from the city through a channel that you trust")
 	}
 	t, err := receipt.ParseTrust(b)
 	if err != nil {
-		return nil, Usage(fmt.Errorf("reading trust %s: %w", file, err), "get trust.json again from the city, by a way that you trust")
+		return nil, Usage(fmt.Errorf("reading trust %s: %w", file, err), "get trust.json again from the city through a channel that you trust")
 	}
 	return t, nil
 }
@@ -51,18 +52,19 @@ func (a *App) readTrust(file string) (*receipt.Trust, error) {
 // ErrNoTrust means that the user has neither named nor saved a trust file.
 var ErrNoTrust = errors.New("there is no trust file, so there is nothing to check against")
 
-// NeedTrust is readTrust where nothing can be said without one.
+// NeedTrust is like readTrust, but returns ErrNoTrust if there is no trust file.
 func (a *App) NeedTrust(file string) (*receipt.Trust, error) {
 	t, err := a.readTrust(file)
 	if err == nil && t == nil {
 		return nil, Unknown(ErrNoTrust,
-			"give --trust trust.json, from the city by a way that you trust; a receipt never brings keys along")
+			"give --trust trust.json, which you get from the city through a channel that you trust, or run cityproof use HOST")
 	}
 	return t, err
 }
 
-// Dial connects to the node that the flags or the workspace name. Its answers are checked by the trust file that was named; else by
-// what the alliance's registry says of the log, where one is known and has it; else by the trust file of the settings.
+// Dial connects to the node that the flags or the workspace name. It checks the node's answers with the first of
+// these that applies: the --trust file, the log's keys in the alliance's registry, the trust file in the user's
+// settings.
 func (a *App) Dial(ctx context.Context, c Connection, ws shorthand.Workspace) (*client.Client, error) {
 	opts := client.Options{Node: cmp.Or(c.Node, ws.Node), GRPC: c.grpc, City: ws.City, Now: a.Now}
 	if opts.Node == "" && c.grpc == "" {
@@ -82,7 +84,7 @@ func (a *App) Dial(ctx context.Context, c Connection, ws shorthand.Workspace) (*
 	return client.Dial(ctx, opts)
 }
 
-// trustIn is what the alliance's registry says of the log that a node has; nil if it is no member's.
+// trustIn returns the keys that the registry lists for a node's log, or nil if the log belongs to no member.
 func (a *App) trustIn(ctx context.Context, rootFile string, opts client.Options) (*receipt.Trust, error) {
 	c, err := client.Dial(ctx, opts)
 	if err != nil {
@@ -98,7 +100,7 @@ func (a *App) trustIn(ctx context.Context, rootFile string, opts client.Options)
 	if err != nil {
 		return nil, err
 	}
-	if opts.Node != "" { // the city's own node is the first to know that its keys have changed, and can't invent it
+	if opts.Node != "" { // the city's node learns of key changes first, and cannot forge them
 		own, err := a.finalAt(ctx, opts.Node, v, origin)
 		if err == nil && own.city != nil && (head == nil || own.city.Registry.Head.Size > head.city.Registry.Head.Size) {
 			head = own
@@ -127,7 +129,7 @@ func FindWorkspace(file, dir string) (shorthand.Workspace, error) {
 	return shorthand.ParseWorkspace(b)
 }
 
-// nearest is the path of the first cityproof.yaml in dir or a folder above it.
+// nearest returns the path of the first cityproof.yaml in dir or above, or "".
 func nearest(dir string) string {
 	dir, err := filepath.Abs(dir)
 	for err == nil {

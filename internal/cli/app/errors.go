@@ -21,7 +21,7 @@ const (
 	ExitUnknown = 3 // could not tell
 )
 
-// HintError is an error with what to do about it.
+// HintError is an error with an exit code and advice for the user.
 type HintError struct {
 	Err  error
 	Hint string
@@ -32,18 +32,21 @@ func (e *HintError) Error() string { return e.Err.Error() }
 
 func (e *HintError) Unwrap() error { return e.Err }
 
+// Usage returns err with a hint and the exit code ExitUsage.
 func Usage(err error, hint string) error { return &HintError{err, hint, ExitUsage} }
 
+// Refused returns err with a hint and the exit code ExitFalse.
 func Refused(err error, hint string) error { return &HintError{err, hint, ExitFalse} }
 
+// Unknown returns err with a hint and the exit code ExitUnknown.
 func Unknown(err error, hint string) error { return &HintError{err, hint, ExitUnknown} }
 
-// SilentError is an error whose reason has been printed already, in full.
+// SilentError ends a command that has already printed why it failed.
 type SilentError struct{ Code int }
 
 func (e *SilentError) Error() string { return "" }
 
-// Explain says which exit code an error is, and what to do about it.
+// Explain returns the exit code and the hint for an error.
 func Explain(err error) (code int, hint string) {
 	var (
 		withHint  *HintError
@@ -67,21 +70,21 @@ func Explain(err error) (code int, hint string) {
 	case errors.As(err, &printed):
 		return printed.Code, ""
 	case errors.As(err, &falsified):
-		return ExitFalse, "keep the file: it shows what somebody tried, or what got damaged; ask the city for a fresh receipt"
+		return ExitFalse, "keep the file, which is damaged or forged, and ask the city for a fresh receipt"
 	case errors.As(err, &history):
 		return ExitFalse, "keep both checkpoints: together they may prove that the log was rewritten; show them to other cities"
 	case errors.As(err, &unproven):
 		return ExitFalse, "do not rely on this node's answer; compare with another copy of the log"
 	case errors.As(err, &rules):
-		return ExitFalse, "nothing was published; mend the declaration and publish again"
+		return ExitFalse, "nothing was published; fix the declaration and publish again"
 	case errors.As(err, &stale):
 		return ExitFalse, "somebody else published meanwhile; look at it with cityproof show, then publish again"
 	case errors.As(err, &problems):
-		return ExitUsage, "nothing was published; mend the file and try again"
+		return ExitUsage, "nothing was published; fix the file and try again"
 	case errors.As(err, &node):
 		return explainNode(node)
 	case errors.As(err, &registry):
-		return ExitFalse, "nothing changed. If more must sign: cityproof alliance sign FILE; if something came in between, write it anew with the same command"
+		return ExitFalse, "nothing changed. If more must sign: cityproof alliance sign FILE; if the registry has changed since, create the file again with the same command"
 	case errors.Is(err, signingkey.ErrPassphrase):
 		return ExitUsage, "try again; without its passphrase a key is lost and must be retired"
 	case isFile && errors.Is(err, fs.ErrPermission):
@@ -91,9 +94,9 @@ func Explain(err error) (code int, hint string) {
 	case isFile: // before net.Error, which every system call's error implements
 		return ExitUnknown, "check the file's name and folder, and that the disk has room"
 	case errors.Is(err, context.Canceled):
-		return ExitUnknown, "interrupted; what was sent may still be published: run the same command again, it sends the same bytes"
+		return ExitUnknown, "interrupted; it is safe to run the same command again, even if it was publishing"
 	case errors.As(err, &network):
-		return ExitUnknown, "is the address right, does the node run, and is there a way to it?"
+		return ExitUnknown, "check the address, your network, and that the node is running"
 	}
 	return ExitUnknown, ""
 }
@@ -101,13 +104,13 @@ func Explain(err error) (code int, hint string) {
 func explainNode(e *client.NodeError) (int, string) {
 	switch e.Refusal {
 	case client.Malformed:
-		return ExitFalse, "the node refuses the request's form: is this program as new as the node?"
+		return ExitFalse, "the node cannot read the request; check that this program is as new as the node"
 	case client.Forbidden:
-		return ExitFalse, "check city, node and key: in an alliance cityproof key doctor says what is wrong; alone, the operator lists whose keys may publish with cityproof-node publisher add"
+		return ExitFalse, "check city, node and key: in an alliance cityproof key doctor says what is wrong; otherwise the operator adds your key with cityproof-node publisher add"
 	case client.Missing:
-		return ExitUnknown, "check the name: cityproof show lists nothing under it at this node"
+		return ExitUnknown, "check the name; cityproof export lists the records of this node"
 	case client.Busy:
-		return ExitUnknown, "the node asks to wait; run the same command again later, it sends the same bytes"
+		return ExitUnknown, "the node is busy; run the same command again later"
 	}
-	return ExitUnknown, "is the node's address right, and does it run? Its operator sees more in its log"
+	return ExitUnknown, "check the address and that the node is running; its operator can find details in its log"
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"runtime/debug"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -23,6 +24,7 @@ func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string
 	program.SetFlagErrorFunc(func(c *cobra.Command, err error) error {
 		return Usage(err, c.CommandPath()+" --help shows the options")
 	})
+	program.SetUsageTemplate(strings.ReplaceAll(program.UsageTemplate(), ".FlagUsages ", fmt.Sprintf(".FlagUsagesWrapped %d ", a.Width())))
 	program.SetArgs(args)
 	program.SetIn(a.In)
 	program.SetOut(a.Out)

@@ -35,8 +35,7 @@ func WriteFile(path string, b []byte) error {
 	})
 }
 
-// ReadLimited reads a file of at most limit bytes; of a longer one a byte more, so
-// that whoever parses it refuses it.
+// ReadLimited reads up to limit+1 bytes of a file. The extra byte lets the parser reject a file that is too long.
 func ReadLimited(file string, limit int64) ([]byte, error) {
 	f, err := os.Open(file)
 	if err != nil {

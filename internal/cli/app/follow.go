@@ -19,28 +19,27 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/term"
-	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// Registry is what the registry says, up to a final head.
+// Registry is the state of the alliance's registry at a final head.
 type Registry struct {
 	*roster.Roster
 	Newest *root.Root // version of root.json; the registry may not have it yet
-	head   checkpoint.Checkpoint
-	Acts   [][]byte // files, the first one first
+	Acts   [][]byte   // the act files, oldest first
 }
 
 // FinalHead is the newest final head of a log that a node knows.
 type FinalHead struct {
 	*root.Final
 	told *client.Final
-	// city is what the registry says of the log's owner; nil of the registry itself.
+	// city is the registry's record of the log's owner. It is nil for the registry's own log.
 	city *authority.Verified
 	node string
 }
 
-// finalAt asks a node for the newest final head of a log. If the log goes on elsewhere, it is of that one. Errors:
-// *client.NotFoundError if there is none by the witnesses of v, *client.DamagedError if the answer is about another log.
+// finalAt asks a node for the newest final head of a log, or of its successor if the log has moved. It returns a
+// *client.NotFoundError if the witnesses of v have signed none, and a *client.DamagedError if the answer is about
+// another log.
 func (a *App) finalAt(ctx context.Context, address string, v *root.Root, origin string) (*FinalHead, error) {
 	node, err := a.Nodes.Open(address)
 	if err != nil {
@@ -68,7 +67,7 @@ func (a *App) finalAt(ctx context.Context, address string, v *root.Root, origin 
 			if !slices.ContainsFunc(m.Earlier, func(e roster.Earlier) bool { return e.Origin == origin }) {
 				return nil, another(now)
 			}
-			return a.finalAt(ctx, address, v, now) // it ends: no origin is used twice, so logs only move forwards
+			return a.finalAt(ctx, address, v, now) // terminates, because no origin is used twice
 		}
 		log, err = m.LogKeys(h.told.Checkpoint)
 	}
@@ -81,13 +80,13 @@ func (a *App) finalAt(ctx context.Context, address string, v *root.Root, origin 
 		return nil, none
 	case err != nil:
 		return nil, err
-	case h.Head.Origin != origin: // the member's keys of before count for its log of before
+	case h.Head.Origin != origin: // the member's former keys also verify heads of its former log
 		return nil, another(h.Head.Origin)
 	}
 	return h, nil
 }
 
-// AskFinal asks the witnesses for the newest final head of a log; nil if they know none.
+// AskFinal asks the witnesses for the newest final head of a log. It returns nil if they know none.
 func (a *App) AskFinal(ctx context.Context, v *root.Root, origin string) (best *FinalHead, err error) {
 	heads, err := AskWitnesses(ctx, v, func(ctx context.Context, node string) (*FinalHead, error) { return a.finalAt(ctx, node, v, origin) })
 	for _, h := range heads {
@@ -113,7 +112,7 @@ func (a *App) ReadRegistry(ctx context.Context, rootFile string) (*Registry, err
 	return a.AwaitRegistry(ctx, v, 1)
 }
 
-// AwaitRegistry waits until the witnesses have signed a head of the registry with so many entries, and replays it.
+// AwaitRegistry waits until the registry has a final head with at least size entries, and replays it.
 func (a *App) AwaitRegistry(ctx context.Context, v *root.Root, size uint64) (*Registry, error) {
 	waiting, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
@@ -131,25 +130,26 @@ func (a *App) AwaitRegistry(ctx context.Context, v *root.Root, size uint64) (*Re
 		select {
 		case <-waiting.Done():
 			return nil, Unknown(fmt.Errorf("the witnesses have not signed the registry at size %d yet", size),
-				"do enough of the witnesses' nodes run, and that of the registry? Then try again")
+				"check /readyz on the registry's node and on the witnesses' nodes, then try again")
 		case <-time.After(pollInterval):
 		}
 	}
 }
 
-// replay reads the registry up to a final head: from the witness that told it, from the registry itself, or from another witness.
+// replay reads the registry up to a final head. It tries the witness that reported the head, then the registry's
+// node, then the other witnesses.
 func (a *App) replay(ctx context.Context, v *root.Root, head *FinalHead) (*Registry, error) {
 	var trouble error
 	for _, node := range append([]string{head.node}, client.NodesFor(v, v.Terms.Registry.URL)...) {
 		f, err := registry.NewFollower(v)
 		if err != nil {
-			return nil, Refused(err, "get root.json again, by a way that you trust")
+			return nil, Refused(err, "get root.json again through a channel that you trust")
 		}
 		log, _, err := client.LogAt(ctx, a.Nodes.Open, node, head.Head.Origin)
 		if err == nil {
 			src := &actsReader{RegistryReader: client.RegistryReader{LogReader: log}}
 			if err = f.Follow(ctx, src, head.told.Checkpoint); err == nil {
-				return &Registry{f.Roster(), v, head.Head, src.acts}, nil
+				return &Registry{f.Roster(), v, src.acts}, nil
 			}
 		}
 		trouble = err
@@ -172,12 +172,13 @@ func (r *actsReader) File(ctx context.Context, sum [sha256.Size]byte) ([]byte, e
 	return f, err
 }
 
-// Thresholds are the silences from which a log is shown amber and red.
+// Thresholds holds the flags that set how long a log may be silent before it shows amber or red.
 type Thresholds struct{ logtime.Thresholds }
 
+// Flags adds the flags to cmd.
 func (t *Thresholds) Flags(cmd *cobra.Command) {
-	cmd.Flags().DurationVar(&t.Amber, "amber", logtime.Default.Amber, "show a log amber that has been silent for so long")
-	cmd.Flags().DurationVar(&t.Red, "red", logtime.Default.Red, "and red after so long")
+	cmd.Flags().DurationVar(&t.Amber, "amber", logtime.Default.Amber, "show a log amber after this much silence")
+	cmd.Flags().DurationVar(&t.Red, "red", logtime.Default.Red, "show a log red after this much silence")
 }
 
 // PrivateHint is the advice for an alliance that is rehearsed on one machine or one network.

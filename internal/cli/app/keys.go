@@ -11,7 +11,8 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 )
 
-// ChoosePassphrase returns the passphrase of new keys, which a person chooses once; nil where keys are not encrypted.
+// ChoosePassphrase returns a function that asks once for the passphrase of new keys. It returns nil if plain is
+// set.
 func (a *App) ChoosePassphrase(plain bool, passphraseFile string) func() (string, error) {
 	if plain {
 		return nil
@@ -29,7 +30,8 @@ func (a *App) ReadKey(file, passphraseFile string) (*signingkey.Key, error) {
 	return k, err
 }
 
-// MakeKey makes a key and writes its file, encrypted with what choose returns; plain where choose is nil.
+// MakeKey generates a key and writes its file, encrypted with the passphrase from choose. If choose is nil, the
+// file is not encrypted.
 func (a *App) MakeKey(file string, role signingkey.Role, label string, alg signingkey.Algorithm, choose func() (string, error)) (*signingkey.Key, error) {
 	key, err := signingkey.Generate(role, label, alg)
 	if err != nil {
@@ -53,7 +55,7 @@ func (a *App) MakeKey(file string, role signingkey.Role, label string, alg signi
 	return key, nil
 }
 
-// LabelFrom makes a label of a file's name.
+// LabelFrom derives a key label from a file name.
 func LabelFrom(path string) string {
 	base := strings.ToLower(strings.TrimSuffix(filepath.Base(path), filepath.Ext(path)))
 	return strings.Map(func(r rune) rune {
@@ -67,7 +69,7 @@ func LabelFrom(path string) string {
 	}, base)
 }
 
-// Passphrase asks for the passphrase of an existing key.
+// Passphrase returns a function that reads a key's passphrase from file or, if file is empty, from the terminal.
 func (a *App) Passphrase(file string) signingkey.Passphrase {
 	if file != "" {
 		return signingkey.PassphraseFile(file)
@@ -83,8 +85,8 @@ func (a *App) Passphrase(file string) signingkey.Passphrase {
 	}
 }
 
-// minPassphrase is the fewest characters of a new passphrase. A key file can be
-// tried offline by whoever copies it.
+// minPassphrase is the minimum length of a new passphrase, in characters. Anybody who copies a key file can guess
+// at it offline.
 const minPassphrase = 10
 
 func (a *App) newPassphrase(file string) (string, error) {
@@ -92,7 +94,7 @@ func (a *App) newPassphrase(file string) (string, error) {
 		return signingkey.PassphraseFile(file)("")
 	}
 	if !a.Terminal {
-		return "", Usage(errors.New("a new passphrase is asked for on a terminal"), "give --passphrase-file FILE, or --plain for a key without one")
+		return "", Usage(errors.New("choosing a passphrase needs a terminal"), "give --passphrase-file FILE, or --plain for a key without one")
 	}
 	fmt.Fprint(a.Err, "Choose a passphrase (a few words): ")
 	first, err := a.ReadPassword()
@@ -110,7 +112,7 @@ func (a *App) newPassphrase(file string) (string, error) {
 		return "", err
 	}
 	if string(first) != string(second) {
-		return "", Usage(errors.New("the two are not the same"), "try again; nothing was written")
+		return "", Usage(errors.New("the passphrases do not match"), "try again; nothing was written")
 	}
 	return string(first), nil
 }

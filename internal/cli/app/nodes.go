@@ -12,30 +12,31 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 )
 
-// Nodes are the nodes that one run of the command reads from, and folders that are laid out like one. It is safe for concurrent use.
+// Nodes keeps one HTTP client for each server that a command reads from. It is safe for concurrent use.
 type Nodes struct {
 	mu   sync.Mutex             // guards webs
 	webs map[string]*client.Web // by server
 }
 
-// nodeTimeout is for one file of one node, of several that may have it.
+// nodeTimeout limits the download of one file. It is short because other nodes may have the file.
 const nodeTimeout = 15 * time.Second
 
-// othersTimeout is how long other witnesses are waited for once one has answered.
+// othersTimeout is how long to wait for the other witnesses after the first has answered.
 const othersTimeout = 3 * time.Second
 
-// Open returns the files below an address, or in a folder.
+// Open returns a reader of the files below a URL or in a folder.
 func (n *Nodes) Open(base string) (client.Getter, error) {
 	if strings.Contains(base, "://") {
 		return n.Web(base)
 	}
-	folder, err := os.OpenRoot(base) // no link leads out of it
+	folder, err := os.OpenRoot(base) // symbolic links cannot escape the folder
 	if err != nil {
 		return nil, err
 	}
 	return client.NewDir(folder.FS(), base), nil
 }
 
+// Web returns a client for the files below a URL.
 func (n *Nodes) Web(base string) (*client.Web, error) {
 	server, err := client.Server(base)
 	if err != nil {
@@ -60,8 +61,9 @@ func (n *Nodes) close() {
 	}
 }
 
-// AskWitnesses asks all witnesses at once. It returns what came when a quorum of them has answered, or when nobody is left who could:
-// among a quorum is one who is honest and up to date. That a node has no such file is an answer, too. Errors: if nobody answers.
+// AskWitnesses calls ask for all witnesses in parallel. It returns the results once a quorum has answered, because
+// a quorum includes an honest, up-to-date witness, or once no more answers can come. "Not found" counts as an
+// answer. It returns an error only if no witness answers.
 func AskWitnesses[T any](ctx context.Context, v *root.Root, ask func(ctx context.Context, node string) (T, error)) ([]T, error) {
 	type answer struct {
 		value T
@@ -83,7 +85,7 @@ func AskWitnesses[T any](ctx context.Context, v *root.Root, ask func(ctx context
 	answered := 0
 	for range v.Witnesses {
 		got := <-answers
-		if got.err == nil || client.IsNotFound(got.err) { // the others are no further away, or gone
+		if got.err == nil || client.IsNotFound(got.err) { // a much slower witness is probably down
 			time.AfterFunc(othersTimeout, cancel)
 		}
 		switch {
@@ -101,7 +103,7 @@ func AskWitnesses[T any](ctx context.Context, v *root.Root, ask func(ctx context
 	}
 	if answered == 0 {
 		return nil, Unknown(fmt.Errorf("none of the %d witnesses answers; the last one: %w", len(v.Witnesses), trouble),
-			"is this machine on the network? If all of them are gone for good, take a member's address of today: cityproof use HOST")
+			"is this machine on the network? If all of them are gone for good, name a current member's node: cityproof use HOST")
 	}
 	return out, nil
 }

@@ -14,8 +14,8 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 )
 
-// Confirm asks a person. It returns an error unless they, or --yes, say yes. why is what --yes answers for; kept says what is
-// the case where they say no.
+// Confirm asks the user a question unless yes is set, and returns an error unless the answer is yes. The error's
+// hint includes why if there is no terminal, and kept if the user declines.
 func (a *App) Confirm(yes bool, question, why, kept string) error {
 	if yes {
 		return nil
@@ -35,17 +35,16 @@ func (a *App) Confirm(yes bool, question, why, kept string) error {
 	return Refused(errors.New("not confirmed"), kept)
 }
 
-// Say prints one formatted line. Arguments that come from outside go through line
-// or printable first.
+// Say prints one formatted line. Pass untrusted arguments through term.Line or term.Printable first.
 func (a *App) Say(format string, args ...any) { fmt.Fprintf(a.Out, format+"\n", args...) }
 
-// Note prints one formatted line beside the output proper.
+// Note is like Say, but prints to standard error.
 func (a *App) Note(format string, args ...any) { fmt.Fprintf(a.Err, format+"\n", args...) }
 
-// Exact writes bytes as they are, but not what could drive a terminal to one.
+// Exact writes b unchanged. It refuses to write control characters to a terminal.
 func (a *App) Exact(b []byte) error {
 	if a.Columns > 0 && bytes.IndexFunc(b, term.Hidden) >= 0 {
-		return Refused(errors.New("what was asked for holds characters that could drive your terminal"), "send the output into a file")
+		return Refused(errors.New("the output contains control characters that could affect your terminal"), "send the output into a file")
 	}
 	_, err := a.Out.Write(b)
 	return err
@@ -82,7 +81,7 @@ func (a *App) Progress(what string, options ...progressbar.Option) (report func(
 // maxColumns is the widest text that is still easy to read.
 const maxColumns = 100
 
-// Width is how wide lines may get.
+// Width returns the column at which to wrap output.
 func (a *App) Width() int {
 	if a.Columns <= 0 {
 		return 80

@@ -14,12 +14,12 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 )
 
-// RootFlag names the alliance.
+// RootFlag adds the flag --root to cmd.
 func RootFlag(cmd *cobra.Command, file *string) {
-	cmd.Flags().StringVar(file, "root", "", "root.json of the alliance (default: the one that cityproof use has kept)")
+	cmd.Flags().StringVar(file, "root", "", "root.json of the alliance (default: the one that cityproof use saved)")
 }
 
-// ReadRoot reads a version of root.json: its form, not its signatures.
+// ReadRoot parses a root.json file. It does not verify the signatures.
 func ReadRoot(file string) (*root.Root, error) {
 	b, err := ReadLimited(file, root.MaxFile)
 	if err != nil {
@@ -27,16 +27,17 @@ func ReadRoot(file string) (*root.Root, error) {
 	}
 	v, err := root.Parse(b)
 	if err != nil {
-		return nil, Refused(fmt.Errorf("%s: %w", file, err), "get root.json again, by a way that you trust")
+		return nil, Refused(fmt.Errorf("%s: %w", file, err), "get root.json again through a channel that you trust")
 	}
 	return v, nil
 }
 
-// KnownRoot is the version of root.json in a file, or without a name the newest one that the profile has. It asks nobody.
+// KnownRoot reads and verifies the named root.json or, if file is empty, the saved one. It does not use the
+// network.
 func (a *App) KnownRoot(file string) (*root.Root, error) {
 	v, err := ReadRoot(cmp.Or(file, a.ConfigFile("root.json")))
 	if errors.Is(err, fs.ErrNotExist) && file == "" {
-		return nil, Usage(errors.New("which alliance?"), "say it once with cityproof use HOST, where HOST is any member's node; or give --root root.json")
+		return nil, Usage(errors.New("which alliance?"), "run cityproof use HOST once, where HOST is any member's node; or give --root root.json")
 	}
 	if errors.Is(err, fs.ErrNotExist) && a.UsesAlliance("", "") {
 		return nil, Usage(err, "leave out --root to use the root.json that cityproof use saved")
@@ -47,7 +48,8 @@ func (a *App) KnownRoot(file string) (*root.Root, error) {
 	return v, err
 }
 
-// NewestRoot is knownRoot with the versions that have come since, each proven by the one before. The profile keeps them.
+// NewestRoot starts from KnownRoot and fetches all later versions, verifying each against the one before. If file
+// is empty, it saves them.
 func (a *App) NewestRoot(ctx context.Context, file string) (*root.Root, error) {
 	v, err := a.KnownRoot(file)
 	for err == nil {
@@ -64,7 +66,7 @@ func (a *App) NewestRoot(ctx context.Context, file string) (*root.Root, error) {
 	return v, err
 }
 
-// NextRoot gets the version after v from a node, proven by v.
+// NextRoot fetches the version after v from a node and verifies it against v.
 func (a *App) NextRoot(ctx context.Context, address string, v *root.Root) (*root.Root, error) {
 	node, err := a.Nodes.Open(address)
 	if err != nil {
@@ -77,7 +79,7 @@ func (a *App) NextRoot(ctx context.Context, address string, v *root.Root) (*root
 	return next, v.VerifyNext(next)
 }
 
-// KeepRoot writes a version into the profile, by its number and as the newest one.
+// KeepRoot saves v in the user's settings, as root.N.json and as root.json.
 func (a *App) KeepRoot(v *root.Root) error {
 	b, err := v.Format()
 	if err != nil {

@@ -13,7 +13,8 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// Renew rewrites receipts with a final head from the first place that proves them, and waits for one if there is time.
+// Renew rewrites receipts with a final head from the first of places that has one. It waits up to wait for such a
+// head.
 func (a *App) Renew(ctx context.Context, v *root.Root, places []string, wait time.Duration, files []string) error {
 	begun, seen := a.Now(), ""
 	report, end := a.Progress("waiting for the witnesses")
@@ -39,7 +40,7 @@ func (a *App) Renew(ctx context.Context, v *root.Root, places []string, wait tim
 			time.Sleep(pollInterval)
 		}
 		if err != nil {
-			return Unknown(fmt.Errorf("%s: %w", file, err), "the receipt is unchanged, and as good as it was; try again later: cityproof receipt renew "+file)
+			return Unknown(fmt.Errorf("%s: %w", file, err), "the receipt is unchanged; try again later: cityproof receipt renew "+file)
 		}
 		if err := WriteFile(file, b); err != nil {
 			return err
@@ -51,8 +52,8 @@ func (a *App) Renew(ctx context.Context, v *root.Root, places []string, wait tim
 	return nil
 }
 
-// RenewAt proves the entry of a receipt into the newest final head that a node knows of its log. It returns the new file, and who
-// signed the head.
+// RenewAt proves that a receipt's entry is in the newest final head that a node knows. It returns the new receipt
+// file and a sentence that names the witnesses.
 func (a *App) RenewAt(ctx context.Context, place string, v *root.Root, old *receipt.Receipt) (file []byte, seen string, err error) {
 	was, err := checkpoint.Unverified(old.Proof.Checkpoint)
 	if err != nil {

@@ -15,9 +15,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
-// saveAttachments fetches the files that a verified record names, checks each
-// against the hash and size that the record commits to, and saves them. A file is
-// named by its hash: a title is somebody else's text.
+// saveAttachments fetches a verified record's attachments, checks their hashes and sizes, and saves them. It names
+// each file by its hash, because titles are untrusted.
 func saveAttachments(ctx context.Context, a *app.App, c *client.Client, rec *client.Record, dir string) error {
 	files, err := c.Files()
 	if err != nil {
@@ -54,8 +53,8 @@ func saveAttachments(ctx context.Context, a *app.App, c *client.Client, rec *cli
 	return nil
 }
 
-// extension of a file name for a media type, from a list of our own: a type that a
-// system would run gets none.
+// extension returns the file extension for an attachment's media type. Types outside a fixed list get none, so no
+// file looks executable.
 func extension(at *declarationv1.Attachment) string {
 	media, _, err := mime.ParseMediaType(at.GetMediaType())
 	if err != nil {

@@ -31,27 +31,28 @@ none is named) and checks it against a trust file: every signature, every hash
 up to the signed root, every subject's chain, every body and every publication
 rule. A file that one place does not have is taken from the next.
 
-With --root root.json (or --alliance, or a member's id, after cityproof use) the
-members of an alliance are audited, all or those named by id: the registry is
-replayed, each log is read from its node and the others' mirrors, and what these
-show is compared. If a node is offline, its mirrors are read. A registry
-older than a day tells nothing for sure. The same heads and the same --as-of
-give the same report, but for what servers did.
+With --root root.json it audits all members of an alliance, or those named by
+id. After cityproof use, --alliance or a member's id does the same, and a
+member's URL needs no trust file. The audit replays the registry, reads each log
+from its node and its mirrors, and compares the copies. If a node is offline,
+its mirrors suffice. If the registry is more than a day old, the result is
+inconclusive. The same heads and the same --as-of give the same report, apart
+from the list of server problems.
 
 With --save FILE the head that was audited is kept; with --since FILE a later
 audit proves that the log still begins with it.`,
 		Example: "  cityproof audit --root root.json\n  cityproof audit https://kanaalstad.example --save kanaalstad.head\n" +
 			"  cityproof audit archive/ --since kanaalstad.head --no-bodies",
 	}
-	cmd.Flags().StringVar(&v.trust, "trust", "", "trust `file` (default: trust.json of your settings)")
+	cmd.Flags().StringVar(&v.trust, "trust", "", "trust `file` (default: trust.json in your settings folder)")
 	cmd.Flags().StringVar(&v.workspace, "workspace", "", "workspace `file` (default: cityproof.yaml here or above)")
 	cmd.Flags().BoolVar(&v.noBodies, "no-bodies", false, "leave out bodies and publication rules")
-	cmd.Flags().StringVar(&v.save, "save", "", "keep the head that was found true in this `file`")
+	cmd.Flags().StringVar(&v.save, "save", "", "if the audit passes, save the head in this `file`")
 	cmd.Flags().StringVar(&v.since, "since", "", "the log must continue the head in this `file`")
 	cmd.Flags().BoolVar(&v.asJSON, "json", false, "print JSON")
 	cmd.Flags().BoolVar(&v.alliance, "alliance", false, "audit the members named, or all, from their nodes and mirrors")
-	cmd.Flags().StringVar(&v.asOf, "as-of", "", "of an alliance: tell lag and age for this `date` (default: now)")
-	cmd.Flags().StringArrayVar(&v.from, "from", nil, "of an alliance: read from the node at this `address` alone, or from a folder with a copy of it (repeat for more)")
+	cmd.Flags().StringVar(&v.asOf, "as-of", "", "for an alliance: report lag and age as of this `date` (default: now)")
+	cmd.Flags().StringArrayVar(&v.from, "from", nil, "for an alliance: read only from the node at this `address`, or from a folder with a copy of it (repeat for more)")
 	app.RootFlag(cmd, &v.root)
 	v.lag.Flags(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error { return runAudit(cmd.Context(), a, &v, args) }
@@ -65,7 +66,7 @@ type auditor struct {
 	lag                                       app.Thresholds
 }
 
-// isMember reports whether a place is a member's id, and no folder of that name.
+// isMember reports whether place is a member id rather than an existing folder.
 func isMember(place string) bool {
 	_, err := os.Stat(place)
 	return errors.Is(err, fs.ErrNotExist) && declaration.CheckMemberID(place) == nil
@@ -105,7 +106,7 @@ func runAudit(ctx context.Context, a *app.App, v *auditor, places []string) erro
 			return err
 		}
 	}
-	// The head is pinned here, so that its very bytes can be kept.
+	// Choose the head here, so that --save writes the same bytes.
 	if opts.Checkpoint, err = newestHead(ctx, opts.Sources, opts.Trust); err != nil {
 		return err
 	}
@@ -184,14 +185,13 @@ func (v *auditor) keys(ctx context.Context, a *app.App, sources []*client.LogRea
 	return trust, in.Roster, err
 }
 
-// openedLog is a log's files at one place.
+// openedLog reads a log from one URL or folder.
 type openedLog struct {
 	*client.LogReader
 	close func()
 }
 
-// openLog opens a log at a URL or in a folder: at the place itself, or below it in
-// log/ as a node serves it.
+// openLog opens the log at a URL or in a folder. It tries place, then place/log.
 func openLog(ctx context.Context, place string) (*openedLog, error) {
 	open := openDir
 	if strings.Contains(place, "://") {
@@ -209,7 +209,7 @@ func openLog(ctx context.Context, place string) (*openedLog, error) {
 		_, err = log.Checkpoint(ctx)
 		var none *client.NotFoundError
 		if !errors.As(err, &none) {
-			return log, nil // whatever else is wrong, the audit says
+			return log, nil // the audit reports any other error
 		}
 		log.close()
 	}
@@ -226,15 +226,15 @@ func openWeb(place string) (*openedLog, error) {
 }
 
 func openDir(place string) (*openedLog, error) {
-	root, err := os.OpenRoot(place) // no link leads out of it
+	root, err := os.OpenRoot(place) // symbolic links cannot escape the folder
 	if err != nil {
 		return nil, err
 	}
 	return &openedLog{client.NewLogReader(client.NewDir(root.FS(), place)), func() { _ = root.Close() }}, nil
 }
 
-// newestHead is the checkpoint of the largest size that a source gives and that
-// verifies; nil where none does, which the audit then reports. An error says that the trust file is another log's.
+// newestHead returns the largest valid checkpoint among the sources. If there is none it returns nil, and the
+// audit reports that. It returns an error if the trust file is for another log.
 func newestHead(ctx context.Context, sources []*client.LogReader, trust *receipt.Trust) (newest []byte, err error) {
 	var size uint64
 	var other string
@@ -265,16 +265,15 @@ func readHead(file string, trust *receipt.Trust) (*client.Head, error) {
 	}
 	v, err := checkpoint.Verify(note, trust.Log, nil)
 	if err != nil {
-		return nil, app.Usage(fmt.Errorf("%s is no head of %s: %w", file, trust.Origin, err), "give a file that cityproof audit --save wrote")
+		return nil, app.Usage(fmt.Errorf("%s is not a checkpoint of %s: %w", file, trust.Origin, err), "give a file that cityproof audit --save wrote")
 	}
 	return &client.Head{Origin: v.Checkpoint.Origin, Size: v.Checkpoint.Size, Root: v.Checkpoint.Root}, nil
 }
 
-// saveHead keeps the head, if all of the log below it was found true. Whoever
-// continued from another would call a rewritten log unbroken.
+// saveHead saves the head only if the verdict is true, because a later audit with --since relies on it.
 func saveHead(a *app.App, v *auditor, rep *audit.Report, note []byte) error {
 	if rep.Verdict != audit.True || note == nil {
-		a.Note("The head is not kept: not all of it was found true.")
+		a.Note("The head is not kept, because the verdict is not TRUE.")
 		return nil
 	}
 	return app.WriteFile(v.save, note)
@@ -295,7 +294,7 @@ func printAudit(a *app.App, r *audit.Report, noBodies bool) {
 	a.Say("%s", auditVerdict(r, noBodies))
 }
 
-// printProven prints what was checked and holds.
+// printProven prints the checks that passed.
 func printProven(a *app.App, r *audit.Report, noBodies bool) {
 	rows := [][]string{
 		{"in the signed tree", fmt.Sprint(r.Leaves), "entries"},
@@ -308,7 +307,7 @@ func printProven(a *app.App, r *audit.Report, noBodies bool) {
 		rows = append(rows, []string{"by a key that was stopped", fmt.Sprint(r.Pending), "the registry does not say yet from which entry on"})
 	}
 	if r.Anchors > 0 {
-		rows = append(rows, []string{"anchors of its clock", fmt.Sprint(r.Anchors), "each a head of this very log"})
+		rows = append(rows, []string{"anchors of its clock", fmt.Sprint(r.Anchors), "each an earlier head of this log"})
 	}
 	if noBodies {
 		rows = append(rows, []string{"bodies and rules", "-", "not looked at"})
@@ -323,7 +322,7 @@ func printProven(a *app.App, r *audit.Report, noBodies bool) {
 		}
 	}
 	if r.Repeats > 0 {
-		rows = append(rows, []string{"repeats", fmt.Sprint(r.Repeats), "of a statement that the log had: they count for nothing"})
+		rows = append(rows, []string{"repeats", fmt.Sprint(r.Repeats), "of earlier statements; ignored"})
 	}
 	rows = slices.DeleteFunc(rows, func(row []string) bool { return row[0] == "" && row[2] == "" })
 	if s := r.Since; s != nil {
@@ -364,20 +363,20 @@ func printUnproven(a *app.App, r *audit.Report) {
 		observed = append(observed, fmt.Sprintf("%s  %s: %s", term.Line(o.From), term.Line(o.Path), term.Line(o.Problem)))
 	}
 	printItems(a, "Void: in the log, and part of no record", void, r.Void)
-	printItems(a, "By a key that had ended, taken before the node knew: they count for nothing", late, r.Late)
+	printItems(a, "Ignored: signed by a retired key before the node knew of its retirement", late, r.Late)
 	printItems(a, "Marked: published against a rule", marks, r.Marked)
 	if r.RulesUntil != nil {
 		a.Say("Stopped checking the rules after entry %d: too many failures.\n", *r.RulesUntil)
 	}
 	printItems(a, "Erased bodies", erased, r.Bodies.Erased)
 	printItems(a, "Missing or damaged bodies", missing, r.Bodies.Missing+r.Bodies.Damaged)
-	printItems(a, "Files of the log that are not to be had", lost, uint64(len(r.Lost)))
+	printItems(a, "Log files that no source has", lost, uint64(len(r.Lost)))
 	printItems(a, "Needs a newer program", newer, r.Newer)
 	printItems(a, "Verified, with fields of a later schema", unexplained, r.Unexplained)
-	printItems(a, "What the servers did on the way", observed, uint64(len(r.Observed)))
+	printItems(a, "Problems with the servers", observed, uint64(len(r.Observed)))
 }
 
-// printItems prints a list under a title; total counts what the list leaves out, too.
+// printItems prints a list under a title. total includes the items that the list omits.
 func printItems(a *app.App, title string, items []string, total uint64) {
 	if len(items) == 0 {
 		return
@@ -393,7 +392,7 @@ func printItems(a *app.App, title string, items []string, total uint64) {
 	a.Say("")
 }
 
-// auditVerdict is the last line.
+// auditVerdict returns the last line of the report.
 func auditVerdict(r *audit.Report, noBodies bool) string {
 	why := make([]string, len(r.Reasons))
 	for i, reason := range r.Reasons {

@@ -13,7 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 )
 
-// auditAlliance audits the logs of all members, or of those named, from their nodes and mirrors, and compares what these show.
+// auditAlliance audits the named members, or all, and compares their nodes with their mirrors.
 func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) error {
 	known, err := a.KnownRoot(v.root)
 	if err != nil {
@@ -46,10 +46,10 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 	case r.Verdict == audit.False:
 		return app.Refused(errors.New("the registry or a log broke a rule"), "keep a copy of what is served now (--json has the proofs), and show it to other cities")
 	}
-	return app.Unknown(errors.New("the audit could not tell all"), "nothing was found false; what is missing is said above")
+	return app.Unknown(errors.New("the audit is incomplete"), "nothing was found false; the output above lists what is missing")
 }
 
-// parseAsOf reads a moment: a day, which counts to its end, or a time; empty is now.
+// parseAsOf parses --as-of. A date means the end of that day, and "" means now.
 func parseAsOf(a *app.App, s string) (time.Time, error) {
 	if s == "" {
 		return a.Now(), nil
@@ -59,7 +59,7 @@ func parseAsOf(a *app.App, s string) (time.Time, error) {
 	}
 	t, err := time.Parse(time.RFC3339, s)
 	if err != nil {
-		return t, app.Usage(fmt.Errorf("--as-of %q is no date", s), "write it like 2026-12-31, or 2026-12-31T14:00:00Z")
+		return t, app.Usage(fmt.Errorf("--as-of %q is not a date", s), "write it like 2026-12-31, or 2026-12-31T14:00:00Z")
 	}
 	return t, nil
 }
@@ -87,9 +87,9 @@ func printAlliance(a *app.App, r *audit.AllianceReport) {
 		troubles = append(troubles, term.Line(o.Member+" "+o.Problem))
 	}
 	a.Say("")
-	printItems(a, "What the servers did on the way", troubles, uint64(len(troubles)))
+	printItems(a, "Problems with the servers", troubles, uint64(len(troubles)))
 	if r.Verdict == audit.True {
-		a.Say("TRUE: everything that could be read of the registry and these logs holds, and nobody showed anything else")
+		a.Say("TRUE: the registry and these logs verify, and all copies that were read agree")
 		return
 	}
 	a.Say("%s: %s", strings.ToUpper(string(r.Verdict)), term.Line(strings.Join(r.Reasons, "; ")))
@@ -114,7 +114,7 @@ func printMember(a *app.App, m *audit.MemberReport, agree int) {
 	}
 	for _, p := range m.Evidence {
 		if p.Accused != "log" {
-			a.Say("  There is proof, which does not speak against this log: %s", term.Line(p.Says))
+			a.Say("  There is proof against another party, not this log: %s", term.Line(p.Says))
 		}
 	}
 	if m.Log != nil {
@@ -122,7 +122,7 @@ func printMember(a *app.App, m *audit.MemberReport, agree int) {
 	}
 }
 
-// logTime says up to which entry a log's anchors tell when it was seen.
+// logTime describes up to which entry the log's anchors prove a time.
 func logTime(r *audit.Report) string {
 	t := r.LogTime
 	switch {
@@ -131,10 +131,10 @@ func logTime(r *audit.Report) string {
 	case t.Below == 0:
 		return fmt.Sprintf("seen while empty at %s; all entries are pending", t.Heartbeat)
 	}
-	return fmt.Sprintf("seen up to entry %d at %s; %d later ones are pending", t.Below-1, t.Heartbeat, r.Size-t.Below)
+	return fmt.Sprintf("seen up to entry %d at %s; %s pending", t.Below-1, t.Heartbeat, term.Count(r.Size-t.Below, "later one is", "later ones are"))
 }
 
-// sayFound says what was found of a log.
+// sayFound prints the verdict on one log.
 func sayFound(a *app.App, v audit.Verdict, format string, args ...any) {
 	a.Say("%s", term.Hang(term.Padded(strings.ToUpper(string(v)), 16), term.Line(fmt.Sprintf(format, args...)), a.Width()))
 }
@@ -145,7 +145,7 @@ func sayReasons(a *app.App, f audit.Findings) {
 	}
 }
 
-// shownLag is the end of a line about a log: nothing where it is green.
+// shownLag describes a log's silence as the end of a line. It returns "" if the log is green.
 func shownLag(l *audit.ShownLag) string {
 	switch {
 	case l == nil || l.Light == logtime.Green:

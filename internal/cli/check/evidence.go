@@ -19,10 +19,10 @@ func evidenceCommand(a *app.App) *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "evidence",
-		Short: "Proofs that a log or a witness signed two things that contradict each other",
+		Short: "List and check proofs that a log or a witness misbehaved",
 	}
 	list := &cobra.Command{
-		Use: "list --node URL", Short: "List the proofs that a node keeps, each checked here", Args: cobra.NoArgs,
+		Use: "list --node URL", Short: "List and verify the proofs that a node keeps", Args: cobra.NoArgs,
 		Example: "  cityproof evidence list --node https://minato.example",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			kept, err := nodeEvidence(cmd.Context(), a, node)
@@ -34,7 +34,7 @@ func evidenceCommand(a *app.App) *cobra.Command {
 		},
 	}
 	show := &cobra.Command{
-		Use: "show NAME --node URL", Short: "Print a proof that a node keeps, every byte of it, or write it to a file", Args: cobra.ExactArgs(1),
+		Use: "show NAME --node URL", Short: "Print or save a proof that a node keeps", Args: cobra.ExactArgs(1),
 		Example: "  cityproof evidence show 3e09 --node https://minato.example --out fork.evidence",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			kept, err := nodeEvidence(cmd.Context(), a, node)
@@ -55,7 +55,7 @@ func evidenceCommand(a *app.App) *cobra.Command {
 	}
 	verify := &cobra.Command{
 		Use: "verify FILE…", Short: "Check proofs, and say in plain words what they show", Args: cobra.MinimumNArgs(1),
-		Long:    "Checks proofs of misbehaviour by the keys that the alliance's registry has, or had. Nobody's word counts.",
+		Long:    "Checks proofs of misbehaviour against the registry's current and former keys.",
 		Example: "  cityproof evidence verify 3e0961163b12a75d.evidence",
 		RunE: func(cmd *cobra.Command, files []string) error {
 			return verifyEvidence(cmd.Context(), a, rootFile, files, asJSON)
@@ -106,7 +106,7 @@ func verifyEvidence(ctx context.Context, a *app.App, rootFile string, files []st
 	return app.Refused(errors.New("not everything is proven"), "ignore the proofs that fail")
 }
 
-// checkedProof is what was found about one proof.
+// checkedProof is the result of verifying one proof.
 type checkedProof struct {
 	Name    string `json:"name"`
 	Verdict string `json:"verdict"` // "proven", "not proven" or "could not tell"
@@ -114,7 +114,8 @@ type checkedProof struct {
 	Says    string `json:"says"` // what it shows, or why nothing
 }
 
-// checkEvidence verifies proofs by the keys that the registry has or had, and says what they show. worst is the gravest exit code.
+// checkEvidence verifies proofs against the registry's current and former keys and prints the results. It returns
+// the most serious exit code.
 func checkEvidence(ctx context.Context, a *app.App, rootFile string, proofs []client.KnownEvidence, asJSON bool) (worst int, err error) {
 	in, err := a.ReadRegistry(ctx, rootFile)
 	if err != nil {

@@ -26,10 +26,10 @@ func exportCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "export",
 		Short: "Write a city's current declarations as CSV or JSON Lines",
-		Long: `Fetches the newest revision of every record, verifies each, and writes them: csv with
-one row for each and its main columns, jsonl with statement and body exactly as they
-were signed. Cells that a spreadsheet would take for a formula begin with an
-apostrophe.`,
+		Long: `Fetches the newest revision of every record, verifies each, and writes them: csv
+with one row for each and its main columns, jsonl with statement and body
+exactly as they were signed. Cells that a spreadsheet would take for a formula
+begin with an apostrophe.`,
 		Example: "  cityproof export --out kanaalstad.csv\n  cityproof export --format jsonl --kind dep",
 		Args:    cobra.NoArgs,
 	}
@@ -37,7 +37,7 @@ apostrophe.`,
 	cmd.Flags().StringVar(&e.format, "format", "", "csv or jsonl (default: by the ending of --out, or csv)")
 	cmd.Flags().StringVar(&e.out, "out", "", "`file` to write (default: standard output)")
 	cmd.Flags().StringVar(&e.kind, "kind", "", "only this kind: mem, dep, use, asm, com, svc, not, fin")
-	cmd.Flags().StringVar(&e.lang, "lang", "", "`language` of names and summaries in CSV where they have it (default: the record's own)")
+	cmd.Flags().StringVar(&e.lang, "lang", "", "preferred `language` of names and summaries in CSV (default: the record's own)")
 	cmd.Flags().BoolVar(&e.withdrawn, "withdrawn", false, "also withdrawn records")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error { return runExport(cmd.Context(), a, &e) }
 	return cmd
@@ -83,7 +83,7 @@ func runExport(ctx context.Context, a *app.App, e *exporter) (err error) {
 	return err
 }
 
-// exportTo writes all records and returns how many they are.
+// exportTo writes all records and returns their count.
 func exportTo(ctx context.Context, a *app.App, e *exporter, c *client.Client, kind declaration.Kind, w io.Writer) (n int, err error) {
 	if !c.Known().Trusted {
 		a.Note("warning: checked against %s", unchecked)
@@ -106,8 +106,7 @@ func exportTo(ctx context.Context, a *app.App, e *exporter, c *client.Client, ki
 	return n, errors.Join(err, flush())
 }
 
-// estimateSubjects is how many subjects there may be, for a progress bar: the node says which
-// number is free next.
+// estimateSubjects estimates the number of subjects for the progress bar, from the node's next free numbers.
 func estimateSubjects(ctx context.Context, c *client.Client, kind declaration.Kind) (uint64, error) {
 	kinds := declaration.Kinds()
 	if kind != "" {
@@ -145,8 +144,7 @@ func writeLine(a *app.App, w io.Writer, shown bool) func(*client.Record) error {
 	}
 }
 
-// exportColumns are the columns of a CSV export. New ones go to the end: people
-// count on the places of the others.
+// exportColumns lists the columns of a CSV export. Add new ones at the end, because users rely on the positions.
 var exportColumns = []string{"subject", "nickname", "kind", "revision", "operation", "city", "effective_on", "declared_at", "provenance",
 	"language", "name", "summary", "type", "status", "public_page", "source_id", "index", "body_sha256", "erased_by"}
 

@@ -140,12 +140,12 @@ func renewCommand(a *app.App) *cobra.Command {
 	var rootFile, node string
 	renew := &cobra.Command{
 		Use:   "renew FILE.receipt…",
-		Short: "Prove receipts anew, by the witnesses of today",
-		Long: `Proves that what a receipt is about still stands in its log, at the same place,
-and rewrites the file so that the newest root.json verifies it. Do it where
-cityproof verify says so: the receipt is from before its head was final, or the
-alliance has other witnesses by now. The city's node is asked first, then the
-witnesses, who have copies of every log.`,
+		Short: "Update receipts with the current witnesses' signatures",
+		Long: `Proves that a receipt's entry is still at the same place in its log, and
+rewrites the file so that it verifies against the newest root.json. cityproof
+verify asks for this if the receipt is not final or the witnesses have changed.
+The command asks the city's node first, then the witnesses, which mirror every
+log.`,
 		Args:    cobra.MinimumNArgs(1),
 		Example: "  cityproof receipt renew plaza-cameras.receipt",
 	}

@@ -16,7 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// query is what the verbs that read single records are told.
+// query holds the flags of the commands that read records.
 type query struct {
 	app.Connection
 	kind   string
@@ -26,8 +26,8 @@ type query struct {
 
 func (q *query) flags(cmd *cobra.Command) {
 	q.Connection.Flags(cmd)
-	cmd.Flags().StringVar(&q.kind, "kind", "", "what a nickname stands for, where it stands for several: mem, dep, use, asm, com, svc, not, fin")
-	cmd.Flags().StringVar(&q.lang, "lang", "", "`language` of texts where they have it (default: the record's own)")
+	cmd.Flags().StringVar(&q.kind, "kind", "", "kind of record, if a nickname is ambiguous: mem, dep, use, asm, com, svc, not, fin")
+	cmd.Flags().StringVar(&q.lang, "lang", "", "preferred `language` of texts (default: the record's own)")
 	cmd.Flags().BoolVar(&q.asJSON, "json", false, "print JSON")
 }
 
@@ -43,7 +43,7 @@ func readKind(prefix string) (declaration.Kind, error) {
 	return kind, nil
 }
 
-// connect connects, and reads the kind.
+// connect dials the node and parses --kind.
 func connect(ctx context.Context, a *app.App, q *query) (*client.Client, declaration.Kind, error) {
 	kind, err := readKind(q.kind)
 	if err != nil {
@@ -107,7 +107,7 @@ func showCommand(a *app.App) *cobra.Command {
 	return cmd
 }
 
-// unchecked is said of whatever was not compared with a trust file.
+// unchecked completes the phrase "checked against" when the user has no trusted keys.
 const unchecked = "nothing that you trust: the log's keys are the node's own word, and nobody's signature was checked; cityproof use HOST, or --trust FILE, gives keys to check by"
 
 // recordJSON is a verified record in the JSON form.
@@ -158,8 +158,7 @@ func signersOf(rec *client.Record) []string {
 	return ids
 }
 
-// printRecord prints a record for people: what it is, what it says, and what that
-// rests on.
+// printRecord prints a record's statement, its body, and how it was verified.
 func printRecord(a *app.App, rec *client.Record, lang, witnesses string, newest bool) {
 	p := &term.BodyPrinter{W: a.Out, Columns: a.Width(), Base: rec.Body.GetLanguage(), Lang: lang}
 	s := rec.Statement
@@ -198,7 +197,7 @@ func printRecord(a *app.App, rec *client.Record, lang, witnesses string, newest 
 	}
 }
 
-// printBasis prints what a record rests on.
+// printBasis prints how a record was verified.
 func printBasis(p *term.BodyPrinter, rec *client.Record) {
 	p.Say("Declared at", rec.Statement.DeclaredAt.Format(time.RFC3339)+", by the city's own clock")
 	p.Say("In the log", fmt.Sprintf("%s, entry %d of %d", term.Line(rec.Head.Origin), rec.Index, rec.Head.Size))

@@ -23,9 +23,9 @@ func verifyCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "verify FILE.receipt…",
 		Short: "Check receipts offline",
-		Long: `Checks that what a receipt says stands in a city's log, under the log's keys, signed by
-a key that could publish there and then. It asks nobody: the keys come from a trust
-file, never from the receipt, and nothing is sent or fetched.
+		Long: `Checks that a receipt's declaration is in the city's log, that the log signed
+it, and that the publisher's key was valid at the time. It works offline and
+trusts only the trust file or the alliance's root.json.
 
 A bare proof (c2sp.org/tlog-proof) is checked together with the entry that it is
 about: --entry FILE, and --body FILE for what the entry commits to.`,
@@ -33,7 +33,7 @@ about: --entry FILE, and --body FILE for what the entry commits to.`,
 			"  cityproof verify plaza.tlog-proof --entry plaza.dsse.json --body plaza.json",
 		Args: cobra.MinimumNArgs(1),
 	}
-	cmd.Flags().StringVar(&v.trust, "trust", "", "trust `file` (default: trust.json of your settings)")
+	cmd.Flags().StringVar(&v.trust, "trust", "", "trust `file` (default: trust.json in your settings folder)")
 	app.RootFlag(cmd, &v.root)
 	cmd.Flags().StringVar(&v.entry, "entry", "", "`file` with the entry that a bare proof is about")
 	cmd.Flags().StringVar(&v.body, "body", "", "`file` with the body that the entry commits to")
@@ -47,7 +47,7 @@ type verifier struct {
 	asJSON                   bool
 }
 
-// verified is what was found about one file.
+// verified is the result of verifying one file.
 type verified struct {
 	File    string `json:"file"`
 	Verdict string `json:"verdict"` // "true", "false" or "could not tell"
@@ -113,7 +113,8 @@ func runVerify(a *app.App, v *verifier, files []string) error {
 	return &app.HintError{Err: fmt.Errorf(what, worst.File), Hint: worst.hint, Code: worst.code}
 }
 
-// checker verifies by the alliance's root.json what has an authority inside, and the rest by a trust file.
+// checker returns the function that verifies receipts: against root.json if they hold an authority, else against a
+// trust file.
 func checker(a *app.App, v *verifier) (func(*receipt.Receipt) (*receipt.Verdict, error), error) {
 	if v.root != "" && (v.trust != "" || v.entry != "") {
 		return nil, app.Usage(errors.New("--root goes with a receipt, and without --trust"), "a receipt of an alliance has all that it needs beside root.json inside")
@@ -137,14 +138,13 @@ func checker(a *app.App, v *verifier) (func(*receipt.Receipt) (*receipt.Verdict,
 	}, nil
 }
 
-// graver reports whether exit code a says more than b: something false outweighs
-// what could not be told.
+// graver reports whether exit code a is more serious than b. "False" outranks "could not tell".
 func graver(a, b int) bool {
 	weight := map[int]int{app.ExitTrue: 0, app.ExitUnknown: 1, app.ExitUsage: 2, app.ExitFalse: 3}
 	return weight[a] > weight[b]
 }
 
-// toVerify is what a file holds: a receipt, or why it is none.
+// toVerify is a parsed receipt, or the error from parsing it.
 type toVerify struct {
 	*receipt.Receipt
 	unread error
@@ -165,9 +165,9 @@ func (v *verifier) read(file string) (*toVerify, error) {
 	case !bare && !bytes.Contains(b, []byte(`"statement"`)) && !bytes.Contains(b, []byte(`"tlog_proof"`)):
 		return nil, app.Usage(fmt.Errorf("%s is no receipt", file), "a receipt is the file NAME.receipt that cityproof publish writes")
 	case bare && v.entry == "":
-		return nil, app.Usage(fmt.Errorf("%s is a bare proof: it does not say of what", file), "give the entry that it is about: --entry FILE")
+		return nil, app.Usage(fmt.Errorf("%s is a bare proof without its entry", file), "give the entry that it is about: --entry FILE")
 	case !bare && v.entry != "":
-		return nil, app.Usage(fmt.Errorf("%s is no bare proof", file), "a receipt has its entry inside: leave --entry out")
+		return nil, app.Usage(fmt.Errorf("%s is not a bare proof", file), "a receipt has its entry inside: leave --entry out")
 	case !bare:
 		r, parseErr := receipt.Parse(b)
 		return &toVerify{r, parseErr}, nil
@@ -191,8 +191,7 @@ func (v *verifier) read(file string) (*toVerify, error) {
 // proofHeader is the first line of a bare proof: c2sp.org/tlog-proof.
 const proofHeader = "c2sp.org/tlog-proof@v1\n"
 
-// checkReceipt verifies one receipt. bodyless says that nobody claims anything about
-// the body: a bare proof without --body.
+// checkReceipt verifies one receipt. bodyless is set for a bare proof without --body, whose body is not checked.
 func checkReceipt(file string, r *toVerify, check func(*receipt.Receipt) (*receipt.Verdict, error), bodyless bool) *verified {
 	out := &verified{File: file, Verdict: "true", Claims: []receipt.Claim{}}
 	err := r.unread
@@ -218,7 +217,7 @@ func checkReceipt(file string, r *toVerify, check func(*receipt.Receipt) (*recei
 		out.Verdict, out.Why = "false", falsified.Claim+": "+falsified.Err.Error()
 	case errors.As(err, &untold):
 		out.Why = untold.Claim + ": " + untold.Err.Error()
-		out.hint = "nothing in it was found false; what is missing is said above"
+		out.hint = "nothing in it was found false; the output above lists what is missing"
 	}
 	return out
 }

@@ -16,7 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 )
 
-// watching is what the verb is told.
+// watching holds the flags of watch.
 type watching struct {
 	root         string
 	lag          app.Thresholds
@@ -28,23 +28,22 @@ func watchCommand(a *app.App) *cobra.Command {
 	var v watching
 	cmd := &cobra.Command{
 		Use:   "watch [CITY…]",
-		Short: "Follow an alliance live: what is declared and weakened, who falls silent, who is caught lying",
+		Short: "Follow an alliance's declarations, outages and forks live",
 		Long: `Follows the logs of all members, or of those named, and the registry, from their
 nodes and from the copies that others keep, and prints one line for each thing
 that happens. Nothing is printed that was not verified first: each head is
 proven to continue the one before, each entry and body to be what was signed,
 each proof of misbehaviour by itself.
 
-It begins with how things are, goes on until Ctrl-C, and finds its way back by
-itself when a city or the network was away. --once prints how things are and
-ends: with 0 if all is well, 1 if there is an alarm or a proof, 3 if something
-could not be read.`,
+It prints the current state, then runs until Ctrl-C and reconnects after
+outages. With --once it prints the state and exits: with 0 if all is well, 1 if
+there is an alarm or a proof, 3 if something could not be read.`,
 		Example: "  cityproof watch --root root.json\n  cityproof watch nl-kanaalstad --json | jq 'select(.kind == \"weakened\")'",
 	}
 	app.RootFlag(cmd, &v.root)
 	v.lag.Flags(cmd)
-	cmd.Flags().DurationVar(&v.every, "every", 5*time.Second, "how often each city is looked at")
-	cmd.Flags().BoolVar(&v.once, "once", false, "print how things are and end")
+	cmd.Flags().DurationVar(&v.every, "every", 5*time.Second, "how often to poll each city")
+	cmd.Flags().BoolVar(&v.once, "once", false, "print the current state and exit")
 	cmd.Flags().BoolVar(&v.asJSON, "json", false, "print a JSON object on each line")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error { return runWatch(cmd.Context(), a, &v, args) }
 	return cmd
@@ -64,7 +63,7 @@ func runWatch(ctx context.Context, a *app.App, v *watching, members []string) er
 	}
 	w, err := watch.New(opts)
 	if err != nil {
-		return app.Refused(err, "get root.json again, by a way that you trust")
+		return app.Refused(err, "get root.json again through a channel that you trust")
 	}
 	run := w.Run
 	if v.once {
@@ -80,14 +79,15 @@ func runWatch(ctx context.Context, a *app.App, v *watching, members []string) er
 	}
 	switch w.Verdict() {
 	case audit.False:
-		return app.Refused(errors.New("there is an alarm, or a proof of misbehaviour"), "it is said above; show it to other cities")
+		return app.Refused(errors.New("there is an alarm, or a proof of misbehaviour"), "see the output above, and show it to other cities")
 	case audit.CouldNotTell:
-		return app.Unknown(errors.New("not everything could be read"), "what is missing is said above")
+		return app.Unknown(errors.New("not everything could be read"), "the output above lists what is missing")
 	}
 	return nil
 }
 
-// sayEvent prints an event on one line. Errors of the output end the program otherwise: a closed pipe by its signal.
+// sayEvent prints an event on one line. It ignores write errors, because a closed pipe ends the program with
+// SIGPIPE.
 func sayEvent(a *app.App, e watch.Event, asJSON bool) {
 	if asJSON {
 		_ = term.PrintJSONLine(a.Out, e)

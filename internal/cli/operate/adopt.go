@@ -11,10 +11,10 @@ import (
 
 const adoptLong = `Let this machine sign with a state directory that was copied or moved here.
 
-A state directory remembers the last checkpoint that this log has signed. It also
-remembers the machine and the very files that it was made with. On another machine,
-or as a copy, it is read-only: two copies that both sign give the city's log two
-histories. Everybody who sees both can prove it, and the log is dead for ever.
+A state directory records the last checkpoint that the log signed, and the
+machine and files that it was created on. A copied or moved one is read-only,
+because two copies that both sign give the log two histories. Anybody who sees
+both can prove it, and the log is dead for ever.
 
 Adopt only if all of this is true:
   - the node that used the other copy is stopped and will never be started again:
@@ -22,17 +22,18 @@ Adopt only if all of this is true:
   - this copy was made after that node had stopped. An older copy doesn't know what
     was signed last and would sign it differently.
 
-A state directory that is empty is adopted with another word: that these keys have
-never signed anything. If they have, whoever kept a receipt or a checkpoint proves two
-histories; begin another log instead (cityproof-node init in another folder).
+By adopting an empty state directory you confirm that these keys have never
+signed anything. If they have, anybody with an old receipt or checkpoint can
+prove two histories. In that case start a new log (cityproof-node init in
+another folder).
 
-If you can't be sure, don't. Start the node where it ran before. The node must not
-run while you adopt. Adopting changes state/identity and nothing else.`
+If you can't be sure, don't. Start the node where it ran before. The node must
+not run while you adopt. Adopting changes state/identity and nothing else.`
 
 func adoptCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "adopt --config FILE --yes-the-other-copy-is-destroyed",
-		Short: "Let this machine sign with a state directory that was copied or moved here",
+		Short: "Let this machine sign with a copied or moved state directory",
 		Long:  adoptLong,
 		Args:  cobra.NoArgs,
 	}
@@ -45,7 +46,7 @@ func adoptCommand(a *app.App) *cobra.Command {
 			return err
 		}
 		if !*sure {
-			return app.Usage(errors.New("nothing was changed: adopting needs your word. If another copy of this state can still sign, or signed after this one was made, "+
+			return app.Usage(errors.New("nothing was changed: adopting needs your confirmation. If another copy of this state can still sign, or signed after this one was made, "+
 				"the log would get two histories and be dead for ever"),
 				"read cityproof-node adopt --help; if all of it is true, repeat with --yes-the-other-copy-is-destroyed")
 		}

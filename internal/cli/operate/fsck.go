@@ -15,17 +15,20 @@ import (
 func fsckCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "fsck --config FILE",
-		Short: "Check what is stored against the log's tree; with --deep every byte of it (the node must be stopped)",
+		Short: "Check the stored log for damage (the node must be stopped)",
 		Long: `Check what is stored. The node must be stopped.
 
-Plainly it compares the tiles with each other up to the root, the places of the entries, the sizes of the indexes and the
-last signed checkpoint. That takes seconds and reads nothing that is inside.
+By default it checks the tiles up to the root, the positions of the entries, the
+sizes of the indexes and the last signed checkpoint. That takes seconds, because
+it reads no entries or bodies.
 
-With --deep it also reads everything, on all cores: every entry, body and attachment is hashed, each entry is looked up in
-the indexes, and the live records are made again from the log and compared. A running node does the hashing by itself
-(scrub: in the configuration).
+With --deep it also reads everything, on all cores: every entry, body and
+attachment is hashed, each entry is looked up in the indexes, and the live
+records are made again from the log and compared. A running node does the
+hashing by itself (scrub: in the configuration).
 
-Nothing is changed. The exit code is 0 if all is good, and 1 if anything is damaged or could not be checked.`,
+Nothing is changed. The exit code is 0 if all is good, and 1 if anything is
+damaged or could not be checked.`,
 		Args: cobra.NoArgs,
 	}
 	file, city := configFlag(cmd), cityFlag(cmd)

@@ -50,7 +50,7 @@ func initCommand(a *app.App) *cobra.Command {
 	}
 	cmd.Flags().StringVar(&opts.City, "city", "", "member `id`, for example jp-tsukuba; it never changes")
 	cmd.Flags().StringVar(&opts.URL, "url", "", "public `address`; it fixes the log's name for ever")
-	cmd.Flags().StringVar(&opts.LogName, "log-name", "", "last part of the log's `name`, for a log that goes on elsewhere (default log)")
+	cmd.Flags().StringVar(&opts.LogName, "log-name", "", "last part of the log's `name`, for a log that moves here (default log)")
 	cmd.Flags().StringVar(&opts.Dir, "dir", "", "`folder` to make")
 	cmd.Flags().StringVar(&opts.HTTP, "http", "", "`address` to listen on for HTTP (default 127.0.0.1:8080, or the port of a localhost URL)")
 	cmd.Flags().StringVar(&opts.GRPC, "grpc", "", "`address` to listen on for gRPC (default 127.0.0.1:9090, or that port + 1010)")
@@ -97,7 +97,7 @@ func initCommand(a *app.App) *cobra.Command {
 func parsePublisher(s string) (ed25519.PublicKey, error) {
 	b, err := base64.StdEncoding.Strict().DecodeString(s)
 	if err != nil || len(b) != ed25519.PublicKeySize {
-		return nil, app.Usage(fmt.Errorf("%q is no public key", s), "cityproof keygen prints it: 44 characters of base64")
+		return nil, app.Usage(fmt.Errorf("%q is not a public key", s), "cityproof keygen prints it: 44 characters of base64")
 	}
 	return b, nil
 }
@@ -125,16 +125,17 @@ func memberOf(file, city string) (config.Member, error) {
 }
 
 func cityFlag(cmd *cobra.Command) *string {
-	return cmd.Flags().String("city", "", "which member, where the node has several; registry: the registry that it keeps")
+	return cmd.Flags().String("city", "", "member id, if the node hosts several; or the word registry")
 }
 
-// maxShownVKey is the longest verifier key that is printed whole, in bytes: one of ML-DSA-44 would fill the screen.
+// maxShownVKey is the length in bytes above which a verifier key is abbreviated. An ML-DSA-44 key would fill the
+// screen.
 const maxShownVKey = 400
 
 func keysCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "keys --config FILE",
-		Short: "List this node's keys, what each is for, and what to do when it is lost",
+		Short: "List the node's keys, their uses, and what to do if one is lost",
 		Args:  cobra.NoArgs,
 	}
 	file, city := configFlag(cmd), cityFlag(cmd)
@@ -166,13 +167,13 @@ func keysCommand(a *app.App) *cobra.Command {
 func publisherCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "publisher",
-		Short: "Say whose keys may publish",
+		Short: "Add or end the keys that may publish",
 	}
 	cmd.AddCommand(
 		publisherAction(a, "add KEY", "Let a key publish from now on (then: kill -HUP the node)",
 			func(m config.Member, key ed25519.PublicKey) (string, error) {
 				from, err := node.AddPublisher(m, key)
-				return fmt.Sprintf("It may publish from entry %d on. A running node takes it up on SIGHUP.", from), err
+				return fmt.Sprintf("It may publish from entry %d on. Send SIGHUP to a running node to apply this.", from), err
 			}),
 		publisherAction(a, "end KEY", "End a key; what it signed before stays valid (the node must be stopped)",
 			func(m config.Member, key ed25519.PublicKey) (string, error) {
@@ -207,12 +208,14 @@ func publisherAction(a *app.App, use, short string, do func(config.Member, ed255
 func backupCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "backup DIR --config FILE",
-		Short: "Copy the log, bodies and trust.json into a folder, never keys or state",
-		Long: `Copy the log, bodies and trust.json into a folder, never keys or state. The node may run meanwhile.
+		Short: "Copy the log, bodies and trust.json, but no keys or state",
+		Long: `Copy the log, bodies and trust.json into a folder, never keys or state. The node
+may run meanwhile.
 
-A folder that holds an earlier backup of the log is brought up to date: only what is new is copied, and the new backup
-takes the old one's place when it is whole. If this is interrupted, the old one stays. What was erased from the log's node
-is gone from the folder too, then.`,
+If the folder holds an earlier backup of this log, only new data is copied. The
+new backup replaces the old one when it is complete, so an interruption leaves
+the old one intact. Bodies that were erased on the node are removed from the
+backup too.`,
 		Args:    cobra.ExactArgs(1),
 		Example: "  cityproof-node backup /mnt/backup/cityproof --config /srv/cityproof/node.yaml",
 	}
@@ -239,7 +242,7 @@ is gone from the folder too, then.`,
 	return cmd
 }
 
-// size shows bytes for people.
+// size formats a number of bytes.
 func size(n int64) string {
 	switch {
 	case n < 1<<10:
@@ -255,7 +258,7 @@ func size(n int64) string {
 func restoreCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "restore DIR --config FILE",
-		Short: "Put a backup's data in place of lost ones",
+		Short: "Restore lost data from a backup",
 		Args:  cobra.ExactArgs(1),
 	}
 	file, city := configFlag(cmd), cityFlag(cmd)

@@ -32,8 +32,8 @@ func amendCommand(a *app.App) *cobra.Command {
   set:
     keeps[blurred video]: 60 days
 
-The current record is fetched and verified, the changes are applied and shown, and a
-notice of the change is published in the same batch.`,
+The current record is fetched and verified, the changes are applied and shown,
+and a notice of the change is published in the same batch.`,
 		Args: cobra.MinimumNArgs(1),
 	}
 	p.flags(cmd)
@@ -46,14 +46,14 @@ notice of the change is published in the same batch.`,
 }
 
 func withdrawCommand(a *app.App) *cobra.Command {
-	return retireCommand(a, "withdraw", "Withdraw a record, with a reason; it stays on record as withdrawn", declaration.Withdraw)
+	return retireCommand(a, "withdraw", "Withdraw a record, with a reason; it stays in the log", declaration.Withdraw)
 }
 
 func reinstateCommand(a *app.App) *cobra.Command {
 	return retireCommand(a, "reinstate", "Take back a withdrawal, with a reason", declaration.Reinstate)
 }
 
-// retireCommand makes a verb that takes files, or one subject and a reason.
+// retireCommand returns the command withdraw or reinstate. Both take files, or one subject and a reason.
 func retireCommand(a *app.App, verb, short string, op declaration.Operation) *cobra.Command {
 	var p publisher
 	var reason string
@@ -90,7 +90,7 @@ func isFile(name string) bool {
 	return err == nil
 }
 
-// nearFile is the file whose workspace counts: the one named, or this folder's.
+// nearFile returns where to start looking for the workspace: name if it is a file, else the current folder.
 func nearFile(name string) string {
 	if isFile(name) {
 		return name
@@ -98,7 +98,7 @@ func nearFile(name string) string {
 	return "."
 }
 
-// oneDraft is a source that no file holds; its receipt is named after the subject.
+// oneDraft returns a source for a draft from the command line. Its receipt is named after the subject.
 func oneDraft(verb, subject string, d *draft.Draft) []*source {
 	name := verb + "-" + strings.ReplaceAll(subject, "/", "-")
 	d.File = name
@@ -116,7 +116,7 @@ func text(ws shorthand.Workspace, s string) *declarationv1.LocalizedText {
 	return &declarationv1.LocalizedText{Texts: []*declarationv1.Text{{Lang: proto.String(languageOf(ws)), Value: &s}}}
 }
 
-// loadOnly reads files that hold nothing but one operation.
+// loadOnly is like load, but fails if a draft has an operation other than op.
 func loadOnly(paths []string, ws shorthand.Workspace, op declaration.Operation) ([]*source, error) {
 	sources, err := load(paths, ws)
 	if err != nil {
@@ -132,23 +132,22 @@ func loadOnly(paths []string, ws shorthand.Workspace, op declaration.Operation) 
 	return sources, nil
 }
 
-// applyAmendments brings every draft that is about an existing record up to date
-// with the log: the current revision is fetched and verified, the changes applied,
-// and a notice of what changed added to the same batch.
+// applyAmendments completes the drafts that refer to an existing record. It fetches and verifies the current
+// revision, applies the changes, and appends a notice of the change.
 func applyAmendments(ctx context.Context, a *app.App, p *publisher, s *source, drafts []*draft.Draft) ([]*draft.Draft, error) {
 	var out []*draft.Draft
 	var notices []*draft.Draft
 	for _, d := range drafts {
 		out = append(out, d)
 		if d.Operation == declaration.Publish || d.Kind() != "" && len(d.Set) == 0 {
-			continue // new, or a long form that says the whole record
+			continue // a new record, or a long form that holds the whole record
 		}
 		current, err := p.client.Newest(ctx, d.Target, "")
 		if err != nil {
 			return nil, err
 		}
 		if current.Body == nil {
-			return nil, app.Refused(fmt.Errorf("the body of %s was erased, so there is nothing to go on from", current.Statement.Subject),
+			return nil, app.Refused(fmt.Errorf("the body of %s was erased, so it cannot be changed", current.Statement.Subject),
 				"publish a new record that says replaces: "+current.Statement.Subject.String())
 		}
 		if len(current.Unexplained) > 0 {

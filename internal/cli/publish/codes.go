@@ -15,7 +15,7 @@ func codesCommand(a *app.App) *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "codes [KIND [WORD…]]",
-		Short: "Search the vocabularies for the word to write",
+		Short: "Search the vocabularies for a code",
 		Example: `  cityproof codes                 the kinds of codes
   cityproof codes tech camera     technologies with cameras
   cityproof codes legal_basis     all legal bases`,
@@ -43,7 +43,7 @@ func codesCommand(a *app.App) *cobra.Command {
 			return term.PrintJSON(a.Out, termsJSON(terms))
 		}
 		if len(terms) == 0 {
-			return app.Unknown(fmt.Errorf("no %s code is like %q", args[0], words),
+			return app.Unknown(fmt.Errorf("no %s code matches %q", args[0], words),
 				"cityproof codes "+args[0]+" lists them all; where none fits, write other (your words)")
 		}
 		var rows [][]string
@@ -56,7 +56,7 @@ func codesCommand(a *app.App) *cobra.Command {
 	return cmd
 }
 
-// searchAll looks for words in all kinds, for whoever does not know which one it is.
+// searchAll searches all kinds of codes for words.
 func searchAll(a *app.App, words string, asJSON bool) error {
 	var found []vocabulary.Term
 	var rows [][]string
@@ -66,7 +66,7 @@ func searchAll(a *app.App, words string, asJSON bool) error {
 		}
 	}
 	if len(found) == 0 {
-		return app.Usage(fmt.Errorf("no kind of code and no code is like %q", words), "cityproof codes lists the kinds")
+		return app.Usage(fmt.Errorf("no kind and no code matches %q", words), "cityproof codes lists the kinds")
 	}
 	if asJSON {
 		return term.PrintJSON(a.Out, termsJSON(found))

@@ -18,7 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/shorthand"
 )
 
-// eraser is one run of the verb erase.
+// eraser holds the flags of erase.
 type eraser struct {
 	publisher
 	revision                            uint32
@@ -32,8 +32,8 @@ func eraseCommand(a *app.App) *cobra.Command {
 		Use:   "erase SUBJECT --ground GROUND --authority WHO --reason TEXT",
 		Short: "Remove a record's body by order; the signed notice of it stays",
 		Long: `Publishes a notice that says which body is erased, on what ground and by whose
-authority, and has the node delete that body. Its entry in the log, the notice and a
-visible gap remain, and every proof still holds. It can't be undone.
+authority, and has the node delete that body. Its entry in the log, the notice
+and a visible gap remain, and every proof still holds. It can't be undone.
 
 Grounds: court_order, legal_duty, personal_data.`,
 		Args:    cobra.ExactArgs(1),
@@ -43,7 +43,7 @@ Grounds: court_order, legal_duty, personal_data.`,
 	cmd.Flags().Uint32Var(&e.revision, "revision", 0, "which revision (default: the newest)")
 	cmd.Flags().StringVar(&e.ground, "ground", "", "court_order, legal_duty or personal_data")
 	cmd.Flags().StringVar(&e.authority, "authority", "", "who orders it")
-	cmd.Flags().StringVar(&e.citation, "citation", "", "by which law or ruling")
+	cmd.Flags().StringVar(&e.citation, "citation", "", "the law or ruling that requires it")
 	cmd.Flags().StringVar(&e.reason, "reason", "", "why, in the workspace's language; never repeat what is erased")
 	cmd.Flags().BoolVar(&e.emergency, "emergency", false, "a court's emergency order")
 	for _, name := range []string{"ground", "authority", "reason"} {
@@ -70,7 +70,7 @@ Grounds: court_order, legal_duty, personal_data.`,
 	return cmd
 }
 
-// toErase fetches and verifies the record whose body is to go.
+// toErase fetches and verifies the record whose body will be erased.
 func toErase(ctx context.Context, a *app.App, e *eraser, ws shorthand.Workspace, subject string) (*client.Record, error) {
 	c, err := a.Dial(ctx, e.Connection, ws)
 	if err != nil {
@@ -92,7 +92,7 @@ func toErase(ctx context.Context, a *app.App, e *eraser, ws shorthand.Workspace,
 	return rec, nil
 }
 
-// notice says what is erased, on what ground, and by whose authority.
+// notice returns the draft of the erasure notice.
 func (e *eraser) notice(rec *client.Record, ws shorthand.Workspace) (*draft.Draft, error) {
 	ground, ok := declarationv1.ErasureGround_value["ERASURE_GROUND_"+strings.ToUpper(e.ground)]
 	if !ok || ground == 0 {

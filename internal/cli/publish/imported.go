@@ -19,7 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
-// imported is what an import did, over all organisations.
+// imported summarises an import over all organisations.
 type imported struct {
 	Rows     int            `json:"rows"`
 	Skipped  int            `json:"rows_skipped"`
@@ -27,11 +27,11 @@ type imported struct {
 	Drafts   int            `json:"drafts"`
 	Kinds    map[string]int `json:"kinds"`
 	Files    []string       `json:"files"`
-	// Unsaid is what no field could be made of, and Confirm what a person should
+	// Unsaid lists the values that fit no field, and Confirm those that a person should
 	// look at, both by column, field and reason.
 	Unsaid  []unsaid `json:"unsaid"`
 	Confirm []unsaid `json:"to_confirm"`
-	// Missing are fields that a complete record says and drafts do not.
+	// Missing lists the fields that a complete record needs and the drafts lack.
 	Missing      []missing             `json:"missing"`
 	Unread       []importer.ValueCount `json:"unread_columns"`
 	Problems     []importer.RowProblem `json:"problems"`
@@ -97,8 +97,7 @@ func (m *imported) addMissing(d *draft.Draft, city string, now time.Time) {
 
 var itemNumber = regexp.MustCompile(`\[\d+\]`)
 
-// addUnsaid adds up what has the same column, field and reason, the most frequent
-// first.
+// addUnsaid adds u to list, merging items with the same column, field and reason. The most frequent come first.
 func addUnsaid(list []unsaid, u unsaid) []unsaid {
 	i := slices.IndexFunc(list, func(v unsaid) bool { return v.Column == u.Column && v.Field == u.Field && v.Why == u.Why })
 	if i < 0 {
@@ -130,7 +129,7 @@ func addValues(to, from []importer.ValueCount) []importer.ValueCount {
 // maxUnsaid bounds the rows of a printed table; --json has all.
 const maxUnsaid = 40
 
-// finish puts the lists in order.
+// finish sorts the missing fields by frequency.
 func (m *imported) finish() {
 	slices.SortFunc(m.Missing, func(x, y missing) int {
 		return cmp.Or(cmp.Compare(y.Drafts, x.Drafts), cmp.Compare(x.Field, y.Field), cmp.Compare(x.Rule, y.Rule))
@@ -149,8 +148,8 @@ func printImported(a *app.App, im *importing, m *imported) {
 	if m.Nameless > 0 {
 		a.Say("%s skipped: no organisation", term.Count(m.Nameless, "row", "rows"))
 	}
-	printUnsaid(a, "What stays unsaid of the file:", m.Unsaid)
-	printUnsaid(a, "Words that were chosen, to be confirmed:", m.Confirm)
+	printUnsaid(a, "Values that were not imported:", m.Unsaid)
+	printUnsaid(a, "Values that the importer chose; please confirm them:", m.Confirm)
 	printMissing(a, m)
 	if len(m.Unread) > 0 {
 		a.Say("\nColumns that this format does not know, with the rows that filled them:")
@@ -199,12 +198,12 @@ func printUnsaid(a *app.App, title string, list []unsaid) {
 	}
 }
 
-// printMissing prints what a complete record would say.
+// printMissing prints the fields that the drafts lack.
 func printMissing(a *app.App, m *imported) {
 	if len(m.Missing) == 0 {
 		return
 	}
-	a.Say("\nWhat a complete record says and these do not:")
+	a.Say("\nFields that these drafts still lack:")
 	rows := [][]string{{"drafts", "field"}}
 	for i, x := range m.Missing {
 		if i == maxUnsaid {
@@ -218,7 +217,7 @@ func printMissing(a *app.App, m *imported) {
 	}
 }
 
-// frequent names the values that stand most often.
+// frequent lists the most frequent values.
 func frequent(values []importer.ValueCount) string {
 	const few = 3
 	var said []string
@@ -260,15 +259,14 @@ func printProblems(a *app.App, m *imported) {
 	}
 }
 
-// quoted is a source's own word, fit to print and cut to n characters.
+// quoted escapes s, cuts it to n characters and puts it in quotes.
 func quoted(s string, n int) string { return `"` + term.Clip(term.Line(s), n) + `"` }
 
-// reservedNames are no names of files on one system or another.
+// reservedNames are file names that Windows reserves.
 var reservedNames = []string{"con", "prn", "aux", "nul"}
 
-// folderName makes a folder's name of an organisation's, one that no other has so
-// far: lower-case ASCII letters, digits and hyphens, so that no name leads
-// elsewhere or means a device (threat T-43).
+// folderName derives a folder name that is not yet taken from an organisation's name. It uses only lower-case
+// ASCII letters, digits and hyphens, so it cannot name another path or a device (threat T-43).
 func folderName(organisation string, taken map[string]bool) string {
 	const longest = 80
 	var b strings.Builder

@@ -26,10 +26,10 @@ func importCommand(a *app.App) *cobra.Command {
 	var im importing
 	cmd := &cobra.Command{
 		Use:   "import [FORMAT FILE]",
-		Short: "Turn another register's file into drafts; what it leaves blank stays blank",
-		Long: `Reads a file of another register and writes drafts in the long form, which publish
-takes. Nothing is guessed: what the file does not say, or says in words of no known
-list, stays unsaid and is listed. Without arguments the formats are listed.`,
+		Short: "Turn another register's file into drafts",
+		Long: `Reads another register's file and writes drafts in the long form, for cityproof
+publish. It does not guess: it leaves missing and unrecognised values blank, and
+lists them. Without arguments it lists the formats.`,
 		Example: "  cityproof import nl-algorithm-register register.json --only \"Gemeente Kanaalstad\"\n" +
 			"  cityproof import camera-csv list.csv --as plaza-cameras",
 		Args: func(_ *cobra.Command, args []string) error {
@@ -52,7 +52,7 @@ list, stays unsaid and is listed. Without arguments the formats are listed.`,
 	cmd.Flags().StringVar(&im.out, "out", "", "`file` (.jsonl or .yaml) or folder to write to (default: FILE.drafts.jsonl here, or the folder FILE.drafts where there are attachments)")
 	cmd.Flags().StringVar(&im.only, "only", "", "only rows of this `organisation`, named exactly")
 	cmd.Flags().StringVar(&im.as, "as", "", "`nickname` of the one deployment that a camera list becomes")
-	cmd.Flags().StringVar(&im.retrieved, "retrieved", "", "`date` on which the register said so (default: the file's, or the day of signing)")
+	cmd.Flags().StringVar(&im.retrieved, "retrieved", "", "`date` on which the register was read (default: the file's, or the day of signing)")
 	cmd.Flags().BoolVar(&im.byCity, "by-city", false, "write a folder for each organisation")
 	cmd.Flags().BoolVar(&im.byOthers, "by-others", false, "the words are not the city's: somebody else made the register")
 	cmd.Flags().BoolVar(&im.force, "force", false, "replace drafts that are there already")
@@ -86,7 +86,7 @@ func listFormats(a *app.App, asJSON bool) error {
 	return nil
 }
 
-// importing is one run of import.
+// importing holds the flags and the input of import.
 type importing struct {
 	out, only, as, retrieved, workspace string
 	byCity, byOthers, force, asJSON     bool
@@ -144,7 +144,7 @@ func (im *importing) options(ws shorthand.Workspace) error {
 		im.opts.Retrieved = day
 	}
 	if im.byCity && im.only != "" {
-		return app.Usage(errors.New("--by-city and --only exclude one another"), "leave one of them out")
+		return app.Usage(errors.New("--by-city and --only cannot be used together"), "leave one of them out")
 	}
 	return nil
 }
@@ -177,7 +177,7 @@ func importAll(a *app.App, im *importing) (*imported, error) {
 	return done, im.write(path, drafts, rep.Files)
 }
 
-// noDraftsError says why there are no drafts.
+// noDraftsError explains why the import produced no drafts.
 func (im *importing) noDraftsError(done *imported) error {
 	if im.only != "" {
 		names := []string{}
@@ -186,11 +186,11 @@ func (im *importing) noDraftsError(done *imported) error {
 				names = append(names, o.Name)
 			}
 		}
-		hint := "names count to the letter"
+		hint := "the name must match exactly"
 		if near := draft.Nearest(im.only, names); len(near) > 0 {
-			hint = "names count to the letter; did you mean " + term.Line(strings.Join(near, ", ")) + "?"
+			hint = "the name must match exactly; did you mean " + term.Line(strings.Join(near, ", ")) + "?"
 		}
-		return app.Usage(fmt.Errorf("no row is of %q", im.only), hint)
+		return app.Usage(fmt.Errorf("no row belongs to %q", im.only), hint)
 	}
 	return app.Usage(fmt.Errorf("none of %d rows gave a draft", done.Rows), formatsHint)
 }
@@ -279,7 +279,7 @@ func (im *importing) formatted(path string, drafts []*draft.Draft) ([]byte, erro
 	return draft.Format(drafts), nil
 }
 
-// baseName is a file's name without folder and ending.
+// baseName returns a file's name without folder and extension.
 func baseName(file string) string {
 	name := filepath.Base(file)
 	return cmp.Or(strings.TrimSuffix(name, filepath.Ext(name)), name)

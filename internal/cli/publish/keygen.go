@@ -66,7 +66,7 @@ printed.`,
 type keyFlags struct{ file, passphraseFile string }
 
 func (k *keyFlags) flags(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&k.file, "key", "", "your key `file` (default: publisher.key of your settings)")
+	cmd.Flags().StringVar(&k.file, "key", "", "your key `file` (default: publisher.key in your settings folder)")
 	cmd.Flags().StringVar(&k.passphraseFile, "passphrase-file", "", "read the key's passphrase from this `file`")
 }
 
@@ -78,7 +78,7 @@ func openKey(a *app.App, k keyFlags) (*signingkey.Key, error) {
 	}
 	key, err := signingkey.ReadFile(file, a.Passphrase(k.passphraseFile))
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, app.Usage(err, "give --key FILE, or make a key: in an alliance with cityproof key request, alone with cityproof keygen, and have it listed by your node's operator")
+		return nil, app.Usage(err, "give --key FILE, or make a key: in an alliance with cityproof key request, otherwise with cityproof keygen, and ask your node's operator to add it")
 	}
 	if err != nil {
 		return nil, err

@@ -18,8 +18,8 @@ func newCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "new CASE [FILE]",
 		Short: "Write a commented template to fill in",
-		Long: `Writes a template in shorthand for one case. Questions are marked with ?; what the
-workspace answers is filled in.
+		Long: `Writes a template in shorthand for one case. Questions are marked with ?; what
+the workspace answers is filled in.
 
 Cases: ` + strings.Join(shorthand.Cases(), ", "),
 		Example:   "  cityproof new camera plaza-cameras.yaml",

@@ -8,8 +8,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
-// numbers asks the node for numbers and nicknames. What earlier files of the same
-// run will publish counts as if it were there.
+// numbers asks the node for free numbers and for nicknames. It also counts the records that earlier files of this
+// run will publish.
 type numbers struct {
 	ctx     context.Context //nolint:containedctx // draft.Registry's methods take none; it lives for one run
 	client  *client.Client
@@ -37,7 +37,7 @@ func (r *numbers) Lookup(kind declaration.Kind, nickname string) (declaration.Su
 	return rec.Statement.Subject, true, nil
 }
 
-// run is what earlier files of the same run publish.
+// run tracks the records that earlier files of this run will publish.
 type run struct {
 	named map[name]declaration.Subject
 	count map[declaration.Kind]uint32 // new subjects

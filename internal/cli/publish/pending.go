@@ -12,18 +12,17 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
-// pending is the file NAME.pending: what was signed and is on its way. It is
-// written before anything is sent, and removed once the receipts are written. A
-// lost answer is then no riddle: the same bytes are sent again, and the node
-// answers a statement that it has with its first place.
+// pending is the file NAME.pending, which holds signed records. It is written before they are sent and removed
+// after their receipts are saved. If an answer is lost, the next run sends the same bytes, and the node returns
+// the index that they already have.
 type pending struct {
 	Version int           `json:"version"`
 	Node    string        `json:"node"`
-	Source  string        `json:"source_sha256"` // of the declaring file, to see a change
+	Source  string        `json:"source_sha256"` // hash of the source file, to detect changes
 	Records []pendingItem `json:"records"`
-	Done    int           `json:"done"` // so many of the first records have their receipts
+	Done    int           `json:"done"` // number of records that have receipts
 
-	of []*draft.Draft // the drafts of the records after Done; nil: of an earlier run
+	of []*draft.Draft // the drafts of the records after Done; nil if an earlier run signed them
 }
 
 type pendingItem struct {
@@ -44,7 +43,7 @@ func (p *pending) submissions(from, to int) []draft.Submission {
 
 func sourceHash(data []byte) string { return fmt.Sprintf("%x", sha256.Sum256(data)) }
 
-// readPending reads what an earlier run left; nil if it left nothing.
+// readPending reads a pending file. It returns nil if there is none.
 func readPending(path string) (*pending, error) {
 	b, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {

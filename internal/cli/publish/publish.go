@@ -27,13 +27,14 @@ func publishCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "publish FILE|DIR…",
 		Short: "Sign declarations and put them into the city's log",
-		Long: `Reads declarations (shorthand, or the long form that validate --expand and import
-write), checks them, shows what will be published, signs and sends them, and writes
-a receipt beside each file. The records of one file are published all or nothing.
-In a folder, files that already have a receipt from this log are skipped.
+		Long: `Reads declarations (shorthand, or the long form that validate --expand and
+import write), checks them, shows what will be published, signs and sends them,
+and writes a receipt beside each file. The records of one file are published all
+or nothing. In a folder, files that already have a receipt from this log are
+skipped.
 
-After a lost connection run the same command again: what was signed lies in
-NAME.pending and is sent again, byte for byte.`,
+If the connection is lost, run the same command again. It resends the signed
+records from NAME.pending, so nothing is published twice.`,
 		Example: "  cityproof publish plaza-cameras.yaml\n  cityproof publish drafts.jsonl --yes",
 		Args:    cobra.MinimumNArgs(1),
 	}
@@ -44,7 +45,7 @@ NAME.pending and is sent again, byte for byte.`,
 	return cmd
 }
 
-// publisher is one run of a verb that publishes.
+// publisher holds the flags and the connection of a command that publishes.
 type publisher struct {
 	app.Connection
 	keyFlags
@@ -65,8 +66,8 @@ func (p *publisher) flags(cmd *cobra.Command) {
 	cmd.Flags().DurationVar(&p.wait, "wait", time.Minute, "how long to wait for the witnesses")
 }
 
-// runPublish is what every publishing verb does once it is told where to find what
-// it publishes. near is a file or folder whose workspace counts.
+// runPublish reads, checks, confirms and sends declarations. It looks for the workspace starting at the file or
+// folder near.
 func runPublish(ctx context.Context, a *app.App, p *publisher, near string, read func(shorthand.Workspace) ([]*source, error)) error {
 	var err error
 	if p.ws, err = app.FindWorkspace(p.Workspace, folderOf(near)); err != nil {
@@ -84,7 +85,7 @@ func runPublish(ctx context.Context, a *app.App, p *publisher, near string, read
 	}
 	defer p.client.Close()
 	if why := p.client.Known().ReadOnly; why != "" {
-		return app.Unknown(fmt.Errorf("the node takes no declarations: %s", why), "nothing was sent; ask the node's operator")
+		return app.Unknown(fmt.Errorf("the node does not accept declarations: %s", why), "nothing was sent; ask the node's operator")
 	}
 	if skew := p.client.Known().Skew; skew.Abs() > maxSkew {
 		return app.Usage(fmt.Errorf("this computer's clock is %v away from the node's", skew.Abs().Round(1e9)),
@@ -110,7 +111,7 @@ func runPublish(ctx context.Context, a *app.App, p *publisher, near string, read
 // maxSkew leaves a minute for signing and sending below the five of rule V-07.
 const maxSkew = 4 * 60 * 1e9
 
-// job is a source on its way into the log.
+// job tracks the publication of one source.
 type job struct {
 	*source
 	left *pending       // what an earlier run has signed; nil: nothing
@@ -159,7 +160,7 @@ func prepare(ctx context.Context, a *app.App, p *publisher, sources []*source) (
 	return jobs, nil
 }
 
-// confirm shows what will be published and asks.
+// confirmPublishing shows what will be published and asks for confirmation.
 func confirmPublishing(a *app.App, p *publisher, jobs []*job) error {
 	a.Say("Will publish %s as %s, signed by key %q:", summary(jobs), p.client.Known().City, p.key.Label)
 	const few = 12
@@ -211,7 +212,7 @@ func summary(jobs []*job) string {
 	return term.Count(n, "record", "records")
 }
 
-// describe is one draft in one line: number, nickname, what happens to it.
+// describe returns a draft's subject, nickname and operation on one line.
 func describe(d *draft.Draft) string {
 	what := map[declaration.Operation]string{
 		declaration.Publish: "new", declaration.Amend: "amended", declaration.Withdraw: "withdrawn", declaration.Reinstate: "reinstated",
@@ -284,7 +285,7 @@ func sendAll(ctx context.Context, a *app.App, p *publisher, jobs []*job) error {
 	return a.Renew(ctx, v, []string{cmp.Or(p.Node, p.ws.Node, v.Witnesses[0].URL)}, p.wait, files)
 }
 
-// printRefusal shows a node's word on the rules at the lines of the file.
+// printRefusal prints the rule failures in err with their lines in the file. It returns other errors unchanged.
 func printRefusal(a *app.App, j *job, err error) error {
 	var rules *client.RuleError
 	if !errors.As(err, &rules) {
@@ -295,7 +296,7 @@ func printRefusal(a *app.App, j *job, err error) error {
 		a.Say("The node reported %d more problems without details.", rules.Omitted)
 		n += rules.Omitted
 	}
-	a.Say("%d to fix before publishing. Of this batch nothing was published.", n)
+	a.Say("%d to fix before publishing. Nothing in this batch was published.", n)
 	return &app.SilentError{Code: app.ExitFalse}
 }
 

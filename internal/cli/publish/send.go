@@ -16,16 +16,12 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
-// maxRaces bounds how often a batch is numbered and signed again because others
-// were faster.
+// maxRaces limits how often a batch is renumbered and signed again because another publisher took its numbers.
 const maxRaces = 8
 
-// send puts one source into the log and writes its receipts. told is given how
-// many of its records are done.
-//
-// What is signed lies in NAME.pending before it is sent, one run of records after
-// the other, so a later run goes on where this one stopped.
-func send(ctx context.Context, a *app.App, p *publisher, j *job, told func(int)) ([]client.Placed, error) {
+// send publishes one source and writes its receipts. It calls progress with the number of records done. Each chunk
+// is saved in NAME.pending before it is sent, so a later run can resume.
+func send(ctx context.Context, a *app.App, p *publisher, j *job, progress func(int)) ([]client.Placed, error) {
 	if err := upload(ctx, a, p, j); err != nil {
 		return nil, err
 	}
@@ -47,7 +43,7 @@ func send(ctx context.Context, a *app.App, p *publisher, j *job, told func(int))
 		}
 		placed, err := sendSigned(ctx, a, p, j, signed)
 		all = append(all, placed...)
-		told(len(all))
+		progress(len(all))
 		switch {
 		case err == nil && len(next) > 0 && signed.Done == len(signed.Records):
 			if signed.of == nil { // left over from an earlier run
@@ -63,21 +59,20 @@ func send(ctx context.Context, a *app.App, p *publisher, j *job, told func(int))
 	}
 }
 
-// lostNumber reports whether err is a race lost about a number, which signing
-// again mends; a record that somebody else has changed an officer must look at.
+// lostNumber reports whether another publisher took the number of a new record. Signing again solves that. A
+// conflict over an existing record needs the officer's attention.
 func lostNumber(signed *pending, err error) bool {
 	var stale *client.StaleError
 	return errors.As(err, &stale) && stale.Submission < len(signed.of) && signed.of[stale.Submission].Operation == declaration.Publish
 }
 
-// savePending leaves NAME.pending as the next run needs it. What the node refused
-// will never be published in these bytes, so it is dropped; what may have got
-// through stays.
+// savePending updates NAME.pending after err. It drops the records that the node refused and keeps those that may
+// have reached the log.
 func savePending(j *job, signed *pending, err error) error {
 	var stale *client.StaleError
 	var rules *client.RuleError
 	var refused *client.NodeError
-	// Of an earlier run it may be in the log already, by a key that was retired since.
+	// A record from an earlier run may be in the log although its key has since been retired.
 	forbidden := errors.As(err, &refused) && refused.Refusal == client.Forbidden && signed.of != nil
 	if forbidden || errors.As(err, &stale) || errors.As(err, &rules) {
 		signed.Records = signed.Records[:signed.Done]
@@ -88,11 +83,11 @@ func savePending(j *job, signed *pending, err error) error {
 	return errors.Join(err, signed.write(j.pendingFile()))
 }
 
-// sign signs drafts as they stand now and adds them to the pending file.
+// sign numbers and signs drafts and adds them to the pending file.
 func sign(ctx context.Context, a *app.App, p *publisher, j *job, signed *pending, drafts []*draft.Draft) error {
 	info := p.client.Known()
-	// Again, now that all before it is in the log: the numbers that were shown are
-	// wrong by now if somebody else was faster.
+	// Number the drafts again, because another publisher may have taken the numbers
+	// that were shown.
 	if err := draft.Number(drafts, &numbers{ctx: ctx, client: p.client}); err != nil {
 		return err
 	}
@@ -119,7 +114,7 @@ func sign(ctx context.Context, a *app.App, p *publisher, j *job, signed *pending
 	return signed.write(j.pendingFile())
 }
 
-// recordName is how a record is called among its file's records.
+// recordName returns a draft's nickname or, if it has none, a name like dep-1.
 func recordName(d *draft.Draft) string {
 	if n := d.Nickname(); n != "" {
 		return n
@@ -127,7 +122,7 @@ func recordName(d *draft.Draft) string {
 	return fmt.Sprintf("%s-%d", d.Subject.Kind.Prefix(), d.Subject.Number)
 }
 
-// sendSigned sends what is signed and not done, and writes a receipt for each.
+// sendSigned sends the signed records that have no receipt yet, and writes their receipts.
 func sendSigned(ctx context.Context, a *app.App, p *publisher, j *job, signed *pending) ([]client.Placed, error) {
 	out, err := p.client.Publish(ctx, signed.submissions(signed.Done, len(signed.Records)))
 	if out == nil {
@@ -161,7 +156,7 @@ func writeReceipts(j *job, signed *pending, placed []client.Placed) error {
 	return nil
 }
 
-// fewRecords is up to how many records a file's receipts lie beside it.
+// fewRecords is the most receipts that are saved beside their file rather than in a folder.
 const fewRecords = 20
 
 func (j *job) receiptFile(n int, record string, s declaration.Subject) string {

@@ -14,8 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/shorthand"
 )
 
-// source is one file of declarations: all or nothing, as far as a node takes it at
-// once.
+// source is one file of declarations. It is published atomically if it fits in one batch.
 type source struct {
 	file   string // as named
 	name   string // file without its ending: receipts are named after it
@@ -25,12 +24,12 @@ type source struct {
 	listed bool // found by listing a folder, not named by the user
 }
 
-// folder gives the files beside a declaring file, and none outside of it.
+// folder reads the files in a source's folder and refuses paths that leave it.
 type folder struct{ dir string }
 
 // ReadFile implements shorthand.Files.
 func (f folder) ReadFile(name string) ([]byte, error) {
-	root, err := os.OpenRoot(f.dir) // no ".." and no link leads out
+	root, err := os.OpenRoot(f.dir) // neither ".." nor a link can escape the folder
 	if err != nil {
 		return nil, err
 	}
@@ -38,8 +37,7 @@ func (f folder) ReadFile(name string) ([]byte, error) {
 	return root.ReadFile(filepath.FromSlash(name))
 }
 
-// expand turns names of files and folders into names of files: of a folder, what
-// holds declarations, in alphabetical order.
+// expand replaces each folder in paths with its declaration files, in alphabetical order.
 func expand(paths []string) ([]string, error) {
 	var out []string
 	for _, p := range paths {
@@ -78,7 +76,7 @@ func declares(name string) bool {
 	return slices.Contains([]string{".yaml", ".yml", ".json", ".jsonl"}, filepath.Ext(name)) && name != shorthand.WorkspaceFile
 }
 
-// load reads files of declarations. All problems of all files come back together.
+// load reads files of declarations. It reports the problems of all files in one error.
 func load(paths []string, ws shorthand.Workspace) ([]*source, error) {
 	files, err := expand(paths)
 	if err != nil {
@@ -116,12 +114,11 @@ func parse(s *source, ws shorthand.Workspace) ([]*draft.Draft, error) {
 	return shorthand.Parse(s.file, s.data, ws, s.files)
 }
 
-// maxChunk is how many declarations are published at once where a file has more
-// than a node takes. A smaller chunk loses less when a line breaks.
+// maxChunk is the batch size for large files. A smaller batch loses less work when the connection breaks.
 const maxChunk = 500
 
-// chunks cuts a file's drafts into runs of at most n where that is possible
-// without separating drafts that name each other.
+// chunks splits drafts into batches of at most n. A batch is larger where needed to keep drafts that refer to each
+// other together.
 func chunks(drafts []*draft.Draft, n int) [][]*draft.Draft {
 	if len(drafts) == 0 {
 		return nil // an earlier run has signed them all
@@ -145,7 +142,7 @@ func chunks(drafts []*draft.Draft, n int) [][]*draft.Draft {
 	return append(out, drafts[start:])
 }
 
-// lastLinked returns for each draft the last one that it names or is named by.
+// lastLinked returns, for each draft, the index of the last draft that it refers to or that refers to it.
 func lastLinked(drafts []*draft.Draft) []int {
 	at := map[string]int{}
 	for i, d := range drafts {

@@ -24,9 +24,8 @@ func validateCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "validate FILE|DIR…",
 		Short: "Check declarations before they are published; nothing is sent",
-		Long: `Checks declarations against every rule that needs only what stands in the files, and
-says at each line what to do. What depends on the city's other records is checked
-when they are published.`,
+		Long: `Checks declarations against the rules that need no other records, and says how
+to fix each problem. The node checks the remaining rules when you publish.`,
 		Example: "  cityproof validate plaza-cameras.yaml\n  cityproof validate plaza-cameras.yaml --expand    the long form that is signed",
 	}
 	cmd.Flags().StringVar(&workspace, "workspace", "", "workspace `file` (default: cityproof.yaml here or above)")
@@ -73,7 +72,7 @@ func listRules(a *app.App, asJSON bool) error {
 	return nil
 }
 
-// failureJSON is one rule's word in the JSON form.
+// failureJSON is the result of one rule, for --json.
 type failureJSON struct {
 	File    string `json:"file"`
 	Line    int    `json:"line"`
@@ -137,7 +136,7 @@ func validateSources(a *app.App, sources []*source, city string, asJSON bool) er
 	return nil
 }
 
-// published are the drafts that begin a subject.
+// published returns the drafts of new records.
 func published(drafts []*draft.Draft) []*draft.Draft {
 	return slices.DeleteFunc(slices.Clone(drafts), func(d *draft.Draft) bool { return d.Operation != declaration.Publish })
 }
@@ -149,12 +148,11 @@ func shownLater(warnings int) string {
 	return fmt.Sprintf("; %s will show once published", term.Count(warnings, "remark", "remarks"))
 }
 
-// assumed stands for the city's records where no node is asked: numbers from 1,
-// and every name that a file refers to and doesn't give itself is taken to be
-// known.
+// assumed replaces the node for validate. It numbers records from 1 and assumes that every nickname that a file
+// refers to exists.
 type assumed struct {
 	earlier run
-	names   []string // that are taken on trust
+	names   []string // nicknames assumed to exist
 }
 
 func (r *assumed) add(drafts []*draft.Draft) { r.earlier.add(drafts) }
@@ -192,7 +190,7 @@ func checkDrafts(drafts []*draft.Draft, city string, now time.Time) [][]publicat
 	return out
 }
 
-// fromNode turns a node's word on a batch into results by draft.
+// fromNode groups the node's rule results by draft.
 func fromNode(drafts []*draft.Draft, e *client.RuleError) [][]publication.Result {
 	out := make([][]publication.Result, len(drafts))
 	for _, r := range e.Results {
@@ -209,12 +207,10 @@ func fromNode(drafts []*draft.Draft, e *client.RuleError) [][]publication.Result
 	return out
 }
 
-// maxPrinted bounds the failures printed of one file; a register's import can have
-// thousands.
+// maxPrinted limits the failures printed for one file. An imported register can have thousands.
 const maxPrinted = 50
 
-// printFailures prints what must be fixed, at its line, and returns how much that
-// is.
+// printFailures prints the rejections with their line numbers and returns their count.
 func printFailures(a *app.App, s *source, results [][]publication.Result) int {
 	n := 0
 	for i, rs := range results {
@@ -233,7 +229,7 @@ func printFailures(a *app.App, s *source, results [][]publication.Result) int {
 	return n
 }
 
-// printResult prints one rule's word as officer.md shows it.
+// printResult prints the result of one rule.
 func printResult(a *app.App, d *draft.Draft, r publication.Result) {
 	at := d.File
 	if l := draft.Line(d, r.Field); l > 0 {
@@ -250,8 +246,8 @@ func printResult(a *app.App, d *draft.Draft, r publication.Result) {
 	}
 }
 
-// printRecordWarnings prints what will show once published, one line a rule and
-// record where there are few, a count by rule where there are many.
+// printRecordWarnings prints the warnings that will be public with the records. If there are many, it prints a
+// count for each.
 func printRecordWarnings(a *app.App, s *source, results [][]publication.Result) {
 	type remark struct {
 		d *draft.Draft
@@ -289,8 +285,8 @@ func printRecordWarnings(a *app.App, s *source, results [][]publication.Result) 
 	}
 }
 
-// printWarnings prints what the node remarked on what it accepted: each remark
-// where there are few, else how many there are of each rule.
+// printWarnings prints the node's warnings about accepted records. If there are many, it prints a count for each
+// rule.
 func printWarnings(a *app.App, signed *pending, warnings []client.RuleResult) {
 	const few = 5
 	if len(warnings) <= few {
@@ -314,7 +310,7 @@ func printWarnings(a *app.App, signed *pending, warnings []client.RuleResult) {
 	a.Note("  remarks: %s (cityproof validate lists them)", strings.Join(rules, ", "))
 }
 
-// folderOf is the folder that a file stands in, or the folder itself.
+// folderOf returns a file's folder, or path itself if it has no extension.
 func folderOf(path string) string {
 	if filepath.Ext(path) == "" {
 		return path

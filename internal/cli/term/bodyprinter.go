@@ -17,9 +17,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 )
 
-// BodyPrinter prints what a body says, for people: every field that is there, in the
-// protos' order, under its name in words. It knows no kind of record by itself, so
-// that a field added to the protos is never left out.
+// BodyPrinter prints every field of a body with a readable label, in the order of the protos. It uses reflection,
+// so it never omits a newly added field.
 type BodyPrinter struct {
 	W       io.Writer
 	Columns int
@@ -29,10 +28,10 @@ type BodyPrinter struct {
 	AllLanguages bool // print every translation of a text
 }
 
-// labelWidth is how far values stand in.
+// labelWidth is the column at which values start.
 const labelWidth = 26
 
-// Body prints the record, and after it what stands beside it in the body.
+// Body prints the record, then the body's other fields.
 func (p *BodyPrinter) Body(b *declarationv1.Body) {
 	m := b.ProtoReflect()
 	if record := m.WhichOneof(m.Descriptor().Oneofs().ByName("record")); record != nil {
@@ -42,7 +41,7 @@ func (p *BodyPrinter) Body(b *declarationv1.Body) {
 	for i := range fields.Len() {
 		switch fd := fields.Get(i); {
 		case !m.Has(fd), fd.ContainingOneof() != nil && !fd.ContainingOneof().IsSynthetic():
-		case fd.Name() == "nonce" || fd.Name() == "language": // says nothing; is in the head
+		case fd.Name() == "nonce" || fd.Name() == "language": // the nonce is random, and the caller prints the language
 		default:
 			p.field(0, fd, m.Get(fd))
 		}
@@ -119,8 +118,7 @@ func (p *BodyPrinter) blocks(in int, label string, fd protoreflect.FieldDescript
 	}
 }
 
-// inline is a value as text that stands beside its label. Messages of several fields
-// are that if they fit on a line.
+// inline formats a value to stand beside its label. ok is false for a message that does not fit on one line.
 func (p *BodyPrinter) inline(fd protoreflect.FieldDescriptor, v protoreflect.Value) (text string, ok bool) {
 	switch fd.Kind() {
 	case protoreflect.MessageKind:
@@ -168,7 +166,7 @@ func (p *BodyPrinter) inlineMessage(m protoreflect.Message) (string, bool) {
 		if !ok || strings.Contains(text, "\n") {
 			return "", false
 		}
-		// The first of them mostly names the thing, the others need their labels.
+		// The first field usually names the item, so only the others get labels.
 		if len(parts) > 0 || fields.Len() > 1 && fd.Index() > 0 {
 			text = fieldWords(fd) + " " + text
 		}
@@ -178,8 +176,8 @@ func (p *BodyPrinter) inlineMessage(m protoreflect.Message) (string, bool) {
 	return text, uniseg.StringWidth(text) <= p.Columns-labelWidth
 }
 
-// Text is a text in the preferred language, or else in the body's, then with its
-// language behind it.
+// Text returns t in the preferred language. If t lacks it, Text falls back to the body's language and appends a
+// language tag.
 func (p *BodyPrinter) Text(t *declarationv1.LocalizedText) string {
 	if p.AllLanguages && len(t.GetTexts()) > 1 {
 		var all []string
@@ -210,7 +208,7 @@ func (p *BodyPrinter) Text(t *declarationv1.LocalizedText) string {
 	return text
 }
 
-// term is a code in words with the code behind it.
+// term returns a term's label followed by its code.
 func (p *BodyPrinter) term(t *declarationv1.Term) string {
 	if t.GetOther() != nil {
 		return "other: " + p.Text(t.GetOther())
@@ -228,7 +226,7 @@ func (p *BodyPrinter) term(t *declarationv1.Term) string {
 	return known.Label(lang) + " (" + code + ")"
 }
 
-// label is a field's name in words, at the beginning of a line.
+// label returns a field's name as capitalised words.
 func label(fd protoreflect.FieldDescriptor) string {
 	s := fieldWords(fd)
 	return strings.ToUpper(s[:1]) + s[1:]
@@ -252,7 +250,7 @@ func fieldWords(fd protoreflect.FieldDescriptor) string {
 	return strings.Join(words, " ")
 }
 
-// enumWords is an enum's value in words.
+// enumWords returns an enum value as words.
 func enumWords(ed protoreflect.EnumDescriptor, n protoreflect.EnumNumber) string {
 	s := draft.ShortEnum(ed, n)
 	switch {
@@ -279,8 +277,7 @@ var band = regexp.MustCompile(`^(\d+) (\d+)$`)
 
 func degrees(e7 int32) string { return strconv.FormatFloat(float64(e7)/1e7, 'f', 7, 64) }
 
-// RecordField is the first of the named fields that the record has, as text for a
-// cell; empty if it has none.
+// RecordField returns the first of the named fields that the record has, as text, or "" if it has none.
 func (p *BodyPrinter) RecordField(body *declarationv1.Body, names ...protoreflect.Name) string {
 	m := body.ProtoReflect()
 	record := m.WhichOneof(m.Descriptor().Oneofs().ByName("record"))

@@ -14,9 +14,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
-// Printable escapes what could drive a terminal or turn a line around: control
-// characters but line feeds and tabs, and marks that change the direction of text
-// (threat T-43).
+// Printable escapes control characters, except line feeds and tabs, and the marks that change the direction of
+// text (threat T-43).
 func Printable(s string) string {
 	var b strings.Builder
 	for _, r := range s {
@@ -30,7 +29,7 @@ func Printable(s string) string {
 	return b.String()
 }
 
-// Hidden reports whether a character is not seen, and may do something instead.
+// Hidden reports whether r is invisible and could control a terminal.
 func Hidden(r rune) bool {
 	if r == '\n' || r == '\t' || r == '\u200c' || r == '\u200d' {
 		return false // layout, and the joiners that Persian and Indic scripts need
@@ -38,16 +37,15 @@ func Hidden(r rune) bool {
 	return !unicode.IsPrint(r) || draft.IsBidiControl(r)
 }
 
-// Line is printable on one line.
+// Line is like Printable, but also collapses white space so that the result is one line.
 func Line(s string) string {
 	return strings.Join(strings.Fields(Printable(s)), " ")
 }
 
-// PrintJSON prints a value as JSON. What could drive a terminal is escaped, which to
-// a reader of JSON is the same.
+// PrintJSON prints v as indented JSON, with JSON escapes for hidden characters.
 func PrintJSON(w io.Writer, v any) error { return encodeJSON(w, v, "  ") }
 
-// PrintJSONLine is printJSON on one line.
+// PrintJSONLine is like PrintJSON, but prints one line.
 func PrintJSONLine(w io.Writer, v any) error { return encodeJSON(w, v, "") }
 
 func encodeJSON(w io.Writer, v any, indent string) error {

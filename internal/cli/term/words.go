@@ -24,7 +24,7 @@ func CountsOf(m map[string]uint64) string {
 	return strings.Join(names, ", ")
 }
 
-// MaxItems bounds what is printed of each list; --json has up to 1,000.
+// MaxItems is how many items of a list are printed. --json prints up to 1,000.
 const MaxItems = 20
 
 // Clip cuts a text to at most n characters.
@@ -36,10 +36,10 @@ func Clip(s string, n int) string {
 	return string(r[:n-1]) + "…"
 }
 
-// LightWord is a light as text shows it; green is nothing to look at.
+// LightWord returns the name of a light in capitals.
 func LightWord(l logtime.Light) string { return strings.ToUpper(string(l)) }
 
-// Span is a duration as people read it, in its two largest units.
+// Span formats a duration in at most two units.
 func Span(d time.Duration) string {
 	switch {
 	case d < time.Minute:

@@ -9,9 +9,8 @@ import (
 	"github.com/rivo/uniseg"
 )
 
-// wrap breaks text into lines of at most width columns, where the text's own script
-// allows a break: Japanese has no spaces to break at. A longer word keeps a line for
-// itself. The text must be fit to print; its line feeds stay.
+// wrap breaks text into lines of at most width columns by the Unicode rules, which also cover scripts without
+// spaces. A longer word gets its own line. The text must already be escaped. Its line feeds are kept.
 func wrap(text string, width int) []string {
 	var lines []string
 	for _, paragraph := range strings.Split(text, "\n") {
@@ -34,15 +33,14 @@ func wrap(text string, width int) []string {
 	return lines
 }
 
-// Hang puts head in front of text and wraps it, with the later lines as far in as
-// the first.
+// Hang returns head followed by text, wrapped with a hanging indent.
 func Hang(head, text string, columns int) string {
 	in := uniseg.StringWidth(head)
 	lines := wrap(text, max(columns-in, 20))
 	return head + strings.Join(lines, "\n"+strings.Repeat(" ", in))
 }
 
-// Padded is s followed by spaces up to width columns.
+// Padded pads s with spaces to width columns.
 func Padded(s string, width int) string {
 	return s + strings.Repeat(" ", max(0, width-uniseg.StringWidth(s)))
 }

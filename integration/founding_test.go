@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -25,6 +26,22 @@ func TestReceiptsNeedOnlyRootJSON(t *testing.T) {
 	for _, m := range a.all {
 		receipts = append(receipts, m.declare(0, patience))
 	}
+	// Fetched receipts are final too, by the command or by URL, and show names the witnesses.
+	dir := t.TempDir()
+	a.wants(here{}, 0, cityproof, "receipt", "not/1", "--node", newcomer.url, "--root", a.root, "--out", dir)
+	shown := a.wants(here{}, 0, cityproof, "show", "not/1", "--node", newcomer.url, "--root", a.root)
+	if _, witnesses, _ := strings.Cut(shown, "\nWitnesses"); !strings.Contains(witnesses, "saw") {
+		t.Errorf("show names no witnesses:\n%s", shown)
+	}
+	index := regexp.MustCompile(`entry\s+(\d+)`).FindStringSubmatch(shown)[1]
+	file, _, err := newcomer.get(newcomer, "/api/v1/receipts/"+index+".receipt")
+	if err == nil {
+		err = os.WriteFile(filepath.Join(dir, "web.receipt"), file, 0o600)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	a.verify(0, filepath.Join(dir, "not-1.receipt"), filepath.Join(dir, "web.receipt"))
 	early := newcomer.declare(0, 0) // not final yet
 	newcomer.awaitFinal()
 	a.audit(a.all...)

@@ -49,8 +49,8 @@ type alliance struct {
 	missed atomic.Uint64 // size of the largest final head of the registry that could not be followed
 
 	beats  heartbeats
-	asked  finals // final heads of other members' logs
-	claims claims
+	asked  finals                     // final heads of other members' logs
+	claims chan *cosigning.AheadError // of larger heads than a witness was shown
 }
 
 // openAlliance reads root.json, and the later versions and evidence in the member's state directory.
@@ -59,7 +59,7 @@ func openAlliance(first config.Member, whole *config.Config, logger *slog.Logger
 	a = &alliance{
 		cfg: whole, poll: time.Duration(whole.Peers.Poll), logger: logger, alert: alerts(whole.Alerts, logger),
 		places:    &places{transport: mirror.Metered(peers.Transport), webs: map[string]*client.Web{}},
-		collector: cosigning.New(peers, 0), claims: newClaims(),
+		collector: cosigning.New(peers, 0), claims: make(chan *cosigning.AheadError, 16),
 		looking: make(chan struct{}, 1), newEvidence: make(chan struct{}, 1),
 	}
 	if a.follower, err = a.versions.open(first); err != nil {

@@ -17,8 +17,6 @@ const (
 	retryRound = 2 * time.Second
 	// repeatWarning is the interval between warnings that the newest head is not final.
 	repeatWarning = 5 * time.Minute
-	// askAhead bounds the request for a larger head that a witness claims to have.
-	askAhead = 5 * time.Second
 )
 
 // rounds is the state of the goroutine that gets a log cosigned.

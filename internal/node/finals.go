@@ -10,8 +10,10 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
@@ -69,7 +71,10 @@ func (a *alliance) final(ctx context.Context, origin string) (*client.Final, err
 	if time.Now().Before(asked.until) && asked.size == size {
 		return asked.final, asked.err
 	}
-	asked.final, asked.err = a.finalOfOther(ctx, m.ID(), m.Origin(), m.Entry.GetOperator())
+	asked.err = a.tryHeads(ctx, m, m.Origin(), func(h shownHead) (err error) {
+		asked.final, err = a.makeFinal(ctx, h)
+		return err
+	})
 	if ctx.Err() == nil {
 		asked.until, asked.size = time.Now().Add(finalAge), size
 	}
@@ -81,19 +86,38 @@ var (
 	errNoFinal = errors.New("no head of this log is final yet")
 )
 
-// finalOfOther has the witnesses sign the newest head that this node holds of another member's log.
-func (a *alliance) finalOfOther(ctx context.Context, city, origin, operator string) (*client.Final, error) {
-	note, src, err := a.newestHead(ctx, origin)
+// tryHeads calls sign with heads of a member's log until it succeeds: first the newest one, then those that witnesses
+// signed last. When a log is frozen, the mirrors may hold a head that no witness will ever sign.
+func (a *alliance) tryHeads(ctx context.Context, m *roster.Member, origin string, sign func(shownHead) error) error {
+	newest, src, err := a.newestHead(ctx, origin)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	keys, err := a.roster().LogKeys(note)
-	if err != nil {
-		return nil, err
+	tried := map[proof.Hash]bool{}
+	try := func(note []byte, again bool) error {
+		keys, err := m.LogKeys(note)
+		if err != nil {
+			return err
+		}
+		v, err := checkpoint.Verify(note, keys, nil)
+		if err != nil || v.Checkpoint.Origin != origin || tried[v.Checkpoint.Root] {
+			return errNoFinal
+		}
+		tried[v.Checkpoint.Root] = again
+		return sign(shownHead{
+			note: note, keys: []checkpoint.VKey{keys[0].Key(), keys[1].Key()}, prover: tilesProver{src},
+			city: m.ID(), operator: m.Entry.GetOperator(), again: again,
+		})
 	}
-	return a.makeFinal(ctx, shownHead{
-		note: note, keys: []checkpoint.VKey{keys[0].Key(), keys[1].Key()}, prover: tilesProver{src}, city: city, operator: operator,
-	})
+	if err = try(newest, false); err == nil {
+		return nil
+	}
+	for note, askErr := range a.witnessedHeads(ctx, origin) {
+		if askErr == nil && try(note, true) == nil {
+			return nil
+		}
+	}
+	return err
 }
 
 // newestHead returns the newest signed head of a log and a source of its tiles. It tries this node's disk, then the

@@ -12,7 +12,6 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/peers/cosigning"
-	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 const (
@@ -52,7 +51,8 @@ func (k *keeper) endStopped(ctx context.Context) (anchored bool, err error) {
 	signers := k.door.Roster().Anchor().Times
 	var again []cosigning.Witness
 	for i, w := range witnessesOf(v) {
-		if _, ok := signers[v.Witnesses[i].Member]; ok {
+		if at, ok := signers[v.Witnesses[i].Member]; ok {
+			w.After = uint64(at) //nolint:gosec // a cosignature's time is positive
 			again = append(again, w)
 		}
 	}
@@ -90,8 +90,8 @@ func (k *keeper) planEnds(r *roster.Roster) {
 // anchorStop writes an anchor that covers the stop. It collects all signatures, not just a quorum, because one signer
 // may later refuse the city's head.
 func (k *keeper) anchorStop(ctx context.Context, v *root.Root) error {
-	head := cosigning.Head{Note: k.ledger.Final().Note, Prover: tilesProver{k.ledger}}
-	anchor, err := k.signedBy(ctx, v, witnessesOf(v), len(v.Witnesses), head, v.Log[:])
+	head := shownHead{note: k.ledger.Final().Note, keys: v.Log[:], prover: tilesProver{k.ledger}}
+	anchor, err := k.signedBy(ctx, v, witnessesOf(v), len(v.Witnesses), head)
 	if err == nil {
 		_, err = k.door.Submit(ctx, anchor)
 	}
@@ -114,34 +114,25 @@ func (k *keeper) end(ctx context.Context, v *root.Root, witnesses []cosigning.Wi
 			origin = e.Origin
 		}
 	}
-	note, src, err := k.alliance.newestHead(ctx, origin)
-	if err != nil {
+	return k.alliance.tryHeads(ctx, of, origin, func(h shownHead) error {
+		note, err := k.signedBy(ctx, v, witnesses, v.Terms.Quorum, h)
+		if err == nil {
+			_, err = k.door.Submit(ctx, note)
+		}
 		return err
-	}
-	keys, err := of.LogKeys(note)
-	if err != nil {
-		return err
-	}
-	head, err := k.signedBy(ctx, v, witnesses, v.Terms.Quorum, cosigning.Head{Note: note, Prover: tilesProver{src}}, []checkpoint.VKey{keys[0].Key(), keys[1].Key()}, of.ID(), of.Entry.GetOperator())
-	if err != nil {
-		return err
-	}
-	_, err = k.door.Submit(ctx, head)
-	return err
+	})
 }
 
 // signedBy collects want cosignatures for a head, or a quorum if the round times out. The result keeps only the log's
-// first signature. Mirrors of the members in besides don't count.
-func (k *keeper) signedBy(ctx context.Context, v *root.Root, witnesses []cosigning.Witness, want int, head cosigning.Head, keys []checkpoint.VKey, besides ...string) (note []byte, err error) {
-	if head.Note, err = checkpoint.OnlyBy(head.Note, keys...); err != nil {
-		return nil, err
-	}
-	if head, err = k.alliance.mirrored(ctx, v, head, besides...); err != nil {
+// first signature.
+func (k *keeper) signedBy(ctx context.Context, v *root.Root, witnesses []cosigning.Witness, want int, h shownHead) ([]byte, error) {
+	head, err := k.alliance.mirrored(ctx, v, h)
+	if err != nil {
 		return nil, err
 	}
 	signed, err := k.alliance.collect(ctx, witnesses, want, v.Terms.Quorum, head)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", root.ErrNotFinal, err)
 	}
-	return v.Trim(signed[0], keys[0])
+	return v.Trim(signed[0], h.keys[0])
 }

@@ -99,6 +99,13 @@ func (l mirrored) Mirrored(origin string) (mirror.Log, bool) {
 		log.Log = known
 	}
 	log.Begin = func(ctx context.Context, c checkpoint.Checkpoint, _ bool) error { return a.wasFinal(ctx, c, known) }
+	log.Final = func(ctx context.Context) (checkpoint.Checkpoint, error) {
+		f, err := a.final(ctx, origin)
+		if err != nil {
+			return checkpoint.Checkpoint{}, err
+		}
+		return checkpoint.Unverified(f.Checkpoint) // This node has collected and checked the signatures itself.
+	}
 	log.Registry = origin == a.registryOrigin()
 	for _, url := range a.placesOf(origin) {
 		if src, err := a.places.reader(url); err == nil { // not an address that this node may not reach

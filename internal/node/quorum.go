@@ -4,10 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/alliance/authority"
+	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
@@ -21,6 +24,7 @@ type shownHead struct {
 	keys     []checkpoint.VKey // of the log
 	prover   cosigning.Prover
 	city     string // whose log it is; empty: the registry
+	again    bool   // witnesses have signed it before, so they need no mirrors' lines
 	operator string // who runs it: others' mirrors must hold it
 }
 
@@ -32,12 +36,8 @@ func (a *alliance) makeFinal(ctx context.Context, h shownHead) (*client.Final, e
 	if err != nil {
 		return nil, err
 	}
-	log, err := checkpoint.OnlyBy(h.note, h.keys...)
+	shown, err := a.mirrored(ctx, v, h)
 	if err != nil {
-		return nil, err
-	}
-	shown := cosigning.Head{Note: log, Prover: h.prover}
-	if shown, err = a.mirrored(ctx, v, shown, h.city, h.operator); err != nil {
 		return nil, err
 	}
 	out := &client.Final{}
@@ -54,14 +54,14 @@ func (a *alliance) makeFinal(ctx context.Context, h shownHead) (*client.Final, e
 	if out.Checkpoint, err = v.Trim(signed[0], h.keys...); err != nil || h.city == "" {
 		return out, err
 	}
-	registry, err := v.Trim(signed[1], v.Log[:]...)
+	second, err := v.Trim(signed[1], v.Log[:]...)
 	if err == nil { // Serve a registry at least as new as the one in the receipts.
-		err = a.followTo(ctx, a.registrySource(), registry)
+		err = a.followTo(ctx, a.registrySource(), second)
 	}
 	if err != nil {
 		return nil, err
 	}
-	note, err := v.Trim(registry, v.Log[0])
+	note, err := v.Trim(second, v.Log[0])
 	if err == nil {
 		out.Authority, err = authority.New(r, h.city, note)
 	}
@@ -76,23 +76,24 @@ func witnessesOf(v *root.Root) (out []cosigning.Witness) {
 	return out
 }
 
-// mirrored asks mirrors to hold a head, except those owned or run by the members in besides. A witness signs no larger head without them.
-func (a *alliance) mirrored(ctx context.Context, v *root.Root, h cosigning.Head, besides ...string) (cosigning.Head, error) {
-	head, err := checkpoint.Unverified(h.Note)
-	if err != nil {
+// mirrored asks mirrors to hold a head, and returns it with their lines. A witness signs no larger head without them.
+// For a city's log, its own mirror and its operator's don't count.
+func (a *alliance) mirrored(ctx context.Context, v *root.Root, shown shownHead) (h cosigning.Head, err error) {
+	h.Prover = shown.prover
+	if h.Note, err = checkpoint.OnlyBy(shown.note, shown.keys...); err != nil || shown.again {
 		return h, err
 	}
-	want := root.Mirrors
-	if head.Origin == v.Terms.Registry.Origin {
+	origin, want, besides := shown.keys[0].Name, root.Mirrors, []string{shown.city, shown.operator}
+	if origin == v.Terms.Registry.Origin {
 		want, besides = v.Terms.Quorum, nil
 	}
 	var mirrors []cosigning.Witness
 	for _, w := range v.Witnesses {
 		if !slices.Contains(besides, w.Member) && !slices.Contains(besides, w.Operator) {
-			mirrors = append(mirrors, cosigning.Witness{Key: w.MirrorKey, URL: client.MirrorURL(w.URL, head.Origin)})
+			mirrors = append(mirrors, cosigning.Witness{Key: w.MirrorKey, URL: client.MirrorURL(w.URL, origin)})
 		}
 	}
-	held, err := a.collect(ctx, mirrors, want, want, cosigning.Head{Note: h.Note, Prover: h.Prover})
+	held, err := a.collect(ctx, mirrors, want, want, h)
 	if err != nil {
 		return h, fmt.Errorf("%w: mirrors of other witnesses must hold it first: %w", root.ErrNotFinal, err)
 	}
@@ -103,106 +104,77 @@ func (a *alliance) mirrored(ctx context.Context, v *root.Root, h cosigning.Head,
 // registryTries is how often a head is shown again because the registry has grown meanwhile.
 const registryTries = 3
 
-// signWithRegistry collects signatures for a head and then for the registry's newest head. If a witness knows a larger
-// registry head, it retries with that. It returns both notes and the roster at the second.
+// signWithRegistry collects signatures for a head and then for the registry's newest head. If that fails, it retries
+// with the newest registry head that a witness has. It returns both notes and the roster at the second.
 func (a *alliance) signWithRegistry(ctx context.Context, v *root.Root, shown cosigning.Head) ([][]byte, *roster.Roster, error) {
 	state := a.follower.State()
 	r := state.Roster
 	if r.Root() == nil || r.Root().Terms.Registry.Origin != v.Terms.Registry.Origin {
 		return nil, nil, errors.New("the registry has no final head yet, or could not be read")
 	}
-	log, err := checkpoint.OnlyBy(state.Note, v.Log[:]...)
-	if err != nil {
-		return nil, nil, err
-	}
-	registry := cosigning.Head{Note: log, Prover: registryProver{a}, Grows: a.claims.believed}
+	note, held := state.Note, []byte(nil)
 	for try := 0; ; try++ {
-		if registry.Note = log; try > 0 { // for witnesses that have not signed it yet
-			registry, err = a.mirrored(ctx, v, registry)
-		}
-		if err == nil {
-			var signed [][]byte
-			if signed, err = a.collect(ctx, witnessesOf(v), v.Terms.Quorum, v.Terms.Quorum, shown, registry); err == nil {
-				return signed, r, nil
-			}
-		}
-		if try == registryTries {
+		log, err := checkpoint.OnlyBy(note, v.Log[:]...)
+		if err != nil {
 			return nil, nil, err
 		}
-		newer, at := a.newerRegistry(ctx, v, err)
-		switch {
-		case newer != nil:
-			log, r = newer, at
-		case try > 0:
+		second := cosigning.Head{Note: log, Held: held, Prover: registryProver{a}, Grows: true}
+		signed, err := a.collect(ctx, witnessesOf(v), v.Terms.Quorum, v.Terms.Quorum, shown, second)
+		if err == nil || try == registryTries {
+			return signed, r, err
+		}
+		least := r.Size() // The same head may do, with mirrors' lines for witnesses that have not signed it yet.
+		if held != nil {
+			least++
+		}
+		if held, r = a.witnessedRegistry(ctx, v, least); held == nil {
 			return nil, nil, err
 		}
-		err = nil
+		note = held
 	}
 }
 
-// newerRegistry fetches and checks a larger registry head that a witness claimed in a failed round. It returns nil if
-// there is none.
-func (a *alliance) newerRegistry(ctx context.Context, v *root.Root, why error) ([]byte, *roster.Roster) {
-	var short *shortError
-	if !errors.As(why, &short) {
-		return nil, nil
-	}
-	ctx, cancel := context.WithTimeout(ctx, askAhead)
-	defer cancel()
-	shown := make(chan []byte, len(short.missing))
-	asked := 0
-	for _, err := range short.missing {
-		var says *cosigning.AheadError
-		if !errors.As(err, &says) || says.Origin != v.Terms.Registry.Origin {
-			continue
-		}
-		asked++
-		go func() {
-			note, err := a.cosignedBy(ctx, says)
-			if err == nil {
-				note, err = checkpoint.OnlyBy(note, v.Log[:]...)
-			}
-			if err == nil { // Only the history that a quorum of mirrors holds can become final.
-				_, err = a.mirrored(ctx, v, cosigning.Head{Note: note, Prover: registryProver{a}})
-			}
-			if err == nil {
-				err = a.follower.Check(ctx, a.registrySource(), note)
-			}
-			if err != nil {
-				note = nil
-				if !errors.Is(ctx.Err(), context.Canceled) { // else another one was faster
-					a.claims.doubt(says)
-				}
-			}
-			shown <- note
-		}()
-	}
-	for range asked { // the first one that is right will do
-		note := <-shown
-		if note == nil {
-			continue
-		}
-		if head, err := checkpoint.Unverified(note); err == nil {
-			if r := a.follower.At(head.Size); r != nil {
-				return note, r
+// witnessedRegistry returns the largest valid registry head of at least a size that a witness shows with a quorum of
+// mirrors' lines, and the roster there. Every witness can catch up to such a head, without help from the registry's
+// node or the mirrors. It returns nil if there is none.
+func (a *alliance) witnessedRegistry(ctx context.Context, v *root.Root, least uint64) (best []byte, at *roster.Roster) {
+	answers := 0
+	for note, err := range a.witnessedHeads(ctx, v.Terms.Registry.Origin) {
+		answers++
+		head, parseErr := checkpoint.Unverified(note)
+		if err == nil && parseErr == nil && head.Size >= least && v.CheckMirrored(note, registryKeys(v), v.Terms.Quorum) == nil {
+			if r, err := a.rosterAt(ctx, head); err == nil {
+				best, at, least = note, r, head.Size+1
 			}
 		}
+		if best != nil && answers >= v.Terms.Quorum {
+			break
+		}
 	}
-	return nil, nil
+	return best, at
 }
 
-// shortError says that too few witnesses have signed.
-type shortError struct {
-	signed, want int
-	missing      map[string]error // by witness
+// witnessedHeads yields the note that each witness claims to have signed last of a log.
+func (a *alliance) witnessedHeads(ctx context.Context, origin string) iter.Seq2[[]byte, error] {
+	var urls []string
+	for _, w := range a.follower.Root().Witnesses {
+		urls = append(urls, client.WitnessURL(w.URL, origin))
+	}
+	return askAll(ctx, a.places, urls, func(ctx context.Context, web *client.Web) ([]byte, error) {
+		return client.NewLogReader(web).Checkpoint(ctx)
+	})
 }
 
-func (e *shortError) Error() string {
-	var who []error
-	for _, name := range slices.Sorted(maps.Keys(e.missing)) {
-		who = append(who, fmt.Errorf("%s: %w", name, e.missing[name]))
+// rosterAt returns the roster at a head of the registry that extends the final one.
+func (a *alliance) rosterAt(ctx context.Context, head checkpoint.Checkpoint) (*roster.Roster, error) {
+	if r := a.follower.At(head.Size); r != nil && r.TreeRoot() == head.Root {
+		return r, nil
 	}
-	return fmt.Sprintf("%d signed, want %d: %v", e.signed, e.want, errors.Join(who...))
+	r := a.roster().Clone()
+	if head.Size > r.Size()+registry.MaxNews {
+		return nil, fmt.Errorf("size %d of %s is far beyond what is known", head.Size, head.Origin)
+	}
+	return r, registry.Replay(ctx, r, a.registrySource(), head)
 }
 
 // collect returns the cosigned notes once want witnesses have signed, or at the end of the round if enough have. Claims
@@ -215,11 +187,18 @@ func (a *alliance) collect(ctx context.Context, witnesses []cosigning.Witness, w
 	for _, why := range r.Missing {
 		var says *cosigning.AheadError
 		if errors.As(why, &says) {
-			a.claims.add(says)
+			select {
+			case a.claims <- says:
+			default: // The witness will say so again.
+			}
 		}
 	}
 	if r.Signed >= enough {
 		return r.Notes, nil
 	}
-	return nil, &shortError{r.Signed, enough, r.Missing}
+	var who []string
+	for _, name := range slices.Sorted(maps.Keys(r.Missing)) {
+		who = append(who, fmt.Sprintf("%s: %v", name, r.Missing[name]))
+	}
+	return nil, fmt.Errorf("%d signed, want %d: %s", r.Signed, enough, strings.Join(who, "\n"))
 }

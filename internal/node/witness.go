@@ -49,6 +49,13 @@ func (l witnessed) Log(origin string) (witness.Log, bool) {
 	log.Begin = func(ctx context.Context, c checkpoint.Checkpoint, last bool) error {
 		return a.takeover(&l.member.holding).Accept(ctx, c, v, last)
 	}
+	if origin == v.Terms.Registry.Origin {
+		// The registry's node may show a head to only some witnesses. With these lines any city can bring the others along.
+		log.Keep = func(note []byte) []checkpoint.Signature {
+			lines, _ := v.MirrorLines(note, registryKeys(v)[:1])
+			return lines[:min(len(lines), v.Terms.Quorum)]
+		}
+	}
 	if log.Frozen == "" && l.member.mirror != nil {
 		log.Frozen = l.member.mirror.Withheld(origin)
 	}

@@ -58,6 +58,15 @@ func (r *Root) Cosigned(note []byte, log []*checkpoint.Verifier) (*Final, error)
 // log needs Mirrors of them. The registry needs a quorum: otherwise a registry that shows two histories could block the
 // witnesses that signed one of them, and so all cities.
 func (r *Root) CheckMirrored(note []byte, log []*checkpoint.Verifier, want int, besides ...string) error {
+	lines, err := r.MirrorLines(note, log, besides...)
+	if err == nil && len(lines) < want {
+		err = fmt.Errorf("mirrors of %d other witnesses hold it, want %d", len(lines), want)
+	}
+	return err
+}
+
+// MirrorLines returns the valid cosignatures of the witnesses' mirrors, except those of the members in besides.
+func (r *Root) MirrorLines(note []byte, log []*checkpoint.Verifier, besides ...string) (lines []checkpoint.Signature, err error) {
 	var keys []*checkpoint.Verifier
 	for _, w := range r.Witnesses {
 		if !slices.Contains(besides, w.Member) && !slices.Contains(besides, w.Operator) {
@@ -66,12 +75,12 @@ func (r *Root) CheckMirrored(note []byte, log []*checkpoint.Verifier, want int, 
 	}
 	v, err := checkpoint.Verify(note, log, keys)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	if n := len(v.Cosignatures); n < want {
-		return fmt.Errorf("mirrors of %d other witnesses hold it, want %d", n, want)
+	for _, s := range v.Cosignatures {
+		lines = append(lines, s.Signature)
 	}
-	return nil
+	return lines, nil
 }
 
 // Trim removes all signature lines except those of the given keys and the witnesses, which anchors and receipts need. A

@@ -159,13 +159,14 @@ func (m *Member) logKeys(origin string, size uint64) (out [][2]checkpoint.VKey) 
 // It includes replaced keys, whose last head is cosigned again.
 func (m *Member) SigningKeys(origin string) (now, replaced [][]*checkpoint.Verifier, err error) {
 	var pairs [][2]checkpoint.VKey // the newest one last
+	open := false                  // the newest one has no end
 	for _, s := range m.Stopped {
-		if s.Log != nil && s.Log[0].Name == origin && s.End == nil {
-			pairs = append(pairs, *s.Log)
+		if s.Log != nil && s.Log[0].Name == origin {
+			pairs, open = append(pairs, *s.Log), s.End == nil
 		}
 	}
 	if m.Origin() == origin {
-		pairs = append(pairs, m.Log)
+		pairs, open = append(pairs, m.Log), true
 	}
 	for _, p := range pairs {
 		v, err := act.Verifiers(p[:]...)
@@ -174,7 +175,7 @@ func (m *Member) SigningKeys(origin string) (now, replaced [][]*checkpoint.Verif
 		}
 		replaced = append(replaced, v)
 	}
-	if n := len(replaced); n > 0 {
+	if n := len(replaced); open {
 		now, replaced = replaced[n-1:], replaced[:n-1]
 	}
 	return now, replaced, nil

@@ -103,6 +103,9 @@ func pick(w Witness, text string, body []byte) (checkpoint.Signature, uint64, er
 		if err == nil && at == 0 {
 			err = errors.New("it is for a subtree") // T-08
 		}
+		if err == nil && at <= w.After {
+			err = fmt.Errorf("its time is %d, want one after %d", at, w.After)
+		}
 		if err != nil {
 			return checkpoint.Signature{}, 0, fmt.Errorf("its cosignature: %w", err)
 		}

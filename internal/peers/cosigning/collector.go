@@ -22,6 +22,8 @@ type Witness struct {
 	Key *checkpoint.Verifier
 	// URL is its submission prefix, to which /add-checkpoint is added.
 	URL string
+	// After is a Unix time. Only a cosignature with a later time counts.
+	After uint64
 }
 
 // Prover proves that a log only grew.
@@ -37,9 +39,9 @@ type Head struct {
 	// Note.
 	Held   []byte
 	Prover Prover
-	// Grows, if set, is called when a witness claims a larger head. If it returns true, the round ends so that the
-	// caller can show that head.
-	Grows func(*AheadError) bool
+	// Grows says that others may have shown a larger head. The round then ends as soon as so many witnesses claim one
+	// that too few are left. One claim is never enough, because it may be a lie.
+	Grows bool
 }
 
 // Collector remembers where witnesses stand. It is safe for concurrent use.
@@ -98,12 +100,10 @@ type shown struct {
 	note *checkpoint.Note
 }
 
-// grown reports whether a witness has signed a larger head than one that was shown, and the caller wants to know.
+// grown reports whether err claims a larger head of a log that may have grown.
 func grown(err error, heads []shown) bool {
 	var ahead *AheadError
-	return errors.As(err, &ahead) && slices.ContainsFunc(heads, func(h shown) bool {
-		return h.Grows != nil && h.Origin == ahead.Origin && h.Grows(ahead)
-	})
+	return errors.As(err, &ahead) && slices.ContainsFunc(heads, func(h shown) bool { return h.Grows && h.Origin == ahead.Origin })
 }
 
 // Collect shows heads to all witnesses at once. It ends when want of them have signed every head, or as many as the notes have room
@@ -139,6 +139,7 @@ func (c *Collector) Collect(ctx context.Context, witnesses []Witness, want int, 
 		}()
 	}
 	out := &Round{Missing: map[string]error{}}
+	ahead := 0
 	for range witnesses { // also those that were cancelled: nobody is left behind
 		r := <-replies
 		enough := out.Signed >= want
@@ -153,7 +154,10 @@ func (c *Collector) Collect(ctx context.Context, witnesses []Witness, want int, 
 		default:
 			out.Missing[r.name] = r.err
 		}
-		if out.Signed >= want || grown(r.err, all) {
+		if grown(r.err, all) {
+			ahead++
+		}
+		if out.Signed >= want || ahead > max(len(witnesses)-want, 0) {
 			cancel()
 		}
 	}

@@ -212,8 +212,7 @@ func TestSlowWitnessHoldsNothingUp(t *testing.T) {
 	}
 }
 
-// TestLyingWitnesses: none of their answers counts, and none does harm.
-// A head that grows is not waited for once a witness has signed a larger one: the silent one would take the whole round.
+// A head that grows is not waited for once too many witnesses have signed a larger one: the silent one would take the whole round.
 func TestRoundOverAGrownHeadEndsAtOnce(t *testing.T) {
 	c := newCity(t, 3)
 	if r := c.round(cosigning.New(nil, 0), 50); !c.final(r) {
@@ -225,13 +224,14 @@ func TestRoundOverAGrownHeadEndsAtOnce(t *testing.T) {
 			<-r.Context().Done()
 		})
 	})
-	r, err := cosigning.New(nil, time.Hour).Collect(t.Context(), c.witnesses, 3, cosigning.Head{Note: c.note(c.log, c.history, 20), Prover: c, Grows: func(*cosigning.AheadError) bool { return true }})
+	r, err := cosigning.New(nil, time.Hour).Collect(t.Context(), c.witnesses, 3, cosigning.Head{Note: c.note(c.log, c.history, 20), Prover: c, Grows: true})
 	var ahead *cosigning.AheadError
 	if err != nil || r.Signed != 0 || !errors.As(errors.Join(slices.Collect(maps.Values(r.Missing))...), &ahead) || ahead.Size != 50 {
 		t.Errorf("a round over an old head: %+v, %v", r, err)
 	}
 }
 
+// TestLyingWitnesses: none of their answers counts, and none does harm.
 func TestLyingWitnesses(t *testing.T) {
 	answer := func(code int, body string) func(http.Handler) http.Handler {
 		return func(http.Handler) http.Handler {

@@ -26,6 +26,8 @@ type Challenge struct {
 	Origin string `json:"origin"`
 	Size   uint64 `json:"size"` // of the head
 	Root   string `json:"root"` // base64, as in the checkpoint
+	// Key is the log's key at the time. The challenge ends when that is replaced: a thief may have signed the head.
+	Key string `json:"key"`
 	// Since is when missing data last arrived, or else when the head was first seen.
 	Since   time.Time `json:"since"`
 	Missing string    `json:"missing"` // describes the missing data
@@ -82,7 +84,7 @@ func notWithheld(ctx context.Context, err error) bool {
 }
 
 // heard opens, updates or closes a challenge after an attempt to copy a log up to head.
-func (c *challenges) heard(ctx context.Context, log *mirrorstore.Log, head checkpoint.Checkpoint, err error) {
+func (c *challenges) heard(ctx context.Context, log *mirrorstore.Log, head checkpoint.Checkpoint, key string, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	ch := c.open(head.Origin)
@@ -95,8 +97,8 @@ func (c *challenges) heard(ctx context.Context, log *mirrorstore.Log, head check
 		if owed, oerr = log.Owed(ch.Size); oerr != nil {
 			return // a storage that fails says so itself
 		}
-		if (owed == mirrorstore.Owed{}) {
-			c.logger.Info("challenge answered: a log hands out what its head covers", slog.String("log", head.Origin), slog.Uint64("size", ch.Size))
+		if (owed == mirrorstore.Owed{}) || ch.Key != key {
+			c.logger.Info("challenge answered: a log hands out what its head covers, or has new keys", slog.String("log", head.Origin), slog.Uint64("size", ch.Size))
 			c.of[head.Origin], ch = nil, nil
 			delete(c.said, head.Origin)
 			c.keep(log, nil)
@@ -106,7 +108,7 @@ func (c *challenges) heard(ctx context.Context, log *mirrorstore.Log, head check
 	case err == nil:
 		return // also where an earlier head is whole
 	case ch == nil:
-		c.begin(log, head, err)
+		c.begin(log, head, key, err)
 		return
 	case owed.Entries < ch.Owed.Entries, owed.Entries == ch.Owed.Entries && owed.Files < ch.Owed.Files:
 		ch.Since = c.now()
@@ -118,12 +120,12 @@ func (c *challenges) heard(ctx context.Context, log *mirrorstore.Log, head check
 }
 
 // begin opens a challenge.
-func (c *challenges) begin(log *mirrorstore.Log, head checkpoint.Checkpoint, err error) {
+func (c *challenges) begin(log *mirrorstore.Log, head checkpoint.Checkpoint, key string, err error) {
 	owed, oerr := log.Owed(head.Size)
 	if oerr != nil || owed == (mirrorstore.Owed{}) {
 		return
 	}
-	ch := &Challenge{Origin: head.Origin, Size: head.Size, Root: head.Root.String(), Since: c.now(), Missing: firstWords(err), Owed: owed}
+	ch := &Challenge{Origin: head.Origin, Size: head.Size, Root: head.Root.String(), Key: key, Since: c.now(), Missing: firstWords(err), Owed: owed}
 	c.of[head.Origin] = ch
 	c.logger.Warn("challenge open: a log signed a head, and what it covers is not handed out", slog.String("log", head.Origin), slog.Uint64("size", head.Size), slog.Any("err", err))
 	c.keep(log, ch)
@@ -196,7 +198,7 @@ func (m *Mirror) catchUp(ctx context.Context, origin string, known Log, hold hol
 	if err != nil || note == nil {
 		return err
 	}
-	v, err := known.Verify(note)
+	v, _, err := known.Verify(note)
 	if err != nil {
 		return nil //nolint:nilerr // by keys that the log had before
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/peers/witness"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -234,5 +235,50 @@ func TestT17OwnTroubleIsNoChallenge(t *testing.T) {
 	w.open()
 	if err := w.follow(); err == nil || len(w.mirror.Challenges()) != 0 {
 		t.Errorf("Follow = %v, challenges %+v", err, w.mirror.Challenges())
+	}
+}
+
+// A thief signs a head of size 2^40, whose entries nobody can ever serve.
+func TestT17ChallengeEndsWithTheStolenKeys(t *testing.T) {
+	w := newWorld(t)
+	w.log.Declare(8, "officer-1")
+	w.mustFollow()
+	size, root := w.log.Head()
+	r := witness.Request{Old: size}
+	for ; size < 1<<40; size *= 2 {
+		r.Proof, root = append(r.Proof, proof.Hash{1}), proof.NodeHash(root, proof.Hash{1})
+	}
+	r.Note = w.city.Note(t, size, root, w.now)
+	w.sources = []mirror.Source{&withholder{source: &source{Log: w.log}, drop: "entries", from: 8}} // 404 beyond its end
+	_, err := w.mirror.AddCheckpoint(t.Context(), r.Format())
+	if len(w.mirror.Challenges()) != 1 {
+		t.Fatalf("the thief's request opened no challenge: %v", err)
+	}
+
+	next := w.city.Renew(t, w.city.Origin, map[string]string{"log": "log-2"})
+	file := next.Act(t, w.r, act.Change, next.Keys("officer-1", "recovery", "log")...).Format()
+	e, _, err := w.r.Entry(file)
+	if err == nil {
+		_, err = w.r.Apply(e, file)
+	}
+	if err != nil || len(w.r.Member(next.ID).Stopped) != 1 {
+		t.Fatal(err)
+	}
+	w.city, w.log = next, w.log.GoOn(next, 8)
+	w.sources = []mirror.Source{&source{Log: w.log}}
+	w.log.Declare(1, "officer-1")
+	w.mustFollow()
+	if err := w.cosignedByWitness(); err != nil {
+		t.Fatal(err)
+	}
+	for _, after := range []time.Duration{time.Hour, 365 * 24 * time.Hour} {
+		w.close()
+		w.open()
+		w.now = w.now.Add(after)
+		w.log.Declare(1, "officer-1")
+		_ = w.follow()
+		if err := w.cosignedByWitness(); err != nil {
+			t.Errorf("after %v: %v", after, err)
+		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
+	"sync"
 	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -85,7 +86,7 @@ func (f *follower) erasures(claims []claim, size uint64, fresh [][]byte) (out []
 		}
 		notice := slices.ContainsFunc(claims, func(o claim) bool { return o.notice == at })
 		if told, err := f.log.Body(c.sum()); err == nil {
-			notice = notice || hear(told).erases != nil
+			notice = notice || readSays(told).erases != nil
 		}
 		if !notice {
 			out = append(out, c.erasure())
@@ -109,7 +110,7 @@ func (f *follower) goneByNotice(err error, b []byte, e *entry.Entry) *mirrorstor
 	return &out
 }
 
-// Erase removes the bodies whose notices are keepErased old, or cite a court's emergency order.
+// Erase removes the bodies whose notices are keepErased old, or are final and cite a court's emergency order.
 func (m *Mirror) Erase(ctx context.Context, origin string) error {
 	log, err := m.opts.Store.Find(sha256.Sum256([]byte(origin)))
 	if err != nil || log == nil {
@@ -119,7 +120,10 @@ func (m *Mirror) Erase(ctx context.Context, origin string) error {
 	if err != nil {
 		return err
 	}
-	if err := log.Erase(ctx, due, func(body []byte) [][sha256.Size]byte { return hear(body).attachments }); err != nil {
+	// Anchors prove that the other notices are final. Without this check, a removed member could still erase everything.
+	final := sync.OnceValue(func() uint64 { return m.finalSize(ctx, origin, log) })
+	due = slices.DeleteFunc(due, func(e mirrorstore.Erasure) bool { return e.Emergency && e.Notice >= final() })
+	if err := log.Erase(ctx, due, func(body []byte) [][sha256.Size]byte { return readSays(body).attachments }); err != nil {
 		return fmt.Errorf("erasing in the copy of %s: %w", origin, err)
 	}
 	for _, e := range due {
@@ -131,6 +135,22 @@ func (m *Mirror) Erase(ctx context.Context, origin string) error {
 		m.opts.Logger.Info("a mirrored body is erased", slog.String("log", origin), slog.Uint64("notice", e.Notice), slog.String("body", fmt.Sprintf("%x", e.Sum)), slog.String("reason", why))
 	}
 	return nil
+}
+
+// finalSize returns how many entries of a copy are known to be final.
+func (m *Mirror) finalSize(ctx context.Context, origin string, log *mirrorstore.Log) uint64 {
+	known, ok := m.opts.Logs.Mirrored(origin)
+	if !ok || known.Final == nil {
+		return 0
+	}
+	head, err := known.Final(ctx)
+	if size, _ := log.Head(); err != nil || head.Size > size {
+		return 0
+	}
+	if root, err := tile.Root(ctx, log, head.Size); err != nil || root != head.Root {
+		return 0
+	}
+	return head.Size
 }
 
 // Notice returns the receipt of an erasure notice under the last cosigned head. The error wraps mirrorstore.ErrNotFound

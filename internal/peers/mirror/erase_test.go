@@ -174,6 +174,12 @@ func TestT36CourtsEmergencyIsHonouredAtOnce(t *testing.T) {
 	})
 	w.notice(other, otherLeaf, func(n *declarationv1.Notice) { n.Erasure.Emergency = proto.Bool(true) })
 	w.mustFollow()
+	w.unwitnessed = 2
+	w.erase()
+	if got := w.get(fmt.Sprintf("bodies/%x", sum)); got.Code != http.StatusOK {
+		t.Errorf("before the notice is final: %d", got.Code)
+	}
+	w.unwitnessed = 0
 	w.erase()
 	w.checkGone(fmt.Sprintf("bodies/%x", sum), 0, 2)
 	if got := w.get(fmt.Sprintf("bodies/%x", other)); got.Code != http.StatusOK {

@@ -353,14 +353,17 @@ func (f *follower) file(ctx context.Context, sum [sha256.Size]byte, b []byte) ([
 	return nil, f.goneByNotice(err, b, e), nil
 }
 
-// parseEntry parses an entry. A malformed or wrongly signed entry needs no files, but is still stored as part of the log.
+// parseEntry parses an entry. A malformed one is stored all the same. A statement by an unknown key has no effect,
+// but needs its body: the city can add that key later.
 func (f *follower) parseEntry(index uint64, b []byte) read {
 	r := read{entry: b}
 	e, err := entry.Parse(b)
-	if err != nil || !counts(e, index, f.by) {
+	if err != nil {
 		return r
 	}
-	r.files, r.signed = e.Files, e.Signed
+	if r.files = e.Files; counts(e, index, f.by) {
+		r.signed = e.Signed
+	}
 	if e.Kind == entry.Anchor && f.time != nil && e.Head.Size <= index {
 		if at, err := f.time(b); err == nil && at > 0 {
 			r.anchor = &mirrorstore.Anchor{Size: e.Head.Size, Time: uint64(at)}
@@ -379,7 +382,10 @@ func counts(e *entry.Entry, index uint64, by Publisher) bool {
 
 // readBody sets r.says from r.got. An erasure counts only if an audit would accept its body.
 func (r *read) readBody() {
-	if r.says = hear(r.got); r.says.erases == nil || r.signed == nil {
+	if r.signed == nil {
+		return
+	}
+	if r.says = readSays(r.got); r.says.erases == nil {
 		return
 	}
 	if _, _, err := r.signed.Statement.ReadBody(r.got); err != nil {
@@ -387,8 +393,8 @@ func (r *read) readBody() {
 	}
 }
 
-// hear reads the erasure and the attachments from a body of any schema.
-func hear(b []byte) (s says) {
+// readSays reads the erasure and the attachments from a body of any schema.
+func readSays(b []byte) (s says) {
 	body, err := declaration.PeekBody(b)
 	if err != nil {
 		return s

@@ -192,8 +192,7 @@ func must[T any](v T, err error) T {
 func TestIncident2LostBodyIsFoundByTheScrub(t *testing.T) {
 	w := newWorld(t)
 	sum := w.log.Declare(300, "officer-1")
-	stranger := w.log.Declare(1, "a stranger") // void: nobody keeps its body
-	delete(w.log.Files, stranger)
+	w.log.Append([]byte("{")) // A malformed entry has no body to miss.
 	w.mustFollow()
 	w.lose('b', sum[:])
 	w.scrub()

@@ -21,7 +21,7 @@ import (
 // Label sets a mirror's heads apart from the witness's in one store.
 const Label = "cityproof/mirror/v1"
 
-// Log describes a mirrored log. Begin is called only for the first copy of a frozen log.
+// Log describes a mirrored log. Begin must approve each new head of a frozen log, and each one by replaced keys.
 type Log struct {
 	witness.Log
 	Publisher Publisher
@@ -31,6 +31,8 @@ type Log struct {
 	Trust *receipt.Trust
 	// AnchoredAt checks an anchor of the log and returns its time in Unix seconds. Default: anchors tell no time.
 	AnchoredAt func(anchor []byte) (int64, error)
+	// Final returns the newest final head. It is called only for emergency erasures. If it is nil, none is obeyed.
+	Final func(context.Context) (checkpoint.Checkpoint, error)
 	// Sources are where it is fetched from, the best first.
 	Sources []Source
 }
@@ -105,8 +107,13 @@ type asWitnessed struct{ logs Logs }
 func (l asWitnessed) Log(origin string) (witness.Log, bool) {
 	log, ok := l.logs.Mirrored(origin)
 	log.Label = ""
-	if log.Frozen == "" {
-		log.Begin = nil
+	if begin := log.Begin; begin != nil {
+		log.Begin = func(ctx context.Context, c checkpoint.Checkpoint, last bool) error {
+			if !last {
+				return nil
+			}
+			return begin(ctx, c, last)
+		}
 	}
 	return log.Log, ok
 }
@@ -115,14 +122,19 @@ func (l asWitnessed) Log(origin string) (witness.Log, bool) {
 type holdFunc func(ctx context.Context, c checkpoint.Checkpoint, note []byte) error
 
 // hold brings the copy of a log up to a head that the log signed, bodies included.
-func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, _ []byte) error {
+func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte) error {
 	known, ok := m.opts.Logs.Mirrored(c.Origin)
 	if !ok {
 		return errUnknown
 	}
-	if known.Frozen != "" && known.Begin != nil {
+	closed := known.Frozen != ""
+	if !closed && len(known.Replaced) > 0 {
+		_, closed, _ = known.Verify(note)
+	}
+	if closed && known.Begin != nil {
+		known.Trust = nil // A notice after the final head excuses no missing body.
 		// The keys may be stolen by now. Check first, or a false history would take the place of the final one.
-		if size, _, err := m.cosigned(c.Origin); err != nil || size == 0 {
+		if size, _, err := m.cosigned(c.Origin); err != nil || size < c.Size {
 			if err = errors.Join(err, known.Begin(ctx, c, true)); err != nil {
 				return err
 			}
@@ -134,7 +146,7 @@ func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, _ []byte) er
 	}
 	err = follow(ctx, follower{log: log, head: c, by: known.Publisher, bounds: m.bounds, registry: known.Registry, trust: known.Trust, time: known.AnchoredAt}, known.Sources)
 	m.bounds.say(c.Origin, err)
-	m.challenges.heard(ctx, log, c, err)
+	m.challenges.heard(ctx, log, c, checkpoint.FormatVKey(known.Keys[0][0].Key()), err)
 	return err
 }
 
@@ -197,7 +209,7 @@ func (m *Mirror) follow(ctx context.Context, origin string, known Log, src Sourc
 	if err != nil {
 		return err
 	}
-	v, err := known.Verify(note)
+	v, _, err := known.Verify(note)
 	if err != nil {
 		return err
 	}

@@ -28,6 +28,7 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // source shows a log, through what a test puts in between.
@@ -97,6 +98,8 @@ type world struct {
 	ended   func(c checkpoint.Checkpoint) error // says which head the log may have, that must not grow; nil: it may
 	now     time.Time
 	logged  bytes.Buffer
+
+	unwitnessed int // entries at the end of the log that are not final
 }
 
 func newWorld(t testing.TB) *world {
@@ -169,6 +172,11 @@ func (w *world) Mirrored(origin string) (mirror.Log, bool) {
 	}
 	return mirror.Log{
 		Log: witness.Log{Keys: keys, Frozen: frozen, Begin: begin}, Publisher: m.Publisher, Registry: origin == w.first, Sources: sources, Trust: trust,
+		Final: func(ctx context.Context) (c checkpoint.Checkpoint, err error) {
+			c.Size = uint64(len(w.log.Entries) - w.unwitnessed)
+			c.Root, err = tile.Root(ctx, w.log, c.Size)
+			return c, err
+		},
 		AnchoredAt: func(anchor []byte) (int64, error) {
 			beat, err := w.r.Heartbeat(m, 0, anchor)
 			return beat.Time, err
@@ -304,6 +312,10 @@ func TestFirstCopyOfALogThatEnded(t *testing.T) {
 	final++
 	w.mustFollow()
 	w.log.Declare(1, "officer-1")
+	_ = w.follow()
+	if size, _ := w.copied().Head(); size != final {
+		t.Errorf("the copy has %d entries, and the log ended at %d", size, final)
+	}
 	final++
 	if err := w.follow(); err == nil || w.cosigned() != final-1 {
 		t.Errorf("the log grows after its end: %v, cosigned %d", err, w.cosigned())
@@ -409,13 +421,18 @@ func TestF5ManyAbsentBodiesAllCount(t *testing.T) {
 	}
 }
 
-// What is void commits to nothing: a stranger's signature makes nobody look for bodies.
-func TestVoidEntriesAreKeptAndNeedNothing(t *testing.T) {
+// A city can add a key later, and its statements then count. So even they need their bodies.
+func TestVoidEntriesAreKeptWithTheirBodies(t *testing.T) {
 	w := newWorld(t)
 	sum := w.log.Declare(1, "a stranger")
+	body := w.log.Files[sum]
 	delete(w.log.Files, sum)
 	w.log.Append([]byte("{"))
 	w.log.Declare(1, "officer-1")
+	if err := w.follow(); !errors.Is(err, mirror.ErrIncomplete) {
+		t.Errorf("Follow without the body = %v, want ErrIncomplete", err)
+	}
+	w.log.Files[sum] = body
 	w.mustFollow()
 }
 

@@ -130,8 +130,7 @@ func sleep(ctx context.Context, d time.Duration) {
 // scrubLog checks all that is held of a log from a bundle on: entries, tiles, and what the entries commit to. step is told
 // of each bundle that was read. What is damaged goes on the list.
 func (m *Mirror) scrubLog(ctx context.Context, origin string, from uint64, step func(ctx context.Context, next uint64, n int) error) error {
-	known, ok := m.opts.Logs.Mirrored(origin)
-	if !ok {
+	if _, ok := m.opts.Logs.Mirrored(origin); !ok {
 		return nil // no more
 	}
 	hash := sha256.Sum256([]byte(origin))
@@ -139,7 +138,7 @@ func (m *Mirror) scrubLog(ctx context.Context, origin string, from uint64, step 
 	if err != nil || log == nil {
 		return err
 	}
-	s := &scrubber{m: m, hash: hash, log: log, known: known}
+	s := &scrubber{m: m, hash: hash, log: log}
 	size, _ := log.Head()
 	for n := from; n*tile.FullWidth < size; n++ {
 		read, err := s.bundle(ctx, n, int(min(tile.FullWidth, size-n*tile.FullWidth)))
@@ -180,10 +179,9 @@ func (s *scrubber) attachments(step func(n int) error) error {
 
 // scrubber checks one log.
 type scrubber struct {
-	m     *Mirror
-	hash  [sha256.Size]byte
-	log   *mirrorstore.Log
-	known Log
+	m    *Mirror
+	hash [sha256.Size]byte
+	log  *mirrorstore.Log
 }
 
 // check lists a part if it is damaged. It returns only storage errors.
@@ -219,7 +217,7 @@ func (s *scrubber) bundle(ctx context.Context, n uint64, width int) (read int, e
 	return read, nil
 }
 
-// files checks what an entry commits to. A file that is not there must be noted as absent, or the entry is void.
+// files checks what an entry commits to. A file that is not there must be noted as absent.
 func (s *scrubber) files(index uint64, b []byte) (read int, err error) {
 	e, err := entry.Parse(b)
 	if err != nil {
@@ -236,7 +234,7 @@ func (s *scrubber) files(index uint64, b []byte) (read int, err error) {
 			if err != nil {
 				return read, err
 			}
-			if absent || !counts(e, index, s.known.Publisher) {
+			if absent {
 				continue
 			}
 		}

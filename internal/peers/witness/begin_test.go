@@ -140,7 +140,7 @@ func TestKeysInGroups(t *testing.T) {
 			t.Errorf("%s: %v, want %d", c.name, err, c.want)
 		}
 	}
-	if _, err := (&witness.Log{}).Verify(city.Note(t, 1, h.Root(1), start)); !errors.Is(err, checkpoint.ErrSignature) {
+	if _, _, err := (&witness.Log{}).Verify(city.Note(t, 1, h.Root(1), start)); !errors.Is(err, checkpoint.ErrSignature) {
 		t.Errorf("a log without keys: Verify = %v, want ErrSignature", err)
 	}
 }
@@ -170,5 +170,9 @@ func TestReplacedKeysSignNoLargerHead(t *testing.T) {
 	w.now = w.now.Add(time.Hour)
 	if _, err := w.ask(s, h, 5, 5); err != nil {
 		t.Errorf("the last head by replaced keys: %v", err)
+	}
+	w.edit(origin, func(log *witness.Log) { log.Ended = func([]byte) bool { return true } })
+	if _, err := w.ask(s, h, 5, 5); status(err) != 403 {
+		t.Errorf("the last head by keys that ended before it: %v, want 403", err)
 	}
 }

@@ -31,6 +31,11 @@ type Log struct {
 	Keys [][]*checkpoint.Verifier
 	// Replaced are such groups in whose name the last head is signed anew, and none that is larger.
 	Replaced [][]*checkpoint.Verifier
+	// Ended reports whether a note by Replaced keys is beyond their end. Default: none is.
+	Ended func(note []byte) bool
+	// Keep picks signature lines of a note to store and serve with the head: those that another witness needs in order
+	// to sign it too. Default: none.
+	Keep func(note []byte) []checkpoint.Signature
 	// Frozen says in words why no larger head is signed; empty while the log may grow. Its last head is signed anew all the same.
 	Frozen string
 	// Label sets the heads of one group of witnesses apart from those of the next: with each, witnessing begins anew.
@@ -41,8 +46,16 @@ type Log struct {
 	Begin func(ctx context.Context, c checkpoint.Checkpoint, last bool) error
 }
 
-// Verify checks a checkpoint by the keys of the log. Errors are those of checkpoint.Verify.
-func (l *Log) Verify(note []byte) (*checkpoint.Verified, error) { return verifyByOne(note, l.Keys) }
+// Verify checks a checkpoint by the keys of the log, and reports whether these were Replaced. Errors are those of
+// checkpoint.Verify.
+func (l *Log) Verify(note []byte) (v *checkpoint.Verified, replaced bool, err error) {
+	v, err = verifyByOne(note, l.Keys)
+	if !errors.Is(err, checkpoint.ErrSignature) || len(l.Replaced) == 0 || l.Ended != nil && l.Ended(note) {
+		return v, false, err
+	}
+	v, err = verifyByOne(note, l.Replaced)
+	return v, true, err
+}
 
 func verifyByOne(note []byte, groups [][]*checkpoint.Verifier) (*checkpoint.Verified, error) {
 	if len(groups) == 0 {
@@ -199,7 +212,7 @@ func (w *Witness) AddCheckpoint(ctx context.Context, request []byte) ([]byte, er
 			if err := check(r, h, now, stored); err != nil {
 				return stored, err
 			}
-			next, sig, err = w.cosign(h, stored, at)
+			next, sig, err = w.cosign(h, now, stored, at)
 			return next, err
 		})
 	}
@@ -294,10 +307,22 @@ func errUnknown() error { return refuse(http.StatusNotFound, "this witness does 
 // head is a checkpoint whose log signatures were checked.
 type head struct {
 	c        checkpoint.Checkpoint
+	note     []byte
 	text     string
 	lines    []checkpoint.Signature // of the log, as they were checked
 	empty    error                  // the root of an empty tree is not that of one
 	replaced bool                   // signed by keys of Log.Replaced
+}
+
+// keptLines returns the lines to store beside the cosignature. A head that is signed again keeps those that it has.
+func (h *head) keptLines(log Log, stored peerstore.Head) []checkpoint.Signature {
+	if log.Keep == nil {
+		return h.lines
+	}
+	if stored.Size == h.c.Size && stored.Time > 0 {
+		return slices.Concat(h.lines, log.Keep(stored.Note))
+	}
+	return slices.Concat(h.lines, log.Keep(h.note))
 }
 
 // verify finds the log and checks its signatures.
@@ -306,7 +331,7 @@ func (w *Witness) verify(r *Request) (Log, *head, error) {
 	if err != nil {
 		return Log{}, nil, refuse(http.StatusBadRequest, "malformed checkpoint: %w", err)
 	}
-	h := &head{text: n.Text}
+	h := &head{note: r.Note, text: n.Text}
 	if h.c, err = checkpoint.ParseCheckpoint(n.Text); err != nil {
 		return Log{}, nil, refuse(http.StatusBadRequest, "malformed checkpoint: %w", err)
 	}
@@ -314,11 +339,8 @@ func (w *Witness) verify(r *Request) (Log, *head, error) {
 	if !ok || len(log.Keys) == 0 {
 		return log, nil, errUnknown()
 	}
-	v, err := log.Verify(r.Note)
-	if errors.Is(err, checkpoint.ErrSignature) && len(log.Replaced) > 0 {
-		v, err = verifyByOne(r.Note, log.Replaced)
-		h.replaced = true
-	}
+	var v *checkpoint.Verified
+	v, h.replaced, err = log.Verify(r.Note)
 	switch {
 	case errors.Is(err, proof.ErrMismatch): // asked last, after the signatures and only of a size 0
 		h.empty = err
@@ -372,7 +394,7 @@ func (w *Witness) now() time.Time {
 }
 
 // cosign makes the cosignature and the head to be stored with it. Nobody is shown either before that is done.
-func (w *Witness) cosign(h *head, stored peerstore.Head, at time.Time) (next peerstore.Head, sig checkpoint.Signature, err error) {
+func (w *Witness) cosign(h *head, log Log, stored peerstore.Head, at time.Time) (next peerstore.Head, sig checkpoint.Signature, err error) {
 	if err := w.opts.Ready(); err != nil {
 		return next, sig, refuse(http.StatusServiceUnavailable, "this witness signs nothing now: %w", err)
 	}
@@ -390,7 +412,7 @@ func (w *Witness) cosign(h *head, stored peerstore.Head, at time.Time) (next pee
 	if sig, err = w.opts.Signer.Sign(h.text, at); err != nil {
 		return next, sig, err
 	}
-	note, err := checkpoint.FormatNote(&checkpoint.Note{Text: h.text, Sigs: append(h.lines, sig)})
+	note, err := checkpoint.FormatNote(&checkpoint.Note{Text: h.text, Sigs: append(h.keptLines(log, stored), sig)})
 	if err != nil {
 		return next, sig, refuse(http.StatusBadRequest, "the checkpoint leaves no room for a cosignature: %w", err)
 	}

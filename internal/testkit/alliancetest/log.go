@@ -74,7 +74,7 @@ func (l *Log) Erase(sum [sha256.Size]byte, leaf proof.Hash) {
 	body.Record = &declarationv1.Body_Notice{Notice: &declarationv1.Notice{
 		Type: declarationv1.NoticeType_NOTICE_TYPE_ERASURE.Enum(), Erasure: &declarationv1.Erasure{BodySha256: sum[:], Leaf: leaf[:]},
 	}}
-	l.declare(body, "officer-1")
+	l.Say(body, "officer-1", func(st *declaration.Statement) { st.Subject.Kind = declaration.Notice })
 	delete(l.Files, sum)
 }
 

@@ -22,7 +22,7 @@ const maxRaces = 8
 // send publishes one source and writes its receipts. It calls progress with the number of records done. Each chunk
 // is saved in NAME.pending before it is sent, so a later run can resume.
 func send(ctx context.Context, a *app.App, p *publisher, j *job, progress func(int)) ([]client.Placed, error) {
-	if err := upload(ctx, a, p, j); err != nil {
+	if err := upload(ctx, p, j); err != nil {
 		return nil, err
 	}
 	signed := j.left
@@ -170,7 +170,7 @@ func (j *job) receiptFile(n int, record string, s declaration.Subject) string {
 }
 
 // upload sends the files that the drafts name and the node doesn't have.
-func upload(ctx context.Context, a *app.App, p *publisher, j *job) error {
+func upload(ctx context.Context, p *publisher, j *job) error {
 	for _, d := range j.rest {
 		for _, f := range d.Files {
 			data, err := j.files.ReadFile(f.Name)

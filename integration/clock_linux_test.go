@@ -102,7 +102,7 @@ var clocked = sync.OnceValues(func() (string, error) {
 	if err != nil {
 		return "", err
 	}
-	build := exec.Command("go", "build", "-overlay", filepath.Join(dir, "overlay.json"), "-o", dir+string(filepath.Separator), "../cmd/cityproof", "../cmd/cityproof-node")
+	build := exec.Command("go", "build", "-ldflags=-w", "-overlay", filepath.Join(dir, "overlay.json"), "-o", dir+string(filepath.Separator), "../cmd/cityproof", "../cmd/cityproof-node")
 	if out, err := build.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("building the programs with a clock of their own: %w\n%s", err, out)
 	}

@@ -125,6 +125,7 @@ func mtime(t *testing.T, file string) int64 {
 
 // TestT44FullDisk fills a small disk of its own. With more room and a restart the log goes on.
 func TestT44FullDisk(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	p := newPlace(t)
 	data := filepath.Join(p.nodeDir, "data")

@@ -139,6 +139,7 @@ func (w *world) heal() {
 // Where all of a bundle is gone, tile and entries, the tree above them says what belongs there; in a log of more than
 // 65,536 entries that is a stored tile, which is mended first.
 func TestIncident2RottenTreeIsMendedFromAbove(t *testing.T) {
+	testenv.Long(t)
 	testenv.SkipInRace(t)
 	w := newWorld(t)
 	w.log.Declare(1, "officer-1")

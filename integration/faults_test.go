@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
@@ -19,10 +20,18 @@ import (
 func (o *officer) batch(count int) (answered []placed, left []draft.Submission, err error) {
 	o.t.Helper()
 	subs := o.notices(count)
-	// The client tries again for a while: a node that has halted refuses each time, and nothing waits for the end of this.
-	ctx, cancel := context.WithTimeout(o.t.Context(), time.Second)
-	defer cancel()
-	out, err := o.client.Publish(ctx, subs)
+	// A halted node refuses every attempt, and a short deadline makes the client return that refusal early. If the
+	// deadline itself passes, the machine is slow: try again with more time.
+	var out *client.Outcome
+	for wait := time.Second; wait < patience; wait *= 2 {
+		deadline := time.Now().Add(wait)
+		ctx, cancel := context.WithDeadline(o.t.Context(), deadline)
+		out, err = o.client.Publish(ctx, subs)
+		cancel()
+		if err == nil || time.Now().Before(deadline) {
+			break
+		}
+	}
 	if err != nil {
 		return nil, subs, err
 	}
@@ -70,7 +79,7 @@ func TestI1FailingSystemCalls(t *testing.T) {
 	}
 	var receipted []placed
 	count := 0
-	for _, tc := range []struct {
+	for i, tc := range []struct {
 		what, calls, fault string
 		path               func() string
 		size               int // of the batch: from about 32 KiB on the entries are synced themselves
@@ -84,6 +93,9 @@ func TestI1FailingSystemCalls(t *testing.T) {
 		{"lastsigned.new can't be renamed", "renameat,renameat2", "EIO", func() string { return "lastsigned.new" }, 2},
 		{"the state directory can't be synced", "fsync", "EIO", func() string { return state }, 2},
 	} {
+		if i%testenv.Pick(3, 1) != 0 {
+			continue
+		}
 		n := p.start(true)
 		o := p.dial(n)
 		o.next = uint32(count) + 1

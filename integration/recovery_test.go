@@ -53,6 +53,7 @@ func (m *member) same(before checkpoint.Checkpoint, receipts ...string) {
 // rebuilds its log from the mirrors, and goes on with the same history. Its witness has lost its heads and signs nothing more, until the
 // next root.json names it with new keys.
 func TestI2LostDiskComesBackFromTheOthers(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	a := newAlliance(t, 4)
 	m, o := a.all[1], a.all[2]

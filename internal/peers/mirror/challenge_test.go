@@ -114,6 +114,9 @@ func TestT17WithheldDataStopCosigning(t *testing.T) {
 	// More than a chunk is proven by tiles.
 	for drop, size := range map[string]uint64{"tiles": 4200, "entries": 300, "bodies": 300, "attachments": 300} {
 		t.Run(drop, func(t *testing.T) {
+			if drop == "tiles" {
+				testenv.Long(t)
+			}
 			w := newWorld(t)
 			w.log.Declare(10, "officer-1")
 			src := &withholder{source: &source{Log: w.log}}

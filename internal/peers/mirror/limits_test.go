@@ -168,6 +168,7 @@ func TestT45NoLogFillsTheDiskForOthers(t *testing.T) {
 func TestT45NoLogsTogetherStopTheOthers(t *testing.T) {
 	const disk, step, days = 1 << 40, 4 << 20, 180
 	for _, logs := range []int64{4, 12, 100, 1000} {
+		origins := make([]string, logs)
 		for _, greedy := range []int64{(logs + 11) / 12, logs} {
 			held, all := make([]int64, logs), int64(0) // the first is the registry, the greedy ones come last
 			for i := range logs - greedy {
@@ -177,7 +178,7 @@ func TestT45NoLogsTogetherStopTheOthers(t *testing.T) {
 			// grow lets a copy grow in a day by what it wants, and returns by how much it did.
 			grow := func(i, want int64) (grown int64) {
 				for grown < want {
-					more := min(step, want-grown, mirror.Allowance(disk, held[i], all, i == 0, int(logs))-grown)
+					more := min(step, want-grown, mirror.Allowance(disk, held[i], all, i == 0, origins)-grown)
 					if more <= 0 {
 						break
 					}

@@ -237,7 +237,7 @@ func TestCopyIsTheLogByteForByte(t *testing.T) {
 	tileserver.New(priority.New(), slog.New(slog.DiscardHandler)).Mirror(mux, "/city", w.mirror)
 	srv := httptest.NewServer(mux)
 	defer srv.Close()
-	for _, more := range []int{1, 2, 252, 1, 1, 300, 5000} { // around bundles and chunks
+	for _, more := range []int{1, 2, 252, 1, 1, 300, testenv.Pick(500, 5000)} { // around bundles and chunks
 		w.log.Declare(more, "officer-1")
 		w.mustFollow()
 	}
@@ -346,6 +346,9 @@ func TestT33LyingSourceGetsNothingCosigned(t *testing.T) {
 		"a body is too large": {300, func(s *source) { s.file = func(b []byte) []byte { return append(b, make([]byte, 1<<20)...) } }},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if lie.size == chunked && name != "a tile" {
+				testenv.Long(t)
+			}
 			w := newWorld(t)
 			w.log.Declare(lie.size, "officer-1")
 			liar := &source{Log: w.log, bulk: true}

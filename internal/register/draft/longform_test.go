@@ -13,6 +13,7 @@ import (
 	"google.golang.org/protobuf/testing/protocmp"
 
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // sameDraft compares what a draft says, not where it was written.
@@ -267,7 +268,8 @@ func TestFormatDocumentExample(t *testing.T) {
 // TestHostileSourcesEnd: each input is at the size limit and built to make a reader
 // slow or deep. The test's own time limit is the bound.
 func TestHostileSourcesEnd(t *testing.T) {
-	fill := func(unit string) string { return strings.Repeat(unit, (draft.MaxDocument-100)/len(unit)) }
+	size := testenv.Pick(draft.MaxDocument/16, draft.MaxDocument-100)
+	fill := func(unit string) string { return strings.Repeat(unit, size/len(unit)) }
 	for name, text := range map[string]string{
 		"brackets":        "a: " + fill("["),
 		"braces":          "a: " + fill("{"),

@@ -160,7 +160,7 @@ func allowAll(w http.ResponseWriter) {
 func write(w http.ResponseWriter, media, cache string, b []byte) {
 	w.Header().Set("Content-Type", media)
 	w.Header().Set("Cache-Control", cache)
-	_, _ = w.Write(b) //nolint:gosec // never shown as a page: see allowAll
+	_, _ = w.Write(b)
 }
 
 // compress gzips b if the reader accepts that. It finishes before anything is sent: a compressor takes about a

@@ -160,6 +160,10 @@ func (a *alliance) serveFinal(w http.ResponseWriter, r *http.Request) {
 	case r.Context().Err() != nil: // the visitor went away
 	case err != nil:
 		a.logger.Debug("no final head", slog.String("log", origin), slog.Any("err", err))
+		if log, _ := a.known(origin); log.Frozen != "" { // Without Retry-After: a patient reader would wait in vain at every node.
+			http.Error(w, "the witnesses sign no head of this log now: "+log.Frozen, http.StatusServiceUnavailable)
+			return
+		}
 		w.Header().Set("Retry-After", "1")
 		http.Error(w, "the newest head is not final now: ask again", http.StatusServiceUnavailable)
 	default:

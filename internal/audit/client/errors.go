@@ -12,6 +12,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
+	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -200,10 +201,7 @@ const maxText = 1000
 // printable makes a node's words fit for a terminal: nothing in them can move its
 // cursor, or turn the line around (threat T-43).
 func printable(s string) string {
-	s = strings.ToValidUTF8(s, "\uFFFD")
-	if len(s) > maxText {
-		s = strings.ToValidUTF8(s[:maxText], "") + "…"
-	}
+	s = canonical.Clip(strings.ToValidUTF8(s, "\uFFFD"), maxText)
 	return strings.Map(func(r rune) rune {
 		switch {
 		case r == '\n':

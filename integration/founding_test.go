@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/demo"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -58,6 +59,7 @@ func TestReceiptsNeedOnlyRootJSON(t *testing.T) {
 
 // The demo leaves an alliance behind that goes on, and describes it for other programs.
 func TestDemoGoesOn(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "demo")
 	for _, words := range []string{"The secretariat admits all who asked", "Going on with the alliance"} {

@@ -395,6 +395,7 @@ func TestT18BodyRevealedLaterIsCosignedOnlyThen(t *testing.T) {
 
 // However many bodies are missing, a head is cosigned only when all of them have come.
 func TestF5ManyAbsentBodiesAllCount(t *testing.T) {
+	testenv.Long(t)
 	testenv.SkipInRace(t)
 	w := newWorld(t)
 	w.log.Declare(2300, "officer-1")

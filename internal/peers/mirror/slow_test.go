@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/peers/witness"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -90,6 +91,7 @@ func TestT45SlowMirrorHoldsUpNoRecovery(t *testing.T) {
 
 // A source that is merely slow gives a log whole, in as many turns as it needs.
 func TestSlowSourceGivesAllInTheEnd(t *testing.T) {
+	testenv.Long(t)
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.log.Declare(600, "officer-1")

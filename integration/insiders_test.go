@@ -2,22 +2,23 @@ package integration_test
 
 import (
 	"bytes"
+	"crypto/sha256"
+	"encoding/json"
 	"errors"
 	"io"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
 	"net/url"
-	"os"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/alliance/registry"
-	"github.com/cityproof/cityproof/internal/alliance/roster"
-	"github.com/cityproof/cityproof/internal/audit/client"
-	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
+	"github.com/cityproof/cityproof/internal/peers/cosigning"
+	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
@@ -76,62 +77,91 @@ func TestLyingWitnessStopsNothing(t *testing.T) {
 	m.declare(0, patience)
 
 	// It signs everything with the same time, which can end no key.
-	key, err := signingkey.ReadFile(liar.file("node/keys/witness.key"), nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	signer, err := checkpoint.NewSigner(liar.name+"/witness", checkpoint.TypeEd25519Cosignature, key.Signer())
-	if err != nil {
-		t.Fatal(err)
-	}
-	at := time.Now()
-	lies.Store(new(lie(func(w http.ResponseWriter, note *checkpoint.Note) {
-		sig, _ := signer.Sign(note.Text, at)
-		line, _ := checkpoint.FormatSignatures([]checkpoint.Signature{sig})
-		_, _ = w.Write(line)
-	})))
+	signer, at := liar.cosigner(t, "witness"), time.Now()
+	lies.Store(new(lie(func(w http.ResponseWriter, note *checkpoint.Note) { _, _ = w.Write(cosignature(signer, note, at)) })))
 	m.must(0, cityproof, "keygen", m.file("officer-2.key"), "--label", "officer-2", "--plain")
 	m.own(0, "member", "change", "--new", m.file("officer-2.key"))
 	m.own(0, "key", "retire", "officer-2")
 	until(t, "the key has ended", func() bool { return strings.Contains(m.standing(), "it counts for entries below") })
 }
 
-// The registry's node shows a valid head to only two witnesses, then moves the mirrors past it and disappears.
+// The secretariat, with the registry's keys and its own witness, leaves one honest witness behind the other two. All
+// three are needed for a quorum, so the cities must bring that one along.
 func TestRegistryThatSplitsTheWitnessesStopsNoCity(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
-	a := onThisMachine(t, noAnchors)
-	a.found(3)
-	a.begin()
-	a.all[1].declare(0, patience)
-	m := lawless{a.all[0]}
-	until(t, "the registry is final", func() bool { return m.head("/registry/log/final").Size == m.head("/registry/log/checkpoint").Size })
-	anchor, _, err := m.get(m.member, "/registry/log/final")
-	if err != nil {
-		t.Fatal(err)
+	split := func(e *impostor) cosigning.Head {
+		two := e.a.all[1:3]
+		return e.show(e.show(e.anchor(""), "mirror", 2, two...), "witness", 2, two...)
 	}
-	web, err := client.NewWeb(m.url+"/registry/log", client.HTTPOptions{})
-	if err != nil {
-		t.Fatal(err)
+	for name, attack := range map[string]func(e *impostor, victim *member){
+		"it moves the mirrors on": func(e *impostor, _ *member) {
+			split(e)
+			e.base = e.shown.Load().Entries
+			e.show(e.branch([]byte("rubbish")), "mirror", 3, e.a.all[1:]...)
+		},
+		"it hangs": func(e *impostor, _ *member) {
+			for range 3 {
+				h := split(e)
+				e.base = e.shown.Load().Entries
+				_, err := e.roster.Apply(e.base[len(e.base)-1], e.signed)
+				noError(e.t, err)
+				e.signed = h.Held
+			}
+			e.hangs.Store(true)
+		},
+		"the victim restarts with another branch": func(e *impostor, victim *member) {
+			e.show(e.anchor("— x AAAAAAAA\n"), "mirror", 1, victim)
+			victim.stop()
+			victim.start()
+			split(e)
+		},
+		"it withholds entries from the victim for an hour": func(e *impostor, victim *member) {
+			far := e.branch(slices.Repeat([][]byte{[]byte("never served")}, 50)...)
+			e.branch()
+			e.show(far, "mirror", 0, victim)
+			victim.stop()
+			backdateChallenge(e.t, victim)
+			victim.start()
+			split(e)
+		},
+		"all restart": func(e *impostor, _ *member) {
+			split(e)
+			for _, m := range e.a.all[1:] {
+				m.stop()
+			}
+			for _, m := range e.a.all[1:] {
+				m.start()
+			}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			a := onThisMachine(t, noAnchors)
+			a.found(3)
+			a.begin()
+			a.all[1].declare(0, patience)
+			attack(impersonate(t, a.all[0], "/registry"), a.all[3])
+			for _, m := range a.all[1:] {
+				m.declare(0, patience)
+			}
+		})
 	}
-	r := &roster.Roster{}
-	if err := registry.Replay(t.Context(), r, client.NewLogReader(web), m.head("/registry/log/checkpoint")); err != nil {
-		t.Fatal(err)
-	}
-	valid, _, err := r.Entry(anchor)
-	if err != nil {
-		t.Fatal(err)
-	}
-	m.stop()
-	if round := m.show(valid, anchor, 2); round.Signed != 2 {
-		t.Fatalf("%d witnesses signed the valid head, want 2: %v", round.Signed, round.Missing)
-	}
-	m.stop()
-	m.enter([]byte("rubbish"))
-	m.kill()
-	for _, o := range a.all[1:] {
-		o.declare(0, patience)
-	}
+}
+
+// backdateChallenge makes a stopped node's challenge against the registry an hour older.
+func backdateChallenge(t *testing.T, m *member) {
+	store, err := mirrorstore.Open(m.file("node/mirror"), mirrorstore.Options{})
+	noError(t, err)
+	defer store.Close()
+	log, err := store.Log(sha256.Sum256([]byte(registryLog)))
+	noError(t, err)
+	var c mirror.Challenge
+	b, err := log.Challenge()
+	noError(t, errors.Join(err, json.Unmarshal(b, &c)))
+	c.Since = c.Since.Add(-time.Hour)
+	b, err = json.Marshal(c)
+	noError(t, errors.Join(err, log.SetChallenge(b)))
 }
 
 // Two members leave in ways that once made their receipts impossible to renew. Then a new witness comes.
@@ -149,22 +179,13 @@ func TestFormerMembersReceiptsAreRenewed(t *testing.T) {
 		return m
 	}
 
-	// The first lets the mirrors copy an entry that no witness sees.
+	// The first leaves each mirror at another head, which no witness sees.
 	m := join("ahead")
 	first := m.declare(0, patience)
-	m.awaitFinal()
-	m.stop()
-	m.configure(func(text string) string { return strings.Replace(text, "    root: root.json\n", "", 1) })
-	m.must(0, cityproofNode, "publisher", "add", strings.TrimSpace(m.must(0, cityproof, "keygen", m.file("officer.key"), "--public")), "--config", m.config())
-	m.start()
-	if err := errors.Join(os.WriteFile(m.file("cityproof.yaml"), []byte(m.workspace), 0o600), os.WriteFile(m.file("late.yaml"), []byte(notice("One more.")), 0o600)); err != nil {
-		t.Fatal(err)
+	e := impersonate(t, m, "")
+	for i, w := range a.all[:4] {
+		e.show(e.branch(slices.Repeat([][]byte{[]byte("an entry")}, i+1)...), "mirror", 1, w)
 	}
-	m.must(0, cityproof, "publish", m.file("late.yaml"), "--node", m.url, "--trust", m.file("node/trust.json"), "--key", m.file("officer.key"), "--yes")
-	for _, w := range a.all[:4] {
-		until(t, "the entry is mirrored", func() bool { return w.holds(m).Size == m.head("/log/checkpoint").Size })
-	}
-	m.kill()
 	m.own(0, "member", "leave")
 
 	// The second changes its log keys, and never signs with the new ones.

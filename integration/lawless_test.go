@@ -34,23 +34,7 @@ func (m lawless) folder(s string) string { return m.file("node/registry/" + s) }
 func (m lawless) enter(file []byte) {
 	t := m.a.t
 	t.Helper()
-	e := entry.Registry{File: sha256.Sum256(file)}
-	signed := m.show(e.Format(), file, maxWitnesses)
-	if signed.Signed > 0 {
-		t.Fatalf("%d witnesses signed what breaks a rule", signed.Signed)
-	}
-	for name, why := range signed.Missing {
-		if !strings.Contains(why.Error(), "status 403") || !strings.Contains(why.Error(), "breaks a rule") {
-			t.Errorf("%s: %v", name, why)
-		}
-	}
-}
-
-// show appends an entry, and shows the new head to all other members' mirrors and to at most n of their witnesses.
-func (m lawless) show(e, file []byte, n int) *cosigning.Round {
-	t := m.a.t
-	t.Helper()
-	note, err := m.append(t.Context(), e, file)
+	note, err := m.append(t.Context(), file)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -76,16 +60,19 @@ func (m lawless) show(e, file []byte, n int) *cosigning.Round {
 		t.Fatalf("mirrors hold whatever the registry's keys have signed: %+v, %v", held, err)
 	}
 	head.Held = held.Notes[0]
-	n = min(n, len(witnesses))
-	signed, err := c.Collect(t.Context(), witnesses[:n], n, head)
-	if err != nil {
-		t.Fatal(err)
+	signed, err := c.Collect(t.Context(), witnesses, len(witnesses), head)
+	if err != nil || signed.Signed > 0 {
+		t.Fatalf("%d witnesses signed what breaks a rule: %v", signed.Signed, err)
 	}
-	return signed
+	for name, why := range signed.Missing {
+		if !strings.Contains(why.Error(), "status 403") || !strings.Contains(why.Error(), "breaks a rule") {
+			t.Errorf("%s: %v", name, why)
+		}
+	}
 }
 
 // append appends a file to the registry's log with its own keys, and returns the signed head.
-func (m lawless) append(ctx context.Context, e, file []byte) (note []byte, err error) {
+func (m lawless) append(ctx context.Context, file []byte) (note []byte, err error) {
 	state, err := signingkey.OpenState(m.folder("state"))
 	if err != nil {
 		return nil, err
@@ -115,7 +102,8 @@ func (m lawless) append(ctx context.Context, e, file []byte) (note []byte, err e
 	if err != nil {
 		return nil, err
 	}
-	if _, err := l.Append(ctx, e, [][]byte{file}); err != nil {
+	e := entry.Registry{File: sha256.Sum256(file)}
+	if _, err := l.Append(ctx, e.Format(), [][]byte{file}); err != nil {
 		return nil, err
 	}
 	return l.Published().Note, nil

@@ -46,7 +46,10 @@ type alliance struct {
 	stranger    declaration.KeyID // the key for which it was asked last
 	heardQuorum bool              // a quorum of witnesses has shown its registry since the start
 
-	missed atomic.Uint64 // size of the largest final head of the registry that could not be followed
+	missed    atomic.Uint64 // size of the largest final head of the registry that could not be followed
+	unchecked chan []byte   // see checkLater
+	saving    sync.Mutex    // held while finalFile is written
+	saved     atomic.Uint64 // size of the head in finalFile
 
 	beats  heartbeats
 	asked  finals                     // final heads of other members' logs
@@ -60,7 +63,7 @@ func openAlliance(first config.Member, whole *config.Config, logger *slog.Logger
 		cfg: whole, poll: time.Duration(whole.Peers.Poll), logger: logger, alert: alerts(whole.Alerts, logger),
 		places:    &places{transport: mirror.Metered(peers.Transport), webs: map[string]*client.Web{}},
 		collector: cosigning.New(peers, 0), claims: make(chan *cosigning.AheadError, 16),
-		looking: make(chan struct{}, 1), newEvidence: make(chan struct{}, 1),
+		looking: make(chan struct{}, 1), newEvidence: make(chan struct{}, 1), unchecked: make(chan []byte, 1),
 	}
 	if a.follower, err = a.versions.open(first); err != nil {
 		return nil, err
@@ -80,6 +83,7 @@ func (a *alliance) run(ctx context.Context) {
 	var g sync.WaitGroup
 	g.Go(func() { a.pollRegistry(ctx) })
 	g.Go(func() { a.watchHeartbeats(ctx) })
+	g.Go(func() { a.checkQueued(ctx) })
 	g.Go(func() { a.checkClaims(ctx) })
 	g.Go(func() { a.submitEvidence(ctx) })
 	if a.gossip != nil {

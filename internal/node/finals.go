@@ -112,7 +112,7 @@ func (a *alliance) tryHeads(ctx context.Context, m *roster.Member, origin string
 	if err = try(newest, false); err == nil {
 		return nil
 	}
-	for note, askErr := range a.witnessedHeads(ctx, origin) {
+	for note, askErr := range a.witnessedHeads(ctx, origin, a.follower.Versions()...) {
 		if askErr == nil && try(note, true) == nil {
 			return nil
 		}

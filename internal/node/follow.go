@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"os"
+	"path/filepath"
 	"slices"
 	"time"
 
@@ -118,10 +120,70 @@ func (a *alliance) look(ctx context.Context) error {
 
 // readStoredRegistry replays the registry from this node's disk, so that officers can publish while the network is down.
 func (a *alliance) readStoredRegistry(ctx context.Context) {
-	note := a.local.note(a.registryOrigin())
-	if log, err := a.local.log(a.registryOrigin()); err == nil && note != nil {
-		if err := a.follower.Check(ctx, storedRegistry{log}, note); err != nil {
-			a.logger.Debug("the stored registry can't be replayed", slog.Any("err", err))
+	log, err := a.local.log(a.registryOrigin())
+	if err != nil {
+		return
+	}
+	src := storedRegistry{log}
+	a.resume(ctx, src)
+	if note := a.local.note(a.registryOrigin()); note != nil && a.follower.Newest().Root() == nil {
+		_ = a.follower.Assume(ctx, src, note) // Polling goes on without it.
+	}
+}
+
+// resume returns to the registry heads of the last run: the final one, and the one that a local witness signed last.
+// It ignores errors, because a new root.json may have made them useless.
+func (a *alliance) resume(ctx context.Context, src registry.Source) {
+	if note, err := os.ReadFile(a.finalFile()); err == nil {
+		_ = a.follower.Follow(ctx, src, note)
+	}
+	for _, h := range a.local {
+		if h.witness == nil {
+			continue
+		}
+		if note, ok, _ := h.witness.Checkpoint(originHash(a.registryOrigin())); ok {
+			_ = a.follower.Check(ctx, src, note)
+		}
+	}
+}
+
+// finalFile holds the registry's newest final head. Without it, no node would know one after all have restarted while
+// the registry's node is away.
+func (a *alliance) finalFile() string { return filepath.Join(a.versions.dir, "registry.note") }
+
+// saveFinal writes finalFile if the registry has grown.
+func (a *alliance) saveFinal() {
+	st := a.follower.State()
+	if a.saved.Load() == st.Roster.Size() || !a.saving.TryLock() { // The next poll catches up.
+		return
+	}
+	defer a.saving.Unlock()
+	st = a.follower.State()
+	if err := replaceFile(a.finalFile(), st.Note, 0o600); err != nil {
+		a.logger.Error("saving the registry's final head", slog.Any("err", err))
+	}
+	a.saved.Store(st.Roster.Size())
+}
+
+// checkLater queues a registry head that a quorum of mirrors holds and that could not be replayed in time.
+func (a *alliance) checkLater(note []byte) {
+	select {
+	case a.unchecked <- note:
+	default: // Another head is waiting, and this one will be shown again.
+	}
+}
+
+// checkQueued replays the queued heads without a deadline, until ctx ends. Otherwise a slow source could keep this node
+// behind for ever: a replay that is cancelled keeps no progress.
+func (a *alliance) checkQueued(ctx context.Context) {
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case note := <-a.unchecked:
+			if err := a.follower.Check(ctx, a.registrySource(), note); err != nil {
+				a.logger.Debug("the registry can't be replayed", slog.Any("err", err))
+			}
 		}
 	}
 }
@@ -131,6 +193,9 @@ func (a *alliance) readStoredRegistry(ctx context.Context) {
 func (a *alliance) readSignedRegistry(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, followTimeout)
 	defer cancel()
+	if a.follower.State().Note == nil {
+		a.resume(ctx, a.registrySource())
+	}
 	for _, src := range a.registrySource() {
 		if a.follower.Newest().Root() != nil {
 			return
@@ -140,7 +205,7 @@ func (a *alliance) readSignedRegistry(ctx context.Context) {
 			note, _ = remote.Checkpoint(ctx)
 		}
 		if note != nil {
-			_ = a.follower.Check(ctx, a.registrySource(), note) // The next source may do.
+			_ = a.follower.Assume(ctx, a.registrySource(), note) // The next source may do.
 		}
 	}
 }
@@ -193,8 +258,9 @@ func (a *alliance) askAround(ctx context.Context) error {
 // noteMissed remembers a head of the registry that could not be followed. Only a final head counts: the registry's keys
 // alone can sign any size, and would stop every node with it.
 func (a *alliance) noteMissed(v *root.Root, note []byte) {
-	if f, err := v.Final(note, registryKeys(v)); err == nil && f.Head.Size > a.missed.Load() {
+	if f, err := v.Final(note, registryKeys(v)); err == nil && f.Head.Size >= a.missed.Load() {
 		a.missed.Store(f.Head.Size)
+		a.checkLater(note)
 	}
 }
 
@@ -211,6 +277,7 @@ func (a *alliance) behind() string {
 // evidence.
 func (a *alliance) followTo(ctx context.Context, src registry.Source, note []byte) error {
 	err := a.follower.Follow(ctx, src, note)
+	a.saveFinal()
 	var fork *registry.ForkError
 	if errors.As(err, &fork) {
 		a.logger.Error("ALARM: the registry shows two histories", slog.Any("err", fork))

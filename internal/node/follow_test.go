@@ -39,6 +39,7 @@ func afterRetirement(t *testing.T, stale ...string) (*member, *internet) {
 	n := &internet{Internet: alliancetest.NewInternet(t)}
 	m := inAlliance(t, n.Alliance, "kr-busan")
 	m.alliance.places = &places{transport: n, webs: map[string]*client.Web{}}
+	m.alliance.versions.dir = t.TempDir()
 	m.watchDamage(slog.New(slog.DiscardHandler))
 	n.show(t, alliancetest.RegistryURL, n.RegistryNote())
 	for _, id := range stale {

@@ -13,7 +13,6 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
-	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/telemetry"
@@ -140,14 +139,10 @@ func (a *alliance) wasFinal(ctx context.Context, c checkpoint.Checkpoint, log wi
 
 // describeForMirror returns what a mirror must know about a member's log.
 func (a *alliance) describeForMirror(m *roster.Member) mirror.Log {
-	log := mirror.Log{Publisher: m.Publisher, AnchoredAt: func(anchor []byte) (int64, error) {
+	return mirror.Log{Publisher: m.Publisher, AnchoredAt: func(anchor []byte) (int64, error) {
 		beat, err := a.follower.Newest().Heartbeat(m, 0, anchor)
 		return beat.Time, err
 	}}
-	if trust, err := receipt.TrustIn(m); err == nil {
-		log.Trust = trust
-	}
-	return log
 }
 
 // ownCopies describes the member's own log with other nodes' mirrors as its sources. For a moved log these include the

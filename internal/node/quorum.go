@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/peers/cosigning"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // shownHead is a head that witnesses are asked to sign.
@@ -118,7 +119,7 @@ func (a *alliance) signWithRegistry(ctx context.Context, v *root.Root, shown cos
 		if err != nil {
 			return nil, nil, err
 		}
-		second := cosigning.Head{Note: log, Held: held, Prover: registryProver{a}, Grows: true}
+		second := cosigning.Head{Note: log, Held: held, Prover: tilesProver{tile.Leaves(r.Leaves())}, Grows: true}
 		signed, err := a.collect(ctx, witnessesOf(v), v.Terms.Quorum, v.Terms.Quorum, shown, second)
 		if err == nil || try == registryTries {
 			return signed, r, err
@@ -139,11 +140,13 @@ func (a *alliance) signWithRegistry(ctx context.Context, v *root.Root, shown cos
 // node or the mirrors. It returns nil if there is none.
 func (a *alliance) witnessedRegistry(ctx context.Context, v *root.Root, least uint64) (best []byte, at *roster.Roster) {
 	answers := 0
-	for note, err := range a.witnessedHeads(ctx, v.Terms.Registry.Origin) {
+	for note, err := range a.witnessedHeads(ctx, v.Terms.Registry.Origin, v) {
 		answers++
 		head, parseErr := checkpoint.Unverified(note)
 		if err == nil && parseErr == nil && head.Size >= least && v.CheckMirrored(note, registryKeys(v), v.Terms.Quorum) == nil {
-			if r, err := a.rosterAt(ctx, head); err == nil {
+			if a.follower.Check(ctx, a.registrySource(), note) != nil {
+				a.checkLater(note)
+			} else if r, err := a.rosterAt(ctx, head); err == nil {
 				best, at, least = note, r, head.Size+1
 			}
 		}
@@ -154,27 +157,28 @@ func (a *alliance) witnessedRegistry(ctx context.Context, v *root.Root, least ui
 	return best, at
 }
 
-// witnessedHeads yields the note that each witness claims to have signed last of a log.
-func (a *alliance) witnessedHeads(ctx context.Context, origin string) iter.Seq2[[]byte, error] {
+// rosterAt returns the roster at a checked head of the registry that extends the final one.
+func (a *alliance) rosterAt(ctx context.Context, head checkpoint.Checkpoint) (*roster.Roster, error) {
+	if r := a.follower.At(head.Size); r != nil {
+		return r, nil
+	}
+	r := a.roster().Clone()
+	return r, registry.Replay(ctx, r, a.registrySource(), head)
+}
+
+// witnessedHeads yields the note that each witness of these versions claims to have signed last of a log.
+func (a *alliance) witnessedHeads(ctx context.Context, origin string, versions ...*root.Root) iter.Seq2[[]byte, error] {
 	var urls []string
-	for _, w := range a.follower.Root().Witnesses {
-		urls = append(urls, client.WitnessURL(w.URL, origin))
+	for _, v := range versions {
+		for _, w := range v.Witnesses {
+			if url := client.WitnessURL(w.URL, origin); !slices.Contains(urls, url) {
+				urls = append(urls, url)
+			}
+		}
 	}
 	return askAll(ctx, a.places, urls, func(ctx context.Context, web *client.Web) ([]byte, error) {
 		return client.NewLogReader(web).Checkpoint(ctx)
 	})
-}
-
-// rosterAt returns the roster at a head of the registry that extends the final one.
-func (a *alliance) rosterAt(ctx context.Context, head checkpoint.Checkpoint) (*roster.Roster, error) {
-	if r := a.follower.At(head.Size); r != nil && r.TreeRoot() == head.Root {
-		return r, nil
-	}
-	r := a.roster().Clone()
-	if head.Size > r.Size()+registry.MaxNews {
-		return nil, fmt.Errorf("size %d of %s is far beyond what is known", head.Size, head.Origin)
-	}
-	return r, registry.Replay(ctx, r, a.registrySource(), head)
 }
 
 // collect returns the cosigned notes once want witnesses have signed, or at the end of the round if enough have. Claims

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/registry"
@@ -98,8 +99,8 @@ func (a *alliance) tilesOf(origin string) (out []tile.Source) {
 	return out
 }
 
-// registrySource reads the registry from this node's disk, then from the registry's node, then from the witnesses'
-// mirrors.
+// registrySource reads the registry from this node's disk, then from the witnesses' mirrors, and last from
+// the registry's own node.
 func (a *alliance) registrySource() anyOf { return a.registryOf(a.follower.Root()) }
 
 // registryOf reads the registry that a version of root.json names.
@@ -109,11 +110,11 @@ func (a *alliance) registryOf(v *root.Root) anyOf {
 	if log, err := a.local.log(origin); err == nil {
 		out = append(out, storedRegistry{log})
 	}
-	urls := []string{v.Terms.Registry.URL + "/log"}
+	var urls []string
 	for _, w := range a.follower.Root().Witnesses {
 		urls = append(urls, client.MirrorURL(w.URL, origin))
 	}
-	for _, url := range urls {
+	for _, url := range append(urls, v.Terms.Registry.URL+"/log") {
 		if r, err := a.places.reader(url); err == nil {
 			out = append(out, r)
 		}
@@ -135,22 +136,6 @@ type tilesProver struct{ tile.Source }
 // ConsistencyProof implements cosigning.Prover.
 func (p tilesProver) ConsistencyProof(ctx context.Context, old, size uint64) ([]proof.Hash, error) {
 	return tile.ConsistencyProof(ctx, p.Source, old, size)
-}
-
-// registryProver proves that the registry only grew, from whoever has its tiles.
-type registryProver struct{ alliance *alliance }
-
-// ConsistencyProof implements cosigning.Prover.
-func (p registryProver) ConsistencyProof(ctx context.Context, old, size uint64) ([]proof.Hash, error) {
-	var errs []error
-	for _, src := range p.alliance.tilesOf(p.alliance.registryOrigin()) {
-		path, err := tile.ConsistencyProof(ctx, src, old, size)
-		if err == nil {
-			return path, nil
-		}
-		errs = append(errs, err)
-	}
-	return nil, errors.Join(errs...)
 }
 
 // anyOf reads a registry from the first place that has what is asked for.
@@ -180,21 +165,39 @@ func (a anyOf) File(ctx context.Context, sum [sha256.Size]byte) ([]byte, error) 
 	})
 }
 
-// sourceTimeout is how long one place may take for a file of the registry before the next one is asked.
-const sourceTimeout = 2 * time.Second
+const (
+	// sourceTimeout is how long one source may take for a file of the registry.
+	sourceTimeout = 2 * time.Second
+	// headStart is how long a source may take before the next one is asked as well.
+	headStart = 200 * time.Millisecond
+)
 
+// firstOf returns the first successful answer of the sources.
 func firstOf[T any](ctx context.Context, all anyOf, get func(context.Context, registry.Source) (T, error)) (out T, err error) {
-	errs := []error{errors.New("nobody has it")}
-	for _, s := range all {
-		once, cancel := context.WithTimeout(ctx, sourceTimeout)
-		out, err = get(once, s)
-		cancel()
-		if err == nil || ctx.Err() != nil {
-			return out, err
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	var g sync.WaitGroup
+	var found atomic.Bool
+	errs := make([]error, len(all))
+	for i := 0; i < len(all) && ctx.Err() == nil; i++ {
+		once, done := context.WithTimeout(ctx, sourceTimeout)
+		g.Go(func() {
+			defer done()
+			var value T
+			if value, errs[i] = get(once, all[i]); errs[i] == nil && !found.Swap(true) {
+				out = value
+				cancel()
+			}
+		})
+		select {
+		case <-once.Done():
+		case <-time.After(headStart):
 		}
-		errs = append(errs, err)
 	}
-	return out, errors.Join(errs...)
+	if g.Wait(); found.Load() {
+		return out, nil
+	}
+	return out, errors.Join(errors.New("nobody has it"), ctx.Err(), errors.Join(errs...))
 }
 
 // askTimeout bounds a small question to another node.

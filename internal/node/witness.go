@@ -55,6 +55,7 @@ func (l witnessed) Log(origin string) (witness.Log, bool) {
 			lines, _ := v.MirrorLines(note, registryKeys(v)[:1])
 			return lines[:min(len(lines), v.Terms.Quorum)]
 		}
+		return log, ok // The registry is never frozen: see known.
 	}
 	if log.Frozen == "" && l.member.mirror != nil {
 		log.Frozen = l.member.mirror.Withheld(origin)
@@ -91,11 +92,19 @@ func (m *member) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 			a.logger.Error("ALARM: the registry's node has appended an entry that breaks a rule; this witness does not sign it", slog.Any("err", err))
 			return forbidden(err)
 		}
+		if err != nil {
+			a.checkLater(note)
+		}
 		return err
 	}
 	of := a.follower.Newest().ByOrigin(c.Origin)
 	if of == nil {
 		return nil // witness.extra_logs
+	}
+	if log, _ := a.known(c.Origin); log.Closed(note) {
+		// Only a new witness gets here, and it then checks that an honest old one signed this head. The mirrors may have
+		// moved past it.
+		return nil
 	}
 	keys, err := of.LogKeys(note)
 	if err == nil {

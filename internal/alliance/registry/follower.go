@@ -72,6 +72,7 @@ type State struct {
 type Follower struct {
 	state   atomic.Pointer[State]
 	checked atomic.Pointer[roster.Roster] // the largest that Check has replayed
+	assumed atomic.Pointer[roster.Roster] // the largest that Assume has replayed
 
 	mu       sync.Mutex   // guards versions
 	versions []*root.Root // of root.json, from the one it began with
@@ -85,6 +86,7 @@ func NewFollower(v *root.Root) (*Follower, error) {
 	f := &Follower{versions: []*root.Root{v}}
 	f.state.Store(&State{Roster: &roster.Roster{}})
 	f.checked.Store(&roster.Roster{})
+	f.assumed.Store(&roster.Roster{})
 	return f, nil
 }
 
@@ -123,6 +125,9 @@ func (f *Follower) Newest() *roster.Roster {
 	final, checked := f.Roster(), f.checked.Load()
 	if ahead(checked, final) {
 		return checked
+	}
+	if final.Root() == nil {
+		return f.assumed.Load()
 	}
 	return final
 }
@@ -208,7 +213,19 @@ func (f *Follower) follow(ctx context.Context, src Source, note []byte) error {
 
 // Check replays a source up to a head signed by the registry's keys and checks that all entries obey the rules. A
 // witness calls it before signing. It returns the same errors as Follow, but does not require a final head.
+//
+// The follower then refuses every other history, so the caller must know that a quorum of mirrors holds this head.
 func (f *Follower) Check(ctx context.Context, src Source, note []byte) error {
+	return f.replayInto(ctx, &f.checked, src, note)
+}
+
+// Assume is Check for a head that only the registry's keys vouch for. Newest uses it until a final or checked head is
+// known, and it binds the follower to nothing.
+func (f *Follower) Assume(ctx context.Context, src Source, note []byte) error {
+	return f.replayInto(ctx, &f.assumed, src, note)
+}
+
+func (f *Follower) replayInto(ctx context.Context, newest *atomic.Pointer[roster.Roster], src Source, note []byte) error {
 	head, err := f.verify(note)
 	if err != nil {
 		return err
@@ -226,8 +243,8 @@ func (f *Follower) Check(ctx context.Context, src Source, note []byte) error {
 		return fmt.Errorf("the registry does not hold version %d of root.json yet", f.Root().Version)
 	}
 	for {
-		was := f.checked.Load()
-		if !ahead(r, was) || f.checked.CompareAndSwap(was, r) {
+		was := newest.Load()
+		if !ahead(r, was) || newest.CompareAndSwap(was, r) {
 			return nil
 		}
 	}

@@ -159,3 +159,17 @@ func TestIncident2RottenAttachmentIsMended(t *testing.T) {
 		t.Errorf("mended: %d, %+v", got.Code, w.mirror.State())
 	}
 }
+
+func TestF5AttachmentByAnUnknownKeyIsMirrored(t *testing.T) {
+	w := newWorld(t)
+	file := sha256.Sum256([]byte(canary))
+	w.log.Files[file] = []byte(canary)
+	w.log.Say(&declarationv1.Body{
+		Record:      &declarationv1.Body_Deployment{Deployment: &declarationv1.Deployment{}},
+		Attachments: []*declarationv1.Attachment{{Sha256: file[:]}},
+	}, "officer-9", func(*declaration.Statement) {})
+	w.mustFollow()
+	if got := w.get(fmt.Sprintf("attachments/%x", file)); got.Code != http.StatusOK {
+		t.Errorf("the attachment: status %d", got.Code)
+	}
+}

@@ -12,7 +12,6 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/entry"
-	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -27,6 +26,7 @@ const keepErased = 14 * 24 * time.Hour
 // claim is an erasure notice whose leaf has not been looked at yet.
 type claim struct {
 	notice uint64
+	body   [sha256.Size]byte // of the notice itself
 	says   *declarationv1.Erasure
 }
 
@@ -84,30 +84,11 @@ func (f *follower) erasures(claims []claim, size uint64, fresh [][]byte) (out []
 		if err != nil || e.Kind != entry.Statement || e.Signed.Statement.BodySHA256 != c.sum() {
 			continue
 		}
-		notice := slices.ContainsFunc(claims, func(o claim) bool { return o.notice == at })
-		if told, err := f.log.Body(c.sum()); err == nil {
-			notice = notice || readSays(told).erases != nil
-		}
-		if !notice {
+		if !isReason(f.log, c.sum()) && !slices.ContainsFunc(claims, func(o claim) bool { return o.body == c.sum() }) {
 			out = append(out, c.erasure())
 		}
 	}
 	return out, nil
-}
-
-// goneByNotice returns the erasure that a 410 answer proves, or nil. The notice may be in a later head of the log.
-func (f *follower) goneByNotice(err error, b []byte, e *entry.Entry) *mirrorstore.Erasure {
-	var gone *client.GoneError
-	if !errors.As(err, &gone) || e.Kind != entry.Statement || f.trust == nil {
-		return nil
-	}
-	n, index, err := client.CheckGone(gone.Answer, f.trust, e.Signed.Statement, proof.LeafHash(b))
-	if err != nil {
-		return nil
-	}
-	c := claim{index, n.GetErasure()}
-	out := c.erasure()
-	return &out
 }
 
 // Erase removes the bodies whose notices are keepErased old, or are final and cite a court's emergency order.
@@ -122,7 +103,9 @@ func (m *Mirror) Erase(ctx context.Context, origin string) error {
 	}
 	// Anchors prove that the other notices are final. Without this check, a removed member could still erase everything.
 	final := sync.OnceValue(func() uint64 { return m.finalSize(ctx, origin, log) })
-	due = slices.DeleteFunc(due, func(e mirrorstore.Erasure) bool { return e.Emergency && e.Notice >= final() })
+	due = slices.DeleteFunc(due, func(e mirrorstore.Erasure) bool {
+		return isReason(log, e.Sum) || e.Emergency && e.Notice >= final() // A reason may have arrived after the claim on it.
+	})
 	if err := log.Erase(ctx, due, func(body []byte) [][sha256.Size]byte { return readSays(body).attachments }); err != nil {
 		return fmt.Errorf("erasing in the copy of %s: %w", origin, err)
 	}
@@ -135,6 +118,12 @@ func (m *Mirror) Erase(ctx context.Context, origin string) error {
 		m.opts.Logger.Info("a mirrored body is erased", slog.String("log", origin), slog.Uint64("notice", e.Notice), slog.String("body", fmt.Sprintf("%x", e.Sum)), slog.String("reason", why))
 	}
 	return nil
+}
+
+// isReason reports whether a stored body is an erasure notice.
+func isReason(log *mirrorstore.Log, sum [sha256.Size]byte) bool {
+	body, err := log.Body(sum)
+	return err == nil && readSays(body).erases != nil
 }
 
 // finalSize returns how many entries of a copy are known to be final.

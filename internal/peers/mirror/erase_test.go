@@ -93,8 +93,8 @@ func (w *world) checkGone(path string, index int, notice uint64) {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	log, _ := w.Mirrored(w.city.Origin)
-	if _, at, err := client.CheckGone(got.Body.Bytes(), log.Trust, e.Signed.Statement, proof.LeafHash(w.log.Entries[index])); err != nil || at != notice {
+	trust := must(receipt.TrustIn(w.r.Member(w.city.ID)))
+	if _, at, err := client.CheckGone(got.Body.Bytes(), trust, e.Signed.Statement, proof.LeafHash(w.log.Entries[index])); err != nil || at != notice {
 		w.t.Errorf("%s: the 410 does not prove the erasure: index %d, %v", path, at, err)
 	}
 }
@@ -281,8 +281,7 @@ func rebuilt(w *world, entries [][]byte) *alliancetest.Log {
 	return l
 }
 
-// T-36, F5: a source that says 410 is believed if it proves a notice in the same log, also one later than the head; else the
-// body is missing, and the head is not cosigned.
+// T-36: a 410 excuses nothing until the notice is in the copy.
 func TestT36GoneWithoutProofIsMissing(t *testing.T) {
 	w := newWorld(t)
 	sum, leaf := w.secret(canary)
@@ -295,15 +294,11 @@ func TestT36GoneWithoutProofIsMissing(t *testing.T) {
 	w.sources = []mirror.Source{src}
 	flipped := bytes.Clone(forged)
 	flipped[len(flipped)/2] ^= 1
-	for name, answer := range map[string][]byte{"nothing": nil, "words": []byte("gone"), "cut": forged[:len(forged)-9], "flipped": flipped} {
+	for name, answer := range map[string][]byte{"nothing": nil, "words": []byte("gone"), "cut": forged[:len(forged)-9], "flipped": flipped, "a notice that the copy lacks": forged} {
 		src.answer = answer
 		if err := w.follow(); !errors.Is(err, mirror.ErrIncomplete) || w.cosigned() != 0 {
 			t.Fatalf("%s: Follow = %v, cosigned %d", name, err, w.cosigned())
 		}
-	}
-	src.answer = forged
-	if err := w.follow(); err != nil || w.cosigned() != 6 {
-		t.Fatalf("with the notice's proof: %v, cosigned %d", err, w.cosigned())
 	}
 	if got := w.get(fmt.Sprintf("bodies/%x", sum)); got.Code != http.StatusNotFound {
 		t.Errorf("before a head covers the notice: %d", got.Code)
@@ -369,4 +364,20 @@ func TestT36ErasureOfAMirrorIsFinishedAfterACrash(t *testing.T) {
 	if w.onDisk(canary) {
 		t.Error("the words are on the disk")
 	}
+}
+
+// T-36: a second leaf with the body of an erasure notice is no way to erase that notice.
+func TestT36TwinLeafErasesNoReason(t *testing.T) {
+	w := newWorld(t)
+	court := func(n *declarationv1.Notice) {
+		n.Erasure.Ground, n.Erasure.Emergency = declarationv1.ErasureGround_ERASURE_GROUND_COURT_ORDER.Enum(), proto.Bool(true)
+	}
+	sum, leaf := w.secret(canary)
+	w.mustFollow()
+	w.notice(sum, leaf, court)
+	reason := w.log.SayRaw(w.log.FileOf(1), 1, "officer-1", func(*declaration.Statement) {})
+	w.notice(reason, proof.LeafHash(w.log.Entries[2]), court)
+	w.mustFollow()
+	w.erase()
+	w.checkGone(fmt.Sprintf("bodies/%x", sum), 0, 1)
 }

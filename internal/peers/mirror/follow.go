@@ -14,7 +14,6 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/entry"
-	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/publication"
@@ -51,7 +50,7 @@ const (
 // Follow copies a log up to a head that the caller has verified. It tries the sources in order, gives each the same
 // time, and continues as long as data arrives. Data proven before an error stays stored.
 func Follow(ctx context.Context, log *mirrorstore.Log, head checkpoint.Checkpoint, known Log) error {
-	f := follower{log: log, head: head, by: known.Publisher, bounds: newBounds(Limits{}, nil, time.Now, nil), trust: known.Trust, time: known.AnchoredAt}
+	f := follower{log: log, head: head, by: known.Publisher, bounds: newBounds(Limits{}, nil, time.Now, nil), time: known.AnchoredAt}
 	for {
 		if err := follow(ctx, f, known.Sources); !errors.Is(err, errUnfinished) {
 			return err
@@ -71,7 +70,6 @@ type follower struct {
 
 	bounds   *bounds
 	registry bool
-	trust    *receipt.Trust                            // verifies erasure notices; if nil, none is believed
 	time     func(anchor []byte) (at int64, err error) // nil: anchors tell no time
 }
 
@@ -171,11 +169,8 @@ func (f *follower) keep(c *mirrorstore.Chunk, index uint64, r *read, file entry.
 	return err
 }
 
-// addTo adds the entry's anchor, attachments and proven erasure to a chunk, and appends its erasure claim to claims.
+// addTo adds the entry's anchor and attachments to a chunk, and appends its erasure claim to claims.
 func (r *read) addTo(c *mirrorstore.Chunk, index uint64, claims []claim) []claim {
-	if r.gone != nil {
-		c.Erased = append(c.Erased, *r.gone)
-	}
 	if r.anchor != nil {
 		c.Anchors = append(c.Anchors, *r.anchor)
 	}
@@ -183,7 +178,7 @@ func (r *read) addTo(c *mirrorstore.Chunk, index uint64, claims []claim) []claim
 		c.Uses = append(c.Uses, u)
 	}
 	if r.erases != nil {
-		claims = append(claims, claim{index, r.erases})
+		claims = append(claims, claim{index, r.files[0].Sum, r.erases})
 	}
 	return claims
 }
@@ -230,9 +225,8 @@ var errNotThere = errors.New("its entries do not lead to the head that the log s
 type read struct {
 	entry  []byte
 	files  []entry.File
-	got    []byte               // the first file, where the source gave it
-	gone   *mirrorstore.Erasure // that it was erased, as the source has proven
-	signed *declaration.Signed  // of a statement that counts
+	got    []byte              // the first file, where the source gave it
+	signed *declaration.Signed // of a statement that counts
 	anchor *mirrorstore.Anchor
 	says
 }
@@ -245,7 +239,11 @@ type says struct {
 
 // use returns the attachments that a statement names. ok is false if there is nothing to record.
 func (r *read) use(index uint64) (u mirrorstore.Use, ok bool) {
-	if r.signed == nil || r.signed.Statement.Revision == 1 && len(r.attachments) == 0 {
+	if r.signed == nil { // The statement may count later, but until then it must replace no real record's attachments.
+		u = mirrorstore.Use{Subject: fmt.Sprint("void/", index), Revision: 1, Index: index, Body: sha256.Sum256(r.got), Attachments: r.attachments}
+		return u, len(r.attachments) > 0
+	}
+	if r.signed.Statement.Revision == 1 && len(r.attachments) == 0 {
 		return u, false
 	}
 	st := r.signed.Statement
@@ -315,10 +313,10 @@ func (f *follower) bundle(ctx context.Context, index, size uint64) ([]read, erro
 		want := out[i].files[0]
 		if at < len(files) && files[at] != nil && sha256.Sum256(files[at]) == want.Sum {
 			out[i].got = files[at]
-		} else if out[i].got, out[i].gone, err = f.file(ctx, want.Sum, entries[at]); err != nil {
+		} else if out[i].got, err = f.file(ctx, want.Sum); err != nil {
 			return nil, err
 		}
-		if f.whole && out[i].got == nil && out[i].gone == nil {
+		if f.whole && out[i].got == nil {
 			return nil, errLacks
 		}
 		if out[i].got != nil {
@@ -328,29 +326,22 @@ func (f *follower) bundle(ctx context.Context, index, size uint64) ([]read, erro
 	return out, nil
 }
 
-// file fetches one file of entry b. If the source lacks it, file returns nil and any erasure that the source proved.
-func (f *follower) file(ctx context.Context, sum [sha256.Size]byte, b []byte) ([]byte, *mirrorstore.Erasure, error) {
+// file fetches one file, or returns nil if the source lacks it. An answer that it was erased excuses nothing: the notice
+// could be signed into another history. Only notices in the copy count.
+func (f *follower) file(ctx context.Context, sum [sha256.Size]byte) ([]byte, error) {
 	if erased, err := f.log.IsErased(sum); erased || err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	if have, err := f.log.Body(sum); err == nil {
-		return have, nil, nil
+		return have, nil
 	}
 	if f.src.watch.late() {
-		return nil, nil, nil
+		return nil, nil
 	}
-	got, err := f.src.File(ctx, sum)
-	if ctx.Err() != nil {
-		return nil, nil, ctx.Err()
+	if got, err := f.src.File(ctx, sum); err == nil && sha256.Sum256(got) == sum {
+		return got, nil
 	}
-	if err == nil && sha256.Sum256(got) == sum {
-		return got, nil, nil
-	}
-	e, perr := entry.Parse(b)
-	if perr != nil {
-		return nil, nil, nil //nolint:nilerr // absent is what the caller notes
-	}
-	return nil, f.goneByNotice(err, b, e), nil
+	return nil, ctx.Err()
 }
 
 // parseEntry parses an entry. A malformed one is stored all the same. A statement by an unknown key has no effect,
@@ -382,10 +373,8 @@ func counts(e *entry.Entry, index uint64, by Publisher) bool {
 
 // readBody sets r.says from r.got. An erasure counts only if an audit would accept its body.
 func (r *read) readBody() {
-	if r.signed == nil {
-		return
-	}
-	if r.says = readSays(r.got); r.says.erases == nil {
+	if r.says = readSays(r.got); r.says.erases == nil || r.signed == nil {
+		r.says.erases = nil
 		return
 	}
 	if _, _, err := r.signed.Statement.ReadBody(r.got); err != nil {
@@ -505,14 +494,14 @@ func (f *follower) fillBodies(ctx context.Context) (still int, more bool, err er
 		}
 		r := f.parseEntry(a.Index, e)
 		r.anchor = nil
-		if r.got, r.gone, err = f.file(ctx, a.Sum, e); err != nil {
+		if r.got, err = f.file(ctx, a.Sum); err != nil {
 			return 0, false, err
 		}
 		switch {
 		case r.got != nil:
 			c.Files, bytes = append(c.Files, r.got), bytes+len(r.got)
 			r.readBody()
-		case r.gone == nil && a.Index < f.head.Size:
+		case a.Index < f.head.Size:
 			still++
 		}
 		claims = r.addTo(c, a.Index, claims)

@@ -9,7 +9,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/peers/peerstore"
 	"github.com/cityproof/cityproof/internal/peers/witness"
@@ -27,8 +26,6 @@ type Log struct {
 	Publisher Publisher
 	// Registry says that it is the alliance's registry, whose copy has a larger part of the disk.
 	Registry bool
-	// Trust verifies answers that a body was erased. If it is nil, none is believed.
-	Trust *receipt.Trust
 	// AnchoredAt checks an anchor of the log and returns its time in Unix seconds. Default: anchors tell no time.
 	AnchoredAt func(anchor []byte) (int64, error)
 	// Final returns the newest final head. It is called only for emergency erasures. If it is nil, none is obeyed.
@@ -127,12 +124,7 @@ func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 	if !ok {
 		return errUnknown
 	}
-	closed := known.Frozen != ""
-	if !closed && len(known.Replaced) > 0 {
-		_, closed, _ = known.Verify(note)
-	}
-	if closed && known.Begin != nil {
-		known.Trust = nil // A notice after the final head excuses no missing body.
+	if known.Begin != nil && known.Closed(note) {
 		// The keys may be stolen by now. Check first, or a false history would take the place of the final one.
 		if size, _, err := m.cosigned(c.Origin); err != nil || size < c.Size {
 			if err = errors.Join(err, known.Begin(ctx, c, true)); err != nil {
@@ -144,7 +136,7 @@ func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 	if err != nil {
 		return err
 	}
-	err = follow(ctx, follower{log: log, head: c, by: known.Publisher, bounds: m.bounds, registry: known.Registry, trust: known.Trust, time: known.AnchoredAt}, known.Sources)
+	err = follow(ctx, follower{log: log, head: c, by: known.Publisher, bounds: m.bounds, registry: known.Registry, time: known.AnchoredAt}, known.Sources)
 	m.bounds.say(c.Origin, err)
 	m.challenges.heard(ctx, log, c, checkpoint.FormatVKey(known.Keys[0][0].Key()), err)
 	return err

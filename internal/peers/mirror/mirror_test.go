@@ -17,7 +17,6 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
-	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/peers/peerstore"
@@ -153,10 +152,6 @@ func (w *world) Mirrored(origin string) (mirror.Log, bool) {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	trust, err := receipt.TrustIn(m)
-	if err != nil {
-		w.t.Fatal(err)
-	}
 	frozen := ""
 	if w.mirror != nil {
 		frozen = w.mirror.Withheld(origin)
@@ -171,7 +166,7 @@ func (w *world) Mirrored(origin string) (mirror.Log, bool) {
 		begin = func(_ context.Context, c checkpoint.Checkpoint, _ bool) error { return w.ended(c) }
 	}
 	return mirror.Log{
-		Log: witness.Log{Keys: keys, Frozen: frozen, Begin: begin}, Publisher: m.Publisher, Registry: origin == w.first, Sources: sources, Trust: trust,
+		Log: witness.Log{Keys: keys, Frozen: frozen, Begin: begin}, Publisher: m.Publisher, Registry: origin == w.first, Sources: sources,
 		Final: func(ctx context.Context) (c checkpoint.Checkpoint, err error) {
 			c.Size = uint64(len(w.log.Entries) - w.unwitnessed)
 			c.Root, err = tile.Root(ctx, w.log, c.Size)

@@ -93,9 +93,6 @@ func (w *Witness) Accept(ctx context.Context, c checkpoint.Checkpoint, v *root.R
 	if err := w.knowsAll(); err != nil {
 		return err
 	}
-	if m := w.Follower.Newest().ByOrigin(c.Origin); m != nil && m.Left && m.Origin() == c.Origin && !m.InDoubt() {
-		last = false // the mirrors may hold a head that no witness was shown before the member left, and none that is larger
-	}
 	begin, err := w.start(c.Origin)
 	if err == nil {
 		err = w.extends(ctx, begin, c)

@@ -310,7 +310,7 @@ func TestLogThatEndedGrowsNoMore(t *testing.T) {
 	check("a member", map[uint64]bool{39: false, 40: true, 41: false})
 	g.Do(g.Cities["nl-kanaalstad"], act.Leave, "nl-kanaalstad officer-1", "nl-kanaalstad officer-2")
 	g.follow()
-	check("a former member, whose mirrors had more", map[uint64]bool{39: false, 40: true, 41: true})
+	check("a former member, whose mirrors had more", map[uint64]bool{39: false, 40: true, 41: false})
 }
 
 func TestContradictingAnswersWait(t *testing.T) {

@@ -57,6 +57,15 @@ func (l *Log) Verify(note []byte) (v *checkpoint.Verified, replaced bool, err er
 	return v, true, err
 }
 
+// Closed reports whether a note can't make the log grow, because the log is frozen or the note is by replaced keys.
+func (l *Log) Closed(note []byte) bool {
+	if l.Frozen != "" || len(l.Replaced) == 0 {
+		return l.Frozen != ""
+	}
+	_, replaced, _ := l.Verify(note)
+	return replaced
+}
+
 func verifyByOne(note []byte, groups [][]*checkpoint.Verifier) (*checkpoint.Verified, error) {
 	if len(groups) == 0 {
 		return nil, fmt.Errorf("%w: no key of the log is known", checkpoint.ErrSignature)

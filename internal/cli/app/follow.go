@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -88,7 +89,17 @@ func (a *App) finalAt(ctx context.Context, address string, v *root.Root, origin 
 
 // AskFinal asks the witnesses for the newest final head of a log. It returns nil if they know none.
 func (a *App) AskFinal(ctx context.Context, v *root.Root, origin string) (best *FinalHead, err error) {
+	var own sync.WaitGroup
+	if origin == v.Terms.Registry.Origin {
+		// Witnesses learn only at their next poll that a head is final. Without this, a command could miss the act before it.
+		own.Go(func() {
+			limited, cancel := context.WithTimeout(ctx, othersTimeout)
+			defer cancel()
+			best, _ = a.finalAt(limited, v.Terms.Registry.URL, v, origin)
+		})
+	}
 	heads, err := AskWitnesses(ctx, v, func(ctx context.Context, node string) (*FinalHead, error) { return a.finalAt(ctx, node, v, origin) })
+	own.Wait()
 	for _, h := range heads {
 		if best == nil || h.Head.Size > best.Head.Size || h.Head.Size == best.Head.Size && h.Time() > best.Time() {
 			best = h

@@ -39,6 +39,7 @@ type place struct {
 	data, state string
 	ed, pq      *signingkey.Key
 	officer     *signingkey.Key
+	colleague   *signingkey.Key // may publish too
 	from        uint64
 	to          *uint64 // of the officer's key
 	quota       ledger.Quota
@@ -102,6 +103,9 @@ func (p *place) open() (l *ledger.Ledger, closeAll func()) {
 }
 
 func (p *place) publisher(id declaration.KeyID, index uint64) (ed25519.PublicKey, bool) {
+	if p.colleague != nil && id == declaration.KeyIDOf(p.colleague.Public()) {
+		return p.colleague.Public(), true
+	}
 	return p.trust().Publisher(id, index)
 }
 
@@ -439,4 +443,15 @@ func TestWithdrawnRecordIsRemembered(t *testing.T) {
 		}
 	}
 	t.Errorf("no V-18 for a withdrawn record that comes again: %v", out.Warnings[0])
+}
+
+func TestT45NobodySpendsAColleaguesQuota(t *testing.T) {
+	p := newPlace(t)
+	p.quota, p.colleague = ledger.Quota{StatementsPerHour: 2}, newPlace(t).officer
+	l, _ := p.open()
+	first, third := p.seal("not/1", owed("one report")), p.seal("not/3", owed("three reports"))
+	mustPublish(t, l, first)
+	p.officer, p.colleague = p.colleague, p.officer
+	mustPublish(t, l, first, p.seal("not/2", owed("two reports")))
+	mustPublish(t, l, third)
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/ed25519"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"log/slog"
 	"runtime"
@@ -122,10 +123,29 @@ func (l *Ledger) admit(batch []Submission) ([]admitted, error) {
 	return in, nil
 }
 
-// Vouch checks only a submission's form, log and signatures. Errors: *MalformedError, *ForbiddenError.
-func (l *Ledger) Vouch(sub Submission) error {
-	_, err := l.admitOne(0, sub)
-	return err
+// Vouch checks only a submission's form, log and signatures. If the log has it already, Vouch returns its index: it is
+// then public, and proves nothing about who sent it. Errors: *MalformedError, *ForbiddenError, or of the disk.
+func (l *Ledger) Vouch(sub Submission) (index uint64, repeat bool, err error) {
+	a, err := l.admitOne(0, sub)
+	if err != nil {
+		return 0, false, err
+	}
+	return l.log.IndexByIdentity(a.identity)
+}
+
+// Submitted returns the submission that became the entry at an index.
+func (l *Ledger) Submitted(index uint64) (sub Submission, err error) {
+	if sub.Envelope, err = l.log.Entry(index); err != nil {
+		return sub, err
+	}
+	signed, err := declaration.ParseSigned(sub.Envelope)
+	if err == nil {
+		sub.Body, err = l.Body(signed.Statement.BodySHA256)
+	}
+	if _, erased := errors.AsType[*ErasedError](err); erased {
+		err = &MalformedError{0, err}
+	}
+	return sub, err
 }
 
 // each calls f for 0 to n−1, on all cores where there are several.
@@ -201,8 +221,8 @@ func (l *Ledger) checkRecords(in []admitted) error {
 	}
 	now := l.now()
 	each(n, func(i int) { judged[i].results = publication.CheckRecord(judged[i].record(), now) })
-	// Of several signers the first one pays; all their signatures are verified.
-	return l.quotas.take(in[0].signed.Envelope.Signatures[0].KeyID, n, bytes)
+	// The first signer of the first new statement pays. Anybody could put a colleague's old one in front.
+	return l.quotas.take(judged[0].signed.Envelope.Signatures[0].KeyID, n, bytes)
 }
 
 func (a *admitted) record() publication.Record {

@@ -154,3 +154,28 @@ func TestLongHistoryComesInPages(t *testing.T) {
 		t.Errorf("History: %d revisions (%v), want %d", len(all), err, revisions)
 	}
 }
+
+// Strangers begin many batches with a published declaration, and never end them.
+func TestT27ReplayedDeclarationTakesNoSlot(t *testing.T) {
+	c := startTown(t)
+	cl := dial(t, client.Options{Node: c.http, Trust: c.trust})
+	public := seal(t, 1, nil)
+	_, err := cl.Publish(t.Context(), []draft.Submission{public})
+	must(t, err)
+	var streams []ledgerv1.LedgerService_PublishBatchClient
+	for range 12 {
+		p, _ := startProxy(t, c)
+		stream, err := p.node.PublishBatch(t.Context())
+		must(t, err)
+		must(t, stream.Send(&ledgerv1.PublishBatchRequest{Submission: &ledgerv1.Submission{Envelope: public.Envelope, Body: public.Body}}))
+		streams = append(streams, stream)
+	}
+	out, err := cl.Publish(t.Context(), []draft.Submission{public, seal(t, 2, nil)})
+	if err != nil || !out.Placed[0].Repeat || out.Placed[1].Index != 1 {
+		t.Fatalf("the officer's batch: %+v, %v", out, err)
+	}
+	for _, stream := range streams {
+		_, err := stream.CloseAndRecv()
+		must(t, err)
+	}
+}

@@ -1,6 +1,7 @@
 package grpcapi
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"crypto/sha256"
@@ -9,6 +10,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"slices"
 	"time"
 
 	"google.golang.org/grpc/metadata"
@@ -127,7 +129,7 @@ func (s *Server) GetLog(ctx context.Context, _ *ledgerv1.GetLogRequest) (*ledger
 
 // Publish implements ledgerv1.LedgerServiceServer.
 func (s *Server) Publish(ctx context.Context, req *ledgerv1.PublishRequest) (*ledgerv1.PublishResponse, error) {
-	out, err := s.publish(ctx, []*ledgerv1.Submission{req.GetSubmission()})
+	out, err := s.publish(ctx, []ledger.Submission{submission(req.GetSubmission())})
 	if err != nil {
 		return nil, err
 	}
@@ -163,60 +165,77 @@ func (s *Server) PublishBatch(stream ledgerv1.LedgerService_PublishBatchServer) 
 	return stream.SendAndClose(resp)
 }
 
-// receiveBatch holds a batch in memory until release is called. It takes a slot only after verifying that a publisher
-// signed the first declaration, so strangers can't occupy the slots.
-func (s *Server) receiveBatch(stream ledgerv1.LedgerService_PublishBatchServer) (subs []*ledgerv1.Submission, release func(), err error) {
+// receiveBatch holds a batch in memory until release. It takes a slot only once a new, validly signed declaration shows
+// that an officer sends it. Anybody can send published ones again, so until then it keeps only their indexes.
+func (s *Server) receiveBatch(stream ledgerv1.LedgerService_PublishBatchServer) (_ []ledger.Submission, release func(), err error) {
 	m, err := s.member(stream.Context())
 	if err != nil {
 		return nil, nil, err
 	}
-	release = func() {}
-	defer func() {
-		if err != nil {
-			release()
+	count, total := 0, 0
+	next := func() (ledger.Submission, error) {
+		req, err := stream.Recv()
+		sub := submission(req.GetSubmission())
+		count, total = count+1, total+len(sub.Envelope)+len(sub.Body)
+		if err == nil && (count > ledger.MaxBatch || total > ledger.MaxBatchBytes) {
+			err = invalid("a batch has at most %d declarations and %d bytes", ledger.MaxBatch, ledger.MaxBatchBytes)
 		}
-	}()
-	for total := 0; ; {
-		req, rerr := stream.Recv()
-		if errors.Is(rerr, io.EOF) {
-			return subs, release, nil
-		}
-		if rerr != nil {
-			return nil, release, rerr
-		}
-		sub := req.GetSubmission()
-		total += len(sub.GetEnvelope()) + len(sub.GetBody())
-		if len(subs) == ledger.MaxBatch || total > ledger.MaxBatchBytes {
-			return nil, release, invalid("a batch has at most %d declarations and %d bytes", ledger.MaxBatch, ledger.MaxBatchBytes)
-		}
-		if len(subs) == 0 {
-			if err = m.Ledger.Vouch(submission(sub)); err != nil {
-				return nil, release, err
-			}
-			free, terr := s.takeStream()
-			if terr != nil {
-				return nil, release, terr
-			}
-			release = free
-		}
-		subs = append(subs, sub)
+		return sub, err
 	}
+	var repeats []uint64
+	sub, end := next()
+	for ; end == nil; sub, end = next() {
+		index, repeat, err := m.Ledger.Vouch(sub)
+		if err != nil {
+			return nil, nil, err
+		}
+		if !repeat {
+			break
+		}
+		repeats = append(repeats, index)
+	}
+	if end != nil && !errors.Is(end, io.EOF) {
+		return nil, nil, end
+	}
+	if release, err = s.takeStream(); err != nil {
+		return nil, nil, err
+	}
+	batch, err := reload(m.Ledger, repeats)
+	for ; err == nil && end == nil; sub, end = next() {
+		batch = append(batch, sub)
+	}
+	if err == nil && errors.Is(end, io.EOF) {
+		return batch, release, nil
+	}
+	release()
+	return nil, nil, cmp.Or(err, end)
+}
+
+// reload reads submissions back from the log. It refuses one that comes twice, which would let a stranger fill the memory.
+func reload(l *ledger.Ledger, indexes []uint64) (batch []ledger.Submission, err error) {
+	for i, index := range indexes {
+		if slices.Contains(indexes[:i], index) {
+			return nil, invalid("the batch repeats entry %d twice", index)
+		}
+		sub, err := l.Submitted(index)
+		if err != nil {
+			return nil, err
+		}
+		batch = append(batch, sub)
+	}
+	return batch, nil
 }
 
 func submission(sub *ledgerv1.Submission) ledger.Submission {
 	return ledger.Submission{Envelope: sub.GetEnvelope(), Body: sub.GetBody()}
 }
 
-func (s *Server) publish(ctx context.Context, subs []*ledgerv1.Submission) (*ledger.Outcome, error) {
+func (s *Server) publish(ctx context.Context, batch []ledger.Submission) (*ledger.Outcome, error) {
 	m, err := s.member(ctx)
 	if err != nil {
 		return nil, err
 	}
 	start := s.opts.Now()
-	batch := make([]ledger.Submission, len(subs))
-	for i, sub := range subs {
-		batch[i] = submission(sub)
-	}
 	done := s.opts.Gate.Publishing()
 	out, err := m.Ledger.Publish(ctx, batch)
 	done()

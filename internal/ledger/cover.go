@@ -70,7 +70,7 @@ func (l *Ledger) TurnKeys(again bool) error {
 	return nil
 }
 
-// NextVKeys are the keys that TurnKeys lets sign; nil if there are none.
+// NextVKeys returns the keys that TurnKeys activates, or nil.
 func (l *Ledger) NextVKeys() []string { return l.signer.NextVKeys() }
 
 // prove checks in two independent ways that the new tree extends last: package recheck reads back everything new, and

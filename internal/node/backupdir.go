@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -179,7 +180,7 @@ func (b *backupDir) commit(trust string) error {
 		return err
 	}
 	return errors.Join(os.Rename(b.next(), b.at("data")), os.Rename(b.at("trust.json.new"), b.at("trust.json")),
-		syncFolder(b.path), os.RemoveAll(b.at("data.old")), syncFolder(b.path))
+		durable.SyncDir(b.path), os.RemoveAll(b.at("data.old")), durable.SyncDir(b.path))
 }
 
 // syncFolders makes the names in a folder and in all below it durable.
@@ -188,18 +189,6 @@ func syncFolders(root string) error {
 		if err != nil || !d.IsDir() {
 			return err
 		}
-		return syncFolder(path)
+		return durable.SyncDir(path)
 	})
-}
-
-func syncFolder(path string) error {
-	d, err := os.Open(path)
-	if err != nil {
-		return err
-	}
-	err = d.Sync()
-	if errors.Is(err, errors.ErrUnsupported) {
-		err = nil
-	}
-	return errors.Join(err, d.Close())
 }

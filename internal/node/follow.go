@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
@@ -159,7 +160,7 @@ func (a *alliance) saveFinal() {
 	}
 	defer a.saving.Unlock()
 	st = a.follower.State()
-	if err := replaceFile(a.finalFile(), st.Note, 0o600); err != nil {
+	if err := durable.WriteFile(a.finalFile(), st.Note, 0o600); err != nil {
 		a.logger.Error("saving the registry's final head", slog.Any("err", err))
 	}
 	a.saved.Store(st.Roster.Size())

@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -113,7 +114,7 @@ func (m *member) keepForeign(c checkpoint.Checkpoint, note []byte) (string, erro
 		return path, err
 	}
 	_, err = f.Write(note)
-	return path, errors.Join(err, f.Sync(), f.Close())
+	return path, errors.Join(err, f.Sync(), f.Close(), durable.SyncDir(dir), durable.SyncDir(m.cfg.State))
 }
 
 // findForeign halts signing if one of the heads that were kept still belongs to another history.

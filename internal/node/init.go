@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -214,7 +215,7 @@ members:
 func writeTrust(path string, t *receipt.Trust) error {
 	b, err := t.Format()
 	if err == nil {
-		err = replaceFile(path, b, 0o644) // it is meant to be handed out
+		err = durable.WriteFile(path, b, 0o644) // it is meant to be handed out
 	}
 	if err != nil {
 		return fmt.Errorf("writing trust: %w", err)

@@ -24,7 +24,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// keeper runs the alliance's registry: it takes files at the door, and enters new versions of root.json and the ends of keys.
+// keeper runs the alliance's registry: it appends submitted files, versions of root.json and the ends of stopped keys.
 type keeper struct {
 	*holding
 	alliance *alliance
@@ -115,7 +115,7 @@ func (k *keeper) submit(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if why := k.ledger.ReadOnly(); why != "" {
-		http.Error(w, "the registry takes nothing now: "+why, http.StatusServiceUnavailable)
+		http.Error(w, "the registry is read-only: "+why, http.StatusServiceUnavailable)
 		return
 	}
 	select {
@@ -148,7 +148,7 @@ func (k *keeper) submit(w http.ResponseWriter, r *http.Request) {
 		return
 	case err != nil:
 		k.alliance.logger.Error("taking a file into the registry", slog.Any("err", err))
-		http.Error(w, "this node has a problem of its own", http.StatusInternalServerError)
+		http.Error(w, "internal error: see the node's log", http.StatusInternalServerError)
 		return
 	}
 	k.wake()
@@ -189,7 +189,7 @@ func (k *keeper) takesNoFiles() string {
 	case k.origin != v.Terms.Registry.Origin:
 		return fmt.Sprintf("by version %d of root.json the registry is %s, and this one is %s", v.Version, v.Terms.Registry.Origin, k.origin)
 	case k.waitsForEntries(v):
-		return "it goes on from the registry before, whose entries are not here yet"
+		return "it is waiting for the previous registry's entries"
 	}
 	return ""
 }

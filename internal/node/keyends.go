@@ -62,7 +62,7 @@ func (k *keeper) endStopped(ctx context.Context) (anchored bool, err error) {
 			limited, cancel := context.WithTimeout(ctx, endTimeout)
 			defer cancel()
 			if err := k.end(limited, v, again, of); err != nil {
-				k.alliance.logger.Warn("a stopped key has no end yet", slog.String("member", of.ID()), slog.Any("err", err))
+				k.alliance.logger.Warn("the end of a stopped key could not be recorded yet", slog.String("member", of.ID()), slog.Any("err", err))
 			}
 			k.wake()
 		})

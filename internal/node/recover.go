@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/peers/recovery"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -30,7 +31,7 @@ func (m *member) openState() error {
 	}
 	m.state = state
 	if m.cfg.Root != "" && errors.Is(state.Foreign(), signingkey.ErrUnmade) {
-		if err := errors.Join(os.WriteFile(m.lostMark(), nil, 0o600), syncFolder(m.cfg.State), state.Close()); err != nil {
+		if err := errors.Join(os.WriteFile(m.lostMark(), nil, 0o600), durable.SyncDir(m.cfg.State), state.Close()); err != nil {
 			return err
 		}
 		if m.state, err = signingkey.MakeState(m.cfg.State); err != nil {
@@ -59,7 +60,7 @@ func (m *member) recover(ctx context.Context) {
 				waits = time.Now()
 			}
 			if err := m.keeper.findBeginning(ctx, waits); err != nil && ctx.Err() == nil {
-				a.logger.Warn("where the registry goes on is not known yet", slog.Any("err", err))
+				a.logger.Warn("the previous registry's last head is still unknown", slog.Any("err", err))
 			}
 		}
 		if begin := m.beginning(); begin != nil {
@@ -152,7 +153,7 @@ func (m *member) takesNothing() string {
 	case e.Origin() != m.origin:
 		return fmt.Sprintf("by the registry the log of %s is %s, and this one is %s", e.ID(), e.Origin(), m.origin)
 	case e.Left:
-		return "the city has left the alliance; it can go on alone without root in its configuration"
+		return "the city has left the alliance; remove the root setting to run it alone"
 	case e.InDoubt():
 		return "there is a proof that this log's key signed two histories: change the log's keys, and ask the root holders to settle it (cityproof alliance show " + e.ID() + ")"
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/node/config"
 )
 
@@ -70,7 +71,7 @@ func (v *versions) openOlder(f *registry.Follower, first *root.Root) error {
 		err = os.MkdirAll(v.dir, 0o700)
 	}
 	if err == nil {
-		err = replaceFile(v.file(first.Version), b, 0o600)
+		err = durable.WriteFile(v.file(first.Version), b, 0o600)
 	}
 	for n := first.Version - 1; n > 0 && err == nil; n-- {
 		older, err := readRoot(v.file(n))
@@ -89,7 +90,7 @@ func (a *alliance) findOlder(ctx context.Context) {
 		}
 		b, err := a.follower.Versions()[0].Format()
 		if err == nil {
-			err = replaceFile(a.versions.file(first.Version-1), b, 0o600)
+			err = durable.WriteFile(a.versions.file(first.Version-1), b, 0o600)
 		}
 		if err != nil {
 			a.logger.Error("keeping a version of root.json", slog.Any("err", err))
@@ -138,26 +139,13 @@ func (v *versions) keep(all []*root.Root, logger *slog.Logger) error {
 		if err != nil {
 			return err
 		}
-		if err := replaceFile(v.file(r.Version), b, 0o600); err != nil {
+		if err := durable.WriteFile(v.file(r.Version), b, 0o600); err != nil {
 			return err
 		}
 		v.kept = r.Version
 		logger.Info("a new version of root.json", slog.Int64("version", r.Version), slog.String("fingerprint", r.ID.String()))
 	}
 	return nil
-}
-
-// replaceFile writes a file atomically and durably.
-func replaceFile(path string, b []byte, mode fs.FileMode) error {
-	f, err := os.OpenFile(path+".new", os.O_WRONLY|os.O_CREATE|os.O_TRUNC, mode)
-	if err != nil {
-		return err
-	}
-	_, err = f.Write(b)
-	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
-		return err
-	}
-	return errors.Join(os.Rename(path+".new", path), syncFolder(filepath.Dir(path)))
 }
 
 // findVersions adopts newer versions from files beside root.json (root.2.json, root.3.json) and from the witnesses. It

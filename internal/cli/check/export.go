@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
@@ -70,7 +71,7 @@ func runExport(ctx context.Context, a *app.App, e *exporter) (err error) {
 		return err
 	}
 	var n int
-	err = app.ReplaceFile(e.out, func(w io.Writer) error {
+	err = durable.Replace(e.out, 0o644, func(w io.Writer) error {
 		buffered := bufio.NewWriter(w)
 		if n, err = exportTo(ctx, a, e, c, kind, buffered); err != nil {
 			return err

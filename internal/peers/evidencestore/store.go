@@ -1,7 +1,6 @@
 package evidencestore
 
 import (
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -10,6 +9,7 @@ import (
 	"sync"
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
+	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -86,7 +86,7 @@ func (s *Store) Add(e *evidence.Evidence, f *evidence.Finding) (fresh bool, err 
 	if slices.ContainsFunc(s.items, same) {
 		return false, nil
 	}
-	if err := s.write(item.Key+ext, e.Format()); err != nil {
+	if err := durable.WriteFile(filepath.Join(s.dir, item.Key+ext), e.Format(), 0o600); err != nil {
 		return false, fmt.Errorf("keeping evidence: %w", err)
 	}
 	s.items = append(s.items, item)
@@ -99,25 +99,4 @@ func (s *Store) Items() []Item {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return slices.Clone(s.items)
-}
-
-// write puts a file in its place, durably.
-func (s *Store) write(name string, content []byte) error {
-	path := filepath.Join(s.dir, name)
-	f, err := os.OpenFile(path+".new", os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
-	if err != nil {
-		return err
-	}
-	_, err = f.Write(content)
-	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
-		return err
-	}
-	if err := os.Rename(path+".new", path); err != nil {
-		return err
-	}
-	d, err := os.Open(s.dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(d.Sync(), d.Close())
 }

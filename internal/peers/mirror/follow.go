@@ -231,7 +231,7 @@ type read struct {
 	says
 }
 
-// says is what a body says to those who keep it.
+// says holds a body's erasure request and attachment hashes.
 type says struct {
 	erases      *declarationv1.Erasure // of an erasure notice
 	attachments [][sha256.Size]byte
@@ -279,7 +279,7 @@ func (f *follower) fetch(ctx context.Context, size uint64) ([]read, error) {
 	return slices.Concat(bundles...), nil
 }
 
-// bundle reads one bundle from entry size on.
+// bundle reads one bundle and its files, and skips the entries below size.
 func (f *follower) bundle(ctx context.Context, index, size uint64) ([]read, error) {
 	first := index * tile.FullWidth
 	width := int(min(tile.FullWidth, f.head.Size-first))
@@ -293,7 +293,7 @@ func (f *follower) bundle(ctx context.Context, index, size uint64) ([]read, erro
 		if got, err := f.src.Files(both, index, width); err == nil && len(got) <= width {
 			files = got
 		}
-		return nil // each is asked for by itself
+		return nil // Missing files are fetched one by one below.
 	})
 	err := g.Wait()
 	if err != nil {
@@ -430,11 +430,12 @@ func (f *follower) attachment(ctx context.Context, sum [sha256.Size]byte) (bool,
 		return false, ctx.Err()
 	}
 	if err != nil || sha256.Sum256(b) != sum || len(b) > declaration.MaxAttachment {
-		return false, nil //nolint:nilerr // lacking is what the caller notes
+		return false, nil //nolint:nilerr // the caller records it as missing
 	}
 	if int64(len(b)) > left && !fresh {
 		f.bounds.exhaust(f.head.Origin)
-		return f.attachment(ctx, sum)
+		_, _, err := f.bounds.left(f.log, f.head.Origin, f.registry) // now a *LimitError
+		return false, err
 	}
 	f.came = true
 	return true, f.log.PutAttachment(b, f.bounds.day())
@@ -523,7 +524,7 @@ func (f *follower) fillBodies(ctx context.Context) (still int, more bool, err er
 	switch {
 	case !cut:
 		return still, false, nil
-	case !came: // the others are behind these
+	case !came: // Nothing arrived, and another call would ask for the same files.
 		return max(still, 1), false, nil
 	}
 	return still, still == 0, nil

@@ -16,13 +16,13 @@ import (
 
 // State is what metrics show.
 type State struct {
-	Bytes, Cycles uint64 // that the scrub has read, and how often it has read everything
+	Bytes, Cycles uint64 // bytes read and passes completed by the scrub
 	Found, Mended uint64 // damages
-	Damaged       int    // things now
+	Damaged       int    // parts that are damaged now
 	Stopped       int    // logs, by this node's own limits
 	Erased        uint64 // bodies, since the start
 	Challenges    int    // logs that owe an answer
-	Withheld      int    // logs among them that are not cosigned for it
+	Withheld      int    // logs that get no cosignature because they withhold data
 }
 
 // State may be called at any time.
@@ -35,7 +35,10 @@ func (m *Mirror) State() State {
 	}
 	m.damages.mu.Lock()
 	defer m.damages.mu.Unlock()
-	return State{m.scrubbed.Load(), m.cycles.Load(), m.damages.found, m.damages.mended, len(m.damages.items), m.bounds.stopped(), m.erased.Load(), len(challenges), withheld}
+	return State{
+		Bytes: m.scrubbed.Load(), Cycles: m.cycles.Load(), Found: m.damages.found, Mended: m.damages.mended, Damaged: len(m.damages.items),
+		Stopped: m.bounds.stopped(), Erased: m.erased.Load(), Challenges: len(challenges), Withheld: withheld,
+	}
 }
 
 // scrubPlace is where a scrub resumes after a restart.
@@ -45,7 +48,7 @@ type scrubPlace struct {
 	Bundle uint64    `json:"bundle"`
 }
 
-// savePlace is how often the place is kept.
+// savePlace is the interval between saves of the progress.
 const savePlace = time.Minute
 
 // Scrub checks all copies once per period, at most maxRate bytes a second, until ctx ends. It resumes where the last

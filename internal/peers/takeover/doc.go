@@ -1,4 +1,4 @@
-// Package takeover lets new witnesses go on with a log where those before them ended.
+// Package takeover lets new witnesses resume a log from their predecessors' last head.
 //
 // A version of root.json with other witnesses or witness keys starts a new group. Before a new witness signs its first
 // head of a log, it asks a quorum of the old group for their last heads. It accepts a head that extends enough of them

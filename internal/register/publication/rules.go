@@ -58,7 +58,7 @@ var rules = []Rule{
 	{"V-30", Reject, false, ListAbsent, "A completed assessment says when, by which criteria, for which stages, and tells the public."},
 	{"V-31", Reject, true, ListAbsent, "An assessment says who assesses; a body that assesses its own deployment of high impact is shown."},
 	{"V-32", Reject, false, ListAbsent, "Each criterion has a result; each risk has likelihood, severity, and mitigation or acceptance."},
-	{"V-33", Reject, false, RefuseImports, "No harm is not claimed where a high risk remains."},
+	{"V-33", Reject, false, RefuseImports, "An assessment can't claim no harm while a high risk remains."},
 	{"V-34", Warn, true, RefuseImports, "A deployment is in use although its assessment says not to continue."},
 	{"V-41", Reject, false, ListAbsent, "A policy or pledge has a due date or is done with proof, and says what follows if it is not kept."},
 	{"V-42", Reject, false, ListAbsent, "A certificate names its certifier, number and expiry."},

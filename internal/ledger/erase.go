@@ -138,10 +138,13 @@ func (l *Ledger) erase(ctx context.Context, hash [32]byte, notice uint64) error 
 			return err
 		}
 	}
-	for _, f := range append(files, hash) {
-		if err := l.bodies.Erase(ctx, f, notice); err != nil {
+	for _, f := range files {
+		if err := l.bodies.EraseAttachment(ctx, f, notice); err != nil {
 			return err
 		}
+	}
+	if err := l.bodies.Erase(ctx, hash, notice); err != nil {
+		return err
 	}
 	b := l.db.NewBatch()
 	defer b.Close()

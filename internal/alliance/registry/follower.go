@@ -73,6 +73,7 @@ type Follower struct {
 	state   atomic.Pointer[State]
 	checked atomic.Pointer[roster.Roster] // the largest that Check has replayed
 	assumed atomic.Pointer[roster.Roster] // the largest that Assume has replayed
+	refused atomic.Pointer[refusal]       // the invalid entry that Check has found
 
 	mu       sync.Mutex   // guards versions
 	versions []*root.Root // of root.json, from the one it began with
@@ -216,7 +217,26 @@ func (f *Follower) follow(ctx context.Context, src Source, note []byte) error {
 //
 // The follower then refuses every other history, so the caller must know that a quorum of mirrors holds this head.
 func (f *Follower) Check(ctx context.Context, src Source, note []byte) error {
-	return f.replayInto(ctx, &f.checked, src, note)
+	v := f.Root()
+	head, err := f.verify(note)
+	if err != nil {
+		return err
+	}
+	// Mirrors allow one history, so what is known needs no source. Otherwise a slow source could make every check slow.
+	if bad := f.refused.Load(); bad != nil && bad.under == v && head.Size > bad.err.Index {
+		return bad.err
+	}
+	err = f.replayInto(ctx, &f.checked, src, note)
+	if invalid, ok := errors.AsType[*InvalidError](err); ok {
+		f.refused.Store(&refusal{v, invalid})
+	}
+	return err
+}
+
+// refusal is an invalid entry in the history that the mirrors of a version of root.json hold.
+type refusal struct {
+	under *root.Root
+	err   *InvalidError
 }
 
 // Assume is Check for a head that only the registry's keys vouch for. Newest uses it until a final or checked head is
@@ -234,6 +254,9 @@ func (f *Follower) replayInto(ctx context.Context, newest *atomic.Pointer[roster
 		if _, err := holds(r, head, note); err != nil {
 			return err
 		}
+	}
+	if r := f.checked.Load(); isOf(r, head.Origin) && r.Root().Same(f.Root()) && r.RootIndex() < head.Size && head.Size <= r.Size() {
+		return nil // A prefix of valid entries is valid, and this one holds the newest root.json.
 	}
 	r, err := f.replay(ctx, src, head, note)
 	if err != nil {
@@ -447,12 +470,10 @@ func entriesFrom(ctx context.Context, r *roster.Roster, src Source, head checkpo
 		}
 		bundle = bundle[tree.Size()-first:]
 		for _, b := range bundle {
-			if len(b) > maxEntry {
-				return nil, fmt.Errorf("entry %d there has %d bytes, but a registry entry has at most %d", tree.Size(), len(b), maxEntry)
-			}
 			tree.Append(proof.LeafHash(b))
+			// The start of an oversized entry is enough to refuse it, once the root shows that the registry signed it.
+			entries = append(entries, slices.Clone(b[:min(len(b), maxEntry)]))
 		}
-		entries = append(entries, bundle...)
 	}
 	if got := tree.Root(); got != head.Root {
 		return nil, fmt.Errorf("%w: they have the root %v at size %d, it says %v", errElsewhere, got, head.Size, head.Root)

@@ -276,3 +276,29 @@ func TestManyFollowAtOnce(t *testing.T) {
 		t.Errorf("the newest roster has size %d, want %d", got, a.Roster.Size())
 	}
 }
+
+// A slow source must not be able to make a witness wait for what it already knows.
+func TestCheckReadsNothingTwice(t *testing.T) {
+	a := newAlliance(t)
+	src, f := &source{Log: a.Registry}, newFollower(t, a.Root)
+	earlier := a.RegistryNote()
+	a.Admit(alliancetest.NewCity(t, "fr-lyon"))
+	if err := f.Check(t.Context(), src, a.RegistryNote()); err != nil {
+		t.Fatal(err)
+	}
+	if got := f.Newest().RootIndex(); got != 0 {
+		t.Errorf("RootIndex = %d, want 0", got)
+	}
+	for i := range 2 {
+		a.Registry.Append([]byte(strings.Repeat("x", 300)))
+		size, hash := a.Registry.Head()
+		src.bundles = 0
+		err := f.Check(t.Context(), src, a.Signed(a.Registry.City, size, hash))
+		if _, invalid := errors.AsType[*registry.InvalidError](err); !invalid || i > 0 && src.bundles > 0 {
+			t.Errorf("oversized entry %d: Check = %v after %d bundles, want InvalidError, and no reading after the first", i, err, src.bundles)
+		}
+	}
+	if err := f.Check(t.Context(), src, earlier); err != nil || src.bundles > 0 {
+		t.Errorf("an earlier head: Check = %v after %d bundles, want nil and none", err, src.bundles)
+	}
+}

@@ -18,7 +18,8 @@ import (
 // Roster is the state of an alliance at a size of its registry. The zero value is that of an empty registry. It is not safe for
 // concurrent use while Apply runs.
 type Roster struct {
-	roots []*root.Root // all versions, oldest first
+	roots     []*root.Root // all versions, oldest first
+	rootIndex uint64       // of the entry with the newest version
 
 	tree   proof.Range
 	leaves []proof.Hash // by index
@@ -151,6 +152,7 @@ func (r *Roster) commit(c *change, hashes []proof.Hash, hash proof.Hash) {
 	r.hashes, r.hash = hashes, hash
 	if c.root != nil {
 		r.roots = append(slices.Clip(r.roots), c.root)
+		r.rootIndex = r.Size()
 		for key, what := range keysOfRoot(c.root) {
 			if r.claimed([]byte(key)) == "" {
 				r.keys[key] = what
@@ -231,6 +233,9 @@ func (r *Roster) Root() *root.Root {
 	}
 	return r.roots[len(r.roots)-1]
 }
+
+// RootIndex returns the index of the entry that holds Root.
+func (r *Roster) RootIndex() uint64 { return r.rootIndex }
 
 // Roots returns all versions of root.json in the registry, oldest first. The caller must not modify them.
 func (r *Roster) Roots() []*root.Root { return r.roots }

@@ -67,9 +67,23 @@ func StageBody(w pebble.Writer, body []byte) ([32]byte, error) {
 	return stage(w, pebbledb.PrefixBody, body)
 }
 
-// StageAttachment adds an attachment to w and returns its SHA-256.
+// StageAttachment adds an attachment to w and returns its SHA-256. An erased attachment may be stored again: notices
+// erase bodies, and a corrected record often has the same files.
 func StageAttachment(w pebble.Writer, data []byte) ([32]byte, error) {
-	return stage(w, pebbledb.PrefixAttachment, data)
+	hash, err := stage(w, pebbledb.PrefixAttachment, data)
+	if err != nil {
+		return hash, err
+	}
+	return hash, w.Delete(markKey(pebbledb.PrefixAttachment, hash), nil)
+}
+
+// markKey returns the key that marks content as erased. Bodies and attachments have separate marks. Otherwise an officer
+// could attach a copy of any body to a record, and erase both with a notice about that record.
+func markKey(prefix byte, hash [32]byte) []byte {
+	if prefix == pebbledb.PrefixAttachment {
+		return pebbledb.HashKey(pebbledb.PrefixDetached, hash)
+	}
+	return pebbledb.HashKey(pebbledb.PrefixErased, hash)
 }
 
 func stage(w pebble.Writer, prefix byte, content []byte) ([32]byte, error) {
@@ -93,7 +107,7 @@ func (s *Store) read(prefix byte, hash [32]byte) ([]byte, error) {
 	content, err := s.db.Get(key)
 	switch {
 	case errors.Is(err, pebble.ErrNotFound):
-		notice, erased, err := s.Erased(hash)
+		notice, erased, err := s.erased(prefix, hash)
 		if err != nil {
 			return nil, err
 		}
@@ -126,7 +140,7 @@ func (s *Store) Mend(key, content []byte) error {
 	}
 	s.mending.Lock()
 	defer s.mending.Unlock()
-	if _, erased, err := s.Erased(hash); erased || err != nil {
+	if _, erased, err := s.erased(key[0], hash); erased || err != nil {
 		return err
 	}
 	b := s.db.NewBatch()
@@ -168,6 +182,7 @@ func (s *Store) Count(ctx context.Context) (Counts, error) {
 		pebbledb.PrefixBody:       &c.Bodies,
 		pebbledb.PrefixAttachment: &c.Attachments,
 		pebbledb.PrefixErased:     &c.Erased,
+		pebbledb.PrefixDetached:   &c.Erased,
 	} {
 		err := walk(ctx, s.db.Reader(), prefix, func([]byte, func() ([]byte, error)) { *n++ })
 		if err != nil {
@@ -245,7 +260,7 @@ func checkOne(r pebble.Reader, key []byte, value func() ([]byte, error), size *i
 	if got := sha256.Sum256(content); got != [32]byte(key[1:]) {
 		return &DamagedError{Key: bytes.Clone(key), Got: got}
 	}
-	_, closer, err := r.Get(pebbledb.HashKey(pebbledb.PrefixErased, [32]byte(key[1:])))
+	_, closer, err := r.Get(markKey(key[0], [32]byte(key[1:])))
 	if errors.Is(err, pebble.ErrNotFound) {
 		return nil
 	}
@@ -255,9 +270,13 @@ func checkOne(r pebble.Reader, key []byte, value func() ([]byte, error), size *i
 	return errors.Join(errors.New("is marked as erased but still stored: erase it again"), closer.Close())
 }
 
-// Erased says whether content was erased, and the index of the notice.
+// Erased says whether a body was erased, and the index of the notice.
 func (s *Store) Erased(hash [32]byte) (notice uint64, ok bool, err error) {
-	value, err := s.db.Get(pebbledb.HashKey(pebbledb.PrefixErased, hash))
+	return s.erased(pebbledb.PrefixBody, hash)
+}
+
+func (s *Store) erased(prefix byte, hash [32]byte) (notice uint64, ok bool, err error) {
+	value, err := s.db.Get(markKey(prefix, hash))
 	if errors.Is(err, pebble.ErrNotFound) {
 		return 0, false, nil
 	}
@@ -270,19 +289,27 @@ func (s *Store) Erased(hash [32]byte) (notice uint64, ok bool, err error) {
 	return binary.BigEndian.Uint64(value), true, nil
 }
 
-// Erase deletes the body or attachment with this SHA-256 and marks it as erased by the notice at the given index. When it
+// Erase deletes the body with this SHA-256 and marks it as erased by the notice at the given index. When it
 // returns without error, no file of the database holds the bytes any more. After an error or a crash the content is
 // deleted and marked, but its bytes may still be on disk: FinishErasures goes on from there.
 //
 // It compacts part of the database; pebbledb.ErrSnapshotOpen asks to wait until a long reader (fsck) is through.
 func (s *Store) Erase(ctx context.Context, hash [32]byte, notice uint64) error {
+	return s.erase(ctx, pebbledb.PrefixBody, hash, notice)
+}
+
+// EraseAttachment is Erase for an attachment.
+func (s *Store) EraseAttachment(ctx context.Context, hash [32]byte, notice uint64) error {
+	return s.erase(ctx, pebbledb.PrefixAttachment, hash, notice)
+}
+
+func (s *Store) erase(ctx context.Context, prefix byte, hash [32]byte, notice uint64) error {
 	b := s.db.NewBatch()
 	defer b.Close()
 	mark := binary.BigEndian.AppendUint64(nil, notice)
 	err := errors.Join(
-		b.Delete(pebbledb.HashKey(pebbledb.PrefixAttachment, hash), nil),
-		b.Delete(pebbledb.HashKey(pebbledb.PrefixBody, hash), nil),
-		b.Set(pebbledb.HashKey(pebbledb.PrefixErased, hash), mark, nil),
+		b.Delete(pebbledb.HashKey(prefix, hash), nil),
+		b.Set(markKey(prefix, hash), mark, nil),
 		b.Set(unfinishedKey(hash), nil, nil),
 	)
 	if err == nil {

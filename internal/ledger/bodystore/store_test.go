@@ -204,9 +204,9 @@ func TestErasedBytesLeaveTheDisk(t *testing.T) {
 				rnd.Read(b)
 				return b
 			}
-			stage := bodystore.StageBody
+			stage, erase := bodystore.StageBody, (*bodystore.Store).Erase
 			if tc.attachments {
-				stage = bodystore.StageAttachment
+				stage, erase = bodystore.StageAttachment, (*bodystore.Store).EraseAttachment
 			}
 			options := pebbledb.Options{MemTableSize: cmp.Or(tc.memTable, 1<<20)}
 			db, err := pebbledb.Open(dir, options)
@@ -237,7 +237,7 @@ func TestErasedBytesLeaveTheDisk(t *testing.T) {
 					t.Fatal("the canary is not on disk before the erasure: the test proves nothing")
 				}
 			}
-			if err := bodystore.New(db).Erase(context.Background(), hash, 5); err != nil {
+			if err := erase(bodystore.New(db), context.Background(), hash, 5); err != nil {
 				t.Fatal(err)
 			}
 			if found := filesWith(t, dir, canary); len(found) != 0 {
@@ -301,4 +301,26 @@ func filesWith(t *testing.T, dir string, content []byte) []string {
 		t.Fatal(err)
 	}
 	return found
+}
+
+func TestErasedAttachmentTouchesNoBodyAndMayReturn(t *testing.T) {
+	db := newDB(t, "data", vfs.NewMem())
+	s, content := bodystore.New(db), []byte("a body that is also attached to another record")
+	hash := put(t, db, bodystore.StageBody, content)
+	put(t, db, bodystore.StageAttachment, content)
+	if err := s.EraseAttachment(t.Context(), hash, 7); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := s.Attachment(hash); !errors.Is(err, bodystore.ErrErased) {
+		t.Errorf("Attachment = %v, want ErrErased", err)
+	}
+	if _, err := s.Body(hash); err != nil {
+		t.Errorf("Body = %v, but no notice names it", err)
+	}
+	put(t, db, bodystore.StageAttachment, content)
+	all := pebbledb.Span{Start: []byte{pebbledb.PrefixAttachment}, End: []byte{pebbledb.PrefixBody + 1}}
+	got, err := bodystore.Check(t.Context(), db.Reader(), all, 0, func(key []byte, err error) { t.Errorf("Check reports %x: %v", key, err) })
+	if err != nil || got.Count != 2 {
+		t.Errorf("Check = %+v, %v, want both files", got, err)
+	}
 }

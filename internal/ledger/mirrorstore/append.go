@@ -191,6 +191,20 @@ func (l *Log) Owed(size uint64) (o Owed, err error) {
 	return o, errors.Join(append(errs, err, lerr)...)
 }
 
+// Explained reports whether each body that is missing below a size has an erasure notice below that size.
+func (l *Log) Explained(size uint64) (bool, error) {
+	explained := true
+	var lookup error
+	err := l.each(kindAbsent, nil, func(rest, _ []byte) bool {
+		if len(rest) == sha256.Size+8 && binary.BigEndian.Uint64(rest[sha256.Size:]) < size {
+			notice, erased, err := l.ErasedBy([sha256.Size]byte(rest))
+			explained, lookup = erased && notice < size, err
+		}
+		return explained
+	})
+	return explained, errors.Join(err, lookup)
+}
+
 // DiskUsed estimates the disk space of this copy and of all copies. It leaves out memtables and running compactions.
 func (l *Log) DiskUsed() (own, all uint64) {
 	_ = l.db.use(func(db *pebbledb.DB) error {

@@ -171,7 +171,7 @@ func (l *Log) remove(e Erasure, attachments func(body []byte) [][sha256.Size]byt
 			if !free {
 				continue
 			}
-			if err := errors.Join(gone(Attachment, sum), b.Set(l.key(kindErased, sum[:]...), binary.BigEndian.AppendUint64(nil, e.Notice), nil)); err != nil {
+			if err := errors.Join(gone(Attachment, sum), b.Set(l.key(kindDetached, sum[:]...), binary.BigEndian.AppendUint64(nil, e.Notice), nil)); err != nil {
 				return err
 			}
 		}

@@ -39,7 +39,7 @@ func (l *Log) file(kind Kind, sum [sha256.Size]byte) ([]byte, error) {
 		return nil, err
 	}
 	if !ok {
-		notice, erased, err := l.ErasedBy(sum)
+		notice, erased, err := l.erasedBy(kind, sum)
 		switch {
 		case err != nil:
 			return nil, err
@@ -62,12 +62,20 @@ func (l *Log) has(kind Kind, sum [sha256.Size]byte) (bool, error) {
 	return ok, err
 }
 
-// ErasedBy returns the index of the notice in this log that erased a file, or is about to.
+// ErasedBy returns the index of the notice in this log that erased a body, or is about to.
 func (l *Log) ErasedBy(sum [sha256.Size]byte) (notice uint64, ok bool, err error) {
+	return l.erasedBy(Body, sum)
+}
+
+func (l *Log) erasedBy(kind Kind, sum [sha256.Size]byte) (notice uint64, ok bool, err error) {
 	if !l.erasures.Load() {
 		return 0, false, nil
 	}
-	v, ok, err := l.get(l.key(kindErased, sum[:]...))
+	mark := byte(kindErased)
+	if kind == Attachment { // An erased attachment must not excuse a body with the same bytes.
+		mark = kindDetached
+	}
+	v, ok, err := l.get(l.key(mark, sum[:]...))
 	if err != nil || !ok {
 		return 0, false, err
 	}

@@ -156,7 +156,7 @@ func (l *Log) MendFile(p Part, data []byte) error {
 	if err != nil {
 		return err
 	}
-	if _, erased, err := l.ErasedBy(p.Sum); err != nil || erased && !there {
+	if _, erased, err := l.erasedBy(p.Kind, p.Sum); err != nil || erased && !there {
 		return err
 	}
 	return l.set(l.fileKey(p.Kind, p.Sum), data)

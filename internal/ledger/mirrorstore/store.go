@@ -139,6 +139,7 @@ const (
 	kindTile       = 't'
 	kindUsed       = 'u'
 	kindErased     = 'x'
+	kindDetached   = 'y'
 )
 
 // Log is the copy of one log.

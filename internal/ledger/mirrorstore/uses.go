@@ -101,7 +101,8 @@ func (l *Log) PutAttachment(data []byte, day uint64) error {
 	l.day.Lock()
 	defer l.day.Unlock()
 	err := l.db.write(func(b *pebble.Batch) error {
-		return errors.Join(b.Set(l.fileKey(Attachment, sum), data, nil), b.Delete(l.key(kindLacking, sum[:]...), nil), l.grow(b, day, nil))
+		return errors.Join(b.Set(l.fileKey(Attachment, sum), data, nil), b.Delete(l.key(kindLacking, sum[:]...), nil),
+			b.Delete(l.key(kindDetached, sum[:]...), nil), l.grow(b, day, nil))
 	})
 	if err != nil {
 		return fmt.Errorf("mirroring an attachment: %w", err)

@@ -15,7 +15,8 @@ const (
 	PrefixTile       = 't' // + u8 level + u64 n: full hash tile
 	PrefixEntryCopy  = 'u' // + u64 index: entries from there on, whose file may not be synced
 	PrefixWitnessed  = 'w' // + SHA-256 of an origin: the head that was cosigned last; in state/witness/ alone
-	PrefixErased     = 'x' // + SHA-256: u64 index of the erasure notice
+	PrefixErased     = 'x' // + SHA-256 of a body: u64 index of the erasure notice
+	PrefixDetached   = 'y' // + SHA-256 of an attachment: u64 index of the erasure notice
 	PrefixScratch    = 'z' // + u64 index: extra data of a leaf in a Trillian scratch tree, never in a city's log
 )
 

@@ -381,3 +381,36 @@ func TestT36TwinLeafErasesNoReason(t *testing.T) {
 	w.erase()
 	w.checkGone(fmt.Sprintf("bodies/%x", sum), 0, 1)
 }
+
+func TestNoticeAfterTheHeadExcusesNothing(t *testing.T) {
+	w := newWorld(t)
+	sum, leaf := w.secret(canary)
+	delete(w.log.Files, sum)
+	short := rebuilt(w, w.log.Entries)
+	w.notice(sum, leaf, func(*declarationv1.Notice) {})
+	delete(w.log.Files, w.log.Declare(1, "officer-1"))
+	if err := w.follow(); !errors.Is(err, mirror.ErrIncomplete) {
+		t.Fatalf("follow = %v, want ErrIncomplete", err)
+	}
+	w.sources = []mirror.Source{&source{Log: short}}
+	if err := w.follow(); w.cosigned() == 1 {
+		t.Errorf("cosigned size 1 without body or notice: %v; body: %d", err, w.get(fmt.Sprintf("bodies/%x", sum)).Code)
+	}
+}
+
+func TestErasedAttachmentExcusesNoBody(t *testing.T) {
+	w := newWorld(t)
+	body := &declarationv1.Body{Language: proto.String("nl"), Nonce: []byte("0123456789abcdef"), Record: &declarationv1.Body_Deployment{Deployment: &declarationv1.Deployment{}}}
+	sum, leaf := w.secret(canary, must(declaration.FormatBody(body)))
+	w.mustFollow()
+	w.notice(sum, leaf, func(n *declarationv1.Notice) {
+		n.Erasure.Emergency, n.Erasure.Ground = proto.Bool(true), declarationv1.ErasureGround_ERASURE_GROUND_COURT_ORDER.Enum()
+	})
+	w.mustFollow()
+	w.erase()
+	later := w.log.Say(body, "officer-1", func(*declaration.Statement) {})
+	w.mustFollow()
+	if code := w.get(fmt.Sprintf("bodies/%x", later)).Code; code != 200 {
+		t.Errorf("cosigned size %d, and the body of its last entry, which no notice names: %d", w.cosigned(), code)
+	}
+}

@@ -7,7 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"slices"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -35,13 +35,14 @@ type Source interface {
 	String() string
 }
 
-// Publisher finds the key of an id that may sign the leaf at index of a log.
+// Publisher finds the key of an id that may sign the leaf at index of a log. It is nil for a log without
+// officers, such as the registry.
 type Publisher func(id declaration.KeyID, index uint64) (ed25519.PublicKey, bool)
 
 const (
 	// chunkBundles is how many bundles are proven and written at once: at most 4,096 entries.
 	chunkBundles = 16
-	// maxChunkBytes bounds a chunk in memory; one that would be larger ends earlier.
+	// maxChunkBytes bounds the files of a chunk's first bundle, and again those of all its other bundles.
 	maxChunkBytes = 32 << 20
 	// fetches is how many files are asked of a source at once.
 	fetches = 8
@@ -250,37 +251,44 @@ func (r *read) use(index uint64) (u mirrorstore.Use, ok bool) {
 	return mirrorstore.Use{Subject: st.Subject.String(), Revision: st.Revision, Index: index, Body: st.BodySHA256, Attachments: r.attachments}, true
 }
 
-// fetch reads the bundles that follow on size, and their files, and judges each entry.
+// fetch reads the bundles that follow on size, and their files, and judges each entry. The log chooses how large they
+// are, so the bundles after the first share one budget and are dropped when it is spent.
 func (f *follower) fetch(ctx context.Context, size uint64) ([]read, error) {
 	first := size / tile.FullWidth
 	last := min(first+chunkBundles-1, (f.head.Size-1)/tile.FullWidth)
 	bundles := make([][]read, last-first+1)
 	g, ctx := errgroup.WithContext(ctx)
 	g.SetLimit(fetches)
-	for i := range bundles {
+	g.Go(func() (err error) {
+		bundles[0], err = f.bundle(ctx, first, size, new(atomic.Int64))
+		return err
+	})
+	ahead, cancel := withBudget(ctx, maxChunkBytes)
+	defer cancel()
+	var kept atomic.Int64
+	for n := first + 1; n <= last && kept.Load() <= maxChunkBytes; n++ {
 		g.Go(func() (err error) {
-			bundles[i], err = f.bundle(ctx, first+uint64(i), size) //nolint:gosec // an index
+			if bundles[n-first], err = f.bundle(ahead, n, size, &kept); errors.Is(context.Cause(ahead), errBudget) {
+				return nil
+			}
 			return err
 		})
 	}
 	if err := g.Wait(); err != nil {
 		return nil, err
 	}
-	bytes := 0
-	for i, b := range bundles {
-		for _, r := range b {
-			bytes += len(r.entry) + len(r.got)
-		}
-		if bytes > maxChunkBytes {
-			bundles = bundles[:i+1]
+	var out []read
+	for _, b := range bundles {
+		if out = append(out, b...); len(b) == 0 || (size+uint64(len(out)))%tile.FullWidth != 0 {
 			break
 		}
 	}
-	return slices.Concat(bundles...), nil
+	return out, nil
 }
 
-// bundle reads one bundle and its files, and skips the entries below size.
-func (f *follower) bundle(ctx context.Context, index, size uint64) ([]read, error) {
+// bundle reads one bundle and its files, and skips the entries below size. It adds the files' sizes to kept, and
+// stops early when that exceeds maxChunkBytes.
+func (f *follower) bundle(ctx context.Context, index, size uint64, kept *atomic.Int64) ([]read, error) {
 	first := index * tile.FullWidth
 	width := int(min(tile.FullWidth, f.head.Size-first))
 	var entries, files [][]byte
@@ -321,6 +329,9 @@ func (f *follower) bundle(ctx context.Context, index, size uint64) ([]read, erro
 		}
 		if out[i].got != nil {
 			out[i].readBody()
+		}
+		if kept.Add(int64(len(out[i].got))) > maxChunkBytes {
+			return out[:i+1], nil
 		}
 	}
 	return out, nil
@@ -368,7 +379,7 @@ func counts(e *entry.Entry, index uint64, by Publisher) bool {
 	if e.Kind != entry.Statement {
 		return true
 	}
-	return e.Signed.Envelope.Verify(func(id declaration.KeyID) (ed25519.PublicKey, bool) { return by(id, index) }) == nil
+	return by != nil && e.Signed.Envelope.Verify(func(id declaration.KeyID) (ed25519.PublicKey, bool) { return by(id, index) }) == nil
 }
 
 // readBody sets r.says from r.got. An erasure counts only if an audit would accept its body.

@@ -2,6 +2,7 @@ package mirror
 
 import (
 	"context"
+	"errors"
 	"io"
 	"net/http"
 	"sync/atomic"
@@ -13,31 +14,52 @@ func Metered(t http.RoundTripper) http.RoundTripper { return metered{t} }
 
 type metered struct{ http.RoundTripper }
 
-// meterKey is the context key of an *atomic.Int64 that counts the bytes read.
+// meterKey is the context key of a func(int) that is told of all bytes read.
 type meterKey struct{}
 
 // RoundTrip implements http.RoundTripper.
 func (m metered) RoundTrip(r *http.Request) (*http.Response, error) {
 	resp, err := m.RoundTripper.RoundTrip(r)
-	if read, ok := r.Context().Value(meterKey{}).(*atomic.Int64); ok && err == nil {
-		resp.Body = meteredBody{resp.Body, read}
+	if count, ok := r.Context().Value(meterKey{}).(func(int)); ok && err == nil {
+		resp.Body = meteredBody{resp.Body, count}
 	}
 	return resp, err
 }
 
 type meteredBody struct {
 	io.ReadCloser
-	read *atomic.Int64
+	count func(int)
 }
 
 func (b meteredBody) Read(p []byte) (int, error) {
 	n, err := b.ReadCloser.Read(p)
-	b.read.Add(int64(n))
+	b.count(n)
 	return n, err
+}
+
+// counting returns a context whose requests tell count, and any counter of ctx, how many bytes they read.
+func counting(ctx context.Context, count func(int)) context.Context {
+	if outer, ok := ctx.Value(meterKey{}).(func(int)); ok {
+		return context.WithValue(ctx, meterKey{}, func(n int) { outer(n); count(n) })
+	}
+	return context.WithValue(ctx, meterKey{}, count)
 }
 
 // withMeter returns a context for a request and a counter of its answer's bytes.
 func withMeter(ctx context.Context) (context.Context, *atomic.Int64) {
 	read := new(atomic.Int64)
-	return context.WithValue(ctx, meterKey{}, read), read
+	return counting(ctx, func(n int) { read.Add(int64(n)) }), read
+}
+
+var errBudget = errors.New("the answers are larger than their budget")
+
+// withBudget returns a context that ends with errBudget when its requests have read more than limit bytes.
+func withBudget(ctx context.Context, limit int64) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithCancelCause(ctx)
+	var read atomic.Int64
+	return counting(ctx, func(n int) {
+		if read.Add(int64(n)) > limit {
+			cancel(errBudget)
+		}
+	}), func() { cancel(nil) }
 }

@@ -139,7 +139,14 @@ func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 	err = follow(ctx, follower{log: log, head: c, by: known.Publisher, bounds: m.bounds, registry: known.Registry, time: known.AnchoredAt}, known.Sources)
 	m.bounds.say(c.Origin, err)
 	m.challenges.heard(ctx, log, c, checkpoint.FormatVKey(known.Keys[0][0].Key()), err)
-	return err
+	if err != nil {
+		return err
+	}
+	// A later notice answers a challenge, but a reader of this head would find a gap without a reason.
+	if ok, err := log.Explained(c.Size); ok || err != nil {
+		return err
+	}
+	return fmt.Errorf("%w: a body's erasure notice comes after this head", ErrIncomplete)
 }
 
 // kept reports whether the copy still has all that a head covers: a damaged database is made anew.

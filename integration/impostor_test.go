@@ -1,6 +1,7 @@
 package integration_test
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"fmt"
 	"net"
@@ -81,7 +82,7 @@ func impersonate(t *testing.T, m *member, dir string) *impostor {
 		case e.hangs.Load() && (isFile || err == nil):
 			<-r.Context().Done()
 		case isFile:
-			_, _ = w.Write(file.([]byte))
+			http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(file.([]byte)))
 		case err == nil && width <= len(entries):
 			for _, b := range entries[:width] {
 				framed, _ := tile.AppendEntry(nil, b)

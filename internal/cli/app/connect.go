@@ -11,6 +11,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
@@ -109,7 +111,25 @@ func (a *App) trustIn(ctx context.Context, rootFile string, opts client.Options)
 	if head == nil || head.city == nil {
 		return nil, nil
 	}
-	return receipt.TrustIn(head.city.Member)
+	return receipt.TrustIn(a.newestStanding(ctx, v, head))
+}
+
+// newestStanding returns the registry's record of a head's city. For a moment after an act, the city's final head still
+// carries the record from before it, and a new officer's first receipt would look forged.
+func (a *App) newestStanding(ctx context.Context, v *root.Root, head *FinalHead) *roster.Member {
+	known := head.city.Member
+	ctx, cancel := context.WithTimeout(ctx, othersTimeout)
+	defer cancel()
+	newest, err := a.finalAt(ctx, v.Terms.Registry.URL, v, v.Terms.Registry.Origin)
+	if err != nil || newest.Head.Size <= head.city.Registry.Head.Size {
+		return known
+	}
+	if in, err := a.replay(ctx, v, newest); err == nil {
+		if m := in.Member(known.ID()); m != nil && m.Origin() == known.Origin() {
+			return m
+		}
+	}
+	return known
 }
 
 // FindWorkspace reads the workspace that was named, or the nearest cityproof.yaml

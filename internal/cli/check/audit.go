@@ -297,8 +297,8 @@ func printAudit(a *app.App, r *audit.Report, noBodies bool) {
 // printProven prints the checks that passed.
 func printProven(a *app.App, r *audit.Report, noBodies bool) {
 	rows := [][]string{
-		{"in the signed tree", fmt.Sprint(r.Leaves), "entries"},
-		{"signed and in their chains", fmt.Sprint(r.Statements), "statements about " + fmt.Sprint(r.Subjects) + " subjects"},
+		{"in the signed tree", fmt.Sprint(r.Leaves), term.Noun(r.Leaves, "entry", "entries")},
+		{"signed and in their chains", fmt.Sprint(r.Statements), term.Noun(r.Statements, "statement", "statements") + " about " + term.Count(r.Subjects, "subject", "subjects")},
 		{"", "", term.CountsOf(r.Kinds)},
 		{"", "", term.CountsOf(r.Operations)},
 		{"", "", term.CountsOf(r.Provenances)},

@@ -54,8 +54,13 @@ func Span(d time.Duration) string {
 
 // Count returns n and the noun that fits it: "1 entry", "2 entries".
 func Count[N int | uint64](n N, one, many string) string {
+	return fmt.Sprintf("%d %s", n, Noun(n, one, many))
+}
+
+// Noun returns the form of a noun that goes with a number.
+func Noun[N int | uint64](n N, one, many string) string {
 	if n == 1 {
-		return "1 " + one
+		return one
 	}
-	return fmt.Sprintf("%d %s", n, many)
+	return many
 }

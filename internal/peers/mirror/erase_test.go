@@ -414,3 +414,28 @@ func TestErasedAttachmentExcusesNoBody(t *testing.T) {
 		t.Errorf("cosigned size %d, and the body of its last entry, which no notice names: %d", w.cosigned(), code)
 	}
 }
+
+func emergencyOrder(n *declarationv1.Notice) {
+	n.Erasure.Ground, n.Erasure.Emergency = declarationv1.ErasureGround_ERASURE_GROUND_COURT_ORDER.Enum(), proto.Bool(true)
+}
+
+// The city withholds a notice, erases it unseen, and then logs it again with its body.
+func TestT36NoticeThatWasErasedInAdvanceErasesNothing(t *testing.T) {
+	w := newWorld(t)
+	sum, leaf := w.secret(canary)
+	w.mustFollow()
+	n := &declarationv1.Notice{Type: declarationv1.NoticeType_NOTICE_TYPE_ERASURE.Enum(), Erasure: &declarationv1.Erasure{BodySha256: sum[:], Leaf: leaf[:]}}
+	emergencyOrder(n)
+	body := &declarationv1.Body{Language: proto.String("nl"), Nonce: []byte("0123456789abcdef"), Record: &declarationv1.Body_Notice{Notice: n}}
+	reason := w.log.Say(body, "officer-1", func(*declaration.Statement) {})
+	delete(w.log.Files, reason)
+	w.notice(reason, proof.LeafHash(w.log.Entries[1]), emergencyOrder)
+	w.mustFollow()
+	w.erase()
+	w.log.Say(body, "officer-1", func(st *declaration.Statement) { st.Subject, _ = declaration.ParseSubject("not/9") })
+	w.mustFollow()
+	w.erase()
+	if code := w.get(fmt.Sprintf("bodies/%x", sum)).Code; code != 200 {
+		t.Errorf("the body answers %d, want 200: no stored notice erases it", code)
+	}
+}

@@ -151,14 +151,15 @@ func (f *follower) chunk(ctx context.Context, size uint64) error {
 
 // keep puts a file of an entry into the chunk, or notes that it is absent.
 func (f *follower) keep(c *mirrorstore.Chunk, index uint64, r *read, file entry.File, seen map[[sha256.Size]byte]bool) error {
+	erased, err := f.log.IsErased(file.Sum)
+	if err != nil || erased {
+		r.says = says{} // A body that is not stored has no effect, or it could erase and leave no reason.
+		return err
+	}
 	if seen[file.Sum] {
 		return nil
 	}
 	seen[file.Sum] = true
-	erased, err := f.log.IsErased(file.Sum)
-	if err != nil || erased {
-		return err
-	}
 	if r.got != nil && sha256.Sum256(r.got) == file.Sum {
 		c.Files = append(c.Files, r.got)
 		return nil

@@ -162,6 +162,9 @@ func TestT36ErasedEverywhereAfterFourteenDays(t *testing.T) {
 		}
 	}
 	clock.ahead(15 * 24 * time.Hour)
+	registry := func() uint64 { return c.all[0].head("/registry/log/checkpoint").Size }
+	before := registry() // An audit can't tell while the registry's newest anchor is two days old.
+	until(t, "the registry's time has gone on", func() bool { return registry() > before+2 })
 	for _, o := range c.all {
 		until(t, o.id+" has erased it", func() bool { return answers(o, http.StatusGone) })
 		until(t, "the words are on no disk of "+o.id, func() bool { return !found(t, o.file("node"), words) })

@@ -15,9 +15,9 @@ import (
 )
 
 const (
-	// retryEnds is the first pause after a failed attempt to end a stopped key. It doubles up to maxRetryEnds, because
-	// the log may be gone and each attempt costs an anchor.
-	retryEnds    = time.Minute
+	// retryEnds is the first pause after a failed attempt to end a stopped key. It is short, because an attempt fails
+	// if the log grows meanwhile. It doubles up to maxRetryEnds, because the log may be gone and each attempt costs an anchor.
+	retryEnds    = 5 * time.Second
 	maxRetryEnds = time.Hour
 	// endTimeout is how long a member's newest head may take to be read and signed.
 	endTimeout = 30 * time.Second

@@ -267,10 +267,11 @@ func TestT45RubbishDelaysNoOtherLog(t *testing.T) {
 		w.close()
 		w.open()
 		w.log.Declare(256, "officer-1")
-		sent, rubbish := 0, make([]byte, 60_000)
+		sent, rubbish := new(atomic.Int64), make([]byte, 60_000)
 		w.sources = []mirror.Source{&source{Log: w.log, bundle: func(entries [][]byte) [][]byte {
 			for i := range entries {
-				entries[i], sent = rubbish, sent+len(rubbish)
+				entries[i] = rubbish
+				sent.Add(int64(len(rubbish)))
 			}
 			return entries
 		}}}
@@ -280,8 +281,8 @@ func TestT45RubbishDelaysNoOtherLog(t *testing.T) {
 		done := make(chan error)
 		go func() { done <- w.follow() }()
 		synctest.Wait() // it waits until it may ask for more
-		if sent < 10<<20 {
-			t.Fatalf("it took %d bytes of rubbish", sent)
+		if n := sent.Load(); n < 10<<20 {
+			t.Fatalf("it took %d bytes of rubbish", n)
 		}
 		begun := time.Now()
 		if err := w.mirror.Follow(t.Context(), busan.City.Origin); err != nil {

@@ -226,7 +226,7 @@ func (f *Follower) Check(ctx context.Context, src Source, note []byte) error {
 	if bad := f.refused.Load(); bad != nil && bad.under == v && head.Size > bad.err.Index {
 		return bad.err
 	}
-	err = f.replayInto(ctx, &f.checked, src, note)
+	err = f.replayInto(ctx, &f.checked, src, head, note)
 	if invalid, ok := errors.AsType[*InvalidError](err); ok {
 		f.refused.Store(&refusal{v, invalid})
 	}
@@ -242,20 +242,21 @@ type refusal struct {
 // Assume is Check for a head that only the registry's keys vouch for. Newest uses it until a final or checked head is
 // known, and it binds the follower to nothing.
 func (f *Follower) Assume(ctx context.Context, src Source, note []byte) error {
-	return f.replayInto(ctx, &f.assumed, src, note)
-}
-
-func (f *Follower) replayInto(ctx context.Context, newest *atomic.Pointer[roster.Roster], src Source, note []byte) error {
 	head, err := f.verify(note)
 	if err != nil {
 		return err
 	}
-	for _, r := range []*roster.Roster{f.Roster(), f.checked.Load()} {
+	return f.replayInto(ctx, &f.assumed, src, head, note)
+}
+
+func (f *Follower) replayInto(ctx context.Context, newest *atomic.Pointer[roster.Roster], src Source, head checkpoint.Checkpoint, note []byte) error {
+	checked := f.checked.Load()
+	for _, r := range []*roster.Roster{f.Roster(), checked} {
 		if _, err := holds(r, head, note); err != nil {
 			return err
 		}
 	}
-	if r := f.checked.Load(); isOf(r, head.Origin) && r.Root().Same(f.Root()) && r.RootIndex() < head.Size && head.Size <= r.Size() {
+	if isOf(checked, head.Origin) && checked.Root().Same(f.Root()) && checked.RootIndex() < head.Size && head.Size <= checked.Size() {
 		return nil // A prefix of valid entries is valid, and this one holds the newest root.json.
 	}
 	r, err := f.replay(ctx, src, head, note)

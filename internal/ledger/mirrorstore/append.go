@@ -182,7 +182,7 @@ func (l *Log) Owed(size uint64) (o Owed, err error) {
 		errs = append(errs, err)
 		return err == nil
 	})
-	lacking, lerr := l.Lacking(math.MaxInt)
+	lacking, lerr := l.Lacking(math.MaxUint64) // A later revision or notice settles the debt.
 	for _, a := range lacking {
 		if a.Index < size {
 			o.Files++

@@ -39,7 +39,7 @@ func openDatabase(dir string, opts Options) (*database, error) {
 // layoutKey holds the number of the layout that FORMAT.md describes.
 var layoutKey = append([]byte{pebbledb.PrefixMeta}, "mirror"...)
 
-const layout = "2"
+const layout = "3"
 
 func (d *database) checkLayout() error {
 	got, err := d.pebble.Noted(layoutKey)

@@ -133,14 +133,14 @@ func (l *Log) Due(keep uint64) (out []Erasure, err error) {
 }
 
 // Erase deletes bodies, and their attachments unless a live record still names them. On success no database file holds
-// their bytes. After an error or a crash, any later call finishes the job.
-func (l *Log) Erase(ctx context.Context, erasures []Erasure, attachments func(body []byte) [][sha256.Size]byte) error {
+// their bytes. After an error or a crash, any later call finishes the job. final is the size of the final head.
+func (l *Log) Erase(ctx context.Context, erasures []Erasure, final uint64, attachments func(body []byte) [][sha256.Size]byte) error {
 	if !l.erasures.Load() {
 		return nil
 	}
 	l.files.Lock()
 	for _, e := range erasures {
-		if err := l.remove(e, attachments); err != nil {
+		if err := l.remove(e, final, attachments); err != nil {
 			l.files.Unlock()
 			return fmt.Errorf("erasing %x: %w", e.Sum, err)
 		}
@@ -150,7 +150,7 @@ func (l *Log) Erase(ctx context.Context, erasures []Erasure, attachments func(bo
 }
 
 // remove deletes a body and its attachments, and notes that their bytes are still on the disk.
-func (l *Log) remove(e Erasure, attachments func(body []byte) [][sha256.Size]byte) error {
+func (l *Log) remove(e Erasure, final uint64, attachments func(body []byte) [][sha256.Size]byte) error {
 	body, _, err := l.get(l.fileKey(Body, e.Sum))
 	if err != nil {
 		return err
@@ -164,7 +164,7 @@ func (l *Log) remove(e Erasure, attachments func(body []byte) [][sha256.Size]byt
 			return err
 		}
 		for _, sum := range attachments(body) {
-			free, err := l.release(b, sum, e.Sum)
+			free, err := l.release(b, sum, e.Sum, final)
 			if err != nil {
 				return err
 			}
@@ -179,23 +179,17 @@ func (l *Log) remove(e Erasure, attachments func(body []byte) [][sha256.Size]byt
 	})
 }
 
-// release forgets that a body names an attachment, and reports whether no live record names it then.
-func (l *Log) release(b *pebble.Batch, sum, body [sha256.Size]byte) (free bool, err error) {
+// release forgets that a body names an attachment. It reports whether final revisions have replaced all other records
+// that name it.
+func (l *Log) release(b *pebble.Batch, sum, body [sha256.Size]byte, final uint64) (free bool, err error) {
+	uses, err := l.uses(sum[:], final)
 	free = true
-	var subjects []string
-	err = l.each(kindUsed, sum[:], func(rest, v []byte) bool {
-		if len(v) != 8+sha256.Size {
-			return true
-		}
-		if [sha256.Size]byte(v[8:]) == body {
-			subjects = append(subjects, string(rest[sha256.Size:]))
+	for _, u := range uses {
+		if u.Body == body {
+			err = errors.Join(err, b.Delete(l.useKey(sum, u.Index), nil))
 		} else {
 			free = false
 		}
-		return true
-	})
-	for _, s := range subjects {
-		err = errors.Join(err, b.Delete(l.useKey(sum, s), nil), b.Delete(append(l.subjectKey(kindUses, s), sum[:]...), nil))
 	}
 	return free, err
 }

@@ -39,7 +39,7 @@ type Store struct {
 	logs map[[sha256.Size]byte]*Log
 }
 
-// Open opens or makes the store in a directory. What an earlier layout has is dropped: all of it is fetched again.
+// Open opens or makes the store in a directory. It refuses another layout.
 func Open(dir string, opts Options) (*Store, error) {
 	if opts.Logger == nil {
 		opts.Logger = slog.New(slog.DiscardHandler)
@@ -135,7 +135,6 @@ const (
 	kindPurge      = 'p'
 	kindPending    = 'q'
 	kindUnfinished = 'r'
-	kindUses       = 's'
 	kindTile       = 't'
 	kindUsed       = 'u'
 	kindErased     = 'x'

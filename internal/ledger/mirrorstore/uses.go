@@ -5,12 +5,14 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"math"
+	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// Use says which attachments the body of a statement names. Of each subject the use by the newest revision counts: that is
-// its live record.
+// Use says which attachments the body of a statement names. It is live in a head that has no later revision of its
+// subject. A copy can reach past the final head, so all uses are kept and each question names a size.
 type Use struct {
 	Subject     string
 	Revision    uint32
@@ -19,72 +21,66 @@ type Use struct {
 	Attachments [][sha256.Size]byte
 }
 
-// subjectKey is where a subject's facts lie: its name cannot hold a zero byte.
-func (l *Log) subjectKey(kind byte, subject string) []byte {
-	return append(l.key(kind, []byte(subject)...), 0)
+func (l *Log) useKey(sum [sha256.Size]byte, index uint64) []byte {
+	return binary.BigEndian.AppendUint64(l.key(kindUsed, sum[:]...), index)
 }
 
-func (l *Log) useKey(sum [sha256.Size]byte, subject string) []byte {
-	return append(l.key(kindUsed, sum[:]...), subject...)
-}
-
-// stageUses makes uses known, in the order of the log.
-func (l *Log) stageUses(b *pebble.Batch, uses []Use) error {
-	newest := map[string]Use{}
+// stageUses writes uses, in any order.
+func (l *Log) stageUses(b *pebble.Batch, uses []Use) (err error) {
 	for _, u := range uses {
-		if old, ok := newest[u.Subject]; !ok || old.Revision < u.Revision {
-			newest[u.Subject] = u
+		if u.Revision > 1 {
+			key := binary.BigEndian.AppendUint32(l.key(kindRevision, []byte(u.Subject+"\x00")...), ^u.Revision) // newest first
+			err = errors.Join(err, b.Set(binary.BigEndian.AppendUint64(key, u.Index), nil, nil))
+		}
+		value := append(binary.BigEndian.AppendUint32(u.Body[:], u.Revision), u.Subject...)
+		for _, sum := range u.Attachments {
+			err = errors.Join(err, b.Set(l.useKey(sum, u.Index), value, nil))
 		}
 	}
-	for _, u := range newest {
-		if err := l.stageUse(b, u); err != nil {
-			return err
-		}
-	}
-	return nil
+	return err
 }
 
-func (l *Log) stageUse(b *pebble.Batch, u Use) error {
-	if known, err := l.revision(u.Subject); err != nil || known > u.Revision {
-		return err // a body that was found late
-	}
-	if u.Revision > 1 {
-		if err := b.Set(l.subjectKey(kindRevision, u.Subject), binary.BigEndian.AppendUint32(nil, u.Revision), nil); err != nil {
-			return err
+// revision returns the newest revision of a subject below a size, or 0 if there is none above 1.
+func (l *Log) revision(subject string, size uint64) (newest uint32, err error) {
+	err = l.each(kindRevision, []byte(subject+"\x00"), func(rest, _ []byte) bool {
+		if rest = rest[len(subject)+1:]; len(rest) == 4+8 && binary.BigEndian.Uint64(rest[4:]) < size {
+			newest = ^binary.BigEndian.Uint32(rest)
 		}
-		if err := l.dropUses(b, u.Subject); err != nil {
-			return err
-		}
-	}
-	for _, sum := range u.Attachments {
-		value := append(binary.BigEndian.AppendUint64(nil, u.Index), u.Body[:]...)
-		if err := errors.Join(b.Set(l.useKey(sum, u.Subject), value, nil), b.Set(append(l.subjectKey(kindUses, u.Subject), sum[:]...), nil, nil)); err != nil {
-			return err
-		}
-	}
-	return nil
+		return newest == 0
+	})
+	return newest, err
 }
 
-// revision is the newest revision of a subject, if it is above 1.
-func (l *Log) revision(subject string) (uint32, error) {
-	v, ok, err := l.get(l.subjectKey(kindRevision, subject))
-	if err != nil || !ok || len(v) != 4 {
-		return 0, err
-	}
-	return binary.BigEndian.Uint32(v), nil
-}
-
-// dropUses forgets what a subject's last revision named.
-func (l *Log) dropUses(b *pebble.Batch, subject string) error {
-	skip := len(l.subjectKey(kindUses, subject)) - len(l.prefix) - 1
-	var errs []error
-	err := l.each(kindUses, append([]byte(subject), 0), func(rest, _ []byte) bool {
-		if len(rest) == skip+sha256.Size {
-			errs = append(errs, b.Delete(l.useKey([sha256.Size]byte(rest[skip:]), subject), nil), b.Delete(l.key(kindUses, rest...), nil))
+// uses returns the uses that no revision below a size has replaced, each with one attachment, ordered by attachment and
+// index. sum selects an attachment, and nil selects all.
+func (l *Log) uses(sum []byte, size uint64) (out []Use, err error) {
+	err = l.each(kindUsed, sum, func(rest, v []byte) bool {
+		if len(rest) == sha256.Size+8 && len(v) > sha256.Size+4 {
+			out = append(out, Use{
+				Attachments: [][sha256.Size]byte{[sha256.Size]byte(rest)}, Index: binary.BigEndian.Uint64(rest[sha256.Size:]),
+				Body: [sha256.Size]byte(v), Revision: binary.BigEndian.Uint32(v[sha256.Size:]), Subject: string(v[sha256.Size+4:]),
+			})
 		}
 		return true
 	})
-	return errors.Join(append(errs, err)...)
+	newest := map[string]uint32{}
+	for _, u := range out {
+		if _, ok := newest[u.Subject]; !ok && err == nil {
+			newest[u.Subject], err = l.revision(u.Subject, size)
+		}
+	}
+	return slices.DeleteFunc(out, func(u Use) bool { return u.Revision < newest[u.Subject] }), err
+}
+
+// live is like uses, but returns only the records that a head of that size holds and has not erased.
+func (l *Log) live(sum []byte, size uint64) ([]Use, error) {
+	all, err := l.uses(sum, size)
+	all = slices.DeleteFunc(all, func(u Use) bool {
+		notice, erased, lookup := l.ErasedBy(u.Body)
+		err = errors.Join(err, lookup)
+		return u.Index >= size || erased && notice < size
+	})
+	return all, err
 }
 
 // Attachment returns an attachment by its SHA-256; errors as Body.
@@ -110,55 +106,17 @@ func (l *Log) PutAttachment(data []byte, day uint64) error {
 	return nil
 }
 
-// Used lists the attachments that live records name, whose bodies no notice erased, with the index of an entry that does.
+// Used lists the attachments that live records of the whole copy name, with the index of an entry that does.
 func (l *Log) Used(f func(sum [sha256.Size]byte, index uint64) error) error {
-	type use struct {
-		sum, body [sha256.Size]byte
-		index     uint64
+	all, err := l.live(nil, math.MaxUint64)
+	for i := 0; i < len(all) && err == nil; i++ {
+		err = f(all[i].Attachments[0], all[i].Index)
 	}
-	var all []use
-	err := l.each(kindUsed, nil, func(rest, value []byte) bool {
-		if len(rest) > sha256.Size && len(value) == 8+sha256.Size {
-			all = append(all, use{[sha256.Size]byte(rest), [sha256.Size]byte(value[8:]), binary.BigEndian.Uint64(value)})
-		}
-		return true
-	})
-	if err != nil {
-		return err
-	}
-	for _, u := range all {
-		if _, erased, err := l.ErasedBy(u.body); err != nil {
-			return err
-		} else if erased {
-			continue
-		}
-		if err := f(u.sum, u.index); err != nil {
-			return err
-		}
-	}
-	return nil
+	return err
 }
 
-// used returns the index of a live record's entry that names an attachment; ok is false if none does.
-func (l *Log) used(sum [sha256.Size]byte) (index uint64, ok bool, err error) {
-	var bodies [][sha256.Size]byte
-	var at []uint64
-	err = l.each(kindUsed, sum[:], func(_, value []byte) bool {
-		if len(value) == 8+sha256.Size {
-			bodies, at = append(bodies, [sha256.Size]byte(value[8:])), append(at, binary.BigEndian.Uint64(value))
-		}
-		return true
-	})
-	for i, body := range bodies {
-		if _, erased, eerr := l.ErasedBy(body); eerr != nil || !erased {
-			return at[i], eerr == nil, eerr
-		}
-	}
-	return 0, false, err
-}
-
-// Lacking returns at most limit missing attachments that live records name. It forgets those that are no longer named.
-func (l *Log) Lacking(limit int) (out []Absent, err error) {
+// Lacking returns the missing attachments that the live records of a head of this size name.
+func (l *Log) Lacking(size uint64) (out []Absent, err error) {
 	var all [][sha256.Size]byte
 	if err := l.each(kindLacking, nil, func(rest, _ []byte) bool {
 		if len(rest) == sha256.Size {
@@ -169,16 +127,12 @@ func (l *Log) Lacking(limit int) (out []Absent, err error) {
 		return nil, err
 	}
 	for _, sum := range all {
-		index, ok, err := l.used(sum)
-		switch {
-		case err != nil:
+		uses, err := l.live(sum[:], size)
+		if err != nil {
 			return nil, err
-		case ok && len(out) < limit:
-			out = append(out, Absent{Index: index, Sum: sum})
-		case !ok:
-			if err := l.db.write(func(b *pebble.Batch) error { return b.Delete(l.key(kindLacking, sum[:]...), nil) }); err != nil {
-				return nil, err
-			}
+		}
+		if len(uses) > 0 {
+			out = append(out, Absent{Index: uses[0].Index, Sum: sum})
 		}
 	}
 	return out, nil

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
-	"sync"
 	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -91,7 +90,7 @@ func (f *follower) erasures(claims []claim, size uint64, fresh [][]byte) (out []
 	return out, nil
 }
 
-// Erase removes the bodies whose notices are keepErased old, or are final and cite a court's emergency order.
+// Erase removes the bodies whose notices are final, and are keepErased old or cite a court's emergency order.
 func (m *Mirror) Erase(ctx context.Context, origin string) error {
 	log, err := m.opts.Store.Find(sha256.Sum256([]byte(origin)))
 	if err != nil || log == nil {
@@ -101,12 +100,14 @@ func (m *Mirror) Erase(ctx context.Context, origin string) error {
 	if err != nil {
 		return err
 	}
-	// Anchors prove that the other notices are final. Without this check, a removed member could still erase everything.
-	final := sync.OnceValue(func() uint64 { return m.finalSize(ctx, origin, log) })
+	final := uint64(0) // Without this check, a removed member could still erase everything.
+	if len(due) > 0 {
+		final = m.finalSize(ctx, origin, log)
+	}
 	due = slices.DeleteFunc(due, func(e mirrorstore.Erasure) bool {
-		return isReason(log, e.Sum) || e.Emergency && e.Notice >= final() // A reason may have arrived after the claim on it.
+		return isReason(log, e.Sum) || e.Notice >= final // A reason may have arrived after the claim on it.
 	})
-	if err := log.Erase(ctx, due, func(body []byte) [][sha256.Size]byte { return readSays(body).attachments }); err != nil {
+	if err := log.Erase(ctx, due, final, func(body []byte) [][sha256.Size]byte { return readSays(body).attachments }); err != nil {
 		return fmt.Errorf("erasing in the copy of %s: %w", origin, err)
 	}
 	for _, e := range due {

@@ -144,6 +144,11 @@ func TestT36MirrorErasesAfterFourteenDaysOfLogTime(t *testing.T) {
 	}
 	w.anchor(start.Add(14*24*time.Hour), 3)
 	w.mustFollow()
+	w.unwitnessed = 5
+	if w.erase(); !w.onDisk(canary) {
+		t.Error("a notice that is not final erased the words")
+	}
+	w.unwitnessed = 0
 	w.erase()
 	if w.onDisk(canary) {
 		t.Error("after 14 days the words are on the disk")

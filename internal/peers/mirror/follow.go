@@ -6,7 +6,6 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
-	"math"
 	"sync/atomic"
 	"time"
 
@@ -465,7 +464,7 @@ func (f *follower) fill(ctx context.Context) error {
 			return err
 		}
 	}
-	lacking, err := f.log.Lacking(math.MaxInt)
+	lacking, err := f.log.Lacking(f.head.Size)
 	if err != nil {
 		return err
 	}
@@ -474,7 +473,7 @@ func (f *follower) fill(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if !have && a.Index < f.head.Size {
+		if !have {
 			still++
 		}
 	}

@@ -28,7 +28,9 @@ type Log struct {
 	Registry bool
 	// AnchoredAt checks an anchor of the log and returns its time in Unix seconds. Default: anchors tell no time.
 	AnchoredAt func(anchor []byte) (int64, error)
-	// Final returns the newest final head. It is called only for emergency erasures. If it is nil, none is obeyed.
+	// Check returns why a head that is fully copied must not be signed. Default: nil.
+	Check func(ctx context.Context, note []byte) error
+	// Final returns the newest final head. It is called only when an erasure is due. If it is nil, none is obeyed.
 	Final func(context.Context) (checkpoint.Checkpoint, error)
 	// Sources are where it is fetched from, the best first.
 	Sources []Source
@@ -139,6 +141,9 @@ func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 	err = follow(ctx, follower{log: log, head: c, by: known.Publisher, bounds: m.bounds, registry: known.Registry, time: known.AnchoredAt}, known.Sources)
 	m.bounds.say(c.Origin, err)
 	m.challenges.heard(ctx, log, c, checkpoint.FormatVKey(known.Keys[0][0].Key()), err)
+	if err == nil && known.Check != nil {
+		err = known.Check(ctx, note)
+	}
 	if err != nil {
 		return err
 	}

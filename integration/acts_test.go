@@ -114,7 +114,7 @@ func TestOneWitnessKeepsNoKeyAlive(t *testing.T) {
 		node := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: m.http})
 		front := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			body, err := io.ReadAll(r.Body)
-			asked, registry := err == nil && r.URL.Path == "/witness/add-checkpoint", bytes.Contains(body, []byte("\n\n"+registryLog+"\n"))
+			asked, registry := err == nil && asksWitness(r), bytes.Contains(body, []byte("\n\n"+registryLog+"\n"))
 			switch {
 			case asked && hostile && !registry:
 				http.Error(w, "this witness is hostile", http.StatusForbidden)

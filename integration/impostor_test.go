@@ -44,6 +44,7 @@ type impostor struct {
 	signed []byte   // the final head over base
 	roster *roster.Roster
 	server *http.Server
+	asks   *http.Client // nil for the default
 	shown  atomic.Pointer[alliancetest.Log]
 	files  sync.Map    // by hexadecimal hash
 	hangs  atomic.Bool // on requests for entries and files
@@ -121,6 +122,14 @@ func (e *impostor) anchor(extra string) cosigning.Head {
 	return e.branch(b)
 }
 
+// goOn makes the last anchor part of base. h is the final head over it.
+func (e *impostor) goOn(h cosigning.Head) {
+	e.base = e.shown.Load().Entries
+	_, err := e.roster.Apply(e.base[len(e.base)-1], e.signed)
+	noError(e.t, err)
+	e.signed = h.Held
+}
+
 // show shows a head to members in the role "mirror" or "witness", and wants so many signatures. It returns the head
 // with their lines and the impostor's own.
 func (e *impostor) show(h cosigning.Head, role string, want int, to ...*member) cosigning.Head {
@@ -135,7 +144,7 @@ func (e *impostor) show(h cosigning.Head, role string, want int, to ...*member) 
 			"witness": {Key: w.Key, URL: w.URL + "/witness"},
 		}[role])
 	}
-	r, err := cosigning.New(nil, patience).Collect(e.t.Context(), asked, len(asked), h)
+	r, err := cosigning.New(e.asks, patience).Collect(e.t.Context(), asked, len(asked), h)
 	if err != nil || r.Signed != want {
 		e.t.Fatalf("want %d %s signatures: %v, %v", want, role, err, r.Missing)
 	}

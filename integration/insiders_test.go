@@ -40,7 +40,7 @@ func withLiar(t *testing.T) (*alliance, *atomic.Pointer[lie]) {
 		proxy.ErrorHandler = func(w http.ResponseWriter, _ *http.Request, _ error) { w.WriteHeader(http.StatusBadGateway) }
 		front := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			body, _ := io.ReadAll(r.Body)
-			if answer := lies.Load(); answer != nil && r.URL.Path == "/witness/add-checkpoint" {
+			if answer := lies.Load(); answer != nil && asksWitness(r) {
 				_, text, _ := bytes.Cut(body, []byte("\n\n"))
 				if note, err := checkpoint.ParseNote(text); liar && err == nil {
 					(*answer)(w, note)

@@ -20,6 +20,7 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/takeover"
 	"github.com/cityproof/cityproof/internal/peers/witness"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 const (
@@ -105,7 +106,11 @@ func (l mirrored) Mirrored(origin string) (mirror.Log, bool) {
 		}
 		return checkpoint.Unverified(f.Checkpoint) // This node has collected and checked the signatures itself.
 	}
-	log.Registry = origin == a.registryOrigin()
+	if log.Registry = origin == a.registryOrigin(); log.Registry {
+		log.Check = func(ctx context.Context, note []byte) error {
+			return a.follower.CheckVersion(ctx, a.registrySource(), note)
+		}
+	}
 	for _, url := range a.placesOf(origin) {
 		if src, err := a.places.reader(url); err == nil { // not an address that this node may not reach
 			log.Sources = append(log.Sources, src)
@@ -128,10 +133,8 @@ func (a *alliance) wasFinal(ctx context.Context, c checkpoint.Checkpoint, log wi
 			errs = append(errs, err)
 			continue
 		}
-		for _, keys := range slices.Concat(log.Keys, log.Replaced) {
-			if final, err := v.Final(f.Checkpoint, keys); err == nil && final.Head.Size == c.Size && final.Head.Root == c.Root {
-				return nil
-			}
+		if head := finalBy(v, slices.Concat(log.Keys, log.Replaced), f.Checkpoint); head != nil && head.Size == c.Size && head.Root == c.Root {
+			return nil
 		}
 	}
 	return errors.Join(errs...)
@@ -140,8 +143,15 @@ func (a *alliance) wasFinal(ctx context.Context, c checkpoint.Checkpoint, log wi
 // describeForMirror returns what a mirror must know about a member's log.
 func (a *alliance) describeForMirror(m *roster.Member) mirror.Log {
 	return mirror.Log{Publisher: m.Publisher, AnchoredAt: func(anchor []byte) (int64, error) {
-		beat, err := a.follower.Newest().Heartbeat(m, 0, anchor)
-		return beat.Time, err
+		keys, err := m.LogKeys(anchor)
+		if err != nil {
+			return 0, err
+		}
+		f, err := a.follower.Root().Final(anchor, keys[:1]) // With former witnesses' keys, a city could skip the wait for an erasure.
+		if err != nil {
+			return 0, err
+		}
+		return f.Time(), nil
 	}}
 }
 
@@ -186,7 +196,9 @@ func (m *member) mirrorLogs(ctx context.Context) {
 				if a.gossip != nil {
 					a.gossip.Grown(origin)
 				}
-				m.passOn(gctx, origin)
+				if err := m.catchUp(gctx, origin); err != nil && ctx.Err() == nil {
+					a.logger.Debug("the witness can't catch up with a log yet", slog.String("log", origin), slog.Any("err", err))
+				}
 				if err := m.mirror.Erase(gctx, origin); err != nil && ctx.Err() == nil {
 					a.logger.Warn("a mirrored body can't be erased now", slog.Any("err", err))
 				}
@@ -202,21 +214,56 @@ func (m *member) mirrorLogs(ctx context.Context) {
 	}
 }
 
-// passOn gets a log signed by new witnesses that have not signed it yet. The log's own node may be off, and by the time
-// it returns too few old witnesses may be left to say where it ended.
-func (m *member) passOn(ctx context.Context, origin string) {
+// catchUp brings the member's witness to the final head of a log whose own node may never show it one. That is so if
+// the log is frozen, and after a change of witnesses: when the node returns, too few old ones may be left to ask.
+func (m *member) catchUp(ctx context.Context, origin string) error {
 	a := m.alliance
 	v := a.follower.Root()
-	if m.witness == nil || v.Witness(m.cfg.City) == nil || origin == a.registryOrigin() || a.roster().Since(origin) >= v.Terms.WitnessesSince {
-		return
+	if m.witness == nil || v.Witness(m.cfg.City) == nil || origin == a.registryOrigin() {
+		return nil
 	}
-	_, signed, err := m.witness.Head(originHash(origin), takeover.Label(v.Terms.WitnessesSince))
-	if err == nil && !signed {
+	own, signed, err := m.witness.Head(originHash(origin), takeover.Label(v.Terms.WitnessesSince))
+	if err != nil {
+		return err
+	}
+	if !signed && a.roster().Since(origin) < v.Terms.WitnessesSince {
 		_, err = a.final(ctx, origin)
+		return err
 	}
-	if err != nil && ctx.Err() == nil {
-		a.logger.Debug("the new witnesses can't go on with a log yet", slog.String("log", origin), slog.Any("err", err))
+	of := a.roster().ByOrigin(origin)
+	if done, _ := m.caughtUp.Load(origin); of == nil || done == of {
+		return nil
 	}
+	if log, _ := a.known(origin); !log.Closed(own.Note) {
+		return nil
+	}
+	f, err := a.final(ctx, origin)
+	if err != nil {
+		return err
+	}
+	head, err := checkpoint.Unverified(f.Checkpoint)
+	if err == nil && head.Size > own.Size {
+		err = m.showOwnWitness(ctx, own.Size, head, f.Checkpoint)
+	}
+	if err == nil {
+		m.caughtUp.Store(origin, of)
+	}
+	return err
+}
+
+// showOwnWitness has the member's witness, which is at size old, sign a note. Only the witness can tell which source's
+// proof is right.
+func (m *member) showOwnWitness(ctx context.Context, old uint64, head checkpoint.Checkpoint, note []byte) (err error) {
+	for _, src := range m.alliance.tilesOf(head.Origin) {
+		r := witness.Request{Old: old, Note: note}
+		if r.Proof, err = tile.ConsistencyProof(ctx, src, old, head.Size); err != nil {
+			continue
+		}
+		if _, err = m.witness.AddCheckpoint(ctx, r.Format()); err == nil {
+			break
+		}
+	}
+	return err
 }
 
 // keepCopies scrubs and mends the copies until ctx ends.

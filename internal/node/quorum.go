@@ -16,7 +16,6 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/peers/cosigning"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
-	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // shownHead is a head that witnesses are asked to sign.
@@ -102,11 +101,18 @@ func (a *alliance) mirrored(ctx context.Context, v *root.Root, shown shownHead) 
 	return h, nil
 }
 
-// registryTries is how often a head is shown again because the registry has grown meanwhile.
-const registryTries = 3
+const (
+	// quickTries is how many rounds give up as soon as the registry seems to have grown.
+	quickTries = 2
+	// registryTries adds two rounds that wait for slow witnesses: one for the city's head, and one for the registry's.
+	registryTries = quickTries + 2
+)
 
 // signWithRegistry collects signatures for a head and then for the registry's newest head. If that fails, it retries
 // with the newest registry head that a witness has. It returns both notes and the roster at the second.
+//
+// The registry can't outrun this. The signatures of the city's head are kept, and a witness confirms any registry head
+// that it had not passed by then.
 func (a *alliance) signWithRegistry(ctx context.Context, v *root.Root, shown cosigning.Head) ([][]byte, *roster.Roster, error) {
 	state := a.follower.State()
 	r := state.Roster
@@ -114,12 +120,13 @@ func (a *alliance) signWithRegistry(ctx context.Context, v *root.Root, shown cos
 		return nil, nil, errors.New("the registry has no final head yet, or could not be read")
 	}
 	note, held := state.Note, []byte(nil)
-	for try := 0; ; try++ {
+	shown.Signed = new(cosigning.Signatures)
+	for try := 1; ; try++ {
 		log, err := checkpoint.OnlyBy(note, v.Log[:]...)
 		if err != nil {
 			return nil, nil, err
 		}
-		second := cosigning.Head{Note: log, Held: held, Prover: tilesProver{tile.Leaves(r.Leaves())}, Grows: true}
+		second := cosigning.Head{Note: log, Held: held, Grows: try <= quickTries}
 		signed, err := a.collect(ctx, witnessesOf(v), v.Terms.Quorum, v.Terms.Quorum, shown, second)
 		if err == nil || try == registryTries {
 			return signed, r, err
@@ -128,7 +135,7 @@ func (a *alliance) signWithRegistry(ctx context.Context, v *root.Root, shown cos
 		if held != nil {
 			least++
 		}
-		if held, r = a.witnessedRegistry(ctx, v, least); held == nil {
+		if held, r = a.witnessedRegistry(ctx, v, least, try <= quickTries); held == nil {
 			return nil, nil, err
 		}
 		note = held
@@ -137,8 +144,8 @@ func (a *alliance) signWithRegistry(ctx context.Context, v *root.Root, shown cos
 
 // witnessedRegistry returns the largest valid registry head of at least a size that a witness shows with a quorum of
 // mirrors' lines, and the roster there. Every witness can catch up to such a head, without help from the registry's
-// node or the mirrors. It returns nil if there is none.
-func (a *alliance) witnessedRegistry(ctx context.Context, v *root.Root, least uint64) (best []byte, at *roster.Roster) {
+// node or the mirrors. It returns nil if there is none. If quick is set, a quorum of answers is enough.
+func (a *alliance) witnessedRegistry(ctx context.Context, v *root.Root, least uint64, quick bool) (best []byte, at *roster.Roster) {
 	answers := 0
 	for note, err := range a.witnessedHeads(ctx, v.Terms.Registry.Origin, v) {
 		answers++
@@ -150,7 +157,7 @@ func (a *alliance) witnessedRegistry(ctx context.Context, v *root.Root, least ui
 				best, at, least = note, r, head.Size+1
 			}
 		}
-		if best != nil && answers >= v.Terms.Quorum {
+		if quick && best != nil && answers >= v.Terms.Quorum {
 			break
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"log/slog"
 	"net/http"
+	"slices"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
@@ -55,8 +56,11 @@ func (l witnessed) Log(origin string) (witness.Log, bool) {
 			lines, _ := v.MirrorLines(note, registryKeys(v)[:1])
 			return lines[:min(len(lines), v.Terms.Quorum)]
 		}
+		log.Contains = a.follower.Contains
 		return log, ok // The registry is never frozen: see known.
 	}
+	keys := slices.Concat(log.Keys, log.Replaced)
+	log.IsFinal = func(note []byte) bool { return finalBy(v, keys, note) != nil }
 	if log.Frozen == "" && l.member.mirror != nil {
 		log.Frozen = l.member.mirror.Withheld(origin)
 	}
@@ -102,8 +106,8 @@ func (m *member) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 		return nil // witness.extra_logs
 	}
 	if log, _ := a.known(c.Origin); log.Closed(note) {
-		// Only a new witness gets here, and it then checks that an honest old one signed this head. The mirrors may have
-		// moved past it.
+		// The head is final already, or this is a new witness, which checks that an honest old one signed it. The mirrors
+		// may have moved past it.
 		return nil
 	}
 	keys, err := of.LogKeys(note)
@@ -112,6 +116,16 @@ func (m *member) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 	}
 	if err != nil {
 		return forbidden(err)
+	}
+	return nil
+}
+
+// finalBy returns the head of a note that a quorum and one group of keys have signed, or nil.
+func finalBy(v *root.Root, groups [][]*checkpoint.Verifier, note []byte) *checkpoint.Checkpoint {
+	for _, keys := range groups {
+		if f, err := v.Final(note, keys); err == nil {
+			return &f.Head
+		}
 	}
 	return nil
 }

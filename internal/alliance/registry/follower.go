@@ -256,15 +256,15 @@ func (f *Follower) replayInto(ctx context.Context, newest *atomic.Pointer[roster
 			return err
 		}
 	}
-	if isOf(checked, head.Origin) && checked.Root().Same(f.Root()) && checked.RootIndex() < head.Size && head.Size <= checked.Size() {
-		return nil // A prefix of valid entries is valid, and this one holds the newest root.json.
+	if isOf(checked, head.Origin) && sameSigners(checked.Root(), f.Root()) && checked.RootIndex() < head.Size && head.Size <= checked.Size() {
+		return nil // A prefix of valid entries is valid, and this one holds the root.json that names its signers.
 	}
 	r, err := f.replay(ctx, src, head, note)
 	if err != nil {
 		return err
 	}
-	if r.Root().Version < f.Root().Version {
-		return fmt.Errorf("the registry does not hold version %d of root.json yet", f.Root().Version)
+	if !sameSigners(r.Root(), f.Root()) {
+		return errLacks(f.Root())
 	}
 	for {
 		was := newest.Load()
@@ -272,6 +272,50 @@ func (f *Follower) replayInto(ctx context.Context, newest *atomic.Pointer[roster
 			return nil
 		}
 	}
+}
+
+// sameSigners reports whether two versions of root.json name the same witnesses and the same keys of the registry.
+func sameSigners(a, b *root.Root) bool {
+	return a.Terms.WitnessesSince == b.Terms.WitnessesSince && slices.Equal(a.Terms.Registry.VKeys, b.Terms.Registry.VKeys)
+}
+
+func errLacks(v *root.Root) error {
+	return fmt.Errorf("the registry does not hold version %d of root.json yet", v.Version)
+}
+
+// CheckVersion checks that a head of the registry covers the newest version of root.json. A mirror calls it before it
+// signs a larger head, or replaced keys would go on signing acts. Witnesses leave this to the mirrors, because they must
+// be able to catch up with a head that others signed before that version came.
+func (f *Follower) CheckVersion(ctx context.Context, src Source, note []byte) error {
+	v := f.Root()
+	if v.Version == 1 { // It is entry 0.
+		return nil
+	}
+	head, err := f.verify(note)
+	if err != nil {
+		return err
+	}
+	covers := func(r *roster.Roster) bool {
+		return isOf(r, head.Origin) && r.Root().Version >= v.Version && r.RootIndex() < head.Size
+	}
+	if covers(f.Roster()) || covers(f.checked.Load()) { // No other history can get a quorum of mirrors.
+		return nil
+	}
+	r, err := f.replay(ctx, src, head, note)
+	if err == nil && !covers(r) {
+		err = errLacks(v)
+	}
+	return err
+}
+
+// Contains reports whether all heads are of the history that Follow or Check has replayed.
+func (f *Follower) Contains(heads ...checkpoint.Checkpoint) bool {
+	return slices.ContainsFunc([]*roster.Roster{f.checked.Load(), f.Roster()}, func(r *roster.Roster) bool {
+		return !slices.ContainsFunc(heads, func(head checkpoint.Checkpoint) bool {
+			known, err := holds(r, head, nil)
+			return !known || err != nil
+		})
+	})
 }
 
 // verify reads a head that the registry's keys have signed.

@@ -175,17 +175,34 @@ func TestVersionsComeWithTheRegistry(t *testing.T) {
 		t.Errorf("another version 2 is known here: Follow = %v, and size %d is taken", err, f.Roster().Size())
 	}
 
-	// Witnesses sign no head without the newest version. The registry may still enter it: it breaks no rule.
+	// Mirrors sign no head without the newest version. The registry may still enter it: it breaks no rule.
 	f = newFollower(t, v1)
 	if err := f.Adopt(a.Root); err != nil {
 		t.Fatal(err)
 	}
 	var invalid *registry.InvalidError
-	if err := f.Check(t.Context(), a.Registry, without); err == nil || errors.As(err, &invalid) || !strings.Contains(err.Error(), "version 2 of root.json yet") {
-		t.Errorf("Check of a head without the newest version = %v", err)
+	if err := f.CheckVersion(t.Context(), a.Registry, without); err == nil || errors.As(err, &invalid) || !strings.Contains(err.Error(), "version 2 of root.json yet") {
+		t.Errorf("CheckVersion of a head without the newest version = %v", err)
+	}
+	if err := f.Check(t.Context(), a.Registry, without); err != nil {
+		t.Errorf("a witness that catches up with such a head: Check = %v", err)
+	}
+	if err := f.CheckVersion(t.Context(), a.Registry, a.RegistryNote()); err != nil {
+		t.Errorf("CheckVersion of a head with it = %v", err)
 	}
 	if err := f.Check(t.Context(), a.Registry, a.RegistryNote()); err != nil {
 		t.Errorf("Check of a head with it = %v", err)
+	}
+
+	without = a.RegistryNote()
+	fifth := alliancetest.NewCity(t, "de-hafen")
+	a.Admit(fifth)
+	a.Next(func(d *root.Draft) { alliancetest.SetWitnesses(d, append(a.Witnesses(), fifth)...) })
+	if err := f.Adopt(a.Root); err != nil {
+		t.Fatal(err)
+	}
+	if err := f.Check(t.Context(), a.Registry, without); err == nil {
+		t.Error("new witnesses accept a head without the version that names them")
 	}
 }
 

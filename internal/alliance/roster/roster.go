@@ -286,9 +286,6 @@ func (r *Roster) Last() (entry []byte, path []proof.Hash) {
 	return r.last, proof.InclusionPath(r.leaves, len(r.leaves)-1)
 }
 
-// Leaves are the leaf hashes of the registry, by index. They are not changed.
-func (r *Roster) Leaves() []proof.Hash { return r.leaves }
-
 // use says what a key is for.
 func use(role act.Role, id string) string { return fmt.Sprintf("the %s key of %s", role, id) }
 

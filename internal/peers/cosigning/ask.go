@@ -27,18 +27,37 @@ func (c *Collector) askAll(ctx context.Context, w Witness, heads []shown) ([]che
 	sigs, times, errs := make([]checkpoint.Signature, len(heads)), make([]uint64, len(heads)), make([]error, len(heads))
 	var g sync.WaitGroup
 	for i, h := range heads {
-		g.Go(func() { sigs[i], times[i], errs[i] = c.ask(ctx, w, h) })
+		g.Go(func() { sigs[i], times[i], errs[i] = c.askOnce(ctx, w, h) })
 	}
 	g.Wait()
 	for i := 1; i < len(heads) && errors.Join(errs...) == nil; i++ {
 		if times[i] < times[i-1] {
 			sigs[i], times[i], errs[i] = c.ask(ctx, w, heads[i])
 		}
-		if errs[i] == nil && times[i] < times[i-1] { // its clock went back
-			errs[i] = fmt.Errorf("it signs %s at an earlier time than %s", heads[i].Origin, heads[i-1].Origin)
+		if errs[i] == nil && times[i] < times[i-1] {
+			errs[i] = fmt.Errorf("it signs %s %w than %s", heads[i].Origin, errEarlier, heads[i-1].Origin)
 		}
 	}
 	return sigs, errors.Join(errs...)
+}
+
+// errEarlier says that a witness had gone past a head before it signed the previous one in the list.
+var errEarlier = errors.New("at an earlier time")
+
+// askOnce is like ask, but uses the cosignature from an earlier round if the head keeps them.
+func (c *Collector) askOnce(ctx context.Context, w Witness, h shown) (checkpoint.Signature, uint64, error) {
+	if h.Signed == nil {
+		return c.ask(ctx, w, h)
+	}
+	kept, _ := h.Signed.by.Load(w.Key.Key().Name)
+	if s, ok := kept.(cosignature); ok {
+		return s.line, s.at, nil
+	}
+	line, at, err := c.ask(ctx, w, h)
+	if err == nil {
+		h.Signed.by.Store(w.Key.Key().Name, cosignature{line, at})
+	}
+	return line, at, err
 }
 
 // ask gets a witness's cosignature and its time. A 409 says where the witness stands; from there it is asked again.
@@ -50,12 +69,15 @@ func (c *Collector) ask(ctx context.Context, w Witness, h shown) (sig checkpoint
 		if h.Held != nil {
 			r.Note = h.Held
 		}
-		if old > 0 && old < h.Size {
+		path := "/add-checkpoint"
+		if h.Prover == nil {
+			path = "/confirm-checkpoint"
+		} else if old > 0 && old < h.Size {
 			if r.Proof, err = h.Prover.ConsistencyProof(ctx, old, h.Size); err != nil {
 				return sig, 0, fmt.Errorf("proving size %d from %d: %w", h.Size, old, err)
 			}
 		}
-		code, body, err := c.post(ctx, w, r.Format())
+		code, body, err := c.post(ctx, w.URL+path, r.Format())
 		switch {
 		case err != nil:
 			return sig, 0, err
@@ -114,8 +136,8 @@ func pick(w Witness, text string, body []byte) (checkpoint.Signature, uint64, er
 	return checkpoint.Signature{}, 0, errors.New("it answered with no cosignature of its own")
 }
 
-func (c *Collector) post(ctx context.Context, w Witness, body []byte) (code int, answer []byte, err error) {
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, w.URL+"/add-checkpoint", bytes.NewReader(body))
+func (c *Collector) post(ctx context.Context, url string, body []byte) (code int, answer []byte, err error) {
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, url, bytes.NewReader(body))
 	if err != nil {
 		return 0, nil, err
 	}

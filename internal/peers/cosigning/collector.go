@@ -37,11 +37,25 @@ type Head struct {
 	Note []byte
 	// Held is Note with the mirrors' signatures, which witnesses require but the final note has no room for. Default:
 	// Note.
-	Held   []byte
+	Held []byte
+	// Prover is nil for a log that the witnesses replay. They are then asked to confirm the head (witness.Witness.Confirm).
 	Prover Prover
 	// Grows says that others may have shown a larger head. The round then ends as soon as so many witnesses claim one
 	// that too few are left. One claim is never enough, because it may be a lie.
 	Grows bool
+	// Signed, if it is set, keeps this head's cosignatures from one round to the next, so that their times stay.
+	Signed *Signatures
+}
+
+// Signatures holds the cosignatures of one head. The zero value is empty.
+type Signatures struct {
+	by sync.Map // from a witness's name to its cosignature
+}
+
+// cosignature is a verified signature line with its time.
+type cosignature struct {
+	line checkpoint.Signature
+	at   uint64
 }
 
 // Collector remembers where witnesses stand. It is safe for concurrent use.
@@ -103,7 +117,9 @@ type shown struct {
 // grown reports whether err claims a larger head of a log that may have grown.
 func grown(err error, heads []shown) bool {
 	var ahead *AheadError
-	return errors.As(err, &ahead) && slices.ContainsFunc(heads, func(h shown) bool { return h.Grows && h.Origin == ahead.Origin })
+	return slices.ContainsFunc(heads, func(h shown) bool {
+		return h.Grows && (errors.Is(err, errEarlier) || errors.As(err, &ahead) && h.Origin == ahead.Origin)
+	})
 }
 
 // Collect shows heads to all witnesses at once. It ends when want of them have signed every head, or as many as the notes have room

@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 const origin = "kanaalstad.example/log"
@@ -255,7 +256,7 @@ func TestRegistryThatMoves(t *testing.T) {
 		must(t, n.Follower.Adopt(g.Root))
 	}
 	// One of four witnesses shows a larger head by the old keys, whose last entry breaks the rules.
-	g.tree = &alliancetest.Tree{Leaves: g.Roster.Leaves()[:size]}
+	g.tree = &alliancetest.Tree{Leaves: tile.LeafHashes(g.Registry.Entries[:size])}
 	g.nodes[old[2]].says = before.Note(t, size+1, proof.LeafHash(nil), g.Now, g.Cities[old[2]])
 	copies := func(_ context.Context, c checkpoint.Checkpoint) int {
 		if c.Size > size {

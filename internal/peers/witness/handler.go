@@ -1,6 +1,7 @@
 package witness
 
 import (
+	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
@@ -33,6 +34,7 @@ func NewHandler(w *Witness, logger *slog.Logger) *Handler {
 // Routes adds the handler's paths to mux, each behind base ("" or "/path").
 func (h *Handler) Routes(mux *http.ServeMux, base string) {
 	mux.HandleFunc("POST "+base+"/witness/add-checkpoint", h.addCheckpoint)
+	mux.HandleFunc("POST "+base+"/witness/confirm-checkpoint", func(w http.ResponseWriter, r *http.Request) { h.serve(w, r, h.witness.Confirm) })
 	mux.HandleFunc("GET "+base+"/witness/{origin}/checkpoint", h.checkpoint)
 }
 
@@ -43,6 +45,10 @@ func (h *Handler) MirrorRoutes(mux *http.ServeMux, base string) {
 }
 
 func (h *Handler) addCheckpoint(w http.ResponseWriter, r *http.Request) {
+	h.serve(w, r, h.witness.AddCheckpoint)
+}
+
+func (h *Handler) serve(w http.ResponseWriter, r *http.Request, sign func(context.Context, []byte) ([]byte, error)) {
 	// A server without deadlines keeps its own: what follows is then bounded by that.
 	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(readTimeout))
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, MaxRequest))
@@ -64,7 +70,7 @@ func (h *Handler) addCheckpoint(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "too many requests at once", http.StatusServiceUnavailable)
 		return
 	}
-	line, err := h.witness.AddCheckpoint(r.Context(), body)
+	line, err := sign(r.Context(), body)
 	if err != nil {
 		h.refuse(w, err)
 		return

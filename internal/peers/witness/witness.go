@@ -1,6 +1,7 @@
 package witness
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -36,6 +37,12 @@ type Log struct {
 	// Keep picks signature lines of a note to store and serve with the head: those that another witness needs in order
 	// to sign it too. Default: none.
 	Keep func(note []byte) []checkpoint.Signature
+	// Contains reports whether this node has replayed the log, and all heads are of that one history. If it is set, the
+	// log's heads can be confirmed (see Confirm) and its growth is not limited, so Hold must bound it.
+	Contains func(heads ...checkpoint.Checkpoint) bool
+	// IsFinal reports whether a quorum has signed a note already. A witness that missed such a head signs it even if the
+	// log is frozen or its keys are replaced. Default: no note is.
+	IsFinal func(note []byte) bool
 	// Frozen says in words why no larger head is signed; empty while the log may grow. Its last head is signed anew all the same.
 	Frozen string
 	// Label sets the heads of one group of witnesses apart from those of the next: with each, witnessing begins anew.
@@ -154,7 +161,8 @@ type Witness struct {
 
 	mu     sync.Mutex // guards the following
 	growth map[string]*rate.Limiter
-	places map[string]int // by origin: requests that are with Begin or Hold
+	places map[string]int               // by origin: requests that are with Begin or Hold
+	steps  map[[sha256.Size]byte][]step // by key in Store, oldest first
 }
 
 // New returns a witness.
@@ -164,7 +172,7 @@ func New(opts Options) (*Witness, error) {
 		return nil, fmt.Errorf("a witness signs with a key of type %v, not %v", checkpoint.TypeEd25519Cosignature, t)
 	}
 	v, err := checkpoint.NewVerifier(opts.Signer.Key())
-	return &Witness{opts: opts, verifier: v, growth: map[string]*rate.Limiter{}, places: map[string]int{}}, err
+	return &Witness{opts: opts, verifier: v, growth: map[string]*rate.Limiter{}, places: map[string]int{}, steps: map[[sha256.Size]byte][]step{}}, err
 }
 
 // Key is what its cosignatures are verified by.
@@ -193,6 +201,11 @@ func refuse(status int, format string, args ...any) *RefusedError {
 // AddCheckpoint takes an add-checkpoint request and returns the line of the cosignature, once the head is stored. Errors that are
 // the request's are *RefusedError; others are this node's.
 func (w *Witness) AddCheckpoint(ctx context.Context, request []byte) ([]byte, error) {
+	return w.answer(ctx, request, false)
+}
+
+// answer implements AddCheckpoint and, if confirm is set, Confirm.
+func (w *Witness) answer(ctx context.Context, request []byte, confirm bool) ([]byte, error) {
 	r, err := ParseRequest(request)
 	if err != nil {
 		return nil, refuse(http.StatusBadRequest, "malformed request: %w", err)
@@ -200,6 +213,9 @@ func (w *Witness) AddCheckpoint(ctx context.Context, request []byte) ([]byte, er
 	log, h, err := w.verify(r)
 	if err != nil {
 		return nil, err
+	}
+	if h.confirm = confirm; confirm && log.Contains == nil {
+		return nil, refuse(http.StatusNotFound, "this witness does not replay the log: use add-checkpoint")
 	}
 	w.opts.Seen(r.Note)
 	key := w.key(sha256.Sum256([]byte(h.c.Origin)), log.Label)
@@ -221,7 +237,16 @@ func (w *Witness) AddCheckpoint(ctx context.Context, request []byte) ([]byte, er
 			if err := check(r, h, now, stored); err != nil {
 				return stored, err
 			}
-			next, sig, err = w.cosign(h, now, stored, at)
+			if err := w.opts.Ready(); err != nil {
+				return stored, refuse(http.StatusServiceUnavailable, "this witness signs nothing now: %w", err)
+			}
+			if h.c.Size < stored.Size {
+				sig, err = w.signPassed(key, h, stored)
+				return stored, err
+			}
+			if next, sig, err = w.cosign(h, now, stored, at); err == nil && now.Contains != nil {
+				w.addStep(key, stored, next)
+			}
 			return next, err
 		})
 	}
@@ -244,20 +269,22 @@ func sameKeys(a, b Log) bool {
 // prepare does what may take long, with nothing locked: it finds where witnessing begins, and asks Hold. It returns the last head.
 func (w *Witness) prepare(ctx context.Context, r *Request, h *head, log Log, key [sha256.Size]byte) (peerstore.Head, error) {
 	last, known, err := w.opts.Store.Head(key)
-	if err == nil {
+	if err == nil && !h.confirm { // A head to confirm can be checked only after Hold has replayed it.
 		err = check(r, h, log, last)
 	}
 	if err != nil {
 		return last, err
 	}
-	if known && h.c.Size == last.Size && (h.c.Size == 0 || w.opts.Kept(h.c)) {
+	if known && h.c.Size <= last.Size && (h.c.Size == 0 || w.opts.Kept(h.c)) {
 		return last, nil
 	}
-	leave, err := w.enter(h.c.Origin)
-	if err != nil {
-		return last, err
+	if replayed := known && log.Contains != nil && log.Contains(h.c); !replayed { // Slow heads must not block a quick one.
+		leave, full := w.enter(h.c.Origin)
+		if full != nil {
+			return last, full
+		}
+		defer leave()
 	}
-	defer leave()
 	if h.c.Size > 0 {
 		err = w.opts.Hold(ctx, h.c, r.Note)
 	}
@@ -266,7 +293,7 @@ func (w *Witness) prepare(ctx context.Context, r *Request, h *head, log Log, key
 		return last, refuse(http.StatusServiceUnavailable, "%w", err)
 	}
 	if err == nil && !known && log.Begin != nil { // it asks others: not for whoever shows something that nobody holds
-		if err := log.Begin(ctx, h.c, log.Frozen != "" || h.replaced); err != nil {
+		if err := log.Begin(ctx, h.c, h.closed(log)); err != nil {
 			return last, refuse(http.StatusServiceUnavailable, "this witness can't go on with this head from where those before it ended: %w", err)
 		}
 	}
@@ -321,6 +348,12 @@ type head struct {
 	lines    []checkpoint.Signature // of the log, as they were checked
 	empty    error                  // the root of an empty tree is not that of one
 	replaced bool                   // signed by keys of Log.Replaced
+	confirm  bool                   // shown to Confirm, so without a proof
+}
+
+// closed reports whether the log must not grow to this head.
+func (h *head) closed(log Log) bool {
+	return (log.Frozen != "" || h.replaced) && (log.IsFinal == nil || !log.IsFinal(h.note))
 }
 
 // keptLines returns the lines to store beside the cosignature. A head that is signed again keeps those that it has.
@@ -372,11 +405,15 @@ func check(r *Request, h *head, log Log, stored peerstore.Head) error {
 		root = proof.EmptyRoot()
 	}
 	begins := stored.Time == 0 && log.Begin != nil // which looks at the first head
-	if log.Frozen != "" && h.c.Size > size && !begins {
-		return refuse(http.StatusForbidden, "no larger head of this log is signed: %s", log.Frozen)
+	if h.c.Size > size && !begins && h.closed(log) {
+		return refuse(http.StatusForbidden, "no larger head of this log is signed: %s", cmp.Or(log.Frozen, "the keys that signed this one were replaced"))
 	}
-	if h.replaced && h.c.Size > size && !begins {
-		return refuse(http.StatusForbidden, "no larger head of this log is signed by the keys that signed this one: they were replaced")
+	if h.confirm {
+		last := checkpoint.Checkpoint{Origin: h.c.Origin, Size: size, Root: root}
+		if h.c.Size == size && h.c.Root == root || log.Contains != nil && log.Contains(h.c, last) {
+			return nil
+		}
+		return refuse(http.StatusUnprocessableEntity, "the checkpoint is not of the history that this witness has replayed and signed")
 	}
 	if r.Old > h.c.Size {
 		return refuse(http.StatusBadRequest, "old size %d is above the checkpoint's, %d", r.Old, h.c.Size)
@@ -404,10 +441,7 @@ func (w *Witness) now() time.Time {
 
 // cosign makes the cosignature and the head to be stored with it. Nobody is shown either before that is done.
 func (w *Witness) cosign(h *head, log Log, stored peerstore.Head, at time.Time) (next peerstore.Head, sig checkpoint.Signature, err error) {
-	if err := w.opts.Ready(); err != nil {
-		return next, sig, refuse(http.StatusServiceUnavailable, "this witness signs nothing now: %w", err)
-	}
-	if grown := h.c.Size > stored.Size || stored.Time == 0; grown {
+	if grown := h.c.Size > stored.Size || stored.Time == 0; grown && log.Contains == nil {
 		if err := w.takeRate(h.c.Origin, w.opts.Now()); err != nil {
 			return next, sig, err
 		}

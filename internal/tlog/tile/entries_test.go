@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -50,22 +49,5 @@ func TestI10TreeYieldsOnlyProvenEntries(t *testing.T) {
 				t.Fatalf("size %d with entry %d forged: read up to %d, then %v", size, forged, next, failure)
 			}
 		}
-	}
-}
-
-func TestLeavesGiveTheTilesOfTheLog(t *testing.T) {
-	s := newStore(t)
-	var leaves tile.Leaves
-	for i := range uint64(65536 + 600) {
-		leaves = append(leaves, leaf(i))
-	}
-	s.grow(uint64(len(leaves)))
-	for id, want := range s.tiles {
-		if got, err := leaves.Tile(t.Context(), id.Level, id.Index, id.Width); err != nil || !slices.Equal(got, want) {
-			t.Errorf("%v differs (%v)", id, err)
-		}
-	}
-	if _, err := leaves.Tile(t.Context(), 2, 0, 2); err == nil {
-		t.Error("a tile beyond the end gives no error")
 	}
 }

@@ -38,22 +38,6 @@ func Hash(hashes []proof.Hash) proof.Hash {
 	return r.Root()
 }
 
-// Leaves is a Source that computes tiles from all leaf hashes of a small log.
-type Leaves []proof.Hash
-
-// Tile implements Source.
-func (l Leaves) Tile(_ context.Context, level int, index uint64, width int) ([]proof.Hash, error) {
-	if id := (ID{Level: level, Index: index, Width: width}); !id.Within(uint64(len(l))) {
-		return nil, fmt.Errorf("%v is not in a log of size %d", id, len(l))
-	}
-	span := uint64(1) << (Height * level)
-	hashes, rest := make([]proof.Hash, width), l[index*FullWidth*span:]
-	for i := range hashes {
-		hashes[i], rest = Hash(rest[:span]), rest[span:]
-	}
-	return hashes, nil
-}
-
 // Tree reads an untrusted Log and verifies what it reads against a trusted root. It is not safe for concurrent use.
 type Tree struct {
 	size  uint64

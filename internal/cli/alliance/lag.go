@@ -68,7 +68,7 @@ func logIsSilent(ctx context.Context, a *app.App, in *app.Registry, m *roster.Me
 	}
 	if head == nil {
 		if client.QuorumIsPrivate(in.Newest) {
-			return "nothing in it is final yet. " + app.PrivateHint
+			return "nothing in it is final yet, which is normal just after admission. " + app.PrivateHint
 		}
 		return "nothing in it is final yet"
 	}

@@ -41,10 +41,10 @@ func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string
 		hint = cmp.Or(hint, cmd.CommandPath()+" --help shows how it is used")
 	}
 	if msg := err.Error(); msg != "" {
-		fmt.Fprintln(a.Err, "error:", term.Printable(msg))
+		fmt.Fprintln(a.Err, a.Fit("error: "+term.Printable(msg)))
 	}
 	if hint != "" {
-		fmt.Fprintln(a.Err, "hint:", hint)
+		fmt.Fprintln(a.Err, a.Fit("hint: "+hint))
 	}
 	return code
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rivo/uniseg"
 	"github.com/schollz/progressbar/v3"
 
 	"github.com/cityproof/cityproof/internal/cli/term"
@@ -95,4 +96,25 @@ func (a *App) Red(text string) string {
 		return text
 	}
 	return "\x1b[31m" + text + "\x1b[0m"
+}
+
+// Fit breaks long lines at spaces if the output is a terminal. It never splits an address or a file name, and scripts get
+// whole lines.
+func (a *App) Fit(text string) string {
+	if a.Columns <= 0 {
+		return text
+	}
+	var out []string
+	for line := range strings.SplitSeq(text, "\n") {
+		words := strings.Split(line, " ")
+		out = append(out, words[0])
+		for _, word := range words[1:] {
+			if longer := out[len(out)-1] + " " + word; uniseg.StringWidth(longer) <= a.Width() {
+				out[len(out)-1] = longer
+			} else {
+				out = append(out, "  "+word)
+			}
+		}
+	}
+	return strings.Join(out, "\n")
 }

@@ -291,7 +291,7 @@ func printAudit(a *app.App, r *audit.Report, noBodies bool) {
 	a.Say("")
 	printProven(a, r, noBodies)
 	printUnproven(a, r)
-	a.Say("%s", auditVerdict(r, noBodies))
+	a.Say("%s", a.Fit(auditVerdict(r, noBodies)))
 }
 
 // printProven prints the checks that passed.

@@ -254,10 +254,10 @@ func printVerified(a *app.App, res *verified) {
 	name := term.Line(res.File)
 	switch res.code {
 	case app.ExitTrue:
-		a.Say("TRUE: %s: %s of %s, revision %d, is entry %d of %s", name, res.Subject, res.City, res.Revision, res.Index, term.Line(res.Origin))
+		a.Say("%s", a.Fit(fmt.Sprintf("TRUE: %s: %s of %s, revision %d, is entry %d of %s", name, res.Subject, res.City, res.Revision, res.Index, term.Line(res.Origin))))
 	case app.ExitFalse:
-		a.Say("FALSE: %s: %s", name, term.Line(res.Why))
+		a.Say("%s", a.Fit(fmt.Sprintf("FALSE: %s: %s", name, term.Line(res.Why))))
 	default:
-		a.Say("COULD NOT TELL: %s: %s", name, term.Line(res.Why))
+		a.Say("%s", a.Fit(fmt.Sprintf("COULD NOT TELL: %s: %s", name, term.Line(res.Why))))
 	}
 }

@@ -1141,7 +1141,7 @@ func (x *Retention) GetCitation() string {
 	return ""
 }
 
-// Storage says where data lie.
+// Storage says where data are stored.
 type Storage struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Country *string                `protobuf:"bytes,1,opt,name=country,proto3,oneof" json:"country,omitempty"`
@@ -1320,7 +1320,7 @@ type GovernmentAccess struct {
 	CrisisEndsOn   *string        `protobuf:"bytes,6,opt,name=crisis_ends_on,json=crisisEndsOn,proto3,oneof" json:"crisis_ends_on,omitempty"`
 	CrisisTrigger  *LocalizedText `protobuf:"bytes,7,opt,name=crisis_trigger,json=crisisTrigger,proto3" json:"crisis_trigger,omitempty"`
 	RequestsReport *string        `protobuf:"bytes,8,opt,name=requests_report,json=requestsReport,proto3,oneof" json:"requests_report,omitempty"`
-	// Requests in the last reported period; 0 is said, absent is not.
+	// Requests in the last reported period; 0 means none, and absent means not reported.
 	LastPeriodRequests *uint32 `protobuf:"varint,9,opt,name=last_period_requests,json=lastPeriodRequests,proto3,oneof" json:"last_period_requests,omitempty"`
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache

@@ -643,7 +643,7 @@ type Deployment struct {
 	Feeds []string `protobuf:"bytes,25,rep,name=feeds,proto3" json:"feeds,omitempty"`
 	// Physical deployments that this virtual one mirrors.
 	Mirrors []string `protobuf:"bytes,26,rep,name=mirrors,proto3" json:"mirrors,omitempty"`
-	// Said instead of feeds: why nothing live feeds it (V-13).
+	// Given instead of feeds: why it has no live data (V-13).
 	NoLiveFeed  *LocalizedText `protobuf:"bytes,27,opt,name=no_live_feed,json=noLiveFeed,proto3" json:"no_live_feed,omitempty"`
 	Assessments []string       `protobuf:"bytes,28,rep,name=assessments,proto3" json:"assessments,omitempty"`
 	Exemption   *Exemption     `protobuf:"bytes,29,opt,name=exemption,proto3" json:"exemption,omitempty"`

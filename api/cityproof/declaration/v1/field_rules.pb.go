@@ -245,7 +245,7 @@ func (Scheme) EnumDescriptor() ([]byte, []int) {
 	return file_cityproof_declaration_v1_field_rules_proto_rawDescGZIP(), []int{1}
 }
 
-// FieldRules says of one field what the door checks without looking at any
+// FieldRules lists what the node checks of one field without looking at any
 // other field: the limits of declarations.md section 2, as data beside the
 // field. V-01, V-03, V-04, V-06 and V-17 are one walk over them; the officer's
 // shorthand and the printed templates read the same annotations.
@@ -269,7 +269,7 @@ type FieldRules struct {
 	// Kinds of record that a subject reference may name (V-16), as in
 	// Statement.kind; empty means any kind.
 	RefersTo []string `protobuf:"bytes,9,rep,name=refers_to,json=refersTo,proto3" json:"refers_to,omitempty"`
-	// No item may stand twice (V-05 and alike).
+	// No item may appear twice (V-05 and similar rules).
 	Distinct bool `protobuf:"varint,10,opt,name=distinct,proto3" json:"distinct,omitempty"`
 	// Exact length of a bytes field, in bytes (V-06).
 	Length uint32 `protobuf:"varint,11,opt,name=length,proto3" json:"length,omitempty"`

@@ -288,7 +288,7 @@ const (
 	PeopleBand_PEOPLE_BAND_1000_10000   PeopleBand = 5
 	PeopleBand_PEOPLE_BAND_10000_100000 PeopleBand = 6
 	PeopleBand_PEOPLE_BAND_OVER_100000  PeopleBand = 7
-	// Said to be unknown.
+	// The city says that it does not know.
 	PeopleBand_PEOPLE_BAND_UNKNOWN PeopleBand = 8
 )
 
@@ -402,13 +402,13 @@ func (ErasureGround) EnumDescriptor() ([]byte, []int) {
 	return file_cityproof_declaration_v1_notice_proto_rawDescGZIP(), []int{5}
 }
 
-// Notice tells of something that happened: an incident, a correction, an
+// Notice reports something that happened: an incident, a correction, an
 // answer, a consultation, an erasure.
 type Notice struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Type  *NoticeType            `protobuf:"varint,1,opt,name=type,proto3,enum=cityproof.declaration.v1.NoticeType,oneof" json:"type,omitempty"`
 	About []string               `protobuf:"bytes,2,rep,name=about,proto3" json:"about,omitempty"`
-	// For what stands in another log.
+	// Names an entry of another log.
 	AboutRef            *LeafRef             `protobuf:"bytes,3,opt,name=about_ref,json=aboutRef,proto3" json:"about_ref,omitempty"`
 	OccurredOn          *string              `protobuf:"bytes,4,opt,name=occurred_on,json=occurredOn,proto3,oneof" json:"occurred_on,omitempty"`
 	DiscoveredOn        *string              `protobuf:"bytes,5,opt,name=discovered_on,json=discoveredOn,proto3,oneof" json:"discovered_on,omitempty"`

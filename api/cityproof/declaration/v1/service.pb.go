@@ -192,7 +192,7 @@ const (
 	Accessibility_ACCESSIBILITY_WCAG_2_1_AA Accessibility = 1
 	Accessibility_ACCESSIBILITY_WCAG_2_2_AA Accessibility = 2
 	Accessibility_ACCESSIBILITY_EN_301_549  Accessibility = 3
-	// Said to be unknown.
+	// The city says that it does not know.
 	Accessibility_ACCESSIBILITY_UNKNOWN Accessibility = 4
 )
 

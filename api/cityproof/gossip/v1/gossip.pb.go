@@ -21,7 +21,7 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
-// Hello opens what a node says in an exchange.
+// Hello is the first part of a node's message in an exchange.
 type Hello struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Member id.
@@ -31,7 +31,7 @@ type Hello struct {
 	RegistryRoot []byte `protobuf:"bytes,3,opt,name=registry_root,json=registryRoot,proto3" json:"registry_root,omitempty"`
 	// The node's clock, milliseconds since 1970.
 	Clock int64 `protobuf:"varint,4,opt,name=clock,proto3" json:"clock,omitempty"`
-	// 16 random bytes, drawn anew for each message: of the checks in it.
+	// 16 random bytes, new for each message. They salt its checks.
 	Salt          []byte `protobuf:"bytes,5,opt,name=salt,proto3" json:"salt,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -102,13 +102,13 @@ func (x *Hello) GetSalt() []byte {
 	return nil
 }
 
-// Names names heads: the same place in each list is about the same head.
+// Names identifies heads. Items with the same index describe one head.
 type Names struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// First 8 bytes of SHA-256 of the origin, big-endian.
 	Origins []uint64 `protobuf:"fixed64,1,rep,packed,name=origins,proto3" json:"origins,omitempty"`
 	Sizes   []uint64 `protobuf:"varint,2,rep,packed,name=sizes,proto3" json:"sizes,omitempty"`
-	// What stands for the root: internal/peers/gossip/PROTOCOL.md.
+	// A salted check of the root: internal/peers/gossip/PROTOCOL.md.
 	Checks        []uint64 `protobuf:"fixed64,3,rep,packed,name=checks,proto3" json:"checks,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -36,8 +36,8 @@ type GossipServiceClient interface {
 	// Exchange tells a peer what changed here, and is told what changed there, with
 	// the heads that one lacks.
 	Exchange(ctx context.Context, in *ExchangeRequest, opts ...grpc.CallOption) (*ExchangeResponse, error)
-	// Deliver brings the heads that the answer of an exchange asked for, and fetches
-	// those of which the answer only told.
+	// Deliver sends the heads that an exchange's response asked for, and fetches
+	// those that it only announced.
 	Deliver(ctx context.Context, in *DeliverRequest, opts ...grpc.CallOption) (*DeliverResponse, error)
 	// GetHead returns the newest head of a log that this node knows, or that its witness
 	// signed last before others took its place.
@@ -94,8 +94,8 @@ type GossipServiceServer interface {
 	// Exchange tells a peer what changed here, and is told what changed there, with
 	// the heads that one lacks.
 	Exchange(context.Context, *ExchangeRequest) (*ExchangeResponse, error)
-	// Deliver brings the heads that the answer of an exchange asked for, and fetches
-	// those of which the answer only told.
+	// Deliver sends the heads that an exchange's response asked for, and fetches
+	// those that it only announced.
 	Deliver(context.Context, *DeliverRequest) (*DeliverResponse, error)
 	// GetHead returns the newest head of a log that this node knows, or that its witness
 	// signed last before others took its place.

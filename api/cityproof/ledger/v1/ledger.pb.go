@@ -128,7 +128,7 @@ type GetLogResponse struct {
 	// Host and port of this service over gRPC, for example
 	// "kanaalstad.example:8443"; empty when it is reached only through REST.
 	GrpcAddr string `protobuf:"bytes,9,opt,name=grpc_addr,json=grpcAddr,proto3" json:"grpc_addr,omitempty"`
-	// Logs of which this one holds the first entries and goes on behind them, oldest first.
+	// The logs that this one continues, oldest first.
 	Earlier       []*EarlierLog `protobuf:"bytes,10,rep,name=earlier,proto3" json:"earlier,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -234,7 +234,7 @@ func (x *GetLogResponse) GetEarlier() []*EarlierLog {
 	return nil
 }
 
-// EarlierLog is a log whose entries below size are those of the log that goes on from it.
+// EarlierLog is a predecessor of a log. Both have the same entries below size.
 type EarlierLog struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Origin        string                 `protobuf:"bytes,1,opt,name=origin,proto3" json:"origin,omitempty"`
@@ -780,7 +780,7 @@ func (x *Receipt) GetCheckpoint() []byte {
 	return nil
 }
 
-// RuleResult is one publication rule's word on one field.
+// RuleResult is the result of one publication rule for one field.
 type RuleResult struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// For example "V-11".
@@ -882,10 +882,10 @@ func (x *RuleResult) GetHint() string {
 // RuleFailure is the error detail of a refused publication.
 type RuleFailure struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// What keeps it from being published comes before warnings.
+	// Errors come before warnings.
 	Results []*RuleResult `protobuf:"bytes,1,rep,name=results,proto3" json:"results,omitempty"`
-	// How many more there were. An error travels in headers, of which clients take
-	// little.
+	// How many more there were. An error travels in headers, and clients limit
+	// their size.
 	Omitted       uint32 `protobuf:"varint,2,opt,name=omitted,proto3" json:"omitted,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -58,7 +58,7 @@ type LedgerServiceClient interface {
 	Publish(ctx context.Context, in *PublishRequest, opts ...grpc.CallOption) (*PublishResponse, error)
 	// PublishBatch appends up to 2,000 declarations, 64 MiB in all, all or nothing.
 	PublishBatch(ctx context.Context, opts ...grpc.CallOption) (grpc.ClientStreamingClient[PublishBatchRequest, PublishBatchResponse], error)
-	// NextSubject says the next free number of a kind. It reserves nothing.
+	// NextSubject returns the next free number of a kind. It reserves nothing.
 	NextSubject(ctx context.Context, in *NextSubjectRequest, opts ...grpc.CallOption) (*NextSubjectResponse, error)
 	// UploadAttachment stores a file of up to 10 MiB under its hash. The first
 	// message carries the header, signed by a publisher key; the next ones chunks.
@@ -71,7 +71,7 @@ type LedgerServiceClient interface {
 	GetDeclaration(ctx context.Context, in *GetDeclarationRequest, opts ...grpc.CallOption) (*GetDeclarationResponse, error)
 	// ListHistory returns the revisions of a subject in pages, oldest first.
 	ListHistory(ctx context.Context, in *ListHistoryRequest, opts ...grpc.CallOption) (*ListHistoryResponse, error)
-	// GetReceipt returns what verifies offline that a leaf is in the log.
+	// GetReceipt returns a receipt, which proves offline that a leaf is in the log.
 	GetReceipt(ctx context.Context, in *GetReceiptRequest, opts ...grpc.CallOption) (*GetReceiptResponse, error)
 	// GetInclusionProof proves a leaf in the tree of a size (RFC 6962, 2.1.1).
 	GetInclusionProof(ctx context.Context, in *GetInclusionProofRequest, opts ...grpc.CallOption) (*GetInclusionProofResponse, error)
@@ -251,7 +251,7 @@ type LedgerServiceServer interface {
 	Publish(context.Context, *PublishRequest) (*PublishResponse, error)
 	// PublishBatch appends up to 2,000 declarations, 64 MiB in all, all or nothing.
 	PublishBatch(grpc.ClientStreamingServer[PublishBatchRequest, PublishBatchResponse]) error
-	// NextSubject says the next free number of a kind. It reserves nothing.
+	// NextSubject returns the next free number of a kind. It reserves nothing.
 	NextSubject(context.Context, *NextSubjectRequest) (*NextSubjectResponse, error)
 	// UploadAttachment stores a file of up to 10 MiB under its hash. The first
 	// message carries the header, signed by a publisher key; the next ones chunks.
@@ -264,7 +264,7 @@ type LedgerServiceServer interface {
 	GetDeclaration(context.Context, *GetDeclarationRequest) (*GetDeclarationResponse, error)
 	// ListHistory returns the revisions of a subject in pages, oldest first.
 	ListHistory(context.Context, *ListHistoryRequest) (*ListHistoryResponse, error)
-	// GetReceipt returns what verifies offline that a leaf is in the log.
+	// GetReceipt returns a receipt, which proves offline that a leaf is in the log.
 	GetReceipt(context.Context, *GetReceiptRequest) (*GetReceiptResponse, error)
 	// GetInclusionProof proves a leaf in the tree of a size (RFC 6962, 2.1.1).
 	GetInclusionProof(context.Context, *GetInclusionProofRequest) (*GetInclusionProofResponse, error)

@@ -28,7 +28,7 @@ const (
 	ActKind_ACT_KIND_UNSPECIFIED ActKind = 0
 	// A new member.
 	ActKind_ACT_KIND_ADMIT ActKind = 1
-	// Another entry of the same member. A key that is missing in it is stopped.
+	// Replaces the member's entry. Keys that the new entry lacks are stopped.
 	ActKind_ACT_KIND_CHANGE ActKind = 2
 	// The member leaves.
 	ActKind_ACT_KIND_LEAVE ActKind = 3
@@ -162,9 +162,9 @@ type Act struct {
 	// A checkpoint of the member's log, signed by all log keys of the entry. It proves
 	// possession of log keys that are new; absent where none are.
 	Checkpoint []byte `protobuf:"bytes,7,opt,name=checkpoint,proto3,oneof" json:"checkpoint,omitempty"`
-	// Of RESTORE: SHA-256 of the proofs of misbehaviour that are settled.
+	// For RESTORE: SHA-256 of the proofs of misbehaviour that are settled.
 	Settled [][]byte `protobuf:"bytes,8,rep,name=settled,proto3" json:"settled,omitempty"`
-	// Of MOVE: the head at which the old log ends, where its witnesses can't say it.
+	// For MOVE: the last head of the old log, if its witnesses can't name it.
 	End           *LogHead `protobuf:"bytes,9,opt,name=end,proto3" json:"end,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -329,12 +329,12 @@ type Member struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// As in "jp-tsukuba".
 	Id *string `protobuf:"bytes,1,opt,name=id,proto3,oneof" json:"id,omitempty"`
-	// As people call it, at most 100 characters.
+	// The display name, at most 100 characters.
 	Name *string     `protobuf:"bytes,2,opt,name=name,proto3,oneof" json:"name,omitempty"`
 	Kind *MemberKind `protobuf:"varint,3,opt,name=kind,proto3,enum=cityproof.registry.v1.MemberKind,oneof" json:"kind,omitempty"`
 	// ISO 3166-1 alpha-2, capitals.
 	Country *string `protobuf:"bytes,4,opt,name=country,proto3,oneof" json:"country,omitempty"`
-	// Who runs the machine: a member id, the host's where another hosts it.
+	// The id of the member that runs the node.
 	Operator *string `protobuf:"bytes,5,opt,name=operator,proto3,oneof" json:"operator,omitempty"`
 	// The secretariat's code of a region.
 	Region *string `protobuf:"bytes,6,opt,name=region,proto3,oneof" json:"region,omitempty"`
@@ -346,13 +346,13 @@ type Member struct {
 	// Keys of the node's witness and mirror. They count only where root.json names them.
 	WitnessVkey *string `protobuf:"bytes,9,opt,name=witness_vkey,json=witnessVkey,proto3,oneof" json:"witness_vkey,omitempty"`
 	MirrorVkey  *string `protobuf:"bytes,10,opt,name=mirror_vkey,json=mirrorVkey,proto3,oneof" json:"mirror_vkey,omitempty"`
-	// The officers' keys: they sign declarations, and two of them changes of this entry.
+	// The officers' keys: one signs a declaration, and two sign a change of this entry.
 	Publishers []*PublisherKey `protobuf:"bytes,11,rep,name=publishers,proto3" json:"publishers,omitempty"`
 	// Ed25519, 32 bytes: for what the node itself states.
 	NodeKey []byte `protobuf:"bytes,12,opt,name=node_key,json=nodeKey,proto3,oneof" json:"node_key,omitempty"`
 	// Ed25519, 32 bytes, kept offline: the second signature of a city with one officer.
 	RecoveryKey []byte `protobuf:"bytes,13,opt,name=recovery_key,json=recoveryKey,proto3,oneof" json:"recovery_key,omitempty"`
-	// Ed25519, 32 bytes: of the certificate that the node shows and presents.
+	// Ed25519, 32 bytes: the key of the node's TLS certificate.
 	TlsKey []byte `protobuf:"bytes,14,opt,name=tls_key,json=tlsKey,proto3,oneof" json:"tls_key,omitempty"`
 	// Base URL of the public pages, as in "https://log.tsukuba.example".
 	Http *string `protobuf:"bytes,15,opt,name=http,proto3,oneof" json:"http,omitempty"`
@@ -563,7 +563,7 @@ func (x *PublisherKey) GetLabel() string {
 type Standing struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Entry *Member                `protobuf:"bytes,1,opt,name=entry,proto3" json:"entry,omitempty"`
-	// Officers' and log keys that were stopped, the first one first.
+	// Officers' and log keys that were stopped, oldest first.
 	Stopped []*StoppedKey `protobuf:"bytes,2,rep,name=stopped,proto3" json:"stopped,omitempty"`
 	// True: the member has left, or was removed.
 	Left *bool `protobuf:"varint,3,opt,name=left,proto3,oneof" json:"left,omitempty"`

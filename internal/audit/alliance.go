@@ -77,6 +77,7 @@ func Alliance(ctx context.Context, opts AllianceOptions) (*AllianceReport, error
 				}
 			}
 		}
+		a.verifiers(ctx)
 	}
 	if err := ctx.Err(); err != nil {
 		return nil, err

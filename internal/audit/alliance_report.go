@@ -14,6 +14,8 @@ type AllianceReport struct {
 	Findings
 	Registry RegistryReport `json:"registry"`
 	Members  []MemberReport `json:"members"`
+	// Verifiers are those of the secretariat's log, if it was audited with its bodies.
+	Verifiers []string `json:"verifiers,omitempty"`
 	// Observed is what the servers did, and which of them showed what.
 	Observed AllianceObserved `json:"observed"`
 }
@@ -82,6 +84,8 @@ type AllianceObserved struct {
 	// Heads are the verified heads that the sources served.
 	Heads    []Sighting          `json:"heads,omitempty"`
 	Troubles []MemberObservation `json:"troubles,omitempty"`
+	// Verifiers are the nodes' copies of the standalone verifier, if the secretariat has logged one.
+	Verifiers []VerifierCopy `json:"verifiers,omitempty"`
 }
 
 // Sighting is a head that a source served.

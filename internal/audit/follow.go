@@ -151,6 +151,7 @@ func (f *follower) step(ctx context.Context, st *step) error {
 	f.report.City = f.past.city
 	f.report.count(&st.leaf)
 	f.body(st)
+	f.report.noteVerifiers(e.Statement, st.body)
 	if f.a.opts.WithoutBodies {
 		return nil
 	}

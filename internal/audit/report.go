@@ -114,6 +114,8 @@ type Report struct {
 	// schema. They don't change the verdict.
 	Unexplained       uint64 `json:"unexplained,omitempty"`
 	UnexplainedLeaves []Note `json:"unexplained_leaves,omitempty"`
+	// Verifiers are the standalone verifiers that the owner's Member record attaches, as SHA-256 in hexadecimal.
+	Verifiers []string `json:"verifiers,omitempty"`
 	// Marked records break a publication rule of level REJECT.
 	Marked uint64 `json:"marked"`
 	// Warnings are counted by rule.

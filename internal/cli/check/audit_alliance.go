@@ -79,6 +79,7 @@ func printAlliance(a *app.App, r *audit.AllianceReport) {
 	for _, m := range r.Members {
 		printMember(a, &m, agree[m.ID])
 	}
+	printVerifiers(a, r)
 	var troubles []string
 	for _, o := range r.Observed.Troubles {
 		if !strings.Contains(o.Problem, o.From) {
@@ -93,6 +94,19 @@ func printAlliance(a *app.App, r *audit.AllianceReport) {
 		return
 	}
 	a.Say("%s: %s", strings.ToUpper(string(r.Verdict)), term.Line(strings.Join(r.Reasons, "; ")))
+}
+
+// printVerifiers prints the hashes with which a reader can compare a saved verifier.html.
+func printVerifiers(a *app.App, r *audit.AllianceReport) {
+	for _, sum := range r.Verifiers {
+		nodes := 0
+		for _, c := range r.Observed.Verifiers {
+			if c.SHA256 == sum {
+				nodes++
+			}
+		}
+		a.Say("\nThe secretariat logged a %s that %s. Its SHA-256:\n  %s", audit.VerifierFile, term.Count(nodes, "node serves", "nodes serve"), sum)
+	}
 }
 
 func printMember(a *app.App, m *audit.MemberReport, agree int) {

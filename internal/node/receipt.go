@@ -3,68 +3,160 @@ package node
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"net/http"
 	"strconv"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger"
+	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// receiptFiles answers GET /api/v1/receipts/N.receipt with the file that cityproof verify reads.
-// It passes other requests on to rest.
-func (m *member) receiptFiles(rest http.Handler, logger *slog.Logger) http.Handler {
+// receipts answers GET /api/v1/receipts/CITY/N.receipt, for every log that this node holds.
+func (n *node) receipts(m *member) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		number, isFile := strings.CutSuffix(strings.TrimPrefix(r.URL.Path, "/api/v1/receipts/"), ".receipt")
-		index, err := strconv.ParseUint(number, 10, 64)
-		if !isFile || err != nil || r.Method != http.MethodGet {
+		index, ok := receiptIndex(r.PathValue("file"))
+		if !ok {
+			http.Error(w, "want the number of an entry, as in 17.receipt", http.StatusNotFound)
+			return
+		}
+		// This may wait for witnesses, so it must not hold a place at the gate.
+		log := m.provable(r.Context(), r.PathValue("city"))
+		n.gate.Handler(n.receiptFile(log, index)).ServeHTTP(w, r)
+	})
+}
+
+// ownReceipts answers GET /api/v1/receipts/N.receipt from the member's own log. It passes other requests on to rest.
+func (n *node) ownReceipts(m *member, rest http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		index, ok := receiptIndex(strings.TrimPrefix(r.URL.Path, "/api/v1/receipts/"))
+		if !ok || r.Method != http.MethodGet {
 			rest.ServeHTTP(w, r)
 			return
 		}
-		file, err := m.receiptFile(r.Context(), index)
+		n.receiptFile(m.provable(r.Context(), m.cfg.City), index).ServeHTTP(w, r)
+	})
+}
+
+func receiptIndex(file string) (uint64, bool) {
+	number, ok := strings.CutSuffix(file, ".receipt")
+	index, err := strconv.ParseUint(number, 10, 64)
+	return index, ok && err == nil
+}
+
+// receiptFile serves the file that cityproof verify reads.
+func (n *node) receiptFile(log *provableLog, index uint64) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if log == nil {
+			http.Error(w, "this node holds no log of that member", http.StatusNotFound)
+			return
+		}
+		file, err := log.receipt(r.Context(), index)
 		var notFound *ledger.NotFoundError
 		switch {
-		case errors.As(err, &notFound):
+		case errors.As(err, &notFound), errors.Is(err, mirrorstore.ErrNotFound), errors.Is(err, errNoReceipt):
 			http.Error(w, err.Error(), http.StatusNotFound)
 		case r.Context().Err() != nil: // the visitor went away
 		case err != nil:
-			logger.Error("cannot make a receipt", slog.Uint64("index", index), slog.Any("err", err))
+			n.opts.Logger.Error("cannot make a receipt", slog.String("path", r.URL.Path), slog.Any("err", err))
 			http.Error(w, "internal error", http.StatusInternalServerError)
 		default:
 			w.Header().Set("Content-Type", "application/json")
 			w.Header().Set("Cache-Control", "no-cache") // the receipt becomes final, and its body may be erased
+			w.Header().Set("Content-Length", strconv.Itoa(len(file)))
 			_, _ = w.Write(file)
 		}
 	})
 }
 
-// receiptFile returns the receipt of an entry, in its final form if a final head includes the entry.
-func (m *member) receiptFile(ctx context.Context, index uint64) ([]byte, error) {
-	r, err := m.ledger.Receipt(ctx, index)
+// provableLog is a log on this node's disk, with the heads under which its entries can be proved.
+type provableLog struct {
+	ledger.Stored
+	origin string
+	heads  []*client.Final // the best first; only a final one has an authority
+}
+
+// provable returns a city's log, or nil if this node does not hold it.
+func (m *member) provable(ctx context.Context, city string) *provableLog {
+	local, origin := holdings{&m.holding}, m.origin
+	var standingOrigin string
+	if m.alliance != nil {
+		if standing := m.alliance.roster().Member(city); standing != nil {
+			standingOrigin = standing.Origin()
+		}
+		local = m.alliance.local
+	}
+	if city != m.cfg.City {
+		origin = standingOrigin
+	}
+	stored, err := local.log(origin)
 	if err != nil {
-		return nil, err
+		return nil
 	}
-	out := receipt.New(r.Envelope, r.Body, index, r.Path, r.Note)
-	if m.alliance == nil {
-		return out.Format()
+	log := &provableLog{Stored: stored, origin: origin}
+	if origin == standingOrigin {
+		if final, err := m.alliance.final(ctx, origin); err == nil {
+			log.heads = append(log.heads, final)
+		}
 	}
-	final, err := m.alliance.final(ctx, m.origin)
-	if err != nil { // nothing is final yet
-		return out.Format()
+	if cosigned := m.ledger.Final(); cosigned != nil && origin == m.origin {
+		log.heads = append(log.heads, &client.Final{Checkpoint: cosigned.Note})
 	}
-	head, err := checkpoint.Unverified(final.Checkpoint)
-	if err != nil {
-		return nil, err
+	if note := local.note(origin); note != nil {
+		log.heads = append(log.heads, &client.Final{Checkpoint: note})
 	}
-	if head.Origin == m.origin && index < head.Size {
-		path, _, err := m.ledger.InclusionProof(ctx, index, head.Size)
+	return log
+}
+
+var errNoReceipt = errors.New("there is no receipt")
+
+// receipt proves an entry under the first head that includes it. A copy of a forked log may not lead to the final head.
+func (l *provableLog) receipt(ctx context.Context, index uint64) (file []byte, err error) {
+	err = fmt.Errorf("%w: the log has no entry %d", errNoReceipt, index)
+	for _, signed := range l.heads {
+		head, unread := checkpoint.Unverified(signed.Checkpoint)
+		if unread != nil || head.Origin != l.origin || index >= head.Size {
+			continue
+		}
+		if file, err = l.receiptUnder(ctx, index, head, signed); err == nil {
+			break
+		}
+	}
+	return file, err
+}
+
+func (l *provableLog) receiptUnder(ctx context.Context, index uint64, head checkpoint.Checkpoint, signed *client.Final) ([]byte, error) {
+	var envelope []byte
+	for e, err := range tile.NewTree(l.Stored, head.Size, head.Root).Entries(ctx, index) {
 		if err != nil {
 			return nil, err
 		}
-		out = receipt.New(r.Envelope, r.Body, index, path, final.Checkpoint)
-		out.Authority = final.Authority
+		envelope = e.Bytes
+		break
 	}
-	return out.Format()
+	s, err := declaration.ParseSigned(envelope)
+	if err != nil {
+		return nil, fmt.Errorf("%w: entry %d is no declaration", errNoReceipt, index)
+	}
+	body, err := l.Body(s.Statement.BodySHA256)
+	if err != nil && !errors.As(err, new(*ledger.ErasedError)) && !errors.As(err, new(*mirrorstore.ErasedError)) {
+		return nil, err
+	}
+	path, err := tile.InclusionProof(ctx, l.Stored, index, head.Size)
+	if err != nil {
+		return nil, err
+	}
+	r := receipt.New(envelope, body, index, path, signed.Checkpoint)
+	r.Authority = signed.Authority
+	file, err := r.Format()
+	if err != nil { // another city's body may be anything
+		return nil, fmt.Errorf("%w: %w", errNoReceipt, err)
+	}
+	return file, nil
 }

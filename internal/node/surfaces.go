@@ -149,9 +149,13 @@ func (n *node) handler(ctx context.Context, conn *grpc.ClientConn, addr net.Addr
 		if err != nil {
 			return nil, err
 		}
-		rest = http.StripPrefix(base, n.gate.Handler(bounded(m.receiptFiles(rest, n.opts.Logger))))
+		rest = http.StripPrefix(base, n.gate.Handler(bounded(n.ownReceipts(m, rest))))
 		mux.Handle(base+"/api/v1/", rest)
 		mux.Handle(base+"/api/v1/log", rest) // A lane of its own: every publish begins with it.
+		mux.Handle("GET "+base+"/api/v1/receipts/{city}/{file}", bounded(n.receipts(m)))
+		if m.alliance == nil {
+			mux.Handle("GET "+base+"/trust.json", m.trust)
+		}
 		mux.HandleFunc("GET "+base+"/api/v1/openapi.json", func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set("Content-Type", "application/json")
 			_, _ = w.Write(openapi.Ledger)

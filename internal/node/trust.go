@@ -4,6 +4,7 @@ import (
 	"crypto/ed25519"
 	"fmt"
 	"math"
+	"net/http"
 	"os"
 	"slices"
 	"sync/atomic"
@@ -52,6 +53,18 @@ func (t *trustFile) reload() error {
 	}
 	t.now.Store(trust)
 	return nil
+}
+
+// ServeHTTP answers GET /trust.json, by which a browser checks the receipts of a lone log.
+func (t *trustFile) ServeHTTP(w http.ResponseWriter, _ *http.Request) {
+	b, err := t.now.Load().Format()
+	if err != nil {
+		http.Error(w, "trust.json can't be written", http.StatusInternalServerError)
+		return
+	}
+	openToAll(w)
+	w.Header().Set("Content-Type", "application/json")
+	_, _ = w.Write(b)
 }
 
 func (t *trustFile) publisher(id declaration.KeyID, index uint64) (ed25519.PublicKey, bool) {

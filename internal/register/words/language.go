@@ -113,6 +113,18 @@ func (l *Language) Dir() string { return l.Text("format.direction") }
 // Has reports whether the message id exists.
 func (l *Language) Has(id string) bool { return l.areaOf(id).messages[id] != nil }
 
+// Patterns returns the messages whose ids begin with prefix, by the rest of their ids. It is for
+// scripts, which fill in the placeholders themselves and know no plurals.
+func (l *Language) Patterns(prefix string) map[string]string {
+	out := map[string]string{}
+	for id, m := range l.areaOf(prefix).messages {
+		if rest, ok := strings.CutPrefix(id, prefix); ok {
+			out[rest] = m.Other
+		}
+	}
+	return out
+}
+
 func (l *Language) areaOf(id string) area {
 	name, _, _ := strings.Cut(id, ".")
 	if load := l.areas[name]; load != nil {

@@ -1,0 +1,87 @@
+package verifier
+
+import (
+	"crypto/sha256"
+	"embed"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"html/template"
+	"maps"
+	"slices"
+	"sync"
+
+	"github.com/cityproof/cityproof/internal/audit"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+//go:embed dist markup.html standalone.css
+var embedded embed.FS
+
+// CSS holds the rules for the markup of this package. It uses the colours of the site's stylesheet.
+//
+//go:embed proof.css
+var CSS string
+
+// StandalonePath is where every node serves Standalone, below its base path.
+const StandalonePath = "/" + audit.VerifierFile
+
+// must is for errors that only a fault in the embedded files can cause.
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+func messages(lang string) []byte { return must(json.Marshal(words.In(lang).Patterns("proof."))) }
+
+// scripts returns the scripts and their messages by name, and a folder that is named after their hash.
+var scripts = sync.OnceValues(func() (string, map[string][]byte) {
+	files := map[string][]byte{}
+	for _, name := range []string{"start.js", "line.js", "form.js", "mldsa.js"} {
+		files[name] = must(embedded.ReadFile("dist/" + name))
+	}
+	for _, lang := range words.Tags() {
+		files[lang+".json"] = messages(lang)
+	}
+	hash := sha256.New()
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		hash.Write(files[name])
+	}
+	return fmt.Sprintf("/static/%.5x/", hash.Sum(nil)), files
+})
+
+// Files returns what the markup refers to, by path below the site's base. Only StandalonePath changes its content from
+// one version to the next. The caller must not change the bytes.
+func Files() map[string][]byte {
+	files := map[string][]byte{StandalonePath: Standalone()}
+	folder, byName := scripts()
+	for name, b := range byName {
+		files[folder+name] = b
+	}
+	return files
+}
+
+// Standalone returns one HTML file that checks receipts without any network. It holds no keys, so every node of one
+// version has the same bytes. The caller must not change them.
+func Standalone() []byte { return standalone() }
+
+var standalone = sync.OnceValue(func() []byte {
+	script := string(must(embedded.ReadFile("dist/standalone.js")))
+	style := string(must(embedded.ReadFile("standalone.css"))) + CSS
+	allow := func(s string) string {
+		sum := sha256.Sum256([]byte(s))
+		return "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"
+	}
+	var views []view
+	for _, lang := range words.Tags() {
+		views = append(views, newView(Page{Lang: lang}))
+	}
+	return []byte(render("standalone", map[string]any{
+		"Views":  views,
+		"Policy": "default-src 'none'; base-uri 'none'; form-action 'none'; script-src " + allow(script) + "; style-src " + allow(style),
+		"Script": template.JS(script), //nolint:gosec // embedded
+		"Style":  template.CSS(style), //nolint:gosec // embedded
+	}))
+})

@@ -1,0 +1,78 @@
+// The proof line of a record's page.
+
+import { Untold, needSame } from "./bytes";
+import { button, el, language, say } from "./dom";
+import { get, getText, versionsAt } from "./fetch";
+import { basisOf } from "./founding";
+import { failure, verifier } from "./receipt";
+import { type Checked, type Report, draw, stopped, tell } from "./report";
+import { fallback } from "./signature";
+
+/** An Entry is a revision from which the page was made: verifier.Entry in Go. */
+interface Entry {
+  city: string;
+  subject: string;
+  revision: number;
+  index: string;
+  sha256: string;
+}
+
+/** run is the entry point. */
+export async function run(box: HTMLElement, messages: Record<string, string>, loadMLDSA: typeof fallback.load): Promise<void> {
+  language.messages = messages;
+  fallback.load = loadMLDSA;
+  return checkLine(box);
+}
+
+async function checkLine(box: HTMLElement): Promise<void> {
+  const { base, keys, about, entries } = box.dataset as Record<string, string>;
+  const shown: Entry[] = JSON.parse(entries);
+  const report: Report = { receipts: [], shown, about, again: () => checkLine(box) };
+  const stop = new AbortController();
+  draw(box, "checking", [el("b", say("checking"))], button("stop", () => stop.abort()));
+  try {
+    const keyFile = await getText(keys, stop.signal);
+    const files = [];
+    for (const e of shown) files.push(await get(`${base}/api/v1/receipts/${e.city}/${e.index}.receipt`, stop.signal));
+    const start = performance.now();
+    report.basis = await basisOf(keyFile, versionsAt(base));
+    const verify = verifier(report.basis.by);
+    report.receipts = await Promise.all(
+      files.map(async (file, i) => {
+        const { city, subject, revision } = shown[i];
+        const v = await verify(file);
+        // Without Content-Length, a connection that broke looks like a file that ends early.
+        if (v.answer === "false" && v.step === "file" && !file.slice(-2).includes(125)) return stopped(new Untold("network"));
+        return { ...v, file, name: `${city}-${subject.replace("/", "-")}-v${revision}.receipt` };
+      }),
+    );
+    report.receipts.forEach((v, i) => {
+      try {
+        if (v.body && v.answer !== "false") bind(report.receipts, shown, i);
+      } catch (e) {
+        Object.assign(v, failure(e), { step: "page" });
+      }
+    });
+    performance.measure("proof", { start });
+  } catch (e) {
+    report.receipts = [stopped(e)];
+  }
+  tell(box, report);
+}
+
+/** bind checks that receipt i is about what the page shows. A true receipt of anything else proves nothing here. */
+function bind(receipts: Checked[], shown: Entry[], i: number): void {
+  const { statement, index, body } = receipts[i];
+  const s = statement!;
+  const e = shown[i];
+  needSame(`${s.city}/${s.subject} v${s.revision} #${index}`, `${shown[0].city}/${e.subject} v${e.revision} #${e.index}`);
+  needSame(s.body.sha256, e.sha256);
+  const before = receipts.find((v) => v.answer === "true" && v.statement!.subject === s.subject && v.statement!.revision === s.revision - 1);
+  if (before) needSame(s.previous!, before.leaf!);
+  if (i > 0) return;
+  const [, city = s.city, subject = s.subject] = /\/r(?:ecords)?\/(?:([^/]+)\/)?([a-z]{3}\/\d+)/.exec(location.pathname) ?? [];
+  needSame(`${s.city}/${s.subject}`, `${city}/${subject}`);
+  for (const use of body[s.kind].data_uses ?? []) {
+    if (!shown.some((e) => e.subject === use)) throw new Untold("left_out");
+  }
+}

@@ -1,0 +1,146 @@
+// Verifies a receipt, in the order of package audit/receipt. That package is the reference.
+
+import { type Member, cosigners, parseAuthority, verifyAuthority } from "./authority";
+import { type Bytes, Untold, Wrong, hex, match, need, needSame, sha256, text } from "./bytes";
+import { type JSONValue, isObject, parseCanonical, parseJSON } from "./canonical";
+import { type Head, parseCheckpoint, parseNote, verifyNote } from "./checkpoint";
+import { type Statement, parseEnvelope, parseStatement, readBody, statementType } from "./declaration";
+import { leafHash, parseProof, verifyInclusion } from "./proof";
+import type { Root } from "./root";
+import { ed25519 } from "./signature";
+import type { Trust } from "./trust";
+
+export const maxFile = 983_167;
+
+/** steps are those that a reader sees. */
+export const steps = ["text", "signature", "inclusion", "log", "witnesses"] as const;
+export type Step = (typeof steps)[number] | "file" | "page";
+
+/** A Verdict is what was found. Unless the answer is "true", only the steps in held are proved. */
+export interface Verdict {
+  answer: "true" | "false" | "untold";
+  /** step is where the check ended. */
+  step: Step;
+  held: Step[];
+  /** why names the reason for "untold"; values are those of Wrong. */
+  why?: string;
+  values?: [string, string];
+  statement?: Statement;
+  body?: JSONValue;
+  index?: bigint;
+  leaf?: string;
+  head?: Head;
+  member?: Member;
+}
+
+/** failure describes an error. Only Wrong makes a receipt false. */
+export function failure(e: unknown): Pick<Verdict, "answer" | "why" | "values"> {
+  return e instanceof Wrong ? { answer: "false", values: e.values } : { answer: "untold", why: e instanceof Untold ? e.message : "browser" };
+}
+
+export const isRoot = (by: Root | Trust): by is Root => "quorum" in by;
+
+/** Once runs the work of each key once. The receipts of a page share one, because they have the same heads. */
+export type Once = <T>(key: string, work: () => Promise<T>) => Promise<T>;
+
+/** verifier returns receipt.VerifyIn for a root, or receipt.Verify for the keys of a lone log. */
+export function verifier(by: Root | Trust): (file: Bytes) => Promise<Verdict> {
+  const done = new Map();
+  const once: Once = (key, work) => done.get(key) ?? done.set(key, work()).get(key);
+  return async (file) => {
+    const v: Verdict = { answer: "untold", step: "file", held: [] };
+    try {
+      const r = parseReceipt(file);
+      await (isRoot(by) ? verifyIn(v, r, by, once) : verifyWith(v, r, by, once));
+      return { ...v, answer: "true" };
+    } catch (e) {
+      return { ...v, ...failure(e) };
+    }
+  };
+}
+
+type Receipt = ReturnType<typeof parseReceipt>;
+
+function parseReceipt(file: Bytes) {
+  need(file.length <= maxFile);
+  const s = text(file);
+  const members = parseJSON(s);
+  if (isObject(members) && Object.keys(members).some((key) => !/^(statement|body|authority|tlog_proof)$/.test(key))) throw new Untold("newer");
+  const [, entry, body, authority, quoted] = match(/^{"statement":([^\n]*),\n(?:"body":({[^\n]*),\n)?(?:"authority":([^\n]+),\n)?"tlog_proof":("[^\n]*)}\n$/, s);
+  const proof = parseProof(parseCanonical(quoted));
+  need(!proof.extra);
+  return { ...proof, entry, body, envelope: parseEnvelope(entry), authorityText: authority, authority: authority && parseAuthority(authority) };
+}
+
+/** verifyWith checks the first four steps. It reports whether a signer's key is stopped and has no end yet. */
+async function verifyWith(v: Verdict, r: Receipt, trust: Trust, once: Once): Promise<boolean> {
+  v.step = "file";
+  const statement = r.envelope.type === statementType ? parseStatement(r.envelope.payload) : undefined;
+  v.statement = statement;
+  v.index = r.index;
+
+  v.step = "log";
+  const { origin } = parseCheckpoint(parseNote(r.note).text);
+  if (origin !== trust.origin && origin === (statement?.log ?? origin)) throw new Untold("other_root");
+  v.head = await once(`log\n${r.authorityText}\n${r.note}`, () => verifyNote(r.note, trust.log));
+  v.held.push(v.step);
+
+  v.step = "inclusion";
+  const leaf = await leafHash(r.entry);
+  await verifyInclusion(r.index, v.head.size, leaf, r.path, v.head.root);
+  v.leaf = hex(leaf);
+  v.held.push(v.step);
+
+  v.step = "signature";
+  const ids = await Promise.all(trust.publishers.map(async (p) => hex(await sha256(p.key))));
+  let pending = false;
+  for (const { id, signature } of r.envelope.signatures) {
+    const listed = trust.publishers.filter((_, i) => ids[i] === id);
+    const p = listed[0];
+    need(p && p.from <= r.index && (p.to === undefined || r.index < p.to) && (await ed25519(p.key, r.envelope.signed, signature)));
+    pending ||= listed.some((p) => p.pending);
+  }
+  if (!statement) throw new Untold("newer");
+  needSame(statement.log, (trust.earlier.find((e) => r.index < e.size) ?? trust).origin);
+  needSame(statement.city, trust.city ?? statement.city);
+  if (!pending) v.held.push(v.step);
+
+  v.step = "text";
+  if (!r.body) throw new Untold("erased");
+  v.body = await readBody(statement, r.body);
+  v.held.push(v.step);
+  return pending;
+}
+
+async function verifyIn(v: Verdict, r: Receipt, root: Root, once: Once): Promise<void> {
+  v.step = "witnesses";
+  if (!r.authority) throw new Untold("early");
+  const { registry, member } = await once(r.authorityText, () => verifyAuthority(r.authority, root));
+  v.member = member;
+
+  v.step = "log";
+  const trust = trustOf(member, r.note);
+  const pending = await verifyWith(v, r, trust, once);
+
+  v.step = "witnesses";
+  const head = await once(`witnesses\n${r.authorityText}\n${r.note}`, () => verifyNote(r.note, trust.log, root.witnesses));
+  v.head = head;
+  if (cosigners(head) < root.quorum) throw new Untold("few");
+  // The same witnesses must have signed the registry afterwards, or it may not list a key that was stopped.
+  if (head.witnessTimes.filter((t, i) => t && registry.witnessTimes[i] >= t).length < root.quorum) throw new Untold("renew");
+  v.held.push(v.step);
+
+  v.step = "signature";
+  if (pending) throw new Untold("renew");
+}
+
+/** trustOf chooses the member's keys that count for a head. */
+function trustOf(member: Member, note: string): Trust {
+  const { text, signatures } = parseNote(note);
+  const { origin, size } = parseCheckpoint(text);
+  need([member, ...member.earlier].some((log) => log.origin === origin));
+  if (origin !== member.origin || member.earlier.some((e) => e.size === undefined)) throw new Untold("renew");
+  const log = member.logs.find(({ keys: [key], end }) => key.name === origin && size <= (end ?? size) && signatures.some((s) => s.ref === key.ref));
+  need(log);
+  return { ...member, log: log.keys, earlier: member.earlier as Trust["earlier"] };
+}

@@ -1,0 +1,178 @@
+// Tells a reader what a check found. The proof line and the verify page share it.
+
+import { cosigners } from "./authority";
+import type { Bytes } from "./bytes";
+import type { JSONValue } from "./canonical";
+import { type Child, type Values, button, day, duration, el, fill, icon, link, saveButton, say } from "./dom";
+import { type Basis, remember } from "./founding";
+import { type Verdict, failure, isRoot, steps } from "./receipt";
+import type { Root } from "./root";
+import { newest } from "./schema.json";
+
+export interface Checked extends Verdict {
+  name?: string;
+  file?: Bytes;
+}
+
+export interface Report {
+  /** receipts has the record itself first. */
+  receipts: Checked[];
+  basis?: Basis;
+  /** shown is what a page said that it shows. It is absent for a file that the reader brought. */
+  shown?: unknown;
+  /** about is the address of the page that explains all this. */
+  about?: string;
+  again(): void;
+}
+
+/** stopped is the verdict of a check that ended before it had a receipt. */
+export const stopped = (e: unknown): Checked => ({ step: "file", held: [], ...failure(e) });
+
+/** oldAfter is the silence, in seconds, at which package logtime calls a log red. */
+const oldAfter = 24 * 3600;
+
+const fingerprint = (root: Root) => el("code.cp-fp", root.id.replace(/.{8}(?!$)/g, "$& "));
+const rootOf = ({ basis }: Report) => (basis && isRoot(basis.by) ? basis.by : undefined);
+
+/** seenAt is the median of the witnesses' times, and signedAt the log's own time. Both are NaN if there is none. */
+function seenAt(v: Verdict): number {
+  const times = v.head?.witnessTimes.map(Number).filter(Boolean).sort((a, b) => a - b) ?? [];
+  return +times[times.length >> 1];
+}
+const signedAt = (v: Verdict) => Number(v.head?.logTimes.find(Boolean));
+
+function stateOf(r: Report, v: Verdict): string {
+  if (r.basis?.conflict) return "changed";
+  if (v.answer === "false") return "failed";
+  if (v.answer === "untold") return v.why === "early" || v.why === "few" ? "notfinal" : "unknown";
+  return !rootOf(r) ? "alone" : r.basis!.confirmed ? "proved" : "if";
+}
+
+/** draw replaces the content of a box. It keeps the live region, which screen readers must know beforehand. */
+export function draw(box: HTMLElement, state: string, sentences: Child[], ...rest: Child[]): void {
+  const focused = box.contains(document.activeElement);
+  const status = box.querySelector<HTMLElement>("[role]")!;
+  const shape = state === "changed" ? "failed" : state;
+  for (const child of [...box.children]) if (child !== status) child.remove();
+  box.dataset.state = state;
+  status.role = shape === "failed" ? "alert" : "status";
+  fill(status, ...sentences).before(icon(shape));
+  box.append(...(rest.filter(Boolean) as Node[]));
+  if (focused) status.focus();
+}
+
+/** tell shows the worst verdict of a report. */
+export function tell(box: HTMLElement, r: Report): void {
+  const v = r.receipts.find((v) => v.answer === "false") ?? r.receipts.find((v) => v.answer !== "true") ?? r.receipts[0];
+  const state = stateOf(r, v);
+  const root = rootOf(r);
+  const [signed, found] = v.values?.map((s) => el("code", s.replace(/^(\w{8})\w{48}(\w{8})$/, "$1…$2"))) ?? [];
+  const values: Values = {
+    signed, found,
+    city: v.member?.name ?? v.statement?.city,
+    fingerprint: root && fingerprint(root),
+    known: r.basis?.conflict && fingerprint(r.basis.conflict),
+    seen: v.head && cosigners(v.head),
+    all: root?.witnesses.length,
+    quorum: root?.quorum,
+    index: v.index,
+    size: v.head?.size,
+    date: day(seenAt(v)),
+  };
+  const small = (id: string) => el("small", say(id, values));
+  const holds = v.answer === "true" && state !== "changed";
+  const reason = state === "failed" ? `step.${v.step}.wrong` : holds || state === "changed" ? state + ".text" : "why." + v.why;
+  const heading = el(r.shown ? "b" : "h2", say(!r.shown && /proved|failed/.test(state) ? state + ".file" : state, values));
+  const sentences = [heading, " ", state === "if" ? small(reason) : say(reason, values), signed && small("values"), ...(holds ? warnings(r, v, values) : [])];
+  const records = holds ? r.receipts.map((v) => record(v, !!r.shown)) : [];
+  const details = state !== "changed" && steps.some((s) => s === v.step) && [
+    chain(v, values),
+    holds && small("limit"),
+    holds && root && small("rests"),
+    holds && !!r.shown && small("same_server"),
+    holds && saveButton(root ? "save_root" : "save_trust", root ? "root.json" : "trust.json", () => r.basis!.file),
+  ];
+  const buttons = el("div.cp-proof-actions", ...actions(r, v, state));
+  if (r.shown) {
+    draw(box, state, sentences, buttons, details && el("details", el("summary", say("steps")), el("div.cp-proof-more", el("div", ...details), el("div", ...records))));
+  } else {
+    draw(box, state, sentences, buttons, el("div.cp-proof-more", ...records, ...(details || [])));
+  }
+}
+
+/** warnings are what a reader should know although the receipts are true. */
+function warnings(r: Report, v: Verdict, values: Values): Child[] {
+  // Witnesses sign the last head of a silent log again, so the log's own time counts too.
+  const last = Math.min(...r.receipts.flatMap((v) => [seenAt(v), signedAt(v)]));
+  return Object.entries({
+    old: r.shown && Date.now() / 1000 - last >= oldAfter,
+    doubt: v.member?.inDoubt,
+    left: v.member?.left,
+    expired: seenAt(v) > (rootOf(r)?.expires ?? Infinity),
+    copied: v.statement!.provenance === "IMPORTED_BY_OTHERS",
+    schema: r.receipts.some((v) => v.statement!.schema > newest),
+  }).map(([id, applies]) => !!applies && el("small.cp-proof-warning", say("warning." + id, { ...values, date: day(last) })));
+}
+
+function actions(r: Report, v: Checked, state: string): Child[] {
+  const about = (anchor: string) => r.about && link("about." + anchor.replace("-", "_"), `${r.about}#${anchor}`);
+  const keep = (id: string, confirmed: boolean) => button(id, () => (remember(r.basis!.file, confirmed), r.again()), "button");
+  const save = !!r.shown && saveButton("save", v.name!, () => v.file!);
+  switch (state) {
+    case "if":
+      return [about("founding-file"), keep("confirm", true), save];
+    case "proved":
+      return [save];
+    case "alone":
+      return [about("alone"), save];
+    case "changed":
+      return [saveEvidence(r), about("founding-file"), keep("replace", false)];
+    case "failed":
+      return [saveEvidence(r), about("tell")];
+  }
+  return r.shown ? [button("again", r.again), about("nodes")] : [];
+}
+
+/** saveEvidence saves all that the check saw. The receipts are in base64, because a false one may not be text. */
+function saveEvidence(r: Report): HTMLElement {
+  return saveButton("evidence", "evidence.json", () => {
+    const receipts = r.receipts.map(({ name, answer, step, values, file }) => ({
+      name, answer, step, values,
+      base64: file && btoa(file.reduce((s, c) => s + String.fromCharCode(c), "")),
+    }));
+    const page = r.about && location.href; // not the path of a file on the reader's disk
+    return JSON.stringify({ page, time: new Date(), shown: r.shown, root: r.basis?.file, remembered_root: r.basis?.conflict?.file, receipts }, null, 1);
+  });
+}
+
+function chain(v: Verdict, values: Values): HTMLElement {
+  const items = steps.map((step) => {
+    const id = "step." + step;
+    if (v.held.includes(step)) return el("li.is-proved", icon("proved"), el("b", say(id + ".ok", values)), el("small", say(id + ".how", values)));
+    const shape = v.step !== step ? "off" : v.answer === "false" ? "failed" : "unknown";
+    return el("li.is-" + shape, icon(shape), el("b", say(id)), el("small", say({ off: "step.off", failed: id + ".wrong", unknown: "unknown" }[shape])));
+  });
+  return el("ol.cp-chain", ...items);
+}
+
+/** record shows what was signed. All of it comes from the receipt, nothing from the page. */
+function record(v: Checked, withSave: boolean): HTMLElement {
+  const s = v.statement!;
+  const { name, names, retention = [] } = v.body[s.kind];
+  return el(
+    "div.cp-proof-record",
+    el("b", words(s.kind === "member" ? names : name) ?? s.subject),
+    el("small", say(s.operation === "WITHDRAW" ? "withdrawn" : "declared", { record: `${s.city}/${s.subject}`, revision: s.revision, date: day(Date.parse(s.declared_at) / 1000) })),
+    ...(s.kind === "data_use" ? retention : []).map((k: JSONValue) => k.mode === "RETENTION_MODE_FIXED" && k.duration && el("p", say("kept", { what: words(k.what), duration: duration(k.duration) }))),
+    v.body.reason && el("p", say("reason", { reason: words(v.body.reason) })),
+    el("details", el("summary", say("whole")), el("pre", JSON.stringify(v.body, null, 1))),
+    withSave && saveButton("save", v.name!, () => v.file!),
+  );
+}
+
+/** words chooses the reader's language from a LocalizedText, or else the first one. */
+function words(localized: JSONValue): HTMLElement | undefined {
+  const texts: JSONValue[] = Array.isArray(localized?.texts) ? localized.texts : [];
+  const t = texts.find((t) => t.lang === document.documentElement.lang) ?? texts[0];
+  return t && Object.assign(el("bdi", t.value), { lang: t.lang ?? "" });
+}

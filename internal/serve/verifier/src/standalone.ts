@@ -1,0 +1,19 @@
+// The entry point of verifier.html, which holds the form in every language and uses no network.
+
+import { run } from "./form";
+import * as mldsa from "./mldsa";
+
+const templates = [...document.querySelectorAll("template")];
+
+function show() {
+  const wanted = [location.hash.slice(1), ...navigator.languages].map((tag) => tag.split("-")[0]);
+  const template = wanted.flatMap((lang) => templates.filter((t) => t.lang === lang))[0] ?? templates[0];
+  const main = document.querySelector("main")!;
+  Object.assign(document.documentElement, { lang: template.lang, dir: template.dir });
+  main.replaceChildren(template.content.cloneNode(true));
+  document.title = main.querySelector("h1")!.textContent!;
+  run(main, JSON.parse(template.dataset.messages!), async () => mldsa);
+}
+
+addEventListener("hashchange", show);
+show();

@@ -1,0 +1,48 @@
+// The keys that count in one log, as receipt.Trust has them.
+
+import { type Bytes, between, distinct, hex, need, unbase64 } from "./bytes";
+import { type JSONValue, isObject, needMembers, parseJSON } from "./canonical";
+import { type VKey, parseVKey } from "./checkpoint";
+import { checkMemberID, checkOrigin } from "./declaration";
+import { checkKey } from "./signature";
+
+export interface Trust {
+  origin: string;
+  city?: string;
+  log: VKey[];
+  /** A publisher may sign entry i where from ≤ i < to. A pending one was stopped and has no end yet. */
+  publishers: { key: Bytes; from: bigint; to?: bigint; pending?: boolean }[];
+  earlier: { origin: string; size: bigint }[];
+}
+
+function size(n: number, min = 0): bigint {
+  need(between(min, n, Infinity));
+  return BigInt(n);
+}
+
+/** readTrust reads trust.json as Trust.Format writes it. Only white space is free. */
+export async function readTrust(file: string): Promise<Trust> {
+  need(file.length <= 1 << 20);
+  const t = parseJSON(file);
+  need(isObject(t) && JSON.stringify(t) === file.replace(/\s/g, ""));
+  const { version, origin, city, log_vkeys, publishers, earlier = [] } = t;
+  needMembers(t, `version origin ${city ? "city " : ""}log_vkeys publishers${t.earlier ? " earlier" : ""}`);
+  need(version === 1 && [log_vkeys, publishers, earlier].every(Array.isArray) && (!city || checkMemberID(city)));
+  need(between(1, log_vkeys.length, 8) && publishers.length <= 5000 && earlier.length <= 64);
+  const trust: Trust = {
+    origin, city,
+    log: await Promise.all(log_vkeys.map((k: string) => parseVKey(k, undefined, origin))),
+    publishers: publishers.map((p: JSONValue) => {
+      needMembers(p, "key from_size to_size");
+      return { key: checkKey(unbase64(p.key)), from: size(p.from_size), to: p.to_size === null ? undefined : size(p.to_size, p.from_size) };
+    }),
+    earlier: earlier.map((e: JSONValue, i: number) => {
+      needMembers(e, "origin size");
+      return { origin: e.origin, size: size(e.size, earlier[i - 1]?.size) };
+    }),
+  };
+  const origins = [trust, ...trust.earlier].map((log) => log.origin);
+  origins.forEach(checkOrigin);
+  need(distinct(origins) && distinct([...trust.log, ...trust.publishers].map((k) => hex(k.key))));
+  return trust;
+}

@@ -29,6 +29,7 @@ var pure = map[string][]string{
 	"internal/register/publication": {"sync"},
 	"internal/register/draft":       nil,
 	"internal/register/shorthand":   nil,
+	"internal/register/changes":     {"sync"},
 	"internal/register/words":       {"sync"},
 	"internal/register/vocabulary":  {"sync", "io/fs"}, // io/fs reads the embedded lists
 	"internal/alliance/act":         {"sync"},

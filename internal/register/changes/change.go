@@ -1,0 +1,46 @@
+package changes
+
+// Effect says whether a change weakens or strengthens people's protection.
+type Effect string
+
+// The effects.
+const (
+	Weakens     Effect = "WEAKENS"
+	Strengthens Effect = "STRENGTHENS"
+	Neutral     Effect = "NEUTRAL"
+)
+
+// Topics of changes that the table does not cover.
+const (
+	TopicWording = "wording" // a text says it in other words
+	TopicRecord  = "record"  // a record is withdrawn, reinstated or replaced
+	TopicOther   = "other"
+)
+
+// Change is one field that differs between two revisions. Old or New is zero if the field or
+// the item is absent on that side.
+type Change struct {
+	Record string `json:"record"` // subject that holds the field; it may be a linked record
+	Name   Value  `json:"name"`   // of that record
+	// Field is a path such as "data_use.retention". For a whole record it ends in "withdrawn" or
+	// "reinstated", or is "replaces" or "unknown".
+	Field  string `json:"field"`
+	Topic  string `json:"topic"`         // one of Topics
+	Item   Value  `json:"item,omitzero"` // names the item of a list that holds the field
+	Old    Value  `json:"old,omitzero"`
+	New    Value  `json:"new,omitzero"`
+	Effect Effect `json:"effect"`
+	// More counts further changes of this field and effect that Diff left out.
+	More int `json:"more,omitempty"`
+}
+
+// shape returns "added", "removed" or "changed".
+func (c Change) shape() string {
+	switch {
+	case c.Old.IsZero() && !c.New.IsZero():
+		return "added"
+	case c.New.IsZero() && !c.Old.IsZero():
+		return "removed"
+	}
+	return "changed"
+}

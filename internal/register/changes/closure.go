@@ -1,0 +1,131 @@
+package changes
+
+import (
+	"cmp"
+	"slices"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// record returns the body of another record, or nil.
+func (d *differ) record(subject string) *declarationv1.Body {
+	body, ok := d.read[subject]
+	if !ok && d.view.Record != nil && len(d.read) < maxLookups {
+		body = d.view.Record(subject)
+		d.read[subject] = body
+	}
+	return body
+}
+
+// predecessors compares a record with those that it begins to continue in this revision.
+func (d *differ) predecessors(at place, op declaration.Operation) {
+	kind, _ := declaration.KindOf(at.new)
+	subjects := slices.Clone(first(at.new.GetReplaces(), maxCompared))
+	if op == declaration.Publish && d.view.Namesake != nil {
+		for _, name := range at.name.Texts {
+			subjects = append(subjects, d.view.Namesake(kind, name.Value))
+		}
+	}
+	done := append([]string{"", at.subject}, at.old.GetReplaces()...)
+	at.keep = func(c Change) bool { return c.Topic != TopicWording }
+	for _, subject := range subjects {
+		if slices.Contains(done, subject) {
+			continue
+		}
+		done = append(done, subject)
+		at.old = d.record(subject)
+		d.add(at, at.in("replaces").change(stringValue(subject), stringValue(at.subject)).about(TopicRecord))
+		if oldKind, _ := declaration.KindOf(at.old); at.old == nil || oldKind == kind {
+			d.records(at)
+		}
+	}
+}
+
+// links compares two lists of data uses or of assessments, and the records that they name.
+func (d *differ) links(at place, old, new []protoreflect.Value) {
+	uses, noneLeft := rules()[at.path].Weakens == Linked, len(new) == 0
+	body := func(v protoreflect.Value) *declarationv1.Body {
+		if b := d.record(v.String()); uses && b.GetDataUse() != nil || !uses && b.GetAssessment() != nil {
+			return b
+		}
+		return nil
+	}
+	name := func(v protoreflect.Value) Value { return nameOf(v.String(), body(v)) }
+	linked := func(v protoreflect.Value, old *declarationv1.Body, keep func(Change) bool) {
+		d.records(place{subject: clip(v.String()), name: name(v), old: old, new: body(v), keep: keep})
+	}
+
+	p := unequal(old, new)
+	for _, keys := range []func(protoreflect.Value) []string{
+		func(v protoreflect.Value) []string {
+			return append([]string{v.String()}, first(body(v).GetReplaces(), maxCompared)...)
+		},
+		func(v protoreflect.Value) []string { return name(v).spellings() },
+		inOrder,
+	} {
+		// A record that can't be read has no partner, so it counts as added or removed.
+		p.by(func(v protoreflect.Value) []string {
+			if body(v) == nil {
+				return nil
+			}
+			return keys(v)
+		})
+	}
+	for _, pair := range p.pairs {
+		d.value(at, stringValue(pair[0].String()), stringValue(pair[1].String()))
+		linked(pair[1], body(pair[0]), func(c Change) bool { return c.Effect != Neutral && c.Field != "assessment.covers" })
+	}
+	for _, v := range p.old {
+		// A link stands as long as either side names the other.
+		stands := slices.Contains(first(body(v).GetAssessment().GetCovers(), maxLookups), at.subject)
+		d.add(at, at.change(name(v), Value{}).with(weakensIf(uses && noneLeft || !uses && !stands)))
+	}
+	for _, v := range p.new {
+		c := at.change(Value{}, name(v))
+		if uses {
+			c.Effect = weakensIf(body(v).GetDataUse().GetIdentifiability() != declarationv1.Identifiability_IDENTIFIABILITY_NONE)
+		}
+		d.add(at, c)
+		if c.Effect == Weakens && body(v) != nil {
+			linked(v, &declarationv1.Body{}, func(c Change) bool {
+				return c.Effect == Weakens && (c.Topic == "retention" || c.Topic == "access")
+			})
+		}
+	}
+}
+
+// devicesEffect compares the number of devices of two deployments. Sites stand for devices
+// where neither gives a number.
+func (d *differ) devicesEffect(at place, test Test) Effect {
+	old, new := at.old.GetDeployment(), at.new.GetDeployment()
+	switch {
+	case old == nil || new == nil || !d.identifies(new):
+		return Neutral
+	case test == MoreSites && (old.Units != nil || new.Units != nil), old.Units == nil && len(old.Sites) == 0:
+		return Neutral
+	case test == MoreSites && len(new.Sites) > 0:
+		return weakensIfPositive(len(new.Sites) - len(old.Sites))
+	case new.Units == nil:
+		return Weakens
+	case old.Units == nil:
+		return weakensIf(len(new.Sites) > len(old.Sites))
+	}
+	return weakensIfPositive(cmp.Compare(new.GetUnits(), old.GetUnits()))
+}
+
+// identifies reports whether a deployment can identify people. Where no data use tells, it is
+// enough that the deployment senses people.
+func (d *differ) identifies(dep *declarationv1.Deployment) bool {
+	unknown := len(dep.GetDataUses()) == 0
+	for _, subject := range first(dep.GetDataUses(), maxLookups) {
+		use := d.record(subject).GetDataUse()
+		if use.GetIdentifiability() >= declarationv1.Identifiability_IDENTIFIABILITY_PSEUDONYMOUS {
+			return true
+		}
+		unknown = unknown || use == nil
+	}
+	return unknown && dep.GetSensesPeople() == declarationv1.SensesPeople_SENSES_PEOPLE_YES
+}

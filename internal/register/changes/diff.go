@@ -1,0 +1,278 @@
+package changes
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// Limits of one Diff.
+const (
+	maxLookups  = 128 // other records that are read
+	maxCompared = 64  // pairs of records
+	maxAlike    = 20  // changes of one field with one effect
+)
+
+// Revision is a statement to explain.
+type Revision struct {
+	Subject   string
+	Operation declaration.Operation
+	// Old is the body of the revision before, and New that of this one. A body is nil if there
+	// is none or it can't be read.
+	Old, New *declarationv1.Body
+	// Copied is set if the provenance is IMPORTED_BY_OTHERS.
+	Copied bool
+}
+
+// View finds the city's other records as they stood at a revision. Either function may be nil.
+type View struct {
+	// Record returns the newest body of a subject, even if it is withdrawn, or nil.
+	Record func(subject string) *declarationv1.Body
+	// Namesake returns the subject of the last withdrawn record of a kind with a name, or "".
+	Namesake func(kind declaration.Kind, name string) string
+}
+
+// Diff lists what a revision changes: first what weakens, then what strengthens, then the rest.
+// A first revision has changes only if it continues another record. The changes quote r.Old,
+// r.New and the bodies from view, so they must be deleted when one of those is erased.
+func Diff(r Revision, view View) []Change {
+	if r.New == nil {
+		return nil
+	}
+	d := &differ{view: view, read: map[string]*declarationv1.Body{}, alike: map[[2]string][]int{}}
+	at := place{subject: r.Subject, name: nameOf(r.Subject, r.New), old: r.Old, new: r.New}
+	d.operation(at, r.Operation)
+	if r.Operation != declaration.Publish {
+		d.records(at)
+	}
+	d.predecessors(at, r.Operation)
+	order := []Effect{Weakens, Strengthens, Neutral}
+	slices.SortStableFunc(d.out, func(a, b Change) int { return slices.Index(order, a.Effect) - slices.Index(order, b.Effect) })
+	return d.out
+}
+
+// differ collects the changes of one revision.
+type differ struct {
+	view     View
+	read     map[string]*declarationv1.Body // by subject
+	compared int
+	alike    map[[2]string][]int // positions in out, by field and effect
+	out      []Change
+}
+
+// place is a field in a pair of records.
+type place struct {
+	subject    string
+	name, item Value
+	old, new   *declarationv1.Body
+	path       string
+	keep       func(Change) bool // if not nil, it selects the changes to report
+}
+
+func (p place) in(name protoreflect.Name) place {
+	p.path = strings.TrimPrefix(p.path+"."+string(name), ".")
+	return p
+}
+
+// change returns the change of this field, with the effect that the table gives it.
+func (p place) change(old, new Value) Change {
+	rule := rules()[p.path]
+	if strings.HasSuffix(p.path, ".status") {
+		rule.Topic = "status"
+	}
+	return Change{Record: p.subject, Name: p.name, Field: p.path, Topic: cmp.Or(rule.Topic, TopicOther),
+		Item: p.item, Old: old, New: new, Effect: rule.effect(old, new)}
+}
+
+func (c Change) with(e Effect) Change {
+	c.Effect = e
+	return c
+}
+
+func (c Change) about(topic string) Change {
+	c.Topic = topic
+	return c
+}
+
+func (d *differ) add(at place, c Change) {
+	if at.keep != nil && !at.keep(c) {
+		return
+	}
+	key := [2]string{c.Field, string(c.Effect)}
+	if alike := d.alike[key]; len(alike) == maxAlike {
+		d.out[alike[maxAlike-1]].More++
+		return
+	}
+	d.alike[key] = append(d.alike[key], len(d.out))
+	d.out = append(d.out, c)
+}
+
+// operation reports a withdrawal or a reinstatement.
+func (d *differ) operation(at place, op declaration.Operation) {
+	// The old body says what is withdrawn, because the withdrawal's own body may differ.
+	verb, sign, body := "withdrawn", 1, cmp.Or(at.old, at.new)
+	if op == declaration.Reinstate {
+		verb, sign, body = "reinstated", -1, at.new
+	} else if op != declaration.Withdraw {
+		return
+	}
+	kind, _ := declaration.KindOf(body)
+	at.path = string(kind) + "." + verb
+	if t := body.GetCommitment().GetNegative().GetTerm(); t != nil {
+		at.item = messageValue(t.ProtoReflect())
+	}
+	c := at.change(Value{}, Value{}).about(TopicRecord)
+	if rule, ok := rules()[string(kind)+".withdrawn"]; ok {
+		c = c.about(rule.Topic).with(weakensIfPositive(sign))
+	}
+	d.add(at, c)
+}
+
+// bookkeeping lists the fields of Body that don't describe the declared thing.
+var bookkeeping = []string{"nonce", "language", "reason", "nickname", "source_id", "imported_from", "source", "replaces"}
+
+// records compares at.old with at.new.
+func (d *differ) records(at place) {
+	if d.compared++; at.old == nil || d.compared > maxCompared {
+		at.keep = nil
+		d.add(at, at.in("unknown").change(Value{}, Value{}).about(TopicRecord))
+		return
+	}
+	d.fields(at, at.old.ProtoReflect(), at.new.ProtoReflect(), bookkeeping...)
+}
+
+// fields compares the fields of two messages, apart from those in skip.
+func (d *differ) fields(at place, a, b protoreflect.Message, skip ...string) {
+	fields := a.Descriptor().Fields()
+	for i := range fields.Len() {
+		fd := fields.Get(i)
+		if slices.Contains(skip, string(fd.Name())) || a.Has(fd) == b.Has(fd) && (!a.Has(fd) || a.Get(fd).Equal(b.Get(fd))) {
+			continue
+		}
+		at := at.in(fd.Name())
+		switch {
+		case rules()[at.path].Weakens == Linked || at.path == "deployment.assessments":
+			d.links(at, items(a, fd), items(b, fd))
+		case fd.IsList():
+			d.list(at, fd, items(a, fd), items(b, fd))
+		case fd.Message() == nil, a.Has(fd) != b.Has(fd) && slices.Contains(wholes, fd.Message().Name()):
+			d.value(at, fieldValue(a, fd), fieldValue(b, fd))
+		default:
+			d.message(at, a.Get(fd).Message(), b.Get(fd).Message())
+		}
+	}
+}
+
+// wholes are the messages that come and go in one change. Others do so field by field.
+var wholes = []protoreflect.Name{"LocalizedText", "Term", "Point", "Area", "LegalBasis", "Party", "Purpose", "Attachment", "Exemption"}
+
+// value reports that a value came, went or differs.
+func (d *differ) value(at place, old, new Value) {
+	c := at.change(old, new)
+	if test := rules()[at.path].Weakens; test == MoreUnits || test == MoreSites {
+		c.Effect = d.devicesEffect(at, test)
+	}
+	d.add(at, c)
+}
+
+// message compares two messages. One of them may be absent, unless they are wholes.
+func (d *differ) message(at place, a, b protoreflect.Message) {
+	switch old := a.Interface().(type) {
+	case *declarationv1.LocalizedText:
+		d.text(at, old, as[*declarationv1.LocalizedText](b))
+	case *declarationv1.Term:
+		if new := as[*declarationv1.Term](b); old.GetScheme() == new.GetScheme() && old.GetCode() == new.GetCode() {
+			d.text(at, old.GetOther(), new.GetOther())
+		} else {
+			d.value(at, messageValue(a), Value{})
+			d.value(at, Value{}, messageValue(b))
+		}
+	case *declarationv1.Point, *declarationv1.Area:
+		d.value(at, messageValue(a), messageValue(b))
+	case *declarationv1.Retention:
+		d.retention(at, old, as[*declarationv1.Retention](b))
+	case *declarationv1.GovernmentAccess:
+		d.access(at, old, as[*declarationv1.GovernmentAccess](b))
+	default:
+		d.fields(at, a, b)
+	}
+}
+
+func as[T proto.Message](m protoreflect.Message) T {
+	t, _ := m.Interface().(T)
+	return t
+}
+
+// text reports a rewording. A translation that comes or goes is no change.
+func (d *differ) text(at place, old, new *declarationv1.LocalizedText) {
+	switch {
+	case !reworded(old, new):
+	case at.path == "data_use.prohibited_uses" || at.path == "commitment.negative.term":
+		// Here the words are the promise.
+		d.value(at, textValue(old), Value{})
+		d.value(at, Value{}, textValue(new))
+	default:
+		d.add(at, at.change(textValue(old), textValue(new)).about(TopicWording).with(Neutral))
+	}
+}
+
+// reworded reports whether two texts differ in a language that both have, or share no language.
+func reworded(old, new *declarationv1.LocalizedText) bool {
+	shared := old == nil && new == nil
+	for _, a := range first(old.GetTexts(), maxLanguages) {
+		for _, b := range first(new.GetTexts(), maxLanguages) {
+			if a.GetLang() == b.GetLang() {
+				if !strings.EqualFold(a.GetValue(), b.GetValue()) {
+					return true
+				}
+				shared = true
+			}
+		}
+	}
+	return !shared
+}
+
+// retention compares two retention items, of which one may be nil. Mode, duration, date and
+// event together are one value.
+func (d *differ) retention(at place, old, new *declarationv1.Retention) {
+	item := cmp.Or(new, old)
+	at.item = at.name
+	if item.GetWhat() != nil {
+		at.item = textValue(item.GetWhat())
+	}
+	c := at.change(periodOf(old), periodOf(new))
+	both := old != nil && new != nil
+	if !both && item.GetIdentifiability() == declarationv1.Identifiability_IDENTIFIABILITY_NONE {
+		c.Effect = Neutral
+	}
+	if c.Old.Type != c.New.Type || c.Old.Code != c.New.Code || reworded(old.GetEvent(), new.GetEvent()) {
+		d.add(at, c)
+	}
+	if both {
+		d.fields(at, old.ProtoReflect(), new.ProtoReflect(), "mode", "duration", "until", "event")
+	}
+}
+
+// access compares government access. If it begins or ends, its conditions come or go with it,
+// and only the mode is reported.
+func (d *differ) access(at place, old, new *declarationv1.GovernmentAccess) {
+	const none = declarationv1.AccessMode_ACCESS_MODE_NONE
+	levels := new.GetLevels()
+	if len(levels) == 0 {
+		levels = old.GetLevels()
+	}
+	if len(levels) == 1 {
+		at.item = Value{Type: "enum", Code: levels[0].String()}
+	}
+	if (old.GetMode() > none) != (new.GetMode() > none) {
+		old = &declarationv1.GovernmentAccess{Mode: cmp.Or(old, &declarationv1.GovernmentAccess{}).Mode}
+		new = &declarationv1.GovernmentAccess{Mode: cmp.Or(new, &declarationv1.GovernmentAccess{}).Mode}
+	}
+	d.fields(at, old.ProtoReflect(), new.ProtoReflect())
+}

@@ -1,0 +1,25 @@
+// Package changes says what a revision changes, whether that weakens or strengthens people's
+// protection, and tells it in plain sentences (declarations.md, section 3). Pages, feeds,
+// commands and notices all use it.
+//
+// [Diff] returns changes that hold no words of ours, so they can be stored once and told in any
+// language. [Table] decides their effect. The same bodies always give the same changes (I9), and
+// their number and size are bounded whatever a body holds (I8).
+//
+// # Detours that hide nothing
+//
+//   - A record that points to another data use or assessment is compared through the link.
+//   - A new record is compared with those that it replaces, or else with a withdrawn record of
+//     the same name.
+//   - A renamed retention item or site is compared with the one that went.
+//   - Leaving out a ranked value, a deadline or a retention period weakens, so a city can't reach
+//     a weaker value in two neutral steps.
+//   - Withdrawals and reinstatements are compared like amendments.
+//
+// # What it does not do
+//
+// It does not understand prose: a reworded text is listed as neutral. It does not connect a new
+// record to an old one that has another name or still stands, unless a link or "replaces" does.
+// It can't compare with an erased body, and says so. It can't tell whether a fixed period is
+// shorter than "until" a date or an event, and lists that step as neutral.
+package changes

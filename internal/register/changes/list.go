@@ -1,0 +1,137 @@
+package changes
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+)
+
+func items(m protoreflect.Message, fd protoreflect.FieldDescriptor) []protoreflect.Value {
+	list := m.Get(fd).List()
+	out := make([]protoreflect.Value, list.Len())
+	for i := range out {
+		out[i] = list.Get(i)
+	}
+	return out
+}
+
+// pairing matches the items of two lists, in rounds from the surest likeness to the vaguest.
+type pairing struct {
+	old, new []protoreflect.Value // the items without a partner
+	pairs    [][2]protoreflect.Value
+}
+
+// by pairs items that share a key. It takes linear time.
+func (p *pairing) by(keys func(protoreflect.Value) []string) {
+	if len(p.old) == 0 || len(p.new) == 0 {
+		return
+	}
+	waiting := map[string][]int{}
+	for i, v := range p.old {
+		for _, key := range keys(v) {
+			waiting[key] = append(waiting[key], i)
+		}
+	}
+	for j, v := range p.new {
+		for _, key := range keys(v) {
+			for p.new[j].IsValid() && len(waiting[key]) > 0 {
+				i := waiting[key][0]
+				waiting[key] = waiting[key][1:]
+				if p.old[i].IsValid() {
+					p.pairs = append(p.pairs, [2]protoreflect.Value{p.old[i], v})
+					p.old[i], p.new[j] = protoreflect.Value{}, protoreflect.Value{}
+				}
+			}
+		}
+	}
+	taken := func(v protoreflect.Value) bool { return !v.IsValid() }
+	p.old, p.new = slices.DeleteFunc(p.old, taken), slices.DeleteFunc(p.new, taken)
+}
+
+// unequal starts a pairing with the items that only one of the lists has.
+func unequal(old, new []protoreflect.Value) *pairing {
+	p := &pairing{old: old, new: new}
+	p.by(func(v protoreflect.Value) []string { return []string{content(v)} })
+	p.pairs = nil
+	return p
+}
+
+// content returns a key that only equal values share.
+func content(v protoreflect.Value) string {
+	if m, ok := v.Interface().(protoreflect.Message); ok {
+		raw, _ := proto.MarshalOptions{Deterministic: true}.Marshal(m.Interface()) // a parsed body always encodes
+		return string(raw)
+	}
+	return v.String()
+}
+
+// sameFields returns the key of messages that agree in the named fields.
+func sameFields(names ...protoreflect.Name) func(protoreflect.Value) []string {
+	return func(v protoreflect.Value) []string {
+		key := ""
+		for _, name := range names {
+			key += strconv.Quote(content(v.Message().Get(v.Message().Descriptor().Fields().ByName(name))))
+		}
+		return []string{key}
+	}
+}
+
+// inOrder gives all items one key, which pairs them in the order of their lists.
+func inOrder(protoreflect.Value) []string { return []string{""} }
+
+// spellings returns a value's text in each language, or else its code.
+func (v Value) spellings() []string {
+	if len(v.Texts) == 0 {
+		return []string{v.Code}
+	}
+	out := make([]string, len(v.Texts))
+	for i, t := range v.Texts {
+		out[i] = strings.ToLower(t.Value)
+	}
+	return out
+}
+
+// list compares two lists. Their order means nothing.
+func (d *differ) list(at place, fd protoreflect.FieldDescriptor, old, new []protoreflect.Value) {
+	p := unequal(old, new)
+	if fd.Message() != nil {
+		p.by(func(v protoreflect.Value) []string { return valueOf(fd, v).spellings() })
+	}
+	switch fd.Name() {
+	case "retention":
+		p.by(sameFields("identifiability", "of", "mode", "duration", "until"))
+		p.by(sameFields("identifiability", "of"))
+		p.by(sameFields("identifiability"))
+		p.by(inOrder)
+	case "sites":
+		p.by(sameFields("point", "area"))
+		p.by(inOrder)
+	case "consequences":
+		p.by(sameFields("for"))
+		p.by(inOrder)
+	}
+	for _, pair := range p.pairs {
+		at := at
+		at.item = valueOf(fd, pair[0])
+		d.message(at, pair[0].Message(), pair[1].Message())
+	}
+	for _, v := range p.old {
+		if fd.Name() == "retention" {
+			d.retention(at, as[*declarationv1.Retention](v.Message()), nil)
+		} else {
+			d.value(at, valueOf(fd, v), Value{})
+		}
+	}
+	for _, v := range p.new {
+		if fd.Name() == "retention" {
+			d.retention(at, nil, as[*declarationv1.Retention](v.Message()))
+		} else {
+			d.value(at, Value{}, valueOf(fd, v))
+		}
+	}
+}

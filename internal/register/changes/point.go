@@ -1,0 +1,44 @@
+package changes
+
+import (
+	"fmt"
+	"math"
+	"strconv"
+	"strings"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+)
+
+// pointCode writes a point in degrees: "51.9251 4.4111".
+func pointCode(p *declarationv1.Point) string {
+	return fmt.Sprint(float64(p.GetLatitudeE7())/1e7, float64(p.GetLongitudeE7())/1e7)
+}
+
+func parsePoint(code string) (latitude, longitude float64) {
+	a, b, _ := strings.Cut(code, " ")
+	latitude, _ = strconv.ParseFloat(a, 64)
+	longitude, _ = strconv.ParseFloat(b, 64)
+	return latitude, longitude
+}
+
+// pointWords writes a point's code as "51.9251° N 4.4111° E".
+func pointWords(code string) string {
+	degrees := func(d float64, side, otherSide string) string {
+		if d < 0 {
+			side = otherSide
+		}
+		return strconv.FormatFloat(math.Abs(d), 'f', -1, 64) + "° " + side
+	}
+	latitude, longitude := parsePoint(code)
+	return degrees(latitude, "N", "S") + " " + degrees(longitude, "E", "W")
+}
+
+// metres returns the great-circle distance between the points with the codes a and b.
+func metres(a, b string) int {
+	const earthRadius, radian = 6371e3, math.Pi / 180
+	latA, lonA := parsePoint(a)
+	latB, lonB := parsePoint(b)
+	north, east := math.Sin((latB-latA)*radian/2), math.Sin((lonB-lonA)*radian/2)
+	h := north*north + math.Cos(latA*radian)*math.Cos(latB*radian)*east*east
+	return int(math.Round(2 * earthRadius * math.Asin(math.Sqrt(max(0, min(1, h))))))
+}

@@ -1,0 +1,218 @@
+package verifier_test
+
+import (
+	"crypto/ed25519"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/secure-systems-lab/go-securesystemslib/cjson"
+
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+// trial is a receipt, a root.json or trust.json, and Go's answer.
+type trial struct {
+	Name    string
+	Receipt []byte
+	Keys    string
+	Before  string // a version of root.json that Keys must follow
+	Answer  string // true, false, untold, or "bad keys"
+}
+
+type trials []trial
+
+func (ts *trials) add(name, file, keys string) {
+	*ts = append(*ts, trial{Name: name, Receipt: []byte(file), Keys: keys})
+}
+
+func (c *trial) answer() string {
+	v, rootErr := root.Parse([]byte(c.Keys))
+	if rootErr == nil {
+		rootErr = v.Verify()
+	}
+	if rootErr == nil && c.Before != "" {
+		rootErr = must(root.Parse([]byte(c.Before))).VerifyNext(v)
+	}
+	trust, trustErr := receipt.ParseTrust([]byte(c.Keys))
+	r, err := receipt.Parse(c.Receipt)
+	switch {
+	case rootErr != nil && trustErr != nil:
+		return "bad keys"
+	case err == nil && rootErr == nil:
+		_, err = receipt.VerifyIn(r, v)
+	case err == nil:
+		_, err = receipt.Verify(r, trust)
+	}
+	switch {
+	case err == nil:
+		return "true"
+	case errors.As(err, new(*receipt.CouldNotTellError)):
+		return "untold"
+	}
+	return "false"
+}
+
+// TestI10BrowserAgreesWithGo runs the script on the Go packages' vectors, and compares its answers with Go's.
+func TestI10BrowserAgreesWithGo(t *testing.T) {
+	run := testenv.Browser(t)
+	var ts trials
+	for _, name := range slices.Sorted(maps.Keys(situations)) {
+		w := newWorld(t)
+		file := situations[name](w)
+		ts.add("situation: "+name, file, w.rootFile())
+		ts.add("situation, lone: "+name, file, w.trustFile())
+	}
+	ts.tampered(newWorld(t))
+	ts.signedByCity(newWorld(t))
+	ts.signedByWitnesses(newWorld(t))
+	ts.signedByHolders(newWorld(t))
+	for i := range ts {
+		ts[i].Answer = ts[i].answer()
+	}
+	run(t, "differential.js", ts)
+}
+
+// tampered adds files that were changed after signing.
+func (ts *trials) tampered(w *world) {
+	file, keys := w.final(), w.rootFile()
+	const stride = 31 // shorter than a hash, so every hash, key and signature is hit
+	for i := 0; i < len(file); i += stride {
+		b := []byte(file)
+		b[i] ^= 1 << (i % 3)
+		ts.add(fmt.Sprint("bit: in byte ", i), string(b), keys)
+	}
+	for _, line := range regexp.MustCompile(`— .*?\\n`).FindAllString(file, -1) {
+		ts.add("signature line: without "+line[:40], strings.Replace(file, line, "", 1), keys)
+		ts.add("signature line: twice "+line[:40], strings.Replace(file, line, line+line, 1), keys)
+	}
+	for i, s := range []string{
+		"", "null", "\ufeff" + file, file + "\n", file[:len(file)-1], strings.ReplaceAll(file, "\n", "\r\n"),
+		strings.Replace(file, `\nindex`, `\nextra AA==\nindex`, 1), strings.Replace(file, "index 2", "index 02", 1), strings.Replace(file, "index 2", "index 1", 1),
+	} {
+		ts.add(fmt.Sprint("form: ", i), s, keys)
+	}
+	for name, s := range variants(file) {
+		ts.add("receipt: "+name, s, keys)
+	}
+	for name, s := range variants(strings.Join(strings.Fields(w.trustFile()), "")) {
+		ts.add("trust: "+name, file, s)
+	}
+}
+
+// signedByCity adds entries that a city's door would refuse, but its operator can append.
+func (ts *trials) signedByCity(w *world) {
+	const body = `{"attachments":[{"size":5}],"deployment":{"data_uses":["use/1"],"sites":[{"point":{"latitude_e7":-1}}],"status":"STATUS_PILOT"},` +
+		`"nonce":"AAAA","source":{"reader":1}}`
+	type appended struct{ name, body string }
+	var all []appended
+	for schema := range int64(declaration.Schema + 1) {
+		for name, s := range variants(body) {
+			w.log.SayRaw([]byte(s), schema+1, "officer-1", func(*declaration.Statement) {})
+			all = append(all, appended{fmt.Sprintf("body: schema %d, %s", schema+1, name), s})
+		}
+	}
+	state := func(name string, e *declaration.Envelope) {
+		w.log.Append(e.Format())
+		all = append(all, appended{"statement: " + name, string(w.log.FileOf(2))})
+	}
+	payload, officer := must(declaration.ParseEnvelope(w.log.Entries[2])).Payload, alliancetest.Key(city+" officer-1")
+	for _, schema := range []string{`"schema":1`, `"schema":99`} {
+		for name, s := range variants(strings.Replace(string(payload), `"schema":1`, schema, 1)) {
+			state(schema+", "+name, must(declaration.Sign(declaration.PayloadType, []byte(s), officer)))
+		}
+	}
+	state("another type", must(declaration.Sign("text/plain", payload, officer)))
+	state("also by a stranger", must(declaration.Sign(declaration.PayloadType, payload, officer, alliancetest.Key("stranger"))))
+	forged := must(declaration.Sign(declaration.PayloadType, payload, officer))
+	forged.Signatures[0].Sig[0] ^= 1
+	state("a wrong signature", forged)
+	head, by := w.head(), w.authority()
+	for i, e := range all {
+		ts.add(e.name, w.file(uint64(3+i), e.body, head, by), w.rootFile())
+	}
+}
+
+// signedByWitnesses adds standings that no honest registry has.
+func (ts *trials) signedByWitnesses(w *world) {
+	w.stopOfficer()
+	w.end(3)
+	w.Put(w.log.City.TwoRoots(w.t, 1))
+	head := w.head()
+	for name, s := range variants(string(must(w.Roster.Member(city).Format()))) {
+		ts.add("standing: "+name, w.receipt(head, w.vouchFor(s)), w.rootFile())
+	}
+}
+
+// signedByHolders adds second versions of root.json that break a rule, and one that strangers signed.
+func (ts *trials) signedByHolders(w *world) {
+	file, first := w.final(), w.rootFile()
+	add := func(name, next string) {
+		*ts = append(*ts, trial{Name: "root: " + name, Receipt: []byte(file), Keys: next, Before: first})
+	}
+	add("by other holders", usurped(w))
+	w.Next(func(d *root.Draft) { d.Terms.Name = `<Cities> & "towns" \ 市` })
+	_, signed, _ := strings.Cut(strings.TrimSuffix(w.rootFile(), "}"), `"signed":`)
+	add("by too few", signRoot(signed, "root 1", "root 2"))
+	for name, s := range variants(signed) {
+		add(name, signRoot(s, "root 1", "root 2", "root 3"))
+	}
+}
+
+// usurped returns a next version of root.json that only its own new holders signed.
+func usurped(w *world) string {
+	d := alliancetest.NextDraft(w.Root)
+	d.Keys, d.Threshold = []ed25519.PublicKey{alliancetest.Public("thief 1"), alliancetest.Public("thief 2")}, 2
+	return string(must(alliancetest.SignRoot(w.t, w.Root, d, "thief 1", "thief 2").Format()))
+}
+
+// signRoot signs any text as the signed part of root.json.
+func signRoot(signed string, holders ...string) string {
+	payload, _ := cjson.EncodeCanonical(json.RawMessage(signed)) // what has no canonical form gets wrong signatures
+	var lines []string
+	for _, name := range holders {
+		id := alliancetest.Sum(fmt.Appendf(nil, `{"keytype":"ed25519","keyval":{"public":"%x"},"scheme":"ed25519"}`, alliancetest.Public(name)))
+		lines = append(lines, fmt.Sprintf(`{"keyid":"%x","sig":"%x"}`, id, ed25519.Sign(alliancetest.Key(name), payload)))
+	}
+	slices.Sort(lines)
+	return `{"signatures":[` + strings.Join(lines, ",") + `],"signed":` + signed + "}"
+}
+
+// variants returns a JSON text, and the text with one member removed, repeated, renamed or given another value.
+// Of members with the same name it changes the first.
+func variants(s string) map[string]string {
+	out := map[string]string{"unchanged": s}
+	for _, at := range slices.Backward(regexp.MustCompile(`[{,\n]"(\w{1,40})":`).FindAllStringSubmatchIndex(s, -1)) {
+		var raw json.RawMessage
+		if json.NewDecoder(strings.NewReader(s[at[1]:])).Decode(&raw) != nil {
+			continue
+		}
+		name, value := s[at[2]:at[3]], string(raw)
+		before, key, after := s[:at[0]+1], s[at[0]+1:at[1]], s[at[1]+len(value):]
+		out[name+" removed"] = strings.NewReplacer(",,", ",", "{,", "{", ",}", "}").Replace(before + after)
+		out[name+" repeated"] = before + key + value + "," + key + value + after
+		out[name+" and an unknown member"] = before + key + value + `,"` + name + `0":1` + after
+		others := []string{"null", "[" + value + "]"}
+		switch value[0] {
+		case '"':
+			others = append(others, `""`, "1", `"NEW"`, value[:len(value)-1]+`a"`)
+		case '[', '{':
+			others = append(others, "[]", "{}", `"a"`)
+		default:
+			others = append(others, "0", "2", "-1", "4294967296", value+".0", `"`+value+`"`)
+		}
+		for i, other := range others {
+			out[fmt.Sprintf("%s, %d: %.20s", name, i, other)] = before + key + other + after
+		}
+	}
+	return out
+}

@@ -1,0 +1,74 @@
+// What the browser tests share. Go starts each of them through testenv.Browser.
+
+import assert from "node:assert/strict";
+import { json } from "node:stream/consumers";
+import { after } from "node:test";
+import axe from "axe-core";
+import { chromium } from "playwright-core";
+
+export const input = await json(process.stdin);
+
+/** insecureHost leads to loopback, but the browser does not treat it as secure. */
+export const insecureHost = "plain.example";
+
+const browser = await chromium.launch({
+  executablePath: process.env.CHROMIUM,
+  args: ["--no-proxy-server", `--host-resolver-rules=MAP ${insecureHost} 127.0.0.1`],
+});
+after(() => browser.close());
+
+/** open returns a page in a new profile. The test fails on a script error, a dialog, a CSP report or a request to a third party. */
+export async function open(t, options = {}) {
+  const context = await browser.newContext(options);
+  context.setDefaultTimeout(90_000);
+  const page = await context.newPage();
+  const faults = [];
+  const fault = (what) => faults.push(`${page.url()}: ${what}`);
+  page.on("pageerror", fault);
+  page.on("dialog", (d) => (fault("a dialog"), d.dismiss()));
+  page.on("console", (m) => /Content.Security.Policy/i.test(m.text()) && fault(m.text()));
+  page.on("request", (r) => /^http/.test(r.url()) && !["127.0.0.1", insecureHost].includes(new URL(r.url()).hostname) && fault(r.url()));
+  t.after(async () => {
+    await context.close();
+    assert.deepEqual(faults, []);
+  });
+  return page;
+}
+
+/** withoutMLDSA runs in a page, and takes ML-DSA out of its WebCrypto. */
+export function withoutMLDSA() {
+  const importKey = crypto.subtle.importKey.bind(crypto.subtle);
+  crypto.subtle.importKey = (...args) => (args[2] === "ML-DSA-44" ? Promise.reject(new TypeError()) : importKey(...args));
+}
+
+/** violations returns what axe finds: by the named rules, or else by WCAG 2.2 AA and best practice. */
+export async function violations(page, rules, within = "html") {
+  if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axe.source);
+  const runOnly = rules ?? ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
+  return page.evaluate(async ([within, runOnly]) => {
+    const { violations } = await axe.run(within, { runOnly, resultTypes: ["violations"], preload: false });
+    return violations.map((v) => `${v.id}: ${v.nodes[0].target}: ${v.nodes[0].failureSummary}`);
+  }, [within, runOnly]);
+}
+
+/** outcome waits for the end of a check, and returns its state and words. */
+export async function outcome(page) {
+  const box = page.locator("[data-state]:not([data-state=unchecked], [data-state=checking])");
+  return box.evaluate((e) => `${e.dataset.state}: ${e.textContent.replace(/\s+/g, " ").trim()}`);
+}
+
+export const press = (page, name) => page.getByRole("button", { name }).first().click();
+
+/** download clicks, and returns the saved file in the form that setInputFiles takes. */
+export async function download(page, locator) {
+  const [saved] = await Promise.all([page.waitForEvent("download"), locator.click()]);
+  const buffer = Buffer.concat(await (await saved.createReadStream()).toArray());
+  return { name: saved.suggestedFilename(), mimeType: "application/octet-stream", buffer };
+}
+
+/** choose gives files to the verify form, and returns the outcome. */
+export async function choose(page, ...files) {
+  await page.locator(".cp-verdict").evaluate((e) => (e.dataset.state = "unchecked"));
+  await page.locator("#files:enabled").setInputFiles(files);
+  return outcome(page);
+}

@@ -1,0 +1,66 @@
+// Tries verifier.html with the files from standalone_test.go.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { choose, download, input, open, outcome, press, violations, withoutMLDSA } from "./browser.js";
+
+const file = (name, content = input.files[name]) => ({ name, mimeType: "text/plain", buffer: Buffer.from(content) });
+
+test("verifier.html", async (t) => {
+  const page = await open(t, { offline: true });
+  await page.addInitScript(withoutMLDSA);
+  await page.goto(pathToFileURL(input.page).href);
+  const says = async (names, want) => assert.match(await choose(page, ...names.map((name) => file(name))), want);
+
+  await t.test("it asks for the founding file, and shows Go's fingerprint of it", async () => {
+    await says(["final"], /^unknown: .*root\.json/);
+    await says(["root 1"], RegExp(`^if: Proved, if ${input.fingerprint.match(/.{8}/g).join(" ")} is`));
+    await press(page, "It is the same");
+    assert.match(await outcome(page), /^proved: True: .*4 of 4 witnesses/);
+    assert.deepEqual(await violations(page), []);
+  });
+
+  await t.test("it remembers the file, and words each situation", async () => {
+    await page.reload();
+    for (const [name, want] of Object.entries({
+      "three of four": /^proved: .*3 of 4 witnesses/,
+      "two of four": /^notfinal: .*2 of 4 witnesses. 3 are needed/,
+      "no authority": /^notfinal: .*nothing is proved/,
+      "registry by two": /^unknown: .*other witnesses/,
+      "officer stopped": /^unknown: .*Get a new receipt/,
+      "officer ends before": /^failed: .*No valid key/,
+      "no ML-DSA": /^failed: .*wrong or missing/,
+      "in doubt": /^proved: .*two different histories/,
+      erased: /^unknown: .*no text/,
+      expired: /^proved: .*had expired/,
+      left: /^proved: .*has left/,
+    })) await says([name], want);
+    await says(["no ML-DSA", "final"], /^unknown: .*Choose one file/);
+    assert.match(await choose(page, file("holiday.jpg", "JFIF")), /^unknown: .*Choose one file/);
+  });
+
+  await t.test("it follows only a version that the old holders signed", async () => {
+    await says(["final", "usurped"], /^changed: /);
+    const evidence = JSON.parse((await download(page, page.getByText("Save as evidence"))).buffer);
+    assert.deepEqual([evidence.root, evidence.remembered_root], [input.files.usurped, input.files["root 1"]]);
+    await says(["root 2"], /^proved: /);
+    await says(["root 1"], /^if: /);
+    await says(["usurped"], /^changed: /);
+    await press(page, "Forget the old one");
+    assert.match(await outcome(page), /^if: /);
+  });
+
+  await t.test("a lone log is never green", () => says(["trust"], /^alone: Signed by nl-kanaalstad, seen by nobody else/));
+
+  await t.test("it takes a dropped file, in Arabic", async () => {
+    await page.locator("a[lang=ar]").click();
+    await page.locator("[dir=rtl] #files:enabled").waitFor();
+    await page.evaluate((content) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([content], "a.receipt"));
+      document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
+    }, input.files.final);
+    assert.match(await outcome(page), /^if: مُثبَت/);
+  });
+});

@@ -182,7 +182,11 @@ func indent(s string) string { return "  " + strings.ReplaceAll(s, "\n", "\n  ")
 
 // warnLiveDataUses lists the data uses that stay in force although the jobs withdraw a deployment or
 // a service that names them. It does not withdraw them, because other records may share them.
-func warnLiveDataUses(ctx context.Context, a *app.App, c *client.Client, jobs []*job) error {
+func warnLiveDataUses(ctx context.Context, a *app.App, p *publisher, jobs []*job) error {
+	key := ""
+	if p.file != "" {
+		key = " --key " + term.Line(p.file)
+	}
 	var withdrawn []*draft.Draft
 	for _, j := range jobs {
 		for _, d := range j.rest {
@@ -196,13 +200,13 @@ func warnLiveDataUses(ctx context.Context, a *app.App, c *client.Client, jobs []
 			if slices.ContainsFunc(withdrawn, func(other *draft.Draft) bool { return other.Subject.String() == use }) {
 				continue
 			}
-			rec, err := c.Newest(ctx, use, "")
+			rec, err := p.client.Newest(ctx, use, "")
 			if err != nil && !client.IsMissing(err) {
 				return err
 			}
 			if err == nil && rec.Statement.Operation != declaration.Withdraw {
-				a.Say("The data use %s of %s stays in force. If it ends too:\n  cityproof withdraw %s --reason TEXT",
-					term.Line(use+" "+rec.Body.GetNickname()), d.Subject, rec.Statement.Subject)
+				a.Say("The data use %s of %s stays in force. If it ends too:\n  cityproof withdraw %s --reason TEXT%s",
+					term.Line(use+" "+rec.Body.GetNickname()), d.Subject, rec.Statement.Subject, key)
 			}
 		}
 	}

@@ -187,7 +187,13 @@ func (im *importing) noDraftsError(done *imported) error {
 			}
 		}
 		hint := "the name must match exactly"
-		if near := draft.Nearest(im.only, names); len(near) > 0 {
+		near := draft.Nearest(im.only, names)
+		for _, name := range names {
+			if len(near) < 5 && strings.Contains(strings.ToLower(name), strings.ToLower(im.only)) && !slices.Contains(near, name) {
+				near = append(near, name)
+			}
+		}
+		if len(near) > 0 {
 			hint = "the name must match exactly; did you mean " + term.Line(strings.Join(near, ", ")) + "?"
 		}
 		return app.Usage(fmt.Errorf("no row belongs to %q", im.only), hint)

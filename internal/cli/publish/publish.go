@@ -99,10 +99,10 @@ func runPublish(ctx context.Context, a *app.App, p *publisher, near string, read
 		a.Say("Nothing new to publish.")
 		return nil
 	}
-	if err := warnLiveDataUses(ctx, a, p.client, jobs); err != nil {
+	if err := warnLiveDataUses(ctx, a, p, jobs); err != nil {
 		return err
 	}
-	if err := confirmPublishing(a, p, jobs); err != nil {
+	if err := confirmPublishing(ctx, a, p, jobs); err != nil {
 		return err
 	}
 	return sendAll(ctx, a, p, jobs)
@@ -161,7 +161,7 @@ func prepare(ctx context.Context, a *app.App, p *publisher, sources []*source) (
 }
 
 // confirmPublishing shows what will be published and asks for confirmation.
-func confirmPublishing(a *app.App, p *publisher, jobs []*job) error {
+func confirmPublishing(ctx context.Context, a *app.App, p *publisher, jobs []*job) error {
 	a.Say("Will publish %s as %s, signed by key %q:", summary(jobs), p.client.Known().City, p.key.Label)
 	const few = 12
 	shownSoFar := 0
@@ -183,6 +183,11 @@ func confirmPublishing(a *app.App, p *publisher, jobs []*job) error {
 	}
 	if shownSoFar > few {
 		a.Say("  … and %d more; cityproof validate --expand prints them all", shownSoFar-few)
+	}
+	if !p.yes {
+		if err := printRemarks(ctx, a, p.client, jobs); err != nil {
+			return err
+		}
 	}
 	return a.Confirm(p.yes, "Published words can't be unsaid, only amended. Publish?",
 		"published words can't be unsaid, only amended", "nothing was published")

@@ -111,7 +111,7 @@ func validateSources(a *app.App, sources []*source, city string, asJSON bool) er
 			continue
 		}
 		printFailures(a, s, results)
-		printRecordWarnings(a, s, results)
+		printRecordWarnings(a, s.drafts, results)
 		for _, d := range s.drafts {
 			if d.Operation != declaration.Publish {
 				a.Note("%s is about %s: it is fetched, changed and checked when you publish.", s.file, term.Line(d.Target))
@@ -248,7 +248,7 @@ func printResult(a *app.App, d *draft.Draft, r publication.Result) {
 
 // printRecordWarnings prints the warnings that will be public with the records. If there are many, it prints a
 // count for each.
-func printRecordWarnings(a *app.App, s *source, results [][]publication.Result) {
+func printRecordWarnings(a *app.App, drafts []*draft.Draft, results [][]publication.Result) {
 	type remark struct {
 		d *draft.Draft
 		r publication.Result
@@ -257,7 +257,7 @@ func printRecordWarnings(a *app.App, s *source, results [][]publication.Result) 
 	for i, rs := range results {
 		for _, r := range rs {
 			if r.Level == publication.Warn {
-				all = append(all, remark{s.drafts[i], r})
+				all = append(all, remark{drafts[i], r})
 			}
 		}
 	}
@@ -268,6 +268,9 @@ func printRecordWarnings(a *app.App, s *source, results [][]publication.Result) 
 	if len(all) <= maxPrinted/2 {
 		for _, w := range all {
 			a.Say("  %s  %s: %s", w.r.Rule, term.Line(recordName(w.d)), term.Line(w.r.Message))
+			if w.r.Hint != "" {
+				a.Say("        %s", term.Printable(w.r.Hint))
+			}
 		}
 		return
 	}

@@ -240,7 +240,8 @@ func (n *numbering) unknown(d *Draft, path, nickname string, kinds []declaration
 		}
 	}
 	n.fail(d, path, nickname, fmt.Sprintf("no %s has this nickname", joinKinds(kinds)),
-		"write the nickname of a record in this batch or already published, or a number such as "+kinds[0].Prefix()+"/17",
+		"write the nickname of a record in this batch or already published, or a number such as "+kinds[0].Prefix()+"/17; "+
+			"put records that name each other into one file, with a line of --- between them",
 		Nearest(nickname, names)...)
 	return nil
 }

@@ -142,9 +142,6 @@ func (r *longReader) fields(n *Node, path string, known map[string]func(*Node, s
 
 func (r *longReader) unknownKey(e Entry, path string, known []string) {
 	do := "the keys here are: " + strings.Join(known, ", ")
-	if len(known) > 12 {
-		do = "FORMAT.md of the long form lists the fields"
-	}
 	r.problems = append(r.problems, &SourceError{File: r.file, Line: e.Line, Path: path, Value: e.Key,
 		Problem: "unknown key", Do: do, Suggestions: Nearest(e.Key, known)})
 }

@@ -86,7 +86,7 @@ func (v value) apply(kind declaration.Kind, m protoreflect.Message, c draft.Chan
 		done = outer.step(v.rec.d.Body.ProtoReflect(), steps)
 	}
 	if !done {
-		at.part(steps[0].key).fail("unknown key", "FORMAT.md lists the keys", draft.Nearest(steps[0].key, keysOf(m.Descriptor()))...)
+		at.part(steps[0].key).fail("unknown key", "the keys here are: "+strings.Join(keysOf(m.Descriptor()), ", "), draft.Nearest(steps[0].key, keysOf(m.Descriptor()))...)
 	}
 }
 

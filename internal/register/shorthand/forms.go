@@ -69,7 +69,7 @@ func formTable() []form {
 		{"Retention", "WHAT - IDENTIFIABILITY - HOW", "blurred video - de_identified - 28 days",
 			"HOW is none, a duration, until DATE, until EVENT, indeterminate or endless; after any of them but an event, a comma and a citation", typed(readRetention)},
 		{"Right", "RIGHT[ - HOW]", "access - Formulier op de website", "a right and how to use it; its contact is the workspace's", typed(readRight)},
-		{"Risk", "HARM - TEXT - LIKELIHOODxSEVERITY - MITIGATION - RESIDUAL", "civil_liberties_harm - beeld gelekt - 2x4 - sleutel vernietigd - 1",
+		{"Risk", "HARM - TEXT - LIKELIHOODxSEVERITY - MITIGATION - RESIDUAL", "civil_liberties_harm - video leaks - 2x4 - it is encrypted - 1",
 			"1 to 5 each; texts may hold dashes; a mitigation that begins with accepted: says why the risk is accepted instead", typed(readRisk)},
 		{"Signage", "KIND[ URL]", "dtpr_sign https://kanaalstad.example/borden", "how people on the spot are told", typed(readSignage)},
 		{"Site", "LABEL or LABEL - LATITUDE LONGITUDE", "Marktplein NO - 52.3701 4.9001", "one place; a list of places may be a file, see sites", typed(readSite)},

@@ -55,7 +55,7 @@ func (v value) key(m protoreflect.Message, e draft.Entry) {
 	if !v.tryKey(m, e) {
 		at := v.at(e.Value, v.path, v.shown)
 		at.n = &draft.Node{Line: e.Line}
-		at.part(e.Key).fail("unknown key", "FORMAT.md lists the keys", draft.Nearest(e.Key, keysOf(md))...)
+		at.part(e.Key).fail("unknown key", "the keys here are: "+strings.Join(keysOf(md), ", "), draft.Nearest(e.Key, keysOf(md))...)
 	}
 }
 

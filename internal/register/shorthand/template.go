@@ -23,7 +23,7 @@ func Cases() []string {
 }
 
 // caseOfKind gives the usual case for the kinds of record that have no case of their own name.
-var caseOfKind = map[string]string{"deployment": "camera", "notice": "incident"}
+var caseOfKind = map[string]string{"deployment": "camera", "notice": "incident", "pledge": "commitment"}
 
 // Template returns a commented file for a case. Each question is a value "?" followed by an
 // example; it leaves out those that the workspace answers. questions counts the question

@@ -28,7 +28,7 @@ purpose: ?  # e.g. FraudPreventionAndDetection - Choosing files for re-examinati
 # AMOUNT CURRENCY, then per year, per month or in total
 # budget: 120000 EUR per year
 {{- if not .Accountable}}
-# The body that answers for it: NAME (COUNTRY)
+# The body that answers for it: NAME (COUNTRY CODE)
 accountable: ?  # e.g. City of Kanaalstad, social affairs
 {{- end}}
 {{- if not .Contact}}

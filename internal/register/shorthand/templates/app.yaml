@@ -20,7 +20,7 @@ purpose: ?  # e.g. agency_interaction - One place for dealing with the city
 # AMOUNT CURRENCY, then per year, per month or in total
 # budget: 120000 EUR per year
 {{- if not .Accountable}}
-# The body that answers for it: NAME (COUNTRY)
+# The body that answers for it: NAME (COUNTRY CODE)
 accountable: ?  # e.g. City of Kanaalstad, public services
 {{- end}}
 {{- if not .Contact}}

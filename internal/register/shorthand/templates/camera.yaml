@@ -22,7 +22,7 @@ tech: ?  # e.g. [video_camera, de_identified_video]
 impact: ?  # e.g. moderate
 # CODE - what for; list: cityproof codes purpose
 purpose: ?  # e.g. safety_security - Looking back after an incident
-# Who made it or runs it: NAME (COUNTRY)
+# Who made it or runs it: NAME (COUNTRY CODE)
 # vendor: Clear Systems Ltd (IE)
 # units: 12
 # Places: a file with camera_id, location, longitude, latitude; or LABEL - LATITUDE LONGITUDE
@@ -30,7 +30,7 @@ purpose: ?  # e.g. safety_security - Looking back after an incident
 # AMOUNT CURRENCY, then per year, per month or in total
 # budget: 120000 EUR per year
 {{- if not .Accountable}}
-# The body that answers for it: NAME (COUNTRY)
+# The body that answers for it: NAME (COUNTRY CODE)
 accountable: ?  # e.g. City of Kanaalstad, public space department
 {{- end}}
 {{- if not .Contact}}

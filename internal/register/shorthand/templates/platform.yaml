@@ -21,14 +21,14 @@ purpose: ?  # e.g. planning_decision_making - Planning roads and bus lines
 # AMOUNT CURRENCY, then per year, per month or in total
 # budget: 120000 EUR per year
 {{- if not .Accountable}}
-# The body that answers for it: NAME (COUNTRY)
+# The body that answers for it: NAME (COUNTRY CODE)
 accountable: ?  # e.g. City of Kanaalstad, mobility
 {{- end}}
 {{- if not .Contact}}
 # A mailbox or telephone number of a role, never of a person
 contact: ?  # e.g. data@kanaalstad.example
 {{- end}}
-# Who runs it: NAME (COUNTRY)
+# Who runs it: NAME (COUNTRY CODE)
 # operator: Cloud Ltd (IE)
 # Sensors that feed it, by nickname or number
 # feeds: [bicycle-counters]
@@ -53,6 +53,8 @@ data:
     stored: ?  # e.g. city_cloud NL
 {{- end}}
     decides: none
+    # Who else gets the data: ROLE NAME (COUNTRY CODE) - PURPOSE; roles: data_processor, joint_controller, third_party
+    # recipients: third_party Routes Ltd (IE) - planning_decision_making
     # Needed for personal data that a company collects or that come from public space
     # police: none
     # Needed for personal data

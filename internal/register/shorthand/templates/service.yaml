@@ -20,7 +20,7 @@ identity_needed: ?  # e.g. no
 # data: [civil-records]
 # fee: Free of charge
 {{- if not .Accountable}}
-# The body that provides it: NAME (COUNTRY)
+# The body that provides it: NAME (COUNTRY CODE)
 competent_body: ?  # e.g. City of Kanaalstad, civil affairs
 {{- end}}
 {{- if not .Contact}}

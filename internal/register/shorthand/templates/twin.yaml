@@ -27,7 +27,7 @@ no_live_feed: ?  # e.g. The model is made from maps and drawings once a year.
 # AMOUNT CURRENCY, then per year, per month or in total
 # budget: 120000 EUR per year
 {{- if not .Accountable}}
-# The body that answers for it: NAME (COUNTRY)
+# The body that answers for it: NAME (COUNTRY CODE)
 accountable: ?  # e.g. City of Kanaalstad, urban planning
 {{- end}}
 {{- if not .Contact}}

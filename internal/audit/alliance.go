@@ -159,6 +159,9 @@ func (a *allianceAuditor) registry(ctx context.Context) {
 	case lag.Light == logtime.Red:
 		out.unknown(fmt.Sprintf("the newest available registry is from %s: members may have been admitted, and keys stopped, since", out.Lag.Heartbeat))
 	}
+	if v := a.follower.Root(); v.Terms.WitnessesSince != r.Root().Terms.WitnessesSince {
+		out.unknown(fmt.Sprintf("version %d of root.json names new witnesses, and no reachable source shows a registry that they signed", v.Version))
+	}
 	if r.Root().ExpiredAt(a.opts.AsOf) {
 		out.unknown(fmt.Sprintf("version %d of root.json had expired on %s", r.Root().Version, r.Root().Expires.UTC().Format(time.DateOnly)))
 	}
@@ -202,6 +205,9 @@ func (a *allianceAuditor) evidence(ctx context.Context) {
 	}
 }
 
+// maxProofs bounds the proofs that are listed for one member, who can make any number against itself.
+const maxProofs = 16
+
 // accuse records evidence under the accused member, without duplicates.
 func (a *allianceAuditor) accuse(e *evidence.Evidence) {
 	r := a.follower.Roster()
@@ -211,7 +217,9 @@ func (a *allianceAuditor) accuse(e *evidence.Evidence) {
 	}
 	p := Proof{Kind: f.Kind.String(), Accused: f.Accused.String(), Says: f.String(), Evidence: e.Format()}
 	who := Accused(r, f)
-	if !slices.ContainsFunc(a.accused[who], func(o Proof) bool { return o.Says == p.Says }) {
+	if !slices.ContainsFunc(a.accused[who], func(o Proof) bool {
+		return o.Says == p.Says || o.Accused == p.Accused && len(a.accused[who]) >= maxProofs
+	}) {
 		a.accused[who] = append(a.accused[who], p)
 		slices.SortFunc(a.accused[who], func(x, y Proof) int { return slices.Compare(x.Evidence, y.Evidence) })
 	}
@@ -268,7 +276,7 @@ func (a *allianceAuditor) member(ctx context.Context, m *roster.Member) error {
 		out.unknown("no reachable source shows a head that enough witnesses signed: no entry is final")
 	}
 	if newest != nil {
-		if err := a.log(ctx, m, &out, logs, newest); err != nil {
+		if err := a.log(ctx, a.refresh(ctx, m), &out, logs, newest); err != nil {
 			return err
 		}
 		a.compare(ctx, m.ID(), &out.Findings, logs, newest, heads)
@@ -276,6 +284,18 @@ func (a *allianceAuditor) member(ctx context.Context, m *roster.Member) error {
 	out.Evidence = a.against(out.ID, &out.Findings)
 	a.report.Members = append(a.report.Members, out)
 	return nil
+}
+
+// refresh returns a member's standing as its node shows it now. The city may have added an officer since the audit
+// began, whose entries would otherwise look forged.
+func (a *allianceAuditor) refresh(ctx context.Context, m *roster.Member) *roster.Member {
+	if nodes := a.nodes(m.Entry.GetHttp()); len(nodes) > 0 {
+		_ = FollowRegistry(ctx, a.follower, a.opts.Open, nodes[0]) // The first reading has reported this node's faults.
+	}
+	if now := a.follower.Roster().Member(m.ID()); now.Origin() == m.Origin() {
+		return now
+	}
+	return m
 }
 
 // log audits a member's log at one head.

@@ -19,6 +19,9 @@ type signedHead struct {
 	keys []*checkpoint.Verifier // by which the note was verified, the Ed25519 key first
 	// final says that a quorum of the witnesses signed it.
 	final bool
+	// retired says that it is not final and its keys were stopped. A thief may have signed it, so it says nothing
+	// about the log.
+	retired bool
 }
 
 // readHead checks a note by the keys that its log has at its size. A final one needs only the log's Ed25519 line: its witnesses have
@@ -29,13 +32,14 @@ func readHead(r *roster.Roster, note []byte) (*signedHead, error) {
 		return nil, err
 	}
 	if f, err := r.Root().Final(note, keys[:1]); err == nil {
-		return &signedHead{f.Head, note, keys[:1], true}, nil
+		return &signedHead{f.Head, note, keys[:1], true, false}, nil
 	}
 	v, err := checkpoint.Verify(note, keys, nil)
 	if err != nil {
 		return nil, err
 	}
-	return &signedHead{v.Checkpoint, note, keys, false}, nil
+	key, _ := r.EvidenceKeys().LogKey(keys[0].Key())
+	return &signedHead{v.Checkpoint, note, keys, false, key.Stopped}, nil
 }
 
 // errUnproven means that two heads could not be compared.

@@ -39,21 +39,9 @@ func (e *TwoHistoriesError) Error() string { return "the log's keys signed two h
 // not newer. After an error, the next call resumes after the last entry. It returns *NotFinalError, *TwoHistoriesError,
 // *client.DamagedError, or an error from src.
 func (l *Live) Update(ctx context.Context, r *roster.Roster, m *roster.Member, src *client.LogReader, note []byte, each func(Entry)) error {
-	head, err := readHead(r, note)
-	if err != nil {
+	head, err := l.compare(ctx, r, m, src, note)
+	if err != nil || l.head != nil && head.Size < l.head.Size {
 		return err
-	}
-	if !head.final || head.Origin != m.Origin() {
-		return fmt.Errorf("%s shows a head of %s that is not final", src, head.Origin)
-	}
-	if l.head != nil {
-		fork, err := compareHeads(ctx, []*client.LogReader{src}, l.head, head)
-		if fork != nil {
-			return &TwoHistoriesError{fork}
-		}
-		if err != nil || head.Size < l.head.Size {
-			return err
-		}
 	}
 	trust, err := receipt.TrustIn(m)
 	if err != nil {
@@ -72,4 +60,28 @@ func (l *Live) Update(ctx context.Context, r *roster.Roster, m *roster.Member, s
 		each(l.past.take(&it))
 	}
 	return nil
+}
+
+// Compare makes the checks of Update on a final head, and reads no entries.
+func (l *Live) Compare(ctx context.Context, r *roster.Roster, m *roster.Member, src *client.LogReader, note []byte) error {
+	_, err := l.compare(ctx, r, m, src, note)
+	return err
+}
+
+func (l *Live) compare(ctx context.Context, r *roster.Roster, m *roster.Member, src *client.LogReader, note []byte) (*signedHead, error) {
+	head, err := readHead(r, note)
+	if err != nil {
+		return nil, err
+	}
+	if !head.final || head.Origin != m.Origin() {
+		return nil, fmt.Errorf("%s shows a head of %s that is not final", src, head.Origin)
+	}
+	if l.head == nil {
+		return head, nil
+	}
+	fork, err := compareHeads(ctx, []*client.LogReader{src}, l.head, head)
+	if fork != nil {
+		return nil, &TwoHistoriesError{fork}
+	}
+	return head, err
 }

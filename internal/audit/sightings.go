@@ -85,6 +85,9 @@ func (a *allianceAuditor) final(ctx context.Context, node, origin string) ([]byt
 // newestOf is the head to audit: the largest final one, or the largest if none is final; nil if there is none.
 func newestOf(heads []sighting) (out *signedHead) {
 	for _, h := range heads {
+		if h.retired {
+			continue
+		}
 		if out == nil || h.final && !out.final || h.final == out.final && h.Size > out.Size {
 			out = h.signedHead
 		}
@@ -97,10 +100,13 @@ func (a *allianceAuditor) compare(ctx context.Context, member string, out *Findi
 	proofs, errs := make([]*evidence.Evidence, len(heads)), make([]error, len(heads))
 	sideBySide(len(heads), func(i int) { proofs[i], errs[i] = compareHeads(ctx, logs, audited, heads[i].signedHead) })
 	for i, h := range heads {
+		if proofs[i] != nil {
+			a.accuse(proofs[i])
+		}
 		switch {
+		case h.retired:
 		case proofs[i] != nil:
 			out.fail(fmt.Sprintf("the log's keys signed two histories: size %d with the root %s is not part of the audited one", h.Size, h.Root))
-			a.accuse(proofs[i])
 		case errs[i] != nil:
 			out.unknown(fmt.Sprintf("no source proves that the head of size %d, which the log signed, belongs to the same history", h.Size))
 		}

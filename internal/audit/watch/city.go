@@ -1,6 +1,7 @@
 package watch
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -45,8 +46,7 @@ func (c *city) report(e Event) {
 
 // look takes one city's news.
 func (c *city) look(ctx context.Context) {
-	r := c.w.follower.Roster()
-	m := r.Member(c.id)
+	m := c.w.follower.Roster().Member(c.id)
 	if c.origin != m.Origin() {
 		c.origin, c.live, c.bodies, c.begun, c.told = m.Origin(), audit.NewLive(), map[declaration.Subject]*declaration.Statement{}, false, false
 	}
@@ -54,30 +54,33 @@ func (c *city) look(ctx context.Context) {
 	if !c.begun {
 		patience *= 20 // all that was ever written is read
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	limited, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	own := m.Entry.GetHttp()
-	answered := c.w.ask(ctx, own, &c.turn, func(ctx context.Context, node string) bool {
-		err := c.read(ctx, r, m, node)
+	own, first, reached := m.Entry.GetHttp(), !c.begun, false
+	c.w.ask(limited, own, &c.turn, func(turn context.Context, node string) bool {
+		log, _, err := client.LogAt(turn, c.w.opts.Open, node, c.origin)
 		if node == own && !errors.Is(err, context.Canceled) {
 			var bad *client.DamagedError
 			c.presence(err != nil && !client.IsNotFound(err) && !errors.As(err, &bad))
 		}
+		if err == nil {
+			// An entry is reported only once, so the search for its bodies may outlast this node's turn.
+			reached, err = true, c.read(turn, node, log, func(e audit.Entry) { c.entry(ctx, log, e, first) })
+		}
+		c.trouble(node, err)
+		c.begun = c.begun || err == nil
 		return err == nil
 	})
-	if answered {
+	if reached {
 		c.sayLag(m)
 	}
+	c.w.mu.Lock()
+	defer c.w.mu.Unlock()
+	c.w.unsure = c.w.unsure || !c.begun
 }
 
-// read updates the log from a node. It returns an error if the node does not serve the log, and reports other problems
-// as events.
-func (c *city) read(ctx context.Context, r *roster.Roster, m *roster.Member, node string) error {
-	log, _, err := client.LogAt(ctx, c.w.opts.Open, node, c.origin)
-	if err != nil {
-		c.trouble(node, err)
-		return err
-	}
+// read takes a node's evidence, and reads the log up to the node's final head.
+func (c *city) read(ctx context.Context, node string, log *client.LogReader, each func(audit.Entry)) error {
 	get, err := c.w.opts.Open(node)
 	if err != nil {
 		return err
@@ -90,13 +93,68 @@ func (c *city) read(ctx context.Context, r *roster.Roster, m *roster.Member, nod
 		}
 	}
 	final, err := client.GetFinal(ctx, get, c.origin)
-	if err == nil {
-		first := !c.begun
-		err = c.live.Update(ctx, r, m, log, final.Checkpoint, func(e audit.Entry) { c.entry(ctx, log, e, first) })
-		c.begun = c.begun || err == nil
+	if err != nil {
+		return err
 	}
-	c.trouble(node, err)
-	return nil
+	r, err := c.w.rosterFor(ctx, node, final)
+	if err != nil { // The head may still prove a fork.
+		r = c.w.follower.Roster()
+		return cmp.Or(c.live.Compare(ctx, r, r.Member(c.id), log, final.Checkpoint), err)
+	}
+	m := r.Member(c.id)
+	if m.Origin() != c.origin {
+		return errors.New("the log has moved")
+	}
+	return c.live.Update(ctx, r, m, log, final.Checkpoint, each)
+}
+
+// rosterFor returns a roster that is no older than a final head. By an older one, a new officer's entries would look
+// forged and a stopped key's would count.
+func (w *Watcher) rosterFor(ctx context.Context, node string, final *client.Final) (*roster.Roster, error) {
+	if final.Authority == nil {
+		return nil, errors.New("the final head has no authority")
+	}
+	v := w.follower.Root()
+	known, err := final.Authority.Verify(v)
+	if err != nil {
+		return nil, err
+	}
+	keys, err := known.Member.LogKeys(final.Checkpoint)
+	if err != nil {
+		return nil, err
+	}
+	head, err := v.Final(final.Checkpoint, keys[:1])
+	if err != nil {
+		return nil, err
+	}
+	if w.follower.Roster().Size() < known.Registry.Head.Size {
+		err = audit.FollowRegistry(ctx, w.follower, w.opts.Open, node)
+	}
+	r := w.follower.Roster()
+	if r.Size() < known.Registry.Head.Size || known.Registry.SignedAfter(head, 0) < v.Terms.Quorum {
+		return nil, errors.Join(errors.New("its registry is older than the final head"), err)
+	}
+	return r, nil
+}
+
+// rawBody fetches a statement's body from src or else from a mirror, so that a city can't hide a change by withholding it.
+func (c *city) rawBody(ctx context.Context, src *client.LogReader, s *declaration.Statement) (raw []byte, err error) {
+	sources := []*client.LogReader{src}
+	for _, node := range c.w.nodes(c.w.follower.Roster().Member(c.id).Entry.GetHttp()) {
+		if get, err := c.w.opts.Open(client.MirrorURL(node, c.origin)); err == nil {
+			sources = append(sources, client.NewLogReader(get))
+		}
+	}
+	var first error
+	for _, from := range sources {
+		limited, cancel := context.WithTimeout(ctx, c.w.opts.Patience/6)
+		raw, err = from.Body(limited, s.BodySHA256, s.BodySize)
+		if cancel(); err == nil {
+			return raw, nil
+		}
+		first = cmp.Or(first, err)
+	}
+	return nil, first
 }
 
 // presence reports once when the city's node becomes unreachable and once when it returns.

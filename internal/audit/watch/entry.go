@@ -32,7 +32,7 @@ func (c *city) entry(ctx context.Context, src *client.LogReader, e audit.Entry, 
 func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entry) {
 	s := e.Statement
 	out := Event{Kind: Declared, Subject: s.Subject.String(), Revision: s.Revision, Index: &e.Index}
-	body, unexplained, err := bodyAt(ctx, src, s)
+	body, unexplained, err := c.bodyAt(ctx, src, s)
 	switch {
 	case err != nil:
 		out.Text = fmt.Sprintf("%s revision %d (entry %d): its body can't be read: %v", s.Subject, s.Revision, e.Index, err)
@@ -55,7 +55,7 @@ func (c *city) changed(ctx context.Context, src *client.LogReader, e audit.Entry
 	out.Kind = Changed
 	does := map[declaration.Operation]string{declaration.Amend: "amended", declaration.Withdraw: "WITHDRAWN", declaration.Reinstate: "reinstated"}[s.Operation]
 	out.Text = fmt.Sprintf("%s %q revision %d, %s (entry %d)", s.Subject, out.Title, s.Revision, does, e.Index)
-	old, _, err := bodyAt(ctx, src, c.bodies[s.Subject])
+	old, _, err := c.bodyAt(ctx, src, c.bodies[s.Subject])
 	if err != nil || body == nil {
 		out.Text += "; its changes are unknown: a body is gone, or can't be read now"
 		return
@@ -80,11 +80,11 @@ func (c *city) changed(ctx context.Context, src *client.LogReader, e audit.Entry
 }
 
 // bodyAt fetches and verifies the body of s, which is nil for a revision that did not count.
-func bodyAt(ctx context.Context, src *client.LogReader, s *declaration.Statement) (*declarationv1.Body, declaration.Unexplained, error) {
+func (c *city) bodyAt(ctx context.Context, src *client.LogReader, s *declaration.Statement) (*declarationv1.Body, declaration.Unexplained, error) {
 	if s == nil {
 		return nil, nil, errors.New("no such revision")
 	}
-	raw, err := src.Body(ctx, s.BodySHA256, s.BodySize)
+	raw, err := c.rawBody(ctx, src, s)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -24,5 +24,7 @@ func TestMovedRegistryWithoutAWatchedMemberIsRefused(t *testing.T) {
 	n.Registry = n.Registry.GoOn(next, n.Roster.Size())
 	n.want(n.round(), "", watch.Alarm, "the registry at size 7")
 	n.Logs["fr-lyon"].Declare(1, "officer-1")
-	n.want(n.round(), "fr-lyon", watch.Declared, "entry 0")
+	if events := n.round(); len(events) > 0 {
+		t.Errorf("no registry proves the keys of this head, but the watcher reports %v", events)
+	}
 }

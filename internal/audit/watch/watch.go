@@ -68,6 +68,7 @@ type Watcher struct {
 	cities  map[string]*city
 	said    map[string]bool   // what is told once
 	accused []checkpoint.VKey // keys that verified evidence accuses
+	marked  []checkpoint.VKey // the same for stopped keys, which says nothing against their owners
 	grave   bool
 	unsure  bool
 }
@@ -156,7 +157,7 @@ func (w *Watcher) Verdict() audit.Verdict {
 	return audit.True
 }
 
-// tell emits an event.
+// report emits an event.
 func (w *Watcher) report(e Event) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -178,7 +179,10 @@ const maxSaid = 100_000
 func (w *Watcher) once(e Event) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if what := e.City + " " + e.Text; !w.said[what] && len(w.said) < maxSaid {
+	if len(w.said) >= maxSaid {
+		clear(w.said) // A repeated event is better than a lost one.
+	}
+	if what := e.City + " " + e.Text; !w.said[what] {
 		w.said[what] = true
 		w.emit(e)
 	}
@@ -204,12 +208,20 @@ func (w *Watcher) members() (out []*roster.Member, err error) {
 	return out, nil
 }
 
+// nodes returns the nodes that serve a log, its own first.
+func (w *Watcher) nodes(own string) []string {
+	if len(w.opts.From) > 0 {
+		return w.opts.From
+	}
+	return client.NodesFor(w.follower.Root(), own)
+}
+
 // ask calls look for a log's own node and for one other node in rotation, each with a timeout, so a stale node can't
 // hide entries for long. It tries further nodes until one answers, and reports whether any did.
 func (w *Watcher) ask(ctx context.Context, own string, turn *int, look func(ctx context.Context, node string) (answered bool)) (answered bool) {
-	nodes := w.opts.From
-	if len(nodes) == 0 {
-		nodes = client.NodesFor(w.follower.Root(), own)
+	nodes, want := w.nodes(own), 0
+	if v := w.follower.Root(); *turn == 0 { // The first look may be the only one, so it must reach an honest witness.
+		want = len(v.Witnesses) - v.Terms.Quorum + 1
 	}
 	deadline, _ := ctx.Deadline()
 	each := time.Until(deadline) / 3
@@ -221,8 +233,10 @@ func (w *Watcher) ask(ctx context.Context, own string, turn *int, look func(ctx 
 	answered = try(nodes[0])
 	for range nodes[1:] {
 		*turn++
-		answered = try(nodes[1+*turn%(len(nodes)-1)]) || answered
-		if answered || ctx.Err() != nil {
+		if try(nodes[1+*turn%(len(nodes)-1)]) {
+			answered, want = true, want-1
+		}
+		if answered && want <= 0 || ctx.Err() != nil {
 			break
 		}
 	}
@@ -295,18 +309,22 @@ func heartbeat(l logtime.Lag) string {
 	return "last anchor " + time.Unix(l.Last.Time, 0).UTC().Format(time.RFC3339)
 }
 
-// proven reports valid evidence once.
+// proven reports the first valid proof against a key. Its owner could make any number of them.
 func (w *Watcher) proven(e *evidence.Evidence) {
 	r := w.follower.Roster()
-	if f, err := e.Verify(r.EvidenceKeys()); err == nil {
-		w.mu.Lock()
-		for _, k := range f.Keys {
-			if !slices.ContainsFunc(w.accused, k.Equal) {
-				w.accused = append(w.accused, k)
-			}
-		}
-		w.mu.Unlock()
-		w.once(Event{City: audit.Accused(r, f), Kind: Evidence, Text: fmt.Sprintf("there is proof (%s): %s", f.Kind, f), Proof: e.Format()})
+	f, err := e.Verify(r.EvidenceKeys())
+	if err != nil {
+		return
+	}
+	kind, seen := Evidence, &w.accused
+	if f.Accused == evidence.AccusedKey {
+		kind, seen = Member, &w.marked
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if !slices.ContainsFunc(*seen, f.Keys[0].Equal) {
+		*seen = append(*seen, f.Keys...)
+		w.emit(Event{City: audit.Accused(r, f), Kind: kind, Text: fmt.Sprintf("there is proof (%s): %s", f.Kind, f), Proof: e.Format()})
 	}
 }
 

@@ -92,7 +92,7 @@ func (a *App) trustIn(ctx context.Context, rootFile string, opts client.Options)
 	if err != nil {
 		return nil, err
 	}
-	origin := c.Known().Origin
+	origin, city := c.Known().Origin, c.Known().City
 	c.Close()
 	v, err := a.NewestRoot(ctx, rootFile)
 	if err != nil {
@@ -109,9 +109,28 @@ func (a *App) trustIn(ctx context.Context, rootFile string, opts client.Options)
 		}
 	}
 	if head == nil || head.city == nil {
-		return nil, nil
+		return a.trustWithoutHead(ctx, v, origin, city, rootFile != "")
 	}
 	return receipt.TrustIn(a.newestStanding(ctx, v, head))
+}
+
+// trustWithoutHead is trustIn for a log of which nothing is final. A stranger's log is an error if it claims a member's
+// name, or if the user has named the alliance.
+func (a *App) trustWithoutHead(ctx context.Context, v *root.Root, origin, city string, named bool) (*receipt.Trust, error) {
+	in, err := a.AwaitRegistry(ctx, v, 1)
+	if err != nil {
+		return nil, err
+	}
+	const hint = "cityproof alliance show CITY prints a member's address; for a log outside the alliance, give --trust"
+	switch m := in.Member(city); {
+	case m != nil && m.Origin() == origin:
+		return receipt.TrustIn(m)
+	case m != nil:
+		return nil, Refused(fmt.Errorf("this node claims to be %s, but that city's log is %s, not %s", city, m.Origin(), origin), hint)
+	case named:
+		return nil, Unknown(fmt.Errorf("%s is no member of this alliance", city), hint)
+	}
+	return nil, nil
 }
 
 // newestStanding returns the registry's record of a head's city. For a moment after an act, the city's final head still

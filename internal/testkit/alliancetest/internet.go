@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/authority"
 	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -142,7 +143,11 @@ func (n *Internet) file(own *Log, path string) []byte {
 	for _, l := range append([]*Log{n.Registry}, n.members()...) {
 		hash := fmt.Sprintf("%x", sha256.Sum256([]byte(l.City.Origin)))
 		if path == client.FinalPath(l.City.Origin) {
-			b, err := (&client.Final{Checkpoint: n.note(l, n.Witnesses()...)}).Format()
+			final := &client.Final{Checkpoint: n.note(l, n.Witnesses()...)}
+			if l != n.Registry { // It stays nil if a test has put something into the registry that the roster refuses.
+				final.Authority, _ = authority.New(n.Roster, l.City.ID, n.note(n.Registry, n.Witnesses()...))
+			}
+			b, err := final.Format()
 			n.must(err)
 			return b
 		}

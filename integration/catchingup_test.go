@@ -1,19 +1,12 @@
 package integration_test
 
 import (
-	"bytes"
 	"fmt"
-	"io"
 	"net/http"
-	"net/http/httptest"
-	"net/http/httputil"
-	"net/url"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
@@ -42,22 +35,16 @@ func TestRegistryThatIgnoresANewRootStopsNoCity(t *testing.T) {
 }
 
 func TestWitnessCatchesUpWithAFormerMember(t *testing.T) {
-	a := onThisMachine(t, noAnchors)
-	a.found(3)
-	a.begin()
-	m := a.newMember("xx-gone", "gone.example")
-	m.takesRoot()
-	m.start()
-	a.admit(m)
+	a, hooks := fronted(t)
+	m := a.admitFifth()
 	m.declare(0, patience)
 	a.all[3].stop()
 	r := m.declare(0, patience)
-	m.killFinal()
 	m.own(0, "member", "leave")
+	hooks.Store(a.all[2].id, func(w http.ResponseWriter, _ *http.Request) bool { w.WriteHeader(http.StatusForbidden); return true })
 	a.all[3].start()
-	witnessed := client.WitnessURL("", m.name+"/log") + "/checkpoint"
-	until(t, "the witness that was away has the last head", func() bool { return a.all[3].head(witnessed).Size == a.all[1].head(witnessed).Size })
-	a.all[2].kill()
+	a.all[1].declare(0, patience)
+	m.kill()
 	a.renew(r)
 }
 
@@ -75,28 +62,16 @@ func (n near) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 func TestRegistryThatGrowsFastStopsNoCity(t *testing.T) {
-	a := onThisMachine(t, noAnchors)
-	house := a.house
-	var far atomic.Bool
-	a.house = func(m *member) {
-		house(m)
-		proxy := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: m.http})
-		proxy.ErrorHandler = func(w http.ResponseWriter, _ *http.Request, _ error) { w.WriteHeader(502) }
-		front := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			body, _ := io.ReadAll(r.Body)
-			if far.Load() && r.Header.Get("Near") == "" && asksWitness(r) {
-				time.Sleep(400 * time.Millisecond)
-			}
-			r.Body = io.NopCloser(bytes.NewReader(body))
-			proxy.ServeHTTP(w, r)
-		}))
-		t.Cleanup(front.Close)
-		m.url = front.URL
-	}
-	a.found(3)
-	a.begin()
+	a, hooks := fronted(t)
 	e := impersonate(t, a.all[0], "/registry")
-	far.Store(true)
+	for _, m := range a.all {
+		hooks.Store(m.id, func(_ http.ResponseWriter, r *http.Request) bool {
+			if r.Header.Get("Near") == "" && asksWitness(r) {
+				time.Sleep(400 * time.Millisecond) // The witnesses are far from the city.
+			}
+			return false
+		})
+	}
 	m, two := a.all[3], a.all[1:3]
 	e.asks = &http.Client{Transport: near{http.DefaultTransport}}
 	grow := func() { e.goOn(e.show(e.show(e.anchor(""), "mirror", 2, two...), "witness", 2, two...)) }

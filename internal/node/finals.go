@@ -27,7 +27,7 @@ type finals struct {
 }
 
 type askedFinal struct {
-	mu    sync.Mutex // held while the witnesses are asked: one question at a time for each log
+	turn  chan struct{} // has an element while the witnesses are asked; guards the following
 	until time.Time
 	size  uint64 // of the registry then
 	final *client.Final
@@ -61,12 +61,16 @@ func (a *alliance) final(ctx context.Context, origin string) (*client.Final, err
 		if a.asked.of == nil {
 			a.asked.of = map[string]*askedFinal{}
 		}
-		asked = &askedFinal{}
+		asked = &askedFinal{turn: make(chan struct{}, 1)}
 		a.asked.of[m.Origin()] = asked
 	}
 	a.asked.mu.Unlock()
-	asked.mu.Lock()
-	defer asked.mu.Unlock()
+	select {
+	case asked.turn <- struct{}{}:
+		defer func() { <-asked.turn }()
+	case <-ctx.Done(): // Visitors who went away must not pile up behind a slow log.
+		return nil, ctx.Err()
+	}
 	size := a.roster().Size()
 	if time.Now().Before(asked.until) && asked.size == size {
 		return asked.final, asked.err
@@ -86,8 +90,8 @@ var (
 	errNoFinal = errors.New("no head of this log is final yet")
 )
 
-// tryHeads calls sign with heads of a member's log until it succeeds: first the newest one, then those that witnesses
-// signed last. When a log is frozen, the mirrors may hold a head that no witness will ever sign.
+// tryHeads calls sign with heads of a member's log until it succeeds: the newest one, the last final one that this
+// node kept, and those that witnesses signed last. When a log is frozen, the mirrors may hold a head that no witness will ever sign.
 func (a *alliance) tryHeads(ctx context.Context, m *roster.Member, origin string, sign func(shownHead) error) error {
 	newest, src, err := a.newestHead(ctx, origin)
 	if err != nil {
@@ -104,12 +108,19 @@ func (a *alliance) tryHeads(ctx context.Context, m *roster.Member, origin string
 			return errNoFinal
 		}
 		tried[v.Checkpoint.Root] = again
-		return sign(shownHead{
+		h := shownHead{
 			note: note, keys: []checkpoint.VKey{keys[0].Key(), keys[1].Key()}, prover: tilesProver{src},
 			city: m.ID(), operator: m.Entry.GetOperator(), again: again,
-		})
+		}
+		if _, err := a.follower.Root().Final(note, keys); err == nil {
+			h.final = note
+		}
+		return sign(h)
 	}
 	if err = try(newest, false); err == nil {
+		return nil
+	}
+	if note := a.local.lastFinal(origin); note != nil && try(note, true) == nil {
 		return nil
 	}
 	for note, askErr := range a.witnessedHeads(ctx, origin, a.follower.Versions()...) {
@@ -133,7 +144,9 @@ func (a *alliance) newestHead(ctx context.Context, origin string) ([]byte, tile.
 		if err != nil {
 			continue
 		}
-		if note, err = r.Checkpoint(ctx); err == nil {
+		limited, cancel := context.WithTimeout(ctx, askTimeout)
+		note, err = r.Checkpoint(limited)
+		if cancel(); err == nil {
 			return note, r, nil
 		}
 		errs = append(errs, err)

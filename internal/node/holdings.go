@@ -99,6 +99,16 @@ func (hs holdings) note(origin string) []byte {
 	return nil
 }
 
+// lastFinal returns the final note that is kept with a copy of a log, or nil.
+func (hs holdings) lastFinal(origin string) []byte {
+	log, _ := hs.log(origin)
+	if copied, ok := log.(*mirrorstore.Log); ok {
+		note, _ := copied.Final()
+		return note
+	}
+	return nil
+}
+
 // rootAt returns the root of a log at a size.
 func (hs holdings) rootAt(ctx context.Context, origin string, size uint64) (proof.Hash, error) {
 	log, err := hs.log(origin)

@@ -8,7 +8,6 @@ import (
 	"log/slog"
 	"os"
 	"slices"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -42,7 +41,6 @@ type member struct {
 
 	stateLost bool        // the state directory was lost, and the witnesses have not answered yet
 	begun     atomic.Bool // a moved log was checked to begin with the entries of the old one
-	caughtUp  sync.Map    // from a frozen log's origin to the *roster.Member for which catchUp has succeeded
 }
 
 // openMember opens everything that belongs to one city, or nothing.

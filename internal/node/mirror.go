@@ -20,7 +20,6 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/takeover"
 	"github.com/cityproof/cityproof/internal/peers/witness"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
-	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 const (
@@ -185,37 +184,42 @@ func (m *member) mirrorLogs(ctx context.Context) {
 	a := m.alliance
 	tick := time.NewTicker(a.poll)
 	defer tick.Stop()
+	var g errgroup.Group
+	g.SetLimit(followsAtOnce)
+	var busy sync.Map // origins; a slow log misses rounds and delays no other
 	for {
-		g, gctx := errgroup.WithContext(ctx)
-		g.SetLimit(followsAtOnce)
 		for _, origin := range (mirrored{m}).Origins() {
+			if _, running := busy.LoadOrStore(origin, true); running {
+				continue
+			}
 			g.Go(func() error {
-				if err := m.mirror.Follow(gctx, origin); err != nil && ctx.Err() == nil {
+				defer busy.Delete(origin)
+				if err := m.mirror.Follow(ctx, origin); err != nil && ctx.Err() == nil {
 					a.logger.Debug("a log can't be mirrored now", slog.String("log", origin), slog.Any("err", err))
 				}
 				if a.gossip != nil {
 					a.gossip.Grown(origin)
 				}
-				if err := m.catchUp(gctx, origin); err != nil && ctx.Err() == nil {
+				if err := m.catchUp(ctx, origin); err != nil && ctx.Err() == nil {
 					a.logger.Debug("the witness can't catch up with a log yet", slog.String("log", origin), slog.Any("err", err))
 				}
-				if err := m.mirror.Erase(gctx, origin); err != nil && ctx.Err() == nil {
+				if err := m.mirror.Erase(ctx, origin); err != nil && ctx.Err() == nil {
 					a.logger.Warn("a mirrored body can't be erased now", slog.Any("err", err))
 				}
 				return nil
 			})
 		}
-		_ = g.Wait() // each has said why
 		select {
 		case <-ctx.Done():
+			_ = g.Wait() // each has logged its error
 			return
 		case <-tick.C:
 		}
 	}
 }
 
-// catchUp brings the member's witness to the final head of a log whose own node may never show it one. That is so if
-// the log is frozen, and after a change of witnesses: when the node returns, too few old ones may be left to ask.
+// catchUp prepares the member's witness for the day when a log's own node is gone. After a change of witnesses it gets
+// the log signed while the old ones can still say where it ended. Otherwise it keeps the newest final note.
 func (m *member) catchUp(ctx context.Context, origin string) error {
 	a := m.alliance
 	v := a.follower.Root()
@@ -230,40 +234,41 @@ func (m *member) catchUp(ctx context.Context, origin string) error {
 		_, err = a.final(ctx, origin)
 		return err
 	}
+	return m.keepFinal(ctx, origin, own.Size)
+}
+
+// keepFinal stores a log's newest final note, unless the stored one has the given size. Once the log is frozen, only
+// that note makes a witness sign a head that it missed.
+func (m *member) keepFinal(ctx context.Context, origin string, size uint64) error {
+	a := m.alliance
+	copied, err := m.copies.Find(originHash(origin))
 	of := a.roster().ByOrigin(origin)
-	if done, _ := m.caughtUp.Load(origin); of == nil || done == of {
-		return nil
+	if err != nil || copied == nil || of == nil {
+		return err
 	}
-	if log, _ := a.known(origin); !log.Closed(own.Note) {
-		return nil
+	note, err := copied.Final()
+	kept, _ := checkpoint.Unverified(note)
+	if err != nil || kept.Size >= size {
+		return err
 	}
-	f, err := a.final(ctx, origin)
+	log, _ := a.known(origin)
+	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+	defer cancel()
+	var f *client.Final
+	web, err := a.places.web(of.Entry.GetHttp())
+	if err == nil {
+		f, err = client.GetFinal(ctx, web, origin)
+	}
+	if err != nil && log.Frozen != "" {
+		f, err = a.final(ctx, origin)
+	}
 	if err != nil {
 		return err
 	}
-	head, err := checkpoint.Unverified(f.Checkpoint)
-	if err == nil && head.Size > own.Size {
-		err = m.showOwnWitness(ctx, own.Size, head, f.Checkpoint)
+	if head := finalBy(a.follower.Root(), slices.Concat(log.Keys, log.Replaced), f.Checkpoint); head == nil || head.Size <= kept.Size {
+		return nil
 	}
-	if err == nil {
-		m.caughtUp.Store(origin, of)
-	}
-	return err
-}
-
-// showOwnWitness has the member's witness, which is at size old, sign a note. Only the witness can tell which source's
-// proof is right.
-func (m *member) showOwnWitness(ctx context.Context, old uint64, head checkpoint.Checkpoint, note []byte) (err error) {
-	for _, src := range m.alliance.tilesOf(head.Origin) {
-		r := witness.Request{Old: old, Note: note}
-		if r.Proof, err = tile.ConsistencyProof(ctx, src, old, head.Size); err != nil {
-			continue
-		}
-		if _, err = m.witness.AddCheckpoint(ctx, r.Format()); err == nil {
-			break
-		}
-	}
-	return err
+	return copied.SetFinal(f.Checkpoint)
 }
 
 // keepCopies scrubs and mends the copies until ctx ends.

@@ -113,3 +113,12 @@ func (l *Log) Challenge() ([]byte, error) {
 
 // SetChallenge durably stores the log's open challenge. nil clears it.
 func (l *Log) SetChallenge(b []byte) error { return l.set(l.key(kindChallenge), b) }
+
+// Final returns what SetFinal was given last, or nil.
+func (l *Log) Final() ([]byte, error) {
+	b, _, err := l.get(l.key(kindFinal))
+	return b, err
+}
+
+// SetFinal durably stores a final note of the log.
+func (l *Log) SetFinal(note []byte) error { return l.set(l.key(kindFinal), note) }

@@ -139,6 +139,7 @@ const (
 	kindUsed       = 'u'
 	kindErased     = 'x'
 	kindDetached   = 'y'
+	kindFinal      = 'z'
 )
 
 // Log is the copy of one log.

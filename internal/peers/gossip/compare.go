@@ -150,7 +150,7 @@ func (s *State) Grown(h *Head) {
 		}
 	}
 	// Stop announcing an unproven head, so that peers learn the proven ones.
-	if old == nil || old != h && (old.Size <= h.Size || sl.more.vain) {
+	if old == nil || old != h && (old.Size <= h.Size || sl.more != nil && sl.more.vain) {
 		s.replace(sl, h, "")
 	}
 	if sl.more != nil {

@@ -258,6 +258,9 @@ func (e *Engine) Grown(origin string) {
 			return // the roster that has it comes later
 		}
 		h := s.Held(log)
+		if h != nil && h.Size > c.Size {
+			return // another call has overtaken this one
+		}
 		if h == nil || h.Size != c.Size || h.Root != c.Root {
 			if h, err = e.view.Verify(note); err != nil {
 				return // by keys that a newer roster has

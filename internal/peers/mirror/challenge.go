@@ -43,8 +43,10 @@ type challenges struct {
 	now    func() time.Time
 	logger *slog.Logger
 
-	mu   sync.Mutex            // guards of
-	of   map[string]*Challenge // by origin; nil: none is open
+	turns sync.Map // from an origin to the *sync.Mutex that heard holds
+
+	mu   sync.Mutex            // guards the following; every request to the witness takes it, so nothing slow may hold it
+	of   map[string]*Challenge // by origin; nil: none is open. A Challenge is replaced, never changed.
 	said map[string]bool       // origins whose stop has been logged
 }
 
@@ -85,23 +87,27 @@ func notWithheld(ctx context.Context, err error) bool {
 
 // heard opens, updates or closes a challenge after an attempt to copy a log up to head.
 func (c *challenges) heard(ctx context.Context, log *mirrorstore.Log, head checkpoint.Checkpoint, key string, err error) {
+	stored, _ := c.turns.LoadOrStore(head.Origin, new(sync.Mutex))
+	turn := stored.(*sync.Mutex)
+	turn.Lock()
+	defer turn.Unlock()
 	c.mu.Lock()
-	defer c.mu.Unlock()
 	ch := c.open(head.Origin)
+	c.mu.Unlock()
 	if ch == nil && err == nil || err != nil && notWithheld(ctx, err) {
 		return
 	}
 	var owed mirrorstore.Owed
 	if ch != nil {
+		ch = new(*ch)
 		var oerr error
 		if owed, oerr = log.Owed(ch.Size); oerr != nil {
 			return // a storage that fails says so itself
 		}
 		if (owed == mirrorstore.Owed{}) || ch.Key != key {
 			c.logger.Info("challenge answered: a log hands out what its head covers, or has new keys", slog.String("log", head.Origin), slog.Uint64("size", ch.Size))
-			c.of[head.Origin], ch = nil, nil
-			delete(c.said, head.Origin)
-			c.keep(log, nil)
+			ch = nil
+			c.keep(log, head.Origin, nil)
 		}
 	}
 	switch {
@@ -115,7 +121,7 @@ func (c *challenges) heard(ctx context.Context, log *mirrorstore.Log, head check
 	}
 	if owed != ch.Owed {
 		ch.Owed = owed
-		c.keep(log, ch)
+		c.keep(log, head.Origin, ch)
 	}
 }
 
@@ -126,9 +132,8 @@ func (c *challenges) begin(log *mirrorstore.Log, head checkpoint.Checkpoint, key
 		return
 	}
 	ch := &Challenge{Origin: head.Origin, Size: head.Size, Root: head.Root.String(), Key: key, Since: c.now(), Missing: firstWords(err), Owed: owed}
-	c.of[head.Origin] = ch
 	c.logger.Warn("challenge open: a log signed a head, and what it covers is not handed out", slog.String("log", head.Origin), slog.Uint64("size", head.Size), slog.Any("err", err))
-	c.keep(log, ch)
+	c.keep(log, head.Origin, ch)
 }
 
 // maxMissing bounds the words of a Challenge, in bytes.
@@ -139,8 +144,13 @@ func firstWords(err error) string {
 	return s[:min(len(s), maxMissing)]
 }
 
-// keep makes a challenge outlast a restart.
-func (c *challenges) keep(log *mirrorstore.Log, ch *Challenge) {
+// keep replaces a log's challenge, in memory and on the disk. nil closes it.
+func (c *challenges) keep(log *mirrorstore.Log, origin string, ch *Challenge) {
+	c.mu.Lock()
+	if c.of[origin] = ch; ch == nil {
+		delete(c.said, origin)
+	}
+	c.mu.Unlock()
 	var b []byte
 	var err error
 	if ch != nil {

@@ -43,6 +43,8 @@ const (
 	chunkBundles = 16
 	// maxChunkBytes bounds the files of a chunk's first bundle, and again those of all its other bundles.
 	maxChunkBytes = 32 << 20
+	// maxAttachments is more than a valid body can name. Further ones are ignored.
+	maxAttachments = 32
 	// fetches is how many files are asked of a source at once.
 	fetches = 8
 )
@@ -155,12 +157,10 @@ func (f *follower) keep(c *mirrorstore.Chunk, index uint64, r *read, file entry.
 		r.says = says{} // A body that is not stored has no effect, or it could erase and leave no reason.
 		return err
 	}
-	if seen[file.Sum] {
-		return nil
-	}
-	seen[file.Sum] = true
 	if r.got != nil && sha256.Sum256(r.got) == file.Sum {
-		c.Files = append(c.Files, r.got)
+		if !seen[file.Sum] {
+			c.Files, seen[file.Sum] = append(c.Files, r.got), true
+		}
 		return nil
 	}
 	have, err := f.log.HasBody(file.Sum)
@@ -401,7 +401,7 @@ func readSays(b []byte) (s says) {
 	}
 	s.erases = erasureIn(body)
 	for _, at := range publication.Attachments(body) {
-		if sum := at.Attachment.GetSha256(); len(sum) == sha256.Size {
+		if sum := at.Attachment.GetSha256(); len(sum) == sha256.Size && len(s.attachments) < maxAttachments {
 			s.attachments = append(s.attachments, [sha256.Size]byte(sum))
 		}
 	}

@@ -1,11 +1,13 @@
 package mirror
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
 	"log/slog"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -75,6 +77,7 @@ type Mirror struct {
 	challenges       *challenges
 	scrubbed, cycles atomic.Uint64
 	erased           atomic.Uint64
+	whole            sync.Map // from an origin to its wholeCopy
 }
 
 // New returns a mirror.
@@ -126,13 +129,13 @@ func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 	if !ok {
 		return errUnknown
 	}
-	if known.Begin != nil && known.Closed(note) {
+	signed, _, err := m.cosigned(c.Origin)
+	if err == nil && signed < c.Size && known.Begin != nil && known.Closed(note) {
 		// The keys may be stolen by now. Check first, or a false history would take the place of the final one.
-		if size, _, err := m.cosigned(c.Origin); err != nil || size < c.Size {
-			if err = errors.Join(err, known.Begin(ctx, c, true)); err != nil {
-				return err
-			}
-		}
+		err = known.Begin(ctx, c, true)
+	}
+	if err != nil {
+		return err
 	}
 	log, err := m.opts.Store.Log(sha256.Sum256([]byte(c.Origin)))
 	if err != nil {
@@ -141,27 +144,36 @@ func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 	err = follow(ctx, follower{log: log, head: c, by: known.Publisher, bounds: m.bounds, registry: known.Registry, time: known.AnchoredAt}, known.Sources)
 	m.bounds.say(c.Origin, err)
 	m.challenges.heard(ctx, log, c, checkpoint.FormatVKey(known.Keys[0][0].Key()), err)
-	if err == nil && known.Check != nil {
+	if err == nil && known.Check != nil && signed < c.Size {
 		err = known.Check(ctx, note)
 	}
 	if err != nil {
 		return err
 	}
 	// A later notice answers a challenge, but a reader of this head would find a gap without a reason.
-	if ok, err := log.Explained(c.Size); ok || err != nil {
-		return err
+	if ok, err := log.Explained(c.Size); !ok || err != nil {
+		return cmp.Or(err, fmt.Errorf("%w: a body's erasure notice comes after this head", ErrIncomplete))
 	}
-	return fmt.Errorf("%w: a body's erasure notice comes after this head", ErrIncomplete)
+	m.whole.Store(c.Origin, wholeCopy{log, c.Size})
+	return nil
 }
 
-// kept reports whether the copy still has all that a head covers: a damaged database is made anew.
+// kept reports whether the copy is known to have all that a head covers: a damaged database is made anew.
 func (m *Mirror) kept(c checkpoint.Checkpoint) bool {
 	log, err := m.opts.Store.Find(sha256.Sum256([]byte(c.Origin)))
 	if err != nil || log == nil {
 		return false
 	}
-	owed, err := log.Owed(c.Size)
-	return err == nil && owed == mirrorstore.Owed{}
+	held, _ := log.Head()
+	whole, _ := m.whole.Load(c.Origin)
+	return held >= c.Size && whole == wholeCopy{log, c.Size}
+}
+
+// wholeCopy says that hold found nothing missing in a copy below a size. A log decides how long that check takes, so
+// only requests that have one of the log's places may run it.
+type wholeCopy struct {
+	log  *mirrorstore.Log
+	size uint64
 }
 
 var (

@@ -8,6 +8,9 @@ import (
 
 type connKey struct{}
 
+// maxHeaders bounds a request's header fields. Short ones take ten times their size in memory.
+const maxHeaders = 100
+
 // CountHTTP makes a server that listens on a Listener count its open requests and unread answers.
 func CountHTTP(s *http.Server) {
 	s.ConnContext = func(ctx context.Context, c net.Conn) context.Context {
@@ -15,6 +18,10 @@ func CountHTTP(s *http.Server) {
 	}
 	next := s.Handler
 	s.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if len(r.Header) > maxHeaders {
+			http.Error(w, "too many header fields", http.StatusRequestHeaderFieldsTooLarge)
+			return
+		}
 		c := r.Context().Value(connKey{}).(*conn)
 		defer c.beginRequest()()
 		next.ServeHTTP(countingWriter{w, c}, r)

@@ -1,0 +1,60 @@
+package mirror_test
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/peers/mirror"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+)
+
+// onlyAt serves a file only at one place of the bundle of files.
+type onlyAt struct {
+	*source
+	at   int
+	body []byte
+}
+
+func (s onlyAt) Files(ctx context.Context, index uint64, width int) ([][]byte, error) {
+	files, err := s.source.Files(ctx, index, width)
+	files[s.at] = s.body
+	return files, err
+}
+
+func TestT36RepeatedNoticeKeepsItsReason(t *testing.T) {
+	w := newWorld(t)
+	sum, leaf := w.secret(canary)
+	w.mustFollow()
+	w.notice(sum, leaf, emergencyOrder)
+	body := w.log.FileOf(1)
+	reason := sha256.Sum256(body)
+	w.log.Append(w.log.Entries[1]) // a second entry with the same body
+	delete(w.log.Files, reason)
+	w.sources = []mirror.Source{onlyAt{&source{Log: w.log, bulk: true}, 2, body}}
+	_ = w.follow()
+	w.notice(reason, proof.LeafHash(w.log.Entries[1]), emergencyOrder)
+	err := w.follow()
+	w.erase()
+	record, why := w.get(fmt.Sprintf("bodies/%x", sum)), w.get(fmt.Sprintf("bodies/%x", reason))
+	if record.Code != 200 && why.Code != 200 {
+		t.Errorf("cosigned %d of 4 (%v); record: %d %.80s; its reason: %d; on disk: %v", w.cosigned(), err, record.Code, record.Body, why.Code, w.onDisk(canary))
+	}
+}
+
+func TestAttachmentsOfABodyAreBounded(t *testing.T) {
+	w := newWorld(t)
+	var files [][]byte
+	for i := range 100 {
+		files = append(files, fmt.Append(nil, i))
+	}
+	w.attached("dep/1", 1, files...)
+	for _, f := range files {
+		delete(w.log.Files, sha256.Sum256(f))
+	}
+	_ = w.follow()
+	if open := w.mirror.Challenges(); len(open) != 1 || open[0].Owed.Files != 32 {
+		t.Errorf("challenges = %+v, want one for 32 files", open)
+	}
+}

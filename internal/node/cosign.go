@@ -45,7 +45,7 @@ func (m *member) cosign(ctx context.Context) {
 		if ctx.Err() != nil {
 			return
 		}
-		next := interval - time.Since(time.Unix(m.anchored.Load(), 0))
+		next := interval - m.sinceAnchor()
 		if m.keeper != nil && len(m.keeper.door.Roster().Waiting()) > 0 {
 			next = min(next, time.Until(m.keeper.ends))
 		}
@@ -58,6 +58,11 @@ func (m *member) cosign(ctx context.Context) {
 		}
 		wait.Reset(max(next, 0))
 	}
+}
+
+// sinceAnchor returns the time since this process's last anchor.
+func (m *member) sinceAnchor() time.Duration {
+	return m.alliance.cfg.Now().Sub(time.Unix(m.anchored.Load(), 0))
 }
 
 // errNothingToShow says that the log has no head to be cosigned: it is empty, or being brought back.
@@ -84,7 +89,7 @@ func (m *member) step(ctx context.Context, interval time.Duration) error {
 	if turned, err := m.turnKeys(); turned || err != nil {
 		return err
 	}
-	due := time.Since(time.Unix(m.anchored.Load(), 0)) >= interval
+	due := m.sinceAnchor() >= interval
 	f := m.ledger.Final()
 	if m.final.Load() == nil || f == nil || f.Checkpoint.Size < p.Checkpoint.Size || m.version != m.alliance.follower.Root().Version || due {
 		if err := m.finalize(ctx, p.Note); err != nil {
@@ -94,7 +99,7 @@ func (m *member) step(ctx context.Context, interval time.Duration) error {
 	if m.keeper != nil {
 		anchored, err := m.keeper.endStopped(ctx)
 		if anchored {
-			m.anchored.Store(time.Now().Unix())
+			m.anchored.Store(m.alliance.cfg.Now().Unix())
 		}
 		if anchored || err != nil {
 			return err
@@ -186,6 +191,6 @@ func (m *member) anchor(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("appending an anchor: %w", err)
 	}
-	m.anchored.Store(time.Now().Unix())
+	m.anchored.Store(m.alliance.cfg.Now().Unix())
 	return nil
 }

@@ -45,6 +45,7 @@ func (a *alliance) openGossip() error {
 		LastSigned: a.signedLast,
 		Evidence:   a.heard,
 		Own:        a.onOwnHead,
+		Now:        a.cfg.Now,
 		Logger:     a.logger,
 	}
 	for _, m := range a.local {

@@ -9,7 +9,6 @@ import (
 	"os"
 	"slices"
 	"sync/atomic"
-	"time"
 
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/bodystore"
@@ -73,7 +72,7 @@ func openMember(ctx context.Context, cfg config.Member, others []*member, whole 
 		m.keeper = newKeeper(&m.holding, m.alliance)
 		return m, m.keeper.door.Update(ctx)
 	}
-	if err = m.openWitness(whole.Witness, logger); err != nil {
+	if err = m.openWitness(whole, logger); err != nil {
 		return m, err
 	}
 	return m, m.openMirror(whole.Mirror, logger)
@@ -102,7 +101,7 @@ func (m *member) openLog(ctx context.Context, whole *config.Config, logger *slog
 		Signer:    m.signer,
 		Publisher: m.publisher,
 		Quota:     ledger.Quota{StatementsPerHour: whole.Limits.StatementsPerHour, BytesPerDay: whole.Limits.BytesPerDay},
-		Now:       time.Now,
+		Now:       whole.Now,
 		Damaged:   m.takesNothing,
 		Known:     m.stateLost,
 		OnPublish: m.wake,

@@ -69,7 +69,7 @@ func (n *node) watch() {
 		n.metrics.WatchScrub(m.origin, m.scrubState)
 		if m.alliance != nil {
 			n.metrics.WatchAlliance(m.origin, m.allianceMetrics)
-			n.metrics.WatchLags(m.origin, func() []telemetry.LogLag { return m.alliance.beats.lags(time.Now()) })
+			n.metrics.WatchLags(m.origin, func() []telemetry.LogLag { return m.alliance.beats.lags(n.cfg.Now()) })
 			n.metrics.WatchMirror(m.origin, m.mirrorMetrics)
 		}
 		n.metrics.WatchLog(m.origin, func() telemetry.LogState {
@@ -192,6 +192,7 @@ func (n *node) reloads(ctx context.Context) error {
 		case <-n.opts.Reload:
 		}
 		for _, m := range n.members {
+			m.wake() // An anchor is due if the clock was moved.
 			if m.cfg.Registry {
 				continue
 			}

@@ -50,7 +50,7 @@ func (n *node) newAPI(listening string) *api {
 		members = append(members, grpcapi.Member{Ledger: m.ledger, Publishers: m.publishers, Earlier: m.earlier})
 	}
 	service := grpcapi.New(members, grpcapi.Options{
-		Version: n.opts.Version, Public: public, Observe: n.observePublication, Gate: n.gate, Logger: n.opts.Logger,
+		Version: n.opts.Version, Public: public, Observe: n.observePublication, Gate: n.gate, Now: n.cfg.Now, Logger: n.opts.Logger,
 	})
 	a := &api{health: grpchealth.NewServer()}
 	opts := grpcapi.ServerOptions(time.Duration(n.cfg.Limits.RequestTimeout), n.observeCall, n.opts.Logger)
@@ -313,7 +313,7 @@ func (n *node) openPrivate() (out []private, err error) {
 		opts := grpcapi.ServerOptions(time.Duration(n.cfg.Limits.RequestTimeout), n.observeCall, n.opts.Logger)
 		s := grpc.NewServer(append(opts, trillianapi.ServerOptions()...)...)
 		out = append(out, private{l, s.Serve, s.Stop})
-		server, serr := trillianapi.New([]trillianapi.Tree{{ID: 1, Log: m.log}}, trillianapi.Options{})
+		server, serr := trillianapi.New([]trillianapi.Tree{{ID: 1, Log: m.log}}, trillianapi.Options{Now: n.cfg.Now})
 		if serr != nil {
 			return out, serr
 		}

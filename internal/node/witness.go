@@ -157,9 +157,9 @@ func cosigner(m config.Member, role signingkey.Role, file string) (*checkpoint.S
 }
 
 // openWitness opens the member's witness, if it has a key.
-func (m *member) openWitness(cfg config.Witness, logger *slog.Logger) error {
+func (m *member) openWitness(cfg *config.Config, logger *slog.Logger) error {
 	signer, err := cosigner(m.cfg, signingkey.Witness, m.cfg.Keys.Witness)
-	if errors.Is(err, fs.ErrNotExist) && len(cfg.ExtraLogs) == 0 && m.alliance == nil {
+	if errors.Is(err, fs.ErrNotExist) && len(cfg.Witness.ExtraLogs) == 0 && m.alliance == nil {
 		return nil // a node from before there were witnesses
 	}
 	if err != nil {
@@ -173,7 +173,7 @@ func (m *member) openWitness(cfg config.Witness, logger *slog.Logger) error {
 	case !errors.Is(err, fs.ErrNotExist):
 		return err
 	}
-	logs, err := readExtraLogs(cfg.ExtraLogs)
+	logs, err := readExtraLogs(cfg.Witness.ExtraLogs)
 	if err != nil {
 		return err
 	}
@@ -191,6 +191,7 @@ func (m *member) openWitness(cfg config.Witness, logger *slog.Logger) error {
 	}
 	opts := witness.Options{
 		Logs: witnessed{logs, m}, Store: m.peers, Signer: signer, Ready: m.ready, Hold: m.hold, Seen: m.seen, Conflict: m.conflict,
+		Now: cfg.Now,
 	}
 	if m.alliance != nil {
 		opts.Labels = func() []string { return takeover.Labels(m.alliance.follower) }

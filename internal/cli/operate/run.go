@@ -23,10 +23,20 @@ func runCommand(a *app.App) *cobra.Command {
 	}
 	file := configFlag(cmd)
 	addresses := cmd.Flags().String("addresses", "", "once up, write the addresses that it listens on into this `file`, as JSON")
+	clock := cmd.Flags().String("clock", "", "for demos on loopback: add the duration in this `file` to the time")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		cfg, err := config.Load(*file)
 		if err != nil {
 			return err
+		}
+		if *clock != "" {
+			now, err := app.OpenClock(*clock)
+			if err != nil {
+				return err
+			}
+			if err := cfg.SetClock(now); err != nil {
+				return app.Usage(err, "leave --clock out: it is for demos and tests")
+			}
 		}
 		// gRPC would write a line to stderr for each bad request. The node logs its own errors.
 		grpclog.SetLoggerV2(grpclog.NewLoggerV2(io.Discard, io.Discard, io.Discard))

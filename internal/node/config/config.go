@@ -33,6 +33,8 @@ type Config struct {
 	Anchor  Anchor   `yaml:"anchor"`
 	Peers   Peers    `yaml:"peers"`
 	Alerts  Alerts   `yaml:"alerts"`
+
+	clock func() time.Time // see SetClock
 }
 
 // Member is one log that this node keeps; usually there is one, its city's.

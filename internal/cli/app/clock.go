@@ -1,0 +1,46 @@
+package app
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"sync/atomic"
+	"time"
+)
+
+// maxClockFile bounds a clock file, in bytes.
+const maxClockFile = 64
+
+// OpenClock returns a clock that differs from the system's by the duration in a file, such as "-8760h". It reads the
+// file on every call, so all processes that share the file move at once. While the file can't be read, the last
+// duration applies.
+func OpenClock(file string) (func() time.Time, error) {
+	var last atomic.Int64
+	read := func() (time.Duration, error) {
+		b, err := ReadLimited(file, maxClockFile)
+		if err != nil {
+			return time.Duration(last.Load()), err
+		}
+		offset, err := time.ParseDuration(strings.TrimSpace(string(b)))
+		if err != nil {
+			return time.Duration(last.Load()), err
+		}
+		last.Store(int64(offset))
+		return offset, nil
+	}
+	if _, err := read(); err != nil {
+		return nil, Usage(fmt.Errorf("reading the clock: %w", err), "the file holds one duration, such as -24h")
+	}
+	return func() time.Time {
+		offset, _ := read()
+		return time.Now().Add(offset)
+	}, nil
+}
+
+// SetClock replaces the file that OpenClock reads.
+func SetClock(file string, offset time.Duration) error {
+	if err := os.WriteFile(file+".new", []byte(offset.String()+"\n"), 0o600); err != nil {
+		return err
+	}
+	return os.Rename(file+".new", file)
+}

@@ -1,0 +1,26 @@
+package config
+
+import (
+	"fmt"
+	"time"
+)
+
+// Now returns the time that the node signs and shows. Timeouts and rates use the system's clock.
+func (c *Config) Now() time.Time {
+	if c.clock != nil {
+		return c.clock()
+	}
+	return time.Now()
+}
+
+// SetClock replaces the clock behind Now, for the demo and for tests. It refuses unless the node listens on loopback
+// only: a witness that has signed a time in the future can't go back (I4).
+func (c *Config) SetClock(now func() time.Time) error {
+	for _, addr := range []string{c.HTTP.Listen, c.GRPC.Listen} { // All other listeners are always private.
+		if checkPrivate(addr) != nil {
+			return fmt.Errorf("a node with its own clock must listen on loopback only, and this one listens on %s", addr)
+		}
+	}
+	c.clock = now
+	return nil
+}

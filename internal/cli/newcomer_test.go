@@ -26,7 +26,7 @@ func desk(t *testing.T, samples ...string) {
 	t.Helper()
 	dir := t.TempDir()
 	for _, name := range append(samples, "cityproof.yaml") {
-		write(t, dir, name, read(t, "../demo/samples/"+name))
+		write(t, dir, name, read(t, "../demo/story/nl-kanaalstad/"+name))
 	}
 	write(t, dir, "officer.key", fmt.Appendf(nil, "cityproof-key 1\nrole publisher\nlabel officer-1\nalgorithm ed25519\nseed %s\n", base64.StdEncoding.EncodeToString(officer().Seed())))
 	t.Chdir(dir)
@@ -80,11 +80,11 @@ func TestReceiptsAreFetched(t *testing.T) {
 
 func TestPublishShowsTheWordsAndSkipsWhatIsPublished(t *testing.T) {
 	c := startTown(t)
-	desk(t, "02-square-cameras.yaml", "sluisplein-cameras.csv", "sluisplein-pia.pdf")
+	desk(t, "2026-03-02-square-cameras.yaml", "sluisplein-cameras.csv", "sluisplein-pia.pdf")
 	c.ask("publish", ".", "--key", "officer.key").exit(t, 2, "dep/1 sluisplein-cameras (new)\n    Name ", "[nl]", "[en]", "Retention", "needs a terminal")
 	c.sign("publish", ".").exit(t, 0, "In the log: 3 records")
 	write(t, ".", "none.yaml", []byte(noFaces))
-	c.sign("publish", ".").exit(t, 0, "Skipped 02-square-cameras.yaml: already published (entry 0)", "In the log: entry 3.")
+	c.sign("publish", ".").exit(t, 0, "Skipped 2026-03-02-square-cameras.yaml: already published (entry 0)", "In the log: entry 3.")
 	must(t, os.Chtimes("none.yaml", time.Time{}, time.Now().Add(time.Hour)))
 	c.sign("publish", ".").exit(t, 0, "newer than its receipt", "Nothing new to publish.")
 	c.sign("withdraw", "dep/1", "--reason", "Weg.").exit(t, 0, "The data use use/1 sluisplein-beeld of dep/1 stays in force", "cityproof withdraw use/1")
@@ -102,7 +102,7 @@ func (c *town) interrupt(name string, args ...string) {
 
 func TestInterruptedWithdrawalIsResumed(t *testing.T) {
 	c := startTown(t)
-	desk(t, "04-air-quality.yaml")
+	desk(t, "2025-11-14-air-quality.yaml")
 	c.sign("publish", ".").exit(t, 0)
 	c.interrupt("withdraw-dep-1", "withdraw", "dep/1", "--reason", "Weg.")
 	c.sign("withdraw", "dep/1", "--reason", "Weg.").exit(t, 0, "the same bytes are sent again", "In the log: 2 records")

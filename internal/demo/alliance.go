@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"time"
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
@@ -20,31 +21,41 @@ import (
 // The alliance is invented, and so are its members.
 const allianceName = "Alliance of Invented Cities"
 
-// people are the members: the secretariat first, then the city that publishes, then those that witness it.
-var people = []struct{ id, name, host string }{
-	{"xx-secretariat", "Secretariat", "secretariat.example"},
-	{"nl-kanaalstad", "Gemeente Kanaalstad", "kanaalstad.example"},
-	{"jp-minato", "Minato", "minato.example"},
-	{"ca-riviere", "Rivière", "riviere.example"},
-	{"ke-mwambao", "Mwambao", "mwambao.example"},
-	{"br-enseada", "Enseada", "enseada.example"},
-	{"kr-haneul", "Haneul", "haneul.example"},
-	{"de-hafenau", "Hafenau", "hafenau.example"},
+// people are the members of the story. The secretariat comes first, and the city whose log is forked comes last.
+var people = []struct{ id, name string }{
+	{"xx-secretariat", "Secretariat"},
+	{"nl-kanaalstad", "Kanaalstad"},
+	{"om-mina-al-lulu", "Mina al-Lulu"},
+	{"jp-tsukimi", "Tsukimi"},
+	{"ca-riviere-aux-pins", "Rivière-aux-Pins"},
+	{"gb-saltmere", "Saltmere"},
+	{"za-port-amaryllis", "Port Amaryllis"},
+	{"de-lindenhafen", "Lindenhafen"},
+	{"kr-byeolpo", "Byeolpo"},
+	{"br-porto-do-farol", "Porto do Farol"},
+	{"dk-nordhaven", "Nordhaven"},
+	{"tz-bandari-mpya", "Bandari Mpya"},
+	{"cl-bahia-clara", "Bahía Clara"},
 }
 
 // A demo has from 3 cities, so that every log has a quorum, to as many as root.json has room for, beside the secretariat.
 const (
-	minCities = 3
-	maxCities = 31
+	minCities     = 3
+	defaultCities = 12
+	maxCities     = 31
 )
 
-// person returns the n-th member. Members beyond the named ones are numbered towns.
-func person(n int) (id, name, host string) {
-	if n < len(people) {
-		return people[n].id, people[n].name, people[n].host
+// person returns the n-th member of a demo with so many cities. The last is always the last of people. Members beyond
+// the story's are numbered towns.
+func person(n, cities int) (id, name string) {
+	last := len(people) - 1
+	switch {
+	case n == cities:
+		return people[last].id, people[last].name
+	case n < last:
+		return people[n].id, people[n].name
 	}
-	town := fmt.Sprintf("town-%02d", n)
-	return "xx-" + town, "Town " + strconv.Itoa(n), town + ".example"
+	return fmt.Sprintf("xx-town-%02d", n), "Town " + strconv.Itoa(n)
 }
 
 const (
@@ -57,19 +68,21 @@ const (
 // member is one member with its node.
 type member struct {
 	id, name, host string
-	dir            string // holds all its files
-	http, grpc     string // addresses
+	dir            string              // holds all its files
+	http, grpc     string              // addresses
+	files          map[string][]string // what it publishes, by date
 	process        *process
 }
 
-func (m *member) url() string      { return "http://" + m.http }
-func (m *member) origin() string   { return m.host + "/log" }
-func (m *member) nodeDir() string  { return filepath.Join(m.dir, "node") }
-func (m *member) config() string   { return filepath.Join(m.nodeDir(), "node.yaml") }
-func (m *member) trust() string    { return filepath.Join(m.nodeDir(), "trust.json") }
-func (m *member) officer() string  { return filepath.Join(m.dir, "officer-1.key") }
-func (m *member) recovery() string { return filepath.Join(m.dir, "recovery.key") }
-func (m *member) request() string  { return filepath.Join(m.dir, m.id+".join.json") }
+func (m *member) url() string          { return "http://" + m.http }
+func (m *member) origin() string       { return m.host + "/log" }
+func (m *member) nodeDir() string      { return filepath.Join(m.dir, "node") }
+func (m *member) config() string       { return filepath.Join(m.nodeDir(), "node.yaml") }
+func (m *member) trust() string        { return filepath.Join(m.nodeDir(), "trust.json") }
+func (m *member) officer() string      { return filepath.Join(m.dir, "officer-1.key") }
+func (m *member) recovery() string     { return filepath.Join(m.dir, "recovery.key") }
+func (m *member) request() string      { return filepath.Join(m.dir, m.id+".join.json") }
+func (m *member) declarations() string { return filepath.Join(m.dir, "declarations") }
 func (m *member) role() string {
 	return map[bool]string{true: "secretariat", false: "city"}[m.id == people[0].id]
 }
@@ -85,13 +98,14 @@ func (d *demo) key(whose string, n int) string {
 func (d *demo) assemble() error {
 	n := d.opts.Cities
 	if n == 0 {
-		n = minCities
+		n = defaultCities
 	}
 	if n < minCities || n > maxCities {
 		return fmt.Errorf("--cities %d: from %d to %d", n, minCities, maxCities)
 	}
 	for i := range n + 1 {
-		id, name, host := person(i)
+		id, name := person(i, n)
+		host := id[len("xx-"):] + ".example"
 		d.members = append(d.members, &member{id: id, name: name, host: host, dir: filepath.Join(d.opts.Dir, id)})
 	}
 	return nil
@@ -104,10 +118,13 @@ func (d *demo) prepare(ctx context.Context) error {
 	}
 	if _, err := os.Stat(d.rootFile()); err == nil {
 		d.say("Going on with the alliance in %s.", d.opts.Dir)
-		return d.readAddresses()
+		return errors.Join(d.readAddresses(), d.openClock(time.Now()))
 	}
 	d.fresh = true
 	if err := os.MkdirAll(d.opts.Dir, 0o700); err != nil {
+		return err
+	}
+	if err := d.openClock(d.today.AddDate(0, 0, -storyDays)); err != nil {
 		return err
 	}
 	if err := d.chooseAddresses(); err != nil {
@@ -119,10 +136,7 @@ func (d *demo) prepare(ctx context.Context) error {
 		}
 	}
 	d.say("Made the nodes of %s and %d cities, with keys for their officers.", d.members[0].id, len(d.members)-1)
-	if err := d.found(ctx); err != nil {
-		return err
-	}
-	return copySamples(d.declarations)
+	return d.found(ctx)
 }
 
 // chooseAddresses takes the ports asked for, or free ones.
@@ -185,6 +199,9 @@ func (d *demo) makeNode(m *member) error {
 	}); err != nil {
 		return err
 	}
+	if m.files, err = writeStory(m.id, m.declarations(), d.today); err != nil {
+		return err
+	}
 	return appendTo(m.config(), d.settings())
 }
 
@@ -192,10 +209,15 @@ func (d *demo) makeNode(m *member) error {
 // anchor is work for all of them.
 func (d *demo) pace() int { return max(1, len(d.members)/4) }
 
+// anchorInterval grows with the square of the number of nodes, as the work for all anchors does.
+func (d *demo) anchorInterval() time.Duration {
+	return min(time.Duration(4*d.pace()*d.pace())*time.Second, time.Minute)
+}
+
 // settings returns what the demo appends to each node.yaml. It shortens intervals from hours to seconds.
 func (d *demo) settings() string {
 	pace := d.pace()
-	text := fmt.Sprintf("anchor:\n  interval: %ds\npeers:\n  allow_private: true\n  poll: %dms\n  gossip: %dms\n", 2*pace, 500*pace, 500*pace)
+	text := fmt.Sprintf("anchor:\n  interval: %v\npeers:\n  allow_private: true\n  poll: %dms\n  gossip: %dms\n", d.anchorInterval(), 500*pace, 500*pace)
 	if len(d.opts.ExtraLogs) > 0 {
 		text += "witness:\n  extra_logs:\n"
 		for _, vkey := range d.opts.ExtraLogs {
@@ -225,7 +247,7 @@ func appendTo(file, text string) error {
 // found writes root.json with the commands that people use, and gives it to all nodes.
 func (d *demo) found(ctx context.Context) error {
 	secretariat := d.members[0]
-	init := []string{"alliance", "init", "--config", secretariat.config(), "--name", allianceName, "--make-keys", d.holders(), "--out", d.rootFile()}
+	init := []string{"alliance", "init", "--config", secretariat.config(), "--name", allianceName, "--years", "3", "--make-keys", d.holders(), "--out", d.rootFile()}
 	for i, m := range d.members {
 		if err := d.quiet(ctx, "join-request", "--config", m.config(), "--alliance", secretariat.host+"/registry/log", "--name", m.name,
 			"--set", "kind="+m.role(), "--set", "address="+m.url(), "--set", "grpc="+m.grpc, "--key", m.officer(), "--key", m.recovery(), "--out", m.request()); err != nil {
@@ -238,9 +260,9 @@ func (d *demo) found(ctx context.Context) error {
 	if err := d.quiet(ctx, init...); err != nil {
 		return err
 	}
-	d.say("\nThree of the five holders of root keys sign root.json, one after another:")
+	d.say("A year ago, three of the five holders of root keys signed root.json.")
 	for n := 1; n <= rootThreshold; n++ {
-		if err := d.run(ctx, 0, "alliance", "sign", d.rootFile(), "--key", d.key("root", n), "--yes"); err != nil {
+		if err := d.quiet(ctx, "alliance", "sign", d.rootFile(), "--key", d.key("root", n), "--yes"); err != nil {
 			return err
 		}
 	}
@@ -258,12 +280,12 @@ func (d *demo) found(ctx context.Context) error {
 
 // admit lets all members in: each has signed its request with all its keys, and the secretariat signs them.
 func (d *demo) admit(ctx context.Context) error {
-	d.say("\nThe secretariat admits all who asked, with two of its three keys:")
+	d.say("\nThe secretariat admits all who asked, with two of its three keys.")
 	args := []string{"alliance", "admit", "--root", d.rootFile(), "--key", d.key("secretariat", 1), "--key", d.key("secretariat", 2), "--yes"}
 	for _, m := range d.members {
 		args = append(args, m.request())
 	}
-	return d.run(ctx, 0, args...)
+	return d.quiet(ctx, args...)
 }
 
 // Description is demo.json: where everything is, for other programs.

@@ -2,6 +2,8 @@ package demo
 
 import (
 	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/cli/app"
 )
 
 // Command returns the command "cityproof-node demo".
@@ -10,22 +12,25 @@ func Command() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "demo",
 		Short: "Run a sample alliance on this machine",
-		Long: `Founds an alliance of a secretariat and three invented cities, each a process of
-its own. One publishes its declarations, the others cosign and mirror them until
-they are final; every receipt is verified and the log audited as a stranger
-would. Then one city lies (a fault mode of the demo alone), the others catch it,
-and the proof is checked. After that the alliance goes on until you stop it.`,
+		Long: `Founds an alliance of a secretariat and twelve invented cities, one process
+each, and plays their last year: they publish, amend and withdraw declarations,
+and copy and cosign each other's logs. The demo verifies every receipt and
+audits a log. Then it forks one city's log, and the others prove that.
+
+At the end it prints the address of the home page, opens it if you are at a
+terminal, and serves it until you stop it.`,
 		Args:    cobra.NoArgs,
 		Example: "  cityproof-node demo --once\n  cityproof-node demo --dir demo --port 8080 --import nl-algorithm-register=algoritmes.json",
 	}
 	cmd.Flags().BoolVar(&opts.Once, "once", false, "end when everything is verified; exit 0 only then")
 	cmd.Flags().StringVar(&opts.Dir, "dir", "", "keep the data in this `folder` (default: a temporary one)")
 	cmd.Flags().IntVar(&opts.Port, "port", 0, "first port, of two for each node (default: free ones)")
-	cmd.Flags().IntVar(&opts.Cities, "cities", 3, "how many cities beside the secretariat")
+	cmd.Flags().IntVar(&opts.Cities, "cities", defaultCities, "how many cities beside the secretariat")
 	cmd.Flags().StringArrayVar(&opts.ExtraLogs, "witness-extra-log", nil, "let every node witness the log with this `VKEY` too (repeat for more)")
 	cmd.Flags().StringArrayVar(&opts.Import, "import", nil, "publish this register too, as `FORMAT=FILE` (repeat for more)")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		opts.Out = cmd.OutOrStdout()
+		opts.Open = app.Process().Terminal
 		return Run(cmd.Context(), opts)
 	}
 	return cmd

@@ -2,7 +2,6 @@ package demo
 
 import (
 	"context"
-	"embed"
 	"errors"
 	"fmt"
 	"io"
@@ -19,21 +18,20 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 )
 
-//go:embed samples
-var samples embed.FS
-
 // Options of a demo.
 type Options struct {
 	// Dir keeps the data; empty: a temporary folder that is removed at the end.
 	Dir string
 	// Port is the first port, of two for each node; 0: free ones.
 	Port int
-	// Cities is how many cities there are beside the secretariat; default 3.
+	// Cities is how many cities there are beside the secretariat; default 12.
 	Cities int
 	// ExtraLogs are verifier keys of further logs that all nodes witness.
 	ExtraLogs []string
 	// Once ends after everything was verified, instead of serving on.
 	Once bool
+	// Open shows the home page in a browser at the end.
+	Open bool
 	// Import lists further registers to publish, as FORMAT=FILE.
 	Import []string
 	// Out receives the demo's output.
@@ -54,7 +52,7 @@ func Run(ctx context.Context, opts Options) (err error) {
 	if opts.Dir, err = filepath.Abs(opts.Dir); err != nil {
 		return err
 	}
-	d := &demo{opts: opts, declarations: filepath.Join(opts.Dir, "declarations"), release: func() {}}
+	d := &demo{opts: opts, today: time.Now().UTC().Truncate(day), release: func() {}}
 	defer func() { d.release() }()
 	if err = d.prepare(ctx); err != nil {
 		return err
@@ -73,54 +71,48 @@ func Run(ctx context.Context, opts Options) (err error) {
 	if opts.Once {
 		return nil
 	}
-	d.say("\nThe alliance goes on. Read %s's log at %s/ ; stop with Ctrl-C.", d.city.id, d.city.url())
+	home := d.members[0].url() + "/"
+	d.say("\nThe alliance goes on until you press Ctrl-C. Its home page is\n\n  %s", home)
+	if opts.Open {
+		openBrowser(home)
+	}
 	return d.ended(ctx)
 }
 
 type demo struct {
-	opts         Options
-	declarations string // folder of the officer's files
-	members      []*member
-	city         *member // the city that publishes
-	fresh        bool    // the folder is new: nothing is published yet
-	release      func()  // releases the ports
+	opts    Options
+	today   time.Time        // midnight, UTC
+	now     func() time.Time // the clock of nodes and commands
+	members []*member
+	city    *member // the city that the journalist looks at
+	fresh   bool    // the folder is new: nothing is published yet
+	release func()  // releases the ports
 }
 
 func (d *demo) say(format string, args ...any) { fmt.Fprintf(d.opts.Out, format+"\n", args...) }
 
-func copySamples(to string) error {
-	return fs.WalkDir(samples, "samples", func(path string, e fs.DirEntry, err error) error {
-		if err != nil {
-			return err
-		}
-		target := filepath.Join(to, filepath.FromSlash(strings.TrimPrefix(path, "samples")))
-		if e.IsDir() {
-			return os.MkdirAll(target, 0o755) //nolint:gosec // nothing in it is secret
-		}
-		b, err := samples.ReadFile(path)
-		if err != nil {
-			return err
-		}
-		return os.WriteFile(target, b, 0o644) //nolint:gosec // nothing in it is secret
-	})
-}
-
 // show plays an officer, a journalist and a lying city, in that order.
 func (d *demo) show(ctx context.Context) error {
 	for _, m := range d.members {
-		d.say("%-15s process %d, HTTP %s, gRPC %s", m.id, m.process.cmd.Process.Pid, m.url(), m.grpc)
+		d.say("%-19s process %d, %s, gRPC %s", m.id, m.process.cmd.Process.Pid, m.url(), m.grpc)
 	}
 	if d.fresh {
 		if err := d.admit(ctx); err != nil {
 			return err
 		}
-		if err := d.publish(ctx); err != nil {
+		if err := d.playYear(ctx); err != nil {
+			return err
+		}
+		if err := d.importRegisters(ctx); err != nil {
 			return err
 		}
 	}
-	receipts, err := d.receipts()
+	receipts, err := receiptsIn(d.opts.Dir)
 	if err != nil {
 		return err
+	}
+	if len(receipts) == 0 {
+		return errors.New("there are no receipts: the last demo in this folder was interrupted, so choose a new folder")
 	}
 	d.say("\nA journalist checks all %d receipts offline, against root.json alone:", len(receipts))
 	start := time.Now()
@@ -148,16 +140,9 @@ func (d *demo) copyOf(m, mirror *member) string {
 	return client.MirrorURL(mirror.url(), m.origin())
 }
 
-func (d *demo) publish(ctx context.Context) error {
-	at := []string{"--node", d.city.url(), "--trust", d.city.trust(), "--key", d.city.officer(), "--root", d.rootFile(), "--yes", "--final", "--wait", (time.Duration(d.pace()) * time.Minute).String()}
-	d.say("\nThe officer of %s publishes the city's declarations, and waits until others have cosigned them:", d.city.id)
-	if err := d.run(ctx, 0, slices.Concat([]string{"publish", d.declarations}, at)...); err != nil {
-		return err
-	}
-	d.say("\nLater the city keeps a video longer. Nobody can hide that:")
-	if err := d.run(ctx, 0, slices.Concat([]string{"publish", filepath.Join(d.declarations, "later")}, at)...); err != nil {
-		return err
-	}
+// importRegisters publishes the registers of Options.Import.
+func (d *demo) importRegisters(ctx context.Context) error {
+	at := append(d.asOfficer(d.city), "--final", "--wait", (time.Duration(d.pace()) * time.Minute).String())
 	for i, spec := range d.opts.Import {
 		format, file, ok := strings.Cut(spec, "=")
 		if !ok {
@@ -165,28 +150,25 @@ func (d *demo) publish(ctx context.Context) error {
 		}
 		drafts := filepath.Join(d.opts.Dir, fmt.Sprintf("import-%d.jsonl", i+1))
 		d.say("\nThe city imports its existing register:")
-		if err := d.run(ctx, 0, "import", format, file, "--out", drafts, "--workspace", filepath.Join(d.declarations, "cityproof.yaml")); err != nil {
+		if err := d.run(ctx, 0, "import", format, file, "--out", drafts, "--workspace", filepath.Join(d.city.declarations(), "cityproof.yaml")); err != nil {
 			return err
 		}
-		if err := d.run(ctx, 0, slices.Concat([]string{"publish", drafts, "--workspace", filepath.Join(d.declarations, "cityproof.yaml")}, at)...); err != nil {
+		if err := d.run(ctx, 0, slices.Concat([]string{"publish", drafts, "--workspace", filepath.Join(d.city.declarations(), "cityproof.yaml")}, at)...); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// receipts returns the receipt files in the demo's folder.
-func (d *demo) receipts() ([]string, error) {
+// receiptsIn returns the receipt files below dir.
+func receiptsIn(dir string) ([]string, error) {
 	var out []string
-	err := filepath.WalkDir(d.opts.Dir, func(path string, _ fs.DirEntry, err error) error {
+	err := filepath.WalkDir(dir, func(path string, _ fs.DirEntry, err error) error {
 		if filepath.Ext(path) == ".receipt" {
 			out = append(out, path)
 		}
 		return err
 	})
-	if err == nil && len(out) == 0 {
-		err = errors.New("there are no receipts")
-	}
 	return out, err
 }
 
@@ -218,18 +200,18 @@ func (d *demo) run(ctx context.Context, want int, args ...string) error {
 	return d.cityproof(ctx, want, &indented{w: d.opts.Out, fresh: true}, args)
 }
 
-// quiet runs cityproof and shows its output only if it fails.
+// quiet runs cityproof and returns its output with any error.
 func (d *demo) quiet(ctx context.Context, args ...string) error {
 	var out strings.Builder
 	if err := d.cityproof(ctx, 0, &out, args); err != nil {
-		d.say("%s", out.String())
-		return err
+		return fmt.Errorf("%w\n%s", err, &out)
 	}
 	return nil
 }
 
 func (d *demo) cityproof(ctx context.Context, want int, out io.Writer, args []string) error {
 	a := app.Process()
+	a.Now = d.now
 	a.In, a.Out, a.Err, a.Terminal = strings.NewReader(""), out, out, false
 	if got := cli.Main(ctx, a, args); got != want {
 		return fmt.Errorf("cityproof %s: exit code %d, want %d", args[0], got, want)

@@ -1,8 +1,8 @@
-// Package demo shows the whole of Cityproof on one machine: it founds an alliance,
-// runs each node as a process, and then does with the command cityproof what an
-// officer and a journalist would do: publish, verify every receipt, try to pass a
-// forged one, and audit the log from its files alone.
+// Package demo shows the whole of Cityproof on one machine. It founds an alliance, runs each node as a process, and
+// plays the year that story/ describes. Then it does what a journalist would do: it verifies every receipt, tries a
+// forged one and audits a log. At last it forks one log, and the other nodes prove that.
 //
-// It has no shortcut: what it prints was done by the real programs through the real
-// interfaces. The city Kanaalstad and all that it declares (samples/) are invented.
+// The real programs do all of this through their real interfaces. Only the clock is the demo's: nodes and commands
+// add the duration in one file to the time, and the demo moves it from minus a year to zero. Logs skip the hourly
+// anchors of that year, so an audit as of a past day finds most of them silent.
 package demo

@@ -57,18 +57,10 @@ func (d *demo) showFork(ctx context.Context) error {
 
 // waitKnown waits until a node keeps the proof.
 func (d *demo) waitKnown(ctx context.Context, m *member) error {
-	ctx, cancel := context.WithTimeout(ctx, startTimeout)
-	defer cancel()
-	for {
-		if known, err := d.known(ctx, m); err != nil || len(known) > 0 {
-			return err
-		}
-		select {
-		case <-ctx.Done():
-			return errors.New("gossip did not bring it the proof")
-		case <-time.After(50 * time.Millisecond):
-		}
-	}
+	return until(ctx, "gossip to bring the proof", func(ctx context.Context) (bool, error) {
+		known, err := d.known(ctx, m)
+		return len(known) > 0, err
+	})
 }
 
 // fork signs a second root at the size that a city cosigned last, and shows it to that city, until it has the proof.
@@ -123,7 +115,7 @@ func logSigners(m *member) ([]*checkpoint.Signer, error) {
 
 // cosigned returns the last head of a log that a city's witness signed.
 func (d *demo) cosigned(ctx context.Context, of, by *member) (c checkpoint.Checkpoint, err error) {
-	note, code, err := d.fetch(ctx, http.MethodGet, client.WitnessURL(by.url(), of.origin())+"/checkpoint", nil)
+	note, code, err := fetch(ctx, http.MethodGet, client.WitnessURL(by.url(), of.origin())+"/checkpoint", nil)
 	if err != nil || code == http.StatusNotFound {
 		return c, err
 	}
@@ -132,7 +124,7 @@ func (d *demo) cosigned(ctx context.Context, of, by *member) (c checkpoint.Check
 
 // mustRefuse shows a second history to a witness, which must not sign it.
 func (d *demo) mustRefuse(ctx context.Context, to *member, r *witness.Request) error {
-	answer, code, err := d.fetch(ctx, http.MethodPost, to.url()+"/witness/add-checkpoint", r.Format())
+	answer, code, err := fetch(ctx, http.MethodPost, to.url()+"/witness/add-checkpoint", r.Format())
 	if err == nil && code == http.StatusOK {
 		err = fmt.Errorf("it cosigned a second history: %s", answer)
 	}
@@ -141,7 +133,7 @@ func (d *demo) mustRefuse(ctx context.Context, to *member, r *witness.Request) e
 
 // known lists the evidence that a node keeps.
 func (d *demo) known(ctx context.Context, at *member) ([]string, error) {
-	b, _, err := d.fetch(ctx, http.MethodGet, at.url()+"/api/v1/evidence", nil)
+	b, _, err := fetch(ctx, http.MethodGet, at.url()+"/api/v1/evidence", nil)
 	if err != nil {
 		return nil, err
 	}
@@ -161,7 +153,7 @@ func (d *demo) known(ctx context.Context, at *member) ([]string, error) {
 // maxFetched bounds what the demo reads of an answer.
 const maxFetched = 1 << 20
 
-func (d *demo) fetch(ctx context.Context, method, url string, body []byte) (answer []byte, code int, err error) {
+func fetch(ctx context.Context, method, url string, body []byte) (answer []byte, code int, err error) {
 	req, err := http.NewRequestWithContext(ctx, method, url, bytes.NewReader(body))
 	if err != nil {
 		return nil, 0, err

@@ -2,6 +2,7 @@ package demo
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -21,8 +22,8 @@ type process struct {
 	err  error // of the process; read after done
 }
 
-// startTimeout is how long a node may take to be ready.
-const startTimeout = 30 * time.Second
+// patience bounds every wait for a node.
+const patience = 2 * time.Minute
 
 // startAll starts all nodes and waits until they are ready. On error it stops them.
 func (d *demo) startAll(ctx context.Context) error {
@@ -53,7 +54,7 @@ func (d *demo) start(m *member) error {
 		}
 		program = []string{self}
 	}
-	args := append(program[1:len(program):len(program)], "run", "--config", m.config())
+	args := append(program[1:len(program):len(program)], "run", "--config", m.config(), "--clock", d.clockFile())
 	p := &process{cmd: exec.Command(program[0], args...), log: &bytes.Buffer{}, done: make(chan struct{})} //nolint:gosec // our own program
 	p.cmd.Stderr = p.log
 	// Ctrl-C goes to the demo, which stops the node in its own time.
@@ -71,28 +72,30 @@ func (d *demo) start(m *member) error {
 
 // waitFor waits until the node answers 200 at path.
 func (m *member) waitFor(ctx context.Context, path string) error {
-	ctx, cancel := context.WithTimeout(ctx, startTimeout)
-	defer cancel()
-	tick := time.NewTicker(20 * time.Millisecond)
-	defer tick.Stop()
-	for {
+	return until(ctx, "the node to be ready", func(ctx context.Context) (bool, error) {
 		select {
 		case <-m.process.done:
-			return fmt.Errorf("the node ended before it was ready: %w\n%s", m.process.err, m.process.log)
-		case <-ctx.Done():
-			return fmt.Errorf("the node is not ready after %v", startTimeout)
-		case <-tick.C:
+			return false, fmt.Errorf("the node ended: %w\n%s", m.process.err, m.process.log)
+		default:
 		}
-		req, err := http.NewRequestWithContext(ctx, http.MethodGet, m.url()+path, nil)
-		if err != nil {
-			return err
+		_, code, _ := fetch(ctx, http.MethodGet, m.url()+path, nil) // It fails until the port is open.
+		return code == http.StatusOK, nil
+	})
+}
+
+// until polls done until it returns true or an error, for at most patience.
+func until(ctx context.Context, what string, done func(context.Context) (bool, error)) error {
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	for {
+		ok, err := done(ctx)
+		if err = cmp.Or(err, ctx.Err()); err != nil {
+			return fmt.Errorf("waiting for %s: %w", what, err)
 		}
-		if resp, err := http.DefaultClient.Do(req); err == nil {
-			_ = resp.Body.Close()
-			if resp.StatusCode == http.StatusOK {
-				return nil
-			}
+		if ok {
+			return nil
 		}
+		time.Sleep(25 * time.Millisecond)
 	}
 }
 
@@ -112,7 +115,7 @@ func (d *demo) stopAll() error {
 		m.process = nil
 		select {
 		case <-p.done:
-		case <-time.After(startTimeout):
+		case <-time.After(patience):
 			_ = p.cmd.Process.Kill()
 			<-p.done
 		}

@@ -126,6 +126,9 @@ func named(t *testing.T, typ reflect.Type, tree any, path string) {
 		return
 	}
 	for f := range typ.Fields() {
+		if !f.IsExported() {
+			continue
+		}
 		key := f.Tag.Get("yaml")
 		v, ok := m[key]
 		if !ok {

@@ -1,4 +1,0 @@
-# Saying no is not the same as saying nothing. Wi-Fi tracking and licence plates are not here: see 06 and 03.
-declares_none: [FaceRecognition, EmotionRecognition, predictive_policing, gunshot_detection]
-since: 2026-01-01
-until: 2027-12-31

@@ -1,7 +1,0 @@
-notice: correction
-about: luchtmetingen
-effective: 2026-11-09
-occurred: 2026-07
-text:
-  nl: Vier kastjes aan de Lange Lijnbaan gaven in juli te lage waarden voor stikstofdioxide door een verouderde ijking. De reeks is gemarkeerd; de oude waarden blijven zichtbaar naast de nieuwe.
-  en: Four boxes on Lange Lijnbaan gave nitrogen dioxide values that were too low in July, because of an old calibration. The series is marked; the old values stay visible beside the new ones.

@@ -1,0 +1,8 @@
+# Bahía Clara withdraws a record. At the end the demo forks its log.
+city: cl-bahia-clara
+node: https://bahia-clara.example
+language: es
+country: CL
+accountable: Municipalidad de Bahía Clara
+contact: data@bahia-clara.example
+stored: city_cloud CL, Municipalidad de Bahía Clara

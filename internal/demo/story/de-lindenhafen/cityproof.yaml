@@ -1,0 +1,8 @@
+# Lindenhafen keeps little, and less each time. It also writes in Ukrainian.
+city: de-lindenhafen
+node: https://lindenhafen.example
+language: de
+country: DE
+accountable: Stadt Lindenhafen
+contact: data@lindenhafen.example
+stored: city_cloud DE, Stadt Lindenhafen

@@ -1,0 +1,8 @@
+# Nordhaven asks its residents, and does what they ask.
+city: dk-nordhaven
+node: https://nordhaven.example
+language: da
+country: DK
+accountable: Nordhaven Kommune
+contact: data@nordhaven.example
+stored: city_cloud DK, Nordhaven Kommune

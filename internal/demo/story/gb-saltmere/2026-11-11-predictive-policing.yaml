@@ -1,0 +1,2 @@
+withdraw: no-predictive-policing
+reason: The statement is under review.

@@ -1,0 +1,144 @@
+member: jp-tsukimi
+kind: local_government
+membership: full
+names:
+  ja: 月見市
+  en: Tsukimi
+region: asia
+population: 118600 (2025)
+location: 36.1204 140.1311
+responsible_roles:
+  - privacy - 個人情報保護管理者
+languages: [ja, en]
+website: https://tsukimi.example
+---
+declares_none: [FaceRecognition, licence_plate_recognition, predictive_policing, unmanned_aircraft_system, gunshot_detection]
+since: 2026-06-12
+until: 2028-05-12
+---
+deployment: footfall
+name:
+  ja: Wi-Fi人流計測
+  en: Wi-Fi footfall count
+summary:
+  ja: 駅前商店街の8か所で、スマートフォンの電波から通行量を数えます。
+  en: Counts passers-by from phone signals at eight places in the station shopping street.
+type: sensor_network
+sector: city_management
+status: in use since 2023-02
+space: public_space
+senses_people: yes
+tech: [identifiable_wifi_sensor]
+capabilities: [wifi_tracking, crowd_counting]
+autonomy: human_decides
+impact: moderate
+purpose: planning_decision_making - 商店街の催しとバスの時刻を計画します。
+vendor: Stroomtel BV (BE)
+units: 8
+sites:
+  - 月見駅東口 - 36.1198 140.1341
+  - 銀座通り - 36.1231 140.1325
+  - 図書館前 - 36.1221 140.1348
+  - 観月橋 - 36.1204 140.1332
+review_on: 2028-06-11
+data:
+  - use: footfall-data
+    name:
+      ja: 端末の計測記録
+      en: Phone counts
+    summary: ハッシュ化した端末アドレスと時刻。
+    categories: [MACAddress, Location]
+    from: sensor, by government
+    keeps:
+      - what:
+          ja: 端末の計測記録
+          en: phone counts
+        identifiability: pseudonymous
+        mode: fixed
+        duration: 30 days
+    special_category: no
+    purpose: planning_decision_making
+    legal_basis: public_interest, 月見市データ利活用条例第7条
+    architecture: government_central
+    decides: none
+    safeguards: [EncryptionAtRest, LoggingPolicy]
+    police: none
+    rights: [access, correction, object]
+    refusal: alternative_offered
+assessment:
+  nickname: footfall-pia
+  kind: PIA
+  completed: 2026-02-15
+  valid_until: 2029-02-09
+  assessor: 月見市民プライバシー評価会 (JP), external
+  lifecycle: all
+  criteria:
+    - 必要最小限のデータである - met
+    - 保存期間の経過後に自動で消去される - met
+  asked: [residents 2026-01-11, legal_expert 2026-02-01]
+  outcome: risks_mitigated
+  recommendation: continue
+  public_summary:
+    ja: Wi-Fiを切れば計測されません。保存期間の短縮を勧めます。
+    en: Phones with Wi-Fi off are not counted. The panel advises keeping the data for less time.
+---
+deployment: river
+name:
+  ja: 河川水位センサー
+  en: River level sensors
+summary:
+  ja: 月見川の水位を10分ごとに測ります。
+  en: Measure the Tsukimi river every ten minutes.
+type: sensor_network
+sector: environment
+status: in use since 2023-09
+space: public_space
+senses_people: no
+tech: [ultrasonic_level_sensor]
+impact: low
+purpose: fire_emergency - 避難情報を早く出します。
+vendor: Delta Meetkast BV (NL)
+units: 6
+sites:
+  - 観月橋 - 36.1276 140.1355
+  - 下流水門 - 36.1257 140.1385
+---
+service: shared-taxi
+name:
+  ja: 高齢者乗合タクシー
+  en: Shared taxi for older people
+summary:
+  ja: 65歳以上の方を自宅から病院まで送迎します。
+  en: Takes people aged 65 or over from home to the hospital.
+life_event: elderly_care
+sector: mobility_delivery
+status: in use since 2016
+channels:
+  - web https://tsukimi.example/shared-taxi - ja, en - WCAG_2_1_AA
+  - counter 市役所本庁舎 - ja
+offline_alternative: yes
+identity_needed: yes
+data:
+  - use: shared-taxi-data
+    name:
+      ja: 予約記録
+      en: Bookings
+    summary: 氏名、住所、行き先。
+    categories: [Name, PhysicalAddress]
+    from: data_subject, by government
+    keeps:
+      - what:
+          ja: 予約記録
+          en: bookings
+        identifiability: identifiable
+        mode: fixed
+        duration: 90 days
+    special_category: no
+    purpose: ServiceProvision
+    legal_basis: public_interest, 月見市データ利活用条例第7条
+    architecture: government_central
+    decides: none
+    safeguards: [EncryptionAtRest, LoggingPolicy]
+    police: none
+    rights: [access, correction, object]
+    refusal: service_limited

@@ -1,0 +1,8 @@
+# Tsukimi is small, and answers every question.
+city: jp-tsukimi
+node: https://tsukimi.example
+language: ja
+country: JP
+accountable: 月見市
+contact: data@tsukimi.example
+stored: city_cloud JP, 月見市

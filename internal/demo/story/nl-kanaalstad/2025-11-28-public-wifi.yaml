@@ -1,0 +1,41 @@
+# A company collects; the law on telecoms lets others look. Both are said.
+deployment: stadswifi
+name: {nl: Stadswifi, en: City Wi-Fi, tr: Şehir Wi-Fi, ar: واي فاي المدينة}
+summary:
+  nl: Gratis wifi op zes pleinen en in alle bibliotheken. Aanmelden kan met een knop, zonder naam.
+  en: Free Wi-Fi on six squares and in all libraries. One button signs you in, without a name.
+type: connectivity
+sector: connectivity
+status: in use since 2021-04-01
+space: public_space
+senses_people: incidentally
+tech: [wireless_access_point]
+impact: low
+purpose: connectivity - Internet voor wie thuis geen verbinding heeft.
+vendor: Draadloos Delta BV (NL)
+units: 74
+data:
+  - use: wifi-aanmeldingen
+    name: {nl: Aanmeldingen stadswifi, en: City Wi-Fi sign-ins}
+    summary: Toestelnummer, toegangspunt en tijd. Niet welke sites iemand bezoekt.
+    categories: [MACAddress, CommunicationsMetadata]
+    from: data_subject, by company
+    keeps:
+      - aanmelding - pseudonymous - 7 days
+      - aantallen per toegangspunt - none - 2 years
+    special_category: no
+    subjects: [Visitor, Citizen, Tourist]
+    purpose: connectivity - Het netwerk laten werken en misbruik stoppen.
+    prohibited_uses: [Reclame, en wandelroutes van personen.]
+    legal_basis:
+      - term: consent
+        jurisdiction: NL
+        citation: Telecommunicatiewet art. 11.7a
+        withdrawal: Kies "vergeet dit netwerk" of schrijf naar het team; uw toestelnummer verdwijnt binnen een dag.
+    stored: third_party_cloud NL, Draadloos Delta BV
+    architecture: single_operator
+    decides: none
+    police: conditional, normal_times, court_order, legal_obligation, Wetboek van Strafvordering art. 126n
+    rights: [access, be_forgotten, object]
+    refusal: alternative_offered - In de bibliotheek staan vaste computers waarvoor aanmelden niet nodig is.
+assessment: owed by 2027-02-28

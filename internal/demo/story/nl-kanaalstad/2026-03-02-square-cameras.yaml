@@ -1,0 +1,91 @@
+# Cameras on the lock square, the data they make, and the assessment that came first: one batch.
+deployment: sluisplein-cameras
+name: {nl: Camera's Sluisplein, en: Lock Square cameras, tr: Sluisplein kameraları, ar: كاميرات ساحة الهويس}
+summary:
+  nl: Acht vaste camera's rond de sluis. Gezichten en kentekens worden in de camera onherkenbaar gemaakt.
+  en: Eight fixed cameras around the lock. Faces and number plates are made unrecognisable inside the camera.
+  tr: Su kapağının çevresinde sekiz sabit kamera. Yüzler ve plakalar kameranın içinde tanınmaz hale getirilir.
+  ar: ثماني كاميرات ثابتة حول الهويس. تُطمس الوجوه ولوحات السيارات داخل الكاميرا نفسها.
+type: camera_system
+sector: safety_resilience_infrastructure
+status: in use since 2026-03-02
+space: public_space
+senses_people: yes
+tech: [video_camera, de_identified_video]
+autonomy: human_decides
+impact: moderate
+affected:
+  - Visitor, bystander
+  - Citizen, bystander
+purpose: safety_security - Zien of de sluiskade vol raakt en terugkijken na een aanvaring of val in het water.
+alternatives_considered: Een extra toezichthouder in de avond is een jaar geprobeerd; 's nachts bleef de kade onbewaakt.
+human_oversight: Alleen twee daartoe aangewezen medewerkers van de meldkamer kijken, en elke blik wordt gelogd.
+vendor: Oogmaat Systemen BV (NL)
+units: 8
+sites: sluisplein-cameras.csv
+signage: dtpr_sign https://kanaalstad.example/borden/sluisplein
+public_page: https://kanaalstad.example/cameras/sluisplein
+review_on: 2028-03-01
+data:
+  - use: sluisplein-beeld
+    name: {nl: Beeld Sluisplein, en: Lock Square footage}
+    summary:
+      nl: Bewegend beeld van kade en water, zonder herkenbare gezichten of kentekens.
+      en: Moving images of quay and water, without recognisable faces or number plates.
+    categories: [Picture, CurrentLocation]
+    from: sensor, by government
+    keeps:
+      - {what: {nl: ruw beeld in de camera, en: raw video inside the camera}, identifiability: identifiable, mode: not_retained}
+      - {what: {nl: vervaagd beeld, en: blurred video}, identifiability: de_identified, mode: fixed, duration: 7 days}
+      - {what: {nl: kijklog van de meldkamer, en: log of who watched}, of: logs, identifiability: identifiable, mode: fixed, duration: 1 year}
+    special_category: no
+    subjects: [Visitor, Citizen, Child]
+    purpose: safety_security - Hulp sturen en een ongeval op of langs het water reconstrueren.
+    prohibited_uses:
+      - Personen volgen van de ene camera naar de andere.
+      - Beeld gebruiken om personeel te beoordelen.
+    legal_basis: official_authority, Gemeentewet art. 151c
+    architecture: on_device
+    decides: none
+    safeguards: [Anonymisation, EncryptionAtRest, HumanOversight, LoggingPolicy]
+    police: conditional, normal_times, statutory_request, legal_obligation, Wetboek van Strafvordering art. 126nda
+    rights:
+      - access - Vraag een afspraak aan; u ziet het beeld van uw tijdstip samen met een medewerker.
+      - object - Schrijf naar het team; u krijgt binnen vier weken antwoord.
+      - to_notice - Op elk bord staat wie er kijkt en hoe lang het beeld blijft.
+    refusal: not_possible - Wie niet in beeld wil, loopt via de Touwbaan, 150 meter om, zonder camera.
+assessment:
+  nickname: sluisplein-pia
+  kind: PIA
+  method: ISO/IEC 29134
+  started: 2025-09-08
+  completed: 2026-01-19
+  valid_until: 2029-01-18
+  assessor: Bureau Weerwoord Privacyonderzoek BV (NL), external
+  lifecycle: all
+  criteria:
+    - Het doel kan niet met minder beeld worden bereikt - met
+    - Vervagen gebeurt voordat beeld de camera verlaat - met
+    - Het beeld is na zeven dagen aantoonbaar weg - met
+    - Borden hangen bij alle vijf toegangen - partly
+  risks:
+    - compromise_of_privacy - een medewerker zoekt een bekende op - 2x4 - kijken kan alleen met z'n tweeën en wordt gelogd - 2
+    - function_creep - beeld wordt voor parkeerboetes gebruikt - 3x3 - verboden gebruik staat in het contract en in deze verklaring - 2
+    - unequal_performance - vervagen mist kinderen in een wandelwagen - 2x3 - test met 400 opnamen per halfjaar, uitslag openbaar - 1
+  asked:
+    - residents 2025-10-02 - avond in buurthuis De Spuikom
+    - persons_with_disabilities 2025-10-14 - rondgang met de blindengeleidegroep
+    - legal_expert 2025-11-06
+    - municipal_official 2025-11-20
+  no_harm: yes - Wij zagen geen schade die blijft als de maatregelen werken.
+  outcome: risks_mitigated
+  recommendation: continue_with_conditions
+  conditions:
+    - Een bord bij de trap aan de Touwbaan - by 2026-04-01 - met
+    - Vervaagtest elk halfjaar herhalen - by 2026-12-01 - not met
+  public_summary:
+    nl: De camera's maken gezichten en kentekens onherkenbaar voordat het beeld de camera verlaat. Het grootste risico was nieuwsgierigheid van medewerkers; daarom kijken zij met z'n tweeën en blijft een log een jaar bewaard. Bewoners vroegen om een omweg zonder camera. Die is er en staat op de borden.
+    en: The cameras make faces and number plates unrecognisable before any image leaves them. The largest risk was curiosity of staff, so two people look together and a log is kept for a year. Residents asked for a way round without cameras. There is one, and the signs show it.
+    tr: Kameralar, görüntü kameradan çıkmadan önce yüzleri ve plakaları tanınmaz hale getirir. En büyük risk personelin merakıydı; bu yüzden iki kişi birlikte bakar ve kayıt bir yıl saklanır. Sakinler kamerasız bir yol istedi. Bu yol var ve levhalarda gösteriliyor.
+    ar: تطمس الكاميرات الوجوه واللوحات قبل أن تغادر الصورة الكاميرا. كان أكبر خطر هو فضول الموظفين، لذلك يشاهد موظفان معًا ويُحفظ السجل سنة كاملة. طلب السكان طريقًا بلا كاميرات، وهو موجود ومبيّن على اللوحات.
+  report: sluisplein-pia.pdf

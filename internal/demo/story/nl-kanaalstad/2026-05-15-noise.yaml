@@ -1,0 +1,48 @@
+# A microphone listens to people, even when it only keeps a level: so a short assessment.
+deployment: geluid-meetnet
+name: {nl: Meetnet uitgaansgeluid, en: Nightlife noise network}
+summary:
+  nl: Twaalf meters in het Havenkwartier zetten geluid om in een getal per seconde. Er wordt niets opgenomen.
+  en: Twelve meters in the harbour quarter turn sound into one number a second. Nothing is recorded.
+type: sensor_network
+sectors: [environment, city_management]
+status: pilot since 2026-05-15
+ends_on: 2027-05-15
+space: public_space
+senses_people: incidentally
+tech: [microphone, sound_level_meter]
+impact: low
+purpose: planning_decision_making - Afspraken maken tussen cafés en bewoners over de nacht.
+vendor: Ruisloos Instrumenten BV (NL)
+units: 12
+review_on: 2027-03-01
+data:
+  - use: geluidsniveaus
+    name: {nl: Geluidsniveaus, en: Sound levels}
+    summary: Decibel per seconde en hoogte van de toon. Woorden zijn er niet uit terug te halen.
+    categories: [NonPersonalData]
+    from: sensor, by government
+    keeps:
+      - geluid in het werkgeheugen - identifiable - none
+      - niveau per seconde - none - 2 years
+    special_category: no
+    purpose: planning_decision_making - Kaart per nacht voor bewoners, horeca en handhaving.
+    prohibited_uses: [Gesprekken opnemen of herkennen.]
+    legal_basis: public_interest, Omgevingswet art. 2.4
+    architecture: on_device
+    decides: none
+    police: none
+    rights: [access, object]
+    refusal: not_possible - De meters hangen op zes meter hoogte boven de kade, nergens bij een voordeur.
+assessment:
+  nickname: geluid-voorscan
+  kind: pre_scan
+  threshold_only: yes
+  completed: 2026-03-30
+  assessor: Gemeente Kanaalstad, Functionaris gegevensbescherming, other_office
+  lifecycle: [collection, transfer, storage]
+  criteria:
+    - Spraak is uit de opgeslagen waarden niet te herstellen - met
+    - De meter heeft geen opslag voor geluid - met
+  outcome: risks_acceptable
+  recommendation: continue

@@ -1,0 +1,58 @@
+deployment: vraagbaak
+name: {nl: Vraagbaak, en: Ask the city, tr: Belediyeye sor, ar: اسأل البلدية}
+summary:
+  nl: Een chatprogramma dat vragen over vergunningen en afval beantwoordt uit de website van de stad.
+  en: A chat program that answers questions on permits and waste from the city's own website.
+  tr: Ruhsat ve atık sorularını belediyenin web sitesinden yanıtlayan bir sohbet programı.
+  ar: برنامج محادثة يجيب عن أسئلة التصاريح والنفايات من موقع البلدية.
+type: algorithm_or_ai
+sector: government_services
+status: pilot since 2026-09-14
+space: online
+senses_people: no
+tech: [chatbot]
+capabilities: [ChatbotCapability, QuestionAnswering, MachineTranslation]
+autonomy: human_decides
+impact: low
+purpose: inform - Ook 's avonds en in vier talen antwoord geven.
+human_oversight: Elke week leest een medewerker honderd gesprekken na; foute antwoorden gaan naar de webredactie.
+accountable: Gemeente Kanaalstad, Klantcontactcentrum
+vendor: Gespreksbalie Software BV (NL)
+data:
+  - use: vraagbaak-gesprekken
+    name: {nl: Gesprekken met Vraagbaak, en: Ask the city conversations}
+    summary: Vraag, antwoord en taal, zonder naam of adres; wie die toch typt, ziet ze vervangen door sterretjes.
+    categories: [Communication, Language]
+    from: data_subject, by joint
+    keeps:
+      - gesprek - pseudonymous - 30 days
+      - tellingen per onderwerp - none - 3 years
+    special_category: no
+    subjects: [Citizen, Visitor]
+    purpose: inform - Een antwoord geven en antwoorden verbeteren.
+    prohibited_uses: [Een taalmodel van de leverancier trainen.]
+    legal_basis: public_interest, Wet modernisering elektronisch bestuurlijk verkeer
+    stored: third_party_cloud DE, Gespreksbalie Software BV
+    architecture: single_operator
+    decides: none
+    safeguards: [DataRedaction, EncryptionInTransfer, EncryptionAtRest]
+    police: none
+    rights:
+      - be_forgotten - De knop "wis dit gesprek" staat onder elk antwoord.
+      - access
+    refusal: alternative_offered - Bel of kom langs; de wachttijd staat op de website.
+assessment:
+  nickname: vraagbaak-voorscan
+  kind: pre_scan
+  threshold_only: yes
+  completed: 2026-08-20
+  assessor: Gemeente Kanaalstad, Functionaris gegevensbescherming, other_office
+  lifecycle: [collection, use, deletion]
+  criteria:
+    - Elk antwoord noemt de pagina waar het vandaan komt - met
+    - Het programma zegt dat het een programma is - met
+    - Antwoorden in het Arabisch en Turks zijn even goed als in het Nederlands - partly
+  outcome: risks_acceptable
+  recommendation: continue_with_conditions
+  conditions:
+    - Antwoorden in het Turks en Arabisch laten nalezen door moedertaalsprekers - by 2027-01-31 - not met

@@ -1,0 +1,6 @@
+notice: forthcoming
+about: scanauto
+due: 2027-03-15
+text:
+  nl: De beoordeling van de scanauto's is verlopen. De nieuwe is besteld en verschijnt hier.
+  en: The assessment of the scan cars expired. The new one has been ordered and will appear here.

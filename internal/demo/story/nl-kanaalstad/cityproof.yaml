@@ -1,0 +1,8 @@
+# Kanaalstad shows every kind of record in full detail. Since yesterday it keeps a video longer.
+city: nl-kanaalstad
+node: https://kanaalstad.example
+language: nl
+country: NL
+accountable: Gemeente Kanaalstad, team Digitale Stad
+contact: digitalestad@kanaalstad.example
+stored: city_cloud NL, Gemeente Kanaalstad

@@ -1,0 +1,8 @@
+# Bandari Mpya is an associate member that has just begun.
+city: tz-bandari-mpya
+node: https://bandari-mpya.example
+language: sw
+country: TZ
+accountable: Halmashauri ya Bandari Mpya
+contact: data@bandari-mpya.example
+stored: city_cloud TZ, Halmashauri ya Bandari Mpya

@@ -1,0 +1,9 @@
+member: xx-secretariat
+kind: secretariat
+membership: full
+names: Secretariat of the Alliance of Invented Cities
+region: europe
+responsible_roles:
+  - privacy - Keeper of the register
+languages: [en]
+website: https://secretariat.example

@@ -22,7 +22,8 @@ members:
     # What was signed last. NEVER put an old copy back, never restore it from a
     # backup: the log could sign a second history, and others would prove it.
     # A copy, or one moved to another machine, signs nothing until you say
-    # cityproof-node adopt. It must not lie inside data.
+    # cityproof-node adopt. Old files written over these go unnoticed.
+    # It must not lie inside data.
     state: state
     # Copies of other members' logs. It may be deleted: all of it is fetched again.
     mirror: mirror

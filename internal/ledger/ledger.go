@@ -171,15 +171,15 @@ func (l *Ledger) contradiction(ctx context.Context, last checkpoint.Checkpoint, 
 	switch {
 	case !signed && stored != nil:
 		return "state/lastsigned is missing, but this log has signed checkpoints before. Signing from here could make a second history. " +
-			"Put back the state directory of the machine that signed last; if it is lost, the log must be recovered with the witnesses' help, or moved", LostState, nil
+			"Put back the state directory of the machine that signed last; if it is lost, a node in an alliance recovers by itself, and a lone city begins a new log", LostState, nil
 	case !signed && l.known:
 		return "nothing is signed here yet, and the alliance's root.json is in the configuration: this log may have a history that this disk has lost. " +
 			"The witnesses are asked. A log that is new signs its first checkpoint before its city joins: start the node once without root.json", LostState, nil
 	case !signed:
 		return "", NotLost, nil
 	case last.Size > size:
-		return fmt.Sprintf("the data end at size %d, but size %d is signed: an old copy of the data directory was put back. "+
-			"Put back the newer data, or restore a newer backup; nothing is signed until the data reach size %d again", size, last.Size, last.Size), LostData, nil
+		return fmt.Sprintf("the data end at size %d, but size %d is signed: the data were lost, or an old copy of the data directory was put back. "+
+			"A node in an alliance refills itself from the mirrors. Otherwise put back the newer data, or restore a newer backup; nothing is signed until the data reach size %d again", size, last.Size, last.Size), LostData, nil
 	}
 	root, err := l.log.Root(ctx, last.Size)
 	if err != nil {

@@ -76,6 +76,11 @@ func (m *member) allianceMetrics() telemetry.AllianceState {
 		RegistrySize: a.roster().Size(), Evidence: len(a.evidence.Items()),
 		Anchored: uint64(m.anchored.Load()), //nolint:gosec // a clock's
 	}
+	if w := a.follower.Root().Witness(m.cfg.City); w != nil && !m.cfg.Registry {
+		if m.witness == nil || !w.Key.Key().Equal(m.witness.Key()) || m.peers.Err() != nil || m.ready() != nil {
+			s.WitnessDown = 1
+		}
+	}
 	if f := m.ledger.Final(); f != nil {
 		s.FinalSize = f.Checkpoint.Size
 	}

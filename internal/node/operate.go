@@ -109,7 +109,7 @@ func Keys(m config.Member) ([]KeyInfo, error) {
 		return nil, err
 	}
 	vkeys := all[0]
-	const ifLost = "Lost: put it back from its safe copy; without one this log can never be signed again; in an alliance the root holders give it new keys (cityproof member change --new). " +
+	const ifLost = "Lost: put it back from its safe copy; without one a lone log ends, and in an alliance it gets new keys (deploy/running.md has the steps). " +
 		"Stolen: stop the node and tell everybody who reads this log; a thief can sign a second history, and whoever sees both can prove it. In an alliance replace both at once: cityproof member change --new."
 	keys := []KeyInfo{
 		{m.Keys.LogEd25519, vkeys[0], "signs every checkpoint (Ed25519: any C2SP tool checks it)", ifLost},

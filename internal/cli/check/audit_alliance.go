@@ -30,7 +30,7 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 	r, err := audit.Alliance(ctx, opts)
 	var none *audit.UnknownMemberError
 	if errors.As(err, &none) {
-		return app.Usage(err, "cityproof alliance status lists the members")
+		return app.Usage(err, "name a member by its id, not its address; cityproof alliance status lists the members")
 	}
 	if err != nil {
 		return err

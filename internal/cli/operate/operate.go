@@ -273,8 +273,8 @@ func restoreCommand(a *app.App) *cobra.Command {
 		}
 		a.Say("Restored a log of size %d.", got.Size)
 		if got.Size < got.Signed {
-			a.Say("But size %d is signed already: the node will only serve readers. Restore a newer backup;\n"+
-				"do not delete state/, or the log could sign a second history.", got.Signed)
+			a.Say("But size %d is signed already: a node in an alliance gets the rest from mirrors.\n"+
+				"A lone node will only serve readers until you restore a newer backup.\nDo not delete state/, or the log could sign a second history.", got.Signed)
 		}
 		return nil
 	}

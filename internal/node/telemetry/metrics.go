@@ -83,6 +83,7 @@ func (m *Metrics) WatchLog(origin string, state func() LogState) {
 type AllianceState struct {
 	RegistrySize, FinalSize, Anchored uint64 // Anchored is a Unix second; 0: not since the start
 	Evidence                          int
+	WitnessDown                       int // 1 if root.json names the member as a witness and it can sign nothing
 }
 
 // WatchAlliance adds the gauges of one member's part in its alliance, computed when read.
@@ -95,6 +96,7 @@ func (m *Metrics) WatchAlliance(origin string, state func() AllianceState) {
 	gauge("cityproof_registry_size", "Entries of the registry that were replayed.", func(s AllianceState) float64 { return float64(s.RegistrySize) })
 	gauge("cityproof_log_final_size", "Size of the newest head that mirrors hold and the witnesses made final.", func(s AllianceState) float64 { return float64(s.FinalSize) })
 	gauge("cityproof_log_anchored_timestamp_seconds", "When this node last wrote an anchor into its log; 0: not since it started. Others show the log in amber after 2 hours, in red after a day.", func(s AllianceState) float64 { return float64(s.Anchored) })
+	gauge("cityproof_witness_down", "1 if root.json names this member as a witness and it can sign nothing: see the node's log.", func(s AllianceState) float64 { return float64(s.WitnessDown) })
 	gauge("cityproof_evidence", "Proofs of misbehaviour that are kept: a human must look.", func(s AllianceState) float64 { return float64(s.Evidence) })
 }
 

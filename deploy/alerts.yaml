@@ -1,0 +1,39 @@
+# Prometheus alerting rules for a node that is scraped as the job "cityproof".
+groups:
+  - name: cityproof
+    rules:
+      - alert: CityproofDown
+        expr: up{job="cityproof"} == 0
+        for: 2m
+        annotations:
+          summary: The node does not answer.
+      - alert: CityproofReadOnly
+        expr: cityproof_log_read_only > 0
+        for: 2m
+        annotations:
+          summary: Nobody can publish. /readyz says why.
+      - alert: CityproofNotFinal
+        expr: cityproof_log_size offset 10m > cityproof_log_final_size
+        for: 1m
+        annotations:
+          summary: Entries have waited ten minutes for the witnesses. Run cityproof alliance status.
+      - alert: CityproofWitnessDown
+        expr: cityproof_witness_down > 0
+        for: 10m
+        annotations:
+          summary: This witness signs nothing. The node's log says why.
+      - alert: CityproofDamage
+        expr: cityproof_scrub_damages > 0
+        for: 10m
+        annotations:
+          summary: Stored data are damaged and not mended yet.
+      - alert: CityproofMirrorStopped
+        expr: cityproof_mirror_stopped_logs > 0
+        for: 10m
+        annotations:
+          summary: Another city's log is no longer copied.
+      - alert: CityproofEvidence
+        expr: cityproof_evidence > 0
+        for: 0m
+        annotations:
+          summary: There is a proof of misbehaviour. Run cityproof evidence list.

@@ -10,10 +10,10 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
-	"time"
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node"
 )
@@ -61,8 +61,8 @@ func person(n, cities int) (id, name string) {
 const (
 	// rootThreshold is how many root keys must sign.
 	rootThreshold = 3
-	// witnesses is the most members that act as witnesses.
-	witnesses = 13
+	// witnesses is the most members that act as witnesses. Each head costs work at every one of them.
+	witnesses = 7
 )
 
 // member is one member with its node.
@@ -118,7 +118,7 @@ func (d *demo) prepare(ctx context.Context) error {
 	}
 	if _, err := os.Stat(d.rootFile()); err == nil {
 		d.say("Going on with the alliance in %s.", d.opts.Dir)
-		return errors.Join(d.readAddresses(), d.openClock(time.Now()))
+		return d.readAddresses()
 	}
 	d.fresh = true
 	if err := os.MkdirAll(d.opts.Dir, 0o700); err != nil {
@@ -202,22 +202,24 @@ func (d *demo) makeNode(m *member) error {
 	if m.files, err = writeStory(m.id, m.declarations(), d.today); err != nil {
 		return err
 	}
-	return appendTo(m.config(), d.settings())
+	base, err := os.ReadFile(m.config())
+	if err != nil {
+		return err
+	}
+	return errors.Join(
+		app.WriteFile(m.config(), []byte(string(base)+d.settings())),
+		app.WriteFile(m.pastConfig(), []byte(string(base)+pastSettings())),
+	)
 }
 
 // pace returns the factor by which intervals grow with the number of nodes. They share one machine, and each
-// anchor is work for all of them.
-func (d *demo) pace() int { return max(1, len(d.members)/4) }
-
-// anchorInterval grows with the square of the number of nodes, as the work for all anchors does.
-func (d *demo) anchorInterval() time.Duration {
-	return min(time.Duration(4*d.pace()*d.pace())*time.Second, time.Minute)
-}
+// works for each other, so the factor grows with the square.
+func (d *demo) pace() int { return len(d.members) * len(d.members) / 16 }
 
 // settings returns what the demo appends to each node.yaml. It shortens intervals from hours to seconds.
 func (d *demo) settings() string {
 	pace := d.pace()
-	text := fmt.Sprintf("anchor:\n  interval: %v\npeers:\n  allow_private: true\n  poll: %dms\n  gossip: %dms\n", d.anchorInterval(), 500*pace, 500*pace)
+	text := fmt.Sprintf("anchor:\n  interval: %ds\npeers:\n  allow_private: true\n  poll: %dms\n  gossip: %dms\n", 2*pace, 500*pace, 500*pace)
 	if len(d.opts.ExtraLogs) > 0 {
 		text += "witness:\n  extra_logs:\n"
 		for _, vkey := range d.opts.ExtraLogs {
@@ -233,15 +235,6 @@ func newKey(file string, role signingkey.Role, label string) (ed25519.PublicKey,
 		return nil, err
 	}
 	return key.Public(), signingkey.WriteFile(file, key.Format())
-}
-
-func appendTo(file, text string) error {
-	f, err := os.OpenFile(file, os.O_APPEND|os.O_WRONLY, 0)
-	if err != nil {
-		return err
-	}
-	_, err = f.WriteString(text)
-	return errors.Join(err, f.Close())
 }
 
 // found writes root.json with the commands that people use, and gives it to all nodes.
@@ -324,5 +317,5 @@ func (d *demo) describe() error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(filepath.Join(d.opts.Dir, "demo.json"), append(b, '\n'), 0o644) //nolint:gosec // nothing in it is secret
+	return app.WriteFile(filepath.Join(d.opts.Dir, "demo.json"), append(b, '\n'))
 }

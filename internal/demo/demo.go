@@ -52,12 +52,17 @@ func Run(ctx context.Context, opts Options) (err error) {
 	if opts.Dir, err = filepath.Abs(opts.Dir); err != nil {
 		return err
 	}
-	d := &demo{opts: opts, today: time.Now().UTC().Truncate(day), release: func() {}}
+	d := &demo{opts: opts, now: time.Now, today: time.Now().UTC().Truncate(day), release: func() {}}
 	defer func() { d.release() }()
 	if err = d.prepare(ctx); err != nil {
 		return err
 	}
-	if err = d.startAll(ctx); err != nil {
+	if d.fresh {
+		if err = d.playYear(ctx); err != nil {
+			return err
+		}
+	}
+	if err = d.startAll(ctx, func(m *member) []string { return []string{"--config", m.config()} }); err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, d.stopAll()) }()
@@ -93,14 +98,12 @@ func (d *demo) say(format string, args ...any) { fmt.Fprintf(d.opts.Out, format+
 
 // show plays an officer, a journalist and a lying city, in that order.
 func (d *demo) show(ctx context.Context) error {
+	d.say("\nIt is today. The nodes now run on the real clock:")
 	for _, m := range d.members {
-		d.say("%-19s process %d, %s, gRPC %s", m.id, m.process.cmd.Process.Pid, m.url(), m.grpc)
+		d.say("  %-19s  %s  process %d", m.id, m.url(), m.process.cmd.Process.Pid)
 	}
 	if d.fresh {
-		if err := d.admit(ctx); err != nil {
-			return err
-		}
-		if err := d.playYear(ctx); err != nil {
+		if err := d.renewReceipts(ctx); err != nil {
 			return err
 		}
 		if err := d.importRegisters(ctx); err != nil {
@@ -209,11 +212,16 @@ func (d *demo) quiet(ctx context.Context, args ...string) error {
 	return nil
 }
 
-func (d *demo) cityproof(ctx context.Context, want int, out io.Writer, args []string) error {
+// app returns the environment of one command.
+func (d *demo) app(out io.Writer) *app.App {
 	a := app.Process()
-	a.Now = d.now
+	a.Now, a.Columns = d.now, 76 // 80 with the indentation
 	a.In, a.Out, a.Err, a.Terminal = strings.NewReader(""), out, out, false
-	if got := cli.Main(ctx, a, args); got != want {
+	return a
+}
+
+func (d *demo) cityproof(ctx context.Context, want int, out io.Writer, args []string) error {
+	if got := cli.Main(ctx, d.app(out), args); got != want {
 		return fmt.Errorf("cityproof %s: exit code %d, want %d", args[0], got, want)
 	}
 	return nil

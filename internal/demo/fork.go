@@ -28,7 +28,7 @@ const forkTries = 40
 // showFork lets the last city lie, and the others catch it.
 func (d *demo) showFork(ctx context.Context) error {
 	liar, caught := d.members[len(d.members)-1], d.members[1]
-	d.say("\nFAULT MODE. The demo signs a second history with the keys of %s and shows it only to %s.", liar.id, caught.id)
+	d.say("\nFAULT MODE. The demo signs a second history with the keys of %s\nand shows it only to %s.", liar.name, caught.name)
 	begun := time.Now()
 	if err := d.fork(ctx, liar, caught); err != nil {
 		return fmt.Errorf("%s: %w", caught.id, err)
@@ -38,11 +38,8 @@ func (d *demo) showFork(ctx context.Context) error {
 			return fmt.Errorf("%s: %w", m.id, err)
 		}
 	}
-	d.say("It refuses, keeps the proof and cosigns %s no more; by gossip all others have it, %v after the lie:", liar.origin(), time.Since(begun).Round(10*time.Millisecond))
+	d.say("That node refuses it and keeps the proof. All others have it %v later.", time.Since(begun).Round(10*time.Millisecond))
 	asked := d.members[2]
-	if err := d.run(ctx, 0, "evidence", "list", "--node", asked.url(), "--root", d.rootFile()); err != nil {
-		return err
-	}
 	known, err := d.known(ctx, asked)
 	if err != nil {
 		return err

@@ -26,9 +26,9 @@ type process struct {
 const patience = 2 * time.Minute
 
 // startAll starts all nodes and waits until they are ready. On error it stops them.
-func (d *demo) startAll(ctx context.Context) error {
+func (d *demo) startAll(ctx context.Context, flags func(*member) []string) error {
 	for _, m := range d.members {
-		if err := d.start(m); err != nil {
+		if err := d.start(m, flags(m)); err != nil {
 			return errors.Join(err, d.stopAll())
 		}
 	}
@@ -45,7 +45,7 @@ func (d *demo) startAll(ctx context.Context) error {
 }
 
 // start runs a member's node.
-func (d *demo) start(m *member) error {
+func (d *demo) start(m *member, flags []string) error {
 	program := d.opts.Node
 	if len(program) == 0 {
 		self, err := os.Executable()
@@ -54,7 +54,7 @@ func (d *demo) start(m *member) error {
 		}
 		program = []string{self}
 	}
-	args := append(program[1:len(program):len(program)], "run", "--config", m.config(), "--clock", d.clockFile())
+	args := slices.Concat(program[1:], []string{"run"}, flags)
 	p := &process{cmd: exec.Command(program[0], args...), log: &bytes.Buffer{}, done: make(chan struct{})} //nolint:gosec // our own program
 	p.cmd.Stderr = p.log
 	// Ctrl-C goes to the demo, which stops the node in its own time.

@@ -8,6 +8,9 @@ import (
 	"path/filepath"
 	"regexp"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/audit"
+	"github.com/cityproof/cityproof/internal/serve/verifier"
 )
 
 // story holds one officer's folder for each member. See story/README.md.
@@ -45,6 +48,11 @@ func writeStory(id, dir string, today time.Time) (map[string][]string, error) {
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, err
+	}
+	if id == people[0].id { // The secretariat's Member record attaches it.
+		if err := os.WriteFile(filepath.Join(dir, audit.VerifierFile), verifier.Standalone(), 0o600); err != nil {
+			return nil, err
+		}
 	}
 	byDate := map[string][]string{}
 	for _, name := range names {

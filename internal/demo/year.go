@@ -2,7 +2,9 @@ package demo
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"io"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -21,6 +23,16 @@ import (
 // officeOpens is the time of day (UTC) at which the officers publish.
 const officeOpens = 8 * time.Hour
 
+// pastAnchorInterval is longer than the year takes to play, so only logs that publish write anchors.
+const pastAnchorInterval = 10 * time.Minute
+
+// pastSettings keep the nodes idle between publications while the year is played.
+func pastSettings() string {
+	return fmt.Sprintf("anchor:\n  interval: %v\npeers:\n  allow_private: true\n  poll: 1m\n  gossip: 1m\n", pastAnchorInterval)
+}
+
+func (m *member) pastConfig() string { return filepath.Join(m.nodeDir(), "past.yaml") }
+
 func (d *demo) clockFile() string { return filepath.Join(d.opts.Dir, "clock") }
 
 // openClock creates the clock and sets it to t.
@@ -33,31 +45,43 @@ func (d *demo) openClock(t time.Time) (err error) {
 
 // setClock moves the clock of all nodes and commands to t.
 func (d *demo) setClock(t time.Time) error {
-	return app.SetClock(d.clockFile(), min(time.Until(t), 0).Truncate(time.Second))
+	return app.SetClock(d.clockFile(), time.Until(t).Truncate(time.Second))
 }
 
-// playYear publishes the story day by day, and leaves the clock at the real time.
-func (d *demo) playYear(ctx context.Context) error {
+// playYear starts the nodes in the past, admits the members, publishes the story day by day, and stops the nodes.
+func (d *demo) playYear(ctx context.Context) (err error) {
+	err = d.startAll(ctx, func(m *member) []string { return []string{"--config", m.pastConfig(), "--clock", d.clockFile()} })
+	if err != nil {
+		return err
+	}
+	defer func() {
+		d.now = time.Now
+		err = errors.Join(err, d.stopAll())
+	}()
+	if err := d.admit(ctx); err != nil {
+		return err
+	}
 	d.say("\nA year passes. The cities publish, and copy and cosign each other's logs:")
 	for ago := storyDays; ago > 0; ago-- {
 		if err := d.playDay(ctx, d.today.AddDate(0, 0, -ago)); err != nil {
 			return err
 		}
 	}
-	if err := app.SetClock(d.clockFile(), 0); err != nil {
+	return nil
+}
+
+// renewReceipts makes the year's receipts final, with heads of today.
+func (d *demo) renewReceipts(ctx context.Context) error {
+	v, err := d.app(io.Discard).NewestRoot(ctx, d.rootFile())
+	if err != nil {
 		return err
-	}
-	for _, m := range d.members {
-		if err := m.wake(); err != nil {
-			return err
-		}
 	}
 	return each(ctx, d.members, func(ctx context.Context, m *member) error {
 		files, err := receiptsIn(m.declarations())
-		if err != nil || len(files) == 0 {
+		if err != nil {
 			return err
 		}
-		return d.quiet(ctx, slices.Concat([]string{"receipt", "renew", "--node", m.url(), "--root", d.rootFile()}, files)...)
+		return d.app(io.Discard).Renew(ctx, v, []string{m.url()}, patience, files)
 	})
 }
 
@@ -94,42 +118,51 @@ func (d *demo) asOfficer(m *member) []string {
 	return []string{"--node", m.url(), "--trust", m.trust(), "--key", m.officer(), "--root", d.rootFile(), "--yes"}
 }
 
-// waitAnchored lets anchor intervals pass until a member's log ends with an anchor that covers all of it.
+// waitAnchored waits until a member's log ends with an anchor that covers all of it. The day's first batch brings an
+// anchor by itself. For later batches it lets an anchor interval pass.
 func (d *demo) waitAnchored(ctx context.Context, m *member) error {
-	web, err := client.NewWeb(m.url()+"/log", client.HTTPOptions{Patient: true})
+	var nodes app.Nodes
+	web, err := nodes.Web(m.url())
 	if err != nil {
 		return err
 	}
 	defer web.Close()
-	var moved time.Time
+	var movedAt uint64 // the log's size when the clock was last moved
 	return until(ctx, "an anchor", func(ctx context.Context) (bool, error) {
-		if ok, err := anchored(ctx, client.NewLogReader(web)); ok || err != nil {
-			return ok, err
-		}
-		if time.Since(moved) < 200*time.Millisecond { // At this rate the wait times out before the story's day ends.
-			return false, nil
-		}
-		moved = time.Now()
-		if err := d.setClock(d.now().Add(d.anchorInterval())); err != nil {
+		log, note, err := client.LogAt(ctx, nodes.Open, m.url(), m.origin())
+		if err != nil {
 			return false, err
 		}
-		return false, m.wake()
+		head, err := checkpoint.Unverified(note)
+		if err != nil {
+			return false, err
+		}
+		if ok, err := anchored(ctx, log, head); ok || err != nil {
+			return ok, err
+		}
+		if movedAt == head.Size || finalSize(ctx, web, m.origin()) < head.Size {
+			return false, nil
+		}
+		movedAt = head.Size
+		if err := d.setClock(d.now().Add(pastAnchorInterval)); err != nil {
+			return false, err
+		}
+		return false, m.process.cmd.Process.Signal(syscall.SIGHUP) // The node's timers don't notice that the clock moved.
 	})
 }
 
-// wake makes a member's node look at the clock. Its timers don't notice when the clock moves.
-func (m *member) wake() error { return m.process.cmd.Process.Signal(syscall.SIGHUP) }
+// finalSize returns the size of a log's newest final head, or 0 if the node shows none.
+func finalSize(ctx context.Context, node client.Getter, origin string) uint64 {
+	f, err := client.GetFinal(ctx, node, origin)
+	if err != nil {
+		return 0
+	}
+	head, _ := checkpoint.Unverified(f.Checkpoint)
+	return head.Size
+}
 
 // anchored reports whether the last entry of a log is an anchor of all entries before it.
-func anchored(ctx context.Context, log *client.LogReader) (bool, error) {
-	note, err := log.Checkpoint(ctx)
-	if err != nil {
-		return false, err
-	}
-	head, err := checkpoint.Unverified(note)
-	if err != nil || head.Size == 0 {
-		return false, err
-	}
+func anchored(ctx context.Context, log tile.Log, head checkpoint.Checkpoint) (bool, error) {
 	for last, err := range tile.NewTree(log, head.Size, head.Root).Entries(ctx, head.Size-1) {
 		if err != nil || !entry.IsAnchor(last.Bytes) {
 			return false, err

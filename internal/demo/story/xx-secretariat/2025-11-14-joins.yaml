@@ -7,3 +7,4 @@ responsible_roles:
   - privacy - Keeper of the register
 languages: [en]
 website: https://secretariat.example
+attachments: [verifier.html]

@@ -8,6 +8,7 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"sync"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -164,6 +165,20 @@ func (n *node) start(ctx context.Context, g *errgroup.Group, httpListener, grpcL
 
 // serveHTTP serves until Shutdown.
 func serveHTTP(s *http.Server, l net.Listener) error {
+	// Peers leave connections without a request when a round ends early. Shutdown would wait five seconds for those.
+	var unused sync.Map
+	s.ConnState = func(c net.Conn, state http.ConnState) {
+		if state == http.StateNew {
+			unused.Store(c, nil)
+		} else {
+			unused.Delete(c)
+		}
+	}
+	s.RegisterOnShutdown(func() {
+		for c := range unused.Range {
+			_ = c.(net.Conn).Close()
+		}
+	})
 	if err := s.Serve(l); !errors.Is(err, http.ErrServerClosed) {
 		return err
 	}

@@ -21,6 +21,7 @@ var mediaTypes = map[string]string{
 	".docx": "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
 	".xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
 	".png":  "image/png", ".jpg": "image/jpeg", ".jpeg": "image/jpeg", ".zip": "application/zip",
+	".html": "text/html", // for the standalone verifier
 }
 
 // read reads a file next to the source file. It refuses names that lead out of the folder

@@ -36,6 +36,10 @@ func (p Phrase) String() string {
 	return b.String()
 }
 
+// Typed replaces no-break spaces with plain ones, so that grep finds "28 days" in the output of
+// a command.
+func Typed(s string) string { return strings.ReplaceAll(s, "\u00a0", " ") }
+
 // Capital returns s with its first letter in upper case.
 func Capital(s string) string {
 	r, size := utf8.DecodeRuneInString(s)

@@ -131,7 +131,7 @@ func TestWatchTellsOfDeclarationsWeakeningsAndLies(t *testing.T) {
 	}
 	publish(strings.Replace(fmt.Sprintf(sensors, time.Now().Format(time.DateOnly)), "endless", "14 days", 1))
 	publish("amend: air-measurements\nreason: It takes longer.\nset:\n  keeps[quarter hour values]: 60 days\n")
-	if e := w.want(m.id, watch.Weakened, "14 days → 60 days"); len(e.Changes) != 1 {
+	if e := w.want(m.id, watch.Weakened, "60 days instead of 14"); len(e.Changes) != 1 {
 		t.Errorf("what was weakened: %+v", e)
 	}
 	m.kill()

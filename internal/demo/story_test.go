@@ -12,6 +12,7 @@ import (
 	"unicode"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/publication"
@@ -113,7 +114,7 @@ func (c *town) publishFile(t *testing.T, files folder, name string, now time.Tim
 		if err := shorthand.Amend(d, c.bodies[d.Subject], ws, files); err != nil {
 			t.Fatal(err)
 		}
-		if notice := draft.ChangeNotice(d, c.bodies[d.Subject]); notice != nil {
+		if notice := draft.ChangeNotice(d, c.bodies[d.Subject], changes.View{}); notice != nil {
 			drafts = append(drafts, notice)
 		}
 	}

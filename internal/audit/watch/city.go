@@ -27,6 +27,8 @@ type city struct {
 	begun  bool // the initial entries were read; later ones are reported
 	told   bool // the initial state was reported
 	light  logtime.Light
+
+	withdrawn []withdrawal // the last ones that were reported
 }
 
 // city returns a member's state.

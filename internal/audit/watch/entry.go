@@ -2,15 +2,19 @@ package watch
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // entry reports a new entry. It skips the entries that the log held when it was first read.
@@ -40,8 +44,9 @@ func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entr
 		out.Title = title(body)
 		out.Text = fmt.Sprintf("%s %q (entry %d)", s.Subject, out.Title, e.Index)
 	}
-	if e.Previous != nil {
-		c.changed(ctx, src, e, body, &out)
+	c.changed(ctx, src, e, body, &out)
+	if s.Operation == declaration.Withdraw {
+		c.withdrawn = append(c.withdrawn[max(0, len(c.withdrawn)-maxWithdrawn+1):], withdrawal{s.Subject, sha256.Sum256([]byte(out.Title))})
 	}
 	if len(unexplained) > 0 {
 		out.Text += "; " + unexplained.String()
@@ -49,22 +54,24 @@ func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entr
 	c.report(out)
 }
 
-// changed reports the changes in a later revision.
+// changed adds to out what a statement changes.
 func (c *city) changed(ctx context.Context, src *client.LogReader, e audit.Entry, body *declarationv1.Body, out *Event) {
 	s := e.Statement
-	out.Kind = Changed
-	does := map[declaration.Operation]string{declaration.Amend: "amended", declaration.Withdraw: "WITHDRAWN", declaration.Reinstate: "reinstated"}[s.Operation]
-	out.Text = fmt.Sprintf("%s %q revision %d, %s (entry %d)", s.Subject, out.Title, s.Revision, does, e.Index)
-	old, _, err := c.bodyAt(ctx, src, c.bodies[s.Subject])
-	if err != nil || body == nil {
-		out.Text += "; its changes are unknown: a body is gone, or can't be read now"
-		return
+	r := changes.Revision{Subject: s.Subject.String(), Operation: s.Operation, New: body, Copied: s.Provenance == declaration.ImportedByOthers}
+	if e.Previous != nil {
+		out.Kind = Changed
+		does := map[declaration.Operation]string{declaration.Amend: "amended", declaration.Withdraw: "WITHDRAWN", declaration.Reinstate: "reinstated"}[s.Operation]
+		out.Text = fmt.Sprintf("%s %q revision %d, %s (entry %d)", s.Subject, out.Title, s.Revision, does, e.Index)
+		if r.Old, _, _ = c.bodyAt(ctx, src, c.bodies[s.Subject]); r.Old == nil || body == nil {
+			out.Text += "; its changes are unknown: a body is gone, or can't be read now"
+			return
+		}
 	}
-	out.Changes = draft.Compare(s.Operation, old, body)
+	out.Changes = changes.Diff(r, c.view(ctx, src))
 	var weak, other []string
-	for _, d := range out.Changes {
-		text := fmt.Sprintf("%s: %s → %s", d.Path, d.Old, d.New)
-		if d.Effect == draft.Weakens {
+	for _, line := range changes.Group(out.Changes) {
+		text := words.Typed(line.Sentence(words.English(), words.Plain(c.id)).String())
+		if line[0].Effect == changes.Weakens {
 			weak = append(weak, text)
 		} else {
 			other = append(other, text)
@@ -73,9 +80,41 @@ func (c *city) changed(ctx context.Context, src *client.LogReader, e audit.Entry
 	switch {
 	case len(weak) > 0:
 		out.Kind = Weakened
-		out.Text += " WEAKENS " + strings.Join(weak, "; ")
+		out.Text += " WEAKENS: " + strings.Join(weak, "; ")
 	case len(other) > 0:
 		out.Text += ": " + some(other)
+	}
+}
+
+// maxWithdrawn is how many withdrawn records of a city a new record is compared with.
+const maxWithdrawn = 1000
+
+// withdrawal is a withdrawn record and the hash of its title.
+type withdrawal struct {
+	subject declaration.Subject
+	title   [sha256.Size]byte
+}
+
+// view returns the city's records before the entry that is being read.
+func (c *city) view(ctx context.Context, src *client.LogReader) changes.View {
+	return changes.View{
+		Record: func(name string) *declarationv1.Body {
+			subject, err := declaration.ParseSubject(name)
+			if err != nil {
+				return nil
+			}
+			body, _, _ := c.bodyAt(ctx, src, c.bodies[subject]) // Diff allows for a missing body
+			return body
+		},
+		Namesake: func(kind declaration.Kind, name string) string {
+			title := sha256.Sum256([]byte(name))
+			for _, w := range slices.Backward(c.withdrawn) {
+				if w.subject.Kind == kind && w.title == title {
+					return w.subject.String()
+				}
+			}
+			return ""
+		},
 	}
 }
 

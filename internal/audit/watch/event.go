@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
-	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/changes"
 )
 
 // Kind says what an event is about.
@@ -42,8 +42,8 @@ type Event struct {
 	Title    string  `json:"title,omitempty"`
 	Revision uint32  `json:"revision,omitempty"`
 	Index    *uint64 `json:"index,omitempty"`
-	// Changes of a later revision.
-	Changes []draft.Difference `json:"changes,omitempty"`
+	// Changes of a later revision, or of a record that replaces another.
+	Changes []changes.Change `json:"changes,omitempty"`
 
 	// Size of a log, in a state.
 	Size uint64 `json:"size,omitempty"`

@@ -148,11 +148,13 @@ func TestWatchTellsWhatIsNewAndWhatItWeakens(t *testing.T) {
 	n.Logs[city].State("use/9", declaration.Amend, video("P2D"), "officer-2")
 	n.Logs[city].State("use/9", declaration.Withdraw, video("P2D"), "officer-2")
 	events = n.round()
-	if e := n.want(events, city, watch.Weakened, "WEAKENS", "3 days → 14 days"); len(e.Changes) != 1 || e.Revision != 2 {
+	if e := n.want(events, city, watch.Weakened, "WEAKENS", "14 days instead of 3"); len(e.Changes) != 1 || e.Revision != 2 {
 		t.Errorf("%+v", e)
 	}
-	n.want(events, city, watch.Changed, "14 days → 2 days")
+	n.want(events, city, watch.Changed, "2 days instead of 14")
 	n.want(events, city, watch.Changed, "WITHDRAWN")
+	n.Logs[city].State("use/10", declaration.Publish, video("P30D"), "officer-2")
+	n.want(n.round(), city, watch.Weakened, "use/10", "30 days instead of 2")
 	n.Beat(time.Minute)
 	n.quiet("anchors are no news")
 	if n.w.Verdict() != audit.True {

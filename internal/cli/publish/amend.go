@@ -1,6 +1,7 @@
 package publish
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,9 +16,11 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 func amendCommand(a *app.App) *cobra.Command {
@@ -137,8 +140,17 @@ func loadOnly(paths []string, ws shorthand.Workspace, op declaration.Operation) 
 func applyAmendments(ctx context.Context, a *app.App, p *publisher, s *source, drafts []*draft.Draft) ([]*draft.Draft, error) {
 	var out []*draft.Draft
 	var notices []*draft.Draft
+	var unread error // a notice must not be signed if it rests on a record that could not be read
+	view := changes.View{Record: func(name string) *declarationv1.Body {
+		body, err := linkedBody(ctx, p.client, drafts, name)
+		unread = cmp.Or(unread, err)
+		return body
+	}}
 	for _, d := range drafts {
 		out = append(out, d)
+		if d.Operation == declaration.Publish {
+			printChanges(a, d.Nickname(), d.Changes(nil, view))
+		}
 		if d.Operation == declaration.Publish || d.Kind() != "" && len(d.Set) == 0 {
 			continue // a new record, or a long form that holds the whole record
 		}
@@ -157,24 +169,48 @@ func applyAmendments(ctx context.Context, a *app.App, p *publisher, s *source, d
 		if err := shorthand.Amend(d, current.Body, p.ws, s.files); err != nil {
 			return nil, err
 		}
-		if notice := draft.ChangeNotice(d, current.Body); notice != nil {
-			a.Say("%s changes:\n%s", d.Target, indent(term.Printable(firstOf(notice.Body.GetNotice().GetText()))))
-			for _, c := range draft.Compare(d.Operation, current.Body, d.Body) {
-				if c.Effect == draft.Weakens {
-					a.Say("  WEAKENS  %s", term.Line(c.Path))
-				}
-			}
+		printChanges(a, d.Target, d.Changes(current.Body, view))
+		if notice := draft.ChangeNotice(d, current.Body, view); notice != nil {
 			notices = append(notices, notice)
 		}
 	}
-	return append(out, notices...), nil
+	return append(out, notices...), unread
 }
 
-func firstOf(t *declarationv1.LocalizedText) string {
-	if len(t.GetTexts()) == 0 {
-		return ""
+// linkedBody returns the body of the record that a draft names by subject or nickname. It looks
+// among the new records of the batch and then in the log. It returns nil if there is none.
+func linkedBody(ctx context.Context, c *client.Client, batch []*draft.Draft, name string) (*declarationv1.Body, error) {
+	kinds := []declaration.Kind{declaration.DataUse, declaration.Assessment, declaration.Deployment, declaration.Commitment, declaration.Service}
+	if subject, err := declaration.ParseSubject(name); err == nil {
+		kinds = []declaration.Kind{subject.Kind}
 	}
-	return t.GetTexts()[0].GetValue()
+	for _, kind := range kinds {
+		for _, d := range batch {
+			if d.Operation == declaration.Publish && d.Kind() == kind && d.Nickname() == name {
+				return d.Body, nil
+			}
+		}
+		rec, err := c.Newest(ctx, name, kind)
+		if err == nil {
+			return rec.Body, nil
+		}
+		if !client.IsMissing(err) {
+			return nil, err
+		}
+	}
+	return nil, nil
+}
+
+// printChanges shows the officer the sentences that the public will read.
+func printChanges(a *app.App, record string, list []changes.Change) {
+	if len(list) > 0 {
+		a.Say("%s changes:", term.Line(record))
+	}
+	l := words.English()
+	for _, line := range changes.Group(list) {
+		sentence := words.Typed(line.Sentence(l, l.Say("change.the_city")).String())
+		a.Say("%s", strings.TrimSuffix(term.Hang(fmt.Sprintf("  %-13s", line[0].Effect), term.Line(sentence), a.Width()), "\n"))
+	}
 }
 
 // indent puts two spaces in front of each line.

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // BodyPrinter prints every field of a body with a readable label, in the order of the protos. It uses reflection,
@@ -134,7 +135,7 @@ func (p *BodyPrinter) inline(fd protoreflect.FieldDescriptor, v protoreflect.Val
 		return hex.EncodeToString(v.Bytes()), true
 	case protoreflect.StringKind:
 		if declaration.RulesOf(fd).GetFormat() == declarationv1.Format_FORMAT_DURATION {
-			return draft.DurationWords(Line(v.String())), true
+			return words.Typed(words.English().Duration(Line(v.String()))), true
 		}
 		return Printable(v.String()), true
 	}

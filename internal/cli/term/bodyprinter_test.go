@@ -12,7 +12,6 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	pb "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
 // fill sets every field of a message, each string to a word of its own, two items in
@@ -174,12 +173,6 @@ func TestTextChoosesItsLanguage(t *testing.T) {
 }
 
 func TestWordsOfValues(t *testing.T) {
-	for in, want := range map[string]string{"P28D": "28 days", "P1Y": "1 year", "P1Y6M": "1 year 6 months", "PT5M": "5 minutes",
-		"P2W": "2 weeks", "P1DT12H": "1 day 12 hours", "P": "P", "28 days": "28 days", "": ""} {
-		if got := draft.DurationWords(in); got != want {
-			t.Errorf("durationWords(%q) = %q, want %q", in, got, want)
-		}
-	}
 	band := pb.PeopleBand_PEOPLE_BAND_100_1000
 	if got := enumWords(band.Descriptor(), band.Number()); got != "100 to 1000" {
 		t.Errorf("band %q", got)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -75,6 +76,9 @@ func (d *differ) links(at place, old, new []protoreflect.Value) {
 		})
 	}
 	for _, pair := range p.pairs {
+		if proto.Equal(body(pair[0]), body(pair[1])) {
+			continue // a draft names the same record by its nickname
+		}
 		d.value(at, stringValue(pair[0].String()), stringValue(pair[1].String()))
 		linked(pair[1], body(pair[0]), func(c Change) bool { return c.Effect != Neutral && c.Field != "assessment.covers" })
 	}
@@ -89,7 +93,7 @@ func (d *differ) links(at place, old, new []protoreflect.Value) {
 			c.Effect = weakensIf(body(v).GetDataUse().GetIdentifiability() != declarationv1.Identifiability_IDENTIFIABILITY_NONE)
 		}
 		d.add(at, c)
-		if c.Effect == Weakens && body(v) != nil {
+		if c.Effect == Weakens && !at.blank && body(v) != nil {
 			linked(v, &declarationv1.Body{}, func(c Change) bool {
 				return c.Effect == Weakens && (c.Topic == "retention" || c.Topic == "access")
 			})

@@ -72,6 +72,7 @@ type place struct {
 	name, item Value
 	old, new   *declarationv1.Body
 	path       string
+	blank      bool              // an import left the field empty
 	keep       func(Change) bool // if not nil, it selects the changes to report
 }
 
@@ -101,6 +102,9 @@ func (c Change) about(topic string) Change {
 }
 
 func (d *differ) add(at place, c Change) {
+	if at.blank {
+		c.Effect = Neutral
+	}
 	if at.keep != nil && !at.keep(c) {
 		return
 	}
@@ -156,6 +160,7 @@ func (d *differ) fields(at place, a, b protoreflect.Message, skip ...string) {
 			continue
 		}
 		at := at.in(fd.Name())
+		at.blank = !a.Has(fd) && slices.Contains(blanks, at.path) && (at.old.GetSourceId() != "" || len(at.old.GetImportedFrom()) > 0)
 		switch {
 		case rules()[at.path].Weakens == Linked || at.path == "deployment.assessments":
 			d.links(at, items(a, fd), items(b, fd))
@@ -168,6 +173,11 @@ func (d *differ) fields(at place, a, b protoreflect.Message, skip ...string) {
 		}
 	}
 }
+
+// blanks are the lists that an import leaves empty although every system has them. A city that
+// fills them in weakens nothing.
+var blanks = []string{"deployment.purpose", "deployment.tech", "deployment.data_uses",
+	"data_use.purposes", "data_use.categories", "data_use.subjects", "data_use.retention"}
 
 // wholes are the messages that come and go in one change. Others do so field by field.
 var wholes = []protoreflect.Name{"LocalizedText", "Term", "Point", "Area", "LegalBasis", "Party", "Purpose", "Attachment", "Exemption"}

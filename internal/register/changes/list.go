@@ -121,9 +121,13 @@ func (d *differ) list(at place, fd protoreflect.FieldDescriptor, old, new []prot
 		d.message(at, pair[0].Message(), pair[1].Message())
 	}
 	for _, v := range p.old {
-		if fd.Name() == "retention" {
+		switch {
+		case fd.Name() == "retention":
 			d.retention(at, as[*declarationv1.Retention](v.Message()), nil)
-		} else {
+		case len(new) == 0 && slices.Contains(blanks, at.path):
+			// Otherwise a city could empty the list and then fill in the blank.
+			d.add(at, at.change(valueOf(fd, v), Value{}).with(Weakens))
+		default:
 			d.value(at, valueOf(fd, v), Value{})
 		}
 	}

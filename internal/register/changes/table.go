@@ -180,7 +180,11 @@ func (r Rule) Say(l *words.Language) words.Phrase {
 	if r.Presumed {
 		id += ".presumed"
 	}
-	return l.Say(id, "order", strings.Join(order, l.Text("format.comma")))
+	text := l.Say(id, "order", strings.Join(order, l.Text("format.comma")))
+	if slices.Contains(blanks, r.Field) {
+		return l.Say("change.test.blank", "rule", text)
+	}
+	return text
 }
 
 // fieldsOf returns the fields along a path from Body, as far as they exist.

@@ -1,12 +1,15 @@
 package draft
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // noticed are the kinds of record whose changes are announced.
@@ -24,15 +27,15 @@ const maxChangeText = 2800
 // announces every withdrawal and every change, except of wording, of a deployment, data
 // use, assessment or commitment.
 //
-// The notice's text is the reason, in each of its languages, and a list of the changed
-// fields: old → new.
-func ChangeNotice(d *Draft, old *declarationv1.Body) *Draft {
+// The notice's text is the reason, in each of its languages, and the changes as sentences.
+// They are in English where the catalogue lacks the language.
+func ChangeNotice(d *Draft, old *declarationv1.Body, view changes.View) *Draft {
 	kind, _ := declaration.KindOf(old)
 	if !slices.Contains(noticed, kind) || d.Operation == declaration.Publish {
 		return nil
 	}
-	changes := diff(old, d.Body)
-	if len(changes) == 0 && d.Operation == declaration.Amend {
+	list := slices.DeleteFunc(d.Changes(old, view), func(c changes.Change) bool { return c.Topic == changes.TopicWording })
+	if len(list) == 0 {
 		return nil
 	}
 	about := d.Target
@@ -44,33 +47,32 @@ func ChangeNotice(d *Draft, old *declarationv1.Body) *Draft {
 	body.Record = &declarationv1.Body_Notice{Notice: &declarationv1.Notice{
 		Type:  declarationv1.NoticeType_NOTICE_TYPE_CHANGE.Enum(),
 		About: []string{about},
-		Text:  changeText(d, changes),
+		Text:  changeText(d.Body.GetReason(), changes.Group(list)),
 	}}
 	lines := map[string]int{"": Line(d, "")}
 	return &Draft{File: d.File, Lines: lines, Operation: declaration.Publish, EffectiveOn: d.EffectiveOn, Provenance: d.Provenance, Body: body}
 }
 
-func changeText(d *Draft, changes []fieldChange) *declarationv1.LocalizedText {
-	var list strings.Builder
-	if d.Operation != declaration.Amend {
-		list.WriteString(string(d.Operation))
-	}
-	used := 0
-	for i, c := range changes {
-		line := fmt.Sprintf("%s: %s → %s", c.path, c.old, c.new)
-		if used += len([]rune(line)) + 1; used > maxChangeText {
-			fmt.Fprintf(&list, "\n… +%d", len(changes)-i)
-			break
-		}
-		if list.Len() > 0 {
-			list.WriteString("\n")
-		}
-		list.WriteString(line)
-	}
+// Changes lists what publishing d will change. old is the previous body, or nil for a new
+// record. Until Number has run, view must also find records by their nicknames.
+func (d *Draft) Changes(old *declarationv1.Body, view changes.View) []changes.Change {
+	return changes.Diff(changes.Revision{Subject: cmp.Or(d.Target, d.Nickname()), Operation: d.Operation,
+		Old: old, New: d.Body, Copied: d.Provenance == declaration.ImportedByOthers}, view)
+}
+
+func changeText(reason *declarationv1.LocalizedText, lines []changes.Line) *declarationv1.LocalizedText {
 	out := &declarationv1.LocalizedText{}
-	for _, t := range d.Body.GetReason().GetTexts() {
-		lang, text := t.GetLang(), t.GetValue()+"\n"+list.String()
-		out.Texts = append(out.Texts, &declarationv1.Text{Lang: &lang, Value: &text})
+	for _, t := range reason.GetTexts() {
+		l, text, used := words.In(t.GetLang()), []string{t.GetValue()}, 0
+		for i, line := range lines {
+			sentence := line.Sentence(l, l.Say("change.the_city")).String() + "."
+			if used += len([]rune(sentence)) + 1; used > maxChangeText {
+				text = append(text, fmt.Sprintf("… +%d", len(lines)-i))
+				break
+			}
+			text = append(text, sentence)
+		}
+		out.Texts = append(out.Texts, &declarationv1.Text{Lang: new(t.GetLang()), Value: new(strings.Join(text, "\n"))})
 	}
 	return out
 }

@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/testing/protocmp"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
@@ -192,12 +193,12 @@ func TestChangeNotice(t *testing.T) {
 		lines string
 		want  []string // none: no notice
 	}{
-		"retention":       {1, "set: {\"keeps[blurred video]\": 60 days}", []string{"Omdat het moet.\n", "data_use.retention[blurred video].duration: 28 days → 60 days"}},
-		"status":          {0, "set: {status: retired}", []string{"deployment.status: in_use → retired"}},
-		"item gone":       {0, "remove: [\"tech[de_identified_video]\"]", []string{"deployment.tech[de_identified_video]: de_identified_video → –"}},
-		"item new":        {0, "add: {tech: microphone}", []string{"deployment.tech[microphone]: – → microphone"}},
-		"text gone":       {1, "remove: [refusal.text]", []string{"data_use.refusal.text: Het plein"}},
-		"field new":       {0, "set: {review: 2028-01-01}", []string{"deployment.review_on: – → 2028-01-01"}},
+		"retention":       {1, "set: {\"keeps[blurred video]\": 60 days}", []string{"Omdat het moet.\n", "De gemeente bewaart blurred video 60\u00a0dagen in plaats van 28."}},
+		"status":          {0, "set: {status: retired}", []string{"‘buiten gebruik’ in plaats van ‘in gebruik’"}},
+		"item gone":       {0, "remove: [\"tech[de_identified_video]\"]", []string{"schrapt", "video", "onder ‘techniek’"}},
+		"item new":        {0, "add: {tech: microphone}", []string{"voegt micro", "toe onder ‘techniek’"}},
+		"text gone":       {1, "remove: [refusal.text]", []string{"schrapt ‘Het plein"}},
+		"field new":       {0, "set: {review: 2028-01-01}", []string{"1 januari 2028"}},
 		"wording":         {0, "set: {name: Camera's, summary: Andere woorden.}", nil},
 		"reordered":       {0, "set: {tech: [de_identified_video, video_camera]}", nil},
 		"nothing changed": {0, "set: {status: in use}", nil},
@@ -207,7 +208,7 @@ func TestChangeNotice(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 			continue
 		}
-		n := draft.ChangeNotice(d, old)
+		n := draft.ChangeNotice(d, old, changes.View{})
 		if (n == nil) != (c.want == nil) {
 			t.Errorf("%s: notice %v, want %q", name, n, c.want)
 			continue
@@ -230,13 +231,13 @@ func TestChangeNotice(t *testing.T) {
 
 func TestChangeNoticeUsesPeoplesUnits(t *testing.T) {
 	for _, tc := range []struct{ head, old, next, want string }{
-		{"use: x\nkeeps: video - none - ", "24 hours", "7 days", "24 hours → 7 days"},
-		{"deployment: x\nsites: ", "[Kerkstraat - 51.9251 4.4111]", "[Kerkstraat - 51.9261 4.4111]", "[Kerkstraat].point: 51.9251° N 4.4111° E → 51.9261° N 4.4111° E (moved 111 m)"},
-		{"deployment: x\nsites: ", "[]", "[Rua Larga - -22.9 -43.2]", "[Rua Larga]: – → 22.9° S 43.2° W"},
+		{"use: x\nkeeps: video - none - ", "24 hours", "7 days", "7\u00a0dagen in plaats van 24\u00a0uur"},
+		{"deployment: x\nsites: ", "[Kerkstraat - 51.9251 4.4111]", "[Kerkstraat - 51.9261 4.4111]", "111 m, naar 51.9261° N 4.4111° E"},
+		{"deployment: x\nsites: ", "[]", "[Rua Larga - -22.9 -43.2]", "voegt Rua Larga toe"},
 	} {
 		d := mustParse(t, tc.head+tc.next+"\nreason: Daarom.")[0]
 		d.Operation = declaration.Amend
-		notice := draft.ChangeNotice(d, mustParse(t, tc.head+tc.old)[0].Body)
+		notice := draft.ChangeNotice(d, mustParse(t, tc.head+tc.old)[0].Body, changes.View{})
 		if got := notice.Body.GetNotice().GetText().GetTexts()[0].GetValue(); !strings.Contains(got, tc.want) {
 			t.Errorf("the notice says %q, want %q in it", got, tc.want)
 		}

@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // query holds the flags of the commands that read records.
@@ -168,7 +169,7 @@ func printRecord(a *app.App, rec *client.Record, lang, witnesses string, newest 
 	}
 	a.Say("%s", title)
 	p.Say("Kind", fmt.Sprintf("%s, revision %d (%s)", kindWords(s.Subject.Kind), s.Revision, operationWords(s.Operation)))
-	p.Say("City", term.Line(s.City))
+	p.Say(words.Capital(signerRole(rec)), term.Line(s.City))
 	p.Say("Effective on", s.EffectiveOn.String())
 	p.Say("Whose words", provenanceWords(s.Provenance))
 	if rec.Body != nil {
@@ -197,9 +198,17 @@ func printRecord(a *app.App, rec *client.Record, lang, witnesses string, newest 
 	}
 }
 
+// signerRole returns "observer" for a record that was copied from a register, and else "city".
+func signerRole(rec *client.Record) string {
+	if rec.Statement.Provenance == declaration.ImportedByOthers && rec.Body.GetSource() != nil {
+		return "observer"
+	}
+	return "city"
+}
+
 // printBasis prints how a record was verified.
 func printBasis(p *term.BodyPrinter, rec *client.Record) {
-	p.Say("Declared at", rec.Statement.DeclaredAt.Format(time.RFC3339)+", by the city's own clock")
+	p.Say("Declared at", rec.Statement.DeclaredAt.Format(time.RFC3339)+", by the "+signerRole(rec)+"'s own clock")
 	p.Say("In the log", fmt.Sprintf("%s, entry %d of %d", term.Line(rec.Head.Origin), rec.Index, rec.Head.Size))
 	for _, id := range signersOf(rec) {
 		p.Say("Signed by key", id[:32]+"\n"+id[32:])

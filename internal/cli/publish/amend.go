@@ -166,6 +166,9 @@ func applyAmendments(ctx context.Context, a *app.App, p *publisher, s *source, d
 			return nil, app.Refused(fmt.Errorf("a new revision of %s would lose fields of a later schema", current.Statement.Subject), current.Unexplained.String())
 		}
 		d.Target = current.Statement.Subject.String()
+		if current.Statement.Provenance == declaration.ImportedByOthers && current.Body.GetSource() != nil && d.Operation == declaration.Amend {
+			d.Provenance = declaration.ImportedByOthers // an observer's correction leaves it a copy
+		}
 		if err := shorthand.Amend(d, current.Body, p.ws, s.files); err != nil {
 			return nil, err
 		}

@@ -19,5 +19,6 @@ func Commands(a *app.App) []*cobra.Command {
 		reinstateCommand(a),
 		eraseCommand(a),
 		importCommand(a),
+		observeCommand(a),
 	}
 }

@@ -84,6 +84,11 @@ func runPublish(ctx context.Context, a *app.App, p *publisher, near string, read
 		return err
 	}
 	defer p.client.Close()
+	return p.publish(ctx, a, sources)
+}
+
+// publish checks, confirms and sends sources with p's open key and connection.
+func (p *publisher) publish(ctx context.Context, a *app.App, sources []*source) error {
 	if why := p.client.Known().ReadOnly; why != "" {
 		return app.Unknown(fmt.Errorf("the node does not accept declarations: %s", why), "nothing was sent; ask the node's operator")
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
@@ -50,4 +51,11 @@ func printRemarks(ctx context.Context, a *app.App, c *client.Client, jobs []*job
 		printRecordWarnings(a, j.rest, results)
 	}
 	return nil
+}
+
+func firstOf(t *declarationv1.LocalizedText) string {
+	if len(t.GetTexts()) == 0 {
+		return ""
+	}
+	return t.GetTexts()[0].GetValue()
 }

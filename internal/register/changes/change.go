@@ -30,6 +30,9 @@ type Change struct {
 	Old    Value  `json:"old,omitzero"`
 	New    Value  `json:"new,omitzero"`
 	Effect Effect `json:"effect"`
+	// Of names the organisation if the record is an observer's copy. The Field of a change in what
+	// the register said is "source." and the meaning of its Column, or "source.gone" or "source.back".
+	Of Value `json:"of,omitzero"`
 	// More counts further changes of this field and effect that Diff left out.
 	More int `json:"more,omitempty"`
 }

@@ -22,10 +22,10 @@ func (d *differ) record(subject string) *declarationv1.Body {
 }
 
 // predecessors compares a record with those that it begins to continue in this revision.
-func (d *differ) predecessors(at place, op declaration.Operation) {
+func (d *differ) predecessors(at place, byName bool) {
 	kind, _ := declaration.KindOf(at.new)
 	subjects := slices.Clone(first(at.new.GetReplaces(), maxCompared))
-	if op == declaration.Publish && d.view.Namesake != nil {
+	if byName && d.view.Namesake != nil {
 		for _, name := range at.name.Texts {
 			subjects = append(subjects, d.view.Namesake(kind, name.Value))
 		}

@@ -47,11 +47,17 @@ func Diff(r Revision, view View) []Change {
 	}
 	d := &differ{view: view, read: map[string]*declarationv1.Body{}, alike: map[[2]string][]int{}}
 	at := place{subject: r.Subject, name: nameOf(r.Subject, r.New), old: r.Old, new: r.New}
-	d.operation(at, r.Operation)
-	if r.Operation != declaration.Publish {
+	copied := r.Copied && r.New.GetSource() != nil && r.New.GetDeployment() != nil
+	switch {
+	case r.Operation == declaration.Publish:
+	case copied:
+		d.copied(at, r.Operation)
+	default:
+		d.operation(at, r.Operation)
 		d.records(at)
 	}
-	d.predecessors(at, r.Operation)
+	// An observer's log holds many organisations, whose records often share a name.
+	d.predecessors(at, r.Operation == declaration.Publish && !copied)
 	order := []Effect{Weakens, Strengthens, Neutral}
 	slices.SortStableFunc(d.out, func(a, b Change) int { return slices.Index(order, a.Effect) - slices.Index(order, b.Effect) })
 	return d.out
@@ -68,12 +74,12 @@ type differ struct {
 
 // place is a field in a pair of records.
 type place struct {
-	subject    string
-	name, item Value
-	old, new   *declarationv1.Body
-	path       string
-	blank      bool              // an import left the field empty
-	keep       func(Change) bool // if not nil, it selects the changes to report
+	subject        string
+	name, item, of Value
+	old, new       *declarationv1.Body
+	path           string
+	blank          bool              // an import left the field empty
+	keep           func(Change) bool // if not nil, it selects the changes to report
 }
 
 func (p place) in(name protoreflect.Name) place {
@@ -88,7 +94,7 @@ func (p place) change(old, new Value) Change {
 		rule.Topic = "status"
 	}
 	return Change{Record: p.subject, Name: p.name, Field: p.path, Topic: cmp.Or(rule.Topic, TopicOther),
-		Item: p.item, Old: old, New: new, Effect: rule.effect(old, new)}
+		Item: p.item, Of: p.of, Old: old, New: new, Effect: rule.effect(old, new)}
 }
 
 func (c Change) with(e Effect) Change {

@@ -84,11 +84,11 @@ func periodOf(r *declarationv1.Retention) Value {
 	switch mode := r.GetMode(); {
 	case r == nil:
 		return Value{}
-	case mode == declarationv1.RetentionMode_RETENTION_MODE_FIXED && r.Duration != nil:
+	case (mode == 0 || mode == declarationv1.RetentionMode_RETENTION_MODE_FIXED) && r.Duration != nil:
 		return Value{Type: "duration", Code: clip(r.GetDuration())}
-	case mode == declarationv1.RetentionMode_RETENTION_MODE_UNTIL_DATE && r.Until != nil:
+	case (mode == 0 || mode == declarationv1.RetentionMode_RETENTION_MODE_UNTIL_DATE) && r.Until != nil:
 		return Value{Type: "date", Code: clip(r.GetUntil())}
-	case mode == declarationv1.RetentionMode_RETENTION_MODE_UNTIL_EVENT && r.Event != nil:
+	case (mode == 0 || mode == declarationv1.RetentionMode_RETENTION_MODE_UNTIL_EVENT) && r.Event != nil:
 		return textValue(r.GetEvent())
 	default:
 		return Value{Type: "enum", Code: mode.String()}

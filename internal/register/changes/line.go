@@ -46,10 +46,13 @@ func Group(all []Change) []Line {
 
 func (c Change) kind() string { return fmt.Sprintln("", c.Field, c.Topic, c.shape(), c.Effect) }
 
-func (c Change) values() string { return fmt.Sprintf("%q%q%q", c.Item, c.Old, c.New) }
+func (c Change) values() string { return fmt.Sprintf("%q%q%q%q", c.Of, c.Item, c.Old, c.New) }
 
 // listable reports whether c adds or removes an item that a sentence can list with others.
 func (c Change) listable() bool {
+	if c.Field == "source.prohibited" || c.Field == "source.recipients" {
+		return true
+	}
 	path := fieldsOf(c.Field)
 	return len(path) > 0 && path[len(path)-1].IsList() && c.shape() != "changed" && c.Field != "data_use.retention"
 }

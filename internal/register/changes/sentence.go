@@ -13,6 +13,7 @@ import (
 )
 
 // Sentence tells the change in one sentence without a full stop. city is who made the change.
+// The sentence about a copied record names its organisation instead.
 func (c Change) Sentence(l *words.Language, city words.Phrase) words.Phrase {
 	return c.sentence(l, city, c.inline(l, c.Old), c.inline(l, c.New))
 }
@@ -39,8 +40,15 @@ func (c Change) sentence(l *words.Language, city, old, new words.Phrase) words.P
 	case "number":
 		n, _ = strconv.Atoi(c.New.Code)
 	}
-	return l.Say(c.messageID(l), "city", city, "record", l.Quote(c.Name.Say(l)), "field", c.Label(l),
+	if !c.Of.IsZero() {
+		city = c.Of.Say(l)
+	}
+	sentence := l.Say(c.messageID(l), "city", city, "record", l.Quote(c.Name.Say(l)), "field", c.Label(l),
 		"item", item, "old", old, "new", new, "n", n)
+	if !c.Of.IsZero() && !strings.HasPrefix(c.Field, copiedPrefix) {
+		return l.Say("change.source.according", "sentence", sentence)
+	}
+	return sentence
 }
 
 // messageID returns the most specific message for the change.
@@ -49,6 +57,8 @@ func (c Change) messageID(l *words.Language) string {
 	last := c.Field[strings.LastIndexByte(c.Field, '.')+1:]
 	var ids []string
 	switch {
+	case strings.HasPrefix(c.Field, copiedPrefix):
+		return c.copiedMessageID(l)
 	case c.Topic == TopicWording && last == "name":
 		return "change.any.renamed"
 	case c.Topic == TopicWording:
@@ -76,7 +86,7 @@ func (c Change) inline(l *words.Language, v Value) words.Phrase {
 		return l.Say("change.period."+v.Type, "value", inline(l, v))
 	case c.Field == "withheld" && len(fieldsOf(v.Code)) > 0:
 		return l.Quote(Change{Field: v.Code}.Label(l))
-	case (v.Type == "enum" || v.Type == "bool") && strings.HasPrefix(c.messageID(l), "change.any."):
+	case (v.Type == "enum" || v.Type == "bool") && (strings.HasPrefix(c.Field, copiedPrefix) || strings.HasPrefix(c.messageID(l), "change.any.")):
 		return l.Quote(v.Say(l))
 	}
 	return inline(l, v)
@@ -100,6 +110,9 @@ func inline(l *words.Language, v Value) words.Phrase {
 
 // Label returns the name of the changed field, with the item that holds it.
 func (c Change) Label(l *words.Language) words.Phrase {
+	if meaning, ok := strings.CutPrefix(c.Field, copiedPrefix); ok && l.Has("change.column."+meaning) {
+		return l.Say("change.column." + meaning)
+	}
 	path := fieldsOf(c.Field)
 	if len(path) > 1 {
 		path = path[1:]

@@ -57,7 +57,9 @@ func presumed(r Rule) Rule {
 }
 
 // Table returns the table of effects. A change of any other field is neutral.
-func Table() []Rule { return slices.Concat(dataUseRules(), deploymentRules(), otherRules()) }
+func Table() []Rule {
+	return slices.Concat(dataUseRules(), deploymentRules(), otherRules(), copiedRules())
+}
 
 func dataUseRules() []Rule {
 	const identifiability = "NONE DE_IDENTIFIED PSEUDONYMOUS IDENTIFIABLE"
@@ -164,7 +166,12 @@ func Topics() []string {
 }
 
 // Label returns the name of the rule's field, after the kind of record that has it.
-func (r Rule) Label(l *words.Language) words.Phrase { return label(l, fieldsOf(r.Field)) }
+func (r Rule) Label(l *words.Language) words.Phrase {
+	if strings.HasPrefix(r.Field, copiedPrefix) {
+		return l.Say("change.label.copied", "field", Change{Field: r.Field}.Label(l))
+	}
+	return label(l, fieldsOf(r.Field))
+}
 
 // Say explains which changes of the field weaken.
 func (r Rule) Say(l *words.Language) words.Phrase {
@@ -207,7 +214,7 @@ func fieldsOf(path string) []protoreflect.FieldDescriptor {
 // promisePaths holds the fields of each rule that makes a promise.
 var promisePaths = sync.OnceValue(func() (paths [][]protoreflect.FieldDescriptor) {
 	for _, r := range Table() {
-		if path := fieldsOf(r.Field); len(path) > 1 && path[0].Name() != "source" {
+		if path := fieldsOf(r.Field); len(path) > 1 {
 			paths = append(paths, path)
 		}
 	}

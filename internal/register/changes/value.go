@@ -23,7 +23,7 @@ const (
 // Value is the value of a field, in a form that any language can tell. Long texts are cut.
 type Value struct {
 	// Type is "text", "string", "term", "enum", "bool", "number", "duration", "date", "country",
-	// "point" or "area".
+	// "point", "area" or "fingerprint".
 	Type  string `json:"type"`
 	Code  string `json:"code,omitempty"`  // such as "P28D", "STATUS_IN_USE" or "DPV_AI:FaceRecognition"
 	Texts []Text `json:"texts,omitempty"` // the city's own words
@@ -88,6 +88,8 @@ func (v Value) Say(l *words.Language) words.Phrase {
 		return words.Plain(l.Country(v.Code))
 	case "point":
 		return words.Own(pointWords(v.Code), "")
+	case "fingerprint":
+		return l.Say("change.fingerprint")
 	case "area":
 		return l.Say("change.area", "point", words.Own(pointWords(v.Code), ""))
 	}

@@ -3,6 +3,7 @@ package importer
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"google.golang.org/protobuf/proto"
@@ -220,8 +221,12 @@ func (l *cameraList) finish() error {
 func (l *cameraList) mine(g *cameraGroup) bool { return g.owner == "" || l.im.own(g.owner) }
 
 func (l *cameraList) draft(g *cameraGroup, nickname string) error {
+	if l.im.opt.Quote {
+		slices.Sort(g.purposes) // the order of the rows must make no change
+	}
 	purpose := strings.Join(g.purposes, "; ")
 	r := &row{im: l.im, lang: l.im.lang, rec: &record{vals: map[string]any{"owner": g.owner, "network": g.network, "purpose": purpose}}}
+	r.rec.vals["cameras"] = fmt.Sprint(g.rows)
 	r.deployment(declarationv1.DeploymentType_DEPLOYMENT_TYPE_CAMERA_SYSTEM)
 	r.d.Body.Nickname = ptr(l.im.nickname(nickname))
 	// A list has no id, so later imports identify it by its nickname.

@@ -11,7 +11,6 @@ var (
 	CheckURL      = checkURL
 	Slug          = slug
 	RoleMailbox   = roleMailbox
-	SplitNames    = splitNames
 	DecimalE7     = decimal
 )
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/changes"
 )
 
 // Transparency portals of Flock Safety, a vendor of licence plate readers: one row
@@ -130,29 +131,6 @@ func (r *row) flockData(agency string) error {
 	return nil
 }
 
-// splitNames splits a list at the commas outside parentheses: "A (closed, see B), C" has
-// two names. It also splits a name that contains a comma; see FORMAT.md.
-func splitNames(s string) []string {
-	balanced := strings.Count(s, "(") == strings.Count(s, ")")
-	depth := 0
-	parts := strings.FieldsFunc(s, func(c rune) bool {
-		switch {
-		case c == '(' && balanced:
-			depth++
-		case c == ')' && balanced:
-			depth--
-		}
-		return c == ',' && depth == 0
-	})
-	names := parts[:0]
-	for _, p := range parts {
-		if p = strings.TrimSpace(p); p != "" {
-			names = append(names, p)
-		}
-	}
-	return names
-}
-
 func (r *row) flockRetention(use *declarationv1.DataUse) {
 	const column, field = "data_retention_in_days", "data_use.retention"
 	s := r.value(column, field)
@@ -187,7 +165,7 @@ func (r *row) flockRecipients(use *declarationv1.DataUse) error {
 	}
 	var names []string
 	seen := map[string]bool{}
-	for _, name := range splitNames(text) {
+	for _, name := range changes.SplitList(text) {
 		switch {
 		case seen[name]:
 			r.problem(flockAccess, name, "listed again: taken once (or its name holds a comma, and was cut there)")

@@ -6,6 +6,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/canonical"
@@ -42,6 +43,9 @@ type Options struct {
 	// Retrieved is the day on which the register was read, and becomes the drafts'
 	// EffectiveOn. The default is the file's own date, or else the day of signing.
 	Retrieved declaration.Date
+	// Quote puts what each row said into its deployment's Body.source. The caller adds the register,
+	// the file and the time of reading.
+	Quote bool
 }
 
 // Format is one kind of file that Import reads.
@@ -129,7 +133,12 @@ func (im *importer) run(data []byte) ([]*draft.Draft, *Report, error) {
 			d.EffectiveOn = day
 		}
 	}
-	return im.drafts, im.rep.report(len(im.drafts)), nil
+	for _, r := range im.quoting {
+		r.d.Body.Source = r.source()
+	}
+	report := im.rep.report(len(im.drafts))
+	report.Made = im.made
+	return im.drafts, report, nil
 }
 
 func (o *Options) check(f Format) error {
@@ -214,6 +223,8 @@ type importer struct {
 	nicknames map[string]int // nickname → the last number that was put behind it
 	drafts    []*draft.Draft
 	fetched   declaration.Date     // when the file was made, if it says so
+	made      time.Time            // the same with the time of day, if it says that
+	quoting   []*row               // the rows of the deployments, if Options.Quote is set
 	groups    map[string][]*record // if not nil, rows are only collected here, by organisation
 	parsed    []*record            // if not nil, these rows are read instead of the file
 }

@@ -3,6 +3,7 @@ package importer
 import (
 	"cmp"
 	"strings"
+	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 )
@@ -66,6 +67,7 @@ func importNL(im *importer, data []byte) error {
 	}
 	if d, err := date(top.text("fetched_at")); err == nil {
 		im.fetched = d
+		im.made, _ = time.Parse(time.RFC3339, top.text("fetched_at")) // zero for a bare date
 	}
 	return nil
 }

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"github.com/cityproof/cityproof/internal/register/canonical"
@@ -24,6 +25,9 @@ type Report struct {
 	Rows    int // rows read
 	Drafts  int // drafts made: a row may give several, or many rows one
 	Skipped int // rows that gave none: of other organisations, repeats, unusable
+
+	// Made is when the file says that it was made, or zero.
+	Made time.Time `json:"-"`
 
 	// Unknown counts the drafts' Unknown values and the notes on single cameras, by column,
 	// field and reason.

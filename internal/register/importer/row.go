@@ -37,6 +37,9 @@ func (r *row) deployment(kind declarationv1.DeploymentType) {
 	r.d = r.im.newDraft(r.lang)
 	r.dep = &declarationv1.Deployment{Type: &kind}
 	r.d.Body.Record = &declarationv1.Body_Deployment{Deployment: r.dep}
+	if r.im.opt.Quote {
+		r.im.quoting = append(r.im.quoting, r)
+	}
 }
 
 // setLanguage says in which language the row's texts are.

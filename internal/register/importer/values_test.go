@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/importer"
 )
 
@@ -160,12 +161,12 @@ func TestSlug(t *testing.T) {
 	}
 }
 
-func TestSplitNames(t *testing.T) {
-	got := importer.SplitNames("A, B (x, y), , C ,")
+func TestSplitList(t *testing.T) {
+	got := changes.SplitList("A, B (x, y), , C ,")
 	if want := []string{"A", "B (x, y)", "C"}; !slices.Equal(got, want) {
-		t.Errorf("SplitNames = %q, want %q", got, want)
+		t.Errorf("SplitList = %q, want %q", got, want)
 	}
-	if got := importer.SplitNames("A (x, B"); len(got) != 2 {
-		t.Errorf("SplitNames with an open parenthesis = %q, want both", got)
+	if got := changes.SplitList("A (x, B"); len(got) != 2 {
+		t.Errorf("SplitList with an open parenthesis = %q, want both", got)
 	}
 }

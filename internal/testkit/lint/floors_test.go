@@ -8,7 +8,7 @@ var floors = [][]string{
 	{"internal/cli"},
 	{"internal/node"},
 	{"internal/serve"},
-	{"internal/peers"},
+	{"internal/answers", "internal/peers"},
 	{"internal/audit", "internal/ledger"},
 	{"internal/alliance"},
 	{"internal/register"},

@@ -1,0 +1,134 @@
+package observatory
+
+import (
+	"bytes"
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// Reading is one file of a register, as one draft of a deployment for each row.
+type Reading struct {
+	Stamp
+	Files []importer.File // attachments that the drafts name
+
+	rows []*draft.Draft
+	only []string
+}
+
+// Stamp identifies a reading.
+type Stamp struct {
+	At     time.Time `json:"at"` // when the file was taken from the register
+	SHA256 string    `json:"sha256"`
+	Rows   int       `json:"rows"`
+}
+
+// Read parses a file of the source that was taken at the given time. If the file states a time
+// of its own that is not after now, that one counts.
+func (s Source) Read(data []byte, at, now time.Time) (*Reading, error) {
+	opt := importer.Options{Quote: true, Provenance: declaration.ImportedByOthers,
+		Language: cmp.Or(s.Language, "en"), Country: s.Country, Accountable: s.Organisation}
+	if strings.HasPrefix(s.Format, "camera-") {
+		opt.As = s.Name
+	}
+	drafts, report, err := importer.Import(s.Format, bytes.NewReader(data), opt)
+	if err != nil {
+		return nil, err
+	}
+	if !report.Made.IsZero() && !report.Made.After(now) {
+		at = report.Made
+	}
+	sum := sha256.Sum256(data)
+	r := &Reading{Stamp: Stamp{At: at.UTC().Truncate(time.Second), SHA256: hex.EncodeToString(sum[:])}, Files: report.Files, only: s.Only}
+	// In a yearly report only the newest row of a system counts. Rule 7 joins it to its record.
+	seen, replaced := map[string]bool{}, map[string]bool{}
+	for _, d := range drafts {
+		for _, nickname := range d.Body.GetReplaces() {
+			replaced[nickname] = true
+		}
+	}
+	for _, d := range drafts {
+		b := d.Body
+		if b.GetSource() == nil || seen[RowID(b)] || replaced[b.GetNickname()] {
+			continue
+		}
+		seen[RowID(b)] = true
+		// One row is one record. What a data use would hold is among the row's cells.
+		b.Nickname, b.Replaces, b.GetDeployment().DataUses, d.Unknown = nil, nil, nil, nil
+		b.Source.Register, b.Source.ReadAt = new(s.Register()), new(r.At.Format(time.RFC3339))
+		b.Source.File = &declarationv1.SourceFile{Sha256: sum[:], Size: new(uint32(len(data)))} //nolint:gosec // at most importer.MaxInput
+		d.EffectiveOn = declaration.DateOf(r.At)
+		if s.Licence == "" {
+			dropProse(b)
+		}
+		r.rows = append(r.rows, d)
+	}
+	if r.Rows = len(r.rows); !slices.ContainsFunc(r.rows, r.wants) {
+		return nil, errors.New("the file has no rows, or none of the chosen organisations")
+	}
+	return r, nil
+}
+
+func (r *Reading) wants(d *draft.Draft) bool {
+	return len(r.only) == 0 || slices.Contains(r.only, changes.Organisation(d.Body))
+}
+
+// RowID returns what identifies a record's row in its register.
+func RowID(b *declarationv1.Body) string {
+	return cmp.Or(b.GetSourceId(), strings.Join(b.GetImportedFrom(), " "))
+}
+
+// dropProse removes the register's texts. Their fingerprints still show when they change.
+func dropProse(b *declarationv1.Body) {
+	dep, cells := b.GetDeployment(), changes.Cells(b)
+	dep.Summary, dep.PurposeText, dep.HumanOversight, dep.AlternativesConsidered, dep.Appeal = nil, nil, nil, nil, nil
+	for _, cell := range b.Source.Said {
+		if column := changes.Column(cell.GetColumn()); column.IsProse() && column.Value(cells[column], b).Type == "text" {
+			cell.Value = new(column.Fingerprint(cells[column]))
+		}
+	}
+	b.Source.Said = slices.CompactFunc(b.Source.Said, func(x, y *declarationv1.SourceCell) bool {
+		return changes.IsFingerprint(x.GetValue()) && proto.Equal(x, y)
+	})
+}
+
+// These parts of a row are compared like its columns.
+const (
+	dateColumn  changes.Column = "(date)"
+	sitesColumn changes.Column = "(sites)"
+	rowColumn   changes.Column = "(row)" // its presence
+)
+
+// cellsOf returns all that is compared of a row.
+func cellsOf(b *declarationv1.Body) map[changes.Column]string {
+	cells := changes.Cells(b)
+	if date := b.GetSource().GetRegistered(); date != "" {
+		cells[dateColumn] = date
+	}
+	var sites []string
+	for _, s := range b.GetDeployment().GetSites() {
+		sites = append(sites, fmt.Sprintln(s.GetLabel(), s.GetPoint().GetLatitudeE7(), s.GetPoint().GetLongitudeE7()))
+	}
+	slices.Sort(sites)
+	cells[sitesColumn] = sitesColumn.Fingerprint(strings.Join(sites, ""))
+	return cells
+}
+
+// Title names a row for people: its organisation and its name.
+func Title(b *declarationv1.Body) string {
+	return strings.Trim(changes.Organisation(b)+": "+words.English().Own(b.GetDeployment().GetName()).String(), ": ")
+}

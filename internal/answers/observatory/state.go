@@ -1,0 +1,105 @@
+package observatory
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// State is what an observer remembers of a source, beside its log.
+type State struct {
+	Readings []Stamp `json:"readings"`
+	Holds    []*Hold `json:"holds"`
+	// Missing says since which reading a published row is absent.
+	Missing map[string]time.Time `json:"missing"`
+	// Rows gives the row of each published subject. An erased body no longer names its row, and
+	// that row must not be published again.
+	Rows map[string]string `json:"rows"`
+
+	Position time.Time `json:"position,omitzero"` // Snapshot.At of the last reading
+	Tried    time.Time `json:"tried,omitzero"`    // the last run
+	Error    string    `json:"error,omitempty"`   // of the last run
+	Cache    Cache     `json:"cache,omitzero"`
+}
+
+// Record is a row as the observer's log has it. Body is nil if it must be left alone: it is
+// erased, or a person withdrew it.
+type Record struct {
+	Subject   string
+	Withdrawn bool
+	Body      *declarationv1.Body
+}
+
+// Published holds the records of one source by RowID.
+type Published map[string]Record
+
+// Last returns the last reading, or zero.
+func (s *State) Last() Stamp {
+	if len(s.Readings) == 0 {
+		return Stamp{}
+	}
+	return s.Readings[len(s.Readings)-1]
+}
+
+// Waiting returns the holds that wait for a person.
+func (s *State) Waiting() []*Hold {
+	return slices.DeleteFunc(slices.Clone(s.Holds), func(h *Hold) bool { return !h.Waits() })
+}
+
+// Decide accepts or dismisses a hold. A decision can be changed while its cells still differ.
+func (s *State) Decide(number int, d Decision, reason string, now time.Time) (*Hold, error) {
+	if number < 1 || number > len(s.Holds) || len(s.Holds[number-1].Open()) == 0 {
+		return nil, fmt.Errorf("nothing is held under number %d", number)
+	}
+	h := s.Holds[number-1]
+	h.Decision, h.Reason, h.Decided = d, reason, now.UTC()
+	return h, nil
+}
+
+// Recall adds a record from the log to published, if it belongs to the source. by is the
+// provenance of its newest revision; a withdrawal by a person is the observer's own.
+func (s *State) Recall(published Published, source Source, r Record, by declaration.Provenance) {
+	row := s.Rows[r.Subject]
+	if r.Body.GetSource().GetRegister() == source.Register() {
+		row = RowID(r.Body)
+	}
+	if row == "" {
+		return
+	}
+	if by != declaration.ImportedByOthers {
+		r.Body = nil
+	}
+	s.remember(published, row, r)
+}
+
+func (s *State) remember(published Published, row string, r Record) {
+	if s.Rows == nil {
+		s.Rows = map[string]string{}
+	}
+	published[row], s.Rows[r.Subject] = r, row
+}
+
+// Commit notes that the events of a reading are in the log.
+func (s *State) Commit(published Published, r *Reading, events []Event) {
+	done := map[string]bool{}
+	for _, e := range events {
+		if d := e.Draft; d != nil {
+			delete(published, RowID(e.old))
+			s.remember(published, RowID(d.Body), Record{cmp.Or(d.Target, d.Subject.String()), e.Kind == Gone, d.Body})
+			done[RowID(d.Body)] = true
+			delete(s.Missing, RowID(e.old))
+		}
+	}
+	for _, h := range s.Holds {
+		for _, c := range h.Cells {
+			c.Over = c.Over || h.Decision == Accepted && done[c.Row]
+		}
+	}
+	if last := s.Last(); !last.At.Equal(r.At) || last.SHA256 != r.SHA256 {
+		s.Readings = append(s.Readings, r.Stamp)
+	}
+}

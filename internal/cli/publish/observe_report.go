@@ -1,0 +1,68 @@
+package publish
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/answers/observatory"
+	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// observation is what happened in a source between two readings.
+type observation struct {
+	Source  string              `json:"source"`
+	From    observatory.Stamp   `json:"from,omitzero"`
+	To      observatory.Stamp   `json:"to"`
+	Summary string              `json:"summary"`
+	Events  []observatory.Event `json:"events"`
+	Held    []*observatory.Hold `json:"held"`
+}
+
+// add takes in a reading. The rows of a starting point don't count as new.
+func (o *observation) add(r *observatory.Reading, events []observatory.Event, held []*observatory.Hold, start bool) {
+	if start {
+		o.From, events = r.Stamp, nil
+	}
+	// Each reading says anew which rows are not published.
+	o.Events = append(slices.DeleteFunc(o.Events, func(e observatory.Event) bool { return e.Draft == nil }), events...)
+	o.To, o.Held, o.Summary = r.Stamp, held, observatory.Summary(o.Events, held)
+}
+
+func (o *observer) print(report observation) {
+	l := words.English()
+	stamp := func(s observatory.Stamp) string {
+		return l.Day(s.At) + " (" + l.Text("observed.rows", "n", s.Rows) + ")"
+	}
+	if report.From.Rows == 0 || report.From == report.To {
+		o.say("%s, %s", report.Source, stamp(report.To))
+	} else {
+		o.say("%s, %s to %s", report.Source, stamp(report.From), stamp(report.To))
+	}
+	o.say("%s", report.Summary)
+	for _, kind := range []observatory.Kind{observatory.Changed, observatory.Gone, observatory.Back, observatory.Missed,
+		observatory.Delayed, observatory.Refused, observatory.Anew, observatory.New} {
+		var lines []string
+		for _, e := range report.Events {
+			if e.Kind != kind {
+				continue
+			}
+			for _, line := range changes.Group(e.Changes) {
+				lines = append(lines, line.Sentence(l, nil).String())
+			}
+			if len(e.Changes) == 0 {
+				lines = append(lines, strings.TrimSuffix(e.Title+": "+e.Problem, ": "))
+			}
+		}
+		few := 50
+		if kind == observatory.New || kind == observatory.Anew {
+			few = 5
+		}
+		if len(lines) > few {
+			lines = append(lines[:few], "… and "+l.Number(len(lines)-few)+" more")
+		}
+		for _, line := range lines {
+			o.item(string(kind), line)
+		}
+	}
+}

@@ -1,0 +1,279 @@
+package publish
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/observatory"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// observing is one call of observe try or observe run.
+type observing struct {
+	*observer
+	p     publisher
+	dry   bool
+	since string
+}
+
+func (o *observer) tryCommand() *cobra.Command {
+	r := &observing{observer: o, dry: true}
+	cmd := &cobra.Command{
+		Use:   "try [SOURCE…]",
+		Short: "Show what would be published and held; send nothing",
+		Long: `Reads the sources and shows what observe run would do. Once you have published,
+it asks your node what is in the log. With --since it needs no node: it replays
+a folder or a repository from that day as if nothing had been published.`,
+		Example: "  cityproof observe try --since 2026-05-13",
+		Args:    cobra.ArbitraryArgs,
+		RunE:    func(cmd *cobra.Command, args []string) error { return r.once(cmd.Context(), args) },
+	}
+	r.p.Flags(cmd)
+	cmd.Flags().StringVar(&r.since, "since", "", "begin with the version of this `day`")
+	cmd.Flags().BoolVar(&o.asJSON, "json", false, "print one line of JSON for each source")
+	return cmd
+}
+
+func (o *observer) runCommand() *cobra.Command {
+	r := &observing{observer: o}
+	var daily string
+	cmd := &cobra.Command{
+		Use:   "run [SOURCE…]",
+		Short: "Read the sources and publish what is new, changed or gone",
+		Long: `Compares each source with your log and publishes the differences that are not
+held. Receipts go into observed/SOURCE/receipts. After an error, run it again:
+nothing is published twice.
+
+With --daily it does not ask. It reads now, and then once a day at a random
+minute within half an hour after that local time.`,
+		Example: "  cityproof observe run --since 2026-05-13\n  cityproof observe run --daily 07:30",
+		Args:    cobra.ArbitraryArgs,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if daily != "" {
+				return r.daily(cmd.Context(), args, daily)
+			}
+			return r.once(cmd.Context(), args)
+		},
+	}
+	r.p.flags(cmd)
+	cmd.Flags().StringVar(&r.since, "since", "", "begin a new source with the version of this `day`")
+	cmd.Flags().StringVar(&daily, "daily", "", "keep running, and read at this `time` each day")
+	return cmd
+}
+
+// daily reads each source once a day until ctx ends. An error waits for the next day.
+func (r *observing) daily(ctx context.Context, names []string, at string) error {
+	if _, err := time.Parse("15:04", at); err != nil {
+		return app.Usage(fmt.Errorf("%q is not a time of day", at), "write it like --daily 07:30")
+	}
+	sources, err := r.sources(names)
+	if err != nil {
+		return err
+	}
+	if r.p.key, err = openKey(r.a, r.p.keyFlags); err != nil {
+		return err
+	}
+	r.p.yes = true
+	due := make([]time.Time, len(sources))
+	for {
+		for i, s := range sources {
+			if r.a.Now().Before(due[i]) {
+				continue
+			}
+			if err := r.once(ctx, []string{s.Name}); err != nil && ctx.Err() == nil {
+				r.a.Note("error: %s", term.Line(err.Error()))
+			}
+			due[i] = nextReading(r.a.Now(), cmp.Or(s.Daily, at))
+			r.say("Next reading of %s: %s.", s.Name, words.English().Time(due[i]))
+		}
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-time.After(time.Minute): // a long timer would stand still while the machine sleeps
+		}
+	}
+}
+
+// nextReading returns a random moment within half an hour after the next HH:MM.
+func nextReading(now time.Time, at string) time.Time {
+	clock, _ := time.Parse("15:04", at) // checked by the caller
+	next := time.Date(now.Year(), now.Month(), now.Day(), clock.Hour(), clock.Minute(), 0, 0, now.Location())
+	if !next.After(now) {
+		next = next.AddDate(0, 0, 1)
+	}
+	return next.Add(rand.N(30 * time.Minute)) //nolint:gosec // it only spreads the load
+}
+
+// once reads the named sources. One that fails does not stop the others.
+func (r *observing) once(ctx context.Context, names []string) error {
+	since, err := time.Parse(time.DateOnly, cmp.Or(r.since, "0001-01-01"))
+	if err != nil {
+		return app.Usage(fmt.Errorf("%q is not a day", r.since), "write it like --since 2026-05-13")
+	}
+	sources, err := r.sources(names)
+	if err != nil {
+		return err
+	}
+	if r.p.ws, err = app.FindWorkspace(r.p.Workspace, filepath.Dir(r.file)); err != nil {
+		return err
+	}
+	if !r.dry && r.p.key == nil {
+		if r.p.key, err = openKey(r.a, r.p.keyFlags); err != nil {
+			return err
+		}
+	}
+	var failed error
+	for _, s := range sources {
+		if s.Paused {
+			r.a.Note("%s is paused.", s.Name)
+		} else if err := r.source(ctx, s, since); err != nil {
+			failed = errors.Join(failed, fmt.Errorf("observing %s: %w", s.Name, err))
+		}
+	}
+	return failed
+}
+
+// source reads the new versions of one source, and notes how that went.
+func (r *observing) source(ctx context.Context, s observatory.Source, since time.Time) (err error) {
+	store, err := observatory.Open(r.dir(s))
+	if err != nil {
+		return err
+	}
+	defer store.Close()
+	if !r.dry {
+		defer func() {
+			if store.Tried, store.Error = r.a.Now().UTC(), ""; err != nil {
+				store.Error = err.Error()
+			}
+			err = errors.Join(err, store.Save(r.a.Now()))
+		}()
+	} else if !since.IsZero() {
+		store.State = observatory.State{Cache: store.Cache}
+	}
+	published := observatory.Published{}
+	if !r.dry || len(store.Rows) > 0 {
+		if r.p.client, err = r.a.Dial(ctx, r.p.Connection, r.p.ws); err != nil {
+			return err
+		}
+		defer r.p.client.Close()
+		err = r.p.client.List(ctx, declaration.Deployment, true, func(rec *client.Record) error {
+			st := rec.Statement
+			store.Recall(published, s, observatory.Record{Subject: st.Subject.String(), Withdrawn: st.Operation == declaration.Withdraw, Body: rec.Body}, st.Provenance)
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+	}
+	snapshots, err := store.Snapshots(ctx, s, r.config.Observer, since, r.a.Now())
+	if err != nil {
+		return app.Unknown(err, "check the source's address in "+r.file)
+	}
+	return r.replay(ctx, s, store, published, snapshots)
+}
+
+// replay compares and publishes the snapshots in order. It skips a broken one if a later one exists.
+func (r *observing) replay(ctx context.Context, s observatory.Source, store *observatory.Store, published observatory.Published, snapshots []observatory.Snapshot) error {
+	report := observation{Source: s.Name, From: store.Last()}
+	for i, snapshot := range snapshots {
+		var reading *observatory.Reading
+		var events []observatory.Event
+		data, err := snapshot.Load()
+		if err == nil {
+			reading, err = s.Read(data, snapshot.At, r.a.Now())
+		}
+		if err == nil {
+			events, err = store.Compare(published, reading, r.config.Alarm)
+		}
+		if err != nil && i == len(snapshots)-1 {
+			return app.Unknown(err, "nothing of this version was published; try again when the register has a sound one")
+		} else if err != nil {
+			r.a.Note("Skipped the version of %s: %s", words.English().Day(snapshot.At), term.Line(err.Error()))
+			continue
+		}
+		if !r.dry {
+			report = observation{Source: s.Name, From: store.Last()}
+		}
+		report.add(reading, events, store.Waiting(), r.dry && len(published) == 0 && i < len(snapshots)-1)
+		if !r.dry {
+			r.print(report)
+			if err := r.send(ctx, store, data, reading, events); err != nil {
+				return err
+			}
+		}
+		store.Commit(published, reading, events)
+		store.Position = snapshot.At
+	}
+	if r.asJSON {
+		return term.PrintJSONLine(r.a.Out, report)
+	}
+	if r.dry {
+		r.print(report)
+		r.say("Nothing was sent. cityproof observe run publishes it.")
+	}
+	return nil
+}
+
+// send keeps the raw file of a reading and publishes its drafts.
+func (r *observing) send(ctx context.Context, store *observatory.Store, data []byte, reading *observatory.Reading, events []observatory.Event) error {
+	if _, err := store.Keep(data); err != nil {
+		return err
+	}
+	drafts, err := r.introduction(ctx)
+	if err != nil {
+		return err
+	}
+	for _, e := range events {
+		if e.Draft != nil {
+			drafts = append(drafts, e.Draft)
+		}
+	}
+	if err := store.Save(r.a.Now()); err != nil || len(drafts) == 0 {
+		return err
+	}
+	// Each attempt has its own folder. The log tells what an earlier attempt published, so its
+	// pending file must not be sent again.
+	receipts := filepath.Join(store.Dir, "receipts")
+	if err := os.MkdirAll(receipts, 0o700); err != nil {
+		return err
+	}
+	dir, err := os.MkdirTemp(receipts, reading.At.Format(time.DateOnly)+"-")
+	if err != nil {
+		return err
+	}
+	for _, f := range reading.Files {
+		if err := app.WriteFile(filepath.Join(dir, f.Name), f.Content); err != nil {
+			return err
+		}
+	}
+	return r.p.publish(ctx, r.a, []*source{{file: dir, name: filepath.Join(dir, "row"), data: data, drafts: drafts, files: folder{dir}}})
+}
+
+// introduction returns the observer's member record if the log has none. The pages take the
+// observer's name and its address for objections from it.
+func (r *observing) introduction(ctx context.Context) ([]*draft.Draft, error) {
+	if next, err := r.p.client.NextNumber(ctx, declaration.Member); err != nil || next > 1 {
+		return nil, err
+	}
+	id, who := r.p.client.Known().City, r.config.Observer
+	prefix, _, _ := strings.Cut(id, "-")
+	member := &declarationv1.Member{Id: &id, Kind: declarationv1.MemberKind_MEMBER_KIND_OBSERVER.Enum(),
+		Names: text(r.p.ws, who.Name), Contact: &who.Contact, Country: new(cmp.Or(r.p.ws.Country, strings.ToUpper(prefix)))}
+	return []*draft.Draft{{File: r.file, Operation: declaration.Publish, Provenance: declaration.CityOwn,
+		Body: &declarationv1.Body{Language: new(languageOf(r.p.ws)), Record: &declarationv1.Body_Member{Member: member}}}}, nil
+}

@@ -1,0 +1,143 @@
+package changes
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+	"unicode"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// copiedPrefix begins the Field of a change in what a register said. The column's meaning follows.
+const copiedPrefix = "source."
+
+func copiedRules() []Rule {
+	return []Rule{
+		row("source.assessment", "assessment", Removed),
+		row("source.legal_basis", "legal_basis", Removed),
+		row("source.prohibited", "purpose", Removed),
+		row("source.oversight", "safeguard", Removed),
+		row("source.recipients", "access", Added),
+		row("source.retention", "retention", Longer),
+		row("source.end", "deadline", Later),
+	}
+}
+
+// copied compares two readings of a register's row (observatory.md, section 3).
+func (d *differ) copied(at place, op declaration.Operation) {
+	at.of = stringValue(cmp.Or(Organisation(at.new), at.new.GetSource().GetRegister()))
+	if verb := map[declaration.Operation]protoreflect.Name{declaration.Withdraw: "gone", declaration.Reinstate: "back"}[op]; verb != "" {
+		d.add(at, at.in("source").in(verb).change(Value{}, Value{}).about(TopicRecord))
+	}
+	old, new := Cells(at.old), Cells(at.new)
+	for _, column := range slices.Sorted(maps.Keys(new)) {
+		was, both := old[column]
+		if both && at.old.GetSource().GetReader() == at.new.GetSource().GetReader() && !column.Same(was, new[column]) {
+			d.cell(at, column, was, new[column])
+		}
+	}
+	// No column holds the sites. Weakenings that no column explains are reported too, or a city
+	// could hide them by calling its own record a copy.
+	told := map[string]bool{}
+	for _, c := range d.out {
+		told[c.Field] = true
+	}
+	at.keep = func(c Change) bool {
+		column := map[string]string{"deployment.ends_on": "source.end", "deployment.human_oversight": "source.oversight"}[c.Field]
+		return strings.HasPrefix(c.Field, "deployment.sites") || c.Effect == Weakens && !told[column]
+	}
+	d.records(at)
+}
+
+// cell reports a cell that differs.
+func (d *differ) cell(at place, column Column, old, new string) {
+	meaning := column.Meaning()
+	at.path = copiedPrefix + meaning
+	c := at.change(column.Value(old, at.old), column.Value(new, at.new))
+	if meaning == "purpose" || meaning == "devices" {
+		c.Topic = meaning
+	}
+	mentioned := func(v Value) bool { return !v.IsZero() && v.Code != "false" }
+	switch {
+	case c.Old.IsZero() && c.New.IsZero():
+		return
+	case column.isList():
+		for _, item := range without(listed(old), listed(new)) {
+			d.value(at, column.Value(item, at.old), Value{})
+		}
+		for _, item := range without(listed(new), listed(old)) {
+			d.value(at, Value{}, column.Value(item, at.new))
+		}
+		return
+	case meaning == "assessment":
+		c.Effect = weakensIfPositive(count(mentioned(c.Old)) - count(mentioned(c.New)))
+	case meaning == "retention" && c.Old.IsZero():
+		c.Effect = Neutral
+	case column.IsProse() && c.shape() == "changed":
+		// Rule 8: a rewording is quiet unless a number, a negation or a name comes or goes.
+		marks := slices.Concat(without(telling(old), tokens(new)), without(telling(new), tokens(old)))
+		if len(marks) == 0 || IsFingerprint(old) || IsFingerprint(new) {
+			c.Topic = TopicWording
+		} else {
+			c.Item = Value{Type: "text", Texts: []Text{{clip(at.new.GetLanguage()), clip(strings.Join(first(marks, 5), ", "))}}}
+		}
+	}
+	d.add(at, c)
+}
+
+// without returns the items of a that b lacks, each once, whatever their case and spacing.
+func without(a, b []string) []string {
+	seen := map[string]bool{}
+	var out []string
+	for i, s := range slices.Concat(b, a) {
+		key := Column("").Normal(s)
+		if i >= len(b) && !seen[key] {
+			out = append(out, s)
+		}
+		seen[key] = true
+	}
+	return out
+}
+
+func tokens(text string) []string {
+	return strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+}
+
+var negations = []string{"not", "no", "never", "without", "niet", "geen", "nooit", "zonder", "pas", "jamais", "sans"}
+
+// telling returns the numbers, negations and names in a text. A name is a word with a capital
+// that does not begin a sentence.
+func telling(text string) []string {
+	var out []string
+	for sentence := range strings.FieldsFuncSeq(text, func(r rune) bool { return strings.ContainsRune(".:!?\n", r) }) {
+		for i, word := range tokens(sentence) {
+			lower := strings.ToLower(word)
+			if i > 0 && word != lower || strings.ContainsFunc(word, unicode.IsDigit) || slices.Contains(negations, lower) {
+				out = append(out, word)
+			}
+		}
+	}
+	return out
+}
+
+// copiedMessageID returns the message for a change in what a register said. The register is the
+// subject of each, because the organisation has not spoken here.
+func (c Change) copiedMessageID(l *words.Language) string {
+	switch {
+	case c.Topic == TopicWording:
+		return "change.source.reworded"
+	case !c.Item.IsZero():
+		return "change.source.rewritten"
+	}
+	for _, id := range []string{c.Field + "." + string(c.Effect), c.Field + "." + c.shape()} {
+		if l.Has("change." + id) {
+			return "change." + id
+		}
+	}
+	return "change.source." + c.shape()
+}

@@ -1,0 +1,34 @@
+package changes
+
+import (
+	"fmt"
+	"testing"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+func TestTheRegisterSpeaksForCopies(t *testing.T) {
+	copyOf := func(reader int, column, cell, fields string) *declarationv1.Body {
+		return body(t, fmt.Sprintf(`source{reader:%d said{column:%q value:%q}}`, reader, column, cell)+dep(`parties{name:"Oeverdam" role:PARTY_ROLE_ACCOUNTABLE}`+fields))
+	}
+	for _, tc := range []struct {
+		reader                         int
+		column, old, new, fields, want string
+	}{
+		{1, "impactassessment", "Ja", "Nee", "", "WEAKENS The register no longer mentions an impact assessment for “Cameras” of Oeverdam"},
+		{2, "impactassessment", "Ja", "Nee", "", ""},
+		{1, "impactassessment", "Onbekend", "Nee", "", "NEUTRAL The register now gives “no” under “impact assessment” for “Cameras” of Oeverdam"},
+		{1, "prohibited_uses", "Tolls, sale (cash, kind), spying.", "Spying, tolls.", "", "WEAKENS The register no longer gives “sale (cash, kind)” under “prohibited uses” for “Cameras” of Oeverdam"},
+		{1, "prohibited_uses", "a, b", "B,  a.", "", ""},
+		{1, "data_retention_in_days", "30", "365", "", "WEAKENS The register now gives 365 days instead of 30 days under “time kept” for “Cameras” of Oeverdam"},
+		{1, "lawful_basis", "Articles 7 and 8.", "Article 7.", "", "NEUTRAL The register has a new text under “legal basis” for “Cameras” of Oeverdam; words that come or go: “8”"},
+		{1, "goal", "It counts cars.", "Cars are counted.", "", "NEUTRAL The register has a new text under “purpose” for “Cameras” of Oeverdam"},
+		{2, "goal", "a", "a", "capabilities" + faces, "WEAKENS According to the copied record, Oeverdam adds face recognition to “Cameras”"},
+	} {
+		r := Revision{"dep/1", declaration.Amend, copyOf(1, tc.column, tc.old, ""), copyOf(tc.reader, tc.column, tc.new, tc.fields), true}
+		if got := tell(t, Diff(r, View{})); got != tc.want {
+			t.Errorf("from %q to %q: got %q, want %q", tc.old, tc.new, got, tc.want)
+		}
+	}
+}

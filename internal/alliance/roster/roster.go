@@ -36,6 +36,8 @@ type Roster struct {
 	origins   map[string]string // origin to the member that has or had it; empty for the registry's
 	since     map[string]int64  // origin to the version of root.json in force when it came in
 
+	statuses map[string][]Status // by id; the slices are never changed, only replaced
+
 	anchor *root.Final // the newest anchor
 	clock  logtime.Clock
 	// witnessesAt is the index of the root.json version that introduced the current witnesses.
@@ -147,7 +149,7 @@ func (r *Roster) after(c *change) ([]proof.Hash, proof.Hash, error) {
 func (r *Roster) commit(c *change, hashes []proof.Hash, hash proof.Hash) {
 	if r.members == nil {
 		r.members, r.keys, r.skeletons, r.origins = map[string]*Member{}, map[string]string{}, map[string]string{}, map[string]string{}
-		r.since = map[string]int64{}
+		r.since, r.statuses = map[string]int64{}, map[string][]Status{}
 	}
 	r.hashes, r.hash = hashes, hash
 	if c.root != nil {
@@ -174,6 +176,7 @@ func (r *Roster) commit(c *change, hashes []proof.Hash, hash proof.Hash) {
 			r.ids = slices.Insert(slices.Clone(r.ids), i, id)
 		}
 		r.members[id] = m
+		r.recordStatus(m)
 		r.skeletons[act.Skeleton(id)] = id
 		r.claimOrigin(m.Origin(), id)
 		for _, k := range m.Keys() {
@@ -201,7 +204,7 @@ func (r *Roster) Clone() *Roster {
 	c.tree = r.tree.Clone()
 	c.leaves, c.heads = slices.Clip(r.leaves), slices.Clip(r.heads) // only ever appended to
 	c.members, c.keys, c.skeletons, c.origins = maps.Clone(r.members), maps.Clone(r.keys), maps.Clone(r.skeletons), maps.Clone(r.origins)
-	c.since = maps.Clone(r.since)
+	c.since, c.statuses = maps.Clone(r.since), maps.Clone(r.statuses)
 	c.clock = r.clock.Clone()
 	return &c
 }

@@ -1,0 +1,290 @@
+package index
+
+import (
+	"cmp"
+	"context"
+	"iter"
+	"math"
+	"slices"
+	"strings"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// NotSaid is the value of a facet about which a record is silent.
+const NotSaid = "NOT_SAID"
+
+// FacetNames returns the names of all facets. The last five come from a record's data uses.
+func FacetNames() []string {
+	return []string{
+		"kind", "city", "country", "provenance", "register", "status", "type", "impact", "life_event", "sector", "tech", "capability",
+		"purpose", "watch", "party", "vendor", "accountable", "identifiable", "kept", "access", "category", "source",
+	}
+}
+
+// pair formats one answer for the column answer.facets, where each answer stands between two bars.
+func pair(facet, value string) string {
+	return facet + "=" + strings.ReplaceAll(short(value), "|", "¦") + "|"
+}
+
+// pairs yields the facets and values of that column.
+func pairs(facets string) iter.Seq2[string, string] {
+	return func(yield func(string, string) bool) {
+		for p := range strings.SplitSeq(facets, "|") {
+			if facet, value, ok := strings.Cut(p, "="); ok && !yield(facet, value) {
+				return
+			}
+		}
+	}
+}
+
+// maxFacets limits the bytes of a record's own answers, and those from its data uses. Every list reads them.
+const maxFacets = 4 << 10
+
+// facetList is a row of answers, each followed by a bar.
+type facetList string
+
+func (f *facetList) add(facet, value string) {
+	if value == "" || len(*f) > maxFacets {
+		return
+	}
+	if p := pair(facet, value); !strings.Contains(string(*f), p) {
+		*f += facetList(p)
+	}
+}
+
+func (f *facetList) addTerms(facet string, terms []*declarationv1.Term) {
+	for _, t := range terms {
+		f.add(facet, t.GetCode())
+	}
+}
+
+// ownFacets returns the answers that need no other record.
+func ownFacets(r *revision) string {
+	b, f := r.body, facetList("|")
+	d, s := b.GetDeployment(), b.GetService()
+	country, _, _ := strings.Cut(strings.ToUpper(r.City), "-")
+	f.add("kind", string(r.Subject.Kind))
+	f.add("city", r.City)
+	f.add("country", country)
+	f.add("provenance", string(r.Provenance))
+	f.add("register", b.GetSource().GetRegister())
+	f.add("status", enum(cmp.Or(d.GetStatus(), s.GetStatus())))
+	f.add("type", enum(d.GetType()))
+	f.add("impact", enum(d.GetImpactClass()))
+	f.add("life_event", enum(s.GetLifeEvent()))
+	for _, term := range watched(b) {
+		f.add("watch", term)
+	}
+	for _, sector := range slices.Concat(d.GetSectors(), s.GetSectors()) {
+		f.add("sector", enum(sector))
+	}
+	f.addTerms("tech", d.GetTech())
+	f.addTerms("capability", d.GetCapabilities())
+	f.addTerms("purpose", d.GetPurpose())
+	for _, p := range partiesOf(b) {
+		f.add("party", p.GetName())
+		if role := enum(p.GetRole()); role == "VENDOR" || role == "ACCOUNTABLE" {
+			f.add(strings.ToLower(role), p.GetName())
+		}
+	}
+	return string(f)
+}
+
+// data holds the answers about personal data, of one data use or of all that a record uses.
+type data struct {
+	identifiable, access string
+	kept                 int // minutes; -1: not said
+	more                 facetList
+}
+
+// dataMark separates a record's own answers from its data.
+const dataMark = "|identifiable="
+
+const (
+	minutesPerDay = 24 * 60
+	// openEnded stands for every retention that is no fixed duration.
+	openEnded = math.MaxInt32
+)
+
+func notSaid() data { return data{identifiable: NotSaid, access: NotSaid, kept: -1} }
+
+func (d data) String() string {
+	kept := "LONGER"
+	switch {
+	case d.kept < 0:
+		kept = NotSaid
+	case d.kept == 0:
+		kept = "NOT_KEPT"
+	case d.kept <= minutesPerDay:
+		kept = "DAY"
+	case d.kept <= 7*minutesPerDay:
+		kept = "WEEK"
+	case d.kept <= 30*minutesPerDay:
+		kept = "MONTH"
+	}
+	return pair("identifiable", d.identifiable) + pair("kept", kept) + pair("access", d.access) + string(d.more)
+}
+
+func keptFor(r *declarationv1.Retention) int {
+	switch enum(r.GetMode()) {
+	case "":
+		return -1
+	case "NOT_RETAINED":
+		return 0
+	case "FIXED":
+		return min(declaration.Minutes(r.GetDuration()), openEnded-1)
+	}
+	return openEnded
+}
+
+func identifies(i declarationv1.Identifiability) bool {
+	return i >= declarationv1.Identifiability_IDENTIFIABILITY_PSEUDONYMOUS
+}
+
+// dataOf answers for one data use. If it keeps anything that identifies people, only that retention counts.
+func dataOf(u *declarationv1.DataUse) data {
+	d, personal := notSaid(), -1
+	if identifies(u.GetIdentifiability()) {
+		d.identifiable = "YES"
+	} else if u.GetIdentifiability() != 0 {
+		d.identifiable = "NO"
+	}
+	for _, r := range u.GetRetention() {
+		if d.kept = max(d.kept, keptFor(r)); identifies(r.GetIdentifiability()) {
+			personal = max(personal, keptFor(r))
+		}
+	}
+	if personal >= 0 {
+		d.kept = personal
+	}
+	switch mode := enum(u.GetGovernmentAccess().GetMode()); {
+	case mode == "ROUTINE":
+		d.access = "ROUTINE"
+	case mode == "CONDITIONAL":
+		d.access = "ON_REQUEST"
+	case len(u.GetRecipients()) > 0:
+		d.access = "SHARED"
+	case mode == "NONE":
+		d.access = "STAFF"
+	}
+	d.more.add("source", enum(u.GetSource()))
+	d.more.addTerms("category", u.GetCategories())
+	return d
+}
+
+// later returns whichever of a and b comes later in order.
+func later(a, b string, order ...string) string {
+	if slices.Index(order, b) > slices.Index(order, a) {
+		return b
+	}
+	return a
+}
+
+// maxUses limits the data uses that answer for one record. The door allows no more.
+const maxUses = 20
+
+// linkedData combines the data uses of a revision as they stood at the entry with the id at. The least reassuring answer
+// counts, and silence outweighs "no".
+func (w *writer) linkedData(ctx context.Context, id, at int64) data {
+	out, n := data{kept: -1}, 0
+	for scan := range w.rows(ctx, `SELECT ifnull(a.facets, ?3), ifnull(a.kept, -1) FROM link l
+		LEFT JOIN answer a ON a.kind = 'data_use' AND a.id = (SELECT max(id) FROM record_revision WHERE subject = l.target AND id <= ?2)
+		WHERE l.id = ?1 AND l.field = 'data_uses' ORDER BY l.target`, id, at, notSaid().String()) {
+		if n++; n > maxUses {
+			w.Incomplete = true
+			break
+		}
+		var facets string
+		var kept int
+		scan(&facets, &kept)
+		for facet, value := range pairs(facets) {
+			switch facet {
+			case "identifiable":
+				if (value == "YES") == (out.identifiable == "YES") {
+					out.kept = max(out.kept, kept)
+				} else if value == "YES" {
+					out.kept = kept
+				}
+				out.identifiable = later(out.identifiable, value, "NO", NotSaid, "YES")
+			case "access":
+				out.access = later(out.access, value, "STAFF", NotSaid, "SHARED", "ON_REQUEST", "ROUTINE")
+			case "category", "source":
+				out.more.add(facet, value)
+			}
+		}
+	}
+	if n == 0 {
+		return notSaid()
+	}
+	return out
+}
+
+const insertAnswer = "INSERT INTO answer VALUES (?, ?, ?, NULL, ?, '" + never + "', ?, ?, ?, ?)"
+
+// addAnswer writes the first row of a revision that is no withdrawal.
+func (w *writer) addAnswer(ctx context.Context, r *revision) {
+	if r.Operation == declaration.Withdraw {
+		return
+	}
+	facets, d, starts := ownFacets(r), notSaid(), ""
+	if kind := r.Subject.Kind; kind == declaration.DataUse {
+		d = dataOf(r.body.GetDataUse())
+		facets += d.String()
+	} else if kind == declaration.Deployment || kind == declaration.Service {
+		d = w.linkedData(ctx, r.id, r.id)
+		facets += d.String()
+	}
+	if strings.Contains(facets, "|status=PLANNED|") {
+		starts = firstDay(cmp.Or(r.body.GetDeployment().GetStartsOn(), r.body.GetService().GetStartsOn()))
+	}
+	w.exec(ctx, insertAnswer, r.Subject.Kind, r.id, r.id, r.day, r.at, null(starts), d.kept, facets)
+}
+
+func (w *writer) endAnswer(ctx context.Context, id int64, by stamp) {
+	w.exec(ctx, "UPDATE answer SET until = ?2, gone_on = ?3 WHERE id = ?1 AND since = (SELECT max(since) FROM answer WHERE id = ?1)", id, by.id, by.day)
+}
+
+// renewAnswer gives a revision a new row if a revision of one of its data uses changes its answers.
+func (w *writer) renewAnswer(ctx context.Context, id int64, by stamp) {
+	var kind, facets string
+	var starts any
+	var kept int
+	for scan := range w.rows(ctx, "SELECT kind, starts_on, kept, facets FROM answer WHERE id = ? ORDER BY since DESC LIMIT 1", id) {
+		scan(&kind, &starts, &kept, &facets)
+	}
+	own, _, ok := strings.Cut(facets, dataMark)
+	d := w.linkedData(ctx, id, by.id)
+	if renewed := own + "|" + d.String(); ok && (renewed != facets || d.kept != kept) {
+		w.endAnswer(ctx, id, by)
+		w.exec(ctx, insertAnswer, kind, id, by.id, by.day, by.at, starts, d.kept, renewed)
+	}
+}
+
+// answerUsers renews the answers of the records that use a data use.
+func (w *writer) answerUsers(ctx context.Context, use *revision) {
+	for _, id := range list[int64](ctx, w.conn, `SELECT id FROM link JOIN record_revision USING (id)
+		WHERE target = ? AND field = 'data_uses' AND next_id IS NULL`+limitSpent, w.key(use.Subject.String())) {
+		if w.afford(1) {
+			w.renewAnswer(ctx, id, use.stamp)
+		}
+	}
+}
+
+// answerAgain replaces all rows of a revision.
+func (w *writer) answerAgain(ctx context.Context, r *revision) {
+	w.exec(ctx, "DELETE FROM answer WHERE id = ?", r.id)
+	w.addAnswer(ctx, r)
+	var by stamp
+	for scan := range w.rows(ctx, `SELECT u.id, u.logged_at, u.logged_on FROM link l JOIN record_revision u ON u.subject = l.target
+		WHERE l.id = ?1 AND l.field = 'data_uses' AND u.id > ?1 AND u.id < ?2 ORDER BY u.id`, r.id, cmp.Or(r.next, w.lastID())) {
+		if scan(&by.id, &by.at, &by.day); !w.afford(1) {
+			break
+		}
+		w.renewAnswer(ctx, r.id, by)
+	}
+	if r.next != 0 {
+		w.endAnswer(ctx, r.id, stamp{id: r.next, day: value[string](ctx, w.conn, "SELECT gone_on FROM record_revision WHERE id = ?", r.id)})
+	}
+}

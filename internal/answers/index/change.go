@@ -1,0 +1,194 @@
+package index
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"strconv"
+	"strings"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// maxDifferences limits the stored changes of one revision, in bytes. Those that weaken come first.
+const maxDifferences = 512 << 10
+
+// compare stores what a revision changes, and which other records that rests on.
+func (w *writer) compare(ctx context.Context, r *revision) {
+	rev := changes.Revision{Subject: r.Subject.String(), Operation: r.Operation, New: r.body}
+	if r.previous != 0 {
+		rev.Old = w.parse(w.rawBody(ctx, r.previous))
+	}
+	bodies, loaded := map[string]*declarationv1.Body{}, 0
+	record := func(subject string) *declarationv1.Body {
+		if body, ok := bodies[subject]; ok {
+			return body
+		}
+		if loaded > maxLoaded {
+			w.Incomplete = true
+			return nil
+		}
+		w.exec(ctx, "INSERT OR IGNORE INTO basis VALUES (?, ?)", r.id, w.key(subject))
+		raw := w.rawBody(ctx, value[int64](ctx, w.conn, `SELECT ifnull((SELECT max(id) FROM record_revision WHERE subject = ?1 AND id < ?2),
+			(SELECT min(id) FROM record_revision WHERE subject = ?1))`, w.key(subject), r.id))
+		bodies[subject], loaded = w.parse(raw), loaded+weight(raw)+1<<10
+		w.Spent = min(w.Spent+len(raw)>>14, maxSpent)
+		return bodies[subject]
+	}
+	namesake := func(kind declaration.Kind, name string) string {
+		return strings.TrimPrefix(value[string](ctx, w.conn, `SELECT subject FROM record_revision INDEXED BY record_withdrawn
+			WHERE operation = 'WITHDRAW' AND city = ?1 AND kind = ?2 AND name = ?3 AND id < ?4 AND (next_id IS NULL OR next_id > ?4)
+			ORDER BY id DESC LIMIT 1`, r.City, kind, short(name), r.id), w.key(""))
+	}
+	all, size := changes.Diff(rev, changes.View{Record: record, Namesake: namesake}), 0
+	for _, weakens := range []bool{true, false} {
+		for n, c := range all {
+			if (c.Effect == changes.Weakens) != weakens {
+				continue
+			}
+			b, err := json.Marshal(c)
+			if size += len(b); err != nil || size > maxDifferences {
+				w.Incomplete = true
+				return
+			}
+			w.exec(ctx, "INSERT INTO difference VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?)", r.id, n, c.Effect, c.Topic, c.Field,
+				null(c.Old.String()), null(c.New.String()), string(b))
+		}
+	}
+}
+
+// compareAgain replaces the changes that other revisions derived through r.
+func (w *writer) compareAgain(ctx context.Context, r *revision) {
+	const through = "SELECT id FROM basis WHERE subject = ? AND id BETWEEN ? AND ?"
+	args := []any{w.key(r.Subject.String()), r.id, cmp.Or(r.next, w.lastID())}
+	if r.previous == 0 {
+		args[1] = w.base
+	}
+	ids := list[int64](ctx, w.conn, through+limitSpent, args...)
+	if len(ids) > 0 {
+		w.exec(ctx, "DELETE FROM difference WHERE id IN ("+through+")", args...)
+	}
+	for _, id := range ids {
+		if w.afford(4) {
+			w.exec(ctx, "DELETE FROM basis WHERE id = ?", id)
+			w.compare(ctx, w.revision(ctx, id))
+		}
+	}
+}
+
+// Change is a change with the revision that made it.
+type Change struct {
+	changes.Change
+	Record *Record
+	// Affects has the keys of the first MaxLimit other records that relied on Record then.
+	Affects []string
+}
+
+// ChangeQuery selects changes. An empty field selects all.
+type ChangeQuery struct {
+	City string
+	// Subject is the key of a record. It also selects the changes that affect the record.
+	Subject string
+	// Effect is WEAKENS, STRENGTHENS or NEUTRAL, in upper or lower case.
+	Effect string
+	// Field is a topic, such as "retention", or a field, such as "data_use.retention".
+	Field string
+	// Party is the name of an organisation that the changing revision names.
+	Party string
+	// Since and Until are the first and the last day.
+	Since, Until string
+	// Limit is at most MaxLimit, which is also its default.
+	Offset, Limit int
+}
+
+// relies holds if the revision u relied on the revision c, through its link l, when c was logged.
+const relies = `l.id = u.id AND l.target = c.subject AND l.field IN ('data_uses', 'assessments') AND u.operation <> 'WITHDRAW'
+	AND u.id < c.id AND (u.next_id IS NULL OR u.next_id > c.id)`
+
+// selectChanges selects the rows of difference, as d, with their revisions, as r. A pending change is of today, which is ?1.
+func (v *View) selectChanges(q ChangeQuery) (*selection, error) {
+	s := &selection{"difference d CROSS JOIN record_revision r ON r.id = d.id", "r.logged_on <= ?2", []any{v.Day, v.upto}}
+	if q.City != "" {
+		s.inCity("d.id", q.City)
+	}
+	if q.Subject != "" {
+		s.where += fmt.Sprintf(` AND d.id IN (SELECT id FROM record_revision WHERE subject = %[1]s
+			UNION SELECT id FROM link WHERE target = %[1]s AND field = 'covers'
+			UNION SELECT c.id FROM record_revision u CROSS JOIN link l CROSS JOIN record_revision c WHERE u.subject = %[1]s AND `+relies+")", s.arg(q.Subject))
+	}
+	if effect := changes.Effect(strings.ToUpper(q.Effect)); effect != "" {
+		if effect != changes.Weakens && effect != changes.Strengthens && effect != changes.Neutral {
+			return nil, fmt.Errorf("%w: the effect %.20q is not weakens, strengthens or neutral", ErrBadQuery, q.Effect)
+		}
+		s.where += " AND d.effect = " + s.arg(effect)
+	}
+	if q.Field != "" {
+		s.where += " AND " + s.arg(q.Field) + " IN (d.topic, d.field)"
+	}
+	if q.Party != "" {
+		s.where += " AND d.id IN (SELECT id FROM party WHERE name = " + s.arg(short(q.Party)) + ")"
+	}
+	for _, bound := range [][2]string{{">=", q.Since}, {"<=", q.Until}} {
+		if _, err := v.x.checkDay(bound[1]); err != nil {
+			return nil, err
+		}
+		if bound[1] != "" {
+			s.where += " AND min(r.logged_on, ?1) " + bound[0] + s.arg(bound[1])
+		}
+	}
+	return s, nil
+}
+
+// Changes returns one page of the changes that fit a query, newest first, and the number of all.
+func (v *View) Changes(ctx context.Context, q ChangeQuery) (page []Change, total int, err error) {
+	s, err := v.selectChanges(q)
+	if err != nil {
+		return nil, 0, err
+	}
+	if total = v.count(ctx, s.String(), s.args...); q.Offset >= total {
+		return nil, total, v.err
+	}
+	query := "SELECT d.serial" + s.String() + " ORDER BY r.logged_at DESC, d.id DESC, d.n" + s.page(q.Offset, q.Limit)
+	var last Change
+	for _, row := range v.numbers(ctx, query, s.args...) {
+		var id int64
+		var b []byte
+		for scan := range v.rows(ctx, "SELECT id, json FROM difference WHERE serial = ?", row) {
+			scan(&id, &b)
+		}
+		c := Change{Record: last.Record, Affects: last.Affects}
+		if c.Record == nil || c.Record.ID != id {
+			c.Record = v.load(ctx, id)
+			c.Affects = list[string](ctx, v.conn, `SELECT u.subject FROM record_revision c CROSS JOIN link l CROSS JOIN record_revision u
+				WHERE c.id = ?1 AND `+relies+" UNION SELECT target FROM link WHERE id = ?1 AND field = 'covers' ORDER BY 1 LIMIT "+strconv.Itoa(MaxLimit), id)
+		}
+		if json.Unmarshal(b, &c.Change) != nil {
+			v.fail(errDamaged)
+		}
+		page, last = append(page, c), c
+	}
+	return page, total, v.err
+}
+
+// ChangeFacets counts the changes that fit a query by "effect", "field" (the topic), "city" and "day".
+func (v *View) ChangeFacets(ctx context.Context, q ChangeQuery) (map[string][]Count, error) {
+	s, err := v.selectChanges(q)
+	if err != nil {
+		return nil, err
+	}
+	counts := remember(v, fmt.Sprintf("%s%q", s, s.args), func() (map[string][]Count, int) {
+		names, values := []string{"effect", "field", "city", "day"}, [4]string{}
+		t := newTally(names...)
+		for scan := range v.rows(ctx, "SELECT d.effect, d.topic, r.city, min(r.logged_on, ?1)"+s.String(), s.args...) {
+			scan(&values[0], &values[1], &values[2], &values[3])
+			for i, value := range values {
+				t.add(names[i], value)
+			}
+		}
+		return t.counts()
+	})
+	return cloneCounts(counts), v.err
+}

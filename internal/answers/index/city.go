@@ -1,0 +1,80 @@
+package index
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+)
+
+// City is a member, and the head of its log that the index stands for.
+type City struct {
+	ID, Name, Country, Region, Origin, URL string
+	// Member is the city's record about itself, or nil. The caller must not modify it.
+	Member *declarationv1.Member
+
+	Size       uint64
+	Root       proof.Hash
+	Checkpoint []byte    // empty if no head was seen: then nothing is known, and the city may not be silent
+	HeadAt     time.Time // the log time; zero before the first anchor
+	Witnessed  bool      // false for a lone log
+	Behind     bool      // not all entries below Size are indexed yet
+	Incomplete bool      // some entries need a newer program, or some facets and changes were too costly to compute
+	Missing    int       // bodies that no source had
+
+	// The rest is as of the view's day.
+	InDoubt, Left     bool
+	Records, Weakened int // standing records, and changes that weaken
+}
+
+const (
+	// cityIDs is the range of ids of the city c.
+	cityIDs = " BETWEEN c.number * 1000000000 AND c.number * 1000000000 + 999999999"
+	// admitted holds if the city c was a member on the day. Its own log may be anchored before the registry is.
+	admitted = `((SELECT logged_on FROM membership WHERE city = c.city AND n = 0) <= upto
+    OR (SELECT logged_on FROM record_revision WHERE id` + cityIDs + ` ORDER BY id LIMIT 1) <= upto)`
+	// withDay stands in for the table as_of, which only exported files have.
+	withDay = "WITH as_of (day, upto) AS (VALUES (?1, ?2)) "
+)
+
+// Cities returns the current and former members, sorted by id.
+func (v *View) Cities(ctx context.Context) ([]City, error) {
+	cities := remember(v, "cities", func() (out []City, size int) {
+		for scan := range v.rows(ctx, withDay+`SELECT c.city, name, country, region, origin, url, tree_size, tree_root, checkpoint, head_at, witnessed,
+			entries < tree_size, incomplete, ifnull(m.forked, 0), ifnull(m.has_left, 0),
+			(SELECT count(*) FROM record_revision INDEXED BY record_missing WHERE body_state = 'MISSING' AND id`+cityIDs+`),
+			(SELECT count(*) FROM answer WHERE logged_on <= ?2 AND gone_on > ?2 AND id`+cityIDs+`),
+			(SELECT count(*) FROM difference d CROSS JOIN record_revision r USING (id) WHERE effect = 'WEAKENS' AND r.logged_on <= ?2 AND d.id`+cityIDs+`),
+			(SELECT json FROM answer a CROSS JOIN body USING (id) WHERE kind = 'member' AND a.logged_on <= ?2 AND gone_on > ?2 AND a.id`+cityIDs+`
+				AND json ->> '$.member.id' = c.city ORDER BY a.id DESC LIMIT 1)
+			FROM as_of, city c LEFT JOIN membership m ON m.city = c.city AND m.n = (SELECT max(n) FROM membership WHERE city = c.city AND logged_on <= ?2)
+			WHERE `+admitted+" ORDER BY c.city", v.Day, v.upto) {
+			var c City
+			var at int64
+			var member []byte
+			scan(&c.ID, &c.Name, &c.Country, &c.Region, &c.Origin, &c.URL, &c.Size, (*hashColumn)(&c.Root), &c.Checkpoint, &at, &c.Witnessed,
+				&c.Behind, &c.Incomplete, &c.InDoubt, &c.Left, &c.Missing, &c.Records, &c.Weakened, &member)
+			if at != 0 {
+				c.HeadAt = time.Unix(at, 0).UTC()
+			}
+			if weight(member) <= 4*lightBody {
+				c.Member = v.parse(member).GetMember()
+				size += weight(member)
+			}
+			out, size = append(out, c), size+len(c.Checkpoint)+512
+		}
+		return out, min(size, maxMemo/3) // Every page needs the cities, so they are kept however many they are.
+	})
+	return slices.Clone(cities), v.err
+}
+
+// FirstDay returns the first day on which the register has a record, or today if it has none.
+func (v *View) FirstDay(ctx context.Context) (string, error) {
+	day := remember(v, "first day", func() (string, int) {
+		return value[string](ctx, v.conn, "SELECT min((SELECT logged_on FROM record_revision WHERE id"+cityIDs+" ORDER BY id LIMIT 1)) FROM city c"), 0
+	})
+	return min(cmp.Or(day, never), v.x.today()), v.err
+}

@@ -1,0 +1,217 @@
+package index
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// maxItems limits the rows that one list of a body gives. The door allows no longer lists.
+const maxItems = 5000
+
+func capped[T any](items []T) []T { return items[:min(len(items), maxItems)] }
+
+// maxName limits names, labels and the values of facets, in characters.
+const maxName = 200
+
+// short returns s as one line of at most maxName characters.
+func short(s string) string {
+	s = strings.Join(strings.FieldsFunc(s, func(r rune) bool { return r == 0 || unicode.IsSpace(r) }), " ")
+	if utf8.RuneCountInString(s) > maxName {
+		return string([]rune(s)[:maxName-1]) + "…"
+	}
+	return s
+}
+
+// textOf returns a text in the body's default language, or else in its first.
+func textOf(body *declarationv1.Body, text *declarationv1.LocalizedText) (out string) {
+	for i, t := range text.GetTexts() {
+		if i == 0 || t.GetLang() == body.GetLanguage() {
+			out = t.GetValue()
+		}
+	}
+	return out
+}
+
+func nameOf(b *declarationv1.Body) string {
+	text := cmp.Or(b.GetDeployment().GetName(), b.GetDataUse().GetName(), b.GetService().GetName(), b.GetMember().GetNames(),
+		b.GetCommitment().GetText(), b.GetNotice().GetText(), b.GetAssessment().GetPublicSummary(), b.GetFinding().GetNote())
+	return short(cmp.Or(textOf(b, text), b.GetNickname()))
+}
+
+func (c *conn) rawBody(ctx context.Context, id int64) []byte {
+	return value[[]byte](ctx, c, "SELECT json FROM body WHERE id = ?", id)
+}
+
+// parse parses a stored body. It returns nil for nil.
+func (c *conn) parse(raw []byte) *declarationv1.Body {
+	if raw == nil {
+		return nil
+	}
+	body, err := declaration.PeekBody(raw)
+	if err != nil {
+		c.fail(errDamaged)
+	}
+	return body
+}
+
+// weight estimates the memory of a parsed body in bytes. A list of empty objects takes fifty times its text.
+func weight(raw []byte) int { return 2*len(raw) + 128*bytes.Count(raw, []byte("{")) }
+
+// addContent writes the rows that depend only on a revision's own body.
+func (w *writer) addContent(ctx context.Context, r *revision, raw []byte) {
+	b := r.body
+	if b == nil {
+		return
+	}
+	w.exec(ctx, "INSERT INTO body VALUES (?, ?)", r.id, string(raw))
+	w.exec(ctx, insertSearch, r.id, searchText(b))
+	table, row := kindTables()[r.Subject.Kind], []any{r.id, len(b.GetAttachments())}
+	for i := range table.columns {
+		row = append(row, table.columns[i].value(b))
+	}
+	w.exec(ctx, table.insert, row...)
+	m := b.ProtoReflect()
+	w.addLists(ctx, r.id, "", m.Get(table.columns[0].path[0]).Message())
+	for _, subject := range capped(b.GetReplaces()) {
+		w.addLink(ctx, r.id, "replaces", subject)
+	}
+	for _, t := range capped(cmp.Or(b.GetDeployment().GetName(), b.GetDataUse().GetName(), b.GetService().GetName()).GetTexts()) {
+		w.addTag(ctx, r.id, "name_lang", t.GetLang())
+	}
+	for _, term := range watched(b) {
+		w.addTag(ctx, r.id, "watch", term)
+	}
+	for _, term := range denied(b) {
+		w.addTag(ctx, r.id, "declares_none", term)
+	}
+	for n, p := range partiesOf(b) {
+		w.exec(ctx, "INSERT INTO party VALUES (?, ?, ?, ?, ?, ?)", r.id, n, null(enum(p.GetRole())), short(p.GetName()),
+			null(short(p.GetCountry())), null(short(p.GetContractRef())))
+	}
+	for n, s := range capped(b.GetDeployment().GetSites()) {
+		latitude, longitude := position(s)
+		w.exec(ctx, "INSERT INTO site VALUES (?, ?, ?, ?, ?, ?, ?)", r.id, n, null(short(s.GetLabel())), latitude, longitude,
+			null(enum(s.GetPrecision())), s.Mobile)
+	}
+	w.addData(ctx, r.id, b)
+}
+
+// removeContent undoes addContent.
+func (w *writer) removeContent(ctx context.Context, id int64) {
+	body := w.parse(w.rawBody(ctx, id))
+	if body == nil {
+		return
+	}
+	w.erased = true
+	w.exec(ctx, "INSERT INTO search (search, rowid, text) VALUES ('delete', ?, ?)", id, searchText(body))
+	kind, _ := declaration.KindOf(body)
+	for _, table := range []string{"body", string(kind) + "_fields", "tag", "link", "party", "site", "flow", "retention"} {
+		w.exec(ctx, "DELETE FROM "+table+" WHERE id = ?", id)
+	}
+}
+
+func (w *writer) addTag(ctx context.Context, id int64, field, value string) {
+	w.exec(ctx, "INSERT OR IGNORE INTO tag VALUES (?, ?, ?)", id, field, short(value))
+}
+
+func (w *writer) addLink(ctx context.Context, id int64, field, subject string) {
+	if _, err := declaration.ParseSubject(subject); err == nil {
+		w.exec(ctx, "INSERT OR IGNORE INTO link VALUES (?, ?, ?)", id, field, w.key(subject))
+	}
+}
+
+// addLists writes a message's references as links, and its lists of codes as tags.
+func (w *writer) addLists(ctx context.Context, id int64, prefix string, m protoreflect.Message) {
+	for fd, v := range m.Range {
+		name := prefix + string(fd.Name())
+		link := fd.Kind() == protoreflect.StringKind && formatOf(fd) == declarationv1.Format_FORMAT_SUBJECT
+		if !fd.IsList() {
+			if link {
+				w.addLink(ctx, id, name, v.String())
+			} else if fd.Message() != nil {
+				w.addLists(ctx, id, name+"_", v.Message())
+			}
+			continue
+		}
+		for i := range min(v.List().Len(), maxItems) {
+			switch item := v.List().Get(i); {
+			case link:
+				w.addLink(ctx, id, name, item.String())
+			case fd.Enum() != nil:
+				w.addTag(ctx, id, name, enumName(fd.Enum(), item.Enum()))
+			case fd.Message() == nil:
+				w.addTag(ctx, id, name, item.String())
+			default:
+				switch t := item.Message().Interface().(type) {
+				case *declarationv1.Term:
+					w.addTag(ctx, id, name, t.GetCode())
+				case interface{ GetTerm() *declarationv1.Term }:
+					w.addTag(ctx, id, name, t.GetTerm().GetCode())
+				}
+			}
+		}
+	}
+}
+
+// addData writes how long a data use keeps its data, and where they go.
+func (w *writer) addData(ctx context.Context, id int64, b *declarationv1.Body) {
+	u, flows := b.GetDataUse(), 0
+	for n, r := range capped(u.GetRetention()) {
+		var days any
+		if m := keptFor(r); m >= 0 && m < openEnded {
+			days = (m + minutesPerDay - 1) / minutesPerDay
+		}
+		w.exec(ctx, "INSERT INTO retention VALUES (?, ?, ?, ?, ?, ?, ?)", id, n, null(textOf(b, r.GetWhat())),
+			null(enum(r.GetIdentifiability())), null(enum(r.GetMode())), days, r.Citation)
+	}
+	flow := func(what, who, country, level string, basis *declarationv1.LegalBasis) {
+		w.exec(ctx, "INSERT INTO flow VALUES (?, ?, ?, ?, ?, ?, ?)", id, flows, what, null(who), null(country), null(level), null(short(basis.GetTerm().GetCode())))
+		flows++
+	}
+	for _, s := range capped(u.GetStorage()) {
+		flow("STORED", s.GetOperator(), s.GetCountry(), "", s.GetLegalBasis())
+	}
+	for _, r := range capped(u.GetRecipients()) {
+		flow("SHARED", r.GetParty().GetName(), cmp.Or(r.GetCountry(), r.GetParty().GetCountry()), enum(r.GetLevel()), r.GetLegalBasis())
+	}
+	for _, level := range capped(u.GetGovernmentAccess().GetLevels()) {
+		flow("GOVERNMENT", "", "", enum(level), u.GetGovernmentAccess().GetLegalBasis())
+	}
+}
+
+// partiesOf returns the organisations that a body names.
+func partiesOf(b *declarationv1.Body) []*declarationv1.Party {
+	all := slices.Concat(b.GetDeployment().GetParties(), b.GetService().GetParties())
+	all = append(all, b.GetService().GetCompetentBody(), b.GetAssessment().GetAssessor().GetParty(), b.GetNotice().GetSanction().GetOn())
+	for _, r := range b.GetDataUse().GetRecipients() {
+		all = append(all, r.GetParty())
+	}
+	return capped(slices.DeleteFunc(all, func(p *declarationv1.Party) bool { return p.GetName() == "" }))
+}
+
+// position returns a site's point or the mean of its corners in degrees, or nil if it has neither.
+func position(s *declarationv1.Site) (latitude, longitude any) {
+	points := s.GetArea().GetCorners()
+	if s.GetPoint() != nil {
+		points = []*declarationv1.Point{s.GetPoint()}
+	}
+	if len(points) == 0 {
+		return nil, nil
+	}
+	var north, east float64
+	for _, p := range points {
+		north, east = north+float64(p.GetLatitudeE7()), east+float64(p.GetLongitudeE7())
+	}
+	scale := 1e7 * float64(len(points))
+	return north / scale, east / scale
+}

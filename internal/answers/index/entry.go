@@ -1,0 +1,194 @@
+package index
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/audit"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
+)
+
+// revision is a statement that counts, as the writer sees it.
+type revision struct {
+	*declaration.Statement
+	stamp
+	previous, next int64 // ids, or 0
+	body           *declarationv1.Body
+}
+
+// stamp says where and when a revision was logged.
+type stamp struct {
+	id, at int64
+	day    string
+}
+
+// take indexes the next entry. It writes nothing if it returns an error.
+func (w *writer) take(ctx context.Context, tree *tile.Tree, e tile.Entry) error {
+	switch c := audit.Check(w.trust, w.log.Roster, e); {
+	case c.Head != nil:
+		return w.takeAnchor(ctx, tree, e.Index, c)
+	case c.Signed != nil:
+		w.takeStatement(ctx, e, c)
+	case c.Newer != "":
+		w.Incomplete = true
+		w.ignore(ctx, e.Index, "NEWER", nil)
+	default:
+		w.ignore(ctx, e.Index, "VOID", nil)
+	}
+	return nil
+}
+
+func (w *writer) ignore(ctx context.Context, index uint64, why string, identity any) {
+	w.Ignored = true
+	w.exec(ctx, "INSERT INTO ignored (id, why, identity) VALUES (?, ?, ?)", w.id(index), why, identity)
+}
+
+// takeAnchor dates the entries that an anchor covers, if it gives log time.
+func (w *writer) takeAnchor(ctx context.Context, tree *tile.Tree, index uint64, c audit.Checked) error {
+	size := c.Head.Size
+	valid := c.Anchor != nil && w.Anchored <= size && size <= index
+	if valid && size == 0 {
+		valid = c.Head.Root == proof.EmptyRoot()
+	} else if valid && tree.VerifyPrefix(ctx, size, c.Head.Root) != nil {
+		// Blame the anchor only if the source proves another root. Else wrong tiles could move a record to a later day.
+		root, err := tile.Root(ctx, w.log.Source, size)
+		if err = cmp.Or(err, tree.VerifyPrefix(ctx, size, root)); err != nil {
+			return err
+		}
+		valid = root == c.Head.Root
+	}
+	if size <= index {
+		w.Anchored = max(w.Anchored, size)
+	}
+	var clock logtime.Clock
+	from, to := w.base, w.id(min(size, index))
+	if w.Anchor != nil {
+		w.fail(clock.Add(*w.Anchor))
+		from = w.id(w.Anchor.Size)
+	}
+	if !valid || clock.Add(*c.Anchor) != nil {
+		w.ignore(ctx, index, "NO_TIME", nil)
+		return nil
+	}
+	last, _ := clock.Last()
+	w.Anchor, w.Time = &last, last.Time
+	for _, update := range []string{
+		"UPDATE record_revision SET logged_on = ?2, logged_at = ?1 WHERE id >= ?3 AND id < ?4",
+		"UPDATE record_revision SET gone_on = ?2 WHERE id IN (SELECT previous_id FROM record_revision WHERE id >= ?3 AND id < ?4)",
+		"UPDATE answer SET logged_on = ?2, logged_at = ?1 WHERE logged_on = '" + pending + "' AND since >= ?3 AND since < ?4",
+		"UPDATE answer SET gone_on = ?2 WHERE gone_on = '" + pending + "' AND until >= ?3 AND until < ?4",
+	} {
+		w.exec(ctx, update, w.Time, dayOf(w.Time), from, to)
+	}
+	return nil
+}
+
+// chainHead returns a subject's newest row in a table, or nil.
+func (w *writer) chainHead(ctx context.Context, table, key string) (id int64, head *declaration.Head) {
+	for scan := range w.rows(ctx, "SELECT id, revision, operation, leaf FROM "+table+" WHERE subject = ? ORDER BY id DESC LIMIT 1", key) {
+		head = &declaration.Head{}
+		scan(&id, &head.Revision, &head.Operation, (*hashColumn)(&head.Leaf))
+	}
+	return id, head
+}
+
+// takeStatement puts a statement into its subject's chain, by the rules of package audit.
+func (w *writer) takeStatement(fetching context.Context, e tile.Entry, c audit.Checked) {
+	ctx := context.WithoutCancel(fetching) // The driver starts a goroutine for each statement that can be cancelled.
+	s, identity := c.Signed.Statement, c.Signed.Envelope.Identity()
+	key, repeat := w.key(s.Subject.String()), false
+	previous, head := w.chainHead(ctx, "record_revision", key)
+	if w.Ignored {
+		if id, late := w.chainHead(ctx, "ignored", key); id > previous {
+			head = late
+		}
+		repeat = value[bool](ctx, w.conn, "SELECT 1 FROM ignored WHERE identity = ? LIMIT 1", identity[:])
+	}
+	if repeat || s.CheckChain(head) != nil {
+		w.ignore(ctx, e.Index, "VOID", identity[:])
+		return
+	}
+	if c.Late {
+		w.Ignored = true
+		w.exec(ctx, "INSERT INTO ignored VALUES (?, 'LATE', NULL, ?, ?, ?, ?)", w.id(e.Index), key, s.Revision, s.Operation, e.Leaf.String())
+		return
+	}
+	for _, sig := range c.Signed.Envelope.Signatures {
+		id := hex.EncodeToString(sig.KeyID[:])
+		signs, known := w.Signers[id]
+		if !known {
+			signs[0] = e.Index
+		}
+		w.Signers[id] = [2]uint64{signs[0], e.Index}
+	}
+	r := &revision{Statement: s, previous: previous, stamp: stamp{w.id(e.Index), max(w.Time, min(s.DeclaredAt.Unix(), w.now)), pending}}
+	if w.log.Roster == nil { // A lone log has no anchors, so its own clock must do.
+		w.Time, r.day = r.at, dayOf(r.at)
+	}
+	state, raw := Erased, []byte(nil)
+	erasedBy := value[int64](ctx, w.conn, "SELECT erased_by FROM record_revision WHERE city = ? AND body_sha256 = ? AND erased_by IS NOT NULL LIMIT 1",
+		s.City, s.BodySHA256[:])
+	if erasedBy == 0 {
+		state, raw = w.fetch(fetching, r)
+	}
+	w.exec(ctx, "INSERT INTO record_revision VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, NULL, ?, ?, ?, ?, ?, ?, ?, ?)",
+		r.id, s.City, s.Subject.Kind, key, s.Revision, s.Operation, r.day, never, r.at, null(previous), firstDay(s.EffectiveOn.String()),
+		s.Provenance, e.Leaf.String(), s.BodySHA256[:], state, null(erasedBy), null(nameOf(r.body)), null(textOf(r.body, r.body.GetReason())))
+	w.exec(ctx, "INSERT INTO statement VALUES (?, ?)", r.id, string(e.Bytes))
+	w.derive(ctx, r, raw)
+}
+
+// derive writes all that follows from a new revision.
+func (w *writer) derive(ctx context.Context, r *revision, raw []byte) {
+	w.Spent = max(0, w.Spent-earned)
+	if r.previous != 0 {
+		w.exec(ctx, "UPDATE record_revision SET next_id = ?, gone_on = ? WHERE id = ?", r.id, r.day, r.previous)
+		w.endAnswer(ctx, r.previous, r.stamp)
+	}
+	w.addContent(ctx, r, raw)
+	w.addAnswer(ctx, r)
+	w.compare(ctx, r)
+	if r.Subject.Kind == declaration.DataUse {
+		w.answerUsers(ctx, r)
+	}
+	if r.previous == 0 { // Earlier entries of its batch may refer to it.
+		w.compareAgain(ctx, r)
+	}
+	w.erase(ctx, r)
+}
+
+// fetch reads and verifies a revision's body, and sets r.body if it is held.
+func (w *writer) fetch(ctx context.Context, r *revision) (BodyState, []byte) {
+	raw, err := w.log.Source.File(ctx, r.BodySHA256)
+	if w.fail(ctx.Err()); err != nil || sha256.Sum256(raw) != r.BodySHA256 {
+		return Missing, nil
+	}
+	if r.body, _, err = r.ReadBody(raw); err != nil {
+		return Invalid, nil
+	}
+	return Held, raw
+}
+
+// revision loads a stored revision with its body.
+func (w *writer) revision(ctx context.Context, id int64) *revision {
+	r := &revision{Statement: &declaration.Statement{}, stamp: stamp{id: id}}
+	var envelope []byte
+	for scan := range w.rows(ctx, `SELECT logged_at, logged_on, ifnull(previous_id, 0), ifnull(next_id, 0), envelope
+		FROM record_revision JOIN statement USING (id) WHERE id = ?`, id) {
+		scan(&r.at, &r.day, &r.previous, &r.next, &envelope)
+	}
+	s, err := declaration.ParseSigned(envelope)
+	if err != nil {
+		w.fail(errDamaged)
+		return r
+	}
+	r.Statement, r.body = s.Statement, w.parse(w.rawBody(ctx, id))
+	w.Spent += int(r.BodySize >> 12)
+	return r
+}

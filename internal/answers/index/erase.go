@@ -1,0 +1,88 @@
+package index
+
+import (
+	"context"
+	"crypto/sha256"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+)
+
+// erasureIn returns what a body erases, or nil if it is no erasure notice.
+func erasureIn(body *declarationv1.Body) *declarationv1.Erasure {
+	n := body.GetNotice()
+	if n.GetType() != declarationv1.NoticeType_NOTICE_TYPE_ERASURE || len(n.GetErasure().GetLeaf()) != sha256.Size {
+		return nil
+	}
+	return n.GetErasure()
+}
+
+// erase obeys an erasure notice. The notice must name an earlier leaf of its own log with that leaf's body, which must not
+// be an erasure notice too.
+func (w *writer) erase(ctx context.Context, notice *revision) {
+	e := erasureIn(notice.body)
+	if e == nil {
+		return
+	}
+	const same = "SELECT id FROM record_revision WHERE id BETWEEN ? AND ? AND body_sha256 = ? AND erased_by IS NULL"
+	named := value[int64](ctx, w.conn, same+" AND leaf = ?", w.base, notice.id-1, e.GetBodySha256(), proof.Hash(e.GetLeaf()).String())
+	if named == 0 || erasureIn(w.parse(w.rawBody(ctx, named))) != nil {
+		return
+	}
+	for _, id := range list[int64](ctx, w.conn, same, w.base, w.lastID(), e.GetBodySha256()) {
+		w.exec(ctx, "UPDATE record_revision SET body_state = ?, erased_by = ?, name = NULL, reason = NULL WHERE id = ?", Erased, notice.id, id)
+		w.removeContent(ctx, id)
+		w.deriveAgain(ctx, w.revision(ctx, id))
+	}
+}
+
+// deriveAgain replaces all that was derived from a revision whose body was erased or has arrived late.
+func (w *writer) deriveAgain(ctx context.Context, r *revision) {
+	w.answerAgain(ctx, r)
+	w.exec(ctx, "DELETE FROM difference WHERE id IN (?, ?)", r.id, r.next)
+	w.exec(ctx, "DELETE FROM basis WHERE id IN (?, ?)", r.id, r.next)
+	if w.compare(ctx, r); r.next != 0 {
+		w.compare(ctx, w.revision(ctx, r.next))
+	}
+	w.compareAgain(ctx, r)
+	if r.Subject.Kind != declaration.DataUse {
+		return
+	}
+	const users = "SELECT id FROM link WHERE target = ? AND field = 'data_uses'"
+	key := w.key(r.Subject.String())
+	// The old answers must go even if the log can't afford new ones.
+	w.exec(ctx, "UPDATE answer SET kept = -1, facets = substr(facets, 1, instr(facets, ?)) || ? WHERE id IN ("+users+")",
+		dataMark, notSaid().String(), key)
+	for _, id := range list[int64](ctx, w.conn, users+limitSpent, key) {
+		if w.afford(1) {
+			w.answerAgain(ctx, w.revision(ctx, id))
+		}
+	}
+}
+
+func (w *writer) nextMissing(ctx context.Context, after int64) int64 {
+	return value[int64](ctx, w.conn, "SELECT min(id) FROM record_revision INDEXED BY record_missing WHERE body_state = 'MISSING' AND id BETWEEN ? AND ?",
+		max(w.base, after+1), w.lastID())
+}
+
+// retryMissing asks for the missing bodies again, and reports whether the turn ended first.
+func (w *writer) retryMissing(ctx context.Context) (more bool) {
+	for !w.over() {
+		if w.Retried = w.nextMissing(ctx, w.Retried); w.Retried == 0 {
+			return false
+		}
+		spent := w.Spent
+		r := w.revision(ctx, w.Retried)
+		w.Spent = spent
+		if state, raw := w.fetch(ctx, r); state != Missing {
+			w.Spent = max(0, w.Spent-earned)
+			w.exec(ctx, "UPDATE record_revision SET body_state = ?, name = ?, reason = ? WHERE id = ?",
+				state, null(nameOf(r.body)), null(textOf(r.body, r.body.GetReason())), r.id)
+			w.addContent(ctx, r, raw)
+			w.deriveAgain(ctx, r)
+			w.erase(ctx, r)
+		}
+	}
+	return true
+}

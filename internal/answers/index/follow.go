@@ -1,0 +1,133 @@
+package index
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	sqlite3 "modernc.org/sqlite/lib"
+)
+
+const (
+	// turn is how long one log is indexed before the next one is.
+	turn = 200 * time.Millisecond
+	// retryAfter is the pause before a missing body or a log that could not be read is asked for again.
+	retryAfter = time.Minute
+)
+
+// settled records that a log needs no work until its inputs change or retry has come.
+type settled struct {
+	inputs inputs
+	retry  time.Time // zero: never
+}
+
+// LogError reports that one log could not be read. The other logs are not affected.
+type LogError struct {
+	City string
+	Err  error
+}
+
+func (e *LogError) Error() string { return fmt.Sprintf("indexing %s: %v", e.City, e.Err) }
+
+func (e *LogError) Unwrap() error { return e.Err }
+
+// Update calls Step until no work is left.
+func (x *Index) Update(ctx context.Context, logs []Log) error {
+	var errs []error
+	for more := true; more; {
+		var err error
+		more, err = x.Step(ctx, logs)
+		errs = append(errs, err)
+	}
+	return errors.Join(errs...)
+}
+
+// Step gives each log that has news one short turn, and reports whether work is left. logs must name all cities.
+//
+// The error joins a *LogError for each log that could not be read. If it wraps ErrUnavailable, the index could not be
+// written and was deleted: it could not honour an erasure, and the logs may need the space. The next Step begins anew.
+func (x *Index) Step(ctx context.Context, logs []Log) (more bool, err error) {
+	number := numbers(logs)
+	if err = x.open(ctx); err == nil && !x.holdsOnly(ctx, number) {
+		x.damaged.Store(true)
+		err = x.open(ctx)
+	}
+	var failed []error
+	for i := 0; i < len(logs) && err == nil && ctx.Err() == nil; i++ {
+		left, turnErr := x.turn(ctx, &logs[i], number[logs[i].City])
+		switch {
+		case isDamage(turnErr) || hasCode(turnErr, sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR, sqlite3.SQLITE_READONLY, sqlite3.SQLITE_CANTOPEN):
+			err = turnErr
+		case turnErr != nil:
+			failed = append(failed, &LogError{logs[i].City, turnErr})
+		}
+		more = more || left
+	}
+	if err == nil {
+		err = x.purge(ctx)
+	}
+	switch {
+	case ctx.Err() != nil:
+		return false, ctx.Err()
+	case hasCode(err, sqlite3.SQLITE_BUSY):
+		return false, fmt.Errorf("another program is writing %s: %w", x.path(), err)
+	case err != nil:
+		return false, errors.Join(fmt.Errorf("%w: %w", ErrUnavailable, err), x.discard())
+	}
+	return more, errors.Join(failed...)
+}
+
+// holdsOnly reports whether every stored city is among those given, with the same number.
+func (x *Index) holdsOnly(ctx context.Context, number map[string]int64) bool {
+	return !isDamage(x.w.transact(ctx, "BEGIN", func() error {
+		for scan := range x.w.rows(ctx, "SELECT city, number FROM city") {
+			var city string
+			var n int64
+			if scan(&city, &n); number[city] != n {
+				return errDamaged
+			}
+		}
+		return nil
+	}))
+}
+
+// turn works on one log in one transaction.
+func (x *Index) turn(ctx context.Context, l *Log, number int64) (more bool, err error) {
+	in, was, start := l.inputs(), x.settled[l.City], time.Now()
+	due := was.inputs == inputs{} || !was.retry.IsZero() && !x.opts.Now().Before(was.retry)
+	if was.inputs == in && !due {
+		return false, nil
+	}
+	w := &writer{conn: x.w, log: l, base: number * perCity, now: x.opts.Now().Unix(), replace: x.opts.Replace, retry: due}
+	var readErr error
+	err = x.w.transact(ctx, "BEGIN IMMEDIATE", func() (err error) {
+		if w.trust, err = l.trust(); err != nil {
+			return err
+		}
+		w.load(ctx)
+		more, readErr = w.follow(ctx) // What was read before an error is kept.
+		w.save(ctx)
+		x.version.Add(1)
+		return nil
+	})
+	x.version.Add(x.version.Load() % 2)
+	if x.memo.clear(); w.erased {
+		err = errors.Join(err, x.withdrawCopies())
+	}
+	err = cmp.Or(err, readErr)
+	if more = more && err == nil; more || ctx.Err() != nil {
+		delete(x.settled, l.City)
+	} else {
+		if due {
+			was.retry = time.Time{}
+		}
+		if was.retry.IsZero() && (err != nil || w.missing) {
+			was.retry = x.opts.Now().Add(retryAfter)
+		}
+		x.settled[l.City] = settled{in, was.retry}
+	}
+	x.opts.Worked(ctx, time.Since(start), w.read)
+	return more, err
+}

@@ -1,0 +1,226 @@
+package index
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"math"
+	"os"
+	"path/filepath"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	sqlite3 "modernc.org/sqlite/lib"
+)
+
+// The errors of queries.
+var (
+	ErrNotFound    = errors.New("not in the register")
+	ErrBadQuery    = errors.New("invalid query")
+	ErrUnavailable = errors.New("the index is not available now")
+)
+
+// Options configure an Index.
+type Options struct {
+	// Now is the clock; default time.Now.
+	Now func() time.Time
+	// Replace lets a head replace an indexed one that it contradicts. A node sets it, because its own disk decides. Without
+	// it such a head is an error that wraps proof.ErrMismatch.
+	Replace bool
+	// Room returns how many more bytes the index may put on its disk. If that is negative, the index deletes itself.
+	Room func() int64
+	// Worked is called after each transaction that read a log, with its duration and the entries read. It may wait.
+	Worked func(ctx context.Context, took time.Duration, entries uint64)
+}
+
+// readers is the number of concurrent Reads. Each has a page cache of 1 MiB.
+const readers = 3
+
+// Index is the database in one directory. Its methods are safe for concurrent use, except that Step, Update and Close
+// must be called one at a time.
+type Index struct {
+	dir  string
+	opts Options
+
+	version atomic.Uint64 // odd during a commit
+	erased  atomic.Uint64 // goes up whenever copies of the index must no longer be served
+	damaged atomic.Bool
+	memo    memo
+	offer   offer
+
+	mu   sync.RWMutex // guards the following; held for reading while the file is in use
+	w    *conn        // nil while there is no file
+	file fs.FileInfo
+	idle chan *conn // the readers; nil stands for one that is not connected
+
+	settled map[string]settled // by city
+	purgeAt time.Time          // the earliest time of the next purge
+}
+
+// Open returns the index in dir, which belongs to it. If the file can't be opened, queries return ErrUnavailable, and Step
+// tries again and returns the cause.
+func Open(dir string, opts Options) *Index {
+	if opts.Now == nil {
+		opts.Now = time.Now
+	}
+	if opts.Room == nil {
+		opts.Room = func() int64 { return math.MaxInt64 }
+	}
+	if opts.Worked == nil {
+		opts.Worked = func(context.Context, time.Duration, uint64) {}
+	}
+	x := &Index{dir: dir, opts: opts, idle: make(chan *conn, readers), settled: map[string]settled{}}
+	x.offer.turn = make(chan struct{}, 1)
+	for range readers {
+		x.idle <- nil
+	}
+	_ = x.withdrawCopies()
+	_ = x.open(context.Background())
+	return x
+}
+
+func (x *Index) path() string { return filepath.Join(x.dir, "index.sqlite") }
+
+func (x *Index) today() string { return dayOf(x.opts.Now().Unix()) }
+
+func dayOf(unix int64) string { return time.Unix(unix, 0).UTC().Format(time.DateOnly) }
+
+// Version changes whenever an answer may change, apart from the passing of a day. It starts anew in each process.
+func (x *Index) Version() uint64 { return x.version.Load() }
+
+var errNoRoom = errors.New("the disk is nearly full")
+
+// open makes sure that there is a usable file. It replaces one that is deleted, damaged or of another format.
+func (x *Index) open(ctx context.Context) error {
+	if err := os.MkdirAll(x.dir, 0o700); err != nil {
+		return errors.Join(err, x.discard())
+	}
+	if x.opts.Room() < 0 {
+		return errors.Join(errNoRoom, x.discard())
+	}
+	if x.w == nil {
+		if err := x.openFile(ctx); !isDamage(err) {
+			return err
+		}
+	} else if now, err := os.Stat(x.path()); err == nil && os.SameFile(now, x.file) && !x.damaged.Load() {
+		return nil
+	}
+	if err := x.discard(); err != nil {
+		return err
+	}
+	return x.openFile(ctx)
+}
+
+func (x *Index) openFile(ctx context.Context) error {
+	c, err := connect(ctx, x.path(), "rwc", "secure_delete(1)", "synchronous(1)", "cache_size(-4096)", "journal_size_limit(16777216)")
+	if err != nil {
+		return err
+	}
+	c.exec(ctx, "PRAGMA page_size = 8192; PRAGMA journal_mode = WAL")
+	err = c.transact(ctx, "BEGIN IMMEDIATE", func() error {
+		if value[int](ctx, c, "SELECT count(*) FROM sqlite_schema") == 0 {
+			c.exec(ctx, fmt.Sprintf("%sPRAGMA user_version = %d", createTables(), formatNumber()))
+		} else if value[int64](ctx, c, "PRAGMA user_version") != formatNumber() {
+			return errDamaged
+		}
+		return nil
+	})
+	file, statErr := os.Stat(x.path())
+	if err = cmp.Or(err, statErr); err != nil {
+		c.close()
+		return err
+	}
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	x.w, x.file = c, file
+	return nil
+}
+
+// Close waits for the queries under way and closes the file.
+func (x *Index) Close() error {
+	err := x.withdrawCopies()
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	for range readers {
+		(<-x.idle).close()
+		x.idle <- nil
+	}
+	x.w.close()
+	x.w = nil
+	x.version.Add(2)
+	x.memo.clear()
+	return err
+}
+
+// discard closes and deletes the index.
+func (x *Index) discard() error {
+	err := x.Close()
+	clear(x.settled)
+	x.damaged.Store(false)
+	return errors.Join(err, remove(x.path()+"-wal"), remove(x.path()+"-shm"), remove(x.path()))
+}
+
+func remove(file string) error {
+	if err := os.Remove(file); !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return nil
+}
+
+// use runs f while the file stays open, and notes damage for the next Step.
+func (x *Index) use(f func() error) error {
+	if !x.mu.TryRLock() {
+		return ErrUnavailable
+	}
+	defer x.mu.RUnlock()
+	if x.w == nil {
+		return ErrUnavailable
+	}
+	err := f()
+	if isDamage(err) {
+		x.damaged.Store(true)
+	}
+	if isDamage(err) || hasCode(err, sqlite3.SQLITE_CANTOPEN, sqlite3.SQLITE_IOERR, sqlite3.SQLITE_FULL, sqlite3.SQLITE_BUSY) {
+		return fmt.Errorf("%w: %w", ErrUnavailable, err)
+	}
+	return err
+}
+
+// purge removes what an erasure left in the write-ahead log and in unused parts of pages. That means rewriting the file,
+// so it takes at most a tenth of the time.
+func (x *Index) purge(ctx context.Context) error {
+	c, start := x.w, time.Now()
+	defer func() { c.err = nil }()
+	if start.Before(x.purgeAt) || !value[bool](ctx, c, "SELECT due FROM purge") {
+		return c.err
+	}
+	if x.opts.Room() < 2*x.size() {
+		return errNoRoom
+	}
+	c.exec(ctx, "VACUUM")
+	busy := true
+	for scan := range c.rows(ctx, "PRAGMA wal_checkpoint(TRUNCATE)") {
+		scan(&busy, new(int), new(int))
+	}
+	if !busy {
+		c.exec(ctx, "DELETE FROM purge")
+	}
+	if x.size() > smallFile {
+		x.purgeAt = start.Add(10 * time.Since(start))
+	}
+	return c.err
+}
+
+// smallFile is the size in bytes up to which copying the index is too cheap to ration.
+const smallFile = 2 << 20
+
+func (x *Index) size() int64 {
+	info, err := os.Stat(x.path())
+	if err != nil {
+		return 0
+	}
+	return info.Size()
+}

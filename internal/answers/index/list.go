@@ -1,0 +1,257 @@
+package index
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// Order is the order of a list of records.
+type Order int
+
+// The orders. Best is Newest if the query has no text.
+const (
+	Newest Order = iota
+	Best
+	KeptLongest
+	ByName
+)
+
+// Query selects standing records.
+type Query struct {
+	// Text holds words that must all occur.
+	Text string
+	// Filter maps the name of a facet to values. A record must have one of the values of each facet.
+	Filter map[string][]string
+	Order  Order
+	// Limit is at most MaxLimit, which is also its default.
+	Offset, Limit int
+}
+
+// maxFilters limits the values in a Query's Filter.
+const maxFilters = 32
+
+// facetsOnDay is the column answer.facets with the status of the day ?1.
+const facetsOnDay = "iif(a.starts_on <= ?1, replace(a.facets, '|status=PLANNED|', '|status=IN_USE|'), a.facets)"
+
+// selection is the FROM and WHERE of a query, with its numbered arguments.
+type selection struct {
+	from, where string
+	args        []any
+}
+
+func (s *selection) arg(v any) string {
+	s.args = append(s.args, v)
+	return "?" + strconv.Itoa(len(s.args))
+}
+
+func (s *selection) String() string { return " FROM " + s.from + " WHERE " + s.where }
+
+// inCity restricts a column of ids to one log.
+func (s *selection) inCity(column, city string) {
+	first := fmt.Sprintf("(SELECT number * %d FROM city WHERE city = %s)", perCity, s.arg(city))
+	s.where += fmt.Sprintf(" AND %s BETWEEN %s AND %[2]s + %d", column, first, perCity-1)
+}
+
+func checkFacets(names []string) error {
+	for _, name := range names {
+		if !slices.Contains(FacetNames(), name) {
+			return fmt.Errorf("%w: there is no facet %.40q", ErrBadQuery, name)
+		}
+	}
+	return nil
+}
+
+// selectAnswers selects the rows of answer, as a, that fit a query.
+func (v *View) selectAnswers(q Query) (*selection, error) {
+	s := &selection{"answer a", "a.logged_on <= ?2 AND a.gone_on > ?2", []any{v.Day, v.upto}}
+	if strings.TrimSpace(q.Text) != "" {
+		m, err := match(q.Text)
+		if err != nil {
+			return nil, err
+		}
+		s.from = "search(" + s.arg(m) + ") CROSS JOIN answer a INDEXED BY answer_id ON a.id = search.rowid"
+	}
+	names, n := slices.Sorted(maps.Keys(q.Filter)), 0
+	for _, facet := range names {
+		values := q.Filter[facet]
+		if n += len(values); n > maxFilters {
+			return nil, fmt.Errorf("%w: more than %d filters", ErrBadQuery, maxFilters)
+		}
+		if facet == "city" && len(values) == 1 {
+			s.inCity("a.id", values[0])
+			continue
+		}
+		var either []string
+		for _, value := range values {
+			switch facet {
+			case "kind":
+				either = append(either, "a.kind = "+s.arg(value))
+			case "party":
+				either = append(either, "a.id IN (SELECT id FROM party WHERE name = "+s.arg(short(strings.ReplaceAll(value, "¦", "|")))+")")
+			default:
+				either = append(either, "instr("+facetsOnDay+", "+s.arg("|"+pair(facet, value))+")")
+			}
+		}
+		if len(either) > 0 {
+			s.where += " AND (" + strings.Join(either, " OR ") + ")"
+		}
+	}
+	return s, checkFacets(names)
+}
+
+// page returns the LIMIT clause of a page.
+func (s *selection) page(offset, limit int) string {
+	if limit <= 0 || limit > MaxLimit {
+		limit = MaxLimit
+	}
+	return " LIMIT " + s.arg(limit) + " OFFSET " + s.arg(max(offset, 0))
+}
+
+// Records returns one page of the records that fit a query, and the number of all.
+func (v *View) Records(ctx context.Context, q Query) (page []*Record, total int, err error) {
+	s, err := v.selectAnswers(q)
+	if err != nil {
+		return nil, 0, err
+	}
+	if total = v.count(ctx, s.String(), s.args...); q.Offset >= total {
+		return nil, total, v.err
+	}
+	order := ""
+	switch {
+	case q.Order == Best && strings.TrimSpace(q.Text) != "":
+		order = "search.rank, "
+	case q.Order == KeptLongest:
+		order = "a.kept DESC, "
+	case q.Order == ByName:
+		order = "(SELECT name FROM record_revision WHERE id = a.id) COLLATE NOCASE NULLS LAST, "
+	}
+	query := "SELECT a.id" + s.String() + " ORDER BY " + order + "a.logged_at DESC, a.id DESC" + s.page(q.Offset, q.Limit)
+	page, err = v.loadAll(ctx, v.numbers(ctx, query, s.args...))
+	return page, total, err
+}
+
+// Count is the number of records or changes with one value of a facet.
+type Count struct {
+	Value string
+	N     int
+}
+
+// maxValues limits the different values that are counted for one facet.
+const maxValues = 10_000
+
+// tally counts values by facet.
+type tally map[string]map[string]*int
+
+func newTally(facets ...string) tally {
+	t := tally{}
+	for _, f := range facets {
+		t[f] = map[string]*int{}
+	}
+	return t
+}
+
+func (t tally) add(facet, value string) {
+	values := t[facet]
+	if n := values[value]; n != nil {
+		*n++
+	} else if values != nil && len(values) < maxValues {
+		values[strings.Clone(value)] = new(1)
+	}
+}
+
+// counts returns the counts, the largest first, and their size in bytes.
+func (t tally) counts() (out map[string][]Count, size int) {
+	out = map[string][]Count{}
+	for facet, values := range t {
+		for value, n := range values {
+			out[facet], size = append(out[facet], Count{value, *n}), size+len(value)+32
+		}
+		slices.SortFunc(out[facet], func(a, b Count) int { return cmp.Or(b.N-a.N, strings.Compare(a.Value, b.Value)) })
+	}
+	return out, size
+}
+
+func cloneCounts(shared map[string][]Count) map[string][]Count {
+	out := map[string][]Count{}
+	for facet, counts := range shared {
+		out[facet] = slices.Clone(counts)
+	}
+	return out
+}
+
+// Facets counts the values of the named facets among all records that fit a query, the most frequent first.
+func (v *View) Facets(ctx context.Context, q Query, names ...string) (map[string][]Count, error) {
+	s, err := v.selectAnswers(q)
+	if err = cmp.Or(err, checkFacets(names)); err != nil {
+		return nil, err
+	}
+	counts := remember(v, fmt.Sprintf("%q%s%q", names, s, s.args), func() (map[string][]Count, int) {
+		t := newTally(names...)
+		var facets string
+		for scan := range v.rows(ctx, "SELECT "+facetsOnDay+s.String(), s.args...) {
+			scan(&facets)
+			for facet, value := range pairs(facets) {
+				t.add(facet, value)
+			}
+		}
+		return t.counts()
+	})
+	return cloneCounts(counts), v.err
+}
+
+// Site is one place of a deployment.
+type Site struct {
+	Key, Name           string // of the deployment
+	Label               string
+	Latitude, Longitude float64
+	Precision           string
+	Identifiable        string // the deployment's value of that facet
+	Mobile              bool
+}
+
+// MaxRows is the most sites or parties that one call returns.
+const MaxRows = 10_000
+
+// Sites returns the sites with a position of the records that fit a query, from q.Offset on. It ignores q.Limit and q.Order.
+func (v *View) Sites(ctx context.Context, q Query) (out []Site, err error) {
+	s, err := v.selectAnswers(q)
+	if err != nil {
+		return nil, err
+	}
+	s.from += " CROSS JOIN site s ON s.id = a.id CROSS JOIN record_revision r ON r.id = a.id"
+	query := `SELECT r.subject, ifnull(r.name, ''), ifnull(s.label, ''), s.latitude, s.longitude, ifnull(s.precision, ''), ifnull(s.mobile, 0), a.facets` +
+		s.String() + " AND a.kind = 'deployment' AND s.latitude IS NOT NULL ORDER BY a.id, a.since, s.n LIMIT " + s.arg(MaxRows) + " OFFSET " + s.arg(q.Offset)
+	for scan := range v.rows(ctx, query, s.args...) {
+		var p Site
+		var facets string
+		scan(&p.Key, &p.Name, &p.Label, &p.Latitude, &p.Longitude, &p.Precision, &p.Mobile, &facets)
+		_, facets, _ = strings.Cut(facets, dataMark)
+		facets, _, _ = strings.Cut(facets, "|")
+		p.Identifiable = strings.Clone(facets)
+		out = append(out, p)
+	}
+	return out, v.err
+}
+
+// Party is an organisation's role in one record.
+type Party struct {
+	City, Key                        string // of the record
+	Role, Name, Country, ContractRef string
+}
+
+// Parties returns the roles that the organisation with a name has in standing records.
+func (v *View) Parties(ctx context.Context, name string) (out []Party, err error) {
+	for scan := range v.rows(ctx, `SELECT r.city, r.subject, ifnull(p.role, ''), p.name, ifnull(p.country, ''), ifnull(p.contract_ref, '')
+		FROM party p CROSS JOIN record_revision r USING (id)
+		WHERE p.name = ?1 AND r.logged_on <= ?2 AND r.gone_on > ?2 AND r.operation <> 'WITHDRAW' ORDER BY p.id, p.n LIMIT ?3`, short(name), v.upto, MaxRows) {
+		var p Party
+		scan(&p.City, &p.Key, &p.Role, &p.Name, &p.Country, &p.ContractRef)
+		out = append(out, p)
+	}
+	return out, v.err
+}

@@ -1,0 +1,154 @@
+package index
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"math"
+
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
+)
+
+// Source gives the entries and bodies of a log. The index verifies all of them.
+type Source interface {
+	tile.Log
+	File(ctx context.Context, sum [sha256.Size]byte) ([]byte, error)
+}
+
+// Log is one city's log at a head.
+type Log struct {
+	City string
+	// Roster is the roster of an alliance that City is a member of. A lone log has Trust and URL instead.
+	Roster *roster.Roster
+	Trust  *receipt.Trust
+	URL    string
+	// Checkpoint is the signed head. Without it or without Source, the city is listed with what was indexed before.
+	Checkpoint []byte
+	Source     Source
+	// InDoubt says that the caller has proof of a fork, which the registry may not have yet.
+	InDoubt bool
+}
+
+// loneNumber is added to the position of a lone log beside other logs, to keep clear of the members' numbers.
+const loneNumber = 9_000_000
+
+// numbers returns the number of each city, which is the first part of its ids.
+func numbers(logs []Log) map[string]int64 {
+	out, lone := map[string]int64{}, int64(loneNumber)
+	for _, l := range logs {
+		switch {
+		case l.Roster != nil:
+			out[l.City] = signed(l.Roster.Statuses(l.City)[0].Index)
+		case len(logs) == 1:
+			out[l.City] = 1
+		default:
+			out[l.City] = lone
+			lone++
+		}
+	}
+	return out
+}
+
+func signed(n uint64) int64 { return int64(min(n, math.MaxInt64)) } //nolint:gosec // limited
+
+// trust returns the keys of the log and its publishers.
+func (l *Log) trust() (*receipt.Trust, error) {
+	if l.Roster != nil {
+		return receipt.TrustIn(l.Roster.Member(l.City))
+	}
+	t := *l.Trust
+	t.City = l.City
+	return &t, nil
+}
+
+// head verifies the log's signatures on its checkpoint.
+func (l *Log) head(t *receipt.Trust) (c checkpoint.Checkpoint, err error) {
+	keys := t.Log
+	if l.Roster != nil {
+		if keys, err = l.Roster.Member(l.City).LogKeys(l.Checkpoint); err != nil {
+			return c, err
+		}
+	}
+	v, err := checkpoint.Verify(l.Checkpoint, keys, nil)
+	if err != nil {
+		return c, err
+	}
+	if c = v.Checkpoint; c.Size >= perCity {
+		return c, fmt.Errorf("%d entries are more than the index can hold", c.Size)
+	}
+	return c, nil
+}
+
+// lineage identifies a log and those that it continues. Rows of another lineage are void.
+func (l *Log) lineage(t *receipt.Trust) string {
+	if l.Roster == nil {
+		return digest(t.Origin, t.Earlier, t.VKeys())
+	}
+	return digest(t.Origin, t.Earlier, l.Roster.Root().Terms.Alliance)
+}
+
+// keys identifies all keys that decide whether an entry counts.
+func (l *Log) keys(t *receipt.Trust) string {
+	all := []any{t.VKeys()}
+	for _, p := range t.Publishers {
+		if all = append(all, p.Key, p.FromSize); p.ToSize != nil {
+			all = append(all, *p.ToSize)
+		}
+	}
+	if l.Roster != nil {
+		all = append(all, l.Roster.Root().Version)
+	}
+	return digest(all...)
+}
+
+func digest(values ...any) string {
+	return fmt.Sprintf("%x", sha256.Sum256(fmt.Appendln(nil, values...)))
+}
+
+// status is a row of the table membership.
+type status struct {
+	day           string
+	left, inDoubt bool
+}
+
+func (l *Log) statuses() (out []status) {
+	if l.Roster == nil {
+		return []status{{day: "0001-01-01"}}
+	}
+	clock := l.Roster.Clock()
+	for _, s := range l.Roster.Statuses(l.City) {
+		day := pending
+		if a, ok := clock.Of(s.Index); ok {
+			day = dayOf(a.Time)
+		}
+		out = append(out, status{day, s.Left, s.InDoubt})
+	}
+	if last := out[len(out)-1]; l.InDoubt && !last.inDoubt {
+		out = append(out, status{pending, last.left, true})
+	}
+	return out
+}
+
+// inputs are comparable, and equal only if a Log gives the same rows.
+type inputs struct {
+	member     *roster.Member
+	root       int64
+	status     status
+	trust      *receipt.Trust
+	checkpoint string
+}
+
+func (l *Log) inputs() inputs {
+	statuses := l.statuses()
+	in := inputs{trust: l.Trust, status: statuses[len(statuses)-1]}
+	if l.Source != nil {
+		in.checkpoint = string(l.Checkpoint)
+	}
+	if l.Roster != nil {
+		in.member, in.root = l.Roster.Member(l.City), l.Roster.Root().Version
+	}
+	return in
+}

@@ -1,0 +1,187 @@
+package index
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+)
+
+// BodyState says whether a record has its body, and why not.
+type BodyState string
+
+// The states of a body.
+const (
+	Held    BodyState = "HELD"
+	Erased  BodyState = "ERASED"  // by a notice in its log; it is erased on every day
+	Missing BodyState = "MISSING" // no source had it, and no notice says why
+	Invalid BodyState = "INVALID" // it has the signed hash, but is no valid body
+	// TooLarge means that the body is held, but that this View has already loaded too many large ones.
+	TooLarge BodyState = "TOO_LARGE"
+)
+
+// Record is one revision of a record.
+type Record struct {
+	ID         int64
+	City       string
+	Subject    declaration.Subject
+	Revision   uint32
+	Operation  declaration.Operation
+	Provenance declaration.Provenance
+	Index      uint64 // in the city's log
+	Leaf       proof.Hash
+	BodySHA256 [sha256.Size]byte
+	// LoggedAt is the log time. In a lone log, and while Pending, it is the city's own clock.
+	LoggedAt    time.Time
+	Pending     bool   // no anchor covers it yet
+	EffectiveOn string // the first day that the stated date may mean
+	Name        string // in the body's default language; may be empty
+	BodyState   BodyState
+	ErasedBy    declaration.Subject // the notice
+	ErasedAt    uint64              // the notice's index
+	Body        *declarationv1.Body // nil unless Held
+	Raw         []byte              // the exact bytes of Body
+}
+
+// Key names the record in all logs, as in "nl-kanaalstad/dep/17".
+func (r *Record) Key() string { return r.City + "/" + r.Subject.String() }
+
+// MaxLimit is the most records or changes that one call returns.
+const MaxLimit = 200
+
+const (
+	// lightBody is the weight up to which a body is always loaded, so that one city's huge records can't hide another's.
+	lightBody = 24 << 10
+	// maxLoaded limits the weight of the heavier bodies in one View or one comparison.
+	maxLoaded = 6 << 20
+)
+
+func subjectOf(key string) declaration.Subject {
+	_, text, _ := strings.Cut(key, "/")
+	s, _ := declaration.ParseSubject(text) // zero for no key
+	return s
+}
+
+// load reads a revision, and checks its body's hash again.
+func (v *View) load(ctx context.Context, id int64) *Record {
+	r := &Record{ID: id}
+	var key, day, notice string
+	var at int64
+	var sum, raw []byte
+	v.fail(ctx.Err())
+	for scan := range v.rows(context.WithoutCancel(ctx), `SELECT r.city, r.subject, r.revision, r.operation, r.provenance, r.id % ?2, r.leaf,
+		r.body_sha256, r.logged_at, r.logged_on, r.effective_on, ifnull(r.name, ''), r.body_state, ifnull(n.subject, ''), ifnull(n.id % ?2, 0), b.json
+		FROM record_revision r LEFT JOIN body b ON b.id = r.id LEFT JOIN record_revision n ON n.id = r.erased_by WHERE r.id = ?1`, id, perCity) {
+		scan(&r.City, &key, &r.Revision, &r.Operation, &r.Provenance, &r.Index, (*hashColumn)(&r.Leaf),
+			&sum, &at, &day, &r.EffectiveOn, &r.Name, &r.BodyState, &notice, &r.ErasedAt, &raw)
+	}
+	r.Subject, r.ErasedBy, r.LoggedAt, r.Pending = subjectOf(key), subjectOf(notice), time.Unix(at, 0).UTC(), day == pending
+	if copy(r.BodySHA256[:], sum); key == "" || r.BodyState == Held && sha256.Sum256(raw) != r.BodySHA256 {
+		v.fail(errDamaged)
+		return r
+	}
+	if w := weight(raw); w > lightBody {
+		if v.loaded > maxLoaded {
+			r.BodyState = TooLarge
+			return r
+		}
+		v.loaded += w
+	}
+	r.Raw, r.Body = raw, v.parse(raw)
+	return r
+}
+
+func (v *View) loadAll(ctx context.Context, ids []int64) (out []*Record, err error) {
+	for _, id := range ids {
+		out = append(out, v.load(ctx, id))
+	}
+	if v.err != nil {
+		return nil, v.err
+	}
+	return out, nil
+}
+
+// records loads the first MaxLimit revisions whose ids a query selects.
+func (v *View) records(ctx context.Context, query string, args ...any) ([]*Record, error) {
+	return v.loadAll(ctx, list[int64](ctx, v.conn, query+" LIMIT "+strconv.Itoa(MaxLimit), args...))
+}
+
+const newestFirst = "SELECT id FROM record_revision WHERE subject = ? AND logged_on <= ? ORDER BY id DESC"
+
+// Record returns the newest revision of a record, which may be its withdrawal, or ErrNotFound.
+func (v *View) Record(ctx context.Context, key string) (*Record, error) {
+	all, err := v.loadAll(ctx, list[int64](ctx, v.conn, newestFirst+" LIMIT 1", key, v.upto))
+	if len(all) == 0 {
+		return nil, cmp.Or(err, ErrNotFound)
+	}
+	return all[0], nil
+}
+
+// Revisions returns the last MaxLimit revisions of a record, oldest first, or ErrNotFound.
+func (v *View) Revisions(ctx context.Context, key string) ([]*Record, error) {
+	all, err := v.records(ctx, newestFirst, key, v.upto)
+	if len(all) == 0 {
+		return nil, cmp.Or(err, ErrNotFound)
+	}
+	slices.Reverse(all)
+	return all, nil
+}
+
+// Linked returns the records that r names in a field, such as "data_uses", or in any field if that is empty. It leaves out
+// withdrawn records, except where the field may name them.
+func (v *View) Linked(ctx context.Context, r *Record, field string) ([]*Record, error) {
+	return v.records(ctx, `SELECT DISTINCT t.id FROM link l CROSS JOIN record_revision t ON t.subject = l.target
+		WHERE l.id = ?1 AND ?2 IN ('', l.field) AND t.logged_on <= ?3 AND t.gone_on > ?3
+		AND (t.operation <> 'WITHDRAW' OR l.field IN ('replaces', 'about', 'in_reply_to')) ORDER BY length(l.target), l.target`, r.ID, field, v.upto)
+}
+
+// LinkedThen is like Linked, but returns each record as it was when r was logged, or else its first revision.
+func (v *View) LinkedThen(ctx context.Context, r *Record, field string) ([]*Record, error) {
+	return v.records(ctx, `SELECT DISTINCT t.id FROM link l CROSS JOIN record_revision t ON t.subject = l.target
+		WHERE l.id = ?1 AND ?2 IN ('', l.field) AND t.logged_on <= ?3
+		AND (t.id < ?1 OR t.previous_id IS NULL) AND (t.next_id > ?1 OR t.next_id IS NULL) ORDER BY length(l.target), l.target`, r.ID, field, v.upto)
+}
+
+// LinkedFrom returns the standing records that name r in a field, or in any field if that is empty, newest first.
+func (v *View) LinkedFrom(ctx context.Context, r *Record, field string) ([]*Record, error) {
+	return v.records(ctx, `SELECT DISTINCT l.id FROM link l CROSS JOIN record_revision f USING (id)
+		WHERE l.target = ?1 AND ?2 IN ('', l.field) AND f.logged_on <= ?3 AND f.gone_on > ?3 AND f.operation <> 'WITHDRAW'
+		ORDER BY l.id DESC`, r.Key(), field, v.upto)
+}
+
+// Answers returns the values of a revision's facets. A withdrawal has none.
+func (v *View) Answers(ctx context.Context, r *Record) (map[string][]string, error) {
+	out := map[string][]string{}
+	const query = "SELECT " + facetsOnDay + " FROM answer a WHERE a.id = ?3 AND a.logged_on <= ?2 ORDER BY a.since DESC LIMIT 1"
+	for facet, value := range pairs(value[string](ctx, v.conn, query, v.Day, v.upto, r.ID)) {
+		out[facet] = append(out[facet], value)
+	}
+	return out, v.err
+}
+
+// Each calls f with the newest revision of every record, withdrawals included, and its signed statement. The order is by
+// city, kind and number.
+func (v *View) Each(ctx context.Context, f func(r *Record, envelope []byte) error) error {
+	for _, id := range list[int64](ctx, v.conn, `SELECT id FROM record_revision WHERE logged_on <= ?1 AND gone_on > ?1
+		ORDER BY city, substr(subject, length(city) + 2, 3), length(subject), subject`, v.upto) {
+		v.loaded = 0
+		r, envelope := v.load(ctx, id), value[[]byte](ctx, v.conn, "SELECT envelope FROM statement WHERE id = ?", id)
+		if proof.LeafHash(envelope) != r.Leaf {
+			v.fail(errDamaged)
+		}
+		if v.err != nil {
+			break
+		}
+		if err := f(r, envelope); err != nil {
+			return err
+		}
+	}
+	return v.err
+}

@@ -1,0 +1,133 @@
+package index
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"golang.org/x/text/unicode/norm"
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/vocabulary"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// The table search holds no text, only the index. Its rowid is the id of the revision.
+const (
+	createSearch = `CREATE VIRTUAL TABLE search USING fts5 (text, content='', tokenize="unicode61 remove_diacritics 2 categories 'L* N* Co M*'");` + "\n"
+	insertSearch = "INSERT INTO search (rowid, text) VALUES (?, ?)"
+)
+
+// searchText returns the words by which a body is found. It must give the same text every time: deleting a row needs it.
+func searchText(body *declarationv1.Body) string {
+	var b strings.Builder
+	b.WriteString(nameOf(body) + "\n") // a second time, to weigh more
+	collectText(&b, body.ProtoReflect())
+	return tokens(b.String(), true)
+}
+
+func collectText(b *strings.Builder, m protoreflect.Message) {
+	switch x := m.Interface().(type) {
+	case *declarationv1.Text:
+		b.WriteString(x.GetValue() + "\n")
+		return
+	case *declarationv1.SourceCell:
+		b.WriteString(x.GetValue() + "\n")
+		return
+	case *declarationv1.Term:
+		if t, ok := vocabulary.Lookup(schemeOf(x), x.GetCode()); ok {
+			for _, lang := range words.Tags() {
+				b.WriteString(t.Label(lang) + "\n")
+			}
+		}
+	}
+	fields := m.Descriptor().Fields()
+	for i := range fields.Len() {
+		switch fd := fields.Get(i); {
+		case fd.Kind() != protoreflect.MessageKind && fd.Kind() != protoreflect.StringKind || !m.Has(fd):
+		case fd.Message() != nil && fd.IsList():
+			for j, items := 0, m.Get(fd).List(); j < items.Len(); j++ {
+				collectText(b, items.Get(j).Message())
+			}
+		case fd.Message() != nil:
+			collectText(b, m.Get(fd).Message())
+		case !fd.IsList() && (formatOf(fd) == declarationv1.Format_FORMAT_UNSPECIFIED || fd.Name() == "nickname"):
+			b.WriteString(m.Get(fd).String() + "\n")
+		}
+	}
+}
+
+// unspaced reports whether r is of a script in which spaces do not separate all words.
+func unspaced(r rune) bool {
+	return r >= 0x0e00 && (r == 'ー' ||
+		unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Hangul, unicode.Thai, unicode.Lao, unicode.Khmer, unicode.Myanmar))
+}
+
+// plain removes the marks that writers of Arabic, Hebrew and Greek may leave out. SQLite does so only for Latin letters.
+func plain(r rune) rune {
+	switch {
+	case r < 0x370 || r > 0x6ff:
+		return r
+	case r == 'ـ' || unicode.Is(unicode.Mn, r):
+		return -1
+	case unicode.In(r, unicode.Greek, unicode.Arabic):
+		r, _ = utf8.DecodeRuneInString(norm.NFD.String(string(r)))
+	}
+	return r
+}
+
+// tokens prepares text for SQLite's tokenizer. It cuts unspaced scripts into overlapping pairs, so 防犯カメ becomes
+// 防犯 犯カ カメ メ, and it drops the Arabic article. A query leaves out the last single letter, because the word may go on.
+func tokens(text string, whole bool) string {
+	var b strings.Builder
+	for word := range strings.FieldsFuncSeq(strings.Map(plain, norm.NFKC.String(text)), func(r rune) bool {
+		return !unicode.IsLetter(r) && !unicode.IsNumber(r) && !unicode.IsMark(r)
+	}) {
+		if b.WriteByte(' '); !strings.ContainsFunc(word, unspaced) {
+			if rest, ok := strings.CutPrefix(word, "ال"); ok && utf8.RuneCountInString(rest) > 2 {
+				word = rest
+			}
+			b.WriteString(word)
+			continue
+		}
+		runes := []rune(word)
+		for i, r := range runes {
+			switch last := i == len(runes)-1; {
+			case !unspaced(r):
+				b.WriteRune(r)
+			case !last && unspaced(runes[i+1]):
+				b.WriteString(" " + string(runes[i:i+2]) + " ")
+			case whole || !last || i == 0 || !unspaced(runes[i-1]):
+				b.WriteString(" " + string(r) + " ")
+			}
+		}
+	}
+	return strings.TrimSpace(b.String())
+}
+
+// maxWords limits the words of a search.
+const maxWords = 16
+
+// match turns what a reader typed into an FTS5 query for all its words. No character is an operator. A word of three or
+// more letters also matches the words that it begins.
+func match(text string) (string, error) {
+	typed := strings.FieldsFunc(text, func(r rune) bool { return unicode.IsSpace(r) || r >= 0x3000 && unicode.IsPunct(r) })
+	if len(typed) > maxWords || utf8.RuneCountInString(text) > maxName {
+		return "", fmt.Errorf("%w: search for at most %d words and %d characters", ErrBadQuery, maxWords, maxName)
+	}
+	query := ""
+	for _, word := range typed {
+		phrase := tokens(word, false)
+		if phrase == "" {
+			continue
+		}
+		query += ` "` + phrase + `"`
+		if last := []rune(phrase[strings.LastIndexByte(phrase, ' ')+1:]); len(last) >= 3 || len(last) == 1 && unspaced(last[0]) {
+			query += "*"
+		}
+	}
+	return cmp.Or(query, `""`), nil
+}

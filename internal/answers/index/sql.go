@@ -1,0 +1,112 @@
+package index
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"modernc.org/sqlite"
+	sqlite3 "modernc.org/sqlite/lib"
+)
+
+// functions are those that a reader's SQL may call. None reads or writes a file.
+const functions = ` abs avg bm25 ceil ceiling char coalesce concat concat_ws cos count cume_dist current_date date datetime dense_rank exp first_value
+ floor format glob group_concat hex if ifnull iif instr json json_array json_array_length json_extract json_group_array json_group_object json_object
+ json_quote json_type json_valid julianday lag last_value lead length like ln log lower ltrim match max min nth_value ntile nullif percent_rank pi
+ pow printf quote radians rank replace round row_number rtrim sign sin sqrt strftime string_agg substr substring sum time total trim typeof unicode
+ unixepoch upper -> ->> `
+
+// authorize lets a statement only read. A read-only connection alone would still run ATTACH and VACUUM INTO, which create files.
+func authorize(action sqlite.AuthorizerActionCode, first, second, _, _ string) sqlite.AuthorizerReturnCode {
+	switch {
+	case action == sqlite.AuthSelect, action == sqlite.AuthRead, action == sqlite.AuthRecursive,
+		action == sqlite.AuthPragma && (first == "table_info" || first == "data_version"), // FTS5 needs the second
+		action == sqlite.AuthFunction && slices.Contains(strings.Fields(functions), strings.ToLower(second)):
+		return sqlite.AuthorizerOK
+	}
+	return sqlite.AuthorizerDeny
+}
+
+// Table is the result of a reader's SQL. A value is nil, an int64, a float64, a string or a []byte.
+type Table struct {
+	Columns []string
+	Rows    [][]any
+	// More says that rows were left out.
+	More bool
+}
+
+// maxTable limits the estimated bytes of a Table.
+const maxTable = 256 << 20
+
+// Query runs a SELECT on the tables and on the views as of a day, and returns at most limit rows. It stops when ctx ends. A
+// statement that is wrong or does more than read gives ErrBadQuery.
+func (x *Index) Query(ctx context.Context, day, query string, limit int) (t *Table, err error) {
+	if day, err = x.checkDay(day); err != nil {
+		return nil, err
+	}
+	err = x.use(func() error {
+		c, err := connect(ctx, x.path(), "ro")
+		if err != nil {
+			return err
+		}
+		defer c.close()
+		c.exec(ctx, strings.ReplaceAll(createViews(day, x.today()), "CREATE ", "CREATE TEMP ")+"PRAGMA query_only = 1")
+		if c.confine(); c.err != nil {
+			return c.err
+		}
+		switch t, err = c.table(ctx, query, limit); {
+		case err == nil || isDamage(err):
+			return err
+		case ctx.Err() != nil:
+			return ctx.Err()
+		case hasCode(err, sqlite3.SQLITE_AUTH, sqlite3.SQLITE_READONLY):
+			return fmt.Errorf("%w: only SELECT is allowed", ErrBadQuery)
+		}
+		return fmt.Errorf("%w: %s", ErrBadQuery, strings.TrimSuffix(strings.TrimPrefix(err.Error(), "SQL logic error: "), " (1)"))
+	})
+	return t, err
+}
+
+func (c *conn) confine() {
+	for id, limit := range map[int]int{
+		sqlite3.SQLITE_LIMIT_ATTACHED: 0, sqlite3.SQLITE_LIMIT_LENGTH: 1 << 20, sqlite3.SQLITE_LIMIT_SQL_LENGTH: 20_000,
+		sqlite3.SQLITE_LIMIT_EXPR_DEPTH: 100, sqlite3.SQLITE_LIMIT_COMPOUND_SELECT: 20, sqlite3.SQLITE_LIMIT_VDBE_OP: 50_000,
+		sqlite3.SQLITE_LIMIT_LIKE_PATTERN_LENGTH: 100, sqlite3.SQLITE_LIMIT_COLUMN: 200,
+	} {
+		_, err := sqlite.Limit(c.sql, id, limit)
+		c.fail(err)
+	}
+	c.fail(c.sql.Raw(func(driver any) error { return driver.(sqlite.AuthorizerRegisterer).RegisterAuthorizer(authorize) }))
+}
+
+func (c *conn) table(ctx context.Context, query string, limit int) (*Table, error) {
+	rows, err := c.sql.QueryContext(ctx, query)
+	if err != nil {
+		return nil, err
+	}
+	defer rows.Close()
+	t := &Table{}
+	if t.Columns, err = rows.Columns(); err != nil {
+		return nil, err
+	}
+	for size := 0; rows.Next(); {
+		if t.More = len(t.Rows) >= limit || size > maxTable; t.More {
+			break
+		}
+		row, dest := make([]any, len(t.Columns)), make([]any, len(t.Columns))
+		for i := range row {
+			dest[i] = &row[i]
+		}
+		if err := rows.Scan(dest...); err != nil {
+			return nil, err
+		}
+		for _, v := range row {
+			text, _ := v.(string)
+			blob, _ := v.([]byte)
+			size += len(text) + len(blob) + 32
+		}
+		t.Rows = append(t.Rows, row)
+	}
+	return t, rows.Err()
+}

@@ -1,0 +1,97 @@
+CREATE TABLE city (              -- every member, and the head of its log that this file stands for
+  city       TEXT PRIMARY KEY,   -- 'nl-kanaalstad'
+  number     INTEGER NOT NULL,   -- index of its admission in the registry
+  name TEXT, country TEXT, region TEXT, url TEXT, origin TEXT,
+  witnessed  INTEGER,            -- 0: a lone log, whose dates are its own word
+  tree_size  INTEGER, tree_root TEXT,
+  checkpoint TEXT,               -- the signed head
+  entries    INTEGER,            -- how many entries were read; below tree_size, the index is behind
+  head_at    INTEGER,            -- log time in Unix seconds
+  incomplete INTEGER,            -- 1: some facets or changes are not computed, or an entry needs a newer program
+  progress   TEXT                -- where the indexer goes on
+) STRICT;
+
+CREATE TABLE membership (        -- a city's admission, and each later change of its status
+  city TEXT, n INTEGER, logged_on TEXT, has_left INTEGER, forked INTEGER,
+  PRIMARY KEY (city, n)
+) STRICT, WITHOUT ROWID;
+
+CREATE TABLE record_revision (   -- every revision of every record, withdrawals included
+  id          INTEGER PRIMARY KEY, -- city number * 1,000,000,000 + index in its log
+  city        TEXT NOT NULL,
+  kind        TEXT NOT NULL,
+  subject     TEXT NOT NULL,     -- 'nl-kanaalstad/dep/17'
+  revision    INTEGER NOT NULL,
+  operation   TEXT NOT NULL,     -- PUBLISH, AMEND, WITHDRAW, REINSTATE
+  logged_on   TEXT NOT NULL,     -- day of the log time; 9999-12-30 until an anchor covers it
+  gone_on     TEXT NOT NULL,     -- logged_on of the next revision, or 9999-12-31
+  logged_at   INTEGER NOT NULL,  -- Unix seconds; the city's own clock until an anchor covers it
+  previous_id INTEGER, next_id INTEGER,
+  effective_on TEXT, provenance TEXT, leaf TEXT, body_sha256 BLOB,
+  body_state  TEXT NOT NULL,     -- HELD, ERASED, MISSING, INVALID
+  erased_by   INTEGER,           -- id of the notice
+  name TEXT, reason TEXT
+) STRICT;
+CREATE INDEX record_subject ON record_revision (subject);
+CREATE INDEX record_withdrawn ON record_revision (city, kind, name) WHERE operation = 'WITHDRAW';
+CREATE INDEX record_missing ON record_revision (id) WHERE body_state = 'MISSING';
+CREATE INDEX record_erased ON record_revision (city, body_sha256) WHERE erased_by IS NOT NULL;
+
+CREATE TABLE statement (id INTEGER PRIMARY KEY, envelope TEXT /* the entry of the log, byte for byte */) STRICT;
+CREATE TABLE body (id INTEGER PRIMARY KEY, json TEXT /* the bytes that the statement commits to */) STRICT;
+
+CREATE TABLE ignored (           -- entries that do not count
+  id INTEGER PRIMARY KEY,
+  why TEXT,                      -- VOID, NEWER, LATE (the key had ended), NO_TIME (an anchor without log time)
+  identity BLOB,                 -- of a statement that broke its chain: a repeat does not count either
+  subject TEXT, revision INTEGER, operation TEXT, leaf TEXT -- of a late statement, which stays in its chain
+) STRICT;
+CREATE INDEX ignored_identity ON ignored (identity) WHERE identity IS NOT NULL;
+CREATE INDEX ignored_subject ON ignored (subject) WHERE subject IS NOT NULL;
+
+CREATE TABLE tag (               -- ('capabilities', 'FaceRecognition'), ('watch', 'face recognition')
+  id INTEGER, field TEXT, value TEXT, PRIMARY KEY (id, field, value)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX tag_watch ON tag (id) WHERE field IN ('watch', 'declares_none');
+CREATE TABLE link (              -- ('data_uses', 'nl-kanaalstad/use/4')
+  id INTEGER, field TEXT, target TEXT, PRIMARY KEY (id, field, target)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX link_target ON link (target);
+CREATE TABLE party (
+  id INTEGER, n INTEGER, role TEXT, name TEXT, country TEXT, contract_ref TEXT, PRIMARY KEY (id, n)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX party_name ON party (name);
+CREATE TABLE site (              -- an area has the mean of its corners
+  id INTEGER, n INTEGER, label TEXT, latitude REAL, longitude REAL, precision TEXT, mobile INTEGER, PRIMARY KEY (id, n)
+) STRICT, WITHOUT ROWID;
+CREATE TABLE flow (              -- what: STORED, SHARED, GOVERNMENT
+  id INTEGER, n INTEGER, what TEXT, who TEXT, country TEXT, level TEXT, legal_basis TEXT, PRIMARY KEY (id, n)
+) STRICT, WITHOUT ROWID;
+CREATE TABLE retention (         -- days are rounded up
+  id INTEGER, n INTEGER, what TEXT, identifiability TEXT, mode TEXT, days INTEGER, citation TEXT, PRIMARY KEY (id, n)
+) STRICT, WITHOUT ROWID;
+
+CREATE TABLE difference (        -- what the revision with this id changed
+  serial INTEGER PRIMARY KEY, id INTEGER, n INTEGER, effect TEXT, topic TEXT, field TEXT, old TEXT, new TEXT, json TEXT
+) STRICT;
+CREATE INDEX difference_id ON difference (id, n, effect, topic, field);
+CREATE TABLE basis (             -- the other records that a revision was compared through
+  id INTEGER, subject TEXT, PRIMARY KEY (id, subject)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX basis_subject ON basis (subject);
+
+CREATE TABLE answer (            -- the facets of a revision; it gets a new row when one of its data uses changes them
+  kind TEXT, id INTEGER,
+  since INTEGER, until INTEGER,  -- ids of the revisions that began and ended this row
+  logged_on TEXT, gone_on TEXT, logged_at INTEGER,
+  starts_on TEXT,                -- set if the status is PLANNED: from this day on it counts as IN_USE
+  kept INTEGER,                  -- the longest retention in minutes; -1: not said
+  facets TEXT,                   -- '|kind=deployment|tech=camera|'
+  PRIMARY KEY (kind, id, since)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX answer_id ON answer (id, since, logged_on, gone_on, logged_at);
+CREATE INDEX answer_since ON answer (since) WHERE logged_on = '9999-12-30';
+CREATE INDEX answer_until ON answer (until) WHERE gone_on = '9999-12-30';
+
+CREATE TABLE watch_term (term TEXT PRIMARY KEY) STRICT;
+CREATE TABLE purge (due INTEGER PRIMARY KEY /* a row: free space may still hold erased bytes */) STRICT;

@@ -1,0 +1,142 @@
+package index
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+)
+
+// View is the register as of one day. It is valid only during Read, and not safe for concurrent use.
+type View struct {
+	// Day is the day, as YYYY-MM-DD.
+	Day string
+
+	*conn
+	x       *Index
+	upto    string // the last logged_on that counts
+	version uint64 // of the snapshot; odd if it is not known
+	loaded  int    // weight of the large bodies so far
+}
+
+// maxWait is how long Read waits for a connection.
+const maxWait = 5 * time.Second
+
+// Read calls f with one snapshot of the register as of the end of a day (YYYY-MM-DD, UTC). The empty day and all future days
+// mean today, which alone includes the entries that no anchor covers yet. f must not call Read.
+func (x *Index) Read(ctx context.Context, day string, f func(*View) error) error {
+	day, err := x.checkDay(day)
+	if err != nil {
+		return err
+	}
+	v := &View{Day: day, x: x, upto: day}
+	if day == x.today() {
+		v.upto = pending
+	}
+	return x.use(func() (err error) {
+		select {
+		case v.conn = <-x.idle:
+		case <-time.After(maxWait):
+			return ErrUnavailable
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+		defer func() { x.idle <- v.conn }()
+		if v.conn == nil {
+			if v.conn, err = connect(ctx, x.path(), "ro", "cache_size(-1024)"); err != nil {
+				return err
+			}
+		}
+		broken := true
+		err = v.transact(ctx, "BEGIN", func() error {
+			v.version = x.Version()
+			if v.exec(context.WithoutCancel(ctx), "SELECT 1 FROM purge"); v.version != x.Version() { // The first read takes the snapshot.
+				v.version = 1
+			}
+			err := f(v)
+			broken = v.err != nil
+			return err
+		})
+		if broken { // The driver may refuse a connection after an interrupt.
+			v.close()
+			v.conn = nil
+		}
+		return err
+	})
+}
+
+func (x *Index) checkDay(day string) (string, error) {
+	if _, err := time.Parse(time.DateOnly, day); day != "" && err != nil {
+		return "", fmt.Errorf("%w: %.20q is not a day like 2026-11-14", ErrBadQuery, day)
+	}
+	return min(cmp.Or(day, never), x.today()), nil
+}
+
+// memo holds the results of costly queries until the next write.
+type memo struct {
+	mu      sync.Mutex // guards the following
+	results map[string]any
+	size    int
+}
+
+// maxMemo limits the estimated bytes of a memo.
+const maxMemo = 2 << 20
+
+func (m *memo) clear() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.results, m.size = nil, 0
+}
+
+// remember returns the result of compute for the view's snapshot and day. Callers share it, and must not modify it.
+func remember[T any](v *View, key string, compute func() (result T, size int)) T {
+	m := &v.x.memo
+	key = fmt.Sprintln(v.version, v.Day, v.upto, key)
+	m.mu.Lock()
+	result, ok := m.results[key].(T)
+	m.mu.Unlock()
+	if ok {
+		return result
+	}
+	result, size := compute()
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if size += len(key) + 128; v.err == nil && v.version%2 == 0 && v.version == v.x.Version() && size <= maxMemo/2 {
+		if m.size += size; m.results == nil || m.size > maxMemo {
+			m.results, m.size = map[string]any{}, size
+		}
+		m.results[key] = result
+	}
+	return result
+}
+
+// numbers is list for a costly query of integers.
+func (v *View) numbers(ctx context.Context, query string, args ...any) []int64 {
+	return remember(v, fmt.Sprintf("%s%#v", query, args), func() ([]int64, int) {
+		out := list[int64](ctx, v.conn, query, args...)
+		return out, 8 * len(out)
+	})
+}
+
+func (v *View) count(ctx context.Context, from string, args ...any) int {
+	if n := v.numbers(ctx, "SELECT count(*) "+from, args...); len(n) > 0 {
+		return int(n[0])
+	}
+	return 0
+}
+
+// hashColumn scans a hash that is stored as text.
+type hashColumn proof.Hash
+
+// Scan implements sql.Scanner.
+func (h *hashColumn) Scan(src any) error {
+	text, _ := src.(string)
+	hash, err := proof.ParseHash(text)
+	if *h = hashColumn(hash); err != nil {
+		return errDamaged
+	}
+	return nil
+}

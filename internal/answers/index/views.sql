@@ -1,0 +1,26 @@
+CREATE VIEW record AS            -- every revision that was logged by the day
+  SELECT r.*, r.gone_on > upto AND r.operation <> 'WITHDRAW' AS stands FROM as_of JOIN record_revision r ON r.logged_on <= upto;
+
+CREATE VIEW change AS            -- affects: the records that relied on the changed one at that time
+  SELECT d.id, r.city, r.subject, r.logged_on, d.effect, d.topic, d.field, d.old, d.new, r.reason,
+    (SELECT group_concat(DISTINCT u.subject) FROM link l JOIN record_revision u USING (id)
+     WHERE l.target = r.subject AND l.field IN ('data_uses', 'assessments') AND u.operation <> 'WITHDRAW'
+       AND u.id < r.id AND (u.next_id IS NULL OR u.next_id > r.id)) AS affects
+  FROM difference d JOIN record r USING (id);
+
+CREATE VIEW facet AS             -- one row for each answer of each standing record
+  SELECT substr(j.value, 1, instr(j.value, '=') - 1) AS facet,
+    iif(j.value = 'status=PLANNED' AND a.starts_on <= day, 'IN_USE', substr(j.value, instr(j.value, '=') + 1)) AS value, a.id
+  FROM as_of JOIN answer a ON a.logged_on <= upto AND a.gone_on > upto,
+    json_each('[' || replace(json_quote(trim(a.facets, '|')), '|', '","') || ']') j;
+
+CREATE VIEW uses AS              -- the data that a deployment uses
+  SELECT d.id AS deployment, u.id AS data_use, u.identifiability
+  FROM deployment d JOIN link l ON l.id = d.id AND l.field = 'data_uses' JOIN data_use u ON u.subject = l.target;
+
+CREATE VIEW assessed AS          -- a deployment and an assessment belong together if either names the other
+  SELECT d.id AS deployment, a.id AS assessment
+  FROM deployment d JOIN link l ON l.id = d.id AND l.field = 'assessments' JOIN assessment a ON a.subject = l.target
+  UNION
+  SELECT d.id, a.id
+  FROM assessment a JOIN link l ON l.id = a.id AND l.field = 'covers' JOIN deployment d ON d.subject = l.target;

@@ -1,0 +1,88 @@
+package index
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/vocabulary"
+)
+
+// Answer is what a city says about a watched technology.
+type Answer string
+
+// The answers.
+const (
+	Uses         Answer = "USES"
+	DeclaresNone Answer = "DECLARES NONE"
+	Silent       Answer = "SILENT"
+)
+
+// Watch is one city's answer about one of vocabulary.WatchTerms.
+type Watch struct {
+	City, Term string
+	Answer     Answer
+	Keys       []string // of the first MaxLimit records that give the answer; the caller must not modify them
+}
+
+func schemeOf(t *declarationv1.Term) vocabulary.Scheme { return vocabulary.Scheme(enum(t.GetScheme())) }
+
+// watched returns the watch terms that a deployment uses.
+func watched(b *declarationv1.Body) (out []string) {
+	terms := slices.Concat(b.GetDeployment().GetTech(), b.GetDeployment().GetCapabilities())
+	for _, w := range vocabulary.WatchTerms() {
+		if slices.ContainsFunc(terms, func(t *declarationv1.Term) bool { return w.Matches(schemeOf(t), t.GetCode()) }) {
+			out = append(out, w.Name)
+		}
+	}
+	return out
+}
+
+// denied returns the watch terms that a negative statement rules out. It must name the term itself or a wider one.
+func denied(b *declarationv1.Body) (out []string) {
+	if c := b.GetCommitment(); c.GetKind() == declarationv1.CommitmentKind_COMMITMENT_KIND_NEGATIVE_STATEMENT {
+		t := c.GetNegative().GetTerm()
+		for _, w := range vocabulary.WatchTerms() {
+			if vocabulary.Carries(w.Term.Scheme, w.Term.Code, schemeOf(t), t.GetCode()) {
+				out = append(out, w.Name)
+			}
+		}
+	}
+	return out
+}
+
+// watchSQL is the view watch. What a log's owner copied from others is not its own answer.
+const watchSQL = `SELECT c.city, w.term,
+    CASE WHEN s.uses IS NOT NULL THEN 'USES' WHEN s.denies IS NOT NULL THEN 'DECLARES NONE' ELSE 'SILENT' END AS answer,
+    coalesce(s.uses, s.denies, '') AS records
+  FROM as_of, city c, watch_term w LEFT JOIN (
+    SELECT r.city, t.value, group_concat(iif(t.field = 'watch', r.subject, NULL), ' ') AS uses,
+      group_concat(iif(t.field = 'watch', NULL, r.subject), ' ') AS denies
+    FROM as_of CROSS JOIN tag t INDEXED BY tag_watch CROSS JOIN record_revision r ON r.id = t.id
+    LEFT JOIN deployment_fields d ON d.id = t.id LEFT JOIN commitment_fields n ON n.id = t.id
+    WHERE t.field IN ('watch', 'declares_none') AND r.logged_on <= upto AND r.gone_on > upto AND r.operation <> 'WITHDRAW'
+      AND r.provenance <> 'IMPORTED_BY_OTHERS' AND d.status IS NOT 'RETIRED' AND n.state IS NOT 'ABANDONED'
+      AND ifnull(n.negative_since, day) <= day AND ifnull(n.negative_until, day) >= day
+    GROUP BY r.city, t.value) s ON s.city = c.city AND s.value = w.term
+  WHERE ` + admitted + `
+  ORDER BY c.city, w.rowid`
+
+// Watch returns who uses what: an answer for each city and term, in that order.
+func (v *View) Watch(ctx context.Context) ([]Watch, error) {
+	all := remember(v, "watch", func() (out []Watch, size int) {
+		for scan := range v.rows(ctx, withDay+watchSQL, v.Day, v.upto) {
+			var w Watch
+			var keys string
+			scan(&w.City, &w.Term, &w.Answer, &keys)
+			for key := range strings.FieldsSeq(keys) {
+				if len(w.Keys) < MaxLimit {
+					w.Keys, size = append(w.Keys, strings.Clone(key)), size+len(key)+16
+				}
+			}
+			out, size = append(out, w), size+128
+		}
+		return out, size
+	})
+	return slices.Clone(all), v.err
+}

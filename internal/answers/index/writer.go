@@ -1,0 +1,211 @@
+package index
+
+import (
+	"context"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
+)
+
+// progress is what the index remembers of a log between turns.
+type progress struct {
+	Lineage, Keys string // see the methods of Log
+	Size          uint64 // of the head
+	Root          []byte
+	Next          uint64               // the first entry that was not read
+	Signers       map[string][2]uint64 // by key id: the first and the last entry that counts
+	Ignored       bool                 // the table ignored has rows of this log
+	Anchor        *logtime.Anchor      // the last one that gave log time
+	Anchored      uint64               // the largest size that any anchor named
+	Time          int64                // log time so far
+	Spent         int                  // see afford
+	Incomplete    bool
+	Clearing      bool  // the rows of a void history are being deleted
+	Retried       int64 // id of the last missing body that this round asked for
+}
+
+// writer indexes one log for one turn.
+type writer struct {
+	*conn
+	progress
+	log     *Log
+	trust   *receipt.Trust
+	base    int64 // id of entry 0
+	now     int64
+	replace bool // see Options
+	retry   bool // ask for missing bodies again
+
+	note     string // the signed head
+	deadline time.Time
+	read     uint64 // entries in this turn
+	erased   bool   // this turn removed a body
+	missing  bool   // the log has missing bodies
+}
+
+func (w *writer) id(index uint64) int64 { return w.base + signed(index) }
+
+func (w *writer) lastID() int64 { return w.base + perCity - 1 }
+
+func (w *writer) key(subject string) string { return w.log.City + "/" + subject }
+
+// over reports whether the turn has ended. It starts the clock at its first call, so that every turn gets something done.
+func (w *writer) over() bool {
+	if w.deadline.IsZero() {
+		w.deadline = time.Now().Add(turn)
+		return w.err != nil
+	}
+	return w.err != nil || time.Now().After(w.deadline)
+}
+
+func (w *writer) load(ctx context.Context) {
+	w.Signers = map[string][2]uint64{}
+	for scan := range w.rows(ctx, "SELECT progress, checkpoint FROM city WHERE city = ?", w.log.City) {
+		var b []byte
+		if scan(&b, &w.note); json.Unmarshal(b, &w.progress) != nil {
+			w.fail(errDamaged)
+		}
+	}
+}
+
+func (w *writer) save(ctx context.Context) {
+	l := w.log
+	country, _, _ := strings.Cut(strings.ToUpper(l.City), "-")
+	name, region, address := l.City, "", l.URL
+	if l.Roster != nil {
+		e := l.Roster.Member(l.City).Entry
+		name, country, region, address = e.GetName(), e.GetCountry(), e.GetRegion(), e.GetHttp()
+	}
+	var root proof.Hash
+	copy(root[:], w.Root)
+	b, err := json.Marshal(&w.progress)
+	w.fail(err)
+	w.exec(ctx, "REPLACE INTO city VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", l.City, w.base/perCity, name, country, region,
+		address, w.trust.Origin, l.Roster != nil, w.Size, root.String(), w.note, w.Next, w.Time, w.Incomplete, string(b))
+	w.exec(ctx, "DELETE FROM membership WHERE city = ?", l.City)
+	for n, s := range l.statuses() {
+		w.exec(ctx, "INSERT INTO membership VALUES (?, ?, ?, ?, ?)", l.City, n, s.day, s.left, s.inDoubt)
+	}
+	if w.erased {
+		w.exec(ctx, "REPLACE INTO purge VALUES (1)")
+	}
+	w.missing = w.nextMissing(ctx, 0) != 0
+}
+
+// follow reads the log until the turn ends. It returns the errors of the source; those of the database are in w.err.
+func (w *writer) follow(ctx context.Context) (more bool, err error) {
+	lineage, keys := w.log.lineage(w.trust), w.log.keys(w.trust)
+	if w.Lineage != lineage || w.Keys != keys && !w.unaffected() {
+		w.reset(ctx)
+	}
+	tree, err := w.adoptHead(ctx)
+	w.Lineage, w.Keys = lineage, keys
+	if w.clear(ctx); w.Clearing || tree == nil {
+		return w.Clearing, err
+	}
+	for e, err := range tree.Entries(ctx, w.Next) {
+		if err == nil {
+			err = w.take(ctx, tree, e)
+		}
+		if err != nil {
+			return false, err
+		}
+		w.Next++
+		if w.read++; w.over() {
+			return true, nil
+		}
+	}
+	return w.retry && w.retryMissing(ctx), nil
+}
+
+// unaffected reports whether the current keys would judge all entries so far as the earlier keys did.
+func (w *writer) unaffected() bool {
+	for text, signs := range w.Signers {
+		var id declaration.KeyID
+		b, _ := hex.DecodeString(text) // A damaged id is no publisher's.
+		copy(id[:], b)
+		for _, index := range signs {
+			if _, ok := w.trust.Publisher(id, index); !ok {
+				return false
+			}
+		}
+	}
+	return !w.Ignored
+}
+
+// adoptHead checks that the log's head extends the stored one. It returns nil if there is no head or it is an older one.
+func (w *writer) adoptHead(ctx context.Context) (*tile.Tree, error) {
+	if w.log.Source == nil || w.log.Checkpoint == nil {
+		return nil, nil
+	}
+	head, err := w.log.head(w.trust)
+	if err != nil || head.Size < w.Size {
+		return nil, err
+	}
+	tree := tile.NewTree(w.log.Source, head.Size, head.Root)
+	if w.log.Roster != nil {
+		if from := w.log.Roster.Member(w.log.City).From(head.Origin); from != nil && from.End != nil && from.End.Size > 0 {
+			if err := tree.VerifyPrefix(ctx, from.End.Size, from.End.Root); err != nil {
+				return nil, fmt.Errorf("checking that the log continues %s: %w", from.Origin, err)
+			}
+		}
+	}
+	if w.Size > 0 {
+		err := tree.VerifyPrefix(ctx, w.Size, proof.Hash(w.Root))
+		if errors.Is(err, proof.ErrMismatch) && w.replace {
+			w.reset(ctx)
+		} else if err != nil {
+			return nil, fmt.Errorf("checking that the log continues the head of size %d: %w", w.Size, err)
+		}
+	}
+	w.Size, w.Root, w.note = head.Size, head.Root[:], string(w.log.Checkpoint)
+	return tree, nil
+}
+
+// reset forgets the log. It hides the records at once, and leaves their bodies to clear.
+func (w *writer) reset(ctx context.Context) {
+	if w.Next > 0 {
+		for _, table := range []string{"record_revision", "statement", "ignored", "answer", "difference", "basis"} {
+			w.exec(ctx, "DELETE FROM "+table+" WHERE id BETWEEN ? AND ?", w.base, w.lastID())
+		}
+	}
+	w.progress, w.note = progress{Signers: map[string][2]uint64{}, Clearing: w.Clearing || w.Next > 0}, ""
+}
+
+// clear removes the bodies that reset left, until the turn ends.
+func (w *writer) clear(ctx context.Context) {
+	for w.Clearing && !w.over() {
+		id := value[int64](ctx, w.conn, "SELECT max(id) FROM body WHERE id BETWEEN ? AND ?", w.base, w.lastID())
+		if w.Clearing = id != 0; w.Clearing {
+			w.removeContent(ctx, id)
+		}
+	}
+}
+
+const (
+	// maxSpent limits how many other revisions one entry makes the index compute again.
+	maxSpent = 10_000
+	// limitSpent ends a query for such revisions. A bound limit would make SQLite plan the query anew each time.
+	limitSpent = " LIMIT 10001"
+	// earned is the limit for the average entry.
+	earned = 20
+)
+
+// afford reports whether the log may cause more work on other revisions. Without a limit, n amendments of a data use with
+// n deployments would write n² rows. A log that exceeds the limit is marked as incomplete.
+func (w *writer) afford(cost int) bool {
+	if w.Spent+cost > maxSpent {
+		w.Incomplete = true
+		return false
+	}
+	w.Spent += cost
+	return w.err == nil
+}

@@ -1,0 +1,37 @@
+package audit
+
+import (
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
+)
+
+// Checked is an entry after the checks that need no other entry.
+type Checked struct {
+	// Signed is set for a statement of this log with valid signatures. The caller must still check its chain.
+	Signed *declaration.Signed
+	// Late is as in Entry.
+	Late bool
+	// Head is set for an anchor. The caller must still compare it with the tree.
+	Head *checkpoint.Checkpoint
+	// Anchor is set if enough witnesses signed Head.
+	Anchor *logtime.Anchor
+	// Void and Newer are as in Entry.
+	Void, Newer string
+}
+
+// Check checks one entry as Run does, for a reader that stores the log's history itself. r is nil for a lone log.
+func Check(trust *receipt.Trust, r *roster.Roster, e tile.Entry) Checked {
+	l := newAuditor(Options{Trust: trust, Roster: r}).checkEntry(e.Index, e.Leaf, e.Bytes)
+	out := Checked{Signed: l.signed, Late: l.late, Void: l.void, Newer: l.newer}
+	if l.anchor != nil {
+		out.Head = &l.anchor.Checkpoint
+		if l.anchor.err == nil {
+			out.Anchor = &l.anchor.seen
+		}
+	}
+	return out
+}

@@ -27,6 +27,9 @@ members:
     state: state
     # Copies of other members' logs. It may be deleted: all of it is fetched again.
     mirror: mirror
+    # The database behind the public pages. It may be deleted at any time, and is then
+    # built again from the logs. Default: the path of data with -index at its end.
+    index: data-index
     # Who may publish: log keys and publisher keys with the sizes from which and
     # up to which each is valid. Read again on SIGHUP.
     trust: trust.json

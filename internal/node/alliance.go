@@ -33,6 +33,7 @@ type alliance struct {
 	certificate tls.Certificate   // of gossip
 	evidence    *evidencestore.Store
 	newEvidence chan struct{} // signals a proof that the registry may not have
+	news        news          // wakes the indexer
 	alert       func(subject, text string)
 
 	cfg    *config.Config
@@ -63,7 +64,7 @@ func openAlliance(first config.Member, whole *config.Config, logger *slog.Logger
 		cfg: whole, poll: time.Duration(whole.Peers.Poll), logger: logger, alert: alerts(whole.Alerts, logger),
 		places:    &places{transport: mirror.Metered(peers.Transport), webs: map[string]*client.Web{}},
 		collector: cosigning.New(peers, 0), claims: make(chan *cosigning.AheadError, 16),
-		looking: make(chan struct{}, 1), newEvidence: make(chan struct{}, 1), unchecked: make(chan []byte, 1),
+		looking: make(chan struct{}, 1), newEvidence: make(chan struct{}, 1), unchecked: make(chan []byte, 1), news: make(news, 1),
 	}
 	if a.follower, err = a.versions.open(first); err != nil {
 		return nil, err

@@ -132,7 +132,7 @@ func (m *member) finalize(ctx context.Context, note []byte) error {
 	m.final.Store(f)
 	m.version = v.Version
 	if m.cfg.Registry {
-		return m.alliance.followTo(ctx, storedRegistry{m.ledger}, f.Checkpoint)
+		return m.alliance.followTo(ctx, storedLog{m.ledger}, f.Checkpoint)
 	}
 	return nil
 }

@@ -125,7 +125,7 @@ func (a *alliance) readStoredRegistry(ctx context.Context) {
 	if err != nil {
 		return
 	}
-	src := storedRegistry{log}
+	src := storedLog{log}
 	a.resume(ctx, src)
 	if note := a.local.note(a.registryOrigin()); note != nil && a.follower.Newest().Root() == nil {
 		_ = a.follower.Assume(ctx, src, note) // Polling goes on without it.
@@ -217,7 +217,7 @@ func (a *alliance) followOwn(ctx context.Context, m *holding) error {
 	if f == nil || m.lost() {
 		return nil
 	}
-	return a.followTo(ctx, storedRegistry{m.ledger}, f.Note)
+	return a.followTo(ctx, storedLog{m.ledger}, f.Note)
 }
 
 // askAround asks other nodes for the registry's newest final head, and follows the newest one. After a start it asks all
@@ -277,7 +277,11 @@ func (a *alliance) behind() string {
 // followTo follows the registry to a final head. If it finds a fork, it hands both heads to gossip, which builds the
 // evidence.
 func (a *alliance) followTo(ctx context.Context, src registry.Source, note []byte) error {
+	before := a.roster().Size()
 	err := a.follower.Follow(ctx, src, note)
+	if a.roster().Size() != before {
+		a.news.tell()
+	}
 	a.saveFinal()
 	var fork *registry.ForkError
 	if errors.As(err, &fork) {

@@ -41,14 +41,14 @@ type keeper struct {
 
 func newKeeper(h *holding, a *alliance) *keeper {
 	return &keeper{
-		holding: h, alliance: a, door: registry.NewDoor(registryLog{storedRegistry{h.ledger}, h.ledger}),
+		holding: h, alliance: a, door: registry.NewDoor(registryLog{storedLog{h.ledger}, h.ledger}),
 		parsing: make(chan struct{}, parsing), tried: map[act.Hash]endTry{},
 	}
 }
 
 // registryLog is the registry's ledger as its door uses it.
 type registryLog struct {
-	storedRegistry
+	storedLog
 	ledger *ledger.Ledger
 }
 

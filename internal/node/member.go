@@ -10,6 +10,7 @@ import (
 	"slices"
 	"sync/atomic"
 
+	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/bodystore"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
@@ -29,6 +30,9 @@ type member struct {
 	state  *signingkey.State
 	signer *signingkey.LogSigner
 	bodies *bodystore.Store
+
+	index *index.Index // shared by the members of one alliance; nil for a registry
+	news  news         // wakes its indexer
 
 	damages *scrub.Damages
 	scrub   *scrub.Scrubber // nil if scrubbing is off
@@ -63,6 +67,9 @@ func openMember(ctx context.Context, cfg config.Member, others []*member, whole 
 	}
 	if m.alliance, err = allianceFor(cfg, others, whole, logger); err != nil {
 		return m, err
+	}
+	if m.news = make(news, 1); m.alliance != nil {
+		m.news = m.alliance.news
 	}
 	if err = m.openLog(ctx, whole, logger); err != nil {
 		return m, err
@@ -104,7 +111,7 @@ func (m *member) openLog(ctx context.Context, whole *config.Config, logger *slog
 		Now:       whole.Now,
 		Damaged:   m.takesNothing,
 		Known:     m.stateLost,
-		OnPublish: m.wake,
+		OnPublish: func() { m.wake(); m.news.tell() },
 		Logger:    logger,
 	})
 	return err

@@ -40,6 +40,7 @@ func (m *member) openMirror(cfg config.Mirror, logger *slog.Logger) error {
 	}
 	m.mirror, err = mirror.New(mirror.Options{
 		Store: m.copies, Heads: m.peers, Signer: m.mirrorKey, Logs: mirrored{m}, Ready: m.ready, Seen: m.seen, Conflict: m.conflict, Logger: m.alliance.logger,
+		Signed: m.news.tell,
 		Shown:  m.witnessedNote,
 		Now:    m.alliance.cfg.Now,
 		Limits: mirror.Limits{DailyBytes: cfg.DailyBytesPerLog, DiskBytes: cfg.MaxDiskBytes, BytesPerSecond: cfg.MaxBytesPerSecond},

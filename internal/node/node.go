@@ -52,6 +52,12 @@ func Run(ctx context.Context, cfg *config.Config, opts Options) (err error) {
 	defer func() { err = errors.Join(err, closeMembers(members)) }()
 	n := &node{cfg: cfg, opts: opts, members: members, metrics: telemetry.New(opts.Version), gate: priority.New()}
 	n.watch()
+	n.indexers = n.openIndexes()
+	defer func() {
+		for _, x := range n.indexers {
+			err = errors.Join(err, x.index.Close())
+		}
+	}()
 	return n.serve(ctx)
 }
 
@@ -63,6 +69,8 @@ type node struct {
 	metrics *telemetry.Metrics
 	gate    *priority.Gate // for readers on all public ports
 	tls     *certificates
+
+	indexers []*indexer
 }
 
 func (n *node) watch() {
@@ -139,6 +147,9 @@ func (n *node) start(ctx context.Context, g *errgroup.Group, httpListener, grpcL
 	g.Go(func() error { return n.reloads(ctx) })
 	for _, m := range n.members {
 		g.Go(func() error { m.run(ctx); return nil })
+	}
+	for _, x := range n.indexers {
+		g.Go(func() error { x.run(ctx); return nil })
 	}
 	for _, a := range alliancesOf(n.members) {
 		g.Go(func() error { a.run(ctx); return nil })

@@ -108,7 +108,7 @@ func (a *alliance) registryOf(v *root.Root) anyOf {
 	out := anyOf{}
 	origin := v.Terms.Registry.Origin
 	if log, err := a.local.log(origin); err == nil {
-		out = append(out, storedRegistry{log})
+		out = append(out, storedLog{log})
 	}
 	var urls []string
 	for _, w := range a.follower.Root().Witnesses {
@@ -122,11 +122,11 @@ func (a *alliance) registryOf(v *root.Root) anyOf {
 	return out
 }
 
-// storedRegistry reads a registry from this node's disk.
-type storedRegistry struct{ ledger.Stored }
+// storedLog reads a log from this node's disk.
+type storedLog struct{ ledger.Stored }
 
 // File implements registry.Source.
-func (s storedRegistry) File(_ context.Context, sum [sha256.Size]byte) ([]byte, error) {
+func (s storedLog) File(_ context.Context, sum [sha256.Size]byte) ([]byte, error) {
 	return s.Body(sum)
 }
 

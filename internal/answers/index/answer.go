@@ -134,30 +134,32 @@ func keptFor(r *declarationv1.Retention) int {
 	case "NOT_RETAINED":
 		return 0
 	case "FIXED":
-		return min(declaration.Minutes(r.GetDuration()), openEnded-1)
+		d, err := declaration.ParseDuration(r.GetDuration())
+		if err != nil {
+			return -1
+		}
+		return int(min(d.Minutes(), openEnded-1))
 	}
 	return openEnded
 }
 
-func identifies(i declarationv1.Identifiability) bool {
-	return i >= declarationv1.Identifiability_IDENTIFIABILITY_PSEUDONYMOUS
-}
-
-// dataOf answers for one data use. If it keeps anything that identifies people, only that retention counts.
+// dataOf answers for one data use. The retention of logs counts only if no other is said.
 func dataOf(u *declarationv1.DataUse) data {
-	d, personal := notSaid(), -1
-	if identifies(u.GetIdentifiability()) {
+	d, logs := notSaid(), -1
+	if u.GetIdentifiability() >= declarationv1.Identifiability_IDENTIFIABILITY_PSEUDONYMOUS {
 		d.identifiable = "YES"
 	} else if u.GetIdentifiability() != 0 {
 		d.identifiable = "NO"
 	}
 	for _, r := range u.GetRetention() {
-		if d.kept = max(d.kept, keptFor(r)); identifies(r.GetIdentifiability()) {
-			personal = max(personal, keptFor(r))
+		if r.GetOf() == declarationv1.RetentionOf_RETENTION_OF_LOGS {
+			logs = max(logs, keptFor(r))
+		} else {
+			d.kept = max(d.kept, keptFor(r))
 		}
 	}
-	if personal >= 0 {
-		d.kept = personal
+	if d.kept < 0 {
+		d.kept = logs
 	}
 	switch mode := enum(u.GetGovernmentAccess().GetMode()); {
 	case mode == "ROUTINE":
@@ -199,14 +201,10 @@ func (w *writer) linkedData(ctx context.Context, id, at int64) data {
 		var facets string
 		var kept int
 		scan(&facets, &kept)
+		out.kept = max(out.kept, kept)
 		for facet, value := range pairs(facets) {
 			switch facet {
 			case "identifiable":
-				if (value == "YES") == (out.identifiable == "YES") {
-					out.kept = max(out.kept, kept)
-				} else if value == "YES" {
-					out.kept = kept
-				}
 				out.identifiable = later(out.identifiable, value, "NO", NotSaid, "YES")
 			case "access":
 				out.access = later(out.access, value, "STAFF", NotSaid, "SHARED", "ON_REQUEST", "ROUTINE")

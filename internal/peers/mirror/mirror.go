@@ -55,6 +55,8 @@ type Options struct {
 	Ready func() error
 	// Seen is told of each note whose log signatures hold. Default: nobody is told.
 	Seen func(note []byte)
+	// Signed is as in witness.Options.
+	Signed func()
 	// Conflict is told of two notes of one size with two roots, both signed by the log. Default: nobody is told.
 	Conflict func(cosigned, shown []byte)
 	// Shown returns the newest note of a log that this node knows from elsewhere, for example as its witness; nil for none.
@@ -98,7 +100,7 @@ func New(opts Options) (*Mirror, error) {
 	var err error
 	m.Witness, err = witness.New(witness.Options{
 		Logs: asWitnessed{opts.Logs}, Store: opts.Heads, Signer: opts.Signer, Ready: opts.Ready, Label: Label,
-		Hold: m.hold, Kept: m.kept, Seen: opts.Seen, Conflict: opts.Conflict,
+		Hold: m.hold, Kept: m.kept, Seen: opts.Seen, Signed: opts.Signed, Conflict: opts.Conflict,
 	})
 	return m, err
 }

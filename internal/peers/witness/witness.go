@@ -116,6 +116,8 @@ type Options struct {
 	Kept func(c checkpoint.Checkpoint) bool
 	// Seen is told of each note whose log signatures hold, also of one that is then refused. Default: nobody is told.
 	Seen func(note []byte)
+	// Signed is called after a head was cosigned and stored. It must be quick, and may be nil.
+	Signed func()
 	// Conflict is told of two notes of one size with two roots, both signed by the log: of the one that was cosigned, and of
 	// the one that was shown now. Default: nobody is told.
 	Conflict func(cosigned, shown []byte)
@@ -255,6 +257,9 @@ func (w *Witness) answer(ctx context.Context, request []byte, confirm bool) ([]b
 			w.opts.Conflict(last.Note, r.Note)
 		}
 		return nil, halted(err)
+	}
+	if w.opts.Signed != nil {
+		w.opts.Signed()
 	}
 	return checkpoint.FormatSignatures([]checkpoint.Signature{sig})
 }

@@ -61,6 +61,18 @@ func (g *Gate) Publishing() (done func()) {
 	return func() { g.publishing.Add(-1) }
 }
 
+// Yield makes background work that took d rest as readers do, if something is being published. It returns early once
+// nothing is.
+func (g *Gate) Yield(ctx context.Context, d time.Duration) {
+	for left := share * d; left > 0 && g.publishing.Load() > 0; left -= maxPause {
+		select {
+		case <-time.After(min(left, maxPause)):
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
 // Read waits for a reader's turn. After nil, release must be called as soon as the answer is computed; calling it again
 // does nothing. The error is ErrBusy or that of ctx.
 func (g *Gate) Read(ctx context.Context, lane Lane) (release func(), err error) {

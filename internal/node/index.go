@@ -1,0 +1,133 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/answers/index"
+)
+
+const (
+	// indexPause lets news gather before the index takes it, so that a busy log costs few transactions.
+	indexPause = 200 * time.Millisecond
+	// indexReserve is the disk space in bytes that the index leaves to the logs.
+	indexReserve = 256 << 20
+	// registryWait is how long after a start the index waits for the registry, before it takes the own logs for lone ones.
+	registryWait = time.Minute
+)
+
+// indexer keeps the index of one alliance, or of one lone log, up to date. Nothing waits for it (invariant I6).
+type indexer struct {
+	index    *index.Index
+	members  []*member
+	alliance *alliance // nil for a lone log
+	logger   *slog.Logger
+	poll     time.Duration
+}
+
+// openIndexes gives every member its index, in the directory of the first member of each alliance.
+func (n *node) openIndexes() (out []*indexer) {
+	for _, m := range n.members {
+		if m.cfg.Registry {
+			continue
+		}
+		i := slices.IndexFunc(out, func(x *indexer) bool { return x.alliance != nil && x.alliance == m.alliance })
+		if i < 0 {
+			opts := index.Options{Now: n.cfg.Now, Replace: true, Room: func() int64 { return roomIn(m.cfg.Index) }}
+			opts.Worked = func(ctx context.Context, took time.Duration, _ uint64) { n.gate.Yield(ctx, took) }
+			i, out = len(out), append(out, &indexer{
+				index: index.Open(m.cfg.Index, opts), alliance: m.alliance, logger: n.opts.Logger, poll: time.Duration(n.cfg.Peers.Poll),
+			})
+		}
+		m.index, out[i].members = out[i].index, append(out[i].members, m)
+	}
+	return out
+}
+
+func roomIn(dir string) int64 {
+	usage, err := vfs.Default.GetDiskUsage(dir)
+	if err != nil {
+		return math.MaxInt64 // A write will tell.
+	}
+	return int64(usage.AvailBytes) - int64(min(indexReserve, usage.TotalBytes/4)) //nolint:gosec // far below 2^63
+}
+
+// news signals that a log on this node's disk has a new head.
+type news chan struct{}
+
+func (n news) tell() {
+	select {
+	case n <- struct{}{}:
+	default: // a wake-up is already pending
+	}
+}
+
+// run follows the logs until ctx ends.
+func (x *indexer) run(ctx context.Context) {
+	started, said, backoff := time.Now(), "", time.Second
+	for ctx.Err() == nil {
+		if x.alliance != nil && x.roster().Root() == nil && time.Since(started) < registryWait {
+			waitFor(ctx, indexPause, nil)
+			continue
+		}
+		more, err := x.index.Step(ctx, x.logs())
+		if err != nil && ctx.Err() == nil && err.Error() != said {
+			x.logger.Warn("the index of the public pages is not up to date", slog.Any("err", err))
+			said = err.Error()
+		}
+		if errors.Is(err, index.ErrUnavailable) {
+			waitFor(ctx, backoff, nil)
+			backoff = min(2*backoff, time.Hour)
+		} else if !more {
+			backoff = time.Second
+			waitFor(ctx, indexPause, nil)
+			waitFor(ctx, x.poll, x.members[0].news)
+		}
+	}
+}
+
+func waitFor(ctx context.Context, d time.Duration, or news) {
+	select {
+	case <-ctx.Done():
+	case <-or:
+	case <-time.After(d):
+	}
+}
+
+func (x *indexer) roster() *roster.Roster {
+	if r := x.alliance.roster(); r.Root() != nil {
+		return r
+	}
+	return x.alliance.follower.Newest() // The node has reached nobody since it started.
+}
+
+// logs lists all members' logs as far as this node holds them, and its own logs that are in no registry.
+func (x *indexer) logs() (out []index.Log) {
+	r := &roster.Roster{}
+	if a := x.alliance; a != nil {
+		r = x.roster()
+		for _, m := range r.Members() {
+			l := index.Log{City: m.ID(), Roster: r, Checkpoint: a.local.note(m.Origin())}
+			l.InDoubt = m.InDoubt() || a.evidenceAgainst(m.Origin()) != ""
+			if log, err := a.local.log(m.Origin()); err == nil {
+				l.Source = storedLog{log}
+			}
+			out = append(out, l)
+		}
+	}
+	for _, m := range x.members {
+		if r.Member(m.cfg.City) == nil {
+			out = append(out, index.Log{
+				City: m.cfg.City, Trust: m.trust.now.Load(), URL: m.cfg.URL, Checkpoint: holdings{&m.holding}.note(m.origin), Source: storedLog{m.ledger},
+			})
+		}
+	}
+	return out
+}

@@ -1,0 +1,186 @@
+package check
+
+// changeLister runs the commands changes and diff.
+type changeLister struct {
+	register
+	index.ChangeQuery
+	lang     string
+	limit    int
+	revision uint32
+	asJSON   bool
+}
+
+func (l *changeLister) bind(a *app.App, cmd *cobra.Command) *cobra.Command {
+	l.flags(cmd)
+	cmd.Flags().StringVar(&l.Effect, "effect", "", "only this `effect`: weakens, strengthens or neutral")
+	cmd.Flags().StringVar(&l.Field, "field", "", "only this `field`, such as retention")
+	cmd.Flags().StringVar(&l.Since, "since", "", "only changes logged on this `day` or later")
+	cmd.Flags().StringVar(&l.lang, "lang", "en", "`language`: "+strings.Join(words.Tags(), ", "))
+	cmd.Flags().BoolVar(&l.asJSON, "json", false, "print JSON")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if !slices.Contains(words.Tags(), l.lang) {
+			return app.Usage(fmt.Errorf("unknown language %q", l.lang), "the languages are "+strings.Join(words.Tags(), ", "))
+		}
+		l.Subject = strings.Join(args, "")
+		return l.view(cmd.Context(), a, func(v *index.View) error { return l.run(cmd.Context(), a, v) })
+	}
+	return cmd
+}
+
+func changesCommand(a *app.App) *cobra.Command {
+	var l changeLister
+	cmd := l.bind(a, &cobra.Command{
+		Use:   "changes",
+		Short: "List what cities changed, and what that weakens",
+		Long: `Tells each change of a record in one sentence, newest first, with the city's
+reason. A day with a star is the city's own word: no witness has dated it yet.` + aboutIndex,
+		Example: "  cityproof changes --effect weakens --field retention --since 2026-01-01",
+		Args:    cobra.NoArgs,
+	})
+	cmd.Flags().StringVar(&l.City, "city", "", "only the city with this `id`")
+	cmd.Flags().IntVar(&l.limit, "limit", 50, "show at most `n` changes; 0 for all")
+	return cmd
+}
+
+func diffCommand(a *app.App) *cobra.Command {
+	var l changeLister
+	cmd := l.bind(a, &cobra.Command{
+		Use:   "diff [CITY/]SUBJECT",
+		Short: "Show how one record has changed, field by field",
+		Long: `Shows the old and the new value of every field that changed in a record, or in
+the data uses and assessments that it relies on, newest first.` + aboutIndex,
+		Example: "  cityproof diff nl-kanaalstad/dep/1 --since 2026-06-01\n  cityproof diff nl-kanaalstad/use/1 --revision 2",
+		Args:    cobra.ExactArgs(1),
+	})
+	cmd.Flags().Uint32Var(&l.revision, "revision", 0, "only what revision `n` of the record itself changed")
+	return cmd
+}
+
+// check refuses a field or a record that does not exist, which would otherwise look as if nothing had changed.
+func (l *changeLister) check(ctx context.Context, v *index.View, cities []string) error {
+	counts, err := v.ChangeFacets(ctx, index.ChangeQuery{})
+	if err != nil {
+		return err
+	}
+	var topics []string
+	for _, c := range counts["field"] {
+		topics = append(topics, c.Value)
+	}
+	for _, rule := range changes.Table() {
+		topics = append(topics, rule.Topic)
+	}
+	if slices.Sort(topics); l.Field != "" && !strings.Contains(l.Field, ".") && !slices.Contains(topics, l.Field) {
+		return app.Usage(fmt.Errorf("unknown field %q", l.Field), "the fields are "+strings.Join(slices.Compact(topics), ", "))
+	}
+	if l.Subject == "" {
+		return nil
+	}
+	if strings.Count(l.Subject, "/") == 1 && len(cities) == 1 {
+		l.Subject = cities[0] + "/" + l.Subject
+	}
+	r, err := v.Record(ctx, l.Subject)
+	if errors.Is(err, index.ErrNotFound) {
+		return app.Unknown(fmt.Errorf("%q is %w on %s", l.Subject, err, v.Day), "name it like nl-kanaalstad/dep/17; cityproof search finds records")
+	}
+	if err == nil && l.revision > r.Revision {
+		return app.Usage(fmt.Errorf("%s has no revision %d", l.Subject, l.revision), fmt.Sprintf("its newest revision is %d", r.Revision))
+	}
+	return err
+}
+
+// toldRevision is a revision with its changes.
+type toldRevision struct {
+	listed
+	Reason  string       `json:"reason,omitempty"`
+	Affects []string     `json:"affects,omitempty"`
+	Changes []toldChange `json:"changes"`
+
+	who words.Phrase
+	all []changes.Change
+}
+
+type toldChange struct {
+	Effect   changes.Effect `json:"effect"`
+	Topic    string         `json:"topic"`
+	Field    string         `json:"field"`
+	Old      string         `json:"old"`
+	New      string         `json:"new"`
+	Sentence string         `json:"sentence"`
+}
+
+func (l *changeLister) run(ctx context.Context, a *app.App, v *index.View) error {
+	lang := words.In(l.lang)
+	names, err := cityNames(ctx, v, lang, l.City)
+	if err = cmp.Or(err, l.check(ctx, v, slices.Collect(maps.Keys(names)))); err != nil {
+		return err
+	}
+	told, shown, total := []*toldRevision{}, 0, 1
+	for limit := noLimit(l.limit); l.Offset < min(total, limit); l.Offset += index.MaxLimit {
+		var page []index.Change
+		l.Limit = limit - l.Offset
+		v.Release()
+		if page, total, err = v.Changes(ctx, l.ChangeQuery); err != nil {
+			return err
+		}
+		for _, c := range page {
+			r := c.Record
+			if l.revision != 0 && (r.Revision != l.revision || r.Key() != l.Subject) {
+				continue
+			}
+			if n := len(told); n == 0 || told[n-1].Leaf != r.Leaf.String() {
+				told = append(told, &toldRevision{listed: listedOf(r), Reason: lang.Own(r.Body.GetReason()).String(), Affects: c.Affects, who: whose(r, names)})
+			}
+			t := told[len(told)-1]
+			t.all, shown = append(t.all, c.Change), shown+1
+			t.Changes = append(t.Changes, toldChange{c.Effect, c.Topic, c.Field, c.Old.String(), c.New.String(), c.Sentence(lang, t.who).String()})
+		}
+	}
+	if l.revision != 0 {
+		total = shown
+	}
+	if l.asJSON {
+		return term.PrintJSON(a.Out, map[string]any{"as_of": v.Day, "total": total, "revisions": told})
+	}
+	for i, t := range told {
+		if i > 0 {
+			a.Say("")
+		}
+		t.print(a, lang, l.Subject != "")
+	}
+	sayTotal(a, shown, total, "change", v.Day)
+	return nil
+}
+
+// whose names whom a record is about: the city, or for a copy from another register the accountable organisation.
+func whose(r *index.Record, cities map[string]words.Phrase) words.Phrase {
+	for _, p := range r.Body.GetDeployment().GetParties() {
+		if r.Provenance == declaration.ImportedByOthers && p.GetRole() == declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE {
+			return words.Plain(p.GetName())
+		}
+	}
+	return cities[r.City]
+}
+
+func (t *toldRevision) print(a *app.App, lang *words.Language, values bool) {
+	say := func(head, text string) { a.Say("%s", term.Hang(term.Padded(head, 13), term.Line(strings.ReplaceAll(text, "\u00a0", " ")), a.Width())) }
+	day := t.LoggedAt.Format(time.DateOnly)
+	if t.Pending {
+		day += "*"
+	}
+	say(day, fmt.Sprintf("%s, revision %d", t.Record, t.Revision))
+	if values {
+		for _, c := range t.all {
+			say(string(c.Effect), c.Sentence(lang, t.who).String())
+			if c.Old.String() != "" || c.New.String() != "" {
+				say("", fmt.Sprintf("%s: %s → %s", c.Label(lang), c.Old.Say(lang), c.New.Say(lang)))
+			}
+		}
+	} else {
+		for _, line := range changes.Group(t.all) {
+			say(string(line[0].Effect), line.Sentence(lang, t.who).String())
+		}
+	}
+	if t.Reason != "" {
+		say("reason", t.Reason)
+	}
+}

@@ -1,0 +1,74 @@
+package check
+
+// copies implements index.Source over the places that serve one log. It reads tiles and entries from the current place, and
+// a body from the first place that has it. It is not safe for concurrent use.
+type copies struct {
+	places  []func() (*client.LogReader, error)
+	current int
+
+	bundle tile.ID // the last entry bundle
+	asked  int     // bodies since then
+	files  map[[sha256.Size]byte][]byte
+}
+
+// next moves on to the next place, and reports whether there is one.
+func (c *copies) next() bool {
+	if c.current+1 >= len(c.places) {
+		return false
+	}
+	c.current++
+	return true
+}
+
+// Tile implements tile.Log.
+func (c *copies) Tile(ctx context.Context, level int, n uint64, width int) ([]proof.Hash, error) {
+	log, err := c.places[c.current]()
+	if err != nil {
+		return nil, err
+	}
+	return log.Tile(ctx, level, n, width)
+}
+
+// Bundle implements tile.Log.
+func (c *copies) Bundle(ctx context.Context, n uint64, width int) ([][]byte, error) {
+	log, err := c.places[c.current]()
+	if err != nil {
+		return nil, err
+	}
+	if id := (tile.ID{Index: n, Width: width}); id != c.bundle {
+		c.bundle, c.asked, c.files = id, 0, map[[sha256.Size]byte][]byte{}
+	}
+	return log.Bundle(ctx, n, width)
+}
+
+// fewBodies is how many bodies of a bundle are fetched one by one, before all are fetched together.
+const fewBodies = 2
+
+// File implements index.Source.
+func (c *copies) File(ctx context.Context, sum [sha256.Size]byte) (body []byte, err error) {
+	if c.asked++; c.asked == fewBodies+1 && c.files != nil {
+		if log, err := c.places[c.current](); err == nil {
+			files, _ := log.Files(ctx, c.bundle.Index, c.bundle.Width) // Servers need not offer them.
+			for _, f := range files {
+				c.files[sha256.Sum256(f)] = bytes.Clone(f)
+			}
+		}
+	}
+	if body = c.files[sum]; body != nil {
+		delete(c.files, sum)
+		return body, nil
+	}
+	for i, open := range c.places {
+		var log *client.LogReader
+		if log, err = open(); err != nil {
+			continue
+		}
+		if body, err = log.File(ctx, sum); err == nil {
+			break
+		}
+		if away := err; client.IsAway(away) { // Each further body would cost a timeout.
+			c.places[i] = func() (*client.LogReader, error) { return nil, away }
+		}
+	}
+	return body, err
+}

@@ -1,0 +1,140 @@
+package check
+
+func searchCommand(a *app.App) *cobra.Command {
+	var s searcher
+	cmd := &cobra.Command{
+		Use:   "search [WORD…]",
+		Short: "Find records of all cities by words and facets",
+		Long: "Lists the standing records that mention all the words, in any script.\n\n" +
+			term.Hang("Facets: ", strings.Join(index.FacetNames(), ", "), 80) + aboutIndex,
+		Example: "  cityproof search camera --where identifiable=YES\n  cityproof search --where 'watch=face recognition' --count city",
+	}
+	s.flags(cmd)
+	cmd.Flags().StringVar(&s.city, "city", "", "only the city with this `id`")
+	cmd.Flags().StringVar(&s.kind, "kind", "", "only this `kind`: mem, dep, use, asm, com, svc, not, fin")
+	cmd.Flags().StringArrayVar(&s.where, "where", nil, "only records with this `facet=value` (repeatable)")
+	cmd.Flags().StringSliceVar(&s.count, "count", nil, "also count the values of these `facets`")
+	cmd.Flags().IntVar(&s.limit, "limit", 20, "show at most `n` records; 0 for all")
+	cmd.Flags().BoolVar(&s.asJSON, "json", false, "print JSON")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		q, err := s.query(args)
+		if err != nil {
+			return err
+		}
+		return s.view(cmd.Context(), a, func(v *index.View) error { return s.run(cmd.Context(), a, v, q) })
+	}
+	return cmd
+}
+
+type searcher struct {
+	register
+	city, kind   string
+	where, count []string
+	limit        int
+	asJSON       bool
+}
+
+func (s *searcher) query(typed []string) (index.Query, error) {
+	q := index.Query{Text: strings.Join(typed, " "), Filter: map[string][]string{}, Order: index.Best}
+	kind, err := readKind(s.kind)
+	for _, w := range append([]string{"kind=" + string(kind), "city=" + s.city}, s.where...) {
+		facet, value, ok := strings.Cut(w, "=")
+		if !ok {
+			return q, app.Usage(fmt.Errorf("--where %q has no value", w), "write it like --where identifiable=YES; --count FACET lists the values")
+		}
+		if value != "" {
+			q.Filter[facet] = append(q.Filter[facet], value)
+		}
+	}
+	return q, err
+}
+
+// listed identifies a revision in the JSON of search, changes and diff.
+type listed struct {
+	Record   string    `json:"record"`
+	Revision uint32    `json:"revision"`
+	Index    uint64    `json:"index"`
+	Leaf     string    `json:"leaf"`
+	LoggedAt time.Time `json:"logged_at"`
+	Pending  bool      `json:"time_pending,omitempty"`
+	Name     string    `json:"name"`
+
+	BodyState index.BodyState `json:"body_state"`
+}
+
+func listedOf(r *index.Record) listed {
+	out := listed{r.Key(), r.Revision, r.Index, r.Leaf.String(), r.LoggedAt, r.Pending, r.Name, r.BodyState}
+	if r.BodyState == index.TooLarge {
+		out.BodyState = index.Held
+	}
+	return out
+}
+
+type hit struct {
+	listed
+	Facets map[string][]string `json:"facets"`
+}
+
+// noLimit turns the value of --limit into a number of rows.
+func noLimit(limit int) int { return cmp.Or(max(limit, 0), math.MaxInt) }
+
+func (s *searcher) run(ctx context.Context, a *app.App, v *index.View, q index.Query) error {
+	if _, err := cityNames(ctx, v, words.English(), s.city); err != nil {
+		return err
+	}
+	counts, err := v.Facets(ctx, q, s.count...)
+	if err != nil {
+		return err
+	}
+	hits, total := []hit{}, 1
+	for limit := noLimit(s.limit); len(hits) < min(total, limit); {
+		var page []*index.Record
+		q.Offset, q.Limit = len(hits), limit-len(hits)
+		if page, total, err = v.Records(ctx, q); err != nil {
+			return err
+		}
+		for _, r := range page {
+			facets, err := v.Answers(ctx, r)
+			if err != nil {
+				return err
+			}
+			hits = append(hits, hit{listedOf(r), facets})
+		}
+	}
+	if s.asJSON {
+		return term.PrintJSON(a.Out, map[string]any{"as_of": v.Day, "total": total, "records": hits, "counts": counts})
+	}
+	rows := [][]string{{"RECORD", "IDENTIFIES", "NAME"}}
+	for _, h := range hits {
+		if h.BodyState != index.Held {
+			h.Name = "(" + strings.ToLower(string(h.BodyState)) + ")"
+		} else if slices.Contains(h.Facets["provenance"], string(declaration.ImportedByOthers)) {
+			h.Name = "(copied) " + h.Name
+		}
+		identifies := strings.ReplaceAll(strings.ToLower(strings.Join(h.Facets["identifiable"], "")), "_", " ")
+		rows = append(rows, []string{h.Record, identifies, term.Clip(term.Line(h.Name), 80)})
+	}
+	if len(hits) > 0 {
+		term.Table(a.Out, rows, a.Width())
+	}
+	for _, facet := range s.count {
+		a.Say("\nBy %s:", facet)
+		for _, c := range counts[facet] {
+			a.Say("%6d  %s", c.N, term.Line(c.Value))
+		}
+	}
+	sayTotal(a, len(hits), total, "record", v.Day)
+	return nil
+}
+
+// sayTotal ends a list.
+func sayTotal(a *app.App, shown, total int, noun, day string) {
+	switch all := term.Count(total, noun, noun+"s"); {
+	case total == 0:
+		a.Say("No %s fits, as of %s.", noun, day)
+	case shown < total:
+		a.Say("\n%d of %s, as of %s. --limit 0 shows all.", shown, all, day)
+	default:
+		a.Say("\n%s, as of %s.", all, day)
+	}
+}

@@ -49,19 +49,11 @@ func (e *UnknownMemberError) Error() string { return e.ID + " is no member of th
 // Alliance audits an alliance's registry and logs from all reachable nodes and mirrors, and compares their heads. It
 // returns an error only for an unknown member (*UnknownMemberError) or when ctx ends.
 func Alliance(ctx context.Context, opts AllianceOptions) (*AllianceReport, error) {
-	if opts.Thresholds == (logtime.Thresholds{}) {
-		opts.Thresholds = logtime.Default
-	}
-	if opts.Progress == nil {
-		opts.Progress = func(string) (func(uint64, uint64), func()) { return func(uint64, uint64) {}, func() {} }
-	}
-	f, err := registry.NewFollower(opts.Root)
+	a, err := newAllianceAuditor(opts)
 	if err != nil {
-		return nil, fmt.Errorf("auditing alliance: %w", err)
+		return nil, err
 	}
-	a := &allianceAuditor{opts: opts, follower: f, away: map[string]bool{}, accused: map[string][]Proof{}, report: &AllianceReport{
-		Version: 1, Alliance: opts.Root.Terms.Alliance, Name: opts.Root.Terms.Name, AsOf: timeOf(opts.AsOf.Unix()),
-	}}
+	f := a.follower
 	if a.registry(ctx); f.State().Note != nil {
 		for _, id := range opts.Members {
 			if f.Roster().Member(id) == nil {
@@ -92,6 +84,22 @@ type allianceAuditor struct {
 	report   *AllianceReport
 	away     map[string]bool    // nodes that do not answer: they are asked no more
 	accused  map[string][]Proof // by id of the member; empty: the registry
+}
+
+func newAllianceAuditor(opts AllianceOptions) (*allianceAuditor, error) {
+	if opts.Thresholds == (logtime.Thresholds{}) {
+		opts.Thresholds = logtime.Default
+	}
+	if opts.Progress == nil {
+		opts.Progress = func(string) (func(uint64, uint64), func()) { return func(uint64, uint64) {}, func() {} }
+	}
+	f, err := registry.NewFollower(opts.Root)
+	if err != nil {
+		return nil, fmt.Errorf("auditing alliance: %w", err)
+	}
+	return &allianceAuditor{opts: opts, follower: f, away: map[string]bool{}, accused: map[string][]Proof{}, report: &AllianceReport{
+		Version: 1, Alliance: opts.Root.Terms.Alliance, Name: opts.Root.Terms.Name, AsOf: timeOf(opts.AsOf.Unix()),
+	}}, nil
 }
 
 // smallAlliance is the largest number of members at which every node mirrors every log.

@@ -1,5 +1,11 @@
 package audit
 
+import (
+	"context"
+
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+)
+
 // FinalHeads is an alliance's registry with a final head of each member's log.
 type FinalHeads struct {
 	// Registry says whether the registry is valid and recent. If it could not be read at all, there are no Members.

@@ -27,6 +27,7 @@ trusting the server.
 To publish:   keygen  key  new  codes  validate  publish  amend  withdraw
               reinstate  erase
 To check:     show  history  verify  receipt  audit  watch
+To ask:       search  changes  diff  query
 To move data: import  export
 An alliance:  use  join-request  member  alliance  evidence
 

@@ -123,7 +123,7 @@ func TestExport(t *testing.T) {
 	if got := c.ask("export", "--kind", "dep").out; strings.Count(got, "\n") != 1 {
 		t.Errorf("of no record: %q", got)
 	}
-	run(t, "export", "--node", c.url).exit(t, 0, "warning: checked against nothing that you trust")
+	run(t, "export", "--node", c.url).exit(t, 3, "there is no trust file")
 
 	c.ask("export", "--format", "xml").exit(t, 2)
 	c.ask("export", "--kind", "deployment").exit(t, 2)

@@ -18,7 +18,7 @@ const maxDifferences = 512 << 10
 
 // compare stores what a revision changes, and which other records that rests on.
 func (w *writer) compare(ctx context.Context, r *revision) {
-	rev := changes.Revision{Subject: r.Subject.String(), Operation: r.Operation, New: r.body}
+	rev := changes.Revision{Subject: r.Subject.String(), Operation: r.Operation, New: r.body, Copied: r.Provenance == declaration.ImportedByOthers}
 	if r.previous != 0 {
 		rev.Old = w.parse(w.rawBody(ctx, r.previous))
 	}

@@ -24,6 +24,7 @@ type City struct {
 	Behind     bool      // not all entries below Size are indexed yet
 	Incomplete bool      // some entries need a newer program, or some facets and changes were too costly to compute
 	Missing    int       // bodies that no source had
+	Void       int       // entries that have no valid signature, or break their chain
 
 	// The rest is as of the view's day.
 	InDoubt, Left     bool
@@ -44,7 +45,7 @@ const (
 func (v *View) Cities(ctx context.Context) ([]City, error) {
 	cities := remember(v, "cities", func() (out []City, size int) {
 		for scan := range v.rows(ctx, withDay+`SELECT c.city, name, country, region, origin, url, tree_size, tree_root, checkpoint, head_at, witnessed,
-			entries < tree_size, incomplete, ifnull(m.forked, 0), ifnull(m.has_left, 0),
+			entries < tree_size, incomplete, ifnull(m.forked, 0), ifnull(m.has_left, 0), progress ->> 'Void',
 			(SELECT count(*) FROM record_revision INDEXED BY record_missing WHERE body_state = 'MISSING' AND id`+cityIDs+`),
 			(SELECT count(*) FROM answer WHERE logged_on <= ?2 AND gone_on > ?2 AND id`+cityIDs+`),
 			(SELECT count(*) FROM difference d CROSS JOIN record_revision r USING (id) WHERE effect = 'WEAKENS' AND r.logged_on <= ?2 AND d.id`+cityIDs+`),
@@ -56,7 +57,7 @@ func (v *View) Cities(ctx context.Context) ([]City, error) {
 			var at int64
 			var member []byte
 			scan(&c.ID, &c.Name, &c.Country, &c.Region, &c.Origin, &c.URL, &c.Size, (*hashColumn)(&c.Root), &c.Checkpoint, &at, &c.Witnessed,
-				&c.Behind, &c.Incomplete, &c.InDoubt, &c.Left, &c.Missing, &c.Records, &c.Weakened, &member)
+				&c.Behind, &c.Incomplete, &c.InDoubt, &c.Left, &c.Void, &c.Missing, &c.Records, &c.Weakened, &member)
 			if at != 0 {
 				c.HeadAt = time.Unix(at, 0).UTC()
 			}

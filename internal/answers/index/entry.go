@@ -45,7 +45,9 @@ func (w *writer) take(ctx context.Context, tree *tile.Tree, e tile.Entry) error 
 }
 
 func (w *writer) ignore(ctx context.Context, index uint64, why string, identity any) {
-	w.Ignored = true
+	if w.Ignored = true; why == "VOID" {
+		w.Void++
+	}
 	w.exec(ctx, "INSERT INTO ignored (id, why, identity) VALUES (?, ?, ?)", w.id(index), why, identity)
 }
 

@@ -1,6 +1,7 @@
 package index
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 
@@ -44,6 +45,10 @@ func (w *writer) deriveAgain(ctx context.Context, r *revision) {
 	w.exec(ctx, "DELETE FROM basis WHERE id IN (?, ?)", r.id, r.next)
 	if w.compare(ctx, r); r.next != 0 {
 		w.compare(ctx, w.revision(ctx, r.next))
+	}
+	if r.Operation == declaration.Withdraw && r.body != nil { // Records of the same name could not find it so far.
+		w.exec(ctx, "INSERT OR IGNORE INTO basis SELECT id, ? FROM record_revision WHERE id BETWEEN ? AND ? AND revision = 1 AND name = ?",
+			w.key(r.Subject.String()), r.id, cmp.Or(r.next, w.lastID()), nameOf(r.body))
 	}
 	w.compareAgain(ctx, r)
 	if r.Subject.Kind != declaration.DataUse {

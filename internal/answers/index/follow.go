@@ -33,8 +33,9 @@ func (e *LogError) Error() string { return fmt.Sprintf("indexing %s: %v", e.City
 
 func (e *LogError) Unwrap() error { return e.Err }
 
-// Update calls Step until no work is left.
+// Update calls Step until no work is left. It does not wait before trying again what failed earlier.
 func (x *Index) Update(ctx context.Context, logs []Log) error {
+	clear(x.settled)
 	var errs []error
 	for more := true; more; {
 		var err error

@@ -139,7 +139,7 @@ func (x *Index) openFile(ctx context.Context) error {
 	return nil
 }
 
-// Close waits for the queries under way and closes the file.
+// Close waits for the queries under way and closes the file. It deletes a file in which they found damage.
 func (x *Index) Close() error {
 	err := x.withdrawCopies()
 	x.mu.Lock()
@@ -151,16 +151,17 @@ func (x *Index) Close() error {
 	x.w.close()
 	x.w = nil
 	x.version.Add(2)
-	x.memo.clear()
+	if x.memo.clear(); x.damaged.Swap(false) {
+		clear(x.settled)
+		err = errors.Join(err, remove(x.path()+"-wal"), remove(x.path()+"-shm"), remove(x.path()))
+	}
 	return err
 }
 
 // discard closes and deletes the index.
 func (x *Index) discard() error {
-	err := x.Close()
-	clear(x.settled)
-	x.damaged.Store(false)
-	return errors.Join(err, remove(x.path()+"-wal"), remove(x.path()+"-shm"), remove(x.path()))
+	x.damaged.Store(true)
+	return x.Close()
 }
 
 func remove(file string) error {

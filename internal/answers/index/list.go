@@ -137,8 +137,8 @@ func (v *View) Records(ctx context.Context, q Query) (page []*Record, total int,
 
 // Count is the number of records or changes with one value of a facet.
 type Count struct {
-	Value string
-	N     int
+	Value string `json:"value"`
+	N     int    `json:"count"`
 }
 
 // maxValues limits the different values that are counted for one facet.
@@ -187,8 +187,8 @@ func cloneCounts(shared map[string][]Count) map[string][]Count {
 // Facets counts the values of the named facets among all records that fit a query, the most frequent first.
 func (v *View) Facets(ctx context.Context, q Query, names ...string) (map[string][]Count, error) {
 	s, err := v.selectAnswers(q)
-	if err = cmp.Or(err, checkFacets(names)); err != nil {
-		return nil, err
+	if err = cmp.Or(err, checkFacets(names)); err != nil || len(names) == 0 {
+		return map[string][]Count{}, err
 	}
 	counts := remember(v, fmt.Sprintf("%q%s%q", names, s, s.args), func() (map[string][]Count, int) {
 		t := newTally(names...)

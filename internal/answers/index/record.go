@@ -63,6 +63,9 @@ const (
 	maxLoaded = 6 << 20
 )
 
+// Release says that the caller no longer holds the records that it got so far, so that large bodies can be loaded again.
+func (v *View) Release() { v.loaded = 0 }
+
 func subjectOf(key string) declaration.Subject {
 	_, text, _ := strings.Cut(key, "/")
 	s, _ := declaration.ParseSubject(text) // zero for no key
@@ -171,7 +174,7 @@ func (v *View) Answers(ctx context.Context, r *Record) (map[string][]string, err
 func (v *View) Each(ctx context.Context, f func(r *Record, envelope []byte) error) error {
 	for _, id := range list[int64](ctx, v.conn, `SELECT id FROM record_revision WHERE logged_on <= ?1 AND gone_on > ?1
 		ORDER BY city, substr(subject, length(city) + 2, 3), length(subject), subject`, v.upto) {
-		v.loaded = 0
+		v.Release()
 		r, envelope := v.load(ctx, id), value[[]byte](ctx, v.conn, "SELECT envelope FROM statement WHERE id = ?", id)
 		if proof.LeafHash(envelope) != r.Leaf {
 			v.fail(errDamaged)

@@ -2,6 +2,7 @@ package index
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -89,6 +90,9 @@ func (c *conn) table(ctx context.Context, query string, limit int) (*Table, erro
 	t := &Table{}
 	if t.Columns, err = rows.Columns(); err != nil {
 		return nil, err
+	}
+	if len(t.Columns) == 0 {
+		return nil, errors.New("there is no SELECT")
 	}
 	for size := 0; rows.Next(); {
 		if t.More = len(t.Rows) >= limit || size > maxTable; t.More {

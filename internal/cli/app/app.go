@@ -54,3 +54,14 @@ func (a *App) ConfigFile(name string) string {
 	}
 	return filepath.Join(dir, "cityproof", name)
 }
+
+// CacheFile returns the path of a file in the user's cache folder, or "" if the user has none.
+func (a *App) CacheFile(name string) string {
+	if dir := a.Getenv("XDG_CACHE_HOME"); dir != "" {
+		return filepath.Join(dir, "cityproof", name)
+	}
+	if home := a.Getenv("HOME"); home != "" {
+		return filepath.Join(home, ".cache", "cityproof", name)
+	}
+	return ""
+}

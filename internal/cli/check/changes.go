@@ -1,5 +1,26 @@
 package check
 
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
 // changeLister runs the commands changes and diff.
 type changeLister struct {
 	register
@@ -58,19 +79,8 @@ the data uses and assessments that it relies on, newest first.` + aboutIndex,
 
 // check refuses a field or a record that does not exist, which would otherwise look as if nothing had changed.
 func (l *changeLister) check(ctx context.Context, v *index.View, cities []string) error {
-	counts, err := v.ChangeFacets(ctx, index.ChangeQuery{})
-	if err != nil {
-		return err
-	}
-	var topics []string
-	for _, c := range counts["field"] {
-		topics = append(topics, c.Value)
-	}
-	for _, rule := range changes.Table() {
-		topics = append(topics, rule.Topic)
-	}
-	if slices.Sort(topics); l.Field != "" && !strings.Contains(l.Field, ".") && !slices.Contains(topics, l.Field) {
-		return app.Usage(fmt.Errorf("unknown field %q", l.Field), "the fields are "+strings.Join(slices.Compact(topics), ", "))
+	if topics := changes.Topics(); l.Field != "" && !strings.Contains(l.Field, ".") && !slices.Contains(topics, l.Field) {
+		return app.Usage(fmt.Errorf("unknown field %q", l.Field), "the fields are "+strings.Join(topics, ", "))
 	}
 	if l.Subject == "" {
 		return nil
@@ -115,7 +125,7 @@ func (l *changeLister) run(ctx context.Context, a *app.App, v *index.View) error
 		return err
 	}
 	told, shown, total := []*toldRevision{}, 0, 1
-	for limit := noLimit(l.limit); l.Offset < min(total, limit); l.Offset += index.MaxLimit {
+	for limit := rowLimit(l.limit); l.Offset < min(total, limit); l.Offset += index.MaxLimit {
 		var page []index.Change
 		l.Limit = limit - l.Offset
 		v.Release()
@@ -162,7 +172,9 @@ func whose(r *index.Record, cities map[string]words.Phrase) words.Phrase {
 }
 
 func (t *toldRevision) print(a *app.App, lang *words.Language, values bool) {
-	say := func(head, text string) { a.Say("%s", term.Hang(term.Padded(head, 13), term.Line(strings.ReplaceAll(text, "\u00a0", " ")), a.Width())) }
+	say := func(head, text string) {
+		a.Say("%s", term.Hang(term.Padded(head, 13), term.Line(strings.ReplaceAll(text, "\u00a0", " ")), a.Width()))
+	}
 	day := t.LoggedAt.Format(time.DateOnly)
 	if t.Pending {
 		day += "*"

@@ -15,6 +15,10 @@ func Commands(a *app.App) []*cobra.Command {
 		receiptCommand(a),
 		auditCommand(a),
 		watchCommand(a),
+		searchCommand(a),
+		changesCommand(a),
+		diffCommand(a),
+		queryCommand(a),
 		exportCommand(a),
 		evidenceCommand(a),
 	}

@@ -1,5 +1,15 @@
 package check
 
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
+)
+
 // copies implements index.Source over the places that serve one log. It reads tiles and entries from the current place, and
 // a body from the first place that has it. It is not safe for concurrent use.
 type copies struct {

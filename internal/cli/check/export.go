@@ -2,139 +2,142 @@ package check
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"encoding/csv"
 	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
-	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 func exportCommand(a *app.App) *cobra.Command {
 	var e exporter
 	cmd := &cobra.Command{
 		Use:   "export",
-		Short: "Write a city's current declarations as CSV or JSON Lines",
-		Long: `Fetches the newest revision of every record, verifies each, and writes them: csv
-with one row for each and its main columns, jsonl with statement and body
-exactly as they were signed. Cells that a spreadsheet would take for a formula
-begin with an apostrophe.`,
-		Example: "  cityproof export --out kanaalstad.csv\n  cityproof export --format jsonl --kind dep",
+		Short: "Write the register as CSV, JSON Lines, JSON-LD or SQLite",
+		Long: `Writes the newest revision of every record in one of these formats:
+
+  csv     one row for each, with its main columns. Cells that a spreadsheet
+          would take for a formula begin with an apostrophe
+  jsonl   statement and body exactly as they were signed
+  jsonld  data uses as DCAT-AP datasets, services as CPSV-AP public services
+  sqlite  the whole index with all revisions, as cityproof query sees it` + aboutIndex,
+		Example: "  cityproof export --city nl-kanaalstad --out kanaalstad.csv\n  cityproof export --out register.sqlite",
 		Args:    cobra.NoArgs,
 	}
-	e.Connection.Flags(cmd)
-	cmd.Flags().StringVar(&e.format, "format", "", "csv or jsonl (default: by the ending of --out, or csv)")
+	e.flags(cmd)
+	cmd.Flags().StringVar(&e.format, "format", "", "`format` (default: by the ending of --out, or csv)")
+	cmd.Flags().BoolVar(&e.asJSON, "json", false, "the same as --format jsonl")
 	cmd.Flags().StringVar(&e.out, "out", "", "`file` to write (default: standard output)")
-	cmd.Flags().StringVar(&e.kind, "kind", "", "only this kind: mem, dep, use, asm, com, svc, not, fin")
-	cmd.Flags().StringVar(&e.lang, "lang", "", "preferred `language` of names and summaries in CSV (default: the record's own)")
+	cmd.Flags().StringVar(&e.city, "city", "", "only the city with this `id`")
+	cmd.Flags().StringVar(&e.kind, "kind", "", "only this `kind`: mem, dep, use, asm, com, svc, not, fin")
+	cmd.Flags().StringVar(&e.lang, "lang", "", "preferred `language` of names and summaries in CSV")
 	cmd.Flags().BoolVar(&e.withdrawn, "withdrawn", false, "also withdrawn records")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error { return runExport(cmd.Context(), a, &e) }
 	return cmd
 }
 
 type exporter struct {
-	app.Connection
-	format, out, kind, lang string
-	withdrawn               bool
+	register
+	format, out, city, kind, lang string
+	withdrawn, asJSON             bool
 }
 
-func runExport(ctx context.Context, a *app.App, e *exporter) (err error) {
-	if e.format == "" {
-		e.format = "csv"
-		if filepath.Ext(e.out) == ".jsonl" {
-			e.format = "jsonl"
-		}
+func runExport(ctx context.Context, a *app.App, e *exporter) error {
+	formats := []string{"csv", "jsonl", "jsonld", "sqlite"}
+	if e.asJSON {
+		e.format = cmp.Or(e.format, "jsonl")
 	}
-	if e.format != "csv" && e.format != "jsonl" {
-		return app.Usage(fmt.Errorf("unknown format %q", e.format), "write --format csv or --format jsonl")
-	}
-	q := query{Connection: e.Connection, kind: e.kind}
-	c, kind, err := connect(ctx, a, &q)
-	if err != nil {
+	e.format = cmp.Or(e.format, formats[max(0, slices.Index(formats, strings.TrimPrefix(filepath.Ext(e.out), ".")))])
+	kind, err := readKind(e.kind)
+	switch {
+	case err != nil:
 		return err
+	case !slices.Contains(formats, e.format):
+		return app.Usage(fmt.Errorf("unknown format %q", e.format), "the formats are "+strings.Join(formats, ", "))
+	case e.format == "sqlite" && (e.out == "" || e.city != "" || kind != ""):
+		return app.Usage(errors.New("a SQLite export is one file with the whole register"), "give --out FILE, and neither --city nor --kind")
+	case e.format == "sqlite":
+		return e.use(ctx, a, func(x *index.Index) error {
+			// SQLite fills the empty file that Replace has created.
+			err := durable.Replace(e.out, 0o644, func(io.Writer) error { return x.Export(ctx, e.asOf, e.out+".new") })
+			if err == nil {
+				a.Say("The register is in %s", e.out)
+			}
+			return err
+		})
 	}
-	defer c.Close()
-	if e.out == "" {
-		_, err := exportTo(ctx, a, e, c, kind, a.Out)
-		return err
-	}
-	var n int
-	err = durable.Replace(e.out, 0o644, func(w io.Writer) error {
-		buffered := bufio.NewWriter(w)
-		if n, err = exportTo(ctx, a, e, c, kind, buffered); err != nil {
+	return e.view(ctx, a, func(v *index.View) error {
+		if e.out == "" {
+			_, err := e.write(ctx, a, v, kind, a.Out)
 			return err
 		}
-		return buffered.Flush()
+		var n int
+		err := durable.Replace(e.out, 0o644, func(w io.Writer) (err error) {
+			buffered := bufio.NewWriter(w)
+			n, err = e.write(ctx, a, v, kind, buffered)
+			return errors.Join(err, buffered.Flush())
+		})
+		if err == nil {
+			a.Say("%s in %s", term.Count(n, "record", "records"), e.out)
+		}
+		return err
 	})
-	if err == nil {
-		a.Say("%s in %s", term.Count(n, "record", "records"), e.out)
-	}
-	return err
 }
 
-// exportTo writes all records and returns their count.
-func exportTo(ctx context.Context, a *app.App, e *exporter, c *client.Client, kind declaration.Kind, w io.Writer) (n int, err error) {
-	if !c.Known().Trusted {
-		a.Note("warning: checked against %s", unchecked)
-	}
-	report, end := a.Progress("exporting")
-	defer end()
-	total, err := estimateSubjects(ctx, c, kind)
-	if err != nil {
+// write writes the selected records and returns their count.
+func (e *exporter) write(ctx context.Context, a *app.App, v *index.View, kind declaration.Kind, w io.Writer) (n int, err error) {
+	if _, err = cityNames(ctx, v, words.English(), e.city); err != nil {
 		return 0, err
 	}
 	write, flush := writeLine(a, w, e.out == ""), func() error { return nil }
-	if e.format == "csv" {
+	switch e.format {
+	case "csv":
 		write, flush = writeRows(w, e.lang)
+	case "jsonld":
+		g := &graph{w: w, datasets: map[string][]thing{}}
+		if g.cities, err = v.Cities(ctx); err != nil {
+			return 0, err
+		}
+		write, flush = g.write, g.flush
 	}
-	err = c.List(ctx, kind, e.withdrawn, func(rec *client.Record) error {
+	err = v.Each(ctx, func(r *index.Record, envelope []byte) error {
+		if e.city != "" && r.City != e.city || kind != "" && r.Subject.Kind != kind ||
+			r.Operation == declaration.Withdraw && !e.withdrawn || e.format == "jsonld" && !inGraph(r) {
+			return nil
+		}
 		n++
-		report(uint64(n), max(total, uint64(n))) //nolint:gosec // not negative
-		return write(rec)
+		return write(r, envelope)
 	})
 	return n, errors.Join(err, flush())
 }
 
-// estimateSubjects estimates the number of subjects for the progress bar, from the node's next free numbers.
-func estimateSubjects(ctx context.Context, c *client.Client, kind declaration.Kind) (uint64, error) {
-	kinds := declaration.Kinds()
-	if kind != "" {
-		kinds = []declaration.Kind{kind}
-	}
-	var total uint64
-	for _, k := range kinds {
-		next, err := c.NextNumber(ctx, k)
-		if err != nil {
-			return 0, err
-		}
-		total += uint64(max(next, 1) - 1)
-	}
-	return total, nil
-}
-
 // writeLine writes a record as a line of JSON, statement and body byte for byte.
-func writeLine(a *app.App, w io.Writer, shown bool) func(*client.Record) error {
-	return func(rec *client.Record) error {
+func writeLine(a *app.App, w io.Writer, shown bool) func(*index.Record, []byte) error {
+	return func(rec *index.Record, envelope []byte) error {
 		b := strconv.AppendUint([]byte(`{"index":`), rec.Index, 10)
-		b = canonical.AppendString(append(b, `,"leaf":`...), rec.Hash.String())
-		b = append(append(b, `,"statement":`...), rec.Envelope...)
+		b = canonical.AppendString(append(b, `,"leaf":`...), rec.Leaf.String())
+		b = append(append(b, `,"statement":`...), envelope...)
 		if rec.Raw != nil {
 			b = append(append(b, `,"body":`...), rec.Raw...)
 		}
-		if rec.ErasedBy != nil {
-			b = strconv.AppendUint(append(b, `,"erased_by":`...), rec.ErasedBy.Index, 10)
+		if rec.BodyState == index.Erased {
+			b = strconv.AppendUint(append(b, `,"erased_by":`...), rec.ErasedAt, 10)
 		}
 		b = append(b, "}\n"...)
 		if shown {
@@ -151,7 +154,7 @@ var exportColumns = []string{"subject", "nickname", "kind", "revision", "operati
 
 // writeRows writes records as rows of CSV under a header. Nothing is written before
 // the first record or flush.
-func writeRows(w io.Writer, lang string) (write func(*client.Record) error, flush func() error) {
+func writeRows(w io.Writer, lang string) (write func(*index.Record, []byte) error, flush func() error) {
 	out := csv.NewWriter(w)
 	headed := false
 	head := func() error {
@@ -161,11 +164,15 @@ func writeRows(w io.Writer, lang string) (write func(*client.Record) error, flus
 		headed = true
 		return out.Write(exportColumns)
 	}
-	write = func(rec *client.Record) error {
+	write = func(rec *index.Record, envelope []byte) error {
 		if err := head(); err != nil {
 			return err
 		}
-		row := exportRow(rec, lang)
+		signed, err := declaration.ParseSigned(envelope)
+		if err != nil {
+			return err
+		}
+		row := exportRow(rec, signed.Statement, lang)
 		for i := range row {
 			row[i] = inert(term.Printable(row[i]))
 		}
@@ -178,12 +185,12 @@ func writeRows(w io.Writer, lang string) (write func(*client.Record) error, flus
 	}
 }
 
-func exportRow(rec *client.Record, lang string) []string {
-	s, body := rec.Statement, rec.Body
+func exportRow(rec *index.Record, s *declaration.Statement, lang string) []string {
+	body := rec.Body
 	p := &term.BodyPrinter{Base: body.GetLanguage(), Lang: lang}
 	erasedBy := ""
-	if rec.ErasedBy != nil {
-		erasedBy = strconv.FormatUint(rec.ErasedBy.Index, 10)
+	if rec.BodyState == index.Erased {
+		erasedBy = strconv.FormatUint(rec.ErasedAt, 10)
 	}
 	return []string{
 		s.Subject.String(), body.GetNickname(), string(s.Subject.Kind), strconv.FormatUint(uint64(s.Revision), 10), string(s.Operation),

@@ -1,5 +1,23 @@
 package check
 
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
 func searchCommand(a *app.App) *cobra.Command {
 	var s searcher
 	cmd := &cobra.Command{
@@ -75,8 +93,8 @@ type hit struct {
 	Facets map[string][]string `json:"facets"`
 }
 
-// noLimit turns the value of --limit into a number of rows.
-func noLimit(limit int) int { return cmp.Or(max(limit, 0), math.MaxInt) }
+// rowLimit turns the value of --limit into a number of rows.
+func rowLimit(limit int) int { return cmp.Or(max(limit, 0), math.MaxInt) }
 
 func (s *searcher) run(ctx context.Context, a *app.App, v *index.View, q index.Query) error {
 	if _, err := cityNames(ctx, v, words.English(), s.city); err != nil {
@@ -87,7 +105,7 @@ func (s *searcher) run(ctx context.Context, a *app.App, v *index.View, q index.Q
 		return err
 	}
 	hits, total := []hit{}, 1
-	for limit := noLimit(s.limit); len(hits) < min(total, limit); {
+	for limit := rowLimit(s.limit); len(hits) < min(total, limit); {
 		var page []*index.Record
 		q.Offset, q.Limit = len(hits), limit-len(hits)
 		if page, total, err = v.Records(ctx, q); err != nil {

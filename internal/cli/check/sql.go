@@ -1,5 +1,19 @@
 package check
 
+import (
+	"context"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+)
+
 func queryCommand(a *app.App) *cobra.Command {
 	var (
 		r       register
@@ -33,7 +47,7 @@ The table city has the heads. "PRAGMA table_info(deployment)" lists columns.` + 
 		return r.use(cmd.Context(), a, func(x *index.Index) error {
 			ctx, cancel := context.WithTimeout(cmd.Context(), timeout)
 			defer cancel()
-			t, err := x.Query(ctx, r.asOf, args[0], noLimit(limit))
+			t, err := x.Query(ctx, r.asOf, args[0], rowLimit(limit))
 			switch {
 			case errors.Is(err, context.DeadlineExceeded):
 				return app.Unknown(fmt.Errorf("the query did not end within %v", timeout), "check its joins, or raise --timeout")

@@ -1,0 +1,36 @@
+package index
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// Dump returns the sorted rows of the tables that depend only on the logs.
+func Dump(t testing.TB, x *Index) map[string][]string {
+	out := map[string][]string{}
+	for _, name := range strings.Fields("record_revision body ignored tag link party site flow retention difference answer deployment_fields data_use_fields search_docsize") {
+		table, err := x.w.table(t.Context(), "SELECT * FROM "+name, math.MaxInt)
+		if err != nil {
+			t.Fatal(err)
+		}
+		out[name] = nil
+		for _, row := range table.Rows {
+			out[name] = append(out[name], fmt.Sprintln(row[slices.Index(table.Columns, "id"):]))
+		}
+		slices.Sort(out[name])
+	}
+	return out
+}
+
+// Exec runs SQL on the writer's connection.
+func Exec(t testing.TB, x *Index, query string) {
+	if _, err := x.w.sql.ExecContext(t.Context(), query); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// Forget empties the memo.
+func Forget(x *Index) { x.memo.clear() }

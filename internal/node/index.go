@@ -40,7 +40,7 @@ func (n *node) openIndexes() (out []*indexer) {
 		}
 		i := slices.IndexFunc(out, func(x *indexer) bool { return x.alliance != nil && x.alliance == m.alliance })
 		if i < 0 {
-			opts := index.Options{Replace: true, Room: func() int64 { return roomIn(m.cfg.Index) }}
+			opts := index.Options{Now: n.cfg.Now, Replace: true, Room: func() int64 { return roomIn(m.cfg.Index) }}
 			opts.Worked = func(ctx context.Context, took time.Duration, _ uint64) { n.gate.Yield(ctx, took) }
 			i, out = len(out), append(out, &indexer{
 				index: index.Open(m.cfg.Index, opts), alliance: m.alliance, logger: n.opts.Logger, poll: time.Duration(n.cfg.Peers.Poll),

@@ -68,8 +68,8 @@ func TestSQLite3ReadsTheDownload(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "register.sqlite")
 	must(t, os.WriteFile(file, w.download("", ""), 0o600))
 	out, _ := exec.CommandContext(t.Context(), program, file, "PRAGMA integrity_check; SELECT status, summary FROM deployment JOIN search('plaza') s ON s.rowid = id;"+
-		"SELECT count(*) FROM watch; SELECT new FROM change WHERE topic = 'retention'; UPDATE as_of SET day = '"+day1+"'; SELECT DISTINCT value FROM facet WHERE facet = 'kept'").CombinedOutput()
-	w.want("the output", strings.Fields(string(out)), "[ok IN_USE|Twelve 24 P28D WEEK]")
+		"SELECT count(DISTINCT city) FROM watch; SELECT new FROM change WHERE topic = 'retention'; UPDATE as_of SET day = '"+day1+"'; SELECT DISTINCT value FROM facet WHERE facet = 'kept'").CombinedOutput()
+	w.want("the output", strings.Fields(string(out)), "[ok IN_USE|Twelve 4 P28D WEEK]")
 }
 
 func TestT36ErasedBodyLeavesNoTrace(t *testing.T) {

@@ -144,6 +144,7 @@ func TestBadQueries(t *testing.T) {
 	if _, err := w.x.Query(short, "", endless+" WHERE i = 1", 3); !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("an endless query gives %v", err)
 	}
+	w.wantSQL("", "SELECT name FROM pragma_table_info('uses') ORDER BY name DESC;", "[[identifiability] [deployment] [data_use]]")
 	w.wantSQL("", "SELECT count(*) FROM search('plaza')", "[[1]]")
 	for _, kind := range declaration.Kinds() {
 		w.wantSQL("", fmt.Sprintf("SELECT * FROM %s, %[1]s_history, assessed", kind), "[]")

@@ -2,8 +2,8 @@ package index
 
 import (
 	"context"
-	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -82,7 +82,13 @@ func (c *conn) confine() {
 }
 
 func (c *conn) table(ctx context.Context, query string, limit int) (*Table, error) {
-	rows, err := c.sql.QueryContext(ctx, query)
+	// The driver heeds ctx only until the first row, so all rows must be computed before it. The query must be valid alone,
+	// or it could close the brackets around it.
+	if c.prepare(ctx, query); c.err != nil {
+		return nil, c.err
+	}
+	rows, err := c.sql.QueryContext(ctx, "WITH all_rows AS MATERIALIZED (SELECT * FROM ("+strings.TrimRight(query, "; \t\r\n")+ //nolint:gosec // confined
+		"\n) LIMIT ?) SELECT * FROM all_rows", min(limit, math.MaxInt-1)+1)
 	if err != nil {
 		return nil, err
 	}
@@ -90,9 +96,6 @@ func (c *conn) table(ctx context.Context, query string, limit int) (*Table, erro
 	t := &Table{}
 	if t.Columns, err = rows.Columns(); err != nil {
 		return nil, err
-	}
-	if len(t.Columns) == 0 {
-		return nil, errors.New("there is no SELECT")
 	}
 	for size := 0; rows.Next(); {
 		if t.More = len(t.Rows) >= limit || size > maxTable; t.More {

@@ -34,7 +34,8 @@ These views answer for one day:
   facet, uses, assessed
 These tables join them by id:
   party, site, flow, retention, tag, link, body, search (by rowid)
-The table city has the heads. "PRAGMA table_info(deployment)" lists columns.` + aboutIndex,
+The table city has the heads. To list the columns of a view:
+  SELECT name FROM pragma_table_info('deployment')` + aboutIndex,
 		Example: `  cityproof query "SELECT city, answer FROM watch WHERE term LIKE 'face%'"
   cityproof query --as-of 2026-06-30 "SELECT city, name FROM deployment"`,
 		Args: cobra.ExactArgs(1),

@@ -56,7 +56,7 @@ const noFaces = "declares_none: [FaceRecognition]\nlanguage: en\nsince: 2026-01-
 func TestReceiptsAreFetched(t *testing.T) {
 	c := startTown(t)
 	desk(t)
-	get(t, c.url, 200, "Records declared: 0\n")
+	get(t, c.url, 200, "Nothing is declared yet")
 	first := c.publish("com/1", pledge("faces", texts("nl", "Geen.")), nil)
 	c.ask("receipt", "com/1").exit(t, 0, "Saved com-1.receipt (entry 0)")
 	run(t, "verify", "com-1.receipt", "--trust", c.trust).exit(t, 0, "TRUE", "had 1 entry ")
@@ -69,7 +69,6 @@ func TestReceiptsAreFetched(t *testing.T) {
 	second := pledge("faces", texts("nl", "Nooit."))
 	second.Reason = texts("nl", "Duidelijker.")
 	c.publish("com/1", second, &first)
-	get(t, c.url, 200, "Records declared: 1\nEntries in the log: 2 ")
 	c.ask("receipt", "0", "faces").exit(t, 0, "Kept com-1.receipt", "Saved com-1.r2.receipt (entry 1)")
 	c.ask("receipt", "--all", "--out", "all").exit(t, 0, "2 receipts saved")
 	run(t, "verify", "all/com-1.receipt", "all/com-1.r2.receipt", "--trust", c.trust).exit(t, 0, "revision 1", "revision 2")

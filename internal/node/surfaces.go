@@ -23,7 +23,6 @@ import (
 	"github.com/cityproof/cityproof/api/openapi"
 	"github.com/cityproof/cityproof/internal/peers/gossipnet"
 	"github.com/cityproof/cityproof/internal/peers/witness"
-	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
 	"github.com/cityproof/cityproof/internal/serve/grpcapi"
 	"github.com/cityproof/cityproof/internal/serve/tileserver"
@@ -161,42 +160,9 @@ func (n *node) handler(ctx context.Context, conn *grpc.ClientConn, addr net.Addr
 			w.Header().Set("Content-Type", "application/json")
 			_, _ = w.Write(openapi.Ledger)
 		})
-		mux.HandleFunc("GET "+base+"/{$}", m.welcome)
+		mux.Handle(base+"/", n.pages(m))
 	}
 	return n.counted(mux), nil
-}
-
-// welcome says in plain text what is here. The public pages take its place.
-func (m *member) welcome(w http.ResponseWriter, _ *http.Request) {
-	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
-	p := m.ledger.Published()
-	var size uint64
-	if p != nil {
-		size = p.Checkpoint.Size
-	}
-	var records uint32
-	for _, kind := range declaration.Kinds() {
-		next, err := m.ledger.NextNumber(kind)
-		if err != nil {
-			http.Error(w, "the log cannot be read now", http.StatusServiceUnavailable)
-			return
-		}
-		records += next - 1
-	}
-	base := m.cfg.BasePath
-	fmt.Fprintf(w, `Cityproof: the public log of %s
-
-Records declared: %d
-Entries in the log: %d (every revision of a record, and hourly signs of life)
-You need not trust this server: check it with the command "cityproof audit".
-
-  checkpoint    %s/log/checkpoint
-  tiles         %s/log/tile/…        (C2SP tlog-tiles)
-  bodies        %s/log/bodies/<sha256>
-  declarations  %s/api/v1/declarations
-  receipts      %s/api/v1/receipts/<entry>.receipt
-  API           %s/api/v1/openapi.json
-`, m.cfg.City, records, size, base, base, base, base, base, base)
 }
 
 // Limits of request bodies on the REST API, in bytes: base64 and JSON around what

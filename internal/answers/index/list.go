@@ -238,6 +238,26 @@ func (v *View) Sites(ctx context.Context, q Query) (out []Site, err error) {
 	return out, v.err
 }
 
+// SitesByCity counts the sites with a position of the records that fit a query, the city with most first.
+func (v *View) SitesByCity(ctx context.Context, q Query) ([]Count, error) {
+	s, err := v.selectAnswers(q)
+	if err != nil {
+		return nil, err
+	}
+	s.from += " CROSS JOIN site s ON s.id = a.id"
+	query := "SELECT city, n FROM (SELECT a.id / " + s.arg(perCity) + " AS number, count(*) AS n" + s.String() +
+		" AND a.kind = 'deployment' AND s.latitude IS NOT NULL GROUP BY 1) JOIN city USING (number) ORDER BY n DESC, city"
+	counts := remember(v, fmt.Sprintf("%s%#v", query, s.args), func() (out []Count, size int) {
+		for scan := range v.rows(ctx, query, s.args...) {
+			var c Count
+			scan(&c.Value, &c.N)
+			out = append(out, c)
+		}
+		return out, 96 * len(out)
+	})
+	return slices.Clone(counts), v.err
+}
+
 // Party is an organisation's role in one record.
 type Party struct {
 	City, Key                        string // of the record

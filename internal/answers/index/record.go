@@ -127,6 +127,15 @@ func (v *View) Record(ctx context.Context, key string) (*Record, error) {
 	return all[0], nil
 }
 
+// Revision returns one revision of a record, or ErrNotFound.
+func (v *View) Revision(ctx context.Context, key string, revision int) (*Record, error) {
+	all, err := v.records(ctx, "SELECT id FROM record_revision WHERE subject = ? AND revision = ? AND logged_on <= ?", key, revision, v.upto)
+	if len(all) == 0 {
+		return nil, cmp.Or(err, ErrNotFound)
+	}
+	return all[0], nil
+}
+
 // Revisions returns the last MaxLimit revisions of a record, oldest first, or ErrNotFound.
 func (v *View) Revisions(ctx context.Context, key string) ([]*Record, error) {
 	all, err := v.records(ctx, newestFirst, key, v.upto)

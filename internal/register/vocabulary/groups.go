@@ -103,6 +103,8 @@ var watchTerms = []struct {
 	{"licence plates", Local, "licence_plate_recognition"},
 	{"predictive policing", Local, "predictive_policing"},
 	{"Wi-Fi tracking", Local, "wifi_tracking"},
+	{"camera drones", DTPRDeviceTech, "unmanned_aircraft_system"},
+	{"gunshot microphones", Local, "gunshot_detection"},
 }
 
 // WatchTerms returns the watch terms in the order of O-25. The slice is the caller's.

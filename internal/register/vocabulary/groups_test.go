@@ -69,14 +69,16 @@ func TestSpecialCategoryDataFollowsParents(t *testing.T) {
 	}
 }
 
-func TestWatchTermsAreTheFourOfO25(t *testing.T) {
+func TestWatchTermsAreTheSixOfO25(t *testing.T) {
 	matches := [][]string{
 		{"DPV_AI:FaceRecognition"},
 		{"LOCAL:licence_plate_recognition"},
 		{"LOCAL:predictive_policing"},
 		{"DTPR_DEVICE_TECH:identifiable_wifi_sensor", "LOCAL:wifi_tracking"},
+		{"DTPR_DEVICE_TECH:unmanned_aircraft_system"},
+		{"LOCAL:gunshot_detection"},
 	}
-	names := []string{"face recognition", "licence plates", "predictive policing", "Wi-Fi tracking"}
+	names := []string{"face recognition", "licence plates", "predictive policing", "Wi-Fi tracking", "camera drones", "gunshot microphones"}
 	terms := vocabulary.WatchTerms()
 	if len(terms) != len(names) {
 		t.Fatalf("there are %d watch terms, want %d", len(terms), len(names))

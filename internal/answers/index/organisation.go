@@ -1,0 +1,22 @@
+package index
+
+import "context"
+
+// Organisation is a name that standing records give to a party, with the number of those records and of their cities.
+type Organisation struct {
+	Name            string
+	Cities, Records int
+}
+
+// Organisations returns one page of all organisations, and the number of all. Those that most cities name come first.
+func (v *View) Organisations(ctx context.Context, offset, limit int) (page []Organisation, total int, err error) {
+	s := &selection{"answer a INDEXED BY answer_id CROSS JOIN party p USING (id)", "a.logged_on <= ?1 AND a.gone_on > ?1 AND p.name <> ''", []any{v.upto}}
+	query := "SELECT p.name, count(DISTINCT id / " + s.arg(perCity) + "), count(DISTINCT id), count(*) OVER ()" + s.String() +
+		" GROUP BY p.name ORDER BY 2 DESC, 3 DESC, 1" + s.page(offset, limit)
+	for scan := range v.rows(ctx, query, s.args...) {
+		var o Organisation
+		scan(&o.Name, &o.Cities, &o.Records, &total)
+		page = append(page, o)
+	}
+	return page, total, v.err
+}

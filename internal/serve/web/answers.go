@@ -1,0 +1,282 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"slices"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// Values of the index's facets.
+const (
+	yes     = "YES"
+	notSaid = index.NotSaid
+)
+
+// answer is the short answer to one of a resident's questions.
+type answer struct {
+	link
+	Code    string // a facet's value or an effect; it picks the symbol
+	Details []words.Phrase
+}
+
+// summary is a record with the answers that lists and its own page give first.
+type summary struct {
+	*index.Record
+	Link   link
+	Member member
+	What   answer
+	// HasData is false for kinds of record that the next three questions do not apply to.
+	HasData                  bool
+	Identifies, Kept, Access answer
+	Copied                   bool    // another register said it, not the member
+	Change                   *change // its newest weakening or strengthening, if the list shows one
+
+	uses    []*index.Record
+	longest *declarationv1.Retention
+}
+
+func (v *visit) summarise(ctx context.Context, r *index.Record) (*summary, error) {
+	s := &summary{Record: r, Link: v.recordLink(r), Member: v.member(r.City), What: v.what(r), Copied: r.Provenance == declaration.ImportedByOthers}
+	var err error
+	switch {
+	case r.Body.GetDataUse() != nil:
+		s.uses = []*index.Record{r}
+	case r.Body.GetDeployment() != nil, r.Body.GetService() != nil:
+		if s.uses, err = v.view.Linked(ctx, r, "data_uses"); err != nil {
+			return nil, err
+		}
+	default:
+		return s, nil
+	}
+	facets, err := v.view.Answers(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	plain := func(facet string) answer {
+		code := cmp.Or(cmp.Or(facets[facet]...), notSaid)
+		return answer{link: link{Text: v.facetValue(facet, code)}, Code: code}
+	}
+	s.HasData, s.Identifies, s.Kept, s.Access = true, plain("identifiable"), plain("kept"), plain("access")
+	v.explainIdentity(s)
+	v.explainRetention(s)
+	v.explainAccess(s)
+	return s, nil
+}
+
+// recordName returns a record's name. Kinds without a name are called by what they say.
+func (v *visit) recordName(r *index.Record) words.Phrase {
+	b := r.Body
+	name := v.Own(cmp.Or(b.GetDeployment().GetName(), b.GetDataUse().GetName(), b.GetService().GetName(), b.GetMember().GetNames(),
+		b.GetCommitment().GetText(), b.GetNotice().GetText()))
+	switch c := b.GetCommitment(); {
+	case c.GetNegative() != nil:
+		name = v.Say("pages.name.negative", "term", v.Term(c.GetNegative().GetTerm()))
+	case c.GetTarget() != nil && c.GetKind() != declarationv1.CommitmentKind_COMMITMENT_KIND_PLEDGE:
+		name = capital(v.Term(c.GetTarget()))
+	case b.GetAssessment() != nil:
+		name = join(", ", label(v.Enum(b.GetAssessment().GetKind())), words.Plain(v.Date(b.GetAssessment().GetCompletedOn())))
+	case name.String() == "":
+		name = words.Own(r.Name, "")
+	}
+	if name.String() == "" {
+		name = join(" ", label(v.Kind(string(r.Subject.Kind))), words.Own(r.Subject.String(), ""))
+	}
+	return shorten(name, nameChars)
+}
+
+// description returns the city's own short account of a record.
+func (v *visit) description(b *declarationv1.Body) words.Phrase {
+	return shorten(v.Own(cmp.Or(b.GetDeployment().GetSummary(), b.GetDataUse().GetSummary(), b.GetService().GetSummary(),
+		b.GetAssessment().GetPublicSummary())), sentenceChars)
+}
+
+func (v *visit) what(r *index.Record) answer {
+	a := answer{link: link{Text: label(v.Kind(string(r.Subject.Kind)))}}
+	switch d := r.Body.GetDeployment(); {
+	case r.Body == nil:
+		a.Text = v.absence(r)
+	case r.Body.GetNotice() != nil:
+		a.Text = label(v.Enum(r.Body.GetNotice().GetType()))
+	case d != nil:
+		if d.Type != nil {
+			a.Text = label(v.Enum(d.GetType()))
+		}
+		if d.Units != nil {
+			a.Text = v.Say("pages.what.devices", "what", a.Text, "n", d.GetUnits())
+		}
+		if d.Status != nil && d.GetStatus() != declarationv1.Status_STATUS_IN_USE {
+			a.Text = join(" · ", a.Text, words.Plain(v.Enum(d.GetStatus())))
+		}
+		a.add(v.terms(slices.Concat(d.GetCapabilities(), d.GetTech())))
+		for _, p := range d.GetParties() {
+			if p.GetRole() == declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE {
+				a.add(v.Say("pages.what.accountable", "name", words.Own(p.GetName(), "")))
+				break
+			}
+		}
+	}
+	return a
+}
+
+// absence says why a record has no text.
+func (v *visit) absence(r *index.Record) words.Phrase {
+	if r.BodyState == index.Erased {
+		return v.Say("pages.erased")
+	}
+	return v.Say("pages.unreadable")
+}
+
+// add appends a line to the answer's details, unless the line is empty or there already.
+func (a *answer) add(p words.Phrase) {
+	p = shorten(capital(p), sentenceChars)
+	if p.String() != "" && !slices.ContainsFunc(a.Details, func(d words.Phrase) bool { return slices.Equal(d, p) }) {
+		a.Details = append(a.Details, p)
+	}
+}
+
+func (v *visit) terms(terms []*declarationv1.Term) words.Phrase {
+	var names []words.Phrase
+	for _, t := range terms {
+		names = append(names, v.Term(t))
+	}
+	return v.some(names, 3)
+}
+
+func (v *visit) explainIdentity(s *summary) {
+	var categories []*declarationv1.Term
+	var level declarationv1.Identifiability
+	for _, r := range s.uses {
+		categories = append(categories, r.Body.GetDataUse().GetCategories()...)
+		level = max(level, r.Body.GetDataUse().GetIdentifiability())
+	}
+	if level == declarationv1.Identifiability_IDENTIFIABILITY_DE_IDENTIFIED || level == declarationv1.Identifiability_IDENTIFIABILITY_PSEUDONYMOUS {
+		s.Identifies.add(words.Plain(v.Enum(level)))
+	}
+	s.Identifies.add(v.terms(categories))
+}
+
+// explainRetention answers with the longest period. Logs of who looked come last: they are a safeguard, not the data.
+func (v *visit) explainRetention(s *summary) {
+	var data, logs []*declarationv1.Retention
+	for _, r := range s.uses {
+		for _, k := range r.Body.GetDataUse().GetRetention() {
+			if k.GetOf() == declarationv1.RetentionOf_RETENTION_OF_LOGS {
+				logs = append(logs, k)
+			} else {
+				data = append(data, k)
+			}
+		}
+	}
+	longestFirst := func(a, b *declarationv1.Retention) int { return cmp.Compare(minutes(b), minutes(a)) }
+	slices.SortStableFunc(data, longestFirst)
+	slices.SortStableFunc(logs, longestFirst)
+	all := slices.Concat(data, logs)
+	if len(all) == 0 || s.Kept.Code == notSaid {
+		return
+	}
+	s.longest, s.Kept.Text = all[0], capital(v.period(all[0]))
+	s.Kept.add(v.Own(all[0].GetWhat()))
+	for _, k := range first(all[1:], 7) {
+		s.Kept.add(v.Say("pages.pair", "name", v.Own(k.GetWhat()), "value", v.period(k)))
+	}
+}
+
+// minutes returns the length of a period. One without a fixed length counts as infinite.
+func minutes(k *declarationv1.Retention) float64 {
+	if k.GetMode() <= declarationv1.RetentionMode_RETENTION_MODE_NOT_RETAINED {
+		return 0
+	}
+	if d, err := declaration.ParseDuration(k.GetDuration()); err == nil && k.GetMode() == declarationv1.RetentionMode_RETENTION_MODE_FIXED {
+		return float64(d.Minutes())
+	}
+	return math.Inf(1)
+}
+
+func (v *visit) period(k *declarationv1.Retention) words.Phrase {
+	p := words.Plain(v.Enum(k.GetMode()))
+	switch k.GetMode() {
+	case declarationv1.RetentionMode_RETENTION_MODE_FIXED:
+		p = words.Plain(v.Duration(k.GetDuration()))
+	case declarationv1.RetentionMode_RETENTION_MODE_UNTIL_DATE:
+		p = v.Say("pages.until", "end", v.Date(k.GetUntil()))
+	case declarationv1.RetentionMode_RETENTION_MODE_UNTIL_EVENT:
+		p = v.Say("pages.until", "end", v.Quote(v.Own(k.GetEvent())))
+	default:
+	}
+	return shorten(p, nameChars)
+}
+
+func (v *visit) explainAccess(s *summary) {
+	var recipients []words.Phrase
+	for _, r := range s.uses {
+		for _, to := range r.Body.GetDataUse().GetRecipients() {
+			recipients = append(recipients, words.Own(to.GetParty().GetName(), ""))
+		}
+		g := r.Body.GetDataUse().GetGovernmentAccess()
+		if g.GetMode() <= declarationv1.AccessMode_ACCESS_MODE_NONE {
+			continue
+		}
+		var levels []words.Phrase
+		for _, level := range g.GetLevels() {
+			levels = append(levels, words.Plain(v.Enum(level)))
+		}
+		parts := []words.Phrase{v.some(levels, 5)}
+		if g.Authorisation != nil {
+			parts = append(parts, words.Plain(v.Enum(g.GetAuthorisation())))
+		}
+		if g.GetCircumstances() == declarationv1.Circumstances_CIRCUMSTANCES_CRISIS_ONLY {
+			parts = append(parts, words.Plain(v.Enum(g.GetCircumstances())))
+		}
+		s.Access.add(join(v.Text("format.comma"), parts...))
+		if g.LastPeriodRequests != nil {
+			s.Access.add(v.Say("pages.access.requests", "n", g.GetLastPeriodRequests()))
+		}
+	}
+	if len(recipients) > 0 {
+		s.Access.add(v.Say("pages.access.shared", "names", v.some(recipients, 2)))
+	}
+}
+
+// assessed answers from the assessment that has come furthest, or else from the deployment's exemption.
+func (v *visit) assessed(r *index.Record, assessments []*index.Record) answer {
+	a := answer{link: link{Text: v.Say("pages.not_said")}, Code: notSaid}
+	if e := r.Body.GetDeployment().GetExemption(); e != nil {
+		a = answer{link: link{Text: v.Say("pages.no")}, Code: "NO"}
+		a.add(words.Plain(v.Enum(e.GetGround())))
+		if e.ReviewOn != nil {
+			a.add(v.Say("pages.assessed.review", "date", v.Date(e.GetReviewOn())))
+		}
+	}
+	if len(assessments) == 0 {
+		return a
+	}
+	best := slices.MaxFunc(assessments, func(a, b *index.Record) int {
+		x, y := a.Body.GetAssessment(), b.Body.GetAssessment()
+		return cmp.Or(cmp.Compare(x.GetState(), y.GetState()), cmp.Compare(x.GetCompletedOn(), y.GetCompletedOn()))
+	})
+	x := best.Body.GetAssessment()
+	a = answer{link: link{label(v.Enum(x.GetState())), v.recordLink(best).Href}, Code: "NO"}
+	switch {
+	case x == nil:
+		a.Text, a.Code = v.absence(best), notSaid
+	case x.GetState() != declarationv1.AssessmentState_ASSESSMENT_STATE_COMPLETED:
+	case x.GetThresholdOnly() || x.GetKind() == declarationv1.AssessmentKind_ASSESSMENT_KIND_PRE_SCAN:
+		a.Text = v.Say("pages.assessed.screened")
+	default:
+		a.Text, a.Code = v.Say("pages.yes"), "DONE"
+	}
+	a.add(v.recordName(best))
+	if x.GetOutcome() != 0 {
+		a.add(words.Plain(v.Enum(x.GetOutcome())))
+	}
+	if until := x.GetValidUntil(); until != "" && until < v.Day[:min(len(until), len(v.Day))] {
+		a.add(v.Say("pages.assessed.expired", "date", v.Date(until)))
+	}
+	return a
+}

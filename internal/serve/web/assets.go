@@ -1,0 +1,68 @@
+package web
+
+import (
+	"crypto/sha256"
+	"embed"
+	"fmt"
+	"path"
+	"sync"
+
+	"github.com/cityproof/cityproof/internal/serve/verifier"
+)
+
+//go:embed static
+var static embed.FS
+
+var assetTypes = map[string]string{
+	".css":   "text/css; charset=utf-8",
+	".html":  "text/html; charset=utf-8",
+	".js":    "text/javascript; charset=utf-8",
+	".json":  "application/json",
+	".svg":   "image/svg+xml",
+	".txt":   "text/plain; charset=utf-8",
+	".woff2": "font/woff2",
+}
+
+// assetSet holds the verifier's files and those of the folder static. The latter share one hash in their path, so they can name each other.
+type assetSet struct {
+	prefix string
+	files  map[string]*response // by path
+}
+
+var assets = sync.OnceValue(func() assetSet {
+	entries, err := static.ReadDir("static")
+	if err != nil {
+		panic(err)
+	}
+	hash := sha256.New()
+	bodies := map[string][]byte{}
+	for _, e := range entries {
+		body, err := static.ReadFile("static/" + e.Name())
+		if err != nil {
+			panic(err)
+		}
+		if e.Name() == "site.css" {
+			body = append(body, verifier.CSS...)
+		}
+		hash.Write(body)
+		bodies[e.Name()] = body
+	}
+	set := assetSet{fmt.Sprintf("/static/%.5x/", hash.Sum(nil)), map[string]*response{}}
+	byPath := verifier.Files()
+	for name, body := range bodies {
+		byPath[set.prefix+name] = body
+	}
+	for name, body := range byPath {
+		file := newResponse(assetTypes[path.Ext(name)], body)
+		if name == verifier.StandalonePath {
+			file.header.Set("Content-Disposition", "attachment")
+		} else {
+			file.header.Set("Cache-Control", "public, max-age=31536000, immutable")
+		}
+		set.files[name] = file
+	}
+	return set
+})
+
+// Asset returns the address of a file in the folder static.
+func (v *visit) Asset(name string) string { return v.File(assets().prefix + name) }

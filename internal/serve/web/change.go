@@ -1,0 +1,152 @@
+package web
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// The effects of a change, as addresses and the index spell them.
+const (
+	weakens     = "WEAKENS"
+	strengthens = "STRENGTHENS"
+	neutral     = "NEUTRAL"
+)
+
+// change is one line about a change, or about several of one kind. It links to the versions side by side.
+type change struct {
+	link
+	Brief   words.Phrase // for a place that already names the record
+	Effect  string
+	Day     string
+	Reason  words.Phrase
+	Copied  bool
+	InDoubt bool
+
+	// These are set by addProof.
+	Periods  []period
+	Receipts []link
+	sources  []*index.Record
+
+	from index.Change
+}
+
+// owner returns who a record is about: the member, or the organisation whose entry the member copied.
+func (v *visit) owner(r *index.Record) words.Phrase {
+	if r.Provenance != declaration.ImportedByOthers {
+		return v.cityName(r.City)
+	}
+	for _, p := range r.Body.GetDeployment().GetParties() {
+		if p.GetRole() == declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE {
+			return shorten(words.Own(p.GetName(), ""), nameChars)
+		}
+	}
+	return v.Say("pages.copied.owner")
+}
+
+func (v *visit) reason(r *index.Record) words.Phrase {
+	if text := v.Own(r.Body.GetReason()); text != nil {
+		return v.Quote(shorten(text, sentenceChars))
+	}
+	return nil
+}
+
+func (v *visit) newChange(c index.Change) *change {
+	r, key := c.Record, c.Record.Key()
+	if len(c.Affects) == 1 && isRecordKey(c.Affects[0]) {
+		key = c.Affects[0]
+	}
+	out := &change{
+		link:   link{shorten(c.Sentence(v.Language, v.owner(r)), sentenceChars), v.Link("/records/"+key+"/revisions", "entry", strconv.FormatUint(r.Index, 10))},
+		Effect: string(c.Effect), Day: dayOf(r), Reason: v.reason(r),
+		Copied: r.Provenance == declaration.ImportedByOthers, InDoubt: v.members[r.City].InDoubt, from: c,
+	}
+	out.Brief = out.Text
+	if _, _, ok := retentionDays(c); ok {
+		out.Brief = v.Say("pages.changed.kept", "new", c.New.Say(v.Language), "old", c.Old.Say(v.Language))
+	}
+	return out
+}
+
+func retentionDays(c index.Change) (before, after int, ok bool) {
+	before, known := c.Old.Days()
+	after, ok = c.New.Days()
+	return before, after, ok && known && c.Topic == "retention"
+}
+
+// lines tells changes, newest first. Changes of one kind that a city made on one day for one reason become one line.
+func (v *visit) lines(all []index.Change) []*change {
+	occasion := func(c index.Change) string {
+		return fmt.Sprint(c.Record.City, dayOf(c.Record), v.owner(c.Record), v.reason(c.Record))
+	}
+	var out []*change
+	for len(all) > 0 {
+		var run []changes.Change
+		for at := occasion(all[0]); len(run) < len(all) && occasion(all[len(run)]) == at; {
+			run = append(run, all[len(run)].Change)
+		}
+		for _, line := range changes.Group(run) {
+			c := all[slices.IndexFunc(run, func(c changes.Change) bool {
+				return c.Record == line[0].Record && c.Field == line[0].Field && c.Effect == line[0].Effect
+			})]
+			c.Change = line[0]
+			told := v.newChange(c)
+			told.Text = shorten(line.Sentence(v.Language, v.owner(c.Record)), sentenceChars)
+			if slices.ContainsFunc(line, func(other changes.Change) bool { return other.Record != line[0].Record }) {
+				told.Href = v.Link("/changes", "city", c.Record.City, "field", c.Topic, "since", told.Day, "until", told.Day)
+			}
+			out = append(out, told)
+		}
+		all = all[len(run):]
+	}
+	return out
+}
+
+// changeLines returns the newest lines, and the number of all changes that match q.
+func (v *visit) changeLines(ctx context.Context, q index.ChangeQuery, most int) ([]*change, int, error) {
+	q.Limit = pageRows
+	all, total, err := v.view.Changes(ctx, q)
+	return first(v.lines(all), most), total, err
+}
+
+// mainChange returns a record's newest weakening or strengthening, else its newest change, else nil.
+// It asks for each effect apart, so that many small edits can't bury a weakening.
+func (v *visit) mainChange(ctx context.Context, key string) (*change, error) {
+	var main *change
+	for _, effect := range []string{"", strengthens, weakens} {
+		found, total, err := v.view.Changes(ctx, index.ChangeQuery{Subject: key, Effect: effect, Limit: 1})
+		if err != nil {
+			return nil, err
+		}
+		if len(found) > 0 && (main == nil || main.Effect == neutral || found[0].Record.Index >= main.from.Record.Index) {
+			main = v.newChange(found[0])
+		}
+		if effect == "" && total <= 1 {
+			break
+		}
+	}
+	return main, nil
+}
+
+// addProof gives a change the receipts of what was said after and before it, and its drawing.
+func (v *visit) addProof(ctx context.Context, c *change) error {
+	r := c.from.Record
+	c.Periods = v.periods(c.from)
+	c.sources, c.Receipts = []*index.Record{r}, []link{{v.Say("pages.receipt.change"), v.receiptAddress(r)}}
+	before, err := v.view.Revision(ctx, r.Key(), int(r.Revision)-1)
+	if errors.Is(err, index.ErrNotFound) {
+		return nil
+	}
+	if err == nil {
+		c.sources, c.Receipts = append(c.sources, before), append(c.Receipts, link{v.Say("pages.receipt.before"), v.receiptAddress(before)})
+	}
+	return err
+}

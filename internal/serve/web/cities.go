@@ -1,0 +1,65 @@
+package web
+
+import (
+	"context"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+type cityRow struct {
+	member
+	About, Log words.Phrase
+	Declared   int // records other than its description of itself
+	Percent    int
+	Absent     bool // a government that has declared nothing
+}
+
+func (v *visit) cities(ctx context.Context) (*page, error) {
+	descriptions, err := v.view.Facets(ctx, index.Query{Filter: filter{"kind": {"member"}}}, "city")
+	if err != nil {
+		return nil, err
+	}
+	l := &list{columns: []string{"city", "name", "country", "records", "weakened", "in_doubt", "left", "origin"}}
+	var rows []cityRow
+	var absent []words.Phrase
+	most := 0
+	for _, m := range v.allMembers() {
+		row := cityRow{member: m, About: words.Plain(v.Country(m.Country)), Log: v.logState(m), Declared: m.Records - countOf(descriptions["city"], m.ID)}
+		if !m.governs() {
+			row.About = label(v.Enum(m.Member.GetKind()))
+		}
+		if row.Absent = m.governs() && row.Declared == 0 && !m.Unread(); row.Absent {
+			absent = append(absent, m.Link.Text)
+		}
+		rows, most = append(rows, row), max(most, m.Records)
+		l.items = append(l.items, item{
+			id: "member " + m.ID, link: m.Link, summary: row.About,
+			cells: []any{m.ID, m.Link.Text.String(), m.Country, m.Records, m.Weakened, m.InDoubt, m.Left, m.Origin},
+		})
+	}
+	for i := range rows {
+		rows[i].Percent = percent(float64(rows[i].Records), float64(most))
+	}
+	p := &page{Template: "cities", Title: v.Say("pages.cities.title", "n", len(rows)), Lede: v.Say("pages.cities.lede"), List: l, Data: rows}
+	if len(absent) > 0 {
+		p.Title = join(" ", p.Title, v.Say("pages.cities.absent", "n", len(absent)))
+		p.Lede = join(" ", v.Say("pages.cities.absent.names", "cities", v.some(absent, 8)), p.Lede)
+	}
+	return p, nil
+}
+
+// logState says in a few words what this node knows of a member's log.
+func (v *visit) logState(m member) words.Phrase {
+	switch {
+	case m.InDoubt:
+		return v.Say("pages.log.forked")
+	case m.Left:
+		return v.Say("pages.log.left")
+	case m.Unread():
+		return v.Say("pages.log.behind")
+	case m.Witnessed:
+		return v.Say("pages.log.witnessed")
+	}
+	return v.Say("pages.log.alone")
+}

@@ -1,0 +1,107 @@
+package web
+
+import (
+	"context"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// citySystems is how many systems a city's page lists.
+const citySystems = 10
+
+type cityPage struct {
+	Member   member
+	Watch    *matrixRow
+	Cities   int
+	Rows     []*summary
+	Systems  int
+	Kinds    []choice
+	Months   []month
+	Changes  []*change
+	Map      *drawing
+	Contacts []field
+	Log      words.Phrase
+}
+
+func (v *visit) city(ctx context.Context) (*page, error) {
+	id := v.args[0]
+	if err := v.checkCities(id); err != nil {
+		return nil, err
+	}
+	data := cityPage{Member: v.member(id)}
+	data.Log, data.Contacts = v.logState(data.Member), v.contacts(data.Member)
+	m, err := v.matrix(ctx)
+	if err != nil {
+		return nil, err
+	}
+	data.Watch, data.Cities = m.row(id), len(m.Rows)
+	identifying, err := v.citySystems(ctx, &data)
+	if err != nil {
+		return nil, err
+	}
+	all := index.Query{Filter: filter{"city": {id}}}
+	counts, err := v.view.Facets(ctx, all, "kind")
+	if err != nil {
+		return nil, err
+	}
+	data.Kinds = v.countLinks(counts, "kind", "/records", "city", id)
+	if data.Months, err = v.months(ctx, index.ChangeQuery{City: id}); err != nil {
+		return nil, err
+	}
+	if data.Changes, _, err = v.changeLines(ctx, index.ChangeQuery{City: id}, 4); err != nil {
+		return nil, err
+	}
+	sites, err := v.view.Sites(ctx, all)
+	if err != nil {
+		return nil, err
+	}
+	data.Map = v.drawCity(sites, box{})
+
+	name := data.Member.Link.Text
+	p := &page{Template: "city", Title: name, Crumbs: []link{{v.Say("pages.menu.cities"), v.Link("/cities")}}, Data: data}
+	if data.Watch == nil || data.Member.Unread() {
+		return p, nil
+	}
+	p.Title, p.Lede = v.Say("pages.city.title", "city", name, "n", data.Systems), v.Say("pages.city.candid")
+	if identifying > 0 {
+		p.Title = join(" ", p.Title, v.Say("pages.records.identify", "n", identifying))
+	}
+	if len(data.Watch.Silent) > 0 {
+		p.Lede = v.Say("pages.city.silent", "technologies", v.List(data.Watch.Silent...))
+	}
+	return p, nil
+}
+
+// citySystems lists a city's own systems, those that can identify people first, and returns how many can.
+func (v *visit) citySystems(ctx context.Context, data *cityPage) (identifying int, err error) {
+	for _, answer := range []string{yes, notSaid, "NO"} {
+		q := index.Query{Filter: ownSystems(data.Member.ID), Limit: max(1, citySystems-len(data.Rows))}
+		q.Filter["identifiable"] = []string{answer}
+		rows, total, err := v.summaries(ctx, q)
+		if err != nil {
+			return 0, err
+		}
+		data.Rows, data.Systems = first(append(data.Rows, rows...), citySystems), data.Systems+total
+		if answer == yes {
+			identifying = total
+		}
+	}
+	return identifying, v.markChanges(ctx, data.Rows)
+}
+
+// ownSystems leaves out what a member has copied from the registers of others.
+func ownSystems(city string) filter {
+	return filter{"city": {city}, "kind": {"deployment"}, "provenance": {"CITY_OWN", "IMPORTED_BY_CITY"}}
+}
+
+func (v *visit) contacts(m member) []field {
+	out := addValue(nil, v.Text("pages.city.own_name"), link{Text: m.OwnName})
+	for _, c := range []string{m.Member.GetContact(), m.Member.GetTelephone(), m.Member.GetWebsite()} {
+		out = addValue(out, v.Text("pages.contact"), link{words.Own(c, ""), contactAddress(c)})
+	}
+	for _, role := range m.Member.GetResponsibleRoles() {
+		out = addValue(out, v.Enum(role.GetScope()), link{Text: v.Own(role.GetTitle())})
+	}
+	return out
+}

@@ -1,0 +1,168 @@
+package web
+
+import (
+	"encoding/hex"
+	"fmt"
+	"slices"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// Limits of what a page shows of one body. The receipt has all of it.
+const (
+	maxListItems = 60
+	maxDetails   = 1500
+)
+
+// field is a label with its values.
+type field struct {
+	Name   string
+	Values []value
+}
+
+// value is one value of a field. A message is its first field, with the others under it.
+type value struct {
+	link
+	Fields []field
+}
+
+// detailer puts a body into words. It uses reflection, so it never omits a newly added field.
+type detailer struct {
+	*visit
+	of     *index.Record
+	linked []*index.Record // give names to the subjects that the body refers to
+	count  int
+}
+
+// details returns every field of a record, then the other fields of its body.
+func (v *visit) details(r *index.Record, linked []*index.Record) []field {
+	d := &detailer{visit: v, of: r, linked: linked}
+	body := r.Body.ProtoReflect()
+	record := body.WhichOneof(body.Descriptor().Oneofs().ByName("record"))
+	if record == nil {
+		return d.fields(body, "nonce", "language", "nickname")
+	}
+	return append(d.fields(body.Get(record).Message()), d.fields(body, "nonce", "language", "nickname", record.Name())...)
+}
+
+func (d *detailer) fields(m protoreflect.Message, skip ...protoreflect.Name) []field {
+	var out []field
+	all := m.Descriptor().Fields()
+	for i := range all.Len() {
+		fd := all.Get(i)
+		if !m.Has(fd) || slices.Contains(skip, fd.Name()) {
+			continue
+		}
+		f := field{Name: words.Capital(d.Field(fd))}
+		if fd.IsList() {
+			f.Values = d.values(fd, m.Get(fd).List())
+		} else {
+			f.Values = []value{d.value(fd, m.Get(fd))}
+		}
+		out = append(out, f)
+	}
+	return out
+}
+
+func (d *detailer) values(fd protoreflect.FieldDescriptor, items protoreflect.List) []value {
+	var out []value
+	for i := range items.Len() {
+		if i == maxListItems || d.count > maxDetails {
+			return append(out, value{link: link{d.Say("pages.more", "n", items.Len()-i), d.receiptAddress(d.of)}})
+		}
+		out = append(out, d.value(fd, items.Get(i)))
+	}
+	return out
+}
+
+func (d *detailer) value(fd protoreflect.FieldDescriptor, x protoreflect.Value) value {
+	d.count++
+	var out value
+	switch fd.Kind() {
+	case protoreflect.MessageKind:
+		return d.message(x.Message())
+	case protoreflect.StringKind:
+		out.link = d.text(declaration.RulesOf(fd).GetFormat(), x.String())
+	case protoreflect.BoolKind:
+		out.Text = d.Say("pages.no")
+		if x.Bool() {
+			out.Text = d.Say("pages.yes")
+		}
+	case protoreflect.BytesKind:
+		out.Text = words.Own(hex.EncodeToString(x.Bytes()), "")
+	case protoreflect.EnumKind:
+		if known := fd.Enum().Values().ByNumber(x.Enum()); known != nil {
+			out.Text = label(d.EnumName(string(known.Name())))
+			break
+		}
+		fallthrough
+	default:
+		out.Text = words.Plain(x.String())
+	}
+	return out
+}
+
+func (d *detailer) text(format declarationv1.Format, s string) link {
+	out := link{Text: words.Own(s, "")}
+	switch format {
+	case declarationv1.Format_FORMAT_DATE:
+		out.Text = words.Plain(d.Date(s))
+	case declarationv1.Format_FORMAT_DURATION:
+		out.Text = words.Plain(d.Duration(s))
+	case declarationv1.Format_FORMAT_COUNTRY:
+		out.Text = words.Plain(d.Country(s))
+	case declarationv1.Format_FORMAT_URL:
+		out.Href = webAddress(s)
+	case declarationv1.Format_FORMAT_CONTACT:
+		out.Href = contactAddress(s)
+	case declarationv1.Format_FORMAT_SUBJECT:
+		if i := slices.IndexFunc(d.linked, func(r *index.Record) bool { return r.Subject.String() == s }); i >= 0 {
+			return d.recordLink(d.linked[i])
+		}
+		if key := d.of.City + "/" + s; isRecordKey(key) {
+			out.Href = d.Link("/records/" + key)
+		}
+	default:
+	}
+	return out
+}
+
+func (d *detailer) message(m protoreflect.Message) value {
+	switch x := m.Interface().(type) {
+	case *declarationv1.LocalizedText:
+		return value{link: link{Text: d.Own(x)}}
+	case *declarationv1.Term:
+		return value{link: link{Text: capital(d.Term(x))}}
+	case *declarationv1.Point:
+		return value{link: link{Text: words.Own(pointOf(x).String(), "")}}
+	case *declarationv1.Attachment:
+		to := link{words.Own(x.GetTitle(), ""), webAddress(x.GetUrl())}
+		if log := d.logAddress(d.of.City); len(x.GetSha256()) > 0 && log != "" {
+			to.Href = fmt.Sprintf("%s/attachments/%x", log, x.GetSha256())
+		}
+		return value{to, d.fields(m, "title")}
+	}
+	fields := d.fields(m)
+	if lead := m.Descriptor().Fields().Get(0); m.Has(lead) && !lead.IsList() {
+		out := fields[0].Values[0]
+		out.Fields = append(out.Fields, fields[1:]...)
+		return out
+	}
+	return value{Fields: fields}
+}
+
+// logAddress returns where a member serves its own log, or "" if that is unknown.
+func (v *visit) logAddress(city string) string {
+	if city == v.site.opts.City {
+		return v.File("/log")
+	}
+	if node := webAddress(v.members[city].URL); node != "" {
+		return node + "/log"
+	}
+	return ""
+}

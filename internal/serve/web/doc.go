@@ -1,0 +1,26 @@
+// Package web serves the public pages of a register from its index. The pages are complete
+// without JavaScript.
+//
+// # Addresses
+//
+//	BASE[/LANGUAGE]/PATH[.csv|.json|.atom][?as_of=YYYY-MM-DD&…]
+//
+// Without a language, Accept-Language chooses one. Every link keeps the base path, the language
+// and the day. The table in routes.go lists the paths and their parameters; other parameters
+// are ignored. A CSV or JSON file holds up to 2,000 rows and a feed 50. The header Link names
+// the next part of a longer list.
+//
+// # Adding a page
+//
+// Write NAME.go with a method of visit that returns a page, templates/NAME.html, and a row in
+// routes.go. Put its messages into the area "pages" of package words. A page that sets List
+// also has the three file formats. static/site.css is served as written; tests fail on a class
+// or a message that nothing uses.
+//
+// # Trust
+//
+// Every log and every request is hostile (I8, T-38). A city's words reach a page only through
+// html/template or the function markup, and a link only through webAddress or contactAddress.
+// The package verifies nothing and calls nothing verified (I10): package verifier does that in
+// the reader's browser.
+package web

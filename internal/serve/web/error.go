@@ -1,0 +1,75 @@
+package web
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"strconv"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/priority"
+)
+
+// requestError is an error that the reader may see.
+type requestError struct {
+	status int
+	advice words.Phrase
+}
+
+func (e *requestError) Error() string { return e.advice.String() }
+
+func (v *visit) badRequest(id string, args ...any) error {
+	return &requestError{http.StatusBadRequest, v.Say(id, args...)}
+}
+
+func (v *visit) badValue(name, value string) error {
+	return v.badRequest("pages.error.value", "name", name, "value", words.Own(value, ""))
+}
+
+func (v *visit) notFound(id string, args ...any) error {
+	return &requestError{http.StatusNotFound, v.Say(id, args...)}
+}
+
+// failure explains an error to the reader. The text of an unexpected error goes only to the log.
+func (v *visit) failure(ctx context.Context, err error) *response {
+	var e *requestError
+	switch {
+	case errors.As(err, &e):
+	case errors.Is(err, index.ErrNotFound):
+		e = &requestError{http.StatusNotFound, v.Say("pages.error.address")}
+	case errors.Is(err, index.ErrBadQuery):
+		e = &requestError{http.StatusBadRequest, v.Say("pages.error.query")}
+	case errors.Is(err, index.ErrUnavailable) || ctx.Err() != nil:
+		return v.busy()
+	default:
+		v.site.opts.Logger.ErrorContext(ctx, "a page could not be made", "page", v.route.pattern, "error", err)
+		e = &requestError{http.StatusInternalServerError, v.Say("pages.error.internal")}
+	}
+	if v.format != "" {
+		return e.plain()
+	}
+	var reset string
+	if len(v.query) > 0 {
+		reset = v.Link(v.path)
+	}
+	out, err := v.render(&page{Template: "error", Title: v.Say("pages.error.title." + strconv.Itoa(e.status)), Lede: e.advice, Data: reset})
+	if err != nil {
+		return e.plain()
+	}
+	out.status = e.status
+	return out
+}
+
+// busy refuses a reader in plain text, which costs a busy node less than a page.
+func (v *visit) busy() *response {
+	out := (&requestError{http.StatusServiceUnavailable, v.Say("pages.error.busy")}).plain()
+	out.header.Set("Retry-After", strconv.Itoa(int(priority.RetryAfter.Seconds())))
+	return out
+}
+
+func (e *requestError) plain() *response {
+	out := newResponse("text/plain; charset=utf-8", []byte(e.Error()+"\n"))
+	out.status = e.status
+	return out
+}

@@ -1,0 +1,132 @@
+package web
+
+import (
+	"bytes"
+	"cmp"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/csv"
+	"encoding/json"
+	"encoding/xml"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+)
+
+// format is a way to write a list as a file.
+type format struct {
+	contentType string
+	rows        int // in one part of a long list
+	write       func(*visit, *page, *bytes.Buffer) error
+}
+
+var formats = map[string]format{
+	".csv":  {"text/csv; charset=utf-8", fileRows, (*visit).writeCSV},
+	".json": {"application/json", fileRows, (*visit).writeJSON},
+	".atom": {"application/atom+xml; charset=utf-8", feedRows, (*visit).writeAtom},
+}
+
+func (v *visit) export(p *page) (*response, error) {
+	var b bytes.Buffer
+	f := formats[v.format]
+	if err := f.write(v, p, &b); err != nil {
+		return nil, fmt.Errorf("writing the list as %s: %w", v.format, err)
+	}
+	out := newResponse(f.contentType, bytes.Map(inert, b.Bytes()))
+	out.header.Set("Access-Control-Allow-Origin", "*")
+	if p.List.Next != "" {
+		out.header.Set("Link", "<"+p.List.Next+`>; rel="next"`)
+	}
+	return out, nil
+}
+
+func (v *visit) writeCSV(p *page, b *bytes.Buffer) error {
+	rows := [][]string{append(slices.Clone(p.List.columns), "url")}
+	for _, it := range p.List.items {
+		row := make([]string, len(it.cells))
+		for i, cell := range it.cells {
+			switch cell := cell.(type) {
+			case nil:
+			case string:
+				row[i] = noFormula(cell)
+			default:
+				row[i] = fmt.Sprint(cell)
+			}
+		}
+		rows = append(rows, append(row, v.Absolute(it.link.Href)))
+	}
+	return csv.NewWriter(b).WriteAll(rows)
+}
+
+// noFormula keeps a spreadsheet from running a text.
+func noFormula(s string) string {
+	if strings.IndexAny(strings.TrimSpace(s), "=+-@") == 0 {
+		return "'" + s
+	}
+	return s
+}
+
+func (v *visit) writeJSON(p *page, b *bytes.Buffer) error {
+	rows := make([]map[string]any, len(p.List.items))
+	for i, it := range p.List.items {
+		rows[i] = map[string]any{"url": v.Absolute(it.link.Href)}
+		for j, cell := range it.cells {
+			rows[i][p.List.columns[j]] = cell
+		}
+	}
+	out := map[string]any{"title": p.Title.String(), "as_of": v.Day, "total": max(p.List.Total, len(rows)), "rows": rows}
+	if p.List.Next != "" {
+		out["next"] = v.Absolute(p.List.Next)
+	}
+	return json.NewEncoder(b).Encode(out)
+}
+
+// atomFeed is a feed of RFC 4287. Its texts have the default type "text", so no reader takes them for HTML.
+type atomFeed struct {
+	XMLName xml.Name    `xml:"http://www.w3.org/2005/Atom feed"`
+	Lang    string      `xml:"xml:lang,attr"`
+	ID      string      `xml:"id"`
+	Title   string      `xml:"title"`
+	Updated time.Time   `xml:"updated"`
+	Author  string      `xml:"author>name"`
+	Links   []atomLink  `xml:"link"`
+	Entries []atomEntry `xml:"entry"`
+}
+
+type atomEntry struct {
+	ID      string    `xml:"id"`
+	Title   string    `xml:"title"`
+	Updated time.Time `xml:"updated"`
+	Link    atomLink  `xml:"link"`
+	Summary string    `xml:"summary,omitempty"`
+}
+
+type atomLink struct {
+	Rel  string `xml:"rel,attr"`
+	Href string `xml:"href,attr"`
+}
+
+func (v *visit) writeAtom(p *page, b *bytes.Buffer) error {
+	self := v.Absolute(v.HereAs(v.format))
+	feed := atomFeed{
+		Lang: v.Tag(), ID: self, Title: join(" – ", p.Title, v.SiteName()).String(), Author: v.SiteName().String(),
+		Links: []atomLink{{"self", self}, {"alternate", v.Absolute(v.HereAs(""))}},
+	}
+	if p.List.Next != "" {
+		feed.Links = append(feed.Links, atomLink{"next", v.Absolute(p.List.Next)})
+	}
+	for _, it := range p.List.items {
+		hash, updated := sha256.Sum256([]byte(it.id)), cmp.Or(it.updated, v.date()).UTC()
+		feed.Entries = append(feed.Entries, atomEntry{
+			ID:    "ni:///sha-256;" + base64.RawURLEncoding.EncodeToString(hash[:]), // RFC 6920; the same on every node
+			Title: it.link.Text.String(), Updated: updated, Link: atomLink{"alternate", v.Absolute(it.link.Href)}, Summary: it.summary.String(),
+		})
+		if updated.After(feed.Updated) {
+			feed.Updated = updated
+		}
+	}
+	feed.Updated = cmp.Or(feed.Updated, v.date())
+	b.WriteString(xml.Header)
+	return xml.NewEncoder(b).Encode(feed)
+}

@@ -1,0 +1,99 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// maxHexagons is how many cities the home page draws. The matrix has them all.
+const maxHexagons = 30
+
+type homePage struct {
+	Members []member
+	Records int
+	Kinds   []choice // of systems
+	Newest  []*summary
+	News    []news
+
+	Matrix         *matrix
+	Finding, Users words.Phrase
+	Hexagons       []matrixRow
+}
+
+// news is the newest changes of one effect.
+type news struct {
+	Name  words.Phrase
+	All   link
+	Lead  *change
+	Lines []*change
+}
+
+func (v *visit) home(ctx context.Context) (*page, error) {
+	data := homePage{Members: v.allMembers()}
+	for _, m := range data.Members {
+		data.Records += m.Records
+	}
+	systems := index.Query{Filter: filter{"kind": {"deployment"}}, Order: index.Newest, Limit: 5}
+	counts, err := v.view.Facets(ctx, systems, "type")
+	if err != nil {
+		return nil, err
+	}
+	data.Kinds = v.countLinks(counts, "type", "/records", "kind", "deployment")
+	if data.News, err = v.news(ctx); err != nil {
+		return nil, err
+	}
+	if len(data.Kinds) == 0 {
+		systems.Filter = nil
+	}
+	if len(data.News) < 2 {
+		if data.Newest, _, err = v.summaries(ctx, systems); err != nil {
+			return nil, err
+		}
+	}
+	if data.Matrix, err = v.matrix(ctx); err != nil {
+		return nil, err
+	}
+	rows := data.Matrix.Rows
+	data.Finding, data.Users = v.finding(data.Matrix, 0), v.some(data.Matrix.Technologies[0].Users, 8)
+	data.Hexagons = first(slices.SortedStableFunc(slices.Values(rows), func(a, b matrixRow) int {
+		return cmp.Or(b.Uses-a.Uses, len(a.Silent)-len(b.Silent))
+	}), maxHexagons)
+
+	p := &page{Template: "home", Title: v.Say("pages.home.title", "n", len(rows)), Lede: v.Say("pages.home.lede"), Data: data}
+	switch len(rows) {
+	case 0:
+		p.Title, p.Lede = v.Say("pages.home.observer.title"), v.Say("pages.home.observer.lede", "name", v.SiteName())
+	case 1:
+		p.Title, p.Lede = v.Say("pages.home.lone.title", "city", rows[0].Link.Text), v.Say("pages.home.lone.lede")
+	}
+	return p, nil
+}
+
+// news returns weakenings, then strengthenings, and other changes only if there are neither. The newest of the first kind leads.
+func (v *visit) news(ctx context.Context) ([]news, error) {
+	var out []news
+	for _, kind := range []struct {
+		effect, id string
+		lines      int
+	}{{weakens, "pages.weakened", 5}, {strengthens, "pages.strengthened", 3}, {neutral, "pages.menu.changes", 5}} {
+		if kind.effect == neutral && out != nil {
+			break
+		}
+		lines, total, err := v.changeLines(ctx, index.ChangeQuery{Effect: kind.effect}, kind.lines)
+		if err != nil {
+			return nil, err
+		}
+		if len(lines) > 0 {
+			out = append(out, news{Name: v.Say(kind.id), All: link{v.Say("pages.changes.title", "n", total), v.Link("/changes", "effect", kind.effect)}, Lines: lines})
+		}
+	}
+	if out == nil {
+		return nil, nil
+	}
+	out[0].Lead, out[0].Lines = out[0].Lines[0], out[0].Lines[1:]
+	return out, v.addProof(ctx, out[0].Lead)
+}

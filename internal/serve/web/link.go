@@ -1,0 +1,150 @@
+package web
+
+import (
+	"fmt"
+	"maps"
+	"net/url"
+	"path"
+	"regexp"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// link is a text that leads to Href. Without Href it is only a text.
+type link struct {
+	Text words.Phrase
+	Href string
+}
+
+// Link returns the address of a page in the reader's language and on the reader's day. params are pairs of name and value.
+func (v *visit) Link(path string, params ...string) string {
+	query := url.Values{}
+	for i := 0; i+1 < len(params); i += 2 {
+		query.Add(params[i], params[i+1])
+	}
+	return v.address(v.Tag(), path, query)
+}
+
+// Here returns the address of this page with some parameters replaced. An empty value removes one.
+func (v *visit) Here(params ...string) string { return v.sameQuery(v.path, params...) }
+
+// sameQuery is like Here for another path.
+func (v *visit) sameQuery(path string, params ...string) string {
+	query := maps.Clone(v.query)
+	for i := 0; i+1 < len(params); i += 2 {
+		query.Del(params[i])
+		if params[i+1] != "" {
+			query.Set(params[i], params[i+1])
+		}
+	}
+	return v.address(v.Tag(), path, query)
+}
+
+// HereToday returns the address of this page without the reader's day.
+func (v *visit) HereToday() string {
+	today := *v
+	today.AsOf = ""
+	return today.Here()
+}
+
+// HereIn returns the address of this page in another language.
+func (v *visit) HereIn(tag string) string { return v.address(tag, v.path, v.query) }
+
+// HereAs returns the address of this list as a file, from its first row on.
+func (v *visit) HereAs(format string) string { return v.sameQuery(v.path+format, "page", "") }
+
+// File returns the address of something that the node serves beside the pages.
+func (v *visit) File(path string) string { return v.site.opts.Base + path }
+
+// Download returns the address of the whole register on the reader's day.
+func (v *visit) Download() string { return v.File("/register.sqlite") + v.queryString(nil) }
+
+// Absolute adds the site's scheme and host to one of its addresses.
+func (v *visit) Absolute(address string) string {
+	return strings.TrimSuffix(v.site.opts.URL, v.site.opts.Base) + address
+}
+
+func (v *visit) address(tag, path string, query url.Values) string {
+	return v.site.opts.Base + "/" + tag + path + v.queryString(query)
+}
+
+func (v *visit) queryString(query url.Values) string {
+	s := query.Encode()
+	if v.AsOf != "" {
+		s = strings.TrimPrefix(s+"&"+url.Values{"as_of": {v.AsOf}}.Encode(), "&")
+	}
+	if s == "" {
+		return ""
+	}
+	return "?" + s
+}
+
+// form is the target of a form, and the parameters that it carries along.
+type form struct {
+	Action string
+	Hidden url.Values
+}
+
+// Form returns a form that leads to path, or to this page if path is empty. It keeps every parameter but its own fields.
+func (v *visit) Form(path string, fields ...string) form {
+	address := v.Here("page", "")
+	if path != "" {
+		address = v.Link(path)
+	}
+	action, query, _ := strings.Cut(address, "?")
+	hidden, _ := url.ParseQuery(query)
+	for _, name := range fields {
+		hidden.Del(name)
+	}
+	return form{action, hidden}
+}
+
+func (v *visit) recordLink(r *index.Record) link {
+	return link{v.recordName(r), v.Link("/records/" + r.Key())}
+}
+
+func (v *visit) receiptAddress(r *index.Record) string {
+	return v.File(fmt.Sprintf("/api/v1/receipts/%s/%d.receipt", r.City, r.Index))
+}
+
+func (v *visit) organisationLink(name string) link {
+	segment := url.PathEscape(name)
+	if _, ok := formats[path.Ext(name)]; ok {
+		segment = strings.ReplaceAll(segment, ".", "%2E")
+	}
+	if strings.Trim(name, ".") == "" { // browsers drop such a segment
+		return link{Text: words.Own(name, "")}
+	}
+	return link{words.Own(name, ""), v.Link("/organisations/" + segment)}
+}
+
+// webAddress returns s if it is an address on the web, and "" otherwise.
+func webAddress(s string) string {
+	if u, err := url.Parse(s); err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || u.User != nil {
+		return ""
+	}
+	return s
+}
+
+var mailbox = regexp.MustCompile(`^[\w.+-]+@[\w.-]+$`)
+
+// contactAddress returns the address of a mailbox or a web page, and "" for any other contact.
+func contactAddress(s string) string {
+	if mailbox.MatchString(s) {
+		return "mailto:" + s
+	}
+	return webAddress(s)
+}
+
+// searchForm is a form with one field of text.
+type searchForm struct {
+	form
+	Label, Text string
+}
+
+// Search returns a search form with the message id as its label. path is as for Form.
+func (v *visit) Search(path, id string) searchForm {
+	return searchForm{v.Form(path, "q", "bbox"), v.Text(id), v.Param("q")}
+}

@@ -1,0 +1,89 @@
+package web
+
+import (
+	"strconv"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// Rows in one part of a long list.
+const (
+	pageRows = 20
+	feedRows = 50
+	fileRows = 2000
+)
+
+// maxOffset is the last row at which a part may begin.
+const maxOffset = 1_000_000
+
+// list is the rows of a page as data. Each format of export.go writes it.
+type list struct {
+	columns []string
+	items   []item
+
+	// These are set for a list that comes in parts.
+	Total, From, To int
+	Previous, Next  string // addresses
+}
+
+// item is one row of a list.
+type item struct {
+	id      string // changes whenever a feed reader should show the item again
+	link    link
+	summary words.Phrase
+	updated time.Time // zero: unknown
+	cells   []any     // one for each column: a string, a number, a bool or nil
+}
+
+// Long reports whether the list needs more than one file.
+func (l *list) Long() bool { return l.Total > fileRows }
+
+// paginate returns the part of a list that the parameter "page" names, and a list without items that describes it.
+// fetch returns up to limit rows and the number of all.
+func paginate[T any](v *visit, fetch func(offset, limit int) ([]T, int, error)) ([]T, *list, error) {
+	size := pageRows
+	if v.format != "" {
+		size = formats[v.format].rows
+	}
+	number, err := v.number("page", 1)
+	if err != nil {
+		return nil, nil, err
+	}
+	if number < 1 || number > maxOffset/size {
+		return nil, nil, v.notFound("pages.error.page")
+	}
+	offset, l := (number-1)*size, &list{}
+	var rows []T
+	for len(rows) < size {
+		more, total, err := fetch(offset+len(rows), min(size-len(rows), index.MaxLimit))
+		if err != nil {
+			return nil, nil, err
+		}
+		rows, l.Total = append(rows, more...), total
+		if len(more) == 0 || offset+len(rows) >= total {
+			break
+		}
+	}
+	if number > 1 && len(rows) == 0 {
+		return nil, nil, v.notFound("pages.error.page")
+	}
+	l.From, l.To = offset+1, offset+len(rows)
+	if number == 2 {
+		l.Previous = v.HereAs(v.format)
+	} else if number > 2 {
+		l.Previous = v.sameQuery(v.path+v.format, "page", strconv.Itoa(number-1))
+	}
+	if l.To < l.Total {
+		l.Next = v.sameQuery(v.path+v.format, "page", strconv.Itoa(number+1))
+	}
+	return rows, l, nil
+}
+
+// paginateSlice is like paginate for rows that are already in memory.
+func paginateSlice[T any](v *visit, all []T) ([]T, *list, error) {
+	return paginate(v, func(offset, limit int) ([]T, int, error) {
+		return first(all[min(offset, len(all)):], limit), len(all), nil
+	})
+}

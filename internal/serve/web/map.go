@@ -1,0 +1,195 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// mapSystems is how many systems a map numbers.
+const mapSystems = 6
+
+type mapPage struct {
+	Member  member
+	Map     *drawing
+	Outside int  // places beyond the chosen box
+	Partial bool // the city has more places than the index returns
+	Systems []mapSystem
+	Rows    []place
+	Cities  []choice // the others that have places
+}
+
+type mapSystem struct {
+	*summary
+	Number, Places int
+}
+
+// place is a row of the map's table.
+type place struct {
+	index.Site
+	Link     link
+	Answer   words.Phrase
+	Position string
+}
+
+func positionOf(s index.Site) point { return onEarth(s.Latitude, s.Longitude) }
+
+func (v *visit) siteMap(ctx context.Context) (*page, error) {
+	view, ok := parseBox(v.Param("bbox"))
+	if v.query.Has("bbox") && !ok {
+		return nil, v.badValue("bbox", v.Param("bbox"))
+	}
+	data := &mapPage{}
+	sites, err := v.citySites(ctx, data)
+	if err != nil {
+		return nil, err
+	}
+	if all := len(sites); ok {
+		sites = slices.DeleteFunc(sites, func(s index.Site) bool { return !view.contains(positionOf(s)) })
+		data.Outside = all - len(sites)
+	}
+	identifying := 0
+	for _, s := range sites {
+		if s.Identifiable == yes {
+			identifying++
+		}
+	}
+	slices.SortStableFunc(sites, func(a, b index.Site) int { return cmp.Compare(b.Identifiable, a.Identifiable) }) // YES, NOT_SAID, NO
+	l, err := v.places(ctx, sites, data)
+	if err != nil {
+		return nil, err
+	}
+	if data.Map = v.drawCity(sites, view); data.Map != nil {
+		v.addZoom(data.Map, sites, data.Member.ID)
+		if data.Systems, err = v.numberSystems(ctx, data.Map, sites); err != nil {
+			return nil, err
+		}
+	}
+	title := v.Say("pages.map.title", "n", len(sites), "city", data.Member.Link.Text)
+	if identifying > 0 {
+		title = join(" ", title, v.Say("pages.map.identify", "count", identifying))
+	}
+	return &page{Template: "map", Title: title, List: l, Data: data}, nil
+}
+
+// citySites returns the sites in the city that the address names. Without one it takes the site's own city if
+// that has any, and else the city with the most.
+func (v *visit) citySites(ctx context.Context, data *mapPage) ([]index.Site, error) {
+	q, err := v.recordQuery(nil)
+	if err != nil {
+		return nil, err
+	}
+	delete(q.Filter, "city")
+	cities, err := v.view.SitesByCity(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	id := v.site.opts.City
+	if len(cities) > 0 && countOf(cities, id) == 0 {
+		id = cities[0].Value
+	}
+	id = cmp.Or(v.Param("city"), id)
+	q.Filter["city"] = []string{id}
+	sites, err := v.view.Sites(ctx, q)
+	data.Member, data.Partial = v.member(id), len(sites) < countOf(cities, id)
+	for _, m := range v.allMembers() {
+		if n := countOf(cities, m.ID); n > 0 && m.ID != id {
+			data.Cities = append(data.Cities, choice{link: link{m.Link.Text, v.Here("city", m.ID, "bbox", "", "page", "")}, Count: v.Number(n)})
+		}
+	}
+	return sites, err
+}
+
+// places fills the table that says the same as the map.
+func (v *visit) places(ctx context.Context, sites []index.Site, data *mapPage) (*list, error) {
+	shown, l, err := paginateSlice(v, sites)
+	if err != nil {
+		return nil, err
+	}
+	l.columns = []string{"record", "name", "place", "latitude", "longitude", "precision", "mobile", "identifiable"}
+	links := map[string]link{}
+	for _, s := range shown {
+		if _, ok := links[s.Key]; !ok {
+			r, err := v.view.Record(ctx, s.Key)
+			if err != nil {
+				return nil, err
+			}
+			links[s.Key] = v.recordLink(r)
+		}
+		row := place{s, links[s.Key], v.facetValue("identifiable", s.Identifiable), positionOf(s).String()}
+		data.Rows = append(data.Rows, row)
+		l.items = append(l.items, item{
+			id: fmt.Sprintln(s.Key, s.Label, row.Position), link: row.Link, summary: join(" · ", words.Own(s.Label, ""), words.Plain(row.Position)),
+			cells: []any{s.Key, row.Link.Text.String(), s.Label, s.Latitude, s.Longitude, s.Precision, s.Mobile, s.Identifiable},
+		})
+	}
+	return l, nil
+}
+
+// drawCity draws sites in a box, or all of them if the box is zero. It returns nil if there are none.
+func (v *visit) drawCity(sites []index.Site, view box) *drawing {
+	if len(sites) == 0 {
+		return nil
+	}
+	points := make([]point, len(sites))
+	for i, s := range sites {
+		points[i] = positionOf(s)
+	}
+	d := v.newDrawing(cmp.Or(view, around(points)))
+	for i, s := range sites {
+		d.addDot(points[i], s.Identifiable)
+	}
+	return d
+}
+
+// addZoom makes a link of each square of the map that has a dot.
+func (v *visit) addZoom(d *drawing, sites []index.Site, city string) {
+	if d.metres() < 2*narrowestMap {
+		return
+	}
+	counts := map[[2]int]int{}
+	for _, s := range sites {
+		x, y := d.project(positionOf(s))
+		counts[[2]int{x - x%mapSquare, y - y%mapSquare}]++
+	}
+	for y := 0; y < mapHeight; y += mapSquare {
+		for x := 0; x < mapWidth; x += mapSquare {
+			if n := counts[[2]int{x, y}]; n > 0 {
+				to := v.Here("city", city, "bbox", d.zoomed(x+mapSquare/2, y+mapSquare/2, 4).String(), "page", "")
+				d.Zoom = append(d.Zoom, spot{link{v.Say("pages.map.zoom", "places", v.Say("pages.map.places", "n", n)), to}, x, y})
+			}
+		}
+	}
+}
+
+// numberSystems numbers the largest systems on the map, those that can identify people first.
+func (v *visit) numberSystems(ctx context.Context, d *drawing, sites []index.Site) ([]mapSystem, error) {
+	byKey := map[string][]index.Site{}
+	for _, s := range sites {
+		byKey[s.Key] = append(byKey[s.Key], s)
+	}
+	groups := slices.SortedFunc(maps.Values(byKey), func(a, b []index.Site) int {
+		return cmp.Or(cmp.Compare(b[0].Identifiable, a[0].Identifiable), len(b)-len(a), cmp.Compare(a[0].Key, b[0].Key))
+	})
+	var out []mapSystem
+	for i, group := range first(groups, mapSystems) {
+		r, err := v.view.Record(ctx, group[0].Key)
+		if err != nil {
+			return nil, err
+		}
+		s, err := v.summarise(ctx, r)
+		if err != nil {
+			return nil, err
+		}
+		northEast := slices.MaxFunc(group, func(a, b index.Site) int { return cmp.Compare(a.Latitude+a.Longitude, b.Latitude+b.Longitude) })
+		x, y := d.project(positionOf(northEast))
+		d.Labels = append(d.Labels, spot{link{Text: words.Plain(v.Number(i + 1))}, x, y})
+		out = append(out, mapSystem{s, i + 1, len(group)})
+	}
+	return out, nil
+}

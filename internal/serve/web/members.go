@@ -1,0 +1,82 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"golang.org/x/text/collate"
+	"golang.org/x/text/language"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+func (v *visit) loadMembers(ctx context.Context) error {
+	cities, err := v.view.Cities(ctx)
+	v.members = make(map[string]index.City, len(cities))
+	for _, c := range cities {
+		v.members[c.ID] = c
+	}
+	return err
+}
+
+// member is a member of the alliance as pages name it.
+type member struct {
+	index.City
+	Link    link
+	OwnName words.Phrase // its name in its own language, if that differs
+}
+
+func (v *visit) cityName(id string) words.Phrase {
+	c := v.members[id]
+	if name := v.Own(c.Member.GetNames()); name.String() != "" {
+		return shorten(name, nameChars)
+	}
+	return shorten(words.Own(cmp.Or(c.Name, id), ""), nameChars)
+}
+
+func (v *visit) member(id string) member {
+	m := member{City: v.members[id], Link: link{v.cityName(id), v.Link("/cities/" + id)}}
+	for _, t := range m.Member.GetNames().GetTexts() {
+		if slices.Index(m.Member.GetLanguages(), t.GetLang()) == 0 && !strings.Contains(t.GetValue(), m.Link.Text.String()) {
+			m.OwnName = shorten(words.Own(t.GetValue(), t.GetLang()), nameChars)
+		}
+	}
+	return m
+}
+
+// checkCities returns an error unless every id is a member's.
+func (v *visit) checkCities(ids ...string) error {
+	for _, id := range ids {
+		if _, ok := v.members[id]; !ok {
+			return v.notFound("pages.error.city", "city", shorten(words.Own(id, ""), nameChars))
+		}
+	}
+	return nil
+}
+
+// allMembers returns the members in the alphabetical order of the reader's language.
+func (v *visit) allMembers() []member {
+	var all []member
+	for id := range v.members {
+		all = append(all, v.member(id))
+	}
+	alphabet := collate.New(language.Make(v.Tag()))
+	slices.SortFunc(all, func(a, b member) int {
+		return cmp.Or(alphabet.CompareString(a.Link.Text.String(), b.Link.Text.String()), cmp.Compare(a.ID, b.ID))
+	})
+	return all
+}
+
+// Unread reports whether the index lacks some of the member's log. Then what looks like silence may not be.
+func (m member) Unread() bool {
+	return len(m.Checkpoint) == 0 || m.Behind || m.Incomplete || m.Missing > 0
+}
+
+// governs reports whether a member is a government, as opposed to a secretariat or a newsroom. One that has not said counts as one.
+func (m member) governs() bool {
+	return m.Member.GetKind() <= declarationv1.MemberKind_MEMBER_KIND_NATIONAL_GOVERNMENT
+}

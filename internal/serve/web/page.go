@@ -1,0 +1,100 @@
+package web
+
+import (
+	"bytes"
+	"cmp"
+	"embed"
+	"fmt"
+	"html/template"
+	"strings"
+	"sync"
+
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+//go:embed templates
+var templateFiles embed.FS
+
+// page is what a route builds.
+type page struct {
+	Template string       // its file in templates, without ".html"
+	Title    words.Phrase // the finding: heading, title and Open Graph title
+	Lede     words.Phrase // also the Open Graph description
+	Crumbs   []link
+	List     *list // nil: the page has no file formats
+	Data     any
+}
+
+// frame is the dot of a page's template.
+type frame struct {
+	*visit
+	*page
+}
+
+// templates holds a function for each language that parses the templates at first use.
+var templates = sync.OnceValue(func() map[string]func() *template.Template {
+	all := map[string]func() *template.Template{}
+	for _, tag := range words.Tags() {
+		all[tag] = sync.OnceValue(func() *template.Template {
+			l := words.In(tag)
+			return template.Must(template.New("").Funcs(template.FuncMap{
+				"t":       func(id string, args ...any) template.HTML { return markup(l.Say(id, args...)) },
+				"say":     markup,
+				"number":  l.Number,
+				"date":    l.Date,
+				"lower":   strings.ToLower,
+				"capital": capital,
+			}).ParseFS(templateFiles, "templates/*.html"))
+		})
+	}
+	return all
+})
+
+func (v *visit) render(p *page) (*response, error) {
+	var b bytes.Buffer
+	for _, name := range []string{"top", p.Template + ".html", "bottom"} {
+		if err := templates()[v.Tag()]().ExecuteTemplate(&b, name, frame{v, p}); err != nil {
+			return nil, fmt.Errorf("rendering the page: %w", err)
+		}
+	}
+	out := newResponse("text/html; charset=utf-8", bytes.Map(inert, b.Bytes()))
+	out.header.Set("Content-Language", v.Tag())
+	return out, nil
+}
+
+// Menu returns the entries of the main menu.
+func (v *visit) Menu() []choice {
+	var menu []choice
+	for _, name := range []string{"changes", "records", "map", "services", "cities", "who-uses-what", "about"} {
+		menu = append(menu, choice{link: link{v.Say("pages.menu." + name), v.Link("/" + name)}, Chosen: v.route != nil && v.route.menu == name})
+	}
+	return menu
+}
+
+// Languages returns the languages of the site.
+func (*visit) Languages() []*words.Language {
+	var all []*words.Language
+	for _, tag := range words.Tags() {
+		all = append(all, words.In(tag))
+	}
+	return all
+}
+
+// Lone reports whether the site belongs to no alliance.
+func (v *visit) Lone() bool { return v.site.opts.Root == nil }
+
+// Fingerprint returns the fingerprint of the alliance's founding file, or "" for a lone city.
+func (v *visit) Fingerprint() string {
+	if v.Lone() {
+		return ""
+	}
+	return v.site.opts.Root().ID.String()
+}
+
+// SiteName returns the name of the alliance or of the lone city.
+func (v *visit) SiteName() words.Phrase {
+	if v.Lone() {
+		return v.cityName(cmp.Or(v.site.opts.City, "Cityproof"))
+	}
+	return words.Own(v.site.opts.Root().Terms.Name, "")
+}

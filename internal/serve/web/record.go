@@ -1,0 +1,293 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// maxRelated is how many linked records, parties or rights a record's page lists.
+const maxRelated = 20
+
+type recordPage struct {
+	*summary
+	Caveats   []caveat
+	Questions []question // none if the page shows only the record's fields
+	Refusal   []words.Phrase
+	Rights    []field
+	Facts     []field
+	Map       *drawing
+	Related   []related
+	Details   []field
+	Receipt   string
+	Short     string          // the address for print
+	Sources   []*index.Record // the revisions that the page is made from, this one first
+}
+
+// caveat is what a reader must know before reading a record.
+type caveat struct {
+	Text words.Phrase
+	More link
+}
+
+type question struct {
+	answer
+	Ask    words.Phrase
+	Symbol string // an SVG path
+}
+
+type related struct {
+	Link link
+	What words.Phrase
+}
+
+// namedRecord returns the newest revision of the record in the address.
+func (v *visit) namedRecord(ctx context.Context) (*index.Record, error) {
+	key := strings.Join(v.args, "/")
+	if !isRecordKey(key) {
+		return nil, v.notFound("pages.error.address")
+	}
+	r, err := v.view.Record(ctx, key)
+	if errors.Is(err, index.ErrNotFound) {
+		return nil, v.notFound("pages.error.record", "record", words.Own(key, ""), "date", v.Date(v.Day))
+	}
+	return r, err
+}
+
+func (v *visit) record(ctx context.Context) (*page, error) {
+	newest, err := v.namedRecord(ctx)
+	if err != nil {
+		return nil, err
+	}
+	r := newest
+	revision, err := v.number("revision", int(r.Revision))
+	if err == nil && revision != int(r.Revision) {
+		r, err = v.view.Revision(ctx, r.Key(), revision)
+	}
+	if err != nil {
+		return nil, err
+	}
+	p := &recordPage{Receipt: v.receiptAddress(r), Short: v.Absolute(v.File("/r/" + r.Key())), Sources: []*index.Record{r}}
+	if p.summary, err = v.summarise(ctx, r); err != nil {
+		return nil, err
+	}
+	linked, assessments, err := v.neighbours(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	for _, other := range first(linked, maxRelated) {
+		p.Related = append(p.Related, related{v.recordLink(other), v.what(other).Text})
+	}
+	p.Caveats, p.Details = v.caveats(r, newest), v.details(r, linked)
+	if r == newest {
+		if p.Change, err = v.mainChange(ctx, r.Key()); err != nil {
+			return nil, err
+		}
+	}
+	if p.Change != nil {
+		if err := v.addProof(ctx, p.Change); err != nil {
+			return nil, err
+		}
+		p.Sources = append(p.Sources, p.Change.sources...)
+	}
+	gone, err := v.otherUses(ctx, r, p.uses)
+	if err != nil {
+		return nil, err
+	}
+	p.Sources = slices.Concat(p.Sources, p.uses, gone)
+	if r == newest && p.HasData && r.Operation != declaration.Withdraw {
+		p.Sources = append(p.Sources, assessments...)
+		if len(gone) > 0 || slices.ContainsFunc(p.uses, func(use *index.Record) bool { return use.Body == nil }) {
+			p.Caveats = append(p.Caveats, caveat{Text: v.Say("pages.record.use_gone")})
+		}
+		p.Questions, p.Facts = v.questions(p.summary, assessments), v.facts(p.summary)
+		p.Refusal, p.Rights = v.rights(p.summary)
+		p.Map = v.drawSites(r.Body.GetDeployment().GetSites(), p.Identifies.Code)
+	}
+	return &page{Template: "record", Title: p.Link.Text, Lede: v.description(r.Body), Crumbs: v.recordCrumbs(r), Data: p}, nil
+}
+
+// otherUses returns the data uses that r names, withdrawn or not, and that are not among the known records.
+// The proof line refuses a page that leaves one out.
+func (v *visit) otherUses(ctx context.Context, r *index.Record, known []*index.Record) ([]*index.Record, error) {
+	var out []*index.Record
+	for _, subject := range first(slices.Concat(r.Body.GetDeployment().GetDataUses(), r.Body.GetService().GetDataUses()), maxRelated) {
+		if slices.ContainsFunc(known, func(k *index.Record) bool { return k.Subject.String() == subject }) {
+			continue
+		}
+		use, err := v.view.Record(ctx, r.City+"/"+subject)
+		if err == nil {
+			out = append(out, use)
+		} else if !errors.Is(err, index.ErrNotFound) {
+			return nil, err
+		}
+	}
+	return out, nil
+}
+
+func (v *visit) recordCrumbs(r *index.Record) []link {
+	return []link{{v.Say("pages.menu.records"), v.Link("/records")}, v.member(r.City).Link}
+}
+
+// neighbours returns the records that r names or that name r, and the assessments among them.
+func (v *visit) neighbours(ctx context.Context, r *index.Record) (all, assessments []*index.Record, err error) {
+	to, err := v.view.Linked(ctx, r, "")
+	if err != nil {
+		return nil, nil, err
+	}
+	from, err := v.view.LinkedFrom(ctx, r, "")
+	all = distinct(slices.Concat(to, from))
+	for _, other := range all {
+		if other.Subject.Kind == declaration.Assessment && other.Operation != declaration.Withdraw {
+			assessments = append(assessments, other)
+		}
+	}
+	return all, first(assessments, maxRelated), err
+}
+
+// distinct removes repeated revisions and keeps the order.
+func distinct(records []*index.Record) []*index.Record {
+	var out []*index.Record
+	seen := map[int64]bool{}
+	for _, r := range records {
+		if !seen[r.ID] {
+			seen[r.ID], out = true, append(out, r)
+		}
+	}
+	return out
+}
+
+func (v *visit) caveats(r, newest *index.Record) []caveat {
+	var out []caveat
+	if r != newest {
+		out = append(out, caveat{v.Say("pages.record.earlier", "version", r.Revision, "date", v.Date(dayOf(r))), link{v.Say("pages.record.newest"), v.Link(v.path)}})
+	}
+	if r.Operation == declaration.Withdraw {
+		out = append(out, caveat{v.Say("pages.record.withdrawn", "date", v.Date(dayOf(r))), link{v.Say("pages.versions"), v.Link("/records/" + r.Key() + "/revisions")}})
+	}
+	if r.Body == nil {
+		c := caveat{Text: join(". ", v.absence(r), v.Say("pages.record.gap"))}
+		if !r.ErasedBy.IsZero() { // An erasure holds on every day, so its notice may be later than the reader's day.
+			c.More = link{v.Say("pages.record.erasure"), v.File("/" + v.Tag() + "/records/" + r.City + "/" + r.ErasedBy.String())}
+		}
+		out = append(out, c)
+	}
+	if len(r.Body.GetWithheld()) > 0 {
+		out = append(out, caveat{Text: v.Say("pages.record.withheld")})
+	}
+	switch r.Provenance {
+	case declaration.ImportedByOthers:
+		c := caveat{Text: v.Say("pages.copied", "name", v.owner(r), "observer", v.cityName(r.City))}
+		if source := webAddress(cmp.Or(r.Body.GetImportedFrom()...)); source != "" {
+			c.More = link{v.Say("pages.copied.source"), source}
+		}
+		out = append(out, c)
+	case declaration.ImportedByCity:
+		out = append(out, caveat{Text: v.Say("pages.record.imported", "city", v.cityName(r.City))})
+	default:
+	}
+	return out
+}
+
+func (v *visit) questions(s *summary, assessments []*index.Record) []question {
+	changed := answer{link: link{Text: v.Say("pages.changed.nothing")}}
+	date := dayOf(s.Record)
+	switch {
+	case s.Change != nil:
+		changed, date = answer{link: link{s.Change.Brief, s.Change.Href}, Code: s.Change.Effect}, s.Change.Day
+	case s.Revision > 1 || slices.ContainsFunc(s.uses, func(r *index.Record) bool { return r.Revision > 1 }):
+		changed.link = link{v.Say("pages.versions"), v.Link(v.path + "/revisions")}
+	}
+	changed.add(v.Say("pages.since", "date", v.Date(date)))
+	assessed, tick := v.assessed(s.Record, assessments), "M-7 0H7"
+	if assessed.Code == "DONE" {
+		tick = "M-7 0l5 5 9-10"
+	}
+	return []question{
+		{s.What, v.Say("pages.what"), "M-6-6H6V6H-6zM-2-6v-4M2-6v-4M-2 6v4M2 6v4M-6-2h-4M-6 2h-4M6-2h4M6 2h4"},
+		{s.Identifies, v.Say("pages.facet.identifiable"), "M-10 0Q0-12 10 0Q0 12-10 0zM-2 0A2 2 0 0 0 2 0A2 2 0 0 0-2 0"},
+		{s.Kept, v.Say("pages.facet.kept"), "M-9 0A9 9 0 0 0 9 0A9 9 0 0 0-9 0M0-6V0L4 3"},
+		{s.Access, v.Say("pages.facet.access"), "M-6-1H6V8H-6zM-4-1V-4a4 4 0 0 1 8 0V-1"},
+		{assessed, v.Say("pages.assessed"), tick},
+		{changed, v.Say("pages.facet.field"), "M-8-3H6L2-7M8 3H-6L-2 7"},
+	}
+}
+
+// addValue adds a value to the field with a name, unless the value is empty or there already.
+func addValue(fields []field, name string, x link) []field {
+	if x.Text.String() == "" {
+		return fields
+	}
+	name, x.Text = words.Capital(name), shorten(x.Text, sentenceChars)
+	i := slices.IndexFunc(fields, func(f field) bool { return f.Name == name })
+	if i < 0 {
+		return first(append(fields, field{name, []value{{link: x}}}), maxRelated)
+	}
+	if !slices.ContainsFunc(fields[i].Values, func(old value) bool { return slices.Equal(old.Text, x.Text) }) {
+		fields[i].Values = first(append(fields[i].Values, value{link: x}), maxRelated)
+	}
+	return fields
+}
+
+// facts answers who runs the thing, why, and by what right.
+func (v *visit) facts(s *summary) []field {
+	var out []field
+	d, service := s.Body.GetDeployment(), s.Body.GetService()
+	for _, p := range append(slices.Concat(d.GetParties(), service.GetParties()), service.GetCompetentBody()) {
+		out = addValue(out, v.Enum(p.GetRole()), v.organisationLink(p.GetName()))
+	}
+	add := func(id string, text words.Phrase) { out = addValue(out, v.Text(id), link{Text: capital(text)}) }
+	add("pages.fact.why", v.Own(d.GetPurposeText()))
+	add("pages.fact.start", words.Plain(v.Date(cmp.Or(d.GetStartsOn(), service.GetStartsOn()))))
+	add("pages.fact.oversight", v.Own(d.GetHumanOversight()))
+	for _, r := range s.uses {
+		use := r.Body.GetDataUse()
+		for _, p := range use.GetPurposes() {
+			if d == nil || p.GetSecondary() {
+				add("pages.fact.why", join(" · ", v.Term(p.GetTerm()), v.Own(p.GetText())))
+			}
+		}
+		for _, text := range use.GetProhibitedUses() {
+			add("pages.fact.never", v.Own(text))
+		}
+		for _, b := range use.GetLegalBasis() {
+			add("pages.fact.law", join(" · ", v.Term(b.GetTerm()), words.Own(b.GetCitation(), "")))
+		}
+		for _, at := range use.GetStorage() {
+			add("pages.fact.stored", join(" · ", words.Plain(v.Enum(at.GetWhere())), words.Plain(v.Country(at.GetCountry()))))
+		}
+	}
+	return out
+}
+
+// rights returns what happens to a person who refuses, and what a person can ask for.
+func (v *visit) rights(s *summary) (refusal []words.Phrase, rights []field) {
+	var said answer
+	var contacts []string
+	for _, r := range s.uses {
+		use := r.Body.GetDataUse()
+		if f := use.GetRefusal(); f != nil {
+			said.add(join(" ", words.Plain(v.Enum(f.GetConsequence())+"."), v.Own(f.GetText())))
+		}
+		for _, right := range use.GetRights() {
+			how := v.Own(right.GetHow())
+			if how == nil {
+				how = v.Say("pages.yes")
+			}
+			rights, contacts = addValue(rights, v.Term(right.GetTerm()).String(), link{Text: how}), append(contacts, right.GetContact())
+		}
+	}
+	for _, p := range s.Body.GetDeployment().GetParties() {
+		contacts = append(contacts, p.GetContact())
+	}
+	for _, c := range contacts {
+		rights = addValue(rights, v.Text("pages.contact"), link{words.Own(c, ""), contactAddress(c)})
+	}
+	return said.Details, rights
+}

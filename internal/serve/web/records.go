@@ -1,0 +1,168 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// filter maps a facet to the values of which a record must have one.
+type filter = map[string][]string
+
+var orders = map[string]index.Order{"best": index.Best, "newest": index.Newest, "kept": index.KeptLongest, "name": index.ByName}
+
+// results is one part of a list of records.
+type results struct {
+	Rows   []*summary
+	Facets []facet
+
+	list   *list
+	counts map[string][]index.Count
+}
+
+func (v *visit) records(ctx context.Context) (*page, error) {
+	found, err := v.search(ctx, nil, "kind", "identifiable", "kept", "access", "city", "type", "watch", "status", "sector", "vendor")
+	if err != nil {
+		return nil, err
+	}
+	title := v.Say("pages.records.title", "n", found.list.Total)
+	if v.query.Has("q") {
+		title = v.Say("pages.records.mention", "n", found.list.Total, "text", v.Quote(words.Own(v.Param("q"), "")))
+	}
+	return &page{Template: "records", Title: join(" ", title, v.identifying(found)), List: found.list, Data: found}, nil
+}
+
+// identifying says how many of the results can identify people.
+func (v *visit) identifying(found *results) words.Phrase {
+	n := countOf(found.counts["identifiable"], yes)
+	switch {
+	case n == 0:
+		return nil
+	case n == found.list.Total:
+		return v.Say("pages.records.all_identify", "n", n)
+	}
+	return v.Say("pages.records.identify", "n", n)
+}
+
+// recordQuery reads the search and the filters of the address. fixed overrides them.
+func (v *visit) recordQuery(fixed filter) (index.Query, error) {
+	q := index.Query{Text: v.Param("q"), Filter: filter{}}
+	if err := v.checkFilters(); err != nil {
+		return q, err
+	}
+	for _, name := range recordFilters {
+		if v.query.Has(name) {
+			q.Filter[name] = v.query[name]
+		}
+	}
+	maps.Copy(q.Filter, fixed)
+	var ok bool
+	if q.Order, ok = orders[cmp.Or(v.Param("order"), "best")]; !ok {
+		return q, v.badValue("order", v.Param("order"))
+	}
+	if v.format == ".atom" {
+		q.Order = index.Newest
+	}
+	return q, nil
+}
+
+// search returns the records that the address asks for, with the named facets.
+func (v *visit) search(ctx context.Context, fixed filter, facets ...string) (*results, error) {
+	q, err := v.recordQuery(fixed)
+	if err != nil {
+		return nil, err
+	}
+	found := &results{}
+	if found.counts, err = v.view.Facets(ctx, q, facets...); err != nil {
+		return nil, err
+	}
+	items, l, err := paginate(v, func(offset, limit int) ([]item, int, error) {
+		q.Offset, q.Limit = offset, limit
+		rows, total, err := v.summaries(ctx, q)
+		found.Rows = rows // A page takes one call. A file takes many, and keeps no bodies.
+		items := make([]item, len(rows))
+		for i, s := range rows {
+			items[i] = v.recordItem(s)
+		}
+		return items, total, err
+	})
+	if err != nil {
+		return nil, err
+	}
+	l.columns, l.items = recordColumns, items
+	found.list, found.Facets = l, v.facets(found.counts, facets...)
+	if l.Total > 1 {
+		f := facet{Name: v.Say("pages.order")}
+		for _, name := range []string{"best", "newest", "kept", "name"} {
+			f.Shown = append(f.Shown, choice{link: link{v.Say("pages.order." + name), v.Here("order", name, "page", "")}, Chosen: orders[name] == q.Order})
+		}
+		found.Facets = append(found.Facets, f)
+	}
+	if v.format != "" {
+		return found, nil
+	}
+	return found, v.markChanges(ctx, found.Rows)
+}
+
+func (v *visit) summaries(ctx context.Context, q index.Query) ([]*summary, int, error) {
+	records, total, err := v.view.Records(ctx, q)
+	if err != nil {
+		return nil, 0, err
+	}
+	rows := make([]*summary, len(records))
+	for i, r := range records {
+		if rows[i], err = v.summarise(ctx, r); err != nil {
+			return nil, 0, err
+		}
+	}
+	return rows, total, nil
+}
+
+// markChanges gives each row its newest weakening or strengthening.
+func (v *visit) markChanges(ctx context.Context, rows []*summary) error {
+	for _, s := range rows {
+		if s.Revision == 1 && len(s.Body.GetReplaces()) == 0 && !slices.ContainsFunc(s.uses, func(r *index.Record) bool { return r.Revision > 1 }) {
+			continue
+		}
+		c, err := v.mainChange(ctx, s.Key())
+		if err != nil {
+			return err
+		}
+		if c != nil && c.Effect != neutral {
+			s.Change = c
+		}
+	}
+	return nil
+}
+
+var recordColumns = []string{
+	"record", "city", "kind", "name", "what", "summary", "identifiable", "kept", "kept_for", "access",
+	"revision", "logged_on", "provenance", "in_doubt", "receipt",
+}
+
+func (v *visit) recordItem(s *summary) item {
+	description := v.description(s.Body)
+	return item{
+		id: s.Leaf.String(), link: s.Link, updated: s.LoggedAt, summary: join(" · ", v.Speaker(s), s.What.Text, description),
+		cells: []any{
+			s.Key(), s.City, string(s.Subject.Kind), s.Link.Text.String(), s.What.Text.String(), description.String(),
+			s.Identifies.Code, s.Kept.Code, s.Kept.Text.String(), s.Access.Code,
+			s.Revision, dayOf(s.Record), string(s.Provenance), s.Member.InDoubt, v.Absolute(v.receiptAddress(s.Record)),
+		},
+	}
+}
+
+// Speaker names whose record it is, and who copied it if it comes from another register.
+func (v *visit) Speaker(s *summary) words.Phrase {
+	if s.Copied {
+		return v.Say("pages.copied.by", "name", v.owner(s.Record), "observer", s.Member.Link.Text)
+	}
+	return s.Member.Link.Text
+}
+
+func dayOf(r *index.Record) string { return r.LoggedAt.UTC().Format(time.DateOnly) }

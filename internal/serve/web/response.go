@@ -1,0 +1,79 @@
+package web
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"fmt"
+	"io"
+	"maps"
+	"net/http"
+	"strconv"
+	"strings"
+	"sync"
+
+	"github.com/klauspost/compress/gzip"
+)
+
+const contentSecurityPolicy = "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; connect-src 'self'; " +
+	"img-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'"
+
+// response is a finished answer. It holds only the compressed body, which nearly every client takes.
+type response struct {
+	status  int
+	header  http.Header
+	gzipped []byte
+}
+
+var compressors = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
+
+func newResponse(contentType string, body []byte) *response {
+	var gzipped bytes.Buffer
+	z, _ := compressors.Get().(*gzip.Writer)
+	defer compressors.Put(z)
+	z.Reset(&gzipped)
+	_, _ = z.Write(body) // a Buffer does not fail
+	_ = z.Close()
+	return &response{http.StatusOK, http.Header{
+		"Content-Type":            {contentType},
+		"Cache-Control":           {"no-cache"},
+		"Etag":                    {fmt.Sprintf(`W/"%.12x"`, sha256.Sum256(body))},
+		"Content-Security-Policy": {contentSecurityPolicy},
+		"X-Content-Type-Options":  {"nosniff"},
+		"Referrer-Policy":         {"same-origin"},
+	}, gzipped.Bytes()}
+}
+
+func (a *response) size() int {
+	const header = 1 << 10
+	return header + cap(a.gzipped)
+}
+
+// send writes the response. It ignores write errors, which mean that the client is gone.
+func (a *response) send(w http.ResponseWriter, r *http.Request) {
+	h := w.Header()
+	maps.Copy(h, a.header)
+	h.Add("Vary", "Accept-Encoding")
+	switch {
+	case a.status == http.StatusOK && strings.Contains(r.Header.Get("If-None-Match"), a.header.Get("Etag")):
+		w.WriteHeader(http.StatusNotModified)
+	case acceptsGzip(r.Header.Get("Accept-Encoding")):
+		h.Set("Content-Encoding", "gzip")
+		h.Set("Content-Length", strconv.Itoa(len(a.gzipped)))
+		w.WriteHeader(a.status)
+		_, _ = w.Write(a.gzipped)
+	default:
+		w.WriteHeader(a.status)
+		if z, err := gzip.NewReader(bytes.NewReader(a.gzipped)); err == nil {
+			_, _ = io.Copy(w, z)
+		}
+	}
+}
+
+func acceptsGzip(header string) bool {
+	for coding := range strings.SplitSeq(strings.ReplaceAll(header, " ", ""), ",") {
+		if name, weight, weighted := strings.Cut(coding, ";q="); name == "gzip" {
+			return !weighted || strings.Trim(weight, "0.") != ""
+		}
+	}
+	return false
+}

@@ -1,0 +1,226 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// maxColumns is how many versions stand side by side.
+const maxColumns = 5
+
+type revisionsPage struct {
+	Member         member
+	Caveats        []caveat
+	Change         *change // the one in the heading
+	Columns        []version
+	Rows           []versionRow
+	Previous, Next string
+	AllChanges     string // set if there are more changes than the table can hold
+	Sources        []*index.Record
+}
+
+// version is a column: a revision of the record, or of a record that it links to.
+type version struct {
+	*index.Record
+	Day, Receipt string
+	Link         link
+	Note         words.Phrase
+}
+
+type versionRow struct {
+	Name  words.Phrase
+	Cells []versionCell
+}
+
+// versionCell is a value that holds for one or more columns.
+type versionCell struct {
+	Text   words.Phrase
+	Day    string
+	Span   int
+	Effect string // of the change that brought the value; empty: none
+}
+
+func (v *visit) revisions(ctx context.Context) (*page, error) {
+	r, err := v.namedRecord(ctx)
+	if err != nil {
+		return nil, err
+	}
+	data := &revisionsPage{Member: v.member(r.City), Caveats: v.caveats(r, r)}
+	p := &page{Template: "revisions", Title: v.recordName(r), Crumbs: append(v.recordCrumbs(r), v.recordLink(r)), List: &list{}, Data: data}
+	q := index.ChangeQuery{Subject: r.Key(), Limit: index.MaxLimit}
+	if v.format != "" {
+		_, p.List, err = v.changeList(ctx, q)
+		return p, err
+	}
+	all, total, err := v.view.Changes(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	if total > len(all) {
+		data.AllChanges = v.Link("/changes", "record", r.Key())
+	}
+	steps, err := v.history(ctx, r, all)
+	if err != nil {
+		return nil, err
+	}
+	chosen, err := v.chooseStep(steps, all, data)
+	if err != nil {
+		return nil, err
+	}
+	if data.Change != nil {
+		if err := v.addProof(ctx, data.Change); err != nil {
+			return nil, err
+		}
+		p.Title, data.Sources = data.Change.Text, data.Change.sources
+	}
+	p.Lede = v.Say("pages.versions.lede", "n", len(steps))
+
+	to := min(len(steps), max(maxColumns, chosen+maxColumns/2+1))
+	from := max(0, to-maxColumns)
+	if from > 0 {
+		data.Previous = v.Here("entry", strconv.FormatUint(steps[from-1].Index, 10))
+	}
+	if to < len(steps) {
+		data.Next = v.Here("entry", strconv.FormatUint(steps[to].Index, 10))
+	}
+	for _, s := range steps[from:to] {
+		data.Columns = append(data.Columns, v.column(r, s))
+	}
+	data.Sources = slices.Concat(steps[chosen:chosen+1], data.Sources, steps[from:to])
+	data.Rows = v.versionRows(steps[from:to], all)
+	uses, err := v.otherUses(ctx, steps[chosen], data.Sources)
+	data.Sources = append(data.Sources, uses...)
+	return p, err
+}
+
+// history returns, in the order of the log, the revisions of r, those that changed it through a link, and
+// the later revisions of its data uses that can't be read.
+func (v *visit) history(ctx context.Context, r *index.Record, all []index.Change) ([]*index.Record, error) {
+	steps, err := v.view.Revisions(ctx, r.Key())
+	if err != nil {
+		return nil, err
+	}
+	steps = append(steps, r)
+	for _, c := range all {
+		steps = append(steps, c.Record)
+	}
+	uses, err := v.view.Linked(ctx, r, "data_uses")
+	if err != nil {
+		return nil, err
+	}
+	for _, use := range first(uses, maxRelated) {
+		revisions, err := v.view.Revisions(ctx, use.Key())
+		if err != nil {
+			return nil, err
+		}
+		steps = append(steps, slices.DeleteFunc(revisions, func(s *index.Record) bool { return s.Body != nil })...)
+	}
+	steps = distinct(steps)
+	slices.SortFunc(steps, func(a, b *index.Record) int { return cmp.Compare(a.Index, b.Index) })
+	return steps, nil
+}
+
+// chooseStep returns the position of the revision that the address names, or else of the newest that weakened or
+// strengthened something. It makes that revision's gravest change the page's.
+func (v *visit) chooseStep(steps []*index.Record, all []index.Change, data *revisionsPage) (int, error) {
+	entry := steps[len(steps)-1].Index
+	if i := slices.IndexFunc(all, func(c index.Change) bool { return string(c.Effect) != neutral }); i >= 0 {
+		entry = all[i].Record.Index
+	}
+	want := cmp.Or(v.Param("entry"), strconv.FormatUint(entry, 10))
+	chosen := slices.IndexFunc(steps, func(s *index.Record) bool { return strconv.FormatUint(s.Index, 10) == want })
+	if chosen < 0 {
+		return 0, v.notFound("pages.error.address")
+	}
+	for _, effect := range scales["effect"] {
+		for _, c := range all {
+			if data.Change == nil && c.Record.ID == steps[chosen].ID && string(c.Effect) == effect {
+				data.Change = v.newChange(c)
+			}
+		}
+	}
+	return chosen, nil
+}
+
+func (v *visit) column(r, step *index.Record) version {
+	name := v.Say("pages.version", "version", step.Revision)
+	if step.Subject != r.Subject {
+		name = join(" · ", v.recordName(step), name)
+	}
+	c := version{
+		Record: step, Day: dayOf(step), Receipt: v.receiptAddress(step), Note: v.reason(step),
+		Link: link{name, v.Link("/records/"+step.Key(), "revision", strconv.Itoa(int(step.Revision)))},
+	}
+	if step.Body == nil {
+		c.Note = v.absence(step)
+	}
+	return c
+}
+
+// versionRows returns a row for each thing that changed in one of the steps, weakenings first.
+func (v *visit) versionRows(steps []*index.Record, all []index.Change) []versionRow {
+	type thing struct {
+		key  string
+		name words.Phrase
+		at   []*index.Change // by step
+	}
+	var things []thing
+	for _, effect := range scales["effect"] {
+		for _, c := range all {
+			step := slices.IndexFunc(steps, func(s *index.Record) bool { return s.ID == c.Record.ID })
+			if step < 0 || string(c.Effect) != effect {
+				continue
+			}
+			name := capital(shorten(c.Label(v.Language), nameChars))
+			key := c.Change.Record + c.Field + c.Item.String()
+			i := slices.IndexFunc(things, func(t thing) bool { return t.key == key && t.at[step] == nil })
+			if i < 0 {
+				i, things = len(things), append(things, thing{key, name, make([]*index.Change, len(steps))})
+			}
+			things[i].at[step] = &c
+		}
+	}
+	rows := make([]versionRow, len(things))
+	for i, t := range things {
+		rows[i] = versionRow{t.name, v.versionCells(steps, t.at)}
+	}
+	return rows
+}
+
+// versionCells spreads the values before and after each change over the steps. It never carries a value across a
+// step that can't be read.
+func (v *visit) versionCells(steps []*index.Record, at []*index.Change) []versionCell {
+	values := make([]words.Phrase, len(steps))
+	for i, c := range at {
+		if c == nil {
+			continue
+		}
+		for j := i - 1; j >= 0 && steps[j].Body != nil && values[j] == nil; j-- {
+			values[j] = c.Old.Say(v.Language)
+		}
+		for j := i; j < len(steps) && steps[j].Body != nil; j++ {
+			values[j] = c.New.Say(v.Language)
+		}
+	}
+	var cells []versionCell
+	for i, text := range values {
+		if i > 0 && at[i] == nil && slices.Equal(text, values[i-1]) {
+			cells[len(cells)-1].Span++
+			continue
+		}
+		if text == nil {
+			text = v.Say("pages.versions.unknown")
+		}
+		cell := versionCell{Text: capital(shorten(text, sentenceChars)), Day: dayOf(steps[i]), Span: 1}
+		if at[i] != nil {
+			cell.Effect = string(at[i].Effect)
+		}
+		cells = append(cells, cell)
+	}
+	return cells
+}

@@ -1,0 +1,79 @@
+package web
+
+import (
+	"context"
+	"net/url"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// route is one page of the site.
+type route struct {
+	pattern string // a star matches one segment
+	menu    string // the entry of the menu that it belongs to
+	build   func(*visit, context.Context) (*page, error)
+	params  []string // besides as_of
+}
+
+func routes() []route {
+	search := append([]string{"q", "order", "page"}, recordFilters...)
+	return []route{
+		{"/", "", (*visit).home, nil},
+		{"/changes", "changes", (*visit).changes, []string{"effect", "field", "city", "record", "party", "since", "until", "page"}},
+		{"/records", "records", (*visit).records, search},
+		{"/records/*/*/*", "records", (*visit).record, []string{"revision"}},
+		{"/records/*/*/*/revisions", "records", (*visit).revisions, []string{"entry", "page"}},
+		{"/map", "map", (*visit).siteMap, append([]string{"bbox"}, search...)},
+		{"/services", "services", (*visit).services, search},
+		{"/cities", "cities", (*visit).cities, nil},
+		{"/cities/*", "cities", (*visit).city, nil},
+		{"/compare", "cities", (*visit).compare, []string{"city"}},
+		{"/organisations", "", (*visit).organisations, []string{"page"}},
+		{"/organisations/*", "", (*visit).organisation, search},
+		{"/who-uses-what", "who-uses-what", (*visit).whoUsesWhat, []string{"term"}},
+		{"/verify", "", (*visit).verify, nil},
+		{"/about", "about", (*visit).about, nil},
+	}
+}
+
+// match reports whether an escaped path fits the route, and returns the segments that its stars match.
+func (r *route) match(path string) (args []string, ok bool) {
+	if strings.Count(path, "/") != strings.Count(r.pattern, "/") {
+		return nil, false
+	}
+	segments := strings.Split(path, "/")
+	for i, want := range strings.Split(r.pattern, "/") {
+		segment, err := url.PathUnescape(segments[i])
+		if err != nil || want != "*" && want != segment {
+			return nil, false
+		}
+		if want == "*" {
+			args = append(args, segment)
+		}
+	}
+	return args, true
+}
+
+// longAddress returns the page that a short address stands for. People type these from signs, so case does not matter.
+func (v *visit) longAddress() (string, bool) {
+	key, ok := strings.CutPrefix(strings.ToLower(v.path), "/r/")
+	if strings.Count(key, "/") == 1 {
+		key = v.site.opts.City + "/" + key
+	}
+	if !ok || !isRecordKey(key) {
+		return "", false
+	}
+	prefix := v.site.opts.Base
+	if !v.negotiated {
+		prefix += "/" + v.Tag()
+	}
+	return prefix + "/records/" + key + v.queryString(nil), true
+}
+
+// isRecordKey reports whether key has the form "nl-kanaalstad/dep/17".
+func isRecordKey(key string) bool {
+	city, subject, _ := strings.Cut(key, "/")
+	_, err := declaration.ParseSubject(subject)
+	return err == nil && declaration.CheckMemberID(city) == nil
+}

@@ -1,0 +1,43 @@
+package web
+
+import (
+	"context"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+type servicesPage struct {
+	*results
+	Services []service
+}
+
+// service is a service with the data that it uses.
+type service struct {
+	*summary
+	Given, LookedUp, Automated words.Phrase
+}
+
+func (v *visit) services(ctx context.Context) (*page, error) {
+	found, err := v.search(ctx, filter{"kind": {"service"}}, "life_event", "city", "category", "identifiable")
+	if err != nil {
+		return nil, err
+	}
+	data := servicesPage{results: found}
+	for _, s := range found.Rows {
+		var given, lookedUp []*declarationv1.Term
+		var automated declarationv1.AutomatedDecision
+		for _, r := range s.uses {
+			use := r.Body.GetDataUse()
+			if use.GetSource() == declarationv1.DataSource_DATA_SOURCE_DATA_SUBJECT {
+				given = append(given, use.GetCategories()...)
+			} else {
+				lookedUp = append(lookedUp, use.GetCategories()...)
+			}
+			automated = max(automated, use.GetAutomatedDecision())
+		}
+		data.Services = append(data.Services, service{s, capital(v.terms(given)), capital(v.terms(lookedUp)), label(v.Enum(automated))})
+	}
+	title := join(" ", v.Say("pages.services.title", "n", found.list.Total), v.identifying(found))
+	return &page{Template: "services", Title: title, Lede: v.Say("pages.services.lede"), List: found.list, Data: data}, nil
+}

@@ -1,0 +1,109 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"log/slog"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/serve/crowd"
+	"github.com/cityproof/cityproof/internal/serve/priority"
+)
+
+// timeout bounds the waiting and the queries of one request.
+const timeout = 10 * time.Second
+
+// Options configure a Site.
+type Options struct {
+	// Base is the path under which the site stands: empty, or like "/town".
+	Base string
+	// URL is the site's public address, including Base. Feeds and printed pages use it; the
+	// request's Host header is never trusted.
+	URL string
+	// City is the member whose site this is. Its records also answer at /r/dep/17.
+	City string
+	// Root returns the alliance's newest founding file. It is nil for a lone city.
+	Root func() *root.Root
+	// Gate admits readers. If it is nil, the site has a gate of its own.
+	Gate   *priority.Gate
+	Now    func() time.Time
+	Logger *slog.Logger
+}
+
+// Site is the public site of one index.
+type Site struct {
+	index     *index.Index
+	opts      Options
+	routes    []route
+	responses cache
+	exporting chan struct{} // has an element while a list is written as a file
+}
+
+// New returns the site of an index.
+func New(x *index.Index, opts Options) *Site {
+	if opts.Now == nil {
+		opts.Now = time.Now
+	}
+	opts.Gate = cmp.Or(opts.Gate, priority.New())
+	opts.Logger = cmp.Or(opts.Logger, slog.New(slog.DiscardHandler))
+	return &Site{index: x, opts: opts, routes: routes(), exporting: make(chan struct{}, 1)}
+}
+
+// ServeHTTP answers a request whose path begins with Options.Base.
+func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	v, err := s.newVisit(r)
+	if r.Method != http.MethodGet && r.Method != http.MethodHead {
+		if v.route == nil {
+			http.NotFound(w, r)
+			return
+		}
+		w.Header().Set("Allow", "GET, HEAD")
+		http.Error(w, "the pages can only be read", http.StatusMethodNotAllowed)
+		return
+	}
+	if file := assets().files[v.path+v.format]; file != nil {
+		file.send(w, r)
+		return
+	}
+	if long, ok := v.longAddress(); ok {
+		http.Redirect(w, r, long, http.StatusFound)
+		return
+	}
+	ctx, cancel := context.WithTimeout(r.Context(), timeout)
+	defer cancel()
+	if v.negotiated {
+		w.Header().Add("Vary", "Accept-Language")
+	}
+	s.answer(ctx, v, r.RemoteAddr, err).send(w, r)
+}
+
+// answer waits for the reader's turn and makes the response. invalid is the error in the request, if any.
+func (s *Site) answer(ctx context.Context, v *visit, from string, invalid error) *response {
+	if v.format != "" {
+		// A file takes much longer than a page. Making one at a time leaves room at the gate for mirrors.
+		select {
+		case s.exporting <- struct{}{}:
+			defer func() { <-s.exporting }()
+		case <-ctx.Done():
+			return v.busy()
+		}
+	}
+	release, err := s.opts.Gate.Read(ctx, priority.Lane{From: crowd.Network(from), Route: "pages"})
+	if err != nil {
+		return v.busy()
+	}
+	defer release()
+	if invalid != nil {
+		return v.failure(ctx, invalid)
+	}
+	key := strings.Join([]string{v.Day, v.Fingerprint(), v.format, v.Here()}, " ")
+	out, err := s.responses.get(s.index.Version(), key, func() (*response, error) { return v.respond(ctx) })
+	if err != nil {
+		return v.failure(ctx, err)
+	}
+	return out
+}

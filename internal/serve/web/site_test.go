@@ -1,0 +1,250 @@
+package web
+
+import (
+	"crypto/sha256"
+	"encoding/csv"
+	"encoding/json"
+	"encoding/xml"
+	"fmt"
+	"net/http"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+)
+
+const (
+	ok      = http.StatusOK
+	cameras = "/records/" + town + "/dep/1"
+)
+
+func TestResidentAndJournalistFindTheirAnswers(t *testing.T) {
+	w := newWorld(t)
+	_, _, entry := w.square()
+	home := w.get("/", ok).says("How 3 cities", "1 of 3 cities uses face recognition. 1 is silent.")
+
+	street := home.click("What is filming my street?").says("2 places with devices in Kanaalstad")
+	street.click("Zoom in").says("North gate", "outside this view: 1").lacks("South gate")
+	record := street.click("Square cameras").says("Responsible: Public space office", "How long is data kept? 28 days", "Viewing log: 1 year", "Not checked yet")
+	if !strings.Contains(record.Body.String(), `<bdi lang="nl">Acht stuks.</bdi>`) {
+		t.Error("the city's Dutch summary is not marked as Dutch")
+	}
+
+	versions := home.click("Kanaalstad keeps video 28 days instead of 7").says("7 days 28 daysWeakens", "Reports come late.")
+	for text, entry := range map[string]int{"receipt of this change": entry, "what was said before": 1} {
+		if got, want := versions.target(text), fmt.Sprintf("/api/v1/receipts/%s/%d.receipt", town, entry); got != want {
+			t.Errorf("the link %q leads to %s, want %s", text, got, want)
+		}
+	}
+	home.click("Compare cities").says("Kanaalstad uses face recognition.", "declares none.")
+	home.click("Cities").says("4 members. 1 declares nothing.")
+}
+
+func TestAsOfShowsThePast(t *testing.T) {
+	w := newWorld(t)
+	day, _, _ := w.square()
+	w.get(cameras+"?as_of="+day, ok).says("How long is data kept? 7 days").click("Back to today").says("How long is data kept? 28 days")
+	w.crawl("/en/?as_of="+day, func(r reply) { r.lacks("28 days", "P28D", "Reports come late") })
+	w.get("/records/"+town+"/use/1?revision=2&as_of="+day, http.StatusNotFound)
+}
+
+func TestLinksKeepBaseLanguageAndDay(t *testing.T) {
+	w := newWorld(t)
+	_, day, _ := w.square()
+	unfinished := regexp.MustCompile(`⟦.*⟧|\{[a-z]+\}|ZgotmplZ`)
+	timeless := regexp.MustCompile(`^(#|https://|` + base + `/(api/|r/|root\.json|verifier\.html))`)
+	for _, tag := range testenv.Pick([]string{"ar"}, words.Tags()) {
+		unseen := map[string]route{}
+		for _, route := range routes() {
+			unseen[route.pattern] = route
+		}
+		w.crawl("/"+tag+"/?as_of="+day, func(r reply) {
+			path, _, _ := strings.Cut(strings.TrimPrefix(r.path, "/"+tag), "?")
+			for pattern, route := range unseen {
+				if _, ok := route.match(path); ok {
+					delete(unseen, pattern)
+				}
+			}
+			doc := r.document()
+			if found := unfinished.FindString(textOf(doc)); found != "" && path != "/verify" { // That page holds its script's patterns.
+				t.Errorf("%s shows %s", r.path, found)
+			}
+			for n := range doc.Descendants() {
+				to := attribute(n, "href")
+				if n.Data != "a" || timeless.MatchString(to) || textOf(n) == words.In(tag).Text("pages.as_of.today") {
+					continue
+				}
+				inLanguage := strings.HasPrefix(to, base+"/"+tag+"/") || attribute(n, "hreflang") != "" || strings.HasPrefix(to, base+"/register.sqlite")
+				if !inLanguage || !strings.Contains(to, "as_of="+day) {
+					t.Errorf("%s links to %q", r.path, to)
+				}
+			}
+		})
+		for pattern := range unseen {
+			t.Errorf("no link leads to %s", pattern)
+		}
+	}
+}
+
+func TestBadInput(t *testing.T) {
+	w := newWorld(t)
+	w.square()
+	for _, c := range []struct {
+		path   string
+		status int
+		advice string
+	}{
+		{"/nothing", 404, "check the spelling"},
+		{"/de/records", 404, "check the spelling"},
+		{"/r/dep/0", 404, "check the spelling"},
+		{"/static/0/site.css", 404, "check the spelling"},
+		{"/records/" + town + "/dep/99", 404, "no record nl-kanaalstad/dep/99"},
+		{cameras + "?revision=9", 404, "without filters"},
+		{cameras + "/revisions?entry=x", 404, "without filters"},
+		{"/cities/xx-atlantis", 404, "no city “xx-atlantis”"},
+		{"/records.csv?city=xx-atlantis", 404, "no city"},
+		{"/organisations/%00%ff", 404, "No record names"},
+		{"/about.csv", 404, "Only lists"},
+		{"/?as_of=1066-10-14", 404, "This register begins on"},
+		{"/?as_of=9999-01-01", 400, "not begun"},
+		{"/?as_of=2026-02-30", 400, "year, month and day"},
+		{"/records?page=1000000000", 404, "no page with that number"},
+		{"/changes?page=2", 404, "no page with that number"},
+		{"/records?page=-1", 400, "not a possible value of page"},
+		{"/records?kept=soon", 400, "not a possible value of kept"},
+		{"/records?order=1%3BDROP", 400, "not a possible value of order"},
+		{"/records?q=%zz", 400, "cannot be read"},
+		{"/records?q=%00", 400, "cannot be read"},
+		{"/records?q=" + strings.Repeat("a", 201), 400, "too long"},
+		{"/records?" + strings.Repeat("tech=a&", 25), 400, "too long"},
+		{"/records?q=%22NEAR(+OR+*", 200, "does not mean that there are none"},
+		{"/changes?since=2026-02-02&until=2026-01-01", 400, "Swap"},
+		{"/changes?effect=weakens&utm_source=x", 200, "1 promise weakened"},
+		{"/map?bbox=NaN,0,1,1", 400, "not a possible value of bbox"},
+		{"/map?bbox=-180,-90,180,90", 200, "2 places"},
+		{"/compare?city=a&city=b&city=c&city=d&city=e", 400, "at most four"},
+	} {
+		w.get(c.path, c.status).says(c.advice)
+	}
+	_ = w.index.Close()
+	if r := w.get("/", http.StatusServiceUnavailable); r.Header().Get("Retry-After") == "" {
+		t.Error("a site without its index does not say when to try again")
+	}
+}
+
+func TestT39HeadersChooseOnlyWhatVaryNames(t *testing.T) {
+	w := newWorld(t)
+	w.square()
+	french := w.get("/records", ok, "Accept-Language", "de, fr-CA;q=0.8").says("fiches")
+	if got := strings.Join(french.Header().Values("Vary"), ","); got != "Accept-Language,Accept-Encoding" {
+		t.Errorf("Vary = %q", got)
+	}
+	w.get("/records", ok, "Accept-Language", ";;q=\xff", "Accept-Encoding", "gzip;q=0", "If-None-Match", `"`).says("records").lacks("example.com")
+	w.get("/nl/records", ok, "Accept-Language", "fr").says("vermeldingen")
+	w.get("/fr/records", http.StatusNotModified, "If-None-Match", french.Header().Get("Etag"))
+	for short, want := range map[string]string{"/r/dep/1": cameras, "/R/NL-Kanaalstad/DEP/1/": cameras, "/ar/r/dep/1?as_of=2020-01-01": "/ar" + cameras + "?as_of=2020-01-01"} {
+		if got := w.get(short, http.StatusFound).Header().Get("Location"); got != base+want {
+			t.Errorf("%s leads to %s, want %s", short, got, base+want)
+		}
+	}
+}
+
+func TestFilesHoldTheWholeList(t *testing.T) {
+	w := newWorld(t)
+	const n = index.MaxLimit + 5
+	w.Logs["kr-busan"].Declare(n, "officer-1")
+	w.square()
+	second := w.get("/records?city=kr-busan", ok).click("Next page").says("21 to 40 of 205")
+	rows, err := csv.NewReader(second.click("CSV").Body).ReadAll()
+	keys := map[string]bool{}
+	for _, row := range rows {
+		keys[row[0]] = true
+	}
+	if err != nil || len(keys) != n+1 {
+		t.Errorf("the CSV has %d different lines (%v), want %d", len(keys), err, n+1)
+	}
+	var data struct{ Rows []struct{ City string } }
+	if err := json.Unmarshal(second.click("JSON").Body.Bytes(), &data); err != nil || len(data.Rows) != n || data.Rows[0].City != "kr-busan" {
+		t.Errorf("the JSON has %d rows (%v), want %d of kr-busan", len(data.Rows), err, n)
+	}
+	var feed atomFeed
+	r := second.click("Atom")
+	if err := xml.Unmarshal(r.Body.Bytes(), &feed); err != nil || len(feed.Entries) != feedRows || !strings.Contains(r.Header().Get("Link"), "page=2") {
+		t.Errorf("the feed has %d entries (%v) and the link %q", len(feed.Entries), err, r.Header().Get("Link"))
+	}
+}
+
+func TestErasedTextLeavesEveryPage(t *testing.T) {
+	w := newWorld(t)
+	_, day, entry := w.square()
+	w.get("/en/?as_of="+day, ok).says("Reports come late")
+	log := w.Logs[town]
+	log.Erase(sha256.Sum256(log.FileOf(entry)), proof.LeafHash(log.Entries[entry]))
+	w.endDay()
+	w.crawl("/en/?as_of="+day, func(r reply) { r.lacks("Reports come late", "28 days", "P28D") })
+	w.get(cameras, ok).says("These answers are incomplete").click("All versions").says("Its text was erased")
+	w.get("/records/"+town+"/use/1", ok).says("Its text was erased").click("Who ordered it")
+}
+
+func TestManyVersions(t *testing.T) {
+	w := newWorld(t)
+	w.square()
+	for i := range pageRows + 1 {
+		w.say(town+"/use/1", declaration.Amend, strings.Replace(video("P28D"), "Footage", fmt.Sprint("Footage ", i), 1))
+	}
+	w.endDay()
+	w.get(cameras, ok).says("28 days instead of 7").click("All versions").says("23 versions", "7 days 28 days").click("Next page").click("Previous page")
+	w.say(town+"/dep/1", declaration.Withdraw, `reason `+english("Taken down.")+` deployment {}`)
+	w.endDay()
+	w.get(cameras, ok).says("was withdrawn on", "Taken down.").lacks("How long is data kept?")
+	w.get(cameras+"?revision=1", ok).says("no longer holds", "North gate")
+}
+
+func TestUnreadLogIsNotCalledSilent(t *testing.T) {
+	w := newWorld(t)
+	w.endDay("kr-busan")
+	w.get("/who-uses-what", ok).says("3 are silent", "Not known here")
+	w.get("/cities/kr-busan", ok).says("could not read").lacks("Silent", "has not said")
+}
+
+func TestLoneCityFromItsFirstDay(t *testing.T) {
+	w := newWorld(t)
+	w.site.opts.Root = nil
+	trust, err := receipt.TrustIn(w.Roster.Member(town))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, want := range []string{"Nothing is declared yet", "Newest records"} {
+		w.Logs[town].Declare(i, "officer-1")
+		note, _ := w.Logs[town].Checkpoint(t.Context())
+		if err := w.index.Update(t.Context(), []index.Log{{City: town, Trust: trust, Checkpoint: note, Source: w.Logs[town]}}); err != nil {
+			t.Fatal(err)
+		}
+		w.get("/", ok).says(want, "is silent on face recognition").click("About").says("This log has no witnesses")
+		w.crawl("/en/", func(r reply) { r.lacks("1 cities", "Watched by the alliance", "⟦") })
+	}
+}
+
+func TestFirstViewFitsItsBudget(t *testing.T) {
+	w := newWorld(t)
+	w.square()
+	for _, tag := range words.Tags() {
+		size := func(path string) int { return w.get(path, ok, "Accept-Encoding", "gzip").Body.Len() }
+		repeat, files := size("/"+tag+cameras), 0
+		for n := range w.get("/"+tag+cameras, ok).document().Descendants() {
+			if path := attribute(n, "href") + attribute(n, "src"); (n.Data == "link" || n.Data == "script") && path != "" {
+				files += size(strings.TrimPrefix(path, base))
+			}
+		}
+		t.Logf("%s: first view %d bytes, repeat %d", tag, repeat+files, repeat)
+		if repeat > 12_000 || files > 80_000-12_000 {
+			t.Errorf("%s: the page has %d bytes and its files %d, want at most 12,000 and 68,000", tag, repeat, files)
+		}
+	}
+}

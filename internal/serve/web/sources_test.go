@@ -1,0 +1,60 @@
+package web
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// sources returns the files that match the patterns, without tests.
+func sources(t *testing.T, patterns ...string) string {
+	t.Helper()
+	var all strings.Builder
+	for _, pattern := range patterns {
+		names, _ := filepath.Glob(pattern)
+		for _, name := range names {
+			b, err := os.ReadFile(name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if !strings.HasSuffix(name, "_test.go") {
+				all.Write(b)
+			}
+		}
+	}
+	return all.String()
+}
+
+func TestMessagesExistAndAreUsed(t *testing.T) {
+	var used []string // an id that ends in a dot is completed at run time
+	for _, m := range regexp.MustCompile(`"(pages\.[\w.-]+)"`).FindAllStringSubmatch(sources(t, "*.go", "templates/*"), -1) {
+		if used = append(used, m[1]); !strings.HasSuffix(m[1], ".") && !words.English().Has(m[1]) {
+			t.Errorf("there is no message %s", m[1])
+		}
+	}
+	for id := range words.English().Patterns("pages.") {
+		id = "pages." + strings.TrimPrefix(strings.TrimSuffix(id, ".none"), "pages.")
+		if !slices.ContainsFunc(used, func(u string) bool { return u == id || strings.HasSuffix(u, ".") && strings.HasPrefix(id, u) }) {
+			t.Errorf("nothing uses the message %s", id)
+		}
+	}
+}
+
+func TestStylesheetHasNoDeadClass(t *testing.T) {
+	used := strings.Fields(strings.ToLower(strings.Join(slices.Concat(scales["effect"], scales["identifiable"]), " ")) + " uses")
+	for _, class := range regexp.MustCompile(`class="[^"]*"`).FindAllString(sources(t, "templates/*"), -1) {
+		used = append(used, regexp.MustCompile(`[a-z_-]+`).FindAllString(class, -1)...)
+	}
+	for _, selector := range regexp.MustCompile(`[^{}\n]*\{`).FindAllString(sources(t, "static/site.css"), -1) {
+		for _, class := range regexp.MustCompile(`\.[a-z_-]+`).FindAllString(selector, -1) {
+			if !slices.Contains(used, class[1:]) {
+				t.Errorf("no template has the class %s", class)
+			}
+		}
+	}
+}

@@ -1,0 +1,102 @@
+package web
+
+import (
+	"html"
+	"html/template"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// markup escapes a phrase. It isolates a city's own words and marks their language.
+func markup(p words.Phrase) template.HTML {
+	var b strings.Builder
+	for _, s := range p {
+		text := html.EscapeString(s.Text)
+		switch {
+		case !s.Own:
+			b.WriteString(text)
+		case s.Lang == "":
+			b.WriteString("<bdi>" + text + "</bdi>")
+		default:
+			b.WriteString(`<bdi lang="` + html.EscapeString(s.Lang) + `">` + text + "</bdi>")
+		}
+	}
+	return template.HTML(b.String()) //nolint:gosec // Every part is escaped above.
+}
+
+// inert replaces the characters that control a terminal or reorder the text around them.
+func inert(r rune) rune {
+	if unicode.IsControl(r) && r != '\n' && r != '\t' || '\u202a' <= r && r <= '\u202e' || '\u2066' <= r && r <= '\u2069' {
+		return unicode.ReplacementChar
+	}
+	return r
+}
+
+// capital returns p with its first letter in upper case.
+func capital(p words.Phrase) words.Phrase {
+	if len(p) == 0 {
+		return nil
+	}
+	p = slices.Clone(p)
+	p[0].Text = words.Capital(p[0].Text)
+	return p
+}
+
+// label returns words of the catalogue as a phrase that stands alone.
+func label(s string) words.Phrase { return words.Plain(words.Capital(s)) }
+
+// join puts a separator between the phrases that are not empty.
+func join(separator string, phrases ...words.Phrase) words.Phrase {
+	var out words.Phrase
+	for _, p := range phrases {
+		if p.String() == "" {
+			continue
+		}
+		if out != nil {
+			out = append(out, words.Span{Text: separator})
+		}
+		out = append(out, p...)
+	}
+	return out
+}
+
+// shorten cuts p after a number of characters. A log can hold texts that its door would have refused.
+func shorten(p words.Phrase, chars int) words.Phrase {
+	for i, s := range p {
+		for at := range s.Text {
+			if chars--; chars < 0 {
+				s.Text = s.Text[:at] + "…"
+				return append(p[:i:i], s)
+			}
+		}
+	}
+	return p
+}
+
+// Lengths at which lists and headings cut a text, in characters.
+const (
+	nameChars     = 120
+	sentenceChars = 400
+)
+
+// some lists the first few different items, and says how many more there are.
+func (v *visit) some(items []words.Phrase, most int) words.Phrase {
+	var shown []words.Phrase
+	seen := map[string]bool{"": true}
+	for _, item := range items {
+		if !seen[item.String()] {
+			seen[item.String()] = true
+			shown = append(shown, shorten(item, nameChars))
+		}
+	}
+	if len(shown) > most+1 {
+		shown = append(shown[:most], v.Say("pages.more", "n", len(shown)-most))
+	}
+	return v.Language.List(shown...)
+}
+
+// first returns up to n elements from the start of s.
+func first[S ~[]E, E any](s S, n int) S { return s[:min(n, len(s))] }

@@ -1,0 +1,151 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"net/url"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// Limits of a query string.
+const (
+	maxValues     = 24  // of all parameters together
+	maxValueChars = 200 // the longest name of an organisation
+)
+
+// visit is one request. Templates use its exported fields and methods.
+type visit struct {
+	*words.Language
+	AsOf  string // the day that the reader asked for; empty: today
+	Day   string // AsOf, or else Today
+	Today string
+
+	site       *Site
+	route      *route
+	negotiated bool       // the language comes from Accept-Language
+	path       string     // escaped; without base, language and format
+	args       []string   // the segments that the route's stars match
+	format     string     // a key of formats; empty: HTML
+	query      url.Values // the route's parameters, without empty values
+
+	view    *index.View // valid while the route builds its page
+	members map[string]index.City
+}
+
+// newVisit parses a request. Even with an error it returns a visit that can show that error.
+func (s *Site) newVisit(r *http.Request) (*visit, error) {
+	today := s.opts.Now().UTC().Format(time.DateOnly)
+	v := &visit{site: s, Day: today, Today: today, query: url.Values{}}
+	rest := strings.Trim(strings.TrimPrefix(r.URL.EscapedPath(), s.opts.Base), "/")
+	if tag, after, _ := strings.Cut(rest, "/"); words.In(tag).Tag() == tag {
+		v.Language, rest = words.In(tag), after
+	} else {
+		v.Language, v.negotiated = words.Match(r.Header.Get("Accept-Language")), true
+	}
+	if _, ok := formats[path.Ext(rest)]; ok {
+		v.format = path.Ext(rest)
+	}
+	v.path = "/" + strings.TrimSuffix(rest, v.format)
+	for i := range s.routes {
+		if args, ok := s.routes[i].match(v.path); ok {
+			v.route, v.args = &s.routes[i], args
+		}
+	}
+	return v, v.parseQuery(r.URL.RawQuery)
+}
+
+func (v *visit) parseQuery(raw string) error {
+	all, err := url.ParseQuery(raw)
+	if err != nil {
+		return v.badRequest("pages.error.query")
+	}
+	switch day := all.Get("as_of"); {
+	case day == "" || day == v.Today:
+	case !isDay(day):
+		return v.badRequest("pages.error.date", "name", "as_of")
+	case day > v.Today:
+		return v.badRequest("pages.error.future")
+	default:
+		v.AsOf, v.Day = day, day
+	}
+	if v.route == nil {
+		return v.notFound("pages.error.address")
+	}
+	count := 0
+	for _, name := range v.route.params {
+		for _, value := range all[name] {
+			value = strings.TrimSpace(value)
+			count++
+			if count > maxValues || utf8.RuneCountInString(value) > maxValueChars ||
+				!utf8.ValidString(value) || strings.ContainsFunc(value, unicode.IsControl) {
+				return v.badRequest("pages.error.query")
+			}
+			if value != "" && !slices.Contains(v.query[name], value) {
+				v.query.Add(name, value)
+			}
+		}
+	}
+	return nil
+}
+
+func isDay(s string) bool {
+	_, err := time.Parse(time.DateOnly, s)
+	return err == nil
+}
+
+// date returns the start of the day that is shown.
+func (v *visit) date() time.Time {
+	t, _ := time.Parse(time.DateOnly, v.Day)
+	return t
+}
+
+// Param returns the first value of a parameter.
+func (v *visit) Param(name string) string { return v.query.Get(name) }
+
+// number returns a parameter that is a whole number, or fallback if it is absent.
+func (v *visit) number(name string, fallback int) (int, error) {
+	n, err := strconv.ParseInt(cmp.Or(v.Param(name), strconv.Itoa(fallback)), 10, 32)
+	if err != nil || v.query.Has(name) && n < 0 {
+		return 0, v.badValue(name, v.Param(name))
+	}
+	return int(n), nil
+}
+
+// respond builds the route's page from one snapshot of the index, and then renders it.
+func (v *visit) respond(ctx context.Context) (*response, error) {
+	var p *page
+	err := v.site.index.Read(ctx, v.AsOf, func(view *index.View) (err error) {
+		v.view = view
+		if err := v.loadMembers(ctx); err != nil {
+			return err
+		}
+		first, err := v.view.FirstDay(ctx)
+		if err != nil {
+			return err
+		}
+		if v.AsOf != "" && v.AsOf < first {
+			return v.notFound("pages.error.before", "date", v.Date(first))
+		}
+		p, err = v.route.build(v, ctx)
+		return err
+	})
+	switch {
+	case err != nil:
+		return nil, err
+	case v.format == "":
+		return v.render(p)
+	case p.List == nil:
+		return nil, v.notFound("pages.error.no_list")
+	}
+	return v.export(p)
+}

@@ -104,8 +104,8 @@ const dataMark = "|identifiable="
 
 const (
 	minutesPerDay = 24 * 60
-	// openEnded stands for every retention that is no fixed duration.
-	openEnded = math.MaxInt32
+	// OpenEnded stands for every retention that is no fixed duration.
+	OpenEnded = math.MaxInt32
 )
 
 func notSaid() data { return data{identifiable: NotSaid, access: NotSaid, kept: -1} }
@@ -127,7 +127,8 @@ func (d data) String() string {
 	return pair("identifiable", d.identifiable) + pair("kept", kept) + pair("access", d.access) + string(d.more)
 }
 
-func keptFor(r *declarationv1.Retention) int {
+// KeptFor returns the length of a period in minutes, OpenEnded, or -1 if it is not said.
+func KeptFor(r *declarationv1.Retention) int {
 	switch enum(r.GetMode()) {
 	case "":
 		return -1
@@ -138,28 +139,40 @@ func keptFor(r *declarationv1.Retention) int {
 		if err != nil {
 			return -1
 		}
-		return int(min(d.Minutes(), openEnded-1))
+		return int(min(d.Minutes(), OpenEnded-1))
 	}
-	return openEnded
+	return OpenEnded
 }
 
-// dataOf answers for one data use. The retention of logs counts only if no other is said.
+// Retentions returns the periods of a data use, first the one that answers "how long is it kept?". That is the longest
+// for data about people. Anonymous totals and then logs of who looked come after those.
+func Retentions(u *declarationv1.DataUse) []*declarationv1.Retention {
+	rank := func(r *declarationv1.Retention) int {
+		switch {
+		case KeptFor(r) < 0:
+			return 3
+		case r.GetOf() == declarationv1.RetentionOf_RETENTION_OF_LOGS:
+			return 2
+		case r.GetIdentifiability() == declarationv1.Identifiability_IDENTIFIABILITY_NONE:
+			return 1
+		}
+		return 0
+	}
+	return slices.SortedStableFunc(slices.Values(u.GetRetention()), func(a, b *declarationv1.Retention) int {
+		return cmp.Or(rank(a)-rank(b), cmp.Compare(KeptFor(b), KeptFor(a)))
+	})
+}
+
+// dataOf answers for one data use.
 func dataOf(u *declarationv1.DataUse) data {
-	d, logs := notSaid(), -1
+	d := notSaid()
 	if u.GetIdentifiability() >= declarationv1.Identifiability_IDENTIFIABILITY_PSEUDONYMOUS {
 		d.identifiable = "YES"
 	} else if u.GetIdentifiability() != 0 {
 		d.identifiable = "NO"
 	}
-	for _, r := range u.GetRetention() {
-		if r.GetOf() == declarationv1.RetentionOf_RETENTION_OF_LOGS {
-			logs = max(logs, keptFor(r))
-		} else {
-			d.kept = max(d.kept, keptFor(r))
-		}
-	}
-	if d.kept < 0 {
-		d.kept = logs
+	if periods := Retentions(u); len(periods) > 0 {
+		d.kept = KeptFor(periods[0])
 	}
 	switch mode := enum(u.GetGovernmentAccess().GetMode()); {
 	case mode == "ROUTINE":

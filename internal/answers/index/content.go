@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"encoding/json"
 	"slices"
 	"strings"
 	"unicode"
@@ -100,8 +101,8 @@ func (w *writer) addContent(ctx context.Context, r *revision, raw []byte) {
 	}
 	for n, s := range capped(b.GetDeployment().GetSites()) {
 		latitude, longitude := position(s)
-		w.exec(ctx, "INSERT INTO site VALUES (?, ?, ?, ?, ?, ?, ?)", r.id, n, null(short(s.GetLabel())), latitude, longitude,
-			null(enum(s.GetPrecision())), s.Mobile)
+		w.exec(ctx, "INSERT INTO site VALUES (?, ?, ?, ?, ?, ?, ?, ?)", r.id, n, null(short(s.GetLabel())), latitude, longitude,
+			null(enum(s.GetPrecision())), s.Mobile, outline(s.GetArea()))
 	}
 	w.addData(ctx, r.id, b)
 }
@@ -168,7 +169,7 @@ func (w *writer) addData(ctx context.Context, id int64, b *declarationv1.Body) {
 	u, flows := b.GetDataUse(), 0
 	for n, r := range capped(u.GetRetention()) {
 		var days any
-		if m := keptFor(r); m >= 0 && m < openEnded {
+		if m := KeptFor(r); m >= 0 && m < OpenEnded {
 			days = (m + minutesPerDay - 1) / minutesPerDay
 		}
 		w.exec(ctx, "INSERT INTO retention VALUES (?, ?, ?, ?, ?, ?, ?)", id, n, null(textOf(b, r.GetWhat())),
@@ -214,4 +215,17 @@ func position(s *declarationv1.Site) (latitude, longitude any) {
 	}
 	scale := 1e7 * float64(len(points))
 	return north / scale, east / scale
+}
+
+// outline returns the column site.area.
+func outline(a *declarationv1.Area) any {
+	var corners [][2]float64
+	for _, p := range capped(a.GetCorners()) {
+		corners = append(corners, [2]float64{float64(p.GetLongitudeE7()) / 1e7, float64(p.GetLatitudeE7()) / 1e7})
+	}
+	b, err := json.Marshal(corners)
+	if err != nil || corners == nil {
+		return nil
+	}
+	return string(b)
 }

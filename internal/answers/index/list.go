@@ -3,6 +3,7 @@ package index
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -13,7 +14,7 @@ import (
 // Order is the order of a list of records.
 type Order int
 
-// The orders. Best is Newest if the query has no text.
+// The orders. Best puts deployments and services first, by how well they fit the text or else newest first.
 const (
 	Newest Order = iota
 	Best
@@ -121,10 +122,13 @@ func (v *View) Records(ctx context.Context, q Query) (page []*Record, total int,
 	if total = v.count(ctx, s.String(), s.args...); q.Offset >= total {
 		return nil, total, v.err
 	}
+	const mainKindsFirst = "a.kind NOT IN ('deployment', 'service'), "
 	order := ""
 	switch {
 	case q.Order == Best && strings.TrimSpace(q.Text) != "":
-		order = "search.rank, "
+		order = mainKindsFirst + "search.rank, "
+	case q.Order == Best:
+		order = mainKindsFirst
 	case q.Order == KeptLongest:
 		order = "a.kept DESC, "
 	case q.Order == ByName:
@@ -212,9 +216,10 @@ type Site struct {
 	Precision           string
 	Identifiable        string // the deployment's value of that facet
 	Mobile              bool
+	Area                [][2]float64 // longitude and latitude of the corners; nil for a point
 }
 
-// MaxRows is the most sites or parties that one call returns.
+// MaxRows is the most sites, corners or parties that one call returns.
 const MaxRows = 10_000
 
 // Sites returns the sites with a position of the records that fit a query, from q.Offset on. It ignores q.Limit and q.Order.
@@ -224,12 +229,20 @@ func (v *View) Sites(ctx context.Context, q Query) (out []Site, err error) {
 		return nil, err
 	}
 	s.from += " CROSS JOIN site s ON s.id = a.id CROSS JOIN record_revision r ON r.id = a.id"
-	query := `SELECT r.subject, ifnull(r.name, ''), ifnull(s.label, ''), s.latitude, s.longitude, ifnull(s.precision, ''), ifnull(s.mobile, 0), a.facets` +
+	query := `SELECT r.subject, ifnull(r.name, ''), ifnull(s.label, ''), s.latitude, s.longitude, ifnull(s.precision, ''), ifnull(s.mobile, 0), s.area, a.facets` +
 		s.String() + " AND a.kind = 'deployment' AND s.latitude IS NOT NULL ORDER BY a.id, a.since, s.n LIMIT " + s.arg(MaxRows) + " OFFSET " + s.arg(q.Offset)
+	corners := 0
 	for scan := range v.rows(ctx, query, s.args...) {
 		var p Site
+		var area []byte
 		var facets string
-		scan(&p.Key, &p.Name, &p.Label, &p.Latitude, &p.Longitude, &p.Precision, &p.Mobile, &facets)
+		scan(&p.Key, &p.Name, &p.Label, &p.Latitude, &p.Longitude, &p.Precision, &p.Mobile, &area, &facets)
+		if area != nil && json.Unmarshal(area, &p.Area) != nil {
+			v.fail(errDamaged)
+		}
+		if corners += len(p.Area); corners > MaxRows {
+			break
+		}
 		_, facets, _ = strings.Cut(facets, dataMark)
 		facets, _, _ = strings.Cut(facets, "|")
 		p.Identifiable = strings.Clone(facets)

@@ -62,7 +62,9 @@ CREATE TABLE party (
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX party_name ON party (name);
 CREATE TABLE site (              -- an area has the mean of its corners
-  id INTEGER, n INTEGER, label TEXT, latitude REAL, longitude REAL, precision TEXT, mobile INTEGER, PRIMARY KEY (id, n)
+  id INTEGER, n INTEGER, label TEXT, latitude REAL, longitude REAL, precision TEXT, mobile INTEGER,
+  area TEXT,                     -- JSON: [longitude, latitude] of each corner
+  PRIMARY KEY (id, n)
 ) STRICT, WITHOUT ROWID;
 CREATE TABLE flow (              -- what: STORED, SHARED, GOVERNMENT
   id INTEGER, n INTEGER, what TEXT, who TEXT, country TEXT, level TEXT, legal_basis TEXT, PRIMARY KEY (id, n)

@@ -3,7 +3,6 @@ package web
 import (
 	"cmp"
 	"context"
-	"math"
 	"slices"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -63,9 +62,7 @@ func (v *visit) summarise(ctx context.Context, r *index.Record) (*summary, error
 		return answer{link: link{Text: v.facetValue(facet, code)}, Code: code}
 	}
 	s.HasData, s.Identifies, s.Kept, s.Access = true, plain("identifiable"), plain("kept"), plain("access")
-	v.explainIdentity(s)
 	v.explainRetention(s)
-	v.explainAccess(s)
 	return s, nil
 }
 
@@ -145,7 +142,7 @@ func (v *visit) terms(terms []*declarationv1.Term) words.Phrase {
 	for _, t := range terms {
 		names = append(names, v.Term(t))
 	}
-	return v.some(names, 3)
+	return join(" · ", v.few(names, 3)...)
 }
 
 func (v *visit) explainIdentity(s *summary) {
@@ -159,43 +156,35 @@ func (v *visit) explainIdentity(s *summary) {
 		s.Identifies.add(words.Plain(v.Enum(level)))
 	}
 	s.Identifies.add(v.terms(categories))
+	if kept := s.longest.GetIdentifiability(); kept != 0 && kept != level {
+		s.Identifies.add(v.Say("pages.pair", "name", v.Own(s.longest.GetWhat()), "value", v.Enum(kept)))
+	}
 }
 
-// explainRetention answers with the longest period. Logs of who looked come last: they are a safeguard, not the data.
+// explainRetention answers with the period that the index sorts by, and lists the others under it.
 func (v *visit) explainRetention(s *summary) {
-	var data, logs []*declarationv1.Retention
+	var all []*declarationv1.Retention
 	for _, r := range s.uses {
-		for _, k := range r.Body.GetDataUse().GetRetention() {
-			if k.GetOf() == declarationv1.RetentionOf_RETENTION_OF_LOGS {
-				logs = append(logs, k)
-			} else {
-				data = append(data, k)
-			}
+		periods := index.Retentions(r.Body.GetDataUse())
+		if len(periods) > 0 && index.KeptFor(periods[0]) > index.KeptFor(s.longest) {
+			s.longest = periods[0]
 		}
+		all = append(all, periods...)
 	}
-	longestFirst := func(a, b *declarationv1.Retention) int { return cmp.Compare(minutes(b), minutes(a)) }
-	slices.SortStableFunc(data, longestFirst)
-	slices.SortStableFunc(logs, longestFirst)
-	all := slices.Concat(data, logs)
-	if len(all) == 0 || s.Kept.Code == notSaid {
+	if s.longest == nil {
 		return
 	}
-	s.longest, s.Kept.Text = all[0], capital(v.period(all[0]))
-	s.Kept.add(v.Own(all[0].GetWhat()))
-	for _, k := range first(all[1:], 7) {
-		s.Kept.add(v.Say("pages.pair", "name", v.Own(k.GetWhat()), "value", v.period(k)))
+	s.Kept.Text = capital(v.period(s.longest))
+	s.Kept.add(v.Own(s.longest.GetWhat()))
+	const most = 8
+	for _, k := range first(all, most) {
+		if k != s.longest {
+			s.Kept.add(v.Say("pages.pair", "name", v.Own(k.GetWhat()), "value", v.period(k)))
+		}
 	}
-}
-
-// minutes returns the length of a period. One without a fixed length counts as infinite.
-func minutes(k *declarationv1.Retention) float64 {
-	if k.GetMode() <= declarationv1.RetentionMode_RETENTION_MODE_NOT_RETAINED {
-		return 0
+	if len(all) > most {
+		s.Kept.add(v.Say("pages.more", "n", len(all)-most))
 	}
-	if d, err := declaration.ParseDuration(k.GetDuration()); err == nil && k.GetMode() == declarationv1.RetentionMode_RETENTION_MODE_FIXED {
-		return float64(d.Minutes())
-	}
-	return math.Inf(1)
 }
 
 func (v *visit) period(k *declarationv1.Retention) words.Phrase {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
@@ -33,7 +34,7 @@ type change struct {
 
 	// These are set by addProof.
 	Periods  []period
-	Receipts []link
+	Receipts []download
 	sources  []*index.Record
 
 	from index.Change
@@ -69,8 +70,8 @@ func (v *visit) newChange(c index.Change) *change {
 		Effect: string(c.Effect), Day: dayOf(r), Reason: v.reason(r),
 		Copied: r.Provenance == declaration.ImportedByOthers, InDoubt: v.members[r.City].InDoubt, from: c,
 	}
-	out.Brief = out.Text
-	if _, _, ok := retentionDays(c); ok {
+	out.Brief = v.Say("pages.changed."+out.Effect, "topic", strings.ToLower(v.facetValue("field", c.Topic).String()))
+	if before, after, ok := retentionDays(c); ok && min(before, after) > 0 {
 		out.Brief = v.Say("pages.changed.kept", "new", c.New.Say(v.Language), "old", c.Old.Say(v.Language))
 	}
 	return out
@@ -82,15 +83,17 @@ func retentionDays(c index.Change) (before, after int, ok bool) {
 	return before, after, ok && known && c.Topic == "retention"
 }
 
-// lines tells changes, newest first. Changes of one kind that a city made on one day for one reason become one line.
+// occasion is equal for the changes that a city made on one day for one reason.
+func (v *visit) occasion(c index.Change) string {
+	return fmt.Sprint(c.Record.City, dayOf(c.Record), v.owner(c.Record), v.reason(c.Record))
+}
+
+// lines tells changes, newest first. Changes of one kind and one occasion become one line.
 func (v *visit) lines(all []index.Change) []*change {
-	occasion := func(c index.Change) string {
-		return fmt.Sprint(c.Record.City, dayOf(c.Record), v.owner(c.Record), v.reason(c.Record))
-	}
 	var out []*change
 	for len(all) > 0 {
 		var run []changes.Change
-		for at := occasion(all[0]); len(run) < len(all) && occasion(all[len(run)]) == at; {
+		for at := v.occasion(all[0]); len(run) < len(all) && v.occasion(all[len(run)]) == at; {
 			run = append(run, all[len(run)].Change)
 		}
 		for _, line := range changes.Group(run) {
@@ -140,13 +143,13 @@ func (v *visit) mainChange(ctx context.Context, key string) (*change, error) {
 func (v *visit) addProof(ctx context.Context, c *change) error {
 	r := c.from.Record
 	c.Periods = v.periods(c.from)
-	c.sources, c.Receipts = []*index.Record{r}, []link{{v.Say("pages.receipt.change"), v.receiptAddress(r)}}
+	c.sources, c.Receipts = []*index.Record{r}, []download{v.receipt(r, "pages.receipt.change")}
 	before, err := v.view.Revision(ctx, r.Key(), int(r.Revision)-1)
 	if errors.Is(err, index.ErrNotFound) {
 		return nil
 	}
 	if err == nil {
-		c.sources, c.Receipts = append(c.sources, before), append(c.Receipts, link{v.Say("pages.receipt.before"), v.receiptAddress(before)})
+		c.sources, c.Receipts = append(c.sources, before), append(c.Receipts, v.receipt(before, "pages.receipt.before"))
 	}
 	return err
 }

@@ -56,7 +56,8 @@ func (v *visit) city(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	data.Map = v.drawCity(sites, box{})
+	data.Map = v.draw(sites, box{})
+	data.Map.addLabels(sites)
 
 	name := data.Member.Link.Text
 	p := &page{Template: "city", Title: name, Crumbs: []link{{v.Say("pages.menu.cities"), v.Link("/cities")}}, Data: data}

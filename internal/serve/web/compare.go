@@ -144,8 +144,8 @@ func (v *visit) measures(ctx context.Context, city *matrixRow) ([]measure, error
 	kept := measure{link: link{Text: v.Say("pages.not_said")}, Question: v.Say("pages.compare.kept"), amount: -1}
 	if len(cameras) > 0 && cameras[0].longest != nil {
 		kept.link = link{cameras[0].Kept.Text, cameras[0].Link.Href}
-		if length := minutes(cameras[0].longest); !math.IsInf(length, 1) {
-			kept.amount = length
+		if minutes := index.KeptFor(cameras[0].longest); minutes != index.OpenEnded {
+			kept.amount = float64(minutes)
 		}
 	}
 	systems := countOf(counts["kind"], "deployment")

@@ -1,12 +1,18 @@
 package web
 
 import (
+	"cmp"
 	"fmt"
+	"image"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/rivo/uniseg"
+
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -59,8 +65,8 @@ func (b box) String() string {
 	return fmt.Sprintf("%.5f,%.5f,%.5f,%.5f", max(b.west, -180), max(b.south, -90), min(b.east, 180), min(b.north, 90))
 }
 
-func (b box) contains(p point) bool {
-	return b.west <= p.longitude && p.longitude <= b.east && b.south <= p.latitude && p.latitude <= b.north
+func (b box) overlaps(c box) bool {
+	return b.west <= c.east && c.west <= b.east && b.south <= c.north && c.south <= b.north
 }
 
 // around returns a box around at least one point, with a margin.
@@ -80,9 +86,11 @@ type drawing struct {
 	Grid       string   // an SVG path
 	Scale      int      // the length of the scale bar and of the grid's squares
 	ScaleLabel words.Phrase
-	Labels     []spot // numbers that refer to a list
+	Labels     []spot // names of places
+	Pins       []spot // numbers that refer to a list
 	Zoom       []spot // squares that are links
 
+	taken     []image.Rectangle // by pins and labels
 	centre    point
 	perX, per float64 // units per degree of longitude, and of latitude
 }
@@ -100,6 +108,7 @@ func (l *layer) Path() string { return l.path.String() }
 type spot struct {
 	link
 	X, Y int
+	Left bool // the text ends at X
 }
 
 func (v *visit) newDrawing(b box) *drawing {
@@ -142,23 +151,91 @@ func (d *drawing) zoomed(x, y int, factor float64) box {
 	return box{longitude - w, latitude - h, longitude + w, latitude + h}
 }
 
-func (d *drawing) addDot(p point, identifiable string) {
-	x, y := d.project(p)
-	for _, l := range d.Layers {
-		if l.Code == identifiable {
-			l.Count++
-			fmt.Fprintf(&l.path, "M%d %dh.01", x, y)
+// draw draws sites in a box, or all of them if the box is zero. It returns nil if there are none.
+func (v *visit) draw(sites []index.Site, view box) *drawing {
+	var points []point
+	for _, s := range sites {
+		points = append(points, pointsOf(s)...)
+	}
+	if points == nil {
+		return nil
+	}
+	d := v.newDrawing(cmp.Or(view, around(points)))
+	var areas strings.Builder
+	for _, s := range sites {
+		l := d.Layers[slices.IndexFunc(d.Layers, func(l *layer) bool { return l.Code == cmp.Or(s.Identifiable, notSaid) })]
+		l.Count++
+		path, end := &l.path, "h.01"
+		if s.Area != nil {
+			path, end = &areas, "z"
+		}
+		path.WriteString("M")
+		for _, p := range pointsOf(s) {
+			x, y := d.project(p)
+			fmt.Fprintf(path, " %d %d", x, y)
+		}
+		path.WriteString(end)
+	}
+	d.Areas = areas.String()
+	return d
+}
+
+func positionOf(s index.Site) point { return onEarth(s.Latitude, s.Longitude) }
+
+// pointsOf returns the corners of an area, or the one position of any other site.
+func pointsOf(s index.Site) []point {
+	if s.Area == nil {
+		return []point{positionOf(s)}
+	}
+	points := make([]point, len(s.Area))
+	for i, corner := range s.Area {
+		points[i] = onEarth(corner[1], corner[0])
+	}
+	return points
+}
+
+// take reserves a part of the map above the scale bar, and reports whether it was free.
+func (d *drawing) take(r image.Rectangle) bool {
+	free := r.In(image.Rect(0, 0, mapWidth, mapHeight-32)) && !slices.ContainsFunc(d.taken, r.Overlaps)
+	if free {
+		d.taken = append(d.taken, r)
+	}
+	return free
+}
+
+// addPin puts a number on the first of the sites that has room for it.
+func (d *drawing) addPin(number int, sites []index.Site) {
+	for _, s := range sites {
+		if x, y := d.project(positionOf(s)); d.take(image.Rect(x-14, y-36, x+14, y-10)) {
+			d.Pins = append(d.Pins, spot{link{Text: words.Plain(strconv.Itoa(number))}, x, y, false})
+			return
 		}
 	}
 }
 
-func (d *drawing) addArea(corners []point) {
-	var path strings.Builder
-	for _, p := range corners {
-		x, y := d.project(p)
-		fmt.Fprintf(&path, " %d %d", x, y)
+// addLabels names the places where a name covers no dot. Without streets, the names tell readers where they are.
+func (d *drawing) addLabels(sites []index.Site) {
+	const most, mostDots, letter, gap = 12, 1000, 9, 10
+	if d == nil || len(sites) > mostDots {
+		return
 	}
-	d.Areas += "M" + path.String() + "z"
+	for _, s := range sites {
+		x, y := d.project(positionOf(s))
+		d.taken = append(d.taken, image.Rect(x-4, y-4, x+4, y+4))
+	}
+	for _, s := range sites {
+		text := shorten(words.Own(s.Label, ""), 26)
+		x, y := d.project(positionOf(s))
+		width := letter * uniseg.StringWidth(text.String())
+		crowded := len(sites) > most && slices.ContainsFunc(d.Labels, func(l spot) bool { return math.Hypot(float64(l.X-x)/3, float64(l.Y-y)) < 50 })
+		switch {
+		case width == 0 || crowded || len(d.Labels) == most:
+		case d.take(image.Rect(x+gap, y-gap, x+gap+width, y+gap)):
+			d.Labels = append(d.Labels, spot{link{Text: text}, x + gap, y + 5, false})
+		case d.take(image.Rect(x-gap-width, y-gap, x-gap, y+gap)):
+			d.Labels = append(d.Labels, spot{link{Text: text}, x - gap, y + 5, true})
+		}
+	}
 }
 
 // Dense reports whether the dots must be small.
@@ -166,30 +243,22 @@ func (d *drawing) Dense() bool {
 	return d.Layers[0].Count+d.Layers[1].Count+d.Layers[2].Count > denseMap
 }
 
-// drawSites draws the sites of one deployment. It returns nil if none has a position.
-func (v *visit) drawSites(sites []*declarationv1.Site, identifiable string) *drawing {
-	var all, dots []point
-	var areas [][]point
-	for _, s := range sites {
-		var corners []point
-		for _, c := range s.GetArea().GetCorners() {
-			corners = append(corners, pointOf(c))
+// drawRecord draws the sites of one deployment. It returns nil if none has a position.
+func (v *visit) drawRecord(r *summary) *drawing {
+	var sites []index.Site
+	for _, s := range first(r.Body.GetDeployment().GetSites(), index.MaxRows) {
+		corners := s.GetArea().GetCorners()
+		at := cmp.Or(s.GetPoint(), cmp.Or(corners...))
+		if at == nil {
+			continue
 		}
-		if corners != nil {
-			areas, all = append(areas, corners), append(all, corners...)
-		} else if s.GetPoint() != nil {
-			dots = append(dots, pointOf(s.GetPoint()))
+		site := index.Site{Label: s.GetLabel(), Latitude: pointOf(at).latitude, Longitude: pointOf(at).longitude, Identifiable: r.Identifies.Code}
+		for _, c := range corners {
+			site.Area = append(site.Area, [2]float64{pointOf(c).longitude, pointOf(c).latitude})
 		}
+		sites = append(sites, site)
 	}
-	if all = append(all, dots...); len(all) == 0 {
-		return nil
-	}
-	d := v.newDrawing(around(all))
-	for _, p := range dots {
-		d.addDot(p, identifiable)
-	}
-	for _, corners := range areas {
-		d.addArea(corners)
-	}
+	d := v.draw(sites, box{})
+	d.addLabels(sites)
 	return d
 }

@@ -37,7 +37,7 @@ func (v *visit) home(ctx context.Context) (*page, error) {
 	for _, m := range data.Members {
 		data.Records += m.Records
 	}
-	systems := index.Query{Filter: filter{"kind": {"deployment"}}, Order: index.Newest, Limit: 5}
+	systems := index.Query{Filter: filter{"kind": {"deployment"}}, Order: index.Newest, Limit: 3}
 	counts, err := v.view.Facets(ctx, systems, "type")
 	if err != nil {
 		return nil, err
@@ -49,10 +49,8 @@ func (v *visit) home(ctx context.Context) (*page, error) {
 	if len(data.Kinds) == 0 {
 		systems.Filter = nil
 	}
-	if len(data.News) < 2 {
-		if data.Newest, _, err = v.summaries(ctx, systems); err != nil {
-			return nil, err
-		}
+	if data.Newest, _, err = v.summaries(ctx, systems); err != nil {
+		return nil, err
 	}
 	if data.Matrix, err = v.matrix(ctx); err != nil {
 		return nil, err
@@ -83,11 +81,13 @@ func (v *visit) news(ctx context.Context) ([]news, error) {
 		if kind.effect == neutral && out != nil {
 			break
 		}
-		lines, total, err := v.changeLines(ctx, index.ChangeQuery{Effect: kind.effect}, kind.lines)
+		lines, total, err := v.changeLines(ctx, index.ChangeQuery{Effect: kind.effect}, pageRows)
 		if err != nil {
 			return nil, err
 		}
-		if len(lines) > 0 {
+		// One decision often changes several fields. It gets one line here.
+		lines = slices.CompactFunc(lines, func(a, b *change) bool { return v.occasion(a.from) == v.occasion(b.from) })
+		if lines = first(lines, kind.lines); len(lines) > 0 {
 			out = append(out, news{Name: v.Say(kind.id), All: link{v.Say("pages.changes.title", "n", total), v.Link("/changes", "effect", kind.effect)}, Lines: lines})
 		}
 	}

@@ -42,6 +42,11 @@ func (v *visit) sameQuery(path string, params ...string) string {
 	return v.address(v.Tag(), path, query)
 }
 
+// HereOn returns the address of another list with this page's search and filters.
+func (v *visit) HereOn(path string) string {
+	return v.sameQuery(path, "page", "", "order", "", "bbox", "")
+}
+
 // HereToday returns the address of this page without the reader's day.
 func (v *visit) HereToday() string {
 	today := *v
@@ -107,6 +112,17 @@ func (v *visit) recordLink(r *index.Record) link {
 
 func (v *visit) receiptAddress(r *index.Record) string {
 	return v.File(fmt.Sprintf("/api/v1/receipts/%s/%d.receipt", r.City, r.Index))
+}
+
+// download is a link that saves a file.
+type download struct {
+	link
+	Name string
+}
+
+// receipt returns a link to the receipt of r, with the message id as its text.
+func (v *visit) receipt(r *index.Record, id string) download {
+	return download{link{v.Say(id), v.receiptAddress(r)}, fmt.Sprintf("%s-v%d.receipt", strings.ReplaceAll(r.Key(), "/", "-"), r.Revision)}
 }
 
 func (v *visit) organisationLink(name string) link {

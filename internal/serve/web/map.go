@@ -26,7 +26,7 @@ type mapPage struct {
 
 type mapSystem struct {
 	*summary
-	Number, Places int
+	Number int
 }
 
 // place is a row of the map's table.
@@ -36,8 +36,6 @@ type place struct {
 	Answer   words.Phrase
 	Position string
 }
-
-func positionOf(s index.Site) point { return onEarth(s.Latitude, s.Longitude) }
 
 func (v *visit) siteMap(ctx context.Context) (*page, error) {
 	view, ok := parseBox(v.Param("bbox"))
@@ -50,7 +48,7 @@ func (v *visit) siteMap(ctx context.Context) (*page, error) {
 		return nil, err
 	}
 	if all := len(sites); ok {
-		sites = slices.DeleteFunc(sites, func(s index.Site) bool { return !view.contains(positionOf(s)) })
+		sites = slices.DeleteFunc(sites, func(s index.Site) bool { return !view.overlaps(around(pointsOf(s))) })
 		data.Outside = all - len(sites)
 	}
 	identifying := 0
@@ -64,15 +62,19 @@ func (v *visit) siteMap(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	if data.Map = v.drawCity(sites, view); data.Map != nil {
+	if data.Map = v.draw(sites, view); data.Map != nil {
 		v.addZoom(data.Map, sites, data.Member.ID)
 		if data.Systems, err = v.numberSystems(ctx, data.Map, sites); err != nil {
 			return nil, err
 		}
+		data.Map.addLabels(sites)
 	}
 	title := v.Say("pages.map.title", "n", len(sites), "city", data.Member.Link.Text)
 	if identifying > 0 {
-		title = join(" ", title, v.Say("pages.map.identify", "count", identifying))
+		title = join(" ", title, v.Say("pages.records.identify", "n", identifying))
+	}
+	if ok || v.query.Has("q") {
+		title = v.Say("pages.map.selection", "finding", title)
 	}
 	return &page{Template: "map", Title: title, List: l, Data: data}, nil
 }
@@ -131,22 +133,6 @@ func (v *visit) places(ctx context.Context, sites []index.Site, data *mapPage) (
 	return l, nil
 }
 
-// drawCity draws sites in a box, or all of them if the box is zero. It returns nil if there are none.
-func (v *visit) drawCity(sites []index.Site, view box) *drawing {
-	if len(sites) == 0 {
-		return nil
-	}
-	points := make([]point, len(sites))
-	for i, s := range sites {
-		points[i] = positionOf(s)
-	}
-	d := v.newDrawing(cmp.Or(view, around(points)))
-	for i, s := range sites {
-		d.addDot(points[i], s.Identifiable)
-	}
-	return d
-}
-
 // addZoom makes a link of each square of the map that has a dot.
 func (v *visit) addZoom(d *drawing, sites []index.Site, city string) {
 	if d.metres() < 2*narrowestMap {
@@ -161,7 +147,7 @@ func (v *visit) addZoom(d *drawing, sites []index.Site, city string) {
 		for x := 0; x < mapWidth; x += mapSquare {
 			if n := counts[[2]int{x, y}]; n > 0 {
 				to := v.Here("city", city, "bbox", d.zoomed(x+mapSquare/2, y+mapSquare/2, 4).String(), "page", "")
-				d.Zoom = append(d.Zoom, spot{link{v.Say("pages.map.zoom", "places", v.Say("pages.map.places", "n", n)), to}, x, y})
+				d.Zoom = append(d.Zoom, spot{link{v.Say("pages.map.zoom", "places", v.Say("pages.map.places", "n", n)), to}, x, y, false})
 			}
 		}
 	}
@@ -186,10 +172,8 @@ func (v *visit) numberSystems(ctx context.Context, d *drawing, sites []index.Sit
 		if err != nil {
 			return nil, err
 		}
-		northEast := slices.MaxFunc(group, func(a, b index.Site) int { return cmp.Compare(a.Latitude+a.Longitude, b.Latitude+b.Longitude) })
-		x, y := d.project(positionOf(northEast))
-		d.Labels = append(d.Labels, spot{link{Text: words.Plain(v.Number(i + 1))}, x, y})
-		out = append(out, mapSystem{s, i + 1, len(group)})
+		d.addPin(i+1, group)
+		out = append(out, mapSystem{s, i + 1})
 	}
 	return out, nil
 }

@@ -38,8 +38,8 @@ var templates = sync.OnceValue(func() map[string]func() *template.Template {
 		all[tag] = sync.OnceValue(func() *template.Template {
 			l := words.In(tag)
 			return template.Must(template.New("").Funcs(template.FuncMap{
-				"t":       func(id string, args ...any) template.HTML { return markup(l.Say(id, args...)) },
-				"say":     markup,
+				"t":       func(id string, args ...any) template.HTML { return markup(l, l.Say(id, args...)) },
+				"say":     func(p words.Phrase) template.HTML { return markup(l, p) },
 				"number":  l.Number,
 				"date":    l.Date,
 				"lower":   strings.ToLower,

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -25,7 +26,7 @@ type recordPage struct {
 	Map       *drawing
 	Related   []related
 	Details   []field
-	Receipt   string
+	Receipt   download
 	Short     string          // the address for print
 	Sources   []*index.Record // the revisions that the page is made from, this one first
 }
@@ -73,7 +74,7 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &recordPage{Receipt: v.receiptAddress(r), Short: v.Absolute(v.File("/r/" + r.Key())), Sources: []*index.Record{r}}
+	p := &recordPage{Receipt: v.receipt(r, "pages.receipt"), Short: v.Absolute(v.File("/r/" + r.Key())), Sources: []*index.Record{r}}
 	if p.summary, err = v.summarise(ctx, r); err != nil {
 		return nil, err
 	}
@@ -108,7 +109,7 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 		}
 		p.Questions, p.Facts = v.questions(p.summary, assessments), v.facts(p.summary)
 		p.Refusal, p.Rights = v.rights(p.summary)
-		p.Map = v.drawSites(r.Body.GetDeployment().GetSites(), p.Identifies.Code)
+		p.Map = v.drawRecord(p.summary)
 	}
 	return &page{Template: "record", Title: p.Link.Text, Lede: v.description(r.Body), Crumbs: v.recordCrumbs(r), Data: p}, nil
 }
@@ -196,6 +197,8 @@ func (v *visit) caveats(r, newest *index.Record) []caveat {
 }
 
 func (v *visit) questions(s *summary, assessments []*index.Record) []question {
+	v.explainIdentity(s)
+	v.explainAccess(s)
 	changed := answer{link: link{Text: v.Say("pages.changed.nothing")}}
 	date := dayOf(s.Record)
 	switch {
@@ -209,8 +212,12 @@ func (v *visit) questions(s *summary, assessments []*index.Record) []question {
 	if assessed.Code == "DONE" {
 		tick = "M-7 0l5 5 9-10"
 	}
+	device := "M-6-6H6V6H-6zM-2-6v-4M2-6v-4M-2 6v4M2 6v4M-6-2h-4M-6 2h-4M6-2h4M6 2h4"
+	if s.Body.GetDeployment().GetType() == declarationv1.DeploymentType_DEPLOYMENT_TYPE_CAMERA_SYSTEM {
+		device = "M-9-6H3V6H-9zM3-2l7-3V5L3 2"
+	}
 	return []question{
-		{s.What, v.Say("pages.what"), "M-6-6H6V6H-6zM-2-6v-4M2-6v-4M-2 6v4M2 6v4M-6-2h-4M-6 2h-4M6-2h4M6 2h4"},
+		{s.What, v.Say("pages.what"), device},
 		{s.Identifies, v.Say("pages.facet.identifiable"), "M-10 0Q0-12 10 0Q0 12-10 0zM-2 0A2 2 0 0 0 2 0A2 2 0 0 0-2 0"},
 		{s.Kept, v.Say("pages.facet.kept"), "M-9 0A9 9 0 0 0 9 0A9 9 0 0 0-9 0M0-6V0L4 3"},
 		{s.Access, v.Say("pages.facet.access"), "M-6-1H6V8H-6zM-4-1V-4a4 4 0 0 1 8 0V-1"},
@@ -239,7 +246,9 @@ func addValue(fields []field, name string, x link) []field {
 func (v *visit) facts(s *summary) []field {
 	var out []field
 	d, service := s.Body.GetDeployment(), s.Body.GetService()
-	for _, p := range append(slices.Concat(d.GetParties(), service.GetParties()), service.GetCompetentBody()) {
+	parties := append(slices.Concat(d.GetParties(), service.GetParties()), service.GetCompetentBody())
+	slices.SortStableFunc(parties, func(a, b *declarationv1.Party) int { return cmp.Compare(a.GetRole(), b.GetRole()) })
+	for _, p := range parties {
 		out = addValue(out, v.Enum(p.GetRole()), v.organisationLink(p.GetName()))
 	}
 	add := func(id string, text words.Phrase) { out = addValue(out, v.Text(id), link{Text: capital(text)}) }

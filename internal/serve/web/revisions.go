@@ -3,6 +3,7 @@ package web
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"strconv"
 
@@ -26,10 +27,14 @@ type revisionsPage struct {
 
 // version is a column: a revision of the record, or of a record that it links to.
 type version struct {
-	*index.Record
-	Day, Receipt string
-	Link         link
-	Note         words.Phrase
+	Day   string
+	Note  words.Phrase
+	Texts []signedText // its own, and those that later columns change
+}
+
+type signedText struct {
+	Link    link
+	Receipt download
 }
 
 type versionRow struct {
@@ -88,10 +93,10 @@ func (v *visit) revisions(ctx context.Context) (*page, error) {
 	if to < len(steps) {
 		data.Next = v.Here("entry", strconv.FormatUint(steps[to].Index, 10))
 	}
-	for _, s := range steps[from:to] {
-		data.Columns = append(data.Columns, v.column(r, s))
+	data.Sources = slices.Insert(data.Sources, 0, steps[chosen])
+	if err := v.addColumns(ctx, data, steps[from:to]); err != nil {
+		return nil, err
 	}
-	data.Sources = slices.Concat(steps[chosen:chosen+1], data.Sources, steps[from:to])
 	data.Rows = v.versionRows(steps[from:to], all)
 	uses, err := v.otherUses(ctx, steps[chosen], data.Sources)
 	data.Sources = append(data.Sources, uses...)
@@ -147,19 +152,31 @@ func (v *visit) chooseStep(steps []*index.Record, all []index.Change, data *revi
 	return chosen, nil
 }
 
-func (v *visit) column(r, step *index.Record) version {
-	name := v.Say("pages.version", "version", step.Revision)
-	if step.Subject != r.Subject {
-		name = join(" · ", v.recordName(step), name)
+// addColumns makes a column of each step. A linked record's earlier revision joins the column before its change,
+// because only that revision proves the old value.
+func (v *visit) addColumns(ctx context.Context, data *revisionsPage, steps []*index.Record) error {
+	text := func(r *index.Record) signedText {
+		data.Sources = append(data.Sources, r)
+		name := join(" · ", v.recordName(r), v.Say("pages.version", "version", r.Revision))
+		return signedText{link{name, v.Link("/records/"+r.Key(), "revision", strconv.Itoa(int(r.Revision)))}, v.receipt(r, "proof.save")}
 	}
-	c := version{
-		Record: step, Day: dayOf(step), Receipt: v.receiptAddress(step), Note: v.reason(step),
-		Link: link{name, v.Link("/records/"+step.Key(), "revision", strconv.Itoa(int(step.Revision)))},
+	for i, s := range steps {
+		c := version{dayOf(s), v.reason(s), []signedText{text(s)}}
+		if s.Body == nil {
+			c.Note = v.absence(s)
+		}
+		data.Columns = append(data.Columns, c)
+		if i == 0 || slices.ContainsFunc(steps[:i], func(r *index.Record) bool { return r.Subject == s.Subject }) {
+			continue
+		}
+		before, err := v.view.Revision(ctx, s.Key(), int(s.Revision)-1)
+		if err == nil {
+			data.Columns[i-1].Texts = append(data.Columns[i-1].Texts, text(before))
+		} else if !errors.Is(err, index.ErrNotFound) {
+			return err
+		}
 	}
-	if step.Body == nil {
-		c.Note = v.absence(step)
-	}
-	return c
+	return nil
 }
 
 // versionRows returns a row for each thing that changed in one of the steps, weakenings first.

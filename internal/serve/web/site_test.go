@@ -29,10 +29,10 @@ func TestResidentAndJournalistFindTheirAnswers(t *testing.T) {
 	_, _, entry := w.square()
 	home := w.get("/", ok).says("How 3 cities", "1 of 3 cities uses face recognition. 1 is silent.")
 
-	street := home.click("What is filming my street?").says("2 places with devices in Kanaalstad")
+	street := home.click("What is filming my street?").says("Kanaalstad lists 2 places")
 	street.click("Zoom in").says("North gate", "outside this view: 1").lacks("South gate")
 	record := street.click("Square cameras").says("Responsible: Public space office", "How long is data kept? 28 days", "Viewing log: 1 year", "Not checked yet")
-	if !strings.Contains(record.Body.String(), `<bdi lang="nl">Acht stuks.</bdi>`) {
+	if !strings.Contains(record.Body.String(), `lang="nl">Acht stuks.</bdi>`) {
 		t.Error("the city's Dutch summary is not marked as Dutch")
 	}
 
@@ -220,7 +220,7 @@ func TestLoneCityFromItsFirstDay(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for i, want := range []string{"Nothing is declared yet", "Newest records"} {
+	for i, want := range []string{"Nothing is declared yet", "Latest records"} {
 		w.Logs[town].Declare(i, "officer-1")
 		note, _ := w.Logs[town].Checkpoint(t.Context())
 		if err := w.index.Update(t.Context(), []index.Log{{City: town, Trust: trust, Checkpoint: note, Source: w.Logs[town]}}); err != nil {

@@ -47,7 +47,7 @@ func TestMessagesExistAndAreUsed(t *testing.T) {
 
 func TestStylesheetHasNoDeadClass(t *testing.T) {
 	used := strings.Fields(strings.ToLower(strings.Join(slices.Concat(scales["effect"], scales["identifiable"]), " ")) + " uses")
-	for _, class := range regexp.MustCompile(`class="[^"]*"`).FindAllString(sources(t, "templates/*"), -1) {
+	for _, class := range regexp.MustCompile(`class="[^"]*"`).FindAllString(sources(t, "templates/*", "text.go"), -1) {
 		used = append(used, regexp.MustCompile(`[a-z_-]+`).FindAllString(class, -1)...)
 	}
 	for _, selector := range regexp.MustCompile(`[^{}\n]*\{`).FindAllString(sources(t, "static/site.css"), -1) {

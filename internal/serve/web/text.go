@@ -10,16 +10,20 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// markup escapes a phrase. It isolates a city's own words and marks their language.
-func markup(p words.Phrase) template.HTML {
+// markup escapes a phrase. It isolates a city's own words and marks their language, visibly if it is not l.
+func markup(l *words.Language, p words.Phrase) template.HTML {
+	const maxTag = 35 // RFC 5646, section 4.4.1
 	var b strings.Builder
 	for _, s := range p {
 		text := html.EscapeString(s.Text)
+		language, _, _ := strings.Cut(s.Lang, "-")
 		switch {
 		case !s.Own:
 			b.WriteString(text)
-		case s.Lang == "":
+		case s.Lang == "" || len(s.Lang) > maxTag:
 			b.WriteString("<bdi>" + text + "</bdi>")
+		case language != l.Tag() && s.Arg != "city":
+			b.WriteString(`<bdi class="foreign" lang="` + html.EscapeString(s.Lang) + `">` + text + "</bdi>")
 		default:
 			b.WriteString(`<bdi lang="` + html.EscapeString(s.Lang) + `">` + text + "</bdi>")
 		}
@@ -82,8 +86,13 @@ const (
 	sentenceChars = 400
 )
 
-// some lists the first few different items, and says how many more there are.
+// some lists a few items in a sentence.
 func (v *visit) some(items []words.Phrase, most int) words.Phrase {
+	return v.List(v.few(items, most)...)
+}
+
+// few returns the first different items, and a last one that says how many more there are.
+func (v *visit) few(items []words.Phrase, most int) []words.Phrase {
 	var shown []words.Phrase
 	seen := map[string]bool{"": true}
 	for _, item := range items {
@@ -95,7 +104,7 @@ func (v *visit) some(items []words.Phrase, most int) words.Phrase {
 	if len(shown) > most+1 {
 		shown = append(shown[:most], v.Say("pages.more", "n", len(shown)-most))
 	}
-	return v.Language.List(shown...)
+	return shown
 }
 
 // first returns up to n elements from the start of s.

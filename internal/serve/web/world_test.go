@@ -90,6 +90,7 @@ func video(duration string) string {
 	return `data_use {name ` + english("Footage") + ` identifiability: IDENTIFIABILITY_IDENTIFIABLE
 		retention {what ` + english("video") + ` mode: RETENTION_MODE_FIXED duration: "` + duration + `"}
 		retention {what ` + english("viewing log") + ` of: RETENTION_OF_LOGS mode: RETENTION_MODE_FIXED duration: "P1Y"}
+		retention {what ` + english("counts") + ` identifiability: IDENTIFIABILITY_NONE mode: RETENTION_MODE_ENDLESS}
 		government_access {mode: ACCESS_MODE_CONDITIONAL levels: GOVERNMENT_LEVEL_LAW_ENFORCEMENT}}`
 }
 

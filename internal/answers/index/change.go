@@ -96,7 +96,7 @@ type ChangeQuery struct {
 	Effect string
 	// Field is a topic, such as "retention", or a field, such as "data_use.retention".
 	Field string
-	// Party is the name of an organisation that the changing revision names.
+	// Party is the name of an organisation that the changing revision names, or a record that relies on it.
 	Party string
 	// Since and Until are the first and the last day.
 	Since, Until string
@@ -129,7 +129,9 @@ func (v *View) selectChanges(q ChangeQuery) (*selection, error) {
 		s.where += " AND " + s.arg(q.Field) + " IN (d.topic, d.field)"
 	}
 	if q.Party != "" {
-		s.where += " AND d.id IN (SELECT id FROM party WHERE name = " + s.arg(short(q.Party)) + ")"
+		s.where += fmt.Sprintf(` AND d.id IN (SELECT id FROM party WHERE name = %[1]s
+			UNION SELECT c.id FROM party p CROSS JOIN record_revision u ON u.id = p.id CROSS JOIN link l CROSS JOIN record_revision c
+			WHERE p.name = %[1]s AND `+relies+")", s.arg(short(q.Party)))
 	}
 	for _, bound := range [][2]string{{">=", q.Since}, {"<=", q.Until}} {
 		if _, err := v.x.checkDay(bound[1]); err != nil {

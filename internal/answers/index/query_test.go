@@ -51,7 +51,7 @@ func TestAsOf(t *testing.T) {
 		w.want("LinkedThen", keys(v.LinkedThen(ctx, dep, "data_uses")), "[use/1@1]")
 		w.want("Revisions", keys(v.Revisions(ctx, kanaalstad+"/use/1")), "[use/1@1 use/1@2]")
 		w.want("Facets", fmt.Sprint(v.Facets(ctx, where(), "kept", "access")), "map[access:[{NOT_SAID 2}] kept:[{MONTH 2}]] <nil>")
-		w.want("Sites", fmt.Sprint(v.Sites(ctx, where())), "[{dep/1 Plaza cameras  52 4.5  YES false}] <nil>")
+		w.want("Sites", fmt.Sprint(v.Sites(ctx, where())), "[{dep/1 Plaza cameras  52 4.5  YES false []}] <nil>")
 		w.want("Parties", fmt.Sprint(v.Parties(ctx, "Zicht | Co")), "[{nl-kanaalstad dep/1 VENDOR Zicht | Co  }] <nil>")
 		w.want("FirstDay", fmt.Sprint(v.FirstDay(ctx)), day1+"<nil>")
 		found, total, err := v.Changes(ctx, index.ChangeQuery{Subject: dep.Key(), Effect: "weakens", Field: "retention", Since: day2})

@@ -1,18 +1,21 @@
 package web
 
 import (
+	"bytes"
 	"context"
+	"slices"
 
 	"github.com/cityproof/cityproof/internal/register/changes"
 )
 
 type aboutPage struct {
-	Nodes   []link
-	Effects []field
+	Fingerprint string // in groups, as the proof line shows it
+	Nodes       []link
+	Effects     []field
 }
 
 func (v *visit) about(context.Context) (*page, error) {
-	var data aboutPage
+	data := aboutPage{Fingerprint: string(bytes.Join(slices.Collect(slices.Chunk([]byte(v.Fingerprint()), 8)), []byte(" ")))}
 	for _, m := range v.allMembers() {
 		if address := webAddress(m.URL); address != "" && m.ID != v.site.opts.City && !m.Left && !m.InDoubt {
 			data.Nodes = append(data.Nodes, link{m.Link.Text, address + "/" + v.Tag() + "/about#founding-file"})

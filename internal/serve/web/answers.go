@@ -50,6 +50,12 @@ func (v *visit) summarise(ctx context.Context, r *index.Record) (*summary, error
 		if s.uses, err = v.view.Linked(ctx, r, "data_uses"); err != nil {
 			return nil, err
 		}
+	case r.Body.GetAssessment() != nil:
+		linked, _, err := v.neighbours(ctx, r)
+		if i := slices.IndexFunc(linked, func(l *index.Record) bool { return l.Body.GetDeployment() != nil }); i >= 0 {
+			s.Link.Text = v.Say("pages.pair", "name", v.recordName(linked[i]), "value", v.Enum(r.Body.GetAssessment().GetKind()))
+		}
+		return s, err
 	default:
 		return s, nil
 	}
@@ -77,7 +83,7 @@ func (v *visit) recordName(r *index.Record) words.Phrase {
 	case c.GetTarget() != nil && c.GetKind() != declarationv1.CommitmentKind_COMMITMENT_KIND_PLEDGE:
 		name = capital(v.Term(c.GetTarget()))
 	case b.GetAssessment() != nil:
-		name = join(", ", label(v.Enum(b.GetAssessment().GetKind())), words.Plain(v.Date(b.GetAssessment().GetCompletedOn())))
+		name = join(v.Text("format.comma"), label(v.Enum(b.GetAssessment().GetKind())), words.Plain(v.Date(b.GetAssessment().GetCompletedOn())))
 	case name.String() == "":
 		name = words.Own(r.Name, "")
 	}
@@ -110,7 +116,7 @@ func (v *visit) what(r *index.Record) answer {
 		if d.Status != nil && d.GetStatus() != declarationv1.Status_STATUS_IN_USE {
 			a.Text = join(" · ", a.Text, words.Plain(v.Enum(d.GetStatus())))
 		}
-		a.add(v.terms(slices.Concat(d.GetCapabilities(), d.GetTech())))
+		a.add(join(" · ", v.terms(slices.Concat(d.GetCapabilities(), d.GetTech()), 3)...))
 		for _, p := range d.GetParties() {
 			if p.GetRole() == declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE {
 				a.add(v.Say("pages.what.accountable", "name", words.Own(p.GetName(), "")))
@@ -137,12 +143,12 @@ func (a *answer) add(p words.Phrase) {
 	}
 }
 
-func (v *visit) terms(terms []*declarationv1.Term) words.Phrase {
+func (v *visit) terms(terms []*declarationv1.Term, most int) []words.Phrase {
 	var names []words.Phrase
 	for _, t := range terms {
 		names = append(names, v.Term(t))
 	}
-	return join(" · ", v.few(names, 3)...)
+	return v.few(names, most)
 }
 
 func (v *visit) explainIdentity(s *summary) {
@@ -155,7 +161,7 @@ func (v *visit) explainIdentity(s *summary) {
 	if level == declarationv1.Identifiability_IDENTIFIABILITY_DE_IDENTIFIED || level == declarationv1.Identifiability_IDENTIFIABILITY_PSEUDONYMOUS {
 		s.Identifies.add(words.Plain(v.Enum(level)))
 	}
-	s.Identifies.add(v.terms(categories))
+	s.Identifies.add(join(" · ", v.terms(categories, 3)...))
 	if kept := s.longest.GetIdentifiability(); kept != 0 && kept != level {
 		s.Identifies.add(v.Say("pages.pair", "name", v.Own(s.longest.GetWhat()), "value", v.Enum(kept)))
 	}

@@ -55,7 +55,8 @@ func (v *visit) owner(r *index.Record) words.Phrase {
 
 func (v *visit) reason(r *index.Record) words.Phrase {
 	if text := v.Own(r.Body.GetReason()); text != nil {
-		return v.Quote(shorten(text, sentenceChars))
+		// The quotation marks go with the text, so that they stay at its ends in a page of the other direction.
+		return words.Own(words.In(text[0].Lang).Quote(shorten(text, sentenceChars)).String(), text[0].Lang)
 	}
 	return nil
 }
@@ -71,6 +72,9 @@ func (v *visit) newChange(c index.Change) *change {
 		Copied: r.Provenance == declaration.ImportedByOthers, InDoubt: v.members[r.City].InDoubt, from: c,
 	}
 	out.Brief = v.Say("pages.changed."+out.Effect, "topic", strings.ToLower(v.facetValue("field", c.Topic).String()))
+	if len([]rune(out.Text.String())) <= briefChars || out.Copied {
+		out.Brief = out.Text
+	}
 	if before, after, ok := retentionDays(c); ok && min(before, after) > 0 {
 		out.Brief = v.Say("pages.changed.kept", "new", c.New.Say(v.Language), "old", c.Old.Say(v.Language))
 	}

@@ -2,6 +2,7 @@ package web
 
 import (
 	"context"
+	"slices"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -10,7 +11,8 @@ import (
 type cityRow struct {
 	member
 	About, Log words.Phrase
-	Declared   int // records other than its description of itself
+	Declared   int          // records other than its description of itself
+	Answers    words.Phrase // on the watched technologies
 	Percent    int
 	Absent     bool // a government that has declared nothing
 }
@@ -20,12 +22,19 @@ func (v *visit) cities(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
+	watched, err := v.matrix(ctx)
+	if err != nil {
+		return nil, err
+	}
 	l := &list{columns: []string{"city", "name", "country", "records", "weakened", "in_doubt", "left", "origin"}}
 	var rows []cityRow
 	var absent []words.Phrase
 	most := 0
 	for _, m := range v.allMembers() {
 		row := cityRow{member: m, About: words.Plain(v.Country(m.Country)), Log: v.logState(m), Declared: m.Records - countOf(descriptions["city"], m.ID)}
+		if w := watched.row(m.ID); w != nil && !m.Unread() {
+			row.Answers = v.Say("pages.cities.of", "count", len(w.Cells)-len(w.Silent), "total", len(w.Cells))
+		}
 		if !m.governs() {
 			row.About = label(v.Enum(m.Member.GetKind()))
 		}
@@ -45,6 +54,8 @@ func (v *visit) cities(ctx context.Context) (*page, error) {
 	if len(absent) > 0 {
 		p.Title = join(" ", p.Title, v.Say("pages.cities.absent", "n", len(absent)))
 		p.Lede = join(" ", v.Say("pages.cities.absent.names", "cities", v.some(absent, 8)), p.Lede)
+	} else if len(watched.Rows) > 1 && !slices.ContainsFunc(rows, cityRow.Unread) {
+		p.Title = join(" ", p.Title, v.Say("pages.cities.present"))
 	}
 	return p, nil
 }

@@ -46,8 +46,10 @@ func (v *visit) compare(ctx context.Context) (*page, error) {
 		return nil, err
 	}
 	if len(ids) == 0 {
-		for _, row := range first(m.Rows, maxCompared) {
-			ids = append(ids, row.ID)
+		for _, row := range m.Rows {
+			if !row.InDoubt && len(ids) < maxCompared {
+				ids = append(ids, row.ID)
+			}
 		}
 	}
 	data := &comparePage{Choices: m.Rows}

@@ -206,16 +206,18 @@ func (d *drawing) take(r image.Rectangle) bool {
 // addPin puts a number on the first of the sites that has room for it.
 func (d *drawing) addPin(number int, sites []index.Site) {
 	for _, s := range sites {
-		if x, y := d.project(positionOf(s)); d.take(image.Rect(x-14, y-36, x+14, y-10)) {
-			d.Pins = append(d.Pins, spot{link{Text: words.Plain(strconv.Itoa(number))}, x, y, false})
-			return
+		for _, p := range pointsOf(s) {
+			if x, y := d.project(p); d.take(image.Rect(x-14, y-36, x+14, y-10)) {
+				d.Pins = append(d.Pins, spot{link{Text: words.Plain(strconv.Itoa(number))}, x, y, false})
+				return
+			}
 		}
 	}
 }
 
 // addLabels names the places where a name covers no dot. Without streets, the names tell readers where they are.
 func (d *drawing) addLabels(sites []index.Site) {
-	const most, mostDots, letter, gap = 12, 1000, 9, 10
+	const most, mostDots, letter, gap = 12, 1000, 9, 12
 	if d == nil || len(sites) > mostDots {
 		return
 	}
@@ -229,7 +231,7 @@ func (d *drawing) addLabels(sites []index.Site) {
 		width := letter * uniseg.StringWidth(text.String())
 		crowded := len(sites) > most && slices.ContainsFunc(d.Labels, func(l spot) bool { return math.Hypot(float64(l.X-x)/3, float64(l.Y-y)) < 50 })
 		switch {
-		case width == 0 || crowded || len(d.Labels) == most:
+		case width == 0 || s.Area != nil || crowded || len(d.Labels) == most:
 		case d.take(image.Rect(x+gap, y-gap, x+gap+width, y+gap)):
 			d.Labels = append(d.Labels, spot{link{Text: text}, x + gap, y + 5, false})
 		case d.take(image.Rect(x-gap-width, y-gap, x-gap, y+gap)):

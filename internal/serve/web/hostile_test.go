@@ -4,14 +4,18 @@ import (
 	"encoding/csv"
 	"encoding/json"
 	"encoding/xml"
+	"errors"
 	"math"
+	"runtime"
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/priority"
 )
 
 // fill sets every field of m, with text in each string but the references.
@@ -89,6 +93,24 @@ func TestT38HostileTextIsInertEverywhere(t *testing.T) {
 		}
 		if err != nil {
 			t.Errorf("reading %s: %v", r.path, err)
+		}
+	})
+}
+
+func TestSlowPagesLeaveTheGateToMirrors(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		gate := priority.New()
+		s := New(nil, Options{Gate: gate})
+		for range runtime.GOMAXPROCS(0) {
+			if _, err := s.admit(t.Context(), "192.0.2.1:1", false); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if _, err := gate.Read(t.Context(), priority.Lane{Route: "tiles"}); err != nil {
+			t.Errorf("a mirror behind pages that never end got %v", err)
+		}
+		if _, err := s.admit(t.Context(), "192.0.2.1:1", true); !errors.Is(err, priority.ErrBusy) || len(s.exporting) > 0 {
+			t.Errorf("one more page got %v and keeps %d turns, want ErrBusy and none", err, len(s.exporting))
 		}
 	})
 }

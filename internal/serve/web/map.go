@@ -5,7 +5,9 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -22,6 +24,8 @@ type mapPage struct {
 	Systems []mapSystem
 	Rows    []place
 	Cities  []choice // the others that have places
+
+	near bool // the search named a place
 }
 
 type mapSystem struct {
@@ -70,17 +74,19 @@ func (v *visit) siteMap(ctx context.Context) (*page, error) {
 		data.Map.addLabels(sites)
 	}
 	title := v.Say("pages.map.title", "n", len(sites), "city", data.Member.Link.Text)
+	if data.near {
+		title = v.Say("pages.map.near", "n", len(sites), "text", join(v.Text("format.comma"), v.Quote(words.Own(v.Param("q"), "")), data.Member.Link.Text))
+	} else if (ok || v.query.Has("q")) && len(sites) > 0 {
+		title = v.Say("pages.map.selection", "finding", title)
+	}
 	if identifying > 0 {
 		title = join(" ", title, v.Say("pages.records.identify", "n", identifying))
-	}
-	if ok || v.query.Has("q") {
-		title = v.Say("pages.map.selection", "finding", title)
 	}
 	return &page{Template: "map", Title: title, List: l, Data: data}, nil
 }
 
 // citySites returns the sites in the city that the address names. Without one it takes the site's own city if
-// that has any, and else the city with the most.
+// that has any, and else the city with the most. A search for a place also finds the other systems around it.
 func (v *visit) citySites(ctx context.Context, data *mapPage) ([]index.Site, error) {
 	q, err := v.recordQuery(nil)
 	if err != nil {
@@ -104,7 +110,27 @@ func (v *visit) citySites(ctx context.Context, data *mapPage) ([]index.Site, err
 			data.Cities = append(data.Cities, choice{link: link{m.Link.Text, v.Here("city", m.ID, "bbox", "", "page", "")}, Count: v.Number(n)})
 		}
 	}
+	if named := labelled(sites, q.Text); named != nil {
+		q.Text, data.near = "", true
+		sites, err = v.view.Sites(ctx, q)
+		data.Partial = len(sites) == index.MaxRows
+		sites = slices.DeleteFunc(sites, func(s index.Site) bool { return !slices.ContainsFunc(named, around(pointsOf(s)).overlaps) })
+	}
 	return sites, err
+}
+
+// labelled returns the surroundings of the sites whose label contains a text.
+func labelled(sites []index.Site, text string) []box {
+	const reach = 250.0 / metresPerDegree
+	var out []box
+	for _, s := range sites {
+		if text != "" && strings.Contains(strings.ToLower(s.Label), strings.ToLower(text)) {
+			p := positionOf(s)
+			across := reach / math.Cos(p.latitude*math.Pi/180)
+			out = append(out, box{p.longitude - across, p.latitude - reach, p.longitude + across, p.latitude + reach})
+		}
+	}
+	return out
 }
 
 // places fills the table that says the same as the map.

@@ -15,7 +15,8 @@ type servicesPage struct {
 // service is a service with the data that it uses.
 type service struct {
 	*summary
-	Given, LookedUp, Automated words.Phrase
+	Given, LookedUp []words.Phrase
+	Automated       words.Phrase
 }
 
 func (v *visit) services(ctx context.Context) (*page, error) {
@@ -36,7 +37,7 @@ func (v *visit) services(ctx context.Context) (*page, error) {
 			}
 			automated = max(automated, use.GetAutomatedDecision())
 		}
-		data.Services = append(data.Services, service{s, capital(v.terms(given)), capital(v.terms(lookedUp)), label(v.Enum(automated))})
+		data.Services = append(data.Services, service{s, v.terms(given, 8), v.terms(lookedUp, 8), label(v.Enum(automated))})
 	}
 	title := join(" ", v.Say("pages.services.title", "n", found.list.Total), v.identifying(found))
 	return &page{Template: "services", Title: title, Lede: v.Say("pages.services.lede"), List: found.list, Data: data}, nil

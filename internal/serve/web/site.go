@@ -17,6 +17,9 @@ import (
 // timeout bounds the waiting and the queries of one request.
 const timeout = 10 * time.Second
 
+// gateShare is the longest that a page holds a place at the node's gate, where mirrors wait too.
+const gateShare = 50 * time.Millisecond
+
 // Options configure a Site.
 type Options struct {
 	// Base is the path under which the site stands: empty, or like "/town".
@@ -28,7 +31,7 @@ type Options struct {
 	City string
 	// Root returns the alliance's newest founding file. It is nil for a lone city.
 	Root func() *root.Root
-	// Gate admits readers. If it is nil, the site has a gate of its own.
+	// Gate is the node's gate for readers. It may be nil.
 	Gate   *priority.Gate
 	Now    func() time.Time
 	Logger *slog.Logger
@@ -40,7 +43,8 @@ type Site struct {
 	opts      Options
 	routes    []route
 	responses cache
-	exporting chan struct{} // has an element while a list is written as a file
+	turns     *priority.Gate // bounds the pages that are being made
+	exporting chan struct{}  // has an element while a list is written as a file
 }
 
 // New returns the site of an index.
@@ -50,7 +54,7 @@ func New(x *index.Index, opts Options) *Site {
 	}
 	opts.Gate = cmp.Or(opts.Gate, priority.New())
 	opts.Logger = cmp.Or(opts.Logger, slog.New(slog.DiscardHandler))
-	return &Site{index: x, opts: opts, routes: routes(), exporting: make(chan struct{}, 1)}
+	return &Site{index: x, opts: opts, routes: routes(), turns: priority.New(), exporting: make(chan struct{}, 1)}
 }
 
 // ServeHTTP answers a request whose path begins with Options.Base.
@@ -83,16 +87,7 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // answer waits for the reader's turn and makes the response. invalid is the error in the request, if any.
 func (s *Site) answer(ctx context.Context, v *visit, from string, invalid error) *response {
-	if v.format != "" {
-		// A file takes much longer than a page. Making one at a time leaves room at the gate for mirrors.
-		select {
-		case s.exporting <- struct{}{}:
-			defer func() { <-s.exporting }()
-		case <-ctx.Done():
-			return v.busy()
-		}
-	}
-	release, err := s.opts.Gate.Read(ctx, priority.Lane{From: crowd.Network(from), Route: "pages"})
+	release, err := s.admit(ctx, from, v.format != "")
 	if err != nil {
 		return v.busy()
 	}
@@ -106,4 +101,37 @@ func (s *Site) answer(ctx context.Context, v *visit, from string, invalid error)
 		return v.failure(ctx, err)
 	}
 	return out
+}
+
+// admit waits for a turn among the site's readers, and then among all of the node's. So slow pages delay only other
+// pages. Files take longest and are made one at a time.
+func (s *Site) admit(ctx context.Context, from string, file bool) (release func(), err error) {
+	endFile := func() {}
+	if file {
+		select {
+		case s.exporting <- struct{}{}:
+			endFile = func() { <-s.exporting }
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		}
+	}
+	lane := priority.Lane{From: crowd.Network(from), Route: "pages"}
+	endTurn, err := s.turns.Read(ctx, lane)
+	if err != nil {
+		endFile()
+		return nil, err
+	}
+	leave, err := s.opts.Gate.Read(ctx, lane)
+	if err != nil {
+		endTurn()
+		endFile()
+		return nil, err
+	}
+	timer := time.AfterFunc(gateShare, leave)
+	return func() {
+		timer.Stop()
+		leave()
+		endTurn()
+		endFile()
+	}, nil
 }

@@ -31,6 +31,7 @@ func TestResidentAndJournalistFindTheirAnswers(t *testing.T) {
 
 	street := home.click("What is filming my street?").says("Kanaalstad lists 2 places")
 	street.click("Zoom in").says("North gate", "outside this view: 1").lacks("South gate")
+	w.get("/map?q=south", ok).says("1 place with devices near").lacks("North gate")
 	record := street.click("Square cameras").says("Responsible: Public space office", "How long is data kept? 28 days", "Viewing log: 1 year", "Not checked yet")
 	if !strings.Contains(record.Body.String(), `lang="nl">Acht stuks.</bdi>`) {
 		t.Error("the city's Dutch summary is not marked as Dutch")
@@ -42,6 +43,7 @@ func TestResidentAndJournalistFindTheirAnswers(t *testing.T) {
 			t.Errorf("the link %q leads to %s, want %s", text, got, want)
 		}
 	}
+	record.click("eyes.json").says("is named in 1 record", "keeps video 28 days")
 	home.click("Compare cities").says("Kanaalstad uses face recognition.", "declares none.")
 	home.click("Cities").says("4 members. 1 declares nothing.")
 }

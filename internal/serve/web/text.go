@@ -82,6 +82,7 @@ func shorten(p words.Phrase, chars int) words.Phrase {
 
 // Lengths at which lists and headings cut a text, in characters.
 const (
+	briefChars    = 60
 	nameChars     = 120
 	sentenceChars = 400
 )

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/audit/client"
 )
 
 // FinalHeads is an alliance's registry with a final head of each member's log.
@@ -19,6 +20,8 @@ type FinalHead struct {
 	Member *roster.Member
 	// Checkpoint is nil if no node shows a final head.
 	Checkpoint []byte
+	// Empty says that a quorum of nodes knows no final head: the member has published nothing yet.
+	Empty bool
 	// Nodes are the addresses that may serve the log.
 	Nodes []string
 	// InDoubt says that the registry or a node has proof that the log signed two histories.
@@ -46,8 +49,12 @@ func Heads(ctx context.Context, opts AllianceOptions) (*FinalHeads, error) {
 		a.against(m.ID(), &proven)
 		h := FinalHead{Member: m, Nodes: a.nodes(m.Entry.GetHttp()), InDoubt: m.InDoubt() || proven.Verdict == False}
 		var heads []sighting
+		none := 0
 		for _, node := range h.Nodes {
-			note, _ := a.final(ctx, node, m.Origin()) // The next node may have one.
+			note, err := a.final(ctx, node, m.Origin())
+			if client.IsNotFound(err) {
+				none++
+			}
 			if head, err := readHead(r, note); err == nil && head.final && head.Origin == m.Origin() {
 				heads = append(heads, sighting{head, node})
 				if h.Checkpoint = newestOf(heads).note; len(heads) == enoughHeads {
@@ -55,6 +62,7 @@ func Heads(ctx context.Context, opts AllianceOptions) (*FinalHeads, error) {
 				}
 			}
 		}
+		h.Empty = heads == nil && none >= r.Root().Terms.Quorum
 		out.Members[i] = h
 	})
 	return out, ctx.Err()

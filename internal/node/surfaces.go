@@ -144,7 +144,7 @@ func (n *node) handler(ctx context.Context, conn *grpc.ClientConn, addr net.Addr
 			mux.HandleFunc("POST "+base+"/submit", m.keeper.submit)
 			continue
 		}
-		mux.Handle("GET "+base+"/register.sqlite", m.index.Download()) // It has its own limits, and would block the gate.
+		mux.Handle("GET "+base+"/register.sqlite", crowd.AtMost(4, m.index.Download())) // It would block the gate.
 		rest, err := grpcapi.Gateway(ctx, conn, m.cfg.City)
 		if err != nil {
 			return nil, err

@@ -4,7 +4,6 @@ import (
 	"context"
 	"database/sql"
 	"errors"
-	"fmt"
 	"iter"
 	"net/url"
 	"path/filepath"
@@ -125,22 +124,17 @@ func value[T any](ctx context.Context, c *conn, query string, args ...any) (v T)
 // transact runs f between begin and COMMIT. It rolls back after an error or a panic, and clears the connection's error.
 func (c *conn) transact(ctx context.Context, begin string, f func() error) (err error) {
 	ctx = context.WithoutCancel(ctx)
-	defer func() {
-		if p := recover(); p != nil { // No record and no request may end the node through the index.
-			err = fmt.Errorf("internal error: %v", p)
-		}
-		if err != nil {
-			_, _ = c.sql.ExecContext(ctx, "ROLLBACK") // SQLite may have rolled back already.
-		}
-		if c.err = nil; len(c.prepared) > maxPrepared {
-			c.unprepare()
-		}
-	}()
 	if c.exec(ctx, begin); c.err == nil {
-		c.fail(f())
+		c.fail(contain(f))
 	}
 	c.exec(ctx, "COMMIT")
-	return c.err
+	if err, c.err = c.err, nil; err != nil {
+		_, _ = c.sql.ExecContext(ctx, "ROLLBACK") // SQLite may have rolled back already.
+	}
+	if len(c.prepared) > maxPrepared {
+		c.unprepare()
+	}
+	return err
 }
 
 // null turns the zero value into NULL.

@@ -69,13 +69,13 @@ func (c *conn) parse(raw []byte) *declarationv1.Body {
 func weight(raw []byte) int { return 2*len(raw) + 128*bytes.Count(raw, []byte("{")) }
 
 // addContent writes the rows that depend only on a revision's own body.
-func (w *writer) addContent(ctx context.Context, r *revision, raw []byte) {
+func (w *writer) addContent(ctx context.Context, r *revision, c *content) {
 	b := r.body
 	if b == nil {
 		return
 	}
-	w.exec(ctx, "INSERT INTO body VALUES (?, ?)", r.id, string(raw))
-	w.exec(ctx, insertSearch, r.id, searchText(b))
+	w.exec(ctx, "INSERT INTO body VALUES (?, ?)", r.id, string(c.raw))
+	w.exec(ctx, insertSearch, r.id, c.text)
 	table, row := kindTables()[r.Subject.Kind], []any{r.id, len(b.GetAttachments())}
 	for i := range table.columns {
 		row = append(row, table.columns[i].value(b))

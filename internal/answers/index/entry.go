@@ -3,7 +3,6 @@ package index
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
 	"encoding/hex"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -29,13 +28,13 @@ type stamp struct {
 }
 
 // take indexes the next entry. It writes nothing if it returns an error.
-func (w *writer) take(ctx context.Context, tree *tile.Tree, e tile.Entry) error {
-	switch c := audit.Check(w.trust, w.log.Roster, e); {
-	case c.Head != nil:
-		return w.takeAnchor(ctx, tree, e.Index, c)
-	case c.Signed != nil:
-		w.takeStatement(ctx, e, c)
-	case c.Newer != "":
+func (w *writer) take(ctx context.Context, tree *tile.Tree, e *checkedEntry) error {
+	switch {
+	case e.Head != nil:
+		return w.takeAnchor(ctx, tree, e.Index, e.Checked)
+	case e.Signed != nil:
+		w.takeStatement(ctx, e)
+	case e.Newer != "":
 		w.Incomplete = true
 		w.ignore(ctx, e.Index, "NEWER", nil)
 	default:
@@ -101,9 +100,9 @@ func (w *writer) chainHead(ctx context.Context, table, key string) (id int64, he
 }
 
 // takeStatement puts a statement into its subject's chain, by the rules of package audit.
-func (w *writer) takeStatement(fetching context.Context, e tile.Entry, c audit.Checked) {
+func (w *writer) takeStatement(fetching context.Context, e *checkedEntry) {
 	ctx := context.WithoutCancel(fetching) // The driver starts a goroutine for each statement that can be cancelled.
-	s, identity := c.Signed.Statement, c.Signed.Envelope.Identity()
+	s, identity := e.Signed.Statement, e.Signed.Envelope.Identity()
 	key, repeat := w.key(s.Subject.String()), false
 	previous, head := w.chainHead(ctx, "record_revision", key)
 	if w.Ignored {
@@ -116,12 +115,12 @@ func (w *writer) takeStatement(fetching context.Context, e tile.Entry, c audit.C
 		w.ignore(ctx, e.Index, "VOID", identity[:])
 		return
 	}
-	if c.Late {
+	if e.Late {
 		w.Ignored = true
 		w.exec(ctx, "INSERT INTO ignored VALUES (?, 'LATE', NULL, ?, ?, ?, ?)", w.id(e.Index), key, s.Revision, s.Operation, e.Leaf.String())
 		return
 	}
-	for _, sig := range c.Signed.Envelope.Signatures {
+	for _, sig := range e.Signed.Envelope.Signatures {
 		id := hex.EncodeToString(sig.KeyID[:])
 		signs, known := w.Signers[id]
 		if !known {
@@ -133,27 +132,29 @@ func (w *writer) takeStatement(fetching context.Context, e tile.Entry, c audit.C
 	if w.log.Roster == nil { // A lone log has no anchors, so its own clock must do.
 		w.Time, r.day = r.at, dayOf(r.at)
 	}
-	state, raw := Erased, []byte(nil)
 	erasedBy := value[int64](ctx, w.conn, "SELECT erased_by FROM record_revision WHERE city = ? AND body_sha256 = ? AND erased_by IS NOT NULL LIMIT 1",
 		s.City, s.BodySHA256[:])
-	if erasedBy == 0 {
-		state, raw = w.fetch(fetching, r)
+	if erasedBy != 0 {
+		e.content = &content{state: Erased}
+	} else if e.content == nil {
+		e.content = fetch(fetching, w.log.Source, s)
 	}
+	r.body = e.content.body
 	w.exec(ctx, "INSERT INTO record_revision VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, NULL, ?, ?, ?, ?, ?, ?, ?, ?)",
 		r.id, s.City, s.Subject.Kind, key, s.Revision, s.Operation, r.day, never, r.at, null(previous), firstDay(s.EffectiveOn.String()),
-		s.Provenance, e.Leaf.String(), s.BodySHA256[:], state, null(erasedBy), null(nameOf(r.body)), null(textOf(r.body, r.body.GetReason())))
+		s.Provenance, e.Leaf.String(), s.BodySHA256[:], e.content.state, null(erasedBy), null(nameOf(r.body)), null(textOf(r.body, r.body.GetReason())))
 	w.exec(ctx, "INSERT INTO statement VALUES (?, ?)", r.id, string(e.Bytes))
-	w.derive(ctx, r, raw)
+	w.derive(ctx, r, e.content)
 }
 
 // derive writes all that follows from a new revision.
-func (w *writer) derive(ctx context.Context, r *revision, raw []byte) {
+func (w *writer) derive(ctx context.Context, r *revision, c *content) {
 	w.Spent = max(0, w.Spent-earned)
 	if r.previous != 0 {
 		w.exec(ctx, "UPDATE record_revision SET next_id = ?, gone_on = ? WHERE id = ?", r.id, r.day, r.previous)
 		w.endAnswer(ctx, r.previous, r.stamp)
 	}
-	w.addContent(ctx, r, raw)
+	w.addContent(ctx, r, c)
 	w.addAnswer(ctx, r)
 	w.compare(ctx, r)
 	if r.Subject.Kind == declaration.DataUse {
@@ -163,18 +164,6 @@ func (w *writer) derive(ctx context.Context, r *revision, raw []byte) {
 		w.compareAgain(ctx, r)
 	}
 	w.erase(ctx, r)
-}
-
-// fetch reads and verifies a revision's body, and sets r.body if it is held.
-func (w *writer) fetch(ctx context.Context, r *revision) (BodyState, []byte) {
-	raw, err := w.log.Source.File(ctx, r.BodySHA256)
-	if w.fail(ctx.Err()); err != nil || sha256.Sum256(raw) != r.BodySHA256 {
-		return Missing, nil
-	}
-	if r.body, _, err = r.ReadBody(raw); err != nil {
-		return Invalid, nil
-	}
-	return Held, raw
 }
 
 // revision loads a stored revision with its body.

@@ -80,11 +80,11 @@ func (w *writer) retryMissing(ctx context.Context) (more bool) {
 		spent := w.Spent
 		r := w.revision(ctx, w.Retried)
 		w.Spent = spent
-		if state, raw := w.fetch(ctx, r); state != Missing {
-			w.Spent = max(0, w.Spent-earned)
+		if c := fetch(ctx, w.log.Source, r.Statement); c.state != Missing {
+			r.body, w.Spent = c.body, max(0, w.Spent-earned)
 			w.exec(ctx, "UPDATE record_revision SET body_state = ?, name = ?, reason = ? WHERE id = ?",
-				state, null(nameOf(r.body)), null(textOf(r.body, r.body.GetReason())), r.id)
-			w.addContent(ctx, r, raw)
+				c.state, null(nameOf(r.body)), null(textOf(r.body, r.body.GetReason())), r.id)
+			w.addContent(ctx, r, c)
 			w.deriveAgain(ctx, r)
 			w.erase(ctx, r)
 		}

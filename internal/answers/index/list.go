@@ -33,6 +33,9 @@ type Query struct {
 	Offset, Limit int
 }
 
+// maxRanked is the most hits that are ranked. Ranking is slow, and tells little about so common a word.
+const maxRanked = 5000
+
 // maxFilters limits the values in a Query's Filter.
 const maxFilters = 32
 
@@ -125,7 +128,7 @@ func (v *View) Records(ctx context.Context, q Query) (page []*Record, total int,
 	const mainKindsFirst = "a.kind NOT IN ('deployment', 'service'), "
 	order := ""
 	switch {
-	case q.Order == Best && strings.TrimSpace(q.Text) != "":
+	case q.Order == Best && strings.TrimSpace(q.Text) != "" && total <= maxRanked:
 		order = mainKindsFirst + "search.rank, "
 	case q.Order == Best:
 		order = mainKindsFirst
@@ -149,21 +152,28 @@ type Count struct {
 const maxValues = 10_000
 
 // tally counts values by facet.
-type tally map[string]map[string]*int
+type tally struct {
+	facets []string
+	values []map[string]*int
+}
 
 func newTally(facets ...string) tally {
-	t := tally{}
-	for _, f := range facets {
-		t[f] = map[string]*int{}
+	t := tally{facets: facets}
+	for range facets {
+		t.values = append(t.values, map[string]*int{})
 	}
 	return t
 }
 
 func (t tally) add(facet, value string) {
-	values := t[facet]
+	i := slices.Index(t.facets, facet)
+	if i < 0 {
+		return
+	}
+	values := t.values[i]
 	if n := values[value]; n != nil {
 		*n++
-	} else if values != nil && len(values) < maxValues {
+	} else if len(values) < maxValues {
 		values[strings.Clone(value)] = new(1)
 	}
 }
@@ -171,8 +181,8 @@ func (t tally) add(facet, value string) {
 // counts returns the counts, the largest first, and their size in bytes.
 func (t tally) counts() (out map[string][]Count, size int) {
 	out = map[string][]Count{}
-	for facet, values := range t {
-		for value, n := range values {
+	for i, facet := range t.facets {
+		for value, n := range t.values[i] {
 			out[facet], size = append(out[facet], Count{value, *n}), size+len(value)+32
 		}
 		slices.SortFunc(out[facet], func(a, b Count) int { return cmp.Or(b.N-a.N, strings.Compare(a.Value, b.Value)) })

@@ -12,7 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// Source gives the entries and bodies of a log. The index verifies all of them.
+// Source gives the entries and bodies of a log. The index verifies all of them. It must be safe for concurrent use.
 type Source interface {
 	tile.Log
 	File(ctx context.Context, sum [sha256.Size]byte) ([]byte, error)
@@ -73,6 +73,11 @@ func (l *Log) head(t *receipt.Trust) (c checkpoint.Checkpoint, err error) {
 		}
 	}
 	v, err := checkpoint.Verify(l.Checkpoint, keys, nil)
+	if err != nil && l.Roster != nil { // As in an audit, a final head needs only the log's first key.
+		if _, notFinal := l.Roster.Heartbeat(l.Roster.Member(l.City), 0, l.Checkpoint); notFinal == nil {
+			v, err = checkpoint.Verify(l.Checkpoint, keys[:1], nil)
+		}
+	}
 	if err != nil {
 		return c, err
 	}

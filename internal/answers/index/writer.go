@@ -112,7 +112,7 @@ func (w *writer) follow(ctx context.Context) (more bool, err error) {
 	if w.clear(ctx); w.Clearing || tree == nil {
 		return w.Clearing, err
 	}
-	for e, err := range tree.Entries(ctx, w.Next) {
+	for e, err := range w.unread(ctx) {
 		if err == nil {
 			err = w.take(ctx, tree, e)
 		}

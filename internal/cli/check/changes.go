@@ -12,12 +12,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/register/changes"
-	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -138,7 +136,7 @@ func (l *changeLister) run(ctx context.Context, a *app.App, v *index.View) error
 				continue
 			}
 			if n := len(told); n == 0 || told[n-1].Leaf != r.Leaf.String() {
-				told = append(told, &toldRevision{listed: listedOf(r), Reason: lang.Own(r.Body.GetReason()).String(), Affects: c.Affects, who: whose(r, names)})
+				told = append(told, &toldRevision{listed: listedOf(r), Reason: lang.Own(r.Body.GetReason()).String(), Affects: c.Affects, who: names[r.City]})
 			}
 			t := told[len(told)-1]
 			t.all, shown = append(t.all, c.Change), shown+1
@@ -161,19 +159,9 @@ func (l *changeLister) run(ctx context.Context, a *app.App, v *index.View) error
 	return nil
 }
 
-// whose names whom a record is about: the city, or for a copy from another register the accountable organisation.
-func whose(r *index.Record, cities map[string]words.Phrase) words.Phrase {
-	for _, p := range r.Body.GetDeployment().GetParties() {
-		if r.Provenance == declaration.ImportedByOthers && p.GetRole() == declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE {
-			return words.Plain(p.GetName())
-		}
-	}
-	return cities[r.City]
-}
-
 func (t *toldRevision) print(a *app.App, lang *words.Language, values bool) {
 	say := func(head, text string) {
-		a.Say("%s", term.Hang(term.Padded(head, 13), term.Line(strings.ReplaceAll(text, "\u00a0", " ")), a.Width()))
+		a.Say("%s", term.Hang(term.Padded(head, 13), term.Line(words.Typed(text)), a.Width()))
 	}
 	day := t.LoggedAt.Format(time.DateOnly)
 	if t.Pending {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"crypto/sha256"
+	"sync"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -11,18 +12,22 @@ import (
 )
 
 // copies implements index.Source over the places that serve one log. It reads tiles and entries from the current place, and
-// a body from the first place that has it. It is not safe for concurrent use.
+// a body from the first place that has it.
 type copies struct {
+	mu      sync.Mutex // guards the following
 	places  []func() (*client.LogReader, error)
 	current int
 
 	bundle tile.ID // the last entry bundle
 	asked  int     // bodies since then
 	files  map[[sha256.Size]byte][]byte
+	served [][sha256.Size]byte
 }
 
 // next moves on to the next place, and reports whether there is one.
 func (c *copies) next() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	if c.current+1 >= len(c.places) {
 		return false
 	}
@@ -32,6 +37,8 @@ func (c *copies) next() bool {
 
 // Tile implements tile.Log.
 func (c *copies) Tile(ctx context.Context, level int, n uint64, width int) ([]proof.Hash, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	log, err := c.places[c.current]()
 	if err != nil {
 		return nil, err
@@ -41,6 +48,8 @@ func (c *copies) Tile(ctx context.Context, level int, n uint64, width int) ([]pr
 
 // Bundle implements tile.Log.
 func (c *copies) Bundle(ctx context.Context, n uint64, width int) ([][]byte, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	log, err := c.places[c.current]()
 	if err != nil {
 		return nil, err
@@ -56,6 +65,8 @@ const fewBodies = 2
 
 // File implements index.Source.
 func (c *copies) File(ctx context.Context, sum [sha256.Size]byte) (body []byte, err error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	if c.asked++; c.asked == fewBodies+1 && c.files != nil {
 		if log, err := c.places[c.current](); err == nil {
 			files, _ := log.Files(ctx, c.bundle.Index, c.bundle.Width) // Servers need not offer them.
@@ -65,7 +76,11 @@ func (c *copies) File(ctx context.Context, sum [sha256.Size]byte) (body []byte, 
 		}
 	}
 	if body = c.files[sum]; body != nil {
-		delete(c.files, sum)
+		// Keep only the last bodies, which the index may ask for again in its next turn.
+		if c.served = append(c.served, sum); len(c.served) > 16 {
+			delete(c.files, c.served[0])
+			c.served = c.served[1:]
+		}
 		return body, nil
 	}
 	for i, open := range c.places {

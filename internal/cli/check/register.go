@@ -147,7 +147,7 @@ func (r *register) allianceLogs(ctx context.Context, a *app.App) (*foundLogs, er
 				return log, err
 			}))
 		}
-		if h.Checkpoint == nil {
+		if h.Checkpoint == nil && !h.Empty {
 			found.gaps = append(found.gaps, fmt.Errorf("no node shows a final head of %s", h.Member.ID()))
 		}
 		found.logs = append(found.logs, index.Log{City: h.Member.ID(), Roster: heads.Roster, Checkpoint: h.Checkpoint, Source: c, InDoubt: h.InDoubt})

@@ -57,6 +57,11 @@ func (t Term) Label(lang string) string { return t.text(lang).label }
 // BCP 47 tag lang or in English. It is empty where the label says it all.
 func (t Term) Gloss(lang string) string { return t.text(lang).gloss }
 
+// HasLabel reports whether the term has a label of its own in a language such as "nl".
+func (t Term) HasLabel(lang string) bool {
+	return t.row != nil && (lang == "en" || t.row.translations != nil && t.row.translations()[lang][t.Code].label != "")
+}
+
 func (t Term) text(lang string) text {
 	if t.row == nil {
 		return text{}

@@ -34,7 +34,7 @@ func (l *Language) Term(t *declarationv1.Term) Phrase {
 		return Own(t.GetCode(), "")
 	}
 	label := term.Label(l.tag)
-	if l.tag != english && label == term.Label(english) {
+	if !term.HasLabel(l.tag) {
 		return Own(label, english)
 	}
 	return Plain(label)

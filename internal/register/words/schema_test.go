@@ -6,6 +6,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/vocabulary"
 )
 
 func TestEveryFieldAndValueHasWords(t *testing.T) {
@@ -36,6 +37,21 @@ func TestEveryFieldAndValueHasWords(t *testing.T) {
 		for id := range English().areaOf(name).messages {
 			if !used[id] {
 				t.Errorf("%s names nothing in a declaration", id)
+			}
+		}
+	}
+}
+
+func TestEveryTermIsTranslated(t *testing.T) {
+	for name, number := range declarationv1.Scheme_value {
+		if name == "SCHEME_STANDARD" {
+			continue // a standard keeps its designation
+		}
+		for _, term := range vocabulary.Terms(vocabulary.Scheme(name[len("SCHEME_"):])) {
+			for _, tag := range Tags() {
+				if In(tag).Term(&declarationv1.Term{Scheme: declarationv1.Scheme(number).Enum(), Code: &term.Code})[0].Own {
+					t.Errorf("%s lacks a label for %s", tag, term)
+				}
 			}
 		}
 	}

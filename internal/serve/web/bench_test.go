@@ -1,0 +1,104 @@
+//go:build unix
+
+package web
+
+import (
+	"cmp"
+	"flag"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/citiestest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+var keep = flag.String("keep", "", "keep the benchmark's index in this `directory` for the next run")
+
+// BenchmarkPages asks for pages over loopback. The index has 10,000 declarations, or with CITYPROOF_LONG=1 100,000.
+// No answer comes from the site's cache. In a cold run the index is newly opened, so it remembers no query either.
+func BenchmarkPages(b *testing.B) {
+	cities, dir := testenv.Pick(20, 200), cmp.Or(*keep, b.TempDir())
+	now := func() time.Time { return alliancetest.FoundedAt.AddDate(1, 0, 0) }
+	kept, _ := os.ReadDir(dir)
+	site := New(index.Open(dir, index.Options{Now: now}), Options{City: "nl-city1", Now: now})
+	defer func() { _ = site.index.Close() }()
+	if len(kept) == 0 {
+		logs, _ := citiestest.Logs(b, cities, 500)
+		if err := site.index.Update(b.Context(), logs); err != nil {
+			b.Fatal(err)
+		}
+	}
+	server := httptest.NewServer(site)
+	defer server.Close()
+	get := func(b *testing.B, path string) (firstByte time.Duration) {
+		site.responses.mu.Lock()
+		clear(site.responses.values)
+		site.responses.mu.Unlock()
+		request, _ := http.NewRequestWithContext(b.Context(), http.MethodGet, server.URL+path, nil)
+		request.Header.Set("Accept-Encoding", "gzip")
+		start := time.Now()
+		r, err := server.Client().Do(request)
+		if firstByte = time.Since(start); err != nil || r.StatusCode != http.StatusOK {
+			b.Errorf("GET %s = %v, %v", path, r, err)
+			return 0
+		}
+		defer r.Body.Close()
+		_, _ = io.Copy(io.Discard, r.Body)
+		return firstByte
+	}
+	b.Run("throughput", func(b *testing.B) {
+		var next atomic.Int64
+		get(b, "/records/nl-city1/dep/1")
+		b.ResetTimer()
+		defer reportProcessor(b, processorTime())
+		b.RunParallel(func(pb *testing.PB) {
+			for pb.Next() {
+				i := int(next.Add(1))
+				get(b, fmt.Sprintf("/records/nl-city%d/dep/%d", 1+i%cities, 1+i%149))
+			}
+		})
+		b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "pages/s")
+	})
+	for _, path := range []string{
+		"/records/nl-city3/dep/17", "/records/nl-city3/dep/17/revisions", "/en", "/records", "/records?kind=deployment&kept=MONTH",
+		"/records?q=" + citiestest.Word(200), "/changes", "/services", "/map", "/cities", "/cities/nl-city3", "/compare", "/who-uses-what",
+		"/organisations", "/organisations/" + citiestest.Word(7), "/records.csv",
+	} {
+		for _, state := range []string{"cold", "warm"} {
+			b.Run(state+strings.ReplaceAll(path, "/", " "), func(b *testing.B) {
+				defer reportProcessor(b, processorTime())
+				var times []time.Duration
+				for b.Loop() {
+					if state == "cold" {
+						_ = site.index.Close()
+						site.index = index.Open(dir, index.Options{Now: now})
+					}
+					times = append(times, get(b, path))
+				}
+				slices.Sort(times)
+				b.ReportMetric(times[len(times)/2].Seconds()*1000, "p50-ms")
+			})
+		}
+	}
+}
+
+func processorTime() time.Duration {
+	var u syscall.Rusage
+	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &u) // It fails only for a wrong argument.
+	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
+}
+
+func reportProcessor(b *testing.B, since time.Duration) {
+	b.ReportMetric((processorTime()-since).Seconds()*1000/float64(b.N), "cpu-ms/op")
+}

@@ -1,6 +1,10 @@
 package index
 
-import "context"
+import (
+	"context"
+	"fmt"
+	"slices"
+)
 
 // Organisation is a name that standing records give to a party, with the number of those records and of their cities.
 type Organisation struct {
@@ -13,10 +17,17 @@ func (v *View) Organisations(ctx context.Context, offset, limit int) (page []Org
 	s := &selection{"answer a INDEXED BY answer_id CROSS JOIN party p USING (id)", "a.logged_on <= ?1 AND a.gone_on > ?1 AND p.name <> ''", []any{v.upto}}
 	query := "SELECT p.name, count(DISTINCT id / " + s.arg(perCity) + "), count(DISTINCT id), count(*) OVER ()" + s.String() +
 		" GROUP BY p.name ORDER BY 2 DESC, 3 DESC, 1" + s.page(offset, limit)
-	for scan := range v.rows(ctx, query, s.args...) {
-		var o Organisation
-		scan(&o.Name, &o.Cities, &o.Records, &total)
-		page = append(page, o)
+	type result struct {
+		page  []Organisation
+		total int
 	}
-	return page, total, v.err
+	found := remember(v, fmt.Sprintf("%s%#v", query, s.args), func() (r result, size int) {
+		for scan := range v.rows(ctx, query, s.args...) {
+			var o Organisation
+			scan(&o.Name, &o.Cities, &o.Records, &r.total)
+			r.page, size = append(r.page, o), size+len(o.Name)+32
+		}
+		return r, size
+	})
+	return slices.Clone(found.page), found.total, v.err
 }

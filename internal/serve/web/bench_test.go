@@ -26,7 +26,7 @@ import (
 var keep = flag.String("keep", "", "keep the benchmark's index in this `directory` for the next run")
 
 // BenchmarkPages asks for pages over loopback. The index has 10,000 declarations, or with CITYPROOF_LONG=1 100,000.
-// No answer comes from the site's cache. In a cold run the index is newly opened, so it remembers no query either.
+// Only the run "cached" uses the site's cache. In a cold run the index is newly opened, so it remembers no query either.
 func BenchmarkPages(b *testing.B) {
 	cities, dir := testenv.Pick(20, 200), cmp.Or(*keep, b.TempDir())
 	now := func() time.Time { return alliancetest.FoundedAt.AddDate(1, 0, 0) }
@@ -43,7 +43,9 @@ func BenchmarkPages(b *testing.B) {
 	defer server.Close()
 	get := func(b *testing.B, path string) (firstByte time.Duration) {
 		site.responses.mu.Lock()
-		clear(site.responses.values)
+		if !strings.HasSuffix(b.Name(), "cached") {
+			clear(site.responses.values)
+		}
 		site.responses.mu.Unlock()
 		request, _ := http.NewRequestWithContext(b.Context(), http.MethodGet, server.URL+path, nil)
 		request.Header.Set("Accept-Encoding", "gzip")
@@ -57,7 +59,7 @@ func BenchmarkPages(b *testing.B) {
 		_, _ = io.Copy(io.Discard, r.Body)
 		return firstByte
 	}
-	b.Run("throughput", func(b *testing.B) {
+	throughput := func(b *testing.B) {
 		var next atomic.Int64
 		get(b, "/records/nl-city1/dep/1")
 		b.ResetTimer()
@@ -65,11 +67,13 @@ func BenchmarkPages(b *testing.B) {
 		b.RunParallel(func(pb *testing.PB) {
 			for pb.Next() {
 				i := int(next.Add(1))
-				get(b, fmt.Sprintf("/records/nl-city%d/dep/%d", 1+i%cities, 1+i%149))
+				get(b, fmt.Sprintf("/records/nl-city%d/dep/%d", 1+i%20, 1+i%150))
 			}
 		})
 		b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "pages/s")
-	})
+	}
+	b.Run("throughput", throughput)
+	b.Run("throughput cached", throughput)
 	for _, path := range []string{
 		"/records/nl-city3/dep/17", "/records/nl-city3/dep/17/revisions", "/en", "/records", "/records?kind=deployment&kept=MONTH",
 		"/records?q=" + citiestest.Word(200), "/changes", "/services", "/map", "/cities", "/cities/nl-city3", "/compare", "/who-uses-what",

@@ -63,7 +63,7 @@ func (v *visit) reason(r *index.Record) words.Phrase {
 
 func (v *visit) newChange(c index.Change) *change {
 	r, key := c.Record, c.Record.Key()
-	if len(c.Affects) == 1 && isRecordKey(c.Affects[0]) {
+	if len(c.Affects) == 1 && r.Subject.Kind == declaration.DataUse {
 		key = c.Affects[0]
 	}
 	out := &change{

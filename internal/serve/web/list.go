@@ -57,6 +57,9 @@ func paginate[T any](v *visit, fetch func(offset, limit int) ([]T, int, error)) 
 	offset, l := (number-1)*size, &list{}
 	var rows []T
 	for len(rows) < size {
+		if len(rows) > 0 {
+			v.view.Release() // The rows so far hold no bodies.
+		}
 		more, total, err := fetch(offset+len(rows), min(size-len(rows), index.MaxLimit))
 		if err != nil {
 			return nil, nil, err

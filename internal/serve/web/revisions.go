@@ -46,6 +46,7 @@ type versionRow struct {
 type versionCell struct {
 	Text   words.Phrase
 	Day    string
+	Before words.Phrase // set if no cell to the left has the old value
 	Span   int
 	Effect string // of the change that brought the value; empty: none
 }
@@ -66,7 +67,7 @@ func (v *visit) revisions(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	if total > len(all) {
+	if total > len(all) || r.Revision > index.MaxLimit {
 		data.AllChanges = v.Link("/changes", "record", r.Key())
 	}
 	steps, err := v.history(ctx, r, all)
@@ -139,6 +140,9 @@ func (v *visit) chooseStep(steps []*index.Record, all []index.Change, data *revi
 	}
 	want := cmp.Or(v.Param("entry"), strconv.FormatUint(entry, 10))
 	chosen := slices.IndexFunc(steps, func(s *index.Record) bool { return strconv.FormatUint(s.Index, 10) == want })
+	if chosen < 0 && data.AllChanges != "" { // The entry may be older than what the index returns.
+		chosen = 0
+	}
 	if chosen < 0 {
 		return 0, v.notFound("pages.error.address")
 	}
@@ -236,6 +240,9 @@ func (v *visit) versionCells(steps []*index.Record, at []*index.Change) []versio
 		cell := versionCell{Text: capital(shorten(text, sentenceChars)), Day: dayOf(steps[i]), Span: 1}
 		if at[i] != nil {
 			cell.Effect = string(at[i].Effect)
+			if i == 0 || values[i-1] == nil {
+				cell.Before = at[i].Old.Say(v.Language)
+			}
 		}
 		cells = append(cells, cell)
 	}

@@ -87,7 +87,7 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // answer waits for the reader's turn and makes the response. invalid is the error in the request, if any.
 func (s *Site) answer(ctx context.Context, v *visit, from string, invalid error) *response {
-	release, err := s.admit(ctx, from, v.format != "")
+	release, err := s.admit(ctx, from, formats[v.format].rows == fileRows)
 	if err != nil {
 		return v.busy()
 	}
@@ -104,7 +104,7 @@ func (s *Site) answer(ctx context.Context, v *visit, from string, invalid error)
 }
 
 // admit waits for a turn among the site's readers, and then among all of the node's. So slow pages delay only other
-// pages. Files take longest and are made one at a time.
+// pages. CSV and JSON files take longest and are made one at a time.
 func (s *Site) admit(ctx context.Context, from string, file bool) (release func(), err error) {
 	endFile := func() {}
 	if file {

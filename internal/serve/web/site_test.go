@@ -208,6 +208,14 @@ func TestManyVersions(t *testing.T) {
 	w.get(cameras+"?revision=1", ok).says("no longer holds", "North gate")
 }
 
+func TestReplacementShowsTheOldPromise(t *testing.T) {
+	w := newWorld(t)
+	w.square()
+	w.say(town+"/use/2", declaration.Publish, `replaces: "use/1" `+video("P90D"))
+	w.endDay()
+	w.get("/", ok).click("90 days instead of 28").says("Before: 28 days")
+}
+
 func TestUnreadLogIsNotCalledSilent(t *testing.T) {
 	w := newWorld(t)
 	w.endDay("kr-busan")

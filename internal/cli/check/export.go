@@ -174,7 +174,7 @@ func writeRows(w io.Writer, lang string) (write func(*index.Record, []byte) erro
 		}
 		row := exportRow(rec, signed.Statement, lang)
 		for i := range row {
-			row[i] = inert(term.Printable(row[i]))
+			row[i] = words.Cell(term.Printable(row[i]))
 		}
 		return out.Write(row)
 	}
@@ -200,12 +200,4 @@ func exportRow(rec *index.Record, s *declaration.Statement, lang string) []strin
 		p.RecordField(body, "public_page", "website", "url"), body.GetSourceId(),
 		strconv.FormatUint(rec.Index, 10), fmt.Sprintf("%x", s.BodySHA256), erasedBy,
 	}
-}
-
-// inert keeps a spreadsheet from taking a cell for a formula (threat T-38).
-func inert(cell string) string {
-	if cell != "" && strings.ContainsRune("=+-@\t\r", rune(cell[0])) {
-		return "'" + cell
-	}
-	return cell
 }

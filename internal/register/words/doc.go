@@ -18,5 +18,5 @@
 // # What it does not do
 //
 // It never translates a city's own words: a [Phrase] keeps them apart, with their language. It
-// does not escape text; the page or terminal that shows a Phrase does.
+// does not escape a Phrase; the page or terminal that shows it does.
 package words

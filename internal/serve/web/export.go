@@ -10,8 +10,9 @@ import (
 	"encoding/xml"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // format is a way to write a list as a file.
@@ -49,7 +50,7 @@ func (v *visit) writeCSV(p *page, b *bytes.Buffer) error {
 			switch cell := cell.(type) {
 			case nil:
 			case string:
-				row[i] = noFormula(cell)
+				row[i] = words.Cell(cell)
 			default:
 				row[i] = fmt.Sprint(cell)
 			}
@@ -57,14 +58,6 @@ func (v *visit) writeCSV(p *page, b *bytes.Buffer) error {
 		rows = append(rows, append(row, v.Absolute(it.link.Href)))
 	}
 	return csv.NewWriter(b).WriteAll(rows)
-}
-
-// noFormula keeps a spreadsheet from running a text.
-func noFormula(s string) string {
-	if strings.IndexAny(strings.TrimSpace(s), "=+-@") == 0 {
-		return "'" + s
-	}
-	return s
 }
 
 func (v *visit) writeJSON(p *page, b *bytes.Buffer) error {

@@ -6,6 +6,10 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // observer runs cityproof observe against a node.
@@ -64,6 +68,7 @@ func TestAnObserverFollowsARegister(t *testing.T) {
 	o.reads(5, 4, "Nee", "1 back")
 
 	// The observer corrects one record, withdraws one and erases one. The next reading undoes none of that.
+	o.write("cityproof.yaml", "language: nl\n")
 	o.signs("In the log", "publish", o.write("fix.yaml", "amend: dep/1\nreason: We misread it.\nset: {status: pilot}\n"))
 	o.says("Observer", "show", "dep/1", "--node", o.node.http, "--trust", o.trust)
 	o.signs("In the log", "withdraw", "dep/2", "--reason", "It is a test row.")
@@ -71,4 +76,31 @@ func TestAnObserverFollowsARegister(t *testing.T) {
 	o.signs("In the log", "publish", o.write("answer.yaml", "notice: answer-dorp-1\ntype: response\nin_reply_to: dep/1\ntext: We did assess it.\n"))
 	o.reads(6, 4, "Nee", "0 new. 0 changed.")
 	o.reads(7, 5, "Nee", "In the log: entry")
+}
+
+// TestTheDutchRegisterIsObservedAndBrowsable logs how long it takes, with -v.
+func TestTheDutchRegisterIsObservedAndBrowsable(t *testing.T) {
+	testenv.Long(t)
+	o := newObserver(t, testenv.Shared(t, "nl-algoritmeregister"))
+	const answer = "32 new. 4 changed. 3 published anew. Held: 21 assessments from Ja to Nee at 14 organisations, while the register's dates stood still."
+	o.says(answer, "observe", "try", "--since", "2026-05-13")
+	start := time.Now()
+	o.signs(answer, "observe", "run")
+	site, err := client.NewWeb(o.node.http, client.HTTPOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer site.Close()
+	for path, want := range map[string]string{"en/records/" + city + "/dep/1463": "has not said this here", "en/organisations/IND": "The register has a new text"} {
+		for deadline := time.Now().Add(patience); ; <-time.After(100 * time.Millisecond) {
+			page, err := site.Get(t.Context(), path, 1<<20)
+			if strings.Contains(string(page), want) {
+				break
+			}
+			if time.Now().After(deadline) {
+				t.Fatalf("%s does not say %q (%v)", path, want, err)
+			}
+		}
+	}
+	t.Logf("both files observed and browsable after %v", time.Since(start))
 }

@@ -98,6 +98,8 @@ type ChangeQuery struct {
 	Field string
 	// Party is the name of an organisation that the changing revision names, or a record that relies on it.
 	Party string
+	// Copied, if not nil, says whether the changes are those in what a copied register said, or the others.
+	Copied *bool
 	// Since and Until are the first and the last day.
 	Since, Until string
 	// Limit is at most MaxLimit, which is also its default.
@@ -127,6 +129,9 @@ func (v *View) selectChanges(q ChangeQuery) (*selection, error) {
 	}
 	if q.Field != "" {
 		s.where += " AND " + s.arg(q.Field) + " IN (d.topic, d.field)"
+	}
+	if q.Copied != nil {
+		s.where += " AND (d.field GLOB 'source.*') = " + s.arg(*q.Copied)
 	}
 	if q.Party != "" {
 		s.where += fmt.Sprintf(` AND d.id IN (SELECT id FROM party WHERE name = %[1]s

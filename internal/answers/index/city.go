@@ -48,7 +48,7 @@ func (v *View) Cities(ctx context.Context) ([]City, error) {
 			entries < tree_size, incomplete, ifnull(m.forked, 0), ifnull(m.has_left, 0), progress ->> 'Void',
 			(SELECT count(*) FROM record_revision INDEXED BY record_missing WHERE body_state = 'MISSING' AND id`+cityIDs+`),
 			(SELECT count(*) FROM answer WHERE logged_on <= ?2 AND gone_on > ?2 AND id`+cityIDs+`),
-			(SELECT count(*) FROM difference d CROSS JOIN record_revision r USING (id) WHERE effect = 'WEAKENS' AND r.logged_on <= ?2 AND d.id`+cityIDs+`),
+			(SELECT count(*) FROM difference d CROSS JOIN record_revision r USING (id) WHERE effect = 'WEAKENS' AND field NOT GLOB 'source.*' AND r.logged_on <= ?2 AND d.id`+cityIDs+`),
 			(SELECT json FROM answer a CROSS JOIN body USING (id) WHERE kind = 'member' AND a.logged_on <= ?2 AND gone_on > ?2 AND a.id`+cityIDs+`
 				AND json ->> '$.member.id' = c.city ORDER BY a.id DESC LIMIT 1)
 			FROM as_of, city c LEFT JOIN membership m ON m.city = c.city AND m.n = (SELECT max(n) FROM membership WHERE city = c.city AND logged_on <= ?2)

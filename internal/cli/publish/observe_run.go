@@ -142,6 +142,9 @@ func (r *observing) once(ctx context.Context, names []string) error {
 		if s.Paused {
 			r.a.Note("%s is paused.", s.Name)
 		} else if err := r.source(ctx, s, since); err != nil {
+			if _, told := errors.AsType[*app.SilentError](err); told {
+				err = app.Refused(errors.New("the reading was refused"), "correct what is listed above, and run again")
+			}
 			failed = errors.Join(failed, fmt.Errorf("observing %s: %w", s.Name, err))
 		}
 	}
@@ -158,7 +161,7 @@ func (r *observing) source(ctx context.Context, s observatory.Source, since time
 	if !r.dry {
 		defer func() {
 			if store.Tried, store.Error = r.a.Now().UTC(), ""; err != nil {
-				store.Error = err.Error()
+				store.Error = cmp.Or(err.Error(), "the reading was refused")
 			}
 			err = errors.Join(err, store.Save(r.a.Now()))
 		}()
@@ -273,7 +276,8 @@ func (r *observing) introduction(ctx context.Context) ([]*draft.Draft, error) {
 	id, who := r.p.client.Known().City, r.config.Observer
 	prefix, _, _ := strings.Cut(id, "-")
 	member := &declarationv1.Member{Id: &id, Kind: declarationv1.MemberKind_MEMBER_KIND_OBSERVER.Enum(),
-		Names: text(r.p.ws, who.Name), Contact: &who.Contact, Country: new(cmp.Or(r.p.ws.Country, strings.ToUpper(prefix)))}
+		Names: text(r.p.ws, who.Name), Languages: []string{languageOf(r.p.ws)}, Contact: &who.Contact,
+		Country: new(cmp.Or(r.p.ws.Country, strings.ToUpper(prefix)))}
 	return []*draft.Draft{{File: r.file, Operation: declaration.Publish, Provenance: declaration.CityOwn,
 		Body: &declarationv1.Body{Language: new(languageOf(r.p.ws)), Record: &declarationv1.Body_Member{Member: member}}}}, nil
 }

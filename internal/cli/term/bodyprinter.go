@@ -220,11 +220,7 @@ func (p *BodyPrinter) term(t *declarationv1.Term) string {
 	if !ok {
 		return fmt.Sprintf("%s (unknown code of %s)", code, scheme)
 	}
-	lang := p.Lang
-	if lang == "" {
-		lang = p.Base
-	}
-	return known.Label(lang) + " (" + code + ")"
+	return known.Label(p.Lang) + " (" + code + ")"
 }
 
 // label returns a field's name as capitalised words.

@@ -1,5 +1,7 @@
 package changes
 
+import "strings"
+
 // Effect says whether a change weakens or strengthens people's protection.
 type Effect string
 
@@ -36,6 +38,9 @@ type Change struct {
 	// More counts further changes of this field and effect that Diff left out.
 	More int `json:"more,omitempty"`
 }
+
+// InRegister reports whether c is a change in what a copied register said.
+func (c Change) InRegister() bool { return strings.HasPrefix(c.Field, copiedPrefix) }
 
 // shape returns "added", "removed" or "changed".
 func (c Change) shape() string {

@@ -45,7 +45,7 @@ func (c Change) sentence(l *words.Language, city, old, new words.Phrase) words.P
 	}
 	sentence := l.Say(c.messageID(l), "city", city, "record", l.Quote(c.Name.Say(l)), "field", c.Label(l),
 		"item", item, "old", old, "new", new, "n", n)
-	if !c.Of.IsZero() && !strings.HasPrefix(c.Field, copiedPrefix) {
+	if !c.Of.IsZero() && !c.InRegister() {
 		return l.Say("change.source.according", "sentence", sentence)
 	}
 	return sentence
@@ -57,7 +57,7 @@ func (c Change) messageID(l *words.Language) string {
 	last := c.Field[strings.LastIndexByte(c.Field, '.')+1:]
 	var ids []string
 	switch {
-	case strings.HasPrefix(c.Field, copiedPrefix):
+	case c.InRegister():
 		return c.copiedMessageID(l)
 	case c.Topic == TopicWording && last == "name":
 		return "change.any.renamed"
@@ -86,7 +86,7 @@ func (c Change) inline(l *words.Language, v Value) words.Phrase {
 		return l.Say("change.period."+v.Type, "value", inline(l, v))
 	case c.Field == "withheld" && len(fieldsOf(v.Code)) > 0:
 		return l.Quote(Change{Field: v.Code}.Label(l))
-	case (v.Type == "enum" || v.Type == "bool") && (strings.HasPrefix(c.Field, copiedPrefix) || strings.HasPrefix(c.messageID(l), "change.any.")):
+	case (v.Type == "enum" || v.Type == "bool") && (c.InRegister() || strings.HasPrefix(c.messageID(l), "change.any.")):
 		return l.Quote(v.Say(l))
 	}
 	return inline(l, v)

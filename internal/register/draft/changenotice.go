@@ -31,7 +31,7 @@ const maxChangeText = 2800
 // They are in English where the catalogue lacks the language.
 func ChangeNotice(d *Draft, old *declarationv1.Body, view changes.View) *Draft {
 	kind, _ := declaration.KindOf(old)
-	if !slices.Contains(noticed, kind) || d.Operation == declaration.Publish {
+	if !slices.Contains(noticed, kind) || d.Operation == declaration.Publish || d.Provenance == declaration.ImportedByOthers {
 		return nil
 	}
 	list := slices.DeleteFunc(d.Changes(old, view), func(c changes.Change) bool { return c.Topic == changes.TopicWording })

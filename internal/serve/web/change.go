@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -30,6 +29,7 @@ type change struct {
 	Day     string
 	Reason  words.Phrase
 	Copied  bool
+	Read    string // the day on which an observer read it
 	InDoubt bool
 
 	// These are set by addProof.
@@ -45,10 +45,8 @@ func (v *visit) owner(r *index.Record) words.Phrase {
 	if r.Provenance != declaration.ImportedByOthers {
 		return v.cityName(r.City)
 	}
-	for _, p := range r.Body.GetDeployment().GetParties() {
-		if p.GetRole() == declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE {
-			return shorten(words.Own(p.GetName(), ""), nameChars)
-		}
+	if name := changes.Organisation(r.Body); name != "" {
+		return shorten(words.Own(name, ""), nameChars)
 	}
 	return v.Say("pages.copied.owner")
 }
@@ -77,6 +75,10 @@ func (v *visit) newChange(c index.Change) *change {
 	}
 	if before, after, ok := retentionDays(c); ok && min(before, after) > 0 {
 		out.Brief = v.Say("pages.changed.kept", "new", c.New.Say(v.Language), "old", c.Old.Say(v.Language))
+	}
+	if c.InRegister() { // A register's changes get no marks of effect.
+		out.Effect, out.Read, out.Brief = neutral, r.EffectiveOn, v.Say("observed.changed", "field", shorten(c.Label(v.Language), nameChars))
+		out.Href = v.Link("/records/"+r.Key(), "revision", strconv.Itoa(int(r.Revision)))
 	}
 	return out
 }

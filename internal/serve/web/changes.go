@@ -44,8 +44,14 @@ func (v *visit) changes(ctx context.Context) (*page, error) {
 		}
 		data.Days[len(data.Days)-1] = append(data.Days[len(data.Days)-1], c)
 	}
+	q.Copied, q.Limit = new(true), 1
+	_, copied, err := v.view.Changes(ctx, q)
+	if err != nil {
+		return nil, err
+	}
 	title := v.Say("pages.changes.title", "n", l.Total)
 	switch down, up := countOf(counts["effect"], weakens), countOf(counts["effect"], strengthens); {
+	case copied > 0: // what a register said is nobody's promise
 	case q.Effect == weakens:
 		title = v.Say("pages.changes.weakened", "n", l.Total)
 	case q.Effect == strengthens:
@@ -102,9 +108,9 @@ func (v *visit) changeList(ctx context.Context, q index.ChangeQuery) (shown []in
 			told, r := v.newChange(c), c.Record
 			items[i] = item{
 				id:   fmt.Sprint(r.Leaf, c.Change.Record, c.Field, c.Label(words.English()), c.Old.String(), c.New.String()),
-				link: told.link, updated: r.LoggedAt, summary: join(" · ", v.facetValue("effect", told.Effect), told.Reason),
+				link: told.link, updated: r.LoggedAt, summary: join(" · ", v.facetValue("effect", string(c.Effect)), told.Reason),
 				cells: []any{
-					told.Day, r.City, r.Key(), r.Revision, told.Effect, c.Field, c.Old.String(), c.New.String(), told.Text.String(),
+					told.Day, r.City, r.Key(), r.Revision, string(c.Effect), c.Field, c.Old.String(), c.New.String(), told.Text.String(),
 					shorten(v.Own(r.Body.GetReason()), sentenceChars).String(), told.InDoubt, v.Absolute(v.receiptAddress(r)),
 				},
 			}

@@ -71,19 +71,23 @@ func (v *visit) home(ctx context.Context) (*page, error) {
 	return p, nil
 }
 
-// news returns weakenings, then strengthenings, and other changes only if there are neither. The newest of the first kind leads.
+// news returns weakenings, then strengthenings, and other changes only if there are neither. Changes in copied
+// registers come last. The newest of the first kind leads.
 func (v *visit) news(ctx context.Context) ([]news, error) {
 	var out []news
 	for _, kind := range []struct {
 		effect, id string
 		lines      int
-	}{{weakens, "pages.weakened", 5}, {strengthens, "pages.strengthened", 3}, {neutral, "pages.menu.changes", 5}} {
+	}{{weakens, "pages.weakened", 5}, {strengthens, "pages.strengthened", 3}, {neutral, "pages.menu.changes", 5}, {"", "observed.news", 5}} {
 		if kind.effect == neutral && out != nil {
-			break
+			continue
 		}
-		lines, total, err := v.changeLines(ctx, index.ChangeQuery{Effect: kind.effect}, pageRows)
+		lines, total, err := v.changeLines(ctx, index.ChangeQuery{Effect: kind.effect, Copied: new(kind.effect == "")}, pageRows)
 		if err != nil {
 			return nil, err
+		}
+		if i := slices.IndexFunc(lines, func(c *change) bool { return c.from.Topic == "status" || c.from.Effect != neutral }); i > 0 && kind.effect == "" {
+			lines = slices.Concat(lines[i:i+1], lines[:i], lines[i+1:]) // a new text makes no headline
 		}
 		// One decision often changes several fields. It gets one line here.
 		lines = slices.CompactFunc(lines, func(a, b *change) bool { return v.occasion(a.from) == v.occasion(b.from) })

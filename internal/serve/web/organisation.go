@@ -14,6 +14,9 @@ type organisationPage struct {
 }
 
 func (v *visit) organisation(ctx context.Context) (*page, error) {
+	if p, err := v.observedOrganisation(ctx, v.args[0]); p != nil || err != nil {
+		return p, err
+	}
 	name := shorten(words.Own(v.args[0], ""), maxValueChars)
 	named := filter{"party": {v.args[0]}}
 	counts, err := v.view.Facets(ctx, index.Query{Filter: named}, "city")

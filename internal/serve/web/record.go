@@ -91,6 +91,9 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 			return nil, err
 		}
 	}
+	if isObserved(r) {
+		return v.observedRecord(ctx, p, newest)
+	}
 	if p.Change != nil {
 		if err := v.addProof(ctx, p.Change); err != nil {
 			return nil, err
@@ -169,7 +172,9 @@ func (v *visit) caveats(r, newest *index.Record) []caveat {
 	if r != newest {
 		out = append(out, caveat{v.Say("pages.record.earlier", "version", r.Revision, "date", v.Date(dayOf(r))), link{v.Say("pages.record.newest"), v.Link(v.path)}})
 	}
-	if r.Operation == declaration.Withdraw {
+	if r.Operation == declaration.Withdraw && isObserved(r) {
+		out = append(out, caveat{Text: v.Say("observed.caution.source.gone")})
+	} else if r.Operation == declaration.Withdraw {
 		out = append(out, caveat{v.Say("pages.record.withdrawn", "date", v.Date(dayOf(r))), link{v.Say("pages.versions"), v.Link("/records/" + r.Key() + "/revisions")}})
 	}
 	if r.Body == nil {

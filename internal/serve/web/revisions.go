@@ -239,7 +239,7 @@ func (v *visit) versionCells(steps []*index.Record, at []*index.Change) []versio
 		}
 		cell := versionCell{Text: capital(shorten(text, sentenceChars)), Day: dayOf(steps[i]), Span: 1}
 		if at[i] != nil {
-			cell.Effect = string(at[i].Effect)
+			cell.Effect = v.newChange(*at[i]).Effect
 			if i == 0 || values[i-1] == nil {
 				cell.Before = at[i].Old.Say(v.Language)
 			}

@@ -84,7 +84,7 @@ func (l *Log) declare(body *declarationv1.Body, officer string) [sha256.Size]byt
 }
 
 // State appends a subject's next revision, signed by an officer, and returns the hash of its body.
-func (l *Log) State(subject string, op declaration.Operation, body *declarationv1.Body, officer string) [sha256.Size]byte {
+func (l *Log) State(subject string, op declaration.Operation, body *declarationv1.Body, officer string, edits ...func(*declaration.Statement)) [sha256.Size]byte {
 	l.t.Helper()
 	about, err := declaration.ParseSubject(subject)
 	if err != nil {
@@ -93,6 +93,9 @@ func (l *Log) State(subject string, op declaration.Operation, body *declarationv
 	before := l.heads[about]
 	sum := l.Say(body, officer, func(st *declaration.Statement) {
 		st.Subject, st.Revision, st.Previous, st.Operation = about, before.Revision+1, before.Leaf, op
+		for _, edit := range edits {
+			edit(st)
+		}
 	})
 	l.heads[about] = declaration.Head{Revision: before.Revision + 1, Leaf: proof.LeafHash(l.Entries[len(l.Entries)-1]), Operation: op}
 	return sum

@@ -1,0 +1,45 @@
+package web
+
+import (
+	"fmt"
+	"net/http"
+	"testing"
+
+	"google.golang.org/protobuf/encoding/prototext"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+func TestAnObservedOrganisationNeverSpeaks(t *testing.T) {
+	w := newWorld(t)
+	const attack = `<script>alert(1)</script>`
+	read := func(op declaration.Operation, day int, assessed string) {
+		body := &declarationv1.Body{}
+		if err := prototext.Unmarshal(fmt.Appendf(nil, `nonce: "%16d" language: "nl" imported_from: "javascript:alert(1)"
+			source {register: %q reader: 1 registered: "2026-05-11" said {column: "impactassessment" value: %q} said {column: %[2]q value: %[2]q}}
+			deployment {name %[4]s parties {name: "Oeverdam" role: PARTY_ROLE_ACCOUNTABLE}}`, day, attack, assessed, english("Benefit check")), body); err != nil {
+			t.Fatal(err)
+		}
+		w.Logs[town].State("dep/1", op, body, "officer-1", func(s *declaration.Statement) {
+			s.Provenance, s.EffectiveOn = declaration.ImportedByOthers, declaration.Date{Year: 2026, Month: 5, Day: day}
+		})
+		w.endDay()
+	}
+	const path, headline = "/en/organisations/Oeverdam", "The register no longer mentions an impact assessment for “Benefit check” of Oeverdam"
+	w.say(town+"/mem/1", declaration.Publish, `member {id: "`+town+`" kind: MEMBER_KIND_OBSERVER contact: "data@krant.example" names `+english("De Krant")+`}`)
+	read(declaration.Publish, 1, "Ja")
+	w.get(path, http.StatusOK).says("The register lists one system of Oeverdam", "Oeverdam has not said this here. De Krant copied it", "data@krant.example")
+
+	w.say(town+"/not/1", declaration.Publish, `notice {type: NOTICE_TYPE_RESPONSE in_reply_to: "dep/1" text `+english("It still applies."+attack)+`}`)
+	read(declaration.Amend, 21, "Onbekend")
+	w.get(path, http.StatusOK).says(headline, "does not tell us that an assessment was withdrawn", "It still applies.", "own date, 11 May 2026").
+		click("The whole entry").says("Oeverdam, as the register said on 21 May 2026", "It still applies.", attack)
+	w.get("/en/", http.StatusOK).says(headline)
+	for _, page := range []string{path, "/ar/organisations/Oeverdam", "/en/", "/en/records", "/en/records/" + town + "/dep/1", "/en/records/" + town + "/dep/1/revisions"} {
+		w.get(page, http.StatusOK).lacks(attack, `href="javascript`, "⟦", ` weakens"`, "Weakened")
+	}
+
+	read(declaration.Withdraw, 23, "Onbekend")
+	w.get(path, http.StatusOK).says("The register no longer lists “Benefit check” of Oeverdam", "may still run")
+}

@@ -2,6 +2,10 @@ package audit
 
 import (
 	"context"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/errgroup"
 
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
@@ -28,8 +32,12 @@ type FinalHead struct {
 	InDoubt bool
 }
 
-// enoughHeads is how many nodes' final heads of one log are compared by size, so that a city can't hide its newest entries.
-const enoughHeads = 2
+const (
+	// enoughHeads is how many nodes' final heads of one log are compared by size, so that a city can't hide its newest entries.
+	enoughHeads = 2
+	// secondOpinion is how long to wait for them after the first.
+	secondOpinion = 3 * time.Second
+)
 
 // Heads replays the registry as Alliance does, and finds the members' final heads without auditing their logs. It uses the
 // options Root, Open, From and AsOf.
@@ -48,22 +56,43 @@ func Heads(ctx context.Context, opts AllianceOptions) (*FinalHeads, error) {
 		m, proven := members[i], Findings{}
 		a.against(m.ID(), &proven)
 		h := FinalHead{Member: m, Nodes: a.nodes(m.Entry.GetHttp()), InDoubt: m.InDoubt() || proven.Verdict == False}
-		var heads []sighting
-		none := 0
-		for _, node := range h.Nodes {
-			note, err := a.final(ctx, node, m.Origin())
-			if client.IsNotFound(err) {
-				none++
-			}
-			if head, err := readHead(r, note); err == nil && head.final && head.Origin == m.Origin() {
-				heads = append(heads, sighting{head, node})
-				if h.Checkpoint = newestOf(heads).note; len(heads) == enoughHeads {
-					break
-				}
-			}
-		}
-		h.Empty = heads == nil && none >= r.Root().Terms.Quorum
+		a.findFinal(ctx, r, &h)
 		out.Members[i] = h
 	})
 	return out, ctx.Err()
+}
+
+// findFinal sets h.Checkpoint and h.Empty. It asks a few nodes at a time, so that a slow one delays nothing.
+func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *FinalHead) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	var (
+		mu    sync.Mutex // guards heads and none
+		heads []sighting
+		none  int
+		group errgroup.Group
+	)
+	group.SetLimit(enoughHeads + 1)
+	for _, node := range h.Nodes {
+		group.Go(func() error {
+			note, err := a.final(ctx, node, h.Member.Origin())
+			mu.Lock()
+			defer mu.Unlock()
+			if client.IsNotFound(err) {
+				none++
+			} else if head, err := readHead(r, note); err == nil && head.final && head.Origin == h.Member.Origin() {
+				if heads = append(heads, sighting{head, node}); len(heads) < enoughHeads {
+					time.AfterFunc(secondOpinion, cancel)
+				} else {
+					cancel()
+				}
+			}
+			return nil
+		})
+	}
+	_ = group.Wait()
+	if heads != nil {
+		h.Checkpoint = newestOf(heads).note
+	}
+	h.Empty = heads == nil && none >= r.Root().Terms.Quorum
 }

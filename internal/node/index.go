@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"log/slog"
 	"math"
@@ -12,6 +13,8 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/ledger"
+	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 )
 
 const (
@@ -117,7 +120,7 @@ func (x *indexer) logs() (out []index.Log) {
 			l := index.Log{City: m.ID(), Roster: r, Checkpoint: a.local.note(m.Origin())}
 			l.InDoubt = m.InDoubt() || a.evidenceAgainst(m.Origin()) != ""
 			if log, err := a.local.log(m.Origin()); err == nil {
-				l.Source = storedLog{log}
+				l.Source = unerased{log}
 			}
 			out = append(out, l)
 		}
@@ -130,4 +133,18 @@ func (x *indexer) logs() (out []index.Log) {
 		}
 	}
 	return out
+}
+
+// unerased hides the bodies that a mirror keeps for 14 days after their erasure. An index that is being rebuilt would otherwise
+// show them until it reaches the notice.
+type unerased struct{ ledger.Stored }
+
+// File implements index.Source.
+func (u unerased) File(_ context.Context, sum [sha256.Size]byte) ([]byte, error) {
+	if log, ok := u.Stored.(*mirrorstore.Log); ok {
+		if notice, erased, err := log.ErasedBy(sum); erased && err == nil {
+			return nil, &mirrorstore.ErasedError{Sum: sum, Notice: notice}
+		}
+	}
+	return u.Body(sum)
 }

@@ -2,6 +2,7 @@ package config
 
 import (
 	"fmt"
+	"net/netip"
 	"time"
 )
 
@@ -17,7 +18,7 @@ func (c *Config) Now() time.Time {
 // only: a witness that has signed a time in the future can't go back (I4).
 func (c *Config) SetClock(now func() time.Time) error {
 	for _, addr := range []string{c.HTTP.Listen, c.GRPC.Listen} { // All other listeners are always private.
-		if checkPrivate(addr) != nil {
+		if at, err := netip.ParseAddrPort(addr); err != nil || !at.Addr().IsLoopback() {
 			return fmt.Errorf("a node with its own clock must listen on loopback only, and this one listens on %s", addr)
 		}
 	}

@@ -64,7 +64,7 @@ type Options struct {
 	Shown func(origin string) ([]byte, error)
 	// Limits bound what is taken. The zero value is no bound.
 	Limits Limits
-	// Now is the clock of days and of waiting. Default: time.Now.
+	// Now is the clock of cosignatures, of days and of waiting. Default: time.Now.
 	Now func() time.Time
 	// Logger gets what an operator must know. Default: none.
 	Logger *slog.Logger
@@ -100,7 +100,7 @@ func New(opts Options) (*Mirror, error) {
 	var err error
 	m.Witness, err = witness.New(witness.Options{
 		Logs: asWitnessed{opts.Logs}, Store: opts.Heads, Signer: opts.Signer, Ready: opts.Ready, Label: Label,
-		Hold: m.hold, Kept: m.kept, Seen: opts.Seen, Signed: opts.Signed, Conflict: opts.Conflict,
+		Hold: m.hold, Kept: m.kept, Seen: opts.Seen, Signed: opts.Signed, Conflict: opts.Conflict, Now: opts.Now,
 	})
 	return m, err
 }

@@ -101,7 +101,7 @@ func (c *town) interrupt(name string, args ...string) {
 
 func TestInterruptedWithdrawalIsResumed(t *testing.T) {
 	c := startTown(t)
-	desk(t, "2025-11-14-air-quality.yaml")
+	desk(t, "2025-11-14-air-quality.yaml", "lucht-meetnet.csv")
 	c.sign("publish", ".").exit(t, 0)
 	c.interrupt("withdraw-dep-1", "withdraw", "dep/1", "--reason", "Weg.")
 	c.sign("withdraw", "dep/1", "--reason", "Weg.").exit(t, 0, "the same bytes are sent again", "In the log: 2 records")

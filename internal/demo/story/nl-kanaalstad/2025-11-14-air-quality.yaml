@@ -16,6 +16,7 @@ vendor: Delta Meetkast BV (NL)
 parties:
   - operator Omgevingsdienst Beneden-Delta (NL)
 units: 40
+sites: lucht-meetnet.csv
 public_page: https://kanaalstad.example/lucht
 data:
   - use: luchtmetingen

@@ -20,6 +20,7 @@ purpose: safety_security - Verdringing bij het water voorkomen tijdens evenement
 alternatives_considered: Tellen met mensen en hekken kan bij drie toegangen; de kade heeft er elf.
 vendor: Stroomtel BV (BE)
 units: 16
+sites: drukteteller.csv
 signage: other https://kanaalstad.example/borden/drukte
 data:
   - use: wifi-tellingen

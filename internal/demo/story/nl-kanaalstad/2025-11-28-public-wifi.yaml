@@ -14,6 +14,7 @@ impact: low
 purpose: connectivity - Internet voor wie thuis geen verbinding heeft.
 vendor: Draadloos Delta BV (NL)
 units: 74
+sites: stadswifi.csv
 data:
   - use: wifi-aanmeldingen
     name: {nl: Aanmeldingen stadswifi, en: City Wi-Fi sign-ins}

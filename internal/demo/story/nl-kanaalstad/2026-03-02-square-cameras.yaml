@@ -17,7 +17,10 @@ impact: moderate
 affected:
   - Visitor, bystander
   - Citizen, bystander
-purpose: safety_security - Zien of de sluiskade vol raakt en terugkijken na een aanvaring of val in het water.
+purpose: safety_security
+purpose_text:
+  nl: Zien of de sluiskade vol raakt en terugkijken na een aanvaring of val in het water.
+  en: To see whether the quay is getting crowded, and to look back after a collision or a fall into the water.
 alternatives_considered: Een extra toezichthouder in de avond is een jaar geprobeerd; 's nachts bleef de kade onbewaakt.
 human_oversight: Alleen twee daartoe aangewezen medewerkers van de meldkamer kijken, en elke blik wordt gelogd.
 vendor: Oogmaat Systemen BV (NL)
@@ -50,10 +53,23 @@ data:
     safeguards: [Anonymisation, EncryptionAtRest, HumanOversight, LoggingPolicy]
     police: conditional, normal_times, statutory_request, legal_obligation, Wetboek van Strafvordering art. 126nda
     rights:
-      - access - Vraag een afspraak aan; u ziet het beeld van uw tijdstip samen met een medewerker.
-      - object - Schrijf naar het team; u krijgt binnen vier weken antwoord.
-      - to_notice - Op elk bord staat wie er kijkt en hoe lang het beeld blijft.
-    refusal: not_possible - Wie niet in beeld wil, loopt via de Touwbaan, 150 meter om, zonder camera.
+      - term: access
+        how:
+          nl: Vraag een afspraak aan; u ziet het beeld van uw tijdstip samen met een medewerker.
+          en: Make an appointment to watch the video of your visit with a member of staff.
+      - term: object
+        how:
+          nl: Schrijf naar het team; u krijgt binnen vier weken antwoord.
+          en: Write to the team. You get an answer within four weeks.
+      - term: to_notice
+        how:
+          nl: Op elk bord staat wie er kijkt en hoe lang het beeld blijft.
+          en: Every sign says who watches and how long the video is kept.
+    refusal:
+      consequence: not_possible
+      text:
+        nl: Wie niet in beeld wil, loopt via de Touwbaan, 150 meter om, zonder camera.
+        en: To stay out of view, take Touwbaan. It is 150 metres longer and has no camera.
 assessment:
   nickname: sluisplein-pia
   kind: PIA

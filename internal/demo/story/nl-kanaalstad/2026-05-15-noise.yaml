@@ -15,6 +15,7 @@ impact: low
 purpose: planning_decision_making - Afspraken maken tussen cafés en bewoners over de nacht.
 vendor: Ruisloos Instrumenten BV (NL)
 units: 12
+sites: geluid-meetnet.csv
 review_on: 2027-03-01
 data:
   - use: geluidsniveaus

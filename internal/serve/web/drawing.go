@@ -206,7 +206,7 @@ func (d *drawing) take(r image.Rectangle) bool {
 // addPin puts a number on the first of the sites that has room for it.
 func (d *drawing) addPin(number int, sites []index.Site) {
 	for _, s := range sites {
-		for _, p := range pointsOf(s) {
+		for _, p := range append(pointsOf(s), positionOf(s)) {
 			if x, y := d.project(p); d.take(image.Rect(x-14, y-36, x+14, y-10)) {
 				d.Pins = append(d.Pins, spot{link{Text: words.Plain(strconv.Itoa(number))}, x, y, false})
 				return

@@ -16,6 +16,9 @@ import (
 // mapSystems is how many systems a map numbers.
 const mapSystems = 6
 
+// maxNamed is the most labels that can contain a text for it to count as the name of a place.
+const maxNamed = 200
+
 type mapPage struct {
 	Member  member
 	Map     *drawing
@@ -25,7 +28,7 @@ type mapPage struct {
 	Rows    []place
 	Cities  []choice // the others that have places
 
-	near bool // the search named a place
+	near box // around the place that the search names, if it does
 }
 
 type mapSystem struct {
@@ -66,7 +69,7 @@ func (v *visit) siteMap(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	if data.Map = v.draw(sites, view); data.Map != nil {
+	if data.Map = v.draw(sites, cmp.Or(view, data.near)); data.Map != nil {
 		v.addZoom(data.Map, sites, data.Member.ID)
 		if data.Systems, err = v.numberSystems(ctx, data.Map, sites); err != nil {
 			return nil, err
@@ -74,7 +77,7 @@ func (v *visit) siteMap(ctx context.Context) (*page, error) {
 		data.Map.addLabels(sites)
 	}
 	title := v.Say("pages.map.title", "n", len(sites), "city", data.Member.Link.Text)
-	if data.near {
+	if data.near != (box{}) {
 		title = v.Say("pages.map.near", "n", len(sites), "text", join(v.Text("format.comma"), v.Quote(words.Own(v.Param("q"), "")), data.Member.Link.Text))
 	} else if (ok || v.query.Has("q")) && len(sites) > 0 {
 		title = v.Say("pages.map.selection", "finding", title)
@@ -110,8 +113,12 @@ func (v *visit) citySites(ctx context.Context, data *mapPage) ([]index.Site, err
 			data.Cities = append(data.Cities, choice{link: link{m.Link.Text, v.Here("city", m.ID, "bbox", "", "page", "")}, Count: v.Number(n)})
 		}
 	}
-	if named := labelled(sites, q.Text); named != nil {
-		q.Text, data.near = "", true
+	if named := labelled(sites, q.Text); named != nil && len(named) <= maxNamed {
+		var corners []point
+		for _, b := range named {
+			corners = append(corners, point{b.south, b.west}, point{b.north, b.east})
+		}
+		q.Text, data.near = "", around(corners)
 		sites, err = v.view.Sites(ctx, q)
 		data.Partial = len(sites) == index.MaxRows
 		sites = slices.DeleteFunc(sites, func(s index.Site) bool { return !slices.ContainsFunc(named, around(pointsOf(s)).overlaps) })
@@ -126,7 +133,7 @@ func labelled(sites []index.Site, text string) []box {
 	for _, s := range sites {
 		if text != "" && strings.Contains(strings.ToLower(s.Label), strings.ToLower(text)) {
 			p := positionOf(s)
-			across := reach / math.Cos(p.latitude*math.Pi/180)
+			across := reach / max(math.Cos(p.latitude*math.Pi/180), 0.01)
 			out = append(out, box{p.longitude - across, p.latitude - reach, p.longitude + across, p.latitude + reach})
 		}
 	}

@@ -105,7 +105,8 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 		return nil, err
 	}
 	p.Sources = slices.Concat(p.Sources, p.uses, gone)
-	if r == newest && p.HasData && r.Operation != declaration.Withdraw {
+	namesNoData := r.Body.GetService() != nil && len(r.Body.GetService().GetDataUses()) == 0
+	if r == newest && p.HasData && !namesNoData && r.Operation != declaration.Withdraw {
 		p.Sources = append(p.Sources, assessments...)
 		if len(gone) > 0 || slices.ContainsFunc(p.uses, func(use *index.Record) bool { return use.Body == nil }) {
 			p.Caveats = append(p.Caveats, caveat{Text: v.Say("pages.record.use_gone")})
@@ -259,6 +260,9 @@ func (v *visit) facts(s *summary) []field {
 	add := func(id string, text words.Phrase) { out = addValue(out, v.Text(id), link{Text: capital(text)}) }
 	add("pages.fact.why", v.Own(d.GetPurposeText()))
 	add("pages.fact.start", words.Plain(v.Date(cmp.Or(d.GetStartsOn(), service.GetStartsOn()))))
+	for _, c := range first(service.GetChannels(), maxRelated) {
+		out = addValue(out, v.Enum(c.GetKind()), link{join(" · ", v.Own(c.GetPlace()), words.Own(c.GetUrl(), "")), webAddress(c.GetUrl())})
+	}
 	add("pages.fact.oversight", v.Own(d.GetHumanOversight()))
 	for _, r := range s.uses {
 		use := r.Body.GetDataUse()

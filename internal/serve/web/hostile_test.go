@@ -114,3 +114,11 @@ func TestSlowPagesLeaveTheGateToMirrors(t *testing.T) {
 		}
 	})
 }
+
+func TestMemberCannotTakeTheNameOfAnother(t *testing.T) {
+	w := newWorld(t)
+	name := w.Logs[town].City.Entry.GetName()
+	w.say("kr-busan/mem/1", declaration.Publish, `member {id: "kr-busan" names `+english(name)+`}`)
+	w.endDay()
+	w.get("/cities/kr-busan", ok).lacks(name)
+}

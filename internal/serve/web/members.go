@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/text/cases"
 	"golang.org/x/text/collate"
 	"golang.org/x/text/language"
 
@@ -16,9 +17,9 @@ import (
 
 func (v *visit) loadMembers(ctx context.Context) error {
 	cities, err := v.view.Cities(ctx)
-	v.members = make(map[string]index.City, len(cities))
+	v.members, v.registered = make(map[string]index.City, len(cities)), make(map[string]string, len(cities))
 	for _, c := range cities {
-		v.members[c.ID] = c
+		v.members[c.ID], v.registered[strings.ToLower(c.Name)] = c, c.ID
 	}
 	return err
 }
@@ -30,10 +31,16 @@ type member struct {
 	OwnName words.Phrase // its name in its own language, if that differs
 }
 
+// cityName returns the name that a member gives itself, unless the registry has that name for another member.
+// It falls back on the registry's name, and then on the words of the id.
 func (v *visit) cityName(id string) words.Phrase {
 	c := v.members[id]
-	if name := v.Own(c.Member.GetNames()); name.String() != "" {
-		return shorten(name, nameChars)
+	name := shorten(v.Own(c.Member.GetNames()), nameChars)
+	if owner := v.registered[strings.ToLower(name.String())]; name.String() != "" && cmp.Or(owner, id) == id {
+		return name
+	}
+	if _, slug, ok := strings.Cut(id, "-"); ok && cmp.Or(c.Name, id) == id {
+		return words.Own(cases.Title(language.Und).String(slug), "")
 	}
 	return shorten(words.Own(cmp.Or(c.Name, id), ""), nameChars)
 }

@@ -38,8 +38,9 @@ type visit struct {
 	format     string     // a key of formats; empty: HTML
 	query      url.Values // the route's parameters, without empty values
 
-	view    *index.View // valid while the route builds its page
-	members map[string]index.City
+	view       *index.View // valid while the route builds its page
+	members    map[string]index.City
+	registered map[string]string // members' ids by their names in the registry, in lower case
 }
 
 // newVisit parses a request. Even with an error it returns a visit that can show that error.

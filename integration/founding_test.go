@@ -48,6 +48,20 @@ func TestReceiptsNeedOnlyRootJSON(t *testing.T) {
 	a.audit(a.all...)
 	newcomer.kill()
 	a.renew(append(receipts, early)...)
+	mirror := a.all[1]
+	until(t, "a mirror serves the final receipt", func() bool {
+		file, _, err = mirror.get(mirror, "/api/v1/receipts/ke-mwambao/"+index+".receipt")
+		return err == nil && strings.Contains(string(file), `"authority":`)
+	})
+	receipts = append(receipts, filepath.Join(dir, "mirrored.receipt"))
+	if err := os.WriteFile(receipts[len(receipts)-1], file, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for _, path := range []string{"ke-mwambao/18446744073709551615.receipt", "ke-mwambao/-1.receipt", "ke-mwambao/0", "xx-nobody/0.receipt"} {
+		if _, code, err := mirror.get(mirror, "/api/v1/receipts/"+path); code != 404 {
+			t.Errorf("the receipt %s: status %d, %v, want 404", path, code, err)
+		}
+	}
 	for _, m := range a.all {
 		m.kill()
 	}

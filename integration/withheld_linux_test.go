@@ -167,6 +167,10 @@ func TestT36ErasedEverywhereAfterFourteenDays(t *testing.T) {
 	until(t, "the registry's time has gone on", func() bool { return registry() > before+2 })
 	for _, o := range c.all {
 		until(t, o.id+" has erased it", func() bool { return answers(o, http.StatusGone) })
+		file, code, err := m.get(o, fmt.Sprintf("/api/v1/receipts/%s/%d.receipt", m.id, rec.Index))
+		if code != http.StatusOK || strings.Contains(string(file), words) {
+			t.Errorf("the receipt from %s: status %d, %v, want one without the body:\n%s", o.id, code, err, file)
+		}
 		until(t, "the words are on no disk of "+o.id, func() bool { return !found(t, o.file("node"), words) })
 	}
 	c.audit(m)

@@ -12,6 +12,7 @@ import (
 	"sync"
 
 	"github.com/cityproof/cityproof/internal/audit"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -34,7 +35,15 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-func messages(lang string) []byte { return must(json.Marshal(words.In(lang).Patterns("proof."))) }
+// messages returns the script's messages and the names of the kinds of record, as JSON.
+func messages(lang string) []byte {
+	l := words.In(lang)
+	all := l.Patterns("proof.")
+	for _, kind := range declaration.Kinds() {
+		all[string(kind)] = words.Capital(l.Kind(string(kind)))
+	}
+	return must(json.Marshal(all))
+}
 
 // scripts returns the scripts and their messages by name, and a folder that is named after their hash.
 var scripts = sync.OnceValues(func() (string, map[string][]byte) {

@@ -7,6 +7,8 @@ import (
 	"path"
 	"sync"
 
+	"github.com/klauspost/compress/gzip"
+
 	"github.com/cityproof/cityproof/internal/serve/verifier"
 )
 
@@ -52,8 +54,9 @@ var assets = sync.OnceValue(func() assetSet {
 	for name, body := range bodies {
 		byPath[set.prefix+name] = body
 	}
+	best, _ := gzip.NewWriterLevel(nil, gzip.BestCompression) // the level is valid
 	for name, body := range byPath {
-		file := newResponse(assetTypes[path.Ext(name)], body)
+		file := compressedResponse(best, assetTypes[path.Ext(name)], body)
 		if name == verifier.StandalonePath {
 			file.header.Set("Content-Disposition", "attachment")
 		} else {

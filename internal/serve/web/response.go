@@ -27,9 +27,13 @@ type response struct {
 var compressors = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
 
 func newResponse(contentType string, body []byte) *response {
-	var gzipped bytes.Buffer
 	z, _ := compressors.Get().(*gzip.Writer)
 	defer compressors.Put(z)
+	return compressedResponse(z, contentType, body)
+}
+
+func compressedResponse(z *gzip.Writer, contentType string, body []byte) *response {
+	var gzipped bytes.Buffer
 	z.Reset(&gzipped)
 	_, _ = z.Write(body) // a Buffer does not fail
 	_ = z.Close()

@@ -99,6 +99,9 @@ func (v *visit) revisions(ctx context.Context) (*page, error) {
 		return nil, err
 	}
 	data.Rows = v.versionRows(steps[from:to], all)
+	if !slices.ContainsFunc(data.Sources, func(s *index.Record) bool { return s.Subject == r.Subject }) {
+		data.Sources = append(data.Sources, r) // the script looks for the record in the address
+	}
 	uses, err := v.otherUses(ctx, steps[chosen], data.Sources)
 	data.Sources = append(data.Sources, uses...)
 	return p, err

@@ -5,8 +5,11 @@ export type Child = Node | string | false | undefined;
 /** language holds the messages of the page's language. Each entry point fills it. */
 export const language = { messages: {} as Record<string, string> };
 
+/** visible replaces the controls that reorder text, with which "28" can be made to read "82". */
+const visible = (child: Child) => (typeof child === "string" ? child.replace(/[\u202a-\u202e\u2066-\u2069]/g, "\ufffd") : child);
+
 export function fill<T extends Element>(parent: T, ...children: Child[]): T {
-  parent.replaceChildren(...(children.filter(Boolean) as Node[]));
+  parent.replaceChildren(...(children.filter(Boolean).map(visible) as Node[]));
   return parent;
 }
 

@@ -21,19 +21,20 @@ interface Entry {
 export async function run(box: HTMLElement, messages: Record<string, string>, loadMLDSA: typeof fallback.load): Promise<void> {
   language.messages = messages;
   fallback.load = loadMLDSA;
-  return checkLine(box);
+  return checkLine(box, box.querySelector("a")!);
 }
 
-async function checkLine(box: HTMLElement): Promise<void> {
+async function checkLine(box: HTMLElement, download: Node): Promise<void> {
   const { base, keys, about, entries } = box.dataset as Record<string, string>;
   const shown: Entry[] = JSON.parse(entries);
-  const report: Report = { receipts: [], shown, about, again: () => checkLine(box) };
+  const report: Report = { receipts: [], shown, about, download, again: () => checkLine(box, download) };
   const stop = new AbortController();
   draw(box, "checking", [el("b", say("checking"))], button("stop", () => stop.abort()));
   try {
-    const keyFile = await getText(keys, stop.signal);
-    const files = [];
-    for (const e of shown) files.push(await get(`${base}/api/v1/receipts/${e.city}/${e.index}.receipt`, stop.signal));
+    const [keyFile, ...files] = await Promise.all([
+      getText(keys, stop.signal),
+      ...shown.map((e) => get(`${base}/api/v1/receipts/${e.city}/${e.index}.receipt`, stop.signal)),
+    ]);
     const start = performance.now();
     report.basis = await basisOf(keyFile, versionsAt(base));
     const verify = verifier(report.basis.by);
@@ -41,7 +42,7 @@ async function checkLine(box: HTMLElement): Promise<void> {
       files.map(async (file, i) => {
         const { city, subject, revision } = shown[i];
         const v = await verify(file);
-        // Without Content-Length, a connection that broke looks like a file that ends early.
+        // Without Content-Length, a connection that broke looks like a file that lacks its last brace.
         if (v.answer === "false" && v.step === "file" && !file.slice(-2).includes(125)) return stopped(new Untold("network"));
         return { ...v, file, name: `${city}-${subject.replace("/", "-")}-v${revision}.receipt` };
       }),
@@ -70,8 +71,10 @@ function bind(receipts: Checked[], shown: Entry[], i: number): void {
   const before = receipts.find((v) => v.answer === "true" && v.statement!.subject === s.subject && v.statement!.revision === s.revision - 1);
   if (before) needSame(s.previous!, before.leaf!);
   if (i > 0) return;
-  const [, city = s.city, subject = s.subject] = /\/r(?:ecords)?\/(?:([^/]+)\/)?([a-z]{3}\/\d+)/.exec(location.pathname) ?? [];
-  needSame(`${s.city}/${s.subject}`, `${city}/${subject}`);
+  const [, city = s.city, subject = s.subject, history] = /\/r(?:ecords)?\/(?:([^/]+)\/)?([a-z]{3}\/\d+)(\/revisions)?/.exec(location.pathname) ?? [];
+  // The history of a record may lead with the change of a linked one.
+  const named = (history && shown.find((e) => e.subject === subject)) || s;
+  needSame(`${s.city}/${named.subject}`, `${city}/${subject}`);
   for (const use of body[s.kind].data_uses ?? []) {
     if (!shown.some((e) => e.subject === use)) throw new Untold("left_out");
   }

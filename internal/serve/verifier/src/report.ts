@@ -22,6 +22,8 @@ export interface Report {
   shown?: unknown;
   /** about is the address of the page that explains all this. */
   about?: string;
+  /** download is the page's own link to the receipt. */
+  download?: Node;
   again(): void;
 }
 
@@ -130,7 +132,7 @@ function actions(r: Report, v: Checked, state: string): Child[] {
     case "failed":
       return [saveEvidence(r), about("tell")];
   }
-  return r.shown ? [button("again", r.again), about("nodes")] : [];
+  return r.shown ? [button("again", r.again), about("nodes"), r.download] : [];
 }
 
 /** saveEvidence saves all that the check saw. The receipts are in base64, because a false one may not be text. */
@@ -161,7 +163,7 @@ function record(v: Checked, withSave: boolean): HTMLElement {
   const { name, names, retention = [] } = v.body[s.kind];
   return el(
     "div.cp-proof-record",
-    el("b", words(s.kind === "member" ? names : name) ?? s.subject),
+    el("b", words(s.kind === "member" ? names : name) ?? say(s.kind)),
     el("small", say(s.operation === "WITHDRAW" ? "withdrawn" : "declared", { record: `${s.city}/${s.subject}`, revision: s.revision, date: day(Date.parse(s.declared_at) / 1000) })),
     ...(s.kind === "data_use" ? retention : []).map((k: JSONValue) => k.mode === "RETENTION_MODE_FIXED" && k.duration && el("p", say("kept", { what: words(k.what), duration: duration(k.duration) }))),
     v.body.reason && el("p", say("reason", { reason: words(v.body.reason) })),

@@ -92,7 +92,7 @@ func (c *conn) rows(ctx context.Context, query string, args ...any) iter.Seq[sca
 			c.fail(err)
 			return
 		}
-		defer rows.Close()
+		defer func() { _ = rows.Close() }()
 		scan := func(dest ...any) { c.fail(rows.Scan(dest...)) }
 		for c.err == nil && rows.Next() {
 			if !yield(scan) {

@@ -83,13 +83,13 @@ func (x *Index) openCopy(ctx context.Context) (*packed, *os.File, error) {
 	}
 	if start := time.Now(); (o.copy == nil || o.copy.version != x.Version() || o.copy.day != x.today()) && !start.Before(o.next) {
 		// Finish even if this client leaves, or leaving would deny the copy to all others.
-		ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
+		shared, cancel := context.WithCancel(context.WithoutCancel(ctx))
 		defer cancel()
 		if o.cancel.Store(&cancel); x.erased.Load() != erased {
 			return nil, nil, ErrUnavailable
 		}
 		p := &packed{version: x.Version(), erased: erased, day: x.today()}
-		err := errors.Join(x.pack(ctx, p), remove(x.exportPath()))
+		err := errors.Join(x.pack(shared, p), remove(x.exportPath()))
 		if x.size() > smallFile {
 			o.next = time.Now().Add(rest * time.Since(start))
 		}
@@ -119,7 +119,7 @@ func (x *Index) pack(ctx context.Context, p *packed) error {
 	if err != nil {
 		return err
 	}
-	defer f.Close()
+	defer func() { _ = f.Close() }()
 	defer context.AfterFunc(ctx, func() { _ = f.Close() })()
 	if p.size, err = f.Seek(-tailSize, io.SeekEnd); err != nil {
 		return err
@@ -175,7 +175,7 @@ func (x *Index) serveDownload(w http.ResponseWriter, r *http.Request) {
 			http.StatusServiceUnavailable)
 		return
 	}
-	defer f.Close()
+	defer func() { _ = f.Close() }()
 	h.Set("Content-Type", "application/vnd.sqlite3")
 	h.Set("Content-Disposition", `attachment; filename="register-`+day+`.sqlite"`)
 	body := io.MultiReader(f, bytes.NewReader(p.ending(day)))

@@ -52,7 +52,7 @@ func numbers(logs []Log) map[string]int64 {
 	return out
 }
 
-func signed(n uint64) int64 { return int64(min(n, math.MaxInt64)) } //nolint:gosec // limited
+func signed(n uint64) int64 { return int64(min(n, math.MaxInt64)) }
 
 // trust returns the keys of the log and its publishers.
 func (l *Log) trust() (*receipt.Trust, error) {

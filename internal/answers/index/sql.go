@@ -92,7 +92,7 @@ func (c *conn) table(ctx context.Context, query string, limit int) (*Table, erro
 	if err != nil {
 		return nil, err
 	}
-	defer rows.Close()
+	defer func() { _ = rows.Close() }()
 	t := &Table{}
 	if t.Columns, err = rows.Columns(); err != nil {
 		return nil, err

@@ -73,7 +73,7 @@ func (r *register) use(ctx context.Context, a *app.App, f func(*index.Index) err
 		if dir, err = os.MkdirTemp("", "cityproof-index"); err != nil {
 			return err
 		}
-		defer os.RemoveAll(dir)
+		defer func() { _ = os.RemoveAll(dir) }()
 	}
 	report, end := a.Progress("indexing")
 	done, total := uint64(0), found.size()
@@ -81,7 +81,7 @@ func (r *register) use(ctx context.Context, a *app.App, f func(*index.Index) err
 		done += n
 		report(done, max(done, total, 1))
 	}})
-	defer x.Close()
+	defer func() { _ = x.Close() }()
 	err = found.update(ctx, x)
 	end()
 	if errors.Is(err, proof.ErrMismatch) {

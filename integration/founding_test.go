@@ -83,6 +83,7 @@ func TestDemoGoesOn(t *testing.T) {
 		}
 		contains(t, string(out), words, "all true and final", "FALSE:", "PROVEN:")
 	}
+	checkDemoHasAPast(t, dir)
 	var d demo.Description
 	b, err := os.ReadFile(filepath.Join(dir, "demo.json"))
 	if err == nil {

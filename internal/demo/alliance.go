@@ -219,7 +219,7 @@ func (d *demo) pace() int { return len(d.members) * len(d.members) / 16 }
 // settings returns what the demo appends to each node.yaml. It shortens intervals from hours to seconds.
 func (d *demo) settings() string {
 	pace := d.pace()
-	text := fmt.Sprintf("anchor:\n  interval: %ds\npeers:\n  allow_private: true\n  poll: %dms\n  gossip: %dms\n", 2*pace, 500*pace, 500*pace)
+	text := fmt.Sprintf("anchor:\n  interval: %ds\npeers:\n  allow_private: true\n  poll: %dms\n  gossip: %dms\n", 5*pace, 500*pace, 500*pace)
 	if len(d.opts.ExtraLogs) > 0 {
 		text += "witness:\n  extra_logs:\n"
 		for _, vkey := range d.opts.ExtraLogs {

@@ -2,11 +2,14 @@ package audit
 
 import (
 	"context"
+	"maps"
+	"slices"
 	"sync"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/cityproof/cityproof/internal/alliance/authority"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
 )
@@ -17,6 +20,11 @@ type FinalHeads struct {
 	Registry Findings
 	Roster   *roster.Roster
 	Members  []FinalHead
+	// Checkpoint is the registry's final head, and Nodes may serve the registry.
+	Checkpoint []byte
+	Nodes      []string
+	// Proofs are the verified proofs of misbehaviour that nodes showed.
+	Proofs []Proof
 }
 
 // FinalHead is a verified final head of a member's log.
@@ -24,6 +32,8 @@ type FinalHead struct {
 	Member *roster.Member
 	// Checkpoint is nil if no node shows a final head.
 	Checkpoint []byte
+	// Authority came with Checkpoint. It is not verified.
+	Authority *authority.Authority
 	// Empty says that a quorum of nodes knows no final head: the member has published nothing yet.
 	Empty bool
 	// Nodes are the addresses that may serve the log.
@@ -51,7 +61,13 @@ func Heads(ctx context.Context, opts AllianceOptions) (*FinalHeads, error) {
 	r := a.follower.Roster()
 	a.against("", &a.report.Registry.Findings)
 	members := r.Members()
-	out := &FinalHeads{a.report.Registry.Findings, r, make([]FinalHead, len(members))}
+	out := &FinalHeads{
+		Registry: a.report.Registry.Findings, Roster: r, Members: make([]FinalHead, len(members)),
+		Checkpoint: a.follower.State().Note, Nodes: a.nodes(a.follower.Root().Terms.Registry.URL),
+	}
+	for _, id := range slices.Sorted(maps.Keys(a.accused)) {
+		out.Proofs = append(out.Proofs, a.accused[id]...)
+	}
 	sideBySide(len(members), func(i int) {
 		m, proven := members[i], Findings{}
 		a.against(m.ID(), &proven)
@@ -62,12 +78,12 @@ func Heads(ctx context.Context, opts AllianceOptions) (*FinalHeads, error) {
 	return out, ctx.Err()
 }
 
-// findFinal sets h.Checkpoint and h.Empty. It asks a few nodes at a time, so that a slow one delays nothing.
+// findFinal sets h.Checkpoint, h.Authority and h.Empty. It asks a few nodes at a time, so that a slow one delays nothing.
 func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *FinalHead) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	var (
-		mu    sync.Mutex // guards heads and none
+		mu    sync.Mutex // guards h, heads and none
 		heads []sighting
 		none  int
 		group errgroup.Group
@@ -75,13 +91,16 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 	group.SetLimit(enoughHeads + 1)
 	for _, node := range h.Nodes {
 		group.Go(func() error {
-			note, err := a.final(ctx, node, h.Member.Origin())
+			told, err := a.final(ctx, node, h.Member.Origin())
 			mu.Lock()
 			defer mu.Unlock()
 			if client.IsNotFound(err) {
 				none++
-			} else if head, err := readHead(r, note); err == nil && head.final && head.Origin == h.Member.Origin() {
-				if heads = append(heads, sighting{head, node}); len(heads) < enoughHeads {
+			} else if head, err := readHead(r, told.Checkpoint); err == nil && head.final && head.Origin == h.Member.Origin() {
+				if heads = append(heads, sighting{head, node}); newestOf(heads) == head {
+					h.Checkpoint, h.Authority = head.note, told.Authority
+				}
+				if len(heads) < enoughHeads {
 					time.AfterFunc(secondOpinion, cancel)
 				} else {
 					cancel()
@@ -91,8 +110,5 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 		})
 	}
 	_ = group.Wait()
-	if heads != nil {
-		h.Checkpoint = newestOf(heads).note
-	}
 	h.Empty = heads == nil && none >= r.Root().Terms.Quorum
 }

@@ -48,7 +48,7 @@ func (a *allianceAuditor) sightings(ctx context.Context, member, own, origin str
 		note, err = a.get(ctx, client.WitnessURL(node, origin), "checkpoint")
 		take(client.WitnessURL(node, origin), note, err)
 		final, err := a.final(ctx, node, origin)
-		take(node+"/"+client.FinalPath(origin), final, err)
+		take(node+"/"+client.FinalPath(origin), final.Checkpoint, err)
 	})
 	for i, f := range found {
 		if f.log != nil {
@@ -70,16 +70,16 @@ func (a *allianceAuditor) get(ctx context.Context, base, path string) ([]byte, e
 	return get.Get(ctx, path, checkpoint.MaxNoteSize)
 }
 
-func (a *allianceAuditor) final(ctx context.Context, node, origin string) ([]byte, error) {
+func (a *allianceAuditor) final(ctx context.Context, node, origin string) (client.Final, error) {
 	get, err := a.opts.Open(node)
 	if err != nil {
-		return nil, err
+		return client.Final{}, err
 	}
 	f, err := client.GetFinal(ctx, get, origin)
 	if err != nil {
-		return nil, err
+		return client.Final{}, err
 	}
-	return f.Checkpoint, nil
+	return *f, nil
 }
 
 // newestOf is the head to audit: the largest final one, or the largest if none is final; nil if there is none.

@@ -28,7 +28,7 @@ To publish:   keygen  key  new  codes  validate  publish  amend  withdraw
               reinstate  erase
 To check:     show  history  verify  receipt  audit  watch
 To ask:       search  changes  diff  query
-To move data: import  export  observe
+To move data: import  export  archive  observe
 An alliance:  use  join-request  member  alliance  evidence
 
 Exit codes: 0 true or done, 1 verification failed or refused, 2 usage, 3 could

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
@@ -22,6 +23,18 @@ type copies struct {
 	asked  int     // bodies since then
 	files  map[[sha256.Size]byte][]byte
 	served [][sha256.Size]byte
+}
+
+// copiesAt returns the copies of a log at the given nodes.
+func copiesAt(ctx context.Context, a *app.App, nodes []string, origin string) *copies {
+	c := &copies{}
+	for _, node := range nodes {
+		c.places = append(c.places, sync.OnceValues(func() (*client.LogReader, error) {
+			log, _, err := client.LogAt(ctx, a.Nodes.Open, node, origin)
+			return log, err
+		}))
+	}
+	return c
 }
 
 // next moves on to the next place, and reports whether there is one.
@@ -83,12 +96,17 @@ func (c *copies) File(ctx context.Context, sum [sha256.Size]byte) (body []byte, 
 		}
 		return body, nil
 	}
+	return c.first(func(log *client.LogReader) ([]byte, error) { return log.File(ctx, sum) })
+}
+
+// first returns a file from the first place that has it.
+func (c *copies) first(get func(*client.LogReader) ([]byte, error)) (body []byte, err error) {
 	for i, open := range c.places {
 		var log *client.LogReader
 		if log, err = open(); err != nil {
 			continue
 		}
-		if body, err = log.File(ctx, sum); err == nil {
+		if body, err = get(log); err == nil {
 			break
 		}
 		if away := err; client.IsAway(away) { // Each further body would cost a timeout.
@@ -96,4 +114,9 @@ func (c *copies) File(ctx context.Context, sum [sha256.Size]byte) (body []byte, 
 		}
 	}
 	return body, err
+}
+
+// Attachment implements archive.Source.
+func (c *copies) Attachment(ctx context.Context, sum [sha256.Size]byte) ([]byte, error) {
+	return c.first(func(log *client.LogReader) ([]byte, error) { return log.Attachment(ctx, sum) })
 }

@@ -10,7 +10,6 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -42,10 +41,14 @@ log can't be read, the rest is shown and the exit code is 3. The index is kept
 in $XDG_CACHE_HOME/cityproof and may be deleted.`
 
 func (r *register) flags(cmd *cobra.Command) {
+	r.sourceFlags(cmd)
+	cmd.Flags().StringVar(&r.asOf, "as-of", "", "answer for the end of this `day` (default: now)")
+}
+
+func (r *register) sourceFlags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&r.node, "node", "", "read only from this `address` or folder")
 	cmd.Flags().StringVar(&r.trust, "trust", "", "trust `file` of a city in no alliance")
 	cmd.Flags().StringVar(&r.workspace, "workspace", "", "workspace `file` that names that city's node")
-	cmd.Flags().StringVar(&r.asOf, "as-of", "", "answer for the end of this `day` (default: now)")
 	app.RootFlag(cmd, &r.root)
 }
 
@@ -56,6 +59,11 @@ func (r *register) view(ctx context.Context, a *app.App, f func(*index.View) err
 
 // use updates the local index and calls f with it. If f succeeds but the index has gaps, it returns an error that names them.
 func (r *register) use(ctx context.Context, a *app.App, f func(*index.Index) error) error {
+	return r.useLogs(ctx, a, func(x *index.Index, _ *foundLogs) error { return f(x) })
+}
+
+// useLogs is like use, and also passes the logs. f may add gaps.
+func (r *register) useLogs(ctx context.Context, a *app.App, f func(*index.Index, *foundLogs) error) error {
 	if _, err := time.Parse(time.DateOnly, r.asOf); r.asOf != "" && err != nil {
 		return app.Usage(fmt.Errorf("--as-of %q is not a day", r.asOf), "write it like 2026-12-31")
 	}
@@ -94,7 +102,7 @@ func (r *register) use(ctx context.Context, a *app.App, f func(*index.Index) err
 		err = x.Read(ctx, "", func(v *index.View) error { return found.review(ctx, a, v) })
 	}
 	if err == nil {
-		err = f(x)
+		err = f(x, found)
 	}
 	switch {
 	case errors.Is(err, index.ErrBadQuery):
@@ -109,7 +117,8 @@ func (r *register) use(ctx context.Context, a *app.App, f func(*index.Index) err
 
 // foundLogs are the logs of one index.
 type foundLogs struct {
-	name   string // of the alliance or the lone log
+	name   string            // of the alliance or the lone log
+	heads  *audit.FinalHeads // nil for a lone log
 	logs   []index.Log
 	copies []*copies // their sources
 	gaps   []error   // why an answer may be incomplete
@@ -129,7 +138,7 @@ func (r *register) allianceLogs(ctx context.Context, a *app.App) (*foundLogs, er
 	if err != nil {
 		return nil, err
 	}
-	found := &foundLogs{name: known.Terms.Alliance, close: func() {}}
+	found := &foundLogs{name: known.Terms.Alliance, heads: heads, close: func() {}}
 	for _, why := range heads.Registry.Reasons {
 		found.gaps = append(found.gaps, errors.New(why))
 	}
@@ -140,13 +149,7 @@ func (r *register) allianceLogs(ctx context.Context, a *app.App) (*foundLogs, er
 		return nil, app.Unknown(errors.Join(found.gaps...), "check your network, or name a member's node with --node")
 	}
 	for _, h := range heads.Members {
-		c := &copies{}
-		for _, node := range h.Nodes {
-			c.places = append(c.places, sync.OnceValues(func() (*client.LogReader, error) {
-				log, _, err := client.LogAt(ctx, a.Nodes.Open, node, h.Member.Origin())
-				return log, err
-			}))
-		}
+		c := copiesAt(ctx, a, h.Nodes, h.Member.Origin())
 		if h.Checkpoint == nil && !h.Empty {
 			found.gaps = append(found.gaps, fmt.Errorf("no node shows a final head of %s", h.Member.ID()))
 		}

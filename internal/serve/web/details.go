@@ -9,6 +9,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -160,6 +161,9 @@ func (d *detailer) message(m protoreflect.Message) value {
 func (v *visit) logAddress(city string) string {
 	if city == v.site.opts.City {
 		return v.File("/log")
+	}
+	if v.Archived() {
+		return client.MirrorURL(v.site.opts.Base, v.members[city].Origin)
 	}
 	if node := webAddress(v.members[city].URL); node != "" {
 		return node + "/log"

@@ -68,6 +68,9 @@ func (v *visit) Download() string { return v.File("/register.sqlite") + v.queryS
 
 // Absolute adds the site's scheme and host to one of its addresses.
 func (v *visit) Absolute(address string) string {
+	if v.Archived() {
+		address = v.site.staticAddress(address)
+	}
 	return strings.TrimSuffix(v.site.opts.URL, v.site.opts.Base) + address
 }
 

@@ -41,6 +41,7 @@ type Options struct {
 type Site struct {
 	index     *index.Index
 	opts      Options
+	archived  bool // see Archive
 	routes    []route
 	responses cache
 	turns     *priority.Gate // bounds the pages that are being made

@@ -1,0 +1,161 @@
+package check
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/url"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/archive"
+	"github.com/cityproof/cityproof/internal/serve/web"
+)
+
+// archiver holds the arguments of archive.
+type archiver struct {
+	register
+	dir, url  string
+	languages []string
+	asJSON    bool
+}
+
+func archiveCommand(a *app.App) *cobra.Command {
+	var r archiver
+	cmd := &cobra.Command{
+		Use:   "archive FOLDER",
+		Short: "Write a static copy of the site that verifies itself",
+		Long: `Writes the public pages, every log, a receipt for every statement and the
+database into a new folder. Any file server can host it. Readers check records
+in their browser, and cityproof audit checks the whole folder, when no node is
+left. Search, combined filters, feeds and other dates need a node.
+
+An archive never changes. If a city erases a text later, write a new one.` + aboutIndex,
+		Example: "  cityproof archive site\n  cityproof archive site --url https://archive.example/2026 --lang nl,en",
+		Args:    cobra.ExactArgs(1),
+	}
+	r.sourceFlags(cmd)
+	cmd.Flags().StringVar(&r.url, "url", "http://localhost:8000", "`address` at which the folder will be served")
+	cmd.Flags().StringSliceVar(&r.languages, "lang", words.Tags(), "`languages` of the pages, the front page's first")
+	cmd.Flags().BoolVar(&r.asJSON, "json", false, "print the summary as JSON")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		r.dir = args[0]
+		site, err := r.check(a)
+		if err != nil {
+			return err
+		}
+		return r.useLogs(cmd.Context(), a, func(x *index.Index, found *foundLogs) error {
+			if err := os.Mkdir(r.dir, 0o755); err != nil { //nolint:gosec // a file server must read it
+				return app.Usage(err, "name a new folder in one that exists")
+			}
+			summary, err := r.write(cmd.Context(), a, x, found, site)
+			if err != nil {
+				return errors.Join(err, os.RemoveAll(r.dir))
+			}
+			return r.print(a, summary, found, site.Now())
+		})
+	}
+	return cmd
+}
+
+var basePath = regexp.MustCompile(`^(/[\w~-][\w.~-]*)*$`)
+
+// check validates the arguments and returns the site's options.
+func (r *archiver) check(a *app.App) (web.Options, error) {
+	r.url = strings.TrimSuffix(r.url, "/")
+	u, err := url.Parse(r.url)
+	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || !basePath.MatchString(u.Path) || r.url != u.Scheme+"://"+u.Host+u.Path {
+		return web.Options{}, app.Usage(fmt.Errorf("--url %q is not a plain web address", r.url), "write it like https://archive.example/2026")
+	}
+	if len(r.languages) == 0 || slices.ContainsFunc(r.languages, func(tag string) bool { return !slices.Contains(words.Tags(), tag) }) {
+		return web.Options{}, app.Usage(fmt.Errorf("--lang %q is not a list of the site's languages", strings.Join(r.languages, ",")),
+			"they are "+strings.Join(words.Tags(), ", "))
+	}
+	if _, err := os.Lstat(r.dir); err == nil {
+		return web.Options{}, app.Usage(fmt.Errorf("%s already exists", r.dir), "name a new folder: an old one may hold text that was erased since")
+	}
+	now := a.Now()
+	return web.Options{Base: u.Path, URL: r.url, Now: func() time.Time { return now }}, nil
+}
+
+// write fills the folder, and adds what is missing in it to found.gaps.
+func (r *archiver) write(ctx context.Context, a *app.App, x *index.Index, found *foundLogs, site web.Options) (*archive.Summary, error) {
+	folder, err := os.OpenRoot(r.dir)
+	if err != nil {
+		return nil, err
+	}
+	defer folder.Close()
+	w := archive.NewWriter(folder, x)
+	if heads := found.heads; heads == nil {
+		site.City = found.logs[0].City
+		err = w.AddTrust(found.logs[0].Trust)
+	} else if err = w.AddAlliance(heads); err == nil {
+		from := copiesAt(ctx, a, heads.Nodes, heads.Roster.Root().Terms.Registry.Origin)
+		err = addLog(ctx, w, archive.Log{Final: client.Final{Checkpoint: heads.Checkpoint}}, from)
+	}
+	if err != nil {
+		return nil, err
+	}
+	for i, l := range found.logs {
+		if l.Checkpoint == nil { // The log is empty, or among the gaps already.
+			continue
+		}
+		log := archive.Log{City: l.City, Final: client.Final{Checkpoint: l.Checkpoint}, InDoubt: l.InDoubt}
+		if found.heads != nil {
+			log.Final.Authority = found.heads.Members[i].Authority
+		}
+		if err := addLog(ctx, w, log, found.copies[i]); err != nil {
+			found.gaps = append(found.gaps, err)
+		}
+	}
+	report, end := a.Progress("writing pages")
+	defer end()
+	err = w.AddSite(ctx, site, r.languages, report)
+	found.gaps = append(found.gaps, w.Gaps...)
+	return &w.Summary, err
+}
+
+// addLog copies a log from the first place that serves all its entries.
+func addLog(ctx context.Context, w *archive.Writer, log archive.Log, from *copies) error {
+	if len(from.places) == 0 {
+		return app.Unknown(errors.New("no node answers"), "check your network, and try again")
+	}
+	log.Source, from.current = from, 0
+	for {
+		if err := w.AddLog(ctx, log); err == nil || !from.next() {
+			return err
+		}
+	}
+}
+
+func (r *archiver) print(a *app.App, s *archive.Summary, found *foundLogs, now time.Time) error {
+	asOf := now.UTC().Format(time.RFC3339)
+	if r.asJSON {
+		return term.PrintJSON(a.Out, struct {
+			*archive.Summary
+			Folder   string `json:"folder"`
+			URL      string `json:"url"`
+			AsOf     string `json:"as_of"`
+			Complete bool   `json:"complete"`
+		}{s, r.dir, r.url, asOf, len(found.gaps) == 0})
+	}
+	a.Say("Wrote %s:", r.dir)
+	term.Table(a.Out, [][]string{{"  logs", fmt.Sprint(s.Logs)}, {"  receipts", fmt.Sprint(s.Receipts)}, {"  pages", fmt.Sprint(s.Pages)}}, a.Width())
+	a.Say("Serve the folder at %s/.\nBrowsers check proofs only over https or on localhost.\nTo audit it without any node:", r.url)
+	if found.heads == nil {
+		a.Say("  cityproof audit %s --trust trust.json", r.dir)
+	} else {
+		a.Say("  cityproof audit --alliance --from %s --as-of %s", r.dir, asOf)
+	}
+	return nil
+}

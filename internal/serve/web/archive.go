@@ -1,0 +1,230 @@
+package web
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"html"
+	"io"
+	"maps"
+	"net/http"
+	"net/url"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/klauspost/compress/gzip"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// AttachmentSuffix ends the names of attachments in an archive, so that no file server takes one for a web page.
+const AttachmentSuffix = ".bin"
+
+// Folder receives an archive. Names are relative and separated by slashes.
+type Folder interface {
+	WriteFile(name string, data []byte) error
+	Has(name string) bool
+}
+
+// ArchiveOptions configure Archive. All fields are required.
+type ArchiveOptions struct {
+	// Folder already holds what a node serves beside the pages. Links to files that it lacks are removed.
+	Folder Folder
+	// Languages are tags of package words. The front page and the short addresses lead to the first.
+	Languages []string
+	Progress  func(done, total uint64)
+	// Failed is told of a page that is written as an error page.
+	Failed func(address string, err error)
+}
+
+// archiver is the state of Archive.
+type archiver struct {
+	ArchiveOptions
+	site   *Site
+	queue  []*visit
+	queued map[string]bool // by static address
+}
+
+// Archive writes the site as files and returns the number of pages. It follows the links from the home page and from
+// every record. Lists keep one step of filters. Forms and feeds need a server and are left out.
+func Archive(ctx context.Context, x *index.Index, site Options, opts ArchiveOptions) (pages int, err error) {
+	a := &archiver{ArchiveOptions: opts, site: New(x, site), queued: map[string]bool{}}
+	a.site.archived = true
+	if err := a.begin(ctx); err != nil {
+		return 0, err
+	}
+	for done := uint64(1); len(a.queue) > 0; done++ {
+		v := a.queue[0]
+		a.queue[0], a.queue = nil, a.queue[1:]
+		if err := a.write(ctx, v); err != nil {
+			return 0, err
+		}
+		if v.format == "" {
+			pages++
+		}
+		a.Progress(done, uint64(len(a.queued)))
+	}
+	return pages, nil
+}
+
+// begin writes the assets and the redirects, and queues the pages that those lead to.
+func (a *archiver) begin(ctx context.Context) error {
+	for name, file := range assets().files {
+		if err := a.Folder.WriteFile(name[1:], file.body()); err != nil {
+			return err
+		}
+	}
+	if err := a.redirect("", "/"); err != nil {
+		return err
+	}
+	return a.site.index.Read(ctx, "", func(view *index.View) error {
+		return view.Each(ctx, func(r *index.Record, _ []byte) error { return a.redirect("r/"+r.Key(), "/records/"+r.Key()) })
+	})
+}
+
+// redirect writes a page into dir that leads on to a path in the first language.
+func (a *archiver) redirect(dir, to string) error {
+	target := html.EscapeString(a.follow(nil, a.site.opts.Base+"/"+a.Languages[0]+to))
+	return a.Folder.WriteFile(path.Join(dir, "index.html"), fmt.Appendf(nil,
+		`<!doctype html><meta charset="utf-8"><meta http-equiv="refresh" content="0;url=%s"><title>Cityproof</title><a href="%[1]s">%[1]s</a>`, target))
+}
+
+// These match only our own markup, because quotes and angle brackets in a city's text are escaped.
+var (
+	localLink  = regexp.MustCompile(` href="/[^"]*"`)
+	serverForm = regexp.MustCompile(`(?s)<form [^>]*action=.*?</form>`)
+)
+
+// write renders one page or list, and queues what it links to.
+func (a *archiver) write(ctx context.Context, v *visit) error {
+	address := v.sameQuery(v.path + v.format)
+	out, err := v.respond(ctx)
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
+	if err != nil {
+		a.Failed(address, err)
+		out = v.failure(ctx, err)
+	}
+	name, body := strings.TrimPrefix(a.site.staticAddress(address), a.site.opts.Base+"/"), out.body()
+	if strings.HasSuffix(name, "/") {
+		name += "index.html"
+		body = localLink.ReplaceAllFunc(serverForm.ReplaceAll(body, nil), func(attribute []byte) []byte {
+			to := a.follow(v, html.UnescapeString(strings.Split(string(attribute), `"`)[1]))
+			if to == "" {
+				return nil
+			}
+			return fmt.Appendf(nil, ` href="%s"`, html.EscapeString(to))
+		})
+	} else if next, _, ok := strings.Cut(out.header.Get("Link"), ">"); ok {
+		a.follow(v, next[1:])
+	}
+	return a.Folder.WriteFile(name, body)
+}
+
+// follow returns the address that a link has in the archive, and queues its page. It returns "" if the archive leaves the
+// target out. from may be nil.
+func (a *archiver) follow(from *visit, address string) string {
+	u, err := url.Parse(address)
+	if err != nil {
+		return ""
+	}
+	to, err := a.site.newVisit(&http.Request{URL: u})
+	if to.negotiated { // Every link to a page names its language, so this is a file.
+		for _, suffix := range []string{"", AttachmentSuffix} {
+			if a.Folder.Has(strings.TrimPrefix(u.Path, a.site.opts.Base+"/") + suffix) {
+				return address + suffix
+			}
+		}
+		return ""
+	}
+	if err != nil || to.AsOf != "" || to.format == ".atom" || !slices.Contains(a.Languages, to.Tag()) {
+		return ""
+	}
+	static := a.site.staticAddress(to.sameQuery(to.path + to.format))
+	if !a.queued[static] {
+		if from != nil && !keepsLink(from, to) {
+			return ""
+		}
+		a.queued[static], a.queue = true, append(a.queue, to)
+	}
+	if u.Fragment != "" {
+		static += "#" + u.EscapedFragment()
+	}
+	return static
+}
+
+// keepsLink reports whether a link adds its target to the archive. Filters combine without end, so only a page without
+// filters leads to new ones.
+func keepsLink(from, to *visit) bool {
+	switch {
+	case to.format != "":
+		return to.filterQuery() == "" && len(to.args) == 0
+	case to.filterQuery() == "":
+		return true
+	case from.path == to.path && from.filterQuery() == to.filterQuery(): // another part or language
+		return true
+	case from.path == to.path && len(to.args) > 0: // the facets of each organisation would outnumber all other pages
+		return false
+	}
+	return from.filterQuery() == ""
+}
+
+// filterQuery returns the query without the parameters that pick a part of a list or a version of a record.
+func (v *visit) filterQuery() string {
+	query := maps.Clone(v.query)
+	for _, name := range []string{"page", "revision", "entry"} {
+		query.Del(name)
+	}
+	return query.Encode()
+}
+
+var plainSegment = regexp.MustCompile(`^[a-z0-9-]{0,64}$`)
+
+// staticAddress returns a page's address in an archive, and any other address unchanged. A page becomes a folder. Hashes
+// replace the query and every segment that may not be a safe file name:
+//
+//	/en/records?kind=service   /en/records/_6bf0…/
+//	/en/records.csv?page=2     /en/records/_a1c4….csv
+func (s *Site) staticAddress(address string) string {
+	rest, query, _ := strings.Cut(strings.TrimPrefix(address, s.opts.Base+"/"), "?")
+	end := path.Ext(rest)
+	if end != ".csv" && end != ".json" {
+		end = "/"
+	}
+	segments := strings.Split(strings.TrimSuffix(rest, end), "/")
+	if !slices.Contains(words.Tags(), segments[0]) {
+		return address
+	}
+	if query != "" {
+		segments = append(segments, "?"+query)
+	}
+	for i, segment := range segments {
+		if !plainSegment.MatchString(segment) {
+			segments[i] = fmt.Sprintf("_%.12x", sha256.Sum256([]byte(segment)))
+		}
+	}
+	return s.opts.Base + "/" + strings.Join(segments, "/") + end
+}
+
+// Archived reports whether the page is written for an archive.
+func (v *visit) Archived() bool { return v.site.archived }
+
+// MetaPolicy returns the content security policy for a meta element, which can't forbid framing.
+func (*visit) MetaPolicy() string {
+	return strings.Replace(contentSecurityPolicy, "frame-ancestors 'none'; ", "", 1)
+}
+
+// body returns the uncompressed body.
+func (a *response) body() []byte {
+	z, err := gzip.NewReader(bytes.NewReader(a.gzipped))
+	if err != nil {
+		panic(err) // newResponse compressed it
+	}
+	b, _ := io.ReadAll(z)
+	return b
+}

@@ -2,7 +2,9 @@ package audit
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"io/fs"
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
 	"github.com/cityproof/cityproof/internal/audit/client"
@@ -64,6 +66,9 @@ func (a *allianceAuditor) sightings(ctx context.Context, member, own, origin str
 
 func (a *allianceAuditor) get(ctx context.Context, base, path string) ([]byte, error) {
 	get, err := a.opts.Open(base)
+	if errors.Is(err, fs.ErrNotExist) { // A folder need not have all that a node has.
+		return nil, &client.NotFoundError{From: base, Path: path}
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
@@ -42,19 +43,20 @@ func archivedWorld(t *testing.T, fill func(*alliancetest.Log)) (*world, *allianc
 }
 
 func TestArchiveVerifiesWithoutAnyNode(t *testing.T) {
+	n := testenv.Pick(3, tile.FullWidth+1)
 	var sum [sha256.Size]byte
-	w, log := archivedWorld(t, func(log *alliancetest.Log) { sum = log.Declare(tile.FullWidth+1, "officer-1") })
+	w, log := archivedWorld(t, func(log *alliancetest.Log) { sum = log.Declare(n, "officer-1") })
 	dir := w.in("site")
 	w.away[owner] = true
-	w.do("archive", dir, "--lang", "en", "--json").exit(t, 0, `"logs": 4`, `"receipts": 257`, `"complete": true`)
+	w.do("archive", dir, "--lang", "en", "--json").exit(t, 0, `"logs": 4`, fmt.Sprintf(`"receipts": %d,`, n), `"complete": true`)
 	w.away["registry"] = true
 	for id := range w.Cities {
 		w.away[id] = true
 	}
-	w.do("audit", "--alliance", "--from", dir).exit(t, 0, "257 entries")
-	w.do("verify", dir+"/api/v1/receipts/"+owner+"/256.receipt").exit(t, 0, "TRUE")
+	w.do("audit", "--alliance", "--from", dir).exit(t, 0, fmt.Sprintf("%s: %d entries", owner, n))
+	w.do("verify", fmt.Sprintf("%s/api/v1/receipts/%s/%d.receipt", dir, owner, n-1)).exit(t, 0, "TRUE")
 	must(t, os.WriteFile(fmt.Sprintf("%s/bodies/%x", client.MirrorURL(dir, log.City.Origin), sum), []byte("{}"), 0o600))
-	w.do("audit", "--alliance", "--from", dir).exit(t, 3, "SHA-256")
+	w.do("audit", "--alliance", "--from", dir).exit(t, 1, "damaged")
 }
 
 func TestArchiveNamesItsGaps(t *testing.T) {

@@ -70,7 +70,7 @@ func (n *node) receiptFile(log *provableLog, index uint64) http.Handler {
 			w.Header().Set("Content-Type", "application/json")
 			w.Header().Set("Cache-Control", "no-cache") // the receipt becomes final, and its body may be erased
 			w.Header().Set("Content-Length", strconv.Itoa(len(file)))
-			_, _ = w.Write(file)
+			_, _ = w.Write(file) //nolint:gosec // JSON, sent with nosniff
 		}
 	})
 }

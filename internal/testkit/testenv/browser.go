@@ -37,7 +37,7 @@ func Browser(t *testing.T) func(t *testing.T, script string, input any) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		cmd := exec.CommandContext(t.Context(), "node", "--test-reporter=spec", filepath.Join("test", script))
+		cmd := exec.CommandContext(t.Context(), "node", "--test-reporter=spec", filepath.Join("test", script)) //nolint:gosec // a test names the script
 		cmd.Dir, cmd.Env = dir, append(os.Environ(), "CHROMIUM="+chromium)
 		cmd.Stdin, cmd.Stdout, cmd.Stderr = bytes.NewReader(b), t.Output(), t.Output()
 		if err := cmd.Run(); err != nil {

@@ -1,0 +1,107 @@
+package integration_test
+
+import (
+	"bufio"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"os/exec"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+// TestBrowser reads the demo's site in Chromium. The site is the secretariat's, so the cities' logs are mirrored ones.
+// It runs beside no other test, because its two browsers take every core.
+func TestBrowser(t *testing.T) {
+	run := testenv.Browser(t)
+	dir := t.TempDir()
+	site := serveDemo(t, dir)
+	const record = city + "/dep/10" // its video is kept 28 days instead of 7
+
+	t.Run("pages", func(t *testing.T) {
+		t.Parallel()
+		run(t, "pages.js", map[string]any{"site": site, "record": record, "search": "camera", "paths": []string{
+			"/", "/changes", "/records?q=camera", "/records/" + record, "/records/" + record + "/revisions", "/map?city=" + city, "/services",
+			"/cities", "/cities/" + city, "/compare", "/organisations", awaitPage(t, site+"/en/organisations", `/organisations/[^"]+`),
+			"/who-uses-what", "/verify", "/about?as_of=" + time.Now().AddDate(0, -1, 0).Format(time.DateOnly), "/nowhere",
+		}})
+	})
+
+	t.Run("proof", func(t *testing.T) {
+		t.Parallel()
+		p := newPlace(t)
+		n := p.start(true)
+		p.publish(n, p.write("air.yaml", fmt.Sprintf(sensors, time.Now().Format(time.DateOnly))))
+		lone := n.http + "/en/records/" + city + "/dep/1"
+		awaitPage(t, lone, `id="proof"`)
+
+		other := alliancetest.NewInternet(t)
+		var roots []string
+		for range 3 {
+			b, err := other.Root.Format()
+			if err != nil {
+				t.Fatal(err)
+			}
+			roots = append(roots, string(b))
+			other.Next(func(*root.Draft) {})
+		}
+		run(t, "line.js", map[string]any{
+			"site": site, "record": record, "forked": "cl-bahia-clara/dep/4", "lone": lone,
+			"otherRoots": roots, "cityproof": cityproof, "dir": t.TempDir(),
+		})
+	})
+
+	t.Run("T40 every node serves the logged verifier", func(t *testing.T) {
+		out, _ := newPlace(t).run(cityproof, "audit", "--root", dir+"/root.json") // the demo's fork makes the verdict false
+		contains(t, out, "verifier.html that 4 nodes serve")
+	})
+}
+
+// serveDemo runs a small demo until the test ends, and returns the address of its site.
+func serveDemo(t *testing.T, dir string) string {
+	t.Helper()
+	cmd := exec.CommandContext(t.Context(), cityproofNode, "demo", "--cities", "3", "--dir", dir)
+	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
+	cmd.WaitDelay, cmd.Stderr = patience, t.Output()
+	out, err := cmd.StdoutPipe()
+	if err == nil {
+		err = cmd.Start()
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = cmd.Wait() })
+	home := regexp.MustCompile(`^ +(http://[\d.:]+)/$`)
+	var said []string
+	for lines := bufio.NewScanner(out); lines.Scan(); {
+		if m := home.FindStringSubmatch(lines.Text()); m != nil {
+			return m[1]
+		}
+		said = append(said, lines.Text())
+	}
+	t.Fatalf("the demo printed no home page:\n%s", strings.Join(said, "\n"))
+	return ""
+}
+
+// awaitPage waits until a page matches a pattern, and returns the match.
+func awaitPage(t *testing.T, url, pattern string) (found string) {
+	t.Helper()
+	until(t, url+" shows "+pattern, func() bool {
+		resp, err := http.Get(url)
+		if err != nil {
+			return false
+		}
+		defer func() { _ = resp.Body.Close() }()
+		b, _ := io.ReadAll(resp.Body)
+		found = string(regexp.MustCompile(pattern).Find(b))
+		return found != ""
+	})
+	return found
+}

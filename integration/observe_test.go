@@ -57,7 +57,7 @@ func TestAnObserverFollowsARegister(t *testing.T) {
 		t.Fatal(err)
 	}
 	o.reads(2, 4, "Nee", "0 new. 0 changed. Held: 4 assessments")
-	o.says("Dorp 4: Teller Ja → Nee", "observe", "held")
+	o.says("Ja → Nee Dorp 4: Teller", "observe", "held")
 	o.says("4 rows", "observe", "status")
 	o.must(2, cityproof, "observe", "dismiss", "1")
 	o.must(2, cityproof, "observe", "accept", "2")
@@ -73,7 +73,7 @@ func TestAnObserverFollowsARegister(t *testing.T) {
 	o.says("Observer", "show", "dep/1", "--node", o.node.http, "--trust", o.trust)
 	o.signs("In the log", "withdraw", "dep/2", "--reason", "It is a test row.")
 	o.signs("In the log", "erase", "dep/3", "--revision", "2", "--ground", "court_order", "--emergency", "--authority", "Court", "--reason", "It names a person.")
-	o.signs("In the log", "publish", o.write("answer.yaml", "notice: answer-dorp-1\ntype: response\nin_reply_to: dep/1\ntext: We did assess it.\n"))
+	o.signs("In the log", "publish", o.write("answer.yaml", "notice: response\nin_reply_to: dep/1\ntext: We did assess it.\n"))
 	o.reads(6, 4, "Nee", "0 new. 0 changed.")
 	o.reads(7, 5, "Nee", "In the log: entry")
 }

@@ -199,6 +199,7 @@ func TestEveryFormatCanBeObserved(t *testing.T) {
 }
 
 func TestTheDutchRegisterFromMayToJune(t *testing.T) {
+	t.Parallel()
 	dir := testenv.Shared(t, "nl-algoritmeregister")
 	r := &register{t: t, source: Source{Name: dutch, Format: dutch, Licence: "CC0"}, now: time.Date(2026, 7, 1, 0, 0, 0, 0, time.UTC), published: Published{}}
 	r.read(mustRead(t, dir, "algoritmes-2026-05-13.json"))

@@ -57,7 +57,7 @@ func TestDownloadIsPolite(t *testing.T) {
 			w.WriteHeader(http.StatusNotModified)
 		default:
 			w.Header().Set("ETag", `"1"`)
-			fmt.Fprintln(w, sent.Add(1), r.UserAgent())
+			fmt.Fprintln(w, sent.Add(1), r.UserAgent()) //nolint:gosec // no browser reads it
 		}
 	}))
 	defer server.Close()

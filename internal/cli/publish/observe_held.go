@@ -82,11 +82,9 @@ func (o *observer) printHold(source string, h *observatory.Hold) {
 	case len(cells) == 0:
 		o.say("The register no longer says this.")
 	}
-	var rows [][]string
 	for _, c := range cells[:min(len(cells), few)] {
-		rows = append(rows, []string{"  " + term.Line(c.Title), term.Line(fmt.Sprintf("%.20s → %.20s", c.Old, c.New))})
+		o.item(term.Line(fmt.Sprintf("%.15s → %.15s", c.Old, c.New))+"  ", c.Title)
 	}
-	term.Table(o.a.Out, rows, o.a.Width())
 	if len(cells) > few {
 		o.a.Say("  … and %d more; --json lists all", len(cells)-few)
 	}

@@ -50,7 +50,7 @@ a folder or a repository from that day as if nothing had been published.`,
 }
 
 func (o *observer) runCommand() *cobra.Command {
-	r := &observing{observer: o}
+	r := &observing{observer: o, p: publisher{copying: true}}
 	var daily string
 	cmd := &cobra.Command{
 		Use:   "run [SOURCE…]",

@@ -53,6 +53,10 @@ type publisher struct {
 	final bool
 	wait  time.Duration
 
+	// copying is set by observe. It lists the records itself, and can do nothing about remarks on a
+	// register's blanks.
+	copying bool
+
 	client *client.Client
 	key    *signingkey.Key
 	ws     shorthand.Workspace
@@ -167,6 +171,10 @@ func prepare(ctx context.Context, a *app.App, p *publisher, sources []*source) (
 
 // confirmPublishing shows what will be published and asks for confirmation.
 func confirmPublishing(ctx context.Context, a *app.App, p *publisher, jobs []*job) error {
+	if p.copying {
+		return a.Confirm(p.yes, fmt.Sprintf("Publish %s as %s?", summary(jobs), p.client.Known().City),
+			"published words can't be unsaid, only amended", "this reading was not published")
+	}
 	a.Say("Will publish %s as %s, signed by key %q:", summary(jobs), p.client.Known().City, p.key.Label)
 	const few = 12
 	shownSoFar := 0

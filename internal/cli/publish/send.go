@@ -128,7 +128,9 @@ func sendSigned(ctx context.Context, a *app.App, p *publisher, j *job, signed *p
 	if out == nil {
 		return nil, err
 	}
-	printWarnings(a, signed, out.Warnings)
+	if !p.copying {
+		printWarnings(a, signed, out.Warnings)
+	}
 	if werr := writeReceipts(j, signed, out.Placed); werr != nil {
 		return out.Placed, errors.Join(err, werr)
 	}

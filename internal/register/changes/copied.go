@@ -31,6 +31,11 @@ func copiedRules() []Rule {
 // copied compares two readings of a register's row (observatory.md, section 3).
 func (d *differ) copied(at place, op declaration.Operation) {
 	at.of = stringValue(cmp.Or(Organisation(at.new), at.new.GetSource().GetRegister()))
+	for i, name := range at.name.Texts {
+		if title, _, ok := strings.Cut(name.Value, " – "); ok && len(name.Value) > maxChars/2 {
+			at.name.Texts[i].Value = title + "…" // a long subtitle would bury the sentence
+		}
+	}
 	if verb := map[declaration.Operation]protoreflect.Name{declaration.Withdraw: "gone", declaration.Reinstate: "back"}[op]; verb != "" {
 		d.add(at, at.in("source").in(verb).change(Value{}, Value{}).about(TopicRecord))
 	}

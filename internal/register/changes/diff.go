@@ -158,14 +158,14 @@ func (d *differ) records(at place) {
 }
 
 // fields compares the fields of two messages, apart from those in skip.
-func (d *differ) fields(at place, a, b protoreflect.Message, skip ...string) {
+func (d *differ) fields(parent place, a, b protoreflect.Message, skip ...string) {
 	fields := a.Descriptor().Fields()
 	for i := range fields.Len() {
 		fd := fields.Get(i)
 		if slices.Contains(skip, string(fd.Name())) || a.Has(fd) == b.Has(fd) && (!a.Has(fd) || a.Get(fd).Equal(b.Get(fd))) {
 			continue
 		}
-		at := at.in(fd.Name())
+		at := parent.in(fd.Name())
 		at.blank = !a.Has(fd) && slices.Contains(blanks, at.path) && (at.old.GetSourceId() != "" || len(at.old.GetImportedFrom()) > 0)
 		switch {
 		case rules()[at.path].Weakens == Linked || at.path == "deployment.assessments":

@@ -98,10 +98,10 @@ func TestWeakeningsAndTheirReverse(t *testing.T) {
 		{dep(`data_uses:"use/1" sites{label:"A"}`), dep(`data_uses:"use/1" sites{label:"B"} sites{label:"A"}`), "adds B to the sites of “Cameras”"},
 		{dep(`ends_on:"2027"`), dep(""), "no longer says that “Cameras” ends by 2027"},
 		{dep(`starts_on:"2026-05"`), dep(`starts_on:"2026-06"`), "moves the start of “Cameras” from May 2026 to June 2026"},
-		{dep("impact_class:IMPACT_CLASS_HIGH"), dep("impact_class:IMPACT_CLASS_LOW"), "changes “impact” in “Cameras” from “high” to “low”"},
+		{dep("impact_class:IMPACT_CLASS_HIGH"), dep("impact_class:IMPACT_CLASS_LOW"), "rates the impact of “Cameras” as low instead of high"},
 		{dep(`assessments:"asm/1"`), dep(""), "removes an assessment (asm/1) from “Cameras”"},
 		{pledge(`due_on:"2027-01-31"`), pledge(`due_on:"2027"`), "will keep its promise “Open data” by 2027 instead of 31 January 2027"},
-		{pledge("consequences{kind:CONSEQUENCE_KIND_FINE}"), pledge("consequences{kind:CONSEQUENCE_KIND_WARNING}"), "changes “consequences: kind (fine)” in “Open data” from “fine” to “warning”"},
+		{pledge("consequences{kind:CONSEQUENCE_KIND_FINE}"), pledge("consequences{kind:CONSEQUENCE_KIND_WARNING}"), "changes the penalty for breaking “Open data” from fine to warning"},
 	} {
 		if got := tell(t, diff(t, declaration.Amend, tc.old, tc.new)); got != "WEAKENS K "+tc.want {
 			t.Errorf("got %q, want WEAKENS K %s", got, tc.want)
@@ -138,7 +138,7 @@ func TestNoDetourHidesAWeakening(t *testing.T) {
 		"warrant left out":    {declaration.Amend, police("CONDITIONAL authorisation:AUTHORISATION_COURT_ORDER"), police("CONDITIONAL"), "removes “with a court order”"},
 		"a blank made":        {declaration.Amend, dep(`tech{code:"x"}`), `source_id:"1"` + dep(""), "removes x"},
 		"a narrower ban":      {declaration.Amend, use("prohibited_uses<sale>"), use("prohibited_uses<sale abroad>"), "no longer rules out “sale”"},
-		"a renamed site":      {declaration.Amend, dep(`sites{label:"A" precision:SITE_PRECISION_EXACT}`), dep(`sites{label:"B" precision:SITE_PRECISION_CITY}`), "changes “sites: precision (A)”"},
+		"a renamed site":      {declaration.Amend, dep(`sites{label:"A" precision:SITE_PRECISION_EXACT}`), dep(`sites{label:"B" precision:SITE_PRECISION_CITY}`), "gives the place of A"},
 		"denial withdrawn":    {declaration.Withdraw, none, none, "no longer says that it uses no face recognition"},
 		"denial of another":   {declaration.Amend, none, `commitment{negative{term{code:"x"}}}`, "no longer says that it uses no face recognition"},
 		"assessment gone":     {declaration.Withdraw, "assessment{}", "assessment{}", "withdraws its assessment"},

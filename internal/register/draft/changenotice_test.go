@@ -42,7 +42,7 @@ func TestChangeNoticeOfOperations(t *testing.T) {
 		"nickname and language": {follows(declaration.Amend, old, func(b *declarationv1.Body) { b.Nickname = proto.String("y") }), old, ""},
 		"withdrawal of a service": {follows(declaration.Withdraw, &declarationv1.Body{Record: &declarationv1.Body_Service{Service: &declarationv1.Service{}}}, nil),
 			&declarationv1.Body{Record: &declarationv1.Body_Service{Service: &declarationv1.Service{}}}, ""},
-		"false to true": {follows(declaration.Amend, old, func(b *declarationv1.Body) { b.GetDataUse().SpecialCategory = proto.Bool(true) }), old, "“yes” under “sensitive data”"},
+		"false to true": {follows(declaration.Amend, old, func(b *declarationv1.Body) { b.GetDataUse().SpecialCategory = proto.Bool(true) }), old, "holds sensitive data"},
 		"attachment": {follows(declaration.Amend, old, func(b *declarationv1.Body) {
 			b.Attachments = []*declarationv1.Attachment{{Title: proto.String("A"), Sha256: []byte{1, 2}}}
 		}), old, "adds A under “attachments”"},

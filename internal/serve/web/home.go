@@ -86,8 +86,8 @@ func (v *visit) news(ctx context.Context) ([]news, error) {
 		if err != nil {
 			return nil, err
 		}
-		if i := slices.IndexFunc(lines, func(c *change) bool { return c.from.Topic == "status" || c.from.Effect != neutral }); i > 0 && kind.effect == "" {
-			lines = slices.Concat(lines[i:i+1], lines[:i], lines[i+1:]) // a new text makes no headline
+		if i := slices.IndexFunc(lines, func(c *change) bool { return c.from.New.Code == "STATUS_IN_USE" || c.from.Effect != neutral }); i > 0 && kind.effect == "" {
+			lines = slices.Concat(lines[i:i+1], lines[:i], lines[i+1:]) // a system that comes into use leads before a new text
 		}
 		// One decision often changes several fields. It gets one line here.
 		lines = slices.CompactFunc(lines, func(a, b *change) bool { return v.occasion(a.from) == v.occasion(b.from) })

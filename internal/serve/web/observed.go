@@ -47,6 +47,11 @@ type quotedReply struct {
 	Text words.Phrase
 }
 
+// Observatory reports whether the site is that of an observer outside any alliance.
+func (v *visit) Observatory() bool {
+	return v.Lone() && v.members[v.site.opts.City].Member.GetKind() == declarationv1.MemberKind_MEMBER_KIND_OBSERVER
+}
+
 // isObserved reports whether an observer copied r from a register's row.
 func isObserved(r *index.Record) bool {
 	return r.Provenance == declaration.ImportedByOthers && r.Body.GetSource() != nil && r.Body.GetDeployment() != nil

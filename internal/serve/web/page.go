@@ -65,7 +65,11 @@ func (v *visit) render(p *page) (*response, error) {
 // Menu returns the entries of the main menu.
 func (v *visit) Menu() []choice {
 	var menu []choice
-	for _, name := range []string{"changes", "records", "map", "services", "cities", "who-uses-what", "about"} {
+	names := []string{"changes", "records", "map", "services", "cities", "who-uses-what", "about"}
+	if v.Observatory() {
+		names = []string{"changes", "records", "organisations", "map", "about"}
+	}
+	for _, name := range names {
 		menu = append(menu, choice{link: link{v.Say("pages.menu." + name), v.Link("/" + name)}, Chosen: v.route != nil && v.route.menu == name})
 	}
 	return menu

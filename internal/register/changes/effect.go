@@ -20,6 +20,8 @@ func (r Rule) effect(old, new Value) Effect {
 		return weakensIfPositive(-grew)
 	case Ranked:
 		return r.rankEffect(old, new)
+	case Lowered:
+		return weakensIf(r.rankEffect(old, new) == Weakens)
 	case Later, Postponed:
 		if r.Weakens == Postponed && old.IsZero() {
 			return Neutral

@@ -19,6 +19,7 @@ const (
 	Added      Test = "added"
 	Removed    Test = "removed"
 	Ranked     Test = "ranked"
+	Lowered    Test = "lowered" // like Ranked, but it never strengthens
 	Later      Test = "later"
 	Postponed  Test = "postponed"
 	Earlier    Test = "earlier"
@@ -111,7 +112,9 @@ func deploymentRules() []Rule {
 		row("deployment.sites", "devices", MoreSites),
 		ranked("deployment.sites.precision", "openness", "SITE_PRECISION_", "EXACT STREET DISTRICT CITY"),
 		row("deployment.assessments", "assessment", Removed),
-		ranked("deployment.impact_class", "assessment", "IMPACT_CLASS_", "HIGH MODERATE LOW NOT_ASSESSED"),
+		// A city raises the class when a system becomes more intrusive, which earns no praise.
+		{Field: "deployment.impact_class", Topic: "assessment", Weakens: Lowered,
+			Order: []string{"IMPACT_CLASS_HIGH", "IMPACT_CLASS_MODERATE", "IMPACT_CLASS_LOW", "IMPACT_CLASS_NOT_ASSESSED"}},
 		row("deployment.exemption.citation", "legal_basis", Removed),
 		row("deployment.exemption.review_on", "deadline", Later),
 		row("deployment.starts_on", "deadline", Postponed),

@@ -3,6 +3,7 @@ package web
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"net/http"
 	"strconv"
 
@@ -43,7 +44,7 @@ func (v *visit) failure(ctx context.Context, err error) *response {
 	case errors.Is(err, index.ErrUnavailable) || ctx.Err() != nil:
 		return v.busy()
 	default:
-		v.site.opts.Logger.ErrorContext(ctx, "a page could not be made", "page", v.route.pattern, "error", err)
+		v.site.opts.Logger.ErrorContext(ctx, "a page could not be made", slog.String("page", v.route.pattern), slog.Any("err", err))
 		e = &requestError{http.StatusInternalServerError, v.Say("pages.error.internal")}
 	}
 	if v.format != "" {

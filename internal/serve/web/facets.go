@@ -132,7 +132,7 @@ func (v *visit) facetValue(name, value string) words.Phrase {
 func (v *visit) checkFilters() error {
 	for _, name := range v.route.params {
 		for i, value := range v.query[name] {
-			code, known := strings.ToUpper(value), true
+			code, known := strings.ToUpper(value), false
 			switch {
 			case name == "kind":
 				code = strings.ToLower(value)

@@ -66,12 +66,16 @@ func (v *visit) File(path string) string { return v.site.opts.Base + path }
 // Download returns the address of the whole register on the reader's day.
 func (v *visit) Download() string { return v.File("/register.sqlite") + v.queryString(nil) }
 
-// Absolute adds the site's scheme and host to one of its addresses.
+// Absolute adds the site's scheme and host to one of its addresses. It prefers those in the registry, which follow a node that moves.
 func (v *visit) Absolute(address string) string {
 	if v.Archived() {
 		address = v.site.staticAddress(address)
 	}
-	return strings.TrimSuffix(v.site.opts.URL, v.site.opts.Base) + address
+	opts := v.site.opts
+	if host, ok := strings.CutSuffix(webAddress(v.members[opts.City].URL), opts.Base); ok && host != "" && !v.Lone() && !v.Archived() {
+		return strings.TrimSuffix(host, "/") + address
+	}
+	return strings.TrimSuffix(opts.URL, opts.Base) + address
 }
 
 func (v *visit) address(tag, path string, query url.Values) string {

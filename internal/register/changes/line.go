@@ -30,7 +30,7 @@ func Group(all []Change) []Line {
 	for _, c := range distinct {
 		key := c.Record + c.kind()
 		switch n := inRecord[key]; {
-		case n > 1 && c.listable():
+		case n > 1 && c.Listable():
 			key += c.Item.String()
 		case n <= maxNamed:
 			key = c.kind() + c.values()
@@ -48,8 +48,8 @@ func (c Change) kind() string { return fmt.Sprintln("", c.Field, c.Topic, c.shap
 
 func (c Change) values() string { return fmt.Sprintf("%q%q%q%q", c.Of, c.Item, c.Old, c.New) }
 
-// listable reports whether c adds or removes an item that a sentence can list with others.
-func (c Change) listable() bool {
+// Listable reports whether c adds or removes an item that a sentence can list with others.
+func (c Change) Listable() bool {
 	if c.Field == "source.prohibited" || c.Field == "source.recipients" {
 		return true
 	}
@@ -68,7 +68,7 @@ func (line Line) Sentence(l *words.Language, city words.Phrase) words.Phrase {
 		return head.Sentence(l, city)
 	case head.Record != line[len(line)-1].Record:
 		return l.Say("change.line.records", "sentence", head.Sentence(l, city), "n", len(line)-1)
-	case !head.listable():
+	case !head.Listable():
 		return l.Say("change.line.alike", "sentence", head.Sentence(l, city), "n", total-1)
 	}
 	var named []words.Phrase

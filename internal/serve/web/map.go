@@ -205,8 +205,10 @@ func (v *visit) numberSystems(ctx context.Context, d *drawing, sites []index.Sit
 		if err != nil {
 			return nil, err
 		}
-		d.addPin(i+1, group)
 		out = append(out, mapSystem{s, i + 1})
+	}
+	for i := range slices.Backward(out) { // A small system has fewer places for its pin, so it chooses first.
+		d.addPin(i+1, groups[i])
 	}
 	return out, nil
 }

@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -202,6 +203,9 @@ func (v *visit) versionRows(steps []*index.Record, all []index.Change) []version
 			}
 			name := capital(shorten(c.Label(v.Language), nameChars))
 			key := c.Change.Record + c.Field + c.Item.String()
+			if c.Listable() { // Each item of a list has a row of its own: a second one does not replace the first.
+				key += c.Old.String() + c.New.String()
+			}
 			i := slices.IndexFunc(things, func(t thing) bool { return t.key == key && t.at[step] == nil })
 			if i < 0 {
 				i, things = len(things), append(things, thing{key, name, make([]*index.Change, len(steps))})
@@ -219,16 +223,22 @@ func (v *visit) versionRows(steps []*index.Record, all []index.Change) []version
 // versionCells spreads the values before and after each change over the steps. It never carries a value across a
 // step that can't be read.
 func (v *visit) versionCells(steps []*index.Record, at []*index.Change) []versionCell {
+	say := func(c *index.Change, x changes.Value) words.Phrase {
+		if x.IsZero() && c.Listable() {
+			return v.Say("pages.versions.absent")
+		}
+		return x.Say(v.Language)
+	}
 	values := make([]words.Phrase, len(steps))
 	for i, c := range at {
 		if c == nil {
 			continue
 		}
 		for j := i - 1; j >= 0 && steps[j].Body != nil && values[j] == nil; j-- {
-			values[j] = c.Old.Say(v.Language)
+			values[j] = say(c, c.Old)
 		}
 		for j := i; j < len(steps) && steps[j].Body != nil; j++ {
-			values[j] = c.New.Say(v.Language)
+			values[j] = say(c, c.New)
 		}
 	}
 	var cells []versionCell
@@ -244,7 +254,7 @@ func (v *visit) versionCells(steps []*index.Record, at []*index.Change) []versio
 		if at[i] != nil {
 			cell.Effect = v.newChange(*at[i]).Effect
 			if i == 0 || values[i-1] == nil {
-				cell.Before = at[i].Old.Say(v.Language)
+				cell.Before = say(at[i], at[i].Old)
 			}
 		}
 		cells = append(cells, cell)

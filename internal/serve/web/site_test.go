@@ -216,6 +216,18 @@ func TestReplacementShowsTheOldPromise(t *testing.T) {
 	w.get("/", ok).click("90 days instead of 28").says("Before: 28 days")
 }
 
+func TestAddedItemsDoNotReplaceEachOther(t *testing.T) {
+	w := newWorld(t)
+	op, recipients := declaration.Publish, ""
+	for _, name := range []string{"Alpha", "Beta", "Gamma"} {
+		recipients += `recipients {party {name: "` + name + `"}} `
+		w.say(town+"/use/1", op, "data_use {"+recipients+"}")
+		op = declaration.Amend
+	}
+	w.endDay()
+	w.get("/records/"+town+"/use/1/revisions", ok).says("Not in the list Beta", "Not in the list Gamma")
+}
+
 func TestUnreadLogIsNotCalledSilent(t *testing.T) {
 	w := newWorld(t)
 	w.endDay("kr-busan")

@@ -260,7 +260,7 @@ func TestFirstViewFitsItsBudget(t *testing.T) {
 		size := func(path string) int { return w.get(path, ok, "Accept-Encoding", "gzip").Body.Len() }
 		repeat, files := size("/"+tag+cameras), 0
 		for n := range w.get("/"+tag+cameras, ok).document().Descendants() {
-			if path := attribute(n, "href") + attribute(n, "src"); (n.Data == "link" || n.Data == "script") && path != "" {
+			if path := attribute(n, "href") + attribute(n, "src"); (n.Data == "link" || n.Data == "script") && strings.HasPrefix(path, "/") {
 				files += size(strings.TrimPrefix(path, base))
 			}
 		}

@@ -2,6 +2,7 @@ package audit
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
@@ -48,6 +49,9 @@ func (a *allianceAuditor) sightings(ctx context.Context, member, own, origin str
 		note, err = a.get(ctx, client.WitnessURL(node, origin), "checkpoint")
 		take(client.WitnessURL(node, origin), note, err)
 		final, err := a.final(ctx, node, origin)
+		if client.IsAway(err) { // The node may be waiting for this log, so it is still asked about the others.
+			err = errors.New(err.Error())
+		}
 		take(node+"/"+client.FinalPath(origin), final, err)
 	})
 	for i, f := range found {

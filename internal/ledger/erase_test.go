@@ -13,6 +13,7 @@ import (
 	pb "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -110,5 +111,25 @@ func TestT36ErasedBodyIsNotStoredAgain(t *testing.T) {
 	var erased *ledger.ErasedError
 	if _, err := l.Body(st.BodySHA256); !errors.As(err, &erased) {
 		t.Errorf("Body: %v, want it erased still", err)
+	}
+}
+
+func TestT36NoTwoStatementsShareABody(t *testing.T) {
+	p := newPlace(t)
+	l, _ := p.open()
+	var twins []ledger.Submission
+	for n := range uint32(2) {
+		d := &draft.Draft{Operation: declaration.Publish, Body: owed("a report"), Subject: declaration.Subject{Kind: declaration.Notice, Number: n + 1}}
+		sub, err := draft.Seal(d, draft.Place{Log: origin, City: city, Revision: 1}, [16]byte{1}, p.now(), p.officer.Signer())
+		if err != nil {
+			t.Fatal(err)
+		}
+		twins = append(twins, ledger.Submission(sub))
+	}
+	for _, where := range []string{"batch", "log"} {
+		if _, err := l.Publish(t.Context(), twins); !errors.As(err, new(*ledger.MalformedError)) {
+			t.Errorf("a twin in the %s: Publish = %v, want it refused", where, err)
+		}
+		mustPublish(t, l, twins[0])
 	}
 }

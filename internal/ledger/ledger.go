@@ -76,7 +76,7 @@ type Ledger struct {
 	signing    sync.Mutex       // held while a checkpoint is made, so that one signature serves many callers
 	secondPath *recheck.Checker // used under signing; nil where nothing may be signed
 
-	erasing sync.Mutex // held while bodies are erased
+	erasing sync.RWMutex // held while bodies are erased
 
 	finalizing sync.Mutex // held while a final head is stored
 	final      atomic.Pointer[Published]

@@ -16,6 +16,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/ledger/bodystore"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
+	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -77,7 +78,7 @@ func (l *Ledger) Publish(ctx context.Context, batch []Submission) (*Outcome, err
 		return nil, err
 	}
 	out := &Outcome{}
-	result, err := l.log.Append(ctx, l.group(in, out))
+	result, err := l.appendBatch(ctx, in, out)
 	if err != nil {
 		return nil, err
 	}
@@ -100,6 +101,16 @@ func (l *Ledger) Publish(ctx context.Context, batch []Submission) (*Outcome, err
 		l.logger.Error("erasing", slog.String("origin", l.origin), slog.Any("err", err))
 	}
 	return out, nil
+}
+
+// appendBatch writes a batch. If it names attachments, no erasure may delete them between their check and the commit.
+func (l *Ledger) appendBatch(ctx context.Context, in []admitted, out *Outcome) (logstore.Result, error) {
+	if slices.ContainsFunc(in, func(a admitted) bool { return len(attachments(a.body)) > 0 }) {
+		l.erasing.RLock()
+		defer l.erasing.RUnlock()
+		ctx = context.WithoutCancel(ctx) // The commit would go on after a cancelled call has released the lock.
+	}
+	return l.log.Append(ctx, l.group(in, out))
 }
 
 // admit bounds, parses and checks the signatures of a batch.
@@ -266,7 +277,7 @@ func (l *Ledger) check(r pebble.Reader, in []admitted, index []uint64, fresh []b
 	var which []int
 	var batch []publication.Record
 	var leaves []proof.Hash
-	refused := false
+	refused, bodies := false, map[[sha256.Size]byte]bool{}
 	for i, a := range in {
 		if !fresh[i] {
 			continue
@@ -274,10 +285,8 @@ func (l *Ledger) check(r pebble.Reader, in []admitted, index []uint64, fresh []b
 		if err := l.mayStillSign(a.signed.Envelope, index[i]); err != nil {
 			return nil, nil, &ForbiddenError{i, err}
 		}
-		if notice, gone, eerr := l.bodies.Erased(a.signed.Statement.BodySHA256); eerr != nil {
-			return nil, nil, eerr
-		} else if gone {
-			return nil, nil, &MalformedError{i, fmt.Errorf("this very body was erased by the notice at entry %d: it is not stored again", notice)}
+		if err := l.checkNewBody(r, i, a.signed.Statement.BodySHA256, bodies); err != nil {
+			return nil, nil, err
 		}
 		stored, err := l.checkStored(r, a.body)
 		if err != nil {
@@ -305,6 +314,27 @@ func (l *Ledger) check(r pebble.Reader, in []admitted, index []uint64, fresh []b
 	}
 	changes, err := changesOf(live, in, index, fresh)
 	return results, changes, err
+}
+
+// checkNewBody refuses the body of submission i if the log or the batch has it already. Bodies are stored by their hash,
+// so erasing a twin would also erase a record that the notice does not name.
+func (l *Ledger) checkNewBody(r pebble.Reader, i int, sum [sha256.Size]byte, batch map[[sha256.Size]byte]bool) error {
+	_, closer, err := r.Get(pebbledb.HashKey(pebbledb.PrefixBody, sum))
+	if err == nil {
+		batch[sum], err = true, closer.Close()
+	}
+	if err != nil && !errors.Is(err, pebble.ErrNotFound) {
+		return err
+	}
+	if batch[sum] {
+		return &MalformedError{i, errors.New("another statement has this very body: sign it again with a new nonce")}
+	}
+	batch[sum] = true
+	notice, gone, err := l.bodies.Erased(sum)
+	if gone {
+		return &MalformedError{i, fmt.Errorf("this very body was erased by the notice at entry %d: it is not stored again", notice)}
+	}
+	return err
 }
 
 // checkStored runs the rules that look at what else this node stores.

@@ -51,9 +51,10 @@ type alliance struct {
 	saving    sync.Mutex    // held while finalFile is written
 	saved     atomic.Uint64 // size of the head in finalFile
 
-	beats  heartbeats
-	asked  finals                     // final heads of other members' logs
-	claims chan *cosigning.AheadError // of larger heads than a witness was shown
+	stopped chan struct{} // closed when the node stops
+	beats   heartbeats
+	asked   finals                     // final heads of other members' logs
+	claims  chan *cosigning.AheadError // of larger heads than a witness was shown
 }
 
 // openAlliance reads root.json, and the later versions and evidence in the member's state directory.
@@ -63,7 +64,7 @@ func openAlliance(first config.Member, whole *config.Config, logger *slog.Logger
 		cfg: whole, poll: time.Duration(whole.Peers.Poll), logger: logger, alert: alerts(whole.Alerts, logger),
 		places:    &places{transport: mirror.Metered(peers.Transport), webs: map[string]*client.Web{}},
 		collector: cosigning.New(peers, 0), claims: make(chan *cosigning.AheadError, 16),
-		looking: make(chan struct{}, 1), newEvidence: make(chan struct{}, 1), unchecked: make(chan []byte, 1),
+		looking: make(chan struct{}, 1), newEvidence: make(chan struct{}, 1), unchecked: make(chan []byte, 1), stopped: make(chan struct{}),
 	}
 	if a.follower, err = a.versions.open(first); err != nil {
 		return nil, err
@@ -89,6 +90,8 @@ func (a *alliance) run(ctx context.Context) {
 	if a.gossip != nil {
 		g.Go(func() { a.gossip.Run(ctx) })
 	}
+	<-ctx.Done()
+	close(a.stopped)
 	g.Wait()
 }
 

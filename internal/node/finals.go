@@ -37,6 +37,9 @@ type askedFinal struct {
 // finalAge is how long an answer is cached, unless the registry grows.
 const finalAge = 10 * time.Second
 
+// finalTimeout bounds the search for a final head. Commands wait a little longer.
+const finalTimeout = 12 * time.Second
+
 // final is the newest final head of a log.
 func (a *alliance) final(ctx context.Context, origin string) (*client.Final, error) {
 	if origin == a.registryOrigin() {
@@ -65,6 +68,7 @@ func (a *alliance) final(ctx context.Context, origin string) (*client.Final, err
 		a.asked.of[m.Origin()] = asked
 	}
 	a.asked.mu.Unlock()
+	came := time.Now()
 	select {
 	case asked.turn <- struct{}{}:
 		defer func() { <-asked.turn }()
@@ -72,16 +76,25 @@ func (a *alliance) final(ctx context.Context, origin string) (*client.Final, err
 		return nil, ctx.Err()
 	}
 	size := a.roster().Size()
-	if time.Now().Before(asked.until) && asked.size == size {
+	failedMeanwhile := asked.err != nil && asked.until.After(came.Add(finalAge))
+	if time.Now().Before(asked.until) && asked.size == size || failedMeanwhile {
 		return asked.final, asked.err
 	}
+	// Others wait for this answer, so it must not depend on this visitor's patience.
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), finalTimeout)
+	defer cancel()
+	go func() {
+		select {
+		case <-a.stopped:
+			cancel()
+		case <-ctx.Done():
+		}
+	}()
 	asked.err = a.tryHeads(ctx, m, m.Origin(), func(h shownHead) (err error) {
 		asked.final, err = a.makeFinal(ctx, h)
 		return err
 	})
-	if ctx.Err() == nil {
-		asked.until, asked.size = time.Now().Add(finalAge), size
-	}
+	asked.until, asked.size = time.Now().Add(finalAge), size
 	return asked.final, asked.err
 }
 

@@ -229,7 +229,6 @@ func (n *node) httpServer(handler http.Handler) *http.Server {
 		ReadTimeout:       timeout,
 		WriteTimeout:      2 * timeout,
 		IdleTimeout:       2 * time.Minute,
-		MaxHeaderBytes:    16 << 10,
 	}
 	crowd.CountHTTP(s)
 	return s

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 )
 
 // KnownEvidence is a proof as a node lists it. Only Evidence can be verified; don't trust the other fields.
@@ -15,6 +16,9 @@ type KnownEvidence struct {
 // maxEvidenceList limits a node's list of evidence, in bytes.
 const maxEvidenceList = 16 << 20
 
+// maxEvidence limits the proofs that are read of that list.
+const maxEvidence = 4096
+
 // Evidence fetches the proofs of misbehaviour that a node keeps.
 func Evidence(ctx context.Context, node Getter) ([]KnownEvidence, error) {
 	b, err := node.Get(ctx, "api/v1/evidence", maxEvidenceList)
@@ -22,10 +26,10 @@ func Evidence(ctx context.Context, node Getter) ([]KnownEvidence, error) {
 		return nil, err
 	}
 	var list struct {
-		Evidence []KnownEvidence `json:"evidence"`
+		Evidence [maxEvidence]KnownEvidence `json:"evidence"` // A slice would grow to many times the size of the text.
 	}
 	if err := json.Unmarshal(b, &list); err != nil {
 		return nil, fmt.Errorf("the list of evidence from %s: %w", node, err)
 	}
-	return list.Evidence, nil
+	return slices.Clone(slices.DeleteFunc(list.Evidence[:], func(k KnownEvidence) bool { return k.Evidence == nil })), nil
 }

@@ -245,6 +245,7 @@ func TestErrorsCarryTheNodesReasons(t *testing.T) {
 	var many []draft.Submission
 	for n := range uint32(400) {
 		d.Subject.Number = 100 + n
+		binary.BigEndian.PutUint32(d.Body.Nonce, n)
 		many = append(many, sealed(t, d, draft.Place{Log: origin, City: owner, Revision: 1}))
 	}
 	rules = nil

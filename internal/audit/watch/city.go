@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
@@ -16,10 +17,11 @@ import (
 
 // city is one member's log as it is followed. Its methods are called one at a time.
 type city struct {
-	w    *Watcher
-	id   string
-	away bool // its own node
-	turn int  // which other node is asked next
+	w      *Watcher
+	id     string
+	away   bool // its own node
+	turn   int  // which other node is asked next
+	source int  // which source is asked first for a body
 
 	origin string // of the log; a new origin resets the state
 	live   *audit.Live
@@ -85,13 +87,7 @@ func (c *city) read(ctx context.Context, node string, log *client.LogReader, eac
 	if err != nil {
 		return err
 	}
-	if known, err := client.Evidence(ctx, get); err == nil {
-		for _, k := range known {
-			if e, err := evidence.Parse(k.Evidence); err == nil {
-				c.w.proven(e)
-			}
-		}
-	}
+	c.w.readEvidence(ctx, node, get)
 	final, err := client.GetFinal(ctx, get, c.origin)
 	if err != nil {
 		return err
@@ -106,6 +102,20 @@ func (c *city) read(ctx context.Context, node string, log *client.LogReader, eac
 		return errors.New("the log has moved")
 	}
 	return c.live.Update(ctx, r, m, log, final.Checkpoint, each)
+}
+
+// readEvidence reports the proofs that a node keeps, unless another city's poll is reading them now.
+func (w *Watcher) readEvidence(ctx context.Context, node string, get client.Getter) {
+	if _, busy := w.reading.LoadOrStore(node, true); busy {
+		return
+	}
+	defer w.reading.Delete(node)
+	known, _ := client.Evidence(ctx, get) // Other nodes keep the same proofs.
+	for _, k := range known {
+		if e, err := evidence.Parse(k.Evidence); err == nil {
+			w.proven(e)
+		}
+	}
 }
 
 // rosterFor returns a roster that is no older than a final head. By an older one, a new officer's entries would look
@@ -137,6 +147,9 @@ func (w *Watcher) rosterFor(ctx context.Context, node string, final *client.Fina
 	return r, nil
 }
 
+// slowBody is how long a source may take for a body and still be asked first for the next one.
+const slowBody = time.Second
+
 // rawBody fetches a statement's body from src or else from a mirror, so that a city can't hide a change by withholding it.
 func (c *city) rawBody(ctx context.Context, src *client.LogReader, s *declaration.Statement) (raw []byte, err error) {
 	sources := []*client.LogReader{src}
@@ -146,10 +159,14 @@ func (c *city) rawBody(ctx context.Context, src *client.LogReader, s *declaratio
 		}
 	}
 	var first error
-	for _, from := range sources {
+	for range sources {
+		from, begun := sources[c.source%len(sources)], time.Now()
 		limited, cancel := context.WithTimeout(ctx, c.w.opts.Patience/6)
 		raw, err = from.Body(limited, s.BodySHA256, s.BodySize)
-		if cancel(); err == nil {
+		if cancel(); err != nil || time.Since(begun) > slowBody {
+			c.source++
+		}
+		if err == nil {
 			return raw, nil
 		}
 		first = cmp.Or(first, err)

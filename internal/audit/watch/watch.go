@@ -64,6 +64,8 @@ type Watcher struct {
 	light logtime.Light  // of the registry
 	lost  bool           // the registry can't be read now
 
+	reading sync.Map // nodes whose evidence is being read
+
 	mu      sync.Mutex // guards the following, and Emit
 	cities  map[string]*city
 	said    map[string]bool   // what is told once

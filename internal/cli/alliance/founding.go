@@ -204,7 +204,7 @@ func writeVersion(a *app.App, v *version, d *root.Draft, witnesses []*act.Member
 		err = in.CheckVersion(r)
 	}
 	if err != nil {
-		return app.Refused(err, "nothing was written; cityproof alliance init --help says what is needed, and from whom")
+		return app.Refused(err, "root.json was not written; cityproof alliance init --help says what is needed, and from whom")
 	}
 	b, err := r.Format()
 	if err != nil {

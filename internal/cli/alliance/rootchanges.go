@@ -18,7 +18,7 @@ func versionBefore(a *app.App, file string, v *root.Root) (*root.Root, error) {
 		return nil, err
 	}
 	if own, err := app.ReadRoot(kept); err == nil && !own.Same(prev) {
-		return nil, fmt.Errorf("%s is another version %d than you follow, %s", file, own.Version, kept)
+		return nil, fmt.Errorf("%s is another version %d than you follow, %s; to work with a second alliance, set XDG_CONFIG_HOME to another folder", file, own.Version, kept)
 	}
 	if !v.Follows(prev) {
 		return nil, fmt.Errorf("it does not follow version %d with the fingerprint %s", prev.Version, prev.ID)

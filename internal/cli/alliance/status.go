@@ -53,7 +53,7 @@ func standingOf(in *app.Registry, m *roster.Member) string {
 	var out []string
 	switch w := in.Newest.Witness(m.ID()); {
 	case m.Left:
-		out = append(out, "has left")
+		out = append(out, "has left or was removed")
 	case w != nil:
 		out = append(out, "member and witness")
 	default:

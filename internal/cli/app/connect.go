@@ -74,7 +74,7 @@ func (a *App) Dial(ctx context.Context, c Connection, ws shorthand.Workspace) (*
 	}
 	var err error
 	if c.Trust == "" && a.UsesAlliance(c.Root, "") {
-		if opts.Trust, err = a.trustIn(ctx, c.Root, opts); err != nil {
+		if opts.Trust, err = a.trustIn(ctx, c.Root, &opts); err != nil {
 			return nil, err
 		}
 	}
@@ -86,14 +86,16 @@ func (a *App) Dial(ctx context.Context, c Connection, ws shorthand.Workspace) (*
 	return client.Dial(ctx, opts)
 }
 
-// trustIn returns the keys that the registry lists for a node's log, or nil if the log belongs to no member.
-func (a *App) trustIn(ctx context.Context, rootFile string, opts client.Options) (*receipt.Trust, error) {
-	c, err := client.Dial(ctx, opts)
+// trustIn returns the keys that the registry lists for a node's log, or nil if the log belongs to no member. It sets
+// opts.City, so that the node can't name another city when it is asked again.
+func (a *App) trustIn(ctx context.Context, rootFile string, opts *client.Options) (*receipt.Trust, error) {
+	c, err := client.Dial(ctx, *opts)
 	if err != nil {
 		return nil, err
 	}
 	origin, city := c.Known().Origin, c.Known().City
 	c.Close()
+	opts.City = city
 	v, err := a.NewestRoot(ctx, rootFile)
 	if err != nil {
 		return nil, err

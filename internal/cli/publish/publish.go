@@ -186,7 +186,7 @@ func confirmPublishing(ctx context.Context, a *app.App, p *publisher, jobs []*jo
 	}
 	if !p.yes {
 		if err := printRemarks(ctx, a, p.client, jobs); err != nil {
-			return err
+			a.Note("Could not compare with your other records: %s", term.Line(err.Error()))
 		}
 	}
 	return a.Confirm(p.yes, "Published words can't be unsaid, only amended. Publish?",

@@ -1,6 +1,7 @@
 package mirrorstore
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/binary"
 	"errors"
@@ -28,8 +29,8 @@ type Chunk struct {
 	Anchors []Anchor
 	// Uses are the attachments that the entries' bodies name; only those of revision 1 that name none may be left out.
 	Uses []Use
-	// Lacking are the attachments that no source had.
-	Lacking [][sha256.Size]byte
+	// Bodies has the hash of each statement's body, by the statement's place in Entries.
+	Bodies map[int][sha256.Size]byte
 	// Day is the day of fetching, counted from 1970, for Grown.
 	Day uint64
 }
@@ -60,6 +61,8 @@ var ErrMoved = errors.New("the mirrored log has grown meanwhile")
 // Append stores a chunk, durably, all or nothing. Chunks of one log come one after the other.
 func (l *Log) Append(c *Chunk) error {
 	leaves := tile.LeafHashes(c.Entries)
+	l.files.Lock()
+	defer l.files.Unlock()
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.edge.Size() != c.First {
@@ -74,7 +77,7 @@ func (l *Log) Append(c *Chunk) error {
 				return err
 			}
 		}
-		if err := l.stageFiles(b, c); err != nil {
+		if err := errors.Join(l.stageOwners(b, c, leaves), l.stageFiles(b, c)); err != nil {
 			return err
 		}
 		if partial, err = l.stageEntries(b, c.Entries, leaves, edge, partial); err != nil {
@@ -86,6 +89,27 @@ func (l *Log) Append(c *Chunk) error {
 		return fmt.Errorf("mirroring: %w", err)
 	}
 	l.edge, l.partial = edge, partial
+	return nil
+}
+
+// stageOwners records which leaf each body belongs to, and refuses a second one. Bodies are stored by their hash, so
+// erasing a twin would also erase a record that the notice does not name.
+func (l *Log) stageOwners(b *pebble.Batch, c *Chunk, leaves []proof.Hash) error {
+	staged := map[[sha256.Size]byte][]byte{}
+	for i, sum := range c.Bodies {
+		key, leaf := l.key(kindOwner, sum[:]...), leaves[i][:]
+		owner, stored, err := l.get(key)
+		if !stored {
+			owner = staged[sum]
+		}
+		if owner != nil && !bytes.Equal(owner, leaf) {
+			return fmt.Errorf("two statements have the body %x", sum)
+		}
+		staged[sum] = leaf
+		if err := errors.Join(err, b.Set(key, leaf, nil)); err != nil {
+			return err
+		}
+	}
 	return nil
 }
 
@@ -121,11 +145,6 @@ func (l *Log) stageFiles(b *pebble.Batch, c *Chunk) error {
 	}
 	if err := l.stageUses(b, c.Uses); err != nil {
 		return err
-	}
-	for _, sum := range c.Lacking {
-		if err := b.Set(l.key(kindLacking, sum[:]...), nil, nil); err != nil {
-			return err
-		}
 	}
 	if err := l.stageErasures(b, c); err != nil {
 		return err
@@ -245,10 +264,12 @@ func (l *Log) Found(c *Chunk) error {
 	for _, f := range c.Files {
 		have[sha256.Sum256(f)] = true
 	}
+	l.files.Lock()
+	defer l.files.Unlock()
 	l.day.Lock()
 	defer l.day.Unlock()
 	err := l.db.write(func(b *pebble.Batch) error {
-		err := l.stageFiles(b, &Chunk{Files: c.Files, Uses: c.Uses, Lacking: c.Lacking, Erased: c.Erased, Day: c.Day})
+		err := l.stageFiles(b, &Chunk{Files: c.Files, Uses: c.Uses, Erased: c.Erased, Day: c.Day})
 		for _, a := range c.Absent {
 			if have[a.Sum] {
 				err = errors.Join(err, b.Delete(l.absentKey(a), nil))

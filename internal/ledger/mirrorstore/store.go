@@ -132,6 +132,7 @@ const (
 	kindChallenge  = 'k'
 	kindLacking    = 'l'
 	kindRevision   = 'n'
+	kindOwner      = 'o'
 	kindPurge      = 'p'
 	kindPending    = 'q'
 	kindUnfinished = 'r'
@@ -153,7 +154,7 @@ type Log struct {
 	partial []byte // the entries behind the last full bundle
 
 	day      sync.Mutex  // held while something is committed that counts to the day
-	files    sync.Mutex  // held while a file is mended or erased
+	files    sync.Mutex  // held while a file is named, mended or erased; taken before the others
 	erasures atomic.Bool // whether there was ever a notice
 }
 

@@ -25,7 +25,8 @@ func (l *Log) useKey(sum [sha256.Size]byte, index uint64) []byte {
 	return binary.BigEndian.AppendUint64(l.key(kindUsed, sum[:]...), index)
 }
 
-// stageUses writes uses, in any order.
+// stageUses writes uses, in any order, and notes the attachments that are missing. The caller holds l.files, so that
+// none is erased meanwhile.
 func (l *Log) stageUses(b *pebble.Batch, uses []Use) (err error) {
 	for _, u := range uses {
 		if u.Revision > 1 {
@@ -34,7 +35,10 @@ func (l *Log) stageUses(b *pebble.Batch, uses []Use) (err error) {
 		}
 		value := append(binary.BigEndian.AppendUint32(u.Body[:], u.Revision), u.Subject...)
 		for _, sum := range u.Attachments {
-			err = errors.Join(err, b.Set(l.useKey(sum, u.Index), value, nil))
+			have, lookup := l.HasAttachment(sum)
+			if err = errors.Join(err, lookup, b.Set(l.useKey(sum, u.Index), value, nil)); !have {
+				err = errors.Join(err, b.Set(l.key(kindLacking, sum[:]...), nil, nil))
+			}
 		}
 	}
 	return err

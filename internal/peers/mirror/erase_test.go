@@ -380,9 +380,13 @@ func TestT36TwinLeafErasesNoReason(t *testing.T) {
 	sum, leaf := w.secret(canary)
 	w.mustFollow()
 	w.notice(sum, leaf, court)
+	w.mustFollow()
 	reason := w.log.SayRaw(w.log.FileOf(1), 1, "officer-1", func(*declaration.Statement) {})
 	w.notice(reason, proof.LeafHash(w.log.Entries[2]), court)
-	w.mustFollow()
+	if w.follow() == nil {
+		t.Error("the mirror accepts a twin")
+	}
+	w.unwitnessed = 2
 	w.erase()
 	w.checkGone(fmt.Sprintf("bodies/%x", sum), 0, 1)
 }
@@ -433,11 +437,13 @@ func TestT36NoticeThatWasErasedInAdvanceErasesNothing(t *testing.T) {
 	emergencyOrder(n)
 	body := &declarationv1.Body{Language: proto.String("nl"), Nonce: []byte("0123456789abcdef"), Record: &declarationv1.Body_Notice{Notice: n}}
 	reason := w.log.Say(body, "officer-1", func(*declaration.Statement) {})
+	withheld := w.log.Files[reason]
 	delete(w.log.Files, reason)
 	w.notice(reason, proof.LeafHash(w.log.Entries[1]), emergencyOrder)
 	w.mustFollow()
 	w.erase()
-	w.log.Say(body, "officer-1", func(st *declaration.Statement) { st.Subject, _ = declaration.ParseSubject("not/9") })
+	w.log.Append(w.log.Entries[1])
+	w.log.Files[reason] = withheld
 	w.mustFollow()
 	w.erase()
 	if code := w.get(fmt.Sprintf("bodies/%x", sum)).Code; code != 200 {

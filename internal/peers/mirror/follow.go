@@ -114,9 +114,11 @@ func (f *follower) chunk(ctx context.Context, size uint64) error {
 		f.bounds.exhaust(f.head.Origin)
 		return nil
 	}
-	c := &mirrorstore.Chunk{First: size, Day: f.bounds.day()}
-	for _, r := range read {
-		c.Entries = append(c.Entries, r.entry)
+	c := &mirrorstore.Chunk{First: size, Day: f.bounds.day(), Bodies: map[int][sha256.Size]byte{}}
+	for i, r := range read {
+		if c.Entries = append(c.Entries, r.entry); r.statement {
+			c.Bodies[i] = r.files[0].Sum
+		}
 	}
 	if err := f.prove(ctx, size, c.Entries); err != nil {
 		return err
@@ -137,10 +139,11 @@ func (f *follower) chunk(ctx context.Context, size uint64) error {
 		return err
 	}
 	c.Erased = append(c.Erased, erased...)
-	if c.Lacking, err = f.attach(ctx, c.Uses); err != nil {
+	lacking, err := f.attach(ctx, c.Uses)
+	if err != nil {
 		return err
 	}
-	if f.whole && len(c.Lacking) > 0 {
+	if f.whole && len(lacking) > 0 {
 		return errLacks
 	}
 	if err := f.log.Append(c); err != nil {
@@ -224,11 +227,12 @@ var errNotThere = errors.New("its entries do not lead to the head that the log s
 
 // read is an entry with what it commits to.
 type read struct {
-	entry  []byte
-	files  []entry.File
-	got    []byte              // the first file, where the source gave it
-	signed *declaration.Signed // of a statement that counts
-	anchor *mirrorstore.Anchor
+	entry     []byte
+	statement bool
+	files     []entry.File
+	got       []byte              // the first file, where the source gave it
+	signed    *declaration.Signed // of a statement that counts
+	anchor    *mirrorstore.Anchor
 	says
 }
 
@@ -363,7 +367,7 @@ func (f *follower) parseEntry(index uint64, b []byte) read {
 	if err != nil {
 		return r
 	}
-	if r.files = e.Files; counts(e, index, f.by) {
+	if r.files, r.statement = e.Files, e.Kind == entry.Statement; counts(e, index, f.by) {
 		r.signed = e.Signed
 	}
 	if e.Kind == entry.Anchor && f.time != nil && e.Head.Size <= index {
@@ -524,7 +528,7 @@ func (f *follower) fillBodies(ctx context.Context) (still int, more bool, err er
 		return 0, false, err
 	}
 	c.Erased = append(c.Erased, erased...)
-	if c.Lacking, err = f.attach(ctx, c.Uses); err != nil {
+	if _, err = f.attach(ctx, c.Uses); err != nil {
 		return 0, false, err
 	}
 	if err := f.log.Found(c); err != nil {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/peers/mirror"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -56,5 +57,18 @@ func TestAttachmentsOfABodyAreBounded(t *testing.T) {
 	_ = w.follow()
 	if open := w.mirror.Challenges(); len(open) != 1 || open[0].Owed.Files != 32 {
 		t.Errorf("challenges = %+v, want one for 32 files", open)
+	}
+}
+
+func TestT36TwinErasesNoRecord(t *testing.T) {
+	w := newWorld(t)
+	sum, _ := w.secret(canary)
+	w.mustFollow()
+	w.log.SayRaw(w.log.Files[sum], declaration.Schema, "officer-1", func(*declaration.Statement) {})
+	w.notice(sum, proof.LeafHash(w.log.Entries[1]), emergencyOrder)
+	err := w.follow()
+	w.erase()
+	if code := w.get(fmt.Sprintf("bodies/%x", sum)).Code; code != 200 || w.cosigned() != 1 {
+		t.Errorf("the first record answers %d, and size %d is cosigned (%v); want 200 and 1", code, w.cosigned(), err)
 	}
 }

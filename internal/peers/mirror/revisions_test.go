@@ -1,6 +1,7 @@
 package mirror_test
 
 import (
+	"context"
 	"crypto/sha256"
 	"fmt"
 	"testing"
@@ -37,5 +38,32 @@ func TestRevisionThatIsNotFinalFreesNoAttachment(t *testing.T) {
 	w.erase()
 	if code := w.get(fmt.Sprintf("attachments/%x", file)).Code; code != 200 {
 		t.Errorf("cosigned %d; attachment of the live record: %d", w.cosigned(), code)
+	}
+}
+
+// stalling is a source that lets something happen while it serves an attachment.
+type stalling struct {
+	*source
+	meanwhile func()
+}
+
+func (s stalling) Attachment(ctx context.Context, sum [sha256.Size]byte) ([]byte, error) {
+	s.meanwhile()
+	return s.source.Attachment(ctx, sum)
+}
+
+func TestAttachmentErasedDuringAFetchComesBack(t *testing.T) {
+	w := newWorld(t)
+	sum, leaf := w.secret(canary)
+	w.notice(sum, leaf, emergencyOrder)
+	w.mustFollow()
+	w.attached("dep/1", 1, []byte(canary), []byte("served slowly"))
+	w.unwitnessed = 1
+	w.sources = []mirror.Source{stalling{&source{Log: w.log, bulk: true}, w.erase}} // the node's poll runs Erase
+	w.mustFollow()
+	w.log.Declare(1, "officer-1")
+	w.mustFollow()
+	if code := w.get(fmt.Sprintf("attachments/%x", sha256.Sum256([]byte(canary)))).Code; code != 200 {
+		t.Errorf("cosigned %d; live attachment: %d; challenges %v", w.cosigned(), code, w.mirror.Challenges())
 	}
 }

@@ -234,5 +234,5 @@ func (b *batch) checkFinder(i int) {
 		}
 	}
 	b.reports[i].wrong("V-01", "finding", b.records[i].Statement.City, "Findings belong only in the secretariat's log.",
-		"To contradict a finding about your city, publish a notice of type dispute.")
+		"A secretariat first publishes its member record, of the kind secretariat. To contradict a finding about your city, publish a notice of type dispute.")
 }

@@ -14,8 +14,11 @@ const maxHeaders = 100
 // CountHTTP makes a server that listens on a Listener count its open requests and unread answers.
 func CountHTTP(s *http.Server) {
 	s.ConnContext = func(ctx context.Context, c net.Conn) context.Context {
-		return context.WithValue(ctx, connKey{}, c.RemoteAddr().(addr).conn)
+		counted := c.RemoteAddr().(addr).conn
+		counted.update(func(u *usage) { u.http = true })
+		return context.WithValue(ctx, connKey{}, counted)
 	}
+	s.MaxHeaderBytes = maxHeaderBytes
 	next := s.Handler
 	s.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if len(r.Header) > maxHeaders {

@@ -13,6 +13,10 @@ const (
 	// maxRequest is the most that handlers keep of one request before they know that an officer sent it. An upload may
 	// be much larger; grpcapi bounds those.
 	maxRequest = 1 << 20
+	// headerCost is how many bytes of memory a byte of HTTP headers can take while they are parsed.
+	headerCost = 16
+	// maxHeaderBytes and readAhead are what net/http reads of a request's headers, and beyond the end of a request.
+	maxHeaderBytes, readAhead = 16 << 10, 4 << 10
 )
 
 // usage estimates how much memory a connection makes the server hold.
@@ -21,14 +25,19 @@ type usage struct {
 	settled  int64   // received when a request last ended
 	requests []int64 // for each open request, oldest first: settled when it began
 	unread   int     // bytes of answers that the client has not read yet
+	http     bool    // bytes between requests are headers that are being parsed
+	ahead    int64   // bytes that came with the last request and may belong to the next
 
 	held  int       // the estimate
-	since time.Time // when held last rose from zero
+	since time.Time // when the connection was last seen without requests or unread answers
 }
 
 // estimate assumes that everything read since the oldest open request began is still in memory.
 func (u *usage) estimate() int {
 	n := len(u.requests)
+	if n == 0 && u.http {
+		return u.unread + headerCost*int(min(u.ahead+u.received-u.settled, maxHeaderBytes+readAhead))
+	}
 	if n == 0 {
 		return u.unread
 	}
@@ -43,8 +52,9 @@ func (c *conn) update(change func(*usage)) {
 	if _, open := l.from[c.from][c]; !open {
 		return
 	}
+	idle := len(c.requests) == 0 && c.unread == 0
 	change(&c.usage)
-	if c.held == 0 {
+	if idle {
 		c.since = time.Now()
 	}
 	held := c.estimate()
@@ -67,6 +77,7 @@ func (c *conn) beginRequest() (end func()) {
 	return func() {
 		c.update(func(u *usage) {
 			i := slices.Index(u.requests, mark)
+			u.ahead = min(max(u.ahead, u.received-u.settled), readAhead)
 			u.requests, u.settled = slices.Delete(u.requests, i, i+1), u.received
 		})
 	}

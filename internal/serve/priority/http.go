@@ -15,6 +15,8 @@ func (g *Gate) Handler(next http.Handler) http.Handler {
 			next.ServeHTTP(w, r)
 			return
 		}
+		r = r.WithContext(r.Context())
+		r.Body = http.NoBody // A handler must not hold a slot while it waits for a body that never comes.
 		release, err := g.Read(r.Context(), Lane{crowd.Network(r.RemoteAddr), r.Pattern})
 		if err != nil {
 			if errors.Is(err, ErrBusy) {

@@ -1,0 +1,30 @@
+package crowd
+
+import (
+	"io"
+	"net"
+	"net/http"
+	"strings"
+	"testing"
+	"testing/synctest"
+)
+
+func TestUnfinishedHeadersAreBounded(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		q, s := make(queue), &http.Server{Handler: http.NotFoundHandler()} //nolint:gosec // the budget must work without a timeout
+		l := Listen(q, 1000)
+		CountHTTP(s)
+		go func() { _ = s.Serve(l) }()
+		for range 200 {
+			theirs, ours := net.Pipe()
+			defer theirs.Close()
+			q <- visitor{ours, "192.0.2.1:1"}
+			_, _ = io.WriteString(theirs, "GET / HTTP/1.1\r\nA: "+strings.Repeat("a", 16<<10))
+		}
+		close(q)
+		synctest.Wait()
+		if l.all > 128 {
+			t.Errorf("%d connections hold 16 KiB of unfinished headers each, want at most 128", l.all)
+		}
+	})
+}

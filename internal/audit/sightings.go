@@ -50,6 +50,9 @@ func (a *allianceAuditor) sightings(ctx context.Context, member, own, origin str
 		note, err = a.get(ctx, client.WitnessURL(node, origin), "checkpoint")
 		take(client.WitnessURL(node, origin), note, err)
 		final, err := a.final(ctx, node, origin)
+		if client.IsAway(err) { // The node may be waiting for this log, so it is still asked about the others.
+			err = errors.New(err.Error())
+		}
 		take(node+"/"+client.FinalPath(origin), final.Checkpoint, err)
 	})
 	for i, f := range found {

@@ -209,7 +209,7 @@ func sayAct(a *app.App, p *actFile, known *roster.Member) error {
 		return app.Usage(err, "fix this and run the command again")
 	}
 	a.Say("This would %s (%s):", headline(p.what), term.Line(m.Entry.GetName()))
-	rows, newKeys := facts(m), true
+	rows, newKeys := facts(m), p.what.GetKind() != act.Remove && p.what.GetKind() != act.Leave
 	if known != nil {
 		rows, newKeys = differences(facts(known.Member), rows), len(m.NewKeys(known.Member)) > 0
 	}

@@ -94,7 +94,7 @@ func serveDemo(t *testing.T, dir string) string {
 func awaitPage(t *testing.T, url, pattern string) (found string) {
 	t.Helper()
 	until(t, url+" shows "+pattern, func() bool {
-		resp, err := http.Get(url)
+		resp, err := http.Get(url) //nolint:gosec // the test's own node
 		if err != nil {
 			return false
 		}

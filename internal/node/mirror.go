@@ -143,7 +143,7 @@ func (a *alliance) wasFinal(ctx context.Context, c checkpoint.Checkpoint, log wi
 
 // describeForMirror returns what a mirror must know about a member's log.
 func (a *alliance) describeForMirror(m *roster.Member) mirror.Log {
-	return mirror.Log{Publisher: m.Publisher, AnchoredAt: func(anchor []byte) (int64, error) {
+	return mirror.Log{Publisher: m.Publisher, Placed: m.Placed, AnchoredAt: func(anchor []byte) (int64, error) {
 		keys, err := m.LogKeys(anchor)
 		if err != nil {
 			return 0, err

@@ -100,6 +100,16 @@ func (m *Member) Publisher(id declaration.KeyID, index uint64) (ed25519.PublicKe
 	return nil, false
 }
 
+// Placed reports whether a statement was made for the member, and for the log that it had at an index.
+func (m *Member) Placed(st *declaration.Statement, index uint64) bool {
+	for _, e := range m.Earlier {
+		if e.End == nil && st.Log == e.Origin || e.End != nil && index < e.End.Size {
+			return st.CheckPlace(e.Origin, m.ID()) == nil
+		}
+	}
+	return st.CheckPlace(m.Origin(), m.ID()) == nil
+}
+
 // Pending reports whether an officer's key is stopped but has no end yet. The validity of its newest entries is then
 // unknown.
 func (m *Member) Pending(id declaration.KeyID) bool {

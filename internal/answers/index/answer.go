@@ -49,7 +49,7 @@ func (f *facetList) add(facet, value string) {
 	if value == "" || len(*f) > maxFacets {
 		return
 	}
-	if p := pair(facet, value); !strings.Contains(string(*f), p) {
+	if p := pair(facet, value); !strings.HasPrefix(string(*f), p) && !strings.Contains(string(*f), "|"+p) {
 		*f += facetList(p)
 	}
 }

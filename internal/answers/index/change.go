@@ -108,7 +108,7 @@ type ChangeQuery struct {
 
 // relies holds if the revision u relied on the revision c, through its link l, when c was logged.
 const relies = `l.id = u.id AND l.target = c.subject AND l.field IN ('data_uses', 'assessments') AND u.operation <> 'WITHDRAW'
-	AND u.id < c.id AND (u.next_id IS NULL OR u.next_id > c.id)`
+	AND u.id < c.id AND c.id < ifnull(u.next_id, 9223372036854775807)`
 
 // selectChanges selects the rows of difference, as d, with their revisions, as r. A pending change is of today, which is ?1.
 func (v *View) selectChanges(q ChangeQuery) (*selection, error) {

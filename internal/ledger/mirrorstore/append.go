@@ -31,6 +31,8 @@ type Chunk struct {
 	Uses []Use
 	// Bodies has the hash of each statement's body, by the statement's place in Entries.
 	Bodies map[int][sha256.Size]byte
+	// Links are the revisions that the entries are the first to claim.
+	Links map[Revision]Link
 	// Day is the day of fetching, counted from 1970, for Grown.
 	Day uint64
 }
@@ -74,6 +76,11 @@ func (l *Log) Append(c *Chunk) error {
 	err := l.db.write(func(b *pebble.Batch) (err error) {
 		for _, a := range c.Absent {
 			if err := b.Set(l.absentKey(a), nil, nil); err != nil {
+				return err
+			}
+		}
+		for revision, link := range c.Links {
+			if err := b.Set(l.linkKey(revision), link.format(), nil); err != nil {
 				return err
 			}
 		}

@@ -136,6 +136,7 @@ const (
 	kindPurge      = 'p'
 	kindPending    = 'q'
 	kindUnfinished = 'r'
+	kindLink       = 's'
 	kindTile       = 't'
 	kindUsed       = 'u'
 	kindErased     = 'x'

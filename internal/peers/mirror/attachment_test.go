@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // attached declares revision n of a subject, whose body names files, and returns the body's hash.
@@ -37,6 +38,11 @@ func (w *world) attached(subject string, revision uint32, files ...[]byte) [sha2
 		st.Subject, st.Revision = s, revision
 		if revision > 1 {
 			st.Operation, st.Previous = declaration.Amend, [sha256.Size]byte{1}
+			for _, e := range w.log.Entries {
+				if before, err := declaration.ParseSigned(e); err == nil && before.Statement.Subject == s {
+					st.Previous = proof.LeafHash(e)
+				}
+			}
 		}
 	})
 }

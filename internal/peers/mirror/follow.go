@@ -52,7 +52,7 @@ const (
 // Follow copies a log up to a head that the caller has verified. It tries the sources in order, gives each the same
 // time, and continues as long as data arrives. Data proven before an error stays stored.
 func Follow(ctx context.Context, log *mirrorstore.Log, head checkpoint.Checkpoint, known Log) error {
-	f := follower{log: log, head: head, by: known.Publisher, bounds: newBounds(Limits{}, nil, time.Now, nil), time: known.AnchoredAt}
+	f := follower{log: log, head: head, by: known.Publisher, placed: known.Placed, bounds: newBounds(Limits{}, nil, time.Now, nil), time: known.AnchoredAt}
 	for {
 		if err := follow(ctx, f, known.Sources); !errors.Is(err, errUnfinished) {
 			return err
@@ -62,10 +62,11 @@ func Follow(ctx context.Context, log *mirrorstore.Log, head checkpoint.Checkpoin
 
 // follower takes a log from one source.
 type follower struct {
-	log  *mirrorstore.Log
-	head checkpoint.Checkpoint
-	by   Publisher
-	src  limited
+	log    *mirrorstore.Log
+	head   checkpoint.Checkpoint
+	by     Publisher
+	placed func(*declaration.Statement, uint64) bool
+	src    limited
 
 	whole bool // skip to the next source if this one lacks a file
 	came  bool // it brought something in this turn
@@ -116,7 +117,7 @@ func (f *follower) chunk(ctx context.Context, size uint64) error {
 	}
 	c := &mirrorstore.Chunk{First: size, Day: f.bounds.day(), Bodies: map[int][sha256.Size]byte{}}
 	for i, r := range read {
-		if c.Entries = append(c.Entries, r.entry); r.statement {
+		if c.Entries = append(c.Entries, r.entry); r.statement != nil {
 			c.Bodies[i] = r.files[0].Sum
 		}
 	}
@@ -125,8 +126,12 @@ func (f *follower) chunk(ctx context.Context, size uint64) error {
 	}
 	var claims []claim
 	seen := map[[sha256.Size]byte]bool{}
+	c.Links = map[mirrorstore.Revision]mirrorstore.Link{}
 	for i, r := range read {
 		index := size + uint64(i)
+		if err := f.chain(c.Links, index, &r); err != nil {
+			return err
+		}
 		for _, file := range r.files {
 			if err := f.keep(c, index, &r, file, seen); err != nil {
 				return err
@@ -228,7 +233,7 @@ var errNotThere = errors.New("its entries do not lead to the head that the log s
 // read is an entry with what it commits to.
 type read struct {
 	entry     []byte
-	statement bool
+	statement *declaration.Signed // of any statement
 	files     []entry.File
 	got       []byte              // the first file, where the source gave it
 	signed    *declaration.Signed // of a statement that counts
@@ -367,7 +372,7 @@ func (f *follower) parseEntry(index uint64, b []byte) read {
 	if err != nil {
 		return r
 	}
-	if r.files, r.statement = e.Files, e.Kind == entry.Statement; counts(e, index, f.by) {
+	if r.files, r.statement = e.Files, e.Signed; counts(e, index, f.by) {
 		r.signed = e.Signed
 	}
 	if e.Kind == entry.Anchor && f.time != nil && e.Head.Size <= index {
@@ -510,6 +515,9 @@ func (f *follower) fillBodies(ctx context.Context) (still int, more bool, err er
 		}
 		r := f.parseEntry(a.Index, e)
 		r.anchor = nil
+		if err := f.chain(map[mirrorstore.Revision]mirrorstore.Link{}, a.Index, &r); err != nil {
+			return 0, false, err
+		}
 		if r.got, err = f.file(ctx, a.Sum); err != nil {
 			return 0, false, err
 		}

@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/peers/peerstore"
 	"github.com/cityproof/cityproof/internal/peers/witness"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
@@ -26,6 +27,8 @@ const Label = "cityproof/mirror/v1"
 type Log struct {
 	witness.Log
 	Publisher Publisher
+	// Placed reports whether the statement at an index was made for this city and log. Default: it was.
+	Placed func(st *declaration.Statement, index uint64) bool
 	// Registry says that it is the alliance's registry, whose copy has a larger part of the disk.
 	Registry bool
 	// AnchoredAt checks an anchor of the log and returns its time in Unix seconds. Default: anchors tell no time.
@@ -143,7 +146,7 @@ func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 	if err != nil {
 		return err
 	}
-	err = follow(ctx, follower{log: log, head: c, by: known.Publisher, bounds: m.bounds, registry: known.Registry, time: known.AnchoredAt}, known.Sources)
+	err = follow(ctx, follower{log: log, head: c, by: known.Publisher, placed: known.Placed, bounds: m.bounds, registry: known.Registry, time: known.AnchoredAt}, known.Sources)
 	m.bounds.say(c.Origin, err)
 	m.challenges.heard(ctx, log, c, checkpoint.FormatVKey(known.Keys[0][0].Key()), err)
 	if err == nil && known.Check != nil && signed < c.Size {

@@ -22,7 +22,7 @@ func TestI4ConfirmSignsAPassedHeadWithItsTime(t *testing.T) {
 		return !slices.ContainsFunc(heads, func(c checkpoint.Checkpoint) bool { return c.Root != replayed.Root(c.Size) })
 	}
 	w.logs[origin] = log
-	start := w.now
+	begun := w.now
 	for i, c := range []struct {
 		shown, replayed *alliancetest.Tree
 		size            uint64
@@ -43,7 +43,7 @@ func TestI4ConfirmSignsAPassedHeadWithItsTime(t *testing.T) {
 		{other, other, 15, 422, 0},
 		{other, other, 40, 422, 0},
 	} {
-		w.now, replayed = start.Add(time.Duration(i)*time.Second), c.replayed
+		w.now, replayed = begun.Add(time.Duration(i)*time.Second), c.replayed
 		note := signed(t, s, c.size, c.shown.Root(c.size))
 		line, err := w.w.Confirm(t.Context(), (&witness.Request{Note: note}).Format())
 		if status(err) != c.status {
@@ -52,8 +52,8 @@ func TestI4ConfirmSignsAPassedHeadWithItsTime(t *testing.T) {
 		if err != nil {
 			continue
 		}
-		if _, at := w.verified(origin, append(note, line...)); int64(at)-start.Unix() != c.second {
-			t.Errorf("case %d: size %d is signed in second %d, want %d", i, c.size, int64(at)-start.Unix(), c.second)
+		if _, at := w.verified(origin, append(note, line...)); int64(at)-begun.Unix() != c.second {
+			t.Errorf("case %d: size %d is signed in second %d, want %d", i, c.size, int64(at)-begun.Unix(), c.second)
 		}
 	}
 	if c, _ := w.served(origin); c.Size != 30 {

@@ -105,8 +105,11 @@ func (d *differ) links(at place, old, new []protoreflect.Value) {
 // where neither gives a number.
 func (d *differ) devicesEffect(at place, test Test) Effect {
 	old, new := at.old.GetDeployment(), at.new.GetDeployment()
+	if _, known := d.identifying[new]; !known {
+		d.identifying[new] = d.identifies(new)
+	}
 	switch {
-	case old == nil || new == nil || !d.identifies(new):
+	case old == nil || new == nil || !d.identifying[new]:
 		return Neutral
 	case test == MoreSites && (old.Units != nil || new.Units != nil), old.Units == nil && len(old.Sites) == 0:
 		return Neutral

@@ -14,9 +14,10 @@ import (
 
 // Limits of one Diff.
 const (
-	maxLookups  = 128 // other records that are read
-	maxCompared = 64  // pairs of records
-	maxAlike    = 20  // changes of one field with one effect
+	maxLookups  = 128       // other records that are read
+	maxCompared = 64        // pairs of records
+	maxBytes    = 256 << 10 // of compared records, after which no further pair begins
+	maxAlike    = 20        // changes of one field with one effect
 )
 
 // Revision is a statement to explain.
@@ -45,7 +46,7 @@ func Diff(r Revision, view View) []Change {
 	if r.New == nil {
 		return nil
 	}
-	d := &differ{view: view, read: map[string]*declarationv1.Body{}, alike: map[[2]string][]int{}}
+	d := &differ{view: view, read: map[string]*declarationv1.Body{}, alike: map[[2]string][]int{}, identifying: map[*declarationv1.Deployment]bool{}}
 	at := place{subject: r.Subject, name: nameOf(r.Subject, r.New), old: r.Old, new: r.New}
 	copied := r.Copied && r.New.GetSource() != nil && r.New.GetDeployment() != nil
 	switch {
@@ -65,11 +66,13 @@ func Diff(r Revision, view View) []Change {
 
 // differ collects the changes of one revision.
 type differ struct {
-	view     View
-	read     map[string]*declarationv1.Body // by subject
-	compared int
-	alike    map[[2]string][]int // positions in out, by field and effect
-	out      []Change
+	view        View
+	read        map[string]*declarationv1.Body // by subject
+	compared    int
+	bytes       int                                // of the compared records
+	identifying map[*declarationv1.Deployment]bool // results of identifies
+	alike       map[[2]string][]int                // positions in out, by field and effect
+	out         []Change
 }
 
 // place is a field in a pair of records.
@@ -149,11 +152,12 @@ var bookkeeping = []string{"nonce", "language", "reason", "nickname", "source_id
 
 // records compares at.old with at.new.
 func (d *differ) records(at place) {
-	if d.compared++; at.old == nil || d.compared > maxCompared {
+	if d.compared++; at.old == nil || d.compared > maxCompared || d.bytes > maxBytes {
 		at.keep = nil
 		d.add(at, at.in("unknown").change(Value{}, Value{}).about(TopicRecord))
 		return
 	}
+	d.bytes += proto.Size(at.old) + proto.Size(at.new)
 	d.fields(at, at.old.ProtoReflect(), at.new.ProtoReflect(), bookkeeping...)
 }
 

@@ -4,9 +4,11 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 	"testing/synctest"
+	"time"
 )
 
 func TestUnfinishedHeadersAreBounded(t *testing.T) {
@@ -27,4 +29,14 @@ func TestUnfinishedHeadersAreBounded(t *testing.T) {
 			t.Errorf("%d connections hold 16 KiB of unfinished headers each, want at most 128", l.all)
 		}
 	})
+}
+
+func TestRepeatedHeadersAreRefused(t *testing.T) {
+	s := &http.Server{Handler: http.NotFoundHandler(), ReadHeaderTimeout: time.Second}
+	CountHTTP(s)
+	w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodPost, "/", nil)
+	r.Header["A"] = make([]string, maxHeaders+1)
+	if s.Handler.ServeHTTP(w, r); w.Code != http.StatusRequestHeaderFieldsTooLarge {
+		t.Errorf("status %d, want 431", w.Code)
+	}
 }

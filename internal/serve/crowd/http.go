@@ -4,6 +4,7 @@ import (
 	"context"
 	"net"
 	"net/http"
+	"time"
 )
 
 type connKey struct{}
@@ -21,7 +22,13 @@ func CountHTTP(s *http.Server) {
 	s.MaxHeaderBytes = maxHeaderBytes
 	next := s.Handler
 	s.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if len(r.Header) > maxHeaders {
+		fields := len(r.Trailer)
+		for _, values := range r.Header {
+			fields += len(values)
+		}
+		if fields > maxHeaders {
+			w.Header().Set("Connection", "close")
+			_ = http.NewResponseController(w).SetReadDeadline(time.Now()) // Otherwise the server keeps them while it waits for the body.
 			http.Error(w, "too many header fields", http.StatusRequestHeaderFieldsTooLarge)
 			return
 		}

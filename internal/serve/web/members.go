@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"unicode"
 
 	"golang.org/x/text/cases"
 	"golang.org/x/text/collate"
@@ -19,7 +20,7 @@ func (v *visit) loadMembers(ctx context.Context) error {
 	cities, err := v.view.Cities(ctx)
 	v.members, v.registered = make(map[string]index.City, len(cities)), make(map[string]string, len(cities))
 	for _, c := range cities {
-		v.members[c.ID], v.registered[strings.ToLower(c.Name)] = c, c.ID
+		v.members[c.ID], v.registered[lettersOf(c.Name)] = c, c.ID
 	}
 	return err
 }
@@ -36,7 +37,7 @@ type member struct {
 func (v *visit) cityName(id string) words.Phrase {
 	c := v.members[id]
 	name := shorten(v.Own(c.Member.GetNames()), nameChars)
-	if owner := v.registered[strings.ToLower(name.String())]; name.String() != "" && cmp.Or(owner, id) == id {
+	if owner := v.registered[lettersOf(name.String())]; name.String() != "" && cmp.Or(owner, id) == id {
 		return name
 	}
 	if _, slug, ok := strings.Cut(id, "-"); ok && cmp.Or(c.Name, id) == id {
@@ -86,4 +87,9 @@ func (m member) Unread() bool {
 // governs reports whether a member is a government, as opposed to a secretariat or a newsroom. One that has not said counts as one.
 func (m member) governs() bool {
 	return m.Member.GetKind() <= declarationv1.MemberKind_MEMBER_KIND_NATIONAL_GOVERNMENT
+}
+
+// lettersOf returns the letters and digits of a name in lower case, so that spaces and punctuation don't make it another.
+func lettersOf(name string) string {
+	return strings.Join(strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }), "")
 }

@@ -1,0 +1,49 @@
+package mirror_test
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"testing"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+func TestT36VoidNoticeErasesNothing(t *testing.T) {
+	for name, edit := range map[string]func(*declaration.Statement){
+		"other log": func(s *declaration.Statement) { s.Log = "test.example/other" },
+		"broken chain": func(s *declaration.Statement) {
+			s.Revision, s.Operation, s.Previous = 2, declaration.Amend, [32]byte{1}
+		}} {
+		w := newWorld(t)
+		sum, leaf := w.secret(canary)
+		w.mustFollow()
+		n := &declarationv1.Notice{Type: declarationv1.NoticeType_NOTICE_TYPE_ERASURE.Enum(), Erasure: &declarationv1.Erasure{BodySha256: sum[:], Leaf: leaf[:]}}
+		emergencyOrder(n)
+		w.log.Say(&declarationv1.Body{Record: &declarationv1.Body_Notice{Notice: n}}, "officer-1", func(s *declaration.Statement) { s.Subject.Kind = declaration.Notice; edit(s) })
+		w.mustFollow()
+		w.erase()
+		if g := w.get(fmt.Sprintf("bodies/%x", sum)); g.Code != 200 {
+			t.Errorf("%s: the body answers %d, want 200", name, g.Code)
+		}
+	}
+}
+
+func TestVoidRevisionFreesNoAttachment(t *testing.T) {
+	for _, void := range []bool{false, true} {
+		w := newWorld(t)
+		f := []byte("the impact assessment")
+		w.attached("dep/1", 1, f)
+		w.mustFollow()
+		if void {
+			w.attached("dep/1", 999)
+		}
+		sum, leaf := w.secret("decoy", f)
+		w.notice(sum, leaf, emergencyOrder)
+		w.mustFollow()
+		w.erase()
+		if c := w.get(fmt.Sprintf("attachments/%x", sha256.Sum256(f))).Code; c != 200 {
+			t.Errorf("void=%v: %d, on disk %v", void, c, w.onDisk(string(f)))
+		}
+	}
+}

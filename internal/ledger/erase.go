@@ -95,8 +95,8 @@ func stageErasure(w pebble.Writer, body *declarationv1.Body, index uint64) error
 	return w.Set(eraseKey([32]byte(e.GetBodySha256())), binary.BigEndian.AppendUint64(nil, index), nil)
 }
 
-// finishErasures deletes what published notices say is to be erased.
-func (l *Ledger) finishErasures(ctx context.Context) error {
+// FinishErasures deletes what published notices say is to be erased.
+func (l *Ledger) FinishErasures(ctx context.Context) error {
 	l.erasing.Lock()
 	defer l.erasing.Unlock()
 	if _, err := l.bodies.FinishErasures(ctx); err != nil {
@@ -118,6 +118,17 @@ func (l *Ledger) finishErasures(ctx context.Context) error {
 	for _, o := range due {
 		if p := l.Published(); p == nil || o.notice >= p.Checkpoint.Size {
 			continue // The notice is not signed yet. The caller that signs it will finish this.
+		}
+		switch ruling, err := l.rulingOn(o.notice); {
+		case err != nil:
+			return err
+		case ruling == Void:
+			if err := l.dropOrder(o.body); err != nil {
+				return err
+			}
+			continue
+		case ruling == Undecided:
+			continue
 		}
 		if err := l.erase(ctx, o.body, o.notice); err != nil {
 			return fmt.Errorf("erasing body %x: %w", o.body, err)
@@ -146,6 +157,35 @@ func (l *Ledger) erase(ctx context.Context, hash [32]byte, notice uint64) error 
 	if err := l.bodies.Erase(ctx, hash, notice); err != nil {
 		return err
 	}
+	return l.dropOrder(hash)
+}
+
+// Ruling says whether an erasure notice counts.
+type Ruling int
+
+// The rulings.
+const (
+	Undecided Ruling = iota
+	Valid
+	Void
+)
+
+func (l *Ledger) rulingOn(notice uint64) (Ruling, error) {
+	if l.ruling == nil {
+		return Valid, nil
+	}
+	entry, err := l.log.Entry(notice)
+	if err != nil {
+		return Undecided, err
+	}
+	envelope, err := declaration.ParseEnvelope(entry)
+	if err != nil {
+		return Undecided, err
+	}
+	return l.ruling(envelope, notice), nil
+}
+
+func (l *Ledger) dropOrder(hash [32]byte) error {
 	b := l.db.NewBatch()
 	defer b.Close()
 	if err := b.Delete(eraseKey(hash), nil); err != nil {

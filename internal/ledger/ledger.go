@@ -26,6 +26,10 @@ type PublisherFunc func(id declaration.KeyID, index uint64) (ed25519.PublicKey, 
 
 // Options say whose log it is. All fields but Now, Logger and Quota are required.
 type Options struct {
+	// Ruling says whether the erasure notice at an index counts. After Undecided, the owner calls FinishErasures again.
+	// Default: every notice counts.
+	Ruling func(notice *declaration.Envelope, index uint64) Ruling
+
 	// City is the member id of the log's owner.
 	City string
 	// DB holds the log, bodies and live records.
@@ -55,6 +59,7 @@ type Options struct {
 
 // Ledger is one city's log. It is safe for concurrent use.
 type Ledger struct {
+	ruling    func(*declaration.Envelope, uint64) Ruling
 	city      string
 	origin    string
 	db        *pebbledb.DB
@@ -100,7 +105,7 @@ func Open(ctx context.Context, opts Options) (*Ledger, error) {
 		log:       opts.Log,
 		bodies:    opts.Bodies,
 		signer:    opts.Signer,
-		publisher: opts.Publisher,
+		publisher: opts.Publisher, ruling: opts.Ruling,
 		now:       opts.Now,
 		damaged:   opts.Damaged,
 		onPublish: opts.OnPublish,
@@ -151,7 +156,7 @@ func (l *Ledger) start(ctx context.Context) error {
 	}
 	switch {
 	case err == nil:
-		return l.finishErasures(ctx)
+		return l.FinishErasures(ctx)
 	case errors.Is(err, signingkey.ErrHalted) && l.Published() != nil:
 		return nil // what is signed is served, and ReadOnly says why there is no more
 	}

@@ -97,7 +97,7 @@ func (l *Ledger) Publish(ctx context.Context, batch []Submission) (*Outcome, err
 	}
 	// The notice stands whatever happens now; what is left is done at the next
 	// erasure or start, and readiness says so.
-	if err := l.finishErasures(context.WithoutCancel(ctx)); err != nil {
+	if err := l.FinishErasures(context.WithoutCancel(ctx)); err != nil {
 		l.logger.Error("erasing", slog.String("origin", l.origin), slog.Any("err", err))
 	}
 	return out, nil

@@ -240,5 +240,5 @@ func (r *refill) finish(ctx context.Context) error {
 	if err := l.openFinal(ctx); err != nil {
 		return err
 	}
-	return l.finishErasures(ctx)
+	return l.FinishErasures(ctx)
 }

@@ -21,9 +21,10 @@ const (
 
 // rounds is the state of the goroutine that gets a log cosigned.
 type rounds struct {
-	anchored atomic.Int64 // Unix second of this process's last anchor
-	version  int64        // of the root.json whose witnesses signed the newest final head
-	said     time.Time    // when the last "not final" warning was logged; zero if the newest head is final
+	anchored  atomic.Int64  // Unix second of this process's last anchor
+	witnessed atomic.Uint64 // size of the last head that this process made final
+	version   int64         // of the root.json whose witnesses signed the newest final head
+	said      time.Time     // when the last "not final" warning was logged; zero if the newest head is final
 }
 
 // cosign collects the witnesses' signatures for each new head and writes anchors, until ctx ends.
@@ -79,6 +80,7 @@ func (m *member) step(ctx context.Context, interval time.Duration) error {
 	if p == nil || m.lost() {
 		return errNothingToShow
 	}
+	m.finishErasures(ctx)
 	if g := m.alliance.gossip; g != nil {
 		g.Learn(p.Note)
 		g.Grown(m.origin)
@@ -125,6 +127,10 @@ func (m *member) finalize(ctx context.Context, note []byte) error {
 	if !m.said.IsZero() {
 		m.alliance.logger.Info("the newest head is final", slog.String("log", m.origin))
 		m.said = time.Time{}
+	}
+	if head, err := checkpoint.Unverified(note); err == nil {
+		m.witnessed.Store(head.Size)
+		m.finishErasures(ctx) // Whoever sees the final notice finds the body gone.
 	}
 	if err := m.ledger.Finalize(ctx, f.Checkpoint); err != nil {
 		return err

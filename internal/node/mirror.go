@@ -143,7 +143,8 @@ func (a *alliance) wasFinal(ctx context.Context, c checkpoint.Checkpoint, log wi
 
 // describeForMirror returns what a mirror must know about a member's log.
 func (a *alliance) describeForMirror(m *roster.Member) mirror.Log {
-	return mirror.Log{Publisher: m.Publisher, Placed: m.Placed, AnchoredAt: func(anchor []byte) (int64, error) {
+	log := mirror.LogOf(m)
+	log.AnchoredAt = func(anchor []byte) (int64, error) {
 		keys, err := m.LogKeys(anchor)
 		if err != nil {
 			return 0, err
@@ -153,7 +154,8 @@ func (a *alliance) describeForMirror(m *roster.Member) mirror.Log {
 			return 0, err
 		}
 		return f.Time(), nil
-	}}
+	}
+	return log
 }
 
 // ownCopies describes the member's own log with other nodes' mirrors as its sources. For a moved log these include the

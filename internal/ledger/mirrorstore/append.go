@@ -33,6 +33,8 @@ type Chunk struct {
 	Bodies map[int][sha256.Size]byte
 	// Links are the revisions that the entries are the first to claim.
 	Links map[Revision]Link
+	// Keys is the number of officers' keys by which the links were judged.
+	Keys uint32
 	// Day is the day of fetching, counted from 1970, for Grown.
 	Day uint64
 }
@@ -76,11 +78,6 @@ func (l *Log) Append(c *Chunk) error {
 	err := l.db.write(func(b *pebble.Batch) (err error) {
 		for _, a := range c.Absent {
 			if err := b.Set(l.absentKey(a), nil, nil); err != nil {
-				return err
-			}
-		}
-		for revision, link := range c.Links {
-			if err := b.Set(l.linkKey(revision), link.format(), nil); err != nil {
 				return err
 			}
 		}
@@ -150,7 +147,7 @@ func (l *Log) stageFiles(b *pebble.Batch, c *Chunk) error {
 			return err
 		}
 	}
-	if err := l.stageUses(b, c.Uses); err != nil {
+	if err := errors.Join(l.stageLinks(b, c), l.stageUses(b, c.Uses)); err != nil {
 		return err
 	}
 	if err := l.stageErasures(b, c); err != nil {
@@ -276,7 +273,7 @@ func (l *Log) Found(c *Chunk) error {
 	l.day.Lock()
 	defer l.day.Unlock()
 	err := l.db.write(func(b *pebble.Batch) error {
-		err := l.stageFiles(b, &Chunk{Files: c.Files, Uses: c.Uses, Erased: c.Erased, Day: c.Day})
+		err := l.stageFiles(b, &Chunk{Files: c.Files, Links: c.Links, Keys: c.Keys, Uses: c.Uses, Erased: c.Erased, Day: c.Day})
 		for _, a := range c.Absent {
 			if have[a.Sum] {
 				err = errors.Join(err, b.Delete(l.absentKey(a), nil))

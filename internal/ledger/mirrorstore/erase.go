@@ -149,6 +149,30 @@ func (l *Log) Erase(ctx context.Context, erasures []Erasure, final uint64, attac
 	return l.purge(ctx)
 }
 
+// Cancel forgets an erasure whose notice has turned out void. Later notices are judged again, since one may take its place.
+func (l *Log) Cancel(e Erasure) error {
+	return l.db.write(func(b *pebble.Batch) error {
+		return errors.Join(b.Delete(l.key(kindPending, e.Sum[:]...), nil), b.Delete(l.key(kindErased, e.Sum[:]...), nil),
+			b.Set(l.doubtKey(Doubt{Index: e.Notice}), nil, nil))
+	})
+}
+
+// DropFiles takes all bodies and attachments of a copy off the disk.
+func (l *Log) DropFiles(ctx context.Context) error {
+	var spans []pebbledb.Span
+	err := l.db.write(func(b *pebble.Batch) (err error) {
+		for _, start := range [][]byte{l.key(kindBody), l.key(kindAttachment)} {
+			spans = append(spans, pebbledb.Span{Start: start, End: behind(start)})
+			err = errors.Join(err, b.DeleteRange(start, behind(start), nil))
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return l.db.purge(ctx, spans)
+}
+
 // remove deletes a body and its attachments, and notes that their bytes are still on the disk.
 func (l *Log) remove(e Erasure, final uint64, attachments func(body []byte) [][sha256.Size]byte) error {
 	body, _, err := l.get(l.fileKey(Body, e.Sum))

@@ -125,6 +125,7 @@ const (
 	kindAbsent     = 'a'
 	kindBody       = 'b'
 	kindClock      = 'c'
+	kindDoubt      = 'd'
 	kindEntries    = 'e'
 	kindAttachment = 'f'
 	kindGrown      = 'g'

@@ -1,11 +1,15 @@
 package mirror
 
 import (
+	"cmp"
+	"context"
 	"crypto/ed25519"
+	"slices"
 
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // chain puts a statement into its subject's chain. If an audit would call it void, it may erase and replace nothing.
@@ -29,7 +33,7 @@ func (f *follower) chain(fresh map[mirrorstore.Revision]mirrorstore.Link, index 
 	if err != nil {
 		return err
 	}
-	if !claimed {
+	if !claimed || link.Index == index && link.Head == nil {
 		before, _, err := find(st.Revision - 1)
 		if err != nil {
 			return err
@@ -52,4 +56,48 @@ func (f *follower) byEndedKey(s *declaration.Signed, index uint64) bool {
 		key, _ := f.by(id, index)
 		return key, key != nil
 	}) == nil
+}
+
+// rejudge goes through the copy again from the first void statement, if the city has gained a key since. A mirror may
+// copy a new officer's entries before it has read the registry.
+func (f *follower) rejudge(ctx context.Context) error {
+	doubts, err := f.log.Doubts(f.keys)
+	if err != nil || len(doubts) == 0 {
+		return err
+	}
+	size, _ := f.log.Head()
+	next := slices.MinFunc(doubts, func(a, b mirrorstore.Doubt) int { return cmp.Compare(a.Index, b.Index) }).Index
+	for ; next < size; next += tile.FullWidth {
+		if err := cmp.Or(ctx.Err(), f.rejudgeRange(next, min(next+tile.FullWidth, size), size)); err != nil {
+			return err
+		}
+	}
+	return f.log.Settle(doubts)
+}
+
+// rejudgeRange stores the effects of the entries from first up to end, in a copy of a size.
+func (f *follower) rejudgeRange(first, end, size uint64) (err error) {
+	c := &mirrorstore.Chunk{Links: map[mirrorstore.Revision]mirrorstore.Link{}, Keys: f.keys, Day: f.bounds.day()}
+	var claims []claim
+	for index := first; index < end; index++ {
+		b, err := f.log.Entry(index)
+		if err != nil {
+			return err
+		}
+		r := f.parseEntry(index, b)
+		if err := f.chain(c.Links, index, &r); err != nil {
+			return err
+		}
+		if r.signed == nil {
+			continue
+		}
+		if r.got, err = f.log.Body(r.files[0].Sum); err == nil { // An absent body is judged when it arrives.
+			r.readBody()
+		}
+		claims = r.addTo(c, index, claims)
+	}
+	if c.Erased, err = f.erasures(claims, size, nil); err != nil {
+		return err
+	}
+	return f.log.Found(c)
 }

@@ -4,9 +4,12 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"testing"
+	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 )
 
 func TestT36VoidNoticeErasesNothing(t *testing.T) {
@@ -45,5 +48,46 @@ func TestVoidRevisionFreesNoAttachment(t *testing.T) {
 		if c := w.get(fmt.Sprintf("attachments/%x", sha256.Sum256(f))).Code; c != 200 {
 			t.Errorf("void=%v: %d, on disk %v", void, c, w.onDisk(string(f)))
 		}
+	}
+}
+
+func TestT36NoticeCountsOnceItsKeyIsKnown(t *testing.T) {
+	for _, late := range []bool{false, true} {
+		for _, held := range []bool{true, false} {
+			w := newWorld(t)
+			now := w.r
+			old := w.city.Edit(func(m *registryv1.Member) { m.Publishers = []*registryv1.PublisherKey{w.city.Publisher("officer-2")} })
+			if late {
+				w.r = alliancetest.Found(t, w.others[0], old, w.others[1], w.others[2]).Roster
+			}
+			sum, leaf := w.secret(canary)
+			if held {
+				w.mustFollow()
+			}
+			w.notice(sum, leaf, emergencyOrder)
+			delete(w.log.Files, sum)
+			_ = w.follow()
+			w.r = now
+			w.log.Declare(1, "officer-1")
+			err := w.follow()
+			w.erase()
+			w.now = w.now.Add(2 * time.Hour)
+			if c := w.get(fmt.Sprintf("bodies/%x", sum)).Code; c != 410 || err != nil {
+				t.Errorf("late=%v held=%v: body %d, %v; %s", late, held, c, err, w.mirror.Withheld(w.city.Origin))
+			}
+		}
+	}
+}
+
+func TestT36NoticeWhoseKeyStopsCountingErasesNothing(t *testing.T) {
+	w := newWorld(t)
+	sum, leaf := w.secret(canary)
+	w.notice(sum, leaf, emergencyOrder)
+	w.mustFollow()
+	other := w.city.Edit(func(m *registryv1.Member) { m.Publishers = []*registryv1.PublisherKey{w.city.Publisher("officer-2")} })
+	w.r = alliancetest.Found(t, w.others[0], other, w.others[1], w.others[2]).Roster
+	w.erase()
+	if _, marked, err := w.copied().ErasedBy(sum); marked || err != nil || !w.onDisk(canary) {
+		t.Errorf("the body is erased or marked so (%v, %v)", marked, err)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
@@ -107,6 +108,13 @@ func (m *Mirror) Erase(ctx context.Context, origin string) error {
 	due = slices.DeleteFunc(due, func(e mirrorstore.Erasure) bool {
 		return isReason(log, e.Sum) || e.Notice >= final // A reason may have arrived after the claim on it.
 	})
+	known, _ := m.opts.Logs.Mirrored(origin) // The search for the final head has brought the standing up to date.
+	if due, err = stillValid(log, known, due); err == nil && len(due) > 0 {
+		err = m.dropEarlier(ctx, origin, known)
+	}
+	if err != nil {
+		return err
+	}
 	if err := log.Erase(ctx, due, final, func(body []byte) [][sha256.Size]byte { return readSays(body).attachments }); err != nil {
 		return fmt.Errorf("erasing in the copy of %s: %w", origin, err)
 	}
@@ -117,6 +125,46 @@ func (m *Mirror) Erase(ctx context.Context, origin string) error {
 			why = "at once: its notice says that a court ordered it"
 		}
 		m.opts.Logger.Info("a mirrored body is erased", slog.String("log", origin), slog.Uint64("notice", e.Notice), slog.String("body", fmt.Sprintf("%x", e.Sum)), slog.String("reason", why))
+	}
+	return nil
+}
+
+// stillValid returns the erasures whose keys count, and cancels those whose keys have turned out to end before them.
+func stillValid(log *mirrorstore.Log, known Log, due []mirrorstore.Erasure) (out []mirrorstore.Erasure, err error) {
+	for _, e := range due {
+		b, err := log.Entry(e.Notice)
+		if err != nil {
+			return nil, err
+		}
+		notice, err := entry.Parse(b)
+		switch {
+		case err != nil:
+		case !counts(notice, e.Notice, known.Publisher):
+			err = log.Cancel(e)
+		case known.Pending == nil || !slices.ContainsFunc(notice.Signed.Envelope.Signatures, func(s declaration.Signature) bool { return known.Pending(s.KeyID) }):
+			out = append(out, e)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return out, nil
+}
+
+// dropEarlier deletes the files of a moved log's predecessors, whose copies would go on serving what is erased. The copy
+// of the log itself must have taken them over.
+func (m *Mirror) dropEarlier(ctx context.Context, origin string, known Log) error {
+	for _, e := range known.Earlier {
+		if size, _, err := m.cosigned(origin); err != nil || e.End == nil || size < e.End.Size {
+			return errors.Join(err, fmt.Errorf("the copy of %s does not have all of %s yet", origin, e.Origin))
+		}
+		old, err := m.opts.Store.Find(sha256.Sum256([]byte(e.Origin)))
+		if old != nil && e.Origin != origin {
+			err = old.DropFiles(ctx)
+		}
+		if err != nil {
+			return err
+		}
 	}
 	return nil
 }

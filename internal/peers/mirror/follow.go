@@ -52,7 +52,7 @@ const (
 // Follow copies a log up to a head that the caller has verified. It tries the sources in order, gives each the same
 // time, and continues as long as data arrives. Data proven before an error stays stored.
 func Follow(ctx context.Context, log *mirrorstore.Log, head checkpoint.Checkpoint, known Log) error {
-	f := follower{log: log, head: head, by: known.Publisher, placed: known.Placed, bounds: newBounds(Limits{}, nil, time.Now, nil), time: known.AnchoredAt}
+	f := follower{log: log, head: head, by: known.Publisher, placed: known.Placed, keys: known.OfficerKeys, bounds: newBounds(Limits{}, nil, time.Now, nil), time: known.AnchoredAt}
 	for {
 		if err := follow(ctx, f, known.Sources); !errors.Is(err, errUnfinished) {
 			return err
@@ -65,6 +65,7 @@ type follower struct {
 	log    *mirrorstore.Log
 	head   checkpoint.Checkpoint
 	by     Publisher
+	keys   uint32 // see Log.OfficerKeys
 	placed func(*declaration.Statement, uint64) bool
 	src    limited
 
@@ -126,7 +127,7 @@ func (f *follower) chunk(ctx context.Context, size uint64) error {
 	}
 	var claims []claim
 	seen := map[[sha256.Size]byte]bool{}
-	c.Links = map[mirrorstore.Revision]mirrorstore.Link{}
+	c.Links, c.Keys = map[mirrorstore.Revision]mirrorstore.Link{}, f.keys
 	for i, r := range read {
 		index := size + uint64(i)
 		if err := f.chain(c.Links, index, &r); err != nil {

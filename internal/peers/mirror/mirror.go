@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/peers/peerstore"
 	"github.com/cityproof/cityproof/internal/peers/witness"
@@ -27,6 +28,12 @@ const Label = "cityproof/mirror/v1"
 type Log struct {
 	witness.Log
 	Publisher Publisher
+	// OfficerKeys grows whenever Publisher learns a key.
+	OfficerKeys uint32
+	// Pending reports whether a key is stopped and has no end yet. Default: none is.
+	Pending func(declaration.KeyID) bool
+	// Earlier are the logs that this one continues.
+	Earlier []roster.Earlier
 	// Placed reports whether the statement at an index was made for this city and log. Default: it was.
 	Placed func(st *declaration.Statement, index uint64) bool
 	// Registry says that it is the alliance's registry, whose copy has a larger part of the disk.
@@ -39,6 +46,12 @@ type Log struct {
 	Final func(context.Context) (checkpoint.Checkpoint, error)
 	// Sources are where it is fetched from, the best first.
 	Sources []Source
+}
+
+// LogOf describes a member's log as far as its standing does.
+func LogOf(m *roster.Member) Log {
+	keys := uint32(len(m.Officers()) + len(m.Stopped)) //nolint:gosec // a standing is small
+	return Log{Publisher: m.Publisher, OfficerKeys: keys, Pending: m.Pending, Earlier: m.Earlier, Placed: m.Placed}
 }
 
 // Logs finds the logs that are mirrored; it is asked anew each time.
@@ -146,7 +159,7 @@ func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 	if err != nil {
 		return err
 	}
-	err = follow(ctx, follower{log: log, head: c, by: known.Publisher, placed: known.Placed, bounds: m.bounds, registry: known.Registry, time: known.AnchoredAt}, known.Sources)
+	err = follow(ctx, follower{log: log, head: c, by: known.Publisher, placed: known.Placed, keys: known.OfficerKeys, bounds: m.bounds, registry: known.Registry, time: known.AnchoredAt}, known.Sources)
 	m.bounds.say(c.Origin, err)
 	m.challenges.heard(ctx, log, c, checkpoint.FormatVKey(known.Keys[0][0].Key()), err)
 	if err == nil && known.Check != nil && signed < c.Size {
@@ -247,7 +260,9 @@ func (m *Mirror) follow(ctx context.Context, origin string, known Log, src Sourc
 		return err
 	}
 	if held, _ := log.Head(); head.Size == cosigned && head.Root == root && held >= cosigned {
-		return nil
+		if doubts, err := log.Doubts(known.OfficerKeys); len(doubts) == 0 {
+			return err
+		}
 	}
 	if err := hold(ctx, head, note); err != nil {
 		m.opts.Seen(note) // a log that shows two histories can't prove the second one

@@ -172,7 +172,7 @@ func (w *world) Mirrored(origin string) (mirror.Log, bool) {
 			c.Root, err = tile.Root(ctx, w.log, c.Size)
 			return c, err
 		},
-		Placed: m.Placed,
+		Placed: m.Placed, Pending: m.Pending, OfficerKeys: mirror.LogOf(m).OfficerKeys,
 		AnchoredAt: func(anchor []byte) (int64, error) {
 			beat, err := w.r.Heartbeat(m, 0, anchor)
 			return beat.Time, err

@@ -18,6 +18,9 @@ var (
 // In the first round a source is skipped as soon as it lacks a file, so it delays the others once and not for every
 // file. The second round accepts incomplete data.
 func follow(ctx context.Context, f follower, sources []Source) error {
+	if err := f.rejudge(ctx); err != nil {
+		return err
+	}
 	var errs []error
 	unfinished := false
 	for _, f.whole = range []bool{true, false} {

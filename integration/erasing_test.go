@@ -1,0 +1,69 @@
+package integration_test
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func pledgeToErase(t *testing.T, m *member) (workspace, body string) {
+	receipt, code, out := m.publish(m.file("officer.key"), patience, map[string]string{"pledge.yaml": "pledge: adopt_policy open_data\ntext:\n  en: Words that a court wants gone.\nstate: done\nattachments: [r.txt]\nconsequence: none\n", "r.txt": "a report\n"}, "pledge.yaml")
+	if code != 0 {
+		t.Fatal(out)
+	}
+	rec, err := m.dialOfficer().client.Newest(t.Context(), "com/1", "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return filepath.Join(filepath.Dir(receipt), "cityproof.yaml"), fmt.Sprintf("/bodies/%x", rec.Statement.BodySHA256)
+}
+
+func erasePledge(m *member, ws, key string) {
+	m.must(0, cityproof, "erase", "com/1", "--workspace", ws, "--ground", "court_order", "--emergency", "--authority", "The court", "--reason", "It had to go.", "--node", m.url, "--key", key, "--yes", "--root", m.a.root)
+}
+
+func copyAnswers(at, of *member, path string) int {
+	_, code, _ := at.get(at, strings.TrimPrefix(at.copyOf(of), at.url)+path)
+	return code
+}
+
+func TestT36ErasureReachesTheCopiesOfAMovedLog(t *testing.T) {
+	t.Parallel()
+	a := newAlliance(t, 4)
+	m := a.all[4]
+	ws, body := pledgeToErase(t, m)
+	m.awaitFinal()
+	next := a.move(m)
+	next.declare(0, patience)
+	erasePledge(next, ws, next.file("officer.key"))
+	for _, o := range a.all[:4] {
+		until(t, "erased in the new copy", func() bool { return copyAnswers(o, next, body) == 410 })
+	}
+	for _, o := range a.all[:4] {
+		if c := copyAnswers(o, m, body); c == 200 {
+			t.Errorf("%s: new copy 410, old copy %d", o.id, c)
+		}
+	}
+}
+
+// Until a notice is final, its key may turn out to have ended before it.
+func TestT36NodeErasesOnlyForAFinalNotice(t *testing.T) {
+	t.Parallel()
+	a := newAlliance(t, 3)
+	m := a.all[1]
+	ws, body := pledgeToErase(t, m)
+	a.all[2].stop()
+	a.all[3].stop()
+	erasePledge(m, ws, m.file("officer.key"))
+	status := func() int {
+		_, code, _ := m.get(m, "/log"+body)
+		return code
+	}
+	if code := status(); code != 200 {
+		t.Errorf("before the notice is final the body answers %d, want 200", code)
+	}
+	a.all[2].start()
+	a.all[3].start()
+	until(t, "the body is erased", func() bool { return status() == 410 })
+}

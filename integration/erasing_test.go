@@ -1,6 +1,7 @@
 package integration_test
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"path/filepath"
 	"strings"
@@ -33,6 +34,15 @@ func TestT36ErasureReachesTheCopiesOfAMovedLog(t *testing.T) {
 	a := newAlliance(t, 4)
 	m := a.all[4]
 	ws, body := pledgeToErase(t, m)
+	const other = "a file that no notice names\n"
+	files := map[string]string{"p.yaml": "pledge: adopt_policy open_data\ntext:\n  en: Another.\nstate: done\nattachments: [a.txt]\nconsequence: none\n", "a.txt": other}
+	if _, code, out := m.publish(m.file("officer.key"), patience, files, "p.yaml"); code != 0 {
+		t.Fatal(out)
+	}
+	kept := fmt.Sprintf("/attachments/%x", sha256.Sum256([]byte(other)))
+	for _, o := range a.all[:4] {
+		until(t, "it is copied", func() bool { return copyAnswers(o, m, kept) == 200 })
+	}
 	m.awaitFinal()
 	next := a.move(m)
 	next.declare(0, patience)
@@ -43,6 +53,9 @@ func TestT36ErasureReachesTheCopiesOfAMovedLog(t *testing.T) {
 	for _, o := range a.all[:4] {
 		if c := copyAnswers(o, m, body); c == 200 {
 			t.Errorf("%s: new copy 410, old copy %d", o.id, c)
+		}
+		if c := copyAnswers(o, m, kept); c != 200 {
+			t.Errorf("%s: another record's file answers %d in the old copy", o.id, c)
 		}
 	}
 }

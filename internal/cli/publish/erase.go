@@ -34,6 +34,7 @@ func eraseCommand(a *app.App) *cobra.Command {
 		Long: `Publishes a notice that says which body is erased, on what ground and by whose
 authority, and has the node delete that body. Its entry in the log, the notice
 and a visible gap remain, and every proof still holds. It can't be undone.
+In an alliance the body goes once the notice is final; --final waits for that.
 
 Grounds: court_order, legal_duty, personal_data.`,
 		Args:    cobra.ExactArgs(1),

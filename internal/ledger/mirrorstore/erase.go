@@ -116,6 +116,15 @@ func (l *Log) pendings() (out []pending, err error) {
 	return out, err
 }
 
+// Waiting returns the erasures that are not done.
+func (l *Log) Waiting() (out []Erasure, err error) {
+	all, err := l.pendings()
+	for _, p := range all {
+		out = append(out, p.Erasure)
+	}
+	return out, err
+}
+
 // Due returns the erasures that are to be done: those whose notice is keep seconds old by the log's own time, and emergency
 // orders.
 func (l *Log) Due(keep uint64) (out []Erasure, err error) {
@@ -133,8 +142,8 @@ func (l *Log) Due(keep uint64) (out []Erasure, err error) {
 }
 
 // Erase deletes bodies, and their attachments unless a live record still names them. On success no database file holds
-// their bytes. After an error or a crash, any later call finishes the job. final is the size of the final head.
-func (l *Log) Erase(ctx context.Context, erasures []Erasure, final uint64, attachments func(body []byte) [][sha256.Size]byte) error {
+// their bytes. After an error or a crash, any later call finishes the job. final reports whether an entry is final and counts.
+func (l *Log) Erase(ctx context.Context, erasures []Erasure, final func(index uint64) bool, attachments func(body []byte) [][sha256.Size]byte) error {
 	if !l.erasures.Load() {
 		return nil
 	}
@@ -157,34 +166,38 @@ func (l *Log) Cancel(e Erasure) error {
 	})
 }
 
-// DropFiles takes all bodies and attachments of a copy off the disk.
-func (l *Log) DropFiles(ctx context.Context) error {
-	var spans []pebbledb.Span
-	err := l.db.write(func(b *pebble.Batch) (err error) {
-		for _, start := range [][]byte{l.key(kindBody), l.key(kindAttachment)} {
-			spans = append(spans, pebbledb.Span{Start: start, End: behind(start)})
-			err = errors.Join(err, b.DeleteRange(start, behind(start), nil))
-		}
-		return err
-	})
+// Drop takes a body and its attachments off the disk without a notice. It is for the copy of a log that goes on
+// elsewhere, when a notice there has erased the body.
+func (l *Log) Drop(ctx context.Context, sum [sha256.Size]byte, attachments func(body []byte) [][sha256.Size]byte) error {
+	body, ok, err := l.get(l.fileKey(Body, sum))
+	if ok {
+		err = l.db.write(func(b *pebble.Batch) (err error) {
+			for _, file := range attachments(body) {
+				err = errors.Join(err, l.stageGone(b, Attachment, file))
+			}
+			return errors.Join(err, l.stageGone(b, Body, sum))
+		})
+	}
 	if err != nil {
 		return err
 	}
-	return l.db.purge(ctx, spans)
+	return l.purge(ctx)
+}
+
+// stageGone deletes a file, and notes that its bytes are still on the disk.
+func (l *Log) stageGone(b *pebble.Batch, kind Kind, sum [sha256.Size]byte) error {
+	key := l.fileKey(kind, sum)
+	return errors.Join(b.Delete(key, nil), b.Set(l.key(kindPurge, key[len(l.prefix):]...), nil, nil))
 }
 
 // remove deletes a body and its attachments, and notes that their bytes are still on the disk.
-func (l *Log) remove(e Erasure, final uint64, attachments func(body []byte) [][sha256.Size]byte) error {
+func (l *Log) remove(e Erasure, final func(index uint64) bool, attachments func(body []byte) [][sha256.Size]byte) error {
 	body, _, err := l.get(l.fileKey(Body, e.Sum))
 	if err != nil {
 		return err
 	}
 	return l.db.write(func(b *pebble.Batch) error {
-		gone := func(kind Kind, sum [sha256.Size]byte) error {
-			key := l.fileKey(kind, sum)
-			return errors.Join(b.Delete(key, nil), b.Set(l.key(kindPurge, key[len(l.prefix):]...), nil, nil))
-		}
-		if err := errors.Join(gone(Body, e.Sum), b.Delete(l.key(kindPending, e.Sum[:]...), nil)); err != nil {
+		if err := errors.Join(l.stageGone(b, Body, e.Sum), b.Delete(l.key(kindPending, e.Sum[:]...), nil)); err != nil {
 			return err
 		}
 		for _, sum := range attachments(body) {
@@ -195,7 +208,7 @@ func (l *Log) remove(e Erasure, final uint64, attachments func(body []byte) [][s
 			if !free {
 				continue
 			}
-			if err := errors.Join(gone(Attachment, sum), b.Set(l.key(kindDetached, sum[:]...), binary.BigEndian.AppendUint64(nil, e.Notice), nil)); err != nil {
+			if err := errors.Join(l.stageGone(b, Attachment, sum), b.Set(l.key(kindDetached, sum[:]...), binary.BigEndian.AppendUint64(nil, e.Notice), nil)); err != nil {
 				return err
 			}
 		}
@@ -205,7 +218,7 @@ func (l *Log) remove(e Erasure, final uint64, attachments func(body []byte) [][s
 
 // release forgets that a body names an attachment. It reports whether final revisions have replaced all other records
 // that name it.
-func (l *Log) release(b *pebble.Batch, sum, body [sha256.Size]byte, final uint64) (free bool, err error) {
+func (l *Log) release(b *pebble.Batch, sum, body [sha256.Size]byte, final func(index uint64) bool) (free bool, err error) {
 	uses, err := l.uses(sum[:], final)
 	free = true
 	for _, u := range uses {

@@ -44,10 +44,10 @@ func (l *Log) stageUses(b *pebble.Batch, uses []Use) (err error) {
 	return err
 }
 
-// revision returns the newest revision of a subject below a size, or 0 if there is none above 1.
-func (l *Log) revision(subject string, size uint64) (newest uint32, err error) {
+// revision returns the newest revision of a subject that counts, or 0 if there is none above 1.
+func (l *Log) revision(subject string, counts func(index uint64) bool) (newest uint32, err error) {
 	err = l.each(kindRevision, []byte(subject+"\x00"), func(rest, _ []byte) bool {
-		if rest = rest[len(subject)+1:]; len(rest) == 4+8 && binary.BigEndian.Uint64(rest[4:]) < size {
+		if rest = rest[len(subject)+1:]; len(rest) == 4+8 && counts(binary.BigEndian.Uint64(rest[4:])) {
 			newest = ^binary.BigEndian.Uint32(rest)
 		}
 		return newest == 0
@@ -55,9 +55,9 @@ func (l *Log) revision(subject string, size uint64) (newest uint32, err error) {
 	return newest, err
 }
 
-// uses returns the uses that no revision below a size has replaced, each with one attachment, ordered by attachment and
+// uses returns the uses that no revision that counts has replaced, each with one attachment, ordered by attachment and
 // index. sum selects an attachment, and nil selects all.
-func (l *Log) uses(sum []byte, size uint64) (out []Use, err error) {
+func (l *Log) uses(sum []byte, counts func(index uint64) bool) (out []Use, err error) {
 	err = l.each(kindUsed, sum, func(rest, v []byte) bool {
 		if len(rest) == sha256.Size+8 && len(v) > sha256.Size+4 {
 			out = append(out, Use{
@@ -70,7 +70,7 @@ func (l *Log) uses(sum []byte, size uint64) (out []Use, err error) {
 	newest := map[string]uint32{}
 	for _, u := range out {
 		if _, ok := newest[u.Subject]; !ok && err == nil {
-			newest[u.Subject], err = l.revision(u.Subject, size)
+			newest[u.Subject], err = l.revision(u.Subject, counts)
 		}
 	}
 	return slices.DeleteFunc(out, func(u Use) bool { return u.Revision < newest[u.Subject] }), err
@@ -78,7 +78,7 @@ func (l *Log) uses(sum []byte, size uint64) (out []Use, err error) {
 
 // live is like uses, but returns only the records that a head of that size holds and has not erased.
 func (l *Log) live(sum []byte, size uint64) ([]Use, error) {
-	all, err := l.uses(sum, size)
+	all, err := l.uses(sum, func(index uint64) bool { return index < size })
 	all = slices.DeleteFunc(all, func(u Use) bool {
 		notice, erased, lookup := l.ErasedBy(u.Body)
 		err = errors.Join(err, lookup)

@@ -97,6 +97,9 @@ func (m *Mirror) Erase(ctx context.Context, origin string) error {
 	if err != nil || log == nil {
 		return err
 	}
+	if err := m.cancelVoid(origin, log); err != nil {
+		return err
+	}
 	due, err := log.Due(uint64(keepErased / time.Second))
 	if err != nil {
 		return err
@@ -105,17 +108,23 @@ func (m *Mirror) Erase(ctx context.Context, origin string) error {
 	if len(due) > 0 {
 		final = m.finalSize(ctx, origin, log)
 	}
-	due = slices.DeleteFunc(due, func(e mirrorstore.Erasure) bool {
-		return isReason(log, e.Sum) || e.Notice >= final // A reason may have arrived after the claim on it.
-	})
 	known, _ := m.opts.Logs.Mirrored(origin) // The search for the final head has brought the standing up to date.
-	if due, err = stillValid(log, known, due); err == nil && len(due) > 0 {
-		err = m.dropEarlier(ctx, origin, known)
+	settled := func(index uint64) (valid bool) {
+		if index < final {
+			valid, _ = ruling(log, known, index)
+		}
+		return valid
+	}
+	due = slices.DeleteFunc(due, func(e mirrorstore.Erasure) bool {
+		return isReason(log, e.Sum) || !settled(e.Notice) // A reason may have arrived after the claim on it.
+	})
+	for _, e := range due {
+		err = errors.Join(err, m.dropEarlier(ctx, origin, known, e.Sum))
 	}
 	if err != nil {
 		return err
 	}
-	if err := log.Erase(ctx, due, final, func(body []byte) [][sha256.Size]byte { return readSays(body).attachments }); err != nil {
+	if err := log.Erase(ctx, due, settled, attachmentsOf); err != nil {
 		return fmt.Errorf("erasing in the copy of %s: %w", origin, err)
 	}
 	for _, e := range due {
@@ -129,38 +138,52 @@ func (m *Mirror) Erase(ctx context.Context, origin string) error {
 	return nil
 }
 
-// stillValid returns the erasures whose keys count, and cancels those whose keys have turned out to end before them.
-func stillValid(log *mirrorstore.Log, known Log, due []mirrorstore.Erasure) (out []mirrorstore.Erasure, err error) {
-	for _, e := range due {
-		b, err := log.Entry(e.Notice)
-		if err != nil {
-			return nil, err
-		}
-		notice, err := entry.Parse(b)
-		switch {
-		case err != nil:
-		case !counts(notice, e.Notice, known.Publisher):
-			err = log.Cancel(e)
-		case known.Pending == nil || !slices.ContainsFunc(notice.Signed.Envelope.Signatures, func(s declaration.Signature) bool { return known.Pending(s.KeyID) }):
-			out = append(out, e)
-		}
-		if err != nil {
-			return nil, err
-		}
+// ruling judges a stored statement by the city's keys as they are known now. It is neither valid nor void while one of
+// its keys waits for its end, or if it can't be read.
+func ruling(log *mirrorstore.Log, known Log, index uint64) (valid, void bool) {
+	b, err := log.Entry(index)
+	if err != nil || known.Publisher == nil {
+		return false, false
 	}
-	return out, nil
+	e, err := entry.Parse(b)
+	if err != nil || e.Signed == nil {
+		return false, false
+	}
+	if !counts(e, index, known.Publisher) {
+		return false, true
+	}
+	pending := func(s declaration.Signature) bool { return known.Pending != nil && known.Pending(s.KeyID) }
+	return !slices.ContainsFunc(e.Signed.Envelope.Signatures, pending), false
 }
 
-// dropEarlier deletes the files of a moved log's predecessors, whose copies would go on serving what is erased. The copy
-// of the log itself must have taken them over.
-func (m *Mirror) dropEarlier(ctx context.Context, origin string, known Log) error {
+// cancelVoid cancels the erasures whose keys have turned out to end before them, so that they excuse no missing body.
+func (m *Mirror) cancelVoid(origin string, log *mirrorstore.Log) error {
+	waiting, err := log.Waiting()
+	if len(waiting) == 0 {
+		return err
+	}
+	known, _ := m.opts.Logs.Mirrored(origin)
+	for _, e := range waiting {
+		if _, void := ruling(log, known, e.Notice); void {
+			err = errors.Join(err, log.Cancel(e))
+			m.whole.Delete(origin)
+		}
+	}
+	return err
+}
+
+func attachmentsOf(body []byte) [][sha256.Size]byte { return readSays(body).attachments }
+
+// dropEarlier deletes a body from the copies of a moved log's predecessors, which would go on serving it. The copy
+// of the log itself must be whole, because other records may name the same attachments.
+func (m *Mirror) dropEarlier(ctx context.Context, origin string, known Log, body [sha256.Size]byte) error {
 	for _, e := range known.Earlier {
 		if size, _, err := m.cosigned(origin); err != nil || e.End == nil || size < e.End.Size {
 			return errors.Join(err, fmt.Errorf("the copy of %s does not have all of %s yet", origin, e.Origin))
 		}
 		old, err := m.opts.Store.Find(sha256.Sum256([]byte(e.Origin)))
 		if old != nil && e.Origin != origin {
-			err = old.DropFiles(ctx)
+			err = old.Drop(ctx, body, attachmentsOf)
 		}
 		if err != nil {
 			return err

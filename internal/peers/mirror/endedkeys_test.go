@@ -1,0 +1,69 @@
+package mirror_test
+
+import (
+	"crypto/ed25519"
+	"crypto/sha256"
+	"fmt"
+	"testing"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+)
+
+// stoppedKey puts a stopped key without an end into the standing, and returns what gives it its END.
+func (w *world) stoppedKey(name string) func(uint64) {
+	m := w.r.Member(w.city.ID)
+	m.Stopped = append(m.Stopped, roster.Stopped{Officer: alliancetest.Key(w.city.ID + " " + name).Public().(ed25519.PublicKey)})
+	return func(n uint64) { m.Stopped[len(m.Stopped)-1].End = &n }
+}
+
+func TestRevisionByEndedKeyFreesNoAttachment(t *testing.T) {
+	for _, late := range []bool{false, true} {
+		w := newWorld(t)
+		f := []byte("the impact assessment")
+		w.attached("dep/1", 1, f)
+		w.mustFollow()
+		end := w.stoppedKey("thief")
+		if !late {
+			end(1)
+		}
+		w.log.Say(&declarationv1.Body{Record: &declarationv1.Body_Deployment{Deployment: &declarationv1.Deployment{}}}, "thief", func(s *declaration.Statement) {
+			s.Subject.Number, s.Revision, s.Operation, s.Previous = 1, 2, declaration.Amend, proof.LeafHash(w.log.Entries[0])
+		})
+		w.mustFollow()
+		end(1)
+		sum, leaf := w.secret("decoy", f)
+		w.notice(sum, leaf, emergencyOrder)
+		w.mustFollow()
+		w.erase()
+		if c := w.get(fmt.Sprintf("attachments/%x", sha256.Sum256(f))).Code; c != 200 {
+			t.Errorf("late=%v: %d, on disk %v", late, c, w.onDisk(string(f)))
+		}
+	}
+}
+
+func TestNoticeStopsExcusingAGapWhenItsKeyEnds(t *testing.T) {
+	for _, late := range []bool{false, true} {
+		w := newWorld(t)
+		end := w.stoppedKey("thief")
+		if !late {
+			end(0)
+		}
+		sum, leaf := w.secret(canary)
+		delete(w.log.Files, sum)
+		n := &declarationv1.Notice{Type: declarationv1.NoticeType_NOTICE_TYPE_ERASURE.Enum(), Erasure: &declarationv1.Erasure{BodySha256: sum[:], Leaf: leaf[:], Ground: declarationv1.ErasureGround_ERASURE_GROUND_PERSONAL_DATA.Enum()}}
+		w.log.Say(&declarationv1.Body{Record: &declarationv1.Body_Notice{Notice: n}}, "thief", func(s *declaration.Statement) { s.Subject.Kind = declaration.Notice })
+		_ = w.follow()
+		before := w.cosigned()
+		end(0)
+		w.erase()
+		w.log.Declare(1, "officer-1")
+		err := w.follow()
+		if w.cosigned() > before {
+			t.Errorf("late=%v: cosigned %d (%v), body %d", late, w.cosigned(), err, w.get(fmt.Sprintf("bodies/%x", sum)).Code)
+		}
+	}
+}

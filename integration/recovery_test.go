@@ -201,7 +201,7 @@ func TestIncident2RottenFilesComeBackFromTheOthers(t *testing.T) {
 	o.start()
 	serves(m, tile)
 	serves(o, copied)
-	o.logged("the mirror's database was damaged and is made anew")
+	o.logged("is made anew") // The damage is found at the start or at a later read, depending on the block that it hit.
 	m.kill()
 	m.must(0, cityproofNode, "fsck", "--deep", "--config", m.config())
 }

@@ -9,8 +9,6 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
-
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 )
 
 // follower processes the leaves in order. It builds chains, runs the rules over live records, and counts.
@@ -189,17 +187,9 @@ func (f *follower) body(st *step) {
 			f.report.Unexplained++
 			list(&f.report.UnexplainedLeaves, Note{st.index, st.unexplained.String()})
 		}
-		if n := st.body.GetNotice(); n.GetType() == declarationv1.NoticeType_NOTICE_TYPE_ERASURE && !f.gap {
-			f.erases(n.GetErasure(), st.index)
+		if e := s.Erasure(st.body); e != nil && !f.gap {
+			f.erasures[e.Body] = append(f.erasures[e.Body], erasure{e.Leaf, st.index})
 		}
-	}
-}
-
-// erases records what a notice erases. It ignores invalid hashes, which the publication rules report.
-func (f *follower) erases(e *declarationv1.Erasure, notice uint64) {
-	if len(e.GetBodySha256()) == sha256.Size && len(e.GetLeaf()) == sha256.Size {
-		sum := [sha256.Size]byte(e.GetBodySha256())
-		f.erasures[sum] = append(f.erasures[sum], erasure{proof.Hash(e.GetLeaf()), notice})
 	}
 }
 
@@ -219,7 +209,7 @@ func (f *follower) settle() {
 // noticeFor finds the first notice about an absent body.
 func (f *follower) noticeFor(ab absent) (uint64, bool) {
 	for _, e := range f.erasures[ab.body] {
-		if e.leaf == ab.leaf {
+		if e.leaf == ab.leaf && e.notice > ab.index {
 			return e.notice, true
 		}
 	}

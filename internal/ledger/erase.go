@@ -1,11 +1,13 @@
 package ledger
 
 import (
+	"bytes"
 	"context"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"log/slog"
+	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -22,10 +24,21 @@ import (
 // notice is under a signed checkpoint is the body deleted: a gap without a signed
 // reason must never be seen. A crash in between is finished at the next start.
 
-// metaErase + leaf hash of the erased statement's body: u64 index of the notice.
+// metaErase is followed by the hash of a body and the index of a notice about it. Any of a body's notices may turn out
+// void, so all are kept.
 var metaErase = append([]byte{pebbledb.PrefixMeta}, "erase"...)
 
-func eraseKey(body [32]byte) []byte { return append(append([]byte{}, metaErase...), body[:]...) }
+// order is an erasure notice that has not been obeyed.
+type order struct {
+	body   [32]byte
+	notice uint64
+	key    []byte
+}
+
+func formatOrder(body [32]byte, notice uint64) (key, value []byte) {
+	value = binary.BigEndian.AppendUint64(nil, notice)
+	return slices.Concat(metaErase, body[:], value), value
+}
 
 // checkErasure looks whether an erasure notice names a leaf of this log and its
 // body: a notice that names another would leave a gap without a reason.
@@ -49,24 +62,15 @@ func (l *Ledger) checkErasure(body *declarationv1.Body) ([]publication.Result, e
 		return refuse("leaf", fmt.Sprintf("%x", e.GetLeaf()), "This log has no such leaf."), nil
 	case st.BodySHA256 != [32]byte(e.GetBodySha256()):
 		return refuse("body_sha256", fmt.Sprintf("%x", e.GetBodySha256()), "The leaf commits to another body."), nil
-	case !names(body.GetNotice().GetAbout(), st.Subject):
+	case !slices.Contains(body.GetNotice().GetAbout(), st.Subject.String()):
 		return refuse("leaf", fmt.Sprintf("%x", e.GetLeaf()), "The notice must name "+st.Subject.String()+" under about."), nil
 	}
 	if told, err := l.bodies.Body(st.BodySHA256); err == nil {
-		if b, err := declaration.PeekBody(told); err == nil && b.GetNotice().GetErasure() != nil {
+		if b, err := declaration.PeekBody(told); err == nil && st.Erasure(b) != nil {
 			return refuse("leaf", fmt.Sprintf("%x", e.GetLeaf()), "It is the notice of an erasure: without it nobody could say why something is gone."), nil
 		}
 	}
 	return nil, nil
-}
-
-func names(about []string, s declaration.Subject) bool {
-	for _, a := range about {
-		if a == s.String() {
-			return true
-		}
-	}
-	return false
 }
 
 // statementOf reads the statement of a leaf; nil if the log has no such leaf yet.
@@ -75,11 +79,7 @@ func (l *Ledger) statementOf(leaf proof.Hash) (*declaration.Statement, error) {
 	if err != nil || !ok {
 		return nil, err
 	}
-	entry, err := l.log.Entry(at)
-	if err != nil {
-		return nil, err
-	}
-	signed, err := declaration.ParseSigned(entry)
+	signed, err := l.signedAt(at)
 	if err != nil {
 		return nil, err
 	}
@@ -87,12 +87,12 @@ func (l *Ledger) statementOf(leaf proof.Hash) (*declaration.Statement, error) {
 }
 
 // stageErasure notes what an erasure notice asks for.
-func stageErasure(w pebble.Writer, body *declarationv1.Body, index uint64) error {
-	e := body.GetNotice().GetErasure()
+func stageErasure(w pebble.Writer, e *declaration.Erasure, index uint64) error {
 	if e == nil {
 		return nil
 	}
-	return w.Set(eraseKey([32]byte(e.GetBodySha256())), binary.BigEndian.AppendUint64(nil, index), nil)
+	key, value := formatOrder(e.Body, index)
+	return w.Set(key, value, nil)
 }
 
 // FinishErasures deletes what published notices say is to be erased.
@@ -102,35 +102,16 @@ func (l *Ledger) FinishErasures(ctx context.Context) error {
 	if _, err := l.bodies.FinishErasures(ctx); err != nil {
 		return err
 	}
-	type order struct {
-		body   [32]byte
-		notice uint64
+	due, err := l.dueOrders()
+	if err != nil {
+		return err
 	}
-	var due []order
-	if err := (records{l.db.Reader()}).scan(metaErase, func(it *pebble.Iterator) error {
-		for it.First(); it.Valid(); it.Next() {
-			due = append(due, order{[32]byte(it.Key()[len(metaErase):]), binary.BigEndian.Uint64(it.Value())})
-		}
-		return nil
-	}); err != nil {
+	// The attachments go first: after a crash only the bodies could say which they are.
+	if err := l.eraseAttachments(ctx, due); err != nil {
 		return err
 	}
 	for _, o := range due {
-		if p := l.Published(); p == nil || o.notice >= p.Checkpoint.Size {
-			continue // The notice is not signed yet. The caller that signs it will finish this.
-		}
-		switch ruling, err := l.rulingOn(o.notice); {
-		case err != nil:
-			return err
-		case ruling == Void:
-			if err := l.dropOrder(o.body); err != nil {
-				return err
-			}
-			continue
-		case ruling == Undecided:
-			continue
-		}
-		if err := l.erase(ctx, o.body, o.notice); err != nil {
+		if err := l.erase(ctx, o); err != nil {
 			return fmt.Errorf("erasing body %x: %w", o.body, err)
 		}
 		l.logger.Info("body erased", slog.String("origin", l.origin), slog.Uint64("index", o.notice))
@@ -138,125 +119,156 @@ func (l *Ledger) FinishErasures(ctx context.Context) error {
 	return nil
 }
 
-func (l *Ledger) erase(ctx context.Context, hash [32]byte, notice uint64) error {
+// dueOrders returns the orders whose notices are signed and valid. It drops the void ones.
+func (l *Ledger) dueOrders() (due []order, err error) {
+	var all []order
+	if err := (records{l.db.Reader()}).scan(metaErase, func(it *pebble.Iterator) error {
+		for it.First(); it.Valid(); it.Next() {
+			rest := it.Key()[len(metaErase):]
+			if len(rest) < 32 || len(it.Value()) != 8 {
+				return fmt.Errorf("record %x is damaged", it.Key())
+			}
+			all = append(all, order{[32]byte(rest), binary.BigEndian.Uint64(it.Value()), bytes.Clone(it.Key())})
+		}
+		return nil
+	}); err != nil {
+		return nil, err
+	}
+	for _, o := range all {
+		if p := l.Published(); p == nil || o.notice >= p.Checkpoint.Size {
+			continue // The caller that signs the notice will finish this.
+		}
+		notice, err := l.signedAt(o.notice)
+		if err != nil {
+			return nil, err
+		}
+		obey, void := true, false
+		if l.obey != nil {
+			obey, void = l.obey(notice, o.notice)
+		}
+		if obey {
+			due = append(due, o)
+		} else if void {
+			if err := l.dropOrder(o); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return due, nil
+}
+
+func (l *Ledger) signedAt(index uint64) (*declaration.Signed, error) {
+	entry, err := l.log.Entry(index)
+	if err != nil {
+		return nil, err
+	}
+	return declaration.ParseSigned(entry)
+}
+
+// eraseAttachments deletes the attachments that only the orders' bodies name. Earlier revisions keep theirs, or a notice
+// about a decoy could erase the files of any record's history. Erasures are rare, so it reads all bodies and needs no index.
+func (l *Ledger) eraseAttachments(ctx context.Context, due []order) error {
+	going, files := map[[32]byte]bool{}, map[[32]byte]uint64{}
+	for _, o := range due {
+		going[o.body] = true
+		if err := l.eachAttachment(o.body, func(file [32]byte) { files[file] = o.notice }); err != nil {
+			return err
+		}
+	}
+	if err := (records{l.db.Reader()}).scan([]byte{prefixRevision}, func(it *pebble.Iterator) error {
+		for it.First(); it.Valid() && len(files) > 0; it.Next() {
+			rev, err := parseRevision(it.Key(), it.Value())
+			if err == nil && !going[rev.Body] {
+				err = l.eachAttachment(rev.Body, func(file [32]byte) { delete(files, file) })
+			}
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	}); err != nil {
+		return err
+	}
+	for file, notice := range files {
+		if err := l.bodies.EraseAttachment(ctx, file, notice); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// eachAttachment calls f for the attachments of a body, unless that is erased.
+func (l *Ledger) eachAttachment(hash [32]byte, f func(file [32]byte)) error {
 	raw, err := l.bodies.Body(hash)
-	if err != nil && !errors.Is(err, bodystore.ErrErased) && !errors.Is(err, bodystore.ErrNotFound) {
+	if err != nil && !errors.Is(err, bodystore.ErrErased) {
 		return err
 	}
-	var files [][32]byte
-	if raw != nil {
-		if files, err = l.forget(ctx, hash, raw, notice); err != nil {
+	if !bytes.Contains(raw, []byte(`"sha256"`)) { // Most bodies have none, and parsing is slow.
+		return nil
+	}
+	body, err := declaration.PeekBody(raw)
+	for _, at := range attachments(body) {
+		f([32]byte(at.Attachment.GetSha256()))
+	}
+	return err
+}
+
+func (l *Ledger) erase(ctx context.Context, o order) error {
+	body, err := parseStored(l.db.Reader(), o.body)
+	if err != nil {
+		return err
+	}
+	if body != nil {
+		if err := l.forget(o, body); err != nil {
+			return err
+		}
+		if err := l.bodies.Erase(ctx, o.body, o.notice); err != nil {
 			return err
 		}
 	}
-	for _, f := range files {
-		if err := l.bodies.EraseAttachment(ctx, f, notice); err != nil {
-			return err
-		}
-	}
-	if err := l.bodies.Erase(ctx, hash, notice); err != nil {
-		return err
-	}
-	return l.dropOrder(hash)
+	return l.dropOrder(o)
 }
 
-// Ruling says whether an erasure notice counts.
-type Ruling int
-
-// The rulings.
-const (
-	Undecided Ruling = iota
-	Valid
-	Void
-)
-
-func (l *Ledger) rulingOn(notice uint64) (Ruling, error) {
-	if l.ruling == nil {
-		return Valid, nil
-	}
-	entry, err := l.log.Entry(notice)
-	if err != nil {
-		return Undecided, err
-	}
-	envelope, err := declaration.ParseEnvelope(entry)
-	if err != nil {
-		return Undecided, err
-	}
-	return l.ruling(envelope, notice), nil
-}
-
-func (l *Ledger) dropOrder(hash [32]byte) error {
+func (l *Ledger) dropOrder(o order) error {
 	b := l.db.NewBatch()
 	defer b.Close()
-	if err := b.Delete(eraseKey(hash), nil); err != nil {
+	if err := b.Delete(o.key, nil); err != nil {
 		return err
 	}
 	return l.db.Commit(b)
 }
 
-// forget removes from the live records what the body put there, and returns the
-// files that no other live record names.
-func (l *Ledger) forget(_ context.Context, hash [32]byte, raw []byte, notice uint64) ([][32]byte, error) {
-	body, err := declaration.PeekBody(raw)
+// forget removes from the live records what a body put there.
+func (l *Ledger) forget(o order, body *declarationv1.Body) error {
+	subject, err := l.subjectErasedBy(o.notice)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	subject, err := l.subjectErasedBy(notice)
-	if err != nil {
-		return nil, err
-	}
-	live := records{l.db.Reader()}
-	newest, err := live.newest(subject)
-	if err != nil {
-		return nil, err
+	newest, err := records{l.db.Reader()}.newest(subject)
+	if err != nil || newest == nil || newest.Body != o.body {
+		return err
 	}
 	b := l.db.NewBatch()
 	defer b.Close()
-	if newest != nil && newest.Body == hash {
-		if err := unlist(b, subject, body); err != nil {
-			return nil, err
-		}
-		if err := l.db.Commit(b); err != nil {
-			return nil, err
-		}
+	if err := unlist(b, subject, body); err != nil {
+		return err
 	}
-	var files [][32]byte
-	for _, at := range attachments(body) {
-		users, err := live.subjectsUnder(findPrefix(attachmentKey(at.Attachment.GetSha256())))
-		if err != nil {
-			return nil, err
-		}
-		if len(users) == 0 {
-			files = append(files, [32]byte(at.Attachment.GetSha256()))
-		}
-	}
-	return files, nil
+	return l.db.Commit(b)
 }
 
 // subjectErasedBy reads which subject's body a notice erases.
 func (l *Ledger) subjectErasedBy(notice uint64) (declaration.Subject, error) {
-	entry, err := l.log.Entry(notice)
+	signed, err := l.signedAt(notice)
 	if err != nil {
 		return declaration.Subject{}, err
 	}
-	signed, err := declaration.ParseSigned(entry)
-	if err != nil {
-		return declaration.Subject{}, err
+	body, err := parseStored(l.db.Reader(), signed.Statement.BodySHA256)
+	var st *declaration.Statement
+	if e := signed.Statement.Erasure(body); e != nil {
+		st, err = l.statementOf(e.Leaf)
 	}
-	raw, err := l.bodies.Body(signed.Statement.BodySHA256)
-	if err != nil {
-		return declaration.Subject{}, err
-	}
-	body, err := declaration.PeekBody(raw)
-	if err != nil {
-		return declaration.Subject{}, err
-	}
-	st, err := l.statementOf(proof.Hash(body.GetNotice().GetErasure().GetLeaf()))
 	if err != nil || st == nil {
 		return declaration.Subject{}, errors.Join(err, fmt.Errorf("notice %d names no leaf of this log", notice))
 	}
 	return st.Subject, nil
 }
-
-// attachmentKey finds the live records that name a file.
-func attachmentKey(hash []byte) publication.Key { return publication.Key(fmt.Sprintf("file/%x", hash)) }

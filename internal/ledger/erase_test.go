@@ -2,6 +2,7 @@ package ledger_test
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"errors"
 	"io/fs"
 	"os"
@@ -131,5 +132,57 @@ func TestT36NoTwoStatementsShareABody(t *testing.T) {
 			t.Errorf("a twin in the %s: Publish = %v, want it refused", where, err)
 		}
 		mustPublish(t, l, twins[0])
+	}
+}
+
+func TestT36VoidNoticeCancelsNoValidOne(t *testing.T) {
+	p := newPlace(t)
+	final := false
+	p.obey = func(_ *declaration.Signed, index uint64) (now, never bool) { return final && index == 1, index == 2 }
+	l, _ := p.open()
+	sub := p.seal("not/1", owed("a report"))
+	body := statement(t, sub).BodySHA256
+	mustPublish(t, l, sub)
+	for _, n := range []string{"not/2", "not/3"} {
+		mustPublish(t, l, p.seal(n, erasure("not/1", leafOf(sub), body)))
+	}
+	final = true
+	if err := l.FinishErasures(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	var erased *ledger.ErasedError
+	if _, err := l.Body(body); !errors.As(err, &erased) || erased.Notice != 1 {
+		t.Errorf("Body: %v, want it erased by entry 1", err)
+	}
+}
+
+func TestT36AttachmentGoesWithItsLastBody(t *testing.T) {
+	p := newPlace(t)
+	l, _ := p.open()
+	file := []byte("the assessment")
+	up := ledger.Upload{SHA256: sha256.Sum256(file), Size: uint32(len(file))}
+	if err := l.StoreUpload(up, file); err != nil {
+		t.Fatal(err)
+	}
+	attached := func(subject string) ledger.Submission {
+		b := owed(subject)
+		b.Attachments = []*pb.Attachment{{Sha256: up.SHA256[:], Size: &up.Size, Title: new("A report"), MediaType: new("text/plain")}}
+		return p.seal(subject, b)
+	}
+	first, decoy := attached("not/1"), attached("not/2")
+	mustPublish(t, l, first, decoy)
+	mustPublish(t, l, p.seal("not/1", owed("without the file"), next("AMEND", 2, leafOf(first))))
+	mustPublish(t, l, p.seal("not/3", erasure("not/2", leafOf(decoy), statement(t, decoy).BodySHA256)))
+	if _, err := l.Attachment(up.SHA256); err != nil {
+		t.Errorf("after a notice about a decoy: %v", err)
+	}
+	notice := erasure("not/1", leafOf(first), statement(t, first).BodySHA256)
+	if _, err := l.Publish(t.Context(), []ledger.Submission{p.seal("not/2", notice, next("AMEND", 2, leafOf(decoy)))}); err == nil {
+		t.Error("the door took an erasure in a second revision, which mirrors ignore")
+	}
+	notice.Reason = nil
+	mustPublish(t, l, p.seal("not/4", notice))
+	if _, err := l.Attachment(up.SHA256); !errors.As(err, new(*ledger.ErasedError)) {
+		t.Errorf("after both bodies are erased: %v, want it erased", err)
 	}
 }

@@ -26,9 +26,9 @@ type PublisherFunc func(id declaration.KeyID, index uint64) (ed25519.PublicKey, 
 
 // Options say whose log it is. All fields but Now, Logger and Quota are required.
 type Options struct {
-	// Ruling says whether the erasure notice at an index counts. After Undecided, the owner calls FinishErasures again.
-	// Default: every notice counts.
-	Ruling func(notice *declaration.Envelope, index uint64) Ruling
+	// Obey says whether to obey the erasure notice at an index now, or never. If it says neither, the owner calls
+	// FinishErasures again later. Default: now.
+	Obey func(notice *declaration.Signed, index uint64) (now, never bool)
 
 	// City is the member id of the log's owner.
 	City string
@@ -59,7 +59,7 @@ type Options struct {
 
 // Ledger is one city's log. It is safe for concurrent use.
 type Ledger struct {
-	ruling    func(*declaration.Envelope, uint64) Ruling
+	obey      func(*declaration.Signed, uint64) (now, never bool)
 	city      string
 	origin    string
 	db        *pebbledb.DB
@@ -105,7 +105,7 @@ func Open(ctx context.Context, opts Options) (*Ledger, error) {
 		log:       opts.Log,
 		bodies:    opts.Bodies,
 		signer:    opts.Signer,
-		publisher: opts.Publisher, ruling: opts.Ruling,
+		publisher: opts.Publisher, obey: opts.Obey,
 		now:       opts.Now,
 		damaged:   opts.Damaged,
 		onPublish: opts.OnPublish,

@@ -44,6 +44,7 @@ type place struct {
 	to          *uint64 // of the officer's key
 	quota       ledger.Quota
 	now         func() time.Time
+	obey        func(*declaration.Signed, uint64) (now, never bool)
 	known       bool // others know the log
 }
 
@@ -85,6 +86,7 @@ func (p *place) open() (l *ledger.Ledger, closeAll func()) {
 	}
 	l, err = ledger.Open(p.t.Context(), ledger.Options{
 		City: city, DB: db, Log: log, Bodies: bodystore.New(db), Signer: signer, Publisher: p.publisher, Quota: p.quota, Now: p.now, Known: p.known,
+		Obey: p.obey,
 	})
 	if err != nil {
 		p.t.Fatal(err)

@@ -261,7 +261,7 @@ func (l *Ledger) group(in []admitted, out *Outcome) logstore.Group {
 			if _, err := bodystore.StageBody(w, a.Body); err != nil {
 				return err
 			}
-			if err := stageErasure(w, a.body, index[i]); err != nil {
+			if err := stageErasure(w, a.signed.Statement.Erasure(a.body), index[i]); err != nil {
 				return err
 			}
 		}

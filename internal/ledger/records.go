@@ -206,8 +206,8 @@ func derivedKeys(s declaration.Subject, body *declarationv1.Body) [][]byte {
 	for _, key := range publication.Keys(body) {
 		keys = append(keys, appendSubject(findPrefix(key), s))
 	}
-	for _, at := range attachments(body) {
-		keys = append(keys, appendSubject(findPrefix(attachmentKey(at.Attachment.GetSha256())), s))
+	for _, at := range attachments(body) { // Nothing looks these up, but they are part of the frozen disk format.
+		keys = append(keys, appendSubject(findPrefix(publication.Key(fmt.Sprintf("file/%x", at.Attachment.GetSha256()))), s))
 	}
 	return keys
 }

@@ -2,7 +2,6 @@ package ledger
 
 import (
 	"context"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"slices"
@@ -150,15 +149,18 @@ func (r *refill) file(ctx context.Context, f entry.File) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	there, err := r.from.HasBody(f.Sum)
+	if erased && !here {
+		return nil, r.l.bodies.Erase(ctx, f.Sum, notice)
+	}
+	notices, err := r.from.Notices(f.Sum[:])
 	if err != nil {
 		return nil, err
 	}
-	if erased && !there && !here {
-		return nil, r.l.bodies.Erase(ctx, f.Sum, notice)
-	}
 	if erased {
-		if err := r.l.db.Note(eraseKey(f.Sum), binary.BigEndian.AppendUint64(nil, notice)); err != nil {
+		notices = append(notices, mirrorstore.Notice{Index: notice})
+	}
+	for _, n := range notices {
+		if err := r.l.db.Note(formatOrder(f.Sum, n.Index)); err != nil {
 			return nil, err
 		}
 	}
@@ -168,16 +170,16 @@ func (r *refill) file(ctx context.Context, f entry.File) ([]byte, error) {
 	return r.from.Body(f.Sum)
 }
 
-// attachments stores the attachments of live records.
+// attachments stores the attachments of all revisions.
 func (r *refill) attachments() error {
-	return r.from.Used(func(sum [32]byte, index uint64) error {
+	return r.from.Used(func(sum [32]byte) error {
 		here, err := r.l.bodies.HasAttachment(sum)
 		if err != nil || here {
 			return err
 		}
 		data, err := r.from.Attachment(sum)
 		if err != nil {
-			return fmt.Errorf("an attachment of entry %d: %w", index, err)
+			return err
 		}
 		return r.stage([][]byte{data}, bodystore.StageAttachment)
 	})

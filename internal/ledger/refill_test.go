@@ -11,7 +11,9 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // copyOf is what a mirror has of a ledger: entries, and the bodies that it did not have erased.
@@ -19,7 +21,7 @@ type copyOf struct {
 	entries [][]byte
 	bodies  [][]byte
 	absent  []mirrorstore.Absent
-	erased  []mirrorstore.Erasure
+	erased  []mirrorstore.Notice
 	head    checkpoint.Checkpoint
 }
 
@@ -37,7 +39,10 @@ func mirrored(t *testing.T, l *ledger.Ledger) *copyOf {
 		switch {
 		case errors.As(err, &gone):
 			c.absent = append(c.absent, mirrorstore.Absent{Index: uint64(i), Sum: sum})
-			c.erased = append(c.erased, mirrorstore.Erasure{Notice: gone.Notice, Sum: sum})
+			c.erased = append(c.erased, mirrorstore.Notice{
+				Erasure: declaration.Erasure{Leaf: proof.LeafHash(c.entries[i]), Body: sum},
+				Index:   gone.Notice, Subject: statement(t, ledger.Submission{Envelope: c.entries[gone.Notice]}).Subject.Number,
+			})
 		case err != nil:
 			t.Fatal(err)
 		default:
@@ -51,6 +56,7 @@ func mirrored(t *testing.T, l *ledger.Ledger) *copyOf {
 func (c *copyOf) chunk(t *testing.T, from, to uint64) *mirrorstore.Chunk {
 	out := &mirrorstore.Chunk{First: from, Entries: c.entries[from:to]}
 	for _, e := range out.Entries {
+		out.Statements = append(out.Statements, statement(t, ledger.Submission{Envelope: e}))
 		for _, b := range c.bodies {
 			if statement(t, ledger.Submission{Envelope: e}).BodySHA256 == sha256.Sum256(b) {
 				out.Files = append(out.Files, b)
@@ -63,8 +69,8 @@ func (c *copyOf) chunk(t *testing.T, from, to uint64) *mirrorstore.Chunk {
 		}
 	}
 	for _, e := range c.erased {
-		if e.Notice >= from && e.Notice < to {
-			out.Erased = append(out.Erased, e)
+		if e.Index >= from && e.Index < to {
+			out.Notices = append(out.Notices, e)
 		}
 	}
 	return out
@@ -144,7 +150,7 @@ func (c *copyOf) store(t *testing.T) (*mirrorstore.Store, *mirrorstore.Log) {
 
 func appendTo(t *testing.T, log *mirrorstore.Log, c *mirrorstore.Chunk) {
 	t.Helper()
-	if err := log.Append(c); err != nil {
+	if err := errors.Join(log.Append(c), log.Erase(t.Context(), c.Notices, func([]byte) [][32]byte { return nil })); err != nil {
 		t.Fatal(err)
 	}
 }

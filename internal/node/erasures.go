@@ -4,37 +4,29 @@ import (
 	"context"
 	"log/slog"
 
-	"github.com/cityproof/cityproof/internal/ledger"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// ruling says whether an erasure notice counts. The door may have accepted a key that the registry had just ended, so
-// in an alliance that is known only once the notice is final.
-func (m *member) ruling(notice *declaration.Envelope, index uint64) ledger.Ruling {
+// obey implements ledger.Options.Obey. The door may have accepted a key that the registry had just ended, so in an
+// alliance a notice must be final.
+func (m *member) obey(notice *declaration.Signed, index uint64) (now, never bool) {
 	if m.alliance == nil {
-		return ledger.Valid
+		return true, false
 	}
 	final := m.witnessed.Load() // Read it first: the roster is then no older.
 	if m.alliance.roster().Root() == nil {
-		return ledger.Undecided
+		return false, false
 	}
 	own := m.own()
 	if own == nil {
-		return ledger.Valid
+		return true, false
 	}
-	for _, s := range notice.Signatures {
-		key, ok := own.Publisher(s.KeyID, index)
-		switch {
-		case key == nil || own.Pending(s.KeyID):
-			return ledger.Undecided
-		case !ok:
-			return ledger.Void
-		}
+	if index >= final && !own.Left && !own.InDoubt() { // Nothing of a frozen log becomes final, so that can't wait.
+		return false, false
 	}
-	if index < final || own.Left || own.InDoubt() { // Nothing of a frozen log becomes final.
-		return ledger.Valid
-	}
-	return ledger.Undecided
+	ruling := own.Judge(notice, index)
+	return ruling == roster.Valid, ruling == roster.Void
 }
 
 // finishErasures carries out the erasures that have waited for a ruling.

@@ -9,12 +9,13 @@ import (
 	"slices"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs" //nolint:depguard // only for the free disk space, on every platform
+	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
+	"github.com/cityproof/cityproof/internal/peers/mirror"
 )
 
 const (
@@ -120,7 +121,7 @@ func (x *indexer) logs() (out []index.Log) {
 			l := index.Log{City: m.ID(), Roster: r, Checkpoint: a.local.note(m.Origin())}
 			l.InDoubt = m.InDoubt() || a.evidenceAgainst(m.Origin()) != ""
 			if log, err := a.local.log(m.Origin()); err == nil {
-				l.Source = unerased{log}
+				l.Source = unerased{log, m}
 			}
 			out = append(out, l)
 		}
@@ -137,14 +138,15 @@ func (x *indexer) logs() (out []index.Log) {
 
 // unerased hides the bodies that a mirror keeps for 14 days after their erasure. An index that is being rebuilt would otherwise
 // show them until it reaches the notice.
-type unerased struct{ ledger.Stored }
+type unerased struct {
+	ledger.Stored
+	member *roster.Member
+}
 
 // File implements index.Source.
 func (u unerased) File(_ context.Context, sum [sha256.Size]byte) ([]byte, error) {
 	if log, ok := u.Stored.(*mirrorstore.Log); ok {
-		if notice, erased, err := log.ErasedBy(sum); erased && err == nil {
-			return nil, &mirrorstore.ErasedError{Sum: sum, Notice: notice}
-		}
+		return mirror.Unerased(log, u.member, sum)
 	}
 	return u.Body(sum)
 }

@@ -107,7 +107,7 @@ func (m *member) openLog(ctx context.Context, whole *config.Config, logger *slog
 		Bodies:    m.openBodies(),
 		Signer:    m.signer,
 		Publisher: m.publisher,
-		Ruling:    m.ruling,
+		Obey:      m.obey,
 		Quota:     ledger.Quota{StatementsPerHour: whole.Limits.StatementsPerHour, BytesPerDay: whole.Limits.BytesPerDay},
 		Now:       whole.Now,
 		Damaged:   m.takesNothing,

@@ -143,7 +143,7 @@ func (a *alliance) wasFinal(ctx context.Context, c checkpoint.Checkpoint, log wi
 
 // describeForMirror returns what a mirror must know about a member's log.
 func (a *alliance) describeForMirror(m *roster.Member) mirror.Log {
-	log := mirror.LogOf(m)
+	log := mirror.Log{Member: m}
 	log.AnchoredAt = func(anchor []byte) (int64, error) {
 		keys, err := m.LogKeys(anchor)
 		if err != nil {
@@ -162,7 +162,7 @@ func (a *alliance) describeForMirror(m *roster.Member) mirror.Log {
 // copies of its predecessors.
 func (m *member) ownCopies() mirror.Log {
 	a := m.alliance
-	log := mirror.Log{Publisher: m.publisher}
+	var log mirror.Log
 	origins := []string{m.origin}
 	if own := m.own(); own != nil {
 		log = a.describeForMirror(own)

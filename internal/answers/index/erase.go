@@ -3,35 +3,27 @@ package index
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// erasureIn returns what a body erases, or nil if it is no erasure notice.
-func erasureIn(body *declarationv1.Body) *declarationv1.Erasure {
-	n := body.GetNotice()
-	if n.GetType() != declarationv1.NoticeType_NOTICE_TYPE_ERASURE || len(n.GetErasure().GetLeaf()) != sha256.Size {
-		return nil
-	}
-	return n.GetErasure()
-}
-
 // erase obeys an erasure notice. The notice must name an earlier leaf of its own log with that leaf's body, which must not
 // be an erasure notice too.
 func (w *writer) erase(ctx context.Context, notice *revision) {
-	e := erasureIn(notice.body)
+	e := notice.Erasure(notice.body)
 	if e == nil {
 		return
 	}
 	const same = "SELECT id FROM record_revision WHERE id BETWEEN ? AND ? AND body_sha256 = ? AND erased_by IS NULL"
-	named := value[int64](ctx, w.conn, same+" AND leaf = ?", w.base, notice.id-1, e.GetBodySha256(), proof.Hash(e.GetLeaf()).String())
-	if named == 0 || erasureIn(w.parse(w.rawBody(ctx, named))) != nil {
+	named := value[int64](ctx, w.conn, same+" AND leaf = ?", w.base, notice.id-1, e.Body[:], proof.Hash(e.Leaf).String())
+	if named == 0 {
 		return
 	}
-	for _, id := range list[int64](ctx, w.conn, same, w.base, w.lastID(), e.GetBodySha256()) {
+	if r := w.revision(ctx, named); r.Erasure(r.body) != nil {
+		return
+	}
+	for _, id := range list[int64](ctx, w.conn, same, w.base, w.lastID(), e.Body[:]) {
 		w.exec(ctx, "UPDATE record_revision SET body_state = ?, erased_by = ?, name = NULL, reason = NULL WHERE id = ?", Erased, notice.id, id)
 		w.removeContent(ctx, id)
 		w.deriveAgain(ctx, w.revision(ctx, id))

@@ -3,6 +3,8 @@ package index
 import (
 	"context"
 	"crypto/sha256"
+
+	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
 // ErasedBodies returns the hashes that a city's erasure notices name, except those of bodies that the index holds because
@@ -12,8 +14,9 @@ func (v *View) ErasedBodies(ctx context.Context, city string) (map[[sha256.Size]
 	const held = " FROM record_revision WHERE subject > ?1 || '/' AND subject < ?1 || '0' AND body_state = 'HELD'"
 	for _, id := range list[int64](ctx, v.conn, "SELECT id"+held+" AND kind = 'notice'", city) {
 		v.Release()
-		if sum := erasureIn(v.load(ctx, id).Body).GetBodySha256(); len(sum) == sha256.Size {
-			erased[[sha256.Size]byte(sum)] = true
+		r := v.load(ctx, id)
+		if e := (&declaration.Statement{Revision: r.Revision}).Erasure(r.Body); e != nil {
+			erased[e.Body] = true
 		}
 	}
 	for _, sum := range list[[]byte](ctx, v.conn, "SELECT body_sha256"+held+" AND length(body_sha256) = 32", city) {

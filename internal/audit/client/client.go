@@ -254,7 +254,7 @@ func (c *Client) learn(resp *ledgerv1.GetLogResponse) error {
 		if t.City != "" && t.City != info.City {
 			return fmt.Errorf("it is %s's, but the trust file says %s's", info.City, t.City)
 		}
-		k.publisher, k.log, k.originAt = t.Publisher, t.Log, t.OriginAt
+		k.publisher, k.ended, k.log, k.originAt = t.Publisher, t.Ended, t.Log, t.OriginAt
 	} else {
 		k.originAt = (&receipt.Trust{Origin: info.Origin, Earlier: info.Earlier}).OriginAt
 		for _, vkey := range info.VKeys {

@@ -1,7 +1,6 @@
 package client
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 
@@ -26,21 +25,20 @@ func CheckGone(answer []byte, t *receipt.Trust, st *declaration.Statement, leaf 
 	if err != nil {
 		return fail(err)
 	}
-	if err := erases(v.Body, st, leaf); err != nil {
+	if err := erases(v.Statement.Erasure(v.Body), st, leaf); err != nil {
 		return fail(fmt.Errorf("entry %d: %w", v.Index, err))
 	}
 	return v.Body.GetNotice(), v.Index, nil
 }
 
-// erases checks that a body is an erasure notice about the body of a leaf.
-func erases(body *declarationv1.Body, st *declaration.Statement, leaf proof.Hash) error {
-	n := body.GetNotice()
-	switch e := n.GetErasure(); {
-	case n.GetType() != declarationv1.NoticeType_NOTICE_TYPE_ERASURE || e == nil:
+// erases checks that an erasure, which may be nil, is about the body of a leaf.
+func erases(e *declaration.Erasure, st *declaration.Statement, leaf proof.Hash) error {
+	switch {
+	case e == nil:
 		return errors.New("it is not an erasure notice")
-	case !bytes.Equal(e.GetBodySha256(), st.BodySHA256[:]):
+	case e.Body != st.BodySHA256:
 		return errors.New("the erasure notice is about another body")
-	case !bytes.Equal(e.GetLeaf(), leaf[:]):
+	case e.Leaf != leaf:
 		return errors.New("the erasure notice is about another leaf")
 	}
 	return nil

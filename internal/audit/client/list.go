@@ -42,6 +42,9 @@ func (c *Client) List(ctx context.Context, kind declaration.Kind, withdrawn bool
 				return &UnverifiedError{"the list of declarations", fmt.Errorf("it names %s twice, or has no end", subject)}
 			}
 			seen[subject] = true
+			if rec.Body == nil && rec.ErasedBy == nil { // No revision of it counts.
+				continue
+			}
 			if err := each(rec); err != nil {
 				return err
 			}
@@ -67,6 +70,11 @@ func (c *Client) listed(ctx context.Context, page []*ledgerv1.Declaration, kind 
 	for i, d := range page {
 		group.Go(func() error {
 			rec, err := c.Receipt(ctx, d.GetIndex())
+			if l := lateLeaf(err); l != nil {
+				if rec, err = c.Newest(ctx, l.Statement.Subject.String(), ""); lateLeaf(err) != nil {
+					rec, err = &Record{Leaf: l}, nil
+				}
+			}
 			if err != nil {
 				return err
 			}

@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -161,13 +162,21 @@ func (c *Client) withBody(ctx context.Context, what string, l *Leaf, raw []byte)
 	return rec, nil
 }
 
-// Newest returns the revision that the node reports as a subject's newest. Only an audit of the whole log can verify
-// that there is no newer one.
+// Newest returns the revision that the node reports as a subject's newest, skipping those by ended keys. Only an audit
+// of the whole log can verify that there is no newer one.
 //
 // The subject is for example "dep/17" or a nickname; kind says which is meant where
 // a nickname stands for several, and may be empty.
 func (c *Client) Newest(ctx context.Context, subject string, kind declaration.Kind) (*Record, error) {
-	return c.revision(ctx, subject, kind, 0)
+	rec, err := c.revision(ctx, subject, kind, 0)
+	if lateLeaf(err) == nil {
+		return rec, err
+	}
+	all, err := c.History(ctx, subject, kind)
+	if err != nil {
+		return nil, err
+	}
+	return all[len(all)-1], nil
 }
 
 // Revision returns one revision of a subject, 1 or later.
@@ -236,7 +245,7 @@ func (c *Client) historyIndexes(ctx context.Context, subject string, kind declar
 	}
 }
 
-// History returns all revisions of a subject, oldest first. It verifies that each is in the log and names its
+// History returns the revisions of a subject that count, oldest first. It verifies that each is in the log and names its
 // predecessor. As with Newest, it can't verify that the last one is the newest.
 func (c *Client) History(ctx context.Context, subject string, kind declaration.Kind) ([]*Record, error) {
 	indexes, err := c.historyIndexes(ctx, subject, kind)
@@ -245,9 +254,13 @@ func (c *Client) History(ctx context.Context, subject string, kind declaration.K
 	}
 	var out []*Record
 	var before *declaration.Head
+	var none error = &UnverifiedError{subject, errors.New("it lists no revision")}
 	for _, index := range indexes {
 		rec, err := c.Receipt(ctx, index)
-		if err != nil {
+		late := lateLeaf(err)
+		if late != nil {
+			rec, none = &Record{Leaf: late}, err
+		} else if err != nil {
 			return nil, err
 		}
 		st := rec.Statement
@@ -259,10 +272,12 @@ func (c *Client) History(ctx context.Context, subject string, kind declaration.K
 			return nil, &UnverifiedError{subject, err}
 		}
 		before = &declaration.Head{Revision: st.Revision, Leaf: rec.Hash, Operation: st.Operation}
-		out = append(out, rec)
+		if late == nil {
+			out = append(out, rec)
+		}
 	}
 	if len(out) == 0 {
-		return nil, &UnverifiedError{subject, fmt.Errorf("it lists no revision")}
+		return nil, none
 	}
 	if err := asked(out[len(out)-1], subject, kind); err != nil {
 		return nil, &UnverifiedError{subject, err}

@@ -2,6 +2,7 @@ package client
 
 import (
 	"crypto/ed25519"
+	"errors"
 	"fmt"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
@@ -17,7 +18,7 @@ type keys struct {
 	city     string                    // empty: not known, not checked
 	log      []*checkpoint.Verifier
 	// publisher is nil without a trust file. Statement signatures are then not checked.
-	publisher func(id declaration.KeyID, index uint64) (ed25519.PublicKey, bool)
+	publisher, ended func(id declaration.KeyID, index uint64) (ed25519.PublicKey, bool)
 }
 
 func (k *keys) trusted() bool { return k.publisher != nil }
@@ -49,14 +50,23 @@ func (k *keys) leaf(entry []byte, index uint64, path [][]byte, head Head) (*Leaf
 	if err := signed.Statement.CheckPlace(k.originAt(index), k.city); err != nil {
 		return nil, err
 	}
-	if k.publisher != nil {
-		if err := signed.Envelope.Verify(func(id declaration.KeyID) (ed25519.PublicKey, bool) {
-			return k.publisher(id, index)
-		}); err != nil {
-			return nil, err
-		}
-	}
 	l.Statement = signed.Statement
+	if k.publisher == nil {
+		return l, nil
+	}
+	late := false
+	if err := signed.Envelope.Verify(func(id declaration.KeyID) (ed25519.PublicKey, bool) {
+		if key, ok := k.ended(id, index); ok {
+			late = true
+			return key, true
+		}
+		return k.publisher(id, index)
+	}); err != nil {
+		return nil, err
+	}
+	if late {
+		return nil, &lateError{l}
+	}
 	return l, nil
 }
 
@@ -87,13 +97,13 @@ func record(l *Leaf, raw []byte) (*Record, error) {
 func (k *keys) erasure(from *ledgerv1.Receipt, l *Leaf) (*Record, error) {
 	n, err := k.receipt(from)
 	if err != nil {
-		return nil, fmt.Errorf("the erasure notice: %w", err)
+		return nil, errors.New("the erasure notice: " + err.Error()) // A wrapped *lateError would seem to be about l.
 	}
 	rec, err := record(n, from.GetBody())
 	if err != nil {
 		return nil, fmt.Errorf("the erasure notice: %w", err)
 	}
-	if err := erases(rec.Body, l.Statement, l.Hash); err != nil {
+	if err := erases(rec.Statement.Erasure(rec.Body), l.Statement, l.Hash); err != nil {
 		return nil, fmt.Errorf("entry %d: %w", n.Index, err)
 	}
 	return rec, nil

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
 )
 
@@ -35,6 +36,7 @@ func eraseCommand(a *app.App) *cobra.Command {
 authority, and has the node delete that body. Its entry in the log, the notice
 and a visible gap remain, and every proof still holds. It can't be undone.
 In an alliance the body goes once the notice is final; --final waits for that.
+Other revisions stay, and so do the attached files that they name.
 
 Grounds: court_order, legal_duty, personal_data.`,
 		Args:    cobra.ExactArgs(1),
@@ -64,6 +66,9 @@ Grounds: court_order, legal_duty, personal_data.`,
 			return err
 		}
 		a.Say("Will erase the body of %s, revision %d (entry %d), for good.", rec.Statement.Subject, rec.Statement.Revision, rec.Index)
+		if len(publication.Attachments(rec.Body)) > 0 {
+			a.Say("An attached file goes only when every revision that names it is erased.")
+		}
 		return runPublish(cmd.Context(), a, &e.publisher, ".", func(shorthand.Workspace) ([]*source, error) {
 			return oneDraft("erase", rec.Statement.Subject.String(), notice), nil
 		})
@@ -78,16 +83,11 @@ func toErase(ctx context.Context, a *app.App, e *eraser, ws shorthand.Workspace,
 		return nil, err
 	}
 	defer c.Close()
-	var rec *client.Record
-	if e.revision == 0 {
-		rec, err = c.Newest(ctx, subject, "")
-	} else {
-		rec, err = c.Revision(ctx, subject, "", e.revision)
-	}
+	rec, err := c.Link(ctx, subject, e.revision)
 	if err != nil {
 		return nil, err
 	}
-	if rec.ErasedBy != nil {
+	if rec.ErasedBy != nil && !e.emergency { // An emergency order still ends the mirrors' 14 days.
 		return nil, app.Refused(errors.New("it is erased already"), "cityproof show "+term.Line(subject)+" shows the notice")
 	}
 	return rec, nil

@@ -94,7 +94,7 @@ func sign(ctx context.Context, a *app.App, p *publisher, j *job, signed *pending
 	for _, d := range drafts {
 		place := draft.Place{Log: info.Origin, City: info.City, Revision: 1}
 		if d.Operation != declaration.Publish {
-			newest, err := p.client.Newest(ctx, d.Subject.String(), "")
+			newest, err := p.client.Link(ctx, d.Subject.String(), 0)
 			if err != nil {
 				return err
 			}

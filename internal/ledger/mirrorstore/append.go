@@ -2,15 +2,17 @@ package mirrorstore
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"math"
+	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
 
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
@@ -23,26 +25,16 @@ type Chunk struct {
 	Files [][]byte
 	// Absent are the files that no source had.
 	Absent []Absent
-	// Erased are the bodies that valid notices among the entries speak of.
-	Erased []Erasure
+	// Notices are the erasure notices among the entries, whoever signed them.
+	Notices []Notice
 	// Anchors are those among the entries, in their order.
 	Anchors []Anchor
-	// Uses are the attachments that the entries' bodies name; only those of revision 1 that name none may be left out.
+	// Uses are the attachments that the entries' bodies name.
 	Uses []Use
-	// Bodies has the hash of each statement's body, by the statement's place in Entries.
-	Bodies map[int][sha256.Size]byte
-	// Links are the revisions that the entries are the first to claim.
-	Links map[Revision]Link
-	// Keys is the number of officers' keys by which the links were judged.
-	Keys uint32
+	// Statements has the statement of each entry, or nil.
+	Statements []*declaration.Statement
 	// Day is the day of fetching, counted from 1970, for Grown.
 	Day uint64
-}
-
-// Absent is a file that an entry commits to and that nobody gave.
-type Absent struct {
-	Index uint64
-	Sum   [sha256.Size]byte
 }
 
 // RootWith returns the root after appending leaves. It returns ErrMoved if size is not the current size.
@@ -76,12 +68,7 @@ func (l *Log) Append(c *Chunk) error {
 	defer l.day.Unlock()
 	edge, partial := l.edge.Clone(), append([]byte(nil), l.partial...)
 	err := l.db.write(func(b *pebble.Batch) (err error) {
-		for _, a := range c.Absent {
-			if err := b.Set(l.absentKey(a), nil, nil); err != nil {
-				return err
-			}
-		}
-		if err := errors.Join(l.stageOwners(b, c, leaves), l.stageFiles(b, c)); err != nil {
+		if err := errors.Join(l.stageOwners(b, c, leaves), l.stageFiles(b, *c)); err != nil {
 			return err
 		}
 		if partial, err = l.stageEntries(b, c.Entries, leaves, edge, partial); err != nil {
@@ -96,22 +83,34 @@ func (l *Log) Append(c *Chunk) error {
 	return nil
 }
 
-// stageOwners records which leaf each body belongs to, and refuses a second one. Bodies are stored by their hash, so
-// erasing a twin would also erase a record that the notice does not name.
+// stageOwners records the first entry with each body, and the first about each notice's subject. It refuses a second
+// statement with the same body: bodies are stored by their hash, so erasing one twin would erase both.
 func (l *Log) stageOwners(b *pebble.Batch, c *Chunk, leaves []proof.Hash) error {
-	staged := map[[sha256.Size]byte][]byte{}
-	for i, sum := range c.Bodies {
-		key, leaf := l.key(kindOwner, sum[:]...), leaves[i][:]
-		owner, stored, err := l.get(key)
-		if !stored {
-			owner = staged[sum]
+	staged := map[string][]byte{}
+	setOnce := func(key, value []byte) ([]byte, error) {
+		if first, ok := staged[string(key)]; ok {
+			return first, nil
 		}
-		if owner != nil && !bytes.Equal(owner, leaf) {
-			return fmt.Errorf("two statements have the body %x", sum)
+		if first, ok, err := l.get(key); ok || err != nil {
+			return first, err
 		}
-		staged[sum] = leaf
-		if err := errors.Join(err, b.Set(key, leaf, nil)); err != nil {
+		staged[string(key)] = value
+		return value, b.Set(key, value, nil)
+	}
+	for i, st := range c.Statements {
+		if st == nil {
+			continue
+		}
+		index := binary.BigEndian.AppendUint64(nil, c.First+uint64(i))
+		owner, err := setOnce(l.key(kindOwner, st.BodySHA256[:]...), slices.Concat(leaves[i][:], index))
+		if err == nil && st.Subject.Kind == declaration.Notice {
+			_, err = setOnce(l.numbered(kindFirst, uint64(st.Subject.Number)), index)
+		}
+		if err != nil {
 			return err
+		}
+		if !bytes.HasPrefix(owner, leaves[i][:]) {
+			return fmt.Errorf("two statements have the body %x", st.BodySHA256)
 		}
 	}
 	return nil
@@ -140,20 +139,27 @@ func (l *Log) stageEntries(b *pebble.Batch, entries [][]byte, leaves []proof.Has
 	return partial, nil
 }
 
-// stageFiles writes files and what they say, and counts the chunk to its day.
-func (l *Log) stageFiles(b *pebble.Batch, c *Chunk) error {
-	for _, f := range c.Files {
-		if err := b.Set(l.fileKey(Body, sha256.Sum256(f)), f, nil); err != nil {
-			return err
+// stageFiles writes files and what they say, and counts the chunk to its day. It leaves out erased bodies, which may
+// have been fetched just before their erasure. The caller holds l.files.
+func (l *Log) stageFiles(b *pebble.Batch, c Chunk) (err error) {
+	erased := func(sum [sha256.Size]byte) bool {
+		_, ok, lookup := l.ErasedBy(sum)
+		err = cmp.Or(err, lookup)
+		return ok
+	}
+	for _, a := range c.Absent {
+		if !erased(a.Sum) {
+			err = errors.Join(err, b.Set(l.absentKey(a), nil, nil))
 		}
 	}
-	if err := errors.Join(l.stageLinks(b, c), l.stageUses(b, c.Uses)); err != nil {
-		return err
+	for _, f := range c.Files {
+		if sum := sha256.Sum256(f); !erased(sum) {
+			err = errors.Join(err, b.Set(l.fileKey(Body, sum), f, nil))
+		}
 	}
-	if err := l.stageErasures(b, c); err != nil {
-		return err
-	}
-	return l.grow(b, c.Day, c.Entries)
+	c.Uses = slices.DeleteFunc(slices.Clone(c.Uses), func(u Use) bool { return erased(u.Body) })
+	c.Notices = slices.DeleteFunc(slices.Clone(c.Notices), func(n Notice) bool { return erased(n.Reason) })
+	return errors.Join(err, l.stageUses(b, c.Uses), l.stageNotices(b, &c), l.grow(b, c.Day, c.Entries))
 }
 
 // EntryOverhead is about how many bytes an entry takes on the disk beside its own: a hash in a tile, mostly.
@@ -182,52 +188,6 @@ func (l *Log) Grown(day uint64) (uint64, error) {
 	return binary.BigEndian.Uint64(v[8:]), nil
 }
 
-// Owed is what a copy lacks of a head.
-type Owed struct {
-	Entries uint64 `json:"entries"`
-	Files   uint64 `json:"files"` // bodies and attachments of the entries that are there
-}
-
-// Owed returns what the copy lacks of a head of a size.
-func (l *Log) Owed(size uint64) (o Owed, err error) {
-	if held, _ := l.Head(); held < size {
-		o.Entries = size - held
-	}
-	var errs []error
-	err = l.each(kindAbsent, nil, func(rest, _ []byte) bool {
-		if len(rest) != sha256.Size+8 || binary.BigEndian.Uint64(rest[sha256.Size:]) >= size {
-			return true
-		}
-		_, erased, err := l.ErasedBy([sha256.Size]byte(rest))
-		if !erased {
-			o.Files++
-		}
-		errs = append(errs, err)
-		return err == nil
-	})
-	lacking, lerr := l.Lacking(math.MaxUint64) // A later revision or notice settles the debt.
-	for _, a := range lacking {
-		if a.Index < size {
-			o.Files++
-		}
-	}
-	return o, errors.Join(append(errs, err, lerr)...)
-}
-
-// Explained reports whether each body that is missing below a size has an erasure notice below that size.
-func (l *Log) Explained(size uint64) (bool, error) {
-	explained := true
-	var lookup error
-	err := l.each(kindAbsent, nil, func(rest, _ []byte) bool {
-		if len(rest) == sha256.Size+8 && binary.BigEndian.Uint64(rest[sha256.Size:]) < size {
-			notice, erased, err := l.ErasedBy([sha256.Size]byte(rest))
-			explained, lookup = erased && notice < size, err
-		}
-		return explained
-	})
-	return explained, errors.Join(err, lookup)
-}
-
 // DiskUsed estimates the disk space of this copy and of all copies. It leaves out memtables and running compactions.
 func (l *Log) DiskUsed() (own, all uint64) {
 	_ = l.db.use(func(db *pebbledb.DB) error {
@@ -237,47 +197,16 @@ func (l *Log) DiskUsed() (own, all uint64) {
 	return own, all
 }
 
-func (l *Log) absentKey(a Absent) []byte {
-	return binary.BigEndian.AppendUint64(l.key(kindAbsent, a.Sum[:]...), a.Index)
-}
-
-// Absent returns the files, at most limit, that entries of the log commit to, that are not stored, and that no notice erased.
-func (l *Log) Absent(limit int) (out []Absent, err error) {
-	var all []Absent
-	err = l.each(kindAbsent, nil, func(rest, _ []byte) bool {
-		if len(rest) == sha256.Size+8 {
-			all = append(all, Absent{Sum: [sha256.Size]byte(rest), Index: binary.BigEndian.Uint64(rest[sha256.Size:])})
-		}
-		return true
-	})
-	for _, a := range all {
-		_, erased, eerr := l.ErasedBy(a.Sum)
-		if err = errors.Join(err, eerr); err != nil || len(out) == limit {
-			break
-		}
-		if !erased {
-			out = append(out, a)
-		}
-	}
-	return out, err
-}
-
 // Found stores files of a chunk that were absent, with what they say. Its entries are there already.
-func (l *Log) Found(c *Chunk) error {
-	have := map[[sha256.Size]byte]bool{}
-	for _, f := range c.Files {
-		have[sha256.Sum256(f)] = true
-	}
+func (l *Log) Found(c *Chunk, found []Absent) error {
 	l.files.Lock()
 	defer l.files.Unlock()
 	l.day.Lock()
 	defer l.day.Unlock()
 	err := l.db.write(func(b *pebble.Batch) error {
-		err := l.stageFiles(b, &Chunk{Files: c.Files, Links: c.Links, Keys: c.Keys, Uses: c.Uses, Erased: c.Erased, Day: c.Day})
-		for _, a := range c.Absent {
-			if have[a.Sum] {
-				err = errors.Join(err, b.Delete(l.absentKey(a), nil))
-			}
+		err := l.stageFiles(b, Chunk{Files: c.Files, Uses: c.Uses, Notices: c.Notices, Day: c.Day})
+		for _, a := range found {
+			err = errors.Join(err, b.Delete(l.absentKey(a), nil))
 		}
 		return err
 	})

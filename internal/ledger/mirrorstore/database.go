@@ -39,7 +39,7 @@ func openDatabase(dir string, opts Options) (*database, error) {
 // layoutKey holds the number of the layout that FORMAT.md describes.
 var layoutKey = append([]byte{pebbledb.PrefixMeta}, "mirror"...)
 
-const layout = "3"
+const layout = "4"
 
 func (d *database) checkLayout() error {
 	got, err := d.pebble.Noted(layoutKey)

@@ -62,7 +62,7 @@ func (l *Log) has(kind Kind, sum [sha256.Size]byte) (bool, error) {
 	return ok, err
 }
 
-// ErasedBy returns the index of the notice in this log that erased a body, or is about to.
+// ErasedBy returns the index of the notice in this log that erased a body.
 func (l *Log) ErasedBy(sum [sha256.Size]byte) (notice uint64, ok bool, err error) {
 	return l.erasedBy(Body, sum)
 }
@@ -83,26 +83,6 @@ func (l *Log) erasedBy(kind Kind, sum [sha256.Size]byte) (notice uint64, ok bool
 		return 0, false, fmt.Errorf("%d bytes for an erasure", len(v))
 	}
 	return binary.BigEndian.Uint64(v), true, nil
-}
-
-// IsAbsent reports whether a file is recorded as missing.
-func (l *Log) IsAbsent(a Absent) (bool, error) {
-	_, ok, err := l.get(l.absentKey(a))
-	return ok, err
-}
-
-// IsErased reports whether a body is gone by a notice: it must not be stored again.
-func (l *Log) IsErased(sum [sha256.Size]byte) (bool, error) {
-	_, known, err := l.ErasedBy(sum)
-	if err != nil || !known {
-		return false, err
-	}
-	there, err := l.HasBody(sum)
-	if err != nil || there {
-		return false, err
-	}
-	_, waits, err := l.get(l.key(kindPending, sum[:]...))
-	return !waits, err
 }
 
 // Challenge returns what SetChallenge was given last, nil if nothing is kept.

@@ -152,11 +152,7 @@ func (l *Log) MendFile(p Part, data []byte) error {
 	}
 	l.files.Lock()
 	defer l.files.Unlock()
-	there, err := l.has(p.Kind, p.Sum)
-	if err != nil {
-		return err
-	}
-	if _, erased, err := l.erasedBy(p.Kind, p.Sum); err != nil || erased && !there {
+	if _, erased, err := l.erasedBy(p.Kind, p.Sum); err != nil || erased {
 		return err
 	}
 	return l.set(l.fileKey(p.Kind, p.Sum), data)

@@ -125,19 +125,18 @@ const (
 	kindAbsent     = 'a'
 	kindBody       = 'b'
 	kindClock      = 'c'
-	kindDoubt      = 'd'
 	kindEntries    = 'e'
 	kindAttachment = 'f'
 	kindGrown      = 'g'
 	kindHead       = 'h'
 	kindChallenge  = 'k'
 	kindLacking    = 'l'
-	kindRevision   = 'n'
+	kindReason     = 'n'
 	kindOwner      = 'o'
 	kindPurge      = 'p'
-	kindPending    = 'q'
+	kindNotice     = 'q'
 	kindUnfinished = 'r'
-	kindLink       = 's'
+	kindFirst      = 's'
 	kindTile       = 't'
 	kindUsed       = 'u'
 	kindErased     = 'x'
@@ -157,7 +156,7 @@ type Log struct {
 
 	day      sync.Mutex  // held while something is committed that counts to the day
 	files    sync.Mutex  // held while a file is named, mended or erased; taken before the others
-	erasures atomic.Bool // whether there was ever a notice
+	erasures atomic.Bool // whether a body was ever erased
 }
 
 func (l *Log) key(kind byte, rest ...byte) []byte {

@@ -84,7 +84,7 @@ func TestF5AttachmentsAreMirrored(t *testing.T) {
 	}
 }
 
-// F5: a head whose live records name files that nobody gives is not cosigned; what a superseded record named is not needed.
+// F5: a head is not cosigned while any revision names a file that nobody gives.
 func TestF5WithheldAttachmentIsNotCosigned(t *testing.T) {
 	w := newWorld(t)
 	report := []byte("a report")
@@ -97,10 +97,7 @@ func TestF5WithheldAttachmentIsNotCosigned(t *testing.T) {
 		}
 	}
 	w.attached("dep/1", 2)
-	w.mustFollow()
-	w.attached("dep/2", 1, report)
-	delete(w.log.Files, sum)
-	if err := w.follow(); !errors.Is(err, mirror.ErrIncomplete) || w.cosigned() != 2 {
+	if err := w.follow(); !errors.Is(err, mirror.ErrIncomplete) || w.cosigned() != 0 {
 		t.Fatalf("Follow = %v, cosigned %d", err, w.cosigned())
 	}
 	w.log.Files[sum] = report
@@ -110,7 +107,7 @@ func TestF5WithheldAttachmentIsNotCosigned(t *testing.T) {
 	}
 }
 
-// A body that comes late brings its attachments, unless a later revision has taken its place.
+// A body that comes late brings its attachments.
 func TestF5LateBodyBringsItsAttachments(t *testing.T) {
 	w := newWorld(t)
 	report := []byte("a report")
@@ -125,8 +122,7 @@ func TestF5LateBodyBringsItsAttachments(t *testing.T) {
 		t.Fatal(err)
 	}
 	w.attached("dep/1", 2)
-	old, live := sha256.Sum256(append(report, '0')), sha256.Sum256(append(report, '1'))
-	delete(w.log.Files, old)
+	live := sha256.Sum256(append(report, '1'))
 	file := w.log.Files[live]
 	delete(w.log.Files, live)
 	if err := w.follow(); !errors.Is(err, mirror.ErrIncomplete) {

@@ -86,7 +86,7 @@ func notWithheld(ctx context.Context, err error) bool {
 }
 
 // heard opens, updates or closes a challenge after an attempt to copy a log up to head.
-func (c *challenges) heard(ctx context.Context, log *mirrorstore.Log, head checkpoint.Checkpoint, key string, err error) {
+func (c *challenges) heard(ctx context.Context, j *judge, head checkpoint.Checkpoint, key string, err error) {
 	stored, _ := c.turns.LoadOrStore(head.Origin, new(sync.Mutex))
 	turn := stored.(*sync.Mutex)
 	turn.Lock()
@@ -101,39 +101,39 @@ func (c *challenges) heard(ctx context.Context, log *mirrorstore.Log, head check
 	if ch != nil {
 		ch = new(*ch)
 		var oerr error
-		if owed, oerr = log.Owed(ch.Size); oerr != nil {
+		if owed, oerr = j.log.Owed(ch.Size, j.counts); oerr != nil {
 			return // a storage that fails says so itself
 		}
 		if (owed == mirrorstore.Owed{}) || ch.Key != key {
 			c.logger.Info("challenge answered: a log hands out what its head covers, or has new keys", slog.String("log", head.Origin), slog.Uint64("size", ch.Size))
 			ch = nil
-			c.keep(log, head.Origin, nil)
+			c.keep(j.log, head.Origin, nil)
 		}
 	}
 	switch {
 	case err == nil:
 		return // also where an earlier head is whole
 	case ch == nil:
-		c.begin(log, head, key, err)
+		c.begin(j, head, key, err)
 		return
 	case owed.Entries < ch.Owed.Entries, owed.Entries == ch.Owed.Entries && owed.Files < ch.Owed.Files:
 		ch.Since = c.now()
 	}
 	if owed != ch.Owed {
 		ch.Owed = owed
-		c.keep(log, head.Origin, ch)
+		c.keep(j.log, head.Origin, ch)
 	}
 }
 
 // begin opens a challenge.
-func (c *challenges) begin(log *mirrorstore.Log, head checkpoint.Checkpoint, key string, err error) {
-	owed, oerr := log.Owed(head.Size)
+func (c *challenges) begin(j *judge, head checkpoint.Checkpoint, key string, err error) {
+	owed, oerr := j.log.Owed(head.Size, j.counts)
 	if oerr != nil || owed == (mirrorstore.Owed{}) {
 		return
 	}
 	ch := &Challenge{Origin: head.Origin, Size: head.Size, Root: head.Root.String(), Key: key, Since: c.now(), Missing: firstWords(err), Owed: owed}
 	c.logger.Warn("challenge open: a log signed a head, and what it covers is not handed out", slog.String("log", head.Origin), slog.Uint64("size", head.Size), slog.Any("err", err))
-	c.keep(log, head.Origin, ch)
+	c.keep(j.log, head.Origin, ch)
 }
 
 // maxMissing bounds the words of a Challenge, in bytes.

@@ -45,7 +45,7 @@ func TestRevisionByEndedKeyFreesNoAttachment(t *testing.T) {
 	}
 }
 
-func TestNoticeStopsExcusingAGapWhenItsKeyEnds(t *testing.T) {
+func TestT36NoticeByAStoppedKeyExcusesNoGap(t *testing.T) {
 	for _, late := range []bool{false, true} {
 		w := newWorld(t)
 		end := w.stoppedKey("thief")
@@ -57,12 +57,11 @@ func TestNoticeStopsExcusingAGapWhenItsKeyEnds(t *testing.T) {
 		n := &declarationv1.Notice{Type: declarationv1.NoticeType_NOTICE_TYPE_ERASURE.Enum(), Erasure: &declarationv1.Erasure{BodySha256: sum[:], Leaf: leaf[:], Ground: declarationv1.ErasureGround_ERASURE_GROUND_PERSONAL_DATA.Enum()}}
 		w.log.Say(&declarationv1.Body{Record: &declarationv1.Body_Notice{Notice: n}}, "thief", func(s *declaration.Statement) { s.Subject.Kind = declaration.Notice })
 		_ = w.follow()
-		before := w.cosigned()
 		end(0)
 		w.erase()
 		w.log.Declare(1, "officer-1")
 		err := w.follow()
-		if w.cosigned() > before {
+		if w.cosigned() > 0 {
 			t.Errorf("late=%v: cosigned %d (%v), body %d", late, w.cosigned(), err, w.get(fmt.Sprintf("bodies/%x", sum)).Code)
 		}
 	}

@@ -190,7 +190,7 @@ func TestT36CourtsEmergencyIsHonouredAtOnce(t *testing.T) {
 	if got := w.get(fmt.Sprintf("bodies/%x", other)); got.Code != http.StatusOK {
 		t.Errorf("without a court: %d", got.Code)
 	}
-	if !strings.Contains(w.logged.String(), "a court ordered it") || w.mirror.State().Erased != 1 {
+	if !strings.Contains(w.logged.String(), "court_emergency=true") || w.mirror.State().Erased != 1 {
 		t.Errorf("it is not seen: %+v\n%s", w.mirror.State(), w.logged.String())
 	}
 	if w.onDisk(canary) {

@@ -1,21 +1,19 @@
 package mirror
 
 import (
+	"cmp"
 	"context"
-	"crypto/ed25519"
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"slices"
 	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
@@ -34,10 +32,6 @@ type Source interface {
 	String() string
 }
 
-// Publisher finds the key of an id that may sign the leaf at index of a log. It is nil for a log without
-// officers, such as the registry.
-type Publisher func(id declaration.KeyID, index uint64) (ed25519.PublicKey, bool)
-
 const (
 	// chunkBundles is how many bundles are proven and written at once: at most 4,096 entries.
 	chunkBundles = 16
@@ -49,14 +43,20 @@ const (
 	fetches = 8
 )
 
-// Follow copies a log up to a head that the caller has verified. It tries the sources in order, gives each the same
-// time, and continues as long as data arrives. Data proven before an error stays stored.
+// Follow copies a log up to a head that witnesses have signed. It tries the sources in order, gives each the same time,
+// and continues as long as data arrives. On success each body is stored or marked as erased. Data proven before an error
+// stays stored.
 func Follow(ctx context.Context, log *mirrorstore.Log, head checkpoint.Checkpoint, known Log) error {
-	f := follower{log: log, head: head, by: known.Publisher, placed: known.Placed, keys: known.OfficerKeys, bounds: newBounds(Limits{}, nil, time.Now, nil), time: known.AnchoredAt}
+	f := follower{log: log, head: head, known: known, bounds: newBounds(Limits{}, nil, time.Now, nil)}
 	for {
-		if err := follow(ctx, f, known.Sources); !errors.Is(err, errUnfinished) {
-			return err
+		f.judge = newJudge(log, known.Member, head.Size)
+		copying := follow(ctx, f)
+		if errors.Is(copying, errUnfinished) {
+			continue
 		}
+		notices, err := log.Notices(nil)
+		notices = slices.DeleteFunc(notices, func(n mirrorstore.Notice) bool { return !absent(log, n) })
+		return errors.Join(copying, err, log.Erase(ctx, choose(notices, f.judge.below(head.Size)), attachmentsOf))
 	}
 }
 
@@ -64,17 +64,13 @@ func Follow(ctx context.Context, log *mirrorstore.Log, head checkpoint.Checkpoin
 type follower struct {
 	log    *mirrorstore.Log
 	head   checkpoint.Checkpoint
-	by     Publisher
-	keys   uint32 // see Log.OfficerKeys
-	placed func(*declaration.Statement, uint64) bool
+	known  Log
+	judge  *judge
+	bounds *bounds
 	src    limited
 
 	whole bool // skip to the next source if this one lacks a file
 	came  bool // it brought something in this turn
-
-	bounds   *bounds
-	registry bool
-	time     func(anchor []byte) (at int64, err error) // nil: anchors tell no time
 }
 
 // ErrRewritten says that a signed head contradicts the stored copy.
@@ -104,7 +100,7 @@ func (f *follower) run(ctx context.Context) error {
 
 // chunk fetches, checks, proves and stores what comes next.
 func (f *follower) chunk(ctx context.Context, size uint64) error {
-	left, fresh, err := f.bounds.left(f.log, f.head.Origin, f.registry)
+	left, fresh, err := f.bounds.left(f.log, f.head.Origin, f.known.Registry)
 	if err != nil {
 		return err
 	}
@@ -116,40 +112,23 @@ func (f *follower) chunk(ctx context.Context, size uint64) error {
 		f.bounds.exhaust(f.head.Origin)
 		return nil
 	}
-	c := &mirrorstore.Chunk{First: size, Day: f.bounds.day(), Bodies: map[int][sha256.Size]byte{}}
-	for i, r := range read {
-		if c.Entries = append(c.Entries, r.entry); r.statement != nil {
-			c.Bodies[i] = r.files[0].Sum
+	c := &mirrorstore.Chunk{First: size, Day: f.bounds.day()}
+	seen := map[[sha256.Size]byte]bool{}
+	for _, r := range read {
+		c.Entries, c.Statements = append(c.Entries, r.entry), append(c.Statements, r.statement)
+		if r.anchor != nil {
+			c.Anchors = append(c.Anchors, *r.anchor)
 		}
+		r.addFiles(c, seen)
 	}
 	if err := f.prove(ctx, size, c.Entries); err != nil {
 		return err
 	}
-	var claims []claim
-	seen := map[[sha256.Size]byte]bool{}
-	c.Links, c.Keys = map[mirrorstore.Revision]mirrorstore.Link{}, f.keys
-	for i, r := range read {
-		index := size + uint64(i)
-		if err := f.chain(c.Links, index, &r); err != nil {
-			return err
-		}
-		for _, file := range r.files {
-			if err := f.keep(c, index, &r, file, seen); err != nil {
-				return err
-			}
-		}
-		claims = r.addTo(c, index, claims)
-	}
-	erased, err := f.erasures(claims, size, c.Entries)
-	if err != nil {
-		return err
-	}
-	c.Erased = append(c.Erased, erased...)
 	lacking, err := f.attach(ctx, c.Uses)
 	if err != nil {
 		return err
 	}
-	if f.whole && len(lacking) > 0 {
+	if f.whole && lacking {
 		return errLacks
 	}
 	if err := f.log.Append(c); err != nil {
@@ -157,40 +136,6 @@ func (f *follower) chunk(ctx context.Context, size uint64) error {
 	}
 	f.came = true
 	return nil
-}
-
-// keep puts a file of an entry into the chunk, or notes that it is absent.
-func (f *follower) keep(c *mirrorstore.Chunk, index uint64, r *read, file entry.File, seen map[[sha256.Size]byte]bool) error {
-	erased, err := f.log.IsErased(file.Sum)
-	if err != nil || erased {
-		r.says = says{} // A body that is not stored has no effect, or it could erase and leave no reason.
-		return err
-	}
-	if r.got != nil && sha256.Sum256(r.got) == file.Sum {
-		if !seen[file.Sum] {
-			c.Files, seen[file.Sum] = append(c.Files, r.got), true
-		}
-		return nil
-	}
-	have, err := f.log.HasBody(file.Sum)
-	if err == nil && !have {
-		c.Absent = append(c.Absent, mirrorstore.Absent{Index: index, Sum: file.Sum})
-	}
-	return err
-}
-
-// addTo adds the entry's anchor and attachments to a chunk, and appends its erasure claim to claims.
-func (r *read) addTo(c *mirrorstore.Chunk, index uint64, claims []claim) []claim {
-	if r.anchor != nil {
-		c.Anchors = append(c.Anchors, *r.anchor)
-	}
-	if u, ok := r.use(index); ok {
-		c.Uses = append(c.Uses, u)
-	}
-	if r.erases != nil {
-		claims = append(claims, claim{index, r.files[0].Sum, r.erases})
-	}
-	return claims
 }
 
 // within returns the longest prefix of read that fits into left bytes. If fresh is set, it returns at least one entry.
@@ -231,37 +176,7 @@ func (f *follower) prove(ctx context.Context, size uint64, entries [][]byte) err
 
 var errNotThere = errors.New("its entries do not lead to the head that the log signed")
 
-// read is an entry with what it commits to.
-type read struct {
-	entry     []byte
-	statement *declaration.Signed // of any statement
-	files     []entry.File
-	got       []byte              // the first file, where the source gave it
-	signed    *declaration.Signed // of a statement that counts
-	anchor    *mirrorstore.Anchor
-	says
-}
-
-// says holds a body's erasure request and attachment hashes.
-type says struct {
-	erases      *declarationv1.Erasure // of an erasure notice
-	attachments [][sha256.Size]byte
-}
-
-// use returns the attachments that a statement names. ok is false if there is nothing to record.
-func (r *read) use(index uint64) (u mirrorstore.Use, ok bool) {
-	if r.signed == nil { // The statement may count later, but until then it must replace no real record's attachments.
-		u = mirrorstore.Use{Subject: fmt.Sprint("void/", index), Revision: 1, Index: index, Body: sha256.Sum256(r.got), Attachments: r.attachments}
-		return u, len(r.attachments) > 0
-	}
-	if r.signed.Statement.Revision == 1 && len(r.attachments) == 0 {
-		return u, false
-	}
-	st := r.signed.Statement
-	return mirrorstore.Use{Subject: st.Subject.String(), Revision: st.Revision, Index: index, Body: st.BodySHA256, Attachments: r.attachments}, true
-}
-
-// fetch reads the bundles that follow on size, and their files, and judges each entry. The log chooses how large they
+// fetch reads the bundles that follow on size, and their files. The log chooses how large they
 // are, so the bundles after the first share one budget and are dropped when it is spent.
 func (f *follower) fetch(ctx context.Context, size uint64) ([]read, error) {
 	first := size / tile.FullWidth
@@ -350,7 +265,7 @@ func (f *follower) bundle(ctx context.Context, index, size uint64, kept *atomic.
 // file fetches one file, or returns nil if the source lacks it. An answer that it was erased excuses nothing: the notice
 // could be signed into another history. Only notices in the copy count.
 func (f *follower) file(ctx context.Context, sum [sha256.Size]byte) ([]byte, error) {
-	if erased, err := f.log.IsErased(sum); erased || err != nil {
+	if _, erased, err := f.log.ErasedBy(sum); erased || err != nil {
 		return nil, err
 	}
 	if have, err := f.log.Body(sum); err == nil {
@@ -365,84 +280,27 @@ func (f *follower) file(ctx context.Context, sum [sha256.Size]byte) ([]byte, err
 	return nil, ctx.Err()
 }
 
-// parseEntry parses an entry. A malformed one is stored all the same. A statement by an unknown key has no effect,
-// but needs its body: the city can add that key later.
-func (f *follower) parseEntry(index uint64, b []byte) read {
-	r := read{entry: b}
-	e, err := entry.Parse(b)
-	if err != nil {
-		return r
-	}
-	if r.files, r.statement = e.Files, e.Signed; counts(e, index, f.by) {
-		r.signed = e.Signed
-	}
-	if e.Kind == entry.Anchor && f.time != nil && e.Head.Size <= index {
-		if at, err := f.time(b); err == nil && at > 0 {
-			r.anchor = &mirrorstore.Anchor{Size: e.Head.Size, Time: uint64(at)}
-		}
-	}
-	return r
-}
-
-// counts reports whether an entry is signed by a valid key, or needs no signature.
-func counts(e *entry.Entry, index uint64, by Publisher) bool {
-	if e.Kind != entry.Statement {
-		return true
-	}
-	return by != nil && e.Signed.Envelope.Verify(func(id declaration.KeyID) (ed25519.PublicKey, bool) { return by(id, index) }) == nil
-}
-
-// readBody sets r.says from r.got. An erasure counts only if an audit would accept its body.
-func (r *read) readBody() {
-	if r.says = readSays(r.got); r.says.erases == nil || r.signed == nil {
-		r.says.erases = nil
-		return
-	}
-	if _, _, err := r.signed.Statement.ReadBody(r.got); err != nil {
-		r.says.erases = nil
-	}
-}
-
-// readSays reads the erasure and the attachments from a body of any schema.
-func readSays(b []byte) (s says) {
-	body, err := declaration.PeekBody(b)
-	if err != nil {
-		return s
-	}
-	s.erases = erasureIn(body)
-	for _, at := range publication.Attachments(body) {
-		if sum := at.Attachment.GetSha256(); len(sum) == sha256.Size && len(s.attachments) < maxAttachments {
-			s.attachments = append(s.attachments, [sha256.Size]byte(sum))
-		}
-	}
-	return s
-}
-
-// attach fetches missing attachments one at a time, because they are large. It returns those that the source lacks.
-func (f *follower) attach(ctx context.Context, uses []mirrorstore.Use) (lacking [][sha256.Size]byte, err error) {
+// attach fetches missing attachments one at a time, because they are large. It reports whether the source lacks any.
+func (f *follower) attach(ctx context.Context, uses []mirrorstore.Use) (lacking bool, err error) {
 	for _, u := range uses {
-		for _, sum := range u.Attachments {
-			have, err := f.log.HasAttachment(sum)
-			if err != nil {
-				return nil, err
-			}
-			if !have {
-				have, err = f.attachment(ctx, sum)
-			}
-			if err != nil {
-				return nil, err
-			}
-			if !have {
-				lacking = append(lacking, sum)
-			}
+		have, err := f.log.HasAttachment(u.Attachment)
+		if err == nil && !have {
+			_, have, err = f.log.ErasedBy(u.Body) // A repeated entry must not bring an erased file back.
 		}
+		if err == nil && !have {
+			have, err = f.attachment(ctx, u.Attachment)
+		}
+		if err != nil {
+			return false, err
+		}
+		lacking = lacking || !have
 	}
 	return lacking, nil
 }
 
 // attachment fetches and stores one; false where the source does not have it.
 func (f *follower) attachment(ctx context.Context, sum [sha256.Size]byte) (bool, error) {
-	left, fresh, err := f.bounds.left(f.log, f.head.Origin, f.registry)
+	left, fresh, err := f.bounds.left(f.log, f.head.Origin, f.known.Registry)
 	if err != nil {
 		return false, err
 	}
@@ -455,7 +313,7 @@ func (f *follower) attachment(ctx context.Context, sum [sha256.Size]byte) (bool,
 	}
 	if int64(len(b)) > left && !fresh {
 		f.bounds.exhaust(f.head.Origin)
-		_, _, err := f.bounds.left(f.log, f.head.Origin, f.registry) // now a *LimitError
+		_, _, err := f.bounds.left(f.log, f.head.Origin, f.known.Registry) // now a *LimitError
 		return false, err
 	}
 	f.came = true
@@ -465,93 +323,61 @@ func (f *follower) attachment(ctx context.Context, sum [sha256.Size]byte) (bool,
 // maxAbsent is how many missing files are asked for again at a time.
 const maxAbsent = 1000
 
-// fill retries the missing files. It returns ErrIncomplete if some are still missing and not erased.
+// fill asks for the head's missing files again, and returns ErrIncomplete if some stay missing. Only a notice within the
+// head excuses one, or a reader of that head would find a gap without a reason.
 func (f *follower) fill(ctx context.Context) error {
-	still := 0
-	for more := true; more; {
-		var err error
-		if still, more, err = f.fillBodies(ctx); err != nil {
+	for {
+		bodies, attachments, err := f.log.Missing(f.head.Size, f.judge.below(f.head.Size))
+		if err != nil || len(bodies)+len(attachments) == 0 {
 			return err
 		}
-	}
-	lacking, err := f.log.Lacking(f.head.Size)
-	if err != nil {
-		return err
-	}
-	for _, a := range lacking {
-		have, err := f.attachment(ctx, a.Sum)
+		// The newest come first: they may be the notices that excuse the others.
+		slices.SortFunc(bodies, func(a, b mirrorstore.Absent) int { return cmp.Compare(b.Index, a.Index) })
+		came, err := f.fillBodies(ctx, bodies[:min(len(bodies), maxAbsent)])
 		if err != nil {
 			return err
 		}
-		if !have {
-			still++
+		for _, sum := range attachments[:min(len(attachments), maxAbsent)] {
+			have, err := f.attachment(ctx, sum)
+			if came = came || have; err != nil {
+				return err
+			}
+		}
+		if !came {
+			return fmt.Errorf("%w: %d", ErrIncomplete, len(bodies)+len(attachments))
+		}
+		if f.came = true; f.src.watch.late() {
+			return errUnfinished
 		}
 	}
-	if still > 0 {
-		return fmt.Errorf("%w: %d", ErrIncomplete, still)
-	}
-	return nil
 }
 
-// fillBodies requests at most maxAbsent bodies. still counts those below the head that remain missing, and more reports
-// whether to call it again.
-func (f *follower) fillBodies(ctx context.Context) (still int, more bool, err error) {
-	absent, err := f.log.Absent(maxAbsent)
-	if err != nil || len(absent) == 0 {
-		return 0, false, err
+// fillBodies fetches and stores absent bodies, and reports whether any came.
+func (f *follower) fillBodies(ctx context.Context, absent []mirrorstore.Absent) (came bool, err error) {
+	if _, _, err := f.bounds.left(f.log, f.head.Origin, f.known.Registry); err != nil {
+		return false, err
 	}
-	if _, _, err := f.bounds.left(f.log, f.head.Origin, f.registry); err != nil {
-		return 0, false, err
-	}
-	c := &mirrorstore.Chunk{Absent: absent, Day: f.bounds.day()}
-	var claims []claim
-	cut, bytes := len(absent) == maxAbsent, 0
-	for _, a := range absent {
-		if cut = cut || bytes > maxChunkBytes; bytes > maxChunkBytes {
-			break
-		}
-		e, err := f.log.Entry(a.Index)
+	c, seen := &mirrorstore.Chunk{Day: f.bounds.day()}, map[[sha256.Size]byte]bool{}
+	var found []mirrorstore.Absent
+	for i, bytes := 0, 0; i < len(absent) && bytes <= maxChunkBytes; i++ {
+		e, err := f.log.Entry(absent[i].Index)
 		if err != nil {
-			return 0, false, err
+			return false, err
 		}
-		r := f.parseEntry(a.Index, e)
-		r.anchor = nil
-		if err := f.chain(map[mirrorstore.Revision]mirrorstore.Link{}, a.Index, &r); err != nil {
-			return 0, false, err
+		r := f.parseEntry(absent[i].Index, e)
+		if r.got, err = f.file(ctx, absent[i].Sum); err != nil {
+			return false, err
 		}
-		if r.got, err = f.file(ctx, a.Sum); err != nil {
-			return 0, false, err
-		}
-		switch {
-		case r.got != nil:
-			c.Files, bytes = append(c.Files, r.got), bytes+len(r.got)
+		if r.got != nil {
 			r.readBody()
-		case a.Index < f.head.Size:
-			still++
+			r.addFiles(c, seen)
+			found, bytes = append(found, absent[i]), bytes+len(r.got)
 		}
-		claims = r.addTo(c, a.Index, claims)
 	}
-	size, _ := f.log.Head()
-	erased, err := f.erasures(claims, size, nil)
-	if err != nil {
-		return 0, false, err
+	if len(found) == 0 {
+		return false, nil
 	}
-	c.Erased = append(c.Erased, erased...)
-	if _, err = f.attach(ctx, c.Uses); err != nil {
-		return 0, false, err
-	}
-	if err := f.log.Found(c); err != nil {
-		return still, false, err
-	}
-	came := len(c.Files)+len(c.Erased) > 0
-	f.came = f.came || came
-	switch {
-	case !cut:
-		return still, false, nil
-	case !came: // Nothing arrived, and another call would ask for the same files.
-		return max(still, 1), false, nil
-	}
-	return still, still == 0, nil
+	return true, f.log.Found(c, found)
 }
 
 // ErrIncomplete says that bodies are missing that no notice in the log erased.

@@ -1,7 +1,6 @@
 package mirror
 
 import (
-	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -15,7 +14,6 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/peers/peerstore"
 	"github.com/cityproof/cityproof/internal/peers/witness"
-	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
@@ -27,15 +25,8 @@ const Label = "cityproof/mirror/v1"
 // Log describes a mirrored log. Begin must approve each new head of a frozen log, and each one by replaced keys.
 type Log struct {
 	witness.Log
-	Publisher Publisher
-	// OfficerKeys grows whenever Publisher learns a key.
-	OfficerKeys uint32
-	// Pending reports whether a key is stopped and has no end yet. Default: none is.
-	Pending func(declaration.KeyID) bool
-	// Earlier are the logs that this one continues.
-	Earlier []roster.Earlier
-	// Placed reports whether the statement at an index was made for this city and log. Default: it was.
-	Placed func(st *declaration.Statement, index uint64) bool
+	// Member is the city whose log it is. It is nil for the registry, in which nothing can be erased.
+	Member *roster.Member
 	// Registry says that it is the alliance's registry, whose copy has a larger part of the disk.
 	Registry bool
 	// AnchoredAt checks an anchor of the log and returns its time in Unix seconds. Default: anchors tell no time.
@@ -46,12 +37,6 @@ type Log struct {
 	Final func(context.Context) (checkpoint.Checkpoint, error)
 	// Sources are where it is fetched from, the best first.
 	Sources []Source
-}
-
-// LogOf describes a member's log as far as its standing does.
-func LogOf(m *roster.Member) Log {
-	keys := uint32(len(m.Officers()) + len(m.Stopped)) //nolint:gosec // a standing is small
-	return Log{Publisher: m.Publisher, OfficerKeys: keys, Pending: m.Pending, Earlier: m.Earlier, Placed: m.Placed}
 }
 
 // Logs finds the logs that are mirrored; it is asked anew each time.
@@ -159,18 +144,15 @@ func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 	if err != nil {
 		return err
 	}
-	err = follow(ctx, follower{log: log, head: c, by: known.Publisher, placed: known.Placed, keys: known.OfficerKeys, bounds: m.bounds, registry: known.Registry, time: known.AnchoredAt}, known.Sources)
+	j := newJudge(log, known.Member, signed)
+	err = follow(ctx, follower{log: log, head: c, known: known, judge: j, bounds: m.bounds})
 	m.bounds.say(c.Origin, err)
-	m.challenges.heard(ctx, log, c, checkpoint.FormatVKey(known.Keys[0][0].Key()), err)
+	m.challenges.heard(ctx, j, c, checkpoint.FormatVKey(known.Keys[0][0].Key()), err)
 	if err == nil && known.Check != nil && signed < c.Size {
 		err = known.Check(ctx, note)
 	}
 	if err != nil {
 		return err
-	}
-	// A later notice answers a challenge, but a reader of this head would find a gap without a reason.
-	if ok, err := log.Explained(c.Size); !ok || err != nil {
-		return cmp.Or(err, fmt.Errorf("%w: a body's erasure notice comes after this head", ErrIncomplete))
 	}
 	m.whole.Store(c.Origin, wholeCopy{log, c.Size})
 	return nil
@@ -260,9 +242,7 @@ func (m *Mirror) follow(ctx context.Context, origin string, known Log, src Sourc
 		return err
 	}
 	if held, _ := log.Head(); head.Size == cosigned && head.Root == root && held >= cosigned {
-		if doubts, err := log.Doubts(known.OfficerKeys); len(doubts) == 0 {
-			return err
-		}
+		return nil
 	}
 	if err := hold(ctx, head, note); err != nil {
 		m.opts.Seen(note) // a log that shows two histories can't prove the second one

@@ -166,13 +166,12 @@ func (w *world) Mirrored(origin string) (mirror.Log, bool) {
 		begin = func(_ context.Context, c checkpoint.Checkpoint, _ bool) error { return w.ended(c) }
 	}
 	return mirror.Log{
-		Log: witness.Log{Keys: keys, Frozen: frozen, Begin: begin}, Publisher: m.Publisher, Registry: origin == w.first, Sources: sources,
+		Log: witness.Log{Keys: keys, Frozen: frozen, Begin: begin}, Member: m, Registry: origin == w.first, Sources: sources,
 		Final: func(ctx context.Context) (c checkpoint.Checkpoint, err error) {
 			c.Size = uint64(len(w.log.Entries) - w.unwitnessed)
 			c.Root, err = tile.Root(ctx, w.log, c.Size)
 			return c, err
 		},
-		Placed: m.Placed, Pending: m.Pending, OfficerKeys: mirror.LogOf(m).OfficerKeys,
 		AnchoredAt: func(anchor []byte) (int64, error) {
 			beat, err := w.r.Heartbeat(m, 0, anchor)
 			return beat.Time, err
@@ -416,7 +415,7 @@ func TestF5ManyAbsentBodiesAllCount(t *testing.T) {
 	}
 	w.log.Files[last] = all[last]
 	w.mustFollow()
-	if owed, err := w.copied().Owed(2300); err != nil || owed != (mirrorstore.Owed{}) {
+	if owed, err := w.copied().Owed(2300, nil); err != nil || owed != (mirrorstore.Owed{}) {
 		t.Errorf("it lacks %+v, %v", owed, err)
 	}
 }

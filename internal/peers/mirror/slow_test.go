@@ -102,7 +102,7 @@ func TestSlowSourceGivesAllInTheEnd(t *testing.T) {
 		if err := mirror.Follow(t.Context(), w.copied(), head, known); err != nil {
 			t.Fatal(err)
 		}
-		if owed, err := w.copied().Owed(size); owed.Entries+owed.Files != 0 || err != nil {
+		if owed, err := w.copied().Owed(size, nil); owed.Entries+owed.Files != 0 || err != nil {
 			t.Errorf("the copy lacks %+v, %v", owed, err)
 		}
 	})

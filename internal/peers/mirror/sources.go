@@ -17,15 +17,12 @@ var (
 //
 // In the first round a source is skipped as soon as it lacks a file, so it delays the others once and not for every
 // file. The second round accepts incomplete data.
-func follow(ctx context.Context, f follower, sources []Source) error {
-	if err := f.rejudge(ctx); err != nil {
-		return err
-	}
+func follow(ctx context.Context, f follower) error {
 	var errs []error
 	unfinished := false
 	for _, f.whole = range []bool{true, false} {
 		errs = nil
-		for _, src := range sources {
+		for _, src := range f.known.Sources {
 			f.src, f.came = f.bounds.limit(src, f.head.Origin), false
 			err := f.run(ctx)
 			var limit *LimitError

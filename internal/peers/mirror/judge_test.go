@@ -10,16 +10,19 @@ import (
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 func TestT36VoidNoticeErasesNothing(t *testing.T) {
 	for name, edit := range map[string]func(*declaration.Statement){
-		"other log": func(s *declaration.Statement) { s.Log = "test.example/other" },
+		"other log":     func(s *declaration.Statement) { s.Log = "test.example/other" },
+		"subject taken": func(s *declaration.Statement) { s.Subject.Number = 99 },
 		"broken chain": func(s *declaration.Statement) {
 			s.Revision, s.Operation, s.Previous = 2, declaration.Amend, [32]byte{1}
 		}} {
 		w := newWorld(t)
 		sum, leaf := w.secret(canary)
+		w.attached("not/99", 1)
 		w.mustFollow()
 		n := &declarationv1.Notice{Type: declarationv1.NoticeType_NOTICE_TYPE_ERASURE.Enum(), Erasure: &declarationv1.Erasure{BodySha256: sum[:], Leaf: leaf[:]}}
 		emergencyOrder(n)
@@ -89,5 +92,38 @@ func TestT36NoticeWhoseKeyStopsCountingErasesNothing(t *testing.T) {
 	w.erase()
 	if _, marked, err := w.copied().ErasedBy(sum); marked || err != nil || !w.onDisk(canary) {
 		t.Errorf("the body is erased or marked so (%v, %v)", marked, err)
+	}
+}
+
+func TestT36EmergencyOrderEndsTheWait(t *testing.T) {
+	w := newWorld(t)
+	sum, leaf := w.secret(canary)
+	w.notice(sum, leaf, func(*declarationv1.Notice) {})
+	w.mustFollow()
+	if w.erase(); !w.onDisk(canary) {
+		t.Fatal("an ordinary notice erased the body at once")
+	}
+	w.notice(sum, leaf, emergencyOrder)
+	w.mustFollow()
+	if w.erase(); w.onDisk(canary) {
+		t.Error("the body is still on the disk after an emergency order")
+	}
+}
+
+func TestT36EarlierRevisionKeepsItsAttachment(t *testing.T) {
+	w := newWorld(t)
+	path := fmt.Sprintf("attachments/%x", sha256.Sum256([]byte(canary)))
+	first := w.attached("dep/1", 1, []byte(canary))
+	w.attached("dep/1", 2)
+	sum, leaf := w.secret("decoy", []byte(canary))
+	w.notice(sum, leaf, emergencyOrder)
+	w.mustFollow()
+	if w.erase(); w.get(path).Code != 200 {
+		t.Fatal("a notice about a decoy erased the attachment")
+	}
+	w.notice(first, proof.LeafHash(w.log.Entries[0]), emergencyOrder)
+	w.mustFollow()
+	if w.erase(); w.get(path).Code != 410 {
+		t.Error("the attachment has outlived all bodies that name it")
 	}
 }

@@ -1,0 +1,113 @@
+package mirrorstore
+
+import (
+	"bytes"
+	"cmp"
+	"crypto/sha256"
+	"encoding/binary"
+	"errors"
+	"slices"
+
+	"github.com/cockroachdb/pebble/v2"
+
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// Notice is an erasure notice that has not been obeyed. The store does not know whether its keys count: that changes
+// with the registry, so callers judge it each time.
+type Notice struct {
+	declaration.Erasure
+	Index   uint64
+	Subject uint32            // 7 for not/7
+	Reason  [sha256.Size]byte // the hash of the notice's own body
+	Time    uint64            // log time; 0 until an anchor covers the notice
+}
+
+func (l *Log) stageNotice(b *pebble.Batch, n Notice) error {
+	value, err := binary.Append(nil, binary.BigEndian, n)
+	return errors.Join(err, b.Set(binary.BigEndian.AppendUint64(l.key(kindNotice, n.Body[:]...), n.Index), value, nil))
+}
+
+// stageNotices records the chunk's notices, dates those that its anchors cover, and advances the log's time.
+func (l *Log) stageNotices(b *pebble.Batch, c *Chunk) error {
+	for _, n := range c.Notices {
+		if err := errors.Join(l.stageNotice(b, n), b.Set(l.key(kindReason, n.Reason[:]...), nil, nil)); err != nil {
+			return err
+		}
+	}
+	if len(c.Anchors) == 0 {
+		return nil
+	}
+	now, err := l.Time()
+	if err != nil {
+		return err
+	}
+	stored, err := l.notices(nil)
+	undated := slices.DeleteFunc(append(stored, c.Notices...), func(n Notice) bool { return n.Time != 0 })
+	slices.SortFunc(undated, func(a, b Notice) int { return cmp.Compare(a.Index, b.Index) })
+	for _, a := range c.Anchors {
+		for now = max(now, a.Time); len(undated) > 0 && undated[0].Index < a.Size; undated = undated[1:] {
+			undated[0].Time = now
+			err = errors.Join(err, l.stageNotice(b, undated[0]))
+		}
+	}
+	return errors.Join(err, b.Set(l.key(kindClock), binary.BigEndian.AppendUint64(nil, now), nil))
+}
+
+func (l *Log) notices(body []byte) (out []Notice, err error) {
+	err = l.each(kindNotice, body, func(_, value []byte) bool {
+		var n Notice
+		if _, err := binary.Decode(value, binary.BigEndian, &n); err == nil {
+			out = append(out, n)
+		}
+		return true
+	})
+	return out, err
+}
+
+// Notices returns the notices that erase a body if their keys count, ordered by body and index. nil selects all bodies.
+func (l *Log) Notices(body []byte) ([]Notice, error) {
+	all, err := l.notices(body)
+	all = slices.DeleteFunc(all, func(n Notice) bool {
+		ok, lookup := l.applies(n)
+		err = cmp.Or(err, lookup)
+		return !ok
+	})
+	return all, err
+}
+
+// applies checks everything about a notice that does not depend on keys.
+func (l *Log) applies(n Notice) (bool, error) {
+	// It must name an earlier leaf, and that leaf's body.
+	owner, _, err := l.get(l.key(kindOwner, n.Body[:]...))
+	if at, ok := bytes.CutPrefix(owner, n.Leaf[:]); !ok || len(at) != 8 || binary.BigEndian.Uint64(at) >= n.Index {
+		return false, err
+	}
+	// It must be the first statement about its subject, or audits and pages would ignore it.
+	first, _, err := l.get(l.numbered(kindFirst, uint64(n.Subject)))
+	if len(first) != 8 || binary.BigEndian.Uint64(first) != n.Index {
+		return false, err
+	}
+	// The body must not be the reason for another gap, and not be erased already.
+	for _, kind := range []byte{kindReason, kindErased} {
+		if _, found, err := l.get(l.key(kind, n.Body[:]...)); found || err != nil {
+			return false, err
+		}
+	}
+	return true, nil
+}
+
+// Anchor is a valid anchor in the log.
+type Anchor struct {
+	Size uint64 // of the head that it anchors
+	Time uint64 // the lower median of the witnesses' times, Unix seconds
+}
+
+// Time is the time of the newest anchor of the log that is stored, in Unix seconds; 0 if there is none.
+func (l *Log) Time() (uint64, error) {
+	v, ok, err := l.get(l.key(kindClock))
+	if err != nil || !ok || len(v) != 8 {
+		return 0, err
+	}
+	return binary.BigEndian.Uint64(v), nil
+}

@@ -155,7 +155,7 @@ func (v *View) Changes(ctx context.Context, q ChangeQuery) (page []Change, total
 	if err != nil {
 		return nil, 0, err
 	}
-	if total = v.count(ctx, s.String(), s.args...); q.Offset >= total {
+	if total = v.count(ctx, s); q.Offset >= total {
 		return nil, total, v.err
 	}
 	query := "SELECT d.serial" + s.String() + " ORDER BY r.logged_at DESC, d.id DESC, d.n" + s.page(q.Offset, q.Limit)
@@ -180,21 +180,25 @@ func (v *View) Changes(ctx context.Context, q ChangeQuery) (page []Change, total
 	return page, total, v.err
 }
 
-// ChangeFacets counts the changes that fit a query by "effect", "field" (the topic), "city" and "day".
+// ChangeFacets counts the changes that fit a query by "effect", "field" (the topic), "city" and "day". The facets
+// "WEAKENS" and "STRENGTHENS" count those changes by day.
 func (v *View) ChangeFacets(ctx context.Context, q ChangeQuery) (map[string][]Count, error) {
 	s, err := v.selectChanges(q)
 	if err != nil {
 		return nil, err
 	}
 	counts := remember(v, fmt.Sprintf("%s%q", s, s.args), func() (map[string][]Count, int) {
-		names, values := []string{"effect", "field", "city", "day"}, [4]string{}
-		t := newTally(names...)
+		names, values := []string{"effect", "field", "city", "day", "WEAKENS", "STRENGTHENS"}, [4]string{}
+		t, rows := newTally(names...), 0
 		for scan := range v.rows(ctx, "SELECT d.effect, d.topic, r.city, min(r.logged_on, ?1)"+s.String(), s.args...) {
 			scan(&values[0], &values[1], &values[2], &values[3])
+			rows++
+			t.add(values[0], values[3])
 			for i, value := range values {
 				t.add(names[i], value)
 			}
 		}
+		v.counted(s, rows)
 		return t.counts()
 	})
 	return cloneCounts(counts), v.err

@@ -27,8 +27,7 @@ type City struct {
 	Void       int       // entries that have no valid signature, or break their chain
 
 	// The rest is as of the view's day.
-	InDoubt, Left     bool
-	Records, Weakened int // standing records, and changes that weaken
+	InDoubt, Left bool
 }
 
 const (
@@ -47,8 +46,6 @@ func (v *View) Cities(ctx context.Context) ([]City, error) {
 		for scan := range v.rows(ctx, withDay+`SELECT c.city, name, country, region, origin, url, tree_size, tree_root, checkpoint, head_at, witnessed,
 			entries < tree_size, incomplete, ifnull(m.forked, 0), ifnull(m.has_left, 0), progress ->> 'Void',
 			(SELECT count(*) FROM record_revision INDEXED BY record_missing WHERE body_state = 'MISSING' AND id`+cityIDs+`),
-			(SELECT count(*) FROM answer WHERE logged_on <= ?2 AND gone_on > ?2 AND id`+cityIDs+`),
-			(SELECT count(*) FROM difference d CROSS JOIN record_revision r USING (id) WHERE effect = 'WEAKENS' AND field NOT GLOB 'source.*' AND r.logged_on <= ?2 AND d.id`+cityIDs+`),
 			(SELECT json FROM answer a CROSS JOIN body USING (id) WHERE kind = 'member' AND a.logged_on <= ?2 AND gone_on > ?2 AND a.id`+cityIDs+`
 				AND json ->> '$.member.id' = c.city ORDER BY a.id DESC LIMIT 1)
 			FROM as_of, city c LEFT JOIN membership m ON m.city = c.city AND m.n = (SELECT max(n) FROM membership WHERE city = c.city AND logged_on <= ?2)
@@ -57,7 +54,7 @@ func (v *View) Cities(ctx context.Context) ([]City, error) {
 			var at int64
 			var member []byte
 			scan(&c.ID, &c.Name, &c.Country, &c.Region, &c.Origin, &c.URL, &c.Size, (*hashColumn)(&c.Root), &c.Checkpoint, &at, &c.Witnessed,
-				&c.Behind, &c.Incomplete, &c.InDoubt, &c.Left, &c.Void, &c.Missing, &c.Records, &c.Weakened, &member)
+				&c.Behind, &c.Incomplete, &c.InDoubt, &c.Left, &c.Void, &c.Missing, &member)
 			if at != 0 {
 				c.HeadAt = time.Unix(at, 0).UTC()
 			}
@@ -70,6 +67,28 @@ func (v *View) Cities(ctx context.Context) ([]City, error) {
 		return out, min(size, maxMemo/3) // Every page needs the cities, so they are kept however many they are.
 	})
 	return slices.Clone(cities), v.err
+}
+
+// Totals are a city's standing records, and its changes that weaken.
+type Totals struct{ Records, Weakened int }
+
+// Totals returns them by city. Unlike Cities, it reads a row of every record. The caller must not modify the map.
+func (v *View) Totals(ctx context.Context) (map[string]Totals, error) {
+	totals := remember(v, "totals", func() (map[string]Totals, int) {
+		out := map[string]Totals{}
+		for scan := range v.rows(ctx, `SELECT c.city,
+			(SELECT count(*) FROM answer WHERE logged_on <= ?1 AND gone_on > ?1 AND id`+cityIDs+`),
+			(SELECT count(*) FROM difference d CROSS JOIN record_revision r USING (id)
+				WHERE effect = 'WEAKENS' AND field NOT GLOB 'source.*' AND r.logged_on <= ?1 AND d.id`+cityIDs+`)
+			FROM city c`, v.upto) {
+			var city string
+			var t Totals
+			scan(&city, &t.Records, &t.Weakened)
+			out[city] = t
+		}
+		return out, 96 * len(out)
+	})
+	return totals, v.err
 }
 
 // FirstDay returns the first day on which the register has a record, or today if it has none.

@@ -55,6 +55,8 @@ func (s *selection) arg(v any) string {
 
 func (s *selection) String() string { return " FROM " + s.from + " WHERE " + s.where }
 
+func (s *selection) key() string { return fmt.Sprintf("%s%#v", s, s.args) }
+
 // inCity restricts a column of ids to one log.
 func (s *selection) inCity(column, city string) {
 	first := fmt.Sprintf("(SELECT number * %d FROM city WHERE city = %s)", perCity, s.arg(city))
@@ -122,7 +124,7 @@ func (v *View) Records(ctx context.Context, q Query) (page []*Record, total int,
 	if err != nil {
 		return nil, 0, err
 	}
-	if total = v.count(ctx, s.String(), s.args...); q.Offset >= total {
+	if total = v.count(ctx, s); q.Offset >= total {
 		return nil, total, v.err
 	}
 	const mainKindsFirst = "a.kind NOT IN ('deployment', 'service'), "
@@ -205,14 +207,16 @@ func (v *View) Facets(ctx context.Context, q Query, names ...string) (map[string
 		return map[string][]Count{}, err
 	}
 	counts := remember(v, fmt.Sprintf("%q%s%q", names, s, s.args), func() (map[string][]Count, int) {
-		t := newTally(names...)
+		t, rows := newTally(names...), 0
 		var facets string
 		for scan := range v.rows(ctx, "SELECT "+facetsOnDay+s.String(), s.args...) {
 			scan(&facets)
+			rows++
 			for facet, value := range pairs(facets) {
 				t.add(facet, value)
 			}
 		}
+		v.counted(s, rows)
 		return t.counts()
 	})
 	return cloneCounts(counts), v.err
@@ -279,6 +283,14 @@ func (v *View) SitesByCity(ctx context.Context, q Query) ([]Count, error) {
 		return out, 96 * len(out)
 	})
 	return slices.Clone(counts), v.err
+}
+
+// CityIn returns the city that has most sites in a rectangle of degrees, or "".
+func (v *View) CityIn(ctx context.Context, west, south, east, north float64) (string, error) {
+	city := value[string](ctx, v.conn, `SELECT r.city FROM site s CROSS JOIN record_revision r USING (id)
+		WHERE longitude BETWEEN ?1 AND ?3 AND latitude BETWEEN ?2 AND ?4 AND r.logged_on <= ?5 AND r.gone_on > ?5
+		GROUP BY 1 ORDER BY count(*) DESC, 1 LIMIT 1`, west, south, east, north, v.upto)
+	return city, v.err
 }
 
 // Party is an organisation's role in one record.

@@ -60,7 +60,9 @@ func TestAsOf(t *testing.T) {
 		w.want("LinkedFrom", keys(v.LinkedFrom(ctx, found[0].Record, "")), "[dep/1@1]")
 		cities, err := v.Cities(ctx)
 		must(t, err)
-		w.want("Cities", []any{len(cities), cities[2].ID, cities[2].Size, cities[2].Records, cities[2].Weakened}, "[4 nl-kanaalstad 6 2 1]")
+		totals, err := v.Totals(ctx)
+		must(t, err)
+		w.want("Cities", []any{len(cities), cities[2].ID, cities[2].Size, totals[cities[2].ID]}, "[4 nl-kanaalstad 6 {2 1}]")
 		return nil
 	})
 	w.Now = w.Now.AddDate(0, 0, 1) // An entry that is still pending belongs to no past day.
@@ -90,7 +92,7 @@ func TestWhoUsesWhat(t *testing.T) {
 	w.endDay()
 	w.publish("dep/1", gate)
 	w.update()
-	for day, want := range map[string]string{day1: "DECLARES NONE [com/1]", day2: "SILENT []", day3: "USES [dep/1]"} {
+	for day, want := range map[string]string{day1: "DECLARES NONE [com/1]", day2: "SILENT [com/1]", day3: "USES [dep/1]"} {
 		w.read(day, func(ctx context.Context, v *index.View) error {
 			all, err := v.Watch(ctx)
 			must(t, err)
@@ -99,6 +101,9 @@ func TestWhoUsesWhat(t *testing.T) {
 		})
 	}
 	w.wantSQL("", "SELECT city FROM watch WHERE answer = 'USES'", "[[nl-kanaalstad]]")
+	w.amend("dep/1", `"deployment":{"status":"STATUS_SUSPENDED","capabilities":[`+faces+`]}`)
+	w.update()
+	w.wantSQL("", "SELECT answer FROM watch WHERE records <> ''", "[[PLANNED OR PAUSED]]")
 }
 
 func TestSearch(t *testing.T) {

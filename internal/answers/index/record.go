@@ -64,7 +64,10 @@ const (
 )
 
 // Release says that the caller no longer holds the records that it got so far, so that large bodies can be loaded again.
-func (v *View) Release() { v.loaded = 0 }
+func (v *View) Release() {
+	v.loaded = 0
+	clear(v.held)
+}
 
 func subjectOf(key string) declaration.Subject {
 	_, text, _ := strings.Cut(key, "/")
@@ -74,6 +77,9 @@ func subjectOf(key string) declaration.Subject {
 
 // load reads a revision, and checks its body's hash again.
 func (v *View) load(ctx context.Context, id int64) *Record {
+	if r := v.held[id]; r != nil {
+		return r
+	}
 	r := &Record{ID: id}
 	var key, day, notice string
 	var at int64
@@ -98,6 +104,9 @@ func (v *View) load(ctx context.Context, id int64) *Record {
 		v.loaded += w
 	}
 	r.Raw, r.Body = raw, v.parse(raw)
+	if len(v.held) < maxUses {
+		v.held[id] = r
+	}
 	return r
 }
 

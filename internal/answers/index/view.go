@@ -17,9 +17,10 @@ type View struct {
 
 	*conn
 	x       *Index
-	upto    string // the last logged_on that counts
-	version uint64 // of the snapshot; odd if it is not known
-	loaded  int    // weight of the large bodies so far
+	upto    string            // the last logged_on that counts
+	version uint64            // of the snapshot; odd if it is not known
+	held    map[int64]*Record // loaded since the last Release
+	loaded  int               // weight of the large bodies so far
 }
 
 // maxWait is how long Read waits for a connection.
@@ -32,7 +33,7 @@ func (x *Index) Read(ctx context.Context, day string, f func(*View) error) error
 	if err != nil {
 		return err
 	}
-	v := &View{Day: day, x: x, upto: day}
+	v := &View{Day: day, x: x, upto: day, held: map[int64]*Record{}}
 	if day == x.today() {
 		v.upto = pending
 	}
@@ -121,11 +122,14 @@ func (v *View) numbers(ctx context.Context, query string, args ...any) []int64 {
 	})
 }
 
-func (v *View) count(ctx context.Context, from string, args ...any) int {
-	if n := v.numbers(ctx, "SELECT count(*) "+from, args...); len(n) > 0 {
-		return int(n[0])
-	}
-	return 0
+// count returns the number of rows of a selection.
+func (v *View) count(ctx context.Context, s *selection) int {
+	return remember(v, s.key(), func() (int, int) { return value[int](ctx, v.conn, "SELECT count(*) "+s.String(), s.args...), 0 })
+}
+
+// counted saves count a pass over the rows that the caller has just read.
+func (v *View) counted(s *selection, rows int) {
+	remember(v, s.key(), func() (int, int) { return rows, 0 })
 }
 
 // hashColumn scans a hash that is stored as text.

@@ -15,6 +15,7 @@ type Answer string
 // The answers.
 const (
 	Uses         Answer = "USES"
+	NotRunning   Answer = "PLANNED OR PAUSED"
 	DeclaresNone Answer = "DECLARES NONE"
 	Silent       Answer = "SILENT"
 )
@@ -23,7 +24,9 @@ const (
 type Watch struct {
 	City, Term string
 	Answer     Answer
-	Keys       []string // of the first MaxLimit records that give the answer; the caller must not modify them
+	// Keys names the first MaxLimit records that give the answer. For Silent, these are denials that no longer hold. The
+	// caller must not modify them.
+	Keys []string
 }
 
 func schemeOf(t *declarationv1.Term) vocabulary.Scheme { return vocabulary.Scheme(enum(t.GetScheme())) }
@@ -54,16 +57,22 @@ func denied(b *declarationv1.Body) (out []string) {
 
 // watchSQL is the view watch. What a log's owner copied from others is not its own answer.
 const watchSQL = `SELECT c.city, w.term,
-    CASE WHEN s.uses IS NOT NULL THEN 'USES' WHEN s.denies IS NOT NULL THEN 'DECLARES NONE' ELSE 'SILENT' END AS answer,
-    coalesce(s.uses, s.denies, '') AS records
+    CASE WHEN s.uses IS NOT NULL THEN 'USES' WHEN s.has IS NOT NULL THEN 'PLANNED OR PAUSED'
+      WHEN s.denies IS NOT NULL THEN 'DECLARES NONE' ELSE 'SILENT' END AS answer,
+    coalesce(s.uses, s.has, s.denies, s.denied, '') AS records
   FROM as_of, city c, watch_term w LEFT JOIN (
-    SELECT r.city, t.value, group_concat(iif(t.field = 'watch', r.subject, NULL), ' ') AS uses,
-      group_concat(iif(t.field = 'watch', NULL, r.subject), ' ') AS denies
+    SELECT r.city, t.value,
+      group_concat(r.subject, ' ') FILTER (WHERE t.field = 'watch'
+        AND (ifnull(d.status, 'IN_USE') IN ('IN_USE', 'PILOT') OR d.status = 'PLANNED' AND d.starts_on <= day)) AS uses,
+      group_concat(r.subject, ' ') FILTER (WHERE t.field = 'watch') AS has,
+      group_concat(r.subject, ' ') FILTER (WHERE t.field <> 'watch' AND r.gone_on > upto
+        AND n.state IS NOT 'ABANDONED' AND ifnull(n.negative_until, day) >= day) AS denies,
+      max(r.subject) FILTER (WHERE t.field <> 'watch') AS denied
     FROM as_of CROSS JOIN tag t INDEXED BY tag_watch CROSS JOIN record_revision r ON r.id = t.id
     LEFT JOIN deployment_fields d ON d.id = t.id LEFT JOIN commitment_fields n ON n.id = t.id
-    WHERE t.field IN ('watch', 'declares_none') AND r.logged_on <= upto AND r.gone_on > upto AND r.operation <> 'WITHDRAW'
-      AND r.provenance <> 'IMPORTED_BY_OTHERS' AND d.status IS NOT 'RETIRED' AND n.state IS NOT 'ABANDONED'
-      AND ifnull(n.negative_since, day) <= day AND ifnull(n.negative_until, day) >= day
+    WHERE t.field IN ('watch', 'declares_none') AND r.logged_on <= upto AND (r.gone_on > upto OR t.field <> 'watch')
+      AND r.operation <> 'WITHDRAW' AND r.provenance <> 'IMPORTED_BY_OTHERS' AND d.status IS NOT 'RETIRED'
+      AND ifnull(n.negative_since, day) <= day
     GROUP BY r.city, t.value) s ON s.city = c.city AND s.value = w.term
   WHERE ` + admitted + `
   ORDER BY c.city, w.rowid`

@@ -163,7 +163,11 @@ func (v *visit) explainIdentity(s *summary) {
 	}
 	s.Identifies.add(join(" · ", v.terms(categories, 3)...))
 	if kept := s.longest.GetIdentifiability(); kept != 0 && kept != level {
-		s.Identifies.add(v.Say("pages.pair", "name", v.Own(s.longest.GetWhat()), "value", v.Enum(kept)))
+		id := "pages.pair"
+		if s.Identifies.Code == yes && kept < declarationv1.Identifiability_IDENTIFIABILITY_PSEUDONYMOUS {
+			s.Identifies.Text, id = v.Say("pages.identifies.first"), "pages.identifies.later"
+		}
+		s.Identifies.add(v.Say(id, "name", v.Own(s.longest.GetWhat()), "value", v.Enum(kept)))
 	}
 }
 
@@ -239,12 +243,17 @@ func (v *visit) explainAccess(s *summary) {
 }
 
 // assessed answers from the assessment that has come furthest, or else from the deployment's exemption.
-func (v *visit) assessed(r *index.Record, assessments []*index.Record) answer {
+func (v *visit) assessed(r *summary, assessments []*index.Record) answer {
 	a := answer{link: link{Text: v.Say("pages.not_said")}, Code: notSaid}
+	if r.Body.GetDataUse() != nil {
+		a.link = link{v.Say("pages.assessed.elsewhere"), "#related"}
+	}
 	if e := r.Body.GetDeployment().GetExemption(); e != nil {
 		a = answer{link: link{Text: v.Say("pages.no")}, Code: "NO"}
 		a.add(words.Plain(v.Enum(e.GetGround())))
-		if e.ReviewOn != nil {
+		if v.hasPassed(e.GetReviewOn()) {
+			a.add(v.Say("pages.assessed.review.passed", "date", v.Date(e.GetReviewOn())))
+		} else if e.ReviewOn != nil {
 			a.add(v.Say("pages.assessed.review", "date", v.Date(e.GetReviewOn())))
 		}
 	}
@@ -263,15 +272,24 @@ func (v *visit) assessed(r *index.Record, assessments []*index.Record) answer {
 	case x.GetState() != declarationv1.AssessmentState_ASSESSMENT_STATE_COMPLETED:
 	case x.GetThresholdOnly() || x.GetKind() == declarationv1.AssessmentKind_ASSESSMENT_KIND_PRE_SCAN:
 		a.Text = v.Say("pages.assessed.screened")
+	case v.hasPassed(x.GetValidUntil()):
+		a.Text = v.Say("pages.assessed.lapsed")
+	case r.Change != nil && r.Change.Effect == weakens && best.Index < r.Change.from.Record.Index && dayOf(best) < r.Change.Day:
+		a.Text = v.Say("pages.assessed.before")
 	default:
-		a.Text, a.Code = v.Say("pages.yes"), "DONE"
+		a.Text, a.Code = v.Say("pages.assessed.done"), "DONE"
 	}
 	a.add(v.recordName(best))
 	if x.GetOutcome() != 0 {
 		a.add(words.Plain(v.Enum(x.GetOutcome())))
 	}
-	if until := x.GetValidUntil(); until != "" && until < v.Day[:min(len(until), len(v.Day))] {
+	if until := x.GetValidUntil(); v.hasPassed(until) {
 		a.add(v.Say("pages.assessed.expired", "date", v.Date(until)))
 	}
 	return a
+}
+
+// hasPassed reports whether a day, month or year ended before the day that is shown.
+func (v *visit) hasPassed(date string) bool {
+	return date != "" && date < v.Day[:min(len(date), len(v.Day))]
 }

@@ -33,9 +33,8 @@ type change struct {
 	InDoubt bool
 
 	// These are set by addProof.
-	Periods  []period
-	Receipts []download
-	sources  []*index.Record
+	Periods []period
+	sources []*index.Record
 
 	from index.Change
 }
@@ -145,17 +144,17 @@ func (v *visit) mainChange(ctx context.Context, key string) (*change, error) {
 	return main, nil
 }
 
-// addProof gives a change the receipts of what was said after and before it, and its drawing.
+// addProof gives a change the revisions after and before it, and its drawing.
 func (v *visit) addProof(ctx context.Context, c *change) error {
 	r := c.from.Record
 	c.Periods = v.periods(c.from)
-	c.sources, c.Receipts = []*index.Record{r}, []download{v.receipt(r, "pages.receipt.change")}
+	c.sources = []*index.Record{r}
 	before, err := v.view.Revision(ctx, r.Key(), int(r.Revision)-1)
 	if errors.Is(err, index.ErrNotFound) {
 		return nil
 	}
 	if err == nil {
-		c.sources, c.Receipts = append(c.sources, before), append(c.Receipts, v.receipt(before, "pages.receipt.before"))
+		c.sources = append(c.sources, before)
 	}
 	return err
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -19,11 +20,11 @@ func (v *visit) changes(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	all, l, err := v.changeList(ctx, q)
+	counts, err := v.view.ChangeFacets(ctx, q)
 	if err != nil {
 		return nil, err
 	}
-	counts, err := v.view.ChangeFacets(ctx, q)
+	all, l, err := v.changeList(ctx, q)
 	if err != nil {
 		return nil, err
 	}
@@ -112,6 +113,7 @@ func (v *visit) changeList(ctx context.Context, q index.ChangeQuery) (shown []in
 				cells: []any{
 					told.Day, r.City, r.Key(), r.Revision, string(c.Effect), c.Field, c.Old.String(), c.New.String(), told.Text.String(),
 					shorten(v.Own(r.Body.GetReason()), sentenceChars).String(), told.InDoubt, v.Absolute(v.receiptAddress(r)),
+					daysCell(c.Old), daysCell(c.New),
 				},
 			}
 		}
@@ -121,6 +123,17 @@ func (v *visit) changeList(ctx context.Context, q index.ChangeQuery) (shown []in
 		return nil, nil, err
 	}
 	l.items = items
-	l.columns = []string{"logged_on", "city", "record", "revision", "effect", "field", "old", "new", "sentence", "reason", "in_doubt", "receipt"}
+	l.columns = []string{
+		"logged_on", "city", "record", "revision", "effect", "field", "old", "new", "sentence", "reason", "in_doubt", "receipt",
+		"old_days", "new_days",
+	}
 	return shown, l, nil
+}
+
+// daysCell returns a duration as a number that a spreadsheet can use, or nil.
+func daysCell(x changes.Value) any {
+	if days, ok := x.Days(); ok {
+		return days
+	}
+	return nil
 }

@@ -66,17 +66,12 @@ func (v *visit) months(ctx context.Context, q index.ChangeQuery) ([]month, error
 	const axis, tallest = 56, 40
 	q.Since, q.Until = "", ""
 	counts := map[[2]string]int{} // by effect and month
+	facets, err := v.view.ChangeFacets(ctx, q)
+	if err != nil {
+		return nil, err
+	}
 	for _, effect := range []string{weakens, strengthens} {
-		if q.Effect != "" && q.Effect != effect {
-			continue
-		}
-		one := q
-		one.Effect = effect
-		facets, err := v.view.ChangeFacets(ctx, one)
-		if err != nil {
-			return nil, err
-		}
-		for _, day := range facets["day"] {
+		for _, day := range facets[effect] {
 			counts[[2]string{effect, day.Value[:len("2006-01")]}] += day.N
 		}
 	}

@@ -18,6 +18,9 @@ type cityRow struct {
 }
 
 func (v *visit) cities(ctx context.Context) (*page, error) {
+	if err := v.loadTotals(ctx); err != nil {
+		return nil, err
+	}
 	descriptions, err := v.view.Facets(ctx, index.Query{Filter: filter{"kind": {"member"}}}, "city")
 	if err != nil {
 		return nil, err

@@ -25,6 +25,9 @@ type cityPage struct {
 }
 
 func (v *visit) city(ctx context.Context) (*page, error) {
+	if err := v.loadTotals(ctx); err != nil {
+		return nil, err
+	}
 	id := v.args[0]
 	if err := v.checkCities(id); err != nil {
 		return nil, err

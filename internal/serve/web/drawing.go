@@ -75,7 +75,7 @@ func around(points []point) box {
 	for _, p := range points {
 		b = box{min(b.west, p.longitude), min(b.south, p.latitude), max(b.east, p.longitude), max(b.north, p.latitude)}
 	}
-	x, y := (b.east-b.west)/8, (b.north-b.south)/8
+	x, y := (b.east-b.west)/8, (b.north-b.south)/6
 	return box{b.west - x, b.south - y, b.east + x, b.north + y}
 }
 
@@ -144,6 +144,9 @@ func (d *drawing) project(p point) (x, y int) {
 // Box returns what the map shows.
 func (d *drawing) Box() string { return d.zoomed(mapWidth/2, mapHeight/2, 1).String() }
 
+// Streets returns the address of the same view on a map with streets. It is a link, so no visit is reported to that site.
+func (d *drawing) Streets() string { return "https://www.openstreetmap.org/?bbox=" + d.Box() }
+
 // zoomed returns what a map shows that is centred on a position and enlarged by a factor.
 func (d *drawing) zoomed(x, y int, factor float64) box {
 	longitude, latitude := d.centre.longitude+float64(x-mapWidth/2)/d.perX, d.centre.latitude-float64(y-mapHeight/2)/d.per
@@ -206,13 +209,21 @@ func (d *drawing) take(r image.Rectangle) bool {
 // addPin puts a number on the first of the sites that has room for it.
 func (d *drawing) addPin(number int, sites []index.Site) {
 	for _, s := range sites {
-		for _, p := range append(pointsOf(s), positionOf(s)) {
+		for _, p := range append(append(pointsOf(s), positionOf(s)), d.within(s)...) {
 			if x, y := d.project(p); d.take(image.Rect(x-14, y-36, x+14, y-10)) {
 				d.Pins = append(d.Pins, spot{link{Text: words.Plain(strconv.Itoa(number))}, x, y, false})
 				return
 			}
 		}
 	}
+}
+
+// within returns places along the top of the map for the pin of an area whose outline lies beyond the map.
+func (d *drawing) within(s index.Site) (out []point) {
+	for x := -mapWidth/2 + 30.0; s.Area != nil && x < 0; x += 40 {
+		out = append(out, point{d.centre.latitude + (mapHeight/2-50)/d.per, d.centre.longitude + x/d.perX})
+	}
+	return out
 }
 
 // addLabels names the places where a name covers no dot. Without streets, the names tell readers where they are.

@@ -33,6 +33,9 @@ type news struct {
 }
 
 func (v *visit) home(ctx context.Context) (*page, error) {
+	if err := v.loadTotals(ctx); err != nil {
+		return nil, err
+	}
 	data := homePage{Members: v.allMembers()}
 	for _, m := range data.Members {
 		data.Records += m.Records

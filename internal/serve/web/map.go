@@ -34,6 +34,7 @@ type mapPage struct {
 type mapSystem struct {
 	*summary
 	Number int
+	Places int // on this map
 }
 
 // place is a row of the map's table.
@@ -65,6 +66,10 @@ func (v *visit) siteMap(ctx context.Context) (*page, error) {
 		}
 	}
 	slices.SortStableFunc(sites, func(a, b index.Site) int { return cmp.Compare(b.Identifiable, a.Identifiable) }) // YES, NOT_SAID, NO
+	if text := v.Param("q"); data.near != (box{}) {                                                                // The places that the search names come before their neighbours.
+		names := func(s index.Site) bool { return hasLabel(s, text) }
+		sites = slices.Concat(slices.DeleteFunc(slices.Clone(sites), func(s index.Site) bool { return !names(s) }), slices.DeleteFunc(sites, names))
+	}
 	l, err := v.places(ctx, sites, data)
 	if err != nil {
 		return nil, err
@@ -104,6 +109,13 @@ func (v *visit) citySites(ctx context.Context, data *mapPage) ([]index.Site, err
 	if len(cities) > 0 && countOf(cities, id) == 0 {
 		id = cities[0].Value
 	}
+	if b, ok := parseBox(v.Param("bbox")); ok && !v.query.Has("city") {
+		here, err := v.view.CityIn(ctx, b.west, b.south, b.east, b.north)
+		if err != nil {
+			return nil, err
+		}
+		id = cmp.Or(here, id)
+	}
 	id = cmp.Or(v.Param("city"), id)
 	q.Filter["city"] = []string{id}
 	sites, err := v.view.Sites(ctx, q)
@@ -126,12 +138,16 @@ func (v *visit) citySites(ctx context.Context, data *mapPage) ([]index.Site, err
 	return sites, err
 }
 
+func hasLabel(s index.Site, text string) bool {
+	return text != "" && strings.Contains(strings.ToLower(s.Label), strings.ToLower(text))
+}
+
 // labelled returns the surroundings of the sites whose label contains a text.
 func labelled(sites []index.Site, text string) []box {
 	const reach = 250.0 / metresPerDegree
 	var out []box
 	for _, s := range sites {
-		if text != "" && strings.Contains(strings.ToLower(s.Label), strings.ToLower(text)) {
+		if hasLabel(s, text) {
 			p := positionOf(s)
 			across := reach / max(math.Cos(p.latitude*math.Pi/180), 0.01)
 			out = append(out, box{p.longitude - across, p.latitude - reach, p.longitude + across, p.latitude + reach})
@@ -205,7 +221,7 @@ func (v *visit) numberSystems(ctx context.Context, d *drawing, sites []index.Sit
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, mapSystem{s, i + 1})
+		out = append(out, mapSystem{s, i + 1, len(group)})
 	}
 	for i := range slices.Backward(out) { // A small system has fewer places for its pin, so it chooses first.
 		d.addPin(i+1, groups[i])

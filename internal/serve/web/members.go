@@ -18,16 +18,34 @@ import (
 
 func (v *visit) loadMembers(ctx context.Context) error {
 	cities, err := v.view.Cities(ctx)
-	v.members, v.registered = make(map[string]index.City, len(cities)), make(map[string]string, len(cities))
+	v.members = make(map[string]index.City, len(cities))
 	for _, c := range cities {
-		v.members[c.ID], v.registered[lettersOf(c.Name)] = c, c.ID
+		v.members[c.ID] = c
 	}
 	return err
+}
+
+func (v *visit) loadTotals(ctx context.Context) (err error) {
+	v.totals, err = v.view.Totals(ctx)
+	return err
+}
+
+// nameOwner returns the member that has a name in the registry, or "".
+func (v *visit) nameOwner(name string) string {
+	if v.registered == nil {
+		v.registered = map[string]string{}
+		for id, c := range v.members {
+			letters := lettersOf(c.Name)
+			v.registered[letters] = max(id, v.registered[letters])
+		}
+	}
+	return v.registered[lettersOf(name)]
 }
 
 // member is a member of the alliance as pages name it.
 type member struct {
 	index.City
+	index.Totals
 	Link    link
 	OwnName words.Phrase // its name in its own language, if that differs
 }
@@ -37,7 +55,7 @@ type member struct {
 func (v *visit) cityName(id string) words.Phrase {
 	c := v.members[id]
 	name := shorten(v.Own(c.Member.GetNames()), nameChars)
-	if owner := v.registered[lettersOf(name.String())]; name.String() != "" && cmp.Or(owner, id) == id {
+	if s := name.String(); s != "" && (s == c.Name || cmp.Or(v.nameOwner(s), id) == id) {
 		return name
 	}
 	if _, slug, ok := strings.Cut(id, "-"); ok && cmp.Or(c.Name, id) == id {
@@ -47,7 +65,7 @@ func (v *visit) cityName(id string) words.Phrase {
 }
 
 func (v *visit) member(id string) member {
-	m := member{City: v.members[id], Link: link{v.cityName(id), v.Link("/cities/" + id)}}
+	m := member{City: v.members[id], Totals: v.totals[id], Link: link{v.cityName(id), v.Link("/cities/" + id)}}
 	for _, t := range m.Member.GetNames().GetTexts() {
 		if slices.Index(m.Member.GetLanguages(), t.GetLang()) == 0 && !strings.Contains(t.GetValue(), m.Link.Text.String()) {
 			m.OwnName = shorten(words.Own(t.GetValue(), t.GetLang()), nameChars)

@@ -205,6 +205,9 @@ func (v *visit) caveats(r, newest *index.Record) []caveat {
 func (v *visit) questions(s *summary, assessments []*index.Record) []question {
 	v.explainIdentity(s)
 	v.explainAccess(s)
+	if why := v.terms(s.Body.GetDeployment().GetPurpose(), 3); why != nil {
+		s.What.add(v.Say("pages.pair", "name", v.Say("pages.fact.why"), "value", v.List(why...)))
+	}
 	changed := answer{link: link{Text: v.Say("pages.changed.nothing")}}
 	date := dayOf(s.Record)
 	switch {
@@ -214,7 +217,7 @@ func (v *visit) questions(s *summary, assessments []*index.Record) []question {
 		changed.link = link{v.Say("pages.versions"), v.Link(v.path + "/revisions")}
 	}
 	changed.add(v.Say("pages.since", "date", v.Date(date)))
-	assessed, tick := v.assessed(s.Record, assessments), "M-7 0H7"
+	assessed, tick := v.assessed(s, assessments), "M-7 0H7"
 	if assessed.Code == "DONE" {
 		tick = "M-7 0l5 5 9-10"
 	}

@@ -43,6 +43,8 @@ func (v *visit) identifying(found *results) words.Phrase {
 	switch {
 	case n == 0:
 		return nil
+	case len(found.counts["kind"]) > 1: // A system and its data use must not read as two systems.
+		return v.Say("pages.records.personal", "n", n)
 	case n == found.list.Total:
 		return v.Say("pages.records.all_identify", "n", n)
 	}

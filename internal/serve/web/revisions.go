@@ -170,6 +170,11 @@ func (v *visit) addColumns(ctx context.Context, data *revisionsPage, steps []*in
 	}
 	for i, s := range steps {
 		c := version{dayOf(s), v.reason(s), []signedText{text(s)}}
+		if i < len(steps)-1 && !s.Pending && c.Day < dayOf(steps[i+1]) && !v.Archived() { // Its data uses may have changed since.
+			then := *v
+			then.AsOf = c.Day
+			c.Texts[0].Link.Href = then.Link("/records/"+s.Key(), "revision", strconv.Itoa(int(s.Revision)))
+		}
 		if s.Body == nil {
 			c.Note = v.absence(s)
 		}

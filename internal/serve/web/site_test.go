@@ -38,11 +38,12 @@ func TestResidentAndJournalistFindTheirAnswers(t *testing.T) {
 	}
 
 	versions := home.click("Kanaalstad keeps video 28 days instead of 7").says("7 days 28 daysWeakens", "Reports come late.")
-	for text, entry := range map[string]int{"receipt of this change": entry, "what was said before": 1} {
-		if got, want := versions.target(text), fmt.Sprintf("/api/v1/receipts/%s/%d.receipt", town, entry); got != want {
-			t.Errorf("the link %q leads to %s, want %s", text, got, want)
+	for _, entry := range []int{1, entry} { // before and after
+		if want := fmt.Sprintf("/api/v1/receipts/%s/%d.receipt", town, entry); !strings.Contains(versions.Body.String(), want) {
+			t.Errorf("the versions have no link to %s", want)
 		}
 	}
+	versions.click("Square cameras · Version 1").says("How long is data kept? 7 days")
 	record.click("eyes.json").says("is named in 1 record", "keeps video 28 days")
 	home.click("Compare cities").says("Kanaalstad uses face recognition.", "declares none.")
 	home.click("Cities").says("4 members. 1 declares nothing.")
@@ -83,7 +84,11 @@ func TestLinksKeepBaseLanguageAndDay(t *testing.T) {
 					continue
 				}
 				inLanguage := strings.HasPrefix(to, base+"/"+tag+"/") || attribute(n, "hreflang") != "" || strings.HasPrefix(to, base+"/register.sqlite")
-				if !inLanguage || !strings.Contains(to, "as_of="+day) {
+				_, shown, _ := strings.Cut(r.path, "as_of=")
+				if strings.HasSuffix(path, "/revisions") && strings.Contains(to, "revision=") {
+					shown = "" // An earlier version opens on its own day.
+				}
+				if !inLanguage || !strings.Contains(to, "as_of="+shown) {
 					t.Errorf("%s links to %q", r.path, to)
 				}
 			}
@@ -176,7 +181,7 @@ func TestFilesHoldTheWholeList(t *testing.T) {
 		t.Errorf("the JSON has %d rows (%v), want %d of kr-busan", len(data.Rows), err, n)
 	}
 	var feed atomFeed
-	r := second.click("Atom")
+	r := second.click("feed reader")
 	if err := xml.Unmarshal(r.Body.Bytes(), &feed); err != nil || len(feed.Entries) != feedRows || !strings.Contains(r.Header().Get("Link"), "page=2") {
 		t.Errorf("the feed has %d entries (%v) and the link %q", len(feed.Entries), err, r.Header().Get("Link"))
 	}

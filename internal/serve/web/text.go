@@ -19,6 +19,9 @@ func markup(l *words.Language, p words.Phrase) template.HTML {
 		language, _, _ := strings.Cut(s.Lang, "-")
 		switch {
 		case !s.Own:
+			if day, rest, ok := strings.Cut(text, " "); ok && len(day) <= 2 && day != "" && strings.Trim(day, "0123456789") == "" {
+				text = day + "\u00a0" + rest // A line must not end between a day and its month.
+			}
 			b.WriteString(text)
 		case s.Lang == "" || len(s.Lang) > maxTag:
 			b.WriteString("<bdi>" + text + "</bdi>")

@@ -40,7 +40,8 @@ type visit struct {
 
 	view       *index.View // valid while the route builds its page
 	members    map[string]index.City
-	registered map[string]string // members' ids by their names in the registry, in lower case
+	totals     map[string]index.Totals // only on the pages that call loadTotals
+	registered map[string]string       // members' ids by their names in the registry, in lower case; see nameOwner
 }
 
 // newVisit parses a request. Even with an error it returns a visit that can show that error.

@@ -36,7 +36,7 @@ type matrixRow struct {
 type matrixCell struct {
 	link
 	Technology *technology
-	Answer     string // uses, declares_none, silent or unknown
+	Answer     string // uses, planned_or_paused, declares_none, silent or unknown
 	Short      words.Phrase
 	keys       []string
 }
@@ -74,7 +74,7 @@ func (v *visit) matrix(ctx context.Context) (*matrix, error) {
 	said := map[[2]string]index.Watch{}
 	answered := map[string]bool{}
 	for _, w := range all {
-		if w.Answer != index.Silent {
+		if len(w.Keys) > 0 {
 			said[[2]string{w.City, w.Term}], answered[w.City] = w, true
 		}
 	}
@@ -86,6 +86,7 @@ func (v *visit) matrix(ctx context.Context) (*matrix, error) {
 		row := matrixRow{member: city}
 		for _, t := range m.Technologies {
 			w, ok := said[[2]string{city.ID, t.Term}]
+			ok = ok && w.Answer != index.Silent
 			cell := matrixCell{Technology: t, Answer: "declares_none", keys: w.Keys}
 			if len(w.Keys) > 0 {
 				cell.Href = v.Link("/records/" + w.Keys[0])
@@ -95,6 +96,8 @@ func (v *visit) matrix(ctx context.Context) (*matrix, error) {
 				cell.Answer = "unknown"
 			case !ok:
 				cell.Answer, row.Silent, t.Silent = "silent", append(row.Silent, t.Name), append(t.Silent, city.Link.Text)
+			case w.Answer == index.NotRunning:
+				cell.Answer = "planned_or_paused"
 			case w.Answer == index.Uses:
 				cell.Answer, row.Uses, t.Users = "uses", row.Uses+1, append(t.Users, city.Link.Text)
 				if len(w.Keys) > 1 {
@@ -102,6 +105,9 @@ func (v *visit) matrix(ctx context.Context) (*matrix, error) {
 				}
 			}
 			cell.Text, cell.Short = v.Say("pages.watch."+cell.Answer, "n", len(w.Keys)), v.Say("pages.watch."+cell.Answer+".short")
+			if cell.Answer == "silent" && len(w.Keys) > 0 {
+				cell.Text = v.Say("pages.watch.silent.again")
+			}
 			row.Cells = append(row.Cells, cell)
 		}
 		m.Rows = append(m.Rows, row)
@@ -153,7 +159,7 @@ func (v *visit) whoUsesWhat(ctx context.Context) (*page, error) {
 	chosen := slices.IndexFunc(m.Technologies, func(t *technology) bool { return t.Term == v.Param("term") })
 	if chosen >= 0 {
 		rank := func(r matrixRow) int {
-			return slices.Index([]string{"uses", "silent", "unknown", "declares_none"}, r.Cells[chosen].Answer)
+			return slices.Index([]string{"uses", "planned_or_paused", "silent", "unknown", "declares_none"}, r.Cells[chosen].Answer)
 		}
 		slices.SortStableFunc(m.Rows, func(a, b matrixRow) int { return rank(a) - rank(b) })
 	}

@@ -21,8 +21,12 @@ purpose: safety_security
 purpose_text:
   nl: Zien of de sluiskade vol raakt en terugkijken na een aanvaring of val in het water.
   en: To see whether the quay is getting crowded, and to look back after a collision or a fall into the water.
+  ar: لمعرفة ما إذا كان الرصيف يزدحم، وللمراجعة بعد تصادم أو سقوط في الماء.
 alternatives_considered: Een extra toezichthouder in de avond is een jaar geprobeerd; 's nachts bleef de kade onbewaakt.
-human_oversight: Alleen twee daartoe aangewezen medewerkers van de meldkamer kijken, en elke blik wordt gelogd.
+human_oversight:
+  en: Only two named members of the control room watch, and every look is logged.
+  ar: يشاهد موظفان محددان فقط في غرفة التحكم، وتُسجَّل كل مشاهدة.
+  nl: Alleen twee daartoe aangewezen medewerkers van de meldkamer kijken, en elke blik wordt gelogd.
 vendor: Oogmaat Systemen BV (NL)
 units: 8
 sites: sluisplein-cameras.csv
@@ -38,15 +42,15 @@ data:
     categories: [Picture, CurrentLocation]
     from: sensor, by government
     keeps:
-      - {what: {nl: ruw beeld in de camera, en: raw video inside the camera}, identifiability: identifiable, mode: not_retained}
-      - {what: {nl: vervaagd beeld, en: blurred video}, identifiability: de_identified, mode: fixed, duration: 7 days}
-      - {what: {nl: kijklog van de meldkamer, en: log of who watched}, of: logs, identifiability: identifiable, mode: fixed, duration: 1 year}
+      - {what: {nl: ruw beeld in de camera, en: raw video inside the camera, ar: الفيديو الخام داخل الكاميرا}, identifiability: identifiable, mode: not_retained}
+      - {what: {nl: vervaagd beeld, en: blurred video, ar: الفيديو المطموس}, identifiability: de_identified, mode: fixed, duration: 7 days}
+      - {what: {nl: kijklog van de meldkamer, en: log of who watched, ar: سجل المشاهدة}, of: logs, identifiability: identifiable, mode: fixed, duration: 1 year}
     special_category: no
     subjects: [Visitor, Citizen, Child]
     purpose: safety_security - Hulp sturen en een ongeval op of langs het water reconstrueren.
     prohibited_uses:
-      - Personen volgen van de ene camera naar de andere.
-      - Beeld gebruiken om personeel te beoordelen.
+      - {nl: Personen volgen van de ene camera naar de andere., en: Following people from one camera to the next.}
+      - {nl: Beeld gebruiken om personeel te beoordelen., en: Judging staff by the video.}
     legal_basis: official_authority, Gemeentewet art. 151c
     architecture: on_device
     decides: none
@@ -57,10 +61,12 @@ data:
         how:
           nl: Vraag een afspraak aan; u ziet het beeld van uw tijdstip samen met een medewerker.
           en: Make an appointment to watch the video of your visit with a member of staff.
+          ar: احجز موعدًا لمشاهدة فيديو زيارتك مع أحد الموظفين.
       - term: object
         how:
           nl: Schrijf naar het team; u krijgt binnen vier weken antwoord.
           en: Write to the team. You get an answer within four weeks.
+          ar: راسل الفريق. يصلك الرد خلال أربعة أسابيع.
       - term: to_notice
         how:
           nl: Op elk bord staat wie er kijkt en hoe lang het beeld blijft.
@@ -68,8 +74,9 @@ data:
     refusal:
       consequence: not_possible
       text:
-        nl: Wie niet in beeld wil, loopt via de Touwbaan, 150 meter om, zonder camera.
-        en: To stay out of view, take Touwbaan. It is 150 metres longer and has no camera.
+        nl: Wie niet in beeld wil, loopt via de Lijnbaan, 150 meter om, zonder camera.
+        en: To stay out of view, take Lijnbaan. It is 150 metres longer and has no camera.
+        ar: لتبقى خارج الصورة اسلك شارع لاينبان. إنه أطول بـ150 مترًا ولا كاميرا فيه.
 assessment:
   nickname: sluisplein-pia
   kind: PIA

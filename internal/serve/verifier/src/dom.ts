@@ -46,11 +46,11 @@ export const link = (id: string, href: string) => Object.assign(el("a", say(id))
 export const button = (id: string, onclick: () => void, look = "link") => Object.assign(el("button.cp-proof-" + look, say(id)), { onclick });
 
 /** saveButton saves the bytes that were checked, not what the server may send next. */
-export function saveButton(id: string, download: string, content: () => BlobPart): HTMLElement {
-  return button(id, () => {
-    const href = URL.createObjectURL(new Blob([content()], { type: "application/octet-stream" }));
+export function saveButton(id: string, download: string, content: () => BlobPart | Promise<BlobPart>, look?: string): HTMLElement {
+  return button(id, async () => {
+    const href = URL.createObjectURL(new Blob([await content()], { type: "application/octet-stream" }));
     Object.assign(el("a"), { href, download }).click();
-  });
+  }, look);
 }
 
 const hexagon = "M0-12L11-6V6L0 12-11 6V-6z";

@@ -1,12 +1,17 @@
 // The form that checks a reader's own files. Once it has started, it needs no network.
 
 import { type Bytes, Untold } from "./bytes";
+import { differences } from "./differences";
 import { el, language, say } from "./dom";
 import { get, getText, lenient, versionsAt } from "./fetch";
 import { basisOf, remembered } from "./founding";
+import { unpack } from "./prooffile";
 import { maxFile, verifier } from "./receipt";
-import { type Report, draw, stopped, tell } from "./report";
+import { type Report, draw, stopped, tell, worst } from "./report";
 import { fallback } from "./signature";
+
+/** maxReceipts is more than any page is made from. */
+const maxReceipts = 100;
 
 /** run is the entry point. */
 export async function run(form: HTMLElement, messages: Record<string, string>, loadMLDSA: typeof fallback.load): Promise<void> {
@@ -22,13 +27,16 @@ async function startForm(form: HTMLElement): Promise<void> {
   const input = form.querySelector("input")!;
   let served: string | undefined;
   let brought: string | undefined;
-  let receipt: { name: string; file: Bytes } | undefined;
+  let enclosed: string | undefined; // in a proof file; whoever made that chose it, so any other comes first
+  let receipts: { name: string; file: Bytes }[] = [];
   let runs = 0;
+  const own = document.querySelector("#proof-file");
 
   async function findBasis() {
     if (brought) return basisOf(brought);
     if (keys) served ??= await getText(keys).catch(() => undefined);
     const file = served ?? remembered()?.file;
+    if (!file && enclosed) return basisOf(enclosed);
     if (!file) throw new Untold("no_root");
     return basisOf(file, versionsAt(base));
   }
@@ -39,37 +47,51 @@ async function startForm(form: HTMLElement): Promise<void> {
     draw(box, "checking", [el("h2", say("checking"))]);
     try {
       report.basis = await findBasis();
-      if (!receipt) throw new Untold("no_receipt");
-      report.receipts = [{ ...receipt, ...(await verifier(report.basis.by)(receipt.file)) }];
+      if (!receipts.length || receipts.length > maxReceipts) throw new Untold("no_receipt");
+      const verify = verifier(report.basis.by);
+      const all = await Promise.all(receipts.map(async (r) => ({ ...r, ...(await verify(r.file)) })));
+      if (all.every((v) => v.answer === "true")) {
+        if (new Set(all.map((v) => v.statement!.city)).size > 1) throw new Untold("cities"); // the answer names one
+        report.summary = differences(all);
+      }
+      report.receipts = all;
     } catch (e) {
       report.receipts = [stopped(e)];
     }
     if (run !== runs) return; // the reader has chosen another file since
     tell(box, report);
-    if (receipt) box.querySelector("[role]")!.append(el("small", el("bdi", receipt.name)));
-    box.scrollIntoView({ block: "nearest" });
+    const named = report.receipts.length === 1 ? report.receipts[0] : worst(report.receipts);
+    if (named?.name) box.querySelector("[role]")!.append(el("small", el("bdi", named.name)));
+    if (!own) box.scrollIntoView({ block: "nearest" });
   }
 
   function refuse(why: string) {
     runs++;
-    receipt = undefined;
+    receipts = [];
     tell(box, { receipts: [stopped(new Untold(why))], again: check });
   }
 
+  function open(html: string) {
+    const contents = unpack(html);
+    enclosed = contents.keys;
+    return contents.receipts.map(({ name, text }) => ({ name, file: new TextEncoder().encode(text) }));
+  }
+
   async function take(files: File[]) {
-    let receipts = 0;
-    for (const f of files) {
-      const file = new Uint8Array(await f.slice(0, maxFile + 1).arrayBuffer().catch(() => new ArrayBuffer(0)));
-      const s = lenient(file);
-      if (/"(statement|tlog_proof)"/.test(s)) {
-        if (receipts++) return refuse("no_receipt"); // one answer must not seem to cover several
-        receipt = { name: f.name, file };
-      } else if (/"(signed|log_vkeys)"/.test(s)) {
-        brought = s;
-      } else {
-        return refuse("no_receipt");
+    const taken: typeof receipts = [];
+    try {
+      for (const f of files) {
+        const file = new Uint8Array(await f.slice(0, maxReceipts * maxFile).arrayBuffer());
+        const s = lenient(file);
+        if (s.startsWith("<")) taken.push(...open(s));
+        else if (/"(statement|tlog_proof)"/.test(s)) taken.push({ name: f.name, file });
+        else if (/"(signed|log_vkeys)"/.test(s)) brought = s;
+        else return refuse("no_receipt");
       }
+    } catch {
+      return refuse("no_receipt");
     }
+    if (taken.length) receipts = taken;
     await check();
   }
 
@@ -85,6 +107,12 @@ async function startForm(form: HTMLElement): Promise<void> {
     e.preventDefault();
     get(example.href).then((file) => take([new File([file], example.download)]), () => refuse("network"));
   });
+  if (own) {
+    form.classList.add("cp-proof-file");
+    receipts = open(own.outerHTML);
+    brought = enclosed;
+    await check();
+  }
   await findBasis().catch(() => undefined); // fetches now what a later check needs; that check reports any fault
   input.disabled = false;
 }

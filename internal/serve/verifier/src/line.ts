@@ -1,7 +1,7 @@
 // The proof line of a record's page.
 
 import { Untold, needSame } from "./bytes";
-import { button, el, language, say } from "./dom";
+import { button, el, language, saveButton, say } from "./dom";
 import { get, getText, versionsAt } from "./fetch";
 import { basisOf } from "./founding";
 import { failure, verifier } from "./receipt";
@@ -25,7 +25,7 @@ export async function run(box: HTMLElement, messages: Record<string, string>, lo
 }
 
 async function checkLine(box: HTMLElement, download: Node): Promise<void> {
-  const { base, keys, about, entries } = box.dataset as Record<string, string>;
+  const { base, keys, about, entries, saver } = box.dataset as Record<string, string>;
   const shown: Entry[] = JSON.parse(entries);
   const report: Report = { receipts: [], shown, about, download, again: () => checkLine(box, download) };
   const stop = new AbortController();
@@ -55,6 +55,9 @@ async function checkLine(box: HTMLElement, download: Node): Promise<void> {
       }
     });
     performance.measure("proof", { start });
+    const pack = async () => ((await import(saver)) as typeof import("./save")).proofFile(base, report.basis!.file, report.receipts);
+    const fault = (e: unknown) => (tell(box, { ...report, receipts: [stopped(new Untold("network"))] }), Promise.reject(e));
+    report.save = saveButton("save_proof", `${shown[0].city}-${shown[0].subject.replace("/", "-")}-proof.html`, () => pack().catch(fault), "button");
   } catch (e) {
     report.receipts = [stopped(e)];
   }

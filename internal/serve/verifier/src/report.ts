@@ -24,6 +24,9 @@ export interface Report {
   about?: string;
   /** download is the page's own link to the receipt. */
   download?: Node;
+  /** save is the button that saves a proof file, and summary stands above the records. Both appear only if all holds. */
+  save?: Node;
+  summary?: Node[];
   again(): void;
 }
 
@@ -63,9 +66,12 @@ export function draw(box: HTMLElement, state: string, sentences: Child[], ...res
   if (focused) status.focus();
 }
 
+/** worst returns the first false verdict, or else the first that is not true. */
+export const worst = (all: Checked[]) => all.find((v) => v.answer === "false") ?? all.find((v) => v.answer !== "true");
+
 /** tell shows the worst verdict of a report. */
 export function tell(box: HTMLElement, r: Report): void {
-  const v = r.receipts.find((v) => v.answer === "false") ?? r.receipts.find((v) => v.answer !== "true") ?? r.receipts[0];
+  const v = worst(r.receipts) ?? r.receipts[0];
   const state = stateOf(r, v);
   const root = rootOf(r);
   const [signed, found] = v.values?.map((s) => el("code", s.replace(/^(\w{8})\w{48}(\w{8})$/, "$1…$2"))) ?? [];
@@ -86,15 +92,16 @@ export function tell(box: HTMLElement, r: Report): void {
   const reason = state === "failed" ? `step.${v.step}.wrong` : holds || state === "changed" ? state + ".text" : "why." + v.why;
   const heading = el(r.shown ? "b" : "h2", say(!r.shown && /proved|failed/.test(state) ? state + ".file" : state, values));
   const sentences = [heading, " ", state === "if" ? small(reason) : say(reason, values), signed && small("values"), ...(holds ? warnings(r, v, values) : [])];
-  const records = holds ? r.receipts.map((v) => record(v, !!r.shown)) : [];
-  const details = state !== "changed" && steps.some((s) => s === v.step) && [
+  const records = holds ? [...(r.summary ?? []), ...r.receipts.map(record)] : [];
+  // A forgery gets no ticks for the steps that it passed.
+  const details = !/changed|failed/.test(state) && steps.some((s) => s === v.step) && [
     chain(v, values),
     holds && small("limit"),
     holds && root && small("rests"),
     holds && !!r.shown && small("same_server"),
     holds && saveButton(root ? "save_root" : "save_trust", root ? "root.json" : "trust.json", () => r.basis!.file),
   ];
-  const buttons = el("div.cp-proof-actions", ...actions(r, v, state));
+  const buttons = el("div.cp-proof-actions", ...actions(r, state));
   if (r.shown) {
     draw(box, state, sentences, buttons, details && el("details", el("summary", say("steps")), el("div.cp-proof-more", el("div", ...details), el("div", ...records))));
   } else {
@@ -108,25 +115,24 @@ function warnings(r: Report, v: Verdict, values: Values): Child[] {
   const last = Math.min(...r.receipts.flatMap((v) => [seenAt(v), signedAt(v)]));
   return Object.entries({
     old: r.shown && Date.now() / 1000 - last >= oldAfter,
-    doubt: v.member?.inDoubt,
+    doubt: r.receipts.some((v) => v.member?.inDoubt),
     left: v.member?.left,
     expired: seenAt(v) > (rootOf(r)?.expires ?? Infinity),
-    copied: v.statement!.provenance === "IMPORTED_BY_OTHERS",
+    copied: r.receipts.some((v) => v.statement!.provenance === "IMPORTED_BY_OTHERS"),
     schema: r.receipts.some((v) => v.statement!.schema > newest),
   }).map(([id, applies]) => !!applies && el("small.cp-proof-warning", say("warning." + id, { ...values, date: day(last) })));
 }
 
-function actions(r: Report, v: Checked, state: string): Child[] {
+function actions(r: Report, state: string): Child[] {
   const about = (anchor: string) => r.about && link("about." + anchor.replace("-", "_"), `${r.about}#${anchor}`);
-  const keep = (id: string, confirmed: boolean) => button(id, () => (remember(r.basis!.file, confirmed), r.again()), "button");
-  const save = !!r.shown && saveButton("save", v.name!, () => v.file!);
+  const keep = (id: string, confirmed: boolean) => button(id, () => (remember(r.basis!.file, confirmed), r.again()));
   switch (state) {
     case "if":
-      return [about("founding-file"), keep("confirm", true), save];
+      return [r.save, about("founding-file"), keep("confirm", true)];
     case "proved":
-      return [save];
+      return [r.save];
     case "alone":
-      return [about("alone"), save];
+      return [about("alone"), r.save];
     case "changed":
       return [saveEvidence(r), about("founding-file"), keep("replace", false)];
     case "failed":
@@ -151,29 +157,29 @@ function chain(v: Verdict, values: Values): HTMLElement {
   const items = steps.map((step) => {
     const id = "step." + step;
     if (v.held.includes(step)) return el("li.is-proved", icon("proved"), el("b", say(id + ".ok", values)), el("small", say(id + ".how", values)));
-    const shape = v.step !== step ? "off" : v.answer === "false" ? "failed" : "unknown";
-    return el("li.is-" + shape, icon(shape), el("b", say(id)), el("small", say({ off: "step.off", failed: id + ".wrong", unknown: "unknown" }[shape])));
+    const shape = v.step !== step ? "off" : "unknown";
+    return el("li.is-" + shape, icon(shape), el("b", say(id)), el("small", say(shape === "off" ? "step.off" : shape)));
   });
   return el("ol.cp-chain", ...items);
 }
 
 /** record shows what was signed. All of it comes from the receipt, nothing from the page. */
-function record(v: Checked, withSave: boolean): HTMLElement {
+function record(v: Checked): HTMLElement {
   const s = v.statement!;
-  const { name, names, retention = [] } = v.body[s.kind];
+  const { name, names, text, retention = [] } = v.body[s.kind];
   return el(
     "div.cp-proof-record",
-    el("b", words(s.kind === "member" ? names : name) ?? say(s.kind)),
+    el("b", words(s.kind === "member" ? names : (name ?? text)) ?? say(s.kind)),
     el("small", say(s.operation === "WITHDRAW" ? "withdrawn" : "declared", { record: `${s.city}/${s.subject}`, revision: s.revision, date: day(Date.parse(s.declared_at) / 1000) })),
     ...(s.kind === "data_use" ? retention : []).map((k: JSONValue) => k.mode === "RETENTION_MODE_FIXED" && k.duration && el("p", say("kept", { what: words(k.what), duration: duration(k.duration) }))),
     v.body.reason && el("p", say("reason", { reason: words(v.body.reason) })),
     el("details", el("summary", say("whole")), el("pre", JSON.stringify(v.body, null, 1))),
-    withSave && saveButton("save", v.name!, () => v.file!),
+    saveButton("save", v.name!, () => v.file!),
   );
 }
 
 /** words chooses the reader's language from a LocalizedText, or else the first one. */
-function words(localized: JSONValue): HTMLElement | undefined {
+export function words(localized: JSONValue): HTMLElement | undefined {
   const texts: JSONValue[] = Array.isArray(localized?.texts) ? localized.texts : [];
   const t = texts.find((t) => t.lang === document.documentElement.lang) ?? texts[0];
   return t && Object.assign(el("bdi", t.value), { lang: t.lang ?? "" });

@@ -46,7 +46,7 @@ test("a reader proves a mirrored record with the keyboard alone", async (t) => {
   }
   await enter("Check in this browser");
   assert.match(await outcome(page), /^if: /);
-  await enter("It is the same");
+  await enter("I have compared it");
   assert.match(await outcome(page), /^proved: .*Signed by Kanaalstad, seen by/);
   await enter("Five steps");
   assert.equal(await page.locator(".cp-chain .is-proved:visible").count(), 5);
@@ -172,6 +172,7 @@ test("a journalist saves the proof of a weakened promise, and checks it without 
   await page.locator(`main a[href*="/records/${input.record}"]`).first().click();
   await page.waitForLoadState();
   assert.match(await check(page, null), /^if: /);
+  const proof = await download(page, page.getByRole("button", { name: "Save the proof" }));
   await page.getByText("Five steps").click();
   const receipt = await download(page, page.locator(".cp-proof-record", { hasText: "Kept 28 days" }).getByRole("button").first());
 
@@ -187,9 +188,15 @@ test("a journalist saves the proof of a weakened promise, and checks it without 
   await page.getByText("Try with an example").click();
   assert.match(await outcome(page), /^if: /);
 
-  for (const { name, buffer } of [receipt, checker, root]) writeFileSync(join(input.dir, name), buffer);
+  for (const { name, buffer } of [receipt, checker, root, proof]) writeFileSync(join(input.dir, name), buffer);
   const elsewhere = await open(t, { offline: true });
   await elsewhere.goto(pathToFileURL(join(input.dir, "verifier.html")).href);
   assert.match(await choose(elsewhere, receipt, root), /^if: .*Kept 28 days/);
+  assert.match(await choose(elsewhere, proof), /^if: .*Before: 7 days. After: 28 days/);
+  const forged = { ...proof, buffer: Buffer.from(proof.buffer.toString().replace("P28D", "P98D")) };
+  assert.match(await choose(elsewhere, forged), /^failed: (?!.*(98 days|signed it))/);
+  const editor = await open(t, { offline: true });
+  await editor.goto(pathToFileURL(join(input.dir, proof.name)).href);
+  assert.match(await outcome(editor), /^if: .*Before: 7 days. After: 28 days/);
   execFileSync(input.cityproof, ["verify", "--root", "root.json", receipt.name], { cwd: input.dir });
 });

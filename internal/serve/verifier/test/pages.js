@@ -129,3 +129,12 @@ test("a record's page keeps its budget, and paper claims no proof", async (t) =>
     assert.ok(printed.includes("/r/" + input.record));
   }
 });
+
+test("the map finds the reader's city from a rounded position", async (t) => {
+  const page = await open(t, { permissions: ["geolocation"], geolocation: { latitude: 52.11789, longitude: 4.60876 } });
+  await page.goto(address("en", "/map"));
+  await page.getByRole("button", { name: "Use my position" }).click();
+  await page.waitForURL(/bbox/);
+  assert.equal(new URL(page.url()).searchParams.get("bbox"), "4.600,52.112,4.620,52.128");
+  assert.match(await page.locator("h1").innerText(), /Here, Kanaalstad lists/);
+});

@@ -16,7 +16,7 @@ test("verifier.html", async (t) => {
   await t.test("it asks for the founding file, and shows Go's fingerprint of it", async () => {
     await says(["final"], /^unknown: .*root\.json/);
     await says(["root 1"], RegExp(`^if: Proved, if ${input.fingerprint.match(/.{8}/g).join(" ")} is`));
-    await press(page, "It is the same");
+    await press(page, "I have compared it");
     assert.match(await outcome(page), /^proved: True: .*4 of 4 witnesses/);
     assert.deepEqual(await violations(page), []);
   });
@@ -36,8 +36,8 @@ test("verifier.html", async (t) => {
       expired: /^proved: .*had expired/,
       left: /^proved: .*has left/,
     })) await says([name], want);
-    await says(["no ML-DSA", "final"], /^unknown: .*Choose one file/);
-    assert.match(await choose(page, file("holiday.jpg", "JFIF")), /^unknown: .*Choose one file/);
+    await says(["final", "no ML-DSA"], /^failed: .*wrong or missing.*no ML-DSA/);
+    assert.match(await choose(page, file("holiday.jpg", "JFIF")), /^unknown: .*Choose a proof/);
   });
 
   await t.test("it follows only a version that the old holders signed", async () => {

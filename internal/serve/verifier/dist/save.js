@@ -1,0 +1,2 @@
+var c=new TextEncoder;var a=2n**63n-1n;var i='<script type="application/json" id="proof-file">',o=(t,e)=>`${t}${i}${JSON.stringify(e).replaceAll("<","\\u003c")}<\/script>
+`;async function y(t,e,s){let n=await fetch(t+"/verifier.html");if(!n.ok)throw new Error(n.statusText);return o(await n.text(),{keys:e,receipts:s.map(r=>({name:r.name,text:new TextDecoder().decode(r.file)}))})}export{y as proofFile};

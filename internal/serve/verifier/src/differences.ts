@@ -1,0 +1,50 @@
+// Compares two signed texts, for a reader who has only the receipts. The site's sentences are not used: nobody signed them.
+
+import type { JSONValue } from "./canonical";
+import { duration, el, say } from "./dom";
+import { type Checked, words } from "./report";
+
+/** differences shows what changed between each two receipts of which one revision follows the other. */
+export function differences(receipts: Checked[]): HTMLElement[] {
+  return receipts.flatMap((after) => {
+    const s = after.statement!;
+    const before = receipts.find((v) => v.leaf === s.previous && v.statement!.subject === s.subject);
+    if (!before) return [];
+    const rows = [...compare(before.body[s.kind], after.body[s.kind], [])];
+    return el(
+      "div.cp-proof-record",
+      el("b", say(s.operation === "WITHDRAW" ? "difference.withdrawn" : "difference", { record: words(after.body[s.kind].name ?? after.body[s.kind].text) ?? s.subject, revision: s.revision })),
+      ...rows,
+      after.body.reason && el("p", say("reason", { reason: words(after.body.reason) })),
+    );
+  });
+}
+
+const same = (a: JSONValue, b: JSONValue) => JSON.stringify(a) === JSON.stringify(b);
+const spaced = (name: string) => name.toLowerCase().replaceAll("_", " ");
+
+function* compare(a: JSONValue, b: JSONValue, path: string[]): Generator<HTMLElement> {
+  if (same(a, b)) return;
+  if (Array.isArray(a) && Array.isArray(b)) {
+    // Items that only moved are no change. If one item took the place of another, the two are compared.
+    const without = (list: JSONValue[], other: JSONValue[]) => {
+      const known = new Set(other.map((x) => JSON.stringify(x)));
+      return list.filter((x) => !known.has(JSON.stringify(x)));
+    };
+    [a, b] = [without(a, b), without(b, a)];
+    if (a.length === 1 && b.length === 1) return yield* compare(a[0], b[0], path);
+    if (!a.length && !b.length) return;
+  } else if (a && b && typeof a === "object" && typeof b === "object" && (!a.texts || plain(a) === plain(b))) {
+    const within = a.what && same(a.what, b.what) ? [...path, plain(a.what)] : path;
+    for (const key of Object.keys({ ...a, ...b })) yield* compare(a[key], b[key], [...within, spaced(key)]);
+    return;
+  }
+  yield el("p", el("small", el("bdi", path.join(" › "))), say("difference.values", { old: el("b", plain(a) || "–"), new: el("b", plain(b) || "–") }));
+}
+
+function plain(x: JSONValue): string {
+  if (x === undefined || x === null) return "";
+  if (typeof x !== "object") return /^[A-Z]+_[A-Z_]+$/.test(x) ? spaced(x) : duration(String(x));
+  if (Array.isArray(x)) return x.map(plain).join("; ");
+  return words(x)?.textContent ?? Object.entries(x).map(([key, value]) => `${spaced(key)}: ${plain(value)}`).join(", ");
+}

@@ -1,0 +1,25 @@
+// A proof file is verifier.html with receipts and a founding file inside. It checks itself when it is opened.
+
+import { Untold } from "./bytes";
+
+/** Contents are the texts of the files. */
+export interface Contents {
+  keys: string;
+  receipts: { name: string; text: string }[];
+}
+
+const start = '<script type="application/json" id="proof-file">';
+
+/** pack appends the contents to the checker. No "<" is left in them, so no text can end the element. */
+export const pack = (checker: string, contents: Contents) => `${checker}${start}${JSON.stringify(contents).replaceAll("<", "\\u003c")}</script>\n`;
+
+/** unpack reads the contents without running anything in the file. */
+export function unpack(html: string): Contents {
+  try {
+    const contents = JSON.parse(html.slice(html.lastIndexOf(start) + start.length).split("<")[0]) as Contents;
+    if ([contents.keys, ...contents.receipts.flatMap((r) => [r.name, r.text])].every((s) => typeof s === "string")) return contents;
+  } catch {
+    // It is some other web page.
+  }
+  throw new Untold("no_receipt");
+}

@@ -80,3 +80,27 @@ func TestT36NodeErasesOnlyForAFinalNotice(t *testing.T) {
 	a.all[3].start()
 	until(t, "the body is erased", func() bool { return status() == 410 })
 }
+
+func TestT36RecoveryBringsNoErasedAttachmentBack(t *testing.T) {
+	t.Parallel()
+	a := newAlliance(t, 3)
+	m := a.all[1]
+	ws, _ := pledgeToErase(t, m)
+	gone := func() bool {
+		_, code, _ := m.get(m, fmt.Sprintf("/log/attachments/%x", sha256.Sum256([]byte("a report\n"))))
+		return code == 410
+	}
+	m.must(0, cityproof, "erase", "com/1", "--workspace", ws, "--ground", "personal_data", "--authority", "The city", "--reason", "It had to go.",
+		"--node", m.url, "--key", m.file("officer.key"), "--yes", "--root", a.root)
+	until(t, "the attachment is erased", gone)
+	backup := filepath.Join(a.dir, "backup")
+	m.must(0, cityproofNode, "backup", backup, "--config", m.config())
+	m.declare(0, patience)
+	m.killFinal()
+	m.loses("data")
+	m.must(0, cityproofNode, "restore", backup, "--config", m.config())
+	m.start()
+	if m.declare(0, patience); !gone() {
+		t.Error("the attachment is back")
+	}
+}

@@ -20,7 +20,7 @@ type follower struct {
 	live   *publication.Memory
 
 	gap      bool // leaves are lost: what follows can't be put into chains
-	unruled  bool // the rules were given up
+	unruled  bool // the publication rules are no longer checked
 	troubles int
 	absent   []absent
 	erasures map[[sha256.Size]byte][]erasure

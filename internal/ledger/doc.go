@@ -13,6 +13,6 @@
 // new root is signed it is proven, twice, to extend the last signed one), I3 (a published
 // checkpoint covers only what is readable).
 //
-// Whatever can't be explained halts signing and leaves the reads up. It does not
+// Any inconsistency stops signing, and reads continue. It does not
 // speak any network protocol: packages grpcapi and tileserver do.
 package ledger

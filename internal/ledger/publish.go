@@ -173,7 +173,7 @@ func each(n int, f func(i int)) {
 			return nil
 		})
 	}
-	_ = g.Wait() // f reports through what it closes over
+	_ = g.Wait() // f stores its own errors
 }
 
 func (l *Ledger) admitOne(i int, sub Submission) (a admitted, err error) {
@@ -232,7 +232,7 @@ func (l *Ledger) checkRecords(in []admitted) error {
 	}
 	now := l.now()
 	each(n, func(i int) { judged[i].results = publication.CheckRecord(judged[i].record(), now) })
-	// The first signer of the first new statement pays. Anybody could put a colleague's old one in front.
+	// The first signer of the first new statement pays. Otherwise a colleague's old statement in front would spend their quota.
 	return l.quotas.take(judged[0].signed.Envelope.Signatures[0].KeyID, n, bytes)
 }
 

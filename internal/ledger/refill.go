@@ -172,12 +172,16 @@ func (r *refill) file(ctx context.Context, f entry.File) ([]byte, error) {
 
 // attachments stores the attachments of all revisions.
 func (r *refill) attachments() error {
-	return r.from.Used(func(sum [32]byte) error {
-		here, err := r.l.bodies.HasAttachment(sum)
+	return r.from.Used(func(u mirrorstore.Use) error {
+		// Mirrors keep an erased body for 14 days. If it is gone here, no order would find its attachments again.
+		if _, erased, err := r.l.bodies.Erased(u.Body); erased || err != nil {
+			return err
+		}
+		here, err := r.l.bodies.HasAttachment(u.Attachment)
 		if err != nil || here {
 			return err
 		}
-		data, err := r.from.Attachment(sum)
+		data, err := r.from.Attachment(u.Attachment)
 		if err != nil {
 			return err
 		}

@@ -43,8 +43,8 @@ type alliance struct {
 	turn atomic.Uint64 // which witness is asked next for the registry's newest head
 
 	looking     chan struct{}     // has an element while the registry is asked for news; guards the following
-	looked      time.Time         // when that ended last
-	stranger    declaration.KeyID // the key for which it was asked last
+	lastPoll    time.Time         // when the last poll ended
+	unknownKey  declaration.KeyID // the key that caused the last poll
 	heardQuorum bool              // a quorum of witnesses has shown its registry since the start
 
 	missed    atomic.Uint64 // size of the largest final head of the registry that could not be followed
@@ -54,8 +54,8 @@ type alliance struct {
 
 	stopped chan struct{} // closed when the node stops
 	beats   heartbeats
-	asked   finals                     // final heads of other members' logs
-	claims  chan *cosigning.AheadError // of larger heads than a witness was shown
+	finals  finals                     // final heads of other members' logs
+	claims  chan *cosigning.AheadError // witnesses' reports that they have signed a larger head
 }
 
 // openAlliance reads root.json, and the later versions and evidence in the member's state directory.
@@ -75,7 +75,7 @@ func openAlliance(first config.Member, whole *config.Config, logger *slog.Logger
 	return a, err
 }
 
-// roster is the registry as far as it is final.
+// roster returns the members at the registry's last final head.
 func (a *alliance) roster() *roster.Roster { return a.follower.Roster() }
 
 // registryOrigin is the name of the registry, as the newest root.json has it.

@@ -118,7 +118,10 @@ func Restore(ctx context.Context, m config.Member, dir string, logger *slog.Logg
 	if out.Signed, err = lastSize(state.Last()); err != nil {
 		return nil, fmt.Errorf("restoring: %w", err)
 	}
-	if err := errors.Join(ctx.Err(), removeEmpty(m.Data), os.Rename(tmp, m.Data)); err != nil {
+	if err = ctx.Err(); err == nil {
+		err = errors.Join(removeEmpty(m.Data), os.Rename(tmp, m.Data))
+	}
+	if err != nil {
 		return nil, fmt.Errorf("restoring: %w", err)
 	}
 	return out, nil

@@ -179,8 +179,13 @@ func (b *backupDir) commit(trust string) error {
 	if err := os.Rename(b.at("data"), b.at("data.old")); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	return errors.Join(os.Rename(b.next(), b.at("data")), os.Rename(b.at("trust.json.new"), b.at("trust.json")),
-		durable.SyncDir(b.path), os.RemoveAll(b.at("data.old")), durable.SyncDir(b.path))
+	if err := os.Rename(b.next(), b.at("data")); err != nil {
+		return err // data.old is now the only backup.
+	}
+	if err := errors.Join(os.Rename(b.at("trust.json.new"), b.at("trust.json")), durable.SyncDir(b.path)); err != nil {
+		return err
+	}
+	return errors.Join(os.RemoveAll(b.at("data.old")), durable.SyncDir(b.path))
 }
 
 // syncFolders makes the names in a folder and in all below it durable.

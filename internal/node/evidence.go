@@ -61,6 +61,9 @@ func (a *alliance) evidenceAgainst(origin string) string {
 		if it.Evidence.Origin() != origin {
 			continue
 		}
+		if k, ok := keys.LogKey(it.Evidence.Heads()[0].Key); !ok || k.Stopped { // Strangers' requests come here, so spare the signatures.
+			continue
+		}
 		if f, err := it.Evidence.Verify(keys); err == nil && f.Accused == evidence.AccusedLog {
 			return fmt.Sprintf("there is a proof against it (%v, %.16s…)", f.Kind, it.Key)
 		}
@@ -120,18 +123,29 @@ type shownEvidence struct {
 	Sizes    []uint64 `json:"sizes"`
 	Roots    []string `json:"roots"`
 	Evidence []byte   `json:"evidence"` // the proof itself, base64
+
+	proof *evidence.Evidence
 }
 
-// serveEvidence lists all stored proofs. It also lists the open challenges, although they prove nothing.
+// maxStoppedListed limits the listed proofs against stopped keys. Members can make those at no cost, and must not push
+// the list beyond what clients read.
+const maxStoppedListed = 128
+
+// serveEvidence lists the stored proofs. It also lists the open challenges, although they prove nothing.
 func (a *alliance) serveEvidence(w http.ResponseWriter, _ *http.Request) {
 	out, challenges := []shownEvidence{}, []mirror.Challenge{}
 	if m := a.local[0].mirror; m != nil {
 		challenges = append(challenges, m.Challenges()...)
 	}
-	keys := a.follower.Newest().EvidenceKeys()
+	keys, stopped := a.follower.Newest().EvidenceKeys(), 0
 	for _, it := range a.evidence.Items() {
-		s := shownEvidence{Key: it.Key, Kind: it.Evidence.Kind().String(), Origin: it.Evidence.Origin(), Evidence: it.Evidence.Format()}
+		s := shownEvidence{proof: it.Evidence, Key: it.Key, Kind: it.Evidence.Kind().String(), Origin: it.Evidence.Origin()}
 		if f, err := it.Evidence.Verify(keys); err == nil {
+			if f.Accused == evidence.AccusedKey {
+				if stopped++; stopped > maxStoppedListed {
+					continue
+				}
+			}
 			s.Kind, s.Accused, s.Says = f.Kind.String(), f.Accused.String(), f.String()
 		}
 		for _, h := range it.Evidence.Heads() {
@@ -141,5 +155,18 @@ func (a *alliance) serveEvidence(w http.ResponseWriter, _ *http.Request) {
 	}
 	openToAll(w)
 	w.Header().Set("Content-Type", "application/json")
-	_ = json.NewEncoder(w).Encode(map[string]any{"evidence": out, "challenges": challenges})
+	// The proofs are written one by one, so that a client that does not read holds little memory.
+	enc := json.NewEncoder(w)
+	fmt.Fprint(w, `{"challenges":`)
+	err := enc.Encode(challenges)
+	fmt.Fprint(w, `,"evidence":[`)
+	for i := 0; i < len(out) && err == nil; i++ {
+		if i > 0 {
+			fmt.Fprint(w, ",")
+		}
+		s := out[i]
+		s.Evidence = s.proof.Format()
+		err = enc.Encode(s)
+	}
+	fmt.Fprintln(w, "]}")
 }

@@ -29,7 +29,7 @@ type finals struct {
 type askedFinal struct {
 	turn  chan struct{} // has an element while the witnesses are asked; guards the following
 	until time.Time
-	size  uint64 // of the registry then
+	size  uint64 // the registry's size when the answer was cached
 	final *client.Final
 	err   error
 }
@@ -58,16 +58,16 @@ func (a *alliance) final(ctx context.Context, origin string) (*client.Final, err
 		}
 		return nil, errNoFinal
 	}
-	a.asked.mu.Lock()
-	asked := a.asked.of[m.Origin()]
+	a.finals.mu.Lock()
+	asked := a.finals.of[m.Origin()]
 	if asked == nil {
-		if a.asked.of == nil {
-			a.asked.of = map[string]*askedFinal{}
+		if a.finals.of == nil {
+			a.finals.of = map[string]*askedFinal{}
 		}
 		asked = &askedFinal{turn: make(chan struct{}, 1)}
-		a.asked.of[m.Origin()] = asked
+		a.finals.of[m.Origin()] = asked
 	}
-	a.asked.mu.Unlock()
+	a.finals.mu.Unlock()
 	came := time.Now()
 	select {
 	case asked.turn <- struct{}{}:
@@ -164,7 +164,7 @@ func (a *alliance) newestHead(ctx context.Context, origin string) ([]byte, tile.
 		}
 		errs = append(errs, err)
 	}
-	return nil, nil, fmt.Errorf("nobody shows a head of %s: %w", origin, errors.Join(errs...))
+	return nil, nil, fmt.Errorf("no node returned a head of %s: %w", origin, errors.Join(errs...))
 }
 
 // serveFinal answers GET /final/{origin}.

@@ -77,11 +77,11 @@ func (a *alliance) refresh(key declaration.KeyID) {
 		return
 	}
 	defer func() { <-a.looking }()
-	if key == a.stranger && time.Since(a.looked) < a.poll {
+	if key == a.unknownKey && time.Since(a.lastPoll) < a.poll {
 		return
 	}
-	time.Sleep(beginPoll - time.Since(a.looked))
-	a.stranger = key
+	time.Sleep(beginPoll - time.Since(a.lastPoll))
+	a.unknownKey = key
 	if err := a.look(ctx); err != nil {
 		a.logger.Debug("the registry can't be followed", slog.Any("err", err))
 	}
@@ -91,7 +91,7 @@ func (a *alliance) refresh(key declaration.KeyID) {
 const refreshTimeout = 3 * time.Second
 
 func (a *alliance) look(ctx context.Context) error {
-	defer func() { a.looked = time.Now() }()
+	defer func() { a.lastPoll = time.Now() }()
 	version := a.follower.Root().Version
 	if err := a.findVersions(ctx); err != nil {
 		return err

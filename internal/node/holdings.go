@@ -46,7 +46,7 @@ func (h *holding) lost() bool {
 	return loss != ledger.NotLost
 }
 
-// holdings are those of all members of one alliance on this node. The first member speaks for them in gossip.
+// holdings lists one alliance's stores on this node. The first member speaks for them in gossip.
 type holdings []*holding
 
 // own returns the holding whose own log has this origin, or nil.
@@ -131,8 +131,8 @@ func (hs holdings) consistencyProof(ctx context.Context, origin string, small, l
 func (hs holdings) cosigned(origin string) [][]byte {
 	var out [][]byte
 	keep := func(w *witness.Witness) {
-		if note, ok, err := w.Checkpoint(originHash(origin)); err == nil && ok {
-			out = append(out, note)
+		if note, ok, err := w.Checkpoint(originHash(origin)); ok || err != nil {
+			out = append(out, note) // After an error it is nil and verifies nowhere, so it is not taken for "never signed".
 		}
 	}
 	for _, h := range hs {

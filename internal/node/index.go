@@ -58,7 +58,7 @@ func (n *node) openIndexes() (out []*indexer) {
 func roomIn(dir string) int64 {
 	usage, err := vfs.Default.GetDiskUsage(dir)
 	if err != nil {
-		return math.MaxInt64 // A write will tell.
+		return math.MaxInt64 // If the disk is full, the next write fails.
 	}
 	return int64(usage.AvailBytes) - int64(min(indexReserve, usage.TotalBytes/4)) //nolint:gosec // far below 2^63
 }

@@ -72,7 +72,7 @@ func (l registryLog) Append(ctx context.Context, entry, file []byte) (uint64, er
 const (
 	// maxSubmitted is the largest file that the registry takes: root.json.
 	maxSubmitted = root.MaxFile
-	// submitTimeout is how long a file may take to come.
+	// submitTimeout limits the time of an upload.
 	submitTimeout = 10 * time.Second
 	// parsing is how many submitted files are parsed at once: some take a hundred times their size in memory.
 	parsing = 4
@@ -84,7 +84,7 @@ func (k *keeper) enterRoot(ctx context.Context) error {
 	if k.lost() {
 		return nil
 	}
-	if err := k.door.Update(ctx); err != nil { // the log may have been brought back since
+	if err := k.door.Update(ctx); err != nil { // The log may have been restored since.
 		return err
 	}
 	for {
@@ -123,7 +123,7 @@ func (k *keeper) submit(w http.ResponseWriter, r *http.Request) {
 		defer func() { <-k.parsing }()
 	case <-time.After(submitTimeout):
 		w.Header().Set("Retry-After", "10")
-		http.Error(w, "others are handing in files: try again", http.StatusServiceUnavailable)
+		http.Error(w, "the registry is busy: try again", http.StatusServiceUnavailable)
 		return
 	case <-r.Context().Done():
 		return
@@ -229,7 +229,7 @@ func (k *keeper) findBeginning(ctx context.Context, since time.Time) error {
 	case err != nil:
 		return err
 	case n > 0 && time.Since(since) < waitForAll*a.poll:
-		return fmt.Errorf("%d witnesses have not said yet where the one before ended; it goes on without them %v after the first try", n, waitForAll*a.poll)
+		return fmt.Errorf("%d witnesses have not reported the previous registry's last head; it goes on without them %v after the first try", n, waitForAll*a.poll)
 	}
 	k.start.Store(&start)
 	return nil

@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"golang.org/x/sync/errgroup"
+	"golang.org/x/sync/semaphore"
 
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
@@ -27,6 +27,8 @@ const (
 	mirrorAll = 100
 	// followsAtOnce is how many logs are fetched side by side.
 	followsAtOnce = 4
+	// A log whose poll took longer than slowPoll shares slowFollows other places for a while, so that it delays no quick one.
+	slowPoll, slowFor, slowFollows = 30 * time.Second, time.Hour, 2
 )
 
 // openMirror opens the member's mirror, if it is in an alliance and has the key and its heads.
@@ -144,6 +146,10 @@ func (a *alliance) wasFinal(ctx context.Context, c checkpoint.Checkpoint, log wi
 // describeForMirror returns what a mirror must know about a member's log.
 func (a *alliance) describeForMirror(m *roster.Member) mirror.Log {
 	log := mirror.Log{Member: m}
+	clock := a.roster().Clock()
+	if last, ok := clock.Last(); ok {
+		log.RegistryTime = last.Time
+	}
 	log.AnchoredAt = func(anchor []byte) (int64, error) {
 		keys, err := m.LogKeys(anchor)
 		if err != nil {
@@ -185,40 +191,55 @@ func (m *member) ownCopies() mirror.Log {
 
 // mirrorLogs keeps the copies up to date until ctx ends.
 func (m *member) mirrorLogs(ctx context.Context) {
-	a := m.alliance
-	tick := time.NewTicker(a.poll)
+	tick := time.NewTicker(m.alliance.poll)
 	defer tick.Stop()
-	var g errgroup.Group
-	g.SetLimit(followsAtOnce)
-	var busy sync.Map // origins; a slow log misses rounds and delays no other
+	var g sync.WaitGroup
+	defer g.Wait()
+	var busy, wasSlow sync.Map // by origin; a busy log misses rounds
+	quick, slow := semaphore.NewWeighted(followsAtOnce), semaphore.NewWeighted(slowFollows)
 	for {
 		for _, origin := range (mirrored{m}).Origins() {
 			if _, running := busy.LoadOrStore(origin, true); running {
 				continue
 			}
-			g.Go(func() error {
+			places := quick
+			if at, ok := wasSlow.Load(origin); ok && time.Since(at.(time.Time)) < slowFor {
+				places = slow
+			}
+			g.Go(func() {
 				defer busy.Delete(origin)
-				if err := m.mirror.Follow(ctx, origin); err != nil && ctx.Err() == nil {
-					a.logger.Debug("a log can't be mirrored now", slog.String("log", origin), slog.Any("err", err))
+				if places.Acquire(ctx, 1) != nil {
+					return
 				}
-				if a.gossip != nil {
-					a.gossip.Grown(origin)
+				defer places.Release(1)
+				start := time.Now()
+				if m.poll(ctx, origin); time.Since(start) > slowPoll {
+					wasSlow.Store(origin, time.Now())
 				}
-				if err := m.catchUp(ctx, origin); err != nil && ctx.Err() == nil {
-					a.logger.Debug("the witness can't catch up with a log yet", slog.String("log", origin), slog.Any("err", err))
-				}
-				if err := m.mirror.Erase(ctx, origin); err != nil && ctx.Err() == nil {
-					a.logger.Warn("a mirrored body can't be erased now", slog.Any("err", err))
-				}
-				return nil
 			})
 		}
 		select {
 		case <-ctx.Done():
-			_ = g.Wait() // each has logged its error
 			return
 		case <-tick.C:
 		}
+	}
+}
+
+// poll updates one copy, and obeys its erasure notices.
+func (m *member) poll(ctx context.Context, origin string) {
+	a := m.alliance
+	if err := m.mirror.Follow(ctx, origin); err != nil && ctx.Err() == nil {
+		a.logger.Debug("a log can't be mirrored now", slog.String("log", origin), slog.Any("err", err))
+	}
+	if a.gossip != nil {
+		a.gossip.Grown(origin)
+	}
+	if err := m.catchUp(ctx, origin); err != nil && ctx.Err() == nil {
+		a.logger.Debug("the witness can't catch up with a log yet", slog.String("log", origin), slog.Any("err", err))
+	}
+	if err := m.mirror.Erase(ctx, origin); err != nil && ctx.Err() == nil {
+		a.logger.Warn("a mirrored body can't be erased now", slog.Any("err", err))
 	}
 }
 

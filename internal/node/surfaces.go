@@ -138,7 +138,7 @@ func (n *node) handler(ctx context.Context, conn *grpc.ClientConn, addr net.Addr
 			mux.HandleFunc("GET "+base+"/root.json", m.alliance.rootJSON)
 			mux.HandleFunc("GET "+base+"/roots/{version}", m.alliance.rootJSON)
 			mux.HandleFunc("GET "+base+"/final/{origin}", m.alliance.serveFinal)
-			mux.HandleFunc("GET "+base+"/api/v1/evidence", m.alliance.serveEvidence)
+			mux.Handle("GET "+base+"/api/v1/evidence", n.gate.Handler(http.HandlerFunc(m.alliance.serveEvidence)))
 		}
 		if m.cfg.Registry {
 			mux.HandleFunc("POST "+base+"/submit", m.keeper.submit)

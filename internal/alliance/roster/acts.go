@@ -301,6 +301,15 @@ func (r *Roster) checkKeys(now *act.Member, m *Member) error {
 	if logs == 1 {
 		return errors.New("the two log keys are changed together")
 	}
+	if logs == 0 || m == nil {
+		return nil
+	}
+	// A signature line names its key by 32 bits. A new key with an old one's id would make the old heads unverifiable.
+	for _, was := range m.logKeys(now.Origin(), 0) {
+		if was[0].ID() == now.Log[0].ID() || was[1].ID() == now.Log[1].ID() {
+			return errors.New("a new log key has the same short id as an earlier one: make another")
+		}
+	}
 	return nil
 }
 

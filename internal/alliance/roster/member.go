@@ -165,6 +165,11 @@ func (m *Member) logKeys(origin string, size uint64) (out [][2]checkpoint.VKey) 
 	return out
 }
 
+// LogKeyEnded reports whether a log's Ed25519 key is not valid for a head of a size.
+func (m *Member) LogKeyEnded(key checkpoint.VKey, size uint64) bool {
+	return !slices.ContainsFunc(m.logKeys(key.Name, size), func(keys [2]checkpoint.VKey) bool { return keys[0].Equal(key) })
+}
+
 // SigningKeys returns the key pairs that may sign the next head of the member's log, or of a moved log without an END.
 // It includes replaced keys, whose last head is cosigned again.
 func (m *Member) SigningKeys(origin string) (now, replaced [][]*checkpoint.Verifier, err error) {

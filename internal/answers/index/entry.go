@@ -35,7 +35,7 @@ func (w *writer) take(ctx context.Context, tree *tile.Tree, e *checkedEntry) err
 	case e.Signed != nil:
 		w.takeStatement(ctx, e)
 	case e.Newer != "":
-		w.Incomplete = true
+		w.Incomplete, w.Newer = true, true
 		w.ignore(ctx, e.Index, "NEWER", nil)
 	default:
 		w.ignore(ctx, e.Index, "VOID", nil)
@@ -53,7 +53,8 @@ func (w *writer) ignore(ctx context.Context, index uint64, why string, identity 
 // takeAnchor dates the entries that an anchor covers, if it gives log time.
 func (w *writer) takeAnchor(ctx context.Context, tree *tile.Tree, index uint64, c audit.Checked) error {
 	size := c.Head.Size
-	valid := c.Anchor != nil && w.Anchored <= size && size <= index
+	valid := w.Anchored <= size && size <= index
+	old := size < w.Anchored
 	if valid && size == 0 {
 		valid = c.Head.Root == proof.EmptyRoot()
 	} else if valid && tree.VerifyPrefix(ctx, size, c.Head.Root) != nil {
@@ -73,7 +74,11 @@ func (w *writer) takeAnchor(ctx context.Context, tree *tile.Tree, index uint64, 
 		w.fail(clock.Add(*w.Anchor))
 		from = w.id(w.Anchor.Size)
 	}
-	if !valid || clock.Add(*c.Anchor) != nil {
+	if !valid && !old {
+		w.ignore(ctx, index, "VOID", nil)
+		return nil
+	}
+	if old || c.Anchor == nil || clock.Add(*c.Anchor) != nil {
 		w.ignore(ctx, index, "NO_TIME", nil)
 		return nil
 	}
@@ -99,6 +104,13 @@ func (w *writer) chainHead(ctx context.Context, table, key string) (id int64, he
 	return id, head
 }
 
+// hasStatement reports whether the index holds a statement, with any signatures.
+func (w *writer) hasStatement(ctx context.Context, key string, s *declaration.Signed) bool {
+	const query = "SELECT envelope FROM record_revision JOIN statement USING (id) WHERE subject = ? AND revision = ?"
+	held, err := declaration.ParseEnvelope(value[[]byte](ctx, w.conn, query, key, s.Statement.Revision))
+	return err == nil && held.Identity() == s.Envelope.Identity()
+}
+
 // takeStatement puts a statement into its subject's chain, by the rules of package audit.
 func (w *writer) takeStatement(fetching context.Context, e *checkedEntry) {
 	ctx := context.WithoutCancel(fetching) // The driver starts a goroutine for each statement that can be cancelled.
@@ -112,12 +124,18 @@ func (w *writer) takeStatement(fetching context.Context, e *checkedEntry) {
 		repeat = value[bool](ctx, w.conn, "SELECT 1 FROM ignored WHERE identity = ? LIMIT 1", identity[:])
 	}
 	if repeat || s.CheckChain(head) != nil {
-		w.ignore(ctx, e.Index, "VOID", identity[:])
+		why := "VOID"
+		if repeat || w.hasStatement(ctx, key, e.Signed) {
+			why = "REPEAT"
+		} else if w.Newer { // It may follow an entry that this program can't read.
+			why = "NEWER"
+		}
+		w.ignore(ctx, e.Index, why, identity[:])
 		return
 	}
 	if e.Late {
 		w.Ignored = true
-		w.exec(ctx, "INSERT INTO ignored VALUES (?, 'LATE', NULL, ?, ?, ?, ?)", w.id(e.Index), key, s.Revision, s.Operation, e.Leaf.String())
+		w.exec(ctx, "INSERT INTO ignored VALUES (?, 'LATE', ?, ?, ?, ?, ?)", w.id(e.Index), identity[:], key, s.Revision, s.Operation, e.Leaf.String())
 		return
 	}
 	for _, sig := range e.Signed.Envelope.Signatures {
@@ -140,7 +158,8 @@ func (w *writer) takeStatement(fetching context.Context, e *checkedEntry) {
 		e.content = fetch(fetching, w.log.Source, s)
 	}
 	r.body = e.content.body
-	w.exec(ctx, "INSERT INTO record_revision VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, NULL, ?, ?, ?, ?, ?, ?, ?, ?)",
+	w.exec(ctx, `INSERT INTO record_revision (id, city, kind, subject, revision, operation, logged_on, gone_on, logged_at, previous_id, effective_on,
+		provenance, leaf, body_sha256, body_state, erased_by, name, reason) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
 		r.id, s.City, s.Subject.Kind, key, s.Revision, s.Operation, r.day, never, r.at, null(previous), firstDay(s.EffectiveOn.String()),
 		s.Provenance, e.Leaf.String(), s.BodySHA256[:], e.content.state, null(erasedBy), null(nameOf(r.body)), null(textOf(r.body, r.body.GetReason())))
 	w.exec(ctx, "INSERT INTO statement VALUES (?, ?)", r.id, string(e.Bytes))

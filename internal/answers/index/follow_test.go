@@ -32,13 +32,18 @@ func (w *world) wantAudited() {
 	w.t.Helper()
 	live := audit.NewLive()
 	var accepted []uint64
+	var void [][]uint64
 	size, root := w.log.Head()
 	must(w.t, live.Update(w.t.Context(), w.Roster, w.Roster.Member(kanaalstad), client.NewLogReader(smallLog{w.log}), w.Signed(w.log.City, size, root),
 		func(e audit.Entry) {
+			if e.Void != "" {
+				void = append(void, []uint64{e.Index})
+			}
 			if e.Statement != nil {
 				accepted = append(accepted, e.Index)
 			}
 		}))
+	w.wantSQL("", "SELECT id % 1000000000 FROM ignored WHERE why = 'VOID' ORDER BY id", fmt.Sprint(void))
 	var want [][]any
 	for _, i := range accepted {
 		anchor, _ := live.Clock().Of(i)

@@ -2,8 +2,8 @@
 // that a declaration is in a city's log. It also reads and writes trust files,
 // which say whose keys a verifier believes. FORMAT.md in this folder shows both.
 //
-// It is part of the trust root. A receipt supplies no key that is believed for that
-// alone: Verify judges by a trust file, VerifyIn by an alliance's root.json. Neither
+// It is part of the trust root. No key is trusted merely because a receipt contains
+// it: Verify judges by a trust file, VerifyIn by an alliance's root.json. Neither
 // looks at a network, clock or file. Every claim is listed with what it rests on, and
 // what could not be told is listed as such (invariant I10).
 //

@@ -21,6 +21,8 @@ import (
 type Chunk struct {
 	First   uint64 // index of the first entry
 	Entries [][]byte
+	// Cuts is what Rekey returned before the entries were fetched.
+	Cuts uint64
 	// Files are the bodies and other files that the entries commit to.
 	Files [][]byte
 	// Absent are the files that no source had.
@@ -61,6 +63,9 @@ func (l *Log) Append(c *Chunk) error {
 	defer l.files.Unlock()
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	if l.cuts != c.Cuts {
+		return ErrRekeyed
+	}
 	if l.edge.Size() != c.First {
 		return ErrMoved
 	}
@@ -201,6 +206,9 @@ func (l *Log) DiskUsed() (own, all uint64) {
 func (l *Log) Found(c *Chunk, found []Absent) error {
 	l.files.Lock()
 	defer l.files.Unlock()
+	if l.cuts != c.Cuts { // Rekey holds l.files too.
+		return ErrRekeyed
+	}
 	l.day.Lock()
 	defer l.day.Unlock()
 	err := l.db.write(func(b *pebble.Batch) error {

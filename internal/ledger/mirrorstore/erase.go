@@ -31,7 +31,10 @@ func (l *Log) Drop(ctx context.Context, sum [sha256.Size]byte, attachments func(
 	if ok {
 		err = l.db.write(func(b *pebble.Batch) (err error) {
 			for _, file := range attachments(body) {
-				err = errors.Join(err, l.stageGone(b, Attachment, file))
+				free, lookup := l.release(b, file, sum)
+				if err = errors.Join(err, lookup); free {
+					err = errors.Join(err, l.stageGone(b, Attachment, file))
+				}
 			}
 			return errors.Join(err, l.stageGone(b, Body, sum))
 		})

@@ -111,3 +111,21 @@ func (l *Log) Time() (uint64, error) {
 	}
 	return binary.BigEndian.Uint64(v), nil
 }
+
+// Advance dates notices and advances the log's time as an anchor in the log would.
+func (l *Log) Advance(a Anchor) error {
+	l.files.Lock()
+	defer l.files.Unlock()
+	return l.db.write(func(b *pebble.Batch) error { return l.stageNotices(b, &Chunk{Anchors: []Anchor{a}}) })
+}
+
+// MayBeReason reports whether a body's statement is about a notice, or can't be read.
+func (l *Log) MayBeReason(body [sha256.Size]byte) bool {
+	owner, _, _ := l.get(l.key(kindOwner, body[:]...))
+	if len(owner) != sha256.Size+8 {
+		return true
+	}
+	b, _ := l.Entry(binary.BigEndian.Uint64(owner[sha256.Size:]))
+	s, err := declaration.ParseSigned(b)
+	return err != nil || s.Statement.Subject.Kind == declaration.Notice
+}

@@ -129,6 +129,7 @@ const (
 	kindAttachment = 'f'
 	kindGrown      = 'g'
 	kindHead       = 'h'
+	kindKeys       = 'j'
 	kindChallenge  = 'k'
 	kindLacking    = 'l'
 	kindReason     = 'n'
@@ -150,8 +151,9 @@ type Log struct {
 	logger *slog.Logger
 	prefix []byte
 
-	mu      sync.RWMutex // guards edge and partial; held for writing while a chunk is committed
+	mu      sync.RWMutex // guards edge, partial and cuts; held for writing while a chunk is committed
 	edge    *tile.Edge
+	cuts    uint64 // see Rekey
 	partial []byte // the entries behind the last full bundle
 
 	day      sync.Mutex  // held while something is committed that counts to the day

@@ -5,7 +5,6 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
 )
@@ -66,16 +65,16 @@ func (l *Log) PutAttachment(data []byte, day uint64) error {
 	return nil
 }
 
-// Used calls f for each attachment that a body names, unless it is recorded as missing.
-func (l *Log) Used(f func(sum [sha256.Size]byte) error) error {
+// Used calls f for each use, in the order of the attachments. It skips those that are recorded as missing.
+func (l *Log) Used(f func(Use) error) error {
 	all, err := l.uses(nil)
 	if err != nil {
 		return err
 	}
-	for _, u := range slices.CompactFunc(all, func(a, b Use) bool { return a.Attachment == b.Attachment }) {
+	for _, u := range all {
 		_, lacking, err := l.get(l.key(kindLacking, u.Attachment[:]...))
 		if err == nil && !lacking {
-			err = f(u.Attachment)
+			err = f(u)
 		}
 		if err != nil {
 			return err

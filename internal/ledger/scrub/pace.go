@@ -73,7 +73,7 @@ func (s *Scrubber) remaining(at position) float64 {
 	return sum
 }
 
-// fraction is how far behind its prefix a key lies, if keys are hashes.
+// fraction estimates a key's position within its prefix, assuming that keys are hashes.
 func fraction(key []byte) float64 {
 	var b [8]byte
 	copy(b[:], key[1:])

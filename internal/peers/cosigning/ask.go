@@ -49,13 +49,13 @@ func (c *Collector) askOnce(ctx context.Context, w Witness, h shown) (checkpoint
 	if h.Signed == nil {
 		return c.ask(ctx, w, h)
 	}
-	kept, _ := h.Signed.by.Load(w.Key.Key().Name)
+	kept, _ := h.Signed.by.Load(string(w.Key.Key().Key))
 	if s, ok := kept.(cosignature); ok {
 		return s.line, s.at, nil
 	}
 	line, at, err := c.ask(ctx, w, h)
 	if err == nil {
-		h.Signed.by.Store(w.Key.Key().Name, cosignature{line, at})
+		h.Signed.by.Store(string(w.Key.Key().Key), cosignature{line, at})
 	}
 	return line, at, err
 }

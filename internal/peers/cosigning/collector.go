@@ -49,7 +49,7 @@ type Head struct {
 
 // Signatures holds the cosignatures of one head. The zero value is empty.
 type Signatures struct {
-	by sync.Map // from a witness's name to its cosignature
+	by sync.Map // from a witness's key to its cosignature
 }
 
 // cosignature is a verified signature line with its time.

@@ -73,7 +73,7 @@ func (s *Store) open() error {
 	return nil
 }
 
-// Add keeps evidence with what it proved. fresh is false if there is a proof whose heads are signed by the same keys; then nothing is
+// Add keeps evidence with what it proved. fresh is false if there is a proof against the same key; then nothing is
 // written. The evidence is durable when Add returns.
 func (s *Store) Add(e *evidence.Evidence, f *evidence.Finding) (fresh bool, err error) {
 	s.mu.Lock()
@@ -81,6 +81,9 @@ func (s *Store) Add(e *evidence.Evidence, f *evidence.Finding) (fresh bool, err 
 	item := Item{f.Key(), e}
 	same := func(i Item) bool {
 		a, b := i.signers(), item.signers()
+		if f.Accused == evidence.AccusedKey { // A member could otherwise make a proof for each pair of its stopped keys.
+			return slices.ContainsFunc(a[:], f.Keys[0].Equal)
+		}
 		return a[0].Equal(b[0]) && a[1].Equal(b[1])
 	}
 	if slices.ContainsFunc(s.items, same) {

@@ -2,6 +2,7 @@ package evidencestore_test
 
 import (
 	"bytes"
+	"fmt"
 	"os"
 	"path/filepath"
 	"testing"
@@ -127,5 +128,32 @@ func TestDamagedEvidenceIsSaidAtStart(t *testing.T) {
 	}
 	if _, err := evidencestore.Open(dir); err == nil {
 		t.Error("Open took what is no evidence")
+	}
+}
+
+func TestT25PairsOfStoppedKeysMakeNoMoreProofs(t *testing.T) {
+	a, s := newAlliance(t), open(t, t.TempDir())
+	city := a.Cities["kr-busan"]
+	var heads []evidence.Head
+	for i := range byte(5) {
+		key, _ := checkpoint.NewVerifier(a.Roster.Member(city.ID).Log[0])
+		heads = append(heads, evidence.Head{Note: city.Note(t, 7, proof.Hash{i}, alliancetest.FoundedAt), Key: key})
+		city = city.Renew(t, "", map[string]string{"log": fmt.Sprint("log ", i)})
+		a.Put(city.Act(t, a.Roster, act.Change, append(alliancetest.Holders(), city.Keys("log")...)...).Format())
+	}
+	for i, x := range heads {
+		for _, y := range heads[:i] {
+			e, _ := evidence.NewE1(x, y)
+			f, err := e.Verify(a.Roster.EvidenceKeys())
+			if err == nil {
+				_, err = s.Add(e, f)
+			}
+			if err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	if n := len(s.Items()); n == 0 || n > len(heads) {
+		t.Errorf("%d proofs are kept for %d keys", n, len(heads))
 	}
 }

@@ -45,7 +45,7 @@ type Peer struct {
 
 // Proof is verified evidence.
 type Proof struct {
-	Keys  string // that signed its two heads: one proof against the same keys is enough
+	Keys  string // what it accuses: one proof against a key is enough
 	Bytes []byte
 }
 

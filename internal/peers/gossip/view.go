@@ -153,13 +153,12 @@ func (v *RosterView) VerifyEvidence(b []byte) (*Proof, error) {
 }
 
 func (v *RosterView) proof(e *evidence.Evidence) (*Proof, error) {
-	_, err := e.Verify(v.r.EvidenceKeys())
+	f, err := e.Verify(v.r.EvidenceKeys())
 	if errors.Is(err, evidence.ErrUnknownKey) {
 		return nil, fmt.Errorf("%w: %w", ErrUnknown, err)
 	}
 	if err != nil {
 		return nil, err
 	}
-	heads := e.Heads()
-	return &Proof{Keys: checkpoint.FormatVKey(heads[0].Key) + " " + checkpoint.FormatVKey(heads[1].Key), Bytes: e.Format()}, nil
+	return &Proof{Keys: checkpoint.FormatVKey(f.Keys[0]), Bytes: e.Format()}, nil
 }

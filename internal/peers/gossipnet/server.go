@@ -2,6 +2,7 @@ package gossipnet
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"golang.org/x/time/rate"
@@ -72,7 +73,7 @@ func (s *Server) GetHead(ctx context.Context, r *gossipv1.GetHeadRequest) (*goss
 	if len(r.GetRoot()) > 0 {
 		note, err = s.engine.opts.LastSigned(r.GetOrigin(), r.GetRoot())
 	} else {
-		note = s.engine.newest(r.GetOrigin())
+		note, err = s.engine.newest(r.GetOrigin())
 	}
 	switch {
 	case err != nil:
@@ -84,7 +85,7 @@ func (s *Server) GetHead(ctx context.Context, r *gossipv1.GetHeadRequest) (*goss
 }
 
 // newest returns the newest head of a log that this node learned from gossip or cosigned before its last start.
-func (e *Engine) newest(origin string) []byte {
+func (e *Engine) newest(origin string) ([]byte, error) {
 	kept := e.opts.Kept(origin)
 	var best *gossip.Head
 	e.with(func(s *gossip.State) {
@@ -99,8 +100,11 @@ func (e *Engine) newest(origin string) []byte {
 			}
 		}
 	})
-	if best == nil {
-		return nil
+	switch {
+	case best != nil:
+		return best.Note, nil
+	case len(kept) > 0: // A log that lost its disk would take "none" as leave to start again.
+		return nil, errors.New("this node has signed a head of that log, and can't verify it now")
 	}
-	return best.Note
+	return nil, nil
 }

@@ -3,11 +3,14 @@ package mirror_test
 import (
 	"crypto/ed25519"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"testing"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -64,5 +67,26 @@ func TestT36NoticeByAStoppedKeyExcusesNoGap(t *testing.T) {
 		if w.cosigned() > 0 {
 			t.Errorf("late=%v: cosigned %d (%v), body %d", late, w.cosigned(), err, w.get(fmt.Sprintf("bodies/%x", sum)).Code)
 		}
+	}
+}
+
+func TestNewLogKeysDropTheEntriesThatNobodySigned(t *testing.T) {
+	w := newWorld(t)
+	w.log.Declare(250, "officer-1")
+	w.mustFollow()
+	city := w.city.Renew(t, "", map[string]string{"log": "a new log key"})
+	honest := w.log.GoOn(city, 250)
+	stolen, _ := w.secret(canary)
+	delete(w.log.Files, w.log.Declare(20, "officer-1"))
+	if err := w.follow(); !errors.Is(err, mirror.ErrIncomplete) {
+		t.Fatalf("the thief's branch: %v", err)
+	}
+	a := alliancetest.Found(t, w.others[0], w.city, w.others[1], w.others[2])
+	a.Put(city.Act(t, a.Roster, act.Change, append(alliancetest.Holders(), city.Keys("log")...)...).Format())
+	w.r, w.log, w.sources = a.Roster, honest, []mirror.Source{&source{Log: honest}}
+	honest.Declare(10, "officer-1")
+	w.mustFollow()
+	if w.scrub(); w.mirror.State().Damaged != 0 || must(w.copied().HasBody(stolen)) {
+		t.Errorf("the copy is damaged, or still has the thief's body: %+v", w.mirror.State())
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"math/rand/v2"
 	"slices"
 	"time"
 
@@ -22,20 +21,27 @@ import (
 // the city wants to remove (T-36, F12).
 const keepErased = 14 * 24 * time.Hour
 
+// silentAfter is how far a log's time may lag before the registry's takes its place.
+const silentAfter = 24 * time.Hour
+
 // Erase obeys the notices that are valid, final and due.
 func (m *Mirror) Erase(ctx context.Context, origin string) error {
 	log, err := m.opts.Store.Find(sha256.Sum256([]byte(origin)))
 	if err != nil || log == nil {
 		return err
 	}
-	notices, err := due(log)
+	signed, _, err := m.cosigned(origin)
+	if err != nil {
+		return err
+	}
+	notices, err := m.due(origin, log, signed)
 	if err != nil {
 		return err
 	}
 	if len(notices) > 0 {
 		final := m.finalSize(ctx, origin, log)   // Without it, a removed member could still erase everything.
 		known, _ := m.opts.Logs.Mirrored(origin) // The search for the final head has brought the standing up to date.
-		notices = choose(notices, newJudge(log, known.Member, 0).below(final))
+		notices = newJudge(log, known.Member, 0).choose(notices, final, signed)
 		for _, n := range notices {
 			if err := m.dropEarlier(ctx, origin, known, n.Body); err != nil {
 				return err
@@ -54,12 +60,19 @@ func (m *Mirror) Erase(ctx context.Context, origin string) error {
 }
 
 // due returns the notices that need not wait: they are keepErased old or cite an emergency order, or the body never came.
-func due(log *mirrorstore.Log) ([]mirrorstore.Notice, error) {
+func (m *Mirror) due(origin string, log *mirrorstore.Log, signed uint64) ([]mirrorstore.Notice, error) {
+	all, err := log.Notices(nil)
+	if err != nil || len(all) == 0 {
+		return nil, err
+	}
 	now, err := log.Time()
 	if err != nil {
 		return nil, err
 	}
-	all, err := log.Notices(nil)
+	known, _ := m.opts.Logs.Mirrored(origin)
+	if at := uint64(max(known.RegistryTime, 0)); at > now+uint64(silentAfter/time.Second) {
+		now, err = at, log.Advance(mirrorstore.Anchor{Size: signed, Time: at})
+	}
 	return slices.DeleteFunc(all, func(n mirrorstore.Notice) bool {
 		old := n.Time > 0 && now >= n.Time+uint64(keepErased/time.Second)
 		return !old && !n.Emergency && !absent(log, n)
@@ -69,20 +82,6 @@ func due(log *mirrorstore.Log) ([]mirrorstore.Notice, error) {
 func absent(log *mirrorstore.Log, n mirrorstore.Notice) bool {
 	have, err := log.HasBody(n.Body)
 	return !have && err == nil
-}
-
-// choose returns one notice that counts for each body.
-func choose(notices []mirrorstore.Notice, counts func(mirrorstore.Notice) bool) (out []mirrorstore.Notice) {
-	if len(notices) > maxJudged { // Void notices must not use up the judge in every round.
-		rand.Shuffle(len(notices), func(i, j int) { notices[i], notices[j] = notices[j], notices[i] })
-	}
-	chosen := map[[sha256.Size]byte]bool{}
-	for _, n := range notices {
-		if !chosen[n.Body] && counts(n) {
-			out, chosen[n.Body] = append(out, n), true
-		}
-	}
-	return out
 }
 
 func attachmentsOf(raw []byte) [][sha256.Size]byte {

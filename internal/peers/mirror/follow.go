@@ -56,7 +56,11 @@ func Follow(ctx context.Context, log *mirrorstore.Log, head checkpoint.Checkpoin
 		}
 		notices, err := log.Notices(nil)
 		notices = slices.DeleteFunc(notices, func(n mirrorstore.Notice) bool { return !absent(log, n) })
-		return errors.Join(copying, err, log.Erase(ctx, choose(notices, f.judge.below(head.Size)), attachmentsOf))
+		whole := head.Size
+		if copying != nil {
+			whole = 0
+		}
+		return errors.Join(copying, err, log.Erase(ctx, f.judge.choose(notices, head.Size, whole), attachmentsOf))
 	}
 }
 
@@ -66,6 +70,7 @@ type follower struct {
 	head   checkpoint.Checkpoint
 	known  Log
 	judge  *judge
+	cuts   uint64 // see mirrorstore.Log.Rekey
 	bounds *bounds
 	src    limited
 
@@ -112,7 +117,7 @@ func (f *follower) chunk(ctx context.Context, size uint64) error {
 		f.bounds.exhaust(f.head.Origin)
 		return nil
 	}
-	c := &mirrorstore.Chunk{First: size, Day: f.bounds.day()}
+	c := &mirrorstore.Chunk{First: size, Cuts: f.cuts, Day: f.bounds.day()}
 	seen := map[[sha256.Size]byte]bool{}
 	for _, r := range read {
 		c.Entries, c.Statements = append(c.Entries, r.entry), append(c.Statements, r.statement)
@@ -344,6 +349,11 @@ func (f *follower) fill(ctx context.Context) error {
 			}
 		}
 		if !came {
+			if came, err = f.fillReasons(ctx); err != nil {
+				return err
+			}
+		}
+		if !came {
 			return fmt.Errorf("%w: %d", ErrIncomplete, len(bodies)+len(attachments))
 		}
 		if f.came = true; f.src.watch.late() {
@@ -352,12 +362,23 @@ func (f *follower) fill(ctx context.Context) error {
 	}
 }
 
+// fillReasons asks for the bodies that a notice excuses, because a log can claim to erase the reason for another gap.
+func (f *follower) fillReasons(ctx context.Context) (came bool, err error) {
+	excused := map[[sha256.Size]byte]bool{}
+	bodies, _, err := f.log.Missing(f.head.Size, func(n mirrorstore.Notice) bool { excused[n.Body] = true; return false })
+	if bodies = slices.DeleteFunc(bodies, func(a mirrorstore.Absent) bool { return !excused[a.Sum] }); err != nil || len(bodies) == 0 {
+		return false, err
+	}
+	shuffle(bodies) // Decoys must not hide the reason in every round.
+	return f.fillBodies(ctx, bodies[:min(len(bodies), maxAbsent)])
+}
+
 // fillBodies fetches and stores absent bodies, and reports whether any came.
 func (f *follower) fillBodies(ctx context.Context, absent []mirrorstore.Absent) (came bool, err error) {
 	if _, _, err := f.bounds.left(f.log, f.head.Origin, f.known.Registry); err != nil {
 		return false, err
 	}
-	c, seen := &mirrorstore.Chunk{Day: f.bounds.day()}, map[[sha256.Size]byte]bool{}
+	c, seen := &mirrorstore.Chunk{Cuts: f.cuts, Day: f.bounds.day()}, map[[sha256.Size]byte]bool{}
 	var found []mirrorstore.Absent
 	for i, bytes := 0, 0; i < len(absent) && bytes <= maxChunkBytes; i++ {
 		e, err := f.log.Entry(absent[i].Index)

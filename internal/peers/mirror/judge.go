@@ -3,6 +3,7 @@ package mirror
 import (
 	"crypto/sha256"
 	"math"
+	"math/rand/v2"
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/alliance/roster"
@@ -56,3 +57,23 @@ func Unerased(log *mirrorstore.Log, member *roster.Member, sum [sha256.Size]byte
 	}
 	return log.Body(sum)
 }
+
+// choose returns one notice for each body, among those that count below the size final. An absent body may be the
+// reason for another gap, so it is given up only below the size whole, up to which the copy has no unexplained gap.
+func (j *judge) choose(notices []mirrorstore.Notice, final, whole uint64) (out []mirrorstore.Notice) {
+	if len(notices) > maxJudged { // Void notices must not use up the judge in every round.
+		shuffle(notices)
+	}
+	chosen := map[[sha256.Size]byte]bool{}
+	for _, n := range notices {
+		if chosen[n.Body] || n.Index >= final || !j.counts(n) {
+			continue
+		}
+		if n.Index < whole || !absent(j.log, n) || !j.log.MayBeReason(n.Body) {
+			out, chosen[n.Body] = append(out, n), true
+		}
+	}
+	return out
+}
+
+func shuffle[T any](s []T) { rand.Shuffle(len(s), func(i, j int) { s[i], s[j] = s[j], s[i] }) }

@@ -31,6 +31,8 @@ type Log struct {
 	Registry bool
 	// AnchoredAt checks an anchor of the log and returns its time in Unix seconds. Default: anchors tell no time.
 	AnchoredAt func(anchor []byte) (int64, error)
+	// RegistryTime is the registry's log time. It counts the days for a log that writes no anchors any more.
+	RegistryTime int64
 	// Check returns why a head that is fully copied must not be signed. Default: nil.
 	Check func(ctx context.Context, note []byte) error
 	// Final returns the newest final head. It is called only when an erasure is due. If it is nil, none is obeyed.
@@ -144,8 +146,12 @@ func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 	if err != nil {
 		return err
 	}
+	cuts, err := log.Rekey(ctx, uint64(len(known.Replaced)), signed)
+	if err != nil {
+		return err
+	}
 	j := newJudge(log, known.Member, signed)
-	err = follow(ctx, follower{log: log, head: c, known: known, judge: j, bounds: m.bounds})
+	err = follow(ctx, follower{log: log, head: c, known: known, judge: j, cuts: cuts, bounds: m.bounds})
 	m.bounds.say(c.Origin, err)
 	m.challenges.heard(ctx, j, c, checkpoint.FormatVKey(known.Keys[0][0].Key()), err)
 	if err == nil && known.Check != nil && signed < c.Size {

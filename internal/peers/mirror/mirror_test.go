@@ -78,25 +78,26 @@ func (s *source) Files(_ context.Context, index uint64, width int) ([][]byte, er
 
 // world is a mirror of jp-minato, and the log of nl-kanaalstad.
 type world struct {
-	t       testing.TB
-	city    *alliancetest.City
-	own     *alliancetest.City
-	others  []*alliancetest.City // the other witnesses of the alliance
-	r       *roster.Roster
-	log     *alliancetest.Log
-	dir     string
-	store   *mirrorstore.Store
-	heads   *peerstore.Store
-	mirror  *mirror.Mirror
-	sources []mirror.Source
-	places  map[string][]mirror.Source // of other logs, by origin
-	first   string                     // origin of the registry
-	accused [][2][]byte
-	seen    atomic.Pointer[[]byte] // the last note that was told
-	limits  mirror.Limits
-	ended   func(c checkpoint.Checkpoint) error // says which head the log may have, that must not grow; nil: it may
-	now     time.Time
-	logged  bytes.Buffer
+	registryTime int64
+	t            testing.TB
+	city         *alliancetest.City
+	own          *alliancetest.City
+	others       []*alliancetest.City // the other witnesses of the alliance
+	r            *roster.Roster
+	log          *alliancetest.Log
+	dir          string
+	store        *mirrorstore.Store
+	heads        *peerstore.Store
+	mirror       *mirror.Mirror
+	sources      []mirror.Source
+	places       map[string][]mirror.Source // of other logs, by origin
+	first        string                     // origin of the registry
+	accused      [][2][]byte
+	seen         atomic.Pointer[[]byte] // the last note that was told
+	limits       mirror.Limits
+	ended        func(c checkpoint.Checkpoint) error // says which head the log may have, that must not grow; nil: it may
+	now          time.Time
+	logged       bytes.Buffer
 
 	unwitnessed int // entries at the end of the log that are not final
 }
@@ -148,7 +149,7 @@ func (w *world) Mirrored(origin string) (mirror.Log, bool) {
 	if m == nil {
 		return mirror.Log{}, false
 	}
-	keys, _, err := m.SigningKeys(origin)
+	keys, replaced, err := m.SigningKeys(origin)
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -166,7 +167,8 @@ func (w *world) Mirrored(origin string) (mirror.Log, bool) {
 		begin = func(_ context.Context, c checkpoint.Checkpoint, _ bool) error { return w.ended(c) }
 	}
 	return mirror.Log{
-		Log: witness.Log{Keys: keys, Frozen: frozen, Begin: begin}, Member: m, Registry: origin == w.first, Sources: sources,
+		Log: witness.Log{Keys: keys, Replaced: replaced, Frozen: frozen, Begin: begin}, Member: m, Registry: origin == w.first, Sources: sources,
+		RegistryTime: w.registryTime,
 		Final: func(ctx context.Context) (c checkpoint.Checkpoint, err error) {
 			c.Size = uint64(len(w.log.Entries) - w.unwitnessed)
 			c.Root, err = tile.Root(ctx, w.log, c.Size)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"testing"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -70,5 +71,40 @@ func TestT36TwinErasesNoRecord(t *testing.T) {
 	w.erase()
 	if code := w.get(fmt.Sprintf("bodies/%x", sum)).Code; code != 200 || w.cosigned() != 1 {
 		t.Errorf("the first record answers %d, and size %d is cosigned (%v); want 200 and 1", code, w.cosigned(), err)
+	}
+}
+
+func TestT36LateMirrorKeepsTheReason(t *testing.T) {
+	w := newWorld(t)
+	sum, leaf := w.secret(canary)
+	w.notice(sum, leaf, emergencyOrder)
+	delete(w.log.Files, sum)
+	reason := sha256.Sum256(w.log.FileOf(1))
+	w.notice(reason, proof.LeafHash(w.log.Entries[1]), emergencyOrder)
+	w.mustFollow() // An honest mirror signs this head, so it can be final.
+	late := newWorld(t)
+	late.log = w.log.GoOn(w.city, 3)
+	delete(late.log.Files, reason)
+	late.sources = []mirror.Source{&source{Log: late.log}, &source{Log: w.log}}
+	_ = late.follow()
+	late.erase()
+	late.sources = late.sources[1:]
+	err := late.follow()
+	if _, erased, _ := late.copied().ErasedBy(reason); erased || err != nil {
+		t.Errorf("reason erased: %v; from an honest source: %v", erased, err)
+	}
+}
+
+func TestT36SilentLogErasesByTheRegistrysTime(t *testing.T) {
+	w := newWorld(t)
+	sum, leaf := w.secret(canary)
+	w.notice(sum, leaf, func(*declarationv1.Notice) {})
+	w.mustFollow()
+	for _, c := range []struct{ days, want int }{{0, 200}, {13, 200}, {15, 410}} {
+		w.registryTime = w.now.AddDate(0, 0, c.days).Unix()
+		w.erase()
+		if got := w.get(fmt.Sprintf("bodies/%x", sum)).Code; got != c.want {
+			t.Errorf("after %d days the body answers %d, want %d", c.days, got, c.want)
+		}
 	}
 }

@@ -19,7 +19,7 @@ type State struct {
 	Bytes, Cycles uint64 // bytes read and passes completed by the scrub
 	Found, Mended uint64 // damages
 	Damaged       int    // parts that are damaged now
-	Stopped       int    // logs, by this node's own limits
+	Stopped       int    // logs that this node's limits have paused
 	Erased        uint64 // bodies, since the start
 	Challenges    int    // logs that owe an answer
 	Withheld      int    // logs that get no cosignature because they withhold data
@@ -166,9 +166,14 @@ func (m *Mirror) scrubLog(ctx context.Context, origin string, from uint64, step 
 	return s.attachments(func(n int) error { return step(ctx, size/tile.FullWidth+1, n) })
 }
 
-// attachments checks those that bodies name.
+// attachments checks every attachment that a body names.
 func (s *scrubber) attachments(step func(n int) error) error {
-	return s.log.Used(func(sum [sha256.Size]byte) error {
+	var sum [sha256.Size]byte
+	return s.log.Used(func(u mirrorstore.Use) error {
+		if u.Attachment == sum {
+			return nil
+		}
+		sum = u.Attachment
 		n, err := s.check(mirrorstore.Part{Kind: mirrorstore.Attachment, Sum: sum})
 		if err != nil {
 			return err

@@ -78,10 +78,7 @@ func Known(f *registry.Follower, origin string) (log witness.Log, ok bool) {
 	case m.InDoubt():
 		log.Frozen = "the registry has a proof that it signed two histories"
 	}
-	log.Ended = func(note []byte) bool {
-		_, err := m.LogKeys(note)
-		return err != nil
-	}
+	log.Ended = m.LogKeyEnded
 	var err error
 	log.Keys, log.Replaced, err = m.SigningKeys(origin)
 	return log, err == nil && len(log.Keys) > 0

@@ -2,6 +2,7 @@ package witness_test
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"strings"
 	"testing"
@@ -171,8 +172,29 @@ func TestReplacedKeysSignNoLargerHead(t *testing.T) {
 	if _, err := w.ask(s, h, 5, 5); err != nil {
 		t.Errorf("the last head by replaced keys: %v", err)
 	}
-	w.edit(origin, func(log *witness.Log) { log.Ended = func([]byte) bool { return true } })
+	w.edit(origin, func(log *witness.Log) { log.Ended = func(checkpoint.VKey, uint64) bool { return true } })
 	if _, err := w.ask(s, h, 5, 5); status(err) != 403 {
 		t.Errorf("the last head by keys that ended before it: %v, want 403", err)
+	}
+}
+
+// Keys without an end may still get one below this head. Recovery could then not verify a note that has only their lines.
+func TestReplacedKeysDoNotOverwriteTheStoredNote(t *testing.T) {
+	w := newWorld(t, peerstore.Options{})
+	current, h := w.log(origin), alliancetest.NewTree(10, "a")
+	old, _ := checkpoint.NewSigner(origin, checkpoint.TypeEd25519, alliancetest.Key("stolen"))
+	v, _ := checkpoint.NewVerifier(old.Key())
+	var keys []*checkpoint.Verifier
+	w.edit(origin, func(log *witness.Log) { keys, log.Replaced = log.Keys[0], [][]*checkpoint.Verifier{{v}} })
+	for _, s := range []*checkpoint.Signer{current, old} {
+		w.now = w.now.Add(time.Hour)
+		stored, _, _ := w.w.Head(sha256.Sum256([]byte(origin)), "")
+		if _, err := w.ask(s, h, stored.Size, 5); err != nil {
+			t.Fatal(err)
+		}
+	}
+	note, _, _ := w.w.Checkpoint(sha256.Sum256([]byte(origin)))
+	if _, err := checkpoint.Verify(note, keys, nil); err != nil {
+		t.Errorf("the stored note by the current keys: %v", err)
 	}
 }

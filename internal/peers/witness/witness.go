@@ -32,8 +32,8 @@ type Log struct {
 	Keys [][]*checkpoint.Verifier
 	// Replaced are such groups in whose name the last head is signed anew, and none that is larger.
 	Replaced [][]*checkpoint.Verifier
-	// Ended reports whether a note by Replaced keys is beyond their end. Default: none is.
-	Ended func(note []byte) bool
+	// Ended reports whether the first key of a Replaced group ends below a size. Default: none does.
+	Ended func(key checkpoint.VKey, size uint64) bool
 	// Keep picks signature lines of a note to store and serve with the head: those that another witness needs in order
 	// to sign it too. Default: none.
 	Keep func(note []byte) []checkpoint.Signature
@@ -57,10 +57,16 @@ type Log struct {
 // checkpoint.Verify.
 func (l *Log) Verify(note []byte) (v *checkpoint.Verified, replaced bool, err error) {
 	v, err = verifyByOne(note, l.Keys)
-	if !errors.Is(err, checkpoint.ErrSignature) || len(l.Replaced) == 0 || l.Ended != nil && l.Ended(note) {
+	if !errors.Is(err, checkpoint.ErrSignature) || len(l.Replaced) == 0 {
 		return v, false, err
 	}
-	v, err = verifyByOne(note, l.Replaced)
+	c, _ := checkpoint.Unverified(note) // Verify refuses a note that does not parse.
+	valid := slices.DeleteFunc(slices.Clone(l.Replaced), func(keys []*checkpoint.Verifier) bool {
+		return l.Ended != nil && l.Ended(keys[0].Key(), c.Size)
+	})
+	if len(valid) > 0 {
+		v, err = verifyByOne(note, valid)
+	}
 	return v, true, err
 }
 
@@ -457,10 +463,19 @@ func (w *Witness) cosign(h *head, log Log, stored peerstore.Head, at time.Time) 
 			return stored, same, err
 		}
 	}
+	lines := h.keptLines(log, stored)
+	if h.replaced && stored.Size == h.c.Size && len(stored.Note) > 0 {
+		// These keys may yet end below this head. Recovery and the next witnesses could then not verify the stored note.
+		kept, err := checkpoint.ParseNote(stored.Note)
+		if err != nil || kept.Text != h.text {
+			return next, sig, refuse(http.StatusForbidden, "replaced keys can only have the same checkpoint signed again")
+		}
+		lines = kept.Sigs[:len(kept.Sigs)-1]
+	}
 	if sig, err = w.opts.Signer.Sign(h.text, at); err != nil {
 		return next, sig, err
 	}
-	note, err := checkpoint.FormatNote(&checkpoint.Note{Text: h.text, Sigs: append(h.keptLines(log, stored), sig)})
+	note, err := checkpoint.FormatNote(&checkpoint.Note{Text: h.text, Sigs: append(lines, sig)})
 	if err != nil {
 		return next, sig, refuse(http.StatusBadRequest, "the checkpoint leaves no room for a cosignature: %w", err)
 	}

@@ -1,7 +1,9 @@
 package check
 
 import (
+	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"strings"
@@ -22,10 +24,10 @@ func evidenceCommand(a *app.App) *cobra.Command {
 		Short: "List and check proofs that a log or a witness misbehaved",
 	}
 	list := &cobra.Command{
-		Use: "list --node URL", Short: "List and verify the proofs that a node keeps", Args: cobra.NoArgs,
+		Use: "list", Short: "List and verify the proofs that the witnesses keep", Args: cobra.NoArgs,
 		Example: "  cityproof evidence list --node https://minato.example",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			kept, err := nodeEvidence(cmd.Context(), a, node)
+			kept, err := findEvidence(cmd.Context(), a, rootFile, node)
 			if err != nil {
 				return err
 			}
@@ -34,23 +36,23 @@ func evidenceCommand(a *app.App) *cobra.Command {
 		},
 	}
 	show := &cobra.Command{
-		Use: "show NAME --node URL", Short: "Print or save a proof that a node keeps", Args: cobra.ExactArgs(1),
+		Use: "show NAME", Short: "Print or save a proof", Args: cobra.ExactArgs(1),
 		Example: "  cityproof evidence show 3e09 --node https://minato.example --out fork.evidence",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			kept, err := nodeEvidence(cmd.Context(), a, node)
+			kept, err := findEvidence(cmd.Context(), a, rootFile, node)
 			if err != nil {
 				return err
 			}
 			for _, k := range kept {
 				switch {
-				case !strings.HasPrefix(k.Key, args[0]):
+				case !strings.HasPrefix(k.Key, args[0]) && !strings.HasPrefix(fmt.Sprintf("%x", sha256.Sum256(k.Evidence)), args[0]): // as the registry names it
 				case out != "":
 					return app.WriteFile(out, k.Evidence)
 				default:
 					return a.Exact(k.Evidence)
 				}
 			}
-			return app.Unknown(fmt.Errorf("%s keeps no proof %s", node, args[0]), "cityproof evidence list shows what there is")
+			return app.Unknown(fmt.Errorf("%s keeps no proof %s", cmp.Or(node, "the alliance"), args[0]), "cityproof evidence list shows what there is")
 		},
 	}
 	verify := &cobra.Command{
@@ -62,16 +64,44 @@ func evidenceCommand(a *app.App) *cobra.Command {
 		},
 	}
 	for _, c := range []*cobra.Command{list, show} {
-		c.Flags().StringVar(&node, "node", "", "`address` of a member's node")
-		_ = c.MarkFlagRequired("node")
+		c.Flags().StringVar(&node, "node", "", "`address` of a node to ask instead of the witnesses")
 	}
 	for _, c := range []*cobra.Command{list, verify} {
-		app.RootFlag(c, &rootFile)
 		c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	}
+	for _, c := range []*cobra.Command{list, show, verify} {
+		app.RootFlag(c, &rootFile)
 	}
 	show.Flags().StringVarP(&out, "out", "o", "", "`file` to write it to")
 	cmd.AddCommand(list, show, verify)
 	return cmd
+}
+
+// findEvidence gets the proofs that one node keeps, or without an address those of all witnesses.
+func findEvidence(ctx context.Context, a *app.App, rootFile, address string) (all []client.KnownEvidence, err error) {
+	if address != "" {
+		return nodeEvidence(ctx, a, address)
+	}
+	in, err := a.ReadRegistry(ctx, rootFile)
+	if err != nil {
+		return nil, err
+	}
+	seen, answered := map[string]bool{}, 0
+	for _, w := range in.Newest.Witnesses {
+		kept, err := nodeEvidence(ctx, a, w.URL)
+		if err == nil {
+			answered++
+		}
+		for _, k := range kept {
+			if !seen[string(k.Evidence)] {
+				all, seen[string(k.Evidence)] = append(all, k), true
+			}
+		}
+	}
+	if len(all) == 0 && answered < in.Newest.Terms.Quorum {
+		return nil, app.Unknown(errors.New("too few witnesses answered"), "try again, or ask one node with --node")
+	}
+	return all, nil
 }
 
 // nodeEvidence gets the proofs that a node keeps.
@@ -136,6 +166,9 @@ func checkEvidence(ctx context.Context, a *app.App, rootFile string, proofs []cl
 			j.Verdict, j.Says, code = "not proven", err.Error(), app.ExitFalse
 		default:
 			j.Verdict, j.Says, j.Accused = "proven", f.Explain(), f.Accused.String()
+			if m := in.ByOrigin(f.Origin); m != nil && f.Accused == evidence.AccusedLog && len(m.Doubts) > 0 {
+				j.Says += fmt.Sprintf("\nThe registry lists this matter under its own number: cityproof alliance show %s", m.ID())
+			}
 		}
 		if all = append(all, j); graver(code, worst) {
 			worst = code

@@ -76,4 +76,4 @@ func (j *judge) choose(notices []mirrorstore.Notice, final, whole uint64) (out [
 	return out
 }
 
-func shuffle[T any](s []T) { rand.Shuffle(len(s), func(i, j int) { s[i], s[j] = s[j], s[i] }) }
+func shuffle[T any](s []T) { rand.Shuffle(len(s), func(i, j int) { s[i], s[j] = s[j], s[i] }) } //nolint:gosec // The order is no secret.

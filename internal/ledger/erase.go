@@ -99,24 +99,22 @@ func stageErasure(w pebble.Writer, e *declaration.Erasure, index uint64) error {
 func (l *Ledger) FinishErasures(ctx context.Context) error {
 	l.erasing.Lock()
 	defer l.erasing.Unlock()
-	if _, err := l.bodies.FinishErasures(ctx); err != nil {
-		return err
-	}
 	due, err := l.dueOrders()
 	if err != nil {
 		return err
 	}
 	// The attachments go first: after a crash only the bodies could say which they are.
-	if err := l.eraseAttachments(ctx, due); err != nil {
+	if err := l.eraseAttachments(due); err != nil {
 		return err
 	}
 	for _, o := range due {
-		if err := l.erase(ctx, o); err != nil {
+		if err := l.erase(o); err != nil {
 			return fmt.Errorf("erasing body %x: %w", o.body, err)
 		}
 		l.logger.Info("body erased", slog.String("origin", l.origin), slog.Uint64("index", o.notice))
 	}
-	return nil
+	_, err = l.bodies.FinishErasures(ctx)
+	return err
 }
 
 // dueOrders returns the orders whose notices are signed and valid. It drops the void ones.
@@ -167,7 +165,7 @@ func (l *Ledger) signedAt(index uint64) (*declaration.Signed, error) {
 
 // eraseAttachments deletes the attachments that only the orders' bodies name. Earlier revisions keep theirs, or a notice
 // about a decoy could erase the files of any record's history. Erasures are rare, so it reads all bodies and needs no index.
-func (l *Ledger) eraseAttachments(ctx context.Context, due []order) error {
+func (l *Ledger) eraseAttachments(due []order) error {
 	going, files := map[[32]byte]bool{}, map[[32]byte]uint64{}
 	for _, o := range due {
 		going[o.body] = true
@@ -190,7 +188,7 @@ func (l *Ledger) eraseAttachments(ctx context.Context, due []order) error {
 		return err
 	}
 	for file, notice := range files {
-		if err := l.bodies.EraseAttachment(ctx, file, notice); err != nil {
+		if err := l.bodies.EraseAttachment(file, notice); err != nil {
 			return err
 		}
 	}
@@ -213,7 +211,7 @@ func (l *Ledger) eachAttachment(hash [32]byte, f func(file [32]byte)) error {
 	return err
 }
 
-func (l *Ledger) erase(ctx context.Context, o order) error {
+func (l *Ledger) erase(o order) error {
 	body, err := parseStored(l.db.Reader(), o.body)
 	if err != nil {
 		return err
@@ -222,7 +220,7 @@ func (l *Ledger) erase(ctx context.Context, o order) error {
 		if err := l.forget(o, body); err != nil {
 			return err
 		}
-		if err := l.bodies.Erase(ctx, o.body, o.notice); err != nil {
+		if err := l.bodies.Erase(o.body, o.notice); err != nil {
 			return err
 		}
 	}

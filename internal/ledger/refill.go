@@ -110,7 +110,7 @@ func (r *refill) bundle(ctx context.Context, first uint64) error {
 			return fmt.Errorf("entry %d is one that this program can't read: %w", first+uint64(i), err)
 		}
 		for _, f := range e.Files {
-			body, err := r.file(ctx, f)
+			body, err := r.file(f)
 			if err != nil {
 				return fmt.Errorf("entry %d: %w", first+uint64(i), err)
 			}
@@ -136,7 +136,7 @@ func (r *refill) bundle(ctx context.Context, first uint64) error {
 
 // file returns a file that must be stored, or nil if it is present or erased. If a notice erased it and the copy still
 // has it, it is stored with an order to erase it. If the copy no longer has it, it is marked as erased.
-func (r *refill) file(ctx context.Context, f entry.File) ([]byte, error) {
+func (r *refill) file(f entry.File) ([]byte, error) {
 	here, err := r.l.bodies.HasBody(f.Sum)
 	if err != nil {
 		return nil, err
@@ -150,7 +150,7 @@ func (r *refill) file(ctx context.Context, f entry.File) ([]byte, error) {
 		return nil, err
 	}
 	if erased && !here {
-		return nil, r.l.bodies.Erase(ctx, f.Sum, notice)
+		return nil, r.l.bodies.Erase(f.Sum, notice)
 	}
 	notices, err := r.from.Notices(f.Sum[:])
 	if err != nil {

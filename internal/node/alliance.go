@@ -52,10 +52,11 @@ type alliance struct {
 	saving    sync.Mutex    // held while finalFile is written
 	saved     atomic.Uint64 // size of the head in finalFile
 
-	stopped chan struct{} // closed when the node stops
-	beats   heartbeats
-	finals  finals                     // final heads of other members' logs
-	claims  chan *cosigning.AheadError // witnesses' reports that they have signed a larger head
+	stopped   chan struct{} // closed when the node stops
+	lastHeads sync.Map      // see askSignedLast
+	beats     heartbeats
+	finals    finals                     // final heads of other members' logs
+	claims    chan *cosigning.AheadError // witnesses' reports that they have signed a larger head
 }
 
 // openAlliance reads root.json, and the later versions and evidence in the member's state directory.

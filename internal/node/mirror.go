@@ -119,6 +119,16 @@ func (l mirrored) Mirrored(origin string) (mirror.Log, bool) {
 			log.Sources = append(log.Sources, src)
 		}
 	}
+	if log.Frozen != "" || len(log.Replaced) > 0 {
+		for _, w := range a.follower.Root().Witnesses {
+			if src, err := a.places.reader(client.WitnessURL(w.URL, origin)); err == nil {
+				log.Witnesses = append(log.Witnesses, src)
+			}
+		}
+	}
+	if a.gossip != nil {
+		log.Heard = func() uint64 { return a.gossip.Size(origin) }
+	}
 	return log, true
 }
 

@@ -2,12 +2,14 @@ package node
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"slices"
 	"sync"
 	"sync/atomic"
 
+	"github.com/cityproof/cityproof/internal/alliance/evidence"
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
@@ -28,9 +30,23 @@ func (a *alliance) takeover(m *holding) *takeover.Witness {
 			case a.gossip == nil:
 				return nil, errors.New("without its TLS key this node can't ask the witnesses before")
 			}
-			return a.gossip.Head(ctx, member, origin, version)
+			return a.askSignedLast(ctx, member, origin, version)
 		},
 	}
+}
+
+// askSignedLast asks an old witness for its last head of a log. The answer never changes, and is remembered so that one
+// log's requests can't use up this node's quota at that witness.
+func (a *alliance) askSignedLast(ctx context.Context, member, origin string, version []byte) ([]byte, error) {
+	key := sha256.Sum256(fmt.Appendf(nil, "%s %s %s", member, origin, version))
+	if note, ok := a.lastHeads.Load(key); ok {
+		return note.([]byte), nil
+	}
+	note, err := a.gossip.Head(ctx, member, origin, version)
+	if err == nil && len(note) <= evidence.MaxSize {
+		a.lastHeads.Store(key, note)
+	}
+	return note, err
 }
 
 // signedLast tells a new witness which head this node signed last. version is the root.json that appointed the asker.

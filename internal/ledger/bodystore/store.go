@@ -289,21 +289,18 @@ func (s *Store) erased(prefix byte, hash [32]byte) (notice uint64, ok bool, err 
 	return binary.BigEndian.Uint64(value), true, nil
 }
 
-// Erase deletes the body with this SHA-256 and marks it as erased by the notice at the given index. When it
-// returns without error, no file of the database holds the bytes any more. After an error or a crash the content is
-// deleted and marked, but its bytes may still be on disk: FinishErasures goes on from there.
-//
-// It compacts part of the database; pebbledb.ErrSnapshotOpen asks to wait until a long reader (fsck) is through.
-func (s *Store) Erase(ctx context.Context, hash [32]byte, notice uint64) error {
-	return s.erase(ctx, pebbledb.PrefixBody, hash, notice)
+// Erase deletes the body with this SHA-256 and marks it as erased by the notice at the given index. Its bytes stay on the
+// disk until FinishErasures.
+func (s *Store) Erase(hash [32]byte, notice uint64) error {
+	return s.erase(pebbledb.PrefixBody, hash, notice)
 }
 
 // EraseAttachment is Erase for an attachment.
-func (s *Store) EraseAttachment(ctx context.Context, hash [32]byte, notice uint64) error {
-	return s.erase(ctx, pebbledb.PrefixAttachment, hash, notice)
+func (s *Store) EraseAttachment(hash [32]byte, notice uint64) error {
+	return s.erase(pebbledb.PrefixAttachment, hash, notice)
 }
 
-func (s *Store) erase(ctx context.Context, prefix byte, hash [32]byte, notice uint64) error {
+func (s *Store) erase(prefix byte, hash [32]byte, notice uint64) error {
 	b := s.db.NewBatch()
 	defer b.Close()
 	mark := binary.BigEndian.AppendUint64(nil, notice)
@@ -317,17 +314,14 @@ func (s *Store) erase(ctx context.Context, prefix byte, hash [32]byte, notice ui
 		err = s.db.Commit(b)
 		s.mending.Unlock()
 	}
-	if err == nil {
-		err = s.finish(ctx, hash)
-	}
 	if err != nil {
 		return fmt.Errorf("erasing %x: %w", hash, err)
 	}
 	return nil
 }
 
-// FinishErasures completes the erasures that an error or a crash left unfinished, and returns how many it completed. Call
-// it after opening.
+// FinishErasures takes erased content off the disk, also after a crash, and returns how many erasures it completed. It
+// compacts part of the database; pebbledb.ErrSnapshotOpen asks to wait until a long reader (fsck) is through.
 func (s *Store) FinishErasures(ctx context.Context) (int, error) {
 	var hashes [][32]byte
 	prefix := unfinishedKey([32]byte{})
@@ -340,30 +334,23 @@ func (s *Store) FinishErasures(ctx context.Context) (int, error) {
 	if err != nil {
 		return 0, fmt.Errorf("looking for unfinished erasures: %w", err)
 	}
-	for i, hash := range hashes {
-		if err := s.finish(ctx, hash); err != nil {
-			return i, fmt.Errorf("finishing the erasure of %x: %w", hash, err)
-		}
-	}
-	return len(hashes), nil
-}
-
-// finish takes deleted content off the disk and notes that this is done.
-func (s *Store) finish(ctx context.Context, hash [32]byte) error {
-	var spans []pebbledb.Span
-	for _, prefix := range []byte{pebbledb.PrefixAttachment, pebbledb.PrefixBody} {
-		key := pebbledb.HashKey(prefix, hash)
-		spans = append(spans, pebbledb.Span{Start: key, End: append(bytes.Clone(key), 0)})
-	}
-	if err := s.db.Purge(ctx, spans...); err != nil {
-		return err
+	if len(hashes) == 0 {
+		return 0, nil
 	}
 	b := s.db.NewBatch()
 	defer b.Close()
-	if err := b.Delete(unfinishedKey(hash), nil); err != nil {
-		return err
+	var spans []pebbledb.Span
+	for _, hash := range hashes {
+		for _, prefix := range []byte{pebbledb.PrefixAttachment, pebbledb.PrefixBody} {
+			key := pebbledb.HashKey(prefix, hash)
+			spans = append(spans, pebbledb.Span{Start: key, End: append(bytes.Clone(key), 0)})
+		}
+		err = errors.Join(err, b.Delete(unfinishedKey(hash), nil))
 	}
-	return s.db.Commit(b)
+	if err := errors.Join(err, s.db.Purge(ctx, spans...)); err != nil {
+		return 0, fmt.Errorf("finishing erasures: %w", err)
+	}
+	return len(hashes), s.db.Commit(b)
 }
 
 // unfinishedKey is there while an erasure has deleted content but not yet taken it off the disk.

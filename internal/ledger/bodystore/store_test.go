@@ -128,7 +128,7 @@ func TestEraseLeavesAMarker(t *testing.T) {
 	hash := put(t, db, bodystore.StageBody, []byte("a body"))
 	other := put(t, db, bodystore.StageBody, []byte("another"))
 	for range 2 { // erasing twice is fine
-		if err := s.Erase(ctx, hash, 42); err != nil {
+		if err := erase(ctx, s, hash, 42); err != nil {
 			t.Fatal(err)
 		}
 		var erased *bodystore.ErasedError
@@ -149,7 +149,7 @@ func TestEraseWaitsForSnapshotsAndBackups(t *testing.T) {
 	s := bodystore.New(db)
 	hash := put(t, db, bodystore.StageBody, []byte("a body"))
 	snapshot := db.NewSnapshot()
-	if err := s.Erase(context.Background(), hash, 1); !errors.Is(err, pebbledb.ErrSnapshotOpen) {
+	if err := erase(t.Context(), s, hash, 1); !errors.Is(err, pebbledb.ErrSnapshotOpen) {
 		t.Errorf("Erase with a snapshot open = %v, want ErrSnapshotOpen", err)
 	}
 	release, other := db.HoldPurges(), db.HoldPurges()
@@ -237,7 +237,10 @@ func TestErasedBytesLeaveTheDisk(t *testing.T) {
 					t.Fatal("the canary is not on disk before the erasure: the test proves nothing")
 				}
 			}
-			if err := erase(bodystore.New(db), context.Background(), hash, 5); err != nil {
+			if err := erase(bodystore.New(db), hash, 5); err != nil {
+				t.Fatal(err)
+			}
+			if _, err := bodystore.New(db).FinishErasures(t.Context()); err != nil {
 				t.Fatal(err)
 			}
 			if found := filesWith(t, dir, canary); len(found) != 0 {
@@ -245,6 +248,9 @@ func TestErasedBytesLeaveTheDisk(t *testing.T) {
 			}
 			// The logs go on being used.
 			fill(t, db, stage, random, 300)
+			if _, err := bodystore.New(db).FinishErasures(t.Context()); err != nil {
+				t.Fatal(err)
+			}
 			if found := filesWith(t, dir, canary); len(found) != 0 {
 				t.Errorf("erased bytes are back in %v", found)
 			}
@@ -308,7 +314,7 @@ func TestErasedAttachmentTouchesNoBodyAndMayReturn(t *testing.T) {
 	s, content := bodystore.New(db), []byte("a body that is also attached to another record")
 	hash := put(t, db, bodystore.StageBody, content)
 	put(t, db, bodystore.StageAttachment, content)
-	if err := s.EraseAttachment(t.Context(), hash, 7); err != nil {
+	if err := s.EraseAttachment(hash, 7); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := s.Attachment(hash); !errors.Is(err, bodystore.ErrErased) {
@@ -323,4 +329,12 @@ func TestErasedAttachmentTouchesNoBodyAndMayReturn(t *testing.T) {
 	if err != nil || got.Count != 2 {
 		t.Errorf("Check = %+v, %v, want both files", got, err)
 	}
+}
+
+func erase(ctx context.Context, s *bodystore.Store, hash [32]byte, notice uint64) error {
+	err := s.Erase(hash, notice)
+	if err == nil {
+		_, err = s.FinishErasures(ctx)
+	}
+	return err
 }

@@ -48,11 +48,15 @@ func (l *Log) Attachment(sum [sha256.Size]byte) ([]byte, error) { return l.file(
 // HasAttachment reports whether an attachment is stored.
 func (l *Log) HasAttachment(sum [sha256.Size]byte) (bool, error) { return l.has(Attachment, sum) }
 
-// PutAttachment stores an attachment, before the entry that names it or after, and counts it to a day.
+// PutAttachment stores an attachment and counts it to a day. It drops one that no stored body names, which no erasure
+// could find.
 func (l *Log) PutAttachment(data []byte, day uint64) error {
 	sum := sha256.Sum256(data)
 	l.files.Lock()
 	defer l.files.Unlock()
+	if uses, err := l.uses(sum[:]); len(uses) == 0 {
+		return err
+	}
 	l.day.Lock()
 	defer l.day.Unlock()
 	err := l.db.write(func(b *pebble.Batch) error {

@@ -1,10 +1,12 @@
 package pebbledb
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"io/fs"
+	"slices"
 	"strings"
 	"sync"
 )
@@ -61,7 +63,7 @@ func (d *DB) Purge(ctx context.Context, spans ...Span) error {
 	if err != nil {
 		return fmt.Errorf("purging: %w", err)
 	}
-	for _, s := range spans {
+	for _, s := range fewer(spans) {
 		if err := d.pebble.Compact(ctx, s.Start, s.End, false); err != nil {
 			return fmt.Errorf("purging: compacting: %w", err)
 		}
@@ -73,6 +75,17 @@ func (d *DB) Purge(ctx context.Context, spans ...Span) error {
 		return err
 	}
 	return d.fence.err()
+}
+
+// fewer replaces many spans with one that covers them all, which rewrites each table only once.
+func fewer(spans []Span) []Span {
+	if len(spans) <= 64 {
+		return spans
+	}
+	return []Span{{
+		slices.MinFunc(spans, func(a, b Span) int { return bytes.Compare(a.Start, b.Start) }).Start,
+		slices.MaxFunc(spans, func(a, b Span) int { return bytes.Compare(a.End, b.End) }).End,
+	}}
 }
 
 // untilHalt returns a context that also ends when the database halts; stop ends it and waits for its goroutine.

@@ -189,7 +189,7 @@ func TestT36MendingDoesNotUndoAnErasure(t *testing.T) {
 	s := openMaster(t)
 	bodies := bodystore.New(s.db)
 	sum := sha256.Sum256(body(7))
-	if err := bodies.Erase(t.Context(), sum, 5); err != nil {
+	if err := bodies.Erase(sum, 5); err != nil {
 		t.Fatal(err)
 	}
 	if err := bodies.Mend(pebbledb.HashKey(pebbledb.PrefixBody, sum), body(7)); err != nil {

@@ -513,7 +513,9 @@ func TestAWholeLogInUseHasNoDamage(t *testing.T) {
 		at := masterSize + i*300
 		fill(t, s.log, at, at+300)
 		putBodies(t, s.db, 1000+i, 1001+i)
-		if err := bodies.Erase(context.Background(), sha256.Sum256(body(1000+i)), 1); err != nil {
+		erasing := bodies.Erase(sha256.Sum256(body(1000+i)), 1)
+		_, err := bodies.FinishErasures(context.Background())
+		if err = errors.Join(erasing, err); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -1,6 +1,7 @@
 package gossip
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
@@ -60,7 +61,15 @@ func (s *State) met(sl *slot, h *Head) bool {
 			s.add(p)
 		}
 	}
-	return k != nil
+	if k == nil || k == sl.held || bytes.Equal(k.Note, h.Note) || !s.view.Stopped(k) || s.view.Stopped(h) {
+		return k != nil
+	}
+	// A head by a stopped key accuses only that key, so it must not stand in for one by the current key.
+	if sl.drop(k); k != sl.head {
+		return false
+	}
+	s.replace(sl, h, "")
+	return true
 }
 
 // at returns the head of a size, nil if none is known.
@@ -128,7 +137,7 @@ func (s *State) Grown(h *Head) {
 	sl := s.slot(h.Log)
 	s.met(sl, h)
 	old, before := sl.head, sl.held
-	if old != nil && old.Size == h.Size && old.Root == h.Root {
+	if old != nil && old.Size == h.Size && old.Root == h.Root && (!s.view.Stopped(old) || s.view.Stopped(h)) {
 		h = old
 	}
 	sl.held = h
@@ -234,9 +243,9 @@ func (s *State) Proven(q Question, root *proof.Hash, path []proof.Hash) error {
 // head is there.
 func (s *State) Unanswered(q Question) {
 	sl := s.slot(q.Small.Log)
-	if q.Here {
+	if q.Here && !s.view.Stopped(q.Small) {
 		sl.keep(q.Small, maxOpen)
-	} else if sl.more != nil {
+	} else if !q.Here && sl.more != nil {
 		sl.more.vain = true
 	}
 	s.answered(q)

@@ -240,3 +240,18 @@ func TestRosterComesLater(t *testing.T) {
 		t.Errorf("a head of %s, size %d; %d peers", v.Origin(h.Log), h.Size, len(v.Peers()))
 	}
 }
+
+func TestHeadByAStoppedKeyHidesNoFork(t *testing.T) {
+	truth, fork := alliancetest.NewTree(8, "truth"), alliancetest.NewTree(8, "fork")
+	p := newPair(t)
+	p.follow(0, truth, 2)
+	p.deliver(p.head(0, fork, 4))
+	city := p.cities[3].Renew(t, "", map[string]string{"log": "a new log key"})
+	p.alliance.Put(city.Act(t, p.r, act.Change, append(alliancetest.Holders(), city.Keys("log")...)...).Format())
+	p.cities[3], p.r = city, p.alliance.Roster
+	p.views[0].Update(p.r)
+	p.deliver(p.head(0, fork, 4))
+	if p.follow(0, truth, 8); len(p.proofs()) != 1 {
+		t.Errorf("the proofs are %v, want one against the log", p.proofs())
+	}
+}

@@ -19,6 +19,9 @@ type Self struct {
 // Request begins an exchange with a peer; full makes it a full reconcile.
 func (s *State) Request(to string, self Self, full bool, now time.Time) *gossipv1.ExchangeRequest {
 	p, salt := s.peer(to), s.salt()
+	if full && p.proofs == len(s.proofs) {
+		p.proofs = 0 // The peer may have dropped a proof whose keys it did not know yet.
+	}
 	r := &gossipv1.ExchangeRequest{Hello: s.hello(self, salt, now), Have: s.names(salt, s.news(to, p, nil)), Evidence: s.unsent(p)}
 	p.telling, p.giving, p.salt = s.seq, p.proofs+len(r.Evidence), salt
 	if full {

@@ -62,6 +62,8 @@ type View interface {
 	Peers() []Peer
 	// Verify checks a note by the log's Ed25519 key.
 	Verify(note []byte) (*Head, error)
+	// Stopped reports whether the log has replaced the key that signed a head.
+	Stopped(*Head) bool
 	// TwoRoots proves that a log signed two roots of one size.
 	TwoRoots(a, b *Head) (*Proof, error)
 	// Rewritten proves that the larger head has another root at the smaller one's size, by a consistency proof.

@@ -105,6 +105,18 @@ func (v *RosterView) key(note []byte) (*checkpoint.Verifier, error) {
 	return keys[0], nil
 }
 
+// Stopped implements View.
+func (v *RosterView) Stopped(h *Head) bool {
+	var key checkpoint.VKey
+	if m := v.r.ByOrigin(v.origins[h.Log]); m != nil {
+		key = m.Log[0]
+	} else if root := v.r.Root(); root != nil {
+		key = root.Log[0]
+	}
+	n, err := checkpoint.ParseNote(h.Note)
+	return err != nil || n.Sigs[0].KeyID != key.ID()
+}
+
 func (v *RosterView) heads(a, b *Head) (x, y evidence.Head, err error) {
 	ka, err := v.key(a.Note)
 	if err != nil {

@@ -261,13 +261,23 @@ func (e *Engine) Grown(origin string) {
 		if h != nil && h.Size > c.Size {
 			return // another call has overtaken this one
 		}
-		if h == nil || h.Size != c.Size || h.Root != c.Root {
+		if h == nil || h.Size != c.Size || h.Root != c.Root || e.view.Stopped(h) {
 			if h, err = e.view.Verify(note); err != nil {
 				return // by keys that a newer roster has
 			}
 		}
 		s.Grown(h)
 	})
+}
+
+// Size returns the size of the newest known head of a log.
+func (e *Engine) Size(origin string) (size uint64) {
+	e.with(func(s *gossip.State) {
+		if log, ok := e.view.Lookup(gossip.ShortOf(origin)); ok && s.Head(log) != nil {
+			size = s.Head(log).Size
+		}
+	})
+	return size
 }
 
 // Learn takes a signed note that this node knows from elsewhere: its own log's, or one that it witnessed.

@@ -3,6 +3,7 @@ package gossipnet
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"golang.org/x/time/rate"
@@ -89,13 +90,12 @@ func (e *Engine) newest(origin string) ([]byte, error) {
 	kept := e.opts.Kept(origin)
 	var best *gossip.Head
 	e.with(func(s *gossip.State) {
-		for _, note := range kept {
-			if h, err := e.view.Verify(note); err == nil && (best == nil || h.Size > best.Size) {
-				best = h
-			}
+		notes := kept
+		if log, ok := e.view.Lookup(gossip.ShortOf(origin)); ok && s.Head(log) != nil {
+			notes = append(slices.Clip(kept), s.Head(log).Note) // Its key may have ended since it was verified.
 		}
-		if log, ok := e.view.Lookup(gossip.ShortOf(origin)); ok {
-			if h := s.Head(log); h != nil && (best == nil || h.Size > best.Size) {
+		for _, note := range notes {
+			if h, err := e.view.Verify(note); err == nil && (best == nil || h.Size > best.Size) {
 				best = h
 			}
 		}

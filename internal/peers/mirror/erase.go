@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
@@ -41,7 +42,7 @@ func (m *Mirror) Erase(ctx context.Context, origin string) error {
 	if len(notices) > 0 {
 		final := m.finalSize(ctx, origin, log)   // Without it, a removed member could still erase everything.
 		known, _ := m.opts.Logs.Mirrored(origin) // The search for the final head has brought the standing up to date.
-		notices = newJudge(log, known.Member, 0).choose(notices, final, signed)
+		notices = newJudge(log, known.Member, 0, m.rulingsOf(origin)).choose(notices, final, signed)
 		for _, n := range notices {
 			if err := m.dropEarlier(ctx, origin, known, n.Body); err != nil {
 				return err
@@ -114,7 +115,16 @@ func (m *Mirror) finalSize(ctx context.Context, origin string, log *mirrorstore.
 		return 0
 	}
 	head, err := known.Final(ctx)
-	if size, _ := log.Head(); err != nil || head.Size > size {
+	if err != nil {
+		return 0
+	}
+	if size, root := log.Head(); size < head.Size { // A copy that is behind must still obey the notices that it has.
+		for _, src := range known.Sources {
+			path, err := tile.ConsistencyProof(ctx, m.bounds.limit(src, origin), size, head.Size)
+			if err == nil && proof.VerifyConsistency(size, head.Size, root, head.Root, path) == nil {
+				return size
+			}
+		}
 		return 0
 	}
 	if root, err := tile.Root(ctx, log, head.Size); err != nil || root != head.Root {

@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -48,8 +49,8 @@ const (
 // stays stored.
 func Follow(ctx context.Context, log *mirrorstore.Log, head checkpoint.Checkpoint, known Log) error {
 	f := follower{log: log, head: head, known: known, bounds: newBounds(Limits{}, nil, time.Now, nil)}
+	f.judge = newJudge(log, known.Member, head.Size, &rulings{})
 	for {
-		f.judge = newJudge(log, known.Member, head.Size)
 		copying := follow(ctx, f)
 		if errors.Is(copying, errUnfinished) {
 			continue
@@ -129,17 +130,25 @@ func (f *follower) chunk(ctx context.Context, size uint64) error {
 	if err := f.prove(ctx, size, c.Entries); err != nil {
 		return err
 	}
-	lacking, err := f.attach(ctx, c.Uses)
-	if err != nil {
-		return err
-	}
-	if f.whole && lacking {
-		return errLacks
-	}
 	if err := f.log.Append(c); err != nil {
 		return err
 	}
 	f.came = true
+	return f.attach(ctx, c.Uses)
+}
+
+// attach fetches new entries' attachments one at a time, because they are large. It stops at the first that the source
+// lacks; fill asks again for those that no notice excuses.
+func (f *follower) attach(ctx context.Context, uses []mirrorstore.Use) error {
+	for _, u := range uses {
+		have, err := f.log.HasAttachment(u.Attachment)
+		if err == nil && !have {
+			have, err = f.attachment(ctx, u.Attachment)
+		}
+		if err != nil || !have {
+			return err
+		}
+	}
 	return nil
 }
 
@@ -285,24 +294,6 @@ func (f *follower) file(ctx context.Context, sum [sha256.Size]byte) ([]byte, err
 	return nil, ctx.Err()
 }
 
-// attach fetches missing attachments one at a time, because they are large. It reports whether the source lacks any.
-func (f *follower) attach(ctx context.Context, uses []mirrorstore.Use) (lacking bool, err error) {
-	for _, u := range uses {
-		have, err := f.log.HasAttachment(u.Attachment)
-		if err == nil && !have {
-			_, have, err = f.log.ErasedBy(u.Body) // A repeated entry must not bring an erased file back.
-		}
-		if err == nil && !have {
-			have, err = f.attachment(ctx, u.Attachment)
-		}
-		if err != nil {
-			return false, err
-		}
-		lacking = lacking || !have
-	}
-	return lacking, nil
-}
-
 // attachment fetches and stores one; false where the source does not have it.
 func (f *follower) attachment(ctx context.Context, sum [sha256.Size]byte) (bool, error) {
 	left, fresh, err := f.bounds.left(f.log, f.head.Origin, f.known.Registry)
@@ -347,6 +338,9 @@ func (f *follower) fill(ctx context.Context) error {
 			if came = came || have; err != nil {
 				return err
 			}
+			if f.whole && !have {
+				return errLacks
+			}
 		}
 		if !came {
 			if came, err = f.fillReasons(ctx); err != nil {
@@ -369,7 +363,8 @@ func (f *follower) fillReasons(ctx context.Context) (came bool, err error) {
 	if bodies = slices.DeleteFunc(bodies, func(a mirrorstore.Absent) bool { return !excused[a.Sum] }); err != nil || len(bodies) == 0 {
 		return false, err
 	}
-	shuffle(bodies) // Decoys must not hide the reason in every round.
+	// Decoys must not hide the reason in every round.
+	rand.Shuffle(len(bodies), func(i, j int) { bodies[i], bodies[j] = bodies[j], bodies[i] }) //nolint:gosec // The order is no secret.
 	return f.fillBodies(ctx, bodies[:min(len(bodies), maxAbsent)])
 }
 

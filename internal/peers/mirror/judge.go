@@ -3,40 +3,67 @@ package mirror
 import (
 	"crypto/sha256"
 	"math"
-	"math/rand/v2"
 	"slices"
+	"sync"
 
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// maxJudged bounds the notices that one judge looks at, because a log chooses how many there are. Further ones do not
-// count in that call.
-const maxJudged = 10_000
+// rulings remembers how one standing of a city judges its notices. A log chooses how many there are, so they must not be
+// verified again in every round.
+type rulings struct {
+	mu       sync.Mutex // guards the following
+	standing [sha256.Size]byte
+	of       map[noticeID]roster.Ruling
+}
 
-// judge says which erasure notices of a copy count by one standing of the city. It lives for one call.
+type noticeID struct {
+	index uint64
+	body  [sha256.Size]byte
+}
+
+// judge says which erasure notices of a copy count. It lives for one call.
 type judge struct {
-	log     *mirrorstore.Log
-	member  *roster.Member
-	signed  uint64
-	rulings map[uint64]roster.Ruling
+	log      *mirrorstore.Log
+	member   *roster.Member
+	standing func() [sha256.Size]byte
+	signed   uint64
+	known    *rulings
 }
 
 // newJudge returns a judge. A key that waits for its end counts only below the size signed. It must count there,
 // because the end needs a newly signed head.
-func newJudge(log *mirrorstore.Log, member *roster.Member, signed uint64) *judge {
-	return &judge{log, member, signed, map[uint64]roster.Ruling{}}
+func newJudge(log *mirrorstore.Log, member *roster.Member, signed uint64, known *rulings) *judge {
+	standing := sync.OnceValue(func() [sha256.Size]byte {
+		b, _ := member.Format() // The roster has formatted it before.
+		return sha256.Sum256(b)
+	})
+	return &judge{log, member, standing, signed, known}
+}
+
+func (m *Mirror) rulingsOf(origin string) *rulings {
+	r, _ := m.rulings.LoadOrStore(origin, &rulings{})
+	return r.(*rulings)
 }
 
 func (j *judge) counts(n mirrorstore.Notice) bool {
-	ruling, known := j.rulings[n.Index]
-	if !known && j.member != nil && len(j.rulings) < maxJudged {
+	if j.member == nil {
+		return false
+	}
+	j.known.mu.Lock()
+	defer j.known.mu.Unlock()
+	if j.known.standing != j.standing() {
+		j.known.standing, j.known.of = j.standing(), map[noticeID]roster.Ruling{}
+	}
+	ruling, ok := j.known.of[noticeID{n.Index, n.Reason}]
+	if !ok {
 		b, _ := j.log.Entry(n.Index) // An entry that can't be read does not count; the scrub reports it.
 		if s, err := declaration.ParseSigned(b); err == nil {
 			ruling = j.member.Judge(s, n.Index)
+			j.known.of[noticeID{n.Index, n.Reason}] = ruling
 		}
-		j.rulings[n.Index] = ruling
 	}
 	return ruling == roster.Valid || ruling == roster.EndPending && n.Index < j.signed
 }
@@ -52,7 +79,8 @@ func Unerased(log *mirrorstore.Log, member *roster.Member, sum [sha256.Size]byte
 	if err != nil {
 		return nil, err
 	}
-	if i := slices.IndexFunc(notices, newJudge(log, member, math.MaxUint64).counts); i >= 0 {
+	const most = 16 // An honest log has one or two.
+	if i := slices.IndexFunc(notices[:min(len(notices), most)], newJudge(log, member, math.MaxUint64, &rulings{}).counts); i >= 0 {
 		return nil, &mirrorstore.ErasedError{Sum: sum, Notice: notices[i].Index}
 	}
 	return log.Body(sum)
@@ -61,9 +89,6 @@ func Unerased(log *mirrorstore.Log, member *roster.Member, sum [sha256.Size]byte
 // choose returns one notice for each body, among those that count below the size final. An absent body may be the
 // reason for another gap, so it is given up only below the size whole, up to which the copy has no unexplained gap.
 func (j *judge) choose(notices []mirrorstore.Notice, final, whole uint64) (out []mirrorstore.Notice) {
-	if len(notices) > maxJudged { // Void notices must not use up the judge in every round.
-		shuffle(notices)
-	}
 	chosen := map[[sha256.Size]byte]bool{}
 	for _, n := range notices {
 		if chosen[n.Body] || n.Index >= final || !j.counts(n) {
@@ -75,5 +100,3 @@ func (j *judge) choose(notices []mirrorstore.Notice, final, whole uint64) (out [
 	}
 	return out
 }
-
-func shuffle[T any](s []T) { rand.Shuffle(len(s), func(i, j int) { s[i], s[j] = s[j], s[i] }) } //nolint:gosec // The order is no secret.

@@ -39,6 +39,10 @@ type Log struct {
 	Final func(context.Context) (checkpoint.Checkpoint, error)
 	// Sources are where it is fetched from, the best first.
 	Sources []Source
+	// Witnesses show further heads. When a log is frozen, all its sources may be beyond its last final one.
+	Witnesses []Checkpointer
+	// Heard returns the largest size that this node has heard of. Below it, no source's head is taken for the newest.
+	Heard func() uint64
 }
 
 // Logs finds the logs that are mirrored; it is asked anew each time.
@@ -83,6 +87,8 @@ type Mirror struct {
 	scrubbed, cycles atomic.Uint64
 	erased           atomic.Uint64
 	whole            sync.Map // from an origin to its wholeCopy
+	rulings          sync.Map // from an origin to its *rulings
+	approved         sync.Map // from an origin to the root of the head that Log.Begin approved last
 }
 
 // New returns a mirror.
@@ -102,18 +108,23 @@ func New(opts Options) (*Mirror, error) {
 	}
 	var err error
 	m.Witness, err = witness.New(witness.Options{
-		Logs: asWitnessed{opts.Logs}, Store: opts.Heads, Signer: opts.Signer, Ready: opts.Ready, Label: Label,
+		Logs: asWitnessed{m}, Store: opts.Heads, Signer: opts.Signer, Ready: opts.Ready, Label: Label,
 		Hold: m.hold, Kept: m.kept, Seen: opts.Seen, Signed: opts.Signed, Conflict: opts.Conflict, Now: opts.Now,
 	})
 	return m, err
 }
 
-type asWitnessed struct{ logs Logs }
+type asWitnessed struct{ m *Mirror }
 
 // Log implements witness.Logs. A mirror has all of a log, and cosigns it from its beginning whoever the witnesses are.
 func (l asWitnessed) Log(origin string) (witness.Log, bool) {
-	log, ok := l.logs.Mirrored(origin)
+	log, ok := l.m.opts.Logs.Mirrored(origin)
 	log.Label = ""
+	log.IsFinal = func(note []byte) bool { // A mirror that missed the last head of a frozen log must still reach it.
+		c, err := checkpoint.Unverified(note)
+		approved, _ := l.m.approved.Load(origin)
+		return err == nil && approved == c.Root
+	}
 	if begin := log.Begin; begin != nil {
 		log.Begin = func(ctx context.Context, c checkpoint.Checkpoint, last bool) error {
 			if !last {
@@ -137,7 +148,9 @@ func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 	signed, _, err := m.cosigned(c.Origin)
 	if err == nil && signed < c.Size && known.Begin != nil && known.Closed(note) {
 		// The keys may be stolen by now. Check first, or a false history would take the place of the final one.
-		err = known.Begin(ctx, c, true)
+		if err = known.Begin(ctx, c, true); err == nil {
+			m.approved.Store(c.Origin, c.Root)
+		}
 	}
 	if err != nil {
 		return err
@@ -150,7 +163,7 @@ func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 	if err != nil {
 		return err
 	}
-	j := newJudge(log, known.Member, signed)
+	j := newJudge(log, known.Member, signed, m.rulingsOf(c.Origin))
 	err = follow(ctx, follower{log: log, head: c, known: known, judge: j, cuts: cuts, bounds: m.bounds})
 	m.bounds.say(c.Origin, err)
 	m.challenges.heard(ctx, j, c, checkpoint.FormatVKey(known.Keys[0][0].Key()), err)
@@ -203,9 +216,15 @@ func (m *Mirror) Follow(ctx context.Context, origin string) error {
 		return m.hold(ctx, c, note)
 	}
 	var errs []error
+	var heads []Checkpointer
 	for _, src := range known.Sources {
-		err := m.follow(ctx, origin, known, src, hold)
-		if err == nil {
+		if shows, ok := src.(Checkpointer); ok {
+			heads = append(heads, shows)
+		}
+	}
+	for _, shows := range append(heads, known.Witnesses...) {
+		err := m.follow(ctx, origin, known, shows, hold)
+		if size, _, _ := m.cosigned(origin); err == nil && (known.Heard == nil || size >= known.Heard()) {
 			errs = nil
 			break
 		}
@@ -222,12 +241,8 @@ type Checkpointer interface {
 	Checkpoint(ctx context.Context) ([]byte, error)
 }
 
-func (m *Mirror) follow(ctx context.Context, origin string, known Log, src Source, hold holdFunc) error {
-	shows, ok := src.(Checkpointer)
-	if !ok {
-		return fmt.Errorf("%s shows no head", src)
-	}
-	note, err := shows.Checkpoint(ctx)
+func (m *Mirror) follow(ctx context.Context, origin string, known Log, src Checkpointer, hold holdFunc) error {
+	note, err := src.Checkpoint(ctx)
 	if err != nil {
 		return err
 	}
@@ -241,13 +256,14 @@ func (m *Mirror) follow(ctx context.Context, origin string, known Log, src Sourc
 	}
 	cosigned, root, err := m.cosigned(origin)
 	if err != nil || head.Size < cosigned {
-		return err // nothing new
+		m.opts.Seen(note) // A shorter head may be of another history.
+		return err
 	}
 	log, err := m.opts.Store.Log(sha256.Sum256([]byte(origin)))
 	if err != nil {
 		return err
 	}
-	if held, _ := log.Head(); head.Size == cosigned && head.Root == root && held >= cosigned {
+	if head.Size == cosigned && head.Root == root && m.kept(head) {
 		return nil
 	}
 	if err := hold(ctx, head, note); err != nil {

@@ -78,6 +78,7 @@ func (s *source) Files(_ context.Context, index uint64, width int) ([][]byte, er
 
 // world is a mirror of jp-minato, and the log of nl-kanaalstad.
 type world struct {
+	heard        uint64
 	registryTime int64
 	t            testing.TB
 	city         *alliancetest.City
@@ -168,7 +169,7 @@ func (w *world) Mirrored(origin string) (mirror.Log, bool) {
 	}
 	return mirror.Log{
 		Log: witness.Log{Keys: keys, Replaced: replaced, Frozen: frozen, Begin: begin}, Member: m, Registry: origin == w.first, Sources: sources,
-		RegistryTime: w.registryTime,
+		RegistryTime: w.registryTime, Heard: func() uint64 { return w.heard },
 		Final: func(ctx context.Context) (c checkpoint.Checkpoint, err error) {
 			c.Size = uint64(len(w.log.Entries) - w.unwitnessed)
 			c.Root, err = tile.Root(ctx, w.log, c.Size)
@@ -313,8 +314,7 @@ func TestFirstCopyOfALogThatEnded(t *testing.T) {
 	if size, _ := w.copied().Head(); size != final {
 		t.Errorf("the copy has %d entries, and the log ended at %d", size, final)
 	}
-	final++
-	if err := w.follow(); err == nil || w.cosigned() != final-1 {
+	if err := w.follow(); err == nil || w.cosigned() != final {
 		t.Errorf("the log grows after its end: %v, cosigned %d", err, w.cosigned())
 	}
 }

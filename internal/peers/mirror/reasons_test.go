@@ -1,6 +1,7 @@
 package mirror_test
 
 import (
+	"bytes"
 	"context"
 	"crypto/sha256"
 	"fmt"
@@ -106,5 +107,40 @@ func TestT36SilentLogErasesByTheRegistrysTime(t *testing.T) {
 		if got := w.get(fmt.Sprintf("bodies/%x", sum)).Code; got != c.want {
 			t.Errorf("after %d days the body answers %d, want %d", c.days, got, c.want)
 		}
+	}
+}
+
+func TestT36HalfFetchedRecordLeavesNoAttachment(t *testing.T) {
+	w := newWorld(t)
+	w.close()
+	w.limits.DailyBytes = 20000
+	w.open()
+	a, b := []byte(canary), bytes.Repeat([]byte("x"), 30000)
+	sum := w.attached("dep/1", 1, a, b)
+	if w.follow() == nil {
+		t.Fatal("the daily limit did not stop the copy")
+	}
+	w.notice(sum, proof.LeafHash(w.log.Entries[0]), emergencyOrder)
+	for _, s := range [][32]byte{sum, sha256.Sum256(a), sha256.Sum256(b)} {
+		delete(w.log.Files, s)
+	}
+	w.now = w.now.AddDate(0, 0, 1)
+	w.mustFollow()
+	w.erase()
+	w.scrub()
+	if c := w.get(fmt.Sprintf("attachments/%x", sha256.Sum256(a))).Code; c == 200 {
+		t.Errorf("body %d, its attachment %d", w.get(fmt.Sprintf("bodies/%x", sum)).Code, c)
+	}
+}
+
+func TestT36MirrorThatIsBehindStillErases(t *testing.T) {
+	w := newWorld(t)
+	sum, leaf := w.secret(canary)
+	w.notice(sum, leaf, emergencyOrder)
+	w.mustFollow()
+	w.log.Declare(1, "officer-1") // final, not copied
+	w.erase()
+	if c := w.get(fmt.Sprintf("bodies/%x", sum)).Code; c != 410 {
+		t.Errorf("body %d", c)
 	}
 }

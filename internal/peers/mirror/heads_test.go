@@ -1,0 +1,38 @@
+package mirror_test
+
+import (
+	"errors"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/peers/mirror"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+)
+
+func TestMirrorReachesTheLastFinalHeadOfAFrozenLog(t *testing.T) {
+	w := newWorld(t)
+	w.log.Declare(1, "officer-1")
+	w.mustFollow()
+	w.log.Declare(1, "officer-1")
+	w.ended = func(checkpoint.Checkpoint) error { return errors.New("not final") }
+	if w.follow() == nil || w.cosigned() != 1 {
+		t.Errorf("size %d is cosigned although it is not final", w.cosigned())
+	}
+	w.ended = func(checkpoint.Checkpoint) error { return nil }
+	w.mustFollow()
+}
+
+func TestOldHeadIsComparedAndHoldsNoMirrorBack(t *testing.T) {
+	w := newWorld(t)
+	w.log.Declare(2, "officer-1")
+	w.mustFollow()
+	old := w.log.GoOn(w.city, 1)
+	w.log.Declare(1, "officer-1")
+	newest := w.sources
+	w.sources = []mirror.Source{&source{Log: old}}
+	_ = w.follow()
+	if first := must(checkpoint.Unverified(*w.seen.Load())); first.Size != 1 {
+		t.Errorf("gossip was told of size %d, want 1", first.Size)
+	}
+	w.heard, w.sources = 3, append(w.sources, newest...)
+	w.mustFollow()
+}

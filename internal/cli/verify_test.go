@@ -160,3 +160,19 @@ func TestT43VerifyPrintsNothingThatDrivesATerminal(t *testing.T) {
 		}
 	}
 }
+
+func TestVerifyReadsASavedProof(t *testing.T) {
+	file, trust := good(t)
+	page := func(receipts ...string) string {
+		var all []map[string]string
+		for _, r := range receipts {
+			all = append(all, map[string]string{"text": r})
+		}
+		b, _ := json.Marshal(map[string]any{"receipts": all})
+		return write(t, t.TempDir(), "proof.html", fmt.Appendf(nil, `<!doctype html><script type="application/json" id="proof-file">%s</script>`, b))
+	}
+	forged := strings.Replace(string(file), `"value":"`, `"value":"x`, 1)
+	run(t, "verify", page(string(file)), "--trust", trust).exit(t, 0, "TRUE: receipt 1 in", "?   page")
+	run(t, "verify", page(string(file), forged), "--trust", trust).exit(t, 1, "FALSE: receipt 2 in")
+	run(t, "verify", page(), "--trust", trust).exit(t, 2, "Save the proof")
+}

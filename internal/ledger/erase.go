@@ -179,7 +179,8 @@ func (l *Ledger) eraseAttachments(due []order) error {
 			if err == nil && !going[rev.Body] {
 				err = l.eachAttachment(rev.Body, func(file [32]byte) { delete(files, file) })
 			}
-			if err != nil {
+			// Damage in another record must not hold up an erasure, or the node's start.
+			if err != nil && !errors.Is(err, bodystore.ErrNotFound) && !errors.As(err, new(*bodystore.DamagedError)) {
 				return err
 			}
 		}

@@ -66,7 +66,7 @@ func (f *Finding) advice() advice {
 	}
 	return advice{
 		means: "Not everybody was shown the same log. A receipt that is true in one of the two histories may be missing in the other, " +
-			"so do not rely on either until it is known which one continues.",
+			"so rely only on receipts that the witnesses have made final.",
 		first: []string{
 			"Do not cosign this log.",
 			keepIt,

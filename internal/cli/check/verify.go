@@ -25,7 +25,8 @@ func verifyCommand(a *app.App) *cobra.Command {
 		Short: "Check receipts offline",
 		Long: `Checks that a receipt's declaration is in the city's log, that the log signed
 it, and that the publisher's key was valid at the time. It works offline and
-trusts only the trust file or the alliance's root.json.
+trusts only the trust file or the alliance's root.json. It also checks the
+receipts inside an HTML file from "Save the proof".
 
 A bare proof (c2sp.org/tlog-proof) is checked together with the entry that it is
 about: --entry FILE, and --body FILE for what the entry commits to.`,
@@ -75,12 +76,13 @@ func runVerify(a *app.App, v *verifier, files []string) error {
 	if (v.entry != "" || v.body != "") && len(files) != 1 {
 		return app.Usage(errors.New("--entry and --body belong to one proof"), "check one proof at a time")
 	}
-	receipts := make([]*toVerify, len(files))
-	for i, file := range files {
-		var err error
-		if receipts[i], err = v.read(file); err != nil {
+	var receipts []*toVerify
+	for _, file := range files {
+		found, err := v.read(file)
+		if err != nil {
 			return err
 		}
+		receipts = append(receipts, found...)
 	}
 	check, err := checker(a, v)
 	if err != nil {
@@ -88,8 +90,8 @@ func runVerify(a *app.App, v *verifier, files []string) error {
 	}
 	var all []*verified
 	worst := &verified{code: app.ExitTrue}
-	for i, file := range files {
-		res := checkReceipt(file, receipts[i], check, v.entry != "" && v.body == "")
+	for i, r := range receipts {
+		res := checkReceipt(r, check, v.entry != "" && v.body == "")
 		all = append(all, res)
 		if graver(res.code, worst.code) {
 			worst = res
@@ -147,19 +149,34 @@ func graver(a, b int) bool {
 // toVerify is a parsed receipt, or the error from parsing it.
 type toVerify struct {
 	*receipt.Receipt
-	unread error
+	unread   error
+	name     string
+	enclosed bool // in a web page
 }
 
-// read reads a receipt, or a bare proof with its entry. An error means that a file
-// can't be read; what is wrong inside one is part of the verdict.
-func (v *verifier) read(file string) (*toVerify, error) {
+// read reads the receipts in a file. An error means that it can't be read; what is wrong inside a receipt is part of
+// the verdict.
+func (v *verifier) read(file string) ([]*toVerify, error) {
 	if st, err := os.Stat(file); err == nil && st.IsDir() {
 		return nil, app.Usage(fmt.Errorf("%s is a folder, not a receipt", file), "name the receipts in it, for example "+filepath.Join(file, "*.receipt"))
 	}
-	b, err := app.ReadLimited(file, receipt.MaxFile)
+	b, err := app.ReadLimited(file, maxProofFile)
 	if err != nil {
 		return nil, err
 	}
+	if bytes.HasPrefix(b, []byte("<")) && v.entry == "" {
+		return readProofFile(file, b)
+	}
+	r, err := v.parse(file, b)
+	if err != nil {
+		return nil, err
+	}
+	r.name = file
+	return []*toVerify{r}, nil
+}
+
+// parse parses a receipt, or a bare proof with its entry.
+func (v *verifier) parse(file string, b []byte) (*toVerify, error) {
 	bare := bytes.HasPrefix(b, []byte(proofHeader))
 	switch {
 	case !bare && !bytes.Contains(b, []byte(`"statement"`)) && !bytes.Contains(b, []byte(`"tlog_proof"`)):
@@ -170,11 +187,11 @@ func (v *verifier) read(file string) (*toVerify, error) {
 		return nil, app.Usage(fmt.Errorf("%s is not a bare proof", file), "a receipt has its entry inside: leave --entry out")
 	case !bare:
 		r, parseErr := receipt.Parse(b)
-		return &toVerify{r, parseErr}, nil
+		return &toVerify{Receipt: r, unread: parseErr}, nil
 	}
 	p, err := proof.ParseTLogProof(b)
 	if err != nil {
-		return &toVerify{nil, &receipt.FalseError{Claim: receipt.ClaimInclusion, Err: err}}, nil
+		return &toVerify{unread: &receipt.FalseError{Claim: receipt.ClaimInclusion, Err: err}}, nil
 	}
 	r := &receipt.Receipt{Proof: p}
 	if r.Statement, err = app.ReadLimited(v.entry, receipt.MaxFile); err != nil {
@@ -185,20 +202,24 @@ func (v *verifier) read(file string) (*toVerify, error) {
 			return nil, err
 		}
 	}
-	return &toVerify{r, nil}, nil
+	return &toVerify{Receipt: r}, nil
 }
 
 // proofHeader is the first line of a bare proof: c2sp.org/tlog-proof.
 const proofHeader = "c2sp.org/tlog-proof@v1\n"
 
 // checkReceipt verifies one receipt. bodyless is set for a bare proof without --body, whose body is not checked.
-func checkReceipt(file string, r *toVerify, check func(*receipt.Receipt) (*receipt.Verdict, error), bodyless bool) *verified {
-	out := &verified{File: file, Verdict: "true", Claims: []receipt.Claim{}}
+func checkReceipt(r *toVerify, check func(*receipt.Receipt) (*receipt.Verdict, error), bodyless bool) *verified {
+	out := &verified{File: r.name, Verdict: "true", Claims: []receipt.Claim{}}
 	err := r.unread
 	if err == nil {
 		var v *receipt.Verdict
 		v, err = check(r.Receipt)
 		out.fill(v)
+	}
+	if r.enclosed {
+		out.Claims = append(out.Claims, receipt.Claim{Name: "page",
+			Text: "the words that this file displays were not checked; to read the signed ones, drop it on /verify of a site that you trust"})
 	}
 	var untold *receipt.CouldNotTellError
 	var falsified *receipt.FalseError

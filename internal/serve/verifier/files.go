@@ -35,13 +35,14 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-// messages returns the script's messages and the names of the kinds of record, as JSON.
+// messages returns the script's messages and the names of kinds of record and of enum values, as JSON.
 func messages(lang string) []byte {
 	l := words.In(lang)
 	all := l.Patterns("proof.")
 	for _, kind := range declaration.Kinds() {
 		all[string(kind)] = words.Capital(l.Kind(string(kind)))
 	}
+	maps.Copy(all, l.Patterns("enum."))
 	return must(json.Marshal(all))
 }
 

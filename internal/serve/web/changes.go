@@ -3,9 +3,11 @@ package web
 import (
 	"context"
 	"fmt"
+	"math"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -132,6 +134,9 @@ func (v *visit) changeList(ctx context.Context, q index.ChangeQuery) (shown []in
 
 // daysCell returns a duration as a number that a spreadsheet can use, or nil.
 func daysCell(x changes.Value) any {
+	if d, err := declaration.ParseDuration(x.Code); err == nil && x.Type == "duration" {
+		return math.Round(float64(d.Minutes())/(24*60)*1e4) / 1e4
+	}
 	if days, ok := x.Days(); ok {
 		return days
 	}

@@ -1,7 +1,7 @@
 // Compares two signed texts, for a reader who has only the receipts. The site's sentences are not used: nobody signed them.
 
 import type { JSONValue } from "./canonical";
-import { duration, el, say } from "./dom";
+import { day, duration, el, language, say } from "./dom";
 import { type Checked, words } from "./report";
 
 /** differences shows what changed between each two receipts of which one revision follows the other. */
@@ -13,7 +13,7 @@ export function differences(receipts: Checked[]): HTMLElement[] {
     const rows = [...compare(before.body[s.kind], after.body[s.kind], [])];
     return el(
       "div.cp-proof-record",
-      el("b", say(s.operation === "WITHDRAW" ? "difference.withdrawn" : "difference", { record: words(after.body[s.kind].name ?? after.body[s.kind].text) ?? s.subject, revision: s.revision })),
+      el("b", say(s.operation === "WITHDRAW" ? "difference.withdrawn" : "difference", { record: words(after.body[s.kind].name ?? after.body[s.kind].text) ?? s.subject, city: after.member?.name ?? s.city, date: day(Date.parse(s.declared_at) / 1000) })),
       ...rows,
       after.body.reason && el("p", say("reason", { reason: words(after.body.reason) })),
     );
@@ -44,7 +44,7 @@ function* compare(a: JSONValue, b: JSONValue, path: string[]): Generator<HTMLEle
 
 function plain(x: JSONValue): string {
   if (x === undefined || x === null) return "";
-  if (typeof x !== "object") return /^[A-Z]+_[A-Z_]+$/.test(x) ? spaced(x) : duration(String(x));
+  if (typeof x !== "object") return /^[A-Z]+_[A-Z_]+$/.test(x) ? (language.messages[x] ?? spaced(x)) : duration(String(x));
   if (Array.isArray(x)) return x.map(plain).join("; ");
   return words(x)?.textContent ?? Object.entries(x).map(([key, value]) => `${spaced(key)}: ${plain(value)}`).join(", ");
 }

@@ -198,5 +198,5 @@ test("a journalist saves the proof of a weakened promise, and checks it without 
   const editor = await open(t, { offline: true });
   await editor.goto(pathToFileURL(join(input.dir, proof.name)).href);
   assert.match(await outcome(editor), /^if: .*Before: 7 days. After: 28 days/);
-  execFileSync(input.cityproof, ["verify", "--root", "root.json", receipt.name], { cwd: input.dir });
+  execFileSync(input.cityproof, ["verify", "--root", "root.json", receipt.name, proof.name], { cwd: input.dir });
 });

@@ -61,12 +61,26 @@ func (l *Ledger) StoreUpload(up Upload, data []byte) error {
 	if len(data) != int(up.Size) || sha256.Sum256(data) != up.SHA256 {
 		return &MalformedError{0, fmt.Errorf("the bytes are not the file that was announced (%d bytes, SHA-256 %x)", up.Size, up.SHA256)}
 	}
+	l.erasing.Lock() // No publication may name the file between this check and the commit.
+	defer l.erasing.Unlock()
+	if held, err := l.bodies.HasAttachment(up.SHA256); held || err != nil {
+		return err
+	}
 	b := l.db.NewBatch()
 	defer b.Close()
 	if _, err := bodystore.StageAttachment(b, data); err != nil {
 		return err
 	}
+	if err := b.Set(unnamedKey(up.SHA256[:]), []byte{1}, nil); err != nil {
+		return err
+	}
 	return l.db.Commit(b)
+}
+
+// unnamedKey marks an upload that no record names yet. It is not served, or an officer could publish a file, even an
+// erased one, without a trace in the log.
+func unnamedKey(hash []byte) []byte {
+	return slices.Concat([]byte{pebbledb.PrefixMeta}, []byte("upload"), hash)
 }
 
 // attachments are the files that a body names by hash.

@@ -185,4 +185,10 @@ func TestT36AttachmentGoesWithItsLastBody(t *testing.T) {
 	if _, err := l.Attachment(up.SHA256); !errors.As(err, new(*ledger.ErasedError)) {
 		t.Errorf("after both bodies are erased: %v, want it erased", err)
 	}
+	if err := l.StoreUpload(up, file); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := l.Attachment(up.SHA256); err == nil {
+		t.Error("an upload alone brought the file back")
+	}
 }

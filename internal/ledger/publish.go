@@ -261,6 +261,11 @@ func (l *Ledger) group(in []admitted, out *Outcome) logstore.Group {
 			if _, err := bodystore.StageBody(w, a.Body); err != nil {
 				return err
 			}
+			for _, at := range attachments(a.body) {
+				if err := w.Delete(unnamedKey(at.Attachment.GetSha256()), nil); err != nil {
+					return err
+				}
+			}
 			if err := stageErasure(w, a.signed.Statement.Erasure(a.body), index[i]); err != nil {
 				return err
 			}

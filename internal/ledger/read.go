@@ -319,6 +319,10 @@ func (l *Ledger) Body(hash [sha256.Size]byte) ([]byte, error) {
 
 // Attachment returns the exact bytes of an attachment. Errors as for Body.
 func (l *Ledger) Attachment(hash [sha256.Size]byte) ([]byte, error) {
+	unnamed, err := l.db.Noted(unnamedKey(hash[:]))
+	if err != nil || len(unnamed) > 0 {
+		return nil, cmp.Or[error](err, &NotFoundError{fmt.Sprintf("attachment %x", hash)})
+	}
 	b, err := l.bodies.Attachment(hash)
 	return b, l.storeError(fmt.Sprintf("attachment %x", hash), err)
 }

@@ -178,8 +178,8 @@ func (r *refill) attachments() error {
 			return err
 		}
 		here, err := r.l.bodies.HasAttachment(u.Attachment)
-		if err != nil || here {
-			return err
+		if err != nil || here { // A backup may have it as an upload that no record named then.
+			return errors.Join(err, r.l.db.Note(unnamedKey(u.Attachment[:]), nil))
 		}
 		data, err := r.from.Attachment(u.Attachment)
 		if err != nil {

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -82,24 +83,16 @@ func (a *alliance) seen(note []byte) {
 	}
 }
 
-// prove fetches a consistency proof from the first source that has a valid one.
+// prove fetches a consistency proof from the first source that has a valid one. A source that hangs delays no other.
 func (a *alliance) prove(ctx context.Context, origin string, q gossip.Question) (*proof.Hash, []proof.Hash, error) {
-	var errs []error
-	for _, src := range a.tilesOf(origin) {
-		root, err := tile.Root(ctx, src, q.Small.Size)
-		var path []proof.Hash
-		if err == nil {
-			path, err = tile.ConsistencyProof(ctx, src, q.Small.Size, q.Large.Size)
+	found, err := firstOf(ctx, a.tilesOf(origin), askTimeout, func(ctx context.Context, src tile.Source) (f evidence.Fork, err error) {
+		if f.Root, err = tile.Root(ctx, src, q.Small.Size); err == nil {
+			f.Path, err = tile.ConsistencyProof(ctx, src, q.Small.Size, q.Large.Size)
 		}
-		if err == nil && q.Large.Root != (proof.Hash{}) {
-			err = proof.VerifyConsistency(q.Small.Size, q.Large.Size, root, q.Large.Root, path)
-		}
-		if err == nil {
-			return &root, path, nil
-		}
-		if errs = append(errs, err); ctx.Err() != nil {
-			break
-		}
+		return f, cmp.Or(err, proof.VerifyConsistency(q.Small.Size, q.Large.Size, f.Root, q.Large.Root, f.Path))
+	})
+	if err != nil {
+		return nil, nil, fmt.Errorf("nobody proves size %d of %s from size %d: %w", q.Large.Size, origin, q.Small.Size, err)
 	}
-	return nil, nil, fmt.Errorf("nobody proves size %d of %s from size %d: %w", q.Large.Size, origin, q.Small.Size, errors.Join(errs...))
+	return &found.Root, found.Path, nil
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"sync/atomic"
 
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
@@ -14,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/peers/peerstore"
 	"github.com/cityproof/cityproof/internal/peers/witness"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
@@ -97,6 +99,19 @@ func (hs holdings) note(origin string) []byte {
 		}
 	}
 	return nil
+}
+
+// newest is like note for a member's log. Until a moved log has all entries of its predecessor, it returns that one.
+func (hs holdings) newest(m *roster.Member) (origin string, note []byte) {
+	origin, note = m.Origin(), hs.note(m.Origin())
+	for _, e := range slices.Backward(m.Earlier) {
+		now, _ := checkpoint.Unverified(note)
+		before := hs.note(e.Origin)
+		if c, _ := checkpoint.Unverified(before); c.Size > now.Size && (e.End == nil || c.Root == e.End.Root) {
+			origin, note = e.Origin, before
+		}
+	}
+	return origin, note
 }
 
 // lastFinal returns the final note that is kept with a copy of a log, or nil.

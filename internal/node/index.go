@@ -118,9 +118,10 @@ func (x *indexer) logs() (out []index.Log) {
 	if a := x.alliance; a != nil {
 		r = x.roster()
 		for _, m := range r.Members() {
-			l := index.Log{City: m.ID(), Roster: r, Checkpoint: a.local.note(m.Origin())}
+			origin, note := a.local.newest(m)
+			l := index.Log{City: m.ID(), Roster: r, Checkpoint: note}
 			l.InDoubt = m.InDoubt() || a.evidenceAgainst(m.Origin()) != ""
-			if log, err := a.local.log(m.Origin()); err == nil {
+			if log, err := a.local.log(origin); err == nil {
 				l.Source = unerased{log, m}
 			}
 			out = append(out, l)

@@ -101,12 +101,27 @@ func (m *member) askedWitnesses() (*recovery.Witnesses, error) {
 		}
 		return a.follower.Newest().LogKeys(note)
 	}}
+	out.Corrupt, out.Instead = len(v.Witnesses)-v.Terms.Quorum, a.headAtEnd
 	for _, w := range v.Witnesses {
 		if !a.local.hasCity(w.Member) { // what this node's own witness knew is lost as well
 			out.Members = append(out.Members, w.Member)
 		}
 	}
 	return out, nil
+}
+
+// headAtEnd replaces a head by a stopped key with the final head at which that key ended. Anybody may have the key by now.
+func (a *alliance) headAtEnd(key checkpoint.VKey, c checkpoint.Checkpoint) (checkpoint.Checkpoint, error) {
+	m := a.follower.Newest().ByOrigin(c.Origin)
+	if m == nil || m.Log[0].Equal(key) {
+		return c, nil
+	}
+	for _, s := range m.Stopped {
+		if s.Log != nil && s.Log[0].Equal(key) && s.End != nil {
+			return checkpoint.Checkpoint{Origin: c.Origin, Size: *s.End, Root: s.EndRoot}, nil
+		}
+	}
+	return c, errors.New("its head is by a stopped key whose end is not in the registry yet")
 }
 
 // ownVerifiers check what the member's log has signed.

@@ -151,12 +151,12 @@ func (a anyOf) Each() (out []registry.Source) {
 
 // Bundle implements registry.Source.
 func (a anyOf) Bundle(ctx context.Context, index uint64, width int) ([][]byte, error) {
-	return firstOf(ctx, a, func(ctx context.Context, s registry.Source) ([][]byte, error) { return s.Bundle(ctx, index, width) })
+	return firstOf(ctx, a, sourceTimeout, func(ctx context.Context, s registry.Source) ([][]byte, error) { return s.Bundle(ctx, index, width) })
 }
 
 // File implements registry.Source.
 func (a anyOf) File(ctx context.Context, sum [sha256.Size]byte) ([]byte, error) {
-	return firstOf(ctx, a, func(ctx context.Context, s registry.Source) ([]byte, error) {
+	return firstOf(ctx, a, sourceTimeout, func(ctx context.Context, s registry.Source) ([]byte, error) {
 		b, err := s.File(ctx, sum)
 		if err == nil && sha256.Sum256(b) != sum {
 			err = errors.New("it is another file")
@@ -173,14 +173,14 @@ const (
 )
 
 // firstOf returns the first successful answer of the sources.
-func firstOf[T any](ctx context.Context, all anyOf, get func(context.Context, registry.Source) (T, error)) (out T, err error) {
+func firstOf[S, T any](ctx context.Context, all []S, timeout time.Duration, get func(context.Context, S) (T, error)) (out T, err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	var g sync.WaitGroup
 	var found atomic.Bool
 	errs := make([]error, len(all))
 	for i := 0; i < len(all) && ctx.Err() == nil; i++ {
-		once, done := context.WithTimeout(ctx, sourceTimeout)
+		once, done := context.WithTimeout(ctx, timeout)
 		g.Go(func() {
 			defer done()
 			var value T

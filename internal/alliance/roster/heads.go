@@ -83,7 +83,7 @@ func (r *Roster) checkEnd(note []byte, head checkpoint.Checkpoint) (*change, err
 	for i := range next.Stopped {
 		s := &next.Stopped[i]
 		if s.End == nil && covered(s.at) && (s.Log == nil && newest || s.Log != nil && s.Log[0].Name == head.Origin) {
-			s.End, ended = &head.Size, true
+			s.End, s.EndRoot, ended = &head.Size, head.Root, true
 		}
 	}
 	if !ended {

@@ -40,6 +40,8 @@ type Stopped struct {
 	// End limits the key: an officer's key is valid for entries below it, log keys for heads up to it. It is nil until
 	// the registry has an END; until then the validity of newer entries is unknown.
 	End *uint64
+	// EndRoot is the root of the final head in that END. It is not part of the standing, so only a replay has it.
+	EndRoot proof.Hash
 
 	at uint64 // size of the registry before the entry that stopped it
 }

@@ -324,11 +324,16 @@ func TestAttachmentsAndFiles(t *testing.T) {
 	}
 	files, err := cl.Files()
 	must(t, err)
+	if _, err := files.Attachment(ctx, sum); err == nil {
+		t.Error("a file is served that no record names")
+	}
+	d := &draft.Draft{Operation: declaration.Publish, Body: pledge(1), Subject: declaration.Subject{Kind: declaration.Commitment, Number: 1}}
+	d.Body.Attachments = []*pb.Attachment{{Sha256: sum[:], Size: new(uint32(len(data))), Title: new("A report"), MediaType: new("application/pdf")}}
+	out, err := cl.Publish(ctx, []draft.Submission{sealed(t, d, draft.Place{Log: origin, City: owner, Revision: 1})})
+	must(t, err)
 	if got, err := files.Attachment(ctx, sum); err != nil || !bytes.Equal(got, data) {
 		t.Errorf("Attachment = %d bytes, %v", len(got), err)
 	}
-	out, err := cl.Publish(ctx, []draft.Submission{seal(t, 1, nil)})
-	must(t, err)
 	st := out.Placed[0].Statement
 	if got, err := files.Body(ctx, st.BodySHA256, st.BodySize); err != nil || !bytes.Equal(got, out.Placed[0].Raw) {
 		t.Errorf("Body = %d bytes, %v", len(got), err)

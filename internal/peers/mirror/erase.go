@@ -71,7 +71,8 @@ func (m *Mirror) due(origin string, log *mirrorstore.Log, signed uint64) ([]mirr
 		return nil, err
 	}
 	known, _ := m.opts.Logs.Mirrored(origin)
-	if at := uint64(max(known.RegistryTime, 0)); at > now+uint64(silentAfter/time.Second) {
+	fresh := m.opts.Now().Sub(time.Unix(known.RegistryTime, 0)) < silentAfter/4 // An old time would shorten the wait.
+	if at := uint64(max(known.RegistryTime, 0)); fresh && at > now+uint64(silentAfter/time.Second) {
 		now, err = at, log.Advance(mirrorstore.Anchor{Size: signed, Time: at})
 	}
 	return slices.DeleteFunc(all, func(n mirrorstore.Notice) bool {

@@ -1,6 +1,7 @@
 package mirror
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/sha256"
@@ -13,6 +14,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -110,7 +112,7 @@ func (f *follower) chunk(ctx context.Context, size uint64) error {
 	if err != nil {
 		return err
 	}
-	read, err := f.fetch(ctx, size)
+	read, err := f.fetchInTurn(ctx, size)
 	if err != nil {
 		return err
 	}
@@ -190,6 +192,22 @@ func (f *follower) prove(ctx context.Context, size uint64, entries [][]byte) err
 
 var errNotThere = errors.New("its entries do not lead to the head that the log signed")
 
+// fetchInTurn lets only one fetch of a log be large. Further ones at the same time get a small budget instead of
+// waiting, because the first may be stuck at a slow source.
+func (f *follower) fetchInTurn(ctx context.Context, size uint64) ([]read, error) {
+	if _, busy := f.bounds.fetching.LoadOrStore(f.head.Origin, true); !busy {
+		defer f.bounds.fetching.Delete(f.head.Origin)
+		return f.fetch(ctx, size)
+	}
+	small, cancel := withBudget(ctx, maxChunkBytes/8)
+	defer cancel()
+	out, err := f.fetch(small, size)
+	if errors.Is(context.Cause(small), errBudget) {
+		return nil, errUnfinished
+	}
+	return out, err
+}
+
 // fetch reads the bundles that follow on size, and their files. The log chooses how large they
 // are, so the bundles after the first share one budget and are dropped when it is spent.
 func (f *follower) fetch(ctx context.Context, size uint64) ([]read, error) {
@@ -258,8 +276,8 @@ func (f *follower) bundle(ctx context.Context, index, size uint64, kept *atomic.
 			continue
 		}
 		want := out[i].files[0]
-		if at < len(files) && files[at] != nil && sha256.Sum256(files[at]) == want.Sum {
-			out[i].got = files[at]
+		if at < len(files) && files[at] != nil && len(files[at]) <= entry.MaxFile && sha256.Sum256(files[at]) == want.Sum {
+			out[i].got = bytes.Clone(files[at]) // A slice would keep the whole answer in memory.
 		} else if out[i].got, err = f.file(ctx, want.Sum); err != nil {
 			return nil, err
 		}

@@ -2,6 +2,8 @@ package mirror_test
 
 import (
 	"errors"
+	"fmt"
+	"os"
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/peers/mirror"
@@ -35,4 +37,28 @@ func TestOldHeadIsComparedAndHoldsNoMirrorBack(t *testing.T) {
 	}
 	w.heard, w.sources = 3, append(w.sources, newest...)
 	w.mustFollow()
+}
+
+func TestRenewedCopyTakesOnlyTheSignedHistory(t *testing.T) {
+	w := newWorld(t)
+	sum := w.log.Declare(3, "officer-1")
+	w.mustFollow()
+	w.close()
+	if err := os.RemoveAll(w.dir + "/mirror"); err != nil {
+		t.Fatal(err)
+	}
+	w.open()
+	fork := w.log.GoOn(w.city, 2)
+	fork.Append([]byte("other"))
+	honest := w.sources
+	w.sources = append([]mirror.Source{&source{Log: fork}}, honest...)
+	_ = w.follow()
+	w.close()
+	w.open()
+	w.sources = honest
+	w.scrub()
+	w.heal()
+	if err := w.follow(); err != nil {
+		t.Errorf("signed body answers %d; %v", w.get(fmt.Sprintf("bodies/%x", sum)).Code, err)
+	}
 }

@@ -29,6 +29,8 @@ func (e *LimitError) Error() string { return e.Reason }
 
 // bounds keeps what is known of the limits.
 type bounds struct {
+	fetching sync.Map // the origins of which a chunk of any size is being fetched
+
 	limits Limits
 	logs   func() []string // that are mirrored
 	now    func() time.Time

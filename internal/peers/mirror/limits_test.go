@@ -227,8 +227,13 @@ type babbler struct{ sent atomic.Int64 }
 
 func (s *babbler) RoundTrip(r *http.Request) (*http.Response, error) {
 	b := bytes.Repeat([]byte{0xff}, 16_000_000)
+	return &http.Response{StatusCode: http.StatusOK, Request: r, Header: http.Header{}, ContentLength: -1, Body: io.NopCloser(io.TeeReader(bytes.NewReader(b), s))}, nil
+}
+
+// Write counts the bytes that were read.
+func (s *babbler) Write(b []byte) (int, error) {
 	s.sent.Add(int64(len(b)))
-	return &http.Response{StatusCode: http.StatusOK, Request: r, Header: http.Header{}, ContentLength: -1, Body: io.NopCloser(bytes.NewReader(b))}, nil
+	return len(b), nil
 }
 
 // T-45: what can't be parsed is paid for with the limit of bytes per second, too.

@@ -1,6 +1,8 @@
 package mirror
 
 import (
+	"cmp"
+	"compress/gzip"
 	"context"
 	"errors"
 	"io"
@@ -20,21 +22,34 @@ type meterKey struct{}
 // RoundTrip implements http.RoundTripper.
 func (m metered) RoundTrip(r *http.Request) (*http.Response, error) {
 	resp, err := m.RoundTripper.RoundTrip(r)
-	if count, ok := r.Context().Value(meterKey{}).(func(int)); ok && err == nil {
-		resp.Body = meteredBody{resp.Body, count}
+	count, ok := r.Context().Value(meterKey{}).(func(int))
+	if !ok || err != nil {
+		return resp, err
 	}
-	return resp, err
+	resp.Body = meteredBody{resp.Body, resp.Body, count, r.Context().Err}
+	if resp.Header.Get("Content-Encoding") == "gzip" { // The inflated bytes count too, because they fill the memory.
+		inflated, err := gzip.NewReader(resp.Body)
+		if err != nil {
+			return nil, errors.Join(err, resp.Body.Close())
+		}
+		inflated.Multistream(false)
+		resp.Header.Del("Content-Encoding")
+		resp.Body, resp.ContentLength = meteredBody{inflated, resp.Body, count, r.Context().Err}, -1
+	}
+	return resp, nil
 }
 
 type meteredBody struct {
-	io.ReadCloser
-	count func(int)
+	io.Reader
+	io.Closer
+	count   func(int)
+	stopped func() error
 }
 
 func (b meteredBody) Read(p []byte) (int, error) {
-	n, err := b.ReadCloser.Read(p)
+	n, err := b.Reader.Read(p)
 	b.count(n)
-	return n, err
+	return n, cmp.Or(err, b.stopped())
 }
 
 // counting returns a context whose requests tell count, and any counter of ctx, how many bytes they read.

@@ -145,7 +145,7 @@ func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 	if !ok {
 		return errUnknown
 	}
-	signed, _, err := m.cosigned(c.Origin)
+	signed, root, err := m.cosigned(c.Origin)
 	if err == nil && signed < c.Size && known.Begin != nil && known.Closed(note) {
 		// The keys may be stolen by now. Check first, or a false history would take the place of the final one.
 		if err = known.Begin(ctx, c, true); err == nil {
@@ -164,7 +164,14 @@ func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 		return err
 	}
 	j := newJudge(log, known.Member, signed, m.rulingsOf(c.Origin))
-	err = follow(ctx, follower{log: log, head: c, known: known, judge: j, cuts: cuts, bounds: m.bounds})
+	f := follower{log: log, head: checkpoint.Checkpoint{Origin: c.Origin, Size: signed, Root: root}, known: known, judge: j, cuts: cuts, bounds: m.bounds}
+	if held, _ := log.Head(); held < signed { // A lost copy first gets the history that this mirror has signed.
+		err = follow(ctx, f)
+	}
+	if held, _ := log.Head(); held >= signed {
+		f.head = c
+		err = follow(ctx, f)
+	}
 	m.bounds.say(c.Origin, err)
 	m.challenges.heard(ctx, j, c, checkpoint.FormatVKey(known.Keys[0][0].Key()), err)
 	if err == nil && known.Check != nil && signed < c.Size {

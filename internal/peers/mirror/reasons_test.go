@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"testing"
+	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
@@ -142,5 +143,23 @@ func TestT36MirrorThatIsBehindStillErases(t *testing.T) {
 	w.erase()
 	if c := w.get(fmt.Sprintf("bodies/%x", sum)).Code; c != 410 {
 		t.Errorf("body %d", c)
+	}
+}
+
+func TestT36OldRegistryTimeShortensNoWait(t *testing.T) {
+	w := newWorld(t)
+	sum, leaf := w.secret(canary)
+	w.anchor(w.now, 3)
+	w.mustFollow()
+	w.registryTime = w.now.Add(25 * time.Hour).Unix() // Its last anchor.
+	w.now = w.now.AddDate(0, 0, 16)
+	w.notice(sum, leaf, func(*declarationv1.Notice) {})
+	w.mustFollow()
+	w.erase()
+	w.anchor(w.now, 3)
+	w.mustFollow()
+	w.erase()
+	if c := w.get(fmt.Sprintf("bodies/%x", sum)).Code; c != 200 {
+		t.Errorf("%d in the second of the notice", c)
 	}
 }

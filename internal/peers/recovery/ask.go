@@ -1,8 +1,10 @@
 package recovery
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -10,6 +12,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // askAtOnce is how many members are asked at a time.
@@ -19,8 +22,11 @@ const askAtOnce = 32
 type Witnesses struct {
 	Members []string // ids
 	Quorum  int      // so many must answer
+	Corrupt int      // so many may lie
 	// Keys returns the log keys for a note. Only the first, the Ed25519 key, is checked.
 	Keys func(note []byte) ([]*checkpoint.Verifier, error)
+	// Instead returns the head that counts for an answer by a key, or why there is none. Default: the answer itself.
+	Instead func(checkpoint.VKey, checkpoint.Checkpoint) (checkpoint.Checkpoint, error)
 	// Patience is how long the others are waited for once a quorum has answered. Default: until each has answered, or failed to.
 	Patience time.Duration
 }
@@ -46,20 +52,37 @@ type answer struct {
 	err    error
 }
 
-// Newest asks all witnesses and returns the largest head that one of them named and the log's key has signed, with the note; size 0
-// and no note where nobody ever saw one. It fails with *SilentError below the quorum.
-func (w *Witnesses) Newest(ctx context.Context, origin string, ask AskFunc) (checkpoint.Checkpoint, []byte, error) {
+// Newest asks all witnesses. It returns the largest head that one of them named, and all answers. Of several of that
+// size it takes the one that most named. It fails with *SilentError below the quorum.
+func (w *Witnesses) Newest(ctx context.Context, origin string, ask AskFunc) (Named, []Named, error) {
 	heads, err := w.Heads(ctx, origin, ask)
 	if err != nil {
-		return checkpoint.Checkpoint{}, nil, err
+		return Named{}, nil, err
 	}
-	best := heads[0]
+	votes := map[proof.Hash]int{}
 	for _, h := range heads {
-		if h.Size > best.Size {
-			best = h
+		votes[h.Root]++
+	}
+	return slices.MaxFunc(heads, func(a, b Named) int { return cmp.Or(cmp.Compare(a.Size, b.Size), votes[a.Root]-votes[b.Root]) }), heads, nil
+}
+
+// Agree checks that a copy of a log holds all that was final. At least len(heads) - 2*Corrupt answers come from honest
+// signers of the last final head, so the copy must contradict fewer than that.
+func (w *Witnesses) Agree(ctx context.Context, log tile.Source, heads []Named) error {
+	against := 0
+	for _, h := range heads {
+		root, err := tile.Root(ctx, log, h.Size)
+		if err != nil {
+			return err
+		}
+		if root != h.Root {
+			against++
 		}
 	}
-	return best.Checkpoint, best.Note, nil
+	if against > 0 && against >= len(heads)-2*w.Corrupt {
+		return fmt.Errorf("the largest head contradicts what %d witnesses know: somebody else has the log's keys, so replace them", against)
+	}
+	return nil
 }
 
 // Named is a head that a witness named; of size 0 if it never saw one.
@@ -103,7 +126,10 @@ func (w *Witnesses) verify(origin string, note []byte) (checkpoint.Checkpoint, e
 		return c, err
 	}
 	_, err = checkpoint.Verify(note, keys[:1], nil)
-	return c, err
+	if err != nil || w.Instead == nil {
+		return c, err
+	}
+	return w.Instead(keys[0].Key(), c)
 }
 
 // askAll asks members side by side and returns their answers in the order of the members.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -54,7 +55,8 @@ func (v *voters) newest(t *testing.T) (checkpoint.Checkpoint, []byte, error) {
 		k, err := checkpoint.ParseVerifier(v.city.Entry.GetLogVkeys()[0])
 		return []*checkpoint.Verifier{k}, err
 	}}
-	return w.Newest(t.Context(), v.city.Origin, func(_ context.Context, id string) ([]byte, error) { return v.answers[id]() })
+	best, _, err := w.Newest(t.Context(), v.city.Origin, func(_ context.Context, id string) ([]byte, error) { return v.answers[id]() })
+	return best.Checkpoint, best.Note, err
 }
 
 // T-34: nine of 13 must answer; four that lie hide nothing that nine have cosigned, and can't invent anything.
@@ -124,4 +126,23 @@ func TestSilentWitnessIsNotWaitedFor(t *testing.T) {
 			t.Errorf("%d answers, %v, after %v; want 3 after a second", len(heads), err, time.Since(begun))
 		}
 	})
+}
+
+func TestT34OneLiarChoosesNoHistory(t *testing.T) {
+	v := newVoters(t)
+	truth, forged := alliancetest.NewLog(t, v.city), alliancetest.NewLog(t, v.city)
+	truth.Append([]byte("true"))
+	forged.Append([]byte("forged"))
+	note := func(l *alliancetest.Log) []byte { b, _ := l.Checkpoint(t.Context()); return b }
+	v.says(note(truth), v.ids...)
+	v.says(note(forged), v.ids[0])
+	head, _, err := v.newest(t)
+	if _, want := truth.Head(); err != nil || head.Root != want {
+		t.Errorf("Newest = %v, %v, want the head that twelve named", head, err)
+	}
+	forged.Append([]byte("and longer"))
+	w, answers := &Witnesses{Corrupt: 4}, slices.Repeat([]Named{{Checkpoint: head}}, 9)
+	if a, b := w.Agree(t.Context(), truth, answers), w.Agree(t.Context(), forged, answers); a != nil || b == nil {
+		t.Errorf("Agree = %v for the true log and %v for the forged one", a, b)
+	}
 }

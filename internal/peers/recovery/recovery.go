@@ -2,7 +2,6 @@ package recovery
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -88,6 +87,8 @@ type run struct {
 	said     string
 	head     checkpoint.Checkpoint // that was wanted last
 	unserved time.Time             // since when nobody serves it
+	asked    *Witnesses            // nil if the state knows the head
+	answers  []Named
 }
 
 func (r *run) try(ctx context.Context, loss ledger.Loss) error {
@@ -113,9 +114,12 @@ func (r *run) refill(ctx context.Context, head checkpoint.Checkpoint) (err error
 	if err != nil {
 		return err
 	}
-	log, err := store.Log(sha256.Sum256([]byte(head.Origin)))
+	log, err := store.Log(head.Root) // Each head has its own copy, so that a thief's does not block the true one.
 	if err == nil && head.Size > 0 {
 		err = mirror.Follow(ctx, log, head, r.Copies())
+	}
+	if err == nil && r.asked != nil {
+		err = r.asked.Agree(ctx, log, r.answers)
 	}
 	if err == nil {
 		err = r.Ledger.Refill(ctx, log, head)
@@ -145,7 +149,9 @@ func (r *run) signed(ctx context.Context, loss ledger.Loss) (checkpoint.Checkpoi
 	if err != nil {
 		return last, err
 	}
-	head, _, err := w.Newest(ctx, r.Ledger.Origin(), r.Ask)
+	newest, answers, err := w.Newest(ctx, r.Ledger.Origin(), r.Ask)
+	r.asked, r.answers = w, answers
+	head := newest.Checkpoint
 	if err == nil && last.Size > head.Size {
 		head = last
 	}

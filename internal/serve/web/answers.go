@@ -274,7 +274,7 @@ func (v *visit) assessed(r *summary, assessments []*index.Record) answer {
 		a.Text = v.Say("pages.assessed.screened")
 	case v.hasPassed(x.GetValidUntil()):
 		a.Text = v.Say("pages.assessed.lapsed")
-	case r.Change != nil && r.Change.Effect == weakens && best.Index < r.Change.from.Record.Index && dayOf(best) < r.Change.Day:
+	case r.Change.weakensAfter(best):
 		a.Text = v.Say("pages.assessed.before")
 	default:
 		a.Text, a.Code = v.Say("pages.assessed.done"), "DONE"

@@ -39,6 +39,11 @@ type change struct {
 	from index.Change
 }
 
+// weakensAfter reports whether c weakened something on a later day than r was logged. c may be nil.
+func (c *change) weakensAfter(r *index.Record) bool {
+	return c != nil && c.Effect == weakens && dayOf(r) < c.Day
+}
+
 // owner returns who a record is about: the member, or the organisation whose entry the member copied.
 func (v *visit) owner(r *index.Record) words.Phrase {
 	if r.Provenance != declaration.ImportedByOthers {

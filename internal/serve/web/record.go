@@ -91,6 +91,9 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 			return nil, err
 		}
 	}
+	if err := v.addLaterWeakenings(ctx, p, linked); err != nil {
+		return nil, err
+	}
 	if isObserved(r) {
 		return v.observedRecord(ctx, p, newest)
 	}
@@ -116,6 +119,23 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 		p.Map = v.drawRecord(p.summary)
 	}
 	return &page{Template: "record", Title: p.Link.Text, Lede: v.description(r.Body), Crumbs: v.recordCrumbs(r), Data: p}, nil
+}
+
+// addLaterWeakenings warns on an assessment's page of what its systems have weakened since.
+func (v *visit) addLaterWeakenings(ctx context.Context, p *recordPage, linked []*index.Record) error {
+	for _, r := range first(linked, maxRelated) {
+		if p.Body.GetAssessment() == nil || r.Body.GetDeployment() == nil {
+			continue
+		}
+		c, err := v.mainChange(ctx, r.Key())
+		if err != nil {
+			return err
+		}
+		if c.weakensAfter(p.Record) {
+			p.Caveats = append(p.Caveats, caveat{v.Say("pages.assessed.since"), c.link})
+		}
+	}
+	return nil
 }
 
 // otherUses returns the data uses that r names, withdrawn or not, and that are not among the known records.

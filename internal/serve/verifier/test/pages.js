@@ -138,3 +138,10 @@ test("the map finds the reader's city from a rounded position", async (t) => {
   assert.equal(new URL(page.url()).searchParams.get("bbox"), "4.600,52.112,4.620,52.128");
   assert.match(await page.locator("h1").innerText(), /Here, Kanaalstad lists/);
 });
+
+test("an assessment from before a weakening says so, on both pages", async (t) => {
+  const page = await open(t);
+  await page.goto(address("en", "/records/" + input.record));
+  await page.getByRole("link", { name: "before a promise was weakened" }).click();
+  assert.match(await page.locator(".caveat").innerText(), /weakened after this assessment.*28\sdays/);
+});

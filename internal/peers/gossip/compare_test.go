@@ -255,3 +255,6 @@ func TestHeadByAStoppedKeyHidesNoFork(t *testing.T) {
 		t.Errorf("the proofs are %v, want one against the log", p.proofs())
 	}
 }
+
+// Stopped implements gossip.View for the simulation, whose logs keep their keys.
+func (view) Stopped(*gossip.Head) bool { return false }

@@ -597,5 +597,3 @@ func TestSimulationIsDeterministic(t *testing.T) {
 		t.Errorf("two runs of one seed differ:\n%s\n%s", a, b)
 	}
 }
-
-func (view) Stopped(*gossip.Head) bool { return false }

@@ -7,10 +7,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 func TestRegistryThatIgnoresANewRootStopsNoCity(t *testing.T) {
+	testenv.Long(t)
 	a := onThisMachine(t, noAnchors)
 	a.found(3)
 	a.begin()
@@ -35,6 +37,7 @@ func TestRegistryThatIgnoresANewRootStopsNoCity(t *testing.T) {
 }
 
 func TestWitnessCatchesUpWithAFormerMember(t *testing.T) {
+	testenv.Long(t)
 	a, hooks := fronted(t)
 	m := a.admitFifth()
 	m.declare(0, patience)
@@ -62,6 +65,7 @@ func (n near) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 func TestRegistryThatGrowsFastStopsNoCity(t *testing.T) {
+	testenv.Long(t)
 	a, hooks := fronted(t)
 	e := impersonate(t, a.all[0], "/registry")
 	for _, m := range a.all {

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func pledgeToErase(t *testing.T, m *member) (workspace, body string) {
@@ -30,6 +32,7 @@ func copyAnswers(at, of *member, path string) int {
 }
 
 func TestT36ErasureReachesTheCopiesOfAMovedLog(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	a := newAlliance(t, 4)
 	m := a.all[4]
@@ -62,6 +65,7 @@ func TestT36ErasureReachesTheCopiesOfAMovedLog(t *testing.T) {
 
 // Until a notice is final, its key may turn out to have ended before it.
 func TestT36NodeErasesOnlyForAFinalNotice(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	a := newAlliance(t, 3)
 	m := a.all[1]
@@ -82,6 +86,7 @@ func TestT36NodeErasesOnlyForAFinalNotice(t *testing.T) {
 }
 
 func TestT36RecoveryBringsNoErasedAttachmentBack(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	a := newAlliance(t, 3)
 	m := a.all[1]

@@ -13,6 +13,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/watch"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -61,6 +62,7 @@ func refusing(part string) hook {
 }
 
 func TestRetiredKeyFramesNoCity(t *testing.T) {
+	testenv.Long(t)
 	a, hooks := fronted(t)
 	evil, m := a.admitFifth(), a.all[1]
 	m.declare(0, patience)
@@ -87,6 +89,7 @@ func TestRetiredKeyFramesNoCity(t *testing.T) {
 }
 
 func TestStrangerCannotPassForACity(t *testing.T) {
+	testenv.Long(t)
 	a, _ := fronted(t)
 	f := &member{a: a, id: city, dir: a.file("fake"), workspace: a.all[1].workspace}
 	a.house(f)
@@ -102,6 +105,7 @@ func TestStrangerCannotPassForACity(t *testing.T) {
 }
 
 func TestWatchIsNotMisled(t *testing.T) {
+	testenv.Long(t)
 	a, hooks := fronted(t)
 	m := a.admitFifth()
 	publish := func(key, text string) {

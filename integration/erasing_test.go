@@ -109,3 +109,26 @@ func TestT36RecoveryBringsNoErasedAttachmentBack(t *testing.T) {
 		t.Error("the attachment is back")
 	}
 }
+
+// The mirrors sign a head that never becomes final, and its keys then end below it.
+func TestFinalRecordsStayOnThePagesWhenLogKeysEnd(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	a := onThisMachine(t, noAnchors)
+	a.found(4)
+	a.begin()
+	m, reader := a.all[4], a.all[1]
+	m.declare(0, patience)
+	e := impersonate(t, m, "")
+	e.show(e.branch([]byte("junk")), "mirror", 4, a.all[:4]...)
+	ed, pq := m.newLogKeys()
+	m.own(0, "member", "change", "--new", ed, "--new", pq)
+	until(t, "the keys have ended", func() bool { return strings.Contains(m.standing(), "it counts up to size") })
+	reader.stop()
+	reader.loses("data-index")
+	reader.start()
+	until(t, "the record has its page", func() bool {
+		_, code, _ := reader.get(reader, "/records/"+m.id+"/not/1")
+		return code == 200
+	})
+}

@@ -34,7 +34,8 @@ func TestProofAgainstALogIsShownAndSettled(t *testing.T) {
 	w.do("evidence", "verify", file, torn).exit(t, 1, "NOT PROVEN", "ignore the proofs that fail")
 	w.do("evidence", "list", "--node", w.url+"/jp-minato").exit(t, 0, "PROVEN: 3e09")
 	w.do("evidence", "list", "--node", w.url+"/jp-minato", "--json").exit(t, 0, `"verdict": "proven"`)
-	w.do("evidence", "list").exit(t, 0, "PROVEN: 3e09")
+	w.do("evidence", "list").exit(t, 0, "PROVEN", "kanaalstad.example/log")
+	w.do("evidence", "show", "3e09").exit(t, 3, "keeps no proof") // That name is only the server's word.
 	w.do("evidence", "show", "3e", "--node", w.url+"/jp-minato").exit(t, 0, string(e.Format()))
 	w.do("evidence", "show", "4f", "--node", w.url+"/jp-minato").exit(t, 3, "keeps no proof 4f")
 

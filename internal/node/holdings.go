@@ -101,17 +101,24 @@ func (hs holdings) note(origin string) []byte {
 	return nil
 }
 
-// newest is like note for a member's log. Until a moved log has all entries of its predecessor, it returns that one.
-func (hs holdings) newest(m *roster.Member) (origin string, note []byte) {
-	origin, note = m.Origin(), hs.note(m.Origin())
-	for _, e := range slices.Backward(m.Earlier) {
-		now, _ := checkpoint.Unverified(note)
-		before := hs.note(e.Origin)
-		if c, _ := checkpoint.Unverified(before); c.Size > now.Size && (e.End == nil || c.Root == e.End.Root) {
-			origin, note = e.Origin, before
+// newest says which log and head stand for a member on the pages. A mirror's head may lie beyond its keys' end, and a
+// moved log may not have begun. toEnd then says to read up to the member's LastEnd, so that nothing final disappears.
+func (hs holdings) newest(m *roster.Member) (origin string, note []byte, toEnd bool) {
+	origin = m.Origin()
+	if from := m.From(origin); from != nil && from.End == nil {
+		origin = from.Origin
+	}
+	note, end := hs.note(origin), m.LastEnd()
+	if end.Size == 0 {
+		return origin, note, false
+	}
+	head, _ := checkpoint.Unverified(note)
+	if _, err := m.LogKeys(note); err != nil || head.Size < end.Size {
+		if root, err := hs.rootAt(context.Background(), end.Origin, end.Size); err == nil && root == end.Root {
+			return end.Origin, nil, true
 		}
 	}
-	return origin, note
+	return origin, note, false
 }
 
 // lastFinal returns the final note that is kept with a copy of a log, or nil.

@@ -118,8 +118,8 @@ func (x *indexer) logs() (out []index.Log) {
 	if a := x.alliance; a != nil {
 		r = x.roster()
 		for _, m := range r.Members() {
-			origin, note := a.local.newest(m)
-			l := index.Log{City: m.ID(), Roster: r, Checkpoint: note}
+			origin, note, toEnd := a.local.newest(m)
+			l := index.Log{City: m.ID(), Roster: r, Checkpoint: note, ToEnd: toEnd}
 			l.InDoubt = m.InDoubt() || a.evidenceAgainst(m.Origin()) != ""
 			if log, err := a.local.log(origin); err == nil {
 				l.Source = unerased{log, m}

@@ -76,6 +76,21 @@ func (m *Member) Ended(origin string) bool {
 	return slices.ContainsFunc(m.Earlier, func(e Earlier) bool { return e.Origin == origin && e.End != nil })
 }
 
+// LastEnd returns the largest head at which a log of the member, or its keys, ended. Its size is 0 if there is none.
+func (m *Member) LastEnd() (last checkpoint.Checkpoint) {
+	for _, s := range m.Stopped {
+		if s.Log != nil && s.EndRoot != (proof.Hash{}) && *s.End >= last.Size {
+			last = checkpoint.Checkpoint{Origin: s.Log[0].Name, Size: *s.End, Root: s.EndRoot}
+		}
+	}
+	for _, e := range m.Earlier {
+		if e.End != nil && e.End.Size > last.Size {
+			last = checkpoint.Checkpoint{Origin: e.Origin, Size: e.End.Size, Root: e.End.Root}
+		}
+	}
+	return last
+}
+
 // From returns the log that the given log continues. It returns nil if there is none or the log is not the member's.
 func (m *Member) From(origin string) *Earlier {
 	for i := range m.Earlier {

@@ -28,6 +28,8 @@ type Log struct {
 	// Checkpoint is the signed head. Without it or without Source, the city is listed with what was indexed before.
 	Checkpoint []byte
 	Source     Source
+	// ToEnd takes the place of Checkpoint: the head is the member's LastEnd, for which Roster vouches.
+	ToEnd bool
 	// InDoubt says that the caller has proof of a fork, which the registry may not have yet.
 	InDoubt bool
 }
@@ -66,6 +68,11 @@ func (l *Log) trust() (*receipt.Trust, error) {
 
 // head verifies the log's signatures on its checkpoint.
 func (l *Log) head(t *receipt.Trust) (c checkpoint.Checkpoint, err error) {
+	if l.ToEnd {
+		if c = l.Roster.Member(l.City).LastEnd(); c.Size < perCity {
+			return c, nil
+		}
+	}
 	keys := t.Log
 	if l.Roster != nil {
 		if keys, err = l.Roster.Member(l.City).LogKeys(l.Checkpoint); err != nil {
@@ -144,13 +151,14 @@ type inputs struct {
 	status     status
 	trust      *receipt.Trust
 	checkpoint string
+	toEnd      bool
 }
 
 func (l *Log) inputs() inputs {
 	statuses := l.statuses()
 	in := inputs{trust: l.Trust, status: statuses[len(statuses)-1]}
 	if l.Source != nil {
-		in.checkpoint = string(l.Checkpoint)
+		in.checkpoint, in.toEnd = string(l.Checkpoint), l.ToEnd
 	}
 	if l.Roster != nil {
 		in.member, in.root = l.Roster.Member(l.City), l.Roster.Root().Version

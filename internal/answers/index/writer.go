@@ -145,7 +145,7 @@ func (w *writer) unaffected() bool {
 
 // adoptHead checks that the log's head extends the stored one. It returns nil if there is no head or it is an older one.
 func (w *writer) adoptHead(ctx context.Context) (*tile.Tree, error) {
-	if w.log.Source == nil || w.log.Checkpoint == nil {
+	if w.log.Source == nil || w.log.Checkpoint == nil && !w.log.ToEnd {
 		return nil, nil
 	}
 	head, err := w.log.head(w.trust)

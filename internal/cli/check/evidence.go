@@ -77,7 +77,7 @@ func evidenceCommand(a *app.App) *cobra.Command {
 	return cmd
 }
 
-// findEvidence gets the proofs that one node keeps, or without an address those of all witnesses.
+// findEvidence gets the proofs that one node keeps, or without an address the valid ones of all witnesses.
 func findEvidence(ctx context.Context, a *app.App, rootFile, address string) (all []client.KnownEvidence, err error) {
 	if address != "" {
 		return nodeEvidence(ctx, a, address)
@@ -93,8 +93,13 @@ func findEvidence(ctx context.Context, a *app.App, rootFile, address string) (al
 			answered++
 		}
 		for _, k := range kept {
-			if !seen[string(k.Evidence)] {
-				all, seen[string(k.Evidence)] = append(all, k), true
+			e, err := evidence.Parse(k.Evidence)
+			if err != nil {
+				continue
+			}
+			// The name is computed here, or one witness could put other bytes under it.
+			if f, err := e.Verify(in.EvidenceKeys()); err == nil && !seen[f.Key()] {
+				all, seen[f.Key()] = append(all, client.KnownEvidence{Key: f.Key(), Evidence: k.Evidence}), true
 			}
 		}
 	}

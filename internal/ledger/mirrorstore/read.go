@@ -54,6 +54,9 @@ func (l *Log) full(level int, n uint64) ([]proof.Hash, error) {
 
 // above returns the hash that the tree has for full tile n of a level.
 func (l *Log) above(level int, n uint64) (proof.Hash, error) {
+	if size, _ := l.Head(); level < 0 || n >= size>>(tile.Height*(level+1)) { // Without this, the way up need not end.
+		return proof.Hash{}, fmt.Errorf("tile %d of level %d is beyond the end of the copy", n, level)
+	}
 	up, i := n/tile.FullWidth, n%tile.FullWidth
 	if hashes, ok := l.edgeTile(level+1, up); ok {
 		if i >= uint64(len(hashes)) {

@@ -3,7 +3,6 @@ package gossipnet
 import (
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"golang.org/x/time/rate"
@@ -74,7 +73,7 @@ func (s *Server) GetHead(ctx context.Context, r *gossipv1.GetHeadRequest) (*goss
 	if len(r.GetRoot()) > 0 {
 		note, err = s.engine.opts.LastSigned(r.GetOrigin(), r.GetRoot())
 	} else {
-		note, err = s.engine.newest(r.GetOrigin())
+		note, err = s.engine.newest(ctx, r.GetOrigin())
 	}
 	switch {
 	case err != nil:
@@ -85,26 +84,33 @@ func (s *Server) GetHead(ctx context.Context, r *gossipv1.GetHeadRequest) (*goss
 	return &gossipv1.GetHeadResponse{Note: note}, nil
 }
 
-// newest returns the newest head of a log that this node learned from gossip or cosigned before its last start.
-func (e *Engine) newest(origin string) ([]byte, error) {
+// newest returns the newest head of a log that this node has signed. What it has only heard could be a thief's, so that
+// is the answer only if it has signed none.
+func (e *Engine) newest(ctx context.Context, origin string) ([]byte, error) {
 	kept := e.opts.Kept(origin)
-	var best *gossip.Head
+	var heads []*gossip.Head
 	e.with(func(s *gossip.State) {
 		notes := kept
-		if log, ok := e.view.Lookup(gossip.ShortOf(origin)); ok && s.Head(log) != nil {
-			notes = append(slices.Clip(kept), s.Head(log).Note) // Its key may have ended since it was verified.
+		if log, ok := e.view.Lookup(gossip.ShortOf(origin)); ok && len(kept) == 0 && s.Head(log) != nil {
+			notes = [][]byte{s.Head(log).Note}
 		}
 		for _, note := range notes {
-			if h, err := e.view.Verify(note); err == nil && (best == nil || h.Size > best.Size) {
-				best = h
+			if h, err := e.view.Verify(note); err == nil {
+				heads = append(heads, h)
 			}
 		}
 	})
-	switch {
-	case best != nil:
-		return best.Note, nil
-	case len(kept) > 0: // A log that lost its disk would take "none" as leave to start again.
+	if len(heads) == 0 && len(kept) > 0 { // A log that lost its disk would take "none" as leave to start again.
 		return nil, errors.New("this node has signed a head of that log, and can't verify it now")
 	}
-	return nil, nil
+	if len(heads) == 0 {
+		return nil, nil
+	}
+	best := heads[0] // the witness's; the mirror's counts unless its copy contradicts that
+	for _, h := range heads[1:] {
+		if root, err := e.opts.RootHere(ctx, origin, best.Size); h.Size > best.Size && (err != nil || root == best.Root) {
+			best = h
+		}
+	}
+	return best.Note, nil
 }

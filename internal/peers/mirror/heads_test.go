@@ -8,6 +8,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 func TestMirrorReachesTheLastFinalHeadOfAFrozenLog(t *testing.T) {
@@ -60,5 +61,18 @@ func TestRenewedCopyTakesOnlyTheSignedHistory(t *testing.T) {
 	w.heal()
 	if err := w.follow(); err != nil {
 		t.Errorf("signed body answers %d; %v", w.get(fmt.Sprintf("bodies/%x", sum)).Code, err)
+	}
+}
+
+func TestCopyRefusesEverySizeBeyondItsEnd(t *testing.T) {
+	w := newWorld(t)
+	w.log.Declare(3, "officer-1")
+	w.mustFollow()
+	for bits := 3; bits < 64; bits++ {
+		for _, size := range []uint64{1 << (bits - 1), 1<<bits - 1} {
+			if _, err := tile.Root(t.Context(), w.copied(), size); err == nil {
+				t.Errorf("a copy of 3 entries has a root at size %d", size)
+			}
+		}
 	}
 }

@@ -112,7 +112,7 @@ func (c *checker) checkBases(u *declarationv1.DataUse) {
 func (c *checker) checkBasis(b *declarationv1.LegalBasis, field string) {
 	scheme, code := schemeOf(b.GetTerm()), b.GetTerm().GetCode()
 	if !said(b.GetCitation()) && vocabulary.CitationLegalBasis(scheme, code) {
-		c.absent("V-21", field+".citation", "", fmt.Sprintf("%s needs its law: say which article.", code),
+		c.absent("V-21", field+".citation", "", fmt.Sprintf("%s needs its law: name the law that gives the city this task, and its article.", code),
 			"for example:  legal_basis: official_authority, Gemeentewet art. 151c")
 	}
 	if !hasText(b.GetWithdrawal()) && vocabulary.ConsentLegalBasis(scheme, code) {

@@ -14,7 +14,7 @@ func (c *checker) checkService(s *declarationv1.Service) {
 	}
 	if s.GetIdentityNeeded() && len(s.GetDataUses()) == 0 { // V-61
 		c.absent("V-61", "service.data_uses", "", "People must say who they are, so say what is done with their data.",
-			"for example:  data: [birth-register]        and declare  use: birth-register")
+			"for example:  data: [birth-register]        and, in a document of its own after a line ---, declare  use: birth-register")
 	}
 	for i, ch := range s.GetChannels() {
 		if c.full() {

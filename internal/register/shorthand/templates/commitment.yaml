@@ -13,3 +13,5 @@ due: ?  # e.g. 2027-07-01
 # state: planned
 # FOR, KIND - TEXT; for: city, vendor, staff; kind: warning, suspension, removal_at_cost, fine, contract_termination, publication, other; or none
 consequence: ?  # e.g. staff, publication - The council gets the list of missing assessments.
+# The records that it is about. Whoever amends one of them is reminded of this pledge.
+# scope: [dep/1]

@@ -17,6 +17,11 @@ groups:
         for: 1m
         annotations:
           summary: Entries have waited ten minutes for the witnesses. Run cityproof alliance status.
+      - alert: CityproofPagesDown
+        expr: cityproof_pages_down > 0
+        for: 5m
+        annotations:
+          summary: The public pages answer 503. Free at least 256 MiB of disk; they return within ten minutes, or at a restart.
       - alert: CityproofWitnessDown
         expr: cityproof_witness_down > 0
         for: 10m

@@ -88,7 +88,7 @@ func (x *indexer) run(ctx context.Context) {
 		}
 		if errors.Is(err, index.ErrUnavailable) {
 			waitFor(ctx, backoff, nil)
-			backoff = min(2*backoff, time.Hour)
+			backoff = min(2*backoff, 10*time.Minute)
 		} else if !more {
 			backoff = time.Second
 			waitFor(ctx, indexPause, nil)

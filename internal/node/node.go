@@ -51,8 +51,8 @@ func Run(ctx context.Context, cfg *config.Config, opts Options) (err error) {
 	}
 	defer func() { err = errors.Join(err, closeMembers(members)) }()
 	n := &node{cfg: cfg, opts: opts, members: members, metrics: telemetry.New(opts.Version), gate: priority.New()}
-	n.watch()
 	n.indexers = n.openIndexes()
+	n.watch()
 	defer func() {
 		for _, x := range n.indexers {
 			err = errors.Join(err, x.index.Close())
@@ -76,6 +76,9 @@ type node struct {
 func (n *node) watch() {
 	for _, m := range n.members {
 		n.metrics.WatchScrub(m.origin, m.scrubState)
+		if m.index != nil {
+			n.metrics.WatchPages(m.origin, m.index.Available)
+		}
 		if m.alliance != nil {
 			n.metrics.WatchAlliance(m.origin, m.allianceMetrics)
 			n.metrics.WatchLags(m.origin, func() []telemetry.LogLag { return m.alliance.beats.lags(n.cfg.Now()) })

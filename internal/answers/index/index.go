@@ -88,6 +88,9 @@ func (x *Index) today() string { return dayOf(x.opts.Now().Unix()) }
 
 func dayOf(unix int64) string { return time.Unix(unix, 0).UTC().Format(time.DateOnly) }
 
+// Available reports whether the index is open. It is not after a failed write, or while the disk is nearly full.
+func (x *Index) Available() bool { return x.use(func() error { return nil }) == nil }
+
 // Version changes whenever an answer may change, apart from the passing of a day. It starts anew in each process.
 func (x *Index) Version() uint64 { return x.version.Load() }
 

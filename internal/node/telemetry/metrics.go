@@ -86,6 +86,20 @@ type AllianceState struct {
 	WitnessDown                       int // 1 if root.json names the member as a witness and it can sign nothing
 }
 
+// WatchPages adds a gauge that says whether a member's public pages can answer.
+func (m *Metrics) WatchPages(origin string, available func() bool) {
+	opts := prometheus.GaugeOpts{
+		Name: "cityproof_pages_down", Help: "1 if the public pages have no index, most often because the disk is nearly full.",
+		ConstLabels: prometheus.Labels{"origin": origin},
+	}
+	m.registry.MustRegister(prometheus.NewGaugeFunc(opts, func() float64 {
+		if available() {
+			return 0
+		}
+		return 1
+	}))
+}
+
 // WatchAlliance adds the gauges of one member's part in its alliance, computed when read.
 func (m *Metrics) WatchAlliance(origin string, state func() AllianceState) {
 	gauge := func(name, help string, value func(AllianceState) float64) {

@@ -9,13 +9,14 @@ import (
 	"slices"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs" //nolint:depguard // only for the free disk space, on every platform
+	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 const (
@@ -122,7 +123,11 @@ func (x *indexer) logs() (out []index.Log) {
 			l := index.Log{City: m.ID(), Roster: r, Checkpoint: note, ToEnd: toEnd}
 			l.InDoubt = m.InDoubt() || a.evidenceAgainst(m.Origin()) != ""
 			if log, err := a.local.log(origin); err == nil {
-				l.Source = unerased{log, m}
+				head, _ := checkpoint.Unverified(note) // The index verifies it.
+				if toEnd {
+					head = m.LastEnd()
+				}
+				l.Source = unerased{log, m, head.Size}
 			}
 			out = append(out, l)
 		}
@@ -142,12 +147,13 @@ func (x *indexer) logs() (out []index.Log) {
 type unerased struct {
 	ledger.Stored
 	member *roster.Member
+	size   uint64 // of the head that is indexed
 }
 
 // File implements index.Source.
 func (u unerased) File(_ context.Context, sum [sha256.Size]byte) ([]byte, error) {
 	if log, ok := u.Stored.(*mirrorstore.Log); ok {
-		return mirror.Unerased(log, u.member, sum)
+		return mirror.Unerased(log, u.member, u.size, sum)
 	}
 	return u.Body(sum)
 }

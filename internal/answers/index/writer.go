@@ -149,6 +149,9 @@ func (w *writer) adoptHead(ctx context.Context) (*tile.Tree, error) {
 		return nil, nil
 	}
 	head, err := w.log.head(w.trust)
+	if err == nil && w.log.ToEnd && head.Size < w.Size { // What was indexed beyond the end does not count.
+		w.reset(ctx)
+	}
 	if err != nil || head.Size < w.Size {
 		return nil, err
 	}

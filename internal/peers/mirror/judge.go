@@ -73,14 +73,15 @@ func (j *judge) below(size uint64) func(mirrorstore.Notice) bool {
 	return func(n mirrorstore.Notice) bool { return n.Index < size && j.counts(n) }
 }
 
-// Unerased is like log.Body, but also refuses a body that the copy keeps only for the 14 days after its notice.
-func Unerased(log *mirrorstore.Log, member *roster.Member, sum [sha256.Size]byte) ([]byte, error) {
+// Unerased is like log.Body, but also refuses a body that the copy keeps only for the 14 days after its notice. The
+// notice must lie below size, or a reader of that head would find a gap without a reason.
+func Unerased(log *mirrorstore.Log, member *roster.Member, size uint64, sum [sha256.Size]byte) ([]byte, error) {
 	notices, err := log.Notices(sum[:])
 	if err != nil {
 		return nil, err
 	}
 	const most = 16 // An honest log has one or two.
-	if i := slices.IndexFunc(notices[:min(len(notices), most)], newJudge(log, member, math.MaxUint64, &rulings{}).counts); i >= 0 {
+	if i := slices.IndexFunc(notices[:min(len(notices), most)], newJudge(log, member, math.MaxUint64, &rulings{}).below(size)); i >= 0 {
 		return nil, &mirrorstore.ErasedError{Sum: sum, Notice: notices[i].Index}
 	}
 	return log.Body(sum)

@@ -8,6 +8,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
+	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -125,5 +126,17 @@ func TestT36EarlierRevisionKeepsItsAttachment(t *testing.T) {
 	w.mustFollow()
 	if w.erase(); w.get(path).Code != 410 {
 		t.Error("the attachment has outlived all bodies that name it")
+	}
+}
+
+func TestT36NoticeBeyondAHeadHidesNothingFromItsReaders(t *testing.T) {
+	w := newWorld(t)
+	sum, leaf := w.secret(canary)
+	w.notice(sum, leaf, emergencyOrder)
+	w.mustFollow()
+	for size, hidden := range map[uint64]bool{1: false, 2: true} {
+		if _, err := mirror.Unerased(w.copied(), w.r.Member(w.city.ID), size, sum); (err != nil) != hidden {
+			t.Errorf("Unerased at size %d = %v, want hidden: %v", size, err, hidden)
+		}
 	}
 }

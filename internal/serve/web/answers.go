@@ -36,8 +36,9 @@ type summary struct {
 	Copied                   bool    // another register said it, not the member
 	Change                   *change // its newest weakening or strengthening, if the list shows one
 
-	uses    []*index.Record
-	longest *declarationv1.Retention
+	weakened *change // its newest weakening, on its own page
+	uses     []*index.Record
+	longest  *declarationv1.Retention
 }
 
 func (v *visit) summarise(ctx context.Context, r *index.Record) (*summary, error) {
@@ -274,7 +275,7 @@ func (v *visit) assessed(r *summary, assessments []*index.Record) answer {
 		a.Text = v.Say("pages.assessed.screened")
 	case v.hasPassed(x.GetValidUntil()):
 		a.Text = v.Say("pages.assessed.lapsed")
-	case r.Change.weakensAfter(best):
+	case r.weakened.weakensAfter(best):
 		a.Text = v.Say("pages.assessed.before")
 	default:
 		a.Text, a.Code = v.Say("pages.assessed.done"), "DONE"

@@ -149,6 +149,15 @@ func (v *visit) mainChange(ctx context.Context, key string) (*change, error) {
 	return main, nil
 }
 
+// lastWeakening returns a record's newest weakening, or nil. Unlike in mainChange, a later strengthening does not hide it.
+func (v *visit) lastWeakening(ctx context.Context, key string) (*change, error) {
+	found, _, err := v.view.Changes(ctx, index.ChangeQuery{Subject: key, Effect: weakens, Limit: 1})
+	if len(found) == 0 {
+		return nil, err
+	}
+	return v.newChange(found[0]), err
+}
+
 // addProof gives a change the revisions after and before it, and its drawing.
 func (v *visit) addProof(ctx context.Context, c *change) error {
 	r := c.from.Record

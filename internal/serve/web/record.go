@@ -102,6 +102,9 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 			return nil, err
 		}
 		p.Sources = append(p.Sources, p.Change.sources...)
+		if p.weakened, err = v.lastWeakening(ctx, r.Key()); err != nil {
+			return nil, err
+		}
 	}
 	gone, err := v.otherUses(ctx, r, p.uses)
 	if err != nil {
@@ -127,7 +130,7 @@ func (v *visit) addLaterWeakenings(ctx context.Context, p *recordPage, linked []
 		if p.Body.GetAssessment() == nil || r.Body.GetDeployment() == nil {
 			continue
 		}
-		c, err := v.mainChange(ctx, r.Key())
+		c, err := v.lastWeakening(ctx, r.Key())
 		if err != nil {
 			return err
 		}

@@ -27,6 +27,11 @@ type more struct {
 func (s *State) take(h *Head, from string) {
 	sl := s.slot(h.Log)
 	old := sl.head
+	if sl.held != nil && h.Size <= sl.held.Size && s.view.Stopped(sl.held) && !s.view.Stopped(h) {
+		// A comparison with the copy would accuse only the stopped key.
+		s.compareRoots(s.standIns[h.Log], h)
+		s.standIns[h.Log] = h
+	}
 	switch {
 	case s.met(sl, h):
 	case old == nil:
@@ -56,11 +61,7 @@ func (s *State) take(h *Head, from string) {
 // met reports whether a head of this size is known. If that one has another root, the two are evidence.
 func (s *State) met(sl *slot, h *Head) bool {
 	k := sl.at(h.Size)
-	if k != nil && k.Root != h.Root {
-		if p, err := s.view.TwoRoots(k, h); err == nil {
-			s.add(p)
-		}
-	}
+	s.compareRoots(k, h)
 	if k == nil || k == sl.held || bytes.Equal(k.Note, h.Note) || !s.view.Stopped(k) || s.view.Stopped(h) {
 		return k != nil
 	}
@@ -70,6 +71,15 @@ func (s *State) met(sl *slot, h *Head) bool {
 	}
 	s.replace(sl, h, "")
 	return true
+}
+
+// compareRoots makes evidence of two heads with one size and different roots. known may be nil.
+func (s *State) compareRoots(known, h *Head) {
+	if known != nil && known.Size == h.Size && known.Root != h.Root {
+		if p, err := s.view.TwoRoots(known, h); err == nil {
+			s.add(p)
+		}
+	}
 }
 
 // at returns the head of a size, nil if none is known.

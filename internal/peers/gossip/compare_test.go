@@ -246,14 +246,39 @@ func TestHeadByAStoppedKeyHidesNoFork(t *testing.T) {
 	p := newPair(t)
 	p.follow(0, truth, 2)
 	p.deliver(p.head(0, fork, 4))
-	city := p.cities[3].Renew(t, "", map[string]string{"log": "a new log key"})
-	p.alliance.Put(city.Act(t, p.r, act.Change, append(alliancetest.Holders(), city.Keys("log")...)...).Format())
-	p.cities[3], p.r = city, p.alliance.Roster
-	p.views[0].Update(p.r)
+	p.replaceLogKeys(t)
 	p.deliver(p.head(0, fork, 4))
 	if p.follow(0, truth, 8); len(p.proofs()) != 1 {
 		t.Errorf("the proofs are %v, want one against the log", p.proofs())
 	}
+}
+
+func TestCopyByAStoppedKeyHidesNoFork(t *testing.T) {
+	for _, size := range []uint64{3, 4} {
+		p := newPair(t)
+		p.follow(0, alliancetest.NewTree(4, "thief"), 4)
+		p.replaceLogKeys(t)
+		p.deliver(p.head(0, alliancetest.NewTree(4, "one"), size))
+		p.deliver(p.head(0, alliancetest.NewTree(4, "other"), size))
+		accused := false
+		for _, proof := range p.nodes[0].Proofs() {
+			e, err := evidence.Parse(proof.Bytes)
+			p.must(err)
+			f, err := e.Verify(p.r.EvidenceKeys())
+			p.must(err)
+			accused = accused || f.Accused == evidence.AccusedLog
+		}
+		if !accused {
+			t.Errorf("size %d: no proof accuses the log", size)
+		}
+	}
+}
+
+func (p *pair) replaceLogKeys(t *testing.T) {
+	city := p.cities[3].Renew(t, "", map[string]string{"log": "a new log key"})
+	p.alliance.Put(city.Act(t, p.r, act.Change, append(alliancetest.Holders(), city.Keys("log")...)...).Format())
+	p.cities[3], p.r = city, p.alliance.Roster
+	p.views[0].Update(p.r)
 }
 
 // Stopped implements gossip.View for the simulation, whose logs keep their keys.

@@ -92,6 +92,9 @@ type State struct {
 	proofs []Proof         // in the order in which they came
 	known  map[string]bool // the keys that signed them
 
+	// standIns has, by log, the last head by the current key that a held head by a stopped key covers.
+	standIns map[int]*Head
+
 	checks []Question // for this node's own copies
 	asking []int      // logs with questions for others, each once
 	turn   int        // in the cycle of peers; 0: not begun
@@ -128,7 +131,7 @@ type peer struct {
 func New(self string, view View, chance rand.Source) *State {
 	return &State{
 		self: self, view: view, rand: rand.New(chance), //nolint:gosec // the source is the caller's
-		peers: map[string]*peer{}, known: map[string]bool{},
+		peers: map[string]*peer{}, known: map[string]bool{}, standIns: map[int]*Head{},
 	}
 }
 

@@ -54,11 +54,9 @@ func TestT36ErasureReachesTheCopiesOfAMovedLog(t *testing.T) {
 		until(t, "erased in the new copy", func() bool { return copyAnswers(o, next, body) == 410 })
 	}
 	for _, o := range a.all[:4] {
-		if c := copyAnswers(o, m, body); c == 200 {
-			t.Errorf("%s: new copy 410, old copy %d", o.id, c)
-		}
-		if c := copyAnswers(o, m, kept); c != 200 {
-			t.Errorf("%s: another record's file answers %d in the old copy", o.id, c)
+		until(t, "the old copy has no files", func() bool { return copyAnswers(o, m, body) == 404 && copyAnswers(o, m, kept) == 404 })
+		if c := copyAnswers(o, next, kept); c != 200 {
+			t.Errorf("%s: another record's file answers %d in the new copy", o.id, c)
 		}
 	}
 }
@@ -131,4 +129,5 @@ func TestFinalRecordsStayOnThePagesWhenLogKeysEnd(t *testing.T) {
 		_, code, _ := reader.get(reader, "/records/"+m.id+"/not/1")
 		return code == 200
 	})
+	contains(t, unwrap(a.must(0, "alliance", "status", "--root", a.root)), reader.id+" is stuck at a head that former keys of "+m.id, "alliance move")
 }

@@ -8,11 +8,13 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // lagsAtOnce is how many logs are checked in parallel.
@@ -30,7 +32,9 @@ func lags(ctx context.Context, a *app.App, in *app.Registry, th logtime.Threshol
 			continue
 		}
 		group.Go(func() error {
-			found[i] = nodeIsSilent(ctx, a, in, m)
+			if found[i] = nodeIsSilent(ctx, a, in, m); found[i] == nil {
+				found[i] = stranded(ctx, a, members, m)
+			}
 			if says := logIsSilent(ctx, a, in, m, th); says != "" {
 				found[i] = append(found[i], problem{fmt.Sprintf("the log of %s: %s", m.ID(), says), "ask the city: its node says at " + m.Entry.GetHttp() + "/readyz what it waits for"})
 			}
@@ -47,11 +51,7 @@ func nodeIsSilent(ctx context.Context, a *app.App, in *app.Registry, m *roster.M
 	if w != nil {
 		place = client.WitnessURL(w.URL, in.Newest.Terms.Registry.Origin)
 	}
-	node, err := a.Nodes.Web(place)
-	if err == nil {
-		_, err = client.NewLogReader(node).Checkpoint(ctx)
-	}
-	switch {
+	switch _, err := headAt(ctx, a, place); {
 	case err == nil:
 		return nil
 	case w != nil && client.IsNotFound(err):
@@ -77,4 +77,48 @@ func logIsSilent(ctx context.Context, a *app.App, in *app.Registry, m *roster.Me
 		return fmt.Sprintf("%s, silent for %s", term.LightWord(light), term.Span(silence))
 	}
 	return ""
+}
+
+func headAt(ctx context.Context, a *app.App, place string) ([]byte, error) {
+	node, err := a.Nodes.Web(place)
+	if err != nil {
+		return nil, err
+	}
+	return client.NewLogReader(node).Checkpoint(ctx)
+}
+
+// stranded lists the logs that a member's mirror or witness can't follow. Each signs only one history, so it stays
+// behind for good if that was a thief's.
+func stranded(ctx context.Context, a *app.App, members []*roster.Member, at *roster.Member) (out []problem) {
+	for _, m := range members {
+		if m.Left || m.InDoubt() || m.LastEnd().Origin != m.Origin() {
+			continue
+		}
+		for _, place := range []func(node, origin string) string{client.MirrorURL, client.WitnessURL} {
+			note, err := headAt(ctx, a, place(at.Entry.GetHttp(), m.Origin()))
+			if err != nil && !client.IsNotFound(err) {
+				return out // Don't wait for this node once for each log.
+			}
+			if missedEnd(m, note) {
+				out = append(out, problem{
+					fmt.Sprintf("%s is stuck at a head that former keys of %s signed. It sees no new records or erasures of that city.", at.ID(), m.ID()),
+					"if this lasts, move the log: cityproof alliance move --help",
+				})
+				break
+			}
+		}
+	}
+	return out
+}
+
+// missedEnd reports whether a note is by a member's former log keys, and is not the head at which those ended.
+func missedEnd(m *roster.Member, note []byte) bool {
+	return slices.ContainsFunc(m.Stopped, func(s roster.Stopped) bool {
+		if s.Log == nil || s.End == nil {
+			return false
+		}
+		keys, _ := act.Verifiers(s.Log[:]...) // The roster has checked them.
+		v, err := checkpoint.Verify(note, keys, nil)
+		return err == nil && v.Checkpoint.Root != s.EndRoot
+	})
 }

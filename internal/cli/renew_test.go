@@ -57,11 +57,11 @@ func (w *world) receipt(log *alliancetest.Log) (file string) {
 	w.t.Helper()
 	body := log.Declare(3, "officer-1")
 	size, _ := log.Head()
-	path, err := tile.InclusionProof(w.t.Context(), log, 2, size)
+	path, err := tile.InclusionProof(w.t.Context(), log, size-1, size)
 	must(w.t, err)
 	note, err := log.Checkpoint(w.t.Context())
 	must(w.t, err)
-	b, err := receipt.New(log.Entries[2], log.Files[body], 2, path, note).Format()
+	b, err := receipt.New(log.Entries[size-1], log.Files[body], size-1, path, note).Format()
 	must(w.t, err)
 	return write(w.t, w.dir, "plaza.receipt", b)
 }
@@ -123,4 +123,23 @@ func TestHeadOfBeforeAMoveIsNoAnswer(t *testing.T) {
 	w.logs[next.Origin] = before.GoOn(next, 0)
 	w.mu.Unlock()
 	w.do("alliance", "status").exit(t, 0, "the log of nl-kanaalstad: could not tell")
+}
+
+func TestVerifyNoticesTwoHistories(t *testing.T) {
+	w := newWorld(t)
+	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)
+	city := w.logs[origin].City
+	var files []string
+	for _, first := range []string{"officer-1", "officer-2"} { // These witnesses sign whatever they are shown.
+		log := alliancetest.NewLog(t, city)
+		log.Declare(1, first)
+		w.mu.Lock()
+		w.logs[origin] = log
+		w.mu.Unlock()
+		file := w.receipt(log)
+		w.do("receipt", "renew", file).exit(t, 0)
+		files = append(files, write(t, w.dir, first+".receipt", read(t, file)))
+	}
+	w.do("verify", files[0], files[0]).exit(t, 0)
+	w.do("verify", files[0], files[1]).exit(t, 1, "signed two histories")
 }

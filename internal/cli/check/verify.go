@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -68,8 +69,9 @@ type verified struct {
 	LogTime    string `json:"log_time,omitempty"`
 	BodySHA256 string `json:"body_sha256,omitempty"` // hex
 
-	code int
-	hint string
+	code  int
+	hint  string
+	words *declarationv1.Body // to print, because a web page around the receipt may show other words
 }
 
 func runVerify(a *app.App, v *verifier, files []string) error {
@@ -108,11 +110,37 @@ func runVerify(a *app.App, v *verifier, files []string) error {
 			return err
 		}
 	}
+	if err := oneHistory(all); err != nil {
+		return app.Refused(err, "each is true by itself; keep both, and send them to the city and its alliance")
+	}
 	if worst.code == app.ExitTrue {
 		return nil
 	}
 	what := map[int]string{app.ExitFalse: "verification failed: %s", app.ExitUnknown: "could not tell: %s"}[worst.code]
 	return &app.HintError{Err: fmt.Errorf(what, worst.File), Hint: worst.hint, Code: worst.code}
+}
+
+// oneHistory returns an error if two true receipts differ in the entry at one index, or in the root at one size. Other
+// forks show only in the log itself.
+func oneHistory(all []*verified) error {
+	type place struct {
+		origin string
+		n      uint64
+	}
+	entries, heads := map[place]*verified{}, map[place]*verified{}
+	for _, r := range all {
+		if r.code != app.ExitTrue {
+			continue
+		}
+		entry, head := place{r.Origin, r.Index}, place{r.Origin, r.Size}
+		for _, o := range []*verified{entries[entry], heads[head]} {
+			if o != nil && (o.Index == r.Index && o.Leaf != r.Leaf || o.Size == r.Size && o.Root != r.Root) {
+				return fmt.Errorf("the log %s signed two histories: %s contradicts %s", r.Origin, o.File, r.File)
+			}
+		}
+		entries[entry], heads[head] = r, r
+	}
+	return nil
 }
 
 // checker returns the function that verifies receipts: against root.json if they hold an authority, else against a
@@ -215,11 +243,13 @@ func checkReceipt(r *toVerify, check func(*receipt.Receipt) (*receipt.Verdict, e
 	if err == nil {
 		var v *receipt.Verdict
 		v, err = check(r.Receipt)
-		out.fill(v)
+		if out.fill(v); err == nil && r.enclosed {
+			out.words = v.Body
+		}
 	}
 	if r.enclosed {
 		out.Claims = append(out.Claims, receipt.Claim{Name: "page",
-			Text: "the words that this file displays were not checked; to read the signed ones, drop it on /verify of a site that you trust"})
+			Text: "what this file displays in a browser was not checked; only the record in its receipt is signed"})
 	}
 	var untold *receipt.CouldNotTellError
 	var falsified *receipt.FalseError
@@ -271,6 +301,11 @@ func printVerified(a *app.App, res *verified) {
 		if c.RestsOn != "" {
 			a.Say("%s", term.Hang(term.Padded("", 16)+"rests on ", term.Line(c.RestsOn), columns))
 		}
+	}
+	if res.words != nil {
+		a.Say("\nThe signed record says:")
+		(&term.BodyPrinter{W: a.Out, Columns: columns, Base: res.words.GetLanguage(), AllLanguages: true}).Body(res.words)
+		a.Say("")
 	}
 	name := term.Line(res.File)
 	switch res.code {

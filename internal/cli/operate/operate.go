@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"os"
 
 	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
@@ -31,6 +32,11 @@ func checkCommand(a *app.App) *cobra.Command {
 		}
 		if err := node.Check(cfg); err != nil {
 			return err
+		}
+		for _, m := range cfg.Members {
+			if _, err := os.Stat(m.State); err != nil {
+				return app.Unknown(fmt.Errorf("the state of %s: %w", m.City, err), "mount its disk; if the state is lost, see deploy/running.md before you start the node")
+			}
 		}
 		a.Say("%s is good: %d member(s)", *file, len(cfg.Members))
 		return nil

@@ -9,7 +9,7 @@ import (
 // Ruling says whether a statement in a member's log is the member's word.
 type Ruling int
 
-// Later acts can change a ruling, so nobody stores one. Only Valid for a final entry is permanent, and Void.
+// Later acts can change a ruling, so it holds only for one standing. Void is permanent, and so is Valid for a final entry.
 const (
 	// UnknownKey means that a key is not the member's. The member may still add it.
 	UnknownKey Ruling = iota

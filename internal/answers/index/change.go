@@ -180,7 +180,7 @@ func (v *View) Changes(ctx context.Context, q ChangeQuery) (page []Change, total
 	return page, total, v.err
 }
 
-// ChangeFacets counts the changes that fit a query by "effect", "field" (the topic), "city" and "day". The facets
+// ChangeFacets counts the changes that fit a query by "effect", "field" (the topic) and "city". The facets
 // "WEAKENS" and "STRENGTHENS" count those changes by day.
 func (v *View) ChangeFacets(ctx context.Context, q ChangeQuery) (map[string][]Count, error) {
 	s, err := v.selectChanges(q)
@@ -188,13 +188,13 @@ func (v *View) ChangeFacets(ctx context.Context, q ChangeQuery) (map[string][]Co
 		return nil, err
 	}
 	counts := remember(v, fmt.Sprintf("%s%q", s, s.args), func() (map[string][]Count, int) {
-		names, values := []string{"effect", "field", "city", "day", "WEAKENS", "STRENGTHENS"}, [4]string{}
+		names, values := []string{"effect", "field", "city", "WEAKENS", "STRENGTHENS"}, [4]string{}
 		t, rows := newTally(names...), 0
 		for scan := range v.rows(ctx, "SELECT d.effect, d.topic, r.city, min(r.logged_on, ?1)"+s.String(), s.args...) {
 			scan(&values[0], &values[1], &values[2], &values[3])
 			rows++
 			t.add(values[0], values[3])
-			for i, value := range values {
+			for i, value := range values[:3] {
 				t.add(names[i], value)
 			}
 		}

@@ -24,8 +24,8 @@ type progress struct {
 	Next          uint64               // the first entry that was not read
 	Signers       map[string][2]uint64 // by key id: the first and the last entry that counts
 	Ignored       bool                 // the table ignored has rows of this log
-	Newer         bool                 // an entry needs a newer program
 	Void          int                  // how many of those are void
+	Newer         bool                 // an entry needs a newer program
 	Anchor        *logtime.Anchor      // the last one that gave log time
 	Anchored      uint64               // the largest size that any anchor named
 	Time          int64                // log time so far

@@ -108,7 +108,10 @@ func (e *Engine) newest(ctx context.Context, origin string) ([]byte, error) {
 	}
 	best := heads[0] // the witness's; the mirror's counts unless its copy contradicts that
 	for _, h := range heads[1:] {
-		if root, err := e.opts.RootHere(ctx, origin, best.Size); h.Size > best.Size && (err != nil || root == best.Root) {
+		if h.Size <= best.Size {
+			continue
+		}
+		if root, err := e.opts.RootHere(ctx, origin, best.Size); err != nil || root == best.Root {
 			best = h
 		}
 	}

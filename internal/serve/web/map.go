@@ -66,7 +66,8 @@ func (v *visit) siteMap(ctx context.Context) (*page, error) {
 		}
 	}
 	slices.SortStableFunc(sites, func(a, b index.Site) int { return cmp.Compare(b.Identifiable, a.Identifiable) }) // YES, NOT_SAID, NO
-	if text := v.Param("q"); data.near != (box{}) {                                                                // The places that the search names come before their neighbours.
+	// The places that the search names come before their neighbours.
+	if text := v.Param("q"); data.near != (box{}) {
 		names := func(s index.Site) bool { return hasLabel(s, text) }
 		sites = slices.Concat(slices.DeleteFunc(slices.Clone(sites), func(s index.Site) bool { return !names(s) }), slices.DeleteFunc(sites, names))
 	}

@@ -55,6 +55,9 @@ func (v *visit) namedRecord(ctx context.Context) (*index.Record, error) {
 		return nil, v.notFound("pages.error.address")
 	}
 	r, err := v.view.Record(ctx, key)
+	if errors.Is(err, index.ErrNotFound) && v.member(v.args[0]).Behind { // It may be in the part that is not read yet.
+		return nil, index.ErrUnavailable
+	}
 	if errors.Is(err, index.ErrNotFound) {
 		return nil, v.notFound("pages.error.record", "record", words.Own(key, ""), "date", v.Date(v.Day))
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/gossip"
 	"github.com/cityproof/cityproof/internal/peers/gossipnet"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -215,5 +216,18 @@ func TestWithoutARosterNobodyIsKnown(t *testing.T) {
 	}
 	if note, err := e.Head(t.Context(), log.ID, log.Origin, nil); err == nil {
 		t.Errorf("Head = %q, want an error", note)
+	}
+}
+
+// A city that lost its disk recovers the head that GetHead names. A thief can show a larger one.
+func TestI2GetHeadPrefersWhatThisNodeSigned(t *testing.T) {
+	a := found(t)
+	log := a.Cities["kr-busan"]
+	signed := log.Note(t, 5, proof.Hash{5}, alliancetest.FoundedAt)
+	e := alone(t, a, func(o *gossipnet.Options) { o.Kept = func(string) [][]byte { return [][]byte{signed} } })
+	e.Learn(log.Note(t, 9, proof.Hash{9}, alliancetest.FoundedAt))
+	got, err := gossipnet.NewServer(e).GetHead(asMember(t, "jp-minato"), &gossipv1.GetHeadRequest{Origin: log.Origin})
+	if head, _ := checkpoint.Unverified(got.GetNote()); err != nil || head.Size != 5 {
+		t.Errorf("GetHead = size %d, %v, want 5", head.Size, err)
 	}
 }

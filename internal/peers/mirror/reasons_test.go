@@ -11,6 +11,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -161,5 +162,25 @@ func TestT36OldRegistryTimeShortensNoWait(t *testing.T) {
 	w.erase()
 	if c := w.get(fmt.Sprintf("bodies/%x", sum)).Code; c != 200 {
 		t.Errorf("%d in the second of the notice", c)
+	}
+}
+
+// A new copy can't tell which of the missing notices were reasons, and asks for only some of them in each round.
+func TestLogWithManyErasedNoticesCanBeCopied(t *testing.T) {
+	testenv.Long(t)
+	testenv.SkipInRace(t)
+	w := newWorld(t)
+	var sums [][32]byte
+	for i := range 10_001 {
+		notice := &declarationv1.Notice{Type: declarationv1.NoticeType_NOTICE_TYPE_FORTHCOMING.Enum()}
+		body := &declarationv1.Body{Nonce: fmt.Appendf(nil, "%16d", i), Record: &declarationv1.Body_Notice{Notice: notice}}
+		sums = append(sums, w.log.Say(body, "officer-1", func(s *declaration.Statement) { s.Subject.Kind = declaration.Notice }))
+	}
+	for i, sum := range sums {
+		w.notice(sum, proof.LeafHash(w.log.Entries[i]), emergencyOrder)
+		delete(w.log.Files, sum)
+	}
+	if w.mustFollow(); w.cosigned() != 20_002 {
+		t.Errorf("the mirror signed size %d, want 20002", w.cosigned())
 	}
 }

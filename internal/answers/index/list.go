@@ -36,6 +36,11 @@ type Query struct {
 // maxRanked is the most hits that are ranked. Ranking is slow, and tells little about so common a word.
 const maxRanked = 5000
 
+// manyRows is the number of hits from which it is quicker to read rows in order until a page is full than to sort them.
+const manyRows = 2000
+
+const allAnswers = "answer a"
+
 // maxFilters limits the values in a Query's Filter.
 const maxFilters = 32
 
@@ -74,7 +79,7 @@ func checkFacets(names []string) error {
 
 // selectAnswers selects the rows of answer, as a, that fit a query.
 func (v *View) selectAnswers(q Query) (*selection, error) {
-	s := &selection{"answer a", "a.logged_on <= ?2 AND a.gone_on > ?2", []any{v.Day, v.upto}}
+	s := &selection{allAnswers, "a.logged_on <= ?2 AND a.gone_on > ?2", []any{v.Day, v.upto}}
 	if strings.TrimSpace(q.Text) != "" {
 		m, err := match(q.Text)
 		if err != nil {
@@ -99,8 +104,10 @@ func (v *View) selectAnswers(q Query) (*selection, error) {
 				either = append(either, "a.kind = "+s.arg(value))
 			case "party":
 				either = append(either, "a.id IN (SELECT id FROM party WHERE name = "+s.arg(short(strings.ReplaceAll(value, "¦", "|")))+")")
-			default:
+			case "status":
 				either = append(either, "instr("+facetsOnDay+", "+s.arg("|"+pair(facet, value))+")")
+			default:
+				either = append(either, "instr(a.facets, "+s.arg("|"+pair(facet, value))+")")
 			}
 		}
 		if len(either) > 0 {
@@ -127,13 +134,15 @@ func (v *View) Records(ctx context.Context, q Query) (page []*Record, total int,
 	if total = v.count(ctx, s); q.Offset >= total {
 		return nil, total, v.err
 	}
-	const mainKindsFirst = "a.kind NOT IN ('deployment', 'service'), "
+	const mainKinds = "a.kind NOT IN ('deployment', 'service')"
 	order := ""
 	switch {
 	case q.Order == Best && strings.TrimSpace(q.Text) != "" && total <= maxRanked:
-		order = mainKindsFirst + "search.rank, "
+		order = mainKinds + ", search.rank, "
+	case q.Order == Best && s.from == allAnswers && total > manyRows:
+		s.from, order = allAnswers+" INDEXED BY answer_best", mainKinds+", "
 	case q.Order == Best:
-		order = mainKindsFirst
+		order = "0 + (" + mainKinds + "), " // The sum keeps SQLite from searching all of answer_best for a few rows.
 	case q.Order == KeptLongest:
 		order = "a.kept DESC, "
 	case q.Order == ByName:

@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 const faces = `{"scheme":"SCHEME_DPV_AI","code":"FaceRecognition"}`
@@ -169,4 +170,18 @@ func TestI8HugeBodiesHideNoOthers(t *testing.T) {
 		w.want("the bodies", []any{r[0].BodyState, r[1].BodyState, r[2].BodyState}, "[HELD TOO_LARGE HELD]")
 		return nil
 	})
+}
+
+// Many hits are read in order, and few are sorted.
+func TestLongListHasTheOrderOfAShortOne(t *testing.T) {
+	testenv.SkipInRace(t)
+	w := newWorld(t)
+	w.publish("dep/1", camera("First", "use/1"))
+	w.publish("dep/2", camera("Second", "use/1"))
+	for n := 1; n <= 2001; n++ {
+		if w.publish(fmt.Sprintf("use/%d", n), video("Video", "P7D")); n == 2 || n == 2001 {
+			w.update()
+			w.wantRecords("", index.Query{Order: index.Best, Limit: 3}, fmt.Sprintf("[dep/2@1 dep/1@1 use/%d@1]", n))
+		}
+	}
 }

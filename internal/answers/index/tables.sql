@@ -92,6 +92,7 @@ CREATE TABLE answer (            -- the facets of a revision; it gets a new row 
   PRIMARY KEY (kind, id, since)
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX answer_id ON answer (id, since, logged_on, gone_on, logged_at);
+CREATE INDEX answer_best ON answer (kind NOT IN ('deployment', 'service'), logged_at DESC, id DESC, logged_on, gone_on);
 CREATE INDEX answer_since ON answer (since) WHERE logged_on = '9999-12-30';
 CREATE INDEX answer_until ON answer (until) WHERE gone_on = '9999-12-30';
 

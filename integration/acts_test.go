@@ -188,7 +188,7 @@ func TestHoldersDecideAboutMembership(t *testing.T) {
 	contains(t, a.must(0, "alliance", "sign", file, "--key", a.holder("root-5")), "Signed by 3 keys")
 	a.must(0, "alliance", "submit", file, "--root", a.root)
 	m.says("the city has left the alliance")
-	contains(t, m.standing(), "has left", "no city any more")
+	contains(t, m.standing(), "was removed", "no city any more")
 	a.renew(before)
 	late := a.newMember("xx-late", "late.example")
 	late.takesRoot()

@@ -97,7 +97,11 @@ func TestT14ForkedLogIsInDoubtUntilItIsSettled(t *testing.T) {
 	m.launch()
 	m.says("somebody else signs for this log") // not after a restart either
 	m.own(0, "member", "change", "--new", ed, "--new", pq)
-	a.holders(0, "restore", m.id, "--settles", proof)
+	a.holders(0, "restore", m.id)
+	until(t, "the city's page remembers the fork", func() bool {
+		page, _, _ := a.all[0].get(a.all[0], "/cities/"+m.id)
+		return strings.Contains(string(page), "The alliance settled that")
+	})
 	m.awaitReady()
 	a.renew(before, m.declare(0, patience))
 	a.audit(m)

@@ -53,7 +53,7 @@ func TestFoundingOfAnAlliance(t *testing.T) {
 		join(dir, "--alliance", alliance).exit(t, 0, "asks to join", "recovery.key", "cityproof alliance admit")
 		requests = append(requests, filepath.Base(dir)+".join.json")
 	}
-	run(t, append(init, requests[:3]...)...).exit(t, 1, "3 witnesses")
+	run(t, append(init, requests[:3]...)...).exit(t, 1, "at least 4 founders")
 	run(t, append(init, requests...)...).exit(t, 0, "4, of which 3 must sign", "signed by 0 of its root keys; 3 must")
 	run(t, append(init, requests...)...).exit(t, 2, "root.json exists already")
 	run(t, "alliance", "sign", "root.json", "--key", "keys/root-1.key", "--key", "keys/root-2.key").exit(t, 0, "2 of its root keys; 3 must", "alliance sign root.json")

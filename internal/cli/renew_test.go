@@ -47,7 +47,9 @@ func TestReceiptIsRenewedByTheWitnessesOfToday(t *testing.T) {
 	w.do("receipt", "renew", file).exit(t, 0, "kr-busan")
 	verify(0, "TRUE")
 
-	w.away["es-ribera"], w.away["fr-lyon"], w.away["kr-busan"], w.away["ca-riviere"] = true, true, true, true
+	w.away["es-ribera"], w.away["fr-lyon"] = true, true
+	w.do("alliance", "status").exit(t, 3, "nothing can become final")
+	w.away["kr-busan"], w.away["ca-riviere"] = true, true
 	w.do("receipt", "renew", file).exit(t, 3, "none of the 4 witnesses answers", "cityproof use HOST")
 	verify(0, "TRUE")
 }

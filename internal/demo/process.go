@@ -126,14 +126,16 @@ func (d *demo) stopAll() error {
 	return errors.Join(errs...)
 }
 
-// ended waits until ctx ends. It returns an error if a node exits first.
+// ended waits until ctx ends. It returns an error if a node fails first. People may stop one in order to rehearse.
 func (d *demo) ended(ctx context.Context) error {
 	gone := make(chan string, len(d.members))
 	for _, m := range d.members {
 		go func(p *process) {
 			select {
 			case <-p.done:
-				gone <- m.id
+				if p.err != nil {
+					gone <- m.id
+				}
 			case <-ctx.Done():
 			}
 		}(m.process)

@@ -28,6 +28,7 @@ type City struct {
 
 	// The rest is as of the view's day.
 	InDoubt, Left bool
+	SettledOn     string // the last day on which a doubt ended, or ""
 }
 
 const (
@@ -45,6 +46,8 @@ func (v *View) Cities(ctx context.Context) ([]City, error) {
 	cities := remember(v, "cities", func() (out []City, size int) {
 		for scan := range v.rows(ctx, withDay+`SELECT c.city, name, country, region, origin, url, tree_size, tree_root, checkpoint, head_at, witnessed,
 			entries < tree_size, incomplete, ifnull(m.forked, 0), ifnull(m.has_left, 0), progress ->> 'Void',
+			(SELECT ifnull(min(max(b.logged_on), ?1), '') FROM membership a JOIN membership b ON b.city = a.city AND b.n = a.n + 1
+				WHERE a.city = c.city AND a.forked AND NOT b.forked AND b.logged_on <= ?2),
 			(SELECT count(*) FROM record_revision INDEXED BY record_missing WHERE body_state = 'MISSING' AND id`+cityIDs+`),
 			(SELECT json FROM answer a CROSS JOIN body USING (id) WHERE kind = 'member' AND a.logged_on <= ?2 AND gone_on > ?2 AND a.id`+cityIDs+`
 				AND json ->> '$.member.id' = c.city ORDER BY a.id DESC LIMIT 1)
@@ -54,7 +57,7 @@ func (v *View) Cities(ctx context.Context) ([]City, error) {
 			var at int64
 			var member []byte
 			scan(&c.ID, &c.Name, &c.Country, &c.Region, &c.Origin, &c.URL, &c.Size, (*hashColumn)(&c.Root), &c.Checkpoint, &at, &c.Witnessed,
-				&c.Behind, &c.Incomplete, &c.InDoubt, &c.Left, &c.Void, &c.Missing, &member)
+				&c.Behind, &c.Incomplete, &c.InDoubt, &c.Left, &c.Void, &c.SettledOn, &c.Missing, &member)
 			if at != 0 {
 				c.HeadAt = time.Unix(at, 0).UTC()
 			}

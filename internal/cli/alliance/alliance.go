@@ -12,6 +12,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 )
@@ -30,7 +31,7 @@ signer signs a file on their own machine and passes it to the next.`,
 		countersignCommand(a, "move FILE", "Approve the move of a city's log, with root keys", "  cityproof alliance move nl-kanaalstad.move.json --key root-1.key", act.Move),
 		decideCommand(a, "remove MEMBER", "End a membership, with root keys", "  cityproof alliance remove ca-riviere --reason \"no city any more\" --key root-1.key", act.Remove),
 		decideCommand(a, "restore MEMBER", "Readmit a member or settle proofs against it, with root keys",
-			"  cityproof alliance show ca-riviere\n  cityproof alliance restore ca-riviere --settles 3e0961163b12a75d --key root-1.key", act.Restore),
+			"  cityproof alliance show ca-riviere\n  cityproof alliance restore ca-riviere --reason \"a copied machine\" --key root-1.key", act.Restore),
 		allianceShowCommand(a), allianceStatusCommand(a))
 	return cmd
 }
@@ -72,7 +73,7 @@ func decideCommand(a *app.App, use, short, example string, kind act.Kind) *cobra
 	s.flags(cmd)
 	_ = cmd.MarkFlagRequired("key")
 	if kind == act.Restore {
-		cmd.Flags().StringArrayVar(&settles, "settles", nil, "a `proof` to settle, as alliance show names it (repeat)")
+		cmd.Flags().StringArrayVar(&settles, "settles", nil, "settle only this `proof`, as alliance show names it (repeat)")
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		in, m, err := findMember(cmd.Context(), a, s.root, args[0])
@@ -80,21 +81,43 @@ func decideCommand(a *app.App, use, short, example string, kind act.Kind) *cobra
 			return err
 		}
 		what := actOn(a, in, m, kind, m.Entry, s.reason)
-		for _, name := range settles {
-			n := len(what.Settled)
-			for _, d := range m.Doubts {
-				if strings.HasPrefix(hex.EncodeToString(d.Proof[:]), name) {
-					what.Settled = append(what.Settled, d.Proof[:])
-				}
+		if kind == act.Restore {
+			if what.Settled, err = toSettle(m, settles); err != nil {
+				return err
 			}
-			if len(what.Settled) == n {
-				return app.Usage(fmt.Errorf("no open proof against %s is called %q", m.ID(), name), "cityproof alliance show "+m.ID()+" lists them")
-			}
+		} else if in.Newest.Witness(m.ID()) != nil {
+			a.Note("%s", term.Hang("warning: ", m.ID()+" stays a witness until a new root.json replaces it. Run cityproof alliance next-root first.", a.Width()))
 		}
-		slices.SortFunc(what.Settled, bytes.Compare)
 		return decide(cmd.Context(), a, &s, in, &actFile{file: fmt.Sprintf("%s.%s.json", m.ID(), act.Word(kind)), what: what})
 	}
 	return cmd
+}
+
+// toSettle returns the sorted hashes of the named proofs. Without names it returns all open ones, unless the act
+// readmits the member. It refuses what the registry would refuse only after all holders have signed.
+func toSettle(m *roster.Member, names []string) (proofs [][]byte, err error) {
+	if len(names) == 0 && !m.Left {
+		if names = []string{""}; len(m.Doubts) == 0 {
+			return nil, app.Usage(fmt.Errorf("%s is a member, and there is no open proof against it", m.ID()), "there is nothing to restore")
+		}
+	}
+	for _, name := range names {
+		n := len(proofs)
+		for _, d := range m.Doubts {
+			if !strings.HasPrefix(hex.EncodeToString(d.Proof[:]), name) {
+				continue
+			}
+			if slices.ContainsFunc(m.Log[:], d.Key.Equal) && !m.Left {
+				return nil, app.Refused(fmt.Errorf("%s still has the key that signed two histories", m.ID()), "the city must change the key first: cityproof member change --new")
+			}
+			proofs = append(proofs, d.Proof[:])
+		}
+		if len(proofs) == n {
+			return nil, app.Usage(fmt.Errorf("no open proof against %s is called %q", m.ID(), name), "leave --settles out, or see cityproof alliance show "+m.ID())
+		}
+	}
+	slices.SortFunc(proofs, bytes.Compare)
+	return proofs, nil
 }
 
 func allianceSignCommand(a *app.App) *cobra.Command {

@@ -72,6 +72,9 @@ out.`,
 		Example: `  cityproof alliance init --config secretariat/node.yaml --name "Harbour alliance" --make-keys keys *.join.json`,
 		Args:    cobra.MinimumNArgs(1),
 		RunE: func(_ *cobra.Command, files []string) error {
+			if len(files) < root.MinWitnesses {
+				return app.Refused(fmt.Errorf("an alliance needs at least %d founders, not %d", root.MinWitnesses, len(files)), "the secretariat can be one of them, with its own request to join")
+			}
 			if keyDir != "" {
 				if err := makeKeys(a, &v, keyDir); err != nil {
 					return err

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -21,8 +22,9 @@ import (
 const lagsAtOnce = 8
 
 // lags lists the silent nodes, witnesses and logs. A healthy log gets a new final head every hour, even if nothing
-// is published.
-func lags(ctx context.Context, a *app.App, in *app.Registry, th logtime.Thresholds) (out []problem) {
+// is published. It also counts the witnesses that are not known to be silent.
+func lags(ctx context.Context, a *app.App, in *app.Registry, th logtime.Thresholds) (out []problem, signing int) {
+	var silent atomic.Int64
 	members := in.Members()
 	found := make([][]problem, len(members))
 	var group errgroup.Group
@@ -34,6 +36,8 @@ func lags(ctx context.Context, a *app.App, in *app.Registry, th logtime.Threshol
 		group.Go(func() error {
 			if found[i] = nodeIsSilent(ctx, a, in, m); found[i] == nil {
 				found[i] = stranded(ctx, a, members, m)
+			} else if in.Newest.Witness(m.ID()) != nil {
+				silent.Add(1)
 			}
 			if says := logIsSilent(ctx, a, in, m, th); says != "" {
 				found[i] = append(found[i], problem{fmt.Sprintf("the log of %s: %s", m.ID(), says), "ask the city: its node says at " + m.Entry.GetHttp() + "/readyz what it waits for"})
@@ -42,7 +46,7 @@ func lags(ctx context.Context, a *app.App, in *app.Registry, th logtime.Threshol
 		})
 	}
 	_ = group.Wait() // the goroutines return no errors
-	return slices.Concat(found...)
+	return slices.Concat(found...), len(in.Newest.Witnesses) - int(silent.Load())
 }
 
 // nodeIsSilent returns a problem if a member's node does not answer or its witness does not sign.

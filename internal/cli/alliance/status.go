@@ -1,8 +1,10 @@
 package alliance
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -53,7 +55,11 @@ func standingOf(in *app.Registry, m *roster.Member) string {
 	var out []string
 	switch w := in.Newest.Witness(m.ID()); {
 	case m.Left:
-		out = append(out, "has left or was removed")
+		if last := lastAct(in, m); last != nil && last.Kind() == act.Remove {
+			out = append(out, "was removed")
+		} else {
+			out = append(out, "has left")
+		}
 	case w != nil:
 		out = append(out, "member and witness")
 	default:
@@ -91,13 +97,20 @@ func history(in *app.Registry, m *roster.Member) (rows [][]string) {
 	if m.InDoubt() {
 		add("", "What was final stays true. Nothing newer in its log counts until the key is changed and the root holders settle the proof.")
 	}
-	for _, file := range slices.Backward(in.Acts) {
-		if last, err := act.Parse(file); err == nil && last.Hash() == m.LastAct {
-			add("last act", "%s, %s %s", act.Word(last.Kind()), last.Message.GetDeclaredAt(), term.Line(last.Message.GetReason()))
-			break
-		}
+	if last := lastAct(in, m); last != nil {
+		add("last act", "%s, %s %s", act.Word(last.Kind()), last.Message.GetDeclaredAt(), term.Line(last.Message.GetReason()))
 	}
 	return rows
+}
+
+// lastAct returns the last signed act about a member, or nil.
+func lastAct(in *app.Registry, m *roster.Member) *act.Act {
+	for _, file := range slices.Backward(in.Acts) {
+		if last, err := act.Parse(file); err == nil && last.Hash() == m.LastAct {
+			return last
+		}
+	}
+	return nil
 }
 
 // witnessFlags returns --witness flags for the witnesses that are still members, adding other members to reach the
@@ -147,6 +160,7 @@ type shownStatus struct {
 	RegistrySize uint64            `json:"registry_size"`
 	Members      map[string]string `json:"members"` // by id: what each is now
 	Forked       []string          `json:"forked"`  // origins of the logs that signed two histories
+	Quorum       bool              `json:"quorum"`  // enough witnesses answer
 	ToDo         []problem         `json:"to_do"`
 }
 
@@ -166,21 +180,24 @@ func allianceStatusCommand(a *app.App) *cobra.Command {
 			return err
 		}
 		s := statusOf(cmd.Context(), a, in, th)
+		if !s.Quorum {
+			err = app.Unknown(errors.New("too few witnesses answer, so this status may be old"), "try again when their nodes run")
+		}
 		if asJSON {
-			return term.PrintJSON(a.Out, s)
+			return cmp.Or(term.PrintJSON(a.Out, s), err)
 		}
 		for _, origin := range s.Forked {
 			a.Say("%s\n", a.Red(term.Hang("FORK: ", "there is proof that the log "+origin+" signed two histories. Do not rely on its new entries.", a.Width())))
 		}
 		sayVersion(a, in.Newest)
-		a.Say("\n%d members, registry at size %d:", len(s.Members), s.RegistrySize)
+		a.Say("\n%d members, registry at size %d:", len(slices.DeleteFunc(slices.Clone(in.Members()), func(m *roster.Member) bool { return m.Left })), s.RegistrySize)
 		var rows [][]string
 		for _, m := range in.Members() {
 			rows = append(rows, []string{"  " + m.ID(), s.Members[m.ID()], term.Line(m.Entry.GetName())})
 		}
 		term.Table(a.Out, rows, a.Width())
 		sayProblems(a, s.ToDo)
-		return nil
+		return err
 	}
 	return cmd
 }
@@ -228,19 +245,28 @@ func statusOf(ctx context.Context, a *app.App, in *app.Registry, th app.Threshol
 			todo("cityproof alliance next-root", "the witness %s has another key or address than root.json says", w.Member)
 		}
 	}
+	var alone []string
 	for _, m := range in.Members() {
 		s.Members[m.ID()] = standingOf(in, m)
 		if len(m.Doubts) > 0 {
 			todo("cityproof alliance show "+m.ID(), "there is proof against %s that is not settled", m.ID())
 		}
 		if len(m.Officers()) < 2 && !m.Left {
-			todo(fmt.Sprintf("cityproof key request --label %s --city %s", freeLabel(m), m.ID()), "%s has one officer: if that key is lost, nobody publishes", m.ID())
+			alone = append(alone, m.ID())
 		}
 	}
 	for _, m := range in.Waiting() {
 		todo("cityproof alliance show "+m.ID(), "a stopped key of %s has no end yet: the registry's node enters it once the log has a final head", m.ID())
 	}
-	s.ToDo = append(s.ToDo, lags(ctx, a, in, th.Thresholds)...)
+	late, signing := lags(ctx, a, in, th.Thresholds)
+	if s.Quorum = signing >= v.Terms.Quorum; !s.Quorum {
+		todo("start with the nodes below", "nothing can become final: it takes %d witnesses, and only %d can be seen to sign", v.Terms.Quorum, signing)
+	}
+	s.ToDo = append(s.ToDo, late...)
+	if len(alone) > 0 {
+		todo(fmt.Sprintf("cityproof key request --label %s --city %s", freeLabel(in.Member(alone[0])), alone[0]),
+			"a member with one officer can't publish if that key is lost: %s", strings.Join(alone, ", "))
+	}
 	return s
 }
 

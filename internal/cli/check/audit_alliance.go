@@ -128,7 +128,7 @@ func printMember(a *app.App, m *audit.MemberReport, agree int) {
 	}
 	for _, p := range m.Evidence {
 		if p.Accused != "log" {
-			a.Say("  There is proof against another party, not this log: %s", term.Line(p.Says))
+			a.Say("  There is proof against a former key or a witness: %s", term.Line(p.Says))
 		}
 	}
 	if m.Log != nil {
@@ -143,9 +143,9 @@ func logTime(r *audit.Report) string {
 	case t.Anchors == 0:
 		return "no anchor tells when its entries were seen"
 	case t.Below == 0:
-		return fmt.Sprintf("seen while empty at %s; all entries are pending", t.Heartbeat)
+		return fmt.Sprintf("seen while empty at %s; no entry is dated yet", t.Heartbeat)
 	}
-	return fmt.Sprintf("seen up to entry %d at %s; %s pending", t.Below-1, t.Heartbeat, term.Count(r.Size-t.Below, "later one is", "later ones are"))
+	return fmt.Sprintf("seen up to entry %d at %s; %s not dated yet", t.Below-1, t.Heartbeat, term.Count(r.Size-t.Below, "later one is", "later ones are"))
 }
 
 // sayFound prints the verdict on one log.

@@ -156,6 +156,9 @@ func (l *changeLister) run(ctx context.Context, a *app.App, v *index.View) error
 		t.print(a, lang, l.Subject != "")
 	}
 	sayTotal(a, shown, total, "change", v.Day)
+	if l.Subject == "" && l.Effect == "" && l.Field == "" {
+		a.Say("New records are not among them; cityproof search lists those.")
+	}
 	return nil
 }
 

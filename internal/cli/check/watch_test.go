@@ -71,7 +71,7 @@ func TestPrintAllianceSaysWhatCouldNotBeTold(t *testing.T) {
 	s := out.String()
 	for _, want := range []string{
 		"COULD NOT TELL nl-kanaalstad (has left): 12 entries, 0 of them final, AMBER (silent for 3 h 0 min)", "goes on from the log old.example/log",
-		"its witness lied", "seen up to entry 8 at 2026-11-30T01:00:00Z; 3 later ones are pending",
+		"its witness lied", "seen up to entry 8 at 2026-11-30T01:00:00Z; 3 later ones are not dated yet",
 		"4 of them final, RED (no anchor)", "COULD NOT TELL: nl-kanaalstad: could not tell all",
 	} {
 		if !strings.Contains(strings.Join(strings.Fields(s), " "), want) {

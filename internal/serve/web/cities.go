@@ -32,7 +32,7 @@ func (v *visit) cities(ctx context.Context) (*page, error) {
 	l := &list{columns: []string{"city", "name", "country", "records", "weakened", "in_doubt", "left", "origin"}}
 	var rows []cityRow
 	var absent []words.Phrase
-	most := 0
+	most, current := 0, 0
 	for _, m := range v.allMembers() {
 		row := cityRow{member: m, About: words.Plain(v.Country(m.Country)), Log: v.logState(m), Declared: m.Records - countOf(descriptions["city"], m.ID)}
 		if w := watched.row(m.ID); w != nil && !m.Unread() {
@@ -44,6 +44,9 @@ func (v *visit) cities(ctx context.Context) (*page, error) {
 		if row.Absent = m.governs() && row.Declared == 0 && !m.Unread(); row.Absent {
 			absent = append(absent, m.Link.Text)
 		}
+		if !m.Left {
+			current++
+		}
 		rows, most = append(rows, row), max(most, m.Records)
 		l.items = append(l.items, item{
 			id: "member " + m.ID, link: m.Link, summary: row.About,
@@ -53,7 +56,7 @@ func (v *visit) cities(ctx context.Context) (*page, error) {
 	for i := range rows {
 		rows[i].Percent = percent(float64(rows[i].Records), float64(most))
 	}
-	p := &page{Template: "cities", Title: v.Say("pages.cities.title", "n", len(rows)), Lede: v.Say("pages.cities.lede"), List: l, Data: rows}
+	p := &page{Template: "cities", Title: v.Say("pages.cities.title", "n", current), Lede: v.Say("pages.cities.lede"), List: l, Data: rows}
 	if len(absent) > 0 {
 		p.Title = join(" ", p.Title, v.Say("pages.cities.absent", "n", len(absent)))
 		p.Lede = join(" ", v.Say("pages.cities.absent.names", "cities", v.some(absent, 8)), p.Lede)

@@ -2,6 +2,7 @@ package integration_test
 
 import (
 	"fmt"
+	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
@@ -58,11 +59,14 @@ func TestAnObserverFollowsARegister(t *testing.T) {
 	}
 	o.reads(2, 4, "Nee", "0 new. 0 changed. Held: 4 assessments")
 	o.says("Ja → Nee Dorp 4: Teller", "observe", "held")
+	o.must(2, cityproof, "observe", "pause")
+	o.showsHeld(true)
 	o.says("4 rows", "observe", "status")
 	o.must(2, cityproof, "observe", "dismiss", "1")
 	o.must(2, cityproof, "observe", "accept", "2")
 	o.says("Accepted", "observe", "accept", "1")
 	o.reads(2, 4, "Nee", "The register no longer mentions an impact assessment for “Teller” of Dorp 1")
+	o.showsHeld(false)
 	o.reads(3, 3, "Nee", "1 missing for the first time")
 	o.reads(4, 3, "Nee", "1 gone")
 	o.reads(5, 4, "Nee", "1 back")
@@ -76,6 +80,18 @@ func TestAnObserverFollowsARegister(t *testing.T) {
 	o.signs("In the log", "publish", o.write("answer.yaml", "notice: response\nin_reply_to: dep/1\ntext: We did assess it.\n"))
 	o.reads(6, 4, "Nee", "0 new. 0 changed.")
 	o.reads(7, 5, "Nee", "In the log: entry")
+	o.reads(8, 5, "Ja", "Held: 3 assessments")
+	o.showsHeld(true)
+}
+
+func (o observer) showsHeld(want bool) {
+	o.t.Helper()
+	for _, path := range []string{"/en", "/en/organisations/Dorp%201"} {
+		until(o.t, path+" tells whether something waits", func() bool {
+			code, page := callBy(o.t, http.DefaultClient, http.MethodGet, o.node.http+path, nil)
+			return code == http.StatusOK && strings.Contains(string(page), "waiting for a person") == want
+		})
+	}
 }
 
 // TestTheDutchRegisterIsObservedAndBrowsable logs how long it takes, with -v.

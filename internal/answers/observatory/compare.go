@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"time"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
@@ -54,6 +55,9 @@ func (s *State) Compare(published Published, r *Reading, alarm Alarm) ([]Event, 
 	}
 	c := &comparison{State: s, reading: r, alarm: alarm.withDefaults()}
 	c.pair(published)
+	if n := c.copies(); c.alarm.Column.exceeded(n, c.known) {
+		return nil, fmt.Errorf("%d new rows repeat known rows under other ids, which is more than alarm.column allows", n)
+	}
 	c.keepHolds()
 	differing := map[changes.Column][]*pair{}
 	for _, p := range c.pairs {
@@ -69,10 +73,9 @@ func (s *State) Compare(published Published, r *Reading, alarm Alarm) ([]Event, 
 	return c.events(), nil
 }
 
-// pair finds the record of each row: by its id, or else by its title if that is unique (rule 7).
+// pair finds the record of each row: by its id, or else by what it says (rule 7).
 func (c *comparison) pair(published Published) {
 	unseen := maps.Clone(published)
-	fresh := map[string][]*pair{}
 	for _, row := range c.reading.rows {
 		id := RowID(row.Body)
 		record, ok := published[id]
@@ -80,22 +83,14 @@ func (c *comparison) pair(published Published) {
 		if ok && record.Body == nil || !ok && !c.reading.wants(row) {
 			continue
 		}
-		p := &pair{id: id, record: record, row: row, new: cellsOf(row.Body)}
-		if c.pairs = append(c.pairs, p); !ok {
-			fresh[Title(row.Body)] = append(fresh[Title(row.Body)], p)
-		}
+		c.pairs = append(c.pairs, &pair{id: id, record: record, row: row, new: cellsOf(row.Body)})
 	}
-	gone := map[string]int{}
 	maps.DeleteFunc(unseen, func(_ string, r Record) bool { return r.Body == nil || r.Withdrawn })
-	for _, record := range unseen {
-		gone[Title(record.Body)]++
-	}
+	c.rejoin(unseen, content, true)
+	c.rejoin(unseen, Title, false)
+	c.rejoin(unseen, anonymousContent, false)
 	for _, id := range slices.Sorted(maps.Keys(unseen)) {
-		if title := Title(unseen[id].Body); gone[title] == 1 && len(fresh[title]) == 1 {
-			fresh[title][0].record = unseen[id]
-		} else {
-			c.pairs = append(c.pairs, &pair{id: id, record: unseen[id], new: map[changes.Column]string{rowColumn: "missing"}})
-		}
+		c.pairs = append(c.pairs, &pair{id: id, record: unseen[id], new: map[changes.Column]string{rowColumn: "missing"}})
 	}
 	if c.Missing == nil {
 		c.Missing = map[string]time.Time{}
@@ -113,6 +108,63 @@ func (c *comparison) pair(published Published) {
 			delete(c.Missing, RowID(p.record.Body))
 		}
 	}
+}
+
+// rejoin moves unseen records to the new rows with the same key. It pairs several with one key only if they are
+// interchangeable.
+func (c *comparison) rejoin(unseen Published, key func(*declarationv1.Body) string, interchangeable bool) {
+	if len(unseen) == 0 {
+		return
+	}
+	gone, fresh := map[string][]string{}, map[string][]*pair{}
+	for _, id := range slices.Sorted(maps.Keys(unseen)) {
+		k := key(unseen[id].Body)
+		gone[k] = append(gone[k], id)
+	}
+	for _, p := range c.pairs {
+		if p.record.Body == nil {
+			k := key(p.row.Body)
+			fresh[k] = append(fresh[k], p)
+		}
+	}
+	for k, ids := range gone {
+		if k != "" && len(ids) == len(fresh[k]) && (len(ids) == 1 || interchangeable) {
+			for i, id := range ids {
+				fresh[k][i].record = unseen[id]
+				delete(unseen, id)
+			}
+		}
+	}
+}
+
+// content is equal for rows that say the same.
+func content(b *declarationv1.Body) string { return fmt.Sprintf("%q%q", Title(b), cellsOf(b)) }
+
+// anonymousContent is like content without the organisation. Many organisations use one vendor's text, so it is empty for a
+// row without a date of its own.
+func anonymousContent(b *declarationv1.Body) string {
+	cells := cellsOf(b)
+	if cells[dateColumn] == "" {
+		return ""
+	}
+	maps.DeleteFunc(cells, func(column changes.Column, _ string) bool { return column.Meaning() == "organisation" })
+	return fmt.Sprintf("%q", cells)
+}
+
+// copies counts the new rows that say the same as a known row of this reading.
+func (c *comparison) copies() (n int) {
+	known := map[string]bool{}
+	for _, p := range c.pairs {
+		if p.record.Body != nil && p.row != nil {
+			known[content(p.row.Body)] = true
+		}
+	}
+	for _, p := range c.pairs {
+		if p.record.Body == nil && known[content(p.row.Body)] {
+			n++
+		}
+	}
+	return n
 }
 
 // keepHolds carries earlier holds over to the rows that still say the same. A held cell

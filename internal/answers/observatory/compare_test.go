@@ -3,6 +3,7 @@ package observatory
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -209,5 +210,47 @@ func TestTheDutchRegisterFromMayToJune(t *testing.T) {
 	}
 	if got := r.read(mustRead(t, dir, "algoritmes-2026-05-13.json")); !strings.Contains(got, "is older than") {
 		t.Errorf("May after June: %s", got)
+	}
+}
+
+func TestRenumberingWithdrawsNothing(t *testing.T) {
+	r := newRegister(t, "CC0")
+	r.rows[100]["title"] = r.rows[0]["title"]
+	r.want("0 new. 1 changed.", 1)
+	r.rows[1]["organisatie"], r.rows[101]["organisatie"] = "Stad", "Stad"
+	for _, row := range r.rows {
+		row["id"] += "x"
+	}
+	r.want(quiet+" Dorp 1 is now called Stad.", 200)
+	r.want(quiet, 0)
+}
+
+func TestRepeatedRowsAreNotNew(t *testing.T) {
+	r := newRegister(t, "CC0")
+	for i := range 20 {
+		r.rows = append(r.rows, maps.Clone(r.rows[i]))
+		r.rows[i]["id"] += "x"
+	}
+	r.want("20 new rows repeat known rows under other ids, which is more than alarm.column allows", 0)
+}
+
+func TestTextsThatAreCutShortAreHeld(t *testing.T) {
+	r := newRegister(t, "CC0")
+	r.rows[0]["doel"], r.rows[1]["doel"], r.rows[2]["doel"] = "Telt", "Telt fie…", "Telt fietsen"
+	r.want(quiet+" Held: the column doel in 3 rows cut short at 3 organisations, while the register's dates stood still.", 0)
+}
+
+func TestALostColumnIsReported(t *testing.T) {
+	r := newRegister(t, "CC0")
+	for _, row := range r.rows {
+		delete(row, "impactassessment")
+	}
+	data, _ := json.Marshal(r.rows)
+	reading, err := r.source.Read(data, r.now, r.now)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if lost := reading.Lost(r.published); !slices.Equal(lost, []changes.Column{"impactassessment"}) {
+		t.Errorf("Lost = %q, want impactassessment", lost)
 	}
 }

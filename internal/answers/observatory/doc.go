@@ -13,10 +13,12 @@
 //  2. Spacing, case, entities and the order of rows and lists make no change.
 //  3. A column that differs in over 5 % of the rows, and in at least 6, is held.
 //  4. The same change at three organisations, while the register's dates stand still, is held.
+//     Texts that are emptied or cut short count as the same change.
 //  5. A new name in all rows of one organisation is one event.
 //  6. If over 1 % of the rows are missing, and at least 6, they are held. Fewer are withdrawn
 //     after a second reading without them.
 //  7. A row that comes under a new id, with the organisation and name of one that went, continues it.
+//     So does one that differs only in its organisation. A file that repeats many rows under new ids is refused.
 //  8. A rewording is quiet unless a number, a negation or a name comes or goes (package changes).
 //
 // A row with a held cell is not published until a person decides. Every read is bounded (I8).

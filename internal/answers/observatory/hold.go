@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/register/changes"
@@ -92,14 +93,21 @@ func (h *Hold) String() string {
 	how := fmt.Sprintf("from %.40s to %.40s", cmp.Or(cells[0].Old, "blank"), cells[0].New)
 	if cells[0].New == "" {
 		how = "emptied"
+	} else if cells[0].step(h.Column) == cutShort {
+		how = cutShort
 	}
 	return fmt.Sprintf("%s %s at %s, while the register's dates stood still", what, how, where)
 }
+
+const cutShort = "cut short"
 
 // step is equal for cells of one column that changed in the same way.
 func (c *Cell) step(column changes.Column) string {
 	if c.New == "" {
 		return ""
+	}
+	if column.IsProse() && strings.HasPrefix(column.Normal(c.Old), strings.TrimRight(column.Normal(c.New), ".… ")) {
+		return cutShort
 	}
 	return column.Normal(c.Old) + "\n" + column.Normal(c.New)
 }

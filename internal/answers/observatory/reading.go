@@ -7,6 +7,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -81,6 +82,22 @@ func (s Source) Read(data []byte, at, now time.Time) (*Reading, error) {
 		return nil, errors.New("the file has no rows, or none of the chosen organisations")
 	}
 	return r, nil
+}
+
+// Lost returns the columns that published records have and no row has. Changes in them go unseen.
+func (r *Reading) Lost(published Published) []changes.Column {
+	lost := map[changes.Column]string{}
+	for _, record := range published {
+		if record.Body != nil && !record.Withdrawn {
+			maps.Copy(lost, cellsOf(record.Body))
+		}
+	}
+	for _, row := range r.rows {
+		for column := range cellsOf(row.Body) {
+			delete(lost, column)
+		}
+	}
+	return slices.Sorted(maps.Keys(lost))
 }
 
 func (r *Reading) wants(d *draft.Draft) bool {

@@ -155,7 +155,7 @@ func (v *Verdict) inclusion(p *proof.TLogProof) error {
 	if err := proof.VerifyInclusion(p.Index, v.Checkpoint.Size, v.Leaf, p.Path, v.Checkpoint.Root); err != nil {
 		return &FalseError{ClaimInclusion, err}
 	}
-	v.tell(ClaimInclusion, fmt.Sprintf("%d hashes from the entry to that root", len(p.Path)),
+	v.tell(ClaimInclusion, "the hashes from the entry to that root",
 		"the statement is entry %d of that log, counted from 0", p.Index)
 	return nil
 }

@@ -32,6 +32,9 @@ func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string
 	understood := false // whether the command line is valid
 	program.PersistentPreRun = func(c *cobra.Command, _ []string) { understood = c.ValidateRequiredFlags() == nil }
 	cmd, err := program.ExecuteContextC(ctx)
+	if err == nil && !cmd.Runnable() && cmd.Flags().NArg() > 0 { // Cobra has printed the group's help.
+		err = fmt.Errorf("unknown command %q for %q", cmd.Flags().Arg(0), cmd.CommandPath())
+	}
 	if err == nil {
 		return ExitTrue
 	}

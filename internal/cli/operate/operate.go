@@ -63,7 +63,7 @@ func initCommand(a *app.App) *cobra.Command {
 	cmd.Flags().StringArrayVar(&publishers, "publisher", nil, "public `key` of an officer who may publish (repeat for more)")
 	cmd.Flags().BoolVar(&opts.Alliance, "alliance", false, "the city joins an alliance: the node starts once root.json lies in its folder")
 	cmd.Flags().BoolVar(&opts.Registry, "registry", false, "the node keeps the registry of its alliance too")
-	cmd.Flags().BoolVar(&opts.AllowPrivate, "allow-private", false, "connect to members on this machine or a private network (default for a localhost URL)")
+	cmd.Flags().BoolVar(&opts.AllowPrivate, "allow-private", false, "connect to members on this machine or a private network (always on for a localhost URL)")
 	for _, name := range []string{"city", "url", "dir"} {
 		_ = cmd.MarkFlagRequired(name)
 	}

@@ -17,6 +17,7 @@ type observation struct {
 	Summary string              `json:"summary"`
 	Events  []observatory.Event `json:"events"`
 	Held    []*observatory.Hold `json:"held"`
+	Lost    []changes.Column    `json:"lost_columns,omitempty"`
 }
 
 // add takes in a reading. The rows of a starting point don't count as new.
@@ -40,6 +41,9 @@ func (o *observer) print(report observation) {
 		o.say("%s, %s to %s", report.Source, stamp(report.From), stamp(report.To))
 	}
 	o.say("%s", report.Summary)
+	for _, column := range report.Lost {
+		o.item("warning", "The file has no column "+string(column)+" any more, so changes in it go unseen.")
+	}
 	for _, kind := range []observatory.Kind{observatory.Changed, observatory.Gone, observatory.Back, observatory.Missed,
 		observatory.Delayed, observatory.Refused, observatory.Anew, observatory.New} {
 		var lines []string

@@ -212,10 +212,11 @@ func (r *observing) replay(ctx context.Context, s observatory.Source, store *obs
 		if !r.dry {
 			report = observation{Source: s.Name, From: store.Last()}
 		}
+		report.Lost = reading.Lost(published)
 		report.add(reading, events, store.Waiting(), r.dry && len(published) == 0 && i < len(snapshots)-1)
 		if !r.dry {
 			r.print(report)
-			if err := r.send(ctx, store, data, reading, events); err != nil {
+			if err := r.send(ctx, s, store, data, reading, events); err != nil {
 				return err
 			}
 		}
@@ -233,7 +234,7 @@ func (r *observing) replay(ctx context.Context, s observatory.Source, store *obs
 }
 
 // send keeps the raw file of a reading and publishes its drafts.
-func (r *observing) send(ctx context.Context, store *observatory.Store, data []byte, reading *observatory.Reading, events []observatory.Event) error {
+func (r *observing) send(ctx context.Context, s observatory.Source, store *observatory.Store, data []byte, reading *observatory.Reading, events []observatory.Event) error {
 	if _, err := store.Keep(data); err != nil {
 		return err
 	}
@@ -245,6 +246,19 @@ func (r *observing) send(ctx context.Context, store *observatory.Store, data []b
 		if e.Draft != nil {
 			drafts = append(drafts, e.Draft)
 		}
+	}
+	var notice observatory.Record
+	err = r.p.client.List(ctx, declaration.Notice, true, func(rec *client.Record) error {
+		if rec.Body.GetNickname() == s.HeldNickname() {
+			notice = observatory.Record{Subject: rec.Statement.Subject.String(), Withdrawn: rec.Statement.Operation == declaration.Withdraw, Body: rec.Body}
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	if d := s.HeldNotice(store.Waiting(), notice); d != nil {
+		drafts = append(drafts, d)
 	}
 	if err := store.Save(r.a.Now()); err != nil || len(drafts) == 0 {
 		return err

@@ -31,8 +31,8 @@ func Printable(s string) string {
 
 // Hidden reports whether r is invisible and could control a terminal.
 func Hidden(r rune) bool {
-	if r == '\n' || r == '\t' || r == '\u200c' || r == '\u200d' {
-		return false // layout, and the joiners that Persian and Indic scripts need
+	if r == '\n' || r == '\t' || r == '\u00a0' || r == '\u202f' || r == '\u200c' || r == '\u200d' {
+		return false // layout, no-break spaces, and the joiners that Persian and Indic scripts need
 	}
 	return !unicode.IsPrint(r) || draft.IsBidiControl(r)
 }

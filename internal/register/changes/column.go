@@ -79,7 +79,10 @@ func (c Column) Fingerprint(cell string) string {
 func IsFingerprint(cell string) bool { return strings.HasPrefix(cell, fingerprintPrefix) }
 
 // Same reports whether two cells say the same.
-func (c Column) Same(a, b string) bool { return a == b || c.Fingerprint(a) == c.Fingerprint(b) }
+func (c Column) Same(a, b string) bool {
+	laws := func(cell string) []string { return slices.Sorted(slices.Values(listed(c.Normal(cell)))) }
+	return a == b || c.Fingerprint(a) == c.Fingerprint(b) || meanings[c] == "legal_basis" && slices.Equal(laws(a), laws(b))
+}
 
 func listed(cell string) []string { return SplitList(strings.TrimSuffix(cell, ".")) }
 

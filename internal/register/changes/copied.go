@@ -16,6 +16,9 @@ import (
 // copiedPrefix begins the Field of a change in what a register said. The column's meaning follows.
 const copiedPrefix = "source."
 
+// HeldPrefix begins the nickname of an observer's notice that some differences wait for a person.
+const HeldPrefix = "held-differences-"
+
 func copiedRules() []Rule {
 	return []Rule{
 		row("source.assessment", "assessment", Removed),
@@ -86,6 +89,7 @@ func (d *differ) cell(at place, column Column, old, new string) {
 	case column.IsProse() && c.shape() == "changed":
 		// Rule 8: a rewording is quiet unless a number, a negation or a name comes or goes.
 		marks := slices.Concat(without(telling(old), tokens(new)), without(telling(new), tokens(old)))
+		marks = without(append(marks, recounted(old, new)...), nil)
 		if len(marks) == 0 || IsFingerprint(old) || IsFingerprint(new) {
 			c.Topic = TopicWording
 		} else {
@@ -114,6 +118,18 @@ func tokens(text string) []string {
 }
 
 var negations = []string{"not", "no", "never", "without", "niet", "geen", "nooit", "zonder", "pas", "jamais", "sans"}
+
+// recounted returns the negations that one text has more often than the other.
+func recounted(old, new string) []string {
+	more := map[string]int{}
+	for _, word := range tokens(strings.ToLower(old)) {
+		more[word]--
+	}
+	for _, word := range tokens(strings.ToLower(new)) {
+		more[word]++
+	}
+	return slices.DeleteFunc(slices.Clone(negations), func(word string) bool { return more[word] == 0 })
+}
 
 // telling returns the numbers, negations and names in a text. A name is a word with a capital
 // that does not begin a sentence.

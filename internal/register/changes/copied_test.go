@@ -24,6 +24,8 @@ func TestTheRegisterSpeaksForCopies(t *testing.T) {
 		{1, "data_retention_in_days", "30", "365", "", "WEAKENS The register now gives 365 days instead of 30 days under “time kept” for “Cameras” of Oeverdam"},
 		{1, "lawful_basis", "Articles 7 and 8.", "Article 7.", "", "NEUTRAL The register has a new text under “legal basis” for “Cameras” of Oeverdam; words that come or go: “8”"},
 		{1, "goal", "It counts cars.", "Cars are counted.", "", "NEUTRAL The register has a new text under “purpose” for “Cameras” of Oeverdam"},
+		{1, "lawful_basis", "AVG, WOO", "WOO, AVG", "", ""},
+		{1, "goal", "not sold, not kept", "not sold, kept", "", "NEUTRAL The register has a new text under “purpose” for “Cameras” of Oeverdam; words that come or go: “not”"},
 		{2, "goal", "a", "a", "capabilities" + faces, "WEAKENS According to the copied record, Oeverdam adds face recognition to “Cameras”"},
 	} {
 		r := Revision{"dep/1", declaration.Amend, copyOf(1, tc.column, tc.old, ""), copyOf(tc.reader, tc.column, tc.new, tc.fields), true}

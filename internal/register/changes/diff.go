@@ -190,7 +190,7 @@ var blanks = []string{"deployment.purpose", "deployment.tech", "deployment.data_
 	"data_use.purposes", "data_use.categories", "data_use.subjects", "data_use.retention"}
 
 // wholes are the messages that come and go in one change. Others do so field by field.
-var wholes = []protoreflect.Name{"LocalizedText", "Term", "Point", "Area", "LegalBasis", "Party", "Purpose", "Attachment", "Exemption"}
+var wholes = []protoreflect.Name{"LocalizedText", "Term", "Point", "Area", "LegalBasis", "Party", "Purpose", "Attachment", "Exemption", "Budget"}
 
 // value reports that a value came, went or differs.
 func (d *differ) value(at place, old, new Value) {
@@ -213,7 +213,7 @@ func (d *differ) message(at place, a, b protoreflect.Message) {
 			d.value(at, messageValue(a), Value{})
 			d.value(at, Value{}, messageValue(b))
 		}
-	case *declarationv1.Point, *declarationv1.Area:
+	case *declarationv1.Point, *declarationv1.Area, *declarationv1.Budget:
 		d.value(at, messageValue(a), messageValue(b))
 	case *declarationv1.Retention:
 		d.retention(at, old, as[*declarationv1.Retention](b))

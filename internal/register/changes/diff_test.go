@@ -156,6 +156,7 @@ func TestHarmlessChangesAccuseNobody(t *testing.T) {
 		{use(keeps("a", "P12M")), use(keeps("a", "P1Y")), "NEUTRAL K keeps a 1 year instead of 12 months"},
 		{`source_id:"1"` + dep(""), dep(`purpose{code:"safety"}`), "NEUTRAL K also uses “Cameras” for safety"},
 		{dep("impact_class:IMPACT_CLASS_LOW"), dep("impact_class:IMPACT_CLASS_HIGH"), "NEUTRAL K rates the impact of “Cameras” as high instead of low"},
+		{dep(""), dep(`budget{amount:"900" currency:"EUR" period:BUDGET_PERIOD_PER_YEAR}`), "NEUTRAL K adds 900 EUR per year under “budget” in “Cameras”"},
 		{dep("summary<a>"), dep("summary<b>"), "NEUTRAL K rewords “summary” in “Cameras”"},
 		{dep(`data_uses:"use/3" units:2`), dep(`data_uses:"use/3" units:9`), "NEUTRAL K runs “Cameras” with 9 devices instead of 2"},
 		{"", dep(""), "NEUTRAL K changes “Cameras”, but the earlier text could not be compared"},

@@ -3,6 +3,7 @@ package changes
 import (
 	"cmp"
 	"encoding/hex"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -23,7 +24,7 @@ const (
 // Value is the value of a field, in a form that any language can tell. Long texts are cut.
 type Value struct {
 	// Type is "text", "string", "term", "enum", "bool", "number", "duration", "date", "country",
-	// "point", "area" or "fingerprint".
+	// "point", "area", "budget" or "fingerprint".
 	Type  string `json:"type"`
 	Code  string `json:"code,omitempty"`  // such as "P28D", "STATUS_IN_USE" or "DPV_AI:FaceRecognition"
 	Texts []Text `json:"texts,omitempty"` // the city's own words
@@ -88,6 +89,9 @@ func (v Value) Say(l *words.Language) words.Phrase {
 		return words.Plain(l.Country(v.Code))
 	case "point":
 		return words.Own(pointWords(v.Code), "")
+	case "budget":
+		sum, period, _ := strings.Cut(v.Code, "/")
+		return slices.Concat(words.Own(sum, ""), words.Plain(" "+l.EnumName(period)))
 	case "fingerprint":
 		return l.Say("change.fingerprint")
 	case "area":
@@ -157,6 +161,8 @@ func messageValue(m protoreflect.Message) Value {
 			v.Texts = textValue(x.GetOther()).Texts
 		}
 		return v
+	case *declarationv1.Budget:
+		return Value{Type: "budget", Code: clip(x.GetAmount() + " " + x.GetCurrency() + "/" + x.GetPeriod().String())}
 	case *declarationv1.Point:
 		return Value{Type: "point", Code: pointCode(x)}
 	case *declarationv1.Area:

@@ -202,7 +202,7 @@ func (b *batch) checkDuplicates(i int) {
 	} {
 		twins := slices.DeleteFunc(b.others(i, k.key, k.withdrawn), func(s declaration.Subject) bool { return b.continues(i, s) })
 		if len(twins) > 0 {
-			r.warn("V-18", k.field, k.value, fmt.Sprintf("%s %s.", names(twins), k.message), fmt.Sprintf("%s  replaces: [%s]", k.advice, twins[0]))
+			r.warn("V-18", k.field, k.value, fmt.Sprintf("%s %s.", twins[0], k.message), fmt.Sprintf("%s  replaces: [%s]", k.advice, twins[0]))
 			return
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -18,6 +19,7 @@ type homePage struct {
 	Kinds   []choice // of systems
 	Newest  []*summary
 	News    []news
+	Held    []caveat
 
 	Matrix         *matrix
 	Finding, Users words.Phrase
@@ -48,6 +50,11 @@ func (v *visit) home(ctx context.Context) (*page, error) {
 	data.Kinds = v.countLinks(counts, "type", "/records", "kind", "deployment")
 	if data.News, err = v.news(ctx); err != nil {
 		return nil, err
+	}
+	if v.Observatory() {
+		if data.Held, err = v.held(ctx, v.site.opts.City); err != nil {
+			return nil, err
+		}
 	}
 	if len(data.Kinds) == 0 {
 		systems.Filter = nil
@@ -82,13 +89,14 @@ func (v *visit) news(ctx context.Context) ([]news, error) {
 		effect, id string
 		lines      int
 	}{{weakens, "pages.weakened", 5}, {strengthens, "pages.strengthened", 3}, {neutral, "pages.menu.changes", 5}, {"", "observed.news", 5}} {
-		if kind.effect == neutral && out != nil {
+		if kind.effect == neutral && (out != nil || v.Observatory()) {
 			continue
 		}
 		lines, total, err := v.changeLines(ctx, index.ChangeQuery{Effect: kind.effect, Copied: new(kind.effect == "")}, pageRows)
 		if err != nil {
 			return nil, err
 		}
+		lines = slices.DeleteFunc(lines, func(c *change) bool { return c.Copied && c.from.Topic == changes.TopicWording })
 		if i := slices.IndexFunc(lines, func(c *change) bool { return c.from.New.Code == "STATUS_IN_USE" || c.from.Effect != neutral }); i > 0 && kind.effect == "" {
 			lines = slices.Concat(lines[i:i+1], lines[:i], lines[i+1:]) // a system that comes into use leads before a new text
 		}

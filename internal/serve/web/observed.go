@@ -59,20 +59,39 @@ func isObserved(r *index.Record) bool {
 
 // newObservedPage says who copied r from where, and what the organisation answered.
 func (v *visit) newObservedPage(ctx context.Context, r *index.Record) (*observedPage, error) {
-	contact, register := v.members[r.City].Member.GetContact(), r.Body.GetSource().GetRegister()
+	register := r.Body.GetSource().GetRegister()
 	p := &observedPage{
 		Owner:    link{v.owner(r), v.organisationLink(changes.Organisation(r.Body)).Href},
 		Observer: v.cityName(r.City), Member: v.member(r.City),
 		Register: link{shorten(words.Own(register, ""), nameChars), webAddress(cmp.Or(r.Body.GetImportedFrom()...))},
-		Contact:  link{shorten(words.Own(contact, ""), nameChars), contactAddress(contact)},
-	}
-	if contact == "" {
-		p.Contact = p.Member.Link
+		Contact:  v.contactOf(r.City),
 	}
 	if v.Has("observed.register." + register) {
 		p.Register.Text = v.Say("observed.register." + register)
 	}
-	return p, v.addReplies(ctx, p, r)
+	var err error
+	p.Caveats, err = v.held(ctx, r.City)
+	return p, errors.Join(err, v.addReplies(ctx, p, r))
+}
+
+// held returns an observer's notices that some differences wait for a person.
+func (v *visit) held(ctx context.Context, observer string) (out []caveat, err error) {
+	const noticeChars = 300
+	notices, err := v.view.Held(ctx, observer)
+	for _, n := range notices {
+		out = append(out, caveat{v.Quote(shorten(v.Own(n.Body.GetNotice().GetText()), noticeChars)), link{v.cityName(observer), v.recordLink(n).Href}})
+	}
+	return out, err
+}
+
+// Contact returns the address of the member that runs the site.
+func (v *visit) Contact() link { return v.contactOf(v.site.opts.City) }
+
+func (v *visit) contactOf(id string) link {
+	if contact := v.members[id].Member.GetContact(); contact != "" {
+		return link{shorten(words.Own(contact, ""), nameChars), contactAddress(contact)}
+	}
+	return v.member(id).Link
 }
 
 func (v *visit) addReplies(ctx context.Context, p *observedPage, r *index.Record) error {
@@ -96,7 +115,7 @@ func (v *visit) observedRecord(ctx context.Context, record *recordPage, newest *
 	}
 	data.Record, record.Map = record, v.drawRecord(record.summary)
 	if r != newest {
-		data.Caveats = record.Caveats[:1]
+		data.Caveats = append(data.Caveats, record.Caveats[0])
 	}
 	lede := v.Say("observed.as_said", "name", data.Owner.Text, "date", v.Date(r.EffectiveOn))
 	if r.Operation == declaration.Withdraw {

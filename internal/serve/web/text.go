@@ -24,7 +24,7 @@ func markup(l *words.Language, p words.Phrase) template.HTML {
 			}
 			b.WriteString(text)
 		case s.Lang == "" || len(s.Lang) > maxTag:
-			b.WriteString("<bdi>" + text + "</bdi>")
+			b.WriteString(`<bdi lang="">` + text + "</bdi>") // The empty tag means an unknown language.
 		case language != l.Tag() && s.Arg != "city":
 			b.WriteString(`<bdi class="foreign" lang="` + html.EscapeString(s.Lang) + `">` + text + "</bdi>")
 		default:

@@ -54,9 +54,11 @@ func TestT36ErasureReachesTheCopiesOfAMovedLog(t *testing.T) {
 		until(t, "erased in the new copy", func() bool { return copyAnswers(o, next, body) == 410 })
 	}
 	for _, o := range a.all[:4] {
-		until(t, "the old copy has no files", func() bool { return copyAnswers(o, m, body) == 404 && copyAnswers(o, m, kept) == 404 })
-		if c := copyAnswers(o, next, kept); c != 200 {
-			t.Errorf("%s: another record's file answers %d in the new copy", o.id, c)
+		if c := copyAnswers(o, m, body); c == 200 {
+			t.Errorf("%s: new copy 410, old copy %d", o.id, c)
+		}
+		if c := copyAnswers(o, m, kept); c != 200 {
+			t.Errorf("%s: another record's file answers %d in the old copy", o.id, c)
 		}
 	}
 }

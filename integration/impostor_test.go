@@ -74,6 +74,12 @@ func impersonate(t *testing.T, m *member, dir string) *impostor {
 	}
 	m.kill()
 	e.branch()
+	e.serve(at, old)
+	return e
+}
+
+// serve serves the last branch below the path at, with the checkpoint old.
+func (e *impostor) serve(at string, old []byte) {
 	e.server = &http.Server{ReadHeaderTimeout: patience, Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		file, isFile := e.files.Load(path.Base(r.URL.Path))
 		width, err := strconv.Atoi(strings.TrimPrefix(r.URL.Path, at+"/tile/entries/000.p/"))
@@ -93,11 +99,10 @@ func impersonate(t *testing.T, m *member, dir string) *impostor {
 			http.NotFound(w, r)
 		}
 	})}
-	l, err := net.Listen("tcp", m.http)
-	noError(t, err)
+	l, err := net.Listen("tcp", e.http)
+	noError(e.t, err)
 	go func() { _ = e.server.Serve(l) }()
-	t.Cleanup(func() { e.server.Close() })
-	return e
+	e.t.Cleanup(func() { e.server.Close() })
 }
 
 // branch serves base with more entries, and signs that head.

@@ -136,6 +136,7 @@ func (a *allianceAuditor) observe(member, node string, err error) {
 func (a *allianceAuditor) registry(ctx context.Context) {
 	out := &a.report.Registry
 	asked := map[string]bool{}
+	faults := map[string]error{} // by the key that signed; a later node may show that it was replaced
 	for more := true; more; {
 		more = false // but for the nodes that the registry has named since
 		for _, node := range a.nodes(a.follower.Root().Terms.Registry.URL) {
@@ -146,12 +147,15 @@ func (a *allianceAuditor) registry(ctx context.Context) {
 			err := FollowRegistry(ctx, a.follower, a.opts.Open, node)
 			var invalid *registry.InvalidError
 			if errors.As(err, &invalid) {
-				out.fail(fmt.Sprintf("the registry's keys signed an invalid entry: %v", invalid))
+				faults[a.follower.Root().Terms.Registry.VKeys[0]] = invalid
 			}
 			if err != nil && ctx.Err() == nil {
 				a.observe("", node, err)
 			}
 		}
+	}
+	if invalid := faults[a.follower.Root().Terms.Registry.VKeys[0]]; invalid != nil {
+		out.fail(fmt.Sprintf("the registry's keys signed an invalid entry: %v", invalid))
 	}
 	r := a.follower.Roster()
 	out.Origin = a.follower.Root().Terms.Registry.Origin

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/cityproof/cityproof/internal/alliance/authority"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
 )
@@ -34,7 +35,7 @@ type FinalHead struct {
 	Checkpoint []byte
 	// Authority came with Checkpoint. It is not verified.
 	Authority *authority.Authority
-	// Empty says that a quorum of nodes knows no final head: the member has published nothing yet.
+	// Empty says that a quorum of witnesses knows no final head: the member has published nothing yet.
 	Empty bool
 	// Nodes are the addresses that may serve the log.
 	Nodes []string
@@ -42,12 +43,8 @@ type FinalHead struct {
 	InDoubt bool
 }
 
-const (
-	// enoughHeads is how many nodes' final heads of one log are compared by size, so that a city can't hide its newest entries.
-	enoughHeads = 2
-	// secondOpinion is how long to wait for them after the first.
-	secondOpinion = 3 * time.Second
-)
+// secondOpinion is how long to wait for more final heads of a log after the first.
+const secondOpinion = 3 * time.Second
 
 // Heads replays the registry as Alliance does, and finds the members' final heads without auditing their logs. It uses the
 // options Root, Open, From and AsOf.
@@ -83,24 +80,31 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	var (
-		mu    sync.Mutex // guards h, heads and none
-		heads []sighting
-		none  int
-		group errgroup.Group
+		mu          sync.Mutex // guards h and the following
+		heads       []sighting
+		shown, none int // witnesses with a head, and without
+		group       errgroup.Group
 	)
-	group.SetLimit(enoughHeads + 1)
+	// One of so many witnesses is honest, so a city can't hide its newest entries.
+	v := r.Root()
+	enough := len(v.Witnesses) - v.Terms.Quorum + 1
+	group.SetLimit(enough + 1)
 	for _, node := range h.Nodes {
 		group.Go(func() error {
 			told, err := a.final(ctx, node, h.Member.Origin())
 			mu.Lock()
 			defer mu.Unlock()
-			if client.IsNotFound(err) {
+			witness := slices.ContainsFunc(v.Witnesses, func(w root.Witness) bool { return w.URL == node })
+			if client.IsNotFound(err) && witness {
 				none++
 			} else if head, err := readHead(r, told.Checkpoint); err == nil && head.final && head.Origin == h.Member.Origin() {
 				if heads = append(heads, sighting{head, node}); newestOf(heads) == head {
 					h.Checkpoint, h.Authority = head.note, told.Authority
 				}
-				if len(heads) < enoughHeads {
+				if witness {
+					shown++
+				}
+				if shown < enough {
 					time.AfterFunc(secondOpinion, cancel)
 				} else {
 					cancel()
@@ -110,5 +114,5 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 		})
 	}
 	_ = group.Wait()
-	h.Empty = heads == nil && none >= r.Root().Terms.Quorum
+	h.Empty = heads == nil && none >= v.Terms.Quorum && len(h.Member.Earlier) == 0 && h.Member.LastEnd().Size == 0
 }

@@ -108,12 +108,21 @@ func (v records) last(prefix []byte) (*revision, error) {
 	return rev, err
 }
 
-// nextNumber returns the first number of a kind that was never used.
+// nextNumber returns the start of a range of unused numbers of a kind. That is the one after the highest, unless an
+// officer has taken a number near the end.
 func (v records) nextNumber(k declaration.Kind) (next uint32, err error) {
-	next = 1
+	const enough = 1_000_000
 	err = v.scan([]byte{prefixRevision, kindByte(k)}, func(it *pebble.Iterator) error {
-		if it.Last() {
-			next = parseSubject(it.Key()[1:]).Number + 1
+		above, widest := uint32(declaration.MaxNumber+1), uint32(0)
+		for it.Last(); above > 0 && widest < enough; it.Prev() {
+			used := uint32(0)
+			if it.Valid() {
+				used = parseSubject(it.Key()[1:]).Number
+			}
+			if above-used > widest {
+				next, widest = used+1, above-used
+			}
+			above = used
 		}
 		return nil
 	})

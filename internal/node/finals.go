@@ -110,17 +110,26 @@ func (a *alliance) tryHeads(ctx context.Context, m *roster.Member, origin string
 	if err != nil {
 		return err
 	}
-	tried := map[proof.Hash]bool{}
+	type signed struct {
+		key  uint32
+		size uint64
+		root proof.Hash
+	}
+	tried := map[signed]bool{}
 	try := func(note []byte, again bool) error {
 		keys, err := m.LogKeys(note)
 		if err != nil {
 			return err
 		}
 		v, err := checkpoint.Verify(note, keys, nil)
-		if err != nil || v.Checkpoint.Origin != origin || tried[v.Checkpoint.Root] {
+		if err != nil || v.Checkpoint.Origin != origin {
 			return errNoFinal
 		}
-		tried[v.Checkpoint.Root] = again
+		id := signed{keys[0].Key().ID(), v.Checkpoint.Size, v.Checkpoint.Root}
+		if tried[id] {
+			return errNoFinal
+		}
+		tried[id] = again
 		h := shownHead{
 			note: note, keys: []checkpoint.VKey{keys[0].Key(), keys[1].Key()}, prover: tilesProver{src},
 			city: m.ID(), operator: m.Entry.GetOperator(), again: again,

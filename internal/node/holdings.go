@@ -117,6 +117,9 @@ func (hs holdings) newest(m *roster.Member) (origin string, note []byte, toEnd b
 		if root, err := hs.rootAt(context.Background(), end.Origin, end.Size); err == nil && root == end.Root {
 			return end.Origin, nil, true
 		}
+		if head.Size == 0 { // This copy of the former log is behind its end.
+			return end.Origin, hs.note(end.Origin), false
+		}
 	}
 	return origin, note, false
 }

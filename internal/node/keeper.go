@@ -132,6 +132,12 @@ func (k *keeper) submit(w http.ResponseWriter, r *http.Request) {
 	if err == nil && event.What == "anchor" { // A key ends after the newest anchor, so a stream of anchors would postpone that for ever.
 		err = &registry.RefusedError{Err: errors.New("the registry's node writes the anchors itself")}
 	}
+	if err == nil && event.What == "end" {
+		file, err = k.trimEnd(file)
+	}
+	if err == nil && event.What == act.Word(act.Move) {
+		err = k.checkNamedEnd(r.Context(), file)
+	}
 	if err == nil && !k.changes.may(event) {
 		w.Header().Set("Retry-After", "3600")
 		http.Error(w, event.Member+" has changed its entry too often today: try again in an hour", http.StatusTooManyRequests)

@@ -9,9 +9,12 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/peers/cosigning"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 const (
@@ -135,4 +138,41 @@ func (k *keeper) signedBy(ctx context.Context, v *root.Root, witnesses []cosigni
 		return nil, fmt.Errorf("%w: %w", root.ErrNotFinal, err)
 	}
 	return v.Trim(signed[0], h.keys[0])
+}
+
+// trimEnd removes unknown signature lines from an END. Anybody may submit one, and the registry can erase nothing.
+func (k *keeper) trimEnd(note []byte) ([]byte, error) {
+	r := k.door.Roster()
+	keys, err := r.LogKeys(note)
+	if err != nil {
+		return nil, err
+	}
+	return r.Root().Trim(note, keys[0].Key())
+}
+
+// checkNamedEnd refuses a MOVE whose end leaves out a final head. The roster can't check that, because it knows no log's
+// entries. The city writes the request, and its log may grow while the root holders sign.
+func (k *keeper) checkNamedEnd(ctx context.Context, file []byte) error {
+	move, err := act.Parse(file)
+	if err != nil || move.Message.GetEnd() == nil {
+		return err
+	}
+	a, named := k.alliance, move.Message.GetEnd()
+	end := checkpoint.Checkpoint{Origin: named.GetOrigin(), Size: named.GetSize(), Root: proof.Hash(named.GetRoot())}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), finalTimeout) // A caller who hangs up must not skip the check.
+	defer cancel()
+	note, v := a.local.lastFinal(end.Origin), a.follower.Root()
+	// An error means that the witnesses agree on no head now, which is what a named end is for.
+	_ = a.tryHeads(ctx, k.door.Roster().ByOrigin(end.Origin), end.Origin, func(h shownHead) error {
+		signed, err := k.signedBy(ctx, v, witnessesOf(v), v.Terms.Quorum, h)
+		if err == nil {
+			note = signed
+		}
+		return err
+	})
+	final, _ := checkpoint.Unverified(note)
+	if final.Size == 0 || final.Size == end.Size && final.Root == end.Root || final.Size < end.Size && a.extends(ctx, final, end) == nil {
+		return nil
+	}
+	return &registry.RefusedError{Err: fmt.Errorf("%s has %d final entries, and the end that this act names is not proven to keep them", end.Origin, final.Size)}
 }

@@ -33,7 +33,7 @@ func (l witnessed) Log(origin string) (witness.Log, bool) {
 	a := l.member.alliance
 	inAlliance := false // whose rules are stricter
 	if a != nil {
-		_, inAlliance = a.known(origin)
+		inAlliance = origin == a.registryOrigin() || a.follower.Newest().Since(origin) > 0 // Former logs count too.
 	}
 	if log, ok := l.extra[origin]; ok && !inAlliance {
 		return log, true

@@ -1,6 +1,7 @@
 package root_test
 
 import (
+	"bytes"
 	"crypto/ed25519"
 	"slices"
 	"strings"
@@ -141,5 +142,23 @@ func TestSignTakesNoStranger(t *testing.T) {
 	}
 	if _, err := next.Sign(nil, alliancetest.Key("root 1")); err == nil {
 		t.Error("a key of the version before signs without that version")
+	}
+}
+
+func TestNobodyAddsToTheSignatures(t *testing.T) {
+	a := alliancetest.Found(t, cities(t)...)
+	first := a.Roster.Root()
+	b, err := alliancetest.SignRoot(t, first, alliancetest.NextDraft(first), "root 1", "root 2", "root 3").Format()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, junk := range []string{"", `,{"keyid":"é","sig":""}`, `,{"keyid":"ffffff","sig":"00"}`} {
+		next, err := root.Parse(bytes.Replace(b, []byte(`],"signed"`), []byte(junk+`],"signed"`), 1))
+		if err == nil {
+			err = first.VerifyNext(next)
+		}
+		if (err == nil) != (junk == "") {
+			t.Errorf("with %q among the signatures: %v", junk, err)
+		}
 	}
 }

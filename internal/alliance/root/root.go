@@ -107,8 +107,10 @@ func (r *Root) checkSignatureList() error {
 		if i > 0 && sigs[i-1].KeyID >= s.KeyID {
 			return errors.New("signatures must be in ascending order of keyid, one for each key")
 		}
-		if raw, err := hex.DecodeString(s.Sig); err != nil || hex.EncodeToString(raw) != s.Sig {
-			return fmt.Errorf("the signature by %q is not in lower-case hexadecimal", s.KeyID)
+		for _, text := range []string{s.KeyID, s.Sig} {
+			if raw, err := hex.DecodeString(text); err != nil || hex.EncodeToString(raw) != text {
+				return fmt.Errorf("the signature by %q is not in lower-case hexadecimal", s.KeyID)
+			}
 		}
 	}
 	return nil

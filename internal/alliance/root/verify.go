@@ -2,6 +2,7 @@ package root
 
 import (
 	"bytes"
+	"crypto/ed25519"
 	"errors"
 	"fmt"
 	"slices"
@@ -30,7 +31,17 @@ func (r *Root) VerifyNext(next *Root) error {
 	if have, want := next.Signed(r); have < want {
 		return fmt.Errorf("%w: version %d by the keys of version %d: %d signatures, want %d", ErrNotSigned, next.Version, r.Version, have, want)
 	}
-	return next.Verify()
+	if err := next.Verify(); err != nil {
+		return err
+	}
+	// Anybody can add to the signatures, and all nodes keep and serve the first copy that they get.
+	holders := slices.Concat(r.Keys, next.Keys)
+	for _, s := range next.file.Signatures {
+		if !slices.ContainsFunc(holders, func(key ed25519.PublicKey) bool { return keyID(key) == s.KeyID && next.signedBy(key) }) {
+			return fmt.Errorf("%w: version %d has a signature that none of its old or new holders made", ErrNotSigned, next.Version)
+		}
+	}
+	return nil
 }
 
 // CheckNext is like VerifyNext but ignores signatures. It is used for drafts.

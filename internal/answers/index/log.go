@@ -59,7 +59,12 @@ func signed(n uint64) int64 { return int64(min(n, math.MaxInt64)) }
 // trust returns the keys of the log and its publishers.
 func (l *Log) trust() (*receipt.Trust, error) {
 	if l.Roster != nil {
-		return receipt.TrustIn(l.Roster.Member(l.City))
+		m := l.Roster.Member(l.City)
+		t, err := receipt.TrustIn(m)
+		if from := m.From(m.Origin()); err == nil && from != nil && from.End == nil { // The new log can't have begun.
+			t.Origin = from.Origin
+		}
+		return t, err
 	}
 	t := *l.Trust
 	t.City = l.City

@@ -245,6 +245,17 @@ func (w *Watcher) ask(ctx context.Context, own string, turn *int, look func(ctx 
 	return answered
 }
 
+// registryReplaced reports whether any node shows a newer root.json with other keys for the registry.
+func (w *Watcher) registryReplaced(ctx context.Context) bool {
+	v := w.follower.Root()
+	var g sync.WaitGroup
+	for _, node := range w.nodes(v.Terms.Registry.URL) {
+		g.Go(func() { _ = audit.FollowRegistry(ctx, w.follower, w.opts.Open, node) }) // One answer is enough.
+	}
+	g.Wait()
+	return !w.follower.Root().Log[0].Equal(v.Log[0])
+}
+
 // registry fetches new registry entries.
 func (w *Watcher) registry(ctx context.Context) {
 	look, cancel := context.WithTimeout(ctx, w.opts.Patience)
@@ -256,7 +267,9 @@ func (w *Watcher) registry(ctx context.Context) {
 		var bad *client.DamagedError
 		switch {
 		case errors.As(err, &fork), errors.As(err, &invalid):
-			w.once(Event{Kind: Alarm, Text: fmt.Sprintf("the registry's keys signed an invalid history: %v", err)})
+			if !w.registryReplaced(ctx) {
+				w.once(Event{Kind: Alarm, Text: fmt.Sprintf("the registry's keys signed an invalid history: %v", err)})
+			}
 			return true
 		case errors.As(err, &bad):
 			w.once(Event{Kind: Trouble, Text: err.Error()})

@@ -213,8 +213,10 @@ func sayAct(a *app.App, p *actFile, known *roster.Member) error {
 	if known != nil {
 		rows, newKeys = differences(facts(known.Member), rows), len(m.NewKeys(known.Member)) > 0
 	}
+	term.Table(a.Out, rows, a.Width())
+	rows = nil // The rest has other columns.
 	if end := p.what.GetEnd(); end != nil {
-		rows = append(rows, []string{"  ends", fmt.Sprintf("%s at size %d", end.GetOrigin(), end.GetSize())})
+		rows = append(rows, []string{"  ends", fmt.Sprintf("%s at size %d. ALL LATER ENTRIES ARE DROPPED: compare with cityproof audit first.", end.GetOrigin(), end.GetSize())})
 	}
 	for _, sum := range p.what.GetSettled() {
 		rows = append(rows, []string{"  proof", fmt.Sprintf("%x", sum)})

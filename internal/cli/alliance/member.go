@@ -170,6 +170,8 @@ func changeEntry(ctx context.Context, a *app.App, c *changing) error {
 			return app.Refused(fmt.Errorf("%s: %w", c.end, err), "want a file that the old log served as its checkpoint")
 		}
 		what.End = &registryv1.LogHead{Origin: &head.Origin, Size: &head.Size, Root: head.Root[:]}
+	} else if kind == act.Move {
+		what.End = unbegunEnd(ctx, a, in, m)
 	}
 	if err := decideOwn(ctx, a, c, in, m, what, keys); err != nil || kind == act.Move {
 		return err
@@ -180,6 +182,19 @@ func changeEntry(ctx context.Context, a *app.App, c *changing) error {
 		}
 	}
 	return nil
+}
+
+// unbegunEnd returns the end of a moved log that has no final head, which is where it was to begin. Otherwise it
+// returns nil. The witnesses can't end such a log, because it has nothing for them to sign.
+func unbegunEnd(ctx context.Context, a *app.App, in *app.Registry, m *roster.Member) *registryv1.LogHead {
+	from := m.From(m.Origin())
+	if from == nil || from.End == nil {
+		return nil
+	}
+	if head, err := a.AskFinal(ctx, in.Newest, m.Origin()); err != nil || head != nil {
+		return nil
+	}
+	return &registryv1.LogHead{Origin: new(m.Origin()), Size: &from.End.Size, Root: from.End.Root[:]}
 }
 
 // decideOwn signs a city's act about itself. The keys that the act adds sign it too.

@@ -124,7 +124,7 @@ func printMember(a *app.App, m *audit.MemberReport, agree int) {
 		a.Say("  %s", logTime(m.Log))
 	}
 	for _, origin := range m.GoesOnFrom {
-		a.Say("  It goes on from the log %s, with the same entries.", term.Line(origin))
+		a.Say("  It goes on from the log %s, with its entries up to the recorded end.", term.Line(origin))
 	}
 	for _, p := range m.Evidence {
 		if p.Accused != "log" {

@@ -64,7 +64,7 @@ func (l *Log) Append(c *Chunk) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.cuts != c.Cuts {
-		return ErrRekeyed
+		return ErrCut
 	}
 	if l.edge.Size() != c.First {
 		return ErrMoved
@@ -207,7 +207,7 @@ func (l *Log) Found(c *Chunk, found []Absent) error {
 	l.files.Lock()
 	defer l.files.Unlock()
 	if l.cuts != c.Cuts { // Rekey holds l.files too.
-		return ErrRekeyed
+		return ErrCut
 	}
 	l.day.Lock()
 	defer l.day.Unlock()

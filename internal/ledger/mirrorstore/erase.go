@@ -24,22 +24,23 @@ func (l *Log) Erase(ctx context.Context, notices []Notice, attachments func(body
 	return l.purge(ctx)
 }
 
-// DropFiles takes all bodies and attachments off the disk, and keeps the entries. It is for the copy of a log that goes
-// on elsewhere. After an error or a crash, any later call finishes the job.
-func (l *Log) DropFiles(ctx context.Context) error {
-	var files [][]byte
-	for _, kind := range []byte{kindBody, kindAttachment} {
-		if err := l.each(kind, nil, func(_, _ []byte) bool { files = append(files, l.key(kind)); return false }); err != nil {
-			return err
-		}
-	}
-	for _, prefix := range files {
-		err := l.db.write(func(b *pebble.Batch) error {
-			return errors.Join(b.DeleteRange(prefix, behind(prefix), nil), b.Set(l.key(kindPurge, prefix[len(l.prefix):]...), nil, nil))
+// Drop takes a body and its attachments off the disk without a notice. It is for the copy of a log that goes on
+// elsewhere, when a notice there has erased the body.
+func (l *Log) Drop(ctx context.Context, sum [sha256.Size]byte, attachments func(body []byte) [][sha256.Size]byte) error {
+	body, ok, err := l.get(l.fileKey(Body, sum))
+	if ok {
+		err = l.db.write(func(b *pebble.Batch) (err error) {
+			for _, file := range attachments(body) {
+				free, lookup := l.release(b, file, sum)
+				if err = errors.Join(err, lookup); free {
+					err = errors.Join(err, l.stageGone(b, Attachment, file))
+				}
+			}
+			return errors.Join(err, l.stageGone(b, Body, sum))
 		})
-		if err != nil {
-			return err
-		}
+	}
+	if err != nil {
+		return err
 	}
 	return l.purge(ctx)
 }
@@ -109,7 +110,7 @@ func (l *Log) purge(ctx context.Context) error {
 	var done [][]byte
 	err := l.each(kindPurge, nil, func(rest, _ []byte) bool {
 		key := append(bytes.Clone(l.prefix), rest...)
-		spans = append(spans, pebbledb.Span{Start: key, End: behind(key)})
+		spans = append(spans, pebbledb.Span{Start: key, End: append(bytes.Clone(key), 0)})
 		done = append(done, l.key(kindPurge, rest...))
 		return true
 	})

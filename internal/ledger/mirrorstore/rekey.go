@@ -13,8 +13,8 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// ErrRekeyed says that the log got new keys while a chunk was being fetched.
-var ErrRekeyed = errors.New("the log's keys have changed meanwhile")
+// ErrCut says that the copy was cut back while a chunk was being fetched.
+var ErrCut = errors.New("the copy was cut back meanwhile")
 
 // Rekey records how often the log has replaced its keys. If that number has grown, it drops the entries beyond the size
 // signed: a thief of the old keys may have put them there, and the true log could never be copied after them. The result
@@ -26,21 +26,34 @@ func (l *Log) Rekey(ctx context.Context, replaced, signed uint64) (cuts uint64, 
 	if err != nil || replaced == 0 || len(stored) == 8 && binary.BigEndian.Uint64(stored) >= replaced {
 		return l.cuts, err
 	}
+	if err = l.cut(ctx, signed); err == nil {
+		err = l.set(l.key(kindKeys), binary.BigEndian.AppendUint64(nil, replaced))
+	}
+	return l.cuts, err
+}
+
+// Cut drops the entries beyond a size. Chunks that are being fetched then fail with ErrCut.
+func (l *Log) Cut(ctx context.Context, keep uint64) error {
+	l.files.Lock()
+	defer l.files.Unlock()
+	return l.cut(ctx, keep)
+}
+
+func (l *Log) cut(ctx context.Context, keep uint64) error {
 	size, _ := l.Head()
-	edge, partial, err := l.edgeAt(ctx, min(size, signed))
+	edge, partial, err := l.edgeAt(ctx, min(size, keep))
 	if err != nil {
-		return 0, err
+		return err
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	err = l.db.write(func(b *pebble.Batch) error {
-		return errors.Join(l.stageCut(b, signed), b.Set(l.key(kindKeys), binary.BigEndian.AppendUint64(nil, replaced), nil),
-			b.Set(l.key(kindUnfinished), partial, nil), b.Set(l.key(kindHead), formatHead(edge), nil))
+		return errors.Join(l.stageCut(b, keep), b.Set(l.key(kindUnfinished), partial, nil), b.Set(l.key(kindHead), formatHead(edge), nil))
 	})
 	if err == nil {
 		l.edge, l.partial, l.cuts = edge, partial, l.cuts+1
 	}
-	return l.cuts, err
+	return err
 }
 
 // edgeAt returns the right edge and the unfinished bundle of an earlier size.

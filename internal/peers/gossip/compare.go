@@ -27,11 +27,6 @@ type more struct {
 func (s *State) take(h *Head, from string) {
 	sl := s.slot(h.Log)
 	old := sl.head
-	if sl.held != nil && h.Size <= sl.held.Size && s.view.Stopped(sl.held) && !s.view.Stopped(h) {
-		// A comparison with the copy would accuse only the stopped key.
-		s.compareRoots(s.standIns[h.Log], h)
-		s.standIns[h.Log] = h
-	}
 	switch {
 	case s.met(sl, h):
 	case old == nil:
@@ -61,7 +56,9 @@ func (s *State) take(h *Head, from string) {
 // met reports whether a head of this size is known. If that one has another root, the two are evidence.
 func (s *State) met(sl *slot, h *Head) bool {
 	k := sl.at(h.Size)
-	s.compareRoots(k, h)
+	if s.compareRoots(k, h); k != nil && k == sl.held {
+		s.compared(h, k, k.Root == h.Root)
+	}
 	if k == nil || k == sl.held || bytes.Equal(k.Note, h.Note) || !s.view.Stopped(k) || s.view.Stopped(h) {
 		return k != nil
 	}
@@ -151,6 +148,9 @@ func (s *State) Grown(h *Head) {
 		h = old
 	}
 	sl.held = h
+	if before != nil {
+		s.compared(h, before, true)
+	}
 	var waiting []*Head
 	if sl.more != nil {
 		waiting = slices.Clone(sl.more.open)
@@ -166,6 +166,8 @@ func (s *State) Grown(h *Head) {
 		sl.drop(w)
 		if w.Size < h.Size {
 			s.checks = append(s.checks, Question{Small: w, Large: h, Here: true})
+		} else {
+			s.compared(w, h, w.Root == h.Root)
 		}
 	}
 	// Stop announcing an unproven head, so that peers learn the proven ones.
@@ -243,6 +245,9 @@ func (s *State) Proven(q Question, root *proof.Hash, path []proof.Hash) error {
 		}
 		s.add(p)
 		sl.drop(q.Large)
+	}
+	if q.Here {
+		s.compared(q.Small, q.Large, root == nil || *root == q.Small.Root)
 	}
 	sl.drop(q.Small)
 	s.answered(q)

@@ -254,12 +254,22 @@ func TestHeadByAStoppedKeyHidesNoFork(t *testing.T) {
 }
 
 func TestCopyByAStoppedKeyHidesNoFork(t *testing.T) {
-	for _, size := range []uint64{3, 4} {
+	type head struct {
+		history string
+		size    uint64
+	}
+	for _, shown := range [][]head{
+		{{"one", 4}, {"other", 4}}, {{"one", 3}, {"other", 3}}, {{"one", 3}, {"copy", 4}}, {{"copy", 3}, {"copy", 1}, {"one", 2}},
+	} {
 		p := newPair(t)
-		p.follow(0, alliancetest.NewTree(4, "thief"), 4)
+		p.follow(0, alliancetest.NewTree(4, "copy"), 4)
 		p.replaceLogKeys(t)
-		p.deliver(p.head(0, alliancetest.NewTree(4, "one"), size))
-		p.deliver(p.head(0, alliancetest.NewTree(4, "other"), size))
+		for _, h := range shown {
+			p.deliver(p.head(0, alliancetest.NewTree(4, h.history), h.size))
+			for range 2 { // One answer may raise another question.
+				p.check(0, alliancetest.NewTree(4, "copy"))
+			}
+		}
 		accused := false
 		for _, proof := range p.nodes[0].Proofs() {
 			e, err := evidence.Parse(proof.Bytes)
@@ -269,7 +279,7 @@ func TestCopyByAStoppedKeyHidesNoFork(t *testing.T) {
 			accused = accused || f.Accused == evidence.AccusedLog
 		}
 		if !accused {
-			t.Errorf("size %d: no proof accuses the log", size)
+			t.Errorf("after %v no proof accuses the log", shown)
 		}
 	}
 }

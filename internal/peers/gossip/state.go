@@ -92,8 +92,7 @@ type State struct {
 	proofs []Proof         // in the order in which they came
 	known  map[string]bool // the keys that signed them
 
-	// standIns has, by log, the last head by the current key that a held head by a stopped key covers.
-	standIns map[int]*Head
+	rekeyed map[int]*rekeyed // by log
 
 	checks []Question // for this node's own copies
 	asking []int      // logs with questions for others, each once
@@ -131,7 +130,7 @@ type peer struct {
 func New(self string, view View, chance rand.Source) *State {
 	return &State{
 		self: self, view: view, rand: rand.New(chance), //nolint:gosec // the source is the caller's
-		peers: map[string]*peer{}, known: map[string]bool{}, standIns: map[int]*Head{},
+		peers: map[string]*peer{}, known: map[string]bool{}, rekeyed: map[int]*rekeyed{},
 	}
 }
 

@@ -82,7 +82,8 @@ func (c *challenges) open(origin string) *Challenge {
 func notWithheld(ctx context.Context, err error) bool {
 	var limit *LimitError
 	return ctx.Err() != nil || errors.As(err, &limit) || isDamaged(err) || errors.Is(err, ErrRewritten) || errors.Is(err, mirrorstore.ErrMoved) ||
-		errors.Is(err, pebbledb.ErrHalted) || errors.Is(err, errUnknown) || errors.Is(err, errUnfinished) || errors.Is(err, mirrorstore.ErrRekeyed)
+		errors.Is(err, pebbledb.ErrHalted) || errors.Is(err, errUnknown) || errors.Is(err, errNotBegun) ||
+		errors.Is(err, errUnfinished) || errors.Is(err, mirrorstore.ErrCut)
 }
 
 // heard opens, updates or closes a challenge after an attempt to copy a log up to head.

@@ -10,12 +10,10 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/entry"
-	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
-	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
@@ -44,6 +42,11 @@ func (m *Mirror) Erase(ctx context.Context, origin string) error {
 		final := m.finalSize(ctx, origin, log)   // Without it, a removed member could still erase everything.
 		known, _ := m.opts.Logs.Mirrored(origin) // The search for the final head has brought the standing up to date.
 		notices = newJudge(log, known.Member, 0, m.rulingsOf(origin)).choose(notices, final, signed)
+		for _, n := range notices {
+			if err := m.dropEarlier(ctx, origin, known, n.Body); err != nil {
+				return err
+			}
+		}
 	}
 	if err := log.Erase(ctx, notices, attachmentsOf); err != nil {
 		return fmt.Errorf("erasing in the copy of %s: %w", origin, err)
@@ -53,7 +56,7 @@ func (m *Mirror) Erase(ctx context.Context, origin string) error {
 		m.opts.Logger.Info("a mirrored body is erased", slog.String("log", origin), slog.Uint64("notice", n.Index),
 			slog.String("body", fmt.Sprintf("%x", n.Body)), slog.Bool("court_emergency", n.Emergency))
 	}
-	return m.dropEarlier(ctx, origin, log, signed)
+	return nil
 }
 
 // due returns the notices that need not wait: they are keepErased old or cite an emergency order, or the body never came.
@@ -87,36 +90,22 @@ func attachmentsOf(raw []byte) [][sha256.Size]byte {
 	return attachments(body)
 }
 
-// dropEarlier deletes the files of a moved log's predecessors, because no notice reaches those copies. It waits until
-// the new copy has every file of theirs that no final notice has erased.
-func (m *Mirror) dropEarlier(ctx context.Context, origin string, log *mirrorstore.Log, signed uint64) error {
-	known, _ := m.opts.Logs.Mirrored(origin)
-	if known.Member == nil || known.Member.Origin() != origin {
-		return nil
-	}
-	if from := known.Member.From(origin); from == nil || from.End == nil || from.End.Size > signed || !hasAll(ctx, log, from.End) {
-		return nil
-	}
+// dropEarlier deletes a body from the copies of a moved log's predecessors, which would go on serving it. The copy
+// of the log itself must be whole, because other records may name the same attachments.
+func (m *Mirror) dropEarlier(ctx context.Context, origin string, known Log, body [sha256.Size]byte) error {
 	for _, e := range known.Member.Earlier {
+		if size, _, err := m.cosigned(origin); err != nil || e.End == nil || size < e.End.Size {
+			return errors.Join(err, fmt.Errorf("the copy of %s does not have all of %s yet", origin, e.Origin))
+		}
 		old, err := m.opts.Store.Find(sha256.Sum256([]byte(e.Origin)))
 		if old != nil && e.Origin != origin {
-			err = old.DropFiles(ctx)
+			err = old.Drop(ctx, body, attachmentsOf)
 		}
 		if err != nil {
-			return fmt.Errorf("clearing the copy of %s: %w", e.Origin, err)
+			return err
 		}
 	}
 	return nil
-}
-
-// hasAll reports whether a copy begins with a log that has ended, and lacks none of its files.
-func hasAll(ctx context.Context, log *mirrorstore.Log, end *roster.End) bool {
-	owed, err := log.Owed(end.Size, func(mirrorstore.Notice) bool { return false })
-	if err != nil || owed != (mirrorstore.Owed{}) {
-		return false
-	}
-	root, err := tile.Root(ctx, log, end.Size)
-	return err == nil && root == end.Root
 }
 
 // finalSize returns how many entries of a copy are known to be final.
@@ -129,19 +118,8 @@ func (m *Mirror) finalSize(ctx context.Context, origin string, log *mirrorstore.
 	if err != nil {
 		return 0
 	}
-	if size, root := log.Head(); size < head.Size { // A copy that is behind must still obey the notices that it has.
-		for _, src := range known.Sources {
-			path, err := tile.ConsistencyProof(ctx, m.bounds.limit(src, origin), size, head.Size)
-			if err == nil && proof.VerifyConsistency(size, head.Size, root, head.Root, path) == nil {
-				return size
-			}
-		}
-		return 0
-	}
-	if root, err := tile.Root(ctx, log, head.Size); err != nil || root != head.Root {
-		return 0
-	}
-	return head.Size
+	shared, _ := m.compare(ctx, log, known, head) // A copy that is behind must still obey the notices that it has.
+	return shared
 }
 
 // Notice returns the receipt of an erasure notice under the last cosigned head. The error wraps mirrorstore.ErrNotFound

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"math/rand/v2"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -88,7 +89,8 @@ type Mirror struct {
 	erased           atomic.Uint64
 	whole            sync.Map // from an origin to its wholeCopy
 	rulings          sync.Map // from an origin to its *rulings
-	approved         sync.Map // from an origin to the root of the head that Log.Begin approved last
+	approved         sync.Map // from an origin to the tree that Log.Begin approved last
+	final            sync.Map // from an origin to the final tree for which dropBranch made room
 }
 
 // New returns a mirror.
@@ -123,7 +125,7 @@ func (l asWitnessed) Log(origin string) (witness.Log, bool) {
 	log.IsFinal = func(note []byte) bool { // A mirror that missed the last head of a frozen log must still reach it.
 		c, err := checkpoint.Unverified(note)
 		approved, _ := l.m.approved.Load(origin)
-		return err == nil && approved == c.Root
+		return err == nil && approved == treeOf(c)
 	}
 	if begin := log.Begin; begin != nil {
 		log.Begin = func(ctx context.Context, c checkpoint.Checkpoint, last bool) error {
@@ -149,7 +151,7 @@ func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 	if err == nil && signed < c.Size && known.Begin != nil && known.Closed(note) {
 		// The keys may be stolen by now. Check first, or a false history would take the place of the final one.
 		if err = known.Begin(ctx, c, true); err == nil {
-			m.approved.Store(c.Origin, c.Root)
+			m.approved.Store(c.Origin, treeOf(c))
 		}
 	}
 	if err != nil {
@@ -164,12 +166,8 @@ func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 		return err
 	}
 	j := newJudge(log, known.Member, signed, m.rulingsOf(c.Origin))
-	f := follower{log: log, head: checkpoint.Checkpoint{Origin: c.Origin, Size: signed, Root: root}, known: known, judge: j, cuts: cuts, bounds: m.bounds}
-	if held, _ := log.Head(); held < signed { // A lost copy first gets the history that this mirror has signed.
-		err = follow(ctx, f)
-	}
-	if held, _ := log.Head(); held >= signed {
-		f.head = c
+	f := follower{log: log, head: c, known: known, judge: j, cuts: cuts, bounds: m.bounds}
+	if err = m.reachBase(ctx, f, tree{signed, root}); err == nil {
 		err = follow(ctx, f)
 	}
 	m.bounds.say(c.Origin, err)
@@ -213,13 +211,18 @@ func (m *Mirror) Follow(ctx context.Context, origin string) error {
 	if !ok {
 		return errUnknown
 	}
-	_ = m.Withheld(origin)         // This reloads a stored challenge, even if no source shows a head.
-	tried := map[proof.Hash]bool{} // each head once: all sources are asked for what it covers
+	_ = m.Withheld(origin) // This reloads a stored challenge, even if no source shows a head.
+	type shown struct {
+		tree
+		closed bool
+	}
+	tried := map[shown]bool{} // each head once: all sources are asked for what it covers
 	hold := func(ctx context.Context, c checkpoint.Checkpoint, note []byte) error {
-		if tried[c.Root] {
+		id := shown{treeOf(c), known.Closed(note)}
+		if tried[id] {
 			return errTried
 		}
-		tried[c.Root] = true
+		tried[id] = true
 		return m.hold(ctx, c, note)
 	}
 	var errs []error
@@ -232,7 +235,7 @@ func (m *Mirror) Follow(ctx context.Context, origin string) error {
 	for _, shows := range append(heads, known.Witnesses...) {
 		err := m.follow(ctx, origin, known, shows, hold)
 		if size, _, _ := m.cosigned(origin); err == nil && (known.Heard == nil || size >= known.Heard()) {
-			errs = nil
+			errs = []error{m.askAnother(ctx, origin, known, heads, hold)}
 			break
 		}
 		errs = append(errs, err)
@@ -240,8 +243,37 @@ func (m *Mirror) Follow(ctx context.Context, origin string) error {
 			break
 		}
 	}
-	return errors.Join(append(errs, m.catchUp(ctx, origin, known, hold))...)
+	err := errors.Join(append(errs, m.catchUp(ctx, origin, known, hold))...)
+	if errors.Is(err, ErrRewritten) || errors.Is(err, errNotThere) {
+		err = errors.Join(err, m.dropBranch(ctx, origin, known))
+	}
+	return err
 }
+
+// anotherTimeout is short, because a mirror that hangs would otherwise slow the polls of all logs.
+const anotherTimeout = 2 * time.Second
+
+// askAnother follows one of the other mirrors if it is ahead. A log may show its new heads only to the two that it needs.
+func (m *Mirror) askAnother(ctx context.Context, origin string, known Log, heads []Checkpointer, hold holdFunc) error {
+	if len(heads) < 2 {
+		return nil
+	}
+	other := heads[1+rand.N(len(heads)-1)] //nolint:gosec // It only spreads the load.
+	limited, cancel := context.WithTimeout(ctx, anotherTimeout)
+	defer cancel()
+	note, _ := other.Checkpoint(limited) // The next poll asks another.
+	head, _ := checkpoint.Unverified(note)
+	if size, _, err := m.cosigned(origin); err != nil || head.Size <= size {
+		return err
+	}
+	return m.follow(ctx, origin, known, fetched(note), hold)
+}
+
+// fetched is a Checkpointer whose note is here already.
+type fetched []byte
+
+// Checkpoint implements Checkpointer.
+func (note fetched) Checkpoint(context.Context) ([]byte, error) { return note, nil }
 
 // Checkpointer is a source that shows a head.
 type Checkpointer interface {
@@ -259,7 +291,7 @@ func (m *Mirror) follow(ctx context.Context, origin string, known Log, src Check
 	}
 	head := v.Checkpoint
 	if head.Origin != origin {
-		return fmt.Errorf("%s shows the log %s", src, head.Origin)
+		return fmt.Errorf("a source of %s shows the log %s", origin, head.Origin)
 	}
 	cosigned, root, err := m.cosigned(origin)
 	if err != nil || head.Size < cosigned {

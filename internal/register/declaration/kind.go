@@ -62,8 +62,8 @@ func KindByPrefix(prefix string) (Kind, error) {
 	return "", fmt.Errorf("unknown kind of subject %s: want mem, dep, use, asm, com, svc, not or fin", canonical.Quote(prefix))
 }
 
-// maxSubjectNumber follows from the nine digits of the subject pattern.
-const maxSubjectNumber = 999_999_999
+// MaxNumber follows from the nine digits of the subject pattern.
+const MaxNumber = 999_999_999
 
 // Subject identifies a record of a city and is never reused. It is only a kind and a
 // number, so that it can't carry a name into the log. The zero value means no subject.
@@ -84,8 +84,8 @@ func ParseSubject(s string) (Subject, error) {
 		return Subject{}, err
 	}
 	n, err := strconv.ParseUint(number, 10, 32)
-	if err != nil || n == 0 || n > maxSubjectNumber || strconv.FormatUint(n, 10) != number {
-		return Subject{}, fmt.Errorf("%s is not a subject: the number must be 1 to %d", canonical.Quote(s), maxSubjectNumber)
+	if err != nil || n == 0 || n > MaxNumber || strconv.FormatUint(n, 10) != number {
+		return Subject{}, fmt.Errorf("%s is not a subject: the number must be 1 to %d", canonical.Quote(s), MaxNumber)
 	}
 	return Subject{Kind: kind, Number: uint32(n)}, nil
 }

@@ -168,7 +168,7 @@ func (s *Statement) parseField(d *canonical.Decoder, key string, kind *string) (
 			return fmt.Errorf("schema %d, want 1 or later", n)
 		case key == "schema":
 			s.Schema = n
-		case key == "revision" && (n < 1 || n > maxSubjectNumber):
+		case key == "revision" && (n < 1 || n > MaxNumber):
 			return fmt.Errorf("revision %d is out of range", n)
 		case key == "revision":
 			s.Revision = uint32(n) //nolint:gosec // bounded above

@@ -59,6 +59,9 @@ func (c *checker) checkErasure(e *declarationv1.Erasure) {
 	if e != nil && c.statement != nil && c.statement.Revision > 1 {
 		c.wrong("V-01", "notice.erasure", "", "A notice of erasure can't be changed or withdrawn.", "Publish a new notice.")
 	}
+	if e != nil && len(c.body.GetAttachments()) > 0 {
+		c.wrong("V-01", "attachments", "", "A notice of erasure stays for ever, so its files could never be erased.", "Attach them to another notice.")
+	}
 	if e.GetEmergency() && e.GetGround() != declarationv1.ErasureGround_ERASURE_GROUND_COURT_ORDER {
 		c.wrong("V-01", "notice.erasure.emergency", "yes", "Only a court's order is an emergency.", "Leave it out: the body goes after 14 days.")
 	}

@@ -73,6 +73,8 @@ func (v *visit) logState(m member) words.Phrase {
 		return v.Say("pages.log.forked")
 	case m.Left:
 		return v.Say("pages.log.left")
+	case m.Void > 0:
+		return v.Say("pages.log.void")
 	case m.Unread():
 		return v.Say("pages.log.behind")
 	case m.Witnessed:

@@ -1,0 +1,57 @@
+package integration_test
+
+import (
+	"errors"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+// askToMove makes a node for a member's log without starting it, and writes the request for the root holders.
+func (m *member) askToMove(name string, flags ...string) (next *member, request string) {
+	a := m.a
+	next = &member{a: a, id: m.id, name: name + "." + m.name, dir: a.file(name), workspace: m.workspace}
+	next.make("https://" + next.name)
+	next.takesRoot()
+	copyAll(a.t, m.file("officer.key"), next.file("officer.key"))
+	request = a.file(name + ".json")
+	next.must(0, cityproof, append([]string{"member", "change", "--config", next.config(), "--set", "address=" + next.url,
+		"--set", "grpc=" + next.grpc, "--out", request, "--root", a.root}, flags...)...)
+	return next, request
+}
+
+// A city first asks to end its log early, then starts its new log with other entries. The holders move it once more.
+func TestMoveLosesNothingFinal(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	a := onThisMachine(t, noAnchors)
+	a.found(3)
+	a.begin()
+	m, reader := a.admitFifth(), a.all[1]
+	m.declare(0, patience)
+	early, _, err := m.get(m, "/log/checkpoint")
+	noError(t, errors.Join(err, os.WriteFile(a.file("end"), early, 0o600)))
+	receipt := m.declare(0, patience)
+	impersonate(t, m, "")
+
+	_, request := m.askToMove("short", "--end", a.file("end"))
+	contains(t, unwrap(a.holders(1, "move", request)), "LATER ENTRIES ARE DROPPED", "is not proven to keep them")
+
+	next, request := m.askToMove("other")
+	a.holders(0, "move", request)
+	until(t, "the old log has ended", func() bool { return strings.Contains(m.standing(), "it counts up to size") })
+	contains(t, unwrap(a.must(3, "query", "SELECT subject FROM record", "--root", a.root)), "no node shows a final head of "+m.id)
+
+	e := &impostor{member: next, t: t, log: next.origin(), keys: thiefOf(t, next.origin(), next.file("node/keys"))}
+	head := e.branch(slices.Repeat([][]byte{[]byte("x")}, 9)...)
+	e.serve("/log", head.Note)
+	e.show(head, "mirror", 0, reader)
+
+	last, request := m.askToMove("third")
+	a.holders(0, "move", request)
+	last.start()
+	a.renew(receipt, last.declare(0, patience))
+}

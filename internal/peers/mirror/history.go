@@ -1,0 +1,101 @@
+package mirror
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"log/slog"
+
+	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
+)
+
+// tree identifies a head of a log. The root alone does not: a log can sign it with any size.
+type tree struct {
+	size uint64
+	root proof.Hash
+}
+
+func treeOf(c checkpoint.Checkpoint) tree { return tree{c.Size, c.Root} }
+
+var errNotBegun = errors.New("the log that this one continues has no end yet")
+
+// reachBase fills a copy up to the trees that it must begin with: the one that this mirror has signed, the end of a moved
+// log's predecessor, and a final one. The head that is shown may be of another history.
+func (m *Mirror) reachBase(ctx context.Context, f follower, signed tree) error {
+	bases := []tree{signed}
+	if f.known.Member != nil {
+		if from := f.known.Member.From(f.head.Origin); from != nil && from.End == nil {
+			return errNotBegun
+		} else if from != nil {
+			bases = append(bases, tree{from.End.Size, from.End.Root})
+		}
+	}
+	if final, ok := m.final.Load(f.head.Origin); ok {
+		bases = append(bases, final.(tree))
+	}
+	for _, base := range bases {
+		if held, _ := f.log.Head(); held >= base.size {
+			continue
+		}
+		f.head.Size, f.head.Root = base.size, base.root
+		err := follow(ctx, f)
+		if held, _ := f.log.Head(); held < base.size { // Only the entries matter here: a later notice may excuse a missing body.
+			return err
+		}
+	}
+	return nil
+}
+
+// dropBranch drops the entries that this mirror has not signed, if a final head contradicts them. A log can serve half
+// of a second history, which proves nothing against it but keeps the true one out of the copy.
+func (m *Mirror) dropBranch(ctx context.Context, origin string, known Log) error {
+	log, err := m.opts.Store.Find(sha256.Sum256([]byte(origin)))
+	if err != nil || log == nil || known.Final == nil {
+		return err
+	}
+	held, _ := log.Head()
+	if signed, _, err := m.cosigned(origin); err != nil || held <= signed {
+		return err
+	}
+	final, err := known.Final(ctx)
+	if err != nil {
+		return err
+	}
+	if _, contradicts := m.compare(ctx, log, known, final); !contradicts {
+		return nil
+	}
+	signed, _, err := m.cosigned(origin) // The comparison may have taken long.
+	if err != nil {
+		return err
+	}
+	m.opts.Logger.Warn("a log served entries that its final head contradicts", slog.String("log", origin))
+	m.final.Store(origin, treeOf(final))
+	return log.Cut(ctx, signed)
+}
+
+// compare returns how many entries of a copy are proven to be in a head, or that the two are proven to differ.
+func (m *Mirror) compare(ctx context.Context, log *mirrorstore.Log, known Log, head checkpoint.Checkpoint) (shared uint64, contradicts bool) {
+	size, own := log.Head()
+	if size >= head.Size {
+		root, err := tile.Root(ctx, log, head.Size)
+		if err != nil || root != head.Root {
+			return 0, err == nil
+		}
+		return head.Size, false
+	}
+	for _, src := range known.Sources {
+		limited := m.bounds.limit(src, head.Origin)
+		root, err := tile.Root(ctx, limited, size)
+		if err != nil || tile.NewTree(limited, head.Size, head.Root).VerifyPrefix(ctx, size, root) != nil {
+			continue
+		}
+		if root != own {
+			return 0, true
+		}
+		return size, false
+	}
+	return 0, false
+}

@@ -1,0 +1,59 @@
+package mirror_test
+
+import (
+	"context"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/peers/mirror"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+)
+
+// showing serves a log with another head.
+type showing struct {
+	*source
+	note []byte
+}
+
+func (s showing) Checkpoint(context.Context) ([]byte, error) { return s.note, nil }
+
+func TestDecoyHeadHidesNoSource(t *testing.T) {
+	w := newWorld(t)
+	w.log.Declare(3, "officer-1")
+	_, root := w.log.Head()
+	w.sources = []mirror.Source{showing{&source{Log: w.log}, w.city.Note(t, 2, root, w.now)}, w.sources[0]}
+	if w.mustFollow(); w.cosigned() != 3 {
+		t.Errorf("the mirror signed size %d, want 3", w.cosigned())
+	}
+}
+
+func TestMirrorFollowsOtherMirrors(t *testing.T) {
+	w := newWorld(t)
+	w.log.Declare(1, "officer-1")
+	old := must(w.log.Checkpoint(t.Context()))
+	w.log.Declare(2, "officer-1")
+	w.sources = []mirror.Source{showing{&source{Log: w.log}, old}, w.sources[0]}
+	if w.mustFollow(); w.cosigned() != 3 {
+		t.Errorf("the mirror signed size %d, want 3", w.cosigned())
+	}
+}
+
+func TestHalfABranchGivesWayToTheFinalHead(t *testing.T) {
+	for _, final := range []int{3, 9} { // shorter and longer than the branch
+		w := newWorld(t)
+		w.log.Declare(final, "officer-1")
+		branch, honest := alliancetest.NewLog(t, w.city), w.sources[0]
+		branch.Declare(4, "officer-2")
+		branch.SayRaw([]byte("withheld"), 1, "officer-2", func(*declaration.Statement) {})
+		clear(branch.Files) // So the mirror stores the entries and signs nothing.
+		w.sources = []mirror.Source{&source{Log: branch}}
+		if w.follow() == nil {
+			t.Fatal("the mirror signed the branch")
+		}
+		w.sources = append(w.sources, honest)
+		_ = w.follow() // This round drops the branch, and the next one is shown it again.
+		if err := w.follow(); w.cosigned() != uint64(final) {
+			t.Errorf("the mirror signed size %d, want %d: %v", w.cosigned(), final, err)
+		}
+	}
+}

@@ -372,3 +372,21 @@ func TestAuditGoesOnFromAnOldRoot(t *testing.T) {
 		t.Errorf("root.json version %d, %d members; want 2 and 5", r.Registry.RootVersion, len(r.Members))
 	}
 }
+
+func TestReplacedRegistryKeysMakeNoAuditFalse(t *testing.T) {
+	n := alive(t)
+	old := alliancetest.NewLog(t, n.Registry.City)
+	old.Append([]byte("rubbish"))
+	note, err := old.Checkpoint(t.Context())
+	must(t, err)
+	n.Registry.City = old.City.Renew(t, "", map[string]string{"log": "new keys of the registry"})
+	n.Next(func(d *root.Draft) { d.Terms.Registry.VKeys = n.Registry.City.Entry.GetLogVkeys() })
+
+	const at = alliancetest.RegistryURL + "/"
+	n.Instead[at+client.RootPath(2)] = nil
+	n.Instead[at+"log/tile/entries/000.p/1"] = []byte("\x00\x07rubbish")
+	n.Instead[at+client.FinalPath(old.City.Origin)], err = (&client.Final{Checkpoint: note}).Format()
+	must(t, err)
+	wantFindings(t, "the old registry alone", n.audit(from(at)).Registry.Findings, audit.False)
+	wantFindings(t, "the registry", n.audit(nil).Registry.Findings, audit.True)
+}

@@ -87,9 +87,9 @@ func (m *Mirror) compare(ctx context.Context, log *mirrorstore.Log, known Log, h
 		return head.Size, false
 	}
 	for _, src := range known.Sources {
-		limited := m.bounds.limit(src, head.Origin)
-		root, err := tile.Root(ctx, limited, size)
-		if err != nil || tile.NewTree(limited, head.Size, head.Root).VerifyPrefix(ctx, size, root) != nil {
+		tiles := m.bounds.limit(src, head.Origin)
+		root, err := tile.Root(ctx, tiles, size)
+		if err != nil || tile.NewTree(tiles, head.Size, head.Root).VerifyPrefix(ctx, size, root) != nil {
 			continue
 		}
 		if root != own {

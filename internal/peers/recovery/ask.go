@@ -47,8 +47,8 @@ func (e *SilentError) Error() string {
 
 // answer is what one member said.
 type answer struct {
+	Named
 	member string
-	note   []byte
 	err    error
 }
 
@@ -95,16 +95,12 @@ type Named struct {
 // Answers with invalid notes don't count.
 func (w *Witnesses) Heads(ctx context.Context, origin string, ask AskFunc) (heads []Named, err error) {
 	var missing []string
-	for _, a := range w.askAll(ctx, ask) {
-		head, err := checkpoint.Checkpoint{Origin: origin, Root: proof.EmptyRoot()}, a.err
-		if err == nil && len(a.note) > 0 {
-			head, err = w.verify(origin, a.note)
-		}
-		if err != nil {
-			missing = append(missing, fmt.Sprintf("%s: %v", a.member, err))
+	for _, a := range w.askAll(ctx, origin, ask) {
+		if a.err != nil {
+			missing = append(missing, fmt.Sprintf("%s: %v", a.member, a.err))
 			continue
 		}
-		heads = append(heads, Named{head, a.note})
+		heads = append(heads, a.Named)
 	}
 	if len(heads) < w.Quorum {
 		return heads, &SilentError{len(heads), w.Quorum, missing}
@@ -133,7 +129,7 @@ func (w *Witnesses) verify(origin string, note []byte) (checkpoint.Checkpoint, e
 }
 
 // askAll asks members side by side and returns their answers in the order of the members.
-func (w *Witnesses) askAll(ctx context.Context, ask AskFunc) []answer {
+func (w *Witnesses) askAll(ctx context.Context, origin string, ask AskFunc) []answer {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	out := make([]answer, len(w.Members))
@@ -144,8 +140,13 @@ func (w *Witnesses) askAll(ctx context.Context, ask AskFunc) []answer {
 		wg.Go(func() {
 			room <- struct{}{}
 			defer func() { <-room }()
-			out[i].member = m
-			if out[i].note, out[i].err = ask(ctx, m); out[i].err == nil && answered.Add(1) == int64(w.Quorum) && w.Patience > 0 {
+			a := &out[i]
+			a.member, a.Checkpoint = m, checkpoint.Checkpoint{Origin: origin, Root: proof.EmptyRoot()}
+			if a.Note, a.err = ask(ctx, m); a.err == nil && len(a.Note) > 0 {
+				a.Checkpoint, a.err = w.verify(origin, a.Note)
+			}
+			// Only valid answers count here, or a quick liar would cut off a slow honest witness.
+			if a.err == nil && answered.Add(1) == int64(w.Quorum) && w.Patience > 0 {
 				time.AfterFunc(w.Patience, cancel)
 			}
 		})

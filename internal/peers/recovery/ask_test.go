@@ -146,3 +146,21 @@ func TestT34OneLiarChoosesNoHistory(t *testing.T) {
 		t.Errorf("Agree = %v for the true log and %v for the forged one", a, b)
 	}
 }
+
+func TestQuickLiarCutsOffNoSlowWitness(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := &Witnesses{Members: []string{"a", "b", "liar", "slow"}, Quorum: 3, Patience: time.Second}
+		_, err := w.Heads(t.Context(), "city.example/log", func(ctx context.Context, member string) ([]byte, error) {
+			switch member {
+			case "liar":
+				return []byte("junk"), nil
+			case "slow":
+				<-time.After(2 * time.Second)
+			}
+			return nil, ctx.Err()
+		})
+		if err != nil {
+			t.Error(err)
+		}
+	})
+}

@@ -38,7 +38,7 @@ func TestMoveLosesNothingFinal(t *testing.T) {
 	impersonate(t, m, "")
 
 	_, request := m.askToMove("short", "--end", a.file("end"))
-	contains(t, unwrap(a.holders(1, "move", request)), "LATER ENTRIES ARE DROPPED", "is not proven to keep them")
+	contains(t, unwrap(a.holders(1, "move", request)), "LATER ENTRIES ARE DROPPED", "is not proven to keep all final entries")
 
 	next, request := m.askToMove("other")
 	a.holders(0, "move", request)

@@ -144,7 +144,7 @@ func (a *allianceAuditor) registry(ctx context.Context) {
 				continue
 			}
 			asked[node], more = true, true
-			err := FollowRegistry(ctx, a.follower, a.opts.Open, node)
+			err := FollowRegistry(ctx, a.follower, a.opts.Open, node, a.nodes(node)...)
 			var invalid *registry.InvalidError
 			if errors.As(err, &invalid) {
 				faults[a.follower.Root().Terms.Registry.VKeys[0]] = invalid
@@ -303,7 +303,7 @@ func (a *allianceAuditor) member(ctx context.Context, m *roster.Member) error {
 // began, whose entries would otherwise look forged.
 func (a *allianceAuditor) refresh(ctx context.Context, m *roster.Member) *roster.Member {
 	if nodes := a.nodes(m.Entry.GetHttp()); len(nodes) > 0 {
-		_ = FollowRegistry(ctx, a.follower, a.opts.Open, nodes[0]) // The first reading has reported this node's faults.
+		_ = FollowRegistry(ctx, a.follower, a.opts.Open, nodes[0], nodes[1:]...) // The first reading has reported this node's faults.
 	}
 	if now := a.follower.Roster().Member(m.ID()); now.Origin() == m.Origin() {
 		return now

@@ -87,7 +87,7 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 	)
 	// One of so many witnesses is honest, so a city can't hide its newest entries.
 	v := r.Root()
-	enough := len(v.Witnesses) - v.Terms.Quorum + 1
+	enough := v.Corrupt() + 1
 	group.SetLimit(enough + 1)
 	for _, node := range h.Nodes {
 		group.Go(func() error {

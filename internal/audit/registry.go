@@ -10,8 +10,8 @@ import (
 // FollowRegistry updates a follower from a node, or from a folder with the same layout. It reads newer versions of
 // root.json first, and then the registry up to its newest final head. It returns read errors and those of
 // registry.Follower.Follow. A *registry.InvalidError means that the registry's own keys signed an entry that breaks a
-// rule.
-func FollowRegistry(ctx context.Context, f *registry.Follower, open func(base string) (client.Getter, error), node string) error {
+// rule. The mirrors of the other nodes are read if node is slow.
+func FollowRegistry(ctx context.Context, f *registry.Follower, open func(base string) (client.Getter, error), node string, others ...string) error {
 	get, err := open(node)
 	if err != nil {
 		return err
@@ -37,5 +37,5 @@ func FollowRegistry(ctx context.Context, f *registry.Follower, open func(base st
 	if err != nil {
 		return err
 	}
-	return f.Follow(ctx, &client.RegistryReader{LogReader: log}, final.Checkpoint)
+	return f.Follow(ctx, append(registry.Sources{log}, client.RegistryAt(open, others, origin)...), final.Checkpoint)
 }

@@ -52,8 +52,9 @@ type alliance struct {
 	saving    sync.Mutex    // held while finalFile is written
 	saved     atomic.Uint64 // size of the head in finalFile
 
-	stopped   chan struct{} // closed when the node stops
-	lastHeads sync.Map      // see askSignedLast
+	stopped   chan struct{}                 // closed when the node stops
+	lastHeads sync.Map                      // see askSignedLast
+	replayed  atomic.Pointer[roster.Roster] // see replayTo
 	beats     heartbeats
 	finals    finals                     // final heads of other members' logs
 	claims    chan *cosigning.AheadError // witnesses' reports that they have signed a larger head

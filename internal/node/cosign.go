@@ -95,6 +95,9 @@ func (m *member) step(ctx context.Context, interval time.Duration) error {
 	f := m.ledger.Final()
 	if m.final.Load() == nil || f == nil || f.Checkpoint.Size < p.Checkpoint.Size || m.version != m.alliance.follower.Root().Version || due {
 		if err := m.finalize(ctx, p.Note); err != nil {
+			if m.keeper != nil && m.keeper.door.Roster().Root() != nil { // The witnesses that it replaces may be gone.
+				err = errors.Join(err, m.alliance.follower.Adopt(m.keeper.door.Roster().Root()))
+			}
 			return err
 		}
 	}

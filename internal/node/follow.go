@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // pollRegistry polls for new versions of root.json and new registry entries until ctx ends.
@@ -103,7 +104,7 @@ func (a *alliance) look(ctx context.Context) error {
 	}()
 	before := a.roster()
 	for _, m := range a.local {
-		if m.cfg.Registry {
+		if m.origin == a.registryOrigin() && !m.lost() { // A node whose registry has moved away follows the new one.
 			err := a.followOwn(ctx, m)
 			a.readSignedRegistry(ctx)
 			return err
@@ -189,7 +190,7 @@ func (a *alliance) checkQueued(ctx context.Context) {
 	}
 }
 
-// readSignedRegistry replays the registry up to a head that need not be final, if this process knows nothing of it yet.
+// readSignedRegistry replays the registry up to a head that need not be final, if this process knows no final one yet.
 // New witnesses need that after a restart: no head is final before they have asked the old ones, whose keys are in the registry.
 func (a *alliance) readSignedRegistry(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, followTimeout)
@@ -198,14 +199,16 @@ func (a *alliance) readSignedRegistry(ctx context.Context) {
 		a.resume(ctx, a.registrySource())
 	}
 	for _, src := range a.registrySource() {
-		if a.follower.Newest().Root() != nil {
+		if a.follower.State().Note != nil {
 			return
 		}
 		note := a.local.note(a.registryOrigin())
 		if remote, ok := src.(*client.LogReader); ok {
-			note, _ = remote.Checkpoint(ctx)
+			asking, cancel := context.WithTimeout(ctx, askTimeout)
+			note, _ = remote.Checkpoint(asking)
+			cancel()
 		}
-		if note != nil {
+		if head, _ := checkpoint.Unverified(note); head.Size > a.follower.Newest().Size() { // The first source may show an old one.
 			_ = a.follower.Assume(ctx, a.registrySource(), note) // The next source may do.
 		}
 	}
@@ -214,7 +217,7 @@ func (a *alliance) readSignedRegistry(ctx context.Context) {
 // followOwn follows the registry that this node keeps.
 func (a *alliance) followOwn(ctx context.Context, m *holding) error {
 	f := m.ledger.Final()
-	if f == nil || m.lost() {
+	if f == nil {
 		return nil
 	}
 	return a.followTo(ctx, storedLog{m.ledger}, f.Note)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
+	"github.com/cityproof/cityproof/internal/alliance/hedge"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/peers/gossip"
 	"github.com/cityproof/cityproof/internal/peers/gossipnet"
@@ -43,6 +44,7 @@ func (a *alliance) openGossip() error {
 		RootHere:   a.local.rootAt,
 		ProveHere:  a.local.consistencyProof,
 		Kept:       a.local.cosigned,
+		Vouch:      a.vouch,
 		LastSigned: a.signedLast,
 		Evidence:   a.heard,
 		Own:        a.onOwnHead,
@@ -85,7 +87,7 @@ func (a *alliance) seen(note []byte) {
 
 // prove fetches a consistency proof from the first source that has a valid one. A source that hangs delays no other.
 func (a *alliance) prove(ctx context.Context, origin string, q gossip.Question) (*proof.Hash, []proof.Hash, error) {
-	found, err := firstOf(ctx, a.tilesOf(origin), askTimeout, func(ctx context.Context, src tile.Source) (f evidence.Fork, err error) {
+	found, err := hedge.First(ctx, a.tilesOf(origin), askTimeout, func(ctx context.Context, src tile.Source) (f evidence.Fork, err error) {
 		if f.Root, err = tile.Root(ctx, src, q.Small.Size); err == nil {
 			f.Path, err = tile.ConsistencyProof(ctx, src, q.Small.Size, q.Large.Size)
 		}

@@ -219,23 +219,23 @@ const waitForAll = 30
 
 // findBeginning asks the witnesses for the last head of the registry from which this one goes on. since is when the search began.
 func (k *keeper) findBeginning(ctx context.Context, since time.Time) error {
-	ctx, cancel := context.WithTimeout(ctx, followTimeout)
-	defer cancel()
 	a := k.alliance
-	var silent atomic.Int64
-	w := &takeover.Witness{Follower: a.follower, Extends: a.extends, Copies: a.copiesUpTo, Ask: func(ctx context.Context, member, origin string, version []byte) ([]byte, error) {
+	var silent atomic.Bool
+	w := &takeover.Witness{Follower: a.follower, Extends: a.extends, Copied: a.copied, Ask: func(ctx context.Context, member, origin string, version []byte) ([]byte, error) {
+		ctx, cancel := context.WithTimeout(ctx, askTimeout)
+		defer cancel()
 		note, err := a.signedLastAt(ctx, member, origin, version)
 		if err != nil {
-			silent.Add(1)
+			silent.Store(true)
 		}
 		return note, err
 	}}
 	start, err := w.Beginning(ctx, k.origin)
-	switch n := silent.Load(); {
+	switch {
 	case err != nil:
 		return err
-	case n > 0 && time.Since(since) < waitForAll*a.poll:
-		return fmt.Errorf("%d witnesses have not reported the previous registry's last head; it goes on without them %v after the first try", n, waitForAll*a.poll)
+	case silent.Load() && time.Since(since) < waitForAll*a.poll:
+		return fmt.Errorf("some witnesses have not reported the previous registry's last head; it goes on without them %v after the first try", waitForAll*a.poll)
 	}
 	k.start.Store(&start)
 	return nil

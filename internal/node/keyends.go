@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
@@ -174,5 +175,10 @@ func (k *keeper) checkNamedEnd(ctx context.Context, file []byte) error {
 	if final.Size == 0 || final.Size == end.Size && final.Root == end.Root || final.Size < end.Size && a.extends(ctx, final, end) == nil {
 		return nil
 	}
-	return &registry.RefusedError{Err: fmt.Errorf("%s has %d final entries, and the end that this act names is not proven to keep them", end.Origin, final.Size)}
+	// No node can continue a log into which a thief has put malformed entries. The holders must sign what they give up.
+	consent := fmt.Sprintf("This gives up final entries of a log that has %d.", final.Size)
+	if strings.HasPrefix(move.Message.GetReason(), consent) {
+		return nil
+	}
+	return &registry.RefusedError{Err: fmt.Errorf("the end that this act names is not proven to keep all final entries. If those are a thief's, begin --reason with: %s", consent)}
 }

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"os"
 	"slices"
+	"sync"
 	"sync/atomic"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
@@ -42,8 +43,9 @@ type member struct {
 	mirrorKey *checkpoint.Signer // nil if there is none
 	rounds
 
-	stateLost bool        // the state directory was lost, and the witnesses have not answered yet
-	begun     atomic.Bool // a moved log was checked to begin with the entries of the old one
+	stateLost  bool        // the state directory was lost, and the witnesses have not answered yet
+	begun      atomic.Bool // a moved log was checked to begin with the entries of the old one
+	takingOver sync.Map    // the origins of the logs that the witness has not signed since the witnesses changed
 }
 
 // openMember opens everything that belongs to one city, or nothing.

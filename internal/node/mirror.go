@@ -114,7 +114,7 @@ func (l mirrored) Mirrored(origin string) (mirror.Log, bool) {
 			return a.follower.CheckVersion(ctx, a.registrySource(), note)
 		}
 	}
-	for _, url := range a.placesOf(origin) {
+	for _, url := range append(a.placesOf(origin), l.member.formerMirrors(origin)...) {
 		if src, err := a.places.reader(url); err == nil { // not an address that this node may not reach
 			log.Sources = append(log.Sources, src)
 		}
@@ -130,6 +130,22 @@ func (l mirrored) Mirrored(origin string) (mirror.Log, bool) {
 		log.Heard = func() uint64 { return a.gossip.Size(origin) }
 	}
 	return log, true
+}
+
+// formerMirrors returns the copies of a log at the previous witnesses, until this one has taken the log over. Its last
+// final entries may be only there.
+func (m *member) formerMirrors(origin string) (urls []string) {
+	v := m.alliance.follower.Root()
+	if _, pending := m.takingOver.Load(origin); pending {
+		if old := m.alliance.follower.Version(v.Terms.WitnessesSince - 1); old != nil {
+			for _, w := range old.Witnesses {
+				if v.Witness(w.Member) == nil {
+					urls = append(urls, client.MirrorURL(w.URL, origin))
+				}
+			}
+		}
+	}
+	return urls
 }
 
 // wasFinal checks that a head of a frozen log is final. A member that joined later may then copy and witness it.
@@ -239,6 +255,11 @@ func (m *member) mirrorLogs(ctx context.Context) {
 // poll updates one copy, and obeys its erasure notices.
 func (m *member) poll(ctx context.Context, origin string) {
 	a := m.alliance
+	if a.pendingTakeover(origin) != nil { // Mirrored can't ask that: it runs while the store of heads is locked.
+		m.takingOver.Store(origin, true)
+	} else {
+		m.takingOver.Delete(origin)
+	}
 	if err := m.mirror.Follow(ctx, origin); err != nil && ctx.Err() == nil {
 		a.logger.Debug("a log can't be mirrored now", slog.String("log", origin), slog.Any("err", err))
 	}

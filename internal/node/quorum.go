@@ -84,7 +84,7 @@ func (a *alliance) mirrored(ctx context.Context, v *root.Root, shown shownHead) 
 	if h.Note, err = checkpoint.OnlyBy(shown.note, shown.keys...); err != nil || shown.again {
 		return h, err
 	}
-	origin, want, besides := shown.keys[0].Name, root.Mirrors, []string{shown.city, shown.operator}
+	origin, want, besides := shown.keys[0].Name, v.Mirrors(), []string{shown.city, shown.operator}
 	if origin == v.Terms.Registry.Origin {
 		want, besides = v.Terms.Quorum, nil
 	}
@@ -129,7 +129,7 @@ func (a *alliance) signWithRegistry(ctx context.Context, v *root.Root, shown cos
 		}
 		second := cosigning.Head{Note: log, Held: held, Grows: try <= quickTries}
 		signed, err := a.collect(ctx, witnessesOf(v), v.Terms.Quorum, v.Terms.Quorum, shown, second)
-		if err == nil || try == registryTries {
+		if err == nil || try == registryTries || errors.Is(err, errRefused) {
 			return signed, r, err
 		}
 		least := r.Size() // The same head may do, with mirrors' lines for witnesses that have not signed it yet.
@@ -212,5 +212,11 @@ func (a *alliance) collect(ctx context.Context, witnesses []cosigning.Witness, w
 	for _, name := range slices.Sorted(maps.Keys(r.Missing)) {
 		who = append(who, fmt.Sprintf("%s: %v", name, r.Missing[name]))
 	}
-	return nil, fmt.Errorf("%d signed, want %d: %s", r.Signed, enough, strings.Join(who, "\n"))
+	err = fmt.Errorf("%d signed, want %d: %s", r.Signed, enough, strings.Join(who, "\n"))
+	if r.Refused {
+		err = fmt.Errorf("%w: %w", errRefused, err)
+	}
+	return nil, err
 }
+
+var errRefused = errors.New("it is refused")

@@ -101,7 +101,7 @@ func (m *member) askedWitnesses() (*recovery.Witnesses, error) {
 		}
 		return a.follower.Newest().LogKeys(note)
 	}}
-	out.Corrupt, out.Instead = len(v.Witnesses)-v.Terms.Quorum, a.headAtEnd
+	out.Corrupt, out.Instead = v.Corrupt(), a.headAtEnd
 	for _, w := range v.Witnesses {
 		if !a.local.hasCity(w.Member) { // what this node's own witness knew is lost as well
 			out.Members = append(out.Members, w.Member)

@@ -3,12 +3,10 @@ package node
 import (
 	"context"
 	"crypto/sha256"
-	"errors"
 	"iter"
 	"net/http"
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/registry"
@@ -101,11 +99,11 @@ func (a *alliance) tilesOf(origin string) (out []tile.Source) {
 
 // registrySource reads the registry from this node's disk, then from the witnesses' mirrors, and last from
 // the registry's own node.
-func (a *alliance) registrySource() anyOf { return a.registryOf(a.follower.Root()) }
+func (a *alliance) registrySource() registry.Sources { return a.registryOf(a.follower.Root()) }
 
 // registryOf reads the registry that a version of root.json names.
-func (a *alliance) registryOf(v *root.Root) anyOf {
-	out := anyOf{}
+func (a *alliance) registryOf(v *root.Root) registry.Sources {
+	out := registry.Sources{}
 	origin := v.Terms.Registry.Origin
 	if log, err := a.local.log(origin); err == nil {
 		out = append(out, storedLog{log})
@@ -136,68 +134,6 @@ type tilesProver struct{ tile.Source }
 // ConsistencyProof implements cosigning.Prover.
 func (p tilesProver) ConsistencyProof(ctx context.Context, old, size uint64) ([]proof.Hash, error) {
 	return tile.ConsistencyProof(ctx, p.Source, old, size)
-}
-
-// anyOf reads a registry from the first place that has what is asked for.
-type anyOf []registry.Source
-
-// Each returns the sources one by one, so that the caller can skip one that lies.
-func (a anyOf) Each() (out []registry.Source) {
-	for _, s := range a {
-		out = append(out, anyOf{s})
-	}
-	return out
-}
-
-// Bundle implements registry.Source.
-func (a anyOf) Bundle(ctx context.Context, index uint64, width int) ([][]byte, error) {
-	return firstOf(ctx, a, sourceTimeout, func(ctx context.Context, s registry.Source) ([][]byte, error) { return s.Bundle(ctx, index, width) })
-}
-
-// File implements registry.Source.
-func (a anyOf) File(ctx context.Context, sum [sha256.Size]byte) ([]byte, error) {
-	return firstOf(ctx, a, sourceTimeout, func(ctx context.Context, s registry.Source) ([]byte, error) {
-		b, err := s.File(ctx, sum)
-		if err == nil && sha256.Sum256(b) != sum {
-			err = errors.New("it is another file")
-		}
-		return b, err
-	})
-}
-
-const (
-	// sourceTimeout is how long one source may take for a file of the registry.
-	sourceTimeout = 2 * time.Second
-	// headStart is how long a source may take before the next one is asked as well.
-	headStart = 200 * time.Millisecond
-)
-
-// firstOf returns the first successful answer of the sources.
-func firstOf[S, T any](ctx context.Context, all []S, timeout time.Duration, get func(context.Context, S) (T, error)) (out T, err error) {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	var g sync.WaitGroup
-	var found atomic.Bool
-	errs := make([]error, len(all))
-	for i := 0; i < len(all) && ctx.Err() == nil; i++ {
-		once, done := context.WithTimeout(ctx, timeout)
-		g.Go(func() {
-			defer done()
-			var value T
-			if value, errs[i] = get(once, all[i]); errs[i] == nil && !found.Swap(true) {
-				out = value
-				cancel()
-			}
-		})
-		select {
-		case <-once.Done():
-		case <-time.After(headStart):
-		}
-	}
-	if g.Wait(); found.Load() {
-		return out, nil
-	}
-	return out, errors.Join(errors.New("nobody has it"), ctx.Err(), errors.Join(errs...))
 }
 
 // askTimeout bounds a small question to another node.

@@ -6,16 +6,16 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"sync"
-	"sync/atomic"
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/peers/gossip"
 	"github.com/cityproof/cityproof/internal/peers/takeover"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // takeover wraps a local witness for a change of witnesses, in which it may be an old one, a new one or both.
@@ -94,24 +94,84 @@ func (a *alliance) signedLastAt(ctx context.Context, member, origin string, vers
 	return note, err
 }
 
-// copiesUpTo counts the witnesses' mirrors that have a registry up to a head, with entries that keep the rules.
-func (a *alliance) copiesUpTo(ctx context.Context, head checkpoint.Checkpoint) int {
-	var n atomic.Int64
-	var g sync.WaitGroup
-	for _, w := range a.follower.Root().Witnesses {
-		g.Go(func() {
-			mirror, err := a.places.reader(client.MirrorURL(w.URL, head.Origin))
-			if err != nil {
-				return
-			}
-			r := a.roster().Clone()
-			if head.Size <= r.Size()+registry.MaxNews && registry.Replay(ctx, r, anyOf{mirror}, head) == nil {
-				n.Add(1)
-			}
-		})
+// copied implements takeover.Witness.Copied.
+func (a *alliance) copied(ctx context.Context, head checkpoint.Checkpoint) bool {
+	v := a.follower.Root()
+	var urls []string
+	for _, w := range v.Witnesses {
+		urls = append(urls, client.MirrorURL(w.URL, head.Origin))
 	}
-	g.Wait()
-	return int(n.Load())
+	n := 0
+	for has := range askAll(ctx, a.places, urls, func(ctx context.Context, web *client.Web) (bool, error) {
+		log := client.NewLogReader(web)
+		note, err := log.Checkpoint(ctx)
+		signed, _ := checkpoint.Unverified(note) // A liar can say anything anyway.
+		return signed.Size >= head.Size && tile.NewTree(log, signed.Size, signed.Root).VerifyPrefix(ctx, head.Size, head.Root) == nil, err
+	}) {
+		if has {
+			n++
+		}
+		if n == v.Mirrors() {
+			return a.extends(ctx, head, head) == nil
+		}
+	}
+	return false
+}
+
+// replayTo returns a roster that has at least the size of a head of v's registry. It remembers the last one, because a
+// new registry's node knows no final head to start from.
+func (a *alliance) replayTo(ctx context.Context, v *root.Root, head checkpoint.Checkpoint) (*roster.Roster, error) {
+	if last := a.replayed.Load(); last != nil {
+		if hash, ok := last.RootAt(head.Size); ok && hash == head.Root {
+			return last, nil
+		}
+	}
+	r := a.roster()
+	if head.Size <= r.Size() {
+		return r, nil
+	}
+	if head.Size > r.Size()+registry.MaxNews {
+		return nil, fmt.Errorf("size %d of %s is far beyond what is known", head.Size, head.Origin)
+	}
+	r = r.Clone()
+	if err := registry.Replay(ctx, r, a.registryOf(v), head); err != nil {
+		return nil, err
+	}
+	a.replayed.Store(r)
+	return r, nil
+}
+
+// pendingTakeover returns a witness of this node that has signed no head of a log since the witnesses changed, or nil.
+func (a *alliance) pendingTakeover(origin string) *holding {
+	v := a.follower.Root()
+	if max(a.roster().Since(origin), 1) >= v.Terms.WitnessesSince {
+		return nil
+	}
+	for _, h := range a.local {
+		if h.witness != nil && v.Witness(h.cfg.City) != nil {
+			if _, signed, _ := h.witness.Head(originHash(origin), takeover.Label(v.Terms.WitnessesSince)); !signed {
+				return h
+			}
+		}
+	}
+	return nil
+}
+
+// vouch checks that this node may name a head as a log's newest. A city that has lost its disk signs on from there.
+func (a *alliance) vouch(ctx context.Context, head checkpoint.Checkpoint) error {
+	v := a.follower.Root()
+	for _, h := range a.local {
+		if w := v.Witness(h.cfg.City); w != nil && !h.cfg.Registry && (h.witness == nil || !h.peers.Knows(w.Witness)) {
+			return errors.New("this node has lost what its witness signed")
+		}
+	}
+	if _, known := a.known(head.Origin); !known { // A member must not make this node ask others about invented logs.
+		return nil
+	}
+	if h := a.pendingTakeover(head.Origin); h != nil {
+		return a.takeover(h).Accept(ctx, head, v, false)
+	}
+	return nil
 }
 
 // extends checks that large begins with small. For a registry it also checks every entry, since no honest witness signs
@@ -121,14 +181,9 @@ func (a *alliance) extends(ctx context.Context, small, large checkpoint.Checkpoi
 		if v.Terms.Registry.Origin != large.Origin {
 			continue
 		}
-		r := a.roster().Clone()
-		if large.Size > r.Size()+registry.MaxNews {
-			return fmt.Errorf("size %d of %s is far beyond what is known", large.Size, large.Origin)
-		}
-		if large.Size > r.Size() {
-			if err := registry.Replay(ctx, r, a.registryOf(v), large); err != nil {
-				return err
-			}
+		r, err := a.replayTo(ctx, v, large)
+		if err != nil {
+			return err
 		}
 		for _, c := range []checkpoint.Checkpoint{small, large} {
 			if hash, _ := r.RootAt(c.Size); hash != c.Root {

@@ -112,7 +112,7 @@ func (m *member) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 	}
 	keys, err := of.LogKeys(note)
 	if err == nil {
-		err = v.CheckMirrored(note, keys, root.Mirrors, of.ID(), of.Entry.GetOperator())
+		err = v.CheckMirrored(note, keys, v.Mirrors(), of.ID(), of.Entry.GetOperator())
 	}
 	if err != nil {
 		return forbidden(err)
@@ -239,7 +239,7 @@ func (m *member) ready() error {
 	}
 	// Compare only with witnesses, and only with enough for an honest majority. Otherwise ordinary members could stop
 	// all witnesses with a wrong time.
-	corrupt := len(v.Witnesses) - v.Terms.Quorum
+	corrupt := v.Corrupt()
 	if off, n := m.alliance.gossip.ClockOffset(others...); n > 2*corrupt && off.Abs() > maxClockOffset {
 		return fmt.Errorf("this node's clock is %v from the median of %d witnesses", off.Abs().Round(time.Second), n)
 	}

@@ -2,28 +2,19 @@ package registry
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"slices"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
-	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
-	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
-
-// Source provides the registry's files. It is a node, a mirror or a folder.
-type Source interface {
-	tile.Bundles
-	// File returns the file of an entry by its SHA-256.
-	File(ctx context.Context, sum [sha256.Size]byte) ([]byte, error)
-}
 
 // ForkError says that two histories of the registry are signed.
 type ForkError struct {
@@ -187,16 +178,16 @@ func (f *Follower) follow(ctx context.Context, src Source, note []byte) error {
 	if err != nil || known && head.Size < f.Roster().Size() {
 		return err
 	}
+	if _, notFinal := f.final(note); notFinal != nil {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, doubtfulTimeout)
+		defer cancel()
+	}
 	r, err := f.replay(ctx, src, head, note)
 	if err != nil {
 		return err
 	}
-	v := f.Root()
-	log, err := act.Verifiers(v.Log[0])
-	if err != nil {
-		return err
-	}
-	final, err := v.Final(note, log)
+	final, err := f.final(note) // The replay may have brought new witnesses.
 	if err != nil {
 		return err
 	}
@@ -210,6 +201,20 @@ func (f *Follower) follow(ctx context.Context, src Source, note []byte) error {
 			return nil
 		}
 	}
+}
+
+// doubtfulTimeout limits the replay of a head that is not known to be final. The registry's keys alone can sign a huge
+// one, and serve it slowly.
+const doubtfulTimeout = 5 * time.Second
+
+// final checks a head by the newest version of root.json.
+func (f *Follower) final(note []byte) (*root.Final, error) {
+	v := f.Root()
+	log, err := act.Verifiers(v.Log[0])
+	if err != nil {
+		return nil, err
+	}
+	return v.Final(note, log)
 }
 
 // Check replays a source up to a head signed by the registry's keys and checks that all entries obey the rules. A
@@ -438,90 +443,8 @@ func (f *Follower) checkNews(head checkpoint.Checkpoint, note []byte) error {
 	if head.Size <= known+MaxNews {
 		return nil
 	}
-	v := f.Root()
-	log, err := act.Verifiers(v.Log[0])
-	if err == nil {
-		_, err = v.Final(note, log)
-	}
-	if err != nil {
+	if _, err := f.final(note); err != nil {
 		return fmt.Errorf("the head has %d entries more than are known, and is not final: %w", head.Size-known, err)
 	}
 	return nil
-}
-
-// errElsewhere means that the entries do not hash to the head. Either the source changed them or the log signed another
-// history.
-var errElsewhere = errors.New("its entries do not lead to the head")
-
-// Replay applies a source's entries to a roster, up to a head. It first checks that they hash to the head, so an entry
-// that breaks a rule is the registry's fault and not a mirror's forgery.
-func Replay(ctx context.Context, r *roster.Roster, src Source, head checkpoint.Checkpoint) error {
-	entries, err := entriesTo(ctx, r, src, head)
-	if err != nil {
-		return err
-	}
-	for _, b := range entries {
-		e, err := entry.ParseRegistry(b)
-		if err != nil {
-			return &InvalidError{r.Size(), err}
-		}
-		file, err := src.File(ctx, e.File)
-		if err != nil {
-			return fmt.Errorf("the file of entry %d: %w", r.Size(), err)
-		}
-		if sha256.Sum256(file) != e.File {
-			return fmt.Errorf("the source returned the wrong file for entry %d", r.Size())
-		}
-		if _, err := r.Apply(b, file); err != nil {
-			return &InvalidError{r.Size(), err}
-		}
-	}
-	return nil
-}
-
-// maxEntry is larger than any entry.
-const maxEntry = 256
-
-// entriesTo returns the entries between a roster and a head, verified against the head. It tries each source
-// separately, because one may lie.
-func entriesTo(ctx context.Context, r *roster.Roster, src Source, head checkpoint.Checkpoint) ([][]byte, error) {
-	places := []Source{src}
-	if all, ok := src.(interface{ Each() []Source }); ok {
-		places = all.Each()
-	}
-	errs := []error{errors.New("no source serves the registry's entries")}
-	for _, p := range places {
-		entries, err := entriesFrom(ctx, r, p, head)
-		if err == nil || ctx.Err() != nil {
-			return entries, err
-		}
-		errs = append(errs, err)
-	}
-	return nil, errors.Join(errs...)
-}
-
-func entriesFrom(ctx context.Context, r *roster.Roster, src Source, head checkpoint.Checkpoint) ([][]byte, error) {
-	var entries [][]byte
-	tree := r.Tree()
-	for tree.Size() < head.Size {
-		first := tree.Size() &^ (tile.FullWidth - 1)
-		width := int(min(tile.FullWidth, head.Size-first))
-		bundle, err := src.Bundle(ctx, first/tile.FullWidth, width)
-		if err == nil && len(bundle) != width {
-			err = fmt.Errorf("bundle %d has %d entries, want %d", first/tile.FullWidth, len(bundle), width)
-		}
-		if err != nil {
-			return nil, err
-		}
-		bundle = bundle[tree.Size()-first:]
-		for _, b := range bundle {
-			tree.Append(proof.LeafHash(b))
-			// The start of an oversized entry is enough to refuse it, once the root shows that the registry signed it.
-			entries = append(entries, slices.Clone(b[:min(len(b), maxEntry)]))
-		}
-	}
-	if got := tree.Root(); got != head.Root {
-		return nil, fmt.Errorf("%w: they have the root %v at size %d, it says %v", errElsewhere, got, head.Size, head.Root)
-	}
-	return entries, nil
 }

@@ -10,8 +10,12 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// Mirrors is the number of other members' witness mirrors that must hold a city's head before a witness signs it.
-const Mirrors = 2
+// Corrupt is the number of witnesses that may lie or be away without harm.
+func (r *Root) Corrupt() int { return len(r.Witnesses) - r.Terms.Quorum }
+
+// Mirrors is the number of other witnesses' mirrors that must hold a city's head before a witness signs it. One of
+// them is honest.
+func (r *Root) Mirrors() int { return r.Corrupt() + 1 }
 
 // ErrNotFinal is wrapped by errors about a head that too few witnesses have signed.
 var ErrNotFinal = errors.New("the head is not final")

@@ -122,7 +122,7 @@ func TestCheckMirroredWantsTwoOthers(t *testing.T) {
 		"its host's and another":          {map[*checkpoint.Signer]int64{m(0): 1, m(2): 1}, "jp-minato", false},
 		"witnesses are no mirrors":        {map[*checkpoint.Signer]int64{all[0].Witness(t): 1, all[2].Witness(t): 1}, "kr-busan", false},
 	} {
-		if err := r.CheckMirrored(cosigned(t, log, c.by), logKeys(t, log), root.Mirrors, c.operator); (err == nil) != c.held {
+		if err := r.CheckMirrored(cosigned(t, log, c.by), logKeys(t, log), r.Mirrors(), c.operator); (err == nil) != c.held {
 			t.Errorf("%s: CheckMirrored = %v", name, err)
 		}
 	}
@@ -190,5 +190,14 @@ func TestPolicy(t *testing.T) {
 	want += "group witnesses 3 w1 w2 w3 w4\nquorum witnesses\n"
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("Policy (-want +got):\n%s", diff)
+	}
+}
+
+func TestLiarsAreNeverAllMirrors(t *testing.T) {
+	for n, want := range map[int]int{4: 2, 6: 2, 7: 3, 13: 5} {
+		r := &root.Root{Witnesses: make([]root.Witness, n), Terms: root.Terms{Quorum: root.Quorum(n)}}
+		if got := r.Mirrors(); got != want {
+			t.Errorf("with %d witnesses Mirrors() = %d, want %d", n, got, want)
+		}
 	}
 }

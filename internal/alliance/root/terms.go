@@ -259,6 +259,10 @@ func (p Party) read(used map[string]string) (Witness, error) {
 		if err := claim(used, v.Key().Key, fmt.Sprintf("the %s key of %s", k.field, p.Member)); err != nil {
 			return w, err
 		}
+		// A signature line names its key by name and 32 bits, so twins would make every note unverifiable.
+		if err := claim(used, fmt.Appendf(nil, "%s+%08x", v.Key().Name, v.Key().ID()), fmt.Sprintf("the name and id of the %s key of %s", k.field, p.Member)); err != nil {
+			return w, err
+		}
 		*k.into = v
 	}
 	return w, nil

@@ -81,7 +81,7 @@ func CheckWitnesses(before []*Root, next *Root) error {
 			}
 			kept = append(kept, w.Member)
 		}
-		if others := len(v.Witnesses) - v.Terms.Quorum; others >= enough && len(kept) >= enough {
+		if others := v.Corrupt(); others >= enough && len(kept) >= enough {
 			return fmt.Errorf("%d witnesses are too few after the %d of version %d, unless %d of %s get a new witness key first",
 				len(next.Witnesses), len(v.Witnesses), v.Version, len(kept)-enough+1, strings.Join(kept, ", "))
 		}

@@ -47,7 +47,7 @@ func (r *Roster) checkAct(file []byte) (*change, error) {
 	if err := r.checkSigners(a, m); err != nil {
 		return nil, err
 	}
-	next := &Member{Member: a.Member, LastAct: a.Hash()}
+	next := &Member{Member: a.Member, LastAct: a.Hash(), Act: a.Message}
 	if m != nil {
 		next.Stopped, next.Left, next.Doubts, next.Earlier, next.acts = m.Stopped, m.Left, m.Doubts, m.Earlier, m.acts
 	}

@@ -27,6 +27,8 @@ type Member struct {
 	Doubts []Doubt
 	// LastAct is the hash of the last signed act about the member.
 	LastAct act.Hash
+	// Act is that act. It is not part of the standing, so only a replay has it.
+	Act *registryv1.Act
 	// Earlier lists the logs that the member's log continues, oldest first.
 	Earlier []Earlier
 

@@ -2,11 +2,11 @@ package client
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
 	"io/fs"
 	"net"
 
+	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
@@ -60,28 +60,12 @@ func IsAway(err error) bool {
 	return errors.As(err, &unreached)
 }
 
-// RegistryReader implements registry.Source. Most registry files are small, so it fetches them in bundles if the server
-// offers those. It is not safe for concurrent use.
-type RegistryReader struct {
-	*LogReader
-	files map[[sha256.Size]byte][]byte // of the last bundle
-}
-
-// Bundle returns the first width entries of an entry bundle.
-func (r *RegistryReader) Bundle(ctx context.Context, index uint64, width int) ([][]byte, error) {
-	r.files = map[[sha256.Size]byte][]byte{}
-	if files, err := r.Files(ctx, index, width); err == nil {
-		for _, f := range files {
-			r.files[sha256.Sum256(f)] = f
+// RegistryAt returns the copies of a registry that nodes may have. It asks none of them.
+func RegistryAt(open func(base string) (Getter, error), nodes []string, origin string) (out registry.Sources) {
+	for _, node := range nodes {
+		if get, err := open(MirrorURL(node, origin)); err == nil {
+			out = append(out, NewLogReader(get))
 		}
 	}
-	return r.LogReader.Bundle(ctx, index, width)
-}
-
-// File returns the file of an entry by its SHA-256.
-func (r *RegistryReader) File(ctx context.Context, sum [sha256.Size]byte) ([]byte, error) {
-	if f, ok := r.files[sum]; ok {
-		return f, nil
-	}
-	return r.LogReader.File(ctx, sum)
+	return out
 }

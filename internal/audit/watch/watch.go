@@ -223,7 +223,7 @@ func (w *Watcher) nodes(own string) []string {
 func (w *Watcher) ask(ctx context.Context, own string, turn *int, look func(ctx context.Context, node string) (answered bool)) (answered bool) {
 	nodes, want := w.nodes(own), 0
 	if v := w.follower.Root(); *turn == 0 { // The first look may be the only one, so it must reach an honest witness.
-		want = len(v.Witnesses) - v.Terms.Quorum + 1
+		want = v.Corrupt() + 1
 	}
 	deadline, _ := ctx.Deadline()
 	each := time.Until(deadline) / 3
@@ -261,7 +261,7 @@ func (w *Watcher) registry(ctx context.Context) {
 	look, cancel := context.WithTimeout(ctx, w.opts.Patience)
 	defer cancel()
 	read := w.ask(look, w.follower.Root().Terms.Registry.URL, &w.turn, func(ctx context.Context, node string) bool {
-		err := audit.FollowRegistry(ctx, w.follower, w.opts.Open, node)
+		err := audit.FollowRegistry(ctx, w.follower, w.opts.Open, node, w.nodes(node)...)
 		var fork *registry.ForkError
 		var invalid *registry.InvalidError
 		var bad *client.DamagedError

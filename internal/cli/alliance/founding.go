@@ -173,7 +173,7 @@ func registryOf(file string) (out root.Registry, err error) {
 	return out, nil
 }
 
-// writeVersion writes an unsigned root.json with the given witnesses. in is nil for a new alliance.
+// writeVersion writes an unsigned root.json with the given witnesses, or else those of d. in is nil for a new alliance.
 func writeVersion(a *app.App, v *version, d *root.Draft, witnesses []*act.Member, in *app.Registry) error {
 	var prev *root.Root
 	if in != nil {
@@ -186,8 +186,10 @@ func writeVersion(a *app.App, v *version, d *root.Draft, witnesses []*act.Member
 	if err := v.enterKeys(d); err != nil {
 		return err
 	}
-	d.Expires, d.Terms.Quorum = a.Now().UTC().AddDate(v.years, 0, 0), root.Quorum(len(witnesses))
-	d.Terms.Witnesses, d.Terms.WitnessesSince = nil, d.Version
+	d.Expires, d.Terms.WitnessesSince = a.Now().UTC().AddDate(v.years, 0, 0), d.Version
+	if len(witnesses) > 0 {
+		d.Terms.Witnesses, d.Terms.Quorum = nil, root.Quorum(len(witnesses))
+	}
 	for _, m := range witnesses {
 		e := m.Entry
 		d.Terms.Witnesses = append(d.Terms.Witnesses, root.Party{
@@ -283,14 +285,14 @@ it ended. Put the new and the previous root.json beside that configuration.`,
 }
 
 func nextVersion(ctx context.Context, a *app.App, v *version) error {
-	in, err := a.ReadRegistry(ctx, v.root)
+	in, err := lastRegistry(ctx, a, v.root)
 	if err != nil {
 		return err
 	}
 	prev := in.Newest
 	d := root.Draft{Version: prev.Version + 1, Keys: prev.Keys, Threshold: prev.Threshold, Terms: prev.Terms}
 	d.Terms.Previous, d.Terms.Heads = prev.ID[:], nil
-	if len(v.witnesses) == 0 {
+	if len(v.witnesses) == 0 && v.registry == "" { // A move keeps them as they are, or one could block it with a new key.
 		for _, w := range prev.Witnesses {
 			v.witnesses = append(v.witnesses, w.Member)
 		}
@@ -303,9 +305,6 @@ func nextVersion(ctx context.Context, a *app.App, v *version) error {
 		}
 		witnesses = append(witnesses, m.Member)
 	}
-	headOf := func(c checkpoint.Checkpoint) *root.Head {
-		return &root.Head{Origin: c.Origin, Size: int64(c.Size), Root: c.Root[:]} //nolint:gosec // package checkpoint bounds it
-	}
 	if v.registry != "" {
 		if d.Terms.Registry, err = registryOf(v.registry); err != nil {
 			return err
@@ -316,18 +315,8 @@ func nextVersion(ctx context.Context, a *app.App, v *version) error {
 		}
 	}
 	if v.heads {
-		logs := []string{prev.Terms.Registry.Origin}
-		for _, m := range in.Members() {
-			logs = append(logs, m.Origin())
-		}
-		for _, origin := range logs {
-			head, err := a.AskFinal(ctx, prev, origin)
-			if err != nil {
-				return err
-			}
-			if head != nil { // a log without a final head starts from size 0
-				d.Terms.Heads = append(d.Terms.Heads, *headOf(head.Head))
-			}
+		if d.Terms.Heads, err = lastHeads(ctx, a, in); err != nil {
+			return err
 		}
 	}
 	slices.SortFunc(d.Terms.Heads, func(a, b root.Head) int { return strings.Compare(a.Origin, b.Origin) })

@@ -44,7 +44,7 @@ func allianceShowCommand(a *app.App) *cobra.Command {
 			return term.PrintJSON(a.Out, json.RawMessage(b))
 		}
 		a.Say("%s: %s", m.ID(), standingOf(in, m))
-		term.Table(a.Out, append(facts(m.Member), history(in, m)...), a.Width())
+		term.Table(a.Out, append(facts(m.Member), history(m)...), a.Width())
 		return nil
 	}
 	return cmd
@@ -55,7 +55,7 @@ func standingOf(in *app.Registry, m *roster.Member) string {
 	var out []string
 	switch w := in.Newest.Witness(m.ID()); {
 	case m.Left:
-		if last := lastAct(in, m); last != nil && last.Kind() == act.Remove {
+		if m.Act.GetKind() == act.Remove {
 			out = append(out, "was removed")
 		} else {
 			out = append(out, "has left")
@@ -72,7 +72,7 @@ func standingOf(in *app.Registry, m *roster.Member) string {
 }
 
 // history returns a member's stopped keys, earlier logs, open proofs and last act as table rows.
-func history(in *app.Registry, m *roster.Member) (rows [][]string) {
+func history(m *roster.Member) (rows [][]string) {
 	add := func(what, format string, args ...any) {
 		rows = append(rows, []string{"  " + what, fmt.Sprintf(format, args...)})
 	}
@@ -97,20 +97,8 @@ func history(in *app.Registry, m *roster.Member) (rows [][]string) {
 	if m.InDoubt() {
 		add("", "What was final stays true. Nothing newer in its log counts until the key is changed and the root holders settle the proof.")
 	}
-	if last := lastAct(in, m); last != nil {
-		add("last act", "%s, %s %s", act.Word(last.Kind()), last.Message.GetDeclaredAt(), term.Line(last.Message.GetReason()))
-	}
+	add("last act", "%s, %s %s", act.Word(m.Act.GetKind()), m.Act.GetDeclaredAt(), term.Line(m.Act.GetReason()))
 	return rows
-}
-
-// lastAct returns the last signed act about a member, or nil.
-func lastAct(in *app.Registry, m *roster.Member) *act.Act {
-	for _, file := range slices.Backward(in.Acts) {
-		if last, err := act.Parse(file); err == nil && last.Hash() == m.LastAct {
-			return last
-		}
-	}
-	return nil
 }
 
 // witnessFlags returns --witness flags for the witnesses that are still members, adding other members to reach the

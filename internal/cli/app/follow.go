@@ -1,9 +1,7 @@
 package app
 
 import (
-	"bytes"
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"slices"
@@ -26,7 +24,6 @@ import (
 type Registry struct {
 	*roster.Roster
 	Newest *root.Root // version of root.json; the registry may not have it yet
-	Acts   [][]byte   // the act files, oldest first
 }
 
 // FinalHead is the newest final head of a log that a node knows.
@@ -35,7 +32,6 @@ type FinalHead struct {
 	told *client.Final
 	// city is the registry's record of the log's owner. It is nil for the registry's own log.
 	city *authority.Verified
-	node string
 }
 
 // finalAt asks a node for the newest final head of a log, or of its successor if the log has moved. It returns a
@@ -51,7 +47,7 @@ func (a *App) finalAt(ctx context.Context, address string, v *root.Root, origin 
 	another := func(log string) error {
 		return &client.DamagedError{From: address, Path: what, Err: fmt.Errorf("it is of %s", log)}
 	}
-	h := &FinalHead{node: address}
+	h := &FinalHead{}
 	if h.told, err = client.GetFinal(ctx, node, origin); err != nil {
 		return nil, err
 	}
@@ -147,40 +143,25 @@ func (a *App) AwaitRegistry(ctx context.Context, v *root.Root, size uint64) (*Re
 	}
 }
 
-// replay reads the registry up to a final head. It tries the witness that reported the head, then the registry's
-// node, then the other witnesses.
+// replay reads the registry up to a final head.
 func (a *App) replay(ctx context.Context, v *root.Root, head *FinalHead) (*Registry, error) {
-	var trouble error
-	for _, node := range append([]string{head.node}, client.NodesFor(v, v.Terms.Registry.URL)...) {
-		f, err := registry.NewFollower(v)
-		if err != nil {
-			return nil, Refused(err, "get root.json again through a channel that you trust")
-		}
-		log, _, err := client.LogAt(ctx, a.Nodes.Open, node, head.Head.Origin)
-		if err == nil {
-			src := &actsReader{RegistryReader: client.RegistryReader{LogReader: log}}
-			if err = f.Follow(ctx, src, head.told.Checkpoint); err == nil {
-				return &Registry{f.Roster(), v, src.acts}, nil
-			}
-		}
-		trouble = err
+	f, err := registry.NewFollower(v)
+	if err != nil {
+		return nil, Refused(err, "get root.json again through a channel that you trust")
 	}
-	return nil, Unknown(trouble, "no copy of the registry could be read to its end; try again later")
+	if err := f.Follow(ctx, a.RegistrySources(v, head.Head.Origin), head.told.Checkpoint); err != nil {
+		return nil, Unknown(err, "no copy of the registry could be read to its end; try again later")
+	}
+	return &Registry{f.Roster(), v}, nil
 }
 
-// actsReader reads a registry and remembers its acts.
-type actsReader struct {
-	client.RegistryReader
-	acts [][]byte
-}
-
-// File implements registry.Source.
-func (r *actsReader) File(ctx context.Context, sum [sha256.Size]byte) ([]byte, error) {
-	f, err := r.RegistryReader.File(ctx, sum)
-	if bytes.HasPrefix(f, []byte(`{"payload"`)) {
-		r.acts = append(r.acts, f)
+// RegistrySources returns the witnesses' copies of a registry, and then the registry that v names.
+func (a *App) RegistrySources(v *root.Root, origin string) registry.Sources {
+	out := client.RegistryAt(a.Nodes.Open, client.NodesFor(v, v.Terms.Registry.URL)[1:], origin)
+	if own, err := a.Nodes.Open(v.Terms.Registry.URL + "/log"); err == nil {
+		out = append(out, client.NewLogReader(own))
 	}
-	return f, err
+	return out
 }
 
 // Thresholds holds the flags that set how long a log may be silent before it shows amber or red.

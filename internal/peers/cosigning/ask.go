@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 
@@ -30,6 +31,10 @@ func (c *Collector) askAll(ctx context.Context, w Witness, heads []shown) ([]che
 		g.Go(func() { sigs[i], times[i], errs[i] = c.askOnce(ctx, w, h) })
 	}
 	g.Wait()
+	var status *statusError
+	if errors.As(errs[0], new(*AheadError)) || errors.As(errs[0], &status) && slices.Contains([]int{http.StatusForbidden, http.StatusUnprocessableEntity}, status.code) {
+		return nil, refusedError{errors.Join(errs...)}
+	}
 	for i := 1; i < len(heads) && errors.Join(errs...) == nil; i++ {
 		if times[i] < times[i-1] {
 			sigs[i], times[i], errs[i] = c.ask(ctx, w, heads[i])
@@ -40,6 +45,19 @@ func (c *Collector) askAll(ctx context.Context, w Witness, heads []shown) ([]che
 	}
 	return sigs, errors.Join(errs...)
 }
+
+type statusError struct {
+	code int
+	text string
+}
+
+func (e *statusError) Error() string { return fmt.Sprintf("status %d: %s", e.code, e.text) }
+
+// refusedError says that a witness will not sign the first head, however often it is asked.
+type refusedError struct{ error }
+
+// Unwrap returns the witness's reasons.
+func (e refusedError) Unwrap() error { return e.error }
 
 // errEarlier says that a witness had gone past a head before it signed the previous one in the list.
 var errEarlier = errors.New("at an earlier time")
@@ -87,7 +105,7 @@ func (c *Collector) ask(ctx context.Context, w Witness, h shown) (sig checkpoint
 			}
 			return sig, at, err
 		case code != http.StatusConflict:
-			return sig, 0, fmt.Errorf("status %d: %s", code, canonical.Quote(strings.TrimSpace(string(body))))
+			return sig, 0, &statusError{code, canonical.Quote(strings.TrimSpace(string(body)))}
 		}
 		if old, err = conflict(w, body, h.Checkpoint); err != nil {
 			return sig, 0, err

@@ -87,6 +87,8 @@ type Round struct {
 	Notes [][]byte
 	// Signed counts the witnesses whose cosignatures are in all notes.
 	Signed int
+	// Refused says that the round ended because so many refuse the first head that too few are left.
+	Refused bool
 	// Missing has an error for each witness that did not sign, or was not waited for.
 	Missing map[string]error // by the witness's name
 }
@@ -155,7 +157,7 @@ func (c *Collector) Collect(ctx context.Context, witnesses []Witness, want int, 
 		}()
 	}
 	out := &Round{Missing: map[string]error{}}
-	ahead := 0
+	ahead, refused := 0, 0
 	for range witnesses { // also those that were cancelled: nobody is left behind
 		r := <-replies
 		enough := out.Signed >= want
@@ -173,7 +175,11 @@ func (c *Collector) Collect(ctx context.Context, witnesses []Witness, want int, 
 		if grown(r.err, all) {
 			ahead++
 		}
-		if out.Signed >= want || ahead > max(len(witnesses)-want, 0) {
+		if errors.As(r.err, new(refusedError)) {
+			refused++
+		}
+		out.Refused = refused > max(len(witnesses)-want, (len(witnesses)-1)/3) // The liars alone must not end a round.
+		if out.Signed >= want || out.Refused || ahead > max(len(witnesses)-want, 0) {
 			cancel()
 		}
 	}

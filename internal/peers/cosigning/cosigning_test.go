@@ -273,14 +273,17 @@ func TestT20WitnessThatIsAhead(t *testing.T) {
 	r := c.round(cosigning.New(nil, 0), 20) // of an old copy of the data
 	alarms := 0
 	for name, err := range r.Missing {
+		if errors.Is(err, context.Canceled) {
+			continue
+		}
 		var ahead *cosigning.AheadError
 		if !errors.As(err, &ahead) || ahead.Size != 50 || ahead.Own != 20 || ahead.Origin != origin {
 			t.Errorf("%s: %v, want that it is at size 50", name, err)
 		}
 		alarms++
 	}
-	if alarms < 3 { // a witness that was not waited for in the first round may be behind
-		t.Errorf("%d witnesses give the alarm, want 3 or 4", alarms)
+	if alarms < 2 || !r.Refused { // The round ends as soon as a quorum is out of reach.
+		t.Errorf("%d witnesses give the alarm, want at least 2; refused: %t", alarms, r.Refused)
 	}
 }
 

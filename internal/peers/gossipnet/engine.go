@@ -58,6 +58,8 @@ type Options struct {
 	ProveHere func(ctx context.Context, origin string, small, large uint64) ([]proof.Hash, error)
 	// Kept returns the notes of a log that this node has kept, such as those that it cosigned. Default: none.
 	Kept func(origin string) [][]byte
+	// Vouch returns why this node must not name a head, which may be the empty one, as the newest of a log. It may be nil.
+	Vouch func(context.Context, checkpoint.Checkpoint) error
 	// LastSigned answers a witness that a new version of root.json added. It returns the last note of a log that this
 	// node's witness signed before that version, or nil. Afterwards the witness signs nothing under earlier versions.
 	// Errors are sent to the caller. Default: this node was not a witness.

@@ -9,6 +9,7 @@ import (
 
 	gossipv1 "github.com/cityproof/cityproof/api/cityproof/gossip/v1"
 	"github.com/cityproof/cityproof/internal/peers/gossip"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // Server implements gossipv1.GossipServiceServer for members of the roster alone.
@@ -72,8 +73,10 @@ func (s *Server) GetHead(ctx context.Context, r *gossipv1.GetHeadRequest) (*goss
 	var err error
 	if len(r.GetRoot()) > 0 {
 		note, err = s.engine.opts.LastSigned(r.GetOrigin(), r.GetRoot())
-	} else {
-		note, err = s.engine.newest(ctx, r.GetOrigin())
+	} else if note, err = s.engine.newest(ctx, r.GetOrigin()); err == nil && s.engine.opts.Vouch != nil {
+		head, _ := checkpoint.Unverified(note) // newest has verified it.
+		head.Origin = r.GetOrigin()
+		err = s.engine.opts.Vouch(ctx, head)
 	}
 	switch {
 	case err != nil:

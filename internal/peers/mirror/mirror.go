@@ -253,7 +253,7 @@ func (m *Mirror) Follow(ctx context.Context, origin string) error {
 // anotherTimeout is short, because a mirror that hangs would otherwise slow the polls of all logs.
 const anotherTimeout = 2 * time.Second
 
-// askAnother follows one of the other mirrors if it is ahead. A log may show its new heads only to the two that it needs.
+// askAnother follows one of the other mirrors if it is ahead. A log may show its new heads only to the few that it needs.
 func (m *Mirror) askAnother(ctx context.Context, origin string, known Log, heads []Checkpointer, hold holdFunc) error {
 	if len(heads) < 2 {
 		return nil

@@ -2,6 +2,7 @@ package takeover
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -17,8 +18,8 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// Witness is a member's witness with what it knows and whom it can ask. All fields but Copies are required. A registry's node has no witness:
-// it needs Follower, Ask, Extends and Copies.
+// Witness is a member's witness with what it knows and whom it can ask. All fields but Copied are required. A registry's node has no witness:
+// it needs Follower, Ask, Extends and Copied.
 type Witness struct {
 	*witness.Witness
 	Member   string
@@ -29,8 +30,8 @@ type Witness struct {
 	Ask func(ctx context.Context, member, origin string, version []byte) (note []byte, err error)
 	// Extends checks that a head begins with a smaller one. It returns ErrTwoHistories if not.
 	Extends func(ctx context.Context, small, large checkpoint.Checkpoint) error
-	// Copies counts the witnesses' mirrors that have a registry up to a head, with entries that keep the rules. Beginning alone needs it.
-	Copies func(ctx context.Context, head checkpoint.Checkpoint) int
+	// Copied reports whether an honest mirror has a registry up to a head, with entries that keep the rules. Only Beginning needs it.
+	Copied func(ctx context.Context, head checkpoint.Checkpoint) bool
 }
 
 // ErrTwoHistories says that no head extends all that the witnesses before have signed.
@@ -154,23 +155,19 @@ func (w *Witness) start(origin string) (c checkpoint.Checkpoint, err error) {
 		r := w.Follower.Roster()
 		c = checkpoint.Checkpoint{Origin: origin, Size: r.Size(), Root: r.TreeRoot()}
 	}
+	if m := w.Follower.Newest().ByOrigin(origin); m != nil && m.From(origin) != nil {
+		from := m.From(origin)
+		if from.End == nil {
+			return c, fmt.Errorf("it goes on from %s, and the registry does not say yet where that one ended", from.Origin)
+		}
+		c = checkpoint.Checkpoint{Origin: origin, Size: from.End.Size, Root: from.End.Root}
+	}
 	for _, v := range slices.Backward(versions) {
 		if named := v.HeadOf(origin); named != nil && named.Checkpoint().Size >= c.Size {
 			return named.Checkpoint(), nil
 		}
 	}
-	if c.Origin != "" {
-		return c, nil
-	}
-	m := w.Follower.Newest().ByOrigin(origin)
-	if m == nil || m.From(origin) == nil {
-		return c, nil
-	}
-	last := m.From(origin)
-	if last.End == nil {
-		return c, fmt.Errorf("it goes on from %s, and the registry does not say yet where that one ended", last.Origin)
-	}
-	return checkpoint.Checkpoint{Origin: origin, Size: last.End.Size, Root: last.End.Root}, nil
+	return c, nil
 }
 
 // holds checks that a head holds all that was final of a log before a version brought other witnesses, or another registry.
@@ -204,18 +201,15 @@ func (w *Witness) holds(ctx context.Context, c checkpoint.Checkpoint, origin str
 	if err != nil && !(named && errors.As(err, &silent)) {
 		return err
 	}
-	has, lacks, larger, why := 0, 0, 0, error(nil)
+	has, lacks, why := 0, 0, error(nil)
 	for _, h := range heads {
 		if err := w.extends(ctx, h.Checkpoint, c); err != nil {
 			lacks, why = lacks+1, err
 		} else if h.Size > 0 {
 			has++
 		}
-		if h.Size >= c.Size && w.extends(ctx, c, h.Checkpoint) == nil {
-			larger++
-		}
 	}
-	corrupt := len(old.Witnesses) - old.Terms.Quorum
+	corrupt := old.Corrupt()
 	enough := len(heads) - 2*corrupt
 	if silent != nil { // Too few are left, and the holders named a head. Objections count only if one must be honest.
 		enough = corrupt + 1
@@ -223,12 +217,24 @@ func (w *Witness) holds(ctx context.Context, c checkpoint.Checkpoint, origin str
 	switch {
 	case lacks >= enough:
 		return why
-	case (has > corrupt || named) && last && larger <= corrupt:
+	case (has > corrupt || named) && last && !w.signedBefore(ctx, c, heads, corrupt):
 		return errGrown
 	case has > corrupt || named: // One of them is honest, and has checked the earlier groups itself.
 		return nil
 	}
 	return w.holds(ctx, c, origin, old.Terms.WitnessesSince, last)
+}
+
+// signedBefore reports whether more than corrupt of the heads contain c. It begins with the smallest, because a liar's
+// larger one may be slow to compare.
+func (w *Witness) signedBefore(ctx context.Context, c checkpoint.Checkpoint, heads []recovery.Named, corrupt int) bool {
+	slices.SortFunc(heads, func(a, b recovery.Named) int { return cmp.Compare(a.Size, b.Size) })
+	return slices.ContainsFunc(heads, func(h recovery.Named) bool {
+		if w.extends(ctx, c, h.Checkpoint) == nil {
+			corrupt--
+		}
+		return corrupt < 0
+	})
 }
 
 var errGrown = errors.New("the log must not grow any more, and this head was not signed before")
@@ -274,26 +280,41 @@ func (w *Witness) ask(ctx context.Context, origin string, brought, old *root.Roo
 	})
 }
 
-// Beginning chooses the first head of a moved registry: of the witnesses' last heads, the one that extends the most
-// others. Accept passes it.
+// Beginning chooses the first head of a moved registry. It asks earlier groups of witnesses, and about earlier
+// registries, until it has a head that Accept passes: the registry can't take its beginning back.
 func (w *Witness) Beginning(ctx context.Context, origin string) (best checkpoint.Checkpoint, err error) {
 	if err := w.knowsAll(); err != nil {
 		return best, err
 	}
-	best, err = w.start(origin)
-	before, moved := w.movedFrom(origin)
-	if err != nil || moved == nil {
+	_, moved := w.movedFrom(origin)
+	if best, err = w.start(origin); err != nil || moved == nil {
 		return best, err
 	}
-	old := w.Follower.Version(moved.Version - 1)
-	heads, err := w.ask(ctx, before, moved, old)
-	if err != nil {
-		return best, err
+	for v := moved; v.Version > 1; v = w.Follower.Version(v.Version - 1) {
+		old := w.Follower.Version(v.Version - 1)
+		before := old.Terms.Registry.Origin
+		if before == v.Terms.Registry.Origin && old.SameWitnesses(v) {
+			continue
+		}
+		heads, _ := w.ask(ctx, before, v, old) // holds reports silent witnesses.
+		if named := v.HeadOf(before); named != nil {
+			heads = append(heads, recovery.Named{Checkpoint: named.Checkpoint()})
+		}
+		best = w.choose(ctx, best, heads)
+		if err = w.holds(ctx, best, origin, moved.Version, false); err == nil && best.Size > 0 {
+			best.Origin = origin
+			return best, ctx.Err()
+		}
 	}
-	most := 0
+	return best, cmp.Or(err, errors.New("no mirror has the registry before"))
+}
+
+// choose returns the head that extends least and most of the others, or least.
+func (w *Witness) choose(ctx context.Context, least checkpoint.Checkpoint, heads []recovery.Named) checkpoint.Checkpoint {
+	best, most := least, 0
 	for _, h := range heads {
-		if h.Size == 0 || w.Copies(ctx, h.Checkpoint) <= len(old.Witnesses)-old.Terms.Quorum {
-			continue // no honest witness has signed it: a quorum of mirrors would hold it
+		if h.Size == 0 || h.Size == best.Size && h.Root == best.Root && most > 0 || !w.Copied(ctx, h.Checkpoint) {
+			continue
 		}
 		n := 0
 		for _, o := range heads {
@@ -301,12 +322,11 @@ func (w *Witness) Beginning(ctx context.Context, origin string) (best checkpoint
 				n++
 			}
 		}
-		if (n > most || n == most && h.Size > best.Size) && w.extends(ctx, best, h.Checkpoint) == nil {
+		if (n > most || n == most && h.Size > best.Size) && w.extends(ctx, least, h.Checkpoint) == nil {
 			best, most = h.Checkpoint, n
 		}
 	}
-	best.Origin = origin
-	return best, nil
+	return best
 }
 
 // logKeys are the keys that must have signed a head. Those of the registry are known before the registry is.

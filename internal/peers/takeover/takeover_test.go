@@ -258,16 +258,20 @@ func TestRegistryThatMoves(t *testing.T) {
 	// One of four witnesses shows a larger head by the old keys, whose last entry breaks the rules.
 	g.tree = &alliancetest.Tree{Leaves: tile.LeafHashes(g.Registry.Entries[:size])}
 	g.nodes[old[2]].says = before.Note(t, size+1, proof.LeafHash(nil), g.Now, g.Cities[old[2]])
-	copies := func(_ context.Context, c checkpoint.Checkpoint) int {
-		if c.Size > size {
-			return 1 // that of who names it
-		}
-		return 3
-	}
-	node := &takeover.Witness{Follower: g.nodes[newer[0]].Follower, Ask: g.ask, Extends: g.nodes[newer[0]].Extends, Copies: copies}
+	copied := func(_ context.Context, c checkpoint.Checkpoint) bool { return c.Size <= size }
+	node := &takeover.Witness{Follower: g.nodes[newer[0]].Follower, Ask: g.ask, Extends: g.nodes[newer[0]].Extends, Copied: copied}
 	if c, err := node.Beginning(t.Context(), next.Origin); err != nil || c.Origin != next.Origin || c.Size != size || c.Root != hash {
 		t.Errorf("the new registry begins at size %d, %v, want %d", c.Size, err, size)
 	}
+	// The mirrors are too slow for any head but an old one, which a liar names.
+	g.nodes[old[2]].says = before.Note(t, 2, g.tree.Root(2), g.Now)
+	node.Copied = func(_ context.Context, c checkpoint.Checkpoint) bool { return c.Size == 2 }
+	node.Follower, _ = registry.NewFollower(g.Roster.Roots()[0])
+	must(t, node.Follower.Adopt(g.Root))
+	if c, err := node.Beginning(t.Context(), next.Origin); err == nil {
+		t.Errorf("the new registry begins at size %d, and %d entries were final", c.Size, size)
+	}
+	g.nodes[old[2]].says = nil
 	for _, id := range []string{old[0], old[3]} { // the latter has signed nothing
 		g.acceptsOf(next.Origin, g.nodes[id].Witness, size, "")
 	}

@@ -1,0 +1,73 @@
+package integration_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+// Half of the witnesses are gone for good, so nothing can become final.
+func TestHoldersReplaceLostWitnesses(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	a := newAlliance(t, 3)
+	fifth, sixth := a.admitFifth(), a.newMember("xx-sixth", "sixth.example")
+	sixth.takesRoot()
+	sixth.start()
+	a.admit(sixth)
+	receipt := fifth.declare(0, patience)
+	a.awaitEverywhere(a.sizes())
+	for _, m := range a.all[2:4] {
+		m.kill()
+		m.run = nil
+	}
+	a.nextRoot("--heads", "--witness", a.all[0].id, "--witness", a.all[1].id, "--witness", fifth.id, "--witness", sixth.id)
+	a.must(0, "alliance", "submit", a.root)
+	a.takeOver()
+	a.renew(receipt)
+}
+
+// The registry moves to a node that never starts, and then to another.
+func TestRegistryMovesAfterAFailedMove(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	a := onThisMachine(t, noAnchors)
+	a.found(3)
+	a.begin()
+	receipt := a.all[1].declare(0, patience)
+	var next *member
+	for version := 2; version <= 3; version++ {
+		next = &member{a: a, id: a.all[version].id, dir: a.file(fmt.Sprint("registry-", version))}
+		a.house(next)
+		next.make(next.url, "--registry")
+		next.takesRoot()
+		a.nextRoot("--registry-config", next.config())
+		for _, m := range append(slices.Clone(a.all), next) {
+			copyAll(t, a.root, m.file(fmt.Sprintf("node/root.%d.json", version)))
+		}
+	}
+	next.launch()
+	a.takeOver()
+	a.renew(receipt)
+}
+
+// A witness without its disk knows no head. If that counted as an answer, a city could sign a second history.
+func TestI2RecoveryCountsNoWipedWitness(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	a := newAlliance(t, 3)
+	m, wiped := a.admitFifth(), a.all[2]
+	m.declare(0, patience)
+	a.all[1].kill()
+	for _, lost := range []*member{m, wiped} {
+		lost.kill()
+		lost.loses("data", "state", "mirror")
+	}
+	wiped.launch()
+	m.launch()
+	m.logged("has lost what its witness signed")
+	a.all[1].launch()
+	m.logged("the log is back and signs again")
+}

@@ -2,11 +2,14 @@ package integration_test
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -54,4 +57,33 @@ func TestMoveLosesNothingFinal(t *testing.T) {
 	a.holders(0, "move", request)
 	last.start()
 	a.renew(receipt, last.declare(0, patience))
+}
+
+// A thief of the log's keys makes junk, a repeat and a forged statement final.
+func TestLogGoesOnAfterAThiefsEntries(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	a := onThisMachine(t, noAnchors)
+	a.found(3)
+	a.begin()
+	m := a.admitFifth()
+	receipt := m.declare(0, patience)
+	e := impersonate(t, m, "")
+	forged := alliancetest.NewLog(t, alliancetest.NewCity(t, m.id))
+	sum := forged.SayRaw([]byte("no body"), 1, "officer-1", func(s *declaration.Statement) {
+		s.Subject = declaration.Subject{Kind: declaration.Notice, Number: 1}
+	})
+	e.files.Store(fmt.Sprintf("%x", sum), []byte("no body"))
+	head := e.branch([]byte("junk"), []byte("{"), e.base[len(e.base)-1], forged.Entries[0])
+	e.show(e.show(head, "mirror", 4, a.all[:4]...), "witness", 4, a.all[:4]...)
+	e.server.Close()
+
+	m.loses("data", "state", "mirror")
+	m.start()
+	a.renew(receipt, m.declare(0, patience))
+	contains(t, m.must(0, cityproof, "show", "not/1", "--node", m.url, "--root", a.root), "Report")
+	m.stop()
+	m.must(0, cityproofNode, "fsck", "--deep", "--config", m.config())
+	m.start()
+	m.declare(0, patience)
 }

@@ -74,6 +74,9 @@ type recordCheck struct {
 func (c *recordCheck) replay(ctx context.Context) error {
 	newest := map[declaration.Subject]*declarationv1.Body{}
 	err := logstore.EachEntry(ctx, c.db, c.r, func(index uint64, b []byte) error {
+		if logstore.IsVoid(c.r, index, proof.LeafHash(b)) {
+			return nil
+		}
 		e, err := entry.Parse(b)
 		if err != nil {
 			c.report("entry %d: %v", index, err)
@@ -132,8 +135,11 @@ func (c *recordCheck) compare() error {
 
 // CheckEntry looks whether what an entry of this log commits to is there: each file
 // is stored, or was erased. Otherwise it returns the key that is missing.
-func (l *Ledger) CheckEntry(_ uint64, b []byte) (key []byte, err error) {
+func (l *Ledger) CheckEntry(index uint64, b []byte) (key []byte, err error) {
 	e, err := entry.Parse(b)
+	if err != nil && logstore.IsVoid(l.db.Reader(), index, proof.LeafHash(b)) {
+		return nil, nil
+	}
 	if err != nil {
 		return nil, err
 	}

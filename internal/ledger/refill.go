@@ -2,17 +2,22 @@ package ledger
 
 import (
 	"context"
+	"crypto/ed25519"
 	"errors"
 	"fmt"
 	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
 
+	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/entry"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/ledger/bodystore"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
@@ -54,8 +59,11 @@ var errNotLost = errors.New("nothing of this log is lost")
 // Refill restores a lost log from a verified copy, signs it, and opens it for declarations. head is the newest head
 // known to be signed. The data must lead to it and to this disk's last signed head, or nothing is signed. After a crash
 // the next Refill resumes.
-func (l *Ledger) Refill(ctx context.Context, from *mirrorstore.Log, head checkpoint.Checkpoint) error {
-	r := &refill{l: l, from: from, head: head}
+//
+// A thief of the log's keys can make any bytes final. They are stored, but make no record. city tells whose keys count, and
+// may be nil.
+func (l *Ledger) Refill(ctx context.Context, from *mirrorstore.Log, head checkpoint.Checkpoint, city *roster.Member) error {
+	r := &refill{l: l, city: city, from: from, head: head}
 	if err := r.run(ctx); err != nil {
 		return fmt.Errorf("refilling %s: %w", l.origin, err)
 	}
@@ -64,6 +72,7 @@ func (l *Ledger) Refill(ctx context.Context, from *mirrorstore.Log, head checkpo
 
 type refill struct {
 	l    *Ledger
+	city *roster.Member
 	from *mirrorstore.Log
 	head checkpoint.Checkpoint
 }
@@ -104,34 +113,72 @@ func (r *refill) bundle(ctx context.Context, first uint64) error {
 	size, _ := r.l.log.Head()
 	var g logstore.Group
 	var bodies [][]byte
+	seen, bytes := map[[32]byte]bool{}, 0
 	for i, b := range entries {
-		e, err := entry.Parse(b)
+		index := first + uint64(i)
+		e, void, err := r.read(index, b)
 		if err != nil {
-			return fmt.Errorf("entry %d is one that this program can't read: %w", first+uint64(i), err)
+			return fmt.Errorf("entry %d is one that this program can't read: %w", index, err)
 		}
 		for _, f := range e.Files {
 			body, err := r.file(f)
-			if err != nil {
-				return fmt.Errorf("entry %d: %w", first+uint64(i), err)
-			}
 			if body != nil {
-				bodies = append(bodies, body)
-				g.StageBytes += len(body) + 512
+				bodies, bytes = append(bodies, body), bytes+len(body)
+			}
+			if err == nil && bytes > maxStaged {
+				err, bodies, bytes = r.stage(bodies, bodystore.StageBody), nil, 0
+			}
+			if err != nil {
+				return fmt.Errorf("entry %d: %w", index, err)
 			}
 		}
-		if first+uint64(i) >= size {
-			g.Leaves = append(g.Leaves, logstore.Leaf{Entry: b, Identity: e.Identity})
+		if index < size {
+			continue
 		}
+		_, repeat, err := r.l.log.IndexByIdentity(e.Identity)
+		if err != nil {
+			return err
+		}
+		if void || repeat || seen[e.Identity] {
+			e.Identity, g.HasVoid = logstore.VoidIdentity(index, proof.LeafHash(b)), true
+		}
+		g.Leaves, seen[e.Identity] = append(g.Leaves, logstore.Leaf{Entry: b, Identity: e.Identity}), true
 	}
-	if len(g.Leaves) == 0 {
-		return r.stage(bodies, bodystore.StageBody)
+	if err := r.stage(bodies, bodystore.StageBody); err != nil || len(g.Leaves) == 0 {
+		return err
 	}
-	g.Stage = func(w pebble.Writer, _ []uint64, _ []bool) error { return stageAll(w, bodies, bodystore.StageBody) }
 	result, err := r.l.log.Append(ctx, g)
 	if err == nil && slices.Contains(result.Fresh, false) {
 		err = errors.New("the log has one of these entries already, at another index")
 	}
 	return err
+}
+
+// maxStaged is how many bytes of bodies are collected for one write.
+const maxStaged = 8 << 20
+
+// read parses an entry, and reports whether it is void. It returns an error if an officer signed a kind of entry that
+// needs a newer program.
+func (r *refill) read(index uint64, b []byte) (e *entry.Entry, void bool, err error) {
+	e, err = entry.Parse(b)
+	if r.city == nil || err == nil && e.Signed == nil {
+		return e, false, err
+	}
+	envelope, forged := declaration.ParseEnvelope(b)
+	if forged == nil {
+		// A key that had ended will do: audits keep its statements in their records' chains.
+		forged = envelope.Verify(func(id declaration.KeyID) (ed25519.PublicKey, bool) {
+			key, _ := r.city.Publisher(id, index)
+			return key, key != nil
+		})
+	}
+	switch {
+	case err == nil:
+		return e, forged != nil || !r.city.Placed(e.Signed.Statement, index), nil
+	case forged != nil || envelope.PayloadType == act.PayloadType: // Anybody can copy the city's acts from the registry.
+		return &entry.Entry{}, true, nil
+	}
+	return nil, false, err
 }
 
 // file returns a file that must be stored, or nil if it is present or erased. If a notice erased it and the copy still
@@ -196,19 +243,12 @@ func (r *refill) stage(content [][]byte, how func(pebble.Writer, []byte) ([32]by
 	}
 	b := r.l.db.NewBatch()
 	defer b.Close() // its error is Commit's
-	if err := stageAll(b, content, how); err != nil {
-		return err
-	}
-	return r.l.db.Commit(b)
-}
-
-func stageAll(w pebble.Writer, content [][]byte, how func(pebble.Writer, []byte) ([32]byte, error)) error {
 	for _, c := range content {
-		if _, err := how(w, c); err != nil {
+		if _, err := how(b, c); err != nil {
 			return err
 		}
 	}
-	return nil
+	return r.l.db.Commit(b)
 }
 
 // finish makes the live records of what was filled in, and signs.

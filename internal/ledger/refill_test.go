@@ -100,13 +100,13 @@ func TestI2RefilledLogIsTheSame(t *testing.T) {
 	}
 	store, copied := held.store(t)
 	appendTo(t, copied, held.chunk(t, 0, 2))
-	if err := l.Refill(t.Context(), copied, held.head); err == nil || l.Published() != nil {
+	if err := l.Refill(t.Context(), copied, held.head, nil); err == nil || l.Published() != nil {
 		t.Errorf("signed below the head that was named: %v", err)
 	}
 	appendTo(t, copied, held.chunk(t, 2, 5))
 	other := held.head
 	other.Root[0] ^= 1
-	if err := l.Refill(t.Context(), copied, other); err == nil || l.Published() != nil {
+	if err := l.Refill(t.Context(), copied, other, nil); err == nil || l.Published() != nil {
 		t.Errorf("signed another root than was named: %v", err)
 	}
 	closeAll() // the crash: what is stored is not signed yet
@@ -115,7 +115,7 @@ func TestI2RefilledLogIsTheSame(t *testing.T) {
 	if loss, _ := l.Lost(); loss != ledger.LostState || l.Published() != nil {
 		t.Fatalf("after a crash: loss %v, published %v", loss, l.Published())
 	}
-	if err := l.Refill(t.Context(), copied, held.head); err != nil {
+	if err := l.Refill(t.Context(), copied, held.head, nil); err != nil {
 		t.Fatal(err)
 	}
 	if got := l.Published(); got == nil || got.Checkpoint.Size != held.head.Size || got.Checkpoint.Root != held.head.Root || l.ReadOnly() != "" {
@@ -126,7 +126,7 @@ func TestI2RefilledLogIsTheSame(t *testing.T) {
 		t.Errorf("the erased body: %v", err)
 	}
 	mustPublish(t, l, p.seal("not/6", owed("goes on")))
-	if err := l.Refill(t.Context(), copied, held.head); err == nil {
+	if err := l.Refill(t.Context(), copied, held.head, nil); err == nil {
 		t.Error("a log of which nothing is lost is refilled")
 	}
 	if err := store.Close(); err != nil {
@@ -173,7 +173,7 @@ func TestI2DataOfAnotherHistoryAreNotRefilled(t *testing.T) {
 	store, copied := held.store(t)
 	defer func() { _ = store.Close() }()
 	appendTo(t, copied, held.chunk(t, 0, 2))
-	if err := l.Refill(t.Context(), copied, held.head); err == nil || !strings.Contains(err.Error(), "move the data directory away") {
+	if err := l.Refill(t.Context(), copied, held.head, nil); err == nil || !strings.Contains(err.Error(), "move the data directory away") {
 		t.Errorf("Refill over another history: %v", err)
 	}
 	if loss, _ := l.Lost(); loss != ledger.LostState {
@@ -202,7 +202,7 @@ func TestI2LogThatGoesOnBeginsWithTheOldEntries(t *testing.T) {
 	store, copied := held.store(t)
 	defer func() { _ = store.Close() }()
 	appendTo(t, copied, held.chunk(t, 0, 2))
-	if err := l.Refill(t.Context(), copied, held.head); err != nil {
+	if err := l.Refill(t.Context(), copied, held.head, nil); err != nil {
 		t.Fatal(err)
 	}
 	if head := l.Published().Checkpoint; head.Size != 2 || head.Root != held.head.Root || l.ReadOnly() != "" {
@@ -231,7 +231,7 @@ func TestRefilledRecordsAreThoseOfAReplay(t *testing.T) {
 	l, closeAll = p.open()
 	store, copied := held.store(t)
 	appendTo(t, copied, held.chunk(t, 0, 3))
-	if err := errors.Join(l.Refill(t.Context(), copied, held.head), store.Close()); err != nil {
+	if err := errors.Join(l.Refill(t.Context(), copied, held.head, nil), store.Close()); err != nil {
 		t.Fatal(err)
 	}
 	closeAll()

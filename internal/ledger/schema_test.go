@@ -52,7 +52,7 @@ func TestLogWithALaterSchemaIsRefilled(t *testing.T) {
 	held := &copyOf{entries: [][]byte{later.Envelope}, bodies: [][]byte{later.Body}}
 	store, copied := held.store(t)
 	appendTo(t, copied, held.chunk(t, 0, 1))
-	if err := errors.Join(l.Refill(t.Context(), copied, checkpoint.Checkpoint{Origin: origin, Size: 1, Root: leafOf(later)}), store.Close()); err != nil {
+	if err := errors.Join(l.Refill(t.Context(), copied, checkpoint.Checkpoint{Origin: origin, Size: 1, Root: leafOf(later)}, nil), store.Close()); err != nil {
 		t.Fatal(err)
 	}
 	mustPublish(t, l, p.seal("not/1", owed("a better report"), next(declaration.Amend, 2, leafOf(later))))

@@ -175,7 +175,7 @@ func (k *keeper) checkNamedEnd(ctx context.Context, file []byte) error {
 	if final.Size == 0 || final.Size == end.Size && final.Root == end.Root || final.Size < end.Size && a.extends(ctx, final, end) == nil {
 		return nil
 	}
-	// No node can continue a log into which a thief has put malformed entries. The holders must sign what they give up.
+	// The holders may want to be rid of a thief's entries. They must then sign what they give up.
 	consent := fmt.Sprintf("This gives up final entries of a log that has %d.", final.Size)
 	if strings.HasPrefix(move.Message.GetReason(), consent) {
 		return nil

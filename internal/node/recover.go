@@ -12,6 +12,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/peers/recovery"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
@@ -67,7 +68,11 @@ func (m *member) recover(ctx context.Context) {
 			m.ledger.MustBegin(*begin)
 		}
 		err := recovery.Run(ctx, recovery.Options{
-			Ledger: m.ledger, Witnesses: m.askedWitnesses, Begin: m.beginning, Copies: m.ownCopies, Scratch: m.cfg.Data + ".refill", Retry: a.poll, Logger: a.logger,
+			Ledger: m.ledger, Witnesses: m.askedWitnesses, Begin: m.beginning, Scratch: m.cfg.Data + ".refill", Retry: a.poll, Logger: a.logger,
+			Copies: func() mirror.Log {
+				_ = a.update(ctx) // With an old roster, a new officer's statements would pass for forged. Polling reports errors.
+				return m.ownCopies()
+			},
 			Ask: func(ctx context.Context, id string) ([]byte, error) { return a.gossip.Head(ctx, id, m.origin, nil) },
 		})
 		if err == nil && m.stateLost && !m.lost() {

@@ -102,13 +102,13 @@ func (a *alliance) copied(ctx context.Context, head checkpoint.Checkpoint) bool 
 		urls = append(urls, client.MirrorURL(w.URL, head.Origin))
 	}
 	n := 0
-	for has := range askAll(ctx, a.places, urls, func(ctx context.Context, web *client.Web) (bool, error) {
+	for has, err := range askAll(ctx, a.places, urls, func(ctx context.Context, web *client.Web) (bool, error) {
 		log := client.NewLogReader(web)
 		note, err := log.Checkpoint(ctx)
 		signed, _ := checkpoint.Unverified(note) // A liar can say anything anyway.
 		return signed.Size >= head.Size && tile.NewTree(log, signed.Size, signed.Root).VerifyPrefix(ctx, head.Size, head.Root) == nil, err
 	}) {
-		if has {
+		if has && err == nil {
 			n++
 		}
 		if n == v.Mirrors() {

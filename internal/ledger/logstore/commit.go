@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"runtime"
 	"runtime/debug"
+	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -156,7 +157,8 @@ func (c *commit) refuseAll(err error) {
 // assemble fills the batch with every waiting group that passes its Check, and answers the others. Its own error is a
 // failure of the storage.
 func (c *commit) assemble() error {
-	if err := lookUpAll(c.log.db.Reader(), c.waiting, !c.log.opts.PureIdentity); err != nil {
+	impure := !c.log.opts.PureIdentity || slices.ContainsFunc(c.waiting, func(r *request) bool { return r.group.HasVoid })
+	if err := lookUpAll(c.log.db.Reader(), c.waiting, impure); err != nil {
 		return err
 	}
 	for {

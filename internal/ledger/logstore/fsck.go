@@ -313,7 +313,7 @@ func (f *fsck) indexes(out *Checked, index uint64, entry []byte, hash proof.Hash
 		return
 	}
 	byLeafHash := f.leafHashOf(out, index, hash)
-	byIdentity := entry != nil && f.Identity != nil && f.identityOf(out, index, entry)
+	byIdentity := entry != nil && f.Identity != nil && (IsVoid(f.r, index, hash) || f.identityOf(out, index, entry))
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if byLeafHash {
@@ -437,7 +437,7 @@ func (f *fsck) strayKeys(prefix byte, want *uint64, keyOf func(entry []byte) ([3
 		if entry == nil || f.damagedEntries[index] {
 			return // already reported as a damaged entry or a value beyond the end
 		}
-		if hash, err := keyOf(entry); err == nil && !bytes.Equal(hash[:], key[1:]) {
+		if hash, err := keyOf(entry); err == nil && !bytes.Equal(hash[:], key[1:]) && [32]byte(key[1:]) != VoidIdentity(index, proof.LeafHash(entry)) {
 			f.report(key, "says %d, but that entry has another key", index)
 		}
 	})

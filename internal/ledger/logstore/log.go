@@ -2,6 +2,8 @@ package logstore
 
 import (
 	"context"
+	"crypto/sha256"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -45,12 +47,26 @@ type Leaf struct {
 	Identity [32]byte // equal identities are one leaf: the first
 }
 
+// VoidIdentity is the identity of an entry that must stand at an index although it repeats another, or means nothing.
+// Only a log that is filled from a copy has such entries.
+func VoidIdentity(index uint64, leaf proof.Hash) [32]byte {
+	return sha256.Sum256(append(binary.BigEndian.AppendUint64([]byte("cityproof/void\n"), index), leaf[:]...))
+}
+
+// IsVoid reports whether the entry at an index is stored with its VoidIdentity.
+func IsVoid(r pebble.Reader, index uint64, leaf proof.Hash) bool {
+	at, ok, _ := lookUp(r, pebbledb.PrefixIdentity, VoidIdentity(index, leaf)) // After an error the caller checks it as any other.
+	return ok && at == index
+}
+
 // Group is a set of leaves that is written whole or not at all, in its order and without other leaves in between (apart
 // from repeats, which keep their first index).
 //
 // Nothing that it refers to may change after it was given to Append, not even after an Append that ended early.
 type Group struct {
 	Leaves []Leaf
+	// HasVoid must be set if a leaf has a VoidIdentity. Options.PureIdentity does not hold for those.
+	HasVoid bool
 
 	// Check, if set, runs in the writer before anything of the group is written. Through r it sees everything durable
 	// and every earlier group of the same commit. index[i] is the index that leaf i has or would get; fresh[i] says that

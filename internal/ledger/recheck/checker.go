@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -165,11 +166,22 @@ func (c *Checker) where(p place) string {
 }
 
 // checkIndexes looks up the next entry by leaf hash and by identity. Equal entries are stored only once, so both
-// indexes must point to this entry.
+// indexes must point to this entry, unless it is void.
 func (c *Checker) checkIndexes(entry []byte, leaf Hash) error {
 	if len(entry) == 0 {
 		return &MismatchError{What: fmt.Sprintf("the length of entry %d", c.at.next), Where: c.where(c.at), Stored: []byte{0, 0}}
 	}
+	err := c.checkUnique(entry, leaf)
+	if err != nil { // A void entry's identity binds it to its index and its hash (pebbledb/FORMAT.md).
+		void := sha256.Sum256(slices.Concat([]byte("cityproof/void\n"), number(c.at.next), leaf[:]))
+		if c.checkIndex('i', "identity", entry, void) == nil {
+			return nil
+		}
+	}
+	return err
+}
+
+func (c *Checker) checkUnique(entry []byte, leaf Hash) error {
 	if err := c.checkIndex('h', "leaf hash", entry, leaf); err != nil {
 		return err
 	}

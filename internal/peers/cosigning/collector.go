@@ -178,7 +178,7 @@ func (c *Collector) Collect(ctx context.Context, witnesses []Witness, want int, 
 		if errors.As(r.err, new(refusedError)) {
 			refused++
 		}
-		out.Refused = refused > max(len(witnesses)-want, (len(witnesses)-1)/3) // The liars alone must not end a round.
+		out.Refused = want < len(witnesses) && refused > len(witnesses)-want // A caller who wants all may do with fewer.
 		if out.Signed >= want || out.Refused || ahead > max(len(witnesses)-want, 0) {
 			cancel()
 		}

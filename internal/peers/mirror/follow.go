@@ -264,6 +264,9 @@ func (f *follower) bundle(ctx context.Context, index, size uint64, kept *atomic.
 	if err != nil {
 		return nil, err
 	}
+	if slices.ContainsFunc(entries, func(e []byte) bool { return len(e) == 0 }) {
+		return nil, errors.New("it has an empty entry, which no node could recover")
+	}
 	skip := 0
 	if size > first {
 		skip = int(size - first) //nolint:gosec // less than a bundle

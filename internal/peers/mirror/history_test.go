@@ -57,3 +57,11 @@ func TestHalfABranchGivesWayToTheFinalHead(t *testing.T) {
 		}
 	}
 }
+
+func TestEmptyEntryIsNotSigned(t *testing.T) {
+	w := newWorld(t)
+	w.log.Append(nil)
+	if err := w.follow(); err == nil || w.cosigned() != 0 {
+		t.Errorf("Follow = %v, and the mirror signed size %d", err, w.cosigned())
+	}
+}

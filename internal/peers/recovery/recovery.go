@@ -122,7 +122,7 @@ func (r *run) refill(ctx context.Context, head checkpoint.Checkpoint) (err error
 		err = r.asked.Agree(ctx, log, r.answers)
 	}
 	if err == nil {
-		err = r.Ledger.Refill(ctx, log, head)
+		err = r.Ledger.Refill(ctx, log, head, r.Copies().Member)
 	}
 	if err = errors.Join(err, store.Close()); err == nil {
 		err = os.RemoveAll(r.Scratch)

@@ -44,6 +44,7 @@ type alliance struct {
 
 	looking     chan struct{}     // has an element while the registry is asked for news; guards the following
 	lastPoll    time.Time         // when the last poll ended
+	polled      int64             // the version of root.json at the last poll
 	unknownKey  declaration.KeyID // the key that caused the last poll
 	heardQuorum bool              // a quorum of witnesses has shown its registry since the start
 

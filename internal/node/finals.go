@@ -126,7 +126,7 @@ func (a *alliance) tryHeads(ctx context.Context, m *roster.Member, origin string
 			return errNoFinal
 		}
 		id := signed{keys[0].Key().ID(), v.Checkpoint.Size, v.Checkpoint.Root}
-		if tried[id] {
+		if tried[id] && again {
 			return errNoFinal
 		}
 		tried[id] = again
@@ -139,13 +139,14 @@ func (a *alliance) tryHeads(ctx context.Context, m *roster.Member, origin string
 		}
 		return sign(h)
 	}
-	if err = try(newest, false); err == nil {
+	kept := a.local.lastFinal(origin)
+	if log, _ := a.known(origin); log.Frozen != "" && try(kept, true) == nil { // A vain round could use up all the time.
 		return nil
 	}
-	if note := a.local.lastFinal(origin); note != nil && try(note, true) == nil {
+	if err = try(newest, false); err == nil || try(kept, true) == nil {
 		return nil
 	}
-	for note, askErr := range a.witnessedHeads(ctx, origin, a.follower.Versions()...) {
+	for note, askErr := range a.witnessedHeads(ctx, origin, a.everWitnesses()) {
 		if askErr == nil && try(note, true) == nil {
 			return nil
 		}

@@ -93,12 +93,12 @@ const refreshTimeout = 3 * time.Second
 
 func (a *alliance) look(ctx context.Context) error {
 	defer func() { a.lastPoll = time.Now() }()
-	version := a.follower.Root().Version
 	if err := a.findVersions(ctx); err != nil {
 		return err
 	}
 	defer func() {
-		if a.follower.Root().Version != version {
+		if version := a.follower.Root().Version; version != a.polled { // Gossip may have brought it between two polls.
+			a.polled = version
 			a.wakeAll()
 		}
 	}()
@@ -122,11 +122,12 @@ func (a *alliance) look(ctx context.Context) error {
 
 // readStoredRegistry replays the registry from this node's disk, so that officers can publish while the network is down.
 func (a *alliance) readStoredRegistry(ctx context.Context) {
-	log, err := a.local.log(a.registryOrigin())
-	if err != nil {
-		return
+	var src registry.Sources
+	for _, v := range a.registries() {
+		if log, err := a.local.log(v.Terms.Registry.Origin); err == nil {
+			src = append(src, storedLog{log})
+		}
 	}
-	src := storedLog{log}
 	a.resume(ctx, src)
 	if note := a.local.note(a.registryOrigin()); note != nil && a.follower.Newest().Root() == nil {
 		_ = a.follower.Assume(ctx, src, note) // Polling goes on without it.
@@ -134,10 +135,10 @@ func (a *alliance) readStoredRegistry(ctx context.Context) {
 }
 
 // resume returns to the registry heads of the last run: the final one, and the one that a local witness signed last.
-// It ignores errors, because a new root.json may have made them useless.
+// It ignores errors, because the copy may be lost; polling then tries again.
 func (a *alliance) resume(ctx context.Context, src registry.Source) {
 	if note, err := os.ReadFile(a.finalFile()); err == nil {
-		_ = a.follower.Follow(ctx, src, note)
+		_ = a.follower.Resume(ctx, src, note)
 	}
 	for _, h := range a.local {
 		if h.witness == nil {
@@ -190,16 +191,20 @@ func (a *alliance) checkQueued(ctx context.Context) {
 	}
 }
 
-// readSignedRegistry replays the registry up to a head that need not be final, if this process knows no final one yet.
+// readSignedRegistry replays the registry up to a head that need not be final, while none is final under the newest root.json.
 // New witnesses need that after a restart: no head is final before they have asked the old ones, whose keys are in the registry.
 func (a *alliance) readSignedRegistry(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, followTimeout)
 	defer cancel()
 	if a.follower.State().Note == nil {
-		a.resume(ctx, a.registrySource())
+		var src registry.Sources
+		for _, v := range a.registries() {
+			src = append(src, a.registryOf(v)...)
+		}
+		a.resume(ctx, src)
 	}
 	for _, src := range a.registrySource() {
-		if a.follower.State().Note != nil {
+		if a.follower.IsCurrent(a.roster()) {
 			return
 		}
 		note := a.local.note(a.registryOrigin())

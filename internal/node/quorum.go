@@ -148,7 +148,7 @@ func (a *alliance) signWithRegistry(ctx context.Context, v *root.Root, shown cos
 // node or the mirrors. It returns nil if there is none. If quick is set, a quorum of answers is enough.
 func (a *alliance) witnessedRegistry(ctx context.Context, v *root.Root, least uint64, quick bool) (best []byte, at *roster.Roster) {
 	answers := 0
-	for note, err := range a.witnessedHeads(ctx, v.Terms.Registry.Origin, v) {
+	for note, err := range a.witnessedHeads(ctx, v.Terms.Registry.Origin, v.Witnesses) {
 		answers++
 		head, parseErr := checkpoint.Unverified(note)
 		if err == nil && parseErr == nil && head.Size >= least && v.CheckMirrored(note, registryKeys(v), v.Terms.Quorum) == nil {
@@ -174,15 +174,11 @@ func (a *alliance) rosterAt(ctx context.Context, head checkpoint.Checkpoint) (*r
 	return r, registry.Replay(ctx, r, a.registrySource(), head)
 }
 
-// witnessedHeads yields the note that each witness of these versions claims to have signed last of a log.
-func (a *alliance) witnessedHeads(ctx context.Context, origin string, versions ...*root.Root) iter.Seq2[[]byte, error] {
+// witnessedHeads yields the note that each witness claims to have signed last of a log.
+func (a *alliance) witnessedHeads(ctx context.Context, origin string, witnesses []root.Witness) iter.Seq2[[]byte, error] {
 	var urls []string
-	for _, v := range versions {
-		for _, w := range v.Witnesses {
-			if url := client.WitnessURL(w.URL, origin); !slices.Contains(urls, url) {
-				urls = append(urls, url)
-			}
-		}
+	for _, w := range witnesses {
+		urls = append(urls, client.WitnessURL(w.URL, origin))
 	}
 	return askAll(ctx, a.places, urls, func(ctx context.Context, web *client.Web) ([]byte, error) {
 		return client.NewLogReader(web).Checkpoint(ctx)

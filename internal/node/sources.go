@@ -68,10 +68,34 @@ func (a *alliance) placesOf(origin string) []string {
 	return urls
 }
 
-// copiesOf are the witnesses' mirrors of logs.
+// everWitnesses returns the current witnesses, and then the former ones.
+func (a *alliance) everWitnesses() (out []root.Witness) {
+	for _, v := range slices.Backward(a.follower.Versions()) {
+		out = append(out, v.Witnesses...)
+	}
+	return distinctURLs(out)
+}
+
+func distinctURLs(all []root.Witness) (out []root.Witness) {
+	for _, w := range all {
+		if !slices.ContainsFunc(out, func(o root.Witness) bool { return o.URL == w.URL }) {
+			out = append(out, w)
+		}
+	}
+	return out
+}
+
+// registries returns the last version of root.json that names each registry, the newest first.
+func (a *alliance) registries() []*root.Root {
+	all := slices.Clone(a.follower.Versions())
+	slices.Reverse(all)
+	return slices.CompactFunc(all, func(x, y *root.Root) bool { return x.Terms.Registry.Origin == y.Terms.Registry.Origin })
+}
+
+// copiesOf returns the current and former witnesses' mirrors of logs.
 func (a *alliance) copiesOf(origins ...string) (out []*client.LogReader) {
 	for _, o := range origins {
-		for _, w := range a.follower.Root().Witnesses {
+		for _, w := range a.everWitnesses() {
 			if a.local.hasCity(w.Member) {
 				continue
 			}
@@ -109,7 +133,7 @@ func (a *alliance) registryOf(v *root.Root) registry.Sources {
 		out = append(out, storedLog{log})
 	}
 	var urls []string
-	for _, w := range a.follower.Root().Witnesses {
+	for _, w := range distinctURLs(slices.Concat(a.follower.Root().Witnesses, v.Witnesses)) {
 		urls = append(urls, client.MirrorURL(w.URL, origin))
 	}
 	for _, url := range append(urls, v.Terms.Registry.URL+"/log") {

@@ -95,8 +95,7 @@ func (a *alliance) signedLastAt(ctx context.Context, member, origin string, vers
 }
 
 // copied implements takeover.Witness.Copied.
-func (a *alliance) copied(ctx context.Context, head checkpoint.Checkpoint) bool {
-	v := a.follower.Root()
+func (a *alliance) copied(ctx context.Context, v *root.Root, head checkpoint.Checkpoint) bool {
 	var urls []string
 	for _, w := range v.Witnesses {
 		urls = append(urls, client.MirrorURL(w.URL, head.Origin))
@@ -160,6 +159,9 @@ func (a *alliance) pendingTakeover(origin string) *holding {
 // vouch checks that this node may name a head as a log's newest. A city that has lost its disk signs on from there.
 func (a *alliance) vouch(ctx context.Context, head checkpoint.Checkpoint) error {
 	v := a.follower.Root()
+	if len(a.remoteURLs(v.Witnesses)) == len(v.Witnesses) {
+		return fmt.Errorf("by version %d of root.json this node is no witness", v.Version)
+	}
 	for _, h := range a.local {
 		if w := v.Witness(h.cfg.City); w != nil && !h.cfg.Registry && (h.witness == nil || !h.peers.Knows(w.Witness)) {
 			return errors.New("this node has lost what its witness signed")

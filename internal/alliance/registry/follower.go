@@ -114,14 +114,44 @@ func (f *Follower) Version(n int64) *root.Root {
 // Newest returns the newest known roster, even if its head is not final. A witness must respect what it has already
 // checked.
 func (f *Follower) Newest() *roster.Roster {
-	final, checked := f.Roster(), f.checked.Load()
-	if ahead(checked, final) {
-		return checked
+	best := f.Roster()
+	if checked := f.checked.Load(); ahead(checked, best) {
+		best = checked
 	}
-	if final.Root() == nil {
-		return f.assumed.Load()
+	assumed := f.assumed.Load()
+	if hash, _ := assumed.RootAt(best.Size()); ahead(assumed, best) && !f.IsCurrent(best) && hash == best.TreeRoot() {
+		return assumed
 	}
-	return final
+	return best
+}
+
+// IsCurrent reports whether a roster names the same witnesses and registry keys as the newest root.json.
+func (f *Follower) IsCurrent(r *roster.Roster) bool {
+	return r.Root() != nil && sameSigners(r.Root(), f.Root())
+}
+
+// Resume starts from a head that this node has itself seen final, perhaps under an older root.json. No later head may
+// contradict it.
+func (f *Follower) Resume(ctx context.Context, src Source, note []byte) error {
+	for _, v := range slices.Backward(f.Versions()) {
+		then, err := NewFollower(v)
+		if err != nil {
+			return err
+		}
+		if _, err := then.final(note); err != nil {
+			continue
+		}
+		if v.Same(f.Root()) {
+			return f.Follow(ctx, src, note)
+		}
+		if err = then.Follow(ctx, src, note); err == nil {
+			if was := f.State(); was.Note == nil {
+				f.state.CompareAndSwap(was, then.State())
+			}
+		}
+		return err
+	}
+	return root.ErrNotFinal
 }
 
 // ahead reports whether one roster is newer than another. It compares root.json versions first, because the registry
@@ -155,6 +185,10 @@ func (f *Follower) Adopt(next *root.Root) error {
 	}
 	if err := root.CheckWitnesses(f.versions, next); err != nil {
 		return err
+	}
+	origin := next.Terms.Registry.Origin
+	if origin != newest.Terms.Registry.Origin && slices.ContainsFunc(f.versions, func(v *root.Root) bool { return v.Terms.Registry.Origin == origin }) {
+		return fmt.Errorf("the origin %s was used before", origin) // No registry could ever hold this version.
 	}
 	f.versions = append(f.versions, next)
 	return nil
@@ -245,7 +279,7 @@ type refusal struct {
 }
 
 // Assume is Check for a head that only the registry's keys vouch for. Newest uses it until a final or checked head is
-// known, and it binds the follower to nothing.
+// current, and it binds the follower to nothing.
 func (f *Follower) Assume(ctx context.Context, src Source, note []byte) error {
 	head, err := f.verify(note)
 	if err != nil {
@@ -268,7 +302,7 @@ func (f *Follower) replayInto(ctx context.Context, newest *atomic.Pointer[roster
 	if err != nil {
 		return err
 	}
-	if !sameSigners(r.Root(), f.Root()) {
+	if newest == &f.checked && !f.IsCurrent(r) {
 		return errLacks(f.Root())
 	}
 	for {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/registry"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 )
 
@@ -53,4 +54,21 @@ func TestReplayReadsBundlesFromTheQuickestSource(t *testing.T) {
 			t.Errorf("Follow = %v after %d requests for files, want one for each of two bundles", err, n)
 		}
 	})
+}
+
+func TestRestartKeepsWhatWasFinalBeforeAMove(t *testing.T) {
+	a := newAlliance(t)
+	f, first, note, size := newFollower(t, a.Root), a.Root, a.RegistryNote(), a.Roster.Size()
+	next := alliancetest.NewRegistry(t, "busan.example/registry/log")
+	a.Next(func(d *root.Draft) {
+		d.Terms.Registry.Origin, d.Terms.Registry.VKeys = next.Origin, next.Entry.GetLogVkeys()
+	})
+	if err := errors.Join(f.Adopt(a.Root), f.Resume(t.Context(), a.Registry, note)); err != nil || f.Roster().Size() != size {
+		t.Errorf("Resume = %v with %d entries, want %d", err, f.Roster().Size(), size)
+	}
+	back := alliancetest.NextDraft(a.Root)
+	back.Terms.Registry = first.Terms.Registry
+	if err := f.Adopt(alliancetest.SignRoot(t, a.Root, back, "root 1", "root 2", "root 3")); err == nil {
+		t.Error("a version that moves the registry back is adopted")
+	}
 }

@@ -20,6 +20,7 @@ import (
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
@@ -174,10 +175,10 @@ func registryOf(file string) (out root.Registry, err error) {
 }
 
 // writeVersion writes an unsigned root.json with the given witnesses, or else those of d. in is nil for a new alliance.
-func writeVersion(a *app.App, v *version, d *root.Draft, witnesses []*act.Member, in *app.Registry) error {
+func writeVersion(a *app.App, v *version, d *root.Draft, witnesses []*act.Member, in *roster.Roster) error {
 	var prev *root.Root
 	if in != nil {
-		prev = in.Newest
+		prev = in.Root()
 	}
 	out := cmp.Or(v.out, map[bool]string{true: "root.json", false: fmt.Sprintf("root.%d.json", d.Version)}[prev == nil])
 	if _, err := os.Lstat(out); !errors.Is(err, fs.ErrNotExist) {
@@ -205,7 +206,7 @@ func writeVersion(a *app.App, v *version, d *root.Draft, witnesses []*act.Member
 	if err == nil && prev != nil {
 		err = prev.CheckNext(r)
 	}
-	if err == nil && prev != nil && prev.Same(in.Root()) { // else the registry's node will say what is wrong
+	if err == nil && prev != nil {
 		err = in.CheckVersion(r)
 	}
 	if err != nil {
@@ -285,7 +286,7 @@ it ended. Put the new and the previous root.json beside that configuration.`,
 }
 
 func nextVersion(ctx context.Context, a *app.App, v *version) error {
-	in, err := lastRegistry(ctx, a, v.root)
+	in, then, err := lastRegistry(ctx, a, v.root)
 	if err != nil {
 		return err
 	}
@@ -320,7 +321,7 @@ func nextVersion(ctx context.Context, a *app.App, v *version) error {
 		}
 	}
 	slices.SortFunc(d.Terms.Heads, func(a, b root.Head) int { return strings.Compare(a.Origin, b.Origin) })
-	return writeVersion(a, v, &d, witnesses, in)
+	return writeVersion(a, v, &d, witnesses, then)
 }
 
 // signRoot signs a version of root.json.

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
@@ -19,31 +18,72 @@ import (
 
 // The root holders must be able to write the next root.json while nothing becomes final, because that is when they need it.
 
-// lastRegistry is like ReadRegistry. If no head is final under the newest root.json, it reads what the mirrors hold.
-func lastRegistry(ctx context.Context, a *app.App, rootFile string) (*app.Registry, error) {
+// lastRegistry reads the registry at its last final head, under any version of root.json. It also returns the roster as
+// it will be once the later versions are entered.
+func lastRegistry(ctx context.Context, a *app.App, rootFile string) (in *app.Registry, then *roster.Roster, err error) {
 	newest, err := a.NewestRoot(ctx, rootFile)
+	if err != nil {
+		return nil, nil, err
+	}
+	var later []*root.Root // newest first
+	for v := newest; ; {
+		if in == nil {
+			if in, err = finalUnder(ctx, a, newest, v); err != nil {
+				return nil, nil, err
+			}
+		}
+		if in != nil && in.Root().Version >= v.Version {
+			break
+		}
+		before, _ := app.AskWitnesses(ctx, newest, func(ctx context.Context, node string) (*root.Root, error) { return rootBefore(ctx, a, node, v) })
+		if len(before) == 0 {
+			return nil, nil, app.Unknown(errors.New("no witness shows a final head of the registry"), "start their nodes, and try again")
+		}
+		later, v = append(later, v), before[0]
+	}
+	then = in.Clone()
+	for _, v := range slices.Backward(later) {
+		file, _ := v.Format() // It was parsed from these bytes.
+		entry, _, err := then.Entry(file)
+		if err == nil {
+			_, err = then.Apply(entry, file)
+		}
+		if err != nil {
+			return nil, nil, fmt.Errorf("version %d of root.json does not fit the registry: %w", v.Version, err)
+		}
+	}
+	return in, then, nil
+}
+
+// finalUnder reads the registry up to the largest head that the witnesses of v made final. It returns nil if those of newest
+// know none.
+func finalUnder(ctx context.Context, a *app.App, newest, v *root.Root) (*app.Registry, error) {
+	origin := newest.Terms.Registry.Origin // Under this name a node serves the last head that it saw final.
+	if v == newest {
+		if head, _ := a.AskFinal(ctx, v, origin); head == nil {
+			return nil, nil
+		}
+		return a.AwaitRegistry(ctx, v, 1)
+	}
+	f, err := registry.NewFollower(v)
 	if err != nil {
 		return nil, err
 	}
-	if head, _ := a.AskFinal(ctx, newest, newest.Terms.Registry.Origin); head != nil || newest.Version == 1 {
-		return a.AwaitRegistry(ctx, newest, 1)
-	}
-	chain := []*root.Root{newest}
-	for v := newest; v.Version > 1; {
-		before, _ := app.AskWitnesses(ctx, newest, func(ctx context.Context, node string) (*root.Root, error) { return rootBefore(ctx, a, node, v) })
-		if len(before) == 0 {
-			break
+	finals, _ := app.AskWitnesses(ctx, newest, func(ctx context.Context, address string) (*client.Final, error) {
+		node, err := a.Nodes.Open(address)
+		if err != nil {
+			return nil, err
 		}
-		v = before[0]
-		chain = append(chain, v)
+		return client.GetFinal(ctx, node, origin)
+	})
+	src := slices.Concat(a.RegistrySources(newest, v.Terms.Registry.Origin), a.RegistrySources(v, v.Terms.Registry.Origin))
+	for _, final := range finals {
+		_ = f.Resume(ctx, src, final.Checkpoint) // It may be of an earlier version, or a lie.
 	}
-	for _, v := range chain {
-		if r := mirroredRegistry(ctx, a, v); r.Root() != nil && slices.ContainsFunc(chain, r.Root().Same) {
-			a.Note("%s", a.Fit("warning: no head of the registry is final, so the members are as the mirrors have them. Compare every new key with its city."))
-			return &app.Registry{Roster: r, Newest: newest}, nil
-		}
+	if f.State().Note == nil {
+		return nil, nil
 	}
-	return nil, app.Unknown(errors.New("too few witnesses have a copy of the registry"), "start their nodes, and try again")
+	return &app.Registry{Roster: f.Roster(), Newest: newest}, nil
 }
 
 // rootBefore fetches the version that v follows.
@@ -59,35 +99,19 @@ func rootBefore(ctx context.Context, a *app.App, address string, v *root.Root) (
 	return before, err
 }
 
-// mirroredRegistry replays the valid entries of v's registry, up to a head that at least one honest mirror has. The
-// roster is empty if there is none.
-func mirroredRegistry(ctx context.Context, a *app.App, v *root.Root) *roster.Roster {
-	origin, r := v.Terms.Registry.Origin, &roster.Roster{}
-	heads := headsAt(ctx, a, v, client.MirrorURL, origin, func([]byte) ([]*checkpoint.Verifier, error) { return act.Verifiers(v.Log[:]...) })
-	for _, h := range heads {
-		others := slices.DeleteFunc(slices.Clone(heads), func(o checkpoint.Checkpoint) bool { return o.Size != h.Size || o.Root != h.Root })
-		if len(others) > v.Corrupt() {
-			err := registry.Replay(ctx, r, a.RegistrySources(v, origin), h)
-			if _, invalid := errors.AsType[*registry.InvalidError](err); err == nil || invalid {
-				return r
-			}
-			break
-		}
-	}
-	return &roster.Roster{}
-}
-
-// headsAt returns the heads of a log that the witnesses' nodes show and the log has signed, the largest first. A node that
-// knows none gives the empty head.
-func headsAt(ctx context.Context, a *app.App, v *root.Root, place func(node, origin string) string, origin string,
-	keysOf func(note []byte) ([]*checkpoint.Verifier, error)) []checkpoint.Checkpoint {
+// witnessed returns the last heads of a member's log at the other witnesses of v. The member itself could sign any.
+func witnessed(ctx context.Context, a *app.App, v *root.Root, m *roster.Member) []checkpoint.Checkpoint {
+	origin, own := m.Origin(), v.Witness(m.ID())
 	heads, _ := app.AskWitnesses(ctx, v, func(ctx context.Context, node string) (checkpoint.Checkpoint, error) {
-		empty := checkpoint.Checkpoint{Origin: origin, Root: proof.EmptyRoot()}
-		note, err := headAt(ctx, a, place(node, origin))
+		empty := checkpoint.Checkpoint{Origin: origin}
+		if own != nil && own.URL == node {
+			return empty, errors.New("it is the log's own node")
+		}
+		note, err := headAt(ctx, a, client.WitnessURL(node, origin))
 		if client.IsNotFound(err) {
 			return empty, nil
 		}
-		keys, unknown := keysOf(note)
+		keys, unknown := m.LogKeys(note)
 		if err = cmp.Or(err, unknown); err != nil {
 			return empty, err
 		}
@@ -97,7 +121,6 @@ func headsAt(ctx context.Context, a *app.App, v *root.Root, place func(node, ori
 		}
 		return signed.Checkpoint, nil
 	})
-	slices.SortFunc(heads, func(x, y checkpoint.Checkpoint) int { return cmp.Compare(y.Size, x.Size) })
 	return heads
 }
 
@@ -108,12 +131,12 @@ func lastHeads(ctx context.Context, a *app.App, in *app.Registry) ([]root.Head, 
 	}
 	out := []root.Head{named(in.Newest.Terms.Registry.Origin, in.Size(), in.TreeRoot())}
 	for _, m := range in.Members() {
-		heads := headsAt(ctx, a, in.Newest, client.WitnessURL, m.Origin(), m.LogKeys)
+		heads := witnessed(ctx, a, in.Newest, m)
 		if !in.Root().SameWitnesses(in.Newest) { // The newest witnesses may never have begun.
-			heads = append(heads, headsAt(ctx, a, in.Root(), client.WitnessURL, m.Origin(), m.LogKeys)...)
+			heads = append(heads, witnessed(ctx, a, in.Root(), m)...)
 		}
 		if len(heads) == 0 {
-			return nil, app.Unknown(fmt.Errorf("no witness tells where %s stands", m.Origin()), "start their nodes, and try again")
+			return nil, app.Unknown(fmt.Errorf("no other witness tells where %s stands", m.Origin()), "start their nodes, and try again")
 		}
 		h := slices.MaxFunc(append([]checkpoint.Checkpoint{m.LastEnd()}, heads...), func(x, y checkpoint.Checkpoint) int { return cmp.Compare(x.Size, y.Size) })
 		if h.Size == 0 {

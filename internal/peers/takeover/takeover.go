@@ -7,6 +7,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"net/http"
 	"slices"
 	"time"
 
@@ -30,8 +31,8 @@ type Witness struct {
 	Ask func(ctx context.Context, member, origin string, version []byte) (note []byte, err error)
 	// Extends checks that a head begins with a smaller one. It returns ErrTwoHistories if not.
 	Extends func(ctx context.Context, small, large checkpoint.Checkpoint) error
-	// Copied reports whether an honest mirror has a registry up to a head, with entries that keep the rules. Only Beginning needs it.
-	Copied func(ctx context.Context, head checkpoint.Checkpoint) bool
+	// Copied reports whether an honest mirror of v has a registry up to a head, with entries that keep the rules. Only Beginning needs it.
+	Copied func(ctx context.Context, v *root.Root, head checkpoint.Checkpoint) bool
 }
 
 // ErrTwoHistories says that no head extends all that the witnesses before have signed.
@@ -195,7 +196,10 @@ func (w *Witness) holds(ctx context.Context, c checkpoint.Checkpoint, origin str
 	if brought == nil || old == nil {
 		return fmt.Errorf("versions %d and %d of root.json, between which the witnesses changed, are not both known here", since-1, since)
 	}
-	named := brought.HeadOf(origin) != nil // start has it
+	head, named := w.named(brought, origin)
+	if err := w.extends(ctx, head, c); err != nil {
+		return err
+	}
 	heads, err := w.ask(ctx, origin, brought, old)
 	var silent *recovery.SilentError
 	if err != nil && !(named && errors.As(err, &silent)) {
@@ -225,6 +229,17 @@ func (w *Witness) holds(ctx context.Context, c checkpoint.Checkpoint, origin str
 	return w.holds(ctx, c, origin, old.Terms.WitnessesSince, last)
 }
 
+// named returns the head of a log that a version names. A log that came after the registry's named head counts as
+// named and empty, because the holders could not know it.
+func (w *Witness) named(v *root.Root, origin string) (head checkpoint.Checkpoint, ok bool) {
+	if h := v.HeadOf(origin); h != nil {
+		return h.Checkpoint(), true
+	}
+	r, last := w.Follower.Roster(), v.HeadOf(v.Terms.Registry.Origin)
+	m := r.ByOrigin(origin)
+	return head, last != nil && m != nil && r.Statuses(m.ID())[0].Index >= last.Checkpoint().Size
+}
+
 // signedBefore reports whether more than corrupt of the heads contain c. It begins with the smallest, because a liar's
 // larger one may be slow to compare.
 func (w *Witness) signedBefore(ctx context.Context, c checkpoint.Checkpoint, heads []recovery.Named, corrupt int) bool {
@@ -237,7 +252,7 @@ func (w *Witness) signedBefore(ctx context.Context, c checkpoint.Checkpoint, hea
 	})
 }
 
-var errGrown = errors.New("the log must not grow any more, and this head was not signed before")
+var errGrown = &witness.RefusedError{Status: http.StatusForbidden, Err: errors.New("the log must not grow any more, and this head was not signed before")}
 
 // movedFrom returns a registry's predecessor and the version that moved it, or nil.
 func (w *Witness) movedFrom(origin string) (before string, moved *root.Root) {
@@ -269,6 +284,9 @@ func (w *Witness) ask(ctx context.Context, origin string, brought, old *root.Roo
 		return nil, err
 	}
 	asked := &recovery.Witnesses{Quorum: old.Terms.Quorum, Keys: w.logKeys, Patience: patience}
+	if w.Witness == nil { // A new registry must hear all: it can't begin again when a late witness turns out to be ahead.
+		asked.Patience = 0
+	}
 	for _, o := range old.Witnesses {
 		asked.Members = append(asked.Members, o.Member)
 	}
@@ -300,8 +318,8 @@ func (w *Witness) Beginning(ctx context.Context, origin string) (best checkpoint
 		if named := v.HeadOf(before); named != nil {
 			heads = append(heads, recovery.Named{Checkpoint: named.Checkpoint()})
 		}
-		best = w.choose(ctx, best, heads)
-		if err = w.holds(ctx, best, origin, moved.Version, false); err == nil && best.Size > 0 {
+		best = w.choose(ctx, old, best, heads)
+		if err = w.holds(ctx, best, origin, w.Follower.Root().Terms.WitnessesSince, false); err == nil && best.Size > 0 {
 			best.Origin = origin
 			return best, ctx.Err()
 		}
@@ -310,10 +328,13 @@ func (w *Witness) Beginning(ctx context.Context, origin string) (best checkpoint
 }
 
 // choose returns the head that extends least and most of the others, or least.
-func (w *Witness) choose(ctx context.Context, least checkpoint.Checkpoint, heads []recovery.Named) checkpoint.Checkpoint {
+func (w *Witness) choose(ctx context.Context, old *root.Root, least checkpoint.Checkpoint, heads []recovery.Named) checkpoint.Checkpoint {
 	best, most := least, 0
 	for _, h := range heads {
-		if h.Size == 0 || h.Size == best.Size && h.Root == best.Root && most > 0 || !w.Copied(ctx, h.Checkpoint) {
+		if h.Size == 0 || h.Size == best.Size && h.Root == best.Root && most > 0 {
+			continue
+		}
+		if !w.Copied(ctx, old, h.Checkpoint) && !w.Copied(ctx, w.Follower.Root(), h.Checkpoint) {
 			continue
 		}
 		n := 0

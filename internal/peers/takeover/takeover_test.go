@@ -258,14 +258,14 @@ func TestRegistryThatMoves(t *testing.T) {
 	// One of four witnesses shows a larger head by the old keys, whose last entry breaks the rules.
 	g.tree = &alliancetest.Tree{Leaves: tile.LeafHashes(g.Registry.Entries[:size])}
 	g.nodes[old[2]].says = before.Note(t, size+1, proof.LeafHash(nil), g.Now, g.Cities[old[2]])
-	copied := func(_ context.Context, c checkpoint.Checkpoint) bool { return c.Size <= size }
+	copied := func(_ context.Context, _ *root.Root, c checkpoint.Checkpoint) bool { return c.Size <= size }
 	node := &takeover.Witness{Follower: g.nodes[newer[0]].Follower, Ask: g.ask, Extends: g.nodes[newer[0]].Extends, Copied: copied}
 	if c, err := node.Beginning(t.Context(), next.Origin); err != nil || c.Origin != next.Origin || c.Size != size || c.Root != hash {
 		t.Errorf("the new registry begins at size %d, %v, want %d", c.Size, err, size)
 	}
 	// The mirrors are too slow for any head but an old one, which a liar names.
 	g.nodes[old[2]].says = before.Note(t, 2, g.tree.Root(2), g.Now)
-	node.Copied = func(_ context.Context, c checkpoint.Checkpoint) bool { return c.Size == 2 }
+	node.Copied = func(_ context.Context, _ *root.Root, c checkpoint.Checkpoint) bool { return c.Size == 2 }
 	node.Follower, _ = registry.NewFollower(g.Roster.Roots()[0])
 	must(t, node.Follower.Adopt(g.Root))
 	if c, err := node.Beginning(t.Context(), next.Origin); err == nil {
@@ -436,4 +436,27 @@ func TestNewWitnessKeepsWhatItSignedOutsideTheAlliance(t *testing.T) {
 	g.change(same, newer...)
 	g.accepts("de-ulm", 60, "")
 	g.accepts("it-pisa", 40, "")
+}
+
+// The holders name the registry's head, and then move it before the new witnesses have signed anything.
+func TestNamedHeadBindsAMovedRegistry(t *testing.T) {
+	g := newGroup(t)
+	size, hash := g.Roster.Size(), g.Roster.TreeRoot()
+	g.change(func(d *root.Draft) {
+		d.Terms.Heads = []root.Head{{Origin: g.Registry.City.Origin, Size: int64(size), Root: hash[:]}}
+	}, newer...)
+	next := alliancetest.NewRegistry(t, "busan.example/registry/log")
+	g.Next(func(d *root.Draft) {
+		d.Terms.Registry.Origin, d.Terms.Registry.VKeys = next.Origin, next.Entry.GetLogVkeys()
+	})
+	g.tree = &alliancetest.Tree{Leaves: tile.LeafHashes(g.Registry.Entries)}
+	for _, id := range old {
+		g.nodes[id].away = true
+	}
+	w := *g.nodes["de-ulm"].Witness // as one that knows no final head
+	w.Follower, _ = registry.NewFollower(g.Roster.Roots()[0])
+	for _, v := range g.Roster.Roots() {
+		must(t, w.Follower.Adopt(v))
+	}
+	g.acceptsOf(next.Origin, &w, size, "")
 }

@@ -304,7 +304,9 @@ func (w *Witness) prepare(ctx context.Context, r *Request, h *head, log Log, key
 		return last, refuse(http.StatusServiceUnavailable, "%w", err)
 	}
 	if err == nil && !known && log.Begin != nil { // it asks others: not for whoever shows something that nobody holds
-		if err := log.Begin(ctx, h.c, h.closed(log)); err != nil {
+		if err := log.Begin(ctx, h.c, h.closed(log)); errors.As(err, &refused) {
+			return last, err
+		} else if err != nil {
 			return last, refuse(http.StatusServiceUnavailable, "this witness can't go on with this head from where those before it ended: %w", err)
 		}
 	}

@@ -60,7 +60,7 @@ func TestArchiveVerifiesWithoutAnyNode(t *testing.T) {
 }
 
 func TestArchiveNamesItsGaps(t *testing.T) {
-	const page = "<html><script>evil()</script>"
+	const page = "<script/x>evil()</script>"
 	w, log := archivedWorld(t, func(log *alliancetest.Log) {
 		log.Declare(1, "officer-1")
 		log.SayRaw([]byte(page), 1, "officer-1", func(*declaration.Statement) {})

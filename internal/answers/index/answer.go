@@ -240,6 +240,7 @@ func (w *writer) addAnswer(ctx context.Context, r *revision) {
 		return
 	}
 	facets, d, starts := ownFacets(r), notSaid(), ""
+	w.Incomplete = w.Incomplete || len(facets) > maxFacets
 	if kind := r.Subject.Kind; kind == declaration.DataUse {
 		d = dataOf(r.body.GetDataUse())
 		facets += d.String()

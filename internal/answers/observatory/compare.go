@@ -85,10 +85,17 @@ func (c *comparison) pair(published Published) {
 		}
 		c.pairs = append(c.pairs, &pair{id: id, record: record, row: row, new: cellsOf(row.Body)})
 	}
+	barred := map[string]bool{}
+	for id, r := range unseen {
+		if r.Body == nil && c.Titles[id] != "" {
+			barred[c.Titles[id]] = true
+		}
+	}
 	maps.DeleteFunc(unseen, func(_ string, r Record) bool { return r.Body == nil || r.Withdrawn })
 	c.rejoin(unseen, content, true)
 	c.rejoin(unseen, Title, false)
 	c.rejoin(unseen, anonymousContent, false)
+	c.pairs = slices.DeleteFunc(c.pairs, func(p *pair) bool { return p.record.Body == nil && barred[rowColumn.Fingerprint(Title(p.row.Body))] })
 	for _, id := range slices.Sorted(maps.Keys(unseen)) {
 		c.pairs = append(c.pairs, &pair{id: id, record: unseen[id], new: map[changes.Column]string{rowColumn: "missing"}})
 	}

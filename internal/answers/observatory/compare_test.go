@@ -254,3 +254,11 @@ func TestALostColumnIsReported(t *testing.T) {
 		t.Errorf("Lost = %q, want impactassessment", lost)
 	}
 }
+
+func TestT36ErasedRowStaysOutUnderANewID(t *testing.T) {
+	r := newRegister(t, "CC0")
+	r.published[RowID(r.drafts[0].Body)] = Record{Subject: "dep/1"}
+	r.rows[0]["id"] = "x"
+	r.want(quiet, 0)
+	r.want(quiet, 0)
+}

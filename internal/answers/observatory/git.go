@@ -15,7 +15,7 @@ import (
 
 // commits fetches a git repository and returns the versions of the source's file in it. It
 // checks nothing out, so nothing in the repository is run.
-func (s *Store) commits(ctx context.Context, source Source, o Observer) ([]Snapshot, error) {
+func (s *Store) commits(ctx context.Context, source Source, o Observer, now time.Time) ([]Snapshot, error) {
 	remote, path, _ := strings.Cut(strings.TrimPrefix(source.From, "git+"), "#")
 	if path == "" && source.Format == dutch {
 		path = "data/algoritmes.json"
@@ -38,6 +38,9 @@ func (s *Store) commits(ctx context.Context, source Source, o Observer) ([]Snaps
 	for line := range strings.Lines(string(log)) {
 		commit, date, _ := strings.Cut(strings.TrimSpace(line), " ")
 		if at, err := time.Parse(time.RFC3339, date); err == nil {
+			if n := len(list); n > 0 && (at.Before(list[n-1].At) || at.After(now)) { // A false date must not hide a commit.
+				at = list[n-1].At
+			}
 			list = append(list, Snapshot{at.UTC(), func() ([]byte, error) { return s.git(ctx, o, "cat-file", "blob", commit+":"+path) }})
 		}
 	}
@@ -48,7 +51,7 @@ func (s *Store) commits(ctx context.Context, source Source, o Observer) ([]Snaps
 func (s *Store) git(ctx context.Context, o Observer, args ...string) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
-	cmd := exec.CommandContext(ctx, "git", args...) //nolint:gosec // the user's own source, after "--"
+	cmd := exec.CommandContext(ctx, "git", append([]string{"-c", "http.followRedirects=false"}, args...)...) //nolint:gosec // the user's own source, after "--"
 	cmd.Env = append(os.Environ(), "GIT_DIR="+filepath.Join(s.Dir, "git"), "GIT_TERMINAL_PROMPT=0",
 		"GIT_ALLOW_PROTOCOL=https:http:ssh:file", "GIT_HTTP_USER_AGENT=git/2 "+o.userAgent())
 	out, complaint := &boundedBuffer{room: importer.MaxInput}, &boundedBuffer{room: 64 << 10}

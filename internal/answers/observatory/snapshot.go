@@ -32,7 +32,7 @@ func (s *Store) Snapshots(ctx context.Context, source Source, o Observer, since,
 	}
 	switch {
 	case strings.HasPrefix(source.From, "git+"):
-		list, err = s.commits(ctx, source, o)
+		list, err = s.commits(ctx, source, o, now)
 		start = cmp.Or(start, now)
 	case source.IsRemote():
 		list = []Snapshot{{now, func() ([]byte, error) { return s.download(ctx, source.From, o, now) }}}

@@ -19,6 +19,8 @@ type State struct {
 	// Rows gives the row of each published subject. An erased body no longer names its row, and
 	// that row must not be published again.
 	Rows map[string]string `json:"rows"`
+	// Titles has a fingerprint of each published row's title, by which an erased row is known under a new id.
+	Titles map[string]string `json:"titles"`
 
 	Position time.Time `json:"position,omitzero"` // Snapshot.At of the last reading
 	Tried    time.Time `json:"tried,omitzero"`    // the last run
@@ -79,6 +81,12 @@ func (s *State) Recall(published Published, source Source, r Record, by declarat
 func (s *State) remember(published Published, row string, r Record) {
 	if s.Rows == nil {
 		s.Rows = map[string]string{}
+	}
+	if s.Titles == nil {
+		s.Titles = map[string]string{}
+	}
+	if r.Body != nil {
+		s.Titles[row] = rowColumn.Fingerprint(Title(r.Body))
 	}
 	published[row], s.Rows[r.Subject] = r, row
 }

@@ -1,10 +1,10 @@
 package archive
 
 import (
+	"bytes"
 	"context"
 	"crypto/sha256"
 	"fmt"
-	"net/http"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/alliance/entry"
@@ -136,7 +136,7 @@ func (c *logCopy) copyFiles(ctx context.Context, raw []byte) error {
 			continue
 		}
 		body, err := c.Source.File(ctx, f.Sum)
-		if err != nil || looksLikeMarkup(body) {
+		if err != nil || looksLikeMarkup(body) || e.Signed != nil && !bytes.HasPrefix(body, []byte("{")) {
 			c.missing++
 			continue
 		}
@@ -152,9 +152,10 @@ func (c *logCopy) copyFiles(ctx context.Context, raw []byte) error {
 	return ctx.Err()
 }
 
+// looksLikeMarkup reports whether a browser might take a file without a type for a page. Browsers differ in the tags
+// that they look for, so any will do.
 func looksLikeMarkup(b []byte) bool {
-	sniffed := http.DetectContentType(b)
-	return strings.HasPrefix(sniffed, "text/html") || strings.HasPrefix(sniffed, "text/xml")
+	return bytes.HasPrefix(bytes.TrimLeftFunc(b, func(r rune) bool { return r <= ' ' || r > '~' }), []byte("<"))
 }
 
 func (c *logCopy) copyAttachments(ctx context.Context, s *declaration.Statement, raw []byte) error {

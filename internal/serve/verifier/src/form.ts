@@ -10,6 +10,9 @@ import { maxFile, verifier } from "./receipt";
 import { type Report, draw, stopped, tell, worst } from "./report";
 import { fallback } from "./signature";
 
+// Chromium shares one storage among all local files, so any file that the reader has opened could confirm its own root.
+if (location.protocol === "file:") Object.defineProperty(window, "localStorage", { value: null });
+
 /** maxReceipts is more than any page is made from. */
 const maxReceipts = 100;
 

@@ -21,8 +21,15 @@ test("verifier.html", async (t) => {
     assert.deepEqual(await violations(page), []);
   });
 
-  await t.test("it remembers the file, and words each situation", async () => {
+  await t.test("it ignores a root that another local file has stored", async () => {
+    await page.addInitScript((file) => localStorage.setItem("cityproof.root", JSON.stringify({ file, confirmed: true })), input.files["root 1"]);
     await page.reload();
+    await says(["final", "root 1"], /^if: /);
+    await press(page, "I have compared it");
+    assert.match(await outcome(page), /^proved: /);
+  });
+
+  await t.test("it words each situation", async () => {
     for (const [name, want] of Object.entries({
       "three of four": /^proved: .*3 of 4 witnesses/,
       "two of four": /^notfinal: .*2 of 4 witnesses. 3 are needed/,
@@ -61,6 +68,8 @@ test("verifier.html", async (t) => {
       dataTransfer.items.add(new File([content], "a.receipt"));
       document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
     }, input.files.final);
+    await outcome(page);
+    await choose(page, file("root 1"));
     assert.match(await outcome(page), /^if: مُثبَت/);
   });
 });

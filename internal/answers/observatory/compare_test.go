@@ -262,3 +262,29 @@ func TestT36ErasedRowStaysOutUnderANewID(t *testing.T) {
 	r.want(quiet, 0)
 	r.want(quiet, 0)
 }
+
+func TestAFingerprintInACellIsAChange(t *testing.T) {
+	r := newRegister(t, "CC0")
+	r.set(1, "impactassessment", changes.Column("impactassessment").Fingerprint("Ja"))
+	r.want("0 new. 1 changed.", 1)
+}
+
+func TestDisguisedAddressesAreMasked(t *testing.T) {
+	r := newRegister(t, "CC0")
+	r.set(1, "doel", "Vraag privacy.jan.smit@dorp.example of https://dorp.example/?aan=jan.smit%40dorp.example")
+	r.want("0 new. 1 changed.", 1)
+	if text := r.drafts[0].Body.String(); strings.Contains(text, "smit") {
+		t.Errorf("a person's address would be published: %s", text)
+	}
+}
+
+func TestARegisterCannotBackdateADownload(t *testing.T) {
+	now := time.Date(2026, 9, 1, 0, 0, 0, 0, time.UTC)
+	data := []byte(`{"fetched_at": "2026-01-01T00:00:00Z", "algoritmes": [{"id": "1", "title": "Teller", "organisatie": "Dorp"}]}`)
+	for from, want := range map[string]time.Month{"kept.json": time.January, "https://register.example/all": time.September} {
+		r, err := Source{Name: dutch, Format: dutch, From: from}.Read(data, now, now)
+		if err != nil || r.At.Month() != want {
+			t.Errorf("reading of %s = %v, %v, want one of %v", from, r, err, want)
+		}
+	}
+}

@@ -39,7 +39,7 @@ type Stamp struct {
 }
 
 // Read parses a file of the source that was taken at the given time. If the file states a time
-// of its own that is not after now, that one counts.
+// of its own that is not after now, that one counts; for a remote file it must be recent too.
 func (s Source) Read(data []byte, at, now time.Time) (*Reading, error) {
 	opt := importer.Options{Quote: true, Provenance: declaration.ImportedByOthers,
 		Language: cmp.Or(s.Language, "en"), Country: s.Country, Accountable: s.Organisation}
@@ -50,7 +50,8 @@ func (s Source) Read(data []byte, at, now time.Time) (*Reading, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !report.Made.IsZero() && !report.Made.After(now) {
+	stale := s.IsRemote() && at.Sub(report.Made) > 24*time.Hour // A register must not backdate its changes.
+	if !report.Made.IsZero() && !report.Made.After(now) && !stale {
 		at = report.Made
 	}
 	sum := sha256.Sum256(data)
@@ -73,6 +74,11 @@ func (s Source) Read(data []byte, at, now time.Time) (*Reading, error) {
 		b.Source.Register, b.Source.ReadAt = new(s.Register()), new(r.At.Format(time.RFC3339))
 		b.Source.File = &declarationv1.SourceFile{Sha256: sum[:], Size: new(uint32(len(data)))} //nolint:gosec // at most importer.MaxInput
 		d.EffectiveOn = declaration.DateOf(r.At)
+		for _, cell := range b.Source.Said {
+			if changes.IsFingerprint(cell.GetValue()) { // It would pass for the text that it replaces.
+				cell.Value = new(strings.Replace(cell.GetValue(), ":", " ", 1))
+			}
+		}
 		if s.Licence == "" {
 			dropProse(b)
 		}

@@ -3,6 +3,7 @@ package importer
 import (
 	"html"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -28,7 +29,7 @@ var block = regexp.MustCompile(`(?i)^</?(?:p|br|div|ul|ol|li|h[1-6]|table|tr|blo
 
 var entity = regexp.MustCompile(`&(?:[a-zA-Z][a-zA-Z0-9]{1,31}|#[0-9]{1,7}|#[xX][0-9a-fA-F]{1,6});`)
 
-var mail = regexp.MustCompile(`[\p{L}\p{N}._%+'-]{1,64}@(?:[\p{L}\p{N}-]{1,63}\.){1,8}\p{L}{2,63}`)
+var mail = regexp.MustCompile(`[\p{L}\p{N}._%+'-]{1,64}(?:@|%40)(?:[\p{L}\p{N}-]{1,63}\.){1,8}\p{L}{2,63}`)
 
 // clean makes a source's text fit to be signed, and says what it changed:
 //
@@ -111,7 +112,7 @@ func tidyLines(s string) string {
 
 // maskMail puts "[…]" in place of addresses that may be a person's.
 func maskMail(s string) string {
-	if !strings.Contains(s, "@") {
+	if !strings.Contains(s, "@") && !strings.Contains(s, "%40") {
 		return s // most texts by far, and the search costs more than all the rest
 	}
 	return mail.ReplaceAllStringFunc(s, func(m string) string {
@@ -122,13 +123,13 @@ func maskMail(s string) string {
 	})
 }
 
-// roles are first words of mailboxes that belong to an office.
+// roles are the words of mailboxes that belong to an office.
 var roles = func() map[string]bool {
 	m := map[string]bool{}
 	for _, w := range strings.Fields(`info contact privacy avg gdpr fg dpo foi woo post mail mailbox postbus
 		gemeente stadhuis stad city town council county office loket balie klantcontact klantcontactcentrum kcc
 		algoritme algoritmes algoritmeregister algorithm algorithms ai register registers data opendata sensoren sensors
-		help helpdesk support service services servicedesk team enquiries enquiry press pers media communicatie
+		help desk helpdesk support service services servicedesk team enquiries enquiry press pers media communicatie
 		communications webmaster security informatieveiligheid transparency digital digitaal cctv cameras police politie`) {
 		m[w] = true
 	}
@@ -138,9 +139,9 @@ var roles = func() map[string]bool {
 // roleMailbox reports whether an address clearly belongs to an office. All others count as
 // personal: a dropped address is easy to add, but a published one stays in the log.
 func roleMailbox(address string) bool {
-	local, _, _ := strings.Cut(strings.ToLower(address), "@")
-	first := strings.FieldsFunc(local, func(r rune) bool { return strings.ContainsRune("._-+", r) })
-	return len(first) > 0 && roles[first[0]]
+	local, _, _ := strings.Cut(strings.ReplaceAll(strings.ToLower(address), "%40", "@"), "@")
+	parts := strings.FieldsFunc(local, func(r rune) bool { return strings.ContainsRune("._-+", r) })
+	return len(parts) > 0 && !slices.ContainsFunc(parts, func(w string) bool { return !roles[w] })
 }
 
 // shorten cuts a text to at most limit characters at a space, and ends it with an

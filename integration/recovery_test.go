@@ -69,14 +69,7 @@ func TestI2LostDiskComesBackFromTheOthers(t *testing.T) {
 	if code, _ := m.cosigns(o); code != http.StatusNotFound {
 		t.Errorf("the witness whose heads are lost answers %d, want 404", code)
 	}
-	for _, role := range []string{"witness", "mirror"} {
-		file := m.file("node/keys/" + role + ".key")
-		if err := os.Rename(file, file+".lost"); err != nil {
-			t.Fatal(err)
-		}
-		m.must(0, cityproof, "keygen", file, "--role", role, "--plain")
-	}
-	m.own(0, "member", "change", "--new", m.file("node/keys/witness.key"), "--new", m.file("node/keys/mirror.key"))
+	m.newWitnessKeys()
 	a.nextRoot()
 	a.must(0, "alliance", "submit", a.root)
 	m.stop()
@@ -89,9 +82,12 @@ func TestI2LostDiskComesBackFromTheOthers(t *testing.T) {
 func TestI2LostRegistryComesBackFromTheOthers(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
-	a := newAlliance(t, 4)
+	a := onThisMachine(t, noAnchors) // An anchor that is lost before it is final would later prove two histories.
+	a.found(4)
+	a.begin()
 	m := a.all[0]
 	old := m.declare(0, patience)
+	a.awaitEverywhere(a.sizes())
 	before := m.killFinal()
 	m.loses("data", "state", "mirror", "registry/data", "registry/state")
 	m.start()

@@ -2,6 +2,7 @@ package integration_test
 
 import (
 	"fmt"
+	"os"
 	"slices"
 	"testing"
 
@@ -70,4 +71,54 @@ func TestI2RecoveryCountsNoWipedWitness(t *testing.T) {
 	m.logged("has lost what its witness signed")
 	a.all[1].launch()
 	m.logged("the log is back and signs again")
+}
+
+// newWitnessKeys replaces the files of the witness and mirror keys, and changes the member's entry.
+func (m *member) newWitnessKeys(args ...string) {
+	m.a.t.Helper()
+	for _, role := range []string{"witness", "mirror"} {
+		file := m.file("node/keys/" + role + ".key")
+		if err := os.Rename(file, file+".lost"); err != nil {
+			m.a.t.Fatal(err)
+		}
+		m.must(0, cityproof, "keygen", file, "--role", role, "--plain")
+		args = append(args, "--new", file)
+	}
+	m.own(0, append([]string{"member", "change"}, args...)...)
+}
+
+// Two of four members lose their disks, one of them with the registry. They return as witnesses with new keys.
+func TestAllianceRestartsWithoutSpareMembers(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	a := onThisMachine(t, noAnchors)
+	a.found(3)
+	a.begin()
+	lost := a.all[:2]
+	receipt := lost[1].declare(0, patience)
+	a.awaitEverywhere(a.sizes())
+	args := []string{"--heads", "--witness", a.all[2].id, "--witness", a.all[3].id}
+	for _, m := range lost {
+		m.kill()
+		m.loses("data", "state", "mirror", "registry/data", "registry/state")
+	}
+	for _, m := range lost {
+		m.launch()
+		m.logged("this node witnesses nobody")
+		m.newWitnessKeys("--no-submit", "--out", m.file("change.json"))
+		args = append(args, "--witness", m.file("change.json"))
+	}
+	a.nextRoot(args...)
+	for _, m := range a.all {
+		copyAll(t, a.root, m.file("node/root.2.json"))
+	}
+	for _, m := range lost {
+		m.stop()
+		m.launch()
+	}
+	a.takeOver()
+	for _, m := range lost {
+		a.must(0, "alliance", "submit", m.file("change.json"), "--root", a.root)
+	}
+	a.renew(receipt)
 }

@@ -291,7 +291,7 @@ func (r *Roster) checkKeys(now *act.Member, m *Member) error {
 	}
 	logs := 0
 	for _, k := range now.NewKeys(old) {
-		if was := r.claimed(k.Raw); was != "" && (m != nil || was != use(k.Role, now.ID())) {
+		if was := r.claimed(k.Raw); was != "" && was != reserved(k.Role, now.ID()) {
 			return fmt.Errorf("the new %s key with the id %s is %s already, or was", k.Role, declaration.KeyIDOf(k.Raw), was)
 		}
 		if k.Role == act.RoleLog {

@@ -292,6 +292,9 @@ func (r *Roster) Last() (entry []byte, path []proof.Hash) {
 // use says what a key is for.
 func use(role act.Role, id string) string { return fmt.Sprintf("the %s key of %s", role, id) }
 
+// reserved describes a witness's key that root.json names before the member's entry has it.
+func reserved(role act.Role, id string) string { return use(role, id) + " in root.json" }
+
 // claimed describes the use of a key, or returns "" if it was never used.
 func (r *Roster) claimed(key []byte) string { return r.keys[string(key)] }
 
@@ -310,8 +313,8 @@ func keysOfRoot(v *root.Root) map[string]string {
 		out[string(k.Key)] = registrysKey
 	}
 	for _, w := range v.Witnesses {
-		out[string(w.Key.Key().Key)] = use(act.RoleWitness, w.Member)
-		out[string(w.MirrorKey.Key().Key)] = use(act.RoleMirror, w.Member)
+		out[string(w.Key.Key().Key)] = reserved(act.RoleWitness, w.Member)
+		out[string(w.MirrorKey.Key().Key)] = reserved(act.RoleMirror, w.Member)
 	}
 	return out
 }
@@ -354,8 +357,8 @@ func (r *Roster) CheckVersion(next *root.Root) error {
 	return r.checkKeysOfRoot(next)
 }
 
-// checkKeysOfRoot checks that the witnesses of the next version have keys that were theirs in the registry, and that no other key
-// of it had another use in an earlier version.
+// checkKeysOfRoot checks that the witnesses of the next version were admitted, and that no key of it had another use
+// in an earlier version. A witness's keys need not be in its entry: without a quorum, no new entry becomes final.
 //
 // A member's act must not invalidate a version that was valid when its holders signed it. Old witnesses stop signing
 // once they see a new version, so rejecting it would halt the alliance. A witness may therefore have changed its keys
@@ -370,10 +373,8 @@ func (r *Roster) checkKeysOfRoot(next *root.Root) error {
 		}
 	}
 	for _, w := range next.Witnesses {
-		for role, key := range map[act.Role][]byte{act.RoleWitness: w.Key.Key().Key, act.RoleMirror: w.MirrorKey.Key().Key} {
-			if r.claimed(key) != use(role, w.Member) {
-				return fmt.Errorf("the %s key of the witness %s in it was never in that member's entry", role, w.Member)
-			}
+		if r.members[w.Member] == nil {
+			return fmt.Errorf("the witness %s was never a member", w.Member)
 		}
 	}
 	return nil

@@ -59,11 +59,11 @@ func TestRoot(t *testing.T) {
 		}, ""},
 		"a witness that is no member": {func(t *testing.T, a *alliancetest.Alliance) []byte {
 			return version(t, a, witnesses(a, alliancetest.NewCity(t, "fr-lyon")))
-		}, "was never in that member's entry"},
-		"a witness with a key that nobody has": {func(t *testing.T, a *alliancetest.Alliance) []byte {
+		}, "was never a member"},
+		"a witness with a key that its entry does not have yet": {func(t *testing.T, a *alliancetest.Alliance) []byte {
 			last := a.Witnesses()[3].Renew(t, "", map[string]string{"witness": "new"})
 			return version(t, a, witnesses(a, last))
-		}, "was never in that member's entry"},
+		}, ""},
 		"a root key that was the secretariat's": {func(t *testing.T, a *alliancetest.Alliance) []byte {
 			return version(t, a, func(d *root.Draft) {
 				was := alliancetest.Public("secretariat 1")

@@ -26,6 +26,7 @@ import (
 
 // signing holds the flags of the commands that sign acts.
 type signing struct {
+	noSubmit                     bool
 	root, passphraseFile, reason string
 	keys                         []string
 	yes                          bool
@@ -153,6 +154,10 @@ func decide(ctx context.Context, a *app.App, s *signing, in *app.Registry, paper
 		}
 		if err != nil {
 			return app.Refused(fmt.Errorf("the alliance's rules forbid this: %w", err), "nothing was entered")
+		}
+		if s.noSubmit {
+			a.Say("Signed %s. It has no effect before\n  cityproof alliance submit %[1]s", p.file)
+			return app.WriteFile(p.file, file)
 		}
 		done, err := submit(ctx, a, in.Newest, file)
 		if err != nil {

@@ -279,7 +279,7 @@ it ended. Put the new and the previous root.json beside that configuration.`,
 	v.flags(cmd)
 	app.RootFlag(cmd, &v.root)
 	f := cmd.Flags()
-	f.StringArrayVar(&v.witnesses, "witness", nil, "`id` of a member that is a witness from now on (repeat: all of them)")
+	f.StringArrayVar(&v.witnesses, "witness", nil, "`id` of a witness from now on, or the file of its signed change (repeat: all of them)")
 	f.StringVar(&v.registry, "registry-config", "", "configuration `file` of the node that the registry moves to")
 	f.BoolVar(&v.heads, "heads", false, "name each log's last head, if too few old witnesses remain to report it")
 	return cmd
@@ -300,11 +300,11 @@ func nextVersion(ctx context.Context, a *app.App, v *version) error {
 	}
 	var witnesses []*act.Member
 	for _, id := range v.witnesses {
-		m := in.Member(id)
-		if m == nil || m.Left {
-			return app.Usage(fmt.Errorf("the witness %s is no member", id), "name all witnesses from now on: cityproof alliance next-root"+witnessFlags(in))
+		m, err := witnessEntry(in, id)
+		if err != nil {
+			return err
 		}
-		witnesses = append(witnesses, m.Member)
+		witnesses = append(witnesses, m)
 	}
 	if v.registry != "" {
 		if d.Terms.Registry, err = registryOf(v.registry); err != nil {

@@ -69,6 +69,7 @@ nothing there: it will start with all entries of the old one.`,
 	f.StringArrayVar(&c.newKeys, "new", nil, "`file` of a new key (repeat)")
 	f.StringArrayVar(&c.drop, "drop", nil, "`label` of an officer whose key is retired (repeat)")
 	f.StringVar(&c.end, "end", "", "`file` with the old log's last head that counts, if its witnesses signed two")
+	f.BoolVar(&c.noSubmit, "no-submit", false, "only write the signed file")
 	leave := &cobra.Command{
 		Use: "leave", Short: "End your city's membership", Args: cobra.NoArgs,
 		Long:    "Ends your city's membership. What it declared stays, and stays true.",

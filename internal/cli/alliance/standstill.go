@@ -6,7 +6,9 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
+	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
@@ -146,4 +148,23 @@ func lastHeads(ctx context.Context, a *app.App, in *app.Registry) ([]root.Head, 
 	}
 	a.Note("%s", a.Fit("warning: these heads rest on the witnesses that are left. Have each city compare its own before you sign."))
 	return out, nil
+}
+
+// witnessEntry returns a member's entry. name is its id, or a file with a change that the registry would accept. The file
+// lets a witness return with new keys while no change can become final.
+func witnessEntry(in *app.Registry, name string) (*act.Member, error) {
+	if m := in.Member(name); m != nil && !m.Left {
+		return m.Member, nil
+	}
+	if !strings.HasSuffix(name, ".json") {
+		return nil, app.Usage(fmt.Errorf("the witness %s is no member", name), "name all witnesses from now on: cityproof alliance next-root"+witnessFlags(in))
+	}
+	p, err := readActFile(name, act.Change)
+	if err != nil {
+		return nil, err
+	}
+	if _, _, err := in.Entry(p.signed.Format()); err != nil {
+		return nil, app.Refused(fmt.Errorf("%s: %w", name, err), "the city writes it with cityproof member change --no-submit, and two of its keys")
+	}
+	return p.signed.Member, nil
 }

@@ -24,7 +24,7 @@ import (
 
 // archiver holds the arguments of archive.
 type archiver struct {
-	register
+	Register
 	dir, url  string
 	languages []string
 	asJSON    bool
@@ -40,7 +40,7 @@ database into a new folder. Any file server can host it. Readers check records
 in their browser, and cityproof audit checks the whole folder, when no node is
 left. Search, combined filters, feeds and other dates need a node.
 
-An archive never changes. If a city erases a text later, write a new one.` + aboutIndex,
+An archive never changes. If a city erases a text later, write a new one.` + AboutIndex,
 		Example: "  cityproof archive site\n  cityproof archive site --url https://archive.example/2026 --lang nl,en",
 		Args:    cobra.ExactArgs(1),
 	}

@@ -21,7 +21,7 @@ import (
 
 // changeLister runs the commands changes and diff.
 type changeLister struct {
-	register
+	Register
 	index.ChangeQuery
 	lang     string
 	limit    int
@@ -30,7 +30,7 @@ type changeLister struct {
 }
 
 func (l *changeLister) bind(a *app.App, cmd *cobra.Command) *cobra.Command {
-	l.flags(cmd)
+	l.Flags(cmd)
 	cmd.Flags().StringVar(&l.Effect, "effect", "", "only this `effect`: weakens, strengthens or neutral")
 	cmd.Flags().StringVar(&l.Field, "field", "", "only this `field`, such as retention")
 	cmd.Flags().StringVar(&l.Since, "since", "", "only changes logged on this `day` or later")
@@ -52,7 +52,7 @@ func changesCommand(a *app.App) *cobra.Command {
 		Use:   "changes",
 		Short: "List what cities changed, and what that weakens",
 		Long: `Tells each change of a record in one sentence, newest first, with the city's
-reason. A day with a star is the city's own word: no witness has dated it yet.` + aboutIndex,
+reason. A day with a star is the city's own word: no witness has dated it yet.` + AboutIndex,
 		Example: "  cityproof changes --effect weakens --field retention --since 2026-01-01",
 		Args:    cobra.NoArgs,
 	})
@@ -67,7 +67,7 @@ func diffCommand(a *app.App) *cobra.Command {
 		Use:   "diff [CITY/]SUBJECT",
 		Short: "Show how one record has changed, field by field",
 		Long: `Shows the old and the new value of every field that changed in a record, or in
-the data uses and assessments that it relies on, newest first.` + aboutIndex,
+the data uses and assessments that it relies on, newest first.` + AboutIndex,
 		Example: "  cityproof diff nl-kanaalstad/dep/1 --since 2026-06-01\n  cityproof diff nl-kanaalstad/use/1 --revision 2",
 		Args:    cobra.ExactArgs(1),
 	})

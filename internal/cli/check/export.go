@@ -36,11 +36,11 @@ func exportCommand(a *app.App) *cobra.Command {
           would take for a formula begin with an apostrophe
   jsonl   statement and body exactly as they were signed
   jsonld  data uses as DCAT-AP datasets, services as CPSV-AP public services
-  sqlite  the whole index with all revisions, as cityproof query sees it` + aboutIndex,
+  sqlite  the whole index with all revisions, as cityproof query sees it` + AboutIndex,
 		Example: "  cityproof export --city nl-kanaalstad --out kanaalstad.csv\n  cityproof export --out register.sqlite",
 		Args:    cobra.NoArgs,
 	}
-	e.flags(cmd)
+	e.Flags(cmd)
 	cmd.Flags().StringVar(&e.format, "format", "", "`format` (default: by the ending of --out, or csv)")
 	cmd.Flags().BoolVar(&e.asJSON, "json", false, "the same as --format jsonl")
 	cmd.Flags().StringVar(&e.out, "out", "", "`file` to write (default: standard output)")
@@ -53,7 +53,7 @@ func exportCommand(a *app.App) *cobra.Command {
 }
 
 type exporter struct {
-	register
+	Register
 	format, out, city, kind, lang string
 	withdrawn, asJSON             bool
 }
@@ -73,9 +73,9 @@ func runExport(ctx context.Context, a *app.App, e *exporter) error {
 	case e.format == "sqlite" && (e.out == "" || e.city != "" || kind != ""):
 		return app.Usage(errors.New("a SQLite export is one file with the whole register"), "give --out FILE, and neither --city nor --kind")
 	case e.format == "sqlite":
-		return e.use(ctx, a, func(x *index.Index) error {
+		return e.Use(ctx, a, func(x *index.Index) error {
 			// SQLite fills the empty file that Replace has created.
-			err := durable.Replace(e.out, 0o644, func(io.Writer) error { return x.Export(ctx, e.asOf, e.out+".new") })
+			err := durable.Replace(e.out, 0o644, func(io.Writer) error { return x.Export(ctx, e.AsOf, e.out+".new") })
 			if err == nil {
 				a.Say("The register is in %s", e.out)
 			}

@@ -26,13 +26,15 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// register holds the flags of the commands that ask the local index, which is built from verified logs.
-type register struct {
-	node, trust, root, workspace, asOf string
+// Register holds the flags of the commands that ask the local index, which is built from verified logs.
+type Register struct {
+	AsOf string // empty: now
+
+	node, trust, root, workspace string
 }
 
-// aboutIndex ends the help of those commands.
-const aboutIndex = `
+// AboutIndex ends the help of those commands.
+const AboutIndex = `
 
 The answer comes from an index on this machine, which is first brought up to
 date: from the final heads of all members of your alliance, or with --trust from
@@ -40,32 +42,33 @@ one city's log. Every entry is verified, so no server has to be trusted. If a
 log can't be read, the rest is shown and the exit code is 3. The index is kept
 in $XDG_CACHE_HOME/cityproof and may be deleted.`
 
-func (r *register) flags(cmd *cobra.Command) {
+// Flags adds the flags to cmd.
+func (r *Register) Flags(cmd *cobra.Command) {
 	r.sourceFlags(cmd)
-	cmd.Flags().StringVar(&r.asOf, "as-of", "", "answer for the end of this `day` (default: now)")
+	cmd.Flags().StringVar(&r.AsOf, "as-of", "", "answer for the end of this `day` (default: now)")
 }
 
-func (r *register) sourceFlags(cmd *cobra.Command) {
+func (r *Register) sourceFlags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&r.node, "node", "", "read only from this `address` or folder")
 	cmd.Flags().StringVar(&r.trust, "trust", "", "trust `file` of a city in no alliance")
 	cmd.Flags().StringVar(&r.workspace, "workspace", "", "workspace `file` that names that city's node")
 	app.RootFlag(cmd, &r.root)
 }
 
-// view is use for typed queries.
-func (r *register) view(ctx context.Context, a *app.App, f func(*index.View) error) error {
-	return r.use(ctx, a, func(x *index.Index) error { return x.Read(ctx, r.asOf, f) })
+// view is Use for typed queries.
+func (r *Register) view(ctx context.Context, a *app.App, f func(*index.View) error) error {
+	return r.Use(ctx, a, func(x *index.Index) error { return x.Read(ctx, r.AsOf, f) })
 }
 
-// use updates the local index and calls f with it. If f succeeds but the index has gaps, it returns an error that names them.
-func (r *register) use(ctx context.Context, a *app.App, f func(*index.Index) error) error {
+// Use updates the local index and calls f with it. If f succeeds but the index has gaps, it returns an error that names them.
+func (r *Register) Use(ctx context.Context, a *app.App, f func(*index.Index) error) error {
 	return r.useLogs(ctx, a, func(x *index.Index, _ *foundLogs) error { return f(x) })
 }
 
-// useLogs is like use, and also passes the logs. f may add gaps.
-func (r *register) useLogs(ctx context.Context, a *app.App, f func(*index.Index, *foundLogs) error) error {
-	if _, err := time.Parse(time.DateOnly, r.asOf); r.asOf != "" && err != nil {
-		return app.Usage(fmt.Errorf("--as-of %q is not a day", r.asOf), "write it like 2026-12-31")
+// useLogs is like Use, and also passes the logs. f may add gaps.
+func (r *Register) useLogs(ctx context.Context, a *app.App, f func(*index.Index, *foundLogs) error) error {
+	if _, err := time.Parse(time.DateOnly, r.AsOf); r.AsOf != "" && err != nil {
+		return app.Usage(fmt.Errorf("--as-of %q is not a day", r.AsOf), "write it like 2026-12-31")
 	}
 	find := r.loneLog
 	if a.UsesAlliance(r.root, r.trust) {
@@ -125,7 +128,7 @@ type foundLogs struct {
 	close  func()
 }
 
-func (r *register) allianceLogs(ctx context.Context, a *app.App) (*foundLogs, error) {
+func (r *Register) allianceLogs(ctx context.Context, a *app.App) (*foundLogs, error) {
 	known, err := a.KnownRoot(r.root)
 	if err != nil {
 		return nil, err
@@ -159,7 +162,7 @@ func (r *register) allianceLogs(ctx context.Context, a *app.App) (*foundLogs, er
 	return found, nil
 }
 
-func (r *register) loneLog(ctx context.Context, a *app.App) (*foundLogs, error) {
+func (r *Register) loneLog(ctx context.Context, a *app.App) (*foundLogs, error) {
 	ws, err := app.FindWorkspace(r.workspace, ".")
 	if err != nil {
 		return nil, err

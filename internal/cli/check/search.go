@@ -24,10 +24,10 @@ func searchCommand(a *app.App) *cobra.Command {
 		Use:   "search [WORD…]",
 		Short: "Find records of all cities by words and facets",
 		Long: "Lists the standing records that mention all the words, in any script.\n\n" +
-			term.Hang("Facets: ", strings.Join(index.FacetNames(), ", "), 80) + aboutIndex,
+			term.Hang("Facets: ", strings.Join(index.FacetNames(), ", "), 80) + AboutIndex,
 		Example: "  cityproof search camera --where identifiable=YES\n  cityproof search --where 'watch=face recognition' --count city",
 	}
-	s.flags(cmd)
+	s.Flags(cmd)
 	cmd.Flags().StringVar(&s.city, "city", "", "only the city with this `id`")
 	cmd.Flags().StringVar(&s.kind, "kind", "", "only this `kind`: mem, dep, use, asm, com, svc, not, fin")
 	cmd.Flags().StringArrayVar(&s.where, "where", nil, "only records with this `facet=value` (repeatable)")
@@ -45,7 +45,7 @@ func searchCommand(a *app.App) *cobra.Command {
 }
 
 type searcher struct {
-	register
+	Register
 	city, kind   string
 	where, count []string
 	limit        int

@@ -16,7 +16,7 @@ import (
 
 func queryCommand(a *app.App) *cobra.Command {
 	var (
-		r       register
+		r       Register
 		limit   int
 		timeout time.Duration
 		asJSON  bool
@@ -35,20 +35,20 @@ These views answer for one day:
 These tables join them by id:
   party, site, flow, retention, tag, link, body, search (by rowid)
 The table city has the heads. To list the columns of a view:
-  SELECT name FROM pragma_table_info('deployment')` + aboutIndex,
+  SELECT name FROM pragma_table_info('deployment')` + AboutIndex,
 		Example: `  cityproof query "SELECT city, answer FROM watch WHERE term LIKE 'face%'"
   cityproof query --as-of 2026-06-30 "SELECT city, name FROM deployment"`,
 		Args: cobra.ExactArgs(1),
 	}
-	r.flags(cmd)
+	r.Flags(cmd)
 	cmd.Flags().IntVar(&limit, "limit", 10_000, "show at most `n` rows; 0 for all")
 	cmd.Flags().DurationVar(&timeout, "timeout", 10*time.Second, "stop the query after this `time`")
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		return r.use(cmd.Context(), a, func(x *index.Index) error {
+		return r.Use(cmd.Context(), a, func(x *index.Index) error {
 			ctx, cancel := context.WithTimeout(cmd.Context(), timeout)
 			defer cancel()
-			t, err := x.Query(ctx, r.asOf, args[0], rowLimit(limit))
+			t, err := x.Query(ctx, r.AsOf, args[0], rowLimit(limit))
 			switch {
 			case errors.Is(err, context.DeadlineExceeded):
 				return app.Unknown(fmt.Errorf("the query did not end within %v", timeout), "check its joins, or raise --timeout")

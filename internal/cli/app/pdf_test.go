@@ -1,0 +1,39 @@
+package app
+
+import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+func TestPrintPDFWithoutChromium(t *testing.T) {
+	t.Setenv("CHROMIUM", filepath.Join(t.TempDir(), "none"))
+	err := PrintPDF(t.Context(), "a.html", "a.pdf")
+	if code, hint := Explain(err); code != ExitUnknown || !strings.Contains(hint, "install chromium") {
+		t.Errorf("PrintPDF() = %v with code %d and hint %q, want advice to install Chromium", err, code, hint)
+	}
+}
+
+func TestPrintPDF(t *testing.T) {
+	testenv.Long(t)
+	_, err := findChromium()
+	testenv.Require(t, "browser", err == nil, "the program chromium")
+	t.Chdir(t.TempDir())
+	const page = "--odd name #1?.html"
+	if err := PrintPDF(t.Context(), page, "a.pdf"); err == nil {
+		t.Error("PrintPDF printed a file that does not exist")
+	}
+	if err := WriteFile(page, []byte("<title>Minutes</title><p>Text")); err != nil {
+		t.Fatal(err)
+	}
+	if err := PrintPDF(t.Context(), page, "a.pdf"); err != nil {
+		t.Fatal(err)
+	}
+	if pdf, err := os.ReadFile("a.pdf"); !bytes.Contains(pdf, []byte("/Title (Minutes)")) {
+		t.Errorf("the PDF lacks the page's title (%v)", err)
+	}
+}

@@ -105,6 +105,7 @@ func (w *writer) addContent(ctx context.Context, r *revision, c *content) {
 			null(enum(s.GetPrecision())), s.Mobile, outline(s.GetArea()))
 	}
 	w.addData(ctx, r.id, b)
+	w.addReply(ctx, r)
 }
 
 // removeContent undoes addContent.
@@ -116,7 +117,7 @@ func (w *writer) removeContent(ctx context.Context, id int64) {
 	w.erased = true
 	w.exec(ctx, "INSERT INTO search (search, rowid, text) VALUES ('delete', ?, ?)", id, searchText(body))
 	kind, _ := declaration.KindOf(body)
-	for _, table := range []string{"body", string(kind) + "_fields", "tag", "link", "party", "site", "flow", "retention"} {
+	for _, table := range []string{"body", string(kind) + "_fields", "tag", "link", "party", "site", "flow", "retention", "reply"} {
 		w.exec(ctx, "DELETE FROM "+table+" WHERE id = ?", id)
 	}
 }

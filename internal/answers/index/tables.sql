@@ -96,5 +96,21 @@ CREATE INDEX answer_best ON answer (kind NOT IN ('deployment', 'service'), logge
 CREATE INDEX answer_since ON answer (since) WHERE logged_on = '9999-12-30';
 CREATE INDEX answer_until ON answer (until) WHERE gone_on = '9999-12-30';
 
+CREATE TABLE ticket (            -- each complaint in a city's daily lists
+  id    INTEGER,                 -- of the list's entry
+  city  TEXT,
+  about TEXT,                    -- 'nl-kanaalstad/dep/17'
+  hash  TEXT,                    -- lower-case hex, as notice_fields.in_reply_to_ticket
+  received_on TEXT, logged_on TEXT,
+  leaf  TEXT                     -- of the list
+) STRICT;
+CREATE INDEX ticket_city ON ticket (city, id);
+CREATE UNIQUE INDEX ticket_about ON ticket (about, hash);
+CREATE TABLE reply (             -- what a RESPONSE answers
+  id INTEGER PRIMARY KEY, city TEXT,
+  target TEXT                    -- a ticket's hash, or a record: then all its tickets that were listed before
+) STRICT;
+CREATE INDEX reply_target ON reply (city, target);
+
 CREATE TABLE watch_term (term TEXT PRIMARY KEY) STRICT;
 CREATE TABLE purge (due INTEGER PRIMARY KEY /* a row: free space may still hold erased bytes */) STRICT;

@@ -14,6 +14,13 @@ CREATE VIEW facet AS             -- one row for each answer of each standing rec
   FROM as_of JOIN answer a ON a.logged_on <= upto AND a.gone_on > upto,
     json_each('[' || replace(json_quote(trim(a.facets, '|')), '|', '","') || ']') j;
 
+CREATE VIEW complaint AS         -- every ticket that was listed by the day, with its first answer
+  SELECT t.id, t.city, t.about, t.hash, t.received_on, min(r.logged_on, day) AS answered_on, r.id AS answer
+  FROM as_of JOIN ticket t ON t.logged_on <= upto
+  LEFT JOIN record_revision r ON r.logged_on <= upto AND r.id = (SELECT min(id) FROM (
+    SELECT min(id) AS id FROM reply WHERE city = t.city AND target = t.hash UNION ALL
+    SELECT min(id) FROM reply WHERE city = t.city AND target = t.about AND id > t.id));
+
 CREATE VIEW uses AS              -- the data that a deployment uses
   SELECT d.id AS deployment, u.id AS data_use, u.identifiability
   FROM deployment d JOIN link l ON l.id = d.id AND l.field = 'data_uses' JOIN data_use u ON u.subject = l.target;

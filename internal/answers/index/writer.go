@@ -178,7 +178,7 @@ func (w *writer) adoptHead(ctx context.Context) (*tile.Tree, error) {
 // reset forgets the log. It hides the records at once, and leaves their bodies to clear.
 func (w *writer) reset(ctx context.Context) {
 	if w.Next > 0 {
-		for _, table := range []string{"record_revision", "statement", "ignored", "answer", "difference", "basis"} {
+		for _, table := range []string{"record_revision", "statement", "ignored", "answer", "difference", "basis", "ticket"} {
 			w.exec(ctx, "DELETE FROM "+table+" WHERE id BETWEEN ? AND ?", w.base, w.lastID())
 		}
 	}

@@ -3,7 +3,9 @@ package check
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -14,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/withholding"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -100,12 +103,38 @@ func showCommand(a *app.App) *cobra.Command {
 			}
 			return a.Exact(rec.Raw)
 		case q.asJSON:
-			return term.PrintJSON(a.Out, asRecordJSON(rec))
+			out := asRecordJSON(rec)
+			out.Withheld = withheldIn(ctx, a, c, rec)
+			return term.PrintJSON(a.Out, out)
 		}
 		printRecord(a, rec, q.lang, q.witnesses(ctx, a, c, rec), revision == 0)
+		for _, o := range withheldIn(ctx, a, c, rec) {
+			a.Say("\n%s", term.Hang(term.Padded(string(o.State), 10), term.Line(words.Typed(o.Sentence(words.English()).String())), a.Width()))
+		}
 		return nil
 	}
 	return cmd
+}
+
+// withheldIn checks what became of the values that rec or its earlier revisions withheld.
+func withheldIn(ctx context.Context, a *app.App, c *client.Client, rec *client.Record) []withholding.Outcome {
+	s := rec.Statement
+	var history []withholding.Revision
+	if s.Revision > 1 {
+		all, err := c.History(ctx, s.Subject.String(), "")
+		if err == nil && !slices.ContainsFunc(all, func(r *client.Record) bool { return r.Hash == rec.Hash }) {
+			all, err = nil, errors.New("the node's history leaves this revision out")
+		}
+		if err != nil {
+			a.Note("%s", a.Fit("warning: earlier revisions were not checked for withheld values: "+term.Line(err.Error())))
+		}
+		for _, r := range all {
+			if r.Statement.Revision < s.Revision {
+				history = append(history, withholding.Revision{Number: r.Statement.Revision, Body: r.Body})
+			}
+		}
+	}
+	return withholding.Outcomes(s.Subject, append(history, withholding.Revision{Number: s.Revision, Body: rec.Body}))
 }
 
 // unchecked completes the phrase "checked against" when the user has no trusted keys.
@@ -130,6 +159,8 @@ type recordJSON struct {
 	Trusted  bool            `json:"trusted"`
 	Body     json.RawMessage `json:"body,omitempty"`
 	ErasedBy *recordJSON     `json:"erased_by,omitempty"`
+
+	Withheld []withholding.Outcome `json:"withheld,omitempty"`
 }
 
 func asRecordJSON(rec *client.Record) *recordJSON {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -20,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
+	"github.com/cityproof/cityproof/internal/register/withholding"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -79,7 +81,7 @@ func retireCommand(a *app.App, verb, short string, op declaration.Operation) *co
 			if reason == "" {
 				return nil, app.Usage(fmt.Errorf("%s needs a reason", verb), "give --reason \"…\": it is published with the record")
 			}
-			return oneDraft(verb, args[0], &draft.Draft{
+			return oneDraft(".", verb, args[0], &draft.Draft{
 				Operation: op, Target: args[0], Provenance: declaration.CityOwn,
 				Body: &declarationv1.Body{Language: proto.String(languageOf(ws)), Reason: text(ws, reason)},
 			}), nil
@@ -101,11 +103,11 @@ func nearFile(name string) string {
 	return "."
 }
 
-// oneDraft returns a source for a draft from the command line. Its receipt is named after the subject.
-func oneDraft(verb, subject string, d *draft.Draft) []*source {
-	name := verb + "-" + strings.ReplaceAll(subject, "/", "-")
+// oneDraft returns a source for a draft from the command line. Its receipt is named after the subject, in dir.
+func oneDraft(dir, verb, subject string, d *draft.Draft) []*source {
+	name := filepath.Join(dir, verb+"-"+strings.ReplaceAll(subject, "/", "-"))
 	d.File = name
-	return []*source{{file: name, name: name, data: []byte(subject), drafts: []*draft.Draft{d}}}
+	return []*source{{file: name, name: name, data: []byte(subject), drafts: []*draft.Draft{d}, files: folder{dir}}}
 }
 
 func languageOf(ws shorthand.Workspace) string {
@@ -190,7 +192,7 @@ func linkedBody(ctx context.Context, c *client.Client, batch []*draft.Draft, nam
 	for _, kind := range kinds {
 		for _, d := range batch {
 			if d.Operation == declaration.Publish && d.Kind() == kind && d.Nickname() == name {
-				return d.Body, nil
+				return withholding.Preview(d.Body), nil
 			}
 		}
 		rec, err := c.Newest(ctx, name, kind)

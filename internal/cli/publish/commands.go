@@ -17,6 +17,7 @@ func Commands(a *app.App) []*cobra.Command {
 		amendCommand(a),
 		withdrawCommand(a),
 		reinstateCommand(a),
+		revealCommand(a),
 		eraseCommand(a),
 		importCommand(a),
 		observeCommand(a),

@@ -22,6 +22,7 @@ import (
 // eraser holds the flags of erase.
 type eraser struct {
 	publisher
+	dir                                 string
 	revision                            uint32
 	ground, authority, citation, reason string
 	emergency                           bool
@@ -48,6 +49,7 @@ Grounds: court_order, legal_duty, personal_data.`,
 	cmd.Flags().StringVar(&e.authority, "authority", "", "who orders it")
 	cmd.Flags().StringVar(&e.citation, "citation", "", "the law or ruling that requires it")
 	cmd.Flags().StringVar(&e.reason, "reason", "", "why, in the workspace's language; never repeat what is erased")
+	cmd.Flags().StringVar(&e.dir, "dir", ".", "`folder` for the receipt")
 	cmd.Flags().BoolVar(&e.emergency, "emergency", false, "a court's emergency order")
 	for _, name := range []string{"ground", "authority", "reason"} {
 		_ = cmd.MarkFlagRequired(name)
@@ -70,7 +72,7 @@ Grounds: court_order, legal_duty, personal_data.`,
 			a.Say("An attached file goes only when every revision that names it is erased.")
 		}
 		return runPublish(cmd.Context(), a, &e.publisher, ".", func(shorthand.Workspace) ([]*source, error) {
-			return oneDraft("erase", rec.Statement.Subject.String(), notice), nil
+			return oneDraft(e.dir, "erase", rec.Statement.Subject.String(), notice), nil
 		})
 	}
 	return cmd

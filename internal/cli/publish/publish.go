@@ -20,6 +20,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
+	"github.com/cityproof/cityproof/internal/register/withholding"
 )
 
 func publishCommand(a *app.App) *cobra.Command {
@@ -209,7 +210,7 @@ func confirmPublishing(ctx context.Context, a *app.App, p *publisher, jobs []*jo
 // preview prints a draft as cityproof show will, in all its languages. Of a withdrawal or a
 // reinstatement it prints only the reason, because the record does not change.
 func preview(a *app.App, d *draft.Draft) {
-	body := d.Body
+	body := withholding.Preview(d.Body)
 	if d.Operation == declaration.Withdraw || d.Operation == declaration.Reinstate {
 		body = &declarationv1.Body{Reason: body.GetReason()}
 	}

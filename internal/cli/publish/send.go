@@ -104,7 +104,11 @@ func sign(ctx context.Context, a *app.App, p *publisher, j *job, signed *pending
 		if _, err := io.ReadFull(a.Rand, nonce[:]); err != nil {
 			return fmt.Errorf("making a nonce: %w", err)
 		}
-		sub, err := draft.Seal(d, place, nonce, a.Now(), p.signer())
+		public, err := withhold(a, j.files.dir, d, place.Revision)
+		if err != nil {
+			return err
+		}
+		sub, err := draft.Seal(public, place, nonce, a.Now(), p.signer())
 		if err != nil {
 			return err
 		}

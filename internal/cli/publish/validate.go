@@ -186,6 +186,9 @@ func checkDrafts(drafts []*draft.Draft, city string, now time.Time) [][]publicat
 			continue // an amendment's record is known when it is published
 		}
 		out[i] = publication.CheckRecord(draft.Preview(d, city, now), now)
+		if !slices.ContainsFunc(out[i], rejects) {
+			out[i] = append(out[i], checkWithheld(d, city, now)...)
+		}
 	}
 	return out
 }

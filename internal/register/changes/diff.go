@@ -148,7 +148,7 @@ func (d *differ) operation(at place, op declaration.Operation) {
 }
 
 // bookkeeping lists the fields of Body that don't describe the declared thing.
-var bookkeeping = []string{"nonce", "language", "reason", "nickname", "source_id", "imported_from", "source", "replaces"}
+var bookkeeping = []string{"nonce", "language", "reason", "nickname", "source_id", "imported_from", "source", "replaces", "revealed"}
 
 // records compares at.old with at.new.
 func (d *differ) records(at place) {

@@ -9,6 +9,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/withholding"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -57,7 +58,7 @@ func ChangeNotice(d *Draft, old *declarationv1.Body, view changes.View) *Draft {
 // record. Until Number has run, view must also find records by their nicknames.
 func (d *Draft) Changes(old *declarationv1.Body, view changes.View) []changes.Change {
 	return changes.Diff(changes.Revision{Subject: cmp.Or(d.Target, d.Nickname()), Operation: d.Operation,
-		Old: old, New: d.Body, Copied: d.Provenance == declaration.ImportedByOthers}, view)
+		Old: old, New: withholding.Preview(d.Body), Copied: d.Provenance == declaration.ImportedByOthers}, view)
 }
 
 func changeText(reason *declarationv1.LocalizedText, lines []changes.Line) *declarationv1.LocalizedText {

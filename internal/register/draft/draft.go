@@ -30,7 +30,8 @@ type Draft struct {
 	Set []Change
 
 	// Body is what will be declared. Until Number has run, references to other
-	// subjects may be nicknames, and the nonce is absent.
+	// subjects may be nicknames, and the nonce is absent. It may hold values that are to be
+	// withheld, so derive anything public from withholding.Preview of it.
 	Body *declarationv1.Body
 
 	// Files are attachments to upload before publishing.
@@ -54,13 +55,14 @@ const (
 	Set    Action = "set"    // give the field, or the list's item, this value
 	Add    Action = "add"    // append to the list
 	Remove Action = "remove" // leave the field, or the list's item, out
+	Reveal Action = "reveal" // show a withheld field; the path is the one in Body.withheld
 )
 
 // Change is one line of an amendment.
 type Change struct {
 	Action Action
 	Path   string // shorthand path, for example "keeps[blurred video]"
-	Value  *Node  // nil for Remove
+	Value  *Node  // nil for Remove and Reveal
 	Line   int
 }
 

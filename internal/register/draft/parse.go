@@ -223,12 +223,12 @@ func (r *longReader) change(n *Node, path string) {
 		"value":  func(n *Node, _ string) { c.Value = n },
 	})
 	switch c.Action {
-	case Set, Add, Remove:
+	case Set, Add, Remove, Reveal:
 	default:
-		r.failValue(n, path, string(c.Action), "unknown action", "write action: set, add or remove")
+		r.failValue(n, path, string(c.Action), "unknown action", "write action: set, add, remove or reveal")
 	}
-	if c.Path == "" || (c.Value == nil) != (c.Action == Remove) {
-		r.fail(n, path, "a change has a path, and a value unless it removes", "")
+	if c.Path == "" || (c.Value == nil) != (c.Action == Remove || c.Action == Reveal) {
+		r.fail(n, path, "a change has a path, and a value unless it removes or reveals", "")
 	}
 	r.d.Set = append(r.d.Set, c)
 }

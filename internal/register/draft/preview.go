@@ -3,16 +3,15 @@ package draft
 import (
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/register/withholding"
 )
 
 // Preview returns the record that Seal would make of a numbered draft for city at now, with
 // a placeholder nonce. It lets the publication rules run before signing.
 func Preview(d *Draft, city string, now time.Time) publication.Record {
-	body := proto.CloneOf(d.Body)
+	body := withholding.Preview(d.Body)
 	body.Nonce = make([]byte, 16)
 	st := &declaration.Statement{
 		City: city, Subject: d.Subject, Revision: 1, Operation: d.Operation,

@@ -5,12 +5,14 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"google.golang.org/protobuf/proto"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/withholding"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -90,6 +92,8 @@ func (d *Draft) checkSealable(place Place) error {
 		return fmt.Errorf("it holds a %q record under the subject %s", d.Kind(), d.Subject)
 	case len(d.Set) > 0:
 		return errors.New("its changes are not applied to the current record yet")
+	case slices.ContainsFunc(d.Body.GetWithheld(), withholding.Pending):
+		return errors.New("it still holds a value that is to be withheld")
 	case (d.Operation == declaration.Publish) != (place.Revision == 1):
 		return fmt.Errorf("%s at revision %d: PUBLISH is revision 1 and nothing else is", d.Operation, place.Revision)
 	case d.Operation != declaration.Publish && !hasText(d.Body.GetReason()):

@@ -1,12 +1,14 @@
 package publication
 
+import "github.com/cityproof/cityproof/internal/register/withholding"
+
 // MaxDepth is how deep the walk's path may get.
 const MaxDepth = maxDepth
 
 // The limits of lists that the rules apply beside the protos' annotations.
 const (
 	MaxReferences       = maxReferences
-	MaxWithheld         = maxWithheld
+	MaxWithheld         = withholding.MaxFields
 	MaxLanguages        = maxLanguages
 	MaxChannelLanguages = maxChannelLanguages
 )

@@ -105,8 +105,9 @@ func (b *batch) checkChain(i int) {
 	st := b.records[i].Statement
 	old := b.after.newest(st.Subject)
 	var head *declaration.Head
+	var before *declarationv1.Body
 	if old != nil {
-		head = &old.Head
+		head, before = &old.Head, old.Body
 	}
 	if err := st.CheckChain(head); err != nil {
 		var chain *declaration.ChainError
@@ -118,6 +119,7 @@ func (b *batch) checkChain(i int) {
 		})
 		return
 	}
+	b.checkRevealed(i, before)
 	if st.Operation == declaration.Withdraw && old.Body != nil && !proto.Equal(recordOf(old.Body), recordOf(b.records[i].Body)) {
 		b.reports[i].wrong("V-02", string(st.Subject.Kind), "", "A withdrawal repeats the last record unchanged, and this differs from it.",
 			"Withdraw with cityproof withdraw, which repeats it; to change it as well, amend it first.")

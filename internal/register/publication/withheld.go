@@ -2,12 +2,10 @@ package publication
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
 
-	"google.golang.org/protobuf/reflect/protoreflect"
-
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/withholding"
 )
 
 // isWithheld reports whether a field is withheld. Such a field counts as present, and rules
@@ -21,13 +19,9 @@ func (c *checker) isWithheld(path string) bool {
 	return false
 }
 
-// maxWithheld is how many fields may be withheld (body.proto); a longer list is
-// refused by the walk.
-const maxWithheld = 20
-
 func (c *checker) listedWithheld() []*declarationv1.Withheld {
 	w := c.body.GetWithheld()
-	return w[:min(len(w), maxWithheld)]
+	return w[:min(len(w), withholding.MaxFields)]
 }
 
 // withheld checks that Body.withheld names only absent fields that are marked may_withhold,
@@ -46,75 +40,31 @@ func (c *checker) withheld() {
 				refuse("This field is withheld twice.", "Keep one of the two.")
 			}
 		}
-		switch f := lookupPath(plans(), c.body.ProtoReflect(), path); {
-		case !f.exists:
+		switch f := withholding.Find(c.body, path); {
+		case f == nil:
 			refuse("There is no such field in this record.",
 				"Write the path as in the long form, for example deployment.units or deployment.parties[1].contract_ref.")
-		case !f.mayWithhold:
+		case !f.Allowed:
 			refuse("This field may not be withheld.",
 				"Only these may: "+strings.Join(withholdable(), ", ")+". Leave it in, or ask the secretariat.")
-		case f.present:
+		case !f.Present && withholding.Pending(w):
+			refuse("There is no value to withhold.", "Write the value in the record as usual: cityproof publish replaces it with its hash.")
+		case f.Present:
 			refuse("This field is withheld and shown at once.", "Take the value out of the record, or the entry out of withheld.")
 		}
 	}
 }
 
-// located is the result of lookupPath.
-type located struct{ exists, mayWithhold, present bool }
-
-// lookupPath follows a path such as "deployment.parties[1].contract_ref" from m. Every part
-// but the last must be present, and indexes must be in range.
-func lookupPath(p *plan, m protoreflect.Message, path string) located {
-	at := located{}
-	for {
-		part, rest, more := strings.Cut(path, ".")
-		name, index, ok := splitIndex(part)
-		f := p.byName(name)
-		if !ok || f == nil || index >= 0 && !f.list || more && f.shape != shapeMessage {
-			return located{}
-		}
-		at.mayWithhold = at.mayWithhold || f.mayWithhold
-		at.present = m.Has(f.desc)
-		if index >= 0 && (!at.present || index >= m.Get(f.desc).List().Len()) {
-			return located{}
-		}
-		if !more {
-			at.exists = true
-			return at
-		}
-		if !at.present || f.list && index < 0 {
-			return located{}
-		}
-		if f.list {
-			m = m.Get(f.desc).List().Get(index).Message()
-		} else {
-			m = m.Get(f.desc).Message()
-		}
-		p, path = f.sub, rest
-	}
-}
-
-// splitIndex splits "sites[2]" into its name and index; −1 is none.
-func splitIndex(part string) (name string, index int, ok bool) {
-	name, rest, indexed := strings.Cut(part, "[")
-	if !indexed {
-		return name, -1, true
-	}
-	digits, ok := strings.CutSuffix(rest, "]")
-	n, err := strconv.Atoi(digits)
-	if !ok || err != nil || n < 0 || strconv.Itoa(n) != digits {
-		return "", 0, false
-	}
-	return name, n, true
-}
-
-func (p *plan) byName(name string) *field {
-	for i := range p.fields {
-		if p.fields[i].name == name {
-			return &p.fields[i]
+// checkRevealed checks each value that record i reveals against the hash in the revision before it, which may be nil.
+func (b *batch) checkRevealed(i int, before *declarationv1.Body) {
+	rec := b.records[i]
+	all := rec.Body.GetRevealed()
+	for n, r := range all[:min(len(all), withholding.MaxFields)] {
+		if err := withholding.Verify(rec.Statement.Subject, before, rec.Body, r); err != nil {
+			b.reports[i].wrong("V-02", item("revealed", n), r.GetFieldPath(), fmt.Sprintf("This does not reveal what the last revision withheld: %s.", err),
+				"Reveal the value as it was, with cityproof reveal. To change it, amend the record afterwards.")
 		}
 	}
-	return nil
 }
 
 // withholdable lists the fields that may be withheld, as "Message.field".

@@ -13,6 +13,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/withholding"
 )
 
 // Amend applies an amendment, withdrawal or reinstatement to the verified current record.
@@ -33,7 +34,7 @@ func Amend(d *draft.Draft, current *declarationv1.Body, ws Workspace, files File
 	next.Lines = maps.Clone(d.Lines)
 	next.Files = slices.Clone(d.Files)
 	next.Body = proto.CloneOf(current)
-	next.Body.Nonce, next.Body.Reason = nil, d.Body.GetReason()
+	next.Body.Nonce, next.Body.Revealed, next.Body.Reason = nil, nil, d.Body.GetReason()
 	next.Set = nil
 	rec := &record{reader: r, d: &next, lang: ws.Language, contact: ws.Contact, said: map[string]string{}}
 	if d.Body.Language != nil {
@@ -73,6 +74,10 @@ func (v value) apply(kind declaration.Kind, m protoreflect.Message, c draft.Chan
 		n = &draft.Node{Line: c.Line}
 	}
 	at := v.at(n, string(kind), c.Path)
+	if c.Action == draft.Reveal {
+		at.reveal(c.Path)
+		return
+	}
 	steps, ok := parsePath(c.Path)
 	if !ok {
 		at.part("").fail("this is not a field path", "write for example keeps[blurred video] or refusal.text")
@@ -87,6 +92,16 @@ func (v value) apply(kind declaration.Kind, m protoreflect.Message, c draft.Chan
 	}
 	if !done {
 		at.part(steps[0].key).fail("unknown key", "the keys here are: "+strings.Join(keysOf(m.Descriptor()), ", "), draft.Nearest(steps[0].key, keysOf(m.Descriptor()))...)
+	}
+}
+
+// reveal puts a withheld value back from the officer's file.
+func (v value) reveal(path string) {
+	const do = "name the field as cityproof show does, and keep the file withheld-….secret that publish wrote in this folder"
+	if v.rec.files == nil {
+		v.fail("files can't be read here", do)
+	} else if err := withholding.Reveal(v.rec.d.Body, path, v.rec.files.ReadFile); err != nil {
+		v.fail(err.Error(), do)
 	}
 }
 

@@ -148,7 +148,7 @@ func amendment(op declaration.Operation) func(root, head value, rest []draft.Ent
 			case root.statementEntry(e):
 			case e.Key == "reason":
 				root.tryKey(d.Body.ProtoReflect(), e)
-			case e.Key == "set" || e.Key == "add" || e.Key == "remove":
+			case e.Key == "set" || e.Key == "add" || e.Key == "remove" || e.Key == "reveal":
 				if op == declaration.Withdraw {
 					at.part("").fail("a withdrawal repeats the record as it is", "amend it first, or leave this out")
 					continue
@@ -156,7 +156,7 @@ func amendment(op declaration.Operation) func(root, head value, rest []draft.Ent
 				at.changes(draft.Action(e.Key))
 			default:
 				at.n = &draft.Node{Line: e.Line}
-				keys := []string{"effective", "reason", "set", "add", "remove", "language", "provenance"}
+				keys := []string{"effective", "reason", "set", "add", "remove", "reveal", "language", "provenance"}
 				at.part(e.Key).fail("unknown key", "an amendment has "+strings.Join(keys, ", ")+
 					"; write fields under set:", draft.Nearest(e.Key, keys)...)
 			}
@@ -170,11 +170,11 @@ func amendment(op declaration.Operation) func(root, head value, rest []draft.Ent
 	}
 }
 
-// changes reads the lines under set, add or remove. Their values are read when the
+// changes reads the lines under set, add, remove or reveal. Their values are read when the
 // record is known; their paths are checked then, too.
 func (v value) changes(action draft.Action) {
 	d := v.rec.d
-	if action == draft.Remove {
+	if action == draft.Remove || action == draft.Reveal {
 		v.items(func(item value) {
 			if item.words("a field, for example keeps[raw image]") {
 				d.Set = append(d.Set, draft.Change{Action: action, Path: item.text, Line: item.n.Line})

@@ -28,6 +28,7 @@ var pure = map[string][]string{
 	"internal/register/declaration": {"sync"},
 	"internal/register/publication": {"sync"},
 	"internal/register/draft":       nil,
+	"internal/register/withholding": nil,
 	"internal/register/shorthand":   nil,
 	"internal/register/changes":     {"sync"},
 	"internal/register/words":       {"sync"},

@@ -45,6 +45,8 @@ type Body struct {
 	Replaces []string `protobuf:"bytes,8,rep,name=replaces,proto3" json:"replaces,omitempty"`
 	// What another register said. The row's id is source_id.
 	Source *Source `protobuf:"bytes,10,opt,name=source,proto3" json:"source,omitempty"`
+	// Values that an earlier revision withheld and this one shows.
+	Revealed []*Revealed `protobuf:"bytes,11,rep,name=revealed,proto3" json:"revealed,omitempty"`
 	// Types that are valid to be assigned to Record:
 	//
 	//	*Body_Member
@@ -156,6 +158,13 @@ func (x *Body) GetReplaces() []string {
 func (x *Body) GetSource() *Source {
 	if x != nil {
 		return x.Source
+	}
+	return nil
+}
+
+func (x *Body) GetRevealed() []*Revealed {
+	if x != nil {
+		return x.Revealed
 	}
 	return nil
 }
@@ -291,6 +300,68 @@ func (*Body_Notice) isBody_Record() {}
 
 func (*Body_Finding) isBody_Record() {}
 
+// Revealed lets anybody check a field's value against Withheld.salted_sha256.
+type Revealed struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	FieldPath *string                `protobuf:"bytes,1,opt,name=field_path,json=fieldPath,proto3,oneof" json:"field_path,omitempty"`
+	// The revision that first had the hash.
+	WithheldIn    *uint32 `protobuf:"varint,2,opt,name=withheld_in,json=withheldIn,proto3,oneof" json:"withheld_in,omitempty"`
+	Salt          []byte  `protobuf:"bytes,3,opt,name=salt,proto3,oneof" json:"salt,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Revealed) Reset() {
+	*x = Revealed{}
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Revealed) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Revealed) ProtoMessage() {}
+
+func (x *Revealed) ProtoReflect() protoreflect.Message {
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Revealed.ProtoReflect.Descriptor instead.
+func (*Revealed) Descriptor() ([]byte, []int) {
+	return file_cityproof_declaration_v1_body_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *Revealed) GetFieldPath() string {
+	if x != nil && x.FieldPath != nil {
+		return *x.FieldPath
+	}
+	return ""
+}
+
+func (x *Revealed) GetWithheldIn() uint32 {
+	if x != nil && x.WithheldIn != nil {
+		return *x.WithheldIn
+	}
+	return 0
+}
+
+func (x *Revealed) GetSalt() []byte {
+	if x != nil {
+		return x.Salt
+	}
+	return nil
+}
+
 // Source is what another register said of a record, word for word. A new
 // read_at, file or reader alone makes no revision (V-02).
 type Source struct {
@@ -312,7 +383,7 @@ type Source struct {
 
 func (x *Source) Reset() {
 	*x = Source{}
-	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[1]
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -324,7 +395,7 @@ func (x *Source) String() string {
 func (*Source) ProtoMessage() {}
 
 func (x *Source) ProtoReflect() protoreflect.Message {
-	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[1]
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -337,7 +408,7 @@ func (x *Source) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Source.ProtoReflect.Descriptor instead.
 func (*Source) Descriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_body_proto_rawDescGZIP(), []int{1}
+	return file_cityproof_declaration_v1_body_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *Source) GetRegister() string {
@@ -395,7 +466,7 @@ type SourceFile struct {
 
 func (x *SourceFile) Reset() {
 	*x = SourceFile{}
-	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[2]
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -407,7 +478,7 @@ func (x *SourceFile) String() string {
 func (*SourceFile) ProtoMessage() {}
 
 func (x *SourceFile) ProtoReflect() protoreflect.Message {
-	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[2]
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -420,7 +491,7 @@ func (x *SourceFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SourceFile.ProtoReflect.Descriptor instead.
 func (*SourceFile) Descriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_body_proto_rawDescGZIP(), []int{2}
+	return file_cityproof_declaration_v1_body_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *SourceFile) GetSha256() []byte {
@@ -449,7 +520,7 @@ type SourceCell struct {
 
 func (x *SourceCell) Reset() {
 	*x = SourceCell{}
-	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[3]
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -461,7 +532,7 @@ func (x *SourceCell) String() string {
 func (*SourceCell) ProtoMessage() {}
 
 func (x *SourceCell) ProtoReflect() protoreflect.Message {
-	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[3]
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -474,7 +545,7 @@ func (x *SourceCell) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SourceCell.ProtoReflect.Descriptor instead.
 func (*SourceCell) Descriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_body_proto_rawDescGZIP(), []int{3}
+	return file_cityproof_declaration_v1_body_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *SourceCell) GetColumn() string {
@@ -495,7 +566,7 @@ var File_cityproof_declaration_v1_body_proto protoreflect.FileDescriptor
 
 const file_cityproof_declaration_v1_body_proto_rawDesc = "" +
 	"\n" +
-	"#cityproof/declaration/v1/body.proto\x12\x18cityproof.declaration.v1\x1a)cityproof/declaration/v1/assessment.proto\x1a)cityproof/declaration/v1/commitment.proto\x1a%cityproof/declaration/v1/common.proto\x1a'cityproof/declaration/v1/data_use.proto\x1a)cityproof/declaration/v1/deployment.proto\x1a*cityproof/declaration/v1/field_rules.proto\x1a&cityproof/declaration/v1/finding.proto\x1a%cityproof/declaration/v1/member.proto\x1a%cityproof/declaration/v1/notice.proto\x1a&cityproof/declaration/v1/service.proto\"\xf3\b\n" +
+	"#cityproof/declaration/v1/body.proto\x12\x18cityproof.declaration.v1\x1a)cityproof/declaration/v1/assessment.proto\x1a)cityproof/declaration/v1/commitment.proto\x1a%cityproof/declaration/v1/common.proto\x1a'cityproof/declaration/v1/data_use.proto\x1a)cityproof/declaration/v1/deployment.proto\x1a*cityproof/declaration/v1/field_rules.proto\x1a&cityproof/declaration/v1/finding.proto\x1a%cityproof/declaration/v1/member.proto\x1a%cityproof/declaration/v1/notice.proto\x1a&cityproof/declaration/v1/service.proto\"\xbd\t\n" +
 	"\x04Body\x12#\n" +
 	"\x05nonce\x18\x01 \x01(\fB\b\xaa\xd4\x18\x04\b\x01X\x10H\x01R\x05nonce\x88\x01\x01\x12)\n" +
 	"\blanguage\x18\x02 \x01(\tB\b\xaa\xd4\x18\x04\b\x018\x04H\x02R\blanguage\x88\x01\x01\x12H\n" +
@@ -509,7 +580,8 @@ const file_cityproof_declaration_v1_body_proto_rawDesc = "" +
 	"\bnickname\x18\t \x01(\tB\x06\xaa\xd4\x18\x028\fH\x04R\bnickname\x88\x01\x01\x12(\n" +
 	"\breplaces\x18\b \x03(\tB\f\xaa\xd4\x18\b\x18\x148\x05P\x01h\x01R\breplaces\x12@\n" +
 	"\x06source\x18\n" +
-	" \x01(\v2 .cityproof.declaration.v1.SourceB\x06\xaa\xd4\x18\x02p\x02R\x06source\x12:\n" +
+	" \x01(\v2 .cityproof.declaration.v1.SourceB\x06\xaa\xd4\x18\x02p\x02R\x06source\x12H\n" +
+	"\brevealed\x18\v \x03(\v2\".cityproof.declaration.v1.RevealedB\b\xaa\xd4\x18\x04\x18\x14p\x03R\brevealed\x12:\n" +
 	"\x06member\x18\x14 \x01(\v2 .cityproof.declaration.v1.MemberH\x00R\x06member\x12F\n" +
 	"\n" +
 	"deployment\x18\x15 \x01(\v2$.cityproof.declaration.v1.DeploymentH\x00R\n" +
@@ -529,7 +601,16 @@ const file_cityproof_declaration_v1_body_proto_rawDesc = "" +
 	"\t_languageB\f\n" +
 	"\n" +
 	"_source_idB\v\n" +
-	"\t_nickname\"\xde\x02\n" +
+	"\t_nickname\"\xb6\x01\n" +
+	"\bRevealed\x12/\n" +
+	"\n" +
+	"field_path\x18\x01 \x01(\tB\v\xaa\xd4\x18\a\b\x01 \xc8\x018\x0eH\x00R\tfieldPath\x88\x01\x01\x12.\n" +
+	"\vwithheld_in\x18\x02 \x01(\rB\b\xaa\xd4\x18\x04\b\x01(\x01H\x01R\n" +
+	"withheldIn\x88\x01\x01\x12!\n" +
+	"\x04salt\x18\x03 \x01(\fB\b\xaa\xd4\x18\x04\b\x01X\x10H\x02R\x04salt\x88\x01\x01B\r\n" +
+	"\v_field_pathB\x0e\n" +
+	"\f_withheld_inB\a\n" +
+	"\x05_salt\"\xde\x02\n" +
 	"\x06Source\x12)\n" +
 	"\bregister\x18\x01 \x01(\tB\b\xaa\xd4\x18\x04\b\x018\fH\x00R\bregister\x88\x01\x01\x12&\n" +
 	"\aread_at\x18\x02 \x01(\tB\b\xaa\xd4\x18\x04\b\x018\x11H\x01R\x06readAt\x88\x01\x01\x128\n" +
@@ -569,44 +650,46 @@ func file_cityproof_declaration_v1_body_proto_rawDescGZIP() []byte {
 	return file_cityproof_declaration_v1_body_proto_rawDescData
 }
 
-var file_cityproof_declaration_v1_body_proto_msgTypes = make([]protoimpl.MessageInfo, 4)
+var file_cityproof_declaration_v1_body_proto_msgTypes = make([]protoimpl.MessageInfo, 5)
 var file_cityproof_declaration_v1_body_proto_goTypes = []any{
 	(*Body)(nil),          // 0: cityproof.declaration.v1.Body
-	(*Source)(nil),        // 1: cityproof.declaration.v1.Source
-	(*SourceFile)(nil),    // 2: cityproof.declaration.v1.SourceFile
-	(*SourceCell)(nil),    // 3: cityproof.declaration.v1.SourceCell
-	(*LocalizedText)(nil), // 4: cityproof.declaration.v1.LocalizedText
-	(*Attachment)(nil),    // 5: cityproof.declaration.v1.Attachment
-	(*Withheld)(nil),      // 6: cityproof.declaration.v1.Withheld
-	(*Member)(nil),        // 7: cityproof.declaration.v1.Member
-	(*Deployment)(nil),    // 8: cityproof.declaration.v1.Deployment
-	(*DataUse)(nil),       // 9: cityproof.declaration.v1.DataUse
-	(*Assessment)(nil),    // 10: cityproof.declaration.v1.Assessment
-	(*Commitment)(nil),    // 11: cityproof.declaration.v1.Commitment
-	(*Service)(nil),       // 12: cityproof.declaration.v1.Service
-	(*Notice)(nil),        // 13: cityproof.declaration.v1.Notice
-	(*Finding)(nil),       // 14: cityproof.declaration.v1.Finding
+	(*Revealed)(nil),      // 1: cityproof.declaration.v1.Revealed
+	(*Source)(nil),        // 2: cityproof.declaration.v1.Source
+	(*SourceFile)(nil),    // 3: cityproof.declaration.v1.SourceFile
+	(*SourceCell)(nil),    // 4: cityproof.declaration.v1.SourceCell
+	(*LocalizedText)(nil), // 5: cityproof.declaration.v1.LocalizedText
+	(*Attachment)(nil),    // 6: cityproof.declaration.v1.Attachment
+	(*Withheld)(nil),      // 7: cityproof.declaration.v1.Withheld
+	(*Member)(nil),        // 8: cityproof.declaration.v1.Member
+	(*Deployment)(nil),    // 9: cityproof.declaration.v1.Deployment
+	(*DataUse)(nil),       // 10: cityproof.declaration.v1.DataUse
+	(*Assessment)(nil),    // 11: cityproof.declaration.v1.Assessment
+	(*Commitment)(nil),    // 12: cityproof.declaration.v1.Commitment
+	(*Service)(nil),       // 13: cityproof.declaration.v1.Service
+	(*Notice)(nil),        // 14: cityproof.declaration.v1.Notice
+	(*Finding)(nil),       // 15: cityproof.declaration.v1.Finding
 }
 var file_cityproof_declaration_v1_body_proto_depIdxs = []int32{
-	4,  // 0: cityproof.declaration.v1.Body.reason:type_name -> cityproof.declaration.v1.LocalizedText
-	5,  // 1: cityproof.declaration.v1.Body.attachments:type_name -> cityproof.declaration.v1.Attachment
-	6,  // 2: cityproof.declaration.v1.Body.withheld:type_name -> cityproof.declaration.v1.Withheld
-	1,  // 3: cityproof.declaration.v1.Body.source:type_name -> cityproof.declaration.v1.Source
-	7,  // 4: cityproof.declaration.v1.Body.member:type_name -> cityproof.declaration.v1.Member
-	8,  // 5: cityproof.declaration.v1.Body.deployment:type_name -> cityproof.declaration.v1.Deployment
-	9,  // 6: cityproof.declaration.v1.Body.data_use:type_name -> cityproof.declaration.v1.DataUse
-	10, // 7: cityproof.declaration.v1.Body.assessment:type_name -> cityproof.declaration.v1.Assessment
-	11, // 8: cityproof.declaration.v1.Body.commitment:type_name -> cityproof.declaration.v1.Commitment
-	12, // 9: cityproof.declaration.v1.Body.service:type_name -> cityproof.declaration.v1.Service
-	13, // 10: cityproof.declaration.v1.Body.notice:type_name -> cityproof.declaration.v1.Notice
-	14, // 11: cityproof.declaration.v1.Body.finding:type_name -> cityproof.declaration.v1.Finding
-	2,  // 12: cityproof.declaration.v1.Source.file:type_name -> cityproof.declaration.v1.SourceFile
-	3,  // 13: cityproof.declaration.v1.Source.said:type_name -> cityproof.declaration.v1.SourceCell
-	14, // [14:14] is the sub-list for method output_type
-	14, // [14:14] is the sub-list for method input_type
-	14, // [14:14] is the sub-list for extension type_name
-	14, // [14:14] is the sub-list for extension extendee
-	0,  // [0:14] is the sub-list for field type_name
+	5,  // 0: cityproof.declaration.v1.Body.reason:type_name -> cityproof.declaration.v1.LocalizedText
+	6,  // 1: cityproof.declaration.v1.Body.attachments:type_name -> cityproof.declaration.v1.Attachment
+	7,  // 2: cityproof.declaration.v1.Body.withheld:type_name -> cityproof.declaration.v1.Withheld
+	2,  // 3: cityproof.declaration.v1.Body.source:type_name -> cityproof.declaration.v1.Source
+	1,  // 4: cityproof.declaration.v1.Body.revealed:type_name -> cityproof.declaration.v1.Revealed
+	8,  // 5: cityproof.declaration.v1.Body.member:type_name -> cityproof.declaration.v1.Member
+	9,  // 6: cityproof.declaration.v1.Body.deployment:type_name -> cityproof.declaration.v1.Deployment
+	10, // 7: cityproof.declaration.v1.Body.data_use:type_name -> cityproof.declaration.v1.DataUse
+	11, // 8: cityproof.declaration.v1.Body.assessment:type_name -> cityproof.declaration.v1.Assessment
+	12, // 9: cityproof.declaration.v1.Body.commitment:type_name -> cityproof.declaration.v1.Commitment
+	13, // 10: cityproof.declaration.v1.Body.service:type_name -> cityproof.declaration.v1.Service
+	14, // 11: cityproof.declaration.v1.Body.notice:type_name -> cityproof.declaration.v1.Notice
+	15, // 12: cityproof.declaration.v1.Body.finding:type_name -> cityproof.declaration.v1.Finding
+	3,  // 13: cityproof.declaration.v1.Source.file:type_name -> cityproof.declaration.v1.SourceFile
+	4,  // 14: cityproof.declaration.v1.Source.said:type_name -> cityproof.declaration.v1.SourceCell
+	15, // [15:15] is the sub-list for method output_type
+	15, // [15:15] is the sub-list for method input_type
+	15, // [15:15] is the sub-list for extension type_name
+	15, // [15:15] is the sub-list for extension extendee
+	0,  // [0:15] is the sub-list for field type_name
 }
 
 func init() { file_cityproof_declaration_v1_body_proto_init() }
@@ -637,13 +720,14 @@ func file_cityproof_declaration_v1_body_proto_init() {
 	file_cityproof_declaration_v1_body_proto_msgTypes[1].OneofWrappers = []any{}
 	file_cityproof_declaration_v1_body_proto_msgTypes[2].OneofWrappers = []any{}
 	file_cityproof_declaration_v1_body_proto_msgTypes[3].OneofWrappers = []any{}
+	file_cityproof_declaration_v1_body_proto_msgTypes[4].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cityproof_declaration_v1_body_proto_rawDesc), len(file_cityproof_declaration_v1_body_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   4,
+			NumMessages:   5,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

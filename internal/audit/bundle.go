@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/cityproof/cityproof/internal/alliance/entry"
+	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -37,6 +38,7 @@ type leaf struct {
 	hash    proof.Hash
 	signed  *declaration.Signed // of a statement, else nil
 	anchor  *anchor             // of an anchor, else nil
+	list    *ticket.List        // of a list of complaints, else nil
 	id      identity
 	void    string // why it belongs to no chain
 	late    bool   // signed by an ended key: it stays in its chain and is otherwise ignored
@@ -166,9 +168,12 @@ func (a *auditor) checkTile(ctx context.Context, index uint64, hashes []proof.Ha
 func (a *auditor) checkEntry(index uint64, hash proof.Hash, b []byte) leaf {
 	l := leaf{index: index, hash: hash}
 	var err error
-	if entry.IsAnchor(b) {
+	switch {
+	case entry.IsAnchor(b):
 		l.anchor, err = a.readAnchor(index, b)
-	} else {
+	case ticket.IsList(b):
+		l.list, err = ticket.ParseList(b)
+	default:
 		err = a.readStatement(&l, b)
 	}
 	var newer *declaration.UnknownSchemaError

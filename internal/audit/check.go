@@ -3,6 +3,7 @@ package audit
 import (
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -19,6 +20,8 @@ type Checked struct {
 	Head *checkpoint.Checkpoint
 	// Anchor is set if enough witnesses signed Head.
 	Anchor *logtime.Anchor
+	// Complaints is set for a daily list of complaints.
+	Complaints *ticket.List
 	// Void and Newer are as in Entry.
 	Void, Newer string
 }
@@ -26,7 +29,7 @@ type Checked struct {
 // Check checks one entry as Run does, for a reader that stores the log's history itself. r is nil for a lone log.
 func Check(trust *receipt.Trust, r *roster.Roster, e tile.Entry) Checked {
 	l := newAuditor(Options{Trust: trust, Roster: r}).checkEntry(e.Index, e.Leaf, e.Bytes)
-	out := Checked{Signed: l.signed, Late: l.late, Void: l.void, Newer: l.newer}
+	out := Checked{Signed: l.signed, Late: l.late, Complaints: l.list, Void: l.void, Newer: l.newer}
 	if l.anchor != nil {
 		out.Head = &l.anchor.Checkpoint
 		if l.anchor.err == nil {

@@ -17,6 +17,8 @@ type Entry struct {
 	// Anchor is set if the entry is an earlier head of the log. NoTime is the reason if it gives no log time.
 	Anchor bool
 	NoTime error
+	// Complaints is set if the entry is a daily list of complaints.
+	Complaints bool
 	// Void names the rule that the entry breaks. Newer explains why checking it needs a newer program.
 	Void, Newer string
 	// Repeats is the index of the first entry with the same statement; this one counts for nothing.
@@ -48,6 +50,8 @@ func (h *history) take(l *leaf) Entry {
 		h.newer = true
 	case l.anchor != nil:
 		h.anchor(l, &out)
+	case l.list != nil:
+		out.Complaints = true
 	default:
 		h.statement(l, &out)
 	}

@@ -87,10 +87,12 @@ type Report struct {
 	Since *Comparison `json:"since,omitempty"`
 
 	// Leaves were read and proven into the tree. Each is a statement counted below,
-	// an anchor, void, late, a repeat, of a newer format, or unfollowed.
+	// an anchor, a list of complaints, void, late, a repeat, of a newer format, or unfollowed.
 	Leaves uint64 `json:"leaves"`
 	// Anchors are heads of the log itself, written down as its clock.
 	Anchors uint64 `json:"anchors,omitempty"`
+	// ComplaintLists counts the daily lists of complaints.
+	ComplaintLists uint64 `json:"complaint_lists,omitempty"`
 	// LogTime is what the anchors' cosignatures say; nil where the log's witnesses are
 	// not known.
 	LogTime *LogTime `json:"log_time,omitempty"`
@@ -175,6 +177,8 @@ func (r *Report) entry(e *Entry) {
 			r.LogTime.Uncounted++
 			list(&r.LogTime.WithoutTime, Note{e.Index, e.NoTime.Error()})
 		}
+	case e.Complaints:
+		r.ComplaintLists++
 	case e.Repeats != nil:
 		r.Repeats++
 		list(&r.RepeatsOf, Note{e.Index, fmt.Sprintf("the same statement as entry %d", *e.Repeats)})

@@ -13,7 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// Append appends a registry entry or an anchor with its files, and returns once it is durable and under a signed
+// Append appends an entry that is no statement, with its files, and returns once it is durable and under a signed
 // checkpoint. The caller must have checked that it is allowed. Errors: *MalformedError, *ReadOnlyError,
 // *logstore.OverloadError, or a context or disk error.
 func (l *Ledger) Append(ctx context.Context, b []byte, files [][]byte) (*Outcome, error) {

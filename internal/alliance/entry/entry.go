@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 
+	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -17,6 +18,7 @@ const (
 	Statement Kind = iota + 1
 	Anchor
 	Registered
+	Complaints
 )
 
 func (k Kind) String() string {
@@ -27,6 +29,8 @@ func (k Kind) String() string {
 		return "anchor"
 	case Registered:
 		return "entry of a registry"
+	case Complaints:
+		return "list of complaints"
 	}
 	return fmt.Sprintf("Kind(%d)", int(k))
 }
@@ -54,14 +58,17 @@ type Entry struct {
 	Registry *Registry              // of Registered
 }
 
-// IsAnchor reports whether an entry is an anchor: a signed note, not an envelope and not of a registry.
-func IsAnchor(b []byte) bool { return len(b) > 0 && b[0] != '{' && !IsRegistry(b) }
+// IsAnchor reports whether an entry is an anchor: a signed note, and none of the other kinds.
+func IsAnchor(b []byte) bool { return len(b) > 0 && b[0] != '{' && !IsRegistry(b) && !ticket.IsList(b) }
 
 // Parse reads an entry. What is well-formed and of a kind or version that this program does not know gives
 // *declaration.PayloadTypeError or *declaration.UnknownSchemaError.
 func Parse(b []byte) (*Entry, error) {
 	if IsRegistry(b) {
 		return parseRegistered(b)
+	}
+	if ticket.IsList(b) {
+		return parseComplaints(b)
 	}
 	if IsAnchor(b) {
 		return parseAnchor(b)
@@ -86,6 +93,13 @@ func parseRegistered(b []byte) (*Entry, error) {
 		return nil, err
 	}
 	return &Entry{Kind: Registered, Identity: sha256.Sum256(b), Files: []File{{Sum: r.File}}, Registry: r}, nil
+}
+
+func parseComplaints(b []byte) (*Entry, error) {
+	if _, err := ticket.ParseList(b); err != nil {
+		return nil, err
+	}
+	return &Entry{Kind: Complaints, Identity: sha256.Sum256(b)}, nil
 }
 
 func parseAnchor(b []byte) (*Entry, error) {

@@ -3,8 +3,12 @@ package index
 import (
 	"context"
 	"encoding/hex"
+	"fmt"
+	"strings"
+	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
@@ -19,4 +23,105 @@ func (w *writer) addReply(ctx context.Context, r *revision) {
 	case r.Operation == declaration.Publish:
 		w.exec(ctx, insert, r.id, w.log.City, w.key(short(n.GetInReplyTo())))
 	}
+}
+
+// takeList writes the tickets of a daily list. Only the first mention of a ticket counts.
+func (w *writer) takeList(ctx context.Context, e *checkedEntry) {
+	ctx = context.WithoutCancel(ctx) // as in takeStatement
+	list, logged := e.Complaints, pending
+	if w.log.Roster == nil { // A lone log has no anchors. A node lists a day when the next begins.
+		logged = dayOf(max(w.Time, min(list.Day.AddDate(0, 0, 1).Unix(), w.now)))
+	}
+	for _, it := range list.Items {
+		w.exec(ctx, "INSERT OR IGNORE INTO ticket VALUES (?, ?, ?, ?, ?, ?, ?)", w.id(e.Index), w.log.City, w.key(it.About.String()),
+			it.Hash.String(), min(list.Day.Format(time.DateOnly), logged, lastReceived), logged, e.Leaf.String())
+	}
+}
+
+// lastReceived keeps the due date of a list from the far future within the years that SQLite knows.
+const lastReceived = "9000-01-01"
+
+// dateTickets dates the lists that an anchor covers. A list can't postpone its deadlines by naming a later day than that.
+func (w *writer) dateTickets(ctx context.Context, from, to int64) {
+	w.exec(ctx, "UPDATE ticket SET logged_on = ?1, received_on = min(received_on, ?1) WHERE city = ?2 AND id >= ?3 AND id < ?4",
+		dayOf(w.Time), w.log.City, from, to)
+}
+
+// Complaint is what a city's log says about a ticket.
+type Complaint struct {
+	Hash string
+	// ReceivedOn is empty if no list has the ticket. Then only the answer may be set.
+	ReceivedOn, DueOn string
+	Entry             uint64 // index of the list
+	Late              bool   // it had no answer by DueOn
+
+	AnsweredOn string // empty: no answer
+	Answer     string // the key of the notice
+	Revision   int    // of the notice
+	Shared     bool   // the notice answers all open complaints about the record
+}
+
+// ComplaintCounts count listed complaints. One that was answered too late is both answered and late.
+type ComplaintCounts struct{ Received, Answered, Late int }
+
+// MaxComplaints bounds the work for one record: counts and pages stop one above it. Without it, a city could make a record's
+// page time out by listing millions.
+const MaxComplaints = 50_000
+
+// withComplaints begins a query of the table c: the view complaint for the record ?3 and a condition, with the deadlines.
+func withComplaints(condition string) string {
+	_, view, _ := strings.Cut(viewsSQL, "CREATE VIEW complaint AS")
+	view, _, _ = strings.Cut(view, ";")
+	due := fmt.Sprintf("date(received_on, '+%d days')", ticket.AnswerDays)
+	return withDay + ", c AS (SELECT *, " + due + " AS due_on, ifnull(answered_on, ?1) > " + due + " AS late FROM (" + view +
+		fmt.Sprintf(") WHERE about = ?3 AND %s LIMIT %d) ", condition, MaxComplaints+1)
+}
+
+// CountComplaints counts the complaints about a record.
+func (v *View) CountComplaints(ctx context.Context, key string) (ComplaintCounts, error) {
+	counts := remember(v, "complaints "+key, func() (n ComplaintCounts, _ int) {
+		for scan := range v.rows(ctx, withComplaints("true")+"SELECT count(*), count(answer), ifnull(sum(late), 0) FROM c", v.Day, v.upto, key) {
+			scan(&n.Received, &n.Answered, &n.Late)
+		}
+		return n, 0
+	})
+	return counts, v.err
+}
+
+// Complaints returns a page of the complaints about a record, newest first.
+func (v *View) Complaints(ctx context.Context, key string, offset, limit int) ([]Complaint, error) {
+	out := v.complaints(ctx, key, "", offset, limit)
+	return out, v.err
+}
+
+// Complaint looks for one ticket about a record. A city can answer a ticket before it is listed.
+func (v *View) Complaint(ctx context.Context, key string, hash ticket.Hash) (Complaint, error) {
+	c := Complaint{Hash: hash.String()}
+	if found := v.complaints(ctx, key, c.Hash, 0, 1); len(found) > 0 {
+		return found[0], v.err
+	}
+	city, _, _ := strings.Cut(key, "/")
+	for scan := range v.rows(ctx, `SELECT min(logged_on, ?1), subject, revision FROM record_revision
+		WHERE logged_on <= ?2 AND id = (SELECT min(id) FROM reply WHERE city = ?3 AND target = ?4)`, v.Day, v.upto, city, c.Hash) {
+		scan(&c.AnsweredOn, &c.Answer, &c.Revision)
+	}
+	return c, v.err
+}
+
+// complaints returns all complaints about a record if hash is empty.
+func (v *View) complaints(ctx context.Context, key, hash string, offset, limit int) (out []Complaint) {
+	condition := "hash = ?4"
+	if hash == "" {
+		condition = "hash > ?4"
+	}
+	query := withComplaints(condition) + `SELECT hash, received_on, due_on, c.id, late, ifnull(answered_on, ''), ifnull(subject, ''), ifnull(revision, 0),
+		target IS about FROM c LEFT JOIN record_revision r ON r.id = answer LEFT JOIN reply ON reply.id = answer
+		ORDER BY c.id DESC, hash LIMIT ?5 OFFSET ?6`
+	for scan := range v.rows(ctx, query, v.Day, v.upto, key, hash, limit, offset) {
+		var c Complaint
+		scan(&c.Hash, &c.ReceivedOn, &c.DueOn, &c.Entry, &c.Late, &c.AnsweredOn, &c.Answer, &c.Revision, &c.Shared)
+		c.Entry %= perCity
+		out = append(out, c)
+	}
+	return out
 }

@@ -34,6 +34,8 @@ func (w *writer) take(ctx context.Context, tree *tile.Tree, e *checkedEntry) err
 		return w.takeAnchor(ctx, tree, e.Index, e.Checked)
 	case e.Signed != nil:
 		w.takeStatement(ctx, e)
+	case e.Complaints != nil:
+		w.takeList(ctx, e)
 	case e.Newer != "":
 		w.Incomplete, w.Newer = true, true
 		w.ignore(ctx, e.Index, "NEWER", nil)
@@ -92,6 +94,7 @@ func (w *writer) takeAnchor(ctx context.Context, tree *tile.Tree, index uint64, 
 	} {
 		w.exec(ctx, update, w.Time, dayOf(w.Time), from, to)
 	}
+	w.dateTickets(ctx, from, to)
 	return nil
 }
 

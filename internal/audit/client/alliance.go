@@ -108,33 +108,41 @@ type Submitted struct {
 // Submit sends an act, a proof of misbehaviour, a final head or a version of root.json to the registry. On success the
 // registry has signed the entry; the witnesses cosign it shortly after. It returns *RefusedError or a transport error.
 func Submit(ctx context.Context, registry *Web, file []byte) (*Submitted, error) {
-	ctx, cancel := context.WithTimeout(ctx, registry.opts.Timeout)
+	out := &Submitted{}
+	if err := registry.post(ctx, "submit", file, 64<<10, out); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// post sends a request once, and decodes an answer of at most limit bytes of JSON into out.
+func (w *Web) post(ctx context.Context, path string, body []byte, limit int64, out any) error {
+	ctx, cancel := context.WithTimeout(ctx, w.opts.Timeout)
 	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, registry.base+"/submit", bytes.NewReader(file))
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, w.base+"/"+path, bytes.NewReader(body))
 	if err != nil {
-		return nil, fmt.Errorf("submitting to %s: %w", registry, err)
+		return fmt.Errorf("submitting to %s: %w", w, err)
 	}
 	req.Header.Set("Content-Type", "application/octet-stream")
-	resp, err := registry.client.Do(req)
+	resp, err := w.client.Do(req)
 	if err != nil {
-		return nil, fmt.Errorf("submitting to %s: %w", registry, err)
+		return fmt.Errorf("submitting to %s: %w", w, err)
 	}
 	defer resp.Body.Close()
-	answer, err := io.ReadAll(io.LimitReader(resp.Body, 64<<10))
+	answer, err := io.ReadAll(io.LimitReader(resp.Body, limit))
 	if err != nil {
-		return nil, fmt.Errorf("submitting to %s: %w", registry, err)
+		return fmt.Errorf("submitting to %s: %w", w, err)
 	}
 	switch resp.StatusCode {
 	case http.StatusOK:
-		out := &Submitted{}
 		if err := json.Unmarshal(answer, out); err != nil {
-			return nil, fmt.Errorf("submitting to %s: its answer: %w", registry, err)
+			return fmt.Errorf("submitting to %s: its answer: %w", w, err)
 		}
-		return out, nil
+		return nil
 	case http.StatusUnprocessableEntity:
-		return nil, &RefusedError{printable(strings.TrimSpace(string(answer)))}
+		return &RefusedError{printable(strings.TrimSpace(string(answer)))}
 	}
-	return nil, fmt.Errorf("submitting to %s: it answers %d: %s", registry, resp.StatusCode, printable(strings.TrimSpace(string(answer))))
+	return fmt.Errorf("submitting to %s: it answers %d: %s", w, resp.StatusCode, printable(strings.TrimSpace(string(answer))))
 }
 
 // IsNotFound reports whether a server answered that it has no such file.

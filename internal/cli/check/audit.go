@@ -306,6 +306,9 @@ func printProven(a *app.App, r *audit.Report, noBodies bool) {
 	if r.Pending > 0 {
 		rows = append(rows, []string{"by a key that was stopped", fmt.Sprint(r.Pending), "the registry does not say yet from which entry on"})
 	}
+	if r.ComplaintLists > 0 {
+		rows = append(rows, []string{"lists of complaints", fmt.Sprint(r.ComplaintLists), "each with the tickets of one day"})
+	}
 	if r.Anchors > 0 {
 		rows = append(rows, []string{"anchors of its clock", fmt.Sprint(r.Anchors), "each an earlier head of this log"})
 	}

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -182,6 +183,16 @@ func (s *LogSigner) Sign(size uint64, root proof.Hash, now time.Time) ([]byte, e
 	}
 	s.last, s.lastBy = signed, s.keys
 	return note, nil
+}
+
+// SignTicket signs the ticket of a complaint with the log's Ed25519 key. A ticket is never a checkpoint, so I2 is not at stake.
+func (s *LogSigner) SignTicket(t ticket.Ticket) (checkpoint.Signature, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err := cmp.Or(s.halted, s.stolen); err != nil {
+		return checkpoint.Signature{}, err
+	}
+	return s.keys.signers[0].Sign(t.Statement(), t.Day)
 }
 
 // make signs a note without storing it. The note must not leave this package until the state has stored it. make

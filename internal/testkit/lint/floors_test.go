@@ -35,6 +35,7 @@ var pure = map[string][]string{
 	"internal/register/vocabulary":  {"sync", "io/fs"}, // io/fs reads the embedded lists
 	"internal/alliance/act":         {"sync"},
 	"internal/alliance/entry":       nil,
+	"internal/alliance/ticket":      nil,
 	"internal/alliance/root":        nil,
 	"internal/alliance/evidence":    nil,
 	"internal/alliance/logtime":     nil,

@@ -1,0 +1,49 @@
+package ticket
+
+import "time"
+
+// MaxRequest is the most bytes of a request, as JSON or as a form. Both may spend 12 bytes on a character.
+const MaxRequest = 64 << 10
+
+// Submission is the body of POST /api/v1/complaints.
+type Submission struct {
+	About string `json:"about"` // as Ticket.Record
+	Text  string `json:"text"`
+}
+
+// Issued is the answer to a Submission.
+type Issued struct {
+	Hash   string `json:"hash"`
+	Ticket string `json:"ticket"` // the ticket file
+}
+
+// TrayType is the DSSE payload type of a TrayRequest.
+const TrayType = "application/vnd.cityproof.tray.v1+json"
+
+// TrayRequest is what an officer signs for POST /api/v1/tray.
+type TrayRequest struct {
+	Log   string    `json:"log"` // the origin
+	At    time.Time `json:"at"`
+	After string    `json:"after,omitempty"` // Next of the page before
+	// Erase is the hash of a complaint whose text is to be deleted. The answer is then an empty page.
+	Erase string `json:"erase,omitempty"`
+}
+
+// PageSize is the most letters of a TrayPage.
+const PageSize = 100
+
+// TrayPage is the answer to a TrayRequest, oldest day first.
+type TrayPage struct {
+	Letters []Letter `json:"letters"`
+	Next    string   `json:"next,omitempty"` // empty on the last page
+}
+
+// Letter is a complaint as an officer reads it. It lacks the salt, so it proves nothing to others.
+type Letter struct {
+	About      string `json:"about"` // "dep/17"
+	Hash       string `json:"hash"`
+	ReceivedOn string `json:"received_on"`
+	DueOn      string `json:"due_on"`
+	AnsweredOn string `json:"answered_on,omitempty"`
+	Text       string `json:"text"` // empty if it is erased or damaged
+}

@@ -30,6 +30,9 @@ members:
     # The database behind the public pages. It may be deleted at any time, and is then
     # built again from the logs. Default: the path of data with -index at its end.
     index: data-index
+    # The texts of residents' complaints, for 90 days. They are private and on no
+    # mirror. Default: the path of data with -tray at its end.
+    tray: data-tray
     # Who may publish: log keys and publisher keys with the sizes from which and
     # up to which each is valid. Read again on SIGHUP.
     trust: trust.json

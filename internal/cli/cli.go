@@ -28,6 +28,7 @@ To publish:   keygen  key  new  codes  validate  publish  amend  withdraw
               reinstate  erase
 To check:     show  history  verify  receipt  audit  watch
 To ask:       search  changes  diff  query
+To complain:  complaint
 To move data: import  export  archive  observe
 An alliance:  use  join-request  member  alliance  evidence
 
@@ -36,6 +37,7 @@ not tell.`,
 	}
 	cmd.AddCommand(publish.Commands(a)...)
 	cmd.AddCommand(check.Commands(a)...)
+	cmd.AddCommand(check.ComplaintCommand(a, publish.ComplaintCommands(a)...))
 	cmd.AddCommand(alliance.Commands(a)...)
 	cmd.AddCommand(manCommand())
 	return cmd

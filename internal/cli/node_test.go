@@ -46,14 +46,14 @@ type town struct {
 	nonce uint64
 }
 
-func startTown(t *testing.T) *town {
+func startTown(t *testing.T, setup ...func(*config.Config, *node.Options)) *town {
 	t.Helper()
 	made, err := node.Init(node.InitOptions{
 		City: owner, URL: "https://kanaalstad.example", Dir: t.TempDir(), HTTP: "127.0.0.1:0", GRPC: "127.0.0.1:0",
 		Publishers: []ed25519.PublicKey{officer().Public().(ed25519.PublicKey)},
 	})
 	must(t, err)
-	c := &town{t: t, trust: made.Trust, url: runNode(t, made.Config)}
+	c := &town{t: t, trust: made.Trust, url: runNode(t, made.Config, setup...)}
 	trust, err := receipt.ParseTrust(read(t, made.Trust))
 	must(t, err)
 	c.cl, err = client.Dial(t.Context(), client.Options{Node: c.url, Trust: trust})
@@ -151,18 +151,20 @@ func (c *town) copyLog(bodies ...client.Placed) string {
 }
 
 // runNode runs the node of a configuration file until the test ends.
-func runNode(t *testing.T, file string) (url string) {
+func runNode(t *testing.T, file string, setup ...func(*config.Config, *node.Options)) (url string) {
 	t.Helper()
 	cfg, err := config.Load(file)
 	must(t, err)
 	ctx, stop := context.WithCancel(context.Background())
 	up, down := make(chan node.Addresses, 1), make(chan error, 1)
-	go func() {
-		down <- node.Run(ctx, cfg, node.Options{
-			Version: "test", Logger: slog.New(slog.DiscardHandler), Level: &slog.LevelVar{},
-			Ready: func(a node.Addresses) error { up <- a; return nil },
-		})
-	}()
+	opts := node.Options{
+		Version: "test", Logger: slog.New(slog.DiscardHandler), Level: &slog.LevelVar{},
+		Ready: func(a node.Addresses) error { up <- a; return nil },
+	}
+	for _, f := range setup {
+		f(cfg, &opts)
+	}
+	go func() { down <- node.Run(ctx, cfg, opts) }()
 	t.Cleanup(func() {
 		stop()
 		if err := <-down; err != nil {

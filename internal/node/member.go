@@ -35,6 +35,8 @@ type member struct {
 	index *index.Index // shared by the members of one alliance; nil for a registry
 	news  news         // wakes its indexer
 
+	complaints *complaints // nil for a registry
+
 	damages *scrub.Damages
 	scrub   *scrub.Scrubber // nil if scrubbing is off
 
@@ -81,6 +83,7 @@ func openMember(ctx context.Context, cfg config.Member, others []*member, whole 
 		m.keeper = newKeeper(&m.holding, m.alliance)
 		return m, m.keeper.door.Update(ctx)
 	}
+	m.complaints = newComplaints(m, whole.Now, logger)
 	if err = m.openWitness(whole, logger); err != nil {
 		return m, err
 	}

@@ -55,6 +55,9 @@ func connect(ctx context.Context, a *alliance, all []*member) error {
 func (m *member) run(ctx context.Context) {
 	var g sync.WaitGroup
 	g.Go(func() { m.runScrub(ctx) })
+	if m.complaints != nil {
+		g.Go(func() { m.complaints.run(ctx) })
+	}
 	if m.alliance != nil {
 		g.Go(func() { m.recover(ctx) })
 		g.Go(func() { m.cosign(ctx) })

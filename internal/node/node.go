@@ -225,6 +225,7 @@ func (n *node) reloads(ctx context.Context) error {
 			if m.cfg.Registry {
 				continue
 			}
+			m.complaints.wake.tell()
 			if err := m.trust.reload(); err != nil {
 				n.opts.Logger.Error("reading trust again; the old one stays in force", slog.String("origin", m.origin), slog.Any("err", err))
 			} else {

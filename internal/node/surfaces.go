@@ -153,6 +153,8 @@ func (n *node) handler(ctx context.Context, conn *grpc.ClientConn, addr net.Addr
 		mux.Handle(base+"/api/v1/", rest)
 		mux.Handle(base+"/api/v1/log", rest) // A lane of its own: every publish begins with it.
 		mux.Handle("GET "+base+"/api/v1/receipts/{city}/{file}", bounded(n.receipts(m)))
+		mux.Handle("POST "+base+"/api/v1/complaints", http.NewCrossOriginProtection().Handler(http.HandlerFunc(m.complaints.submit)))
+		mux.Handle("POST "+base+"/api/v1/tray", http.HandlerFunc(m.complaints.serveTray))
 		if m.alliance == nil {
 			mux.Handle("GET "+base+"/trust.json", m.trust)
 		}

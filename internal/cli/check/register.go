@@ -70,11 +70,7 @@ func (r *Register) useLogs(ctx context.Context, a *app.App, f func(*index.Index,
 	if _, err := time.Parse(time.DateOnly, r.AsOf); r.AsOf != "" && err != nil {
 		return app.Usage(fmt.Errorf("--as-of %q is not a day", r.AsOf), "write it like 2026-12-31")
 	}
-	find := r.loneLog
-	if a.UsesAlliance(r.root, r.trust) {
-		find = r.allianceLogs
-	}
-	found, err := find(ctx, a)
+	found, err := r.findLogs(ctx, a)
 	if err != nil {
 		return err
 	}
@@ -126,6 +122,13 @@ type foundLogs struct {
 	copies []*copies // their sources
 	gaps   []error   // why an answer may be incomplete
 	close  func()
+}
+
+func (r *Register) findLogs(ctx context.Context, a *app.App) (*foundLogs, error) {
+	if a.UsesAlliance(r.root, r.trust) {
+		return r.allianceLogs(ctx, a)
+	}
+	return r.loneLog(ctx, a)
 }
 
 func (r *Register) allianceLogs(ctx context.Context, a *app.App) (*foundLogs, error) {

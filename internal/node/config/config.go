@@ -50,6 +50,7 @@ type Member struct {
 	State    string `yaml:"state"`
 	Mirror   string `yaml:"mirror"`
 	Index    string `yaml:"index"`
+	Tray     string `yaml:"tray"`
 	Trust    string `yaml:"trust"`
 	// Root is root.json of the alliance that the city is a member of; empty: of none.
 	Root     string `yaml:"root"`
@@ -285,6 +286,7 @@ func (c *Config) setDefaults() {
 		set(&m.State, "state")
 		set(&m.Mirror, "mirror")
 		set(&m.Index, filepath.Clean(m.Data)+"-index") // Members have different data, so older files with several stay valid.
+		set(&m.Tray, filepath.Clean(m.Data)+"-tray")
 		set(&m.Trust, "trust.json")
 		set(&m.Keys.LogEd25519, "keys/log-ed25519.key")
 		set(&m.Keys.LogMLDSA44, "keys/log-mldsa44.key")
@@ -314,7 +316,7 @@ func (c *Config) resolve(dir string) {
 	paths := []*string{&c.TLS.Certificate, &c.TLS.Key, &c.TLS.Autocert.Cache}
 	for i := range c.Members {
 		m := &c.Members[i]
-		paths = append(paths, &m.Data, &m.State, &m.Mirror, &m.Index, &m.Trust, &m.Root, &m.Keys.LogEd25519, &m.Keys.LogMLDSA44, &m.Keys.NextLogEd25519, &m.Keys.NextLogMLDSA44, &m.Keys.Witness, &m.Keys.Mirror, &m.Keys.Node, &m.Keys.TLS, &m.Keys.PassphraseFile)
+		paths = append(paths, &m.Data, &m.State, &m.Mirror, &m.Index, &m.Tray, &m.Trust, &m.Root, &m.Keys.LogEd25519, &m.Keys.LogMLDSA44, &m.Keys.NextLogEd25519, &m.Keys.NextLogMLDSA44, &m.Keys.Witness, &m.Keys.Mirror, &m.Keys.Node, &m.Keys.TLS, &m.Keys.PassphraseFile)
 	}
 	for _, p := range paths {
 		if *p != "" && !filepath.IsAbs(*p) {
@@ -335,7 +337,7 @@ func (c *Config) check() error {
 		}
 		for _, f := range []struct{ what, value, sort string }{
 			{"city", m.City, "city"}, {"base_path", m.BasePath, "path"}, {"data", m.Data, "folder"}, {"state", m.State, "folder"}, {"mirror", m.Mirror, "folder"},
-			{"index", m.Index, "folder"},
+			{"index", m.Index, "folder"}, {"tray", m.Tray, "folder"},
 		} {
 			if m.Registry && (f.sort == "city" || f.value == "") { // its city has a log of its own
 				continue

@@ -14,11 +14,13 @@ type qrCode struct {
 }
 
 // QR returns the code of the record's short address.
-func (p *recordPage) QR() (qrCode, error) {
+func (p *recordPage) QR() (qrCode, error) { return newQR(p.Short) }
+
+func newQR(text string) (qrCode, error) {
 	const quiet = 4
-	code, err := qr.Encode(p.Short, qr.M)
+	code, err := qr.Encode(text, qr.M)
 	if err != nil {
-		return qrCode{}, fmt.Errorf("encoding the short address: %w", err)
+		return qrCode{}, fmt.Errorf("encoding a QR code: %w", err)
 	}
 	var path strings.Builder
 	for y := range code.Size {

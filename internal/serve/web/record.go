@@ -29,6 +29,8 @@ type recordPage struct {
 	Receipt   download
 	Short     string          // the address for print
 	Sources   []*index.Record // the revisions that the page is made from, this one first
+
+	Complaints complaintBox
 }
 
 // caveat is what a reader must know before reading a record.
@@ -108,6 +110,9 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 		if p.weakened, err = v.lastWeakening(ctx, r.Key()); err != nil {
 			return nil, err
 		}
+	}
+	if p.Complaints, err = v.complaintBox(ctx, r); err != nil {
+		return nil, err
 	}
 	gone, err := v.otherUses(ctx, r, p.uses)
 	if err != nil {

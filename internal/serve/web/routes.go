@@ -24,6 +24,7 @@ func routes() []route {
 		{"/records", "records", (*visit).records, search},
 		{"/records/*/*/*", "records", (*visit).record, []string{"revision"}},
 		{"/records/*/*/*/revisions", "records", (*visit).revisions, []string{"entry", "page"}},
+		{complaintsPattern, "records", (*visit).complaints, []string{"ticket", "page"}},
 		{"/map", "map", (*visit).siteMap, append([]string{"bbox"}, search...)},
 		{"/services", "services", (*visit).services, search},
 		{"/cities", "cities", (*visit).cities, nil},

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
 	"github.com/cityproof/cityproof/internal/serve/priority"
@@ -31,6 +32,9 @@ type Options struct {
 	City string
 	// Root returns the alliance's newest founding file. It is nil for a lone city.
 	Root func() *root.Root
+	// Complain takes a complaint about one of City's records, or returns an error of package ticket. If it is nil, the pages
+	// have no form.
+	Complain func(*http.Request, ticket.Submission) (*ticket.Complaint, error)
 	// Gate is the node's gate for readers. It may be nil.
 	Gate   *priority.Gate
 	Now    func() time.Time
@@ -61,6 +65,10 @@ func New(x *index.Index, opts Options) *Site {
 // ServeHTTP answers a request whose path begins with Options.Base.
 func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	v, err := s.newVisit(r)
+	if r.Method == http.MethodPost && err == nil && v.route.pattern == complaintsPattern && s.opts.Complain != nil {
+		s.complain(w, r, v).send(w, r)
+		return
+	}
 	if r.Method != http.MethodGet && r.Method != http.MethodHead {
 		if v.route == nil {
 			http.NotFound(w, r)

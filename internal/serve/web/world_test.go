@@ -109,6 +109,7 @@ func (w *world) square() (firstDay, secondDay string, entry int) {
 	w.say("xx-secretariat/mem/1", declaration.Publish, `member {id: "xx-secretariat" kind: MEMBER_KIND_SECRETARIAT}`)
 	firstDay = w.endDay()
 	entry = w.say(town+"/use/1", declaration.Amend, `reason `+english("Reports come late.")+video("P28D"))
+	w.Logs[town].Append(fmt.Appendf(nil, "cityproof complaints v1\n%s\ndep/1 %064x\n", firstDay, 1))
 	return firstDay, w.endDay(), entry
 }
 

@@ -1,0 +1,174 @@
+package node
+
+import (
+	"context"
+	"crypto/ed25519"
+	"encoding/json"
+	"errors"
+	"io"
+	"log/slog"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/alliance/ticket"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/ledger/tray"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/crowd"
+	"github.com/cityproof/cityproof/internal/serve/web"
+)
+
+const (
+	// sweepInterval is how often the node looks for a day of complaints to list.
+	sweepInterval = time.Minute
+	// traySkew is how far the time of an officer's request may be from the node's.
+	traySkew = 5 * time.Minute
+)
+
+// complaints connects a member's tray with its log and the public port.
+type complaints struct {
+	member *member
+	tray   *tray.Tray
+	now    func() time.Time
+	logger *slog.Logger
+	wake   news
+}
+
+func newComplaints(m *member, now func() time.Time, logger *slog.Logger) *complaints {
+	t := tray.New(tray.Options{Dir: m.cfg.Tray, City: m.cfg.City, Sign: m.signer.SignTicket, Now: now})
+	return &complaints{m, t, now, logger.With(slog.String("origin", m.origin)), make(news, 1)}
+}
+
+// run appends the daily lists until ctx ends.
+func (c *complaints) run(ctx context.Context) {
+	for retry := time.Second; ctx.Err() == nil; {
+		err := c.tray.Sweep(func(list []byte) error {
+			_, err := c.member.ledger.Append(ctx, list, nil)
+			return err
+		})
+		if err == nil {
+			retry = time.Second
+			waitFor(ctx, sweepInterval, c.wake)
+			continue
+		}
+		if retry > sweepInterval { // A log refuses entries for a moment after each start.
+			c.logger.Warn("complaints can't be listed or deleted now", slog.Any("err", err))
+		}
+		waitFor(ctx, retry, c.wake)
+		retry = min(2*retry, repeatWarning)
+	}
+}
+
+// take implements web.Options.Complain.
+func (c *complaints) take(r *http.Request, s ticket.Submission) (*ticket.Complaint, error) {
+	city, subject, _ := strings.Cut(s.About, "/")
+	about, err := declaration.ParseSubject(subject)
+	if err != nil || city != c.member.cfg.City {
+		return nil, ticket.ErrRecord
+	}
+	if c.member.ledger.ReadOnly() != "" { // A ticket would be a promise that the log can't keep.
+		return nil, ticket.ErrClosed
+	}
+	if _, err := c.member.ledger.Declaration(about, 0); err != nil {
+		return nil, ticket.ErrRecord
+	}
+	taken, err := c.tray.Put(crowd.Sender(r), about, s.Text)
+	if err != nil && web.ComplaintStatus(err) == http.StatusServiceUnavailable {
+		c.logger.Error("a complaint could not be stored", slog.Any("err", err))
+		return nil, ticket.ErrClosed
+	}
+	return taken, err
+}
+
+// submit answers POST /api/v1/complaints.
+func (c *complaints) submit(w http.ResponseWriter, r *http.Request) {
+	var s ticket.Submission
+	b, err := io.ReadAll(http.MaxBytesReader(w, r.Body, ticket.MaxRequest))
+	if err != nil || json.Unmarshal(b, &s) != nil {
+		http.Error(w, `want {"about": "CITY/dep/17", "text": "…"}, in at most 64 KiB`, http.StatusBadRequest)
+		return
+	}
+	taken, err := c.take(r, s)
+	if err != nil {
+		http.Error(w, err.Error(), web.ComplaintStatus(err))
+		return
+	}
+	writePrivate(w, ticket.Issued{Hash: taken.Hash.String(), Ticket: string(taken.Format())})
+}
+
+// serveTray answers POST /api/v1/tray.
+func (c *complaints) serveTray(w http.ResponseWriter, r *http.Request) {
+	req, err := c.verifyRequest(http.MaxBytesReader(w, r.Body, ticket.MaxRequest))
+	if err != nil {
+		http.Error(w, "only the city's officers may open its tray: "+err.Error(), http.StatusForbidden)
+		return
+	}
+	var page ticket.TrayPage
+	if req.Erase != "" {
+		err = c.tray.Erase(req.Erase)
+	} else {
+		page, err = c.read(r.Context(), req.After)
+	}
+	switch {
+	case errors.Is(err, tray.ErrNotFound):
+		http.Error(w, err.Error(), http.StatusNotFound)
+	case err != nil:
+		c.logger.Warn("the tray can't be opened now", slog.Any("err", err))
+		http.Error(w, "the tray can't be opened now; the node's log says why", http.StatusServiceUnavailable)
+	default:
+		writePrivate(w, page)
+	}
+}
+
+// verifyRequest reads a request that a current officer has just signed for this log.
+func (c *complaints) verifyRequest(body io.Reader) (req ticket.TrayRequest, err error) {
+	b, err := io.ReadAll(body)
+	if err != nil {
+		return req, err
+	}
+	e, err := declaration.ParseEnvelope(b)
+	if err != nil {
+		return req, err
+	}
+	if e.PayloadType != ticket.TrayType || json.Unmarshal(e.Payload, &req) != nil || req.Log != c.member.origin {
+		return req, errors.New("this is no request for this tray")
+	}
+	if c.now().Sub(req.At).Abs() > traySkew {
+		return req, errors.New("the request's time is more than 5 minutes from the node's")
+	}
+	return req, e.Verify(func(id declaration.KeyID) (ed25519.PublicKey, bool) {
+		size, _ := c.member.log.Head()
+		return c.member.publisherNow(id, size, size)
+	})
+}
+
+// read returns a page of the tray. The index knows which complaints are answered.
+func (c *complaints) read(ctx context.Context, after string) (page ticket.TrayPage, err error) {
+	held, next, err := c.tray.Read(after)
+	if err != nil {
+		return page, err
+	}
+	page.Next = next
+	err = c.member.index.Read(ctx, "", func(v *index.View) error {
+		for _, h := range held {
+			logged, err := v.Complaint(ctx, h.Record(), h.Hash)
+			if err != nil {
+				return err
+			}
+			page.Letters = append(page.Letters, ticket.Letter{
+				About: h.About.String(), Hash: h.Hash.String(), ReceivedOn: h.ReceivedOn(), DueOn: h.AnswerBy(), AnsweredOn: logged.AnsweredOn, Text: h.Text,
+			})
+		}
+		return nil
+	})
+	return page, err
+}
+
+// writePrivate sends JSON that no cache may keep.
+func writePrivate(w http.ResponseWriter, v any) {
+	w.Header().Set("Content-Type", "application/json")
+	w.Header().Set("Cache-Control", "no-store")
+	w.Header().Set("X-Content-Type-Options", "nosniff")
+	_ = json.NewEncoder(w).Encode(v) // The client is gone.
+}

@@ -1,0 +1,123 @@
+package web
+
+import (
+	"context"
+	"strconv"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/alliance/ticket"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// complaintBox is the part of a page that counts the complaints about a record, and leads to a new one.
+type complaintBox struct {
+	Counts    link
+	Form      *complaintForm // only on the city's own site
+	Elsewhere link           // to that form
+}
+
+func (v *visit) complaintBox(ctx context.Context, r *index.Record) (box complaintBox, err error) {
+	n, err := v.view.CountComplaints(ctx, r.Key())
+	if box.Counts.Text = v.sayCounts(n); n.Received > 0 {
+		box.Counts.Href = v.Link("/records/" + r.Key() + "/complaints")
+	}
+	switch city := v.members[r.City]; {
+	case v.Archived() || v.AsOf != "" || city.Left || city.InDoubt:
+	case r.City == v.site.opts.City && v.site.opts.Complain != nil:
+		box.Form = v.complaintForm(r.Key(), "")
+	case r.City != v.site.opts.City && webAddress(city.URL) != "":
+		box.Elsewhere = link{
+			v.Say("complaint.elsewhere", "city", v.cityName(r.City)),
+			strings.TrimSuffix(city.URL, "/") + "/" + v.Tag() + "/records/" + r.Key() + "#complain",
+		}
+	}
+	return box, err
+}
+
+func (v *visit) sayCounts(n index.ComplaintCounts) words.Phrase {
+	if n.Received == 0 {
+		return v.Say("complaint.nothing")
+	}
+	if n.Received > index.MaxComplaints {
+		return v.Say("complaint.countless", "received", index.MaxComplaints)
+	}
+	return v.Say("complaint.counts", "received", n.Received, "answered", n.Answered, "late", n.Late)
+}
+
+type complaintsPage struct {
+	Rows     []complaintRow
+	Unlisted bool // the ticket that the reader asked for is in no list
+	Record   link
+}
+
+type complaintRow struct {
+	index.Complaint
+	Status link
+}
+
+// complaints lists the tickets about a record, or looks one up.
+func (v *visit) complaints(ctx context.Context) (*page, error) {
+	r, err := v.namedRecord(ctx)
+	if err != nil {
+		return nil, err
+	}
+	n, err := v.view.CountComplaints(ctx, r.Key())
+	if err != nil {
+		return nil, err
+	}
+	all, l, err := paginate(v, func(offset, limit int) ([]index.Complaint, int, error) {
+		if v.query.Has("ticket") {
+			return v.namedTicket(ctx, r)
+		}
+		rows, err := v.view.Complaints(ctx, r.Key(), offset, limit)
+		return rows, n.Received, err
+	})
+	if err != nil {
+		return nil, err
+	}
+	p := &complaintsPage{Record: v.recordLink(r)}
+	l.columns = []string{"ticket", "received_on", "due_on", "answered_on", "answer", "late"}
+	for _, c := range all {
+		if p.Unlisted = c.ReceivedOn == ""; p.Unlisted && c.AnsweredOn == "" {
+			continue
+		}
+		row := complaintRow{c, v.complaintStatus(c)}
+		p.Rows = append(p.Rows, row)
+		l.items = append(l.items, item{
+			id: "ticket " + c.Hash + c.Answer + strconv.FormatBool(c.Late), link: link{row.Status.Text, v.Link(v.path, "ticket", c.Hash)},
+			cells: []any{c.Hash, c.ReceivedOn, c.DueOn, c.AnsweredOn, c.Answer, c.Late},
+		})
+	}
+	return &page{
+		Template: "complaints", Title: v.Say("complaint.title", "name", p.Record.Text), Lede: v.sayCounts(n),
+		Crumbs: append(v.recordCrumbs(r), p.Record), List: l, Data: p,
+	}, nil
+}
+
+// namedTicket returns the ticket in the address as a list of one.
+func (v *visit) namedTicket(ctx context.Context, r *index.Record) ([]index.Complaint, int, error) {
+	hash, err := ticket.ParseHash(strings.ToLower(v.Param("ticket")))
+	if err != nil {
+		return nil, 0, v.badValue("ticket", v.Param("ticket"))
+	}
+	c, err := v.view.Complaint(ctx, r.Key(), hash)
+	if err == nil && c.ReceivedOn == "" && v.members[r.City].Behind { // It may be in the part that is not read yet.
+		err = index.ErrUnavailable
+	}
+	return []index.Complaint{c}, 1, err
+}
+
+func (v *visit) complaintStatus(c index.Complaint) link {
+	switch {
+	case c.AnsweredOn == "" && c.Late:
+		return link{Text: v.Say("complaint.status.late", "date", v.Date(c.DueOn))}
+	case c.AnsweredOn == "":
+		return link{Text: v.Say("complaint.status.open", "date", v.Date(c.DueOn))}
+	}
+	id := "complaint.status.answered"
+	if c.Late {
+		id = "complaint.status.answered_late"
+	}
+	return link{v.Say(id, "date", v.Date(c.AnsweredOn)), v.Link("/records/"+c.Answer, "revision", strconv.Itoa(c.Revision))}
+}

@@ -1,0 +1,36 @@
+package web
+
+import (
+	"fmt"
+	"net/http"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/alliance/ticket"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// Package cli tests the form, on a real node.
+func TestComplaintsOfAnotherCity(t *testing.T) {
+	const city, record = "jp-minato", "/en/records/jp-minato/com/1"
+	w := newWorld(t)
+	_, day, _ := w.square()
+	list := func(h byte) {
+		w.Logs[city].Append(fmt.Appendf(nil, "cityproof complaints v1\n%s\ncom/1 %s\n", day, ticket.Hash{h}))
+	}
+	list(1)
+	w.say(city+"/not/1", declaration.Publish, `notice {type: NOTICE_TYPE_RESPONSE in_reply_to: "com/1" text `+english("It is true.")+`}`)
+	list(2)
+	w.endDay()
+	w.Now = w.Now.AddDate(0, 0, ticket.AnswerDays)
+
+	page := w.get(record, http.StatusOK)
+	if got, want := page.target("Complain on the site of"), w.Roster.Member(city).Entry.GetHttp()+record+"#complain"; got != want {
+		t.Errorf("the form is at %s, want %s", got, want)
+	}
+	page.click("2 received, 1 answered, 1 late").says("Late: an answer", "One answer to all").click("Answered on").says("It is true.")
+	w.get(record+"?as_of="+day, http.StatusOK).says("lists no complaint").lacks("Complain on")
+	w.get(record+"/complaints?ticket="+ticket.Hash{2}.String(), http.StatusOK).says("Late: an answer").lacks("Answered on", "in no list")
+	w.get(record+"/complaints?ticket="+ticket.Hash{3}.String(), http.StatusOK).says("in no list")
+	w.get(record+"/complaints?ticket=x", http.StatusBadRequest)
+	w.get(record+"/complaints.csv", http.StatusOK).says(ticket.Hash{1}.String(), city+"/not/1")
+}

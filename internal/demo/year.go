@@ -93,6 +93,11 @@ func (d *demo) playDay(ctx context.Context, midnight time.Time) error {
 	if len(busy) == 0 {
 		return nil
 	}
+	for _, m := range busy {
+		if err := d.complain(ctx, m, midnight); err != nil {
+			return fmt.Errorf("complaining to %s before %s: %w", m.id, date, err)
+		}
+	}
 	if err := d.setClock(midnight.Add(officeOpens)); err != nil {
 		return err
 	}

@@ -30,7 +30,7 @@ func TestBrowser(t *testing.T) {
 		run(t, "pages.js", map[string]any{"site": site, "record": record, "search": "camera", "paths": []string{
 			"/", "/changes", "/records?q=camera", "/records/" + record, "/records/" + record + "/revisions", "/map?city=" + city, "/services",
 			"/cities", "/cities/" + city, "/compare", "/organisations", awaitPage(t, site+"/en/organisations", `/organisations/[^"]+`),
-			"/who-uses-what", "/verify", "/about?as_of=" + time.Now().AddDate(0, -1, 0).Format(time.DateOnly), "/nowhere",
+			"/erased", "/who-uses-what", "/verify", "/about?as_of=" + time.Now().AddDate(0, -1, 0).Format(time.DateOnly), "/nowhere",
 		}})
 	})
 

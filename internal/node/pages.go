@@ -17,6 +17,7 @@ func (n *node) pages(m *member) *web.Site {
 	}
 	if m.alliance != nil {
 		opts.Root = m.alliance.follower.Root
+		opts.Roster = m.alliance.roster
 	}
 	return web.New(m.index, opts)
 }

@@ -27,6 +27,7 @@ type City struct {
 	Void       int       // entries that have no valid signature, or break their chain
 
 	// The rest is as of the view's day.
+	Erased        int // revisions whose bodies are erased
 	InDoubt, Left bool
 	SettledOn     string // the last day on which a doubt ended, or ""
 }
@@ -49,6 +50,7 @@ func (v *View) Cities(ctx context.Context) ([]City, error) {
 			(SELECT ifnull(min(max(b.logged_on), ?1), '') FROM membership a JOIN membership b ON b.city = a.city AND b.n = a.n + 1
 				WHERE a.city = c.city AND a.forked AND NOT b.forked AND b.logged_on <= ?2),
 			(SELECT count(*) FROM record_revision INDEXED BY record_missing WHERE body_state = 'MISSING' AND id`+cityIDs+`),
+			(SELECT count(*) FROM record_revision INDEXED BY record_erased WHERE erased_by IS NOT NULL AND city = c.city AND logged_on <= ?2),
 			(SELECT json FROM answer a CROSS JOIN body USING (id) WHERE kind = 'member' AND a.logged_on <= ?2 AND gone_on > ?2 AND a.id`+cityIDs+`
 				AND json ->> '$.member.id' = c.city ORDER BY a.id DESC LIMIT 1)
 			FROM as_of, city c LEFT JOIN membership m ON m.city = c.city AND m.n = (SELECT max(n) FROM membership WHERE city = c.city AND logged_on <= ?2)
@@ -57,7 +59,7 @@ func (v *View) Cities(ctx context.Context) ([]City, error) {
 			var at int64
 			var member []byte
 			scan(&c.ID, &c.Name, &c.Country, &c.Region, &c.Origin, &c.URL, &c.Size, (*hashColumn)(&c.Root), &c.Checkpoint, &at, &c.Witnessed,
-				&c.Behind, &c.Incomplete, &c.InDoubt, &c.Left, &c.Void, &c.SettledOn, &c.Missing, &member)
+				&c.Behind, &c.Incomplete, &c.InDoubt, &c.Left, &c.Void, &c.SettledOn, &c.Missing, &c.Erased, &member)
 			if at != 0 {
 				c.HeadAt = time.Unix(at, 0).UTC()
 			}
@@ -70,6 +72,12 @@ func (v *View) Cities(ctx context.Context) ([]City, error) {
 		return out, min(size, maxMemo/3) // Every page needs the cities, so they are kept however many they are.
 	})
 	return slices.Clone(cities), v.err
+}
+
+// LastAnchor returns the signed head that gave a city's HeadAt, or nil.
+func (v *View) LastAnchor(ctx context.Context, city string) ([]byte, error) {
+	note := value[[]byte](ctx, v.conn, "SELECT progress ->> 'AnchorNote' FROM city WHERE city = ?", city)
+	return note, v.err
 }
 
 // Totals are a city's standing records, and its changes that weaken.

@@ -7,7 +7,6 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
-	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
@@ -31,7 +30,7 @@ type stamp struct {
 func (w *writer) take(ctx context.Context, tree *tile.Tree, e *checkedEntry) error {
 	switch {
 	case e.Head != nil:
-		return w.takeAnchor(ctx, tree, e.Index, e.Checked)
+		return w.takeAnchor(ctx, tree, e)
 	case e.Signed != nil:
 		w.takeStatement(ctx, e)
 	case e.Complaints != nil:
@@ -53,8 +52,8 @@ func (w *writer) ignore(ctx context.Context, index uint64, why string, identity 
 }
 
 // takeAnchor dates the entries that an anchor covers, if it gives log time.
-func (w *writer) takeAnchor(ctx context.Context, tree *tile.Tree, index uint64, c audit.Checked) error {
-	size := c.Head.Size
+func (w *writer) takeAnchor(ctx context.Context, tree *tile.Tree, c *checkedEntry) error {
+	index, size := c.Index, c.Head.Size
 	valid := w.Anchored <= size && size <= index
 	old := size < w.Anchored
 	if valid && size == 0 {
@@ -85,7 +84,7 @@ func (w *writer) takeAnchor(ctx context.Context, tree *tile.Tree, index uint64, 
 		return nil
 	}
 	last, _ := clock.Last()
-	w.Anchor, w.Time = &last, last.Time
+	w.Anchor, w.AnchorNote, w.Time = &last, string(c.Bytes), last.Time
 	for _, update := range []string{
 		"UPDATE record_revision SET logged_on = ?2, logged_at = ?1 WHERE id >= ?3 AND id < ?4",
 		"UPDATE record_revision SET gone_on = ?2 WHERE id IN (SELECT previous_id FROM record_revision WHERE id >= ?3 AND id < ?4)",

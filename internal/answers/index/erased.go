@@ -24,3 +24,24 @@ func (v *View) ErasedBodies(ctx context.Context, city string) (map[[sha256.Size]
 	}
 	return erased, v.err
 }
+
+// Erasures returns one page of the erased revisions, and the number of all. An empty city selects all cities.
+func (v *View) Erasures(ctx context.Context, city string, offset, limit int) ([]*Record, int, error) {
+	s := &selection{"record_revision INDEXED BY record_erased", "erased_by IS NOT NULL AND logged_on <= ?1", []any{v.upto}}
+	if city != "" {
+		s.where += " AND city = " + s.arg(city)
+	}
+	total := v.count(ctx, s)
+	query := "SELECT id" + s.String() + " ORDER BY (SELECT n.logged_at FROM record_revision n WHERE n.id = record_revision.erased_by) DESC, id DESC" + s.page(offset, limit)
+	page, err := v.loadAll(ctx, v.numbers(ctx, query, s.args...))
+	return page, total, err
+}
+
+// ErasureNotice returns the notice that erased r, even if it is later than the view's day, or ErrNotFound.
+func (v *View) ErasureNotice(ctx context.Context, r *Record) (*Record, error) {
+	if r.ErasedBy.IsZero() {
+		return nil, ErrNotFound
+	}
+	notice := v.load(ctx, r.ID-signed(r.Index)+signed(r.ErasedAt))
+	return notice, v.err
+}

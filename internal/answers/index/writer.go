@@ -27,6 +27,7 @@ type progress struct {
 	Void          int                  // how many of those are void
 	Newer         bool                 // an entry needs a newer program
 	Anchor        *logtime.Anchor      // the last one that gave log time
+	AnchorNote    string               // its signed head
 	Anchored      uint64               // the largest size that any anchor named
 	Time          int64                // log time so far
 	Spent         int                  // see afford

@@ -247,6 +247,9 @@ func (f *foundLogs) review(ctx context.Context, a *app.App, v *index.View) error
 		if c.InDoubt {
 			a.Note("%s", a.Fit("warning: "+c.ID+" signed two histories; this is the witnessed one"))
 		}
+		if c.Erased > 0 {
+			a.Note("%s", a.Fit(fmt.Sprintf("note: %s erased %s, which no answer can include", c.ID, term.Count(c.Erased, "text", "texts"))))
+		}
 		if c.Missing > 0 {
 			f.gaps = append(f.gaps, fmt.Errorf("no node has %s of %s", term.Count(c.Missing, "body", "bodies"), c.ID))
 		}

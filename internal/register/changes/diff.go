@@ -81,7 +81,7 @@ type place struct {
 	name, item, of Value
 	old, new       *declarationv1.Body
 	path           string
-	blank          bool              // an import left the field empty
+	blank          bool              // an import left the field empty, or it was withheld
 	keep           func(Change) bool // if not nil, it selects the changes to report
 }
 
@@ -171,7 +171,9 @@ func (d *differ) fields(parent place, a, b protoreflect.Message, skip ...string)
 		}
 		at := parent.in(fd.Name())
 		at.blank = !a.Has(fd) && slices.Contains(blanks, at.path) && (at.old.GetSourceId() != "" || len(at.old.GetImportedFrom()) > 0)
+		at.blank = at.blank || !a.Has(fd) && withholds(at.old, at.path)
 		switch {
+		case !b.Has(fd) && withholds(at.new, at.path): // The value is hidden, not gone.
 		case rules()[at.path].Weakens == Linked || at.path == "deployment.assessments":
 			d.links(at, items(a, fd), items(b, fd))
 		case fd.IsList():
@@ -182,6 +184,11 @@ func (d *differ) fields(parent place, a, b protoreflect.Message, skip ...string)
 			d.message(at, a.Get(fd).Message(), b.Get(fd).Message())
 		}
 	}
+}
+
+func withholds(body *declarationv1.Body, path string) bool {
+	const most = 20 // the door allows no more
+	return slices.ContainsFunc(first(body.GetWithheld(), most), func(w *declarationv1.Withheld) bool { return w.GetFieldPath() == path })
 }
 
 // blanks are the lists that an import leaves empty although every system has them. A city that

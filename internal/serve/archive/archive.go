@@ -11,6 +11,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
@@ -27,6 +28,7 @@ type Writer struct {
 	folder *os.Root
 	index  *index.Index
 	root   *root.Root // nil for a lone city
+	roster *roster.Roster
 }
 
 // Summary counts what an archive holds.
@@ -79,7 +81,7 @@ func (w *Writer) AddAlliance(heads *audit.FinalHeads) error {
 			return err
 		}
 	}
-	w.root = heads.Roster.Root()
+	w.root, w.roster = heads.Roster.Root(), heads.Roster
 	proofs := []client.KnownEvidence{}
 	for _, p := range heads.Proofs {
 		e, err := evidence.Parse(p.Evidence)
@@ -110,6 +112,7 @@ func (w *Writer) AddSite(ctx context.Context, opts web.Options, languages []stri
 	}
 	if w.root != nil {
 		opts.Root = func() *root.Root { return w.root }
+		opts.Roster = func() *roster.Roster { return w.roster }
 	}
 	var err error
 	w.Pages, err = web.Archive(ctx, w.index, opts, web.ArchiveOptions{

@@ -77,7 +77,7 @@ func BenchmarkPages(b *testing.B) {
 	for _, path := range []string{
 		"/records/nl-city3/dep/17", "/records/nl-city3/dep/17/revisions", "/en", "/records", "/records?kind=deployment&kept=MONTH",
 		"/records?q=" + citiestest.Word(200), "/changes", "/services", "/map", "/cities", "/cities/nl-city3", "/compare", "/who-uses-what",
-		"/organisations", "/organisations/" + citiestest.Word(7), "/records.csv",
+		"/organisations", "/organisations/" + citiestest.Word(7), "/records.csv", "/services?q=" + citiestest.Word(200)[:3],
 	} {
 		for _, state := range []string{"cold", "warm"} {
 			b.Run(state+strings.ReplaceAll(path, "/", " "), func(b *testing.B) {

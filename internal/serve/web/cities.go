@@ -29,7 +29,7 @@ func (v *visit) cities(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	l := &list{columns: []string{"city", "name", "country", "records", "weakened", "in_doubt", "left", "origin"}}
+	l := &list{columns: []string{"city", "name", "country", "records", "weakened", "in_doubt", "left", "origin", "erased"}}
 	var rows []cityRow
 	var absent []words.Phrase
 	most, current := 0, 0
@@ -50,7 +50,7 @@ func (v *visit) cities(ctx context.Context) (*page, error) {
 		rows, most = append(rows, row), max(most, m.Records)
 		l.items = append(l.items, item{
 			id: "member " + m.ID, link: m.Link, summary: row.About,
-			cells: []any{m.ID, m.Link.Text.String(), m.Country, m.Records, m.Weakened, m.InDoubt, m.Left, m.Origin},
+			cells: []any{m.ID, m.Link.Text.String(), m.Country, m.Records, m.Weakened, m.InDoubt, m.Left, m.Origin, m.Erased},
 		})
 	}
 	for i := range rows {

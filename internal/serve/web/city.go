@@ -22,6 +22,11 @@ type cityPage struct {
 	Map      *drawing
 	Contacts []field
 	Log      words.Phrase
+
+	Services   int
+	LifeEvents []choice
+	Expiries   []expiries
+	Health     *health
 }
 
 func (v *visit) city(ctx context.Context) (*page, error) {
@@ -55,6 +60,9 @@ func (v *visit) city(ctx context.Context) (*page, error) {
 	if data.Changes, _, err = v.changeLines(ctx, index.ChangeQuery{City: id}, 4); err != nil {
 		return nil, err
 	}
+	if err := v.cityFacts(ctx, &data); err != nil {
+		return nil, err
+	}
 	sites, err := v.view.Sites(ctx, all)
 	if err != nil {
 		return nil, err
@@ -75,6 +83,22 @@ func (v *visit) city(ctx context.Context) (*page, error) {
 		p.Lede = v.Say("pages.city.silent", "technologies", v.List(data.Watch.Silent...))
 	}
 	return p, nil
+}
+
+// cityFacts adds a city's services, what expires, and the health of its log.
+func (v *visit) cityFacts(ctx context.Context, data *cityPage) error {
+	id := data.Member.ID
+	counts, err := v.view.Facets(ctx, index.Query{Filter: filter{"city": {id}, "kind": {"service"}}}, "kind", "life_event")
+	if err != nil {
+		return err
+	}
+	data.Services, data.LifeEvents = countOf(counts["kind"], "service"), v.countLinks(counts, "life_event", "/services", "city", id)
+	if data.Expiries, err = v.cityExpiries(ctx, id); err != nil {
+		return err
+	}
+	anchor, err := v.view.LastAnchor(ctx, id)
+	data.Health = v.health(data.Member, anchor)
+	return err
 }
 
 // citySystems lists a city's own systems, those that can identify people first, and returns how many can.

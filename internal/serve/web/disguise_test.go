@@ -19,5 +19,5 @@ func TestMemberCannotTakeANameByAddingASpace(t *testing.T) {
 	name := w.Logs[town].City.Entry.GetName()
 	w.say("kr-busan/mem/1", declaration.Publish, `member {id:"kr-busan" names `+english(name+" ")+`}`)
 	w.endDay()
-	w.get("/cities/kr-busan", 200).lacks(name)
+	w.get("/cities/kr-busan", 200).above(`id="log"`).lacks(name)
 }

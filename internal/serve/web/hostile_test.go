@@ -120,5 +120,5 @@ func TestMemberCannotTakeTheNameOfAnother(t *testing.T) {
 	name := w.Logs[town].City.Entry.GetName()
 	w.say("kr-busan/mem/1", declaration.Publish, `member {id: "kr-busan" names `+english(name)+`}`)
 	w.endDay()
-	w.get("/cities/kr-busan", ok).lacks(name)
+	w.get("/cities/kr-busan", ok).above(`id="log"`).lacks(name)
 }

@@ -165,9 +165,16 @@ func contactAddress(s string) string {
 type searchForm struct {
 	form
 	Label, Text string
+	Script      string // the address of the script that suggests results, if any
 }
 
 // Search returns a search form with the message id as its label. path is as for Form.
 func (v *visit) Search(path, id string) searchForm {
-	return searchForm{v.Form(path, "q", "bbox"), v.Text(id), v.Param("q")}
+	return searchForm{v.Form(path, "q", "bbox"), v.Text(id), v.Param("q"), ""}
+}
+
+// Suggesting returns the form with a script that suggests results.
+func (f searchForm) Suggesting(script string) searchForm {
+	f.Script = script
+	return f
 }

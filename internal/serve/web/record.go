@@ -99,6 +99,9 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 	if err := v.addLaterWeakenings(ctx, p, linked); err != nil {
 		return nil, err
 	}
+	if err := v.addGaps(ctx, p); err != nil {
+		return nil, err
+	}
 	if isObserved(r) {
 		return v.observedRecord(ctx, p, newest)
 	}
@@ -211,13 +214,10 @@ func (v *visit) caveats(r, newest *index.Record) []caveat {
 	}
 	if r.Body == nil {
 		c := caveat{Text: join(". ", v.absence(r), v.Say("pages.record.gap"))}
-		if !r.ErasedBy.IsZero() { // An erasure holds on every day, so its notice may be later than the reader's day.
-			c.More = link{v.Say("pages.record.erasure"), v.File("/" + v.Tag() + "/records/" + r.City + "/" + r.ErasedBy.String())}
+		if !r.ErasedBy.IsZero() {
+			c.More = v.noticeLink(r)
 		}
 		out = append(out, c)
-	}
-	if len(r.Body.GetWithheld()) > 0 {
-		out = append(out, caveat{Text: v.Say("pages.record.withheld")})
 	}
 	switch r.Provenance {
 	case declaration.ImportedByOthers:

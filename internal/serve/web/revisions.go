@@ -75,6 +75,11 @@ func (v *visit) revisions(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
+	gaps, err := v.gaps(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	data.Caveats = append(data.Caveats, gaps...)
 	chosen, err := v.chooseStep(steps, all, data)
 	if err != nil {
 		return nil, err

@@ -25,6 +25,7 @@ func routes() []route {
 		{"/records/*/*/*", "records", (*visit).record, []string{"revision"}},
 		{"/records/*/*/*/revisions", "records", (*visit).revisions, []string{"entry", "page"}},
 		{complaintsPattern, "records", (*visit).complaints, []string{"ticket", "page"}},
+		{"/erased", "records", (*visit).erased, []string{"city", "page"}},
 		{"/map", "map", (*visit).siteMap, append([]string{"bbox"}, search...)},
 		{"/services", "services", (*visit).services, search},
 		{"/cities", "cities", (*visit).cities, nil},

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
@@ -35,6 +36,8 @@ type Options struct {
 	// Complain takes a complaint about one of City's records, or returns an error of package ticket. If it is nil, the pages
 	// have no form.
 	Complain func(*http.Request, ticket.Submission) (*ticket.Complaint, error)
+	// Roster returns the alliance's members with their keys. It is nil for a lone city.
+	Roster func() *roster.Roster
 	// Gate is the node's gate for readers. It may be nil.
 	Gate   *priority.Gate
 	Now    func() time.Time

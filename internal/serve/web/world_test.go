@@ -13,6 +13,7 @@ import (
 	"google.golang.org/protobuf/encoding/prototext"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
@@ -38,7 +39,8 @@ func newWorld(t *testing.T) *world {
 	w.index = index.Open(t.TempDir(), index.Options{Now: now})
 	t.Cleanup(func() { _ = w.index.Close() })
 	w.site = New(w.index, Options{
-		Base: base, URL: "https://site.example" + base, City: town, Root: w.Roster.Root, Now: now, Logger: slog.New(slog.NewTextHandler(t.Output(), nil)),
+		Roster: func() *roster.Roster { return w.Roster },
+		Base:   base, URL: "https://site.example" + base, City: town, Root: w.Roster.Root, Now: now, Logger: slog.New(slog.NewTextHandler(t.Output(), nil)),
 	})
 	return w
 }
@@ -178,6 +180,13 @@ func (r reply) lacks(texts ...string) {
 			r.w.t.Errorf("%s contains %q: %.200s", r.path, text, all[max(0, i-80):])
 		}
 	}
+}
+
+// above cuts the response off at a piece of markup.
+func (r reply) above(markup string) reply {
+	before, _, _ := strings.Cut(r.Body.String(), markup)
+	r.Body.Truncate(len(before))
+	return r
 }
 
 // target returns where the first link with a text leads, below the base.

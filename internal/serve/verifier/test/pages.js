@@ -145,3 +145,17 @@ test("an assessment from before a weakening says so, on both pages", async (t) =
   await page.getByRole("link", { name: "before a promise was weakened" }).click();
   assert.match(await page.locator(".caveat").innerText(), /weakened after this assessment.*28\sdays/);
 });
+
+test("the service catalogue suggests while the reader types", async (t) => {
+  const page = await open(t);
+  await page.goto(address("en", "/services"));
+  const name = await page.locator("tbody th a").first().innerText();
+  await page.locator("#q").fill(name.slice(0, -1));
+  const first = await page.locator(".suggestions a").first().innerText();
+  assert.ok((await page.locator(".suggestions a").allInnerTexts()).includes(name));
+  assert.deepEqual(await violations(page), []);
+  await page.keyboard.press("ArrowDown");
+  await page.keyboard.press("Enter");
+  await page.waitForURL(/svc/);
+  assert.equal(await page.locator("h1").innerText(), first);
+});

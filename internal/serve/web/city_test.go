@@ -1,0 +1,82 @@
+package web
+
+import (
+	"crypto/rand"
+	"crypto/sha256"
+	"testing"
+
+	"google.golang.org/protobuf/proto"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/withholding"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+)
+
+func TestCityShowsWhatExpires(t *testing.T) {
+	w := newWorld(t)
+	day := w.Now.UTC().Format("2006-01-02")
+	const crisis = `data_use {government_access {mode: ACCESS_MODE_CONDITIONAL circumstances: CIRCUMSTANCES_CRISIS_ONLY `
+	w.say(town+"/com/1", declaration.Publish, `commitment {kind: COMMITMENT_KIND_STANDARD_CONFORMANCE conformity {certifier: "Keur BV" expires_on: "`+day+`"}}`)
+	w.say(town+"/use/1", declaration.Publish, crisis+`crisis_ends_on: "`+day+`"}}`)
+	w.say(town+"/use/2", declaration.Publish, crisis+`}}`)
+	w.say(town+"/svc/1", declaration.Publish, `service {name `+english("Parking permit")+`}`)
+	w.endDay()
+	w.say(town+"/use/2", declaration.Withdraw, crisis+`}}`)
+	w.endDay()
+	w.get("/cities/"+town+"?as_of="+day, ok).says("Keur BV", "Expires on", "Ends on", "No end date").lacks("Expired on", "still declared")
+	w.get("/cities/"+town, ok).says("Expired on", "still declared").lacks("No end date")
+	w.get("/cities/"+town, ok).click("All services (1)").says("Parking permit")
+	w.get("/cities/jp-minato", ok).lacks("Keur BV", "still declared")
+}
+
+func TestCityShowsWitnessesAndKeys(t *testing.T) {
+	w := newWorld(t)
+	w.endDay("jp-minato")
+	key := declaration.KeyIDOf(w.Roster.Member(town).Officers()[0]).String()
+	w.get("/cities/"+town, ok).says("of 4 witnesses", key).lacks("more than a day")
+	w.get("/cities/jp-minato", ok).says("no sign of life that witnesses").lacks("of 4 witnesses", key)
+	w.Now = w.Now.AddDate(0, 0, 1)
+	w.get("/cities/"+town, ok).says("more than a day")
+}
+
+func TestT36EveryListAdmitsErasures(t *testing.T) {
+	w := newWorld(t)
+	before, day, entry := w.square()
+	log := w.Logs[town]
+	log.Erase(sha256.Sum256(log.FileOf(entry)), proof.LeafHash(log.Entries[entry]))
+	w.say(town+"/use/1", declaration.Amend, video("P1D"))
+	w.endDay()
+	for _, path := range []string{"/", "/records", "/changes", "/map", "/services", "/cities", "/cities/" + town, "/compare", "/who-uses-what", "/organisations"} {
+		w.get(path+"?as_of="+day, ok).says("Erased texts: 1.").click("Which, and why").says("use/1 · Version 2", "Erased on").click("Who ordered it")
+	}
+	w.get("/records?as_of="+before, ok).lacks("Erased texts")
+	w.get("/cities/jp-minato", ok).lacks("Erased texts")
+	w.get("/erased.csv", ok).says(town + "/use/1,2," + day)
+	w.get("/records/"+town+"/use/1", ok).says("The text of version 2 was erased")
+}
+
+func TestT37PageChecksRevealedValues(t *testing.T) {
+	w := newWorld(t)
+	const path = "deployment.units"
+	for number, units := range map[uint32]uint32{1: 12, 2: 3} {
+		subject := declaration.Subject{Kind: declaration.Deployment, Number: number}
+		body, secrets, err := withholding.Hide(&declarationv1.Body{
+			Record:   &declarationv1.Body_Deployment{Deployment: &declarationv1.Deployment{Units: proto.Uint32(12)}},
+			Withheld: []*declarationv1.Withheld{{FieldPath: new(path), Reason: declarationv1.WithheldReason_WITHHELD_REASON_SECURITY.Enum()}},
+		}, subject, 1, rand.Reader)
+		if err != nil {
+			t.Fatal(err)
+		}
+		w.state(town+"/"+subject.String(), declaration.Publish, body)
+		if err := withholding.Reveal(body, path, func(name string) ([]byte, error) { return secrets[name], nil }); err != nil {
+			t.Fatal(err)
+		}
+		body.GetDeployment().Units = &units
+		w.state(town+"/"+subject.String(), declaration.Amend, body)
+	}
+	w.endDay()
+	w.get(cameras+"?revision=1", ok).says("is withheld since version 1 (security)")
+	w.get(cameras, ok).says("12 devices", "matches the fingerprint in version 1")
+	w.get("/records/"+town+"/dep/2", ok).says("matches no fingerprint").lacks("matches the fingerprint")
+}

@@ -1,0 +1,83 @@
+package web
+
+import (
+	"slices"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// health is the state of a member's log now, whatever the reader's day.
+type health struct {
+	Silent    bool
+	Vouched   words.Phrase
+	Witnesses []link
+	Keys      []field
+}
+
+// health returns nil for a log that is in no registry. anchor is its last one.
+func (v *visit) health(m member, anchor []byte) *health {
+	if v.site.opts.Roster == nil {
+		return nil
+	}
+	r := v.site.opts.Roster()
+	standing := r.Member(m.ID)
+	if standing == nil {
+		return nil
+	}
+	// A page may be cached until midnight, so only the silence before today counts.
+	today, _ := time.Parse(time.DateOnly, v.Today)
+	h := &health{Vouched: v.Say("city.log.unvouched"), Keys: v.keys(standing)}
+	h.Silent = !m.HeadAt.IsZero() && logtime.Default.Light(today.Sub(m.HeadAt)) == logtime.Red
+	keys, err := standing.LogKeys(anchor)
+	if err != nil {
+		return h
+	}
+	for _, version := range slices.Backward(r.Roots()) {
+		final, err := version.Final(anchor, keys[:1])
+		if err != nil {
+			continue
+		}
+		h.Vouched = v.Say("city.log.vouched", "count", len(final.Times), "total", len(version.Witnesses), "quorum", version.Terms.Quorum)
+		for _, w := range version.Witnesses {
+			to := v.member(w.Member).Link
+			if _, ok := v.members[w.Member]; !ok { // It joined after the reader's day.
+				to.Href = ""
+			}
+			if _, ok := final.Times[w.Member]; ok {
+				h.Witnesses = append(h.Witnesses, to)
+			}
+		}
+		break
+	}
+	return h
+}
+
+// keys lists a member's keys as cityproof show and cityproof verify name them, and then the retired ones, newest first.
+func (v *visit) keys(m *roster.Member) (out []field) {
+	add := func(id string, parts ...words.Phrase) {
+		out = addValue(out, v.Text(id), link{Text: join(" · ", parts...)})
+	}
+	officer := func(key []byte) words.Phrase { return words.Own(declaration.KeyIDOf(key).String(), "") }
+	for _, key := range m.Log {
+		add("city.keys.log", words.Own(key.String(), ""))
+	}
+	for _, p := range m.Entry.GetPublishers() {
+		add("city.keys.officers", words.Own(p.GetLabel(), ""), officer(p.GetKey()))
+	}
+	for _, s := range slices.Backward(m.Stopped) {
+		end := v.Say("city.keys.ending")
+		if s.End != nil {
+			end = v.Say("city.keys.ended", "entry", *s.End)
+		}
+		if s.Log != nil {
+			add("city.keys.retired", words.Own(s.Log[0].String(), ""), end)
+		} else {
+			add("city.keys.retired", officer(s.Officer), end)
+		}
+	}
+	return out
+}

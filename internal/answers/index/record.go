@@ -187,18 +187,35 @@ func (v *View) Answers(ctx context.Context, r *Record) (map[string][]string, err
 	return out, v.err
 }
 
+// Envelope returns a revision's signed statement.
+func (v *View) Envelope(ctx context.Context, r *Record) ([]byte, error) {
+	envelope := value[[]byte](ctx, v.conn, "SELECT envelope FROM statement WHERE id = ?", r.ID)
+	if proof.LeafHash(envelope) != r.Leaf {
+		v.fail(errDamaged)
+	}
+	return envelope, v.err
+}
+
+// FirstHeld returns a city's oldest revision that has its body, or ErrNotFound.
+func (v *View) FirstHeld(ctx context.Context, city string) (*Record, error) {
+	all, err := v.loadAll(ctx, list[int64](ctx, v.conn, "SELECT id FROM city c JOIN record_revision ON id"+cityIDs+
+		" WHERE c.city = ? AND body_state = 'HELD' AND logged_on <= ? ORDER BY id LIMIT 1", city, v.upto))
+	if len(all) == 0 {
+		return nil, cmp.Or(err, ErrNotFound)
+	}
+	return all[0], nil
+}
+
 // Each calls f with the newest revision of every record, withdrawals included, and its signed statement. The order is by
 // city, kind and number.
 func (v *View) Each(ctx context.Context, f func(r *Record, envelope []byte) error) error {
 	for _, id := range list[int64](ctx, v.conn, `SELECT id FROM record_revision WHERE logged_on <= ?1 AND gone_on > ?1
 		ORDER BY city, substr(subject, length(city) + 2, 3), length(subject), subject`, v.upto) {
 		v.Release()
-		r, envelope := v.load(ctx, id), value[[]byte](ctx, v.conn, "SELECT envelope FROM statement WHERE id = ?", id)
-		if proof.LeafHash(envelope) != r.Leaf {
-			v.fail(errDamaged)
-		}
-		if v.err != nil {
-			break
+		r := v.load(ctx, id)
+		envelope, err := v.Envelope(ctx, r)
+		if err != nil {
+			return err
 		}
 		if err := f(r, envelope); err != nil {
 			return err

@@ -20,6 +20,7 @@ func Commands(a *app.App) []*cobra.Command {
 		diffCommand(a),
 		queryCommand(a),
 		exportCommand(a),
+		dossierCommand(a),
 		archiveCommand(a),
 		evidenceCommand(a),
 	}

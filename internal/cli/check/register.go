@@ -31,6 +31,7 @@ type Register struct {
 	AsOf string // empty: now
 
 	node, trust, root, workspace string
+	only                         string // if set, gaps in the bodies and heads of other cities don't count
 }
 
 // AboutIndex ends the help of those commands.
@@ -98,7 +99,7 @@ func (r *Register) useLogs(ctx context.Context, a *app.App, f func(*index.Index,
 		found.gaps, err = append(found.gaps, err), nil
 	}
 	if err == nil {
-		err = x.Read(ctx, "", func(v *index.View) error { return found.review(ctx, a, v) })
+		err = x.Read(ctx, "", func(v *index.View) error { return found.review(ctx, a, v, r.only) })
 	}
 	if err == nil {
 		err = f(x, found)
@@ -156,7 +157,7 @@ func (r *Register) allianceLogs(ctx context.Context, a *app.App) (*foundLogs, er
 	}
 	for _, h := range heads.Members {
 		c := copiesAt(ctx, a, h.Nodes, h.Member.Origin())
-		if h.Checkpoint == nil && !h.Empty {
+		if h.Checkpoint == nil && !h.Empty && cmp.Or(r.only, h.Member.ID()) == h.Member.ID() {
 			found.gaps = append(found.gaps, fmt.Errorf("no node shows a final head of %s", h.Member.ID()))
 		}
 		found.logs = append(found.logs, index.Log{City: h.Member.ID(), Roster: heads.Roster, Checkpoint: h.Checkpoint, Source: c, InDoubt: h.InDoubt})
@@ -241,9 +242,12 @@ func (f *foundLogs) update(ctx context.Context, x *index.Index) error {
 }
 
 // review warns of forks, and collects the gaps of the index.
-func (f *foundLogs) review(ctx context.Context, a *app.App, v *index.View) error {
+func (f *foundLogs) review(ctx context.Context, a *app.App, v *index.View, only string) error {
 	cities, err := v.Cities(ctx)
 	for _, c := range cities {
+		if only != "" && c.ID != only {
+			continue
+		}
 		if c.InDoubt {
 			a.Note("%s", a.Fit("warning: "+c.ID+" signed two histories; this is the witnessed one"))
 		}

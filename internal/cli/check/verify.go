@@ -13,6 +13,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/absence"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
@@ -27,7 +28,8 @@ func verifyCommand(a *app.App) *cobra.Command {
 		Long: `Checks that a receipt's declaration is in the city's log, that the log signed
 it, and that the publisher's key was valid at the time. It works offline and
 trusts only the trust file or the alliance's root.json. It also checks the
-receipts inside an HTML file from "Save the proof".
+receipts inside an HTML file from "Save the proof" or cityproof dossier, and
+repeats the search of a dossier that shows an absence.
 
 A bare proof (c2sp.org/tlog-proof) is checked together with the entry that it is
 about: --entry FILE, and --body FILE for what the entry commits to.`,
@@ -56,6 +58,8 @@ type verified struct {
 	// Why the verdict is not true.
 	Why    string          `json:"why,omitempty"`
 	Claims []receipt.Claim `json:"claims"`
+	// Absent is what a true proof of absence shows.
+	Absent string `json:"absent,omitempty"`
 
 	City       string `json:"city,omitempty"`
 	Subject    string `json:"subject,omitempty"`
@@ -93,7 +97,12 @@ func runVerify(a *app.App, v *verifier, files []string) error {
 	var all []*verified
 	worst := &verified{code: app.ExitTrue}
 	for i, r := range receipts {
-		res := checkReceipt(r, check, v.entry != "" && v.body == "")
+		var res *verified
+		if r.absence != nil {
+			res = v.checkAbsence(a, r)
+		} else {
+			res = checkReceipt(r, check, v.entry != "" && v.body == "")
+		}
 		all = append(all, res)
 		if graver(res.code, worst.code) {
 			worst = res
@@ -179,7 +188,8 @@ type toVerify struct {
 	*receipt.Receipt
 	unread   error
 	name     string
-	enclosed bool // in a web page
+	enclosed bool           // in a web page
+	absence  *absence.Proof // if set, this is what to verify, and the receipt only gives the head
 }
 
 // read reads the receipts in a file. An error means that it can't be read; what is wrong inside a receipt is part of
@@ -308,10 +318,12 @@ func printVerified(a *app.App, res *verified) {
 		a.Say("")
 	}
 	name := term.Line(res.File)
-	switch res.code {
-	case app.ExitTrue:
+	switch {
+	case res.Absent != "":
+		a.Say("%s", a.Fit(fmt.Sprintf("TRUE: %s: %s", name, res.Absent)))
+	case res.code == app.ExitTrue:
 		a.Say("%s", a.Fit(fmt.Sprintf("TRUE: %s: %s of %s, revision %d, is entry %d of %s", name, res.Subject, res.City, res.Revision, res.Index, term.Line(res.Origin))))
-	case app.ExitFalse:
+	case res.code == app.ExitFalse:
 		a.Say("%s", a.Fit(fmt.Sprintf("FALSE: %s: %s", name, term.Line(res.Why))))
 	default:
 		a.Say("%s", a.Fit(fmt.Sprintf("COULD NOT TELL: %s: %s", name, term.Line(res.Why))))

@@ -77,7 +77,9 @@ func Files() map[string][]byte {
 // version has the same bytes. The caller must not change them.
 func Standalone() []byte { return standalone() }
 
-var standalone = sync.OnceValue(func() []byte {
+var standalone = sync.OnceValue(func() []byte { return renderStandalone(Account{Lang: "en", Title: "Cityproof"}) })
+
+func renderStandalone(a Account) []byte {
 	script := string(must(embedded.ReadFile("dist/standalone.js")))
 	style := string(must(embedded.ReadFile("standalone.css"))) + CSS
 	allow := func(s string) string {
@@ -89,9 +91,10 @@ var standalone = sync.OnceValue(func() []byte {
 		views = append(views, newView(Page{Lang: lang}))
 	}
 	return []byte(render("standalone", map[string]any{
-		"Views":  views,
-		"Policy": "default-src 'none'; base-uri 'none'; form-action 'none'; script-src " + allow(script) + "; style-src " + allow(style),
-		"Script": template.JS(script), //nolint:gosec // embedded
-		"Style":  template.CSS(style), //nolint:gosec // embedded
+		"Account": a,
+		"Views":   views,
+		"Policy":  "default-src 'none'; base-uri 'none'; form-action 'none'; script-src " + allow(script) + "; style-src " + allow(style),
+		"Script":  template.JS(script), //nolint:gosec // embedded
+		"Style":   template.CSS(style), //nolint:gosec // embedded
 	}))
-})
+}

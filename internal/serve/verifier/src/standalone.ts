@@ -4,14 +4,15 @@ import { run } from "./form";
 import * as mldsa from "./mldsa";
 
 const templates = [...document.querySelectorAll("template")];
+const dossier = document.querySelector("article");
 
 function show() {
-  const wanted = [location.hash.slice(1), ...navigator.languages].map((tag) => tag.split("-")[0]);
+  const wanted = [dossier?.lang ?? location.hash.slice(1), ...navigator.languages].map((tag) => tag.split("-")[0]);
   const template = wanted.flatMap((lang) => templates.filter((t) => t.lang === lang))[0] ?? templates[0];
   const main = document.querySelector("main")!;
   Object.assign(document.documentElement, { lang: template.lang, dir: template.dir });
   main.replaceChildren(template.content.cloneNode(true));
-  document.title = main.querySelector("h1")!.textContent!;
+  if (!dossier) document.title = main.querySelector("h1")!.textContent!;
   run(main, JSON.parse(template.dataset.messages!), async () => mldsa);
 }
 

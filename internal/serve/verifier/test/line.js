@@ -200,3 +200,15 @@ test("a journalist saves the proof of a weakened promise, and checks it without 
   assert.match(await outcome(editor), /^if: .*Before: 7 days. After: 28 days/);
   execFileSync(input.cityproof, ["verify", "--root", "root.json", receipt.name, proof.name], { cwd: input.dir });
 });
+
+test("a dossier tells the change, and checks itself without a network", async (t) => {
+  const options = { cwd: input.dir, env: { XDG_CACHE_HOME: input.dir, XDG_CONFIG_HOME: input.dir } };
+  execFileSync(input.cityproof, ["use", input.site, "--yes"], options);
+  execFileSync(input.cityproof, ["dossier", input.record, "--out", "dossier.html"], options);
+  const page = await open(t, { offline: true, locale: "fr" });
+  await page.goto(pathToFileURL(join(input.dir, "dossier.html")).href);
+  assert.match(await outcome(page), /^if: .*Before: 7 days. After: 28 days/);
+  assert.match(await page.title(), /^What Kanaalstad said/);
+  assert.match(await page.locator("article").innerText(), /28\sdays instead of 7/);
+  assert.deepEqual(await violations(page), []);
+});

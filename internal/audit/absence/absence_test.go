@@ -1,0 +1,132 @@
+package absence_test
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"google.golang.org/protobuf/encoding/prototext"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/alliance/authority"
+	"github.com/cityproof/cityproof/internal/audit/absence"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
+)
+
+const (
+	city  = "nl-kanaalstad"
+	faces = `{scheme: SCHEME_DPV_AI code: "FaceRecognition"}`
+	day   = 24 * time.Hour
+)
+
+type world struct {
+	*alliancetest.Internet
+	t   testing.TB
+	log *alliancetest.Log
+}
+
+// newWorld returns a city that denies face recognition on its first day.
+func newWorld(t testing.TB) *world {
+	w := &world{Internet: alliancetest.NewInternet(t), t: t}
+	w.log = w.Logs[city]
+	w.say("dep/1", `deployment {units: 1}`, w.Now)
+	w.say("com/1", `commitment {negative {term `+faces+`}}`, w.Now)
+	w.Beat(time.Minute)
+	return w
+}
+
+func (w *world) must(err error) {
+	w.t.Helper()
+	if err != nil {
+		w.t.Fatal(err)
+	}
+}
+
+func (w *world) say(subject, text string, declared time.Time) {
+	body := &declarationv1.Body{}
+	w.must(prototext.Unmarshal([]byte(text), body))
+	w.log.State(subject, declaration.Publish, body, "officer-1", func(s *declaration.Statement) { s.DeclaredAt = declared })
+}
+
+func (w *world) collect(on time.Time) (*absence.Head, *absence.Proof) {
+	size, root := w.log.Head()
+	path, err := tile.InclusionProof(w.t.Context(), w.log, 0, size)
+	w.must(err)
+	r := receipt.New(w.log.Entries[0], w.log.FileOf(0), 0, path, w.log.City.Note(w.t, size, root, w.Now, w.Witnesses()...))
+	r.Authority, err = authority.New(w.Roster, city, w.RegistryHead())
+	w.must(err)
+	h, err := absence.HeadOf(r, w.Roster.Root(), nil)
+	w.must(err)
+	p, err := h.Collect(w.t.Context(), w.log, func(sum [sha256.Size]byte) []byte { return w.log.Files[sum] }, "face recognition", on.Format(time.DateOnly))
+	w.must(err)
+	return h, p
+}
+
+func TestEitherClockCountsForTheCity(t *testing.T) {
+	for _, c := range []struct {
+		declared, anchored time.Duration
+		want               int
+	}{{0, time.Minute, 1}, {0, day, 1}, {day, time.Minute, 1}, {day, day, 0}} {
+		w := newWorld(t)
+		first := w.Now
+		w.say("dep/2", `deployment {capabilities `+faces+`}`, first.Add(c.declared))
+		w.Beat(c.anchored)
+		w.Beat(day)
+		w.say("dep/3", `deployment {units: 3 capabilities `+faces+`}`, first) // Backdating is too late now.
+		h, p := w.collect(first)
+		r, err := h.Verify(p)
+		if w.must(err); len(r.Declared) != c.want || len(r.Mentions) != 1 || r.Hidden() {
+			t.Errorf("declared after %v, anchored after %v: %+v, want %d systems and the denial", c.declared, c.anchored, r, c.want)
+		}
+	}
+}
+
+func TestI10ForgedAbsence(t *testing.T) {
+	w := newWorld(t)
+	w.log.Append(w.log.City.Note(t, 0, sha256.Sum256(nil), w.Now.Add(day), w.log.City)) // A late anchor without a quorum ends nothing.
+	w.say("dep/2", `deployment {capabilities `+faces+`}`, w.Now)
+	first := w.Now
+	w.Beat(day)
+	for name, forge := range map[string]func(*absence.Head, *absence.Proof){
+		"entry left out": func(_ *absence.Head, p *absence.Proof) { p.Entries = slices.Delete(p.Entries, 4, 5) },
+		"entry replaced": func(_ *absence.Head, p *absence.Proof) { p.Entries[4] = p.Entries[0] },
+		"no entries":     func(_ *absence.Head, p *absence.Proof) { p.Entries, p.Consistency = nil, nil },
+		"body left out":  func(_ *absence.Head, p *absence.Proof) { p.Bodies = p.Bodies[:2] },
+		"body replaced":  func(_ *absence.Head, p *absence.Proof) { p.Bodies[2] = p.Bodies[0] },
+		"term misspelt":  func(_ *absence.Head, p *absence.Proof) { p.Term = "face recogniti0n" },
+		"log cut short": func(h *absence.Head, p *absence.Proof) {
+			path, err := tile.ConsistencyProof(t.Context(), w.log, 4, h.Size)
+			w.must(err)
+			p.Entries, p.Consistency = p.Entries[:4], path
+		},
+	} {
+		h, p := w.collect(first)
+		forge(h, p)
+		if r, err := h.Verify(p); err == nil && !r.Hidden() {
+			t.Errorf("%s: Verify() = %+v, want an error or a gap", name, r)
+		}
+	}
+}
+
+// BenchmarkYear verifies a log with hourly anchors and 500 declarations.
+func BenchmarkYear(b *testing.B) {
+	w := newWorld(b)
+	for hour := range 365 * 24 {
+		if hour < 500 {
+			w.say(fmt.Sprint("dep/", hour+2), fmt.Sprintf("deployment {units: %d}", hour), w.Now)
+		}
+		w.Now = w.Now.Add(time.Hour)
+		w.BeatOf(city)
+	}
+	h, p := w.collect(w.Now)
+	for b.Loop() {
+		_, err := h.Verify(p)
+		w.must(err)
+	}
+	b.ReportMetric(float64(len(slices.Concat(p.Entries...)))/1e6, "MB-of-entries")
+}

@@ -1,0 +1,120 @@
+package absence
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/alliance/entry"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
+)
+
+// MaxSize limits the bytes of a proof's entries and bodies.
+const MaxSize = 180 << 20
+
+// ErrTooLarge means that a log does not fit into a proof.
+var ErrTooLarge = errors.New("the log is too large for one file")
+
+// Proof is a question with the part of a log that answers it.
+type Proof struct {
+	Term    string   `json:"term"`
+	Day     string   `json:"day"`
+	Entries [][]byte `json:"entries"` // from index 0
+	Bodies  [][]byte `json:"bodies"`
+	// Consistency links the entries to the signed head.
+	Consistency []proof.Hash `json:"consistency"`
+}
+
+// Head is a verified head of a city's log.
+type Head struct {
+	checkpoint.Checkpoint
+	City string
+	// Time is when the witnesses signed it, or a lone log itself.
+	Time time.Time
+
+	root   *root.Root // nil for a lone log
+	member *roster.Member
+}
+
+// HeadOf verifies a receipt and returns its head. It uses t only if v is nil. Errors are those of package receipt.
+func HeadOf(r *receipt.Receipt, v *root.Root, t *receipt.Trust) (*Head, error) {
+	if v == nil {
+		verdict, err := receipt.Verify(r, t)
+		if err != nil {
+			return nil, err
+		}
+		return &Head{Checkpoint: verdict.Checkpoint, City: verdict.Statement.City, Time: verdict.LogTime}, nil
+	}
+	verdict, err := receipt.VerifyIn(r, v)
+	if err != nil {
+		return nil, err
+	}
+	known, err := r.Authority.Verify(v)
+	if err != nil {
+		return nil, err
+	}
+	h := &Head{Checkpoint: verdict.Checkpoint, City: verdict.Statement.City, root: v, member: known.Member}
+	_, h.Time = h.witnessed(r.Proof.Checkpoint)
+	return h, nil
+}
+
+// witnessed returns the size and time of a final head of the log. For any other entry both are zero.
+func (h *Head) witnessed(note []byte) (size uint64, at time.Time) {
+	if h.root == nil || !entry.IsAnchor(note) {
+		return size, at
+	}
+	keys, err := h.member.LogKeys(note)
+	if err != nil {
+		return size, at
+	}
+	final, err := h.root.Final(note, keys[:1])
+	if err != nil {
+		return size, at
+	}
+	return final.Head.Size, time.Unix(final.Time(), 0).UTC()
+}
+
+// lastSecond returns the end of a day.
+func lastSecond(day string) (time.Time, error) {
+	start, err := time.Parse(time.DateOnly, day)
+	if err != nil {
+		return start, fmt.Errorf("%.20q is not a day", day)
+	}
+	return start.Add(24*time.Hour - time.Second), nil
+}
+
+// Collect reads a proof from the log. body returns nil for a body that is erased or missing.
+func (h *Head) Collect(ctx context.Context, log tile.Log, body func([sha256.Size]byte) []byte, term, day string) (*Proof, error) {
+	end, err := lastSecond(day)
+	if err != nil {
+		return nil, err
+	}
+	p, size := &Proof{Term: term, Day: day}, 0
+	for e, err := range tile.NewTree(log, h.Size, h.Root).Entries(ctx, 0) {
+		if err != nil {
+			return nil, err
+		}
+		p.Entries, size = append(p.Entries, e.Bytes), size+len(e.Bytes)
+		if s, err := declaration.ParseSigned(e.Bytes); err == nil {
+			if b := body(s.Statement.BodySHA256); b != nil {
+				p.Bodies, size = append(p.Bodies, b), size+len(b)
+			}
+		}
+		if size > MaxSize {
+			return nil, ErrTooLarge
+		}
+		if _, at := h.witnessed(e.Bytes); at.After(end) {
+			break
+		}
+	}
+	p.Consistency, err = tile.ConsistencyProof(ctx, log, uint64(len(p.Entries)), h.Size)
+	return p, err
+}

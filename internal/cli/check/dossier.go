@@ -1,0 +1,225 @@
+package check
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/alliance/authority"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/audit/absence"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+	browser "github.com/cityproof/cityproof/internal/serve/verifier"
+	"github.com/cityproof/cityproof/internal/serve/web"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
+)
+
+// dossier holds the arguments of dossier, and then the city's log.
+type dossier struct {
+	Register
+	key, city, on, absent, lang, out string
+	pdf                              bool
+
+	index     *index.Index
+	site      *web.Site
+	log       index.Log
+	head      checkpoint.Checkpoint
+	alliance  *root.Root // nil for a lone log
+	authority *authority.Authority
+}
+
+func dossierCommand(a *app.App) *cobra.Command {
+	var d dossier
+	cmd := &cobra.Command{
+		Use:   "dossier CITY/SUBJECT | CITY --absent TERM",
+		Short: "Write what a city said, or had not said, as one file",
+		Long: `Writes one HTML file that tells in plain words what a record said on a day and
+what became of it. The file holds the receipts, root.json and a verifier, and
+checks itself in a browser without a network. cityproof verify checks it too.
+
+With --absent it shows that the city had declared no system with a technology.
+The file then holds the whole log up to that day, and cityproof verify repeats
+the search. It does not show that the city used none. If a system's text is
+erased or missing, the file says so and the exit code is 3. If the city had
+declared one, nothing is written and the exit code is 1.
+
+A dossier can't obey a later erasure. A PDF holds only the words.` + AboutIndex,
+		Example: "  cityproof dossier nl-kanaalstad/dep/10 --on 2026-06-01 --pdf\n  cityproof dossier om-mina-al-lulu --absent \"face recognition\" --on 2026-06-01",
+		Args:    cobra.ExactArgs(1),
+	}
+	d.sourceFlags(cmd)
+	cmd.Flags().StringVar(&d.on, "on", "", "the `day` (default: the record's first, or today)")
+	cmd.Flags().StringVar(&d.absent, "absent", "", "the `technology` that the city had not declared")
+	cmd.Flags().StringVar(&d.lang, "lang", "en", "`language`: "+strings.Join(words.Tags(), ", "))
+	cmd.Flags().StringVarP(&d.out, "out", "o", "", "new HTML `file` (default: dossier-CITY-….html)")
+	cmd.Flags().BoolVar(&d.pdf, "pdf", false, "also print it, with an installed Chromium")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		ctx := cmd.Context()
+		if err := d.check(a, args[0]); err != nil {
+			return err
+		}
+		return d.useLogs(ctx, a, func(x *index.Index, found *foundLogs) error {
+			if err := d.open(ctx, a, x, found); err != nil {
+				return err
+			}
+			if d.absent != "" {
+				return d.writeAbsence(ctx, a)
+			}
+			return d.writeRecord(ctx, a)
+		})
+	}
+	return cmd
+}
+
+// check validates the arguments and fills in the defaults.
+func (d *dossier) check(a *app.App, key string) error {
+	city, subject, _ := strings.Cut(key, "/")
+	d.key, d.city, d.only = key, city, city
+	if _, err := declaration.ParseSubject(subject); d.absent == "" && err != nil || d.absent != "" && subject != "" {
+		return app.Usage(fmt.Errorf("there is no dossier of %q", key), "name a record like nl-kanaalstad/dep/10, or a city with --absent; cityproof search finds records")
+	}
+	today := a.Now().UTC().Format(time.DateOnly)
+	if _, err := time.Parse(time.DateOnly, d.on); d.on != "" && (err != nil || d.on > today) {
+		return app.Usage(fmt.Errorf("--on %q is not today or an earlier day", d.on), "write it like "+today)
+	}
+	if !slices.Contains(words.Tags(), d.lang) {
+		return app.Usage(fmt.Errorf("there is no language %q", d.lang), "they are "+strings.Join(words.Tags(), ", "))
+	}
+	if d.absent != "" {
+		t, err := absence.Resolve(d.absent)
+		if err != nil {
+			return app.Usage(err, "find its code with cityproof codes capability WORD, or cityproof codes tech WORD")
+		}
+		d.on, subject = cmp.Or(d.on, today), t.Code
+	}
+	name := strings.Join([]string{"dossier", city, strings.ReplaceAll(subject, "/", "-"), d.on}, "-")
+	d.out = cmp.Or(d.out, strings.TrimSuffix(name, "-")+".html")
+	if !strings.HasSuffix(d.out, ".html") {
+		return app.Usage(fmt.Errorf("--out %q does not end in .html", d.out), "--pdf writes a PDF of the same name beside it")
+	}
+	if _, err := os.Lstat(d.out); err == nil {
+		return app.Usage(fmt.Errorf("%s already exists", d.out), "name a new file with --out: the old one may prove what the log no longer shows")
+	}
+	return nil
+}
+
+// open finds the city's log, and checks that the index stands at its head.
+func (d *dossier) open(ctx context.Context, a *app.App, x *index.Index, found *foundLogs) error {
+	return x.Read(ctx, "", func(v *index.View) error {
+		cities, err := v.Cities(ctx)
+		if err != nil {
+			return err
+		}
+		i := slices.IndexFunc(found.logs, func(l index.Log) bool { return l.City == d.city })
+		if i < 0 {
+			return app.Usage(fmt.Errorf("the register has no city %q", d.city), "cityproof search --count city lists them")
+		}
+		d.index, d.log = x, found.logs[i]
+		if d.head, err = checkpoint.Unverified(d.log.Checkpoint); err != nil {
+			return app.Unknown(fmt.Errorf("no node shows a signed head of %s", d.city), "a dossier needs one; cityproof alliance status says whether the log is empty")
+		}
+		if !slices.ContainsFunc(cities, func(c index.City) bool { return c.ID == d.city && c.Root == d.head.Root && !c.Behind }) {
+			return app.Unknown(fmt.Errorf("the log of %s could not be read up to its newest head", d.city), "try again later, or run cityproof audit")
+		}
+		opts := web.Options{City: d.city, Now: a.Now}
+		if h := found.heads; h != nil {
+			opts.Root, d.alliance, d.authority = h.Roster.Root, h.Roster.Root(), h.Members[i].Authority
+		}
+		d.site = web.New(x, opts)
+		return nil
+	})
+}
+
+func (d *dossier) writeRecord(ctx context.Context, a *app.App) error {
+	told, err := d.site.RecordDossier(ctx, d.lang, d.key, d.on)
+	switch {
+	case errors.Is(err, index.ErrNotFound):
+		return app.Usage(fmt.Errorf("%s was not in the log by %s", d.key, cmp.Or(d.on, "today")), "check the name with cityproof search, or leave --on out")
+	case errors.Is(err, web.ErrLongHistory):
+		return app.Usage(err, "give a later day with --on, or save everything with cityproof archive")
+	case err != nil:
+		return err
+	case len(told.Sources) == 0:
+		return app.Unknown(fmt.Errorf("no text of %s can be read", d.key), "run cityproof audit")
+	}
+	return d.write(ctx, a, told, nil)
+}
+
+// receipt returns a revision's verified receipt at the log's head.
+func (d *dossier) receipt(ctx context.Context, rec *index.Record) (*receipt.Receipt, *absence.Head, error) {
+	path, err := tile.InclusionProof(ctx, d.log.Source, rec.Index, d.head.Size)
+	if err != nil {
+		return nil, nil, err
+	}
+	var envelope []byte
+	err = d.index.Read(ctx, "", func(v *index.View) (err error) {
+		envelope, err = v.Envelope(ctx, rec)
+		return err
+	})
+	if err != nil {
+		return nil, nil, err
+	}
+	r := receipt.New(envelope, rec.Raw, rec.Index, path, d.log.Checkpoint)
+	r.Authority = d.authority
+	head, err := absence.HeadOf(r, d.alliance, d.log.Trust)
+	if err != nil {
+		return nil, nil, app.Unknown(fmt.Errorf("making the receipt of %s: %w", rec.Key(), err), "try again in a minute, or ask another member with --node")
+	}
+	return r, head, nil
+}
+
+// write saves an account with the receipts of its sources. proof may be nil.
+func (d *dossier) write(ctx context.Context, a *app.App, told *web.Dossier, proof *absence.Proof) error {
+	formatKeys := d.log.Trust.Format
+	if d.alliance != nil {
+		formatKeys = d.alliance.Format
+	}
+	keys, err := formatKeys()
+	if err != nil {
+		return err
+	}
+	contents := browser.Contents{Keys: string(keys), Absence: proof}
+	for _, rec := range told.Sources {
+		r, _, err := d.receipt(ctx, rec)
+		if err != nil {
+			return err
+		}
+		text, err := r.Format()
+		if err != nil {
+			return err
+		}
+		name := receiptName(&declaration.Statement{Subject: rec.Subject, Revision: rec.Revision})
+		contents.Receipts = append(contents.Receipts, browser.Enclosed{Name: name, Text: string(text)})
+	}
+	file, err := browser.ProofFile(told.Account, contents)
+	if err != nil {
+		return err
+	}
+	if err := app.WriteFile(d.out, file); err != nil {
+		return err
+	}
+	a.Say("%s", a.Fit(term.Line(words.Typed(told.Title))))
+	a.Say("Wrote %s\nIt holds %s. Open it in a browser, or give it to cityproof verify.", d.out, term.Count(len(contents.Receipts), "receipt", "receipts"))
+	if !d.pdf {
+		return nil
+	}
+	pdf := strings.TrimSuffix(d.out, ".html") + ".pdf"
+	if err := app.PrintPDF(ctx, d.out, pdf); err != nil {
+		return err
+	}
+	a.Say("Wrote %s\nOnly the HTML file can be checked, so hand over both.", pdf)
+	return nil
+}

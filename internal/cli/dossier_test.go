@@ -1,0 +1,102 @@
+package cli_test
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/base64"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+)
+
+func TestDossier(t *testing.T) {
+	w, _ := askWorld(t)
+	record, absent := w.in("record.html"), w.in("absent.html")
+	w.do("dossier", owner+"/dep/1", "-o", record).exit(t, 0, "3 receipts")
+	w.do("dossier", owner+"/dep/1", "-o", record).exit(t, 2, "already exists")
+	w.do("dossier", owner+"/dep/1", "--on", "2020-01-01").exit(t, 2, "was not in the log")
+	w.do("dossier", owner, "--absent", "telepathy").exit(t, 2, "cityproof codes")
+	w.do("dossier", "jp-minato", "--absent", "face recognition").exit(t, 3, "no readable record")
+	w.do("dossier", owner, "--absent", "face recognition", "-o", absent).exit(t, 0)
+	w.do("verify", record, absent).exit(t, 0, "28 days", "7 days", "first 4 entries", "FaceRecognition")
+	forged := bytes.Replace(read(t, absent), []byte(`"entries":["e`), []byte(`"entries":["f`), 1)
+	w.do("verify", write(t, w.dir, "forged.html", forged)).exit(t, 1, "FALSE: the search")
+}
+
+func TestT36DossierHoldsNoErasedText(t *testing.T) {
+	w, log := askWorld(t)
+	body := log.FileOf(1)
+	log.Erase(sha256.Sum256(body), proof.LeafHash(log.Entries[1]))
+	log.Files[sha256.Sum256(body)] = body // as a mirror does for 14 days
+	record, absent := w.in("record.html"), w.in("absent.html")
+	w.do("dossier", owner+"/dep/1", "-o", record).exit(t, 0, "erased 1 text")
+	w.do("dossier", owner, "--absent", "face recognition", "-o", absent).exit(t, 3, "cannot be proved")
+	w.do("verify", absent).exit(t, 3, "COULD NOT TELL: the search")
+	for _, file := range []string{record, absent} {
+		s := string(read(t, file))
+		if strings.Contains(s, "Plaza cameras") || strings.Contains(s, base64.StdEncoding.EncodeToString(body)) || !strings.Contains(s, "Erased on") {
+			t.Errorf("%s holds the erased text, or does not explain the gap", file)
+		}
+	}
+}
+
+const meters = `deployment: meters
+name: Water meters
+summary: They measure the level of the canal.
+type: sensor_network
+sector: environment
+status: in use since 2019-01
+space: public_space
+senses_people: no
+tech: [sound_level_meter]
+impact: low
+purpose: planning_decision_making - Prevent floods.
+accountable: Water office
+contact: water@kanaalstad.example
+sites: [Secret sluice - 52.1 4.6]
+withheld: {field_path: deployment.sites, reason: security}
+`
+
+func TestT37WithholdAndReveal(t *testing.T) {
+	c := startTown(t)
+	desk(t)
+	write(t, ".", "a.yaml", []byte(meters))
+	write(t, ".", "b.yaml", []byte("amend: meters\nreason: Counted.\nset: {units: 987654}\nadd:\n  withheld: {field_path: deployment.units, reason: security}\n"))
+	c.sign("publish", "a.yaml").exit(t, 0, "Keep that file private")
+	c.sign("publish", "b.yaml").exit(t, 0)
+	all := c.ask("query", "--json", "SELECT json FROM body")
+	if all.exit(t, 0, "NOTICE_TYPE_CHANGE"); strings.Contains(all.out, "Secret sluice") || strings.Contains(strings.NewReplacer(",", "", ".", "").Replace(all.out), "987654") {
+		t.Errorf("the log holds a withheld value:\n%s", all.out)
+	}
+	secrets, _ := filepath.Glob("*.secret")
+	if len(secrets) != 2 {
+		t.Fatalf("the secrets are %v, want two", secrets)
+	}
+	if info, err := os.Stat(secrets[0]); err != nil || info.Mode().Perm() != 0o600 {
+		t.Errorf("others may read the secret: %v, %v", info, err)
+	}
+	write(t, ".", "lie.yaml", []byte("amend: meters\nreason: Open.\nreveal: deployment.units\nset: {units: 2}\n"))
+	if lie := c.sign("publish", "lie.yaml"); lie.code != 1 || !strings.Contains(lie.out, "does not match the hash") {
+		t.Errorf("revealing another value gives %+v, want a refusal", lie)
+	}
+	c.sign("reveal", "meters", "deployment.sites", "--reason", "Open.").exit(t, 0, "STRENGTHENS")
+	c.ask("show", "meters").exit(t, 0, "Secret sluice", "MATCHES   Version 3", "WITHHELD")
+	c.sign("withdraw", "meters", "--reason", "Gone.").exit(t, 0)
+	c.ask("show", "meters", "--json").exit(t, 0, `"state": "MATCHES"`)
+}
+
+func TestDossierOfALoneLog(t *testing.T) {
+	c := startTown(t)
+	desk(t)
+	c.sign("publish", write(t, ".", "a.yaml", []byte(meters))).exit(t, 0)
+	c.sign("withdraw", "meters", "--reason", "Gone.").exit(t, 0)
+	c.ask("dossier", owner, "--absent", "sound_level_meter", "-o", "a.html").exit(t, 1, "had declared")
+	c.ask("dossier", owner, "--absent", "face recognition", "-o", "a.html").exit(t, 0)
+	run(t, "verify", "a.html", "--trust", c.trust).exit(t, 0, "TRUE: the search")
+	if !bytes.Contains(read(t, "a.html"), []byte("This log has no witnesses")) {
+		t.Error("the dossier does not say that the log has no witnesses")
+	}
+}

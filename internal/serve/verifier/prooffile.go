@@ -1,0 +1,41 @@
+package verifier
+
+import (
+	"encoding/json"
+	"html/template"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/audit/absence"
+)
+
+// ContentsStart begins the element of a proof file that holds its Contents as JSON.
+const ContentsStart = `<script type="application/json" id="proof-file">`
+
+// MaxReceipts is how many receipts the script checks in one file.
+const MaxReceipts = 100
+
+// Contents are the files in a proof file, as in src/prooffile.ts.
+type Contents struct {
+	Keys     string     `json:"keys"` // root.json or a trust file
+	Receipts []Enclosed `json:"receipts"`
+	// Absence belongs to the head of the first receipt. Only cityproof verify checks it.
+	Absence *absence.Proof `json:"absence,omitempty"`
+}
+
+// Enclosed is one receipt.
+type Enclosed struct {
+	Name string `json:"name"`
+	Text string `json:"text"`
+}
+
+// Account tells in words what a proof file holds. Nobody has signed it.
+type Account struct {
+	Lang, Title string
+	Article     template.HTML
+}
+
+// ProofFile returns the standalone verifier with an account above it and the contents inside.
+func ProofFile(a Account, c Contents) ([]byte, error) {
+	contents, err := json.Marshal(c) // It escapes "<", so no text can end the element.
+	return slices.Concat(renderStandalone(a), []byte(ContentsStart), contents, []byte("</script>\n")), err
+}

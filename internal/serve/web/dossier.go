@@ -1,0 +1,344 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"html/template"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/audit/absence"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/verifier"
+)
+
+// ErrLongHistory means that a record's history does not fit into one dossier.
+var ErrLongHistory = errors.New("the history is too long for one dossier")
+
+// Dossier is an account in the pages' words, for a proof file.
+type Dossier struct {
+	verifier.Account
+	// Sources are the revisions that the account quotes. All have their bodies.
+	Sources []*index.Record
+}
+
+// dossier is the data of templates/dossier.html.
+type dossier struct {
+	Title     words.Phrase
+	Member    member
+	Caveats   []caveat
+	Questions []question
+	Since     []exhibit
+	Texts     []exhibit
+
+	Absence        *absence.Result
+	Mentions, Gaps []exhibit
+
+	sources []*index.Record
+}
+
+// exhibit is one revision in a dossier.
+type exhibit struct {
+	Name, Place, Reason, Gap words.Phrase
+	Day                      string
+	Operation                declaration.Operation
+	Changes                  []*change
+	Details                  []field
+}
+
+// read calls f with a visit of the register on a day, or today if day is empty.
+func (s *Site) read(ctx context.Context, lang, day string, f func(*visit) error) error {
+	return s.index.Read(ctx, day, func(view *index.View) error {
+		v := &visit{Language: words.In(lang), site: s, view: view, Day: view.Day, Today: s.opts.Now().UTC().Format(time.DateOnly)}
+		if err := v.loadMembers(ctx); err != nil {
+			return err
+		}
+		return f(v)
+	})
+}
+
+// RecordDossier tells what a record said at the end of a day, and what became of it. The empty day is that of its first
+// revision. It returns index.ErrNotFound if the record was not logged by then.
+func (s *Site) RecordDossier(ctx context.Context, lang, key, day string) (out *Dossier, err error) {
+	if day == "" {
+		err = s.read(ctx, lang, "", func(v *visit) error {
+			r, err := v.view.Revision(ctx, key, 1)
+			if err == nil && !r.Pending {
+				day = dayOf(r)
+			}
+			return err
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	d := &dossier{}
+	var then []*index.Record
+	err = s.read(ctx, lang, day, func(v *visit) (err error) {
+		then, err = v.saidThen(ctx, d, key)
+		day = v.Day
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	err = s.read(ctx, lang, "", func(v *visit) (err error) {
+		if err := v.saidSince(ctx, d, then, day); err != nil {
+			return err
+		}
+		if err := v.saidEarlier(ctx, d, then, day); err != nil {
+			return err
+		}
+		out, err = v.renderDossier(d, then[0].City)
+		return err
+	})
+	return out, err
+}
+
+// saidThen adds a record's answers on the visit's day. It returns the record, its data uses and its assessments.
+func (v *visit) saidThen(ctx context.Context, d *dossier, key string) ([]*index.Record, error) {
+	r, err := v.view.Record(ctx, key)
+	if err != nil {
+		return nil, err
+	}
+	s, err := v.summarise(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	_, assessments, err := v.neighbours(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	gone, err := v.otherUses(ctx, r, s.uses)
+	if err != nil {
+		return nil, err
+	}
+	d.Title = v.Say("dossier.title", "city", v.cityName(r.City), "record", v.Quote(s.Link.Text), "date", v.Date(v.Day))
+	d.Caveats = v.caveats(r, r)
+	if r.Body.GetDeployment() != nil && r.Operation != declaration.Withdraw && !s.Copied {
+		if s.weakened, err = v.lastWeakening(ctx, key); err != nil {
+			return nil, err
+		}
+		all := v.questions(s, assessments)
+		d.Questions = all[:len(all)-1] // The last asks what changed.
+		if len(gone) > 0 || slices.ContainsFunc(s.uses, func(use *index.Record) bool { return use.Body == nil }) {
+			d.Caveats = append(d.Caveats, caveat{Text: v.Say("pages.record.use_gone")})
+		}
+	}
+	return distinct(slices.Concat([]*index.Record{r}, s.uses, gone, assessments)), nil
+}
+
+// successors returns, in the order of the log, the revisions after a day of the given records, and of those that they have
+// come to rely on or that have come to name them. A record that they rely on comes with its revision of that time.
+func (v *visit) successors(ctx context.Context, then []*index.Record, day string) (later []*index.Record, err error) {
+	isLater := func(r *index.Record) bool { return day < v.Day && (r.Pending || dayOf(r) > day) }
+	seen := map[string]bool{}
+	for queue := slices.Clone(then); len(queue) > 0; queue = queue[1:] {
+		from := queue[0]
+		if seen[from.Key()] {
+			continue
+		}
+		seen[from.Key()] = true
+		revisions, err := v.view.Revisions(ctx, from.Key())
+		if err != nil {
+			return nil, err
+		}
+		for _, r := range revisions {
+			if !isLater(r) && (r.ID != from.ID || slices.Contains(then, from)) {
+				continue
+			}
+			uses, err := v.view.LinkedThen(ctx, r, "data_uses")
+			if err != nil {
+				return nil, err
+			}
+			assessments, err := v.view.LinkedThen(ctx, r, "assessments")
+			if err != nil {
+				return nil, err
+			}
+			if later, queue = append(later, r), slices.Concat(queue, uses, assessments); len(later) > verifier.MaxReceipts {
+				return nil, ErrLongHistory
+			}
+		}
+		for _, field := range []string{"replaces", "covers", "about", "in_reply_to"} {
+			naming, err := v.view.LinkedFrom(ctx, from, field)
+			if err != nil {
+				return nil, err
+			}
+			queue = append(queue, slices.DeleteFunc(naming, func(r *index.Record) bool { return !isLater(r) })...)
+		}
+	}
+	slices.SortFunc(later, func(a, b *index.Record) int { return cmp.Compare(a.Index, b.Index) })
+	return later, nil
+}
+
+// saidSince adds the full texts of the day, and all that followed them.
+func (v *visit) saidSince(ctx context.Context, d *dossier, then []*index.Record, day string) error {
+	later, err := v.successors(ctx, then, day)
+	if err != nil {
+		return err
+	}
+	all, newest := slices.Concat(then, later), map[string]*index.Record{}
+	for i, r := range all {
+		e, err := v.exhibit(ctx, d, r)
+		if err != nil {
+			return err
+		}
+		if newest[r.Key()] == nil {
+			e.Details = v.details(r, all)
+			d.Texts = append(d.Texts, e)
+		}
+		if newest[r.Key()] = r; i < len(then) {
+			continue
+		}
+		q := index.ChangeQuery{Subject: r.Key(), Since: dayOf(r)}
+		if !r.Pending {
+			q.Until = q.Since
+		}
+		changed, total, err := v.view.Changes(ctx, q)
+		if err != nil || total > len(changed) {
+			return cmp.Or(err, ErrLongHistory)
+		}
+		for _, c := range changed {
+			if c.Record.ID == r.ID {
+				e.Changes = append(e.Changes, v.newChange(c))
+			}
+		}
+		d.Since = append(d.Since, e)
+	}
+	for _, r := range all {
+		if newest[r.Key()] != r {
+			continue
+		}
+		gaps, err := v.gaps(ctx, r)
+		if err != nil {
+			return err
+		}
+		for _, gap := range gaps {
+			d.Caveats = append(d.Caveats, caveat{Text: v.Say("pages.pair", "name", v.recordName(r), "value", gap.Text)})
+		}
+	}
+	return nil
+}
+
+// saidEarlier adds the revisions that were replaced during the day.
+func (v *visit) saidEarlier(ctx context.Context, d *dossier, then []*index.Record, day string) (err error) {
+	for _, r := range then {
+		for r.Revision > 1 && (r.Pending || dayOf(r) == day) {
+			if r, err = v.view.Revision(ctx, r.Key(), int(r.Revision)-1); errors.Is(err, index.ErrNotFound) {
+				break // A key that had ended signed it.
+			}
+			if err != nil || len(d.Texts) > verifier.MaxReceipts {
+				return cmp.Or(err, ErrLongHistory)
+			}
+			e, err := v.exhibit(ctx, d, r)
+			if err != nil {
+				return err
+			}
+			e.Details = v.details(r, then)
+			d.Texts = append(d.Texts, e)
+			d.Caveats = append(d.Caveats, caveat{Text: v.Say("dossier.earlier", "record", v.Quote(e.Name), "version", r.Revision)})
+		}
+	}
+	return nil
+}
+
+// exhibit describes a revision. It makes it a source of d, or else the notice that erased it.
+func (v *visit) exhibit(ctx context.Context, d *dossier, r *index.Record) (exhibit, error) {
+	e := exhibit{Name: v.recordName(r), Reason: v.reason(r), Day: dayOf(r), Operation: r.Operation}
+	e.Place = join(" · ", words.Own(r.Key(), ""), v.Say("pages.version", "version", r.Revision), v.Say("pages.entry", "entry", r.Index), words.Plain(v.Time(r.LoggedAt)))
+	if r.Pending {
+		e.Place = join(" · ", e.Place, v.Say("pages.record.pending"))
+	}
+	if n := r.Body.GetNotice(); n != nil {
+		e.Name = v.Say("pages.pair", "name", label(v.Kind(string(declaration.Notice))), "value", v.Enum(n.GetType()))
+	}
+	if !r.ErasedBy.IsZero() {
+		notice, err := v.view.ErasureNotice(ctx, r)
+		if err != nil {
+			return e, err
+		}
+		e.Gap, r = v.whyErased(notice), notice
+	}
+	switch r.BodyState {
+	case index.Held:
+		d.sources = append(d.sources, r)
+	case index.TooLarge:
+		return e, ErrLongHistory
+	default:
+		e.Gap = v.Say("dossier.unread")
+	}
+	return e, nil
+}
+
+// AbsenceDossier tells the result of a search that found no system.
+func (s *Site) AbsenceDossier(ctx context.Context, lang string, r *absence.Result) (out *Dossier, err error) {
+	err = s.read(ctx, lang, "", func(v *visit) (err error) {
+		d, id, when := &dossier{Absence: r}, "dossier.absent.title", v.Date(r.Day)
+		if r.Hidden() {
+			id = "dossier.absent.title.hidden"
+		}
+		if r.Until.Equal(r.Head.Time) {
+			when = v.Time(r.Until)
+		}
+		d.Title = v.Say(id, "city", v.cityName(r.Head.City), "term", v.Quote(words.Plain(r.Term.Label(v.Tag()))), "date", when)
+		if d.Mentions, err = v.exhibits(ctx, d, r.Mentions); err != nil {
+			return err
+		}
+		if d.Gaps, err = v.exhibits(ctx, d, r.Gaps); err != nil {
+			return err
+		}
+		out, err = v.renderDossier(d, r.Head.City)
+		return err
+	})
+	return out, err
+}
+
+// exhibits describes the first entries of a list.
+func (v *visit) exhibits(ctx context.Context, d *dossier, entries []absence.Entry) (out []exhibit, err error) {
+	for _, at := range first(entries, maxRelated) {
+		e := exhibit{Name: v.Say("pages.entry", "entry", at.Index), Gap: v.Say("dossier.unread")}
+		if s := at.Statement; s != nil {
+			r, err := v.view.Revision(ctx, d.Absence.Head.City+"/"+s.Subject.String(), int(s.Revision))
+			if err == nil && r.Index == at.Index {
+				e, err = v.exhibit(ctx, d, r)
+				e.Details = v.details(r, nil)
+			}
+			if err != nil && !errors.Is(err, index.ErrNotFound) {
+				return nil, err
+			}
+		}
+		if out = append(out, e); e.Details != nil {
+			d.Texts = append(d.Texts, e)
+		}
+	}
+	if len(entries) > maxRelated {
+		out = append(out, exhibit{Name: v.Say("pages.more", "n", len(entries)-maxRelated)})
+	}
+	return out, nil
+}
+
+// anyLink matches only our own markup, because quotes in a city's text are escaped.
+var anyLink = regexp.MustCompile(` href="[^"]*"`)
+
+// renderDossier writes the account without links, since it must outlast every site.
+func (v *visit) renderDossier(d *dossier, city string) (*Dossier, error) {
+	if d.sources = distinct(d.sources); len(d.sources) > verifier.MaxReceipts {
+		return nil, ErrLongHistory
+	}
+	d.Member = v.member(city)
+	if m := d.Member; m.InDoubt || m.Left || m.Void > 0 || m.Unread() {
+		d.Caveats = append(d.Caveats, caveat{Text: v.Say("pages.pair", "name", v.Say("pages.log"), "value", v.logState(m))})
+	}
+	var b strings.Builder
+	if err := templates()[v.Tag()]().ExecuteTemplate(&b, "dossier.html", frame{v, &page{Data: d}}); err != nil {
+		return nil, fmt.Errorf("rendering the dossier: %w", err)
+	}
+	article := template.HTML(strings.Map(inert, anyLink.ReplaceAllString(b.String(), ""))) //nolint:gosec // html/template made it
+	return &Dossier{verifier.Account{Lang: v.Tag(), Title: strings.Map(inert, d.Title.String()), Article: article}, d.sources}, nil
+}

@@ -1,0 +1,50 @@
+package web
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/verifier"
+)
+
+func TestDossierTellsWhatBecameOfARecord(t *testing.T) {
+	w := newWorld(t)
+	_, second, _ := w.square()
+	w.say(town+"/use/2", declaration.Publish, video("P90D"))
+	third := w.endDay()
+	w.say(town+"/dep/1", declaration.Amend, `reason `+english("</article><script>\u202e")+` deployment {data_uses: "use/2"}`)
+	w.endDay()
+	for day, want := range map[string]string{
+		"":     "[dep/1@1 use/1@1 use/1@2 use/2@1 dep/1@2]",
+		second: "[dep/1@1 use/1@2 use/2@1 dep/1@2 use/1@1]",
+		third:  "[dep/1@1 use/1@2 use/2@1 dep/1@2]",
+	} {
+		d, err := w.site.RecordDossier(t.Context(), "en", town+"/dep/1", day)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var sources []string
+		for _, r := range d.Sources {
+			sources = append(sources, fmt.Sprint(r.Subject, "@", r.Revision))
+		}
+		if got := fmt.Sprint(sources); got != want {
+			t.Errorf("the dossier of %q rests on %s, want %s", day, got, want)
+		}
+		text := strings.ReplaceAll(string(d.Article), "\u00a0", " ")
+		for part, want := range map[string]bool{"28 days instead of 7": day == "", "90 days instead of 28": true, "<script": false, "\u202e": false, "href=": false} {
+			if strings.Contains(text, part) != want {
+				t.Errorf("the dossier of %q has %q: %v, want %v", day, part, !want, want)
+			}
+		}
+	}
+	for range verifier.MaxReceipts {
+		w.say(town+"/use/2", declaration.Amend, video("P90D"))
+	}
+	w.endDay()
+	if _, err := w.site.RecordDossier(t.Context(), "en", town+"/dep/1", ""); !errors.Is(err, ErrLongHistory) {
+		t.Errorf("RecordDossier() = %v, want ErrLongHistory", err)
+	}
+}

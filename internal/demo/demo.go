@@ -135,7 +135,24 @@ func (d *demo) show(ctx context.Context) error {
 	if err := d.run(ctx, 0, "audit", d.copyOf(d.city, d.members[2]), "--trust", d.city.trust()); err != nil {
 		return err
 	}
+	if err := d.showAbsence(ctx); err != nil {
+		return err
+	}
 	return d.showFork(ctx)
+}
+
+// showAbsence writes and verifies a dossier of the time before the city declared its drone.
+func (d *demo) showAbsence(ctx context.Context) error {
+	if !d.fresh {
+		return nil
+	}
+	file := filepath.Join(d.opts.Dir, "dossier.html")
+	d.say("\nA lawyer proves what a city had not declared a month ago:")
+	if err := d.run(ctx, 0, "dossier", d.city.id, "--absent", "unmanned_aircraft_system", "--on", d.today.AddDate(0, -1, 0).Format(time.DateOnly),
+		"--root", d.rootFile(), "--out", file); err != nil {
+		return err
+	}
+	return d.quiet(ctx, "verify", "--root", d.rootFile(), file)
 }
 
 // copyOf returns the URL at which mirror serves the log of m.
@@ -217,6 +234,12 @@ func (d *demo) app(out io.Writer) *app.App {
 	a := app.Process()
 	a.Now, a.Columns = d.now, 76 // 80 with the indentation
 	a.In, a.Out, a.Err, a.Terminal = strings.NewReader(""), out, out, false
+	a.Getenv = func(name string) string {
+		if name == "XDG_CACHE_HOME" { // The user's own cache would keep an index of every demo.
+			return filepath.Join(d.opts.Dir, "cache")
+		}
+		return os.Getenv(name)
+	}
 	return a
 }
 

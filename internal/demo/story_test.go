@@ -1,6 +1,7 @@
 package demo
 
 import (
+	"crypto/rand"
 	"fmt"
 	"io/fs"
 	"os"
@@ -17,12 +18,14 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
+	"github.com/cityproof/cityproof/internal/register/withholding"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // town is the invented city's records, as a node would hold them.
 type town struct {
 	*publication.Memory
+	dir    string
 	next   map[declaration.Kind]uint32
 	byName map[string]declaration.Subject
 	bodies map[declaration.Subject]*declarationv1.Body
@@ -63,6 +66,16 @@ func (c *town) publish(t *testing.T, ws shorthand.Workspace, drafts []*draft.Dra
 	leaves := make([]proof.Hash, len(drafts))
 	for i, d := range drafts {
 		records[i] = draft.Preview(d, ws.City, now)
+		hidden, secrets, err := withholding.Hide(d.Body, d.Subject, 1, rand.Reader)
+		if err != nil {
+			t.Fatal(err)
+		}
+		records[i].Body.Withheld = hidden.Withheld
+		for name, secret := range secrets {
+			if err := os.WriteFile(filepath.Join(c.dir, name), secret, 0o600); err != nil {
+				t.Fatal(err)
+			}
+		}
 		leaves[i] = proof.Hash{byte(i), byte(i >> 8), 1}
 		if head, err := c.Newest(d.Subject); err == nil && head != nil {
 			records[i].Statement.Revision, records[i].Statement.Previous = head.Head.Revision+1, head.Head.Leaf
@@ -132,9 +145,9 @@ func publishStory(t *testing.T, id string, today time.Time) (all []*draft.Draft)
 	if err != nil || len(byDate) == 0 {
 		t.Fatalf("writeStory(%q) = %v, %v, want files", id, byDate, err)
 	}
-	c := &town{publication.NewMemory(), map[declaration.Kind]uint32{}, map[string]declaration.Subject{}, map[declaration.Subject]*declarationv1.Body{}}
+	c := &town{publication.NewMemory(), dir, map[declaration.Kind]uint32{}, map[string]declaration.Subject{}, map[declaration.Subject]*declarationv1.Body{}}
 	for now := today.AddDate(0, 0, -storyDays); now.Before(today); now = now.Add(day) {
-		for _, file := range byDate[now.Format(time.DateOnly)] {
+		for _, file := range slices.DeleteFunc(byDate[now.Format(time.DateOnly)], isErasure) {
 			all = append(all, c.publishFile(t, folder{os.DirFS(dir)}, filepath.Base(file), now.Add(officeOpens))...)
 		}
 		delete(byDate, now.Format(time.DateOnly))

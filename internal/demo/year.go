@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -101,9 +102,7 @@ func (d *demo) playDay(ctx context.Context, midnight time.Time) error {
 	if err := d.setClock(midnight.Add(officeOpens)); err != nil {
 		return err
 	}
-	err := each(ctx, busy, func(ctx context.Context, m *member) error {
-		return d.quiet(ctx, slices.Concat([]string{"publish"}, m.files[date], d.asOfficer(m))...)
-	})
+	err := each(ctx, busy, func(ctx context.Context, m *member) error { return d.playFiles(ctx, m, m.files[date]) })
 	if err != nil {
 		return err
 	}
@@ -117,6 +116,31 @@ func (d *demo) playDay(ctx context.Context, midnight time.Time) error {
 	d.say("  %s  %s", date, strings.Join(names, ", "))
 	return nil
 }
+
+// playFiles publishes a member's declarations, and then carries out its erasures.
+func (d *demo) playFiles(ctx context.Context, m *member, files []string) error {
+	if declarations := slices.DeleteFunc(slices.Clone(files), isErasure); len(declarations) > 0 {
+		if err := d.quiet(ctx, slices.Concat([]string{"publish"}, declarations, d.asOfficer(m))...); err != nil {
+			return err
+		}
+	}
+	for _, file := range files {
+		if !isErasure(file) {
+			continue
+		}
+		args, err := os.ReadFile(file)
+		if err != nil {
+			return err
+		}
+		erase := []string{"erase", "--dir", m.declarations(), "--workspace", filepath.Join(m.declarations(), "cityproof.yaml")}
+		if err := d.quiet(ctx, slices.Concat(erase, strings.Split(strings.TrimSpace(string(args)), "\n"), d.asOfficer(m))...); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func isErasure(file string) bool { return filepath.Ext(file) == ".erase" }
 
 // asOfficer returns the flags with which a member's officer publishes.
 func (d *demo) asOfficer(m *member) []string {

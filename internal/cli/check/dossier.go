@@ -57,7 +57,7 @@ erased or missing, the file says so and the exit code is 3. If the city had
 declared one, nothing is written and the exit code is 1.
 
 A dossier can't obey a later erasure. A PDF holds only the words.` + AboutIndex,
-		Example: "  cityproof dossier nl-kanaalstad/dep/10 --on 2026-06-01 --pdf\n  cityproof dossier om-mina-al-lulu --absent \"face recognition\" --on 2026-06-01",
+		Example: "  cityproof dossier nl-kanaalstad/dep/10 --on 2026-06-01 --pdf\n  cityproof dossier nl-kanaalstad --absent \"face recognition\" --on 2026-06-01",
 		Args:    cobra.ExactArgs(1),
 	}
 	d.sourceFlags(cmd)

@@ -109,3 +109,10 @@ assessment:
   public_summary:
     ar: لا تحلّق الطائرات فوق المنازل.
     en: The drones do not fly over homes.
+---
+notice: correction
+nickname: souq-correction
+about: souq-data
+text:
+  ar: نبّهنا صاحب الدكان 14، وهو يسكن فوقه، إلى أن هاتفه يُحسب كل ليلة.
+  en: The keeper of stall 14, who lives above it, told us that his phone is counted every night.

@@ -84,6 +84,7 @@ impact: moderate
 purpose: safety_security - Reach victims when nobody calls.
 vendor: Echolocus Corp. (US)
 units: 60
+withheld: {field_path: deployment.sites, reason: security, review_on: 2026-12-12}
 sites:
   - Aloe Park clinic - -33.9138 25.5743
   - Protea school - -33.9135 25.5771
@@ -264,3 +265,9 @@ channels:
   - counter Civic Centre - en
 offline_alternative: yes
 identity_needed: no
+---
+pledge: standard_conformance ISO-IEC-27001
+text: The control room that holds the plate readings is certified.
+scope: [n2-plates]
+state: done
+conformity: certified, Karoo Assurance (Pty) Ltd, KA-27001-0093, until 2026-10-01

@@ -17,6 +17,7 @@ sites:
   - Terminus hall - -33.9186 25.5665
   - Platform A - -33.9158 25.5703
   - Platform D - -33.9168 25.5698
+withheld: {field_path: deployment.sites, reason: security, review_on: 2026-11-12}
 review_on: 2028-08-06
 data:
   - use: terminus-data

@@ -1,0 +1,3 @@
+amend: terminus
+reason: Commuters asked where the cameras are.
+reveal: deployment.sites

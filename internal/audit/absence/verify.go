@@ -142,7 +142,10 @@ func (r *Result) search(e Entry, raw []byte) {
 // named reports whether a body has the term's label in one of the pages' languages.
 func (r *Result) named(raw []byte) bool {
 	raw = bytes.ToLower(raw)
-	return slices.ContainsFunc(words.Tags(), func(lang string) bool { return bytes.Contains(raw, []byte(strings.ToLower(r.Term.Label(lang)))) })
+	return slices.ContainsFunc(words.Tags(), func(lang string) bool {
+		name, _, _ := strings.Cut(r.Term.Label(lang), " (") // as in "Drone (unmanned aircraft)"
+		return bytes.Contains(raw, []byte(strings.ToLower(name)))
+	})
 }
 
 func schemeOf(t *declarationv1.Term) vocabulary.Scheme {

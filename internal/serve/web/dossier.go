@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/audit/absence"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -45,11 +46,11 @@ type dossier struct {
 
 // exhibit is one revision in a dossier.
 type exhibit struct {
-	Name, Place, Reason, Gap words.Phrase
-	Day                      string
-	Operation                declaration.Operation
-	Changes                  []*change
-	Details                  []field
+	Name, Place, Reason, Notice, Gap words.Phrase
+	Day                              string
+	Operation                        declaration.Operation
+	Changes                          []*change
+	Details                          []field
 }
 
 // read calls f with a visit of the register on a day, or today if day is empty.
@@ -165,16 +166,22 @@ func (v *visit) successors(ctx context.Context, then []*index.Record, day string
 				return nil, ErrLongHistory
 			}
 		}
-		for _, field := range []string{"replaces", "covers", "about", "in_reply_to"} {
+		for _, field := range []string{"replaces", "covers", "about"} {
 			naming, err := v.view.LinkedFrom(ctx, from, field)
 			if err != nil {
 				return nil, err
 			}
-			queue = append(queue, slices.DeleteFunc(naming, func(r *index.Record) bool { return !isLater(r) })...)
+			queue = append(queue, slices.DeleteFunc(naming, func(r *index.Record) bool { return !isLater(r) || isCorrespondence(r) })...)
 		}
 	}
 	slices.SortFunc(later, func(a, b *index.Record) int { return cmp.Compare(a.Index, b.Index) })
 	return later, nil
+}
+
+// isCorrespondence reports whether r is a complaint or an answer. Strangers could fill a dossier with those.
+func isCorrespondence(r *index.Record) bool {
+	t := r.Body.GetNotice().GetType()
+	return t == declarationv1.NoticeType_NOTICE_TYPE_COMPLAINT || t == declarationv1.NoticeType_NOTICE_TYPE_RESPONSE
 }
 
 // saidSince adds the full texts of the day, and all that followed them.
@@ -256,6 +263,7 @@ func (v *visit) exhibit(ctx context.Context, d *dossier, r *index.Record) (exhib
 		e.Place = join(" · ", e.Place, v.Say("pages.record.pending"))
 	}
 	if n := r.Body.GetNotice(); n != nil {
+		e.Notice = v.Quote(shorten(v.Own(n.GetText()), sentenceChars))
 		e.Name = v.Say("pages.pair", "name", label(v.Kind(string(declaration.Notice))), "value", v.Enum(n.GetType()))
 	}
 	if !r.ErasedBy.IsZero() {

@@ -31,7 +31,7 @@ async function startForm(form: HTMLElement): Promise<void> {
   let served: string | undefined;
   let brought: string | undefined;
   let enclosed: string | undefined; // in a proof file; whoever made that chose it, so any other comes first
-  let receipts: { name: string; file: Bytes }[] = [];
+  let receipts: { name: string; file: Bytes; absence?: boolean }[] = [];
   let runs = 0;
   const own = document.querySelector("#proof-file");
 
@@ -55,6 +55,7 @@ async function startForm(form: HTMLElement): Promise<void> {
       const all = await Promise.all(receipts.map(async (r) => ({ ...r, ...(await verify(r.file)) })));
       if (all.every((v) => v.answer === "true")) {
         if (new Set(all.map((v) => v.statement!.city)).size > 1) throw new Untold("cities"); // the answer names one
+        if (all.some((v) => v.absence)) throw new Untold("absence"); // green would read as proof of it
         report.summary = differences(all);
       }
       report.receipts = all;
@@ -77,7 +78,7 @@ async function startForm(form: HTMLElement): Promise<void> {
   function open(html: string) {
     const contents = unpack(html);
     enclosed = contents.keys;
-    return contents.receipts.map(({ name, text }) => ({ name, file: new TextEncoder().encode(text) }));
+    return contents.receipts.map(({ name, text }) => ({ name, file: new TextEncoder().encode(text), absence: !!contents.absence }));
   }
 
   async function take(files: File[]) {

@@ -6,6 +6,8 @@ import { Untold } from "./bytes";
 export interface Contents {
   keys: string;
   receipts: { name: string; text: string }[];
+  /** absence is in a dossier of what was not declared. Only the command can check it. */
+  absence?: unknown;
 }
 
 const start = '<script type="application/json" id="proof-file">';

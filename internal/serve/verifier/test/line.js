@@ -211,4 +211,7 @@ test("a dossier tells the change, and checks itself without a network", async (t
   assert.match(await page.title(), /^What Kanaalstad said/);
   assert.match(await page.locator("article").innerText(), /28\sdays instead of 7/);
   assert.deepEqual(await violations(page), []);
+  execFileSync(input.cityproof, ["dossier", input.record.split("/")[0], "--absent", "face recognition", "--out", "absent.html"], options);
+  await page.goto(pathToFileURL(join(input.dir, "absent.html")).href);
+  assert.match(await outcome(page), /^unknown: .*a browser cannot check/);
 });

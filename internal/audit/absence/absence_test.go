@@ -11,6 +11,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/authority"
+	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/audit/absence"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -74,6 +75,8 @@ func TestEitherClockCountsForTheCity(t *testing.T) {
 	}{{0, time.Minute, 1}, {0, day, 1}, {day, time.Minute, 1}, {day, day, 0}} {
 		w := newWorld(t)
 		first := w.Now
+		complaints := ticket.List{Day: first, Items: []ticket.Item{{About: declaration.Subject{Kind: declaration.Deployment, Number: 1}}}}
+		w.log.Append(complaints.Format()) // It is no gap.
 		w.say("dep/2", `deployment {capabilities `+faces+`}`, first.Add(c.declared))
 		w.Beat(c.anchored)
 		w.Beat(day)

@@ -88,11 +88,11 @@ func (h *Head) Verify(p *Proof) (*Result, error) {
 		bodies[sha256.Sum256(b)] = b
 	}
 	for i := range uint64(len(p.Entries)) {
-		switch s, err := declaration.ParseSigned(p.Entries[i]); {
-		case err != nil && !entry.IsAnchor(p.Entries[i]):
+		switch e, err := entry.Parse(p.Entries[i]); {
+		case err != nil:
 			r.Gaps = append(r.Gaps, Entry{Index: i})
-		case err == nil && (i < anchored || !s.Statement.DeclaredAt.After(end)):
-			r.search(Entry{i, s.Statement}, bodies[s.Statement.BodySHA256])
+		case e.Signed != nil && (i < anchored || !e.Signed.Statement.DeclaredAt.After(end)):
+			r.search(Entry{i, e.Signed.Statement}, bodies[e.Signed.Statement.BodySHA256])
 		}
 	}
 	return r, nil

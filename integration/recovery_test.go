@@ -70,7 +70,7 @@ func TestI2LostDiskComesBackFromTheOthers(t *testing.T) {
 		t.Errorf("the witness whose heads are lost answers %d, want 404", code)
 	}
 	m.newWitnessKeys()
-	a.nextRoot()
+	a.nextRoot("--update", m.id)
 	a.must(0, "alliance", "submit", a.root)
 	m.stop()
 	m.start()

@@ -97,7 +97,7 @@ func TestAllianceRestartsWithoutSpareMembers(t *testing.T) {
 	lost := a.all[:2]
 	receipt := lost[1].declare(0, patience)
 	a.awaitEverywhere(a.sizes())
-	args := []string{"--heads", "--witness", a.all[2].id, "--witness", a.all[3].id}
+	args := []string{"--heads"}
 	for _, m := range lost {
 		m.kill()
 		m.loses("data", "state", "mirror", "registry/data", "registry/state")
@@ -106,7 +106,7 @@ func TestAllianceRestartsWithoutSpareMembers(t *testing.T) {
 		m.launch()
 		m.logged("this node witnesses nobody")
 		m.newWitnessKeys("--no-submit", "--out", m.file("change.json"))
-		args = append(args, "--witness", m.file("change.json"))
+		args = append(args, "--update", m.file("change.json"))
 	}
 	a.nextRoot(args...)
 	for _, m := range a.all {

@@ -3,6 +3,7 @@ package cli_test
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -163,6 +164,25 @@ func TestNextRootSaysTheSameForAnotherYear(t *testing.T) {
 		t.Errorf("terms %+v, %v", next.Terms, err)
 	}
 	w.do("alliance", "next-root", "--out", w.in("5"), "--witness", "nl-nowhere").exit(t, 2, "is no member")
+}
+
+func TestRenewalKeepsTheWitnesses(t *testing.T) {
+	w := newWorld(t)
+	w.mu.Lock()
+	old := w.Witnesses()[0]
+	changed := old.Renew(t, old.Origin, map[string]string{"mirror": "new mirror"})
+	w.Put(changed.Act(t, w.Roster, act.Change, changed.Keys("officer-1", "recovery", "mirror")...).Format())
+	w.mu.Unlock()
+	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)
+	for since, args := range map[int64][]string{1: nil, 3: {"--update", old.ID}} {
+		out := w.in(fmt.Sprint(since))
+		w.do(append([]string{"alliance", "next-root", "--out", out}, args...)...).exit(t, 0)
+		next, err := root.Parse(read(t, out))
+		must(t, err)
+		if next.Terms.WitnessesSince != since {
+			t.Errorf("next-root %v: witnesses since %d, want %d", args, next.Terms.WitnessesSince, since)
+		}
+	}
 }
 
 func TestSecretariatAdmitsSeveralAtOnce(t *testing.T) {

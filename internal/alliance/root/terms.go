@@ -2,6 +2,7 @@ package root
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -40,6 +41,27 @@ type Terms struct {
 	WitnessesSince int64 `json:"witnesses_since"`
 	// Heads are the starting points for new witnesses, for logs whose old witnesses can no longer be asked.
 	Heads []Head `json:"heads,omitempty"`
+	// Rules is a new rule book. Only the version that brings it has this field.
+	Rules *Rules `json:"rules,omitempty"`
+}
+
+// Rules names a rule book. Package rulebook reads it; a faulty one stops no log.
+type Rules struct {
+	// From is when the book starts, unless that is sooner than roster.RulesNotice allows.
+	From string `json:"from"`
+	// Book is its hash, and Changes says how it differs from the shipped one.
+	Book    []byte `json:"book"`
+	Changes []byte `json:"changes"`
+}
+
+func (r *Rules) check() error {
+	if r == nil {
+		return nil
+	}
+	if _, err := declaration.ParseTime(r.From); err != nil || len(r.Book) != sha256.Size || len(r.Changes) == 0 {
+		return errors.New("rules must have a time, a hash of 32 bytes, and changes")
+	}
+	return nil
 }
 
 // Registry holds the registry's location and keys.
@@ -115,7 +137,7 @@ func (r *Root) checkTerms() error {
 	if n := len(t.Previous); r.Version == 1 && n != 0 || r.Version > 1 && n != sha256.Size {
 		return errors.New("previous must be the fingerprint of the version before, and not be there in version 1")
 	}
-	if err := checkName(t.Name); err != nil {
+	if err := cmp.Or(checkName(t.Name), t.Rules.check()); err != nil {
 		return err
 	}
 	used := map[string]string{}

@@ -95,9 +95,12 @@ func (r *Root) hasWitness(w *Witness) bool {
 	return slices.ContainsFunc(r.Witnesses, func(own Witness) bool { return bytes.Equal(own.Key.Key().Key, w.Key.Key().Key) })
 }
 
-// SameWitnesses reports whether another version has the same witnesses with the same keys.
+// SameWitnesses reports whether another version has the same witnesses with the same keys. The mirror key counts too: it
+// decides which heads the witnesses sign.
 func (r *Root) SameWitnesses(other *Root) bool {
-	return slices.EqualFunc(r.Terms.Witnesses, other.Terms.Witnesses, func(a, b Party) bool { return a.Member == b.Member && a.Witness == b.Witness })
+	return slices.EqualFunc(r.Terms.Witnesses, other.Terms.Witnesses, func(a, b Party) bool {
+		return a.Member == b.Member && a.Witness == b.Witness && a.Mirror == b.Mirror
+	})
 }
 
 // checkRegistryMove checks that a new registry has new keys and the same witnesses. The old keys may have signed two

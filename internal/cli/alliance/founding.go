@@ -34,7 +34,7 @@ type version struct {
 	roots, secretariat  []string // public keys
 	years               int
 	registry, root, out string
-	witnesses           []string // ids
+	witnesses, updates  []string // ids or files
 	heads               bool
 }
 
@@ -120,7 +120,7 @@ func foundAlliance(a *app.App, v *version, name string, files []string) error {
 	if err != nil {
 		return err
 	}
-	var founders []*act.Member
+	var founders []root.Party
 	for _, file := range files {
 		p, err := readActFile(file, act.Admit)
 		if err != nil {
@@ -137,9 +137,9 @@ func foundAlliance(a *app.App, v *version, name string, files []string) error {
 		if e := p.signed.Member.Entry; e.GetId() == registry.Operator {
 			registry.URL = registryURL(e)
 		}
-		founders = append(founders, p.signed.Member)
+		founders = append(founders, partyOf(p.signed.Member))
 	}
-	return writeVersion(a, v, &root.Draft{Version: 1, Terms: root.Terms{Alliance: registry.Origin, Name: name, Registry: registry}}, founders, nil)
+	return writeVersion(a, v, &root.Draft{Version: 1, Terms: root.Terms{Alliance: registry.Origin, Name: name, Registry: registry, Witnesses: founders}}, nil)
 }
 
 // registryURL returns the URL of the registry on a member's node. It may differ from the registry's origin.
@@ -174,8 +174,8 @@ func registryOf(file string) (out root.Registry, err error) {
 	return out, nil
 }
 
-// writeVersion writes an unsigned root.json with the given witnesses, or else those of d. in is nil for a new alliance.
-func writeVersion(a *app.App, v *version, d *root.Draft, witnesses []*act.Member, in *roster.Roster) error {
+// writeVersion writes an unsigned root.json. in is nil for a new alliance.
+func writeVersion(a *app.App, v *version, d *root.Draft, in *roster.Roster) error {
 	var prev *root.Root
 	if in != nil {
 		prev = in.Root()
@@ -188,15 +188,7 @@ func writeVersion(a *app.App, v *version, d *root.Draft, witnesses []*act.Member
 		return err
 	}
 	d.Expires, d.Terms.WitnessesSince = a.Now().UTC().AddDate(v.years, 0, 0), d.Version
-	if len(witnesses) > 0 {
-		d.Terms.Witnesses, d.Terms.Quorum = nil, root.Quorum(len(witnesses))
-	}
-	for _, m := range witnesses {
-		e := m.Entry
-		d.Terms.Witnesses = append(d.Terms.Witnesses, root.Party{
-			Member: e.GetId(), Operator: e.GetOperator(), Name: e.GetName(), Witness: e.GetWitnessVkey(), Mirror: e.GetMirrorVkey(), URL: e.GetHttp(),
-		})
-	}
+	d.Terms.Quorum = root.Quorum(len(d.Terms.Witnesses))
 	slices.SortFunc(d.Terms.Witnesses, func(a, b root.Party) int { return strings.Compare(a.Member, b.Member) })
 	r, err := root.New(*d)
 	if err == nil && prev != nil && prev.SameWitnesses(r) {
@@ -263,9 +255,8 @@ func allianceNextRootCommand(a *app.App) *cobra.Command {
 		Use:   "next-root",
 		Short: "Write the next root.json, for the root key holders to sign",
 		Long: `Writes the next version of root.json, valid for another year. It changes only
-what the flags name, and takes the witnesses' keys and addresses from the
-registry. The holders of both the old and the new root keys sign it. Then run
-cityproof alliance submit.
+what the flags name. The holders of both the old and the new root keys sign it.
+Then run cityproof alliance submit.
 
 If the registry has forked or its node is lost, move it to another node: name
 that node's configuration with --registry-config. cityproof-node init --registry
@@ -279,7 +270,8 @@ it ended. Put the new and the previous root.json beside that configuration.`,
 	v.flags(cmd)
 	app.RootFlag(cmd, &v.root)
 	f := cmd.Flags()
-	f.StringArrayVar(&v.witnesses, "witness", nil, "`id` of a witness from now on, or the file of its signed change (repeat: all of them)")
+	f.StringArrayVar(&v.witnesses, "witness", nil, "`id` of a witness from now on (repeat: all of them)")
+	f.StringArrayVar(&v.updates, "update", nil, "take the new keys or address of the witness with this `id`, or from the file of its signed change")
 	f.StringVar(&v.registry, "registry-config", "", "configuration `file` of the node that the registry moves to")
 	f.BoolVar(&v.heads, "heads", false, "name each log's last head, if too few old witnesses remain to report it")
 	return cmd
@@ -292,19 +284,9 @@ func nextVersion(ctx context.Context, a *app.App, v *version) error {
 	}
 	prev := in.Newest
 	d := root.Draft{Version: prev.Version + 1, Keys: prev.Keys, Threshold: prev.Threshold, Terms: prev.Terms}
-	d.Terms.Previous, d.Terms.Heads = prev.ID[:], nil
-	if len(v.witnesses) == 0 && v.registry == "" { // A move keeps them as they are, or one could block it with a new key.
-		for _, w := range prev.Witnesses {
-			v.witnesses = append(v.witnesses, w.Member)
-		}
-	}
-	var witnesses []*act.Member
-	for _, id := range v.witnesses {
-		m, err := witnessEntry(in, id)
-		if err != nil {
-			return err
-		}
-		witnesses = append(witnesses, m)
+	d.Terms.Previous, d.Terms.Heads, d.Terms.Rules = prev.ID[:], nil, nil
+	if d.Terms.Witnesses, err = nextWitnesses(in, v); err != nil {
+		return err
 	}
 	if v.registry != "" {
 		if d.Terms.Registry, err = registryOf(v.registry); err != nil {
@@ -321,7 +303,7 @@ func nextVersion(ctx context.Context, a *app.App, v *version) error {
 		}
 	}
 	slices.SortFunc(d.Terms.Heads, func(a, b root.Head) int { return strings.Compare(a.Origin, b.Origin) })
-	return writeVersion(a, v, &d, witnesses, then)
+	return writeVersion(a, v, &d, then)
 }
 
 // signRoot signs a version of root.json.

@@ -30,7 +30,7 @@ func lastRegistry(ctx context.Context, a *app.App, rootFile string) (in *app.Reg
 	var later []*root.Root // newest first
 	for v := newest; ; {
 		if in == nil {
-			if in, err = finalUnder(ctx, a, newest, v); err != nil {
+			if in, err = finalUnder(ctx, a, v, later); err != nil {
 				return nil, nil, err
 			}
 		}
@@ -57,12 +57,11 @@ func lastRegistry(ctx context.Context, a *app.App, rootFile string) (in *app.Reg
 	return in, then, nil
 }
 
-// finalUnder reads the registry up to the largest head that the witnesses of v made final. It returns nil if those of newest
-// know none.
-func finalUnder(ctx context.Context, a *app.App, newest, v *root.Root) (*app.Registry, error) {
-	origin := newest.Terms.Registry.Origin // Under this name a node serves the last head that it saw final.
-	if v == newest {
-		if head, _ := a.AskFinal(ctx, v, origin); head == nil {
+// finalUnder reads the registry up to the largest head that the witnesses of v made final. later are the versions after v,
+// newest first. It returns nil if the newest witnesses know no such head.
+func finalUnder(ctx context.Context, a *app.App, v *root.Root, later []*root.Root) (*app.Registry, error) {
+	if len(later) == 0 {
+		if head, _ := a.AskFinal(ctx, v, v.Terms.Registry.Origin); head == nil {
 			return nil, nil
 		}
 		return a.AwaitRegistry(ctx, v, 1)
@@ -71,12 +70,18 @@ func finalUnder(ctx context.Context, a *app.App, newest, v *root.Root) (*app.Reg
 	if err != nil {
 		return nil, err
 	}
+	newest := later[0]
 	finals, _ := app.AskWitnesses(ctx, newest, func(ctx context.Context, address string) (*client.Final, error) {
 		node, err := a.Nodes.Open(address)
 		if err != nil {
 			return nil, err
 		}
-		return client.GetFinal(ctx, node, origin)
+		// A node serves its last final head under the newest name of the registry that it knows.
+		final, err := client.GetFinal(ctx, node, v.Terms.Registry.Origin)
+		for i := len(later) - 1; i >= 0 && err != nil; i-- {
+			final, err = client.GetFinal(ctx, node, later[i].Terms.Registry.Origin)
+		}
+		return final, err
 	})
 	src := slices.Concat(a.RegistrySources(newest, v.Terms.Registry.Origin), a.RegistrySources(v, v.Terms.Registry.Origin))
 	for _, final := range finals {
@@ -167,4 +172,41 @@ func witnessEntry(in *app.Registry, name string) (*act.Member, error) {
 		return nil, app.Refused(fmt.Errorf("%s: %w", name, err), "the city writes it with cityproof member change --no-submit, and two of its keys")
 	}
 	return p.signed.Member, nil
+}
+
+// nextWitnesses returns the witnesses of the next version. One that stays keeps its keys and address unless --update names
+// it. Otherwise a witness could turn a renewal into a change of witnesses by changing its own entry.
+func nextWitnesses(in *app.Registry, v *version) ([]root.Party, error) {
+	var out []root.Party
+	if len(v.witnesses) == 0 {
+		out = slices.Clone(in.Newest.Terms.Witnesses)
+	}
+	for _, name := range v.witnesses {
+		if w := in.Newest.Witness(name); w != nil {
+			out = append(out, w.Party)
+			continue
+		}
+		m, err := witnessEntry(in, name)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, partyOf(m))
+	}
+	for _, name := range v.updates {
+		m, err := witnessEntry(in, name)
+		if err != nil {
+			return nil, err
+		}
+		i := slices.IndexFunc(out, func(p root.Party) bool { return p.Member == m.Entry.GetId() })
+		if i < 0 {
+			return nil, app.Usage(fmt.Errorf("%s is no witness", m.Entry.GetId()), "to add one, name all witnesses with --witness")
+		}
+		out[i] = partyOf(m)
+	}
+	return out, nil
+}
+
+func partyOf(m *act.Member) root.Party {
+	e := m.Entry
+	return root.Party{Member: e.GetId(), Operator: e.GetOperator(), Name: e.GetName(), Witness: e.GetWitnessVkey(), Mirror: e.GetMirrorVkey(), URL: e.GetHttp()}
 }

@@ -229,8 +229,8 @@ func statusOf(ctx context.Context, a *app.App, in *app.Registry, th app.Threshol
 			todo("cityproof alliance admit "+w.Member+".join.json --key SECRETARIAT.key", "the witness %s is no member yet", w.Member)
 		} else if m.Left {
 			todo("cityproof alliance next-root"+witnessFlags(in), "the witness %s has left", w.Member)
-		} else if !m.Witness.Equal(w.Key.Key()) || m.Entry.GetHttp() != w.URL {
-			todo("cityproof alliance next-root", "the witness %s has another key or address than root.json says", w.Member)
+		} else if !m.Witness.Equal(w.Key.Key()) || m.Entry.GetMirrorVkey() != w.Mirror || m.Entry.GetHttp() != w.URL {
+			todo("cityproof alliance next-root --update "+w.Member, "the witness %s has another key or address than root.json says", w.Member)
 		}
 	}
 	var alone []string

@@ -1,9 +1,20 @@
 // Builds src/ into dist/, or into the folder that the first argument names.
 
+import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { build } from "esbuild";
 
-const options = { bundle: true, minify: true, format: "esm", charset: "utf8", target: "es2022", legalComments: "none", outdir: process.argv[2] ?? "dist" };
+// The schema is a third of the script. It compresses better with a message's names in one string and their types in another.
+const { types, ...constants } = JSON.parse(readFileSync("src/schema.json", "utf8"));
+const column = (ofEnum, ofMessage) => JSON.stringify(types.map((t) => (typeof t === "string" ? ofEnum(t) : ofMessage(t).join(" "))).join());
+const contents = `${Object.entries(constants).map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};`).join("")}
+  const fields = ${column(() => "", Object.values)}.split(",");
+  export const types = ${column(String, Object.keys)}.split(",").map((names, i) =>
+    fields[i] ? Object.fromEntries(names.split(" ").map((name, j) => [name, fields[i].split(" ")[j]])) : names);`;
+assert.deepEqual((await import("data:text/javascript," + encodeURIComponent(contents))).types, types);
+const plugins = [{ name: "schema", setup: (b) => b.onLoad({ filter: /schema\.json$/ }, () => ({ contents })) }];
+
+const options = { plugins, bundle: true, minify: true, format: "esm", charset: "utf8", target: "es2022", legalComments: "none", outdir: process.argv[2] ?? "dist" };
 
 // These names of properties occur in no file format, message or browser interface, so they can be shortened.
 const internal = /^(witnessTimes|logTimes|authorityText|envelope|extended|holders|inDoubt|basis|conflict|held|head|note|ref|pending|officers|logs|why|again|by|leaf|extra|save|summary|load|statement)$/;

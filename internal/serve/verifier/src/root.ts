@@ -78,7 +78,7 @@ function readHolders(keys: JSONValue, roles: JSONValue) {
 }
 
 async function readTerms(t: JSONValue, version: number, holders: Bytes[]) {
-  needMembers(t, `alliance ${version > 1 ? "previous " : ""}name registry secretariat quorum witnesses witnesses_since${t?.heads ? " heads" : ""}`);
+  needMembers(t, `alliance ${version > 1 ? "previous " : ""}name registry secretariat quorum witnesses witnesses_since${t?.heads ? " heads" : ""}${t?.rules ? " rules" : ""}`);
   checkOrigin(t.alliance);
   checkName(t.name);
 
@@ -113,6 +113,10 @@ async function readTerms(t: JSONValue, version: number, holders: Bytes[]) {
     });
     need(ascending(origins) && t.witnesses_since === version);
   }
+  if (t.rules) {
+    needMembers(t.rules, "from book changes");
+    need(parseTime(t.rules.from) > 0 && parseHash(t.rules.book) && unbase64(t.rules.changes).length);
+  }
   return { registry, witnesses, quorum: t.quorum, previous: version > 1 ? hex(parseHash(t.previous)) : undefined };
 }
 
@@ -123,7 +127,7 @@ async function verifySigned(root: Root, by: Root): Promise<void> {
 
 /** verifyNext is Root.VerifyNext: it checks that next is the version after root. */
 export async function verifyNext(root: Root, next: Root): Promise<void> {
-  const witnessesOf = (r: Root) => format(r.terms.witnesses.map((w: JSONValue) => [w.member, w.witness]));
+  const witnessesOf = (r: Root) => format(r.terms.witnesses.map((w: JSONValue) => [w.member, w.witness, w.mirror]));
   const same = witnessesOf(root) === witnessesOf(next);
   need(next.version === root.version + 1 && next.terms.alliance === root.terms.alliance);
   need(next.terms.witnesses_since === (same ? root.terms.witnesses_since : next.version));

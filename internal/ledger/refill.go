@@ -1,10 +1,12 @@
 package ledger
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
@@ -164,18 +166,15 @@ func (r *refill) read(index uint64, b []byte) (e *entry.Entry, void bool, err er
 	if r.city == nil || err == nil && e.Signed == nil {
 		return e, false, err
 	}
+	if err == nil {
+		return e, !r.city.Made(e.Signed, index), nil
+	}
 	envelope, forged := declaration.ParseEnvelope(b)
 	if forged == nil {
-		// A key that had ended will do: audits keep its statements in their records' chains.
-		forged = envelope.Verify(func(id declaration.KeyID) (ed25519.PublicKey, bool) {
-			key, _ := r.city.Publisher(id, index)
-			return key, key != nil
-		})
+		// Only today's keys count, so a city gets past a thief's unreadable entry by retiring the key.
+		forged = envelope.Verify(func(id declaration.KeyID) (ed25519.PublicKey, bool) { return r.city.Publisher(id, math.MaxUint64) })
 	}
-	switch {
-	case err == nil:
-		return e, forged != nil || !r.city.Placed(e.Signed.Statement, index), nil
-	case forged != nil || envelope.PayloadType == act.PayloadType: // Anybody can copy the city's acts from the registry.
+	if forged != nil || envelope.PayloadType == act.PayloadType { // Anybody can copy the city's acts from the registry.
 		return &entry.Entry{}, true, nil
 	}
 	return nil, false, err
@@ -200,6 +199,11 @@ func (r *refill) file(f entry.File) ([]byte, error) {
 		return nil, r.l.bodies.Erase(f.Sum, notice)
 	}
 	notices, err := r.from.Notices(f.Sum[:])
+	notices = slices.DeleteFunc(notices, func(n mirrorstore.Notice) bool {
+		first, lookup := r.from.FirstAbout(n.Subject, func(s *declaration.Signed, i uint64) bool { return r.city == nil || r.city.Made(s, i) })
+		err = cmp.Or(err, lookup)
+		return first != n.Index
+	})
 	if err != nil {
 		return nil, err
 	}

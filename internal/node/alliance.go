@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/evidencestore"
 	"github.com/cityproof/cityproof/internal/peers/gossipnet"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
+	"github.com/cityproof/cityproof/internal/peers/takeover"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
@@ -54,7 +55,7 @@ type alliance struct {
 	saved     atomic.Uint64 // size of the head in finalFile
 
 	stopped   chan struct{}                 // closed when the node stops
-	lastHeads sync.Map                      // see askSignedLast
+	lastHeads takeover.Questions            // see askSignedLast
 	replayed  atomic.Pointer[roster.Roster] // see replayTo
 	beats     heartbeats
 	finals    finals                     // final heads of other members' logs

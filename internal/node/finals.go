@@ -80,16 +80,8 @@ func (a *alliance) final(ctx context.Context, origin string) (*client.Final, err
 	if time.Now().Before(asked.until) && asked.size == size || failedMeanwhile {
 		return asked.final, asked.err
 	}
-	// Others wait for this answer, so it must not depend on this visitor's patience.
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), finalTimeout)
+	ctx, cancel := a.detach(ctx, finalTimeout)
 	defer cancel()
-	go func() {
-		select {
-		case <-a.stopped:
-			cancel()
-		case <-ctx.Done():
-		}
-	}()
 	asked.err = a.tryHeads(ctx, m, m.Origin(), func(h shownHead) (err error) {
 		asked.final, err = a.makeFinal(ctx, h)
 		return err

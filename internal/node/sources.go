@@ -202,3 +202,16 @@ func (a *alliance) remoteURLs(witnesses []root.Witness) (urls []string) {
 	}
 	return urls
 }
+
+// detach returns a context for work that others wait for too. It ends with the timeout or the node, but not with ctx.
+func (a *alliance) detach(ctx context.Context, timeout time.Duration) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), timeout)
+	go func() {
+		select {
+		case <-a.stopped:
+			cancel()
+		case <-ctx.Done():
+		}
+	}()
+	return ctx, cancel
+}

@@ -35,18 +35,17 @@ func (a *alliance) takeover(m *holding) *takeover.Witness {
 	}
 }
 
-// askSignedLast asks an old witness for its last head of a log. The answer never changes, and is remembered so that one
-// log's requests can't use up this node's quota at that witness.
+// askSignedLast asks an old witness for its last head of a log.
 func (a *alliance) askSignedLast(ctx context.Context, member, origin string, version []byte) ([]byte, error) {
-	key := sha256.Sum256(fmt.Appendf(nil, "%s %s %s", member, origin, version))
-	if note, ok := a.lastHeads.Load(key); ok {
-		return note.([]byte), nil
-	}
-	note, err := a.gossip.Head(ctx, member, origin, version)
-	if err == nil && len(note) <= evidence.MaxSize {
-		a.lastHeads.Store(key, note)
-	}
-	return note, err
+	return a.lastHeads.Ask(ctx, sha256.Sum256(fmt.Appendf(nil, "%s %s %s", member, origin, version)), func() ([]byte, error) {
+		ctx, cancel := a.detach(ctx, askTimeout)
+		defer cancel()
+		note, err := a.gossip.Head(ctx, member, origin, version)
+		if len(note) > evidence.MaxSize {
+			return nil, fmt.Errorf("its head has %d bytes", len(note))
+		}
+		return note, err
+	})
 }
 
 // signedLast tells a new witness which head this node signed last. version is the root.json that appointed the asker.

@@ -41,3 +41,12 @@ func (m *Member) Judge(s *declaration.Signed, index uint64) Ruling {
 	}
 	return ruling
 }
+
+// Made reports whether the member's keys signed a statement for its place. A key that had ended will do: audits keep its
+// statements in their records' chains.
+func (m *Member) Made(s *declaration.Signed, index uint64) bool {
+	return m.Placed(s.Statement, index) && s.Envelope.Verify(func(id declaration.KeyID) (ed25519.PublicKey, bool) {
+		key, _ := m.Publisher(id, index)
+		return key, key != nil
+	}) == nil
+}

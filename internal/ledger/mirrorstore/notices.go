@@ -83,11 +83,6 @@ func (l *Log) applies(n Notice) (bool, error) {
 	if at, ok := bytes.CutPrefix(owner, n.Leaf[:]); !ok || len(at) != 8 || binary.BigEndian.Uint64(at) >= n.Index {
 		return false, err
 	}
-	// It must be the first statement about its subject, or audits and pages would ignore it.
-	first, _, err := l.get(l.numbered(kindFirst, uint64(n.Subject)))
-	if len(first) != 8 || binary.BigEndian.Uint64(first) != n.Index {
-		return false, err
-	}
 	// The body must not be the reason for another gap, and not be erased already.
 	for _, kind := range []byte{kindReason, kindErased} {
 		if _, found, err := l.get(l.key(kind, n.Body[:]...)); found || err != nil {
@@ -95,6 +90,20 @@ func (l *Log) applies(n Notice) (bool, error) {
 		}
 	}
 	return true, nil
+}
+
+// FirstAbout returns the index of the first statement about not/subject that the city made. Only that one can erase, or
+// audits and pages would ignore it. A thief of the log's keys can put forged ones before it.
+func (l *Log) FirstAbout(subject uint32, made func(*declaration.Signed, uint64) bool) (first uint64, err error) {
+	walk := l.each(kindAbout, binary.BigEndian.AppendUint64(nil, uint64(subject)), func(_, value []byte) bool {
+		var b []byte
+		if _, err = binary.Decode(value, binary.BigEndian, &first); err == nil {
+			b, err = l.Entry(first)
+		}
+		s, malformed := declaration.ParseSigned(b)
+		return err == nil && (malformed != nil || !made(s, first))
+	})
+	return first, errors.Join(walk, err)
 }
 
 // Anchor is a valid anchor in the log.

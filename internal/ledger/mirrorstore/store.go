@@ -137,7 +137,7 @@ const (
 	kindPurge      = 'p'
 	kindNotice     = 'q'
 	kindUnfinished = 'r'
-	kindFirst      = 's'
+	kindAbout      = 's'
 	kindTile       = 't'
 	kindUsed       = 'u'
 	kindErased     = 'x'

@@ -31,6 +31,7 @@ type judge struct {
 	standing func() [sha256.Size]byte
 	signed   uint64
 	known    *rulings
+	first    map[uint32]uint64 // by subject; known.mu guards it
 }
 
 // newJudge returns a judge. A key that waits for its end counts only below the size signed. It must count there,
@@ -40,7 +41,7 @@ func newJudge(log *mirrorstore.Log, member *roster.Member, signed uint64, known 
 		b, _ := member.Format() // The roster has formatted it before.
 		return sha256.Sum256(b)
 	})
-	return &judge{log, member, standing, signed, known}
+	return &judge{log, member, standing, signed, known, map[uint32]uint64{}}
 }
 
 func (m *Mirror) rulingsOf(origin string) *rulings {
@@ -59,13 +60,35 @@ func (j *judge) counts(n mirrorstore.Notice) bool {
 	}
 	ruling, ok := j.known.of[noticeID{n.Index, n.Reason}]
 	if !ok {
-		b, _ := j.log.Entry(n.Index) // An entry that can't be read does not count; the scrub reports it.
-		if s, err := declaration.ParseSigned(b); err == nil {
-			ruling = j.member.Judge(s, n.Index)
+		if ruling, ok = j.rule(n); ok {
 			j.known.of[noticeID{n.Index, n.Reason}] = ruling
 		}
 	}
 	return ruling == roster.Valid || ruling == roster.EndPending && n.Index < j.signed
+}
+
+// rule judges a notice. ok is false if an entry can't be read; the scrub reports that.
+func (j *judge) rule(n mirrorstore.Notice) (_ roster.Ruling, ok bool) {
+	b, _ := j.log.Entry(n.Index)
+	s, err := declaration.ParseSigned(b)
+	if err != nil {
+		return roster.Void, false
+	}
+	ruling := j.member.Judge(s, n.Index)
+	if ruling == roster.Void || ruling == roster.UnknownKey {
+		return ruling, true
+	}
+	first, known := j.first[n.Subject]
+	if !known {
+		if first, err = j.log.FirstAbout(n.Subject, j.member.Made); err != nil {
+			return roster.Void, false
+		}
+		j.first[n.Subject] = first
+	}
+	if first != n.Index {
+		return roster.Void, true
+	}
+	return ruling, true
 }
 
 // below is like counts, but accepts only the notices within a head of a size.

@@ -140,3 +140,14 @@ func TestT36NoticeBeyondAHeadHidesNothingFromItsReaders(t *testing.T) {
 		}
 	}
 }
+
+// A thief of the log's keys forges a statement about the next notice. The city's node ignores it and uses that number.
+func TestT36ThiefDisablesNoErasure(t *testing.T) {
+	w := newWorld(t)
+	sum, leaf := w.secret(canary)
+	w.log.SayRaw([]byte("{}"), declaration.Schema, "thief", func(s *declaration.Statement) { s.Subject = must(declaration.ParseSubject("not/3")) })
+	w.notice(sum, leaf, emergencyOrder)
+	w.mustFollow()
+	w.erase()
+	w.checkGone(fmt.Sprintf("bodies/%x", sum), 0, 2)
+}

@@ -103,6 +103,9 @@ func (w *Witnesses) Heads(ctx context.Context, origin string, ask AskFunc) (head
 		heads = append(heads, a.Named)
 	}
 	if len(heads) < w.Quorum {
+		if err := ctx.Err(); err != nil { // Otherwise a log could make witnesses look silent by hanging up.
+			return nil, err
+		}
 		return heads, &SilentError{len(heads), w.Quorum, missing}
 	}
 	return heads, nil

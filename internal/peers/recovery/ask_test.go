@@ -164,3 +164,16 @@ func TestQuickLiarCutsOffNoSlowWitness(t *testing.T) {
 		}
 	})
 }
+
+// A new witness may do without silent old ones, so a log that hangs up must not produce that error.
+func TestHangingUpSkipsNoOldWitnesses(t *testing.T) {
+	ctx, hangUp := context.WithCancel(t.Context())
+	w := &Witnesses{Members: []string{"a", "b", "c", "d"}, Quorum: 3}
+	_, err := w.Heads(ctx, "city.example/log", func(ctx context.Context, _ string) ([]byte, error) {
+		hangUp()
+		return nil, ctx.Err()
+	})
+	if silent := (*SilentError)(nil); err == nil || errors.As(err, &silent) {
+		t.Errorf("Heads = %v, want the context's error", err)
+	}
+}

@@ -38,9 +38,9 @@ func (a *alliance) takeover(m *holding) *takeover.Witness {
 // askSignedLast asks an old witness for its last head of a log.
 func (a *alliance) askSignedLast(ctx context.Context, member, origin string, version []byte) ([]byte, error) {
 	return a.lastHeads.Ask(ctx, sha256.Sum256(fmt.Appendf(nil, "%s %s %s", member, origin, version)), func() ([]byte, error) {
-		ctx, cancel := a.detach(ctx, askTimeout)
+		shared, cancel := a.detach(ctx, askTimeout)
 		defer cancel()
-		note, err := a.gossip.Head(ctx, member, origin, version)
+		note, err := a.gossip.Head(shared, member, origin, version)
 		if len(note) > evidence.MaxSize {
 			return nil, fmt.Errorf("its head has %d bytes", len(note))
 		}

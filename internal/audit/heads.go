@@ -82,7 +82,8 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 	var (
 		mu          sync.Mutex // guards h and the following
 		heads       []sighting
-		shown, none int // witnesses with a head, and without
+		shown, none int                                                  // witnesses with a head, and without
+		waiting     = slices.Contains(h.Nodes, h.Member.Entry.GetHttp()) // for the member's own node
 		group       errgroup.Group
 	)
 	// One of so many witnesses is honest, so a city can't hide its newest entries.
@@ -94,6 +95,7 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 			told, err := a.final(ctx, node, h.Member.Origin())
 			mu.Lock()
 			defer mu.Unlock()
+			waiting = waiting && node != h.Member.Entry.GetHttp()
 			witness := slices.ContainsFunc(v.Witnesses, func(w root.Witness) bool { return w.URL == node })
 			if client.IsNotFound(err) && witness {
 				none++
@@ -104,11 +106,10 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 				if witness {
 					shown++
 				}
-				if shown < enough {
-					time.AfterFunc(secondOpinion, cancel)
-				} else {
-					cancel()
-				}
+				time.AfterFunc(secondOpinion, cancel)
+			}
+			if shown >= enough && !waiting { // The witnesses hear of a final head seconds after its own node.
+				cancel()
 			}
 			return nil
 		})

@@ -8,6 +8,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/alliance"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/check"
+	"github.com/cityproof/cityproof/internal/cli/oversee"
 	"github.com/cityproof/cityproof/internal/cli/publish"
 )
 
@@ -27,7 +28,8 @@ trusting the server.
 To publish:   keygen  key  new  codes  validate  publish  amend  withdraw
               reinstate  erase
 To check:     show  history  verify  receipt  audit  watch
-To ask:       search  changes  diff  query
+To ask:       search  changes  diff  query  dossier
+To oversee:   findings  scores  rules
 To complain:  complaint
 To move data: import  export  archive  observe
 An alliance:  use  join-request  member  alliance  evidence
@@ -36,9 +38,10 @@ Exit codes: 0 true or done, 1 verification failed or refused, 2 usage, 3 could
 not tell.`,
 	}
 	cmd.AddCommand(publish.Commands(a)...)
-	cmd.AddCommand(check.Commands(a)...)
+	cmd.AddCommand(check.Commands(a, oversee.Score)...)
+	cmd.AddCommand(oversee.Commands(a)...)
 	cmd.AddCommand(check.ComplaintCommand(a, publish.ComplaintCommands(a)...))
-	cmd.AddCommand(alliance.Commands(a)...)
+	cmd.AddCommand(alliance.Commands(a, oversee.ReportCommand(a))...)
 	cmd.AddCommand(manCommand())
 	return cmd
 }

@@ -35,6 +35,7 @@ type world struct {
 	url           string
 	dir, settings string
 	columns       int                          // of the terminal; 0: none
+	days          int                          // by which the commands' clock is ahead
 	logs          map[string]*alliancetest.Log // of cities, by origin
 
 	mu   sync.Mutex // guards what the nodes serve
@@ -202,7 +203,7 @@ func (w *world) ask(answer string, args ...string) ran {
 	var out, errs bytes.Buffer
 	a := &app.App{
 		In: strings.NewReader(answer), Out: &out, Err: &errs, Terminal: answer != "", Columns: w.columns, Rand: rand.Reader,
-		Now:          func() time.Time { return alliancetest.FoundedAt },
+		Now:          func() time.Time { return alliancetest.FoundedAt.AddDate(0, 0, w.days) },
 		Getenv:       func(name string) string { return map[string]string{"XDG_CONFIG_HOME": w.settings}[name] },
 		ReadPassword: func() ([]byte, error) { return nil, errors.New("nobody is here") },
 	}

@@ -23,7 +23,7 @@ const allianceName = "Alliance of Invented Cities"
 
 // people are the members of the story. The secretariat comes first, and the city whose log is forked comes last.
 var people = []struct{ id, name string }{
-	{"xx-secretariat", "Secretariat"},
+	{secretariatID, "Secretariat"},
 	{"nl-kanaalstad", "Kanaalstad"},
 	{"om-mina-al-lulu", "Mina al-Lulu"},
 	{"jp-tsukimi", "Tsukimi"},

@@ -33,7 +33,7 @@ var complaints = map[string][]string{
 
 // complain sends the complaints of the evening before a day, and waits until the log lists them.
 func (d *demo) complain(ctx context.Context, m *member, midnight time.Time) error {
-	texts := complaints[storyToday.Add(midnight.Sub(d.today)).Format(time.DateOnly)]
+	texts := complaints[d.storyDay(midnight)]
 	if m.id != complainedCity || texts == nil {
 		return nil
 	}

@@ -138,6 +138,9 @@ func (d *demo) show(ctx context.Context) error {
 	if err := d.showAbsence(ctx); err != nil {
 		return err
 	}
+	if err := d.showRecount(ctx); err != nil {
+		return err
+	}
 	return d.showFork(ctx)
 }
 

@@ -28,6 +28,11 @@ const storyDays = 365
 
 var fullDate = regexp.MustCompile(`\b\d{4}-\d\d-\d\d\b`)
 
+// storyDay returns the date that a day has in the story's files.
+func (d *demo) storyDay(midnight time.Time) string {
+	return storyToday.Add(midnight.Sub(d.today)).Format(time.DateOnly)
+}
+
 // shiftDates moves every full date in text by the distance from storyToday to today.
 func shiftDates(text string, today time.Time) string {
 	return fullDate.ReplaceAllStringFunc(text, func(s string) string {

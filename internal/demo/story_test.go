@@ -177,7 +177,7 @@ func TestStoryShowsTheModel(t *testing.T) {
 		}
 	}
 	for _, kind := range declaration.Kinds() {
-		if kind != declaration.Finding && kinds[kind] < 10 { // Findings need the rule book.
+		if kind != declaration.Finding && kinds[kind] < 10 { // Findings come from oversight.go.
 			t.Errorf("%d statements of kind %s, want at least 10", kinds[kind], kind)
 		}
 	}

@@ -64,8 +64,12 @@ func (d *demo) playYear(ctx context.Context) (err error) {
 	}
 	d.say("\nA year passes. The cities publish, and copy and cosign each other's logs:")
 	for ago := storyDays; ago > 0; ago-- {
-		if err := d.playDay(ctx, d.today.AddDate(0, 0, -ago)); err != nil {
+		midnight := d.today.AddDate(0, 0, -ago)
+		if err := d.playDay(ctx, midnight); err != nil {
 			return err
+		}
+		if err := d.oversee(ctx, midnight); err != nil {
+			return fmt.Errorf("on %s: %w", midnight.Format(time.DateOnly), err)
 		}
 	}
 	return nil

@@ -56,6 +56,14 @@ func (a *alliance) addEvidence(e *evidence.Evidence) error {
 
 // evidenceAgainst describes a proof against a key that the log still uses, or returns "". Such a log must not grow.
 func (a *alliance) evidenceAgainst(origin string) string {
+	if f := a.proofAgainst(origin); f != nil {
+		return fmt.Sprintf("there is a proof against it (%v, %.16s…)", f.Kind, f.Key())
+	}
+	return ""
+}
+
+// proofAgainst returns what evidenceAgainst describes, or nil.
+func (a *alliance) proofAgainst(origin string) *evidence.Finding {
 	keys := a.follower.Newest().EvidenceKeys()
 	for _, it := range a.evidence.Items() {
 		if it.Evidence.Origin() != origin {
@@ -65,10 +73,10 @@ func (a *alliance) evidenceAgainst(origin string) string {
 			continue
 		}
 		if f, err := it.Evidence.Verify(keys); err == nil && f.Accused == evidence.AccusedLog {
-			return fmt.Sprintf("there is a proof against it (%v, %.16s…)", f.Kind, it.Key)
+			return f
 		}
 	}
-	return ""
+	return nil
 }
 
 // submitRetry is the pause before a proof is sent to the registry again.

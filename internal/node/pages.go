@@ -18,6 +18,7 @@ func (n *node) pages(m *member) *web.Site {
 	if m.alliance != nil {
 		opts.Root = m.alliance.follower.Root
 		opts.Roster = m.alliance.roster
+		opts.Fork = m.alliance.proofAgainst
 	}
 	return web.New(m.index, opts)
 }

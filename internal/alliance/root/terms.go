@@ -47,7 +47,7 @@ type Terms struct {
 
 // Rules names a rule book. Package rulebook reads it; a faulty one stops no log.
 type Rules struct {
-	// From is when the book starts, unless that is sooner than roster.RulesNotice allows.
+	// From is when the book starts, but not sooner than 30 days after the registry logged this version.
 	From string `json:"from"`
 	// Book is its hash, and Changes says how it differs from the shipped one.
 	Book    []byte `json:"book"`

@@ -18,8 +18,8 @@ import (
 // Roster is the state of an alliance at a size of its registry. The zero value is that of an empty registry. It is not safe for
 // concurrent use while Apply runs.
 type Roster struct {
-	roots     []*root.Root // all versions, oldest first
-	rootIndex uint64       // of the entry with the newest version
+	roots       []*root.Root // all versions, oldest first
+	rootIndexes []uint64     // of their entries
 
 	tree   proof.Range
 	leaves []proof.Hash // by index
@@ -153,8 +153,7 @@ func (r *Roster) commit(c *change, hashes []proof.Hash, hash proof.Hash) {
 	}
 	r.hashes, r.hash = hashes, hash
 	if c.root != nil {
-		r.roots = append(slices.Clip(r.roots), c.root)
-		r.rootIndex = r.Size()
+		r.roots, r.rootIndexes = append(slices.Clip(r.roots), c.root), append(slices.Clip(r.rootIndexes), r.Size())
 		for key, what := range keysOfRoot(c.root) {
 			if r.claimed([]byte(key)) == "" {
 				r.keys[key] = what
@@ -237,8 +236,16 @@ func (r *Roster) Root() *root.Root {
 	return r.roots[len(r.roots)-1]
 }
 
-// RootIndex returns the index of the entry that holds Root.
-func (r *Roster) RootIndex() uint64 { return r.rootIndex }
+// RootIndex returns the index of the entry that holds Root, or 0 while the registry is empty.
+func (r *Roster) RootIndex() uint64 {
+	if len(r.rootIndexes) == 0 {
+		return 0
+	}
+	return r.rootIndexes[len(r.rootIndexes)-1]
+}
+
+// RootIndexes returns the indexes of the entries that hold Roots. The caller must not modify them.
+func (r *Roster) RootIndexes() []uint64 { return r.rootIndexes }
 
 // Roots returns all versions of root.json in the registry, oldest first. The caller must not modify them.
 func (r *Roster) Roots() []*root.Root { return r.roots }

@@ -15,6 +15,8 @@ type City struct {
 	ID, Name, Country, Region, Origin, URL string
 	// Member is the city's record about itself, or nil. The caller must not modify it.
 	Member *declarationv1.Member
+	// Secretariat says that the registry admitted it as one. A member can't claim that for itself.
+	Secretariat bool
 
 	Size       uint64
 	Root       proof.Hash
@@ -42,10 +44,21 @@ const (
 	withDay = "WITH as_of (day, upto) AS (VALUES (?1, ?2)) "
 )
 
+// memberStateSQL creates the view member_state. A lone log counts as admitted with its first record.
+const memberStateSQL = `CREATE VIEW member_state AS -- each member on the day; alive_on is the day of its last anchor
+  SELECT c.city, c.kind, c.witnessed, ifnull(m.has_left, 0) AS has_left, ifnull(m.forked, 0) AS forked,
+    min(day, iif(c.witnessed, (SELECT logged_on FROM membership WHERE city = c.city AND n = 0), day),
+      ifnull((SELECT logged_on FROM record_revision WHERE id` + cityIDs + ` ORDER BY id LIMIT 1), day)) AS admitted_on,
+    (SELECT h.day FROM heartbeat h WHERE h.id` + cityIDs + ` AND h.day <= as_of.day ORDER BY h.id DESC LIMIT 1) AS alive_on
+  FROM as_of JOIN city c ON c.number = ifnull(city_number, c.number)
+  LEFT JOIN membership m ON m.city = c.city AND m.n = (SELECT max(n) FROM membership WHERE city = c.city AND logged_on <= upto)
+  WHERE ` + admitted + `;
+`
+
 // Cities returns the current and former members, sorted by id.
 func (v *View) Cities(ctx context.Context) ([]City, error) {
 	cities := remember(v, "cities", func() (out []City, size int) {
-		for scan := range v.rows(ctx, withDay+`SELECT c.city, name, country, region, origin, url, tree_size, tree_root, checkpoint, head_at, witnessed,
+		for scan := range v.rows(ctx, withDay+`SELECT c.city, c.kind IS 'SECRETARIAT', name, country, region, origin, url, tree_size, tree_root, checkpoint, head_at, witnessed,
 			entries < tree_size, incomplete, ifnull(m.forked, 0), ifnull(m.has_left, 0), progress ->> 'Void',
 			(SELECT ifnull(min(max(b.logged_on), ?1), '') FROM membership a JOIN membership b ON b.city = a.city AND b.n = a.n + 1
 				WHERE a.city = c.city AND a.forked AND NOT b.forked AND b.logged_on <= ?2),
@@ -58,7 +71,7 @@ func (v *View) Cities(ctx context.Context) ([]City, error) {
 			var c City
 			var at int64
 			var member []byte
-			scan(&c.ID, &c.Name, &c.Country, &c.Region, &c.Origin, &c.URL, &c.Size, (*hashColumn)(&c.Root), &c.Checkpoint, &at, &c.Witnessed,
+			scan(&c.ID, &c.Secretariat, &c.Name, &c.Country, &c.Region, &c.Origin, &c.URL, &c.Size, (*hashColumn)(&c.Root), &c.Checkpoint, &at, &c.Witnessed,
 				&c.Behind, &c.Incomplete, &c.InDoubt, &c.Left, &c.Void, &c.SettledOn, &c.Missing, &c.Erased, &member)
 			if at != 0 {
 				c.HeadAt = time.Unix(at, 0).UTC()

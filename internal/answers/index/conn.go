@@ -3,6 +3,7 @@ package index
 import (
 	"context"
 	"database/sql"
+	"database/sql/driver"
 	"errors"
 	"iter"
 	"net/url"
@@ -25,13 +26,26 @@ type conn struct {
 // maxPrepared limits the statements that a connection keeps between transactions.
 const maxPrepared = 96
 
-// connect opens a file in one of SQLite's modes: ro, rw or rwc.
+// connect opens a file in one of SQLite's modes: ro, rw, rwc or memory.
 func connect(ctx context.Context, file, mode string, pragmas ...string) (*conn, error) {
+	return connectWith(ctx, &sqlite.Driver{}, file, mode, pragmas...)
+}
+
+// connector opens connections with the functions of one driver, which the rest of the process does not get.
+type connector struct {
+	driver *sqlite.Driver
+	name   string
+}
+
+// Connect implements driver.Connector.
+func (c connector) Connect(context.Context) (driver.Conn, error) { return c.driver.Open(c.name) }
+
+// Driver implements driver.Connector.
+func (c connector) Driver() driver.Driver { return c.driver }
+
+func connectWith(ctx context.Context, d *sqlite.Driver, file, mode string, pragmas ...string) (*conn, error) {
 	query := url.Values{"mode": {mode}, "_pragma": append(pragmas, "busy_timeout(5000)", "trusted_schema(0)")}
-	db, err := sql.Open("sqlite", "file:"+(&url.URL{Path: filepath.ToSlash(file)}).EscapedPath()+"?"+query.Encode())
-	if err != nil {
-		return nil, err
-	}
+	db := sql.OpenDB(connector{d, "file:" + (&url.URL{Path: filepath.ToSlash(file)}).EscapedPath() + "?" + query.Encode()})
 	c, err := db.Conn(ctx)
 	if err != nil {
 		return nil, errors.Join(err, db.Close())

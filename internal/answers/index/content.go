@@ -14,6 +14,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // maxItems limits the rows that one list of a body gives. The door allows no longer lists.
@@ -85,6 +86,9 @@ func (w *writer) addContent(ctx context.Context, r *revision, c *content) {
 	w.addLists(ctx, r.id, "", m.Get(table.columns[0].path[0]).Message())
 	for _, subject := range capped(b.GetReplaces()) {
 		w.addLink(ctx, r.id, "replaces", subject)
+	}
+	if leaf := b.GetNotice().GetAboutRef().GetLeaf(); len(leaf) == len(proof.Hash{}) {
+		w.exec(ctx, "INSERT INTO link VALUES (?, 'about_ref', ?)", r.id, proof.Hash(leaf).String())
 	}
 	for _, t := range capped(cmp.Or(b.GetDeployment().GetName(), b.GetDataUse().GetName(), b.GetService().GetName()).GetTexts()) {
 		w.addTag(ctx, r.id, "name_lang", t.GetLang())

@@ -84,6 +84,9 @@ func (w *writer) takeAnchor(ctx context.Context, tree *tile.Tree, c *checkedEntr
 		return nil
 	}
 	last, _ := clock.Last()
+	if dayOf(last.Time) != dayOf(w.Time) {
+		w.exec(ctx, "INSERT INTO heartbeat VALUES (?, ?)", w.id(index), dayOf(last.Time))
+	}
 	w.Anchor, w.AnchorNote, w.Time = &last, string(c.Bytes), last.Time
 	for _, update := range []string{
 		"UPDATE record_revision SET logged_on = ?2, logged_at = ?1 WHERE id >= ?3 AND id < ?4",
@@ -160,19 +163,26 @@ func (w *writer) takeStatement(fetching context.Context, e *checkedEntry) {
 		e.content = fetch(fetching, w.log.Source, s)
 	}
 	r.body = e.content.body
-	w.exec(ctx, `INSERT INTO record_revision (id, city, kind, subject, revision, operation, logged_on, gone_on, logged_at, previous_id, effective_on,
-		provenance, leaf, body_sha256, body_state, erased_by, name, reason) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
-		r.id, s.City, s.Subject.Kind, key, s.Revision, s.Operation, r.day, never, r.at, null(previous), firstDay(s.EffectiveOn.String()),
-		s.Provenance, e.Leaf.String(), s.BodySHA256[:], e.content.state, null(erasedBy), null(nameOf(r.body)), null(textOf(r.body, r.body.GetReason())))
+	w.insertRevision(ctx, r, firstDay(s.EffectiveOn.String()), e.Leaf, e.content.state, erasedBy)
 	w.exec(ctx, "INSERT INTO statement VALUES (?, ?)", r.id, string(e.Bytes))
 	w.derive(ctx, r, e.content)
+}
+
+// insertRevision makes r the newest revision of its subject.
+func (w *writer) insertRevision(ctx context.Context, r *revision, effectiveOn string, leaf proof.Hash, state BodyState, erasedBy int64) {
+	w.exec(ctx, `INSERT INTO record_revision (id, city, kind, subject, revision, operation, logged_on, gone_on, logged_at, previous_id, effective_on,
+		provenance, leaf, body_sha256, body_state, erased_by, name, reason) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+		r.id, r.City, r.Subject.Kind, w.key(r.Subject.String()), r.Revision, r.Operation, r.day, never, r.at, null(r.previous), effectiveOn,
+		r.Provenance, leaf.String(), r.BodySHA256[:], state, null(erasedBy), null(nameOf(r.body)), null(textOf(r.body, r.body.GetReason())))
+	if r.previous != 0 {
+		w.exec(ctx, "UPDATE record_revision SET next_id = ?, gone_on = ? WHERE id = ?", r.id, r.day, r.previous)
+	}
 }
 
 // derive writes all that follows from a new revision.
 func (w *writer) derive(ctx context.Context, r *revision, c *content) {
 	w.Spent = max(0, w.Spent-earned)
 	if r.previous != 0 {
-		w.exec(ctx, "UPDATE record_revision SET next_id = ?, gone_on = ? WHERE id = ?", r.id, r.day, r.previous)
 		w.endAnswer(ctx, r.previous, r.stamp)
 	}
 	w.addContent(ctx, r, c)

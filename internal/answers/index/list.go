@@ -153,6 +153,15 @@ func (v *View) Records(ctx context.Context, q Query) (page []*Record, total int,
 	return page, total, err
 }
 
+// IDs returns the ids of all records that fit a query, in ascending order. The caller must not modify them.
+func (v *View) IDs(ctx context.Context, q Query) ([]int64, error) {
+	s, err := v.selectAnswers(q)
+	if err != nil {
+		return nil, err
+	}
+	return v.numbers(ctx, "SELECT a.id"+s.String()+" ORDER BY a.id", s.args...), v.err
+}
+
 // Count is the number of records or changes with one value of a facet.
 type Count struct {
 	Value string `json:"value"`

@@ -135,13 +135,8 @@ func (l *Log) statuses() (out []status) {
 	if l.Roster == nil {
 		return []status{{day: "0001-01-01"}}
 	}
-	clock := l.Roster.Clock()
 	for _, s := range l.Roster.Statuses(l.City) {
-		day := pending
-		if a, ok := clock.Of(s.Index); ok {
-			day = dayOf(a.Time)
-		}
-		out = append(out, status{day, s.Left, s.InDoubt})
+		out = append(out, status{l.registeredOn(s.Index), s.Left, s.InDoubt})
 	}
 	if last := out[len(out)-1]; l.InDoubt && !last.inDoubt {
 		out = append(out, status{pending, last.left, true})
@@ -149,10 +144,20 @@ func (l *Log) statuses() (out []status) {
 	return out
 }
 
+// registeredOn returns the day of an entry of the registry.
+func (l *Log) registeredOn(index uint64) string {
+	clock := l.Roster.Clock()
+	if a, ok := clock.Of(index); ok {
+		return dayOf(a.Time)
+	}
+	return pending
+}
+
 // inputs are comparable, and equal only if a Log gives the same rows.
 type inputs struct {
 	member     *roster.Member
 	root       int64
+	rootOn     string
 	status     status
 	trust      *receipt.Trust
 	checkpoint string
@@ -166,7 +171,7 @@ func (l *Log) inputs() inputs {
 		in.checkpoint, in.toEnd = string(l.Checkpoint), l.ToEnd
 	}
 	if l.Roster != nil {
-		in.member, in.root = l.Roster.Member(l.City), l.Roster.Root().Version
+		in.member, in.root, in.rootOn = l.Roster.Member(l.City), l.Roster.Root().Version, l.registeredOn(l.Roster.RootIndex())
 	}
 	return in
 }

@@ -223,3 +223,23 @@ func (v *View) Each(ctx context.Context, f func(r *Record, envelope []byte) erro
 	}
 	return v.err
 }
+
+// EachOf calls f with every revision that a city had logged by the day, in the order of its log.
+func (v *View) EachOf(ctx context.Context, city string, f func(*Record) error) error {
+	for _, id := range list[int64](ctx, v.conn, "SELECT id FROM city c JOIN record_revision ON id"+cityIDs+" WHERE c.city = ? AND logged_on <= ? ORDER BY id", city, v.upto) {
+		v.Release()
+		if r := v.load(ctx, id); v.err == nil {
+			if err := f(r); err != nil {
+				return err
+			}
+		}
+	}
+	return v.err
+}
+
+// ByID returns the revisions with the given ids. It skips an id that is no revision's, such as that of a list of complaints.
+func (v *View) ByID(ctx context.Context, ids ...int64) ([]*Record, error) {
+	return v.loadAll(ctx, slices.DeleteFunc(slices.Clone(ids), func(id int64) bool {
+		return !value[bool](ctx, v.conn, "SELECT 1 FROM record_revision WHERE id = ?", id)
+	}))
+}

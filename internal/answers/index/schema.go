@@ -35,7 +35,7 @@ const (
 )
 
 // rowsVersion must go up when the same logs give other rows for a reason that formatNumber does not see.
-const rowsVersion = 4
+const rowsVersion = 5
 
 // formatNumber identifies what the rows depend on. A file with another number is rebuilt.
 func formatNumber() int64 {
@@ -154,6 +154,7 @@ func createTables() string {
 		}
 		b.WriteString(") STRICT;\n")
 	}
+	b.WriteString("CREATE INDEX finding_about ON finding_fields (about_city, as_of);\n")
 	for _, w := range vocabulary.WatchTerms() {
 		fmt.Fprintf(&b, "INSERT INTO watch_term VALUES ('%s');\n", w.Name)
 	}
@@ -185,14 +186,16 @@ func createViews(day, today string) string {
 		}
 		fmt.Fprintf(&b, kindViews, k, stored, onDay)
 	}
-	fmt.Fprintf(&b, "%sCREATE VIEW watch AS %s;\n"+createAsOf, viewsSQL, watchSQL, today, day)
+	fmt.Fprintf(&b, "%s%sCREATE VIEW watch AS %s;\n"+createAsOf, viewsSQL, memberStateSQL, watchSQL, today, day)
 	return b.String()
 }
 
 const kindViews = `CREATE VIEW %[1]s_revision AS
-  SELECT f.id, r.city, r.subject, r.revision, (SELECT min(logged_on) FROM record_revision WHERE subject = r.subject) AS first_on,
+  SELECT f.id, r.city, r.subject, r.revision,
+  (SELECT logged_on FROM record_revision WHERE subject = r.subject ORDER BY id LIMIT 1) AS first_on,
   r.logged_on, r.gone_on, r.effective_on, r.provenance, r.name, f.attachments%[2]s
-  FROM %[1]s_fields f JOIN record_revision r USING (id) WHERE r.operation <> 'WITHDRAW';
+  FROM %[1]s_fields f JOIN record_revision r USING (id) WHERE r.operation <> 'WITHDRAW'
+    AND f.id BETWEEN (SELECT first_id FROM as_of) AND (SELECT last_id FROM as_of);
 CREATE VIEW %[1]s_history AS SELECT h.* FROM as_of JOIN %[1]s_revision h ON h.logged_on <= upto;
 CREATE VIEW %[1]s AS
   SELECT id, city, subject, revision, first_on, logged_on, gone_on, effective_on, provenance, name, attachments%[3]s
@@ -201,6 +204,8 @@ CREATE VIEW %[1]s AS
 
 const createAsOf = `CREATE TABLE as_of ( -- UPDATE as_of SET day = '2025-06-30', and every view answers for that day
   made_on TEXT NOT NULL, day TEXT NOT NULL,
+  city_number INTEGER, -- set it to a city's number, and the views of records show only that city
+  first_id INTEGER AS (ifnull(city_number, 0) * 1000000000), last_id INTEGER AS (ifnull(city_number, 999999999) * 1000000000 + 999999999),
   upto TEXT AS (iif(day >= made_on, '` + pending + `', day)) -- entries without an anchor count today, and on no past day
 ) STRICT;
-INSERT INTO as_of VALUES ('%s', '%s');`
+INSERT INTO as_of (made_on, day) VALUES ('%s', '%s');`

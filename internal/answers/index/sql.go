@@ -19,7 +19,7 @@ const functions = ` abs avg bm25 ceil ceiling char coalesce concat concat_ws cos
  unixepoch upper -> ->> `
 
 // authorize lets a statement only read. A read-only connection alone would still run ATTACH and VACUUM INTO, which create files.
-func authorize(action sqlite.AuthorizerActionCode, first, second, _, _ string) sqlite.AuthorizerReturnCode {
+func authorize(functions string, action sqlite.AuthorizerActionCode, first, second string) sqlite.AuthorizerReturnCode {
 	switch {
 	case action == sqlite.AuthSelect, action == sqlite.AuthRead, action == sqlite.AuthRecursive,
 		action == sqlite.AuthPragma && (first == "table_info" || first == "data_version"), // FTS5 needs the second
@@ -52,24 +52,38 @@ func (x *Index) Query(ctx context.Context, day, query string, limit int) (t *Tab
 			return err
 		}
 		defer c.close()
-		c.exec(ctx, strings.ReplaceAll(createViews(day, x.today()), "CREATE ", "CREATE TEMP ")+"PRAGMA query_only = 1")
-		if c.confine(); c.err != nil {
+		c.exec(ctx, temporaryViews(day, x.today())+"PRAGMA query_only = 1")
+		c.confine(func(action sqlite.AuthorizerActionCode, first, second, _, _ string) sqlite.AuthorizerReturnCode {
+			return authorize(functions, action, first, second)
+		})
+		if c.err != nil {
 			return c.err
 		}
-		switch t, err = c.table(ctx, query, limit); {
-		case err == nil || isDamage(err):
-			return err
-		case ctx.Err() != nil:
-			return ctx.Err()
-		case hasCode(err, sqlite3.SQLITE_AUTH, sqlite3.SQLITE_READONLY):
-			return fmt.Errorf("%w: only SELECT is allowed", ErrBadQuery)
-		}
-		return fmt.Errorf("%w: %s", ErrBadQuery, strings.TrimSuffix(strings.TrimPrefix(err.Error(), "SQL logic error: "), " (1)"))
+		t, err = c.table(ctx, query, limit)
+		return queryError(ctx, err)
 	})
 	return t, err
 }
 
-func (c *conn) confine() {
+// temporaryViews is createViews for one connection.
+func temporaryViews(day, today string) string {
+	return strings.ReplaceAll(createViews(day, today), "CREATE ", "CREATE TEMP ")
+}
+
+// queryError turns the error of somebody else's SQL into ErrBadQuery, unless the index or the context is the cause.
+func queryError(ctx context.Context, err error) error {
+	switch {
+	case err == nil || isDamage(err):
+		return err
+	case ctx.Err() != nil:
+		return ctx.Err()
+	case hasCode(err, sqlite3.SQLITE_AUTH, sqlite3.SQLITE_READONLY):
+		return fmt.Errorf("%w: only SELECT is allowed", ErrBadQuery)
+	}
+	return fmt.Errorf("%w: %s", ErrBadQuery, strings.TrimSuffix(strings.TrimPrefix(err.Error(), "SQL logic error: "), " (1)"))
+}
+
+func (c *conn) confine(authorize sqlite.AuthorizerFn) {
 	for id, limit := range map[int]int{
 		sqlite3.SQLITE_LIMIT_ATTACHED: 0, sqlite3.SQLITE_LIMIT_LENGTH: 1 << 20, sqlite3.SQLITE_LIMIT_SQL_LENGTH: 20_000,
 		sqlite3.SQLITE_LIMIT_EXPR_DEPTH: 100, sqlite3.SQLITE_LIMIT_COMPOUND_SELECT: 20, sqlite3.SQLITE_LIMIT_VDBE_OP: 50_000,
@@ -84,11 +98,13 @@ func (c *conn) confine() {
 func (c *conn) table(ctx context.Context, query string, limit int) (*Table, error) {
 	// The driver heeds ctx only until the first row, so all rows must be computed before it. The query must be valid alone,
 	// or it could close the brackets around it.
-	if c.prepare(ctx, query); c.err != nil {
+	c.prepare(ctx, query)
+	s := c.prepare(ctx, fmt.Sprintf("WITH all_rows AS MATERIALIZED (SELECT * FROM (%s\n) LIMIT %d) SELECT * FROM all_rows",
+		strings.TrimRight(query, "; \t\r\n"), min(limit, math.MaxInt-1)+1))
+	if c.err != nil {
 		return nil, c.err
 	}
-	rows, err := c.sql.QueryContext(ctx, "WITH all_rows AS MATERIALIZED (SELECT * FROM ("+strings.TrimRight(query, "; \t\r\n")+ //nolint:gosec // confined
-		"\n) LIMIT ?) SELECT * FROM all_rows", min(limit, math.MaxInt-1)+1)
+	rows, err := s.QueryContext(ctx)
 	if err != nil {
 		return nil, err
 	}

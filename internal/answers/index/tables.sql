@@ -1,6 +1,7 @@
 CREATE TABLE city (              -- every member, and the head of its log that this file stands for
   city       TEXT PRIMARY KEY,   -- 'nl-kanaalstad'
   number     INTEGER NOT NULL,   -- index of its admission in the registry
+  kind       TEXT,               -- CITY, REGION or SECRETARIAT, as it was admitted; NULL for a lone log
   name TEXT, country TEXT, region TEXT, url TEXT, origin TEXT,
   witnessed  INTEGER,            -- 0: a lone log, whose dates are its own word
   tree_size  INTEGER, tree_root TEXT,
@@ -15,6 +16,18 @@ CREATE TABLE membership (        -- a city's admission, and each later change of
   city TEXT, n INTEGER, logged_on TEXT, has_left INTEGER, forked INTEGER,
   PRIMARY KEY (city, n)
 ) STRICT, WITHOUT ROWID;
+
+CREATE TABLE heartbeat (         -- the first anchor of each day in each log
+  id INTEGER PRIMARY KEY, day TEXT
+) STRICT;
+
+CREATE TABLE rule_book (         -- the versions of root.json that bring a rule book
+  version   INTEGER PRIMARY KEY,
+  logged_on TEXT,
+  from_on   TEXT,                -- the first day that it names
+  sha256    TEXT,                -- lower-case hex
+  changes   TEXT                 -- JSON: the files that differ from the shipped book
+) STRICT;
 
 CREATE TABLE record_revision (   -- every revision of every record, withdrawals included
   id          INTEGER PRIMARY KEY, -- city number * 1,000,000,000 + index in its log
@@ -53,7 +66,7 @@ CREATE TABLE tag (               -- ('capabilities', 'FaceRecognition'), ('watch
   id INTEGER, field TEXT, value TEXT, PRIMARY KEY (id, field, value)
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX tag_watch ON tag (id) WHERE field IN ('watch', 'declares_none');
-CREATE TABLE link (              -- ('data_uses', 'nl-kanaalstad/use/4')
+CREATE TABLE link (              -- ('data_uses', 'nl-kanaalstad/use/4'); 'about_ref' has a leaf of any log
   id INTEGER, field TEXT, target TEXT, PRIMARY KEY (id, field, target)
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX link_target ON link (target);

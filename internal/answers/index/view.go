@@ -29,13 +29,9 @@ const maxWait = 5 * time.Second
 // Read calls f with one snapshot of the register as of the end of a day (YYYY-MM-DD, UTC). The empty day and all future days
 // mean today, which alone includes the entries that no anchor covers yet. f must not call Read.
 func (x *Index) Read(ctx context.Context, day string, f func(*View) error) error {
-	day, err := x.checkDay(day)
+	v, err := x.newView(day)
 	if err != nil {
 		return err
-	}
-	v := &View{Day: day, x: x, upto: day, held: map[int64]*Record{}}
-	if day == x.today() {
-		v.upto = pending
 	}
 	return x.use(func() (err error) {
 		select {
@@ -67,6 +63,19 @@ func (x *Index) Read(ctx context.Context, day string, f func(*View) error) error
 		}
 		return err
 	})
+}
+
+// IsToday reports whether the view includes the entries that no anchor covers yet.
+func (v *View) IsToday() bool { return v.upto == pending }
+
+// newView returns a view that has no connection yet.
+func (x *Index) newView(day string) (*View, error) {
+	day, err := x.checkDay(day)
+	v := &View{Day: day, x: x, upto: day, version: 1, held: map[int64]*Record{}}
+	if day == x.today() {
+		v.upto = pending
+	}
+	return v, err
 }
 
 func (x *Index) checkDay(day string) (string, error) {

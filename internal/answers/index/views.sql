@@ -1,5 +1,6 @@
 CREATE VIEW record AS            -- every revision that was logged by the day
-  SELECT r.*, r.gone_on > upto AND r.operation <> 'WITHDRAW' AS stands FROM as_of JOIN record_revision r ON r.logged_on <= upto;
+  SELECT r.*, r.gone_on > upto AND r.operation <> 'WITHDRAW' AS stands FROM as_of JOIN record_revision r ON r.logged_on <= upto
+  WHERE r.id BETWEEN (SELECT first_id FROM as_of) AND (SELECT last_id FROM as_of);
 
 CREATE VIEW change AS            -- affects: the records that relied on the changed one at that time
   SELECT d.id, r.city, r.subject, r.logged_on, d.effect, d.topic, d.field, d.old, d.new, r.reason,

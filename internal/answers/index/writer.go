@@ -82,20 +82,23 @@ func (w *writer) load(ctx context.Context) {
 func (w *writer) save(ctx context.Context) {
 	l := w.log
 	country, _, _ := strings.Cut(strings.ToUpper(l.City), "-")
-	name, region, address := l.City, "", l.URL
+	kind, name, region, address := "", l.City, "", l.URL
 	if l.Roster != nil {
 		e := l.Roster.Member(l.City).Entry
-		name, country, region, address = e.GetName(), e.GetCountry(), e.GetRegion(), e.GetHttp()
+		kind, name, country, region, address = enum(e.GetKind()), e.GetName(), e.GetCountry(), e.GetRegion(), e.GetHttp()
 	}
 	var root proof.Hash
 	copy(root[:], w.Root)
 	b, err := json.Marshal(&w.progress)
 	w.fail(err)
-	w.exec(ctx, "REPLACE INTO city VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", l.City, w.base/perCity, name, country, region,
+	w.exec(ctx, "REPLACE INTO city VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", l.City, w.base/perCity, null(kind), name, country, region,
 		address, w.trust.Origin, l.Roster != nil, w.Size, root.String(), w.note, w.Next, w.Time, w.Incomplete, string(b))
 	w.exec(ctx, "DELETE FROM membership WHERE city = ?", l.City)
 	for n, s := range l.statuses() {
 		w.exec(ctx, "INSERT INTO membership VALUES (?, ?, ?, ?, ?)", l.City, n, s.day, s.left, s.inDoubt)
+	}
+	for _, b := range l.ruleBooks() {
+		w.addRuleBook(ctx, b)
 	}
 	if w.erased {
 		w.exec(ctx, "REPLACE INTO purge VALUES (1)")
@@ -179,7 +182,7 @@ func (w *writer) adoptHead(ctx context.Context) (*tile.Tree, error) {
 // reset forgets the log. It hides the records at once, and leaves their bodies to clear.
 func (w *writer) reset(ctx context.Context) {
 	if w.Next > 0 {
-		for _, table := range []string{"record_revision", "statement", "ignored", "answer", "difference", "basis", "ticket"} {
+		for _, table := range []string{"record_revision", "statement", "ignored", "answer", "difference", "basis", "ticket", "heartbeat"} {
 			w.exec(ctx, "DELETE FROM "+table+" WHERE id BETWEEN ? AND ?", w.base, w.lastID())
 		}
 	}

@@ -17,7 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 )
 
-func allianceCommand(a *app.App) *cobra.Command {
+func allianceCommand(a *app.App, more []*cobra.Command) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "alliance",
 		Short: "Found an alliance, manage its members, see its status",
@@ -33,6 +33,7 @@ signer signs a file on their own machine and passes it to the next.`,
 		decideCommand(a, "restore MEMBER", "Readmit a member or settle proofs against it, with root keys",
 			"  cityproof alliance show ca-riviere\n  cityproof alliance restore ca-riviere --reason \"a copied machine\" --key root-1.key", act.Restore),
 		allianceShowCommand(a), allianceStatusCommand(a))
+	cmd.AddCommand(more...)
 	return cmd
 }
 
@@ -130,9 +131,9 @@ offline, because root keys belong on machines without a network. To sign a later
 version of root.json, name the previous version with --root.`,
 		Example: "  cityproof alliance sign root.json --key root-2.key",
 		Args:    cobra.ExactArgs(1),
-		RunE: func(_ *cobra.Command, args []string) error {
+		RunE: func(cmd *cobra.Command, args []string) error {
 			if v, err := app.ReadRoot(args[0]); err == nil {
-				return signRoot(a, &s, args[0], v)
+				return signRoot(cmd.Context(), a, &s, args[0], v)
 			}
 			p, err := readActFile(args[0])
 			if err != nil {

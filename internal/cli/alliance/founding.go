@@ -36,6 +36,7 @@ type version struct {
 	registry, root, out string
 	witnesses, updates  []string // ids or files
 	heads               bool
+	rules, from         string // a folder, and its first day
 }
 
 func (v *version) flags(cmd *cobra.Command) {
@@ -274,6 +275,8 @@ it ended. Put the new and the previous root.json beside that configuration.`,
 	f.StringArrayVar(&v.updates, "update", nil, "take the new keys or address of the witness with this `id`, or from the file of its signed change")
 	f.StringVar(&v.registry, "registry-config", "", "configuration `file` of the node that the registry moves to")
 	f.BoolVar(&v.heads, "heads", false, "name each log's last head, if too few old witnesses remain to report it")
+	f.StringVar(&v.rules, "rules", "", "`folder` with a new rule book; see cityproof rules")
+	f.StringVar(&v.from, "from", "", "the first `day` of that book (default: in 45 days)")
 	return cmd
 }
 
@@ -285,6 +288,9 @@ func nextVersion(ctx context.Context, a *app.App, v *version) error {
 	prev := in.Newest
 	d := root.Draft{Version: prev.Version + 1, Keys: prev.Keys, Threshold: prev.Threshold, Terms: prev.Terms}
 	d.Terms.Previous, d.Terms.Heads, d.Terms.Rules = prev.ID[:], nil, nil
+	if d.Terms.Rules, err = newRules(ctx, a, v.rules, v.from); err != nil {
+		return err
+	}
 	if d.Terms.Witnesses, err = nextWitnesses(in, v); err != nil {
 		return err
 	}
@@ -307,7 +313,7 @@ func nextVersion(ctx context.Context, a *app.App, v *version) error {
 }
 
 // signRoot signs a version of root.json.
-func signRoot(a *app.App, s *signing, file string, v *root.Root) error {
+func signRoot(ctx context.Context, a *app.App, s *signing, file string, v *root.Root) error {
 	var prev *root.Root
 	sayVersion(a, v)
 	if v.Version > 1 { // nobody signs without seeing what changes
@@ -316,6 +322,9 @@ func signRoot(a *app.App, s *signing, file string, v *root.Root) error {
 			return app.Usage(fmt.Errorf("what %s changes can't be shown: %w", file, err), fmt.Sprintf("name version %d with --root", v.Version-1))
 		}
 		sayChanges(a, prev, v)
+	}
+	if err := checkRules(ctx, v); err != nil {
+		return err
 	}
 	signers, err := confirmSigners(a, s)
 	if err != nil {

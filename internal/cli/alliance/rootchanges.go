@@ -31,7 +31,7 @@ func versionBefore(a *app.App, file string, v *root.Root) (*root.Root, error) {
 func sayChanges(a *app.App, prev, v *root.Root) {
 	a.Say("It changes version %d, which has the fingerprint\n  %s:", prev.Version, prev.ID)
 	rows := differences(termsOf(prev), termsOf(v))
-	if len(rows) == 0 {
+	if rows = append(rows, rulesOf(v)...); len(rows) == 0 {
 		rows = [][]string{{"  only the expiry date"}}
 	}
 	term.Table(a.Out, rows, a.Width())

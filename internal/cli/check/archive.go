@@ -44,7 +44,7 @@ An archive never changes. If a city erases a text later, write a new one.` + Abo
 		Example: "  cityproof archive site\n  cityproof archive site --url https://archive.example/2026 --lang nl,en",
 		Args:    cobra.ExactArgs(1),
 	}
-	r.sourceFlags(cmd)
+	r.SourceFlags(cmd)
 	cmd.Flags().StringVar(&r.url, "url", "http://localhost:8000", "`address` at which the folder will be served")
 	cmd.Flags().StringSliceVar(&r.languages, "lang", words.Tags(), "`languages` of the pages, the front page's first")
 	cmd.Flags().BoolVar(&r.asJSON, "json", false, "print the summary as JSON")

@@ -21,8 +21,8 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-func auditCommand(a *app.App) *cobra.Command {
-	var v auditor
+func auditCommand(a *app.App, scorer Scorer) *cobra.Command {
+	v := auditor{scorer: scorer}
 	cmd := &cobra.Command{
 		Use:   "audit [URL|DIR…|CITY…]",
 		Short: "Check a whole log, from its public files alone",
@@ -37,7 +37,8 @@ member's URL needs no trust file. The audit replays the registry, reads each log
 from its node and its mirrors, and compares the copies. If a node is offline,
 its mirrors suffice. If the registry is more than a day old, the result is
 inconclusive. The same heads and the same --as-of give the same report, apart
-from the list of server problems.
+from the list of server problems. If --as-of is a day, the audit also builds a
+new index and prints that day's scores.
 
 With --save FILE the head that was audited is kept; with --since FILE a later
 audit proves that the log still begins with it.`,
@@ -51,7 +52,7 @@ audit proves that the log still begins with it.`,
 	cmd.Flags().StringVar(&v.since, "since", "", "the log must continue the head in this `file`")
 	cmd.Flags().BoolVar(&v.asJSON, "json", false, "print JSON")
 	cmd.Flags().BoolVar(&v.alliance, "alliance", false, "audit the members named, or all, from their nodes and mirrors")
-	cmd.Flags().StringVar(&v.asOf, "as-of", "", "for an alliance: report lag and age as of this `date` (default: now)")
+	cmd.Flags().StringVar(&v.asOf, "as-of", "", "for an alliance: report lag, age and scores as of this `date`")
 	cmd.Flags().StringArrayVar(&v.from, "from", nil, "for an alliance: read only from the node at this `address`, or from a folder with a copy of it (repeat for more)")
 	app.RootFlag(cmd, &v.root)
 	v.lag.Flags(cmd)
@@ -64,6 +65,7 @@ type auditor struct {
 	from                                      []string
 	noBodies, asJSON, alliance                bool
 	lag                                       app.Thresholds
+	scorer                                    Scorer
 }
 
 // isMember reports whether place is a member id rather than an existing folder.

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,6 +13,10 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 )
+
+// Scorer runs the rule book on a register, for some members or else for all. It returns the scores, for JSON, and a function
+// that prints them. They may come with an error that names gaps.
+type Scorer func(ctx context.Context, a *app.App, r *Register, members []string) (scores any, say func(), err error)
 
 // auditAlliance audits the named members, or all, and compares their nodes with their mirrors.
 func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) error {
@@ -27,6 +32,7 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 		Root: known, Members: ids, Open: a.Nodes.Open, From: v.from, AsOf: asOf, Thresholds: v.lag.Thresholds, WithoutBodies: v.noBodies,
 		Progress: func(member string) (func(uint64, uint64), func()) { return a.Progress("auditing " + member) },
 	}
+	start := time.Now()
 	r, err := audit.Alliance(ctx, opts)
 	var none *audit.UnknownMemberError
 	if errors.As(err, &none) {
@@ -35,14 +41,27 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 	if err != nil {
 		return err
 	}
+	var scores any
+	var scoreErr error
+	var sayScores func()
+	if len(v.asOf) == len(time.DateOnly) && !v.noBodies {
+		a.Note("The audit took %.1f s.", time.Since(start).Seconds())
+		scores, sayScores, scoreErr = v.scorer(ctx, a, &Register{AsOf: v.asOf, root: v.root, from: v.from, fresh: true}, ids)
+	}
 	if v.asJSON {
-		err = term.PrintJSON(a.Out, r)
+		err = term.PrintJSON(a.Out, struct {
+			*audit.AllianceReport
+			Scores any `json:"scores,omitempty"`
+		}{r, scores})
 	} else {
+		if sayScores != nil {
+			sayScores()
+		}
 		printAlliance(a, r)
 	}
 	switch {
 	case err != nil || r.Verdict == audit.True:
-		return err
+		return cmp.Or(err, scoreErr)
 	case r.Verdict == audit.False:
 		return app.Refused(errors.New("the registry or a log broke a rule"), "keep a copy of what is served now (--json has the proofs), and show it to other cities")
 	}

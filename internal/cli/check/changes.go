@@ -118,7 +118,7 @@ type toldChange struct {
 
 func (l *changeLister) run(ctx context.Context, a *app.App, v *index.View) error {
 	lang := words.In(l.lang)
-	names, err := cityNames(ctx, v, lang, l.City)
+	names, err := CityNames(ctx, v, lang, l.City)
 	if err = cmp.Or(err, l.check(ctx, v, slices.Collect(maps.Keys(names)))); err != nil {
 		return err
 	}

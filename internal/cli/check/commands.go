@@ -6,14 +6,14 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 )
 
-// Commands returns the commands of this package.
-func Commands(a *app.App) []*cobra.Command {
+// Commands returns the commands of this package. An audit of an alliance as of a day ends with scorer.
+func Commands(a *app.App, scorer Scorer) []*cobra.Command {
 	return []*cobra.Command{
 		showCommand(a),
 		historyCommand(a),
 		verifyCommand(a),
 		receiptCommand(a),
-		auditCommand(a),
+		auditCommand(a, scorer),
 		watchCommand(a),
 		searchCommand(a),
 		changesCommand(a),

@@ -50,7 +50,7 @@ the same text again: on the same day you get the same ticket.`,
   cityproof complaint send nl-kanaalstad/dep/17 < letter.txt`,
 		Args: cobra.ExactArgs(1),
 	}
-	r.sourceFlags(cmd)
+	r.SourceFlags(cmd)
 	cmd.Flags().StringVar(&text, "text", "", "the complaint (default: standard input)")
 	cmd.Flags().StringVar(&out, "out", "", "new `file` for the ticket (default: NUMBER.ticket)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {

@@ -60,7 +60,7 @@ A dossier can't obey a later erasure. A PDF holds only the words.` + AboutIndex,
 		Example: "  cityproof dossier nl-kanaalstad/dep/10 --on 2026-06-01 --pdf\n  cityproof dossier nl-kanaalstad --absent \"face recognition\" --on 2026-06-01",
 		Args:    cobra.ExactArgs(1),
 	}
-	d.sourceFlags(cmd)
+	d.SourceFlags(cmd)
 	cmd.Flags().StringVar(&d.on, "on", "", "the `day` (default: the record's first, or today)")
 	cmd.Flags().StringVar(&d.absent, "absent", "", "the `technology` that the city had not declared")
 	cmd.Flags().StringVar(&d.lang, "lang", "en", "`language`: "+strings.Join(words.Tags(), ", "))

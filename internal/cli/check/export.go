@@ -102,7 +102,7 @@ func runExport(ctx context.Context, a *app.App, e *exporter) error {
 
 // write writes the selected records and returns their count.
 func (e *exporter) write(ctx context.Context, a *app.App, v *index.View, kind declaration.Kind, w io.Writer) (n int, err error) {
-	if _, err = cityNames(ctx, v, words.English(), e.city); err != nil {
+	if _, err = CityNames(ctx, v, words.English(), e.city); err != nil {
 		return 0, err
 	}
 	write, flush := writeLine(a, w, e.out == ""), func() error { return nil }

@@ -31,8 +31,21 @@ type Register struct {
 	AsOf string // empty: now
 
 	node, trust, root, workspace string
-	only                         string // if set, gaps in the bodies and heads of other cities don't count
+	only                         string   // if set, gaps in the bodies and heads of other cities don't count
+	from                         []string // more places like node
+	fresh                        bool     // build a new index, and delete it afterwards
 }
+
+// AllianceRegister returns the register of the alliance with a root file, or of the user's own if that is empty.
+func AllianceRegister(a *app.App, rootFile string) (*Register, error) {
+	if !a.UsesAlliance(rootFile, "") {
+		return nil, app.Usage(errors.New("this needs an alliance"), "run cityproof use HOST, or give --root root.json")
+	}
+	return &Register{root: rootFile}, nil
+}
+
+// Only says that the answer is about one city, so that gaps in other logs don't count. An empty id stands for all.
+func (r *Register) Only(city string) { r.only = city }
 
 // AboutIndex ends the help of those commands.
 const AboutIndex = `
@@ -45,11 +58,12 @@ in $XDG_CACHE_HOME/cityproof and may be deleted.`
 
 // Flags adds the flags to cmd.
 func (r *Register) Flags(cmd *cobra.Command) {
-	r.sourceFlags(cmd)
+	r.SourceFlags(cmd)
 	cmd.Flags().StringVar(&r.AsOf, "as-of", "", "answer for the end of this `day` (default: now)")
 }
 
-func (r *Register) sourceFlags(cmd *cobra.Command) {
+// SourceFlags is like Flags, but leaves out --as-of.
+func (r *Register) SourceFlags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&r.node, "node", "", "read only from this `address` or folder")
 	cmd.Flags().StringVar(&r.trust, "trust", "", "trust `file` of a city in no alliance")
 	cmd.Flags().StringVar(&r.workspace, "workspace", "", "workspace `file` that names that city's node")
@@ -66,6 +80,11 @@ func (r *Register) Use(ctx context.Context, a *app.App, f func(*index.Index) err
 	return r.useLogs(ctx, a, func(x *index.Index, _ *foundLogs) error { return f(x) })
 }
 
+// UseLogs is like Use, and also passes the logs that the index was built from.
+func (r *Register) UseLogs(ctx context.Context, a *app.App, f func(*index.Index, []index.Log) error) error {
+	return r.useLogs(ctx, a, func(x *index.Index, found *foundLogs) error { return f(x, found.logs) })
+}
+
 // useLogs is like Use, and also passes the logs. f may add gaps.
 func (r *Register) useLogs(ctx context.Context, a *app.App, f func(*index.Index, *foundLogs) error) error {
 	if _, err := time.Parse(time.DateOnly, r.AsOf); r.AsOf != "" && err != nil {
@@ -77,7 +96,7 @@ func (r *Register) useLogs(ctx context.Context, a *app.App, f func(*index.Index,
 	}
 	defer found.close()
 	dir := a.CacheFile(fmt.Sprintf("index-%.8x", sha256.Sum256([]byte(found.name))))
-	if dir == "" {
+	if dir == "" || r.fresh {
 		if dir, err = os.MkdirTemp("", "cityproof-index"); err != nil {
 			return err
 		}
@@ -137,7 +156,7 @@ func (r *Register) allianceLogs(ctx context.Context, a *app.App) (*foundLogs, er
 	if err != nil {
 		return nil, err
 	}
-	opts := audit.AllianceOptions{Root: known, Open: a.Nodes.Open, AsOf: a.Now()}
+	opts := audit.AllianceOptions{Root: known, Open: a.Nodes.Open, AsOf: a.Now(), From: r.from}
 	if r.node != "" {
 		opts.From = []string{r.node}
 	}
@@ -267,8 +286,8 @@ func (f *foundLogs) review(ctx context.Context, a *app.App, v *index.View, only 
 	return err
 }
 
-// cityNames returns the names of all cities by id. It returns an error if a wanted id is neither empty nor among them.
-func cityNames(ctx context.Context, v *index.View, lang *words.Language, wanted string) (map[string]words.Phrase, error) {
+// CityNames returns the names of all cities by id. It returns an error if a wanted id is neither empty nor among them.
+func CityNames(ctx context.Context, v *index.View, lang *words.Language, wanted string) (map[string]words.Phrase, error) {
 	cities, err := v.Cities(ctx)
 	names := map[string]words.Phrase{}
 	for _, c := range cities {

@@ -97,7 +97,7 @@ type hit struct {
 func rowLimit(limit int) int { return cmp.Or(max(limit, 0), math.MaxInt) }
 
 func (s *searcher) run(ctx context.Context, a *app.App, v *index.View, q index.Query) error {
-	if _, err := cityNames(ctx, v, words.English(), s.city); err != nil {
+	if _, err := CityNames(ctx, v, words.English(), s.city); err != nil {
 		return err
 	}
 	counts, err := v.Facets(ctx, q, s.count...)

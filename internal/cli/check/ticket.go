@@ -31,7 +31,7 @@ the city broke its word (SWALLOWED, POSTDATED). 3: the log can't tell yet
 		Example: "  cityproof complaint check 3f9a01c2.ticket",
 		Args:    cobra.ExactArgs(1),
 	}
-	r.sourceFlags(cmd)
+	r.SourceFlags(cmd)
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		ctx := cmd.Context()

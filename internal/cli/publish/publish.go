@@ -82,14 +82,19 @@ func runPublish(ctx context.Context, a *app.App, p *publisher, near string, read
 	if err != nil {
 		return err
 	}
-	if p.key, err = openKey(a, p.keyFlags); err != nil {
-		return err
-	}
-	if p.client, err = a.Dial(ctx, p.Connection, p.ws); err != nil {
+	if err := p.connect(ctx, a); err != nil {
 		return err
 	}
 	defer p.client.Close()
 	return p.publish(ctx, a, sources)
+}
+
+// connect opens the key and dials the workspace's node.
+func (p *publisher) connect(ctx context.Context, a *app.App) (err error) {
+	if p.key, err = openKey(a, p.keyFlags); err == nil {
+		p.client, err = a.Dial(ctx, p.Connection, p.ws)
+	}
+	return err
 }
 
 // publish checks, confirms and sends sources with p's open key and connection.

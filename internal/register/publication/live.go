@@ -25,7 +25,7 @@ type batch struct {
 
 // CheckLive runs the rules that look at other records, for a batch that is
 // published all or nothing: V-02 through declaration.CheckChain, V-10, V-14, V-16,
-// V-18, V-24, V-31, V-34, V-43, V-63, and V-01's question who may publish findings.
+// V-18, V-24, V-31, V-34, V-43 and V-63.
 // Each record sees the city's records, and those before and after it in the batch.
 // A record outside the batch that a change would break is reported where the change
 // is, unless it was broken already.
@@ -95,8 +95,6 @@ func (b *batch) check(i int) {
 		if rec.Statement.Operation != declaration.Withdraw {
 			b.checkOffline(i, r.Service)
 		}
-	case *declarationv1.Body_Finding:
-		b.checkFinder(i)
 	}
 }
 
@@ -226,15 +224,4 @@ func (b *batch) continues(i int, s declaration.Subject) bool {
 	}
 	n := b.after.newest(s)
 	return n != nil && slices.Contains(n.Body.GetReplaces(), b.records[i].Statement.Subject.String())
-}
-
-// checkFinder allows findings only in the secretariat's log (V-01).
-func (b *batch) checkFinder(i int) {
-	for _, s := range b.after.find(memberKey(declarationv1.MemberKind_MEMBER_KIND_SECRETARIAT)) {
-		if b.after.isLive(s) {
-			return
-		}
-	}
-	b.reports[i].wrong("V-01", "finding", b.records[i].Statement.City, "Findings belong only in the secretariat's log.",
-		"A secretariat first publishes its member record, of the kind secretariat. To contradict a finding about your city, publish a notice of type dispute.")
 }

@@ -330,17 +330,13 @@ func negativeCases() []liveCase {
 
 func otherLiveCases() []liveCase {
 	deny := one("video", inBody(denied))
-	secretariat := one("member", inBody(func(b *pb.Body) { b.GetMember().Kind = pb.MemberKind_MEMBER_KIND_SECRETARIAT.Enum() }))
 	return []liveCase{
 		{name: "a service denied and nothing on another way", live: []publication.Record{deny},
 			batch: []publication.Record{one("service", svc(func(s *pb.Service) { s.OfflineAlternative = nil }))},
 			want:  [][]want{{{"V-63", warn, "service.offline_alternative", "People who refuse use/31 get no service", "offline_alternative: yes"}}}},
 		{name: "a service denied and no other way, said so", live: []publication.Record{deny},
 			batch: []publication.Record{one("service", svc(func(s *pb.Service) { s.OfflineAlternative = ptr(false) }))}},
-		{name: "a finding in a city's log", live: []publication.Record{complete()["member"]}, batch: []publication.Record{complete()["finding"]},
-			want: [][]want{{{"V-01", reject, "finding", "only in the secretariat's log", "dispute"}}}},
-		{name: "a finding in the secretariat's log", live: []publication.Record{secretariat}, batch: []publication.Record{complete()["finding"]}},
-		{name: "a finding beside the secretariat's first record", batch: []publication.Record{complete()["finding"], secretariat}},
+		{name: "a finding in a city's log", live: []publication.Record{complete()["member"]}, batch: []publication.Record{complete()["finding"]}},
 	}
 }
 

@@ -77,7 +77,6 @@ func (c *checker) checkSanction(s *declarationv1.Sanction) {
 }
 
 // checkFinding requires the fields that others need to recompute a finding (V-01).
-// checkFinder checks who may publish it.
 func (c *checker) checkFinding(f *declarationv1.Finding) {
 	switch f.GetType() {
 	case declarationv1.FindingType_FINDING_TYPE_OBLIGATION:

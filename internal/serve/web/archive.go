@@ -18,6 +18,7 @@ import (
 	"github.com/klauspost/compress/gzip"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -53,7 +54,7 @@ type archiver struct {
 // every record. Lists keep one step of filters. Forms and feeds need a server and are left out.
 func Archive(ctx context.Context, x *index.Index, site Options, opts ArchiveOptions) (pages int, err error) {
 	a := &archiver{ArchiveOptions: opts, site: New(x, site), queued: map[string]bool{}}
-	a.site.archived = true
+	a.site.archived, a.site.judge = true, rulebook.New(x, rulebook.Options{})
 	if err := a.begin(ctx); err != nil {
 		return 0, err
 	}
@@ -142,7 +143,7 @@ func (a *archiver) follow(from *visit, address string) string {
 		}
 		return ""
 	}
-	if err != nil || to.AsOf != "" || to.format == ".atom" || !slices.Contains(a.Languages, to.Tag()) {
+	if err != nil || to.AsOf != "" || formats[to.format].served || !slices.Contains(a.Languages, to.Tag()) {
 		return ""
 	}
 	static := a.site.staticAddress(to.sameQuery(to.path + to.format))

@@ -31,7 +31,7 @@ func (c *cache) get(version uint64, key string, build func() (*response, error))
 	value, err := build()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if err == nil && version == c.version {
+	if err == nil && !value.provisional && version == c.version {
 		c.values[key] = value
 		c.bytes += len(key) + value.size()
 	}

@@ -23,6 +23,8 @@ type cityPage struct {
 	Contacts []field
 	Log      words.Phrase
 
+	Owed       *owed
+	Score      *scoreRow
 	Services   int
 	LifeEvents []choice
 	Expiries   []expiries
@@ -85,7 +87,7 @@ func (v *visit) city(ctx context.Context) (*page, error) {
 	return p, nil
 }
 
-// cityFacts adds a city's services, what expires, and the health of its log.
+// cityFacts adds a city's duties and score, its services, what expires, and the health of its log.
 func (v *visit) cityFacts(ctx context.Context, data *cityPage) error {
 	id := data.Member.ID
 	counts, err := v.view.Facets(ctx, index.Query{Filter: filter{"city": {id}, "kind": {"service"}}}, "kind", "life_event")
@@ -95,6 +97,12 @@ func (v *visit) cityFacts(ctx context.Context, data *cityPage) error {
 	data.Services, data.LifeEvents = countOf(counts["kind"], "service"), v.countLinks(counts, "life_event", "/services", "city", id)
 	if data.Expiries, err = v.cityExpiries(ctx, id); err != nil {
 		return err
+	}
+	if data.Owed, err = v.owed(ctx, id); err != nil {
+		return err
+	}
+	if data.Owed != nil && data.Watch != nil {
+		data.Score = new(v.scoreRow(v.report.Account(id), -1))
 	}
 	anchor, err := v.view.LastAnchor(ctx, id)
 	data.Health = v.health(data.Member, anchor)

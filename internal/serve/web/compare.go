@@ -160,11 +160,28 @@ func (v *visit) measures(ctx context.Context, city *matrixRow) ([]measure, error
 		}
 		return count(id, countOf(counts[facet], value), "/records", "kind", "deployment", facet, value)
 	}
-	return append(out, kept,
+	return append(append(out, v.dutyMeasures(city.ID)...), kept,
 		count("pages.systems", systems, "/records", "kind", "deployment"),
 		share("pages.compare.identifying", "identifiable", yes),
 		share("pages.compare.routine", "access", "ROUTINE"),
 		count("pages.weakened", countOf(effects["effect"], weakens), "/changes", "effect", weakens),
 		count("pages.strengthened", countOf(effects["effect"], strengthens), "/changes", "effect", strengthens),
 	), nil
+}
+
+// dutyMeasures returns a city's score and its overdue duties, or nil if the rules have not been run.
+func (v *visit) dutyMeasures(id string) []measure {
+	if v.report == nil {
+		return nil
+	}
+	unknown := link{Text: v.Say("pages.watch.unknown")}
+	score, late := measure{link: unknown, Question: v.Say("duties.checks_met"), amount: -1}, measure{link: unknown, Question: v.Say("duties.overdue"), amount: -1}
+	if a := v.report.Account(id); a != nil && a.Judged() {
+		late.link, late.amount = link{words.Plain(v.Number(a.Overdue)), v.Link("/overdue", "city", id)}, float64(a.Overdue)
+		row := v.scoreRow(a, -1)
+		if score.link = (link{Text: v.Say("duties.not_ranked", "why", row.Why)}); a.Unranked == "" {
+			score.link, score.amount = row.Cells[0].link, float64(row.Cells[0].Percent)
+		}
+	}
+	return []measure{score, late}
 }

@@ -3,12 +3,12 @@
 //
 // # Addresses
 //
-//	BASE[/LANGUAGE]/PATH[.csv|.json|.atom][?as_of=YYYY-MM-DD&…]
+//	BASE[/LANGUAGE]/PATH[.csv|.json|.atom|.ics][?as_of=YYYY-MM-DD&…]
 //
 // Without a language, Accept-Language chooses one. Every link keeps the base path, the language
 // and the day. The table in routes.go lists the paths and their parameters; other parameters
 // are ignored. A CSV or JSON file holds up to 2,000 rows and a feed 50. The header Link names
-// the next part of a longer list.
+// the next part of a longer list. Only lists of duties are calendars, and a rule is also a .sql file.
 //
 // # Adding a page
 //

@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/priority"
 )
@@ -41,7 +42,9 @@ func (v *visit) failure(ctx context.Context, err error) *response {
 		e = &requestError{http.StatusNotFound, v.Say("pages.error.address")}
 	case errors.Is(err, index.ErrBadQuery):
 		e = &requestError{http.StatusBadRequest, v.Say("pages.error.query")}
-	case errors.Is(err, index.ErrUnavailable) || ctx.Err() != nil:
+	case errors.Is(err, rulebook.ErrBook):
+		e = &requestError{http.StatusInternalServerError, v.Say("duties.error.book")}
+	case errors.Is(err, index.ErrUnavailable) || errors.Is(err, rulebook.ErrBusy) || ctx.Err() != nil:
 		return v.busy()
 	default:
 		v.site.opts.Logger.ErrorContext(ctx, "a page could not be made", slog.String("page", v.route.pattern), slog.Any("err", err))

@@ -20,12 +20,15 @@ type format struct {
 	contentType string
 	rows        int // in one part of a long list
 	write       func(*visit, *page, *bytes.Buffer) error
+	served      bool // an archive leaves it out
 }
 
 var formats = map[string]format{
-	".csv":  {"text/csv; charset=utf-8", fileRows, (*visit).writeCSV},
-	".json": {"application/json", fileRows, (*visit).writeJSON},
-	".atom": {"application/atom+xml; charset=utf-8", feedRows, (*visit).writeAtom},
+	".csv":  {"text/csv; charset=utf-8", fileRows, (*visit).writeCSV, false},
+	".json": {"application/json", fileRows, (*visit).writeJSON, false},
+	".atom": {"application/atom+xml; charset=utf-8", feedRows, (*visit).writeAtom, true},
+	".ics":  {"text/calendar; charset=utf-8", fileRows, (*visit).writeCalendar, true},
+	".sql":  {"text/plain; charset=utf-8", feedRows, (*visit).writeRule, true},
 }
 
 func (v *visit) export(p *page) (*response, error) {
@@ -34,7 +37,11 @@ func (v *visit) export(p *page) (*response, error) {
 	if err := f.write(v, p, &b); err != nil {
 		return nil, fmt.Errorf("writing the list as %s: %w", v.format, err)
 	}
-	out := newResponse(f.contentType, bytes.Map(inert, b.Bytes()))
+	body := b.Bytes()
+	if v.format != ".ics" { // Its lines end in carriage returns, so writeCalendar cleans each text.
+		body = bytes.Map(inert, body)
+	}
+	out := newResponse(f.contentType, body)
 	out.header.Set("Access-Control-Allow-Origin", "*")
 	if p.List.Next != "" {
 		out.header.Set("Link", "<"+p.List.Next+`>; rel="next"`)

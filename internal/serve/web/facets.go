@@ -108,6 +108,8 @@ func (v *visit) facetValue(name, value string) words.Phrase {
 		return label(v.Kind(value))
 	case "city":
 		return v.cityName(value)
+	case "rule":
+		return v.RuleTitle(value)
 	case "country":
 		return words.Plain(v.Country(value))
 	case "since", "until":

@@ -20,6 +20,7 @@ type homePage struct {
 	Newest  []*summary
 	News    []news
 	Held    []caveat
+	Owed    *owed
 
 	Matrix         *matrix
 	Finding, Users words.Phrase
@@ -49,6 +50,9 @@ func (v *visit) home(ctx context.Context) (*page, error) {
 	}
 	data.Kinds = v.countLinks(counts, "type", "/records", "kind", "deployment")
 	if data.News, err = v.news(ctx); err != nil {
+		return nil, err
+	}
+	if data.Owed, err = v.owed(ctx, ""); err != nil {
 		return nil, err
 	}
 	if v.Observatory() {

@@ -22,6 +22,7 @@ const maxOffset = 1_000_000
 type list struct {
 	columns []string
 	items   []item
+	dated   bool // it is also offered as a calendar
 
 	// These are set for a list that comes in parts.
 	Total, From, To int
@@ -35,6 +36,7 @@ type item struct {
 	summary words.Phrase
 	updated time.Time // zero: unknown
 	cells   []any     // one for each column: a string, a number, a bool or nil
+	event   *event    // nil: it is in no calendar
 }
 
 // Long reports whether the list needs more than one file.

@@ -65,7 +65,7 @@ func (v *visit) render(p *page) (*response, error) {
 // Menu returns the entries of the main menu.
 func (v *visit) Menu() []choice {
 	var menu []choice
-	names := []string{"changes", "records", "map", "services", "cities", "who-uses-what", "about"}
+	names := []string{"changes", "records", "map", "services", "cities", "who-uses-what", "overdue", "scores"}
 	if v.Observatory() {
 		names = []string{"changes", "records", "organisations", "map", "about"}
 	}

@@ -22,6 +22,8 @@ type response struct {
 	status  int
 	header  http.Header
 	gzipped []byte
+
+	provisional bool // a cache must not keep it
 }
 
 var compressors = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
@@ -37,14 +39,14 @@ func compressedResponse(z *gzip.Writer, contentType string, body []byte) *respon
 	z.Reset(&gzipped)
 	_, _ = z.Write(body) // a Buffer does not fail
 	_ = z.Close()
-	return &response{http.StatusOK, http.Header{
+	return &response{status: http.StatusOK, header: http.Header{
 		"Content-Type":            {contentType},
 		"Cache-Control":           {"no-cache"},
 		"Etag":                    {fmt.Sprintf(`W/"%.12x"`, sha256.Sum256(body))},
 		"Content-Security-Policy": {contentSecurityPolicy},
 		"X-Content-Type-Options":  {"nosniff"},
 		"Referrer-Policy":         {"same-origin"},
-	}, gzipped.Bytes()}
+	}, gzipped: gzipped.Bytes()}
 }
 
 func (a *response) size() int {

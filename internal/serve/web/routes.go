@@ -14,28 +14,36 @@ type route struct {
 	menu    string // the entry of the menu that it belongs to
 	build   func(*visit, context.Context) (*page, error)
 	params  []string // besides as_of
+	// prepare runs the rules that the page needs. It comes before build, which must not wait while it holds a view of the index.
+	prepare func(*visit, context.Context) error
 }
 
 func routes() []route {
 	search := append([]string{"q", "order", "page"}, recordFilters...)
 	return []route{
-		{"/", "", (*visit).home, nil},
-		{"/changes", "changes", (*visit).changes, []string{"effect", "field", "city", "record", "party", "since", "until", "page"}},
-		{"/records", "records", (*visit).records, search},
-		{"/records/*/*/*", "records", (*visit).record, []string{"revision"}},
-		{"/records/*/*/*/revisions", "records", (*visit).revisions, []string{"entry", "page"}},
-		{complaintsPattern, "records", (*visit).complaints, []string{"ticket", "page"}},
-		{"/erased", "records", (*visit).erased, []string{"city", "page"}},
-		{"/map", "map", (*visit).siteMap, append([]string{"bbox"}, search...)},
-		{"/services", "services", (*visit).services, search},
-		{"/cities", "cities", (*visit).cities, nil},
-		{"/cities/*", "cities", (*visit).city, nil},
-		{"/compare", "cities", (*visit).compare, []string{"city"}},
-		{"/organisations", "organisations", (*visit).organisations, []string{"page"}},
-		{"/organisations/*", "organisations", (*visit).organisation, search},
-		{"/who-uses-what", "who-uses-what", (*visit).whoUsesWhat, []string{"term"}},
-		{"/verify", "", (*visit).verify, nil},
-		{"/about", "about", (*visit).about, nil},
+		{"/", "", (*visit).home, nil, (*visit).wantReport},
+		{"/changes", "changes", (*visit).changes, []string{"effect", "field", "city", "record", "party", "since", "until", "page"}, nil},
+		{"/records", "records", (*visit).records, search, nil},
+		{"/records/*/*/*", "records", (*visit).record, []string{"revision"}, nil},
+		{"/records/*/*/*/revisions", "records", (*visit).revisions, []string{"entry", "page"}, nil},
+		{complaintsPattern, "records", (*visit).complaints, []string{"ticket", "page"}, nil},
+		{"/erased", "records", (*visit).erased, []string{"city", "page"}, nil},
+		{"/map", "map", (*visit).siteMap, append([]string{"bbox"}, search...), nil},
+		{"/services", "services", (*visit).services, search, nil},
+		{"/cities", "cities", (*visit).cities, nil, nil},
+		{"/cities/*", "cities", (*visit).city, nil, (*visit).wantReport},
+		{"/compare", "cities", (*visit).compare, []string{"city"}, (*visit).wantReport},
+		{"/organisations", "organisations", (*visit).organisations, []string{"page"}, nil},
+		{"/organisations/*", "organisations", (*visit).organisation, search, nil},
+		{"/who-uses-what", "who-uses-what", (*visit).whoUsesWhat, []string{"term"}, nil},
+		{"/overdue", "overdue", (*visit).overdue, append([]string{"due", "rule"}, search...), (*visit).needReport},
+		{"/board", "overdue", (*visit).board, []string{"since"}, (*visit).prepareBoard},
+		{"/findings", "overdue", (*visit).findings, []string{"city", "page"}, (*visit).prepareFindings},
+		{"/scores", "scores", (*visit).scores, []string{"principle", "city", "rule", "about"}, (*visit).prepareScores},
+		{"/rules", "scores", (*visit).rules, nil, (*visit).needReport},
+		{rulePattern, "scores", (*visit).rule, []string{"city", "about", "page"}, (*visit).prepareRule},
+		{"/verify", "", (*visit).verify, nil, nil},
+		{"/about", "about", (*visit).about, nil, nil},
 	}
 }
 

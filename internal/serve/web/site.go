@@ -8,10 +8,12 @@ import (
 	"strings"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/evidence"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
 	"github.com/cityproof/cityproof/internal/serve/priority"
 )
@@ -38,6 +40,8 @@ type Options struct {
 	Complain func(*http.Request, ticket.Submission) (*ticket.Complaint, error)
 	// Roster returns the alliance's members with their keys. It is nil for a lone city.
 	Roster func() *roster.Roster
+	// Fork returns a verified proof that the log with an origin signed two histories, or nil. The function may be nil.
+	Fork func(origin string) *evidence.Finding
 	// Gate is the node's gate for readers. It may be nil.
 	Gate   *priority.Gate
 	Now    func() time.Time
@@ -47,6 +51,7 @@ type Options struct {
 // Site is the public site of one index.
 type Site struct {
 	index     *index.Index
+	judge     *rulebook.Judge
 	opts      Options
 	archived  bool // see Archive
 	routes    []route
@@ -62,7 +67,8 @@ func New(x *index.Index, opts Options) *Site {
 	}
 	opts.Gate = cmp.Or(opts.Gate, priority.New())
 	opts.Logger = cmp.Or(opts.Logger, slog.New(slog.DiscardHandler))
-	return &Site{index: x, opts: opts, routes: routes(), turns: priority.New(), exporting: make(chan struct{}, 1)}
+	judge := rulebook.New(x, rulebook.Options{Limit: judgingLimit})
+	return &Site{index: x, judge: judge, opts: opts, routes: routes(), turns: priority.New(), exporting: make(chan struct{}, 1)}
 }
 
 // ServeHTTP answers a request whose path begins with Options.Base.

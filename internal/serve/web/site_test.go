@@ -253,7 +253,7 @@ func TestLoneCityFromItsFirstDay(t *testing.T) {
 		if err := w.index.Update(t.Context(), []index.Log{{City: town, Trust: trust, Checkpoint: note, Source: w.Logs[town]}}); err != nil {
 			t.Fatal(err)
 		}
-		w.get("/", ok).says(want, "is silent on face recognition").click("About").says("This log has no witnesses")
+		w.get("/", ok).says(want, "is silent on face recognition").click("How to check this yourself").says("This log has no witnesses")
 		w.crawl("/en/", func(r reply) { r.lacks("1 cities", "Watched by the alliance", "⟦") })
 	}
 }

@@ -32,21 +32,23 @@ func sources(t *testing.T, patterns ...string) string {
 
 func TestMessagesExistAndAreUsed(t *testing.T) {
 	var used []string // an id that ends in a dot is completed at run time
-	for _, m := range regexp.MustCompile(`"(pages\.[\w.-]+)"`).FindAllStringSubmatch(sources(t, "*.go", "templates/*"), -1) {
+	for _, m := range regexp.MustCompile(`"((?:pages|duties)\.[\w.-]+)"`).FindAllStringSubmatch(sources(t, "*.go", "templates/*"), -1) {
 		if used = append(used, m[1]); !strings.HasSuffix(m[1], ".") && !words.English().Has(m[1]) {
 			t.Errorf("there is no message %s", m[1])
 		}
 	}
-	for id := range words.English().Patterns("pages.") {
-		id = "pages." + strings.TrimPrefix(strings.TrimSuffix(id, ".none"), "pages.")
-		if !slices.ContainsFunc(used, func(u string) bool { return u == id || strings.HasSuffix(u, ".") && strings.HasPrefix(id, u) }) {
-			t.Errorf("nothing uses the message %s", id)
+	for _, area := range []string{"pages.", "duties."} {
+		for id := range words.English().Patterns(area) {
+			id = area + strings.TrimSuffix(id, ".none")
+			if !slices.ContainsFunc(used, func(u string) bool { return u == id || strings.HasSuffix(u, ".") && strings.HasPrefix(id, u) }) {
+				t.Errorf("nothing uses the message %s", id)
+			}
 		}
 	}
 }
 
 func TestStylesheetHasNoDeadClass(t *testing.T) {
-	used := strings.Fields(strings.ToLower(strings.Join(slices.Concat(scales["effect"], scales["identifiable"]), " ")) + " uses planned_or_paused")
+	used := strings.Fields(strings.ToLower(strings.Join(slices.Concat(scales["effect"], scales["identifiable"]), " ")) + " uses planned_or_paused new open")
 	for _, class := range regexp.MustCompile(`class="[^"]*"`).FindAllString(sources(t, "templates/*", "text.go"), -1) {
 		used = append(used, regexp.MustCompile(`[a-z_-]+`).FindAllString(class, -1)...)
 	}

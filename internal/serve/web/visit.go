@@ -14,6 +14,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -37,6 +38,10 @@ type visit struct {
 	args       []string   // the segments that the route's stars match
 	format     string     // a key of formats; empty: HTML
 	query      url.Values // the route's parameters, without empty values
+
+	report, earlier *rulebook.Report // see route.prepare; earlier is of the day that the board compares with
+	marks           []rulebook.Mark
+	provisional     bool // the accounts are behind the index, so the response must not be kept
 
 	view       *index.View // valid while the route builds its page
 	members    map[string]index.City
@@ -125,6 +130,11 @@ func (v *visit) number(name string, fallback int) (int, error) {
 
 // respond builds the route's page from one snapshot of the index, and then renders it.
 func (v *visit) respond(ctx context.Context) (*response, error) {
+	if v.route.prepare != nil {
+		if err := v.route.prepare(v, ctx); err != nil {
+			return nil, err
+		}
+	}
 	var p *page
 	err := v.site.index.Read(ctx, v.AsOf, func(view *index.View) (err error) {
 		v.view = view
@@ -141,13 +151,19 @@ func (v *visit) respond(ctx context.Context) (*response, error) {
 		p, err = v.route.build(v, ctx)
 		return err
 	})
+	var out *response
 	switch {
 	case err != nil:
-		return nil, err
 	case v.format == "":
-		return v.render(p)
-	case p.List == nil:
-		return nil, v.notFound("pages.error.no_list")
+		out, err = v.render(p)
+	case p.List == nil, v.format == ".ics" && !p.List.dated, v.format == ".sql" && v.route.pattern != rulePattern:
+		err = v.notFound("pages.error.no_list")
+	default:
+		out, err = v.export(p)
 	}
-	return v.export(p)
+	if err != nil {
+		return nil, err
+	}
+	out.provisional = v.provisional
+	return out, nil
 }

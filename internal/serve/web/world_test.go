@@ -203,7 +203,8 @@ func (r reply) target(text string) string {
 
 func (r reply) click(text string) reply {
 	r.w.t.Helper()
-	return r.w.get(r.target(text), http.StatusOK)
+	path, _, _ := strings.Cut(r.target(text), "#")
+	return r.w.get(path, http.StatusOK)
 }
 
 // crawl visits the pages and files of one language that start leads to. It combines no filters.

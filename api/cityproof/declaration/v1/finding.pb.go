@@ -130,8 +130,8 @@ func (Verdict) EnumDescriptor() ([]byte, []int) {
 	return file_cityproof_declaration_v1_finding_proto_rawDescGZIP(), []int{1}
 }
 
-// Finding is what the rules found about a record; only in the secretariat's or
-// an accredited auditor's log. Anyone recomputes it from the same heads.
+// Finding is what the rules found about a record. Any member may publish one in
+// its own log. Anyone recomputes it from the same heads.
 type Finding struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Type  *FindingType           `protobuf:"varint,1,opt,name=type,proto3,enum=cityproof.declaration.v1.FindingType,oneof" json:"type,omitempty"`

@@ -10,6 +10,7 @@ population: 204800 (2025)
 location: 54.0812 12.1104
 responsible_roles:
   - privacy - Behördliche Datenschutzbeauftragte
+  - cybersecurity - IT-Sicherheitsbeauftragte
 languages: [de, en, uk]
 website: https://lindenhafen.example
 ---

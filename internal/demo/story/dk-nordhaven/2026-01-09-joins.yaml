@@ -9,6 +9,7 @@ population: 96100 (2025)
 location: 57.0421 9.9312
 responsible_roles:
   - privacy - Databeskyttelsesrådgiver
+  - cybersecurity - Chef for informationssikkerhed
 languages: [da, en]
 website: https://nordhaven.example
 ---

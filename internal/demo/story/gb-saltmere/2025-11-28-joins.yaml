@@ -7,6 +7,7 @@ population: 287400 (2025)
 location: 53.5512 -0.1135
 responsible_roles:
   - privacy - Data protection officer
+  - cybersecurity - Head of information security
 languages: [en]
 website: https://saltmere.example
 ---

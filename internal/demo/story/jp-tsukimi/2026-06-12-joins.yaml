@@ -9,6 +9,7 @@ population: 118600 (2025)
 location: 36.1204 140.1311
 responsible_roles:
   - privacy - 個人情報保護管理者
+  - cybersecurity - 最高情報セキュリティ責任者
 languages: [ja, en]
 website: https://tsukimi.example
 ---

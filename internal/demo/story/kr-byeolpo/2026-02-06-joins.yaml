@@ -9,6 +9,7 @@ population: 1140000 (2025)
 location: 35.1931 128.5812
 responsible_roles:
   - privacy - 개인정보 보호책임자
+  - cybersecurity - 정보보호 최고책임자
 languages: [ko, en]
 website: https://byeolpo.example
 ---

@@ -59,8 +59,8 @@ data:
 assessment:
   nickname: scanauto-dpia
   kind: DPIA
-  completed: 2022-06-27
-  valid_until: 2025-06-26
+  completed: 2023-12-04
+  valid_until: 2026-12-01
   assessor: Gemeente Kanaalstad, Functionaris gegevensbescherming, other_office
   lifecycle: [collection, transfer, storage, use, deletion]
   criteria:

@@ -9,6 +9,7 @@ population: 438000 (2025)
 location: 23.5902 58.3811
 responsible_roles:
   - privacy - مسؤول حماية البيانات
+  - cybersecurity - مسؤول أمن المعلومات
 languages: [ar, en]
 website: https://mina-al-lulu.example
 ---

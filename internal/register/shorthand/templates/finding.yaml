@@ -1,4 +1,4 @@
-# A finding: whether a city's record meets an obligation. Only the secretariat publishes findings.
+# A finding: whether a city's record meets an obligation. cityproof findings publish writes these for you.
 # Answer each ? (an example follows it), then: cityproof validate FILE
 # Lines that begin with # are ignored; remove the # from those that apply.
 

@@ -1,0 +1,130 @@
+package index
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"fmt"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+)
+
+// Scratch is a session on an index in memory, for the test cases of rules. Its entries are not signed, and it has no facets.
+type Scratch struct {
+	*Session
+	logs map[string]*writer
+}
+
+// Invented is an entry of a Scratch. Exactly one of the fields from Body on is set.
+type Invented struct {
+	City, Day   string
+	Subject     declaration.Subject // of a Body or a Ticket
+	Withdraws   bool
+	Erased      bool
+	Provenance  declaration.Provenance // default: the city's own
+	EffectiveOn string                 // default: Day
+
+	Body   *declarationv1.Body
+	Ticket bool
+	Anchor bool
+	Fork   bool
+	Book   *RuleBook
+}
+
+// InventedLeaf returns the leaf that a revision has in a Scratch.
+func InventedLeaf(key string, revision uint32) proof.Hash {
+	return sha256.Sum256(fmt.Append(nil, key, "@", revision))
+}
+
+// OpenScratch returns an empty Scratch that answers for a day.
+func OpenScratch(ctx context.Context, day string) (*Scratch, error) {
+	c, err := connectWith(ctx, ruleDriver(), "scratch", "memory")
+	if err != nil {
+		return nil, err
+	}
+	c.exec(ctx, createTables())
+	s := &Scratch{newSession(ctx, &View{conn: c, Day: day, upto: day}, never), map[string]*writer{}}
+	if c.err != nil {
+		c.close()
+	}
+	return s, c.err
+}
+
+// Close frees the memory.
+func (s *Scratch) Close() { s.close() }
+
+// Admit adds a member of a kind, such as "CITY".
+func (s *Scratch) Admit(ctx context.Context, city, kind, day string) error {
+	number := int64(len(s.logs) + 1)
+	s.logs[city] = &writer{conn: s.conn, log: &Log{City: city}, base: number * perCity}
+	return s.trusted(func() {
+		s.exec(ctx, "INSERT INTO city (city, number, kind, witnessed) VALUES (?, ?, ?, 1)", city, number, kind)
+		s.exec(ctx, "INSERT INTO membership VALUES (?, 0, ?, 0, 0)", city, day)
+	})
+}
+
+// Try adds entries, calls f, and removes them again. With reversed, queries without an order run backwards.
+func (s *Scratch) Try(ctx context.Context, entries []Invented, reversed bool, f func() error) error {
+	err := s.trusted(func() {
+		s.run(ctx, fmt.Sprintf("PRAGMA reverse_unordered_selects = %t; SAVEPOINT try", reversed))
+		for i, e := range entries {
+			s.add(ctx, i, e)
+		}
+	})
+	if err == nil {
+		err = f()
+	}
+	return cmp.Or(err, s.trusted(func() { s.run(ctx, "ROLLBACK TO try; RELEASE try") }))
+}
+
+// run is exec without a prepared statement. A pragma takes effect when it is prepared.
+func (s *Scratch) run(ctx context.Context, statements string) {
+	_, err := s.sql.ExecContext(ctx, statements)
+	s.fail(err)
+}
+
+func (s *Scratch) add(ctx context.Context, n int, e Invented) {
+	w := s.logs[e.City]
+	if w == nil {
+		s.fail(fmt.Errorf("%w: %s is no member", ErrBadQuery, e.City))
+		return
+	}
+	id, key := w.base+int64(n), w.key(e.Subject.String())
+	switch {
+	case e.Ticket:
+		s.exec(ctx, "INSERT INTO ticket VALUES (?1, ?2, ?3, printf('%064x', ?4), ?5, ?5, '')", id, e.City, key, n, e.Day)
+	case e.Anchor:
+		s.exec(ctx, "INSERT INTO heartbeat VALUES (?, ?)", id, e.Day)
+	case e.Fork:
+		s.exec(ctx, "INSERT INTO membership VALUES (?, ?, ?, 0, 1)", e.City, n+1, e.Day)
+	case e.Book != nil:
+		s.addRuleBook(ctx, *e.Book)
+	default:
+		s.addRevision(ctx, w, id, e)
+	}
+}
+
+func (s *Scratch) addRevision(ctx context.Context, w *writer, id int64, e Invented) {
+	key := w.key(e.Subject.String())
+	r := &revision{stamp: stamp{id: id, day: e.Day}, body: e.Body, Statement: &declaration.Statement{
+		City: e.City, Subject: e.Subject, Revision: 1, Operation: declaration.Publish, Provenance: cmp.Or(e.Provenance, declaration.CityOwn),
+	}}
+	var head *declaration.Head
+	if r.previous, head = w.chainHead(ctx, "record_revision", key); head != nil {
+		r.Revision, r.Operation = head.Revision+1, declaration.Amend
+	}
+	if e.Withdraws {
+		r.Operation = declaration.Withdraw
+	}
+	raw, err := declaration.FormatBody(e.Body)
+	s.fail(err)
+	c := &content{state: Held, raw: raw}
+	if e.Erased {
+		r.body, c.state = nil, Erased
+	}
+	w.insertRevision(ctx, r, cmp.Or(e.EffectiveOn, e.Day), InventedLeaf(key, r.Revision), c.state, 0)
+	w.addContent(ctx, r, c)
+	w.compare(ctx, r)
+}

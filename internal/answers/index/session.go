@@ -1,0 +1,119 @@
+package index
+
+import (
+	"context"
+	"database/sql/driver"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"modernc.org/sqlite"
+	sqlite3 "modernc.org/sqlite/lib"
+)
+
+// ruleFunctions are those that a rule may call. They give the same result on every machine and at every time.
+const ruleFunctions = ` abs coalesce count date dense_rank first_value glob group_concat if ifnull iif instr json_array_length json_extract
+ json_type lag last_value lead length like lower ltrim max min nullif rank replace row_number rtrim substr sum trim upper -> ->> `
+
+// Session runs the queries of a rule book on one snapshot of the index, as of one day. Those queries can only read, and
+// can't see a clock. A Session is not safe for concurrent use.
+type Session struct {
+	*View
+	allow func(action sqlite.AuthorizerActionCode, table string) bool // what may run beside reading
+}
+
+// Session calls f with a session for a day, which is understood as in Read.
+func (x *Index) Session(ctx context.Context, day string, f func(*Session) error) error {
+	v, err := x.newView(day)
+	if err != nil {
+		return err
+	}
+	return x.use(func() error {
+		if v.conn, err = connectWith(ctx, ruleDriver(), x.path(), "ro"); err != nil {
+			return err
+		}
+		defer v.close()
+		s := newSession(ctx, v, x.today())
+		if v.err != nil {
+			return v.err
+		}
+		return contain(func() error { return f(s) })
+	})
+}
+
+// newSession creates the views and begins a transaction, which lasts until the connection is closed.
+func newSession(ctx context.Context, v *View, today string) *Session {
+	s := &Session{View: v}
+	v.exec(ctx, temporaryViews(v.Day, today)+"BEGIN")
+	v.confine(func(action sqlite.AuthorizerActionCode, first, second, _, _ string) sqlite.AuthorizerReturnCode {
+		if s.allow != nil && s.allow(action, first) {
+			return sqlite.AuthorizerOK
+		}
+		return authorize(ruleFunctions, action, first, second)
+	})
+	_, err := sqlite.Limit(v.sql, sqlite3.SQLITE_LIMIT_EXPR_DEPTH, 300) // The book's views stand on the index's.
+	v.fail(err)
+	return s
+}
+
+var ruleDriver = sync.OnceValue(func() *sqlite.Driver {
+	d := &sqlite.Driver{}
+	d.MustRegisterDeterministicScalarFunction("date", -1, addDays)
+	return d
+})
+
+// addDays replaces SQLite's function date, which also takes 'now' and 'localtime'. It returns NULL for anything but a day,
+// so that no record can make a rule fail.
+func addDays(_ *sqlite.FunctionContext, args []driver.Value) (driver.Value, error) {
+	if len(args) != 2 {
+		return nil, errDate
+	}
+	var days int
+	if _, err := fmt.Sscanf(fmt.Sprint(args[1]), "%d days\n", &days); err != nil || days < -100_000 || days > 100_000 {
+		return nil, errDate
+	}
+	text, _ := args[0].(string)
+	day, err := time.Parse(time.DateOnly, text)
+	if day = day.AddDate(0, 0, days); err != nil || day.Year() < 0 || day.Year() > 9999 {
+		return nil, nil
+	}
+	return day.Format(time.DateOnly), nil
+}
+
+var errDate = errors.New("the function date takes a day and a number of days, as in date(day, '+30 days')")
+
+// trusted runs f with the right to write. Only this package's own statements may run in f.
+func (s *Session) trusted(f func()) error {
+	s.allow = func(sqlite.AuthorizerActionCode, string) bool { return true }
+	defer func() { s.allow = nil }()
+	f()
+	return s.err
+}
+
+// Define runs statements that create temporary views. Anything else gives ErrBadQuery.
+func (s *Session) Define(ctx context.Context, views string) error {
+	s.allow = func(action sqlite.AuthorizerActionCode, table string) bool {
+		return action == sqlite.AuthCreateTempView || table == "sqlite_temp_master" && (action == sqlite.AuthInsert || action == sqlite.AuthUpdate)
+	}
+	defer func() { s.allow = nil }()
+	_, err := s.sql.ExecContext(ctx, views)
+	return queryError(ctx, err)
+}
+
+// Show restricts the views of records to one city.
+func (s *Session) Show(ctx context.Context, city string) error {
+	return s.trusted(func() {
+		s.exec(ctx, "UPDATE as_of SET city_number = ifnull((SELECT number FROM city WHERE city = ?), -1)", city)
+	})
+}
+
+// Select is like Index.Query. After ctx has ended it, the session can't be used any more.
+func (s *Session) Select(ctx context.Context, query string, limit int) (*Table, error) {
+	if s.err != nil {
+		return nil, s.err
+	}
+	t, err := s.table(ctx, query, limit)
+	s.err = nil
+	return t, queryError(ctx, err)
+}

@@ -1,0 +1,211 @@
+package rulebook
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+)
+
+// Reasons for which a city is not ranked. A book's view unranked gives the others.
+const (
+	Unread     = "UNREAD"      // the index lacks some of its log, so there are no marks
+	TooCostly  = "TOO_COSTLY"  // its log took too long to judge, so there are no marks
+	PartlyRead = "PARTLY_READ" // see index.City.Incomplete
+	FewRules   = "FEW_RULES"
+	Forked     = "FORKED" // its score is void
+)
+
+const (
+	// minRules is how many rules must apply to a city before it is ranked.
+	minRules = 5
+	// MaxDuties limits Account.Duties.
+	MaxDuties = 2000
+)
+
+// Account sums up the marks of one member on one day. It must not be modified.
+type Account struct {
+	City        string
+	Secretariat bool
+	Tallies     []Tally // by rule and principle
+	// Duties are the marks that are owed, by their dates. Overdue counts those too that MaxDuties leaves out.
+	Duties  []Mark
+	Overdue int
+	// Unranked is why the city has no rank, or empty.
+	Unranked string
+	// Digest is the SHA-256 of all marks, in hex.
+	Digest string
+}
+
+// Judged reports whether the member has marks. If not, nothing is known about what it owes.
+func (a *Account) Judged() bool { return a.Digest != "" }
+
+// Tally counts the marks of one rule for one principle.
+type Tally struct {
+	Rule      string `json:"rule"`
+	Principle int    `json:"principle"`
+	Weight    int    `json:"weight"`
+	Checks    int    `json:"checks"` // all marks that are applicable
+	Met       int    `json:"met"`
+	Unknown   int    `json:"unknown"`
+}
+
+// Full is the points of a score without fault: they are hundredths of a percent.
+const Full = 10_000
+
+// rounded divides and rounds halves up. There are no floats, so that all machines agree.
+func rounded(a, b int) int { return int((2*int64(a) + int64(b)) / (2 * int64(b))) }
+
+// Points is the share of the checks that are met.
+func (t Tally) Points() int { return rounded(Full*t.Met, t.Checks) }
+
+// Score is the weighted mean of some rules' points. So a city with a thousand cameras is neither drowned nor saved by one rule.
+type Score struct {
+	Points  int `json:"points"` // Sum divided by Weight; meaningless if Checks is 0
+	Sum     int `json:"sum"`
+	Weight  int `json:"weight"`
+	Checks  int `json:"checks"`
+	Unknown int `json:"unknown"`
+}
+
+// Counting returns the tallies that count for a principle, or for any if that is 0. Those that cost most come first.
+func (a *Account) Counting(principle int) []Tally {
+	out := slices.DeleteFunc(slices.Clone(a.Tallies), func(t Tally) bool {
+		return t.Weight == 0 || t.Principle == 0 || principle != 0 && t.Principle != principle
+	})
+	slices.SortStableFunc(out, func(a, b Tally) int { return cmp.Compare(b.Weight*(Full-b.Points()), a.Weight*(Full-a.Points())) })
+	return out
+}
+
+// Score returns the score for a principle, or for all if that is 0.
+func (a *Account) Score(principle int) (s Score) {
+	for _, t := range a.Counting(principle) {
+		s.Sum, s.Weight, s.Checks, s.Unknown = s.Sum+t.Weight*t.Points(), s.Weight+t.Weight, s.Checks+t.Checks, s.Unknown+t.Unknown
+	}
+	if s.Weight > 0 {
+		s.Points = rounded(s.Sum, s.Weight)
+	}
+	return s
+}
+
+// Cost returns the points that a score loses by one of its tallies.
+func (s Score) Cost(t Tally) int { return rounded(t.Weight*(Full-t.Points()), s.Weight) }
+
+// Tally adds up one rule's tallies.
+func (a *Account) Tally(rule string) Tally {
+	sum := Tally{Rule: rule}
+	for _, t := range a.Tallies {
+		if t.Rule == rule {
+			sum.Checks, sum.Met, sum.Unknown = sum.Checks+t.Checks, sum.Met+t.Met, sum.Unknown+t.Unknown
+		}
+	}
+	return sum
+}
+
+// Percent writes points with two decimals, as in "75.76".
+func Percent(points int) string { return fmt.Sprintf("%d.%02d", points/100, points%100) }
+
+// readable reports whether the index has all of a member's log. A missing assessment would otherwise look like a broken rule.
+func readable(c *index.City) bool { return len(c.Checkpoint) > 0 && !c.Behind && c.Missing == 0 }
+
+// eachRule calls f with a member's marks by each rule, or only by the one with an id.
+func (b *Book) eachRule(ctx context.Context, s *index.Session, city, id string, f func(*Rule, []Mark)) error {
+	if err := s.Show(ctx, city); err != nil {
+		return err
+	}
+	for _, r := range b.Rules {
+		if id != "" && r.ID != id {
+			continue
+		}
+		marks, err := r.marks(ctx, s, city)
+		if err != nil {
+			return err
+		}
+		f(r, marks)
+	}
+	return nil
+}
+
+// judge runs all rules for one member.
+func (b *Book) judge(ctx context.Context, s *index.Session, c *index.City) (*Account, error) {
+	a := &Account{City: c.ID, Secretariat: c.Secretariat}
+	if !readable(c) {
+		a.Unranked = Unread
+		return a, nil
+	}
+	digest := sha256.New()
+	err := b.eachRule(ctx, s, c.ID, "", func(r *Rule, marks []Mark) {
+		for _, m := range marks {
+			fmt.Fprintf(digest, "%s %q %s %s %d %d\n", m.Rule, m.About, m.Verdict, m.DueOn, m.Principle, m.Because)
+		}
+		a.add(r, marks, s.Day)
+	})
+	if err != nil {
+		return nil, err
+	}
+	a.Digest = hex.EncodeToString(digest.Sum(nil))
+	why, err := selectOne(ctx, s, unrankedQuery)
+	rules := map[string]bool{}
+	for _, t := range a.Counting(0) {
+		rules[t.Rule] = true
+	}
+	switch a.Unranked, _ = why.(string); {
+	case a.Unranked != "":
+	case c.Incomplete:
+		a.Unranked = PartlyRead
+	case len(rules) < minRules:
+		a.Unranked = FewRules
+	}
+	return a, err
+}
+
+// The queries for what every book's shared file must define.
+const (
+	unrankedQuery = "SELECT why FROM unranked"
+	tellQuery     = "SELECT tell FROM deadline"
+)
+
+// selectOne returns the first value of a query, or nil.
+func selectOne(ctx context.Context, s *index.Session, query string) (any, error) {
+	t, err := s.Select(ctx, query, 1)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", SharedFile, err)
+	}
+	if len(t.Rows) == 0 {
+		return nil, nil
+	}
+	return t.Rows[0][0], nil
+}
+
+func (a *Account) add(r *Rule, marks []Mark, day string) {
+	var tallies [1 + Principles]Tally
+	for _, m := range marks {
+		if m.Owed(day) {
+			a.Duties = append(a.Duties, m)
+		}
+		t := &tallies[m.Principle]
+		switch m.Verdict {
+		case NotApplicable:
+			continue
+		case Met:
+			t.Met++
+		case Unknown:
+			t.Unknown++
+		case Overdue:
+			a.Overdue++
+		}
+		t.Checks++
+	}
+	for principle, t := range tallies {
+		if t.Rule, t.Principle, t.Weight = r.ID, principle, r.Weight; t.Checks > 0 {
+			a.Tallies = append(a.Tallies, t)
+		}
+	}
+	if slices.SortFunc(a.Duties, ByDate); len(a.Duties) > MaxDuties {
+		a.Duties = slices.Clone(a.Duties[:MaxDuties])
+	}
+}

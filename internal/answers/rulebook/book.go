@@ -1,0 +1,186 @@
+package rulebook
+
+import (
+	"crypto/sha256"
+	"embed"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+)
+
+//go:embed book
+var shippedFiles embed.FS
+
+// SharedFile is the file of a book that holds the views which its rules share.
+const SharedFile = "shared.sql"
+
+// Limits of a book.
+const (
+	maxRules = 99
+	// MaxChanges is the most bytes by which a book may differ from the shipped one. Every reader of root.json downloads them.
+	MaxChanges = 64 << 10
+	// NoticeDays is how long a book stands in the registry before it may start.
+	NoticeDays = 30
+)
+
+// Book is one version of the rules. It must not be modified.
+type Book struct {
+	// Hash is in lower-case hex. In a folder with the book's files, `LC_ALL=C sha256sum *.sql | sha256sum` prints it.
+	Hash  string
+	Rules []*Rule // by id
+	Files map[string]string
+}
+
+// Shipped returns the book that is in force until an alliance brings its own.
+func Shipped() *Book { return shipped() }
+
+var shipped = sync.OnceValue(func() *Book {
+	folder, _ := fs.Sub(shippedFiles, "book") // The name is valid.
+	b, err := Read(folder)
+	if err != nil {
+		panic(err)
+	}
+	return b
+})
+
+// Read parses the files of a folder whose names end in ".sql". It does not run them; see Check.
+func Read(folder fs.FS) (*Book, error) {
+	names, err := fs.Glob(folder, "*.sql")
+	if err != nil {
+		return nil, err
+	}
+	files := map[string]string{}
+	for _, name := range names {
+		text, err := fs.ReadFile(folder, name)
+		if err != nil {
+			return nil, err
+		}
+		files[name] = string(text)
+	}
+	return parse(files)
+}
+
+func parse(files map[string]string) (*Book, error) {
+	if files[SharedFile] == "" || len(files) < 2 || len(files) > 1+maxRules {
+		return nil, fmt.Errorf("a rule book has the file %s and 1 to %d rules", SharedFile, maxRules)
+	}
+	b, listing := &Book{Files: files}, sha256.New()
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		fmt.Fprintf(listing, "%x  %s\n", sha256.Sum256([]byte(files[name])), name)
+		if name == SharedFile {
+			continue
+		}
+		r, err := parseRule(name, files[name])
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", name, err)
+		}
+		b.Rules = append(b.Rules, r)
+	}
+	b.Hash = hex.EncodeToString(listing.Sum(nil))
+	return b, nil
+}
+
+// Rule returns the rule with an id, or nil.
+func (b *Book) Rule(id string) *Rule {
+	if i := slices.IndexFunc(b.Rules, func(r *Rule) bool { return r.ID == id }); i >= 0 {
+		return b.Rules[i]
+	}
+	return nil
+}
+
+// Differences returns the files of b that are not the same in old. A file that b lacks is empty.
+func (b *Book) Differences(old *Book) map[string]string {
+	out := map[string]string{}
+	for _, files := range []map[string]string{b.Files, old.Files} {
+		for name := range files {
+			if b.Files[name] != old.Files[name] {
+				out[name] = b.Files[name]
+			}
+		}
+	}
+	return out
+}
+
+// FormatChanges returns what root.json needs to carry the book: its differences from the shipped one, as JSON.
+func (b *Book) FormatChanges() ([]byte, error) {
+	changes, err := json.Marshal(b.Differences(Shipped()))
+	if err == nil && len(changes) > MaxChanges {
+		err = fmt.Errorf("the files that differ from the shipped book have %d bytes, more than %d", len(changes), MaxChanges)
+	}
+	return changes, err
+}
+
+// ParseChanges returns the book that root.json carries. hash is in lower-case hex.
+func ParseChanges(changes []byte, hash string) (*Book, error) {
+	var changed map[string]string
+	if len(changes) > MaxChanges || json.Unmarshal(changes, &changed) != nil {
+		return nil, errors.New("the changes of the rule book are malformed")
+	}
+	files := maps.Clone(Shipped().Files)
+	maps.Copy(files, changed)
+	maps.DeleteFunc(files, func(_, text string) bool { return text == "" })
+	b, err := parse(files)
+	if err == nil && b.Hash != hash {
+		return nil, fmt.Errorf("the rule book has the hash %s, and root.json says %s", b.Hash, hash)
+	}
+	return b, err
+}
+
+// Edition is a book that the registry has logged.
+type Edition struct {
+	index.RuleBook
+	// StartsOn is its first day.
+	StartsOn string
+}
+
+// editions dates the books of the registry. One that no anchor covers yet can't start sooner than NoticeDays from today.
+func editions(logged []index.RuleBook, today string) (out []Edition) {
+	for _, b := range logged {
+		out = append(out, Edition{b, max(b.FromOn, AddDays(min(b.LoggedOn, today), NoticeDays))})
+	}
+	return out
+}
+
+// inForce returns the newest book that has started by a day. It is an error if that book can't be read: judging by an
+// older one would show marks that nobody agreed to.
+func inForce(all []Edition, day string) (*Book, error) {
+	for _, e := range slices.Backward(all) {
+		if e.StartsOn <= day {
+			b, err := ParseChanges([]byte(e.Changes), e.SHA256)
+			if err != nil {
+				return nil, fmt.Errorf("%w: version %d of root.json: %w", ErrBook, e.Version, err)
+			}
+			return b, nil
+		}
+	}
+	return Shipped(), nil
+}
+
+// ErrBook means that the book in force is faulty. The root holders can replace it.
+var ErrBook = errors.New("the rule book can't be used")
+
+// AddDays returns the day n days after a day. Both are written as YYYY-MM-DD.
+func AddDays(day string, n int) string { return dateOf(day).AddDate(0, 0, n).Format(time.DateOnly) }
+
+// DaysBetween returns how many days to is after from.
+func DaysBetween(from, to string) int {
+	return int((dateOf(to).Unix() - dateOf(from).Unix()) / (24 * 60 * 60))
+}
+
+func dateOf(day string) time.Time {
+	t, _ := time.Parse(time.DateOnly, day) // Callers pass only days.
+	return t
+}
+
+func isDay(s string) bool {
+	_, err := time.Parse(time.DateOnly, s)
+	return err == nil
+}

@@ -1,0 +1,34 @@
+-- Title: Conclude consultations
+-- Rule: The outcome of a public consultation is published within 60 days of its close.
+-- Principle: 5
+-- Weight: 1
+-- Source: WeGO: civic participation
+
+WITH consultation AS (
+  SELECT h.city, h.subject, max(h.id) AS id, date(n.consultation_closes_on, '+60 days') AS due_on,
+    min(min(h.logged_on) FILTER (WHERE h.consultation_outcome IS NOT NULL), day) AS concluded_on
+  FROM as_of, own_notice n CROSS JOIN notice_history h ON h.subject = n.subject
+  WHERE n.type = 'CONSULTATION' AND n.consultation_closes_on IS NOT NULL
+  GROUP BY h.subject)
+SELECT city, subject AS about,
+  CASE WHEN concluded_on <= due_on   THEN 'MET'
+       WHEN concluded_on IS NOT NULL THEN 'NOT_MET'
+       WHEN due_on >= day            THEN 'NOT_APPLICABLE'
+       ELSE 'OVERDUE' END AS verdict,
+  iif(concluded_on <= due_on, NULL, due_on) AS due_on, id AS because
+FROM as_of, consultation;
+
+/* Cases
+
+# One outcome came in time, one came late, one is missing, and one is not due yet.
+not/1 {type: CONSULTATION, consultation: {closes_on: 2026-03-01}}
+not/2 {type: CONSULTATION, consultation: {closes_on: 2026-03-01}}
+not/3 {type: CONSULTATION, consultation: {closes_on: 2026-03-01}}
+not/4 {type: CONSULTATION, consultation: {closes_on: 2026-11-01}}
+2026-04-30 not/1 {type: CONSULTATION, consultation: {closes_on: 2026-03-01, outcome: No cameras}}
+2026-05-01 not/2 {type: CONSULTATION, consultation: {closes_on: 2026-03-01, outcome: No cameras}}
+= not/1 MET
+= not/2 NOT_MET 2026-04-30
+= not/3 OVERDUE 2026-04-30
+= not/4 NOT_APPLICABLE 2026-12-31
+*/

@@ -1,0 +1,21 @@
+-- Title: Tell a city first
+-- Rule: The secretariat tells a city at least 14 days before it publishes a finding against it. Otherwise the finding is void.
+-- Principle: 0
+-- Weight: 0
+-- Source: G20 Global Smart Cities Alliance: the secretariat gives an account too
+
+SELECT t.author AS city, t.subject AS about, iif(t.in_time, 'MET', 'NOT_MET') AS verdict, NULL AS due_on, t.id AS because
+FROM told t WHERE t.is_favourable IS NOT 1 AND t.author IN (SELECT city FROM member_state);
+
+/* Cases
+
+# Fourteen days are enough. A favourable finding needs no warning, and a correction does not mend a late one.
+2026-10-01 fin/1 {type: OBLIGATION, about: {city: nl-town}, verdict: OVERDUE, notified_on: 2026-09-17}
+2026-10-01 fin/2 {type: OBLIGATION, about: {city: nl-town}, verdict: OVERDUE, notified_on: 2026-09-18}
+2026-10-01 fin/3 {type: OBLIGATION, about: {city: nl-town}, verdict: NOT_MET}
+2026-10-01 fin/4 {type: OBLIGATION, about: {city: nl-town}, verdict: MET}
+2026-10-01 fin/2 {type: OBLIGATION, about: {city: nl-town}, verdict: OVERDUE, notified_on: 2026-09-01}
+= fin/1 MET
+= fin/2 NOT_MET
+= fin/3 NOT_MET
+*/

@@ -1,0 +1,60 @@
+-- Title: Answer a dispute
+-- Rule: The secretariat answers a dispute of its finding within 30 days, with a decision or by withdrawing the finding.
+-- Principle: 0
+-- Weight: 0
+-- Source: G20 Global Smart Cities Alliance: the secretariat gives an account too
+
+-- Only the city that a finding names is owed an answer, and only to its first dispute. Any member may dispute a scorecard.
+WITH dispute AS (
+  SELECT f.city, f.subject AS finding, min(f.id) AS finding_id, min(n.id) AS id
+  FROM as_of, member_state s JOIN finding_history f ON f.city = s.city
+  CROSS JOIN record_revision fr ON fr.id = f.id
+  CROSS JOIN link l ON l.target = fr.leaf AND l.field = 'about_ref'
+  CROSS JOIN record_revision n ON n.id = l.id AND n.city = ifnull(f.about_city, n.city) AND n.logged_on <= upto
+  CROSS JOIN notice_fields nf ON nf.id = n.id AND nf.type = 'DISPUTE'
+  WHERE s.kind = 'SECRETARIAT' AND n.city <> s.city AND NOT EXISTS (
+    SELECT 1 FROM record_revision WHERE subject = n.subject AND operation = 'WITHDRAW' AND logged_on <= upto)
+  GROUP BY f.subject, n.city),
+answered AS (
+  SELECT d.*, n.subject, date(min(n.logged_on, day), answer || ' days') AS due_on, (
+    SELECT min(id) FROM (
+      SELECT a.id FROM record_revision v CROSS JOIN link l ON l.target = v.leaf AND l.field = 'about_ref'
+      CROSS JOIN notice_history a ON a.id = l.id AND a.city = d.city AND a.type = 'DECISION' WHERE v.subject = n.subject
+      UNION ALL
+      SELECT id FROM record WHERE subject = d.finding AND operation = 'WITHDRAW' AND gone_on > upto)) AS answer_id
+  FROM as_of, deadline, dispute d CROSS JOIN record_revision n ON n.id = d.id)
+SELECT d.city, d.subject AS about,
+  CASE WHEN min(a.logged_on, day) <= d.due_on THEN 'MET'
+       WHEN a.id IS NOT NULL                  THEN 'NOT_MET'
+       WHEN d.due_on >= day                   THEN 'NOT_APPLICABLE'
+       ELSE 'OVERDUE' END AS verdict,
+  iif(min(a.logged_on, day) <= d.due_on, NULL, d.due_on) AS due_on,
+  d.id || ',' || d.finding_id || ifnull(',' || a.id, '') AS because
+FROM as_of, answered d LEFT JOIN record_revision a ON a.id = d.answer_id;
+
+/* Cases
+
+# A decision and a withdrawal are both answers. The third dispute is late, and the fourth has time.
+fin/1 {type: OBLIGATION, about: {city: nl-town}}
+fin/2 {type: OBLIGATION, about: {city: nl-town}}
+fin/3 {type: OBLIGATION, about: {city: nl-town}}
+fin/4 {type: OBLIGATION, about: {city: nl-town}}
+2026-03-01 nl-town/not/1 {type: DISPUTE, about_ref: {leaf: leaf(xx-secretariat/fin/1)}}
+2026-03-01 nl-town/not/2 {type: DISPUTE, about_ref: {leaf: leaf(xx-secretariat/fin/2)}}
+2026-03-01 nl-town/not/3 {type: DISPUTE, about_ref: {leaf: leaf(xx-secretariat/fin/3)}}
+2026-03-31 not/1 {type: DECISION, about_ref: {leaf: leaf(nl-town/not/1)}}
+2026-04-01 fin/2 withdrawn {type: OBLIGATION, about: {city: nl-town}}
+2026-11-01 nl-town/not/4 {type: DISPUTE, about_ref: {leaf: leaf(xx-secretariat/fin/4)}}
+= nl-town/not/1 MET
+= nl-town/not/2 NOT_MET 2026-03-31
+= nl-town/not/3 OVERDUE 2026-03-31
+= nl-town/not/4 NOT_APPLICABLE 2026-12-01
+
+# A bystander's dispute and a repeated one add no duty. A city can't answer for the secretariat.
+fin/1 {type: OBLIGATION, about: {city: nl-town}}
+2026-03-01 jp-other/not/1 {type: DISPUTE, about_ref: {leaf: leaf(xx-secretariat/fin/1)}}
+2026-03-02 nl-town/not/1 {type: DISPUTE, about_ref: {leaf: leaf(xx-secretariat/fin/1)}}
+2026-03-03 nl-town/not/2 {type: DISPUTE, about_ref: {leaf: leaf(xx-secretariat/fin/1)}}
+2026-03-04 jp-other/not/2 {type: DECISION, about_ref: {leaf: leaf(nl-town/not/1)}}
+= nl-town/not/1 OVERDUE 2026-04-01
+*/

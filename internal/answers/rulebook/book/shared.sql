@@ -1,0 +1,106 @@
+-- The lists and views that the rules share. The index's own views are in ../index/views.sql.
+
+-- In days: how long before a finding the secretariat tells the city, how soon it answers a dispute,
+-- and how long a city has to declare or complete what it had before.
+CREATE TEMP VIEW deadline AS SELECT 14 AS tell, 30 AS answer, 180 AS grace;
+
+-- The watched technologies. A deployment with the code uses one, and a negative statement with the code rules it out.
+CREATE TEMP VIEW watched (term, code, uses, rules_out) AS VALUES
+  ('face recognition',    'FaceRecognition',           1, 1),
+  ('face recognition',    'BiometricCapability',       0, 1),
+  ('face recognition',    'ComputerVision',            0, 1),
+  ('face recognition',    'HumanOrientedCapability',   0, 1),
+  ('licence plates',      'licence_plate_recognition', 1, 1),
+  ('predictive policing', 'predictive_policing',       1, 1),
+  ('Wi-Fi tracking',      'wifi_tracking',             1, 1),
+  ('Wi-Fi tracking',      'identifiable_wifi_sensor',  1, 0),
+  ('camera drones',       'unmanned_aircraft_system',  1, 1),
+  ('gunshot microphones', 'gunshot_detection',         1, 1);
+
+-- The model policies that every city adopts, each with the principle that it serves.
+CREATE TEMP VIEW foundational (policy, principle) AS VALUES
+  ('privacy_impact_assessment', 1), ('cyber_accountability', 2), ('open_data', 3), ('dig_once', 4), ('ict_accessibility', 5);
+
+-- The members that owe a city's duties. The owner of a lone log says itself what it is.
+CREATE TEMP VIEW government AS
+  SELECT * FROM member_state s
+  WHERE NOT has_left AND ifnull(s.kind <> 'SECRETARIAT',
+    NOT EXISTS (SELECT 1 FROM member m WHERE m.city = s.city AND m.kind NOT LIKE '%GOVERNMENT'));
+
+-- The revisions that count. Copies of other people's registers never do, and a city's own imports do after the grace period.
+CREATE TEMP VIEW counted AS
+  SELECT r.* FROM as_of, deadline, record r
+  WHERE r.provenance = 'CITY_OWN' OR r.provenance = 'IMPORTED_BY_CITY'
+    AND (SELECT logged_on FROM record_revision WHERE subject = r.subject ORDER BY id LIMIT 1) < date(day, -grace || ' days');
+
+-- Records that stand, but whose text is erased or invalid. Erasing a record must not raise a score.
+CREATE TEMP VIEW unreadable AS SELECT * FROM counted WHERE stands AND body_state <> 'HELD';
+
+-- A city's description of itself. If it has several, the newest counts.
+CREATE TEMP VIEW profile AS SELECT * FROM member WHERE id IN (SELECT max(id) FROM member WHERE provenance = 'CITY_OWN' GROUP BY city);
+
+CREATE TEMP VIEW own_deployment AS SELECT * FROM deployment WHERE +id IN (SELECT id FROM counted);
+CREATE TEMP VIEW own_data_use AS SELECT * FROM data_use WHERE +id IN (SELECT id FROM counted);
+CREATE TEMP VIEW own_commitment AS SELECT * FROM commitment WHERE +id IN (SELECT id FROM counted);
+CREATE TEMP VIEW own_notice AS SELECT * FROM notice WHERE +id IN (SELECT id FROM counted);
+CREATE TEMP VIEW live_deployment AS SELECT * FROM own_deployment WHERE status IN ('PILOT', 'IN_USE');
+CREATE TEMP VIEW live_service AS
+  SELECT * FROM service WHERE ifnull(status, 'IN_USE') IN ('PILOT', 'IN_USE') AND +id IN (SELECT id FROM counted);
+CREATE TEMP VIEW personal_data_use AS SELECT * FROM own_data_use WHERE identifiability IN ('PSEUDONYMOUS', 'IDENTIFIABLE');
+
+-- Deployments at work that need an impact assessment.
+CREATE TEMP VIEW needs_pia AS
+  SELECT * FROM live_deployment d
+  WHERE senses_people <> 'NO' OR impact_class = 'HIGH' OR EXISTS (
+    SELECT 1 FROM link l CROSS JOIN data_use u ON u.subject = l.target
+    WHERE l.id = d.id AND l.field = 'data_uses' AND u.identifiability IN ('PSEUDONYMOUS', 'IDENTIFIABLE'));
+
+-- Each deployment with its completed assessments. A full one looks at privacy, and is more than a pre-scan.
+CREATE TEMP VIEW completed AS
+  SELECT x.deployment, a.id, a.city, a.subject, a.recommendation, a.valid_until,
+    a.kind IN ('PIA', 'DPIA', 'FRIA', 'IAMA', 'FRAIA', 'AIIA', 'AIA') AND NOT ifnull(a.threshold_only, 0) AS is_full,
+    row_number() OVER (PARTITION BY x.deployment ORDER BY a.completed_on DESC, a.id DESC) = 1 AS is_newest
+  FROM assessed x CROSS JOIN assessment a ON a.id = x.assessment
+  WHERE a.state = 'COMPLETED' AND a.provenance <> 'IMPORTED_BY_OTHERS';
+
+-- The earliest start that a city ever declared for a deployment or for one that it replaces, and when it first declared it.
+CREATE TEMP VIEW beginning AS
+  WITH RECURSIVE continues (subject, earlier) AS (
+    SELECT subject, subject FROM deployment
+    UNION
+    SELECT c.subject, l.target FROM as_of, continues c
+    CROSS JOIN record_revision r ON r.subject = c.earlier AND r.logged_on <= upto
+    CROSS JOIN link l ON l.id = r.id AND l.field = 'replaces')
+  SELECT c.subject, min(h.starts_on) AS starts_on, min(min(h.logged_on), day) AS declared_on
+  FROM as_of, continues c CROSS JOIN deployment_history h ON h.subject = c.earlier
+  GROUP BY c.subject;
+
+-- A city is not blamed for what began before its admission, if it declares that by catch_up_by.
+CREATE TEMP VIEW newcomer AS SELECT city, admitted_on, date(admitted_on, grace || ' days') AS catch_up_by FROM deadline, member_state;
+
+-- Every finding that the secretariat published about a city, in its first wording.
+CREATE TEMP VIEW told AS
+  SELECT r.id, r.city AS author, r.subject, f.about_city, f.rule_id, f.verdict, f.as_of AS found_on,
+    f.verdict IN ('MET', 'NOT_APPLICABLE') AS is_favourable,
+    ifnull(date(f.notified_on, tell || ' days') <= min(r.logged_on, day), 0) AS in_time
+  FROM as_of, deadline, finding_fields f CROSS JOIN record_revision r ON r.id = f.id CROSS JOIN city c ON c.city = r.city
+  WHERE c.kind = 'SECRETARIAT' AND f.type = 'OBLIGATION' AND r.revision = 1 AND r.logged_on <= upto;
+
+-- What the secretariat found last when it asked a city's node, within a year. Rules can't use the network themselves.
+CREATE TEMP VIEW checked AS
+  SELECT s.city, t.rule_id, t.verdict, max(t.id) AS id
+  FROM as_of, government s CROSS JOIN told t ON t.about_city = s.city
+  WHERE (t.is_favourable OR t.in_time) AND t.found_on >= date(day, '-365 days')
+    AND NOT EXISTS (SELECT 1 FROM record_revision WHERE subject = t.subject AND revision > 1 AND logged_on <= upto)
+  GROUP BY s.city, t.rule_id;
+
+-- Why a city is not ranked, whatever its marks. Without these, saying little would win.
+CREATE TEMP VIEW unranked AS
+  SELECT city, CASE
+    WHEN forked THEN 'FORKED'
+    WHEN has_left THEN 'LEFT'
+    WHEN witnessed AND ifnull(alive_on, '') < date(day, '-1 days') THEN 'SILENT_LOG'
+    WHEN EXISTS (SELECT 1 FROM profile p WHERE p.city = s.city AND p.membership <> 'FULL') THEN 'NOT_FULL'
+    WHEN NOT EXISTS (SELECT 1 FROM live_deployment d WHERE d.city = s.city) THEN 'NO_DEPLOYMENT'
+    END AS why
+  FROM as_of, member_state s;

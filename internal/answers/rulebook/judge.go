@@ -1,0 +1,327 @@
+package rulebook
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+)
+
+// Options configure a Judge.
+type Options struct {
+	// Limit is how long one member may take; default one minute. A member that takes longer is TooCostly.
+	Limit time.Duration
+	// Progress is called after each member.
+	Progress func(done, total uint64)
+}
+
+// Judge runs the rule book on an index. It keeps each account until that member's log or the secretariat's has changed. It
+// is safe for concurrent use, and judges one member at a time, so that strangers can keep at most one processor busy.
+type Judge struct {
+	index *index.Index
+	opts  Options
+	turn  chan struct{} // has an element while rules run
+
+	mu   sync.Mutex // guards the following
+	days map[string]map[string]*kept
+	used []string // the keys of days, the most recently used last
+}
+
+// kept is an account with the state of the index that it was computed from.
+type kept struct {
+	*Account
+	book        string    // its hash
+	own, others string    // see stamps
+	restUntil   time.Time // an impatient caller gets no new account before
+}
+
+const (
+	// keptDays limits the days whose accounts are kept.
+	keptDays = 6
+	// An account that took longer than cheap rests for rest times the excess. A large log that keeps changing would take
+	// all turns otherwise.
+	cheap = 200 * time.Millisecond
+	rest  = 10
+)
+
+var (
+	errTooMuch = errors.New("the log is too costly to judge")
+	// ErrBusy means that other callers kept the judge busy for longer than the caller's patience.
+	ErrBusy = errors.New("the rules are being run for others")
+)
+
+// New returns a judge of an index.
+func New(x *index.Index, opts Options) *Judge {
+	opts.Limit = cmp.Or(opts.Limit, time.Minute)
+	if opts.Progress == nil {
+		opts.Progress = func(_, _ uint64) {}
+	}
+	return &Judge{index: x, opts: opts, turn: make(chan struct{}, 1), days: map[string]map[string]*kept{}}
+}
+
+// hearing is what one snapshot of the index says about a day.
+type hearing struct {
+	Report
+	today  bool
+	cities []index.City
+	others string // the stamp of the secretariats' logs, whose findings rules may read
+	all    string // the stamp of all logs, whose disputes the secretariat's rules read
+}
+
+func hear(ctx context.Context, v *index.View) (*hearing, error) {
+	h := &hearing{Report: Report{Day: v.Day}, today: v.IsToday()}
+	logged, err := v.RuleBooks(ctx)
+	if err != nil {
+		return nil, err
+	}
+	h.Editions = editions(logged, v.Day)
+	if h.Book, err = inForce(h.Editions, v.Day); err != nil {
+		return nil, err
+	}
+	if h.cities, err = v.Cities(ctx); err != nil {
+		return nil, err
+	}
+	all := sha256.New()
+	for _, e := range logged {
+		fmt.Fprintln(all, e.Version, e.LoggedOn)
+	}
+	for i := range h.cities {
+		fmt.Fprintln(all, h.stamp(&h.cities[i]))
+		if h.cities[i].Secretariat {
+			h.others += h.stamp(&h.cities[i])
+		}
+	}
+	h.all = string(all.Sum(nil))
+	return h, nil
+}
+
+// stamp changes whenever a member's own rows do.
+func (h *hearing) stamp(c *index.City) string {
+	return fmt.Sprintln(h.today, c.Size, c.Root, readable(c), c.Incomplete, c.Void, c.Erased, c.InDoubt, c.Left)
+}
+
+// stamps returns the stamps of a member's own log, and of the other logs that its marks may depend on.
+func (h *hearing) stamps(c *index.City) (own, others string) {
+	if c.Secretariat {
+		return h.stamp(c), h.all
+	}
+	return h.stamp(c), h.others
+}
+
+func (j *Judge) hear(ctx context.Context, day string) (h *hearing, err error) {
+	err = j.index.Read(ctx, day, func(v *index.View) (err error) {
+		h, err = hear(ctx, v)
+		return err
+	})
+	return h, err
+}
+
+// Book returns the book in force on a day, and all that the registry had logged by then.
+func (j *Judge) Book(ctx context.Context, day string) (*Book, []Edition, error) {
+	h, err := j.hear(ctx, day)
+	if err != nil {
+		return nil, nil, err
+	}
+	return h.Book, h.Editions, nil
+}
+
+// Report returns the accounts of a day, which is understood as in index.Read. Today's include entries that no anchor covers
+// yet, so only a past day has the same bytes everywhere.
+//
+// If patience is not 0, Report begins no further member after that time, and the result may be stale or unfinished.
+func (j *Judge) Report(ctx context.Context, day string, patience time.Duration) (*Report, error) {
+	h, err := j.hear(ctx, day)
+	patient, cancel := withPatience(ctx, patience)
+	defer cancel()
+	for err == nil && patient.Err() == nil && len(j.due(h, patience != 0)) > 0 {
+		err = j.session(ctx, patient, h.Day, func(s *index.Session, now *hearing) error {
+			h = now
+			return j.judgeDue(ctx, patient, s, h, patience != 0)
+		})
+		if errors.Is(err, ErrBusy) || errors.Is(err, errTooMuch) { // The other members go on in a new session.
+			err = nil
+		}
+	}
+	if err = cmp.Or(err, ctx.Err()); err != nil {
+		return nil, err
+	}
+	accounts := j.kept(h.Day)
+	for i := range h.cities {
+		c := &h.cities[i]
+		k := accounts[c.ID]
+		if own, others := h.stamps(c); k == nil || k.book != h.Book.Hash {
+			k, h.Unfinished = &kept{Account: &Account{City: c.ID, Secretariat: c.Secretariat, Unranked: Unread}}, true
+		} else if k.own != own || k.others != others {
+			h.Stale = true
+		}
+		h.Accounts = append(h.Accounts, k.Account)
+	}
+	return &h.Report, nil
+}
+
+func withPatience(ctx context.Context, patience time.Duration) (context.Context, context.CancelFunc) {
+	if patience == 0 {
+		return context.WithCancel(ctx)
+	}
+	return context.WithTimeout(ctx, patience)
+}
+
+// session waits for the turn while patient lasts, and calls f with a session that knows the book's shared views.
+func (j *Judge) session(ctx, patient context.Context, day string, f func(*index.Session, *hearing) error) error {
+	select {
+	case j.turn <- struct{}{}:
+		defer func() { <-j.turn }()
+	case <-patient.Done():
+		return cmp.Or(ctx.Err(), ErrBusy)
+	}
+	return j.index.Session(ctx, day, func(s *index.Session) error {
+		h, err := hear(ctx, s.View)
+		if err != nil {
+			return err
+		}
+		if err = h.Book.define(ctx, s); err == nil {
+			err = f(s, h)
+		}
+		if errors.Is(err, index.ErrBadQuery) {
+			return fmt.Errorf("%w: %s", ErrBook, err.Error()) // It is not the caller's query.
+		}
+		return err
+	})
+}
+
+func (b *Book) define(ctx context.Context, s *index.Session) error {
+	if err := s.Define(ctx, b.Files[SharedFile]); err != nil {
+		return fmt.Errorf("%s: %w", SharedFile, err)
+	}
+	return nil
+}
+
+// due returns the members that need a new account. Those whose own log changed come first.
+func (j *Judge) due(h *hearing, mayRest bool) []*index.City {
+	var first, later []*index.City
+	accounts := j.kept(h.Day)
+	for i := range h.cities {
+		c := &h.cities[i]
+		switch own, others := h.stamps(c); {
+		case accounts[c.ID] == nil || accounts[c.ID].book != h.Book.Hash:
+			first = append(first, c)
+		case mayRest && time.Now().Before(accounts[c.ID].restUntil):
+		case accounts[c.ID].own != own:
+			first = append(first, c)
+		case accounts[c.ID].others != others:
+			later = append(later, c)
+		}
+	}
+	return append(first, later...)
+}
+
+func (j *Judge) judgeDue(ctx, patient context.Context, s *index.Session, h *hearing, mayRest bool) error {
+	due := j.due(h, mayRest)
+	for i, c := range due {
+		if i > 0 && patient.Err() != nil {
+			break
+		}
+		start := time.Now()
+		var a *Account
+		err := j.limited(ctx, func(ctx context.Context) (err error) {
+			a, err = h.Book.judge(ctx, s, c)
+			return err
+		})
+		if errors.Is(err, errTooMuch) {
+			a = &Account{City: c.ID, Secretariat: c.Secretariat, Unranked: TooCostly}
+		}
+		if a != nil && (err == nil || a.Unranked == TooCostly) {
+			own, others := h.stamps(c)
+			j.keep(h.Day, &kept{a, h.Book.Hash, own, others, time.Now().Add(rest * max(0, time.Since(start)-cheap))})
+		}
+		if err != nil {
+			return err
+		}
+		j.opts.Progress(uint64(i+1), uint64(len(due))) //nolint:gosec // not negative
+	}
+	return nil
+}
+
+// limited runs f within the limit for one member.
+func (j *Judge) limited(ctx context.Context, f func(context.Context) error) error {
+	limited, cancel := context.WithTimeout(ctx, j.opts.Limit)
+	defer cancel()
+	err := f(limited)
+	if err != nil && limited.Err() != nil {
+		return cmp.Or(ctx.Err(), errTooMuch)
+	}
+	return err
+}
+
+// kept returns the accounts that are kept for a day, by city.
+func (j *Judge) kept(day string) map[string]*kept {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	if i := slices.Index(j.used, day); i >= 0 {
+		j.used = append(slices.Delete(j.used, i, i+1), day)
+	}
+	return maps.Clone(j.days[day])
+}
+
+func (j *Judge) keep(day string, k *kept) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	if j.days[day] == nil {
+		j.days[day], j.used = map[string]*kept{}, append(j.used, day)
+	}
+	if j.days[day][k.City] = k; len(j.used) > keptDays {
+		oldest := 0
+		if j.used[0] == slices.Max(j.used) { // Today stays, whichever days strangers ask for.
+			oldest = 1
+		}
+		delete(j.days, j.used[oldest])
+		j.used = slices.Delete(j.used, oldest, oldest+1)
+	}
+}
+
+// Marks returns the marks of some members on a day, by one rule or else by all. It leaves out a member that can't be
+// judged. With patience, it returns ErrBusy if it could not begin in time.
+func (j *Judge) Marks(ctx context.Context, day string, cities []string, rule string, patience time.Duration) (out []Mark, err error) {
+	patient, cancel := withPatience(ctx, patience)
+	defer cancel()
+	err = j.session(ctx, patient, day, func(s *index.Session, h *hearing) error {
+		for _, c := range h.cities {
+			if k := j.kept(h.Day)[c.ID]; !slices.Contains(cities, c.ID) || !readable(&c) || k != nil && k.Unranked == TooCostly {
+				continue
+			}
+			err := j.limited(ctx, func(ctx context.Context) error {
+				return h.Book.eachRule(ctx, s, c.ID, rule, func(_ *Rule, marks []Mark) { out = append(out, marks...) })
+			})
+			if err != nil {
+				return fmt.Errorf("judging %s: %w", c.ID, err)
+			}
+		}
+		return nil
+	})
+	return out, err
+}
+
+// TellDays returns how many days before publishing a finding the secretariat must tell the city, by the book of a day.
+func (j *Judge) TellDays(ctx context.Context, day string) (days int, err error) {
+	err = j.session(ctx, ctx, day, func(s *index.Session, _ *hearing) error {
+		days, err = tellDays(ctx, s)
+		return err
+	})
+	return days, err
+}
+
+func tellDays(ctx context.Context, s *index.Session) (int, error) {
+	value, err := selectOne(ctx, s, tellQuery)
+	days, ok := value.(int64)
+	if err == nil && (!ok || days < 0 || days > 365) {
+		err = fmt.Errorf("%s: %w: deadline.tell must be 0 to 365 days", SharedFile, index.ErrBadQuery)
+	}
+	return int(days), err
+}

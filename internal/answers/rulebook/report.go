@@ -1,0 +1,136 @@
+package rulebook
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"slices"
+)
+
+// Report has the accounts of all members on one day.
+type Report struct {
+	Day      string
+	Book     *Book
+	Editions []Edition
+	Accounts []*Account // by city
+	// Stale says that some accounts are older than the index, and Unfinished that some are not computed yet. Only a caller
+	// with limited patience sees either.
+	Stale, Unfinished bool
+}
+
+// Account returns a member's account, or nil.
+func (r *Report) Account(city string) *Account {
+	if i, ok := slices.BinarySearchFunc(r.Accounts, city, func(a *Account, city string) int { return cmp.Compare(a.City, city) }); ok {
+		return r.Accounts[i]
+	}
+	return nil
+}
+
+// Duties returns what all members owe, by date. So the longest overdue comes first.
+func (r *Report) Duties() (out []Mark) {
+	for _, a := range r.Accounts {
+		out = append(out, a.Duties...)
+	}
+	slices.SortFunc(out, ByDate)
+	return out
+}
+
+// Overdue returns those of Duties that are overdue.
+func (r *Report) Overdue() []Mark {
+	return slices.DeleteFunc(r.Duties(), func(m Mark) bool { return m.Verdict != Overdue })
+}
+
+// Since divides the overdue duties of two days into those that are new, still open and no longer overdue. A member that
+// could not be judged on both days has no new and no settled duties.
+func (r *Report) Since(earlier *Report) (fresh, open, settled []Mark) {
+	keys := func(r *Report) map[string]bool {
+		all := map[string]bool{}
+		for _, m := range r.Overdue() {
+			all[m.Key()] = true
+		}
+		return all
+	}
+	then, now := keys(earlier), keys(r)
+	for _, m := range r.Overdue() {
+		if a := earlier.Account(m.City); then[m.Key()] || a != nil && !a.Judged() {
+			open = append(open, m)
+		} else {
+			fresh = append(fresh, m)
+		}
+	}
+	for _, m := range earlier.Overdue() {
+		if a := r.Account(m.City); !now[m.Key()] && a != nil && a.Judged() && a.Overdue <= MaxDuties {
+			settled = append(settled, m)
+		}
+	}
+	return fresh, open, settled
+}
+
+// Place is a city's row in the scorecard.
+type Place struct {
+	*Account
+	// Rank begins at 1, and cities with equal points share it. It is 0 if the city is not ranked, or if no rule of the principle applies.
+	Rank int
+}
+
+// Scorecard returns the cities in the order of their scores for a principle, or for all if that is 0. Those without a rank
+// come last.
+func (r *Report) Scorecard(principle int) (out []Place) {
+	points := map[string]int{}
+	for _, a := range r.Accounts {
+		if a.Secretariat {
+			continue
+		}
+		switch s := a.Score(principle); {
+		case a.Unranked != "":
+			points[a.City] = -2
+		case s.Checks == 0:
+			points[a.City] = -1
+		default:
+			points[a.City] = s.Points
+		}
+		out = append(out, Place{Account: a})
+	}
+	slices.SortStableFunc(out, func(a, b Place) int { return points[b.City] - points[a.City] })
+	for i := range out {
+		switch p := points[out[i].City]; {
+		case p < 0:
+		case i > 0 && p == points[out[i-1].City]:
+			out[i].Rank = out[i-1].Rank
+		default:
+			out[i].Rank = i + 1
+		}
+	}
+	return out
+}
+
+// Format returns the scorecard as the text that Hash is the SHA-256 of:
+//
+//	cityproof scorecard v1
+//	DAY
+//	HASH OF THE BOOK
+//	CITY POINTS/CHECKS … DIGEST OF ITS MARKS      for all principles and then for each; one line for each ranked city
+//
+// It names no heads, because logs grow while a past day stays the same.
+func (r *Report) Format() []byte {
+	b := fmt.Appendf(nil, "cityproof scorecard v1\n%s\n%s\n", r.Day, r.Book.Hash)
+	for _, a := range r.Accounts {
+		if a.Secretariat || a.Unranked != "" {
+			continue
+		}
+		b = append(b, a.City...)
+		for principle := range 1 + Principles {
+			s := a.Score(principle)
+			b = fmt.Appendf(b, " %d/%d", s.Points, s.Checks)
+		}
+		b = fmt.Appendf(b, " %s\n", a.Digest)
+	}
+	return b
+}
+
+// Hash identifies the scorecard, in lower-case hex.
+func (r *Report) Hash() string {
+	sum := sha256.Sum256(r.Format())
+	return hex.EncodeToString(sum[:])
+}

@@ -1,0 +1,117 @@
+package oversee
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/check"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/web"
+)
+
+// reporter holds the flags of alliance report.
+type reporter struct {
+	check.Register
+	lang, out   string
+	pdf, asJSON bool
+}
+
+// ReportCommand returns "cityproof alliance report".
+func ReportCommand(a *app.App) *cobra.Command {
+	var p reporter
+	cmd := &cobra.Command{
+		Use:   "report YEAR",
+		Short: "Write the year's account of all members",
+		Long: `Writes one HTML file that needs no server and prints well: the scores, what each
+member weakened and still owes, and how the secretariat kept its own duties.
+The current year is reported up to yesterday.` + check.AboutIndex,
+		Example: "  cityproof alliance report 2026 --pdf",
+		Args:    cobra.ExactArgs(1),
+	}
+	p.SourceFlags(cmd)
+	cmd.Flags().StringVar(&p.lang, "lang", "en", "`language`: "+strings.Join(words.Tags(), ", "))
+	cmd.Flags().StringVarP(&p.out, "out", "o", "", "HTML `file` (default: report-YEAR.html)")
+	cmd.Flags().BoolVar(&p.pdf, "pdf", false, "also print it, with an installed Chromium")
+	cmd.Flags().BoolVar(&p.asJSON, "json", false, "print the same as data, and write no file")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		year := args[0]
+		if _, err := time.Parse("2006", year); err != nil || year > yesterday(a)[:4] {
+			return app.Usage(fmt.Errorf("%q is not a year that has a finished day", year), "write it like "+yesterday(a)[:4])
+		}
+		if !slices.Contains(words.Tags(), p.lang) {
+			return app.Usage(fmt.Errorf("there is no language %q", p.lang), "they are "+strings.Join(words.Tags(), ", "))
+		}
+		p.AsOf, p.out = min(year+"-12-31", yesterday(a)), cmp.Or(p.out, "report-"+year+".html")
+		return use(cmd.Context(), a, &p.Register, func(r *register) error { return p.run(cmd.Context(), r) })
+	}
+	return cmd
+}
+
+func (p *reporter) run(ctx context.Context, r *register) error {
+	card, err := r.scorecard(ctx, p.AsOf, 0, nil)
+	if err != nil {
+		return err
+	}
+	if len(card.report.Accounts) == 0 {
+		return app.Usage(errors.New("the alliance had no members on "+p.AsOf), "name a later year")
+	}
+	if p.asJSON {
+		return cmp.Or(r.printYear(ctx, card), unjudged(card.report, ""))
+	}
+	opts := web.Options{Now: r.Now, City: r.logs[0].City}
+	if roster := r.logs[0].Roster; roster != nil {
+		opts.Root, opts.City = roster.Root, ""
+	}
+	file, err := web.New(r.index, opts).Year(ctx, p.lang, card.report)
+	if err != nil {
+		return err
+	}
+	if err := app.WriteFile(p.out, file); err != nil {
+		return err
+	}
+	r.Say("Wrote %s: %s, up to %s.", p.out, term.Count(len(card.report.Accounts), "member", "members"), p.AsOf)
+	if p.pdf {
+		pdf := strings.TrimSuffix(p.out, ".html") + ".pdf"
+		if err := app.PrintPDF(ctx, p.out, pdf); err != nil {
+			return err
+		}
+		r.Say("Wrote %s", pdf)
+	}
+	return unjudged(card.report, "")
+}
+
+// printYear prints the scorecard, the overdue duties, and each member's changes by effect.
+func (r *register) printYear(ctx context.Context, card *scorecard) error {
+	overdue, err := r.describe(ctx, card.report, card.report.Overdue())
+	if err != nil {
+		return err
+	}
+	changes, secretariat := map[string][]index.Count{}, map[string][]rulebook.Tally{}
+	err = r.index.Read(ctx, card.AsOf, func(v *index.View) error {
+		for _, account := range card.report.Accounts {
+			counts, err := v.ChangeFacets(ctx, index.ChangeQuery{City: account.City, Copied: new(false), Since: card.AsOf[:4] + "-01-01"})
+			if err != nil {
+				return err
+			}
+			if changes[account.City] = append([]index.Count{}, counts["effect"]...); account.Secretariat {
+				secretariat[account.City] = account.Tallies
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	return term.PrintJSON(r.Out, map[string]any{"scorecard": card, "overdue": overdue, "changes": changes, "secretariat": secretariat})
+}

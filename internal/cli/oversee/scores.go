@@ -1,0 +1,277 @@
+package oversee
+
+import (
+	"cmp"
+	"context"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/check"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+func scoresCommand(a *app.App) *cobra.Command {
+	var source check.Register
+	var city string
+	var principle int
+	var asJSON bool
+	cmd := &cobra.Command{
+		Use:   "scores",
+		Short: "Compute the scorecard, and compare it with the published one",
+		Long: `Prints the weighted share of checks that each city meets, by principle. With
+--city it shows each rule's part in one score.
+
+A past day gives the same scores on every machine. If members have published a
+scorecard of that day, this says whether it is the same; the exit code is 1 if
+the secretariat's is not.` + check.AboutIndex,
+		Example: "  cityproof scores --as-of 2026-09-30\n  cityproof scores --city nl-kanaalstad --principle 1",
+		Args:    cobra.NoArgs,
+	}
+	source.Flags(cmd)
+	cmd.Flags().StringVar(&city, "city", "", "explain the score of the city with this `id`")
+	cmd.Flags().IntVar(&principle, "principle", 0, "`n`: 1 privacy, 2 security, 3 standards, 4 promises, 5 fairness; 0 all")
+	cmd.Flags().BoolVar(&asJSON, "json", false, "print JSON; points are hundredths of a percent")
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		ctx := cmd.Context()
+		if principle < 0 || principle > rulebook.Principles {
+			return app.Usage(fmt.Errorf("there is no principle %d", principle), "give 0 to 5")
+		}
+		source.Only(city)
+		return use(ctx, a, &source, func(r *register) error {
+			if err := r.checkCity(ctx, source.AsOf, city); err != nil {
+				return err
+			}
+			card, err := r.scorecard(ctx, source.AsOf, principle, slices.DeleteFunc([]string{city}, func(id string) bool { return id == "" }))
+			switch {
+			case err != nil:
+				return err
+			case asJSON:
+				err = term.PrintJSON(a.Out, card)
+			case city != "":
+				card.explain(a, city, principle)
+			default:
+				card.print(a)
+			}
+			return cmp.Or(err, card.disagreement, unjudged(card.report, city))
+		})
+	}
+	cmd.AddCommand(publishScoresCommand(a))
+	return cmd
+}
+
+// Score implements check.Scorer.
+func Score(ctx context.Context, a *app.App, source *check.Register, members []string) (scores any, say func(), err error) {
+	start := time.Now()
+	if len(members) == 1 {
+		source.Only(members[0])
+	}
+	err = use(ctx, a, source, func(r *register) error {
+		indexed := time.Now()
+		card, err := r.scorecard(ctx, source.AsOf, 0, members)
+		if err != nil {
+			return err
+		}
+		a.Note("Building the index took %.1f s, and running the rules %.1f s.", indexed.Sub(start).Seconds(), time.Since(indexed).Seconds())
+		scores, say = card, func() {
+			card.print(a)
+			a.Say("")
+		}
+		return card.disagreement
+	})
+	return scores, say, err
+}
+
+// scorecard is the scores of one day.
+type scorecard struct {
+	AsOf     string `json:"as_of"`
+	RuleBook string `json:"rule_book"`
+	// SHA256 is empty for today, whose scores can still change.
+	SHA256    string      `json:"sha256,omitempty"`
+	Cities    []cityScore `json:"cities"`
+	Published []recount   `json:"published"`
+
+	report       *rulebook.Report
+	disagreement error // with the secretariat's scorecard
+}
+
+type cityScore struct {
+	City     string           `json:"city"`
+	Rank     int              `json:"rank,omitempty"`
+	Unranked string           `json:"not_ranked,omitempty"`
+	Scores   []rulebook.Score `json:"scores"` // for all principles, and then for each; none if they are void or unknown
+	Rules    []rulebook.Tally `json:"rules"`
+	Overdue  int              `json:"overdue"`
+	Digest   string           `json:"marks_sha256,omitempty"`
+	TreeSize uint64           `json:"tree_size"`
+	TreeRoot string           `json:"tree_root"`
+}
+
+// recount is a published scorecard of the same day.
+type recount struct {
+	Finding string `json:"finding"`
+	Same    bool   `json:"same"`
+}
+
+// scorecard computes the scores of some cities, or of all, in the order of a principle.
+func (r *register) scorecard(ctx context.Context, day string, principle int, cities []string) (*scorecard, error) {
+	report, err := r.judge.Report(ctx, day, 0)
+	if err != nil {
+		return nil, err
+	}
+	card := &scorecard{AsOf: report.Day, RuleBook: report.Book.Hash, Cities: []cityScore{}, Published: []recount{}, report: report}
+	var published []*index.Record
+	secretariats := map[string]bool{}
+	err = r.index.Read(ctx, "", func(v *index.View) error {
+		all, err := v.Cities(ctx)
+		heads := map[string]index.City{}
+		for _, c := range all {
+			heads[c.ID], secretariats[c.ID] = c, c.Secretariat
+		}
+		for _, p := range report.Scorecard(principle) {
+			if len(cities) == 0 || slices.Contains(cities, p.City) {
+				card.Cities = append(card.Cities, scoreOf(p, heads[p.City]))
+			}
+		}
+		if err == nil && report.Day < today(r.App) {
+			card.SHA256 = report.Hash()
+			published, _, err = v.Findings(ctx, index.FindingQuery{ScorecardOf: report.Day})
+		}
+		return err
+	})
+	for _, rec := range published {
+		card.Published = append(card.Published, recount{rec.Key(), hex.EncodeToString(rec.Body.GetFinding().GetScorecardSha256()) == card.SHA256})
+		if secretariats[rec.City] && card.disagreement == nil {
+			card.disagreement = r.compareScorecard(ctx, report, rec)
+		}
+	}
+	return card, err
+}
+
+func scoreOf(p rulebook.Place, head index.City) cityScore {
+	c := cityScore{p.City, p.Rank, p.Unranked, []rulebook.Score{}, append([]rulebook.Tally{}, p.Tallies...), p.Overdue, p.Digest, head.Size, head.Root.String()}
+	for principle := 0; principle <= rulebook.Principles && p.Judged() && p.Unranked != rulebook.Forked; principle++ {
+		c.Scores = append(c.Scores, p.Score(principle))
+	}
+	return c
+}
+
+func principleName(principle int) string {
+	return words.English().Text("duties.principle." + strconv.Itoa(principle))
+}
+
+func whyUnranked(code string) string {
+	if id := "duties.unranked." + code; words.English().Has(id) {
+		return words.English().Text(id)
+	}
+	return term.Line(code)
+}
+
+func (c *scorecard) print(a *app.App) {
+	rows := [][]string{{"", "", "all", "priv.", "secur.", "stand.", "prom.", "fair.", "checks"}}
+	for _, city := range c.Cities {
+		row := []string{"", city.City}
+		if city.Rank > 0 {
+			row[0] = strconv.Itoa(city.Rank)
+		}
+		for _, s := range city.Scores {
+			if row = append(row, "-"); s.Checks > 0 {
+				row[len(row)-1] = fmt.Sprintf("%3d%%", s.Points/100)
+			}
+		}
+		if len(city.Scores) > 0 {
+			rows = append(rows, append(row, strconv.Itoa(city.Scores[0].Checks)))
+		}
+	}
+	a.Say("Scores as of %s\n", c.AsOf)
+	term.Columns(a.Out, rows)
+	a.Say("")
+	for _, city := range c.Cities {
+		if city.Unranked != "" {
+			say(a, "%s is not ranked: %s.", city.City, whyUnranked(city.Unranked))
+		}
+	}
+	c.printHashes(a)
+}
+
+func (c *scorecard) printHashes(a *app.App) {
+	a.Say("rule book  %s", c.RuleBook)
+	if c.SHA256 == "" {
+		a.Say("Today's scores can still change. To compare with others, give --as-of.")
+		return
+	}
+	a.Say("scorecard  %s", c.SHA256)
+	for _, p := range c.Published {
+		a.Say("%s has %s.", p.Finding, map[bool]string{true: "the same scorecard", false: "ANOTHER scorecard"}[p.Same])
+	}
+}
+
+// explain prints each rule's part in one score.
+func (c *scorecard) explain(a *app.App, city string, principle int) {
+	account := c.report.Account(city)
+	s := account.Score(principle)
+	if account.Unranked != "" && !account.Secretariat {
+		say(a, "%s is not ranked: %s.", city, whyUnranked(account.Unranked))
+	}
+	if s.Checks == 0 || account.Unranked == rulebook.Forked || account.Secretariat {
+		a.Say("%s has no such score as of %s.", city, c.AsOf)
+		return
+	}
+	a.Say("%s scores %s%% (%s) as of %s.\n", city, rulebook.Percent(s.Points), principleName(principle), c.AsOf)
+	rows := [][]string{{"rule", "met", "weight", "costs", ""}}
+	for _, t := range account.Counting(principle) {
+		rows = append(rows, []string{t.Rule, fmt.Sprintf("%d of %d", t.Met, t.Checks), strconv.Itoa(t.Weight), rulebook.Percent(s.Cost(t)), c.report.Book.Rule(t.Rule).Title})
+	}
+	term.Table(a.Out, rows, a.Width())
+	a.Say("\nThe weighted percentages add up to %s, and the weights to %d.", rulebook.Percent(s.Sum), s.Weight)
+	a.Say("The records: cityproof findings --city %s --show failed", city)
+	c.printHashes(a)
+}
+
+func publishScoresCommand(a *app.App) *cobra.Command {
+	var p author
+	var day string
+	cmd := &cobra.Command{
+		Use:   "publish",
+		Short: "Put the fingerprint of a day's scorecard into your own log",
+		Long: `The secretariat does this to stand by its scores. Another member does it to
+confirm or contradict them with its own count.`,
+		Example: "  cityproof scores publish --as-of 2026-09-30",
+		Args:    cobra.NoArgs,
+	}
+	p.flags(cmd)
+	cmd.Flags().StringVar(&day, "as-of", "", "the `day` (default: yesterday)")
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		ctx := cmd.Context()
+		if day = cmp.Or(day, yesterday(a)); day >= today(a) {
+			return app.Usage(errors.New("only a day that is over can be counted again by others"), "give --as-of "+yesterday(a)+" or earlier")
+		}
+		return p.use(ctx, a, func(r *register) error {
+			card, err := r.scorecard(ctx, day, 0, nil)
+			if err != nil {
+				return err
+			}
+			card.print(a)
+			if slices.ContainsFunc(card.Published, func(c recount) bool { return c.Same && strings.HasPrefix(c.Finding, p.member+"/") }) {
+				a.Say("Nothing new to publish.")
+				return nil
+			}
+			f := &declarationv1.Finding{Type: declarationv1.FindingType_FINDING_TYPE_SCORECARD.Enum()}
+			f.ScorecardSha256, _ = hex.DecodeString(card.SHA256) // It is hex.
+			a.Say("")
+			return p.Send(ctx, a, p.dir, "scores", day, findingBody(card.report, f, "The scores of "+day+"."))
+		})
+	}
+	return cmd
+}

@@ -1,0 +1,245 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/alliance/evidence"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+const (
+	// meetingDays is how far back the board looks unless the address names a day.
+	meetingDays = 28
+	// soonDays is how far ahead it looks.
+	soonDays = 30
+	// boardRows limits each table of the board.
+	boardRows = 40
+	// disputeRule is the rule whose marks are disputes.
+	disputeRule = "S-04"
+)
+
+type boardPage struct {
+	Since       string
+	Decisions   []decision
+	Movements   []movement
+	Overdue     []lateGroup
+	MoreOverdue int
+	Punctual    words.Phrase
+	Soon        []*duty
+	Weakened    []*change
+	AllWeakened link
+	Forks       []fork
+	Disputes    []*dispute
+	Secretariat []secretariatDuty
+}
+
+// decision is something that the meeting must decide.
+type decision struct {
+	link
+	Why words.Phrase
+}
+
+// movement is the overdue duties that are new, still open or settled.
+type movement struct {
+	Class  string
+	Name   words.Phrase
+	Blocks []struct{} // one for each duty
+	Cities words.Phrase
+}
+
+// lateGroup is one member's overdue duties under one rule.
+type lateGroup struct {
+	*duty   // the longest overdue
+	Member  member
+	Count   int
+	Percent int
+}
+
+// fork is a member whose log signed two histories. Heads is nil if this site does not hold the proof.
+type fork struct {
+	member
+	Heads []evidence.SignedHead
+}
+
+// dispute is a city's objection that waits for an answer.
+type dispute struct {
+	*duty
+	Member  member
+	Finding link
+	Says    link
+}
+
+type secretariatDuty struct {
+	link
+	State  words.Phrase
+	Failed bool
+}
+
+func (v *visit) since() (string, error) {
+	since := cmp.Or(v.Param("since"), rulebook.AddDays(v.Day, -meetingDays))
+	if !isDay(since) {
+		return "", v.badRequest("pages.error.date", "name", "since")
+	}
+	if since >= v.Day {
+		return "", v.badRequest("duties.board.error", "date", v.Date(v.Day))
+	}
+	return since, nil
+}
+
+func (v *visit) prepareBoard(ctx context.Context) error {
+	since, err := v.since()
+	if err == nil {
+		err = v.needReport(ctx)
+	}
+	if err == nil {
+		v.earlier, err = v.reportOf(ctx, since, patience)
+	}
+	return err
+}
+
+func (v *visit) board(ctx context.Context) (*page, error) {
+	overdue := v.report.Overdue()
+	fresh, open, settled := v.report.Since(v.earlier)
+	data := &boardPage{Since: v.earlier.Day, Forks: v.forks(), Secretariat: v.secretariatDuties()}
+	data.Movements = []movement{v.movement("new", fresh), v.movement("open", open), v.movement("settled", settled)}
+	soon := slices.DeleteFunc(v.report.Duties(), func(m rulebook.Mark) bool {
+		return m.Verdict == rulebook.Overdue || m.Rule == disputeRule || m.DueOn > rulebook.AddDays(v.Day, soonDays)
+	})
+	var err error
+	if data.Soon, err = v.duties(ctx, first(soon, pageRows)); err != nil {
+		return nil, err
+	}
+	weakened := index.ChangeQuery{Effect: weakens, Copied: new(false), Since: rulebook.AddDays(data.Since, 1)}
+	total := 0
+	if data.Weakened, total, err = v.changeLines(ctx, weakened, 6); err != nil {
+		return nil, err
+	}
+	data.AllWeakened = link{v.Say("pages.changes.title", "n", total), v.Link("/changes", "effect", weakens, "since", weakened.Since)}
+	if err := cmp.Or(v.addOverdue(ctx, data, overdue), v.addDisputes(ctx, data)); err != nil {
+		return nil, err
+	}
+	data.Decisions = v.decisions(data)
+	lede := v.Say("duties.board.lede", "n", len(v.earlier.Overdue()), "date", v.Date(data.Since))
+	return &page{Template: "board", Title: v.Say("duties.title.late", "n", len(overdue)), Lede: lede, Data: data}, nil
+}
+
+func (v *visit) movement(class string, marks []rulebook.Mark) movement {
+	var cities []words.Phrase
+	for _, c := range countBy(marks, func(m rulebook.Mark) string { return m.City }) {
+		cities = append(cities, join("\u00a0", v.cityName(c.Value), words.Plain("("+v.Number(c.N)+")")))
+	}
+	const maxBlocks = 200
+	return movement{class, v.Say("duties.board."+class, "count", len(marks)), make([]struct{}, min(len(marks), maxBlocks)), v.some(cities, 8)}
+}
+
+// addOverdue groups the overdue duties by member and rule. The member that is longest overdue comes first.
+func (v *visit) addOverdue(ctx context.Context, data *boardPage, overdue []rulebook.Mark) error {
+	var longest []rulebook.Mark
+	counts, order := map[[2]string]int{}, map[string]int{}
+	for _, m := range overdue {
+		if counts[[2]string{m.City, m.Rule}]++; counts[[2]string{m.City, m.Rule}] == 1 {
+			longest = append(longest, m)
+		}
+		order[m.City] = cmp.Or(order[m.City], len(order)+1)
+	}
+	data.MoreOverdue, longest = max(0, len(longest)-boardRows), first(longest, boardRows)
+	slices.SortStableFunc(longest, func(a, b rulebook.Mark) int { return order[a.City] - order[b.City] })
+	rows, err := v.duties(ctx, longest)
+	for _, d := range rows {
+		share := percent(float64(rulebook.DaysBetween(d.DueOn, v.Day)), float64(rulebook.DaysBetween(overdue[0].DueOn, v.Day)))
+		data.Overdue = append(data.Overdue, lateGroup{d, v.member(d.City), counts[[2]string{d.City, d.Rule}], share})
+	}
+	var punctual []words.Phrase
+	for _, m := range v.allMembers() {
+		if a := v.report.Account(m.ID); a != nil && a.Judged() && a.Overdue == 0 {
+			punctual = append(punctual, m.Link.Text)
+		}
+	}
+	data.Punctual = v.some(punctual, 30)
+	return err
+}
+
+func (v *visit) addDisputes(ctx context.Context, data *boardPage) error {
+	waiting := slices.DeleteFunc(v.report.Duties(), func(m rulebook.Mark) bool { return m.Rule != disputeRule })
+	rows, err := v.duties(ctx, first(waiting, boardRows))
+	if err != nil {
+		return err
+	}
+	for _, d := range rows {
+		records, err := v.view.ByID(ctx, d.Because...)
+		if err != nil {
+			return err
+		}
+		row := &dispute{duty: d}
+		for _, r := range records {
+			if r.Key() == d.About {
+				row.Member, row.Says = v.member(r.City), link{v.Quote(v.noticeText(r)), v.recordLink(r).Href}
+			} else if row.Finding, err = v.findingLink(ctx, r); err != nil {
+				return err
+			}
+		}
+		data.Disputes = append(data.Disputes, row)
+	}
+	return nil
+}
+
+// decisions are chosen by rule, so that nobody picks them: proven forks, the two cities that are longest overdue, and the
+// secretariat's own late answers.
+func (v *visit) decisions(data *boardPage) (out []decision) {
+	for _, f := range data.Forks {
+		out = append(out, decision{link{v.Say("duties.decide.fork", "city", f.Link.Text), "#fork-" + f.ID}, v.Say("duties.decide.fork.why")})
+	}
+	asked := map[string]bool{}
+	for _, g := range data.Overdue {
+		if len(asked) < 2 && !asked[g.City] && !g.Member.Secretariat {
+			asked[g.City] = true
+			out = append(out, decision{link{v.Say("duties.decide.late", "city", g.Member.Link.Text, "duty", g.Title), g.Href}, join(" · ", g.Thing, g.State)})
+		}
+	}
+	for _, d := range first(data.Disputes, 5) {
+		if d.Late() {
+			out = append(out, decision{link{v.Say("duties.decide.dispute", "city", d.Member.Link.Text), "#disputes"}, join(" · ", d.Says.Text, d.State)})
+		}
+	}
+	return out
+}
+
+func (v *visit) forks() (out []fork) {
+	for _, m := range v.allMembers() {
+		if !m.InDoubt {
+			continue
+		}
+		f := fork{member: m}
+		if v.site.opts.Fork != nil {
+			if proof := v.site.opts.Fork(m.Origin); proof != nil {
+				f.Heads = proof.Heads[:]
+			}
+		}
+		out = append(out, f)
+	}
+	return out
+}
+
+// secretariatDuties says how the secretariat keeps each of its rules.
+func (v *visit) secretariatDuties() (out []secretariatDuty) {
+	for _, a := range v.report.Accounts {
+		for _, r := range v.report.Book.Rules {
+			t := a.Tally(r.ID)
+			if !a.Secretariat || !a.Judged() || !r.ForSecretariat() && t.Met == t.Checks {
+				continue
+			}
+			d := secretariatDuty{link{v.RuleTitle(r.ID), v.Link("/rules/"+r.ID, "city", a.City)}, v.Say("duties.kept", "count", t.Met, "total", t.Checks), t.Met < t.Checks}
+			if t.Checks == 0 {
+				d.State = v.Say("duties.kept.nothing")
+			} else if t.Unknown > 0 {
+				d.State = join(" · ", d.State, v.Say("duties.kept.unknown", "count", t.Unknown))
+			}
+			out = append(out, d)
+		}
+	}
+	return out
+}

@@ -1,0 +1,111 @@
+package web
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+
+	ics "github.com/arran4/golang-ical"
+
+	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+)
+
+const office = "xx-office"
+
+// finding returns a finding that the town's drone is overdue.
+func finding(told string) string {
+	return `finding {type: FINDING_TYPE_OBLIGATION rule_id: "O-01" about {city: "` + town + `" subject: "dep/2"} verdict: VERDICT_OVERDUE notified_on: "` + told + `"}`
+}
+
+// notice returns a notice about an entry of another log.
+func (w *world) notice(kind, city string, entry int, text string) string {
+	leaf := proof.LeafHash(w.Logs[city].Entries[entry])
+	return fmt.Sprintf(`notice {type: NOTICE_TYPE_%s text %s about_ref {leaf: %+q}}`, kind, english(text), leaf[:])
+}
+
+// overdueDrone admits a secretariat, which finds that a drone has no assessment. It returns the entry of that finding.
+func (w *world) overdueDrone() int {
+	w.Admit(alliancetest.NewCity(w.t, office).Edit(func(m *registryv1.Member) { m.Kind = registryv1.MemberKind_MEMBER_KIND_SECRETARIAT.Enum() }))
+	w.square()
+	w.say(town+"/dep/2", declaration.Publish, `deployment {name `+english("Harbour drone")+` status: STATUS_IN_USE senses_people: SENSES_PEOPLE_YES
+		parties {name: "Sky Ltd" role: PARTY_ROLE_VENDOR} exemption {ground: EXEMPTION_GROUND_NOT_YET_ASSESSED review_on: "2026-11-30"}}`)
+	entry := w.say(office+"/fin/1", declaration.Publish, finding("2026-11-01"))
+	w.endDay()
+	return entry
+}
+
+func TestSecretariatSeesWhatIsLateAndWhatItOwes(t *testing.T) {
+	w := newWorld(t)
+	found := w.overdueDrone()
+	disputed := w.say(town+"/not/1", declaration.Publish, w.notice("DISPUTE", office, found, "It never flew."))
+	w.endDay()
+	w.Now = w.Now.AddDate(0, 0, 32)
+	w.endDay()
+	board := w.get("/", ok).says("31 days late").click("Board for the meeting").says(
+		"3 duties are overdue", "On 3 December 2026 there was 1.", "2 new", "1 still open", "0 settled",
+		"Remind Kanaalstad: Assess the impact", "Answer the dispute of Kanaalstad", "“It never flew.” · 4 days late", "Answer a disputeMet: 0 of 1")
+	board.click("Remind Kanaalstad").says("Harbour drone", "Was due 30 November 2026", "Logged by Kanaalstad on 26 November 2026", "Not checked yet", "NOT_YET_ASSESSED")
+
+	w.say(office+"/not/1", declaration.Publish, w.notice("DECISION", town, disputed, "It is declared as in use."))
+	day := w.endDay()
+	w.get("/board?since=2026-12-30", ok).says("1 settled", "No dispute waits", "Answer a disputeMet: 0 of 1")
+	w.get("/findings", ok).says("Kanaalstad: Assess the impact · Harbour drone · overdue", "By the secretariat", "“It never flew.”", "“It is declared as in use.”").lacks("Void")
+	w.get("/board?since="+day+"&as_of="+day, http.StatusBadRequest)
+	w.get("/board?since=yesterday", http.StatusBadRequest)
+}
+
+func TestFindingsSayWhoseTheyAre(t *testing.T) {
+	w := newWorld(t)
+	w.overdueDrone()
+	w.say(office+"/fin/2", declaration.Publish, finding("2026-11-26"))
+	w.say("xx-secretariat/fin/1", declaration.Publish, finding("2026-11-01")) // The registry has this member as a city.
+	w.endDay()
+	page := w.get("/findings", ok).says("3 findings", "Void: the city was not told in time.", "not of the secretariat · 27 November 2026 · xx-secretariat/fin/1")
+	if n := strings.Count(page.Body.String(), "Void:"); n != 1 {
+		t.Errorf("%d findings are void, want 1", n)
+	}
+}
+
+func TestScoreLeadsDownToTheProof(t *testing.T) {
+	w := newWorld(t)
+	w.overdueDrone()
+	why := w.get("/scores", ok).says("Kanaalstad scores", "It declares no system in use").
+		click("Kanaalstad").click("Transparency and privacy").says("Why Kanaalstad has", "cityproof scores --city nl-kanaalstad --principle 1 --as-of")
+	why.click("Assess the impact").click("Harbour drone").says("has a completed impact assessment", "Logged by Kanaalstad", "Not checked yet").
+		click("The query behind this rule").says("FROM as_of, needs_pia")
+	for _, query := range []string{"principle=6", "principle=-1", "city=" + town + "&rule=O-99"} {
+		w.get("/scores?"+query, http.StatusBadRequest)
+	}
+	w.get("/rules/O-99", http.StatusNotFound)
+	w.get("/scores.ics", http.StatusNotFound)
+	w.get("/overdue.sql", http.StatusNotFound)
+}
+
+func TestUnreadLogIsNotCalledPunctual(t *testing.T) {
+	w := newWorld(t)
+	w.endDay(town)
+	w.get("/board", ok).says("Nothing is known about what City of kanaalstad owes").lacks("kanaalstad</bdi> and", "kanaalstad</bdi>, ")
+	w.get("/scores", ok).says("Its log could not be read")
+}
+
+func TestCalendarAndFeedFollowAnySearch(t *testing.T) {
+	w := newWorld(t)
+	w.overdueDrone()
+	for query, want := range map[string]int{"": 3, "city=" + town: 3, "city=jp-minato": 0, "rule=O-01": 1, "q=drone": 1, "party=Sky+Ltd": 1, "watch=face+recognition": 1} {
+		calendar, err := ics.ParseCalendar(w.get("/overdue.ics?"+query, ok).Body)
+		if err != nil {
+			t.Fatal(err)
+		}
+		feed := w.get("/overdue.atom?due=all&"+query, ok).Body.String()
+		if events, entries := len(calendar.Events()), strings.Count(feed, "<entry>"); events != want || entries != want {
+			t.Errorf("?%s gives %d events and %d entries, want %d", query, events, entries, want)
+		}
+	}
+	if body := w.get("/overdue.ics?q=drone", ok).Body.String(); !strings.Contains(body, "\r\nDTSTART;VALUE=DATE:20261130\r\nSUMMARY:Kanaalstad: Assess the impact – Harbour drone\r\n") {
+		t.Errorf("the calendar lacks the drone's day:\n%s", body)
+	}
+}

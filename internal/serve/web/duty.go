@@ -1,0 +1,270 @@
+package web
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/register/vocabulary"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+const (
+	// judgingLimit is how long the rules may take for one member.
+	judgingLimit = 5 * time.Second
+	// patience is how long a page about duties waits for the rules, and glance how long one that can do without them.
+	patience = 3 * time.Second
+	glance   = 300 * time.Millisecond
+)
+
+// wait returns how long the visit may wait for the judge. An archive and a report wait as long as it takes.
+func (v *visit) wait(d time.Duration) time.Duration {
+	if v.site.archived {
+		return 0
+	}
+	return d
+}
+
+// reportOf returns the accounts of a day. What the judge has computed is kept, so a reader who is told to come back gets further.
+func (v *visit) reportOf(ctx context.Context, day string, d time.Duration) (*rulebook.Report, error) {
+	r, err := v.site.judge.Report(ctx, day, v.wait(d))
+	if err != nil {
+		return nil, err
+	}
+	if v.provisional = v.provisional || r.Stale || r.Unfinished; r.Unfinished {
+		return nil, rulebook.ErrBusy
+	}
+	return r, nil
+}
+
+// needReport prepares a page about duties.
+func (v *visit) needReport(ctx context.Context) (err error) {
+	v.report, err = v.reportOf(ctx, v.AsOf, patience)
+	return err
+}
+
+// wantReport prepares a page that can leave the duties out.
+func (v *visit) wantReport(ctx context.Context) (err error) {
+	if v.report, err = v.reportOf(ctx, v.AsOf, glance); errors.Is(err, rulebook.ErrBusy) || errors.Is(err, rulebook.ErrBook) {
+		return nil
+	}
+	return err
+}
+
+// loadMarks prepares a page that shows one member's marks by one rule.
+func (v *visit) loadMarks(ctx context.Context, city, rule string) (err error) {
+	v.marks, err = v.site.judge.Marks(ctx, v.AsOf, []string{city}, rule, v.wait(patience))
+	slices.SortFunc(v.marks, rulebook.ByUrgency)
+	return err
+}
+
+// ruleText translates a rule's words. An alliance's own wording has no translation, and stays as it is.
+func (v *visit) ruleText(id, text string) words.Phrase {
+	if words.English().Has(id) && words.English().Text(id) == text {
+		return v.Say(id)
+	}
+	return words.Own(text, "")
+}
+
+// RuleTitle returns the short name of a rule, or its id if the book has no such rule.
+func (v *visit) RuleTitle(id string) words.Phrase {
+	if r := v.report.Book.Rule(id); r != nil {
+		return v.ruleText("rule."+id, r.Title)
+	}
+	return shorten(words.Own(id, ""), briefChars)
+}
+
+// RuleSentence returns what a rule demands.
+func (v *visit) RuleSentence(r *rulebook.Rule) words.Phrase {
+	return v.ruleText("rule."+r.ID+".text", r.Sentence)
+}
+
+// principleName returns the name of a principle, or of all for 0.
+func (v *visit) principleName(principle int) words.Phrase {
+	if principle == 0 {
+		return v.Say("duties.principle.all")
+	}
+	code := vocabulary.Terms(vocabulary.GSCAPrinciple)[principle-1].Code
+	return capital(v.Term(&declarationv1.Term{Scheme: declarationv1.Scheme_SCHEME_GSCA_PRINCIPLE.Enum(), Code: &code}))
+}
+
+// duty is a mark in words.
+type duty struct {
+	rulebook.Mark
+	link               // who owes what; it leads to the mark's proof
+	Title words.Phrase // of the rule
+	Thing words.Phrase // what it is about
+	State words.Phrase // how late it is, how soon it is due, or else its verdict
+	Said  words.Phrase // its verdict
+	Due   words.Phrase
+}
+
+// Late reports whether the duty is overdue.
+func (d *duty) Late() bool { return d.Verdict == rulebook.Overdue }
+
+// VerdictAndDate is like State, but keeps the verdict of a duty that is not due yet.
+func (d *duty) VerdictAndDate() words.Phrase {
+	if d.Late() {
+		return d.State
+	}
+	return join(" · ", d.Said, d.Due)
+}
+
+func (v *visit) markAddress(m *rulebook.Mark) string {
+	return v.Link("/rules/"+m.Rule, "city", m.City, "about", m.About) + "#proof-of"
+}
+
+func (v *visit) duty(ctx context.Context, m rulebook.Mark) (*duty, error) {
+	d := &duty{Mark: m, Title: v.RuleTitle(m.Rule), Said: label(v.EnumName("VERDICT_" + string(m.Verdict)))}
+	if m.Verdict == rulebook.NotApplicable && m.Owed(v.Day) {
+		d.Said = v.Say("duties.not_due")
+	}
+	d.State = d.Said
+	d.link = link{v.Say("pages.pair", "name", v.cityName(m.City), "value", d.Title), v.markAddress(&m)}
+	switch days := rulebook.DaysBetween(v.Day, m.DueOn); {
+	case m.DueOn == "":
+	case d.Late():
+		d.State, d.Due = v.Say("duties.late", "n", -days), v.Say("duties.was_due", "date", v.Date(m.DueOn))
+	case days >= 0:
+		d.State, d.Due = v.Say("duties.coming", "n", days), v.Say("duties.due", "date", v.Date(m.DueOn))
+	case m.Verdict.Failed():
+		d.Due = v.Say("duties.was_due", "date", v.Date(m.DueOn))
+	}
+	var err error
+	d.Thing, err = v.thing(ctx, &m)
+	return d, err
+}
+
+func (v *visit) duties(ctx context.Context, marks []rulebook.Mark) ([]*duty, error) {
+	out := make([]*duty, len(marks))
+	for i, m := range marks {
+		var err error
+		if out[i], err = v.duty(ctx, m); err != nil {
+			return nil, err
+		}
+	}
+	return out, nil
+}
+
+// thing names what a mark is about.
+func (v *visit) thing(ctx context.Context, m *rulebook.Mark) (words.Phrase, error) {
+	key, part := m.Record()
+	if key == "" {
+		if _, ok := vocabulary.Lookup(vocabulary.GSCAPolicy, m.About); ok {
+			return capital(v.Term(&declarationv1.Term{Scheme: declarationv1.Scheme_SCHEME_GSCA_POLICY.Enum(), Code: &m.About})), nil
+		}
+		return v.facetValue("watch", m.About), nil
+	}
+	name := words.Own(key, "")
+	r, err := v.view.Record(ctx, key)
+	if err == nil {
+		name = v.recordName(r)
+	} else if !errors.Is(err, index.ErrNotFound) { // A city can list a complaint about a record that it does not have.
+		return nil, err
+	}
+	if city, _, _ := strings.Cut(key, "/"); city != m.City {
+		name = v.Say("pages.pair", "name", v.cityName(city), "value", v.Quote(name))
+	}
+	switch id := "duties.part." + m.Rule; {
+	case part == "":
+		return name, nil
+	case !v.Has(id):
+		return join(" · ", name, words.Own(part, "")), nil
+	case isDay(part):
+		return v.Say(id, "record", name, "part", v.Date(part)), nil
+	default:
+		return v.Say(id, "record", name, "part", part), nil
+	}
+}
+
+var dutyColumns = []string{"city", "name", "rule", "duty", "about", "thing", "verdict", "due_on", "days_late"}
+
+func (v *visit) dutyItem(d *duty) item {
+	it := item{
+		id: fmt.Sprintln(d.Key(), d.Verdict, d.DueOn), link: link{join(" – ", d.Text, d.Thing), d.Href},
+		summary: join(" · ", d.Said, d.Due),
+		cells:   []any{d.City, v.cityName(d.City).String(), d.Rule, d.Title.String(), d.About, d.Thing.String(), string(d.Verdict), nil, nil},
+	}
+	if d.DueOn != "" {
+		it.cells[7] = d.DueOn
+	}
+	if d.Owed(v.Day) {
+		it.event = &event{d.Key(), d.DueOn}
+	}
+	if d.Late() {
+		it.cells[8] = rulebook.DaysBetween(d.DueOn, v.Day)
+		it.updated, _ = time.Parse(time.DateOnly, rulebook.AddDays(d.DueOn, 1))
+	}
+	return it
+}
+
+// dutyList returns the part of some marks that the address asks for.
+func (v *visit) dutyList(ctx context.Context, marks []rulebook.Mark) ([]*duty, *list, error) {
+	rows, l, err := paginate(v, func(offset, limit int) ([]*duty, int, error) {
+		rows, err := v.duties(ctx, first(marks[min(offset, len(marks)):], limit))
+		return rows, len(marks), err
+	})
+	if err != nil {
+		return nil, nil, err
+	}
+	l.columns, l.dated = dutyColumns, true
+	for _, d := range rows {
+		l.items = append(l.items, v.dutyItem(d))
+	}
+	return rows, l, nil
+}
+
+// grounds is one mark with the entries that it rests on.
+type grounds struct {
+	*duty
+	Entries []entryLine
+	Sources []*index.Record // those that a browser can check
+}
+
+type entryLine struct {
+	link
+	Place words.Phrase
+}
+
+// groundsOf returns the grounds of the mark in v.marks that the parameter "about" names, or else of the first. It returns
+// nil if there is none.
+func (v *visit) groundsOf(ctx context.Context) (*grounds, error) {
+	i := slices.IndexFunc(v.marks, func(m rulebook.Mark) bool { return !v.query.Has("about") || m.About == v.Param("about") })
+	if i < 0 {
+		return nil, nil
+	}
+	d, err := v.duty(ctx, v.marks[i])
+	if err != nil {
+		return nil, err
+	}
+	records, err := v.view.ByID(ctx, d.Because...)
+	g := &grounds{duty: d}
+	for _, r := range records {
+		to := link{v.recordName(r), v.Link("/records/"+r.Key(), "revision", fmt.Sprint(r.Revision))}
+		g.Entries = append(g.Entries, entryLine{to, v.Say("duties.entry", "city", v.cityName(r.City), "date", v.Date(dayOf(r)), "entry", r.Index)})
+		if r.Body != nil {
+			g.Sources = append(g.Sources, r)
+		}
+	}
+	return g, err
+}
+
+// Unjudged names the members of which nothing is known, so that an empty list does not speak for them.
+func (v *visit) Unjudged() words.Phrase {
+	var names []words.Phrase
+	for _, a := range v.report.Accounts {
+		if !a.Judged() && (!v.query.Has("city") || slices.Contains(v.query["city"], a.City)) {
+			names = append(names, v.cityName(a.City))
+		}
+	}
+	if names == nil {
+		return nil
+	}
+	return v.Say("duties.unjudged", "cities", v.some(names, 8))
+}

@@ -1,0 +1,140 @@
+package web
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// tellRule is the rule whose marks say which of the secretariat's findings are void.
+const tellRule = "S-02"
+
+// published is a finding with what became of it.
+type published struct {
+	link
+	Whose   words.Phrase
+	Void    words.Phrase // why it does not count
+	Replies []link
+	Check   link // the same on this site
+}
+
+func (v *visit) prepareFindings(ctx context.Context) error {
+	if err := v.needReport(ctx); err != nil {
+		return err
+	}
+	i := slices.IndexFunc(v.report.Accounts, func(a *rulebook.Account) bool { return a.Secretariat })
+	if i < 0 || v.report.Book.Rule(tellRule) == nil {
+		return nil
+	}
+	return v.loadMarks(ctx, v.report.Accounts[i].City, tellRule)
+}
+
+func (v *visit) findings(ctx context.Context) (*page, error) {
+	if err := v.checkCities(v.query["city"]...); err != nil {
+		return nil, err
+	}
+	var rows []*published
+	items, l, err := paginate(v, func(offset, limit int) (items []item, total int, err error) {
+		records, total, err := v.view.Findings(ctx, index.FindingQuery{About: v.Param("city"), Offset: offset, Limit: limit})
+		if err != nil {
+			return nil, 0, err
+		}
+		rows = nil
+		for _, r := range records {
+			p, err := v.published(ctx, r)
+			if err != nil {
+				return nil, 0, err
+			}
+			f := r.Body.GetFinding()
+			rows, items = append(rows, p), append(items, item{
+				id: fmt.Sprint(r.Leaf, len(p.Replies)), link: p.link, summary: join(" · ", p.Whose, p.Void), updated: r.LoggedAt,
+				cells: []any{r.Key(), r.City, f.GetAbout().GetCity(), f.GetRuleId(), f.GetAbout().GetSubject(), verdictOf(f), f.GetAsOf(), f.GetNotifiedOn(), p.Void.String()},
+			})
+		}
+		return items, total, nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	l.columns, l.items = []string{"finding", "by", "city", "rule", "subject", "verdict", "as_of", "told_on", "void"}, items
+	return &page{Template: "findings", Title: v.Say("duties.findings.title", "n", l.Total), Lede: v.Say("duties.findings.lede"), List: l, Data: rows}, nil
+}
+
+func verdictOf(f *declarationv1.Finding) string {
+	if f.GetVerdict() == 0 {
+		return ""
+	}
+	return strings.TrimPrefix(f.GetVerdict().String(), "VERDICT_")
+}
+
+// findingLink says what a finding found.
+func (v *visit) findingLink(ctx context.Context, r *index.Record) (link, error) {
+	f, to := r.Body.GetFinding(), v.recordLink(r)
+	if f.GetType() == declarationv1.FindingType_FINDING_TYPE_SCORECARD && isDay(f.GetAsOf()) {
+		to.Text = v.Say("duties.findings.scorecard", "date", v.Date(f.GetAsOf()))
+	}
+	city := f.GetAbout().GetCity()
+	if _, known := v.members[city]; !known {
+		return to, nil
+	}
+	m := rulebook.Mark{City: city, Rule: f.GetRuleId()}
+	if _, err := declaration.ParseSubject(f.GetAbout().GetSubject()); err == nil {
+		m.About = city + "/" + f.GetAbout().GetSubject()
+	}
+	thing, err := v.thing(ctx, &m)
+	to.Text = join(" · ", v.Say("pages.pair", "name", v.cityName(city), "value", v.RuleTitle(m.Rule)), thing, words.Plain(v.Enum(f.GetVerdict())))
+	return to, err
+}
+
+func (v *visit) noticeText(r *index.Record) words.Phrase {
+	if r.Body == nil {
+		return v.recordName(r)
+	}
+	return shorten(v.Own(r.Body.GetNotice().GetText()), sentenceChars)
+}
+
+func (v *visit) published(ctx context.Context, r *index.Record) (*published, error) {
+	to, err := v.findingLink(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	f, id := r.Body.GetFinding(), "duties.findings.member"
+	if v.members[r.City].Secretariat {
+		id = "duties.findings.secretariat"
+	}
+	p := &published{link: to, Whose: v.Say(id, "name", v.cityName(r.City), "date", v.Date(dayOf(r)), "key", words.Own(r.Key(), ""))}
+	switch {
+	case r.Operation == declaration.Withdraw:
+		p.Void = v.Say("duties.findings.withdrawn", "text", v.reason(r))
+	case slices.ContainsFunc(v.marks, func(m rulebook.Mark) bool { return m.About == r.Key() && m.Verdict.Failed() }):
+		p.Void = v.Say("duties.findings.void")
+	}
+	city := f.GetAbout().GetCity()
+	if _, known := v.members[city]; known && v.report.Book.Rule(f.GetRuleId()) != nil {
+		p.Check = link{v.Say("duties.findings.now"), v.Link("/rules/"+f.GetRuleId(), "city", city)}
+	}
+	disputes, err := v.view.Replies(ctx, r, city, "DISPUTE")
+	if err != nil {
+		return nil, err
+	}
+	for _, d := range disputes {
+		answers, err := v.view.Replies(ctx, d, r.City, "DECISION")
+		if err != nil {
+			return nil, err
+		}
+		for _, n := range append([]*index.Record{d}, first(answers, 2)...) {
+			if id = "duties.findings.answer"; n == d {
+				id = "duties.findings.dispute"
+			}
+			p.Replies = append(p.Replies, link{v.Say(id, "name", v.cityName(n.City), "date", v.Date(dayOf(n)), "text", v.Quote(v.noticeText(n))), v.recordLink(n).Href})
+		}
+	}
+	return p, nil
+}

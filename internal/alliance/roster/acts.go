@@ -186,8 +186,8 @@ func (r *Roster) admit(m *act.Member) error {
 	if other, ok := r.skeletons[act.Skeleton(m.ID())]; ok {
 		return fmt.Errorf("the id %s can be taken for %s", m.ID(), other)
 	}
-	if _, ok := r.origins[m.Origin()]; ok {
-		return fmt.Errorf("the origin %s was used before", m.Origin())
+	if err := r.checkNewOrigin(m.Origin()); err != nil {
+		return err
 	}
 	if w := r.Root().Witness(m.ID()); w != nil {
 		return matches(w, m)
@@ -226,8 +226,8 @@ func (r *Roster) move(a *act.Act, m, next *Member) error {
 	if err := unchanged(m.Member, a.Member, "id", "kind", "country"); err != nil {
 		return err
 	}
-	if _, ok := r.origins[a.Member.Origin()]; ok {
-		return fmt.Errorf("the origin %s was used before", a.Member.Origin())
+	if err := r.checkNewOrigin(a.Member.Origin()); err != nil {
+		return err
 	}
 	if string(a.Member.Log[0].Key) == string(m.Log[0].Key) {
 		return errors.New("a log that moves needs new keys: the old ones may have signed two histories")

@@ -3,6 +3,7 @@ package roster
 import (
 	"bytes"
 	"crypto/sha256"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"maps"
@@ -34,6 +35,7 @@ type Roster struct {
 	keys      map[string]string // raw key to a description of its use; a key never gets a second use
 	skeletons map[string]string // act.Skeleton to id
 	origins   map[string]string // origin to the member that has or had it; empty for the registry's
+	shorts    map[uint64]string // ShortOrigin to origin
 	since     map[string]int64  // origin to the version of root.json in force when it came in
 
 	statuses map[string][]Status // by id; the slices are never changed, only replaced
@@ -149,7 +151,7 @@ func (r *Roster) after(c *change) ([]proof.Hash, proof.Hash, error) {
 func (r *Roster) commit(c *change, hashes []proof.Hash, hash proof.Hash) {
 	if r.members == nil {
 		r.members, r.keys, r.skeletons, r.origins = map[string]*Member{}, map[string]string{}, map[string]string{}, map[string]string{}
-		r.since, r.statuses = map[string]int64{}, map[string][]Status{}
+		r.since, r.statuses, r.shorts = map[string]int64{}, map[string][]Status{}, map[uint64]string{}
 	}
 	r.hashes, r.hash = hashes, hash
 	if c.root != nil {
@@ -188,7 +190,25 @@ func (r *Roster) claimOrigin(origin, id string) {
 	if _, known := r.origins[origin]; !known {
 		r.since[origin] = r.Root().Version
 	}
-	r.origins[origin] = id
+	r.origins[origin], r.shorts[ShortOrigin(origin)] = id, origin
+}
+
+// ShortOrigin returns the first 8 bytes of the SHA-256 of an origin, big-endian. Gossip names logs so.
+func ShortOrigin(origin string) uint64 {
+	sum := sha256.Sum256([]byte(origin))
+	return binary.BigEndian.Uint64(sum[:])
+}
+
+// checkNewOrigin also refuses an origin whose short name is taken. Two such origins are found in a minute, and gossip would
+// miss the forks of the second.
+func (r *Roster) checkNewOrigin(origin string) error {
+	switch other, taken := r.shorts[ShortOrigin(origin)]; {
+	case other == origin:
+		return fmt.Errorf("the origin %s was used before", origin)
+	case taken:
+		return fmt.Errorf("the origin %s has the same short name as %s; choose another address", origin, other)
+	}
+	return nil
 }
 
 func (r *Roster) append(b []byte) {
@@ -203,7 +223,7 @@ func (r *Roster) Clone() *Roster {
 	c.tree = r.tree.Clone()
 	c.leaves, c.heads = slices.Clip(r.leaves), slices.Clip(r.heads) // only ever appended to
 	c.members, c.keys, c.skeletons, c.origins = maps.Clone(r.members), maps.Clone(r.keys), maps.Clone(r.skeletons), maps.Clone(r.origins)
-	c.since, c.statuses = maps.Clone(r.since), maps.Clone(r.statuses)
+	c.since, c.statuses, c.shorts = maps.Clone(r.since), maps.Clone(r.statuses), maps.Clone(r.shorts)
 	c.clock = r.clock.Clone()
 	return &c
 }
@@ -354,8 +374,8 @@ func (r *Roster) checkRoot(file []byte) (*change, error) {
 // root.Root.CheckNext.
 func (r *Roster) CheckVersion(next *root.Root) error {
 	if origin := next.Terms.Registry.Origin; origin != r.Root().Terms.Registry.Origin {
-		if _, ok := r.origins[origin]; ok {
-			return fmt.Errorf("the origin %s was used before", origin)
+		if err := r.checkNewOrigin(origin); err != nil {
+			return err
 		}
 	}
 	if err := root.CheckWitnesses(r.roots, next); err != nil {

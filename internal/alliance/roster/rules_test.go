@@ -50,10 +50,14 @@ func TestAdmit(t *testing.T) {
 		}
 	}
 	checkRules(t, map[string]rule{
-		"a new city comes in":                    {admits("fr-lyon", nil), ""},
-		"an id that looks like another's":        {admits("nl-kanaa1stad", nil), "can be taken for nl-kanaalstad"},
-		"the id of a member":                     {admits("nl-kanaalstad", nil), "was used before"},
-		"a member's origin":                      {admits("fr-lyon", renewed("busan.example/log", nil)), "origin busan.example/log was used before"},
+		"a new city comes in":             {admits("fr-lyon", nil), ""},
+		"an id that looks like another's": {admits("nl-kanaa1stad", nil), "can be taken for nl-kanaalstad"},
+		"the id of a member":              {admits("nl-kanaalstad", nil), "was used before"},
+		"a member's origin":               {admits("fr-lyon", renewed("busan.example/log", nil)), "origin busan.example/log was used before"},
+		"an origin whose short name is taken": {func(t *testing.T, a *alliancetest.Alliance) []byte {
+			a.Admit(alliancetest.NewCity(t, "fr-lcamfbbedlemehpa"))
+			return admission(t, a, alliancetest.NewCity(t, "fr-gdkmhlnbeijgancg"))
+		}, "the same short name"},
 		"a member's key, which signs":            {admits("fr-lyon", renewed("", map[string]string{"tls": "kr-busan tls"})), "already, or was"},
 		"a member's key in another role":         {admits("fr-lyon", renewed("", map[string]string{"node": "kr-busan officer-2"})), "already, or was"},
 		"a root key":                             {admits("fr-lyon", renewed("", map[string]string{"recovery": "root 4"})), "already, or was"},

@@ -1,13 +1,12 @@
 package gossip
 
 import (
-	"crypto/sha256"
-	"encoding/binary"
 	"errors"
 	"math/rand/v2"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -23,11 +22,8 @@ const (
 // Short names a log in a message: the first 8 bytes of SHA-256 of its origin, big-endian.
 type Short uint64
 
-// ShortOf returns the short name of an origin.
-func ShortOf(origin string) Short {
-	sum := sha256.Sum256([]byte(origin))
-	return Short(binary.BigEndian.Uint64(sum[:]))
-}
+// ShortOf returns the short name of an origin. The registry admits no two logs with the same one.
+func ShortOf(origin string) Short { return Short(roster.ShortOrigin(origin)) }
 
 // Head is a head whose log signature was verified.
 type Head struct {

@@ -218,3 +218,10 @@ func TestAuditAndWatchAnAlliance(t *testing.T) {
 	w.away["jp-minato"] = true
 	w.do("watch", "--once", "jp-minato").exit(t, 3, "AWAY")
 }
+
+func TestNextRootWarnsOfARemovedWitness(t *testing.T) {
+	w := newWorld(t)
+	w.Do(w.Cities["ke-mwambao"], act.Remove, "root 1", "root 2", "root 3")
+	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)
+	w.do("alliance", "next-root", "--out", w.in("next")).exit(t, 0, "ke-mwambao has left, was removed or is in doubt, but stays a witness")
+}

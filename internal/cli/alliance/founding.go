@@ -294,6 +294,11 @@ func nextVersion(ctx context.Context, a *app.App, v *version) error {
 	if d.Terms.Witnesses, err = nextWitnesses(in, v); err != nil {
 		return err
 	}
+	for _, w := range d.Terms.Witnesses {
+		if m := in.Member(w.Member); m != nil && (m.Left || m.InDoubt()) {
+			a.Note("%s", a.Fit("warning: "+w.Member+" has left, was removed or is in doubt, but stays a witness. To replace it, name all witnesses with --witness."))
+		}
+	}
 	if v.registry != "" {
 		if d.Terms.Registry, err = registryOf(v.registry); err != nil {
 			return err

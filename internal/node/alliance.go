@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/peers/takeover"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // alliance is what this node knows of its alliance, for all logs that it keeps: the versions of root.json, the registry, the places
@@ -53,6 +54,8 @@ type alliance struct {
 	unchecked chan []byte   // see checkLater
 	saving    sync.Mutex    // held while finalFile is written
 	saved     atomic.Uint64 // size of the head in finalFile
+
+	signedBefore atomic.Pointer[checkpoint.Checkpoint] // the registry's head that a local witness signed last, if the start could not replay it
 
 	stopped   chan struct{}                 // closed when the node stops
 	lastHeads takeover.Questions            // see askSignedLast
@@ -111,7 +114,7 @@ func (a *alliance) wakeAll() {
 // entryOf returns the registry's entry for a log of this node. It returns nil if the city is no member yet, or has another log.
 func (a *alliance) entryOf(h *holding) *roster.Member {
 	r := a.roster()
-	if r.Root() == nil { // The node has reached nobody since it started, and has only its own copy.
+	if r.Root() == nil { // The node has reached nobody since it started, and has only what its witness checked.
 		r = a.follower.Newest()
 	}
 	e := r.Member(h.cfg.City)

@@ -39,7 +39,7 @@ func (a *alliance) pollRegistry(ctx context.Context) {
 		}
 		wait := a.poll
 		joining := slices.ContainsFunc(a.local, func(h *holding) bool { return !h.cfg.Registry && a.entryOf(h) == nil })
-		if joining || a.current() != nil || a.follower.State().Note == nil {
+		if joining || a.forgot() || a.current() != nil || a.follower.State().Note == nil {
 			wait = min(wait, beginPoll) // others wait for this node, or it for them
 		}
 		select {
@@ -129,15 +129,18 @@ func (a *alliance) readStoredRegistry(ctx context.Context) {
 		}
 	}
 	a.resume(ctx, src)
-	if note := a.local.note(a.registryOrigin()); note != nil && a.follower.Newest().Root() == nil {
+	if note := a.local.note(a.registryOrigin()); note != nil && a.follower.Directory().Root() == nil {
 		_ = a.follower.Assume(ctx, src, note) // Polling goes on without it.
 	}
 }
 
 // resume returns to the registry heads of the last run: the final one, and the one that a local witness signed last.
-// It ignores errors, because the copy may be lost; polling then tries again.
+// It ignores errors, because the copy may be lost; polling then tries again, and forgot holds until it succeeds.
 func (a *alliance) resume(ctx context.Context, src registry.Source) {
 	if note, err := os.ReadFile(a.finalFile()); err == nil {
+		if head, err := checkpoint.Unverified(note); err == nil {
+			a.saved.CompareAndSwap(0, head.Size)
+		}
 		_ = a.follower.Resume(ctx, src, note)
 	}
 	for _, h := range a.local {
@@ -145,9 +148,19 @@ func (a *alliance) resume(ctx context.Context, src registry.Source) {
 			continue
 		}
 		if note, ok, _ := h.witness.Checkpoint(originHash(a.registryOrigin())); ok {
-			_ = a.follower.Check(ctx, src, note)
+			if head, err := checkpoint.Unverified(note); err == nil && a.follower.Check(ctx, src, note) != nil {
+				a.signedBefore.Store(&head)
+				a.checkLater(note)
+			}
 		}
 	}
+}
+
+// forgot reports whether this node knew more of the registry in its last run than it does now. It must then trust no
+// member's key: the registry's node or a witness could choose which ones it believes.
+func (a *alliance) forgot() bool {
+	size, signed := a.follower.Newest().Size(), a.signedBefore.Load()
+	return size < a.saved.Load() || signed != nil && signed.Origin == a.registryOrigin() && size < signed.Size
 }
 
 // finalFile holds the registry's newest final head. Without it, no node would know one after all have restarted while
@@ -157,7 +170,7 @@ func (a *alliance) finalFile() string { return filepath.Join(a.versions.dir, "re
 // saveFinal writes finalFile if the registry has grown.
 func (a *alliance) saveFinal() {
 	st := a.follower.State()
-	if a.saved.Load() == st.Roster.Size() || !a.saving.TryLock() { // The next poll catches up.
+	if a.saved.Load() >= st.Roster.Size() || !a.saving.TryLock() { // The next poll catches up.
 		return
 	}
 	defer a.saving.Unlock()
@@ -213,7 +226,7 @@ func (a *alliance) readSignedRegistry(ctx context.Context) {
 			note, _ = remote.Checkpoint(asking)
 			cancel()
 		}
-		if head, _ := checkpoint.Unverified(note); head.Size > a.follower.Newest().Size() { // The first source may show an old one.
+		if head, _ := checkpoint.Unverified(note); head.Size > a.follower.Directory().Size() { // The first source may show an old one.
 			_ = a.follower.Assume(ctx, a.registrySource(), note) // The next source may do.
 		}
 	}
@@ -275,6 +288,10 @@ func (a *alliance) noteMissed(v *root.Root, note []byte) {
 
 // behind says why this node's registry is known to be out of date, or returns "".
 func (a *alliance) behind() string {
+	if a.forgot() {
+		return "this node has not yet read the registry as far as it had before its start, so it can't tell which keys still count; " +
+			"check that it reaches the witnesses"
+	}
 	if have, want := a.follower.Newest().Size(), a.missed.Load(); have < want {
 		return fmt.Sprintf("the registry has %d final entries and this node could read only %d, so it can't tell which keys still count; "+
 			"check that it reaches the witnesses", want, have)

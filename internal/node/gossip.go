@@ -37,7 +37,7 @@ func (a *alliance) openGossip() error {
 	}
 	dialer := peerDialer(a.cfg.Peers)
 	opts := gossipnet.Options{
-		Self: m.cfg.City, Roster: a.follower.Newest, Certificate: a.certificate, Period: time.Duration(a.cfg.Peers.Gossip),
+		Self: m.cfg.City, Roster: a.follower.Directory, Certificate: a.certificate, Period: time.Duration(a.cfg.Peers.Gossip),
 		Dial:       func(ctx context.Context, addr string) (net.Conn, error) { return dialer.DialContext(ctx, "tcp", addr) },
 		Prove:      a.prove,
 		Held:       a.local.note,

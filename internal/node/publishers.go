@@ -25,6 +25,9 @@ func (m *member) publisher(id declaration.KeyID, index uint64) (ed25519.PublicKe
 }
 
 func (m *member) publisherNow(id declaration.KeyID, index, size uint64) (ed25519.PublicKey, bool) {
+	if m.alliance != nil && m.alliance.forgot() && index >= size {
+		return nil, false
+	}
 	if m.alliance == nil || m.own() == nil {
 		return m.trust.publisher(id, index)
 	}
@@ -54,7 +57,7 @@ func (m *member) officers(own *roster.Member) []ed25519.PublicKey {
 
 // publishers are the keys that may sign the next entry.
 func (m *member) publishers() []ed25519.PublicKey {
-	if m.cfg.Registry {
+	if m.cfg.Registry || m.alliance != nil && m.alliance.forgot() {
 		return nil
 	}
 	if m.alliance != nil {

@@ -33,7 +33,7 @@ func (l witnessed) Log(origin string) (witness.Log, bool) {
 	a := l.member.alliance
 	inAlliance := false // whose rules are stricter
 	if a != nil {
-		inAlliance = origin == a.registryOrigin() || a.follower.Newest().Since(origin) > 0 // Former logs count too.
+		inAlliance = origin == a.registryOrigin() || a.follower.Newest().Since(origin) > 0 || a.forgot() // Former logs count too.
 	}
 	if log, ok := l.extra[origin]; ok && !inAlliance {
 		return log, true
@@ -69,6 +69,9 @@ func (l witnessed) Log(origin string) (witness.Log, bool) {
 
 // known describes a log by the newest registry, final or not, and by this node's evidence.
 func (a *alliance) known(origin string) (log witness.Log, ok bool) {
+	if origin != a.registryOrigin() && a.forgot() {
+		return log, false
+	}
 	log, ok = takeover.Known(a.follower, origin)
 	// Evidence never freezes the registry. A quorum of mirrors already allows only one history, and witnesses frozen at
 	// different heads could give no city a receipt.

@@ -103,7 +103,7 @@ func (f *Follower) Versions() []*root.Root {
 
 // Version is a version of root.json by its number; nil if it is not known.
 func (f *Follower) Version(n int64) *root.Root {
-	for _, v := range slices.Concat(f.Versions(), f.Newest().Roots()) {
+	for _, v := range slices.Concat(f.Versions(), f.Directory().Roots()) {
 		if v.Version == n {
 			return v
 		}
@@ -111,14 +111,20 @@ func (f *Follower) Version(n int64) *root.Root {
 	return nil
 }
 
-// Newest returns the newest known roster, even if its head is not final. A witness must respect what it has already
+// Newest returns the newest roster that is final or that Check has replayed. A witness must respect what it has already
 // checked.
 func (f *Follower) Newest() *roster.Roster {
-	best := f.Roster()
-	if checked := f.checked.Load(); ahead(checked, best) {
-		best = checked
+	final := f.Roster()
+	if checked := f.checked.Load(); ahead(checked, final) {
+		return checked
 	}
-	assumed := f.assumed.Load()
+	return final
+}
+
+// Directory returns the roster in which to look up other nodes. Until Newest is current, it may be the registry's own
+// word, so it must never decide whose log or officer a key is.
+func (f *Follower) Directory() *roster.Roster {
+	best, assumed := f.Newest(), f.assumed.Load()
 	if hash, _ := assumed.RootAt(best.Size()); ahead(assumed, best) && !f.IsCurrent(best) && hash == best.TreeRoot() {
 		return assumed
 	}
@@ -278,8 +284,8 @@ type refusal struct {
 	err   *InvalidError
 }
 
-// Assume is Check for a head that only the registry's keys vouch for. Newest uses it until a final or checked head is
-// current, and it binds the follower to nothing.
+// Assume is Check for a head that only the registry's keys vouch for. Only Directory uses it, and it
+// binds the follower to nothing.
 func (f *Follower) Assume(ctx context.Context, src Source, note []byte) error {
 	head, err := f.verify(note)
 	if err != nil {
@@ -302,7 +308,10 @@ func (f *Follower) replayInto(ctx context.Context, newest *atomic.Pointer[roster
 	if err != nil {
 		return err
 	}
-	if newest == &f.checked && !f.IsCurrent(r) {
+	switch current := f.IsCurrent(r); {
+	case current && !isOf(r, head.Origin): // It would pass for the new registry, whose own history would then be a fork.
+		return fmt.Errorf("%s holds the version of root.json that replaces it", head.Origin)
+	case !current && newest == &f.checked:
 		return errLacks(f.Root())
 	}
 	for {

@@ -252,3 +252,37 @@ func TestRegistryThatMoved(t *testing.T) {
 	}
 	stands(t, late, a.Roster.Size(), a.Roster.TreeRoot())
 }
+
+// The old registry enters the version that replaces it, after an entry of its own.
+func TestOldRegistryCannotPassForItsSuccessor(t *testing.T) {
+	a := newAlliance(t)
+	f, hostile := newFollower(t, a.Root), a.Copy(t)
+	mustFollow(t, f, a.Registry, a.RegistryNote())
+	old, next := a.Registry.City, alliancetest.NewRegistry(t, "busan.example/registry/log")
+	a.Next(func(d *root.Draft) {
+		d.Terms.Registry.Origin, d.Terms.Registry.VKeys = next.Origin, next.Entry.GetLogVkeys()
+	})
+	version, err := a.Root.Format()
+	if err != nil {
+		t.Fatal(err)
+	}
+	hostile.Anchor()
+	hostile.Put(version)
+	if err := f.Check(t.Context(), hostile.Registry, old.Note(t, hostile.Roster.Size(), hostile.Roster.TreeRoot(), a.Now)); err == nil {
+		t.Error("a witness may sign the old registry with the version that replaces it")
+	}
+	if err := f.Check(t.Context(), a.Registry.GoOn(next, a.Roster.Size()), a.Signed(next, a.Roster.Size(), a.Roster.TreeRoot())); err != nil {
+		t.Errorf("Check of the new registry = %v", err)
+	}
+}
+
+func TestAssumedRegistryDecidesNoKeys(t *testing.T) {
+	a := newAlliance(t)
+	f := newFollower(t, a.Root)
+	if err := f.Assume(t.Context(), a.Registry, a.Registry.City.Note(t, a.Roster.Size(), a.Roster.TreeRoot(), a.Now)); err != nil {
+		t.Fatal(err)
+	}
+	if f.Newest().Size() != 0 || f.Directory().Size() != a.Roster.Size() {
+		t.Errorf("Newest has %d entries and Directory %d, want 0 and %d", f.Newest().Size(), f.Directory().Size(), a.Roster.Size())
+	}
+}

@@ -158,6 +158,7 @@ func state(m *rulebook.Mark, day string) string {
 	switch days := rulebook.DaysBetween(day, m.DueOn); {
 	case m.Verdict == rulebook.Overdue:
 		return term.Count(-days, "day late", "days late")
+	case m.Verdict.Failed():
 	case m.DueOn == day:
 		return "due today"
 	case m.DueOn > day:

@@ -177,7 +177,7 @@ func (v *visit) addDisputes(ctx context.Context, data *boardPage) error {
 		row := &dispute{duty: d}
 		for _, r := range records {
 			if r.Key() == d.About {
-				row.Member, row.Says = v.member(r.City), link{v.Quote(v.noticeText(r)), v.recordLink(r).Href}
+				row.Member, row.Says = v.member(r.City), link{v.noticeText(r), v.recordLink(r).Href}
 			} else if row.Finding, err = v.findingLink(ctx, r); err != nil {
 				return err
 			}

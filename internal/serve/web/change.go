@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -55,8 +56,9 @@ func (v *visit) owner(r *index.Record) words.Phrase {
 	return v.Say("pages.copied.owner")
 }
 
-func (v *visit) reason(r *index.Record) words.Phrase {
-	if text := v.Own(r.Body.GetReason()); text != nil {
+// quotation returns the start of a member's own text between quotation marks, or nil if there is no text.
+func (v *visit) quotation(t *declarationv1.LocalizedText) words.Phrase {
+	if text := v.Own(t); text != nil {
 		// The quotation marks go with the text, so that they stay at its ends in a page of the other direction.
 		return words.Own(words.In(text[0].Lang).Quote(shorten(text, sentenceChars)).String(), text[0].Lang)
 	}
@@ -70,7 +72,7 @@ func (v *visit) newChange(c index.Change) *change {
 	}
 	out := &change{
 		link:   link{shorten(c.Sentence(v.Language, v.owner(r)), sentenceChars), v.Link("/records/"+key+"/revisions", "entry", strconv.FormatUint(r.Index, 10))},
-		Effect: string(c.Effect), Day: dayOf(r), Reason: v.reason(r),
+		Effect: string(c.Effect), Day: dayOf(r), Reason: v.quotation(r.Body.GetReason()),
 		Copied: r.Provenance == declaration.ImportedByOthers, InDoubt: v.members[r.City].InDoubt, from: c,
 	}
 	out.Brief = v.Say("pages.changed."+out.Effect, "topic", strings.ToLower(v.facetValue("field", c.Topic).String()))
@@ -95,7 +97,7 @@ func retentionDays(c index.Change) (before, after int, ok bool) {
 
 // occasion is equal for the changes that a city made on one day for one reason.
 func (v *visit) occasion(c index.Change) string {
-	return fmt.Sprint(c.Record.City, dayOf(c.Record), v.owner(c.Record), v.reason(c.Record))
+	return fmt.Sprint(c.Record.City, dayOf(c.Record), v.owner(c.Record), v.quotation(c.Record.Body.GetReason()))
 }
 
 // lines tells changes, newest first. Changes of one kind and one occasion become one line.

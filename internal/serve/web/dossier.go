@@ -257,7 +257,7 @@ func (v *visit) saidEarlier(ctx context.Context, d *dossier, then []*index.Recor
 
 // exhibit describes a revision. It makes it a source of d, or else the notice that erased it.
 func (v *visit) exhibit(ctx context.Context, d *dossier, r *index.Record) (exhibit, error) {
-	e := exhibit{Name: v.recordName(r), Reason: v.reason(r), Day: dayOf(r), Operation: r.Operation}
+	e := exhibit{Name: v.recordName(r), Reason: v.quotation(r.Body.GetReason()), Day: dayOf(r), Operation: r.Operation}
 	e.Place = join(" · ", words.Own(r.Key(), ""), v.Say("pages.version", "version", r.Revision), v.Say("pages.entry", "entry", r.Index), words.Plain(v.Time(r.LoggedAt)))
 	if r.Pending {
 		e.Place = join(" · ", e.Place, v.Say("pages.record.pending"))

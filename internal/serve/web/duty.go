@@ -169,7 +169,7 @@ func (v *visit) thing(ctx context.Context, m *rulebook.Mark) (words.Phrase, erro
 		return nil, err
 	}
 	if city, _, _ := strings.Cut(key, "/"); city != m.City {
-		name = v.Say("pages.pair", "name", v.cityName(city), "value", v.Quote(name))
+		name = v.Say("pages.pair", "name", v.cityName(city), "value", name)
 	}
 	switch id := "duties.part." + m.Rule; {
 	case part == "":

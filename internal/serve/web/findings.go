@@ -93,11 +93,12 @@ func (v *visit) findingLink(ctx context.Context, r *index.Record) (link, error) 
 	return to, err
 }
 
+// noticeText quotes a notice.
 func (v *visit) noticeText(r *index.Record) words.Phrase {
 	if r.Body == nil {
 		return v.recordName(r)
 	}
-	return shorten(v.Own(r.Body.GetNotice().GetText()), sentenceChars)
+	return v.quotation(r.Body.GetNotice().GetText())
 }
 
 func (v *visit) published(ctx context.Context, r *index.Record) (*published, error) {
@@ -112,7 +113,7 @@ func (v *visit) published(ctx context.Context, r *index.Record) (*published, err
 	p := &published{link: to, Whose: v.Say(id, "name", v.cityName(r.City), "date", v.Date(dayOf(r)), "key", words.Own(r.Key(), ""))}
 	switch {
 	case r.Operation == declaration.Withdraw:
-		p.Void = v.Say("duties.findings.withdrawn", "text", v.reason(r))
+		p.Void = v.Say("duties.findings.withdrawn", "text", v.quotation(r.Body.GetReason()))
 	case slices.ContainsFunc(v.marks, func(m rulebook.Mark) bool { return m.About == r.Key() && m.Verdict.Failed() }):
 		p.Void = v.Say("duties.findings.void")
 	}
@@ -133,7 +134,7 @@ func (v *visit) published(ctx context.Context, r *index.Record) (*published, err
 			if id = "duties.findings.answer"; n == d {
 				id = "duties.findings.dispute"
 			}
-			p.Replies = append(p.Replies, link{v.Say(id, "name", v.cityName(n.City), "date", v.Date(dayOf(n)), "text", v.Quote(v.noticeText(n))), v.recordLink(n).Href})
+			p.Replies = append(p.Replies, link{v.Say(id, "name", v.cityName(n.City), "date", v.Date(dayOf(n)), "text", v.noticeText(n)), v.recordLink(n).Href})
 		}
 	}
 	return p, nil

@@ -40,7 +40,7 @@ type gap struct {
 // readings compares r with the revision before it. c may be nil. Unless whole is set, it leaves out
 // the texts and names that did not change.
 func (v *visit) readings(ctx context.Context, r *index.Record, c *change, whole bool) (*readings, error) {
-	out := &readings{Link: v.recordLink(r), Reason: v.reason(r), Sources: []*index.Record{r}}
+	out := &readings{Link: v.recordLink(r), Reason: v.quotation(r.Body.GetReason()), Sources: []*index.Record{r}}
 	steps := []*index.Record{r}
 	before, err := v.view.Revision(ctx, r.Key(), int(r.Revision)-1)
 	if err != nil && !errors.Is(err, index.ErrNotFound) {

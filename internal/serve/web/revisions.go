@@ -174,7 +174,7 @@ func (v *visit) addColumns(ctx context.Context, data *revisionsPage, steps []*in
 		return signedText{link{name, v.Link("/records/"+r.Key(), "revision", strconv.Itoa(int(r.Revision)))}, v.receipt(r, "proof.save")}
 	}
 	for i, s := range steps {
-		c := version{dayOf(s), v.reason(s), []signedText{text(s)}}
+		c := version{dayOf(s), v.quotation(s.Body.GetReason()), []signedText{text(s)}}
 		if i < len(steps)-1 && !s.Pending && c.Day < dayOf(steps[i+1]) && !v.Archived() { // Its data uses may have changed since.
 			then := *v
 			then.AsOf = c.Day

@@ -134,7 +134,11 @@ func (v *visit) scoresTitle(t *scoreTable, principle int) words.Phrase {
 	}
 	top, last := ranked[0], ranked[len(ranked)-1]
 	title := v.Say("duties.scores.one", "city", top.Link.Text, "score", top.Cells[principle].Text)
-	if len(ranked) > 1 {
+	switch n := len(ranked); {
+	case n == 1:
+	case ranked[1].Rank == top.Rank || ranked[n-2].Rank == last.Rank: // One of several equals must not be singled out.
+		title = v.Say("duties.scores.range", "score", top.Cells[principle].Text, "lowest", last.Cells[principle].Text)
+	default:
 		title = v.Say("duties.scores.title", "city", top.Link.Text, "score", top.Cells[principle].Text, "last", last.Link.Text, "lowest", last.Cells[principle].Text)
 	}
 	if principle > 0 {

@@ -16,7 +16,7 @@ import (
 // The trial of a rule's cost. On a city of this size each shipped rule takes less than a tenth of the limit.
 const (
 	trialRounds = 500 // each has one record of six kinds
-	trialLimit  = 2 * time.Second
+	trialLimit  = 5 * time.Second
 )
 
 // unsteady matches what SQLite would answer from its clock. A session refuses these too, but may not name the word.

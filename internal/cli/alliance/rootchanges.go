@@ -2,7 +2,9 @@ package alliance
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
+	"io/fs"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -14,6 +16,9 @@ import (
 func versionBefore(a *app.App, file string, v *root.Root) (*root.Root, error) {
 	kept := a.ConfigFile(fmt.Sprintf("root.%d.json", v.Version-1))
 	prev, err := app.ReadRoot(cmp.Or(file, kept))
+	if file == "" && errors.Is(err, fs.ErrNotExist) {
+		return nil, fmt.Errorf("version %d of root.json is needed to check this one; name that file with --root", v.Version-1)
+	}
 	if err != nil {
 		return nil, err
 	}

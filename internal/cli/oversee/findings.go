@@ -174,7 +174,7 @@ func (m *toldMark) print(a *app.App, day string) {
 		a.Say("%s", strings.TrimSuffix(term.Hang(term.Padded(head, 16), term.Line(text), a.Width()), "\n"))
 	}
 	line(state(&m.Mark, day), fmt.Sprintf("%s: %s (%s)", m.City, m.Duty, m.Rule))
-	about := strings.TrimSpace(strings.TrimPrefix(m.About, m.City+"/") + " " + term.Clip(m.Name, 60))
+	about := strings.TrimSpace(strings.TrimPrefix(m.About, m.City+"/") + " " + term.Clip(m.Name, 180))
 	if about != "" || m.DueOn != "" {
 		line(m.DueOn, about)
 	}

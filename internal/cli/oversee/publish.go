@@ -117,17 +117,18 @@ func (r *register) writeLetter(ctx context.Context, city, rule string) error {
 	if err != nil {
 		return err
 	}
-	var contact string
+	var name, contact string
 	err = r.index.Read(ctx, "", func(v *index.View) error {
 		c, err := cityOf(ctx, v, city)
-		contact = c.Member.GetContact()
+		name, contact = c.Name, c.Member.GetContact()
 		return err
 	})
 	if err != nil {
 		return err
 	}
 	from := rulebook.AddDays(report.Day, days)
-	r.Say("To: %s\nDate: %s\n", strings.TrimSpace(city+" "+term.Line(contact)), report.Day)
+	r.Say("To: %s\nDate: %s\n", strings.TrimSpace(term.Line(name+" ("+city+") "+contact)), report.Day)
+	r.Say("Dear colleagues,\n")
 	say(r.App, "The alliance's rules find the following in the records that you signed.")
 	for i, m := range told {
 		if i == 0 || told[i-1].Rule != m.Rule {

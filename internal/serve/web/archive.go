@@ -18,7 +18,6 @@ import (
 	"github.com/klauspost/compress/gzip"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
-	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -53,8 +52,9 @@ type archiver struct {
 // Archive writes the site as files and returns the number of pages. It follows the links from the home page and from
 // every record. Lists keep one step of filters. Forms and feeds need a server and are left out.
 func Archive(ctx context.Context, x *index.Index, site Options, opts ArchiveOptions) (pages int, err error) {
+	site.Patient = true
 	a := &archiver{ArchiveOptions: opts, site: New(x, site), queued: map[string]bool{}}
-	a.site.archived, a.site.judge = true, rulebook.New(x, rulebook.Options{})
+	a.site.archived = true
 	if err := a.begin(ctx); err != nil {
 		return 0, err
 	}

@@ -20,6 +20,8 @@ const (
 	boardRows = 40
 	// disputeRule is the rule whose marks are disputes.
 	disputeRule = "S-04"
+	// checkedRule is a rule that applies to every city whose node the secretariat has checked.
+	checkedRule = "O-28"
 )
 
 type boardPage struct {
@@ -197,7 +199,11 @@ func (v *visit) decisions(data *boardPage) (out []decision) {
 	for _, g := range data.Overdue {
 		if len(asked) < 2 && !asked[g.City] && !g.Member.Secretariat {
 			asked[g.City] = true
-			out = append(out, decision{link{v.Say("duties.decide.late", "city", g.Member.Link.Text, "duty", g.Title), g.Href}, join(" · ", g.Thing, g.State)})
+			id := "duties.decide.late"
+			if g.Found != nil {
+				id = "duties.decide.found"
+			}
+			out = append(out, decision{link{v.Say(id, "city", g.Member.Link.Text, "duty", g.Title), g.Href}, join(" · ", g.Thing, g.State, g.Found)})
 		}
 	}
 	for _, d := range first(data.Disputes, 5) {

@@ -18,7 +18,7 @@ const office = "xx-office"
 
 // finding returns a finding that the town's drone is overdue.
 func finding(told string) string {
-	return `finding {type: FINDING_TYPE_OBLIGATION rule_id: "O-01" about {city: "` + town + `" subject: "dep/2"} verdict: VERDICT_OVERDUE notified_on: "` + told + `"}`
+	return `finding {type: FINDING_TYPE_OBLIGATION rule_id: "O-01" about {city: "` + town + `" subject: "dep/2"} verdict: VERDICT_OVERDUE due_on: "2026-11-30" notified_on: "` + told + `"}`
 }
 
 // notice returns a notice about an entry of another log.
@@ -45,10 +45,11 @@ func TestSecretariatSeesWhatIsLateAndWhatItOwes(t *testing.T) {
 	w.endDay()
 	w.Now = w.Now.AddDate(0, 0, 32)
 	w.endDay()
-	board := w.get("/", ok).says("31 days late").click("Board for the meeting").says(
+	board := w.get("/", ok).says("31 days late", "the city disputes").click("Board for the meeting").says(
 		"3 duties are overdue", "On 3 December 2026 there was 1.", "2 new", "1 still open", "0 settled",
-		"Remind Kanaalstad: Assess the impact", "Answer the dispute of Kanaalstad", "“It never flew.” · 4 days late", "Answer a disputeMet: 0 of 1")
-	board.click("Remind Kanaalstad").says("Harbour drone", "Was due 30 November 2026", "Logged by Kanaalstad on 26 November 2026", "Not checked yet", "NOT_YET_ASSESSED")
+		"Follow up with Kanaalstad: Assess the impact", "the city disputes the finding of 26 November 2026",
+		"Not checked in the last year: Kanaalstad", "Answer the dispute of Kanaalstad", "“It never flew.” · 4 days late", "Answer a disputeMet: 0 of 1")
+	board.click("Follow up with Kanaalstad").says("Harbour drone", "Was due 30 November 2026", "Logged by Kanaalstad on 26 November 2026", "Not checked yet", "NOT_YET_ASSESSED")
 
 	w.say(office+"/not/1", declaration.Publish, w.notice("DECISION", town, disputed, "It is declared as in use."))
 	day := w.endDay()

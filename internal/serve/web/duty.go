@@ -23,9 +23,9 @@ const (
 	glance   = 300 * time.Millisecond
 )
 
-// wait returns how long the visit may wait for the judge. An archive and a report wait as long as it takes.
+// wait returns how long the visit may wait for the judge, or 0 for as long as it takes.
 func (v *visit) wait(d time.Duration) time.Duration {
-	if v.site.archived {
+	if v.site.opts.Patient {
 		return 0
 	}
 	return d
@@ -103,6 +103,7 @@ type duty struct {
 	State words.Phrase // how late it is, how soon it is due, or else its verdict
 	Said  words.Phrase // its verdict
 	Due   words.Phrase
+	Found words.Phrase // whether the secretariat has published it as a finding; only for what is overdue
 }
 
 // Late reports whether the duty is overdue.
@@ -137,7 +138,9 @@ func (v *visit) duty(ctx context.Context, m rulebook.Mark) (*duty, error) {
 		d.Due = v.Say("duties.was_due", "date", v.Date(m.DueOn))
 	}
 	var err error
-	d.Thing, err = v.thing(ctx, &m)
+	if d.Thing, err = v.thing(ctx, &m); err == nil && d.Late() {
+		d.Found, err = v.found(ctx, &m)
+	}
 	return d, err
 }
 

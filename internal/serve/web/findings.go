@@ -93,6 +93,46 @@ func (v *visit) findingLink(ctx context.Context, r *index.Record) (link, error) 
 	return to, err
 }
 
+// found says that the secretariat has published a finding about a mark, and whether the city disputes it. It returns nil
+// if there is no such finding.
+func (v *visit) found(ctx context.Context, m *rulebook.Mark) (words.Phrase, error) {
+	findings, err := v.findingsAbout(ctx, m.City)
+	if err != nil {
+		return nil, err
+	}
+	key, _ := m.Record()
+	for _, r := range findings {
+		f := r.Body.GetFinding()
+		if r.Operation == declaration.Withdraw || f.GetRuleId() != m.Rule || f.GetDueOn() != m.DueOn ||
+			f.GetAbout().GetSubject() != strings.TrimPrefix(key, m.City+"/") {
+			continue
+		}
+		disputes, err := v.view.Replies(ctx, r, m.City, "DISPUTE")
+		if len(disputes) > 0 {
+			return v.Say("duties.found.disputed", "date", v.Date(dayOf(r))), err
+		}
+		return v.Say("duties.found", "date", v.Date(dayOf(r))), err
+	}
+	return nil, nil
+}
+
+// findingsAbout returns the secretariat's newest findings about a city. A visit reads them once.
+func (v *visit) findingsAbout(ctx context.Context, city string) ([]*index.Record, error) {
+	const newest = 100
+	i := slices.IndexFunc(v.report.Accounts, func(a *rulebook.Account) bool { return a.Secretariat })
+	if _, read := v.charged[city]; !read && i >= 0 {
+		findings, _, err := v.view.Findings(ctx, index.FindingQuery{About: city, By: v.report.Accounts[i].City, Limit: newest})
+		if err != nil {
+			return nil, err
+		}
+		if v.charged == nil {
+			v.charged = map[string][]*index.Record{}
+		}
+		v.charged[city] = findings
+	}
+	return v.charged[city], nil
+}
+
 // noticeText quotes a notice.
 func (v *visit) noticeText(r *index.Record) words.Phrase {
 	if r.Body == nil {

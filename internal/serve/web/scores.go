@@ -251,3 +251,17 @@ func (v *visit) drillDown(ctx context.Context, a *rulebook.Account, principle in
 	}
 	return d, nil
 }
+
+// Unchecked names the cities whose nodes the secretariat has not checked. It can raise a score by checking only some.
+func (v *visit) Unchecked() words.Phrase {
+	var names []words.Phrase
+	for _, a := range v.report.Accounts {
+		if a.Unranked == "" && !a.Secretariat && a.Tally(checkedRule).Checks == 0 {
+			names = append(names, v.cityName(a.City))
+		}
+	}
+	if names == nil || v.report.Book.Rule(checkedRule) == nil || !slices.ContainsFunc(v.report.Accounts, func(a *rulebook.Account) bool { return a.Secretariat }) {
+		return nil
+	}
+	return v.Say("duties.unchecked", "cities", v.some(names, 5))
+}

@@ -42,6 +42,8 @@ type Options struct {
 	Roster func() *roster.Roster
 	// Fork returns a verified proof that the log with an origin signed two histories, or nil. The function may be nil.
 	Fork func(origin string) *evidence.Finding
+	// Patient makes pages wait for the rules as long as they take. A site that strangers can reach must not set it.
+	Patient bool
 	// Gate is the node's gate for readers. It may be nil.
 	Gate   *priority.Gate
 	Now    func() time.Time
@@ -67,7 +69,11 @@ func New(x *index.Index, opts Options) *Site {
 	}
 	opts.Gate = cmp.Or(opts.Gate, priority.New())
 	opts.Logger = cmp.Or(opts.Logger, slog.New(slog.DiscardHandler))
-	judge := rulebook.New(x, rulebook.Options{Limit: judgingLimit})
+	var judging rulebook.Options
+	if !opts.Patient {
+		judging.Limit = judgingLimit
+	}
+	judge := rulebook.New(x, judging)
 	return &Site{index: x, judge: judge, opts: opts, routes: routes(), turns: priority.New(), exporting: make(chan struct{}, 1)}
 }
 

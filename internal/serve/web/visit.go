@@ -39,7 +39,8 @@ type visit struct {
 	format     string     // a key of formats; empty: HTML
 	query      url.Values // the route's parameters, without empty values
 
-	report, earlier *rulebook.Report // see route.prepare; earlier is of the day that the board compares with
+	charged         map[string][]*index.Record // see findingsAbout
+	report, earlier *rulebook.Report           // see route.prepare; earlier is of the day that the board compares with
 	marks           []rulebook.Mark
 	provisional     bool // the accounts are behind the index, so the response must not be kept
 

@@ -39,8 +39,8 @@ func newWorld(t *testing.T) *world {
 	w.index = index.Open(t.TempDir(), index.Options{Now: now})
 	t.Cleanup(func() { _ = w.index.Close() })
 	w.site = New(w.index, Options{
-		Roster: func() *roster.Roster { return w.Roster },
-		Base:   base, URL: "https://site.example" + base, City: town, Root: w.Roster.Root, Now: now, Logger: slog.New(slog.NewTextHandler(t.Output(), nil)),
+		Roster:  func() *roster.Roster { return w.Roster },
+		Patient: true, Base: base, URL: "https://site.example" + base, City: town, Root: w.Roster.Root, Now: now, Logger: slog.New(slog.NewTextHandler(t.Output(), nil)),
 	})
 	return w
 }

@@ -65,3 +65,21 @@ func TestEmptyEntryIsNotSigned(t *testing.T) {
 		t.Errorf("Follow = %v, and the mirror signed size %d", err, w.cosigned())
 	}
 }
+
+// Two mirrors were shown the same half of a branch. Each finds the other at its own head, which must not calm it.
+func TestMirrorThatIsBehindKeepsNoBranchAlive(t *testing.T) {
+	w := newWorld(t)
+	w.log.Declare(1, "officer-1")
+	w.mustFollow()
+	honest, behind, branch := w.sources[0], &source{Log: w.log.GoOn(w.city, 1)}, w.log.GoOn(w.city, 1)
+	branch.Declare(4, "officer-2")
+	clear(branch.Files)
+	w.sources = []mirror.Source{&source{Log: branch}}
+	if w.follow() == nil {
+		t.Fatal("the mirror signed the branch")
+	}
+	w.log.Declare(1, "officer-1")
+	w.sources = []mirror.Source{honest, behind}
+	_ = w.follow() // This round drops the branch.
+	w.mustFollow()
+}

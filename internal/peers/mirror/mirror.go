@@ -36,7 +36,8 @@ type Log struct {
 	RegistryTime int64
 	// Check returns why a head that is fully copied must not be signed. Default: nil.
 	Check func(ctx context.Context, note []byte) error
-	// Final returns the newest final head. It is called only when an erasure is due. If it is nil, none is obeyed.
+	// Final returns the newest final head. It is called when an erasure is due or a head contradicts the copy.
+	// If it is nil, no erasure is obeyed.
 	Final func(context.Context) (checkpoint.Checkpoint, error)
 	// Sources are where it is fetched from, the best first.
 	Sources []Source
@@ -217,13 +218,16 @@ func (m *Mirror) Follow(ctx context.Context, origin string) error {
 		closed bool
 	}
 	tried := map[shown]bool{} // each head once: all sources are asked for what it covers
+	contradicted := false     // by any head, even if a later source agrees with the copy
 	hold := func(ctx context.Context, c checkpoint.Checkpoint, note []byte) error {
 		id := shown{treeOf(c), known.Closed(note)}
 		if tried[id] {
 			return errTried
 		}
 		tried[id] = true
-		return m.hold(ctx, c, note)
+		err := m.hold(ctx, c, note)
+		contradicted = contradicted || errors.Is(err, ErrRewritten) || errors.Is(err, errNotThere)
+		return err
 	}
 	var errs []error
 	var heads []Checkpointer
@@ -244,7 +248,7 @@ func (m *Mirror) Follow(ctx context.Context, origin string) error {
 		}
 	}
 	err := errors.Join(append(errs, m.catchUp(ctx, origin, known, hold))...)
-	if errors.Is(err, ErrRewritten) || errors.Is(err, errNotThere) {
+	if contradicted {
 		err = errors.Join(err, m.dropBranch(ctx, origin, known))
 	}
 	return err

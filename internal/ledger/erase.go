@@ -205,11 +205,11 @@ func (l *Ledger) eachAttachment(hash [32]byte, f func(file [32]byte)) error {
 	if !bytes.Contains(raw, []byte(`"sha256"`)) { // Most bodies have none, and parsing is slow.
 		return nil
 	}
-	body, err := declaration.PeekBody(raw)
+	body, _ := declaration.PeekBody(raw) // A file that is no body names none.
 	for _, at := range attachments(body) {
 		f([32]byte(at.Attachment.GetSha256()))
 	}
-	return err
+	return nil
 }
 
 func (l *Ledger) erase(o order) error {
@@ -221,9 +221,13 @@ func (l *Ledger) erase(o order) error {
 		if err := l.forget(o, body); err != nil {
 			return err
 		}
-		if err := l.bodies.Erase(o.body, o.notice); err != nil {
-			return err
-		}
+	}
+	_, erased, err := l.bodies.Erased(o.body)
+	if err == nil && !erased {
+		err = l.bodies.Erase(o.body, o.notice)
+	}
+	if err != nil {
+		return err
 	}
 	return l.dropOrder(o)
 }

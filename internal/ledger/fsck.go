@@ -73,6 +73,7 @@ type recordCheck struct {
 // replay works out what the records should be.
 func (c *recordCheck) replay(ctx context.Context) error {
 	newest := map[declaration.Subject]*declarationv1.Body{}
+	heads := map[declaration.Subject]*declaration.Head{}
 	err := logstore.EachEntry(ctx, c.db, c.r, func(index uint64, b []byte) error {
 		if logstore.IsVoid(c.r, index, proof.LeafHash(b)) {
 			return nil
@@ -85,7 +86,12 @@ func (c *recordCheck) replay(ctx context.Context) error {
 		if e.Kind != entry.Statement {
 			return nil // it has no records
 		}
-		if err := c.apply(index, proof.LeafHash(b), e.Signed.Statement, newest); err != nil {
+		st, leaf := e.Signed.Statement, proof.LeafHash(b)
+		if follows := st.CheckChain(heads[st.Subject]) == nil; !follows {
+			return nil // Audits ignore it too. A refilled log may hold a thief's.
+		}
+		heads[st.Subject] = &declaration.Head{Revision: st.Revision, Leaf: leaf, Operation: st.Operation}
+		if err := c.apply(index, leaf, st, newest); err != nil {
 			c.report("entry %d: %v", index, err)
 		}
 		return nil

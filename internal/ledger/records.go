@@ -259,7 +259,8 @@ func unlist(w pebble.Writer, s declaration.Subject, body *declarationv1.Body) er
 	return nil
 }
 
-// parseStored reads a stored body through r; nil if it was erased.
+// parseStored reads a stored body through r. It returns nil if the body was erased, or is no body at all: the door takes
+// none such, but a refilled log may hold a thief's.
 func parseStored(r pebble.Reader, hash [32]byte) (*declarationv1.Body, error) {
 	value, closer, err := r.Get(pebbledb.HashKey(pebbledb.PrefixBody, hash))
 	if errors.Is(err, pebble.ErrNotFound) {
@@ -272,5 +273,8 @@ func parseStored(r pebble.Reader, hash [32]byte) (*declarationv1.Body, error) {
 		return nil, err
 	}
 	body, err := declaration.PeekBody(value)
+	if err != nil && sha256.Sum256(value) == hash { // Otherwise it is damaged.
+		err = nil
+	}
 	return body, errors.Join(err, closer.Close())
 }

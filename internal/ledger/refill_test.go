@@ -245,3 +245,49 @@ func TestRefilledRecordsAreThoseOfAReplay(t *testing.T) {
 		t.Errorf("%d records are wrong, %v", damages, err)
 	}
 }
+
+// refilled returns a log that was filled from a copy with these entries, whatever the door would say about them.
+func refilled(t *testing.T, p *place, subs ...ledger.Submission) *ledger.Ledger {
+	t.Helper()
+	held := &copyOf{}
+	for _, s := range subs {
+		held.entries, held.bodies = append(held.entries, s.Envelope), append(held.bodies, s.Body)
+	}
+	store, copied := held.store(t)
+	appendTo(t, copied, held.chunk(t, 0, uint64(len(subs))))
+	held.head.Origin = origin
+	held.head.Size, held.head.Root = copied.Head()
+	p.known = true
+	l, _ := p.open()
+	if err := errors.Join(l.Refill(t.Context(), copied, held.head, nil), store.Close()); err != nil {
+		t.Fatal(err)
+	}
+	return l
+}
+
+// A thief of the log's keys and of an officer's key can make any body final.
+func TestLogGoesOnAfterAnUnreadableBody(t *testing.T) {
+	p := newPlace(t)
+	raw := []byte(`no body, but it says "sha256"`)
+	st := statement(t, p.seal("not/1", owed("replaced")))
+	st.BodySHA256, st.BodySize = sha256.Sum256(raw), uint32(len(raw))
+	signed, err := declaration.Sign(declaration.PayloadType, st.Format(), p.officer.Signer())
+	if err != nil {
+		t.Fatal(err)
+	}
+	bad := ledger.Submission{Envelope: signed.Format(), Body: raw}
+	l := refilled(t, p, bad)
+	mustPublish(t, l, p.seal("not/1", owed("a correction"), next(declaration.Amend, 2, leafOf(bad))))
+	mustPublish(t, l, p.seal("not/2", erasure("not/1", leafOf(bad), sha256.Sum256(raw))))
+	if _, err := l.Body(sha256.Sum256(raw)); !errors.As(err, new(*ledger.ErasedError)) {
+		t.Errorf("Body after the erasure = %v, want an ErasedError", err)
+	}
+}
+
+// Audits ignore a statement that breaks its chain. If the door did not, it would accept only what they ignore too.
+func TestRefilledRecordsKeepToTheirChains(t *testing.T) {
+	p := newPlace(t)
+	first := p.seal("not/1", owed("a report"))
+	l := refilled(t, p, first, p.seal("not/1", owed("a second beginning")), p.seal("not/1", owed("a gap"), next(declaration.Amend, 9, proof.Hash{1})))
+	mustPublish(t, l, p.seal("not/1", owed("a better report"), next(declaration.Amend, 2, leafOf(first))))
+}

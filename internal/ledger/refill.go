@@ -65,7 +65,7 @@ var errNotLost = errors.New("nothing of this log is lost")
 // A thief of the log's keys can make any bytes final. They are stored, but make no record. city tells whose keys count, and
 // may be nil.
 func (l *Ledger) Refill(ctx context.Context, from *mirrorstore.Log, head checkpoint.Checkpoint, city *roster.Member) error {
-	r := &refill{l: l, city: city, from: from, head: head}
+	r := &refill{l: l, city: city, from: from, head: head, first: map[uint32]uint64{}}
 	if err := r.run(ctx); err != nil {
 		return fmt.Errorf("refilling %s: %w", l.origin, err)
 	}
@@ -77,6 +77,8 @@ type refill struct {
 	city *roster.Member
 	from *mirrorstore.Log
 	head checkpoint.Checkpoint
+
+	first map[uint32]uint64 // what FirstAbout returned, by subject
 }
 
 func (r *refill) run(ctx context.Context) error {
@@ -123,7 +125,7 @@ func (r *refill) bundle(ctx context.Context, first uint64) error {
 			return fmt.Errorf("entry %d is one that this program can't read: %w", index, err)
 		}
 		for _, f := range e.Files {
-			body, err := r.file(f)
+			body, err := r.file(ctx, f)
 			if body != nil {
 				bodies, bytes = append(bodies, body), bytes+len(body)
 			}
@@ -182,7 +184,7 @@ func (r *refill) read(index uint64, b []byte) (e *entry.Entry, void bool, err er
 
 // file returns a file that must be stored, or nil if it is present or erased. If a notice erased it and the copy still
 // has it, it is stored with an order to erase it. If the copy no longer has it, it is marked as erased.
-func (r *refill) file(f entry.File) ([]byte, error) {
+func (r *refill) file(ctx context.Context, f entry.File) ([]byte, error) {
 	here, err := r.l.bodies.HasBody(f.Sum)
 	if err != nil {
 		return nil, err
@@ -200,7 +202,7 @@ func (r *refill) file(f entry.File) ([]byte, error) {
 	}
 	notices, err := r.from.Notices(f.Sum[:])
 	notices = slices.DeleteFunc(notices, func(n mirrorstore.Notice) bool {
-		first, lookup := r.from.FirstAbout(n.Subject, func(s *declaration.Signed, i uint64) bool { return r.city == nil || r.city.Made(s, i) })
+		first, lookup := r.firstAbout(ctx, n.Subject)
 		err = cmp.Or(err, lookup)
 		return first != n.Index
 	})
@@ -219,6 +221,16 @@ func (r *refill) file(f entry.File) ([]byte, error) {
 		return nil, nil
 	}
 	return r.from.Body(f.Sum)
+}
+
+// firstAbout searches once for each subject, because a thief can repeat one in any number of notices.
+func (r *refill) firstAbout(ctx context.Context, subject uint32) (first uint64, err error) {
+	first, known := r.first[subject]
+	if !known {
+		first, err = r.from.FirstAbout(ctx, subject, func(s *declaration.Signed, i uint64) bool { return r.city == nil || r.city.Made(s, i) })
+		r.first[subject] = first // An error ends the refill.
+	}
+	return first, err
 }
 
 // attachments stores the attachments of all revisions.

@@ -151,9 +151,9 @@ type unerased struct {
 }
 
 // File implements index.Source.
-func (u unerased) File(_ context.Context, sum [sha256.Size]byte) ([]byte, error) {
+func (u unerased) File(ctx context.Context, sum [sha256.Size]byte) ([]byte, error) {
 	if log, ok := u.Stored.(*mirrorstore.Log); ok {
-		return mirror.Unerased(log, u.member, u.size, sum)
+		return mirror.Unerased(ctx, log, u.member, u.size, sum)
 	}
 	return u.Body(sum)
 }

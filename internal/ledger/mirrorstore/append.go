@@ -88,7 +88,7 @@ func (l *Log) Append(c *Chunk) error {
 	return nil
 }
 
-// stageOwners records the first entry with each body, and every entry about a notice. It refuses a second
+// stageOwners records the first entry with each body, and every entry that could begin a notice. It refuses a second
 // statement with the same body: bodies are stored by their hash, so erasing one twin would erase both.
 func (l *Log) stageOwners(b *pebble.Batch, c *Chunk, leaves []proof.Hash) error {
 	staged := map[string][]byte{}
@@ -108,7 +108,7 @@ func (l *Log) stageOwners(b *pebble.Batch, c *Chunk, leaves []proof.Hash) error 
 		}
 		index := binary.BigEndian.AppendUint64(nil, c.First+uint64(i))
 		owner, err := setOnce(l.key(kindOwner, st.BodySHA256[:]...), slices.Concat(leaves[i][:], index))
-		if err == nil && st.Subject.Kind == declaration.Notice {
+		if err == nil && st.Subject.Kind == declaration.Notice && st.CheckChain(nil) == nil {
 			err = b.Set(append(l.numbered(kindAbout, uint64(st.Subject.Number)), index...), index, nil)
 		}
 		if err != nil {

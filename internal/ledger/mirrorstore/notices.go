@@ -3,9 +3,11 @@ package mirrorstore
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"crypto/sha256"
 	"encoding/binary"
 	"errors"
+	"math"
 	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
@@ -42,7 +44,7 @@ func (l *Log) stageNotices(b *pebble.Batch, c *Chunk) error {
 	if err != nil {
 		return err
 	}
-	stored, err := l.notices(nil)
+	stored, err := l.notices(nil, math.MaxInt)
 	undated := slices.DeleteFunc(append(stored, c.Notices...), func(n Notice) bool { return n.Time != 0 })
 	slices.SortFunc(undated, func(a, b Notice) int { return cmp.Compare(a.Index, b.Index) })
 	for _, a := range c.Anchors {
@@ -54,20 +56,23 @@ func (l *Log) stageNotices(b *pebble.Batch, c *Chunk) error {
 	return errors.Join(err, b.Set(l.key(kindClock), binary.BigEndian.AppendUint64(nil, now), nil))
 }
 
-func (l *Log) notices(body []byte) (out []Notice, err error) {
+func (l *Log) notices(body []byte, most int) (out []Notice, err error) {
 	err = l.each(kindNotice, body, func(_, value []byte) bool {
 		var n Notice
 		if _, err := binary.Decode(value, binary.BigEndian, &n); err == nil {
 			out = append(out, n)
 		}
-		return true
+		return len(out) < most
 	})
 	return out, err
 }
 
 // Notices returns the notices that erase a body if their keys count, ordered by body and index. nil selects all bodies.
-func (l *Log) Notices(body []byte) ([]Notice, error) {
-	all, err := l.notices(body)
+func (l *Log) Notices(body []byte) ([]Notice, error) { return l.FirstNotices(body, math.MaxInt) }
+
+// FirstNotices is like Notices, but reads no more than most. A log chooses how many there are.
+func (l *Log) FirstNotices(body []byte, most int) ([]Notice, error) {
+	all, err := l.notices(body, most)
 	all = slices.DeleteFunc(all, func(n Notice) bool {
 		ok, lookup := l.applies(n)
 		err = cmp.Or(err, lookup)
@@ -92,16 +97,20 @@ func (l *Log) applies(n Notice) (bool, error) {
 	return true, nil
 }
 
-// FirstAbout returns the index of the first statement about not/subject that the city made. Only that one can erase, or
-// audits and pages would ignore it. A thief of the log's keys can put forged ones before it.
-func (l *Log) FirstAbout(subject uint32, made func(*declaration.Signed, uint64) bool) (first uint64, err error) {
+// FirstAbout returns the index of the first statement that begins not/subject and that made accepts, or else of the last
+// one. Audits and pages ignore those after it. A thief of the log's keys can put any number of forged ones before it, so
+// the caller must remember the answer or cut the search short.
+func (l *Log) FirstAbout(ctx context.Context, subject uint32, made func(*declaration.Signed, uint64) bool) (first uint64, err error) {
 	walk := l.each(kindAbout, binary.BigEndian.AppendUint64(nil, uint64(subject)), func(_, value []byte) bool {
 		var b []byte
 		if _, err = binary.Decode(value, binary.BigEndian, &first); err == nil {
 			b, err = l.Entry(first)
 		}
-		s, malformed := declaration.ParseSigned(b)
-		return err == nil && (malformed != nil || !made(s, first))
+		if s, malformed := declaration.ParseSigned(b); err != nil || malformed == nil && made(s, first) {
+			return false
+		}
+		err = ctx.Err()
+		return err == nil
 	})
 	return first, errors.Join(walk, err)
 }

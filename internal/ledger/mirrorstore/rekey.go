@@ -39,6 +39,13 @@ func (l *Log) Cut(ctx context.Context, keep uint64) error {
 	return l.cut(ctx, keep)
 }
 
+// Cuts returns how often the copy was cut back since it was opened. While that stays the same, so does each entry.
+func (l *Log) Cuts() uint64 {
+	l.mu.RLock()
+	defer l.mu.RUnlock()
+	return l.cuts
+}
+
 func (l *Log) cut(ctx context.Context, keep uint64) error {
 	size, _ := l.Head()
 	edge, partial, err := l.edgeAt(ctx, min(size, keep))

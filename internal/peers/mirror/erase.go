@@ -34,6 +34,7 @@ func (m *Mirror) Erase(ctx context.Context, origin string) error {
 	if err != nil {
 		return err
 	}
+	cuts := log.Cuts()
 	notices, err := m.due(origin, log, signed)
 	if err != nil {
 		return err
@@ -41,7 +42,12 @@ func (m *Mirror) Erase(ctx context.Context, origin string) error {
 	if len(notices) > 0 {
 		final := m.finalSize(ctx, origin, log)   // Without it, a removed member could still erase everything.
 		known, _ := m.opts.Logs.Mirrored(origin) // The search for the final head has brought the standing up to date.
-		notices = newJudge(log, known.Member, 0, m.rulingsOf(origin)).choose(notices, final, signed)
+		j := newJudge(log, known.Member, 0, m.rulingsOf(origin))
+		counts := j.below(final)
+		notices = slices.DeleteFunc(notices, func(n mirrorstore.Notice) bool { return !counts(n) || !j.isFirst(ctx, n) })
+		if notices = j.choose(notices, final, signed); log.Cuts() != cuts {
+			notices = nil // They may be of the branch that was dropped. The next round reads them again.
+		}
 		for _, n := range notices {
 			if err := m.dropEarlier(ctx, origin, known, n.Body); err != nil {
 				return err

@@ -1,9 +1,9 @@
 package mirror
 
 import (
+	"context"
 	"crypto/sha256"
 	"math"
-	"slices"
 	"sync"
 
 	"github.com/cityproof/cityproof/internal/alliance/roster"
@@ -11,12 +11,20 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// rulings remembers how one standing of a city judges its notices. A log chooses how many there are, so they must not be
-// verified again in every round.
+// rulings remembers how a copy's notices were judged. A log chooses how many there are, so they must not be verified
+// again in every round.
 type rulings struct {
-	mu       sync.Mutex // guards the following
+	mu    sync.Mutex // guards the following
+	basis basis
+	of    map[noticeID]roster.Ruling
+	first map[uint32]uint64 // what FirstAbout returned, by subject
+}
+
+// basis is all that rulings depend on: the city's keys, and which entry stands at each index.
+type basis struct {
 	standing [sha256.Size]byte
-	of       map[noticeID]roster.Ruling
+	log      *mirrorstore.Log
+	cuts     uint64
 }
 
 type noticeID struct {
@@ -31,7 +39,6 @@ type judge struct {
 	standing func() [sha256.Size]byte
 	signed   uint64
 	known    *rulings
-	first    map[uint32]uint64 // by subject; known.mu guards it
 }
 
 // newJudge returns a judge. A key that waits for its end counts only below the size signed. It must count there,
@@ -41,7 +48,7 @@ func newJudge(log *mirrorstore.Log, member *roster.Member, signed uint64, known 
 		b, _ := member.Format() // The roster has formatted it before.
 		return sha256.Sum256(b)
 	})
-	return &judge{log, member, standing, signed, known, map[uint32]uint64{}}
+	return &judge{log, member, standing, signed, known}
 }
 
 func (m *Mirror) rulingsOf(origin string) *rulings {
@@ -49,46 +56,52 @@ func (m *Mirror) rulingsOf(origin string) *rulings {
 	return r.(*rulings)
 }
 
+// lock locks the rulings, and forgets them if their basis has changed.
+func (j *judge) lock() {
+	j.known.mu.Lock()
+	if now := (basis{j.standing(), j.log, j.log.Cuts()}); j.known.basis != now {
+		j.known.basis, j.known.of, j.known.first = now, map[noticeID]roster.Ruling{}, map[uint32]uint64{}
+	}
+}
+
+// counts reports whether the city signed a notice, which then excuses a missing body. No other entry has a say in that,
+// so a key that the city adopts later can't take away the reason for a gap.
 func (j *judge) counts(n mirrorstore.Notice) bool {
 	if j.member == nil {
 		return false
 	}
-	j.known.mu.Lock()
+	j.lock()
 	defer j.known.mu.Unlock()
-	if j.known.standing != j.standing() {
-		j.known.standing, j.known.of = j.standing(), map[noticeID]roster.Ruling{}
-	}
 	ruling, ok := j.known.of[noticeID{n.Index, n.Reason}]
 	if !ok {
-		if ruling, ok = j.rule(n); ok {
+		b, _ := j.log.Entry(n.Index) // An entry that can't be read does not count; the scrub reports it.
+		// After a cut, another statement may stand at that index.
+		if s, err := declaration.ParseSigned(b); err == nil && s.Statement.BodySHA256 == n.Reason {
+			ruling = j.member.Judge(s, n.Index)
 			j.known.of[noticeID{n.Index, n.Reason}] = ruling
 		}
 	}
 	return ruling == roster.Valid || ruling == roster.EndPending && n.Index < j.signed
 }
 
-// rule judges a notice. ok is false if an entry can't be read; the scrub reports that.
-func (j *judge) rule(n mirrorstore.Notice) (_ roster.Ruling, ok bool) {
-	b, _ := j.log.Entry(n.Index)
-	s, err := declaration.ParseSigned(b)
+// isFirst reports whether a notice that counts is the city's first statement about its subject. A mirror gives up a
+// body for no other, because no page would show the reason.
+func (j *judge) isFirst(ctx context.Context, n mirrorstore.Notice) bool {
+	j.lock()
+	remembered := j.known.first // If the basis changes during the search, the answer goes into a map that nobody reads.
+	first, ok := remembered[n.Subject]
+	j.known.mu.Unlock()
+	if ok {
+		return first == n.Index
+	}
+	first, err := j.log.FirstAbout(ctx, n.Subject, j.member.Made)
 	if err != nil {
-		return roster.Void, false
+		return false // The scrub reports an entry that can't be read.
 	}
-	ruling := j.member.Judge(s, n.Index)
-	if ruling == roster.Void || ruling == roster.UnknownKey {
-		return ruling, true
-	}
-	first, known := j.first[n.Subject]
-	if !known {
-		if first, err = j.log.FirstAbout(n.Subject, j.member.Made); err != nil {
-			return roster.Void, false
-		}
-		j.first[n.Subject] = first
-	}
-	if first != n.Index {
-		return roster.Void, true
-	}
-	return ruling, true
+	j.known.mu.Lock()
+	defer j.known.mu.Unlock()
+	remembered[n.Subject] = first
+	return first == n.Index
 }
 
 // below is like counts, but accepts only the notices within a head of a size.
@@ -98,14 +111,27 @@ func (j *judge) below(size uint64) func(mirrorstore.Notice) bool {
 
 // Unerased is like log.Body, but also refuses a body that the copy keeps only for the 14 days after its notice. The
 // notice must lie below size, or a reader of that head would find a gap without a reason.
-func Unerased(log *mirrorstore.Log, member *roster.Member, size uint64, sum [sha256.Size]byte) ([]byte, error) {
-	notices, err := log.Notices(sum[:])
+//
+// All logs wait for the index that calls it, so it reads only a few entries. If a log buries its notice under more, the
+// index shows the body until it reaches that notice.
+func Unerased(ctx context.Context, log *mirrorstore.Log, member *roster.Member, size uint64, sum [sha256.Size]byte) ([]byte, error) {
+	const most = 8 // An honest log needs one or two.
+	notices, err := log.FirstNotices(sum[:], most)
 	if err != nil {
 		return nil, err
 	}
-	const most = 16 // An honest log has one or two.
-	if i := slices.IndexFunc(notices[:min(len(notices), most)], newJudge(log, member, math.MaxUint64, &rulings{}).below(size)); i >= 0 {
-		return nil, &mirrorstore.ErasedError{Sum: sum, Notice: notices[i].Index}
+	counts, read := newJudge(log, member, math.MaxUint64, &rulings{}).below(size), 0
+	for _, n := range notices {
+		if !counts(n) {
+			continue
+		}
+		first, err := log.FirstAbout(ctx, n.Subject, func(s *declaration.Signed, index uint64) bool {
+			read++
+			return read > most || member.Made(s, index)
+		})
+		if err == nil && first == n.Index {
+			return nil, &mirrorstore.ErasedError{Sum: sum, Notice: n.Index}
+		}
 	}
 	return log.Body(sum)
 }

@@ -45,7 +45,8 @@ func (x *Index) Session(ctx context.Context, day string, f func(*Session) error)
 // newSession creates the views and begins a transaction, which lasts until the connection is closed.
 func newSession(ctx context.Context, v *View, today string) *Session {
 	s := &Session{View: v}
-	v.exec(ctx, temporaryViews(v.Day, today)+"BEGIN")
+	// Unless SQLite knows that as_of has one row, it builds indexes of whole tables for each member that is judged.
+	v.exec(ctx, temporaryViews(v.Day, today)+"ANALYZE temp.as_of; BEGIN")
 	v.confine(func(action sqlite.AuthorizerActionCode, first, second, _, _ string) sqlite.AuthorizerReturnCode {
 		if s.allow != nil && s.allow(action, first) {
 			return sqlite.AuthorizerOK

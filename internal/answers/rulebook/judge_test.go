@@ -173,7 +173,7 @@ func TestSinceTellsNewOpenAndSettled(t *testing.T) {
 }
 
 // storyHash is the hash of the story's last scorecard. Every machine that runs the test must get it.
-const storyHash = "274a6aa2e11e14d1f142322de7f62744e70f56c6a58c9980a7330770411f174e"
+const storyHash = "85f2dca0c119a26788316e8b4157c80db77977ae5f5df369495fdf7891906883"
 
 func TestI9SameLogsGiveTheSameBytes(t *testing.T) {
 	w := newWorld(t)

@@ -8,14 +8,14 @@
 WITH personal AS (
   SELECT subject FROM data_use_history WHERE identifiability IN ('PSEUDONYMOUS', 'IDENTIFIABLE')
   UNION
-  SELECT r.subject FROM record r CROSS JOIN link l ON l.id = r.id AND l.field = 'data_uses'
+  SELECT +r.subject FROM record r CROSS JOIN link l ON l.id = r.id AND l.field = 'data_uses'
   CROSS JOIN data_use_history u ON u.subject = l.target AND u.identifiability IN ('PSEUDONYMOUS', 'IDENTIFIABLE')),
 incident AS (
   SELECT n.city, n.subject, min(n.id) AS id, min(min(n.logged_on), day) AS told_on,
     date(min(n.discovered_on), iif(max(l.target IN personal), '+3 days', '+30 days')) AS tell_by
   FROM as_of, notice_history n LEFT JOIN link l ON l.id = n.id AND l.field = 'about'
   WHERE n.type = 'INCIDENT' AND n.provenance = 'CITY_OWN'
-  GROUP BY n.subject)
+  GROUP BY +n.subject)
 SELECT city, subject AS about, CASE WHEN tell_by IS NULL THEN 'UNKNOWN' WHEN told_on <= tell_by THEN 'MET' ELSE 'NOT_MET' END AS verdict,
   iif(told_on > tell_by, tell_by, NULL) AS due_on, id AS because
 FROM incident;

@@ -19,7 +19,7 @@ WITH asked (city, about, due_on, answered_on, because) AS (
   LEFT JOIN link l ON l.target = n.subject AND l.field = 'in_reply_to'
   LEFT JOIN notice_history r ON r.id = l.id AND r.type = 'RESPONSE'
   WHERE n.type = 'COMPLAINT' AND n.provenance = 'CITY_OWN'
-  GROUP BY n.subject)
+  GROUP BY +n.subject)
 SELECT city, about,
   CASE WHEN answered_on <= due_on   THEN 'MET'
        WHEN answered_on IS NOT NULL THEN 'NOT_MET'

@@ -154,7 +154,7 @@ func createTables() string {
 		}
 		b.WriteString(") STRICT;\n")
 	}
-	b.WriteString("CREATE INDEX finding_about ON finding_fields (about_city, as_of);\n")
+	b.WriteString("CREATE INDEX finding_about ON finding_fields (about_city);\n")
 	for _, w := range vocabulary.WatchTerms() {
 		fmt.Fprintf(&b, "INSERT INTO watch_term VALUES ('%s');\n", w.Name)
 	}

@@ -15,6 +15,7 @@ import (
 const (
 	Unread     = "UNREAD"      // the index lacks some of its log, so there are no marks
 	TooCostly  = "TOO_COSTLY"  // its log took too long to judge, so there are no marks
+	RuleFailed = "RULE_FAILED" // a rule gave an error on its log, so there are no marks
 	PartlyRead = "PARTLY_READ" // see index.City.Incomplete
 	FewRules   = "FEW_RULES"
 	Forked     = "FORKED" // its score is void
@@ -37,6 +38,8 @@ type Account struct {
 	Overdue int
 	// Unranked is why the city has no rank, or empty.
 	Unranked string
+	// Failure is the error behind RuleFailed. It may quote the member's text.
+	Failure error
 	// Digest is the SHA-256 of all marks, in hex.
 	Digest string
 }

@@ -234,8 +234,11 @@ func (j *Judge) judgeDue(ctx, patient context.Context, s *index.Session, h *hear
 			a, err = h.Book.judge(ctx, s, c)
 			return err
 		})
-		if errors.Is(err, errTooMuch) {
+		switch {
+		case errors.Is(err, errTooMuch):
 			a = &Account{City: c.ID, Secretariat: c.Secretariat, Unranked: TooCostly}
+		case errors.Is(err, index.ErrBadQuery): // A member's records can cause that, so it must not stop the others.
+			a, err = &Account{City: c.ID, Secretariat: c.Secretariat, Unranked: RuleFailed, Failure: err}, nil
 		}
 		if a != nil && (err == nil || a.Unranked == TooCostly) {
 			own, others := h.stamps(c)
@@ -293,7 +296,7 @@ func (j *Judge) Marks(ctx context.Context, day string, cities []string, rule str
 	defer cancel()
 	err = j.session(ctx, patient, day, func(s *index.Session, h *hearing) error {
 		for _, c := range h.cities {
-			if k := j.kept(h.Day)[c.ID]; !slices.Contains(cities, c.ID) || !readable(&c) || k != nil && k.Unranked == TooCostly {
+			if k := j.kept(h.Day)[c.ID]; !slices.Contains(cities, c.ID) || !readable(&c) || k != nil && (k.Unranked == TooCostly || k.Unranked == RuleFailed) {
 				continue
 			}
 			err := j.limited(ctx, func(ctx context.Context) error {

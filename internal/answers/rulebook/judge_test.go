@@ -173,7 +173,7 @@ func TestSinceTellsNewOpenAndSettled(t *testing.T) {
 }
 
 // storyHash is the hash of the story's last scorecard. Every machine that runs the test must get it.
-const storyHash = "85f2dca0c119a26788316e8b4157c80db77977ae5f5df369495fdf7891906883"
+const storyHash = "d6ee72cae09234ca28ec4d91b0bc79b1f106931bf43ac03e9852e620a0cea7c9"
 
 func TestI9SameLogsGiveTheSameBytes(t *testing.T) {
 	w := newWorld(t)
@@ -301,6 +301,21 @@ func TestCostlyMemberStopsNobody(t *testing.T) {
 	w.judge = New(w.index, Options{Limit: 2 * time.Second})
 	if r := w.report(""); r.Account(silent).Unranked != TooCostly || r.Account(silent).Judged() || !r.Account(candid).Judged() {
 		t.Errorf("the accounts are %+v and %+v, want only the first too costly", r.Account(silent), r.Account(candid))
+	}
+}
+
+func TestRuleThatFailsForOneMemberStopsNobody(t *testing.T) {
+	w := newWorld(t)
+	w.say(silent, "dep/1 {status: IN_USE, senses_people: YES}")
+	twice := edited(t, "O-01.sql", "FROM unreadable WHERE kind = 'deployment'", "FROM deployment")
+	w.bring(twice, "2000-01-01", func(*root.Rules) {})
+	w.pass(0)
+	w.pass(NoticeDays)
+	if r := w.report(""); r.Account(silent).Unranked != RuleFailed || r.Account(silent).Judged() || !r.Account(candid).Judged() {
+		t.Errorf("the accounts are %+v and %+v, want a failure of only the first", r.Account(silent), r.Account(candid))
+	}
+	if marks, err := w.judge.Marks(t.Context(), "", []string{silent, candid}, "", 0); err != nil || len(marks) == 0 {
+		t.Errorf("Marks = %v, %v, want those of %s", marks, err, candid)
 	}
 }
 

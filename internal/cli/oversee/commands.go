@@ -77,6 +77,9 @@ func unjudged(report *rulebook.Report, city string) error {
 	for _, account := range report.Accounts {
 		if !account.Judged() && (city == "" || account.City == city) {
 			names = append(names, account.City)
+			if account.Failure != nil {
+				names[len(names)-1] += " (" + term.Line(account.Failure.Error()) + ")"
+			}
 		}
 	}
 	if names == nil {

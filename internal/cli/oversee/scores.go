@@ -267,6 +267,9 @@ confirm or contradict them with its own count.`,
 				a.Say("Nothing new to publish.")
 				return nil
 			}
+			if err := unjudged(card.report, ""); err != nil {
+				say(a, "Warning: %v. Whoever can read that log will get another scorecard than yours.", err)
+			}
 			f := &declarationv1.Finding{Type: declarationv1.FindingType_FINDING_TYPE_SCORECARD.Enum()}
 			f.ScorecardSha256, _ = hex.DecodeString(card.SHA256) // It is hex.
 			a.Say("")

@@ -66,7 +66,7 @@ func (r *register) verify(ctx context.Context, rec *index.Record) error {
 	if hex.EncodeToString(f.GetRulesetSha256()) != report.Book.Hash {
 		return app.Refused(fmt.Errorf("FALSE: %s names another rule book than the one in force on %s", rec.Key(), report.Day), disputeHint)
 	}
-	if f.GetType() == declarationv1.FindingType_FINDING_TYPE_SCORECARD {
+	if f.GetType() == declarationv1.FindingType_FINDING_TYPE_SCORECARD && f.GetAbout() == nil {
 		if err = r.compareScorecard(ctx, report, rec); err == nil {
 			say(r.App, "TRUE: %s has the scores that the records of %s give.", rec.Key(), report.Day)
 		}

@@ -157,7 +157,7 @@ func (v *visit) addOverdue(ctx context.Context, data *boardPage, overdue []ruleb
 	}
 	var punctual []words.Phrase
 	for _, m := range v.allMembers() {
-		if a := v.report.Account(m.ID); a != nil && a.Judged() && a.Overdue == 0 {
+		if v.isJudged(m.ID) && v.report.Account(m.ID).Overdue == 0 {
 			punctual = append(punctual, m.Link.Text)
 		}
 	}

@@ -258,6 +258,11 @@ func (v *visit) groundsOf(ctx context.Context) (*grounds, error) {
 	return g, err
 }
 
+func (v *visit) isJudged(city string) bool {
+	a := v.report.Account(city)
+	return a != nil && a.Judged()
+}
+
 // Unjudged names the members of which nothing is known, so that an empty list does not speak for them.
 func (v *visit) Unjudged() words.Phrase {
 	var names []words.Phrase

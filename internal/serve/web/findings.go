@@ -156,6 +156,8 @@ func (v *visit) published(ctx context.Context, r *index.Record) (*published, err
 		p.Void = v.Say("duties.findings.withdrawn", "text", v.quotation(r.Body.GetReason()))
 	case slices.ContainsFunc(v.marks, func(m rulebook.Mark) bool { return m.About == r.Key() && m.Verdict.Failed() }):
 		p.Void = v.Say("duties.findings.void")
+	case v.members[r.City].Secretariat && f.GetAbout() != nil && !v.isJudged(r.City):
+		p.Void = v.Say("duties.findings.unchecked")
 	}
 	city := f.GetAbout().GetCity()
 	if _, known := v.members[city]; known && v.report.Book.Rule(f.GetRuleId()) != nil {

@@ -4,8 +4,9 @@
 -- Weight: 0
 -- Source: G20 Global Smart Cities Alliance: the secretariat gives an account too
 
-SELECT t.author AS city, t.subject AS about, iif(t.in_time, 'MET', 'NOT_MET') AS verdict, NULL AS due_on, t.id AS because
-FROM told t WHERE t.is_favourable IS NOT 1 AND t.author IN (SELECT city FROM member_state);
+SELECT t.author AS city, t.subject AS about, iif(min(t.in_time), 'MET', 'NOT_MET') AS verdict, NULL AS due_on, min(t.id) AS because
+FROM told t WHERE t.is_favourable IS NOT 1 AND t.author IN (SELECT city FROM member_state)
+GROUP BY t.subject;
 
 /* Cases
 
@@ -18,4 +19,12 @@ FROM told t WHERE t.is_favourable IS NOT 1 AND t.author IN (SELECT city FROM mem
 = fin/1 MET
 = fin/2 NOT_MET
 = fin/3 NOT_MET
+
+# An accusation counts also if it comes as a correction, or calls itself a scorecard.
+fin/1 {type: OBLIGATION, about: {city: nl-town}, verdict: MET}
+fin/1 {type: OBLIGATION, about: {city: nl-town}, verdict: OVERDUE}
+fin/2 {type: SCORECARD, about: {city: nl-town}, verdict: OVERDUE}
+fin/3 {type: SCORECARD}
+= fin/1 NOT_MET
+= fin/2 NOT_MET
 */

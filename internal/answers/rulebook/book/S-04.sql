@@ -5,6 +5,7 @@
 -- Source: G20 Global Smart Cities Alliance: the secretariat gives an account too
 
 -- Only the city that a finding names is owed an answer, and only to its first dispute. Any member may dispute a scorecard.
+-- If the city changes its dispute, the time starts again.
 WITH dispute AS (
   SELECT f.city, f.subject AS finding, min(f.id) AS finding_id, min(n.id) AS id
   FROM as_of, member_state s JOIN finding_history f ON f.city = s.city
@@ -12,8 +13,7 @@ WITH dispute AS (
   CROSS JOIN link l ON l.target = fr.leaf AND l.field = 'about_ref'
   CROSS JOIN record_revision n ON n.id = l.id AND n.city = ifnull(f.about_city, n.city) AND n.logged_on <= upto
   CROSS JOIN notice_fields nf ON nf.id = n.id AND nf.type = 'DISPUTE'
-  WHERE s.kind = 'SECRETARIAT' AND n.city <> s.city AND NOT EXISTS (
-    SELECT 1 FROM record_revision WHERE subject = n.subject AND operation = 'WITHDRAW' AND logged_on <= upto)
+  WHERE s.kind = 'SECRETARIAT' AND n.city <> s.city AND n.gone_on > upto AND n.operation <> 'WITHDRAW'
   GROUP BY f.subject, n.city),
 answered AS (
   SELECT d.*, n.subject, date(min(n.logged_on, day), answer || ' days') AS due_on, (
@@ -56,5 +56,14 @@ fin/1 {type: OBLIGATION, about: {city: nl-town}}
 2026-03-02 nl-town/not/1 {type: DISPUTE, about_ref: {leaf: leaf(xx-secretariat/fin/1)}}
 2026-03-03 nl-town/not/2 {type: DISPUTE, about_ref: {leaf: leaf(xx-secretariat/fin/1)}}
 2026-03-04 jp-other/not/2 {type: DECISION, about_ref: {leaf: leaf(nl-town/not/1)}}
+= nl-town/not/1 OVERDUE 2026-04-01
+
+# A dispute that was changed counts once, and a withdrawn one not at all.
+fin/1 {type: SCORECARD}
+fin/2 {type: SCORECARD}
+2026-03-01 nl-town/not/1 {type: DISPUTE, about_ref: {leaf: leaf(xx-secretariat/fin/1)}}
+2026-03-02 nl-town/not/1 {type: DISPUTE, about_ref: {leaf: leaf(xx-secretariat/fin/2)}}
+2026-03-01 jp-other/not/1 {type: DISPUTE, about_ref: {leaf: leaf(xx-secretariat/fin/1)}}
+2026-03-02 jp-other/not/1 withdrawn {type: DISPUTE, about_ref: {leaf: leaf(xx-secretariat/fin/1)}}
 = nl-town/not/1 OVERDUE 2026-04-01
 */

@@ -33,7 +33,7 @@ CREATE TEMP VIEW counted AS
   WHERE r.provenance = 'CITY_OWN' OR r.provenance = 'IMPORTED_BY_CITY'
     AND (SELECT logged_on FROM record_revision WHERE subject = r.subject ORDER BY id LIMIT 1) < date(day, -grace || ' days');
 
--- Records that stand, but whose text is erased or invalid. Erasing a record must not raise a score.
+-- Records that stand, but whose text is erased or invalid. They count as unknown.
 CREATE TEMP VIEW unreadable AS SELECT * FROM counted WHERE stands AND body_state <> 'HELD';
 
 -- A city's description of itself. If it has several, the newest counts.
@@ -78,13 +78,15 @@ CREATE TEMP VIEW beginning AS
 -- A city is not blamed for what began before its admission, if it declares that by catch_up_by.
 CREATE TEMP VIEW newcomer AS SELECT city, admitted_on, date(admitted_on, grace || ' days') AS catch_up_by FROM deadline, member_state;
 
--- Every finding that the secretariat published about a city, in its first wording.
+-- Every finding that the secretariat published about a city, in each wording.
 CREATE TEMP VIEW told AS
   SELECT r.id, r.city AS author, r.subject, f.about_city, f.rule_id, f.verdict, f.as_of AS found_on,
     f.verdict IN ('MET', 'NOT_APPLICABLE') AS is_favourable,
     ifnull(date(f.notified_on, tell || ' days') <= min(r.logged_on, day), 0) AS in_time
-  FROM as_of, deadline, finding_fields f CROSS JOIN record_revision r ON r.id = f.id CROSS JOIN city c ON c.city = r.city
-  WHERE c.kind = 'SECRETARIAT' AND f.type = 'OBLIGATION' AND r.revision = 1 AND r.logged_on <= upto;
+  FROM as_of, deadline, city c
+  CROSS JOIN finding_fields f ON f.id BETWEEN c.number * 1000000000 AND c.number * 1000000000 + 999999999
+  CROSS JOIN record_revision r ON r.id = f.id
+  WHERE c.kind = 'SECRETARIAT' AND f.about_city IS NOT NULL AND r.operation <> 'WITHDRAW' AND r.logged_on <= upto;
 
 -- What the secretariat found last when it asked a city's node, within a year. Rules can't use the network themselves.
 CREATE TEMP VIEW checked AS

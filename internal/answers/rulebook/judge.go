@@ -247,7 +247,7 @@ func (j *Judge) judgeDue(ctx, patient context.Context, s *index.Session, h *hear
 		if err != nil {
 			return err
 		}
-		j.opts.Progress(uint64(i+1), uint64(len(due))) //nolint:gosec // not negative
+		j.opts.Progress(uint64(i+1), uint64(len(due)))
 	}
 	return nil
 }

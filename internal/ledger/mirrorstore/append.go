@@ -11,6 +11,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
+	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -88,8 +89,8 @@ func (l *Log) Append(c *Chunk) error {
 	return nil
 }
 
-// stageOwners records the first entry with each body, and every entry that could begin a notice. It refuses a second
-// statement with the same body: bodies are stored by their hash, so erasing one twin would erase both.
+// stageOwners records the first entry with each file, and every entry that could begin a notice. It refuses a statement
+// whose body has another owner: files are stored by their hash, so erasing one twin would erase both.
 func (l *Log) stageOwners(b *pebble.Batch, c *Chunk, leaves []proof.Hash) error {
 	staged := map[string][]byte{}
 	setOnce := func(key, value []byte) ([]byte, error) {
@@ -103,10 +104,17 @@ func (l *Log) stageOwners(b *pebble.Batch, c *Chunk, leaves []proof.Hash) error 
 		return value, b.Set(key, value, nil)
 	}
 	for i, st := range c.Statements {
+		index := binary.BigEndian.AppendUint64(nil, c.First+uint64(i))
 		if st == nil {
+			// Without an owner, a later statement could claim the file, and cutting that statement would delete it.
+			// The owner has no leaf, so no notice can name it.
+			if r, malformed := entry.ParseRegistry(c.Entries[i]); malformed == nil {
+				if _, err := setOnce(l.key(kindOwner, r.File[:]...), index); err != nil {
+					return err
+				}
+			}
 			continue
 		}
-		index := binary.BigEndian.AppendUint64(nil, c.First+uint64(i))
 		owner, err := setOnce(l.key(kindOwner, st.BodySHA256[:]...), slices.Concat(leaves[i][:], index))
 		if err == nil && st.Subject.Kind == declaration.Notice && st.CheckChain(nil) == nil {
 			err = b.Set(append(l.numbered(kindAbout, uint64(st.Subject.Number)), index...), index, nil)

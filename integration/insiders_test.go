@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 	"sync/atomic"
+	"syscall"
 	"testing"
 	"time"
 
@@ -111,10 +112,18 @@ func TestRegistryThatSplitsTheWitnessesStopsNoCity(t *testing.T) {
 			e.hangs.Store(true)
 		},
 		"the victim restarts with another branch": func(e *impostor, victim *member) {
+			signal := func(s syscall.Signal) {
+				for _, m := range e.a.all[1:3] {
+					noError(e.t, m.run.Process.Signal(s))
+				}
+			}
+			signal(syscall.SIGSTOP) // The other two would copy the victim's branch.
 			e.show(e.anchor("— x AAAAAAAA\n"), "mirror", 1, victim)
 			victim.stop()
-			victim.start()
+			e.branch()
+			signal(syscall.SIGCONT)
 			split(e)
+			victim.start()
 		},
 		"it withholds entries from the victim for an hour": func(e *impostor, victim *member) {
 			far := e.branch(slices.Repeat([][]byte{[]byte("never served")}, 50)...)

@@ -142,7 +142,9 @@ func TestT34NothingIsSignedBeforeTheQuorumAnswers(t *testing.T) {
 func TestIncident2RottenFilesComeBackFromTheOthers(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
-	a := newAlliance(t, 4)
+	a := onThisMachine(t, noAnchors) // An anchor that the damaged node signs just before it is killed would reach no mirror.
+	a.found(4)
+	a.begin()
 	m, o := a.all[1], a.all[2]
 	officer := m.dialOfficer()
 	if _, err := officer.client.Publish(t.Context(), officer.notices(300)); err != nil {

@@ -60,7 +60,7 @@ func TestProofAgainstALogIsShownAndSettled(t *testing.T) {
 	name := w.Roster.Member(city.ID).Doubts[0].Proof
 	holders := []string{"--key", w.key("root 1", signingkey.Root), "--key", w.key("root 2", signingkey.Root), "--key", w.key("root 3", signingkey.Root)}
 	settle := append([]string{"alliance", "restore", city.ID, "--settles", hex.EncodeToString(name[:4])}, holders...)
-	w.do(settle...).exit(t, 1, "change the key first")
+	w.do(settle...).exit(t, 1, "new log keys")
 
 	dir := nodeFolder(t, city.ID, "")
 	change := []string{"member", "change", "--city", city.ID, "--key", w.key("nl-kanaalstad officer-1", signingkey.Publisher), "--key", w.key("nl-kanaalstad officer-2", signingkey.Publisher), "--new", dir + "/keys/log-ed25519.key"}

@@ -20,6 +20,14 @@ func (m *member) killFinal() (last checkpoint.Checkpoint) {
 		return last.Size > 0 && m.final().Size == last.Size
 	})
 	m.kill()
+	signed, err := checkpoint.Unverified(read(m.a.t, m.file("node/state/lastsigned")))
+	if err != nil {
+		m.a.t.Fatal(err)
+	}
+	if signed.Size != last.Size { // An anchor came just before the kill.
+		m.start()
+		return m.killFinal()
+	}
 	return last
 }
 

@@ -27,6 +27,14 @@ func (r *Report) Account(city string) *Account {
 	return nil
 }
 
+// Secretariat returns the secretariat's account, or nil if there is none.
+func (r *Report) Secretariat() *Account {
+	if i := slices.IndexFunc(r.Accounts, func(a *Account) bool { return a.Secretariat }); i >= 0 {
+		return r.Accounts[i]
+	}
+	return nil
+}
+
 // Duties returns what all members owe, by date. So the longest overdue comes first.
 func (r *Report) Duties() (out []Mark) {
 	for _, a := range r.Accounts {

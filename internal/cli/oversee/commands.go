@@ -90,6 +90,9 @@ func unjudged(report *rulebook.Report, city string) error {
 }
 
 // say prints a paragraph.
-func say(a *app.App, format string, args ...any) {
-	a.Say("%s", strings.TrimSuffix(term.Hang("", fmt.Sprintf(format, args...), a.Width()), "\n"))
+func say(a *app.App, format string, args ...any) { hang(a, "", fmt.Sprintf(format, args...)) }
+
+// hang prints a paragraph to the right of a head.
+func hang(a *app.App, head, text string) {
+	a.Say("%s", strings.TrimSuffix(term.Hang(head, text, a.Width()), "\n"))
 }

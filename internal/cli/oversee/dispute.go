@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -180,9 +179,7 @@ func listFinding(ctx context.Context, v *index.View, rec *index.Record) (*listed
 }
 
 func (l *listed) print(a *app.App) {
-	line := func(head, text string) {
-		a.Say("%s", strings.TrimSuffix(term.Hang(term.Padded("  "+head, 13), term.Line(text), a.Width()), "\n"))
-	}
+	line := func(head, text string) { hang(a, term.Padded("  "+head, 13), term.Line(text)) }
 	a.Say("%s, %s", l.Finding, l.Published)
 	line(map[bool]string{false: "finds", true: "WITHDRAWN"}[l.Withdrawn], l.Note)
 	for _, d := range l.Disputes {

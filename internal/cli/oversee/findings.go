@@ -170,9 +170,7 @@ func state(m *rulebook.Mark, day string) string {
 func verdictWords(v rulebook.Verdict) string { return words.English().EnumName("VERDICT_" + string(v)) }
 
 func (m *toldMark) print(a *app.App, day string) {
-	line := func(head, text string) {
-		a.Say("%s", strings.TrimSuffix(term.Hang(term.Padded(head, 16), term.Line(text), a.Width()), "\n"))
-	}
+	line := func(head, text string) { hang(a, term.Padded(head, 16), term.Line(text)) }
 	line(state(&m.Mark, day), fmt.Sprintf("%s: %s (%s)", m.City, m.Duty, m.Rule))
 	about := strings.TrimSpace(strings.TrimPrefix(m.About, m.City+"/") + " " + term.Clip(m.Name, 180))
 	if about != "" || m.DueOn != "" {

@@ -29,11 +29,11 @@ func (v *visit) prepareFindings(ctx context.Context) error {
 	if err := v.needReport(ctx); err != nil {
 		return err
 	}
-	i := slices.IndexFunc(v.report.Accounts, func(a *rulebook.Account) bool { return a.Secretariat })
-	if i < 0 || v.report.Book.Rule(tellRule) == nil {
+	secretariat := v.report.Secretariat()
+	if secretariat == nil || v.report.Book.Rule(tellRule) == nil {
 		return nil
 	}
-	return v.loadMarks(ctx, v.report.Accounts[i].City, tellRule)
+	return v.loadMarks(ctx, secretariat.City, tellRule)
 }
 
 func (v *visit) findings(ctx context.Context) (*page, error) {
@@ -119,9 +119,9 @@ func (v *visit) found(ctx context.Context, m *rulebook.Mark) (words.Phrase, erro
 // findingsAbout returns the secretariat's newest findings about a city. A visit reads them once.
 func (v *visit) findingsAbout(ctx context.Context, city string) ([]*index.Record, error) {
 	const newest = 100
-	i := slices.IndexFunc(v.report.Accounts, func(a *rulebook.Account) bool { return a.Secretariat })
-	if _, read := v.charged[city]; !read && i >= 0 {
-		findings, _, err := v.view.Findings(ctx, index.FindingQuery{About: city, By: v.report.Accounts[i].City, Limit: newest})
+	secretariat := v.report.Secretariat()
+	if _, read := v.charged[city]; !read && secretariat != nil {
+		findings, _, err := v.view.Findings(ctx, index.FindingQuery{About: city, By: secretariat.City, Limit: newest})
 		if err != nil {
 			return nil, err
 		}

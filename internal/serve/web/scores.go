@@ -260,7 +260,7 @@ func (v *visit) Unchecked() words.Phrase {
 			names = append(names, v.cityName(a.City))
 		}
 	}
-	if names == nil || v.report.Book.Rule(checkedRule) == nil || !slices.ContainsFunc(v.report.Accounts, func(a *rulebook.Account) bool { return a.Secretariat }) {
+	if names == nil || v.report.Book.Rule(checkedRule) == nil || v.report.Secretariat() == nil {
 		return nil
 	}
 	return v.Say("duties.unchecked", "cities", v.some(names, 5))

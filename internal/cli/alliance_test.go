@@ -225,3 +225,13 @@ func TestNextRootWarnsOfARemovedWitness(t *testing.T) {
 	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)
 	w.do("alliance", "next-root", "--out", w.in("next")).exit(t, 0, "ke-mwambao has left, was removed or is in doubt, but stays a witness")
 }
+
+func TestStatusNamesANodeThatIsNotReady(t *testing.T) {
+	w := newWorld(t)
+	w.Anchor()
+	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)
+	w.unready = "ke-mwambao"
+	if out := w.do("alliance", "status").out; strings.Count(out, "is not ready") != 1 || !strings.Contains(out, "ke-mwambao/readyz") {
+		t.Errorf("status does not name that node, and only that one:\n%s", out)
+	}
+}

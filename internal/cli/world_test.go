@@ -40,8 +40,10 @@ type world struct {
 
 	mu   sync.Mutex // guards what the nodes serve
 	away map[string]bool
-	kept []byte                                // the proofs of misbehaviour that each node tells
-	lie  func(node, path string) *client.Final // what a node tells in place of the truth; nil: the truth
+	// unready is a member whose node says that it is not ready.
+	unready string
+	kept    []byte                                // the proofs of misbehaviour that each node tells
+	lie     func(node, path string) *client.Final // what a node tells in place of the truth; nil: the truth
 }
 
 // newWorld founds an alliance. Its registry's address is in version 2 of root.json.
@@ -74,7 +76,7 @@ func (w *world) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	id, path, _ := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")
-	if w.away[id] {
+	if w.away[id] || id == w.unready && path == "readyz" {
 		http.Error(rw, "away", http.StatusForbidden)
 		return
 	}
@@ -163,7 +165,7 @@ func (w *world) fileOf(l *alliancetest.Log, path string) ([]byte, error) {
 	if path == "checkpoint" {
 		return l.Checkpoint(ctx)
 	}
-	if name, ok := strings.CutPrefix(path, "bodies/"); ok {
+	if dir, name, _ := strings.Cut(path, "/"); dir == "bodies" || dir == "attachments" {
 		sum, err := hex.DecodeString(name)
 		if err != nil || len(sum) != sha256.Size {
 			return nil, errors.New("no hash")

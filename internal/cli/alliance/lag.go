@@ -35,7 +35,7 @@ func lags(ctx context.Context, a *app.App, in *app.Registry, th logtime.Threshol
 		}
 		group.Go(func() error {
 			if found[i] = nodeIsSilent(ctx, a, in, m); found[i] == nil {
-				found[i] = stranded(ctx, a, members, m)
+				found[i] = append(notReady(ctx, a, m), stranded(ctx, a, members, m)...)
 			} else if in.Newest.Witness(m.ID()) != nil {
 				silent.Add(1)
 			}
@@ -62,6 +62,19 @@ func nodeIsSilent(ctx context.Context, a *app.App, in *app.Registry, m *roster.M
 		return []problem{{"the witness " + m.ID() + " signs nothing", "a new one signs within minutes; one that lost its disk needs a new key: cityproof member change --new"}}
 	}
 	return []problem{{"the node of " + m.ID() + " does not answer", "ask the city whether it runs, at " + m.Entry.GetHttp()}}
+}
+
+// notReady returns a problem if a member's node says that it is not ready. Nothing else shows at once that a repair, such as
+// new log keys, has not reached the node.
+func notReady(ctx context.Context, a *app.App, m *roster.Member) []problem {
+	node, err := a.Nodes.Web(m.Entry.GetHttp())
+	if err == nil {
+		_, err = node.Get(ctx, "readyz", 1<<10)
+	}
+	if err == nil || client.IsNotFound(err) { // A proxy may hide that path.
+		return nil
+	}
+	return []problem{{"the node of " + m.ID() + " is not ready, so the city may be unable to publish", "it says why at " + m.Entry.GetHttp() + "/readyz"}}
 }
 
 // logIsSilent describes how long a member's log has had no new final head. It returns "" if the log is green.

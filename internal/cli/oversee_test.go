@@ -2,8 +2,10 @@ package cli_test
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -60,6 +62,8 @@ func TestCityShowsWhetherAFindingIsRight(t *testing.T) {
 	}
 	w.Now, w.days = w.Now.AddDate(0, 0, 1), 1
 	w.Anchor()
+	size, root := log.Head()
+	log.Append(w.Final(log.City, size, root)) // Only this city closes the day.
 	w.do("findings").exit(t, 0, "5 days late", "nl-kanaalstad: Keep a pledge (O-10)", "1 mark shown")
 	w.do("findings", "--show", "due", "--city", city).exit(t, 0, `use/1#2 Plaza video`, "in 6 days")
 	w.do("findings", "--rule", "O-77").exit(t, 2, "no rule")
@@ -74,20 +78,33 @@ func TestCityShowsWhetherAFindingIsRight(t *testing.T) {
 		return &declarationv1.Finding{RuleId: new("O-10"), About: &declarationv1.FindingAbout{City: new(city), Subject: new("com/1")}, Verdict: &verdict, DueOn: new("2026-11-20")}
 	}
 	scorecard := declarationv1.FindingType_FINDING_TYPE_SCORECARD.Enum()
-	for subject, c := range map[string]struct {
+	head, line := "cityproof scorecard v1\n"+day+"\n"+rulebook.Shipped().Hash+"\n", " 9000/5 digest\n"
+	for n, c := range []struct {
 		finding *declarationv1.Finding
+		table   string
 		exit    int
+		want    string
 	}{
-		"fin/1": {obligation(declarationv1.Verdict_VERDICT_OVERDUE), 0},
-		"fin/2": {obligation(declarationv1.Verdict_VERDICT_MET), 1},
-		"fin/3": {&declarationv1.Finding{Type: scorecard, ScorecardSha256: right}, 0},
-		"fin/4": {&declarationv1.Finding{Type: scorecard, ScorecardSha256: book}, 1},
+		{obligation(declarationv1.Verdict_VERDICT_OVERDUE), "", 0, "TRUE"},
+		{obligation(declarationv1.Verdict_VERDICT_MET), "", 1, "FALSE"},
+		{&declarationv1.Finding{Type: scorecard, ScorecardSha256: right}, "", 0, "TRUE"},
+		{&declarationv1.Finding{Type: scorecard, ScorecardSha256: book}, "", 1, "no table"},
+		{&declarationv1.Finding{Type: scorecard}, head + "ke-mwambao" + line, 3, "gives 90.00%, and you count no rank"},
+		{&declarationv1.Finding{Type: scorecard}, head + "ke-mwambao" + line + city + line, 1, "the records of " + city + " on"},
+		{&declarationv1.Finding{Type: scorecard}, head + "xx-nobody" + line, 1, "no scorecard of the members"},
 	} {
 		c.finding.AsOf, c.finding.RulesetSha256 = &day, book
+		subject, body := fmt.Sprint("fin/", n+1), &declarationv1.Body{Language: new("en"), Record: &declarationv1.Body_Finding{Finding: c.finding}}
 		w.mu.Lock()
-		w.logs[w.Cities["jp-minato"].Origin].State(subject, declaration.Publish, &declarationv1.Body{Language: new("en"), Record: &declarationv1.Body_Finding{Finding: c.finding}}, "officer-1")
+		author := w.logs[w.Cities["jp-minato"].Origin]
+		if sum := sha256.Sum256([]byte(c.table)); c.table != "" {
+			c.finding.ScorecardSha256, body.Attachments, author.Files[sum] = sum[:], []*declarationv1.Attachment{{Title: new("scores"), Sha256: sum[:]}}, []byte(c.table)
+		}
+		author.State(subject, declaration.Publish, body, "officer-1")
+		size, root := author.Head()
+		author.Append(w.Final(author.City, size, root))
 		w.mu.Unlock()
-		w.do("findings", "verify", "jp-minato/"+subject).exit(t, c.exit, []string{"TRUE", "FALSE"}[c.exit])
+		w.do("findings", "verify", "jp-minato/"+subject).exit(t, c.exit, c.want)
 	}
 	w.do("scores", "--as-of", day).exit(t, 0, "jp-minato/fin/3 has the same scorecard", "jp-minato/fin/4 has ANOTHER scorecard")
 	w.do("findings", "verify", "jp-minato/fin/9").exit(t, 2, "findings list")

@@ -85,7 +85,7 @@ func (w *writer) takeAnchor(ctx context.Context, tree *tile.Tree, c *checkedEntr
 	}
 	last, _ := clock.Last()
 	if dayOf(last.Time) != dayOf(w.Time) {
-		w.exec(ctx, "INSERT INTO heartbeat VALUES (?, ?)", w.id(index), dayOf(last.Time))
+		w.exec(ctx, "INSERT INTO heartbeat VALUES (?, ?, ?)", w.id(index), dayOf(last.Time), last.Time)
 	}
 	w.Anchor, w.AnchorNote, w.Time = &last, string(c.Bytes), last.Time
 	for _, update := range []string{

@@ -3,6 +3,7 @@ package index
 import (
 	"context"
 	"fmt"
+	"time"
 )
 
 // FindingQuery selects findings. An empty field selects all.
@@ -44,4 +45,33 @@ func (v *View) Replies(ctx context.Context, r *Record, city, noticeType string) 
 		CROSS JOIN record_revision n ON n.id = l.id CROSS JOIN notice_fields f ON f.id = n.id
 		WHERE r.subject = ?1 AND ?2 IN ('', n.city) AND f.type = ?3 AND n.logged_on <= ?4 AND n.gone_on > ?4 AND n.operation <> 'WITHDRAW'
 		ORDER BY n.logged_at, n.id LIMIT %d`, few), r.Key(), city, noticeType, v.upto))
+}
+
+// Exchange is a dispute of a finding, with the answers of the finding's author.
+type Exchange struct {
+	Dispute *Record
+	Answers []*Record
+}
+
+// Exchanges returns the first disputes of a finding. Only the city that it names can dispute it; any member can dispute a scorecard.
+func (v *View) Exchanges(ctx context.Context, finding *Record) (out []Exchange, err error) {
+	disputes, err := v.Replies(ctx, finding, finding.Body.GetFinding().GetAbout().GetCity(), "DISPUTE")
+	for _, d := range disputes {
+		answers, err := v.Replies(ctx, d, finding.City, "DECISION")
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, Exchange{d, answers})
+	}
+	return out, err
+}
+
+// Unsettled returns the members for which somebody who looked at a past day at time t may have seen something else than
+// the index holds now. An erased text is erased on every day, and a log can add an anchor to a day until it has one of a later day.
+func (v *View) Unsettled(ctx context.Context, day string, t time.Time) ([]string, error) {
+	cities := list[string](ctx, v.conn, `SELECT r.city FROM record_revision r JOIN record_revision n ON n.id = r.erased_by
+		WHERE r.logged_on <= ?1 AND n.logged_on > ?1
+		UNION SELECT city FROM city c WHERE incomplete OR NOT EXISTS (SELECT 1 FROM heartbeat h WHERE h.id`+cityIDs+` AND h.day > ?1 AND h.at <= ?2)`,
+		day, t.Unix())
+	return cities, v.err
 }

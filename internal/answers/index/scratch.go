@@ -96,7 +96,7 @@ func (s *Scratch) add(ctx context.Context, n int, e Invented) {
 	case e.Ticket:
 		s.exec(ctx, "INSERT INTO ticket VALUES (?1, ?2, ?3, printf('%064x', ?4), ?5, ?5, '')", id, e.City, key, n, e.Day)
 	case e.Anchor:
-		s.exec(ctx, "INSERT INTO heartbeat VALUES (?, ?)", id, e.Day)
+		s.exec(ctx, "INSERT INTO heartbeat VALUES (?1, ?2, unixepoch(?2))", id, e.Day)
 	case e.Fork:
 		s.exec(ctx, "INSERT INTO membership VALUES (?, ?, ?, 0, 1)", e.City, n+1, e.Day)
 	case e.Book != nil:

@@ -18,7 +18,8 @@ CREATE TABLE membership (        -- a city's admission, and each later change of
 ) STRICT, WITHOUT ROWID;
 
 CREATE TABLE heartbeat (         -- the first anchor of each day in each log
-  id INTEGER PRIMARY KEY, day TEXT
+  id INTEGER PRIMARY KEY, day TEXT,
+  at INTEGER                     -- its log time, in Unix seconds
 ) STRICT;
 
 CREATE TABLE rule_book (         -- the versions of root.json that bring a rule book

@@ -6,6 +6,8 @@ import (
 	"encoding/hex"
 	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 )
 
 // Report has the accounts of all members on one day.
@@ -135,6 +137,49 @@ func (r *Report) Format() []byte {
 		b = fmt.Appendf(b, " %s\n", a.Digest)
 	}
 	return b
+}
+
+// Difference is a city whose line in another scorecard is not the one in a report.
+type Difference struct {
+	City string
+	// Ours and Theirs are the points for all principles, or -1 where the city is not ranked.
+	Ours, Theirs int
+}
+
+// Differences compares the report with a text in the form of Format, city by city. It returns an error if the text is no
+// scorecard of the report's day, book and members.
+func (r *Report) Differences(text []byte) (out []Difference, err error) {
+	lines := func(text []byte) (head string, cities map[string]string) {
+		all := strings.SplitAfter(string(text), "\n")
+		cities, n := map[string]string{}, min(3, len(all))
+		for _, line := range all[n:] {
+			city, rest, _ := strings.Cut(line, " ")
+			cities[city] += rest
+		}
+		return strings.Join(all[:n], ""), cities
+	}
+	points := func(line string) int {
+		first, _, _ := strings.Cut(line, "/")
+		if n, err := strconv.Atoi(first); err == nil {
+			return n
+		}
+		return -1
+	}
+	ourHead, ours := lines(r.Format())
+	theirHead, theirs := lines(text)
+	var again strings.Builder
+	for _, a := range r.Accounts {
+		if theirs[a.City] != "" {
+			again.WriteString(a.City + " " + theirs[a.City])
+		}
+		if ours[a.City] != theirs[a.City] {
+			out = append(out, Difference{a.City, points(ours[a.City]), points(theirs[a.City])})
+		}
+	}
+	if theirHead != ourHead || ourHead+again.String() != string(text) {
+		return nil, fmt.Errorf("it is no scorecard of the members on %s", r.Day)
+	}
+	return out, nil
 }
 
 // Hash identifies the scorecard, in lower-case hex.

@@ -31,9 +31,10 @@ type Register struct {
 	AsOf string // empty: now
 
 	node, trust, root, workspace string
-	only                         string   // if set, gaps in the bodies and heads of other cities don't count
-	from                         []string // more places like node
-	fresh                        bool     // build a new index, and delete it afterwards
+	only                         string     // if set, gaps in the bodies and heads of other cities don't count
+	from                         []string   // more places like node
+	fresh                        bool       // build a new index, and delete it afterwards
+	found                        *foundLogs // while it is in use
 }
 
 // AllianceRegister returns the register of the alliance with a root file, or of the user's own if that is empty.
@@ -85,6 +86,15 @@ func (r *Register) UseLogs(ctx context.Context, a *app.App, f func(*index.Index,
 	return r.useLogs(ctx, a, func(x *index.Index, found *foundLogs) error { return f(x, found.logs) })
 }
 
+// Attachment returns an attachment of a city's log, and checks its hash. Call it only from a function that was passed to UseLogs.
+func (r *Register) Attachment(ctx context.Context, city string, sum [sha256.Size]byte) ([]byte, error) {
+	i := slices.IndexFunc(r.found.logs, func(l index.Log) bool { return l.City == city })
+	if i < 0 {
+		return nil, fmt.Errorf("there is no log of %s", city)
+	}
+	return r.found.copies[i].Attachment(ctx, sum)
+}
+
 // useLogs is like Use, and also passes the logs. f may add gaps.
 func (r *Register) useLogs(ctx context.Context, a *app.App, f func(*index.Index, *foundLogs) error) error {
 	if _, err := time.Parse(time.DateOnly, r.AsOf); r.AsOf != "" && err != nil {
@@ -95,6 +105,7 @@ func (r *Register) useLogs(ctx context.Context, a *app.App, f func(*index.Index,
 		return err
 	}
 	defer found.close()
+	r.found = found
 	dir := a.CacheFile(fmt.Sprintf("index-%.8x", sha256.Sum256([]byte(found.name))))
 	if dir == "" || r.fresh {
 		if dir, err = os.MkdirTemp("", "cityproof-index"); err != nil {

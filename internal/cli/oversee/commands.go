@@ -25,9 +25,10 @@ func Commands(a *app.App) []*cobra.Command {
 // register is the verified register with its judge.
 type register struct {
 	*app.App
-	index *index.Index
-	logs  []index.Log
-	judge *rulebook.Judge
+	source *check.Register
+	index  *index.Index
+	logs   []index.Log
+	judge  *rulebook.Judge
 }
 
 // use updates the local index, and calls f with it.
@@ -43,7 +44,7 @@ func use(ctx context.Context, a *app.App, source *check.Register, f func(*regist
 				end()
 			}
 		}
-		err := f(&register{a, x, logs, rulebook.New(x, rulebook.Options{Progress: progress})})
+		err := f(&register{a, source, x, logs, rulebook.New(x, rulebook.Options{Progress: progress})})
 		if errors.Is(err, rulebook.ErrBook) {
 			return app.Unknown(err, "the holders of the root keys replace it with cityproof alliance next-root --rules")
 		}

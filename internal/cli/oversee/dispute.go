@@ -163,14 +163,10 @@ func listFinding(ctx context.Context, v *index.View, rec *index.Record) (*listed
 	told := func(n *index.Record) *answer {
 		return &answer{Notice: n.Key(), Text: words.English().Own(n.Body.GetNotice().GetText()).String()}
 	}
-	disputes, err := v.Replies(ctx, rec, f.GetAbout().GetCity(), "DISPUTE")
-	for _, d := range disputes {
-		decisions, err := v.Replies(ctx, d, rec.City, "DECISION")
-		if err != nil {
-			return nil, err
-		}
-		dispute := told(d)
-		for _, n := range decisions {
+	exchanges, err := v.Exchanges(ctx, rec)
+	for _, e := range exchanges {
+		dispute := told(e.Dispute)
+		for _, n := range e.Answers {
 			dispute.Answers = append(dispute.Answers, told(n))
 		}
 		l.Disputes = append(l.Disputes, dispute)

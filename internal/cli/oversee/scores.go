@@ -244,7 +244,7 @@ func publishScoresCommand(a *app.App) *cobra.Command {
 	var day string
 	cmd := &cobra.Command{
 		Use:   "publish",
-		Short: "Put the fingerprint of a day's scorecard into your own log",
+		Short: "Put a day's scorecard into your own log",
 		Long: `The secretariat does this to stand by its scores. Another member does it to
 confirm or contradict them with its own count.`,
 		Example: "  cityproof scores publish --as-of 2026-09-30",
@@ -272,8 +272,12 @@ confirm or contradict them with its own count.`,
 			}
 			f := &declarationv1.Finding{Type: declarationv1.FindingType_FINDING_TYPE_SCORECARD.Enum()}
 			f.ScorecardSha256, _ = hex.DecodeString(card.SHA256) // It is hex.
+			body := findingBody(card.report, f, "The scores of "+day+".")
+			if err := p.Attach(p.dir, "scores-"+day+".txt", card.report.Format(), body); err != nil {
+				return err
+			}
 			a.Say("")
-			return p.Send(ctx, a, p.dir, "scores", day, findingBody(card.report, f, "The scores of "+day+"."))
+			return p.Send(ctx, a, p.dir, "scores", day, body)
 		})
 	}
 	return cmd

@@ -1,8 +1,10 @@
 package oversee
 
 import (
+	"bytes"
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -97,31 +99,62 @@ func (r *register) verify(ctx context.Context, rec *index.Record) error {
 	return nil
 }
 
-// compareScorecard returns nil if a published scorecard equals a report's.
+// compareScorecard returns nil if a published scorecard equals a report's. Otherwise it compares them city by city, so that
+// no city's log can excuse a wrong score of another, or blame the author for it.
 func (r *register) compareScorecard(ctx context.Context, report *rulebook.Report, rec *index.Record) error {
-	if hex.EncodeToString(rec.Body.GetFinding().GetScorecardSha256()) == report.Hash() {
+	sum := rec.Body.GetFinding().GetScorecardSha256()
+	if hex.EncodeToString(sum) == report.Hash() {
 		return nil
 	}
-	return cmp.Or(unjudged(report, ""), r.differs(ctx, rec, report, ""))
+	if len(sum) != sha256.Size || !slices.ContainsFunc(rec.Body.GetAttachments(), func(at *declarationv1.Attachment) bool { return bytes.Equal(at.GetSha256(), sum) }) {
+		return app.Refused(fmt.Errorf("FALSE: %s has another hash than your count, and no table that could explain it", rec.Key()), disputeHint)
+	}
+	table, err := r.source.Attachment(ctx, rec.City, [sha256.Size]byte(sum))
+	if err != nil {
+		return app.Unknown(fmt.Errorf("%s differs from your count, and its table can't be read: %w", rec.Key(), err), "try again later")
+	}
+	differences, err := report.Differences(table)
+	if err != nil {
+		return app.Refused(fmt.Errorf("FALSE: the table of %s: %w", rec.Key(), err), disputeHint)
+	}
+	score := func(points int) string {
+		if points < 0 {
+			return "no rank"
+		}
+		return rulebook.Percent(points) + "%"
+	}
+	var cities []string
+	for _, d := range differences {
+		cities = append(cities, d.City)
+		if d.Ours == d.Theirs {
+			r.Note("%s", r.Fit(fmt.Sprintf("%s: %s gives the same total, but from other marks.", d.City, rec.Key())))
+		} else {
+			r.Note("%s", r.Fit(fmt.Sprintf("%s: %s gives %s, and you count %s.", d.City, rec.Key(), score(d.Theirs), score(d.Ours))))
+		}
+	}
+	return r.differs(ctx, rec, report, cities...)
 }
 
-// differs returns the error for a finding that the records don't give. Its author is not blamed if a log that it is about
-// has changed the past since: an erased text is erased on every day.
-func (r *register) differs(ctx context.Context, rec *index.Record, report *rulebook.Report, city string) error {
-	changed, err := r.index.Query(ctx, "", fmt.Sprintf(`SELECT r.city FROM record_revision r JOIN record_revision n ON n.id = r.erased_by
-		WHERE r.logged_on <= '%[1]s' AND n.logged_on > '%[1]s' UNION SELECT city FROM city WHERE incomplete`, report.Day), index.MaxLimit)
+// differs returns the error for a finding that the records of some cities don't give. Its author is not blamed for a city
+// whose past may have changed since.
+func (r *register) differs(ctx context.Context, rec *index.Record, report *rulebook.Report, cities ...string) error {
+	published := rec.LoggedAt
+	if rec.Pending { // The time is only the author's word so far.
+		published = r.Now()
+	}
+	var unsettled []string
+	err := r.index.Read(ctx, "", func(v *index.View) (err error) {
+		unsettled, err = v.Unsettled(ctx, report.Day, published)
+		return err
+	})
 	if err != nil {
 		return err
 	}
-	var names []string
-	for _, row := range changed.Rows {
-		if name := fmt.Sprint(row[0]); cmp.Or(city, name) == name {
-			names = append(names, name)
-		}
+	names := func(ids []string) string { return term.Clip(strings.Join(ids, ", "), 300) }
+	wrong := slices.DeleteFunc(slices.Clone(cities), func(id string) bool { return slices.Contains(unsettled, id) || unjudged(report, id) != nil })
+	if len(wrong) > 0 {
+		return app.Refused(fmt.Errorf("FALSE: %s does not follow from the records of %s on %s", rec.Key(), names(wrong), report.Day), disputeHint)
 	}
-	if names != nil {
-		return app.Unknown(fmt.Errorf("%s differs from your count, but %s has erased a text since, or can be read only in part", rec.Key(), term.Clip(strings.Join(names, ", "), 300)),
-			"that changes past days too; compare a newer day")
-	}
-	return app.Refused(fmt.Errorf("FALSE: %s does not follow from the records of %s", rec.Key(), report.Day), disputeHint)
+	return app.Unknown(fmt.Errorf("%s differs from your count for %s, but its author may have been right", rec.Key(), names(cities)),
+		"that log has erased a text since, closed the day late, or can be read only in part; compare a newer day")
 }

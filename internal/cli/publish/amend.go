@@ -174,7 +174,9 @@ func applyAmendments(ctx context.Context, a *app.App, p *publisher, s *source, d
 		if err := shorthand.Amend(d, current.Body, p.ws, s.files); err != nil {
 			return nil, err
 		}
-		printChanges(a, d.Target, d.Changes(current.Body, view))
+		if d.Kind() != declaration.Finding { // The sentences are about a city's own promises.
+			printChanges(a, d.Target, d.Changes(current.Body, view))
+		}
 		if notice := draft.ChangeNotice(d, current.Body, view); notice != nil {
 			notices = append(notices, notice)
 		}

@@ -163,21 +163,14 @@ func (v *visit) published(ctx context.Context, r *index.Record) (*published, err
 	if _, known := v.members[city]; known && v.report.Book.Rule(f.GetRuleId()) != nil {
 		p.Check = link{v.Say("duties.findings.now"), v.Link("/rules/"+f.GetRuleId(), "city", city)}
 	}
-	disputes, err := v.view.Replies(ctx, r, city, "DISPUTE")
-	if err != nil {
-		return nil, err
-	}
-	for _, d := range disputes {
-		answers, err := v.view.Replies(ctx, d, r.City, "DECISION")
-		if err != nil {
-			return nil, err
-		}
-		for _, n := range append([]*index.Record{d}, first(answers, 2)...) {
-			if id = "duties.findings.answer"; n == d {
+	exchanges, err := v.view.Exchanges(ctx, r)
+	for _, e := range exchanges {
+		for _, n := range append([]*index.Record{e.Dispute}, first(e.Answers, 2)...) {
+			if id = "duties.findings.answer"; n == e.Dispute {
 				id = "duties.findings.dispute"
 			}
 			p.Replies = append(p.Replies, link{v.Say(id, "name", v.cityName(n.City), "date", v.Date(dayOf(n)), "text", v.noticeText(n)), v.recordLink(n).Href})
 		}
 	}
-	return p, nil
+	return p, err
 }

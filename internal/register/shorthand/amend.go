@@ -41,7 +41,7 @@ func Amend(d *draft.Draft, current *declarationv1.Body, ws Workspace, files File
 		rec.lang = d.Body.GetLanguage()
 	}
 	root := value{rec: rec, n: &draft.Node{Line: draft.Line(d, "reason")}}
-	if !slices.ContainsFunc(next.Body.GetReason().GetTexts(), func(t *declarationv1.Text) bool { return t.GetLang() == current.GetLanguage() }) {
+	if next.Body.Reason != nil && !slices.ContainsFunc(next.Body.GetReason().GetTexts(), func(t *declarationv1.Text) bool { return t.GetLang() == current.GetLanguage() }) {
 		root.fail(fmt.Sprintf("the reason is not in the record's language, %s", current.GetLanguage()), "write reason: {"+current.GetLanguage()+": …}")
 	}
 	body := next.Body.ProtoReflect()

@@ -161,6 +161,9 @@ func amendment(op declaration.Operation) func(root, head value, rest []draft.Ent
 					"; write fields under set:", draft.Nearest(e.Key, keys)...)
 			}
 		}
+		if root.rec.unfinished {
+			return
+		}
 		if d.Body.Reason == nil && !slices.ContainsFunc(rest, func(e draft.Entry) bool { return e.Key == "reason" }) {
 			root.fail("the reason is missing", "write reason: and why, in words for residents")
 		}

@@ -18,11 +18,21 @@ import (
 // record in the long form. Errors are draft.Problems: everything that is wrong, in
 // the order of the lines.
 func Parse(file string, data []byte, ws Workspace, files Files) ([]*draft.Draft, error) {
-	docs, err := draft.Read(file, data)
+	return newReader(file, ws, files).parse(data)
+}
+
+// ParseUnfinished is like Parse, but lets an amendment lack its reason and its changes.
+func ParseUnfinished(file string, data []byte, ws Workspace, files Files) ([]*draft.Draft, error) {
+	r := newReader(file, ws, files)
+	r.unfinished = true
+	return r.parse(data)
+}
+
+func (r *reader) parse(data []byte) ([]*draft.Draft, error) {
+	docs, err := draft.Read(r.file, data)
 	if err != nil {
 		return nil, err
 	}
-	r := newReader(file, ws, files)
 	for _, doc := range docs {
 		r.document(doc)
 	}
@@ -45,6 +55,8 @@ type reader struct {
 	files    Files
 	out      []*draft.Draft
 	problems draft.Problems
+
+	unfinished bool // see ParseUnfinished
 
 	short map[[2]string]*shortName // by message and key
 	forms map[string]*form         // by message

@@ -236,7 +236,7 @@ func (v value) term(schemes []declarationv1.Scheme) (*declarationv1.Term, bool) 
 	}
 	allowed := make([]vocabulary.Scheme, len(schemes))
 	for i, s := range schemes {
-		allowed[i] = vocabulary.Scheme(strings.TrimPrefix(s.String(), "SCHEME_"))
+		allowed[i] = schemeOf(s)
 	}
 	if len(allowed) == 0 {
 		allowed = vocabulary.Schemes()

@@ -154,7 +154,7 @@ func (m *member) takesRoot() {
 func (a *alliance) newMember(id, name string, initFlags ...string) *member {
 	a.t.Helper()
 	m := &member{a: a, id: id, name: name, dir: a.file(id)}
-	m.workspace = fmt.Sprintf("city: %s\nlanguage: en\ncountry: CH\naccountable: The city\ncontact: digital@city.example\nstored: city_cloud CH, The city\n", id)
+	m.workspace = fmt.Sprintf("city: %s\nlanguage: en\ncountry: CH\naccountable: The city\ncontact: digital@city.example\nstored: {where: city_cloud, country: CH, operator: The city}\n", id)
 	m.make("https://"+name, initFlags...)
 	kind := "kind=city"
 	if len(a.all) == 0 {

@@ -11,7 +11,7 @@ import (
 )
 
 func pledgeToErase(t *testing.T, m *member) (workspace, body string) {
-	receipt, code, out := m.publish(m.file("officer.key"), patience, map[string]string{"pledge.yaml": "pledge: adopt_policy open_data\ntext:\n  en: Words that a court wants gone.\nstate: done\nattachments: [r.txt]\nconsequence: none\n", "r.txt": "a report\n"}, "pledge.yaml")
+	receipt, code, out := m.publish(m.file("officer.key"), patience, map[string]string{"pledge.yaml": "pledge: adopt_policy\ntarget: open_data\ntext:\n  en: Words that a court wants gone.\nstate: done\nattachments: [r.txt]\nconsequence: none\n", "r.txt": "a report\n"}, "pledge.yaml")
 	if code != 0 {
 		t.Fatal(out)
 	}
@@ -38,7 +38,7 @@ func TestT36ErasureReachesTheCopiesOfAMovedLog(t *testing.T) {
 	m := a.all[4]
 	ws, body := pledgeToErase(t, m)
 	const other = "a file that no notice names\n"
-	files := map[string]string{"p.yaml": "pledge: adopt_policy open_data\ntext:\n  en: Another.\nstate: done\nattachments: [a.txt]\nconsequence: none\n", "a.txt": other}
+	files := map[string]string{"p.yaml": "pledge: adopt_policy\ntarget: open_data\ntext:\n  en: Another.\nstate: done\nattachments: [a.txt]\nconsequence: none\n", "a.txt": other}
 	if _, code, out := m.publish(m.file("officer.key"), patience, files, "p.yaml"); code != 0 {
 		t.Fatal(out)
 	}

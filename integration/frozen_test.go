@@ -98,10 +98,10 @@ const assessed = sensors + `assessment:
   nickname: air-pia
   kind: PIA
   completed: 2026-11-16
-  assessor: Privacy Advies Noord BV, external
+  assessor: {party: {name: Privacy Advies Noord BV, role: auditor}, independence: external}
   lifecycle: all
-  criteria: [It measures air and nothing else - met]
-  asked: [residents 2026-09-10]
+  criteria: [{text: It measures air and nothing else, result: met}]
+  asked: [{group: residents, held_on: 2026-09-10}]
   outcome: risks_mitigated
   recommendation: continue
   public_summary: The boxes see nobody.

@@ -65,7 +65,7 @@ func newPlace(t *testing.T) *place {
 	p.must(0, cityproofNode, "init", "--city", city, "--url", "https://kanaalstad.example", "--dir", p.nodeDir,
 		"--http", "127.0.0.1:0", "--grpc", "127.0.0.1:0", "--publisher", p.officer)
 	p.write("cityproof.yaml", "city: nl-kanaalstad\nlanguage: en\ncountry: NL\n"+
-		"accountable: Kanaalstad, digital city team\ncontact: digital@kanaalstad.example\nstored: city_cloud NL, Kanaalstad\n")
+		"accountable: Kanaalstad, digital city team\ncontact: digital@kanaalstad.example\nstored: {where: city_cloud, country: NL, operator: Kanaalstad}\n")
 	return p
 }
 

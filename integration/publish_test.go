@@ -17,14 +17,16 @@ name: Air quality network
 summary: Forty boxes on lamp posts measure fine dust, nitrogen dioxide and heat, every quarter of an hour.
 type: sensor_network
 sector: environment
-status: in use since 2023-04-22
+status: in_use
+starts_on: 2023-04-22
 effective: %s
 space: public_space
 senses_people: no
 tech: [air_quality, thermometer, weather_station]
 impact: low
-purpose: health - Knowing where the air is unhealthy.
-vendor: Delta Boxes BV (NL)
+purpose: health
+purpose_text: Knowing where the air is unhealthy.
+vendor: {name: Delta Boxes BV, country: NL}
 units: 40
 public_page: https://kanaalstad.example/air
 data:
@@ -32,10 +34,13 @@ data:
     name: Air measurements
     summary: Values of each box and quarter of an hour. Everybody may use them.
     categories: [NonPersonalData]
-    from: sensor, by government
-    keeps: [quarter hour values - none - endless]
+    source: sensor
+    collected_by: government
+    keeps: [{what: quarter hour values, identifiability: none, mode: endless}]
     special_category: no
-    purpose: health - Map, smog warnings, and the yearly report to the council.
+    purpose:
+      term: health
+      text: Map, smog warnings, and the yearly report to the council.
     architecture: government_central
     decides: none
 `

@@ -113,7 +113,7 @@ func TestWatchIsNotMisled(t *testing.T) {
 			t.Fatal(out)
 		}
 	}
-	publish("officer.key", strings.Replace(fmt.Sprintf(sensors, time.Now().Format(time.DateOnly)), "endless", "14 days", 1))
+	publish("officer.key", strings.Replace(fmt.Sprintf(sensors, time.Now().Format(time.DateOnly)), "mode: endless", "mode: fixed, duration: 14 days", 1))
 	w := a.watch(t, "--every", "2s", m.id)
 	w.want(m.id, watch.State, m.origin())
 

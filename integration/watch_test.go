@@ -129,7 +129,7 @@ func TestWatchTellsOfDeclarationsWeakeningsAndLies(t *testing.T) {
 			t.Fatal(out)
 		}
 	}
-	publish(strings.Replace(fmt.Sprintf(sensors, time.Now().Format(time.DateOnly)), "endless", "14 days", 1))
+	publish(strings.Replace(fmt.Sprintf(sensors, time.Now().Format(time.DateOnly)), "mode: endless", "mode: fixed, duration: 14 days", 1))
 	publish("amend: air-measurements\nreason: It takes longer.\nset:\n  keeps[quarter hour values]: 60 days\n")
 	if e := w.want(m.id, watch.Weakened, "60 days instead of 14"); len(e.Changes) != 1 {
 		t.Errorf("what was weakened: %+v", e)

@@ -117,7 +117,7 @@ func TestT36ErasedEverywhereAfterFourteenDays(t *testing.T) {
 	m := c.all[1]
 	const words = "words that a court wants gone"
 	receipt, code, out := m.publish(m.file("officer.key"), patience, map[string]string{
-		"pledge.yaml": "pledge: adopt_policy open_data\ntext:\n  en: Here are " + words + ".\nstate: done\nattachments: [report.txt]\nconsequence: none\n",
+		"pledge.yaml": "pledge: adopt_policy\ntarget: open_data\ntext:\n  en: Here are " + words + ".\nstate: done\nattachments: [report.txt]\nconsequence: none\n",
 		"report.txt":  "a report with " + words + "\n",
 	}, "pledge.yaml")
 	if code != 0 {

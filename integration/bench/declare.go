@@ -14,6 +14,7 @@ import (
 	"golang.org/x/sync/errgroup"
 	"google.golang.org/protobuf/proto"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -59,7 +60,7 @@ func newOffice() (*office, error) {
 	}
 	ws := shorthand.Workspace{City: benchCity, Node: benchURL, Language: "nl", Country: "NL",
 		Accountable: "Gemeente Kanaalstad, afdeling Openbare Ruimte", Contact: "privacy@kanaalstad.example",
-		Stored: "city_cloud NL, Gemeente Kanaalstad"}
+		Stored: &declarationv1.Storage{Where: declarationv1.StorageWhere_STORAGE_WHERE_CITY_CLOUD.Enum(), Country: new("NL"), Operator: new("Gemeente Kanaalstad")}}
 	drafts, err := shorthand.Parse("declaration.yaml", declarationText, ws, none{})
 	if err != nil {
 		return nil, err

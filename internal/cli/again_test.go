@@ -19,7 +19,7 @@ func TestPublishAgainAfterAnAnswerThatCouldNotBeChecked(t *testing.T) {
 	dir := t.TempDir()
 	text := fmt.Sprintf("cityproof-key 1\nrole publisher\nlabel officer-1\nalgorithm ed25519\nseed %s\n", base64.StdEncoding.EncodeToString(officer().Seed()))
 	key := write(t, dir, "officer.key", []byte(text))
-	write(t, dir, "cityproof.yaml", []byte("city: nl-kanaalstad\nlanguage: en\ncountry: NL\naccountable: The city\ncontact: digital@city.example\nstored: city_cloud NL, The city\n"))
+	write(t, dir, "cityproof.yaml", []byte("city: nl-kanaalstad\nlanguage: en\ncountry: NL\naccountable: The city\ncontact: digital@city.example\nstored: {where: city_cloud, country: NL, operator: The city}\n"))
 	file := write(t, dir, "none.yaml", []byte("declares_none: [FaceRecognition]\nsince: 2026-01-01\nuntil: 2027-12-01\n"))
 	var trust map[string]any
 	must(t, json.Unmarshal(read(t, c.trust), &trust))
@@ -47,7 +47,7 @@ func TestPublishAgainAfterAWrongKey(t *testing.T) {
 	keyFile := func(name string, seed []byte) string {
 		return write(t, dir, name, fmt.Appendf(nil, "cityproof-key 1\nrole publisher\nlabel officer-1\nalgorithm ed25519\nseed %s\n", base64.StdEncoding.EncodeToString(seed)))
 	}
-	write(t, dir, "cityproof.yaml", []byte("city: nl-kanaalstad\nlanguage: en\ncountry: NL\naccountable: The city\ncontact: digital@city.example\nstored: city_cloud NL, The city\n"))
+	write(t, dir, "cityproof.yaml", []byte("city: nl-kanaalstad\nlanguage: en\ncountry: NL\naccountable: The city\ncontact: digital@city.example\nstored: {where: city_cloud, country: NL, operator: The city}\n"))
 	file := write(t, dir, "none.yaml", []byte("declares_none: [FaceRecognition]\nsince: 2026-01-01\nuntil: 2027-12-01\n"))
 	publish := func(key string) ran {
 		return run(t, "publish", file, "--node", c.url, "--trust", c.trust, "--key", key, "--yes")

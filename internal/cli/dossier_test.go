@@ -48,15 +48,17 @@ name: Water meters
 summary: They measure the level of the canal.
 type: sensor_network
 sector: environment
-status: in use since 2019-01
+status: in_use
+starts_on: 2019-01
 space: public_space
 senses_people: no
 tech: [sound_level_meter]
 impact: low
-purpose: planning_decision_making - Prevent floods.
+purpose: planning_decision_making
+purpose_text: Prevent floods.
 accountable: Water office
 contact: water@kanaalstad.example
-sites: [Secret sluice - 52.1 4.6]
+sites: [{label: Secret sluice, point: {latitude: 52.1, longitude: 4.6}}]
 withheld: {field_path: deployment.sites, reason: security}
 `
 

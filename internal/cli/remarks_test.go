@@ -13,8 +13,9 @@ name: Library card
 summary: Borrow books.
 life_event: tourism_culture
 sector: education_culture_tourism
-status: in use since 2019-01
-channels: counter Main library - en
+status: in_use
+starts_on: 2019-01
+channels: {kind: counter, place: Main library, languages: en}
 offline_alternative: yes
 identity_needed: no
 `

@@ -12,6 +12,8 @@ func Commands(a *app.App) []*cobra.Command {
 		keygenCommand(a),
 		newCommand(a),
 		codesCommand(a),
+		schemaCommand(a),
+		fmtCommand(a),
 		validateCommand(a),
 		publishCommand(a),
 		amendCommand(a),

@@ -19,7 +19,7 @@ func newCommand(a *app.App) *cobra.Command {
 		Use:   "new CASE [FILE]",
 		Short: "Write a commented template to fill in",
 		Long: `Writes a template in shorthand for one case. Questions are marked with ?; what
-the workspace answers is filled in.
+the workspace answers is filled in. Beside FILE it writes the schema for editors.
 
 Cases: ` + strings.Join(shorthand.Cases(), ", "),
 		Example:   "  cityproof new camera plaza-cameras.yaml",
@@ -48,8 +48,8 @@ Cases: ` + strings.Join(shorthand.Cases(), ", "),
 		if err != nil {
 			return err
 		}
-		_, err = f.WriteString(written)
-		if err = errors.Join(err, f.Close()); err != nil {
+		_, err = f.WriteString(schemaLine + written)
+		if err = errors.Join(err, f.Close(), writeSchemaBeside(out)); err != nil {
 			return err
 		}
 		a.Say("Wrote %s: %d questions (marked ?), %d filled from %s.", out, questions, filled, shorthand.WorkspaceFile)

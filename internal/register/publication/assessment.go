@@ -15,7 +15,7 @@ func (c *checker) checkAssessment(a *declarationv1.Assessment) {
 	}
 	if a.GetAssessor() == nil {
 		c.absent("V-31", "assessment.assessor", "", "Say who assesses, and how independent they are.",
-			"for example:  assessor: Privacy Advies Noord BV, external")
+			"for example:  assessor: {party: {name: Privacy Advies Noord BV, role: auditor}, independence: external}")
 	}
 	c.checkCriteria(a)
 	c.checkNoHarm(a)
@@ -37,7 +37,7 @@ func (c *checker) checkCompleted(a *declarationv1.Assessment) {
 		}
 	}
 	ask(a.GetCompletedOn() == "", "completed_on", "say when.", "for example:  completed: 2026-11-16")
-	ask(len(a.GetCriteria()) == 0, "criteria", "name what was judged, with the result.", "for example:  criteria: [Need is shown - met]")
+	ask(len(a.GetCriteria()) == 0, "criteria", "name what was judged, with the result.", "for example:  criteria: [{text: Need is shown, result: met}]")
 	ask(len(a.GetLifecycle()) == 0, "lifecycle", "say which stages of the data's life it covers.",
 		"for example:  lifecycle: all        or:  lifecycle: [collection, storage, deletion]")
 	ask(!a.GetThresholdOnly() && !hasText(a.GetPublicSummary()), "public_summary", "tell the public what it found.",
@@ -49,12 +49,12 @@ func (c *checker) checkCriteria(a *declarationv1.Assessment) {
 	for i, x := range a.GetCriteria() {
 		if x.Result == nil {
 			c.absent("V-32", item("assessment.criteria", i)+".result", firstText(x.GetText()), "The criterion has no result.",
-				"for example:  criteria: [Signs stand before the start - partly]")
+				"for example:  criteria: [{text: Signs stand before the start, result: partly}]")
 		}
 	}
 	for i, r := range a.GetRisks() {
 		field := item("assessment.risks", i)
-		const example = "for example:  risks: [civil_liberties_harm - pictures leak unblurred - 2x4 - blurred in the camera - 1]"
+		const example = "for example:  risks: [{harm: civil_liberties_harm, text: pictures leak unblurred, likelihood: 2, severity: 4, mitigation: blurred in the camera, residual: 1}]"
 		switch {
 		case r.Likelihood == nil:
 			c.absent("V-32", field+".likelihood", r.GetHarm().GetCode(), "Say how likely the risk is, from 1 to 5.", example)

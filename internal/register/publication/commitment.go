@@ -21,7 +21,7 @@ func (c *checker) checkCommitment(m *declarationv1.Commitment) {
 	}
 	if (kind == policy || kind == conformity) && m.GetTarget() == nil {
 		c.absent("V-01", "commitment.target", "", "Say which policy or standard it is.",
-			"for example:  pledge: adopt_policy privacy_impact_assessment        list: cityproof codes policy WORD")
+			"for example:  target: privacy_impact_assessment        list: cityproof codes policy WORD")
 	}
 	if kind == pledge && m.GetTarget() == nil && !hasText(m.GetText()) {
 		c.absent("V-01", "commitment.text", "", "Say what is pledged.", "for example:  text: By 2028 no sensor stands without a sign.")
@@ -48,7 +48,7 @@ func (c *checker) checkPledge(m *declarationv1.Commitment) {
 	}
 	if len(m.GetConsequences()) == 0 {
 		c.absent("V-41", "commitment.consequences", "", "Say what follows if it is not kept, or that nothing does.",
-			"for example:  consequence: staff, publication - The council gets the list.        or:  consequence: none")
+			"for example:  consequence: {for: staff, kind: publication, text: The council gets the list.}        or:  consequence: none")
 	}
 }
 
@@ -59,7 +59,7 @@ func (c *checker) checkCertificate(k *declarationv1.Conformity) {
 	}
 	ask := func(value, field, message string) {
 		if !said(value) {
-			c.absent("V-42", "commitment.conformity."+field, "", message, "Copy it from the certificate, or write  conformity: self_declared")
+			c.absent("V-42", "commitment.conformity."+field, "", message, "Copy it from the certificate, or write  conformity: {kind: self_declared}")
 		}
 	}
 	ask(k.GetCertifier(), "certifier", "You are certified, so say by whom.")

@@ -59,11 +59,11 @@ func (c *checker) checkRetention(u *declarationv1.DataUse) {
 		field := item("data_use.retention", i)
 		mode := r.GetMode()
 		c.retentionPart(mode, declarationv1.RetentionMode_RETENTION_MODE_FIXED, r.Duration != nil, field+".duration", r.GetDuration(),
-			"for how long", "for example:  keeps: [blurred video - de_identified - 28 days]")
+			"for how long", "for example:  keeps: [{what: blurred video, identifiability: de_identified, mode: fixed, duration: 28 days}]")
 		c.retentionPart(mode, declarationv1.RetentionMode_RETENTION_MODE_UNTIL_DATE, r.Until != nil, field+".until", r.GetUntil(),
-			"until which day", "for example:  keeps: [counts - none - until 2027-12-31]")
+			"until which day", "for example:  keeps: [{what: counts, identifiability: none, mode: until_date, until: 2027-12-31}]")
 		c.retentionPart(mode, declarationv1.RetentionMode_RETENTION_MODE_UNTIL_EVENT, r.Event != nil, field+".event", firstText(r.GetEvent()),
-			"until what happens", "for example:  keeps: [case file - identifiable - until the case is closed]")
+			"until what happens", "for example:  keeps: [{what: case file, identifiability: identifiable, mode: until_event, event: the case is closed}]")
 
 		kept := r.GetIdentifiability()
 		if kept == 0 {
@@ -72,7 +72,7 @@ func (c *checker) checkRetention(u *declarationv1.DataUse) {
 		endless := mode == declarationv1.RetentionMode_RETENTION_MODE_ENDLESS || mode == declarationv1.RetentionMode_RETENTION_MODE_INDETERMINATE
 		if endless && personal(kept) {
 			c.warn("V-23", field+".mode", words(mode.String(), "RetentionMode"), "Personal data are kept without an end; this is listed.",
-				"If there is an end, say it:  keeps: [case file - identifiable - 5 years]")
+				"If there is an end, say it:  keeps: [{what: case file, identifiability: identifiable, mode: fixed, duration: 5 years}]")
 		}
 	}
 }
@@ -91,7 +91,7 @@ func (c *checker) retentionPart(mode, of declarationv1.RetentionMode, has bool, 
 func (c *checker) checkBases(u *declarationv1.DataUse) {
 	if personal(u.GetIdentifiability()) && len(u.GetLegalBasis()) == 0 {
 		c.absent("V-20", "data_use.legal_basis", "", "These are personal data, so say by what right they are used.",
-			"for example:  legal_basis: official_authority, Gemeentewet art. 151c        list: cityproof codes legal_basis WORD")
+			"for example:  legal_basis: {term: official_authority, citation: Gemeentewet art. 151c}        list: cityproof codes legal_basis WORD")
 	}
 	for i, b := range u.GetLegalBasis() {
 		c.checkBasis(b, item("data_use.legal_basis", i))
@@ -113,7 +113,7 @@ func (c *checker) checkBasis(b *declarationv1.LegalBasis, field string) {
 	scheme, code := schemeOf(b.GetTerm()), b.GetTerm().GetCode()
 	if !said(b.GetCitation()) && vocabulary.CitationLegalBasis(scheme, code) {
 		c.absent("V-21", field+".citation", "", fmt.Sprintf("%s needs its law: name the law that gives the city this task, and its article.", code),
-			"for example:  legal_basis: official_authority, Gemeentewet art. 151c")
+			"for example:  legal_basis: {term: official_authority, citation: Gemeentewet art. 151c}")
 	}
 	if !hasText(b.GetWithdrawal()) && vocabulary.ConsentLegalBasis(scheme, code) {
 		c.absent("V-29", field+".withdrawal", "", "People consent, so say how they take it back.",
@@ -142,7 +142,7 @@ func (c *checker) checkRefusal(u *declarationv1.DataUse) {
 	if r == nil {
 		if fromPeople && personal(u.GetIdentifiability()) {
 			c.absent("V-22", "data_use.refusal", "", "The data come from people, so say what happens to those who refuse.",
-				"for example:  refusal: not_possible - The square can be avoided by Church Street, 80 m, without a camera.")
+				"for example:  refusal: {consequence: not_possible, text: Church Street has no camera and is 80 m longer.}")
 		}
 		return
 	}
@@ -150,7 +150,7 @@ func (c *checker) checkRefusal(u *declarationv1.DataUse) {
 	case declarationv1.RefusalConsequence_REFUSAL_CONSEQUENCE_PENALTY, declarationv1.RefusalConsequence_REFUSAL_CONSEQUENCE_SERVICE_DENIED:
 		if !said(r.GetCitation()) {
 			c.absent("V-22", "data_use.refusal.citation", words(r.GetConsequence().String(), "RefusalConsequence"),
-				"People who refuse are punished or get no service, so say by which law.", "Give the article, for example  refusal: service_denied, Participatiewet art. 17")
+				"People who refuse are punished or get no service, so say by which law.", "Give the article, for example  refusal: {consequence: service_denied, citation: Participatiewet art. 17}")
 		}
 	}
 }
@@ -172,11 +172,11 @@ func (c *checker) checkAccess(u *declarationv1.DataUse) {
 	}
 	if a.GetCircumstances() == declarationv1.Circumstances_CIRCUMSTANCES_CRISIS_ONLY && a.GetCrisisEndsOn() == "" && !hasText(a.GetCrisisTrigger()) {
 		c.absent("V-28", "data_use.government_access.crisis_ends_on", "", "Access is for a crisis only, so say when it ends or what sets it off.",
-			"Give crisis_ends_on or crisis_trigger. Instead of the police line, write for example  government_access: {mode: conditional, levels: law_enforcement, circumstances: crisis_only, authorisation: court_order, legal_basis: 'legal_obligation, Politiewet art. 3', crisis_ends_on: 2027-03-31}")
+			"Give crisis_ends_on or crisis_trigger. For example  police: {mode: conditional, circumstances: crisis_only, authorisation: court_order, legal_basis: {term: legal_obligation, citation: Politiewet art. 3}, crisis_ends_on: 2027-03-31}")
 	}
 }
 
-const accessExample = "for example:  police: none        or:  police: conditional, normal_times, statutory_request, legal_obligation, Wetboek van Strafvordering art. 126nda"
+const accessExample = "for example:  police: none        or:  police: {mode: conditional, circumstances: normal_times, authorisation: statutory_request, legal_basis: {term: legal_obligation, citation: Wetboek van Strafvordering art. 126nda}}"
 
 // companyCollects reports whether a company collects the data, alone or jointly.
 func companyCollects(u *declarationv1.DataUse) bool {
@@ -229,7 +229,7 @@ func (c *checker) checkOperators(u *declarationv1.DataUse) {
 		}
 	}
 	c.absent("V-27", "data_use.storage", "", "You say that several operators share the data, so name at least two.",
-		"for example:  stored: ['third_party_cloud NL, Zicht Systemen BV', 'local NL, Gemeente Kanaalstad']")
+		"for example:  stored: [{where: third_party_cloud, country: NL, operator: Zicht Systemen BV}, {where: local, country: NL, operator: Gemeente Kanaalstad}]")
 }
 
 // normalName makes names comparable: lower case, single spaces.

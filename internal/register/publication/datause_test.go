@@ -25,7 +25,7 @@ func dataUseCases() []recordCase {
 		}), nil},
 
 		{"personal data by no right", "video", use(func(u *pb.DataUse) { u.LegalBasis = nil }),
-			[]want{{"V-20", reject, "data_use.legal_basis", "by what right", "legal_basis: official_authority"}}},
+			[]want{{"V-20", reject, "data_use.legal_basis", "by what right", "term: official_authority"}}},
 		{"personal data and no right of people", "video", use(func(u *pb.DataUse) { u.Rights = nil }),
 			[]want{{"V-20", reject, "data_use.rights", "name a right", "rights: [access"}}},
 		{"a right and nobody to ask", "video", use(func(u *pb.DataUse) { u.Rights[0].Contact = nil }),
@@ -46,7 +46,7 @@ func dataUseCases() []recordCase {
 		{"a contract needs no law", "video", use(func(u *pb.DataUse) { u.LegalBasis[0] = basis("Contract", "") }), nil},
 
 		{"nothing on refusing a camera", "video", use(func(u *pb.DataUse) { u.Refusal = nil }),
-			[]want{{"V-22", reject, "data_use.refusal", "what happens to those who refuse", "refusal: not_possible"}}},
+			[]want{{"V-22", reject, "data_use.refusal", "what happens to those who refuse", "consequence: not_possible"}}},
 		{"records of the city can't be refused", "video", use(func(u *pb.DataUse) {
 			u.Refusal, u.Source = nil, pb.DataSource_DATA_SOURCE_CONTROLLER_RECORDS.Enum()
 		}), nil},
@@ -62,10 +62,10 @@ func dataUseCases() []recordCase {
 			[]want{{"V-23", reject, "data_use.retention[1].duration", "for how long", "28 days"}}},
 		{"kept until when", "video", use(func(u *pb.DataUse) {
 			u.Retention[1].Mode, u.Retention[1].Duration = pb.RetentionMode_RETENTION_MODE_UNTIL_DATE.Enum(), nil
-		}), []want{{"V-23", reject, "data_use.retention[1].until", "until which day", "until 2027"}}},
+		}), []want{{"V-23", reject, "data_use.retention[1].until", "until which day", "until: 2027"}}},
 		{"kept until what", "video", use(func(u *pb.DataUse) {
 			u.Retention[1].Mode, u.Retention[1].Duration = pb.RetentionMode_RETENTION_MODE_UNTIL_EVENT.Enum(), nil
-		}), []want{{"V-23", reject, "data_use.retention[1].event", "until what happens", "until the case"}}},
+		}), []want{{"V-23", reject, "data_use.retention[1].event", "until what happens", "event: the case"}}},
 		{"not kept for 28 days", "video", use(func(u *pb.DataUse) { u.Retention[1].Mode = pb.RetentionMode_RETENTION_MODE_NOT_RETAINED.Enum() }),
 			[]want{{"V-23", reject, "data_use.retention[1].duration", "The mode is not_retained", "Make the mode fixed"}}},
 		{"minus infinity days", "video", use(func(u *pb.DataUse) { u.Retention[1].Duration = ptr("-Infinity days") }),

@@ -19,7 +19,7 @@ func (c *checker) checkDeployment(d *declarationv1.Deployment) {
 	c.checkSites(d)
 	c.checkExchanged(d)
 	if amount := d.GetBudget().GetAmount(); strings.HasPrefix(amount, "-") {
-		c.wrong("V-01", "deployment.budget.amount", amount, "A budget can't be negative.", "for example:  budget: 120000 EUR per year")
+		c.wrong("V-01", "deployment.budget.amount", amount, "A budget can't be negative.", "for example:  budget: {amount: 120000, currency: EUR, period: per_year}")
 	}
 }
 
@@ -63,7 +63,7 @@ func (c *checker) checkDataOf(d *declarationv1.Deployment) {
 			return
 		}
 		c.absent("V-10", "deployment.data_uses", "", "Say which data it uses, or that it uses no personal data and why.",
-			"for example:  data: [benefit-files]        or:  exemption: no_personal_data - It only sees water levels.")
+			"for example:  data: [benefit-files]        or:  exemption: {ground: no_personal_data, text: It only sees water levels.}")
 		return
 	default:
 		return
@@ -91,7 +91,7 @@ func running(s declarationv1.Status) bool {
 func (c *checker) checkStart(d *declarationv1.Deployment) {
 	if running(d.GetStatus()) && d.GetStartsOn() == "" && !d.GetStartUnknown() {
 		c.absent("V-12", "deployment.starts_on", "", "It is in use, so say since when.",
-			"for example:  status: in use since 2021-05        or:  start_unknown: yes")
+			"for example:  starts_on: 2021-05        or:  start_unknown: yes")
 	}
 	if d.GetStartsOn() != "" && d.GetStartUnknown() {
 		c.wrong("V-12", "deployment.start_unknown", "yes", "You give a start and say that it is unknown.", "Keep one of the two.")
@@ -166,7 +166,7 @@ func (c *checker) checkDeploymentDates(d *declarationv1.Deployment) {
 		from = at
 	}
 	if start, ok := date(d.GetStartsOn()); ok && running(d.GetStatus()) && start.First().After(from.AddDate(1, 0, 0)) {
-		c.warn("V-15", "deployment.starts_on", d.GetStartsOn(), "You say it is in use, and this is more than a year away.", fmt.Sprintf("for example:  status: planned since %s", d.GetStartsOn()))
+		c.warn("V-15", "deployment.starts_on", d.GetStartsOn(), "You say it is in use, and this is more than a year away.", "for example:  status: planned")
 	}
 	if owed, ok := date(d.GetExemption().GetReviewOn()); ok && owed.Last().After(from.AddDate(0, maxReviewMonths, 0)) {
 		c.warn("V-15", "deployment.exemption.review_on", d.GetExemption().GetReviewOn(), fmt.Sprintf("This is more than %d months away.", maxReviewMonths), "Name an earlier day, or say why there is no assessment.")

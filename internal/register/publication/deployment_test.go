@@ -50,7 +50,7 @@ func deploymentCases() []recordCase {
 		{"in use since a day to come", "camera", dep(func(d *pb.Deployment) {
 			d.Status, d.StartsOn, d.EndsOn = pb.Status_STATUS_IN_USE.Enum(), ptr("2062"), nil
 		}),
-			[]want{{"V-15", warn, "deployment.starts_on", "more than a year away", "planned since 2062"}}},
+			[]want{{"V-15", warn, "deployment.starts_on", "more than a year away", "status: planned"}}},
 		{"an assessment owed in 2099", "camera", dep(func(d *pb.Deployment) {
 			d.Assessments, d.Exemption = nil, &pb.Exemption{Ground: pb.ExemptionGround_EXEMPTION_GROUND_NOT_YET_ASSESSED.Enum(), ReviewOn: ptr("2099")}
 		}), []want{{"V-15", warn, "deployment.exemption.review_on", "more than 36 months away", "earlier day"}}},

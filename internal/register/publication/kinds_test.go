@@ -28,9 +28,9 @@ func assessmentCases() []recordCase {
 		{"a criterion without a result", "pia", asm(func(a *pb.Assessment) { a.Criteria[0].Result = nil }),
 			[]want{{"V-32", reject, "assessment.criteria[0].result", "has no result", "partly"}}},
 		{"a risk without likelihood", "pia", asm(func(a *pb.Assessment) { a.Risks[0].Likelihood = nil }),
-			[]want{{"V-32", reject, "assessment.risks[0].likelihood", "how likely", "2x4"}}},
+			[]want{{"V-32", reject, "assessment.risks[0].likelihood", "how likely", "likelihood: 2, severity: 4"}}},
 		{"a risk without severity", "pia", asm(func(a *pb.Assessment) { a.Risks[0].Severity = nil }),
-			[]want{{"V-32", reject, "assessment.risks[0].severity", "how bad", "2x4"}}},
+			[]want{{"V-32", reject, "assessment.risks[0].severity", "how bad", "likelihood: 2, severity: 4"}}},
 		{"a risk left alone", "pia", asm(func(a *pb.Assessment) { a.Risks[0].Mitigation = nil }),
 			[]want{{"V-32", reject, "assessment.risks[0].mitigation", "why it is accepted", ""}}},
 		{"a risk accepted", "pia", asm(func(a *pb.Assessment) { a.Risks[0].Mitigation, a.Risks[0].Acceptance = nil, nl("Klein.") }), nil},
@@ -108,7 +108,7 @@ func commitmentCases() []recordCase {
 func serviceCases() []recordCase {
 	return []recordCase{
 		{"no way to reach it", "service", svc(func(s *pb.Service) { s.Channels = nil }),
-			[]want{{"V-60", reject, "service.channels", "how people reach the service", "channels: [web"}}},
+			[]want{{"V-60", reject, "service.channels", "how people reach the service", "channels: [{kind: web"}}},
 		{"who are you, and for what", "service", svc(func(s *pb.Service) { s.DataUses = nil }),
 			[]want{{"V-61", reject, "service.data_uses", "what is done with their data", "use: birth-register"}}},
 		{"nobody asks who you are", "service", svc(func(s *pb.Service) { s.DataUses, s.IdentityNeeded = nil, ptr(false) }), nil},

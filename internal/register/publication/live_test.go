@@ -199,7 +199,7 @@ func linkedCases() []liveCase {
 	return []liveCase{
 		{name: "an assessment that names the deployment is enough", live: base, batch: without(func(d *pb.Deployment) { d.Assessments = nil })},
 		{name: "people and no assessment", live: uncovered, batch: without(func(d *pb.Deployment) { d.Assessments = nil }),
-			want: [][]want{{{"V-10", reject, "deployment.assessments", "You say it senses people, so name its assessment", "owed by 2027-02-01"}}}},
+			want: [][]want{{{"V-10", reject, "deployment.assessments", "You say it senses people, so name its assessment", "review_on: 2027-02-01"}}}},
 		{name: "people and an assessment that is owed", live: uncovered, batch: without(func(d *pb.Deployment) {
 			d.Assessments, d.Exemption = nil, &pb.Exemption{Ground: pb.ExemptionGround_EXEMPTION_GROUND_NOT_YET_ASSESSED.Enum(), ReviewOn: ptr("2027-02-01")}
 		})},

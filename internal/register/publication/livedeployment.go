@@ -95,7 +95,7 @@ func unassessed(d *declarationv1.Deployment, uses []*declarationv1.DataUse, asse
 	}
 	return &problem{
 		rule: "V-10", field: field, message: message,
-		hint:  "for example:  assessment: plaza-pia        or, if there is none yet:  assessment: owed by 2027-02-01",
+		hint:  "for example:  assessment: plaza-pia        or, if there is none yet:  exemption: {ground: not_yet_assessed, review_on: 2027-02-01}",
 		other: "then has neither an assessment nor a date on which one is owed.",
 	}
 }

@@ -70,7 +70,7 @@ func (c *checker) checkErasure(e *declarationv1.Erasure) {
 func (c *checker) checkSanction(s *declarationv1.Sanction) {
 	switch {
 	case s.GetAmount() != "" && s.GetCurrency() == "":
-		c.absent("V-01", "notice.sanction.currency", "", "Say in which currency.", "for example:  sanction: {on: vendor Zicht Systemen BV, kind: fine, amount: 5000, currency: EUR}")
+		c.absent("V-01", "notice.sanction.currency", "", "Say in which currency.", "for example:  sanction: {on: {role: vendor, name: Zicht Systemen BV}, kind: fine, amount: 5000, currency: EUR}")
 	case s.GetAmount() == "" && s.GetCurrency() != "":
 		c.wrong("V-01", "notice.sanction.currency", s.GetCurrency(), "There is a currency without an amount.", "Give the amount, or leave the currency out.")
 	}

@@ -41,7 +41,7 @@ func (c *checker) checkExchanged(d *declarationv1.Deployment) {
 		if p := s.GetPoint(); p != nil && looksExchanged(p, places()[country]) {
 			c.warn("V-17", item("deployment.sites", i)+".point", s.GetLabel(),
 				fmt.Sprintf("A site is far from %s: latitude and longitude seem to be exchanged.", country),
-				"Write the latitude first, for example  sites: [Market Square - 52.3701 4.9001]")
+				"Check which is which, for example  sites: [{label: Market Square, point: {latitude: 52.3701, longitude: 4.9001}}]")
 			return
 		}
 	}

@@ -10,7 +10,7 @@ import (
 func (c *checker) checkService(s *declarationv1.Service) {
 	if len(s.GetChannels()) == 0 { // V-60
 		c.absent("V-60", "service.channels", "", "Say how people reach the service.",
-			"for example:  channels: [web https://kanaalstad.example/geboorte - nl, en - WCAG_2_2_AA]")
+			"for example:  channels: [{kind: web, url: 'https://kanaalstad.example/geboorte', languages: [nl, en], accessibility: wcag_2_2_aa}]")
 	}
 	if s.GetIdentityNeeded() && len(s.GetDataUses()) == 0 { // V-61
 		c.absent("V-61", "service.data_uses", "", "People must say who they are, so say what is done with their data.",

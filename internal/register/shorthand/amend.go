@@ -83,6 +83,8 @@ func (v value) apply(kind declaration.Kind, m protoreflect.Message, c draft.Chan
 		at.part("").fail("this is not a field path", "write for example keeps[blurred video] or refusal.text")
 		return
 	}
+	// Parse has not seen the values of an amendment in the long form.
+	v.rec.withKeys(&draft.Node{Entries: []draft.Entry{{Key: "amend", Value: &draft.Node{}}, {Key: c.Path, Value: n}}})
 	v.rec.mode = c.Action
 	done := at.step(m, steps)
 	if !done {
@@ -189,7 +191,7 @@ func (v value) step(m protoreflect.Message, steps []step) bool {
 func (v value) whole(m protoreflect.Message, fd protoreflect.FieldDescriptor, short *shortName, key string) {
 	switch v.rec.mode {
 	case draft.Set:
-		v.tryKeyAs(m, key)
+		v.readKey(m, key)
 	case draft.Add:
 		if !fd.IsList() {
 			v.fail("this is not a list", "write it under set:")
@@ -200,17 +202,10 @@ func (v value) whole(m protoreflect.Message, fd protoreflect.FieldDescriptor, sh
 			v.items(func(item value) { item.appendTo(m, fd) })
 			return
 		}
-		v.tryKeyAs(m, key)
+		v.readKey(m, key)
 	case draft.Remove:
 		v.removeWhole(m, fd, short)
 	}
-}
-
-// tryKeyAs reads the value as the entry key of m. Error messages still show the whole path.
-func (v value) tryKeyAs(m protoreflect.Message, key string) {
-	at := v
-	at.shown = strings.TrimSuffix(strings.TrimSuffix(v.shown, key), ".")
-	at.tryKey(m, draft.Entry{Key: key, Line: v.n.Line, Value: v.n})
 }
 
 func (v value) removeWhole(m protoreflect.Message, fd protoreflect.FieldDescriptor, short *shortName) {
@@ -273,8 +268,8 @@ func (v value) inItem(m protoreflect.Message, fd protoreflect.FieldDescriptor, s
 	}
 }
 
-// setItem changes an item. The value is a map of fields, a short text that can mean only
-// one part of the item, or its whole one-line form.
+// setItem changes an item. A map changes the fields that it names. Any other value replaces
+// the item, so a list of one map does. For what is kept, a duration or a mode is enough.
 func (v value) setItem(list protoreflect.List, fd protoreflect.FieldDescriptor, short *shortName, i int) {
 	if fd.Kind() != protoreflect.MessageKind {
 		if x, ok := v.value(fd); ok {
@@ -283,9 +278,16 @@ func (v value) setItem(list protoreflect.List, fd protoreflect.FieldDescriptor, 
 		return
 	}
 	item := list.Get(i).Message()
+	if kept, ok := item.Interface().(*declarationv1.Retention); ok && v.n.Shape != draft.List {
+		v.setRetention(kept)
+		return
+	}
 	if v.n.Shape == draft.Map {
 		v.keys(item, v.n.Entries)
 		return
+	}
+	if len(v.n.Items) == 1 {
+		v = v.at(v.n.Items[0], v.path, v.shown)
 	}
 	if role, ok := short.role(); ok {
 		if p, ok := v.partyNode(role); ok {
@@ -293,35 +295,35 @@ func (v value) setItem(list protoreflect.List, fd protoreflect.FieldDescriptor, 
 		}
 		return
 	}
-	if v.n.Shape == draft.Scalar && !v.n.Absent && !strings.Contains(v.text, " - ") {
-		switch x := item.Interface().(type) {
-		case *declarationv1.Retention:
-			readHow(v, x)
-			return
-		case *declarationv1.Criterion:
-			readResult(v, x)
-			return
-		case *declarationv1.Condition:
-			v.conditionPart(x)
-			return
-		}
-	}
 	fresh := list.NewElement()
 	if v.message(fresh.Message(), fd) {
 		list.Set(i, fresh)
 	}
 }
 
-// conditionPart reads "met", "not met" or "by DATE".
-func (v value) conditionPart(c *declarationv1.Condition) {
-	date, due := strings.CutPrefix(v.text, "by ")
-	switch {
-	case due:
-		c.DueOn, _ = v.part(date).date()
-	case snakeCase(v.text) == "met" || snakeCase(v.text) == "not_met":
-		c.Met = ptr(snakeCase(v.text) == "met")
-	default:
-		v.fail("this is neither met, not met nor by DATE", "")
+// setRetention changes how long something is kept. A new mode drops the end that belonged to
+// the old one. A single value also drops the citation, which was the ground for the old period.
+func (v value) setRetention(m *declarationv1.Retention) {
+	modes := m.GetMode().Descriptor()
+	if v.n.Shape == draft.Map {
+		if n := v.n.Get("mode"); n != nil {
+			if mode, _ := tryEnum(n.Text, modes); mode != m.GetMode().Number() {
+				m.Duration, m.Until, m.Event = nil, nil, nil
+			}
+		}
+		v.keys(m.ProtoReflect(), v.n.Entries)
+		return
+	}
+	if !v.words("how long it is kept") {
+		return
+	}
+	m.Duration, m.Until, m.Event, m.Citation = nil, nil, nil, nil
+	if d, ok := tryDuration(v.text); ok {
+		m.Mode, m.Duration = declarationv1.RetentionMode_RETENTION_MODE_FIXED.Enum(), &d
+	} else if mode, ok := tryEnum(v.text, modes); ok {
+		m.Mode = declarationv1.RetentionMode(mode).Enum()
+	} else {
+		v.fail("this does not say how long it is kept", "write a duration such as 28 days, not_retained, indeterminate or endless, or keys such as mode: and until:")
 	}
 }
 

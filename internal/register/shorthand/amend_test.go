@@ -57,17 +57,17 @@ func TestAmendSetsAddsRemoves(t *testing.T) {
 	}{
 		"retention by what":        {1, "set: {\"keeps[blurred video]\": 60 days}", "duration: P60D", "P28D"},
 		"retention by number":      {1, "set: {\"keeps[2]\": 60 days}", "duration: P60D", "P28D"},
-		"retention whole":          {1, "set: {\"keeps[2]\": counts - none - endless}", "RETENTION_MODE_ENDLESS", "blurred video"},
+		"retention whole":          {1, "set: {\"keeps[2]\": [{what: counts, mode: endless}]}", "RETENTION_MODE_ENDLESS", "blurred video"},
 		"retention field":          {1, "set: {\"keeps[2].duration\": 2 weeks}", "duration: P2W", "P28D"},
 		"retention as map":         {1, "set: {\"keeps[2]\": {citation: Wet X}}", "citation: \"Wet X\"", "P1D"},
 		"retention to endless":     {1, "set: {\"keeps[blurred video]\": endless}", "RETENTION_MODE_ENDLESS", "P28D"},
+		"retention to a date":      {1, "set: {\"keeps[2]\": {mode: until_date, until: 2030}}", "blurred video", "P28D"},
 		"status":                   {0, "set: {status: retired}", "STATUS_RETIRED", "STATUS_IN_USE"},
 		"status keeps start":       {0, "set: {status: retired}", "starts_on: \"2026-12-14\"", "ends_on"},
-		"status with since":        {0, "set: {status: in use since 2027}", "starts_on: \"2027\"", "2026-12-14"},
-		"vendor":                   {0, "set: {vendor: Blik BV (BE)}", "\"Blik BV\"", "Zicht Systemen"},
-		"vendor keeps accountable": {0, "set: {vendor: Blik BV (BE)}", "PARTY_ROLE_ACCOUNTABLE", "Zicht"},
-		"vendor by name":           {0, "set: {\"vendor[Zicht Systemen BV]\": Blik BV (BE)}", "\"Blik BV\"", "Zicht"},
-		"another vendor":           {0, "add: {vendor: Blik BV (BE)}", "\"Blik BV\"", "P1D"},
+		"vendor":                   {0, "set: {vendor: {name: Blik BV, country: BE}}", "\"Blik BV\"", "Zicht Systemen"},
+		"vendor keeps accountable": {0, "set: {vendor: {name: Blik BV, country: BE}}", "PARTY_ROLE_ACCOUNTABLE", "Zicht"},
+		"vendor by name":           {0, "set: {\"vendor[Zicht Systemen BV]\": Blik BV}", "\"Blik BV\"", "Zicht"},
+		"another vendor":           {0, "add: {vendor: {name: Blik BV, country: BE}}", "\"Blik BV\"", "P1D"},
 		"contact":                  {0, "set: {contact: camera@kanaalstad.example}", "camera@kanaalstad.example", "privacy@"},
 		"party field":              {0, "set: {\"vendor[1].contract\": C-17}", "contract_ref: C-17", "xx"},
 		"one language":             {0, "set: {name.en: Plaza cameras}", "\"Plaza cameras\"", "Market Square"},
@@ -86,8 +86,8 @@ func TestAmendSetsAddsRemoves(t *testing.T) {
 		"reference":                {0, "add: {data: [use/9]}", "- use/9", "xx"},
 		"reference replaced":       {0, "set: {data: [use/9]}", "- use/9", "plaza-video"},
 		"reference removed":        {0, "remove: [\"data[plaza-video]\"]", "tech", "- plaza-video"},
-		"owed":                     {0, "set: {assessment: owed by 2028-01-01}", "EXEMPTION_GROUND_NOT_YET_ASSESSED", "xx"},
-		"criterion":                {2, "set: {\"criteria[Noodzaak aangetoond]\": not met}", "CRITERION_RESULT_NOT_MET", "xx"},
+		"owed":                     {0, "set: {exemption: {ground: not_yet_assessed}}", "EXEMPTION_GROUND_NOT_YET_ASSESSED", "xx"},
+		"criterion":                {2, "set: {\"criteria[Noodzaak aangetoond]\": {result: not met}}", "CRITERION_RESULT_NOT_MET", "xx"},
 		"sites from a file":        {0, "set: {sites: plaza-cameras.csv}", "1 Marktplein NO", "xx"},
 		"report":                   {2, "set: {report: {file: plaza-pia.pdf, title: PIA 2027}}", "PIA 2027", "title: plaza-pia.pdf"},
 		"right gets the contact":   {1, "add: {rights: contest}", "right_contest", "xx"},
@@ -119,7 +119,7 @@ func TestAmendRefuses(t *testing.T) {
 		"unknown item":             {1, "set: {\"keeps[blured video]\": 60 days}", "did you mean blurred video?"},
 		"number out of range":      {1, "set: {\"keeps[3]\": 60 days}", "has this name"},
 		"list without brackets":    {1, "set: {keeps.duration: 60 days}", "which item is meant?"},
-		"brackets without a list":  {1, "set: {\"refusal[1]\": x}", "is not a list"},
+		"brackets without a list":  {1, "set: {\"name[1]\": x}", "is not a list"},
 		"bad value":                {1, "set: {\"keeps[1]\": 60 day-ish}", "how long it is kept"},
 		"bad path":                 {1, "set: {\"keeps[1\": x}", "not a field path"},
 		"empty step":               {1, "set: {\"refusal..text\": x}", "not a field path"},
@@ -141,6 +141,14 @@ func TestAmendRefuses(t *testing.T) {
 		if len(d.Set) == 0 || d.Body.Record != nil {
 			t.Errorf("%s: the draft changed although there was an error", name)
 		}
+	}
+}
+
+func TestAmendRefusesAOneLineFormInTheLongForm(t *testing.T) {
+	text := longForm(mustParse(t, "amend: x\nreason: y\nset: {vendor: Blik}")[0])
+	d := mustParse(t, strings.Replace(text, "Blik", "Blik (BE)", 1))[0]
+	if err := shorthand.Amend(d, example(t, "a-plaza-cameras.yaml")[0].Body, workspace(t), examples); err == nil || !strings.Contains(err.Error(), "one-line form") {
+		t.Errorf("Amend = %v, want a refusal", err)
 	}
 }
 
@@ -231,9 +239,9 @@ func TestChangeNotice(t *testing.T) {
 
 func TestChangeNoticeUsesPeoplesUnits(t *testing.T) {
 	for _, tc := range []struct{ head, old, next, want string }{
-		{"use: x\nkeeps: video - none - ", "24 hours", "7 days", "7\u00a0dagen in plaats van 24\u00a0uur"},
-		{"deployment: x\nsites: ", "[Kerkstraat - 51.9251 4.4111]", "[Kerkstraat - 51.9261 4.4111]", "111 m, naar 51.9261° N 4.4111° E"},
-		{"deployment: x\nsites: ", "[]", "[Rua Larga - -22.9 -43.2]", "voegt Rua Larga toe"},
+		{"use: x\nkeeps: ", "{what: video, mode: fixed, duration: 24 hours}", "{what: video, mode: fixed, duration: 7 days}", "7\u00a0dagen in plaats van 24\u00a0uur"},
+		{"deployment: x\nsites: ", "{label: Kerkstraat, point: {latitude: 51.9251, longitude: 4.4111}}", "{label: Kerkstraat, point: {latitude: 51.9261, longitude: 4.4111}}", "111 m, naar 51.9261° N 4.4111° E"},
+		{"deployment: x\nsites: ", "[]", "{label: Rua Larga, point: {latitude: -22.9, longitude: -43.2}}", "voegt Rua Larga toe"},
 	} {
 		d := mustParse(t, tc.head+tc.next+"\nreason: Daarom.")[0]
 		d.Operation = declaration.Amend

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"google.golang.org/protobuf/reflect/protoreflect"
+
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -83,18 +85,13 @@ func (v value) attach(name string, m *declarationv1.Attachment) {
 	}
 }
 
-func readAttachment(v value, m *declarationv1.Attachment) {
-	if v.words("a file") {
-		v.attach(v.text, m)
-	}
-}
-
 // readAttachmentFile reads an attachment's key "file". The key "title" may come before or
 // after it.
-func readAttachmentFile(v value, m *declarationv1.Attachment) {
+func readAttachmentFile(v value, msg protoreflect.Message) {
 	if !v.words("a file") {
 		return
 	}
+	m := msg.Interface().(*declarationv1.Attachment)
 	said := m.Title != nil
 	v.attach(v.text, m)
 	if !said {

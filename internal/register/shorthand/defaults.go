@@ -1,6 +1,7 @@
 package shorthand
 
 import (
+	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -26,6 +27,20 @@ func (rec *record) defaults(m protoreflect.Message) {
 		}
 		if r.Country == nil && rec.ws.Country != "" {
 			r.Country = &rec.ws.Country
+		}
+	}
+}
+
+// fill gives a legal basis or a right the workspace's defaults, also in an amendment.
+func (rec *record) fill(m protoreflect.Message) {
+	switch x := m.Interface().(type) {
+	case *declarationv1.LegalBasis:
+		if x.Jurisdiction == nil && rec.ws.Country != "" {
+			x.Jurisdiction = ptr(rec.ws.Country)
+		}
+	case *declarationv1.Right:
+		if x.Contact == nil && rec.contact != "" {
+			x.Contact = ptr(rec.contact)
 		}
 	}
 }
@@ -66,13 +81,8 @@ func (rec *record) dataUse(r *declarationv1.DataUse) {
 			rec.d.Lines["data_use.identifiability"] = draft.Line(rec.d, "data_use.retention")
 		}
 	}
-	if len(r.Storage) == 0 && rec.ws.Stored != "" && rec.said["data_use.storage"] == "" {
-		r.Storage = append(r.Storage, rec.checkStored(rec.ws.Stored))
-	}
-	for _, right := range r.Rights {
-		if right.Contact == nil && rec.contact != "" {
-			right.Contact = &rec.contact
-		}
+	if len(r.Storage) == 0 && rec.ws.Stored != nil && rec.said["data_use.storage"] == "" {
+		r.Storage = append(r.Storage, proto.CloneOf(rec.ws.Stored))
 	}
 }
 
@@ -83,12 +93,4 @@ func highest(kept []*declarationv1.Retention) declarationv1.Identifiability {
 		high = max(high, k.GetIdentifiability())
 	}
 	return high
-}
-
-// checkStored reads the workspace's one-line storage; problems are reported.
-func (r *reader) checkStored(text string) *declarationv1.Storage {
-	s := &declarationv1.Storage{}
-	rec := &record{reader: r, lang: r.ws.Language}
-	readStorage(value{rec: rec, n: &draft.Node{Line: 1}, shown: "stored", text: text}, s)
-	return s
 }

@@ -73,16 +73,16 @@ func TestFormatDocumentExamples(t *testing.T) {
 
 func reference(t *testing.T) string {
 	var b strings.Builder
-	b.WriteString("\n## One-line forms\n\nCapitals are yours to fill in, [ ] may be left out.\n\n| of | form | example | |\n|---|---|---|---|\n")
-	for _, f := range shorthand.FormTable() {
-		fmt.Fprintf(&b, "| %s | `%s` | `%s` | %s |\n", f.In(), cell(f.Form()), cell(f.Example()), cell(f.About()))
-	}
-	b.WriteString("\n## Keys\n\nWhat may be written in each place. Short names come first, with the fields that they set; then the fields under their own names.\n")
+	b.WriteString("\n## Keys\n\nShort names come first, with the field that they set; then the fields under their own names.\n\n| in | key | takes |\n|---|---|---|\n")
 	for _, name := range messages(t) {
 		if slices.Contains([]string{"LocalizedText", "Text"}, name) {
 			continue
 		}
-		fmt.Fprintf(&b, "\n### %s\n\n| key | sets | takes | |\n|---|---|---|---|\n", name)
+		in := "**" + name + "**"
+		row := func(key, takes string) {
+			fmt.Fprintf(&b, "| %s | %s | %s |\n", in, key, takes)
+			in = ""
+		}
 		md := newMessage(t, name).ProtoReflect().Descriptor()
 		hidden := map[string]bool{}
 		for _, s := range shorthand.ShortTable() {
@@ -90,24 +90,25 @@ func reference(t *testing.T) string {
 				continue
 			}
 			hidden[s.Key()] = true
-			takes := "`" + cell(s.Form()) + "`"
-			if s.Form() == "" {
-				takes = kindOf(md.Fields().ByName(protoreflect.Name(s.To()[0])))
+			key, takes := "`"+s.Key()+"`", s.About()
+			if !s.HasReader() {
+				takes = strings.TrimSuffix(kindOf(md.Fields().ByName(protoreflect.Name(s.To()[0])))+"; "+takes, "; ")
 			}
-			fmt.Fprintf(&b, "| `%s` | %s | %s | %s |\n", s.Key(), strings.Join(s.To(), ", "), takes, cell(s.About()))
+			if s.To()[0] != s.Key() {
+				key += " (" + s.To()[0] + ")"
+			}
+			row(key, takes)
 		}
 		for i := range md.Fields().Len() {
 			fd := md.Fields().Get(i)
 			if o := fd.ContainingOneof(); hidden[string(fd.Name())] || fd.Name() == "nonce" || o != nil && !o.IsSynthetic() {
 				continue
 			}
-			fmt.Fprintf(&b, "| `%s` | | %s | |\n", fd.Name(), kindOf(fd))
+			row("`"+string(fd.Name())+"`", kindOf(fd))
 		}
 	}
 	return b.String()
 }
-
-func cell(s string) string { return strings.ReplaceAll(s, "|", "\\|") }
 
 // kindOf says what a field takes.
 func kindOf(fd protoreflect.FieldDescriptor) string {

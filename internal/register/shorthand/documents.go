@@ -13,42 +13,6 @@ import (
 
 // This file reads the documents that don't begin with a new nickname.
 
-// targetSchemes restricts the target's schemes for some kinds of commitment.
-var targetSchemes = map[declarationv1.CommitmentKind][]declarationv1.Scheme{
-	declarationv1.CommitmentKind_COMMITMENT_KIND_ADOPT_POLICY:         {declarationv1.Scheme_SCHEME_GSCA_POLICY},
-	declarationv1.CommitmentKind_COMMITMENT_KIND_STANDARD_CONFORMANCE: {declarationv1.Scheme_SCHEME_STANDARD},
-	declarationv1.CommitmentKind_COMMITMENT_KIND_STANDARDS_POSITION:   {declarationv1.Scheme_SCHEME_STANDARD},
-}
-
-// pledge reads "pledge: KIND[ TARGET]".
-func pledge(root, head value, rest []draft.Entry) {
-	c := &declarationv1.Commitment{}
-	root.rec.d.Body.Record = &declarationv1.Body_Commitment{Commitment: c}
-	if head.words("a kind and a target") {
-		kind, target, more := strings.Cut(head.text, " ")
-		at := head
-		at.path = "commitment"
-		if in, ok := at.into(c.ProtoReflect(), "kind"); ok {
-			if e, ok := enumOf[declarationv1.CommitmentKind](in.part(kind)); ok {
-				c.Kind = e
-			}
-		}
-		if in, ok := at.into(c.ProtoReflect(), "target"); ok && more && c.Kind != nil {
-			schemes := targetSchemes[c.GetKind()]
-			if schemes == nil {
-				schemes = schemesOf(c, "target")
-			}
-			if t, ok := in.part(strings.TrimSpace(target)).term(schemes); ok {
-				c.Target = t
-			}
-		}
-		if !more {
-			delete(head.rec.said, "commitment.target") // may follow as a key of its own
-		}
-	}
-	root.record(declaration.Commitment, rest)
-}
-
 // declaresNone makes a negative statement of each term, with the dates and scope
 // that all share.
 func declaresNone(root, head value, rest []draft.Entry) {
@@ -78,7 +42,7 @@ func declaresNone(root, head value, rest []draft.Entry) {
 		rec.d.Body.Record = &declarationv1.Body_Commitment{Commitment: c}
 		item.rec, item.path = rec, "commitment.negative.term"
 		item.mark()
-		if t, ok := item.term(schemesOf(c.Negative, "term")); ok {
+		if t, ok := item.term(declaration.RulesOf(fieldOf(c.Negative.ProtoReflect().Descriptor(), "term")).GetSchemes()); ok {
 			c.Negative.Term = t
 		}
 		here := value{rec: rec, n: root.n, path: "commitment.negative"}
@@ -91,27 +55,30 @@ func declaresNone(root, head value, rest []draft.Entry) {
 	})
 }
 
-// typedHead reads "notice: TYPE" and "finding: TYPE", or a nickname for a record
-// whose type has a key of its own.
-func typedHead(kind declaration.Kind, example string) func(root, head value, rest []draft.Entry) {
+// typedHead reads a first line such as "notice: TYPE", whose value is a field of the record.
+func typedHead(kind declaration.Kind, field protoreflect.Name, example string) func(root, head value, rest []draft.Entry) {
 	return func(root, head value, rest []draft.Entry) {
 		body := root.rec.d.Body.ProtoReflect()
 		fd := body.Descriptor().Fields().ByName(protoreflect.Name(kind))
 		m := body.Mutable(fd).Message()
 		head.path = string(kind)
-		if head.scalar("a type, for example " + example) {
-			head.assign(m, m.Descriptor().Fields().ByName("type"))
+		if head.scalar("a " + string(field) + ", for example " + example) {
+			head.assign(m, m.Descriptor().Fields().ByName(field))
 		}
 		root.record(kind, rest)
 	}
 }
 
+func pledge(root, head value, rest []draft.Entry) {
+	typedHead(declaration.Commitment, "kind", "adopt_policy")(root, head, rest)
+}
+
 func notice(root, head value, rest []draft.Entry) {
-	typedHead(declaration.Notice, "incident")(root, head, rest)
+	typedHead(declaration.Notice, "type", "incident")(root, head, rest)
 }
 
 func finding(root, head value, rest []draft.Entry) {
-	typedHead(declaration.Finding, "obligation")(root, head, rest)
+	typedHead(declaration.Finding, "type", "obligation")(root, head, rest)
 }
 
 // member reads "member: ID".

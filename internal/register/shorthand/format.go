@@ -174,7 +174,8 @@ func (f formatter) value(fd protoreflect.FieldDescriptor, v protoreflect.Value) 
 	case protoreflect.BoolKind:
 		return word(map[bool]string{true: "yes", false: "no"}[v.Bool()])
 	case protoreflect.EnumKind:
-		return word(draft.ShortEnum(fd.Enum(), v.Enum()))
+		name := draft.ShortEnum(fd.Enum(), v.Enum())
+		return &draft.Node{Text: name, Plain: strings.Trim(name, "0123456789_") != ""} // an editor may take 10_100 for a number
 	case protoreflect.BytesKind:
 		return draft.TextNode(hex.EncodeToString(v.Bytes()), 0)
 	case protoreflect.StringKind:

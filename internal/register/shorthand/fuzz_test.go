@@ -32,9 +32,7 @@ func FuzzParseShorthand(f *testing.F) {
 		}
 		f.Add([]byte(shorthand.Answered(text)))
 	}
-	for _, form := range shorthand.FormTable() {
-		f.Add([]byte("amend: x\nreason: y\nset:\n  keeps[1]: " + form.Example() + "\nremove: [units]\n"))
-	}
+	f.Add([]byte("amend: x\nreason: y\nset:\n  keeps[1]: [{what: a, mode: endless}]\n  keeps[2]: {mode: endless}\nremove: [units]\n"))
 	f.Add([]byte("deployment: x\nsites: a.csv\n---\nassessment: y\nreport: a.pdf\nattachments: [a.geojson]\n"))
 	files := memory{"a.csv": "camera_id,location\n1,Markt\n", "a.geojson": "{}", "a.pdf": "%PDF", "plaza-pia.pdf": "%PDF", "plaza-cameras.csv": "location\nx\n"}
 	ws := workspace(f)
@@ -74,7 +72,7 @@ func FuzzParseShorthand(f *testing.F) {
 
 // FuzzParseWorkspace: no panic.
 func FuzzParseWorkspace(f *testing.F) {
-	f.Add([]byte("city: nl-kanaalstad\nlanguage: nl\ncountry: NL\nstored: city_cloud NL\n"))
+	f.Add([]byte("city: nl-kanaalstad\nlanguage: nl\ncountry: NL\nstored: {where: city_cloud, country: NL}\n"))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		if ws, err := shorthand.ParseWorkspace(data); err == nil && ws.Language == "" {
 			t.Fatal("a workspace without a language")

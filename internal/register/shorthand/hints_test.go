@@ -38,7 +38,7 @@ func examplesIn(hint string) (out []string) {
 
 // parseExample parses an example in a record of the kind, or of any kind if kind names none.
 func parseExample(kind, example string) (err error) {
-	example = strings.NewReplacer("since %s", "since 2062", "[%s]", "[dep/1]", "member: %s", "member: nl-kanaalstad").Replace(example)
+	example = strings.NewReplacer("[%s]", "[dep/1]", "member: %s", "member: nl-kanaalstad").Replace(example)
 	heads := slices.Collect(maps.Values(hintHeads))
 	if head, ok := hintHeads[kind]; ok {
 		heads = []string{head}
@@ -90,7 +90,7 @@ func TestEveryExampleInAHintParses(t *testing.T) {
 }
 
 func TestFollowingAHintKeepsItsRule(t *testing.T) {
-	const use = "use: x\nkeeps: file - identifiable - 5 years\nfrom: sensor\narchitecture: decentralised_multi_operator\n"
+	const use = "use: x\nkeeps: {what: file, identifiability: identifiable, mode: fixed, duration: 5 years}\nsource: sensor\narchitecture: decentralised_multi_operator\n"
 	hintOf := func(rule, line string) string {
 		for _, r := range publication.CheckRecord(previewOf(t, use+line), time.Time{}) {
 			if r.Rule == rule {
@@ -101,9 +101,9 @@ func TestFollowingAHintKeepsItsRule(t *testing.T) {
 	}
 	for rule, wrong := range map[string]string{
 		"V-21": "legal_basis: official_authority",
-		"V-22": "refusal: service_denied",
-		"V-27": "stored: local NL",
-		"V-28": "police: conditional, crisis_only, court_order, legal_obligation, Politiewet",
+		"V-22": "refusal: {consequence: service_denied}",
+		"V-27": "stored: {where: local, country: NL}",
+		"V-28": "police: {mode: conditional, circumstances: crisis_only, authorisation: court_order, legal_basis: {term: legal_obligation, citation: Politiewet}}",
 		"V-29": "legal_basis: consent",
 	} {
 		advice := examplesIn(hintOf(rule, wrong))

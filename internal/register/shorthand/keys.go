@@ -1,8 +1,8 @@
 package shorthand
 
 import (
+	"regexp"
 	"slices"
-	"strings"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
@@ -11,44 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
-// This file reads the keys that set several fields or have a syntax of their own.
-
-// readStatus reads "in use since 2021-05 until 2030" for deployments and services.
-func readStatus(v value, m statusHolder) {
-	if !v.scalar("a status") {
-		return
-	}
-	msg := m.ProtoReflect()
-	text, until, ends := strings.Cut(v.text, " until ")
-	text, since, starts := strings.Cut(text, " since ")
-	if at, ok := v.into(msg, "status"); ok {
-		if e, ok := enumOf[declarationv1.Status](at.part(text)); ok {
-			set(msg, "status", protoreflect.ValueOfEnum(protoreflect.EnumNumber(*e)))
-		}
-	}
-	unknown := msg.Descriptor().Fields().ByName("start_unknown")
-	switch {
-	case !starts:
-	case since == "unknown" && unknown != nil:
-		if _, ok := v.into(msg, unknown.Name()); ok {
-			msg.Set(unknown, protoreflect.ValueOfBool(true))
-		}
-	default:
-		v.part(since).dateInto(msg, "starts_on")
-	}
-	if ends && msg.Descriptor().Fields().ByName("ends_on") == nil {
-		v.fail("a service has no end date", "write status: retired once it ends")
-	} else if ends {
-		v.part(until).dateInto(msg, "ends_on")
-	}
-}
-
-// statusHolder is a Deployment or a Service.
-type statusHolder interface {
-	ProtoReflect() protoreflect.Message
-	GetStatus() declarationv1.Status
-	GetStartsOn() string
-}
+// This file reads the keys that are more than another name for a field.
 
 func set(m protoreflect.Message, name protoreflect.Name, x protoreflect.Value) {
 	m.Set(m.Descriptor().Fields().ByName(name), x)
@@ -60,34 +23,6 @@ func (v value) dateInto(m protoreflect.Message, name protoreflect.Name) {
 			set(m, name, protoreflect.ValueOfString(*d))
 		}
 	}
-}
-
-// readDeploymentPurpose reads codes, one of which may bring the text.
-func readDeploymentPurpose(v value, m protoreflect.Message) {
-	purpose, ok := v.into(m, "purpose")
-	if !ok {
-		return
-	}
-	fd := m.Descriptor().Fields().ByName("purpose")
-	purpose.items(func(item value) {
-		if item.n.Shape != draft.Scalar || item.n.Absent {
-			item.appendTo(m, fd)
-			return
-		}
-		code, text, ok := item.head()
-		if !ok || !item.words("a purpose") {
-			return
-		}
-		item.part(code).appendTo(m, fd)
-		if text == "" {
-			return
-		}
-		at := item
-		at.path = v.path
-		if in, ok := at.into(m, "purpose_text"); ok {
-			set(m, "purpose_text", protoreflect.ValueOfMessage(in.part(text).localized().ProtoReflect()))
-		}
-	})
 }
 
 func readSecondary(v value, m protoreflect.Message) {
@@ -105,34 +40,24 @@ func readSecondary(v value, m protoreflect.Message) {
 	})
 }
 
-func readFrom(v value, m protoreflect.Message) {
-	if !v.scalar("a source") {
-		return
-	}
-	source, by, collected := strings.Cut(v.text, ", by ")
-	if at, ok := v.into(m, "source"); ok {
-		if e, ok := at.part(source).enum(declarationv1.DataSource(0).Descriptor()); ok {
-			set(m, "source", protoreflect.ValueOfEnum(e))
-		}
-	}
-	if !collected {
-		return
-	}
-	if at, ok := v.into(m, "collected_by"); ok {
-		if e, ok := at.part(by).enum(declarationv1.CollectedBy(0).Descriptor()); ok {
-			set(m, "collected_by", protoreflect.ValueOfEnum(e))
-		}
+// readPolice reads government access at the level of law enforcement. "none" speaks only of
+// the police, not of other public bodies.
+func readPolice(v value, m protoreflect.Message) {
+	v.assign(m, m.Descriptor().Fields().ByName("government_access"))
+	if access := m.Interface().(*declarationv1.DataUse).GetGovernmentAccess(); access != nil && len(access.Levels) == 0 {
+		access.Levels = []declarationv1.GovernmentLevel{declarationv1.GovernmentLevel_GOVERNMENT_LEVEL_LAW_ENFORCEMENT}
 	}
 }
 
-func readPoliceField(v value, m protoreflect.Message) {
-	at, ok := v.into(m, "government_access")
-	if !ok || !at.scalar(policeForm) {
+var thousands = regexp.MustCompile(`^[0-9]{1,3}\.[0-9]{3}$`)
+
+// readAmount refuses 120.000 without quotes, because in many countries it means 120000.
+func readAmount(v value, m protoreflect.Message) {
+	if v.n.Plain && thousands.MatchString(v.text) {
+		v.fail("this point could separate thousands", "write the amount without thousands separators, or in quotes if these are decimals")
 		return
 	}
-	access := &declarationv1.GovernmentAccess{}
-	readPolice(at, access)
-	set(m, "government_access", protoreflect.ValueOfMessage(access.ProtoReflect()))
+	v.assign(m, m.Descriptor().Fields().ByName("amount"))
 }
 
 func readCompleted(v value, m protoreflect.Message) {
@@ -173,7 +98,7 @@ func readLifecycle(v value, m protoreflect.Message) {
 	}
 }
 
-// readParties reads "vendor: NAME (COUNTRY)", one or a list, or its fields.
+// readParties reads "vendor: NAME" or "vendor: {name: …}", one or a list.
 func readParties(number declarationv1.PartyRole) func(value, protoreflect.Message) {
 	return func(v value, m protoreflect.Message) {
 		fd := m.Descriptor().Fields().ByName("parties")
@@ -214,10 +139,7 @@ func (v value) partyNode(role declarationv1.PartyRole) (*declarationv1.Party, bo
 		v.keys(p.ProtoReflect(), v.n.Entries)
 		return p, true
 	}
-	if !v.scalar("a name") {
-		return nil, false
-	}
-	return v.party(role)
+	return &declarationv1.Party{Name: ptr(v.text), Role: role.Enum()}, v.words("a name")
 }
 
 func readCompetentBody(v value, m protoreflect.Message) {
@@ -256,26 +178,7 @@ func readContact(v value, m protoreflect.Message) {
 	}
 }
 
-func readHow(v value, m *declarationv1.Retention) {
-	if v.words("how long it is kept") {
-		readHowLong(v, m)
-	}
-}
-
-// readAssessments reads a bundled assessment, references, or "owed by DATE".
 func readAssessments(v value, m protoreflect.Message) {
-	if v.n.Shape == draft.Scalar && !v.n.Absent && strings.HasPrefix(v.text, "owed ") {
-		if !strings.HasPrefix(v.text, "owed by ") {
-			v.fail("this does not say when it is owed", "write owed by DATE")
-			return
-		}
-		if at, ok := v.into(m, "exemption"); ok {
-			e := &declarationv1.Exemption{}
-			readExemption(at, e)
-			set(m, "exemption", protoreflect.ValueOfMessage(e.ProtoReflect()))
-		}
-		return
-	}
 	v.bundle(m, "assessments", declaration.Assessment)
 }
 

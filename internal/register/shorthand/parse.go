@@ -11,6 +11,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/oneline"
 )
 
 // Parse reads one file: a batch, published all or nothing. Each of its documents
@@ -59,7 +60,6 @@ type reader struct {
 	unfinished bool // see ParseUnfinished
 
 	short map[[2]string]*shortName // by message and key
-	forms map[string]*form         // by message
 }
 
 // heads maps the first key of a document to its kind and reader.
@@ -113,9 +113,10 @@ func (r *reader) document(doc *draft.Node) {
 		fail(first.Line, first.Key, "no record begins with this key", begin, draft.Nearest(first.Key, names)...)
 		return
 	}
+	doc = r.withKeys(doc)
 	rec := r.newRecord(doc)
 	root := value{rec: rec, n: doc}
-	head := root.at(first.Value, "", first.Key)
+	head := root.at(doc.Entries[0].Value, "", first.Key)
 	if h.read != nil {
 		h.read(root, head, doc.Entries[1:])
 		return
@@ -126,6 +127,17 @@ func (r *reader) document(doc *draft.Node) {
 		rec.d.Body.Nickname = &name
 	}
 	root.record(h.kind, doc.Entries[1:])
+}
+
+// withKeys reports each value in an old one-line form. It returns the document as fmt would
+// write it, so that its other problems are reported too.
+func (r *reader) withKeys(doc *draft.Node) *draft.Node {
+	doc, uses := oneline.Document(doc)
+	for _, u := range uses {
+		r.problems = append(r.problems, &draft.SourceError{File: r.file, Line: u.Value.Line, Path: u.Key, Value: u.Value.Text,
+			Problem: "this one-line form is no longer read", Do: "to rewrite it with keys, run cityproof fmt " + r.file})
+	}
+	return doc
 }
 
 // newNickname reads the nickname of a new record. It refuses a number, because the node

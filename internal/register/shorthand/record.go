@@ -68,19 +68,24 @@ func (v value) tryKey(m protoreflect.Message, e draft.Entry) bool {
 		copied.Line, n = e.Line, &copied
 	}
 	at := v.at(n, v.path, joinPath(v.shown, e.Key))
-	if s := v.rec.shortOf(m.Descriptor().Name(), e.Key); s != nil {
+	return at.readKey(m, e.Key)
+}
+
+// readKey reads v as the value of a key of m. It returns false if m has no such key.
+func (v value) readKey(m protoreflect.Message, key string) bool {
+	if s := v.rec.shortOf(m.Descriptor().Name(), key); s != nil {
 		if s.read != nil {
-			s.read(at, m)
+			s.read(v, m)
 			return true
 		}
-		at.assign(m, m.Descriptor().Fields().ByName(protoreflect.Name(s.to[0])))
+		v.assign(m, m.Descriptor().Fields().ByName(protoreflect.Name(s.to[0])))
 		return true
 	}
-	fd := fieldOf(m.Descriptor(), e.Key)
+	fd := fieldOf(m.Descriptor(), key)
 	if fd == nil || fd.Name() == "nonce" || isRecord(fd) {
 		return false
 	}
-	at.assign(m, fd)
+	v.assign(m, fd)
 	return true
 }
 
@@ -145,8 +150,7 @@ func (v value) single(m protoreflect.Message, fd protoreflect.FieldDescriptor) {
 	}
 }
 
-// message reads a message in its structured or one-line form. It returns false if a problem
-// leaves m unusable.
+// message reads a new message. It returns false if a problem leaves m unusable.
 func (v value) message(m protoreflect.Message, fd protoreflect.FieldDescriptor) bool {
 	if _, isText := m.Interface().(*declarationv1.LocalizedText); isText {
 		t, ok := v.localizedNode()
@@ -158,6 +162,7 @@ func (v value) message(m protoreflect.Message, fd protoreflect.FieldDescriptor) 
 	switch {
 	case v.n.Shape == draft.Map:
 		v.keys(m, v.n.Entries)
+		v.rec.fill(m)
 		return true
 	case v.n.Shape == draft.List:
 		v.fail("want one value, not a list", "")
@@ -170,18 +175,16 @@ func (v value) message(m protoreflect.Message, fd protoreflect.FieldDescriptor) 
 		}
 		return ok
 	}
-	f := v.rec.formOf(m.Descriptor().Name())
-	if f == nil {
+	key, ok := mainKeys[m.Descriptor().Name()]
+	if !ok {
 		if v.scalar("keys") {
-			v.fail("this has no one-line form", "write its fields, each as name: value: "+strings.Join(keysOf(m.Descriptor()), ", "))
+			v.fail("want keys, not one value", "the keys here are: "+strings.Join(keysOf(m.Descriptor()), ", "))
 		}
 		return false
 	}
-	if v.scalar(f.form) {
-		f.read(v, m)
-		return true
-	}
-	return false
+	v.readKey(m, key)
+	v.rec.fill(m)
+	return true
 }
 
 func copyInto(to, from protoreflect.Message) {
@@ -191,10 +194,10 @@ func copyInto(to, from protoreflect.Message) {
 	})
 }
 
-// value reads a scalar by the field's type.
-func (v value) value(fd protoreflect.FieldDescriptor) (protoreflect.Value, bool) {
+// limits returns the range of a field that holds a whole number.
+func limits(fd protoreflect.FieldDescriptor) (low, high int64) {
 	rules := declaration.RulesOf(fd)
-	low, high := int64(0), int64(1<<32-1)
+	high = 1<<32 - 1
 	if fd.Kind() == protoreflect.Int32Kind {
 		low, high = -1<<31, 1<<31-1
 	}
@@ -204,6 +207,12 @@ func (v value) value(fd protoreflect.FieldDescriptor) (protoreflect.Value, bool)
 	if rules.Max != nil {
 		high = min(high, int64(rules.GetMax()))
 	}
+	return low, high
+}
+
+// value reads a scalar by the field's type.
+func (v value) value(fd protoreflect.FieldDescriptor) (protoreflect.Value, bool) {
+	rules := declaration.RulesOf(fd)
 	switch fd.Kind() {
 	case protoreflect.BoolKind:
 		b, ok := v.yesNo()
@@ -215,10 +224,10 @@ func (v value) value(fd protoreflect.FieldDescriptor) (protoreflect.Value, bool)
 		n, ok := v.enum(fd.Enum())
 		return protoreflect.ValueOfEnum(n), ok
 	case protoreflect.Int32Kind:
-		n, ok := v.integer(low, high)
+		n, ok := v.integer(limits(fd))
 		return protoreflect.ValueOfInt32(int32(n)), ok //nolint:gosec // bounded by the call
 	case protoreflect.Uint32Kind:
-		n, ok := v.integer(low, high)
+		n, ok := v.integer(limits(fd))
 		return protoreflect.ValueOfUint32(uint32(n)), ok //nolint:gosec // bounded by the call
 	case protoreflect.BytesKind:
 		b, ok := v.bytesValue(rules.GetLength())

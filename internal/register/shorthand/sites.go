@@ -65,8 +65,12 @@ func readDegrees(field protoreflect.Name, limit int64) func(value, protoreflect.
 func readSites(v value, m protoreflect.Message) {
 	fd := m.Descriptor().Fields().ByName("sites")
 	ext := strings.ToLower(path.Ext(v.text))
-	if v.n.Shape != draft.Scalar || v.n.Absent || ext != ".csv" && ext != ".geojson" {
+	if v.n.Shape != draft.Scalar || v.n.Absent {
 		v.assign(m, fd)
+		return
+	}
+	if ext != ".csv" && ext != ".geojson" {
+		v.fail("this is not a file of sites", "name a file that ends in .csv or .geojson, or write each site with label: and point:")
 		return
 	}
 	at, ok := v.into(m, "sites")

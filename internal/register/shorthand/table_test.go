@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
+	"google.golang.org/protobuf/reflect/protoregistry"
 	"google.golang.org/protobuf/testing/protocmp"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -62,6 +63,16 @@ func TestDateKeys(t *testing.T) {
 	}
 }
 
+// newMessage makes an empty message of the model by its name.
+func newMessage(t testing.TB, name string) proto.Message {
+	t.Helper()
+	mt, err := protoregistry.GlobalTypes.FindMessageByName(protoreflect.FullName("cityproof.declaration.v1." + name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return mt.New().Interface()
+}
+
 // messages lists every message of the model by its name.
 func messages(t *testing.T) []string {
 	t.Helper()
@@ -82,16 +93,6 @@ func messages(t *testing.T) []string {
 	}
 	walk((&declarationv1.Body{}).ProtoReflect().Descriptor())
 	return names
-}
-
-// TestFormsNameMessages: every form belongs to a message of the model.
-func TestFormsNameMessages(t *testing.T) {
-	known := strings.Join(messages(t), " ") + " "
-	for _, f := range shorthand.FormTable() {
-		if !strings.Contains(known, f.In()+" ") {
-			t.Errorf("the form of %s belongs to no message", f.In())
-		}
-	}
 }
 
 // TestEnumWordsAreShort: every enum's values share its prefix, so that their short

@@ -30,7 +30,7 @@ type value struct {
 	n     *draft.Node
 	path  string // of the field, relative to Body, by its proto names
 	shown string // of the field, as it was written
-	text  string // of a scalar, or of the part of a one-line form that is read now
+	text  string // of a scalar
 }
 
 func (v value) fail(problem, do string, suggestions ...string) {
@@ -38,7 +38,7 @@ func (v value) fail(problem, do string, suggestions ...string) {
 		Value: v.text, Problem: problem, Do: do, Suggestions: suggestions})
 }
 
-// part is a piece of a one-line form.
+// part returns v with another text, such as a key or a cell of a file.
 func (v value) part(text string) value {
 	v.text = text
 	return v

@@ -5,6 +5,7 @@ import (
 
 	"golang.org/x/text/language"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/publication"
@@ -22,7 +23,8 @@ type Workspace struct {
 	Country     string // ISO 3166-1, of the accountable body and of legal bases
 	Accountable string // name of the body that answers for deployments and services
 	Contact     string // role mailbox or telephone number, of that body and of every right
-	Stored      string // one-line form of a storage, "city_cloud NL"
+
+	Stored *declarationv1.Storage // of every data use that names no storage
 }
 
 // Files gives the files that a declaration names, such as a list of sites or a
@@ -50,10 +52,11 @@ func ParseWorkspace(data []byte) (Workspace, error) {
 		return Workspace{}, problems
 	}
 	targets := map[string]*string{"city": &ws.City, "node": &ws.Node, "language": &ws.Language, "country": &ws.Country,
-		"accountable": &ws.Accountable, "contact": &ws.Contact, "stored": &ws.Stored}
+		"accountable": &ws.Accountable, "contact": &ws.Contact}
 	for _, e := range docs[0].Entries {
 		to, ok := targets[e.Key]
 		switch {
+		case e.Key == "stored": // read below, with the language and the country
 		case !ok:
 			fail(e.Line, "", e.Key, "unknown key", "the keys are "+strings.Join(workspaceKeys, ", "), draft.Nearest(e.Key, workspaceKeys)...)
 		case e.Value.Shape != draft.Scalar || e.Value.Absent || e.Value.Text == "":
@@ -66,6 +69,14 @@ func ParseWorkspace(data []byte) (Workspace, error) {
 				fail(e.Value.Line, e.Key, e.Value.Text, problem, "")
 			}
 		}
+	}
+	if docs[0].Get("stored") != nil {
+		r := newReader(WorkspaceFile, ws, nil)
+		doc := r.withKeys(docs[0])
+		at := value{rec: r.newRecord(&draft.Node{})}.at(doc.Get("stored"), "", "stored")
+		ws.Stored = &declarationv1.Storage{}
+		at.message(ws.Stored.ProtoReflect(), nil)
+		problems = tidy(append(problems, r.problems...))
 	}
 	if len(problems) == 0 && ws.Language == "" {
 		fail(docs[0].Line, "language", "", "the language of the texts is missing", "write for example language: nl")
@@ -91,13 +102,6 @@ func checkWorkspaceValue(key, value string) string {
 	case "country":
 		if !publication.IsCountry(value) {
 			return "this is not a country: want two capital letters of ISO 3166-1, for example NL"
-		}
-	case "stored":
-		// Parse it here, so that a mistake is reported once and not in every data use.
-		r := newReader(WorkspaceFile, Workspace{}, nil)
-		r.checkStored(value)
-		if len(r.problems) > 0 {
-			return r.problems[0].Problem
 		}
 	}
 	return ""

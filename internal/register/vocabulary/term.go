@@ -90,5 +90,13 @@ func (t Term) Parents() []string {
 	return append([]string(nil), t.row.parents...)
 }
 
+// Aliases returns the other words that [Resolve] takes for the term. The slice is the caller's.
+func (t Term) Aliases() []string {
+	if t.row == nil {
+		return nil
+	}
+	return append([]string(nil), t.row.aliases...)
+}
+
 // String returns SCHEME:code, for messages and logs.
 func (t Term) String() string { return string(t.Scheme) + ":" + t.Code }

@@ -30,6 +30,7 @@ var pure = map[string][]string{
 	"internal/register/draft":       nil,
 	"internal/register/withholding": nil,
 	"internal/register/shorthand":   nil,
+	"internal/register/oneline":     {"sync"},
 	"internal/register/changes":     {"sync"},
 	"internal/register/words":       {"sync"},
 	"internal/register/vocabulary":  {"sync", "io/fs"}, // io/fs reads the embedded lists

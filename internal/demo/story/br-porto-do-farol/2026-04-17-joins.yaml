@@ -5,10 +5,15 @@ names:
   pt: Porto do Farol
   en: Porto do Farol
 region: latin_america
-population: 655000 (2025)
-location: -12.9411 -38.4602
+population:
+  count: 655000
+  year: 2025
+location:
+  latitude: "-12.9411"
+  longitude: "-38.4602"
 responsible_roles:
-  - privacy - Encarregada de dados
+  - scope: privacy
+    title: Encarregada de dados
 languages: [pt, en]
 website: https://porto-do-farol.example
 ---
@@ -25,24 +30,42 @@ summary:
   en: At 22 schools, cameras recognise pupils and tell the family if one is absent.
 type: camera_system
 sector: safety_resilience_infrastructure
-status: in use since 2019-07
+status: in use
+starts_on: 2019-07
 space: public_space
 senses_people: yes
 tech: [video_camera, biometrics]
 capabilities: [FaceRecognition]
 autonomy: human_decides
 impact: high
-purpose: education - Reduzir a evasão escolar.
-vendor: Visagrid Analytics Ltd (GB)
+purpose: education
+purpose_text: Reduzir a evasão escolar.
+vendor:
+  name: Visagrid Analytics Ltd
+  country: GB
 units: 22
 sites:
-  - Escola do Farol - -12.9346 -38.4706
-  - Escola Beira-Mar - -12.9381 -38.4679
-  - Escola Alto da Colina - -12.9380 -38.4692
-  - Escola das Dunas - -12.9346 -38.4705
+  - label: Escola do Farol
+    point:
+      latitude: "-12.9346"
+      longitude: "-38.4706"
+  - label: Escola Beira-Mar
+    point:
+      latitude: "-12.9381"
+      longitude: "-38.4679"
+  - label: Escola Alto da Colina
+    point:
+      latitude: "-12.9380"
+      longitude: "-38.4692"
+  - label: Escola das Dunas
+    point:
+      latitude: "-12.9346"
+      longitude: "-38.4705"
 review_on: 2028-04-16
 affected:
-  - Child, subject, vulnerable
+  - group: Child
+    relationship: subject
+    vulnerable: yes
 data:
   - use: school-gates-data
     name:
@@ -50,7 +73,8 @@ data:
       en: Pupils' faces
     summary: Modelo do rosto e horário de entrada.
     categories: [Picture, FacialPrint]
-    from: sensor, by government
+    source: sensor
+    collected_by: government
     keeps:
       - what:
           pt: rostos dos alunos
@@ -60,14 +84,25 @@ data:
         duration: 1 year
     special_category: yes
     purpose: education
-    legal_basis: public_interest, Lei Municipal 4.812, art. 6
+    legal_basis:
+      term: public_interest
+      citation: Lei Municipal 4.812, art. 6
     architecture: government_central
     decides: assistive
     safeguards: [EncryptionAtRest, LoggingPolicy]
-    police: conditional, normal_times, court_order, legal_obligation, Lei Municipal 4.812, art. 15
+    police:
+      mode: conditional
+      circumstances: normal_times
+      authorisation: court_order
+      legal_basis:
+        term: legal_obligation
+        citation: Lei Municipal 4.812, art. 15
     rights: [access, correction, object]
-    refusal: not_possible
-assessment: owed by 2026-12-15
+    refusal:
+      consequence: not_possible
+exemption:
+  ground: not_yet_assessed
+  review_on: 2026-12-15
 ---
 deployment: carnival
 name:
@@ -78,19 +113,29 @@ summary:
   en: During the festival, cameras compare faces with arrest warrants.
 type: camera_system
 sector: safety_resilience_infrastructure
-status: in use since 2019-04
+status: in use
+starts_on: 2019-04
 space: public_space
 senses_people: yes
 tech: [video_camera, biometrics]
 capabilities: [FaceRecognition]
 autonomy: human_decides
 impact: high
-purpose: safety_security - Localizar foragidos.
-vendor: Visagrid Analytics Ltd (GB)
+purpose: safety_security
+purpose_text: Localizar foragidos.
+vendor:
+  name: Visagrid Analytics Ltd
+  country: GB
 units: 8
 sites:
-  - Praça da Matriz - -12.9486 -38.4583
-  - Ladeira do Porto - -12.9488 -38.4617
+  - label: Praça da Matriz
+    point:
+      latitude: "-12.9486"
+      longitude: "-38.4583"
+  - label: Ladeira do Porto
+    point:
+      latitude: "-12.9488"
+      longitude: "-38.4617"
 review_on: 2028-04-16
 data:
   - use: carnival-data
@@ -99,7 +144,8 @@ data:
       en: Pictures of revellers
     summary: Foto de cada pessoa que passa pelo portal.
     categories: [Picture, FacialPrint]
-    from: sensor, by government
+    source: sensor
+    collected_by: government
     keeps:
       - what:
           pt: imagens dos foliões
@@ -109,24 +155,44 @@ data:
         duration: 30 days
     special_category: yes
     purpose: safety_security
-    legal_basis: public_interest, Lei Municipal 4.812, art. 6
+    legal_basis:
+      term: public_interest
+      citation: Lei Municipal 4.812, art. 6
     architecture: government_central
     decides: assistive
     safeguards: [EncryptionAtRest, LoggingPolicy]
-    police: routine, normal_times, contract, legal_obligation, Lei Municipal 4.812, art. 15
+    police:
+      mode: routine
+      circumstances: normal_times
+      authorisation: contract
+      legal_basis:
+        term: legal_obligation
+        citation: Lei Municipal 4.812, art. 15
     rights: [access, correction, object]
-    refusal: not_possible
+    refusal:
+      consequence: not_possible
 assessment:
   nickname: carnival-pia
   kind: PIA
   completed: 2026-03-17
   valid_until: 2029-03-11
-  assessor: Instituto Maré Aberta (BR), external
+  assessor:
+    party:
+      name: Instituto Maré Aberta
+      role: auditor
+      country: BR
+    independence: external
   lifecycle: all
   criteria:
-    - A finalidade exige esses dados - partly
-    - Todo acesso fica registrado - met
-  asked: [residents 2026-02-10, legal_expert 2026-03-03]
+    - text: A finalidade exige esses dados
+      result: partly
+    - text: Todo acesso fica registrado
+      result: met
+  asked:
+    - group: residents
+      held_on: 2026-02-10
+    - group: legal_expert
+      held_on: 2026-03-03
   outcome: risks_mitigated
   recommendation: continue
   public_summary:
@@ -142,20 +208,33 @@ summary:
   en: Cameras photograph the plates of cars above 50 km/h.
 type: camera_system
 sector: mobility_delivery
-status: in use since 2021-02
+status: in use
+starts_on: 2021-02
 space: public_space
 senses_people: incidentally
 tech: [identifiable_image]
 capabilities: [licence_plate_recognition]
 autonomy: human_decides
 impact: moderate
-purpose: enforcement - Reduzir atropelamentos.
-vendor: Platewarden Inc. (US)
+purpose: enforcement
+purpose_text: Reduzir atropelamentos.
+vendor:
+  name: Platewarden Inc.
+  country: US
 units: 15
 sites:
-  - Avenida Atlântica - -12.9338 -38.4588
-  - Curva do Farol - -12.9361 -38.4590
-  - Mercado do Peixe - -12.9344 -38.4597
+  - label: Avenida Atlântica
+    point:
+      latitude: "-12.9338"
+      longitude: "-38.4588"
+  - label: Curva do Farol
+    point:
+      latitude: "-12.9361"
+      longitude: "-38.4590"
+  - label: Mercado do Peixe
+    point:
+      latitude: "-12.9344"
+      longitude: "-38.4597"
 review_on: 2028-04-16
 data:
   - use: seafront-data
@@ -164,7 +243,8 @@ data:
       en: Speeding plates
     summary: Placa, velocidade e horário.
     categories: [VehicalLicenseNumber, Location]
-    from: sensor, by government
+    source: sensor
+    collected_by: government
     keeps:
       - what:
           pt: placas
@@ -174,38 +254,61 @@ data:
         duration: 5 years
     special_category: no
     purpose: enforcement
-    legal_basis: public_interest, Lei Municipal 4.812, art. 6
+    legal_basis:
+      term: public_interest
+      citation: Lei Municipal 4.812, art. 6
     architecture: government_central
     decides: assistive
     safeguards: [EncryptionAtRest, LoggingPolicy]
-    police: conditional, normal_times, court_order, legal_obligation, Lei Municipal 4.812, art. 15
+    police:
+      mode: conditional
+      circumstances: normal_times
+      authorisation: court_order
+      legal_basis:
+        term: legal_obligation
+        citation: Lei Municipal 4.812, art. 15
     rights: [access, correction, object]
-    refusal: not_possible
+    refusal:
+      consequence: not_possible
 assessment:
   nickname: seafront-pia
   kind: PIA
   completed: 2026-01-29
   valid_until: 2029-01-23
-  assessor: Instituto Maré Aberta (BR), external
+  assessor:
+    party:
+      name: Instituto Maré Aberta
+      role: auditor
+      country: BR
+    independence: external
   lifecycle: all
   criteria:
-    - A finalidade exige esses dados - met
-    - Todo acesso fica registrado - met
-  asked: [residents 2025-12-25, legal_expert 2026-01-15]
+    - text: A finalidade exige esses dados
+      result: met
+    - text: Todo acesso fica registrado
+      result: met
+  asked:
+    - group: residents
+      held_on: 2025-12-25
+    - group: legal_expert
+      held_on: 2026-01-15
   outcome: risks_mitigated
   recommendation: continue
   public_summary:
     pt: Só quem excede o limite é fotografado.
     en: Only speeding cars are photographed.
 ---
-pledge: pledge transparency_and_privacy
+pledge: pledge
+target: transparency_and_privacy
 nickname: street-signs
 text:
   pt: Toda câmera terá uma placa que diz quem filma e por quê.
   en: Every camera will have a sign that says who films and why.
 state: planned
 due: 2026-11-05
-consequence: city, publication
+consequence:
+  for: city
+  kind: publication
 ---
 service: clinic
 name:
@@ -216,10 +319,16 @@ summary:
   en: Book a visit at your local clinic.
 life_event: health
 sector: health
-status: in use since 2022
+status: in use
+starts_on: 2022
 channels:
-  - web https://porto-do-farol.example/clinic - pt, en - WCAG_2_1_AA
-  - counter Paço Municipal - pt
+  - kind: web
+    url: https://porto-do-farol.example/clinic
+    languages: [pt, en]
+    accessibility: WCAG_2_1_AA
+  - kind: counter
+    place: Paço Municipal
+    languages: [pt]
 offline_alternative: yes
 identity_needed: yes
 data:
@@ -229,7 +338,8 @@ data:
       en: Appointments
     summary: Nome, cartão de saúde e especialidade.
     categories: [Name, OfficialID, Health]
-    from: data_subject, by government
+    source: data_subject
+    collected_by: government
     keeps:
       - what:
           pt: agendamentos
@@ -239,13 +349,16 @@ data:
         duration: 2 years
     special_category: yes
     purpose: ServiceProvision
-    legal_basis: public_interest, Lei Municipal 4.812, art. 6
+    legal_basis:
+      term: public_interest
+      citation: Lei Municipal 4.812, art. 6
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
     police: none
     rights: [access, correction, object]
-    refusal: service_limited
+    refusal:
+      consequence: service_limited
 ---
 deployment: slopes
 name:
@@ -256,17 +369,27 @@ summary:
   en: Thirty sensors measure rain and ground movement.
 type: sensor_network
 sector: environment
-status: in use since 2023-02
+status: in use
+starts_on: 2023-02
 space: public_space
 senses_people: no
 tech: [inclinometer, soil_moisture_sensor]
 impact: low
-purpose: fire_emergency - Acionar as sirenes antes de um deslizamento.
-vendor: Delta Meetkast BV (NL)
+purpose: fire_emergency
+purpose_text: Acionar as sirenes antes de um deslizamento.
+vendor:
+  name: Delta Meetkast BV
+  country: NL
 units: 30
 sites:
-  - Alto da Colina - -12.9397 -38.4625
-  - Morro do Cruzeiro - -12.9423 -38.4644
+  - label: Alto da Colina
+    point:
+      latitude: "-12.9397"
+      longitude: "-38.4625"
+  - label: Morro do Cruzeiro
+    point:
+      latitude: "-12.9423"
+      longitude: "-38.4644"
 ---
 service: enrol
 name:
@@ -277,10 +400,16 @@ summary:
   en: Enrol your child at the nearest school.
 life_event: education
 sector: education_culture_tourism
-status: in use since 2022
+status: in use
+starts_on: 2022
 channels:
-  - web https://porto-do-farol.example/enrol - pt, en - WCAG_2_1_AA
-  - counter Paço Municipal - pt
+  - kind: web
+    url: https://porto-do-farol.example/enrol
+    languages: [pt, en]
+    accessibility: WCAG_2_1_AA
+  - kind: counter
+    place: Paço Municipal
+    languages: [pt]
 offline_alternative: yes
 identity_needed: yes
 data:
@@ -290,7 +419,8 @@ data:
       en: Enrolments
     summary: Nome, nascimento e endereço.
     categories: [Name, BirthDate, PhysicalAddress]
-    from: data_subject, by government
+    source: data_subject
+    collected_by: government
     keeps:
       - what:
           pt: matrículas
@@ -300,10 +430,13 @@ data:
         duration: 10 years
     special_category: no
     purpose: ServiceProvision
-    legal_basis: public_interest, Lei Municipal 4.812, art. 6
+    legal_basis:
+      term: public_interest
+      citation: Lei Municipal 4.812, art. 6
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
     police: none
     rights: [access, correction, object]
-    refusal: service_limited
+    refusal:
+      consequence: service_limited

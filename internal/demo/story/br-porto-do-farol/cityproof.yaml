@@ -5,4 +5,7 @@ language: pt
 country: BR
 accountable: Prefeitura de Porto do Farol
 contact: data@porto-do-farol.example
-stored: city_cloud BR, Prefeitura de Porto do Farol
+stored:
+  where: city_cloud
+  country: BR
+  operator: Prefeitura de Porto do Farol

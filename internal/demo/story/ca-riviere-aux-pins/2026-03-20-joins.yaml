@@ -5,10 +5,15 @@ names:
   fr: Rivière-aux-Pins
   en: Rivière-aux-Pins
 region: north_america
-population: 71900 (2025)
-location: 46.3612 -72.5804
+population:
+  count: 71900
+  year: 2025
+location:
+  latitude: 46.3612
+  longitude: "-72.5804"
 responsible_roles:
-  - privacy - Responsable de l'accès à l'information
+  - scope: privacy
+    title: Responsable de l'accès à l'information
 languages: [fr, en]
 website: https://riviere-aux-pins.example
 ---
@@ -21,14 +26,18 @@ summary:
   en: Gives each application for housing aid a risk score.
 type: algorithm_or_ai
 sector: social_care
-status: in use since 2024-10
+status: in use
+starts_on: 2024-10
 space: none
 senses_people: no
 capabilities: [fraud_risk_scoring]
 autonomy: human_decides
 impact: high
-purpose: FraudPreventionAndDetection - Choisir les dossiers à vérifier.
-vendor: Scoreleaf Decisions Inc. (CA)
+purpose: FraudPreventionAndDetection
+purpose_text: Choisir les dossiers à vérifier.
+vendor:
+  name: Scoreleaf Decisions Inc.
+  country: CA
 review_on: 2028-03-19
 data:
   - use: benefit-fraud-data
@@ -37,7 +46,8 @@ data:
       en: Risk scores
     summary: Revenu, composition du ménage et demandes antérieures.
     categories: [Income, FamilyStructure, benefit_history]
-    from: controller_records, by government
+    source: controller_records
+    collected_by: government
     keeps:
       - what:
           fr: cotes de risque
@@ -47,14 +57,19 @@ data:
         duration: 2 years
     special_category: no
     purpose: FraudPreventionAndDetection
-    legal_basis: public_interest, Règlement municipal 1182, art. 4
+    legal_basis:
+      term: public_interest
+      citation: Règlement municipal 1182, art. 4
     architecture: government_central
     decides: assistive
     safeguards: [EncryptionAtRest, LoggingPolicy]
     police: none
     rights: [access, correction, object]
-    refusal: not_possible
-assessment: owed by 2026-10-04
+    refusal:
+      consequence: not_possible
+exemption:
+  ground: not_yet_assessed
+  review_on: 2026-10-04
 ---
 deployment: ice
 name:
@@ -63,18 +78,31 @@ name:
 summary: Dix-huit capteurs mesurent la température de la chaussée.
 type: sensor_network
 sector: environment
-status: in use since 2023-02
+status: in use
+starts_on: 2023-02
 space: public_space
 senses_people: no
 tech: [thermometer]
 impact: low
-purpose: mobility - Épandre le sel seulement là où il gèle.
-vendor: Delta Meetkast BV (NL)
+purpose: mobility
+purpose_text: Épandre le sel seulement là où il gèle.
+vendor:
+  name: Delta Meetkast BV
+  country: NL
 units: 18
 sites:
-  - Pont des Draveurs - 46.3577 -72.5753
-  - Côte du Moulin - 46.3547 -72.5739
-  - Rue Principale - 46.3568 -72.5749
+  - label: Pont des Draveurs
+    point:
+      latitude: 46.3577
+      longitude: "-72.5753"
+  - label: Côte du Moulin
+    point:
+      latitude: 46.3547
+      longitude: "-72.5739"
+  - label: Rue Principale
+    point:
+      latitude: 46.3568
+      longitude: "-72.5749"
 ---
 service: snow
 name:
@@ -83,10 +111,16 @@ name:
 summary: Voyez quand votre rue sera déneigée.
 life_event: mobility
 sector: city_management
-status: in use since 2018
+status: in use
+starts_on: 2018
 channels:
-  - web https://riviere-aux-pins.example/snow - fr, en - WCAG_2_1_AA
-  - counter Hôtel de ville - fr
+  - kind: web
+    url: https://riviere-aux-pins.example/snow
+    languages: [fr, en]
+    accessibility: WCAG_2_1_AA
+  - kind: counter
+    place: Hôtel de ville
+    languages: [fr]
 offline_alternative: yes
 identity_needed: no
 ---
@@ -97,10 +131,16 @@ name:
 summary: Demandez une aide si le loyer dépasse le tiers de votre revenu.
 life_event: housing
 sector: social_care
-status: in use since 2020
+status: in use
+starts_on: 2020
 channels:
-  - web https://riviere-aux-pins.example/housing-aid - fr, en - WCAG_2_1_AA
-  - counter Hôtel de ville - fr
+  - kind: web
+    url: https://riviere-aux-pins.example/housing-aid
+    languages: [fr, en]
+    accessibility: WCAG_2_1_AA
+  - kind: counter
+    place: Hôtel de ville
+    languages: [fr]
 offline_alternative: yes
 identity_needed: yes
 data:
@@ -110,7 +150,8 @@ data:
       en: Aid applications
     summary: Bail et avis de cotisation.
     categories: [Name, Income, PhysicalAddress]
-    from: data_subject, by government
+    source: data_subject
+    collected_by: government
     keeps:
       - what:
           fr: demandes d'aide
@@ -120,10 +161,13 @@ data:
         duration: 7 years
     special_category: no
     purpose: ServiceProvision
-    legal_basis: public_interest, Règlement municipal 1182, art. 4
+    legal_basis:
+      term: public_interest
+      citation: Règlement municipal 1182, art. 4
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
     police: none
     rights: [access, correction, object]
-    refusal: service_limited
+    refusal:
+      consequence: service_limited

@@ -5,4 +5,7 @@ language: fr
 country: CA
 accountable: Ville de Rivière-aux-Pins
 contact: data@riviere-aux-pins.example
-stored: city_cloud CA, Ville de Rivière-aux-Pins
+stored:
+  where: city_cloud
+  country: CA
+  operator: Ville de Rivière-aux-Pins

@@ -5,10 +5,15 @@ names:
   es: Bahía Clara
   en: Bahía Clara
 region: latin_america
-population: 243000 (2025)
-location: -33.0512 -71.5904
+population:
+  count: 243000
+  year: 2025
+location:
+  latitude: "-33.0512"
+  longitude: "-71.5904"
 responsible_roles:
-  - privacy - Delegada de protección de datos
+  - scope: privacy
+    title: Delegada de protección de datos
 languages: [es, en]
 website: https://bahia-clara.example
 ---
@@ -25,21 +30,37 @@ summary:
   en: Ten cameras compare faces with a list of wanted people.
 type: camera_system
 sector: safety_resilience_infrastructure
-status: in use since 2022-10
+status: in use
+starts_on: 2022-10
 space: public_space
 senses_people: yes
 tech: [video_camera, biometrics]
 capabilities: [FaceRecognition]
 autonomy: human_decides
 impact: high
-purpose: safety_security - Reducir los robos en el centro.
-vendor: Visagrid Analytics Ltd (GB)
+purpose: safety_security
+purpose_text: Reducir los robos en el centro.
+vendor:
+  name: Visagrid Analytics Ltd
+  country: GB
 units: 10
 sites:
-  - Plaza de Armas - -33.0518 -71.5937
-  - Catedral - -33.0504 -71.5893
-  - Ascensor del Puerto - -33.0500 -71.5911
-  - Mercado - -33.0498 -71.5923
+  - label: Plaza de Armas
+    point:
+      latitude: "-33.0518"
+      longitude: "-71.5937"
+  - label: Catedral
+    point:
+      latitude: "-33.0504"
+      longitude: "-71.5893"
+  - label: Ascensor del Puerto
+    point:
+      latitude: "-33.0500"
+      longitude: "-71.5911"
+  - label: Mercado
+    point:
+      latitude: "-33.0498"
+      longitude: "-71.5923"
 review_on: 2028-01-09
 data:
   - use: plaza-data
@@ -48,7 +69,8 @@ data:
       en: Captured faces
     summary: Imagen y plantilla de cada rostro.
     categories: [Picture, FacialPrint]
-    from: sensor, by government
+    source: sensor
+    collected_by: government
     keeps:
       - what:
           es: rostros captados
@@ -58,24 +80,44 @@ data:
         duration: 10 days
     special_category: yes
     purpose: safety_security
-    legal_basis: public_interest, Ordenanza municipal 218, art. 3
+    legal_basis:
+      term: public_interest
+      citation: Ordenanza municipal 218, art. 3
     architecture: government_central
     decides: assistive
     safeguards: [EncryptionAtRest, LoggingPolicy]
-    police: conditional, normal_times, court_order, legal_obligation, Ordenanza municipal 218, art. 10
+    police:
+      mode: conditional
+      circumstances: normal_times
+      authorisation: court_order
+      legal_basis:
+        term: legal_obligation
+        citation: Ordenanza municipal 218, art. 10
     rights: [access, correction, object]
-    refusal: not_possible
+    refusal:
+      consequence: not_possible
 assessment:
   nickname: plaza-pia
   kind: PIA
   completed: 2025-09-12
   valid_until: 2028-09-06
-  assessor: Fundación Cerro Abierto (CL), external
+  assessor:
+    party:
+      name: Fundación Cerro Abierto
+      role: auditor
+      country: CL
+    independence: external
   lifecycle: all
   criteria:
-    - No existe un medio menos invasivo - partly
-    - Cada consulta queda registrada - met
-  asked: [residents 2025-08-08, legal_expert 2025-08-29]
+    - text: No existe un medio menos invasivo
+      result: partly
+    - text: Cada consulta queda registrada
+      result: met
+  asked:
+    - group: residents
+      held_on: 2025-08-08
+    - group: legal_expert
+      held_on: 2025-08-29
   outcome: risks_mitigated
   recommendation: continue
   public_summary:
@@ -91,20 +133,33 @@ summary:
   en: Six gantries read plates on the roads into the city.
 type: camera_system
 sector: mobility_delivery
-status: in use since 2019-11
+status: in use
+starts_on: 2019-11
 space: public_space
 senses_people: incidentally
 tech: [identifiable_image]
 capabilities: [licence_plate_recognition]
 autonomy: human_decides
 impact: moderate
-purpose: enforcement - Detectar vehículos robados.
-vendor: Platewarden Inc. (US)
+purpose: enforcement
+purpose_text: Detectar vehículos robados.
+vendor:
+  name: Platewarden Inc.
+  country: US
 units: 6
 sites:
-  - Acceso norte - -33.0577 -71.5928
-  - Camino costero - -33.0572 -71.5950
-  - Ruta del puerto - -33.0578 -71.5924
+  - label: Acceso norte
+    point:
+      latitude: "-33.0577"
+      longitude: "-71.5928"
+  - label: Camino costero
+    point:
+      latitude: "-33.0572"
+      longitude: "-71.5950"
+  - label: Ruta del puerto
+    point:
+      latitude: "-33.0578"
+      longitude: "-71.5924"
 review_on: 2028-01-09
 data:
   - use: gantries-data
@@ -113,7 +168,8 @@ data:
       en: Gantry plates
     summary: Patente, pórtico y hora.
     categories: [VehicalLicenseNumber, Location]
-    from: sensor, by government
+    source: sensor
+    collected_by: government
     keeps:
       - what:
           es: patentes
@@ -123,14 +179,25 @@ data:
         duration: 30 days
     special_category: no
     purpose: enforcement
-    legal_basis: public_interest, Ordenanza municipal 218, art. 3
+    legal_basis:
+      term: public_interest
+      citation: Ordenanza municipal 218, art. 3
     architecture: government_central
     decides: assistive
     safeguards: [EncryptionAtRest, LoggingPolicy]
-    police: conditional, normal_times, statutory_request, legal_obligation, Ordenanza municipal 218, art. 10
+    police:
+      mode: conditional
+      circumstances: normal_times
+      authorisation: statutory_request
+      legal_basis:
+        term: legal_obligation
+        citation: Ordenanza municipal 218, art. 10
     rights: [access, correction, object]
-    refusal: not_possible
-assessment: owed by 2027-03-01
+    refusal:
+      consequence: not_possible
+exemption:
+  ground: not_yet_assessed
+  review_on: 2027-03-01
 ---
 deployment: hill-drones
 name:
@@ -141,17 +208,24 @@ summary:
   en: Two drones look for smoke in the ravines on hot days.
 type: robot_or_drone
 sector: safety_resilience_infrastructure
-status: in use since 2021-09
+status: in use
+starts_on: 2021-09
 space: public_space
 senses_people: incidentally
 tech: [unmanned_aircraft_system, video_camera]
 autonomy: human_decides
 impact: moderate
-purpose: fire_emergency - Detectar incendios a tiempo.
-vendor: Ternflug Robotik GmbH (DE)
+purpose: fire_emergency
+purpose_text: Detectar incendios a tiempo.
+vendor:
+  name: Ternflug Robotik GmbH
+  country: DE
 units: 2
 sites:
-  - Cerro Mirador - -33.0540 -71.5891
+  - label: Cerro Mirador
+    point:
+      latitude: "-33.0540"
+      longitude: "-71.5891"
 review_on: 2028-01-09
 data:
   - use: hill-drones-data
@@ -160,7 +234,8 @@ data:
       en: Aerial video
     summary: Video de quebradas y patios cercanos.
     categories: [Picture, Location]
-    from: sensor, by government
+    source: sensor
+    collected_by: government
     keeps:
       - what:
           es: video aéreo
@@ -170,24 +245,44 @@ data:
         duration: 15 days
     special_category: no
     purpose: fire_emergency
-    legal_basis: public_interest, Ordenanza municipal 218, art. 3
+    legal_basis:
+      term: public_interest
+      citation: Ordenanza municipal 218, art. 3
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
-    police: conditional, normal_times, court_order, legal_obligation, Ordenanza municipal 218, art. 10
+    police:
+      mode: conditional
+      circumstances: normal_times
+      authorisation: court_order
+      legal_basis:
+        term: legal_obligation
+        citation: Ordenanza municipal 218, art. 10
     rights: [access, correction, object]
-    refusal: not_possible
+    refusal:
+      consequence: not_possible
 assessment:
   nickname: hill-drones-pia
   kind: PIA
   completed: 2025-11-26
   valid_until: 2028-11-20
-  assessor: Fundación Cerro Abierto (CL), external
+  assessor:
+    party:
+      name: Fundación Cerro Abierto
+      role: auditor
+      country: CL
+    independence: external
   lifecycle: all
   criteria:
-    - No existe un medio menos invasivo - met
-    - Cada consulta queda registrada - met
-  asked: [residents 2025-10-22, legal_expert 2025-11-12]
+    - text: No existe un medio menos invasivo
+      result: met
+    - text: Cada consulta queda registrada
+      result: met
+  asked:
+    - group: residents
+      held_on: 2025-10-22
+    - group: legal_expert
+      held_on: 2025-11-12
   outcome: risks_mitigated
   recommendation: continue
   public_summary:
@@ -203,18 +298,28 @@ summary:
   en: Four cameras watch the beach promenade.
 type: camera_system
 sector: safety_resilience_infrastructure
-status: in use since 2022-07
+status: in use
+starts_on: 2022-07
 space: public_space
 senses_people: yes
 tech: [video_camera, identifiable_video]
 autonomy: human_decides
 impact: moderate
-purpose: safety_security - Prevenir daños al mobiliario.
-vendor: Oogmaat Systemen BV (NL)
+purpose: safety_security
+purpose_text: Prevenir daños al mobiliario.
+vendor:
+  name: Oogmaat Systemen BV
+  country: NL
 units: 4
 sites:
-  - Muelle - -33.0484 -71.5844
-  - Caleta - -33.0516 -71.5845
+  - label: Muelle
+    point:
+      latitude: "-33.0484"
+      longitude: "-71.5844"
+  - label: Caleta
+    point:
+      latitude: "-33.0516"
+      longitude: "-71.5845"
 review_on: 2028-01-09
 data:
   - use: beach-data
@@ -223,7 +328,8 @@ data:
       en: Promenade video
     summary: Video sin sonido.
     categories: [Picture, CurrentLocation]
-    from: sensor, by government
+    source: sensor
+    collected_by: government
     keeps:
       - what:
           es: video del paseo
@@ -233,14 +339,25 @@ data:
         duration: 15 days
     special_category: no
     purpose: safety_security
-    legal_basis: public_interest, Ordenanza municipal 218, art. 3
+    legal_basis:
+      term: public_interest
+      citation: Ordenanza municipal 218, art. 3
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
-    police: conditional, normal_times, court_order, legal_obligation, Ordenanza municipal 218, art. 10
+    police:
+      mode: conditional
+      circumstances: normal_times
+      authorisation: court_order
+      legal_basis:
+        term: legal_obligation
+        citation: Ordenanza municipal 218, art. 10
     rights: [access, correction, object]
-    refusal: not_possible
-assessment: owed by 2026-12-01
+    refusal:
+      consequence: not_possible
+exemption:
+  ground: not_yet_assessed
+  review_on: 2026-12-01
 ---
 service: tsunami-routes
 name:
@@ -251,10 +368,16 @@ summary:
   en: Find the nearest safe ground.
 life_event: emergency
 sector: safety_resilience_infrastructure
-status: in use since 2020
+status: in use
+starts_on: 2020
 channels:
-  - web https://bahia-clara.example/tsunami-routes - es, en - WCAG_2_1_AA
-  - counter Edificio consistorial - es
+  - kind: web
+    url: https://bahia-clara.example/tsunami-routes
+    languages: [es, en]
+    accessibility: WCAG_2_1_AA
+  - kind: counter
+    place: Edificio consistorial
+    languages: [es]
 offline_alternative: yes
 identity_needed: no
 ---
@@ -267,10 +390,16 @@ summary:
   en: Pay the yearly permit for your vehicle.
 life_event: tax
 sector: mobility_delivery
-status: in use since 2020
+status: in use
+starts_on: 2020
 channels:
-  - web https://bahia-clara.example/vehicle-permit - es, en - WCAG_2_1_AA
-  - counter Edificio consistorial - es
+  - kind: web
+    url: https://bahia-clara.example/vehicle-permit
+    languages: [es, en]
+    accessibility: WCAG_2_1_AA
+  - kind: counter
+    place: Edificio consistorial
+    languages: [es]
 offline_alternative: yes
 identity_needed: yes
 data:
@@ -280,7 +409,8 @@ data:
       en: Permits
     summary: Patente y datos del propietario.
     categories: [Name, VehicalLicenseNumber]
-    from: controller_records, by government
+    source: controller_records
+    collected_by: government
     keeps:
       - what:
           es: permisos
@@ -290,10 +420,13 @@ data:
         duration: 6 years
     special_category: no
     purpose: ServiceProvision
-    legal_basis: public_interest, Ordenanza municipal 218, art. 3
+    legal_basis:
+      term: public_interest
+      citation: Ordenanza municipal 218, art. 3
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
     police: none
     rights: [access, correction, object]
-    refusal: service_limited
+    refusal:
+      consequence: service_limited

@@ -5,4 +5,7 @@ language: es
 country: CL
 accountable: Municipalidad de Bahía Clara
 contact: data@bahia-clara.example
-stored: city_cloud CL, Municipalidad de Bahía Clara
+stored:
+  where: city_cloud
+  country: CL
+  operator: Municipalidad de Bahía Clara

@@ -6,11 +6,17 @@ names:
   en: Lindenhafen
   uk: Лінденгафен
 region: europe
-population: 204800 (2025)
-location: 54.0812 12.1104
+population:
+  count: 204800
+  year: 2025
+location:
+  latitude: 54.0812
+  longitude: 12.1104
 responsible_roles:
-  - privacy - Behördliche Datenschutzbeauftragte
-  - cybersecurity - IT-Sicherheitsbeauftragte
+  - scope: privacy
+    title: Behördliche Datenschutzbeauftragte
+  - scope: cybersecurity
+    title: IT-Sicherheitsbeauftragte
 languages: [de, en, uk]
 website: https://lindenhafen.example
 ---
@@ -29,21 +35,37 @@ summary:
   uk: Камери чотирьох паркінгів зчитують номер під час в’їзду та виїзду.
 type: camera_system
 sector: mobility_delivery
-status: in use since 2021-04
+status: in use
+starts_on: 2021-04
 space: public_space
 senses_people: incidentally
 tech: [identifiable_image]
 capabilities: [licence_plate_recognition]
 autonomy: human_decides
 impact: moderate
-purpose: mobility - Parkgebühren ohne Ticket abrechnen.
-vendor: Platewarden Inc. (US)
+purpose: mobility
+purpose_text: Parkgebühren ohne Ticket abrechnen.
+vendor:
+  name: Platewarden Inc.
+  country: US
 units: 8
 sites:
-  - Parkhaus Altstadt - 54.0819 12.1074
-  - Parkhaus Werft - 54.0801 12.1069
-  - Parkhaus Klinikum - 54.0804 12.1078
-  - Parkhaus Bahnhof - 54.0822 12.1105
+  - label: Parkhaus Altstadt
+    point:
+      latitude: 54.0819
+      longitude: 12.1074
+  - label: Parkhaus Werft
+    point:
+      latitude: 54.0801
+      longitude: 12.1069
+  - label: Parkhaus Klinikum
+    point:
+      latitude: 54.0804
+      longitude: 12.1078
+  - label: Parkhaus Bahnhof
+    point:
+      latitude: 54.0822
+      longitude: 12.1105
 review_on: 2028-01-09
 data:
   - use: car-parks-data
@@ -52,7 +74,8 @@ data:
       en: Car park plates
     summary: Kennzeichen und Uhrzeit, ohne Bild der Insassen.
     categories: [VehicalLicenseNumber, Location]
-    from: sensor, by government
+    source: sensor
+    collected_by: government
     keeps:
       - what:
           de: Kennzeichen
@@ -62,24 +85,44 @@ data:
         duration: 24 hours
     special_category: no
     purpose: mobility
-    legal_basis: public_interest, Datensatzung der Stadt § 3
+    legal_basis:
+      term: public_interest
+      citation: Datensatzung der Stadt § 3
     architecture: government_central
     decides: assistive
     safeguards: [EncryptionAtRest, LoggingPolicy]
-    police: conditional, normal_times, court_order, legal_obligation, Datensatzung der Stadt § 9
+    police:
+      mode: conditional
+      circumstances: normal_times
+      authorisation: court_order
+      legal_basis:
+        term: legal_obligation
+        citation: Datensatzung der Stadt § 9
     rights: [access, correction, object]
-    refusal: alternative_offered
+    refusal:
+      consequence: alternative_offered
 assessment:
   nickname: car-parks-pia
   kind: DPIA
   completed: 2025-10-24
   valid_until: 2028-10-18
-  assessor: Prüfstelle Nordlicht GmbH (DE), external
+  assessor:
+    party:
+      name: Prüfstelle Nordlicht GmbH
+      role: auditor
+      country: DE
+    independence: external
   lifecycle: all
   criteria:
-    - Es gibt kein milderes Mittel - met
-    - Die Löschung läuft automatisch - met
-  asked: [residents 2025-09-19, legal_expert 2025-10-10]
+    - text: Es gibt kein milderes Mittel
+      result: met
+    - text: Die Löschung läuft automatisch
+      result: met
+  asked:
+    - group: residents
+      held_on: 2025-09-19
+    - group: legal_expert
+      held_on: 2025-10-10
   outcome: risks_mitigated
   recommendation: continue
   public_summary:
@@ -97,20 +140,36 @@ summary:
   uk: Чотири камери ведуть запис із 22:00 до 6:00.
 type: camera_system
 sector: safety_resilience_infrastructure
-status: in use since 2019-09
+status: in use
+starts_on: 2019-09
 space: public_space
 senses_people: yes
 tech: [video_camera, identifiable_video]
 autonomy: human_decides
 impact: moderate
-purpose: safety_security - Überfälle im Tunnel aufklären.
-vendor: Oogmaat Systemen BV (NL)
+purpose: safety_security
+purpose_text: Überfälle im Tunnel aufklären.
+vendor:
+  name: Oogmaat Systemen BV
+  country: NL
 units: 4
 sites:
-  - Nordtreppe - 54.0776 12.1169
-  - Südtreppe - 54.0776 12.1160
-  - Aufzug - 54.0808 12.1186
-  - Tunnelmitte - 54.0785 12.1197
+  - label: Nordtreppe
+    point:
+      latitude: 54.0776
+      longitude: 12.1169
+  - label: Südtreppe
+    point:
+      latitude: 54.0776
+      longitude: 12.1160
+  - label: Aufzug
+    point:
+      latitude: 54.0808
+      longitude: 12.1186
+  - label: Tunnelmitte
+    point:
+      latitude: 54.0785
+      longitude: 12.1197
 review_on: 2028-01-09
 data:
   - use: underpass-data
@@ -119,7 +178,8 @@ data:
       en: Underpass video
     summary: Video ohne Ton, das nur nach einer Anzeige geöffnet wird.
     categories: [Picture, CurrentLocation]
-    from: sensor, by government
+    source: sensor
+    collected_by: government
     keeps:
       - what:
           de: Tunnelvideo
@@ -129,24 +189,44 @@ data:
         duration: 7 days
     special_category: no
     purpose: safety_security
-    legal_basis: public_interest, Datensatzung der Stadt § 3
+    legal_basis:
+      term: public_interest
+      citation: Datensatzung der Stadt § 3
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
-    police: conditional, normal_times, court_order, legal_obligation, Datensatzung der Stadt § 9
+    police:
+      mode: conditional
+      circumstances: normal_times
+      authorisation: court_order
+      legal_basis:
+        term: legal_obligation
+        citation: Datensatzung der Stadt § 9
     rights: [access, correction, object]
-    refusal: not_possible
+    refusal:
+      consequence: not_possible
 assessment:
   nickname: underpass-pia
   kind: DPIA
   completed: 2025-11-11
   valid_until: 2028-11-05
-  assessor: Prüfstelle Nordlicht GmbH (DE), external
+  assessor:
+    party:
+      name: Prüfstelle Nordlicht GmbH
+      role: auditor
+      country: DE
+    independence: external
   lifecycle: all
   criteria:
-    - Es gibt kein milderes Mittel - met
-    - Die Löschung läuft automatisch - met
-  asked: [residents 2025-10-07, legal_expert 2025-10-28]
+    - text: Es gibt kein milderes Mittel
+      result: met
+    - text: Die Löschung läuft automatisch
+      result: met
+  asked:
+    - group: residents
+      held_on: 2025-10-07
+    - group: legal_expert
+      held_on: 2025-10-28
   outcome: risks_mitigated
   recommendation: continue
   public_summary:
@@ -163,18 +243,31 @@ summary:
   en: Eleven sensors measure the water level in the harbour.
 type: sensor_network
 sector: environment
-status: in use since 2022-06
+status: in use
+starts_on: 2022-06
 space: public_space
 senses_people: no
 tech: [ultrasonic_level_sensor]
 impact: low
-purpose: fire_emergency - Vor Sturmfluten warnen.
-vendor: Delta Meetkast BV (NL)
+purpose: fire_emergency
+purpose_text: Vor Sturmfluten warnen.
+vendor:
+  name: Delta Meetkast BV
+  country: NL
 units: 11
 sites:
-  - Alter Hafen - 54.0812 12.1090
-  - Mühlenschleuse - 54.0816 12.1079
-  - Fischerkai - 54.0798 12.1069
+  - label: Alter Hafen
+    point:
+      latitude: 54.0812
+      longitude: 12.1090
+  - label: Mühlenschleuse
+    point:
+      latitude: 54.0816
+      longitude: 12.1079
+  - label: Fischerkai
+    point:
+      latitude: 54.0798
+      longitude: 12.1069
 ---
 service: register-address
 name:
@@ -187,10 +280,16 @@ summary:
   uk: Зареєструйтеся протягом двох тижнів після переїзду.
 life_event: moving
 sector: civil_status
-status: in use since 2021
+status: in use
+starts_on: 2021
 channels:
-  - web https://lindenhafen.example/register-address - de, en, uk - WCAG_2_1_AA
-  - counter Bürgeramt am Markt - de
+  - kind: web
+    url: https://lindenhafen.example/register-address
+    languages: [de, en, uk]
+    accessibility: WCAG_2_1_AA
+  - kind: counter
+    place: Bürgeramt am Markt
+    languages: [de]
 offline_alternative: yes
 identity_needed: yes
 data:
@@ -200,7 +299,8 @@ data:
       en: Registration data
     summary: Name, Geburtsdatum und Anschrift.
     categories: [Name, BirthDate, PhysicalAddress]
-    from: data_subject, by government
+    source: data_subject
+    collected_by: government
     keeps:
       - what:
           de: Meldedaten
@@ -210,13 +310,16 @@ data:
         duration: 5 years
     special_category: no
     purpose: ServiceProvision
-    legal_basis: public_interest, Datensatzung der Stadt § 3
+    legal_basis:
+      term: public_interest
+      citation: Datensatzung der Stadt § 3
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
     police: none
     rights: [access, correction, object]
-    refusal: service_limited
+    refusal:
+      consequence: service_limited
 ---
 service: nursery
 name:
@@ -229,21 +332,30 @@ summary:
   uk: Показує вільні місця в усіх садках.
 life_event: education
 sector: education_culture_tourism
-status: in use since 2018
+status: in use
+starts_on: 2018
 channels:
-  - web https://lindenhafen.example/nursery - de, en, uk - WCAG_2_1_AA
-  - counter Bürgeramt am Markt - de
+  - kind: web
+    url: https://lindenhafen.example/nursery
+    languages: [de, en, uk]
+    accessibility: WCAG_2_1_AA
+  - kind: counter
+    place: Bürgeramt am Markt
+    languages: [de]
 offline_alternative: yes
 identity_needed: no
 ---
-pledge: adopt_policy open_data
+pledge: adopt_policy
+target: open_data
 nickname: source-code
 text:
   de: Wir veröffentlichen den Quelltext aller eigenen Programme.
   en: We will publish the source code of all our own software.
 state: planned
 due: 2027-06-30
-consequence: city, publication
+consequence:
+  for: city
+  kind: publication
 ---
 service: housing-benefit
 name:
@@ -256,10 +368,16 @@ summary:
   uk: Допомога з орендною платою для людей із низьким доходом.
 life_event: housing
 sector: social_care
-status: in use since 2022
+status: in use
+starts_on: 2022
 channels:
-  - web https://lindenhafen.example/housing-benefit - de, en, uk - WCAG_2_1_AA
-  - counter Bürgeramt am Markt - de
+  - kind: web
+    url: https://lindenhafen.example/housing-benefit
+    languages: [de, en, uk]
+    accessibility: WCAG_2_1_AA
+  - kind: counter
+    place: Bürgeramt am Markt
+    languages: [de]
 offline_alternative: yes
 identity_needed: yes
 data:
@@ -269,7 +387,8 @@ data:
       en: Benefit files
     summary: Einkommen, Miete und Haushalt.
     categories: [Name, Income, BankAccount]
-    from: data_subject, by government
+    source: data_subject
+    collected_by: government
     keeps:
       - what:
           de: Wohngeldakten
@@ -279,10 +398,13 @@ data:
         duration: 6 years
     special_category: no
     purpose: ServiceProvision
-    legal_basis: public_interest, Datensatzung der Stadt § 3
+    legal_basis:
+      term: public_interest
+      citation: Datensatzung der Stadt § 3
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
     police: none
     rights: [access, correction, object]
-    refusal: service_limited
+    refusal:
+      consequence: service_limited

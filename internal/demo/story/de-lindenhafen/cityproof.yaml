@@ -5,4 +5,7 @@ language: de
 country: DE
 accountable: Stadt Lindenhafen
 contact: data@lindenhafen.example
-stored: city_cloud DE, Stadt Lindenhafen
+stored:
+  where: city_cloud
+  country: DE
+  operator: Stadt Lindenhafen

@@ -5,11 +5,17 @@ names:
   da: Nordhaven
   en: Nordhaven
 region: europe
-population: 96100 (2025)
-location: 57.0421 9.9312
+population:
+  count: 96100
+  year: 2025
+location:
+  latitude: 57.0421
+  longitude: 9.9312
 responsible_roles:
-  - privacy - Databeskyttelsesrådgiver
-  - cybersecurity - Chef for informationssikkerhed
+  - scope: privacy
+    title: Databeskyttelsesrådgiver
+  - scope: cybersecurity
+    title: Chef for informationssikkerhed
 languages: [da, en]
 website: https://nordhaven.example
 ---
@@ -26,21 +32,40 @@ summary:
   en: Ten cameras raise the alarm when somebody falls into the harbour.
 type: camera_system
 sector: safety_resilience_infrastructure
-status: in use since 2019-05
+status: in use
+starts_on: 2019-05
 space: public_space
 senses_people: yes
 tech: [video_camera, identifiable_video]
 autonomy: human_decides
 impact: moderate
-purpose: safety_security - Redde folk op af vandet i tide.
-vendor: Oogmaat Systemen BV (NL)
+purpose: safety_security
+purpose_text: Redde folk op af vandet i tide.
+vendor:
+  name: Oogmaat Systemen BV
+  country: NL
 units: 10
 sites:
-  - Honnørkajen - 57.0380 9.9403
-  - Havnebadet - 57.0365 9.9392
-  - Færgelejet - 57.0396 9.9361
-  - Pakhuskajen - 57.0368 9.9396
-  - Østre mole - 57.0387 9.9354
+  - label: Honnørkajen
+    point:
+      latitude: 57.0380
+      longitude: 9.9403
+  - label: Havnebadet
+    point:
+      latitude: 57.0365
+      longitude: 9.9392
+  - label: Færgelejet
+    point:
+      latitude: 57.0396
+      longitude: 9.9361
+  - label: Pakhuskajen
+    point:
+      latitude: 57.0368
+      longitude: 9.9396
+  - label: Østre mole
+    point:
+      latitude: 57.0387
+      longitude: 9.9354
 review_on: 2028-01-09
 data:
   - use: quay-data
@@ -49,7 +74,8 @@ data:
       en: Quay video
     summary: Video af kajkanten og vandet.
     categories: [Picture, CurrentLocation]
-    from: sensor, by government
+    source: sensor
+    collected_by: government
     keeps:
       - what:
           da: kajvideo
@@ -59,24 +85,44 @@ data:
         duration: 5 days
     special_category: no
     purpose: safety_security
-    legal_basis: public_interest, Kommunens datavedtægt § 2
+    legal_basis:
+      term: public_interest
+      citation: Kommunens datavedtægt § 2
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
-    police: conditional, normal_times, court_order, legal_obligation, Kommunens datavedtægt § 8
+    police:
+      mode: conditional
+      circumstances: normal_times
+      authorisation: court_order
+      legal_basis:
+        term: legal_obligation
+        citation: Kommunens datavedtægt § 8
     rights: [access, correction, object]
-    refusal: not_possible
+    refusal:
+      consequence: not_possible
 assessment:
   nickname: quay-pia
   kind: DPIA
   completed: 2025-11-23
   valid_until: 2028-11-17
-  assessor: Fjordlys Revision ApS (DK), external
+  assessor:
+    party:
+      name: Fjordlys Revision ApS
+      role: auditor
+      country: DK
+    independence: external
   lifecycle: all
   criteria:
-    - Formålet kan ikke nås med færre data - met
-    - Sletningen er afprøvet - met
-  asked: [residents 2025-10-19, legal_expert 2025-11-09]
+    - text: Formålet kan ikke nås med færre data
+      result: met
+    - text: Sletningen er afprøvet
+      result: met
+  asked:
+    - group: residents
+      held_on: 2025-10-19
+    - group: legal_expert
+      held_on: 2025-11-09
   outcome: risks_mitigated
   recommendation: continue
   public_summary:
@@ -92,17 +138,24 @@ summary:
   en: A drone looks for leaking pipes on winter nights.
 type: robot_or_drone
 sector: safety_resilience_infrastructure
-status: in use since 2024-02
+status: in use
+starts_on: 2024-02
 space: public_space
 senses_people: incidentally
 tech: [unmanned_aircraft_system, video_camera]
 autonomy: human_decides
 impact: moderate
-purpose: energy_efficiency - Finde lækager uden at grave.
-vendor: Ternflug Robotik GmbH (DE)
+purpose: energy_efficiency
+purpose_text: Finde lækager uden at grave.
+vendor:
+  name: Ternflug Robotik GmbH
+  country: DE
 units: 1
 sites:
-  - Varmeværket - 57.0383 9.9341
+  - label: Varmeværket
+    point:
+      latitude: 57.0383
+      longitude: 9.9341
 review_on: 2028-01-09
 data:
   - use: heat-drone-data
@@ -111,7 +164,8 @@ data:
       en: Aerial pictures
     summary: Billeder af veje og fortove set ovenfra.
     categories: [Picture, Location]
-    from: sensor, by government
+    source: sensor
+    collected_by: government
     keeps:
       - what:
           da: luftfotos
@@ -121,24 +175,38 @@ data:
         duration: 90 days
     special_category: no
     purpose: energy_efficiency
-    legal_basis: public_interest, Kommunens datavedtægt § 2
+    legal_basis:
+      term: public_interest
+      citation: Kommunens datavedtægt § 2
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
     police: none
     rights: [access, correction, object]
-    refusal: not_possible
+    refusal:
+      consequence: not_possible
 assessment:
   nickname: heat-drone-pia
   kind: DPIA
   completed: 2025-11-26
   valid_until: 2028-11-20
-  assessor: Fjordlys Revision ApS (DK), external
+  assessor:
+    party:
+      name: Fjordlys Revision ApS
+      role: auditor
+      country: DK
+    independence: external
   lifecycle: all
   criteria:
-    - Formålet kan ikke nås med færre data - met
-    - Sletningen er afprøvet - met
-  asked: [residents 2025-10-22, legal_expert 2025-11-12]
+    - text: Formålet kan ikke nås med færre data
+      result: met
+    - text: Sletningen er afprøvet
+      result: met
+  asked:
+    - group: residents
+      held_on: 2025-10-22
+    - group: legal_expert
+      held_on: 2025-11-12
   outcome: risks_mitigated
   recommendation: continue
   public_summary:
@@ -154,17 +222,27 @@ summary:
   en: Five buoys test the water every hour.
 type: sensor_network
 sector: environment
-status: in use since 2022-04
+status: in use
+starts_on: 2022-04
 space: public_space
 senses_people: no
 tech: [water_quality]
 impact: low
-purpose: health - Advare badende efter skybrud.
-vendor: Delta Meetkast BV (NL)
+purpose: health
+purpose_text: Advare badende efter skybrud.
+vendor:
+  name: Delta Meetkast BV
+  country: NL
 units: 5
 sites:
-  - Havnebadet - 57.0382 9.9330
-  - Vestre strand - 57.0359 9.9328
+  - label: Havnebadet
+    point:
+      latitude: 57.0382
+      longitude: 9.9330
+  - label: Vestre strand
+    point:
+      latitude: 57.0359
+      longitude: 9.9328
 ---
 service: home-care
 name:
@@ -175,10 +253,16 @@ summary:
   en: Apply for help with care and cleaning.
 life_event: elderly_care
 sector: social_care
-status: in use since 2022
+status: in use
+starts_on: 2022
 channels:
-  - web https://nordhaven.example/home-care - da, en - WCAG_2_1_AA
-  - counter Borgerservice - da
+  - kind: web
+    url: https://nordhaven.example/home-care
+    languages: [da, en]
+    accessibility: WCAG_2_1_AA
+  - kind: counter
+    place: Borgerservice
+    languages: [da]
 offline_alternative: yes
 identity_needed: yes
 data:
@@ -188,7 +272,8 @@ data:
       en: Care file
     summary: Helbred og behov for hjælp.
     categories: [Name, Health, PhysicalAddress]
-    from: data_subject, by government
+    source: data_subject
+    collected_by: government
     keeps:
       - what:
           da: plejejournal
@@ -198,13 +283,16 @@ data:
         duration: 5 years
     special_category: yes
     purpose: ServiceProvision
-    legal_basis: public_interest, Kommunens datavedtægt § 2
+    legal_basis:
+      term: public_interest
+      citation: Kommunens datavedtægt § 2
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
     police: none
     rights: [access, correction, object]
-    refusal: service_limited
+    refusal:
+      consequence: service_limited
 ---
 service: wedding
 name:
@@ -215,10 +303,16 @@ summary:
   en: Book a civil wedding.
 life_event: marriage
 sector: civil_status
-status: in use since 2020
+status: in use
+starts_on: 2020
 channels:
-  - web https://nordhaven.example/wedding - da, en - WCAG_2_1_AA
-  - counter Borgerservice - da
+  - kind: web
+    url: https://nordhaven.example/wedding
+    languages: [da, en]
+    accessibility: WCAG_2_1_AA
+  - kind: counter
+    place: Borgerservice
+    languages: [da]
 offline_alternative: yes
 identity_needed: yes
 data:
@@ -228,7 +322,8 @@ data:
       en: Marriage declarations
     summary: Navn og civilstand fra folkeregistret.
     categories: [Name, MaritalStatus]
-    from: controller_records, by government
+    source: controller_records
+    collected_by: government
     keeps:
       - what:
           da: ægteskabserklæringer
@@ -238,19 +333,25 @@ data:
         duration: 10 years
     special_category: no
     purpose: ServiceProvision
-    legal_basis: public_interest, Kommunens datavedtægt § 2
+    legal_basis:
+      term: public_interest
+      citation: Kommunens datavedtægt § 2
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
     police: none
     rights: [access, correction, object]
-    refusal: service_limited
+    refusal:
+      consequence: service_limited
 ---
-pledge: pledge transparency_and_privacy
+pledge: pledge
+target: transparency_and_privacy
 nickname: hearings
 text:
   da: Vi holder en høring, før vi sætter et nyt kamera op.
   en: We will hold a hearing before we put up any new camera.
 state: planned
 due: 2027-01-01
-consequence: city, publication
+consequence:
+  for: city
+  kind: publication

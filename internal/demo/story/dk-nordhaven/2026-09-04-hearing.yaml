@@ -1,6 +1,9 @@
 notice: consultation
 about: quay
-consultation: 2026-09-07 to 2026-09-30 - Skriv til kommunen, eller kom til borgermøde i Pakhuset.
+consultation:
+  opens_on: 2026-09-07
+  closes_on: 2026-09-30
+  how: Skriv til kommunen, eller kom til borgermøde i Pakhuset.
 text:
   da: Skal kameraerne på kajen kunne se ansigter?
   en: Should the quay cameras be able to see faces?

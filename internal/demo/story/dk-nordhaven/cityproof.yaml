@@ -5,4 +5,7 @@ language: da
 country: DK
 accountable: Nordhaven Kommune
 contact: data@nordhaven.example
-stored: city_cloud DK, Nordhaven Kommune
+stored:
+  where: city_cloud
+  country: DK
+  operator: Nordhaven Kommune

@@ -5,4 +5,7 @@ language: en
 country: GB
 accountable: Saltmere Borough Council
 contact: data@saltmere.example
-stored: city_cloud GB, Saltmere Borough Council
+stored:
+  where: city_cloud
+  country: GB
+  operator: Saltmere Borough Council

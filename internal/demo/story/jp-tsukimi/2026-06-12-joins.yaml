@@ -5,11 +5,17 @@ names:
   ja: 月見市
   en: Tsukimi
 region: asia
-population: 118600 (2025)
-location: 36.1204 140.1311
+population:
+  count: 118600
+  year: 2025
+location:
+  latitude: 36.1204
+  longitude: 140.1311
 responsible_roles:
-  - privacy - 個人情報保護管理者
-  - cybersecurity - 最高情報セキュリティ責任者
+  - scope: privacy
+    title: 個人情報保護管理者
+  - scope: cybersecurity
+    title: 最高情報セキュリティ責任者
 languages: [ja, en]
 website: https://tsukimi.example
 ---
@@ -26,21 +32,37 @@ summary:
   en: Counts passers-by from phone signals at eight places in the station shopping street.
 type: sensor_network
 sector: city_management
-status: in use since 2023-02
+status: in use
+starts_on: 2023-02
 space: public_space
 senses_people: yes
 tech: [identifiable_wifi_sensor]
 capabilities: [wifi_tracking, crowd_counting]
 autonomy: human_decides
 impact: moderate
-purpose: planning_decision_making - 商店街の催しとバスの時刻を計画します。
-vendor: Stroomtel BV (BE)
+purpose: planning_decision_making
+purpose_text: 商店街の催しとバスの時刻を計画します。
+vendor:
+  name: Stroomtel BV
+  country: BE
 units: 8
 sites:
-  - 月見駅東口 - 36.1198 140.1341
-  - 銀座通り - 36.1231 140.1325
-  - 図書館前 - 36.1221 140.1348
-  - 観月橋 - 36.1204 140.1332
+  - label: 月見駅東口
+    point:
+      latitude: 36.1198
+      longitude: 140.1341
+  - label: 銀座通り
+    point:
+      latitude: 36.1231
+      longitude: 140.1325
+  - label: 図書館前
+    point:
+      latitude: 36.1221
+      longitude: 140.1348
+  - label: 観月橋
+    point:
+      latitude: 36.1204
+      longitude: 140.1332
 review_on: 2028-06-11
 data:
   - use: footfall-data
@@ -49,7 +71,8 @@ data:
       en: Phone counts
     summary: ハッシュ化した端末アドレスと時刻。
     categories: [MACAddress, Location]
-    from: sensor, by government
+    source: sensor
+    collected_by: government
     keeps:
       - what:
           ja: 端末の計測記録
@@ -59,24 +82,38 @@ data:
         duration: 30 days
     special_category: no
     purpose: planning_decision_making
-    legal_basis: public_interest, 月見市データ利活用条例第7条
+    legal_basis:
+      term: public_interest
+      citation: 月見市データ利活用条例第7条
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
     police: none
     rights: [access, correction, object]
-    refusal: alternative_offered
+    refusal:
+      consequence: alternative_offered
 assessment:
   nickname: footfall-pia
   kind: PIA
   completed: 2026-02-15
   valid_until: 2029-02-09
-  assessor: 月見市民プライバシー評価会 (JP), external
+  assessor:
+    party:
+      name: 月見市民プライバシー評価会
+      role: auditor
+      country: JP
+    independence: external
   lifecycle: all
   criteria:
-    - 必要最小限のデータである - met
-    - 保存期間の経過後に自動で消去される - met
-  asked: [residents 2026-01-11, legal_expert 2026-02-01]
+    - text: 必要最小限のデータである
+      result: met
+    - text: 保存期間の経過後に自動で消去される
+      result: met
+  asked:
+    - group: residents
+      held_on: 2026-01-11
+    - group: legal_expert
+      held_on: 2026-02-01
   outcome: risks_mitigated
   recommendation: continue
   public_summary:
@@ -92,17 +129,27 @@ summary:
   en: Measure the Tsukimi river every ten minutes.
 type: sensor_network
 sector: environment
-status: in use since 2023-09
+status: in use
+starts_on: 2023-09
 space: public_space
 senses_people: no
 tech: [ultrasonic_level_sensor]
 impact: low
-purpose: fire_emergency - 避難情報を早く出します。
-vendor: Delta Meetkast BV (NL)
+purpose: fire_emergency
+purpose_text: 避難情報を早く出します。
+vendor:
+  name: Delta Meetkast BV
+  country: NL
 units: 6
 sites:
-  - 観月橋 - 36.1276 140.1355
-  - 下流水門 - 36.1257 140.1385
+  - label: 観月橋
+    point:
+      latitude: 36.1276
+      longitude: 140.1355
+  - label: 下流水門
+    point:
+      latitude: 36.1257
+      longitude: 140.1385
 ---
 service: shared-taxi
 name:
@@ -113,10 +160,16 @@ summary:
   en: Takes people aged 65 or over from home to the hospital.
 life_event: elderly_care
 sector: mobility_delivery
-status: in use since 2016
+status: in use
+starts_on: 2016
 channels:
-  - web https://tsukimi.example/shared-taxi - ja, en - WCAG_2_1_AA
-  - counter 市役所本庁舎 - ja
+  - kind: web
+    url: https://tsukimi.example/shared-taxi
+    languages: [ja, en]
+    accessibility: WCAG_2_1_AA
+  - kind: counter
+    place: 市役所本庁舎
+    languages: [ja]
 offline_alternative: yes
 identity_needed: yes
 data:
@@ -126,7 +179,8 @@ data:
       en: Bookings
     summary: 氏名、住所、行き先。
     categories: [Name, PhysicalAddress]
-    from: data_subject, by government
+    source: data_subject
+    collected_by: government
     keeps:
       - what:
           ja: 予約記録
@@ -136,10 +190,13 @@ data:
         duration: 90 days
     special_category: no
     purpose: ServiceProvision
-    legal_basis: public_interest, 月見市データ利活用条例第7条
+    legal_basis:
+      term: public_interest
+      citation: 月見市データ利活用条例第7条
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
     police: none
     rights: [access, correction, object]
-    refusal: service_limited
+    refusal:
+      consequence: service_limited

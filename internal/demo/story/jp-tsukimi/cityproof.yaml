@@ -5,4 +5,7 @@ language: ja
 country: JP
 accountable: 月見市
 contact: data@tsukimi.example
-stored: city_cloud JP, 月見市
+stored:
+  where: city_cloud
+  country: JP
+  operator: 月見市

@@ -7,17 +7,24 @@ summary:
   en: Two drones look for swimmers caught in rip currents.
 type: robot_or_drone
 sector: safety_resilience_infrastructure
-status: in use since 2026-05-29
+status: in use
+starts_on: 2026-05-29
 space: public_space
 senses_people: incidentally
 tech: [unmanned_aircraft_system, video_camera]
 autonomy: human_decides
 impact: moderate
-purpose: fire_emergency - 구조대에 위치를 알립니다.
-vendor: Ternflug Robotik GmbH (DE)
+purpose: fire_emergency
+purpose_text: 구조대에 위치를 알립니다.
+vendor:
+  name: Ternflug Robotik GmbH
+  country: DE
 units: 2
 sites:
-  - 은모래 해수욕장 - 35.1904 128.5813
+  - label: 은모래 해수욕장
+    point:
+      latitude: 35.1904
+      longitude: 128.5813
 review_on: 2028-05-28
 data:
   - use: beach-drones-data
@@ -26,7 +33,8 @@ data:
       en: Sea video
     summary: 수영 구역을 위에서 찍은 영상.
     categories: [Picture, Location]
-    from: sensor, by government
+    source: sensor
+    collected_by: government
     keeps:
       - what:
           ko: 해상 영상
@@ -36,24 +44,44 @@ data:
         duration: 7 days
     special_category: no
     purpose: fire_emergency
-    legal_basis: public_interest, 별포시 스마트도시 조례 제12조
+    legal_basis:
+      term: public_interest
+      citation: 별포시 스마트도시 조례 제12조
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
-    police: conditional, normal_times, court_order, legal_obligation, 별포시 스마트도시 조례 제19조
+    police:
+      mode: conditional
+      circumstances: normal_times
+      authorisation: court_order
+      legal_basis:
+        term: legal_obligation
+        citation: 별포시 스마트도시 조례 제19조
     rights: [access, correction, object]
-    refusal: not_possible
+    refusal:
+      consequence: not_possible
 assessment:
   nickname: beach-drones-pia
   kind: PIA
   completed: 2026-02-04
   valid_until: 2029-01-29
-  assessor: 한별정보보호연구원 (KR), external
+  assessor:
+    party:
+      name: 한별정보보호연구원
+      role: auditor
+      country: KR
+    independence: external
   lifecycle: all
   criteria:
-    - 필요한 최소한의 정보만 수집한다 - met
-    - 보유 기간이 지나면 자동으로 파기한다 - met
-  asked: [residents 2025-12-31, legal_expert 2026-01-21]
+    - text: 필요한 최소한의 정보만 수집한다
+      result: met
+    - text: 보유 기간이 지나면 자동으로 파기한다
+      result: met
+  asked:
+    - group: residents
+      held_on: 2025-12-31
+    - group: legal_expert
+      held_on: 2026-01-21
   outcome: risks_mitigated
   recommendation: continue
   public_summary:

@@ -5,4 +5,7 @@ language: ko
 country: KR
 accountable: 별포시
 contact: data@byeolpo.example
-stored: city_cloud KR, 별포시
+stored:
+  where: city_cloud
+  country: KR
+  operator: 별포시

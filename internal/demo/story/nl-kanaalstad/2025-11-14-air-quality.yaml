@@ -6,15 +6,21 @@ summary:
   en: Forty boxes on lamp posts measure fine dust, nitrogen dioxide and heat, every quarter of an hour.
 type: sensor_network
 sector: environment
-status: in use since 2023-04-22
+status: in use
+starts_on: 2023-04-22
 space: public_space
 senses_people: no
 tech: [air_quality, thermometer, weather_station]
 impact: low
-purpose: health - Weten waar de lucht ongezond is en of maatregelen helpen.
-vendor: Delta Meetkast BV (NL)
+purpose: health
+purpose_text: Weten waar de lucht ongezond is en of maatregelen helpen.
+vendor:
+  name: Delta Meetkast BV
+  country: NL
 parties:
-  - operator Omgevingsdienst Beneden-Delta (NL)
+  - role: operator
+    name: Omgevingsdienst Beneden-Delta
+    country: NL
 units: 40
 sites: lucht-meetnet.csv
 public_page: https://kanaalstad.example/lucht
@@ -23,9 +29,15 @@ data:
     name: {nl: Luchtmetingen, en: Air measurements}
     summary: Waarden per kastje en kwartier. Iedereen mag ze gebruiken.
     categories: [NonPersonalData]
-    from: sensor, by government
-    keeps: [kwartierwaarden - none - endless]
+    source: sensor
+    collected_by: government
+    keeps:
+      - what: kwartierwaarden
+        identifiability: none
+        mode: endless
     special_category: no
-    purpose: health - Kaart, waarschuwing bij smog, en jaarlijkse rapportage aan de raad.
+    purpose:
+      term: health
+      text: Kaart, waarschuwing bij smog, en jaarlijkse rapportage aan de raad.
     architecture: government_central
     decides: none

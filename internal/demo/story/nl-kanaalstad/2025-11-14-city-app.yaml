@@ -7,14 +7,18 @@ summary:
   ar: تطبيق واحد لمواقف السيارات والنفايات والبلاغات والمواعيد. كل شيء متاح أيضًا دون التطبيق.
 type: app
 sector: government_services
-status: in use since 2023-01-16
+status: in use
+starts_on: 2023-01-16
 space: online
 senses_people: no
 tech: [personal_device]
 impact: moderate
-purpose: agency_interaction - Vaste zaken met de stad regelen zonder rij.
+purpose: agency_interaction
+purpose_text: Vaste zaken met de stad regelen zonder rij.
 accountable: Gemeente Kanaalstad, Klantcontactcentrum
-vendor: Kadepunt Apps BV (NL)
+vendor:
+  name: Kadepunt Apps BV
+  country: NL
 public_page: https://kanaalstad.example/app
 review_on: 2028-06-01
 data:
@@ -22,42 +26,89 @@ data:
     name: {nl: Account in de app, en: App account}
     summary: Mailadres, adres voor de afvalkalender en uw lopende zaken. Geen plaatsbepaling buiten een melding.
     categories: [EmailAddress, HomeLocation, complaint_or_report]
-    from: data_subject, by government
+    source: data_subject
+    collected_by: government
     keeps:
-      - account - identifiable - until het account wordt opgezegd
-      - melding met plaats - identifiable - 1 year
-      - storingslog - pseudonymous - 14 days
+      - what: account
+        identifiability: identifiable
+        mode: until_event
+        event: het account wordt opgezegd
+      - what: melding met plaats
+        identifiability: identifiable
+        mode: fixed
+        duration: 1 year
+      - what: storingslog
+        identifiability: pseudonymous
+        mode: fixed
+        duration: 14 days
     special_category: no
     subjects: [Citizen, User]
-    purpose: RequestedServiceProvision - Zaken afhandelen en terugmelden.
-    legal_basis: public_interest, Algemene wet bestuursrecht art. 2:15
+    purpose:
+      term: RequestedServiceProvision
+      text: Zaken afhandelen en terugmelden.
+    legal_basis:
+      term: public_interest
+      citation: Algemene wet bestuursrecht art. 2:15
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, MultiFactorAuthentication, PrivacyByDefault]
-    police: conditional, normal_times, court_order, legal_obligation, Wetboek van Strafvordering art. 126nd
+    police:
+      mode: conditional
+      circumstances: normal_times
+      authorisation: court_order
+      legal_basis:
+        term: legal_obligation
+        citation: Wetboek van Strafvordering art. 126nd
     rights:
-      - access - In de app onder "Wat weten wij".
+      - term: access
+        how: In de app onder "Wat weten wij".
       - correction
-      - be_forgotten - Opzeggen wist het account binnen een dag.
-    refusal: alternative_offered - Balie, telefoon en post doen hetzelfde, voor dezelfde prijs.
+      - term: be_forgotten
+        how: Opzeggen wist het account binnen een dag.
+    refusal:
+      consequence: alternative_offered
+      text: Balie, telefoon en post doen hetzelfde, voor dezelfde prijs.
 assessment:
   nickname: stadsapp-dpia
   kind: DPIA
   completed: 2025-02-24
   valid_until: 2028-02-23
-  assessor: Universiteit aan de Delta, vakgroep Recht en Techniek (NL), external
+  assessor:
+    party:
+      name: Universiteit aan de Delta, vakgroep Recht en Techniek
+      role: auditor
+      country: NL
+    independence: external
   lifecycle: [collection, transfer, storage, use, deletion]
   criteria:
-    - De app vraagt niets wat de balie niet vraagt - met
-    - Meldingen zonder account kunnen ook - met
-    - Geen code van advertentienetwerken - met
+    - text: De app vraagt niets wat de balie niet vraagt
+      result: met
+    - text: Meldingen zonder account kunnen ook
+      result: met
+    - text: Geen code van advertentienetwerken
+      result: met
   risks:
-    - compromise_of_privacy - een gedeelde telefoon toont zaken van een ander - 3x3 - code of vingerafdruk bij elke zaak - 2
-    - autonomy_loss - wie geen telefoon heeft raakt achterop - 2x4 - zelfde termijn en prijs aan de balie - 1
+    - harm: compromise_of_privacy
+      text: een gedeelde telefoon toont zaken van een ander
+      likelihood: 3
+      severity: 3
+      mitigation: code of vingerafdruk bij elke zaak
+      residual: 2
+    - harm: autonomy_loss
+      text: wie geen telefoon heeft raakt achterop
+      likelihood: 2
+      severity: 4
+      mitigation: zelfde termijn en prijs aan de balie
+      residual: 1
   asked:
-    - residents 2024-11-12 - panel van negentig Kanaalstadters
-    - persons_with_disabilities 2024-11-26 - test met schermlezers
-    - privacy_specialist 2024-12-10
+    - group: residents
+      held_on: 2024-11-12
+      how: panel van negentig Kanaalstadters
+    - group: persons_with_disabilities
+      held_on: 2024-11-26
+      how: test met schermlezers
+    - group: privacy_specialist
+      held_on: 2024-12-10
   outcome: risks_mitigated
   recommendation: continue
   public_summary:

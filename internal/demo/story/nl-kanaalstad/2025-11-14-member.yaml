@@ -9,15 +9,26 @@ names:
   ar: كنالستاد
 country: NL
 region: europe
-population: 152300 (2025)
-location: 52.1187 4.6092
+population:
+  count: 152300
+  year: 2025
+location:
+  latitude: 52.1187
+  longitude: 4.6092
 groups: [g20, pioneer]
 contact: digitalestad@kanaalstad.example
 responsible_roles:
-  - privacy - Functionaris gegevensbescherming - Beoordeelt elke PIA voordat die naar het college gaat.
-  - cybersecurity - Chief information security officer - Mag elk systeem stilleggen en meldt dat binnen een dag.
-  - smart_city - Programmamanager Digitale Stad
-  - accessibility - Adviseur toegankelijkheid
-  - open_data - Beheerder Stadsdataplatform
+  - scope: privacy
+    title: Functionaris gegevensbescherming
+    text: Beoordeelt elke PIA voordat die naar het college gaat.
+  - scope: cybersecurity
+    title: Chief information security officer
+    text: Mag elk systeem stilleggen en meldt dat binnen een dag.
+  - scope: smart_city
+    title: Programmamanager Digitale Stad
+  - scope: accessibility
+    title: Adviseur toegankelijkheid
+  - scope: open_data
+    title: Beheerder Stadsdataplatform
 languages: [nl, en, tr, ar]
 website: https://kanaalstad.example

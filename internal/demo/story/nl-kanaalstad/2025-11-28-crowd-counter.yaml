@@ -6,7 +6,8 @@ summary:
   en: Sixteen boxes count phones that look for Wi-Fi, so that the quay is closed in time. Addresses are scrambled.
 type: sensor_network
 sector: safety_resilience_infrastructure
-status: in use since 2024-06
+status: in use
+starts_on: 2024-06
 space: public_space
 senses_people: yes
 tech: [identifiable_wifi_sensor]
@@ -14,28 +15,49 @@ capabilities: [wifi_tracking, crowd_counting]
 autonomy: human_executes
 impact: moderate
 affected:
-  - Visitor, subject
-  - Child, bystander, vulnerable
-purpose: safety_security - Verdringing bij het water voorkomen tijdens evenementen.
+  - group: Visitor
+    relationship: subject
+  - group: Child
+    relationship: bystander
+    vulnerable: yes
+purpose: safety_security
+purpose_text: Verdringing bij het water voorkomen tijdens evenementen.
 alternatives_considered: Tellen met mensen en hekken kan bij drie toegangen; de kade heeft er elf.
-vendor: Stroomtel BV (BE)
+vendor:
+  name: Stroomtel BV
+  country: BE
 units: 16
 sites: drukteteller.csv
-signage: other https://kanaalstad.example/borden/drukte
+signage:
+  kind: other
+  url: https://kanaalstad.example/borden/drukte
 data:
   - use: wifi-tellingen
     name: {nl: Wifi-tellingen, en: Wi-Fi counts}
     summary: Versleutelde toestelnummers per kastje en minuut, daarna alleen aantallen.
     categories: [MACAddress, CurrentLocation, movement_pattern]
-    from: sensor, by government
+    source: sensor
+    collected_by: government
     keeps:
-      - toestelnummer in het kastje - identifiable - none
-      - versleuteld toestelnummer - pseudonymous - 24 hours
-      - aantallen per minuut - none - 5 years
+      - what: toestelnummer in het kastje
+        identifiability: identifiable
+        mode: not_retained
+      - what: versleuteld toestelnummer
+        identifiability: pseudonymous
+        mode: fixed
+        duration: 24 hours
+      - what: aantallen per minuut
+        identifiability: none
+        mode: fixed
+        duration: 5 years
     special_category: no
     subjects: [Visitor, Citizen]
-    purpose: safety_security - Aantal mensen per kadevak schatten.
-    legal_basis: official_authority, Gemeentewet art. 172
+    purpose:
+      term: safety_security
+      text: Aantal mensen per kadevak schatten.
+    legal_basis:
+      term: official_authority
+      citation: Gemeentewet art. 172
     architecture: government_central
     decides: assistive
     safeguards: [MonotonicCounterPseudonymisation, DataDeletionPolicy]
@@ -44,8 +66,14 @@ data:
       levels: [law_enforcement, municipal]
       circumstances: crisis_only
       authorisation: court_order
-      legal_basis: legal_obligation, Wetboek van Strafvordering art. 126ng
+      legal_basis:
+        term: legal_obligation
+        citation: Wetboek van Strafvordering art. 126ng
       crisis_trigger: Een noodbevel van de burgemeester bij verdringing of een val in het water.
     rights: [access, object]
-    refusal: alternative_offered - Zet wifi en bluetooth uit of gebruik de ingang aan de Lange Lijnbaan, waar een mens telt.
-assessment: owed by 2027-03-31
+    refusal:
+      consequence: alternative_offered
+      text: Zet wifi en bluetooth uit of gebruik de ingang aan de Lange Lijnbaan, waar een mens telt.
+exemption:
+  ground: not_yet_assessed
+  review_on: 2027-03-31

@@ -5,15 +5,21 @@ summary:
   en: One place for measurements of city, water board and carrier. No data about people.
 type: data_platform
 sector: city_management
-status: in use since 2024-10-01
+status: in use
+starts_on: 2024-10-01
 space: online
 senses_people: no
 tech: []
 impact: low
-purpose: planning_decision_making - Met dezelfde cijfers werken, binnen en buiten het stadhuis.
+purpose: planning_decision_making
+purpose_text: Met dezelfde cijfers werken, binnen en buiten het stadhuis.
 parties:
-  - operator Waterschap Beneden-Delta (NL)
-  - operator Vervoersregio Deltamond (NL)
+  - role: operator
+    name: Waterschap Beneden-Delta
+    country: NL
+  - role: operator
+    name: Vervoersregio Deltamond
+    country: NL
 source_code: https://kanaalstad.example/broncode/dataplatform
 public_page: https://kanaalstad.example/data
 data:
@@ -21,13 +27,23 @@ data:
     name: {nl: Meetreeksen, en: Series of measurements}
     summary: Lucht, geluid, waterstand, verkeer en stroom, per kwartier en per buurt.
     categories: [NonPersonalData]
-    from: controller_records, by government
-    keeps: [reeksen per kwartier - none - endless]
+    source: controller_records
+    collected_by: government
+    keeps:
+      - what: reeksen per kwartier
+        identifiability: none
+        mode: endless
     special_category: no
-    purpose: planning_decision_making - Beleid, onderzoek en hergebruik door iedereen.
+    purpose:
+      term: planning_decision_making
+      text: Beleid, onderzoek en hergebruik door iedereen.
     stored:
-      - city_cloud NL, Gemeente Kanaalstad
-      - shared_governance NL, Waterschap Beneden-Delta
+      - where: city_cloud
+        country: NL
+        operator: Gemeente Kanaalstad
+      - where: shared_governance
+        country: NL
+        operator: Waterschap Beneden-Delta
     architecture: decentralised_multi_operator
     decides: none
     safeguards: [DataQualityManagement, MetadataManagement]

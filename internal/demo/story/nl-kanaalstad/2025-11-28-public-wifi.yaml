@@ -6,13 +6,17 @@ summary:
   en: Free Wi-Fi on six squares and in all libraries. One button signs you in, without a name.
 type: connectivity
 sector: connectivity
-status: in use since 2021-04-01
+status: in use
+starts_on: 2021-04-01
 space: public_space
 senses_people: incidentally
 tech: [wireless_access_point]
 impact: low
-purpose: connectivity - Internet voor wie thuis geen verbinding heeft.
-vendor: Draadloos Delta BV (NL)
+purpose: connectivity
+purpose_text: Internet voor wie thuis geen verbinding heeft.
+vendor:
+  name: Draadloos Delta BV
+  country: NL
 units: 74
 sites: stadswifi.csv
 data:
@@ -20,23 +24,45 @@ data:
     name: {nl: Aanmeldingen stadswifi, en: City Wi-Fi sign-ins}
     summary: Toestelnummer, toegangspunt en tijd. Niet welke sites iemand bezoekt.
     categories: [MACAddress, CommunicationsMetadata]
-    from: data_subject, by company
+    source: data_subject
+    collected_by: company
     keeps:
-      - aanmelding - pseudonymous - 7 days
-      - aantallen per toegangspunt - none - 2 years
+      - what: aanmelding
+        identifiability: pseudonymous
+        mode: fixed
+        duration: 7 days
+      - what: aantallen per toegangspunt
+        identifiability: none
+        mode: fixed
+        duration: 2 years
     special_category: no
     subjects: [Visitor, Citizen, Tourist]
-    purpose: connectivity - Het netwerk laten werken en misbruik stoppen.
+    purpose:
+      term: connectivity
+      text: Het netwerk laten werken en misbruik stoppen.
     prohibited_uses: [Reclame, en wandelroutes van personen.]
     legal_basis:
       - term: consent
         jurisdiction: NL
         citation: Telecommunicatiewet art. 11.7a
         withdrawal: Kies "vergeet dit netwerk" of schrijf naar het team; uw toestelnummer verdwijnt binnen een dag.
-    stored: third_party_cloud NL, Draadloos Delta BV
+    stored:
+      where: third_party_cloud
+      country: NL
+      operator: Draadloos Delta BV
     architecture: single_operator
     decides: none
-    police: conditional, normal_times, court_order, legal_obligation, Wetboek van Strafvordering art. 126n
+    police:
+      mode: conditional
+      circumstances: normal_times
+      authorisation: court_order
+      legal_basis:
+        term: legal_obligation
+        citation: Wetboek van Strafvordering art. 126n
     rights: [access, be_forgotten, object]
-    refusal: alternative_offered - In de bibliotheek staan vaste computers waarvoor aanmelden niet nodig is.
-assessment: owed by 2027-02-28
+    refusal:
+      consequence: alternative_offered
+      text: In de bibliotheek staan vaste computers waarvoor aanmelden niet nodig is.
+exemption:
+  ground: not_yet_assessed
+  review_on: 2027-02-28

@@ -5,14 +5,18 @@ summary:
   en: Along cycle paths the lamps stay dimmed until a heat sensor sees movement. Nothing is remembered.
 type: sensor_network
 sectors: [energy_lighting, mobility_delivery]
-status: in use since 2025-10
+status: in use
+starts_on: 2025-10
 space: public_space
 senses_people: incidentally
 tech: [passive_infrared_sensor, smart_street_light]
 autonomy: autonomous
 impact: low
-purpose: energy_efficiency - Minder stroom, en een donkere nacht voor vleermuizen.
-vendor: Schemerlicht Techniek BV (NL)
+purpose: energy_efficiency
+purpose_text: Minder stroom, en een donkere nacht voor vleermuizen.
+vendor:
+  name: Schemerlicht Techniek BV
+  country: NL
 units: 1240
 exemption:
   ground: no_personal_data
@@ -24,9 +28,15 @@ data:
     name: {nl: Bewegingssignaal, en: Movement signal}
     summary: Een schakelpuls in de mast zelf.
     categories: [NonPersonalData]
-    from: sensor, by government
-    keeps: [schakelpuls - none - none]
+    source: sensor
+    collected_by: government
+    keeps:
+      - what: schakelpuls
+        identifiability: none
+        mode: not_retained
     special_category: no
-    purpose: energy_efficiency - De lamp schakelen.
+    purpose:
+      term: energy_efficiency
+      text: De lamp schakelen.
     architecture: on_device
     decides: full

@@ -7,11 +7,17 @@ summary:
   ar: سجّل ولادة الطفل خلال ثلاثة أيام عمل، وتحصل على نسخة من الشهادة.
 life_event: birth
 sector: civil_status
-status: in use since 2018-06
+status: in use
+starts_on: 2018-06
 competent_body: Gemeente Kanaalstad, Burgerzaken
 channels:
-  - web https://kanaalstad.example/geboorte - nl, en, tr, ar - WCAG_2_2_AA
-  - counter Stadskantoor, Sluisplein 1 - nl, en
+  - kind: web
+    url: https://kanaalstad.example/geboorte
+    languages: [nl, en, tr, ar]
+    accessibility: WCAG_2_2_AA
+  - kind: counter
+    place: Stadskantoor, Sluisplein 1
+    languages: [nl, en]
   - kind: counter
     place: Delta Ziekenhuis, kraamafdeling
     languages: [nl, tr]
@@ -25,19 +31,39 @@ data:
     name: {nl: Gegevens voor de geboorteakte, en: Data for the birth certificate}
     summary: Namen, plaats en uur van geboorte en de ouders, zoals de wet ze voorschrijft.
     categories: [Name, BirthDate, BirthPlace, Parent, OfficialID]
-    from: data_subject, by government
+    source: data_subject
+    collected_by: government
     keeps:
-      - akte - identifiable - 100 years, Burgerlijk Wetboek boek 1 art. 17a
-      - kopie van het legitimatiebewijs - identifiable - none
+      - what: akte
+        identifiability: identifiable
+        mode: fixed
+        duration: 100 years
+        citation: Burgerlijk Wetboek boek 1 art. 17a
+      - what: kopie van het legitimatiebewijs
+        identifiability: identifiable
+        mode: not_retained
     special_category: no
     subjects: [Child, ParentOfDataSubject]
-    purpose: RecordManagement - De burgerlijke stand bijhouden.
-    legal_basis: legal_obligation, Burgerlijk Wetboek boek 1 art. 19
+    purpose:
+      term: RecordManagement
+      text: De burgerlijke stand bijhouden.
+    legal_basis:
+      term: legal_obligation
+      citation: Burgerlijk Wetboek boek 1 art. 19
     architecture: government_central
     decides: none
-    police: conditional, normal_times, statutory_request, legal_obligation, Wet basisregistratie personen art. 3.5
+    police:
+      mode: conditional
+      circumstances: normal_times
+      authorisation: statutory_request
+      legal_basis:
+        term: legal_obligation
+        citation: Wet basisregistratie personen art. 3.5
     rights: [access, correction]
-    refusal: penalty, Burgerlijk Wetboek boek 1 art. 19e - Wie niet aangeeft is strafbaar; de ambtenaar kan de akte dan zelf opmaken.
+    refusal:
+      consequence: penalty
+      citation: Burgerlijk Wetboek boek 1 art. 19e
+      text: Wie niet aangeeft is strafbaar; de ambtenaar kan de akte dan zelf opmaken.
 ---
 service: verhuizing
 name: {nl: Verhuizing doorgeven, en: Reporting a move, tr: Taşınma bildirimi, ar: الإبلاغ عن تغيير السكن}
@@ -48,13 +74,24 @@ summary:
   ar: أبلغ عن عنوانك الجديد من أربعة أسابيع قبل الانتقال حتى خمسة أيام بعده.
 life_event: moving
 sector: civil_status
-status: in use since 2015
+status: in use
+starts_on: 2015
 competent_body: Gemeente Kanaalstad, Burgerzaken
 channels:
-  - web https://kanaalstad.example/verhuizen - nl, en, tr, ar - WCAG_2_2_AA
-  - app Kanaalstad-app - nl, en, tr, ar - EN_301_549
-  - post Postbus 400, Kanaalstad - nl
-  - counter Stadskantoor, Sluisplein 1 - nl, en
+  - kind: web
+    url: https://kanaalstad.example/verhuizen
+    languages: [nl, en, tr, ar]
+    accessibility: WCAG_2_2_AA
+  - kind: app
+    place: Kanaalstad-app
+    languages: [nl, en, tr, ar]
+    accessibility: EN_301_549
+  - kind: post
+    place: Postbus 400, Kanaalstad
+    languages: [nl]
+  - kind: counter
+    place: Stadskantoor, Sluisplein 1
+    languages: [nl, en]
 access_point: stadsapp
 deployments: [stadsapp]
 offline_alternative: yes
@@ -70,13 +107,23 @@ summary:
   ar: تصريح مرتبط بلوحة سيارتك لحيّك، ويمكن إلغاؤه كل ثلاثة أشهر.
 life_event: mobility
 sector: mobility_delivery
-status: in use since 2019-03-01
+status: in use
+starts_on: 2019-03-01
 competent_body: Gemeente Kanaalstad, afdeling Belastingen
-operator: Kadeklok Parkeerbeheer BV (NL)
+operator:
+  name: Kadeklok Parkeerbeheer BV
+  country: NL
 channels:
-  - web https://kanaalstad.example/parkeren - nl, en, tr, ar - WCAG_2_1_AA
-  - phone 14 0100 - nl
-  - counter Stadskantoor, Sluisplein 1 - nl, en
+  - kind: web
+    url: https://kanaalstad.example/parkeren
+    languages: [nl, en, tr, ar]
+    accessibility: WCAG_2_1_AA
+  - kind: phone
+    place: 14 0100
+    languages: [nl]
+  - kind: counter
+    place: Stadskantoor, Sluisplein 1
+    languages: [nl, en]
 deployments: [scanauto]
 offline_alternative: yes
 fee: 11 euro per maand voor de eerste auto.
@@ -92,12 +139,21 @@ summary:
   ar: احجز موعدًا، ونأخذ الأثاث والأجهزة من أمام بابك خلال أسبوع.
 life_event: housing
 sector: city_management
-status: in use since 2012
+status: in use
+starts_on: 2012
 competent_body: Gemeente Kanaalstad, Stadsreiniging
 channels:
-  - app Kanaalstad-app - nl, en, tr, ar - EN_301_549
-  - phone 14 0100 - nl, en
-  - web https://kanaalstad.example/grofvuil - nl, en, tr, ar - WCAG_2_2_AA
+  - kind: app
+    place: Kanaalstad-app
+    languages: [nl, en, tr, ar]
+    accessibility: EN_301_549
+  - kind: phone
+    place: 14 0100
+    languages: [nl, en]
+  - kind: web
+    url: https://kanaalstad.example/grofvuil
+    languages: [nl, en, tr, ar]
+    accessibility: WCAG_2_2_AA
 access_point: stadsapp
 offline_alternative: yes
 fee: Tweemaal per jaar gratis.
@@ -115,11 +171,17 @@ summary:
   ja: 最初の一年は無料です。市内六つの図書館で、語学講座、パソコン、静かな部屋を利用できます。
 life_event: education
 sector: education_culture_tourism
-status: in use since 2024-02-05
+status: in use
+starts_on: 2024-02-05
 competent_body: Stichting Bibliotheken Kanaalstad
 channels:
-  - counter Any of the six libraries - nl, en, tr, ar
-  - web https://kanaalstad.example/library - nl, en, tr, ar, ja - WCAG_2_2_AA
+  - kind: counter
+    place: Any of the six libraries
+    languages: [nl, en, tr, ar]
+  - kind: web
+    url: https://kanaalstad.example/library
+    languages: [nl, en, tr, ar, ja]
+    accessibility: WCAG_2_2_AA
 offline_alternative: yes
 fee: Free for a year, then 24 euros.
 identity_needed: no

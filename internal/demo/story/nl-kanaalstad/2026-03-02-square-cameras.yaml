@@ -8,15 +8,18 @@ summary:
   ar: ثماني كاميرات ثابتة حول الهويس. تُطمس الوجوه ولوحات السيارات داخل الكاميرا نفسها.
 type: camera_system
 sector: safety_resilience_infrastructure
-status: in use since 2026-03-02
+status: in use
+starts_on: 2026-03-02
 space: public_space
 senses_people: yes
 tech: [video_camera, de_identified_video]
 autonomy: human_decides
 impact: moderate
 affected:
-  - Visitor, bystander
-  - Citizen, bystander
+  - group: Visitor
+    relationship: bystander
+  - group: Citizen
+    relationship: bystander
 purpose: safety_security
 purpose_text:
   nl: Zien of de sluiskade vol raakt en terugkijken na een aanvaring of val in het water.
@@ -27,10 +30,14 @@ human_oversight:
   en: Only two named members of the control room watch, and every look is logged.
   ar: يشاهد موظفان محددان فقط في غرفة التحكم، وتُسجَّل كل مشاهدة.
   nl: Alleen twee daartoe aangewezen medewerkers van de meldkamer kijken, en elke blik wordt gelogd.
-vendor: Oogmaat Systemen BV (NL)
+vendor:
+  name: Oogmaat Systemen BV
+  country: NL
 units: 8
 sites: sluisplein-cameras.csv
-signage: dtpr_sign https://kanaalstad.example/borden/sluisplein
+signage:
+  kind: dtpr_sign
+  url: https://kanaalstad.example/borden/sluisplein
 public_page: https://kanaalstad.example/cameras/sluisplein
 review_on: 2028-03-01
 data:
@@ -40,22 +47,33 @@ data:
       nl: Bewegend beeld van kade en water, zonder herkenbare gezichten of kentekens.
       en: Moving images of quay and water, without recognisable faces or number plates.
     categories: [Picture, CurrentLocation]
-    from: sensor, by government
+    source: sensor
+    collected_by: government
     keeps:
       - {what: {nl: ruw beeld in de camera, en: raw video inside the camera, ar: الفيديو الخام داخل الكاميرا}, identifiability: identifiable, mode: not_retained}
       - {what: {nl: vervaagd beeld, en: blurred video, ar: الفيديو المطموس}, identifiability: de_identified, mode: fixed, duration: 7 days}
       - {what: {nl: kijklog van de meldkamer, en: log of who watched, ar: سجل المشاهدة}, of: logs, identifiability: identifiable, mode: fixed, duration: 1 year}
     special_category: no
     subjects: [Visitor, Citizen, Child]
-    purpose: safety_security - Hulp sturen en een ongeval op of langs het water reconstrueren.
+    purpose:
+      term: safety_security
+      text: Hulp sturen en een ongeval op of langs het water reconstrueren.
     prohibited_uses:
       - {nl: Personen volgen van de ene camera naar de andere., en: Following people from one camera to the next.}
       - {nl: Beeld gebruiken om personeel te beoordelen., en: Judging staff by the video.}
-    legal_basis: official_authority, Gemeentewet art. 151c
+    legal_basis:
+      term: official_authority
+      citation: Gemeentewet art. 151c
     architecture: on_device
     decides: none
     safeguards: [Anonymisation, EncryptionAtRest, HumanOversight, LoggingPolicy]
-    police: conditional, normal_times, statutory_request, legal_obligation, Wetboek van Strafvordering art. 126nda
+    police:
+      mode: conditional
+      circumstances: normal_times
+      authorisation: statutory_request
+      legal_basis:
+        term: legal_obligation
+        citation: Wetboek van Strafvordering art. 126nda
     rights:
       - term: access
         how:
@@ -84,28 +102,64 @@ assessment:
   started: 2025-09-08
   completed: 2026-01-19
   valid_until: 2029-01-18
-  assessor: Bureau Weerwoord Privacyonderzoek BV (NL), external
+  assessor:
+    party:
+      name: Bureau Weerwoord Privacyonderzoek BV
+      role: auditor
+      country: NL
+    independence: external
   lifecycle: all
   criteria:
-    - Het doel kan niet met minder beeld worden bereikt - met
-    - Vervagen gebeurt voordat beeld de camera verlaat - met
-    - Het beeld is na zeven dagen aantoonbaar weg - met
-    - Borden hangen bij alle vijf toegangen - partly
+    - text: Het doel kan niet met minder beeld worden bereikt
+      result: met
+    - text: Vervagen gebeurt voordat beeld de camera verlaat
+      result: met
+    - text: Het beeld is na zeven dagen aantoonbaar weg
+      result: met
+    - text: Borden hangen bij alle vijf toegangen
+      result: partly
   risks:
-    - compromise_of_privacy - een medewerker zoekt een bekende op - 2x4 - kijken kan alleen met z'n tweeën en wordt gelogd - 2
-    - function_creep - beeld wordt voor parkeerboetes gebruikt - 3x3 - verboden gebruik staat in het contract en in deze verklaring - 2
-    - unequal_performance - vervagen mist kinderen in een wandelwagen - 2x3 - test met 400 opnamen per halfjaar, uitslag openbaar - 1
+    - harm: compromise_of_privacy
+      text: een medewerker zoekt een bekende op
+      likelihood: 2
+      severity: 4
+      mitigation: kijken kan alleen met z'n tweeën en wordt gelogd
+      residual: 2
+    - harm: function_creep
+      text: beeld wordt voor parkeerboetes gebruikt
+      likelihood: 3
+      severity: 3
+      mitigation: verboden gebruik staat in het contract en in deze verklaring
+      residual: 2
+    - harm: unequal_performance
+      text: vervagen mist kinderen in een wandelwagen
+      likelihood: 2
+      severity: 3
+      mitigation: test met 400 opnamen per halfjaar, uitslag openbaar
+      residual: 1
   asked:
-    - residents 2025-10-02 - avond in buurthuis De Spuikom
-    - persons_with_disabilities 2025-10-14 - rondgang met de blindengeleidegroep
-    - legal_expert 2025-11-06
-    - municipal_official 2025-11-20
-  no_harm: yes - Wij zagen geen schade die blijft als de maatregelen werken.
+    - group: residents
+      held_on: 2025-10-02
+      how: avond in buurthuis De Spuikom
+    - group: persons_with_disabilities
+      held_on: 2025-10-14
+      how: rondgang met de blindengeleidegroep
+    - group: legal_expert
+      held_on: 2025-11-06
+    - group: municipal_official
+      held_on: 2025-11-20
+  no_harm:
+    claimed: yes
+    text: Wij zagen geen schade die blijft als de maatregelen werken.
   outcome: risks_mitigated
   recommendation: continue_with_conditions
   conditions:
-    - Een bord bij de trap aan de Touwbaan - by 2026-04-01 - met
-    - Vervaagtest elk halfjaar herhalen - by 2026-12-01 - not met
+    - text: Een bord bij de trap aan de Touwbaan
+      due_on: 2026-04-01
+      met: yes
+    - text: Vervaagtest elk halfjaar herhalen
+      due_on: 2026-12-01
+      met: no
   public_summary:
     nl: De camera's maken gezichten en kentekens onherkenbaar voordat het beeld de camera verlaat. Het grootste risico was nieuwsgierigheid van medewerkers; daarom kijken zij met z'n tweeën en blijft een log een jaar bewaard. Bewoners vroegen om een omweg zonder camera. Die is er en staat op de borden.
     en: The cameras make faces and number plates unrecognisable before any image leaves them. The largest risk was curiosity of staff, so two people look together and a log is kept for a year. Residents asked for a way round without cameras. There is one, and the signs show it.

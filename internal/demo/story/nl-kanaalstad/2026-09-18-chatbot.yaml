@@ -7,52 +7,82 @@ summary:
   ar: برنامج محادثة يجيب عن أسئلة التصاريح والنفايات من موقع البلدية.
 type: algorithm_or_ai
 sector: government_services
-status: pilot since 2026-09-14
+status: pilot
+starts_on: 2026-09-14
 space: online
 senses_people: no
 tech: [chatbot]
 capabilities: [ChatbotCapability, QuestionAnswering, MachineTranslation]
 autonomy: human_decides
 impact: low
-purpose: inform - Ook 's avonds en in vier talen antwoord geven.
+purpose: inform
+purpose_text: Ook 's avonds en in vier talen antwoord geven.
 human_oversight: Elke week leest een medewerker honderd gesprekken na; foute antwoorden gaan naar de webredactie.
 accountable: Gemeente Kanaalstad, Klantcontactcentrum
-vendor: Gespreksbalie Software BV (NL)
+vendor:
+  name: Gespreksbalie Software BV
+  country: NL
 data:
   - use: vraagbaak-gesprekken
     name: {nl: Gesprekken met Vraagbaak, en: Ask the city conversations}
     summary: Vraag, antwoord en taal, zonder naam of adres; wie die toch typt, ziet ze vervangen door sterretjes.
     categories: [Communication, Language]
-    from: data_subject, by joint
+    source: data_subject
+    collected_by: joint
     keeps:
-      - gesprek - pseudonymous - 30 days
-      - tellingen per onderwerp - none - 3 years
+      - what: gesprek
+        identifiability: pseudonymous
+        mode: fixed
+        duration: 30 days
+      - what: tellingen per onderwerp
+        identifiability: none
+        mode: fixed
+        duration: 3 years
     special_category: no
     subjects: [Citizen, Visitor]
-    purpose: inform - Een antwoord geven en antwoorden verbeteren.
+    purpose:
+      term: inform
+      text: Een antwoord geven en antwoorden verbeteren.
     prohibited_uses: [Een taalmodel van de leverancier trainen.]
-    legal_basis: public_interest, Wet modernisering elektronisch bestuurlijk verkeer
-    stored: third_party_cloud DE, Gespreksbalie Software BV
+    legal_basis:
+      term: public_interest
+      citation: Wet modernisering elektronisch bestuurlijk verkeer
+    stored:
+      where: third_party_cloud
+      country: DE
+      operator: Gespreksbalie Software BV
     architecture: single_operator
     decides: none
     safeguards: [DataRedaction, EncryptionInTransfer, EncryptionAtRest]
     police: none
     rights:
-      - be_forgotten - De knop "wis dit gesprek" staat onder elk antwoord.
+      - term: be_forgotten
+        how: De knop "wis dit gesprek" staat onder elk antwoord.
       - access
-    refusal: alternative_offered - Bel of kom langs; de wachttijd staat op de website.
+    refusal:
+      consequence: alternative_offered
+      text: Bel of kom langs; de wachttijd staat op de website.
 assessment:
   nickname: vraagbaak-voorscan
   kind: pre_scan
   threshold_only: yes
   completed: 2026-08-20
-  assessor: Gemeente Kanaalstad, Functionaris gegevensbescherming, other_office
+  assessor:
+    party:
+      name: Gemeente Kanaalstad, Functionaris gegevensbescherming
+      role: auditor
+    independence: other_office
   lifecycle: [collection, use, deletion]
   criteria:
-    - Elk antwoord noemt de pagina waar het vandaan komt - met
-    - Het programma zegt dat het een programma is - met
-    - Antwoorden in het Arabisch en Turks zijn even goed als in het Nederlands - partly
+    - text: Elk antwoord noemt de pagina waar het vandaan komt
+      result: met
+    - text: Het programma zegt dat het een programma is
+      result: met
+    - text: Antwoorden in het Arabisch en Turks zijn even goed als in het Nederlands
+      result: partly
   outcome: risks_acceptable
   recommendation: continue_with_conditions
   conditions:
-    - Antwoorden in het Turks en Arabisch laten nalezen door moedertaalsprekers - by 2027-01-31 - not met
+    - text: Antwoorden in het Turks en Arabisch laten nalezen door moedertaalsprekers
+      due_on: 2027-01-31
+      met: no

@@ -13,59 +13,115 @@ tech: [unmanned_aircraft_system, video_camera_infrared]
 capabilities: [RemoteSensing]
 autonomy: human_decides
 impact: moderate
-purpose: safety_security - Een zwakke dijk vinden voordat hij bezwijkt.
+purpose: safety_security
+purpose_text: Een zwakke dijk vinden voordat hij bezwijkt.
 accountable: Waterschap Beneden-Delta
 parties:
-  - operator Dijkzicht Luchtinspectie BV (NL)
-  - funder Gemeente Kanaalstad
+  - role: operator
+    name: Dijkzicht Luchtinspectie BV
+    country: NL
+  - role: funder
+    name: Gemeente Kanaalstad
 units: 1
 sites:
   - label: Spuidijk, vijftig meter aan weerszijden
     mobile: yes
     precision: street
     area:
-      corners: [52.1050 4.5890, 52.1057 4.5884, 52.1124 4.6143, 52.1117 4.6149]
+      corners:
+        - latitude: 52.1050
+          longitude: 4.5890
+        - latitude: 52.1057
+          longitude: 4.5884
+        - latitude: 52.1124
+          longitude: 4.6143
+        - latitude: 52.1117
+          longitude: 4.6149
 data:
   - use: dijkbeelden
     name: {nl: Warmtebeeld van de dijk, en: Thermal images of the dyke}
     summary: Warmtebeeld van het talud. Een wandelaar is een vlek zonder gezicht, maar kan op de plek herkenbaar zijn.
     categories: [Picture, Location]
-    from: sensor, by joint
+    source: sensor
+    collected_by: joint
     keeps:
-      - ruw warmtebeeld - identifiable - 48 hours
-      - kaart van natte plekken - none - 10 years
+      - what: ruw warmtebeeld
+        identifiability: identifiable
+        mode: fixed
+        duration: 48 hours
+      - what: kaart van natte plekken
+        identifiability: none
+        mode: fixed
+        duration: 10 years
     special_category: no
-    purpose: safety_security - Inspectie van de waterkering.
+    purpose:
+      term: safety_security
+      text: Inspectie van de waterkering.
     prohibited_uses: [Zoeken naar mensen of voertuigen, ook op verzoek.]
-    legal_basis: official_authority, Waterschapswet art. 56
-    stored: local NL, Waterschap Beneden-Delta
+    legal_basis:
+      term: official_authority
+      citation: Waterschapswet art. 56
+    stored:
+      where: local
+      country: NL
+      operator: Waterschap Beneden-Delta
     architecture: single_operator
     decides: assistive
     safeguards: [EncryptionAtRest, DataDeletionPolicy]
     police: none
     rights: [access, object, to_notice]
-    refusal: not_possible - Vluchten staan een dag tevoren op de website; het jaagpad aan de overkant blijft buiten beeld.
+    refusal:
+      consequence: not_possible
+      text: Vluchten staan een dag tevoren op de website; het jaagpad aan de overkant blijft buiten beeld.
 assessment:
   nickname: dijkvlieger-pia
   kind: PIA
   started: 2026-07-06
   completed: 2026-11-02
   valid_until: 2029-11-01
-  assessor: Bureau Weerwoord Privacyonderzoek BV (NL), external
+  assessor:
+    party:
+      name: Bureau Weerwoord Privacyonderzoek BV
+      role: auditor
+      country: NL
+    independence: external
   lifecycle: all
   criteria:
-    - Vliegen gebeurt alleen boven de dijk en bij hoogwater - met
-    - Warmtebeeld is scherp genoeg voor de dijk en te grof voor een gezicht - met
-    - Omwonenden weten het een dag tevoren - met
+    - text: Vliegen gebeurt alleen boven de dijk en bij hoogwater
+      result: met
+    - text: Warmtebeeld is scherp genoeg voor de dijk en te grof voor een gezicht
+      result: met
+    - text: Omwonenden weten het een dag tevoren
+      result: met
   risks:
-    - compromise_of_privacy - tuinen aan de dijk komen in beeld - 4x2 - een vast masker boven erven en woonboten - 2
-    - physical_harm - de drone valt - 1x4 - vliegroute over water en leeg talud - 2
-    - function_creep - verzoek om mee te zoeken bij een vermissing - 3x3 - verboden gebruik, en elke vlucht staat in een openbaar logboek - 2
+    - harm: compromise_of_privacy
+      text: tuinen aan de dijk komen in beeld
+      likelihood: 4
+      severity: 2
+      mitigation: een vast masker boven erven en woonboten
+      residual: 2
+    - harm: physical_harm
+      text: de drone valt
+      likelihood: 1
+      severity: 4
+      mitigation: vliegroute over water en leeg talud
+      residual: 2
+    - harm: function_creep
+      text: verzoek om mee te zoeken bij een vermissing
+      likelihood: 3
+      severity: 3
+      mitigation: verboden gebruik, en elke vlucht staat in een openbaar logboek
+      residual: 2
   asked:
-    - residents 2026-09-03 - keukentafelgesprekken op zes woonboten
-    - academic 2026-09-17
-    - public_sector 2026-09-24
-    - persons_with_disabilities 2026-10-01
+    - group: residents
+      held_on: 2026-09-03
+      how: keukentafelgesprekken op zes woonboten
+    - group: academic
+      held_on: 2026-09-17
+    - group: public_sector
+      held_on: 2026-09-24
+    - group: persons_with_disabilities
+      held_on: 2026-10-01
   outcome: risks_mitigated
   recommendation: continue
   public_summary:

@@ -1,5 +1,6 @@
 # A pledge with a number that can be checked.
-pledge: pledge transparency_and_privacy
+pledge: pledge
+target: transparency_and_privacy
 text:
   nl: Bij elke sensor in de openbare ruimte hangt een bord met doel, bewaartermijn en hoe je bezwaar maakt.
   en: Every sensor in public space has a sign with its purpose, how long data are kept and how to object.
@@ -13,4 +14,7 @@ measure:
   target: 100
   actual: 47
   as_of: 2026-10-31
-consequence: city, publication - De kaart toont elke sensor zonder bord in rood.
+consequence:
+  for: city
+  kind: publication
+  text: De kaart toont elke sensor zonder bord in rood.

@@ -5,4 +5,7 @@ language: nl
 country: NL
 accountable: Gemeente Kanaalstad, team Digitale Stad
 contact: digitalestad@kanaalstad.example
-stored: city_cloud NL, Gemeente Kanaalstad
+stored:
+  where: city_cloud
+  country: NL
+  operator: Gemeente Kanaalstad

@@ -5,11 +5,17 @@ names:
   ar: ميناء اللؤلؤ
   en: Mina al-Lulu
 region: middle_east
-population: 438000 (2025)
-location: 23.5902 58.3811
+population:
+  count: 438000
+  year: 2025
+location:
+  latitude: 23.5902
+  longitude: 58.3811
 responsible_roles:
-  - privacy - مسؤول حماية البيانات
-  - cybersecurity - مسؤول أمن المعلومات
+  - scope: privacy
+    title: مسؤول حماية البيانات
+  - scope: cybersecurity
+    title: مسؤول أمن المعلومات
 languages: [ar, en]
 website: https://mina-al-lulu.example
 ---
@@ -22,20 +28,36 @@ summary:
   en: Sixteen cameras watch the boarding gates and the waiting hall.
 type: camera_system
 sector: safety_resilience_infrastructure
-status: in use since 2024-11
+status: in use
+starts_on: 2024-11
 space: public_space
 senses_people: yes
 tech: [video_camera, identifiable_video]
 autonomy: human_decides
 impact: moderate
-purpose: safety_security - تنظيم صعود الركاب ومنع التدافع.
-vendor: Oogmaat Systemen BV (NL)
+purpose: safety_security
+purpose_text: تنظيم صعود الركاب ومنع التدافع.
+vendor:
+  name: Oogmaat Systemen BV
+  country: NL
 units: 16
 sites:
-  - البوابة الأولى - 23.5985 58.3886
-  - البوابة الثانية - 23.5978 58.3890
-  - صالة الانتظار - 23.5971 58.3870
-  - شباك التذاكر - 23.5960 58.3849
+  - label: البوابة الأولى
+    point:
+      latitude: 23.5985
+      longitude: 58.3886
+  - label: البوابة الثانية
+    point:
+      latitude: 23.5978
+      longitude: 58.3890
+  - label: صالة الانتظار
+    point:
+      latitude: 23.5971
+      longitude: 58.3870
+  - label: شباك التذاكر
+    point:
+      latitude: 23.5960
+      longitude: 58.3849
 review_on: 2026-10-18
 data:
   - use: ferry-pier-data
@@ -44,7 +66,8 @@ data:
       en: Pier video
     summary: تسجيلات مرئية بلا صوت.
     categories: [Picture, CurrentLocation]
-    from: sensor, by government
+    source: sensor
+    collected_by: government
     keeps:
       - what:
           ar: تسجيلات الرصيف
@@ -54,24 +77,44 @@ data:
         duration: 14 days
     special_category: no
     purpose: safety_security
-    legal_basis: public_interest, لائحة البيانات البلدية، المادة 5
+    legal_basis:
+      term: public_interest
+      citation: لائحة البيانات البلدية، المادة 5
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
-    police: conditional, normal_times, statutory_request, legal_obligation, لائحة البيانات البلدية، المادة 14
+    police:
+      mode: conditional
+      circumstances: normal_times
+      authorisation: statutory_request
+      legal_basis:
+        term: legal_obligation
+        citation: لائحة البيانات البلدية، المادة 14
     rights: [access, correction, object]
-    refusal: not_possible
+    refusal:
+      consequence: not_possible
 assessment:
   nickname: ferry-pier-pia
   kind: PIA
   completed: 2025-12-14
   valid_until: 2028-12-08
-  assessor: دار المرجان للتدقيق (OM), external
+  assessor:
+    party:
+      name: دار المرجان للتدقيق
+      role: auditor
+      country: OM
+    independence: external
   lifecycle: all
   criteria:
-    - لا يمكن تحقيق الغرض ببيانات أقل - met
-    - يُسجَّل كل اطلاع على البيانات - met
-  asked: [residents 2025-11-09, legal_expert 2025-11-30]
+    - text: لا يمكن تحقيق الغرض ببيانات أقل
+      result: met
+    - text: يُسجَّل كل اطلاع على البيانات
+      result: met
+  asked:
+    - group: residents
+      held_on: 2025-11-09
+    - group: legal_expert
+      held_on: 2025-11-30
   outcome: risks_mitigated
   recommendation: continue
   public_summary:
@@ -87,19 +130,29 @@ summary:
   en: The gate opens when a worker's face matches the picture on the permit.
 type: camera_system
 sector: safety_resilience_infrastructure
-status: in use since 2020-05
+status: in use
+starts_on: 2020-05
 space: public_space
 senses_people: yes
 tech: [video_camera, biometrics]
 capabilities: [FaceRecognition]
 autonomy: human_decides
 impact: high
-purpose: entry - قصر الدخول على حاملي التصاريح.
-vendor: Visagrid Analytics Ltd (GB)
+purpose: entry
+purpose_text: قصر الدخول على حاملي التصاريح.
+vendor:
+  name: Visagrid Analytics Ltd
+  country: GB
 units: 4
 sites:
-  - بوابة الشحن - 23.5950 58.3812
-  - ميناء الصيد - 23.5926 58.3803
+  - label: بوابة الشحن
+    point:
+      latitude: 23.5950
+      longitude: 58.3812
+  - label: ميناء الصيد
+    point:
+      latitude: 23.5926
+      longitude: 58.3803
 review_on: 2026-10-30
 data:
   - use: port-gate-data
@@ -108,7 +161,8 @@ data:
       en: Face templates
     summary: بصمة الوجه ووقت الدخول.
     categories: [Picture, FacialPrint]
-    from: sensor, by government
+    source: sensor
+    collected_by: government
     keeps:
       - what:
           ar: بصمات الوجه
@@ -118,24 +172,44 @@ data:
         duration: 1 year
     special_category: yes
     purpose: entry
-    legal_basis: public_interest, لائحة البيانات البلدية، المادة 5
+    legal_basis:
+      term: public_interest
+      citation: لائحة البيانات البلدية، المادة 5
     architecture: government_central
     decides: assistive
     safeguards: [EncryptionAtRest, LoggingPolicy]
-    police: routine, normal_times, contract, legal_obligation, لائحة البيانات البلدية، المادة 14
+    police:
+      mode: routine
+      circumstances: normal_times
+      authorisation: contract
+      legal_basis:
+        term: legal_obligation
+        citation: لائحة البيانات البلدية، المادة 14
     rights: [access, correction, object]
-    refusal: alternative_offered
+    refusal:
+      consequence: alternative_offered
 assessment:
   nickname: port-gate-pia
   kind: PIA
   completed: 2025-11-05
   valid_until: 2028-10-30
-  assessor: دار المرجان للتدقيق (OM), external
+  assessor:
+    party:
+      name: دار المرجان للتدقيق
+      role: auditor
+      country: OM
+    independence: external
   lifecycle: all
   criteria:
-    - لا يمكن تحقيق الغرض ببيانات أقل - partly
-    - يُسجَّل كل اطلاع على البيانات - met
-  asked: [residents 2025-10-01, legal_expert 2025-10-22]
+    - text: لا يمكن تحقيق الغرض ببيانات أقل
+      result: partly
+    - text: يُسجَّل كل اطلاع على البيانات
+      result: met
+  asked:
+    - group: residents
+      held_on: 2025-10-01
+    - group: legal_expert
+      held_on: 2025-10-22
   outcome: risks_mitigated
   recommendation: continue
   public_summary:
@@ -151,20 +225,33 @@ summary:
   en: Cameras read plates to work out the parking fee.
 type: camera_system
 sector: mobility_delivery
-status: in use since 2020-10
+status: in use
+starts_on: 2020-10
 space: public_space
 senses_people: incidentally
 tech: [identifiable_image]
 capabilities: [licence_plate_recognition]
 autonomy: human_decides
 impact: moderate
-purpose: enforcement - تحصيل رسوم المواقف.
-vendor: Platewarden Inc. (US)
+purpose: enforcement
+purpose_text: تحصيل رسوم المواقف.
+vendor:
+  name: Platewarden Inc.
+  country: US
 units: 10
 sites:
-  - الكورنيش الشرقي - 23.5825 58.3846
-  - سوق السمك - 23.5838 58.3831
-  - القلعة - 23.5842 58.3840
+  - label: الكورنيش الشرقي
+    point:
+      latitude: 23.5825
+      longitude: 58.3846
+  - label: سوق السمك
+    point:
+      latitude: 23.5838
+      longitude: 58.3831
+  - label: القلعة
+    point:
+      latitude: 23.5842
+      longitude: 58.3840
 review_on: 2028-02-06
 data:
   - use: corniche-data
@@ -173,7 +260,8 @@ data:
       en: Parking plates
     summary: رقم اللوحة ووقت الدخول والخروج.
     categories: [VehicalLicenseNumber, Location]
-    from: sensor, by government
+    source: sensor
+    collected_by: government
     keeps:
       - what:
           ar: أرقام اللوحات
@@ -183,14 +271,25 @@ data:
         duration: 30 days
     special_category: no
     purpose: enforcement
-    legal_basis: public_interest, لائحة البيانات البلدية، المادة 5
+    legal_basis:
+      term: public_interest
+      citation: لائحة البيانات البلدية، المادة 5
     architecture: government_central
     decides: assistive
     safeguards: [EncryptionAtRest, LoggingPolicy]
-    police: conditional, normal_times, statutory_request, legal_obligation, لائحة البيانات البلدية، المادة 14
+    police:
+      mode: conditional
+      circumstances: normal_times
+      authorisation: statutory_request
+      legal_basis:
+        term: legal_obligation
+        citation: لائحة البيانات البلدية، المادة 14
     rights: [access, correction, object]
-    refusal: not_possible
-assessment: owed by 2027-02-01
+    refusal:
+      consequence: not_possible
+exemption:
+  ground: not_yet_assessed
+  review_on: 2027-02-01
 ---
 service: shop-licence
 name:
@@ -201,10 +300,16 @@ summary:
   en: Apply for a shop licence, or renew one.
 life_event: business
 sector: government_services
-status: in use since 2019
+status: in use
+starts_on: 2019
 channels:
-  - web https://mina-al-lulu.example/shop-licence - ar, en - WCAG_2_1_AA
-  - counter مبنى البلدية - ar
+  - kind: web
+    url: https://mina-al-lulu.example/shop-licence
+    languages: [ar, en]
+    accessibility: WCAG_2_1_AA
+  - kind: counter
+    place: مبنى البلدية
+    languages: [ar]
 offline_alternative: yes
 identity_needed: yes
 data:
@@ -214,7 +319,8 @@ data:
       en: Licence applications
     summary: اسم المالك ورقمه المدني.
     categories: [Name, OfficialID]
-    from: data_subject, by government
+    source: data_subject
+    collected_by: government
     keeps:
       - what:
           ar: طلبات الرخص
@@ -224,13 +330,16 @@ data:
         duration: 10 years
     special_category: no
     purpose: ServiceProvision
-    legal_basis: public_interest, لائحة البيانات البلدية، المادة 5
+    legal_basis:
+      term: public_interest
+      citation: لائحة البيانات البلدية، المادة 5
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
     police: none
     rights: [access, correction, object]
-    refusal: service_limited
+    refusal:
+      consequence: service_limited
 ---
 deployment: heat
 name:
@@ -241,17 +350,27 @@ summary:
   en: Twenty stations measure heat and humidity.
 type: sensor_network
 sector: environment
-status: in use since 2023-06
+status: in use
+starts_on: 2023-06
 space: public_space
 senses_people: no
 tech: [weather_station]
 impact: low
-purpose: health - إيقاف العمل في الأماكن المكشوفة عند اشتداد الحر.
-vendor: Delta Meetkast BV (NL)
+purpose: health
+purpose_text: إيقاف العمل في الأماكن المكشوفة عند اشتداد الحر.
+vendor:
+  name: Delta Meetkast BV
+  country: NL
 units: 20
 sites:
-  - المنطقة الصناعية - 23.5913 58.3832
-  - حديقة النخيل - 23.5896 58.3864
+  - label: المنطقة الصناعية
+    point:
+      latitude: 23.5913
+      longitude: 58.3832
+  - label: حديقة النخيل
+    point:
+      latitude: 23.5896
+      longitude: 58.3864
 ---
 service: ferry-pass
 name:
@@ -262,10 +381,16 @@ summary:
   en: A monthly pass for people who live on the island.
 life_event: mobility
 sector: mobility_delivery
-status: in use since 2017
+status: in use
+starts_on: 2017
 channels:
-  - web https://mina-al-lulu.example/ferry-pass - ar, en - WCAG_2_1_AA
-  - counter مبنى البلدية - ar
+  - kind: web
+    url: https://mina-al-lulu.example/ferry-pass
+    languages: [ar, en]
+    accessibility: WCAG_2_1_AA
+  - kind: counter
+    place: مبنى البلدية
+    languages: [ar]
 offline_alternative: yes
 identity_needed: yes
 data:
@@ -275,7 +400,8 @@ data:
       en: Pass holders
     summary: الاسم والصورة والعنوان.
     categories: [Name, Picture, PhysicalAddress]
-    from: data_subject, by government
+    source: data_subject
+    collected_by: government
     keeps:
       - what:
           ar: بيانات المشتركين
@@ -285,10 +411,13 @@ data:
         duration: 2 years
     special_category: no
     purpose: ServiceProvision
-    legal_basis: public_interest, لائحة البيانات البلدية، المادة 5
+    legal_basis:
+      term: public_interest
+      citation: لائحة البيانات البلدية، المادة 5
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
     police: none
     rights: [access, correction, object]
-    refusal: service_limited
+    refusal:
+      consequence: service_limited

@@ -7,20 +7,33 @@ summary:
   en: Sensors count phones at the entrances to the old souq.
 type: sensor_network
 sector: city_management
-status: in use since 2026-04-17
+status: in use
+starts_on: 2026-04-17
 space: public_space
 senses_people: yes
 tech: [identifiable_wifi_sensor]
 capabilities: [wifi_tracking, crowd_counting]
 autonomy: human_decides
 impact: moderate
-purpose: planning_decision_making - تحديد ساعات العمل والتنظيف.
-vendor: Stroomtel BV (BE)
+purpose: planning_decision_making
+purpose_text: تحديد ساعات العمل والتنظيف.
+vendor:
+  name: Stroomtel BV
+  country: BE
 units: 14
 sites:
-  - باب البحر - 23.5866 58.3807
-  - سوق الذهب - 23.5867 58.3761
-  - سوق البخور - 23.5878 58.3786
+  - label: باب البحر
+    point:
+      latitude: 23.5866
+      longitude: 58.3807
+  - label: سوق الذهب
+    point:
+      latitude: 23.5867
+      longitude: 58.3761
+  - label: سوق البخور
+    point:
+      latitude: 23.5878
+      longitude: 58.3786
 review_on: 2028-04-16
 data:
   - use: souq-data
@@ -29,7 +42,8 @@ data:
       en: Phone identifiers
     summary: عناوين الأجهزة بعد ترميزها.
     categories: [MACAddress, Location]
-    from: sensor, by government
+    source: sensor
+    collected_by: government
     keeps:
       - what:
           ar: معرّفات الهواتف
@@ -39,14 +53,19 @@ data:
         duration: 7 days
     special_category: no
     purpose: planning_decision_making
-    legal_basis: public_interest, لائحة البيانات البلدية، المادة 5
+    legal_basis:
+      term: public_interest
+      citation: لائحة البيانات البلدية، المادة 5
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
     police: none
     rights: [access, correction, object]
-    refusal: not_possible
-assessment: owed by 2027-01-15
+    refusal:
+      consequence: not_possible
+exemption:
+  ground: not_yet_assessed
+  review_on: 2027-01-15
 ---
 deployment: wadi-drones
 name:
@@ -57,17 +76,24 @@ summary:
   en: Two drones look for stranded people when the wadis flood.
 type: robot_or_drone
 sector: safety_resilience_infrastructure
-status: in use since 2026-04-17
+status: in use
+starts_on: 2026-04-17
 space: public_space
 senses_people: incidentally
 tech: [unmanned_aircraft_system, video_camera]
 autonomy: human_decides
 impact: moderate
-purpose: fire_emergency - توجيه فرق الإنقاذ.
-vendor: Ternflug Robotik GmbH (DE)
+purpose: fire_emergency
+purpose_text: توجيه فرق الإنقاذ.
+vendor:
+  name: Ternflug Robotik GmbH
+  country: DE
 units: 2
 sites:
-  - مركز الدفاع المدني - 23.5883 58.3814
+  - label: مركز الدفاع المدني
+    point:
+      latitude: 23.5883
+      longitude: 58.3814
 review_on: 2028-04-16
 data:
   - use: wadi-drones-data
@@ -76,7 +102,8 @@ data:
       en: Aerial video
     summary: صور لمجرى الوادي والمعابر.
     categories: [Picture, Location]
-    from: sensor, by government
+    source: sensor
+    collected_by: government
     keeps:
       - what:
           ar: الصور الجوية
@@ -86,24 +113,44 @@ data:
         duration: 30 days
     special_category: no
     purpose: fire_emergency
-    legal_basis: public_interest, لائحة البيانات البلدية، المادة 5
+    legal_basis:
+      term: public_interest
+      citation: لائحة البيانات البلدية، المادة 5
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
-    police: conditional, normal_times, court_order, legal_obligation, لائحة البيانات البلدية، المادة 14
+    police:
+      mode: conditional
+      circumstances: normal_times
+      authorisation: court_order
+      legal_basis:
+        term: legal_obligation
+        citation: لائحة البيانات البلدية، المادة 14
     rights: [access, correction, object]
-    refusal: not_possible
+    refusal:
+      consequence: not_possible
 assessment:
   nickname: wadi-drones-pia
   kind: PIA
   completed: 2026-03-19
   valid_until: 2029-03-13
-  assessor: دار المرجان للتدقيق (OM), external
+  assessor:
+    party:
+      name: دار المرجان للتدقيق
+      role: auditor
+      country: OM
+    independence: external
   lifecycle: all
   criteria:
-    - لا يمكن تحقيق الغرض ببيانات أقل - met
-    - يُسجَّل كل اطلاع على البيانات - met
-  asked: [residents 2026-02-12, legal_expert 2026-03-05]
+    - text: لا يمكن تحقيق الغرض ببيانات أقل
+      result: met
+    - text: يُسجَّل كل اطلاع على البيانات
+      result: met
+  asked:
+    - group: residents
+      held_on: 2026-02-12
+    - group: legal_expert
+      held_on: 2026-03-05
   outcome: risks_mitigated
   recommendation: continue
   public_summary:

@@ -5,4 +5,7 @@ language: ar
 country: OM
 accountable: بلدية ميناء اللؤلؤ
 contact: data@mina-al-lulu.example
-stored: city_cloud OM, بلدية ميناء اللؤلؤ
+stored:
+  where: city_cloud
+  country: OM
+  operator: بلدية ميناء اللؤلؤ

@@ -5,10 +5,15 @@ names:
   sw: Bandari Mpya
   en: Bandari Mpya
 region: africa
-population: 326000 (2025)
-location: -6.4521 38.8903
+population:
+  count: 326000
+  year: 2025
+location:
+  latitude: "-6.4521"
+  longitude: 38.8903
 responsible_roles:
-  - privacy - Afisa wa ulinzi wa taarifa
+  - scope: privacy
+    title: Afisa wa ulinzi wa taarifa
 languages: [sw, en]
 website: https://bandari-mpya.example
 ---
@@ -25,18 +30,31 @@ summary:
   en: 26 gauges show how much water is in the public tanks.
 type: sensor_network
 sector: environment
-status: in use since 2023-09
+status: in use
+starts_on: 2023-09
 space: public_space
 senses_people: no
 tech: [ultrasonic_level_sensor]
 impact: low
-purpose: water_efficiency - Kujaza matangi kabla maji hayajaisha.
-vendor: Delta Meetkast BV (NL)
+purpose: water_efficiency
+purpose_text: Kujaza matangi kabla maji hayajaisha.
+vendor:
+  name: Delta Meetkast BV
+  country: NL
 units: 26
 sites:
-  - Soko Kuu - -6.4472 38.8938
-  - Mji Mkongwe - -6.4453 38.8963
-  - Kituo cha mabasi - -6.4468 38.8979
+  - label: Soko Kuu
+    point:
+      latitude: "-6.4472"
+      longitude: 38.8938
+  - label: Mji Mkongwe
+    point:
+      latitude: "-6.4453"
+      longitude: 38.8963
+  - label: Kituo cha mabasi
+    point:
+      latitude: "-6.4468"
+      longitude: 38.8979
 ---
 service: market-stall
 name:
@@ -47,10 +65,16 @@ summary:
   en: Apply for a permit and pay by phone.
 life_event: business
 sector: government_services
-status: in use since 2019
+status: in use
+starts_on: 2019
 channels:
-  - web https://bandari-mpya.example/market-stall - sw, en - WCAG_2_1_AA
-  - counter Ofisi ya Halmashauri - sw
+  - kind: web
+    url: https://bandari-mpya.example/market-stall
+    languages: [sw, en]
+    accessibility: WCAG_2_1_AA
+  - kind: counter
+    place: Ofisi ya Halmashauri
+    languages: [sw]
 offline_alternative: yes
 identity_needed: yes
 data:
@@ -60,7 +84,8 @@ data:
       en: Traders' details
     summary: Jina na namba ya simu.
     categories: [Name, TelephoneNumber]
-    from: data_subject, by government
+    source: data_subject
+    collected_by: government
     keeps:
       - what:
           sw: taarifa za wafanyabiashara
@@ -70,19 +95,25 @@ data:
         duration: 5 years
     special_category: no
     purpose: ServiceProvision
-    legal_basis: public_interest, Sheria ndogo ya masoko, kifungu cha 8
+    legal_basis:
+      term: public_interest
+      citation: Sheria ndogo ya masoko, kifungu cha 8
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
     police: none
     rights: [access, correction, object]
-    refusal: service_limited
+    refusal:
+      consequence: service_limited
 ---
-pledge: adopt_policy privacy_impact_assessment
+pledge: adopt_policy
+target: privacy_impact_assessment
 nickname: assess-first
 text:
   sw: Tutatathmini kila mfumo mpya kabla ya kuutumia.
   en: We will assess every new system before we use it.
 state: planned
 due: 2027-07-01
-consequence: city, publication
+consequence:
+  for: city
+  kind: publication

@@ -5,4 +5,7 @@ language: sw
 country: TZ
 accountable: Halmashauri ya Bandari Mpya
 contact: data@bandari-mpya.example
-stored: city_cloud TZ, Halmashauri ya Bandari Mpya
+stored:
+  where: city_cloud
+  country: TZ
+  operator: Halmashauri ya Bandari Mpya

@@ -4,7 +4,8 @@ membership: full
 names: Secretariat of the Alliance of Invented Cities
 region: europe
 responsible_roles:
-  - privacy - Keeper of the register
+  - scope: privacy
+    title: Keeper of the register
 languages: [en]
 website: https://secretariat.example
 attachments: [verifier.html]

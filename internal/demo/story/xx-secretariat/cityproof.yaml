@@ -5,4 +5,7 @@ language: en
 country: CH
 accountable: Secretariat of the Alliance of Invented Cities
 contact: data@secretariat.example
-stored: city_cloud CH, Secretariat of the Alliance of Invented Cities
+stored:
+  where: city_cloud
+  country: CH
+  operator: Secretariat of the Alliance of Invented Cities

@@ -3,27 +3,37 @@ name: Flood evacuation map
 summary: During the flood emergency, mobile networks report which phones are still in evacuated areas.
 type: data_platform
 sector: safety_resilience_infrastructure
-status: in use since 2026-06-12
+status: in use
+starts_on: 2026-06-12
 space: none
 senses_people: no
 tech: [cellular]
 capabilities: [mobile_phone_tracking]
 autonomy: human_decides
 impact: high
-purpose: fire_emergency - Find people who were left behind.
-vendor: Karoo Signal (Pty) Ltd (ZA)
+purpose: fire_emergency
+purpose_text: Find people who were left behind.
+vendor:
+  name: Karoo Signal (Pty) Ltd
+  country: ZA
 review_on: 2028-06-11
 data:
   - use: flood-phones-data
     name: Phone locations
     summary: Number and nearest mast, every 15 minutes.
     categories: [Location, movement_pattern]
-    from: controller_records, by government
+    source: controller_records
+    collected_by: government
     keeps:
-      - phone locations - identifiable - 90 days
+      - what: phone locations
+        identifiability: identifiable
+        mode: fixed
+        duration: 90 days
     special_category: no
     purpose: fire_emergency
-    legal_basis: public_interest, Public Safety By-law s. 9
+    legal_basis:
+      term: public_interest
+      citation: Public Safety By-law s. 9
     architecture: government_central
     decides: none
     safeguards: [EncryptionAtRest, LoggingPolicy]
@@ -32,21 +42,35 @@ data:
       levels: [law_enforcement, national]
       circumstances: crisis_only
       authorisation: statutory_request
-      legal_basis: legal_obligation, Disaster Management By-law s. 27
+      legal_basis:
+        term: legal_obligation
+        citation: Disaster Management By-law s. 27
       crisis_ends_on: 2026-09-12
     rights: [access, correction, object]
-    refusal: not_possible
+    refusal:
+      consequence: not_possible
 assessment:
   nickname: flood-phones-pia
   kind: PIA
   completed: 2026-04-28
   valid_until: 2029-04-22
-  assessor: Ndlovu Marais Advisory (ZA), external
+  assessor:
+    party:
+      name: Ndlovu Marais Advisory
+      role: auditor
+      country: ZA
+    independence: external
   lifecycle: all
   criteria:
-    - The need is shown with figures - met
-    - Only named staff have access - met
-  asked: [residents 2026-03-24, legal_expert 2026-04-14]
+    - text: The need is shown with figures
+      result: met
+    - text: Only named staff have access
+      result: met
+  asked:
+    - group: residents
+      held_on: 2026-03-24
+    - group: legal_expert
+      held_on: 2026-04-14
   outcome: risks_mitigated
   recommendation: continue
   public_summary: The map is justified for the emergency only. Police access must end with it.

@@ -3,20 +3,33 @@ name: Bus terminus face search
 summary: Twelve cameras compare faces at the terminus with pictures of wanted and missing people.
 type: camera_system
 sector: safety_resilience_infrastructure
-status: in use since 2026-08-07
+status: in use
+starts_on: 2026-08-07
 space: public_space
 senses_people: yes
 tech: [video_camera, biometrics]
 capabilities: [FaceRecognition]
 autonomy: human_decides
 impact: high
-purpose: safety_security - Find wanted and missing people.
-vendor: Visagrid Analytics Ltd (GB)
+purpose: safety_security
+purpose_text: Find wanted and missing people.
+vendor:
+  name: Visagrid Analytics Ltd
+  country: GB
 units: 12
 sites:
-  - Terminus hall - -33.9186 25.5665
-  - Platform A - -33.9158 25.5703
-  - Platform D - -33.9168 25.5698
+  - label: Terminus hall
+    point:
+      latitude: "-33.9186"
+      longitude: 25.5665
+  - label: Platform A
+    point:
+      latitude: "-33.9158"
+      longitude: 25.5703
+  - label: Platform D
+    point:
+      latitude: "-33.9168"
+      longitude: 25.5698
 withheld: {field_path: deployment.sites, reason: security, review_on: 2026-11-12}
 review_on: 2028-08-06
 data:
@@ -24,16 +37,31 @@ data:
     name: Face pictures
     summary: A picture and a template of everybody who passes.
     categories: [Picture, FacialPrint]
-    from: sensor, by government
+    source: sensor
+    collected_by: government
     keeps:
-      - face pictures - identifiable - 14 days
+      - what: face pictures
+        identifiability: identifiable
+        mode: fixed
+        duration: 14 days
     special_category: yes
     purpose: safety_security
-    legal_basis: public_interest, Public Safety By-law s. 9
+    legal_basis:
+      term: public_interest
+      citation: Public Safety By-law s. 9
     architecture: government_central
     decides: assistive
     safeguards: [EncryptionAtRest, LoggingPolicy]
-    police: routine, normal_times, contract, legal_obligation, Disaster Management By-law s. 27
+    police:
+      mode: routine
+      circumstances: normal_times
+      authorisation: contract
+      legal_basis:
+        term: legal_obligation
+        citation: Disaster Management By-law s. 27
     rights: [access, correction, object]
-    refusal: not_possible
-assessment: owed by 2026-11-02
+    refusal:
+      consequence: not_possible
+exemption:
+  ground: not_yet_assessed
+  review_on: 2026-11-02

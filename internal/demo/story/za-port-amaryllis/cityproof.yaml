@@ -5,4 +5,7 @@ language: en
 country: ZA
 accountable: Port Amaryllis Municipality
 contact: data@port-amaryllis.example
-stored: city_cloud ZA, Port Amaryllis Municipality
+stored:
+  where: city_cloud
+  country: ZA
+  operator: Port Amaryllis Municipality

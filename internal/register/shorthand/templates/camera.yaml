@@ -9,8 +9,10 @@ summary: ?  # e.g. Twelve fixed cameras. Faces are blurred inside the camera.
 type: camera_system
 # list: cityproof codes … ; for the sector: mobility_delivery, safety_resilience_infrastructure, city_management, …
 sector: ?  # e.g. safety_resilience_infrastructure
-# planned, procurement, development, pilot, in use, suspended, retired; since when (2026-12-14, 2026-12, 2026 or unknown)
-status: ?  # e.g. in use since 2026-12-14
+# planned, procurement, development, pilot, in_use, suspended, retired
+status: ?  # e.g. in_use
+# Since when: 2026-12-14, 2026-12 or 2026; or write start_unknown: yes
+starts_on: ?  # e.g. 2026-12-14
 # public_space, public_building, private_space
 space: ?  # e.g. public_space
 senses_people: yes
@@ -20,17 +22,18 @@ tech: ?  # e.g. [video_camera, de_identified_video]
 # capabilities: [ObjectDetection]
 # high, moderate, low, not_assessed
 impact: ?  # e.g. moderate
-# CODE - what for; list: cityproof codes purpose
-purpose: ?  # e.g. safety_security - Looking back after an incident
-# Who made it or runs it: NAME (COUNTRY CODE)
-# vendor: Clear Systems Ltd (IE)
+# What it is for; list: cityproof codes purpose
+purpose: ?  # e.g. safety_security
+purpose_text: ?  # e.g. Looking back after an incident
+# Who made it or runs it
+# vendor: {name: Clear Systems Ltd, country: IE}
 # units: 12
-# Places: a file with camera_id, location, longitude, latitude; or LABEL - LATITUDE LONGITUDE
+# Places: a file with camera_id, location, longitude, latitude; or a list of {label: …, point: {latitude: …, longitude: …}}
 # sites: cameras.csv
-# AMOUNT CURRENCY, then per year, per month or in total
-# budget: 120000 EUR per year
+# The period is per_year, per_month or in_total
+# budget: {amount: 120000, currency: EUR, period: per_year}
 {{- if not .Accountable}}
-# The body that answers for it: NAME (COUNTRY CODE)
+# The body that answers for it
 accountable: ?  # e.g. City of Kanaalstad, public space department
 {{- end}}
 {{- if not .Contact}}
@@ -43,24 +46,52 @@ data:
     summary: ?  # e.g. Pictures of the square, faces blurred before they are stored.
     # list: cityproof codes data
     categories: [Picture]
-    from: sensor, by government
-    # WHAT - none|de_identified|pseudonymous|identifiable - none|28 days|until EVENT|indeterminate|endless
-    keeps: ?  # e.g. [raw image - identifiable - none, blurred video - de_identified - 28 days]
+    source: sensor
+    collected_by: government
+    # What is kept, and how long. Identifiability: none, de_identified, pseudonymous, identifiable
+    # Mode: not_retained, fixed (with duration), until_date (with until), until_event (with event), indeterminate, endless
+    keeps:
+      - what: ?  # e.g. raw image
+        identifiability: ?  # e.g. identifiable
+        mode: ?  # e.g. not_retained
+      - what: ?  # e.g. blurred video
+        identifiability: ?  # e.g. de_identified
+        mode: ?  # e.g. fixed
+        duration: ?  # e.g. 28 days
     special_category: no
-    purpose: ?  # e.g. safety_security - Looking back after an incident
-    # list: cityproof codes legal_basis; then the law
-    legal_basis: ?  # e.g. official_authority, Municipalities Act art. 151c
+    purpose:
+      term: ?  # e.g. safety_security
+      text: ?  # e.g. Looking back after an incident
+    # list: cityproof codes legal_basis
+    legal_basis:
+      term: ?  # e.g. official_authority
+      citation: ?  # e.g. Municipalities Act art. 151c
     # decentralised_multi_operator, single_operator, government_central, on_device
     architecture: ?  # e.g. on_device
 {{- if not .Stored}}
-    # local, city_cloud, third_party_cloud, shared_governance; and the country
-    stored: ?  # e.g. city_cloud NL
+    stored:
+      # local, city_cloud, third_party_cloud, shared_governance
+      where: ?  # e.g. city_cloud
+      country: ?  # e.g. NL
 {{- end}}
     decides: none
-    # none, or MODE, CIRCUMSTANCES, AUTHORISATION, LEGAL BASIS, LAW
-    police: ?  # e.g. conditional, normal_times, statutory_request, legal_obligation, Code of Criminal Procedure art. 126nda
+    # If the police get nothing, write only police: none
+    police:
+      # conditional, routine
+      mode: ?  # e.g. conditional
+      # crisis_only, normal_times, both
+      circumstances: ?  # e.g. normal_times
+      # court_order, statutory_request, contract, none
+      authorisation: ?  # e.g. statutory_request
+      legal_basis:
+        term: ?  # e.g. legal_obligation
+        citation: ?  # e.g. Code of Criminal Procedure art. 126nda
     rights: [access, correction, object]
     # How somebody avoids the cameras: none, not_possible, alternative_offered, service_limited, service_denied, penalty
-    refusal: ?  # e.g. not_possible - The square can be avoided by Church Street, 80 m, which has no camera.
-# An assessment that is done has a document of its own (assessment: NICKNAME), or stands here.
-assessment: ?  # e.g. owed by 2027-02-01
+    refusal:
+      consequence: ?  # e.g. not_possible
+      text: ?  # e.g. The square can be avoided by Church Street, 80 m, which has no camera.
+# By when the assessment is owed. If it is done, write assessment: NICKNAME instead; see cityproof new assessment
+exemption:
+  ground: not_yet_assessed
+  review_on: ?  # e.g. 2027-02-01

@@ -7,27 +7,54 @@ name: ?  # e.g. Blurred pictures of Market Square
 summary: ?  # e.g. Pictures of the square, faces blurred before they are stored.
 # list: cityproof codes data
 categories: ?  # e.g. [Picture]
-# data_subject, sensor, controller_records, third_party, public_source, data_broker; then who collects
-from: ?  # e.g. sensor, by government
-# WHAT - none|de_identified|pseudonymous|identifiable - none|28 days|until EVENT|indeterminate|endless
-keeps: ?  # e.g. [raw image - identifiable - none, blurred video - de_identified - 28 days]
+# data_subject, sensor, controller_records, third_party, public_source, data_broker
+source: ?  # e.g. sensor
+# government, company, joint, citizen, other_government
+collected_by: ?  # e.g. government
+# What is kept, and how long. Identifiability: none, de_identified, pseudonymous, identifiable
+# Mode: not_retained, fixed (with duration), until_date (with until), until_event (with event), indeterminate, endless
+keeps:
+  - what: ?  # e.g. raw image
+    identifiability: ?  # e.g. identifiable
+    mode: ?  # e.g. not_retained
+  - what: ?  # e.g. blurred video
+    identifiability: ?  # e.g. de_identified
+    mode: ?  # e.g. fixed
+    duration: ?  # e.g. 28 days
 special_category: ?  # e.g. no
-purpose: ?  # e.g. safety_security - Looking back after an incident
-# list: cityproof codes legal_basis; then the law
-legal_basis: ?  # e.g. official_authority, Municipalities Act art. 151c
+purpose:
+  term: ?  # e.g. safety_security
+  text: ?  # e.g. Looking back after an incident
+# list: cityproof codes legal_basis
+legal_basis:
+  term: ?  # e.g. official_authority
+  citation: ?  # e.g. Municipalities Act art. 151c
 # decentralised_multi_operator, single_operator, government_central, on_device
 architecture: ?  # e.g. on_device
 {{- if not .Stored}}
-# local, city_cloud, third_party_cloud, shared_governance; and the country
-stored: ?  # e.g. city_cloud NL
+stored:
+  # local, city_cloud, third_party_cloud, shared_governance
+  where: ?  # e.g. city_cloud
+  country: ?  # e.g. NL
 {{- end}}
 # How far a machine decides: none, assistive, partial, full
 decides: ?  # e.g. none
-# none, or MODE, CIRCUMSTANCES, AUTHORISATION, LEGAL BASIS, LAW
-police: ?  # e.g. conditional, normal_times, statutory_request, legal_obligation, Code of Criminal Procedure art. 126nda
+# If the police get nothing, write only police: none
+police:
+  # conditional, routine
+  mode: ?  # e.g. conditional
+  # crisis_only, normal_times, both
+  circumstances: ?  # e.g. normal_times
+  # court_order, statutory_request, contract, none
+  authorisation: ?  # e.g. statutory_request
+  legal_basis:
+    term: ?  # e.g. legal_obligation
+    citation: ?  # e.g. Code of Criminal Procedure art. 126nda
 rights: ?  # e.g. [access, correction, object]
 # What happens to a person who refuses: none, not_possible, alternative_offered, service_limited, service_denied, penalty
-refusal: ?  # e.g. not_possible - The square can be avoided by Church Street, 80 m, which has no camera.
+refusal:
+  consequence: ?  # e.g. not_possible
+  text: ?  # e.g. The square can be avoided by Church Street, 80 m, which has no camera.
 {{- if not .Contact}}
 # A mailbox or telephone number of a role, never of a person
 contact: ?  # e.g. privacy@kanaalstad.example

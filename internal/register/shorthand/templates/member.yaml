@@ -11,12 +11,17 @@ kind: ?  # e.g. local_government
 # Two capital letters of ISO 3166-1
 country: ?  # e.g. NL
 {{- end}}
-# COUNT (YEAR)
-population: ?  # e.g. 74200 (2025)
+population:
+  count: ?  # e.g. 74200
+  year: ?  # e.g. 2025
 # Languages of its residents and of what it publishes
 languages: ?  # e.g. [nl, en]
-# SCOPE - TITLE; scopes: cybersecurity, privacy, smart_city, accessibility, open_data, other. Titles, never names
-roles: ?  # e.g. [cybersecurity - Chief information security officer, privacy - Data protection officer]
+# Scopes: cybersecurity, privacy, smart_city, accessibility, open_data, other. Titles, never names
+roles:
+  - scope: cybersecurity
+    title: ?  # e.g. Chief information security officer
+  - scope: privacy
+    title: ?  # e.g. Data protection officer
 {{- if not .Contact}}
 # A mailbox of a role
 contact: ?  # e.g. info@kanaalstad.example
@@ -25,4 +30,4 @@ contact: ?  # e.g. info@kanaalstad.example
 # website: https://kanaalstad.example
 # region: western-europe
 # groups: [wego]
-# location: 52.3701 4.9001
+# location: {latitude: 52.3701, longitude: 4.9001}

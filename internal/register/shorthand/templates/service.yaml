@@ -9,10 +9,20 @@ summary: ?  # e.g. Register a child within three days.
 # birth, marriage, death, moving, education, work, business, health, elderly_care, disability, housing, mobility, tax, …
 life_event: ?  # e.g. birth
 sector: ?  # e.g. civil_status
-# planned, procurement, development, pilot, in use, suspended, retired; since when
-status: ?  # e.g. in use since 2019-01
-# KIND PLACE-OR-URL - LANGUAGES - ACCESSIBILITY; kinds: web, app, phone, counter, kiosk, post, virtual_world
-channels: ?  # e.g. [web https://kanaalstad.example/birth - nl - WCAG_2_2_AA, counter Town hall - nl]
+# planned, procurement, development, pilot, in_use, suspended, retired
+status: ?  # e.g. in_use
+# Since when: 2026-12-14, 2026-12 or 2026
+starts_on: ?  # e.g. 2019-01
+# Kinds: web, app, phone, counter, kiosk, post, virtual_world
+channels:
+  - kind: ?  # e.g. web
+    url: ?  # e.g. https://kanaalstad.example/birth
+    languages: ?  # e.g. [nl, en]
+    # wcag_2_1_aa, wcag_2_2_aa, en_301_549, unknown
+    accessibility: ?  # e.g. wcag_2_2_aa
+  - kind: ?  # e.g. counter
+    place: ?  # e.g. Town hall
+    languages: ?  # e.g. [nl]
 # Whether it can be had without a computer or telephone
 offline_alternative: ?  # e.g. yes
 # Whether people have to say who they are; then add data: with the data uses
@@ -20,7 +30,7 @@ identity_needed: ?  # e.g. no
 # data: [civil-records]
 # fee: Free of charge
 {{- if not .Accountable}}
-# The body that provides it: NAME (COUNTRY CODE)
+# The body that provides it
 competent_body: ?  # e.g. City of Kanaalstad, civil affairs
 {{- end}}
 {{- if not .Contact}}

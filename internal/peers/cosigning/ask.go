@@ -82,7 +82,7 @@ func (c *Collector) askOnce(ctx context.Context, w Witness, h shown) (checkpoint
 func (c *Collector) ask(ctx context.Context, w Witness, h shown) (sig checkpoint.Signature, at uint64, err error) {
 	where := place{w.URL, h.Origin}
 	old := min(c.size(where), h.Size)
-	for range maxAsked {
+	for try := range maxAsked {
 		r := witness.Request{Old: old, Note: h.Note}
 		if h.Held != nil {
 			r.Note = h.Held
@@ -91,7 +91,9 @@ func (c *Collector) ask(ctx context.Context, w Witness, h shown) (sig checkpoint
 		if h.Prover == nil {
 			path = "/confirm-checkpoint"
 		} else if old > 0 && old < h.Size {
-			if r.Proof, err = h.Prover.ConsistencyProof(ctx, old, h.Size); err != nil {
+			if r.Proof, err = h.Prover.ConsistencyProof(ctx, old, h.Size); err != nil && try == 0 {
+				r.Old, r.Proof = 0, nil // The witness may have moved on. Its answer says where it stands.
+			} else if err != nil {
 				return sig, 0, fmt.Errorf("proving size %d from %d: %w", h.Size, old, err)
 			}
 		}

@@ -478,3 +478,25 @@ func BenchmarkFinal(b *testing.B) {
 	b.ReportMetric(float64(took[len(took)/2].Microseconds())/1000, "p50-ms")
 	b.ReportMetric(float64(took[len(took)*99/100].Microseconds())/1000, "p99-ms")
 }
+
+// behind is a copy of a log that lacks its newest entries.
+type behind struct{}
+
+func (behind) ConsistencyProof(context.Context, uint64, uint64) ([]proof.Hash, error) {
+	return nil, io.ErrUnexpectedEOF
+}
+
+func TestCopyThatIsBehindLearnsTheFinalHead(t *testing.T) {
+	c := newCity(t, 4)
+	stale, own := cosigning.New(nil, time.Minute), cosigning.New(nil, time.Minute)
+	all := func(col *cosigning.Collector, size uint64, p cosigning.Prover) {
+		t.Helper()
+		r, err := col.Collect(t.Context(), c.witnesses, 4, cosigning.Head{Note: c.note(c.log, c.history, size), Prover: p})
+		if err != nil || r.Signed != 4 {
+			t.Fatalf("size %d: %v, %v", size, err, r.Missing)
+		}
+	}
+	all(stale, 2, c)
+	all(own, 9, c)
+	all(stale, 9, behind{})
+}

@@ -120,8 +120,9 @@ func (m *Mirror) finalSize(ctx context.Context, origin string, log *mirrorstore.
 	if !ok || known.Final == nil {
 		return 0
 	}
-	head, err := known.Final(ctx)
-	if err != nil {
+	note, err := known.Final(ctx)
+	head, unreadable := checkpoint.Unverified(note)
+	if err != nil || unreadable != nil {
 		return 0
 	}
 	shared, _ := m.compare(ctx, log, known, head) // A copy that is behind must still obey the notices that it has.

@@ -75,6 +75,7 @@ type follower struct {
 	judge  *judge
 	cuts   uint64 // see mirrorstore.Log.Rekey
 	bounds *bounds
+	polled bool // see Mirror.bring
 	src    limited
 
 	whole bool // skip to the next source if this one lacks a file
@@ -192,11 +193,16 @@ func (f *follower) prove(ctx context.Context, size uint64, entries [][]byte) err
 
 var errNotThere = errors.New("its entries do not lead to the head that the log signed")
 
-// fetchInTurn lets only one fetch of a log be large. Further ones at the same time get a small budget instead of
-// waiting, because the first may be stuck at a slow source.
+// fetchInTurn lets only one request's fetch of a log be large. Further ones at the same time get a small budget instead of
+// waiting, because the first may be stuck at a slow source. This node's own polls have a turn that no request can take.
 func (f *follower) fetchInTurn(ctx context.Context, size uint64) ([]read, error) {
-	if _, busy := f.bounds.fetching.LoadOrStore(f.head.Origin, true); !busy {
-		defer f.bounds.fetching.Delete(f.head.Origin)
+	type turn struct {
+		origin string
+		polled bool
+	}
+	mine := turn{f.head.Origin, f.polled}
+	if _, busy := f.bounds.fetching.LoadOrStore(mine, true); !busy {
+		defer f.bounds.fetching.Delete(mine)
 		return f.fetch(ctx, size)
 	}
 	small, cancel := withBudget(ctx, maxChunkBytes/8)

@@ -34,7 +34,8 @@ func (m *Mirror) reachBase(ctx context.Context, f follower, signed tree) error {
 		}
 	}
 	if final, ok := m.final.Load(f.head.Origin); ok {
-		bases = append(bases, final.(tree))
+		c, _ := checkpoint.Unverified(final.([]byte)) // dropBranch has parsed it.
+		bases = append(bases, treeOf(c))
 	}
 	for _, base := range bases {
 		if held, _ := f.log.Head(); held >= base.size {
@@ -49,6 +50,17 @@ func (m *Mirror) reachBase(ctx context.Context, f follower, signed tree) error {
 	return nil
 }
 
+// unsigned reports whether a copy has entries that this mirror has not signed.
+func (m *Mirror) unsigned(origin string) bool {
+	log, err := m.opts.Store.Find(sha256.Sum256([]byte(origin)))
+	if err != nil || log == nil {
+		return false
+	}
+	held, _ := log.Head()
+	signed, _, err := m.cosigned(origin)
+	return err == nil && held > signed
+}
+
 // dropBranch drops the entries that this mirror has not signed, if a final head contradicts them. A log can serve half
 // of a second history, which proves nothing against it but keeps the true one out of the copy.
 func (m *Mirror) dropBranch(ctx context.Context, origin string, known Log) error {
@@ -56,24 +68,46 @@ func (m *Mirror) dropBranch(ctx context.Context, origin string, known Log) error
 	if err != nil || log == nil || known.Final == nil {
 		return err
 	}
-	held, _ := log.Head()
-	if signed, _, err := m.cosigned(origin); err != nil || held <= signed {
+	cuts := log.Cuts()
+	note, err := known.Final(ctx)
+	if err != nil {
 		return err
 	}
-	final, err := known.Final(ctx)
+	final, err := checkpoint.Unverified(note)
 	if err != nil {
 		return err
 	}
 	if _, contradicts := m.compare(ctx, log, known, final); !contradicts {
 		return nil
 	}
-	signed, _, err := m.cosigned(origin) // The comparison may have taken long.
-	if err != nil {
-		return err
-	}
 	m.opts.Logger.Warn("a log served entries that its final head contradicts", slog.String("log", origin))
-	m.final.Store(origin, treeOf(final))
-	return log.Cut(ctx, signed)
+	m.final.Store(origin, note)
+	return m.Still(origin, func(signed uint64) error {
+		if log.Cuts() != cuts { // The comparison took long, and was of other entries.
+			return nil
+		}
+		return log.Cut(ctx, signed)
+	})
+}
+
+// rekey drops the unsigned entries once after a change of the log's keys. It returns the copy's number of cuts.
+func (m *Mirror) rekey(ctx context.Context, origin string, log *mirrorstore.Log, known Log) (cuts uint64, err error) {
+	if len(known.Replaced) == 0 {
+		return log.Cuts(), nil
+	}
+	err = m.Still(origin, func(signed uint64) (err error) {
+		cuts, err = log.Rekey(ctx, uint64(len(known.Replaced)), signed)
+		return err
+	})
+	return cuts, err
+}
+
+// drops implements witness.Options.Drops.
+func (m *Mirror) drops(origin string) uint64 {
+	if log, err := m.opts.Store.Find(sha256.Sum256([]byte(origin))); err == nil && log != nil {
+		return log.Cuts()
+	}
+	return 0
 }
 
 // compare returns how many entries of a copy are proven to be in a head, or that the two are proven to differ.

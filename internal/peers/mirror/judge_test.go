@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -213,7 +214,7 @@ func TestT36AdoptedKeyVoidsNoObeyedNotice(t *testing.T) {
 
 	// The city's own node can recover too.
 	known, _ := late.Mirrored(w.city.Origin)
-	head, copied := must(known.Final(t.Context())), newWorld(t).copied()
+	head, copied := must(checkpoint.Unverified(must(known.Final(t.Context())))), newWorld(t).copied()
 	err := mirror.Follow(t.Context(), copied, head, known)
 	if _, marked, _ := copied.ErasedBy(sum); err != nil || !marked {
 		t.Errorf("Follow = %v, and the body is marked as erased: %v", err, marked)

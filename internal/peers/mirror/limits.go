@@ -29,7 +29,7 @@ func (e *LimitError) Error() string { return e.Reason }
 
 // bounds keeps what is known of the limits.
 type bounds struct {
-	fetching sync.Map // the origins of which a chunk of any size is being fetched
+	fetching sync.Map // the turns that are taken; see fetchInTurn
 
 	limits Limits
 	logs   func() []string // that are mirrored

@@ -36,9 +36,9 @@ type Log struct {
 	RegistryTime int64
 	// Check returns why a head that is fully copied must not be signed. Default: nil.
 	Check func(ctx context.Context, note []byte) error
-	// Final returns the newest final head. It is called when an erasure is due or a head contradicts the copy.
-	// If it is nil, no erasure is obeyed.
-	Final func(context.Context) (checkpoint.Checkpoint, error)
+	// Final returns the note of the newest final head, whose signatures it has checked. It is called when an erasure is due,
+	// or when a poll leaves unsigned entries. If it is nil, no erasure is obeyed.
+	Final func(context.Context) ([]byte, error)
 	// Sources are where it is fetched from, the best first.
 	Sources []Source
 	// Witnesses show further heads. When a log is frozen, all its sources may be beyond its last final one.
@@ -91,7 +91,7 @@ type Mirror struct {
 	whole            sync.Map // from an origin to its wholeCopy
 	rulings          sync.Map // from an origin to its *rulings
 	approved         sync.Map // from an origin to the tree that Log.Begin approved last
-	final            sync.Map // from an origin to the final tree for which dropBranch made room
+	final            sync.Map // from an origin to the note of the final head for which dropBranch made room
 }
 
 // New returns a mirror.
@@ -112,7 +112,7 @@ func New(opts Options) (*Mirror, error) {
 	var err error
 	m.Witness, err = witness.New(witness.Options{
 		Logs: asWitnessed{m}, Store: opts.Heads, Signer: opts.Signer, Ready: opts.Ready, Label: Label,
-		Hold: m.hold, Kept: m.kept, Seen: opts.Seen, Signed: opts.Signed, Conflict: opts.Conflict, Now: opts.Now,
+		Hold: m.hold, Kept: m.kept, Drops: m.drops, Seen: opts.Seen, Signed: opts.Signed, Conflict: opts.Conflict, Now: opts.Now,
 	})
 	return m, err
 }
@@ -142,8 +142,14 @@ func (l asWitnessed) Log(origin string) (witness.Log, bool) {
 // holdFunc is as witness.Options.Hold.
 type holdFunc func(ctx context.Context, c checkpoint.Checkpoint, note []byte) error
 
-// hold brings the copy of a log up to a head that the log signed, bodies included.
+// hold is bring for a request to sign.
 func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte) error {
+	return m.bring(ctx, c, note, false)
+}
+
+// bring brings the copy of a log up to a head that the log signed, bodies included. polled says that this node found the
+// head itself.
+func (m *Mirror) bring(ctx context.Context, c checkpoint.Checkpoint, note []byte, polled bool) error {
 	known, ok := m.opts.Logs.Mirrored(c.Origin)
 	if !ok {
 		return errUnknown
@@ -162,12 +168,12 @@ func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 	if err != nil {
 		return err
 	}
-	cuts, err := log.Rekey(ctx, uint64(len(known.Replaced)), signed)
+	cuts, err := m.rekey(ctx, c.Origin, log, known)
 	if err != nil {
 		return err
 	}
 	j := newJudge(log, known.Member, signed, m.rulingsOf(c.Origin))
-	f := follower{log: log, head: c, known: known, judge: j, cuts: cuts, bounds: m.bounds}
+	f := follower{log: log, head: c, known: known, judge: j, cuts: cuts, bounds: m.bounds, polled: polled}
 	if err = m.reachBase(ctx, f, tree{signed, root}); err == nil {
 		err = follow(ctx, f)
 	}
@@ -212,22 +218,25 @@ func (m *Mirror) Follow(ctx context.Context, origin string) error {
 	if !ok {
 		return errUnknown
 	}
-	_ = m.Withheld(origin) // This reloads a stored challenge, even if no source shows a head.
+	_ = m.Withheld(origin)      // This reloads a stored challenge, even if no source shows a head.
+	stuck := m.unsigned(origin) // Entries that a request has only just fetched are no sign of a branch.
 	type shown struct {
 		tree
 		closed bool
 	}
 	tried := map[shown]bool{} // each head once: all sources are asked for what it covers
-	contradicted := false     // by any head, even if a later source agrees with the copy
 	hold := func(ctx context.Context, c checkpoint.Checkpoint, note []byte) error {
 		id := shown{treeOf(c), known.Closed(note)}
 		if tried[id] {
 			return errTried
 		}
 		tried[id] = true
-		err := m.hold(ctx, c, note)
-		contradicted = contradicted || errors.Is(err, ErrRewritten) || errors.Is(err, errNotThere)
+		err := m.bring(ctx, c, note, true)
+		stuck = stuck || err != nil
 		return err
+	}
+	if final, ok := m.final.Load(origin); ok { // It comes first, or the log could bury it under a new branch.
+		_ = m.follow(ctx, origin, known, fetched(final.([]byte)), hold)
 	}
 	var errs []error
 	var heads []Checkpointer
@@ -247,11 +256,10 @@ func (m *Mirror) Follow(ctx context.Context, origin string) error {
 			break
 		}
 	}
-	err := errors.Join(append(errs, m.catchUp(ctx, origin, known, hold))...)
-	if contradicted {
-		err = errors.Join(err, m.dropBranch(ctx, origin, known))
+	if errs = append(errs, m.catchUp(ctx, origin, known, hold)); stuck && m.unsigned(origin) {
+		errs = append(errs, m.dropBranch(ctx, origin, known))
 	}
-	return err
+	return errors.Join(errs...)
 }
 
 // anotherTimeout is short, because a mirror that hangs would otherwise slow the polls of all logs.

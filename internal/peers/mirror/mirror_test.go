@@ -170,10 +170,10 @@ func (w *world) Mirrored(origin string) (mirror.Log, bool) {
 	return mirror.Log{
 		Log: witness.Log{Keys: keys, Replaced: replaced, Frozen: frozen, Begin: begin}, Member: m, Registry: origin == w.first, Sources: sources,
 		RegistryTime: w.registryTime, Heard: func() uint64 { return w.heard },
-		Final: func(ctx context.Context) (c checkpoint.Checkpoint, err error) {
-			c.Size = uint64(len(w.log.Entries) - w.unwitnessed)
-			c.Root, err = tile.Root(ctx, w.log, c.Size)
-			return c, err
+		Final: func(ctx context.Context) ([]byte, error) {
+			size := uint64(len(w.log.Entries) - w.unwitnessed)
+			root, err := tile.Root(ctx, w.log, size)
+			return w.log.City.Note(w.t, size, root, w.now), err
 		},
 		AnchoredAt: func(anchor []byte) (int64, error) {
 			beat, err := w.r.Heartbeat(m, 0, anchor)

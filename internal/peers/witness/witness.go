@@ -120,6 +120,9 @@ type Options struct {
 	// Kept reports whether what Hold got for the last head is still here. If not, Hold is asked before that head is signed anew.
 	// It must be quick. Default: it is here.
 	Kept func(c checkpoint.Checkpoint) bool
+	// Drops counts how often some of what Hold got for a log was dropped. A head is refused if that changes between Hold and
+	// the signature, so drop only inside Still. It must be quick. Default: 0.
+	Drops func(origin string) uint64
 	// Seen is told of each note whose log signatures hold, also of one that is then refused. Default: nobody is told.
 	Seen func(note []byte)
 	// Signed is called after a head was cosigned and stored. It must be quick, and may be nil.
@@ -144,6 +147,9 @@ func (o *Options) setDefaults() {
 	}
 	if o.Hold == nil {
 		o.Hold = func(context.Context, checkpoint.Checkpoint, []byte) error { return nil }
+	}
+	if o.Drops == nil {
+		o.Drops = func(string) uint64 { return 0 }
 	}
 	if o.Kept == nil {
 		o.Kept = func(checkpoint.Checkpoint) bool { return true }
@@ -227,6 +233,7 @@ func (w *Witness) answer(ctx context.Context, request []byte, confirm bool) ([]b
 	}
 	w.opts.Seen(r.Note)
 	key := w.key(sha256.Sum256([]byte(h.c.Origin)), log.Label)
+	drops := w.opts.Drops(h.c.Origin)
 	last, err := w.prepare(ctx, r, h, log, key)
 	var sig checkpoint.Signature
 	if err == nil {
@@ -239,7 +246,8 @@ func (w *Witness) answer(ctx context.Context, request []byte, confirm bool) ([]b
 			switch {
 			case !ok:
 				return stored, errUnknown()
-			case now.Label != log.Label || !sameKeys(now, log) || stored.Time == 0 && now.Begin != nil && now.Frozen != log.Frozen:
+			case now.Label != log.Label || !sameKeys(now, log) || stored.Time == 0 && now.Begin != nil && now.Frozen != log.Frozen,
+				h.c.Size > stored.Size && w.opts.Drops(h.c.Origin) != drops:
 				return stored, refuse(http.StatusServiceUnavailable, "what is known of the log has changed meanwhile: ask again")
 			}
 			if err := check(r, h, now, stored); err != nil {
@@ -341,6 +349,11 @@ func (w *Witness) key(origin [sha256.Size]byte, label string) [sha256.Size]byte 
 		}
 	}
 	return origin
+}
+
+// Still calls f with the size that was signed last for a log without a label. No head of that log is signed meanwhile.
+func (w *Witness) Still(origin string, f func(signed uint64) error) error {
+	return w.opts.Store.Update(w.key(sha256.Sum256([]byte(origin)), ""), func(h peerstore.Head) (peerstore.Head, error) { return h, f(h.Size) })
 }
 
 // halted maps a halted store to 503. The store has already logged the cause.

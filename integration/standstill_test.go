@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -24,7 +25,12 @@ func TestHoldersReplaceLostWitnesses(t *testing.T) {
 		m.kill()
 		m.run = nil
 	}
-	a.nextRoot("--heads", "--witness", a.all[0].id, "--witness", a.all[1].id, "--witness", fifth.id, "--witness", sixth.id)
+	witnesses := []string{"--witness", a.all[0].id, "--witness", a.all[1].id, "--witness", fifth.id, "--witness", sixth.id}
+	a.must(0, append([]string{"alliance", "next-root", "--root", a.root, "--out", a.file("some.json"), "--heads-of", fifth.id}, witnesses...)...)
+	if some := string(read(t, a.file("some.json"))); !strings.Contains(some, fifth.origin()) || strings.Contains(some, sixth.origin()) {
+		t.Errorf("--heads-of %s names other heads:\n%s", fifth.id, some)
+	}
+	a.nextRoot(append(witnesses, "--heads")...)
 	a.must(0, "alliance", "submit", a.root)
 	a.takeOver()
 	a.renew(receipt)

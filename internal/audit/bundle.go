@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/audit/client"
@@ -194,12 +195,8 @@ func (a *auditor) readStatement(l *leaf, b []byte) error {
 	if err != nil {
 		return err
 	}
-	if envelope.PayloadType != declaration.PayloadType {
-		if !strings.HasPrefix(envelope.PayloadType, ownTypes) {
-			return fmt.Errorf("the payload type %.100q does not belong in a city's log", envelope.PayloadType)
-		}
-		l.newer = "an entry of type " + envelope.PayloadType
-		return nil
+	if !strings.HasPrefix(envelope.PayloadType, ownTypes) || envelope.PayloadType == act.PayloadType || envelope.PayloadType == ticket.TrayType {
+		return fmt.Errorf("the payload type %.100q does not belong in a city's log", envelope.PayloadType)
 	}
 	err = envelope.Verify(func(id declaration.KeyID) (ed25519.PublicKey, bool) {
 		key, ok := a.opts.Trust.Publisher(id, l.index)
@@ -214,6 +211,10 @@ func (a *auditor) readStatement(l *leaf, b []byte) error {
 	})
 	if err != nil {
 		return err
+	}
+	if envelope.PayloadType != declaration.PayloadType { // Only an officer can make an entry that needs a newer program.
+		l.newer = "an entry of type " + envelope.PayloadType
+		return nil
 	}
 	st, err := declaration.ParseStatement(envelope.Payload)
 	if err != nil {

@@ -167,7 +167,7 @@ func TestLaterFormatsCouldNotTell(t *testing.T) {
 	c := newCity(t)
 	c.squares(1, 1)
 	c.append(sign(declaration.PayloadType, `{"schema":99,"subject":"use/1"}`, officer(1)))
-	c.append(sign("application/vnd.cityproof.act.v1+json", `{}`, officer(5)))
+	c.append(sign("application/vnd.cityproof.later.v1+json", `{}`, officer(1)))
 	raw, err := declaration.FormatBody(reason(video(1), "langer"))
 	must(t, err)
 	st := c.statement("use/1", declaration.Amend, raw)
@@ -182,8 +182,12 @@ func TestLaterFormatsCouldNotTell(t *testing.T) {
 
 	// Signed by nobody whom the trust file lists, it is void in any version.
 	c.append(sign(declaration.PayloadType, `{"schema":99}`, officer(9)))
+	c.append(sign("application/vnd.cityproof.later.v1+json", `{}`, officer(9)))
 	c.sign()
-	wantVerdict(t, run(t, c.options()), audit.False)
+	r = run(t, c.options())
+	if wantVerdict(t, r, audit.False); r.Void != 2 {
+		t.Errorf("%d void, want 2", r.Void)
+	}
 }
 
 // T-36: a body is erased only where the log itself says so.

@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/ledger/bodystore"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
@@ -176,7 +177,8 @@ func (r *refill) read(index uint64, b []byte) (e *entry.Entry, void bool, err er
 		// Only today's keys count, so a city gets past a thief's unreadable entry by retiring the key.
 		forged = envelope.Verify(func(id declaration.KeyID) (ed25519.PublicKey, bool) { return r.city.Publisher(id, math.MaxUint64) })
 	}
-	if forged != nil || envelope.PayloadType == act.PayloadType { // Anybody can copy the city's acts from the registry.
+	// Anybody can copy the city's acts from the registry, and its node sees its requests to the tray.
+	if forged != nil || envelope.PayloadType == act.PayloadType || envelope.PayloadType == ticket.TrayType {
 		return &entry.Entry{}, true, nil
 	}
 	return nil, false, err

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
+	"slices"
 	"sync"
 	"time"
 
@@ -88,6 +89,28 @@ func (a *alliance) final(ctx context.Context, origin string) (*client.Final, err
 	})
 	asked.until, asked.size = time.Now().Add(finalAge), size
 	return asked.final, asked.err
+}
+
+// finalElsewhere returns the largest final head of a log that a witness's node serves, or nil.
+func (a *alliance) finalElsewhere(ctx context.Context, origin string) (largest []byte) {
+	v := a.follower.Root()
+	log, _ := a.known(origin)
+	var urls []string
+	for _, w := range v.Witnesses {
+		urls = append(urls, w.URL)
+	}
+	size := uint64(0)
+	for f, err := range askAll(ctx, a.places, urls, func(ctx context.Context, web *client.Web) (*client.Final, error) {
+		return client.GetFinal(ctx, web, origin)
+	}) {
+		if err != nil {
+			continue
+		}
+		if head := finalBy(v, slices.Concat(log.Keys, log.Replaced), f.Checkpoint); head != nil && head.Origin == origin && head.Size > size {
+			largest, size = f.Checkpoint, head.Size
+		}
+	}
+	return largest
 }
 
 var (

@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/peers/cosigning"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -162,6 +163,11 @@ func (k *keeper) checkNamedEnd(ctx context.Context, file []byte) error {
 	end := checkpoint.Checkpoint{Origin: named.GetOrigin(), Size: named.GetSize(), Root: proof.Hash(named.GetRoot())}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), finalTimeout) // A caller who hangs up must not skip the check.
 	defer cancel()
+	if err := a.checkErasures(end); err != nil {
+		return &registry.RefusedError{Err: err}
+	}
+	elsewhere := make(chan []byte, 1)
+	go func() { elsewhere <- a.finalElsewhere(ctx, end.Origin) }() // The city may have kept its newest entries from this node.
 	note, v := a.local.lastFinal(end.Origin), a.follower.Root()
 	// An error means that the witnesses agree on no head now, which is what a named end is for.
 	_ = a.tryHeads(ctx, k.door.Roster().ByOrigin(end.Origin), end.Origin, func(h shownHead) error {
@@ -172,6 +178,9 @@ func (k *keeper) checkNamedEnd(ctx context.Context, file []byte) error {
 		return err
 	})
 	final, _ := checkpoint.Unverified(note)
+	if other, _ := checkpoint.Unverified(<-elsewhere); other.Size > final.Size {
+		final = other
+	}
 	if final.Size == 0 || final.Size == end.Size && final.Root == end.Root || final.Size < end.Size && a.extends(ctx, final, end) == nil {
 		return nil
 	}
@@ -180,5 +189,20 @@ func (k *keeper) checkNamedEnd(ctx context.Context, file []byte) error {
 	if strings.HasPrefix(move.Message.GetReason(), consent) {
 		return nil
 	}
-	return &registry.RefusedError{Err: fmt.Errorf("the end that this act names is not proven to keep all final entries. If those are a thief's, begin --reason with: %s", consent)}
+	return &registry.RefusedError{Err: fmt.Errorf("the end that this act names is not proven to keep all final entries. If those are a thief's, write the request again, and begin its --reason with: %s", consent)}
+}
+
+// checkErasures refuses an end that keeps an erased record and drops the notice of that. The new log could never start, because
+// nothing would excuse the missing text.
+func (a *alliance) checkErasures(end checkpoint.Checkpoint) error {
+	log, _ := a.local.log(end.Origin)
+	copied, ok := log.(*mirrorstore.Log)
+	if !ok {
+		return nil
+	}
+	notice, err := copied.LastExcuse(end.Size)
+	if notice > 0 && notice >= end.Size {
+		return fmt.Errorf("the mirrors have erased a text by a notice beyond this end: name an end of size %d or more", notice+1)
+	}
+	return err
 }

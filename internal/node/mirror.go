@@ -102,12 +102,15 @@ func (l mirrored) Mirrored(origin string) (mirror.Log, bool) {
 		log.Log = known
 	}
 	log.Begin = func(ctx context.Context, c checkpoint.Checkpoint, _ bool) error { return a.wasFinal(ctx, c, known) }
-	log.Final = func(ctx context.Context) (checkpoint.Checkpoint, error) {
+	log.Final = func(ctx context.Context) ([]byte, error) {
 		f, err := a.final(ctx, origin)
-		if err != nil {
-			return checkpoint.Checkpoint{}, err
+		if err == nil {
+			return f.Checkpoint, nil // This node has collected and checked the signatures itself.
 		}
-		return checkpoint.Unverified(f.Checkpoint) // This node has collected and checked the signatures itself.
+		if note := a.finalElsewhere(ctx, origin); note != nil { // A copy that is behind may be unable to collect them.
+			return note, nil
+		}
+		return nil, err
 	}
 	if log.Registry = origin == a.registryOrigin(); log.Registry {
 		log.Check = func(ctx context.Context, note []byte) error {

@@ -19,10 +19,12 @@ const (
 	MinWitnesses = 4  // with fewer, one corrupt witness could decide
 	MaxWitnesses = 14 // a note has room for 16 lines, and its log takes two
 
-	maxName  = 100 // characters
-	maxURL   = 200
-	maxHeads = 1000
+	maxName = 100 // characters
+	maxURL  = 200
 )
+
+// MaxHeads is how many heads a version can name.
+const MaxHeads = 1000
 
 // Terms is what an alliance adds to root metadata.
 type Terms struct {
@@ -152,8 +154,8 @@ func (r *Root) checkTerms() error {
 	if t.WitnessesSince < 1 || t.WitnessesSince > r.Version {
 		return errors.New("witnesses_since must be this version or an earlier one")
 	}
-	if n := len(t.Heads); n > 0 && t.WitnessesSince != r.Version || n > maxHeads {
-		return fmt.Errorf("heads has %d heads; only a version with new witnesses has any, at most %d", n, maxHeads)
+	if n := len(t.Heads); n > 0 && t.WitnessesSince != r.Version || n > MaxHeads {
+		return fmt.Errorf("heads has %d heads; only a version with new witnesses has any, at most %d", n, MaxHeads)
 	}
 	for i := range t.Heads {
 		if err := t.Heads[i].check(); err != nil {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -51,6 +52,9 @@ func countersignCommand(a *app.App, use, short, example string, kind act.Kind) *
 
 // countersign signs act files of the given kinds and submits those that have enough signatures.
 func countersign(ctx context.Context, a *app.App, s *signing, files []string, kinds ...act.Kind) error {
+	if s.reason != "" {
+		return app.Usage(errors.New("the reason is part of the request, which is signed already"), "the city writes the request again, with --reason")
+	}
 	var papers []*actFile
 	for _, file := range files {
 		p, err := readActFile(file, kinds...)

@@ -36,6 +36,7 @@ type version struct {
 	registry, root, out string
 	witnesses, updates  []string // ids or files
 	heads               bool
+	headsOf             []string
 	rules, from         string // a folder, and its first day
 }
 
@@ -275,6 +276,7 @@ it ended. Put the new and the previous root.json beside that configuration.`,
 	f.StringArrayVar(&v.updates, "update", nil, "take the new keys or address of the witness with this `id`, or from the file of its signed change")
 	f.StringVar(&v.registry, "registry-config", "", "configuration `file` of the node that the registry moves to")
 	f.BoolVar(&v.heads, "heads", false, "name each log's last head, if too few old witnesses remain to report it")
+	f.StringSliceVar(&v.headsOf, "heads-of", nil, "like --heads, but only for the members with these `ids`, if the file has no room for all")
 	f.StringVar(&v.rules, "rules", "", "`folder` with a new rule book; see cityproof rules")
 	f.StringVar(&v.from, "from", "", "the first `day` of that book (default: in 45 days)")
 	return cmd
@@ -308,8 +310,8 @@ func nextVersion(ctx context.Context, a *app.App, v *version) error {
 			d.Terms.Registry.URL = registryURL(m.Entry)
 		}
 	}
-	if v.heads {
-		if d.Terms.Heads, err = lastHeads(ctx, a, in); err != nil {
+	if v.heads || v.headsOf != nil {
+		if d.Terms.Heads, err = lastHeads(ctx, a, in, v.headsOf); err != nil {
 			return err
 		}
 	}

@@ -131,13 +131,25 @@ func witnessed(ctx context.Context, a *app.App, v *root.Root, m *roster.Member) 
 	return heads
 }
 
-// lastHeads returns the largest head of each log that a remaining witness has signed.
-func lastHeads(ctx context.Context, a *app.App, in *app.Registry) ([]root.Head, error) {
+// lastHeads returns the largest head of each log that a remaining witness has signed. If only is not empty, it leaves out the
+// logs of other members.
+func lastHeads(ctx context.Context, a *app.App, in *app.Registry, only []string) ([]root.Head, error) {
+	members := in.Members()
+	if only != nil {
+		members = slices.DeleteFunc(slices.Clone(members), func(m *roster.Member) bool { return !slices.Contains(only, m.ID()) })
+		if i := slices.IndexFunc(only, func(id string) bool { return in.Member(id) == nil }); i >= 0 {
+			return nil, app.Usage(fmt.Errorf("%s is no member", only[i]), "cityproof alliance status lists the members")
+		}
+		a.Note("%s", a.Fit("warning: the logs that you leave out stand still until you move them: cityproof alliance move --help"))
+	}
+	if len(members) >= root.MaxHeads {
+		return nil, app.Usage(fmt.Errorf("root.json has no room for the heads of %d logs", len(members)), "choose the members whose logs go on first, with --heads-of")
+	}
 	named := func(origin string, size uint64, hash proof.Hash) root.Head {
 		return root.Head{Origin: origin, Size: int64(size), Root: hash[:]} //nolint:gosec // package checkpoint bounds it
 	}
 	out := []root.Head{named(in.Newest.Terms.Registry.Origin, in.Size(), in.TreeRoot())}
-	for _, m := range in.Members() {
+	for _, m := range members {
 		heads := witnessed(ctx, a, in.Newest, m)
 		if !in.Root().SameWitnesses(in.Newest) { // The newest witnesses may never have begun.
 			heads = append(heads, witnessed(ctx, a, in.Root(), m)...)

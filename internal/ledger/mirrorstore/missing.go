@@ -67,3 +67,15 @@ func (l *Log) Missing(size uint64, counts func(Notice) bool) (bodies []Absent, a
 	})
 	return bodies, attachments, err
 }
+
+// LastExcuse returns the index of the last notice that erased the body of an entry below a size, or 0.
+func (l *Log) LastExcuse(size uint64) (last uint64, err error) {
+	walk := l.each(kindErased, nil, func(body, mark []byte) bool {
+		var owner []byte
+		if owner, _, err = l.get(l.key(kindOwner, body...)); len(owner) >= 8 && len(mark) == 8 && binary.BigEndian.Uint64(owner[len(owner)-8:]) < size {
+			last = max(last, binary.BigEndian.Uint64(mark))
+		}
+		return err == nil
+	})
+	return last, errors.Join(walk, err)
+}

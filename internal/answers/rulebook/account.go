@@ -28,14 +28,19 @@ const (
 	MaxDuties = 2000
 )
 
+// TellRule is the rule by which the secretariat must tell a city before it publishes a finding.
+const TellRule = "S-02"
+
 // Account sums up the marks of one member on one day. It must not be modified.
 type Account struct {
 	City        string
 	Secretariat bool
 	Tallies     []Tally // by rule and principle
-	// Duties are the marks that are owed, by their dates. Overdue counts those too that MaxDuties leaves out.
+	// Duties are the marks that are owed, by their dates. Overdue also counts those beyond MaxDuties.
 	Duties  []Mark
 	Overdue int
+	// Void has the keys of the secretariat's findings that break TellRule.
+	Void map[string]bool
 	// Unranked is why the city has no rank, or empty.
 	Unranked string
 	// Failure is the error behind RuleFailed. It may quote the member's text.
@@ -57,7 +62,7 @@ type Tally struct {
 	Unknown   int    `json:"unknown"`
 }
 
-// Full is the points of a score without fault: they are hundredths of a percent.
+// Full is 100 %. Points are hundredths of a percent.
 const Full = 10_000
 
 // rounded divides and rounds halves up. There are no floats, so that all machines agree.
@@ -66,7 +71,7 @@ func rounded(a, b int) int { return int((2*int64(a) + int64(b)) / (2 * int64(b))
 // Points is the share of the checks that are met.
 func (t Tally) Points() int { return rounded(Full*t.Met, t.Checks) }
 
-// Score is the weighted mean of some rules' points. So a city with a thousand cameras is neither drowned nor saved by one rule.
+// Score is the weighted mean of some rules' points. So a rule's weight does not depend on how many records it checks.
 type Score struct {
 	Points  int `json:"points"` // Sum divided by Weight; meaningless if Checks is 0
 	Sum     int `json:"sum"`
@@ -189,6 +194,12 @@ func (a *Account) add(r *Rule, marks []Mark, day string) {
 	for _, m := range marks {
 		if m.Owed(day) {
 			a.Duties = append(a.Duties, m)
+		}
+		if r.ID == TellRule && m.Verdict.Failed() {
+			if a.Void == nil {
+				a.Void = map[string]bool{}
+			}
+			a.Void[m.About] = true
 		}
 		t := &tallies[m.Principle]
 		switch m.Verdict {

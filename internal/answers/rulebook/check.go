@@ -19,7 +19,7 @@ const (
 	trialLimit  = 5 * time.Second
 )
 
-// unsteady matches what SQLite would answer from its clock. A session refuses these too, but may not name the word.
+// unsteady matches what SQLite would answer from its clock. Sessions also reject these, with a vaguer error.
 var unsteady = regexp.MustCompile(`(?i)'(now|localtime|utc)'|\bcurrent_(date|time|timestamp)\b`)
 
 // Check runs every rule on its test cases, forwards and backwards, and on a city of 3,000 records. The error names the

@@ -39,14 +39,14 @@ type kept struct {
 	*Account
 	book        string    // its hash
 	own, others string    // see stamps
-	restUntil   time.Time // an impatient caller gets no new account before
+	restUntil   time.Time // until then, a caller with a timeout gets this account even if it is stale
 }
 
 const (
 	// keptDays limits the days whose accounts are kept.
 	keptDays = 6
-	// An account that took longer than cheap rests for rest times the excess. A large log that keeps changing would take
-	// all turns otherwise.
+	// If an account took longer than cheap, it is not computed again for rest times the difference. Otherwise a large log
+	// that keeps changing would take all turns.
 	cheap = 200 * time.Millisecond
 	rest  = 10
 )
@@ -54,7 +54,7 @@ const (
 var (
 	errTooMuch = errors.New("the log is too costly to judge")
 	// ErrBusy means that other callers kept the judge busy for longer than the caller's patience.
-	ErrBusy = errors.New("the rules are being run for others")
+	ErrBusy = errors.New("the rule checker is busy")
 )
 
 // New returns a judge of an index.
@@ -66,7 +66,7 @@ func New(x *index.Index, opts Options) *Judge {
 	return &Judge{index: x, opts: opts, turn: make(chan struct{}, 1), days: map[string]map[string]*kept{}}
 }
 
-// hearing is what one snapshot of the index says about a day.
+// hearing holds one day's rule book and members, from one snapshot of the index.
 type hearing struct {
 	Report
 	today  bool
@@ -173,7 +173,7 @@ func withPatience(ctx context.Context, patience time.Duration) (context.Context,
 	return context.WithTimeout(ctx, patience)
 }
 
-// session waits for the turn while patient lasts, and calls f with a session that knows the book's shared views.
+// session takes the judge's turn, defines the book's shared views, and calls f. It stops waiting when patient ends.
 func (j *Judge) session(ctx, patient context.Context, day string, f func(*index.Session, *hearing) error) error {
 	select {
 	case j.turn <- struct{}{}:
@@ -281,7 +281,7 @@ func (j *Judge) keep(day string, k *kept) {
 	}
 	if j.days[day][k.City] = k; len(j.used) > keptDays {
 		oldest := 0
-		if j.used[0] == slices.Max(j.used) { // Today stays, whichever days strangers ask for.
+		if j.used[0] == slices.Max(j.used) { // Never evict the newest day.
 			oldest = 1
 		}
 		delete(j.days, j.used[oldest])

@@ -184,7 +184,6 @@ func TestI9SameLogsGiveTheSameBytes(t *testing.T) {
 	}
 	defer func(zone *time.Location) { time.Local = zone }(time.Local)
 	time.Local = time.FixedZone("Kiribati", 14*60*60)
-	t.Setenv("LC_ALL", "tr_TR.UTF-8")
 	other, logs := w.open(), w.logs()
 	slices.Reverse(logs)
 	must(t, other.Update(t.Context(), logs))

@@ -90,7 +90,7 @@ func (r *register) probe(ctx context.Context, city, told string) (bodies []*decl
 		}
 		faults, err := r.askNode(ctx, v, &c)
 		if err != nil {
-			return app.Unknown(fmt.Errorf("asking the node of %s: %w", city, err), "try again later; a node that is away breaks O-20, not these rules")
+			return app.Unknown(fmt.Errorf("asking the node of %s: %w", city, err), "try again later; rule O-20 covers nodes that do not answer")
 		}
 		for _, id := range slices.Sorted(maps.Keys(faults)) {
 			if report.Book.Rule(id) == nil {
@@ -166,7 +166,7 @@ func isLack(err error) bool {
 func compareList(ctx context.Context, node client.Getter, city, day string, standing map[string]uint32) ([]string, error) {
 	const maxPart = 32 << 20
 	faults, missing := []string{}, maps.Clone(standing)
-	for page, more := 1, true; more && len(faults) == 0; page++ { // Each part but the last must take a row from missing.
+	for page, more := 1, true; more && len(faults) == 0; page++ { // Stop at a part that has no expected record.
 		b, err := node.Get(ctx, fmt.Sprintf("en/records.json?city=%s&as_of=%s&page=%d", city, day, page), maxPart)
 		if err != nil && !isLack(err) {
 			return nil, err

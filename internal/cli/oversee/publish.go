@@ -58,7 +58,7 @@ func (p *author) use(ctx context.Context, a *app.App, f func(*register) error) e
 	return err
 }
 
-// charges returns a city's marks that a finding can be about: those that are overdue, or with a rule all that fail it.
+// charges returns a city's overdue marks or, given a rule, all marks that fail it.
 func (r *register) charges(ctx context.Context, day, city, rule string) (*rulebook.Report, []rulebook.Mark, error) {
 	report, err := r.judge.Report(ctx, day, 0)
 	if err != nil {
@@ -84,7 +84,7 @@ func tellCommand(a *app.App) *cobra.Command {
 		Use:   "tell CITY",
 		Short: "Write the letter that tells a city what is overdue",
 		Long: `Prints a letter for you to send to the city. It sends and publishes nothing.
-A finding is void unless the city was told 14 days before, so keep the date.`,
+A finding is void unless the city was told in time, so keep the date.`,
 		Example: "  cityproof findings tell za-port-amaryllis > letter.txt",
 		Args:    cobra.ExactArgs(1),
 	}
@@ -109,7 +109,7 @@ func (r *register) writeLetter(ctx context.Context, city, rule string) error {
 		r.Note("There is nothing to tell %s. cityproof findings --show failed lists more.", city)
 		return nil
 	}
-	told, err := r.describe(ctx, report, marks)
+	items, err := r.describe(ctx, report, marks)
 	if err != nil {
 		return err
 	}
@@ -130,8 +130,8 @@ func (r *register) writeLetter(ctx context.Context, city, rule string) error {
 	r.Say("To: %s\nDate: %s\n", strings.TrimSpace(term.Line(name+" ("+city+") "+contact)), report.Day)
 	r.Say("Dear colleagues,\n")
 	say(r.App, "The alliance's rules find the following in the records that you signed.")
-	for i, m := range told {
-		if i == 0 || told[i-1].Rule != m.Rule {
+	for i, m := range items {
+		if i == 0 || items[i-1].Rule != m.Rule {
 			r.Say("")
 			say(r.App, "The rule: %s", report.Book.Rule(m.Rule).Sentence)
 		}
@@ -239,7 +239,7 @@ func (r *register) findings(ctx context.Context, member, city, rule, told string
 			return err
 		}
 		now := map[string]bool{}
-		for _, m := range marks { // The worst mark of a record comes first, and speaks for the others.
+		for _, m := range marks { // Publish only each record's worst mark for a rule, which comes first.
 			subject := subjectOf(&m)
 			if seen[m.Rule+subject+m.DueOn] || now[m.Rule+subject] {
 				continue
@@ -274,11 +274,13 @@ func findingOf(report *rulebook.Report, c *index.City, m *rulebook.Mark, told st
 		TreeSize: new(uint32(min(c.Size, math.MaxUint32))), TreeRoot: c.Root[:],
 		Verdict: declarationv1.Verdict(declarationv1.Verdict_value["VERDICT_"+string(m.Verdict)]).Enum(),
 	}
-	for field, value := range map[**string]string{&f.About.Subject: subjectOf(m), &f.DueOn: m.DueOn, &f.NotifiedOn: told} {
-		if value != "" {
-			*field = &value
+	orNil := func(s string) *string {
+		if s == "" {
+			return nil
 		}
+		return &s
 	}
+	f.About.Subject, f.DueOn, f.NotifiedOn = orNil(subjectOf(m)), orNil(m.DueOn), orNil(told)
 	about := strings.TrimSpace(c.ID + " " + subjectOf(m))
 	return findingBody(report, f, fmt.Sprintf("%s, %s (%s): %s.", about, report.Book.Rule(m.Rule).Title, m.Rule, verdictWords(m.Verdict)))
 }

@@ -231,7 +231,12 @@ func (c *scorecard) explain(a *app.App, city string, principle int) {
 	a.Say("%s scores %s%% (%s) as of %s.\n", city, rulebook.Percent(s.Points), principleName(principle), c.AsOf)
 	rows := [][]string{{"rule", "met", "weight", "costs", ""}}
 	for _, t := range account.Counting(principle) {
-		rows = append(rows, []string{t.Rule, fmt.Sprintf("%d of %d", t.Met, t.Checks), strconv.Itoa(t.Weight), rulebook.Percent(s.Cost(t)), c.report.Book.Rule(t.Rule).Title})
+		rule := c.report.Book.Rule(t.Rule)
+		title := rule.Title
+		if rule.Principle != t.Principle { // Such a rule has a row for each principle.
+			title += ": " + principleName(t.Principle)
+		}
+		rows = append(rows, []string{t.Rule, fmt.Sprintf("%d of %d", t.Met, t.Checks), strconv.Itoa(t.Weight), rulebook.Percent(s.Cost(t)), title})
 	}
 	term.Table(a.Out, rows, a.Width())
 	a.Say("\nThe weighted percentages add up to %s, and the weights to %d.", rulebook.Percent(s.Sum), s.Weight)
@@ -255,7 +260,7 @@ confirm or contradict them with its own count.`,
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		ctx := cmd.Context()
 		if day = cmp.Or(day, yesterday(a)); day >= today(a) {
-			return app.Usage(errors.New("only a day that is over can be counted again by others"), "give --as-of "+yesterday(a)+" or earlier")
+			return app.Usage(errors.New("others can verify only past days"), "give --as-of "+yesterday(a)+" or earlier")
 		}
 		return p.use(ctx, a, func(r *register) error {
 			card, err := r.scorecard(ctx, day, 0, nil)

@@ -56,7 +56,7 @@ const disputeHint = "object with cityproof findings dispute; cityproof scores an
 func (r *register) verify(ctx context.Context, rec *index.Record) error {
 	f := rec.Body.GetFinding()
 	if slices.Contains(probedRules, f.GetRuleId()) {
-		return app.Unknown(errors.New("it records what a node answered then, which no log shows"), "ask that node now with cityproof findings check CITY")
+		return app.Unknown(errors.New("logs can't show what a node answered in the past"), "ask that node now with cityproof findings check CITY")
 	}
 	if _, err := time.Parse(time.DateOnly, f.GetAsOf()); err != nil || f.GetAsOf() >= today(r.App) {
 		return app.Unknown(fmt.Errorf("it is about %q, which is no past day", f.GetAsOf()), "only a day that is over can be computed again")
@@ -135,7 +135,7 @@ func (r *register) compareScorecard(ctx context.Context, report *rulebook.Report
 	return r.differs(ctx, rec, report, cities...)
 }
 
-// differs returns the error for a finding that the records of some cities don't give. Its author is not blamed for a city
+// differs returns the error for a finding that could not be reproduced for some cities. Its author is not blamed for a city
 // whose past may have changed since.
 func (r *register) differs(ctx context.Context, rec *index.Record, report *rulebook.Report, cities ...string) error {
 	published := rec.LoggedAt

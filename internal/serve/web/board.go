@@ -20,7 +20,7 @@ const (
 	boardRows = 40
 	// disputeRule is the rule whose marks are disputes.
 	disputeRule = "S-04"
-	// checkedRule is a rule that applies to every city whose node the secretariat has checked.
+	// A mark by checkedRule means that the secretariat has checked the city's node.
 	checkedRule = "O-28"
 )
 
@@ -35,6 +35,7 @@ type boardPage struct {
 	Weakened    []*change
 	AllWeakened link
 	Forks       []fork
+	Settled     []member // whose forks were settled since the last meeting
 	Disputes    []*dispute
 	Secretariat []secretariatDuty
 }
@@ -59,6 +60,7 @@ type lateGroup struct {
 	Member  member
 	Count   int
 	Percent int
+	New     bool // one of them was not overdue at the last meeting
 }
 
 // fork is a member whose log signed two histories. Heads is nil if this site does not hold the proof.
@@ -117,13 +119,17 @@ func (v *visit) board(ctx context.Context) (*page, error) {
 	}
 	weakened := index.ChangeQuery{Effect: weakens, Copied: new(false), Since: rulebook.AddDays(data.Since, 1)}
 	total := 0
-	if data.Weakened, total, err = v.changeLines(ctx, weakened, 6); err != nil {
+	if data.Weakened, total, err = v.changeLines(ctx, weakened, boardRows); err != nil {
 		return nil, err
 	}
 	data.AllWeakened = link{v.Say("pages.changes.title", "n", total), v.Link("/changes", "effect", weakens, "since", weakened.Since)}
 	if err := cmp.Or(v.addOverdue(ctx, data, overdue), v.addDisputes(ctx, data)); err != nil {
 		return nil, err
 	}
+	for i, g := range data.Overdue {
+		data.Overdue[i].New = slices.ContainsFunc(fresh, func(m rulebook.Mark) bool { return m.City == g.City && m.Rule == g.Rule })
+	}
+	data.Settled = slices.DeleteFunc(v.allMembers(), func(m member) bool { return m.SettledOn <= data.Since })
 	data.Decisions = v.decisions(data)
 	lede := v.Say("duties.board.lede", "n", len(v.earlier.Overdue()), "date", v.Date(data.Since))
 	return &page{Template: "board", Title: v.Say("duties.title.late", "n", len(overdue)), Lede: lede, Data: data}, nil
@@ -153,7 +159,7 @@ func (v *visit) addOverdue(ctx context.Context, data *boardPage, overdue []ruleb
 	rows, err := v.duties(ctx, longest)
 	for _, d := range rows {
 		share := percent(float64(rulebook.DaysBetween(d.DueOn, v.Day)), float64(rulebook.DaysBetween(overdue[0].DueOn, v.Day)))
-		data.Overdue = append(data.Overdue, lateGroup{d, v.member(d.City), counts[[2]string{d.City, d.Rule}], share})
+		data.Overdue = append(data.Overdue, lateGroup{d, v.member(d.City), counts[[2]string{d.City, d.Rule}], share, false})
 	}
 	var punctual []words.Phrase
 	for _, m := range v.allMembers() {
@@ -243,6 +249,9 @@ func (v *visit) secretariatDuties() (out []secretariatDuty) {
 				d.State = v.Say("duties.kept.nothing")
 			} else if t.Unknown > 0 {
 				d.State = join(" · ", d.State, v.Say("duties.kept.unknown", "count", t.Unknown))
+			}
+			if r.ID == rulebook.TellRule && t.Met > 0 {
+				d.State = join(" · ", d.State, v.Say("duties.kept.own_word"))
 			}
 			out = append(out, d)
 		}

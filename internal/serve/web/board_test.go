@@ -53,7 +53,9 @@ func TestSecretariatSeesWhatIsLateAndWhatItOwes(t *testing.T) {
 
 	w.say(office+"/not/1", declaration.Publish, w.notice("DECISION", town, disputed, "It is declared as in use."))
 	day := w.endDay()
-	w.get("/board?since=2026-12-30", ok).says("1 settled", "No dispute waits", "Answer a disputeMet: 0 of 1")
+	w.get("/board?since=2026-12-30", ok).says("1 settled", "No dispute waits", "Answer a disputeMet: 0 of 1",
+		"the secretariat answered on", "by the secretariat’s own word").lacks("the city disputes")
+	w.get("/scores", ok).says("Its node was not checked")
 	w.get("/findings", ok).says("Kanaalstad: Assess the impact · Harbour drone · overdue", "By the secretariat", "“It never flew.”", "“It is declared as in use.”").lacks("Void")
 	w.get("/board?since="+day+"&as_of="+day, http.StatusBadRequest)
 	w.get("/board?since=yesterday", http.StatusBadRequest)
@@ -69,6 +71,17 @@ func TestFindingsSayWhoseTheyAre(t *testing.T) {
 	if n := strings.Count(page.Body.String(), "Void:"); n != 1 {
 		t.Errorf("%d findings are void, want 1", n)
 	}
+}
+
+func TestBoardCitesNoVoidOrWithdrawnFinding(t *testing.T) {
+	w := newWorld(t)
+	w.overdueDrone()
+	w.say(office+"/fin/1", declaration.Withdraw, finding("2026-11-01"))
+	w.say(office+"/fin/2", declaration.Publish, finding("2026-11-26"))
+	w.endDay()
+	w.Now = w.Now.AddDate(0, 0, 9)
+	w.endDay()
+	w.get("/board", ok).says("Assess the impact new", "withdrew its finding on").lacks("finding published on")
 }
 
 func TestScoreLeadsDownToTheProof(t *testing.T) {

@@ -3,7 +3,6 @@ package web
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -13,27 +12,19 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// tellRule is the rule whose marks say which of the secretariat's findings are void.
-const tellRule = "S-02"
-
 // published is a finding with what became of it.
 type published struct {
 	link
 	Whose   words.Phrase
 	Void    words.Phrase // why it does not count
 	Replies []link
-	Check   link // the same on this site
+	Check   link // links to the rule's result for the city today
 }
 
-func (v *visit) prepareFindings(ctx context.Context) error {
-	if err := v.needReport(ctx); err != nil {
-		return err
-	}
-	secretariat := v.report.Secretariat()
-	if secretariat == nil || v.report.Book.Rule(tellRule) == nil {
-		return nil
-	}
-	return v.loadMarks(ctx, secretariat.City, tellRule)
+// isVoid reports whether the secretariat published a finding without telling the city in time.
+func (v *visit) isVoid(r *index.Record) bool {
+	a := v.report.Account(r.City)
+	return a != nil && a.Void[r.Key()]
 }
 
 func (v *visit) findings(ctx context.Context) (*page, error) {
@@ -93,27 +84,30 @@ func (v *visit) findingLink(ctx context.Context, r *index.Record) (link, error) 
 	return to, err
 }
 
-// found says that the secretariat has published a finding about a mark, and whether the city disputes it. It returns nil
-// if there is no such finding.
-func (v *visit) found(ctx context.Context, m *rulebook.Mark) (words.Phrase, error) {
+// found says what became of the secretariat's finding about a mark. It returns nil if there is no finding that counts.
+func (v *visit) found(ctx context.Context, m *rulebook.Mark) (withdrawn words.Phrase, err error) {
 	findings, err := v.findingsAbout(ctx, m.City)
-	if err != nil {
-		return nil, err
-	}
 	key, _ := m.Record()
 	for _, r := range findings {
 		f := r.Body.GetFinding()
-		if r.Operation == declaration.Withdraw || f.GetRuleId() != m.Rule || f.GetDueOn() != m.DueOn ||
-			f.GetAbout().GetSubject() != strings.TrimPrefix(key, m.City+"/") {
+		if v.isVoid(r) || f.GetRuleId() != m.Rule || f.GetDueOn() != m.DueOn || f.GetAbout().GetSubject() != strings.TrimPrefix(key, m.City+"/") {
 			continue
 		}
-		disputes, err := v.view.Replies(ctx, r, m.City, "DISPUTE")
-		if len(disputes) > 0 {
-			return v.Say("duties.found.disputed", "date", v.Date(dayOf(r))), err
+		if r.Operation == declaration.Withdraw {
+			withdrawn = v.Say("duties.found.withdrawn", "date", v.Date(dayOf(r)))
+			continue
 		}
-		return v.Say("duties.found", "date", v.Date(dayOf(r))), err
+		exchanges, err := v.view.Exchanges(ctx, r)
+		switch last := len(exchanges) - 1; {
+		case last < 0:
+			return v.Say("duties.found", "date", v.Date(dayOf(r))), err
+		case len(exchanges[last].Answers) == 0:
+			return v.Say("duties.found.disputed", "date", v.Date(dayOf(r))), err
+		default:
+			return v.Say("duties.found.answered", "date", v.Date(dayOf(exchanges[last].Answers[0]))), err
+		}
 	}
-	return nil, nil
+	return withdrawn, err
 }
 
 // findingsAbout returns the secretariat's newest findings about a city. A visit reads them once.
@@ -154,7 +148,7 @@ func (v *visit) published(ctx context.Context, r *index.Record) (*published, err
 	switch {
 	case r.Operation == declaration.Withdraw:
 		p.Void = v.Say("duties.findings.withdrawn", "text", v.quotation(r.Body.GetReason()))
-	case slices.ContainsFunc(v.marks, func(m rulebook.Mark) bool { return m.About == r.Key() && m.Verdict.Failed() }):
+	case v.isVoid(r):
 		p.Void = v.Say("duties.findings.void")
 	case v.members[r.City].Secretariat && f.GetAbout() != nil && !v.isJudged(r.City):
 		p.Void = v.Say("duties.findings.unchecked")

@@ -38,7 +38,7 @@ func routes() []route {
 		{"/who-uses-what", "who-uses-what", (*visit).whoUsesWhat, []string{"term"}, nil},
 		{"/overdue", "overdue", (*visit).overdue, append([]string{"due", "rule"}, search...), (*visit).needReport},
 		{"/board", "overdue", (*visit).board, []string{"since"}, (*visit).prepareBoard},
-		{"/findings", "overdue", (*visit).findings, []string{"city", "page"}, (*visit).prepareFindings},
+		{"/findings", "overdue", (*visit).findings, []string{"city", "page"}, (*visit).needReport},
 		{"/scores", "scores", (*visit).scores, []string{"principle", "city", "rule", "about"}, (*visit).prepareScores},
 		{"/rules", "scores", (*visit).rules, nil, (*visit).needReport},
 		{rulePattern, "scores", (*visit).rule, []string{"city", "about", "page"}, (*visit).prepareRule},

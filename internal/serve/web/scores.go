@@ -41,7 +41,7 @@ func (t *scoreTable) Others() scoreTable {
 type scoreRow struct {
 	member
 	Rank   int
-	Why    words.Phrase // it has no rank
+	Why    words.Phrase // it has no rank, or its score may be too low
 	Cells  []scoreCell  // all principles, and then each
 	Checks int
 	Silent words.Phrase
@@ -79,6 +79,8 @@ func (v *visit) scoreRow(a *rulebook.Account, chosen int) scoreRow {
 	}
 	if row.Why = words.Own(a.Unranked, ""); v.Has("duties.unranked." + a.Unranked) {
 		row.Why = v.Say("duties.unranked." + a.Unranked)
+	} else if v.isUnchecked(a) {
+		row.Why = v.Say("duties.unchecked.row")
 	}
 	for principle := range 1 + rulebook.Principles {
 		cell := scoreCell{link: link{Text: words.Plain("–")}, Name: v.principleName(principle), Short: v.shortPrinciple(principle)}
@@ -252,16 +254,20 @@ func (v *visit) drillDown(ctx context.Context, a *rulebook.Account, principle in
 	return d, nil
 }
 
-// Unchecked names the cities whose nodes the secretariat has not checked. It can raise a score by checking only some.
+// Unchecked names the cities whose nodes the secretariat has not checked. By checking only some, it could favour a city.
 func (v *visit) Unchecked() words.Phrase {
 	var names []words.Phrase
 	for _, a := range v.report.Accounts {
-		if a.Unranked == "" && !a.Secretariat && a.Tally(checkedRule).Checks == 0 {
+		if v.isUnchecked(a) {
 			names = append(names, v.cityName(a.City))
 		}
 	}
-	if names == nil || v.report.Book.Rule(checkedRule) == nil || v.report.Secretariat() == nil {
+	if names == nil {
 		return nil
 	}
-	return v.Say("duties.unchecked", "cities", v.some(names, 5))
+	return v.Say("duties.unchecked", "cities", v.some(names, 30))
+}
+
+func (v *visit) isUnchecked(a *rulebook.Account) bool {
+	return a.Unranked == "" && !a.Secretariat && a.Tally(checkedRule).Checks == 0 && v.report.Book.Rule(checkedRule) != nil && v.report.Secretariat() != nil
 }

@@ -144,6 +144,7 @@ func (r *Result) named(raw []byte) bool {
 	raw = bytes.ToLower(raw)
 	return slices.ContainsFunc(words.Tags(), func(lang string) bool {
 		name, _, _ := strings.Cut(r.Term.Label(lang), " (") // as in "Drone (unmanned aircraft)"
+		name, _, _ = strings.Cut(name, "（")                 // the bracket of Chinese and Japanese
 		return bytes.Contains(raw, []byte(strings.ToLower(name)))
 	})
 }

@@ -28,7 +28,8 @@ func (c Change) sentence(l *words.Language, city, old, new words.Phrase) words.P
 		}
 		a, _ := declaration.ParseDuration(c.Old.Code)
 		b, _ := declaration.ParseDuration(c.New.Code)
-		if len(a) == 1 && len(b) == 1 && a[0].Unit == b[0].Unit {
+		// Not every language can say "28 days instead of 7".
+		if len(a) == 1 && len(b) == 1 && a[0].Unit == b[0].Unit && l.Text("format.repeat_unit") != "true" {
 			old = l.Say("change.period.short", "count", a[0].Count)
 		}
 	case c.Item.IsZero():
@@ -99,7 +100,7 @@ func inline(l *words.Language, v Value) words.Phrase {
 	if len(v.Texts) > 0 {
 		return l.Quote(p)
 	}
-	if word, _, _ := strings.Cut(p[0].Text, " "); v.Type == "term" && word != "Bluetooth" {
+	if word, _, _ := strings.Cut(p[0].Text, " "); v.Type == "term" && !strings.HasPrefix(word, "Bluetooth") {
 		_, size := utf8.DecodeRuneInString(word)
 		if !strings.ContainsFunc(word[size:], func(r rune) bool { return unicode.IsUpper(r) || unicode.IsDigit(r) }) {
 			p[0].Text = strings.ToLower(word) + p[0].Text[len(word):]

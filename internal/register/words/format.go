@@ -45,11 +45,18 @@ func (l *Language) Duration(s string) string {
 	if err != nil {
 		return s
 	}
-	parts := make([]Phrase, len(d))
+	var text string
 	for i, p := range d {
-		parts[i] = l.Say("format."+p.Unit, "n", p.Count)
+		switch part := l.Text("format."+p.Unit, "n", p.Count); i {
+		case 0:
+			text = part
+		case len(d) - 1:
+			text = l.Text("format.duration.and", "larger", text, "smaller", part)
+		default:
+			text = l.Text("format.duration.comma", "larger", text, "smaller", part)
+		}
 	}
-	return l.List(parts...).String()
+	return text
 }
 
 // countryNames lists only the dictionaries in use, because all of them take megabytes.

@@ -72,7 +72,7 @@ func checkMessage(t *testing.T, l *Language, id string) {
 }
 
 func TestFormats(t *testing.T) {
-	en, nl, fr, ar := In("ja"), In("nl-BE"), In("fr"), In("ar")
+	en, nl, fr, ar := In("de"), In("nl-BE"), In("fr"), In("ar")
 	for _, tc := range [][2]string{
 		{en.Number(1463), "1,463"},
 		{nl.Number(1463), "1.463"},

@@ -1,6 +1,7 @@
 package words
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -51,6 +52,9 @@ func Capital(s string) string {
 
 // Quote puts p between the language's quotation marks.
 func (l *Language) Quote(p Phrase) Phrase { return l.Say("format.quote", "text", p) }
+
+// Sentence ends p with the language's full stop.
+func (l *Language) Sentence(p Phrase) Phrase { return slices.Concat(p, l.Say("format.stop")) }
 
 // List joins items as "a, b and c".
 func (l *Language) List(items ...Phrase) Phrase {

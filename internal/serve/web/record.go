@@ -213,7 +213,7 @@ func (v *visit) caveats(r, newest *index.Record) []caveat {
 		out = append(out, caveat{v.Say("pages.record.withdrawn", "date", v.Date(dayOf(r))), link{v.Say("pages.versions"), v.Link("/records/" + r.Key() + "/revisions")}})
 	}
 	if r.Body == nil {
-		c := caveat{Text: join(". ", v.absence(r), v.Say("pages.record.gap"))}
+		c := caveat{Text: join(" ", v.Sentence(v.absence(r)), v.Say("pages.record.gap"))}
 		if !r.ErasedBy.IsZero() {
 			c.More = v.noticeLink(r)
 		}
@@ -325,7 +325,7 @@ func (v *visit) rights(s *summary) (refusal []words.Phrase, rights []field) {
 	for _, r := range s.uses {
 		use := r.Body.GetDataUse()
 		if f := use.GetRefusal(); f != nil {
-			said.add(join(" ", words.Plain(v.Enum(f.GetConsequence())+"."), v.Own(f.GetText())))
+			said.add(join(" ", v.Sentence(words.Plain(v.Enum(f.GetConsequence()))), v.Own(f.GetText())))
 		}
 		for _, right := range use.GetRights() {
 			how := v.Own(right.GetHow())

@@ -55,14 +55,14 @@ func capital(p words.Phrase) words.Phrase {
 // label returns words of the catalogue as a phrase that stands alone.
 func label(s string) words.Phrase { return words.Plain(words.Capital(s)) }
 
-// join puts a separator between the phrases that are not empty.
+// join puts a separator between the phrases that are not empty. It leaves out a space after "。", which has room of its own.
 func join(separator string, phrases ...words.Phrase) words.Phrase {
 	var out words.Phrase
 	for _, p := range phrases {
 		if p.String() == "" {
 			continue
 		}
-		if out != nil {
+		if out != nil && (separator != " " || !strings.HasSuffix(out[len(out)-1].Text, "。")) {
 			out = append(out, words.Span{Text: separator})
 		}
 		out = append(out, p...)

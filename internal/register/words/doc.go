@@ -12,8 +12,9 @@
 // form. If n is 0 and the message "ID.none" exists, that message is used instead. A file is
 // parsed when its first message is needed, so a command pays only for what it prints.
 //
-// To add a language, translate every *.en.json and add it to countryNames. The tests fail on a missing
-// message, plural form or placeholder. The labels of terms are in package vocabulary.
+// To add a language, choose its words in GLOSSARY.md, translate every *.en.json and add it to
+// countryNames. The tests fail on a missing message, plural form or placeholder. A language with only
+// the form "other" has plain strings. The labels of terms are in package vocabulary.
 //
 // # What it does not do
 //

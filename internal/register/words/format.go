@@ -62,7 +62,7 @@ func (l *Language) Duration(s string) string {
 // countryNames lists only the dictionaries in use, because all of them take megabytes.
 var countryNames = map[string]*display.Dictionary{
 	"en": display.English, "nl": display.Dutch, "fr": display.French, "ar": display.Arabic,
-	"es": display.Spanish, "ja": display.Japanese, "zh": display.SimplifiedChinese,
+	"es": display.Spanish, "ja": display.Japanese, "zh": display.SimplifiedChinese, "ko": display.Korean,
 }
 
 // Country returns the name of an ISO 3166-1 country. It returns an unknown code unchanged.

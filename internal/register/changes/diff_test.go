@@ -181,6 +181,18 @@ func TestOneLineForManyRecords(t *testing.T) {
 	}
 }
 
+func TestSentencesWithoutSpaces(t *testing.T) {
+	const tracking = `capabilities{scheme:SCHEME_LOCAL code:"bluetooth_tracking"}`
+	for _, tc := range []struct{ old, new, want string }{
+		{use(keeps("video", "P7D")), use(keeps("video", "P28D")), "7日から28日に"},
+		{dep(""), dep(tracking), "Bluetooth追跡"},
+	} {
+		if got := diff(t, declaration.Amend, tc.old, tc.new)[0].Sentence(words.In("ja"), nil).String(); !strings.Contains(got, tc.want) {
+			t.Errorf("Sentence = %q, want %q in it", got, tc.want)
+		}
+	}
+}
+
 func TestI8AFloodIsCountedAndHidesNothing(t *testing.T) {
 	list := diff(t, declaration.Amend, police("CONDITIONAL"), strings.Repeat(`attachments{title:"a"}`, 5000)+police("ROUTINE"))
 	if len(list) != 1+maxAlike || list[0].Effect != Weakens || list[maxAlike].More != 5000-maxAlike {

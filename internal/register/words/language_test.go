@@ -73,6 +73,7 @@ func checkMessage(t *testing.T, l *Language, id string) {
 
 func TestFormats(t *testing.T) {
 	en, nl, fr, ar := In("de"), In("nl-BE"), In("fr"), In("ar")
+	es, ja, zh, ko := In("es-419"), In("ja"), In("zh-Hans"), In("ko")
 	for _, tc := range [][2]string{
 		{en.Number(1463), "1,463"},
 		{nl.Number(1463), "1.463"},
@@ -86,6 +87,18 @@ func TestFormats(t *testing.T) {
 		{ar.Duration("P2D"), "يومين"},
 		{ar.Duration("P7D"), "7\u00a0أيام"},
 		{ar.Duration("P28D"), "28\u00a0يومًا"},
+		{es.Date("2026-08-01"), "1 de agosto de 2026"},
+		{ja.Date("2026-08-01"), "2026年8月1日"},
+		{zh.Date("2026-11"), "2026年11月"},
+		{ko.Date("2026-11-14"), "2026년 11월 14일"},
+		{es.Duration("P1Y6M"), "1\u00a0año y 6\u00a0meses"},
+		{ja.Duration("P1Y6M1D"), "1年6か月1日"},
+		{ko.Duration("P1Y6M"), "1년 6개월"},
+		{zh.List(Plain("甲"), Plain("乙"), Plain("丙")).String(), "甲、乙和丙"},
+		{ja.Sentence(ja.Quote(Plain("広場"))).String(), "「広場」。"},
+		{ja.Text("pages.changes.title", "n", 1), "1件の変更"},
+		{ja.Text("pages.changes.title", "n", 0), "変更はありません"},
+		{zh.Country("NL"), "荷兰"},
 		{fr.Country("NL"), "Pays-Bas"},
 		{fr.Country("<"), "<"},
 		{ar.Dir(), "rtl"},

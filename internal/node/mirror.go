@@ -104,14 +104,12 @@ func (l mirrored) Mirrored(origin string) (mirror.Log, bool) {
 	log.Begin = func(ctx context.Context, c checkpoint.Checkpoint, _ bool) error { return a.wasFinal(ctx, c, known) }
 	log.Final = func(ctx context.Context) ([]byte, error) {
 		f, err := a.final(ctx, origin)
-		if err == nil {
-			return f.Checkpoint, nil // This node has collected and checked the signatures itself.
+		if err != nil {
+			return nil, err
 		}
-		if note := a.finalElsewhere(ctx, origin); note != nil { // A copy that is behind may be unable to collect them.
-			return note, nil
-		}
-		return nil, err
+		return f.Checkpoint, nil // This node has collected and checked the signatures itself.
 	}
+	log.FinalElsewhere = func(ctx context.Context) []byte { return a.finalElsewhere(ctx, origin) }
 	if log.Registry = origin == a.registryOrigin(); log.Registry {
 		log.Check = func(ctx context.Context, note []byte) error {
 			return a.follower.CheckVersion(ctx, a.registrySource(), note)

@@ -33,7 +33,8 @@ func (l *Log) stageNotice(b *pebble.Batch, n Notice) error {
 // stageNotices records the chunk's notices, dates those that its anchors cover, and advances the log's time.
 func (l *Log) stageNotices(b *pebble.Batch, c *Chunk) error {
 	for _, n := range c.Notices {
-		if err := errors.Join(l.stageNotice(b, n), b.Set(l.key(kindReason, n.Reason[:]...), nil, nil)); err != nil {
+		reason := binary.BigEndian.AppendUint64(l.key(kindReason, n.Reason[:]...), n.Index)
+		if err := errors.Join(l.stageNotice(b, n), b.Set(reason, reason[len(reason)-8:], nil)); err != nil {
 			return err
 		}
 	}
@@ -89,12 +90,11 @@ func (l *Log) applies(n Notice) (bool, error) {
 		return false, err
 	}
 	// The body must not be the reason for another gap, and not be erased already.
+	found := false
 	for _, kind := range []byte{kindReason, kindErased} {
-		if _, found, err := l.get(l.key(kind, n.Body[:]...)); found || err != nil {
-			return false, err
-		}
+		err = errors.Join(err, l.each(kind, n.Body[:], func(_, _ []byte) bool { found = true; return false }))
 	}
-	return true, nil
+	return !found && err == nil, err
 }
 
 // FirstAbout returns the index of the first statement that begins not/subject and that made accepts, or else of the last

@@ -87,10 +87,10 @@ func (l *Log) edgeAt(ctx context.Context, size uint64) (edge *tile.Edge, bundle 
 // stageCut deletes the files and facts of the entries from an index on. Tiles and bundles are overwritten as the copy grows.
 func (l *Log) stageCut(b *pebble.Batch, from uint64) (err error) {
 	var last []byte // the attachment of the use before
-	for _, kind := range []byte{kindAbsent, kindUsed, kindNotice, kindOwner, kindAbout} {
+	for _, kind := range []byte{kindAbsent, kindUsed, kindNotice, kindOwner, kindAbout, kindReason} {
 		walk := l.each(kind, nil, func(rest, value []byte) bool {
 			index, firstUse := rest, kind == kindUsed && !bytes.Equal(last, rest[:sha256.Size])
-			if kind == kindOwner || kind == kindAbout {
+			if kind == kindOwner || kind == kindAbout || kind == kindReason {
 				index = value
 			}
 			if firstUse {

@@ -184,7 +184,12 @@ func TestT36CourtsEmergencyIsHonouredAtOnce(t *testing.T) {
 	if got := w.get(fmt.Sprintf("bodies/%x", sum)); got.Code != http.StatusOK {
 		t.Errorf("before the notice is final: %d", got.Code)
 	}
-	w.unwitnessed = 0
+	w.unwitnessed, w.split = 0, true
+	w.erase()
+	if got := w.get(fmt.Sprintf("bodies/%x", sum)); got.Code != http.StatusOK {
+		t.Errorf("with another node's final head, which says nothing about ended keys: %d", got.Code)
+	}
+	w.split = false
 	w.erase()
 	w.checkGone(fmt.Sprintf("bodies/%x", sum), 0, 2)
 	if got := w.get(fmt.Sprintf("bodies/%x", other)); got.Code != http.StatusOK {

@@ -70,7 +70,10 @@ func (m *Mirror) dropBranch(ctx context.Context, origin string, known Log) error
 	}
 	cuts := log.Cuts()
 	note, err := known.Final(ctx)
-	if err != nil {
+	if err != nil && known.FinalElsewhere != nil {
+		note = known.FinalElsewhere(ctx)
+	}
+	if note == nil {
 		return err
 	}
 	final, err := checkpoint.Unverified(note)

@@ -2,11 +2,15 @@ package mirror_test
 
 import (
 	"context"
+	"crypto/sha256"
+	"slices"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // showing serves a log with another head.
@@ -82,4 +86,42 @@ func TestMirrorThatIsBehindKeepsNoBranchAlive(t *testing.T) {
 	w.sources = []mirror.Source{honest, behind}
 	_ = w.follow() // This round drops the branch.
 	w.mustFollow()
+}
+
+// A notice's own body can't be erased. That must not hold for a notice of a branch that was dropped.
+func TestDroppedBranchLeavesNoMark(t *testing.T) {
+	w := newWorld(t)
+	first := w.log.Declare(1, "officer-1")
+	w.mustFollow()
+
+	// Half a branch: a notice with the body X, and an entry whose file never comes.
+	branch := w.log.GoOn(w.city, 1)
+	branch.Erase(first, proof.LeafHash(w.log.Entries[0]))
+	x := branch.FileOf(1)
+	branch.Append((&entry.Registry{File: [32]byte{1}}).Format())
+	w.sources = []mirror.Source{&source{Log: branch}}
+	_ = w.follow()
+
+	// The true log: a record whose body is X, never served, and its erasure.
+	w.log.SayRaw(x, 1, "officer-1", func(*declaration.Statement) {})
+	w.log.Erase(sha256.Sum256(x), proof.LeafHash(w.log.Entries[1]))
+	w.log.Declare(3, "officer-1")
+	other := newWorld(t)
+	other.log, other.sources = w.log, []mirror.Source{&source{Log: w.log}}
+	other.mustFollow() // Every other mirror signs it.
+
+	w.sources = slices.Clone(other.sources)
+	var err error
+	for range 2 {
+		w.log.Declare(1, "officer-1")
+		other.mustFollow()
+		_ = w.follow()
+		err = w.follow()
+		_ = w.mirror.Erase(t.Context(), w.city.Origin)
+		w.close()
+		w.open()
+	}
+	if w.cosigned() != other.cosigned() {
+		t.Errorf("the victim has signed %d, others %d: %v\n%s", w.cosigned(), other.cosigned(), err, w.mirror.Withheld(w.city.Origin))
+	}
 }

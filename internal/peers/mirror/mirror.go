@@ -39,6 +39,9 @@ type Log struct {
 	// Final returns the note of the newest final head, whose signatures it has checked. It is called when an erasure is due,
 	// or when a poll leaves unsigned entries. If it is nil, no erasure is obeyed.
 	Final func(context.Context) ([]byte, error)
+	// FinalElsewhere returns a final note that another node serves, or nil. A copy that is behind may be unable to collect
+	// signatures itself. Unlike Final, it does not bring Member up to date, so no erasure may rest on it.
+	FinalElsewhere func(context.Context) []byte
 	// Sources are where it is fetched from, the best first.
 	Sources []Source
 	// Witnesses show further heads. When a log is frozen, all its sources may be beyond its last final one.

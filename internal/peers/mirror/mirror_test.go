@@ -100,7 +100,8 @@ type world struct {
 	now          time.Time
 	logged       bytes.Buffer
 
-	unwitnessed int // entries at the end of the log that are not final
+	unwitnessed int  // entries at the end of the log that are not final
+	split       bool // this node can't collect a final head
 }
 
 func newWorld(t testing.TB) *world {
@@ -170,7 +171,11 @@ func (w *world) Mirrored(origin string) (mirror.Log, bool) {
 	return mirror.Log{
 		Log: witness.Log{Keys: keys, Replaced: replaced, Frozen: frozen, Begin: begin}, Member: m, Registry: origin == w.first, Sources: sources,
 		RegistryTime: w.registryTime, Heard: func() uint64 { return w.heard },
+		FinalElsewhere: func(context.Context) []byte { return must(w.log.Checkpoint(w.t.Context())) },
 		Final: func(ctx context.Context) ([]byte, error) {
+			if w.split {
+				return nil, errors.New("the witnesses stand at different heads")
+			}
 			size := uint64(len(w.log.Entries) - w.unwitnessed)
 			root, err := tile.Root(ctx, w.log, size)
 			return w.log.City.Note(w.t, size, root, w.now), err

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
@@ -15,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // askToMove makes a node for a member's log without starting it, and writes the request for the root holders.
@@ -44,7 +46,7 @@ func TestMoveLosesNothingFinal(t *testing.T) {
 	impersonate(t, m, "")
 
 	_, request := m.askToMove("short", "--end", end)
-	contains(t, unwrap(a.holders(1, "move", request)), "LATER ENTRIES ARE DROPPED", "is not proven to keep all final entries")
+	contains(t, unwrap(a.holders(1, "move", request)), "THIS END IS NOT THE FINAL HEAD", "nothing was signed")
 
 	next, request := m.askToMove("other")
 	a.holders(0, "move", request)
@@ -57,7 +59,7 @@ func TestMoveLosesNothingFinal(t *testing.T) {
 	e.show(head, "mirror", 0, reader)
 
 	last, request := m.askToMove("third")
-	a.holders(0, "move", request)
+	a.holders(0, "move", request, "--accept-end")
 	last.start()
 	a.renew(receipt, last.declare(0, patience))
 }
@@ -115,7 +117,7 @@ func TestMoveAsksTheWitnessesForTheFinalHead(t *testing.T) {
 	e.show(e.branch((&entry.Registry{File: [32]byte{1}}).Format(), []byte("x")), "mirror", 0, keeper) // It keeps the entries, and lacks the file.
 	e.show(e.show(e.branch([]byte("final")), "mirror", 3, a.all[1:4]...), "witness", 3, a.all[1:4]...)
 	_, request := m.askToMove("short", "--end", end)
-	contains(t, unwrap(a.holders(1, "move", request)), "is not proven to keep all final entries")
+	contains(t, unwrap(a.holders(1, "move", request)), "THIS END IS NOT THE FINAL HEAD")
 	until(t, "the registry's node has dropped the branch", func() bool {
 		return keeper.head(client.MirrorURL("", e.log)+"/checkpoint").Size == uint64(len(e.base)+1)
 	})
@@ -132,7 +134,55 @@ func TestMoveKeepsTheNoticeOfAnErasedText(t *testing.T) {
 	end := m.endHere(t)
 	erasePledge(m, workspace, m.file("officer.key"))
 	until(t, "the text is erased", func() bool { return copyAnswers(a.all[0], m, body) == 410 })
-	consent := fmt.Sprintf("This gives up final entries of a log that has %d.", m.head("/log/checkpoint").Size)
-	_, request := m.askToMove("second", "--end", end, "--reason", consent)
-	contains(t, unwrap(a.holders(1, "move", request)), "erased a text by a notice beyond this end")
+	_, request := m.askToMove("second", "--end", end)
+	contains(t, unwrap(a.holders(1, "move", request, "--accept-end")), "erased a text by a notice beyond this end")
+}
+
+// endWith saves a head of other entries under the member's keys, for a request to move.
+func (m *member) endWith(t *testing.T, entries ...[]byte) (file string, e *impostor) {
+	e = &impostor{member: m, t: t, log: m.origin(), keys: thiefOf(t, m.origin(), m.file("node/keys"))}
+	noError(t, os.WriteFile(m.a.file("end"), e.branch(entries...).Note, 0o600))
+	return m.a.file("end"), e
+}
+
+// Even with the holders' signatures, a second move can't replace what the END of the first one made final.
+func TestSecondMoveKeepsTheEndOfTheFirst(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	a := onThisMachine(t, noAnchors)
+	a.found(3)
+	a.begin()
+	m := a.admitFifth()
+	receipt := m.declare(0, patience)
+	other := slices.Repeat([][]byte{[]byte("x")}, len(impersonate(t, m, "").base))
+	second, request := m.askToMove("second")
+	a.holders(0, "move", request)
+	until(t, "the old log has ended", func() bool { return strings.Contains(m.standing(), "it counts up to size") })
+
+	end, _ := second.endWith(t, other...)
+	_, request = m.askToMove("same", "--end", end)
+	contains(t, unwrap(a.holders(1, "move", request, "--accept-end")), "was final with the root")
+
+	other = append(other, []byte("x")) // The roster can't judge a larger head, but the witnesses can.
+	end, _ = second.endWith(t, other...)
+	third, request := m.askToMove("third", "--end", end)
+	a.holders(0, "move", request, "--accept-end")
+	_, e := third.endWith(t)
+	head := e.branch(other...)
+	e.serve("/log", head.Note)
+	until(t, "the mirrors have the other history", func() bool {
+		return !slices.ContainsFunc(a.all[:4], func(o *member) bool { return o.holds(third).Size == 0 })
+	})
+	e.show(e.show(head, "mirror", 4, a.all[:4]...), "witness", 0, a.all[:4]...)
+
+	// The holders take that end back, and the log goes on with all that was final.
+	final := a.all[1].signed(m)
+	final.Origin = third.origin()
+	note, err := checkpoint.Sign(final, time.Now(), e.keys...)
+	noError(t, errors.Join(err, os.WriteFile(end, note, 0o600)))
+	last, request := m.askToMove("fourth", "--end", end)
+	a.holders(0, "move", request, "--accept-end")
+	last.start()
+	a.renew(receipt, last.declare(0, patience))
+	contains(t, unwrap(a.must(0, "audit", m.id, "--root", a.root)), "the root holders chose its end")
 }

@@ -270,7 +270,9 @@ func (a *allianceAuditor) against(member string, out *Findings) []Proof {
 func (a *allianceAuditor) member(ctx context.Context, m *roster.Member) error {
 	out := MemberReport{ID: m.ID(), Name: m.Entry.GetName(), Origin: m.Origin(), Left: m.Left}
 	for _, e := range m.Earlier {
-		out.GoesOnFrom = append(out.GoesOnFrom, e.Origin)
+		if out.GoesOnFrom = append(out.GoesOnFrom, e.Origin); e.Named {
+			out.EndedByHolders = append(out.EndedByHolders, e.Origin)
+		}
 	}
 	if m.InDoubt() {
 		out.fail("the registry holds a proof that its log signed two histories, and that is not settled")

@@ -61,6 +61,8 @@ type MemberReport struct {
 	Findings
 	// GoesOnFrom are the logs with whose entries this one begins, oldest first.
 	GoesOnFrom []string `json:"goes_on_from,omitempty"`
+	// EndedByHolders are those of them whose end the root holders chose. Final entries of these may be missing.
+	EndedByHolders []string `json:"ended_by_holders,omitempty"`
 	// Final is the size of the newest final head, or 0 if none was found.
 	Final uint64    `json:"final"`
 	Lag   *ShownLag `json:"lag,omitempty"`

@@ -79,8 +79,16 @@ func TestLogGoesOnElsewhere(t *testing.T) {
 	dir := nodeFolder(t, "nl-kanaalstad", "    log_name: log-2\n")
 	end := write(t, w.dir, "last.checkpoint", w.Cities["nl-kanaalstad"].Note(t, 9, proof.LeafHash(nil), alliancetest.FoundedAt))
 	w.do("member", "change", "--config", dir+"/node.yaml", "--end", end).exit(t, 0, "let the log of nl-kanaalstad go on elsewhere", "kanaalstad.example/log-2", "at size 9", "alliance sign nl-kanaalstad.move.json")
-	w.do("alliance", "move", "nl-kanaalstad.move.json", "--key", w.key("root 1", signingkey.Root), "--key", w.key("root 2", signingkey.Root)).exit(t, 0, "2 of the root keys")
-	w.do("alliance", "move", "nl-kanaalstad.move.json", "--key", w.key("root 3", signingkey.Root)).exit(t, 0, "Done")
+	request := read(t, "nl-kanaalstad.move.json")
+	for _, verb := range []string{"move", "sign"} {
+		w.do("alliance", verb, "nl-kanaalstad.move.json", "--key", w.key("root 1", signingkey.Root), "--yes").exit(t, 1, "can drop or replace final entries", "--accept-end")
+	}
+	if string(read(t, "nl-kanaalstad.move.json")) != string(request) {
+		t.Fatal("a holder signed a named end without accepting it")
+	}
+	w.do("alliance", "move", "nl-kanaalstad.move.json", "--accept-end", "--key", w.key("root 1", signingkey.Root), "--key", w.key("root 2", signingkey.Root)).exit(t, 0, "2 of the root keys")
+	w.do("alliance", "move", "nl-kanaalstad.move.json", "--accept-end", "--key", w.key("root 3", signingkey.Root)).exit(t, 0, "Done")
+	w.do("alliance", "show", "nl-kanaalstad").exit(t, 0, "The root holders chose its end, at size 9")
 	if got := w.Roster.Member("nl-kanaalstad"); got.Origin() != "kanaalstad.example/log-2" || got.Earlier[0].End.Size != 9 {
 		t.Errorf("the log is %s, the earlier ones %+v", got.Origin(), got.Earlier)
 	}

@@ -136,7 +136,7 @@ func (k *keeper) submit(w http.ResponseWriter, r *http.Request) {
 		file, err = k.trimEnd(file)
 	}
 	if err == nil && event.What == act.Word(act.Move) {
-		err = k.checkNamedEnd(r.Context(), file)
+		err = k.alliance.checkErasures(file)
 	}
 	if err == nil && !k.changes.may(event) {
 		w.Header().Set("Retry-After", "3600")

@@ -6,7 +6,6 @@ import (
 	"log/slog"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
@@ -15,8 +14,6 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/peers/cosigning"
-	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
-	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 const (
@@ -152,57 +149,22 @@ func (k *keeper) trimEnd(note []byte) ([]byte, error) {
 	return r.Root().Trim(note, keys[0].Key())
 }
 
-// checkNamedEnd refuses a MOVE whose end leaves out a final head. The roster can't check that, because it knows no log's
-// entries. The city writes the request, and its log may grow while the root holders sign.
-func (k *keeper) checkNamedEnd(ctx context.Context, file []byte) error {
+// checkErasures refuses a MOVE whose end keeps an erased record and drops the notice of that. The new log could never start,
+// because nothing would excuse the missing text.
+func (a *alliance) checkErasures(file []byte) error {
 	move, err := act.Parse(file)
 	if err != nil || move.Message.GetEnd() == nil {
 		return err
 	}
-	a, named := k.alliance, move.Message.GetEnd()
-	end := checkpoint.Checkpoint{Origin: named.GetOrigin(), Size: named.GetSize(), Root: proof.Hash(named.GetRoot())}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), finalTimeout) // A caller who hangs up must not skip the check.
-	defer cancel()
-	if err := a.checkErasures(end); err != nil {
-		return &registry.RefusedError{Err: err}
-	}
-	elsewhere := make(chan []byte, 1)
-	go func() { elsewhere <- a.finalElsewhere(ctx, end.Origin) }() // The city may have kept its newest entries from this node.
-	note, v := a.local.lastFinal(end.Origin), a.follower.Root()
-	// An error means that the witnesses agree on no head now, which is what a named end is for.
-	_ = a.tryHeads(ctx, k.door.Roster().ByOrigin(end.Origin), end.Origin, func(h shownHead) error {
-		signed, err := k.signedBy(ctx, v, witnessesOf(v), v.Terms.Quorum, h)
-		if err == nil {
-			note = signed
-		}
-		return err
-	})
-	final, _ := checkpoint.Unverified(note)
-	if other, _ := checkpoint.Unverified(<-elsewhere); other.Size > final.Size {
-		final = other
-	}
-	if final.Size == 0 || final.Size == end.Size && final.Root == end.Root || final.Size < end.Size && a.extends(ctx, final, end) == nil {
-		return nil
-	}
-	// The holders may want to be rid of a thief's entries. They must then sign what they give up.
-	consent := fmt.Sprintf("This gives up final entries of a log that has %d.", final.Size)
-	if strings.HasPrefix(move.Message.GetReason(), consent) {
-		return nil
-	}
-	return &registry.RefusedError{Err: fmt.Errorf("the end that this act names is not proven to keep all final entries. If those are a thief's, write the request again, and begin its --reason with: %s", consent)}
-}
-
-// checkErasures refuses an end that keeps an erased record and drops the notice of that. The new log could never start, because
-// nothing would excuse the missing text.
-func (a *alliance) checkErasures(end checkpoint.Checkpoint) error {
-	log, _ := a.local.log(end.Origin)
+	end := move.Message.GetEnd()
+	log, _ := a.local.log(end.GetOrigin())
 	copied, ok := log.(*mirrorstore.Log)
 	if !ok {
 		return nil
 	}
-	notice, err := copied.LastExcuse(end.Size)
-	if notice > 0 && notice >= end.Size {
-		return fmt.Errorf("the mirrors have erased a text by a notice beyond this end: name an end of size %d or more", notice+1)
+	notice, err := copied.LastExcuse(end.GetSize())
+	if notice > 0 && notice >= end.GetSize() {
+		return &registry.RefusedError{Err: fmt.Errorf("the mirrors have erased a text by a notice beyond this end: name an end of size %d or more", notice+1)}
 	}
 	return err
 }

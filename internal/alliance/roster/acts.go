@@ -233,17 +233,17 @@ func (r *Roster) move(a *act.Act, m, next *Member) error {
 		return errors.New("a log that moves needs new keys: the old ones may have signed two histories")
 	}
 	next.Earlier = slices.Clone(m.Earlier)
-	last := len(next.Earlier) - 1
-	if last < 0 || next.Earlier[last].End != nil { // otherwise the log has not started yet, and the new one takes its place
+	// Without an end of the log before it, the present log has not started yet, and the new one takes its place.
+	if n := len(next.Earlier); n == 0 || next.Earlier[n-1].End != nil {
 		next.Earlier = append(next.Earlier, Earlier{Origin: m.Origin(), at: r.Size()})
-		last++
 	}
-	return m.nameEnd(&next.Earlier[last], a.Message.GetEnd())
+	return m.nameEnd(next.Earlier, a.Message.GetEnd())
 }
 
-// nameEnd records the end of a log that the root holders move. They must name the end if the log has forked. The end
-// must cover everything that an END made final.
-func (m *Member) nameEnd(of *Earlier, end *registryv1.LogHead) error {
+// nameEnd records the end of the last of some logs. The root holders must name it if the log has forked. It must cover
+// everything that an END made final. It replaces larger ends that they named before, because nobody may have those entries.
+func (m *Member) nameEnd(logs []Earlier, end *registryv1.LogHead) error {
+	of := &logs[len(logs)-1]
 	if end == nil {
 		if slices.ContainsFunc(m.Doubts, func(d Doubt) bool { return d.Key.Name == of.Origin }) {
 			return fmt.Errorf("there is a proof that %s showed two histories: the act must name the head at which it ends", of.Origin)
@@ -253,21 +253,17 @@ func (m *Member) nameEnd(of *Earlier, end *registryv1.LogHead) error {
 	if end.GetOrigin() != of.Origin {
 		return fmt.Errorf("end is of %s, and the log whose end is to be named is %s", end.GetOrigin(), of.Origin)
 	}
-	least := uint64(0)
-	for _, s := range m.Stopped {
-		if s.End != nil {
-			least = max(least, *s.End)
+	named := End{end.GetSize(), proof.Hash(end.GetRoot())}
+	for _, final := range m.FinalEnds() {
+		if named.Size < final.Size || named.Size == final.Size && named.Root != final.Root {
+			return fmt.Errorf("%s can't end at size %d: size %d was final when a key ended there, and had the root %v", of.Origin, named.Size, final.Size, final.Root)
 		}
 	}
-	for _, e := range m.Earlier {
-		if e.End != nil {
-			least = max(least, e.End.Size)
+	for i := range logs {
+		if e := &logs[i]; e == of || e.Named && e.End.Size >= named.Size {
+			e.End, e.Named = &named, true
 		}
 	}
-	if end.GetSize() < least {
-		return fmt.Errorf("%s can't end at size %d: size %d was final when a key ended there", of.Origin, end.GetSize(), least)
-	}
-	of.End = &End{end.GetSize(), proof.Hash(end.GetRoot())}
 	return nil
 }
 
@@ -327,18 +323,20 @@ func (r *Roster) stopKeys(next, m *Member) {
 	if !next.Log[0].Equal(m.Log[0]) {
 		next.Stopped = append(next.Stopped, Stopped{Log: &m.Log, at: r.Size()})
 	}
-	if n := len(next.Earlier); n > 0 && next.Earlier[n-1].End != nil {
-		endLog(next.Stopped, next.Earlier[n-1].Origin, next.Earlier[n-1].End.Size)
+	for _, e := range next.Earlier {
+		if e.End != nil {
+			endLog(next.Stopped, e.Origin, e.End.Size)
+		}
 	}
 	if next.Origin() != m.Origin() && next.From(next.Origin()).Origin != m.Origin() { // the log of now never began
 		endLog(next.Stopped, m.Origin(), 0)
 	}
 }
 
-// endLog sets the end of a log's stopped keys that have none yet.
+// endLog ends a log's stopped keys at a size, unless they end earlier.
 func endLog(stopped []Stopped, origin string, size uint64) {
 	for i := range stopped {
-		if s := &stopped[i]; s.End == nil && s.Log != nil && s.Log[0].Name == origin {
+		if s := &stopped[i]; s.Log != nil && s.Log[0].Name == origin && (s.End == nil || *s.End > size) {
 			s.End = &size
 		}
 	}

@@ -58,6 +58,9 @@ type Doubt struct {
 type Earlier struct {
 	Origin string
 	End    *End // nil until the registry has an END
+	// Named says that the root holders chose the end, so final entries may be missing. It is not part of the standing, so
+	// only a replay has it.
+	Named bool
 
 	at uint64
 }
@@ -76,6 +79,16 @@ func (m *Member) InDoubt() bool {
 // Ended reports whether a former log of the member has its END. Until then its last head still needs signatures.
 func (m *Member) Ended(origin string) bool {
 	return slices.ContainsFunc(m.Earlier, func(e Earlier) bool { return e.Origin == origin && e.End != nil })
+}
+
+// FinalEnds returns the heads of the member's ENDs. Unlike an end that the root holders named, each was final.
+func (m *Member) FinalEnds() (out []End) {
+	for _, s := range m.Stopped {
+		if s.EndRoot != (proof.Hash{}) {
+			out = append(out, End{*s.End, s.EndRoot})
+		}
+	}
+	return out
 }
 
 // LastEnd returns the largest head at which a log of the member, or its keys, ended. Its size is 0 if there is none.

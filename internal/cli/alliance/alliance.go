@@ -2,6 +2,7 @@ package alliance
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/hex"
 	"errors"
@@ -45,7 +46,9 @@ func countersignCommand(a *app.App, use, short, example string, kind act.Kind) *
 		Use: use, Short: short, Example: example, Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, files []string) error { return countersign(cmd.Context(), a, &s, files, kind) },
 	}
-	s.flags(cmd)
+	if s.flags(cmd); kind == act.Move {
+		s.endFlag(cmd)
+	}
 	_ = cmd.MarkFlagRequired("key")
 	return cmd
 }
@@ -143,7 +146,7 @@ version of root.json, name the previous version with --root.`,
 			if err != nil {
 				return err
 			}
-			if err := sayAct(a, p, nil); err != nil {
+			if err := cmp.Or(sayAct(a, p, nil), s.checkEnd(p)); err != nil {
 				return err
 			}
 			signers, err := confirmSigners(a, &s)
@@ -158,6 +161,7 @@ version of root.json, name the previous version with --root.`,
 		},
 	}
 	s.flags(cmd)
+	s.endFlag(cmd)
 	_ = cmd.MarkFlagRequired("key")
 	return cmd
 }

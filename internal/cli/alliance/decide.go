@@ -22,6 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // signing holds the flags of the commands that sign acts.
@@ -29,7 +30,7 @@ type signing struct {
 	noSubmit                     bool
 	root, passphraseFile, reason string
 	keys                         []string
-	yes                          bool
+	yes, acceptEnd               bool
 }
 
 func (s *signing) flags(cmd *cobra.Command) {
@@ -38,6 +39,34 @@ func (s *signing) flags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&s.passphraseFile, "passphrase-file", "", "read the keys' passphrase from this `file`")
 	cmd.Flags().StringVar(&s.reason, "reason", "", "why, for people to read")
 	cmd.Flags().BoolVar(&s.yes, "yes", false, "sign without asking")
+}
+
+// endFlag adds the flag of the commands with which root holders sign a move.
+func (s *signing) endFlag(cmd *cobra.Command) {
+	cmd.Flags().BoolVar(&s.acceptEnd, "accept-end", false, "sign a move that names the log's end, and may drop final entries")
+}
+
+// checkEnd keeps a root holder from signing a named end unawares. The city writes the request, and no rule can tell whether
+// its end keeps all that is final: the log may grow until the act is entered, and the city may hide its newest head.
+func (s *signing) checkEnd(p *actFile) error {
+	if p.what.GetEnd() == nil || len(s.keys) == 0 || s.acceptEnd {
+		return nil
+	}
+	return app.Refused(errors.New("nothing was signed: this move names where the log ends, so it can drop or replace final entries"),
+		"an ordinary move names no end and loses nothing, so ask the city why this one must. After a fork or a theft, or if the log never started, "+
+			"compare the end with your own cityproof audit "+term.Line(p.what.GetMember().GetId())+", and then add --accept-end")
+}
+
+// compareEnd tells a signer how a named end differs from the final head of its log.
+func compareEnd(ctx context.Context, a *app.App, in *app.Registry, end *registryv1.LogHead) {
+	switch f, _ := a.AskFinal(ctx, in.Newest, end.GetOrigin()); {
+	case f == nil:
+		a.Say("No witness shows a final head of that log now, so nothing confirms this end.")
+	case f.Head.Size == end.GetSize() && f.Head.Root == proof.Hash(end.GetRoot()):
+		a.Say("This end is the newest final head that a witness shows now.")
+	default:
+		a.Say("THIS END IS NOT THE FINAL HEAD. That has size %d and the root\n  %v", f.Head.Size, f.Head.Root)
+	}
 }
 
 // openKeys reads key files.
@@ -124,6 +153,12 @@ func actOn(a *app.App, in *app.Registry, m *roster.Member, kind act.Kind, entry 
 func decide(ctx context.Context, a *app.App, s *signing, in *app.Registry, papers ...*actFile) error {
 	for _, p := range papers {
 		if err := sayAct(a, p, in.Member(p.what.GetMember().GetId())); err != nil {
+			return err
+		}
+		if end := p.what.GetEnd(); end != nil {
+			compareEnd(ctx, a, in, end)
+		}
+		if err := s.checkEnd(p); err != nil {
 			return err
 		}
 	}
@@ -221,7 +256,8 @@ func sayAct(a *app.App, p *actFile, known *roster.Member) error {
 	term.Table(a.Out, rows, a.Width())
 	rows = nil // The rest has other columns.
 	if end := p.what.GetEnd(); end != nil {
-		rows = append(rows, []string{"  ends", fmt.Sprintf("%s at size %d. ALL LATER ENTRIES ARE DROPPED: compare with cityproof audit first.", end.GetOrigin(), end.GetSize())})
+		rows = append(rows, []string{"  ends", fmt.Sprintf("%s at size %d. ALL OTHER ENTRIES ARE DROPPED.", end.GetOrigin(), end.GetSize())},
+			[]string{"  its root", proof.Hash(end.GetRoot()).String()})
 	}
 	for _, sum := range p.what.GetSettled() {
 		rows = append(rows, []string{"  proof", fmt.Sprintf("%x", sum)})

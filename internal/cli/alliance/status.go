@@ -89,7 +89,9 @@ func history(m *roster.Member) (rows [][]string) {
 		}
 	}
 	for _, e := range m.Earlier {
-		add("before", "the log %s, with which this one begins", e.Origin)
+		if add("before", "the log %s, with which this one begins", e.Origin); e.Named {
+			add("", "The root holders chose its end, at size %d. Any later entries were dropped.", e.End.Size)
+		}
 	}
 	for _, d := range m.Doubts {
 		add("DOUBT", "there is proof that the key %s signed two things that contradict each other: proof %x", keyName(d.Key.Key), d.Proof[:8])

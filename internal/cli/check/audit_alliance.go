@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -144,6 +145,9 @@ func printMember(a *app.App, m *audit.MemberReport, agree int) {
 	}
 	for _, origin := range m.GoesOnFrom {
 		a.Say("  It goes on from the log %s, with its entries up to the recorded end.", term.Line(origin))
+		if slices.Contains(m.EndedByHolders, origin) {
+			a.Say("  For that log the root holders chose its end, so final entries may be missing.")
+		}
 	}
 	for _, p := range m.Evidence {
 		if p.Accused != "log" {

@@ -97,6 +97,9 @@ func (w *Witness) Accept(ctx context.Context, c checkpoint.Checkpoint, v *root.R
 		err = w.extends(ctx, begin, c)
 	}
 	if err == nil {
+		err = w.keepsEnds(ctx, c, begin.Size)
+	}
+	if err == nil {
 		err = w.holds(ctx, c, c.Origin, v.Terms.WitnessesSince, last && c.Size != begin.Size)
 	}
 	if err != nil {
@@ -118,6 +121,22 @@ func (w *Witness) Accept(ctx context.Context, c checkpoint.Checkpoint, v *root.R
 		}
 	}
 	return w.extendsExtra(ctx, c, now)
+}
+
+// keepsEnds checks that a head begins with the member's ENDs up to a size. The root holders may name any larger head as the
+// end of a log, and the roster can't see whether that keeps them.
+func (w *Witness) keepsEnds(ctx context.Context, c checkpoint.Checkpoint, size uint64) error {
+	m := w.Follower.Newest().ByOrigin(c.Origin)
+	if m == nil {
+		return nil
+	}
+	var last checkpoint.Checkpoint // Witnesses checked the smaller ones before they signed it.
+	for _, e := range m.FinalEnds() {
+		if e.Size <= size && e.Size > last.Size {
+			last = checkpoint.Checkpoint{Origin: c.Origin, Size: e.Size, Root: e.Root}
+		}
+	}
+	return w.extends(ctx, last, c)
 }
 
 // extendsExtra checks that a head begins with what this witness's key signed of the log outside the alliance, as one of

@@ -226,14 +226,7 @@ func (v *visit) explainAccess(s *summary) {
 		for _, level := range g.GetLevels() {
 			levels = append(levels, words.Plain(v.Enum(level)))
 		}
-		parts := []words.Phrase{v.some(levels, 5)}
-		if g.Authorisation != nil {
-			parts = append(parts, words.Plain(v.Enum(g.GetAuthorisation())))
-		}
-		if g.GetCircumstances() == declarationv1.Circumstances_CIRCUMSTANCES_CRISIS_ONLY {
-			parts = append(parts, words.Plain(v.Enum(g.GetCircumstances())))
-		}
-		s.Access.add(join(v.Text("format.comma"), parts...))
+		s.Access.add(v.accessTerms(v.some(levels, 5), g))
 		if g.LastPeriodRequests != nil {
 			s.Access.add(v.Say("pages.access.requests", "n", g.GetLastPeriodRequests()))
 		}
@@ -241,6 +234,18 @@ func (v *visit) explainAccess(s *summary) {
 	if len(recipients) > 0 {
 		s.Access.add(v.Say("pages.access.shared", "names", v.some(recipients, 2)))
 	}
+}
+
+// accessTerms says on which terms some authorities get the data.
+func (v *visit) accessTerms(who words.Phrase, g *declarationv1.GovernmentAccess) words.Phrase {
+	parts := []words.Phrase{who}
+	if g.Authorisation != nil {
+		parts = append(parts, words.Plain(v.Enum(g.GetAuthorisation())))
+	}
+	if g.GetCircumstances() == declarationv1.Circumstances_CIRCUMSTANCES_CRISIS_ONLY {
+		parts = append(parts, words.Plain(v.Enum(g.GetCircumstances())))
+	}
+	return join(v.Text("format.comma"), parts...)
 }
 
 // assessed answers from the assessment that has come furthest, or else from the deployment's exemption.

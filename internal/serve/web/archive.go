@@ -50,7 +50,7 @@ type archiver struct {
 }
 
 // Archive writes the site as files and returns the number of pages. It follows the links from the home page and from
-// every record. Lists keep one step of filters. Forms and feeds need a server and are left out.
+// every record. Lists keep one step of filters. Forms, feeds, signs and badges need a server and are left out.
 func Archive(ctx context.Context, x *index.Index, site Options, opts ArchiveOptions) (pages int, err error) {
 	site.Patient = true
 	a := &archiver{ArchiveOptions: opts, site: New(x, site), queued: map[string]bool{}}
@@ -144,6 +144,9 @@ func (a *archiver) follow(from *visit, address string) string {
 		return ""
 	}
 	if err != nil || to.AsOf != "" || formats[to.format].served || !slices.Contains(a.Languages, to.Tag()) {
+		return ""
+	}
+	if to.route.pattern == signPattern || to.route.pattern == badgePattern { // Both speak of today.
 		return ""
 	}
 	static := a.site.staticAddress(to.sameQuery(to.path + to.format))

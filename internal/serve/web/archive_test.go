@@ -57,6 +57,9 @@ func TestArchiveNeedsNoServer(t *testing.T) {
 		}
 	}
 	for name, text := range folder {
+		if strings.Contains(name, "/sign/") || strings.Contains(name, "/badge") {
+			t.Errorf("the archive holds %s, which speaks of today", name)
+		}
 		if path.Base(name) != "index.html" {
 			continue
 		}

@@ -10,6 +10,10 @@
 // are ignored. A CSV or JSON file holds up to 2,000 rows and a feed 50. The header Link names
 // the next part of a longer list. Only lists of duties are calendars, and a rule is also a .sql file.
 //
+// /records/CITY/dep/N/sign is a sheet for the street, with the answers of the record's page. A
+// record whose sign would mislead has none (see whyNoSign). /cities/CITY/badge.svg is a picture
+// of a city's score, and /cities/CITY/badge has the snippet that embeds it.
+//
 // # Adding a page
 //
 // Write NAME.go with a method of visit that returns a page, templates/NAME.html, and a row in

@@ -15,7 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// format is a way to write a list as a file.
+// format is a way to write a list or a badge as a file.
 type format struct {
 	contentType string
 	rows        int // in one part of a long list
@@ -29,6 +29,7 @@ var formats = map[string]format{
 	".atom": {"application/atom+xml; charset=utf-8", feedRows, (*visit).writeAtom, true},
 	".ics":  {"text/calendar; charset=utf-8", fileRows, (*visit).writeCalendar, true},
 	".sql":  {"text/plain; charset=utf-8", feedRows, (*visit).writeRule, true},
+	".svg":  {"image/svg+xml", feedRows, (*visit).writeBadge, true},
 }
 
 func (v *visit) export(p *page) (*response, error) {
@@ -43,7 +44,7 @@ func (v *visit) export(p *page) (*response, error) {
 	}
 	out := newResponse(f.contentType, body)
 	out.header.Set("Access-Control-Allow-Origin", "*")
-	if p.List.Next != "" {
+	if p.List != nil && p.List.Next != "" {
 		out.header.Set("Link", "<"+p.List.Next+`>; rel="next"`)
 	}
 	return out, nil

@@ -31,6 +31,7 @@ type recordPage struct {
 	Sources   []*index.Record // the revisions that the page is made from, this one first
 
 	Complaints complaintBox
+	HasSign    bool
 }
 
 // caveat is what a reader must know before reading a record.
@@ -121,6 +122,7 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
+	p.HasSign = r == newest && v.whyNoSign(p.summary, gone) == nil
 	p.Sources = slices.Concat(p.Sources, p.uses, gone)
 	namesNoData := r.Body.GetService() != nil && len(r.Body.GetService().GetDataUses()) == 0
 	if r == newest && p.HasData && !namesNoData && r.Operation != declaration.Withdraw {

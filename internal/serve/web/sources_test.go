@@ -32,12 +32,12 @@ func sources(t *testing.T, patterns ...string) string {
 
 func TestMessagesExistAndAreUsed(t *testing.T) {
 	var used []string // an id that ends in a dot is completed at run time
-	for _, m := range regexp.MustCompile(`"((?:pages|duties)\.[\w.-]+)"`).FindAllStringSubmatch(sources(t, "*.go", "templates/*"), -1) {
+	for _, m := range regexp.MustCompile(`"((?:pages|duties|sign)\.[\w.-]+)"`).FindAllStringSubmatch(sources(t, "*.go", "templates/*"), -1) {
 		if used = append(used, m[1]); !strings.HasSuffix(m[1], ".") && !words.English().Has(m[1]) {
 			t.Errorf("there is no message %s", m[1])
 		}
 	}
-	for _, area := range []string{"pages.", "duties."} {
+	for _, area := range []string{"pages.", "duties.", "sign."} {
 		for id := range words.English().Patterns(area) {
 			id = area + strings.TrimSuffix(id, ".none")
 			if !slices.ContainsFunc(used, func(u string) bool { return u == id || strings.HasSuffix(u, ".") && strings.HasPrefix(id, u) }) {
@@ -52,7 +52,7 @@ func TestStylesheetHasNoDeadClass(t *testing.T) {
 	for _, class := range regexp.MustCompile(`class="[^"]*"`).FindAllString(sources(t, "templates/*", "text.go"), -1) {
 		used = append(used, regexp.MustCompile(`[a-z_-]+`).FindAllString(class, -1)...)
 	}
-	for _, selector := range regexp.MustCompile(`[^{}\n]*\{`).FindAllString(sources(t, "static/site.css"), -1) {
+	for _, selector := range regexp.MustCompile(`[^{}\n]*\{`).FindAllString(sources(t, "static/*.css"), -1) {
 		for _, class := range regexp.MustCompile(`\.[a-z_-]+`).FindAllString(selector, -1) {
 			if !slices.Contains(used, class[1:]) {
 				t.Errorf("no template has the class %s", class)

@@ -157,7 +157,9 @@ func (v *visit) respond(ctx context.Context) (*response, error) {
 	case err != nil:
 	case v.format == "":
 		out, err = v.render(p)
-	case p.List == nil, v.format == ".ics" && !p.List.dated, v.format == ".sql" && v.route.pattern != rulePattern:
+	case v.format == ".svg" && v.route.pattern == badgePattern:
+		out, err = v.export(p)
+	case p.List == nil, v.format == ".svg", v.format == ".ics" && !p.List.dated, v.format == ".sql" && v.route.pattern != rulePattern:
 		err = v.notFound("pages.error.no_list")
 	default:
 		out, err = v.export(p)

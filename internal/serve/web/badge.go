@@ -1,0 +1,76 @@
+package web
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"html"
+	"strings"
+
+	"github.com/rivo/uniseg"
+
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+const badgePattern = "/cities/*/badge"
+
+// badgePage is a picture of a city's score for other sites. It is this site's word, so it calls nothing verified (I10).
+type badgePage struct {
+	Lines   []badgeLine
+	Alt     string // It names no number, because the snippet outlives the score.
+	Snippet string
+}
+
+type badgeLine struct {
+	Text         string
+	Y            int
+	Size, Weight int
+}
+
+// Squeezed reports whether the line may be wider than the badge. The reader's font is unknown, so this is an estimate.
+func (l badgeLine) Squeezed() bool {
+	const room, percentOfSize = 248, 58
+	return uniseg.StringWidth(l.Text)*l.Size*percentOfSize > room*100
+}
+
+func (v *visit) badge(context.Context) (*page, error) {
+	id := v.args[0]
+	if err := v.checkCities(id); err != nil {
+		return nil, err
+	}
+	m := v.member(id)
+	name := shorten(m.Link.Text, briefChars)
+	p := &badgePage{Alt: v.Text("sign.badge.alt", "city", name), Lines: []badgeLine{
+		{name.String(), 26, 17, 700},
+		{v.badgeScore(m).String(), 48, 15, 400},
+		{v.Text("sign.badge.dated", "date", v.Date(v.Day)), 68, 11, 400},
+	}}
+	p.Snippet = fmt.Sprintf(`<a href="%s"><img src="%s" width="320" height="80" alt="%s"></a>`,
+		html.EscapeString(v.Absolute(m.Link.Href)), html.EscapeString(v.Absolute(v.HereAs(".svg"))), html.EscapeString(p.Alt))
+	return &page{
+		Template: "badge", Title: v.Say("sign.badge.title"), Lede: v.Say("sign.badge.lede"), Data: p,
+		Crumbs: []link{{v.Say("pages.menu.cities"), v.Link("/cities")}, m.Link},
+	}, nil
+}
+
+// badgeScore returns a city's score. A badge has no room for reservations, so a score that needs one is left out.
+func (v *visit) badgeScore(m member) words.Phrase {
+	if m.InDoubt {
+		return v.Say("pages.doubt")
+	}
+	if a := v.report.Account(m.ID); a != nil && !v.Observatory() {
+		if row := v.scoreRow(a, -1); row.Why.String() == "" && row.Cells[0].Href != "" {
+			return v.Say("sign.badge.score", "score", row.Cells[0].Text)
+		}
+	}
+	return v.Say("sign.badge.unranked")
+}
+
+func (v *visit) writeBadge(p *page, b *bytes.Buffer) error {
+	if err := templates()[v.Tag()]().ExecuteTemplate(b, "badge-picture", frame{v, p}); err != nil {
+		return err
+	}
+	// XML forbids these two characters, and html/template lets them pass.
+	*b = *bytes.NewBufferString(strings.NewReplacer("\ufffe", "\ufffd", "\uffff", "\ufffd").Replace(b.String()))
+	return nil
+}

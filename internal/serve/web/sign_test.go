@@ -1,0 +1,108 @@
+package web
+
+import (
+	"crypto/sha256"
+	"encoding/xml"
+	"net/http"
+	"strings"
+	"testing"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+)
+
+const signMarkup = `<article class="sign"`
+
+func TestSignGivesTheRecordsAnswersInTwoLanguages(t *testing.T) {
+	w := newWorld(t)
+	day, _, _ := w.square()
+	w.say(town+"/mem/1", declaration.Amend, `member {id: "`+town+`" languages: "nl"}`)
+	w.endDay()
+	sign := w.get("/en"+cameras, ok).click("Sign for the street").says("Camera system Square cameras · Face recognition", "Purpose Not said",
+		"Hoe lang wordt het bewaard? 28 dagen", "How long is data kept? 28 days", "authorities on request The police", "Responsible Public space office",
+		"site.example/town/r/dep/1", "dep/1 v1 · use/1 v2", "Sign of "+words.English().Day(w.Now))
+	if code, err := newQR("https://site.example/town/r/dep/1"); err != nil || !strings.Contains(sign.Body.String(), code.Path) {
+		t.Errorf("the sign lacks the QR code of its short address (%v)", err)
+	}
+	w.get("/ja"+cameras+"/sign", ok).says("28日", "28 days").lacks("28 dagen", "⟦", "example.com")
+	w.get(cameras+"/sign?as_of="+day, ok).says("only what holds today").lacks(signMarkup)
+}
+
+func TestSignNamesThePoliceAndTheOtherCity(t *testing.T) {
+	w := newWorld(t)
+	const other = "jp-minato"
+	w.say(other+"/use/1", declaration.Publish, `data_use {government_access {mode: ACCESS_MODE_CONDITIONAL levels: GOVERNMENT_LEVEL_LAW_ENFORCEMENT
+		authorisation: AUTHORISATION_COURT_ORDER}}`)
+	w.say(other+"/use/2", declaration.Publish, `data_use {government_access {mode: ACCESS_MODE_ROUTINE levels: GOVERNMENT_LEVEL_NATIONAL
+		levels: GOVERNMENT_LEVEL_LAW_ENFORCEMENT authorisation: AUTHORISATION_NONE}}`)
+	w.say(other+"/dep/1", declaration.Publish, `deployment {data_uses: "use/1" data_uses: "use/2" purpose_text `+english("To find stolen boats")+`}`)
+	w.endDay()
+	w.get("/records/"+other+"/dep/1/sign", ok).
+		says("The police and 1 more, without authorisation", "Purpose To find stolen boats", "site.example/town/r/jp-minato/dep/1").lacks("court order")
+}
+
+func TestSignShrinksItsTypeForLongTexts(t *testing.T) {
+	w := newWorld(t)
+	w.square()
+	long := strings.Repeat("広場", 90)
+	w.say(town+"/dep/2", declaration.Publish, `deployment {name `+english(long)+` purpose_text `+english(long)+` parties {name: "`+long+`" role: PARTY_ROLE_ACCOUNTABLE}}`)
+	w.endDay()
+	const largest = `data-density="0"`
+	if !strings.Contains(w.get(cameras+"/sign", ok).Body.String(), largest) {
+		t.Error("a short sign does not have the largest type")
+	}
+	w.get("/ja/records/"+town+"/dep/2/sign", ok).lacks(largest, long)
+}
+
+func TestNoSignThatWouldMislead(t *testing.T) {
+	w := newWorld(t)
+	log := w.Logs[town]
+	w.say(town+"/use/1", declaration.Publish, video("P7D"))
+	w.say(town+"/use/2", declaration.Publish, video("P7D"))
+	w.say(town+"/use/2", declaration.Withdraw, video("P7D"))
+	w.say(town+"/dep/1", declaration.Publish, `deployment {}`)
+	w.say(town+"/dep/1", declaration.Withdraw, `deployment {}`)
+	erased := w.say(town+"/dep/2", declaration.Publish, `deployment {}`)
+	log.Erase(sha256.Sum256(log.FileOf(erased)), proof.LeafHash(log.Entries[erased]))
+	w.say(town+"/dep/3", declaration.Publish, `deployment {status: STATUS_RETIRED}`)
+	w.say(town+"/dep/4", declaration.Publish, `deployment {data_uses: "use/1" data_uses: "use/2"}`)
+	copied := &declarationv1.Body{Language: new("en"), Nonce: make([]byte, 16), Record: &declarationv1.Body_Deployment{Deployment: &declarationv1.Deployment{}}}
+	log.State("dep/5", declaration.Publish, copied, "officer-1", func(s *declaration.Statement) { s.Provenance = declaration.ImportedByOthers })
+	w.endDay()
+	for subject, why := range map[string]string{
+		"dep/1": "was withdrawn", "dep/2": "was erased", "dep/3": "out of use", "dep/4": "incomplete", "dep/5": "has not said this here", "use/1": "no system",
+	} {
+		record := "/records/" + town + "/" + subject
+		w.get(record+"/sign", http.StatusNotFound).says("There is no sign", why).lacks(signMarkup)
+		w.get(record, ok).lacks(`/sign"`)
+	}
+}
+
+func TestI10BadgeShowsTheScoreAndClaimsNoProof(t *testing.T) {
+	w := newWorld(t)
+	w.square()
+	const name, picture = "<evil a=\"&'>\uffff", "/en/cities/" + town + "/badge.svg"
+	w.say(town+"/mem/1", declaration.Amend, `member {id: "`+town+`" names `+english(name)+`}`)
+	w.endDay()
+	w.get("/cities/"+town, ok).click("Badge for your website").
+		says(`<a href="https://site.example/town/en/cities/`+town+`"><img src="https://site.example/town`+picture+`"`, `alt="&lt;evil a=&#34;&amp;&#39;&gt;`).lacks("<evil")
+	r := w.get(picture, ok)
+	var svg struct {
+		Lines []string `xml:"text"`
+	}
+	if err := xml.Unmarshal(r.Body.Bytes(), &svg); err != nil || len(svg.Lines) != 3 || r.Header().Get("Content-Type") != "image/svg+xml" {
+		t.Fatalf("the badge has the type %q and the lines %q (%v)", r.Header().Get("Content-Type"), svg.Lines, err)
+	}
+	score, found := strings.CutPrefix(svg.Lines[1], "Score: ")
+	if !found || !strings.HasPrefix(svg.Lines[0], `<evil a="&'>`) || !strings.HasSuffix(svg.Lines[2], words.English().Day(w.Now)) {
+		t.Errorf("the badge says %q, want name, score and day", svg.Lines)
+	}
+	w.get("/scores.atom", ok).says(score)
+	r.lacks("verif", "Verif", "<script", "style")
+	w.get("/cities/xx-secretariat/badge.svg", ok).says("Not ranked")
+	for _, path := range []string{"/cities/xx-atlantis/badge.svg", "/cities/" + town + "/badge.csv", "/records.svg"} {
+		w.get(path, http.StatusNotFound)
+	}
+}

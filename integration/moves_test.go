@@ -136,6 +136,14 @@ func TestMoveKeepsTheNoticeOfAnErasedText(t *testing.T) {
 	until(t, "the text is erased", func() bool { return copyAnswers(a.all[0], m, body) == 410 })
 	_, request := m.askToMove("second", "--end", end)
 	contains(t, unwrap(a.holders(1, "move", request, "--accept-end")), "erased a text by a notice beyond this end")
+
+	// It is no different by way of a log that never starts.
+	early := read(t, end)
+	_, request = m.askToMove("third", "--end", m.endHere(t))
+	a.holders(0, "move", request, "--accept-end")
+	noError(t, os.WriteFile(end, early, 0o600))
+	_, request = m.askToMove("fourth", "--end", end)
+	contains(t, unwrap(a.holders(1, "move", request, "--accept-end")), "NOT WHERE THAT LOG WAS TO BEGIN", "erased a text by a notice beyond this end")
 }
 
 // endWith saves a head of other entries under the member's keys, for a request to move.
@@ -161,7 +169,7 @@ func TestSecondMoveKeepsTheEndOfTheFirst(t *testing.T) {
 
 	end, _ := second.endWith(t, other...)
 	_, request = m.askToMove("same", "--end", end)
-	contains(t, unwrap(a.holders(1, "move", request, "--accept-end")), "was final with the root")
+	contains(t, unwrap(a.holders(1, "move", request, "--accept-end")), "was final when a key ended there")
 
 	other = append(other, []byte("x")) // The roster can't judge a larger head, but the witnesses can.
 	end, _ = second.endWith(t, other...)

@@ -157,14 +157,23 @@ func (a *alliance) checkErasures(file []byte) error {
 		return err
 	}
 	end := move.Message.GetEnd()
-	log, _ := a.local.log(end.GetOrigin())
-	copied, ok := log.(*mirrorstore.Log)
-	if !ok {
-		return nil
+	origins := []string{end.GetOrigin()}
+	if m := a.follower.Newest().Member(move.Member.ID()); m != nil {
+		for _, e := range m.Earlier { // A log that never started has no copy.
+			origins = append(origins, e.Origin)
+		}
 	}
-	notice, err := copied.LastExcuse(end.GetSize())
-	if notice > 0 && notice >= end.GetSize() {
-		return &registry.RefusedError{Err: fmt.Errorf("the mirrors have erased a text by a notice beyond this end: name an end of size %d or more", notice+1)}
+	for _, origin := range origins {
+		log, _ := a.local.log(origin)
+		copied, ok := log.(*mirrorstore.Log)
+		if !ok {
+			continue
+		}
+		if notice, err := copied.LastExcuse(end.GetSize()); err != nil {
+			return err
+		} else if notice > 0 && notice >= end.GetSize() {
+			return &registry.RefusedError{Err: fmt.Errorf("the mirrors have erased a text by a notice beyond this end: name an end of size %d or more", notice+1)}
+		}
 	}
-	return err
+	return nil
 }

@@ -170,6 +170,9 @@ func changeEntry(ctx context.Context, a *app.App, c *changing) error {
 		if err != nil {
 			return app.Refused(fmt.Errorf("%s: %w", c.end, err), "want a file that the old log served as its checkpoint")
 		}
+		if from := m.From(m.Origin()); from != nil && from.End != nil && head.Size <= from.End.Size {
+			head.Origin = m.Origin() // This log begins with the same entries, and may never have signed a head.
+		}
 		what.End = &registryv1.LogHead{Origin: &head.Origin, Size: &head.Size, Root: head.Root[:]}
 	} else if kind == act.Move {
 		what.End = unbegunEnd(ctx, a, in, m)

@@ -134,5 +134,5 @@ func TestHangingRequestKeepsNoPollSmall(t *testing.T) {
 		t.Errorf("while a request hangs, a poll signs size %d, want 20: %v", w.cosigned(), err)
 	}
 	hangUp()
-	<-ended
+	_ = <-ended // It was cancelled.
 }

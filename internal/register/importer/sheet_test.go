@@ -1,0 +1,62 @@
+package importer_test
+
+import (
+	"archive/zip"
+	"bytes"
+	"reflect"
+	"strings"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/register/importer"
+)
+
+// workbook returns an Excel file with one sheet.
+func workbook(t *testing.T, rows string) []byte {
+	t.Helper()
+	var b bytes.Buffer
+	w := zip.NewWriter(&b)
+	for name, content := range map[string]string{
+		"xl/sharedStrings.xml":     `<sst><si><t>Naam</t></si><si><r><t>Ca</t></r><r><t>fé</t></r></si></sst>`,
+		"xl/worksheets/sheet1.xml": `<worksheet><sheetData>` + rows + `</sheetData></worksheet>`,
+	} {
+		f, err := w.Create(name)
+		if err == nil {
+			_, err = f.Write([]byte(content))
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := w.Close(); err != nil {
+		t.Fatal(err)
+	}
+	return b.Bytes()
+}
+
+func TestReadSheet(t *testing.T) {
+	want := [][]string{{"Naam", "", "3"}, {"Café"}}
+	for name, data := range map[string][]byte{
+		"commas":       []byte("\ufeffNaam,,3\n\nCafé\n"),
+		"Windows-1252": []byte("Naam;;3\r\n;;\r\nCaf\xe9\r\n"),
+		"Excel":        workbook(t, `<row r="1"><c r="A1" t="s"><v>0</v></c><c r="C1"><v>3</v></c></row><row r="3"><c r="A3" t="s"><v>1</v></c></row>`),
+	} {
+		if got, err := importer.ReadSheet(data); err != nil || !reflect.DeepEqual(got, want) {
+			t.Errorf("%s: %q, %v", name, got, err)
+		}
+	}
+}
+
+func TestReadSheetRefuses(t *testing.T) {
+	for name, data := range map[string][]byte{
+		"nothing":          nil,
+		"a picture":        []byte("\x89PNG\x00"),
+		"a cut archive":    workbook(t, "")[:100],
+		"a zip bomb":       workbook(t, strings.Repeat(" ", 17<<20)),
+		"a missing string": workbook(t, `<row r="1"><c r="A1" t="s"><v>7</v></c></row>`),
+		"a negative index": workbook(t, `<row r="1"><c r="A1" t="s"><v>-1</v></c></row>`),
+	} {
+		if rows, err := importer.ReadSheet(data); err == nil {
+			t.Errorf("%s: %q", name, rows)
+		}
+	}
+}

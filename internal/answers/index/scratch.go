@@ -5,16 +5,19 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
+	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// Scratch is a session on an index in memory, for the test cases of rules. Its entries are not signed, and it has no facets.
+// Scratch is a session on an index in memory, for the test cases of rules and for previews. Its entries are not signed.
 type Scratch struct {
 	*Session
 	logs map[string]*writer
+	// Facets makes the entries that are added fit for pages, which takes longer.
+	Facets bool
 }
 
 // Invented is an entry of a Scratch. Exactly one of the fields from Body on is set.
@@ -45,7 +48,9 @@ func OpenScratch(ctx context.Context, day string) (*Scratch, error) {
 		return nil, err
 	}
 	c.exec(ctx, createTables())
-	s := &Scratch{newSession(ctx, &View{conn: c, Day: day, upto: day}, never), map[string]*writer{}}
+	now, _ := time.Parse(time.DateOnly, day)
+	clock := &Index{opts: Options{Now: func() time.Time { return now }}}
+	s := &Scratch{Session: newSession(ctx, &View{conn: c, Day: day, upto: day, x: clock, version: 1}, never), logs: map[string]*writer{}}
 	if c.err != nil {
 		c.close()
 	}
@@ -60,7 +65,8 @@ func (s *Scratch) Admit(ctx context.Context, city, kind, day string) error {
 	number := int64(len(s.logs) + 1)
 	s.logs[city] = &writer{conn: s.conn, log: &Log{City: city}, base: number * perCity}
 	return s.trusted(func() {
-		s.exec(ctx, "INSERT INTO city (city, number, kind, witnessed) VALUES (?, ?, ?, 1)", city, number, kind)
+		s.exec(ctx, `INSERT INTO city (city, number, kind, witnessed, name, country, region, url, origin, tree_size, tree_root, checkpoint, entries, head_at, incomplete, progress)
+			VALUES (?1, ?2, ?3, 1, ?1, '', '', '', '', 0, ?4, '', 0, 0, 0, '{"Void": 0}')`, city, number, kind, proof.Hash{}.String())
 		s.exec(ctx, "INSERT INTO membership VALUES (?, 0, ?, 0, 0)", city, day)
 	})
 }
@@ -77,6 +83,16 @@ func (s *Scratch) Try(ctx context.Context, entries []Invented, reversed bool, f 
 		err = f()
 	}
 	return cmp.Or(err, s.trusted(func() { s.run(ctx, "ROLLBACK TO try; RELEASE try") }))
+}
+
+// Read calls f with a view of all members. Unlike a rule, f may ask what pages ask.
+func (s *Scratch) Read(ctx context.Context, f func(*View) error) (err error) {
+	failure := s.trusted(func() {
+		s.exec(ctx, "UPDATE as_of SET city_number = NULL")
+		s.held = map[int64]*Record{} // The next Try gives the same ids to other entries.
+		err = f(s.View)
+	})
+	return cmp.Or(err, failure)
 }
 
 // run is exec without a prepared statement. A pragma takes effect when it is prepared.
@@ -108,7 +124,8 @@ func (s *Scratch) add(ctx context.Context, n int, e Invented) {
 
 func (s *Scratch) addRevision(ctx context.Context, w *writer, id int64, e Invented) {
 	key := w.key(e.Subject.String())
-	r := &revision{stamp: stamp{id: id, day: e.Day}, body: e.Body, Statement: &declaration.Statement{
+	at, _ := time.Parse(time.DateOnly, e.Day)
+	r := &revision{stamp: stamp{id: id, at: at.Unix(), day: e.Day}, body: e.Body, Statement: &declaration.Statement{
 		City: e.City, Subject: e.Subject, Revision: 1, Operation: declaration.Publish, Provenance: cmp.Or(e.Provenance, declaration.CityOwn),
 	}}
 	var head *declaration.Head
@@ -120,11 +137,16 @@ func (s *Scratch) addRevision(ctx context.Context, w *writer, id int64, e Invent
 	}
 	raw, err := declaration.FormatBody(e.Body)
 	s.fail(err)
+	r.BodySHA256 = sha256.Sum256(raw)
 	c := &content{state: Held, raw: raw}
 	if e.Erased {
 		r.body, c.state = nil, Erased
 	}
 	w.insertRevision(ctx, r, cmp.Or(e.EffectiveOn, e.Day), InventedLeaf(key, r.Revision), c.state, 0)
+	if s.Facets {
+		w.derive(ctx, r, c)
+		return
+	}
 	w.addContent(ctx, r, c)
 	w.compare(ctx, r)
 }

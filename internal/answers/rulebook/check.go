@@ -65,6 +65,25 @@ func (b *Book) scratch(ctx context.Context) (*index.Scratch, error) {
 	return s, nil
 }
 
+// Foresee returns the marks that the entries of a Scratch would give a city. The book's views must be defined there: see Open.
+func (b *Book) Foresee(ctx context.Context, s *index.Scratch, city string) (out []Mark, err error) {
+	err = b.eachRule(ctx, s.Session, city, "", func(_ *Rule, marks []Mark) { out = append(out, marks...) })
+	return out, err
+}
+
+// Open returns a Scratch for Foresee in which a city has long been a member.
+func (b *Book) Open(ctx context.Context, day, city string) (*index.Scratch, error) {
+	s, err := index.OpenScratch(ctx, day)
+	if err != nil {
+		return nil, err
+	}
+	if err = cmp.Or(s.Admit(ctx, city, "CITY", caseAdmitted), b.define(ctx, s.Session)); err != nil {
+		s.Close()
+		return nil, err
+	}
+	return s, nil
+}
+
 func (r *Rule) try(ctx context.Context, s *index.Scratch, c *testCase, reversed bool) error {
 	return s.Try(ctx, c.entries, reversed, func() error {
 		marks, err := r.marksInTime(ctx, s, r.judged())

@@ -20,7 +20,7 @@ type event struct {
 func (v *visit) writeCalendar(p *page, b *bytes.Buffer) error {
 	noMarkup := strings.NewReplacer("<", "‹", ">", "›", `"`, "”") // Some calendars show plain text as HTML.
 	line := func(s string) string {
-		return noMarkup.Replace(strings.Map(inert, strings.Join(strings.Fields(s), " ")))
+		return noMarkup.Replace(strings.Map(Inert, strings.Join(strings.Fields(s), " ")))
 	}
 	calendar := ics.NewCalendarFor("Cityproof")
 	calendar.SetXWRCalName(line(join(" – ", v.Say("duties.calendar.name"), v.SiteName()).String()))

@@ -24,7 +24,7 @@
 // # Trust
 //
 // Every log and every request is hostile (I8, T-38). A city's words reach a page only through
-// html/template or the function markup, and a link only through webAddress or contactAddress.
+// html/template or the function Markup, and a link only through webAddress or contactAddress.
 // The package verifies no receipt and calls none verified (I10): package verifier does that in
 // the reader's browser. That a revealed value matches its hash, and which witnesses signed, is
 // checked here and so is the site's word.

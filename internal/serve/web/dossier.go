@@ -347,6 +347,6 @@ func (v *visit) renderDossier(d *dossier, city string) (*Dossier, error) {
 	if err := templates()[v.Tag()]().ExecuteTemplate(&b, "dossier.html", frame{v, &page{Data: d}}); err != nil {
 		return nil, fmt.Errorf("rendering the dossier: %w", err)
 	}
-	article := template.HTML(strings.Map(inert, anyLink.ReplaceAllString(b.String(), ""))) //nolint:gosec // html/template made it
-	return &Dossier{verifier.Account{Lang: v.Tag(), Title: strings.Map(inert, d.Title.String()), Article: article}, d.sources}, nil
+	article := template.HTML(strings.Map(Inert, anyLink.ReplaceAllString(b.String(), ""))) //nolint:gosec // html/template made it
+	return &Dossier{verifier.Account{Lang: v.Tag(), Title: strings.Map(Inert, d.Title.String()), Article: article}, d.sources}, nil
 }

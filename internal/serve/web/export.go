@@ -40,7 +40,7 @@ func (v *visit) export(p *page) (*response, error) {
 	}
 	body := b.Bytes()
 	if v.format != ".ics" { // Its lines end in carriage returns, so writeCalendar cleans each text.
-		body = bytes.Map(inert, body)
+		body = bytes.Map(Inert, body)
 	}
 	out := newResponse(f.contentType, body)
 	out.header.Set("Access-Control-Allow-Origin", "*")

@@ -38,8 +38,8 @@ var templates = sync.OnceValue(func() map[string]func() *template.Template {
 		all[tag] = sync.OnceValue(func() *template.Template {
 			l := words.In(tag)
 			return template.Must(template.New("").Funcs(template.FuncMap{
-				"t":       func(id string, args ...any) template.HTML { return markup(l, l.Say(id, args...)) },
-				"say":     func(p words.Phrase) template.HTML { return markup(l, p) },
+				"t":       func(id string, args ...any) template.HTML { return Markup(l, l.Say(id, args...)) },
+				"say":     func(p words.Phrase) template.HTML { return Markup(l, p) },
 				"number":  l.Number,
 				"date":    l.Date,
 				"lower":   strings.ToLower,
@@ -57,7 +57,7 @@ func (v *visit) render(p *page) (*response, error) {
 			return nil, fmt.Errorf("rendering the page: %w", err)
 		}
 	}
-	out := newResponse("text/html; charset=utf-8", bytes.Map(inert, b.Bytes()))
+	out := newResponse("text/html; charset=utf-8", bytes.Map(Inert, b.Bytes()))
 	out.header.Set("Content-Language", v.Tag())
 	return out, nil
 }

@@ -124,15 +124,12 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 	}
 	p.HasSign = r == newest && v.whyNoSign(p.summary, gone) == nil
 	p.Sources = slices.Concat(p.Sources, p.uses, gone)
-	namesNoData := r.Body.GetService() != nil && len(r.Body.GetService().GetDataUses()) == 0
-	if r == newest && p.HasData && !namesNoData && r.Operation != declaration.Withdraw {
+	if r == newest && p.asksQuestions() {
 		p.Sources = append(p.Sources, assessments...)
 		if len(gone) > 0 || slices.ContainsFunc(p.uses, func(use *index.Record) bool { return use.Body == nil }) {
 			p.Caveats = append(p.Caveats, caveat{Text: v.Say("pages.record.use_gone")})
 		}
-		p.Questions, p.Facts = v.questions(p.summary, assessments), v.facts(p.summary)
-		p.Refusal, p.Rights = v.rights(p.summary)
-		p.Map = v.drawRecord(p.summary)
+		v.addAnswers(p, assessments)
 	}
 	return &page{Template: "record", Title: p.Link.Text, Lede: v.description(r.Body), Crumbs: v.recordCrumbs(r), Data: p}, nil
 }

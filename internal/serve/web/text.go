@@ -10,8 +10,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// markup escapes a phrase. It isolates a city's own words and marks their language, visibly if it is not l.
-func markup(l *words.Language, p words.Phrase) template.HTML {
+// Markup escapes a phrase. It isolates a city's own words and marks their language, visibly if it is not l.
+func Markup(l *words.Language, p words.Phrase) template.HTML {
 	const maxTag = 35 // RFC 5646, section 4.4.1
 	var b strings.Builder
 	for _, s := range p {
@@ -34,8 +34,8 @@ func markup(l *words.Language, p words.Phrase) template.HTML {
 	return template.HTML(b.String()) //nolint:gosec // Every part is escaped above.
 }
 
-// inert replaces the characters that control a terminal or reorder the text around them.
-func inert(r rune) rune {
+// Inert replaces the characters that control a terminal or reorder the text around them.
+func Inert(r rune) rune {
 	if unicode.IsControl(r) && r != '\n' && r != '\t' || '\u202a' <= r && r <= '\u202e' || '\u2066' <= r && r <= '\u2069' {
 		return unicode.ReplacementChar
 	}

@@ -64,7 +64,7 @@ func (s *Site) Year(ctx context.Context, lang string, report *rulebook.Report) (
 		if err := templates()[v.Tag()]().ExecuteTemplate(&b, "year.html", frame{v, p}); err != nil {
 			return fmt.Errorf("rendering the report: %w", err)
 		}
-		file = hrefs.ReplaceAll(bytes.Map(inert, b.Bytes()), nil)
+		file = hrefs.ReplaceAll(bytes.Map(Inert, b.Bytes()), nil)
 		return nil
 	})
 	return file, err

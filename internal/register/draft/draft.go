@@ -6,6 +6,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // Draft is one declaration that is not signed yet.
@@ -28,6 +29,10 @@ type Draft struct {
 	// reason until shorthand.Amend applies the changes to the verified current record and
 	// empties Set.
 	Set []Change
+
+	// Base is the leaf of the revision that Body was made from, if that is known. Signing after any other revision would
+	// undo somebody's change.
+	Base proof.Hash
 
 	// Body is what will be declared. Until Number has run, references to other
 	// subjects may be nicknames, and the nonce is absent. It may hold values that are to be

@@ -31,6 +31,7 @@ var pure = map[string][]string{
 	"internal/register/withholding": nil,
 	"internal/register/shorthand":   nil,
 	"internal/register/oneline":     {"sync"},
+	"internal/register/interview":   nil,
 	"internal/register/changes":     {"sync"},
 	"internal/register/words":       {"sync"},
 	"internal/register/vocabulary":  {"sync", "io/fs"}, // io/fs reads the embedded lists

@@ -1,0 +1,139 @@
+package interview
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// criteria are the ids of the criteria that the interview proposes.
+var criteria = []string{"need", "least", "told"}
+
+// risks lists the risks that the interview proposes for each stage of the data's life, as "ID:HARM".
+var risks = [][]string{
+	{"collection", "watched:civil_liberties_harm", "excess:compromise_of_privacy"},
+	{"transfer", "tapped:compromise_of_privacy"},
+	{"storage", "leak:compromise_of_privacy"},
+	{"use", "snooping:compromise_of_privacy", "unfair:unequal_performance", "trusted:overreliance_automation_bias"},
+	{"sharing", "creep:function_creep"},
+	{"deletion", "copies:compromise_of_privacy"},
+}
+
+// assessmentPages follows the questions of Tsukuba's privacy impact assessment.
+func (b *Batch) assessmentPages() []*Page {
+	const at = "assessment."
+	pages := []*Page{
+		b.page("need", b.ask("covers", at+"covers", b.published("deployment")...),
+			b.ask("need", at+"criteria[id=need].note"), b.ask("tried", at+"criteria[id=least].note")),
+		b.page("heard", b.heard()),
+		b.page("criteria", b.criteria()...),
+		b.page("harms", b.stages()...),
+	}
+	for i := 0; b.has(fmt.Sprintf(at+"risks[%d]", i)); i++ {
+		pages = append(pages, b.riskPage(i))
+	}
+	advice := b.choose("advice", at+"recommendation", option("go", at+"recommendation=continue"),
+		option("conditions", at+"recommendation=continue_with_conditions", b.ask("condition", at+"conditions[0].text"), b.ask("due", at+"conditions[0].due_on")),
+		option("stop", at+"recommendation=do_not_continue"))
+	return append(pages,
+		b.page("decision", advice, b.ask("assessor", at+"assessor.party.name"), b.ask("independence", at+"assessor.independence"),
+			b.ask("completed", at+"completed_on").suggest(b.today())),
+		b.page("public", b.ask("public", at+"public_summary").suggest(b.summary()), b.ask("report", at+"report").optional()),
+		b.page(Facts, b.ask("assessment.kind", at+"kind"), b.ask("outcome", at+"outcome"), b.ask("valid", at+"valid_until").optional()))
+}
+
+func (b *Batch) heard() *Question {
+	fd := b.describe("assessment.consulted[0].group")
+	var groups []*Option
+	for _, group := range b.allValues(fd) {
+		at := "assessment.consulted[group=" + group + "]"
+		o := option(group, at, b.ask("heard.when", at+".held_on").optional(), b.ask("heard.changed", at+".what_changed").optional())
+		o.Label = b.valueLabel(fd, group)
+		groups = append(groups, o)
+	}
+	return b.choose("heard", "assessment.consulted", groups...).many().optional()
+}
+
+// criteria asks for the result of each proposed criterion, or else of those that the record has.
+func (b *Batch) criteria() (out []*Question) {
+	for i, c := range b.Drafts[0].Body.GetAssessment().GetCriteria() {
+		if !slices.Contains(criteria, c.GetId()) {
+			q := b.ask("result", fmt.Sprintf("assessment.criteria[%d].result", i))
+			q.Label = b.l.Own(c.GetText())
+			out = append(out, q)
+		}
+	}
+	if out != nil && !b.has("assessment.criteria[id=need]") {
+		return out
+	}
+	for _, id := range criteria {
+		q := b.ask("result", "assessment.criteria[id="+id+"].result")
+		q.Label = b.l.Say("desk.criterion." + id)
+		out = append(out, q)
+	}
+	return out
+}
+
+// stages asks what could go wrong in each stage. A stage counts as assessed only once it is answered.
+func (b *Batch) stages() (out []*Question) {
+	for _, stage := range risks {
+		var options []*Option
+		for _, risk := range stage[1:] {
+			id, harm, _ := strings.Cut(risk, ":")
+			at := "assessment.risks[text=@desk.risk." + id + "]"
+			o := option(id, at+" "+at+".harm=DTPR_HARM:"+harm)
+			o.Label = b.l.Say("desk.risk." + id)
+			options = append(options, o)
+		}
+		covered := "assessment.lifecycle=" + stage[0]
+		q := b.orNone(b.choose("stage."+stage[0], "", options...).many(), covered)
+		q.also = []string{covered}
+		out = append(out, q)
+	}
+	own := b.ask("risk.own", "assessment.risks[new].text").optional()
+	own.Widget = Line
+	return append(out, own)
+}
+
+func (b *Batch) riskPage(i int) *Page {
+	at := fmt.Sprintf("assessment.risks[%d]", i)
+	scale := func(id string, from, to int) *Question {
+		var steps []*Option
+		for n := from; n <= to; n++ {
+			steps = append(steps, option(strconv.Itoa(n), fmt.Sprintf("%s.%s=%d", at, id, n)))
+		}
+		return b.choose(id, at+"."+id, steps...)
+	}
+	text := b.first(at + ".text")
+	proposed := slices.ContainsFunc(slices.Concat(risks...), func(risk string) bool {
+		id, _, _ := strings.Cut(risk, ":")
+		return b.own().Text("desk.risk."+id) == text
+	})
+	mitigation := b.ask("mitigation", at+".mitigation")
+	mitigation.unless = at + ".acceptance"
+	p := b.page(fmt.Sprint("risk-", i+1), when(!proposed, b.ask("harm", at+".harm")), scale("likelihood", 1, 5), scale("severity", 1, 5), mitigation, scale("residual", 2, 4))
+	if p.Title = b.l.Quote(words.Own(clip(text, 120), b.own().Tag())); text == "" {
+		p.Title = b.valueLabel(b.describe(at+".harm"), b.first(at+".harm"))
+	}
+	return p
+}
+
+// summary writes a first public summary from the answers.
+func (b *Batch) summary() string {
+	l, a := b.own(), b.Drafts[0].Body.GetAssessment()
+	paragraphs := []string{strings.TrimSpace(b.first("assessment.criteria[id=need].note") + " " + b.first("assessment.criteria[id=least].note"))}
+	for _, r := range a.GetRisks() {
+		paragraphs = append(paragraphs, l.Text("desk.text.risk", "risk", l.Own(r.GetText()), "measure", l.Own(r.GetMitigation())))
+	}
+	var groups []words.Phrase
+	for _, c := range a.GetConsulted() {
+		groups = append(groups, words.Plain(l.Enum(c.GetGroup())))
+	}
+	if groups != nil {
+		paragraphs = append(paragraphs, l.Text("desk.text.heard", "groups", l.List(groups...)))
+	}
+	return strings.TrimSpace(strings.Join(paragraphs, "\n\n"))
+}

@@ -1,0 +1,270 @@
+package interview
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/register/shorthand"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+)
+
+// City is what the desk knows without asking.
+type City struct {
+	Workspace shorthand.Workspace
+	Now       time.Time
+	// Records has the newest revision of each published record, the oldest first.
+	Records []Record
+}
+
+// Record is a published record. Its Body is nil if it was erased.
+type Record struct {
+	publication.Record
+	Leaf proof.Hash
+}
+
+// Stands reports whether the record is readable and not withdrawn.
+func (r *Record) Stands() bool { return r.Body != nil && r.Statement.Operation != declaration.Withdraw }
+
+// Find returns the readable record with a subject or a nickname, or nil.
+func (c *City) Find(name string) *Record {
+	i := slices.IndexFunc(c.Records, func(r Record) bool {
+		return r.Body != nil && name != "" && (r.Statement.Subject.String() == name || r.Body.GetNickname() == name)
+	})
+	if i < 0 {
+		return nil
+	}
+	return &c.Records[i]
+}
+
+// Next implements draft.Registry.
+func (c *City) Next(kind declaration.Kind) (next uint32, _ error) {
+	for _, r := range c.Records {
+		if r.Statement.Subject.Kind == kind {
+			next = max(next, r.Statement.Subject.Number)
+		}
+	}
+	return next + 1, nil
+}
+
+// Lookup implements draft.Registry.
+func (c *City) Lookup(kind declaration.Kind, nickname string) (declaration.Subject, bool, error) {
+	for _, r := range c.Records {
+		if r.Statement.Subject.Kind == kind && r.Body.GetNickname() == nickname {
+			return r.Statement.Subject, true, nil
+		}
+	}
+	return declaration.Subject{}, false, nil
+}
+
+// Batch is the records of one file. The first is the one that the interview is about. A draft that changes a published
+// record holds that whole record, with the changes applied.
+type Batch struct {
+	Drafts []*draft.Draft
+	city   *City
+	l      *words.Language // the officer's
+	// nicknames has those of all rows, if the batch is a row of a table.
+	nicknames map[string]bool
+}
+
+// ErrUnknownRecord means that a draft changes a record that the city does not have, or that can't be read.
+var ErrUnknownRecord = errors.New("the published record is not known")
+
+// Open reads a file. If changing names a published record, the batch begins with that record and its data uses, even where
+// the file does not change them. Mistakes in the file are draft.Problems.
+func Open(city *City, l *words.Language, name string, data []byte, files shorthand.Files, changing string) (*Batch, error) {
+	b := &Batch{city: city, l: l}
+	var err error
+	if len(data) > 0 || changing == "" {
+		if b.Drafts, err = shorthand.ParseUnfinished(name, data, city.Workspace, files); err != nil {
+			return nil, err
+		}
+	}
+	if len(b.Drafts) == 0 && changing == "" {
+		return nil, draft.Problems{{File: name, Problem: "the file has no record"}}
+	}
+	for _, d := range b.Drafts {
+		if why := unfit(d); why != "" {
+			return nil, draft.Problems{{File: name, Line: d.Lines[""], Problem: "the desk can't " + why, Do: "read the file with care, and use cityproof publish"}}
+		}
+		if d.Operation == declaration.Publish {
+			continue
+		}
+		current := city.Find(d.Target)
+		if current == nil {
+			return nil, fmt.Errorf("%w: %s", ErrUnknownRecord, d.Target)
+		}
+		d.Target = current.Statement.Subject.String()
+		if err := shorthand.Amend(d, current.Body, city.Workspace, files); err != nil {
+			return nil, err
+		}
+		if d.Body.GetNotice().GetErasure() != nil {
+			return nil, draft.Problems{{File: name, Line: d.Lines[""], Problem: "the desk can't change a notice of erasure"}}
+		}
+	}
+	if changing != "" {
+		return b, b.beginWith(changing)
+	}
+	return b, nil
+}
+
+// unfit says what a draft does that the desk could not show well, or returns "".
+func unfit(d *draft.Draft) string {
+	switch {
+	case d.Body.GetNotice().GetErasure() != nil || d.Body.GetNotice().GetType() == declarationv1.NoticeType_NOTICE_TYPE_ERASURE:
+		return "erase a record"
+	case slices.ContainsFunc(d.Set, func(c draft.Change) bool { return c.Action == draft.Reveal }) || len(d.Body.GetRevealed()) > 0:
+		return "reveal a withheld value"
+	case d.Operation != declaration.Publish && d.Kind() != "":
+		return "replace a whole record"
+	case d.Operation == declaration.Publish && d.Kind() == "":
+		return "tell what kind of record this is"
+	}
+	return ""
+}
+
+// City returns the records that the batch was opened with.
+func (b *Batch) City() *City { return b.city }
+
+// DataUses returns those that a system or a service names.
+func DataUses(body *declarationv1.Body) []string {
+	return slices.Concat(body.GetDeployment().GetDataUses(), body.GetService().GetDataUses())
+}
+
+// beginWith puts a published record first, and adds the data uses that it names.
+func (b *Batch) beginWith(subject string) error {
+	main := b.change(subject)
+	if main == nil {
+		return fmt.Errorf("%w: %s", ErrUnknownRecord, subject)
+	}
+	first := []*draft.Draft{main}
+	for _, use := range DataUses(main.Body) {
+		if d := b.change(use); d != nil {
+			first = append(first, d)
+		}
+	}
+	b.Drafts = slices.Concat(first, slices.DeleteFunc(b.Drafts, func(d *draft.Draft) bool { return slices.Contains(first, d) }))
+	return nil
+}
+
+// change returns the batch's draft of a published record, or else one that changes nothing yet, or nil.
+func (b *Batch) change(subject string) *draft.Draft {
+	if i := slices.IndexFunc(b.Drafts, func(d *draft.Draft) bool { return d.Target == subject }); i >= 0 {
+		return b.Drafts[i]
+	}
+	current := b.city.Find(subject)
+	if current == nil {
+		return nil
+	}
+	d := &draft.Draft{Operation: declaration.Amend, Target: current.Statement.Subject.String(), Provenance: declaration.CityOwn, Body: proto.CloneOf(current.Body)}
+	d.Body.Nonce, d.Body.Revealed, d.Body.Reason = nil, nil, nil
+	if !current.Stands() {
+		d.Operation = declaration.Reinstate
+	}
+	return d
+}
+
+// Changes reports whether the batch is about a published record.
+func (b *Batch) Changes() bool { return b.Drafts[0].Operation != declaration.Publish }
+
+// Withdraws reports whether the batch withdraws its record.
+func (b *Batch) Withdraws() bool { return b.Drafts[0].Operation == declaration.Withdraw }
+
+// Withdraw drops all changes. It withdraws the record instead, with those of its data uses that no other record names.
+func (b *Batch) Withdraw() {
+	main := b.Drafts[0].Target
+	b.Drafts = nil
+	_ = b.beginWith(main) // It was found before.
+	b.Drafts = slices.DeleteFunc(b.Drafts, func(d *draft.Draft) bool {
+		return d.Target != main && (d.Operation == declaration.Reinstate || len(b.SharedWith(d.Target)) > 0)
+	})
+	for _, d := range b.Drafts {
+		d.Operation = declaration.Withdraw
+	}
+}
+
+// SharedWith returns the other published systems and services that name a data use.
+func (b *Batch) SharedWith(use string) (out []*Record) {
+	for i, r := range b.city.Records {
+		if r.Stands() && r.Statement.Subject.String() != b.Drafts[0].Target && slices.Contains(DataUses(r.Body), use) {
+			out = append(out, &b.city.Records[i])
+		}
+	}
+	return out
+}
+
+// Signed returns the drafts that are to be signed: all but those that change nothing.
+func (b *Batch) Signed() []*draft.Draft {
+	return slices.DeleteFunc(slices.Clone(b.Drafts), func(d *draft.Draft) bool {
+		if d.Operation == declaration.Publish || d.Operation == declaration.Withdraw {
+			return false
+		}
+		unchanged := len(shorthand.Difference(d, b.city.Find(d.Target).Body).Set) == 0
+		return unchanged && (d.Operation == declaration.Amend || b.Withdraws())
+	})
+}
+
+// Format returns the text of the batch's file. It is empty if nothing is changed.
+func (b *Batch) Format() []byte {
+	drafts := b.Signed()
+	for i, d := range drafts {
+		if d.Operation != declaration.Publish {
+			drafts[i] = shorthand.Difference(d, b.city.Find(d.Target).Body)
+		}
+	}
+	return shorthand.Format(drafts, b.city.Workspace.Language)
+}
+
+// own returns the catalogue in the language of the records.
+func (b *Batch) own() *words.Language { return words.In(b.Drafts[0].Body.GetLanguage()) }
+
+func (b *Batch) today() string { return b.city.Now.UTC().Format(time.DateOnly) }
+
+// useData gives the first record a new data use, unless it has one; or else takes its first data use away.
+func (b *Batch) useData(want bool) {
+	main, use := b.Drafts[0], b.draftAt(string(declaration.DataUse))
+	if want == (use != nil) || use == main {
+		return
+	}
+	links := b.get("0.data_uses")
+	if !want {
+		b.Drafts = slices.DeleteFunc(b.Drafts, func(d *draft.Draft) bool { return d == use })
+		b.set("0.data_uses", slices.DeleteFunc(links, func(name string) bool { return name == cmp.Or(use.Target, use.Nickname()) })...)
+		return
+	}
+	nickname := Nickname(cmp.Or(main.Nickname(), main.Target), "-data", func(n string) bool { return b.nicknames[n] || b.city.Find(n) != nil })
+	if b.nicknames != nil {
+		b.nicknames[nickname] = true
+	}
+	ws := b.city.Workspace
+	ws.Language = main.Body.GetLanguage()
+	drafts, _ := shorthand.Parse("", []byte("use: "+nickname), ws, nil) // This fills in the workspace's defaults.
+	drafts[0].Provenance, drafts[0].Body.SourceId, drafts[0].Body.ImportedFrom = main.Provenance, main.Body.SourceId, main.Body.GetImportedFrom()
+	b.Drafts = slices.Insert(b.Drafts, 1, drafts[0])
+	b.set("0.data_uses", append(links, nickname)...)
+}
+
+// Attach adds a file to a question of the widget File. The file must be saved under that name beside the batch's.
+func (b *Batch) Attach(q *Question, name string, content []byte) {
+	p, _ := b.find(q.path, true)
+	sum := sha256.Sum256(content)
+	var a *declarationv1.Attachment
+	if p.fd.IsList() {
+		a = p.m.Mutable(p.fd).List().AppendMutable().Message().Interface().(*declarationv1.Attachment)
+	} else {
+		a = p.m.Mutable(p.fd).Message().Interface().(*declarationv1.Attachment)
+		a.Reset()
+	}
+	a.Title, a.Sha256 = &name, sum[:]
+	p.d.Files = append(p.d.Files, draft.File{Name: name, SHA256: sum})
+}

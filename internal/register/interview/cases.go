@@ -1,0 +1,158 @@
+package interview
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/shorthand"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// starts holds the first lines of each case. NAME stands for its nickname.
+var starts = map[string]string{
+	"camera":     "deployment: NAME\ntype: camera_system\ntech: [video_camera]",
+	"sensor":     "deployment: NAME\ntype: sensor_network",
+	"algorithm":  "deployment: NAME\ntype: algorithm_or_ai",
+	"platform":   "deployment: NAME\ntype: data_platform",
+	"twin":       "deployment: NAME\ntype: digital_twin",
+	"app":        "deployment: NAME\ntype: app",
+	"service":    "service: NAME",
+	"none":       "pledge: negative_statement",
+	"promise":    "commitment: NAME\nkind: pledge",
+	"policy":     "commitment: NAME\nkind: adopt_policy",
+	"standard":   "commitment: NAME\nkind: standard_conformance",
+	"assessment": "assessment: NAME",
+	"incident":   "notice: incident",
+	"response":   "notice: response",
+	"notice":     "notice: correction",
+	"data":       "use: NAME",
+	"member":     "member: CITY",
+}
+
+// Cases lists what an officer can begin, the most common first. The message "desk.case.CASE" names each.
+func Cases() []string {
+	return strings.Fields("camera sensor algorithm platform service none promise incident assessment app twin policy standard notice data member")
+}
+
+func (c *City) blank(text string) (*Batch, error) {
+	drafts, err := shorthand.Parse("", []byte(text), c.Workspace, nil)
+	return &Batch{Drafts: drafts, city: c, l: words.English()}, err
+}
+
+// Start begins a batch. about is the subject of a record that it is about, and ticket the hash of a complaint that it answers.
+// Both may be empty.
+func Start(city *City, l *words.Language, name, nickname, about, ticket string) (*Batch, error) {
+	if starts[name] == "" {
+		return nil, fmt.Errorf("there is no case %q", name)
+	}
+	b, err := city.blank(strings.NewReplacer("NAME", nickname, "CITY", city.Workspace.City).Replace(starts[name]))
+	if err != nil {
+		return nil, err
+	}
+	b.l = l
+	if _, err := declaration.ParseSubject(about); err == nil {
+		b.set("assessment.covers", about)
+		b.set("notice.about", about)
+		if name == "response" && ticket == "" {
+			b.set("notice.in_reply_to", about)
+		}
+	}
+	if hash, problem := understand(b.describe("notice.in_reply_to_ticket"), ticket, l); problem == "" && name == "response" {
+		b.set("notice.in_reply_to_ticket", hash)
+	}
+	if name == "camera" {
+		b.useData(true)
+	}
+	return b, nil
+}
+
+// Facts is the id of the page whose answers the desk fills in, and Why that of the reason for a change.
+const (
+	Facts = "facts"
+	Why   = "why"
+)
+
+// Pages returns the interview. An answer can add pages or take them away.
+func (b *Batch) Pages() []*Page {
+	var pages []*Page
+	switch kind := b.Drafts[0].Kind(); {
+	case b.Withdraws():
+	case kind == declaration.Deployment:
+		pages = b.systemPages()
+	case kind == declaration.Service:
+		pages = b.servicePages()
+	case kind == declaration.DataUse:
+		pages = b.dataUsePages()
+	case kind == declaration.Assessment:
+		pages = b.assessmentPages()
+	case kind == declaration.Commitment:
+		pages = []*Page{b.commitmentPage()}
+	case kind == declaration.Notice:
+		pages = b.noticePages()
+	case kind == declaration.Member:
+		pages = []*Page{b.memberPage()}
+	default:
+		pages = []*Page{b.details(0)}
+	}
+	if b.Changes() {
+		pages = append(pages, b.whyPage())
+	}
+	return pages
+}
+
+// Page returns a page of the interview, or the details of a record, or nil.
+func (b *Batch) Page(id string) *Page {
+	if number, ok := strings.CutPrefix(id, detailsPage); ok {
+		if i, err := strconv.Atoi(number); err == nil && i >= 0 && i < len(b.Drafts) && !b.Withdraws() {
+			return b.details(i)
+		}
+	}
+	pages := b.Pages()
+	if i := slices.IndexFunc(pages, func(p *Page) bool { return p.ID == id }); i >= 0 {
+		return pages[i]
+	}
+	return nil
+}
+
+// whyPage asks for what all changes of the batch share.
+func (b *Batch) whyPage() *Page {
+	published := b.Signed()
+	published = slices.DeleteFunc(published, func(d *draft.Draft) bool { return d.Operation == declaration.Publish })
+	reason := b.ask("reason", "body.reason")
+	reason.Beside = nil
+	reason.get = func() []string {
+		var texts []string
+		for _, d := range published {
+			texts = append(texts, formatMessage(d.Body.GetReason().ProtoReflect(), d.Body.GetLanguage()))
+		}
+		if len(texts) == 0 || slices.Contains(texts, "") {
+			return nil
+		}
+		return texts[:1]
+	}
+	reason.set = func(values []string) {
+		for _, d := range published {
+			if d.Body.Reason = nil; len(values) > 0 {
+				d.Body.Reason = localized(values[0], d.Body.GetLanguage())
+			}
+		}
+	}
+	from := b.ask("effective", "deployment.starts_on").optional()
+	from.Name = "effective"
+	from.get = func() []string {
+		if len(published) == 0 || published[0].EffectiveOn == (declaration.Date{}) {
+			return nil
+		}
+		return []string{published[0].EffectiveOn.String()}
+	}
+	from.set = func(values []string) {
+		for _, d := range published {
+			d.EffectiveOn, _ = declaration.ParseDate(firstOf(values))
+		}
+	}
+	return b.page(Why, reason, from)
+}

@@ -1,0 +1,150 @@
+package interview
+
+import (
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+
+	"google.golang.org/protobuf/proto"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+)
+
+// Problem is a publication rule that a record breaks.
+type Problem struct {
+	Record int // its place in Batch.Drafts
+	Field  string
+	Text   words.Phrase
+	// Blocks says that the node would refuse the record. Any other problem is a remark.
+	Blocks bool
+	// Incomplete says that the record may only be published as an import.
+	Incomplete bool
+}
+
+// Numbered returns copies of the drafts that are to be signed, with the numbers that they would get now.
+func (b *Batch) Numbered() ([]*draft.Draft, error) {
+	out := b.Signed()
+	for i, d := range out {
+		c := *d
+		c.Body, c.Lines = proto.CloneOf(d.Body), maps.Clone(d.Lines)
+		out[i] = &c
+	}
+	return out, draft.Number(out, b.city)
+}
+
+// Check runs the rules that the node will run.
+func (b *Batch) Check() (out []Problem) {
+	numbered, err := b.Numbered()
+	if mistakes, ok := errors.AsType[draft.Problems](err); ok {
+		for _, m := range mistakes {
+			out = append(out, Problem{Field: m.Path, Text: words.Own(m.Value+": "+m.Problem, "en"), Blocks: true})
+		}
+		return out
+	}
+	live := publication.NewMemory()
+	for _, r := range b.city.Records {
+		live.Apply(r.Record, r.Leaf)
+	}
+	records := make([]publication.Record, len(numbered))
+	for i, d := range numbered {
+		records[i] = draft.Preview(d, b.city.Workspace.City, b.city.Now)
+		if current := b.city.Find(d.Target); current != nil {
+			records[i].Statement.Revision, records[i].Statement.Previous = current.Statement.Revision+1, current.Leaf
+		}
+	}
+	results, _ := publication.CheckLive(records, make([]proof.Hash, len(records)), live) // Memory returns no errors.
+	for i, d := range b.Signed() {
+		for _, r := range slices.Concat(publication.CheckRecord(records[i], b.city.Now), results[i]) {
+			out = append(out, Problem{slices.Index(b.Drafts, d), r.Field, words.Own(r.Message, "en"), r.Level == publication.Reject, r.Incomplete})
+		}
+	}
+	return out
+}
+
+// questionOf returns the question on a page that can mend a problem, or nil.
+func (b *Batch) questionOf(page *Page, problem Problem) (found *Question) {
+	within := func(inner, outer string) bool {
+		return inner == outer || strings.HasPrefix(inner, outer+".") || strings.HasPrefix(inner, outer+"[")
+	}
+	var look func([]*Question)
+	look = func(questions []*Question) {
+		for _, q := range questions {
+			if slices.Contains(q.mends, problem.Field) {
+				found = q
+			} else if q.path != "" && (found == nil || q.field && !found.field) {
+				p, whole := b.find(q.path, false)
+				mine := p.d == b.Drafts[problem.Record] || q.id == "reason" && problem.Field == "reason"
+				if mine && p.fd != nil && (p.field == problem.Field || whole && within(problem.Field, p.field)) {
+					found = q
+				}
+			}
+			look(q.Beside)
+			for _, o := range q.Options {
+				if b.holds(o.sets) {
+					look(o.Then)
+				}
+			}
+		}
+	}
+	look(page.Questions)
+	return found
+}
+
+// Where returns the page and the question that can mend a problem. The question may be nil.
+func (b *Batch) Where(problem Problem) (*Page, *Question) {
+	details := b.details(problem.Record)
+	for _, p := range append(b.Pages(), details) {
+		if q := b.questionOf(p, problem); q != nil {
+			return p, q
+		}
+	}
+	return details, nil
+}
+
+// view lets package changes see the batch's records and the city's.
+func (b *Batch) view() changes.View {
+	return changes.View{Record: func(name string) *declarationv1.Body {
+		for _, d := range b.Drafts {
+			if d.Operation == declaration.Publish && d.Nickname() == name {
+				return d.Body
+			}
+		}
+		if r := b.city.Find(name); r != nil {
+			return r.Body
+		}
+		return nil
+	}}
+}
+
+// Effects returns what the batch weakens, strengthens or otherwise changes, in the lines that the public will read.
+func (b *Batch) Effects() []changes.Line {
+	var all []changes.Change
+	for _, d := range b.Signed() {
+		all = append(all, d.Changes(b.current(d), b.view())...)
+	}
+	return changes.Group(all)
+}
+
+// Notices returns the notices of change that are published with the batch.
+func (b *Batch) Notices() (out []*draft.Draft) {
+	for _, d := range b.Signed() {
+		if n := draft.ChangeNotice(d, b.current(d), b.view()); n != nil {
+			out = append(out, n)
+		}
+	}
+	return out
+}
+
+func (b *Batch) current(d *draft.Draft) *declarationv1.Body {
+	if r := b.city.Find(d.Target); r != nil {
+		return r.Body
+	}
+	return nil
+}

@@ -1,0 +1,346 @@
+package interview
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/vocabulary"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// derived is a value that follows from other answers, from the workspace or from an earlier record.
+type derived struct {
+	path   string
+	values []string
+	from   words.Phrase
+}
+
+type derivations []derived
+
+// add keeps the first values that are given for a path.
+func (all *derivations) add(from words.Phrase, path string, values ...string) {
+	if firstOf(values) != "" && all.at(path).values == nil {
+		*all = append(*all, derived{path, values, from})
+	}
+}
+
+func (all derivations) at(path string) derived {
+	if i := slices.IndexFunc(all, func(d derived) bool { return d.path == path }); i >= 0 {
+		return all[i]
+	}
+	return derived{}
+}
+
+// settle fills in what a new record lacks. A value that was derived before follows the answers; one that the officer gave
+// stays.
+func (b *Batch) settle(before derivations) {
+	isNew := func(path string) bool {
+		steps, _ := split(path)
+		d := b.draftAt(steps[0].name)
+		return d != nil && d.Operation == declaration.Publish
+	}
+	const depth = 4 // of values that are derived from derived ones
+	for range depth {
+		now := b.derive()
+		for _, old := range before {
+			next := now.at(old.path).values
+			if slices.Equal(b.get(old.path), old.values) && !slices.Equal(next, old.values) && (next != nil || isNew(old.path)) {
+				b.set(old.path, next...)
+			}
+		}
+		for _, d := range now {
+			if isNew(d.path) && !b.has(d.path) {
+				b.set(d.path, d.values...)
+			}
+		}
+		before = now
+	}
+	for _, d := range b.Drafts {
+		prune(recordOf(d.Body))
+	}
+}
+
+// Source says where a question's answer comes from. It returns nil if the officer gave it.
+func (b *Batch) Source(q *Question) words.Phrase {
+	if q.Widget == Group {
+		q = q.Beside[0]
+	}
+	path := q.path
+	if q.id == "rights" {
+		path += "[0].term"
+	}
+	if d := b.derive().at(path); d.values != nil && slices.Equal(b.get(path), d.values) {
+		return d.from
+	}
+	return nil
+}
+
+func (b *Batch) derive() (all derivations) {
+	switch b.Drafts[0].Kind() {
+	case declaration.Deployment:
+		b.deriveSystem(&all)
+	case declaration.Service:
+		b.deriveService(&all)
+	case declaration.Assessment:
+		b.deriveAssessment(&all)
+	default:
+	}
+	if b.has("data_use") {
+		b.deriveData(&all)
+		b.deriveDataFacts(&all)
+	}
+	return all
+}
+
+// earlier returns the city's newest record of the same sort with its data uses, and the words that name it as a source.
+// Without one, the batch is empty.
+func (b *Batch) earlier() (*Batch, words.Phrase) {
+	like, main := &Batch{city: b.city, l: b.l}, b.Drafts[0]
+	for _, r := range slices.Backward(b.city.Records) {
+		if s := r.Statement; r.Stands() && s.Subject.Kind == main.Kind() && !s.Provenance.Imported() && !b.Changes() &&
+			r.Body.GetDeployment().GetType() == main.Body.GetDeployment().GetType() {
+			_ = like.beginWith(s.Subject.String()) // It stands.
+			return like, b.l.Say("desk.from.earlier", "name", Name(r.Body, b.l))
+		}
+	}
+	return like, nil
+}
+
+const (
+	accountable = "deployment.parties[role=accountable]"
+	blurred     = "DTPR_DEVICE_TECH:de_identified_video"
+)
+
+var sectors = map[string]string{
+	"safety_security": "safety_resilience_infrastructure", "enforcement": "safety_resilience_infrastructure", "fire_emergency": "safety_resilience_infrastructure",
+	"mobility": "mobility_delivery", "logistics": "mobility_delivery", "entry": "mobility_delivery",
+	"ecology": "environment", "health": "environment", "waste_management": "environment", "water_efficiency": "environment",
+	"eligibility_benefits": "social_care", "agency_interaction": "government_services", "healthcare": "health",
+	"energy_efficiency": "energy_lighting", "connectivity": "connectivity", "education": "education_culture_tourism", "arts_culture": "education_culture_tourism",
+}
+
+// anyTerm reports whether a term at a path has a property.
+func (b *Batch) anyTerm(path string, is func(vocabulary.Scheme, string) bool) bool {
+	return slices.ContainsFunc(b.get(path), func(value string) bool {
+		t, _ := lookup(value)
+		return is(t.Scheme, t.Code)
+	})
+}
+
+// later returns the last day of a date, some months on.
+func later(date string, months int) string {
+	d, err := declaration.ParseDate(date)
+	if err != nil {
+		return ""
+	}
+	return d.First().AddDate(0, months, 0).Format(time.DateOnly)
+}
+
+func (b *Batch) deriveSystem(all *derivations) {
+	answers, usual := b.l.Say("desk.from.answers"), b.l.Say("desk.from.usual")
+	all.add(nil, "deployment.purpose_text", b.first("deployment.summary"))
+	if purpose, ok := lookup(b.first("deployment.purpose")); ok {
+		all.add(answers, "deployment.sectors", cmp.Or(sectors[purpose.Code], "city_management"))
+	}
+	start := b.first("deployment.starts_on")
+	if start > b.today() {
+		all.add(answers, "deployment.status", "planned")
+	} else if start != "" || b.has("deployment.start_unknown") {
+		all.add(answers, "deployment.status", "in_use")
+	}
+	if b.has("deployment.status") {
+		all.add(b.l.Say("desk.from.year"), "deployment.review_on", later(max(start, b.today()), 12))
+	}
+	if n := len(b.get("deployment.sites")); n > 0 {
+		all.add(nil, "deployment.units", strconv.Itoa(n))
+	}
+	if b.anyTerm("deployment.capabilities", vocabulary.HighRiskCapability) {
+		all.add(answers, "deployment.impact_class", "high")
+	}
+	b.deriveOffice(all, accountable)
+	if b.imported() { // Nobody will look at each of many rows, so these are asked.
+		return
+	}
+	all.add(usual, "deployment.impact_class", "not_assessed")
+	if b.senses() {
+		all.add(usual, "deployment.space", "public_space")
+	} else {
+		all.add(usual, "deployment.space", map[bool]string{true: "online", false: "none"}[b.first("deployment.type") == "app"])
+		all.add(usual, "deployment.senses_people", "no")
+	}
+}
+
+// deriveOffice fills in who answers for a record.
+func (b *Batch) deriveOffice(all *derivations, party string) {
+	like, earlier := b.earlier()
+	ws, settings := b.city.Workspace, b.l.Say("desk.from.settings")
+	for field, value := range map[string]string{".name": ws.Accountable, ".contact": ws.Contact, ".country": ws.Country} {
+		all.add(settings, party+field, value)
+		all.add(earlier, party+field, like.first(party+field))
+	}
+}
+
+func (b *Batch) deriveService(all *derivations) {
+	usual := b.l.Say("desk.from.usual")
+	all.add(usual, "service.sectors", "government_services")
+	all.add(usual, "service.status", "in_use")
+	all.add(nil, "service.competent_body.role", "accountable")
+	b.deriveOffice(all, "service.competent_body")
+}
+
+// deriveData describes the data of a system or a service.
+func (b *Batch) deriveData(all *derivations) {
+	own, answers, main := b.own(), b.l.Say("desk.from.answers"), b.Drafts[0].Kind()
+	what := map[bool]string{true: "video", false: "data"}[b.isCamera()]
+	if main != declaration.DataUse && b.has("0.name") {
+		all.add(nil, "data_use.name", clip(own.Text("desk.text.name."+what, "name", b.first("0.name")), 100))
+		all.add(nil, "data_use.summary", b.first("0.summary"))
+	}
+	all.add(nil, "data_use.purposes[0].term", b.first("deployment.purpose"))
+	if main == declaration.Service {
+		all.add(nil, "data_use.purposes[0].term", "DTPR_PURPOSE:agency_interaction")
+	}
+	all.add(nil, "data_use.retention[0].what", own.Text("desk.text."+what))
+	if b.isCamera() && slices.Contains(b.get("deployment.tech"), blurred) { // The camera sees the faces before it blurs them.
+		const raw = "data_use.retention[of=raw]"
+		all.add(nil, "data_use.retention[0].identifiability", "de_identified")
+		all.add(nil, raw, yes)
+		all.add(nil, raw+".what", own.Text("desk.text.raw"))
+		all.add(nil, raw+".identifiability", "identifiable")
+		all.add(nil, raw+".mode", "not_retained")
+	}
+	all.add(nil, "data_use.retention[0].identifiability", b.first("data_use.identifiability"))
+	biometric := b.anyTerm("deployment.capabilities", vocabulary.HighRiskCapability)
+	if b.isCamera() {
+		categories := []string{"DPV_PD:Picture"}
+		if slices.Contains(b.get("deployment.capabilities"), plates) {
+			categories = append(categories, "DPV_PD:VehicalLicenseNumber")
+		}
+		if biometric {
+			categories = append(categories, "DPV_PD:Biometric")
+		}
+		all.add(answers, "data_use.categories", categories...)
+	}
+	if b.senses() {
+		all.add(nil, "data_use.source", "sensor")
+	}
+	special := biometric || b.anyTerm("data_use.categories", vocabulary.SpecialCategoryData)
+	all.add(answers, "data_use.special_category", map[bool]string{true: yes, false: "no"}[special])
+}
+
+// deriveDataFacts fills in what is usually the same for all data of a city.
+func (b *Batch) deriveDataFacts(all *derivations) {
+	like, earlier := b.earlier()
+	usual := b.l.Say("desk.from.usual")
+	if b.first("deployment.type") != "algorithm_or_ai" {
+		all.add(usual, "data_use.automated_decision", "none")
+	}
+	if !b.isPlatform() {
+		all.add(usual, "data_use.collected_by", "government")
+	}
+	all.add(usual, "data_use.architecture", "government_central")
+	if blank, err := b.city.blank("use: x"); err == nil { // It has the workspace's defaults.
+		for _, path := range []string{"data_use.storage[0].where", "data_use.storage[0].country"} {
+			all.add(b.l.Say("desk.from.settings"), path, blank.first(path))
+			all.add(earlier, path, like.first(path))
+		}
+	}
+	if b.has("data_use.storage[0].where") {
+		all.add(nil, "data_use.storage[0].country", b.city.Workspace.Country)
+	}
+	if b.has(policeLaw + ".citation") {
+		all.add(nil, policeLaw+".term", "DPV_LEGAL_BASIS:LegalObligation")
+		all.add(nil, policeLaw+".jurisdiction", b.city.Workspace.Country)
+	}
+	if !b.isPersonal() {
+		return
+	}
+	const law = "data_use.legal_basis[0]"
+	if b.senses() { // One law covers a city's cameras, but each algorithm has its own.
+		all.add(earlier, law+".term", like.first(law+".term"))
+		if b.first(law+".term") == like.first(law+".term") {
+			all.add(earlier, law+".citation", like.first(law+".citation"))
+		}
+	}
+	if b.has(law + ".term") {
+		all.add(nil, law+".jurisdiction", b.city.Workspace.Country)
+	}
+	right := func(i int, field string) string { return fmt.Sprintf("data_use.rights[%d].%s", i, field) }
+	var named []string
+	for i := 0; b.has(right(i, "term")); i++ {
+		named = append(named, b.first(right(i, "term")))
+	}
+	if named == nil || slices.Equal(named, usualRights) {
+		for i, term := range usualRights {
+			all.add(usual, right(i, "term"), term)
+		}
+	}
+	contact := cmp.Or(b.first(accountable+".contact"), b.first("service.competent_body.contact"), b.city.Workspace.Contact, b.first("data_use.rights[0].contact"))
+	for i := range named {
+		all.add(nil, right(i, "contact"), contact)
+	}
+}
+
+func (b *Batch) deriveAssessment(all *derivations) {
+	const threeYears = 36
+	answers := b.l.Say("desk.from.answers")
+	for _, id := range criteria {
+		if at := "assessment.criteria[id=" + id + "]"; b.has(at) {
+			all.add(nil, at+".text", b.own().Text("desk.criterion."+id))
+		}
+	}
+	all.add(b.l.Say("desk.from.usual"), "assessment.kind", "pia")
+	if done := b.first("assessment.completed_on"); done != "" {
+		all.add(nil, "assessment.state", "completed")
+		all.add(b.l.Say("desk.from.three_years"), "assessment.valid_until", later(done, threeYears))
+	}
+	if b.has("assessment.assessor.party.name") {
+		all.add(nil, "assessment.assessor.party.role", "auditor")
+	}
+	outcome := "risks_acceptable"
+	for _, r := range b.Drafts[0].Body.GetAssessment().GetRisks() {
+		if outcome = "risks_mitigated"; r.GetResidual() >= 4 {
+			outcome = "high_residual_risk"
+			break
+		}
+	}
+	all.add(answers, "assessment.outcome", outcome)
+}
+
+// Like returns a new batch with the answers of a published record, except for its name, places and dates.
+func Like(city *City, l *words.Language, subject, nickname string) (*Batch, error) {
+	b := &Batch{city: city, l: l}
+	if err := b.beginWith(subject); err != nil {
+		return nil, err
+	}
+	var uses []string
+	for i, d := range b.Drafts {
+		name := nickname
+		if i > 0 {
+			name = strings.TrimSuffix(fmt.Sprintf("%s-data-%d", nickname, i), "-1")
+			uses = append(uses, name)
+		}
+		body := proto.CloneOf(d.Body)
+		body.Nickname, body.Attachments, body.Withheld, body.Replaces, body.Source, body.SourceId, body.ImportedFrom = &name, nil, nil, nil, nil, nil, nil
+		b.Drafts[i] = &draft.Draft{Operation: declaration.Publish, Provenance: declaration.CityOwn, Body: body}
+	}
+	if !b.has("deployment") {
+		return nil, fmt.Errorf("%w: %s is no system", ErrUnknownRecord, subject)
+	}
+	b.set("deployment.data_uses", uses...)
+	for _, field := range strings.Fields("name summary purpose_text status starts_on start_unknown ends_on review_on units sites assessments exemption budget signage public_page") {
+		b.set("deployment." + field)
+	}
+	for _, field := range strings.Fields("name summary refusal government_access.last_period_requests") {
+		b.set("data_use." + field)
+	}
+	return b, nil
+}

@@ -1,0 +1,279 @@
+package interview
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// Page is a few questions that are answered together.
+type Page struct {
+	ID        string
+	Title     words.Phrase
+	Questions []*Question
+}
+
+// page names the questions so that no two share a name, and leaves out those that are nil.
+func (b *Batch) page(id string, questions ...*Question) *Page {
+	p := &Page{ID: id, Title: b.say("desk.page." + id), Questions: slices.DeleteFunc(questions, func(q *Question) bool { return q == nil })}
+	var name func(prefix string, questions []*Question)
+	name = func(prefix string, questions []*Question) {
+		for _, q := range questions {
+			q.Name = prefix + q.Name
+			name(prefix, q.Beside)
+			for _, o := range q.Options {
+				name(q.Name+"/"+o.Value+"/", o.Then)
+			}
+		}
+	}
+	name("", p.Questions)
+	return p
+}
+
+// Each calls f with every question of the page, also those under options.
+func (p *Page) Each(f func(*Question)) {
+	var each func([]*Question)
+	each = func(questions []*Question) {
+		for _, q := range questions {
+			f(q)
+			each(q.Beside)
+			for _, o := range q.Options {
+				each(o.Then)
+			}
+		}
+	}
+	each(p.Questions)
+}
+
+// Form is what a browser sent, by the questions' names. Under a name with the prefix Shown stands the question's Digest
+// at the time when the page was shown.
+type Form map[string][]string
+
+// Shown is a prefix of names in a Form.
+const Shown = "was:"
+
+// Has reports whether the page showed a question.
+func (f Form) Has(q *Question) bool {
+	return f[Shown+q.Name] != nil || slices.ContainsFunc(q.Beside, f.Has)
+}
+
+// Digest identifies a question's present answer.
+func (b *Batch) Digest(q *Question) string { return digest(q, b.Answer(q)) }
+
+func digest(q *Question, values []string) string {
+	if q.Options != nil {
+		values = slices.Sorted(slices.Values(values))
+	}
+	return fmt.Sprintf("%.6x", sha256.Sum256(fmt.Appendf(nil, "%q", values)))
+}
+
+// Mistakes says what is wrong with answers, by the questions' names.
+type Mistakes map[string]words.Phrase
+
+// filling is one page while its answers are taken.
+type filling struct {
+	*Batch
+	form     Form
+	finish   bool
+	before   map[string]string // digests
+	mistakes Mistakes
+}
+
+// Fill takes a page's answers. It changes only what the officer changed since the page was shown, so a colleague's other
+// answers stay; where both changed one answer, that is a mistake. Every answer without a mistake is taken. With finish, a
+// missing answer and a broken publication rule are mistakes too.
+func (b *Batch) Fill(p *Page, form Form, finish bool) Mistakes {
+	f := &filling{b, form, finish, map[string]string{}, Mistakes{}}
+	p.Each(func(q *Question) { f.before[q.Name] = b.Digest(q) })
+	derived := b.derive()
+	for _, q := range p.Questions {
+		f.take(q, false)
+	}
+	b.settle(derived)
+	if finish && len(f.mistakes) == 0 {
+		for _, problem := range b.Check() {
+			if q := b.questionOf(p, problem); q != nil && form.Has(q) && problem.Blocks && f.mistakes[q.Name] == nil {
+				if f.mistakes[q.Name] = problem.Text; len(b.Answer(q)) == 0 { // The rule's own words are English, and name fields.
+					f.mistakes[q.Name] = b.l.Say("desk.wrong.needed")
+				}
+			}
+		}
+	}
+	return f.mistakes
+}
+
+// take takes one question's answer. fresh says that the option that asks it was just chosen.
+func (f *filling) take(q *Question, fresh bool) {
+	if !f.form.Has(q) {
+		return
+	}
+	var values, old []string
+	if q.Widget != Group {
+		var problem string
+		values, problem = f.read(q)
+		shown, now := firstOf(f.form[Shown+q.Name]), digest(q, values)
+		switch old = f.Answer(q); {
+		case problem != "":
+			f.mistakes[q.Name] = f.l.Say(problem)
+		case now == shown && !fresh:
+		case f.before[q.Name] != shown && f.before[q.Name] != now && !fresh:
+			f.mistakes[q.Name] = f.l.Say("desk.wrong.colleague", "answer", f.l.List(f.Told(q)...))
+			return
+		default:
+			f.apply(q, values)
+		}
+		if problem == "" && f.finish && len(values) == 0 && f.isMissing(q) {
+			f.mistakes[q.Name] = f.l.Say(map[bool]string{true: "desk.wrong.choose", false: "desk.wrong.missing"}[q.Options != nil || q.Searchable])
+		}
+	}
+	for _, o := range q.Options {
+		isNew := !slices.Contains(old, o.Value) && digest(q, values) != firstOf(f.form[Shown+q.Name])
+		if slices.Contains(values, o.Value) && (isNew || slices.Contains(old, o.Value)) {
+			for _, then := range o.Then {
+				f.take(then, fresh || isNew)
+			}
+		}
+	}
+	for _, beside := range q.Beside {
+		f.take(beside, fresh)
+	}
+}
+
+// isMissing reports whether a question must be answered, and is not. In a published record only the rules decide that.
+func (b *Batch) isMissing(q *Question) bool {
+	if q.Optional || q.Widget == Group || q.unless != "" && b.has(q.unless) || b.Changes() && q.get == nil {
+		return false
+	}
+	answer := b.Answer(q)
+	return (len(answer) == 0 || answer[0] == none && q.seen != "") && (q.path == "" || !b.has(q.path))
+}
+
+// read returns the answer that the form holds, or the id of a message that says what is wrong with it.
+func (f *filling) read(q *Question) (values []string, problem string) {
+	sent := f.form[q.Name]
+	switch q.Widget {
+	case Options, Menu, File:
+		for _, value := range sent {
+			if t, ok := lookup(value); ok && q.Searchable && clean(value) == value && (t.String() == value || t.Code == "other") {
+				f.offer(q, []string{value}) // The publication rules check that the field takes it.
+			}
+			if q.option(value) != nil && !slices.Contains(values, value) && (q.Many || values == nil) {
+				values = append(values, value)
+			}
+		}
+		if q.seen != "" && len(values) > 1 && slices.Contains(values, none) {
+			return values, "desk.wrong.none"
+		}
+		return values, ""
+	case Duration:
+		if clean(firstOf(sent)) != "" {
+			sent = []string{strings.Join(strings.Fields(strings.Join(sent, " ")), " ")}
+		}
+	case Lines, Places:
+		sent = strings.Split(firstOf(sent), "\n")
+	default:
+	}
+	for i, text := range sent {
+		if text = clean(text); text == "" || i > 0 && !q.Many {
+			continue
+		}
+		if q.Widget != Prose {
+			text = strings.ReplaceAll(text, "\n", " ")
+		}
+		if text, problem = understand(f.describe(q.path), text, f.l); problem != "" {
+			return nil, problem
+		}
+		values = append(values, text)
+	}
+	return values, ""
+}
+
+// apply writes an answer into the records.
+func (b *Batch) apply(q *Question, values []string) {
+	switch {
+	case q.set != nil:
+		q.set(values)
+	case q.field:
+		b.set(q.path, slices.DeleteFunc(slices.Clone(values), func(v string) bool { return v == none && q.seen != "" })...)
+	default:
+		b.applyOptions(q, values)
+	}
+	for _, set := range q.also {
+		b.put(set, len(values) > 0)
+	}
+}
+
+func (b *Batch) applyOptions(q *Question, values []string) {
+	var chosen []string
+	for _, o := range q.Options {
+		if slices.Contains(values, o.Value) {
+			chosen = append(chosen, o.sets...)
+		}
+	}
+	old := b.Answer(q)
+	for _, o := range q.Options {
+		if slices.Contains(values, o.Value) || q.Many && !slices.Contains(old, o.Value) {
+			continue
+		}
+		for _, then := range o.Then {
+			b.set(then.path)
+		}
+		for _, set := range o.sets {
+			if !slices.Contains(chosen, set) {
+				b.put(set, false)
+			}
+		}
+	}
+	for _, set := range chosen {
+		b.put(set, true)
+	}
+}
+
+// put makes one of an option's fields true, or takes it out.
+func (b *Batch) put(set string, on bool) {
+	path, value := cut(set)
+	value = b.said(value)
+	switch isItem := strings.HasSuffix(path, "]"); {
+	case value == "" && !on:
+		b.set(path)
+	case value == "":
+		if isItem || path == string(declaration.DataUse) { // Any other field gets its value from a question under the option.
+			b.set(path, yes)
+		}
+	case b.describe(path).IsList():
+		if values := b.get(path); !on {
+			b.set(path, slices.DeleteFunc(values, func(v string) bool { return v == value })...)
+		} else if !slices.Contains(values, value) {
+			b.set(path, append(values, value)...)
+		}
+	case on:
+		b.set(path, value)
+	default:
+		b.set(path)
+	}
+}
+
+// Open returns the questions of a page that must still be answered.
+func (b *Batch) Open(p *Page) (out []*Question) {
+	var look func([]*Question)
+	look = func(questions []*Question) {
+		for _, q := range questions {
+			answer := b.Answer(q)
+			if len(answer) == 0 && b.isMissing(q) {
+				out = append(out, q)
+			}
+			look(q.Beside)
+			for _, o := range q.Options {
+				if slices.Contains(answer, o.Value) {
+					look(o.Then)
+				}
+			}
+		}
+	}
+	look(p.Questions)
+	return out
+}

@@ -1,0 +1,187 @@
+package interview
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+// cityWithCameras has published dep/1 with use/1.
+func cityWithCameras(t *testing.T) *City {
+	t.Helper()
+	city := newCity()
+	o := begin(t, city, "camera")
+	o.say("sees", Form{"deployment.capabilities": {"LOCAL:crowd_counting"}})
+	o.publish()
+	return city
+}
+
+func TestEveryCaseEndsInRecordsThatTheNodeTakes(t *testing.T) {
+	for _, name := range Cases() {
+		t.Run(name, func(t *testing.T) { begin(t, cityWithCameras(t), name).publish() })
+	}
+}
+
+// Some answers contradict each other. Then the officer must be led to a question, and never to a page of bare fields.
+func TestAnyAnswersLeadSomewhere(t *testing.T) {
+	for _, name := range Cases() {
+		t.Run(name, func(t *testing.T) {
+			city := cityWithCameras(t)
+			for seed := range testenv.Pick[uint64](2, 16) {
+				o := begin(t, city, name)
+				o.random = rand.New(rand.NewPCG(seed, 1))
+				if o.finish() != nil {
+					continue // The mistake stands beside a question.
+				}
+				for _, p := range o.blocking() {
+					if page, q := o.Where(p); q == nil || page.ID == DetailsID(p.Record) {
+						t.Errorf("seed %d: no question mends %s: %s", seed, p.Field, p.Text)
+					}
+				}
+			}
+		})
+	}
+}
+
+const keptFor = "data_use.retention[0]/fixed/data_use.retention[0].duration"
+
+func TestSendingAPageUnchangedChangesNothing(t *testing.T) {
+	cameras := cityWithCameras(t).Records
+	for _, name := range Cases() {
+		city, known := newCity(), len(cameras)
+		city.Records = slices.Clone(cameras)
+		begin(t, city, name).publish()
+		for _, r := range city.Records[known:] {
+			o := change(t, city, r.Statement.Subject.String())
+			for _, p := range append(o.Pages(), o.Page(DetailsID(0))) {
+				if o.Fill(p, o.shown(p), false); len(o.Format()) > 0 {
+					t.Fatalf("%s, page %s:\n%s", name, p.ID, o.Format())
+				}
+			}
+		}
+	}
+}
+
+func TestALongerRetentionWeakensAndNeedsAReason(t *testing.T) {
+	city := cityWithCameras(t)
+	o := change(t, city, "dep/1")
+	o.say("sees", Form{keptFor: {"28", "days"}})
+	if e := o.Effects(); len(e) != 1 || e[0][0].Effect != changes.Weakens || len(o.Signed()) != 1 || len(o.Notices()) != 1 {
+		t.Fatalf("effects %v of\n%s", e, o.Format())
+	}
+	if len(o.Open(o.Page(Why))) != 1 {
+		t.Error("the reason is not asked")
+	}
+	o.publish()
+	if got := city.Find("use/1").Body.GetDataUse().GetRetention()[0].GetDuration(); got != "P28D" {
+		t.Errorf("kept for %s", got)
+	}
+}
+
+func TestTwoOfficersShareADraft(t *testing.T) {
+	o := begin(t, newCity(), "camera")
+	o.finish()
+	hers, his := o.shown(o.Page("what")), o.shown(o.Page("what"))
+	hers["deployment.name"], his["deployment.summary"] = []string{"Her name"}, []string{"His summary"}
+	o.send("what", hers)
+	if mistakes := o.send("what", his); len(mistakes) > 0 || o.first("deployment.name") != "Her name" || o.first("deployment.summary") != "His summary" {
+		t.Fatalf("%v\n%s", mistakes, o.Format())
+	}
+	his["deployment.name"] = []string{"His name"}
+	if said := o.send("what", his)["deployment.name"].String(); !strings.Contains(said, "Her name") || o.first("deployment.name") != "Her name" {
+		t.Errorf("both changed the name, and the desk says %q", said)
+	}
+}
+
+func TestDerivedValuesFollowTheAnswersUntilTheOfficerChangesThem(t *testing.T) {
+	o := begin(t, newCity(), "camera")
+	o.finish()
+	o.say("sees", Form{"deployment.capabilities": {none}})
+	if got := o.first("data_use.special_category"); got != "no" {
+		t.Errorf("without face recognition, special_category is %q", got)
+	}
+	o.say(Facts, Form{"deployment.review_on": {"2027-06-01"}})
+	o.say("what", Form{"deployment.starts_on": {"2026"}})
+	if status, review := o.first("deployment.status"), o.first("deployment.review_on"); status != "in_use" || review != "2027-06-01" {
+		t.Errorf("status %s, review on %s", status, review)
+	}
+}
+
+func TestWithdrawalKeepsDataThatAnotherSystemUses(t *testing.T) {
+	city := cityWithCameras(t)
+	o := change(t, city, "dep/1")
+	if o.Withdraw(); len(o.Signed()) != 2 {
+		t.Errorf("the data use stays:\n%s", o.Format())
+	}
+	other := city.Records[slices.IndexFunc(city.Records, func(r Record) bool { return r.Body.GetDeployment() != nil })]
+	other.Statement = new(*other.Statement)
+	other.Statement.Subject.Number = 2
+	city.Records = append(city.Records, other)
+	if o.Withdraw(); len(o.Signed()) != 1 {
+		t.Errorf("a shared data use goes:\n%s", o.Format())
+	}
+}
+
+func TestAStatementAgainstTheCitysOwnRecordsIsRefused(t *testing.T) {
+	city := newCity()
+	begin(t, city, "camera").publish() // with face recognition
+	mistakes := begin(t, city, "none").say("none", Form{"commitment.negative.term": {"DPV_AI:FaceRecognition"}})
+	if said := mistakes["commitment.negative.term"].String(); !strings.Contains(said, "dep/1") {
+		t.Errorf("the desk says %q", said)
+	}
+}
+
+func TestDates(t *testing.T) {
+	for _, c := range [][3]string{
+		{"en", "1 March 2027", "2027-03-01"}, {"en", "March 1st, 2027", "2027-03-01"}, {"nl", "14 mei 2019", "2019-05-14"}, {"en", "2021", "2021"},
+		{"en", "2027年3月1日", "2027-03-01"}, {"ar", "٢٠٢٧-٣-١", "2027-03-01"},
+		{"en", "1/2/2027", ""}, {"en", "Mrach 2027", ""}, {"en", "30 February 2027", ""}, {"fr", "1 jui 2027", ""},
+	} {
+		if got := parseDate(c[1], words.In(c[0])); got != c[2] {
+			t.Errorf("%s: %q is read as %q, want %q", c[0], c[1], got, c[2])
+		}
+	}
+}
+
+func TestATableIsCompletedColumnByColumn(t *testing.T) {
+	city := cityWithCameras(t)
+	rows := [][]string{{"Bridge control", "Opens the bridge.", "44256"}, {"Bridge control", "Closes it.", "soon"}, {"", "no name", ""}}
+	table, skipped, err := FromRows(city, words.English(), "algorithm", []string{"name", "summary", "start"}, rows)
+	if err != nil || len(table) != 2 || skipped != 1 || table[0].Drafts[0].Nickname() == table[1].Drafts[0].Nickname() {
+		t.Fatalf("%d rows, %d cells skipped, %v", len(table), skipped, err)
+	}
+	if got := table[0].first("deployment.starts_on"); got != "2021-03-01" {
+		t.Errorf("a date from Excel is read as %q", got)
+	}
+	o := &officer{T: t, Batch: table[0]}
+	for round := 0; len(table.Columns()) > 0 && round < 5; round++ {
+		for _, column := range table.Columns() {
+			for i, q := range column.Rows {
+				o.Batch = table[i]
+				if q.id == "personal" || q.id == "can" {
+					q.Options = q.Options[len(q.Options)-1:] // nobody's data, and no listed capability
+				}
+				if wrong := o.Take(q, o.invent(q)); wrong != nil {
+					t.Fatalf("%s: %s", q.Name, wrong)
+				}
+			}
+		}
+	}
+	for _, row := range table {
+		if !row.IsAnswered() {
+			t.Errorf("questions are open in\n%s", row.Format())
+		}
+	}
+}
+
+func TestPlacesInTakesNoOtherColumn(t *testing.T) {
+	got, err := PlacesIn([][]string{{"Password", "Location", "Lat", "Lng"}, {"secret", "Tram stop", "52,3785", "4,8996"}})
+	if site := parseSite(got); err != nil || site.GetLabel() != "Tram stop" || site.GetPoint().GetLatitudeE7() != 523785000 {
+		t.Errorf("%q, %v", got, err)
+	}
+}

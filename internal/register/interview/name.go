@@ -1,0 +1,61 @@
+package interview
+
+import (
+	"cmp"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"golang.org/x/text/unicode/norm"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+var (
+	accents    = regexp.MustCompile(`[\pM'’]`)
+	notInNames = regexp.MustCompile(`[^a-z0-9]+`)
+)
+
+// Slug returns the Latin letters and digits of a name, joined by hyphens. It is empty for a name in another script.
+func Slug(name string) string {
+	const most = 44 // leaves room for a suffix and a number
+	name = notInNames.ReplaceAllString(accents.ReplaceAllString(norm.NFKD.String(strings.ToLower(name)), ""), "-")
+	return strings.Trim(name[:min(len(name), most)], "-")
+}
+
+// Nickname returns a nickname of a name and a suffix that is not taken.
+func Nickname(name, suffix string, taken func(string) bool) string {
+	base := cmp.Or(Slug(name), "record") + suffix
+	nickname := base
+	for n := 2; taken(nickname); n++ {
+		nickname = base + "-" + strconv.Itoa(n)
+	}
+	return nickname
+}
+
+// Name returns what a record is called, in at most a line.
+func Name(b *declarationv1.Body, l *words.Language) words.Phrase {
+	name := l.Own(cmp.Or(b.GetDeployment().GetName(), b.GetDataUse().GetName(), b.GetService().GetName(), b.GetMember().GetNames(),
+		b.GetCommitment().GetText(), b.GetNotice().GetText(), b.GetFinding().GetNote()))
+	switch c := b.GetCommitment(); {
+	case c.GetNegative().GetTerm() != nil:
+		return l.Say("pages.name.negative", "term", l.Term(c.GetNegative().GetTerm()))
+	case name == nil && c.GetTarget() != nil:
+		return l.Term(c.GetTarget())
+	case name == nil:
+		kind, _ := declaration.KindOf(b)
+		return words.Plain(strings.TrimSpace(words.Capital(l.Kind(string(kind))) + " " + b.GetNickname()))
+	}
+	name[0].Text = clip(name[0].Text, 100)
+	return name
+}
+
+// clip shortens a text to a number of characters.
+func clip(text string, chars int) string {
+	if r := []rune(text); len(r) > chars {
+		return strings.TrimSpace(string(r[:chars-1])) + "…"
+	}
+	return text
+}

@@ -1,0 +1,286 @@
+package interview
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/register/vocabulary"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// This file holds the interviews about systems, services and their data.
+
+const (
+	plates    = "LOCAL:licence_plate_recognition"
+	access    = "data_use.government_access"
+	policeLaw = access + ".legal_basis"
+)
+
+var (
+	usualRights = in("DTPR_RIGHT", "right_access right_correction right_object")
+	watching    = in("DTPR_DEVICE_TECH", "video_camera microphone identifiable_wifi_sensor")
+)
+
+// in returns some terms of a scheme.
+func in(scheme, codes string) (out []string) {
+	for code := range strings.FieldsSeq(codes) {
+		out = append(out, scheme+":"+code)
+	}
+	return out
+}
+
+func (b *Batch) isType(types ...string) bool {
+	return slices.Contains(types, b.first("deployment.type"))
+}
+
+func (b *Batch) isCamera() bool { return b.isType("camera_system") }
+
+func (b *Batch) senses() bool { return b.isType("camera_system", "sensor_network", "robot_or_drone") }
+
+func (b *Batch) isWatching() bool {
+	return b.has("deployment.senses_people") && b.first("deployment.senses_people") != "no"
+}
+
+func (b *Batch) isPlatform() bool { return b.isType("data_platform", "digital_twin", "virtual_city") }
+
+func (b *Batch) isPersonal() bool {
+	return slices.Contains([]string{"pseudonymous", "identifiable"}, b.first("data_use.identifiability"))
+}
+
+func when(condition bool, q *Question) *Question {
+	if condition {
+		return q
+	}
+	return nil
+}
+
+func (b *Batch) systemPages() []*Page {
+	pages := []*Page{b.whatPage()}
+	switch {
+	case b.isCamera():
+		pages = append(pages, b.cameraPage())
+	case b.senses():
+		pages = append(pages, b.sensorPage())
+	default:
+		pages = append(pages, b.softwarePage())
+	}
+	if b.has("data_use") {
+		if !b.isCamera() {
+			pages = append(pages, b.dataPage())
+		}
+		pages = append(pages, b.accessPage(), b.page("refuse", b.refusal(), b.assessed()))
+	}
+	office := b.group("office", b.ask("office.name", accountable+".name"), b.ask("office.contact", accountable+".contact"))
+	return append(pages, b.page(Facts, slices.Concat([]*Question{office}, b.dataFacts(), []*Question{
+		when(!b.senses(), b.ask("senses", "deployment.senses_people")), when(!b.senses() && b.isWatching(), b.ask("tech", "deployment.tech", watching...)),
+		b.ask("impact", "deployment.impact_class"), b.ask("space", "deployment.space"), b.ask("status", "deployment.status"),
+		b.ask("sector", "deployment.sectors"), b.ask("review", "deployment.review_on").optional(),
+	})...))
+}
+
+func (b *Batch) whatPage() *Page {
+	purposes := "eligibility_benefits enforcement agency_interaction planning_decision_making"
+	switch {
+	case b.isCamera():
+		purposes = "safety_security mobility entry enforcement"
+	case b.senses():
+		purposes = "mobility health safety_security planning_decision_making"
+	}
+	start := b.ask("start", "deployment.starts_on")
+	start.unless = "deployment.start_unknown"
+	start.Beside = []*Question{b.choose("start.unknown", "", option("unknown", "deployment.start_unknown=yes")).many().optional()}
+	return b.page("what", b.ask("name", "deployment.name"), b.ask("summary", "deployment.summary"),
+		b.ask("purpose", "deployment.purpose", in("DTPR_PURPOSE", purposes)...),
+		when(b.senses(), b.ask("sites", "deployment.sites").optional()), when(b.senses(), b.ask("units", "deployment.units").optional()), start)
+}
+
+func (b *Batch) cameraPage() *Page {
+	const sees = "data_use deployment.senses_people="
+	faces := b.choose("faces", "deployment.senses_people",
+		option("visible", sees+"yes deployment.tech=DTPR_DEVICE_TECH:identifiable_video data_use.identifiability=identifiable"),
+		option("blurred", sees+"yes deployment.tech="+blurred+" data_use.identifiability=identifiable"),
+		option("small", sees+"incidentally deployment.tech=DTPR_DEVICE_TECH:non_identifiable_video data_use.identifiability=de_identified"))
+	can := b.ask("can", "deployment.capabilities", "DPV_AI:FaceRecognition", plates, "DPV_AI:EmotionRecognition", "LOCAL:crowd_counting", "LOCAL:traffic_counting")
+	return b.page("sees", slices.Concat([]*Question{faces, b.orNone(can, "data_use.retention[0].mode")}, b.retention())...)
+}
+
+func (b *Batch) sensorPage() *Page {
+	tech := b.ask("tech", "deployment.tech", in("DTPR_DEVICE_TECH", "air_quality sound_level_meter microphone identifiable_wifi_sensor radar induction_loop")...)
+	tells := b.choose("tells", "deployment.senses_people",
+		option("apart", "data_use deployment.senses_people=yes data_use.identifiability=pseudonymous"),
+		option("counts", "data_use deployment.senses_people=incidentally data_use.identifiability=none"),
+		option("nobody", "deployment.senses_people=no"))
+	if !b.has("data_use") {
+		tells.mends = []string{"deployment.data_uses", "deployment.exemption"}
+	}
+	can := b.ask("can", "deployment.capabilities", in("LOCAL", "wifi_tracking gunshot_detection crowd_counting traffic_counting")...)
+	return b.page("measures", tech, tells, b.orNone(can, "deployment.senses_people"))
+}
+
+func (b *Batch) softwarePage() *Page {
+	personal := b.choose("personal", "data_use",
+		option("named", "data_use data_use.identifiability=identifiable"),
+		option("coded", "data_use data_use.identifiability=pseudonymous"),
+		option("nobody", "deployment.exemption.ground=no_personal_data", b.ask("nobody", "deployment.exemption.text")))
+	personal.set = func(values []string) { // The exemption belongs to a later question while there are data.
+		if firstOf(values) != "nobody" && b.first("deployment.exemption.ground") != "no_personal_data" {
+			personal.Options = personal.Options[:2]
+		}
+		b.applyOptions(personal, values)
+	}
+	if !b.has("data_use") {
+		personal.mends = []string{"deployment.data_uses", "deployment.exemption.review_on"}
+	}
+	can := b.ask("can", "deployment.capabilities", "LOCAL:fraud_risk_scoring", "LOCAL:people_risk_scoring", "LOCAL:predictive_policing", "DPV_AI:FaceRecognition", "DPV_AI:ChatbotCapability")
+	isAlgorithm := b.isType("algorithm_or_ai")
+	return b.page("uses", when(isAlgorithm, b.orNone(can, "deployment.autonomy")), when(isAlgorithm, b.ask("autonomy", "deployment.autonomy")),
+		when(b.isPlatform(), b.ask("feeds", "deployment.feeds").optional()), personal)
+}
+
+func (b *Batch) dataPage() *Page {
+	offer := in("DPV_PD", "Name PhysicalAddress EmailAddress Income Health Location")
+	if b.senses() {
+		offer = in("DPV_PD", "NonPersonalData MACAddress Location VoiceCommunicationRecording")
+	}
+	return b.page("data", slices.Concat([]*Question{
+		b.ask("categories", "data_use.categories", offer...), when(!b.senses(), b.ask("source", "data_use.source")),
+		when(b.isPlatform(), b.ask("collector", "data_use.collected_by")),
+	}, b.retention())...)
+}
+
+// retention asks how long each kind of data is kept. It leaves out a raw image that is not kept.
+func (b *Batch) retention() (out []*Question) {
+	for i := 0; i == 0 || b.has(fmt.Sprintf("data_use.retention[%d]", i)); i++ {
+		at := fmt.Sprintf("data_use.retention[%d]", i)
+		if b.holds([]string{at + ".of=raw", at + ".mode=not_retained"}) && b.has("data_use.retention[1]") {
+			continue
+		}
+		q := b.choose("kept", at+".mode",
+			option("fixed", at+".mode=fixed", b.ask("kept.duration", at+".duration")),
+			option("never", at+".mode=not_retained"),
+			option("event", at+".mode=until_event", b.ask("kept.until", at+".event")),
+			option("open", at+".mode=indeterminate"))
+		q.Name = at
+		if like, _ := b.earlier(); like.has(at + ".duration") {
+			q.Hint = b.l.Say("desk.q.kept.earlier", "name", Name(like.Drafts[0].Body, b.l), "time", b.l.Duration(like.first(at+".duration")))
+		}
+		if b.Changes() || i > 0 {
+			q.Label = b.l.Say("desk.q.kept.what", "what", b.l.Quote(words.Own(b.first(at+".what"), b.own().Tag())))
+		}
+		out = append(out, q)
+	}
+	return out
+}
+
+func (b *Batch) accessPage() *Page {
+	like, _ := b.earlier()
+	sets := func(mode, circumstances, authorisation string) string {
+		return fmt.Sprintf("%[1]s.levels=law_enforcement %[1]s.mode=%[2]s %[1]s.circumstances=%[3]s %[1]s.authorisation=%[4]s", access, mode, circumstances, authorisation)
+	}
+	law := func() *Question {
+		return b.ask("police.law", policeLaw+".citation").suggest(like.first(policeLaw + ".citation"))
+	}
+	police := b.choose("police", access,
+		option("written", sets("conditional", "both", "statutory_request"), law()),
+		option("judge", sets("conditional", "both", "court_order"), law()),
+		option("crisis", sets("conditional", "crisis_only", "statutory_request"), law(), b.ask("police.end", access+".crisis_ends_on")),
+		option("always", sets("routine", "both", "none"), law()),
+		option("never", access+".levels=law_enforcement "+access+".mode=none"))
+	police.set = func(values []string) {
+		if b.applyOptions(police, values); firstOf(values) == "never" {
+			b.set(policeLaw)
+		}
+	}
+	recipient := func(value, role string, more ...*Question) *Option {
+		at := "data_use.recipients[party.role=" + role + "]"
+		return option(value, at, append([]*Question{b.ask("others.name", at+".party.name").suggest(like.first(at + ".party.name"))}, more...)...)
+	}
+	others := b.choose("others", "data_use.recipients", recipient("vendor", "vendor"), recipient("company", "third_party"),
+		recipient("body", "data_controller", b.ask("others.level", "data_use.recipients[party.role=data_controller].level"))).many()
+	isAlgorithm := b.isType("algorithm_or_ai")
+	return b.page("access", when(isAlgorithm, b.ask("decides", "data_use.automated_decision")),
+		when(isAlgorithm, b.ask("oversight", "deployment.human_oversight").optional()), police, b.orNone(others, access))
+}
+
+func (b *Batch) refusal() *Question {
+	const at = "data_use.refusal"
+	cannot := option("impossible", at+".consequence=not_possible")
+	if b.senses() {
+		return b.choose("avoid", at, option("way", at+".consequence=alternative_offered", b.ask("avoid.how", at+".text")), cannot)
+	}
+	return b.choose("refusal", at, option("nothing", at+".consequence=none"),
+		option("way", at+".consequence=alternative_offered", b.ask("refusal.how", at+".text")),
+		option("denied", at+".consequence=service_denied", b.ask("police.law", at+".citation")), cannot)
+}
+
+func (b *Batch) assessed() *Question {
+	const at = "deployment.exemption"
+	options := []*Option{
+		option("later", at+".ground=not_yet_assessed", b.ask("assessed.when", at+".review_on")),
+		option("exempt", at+".ground=other", b.ask("police.law", at+".citation"), b.ask("review", at+".review_on")),
+	}
+	if len(b.published("assessment")) > 0 || b.has("deployment.assessments") {
+		options = slices.Insert(options, 0, option("done", "deployment.assessments", b.ask("assessed.which", "deployment.assessments")))
+	}
+	return b.choose("assessed", at, options...)
+}
+
+// dataFacts returns the questions about data that the desk answers itself where it can.
+func (b *Batch) dataFacts() []*Question {
+	if !b.has("data_use") {
+		return nil
+	}
+	const law, store = "data_use.legal_basis[0]", "data_use.storage[0]"
+	var rights []*Option
+	for _, t := range vocabulary.Terms(vocabulary.DTPRRight) {
+		if t.Code != vocabulary.Other {
+			o := option(t.Code, "data_use.rights[term="+t.String()+"]")
+			o.Label = plain(t.Label(b.l.Tag()))
+			rights = append(rights, o)
+		}
+	}
+	basis := b.ask("law.basis", law+".term", in("DPV_LEGAL_BASIS", "OfficialAuthorityOfController LegalObligation PublicInterest Consent")...)
+	consent := b.ask("law.withdrawal", law+".withdrawal").optional()
+	return []*Question{
+		when(b.isPersonal(), b.group("law", basis, b.ask("law.citation", law+".citation").optional(), consent)),
+		b.group("stored", b.ask("stored.where", store+".where"), b.ask("stored.country", store+".country").suggest(b.city.Workspace.Country)),
+		when(b.isPersonal(), b.choose("rights", "data_use.rights", rights...).many()),
+		when(b.isPersonal() && b.Drafts[0].Body.GetDataUse() != nil, b.ask("office.contact", "data_use.rights[0].contact")),
+		when(!b.isType("algorithm_or_ai"), b.ask("decides", "data_use.automated_decision")),
+		b.ask("special", "data_use.special_category"),
+		when(!b.isPlatform(), b.ask("collector", "data_use.collected_by")),
+		b.ask("architecture", "data_use.architecture"),
+	}
+}
+
+func (b *Batch) dataUsePages() []*Page {
+	what := b.page("what", b.ask("name", "data_use.name"), b.ask("summary", "data_use.summary"),
+		b.ask("purpose", "data_use.purposes[0].term", in("DTPR_PURPOSE", "agency_interaction planning_decision_making safety_security")...),
+		b.ask("identifiability", "data_use.identifiability"))
+	return []*Page{what, b.dataPage(), b.accessPage(), b.page("refuse", b.refusal()), b.page(Facts, b.dataFacts()...)}
+}
+
+func (b *Batch) servicePages() []*Page {
+	var ways []*Option
+	for _, kind := range []string{"web", "app", "phone", "counter", "post"} {
+		at := "service.channels[kind=" + kind + "]"
+		o := option(kind, at, b.ask("channel.place", at+".place"))
+		if kind == "web" || kind == "app" {
+			o.Then = []*Question{b.ask("", at+".url"), b.ask("channel.accessibility", at+".accessibility")}
+		}
+		o.Label = b.valueLabel(b.describe(at+".kind"), kind)
+		ways = append(ways, o)
+	}
+	identity := b.choose("identity", "service.identity_needed",
+		option(yes, "data_use service.identity_needed=yes data_use.identifiability=identifiable"), option("no", "service.identity_needed=no"))
+	pages := []*Page{
+		b.page("what", b.ask("name", "service.name"), b.ask("summary", "service.summary"), b.ask("life", "service.life_event")),
+		b.page("reach", b.choose("channels", "service.channels", ways...).many(), b.ask("offline", "service.offline_alternative"), identity),
+	}
+	if b.has("data_use") {
+		pages = append(pages, b.dataPage(), b.accessPage(), b.page("refuse", b.refusal()))
+	}
+	office := b.group("office", b.ask("office.name", "service.competent_body.name"), b.ask("office.contact", "service.competent_body.contact"))
+	return append(pages, b.page(Facts, slices.Concat([]*Question{office}, b.dataFacts(), []*Question{b.ask("status", "service.status"), b.ask("sector", "service.sectors")})...))
+}

@@ -1,0 +1,184 @@
+package interview
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// Table is a file with many systems, such as an import. Each row is a system with its data uses.
+type Table []*Batch
+
+// Table returns the batch's rows, or nil if it is neither an import nor about several new systems.
+func (b *Batch) Table() (t Table) {
+	isOther := func(d *draft.Draft) bool {
+		return d.Operation != declaration.Publish || d.Kind() != declaration.Deployment && d.Kind() != declaration.DataUse && !d.Provenance.Imported()
+	}
+	if b.Drafts[0].Kind() != declaration.Deployment || slices.ContainsFunc(b.Drafts, isOther) {
+		return nil
+	}
+	nicknames := map[string]bool{}
+	for _, d := range b.Drafts {
+		if nicknames[d.Nickname()] = true; d.Kind() == declaration.Deployment {
+			t = append(t, &Batch{city: b.city, l: b.l, nicknames: nicknames})
+		}
+		row := t[len(t)-1] // Whatever follows a system belongs to it.
+		row.Drafts = append(row.Drafts, d)
+	}
+	if len(t) == 1 && !b.imported() {
+		return nil
+	}
+	return t
+}
+
+func (b *Batch) imported() bool { return b.Drafts[0].Provenance.Imported() }
+
+// Batch returns all rows as one batch. The table must not be empty.
+func (t Table) Batch() *Batch {
+	b := &Batch{city: t[0].city, l: t[0].l}
+	for _, row := range t {
+		b.Drafts = append(b.Drafts, row.Drafts...)
+	}
+	return b
+}
+
+// Column is a question that some rows have not answered.
+type Column struct {
+	*Question
+	// Rows has that question for each of these rows, by their places in the table.
+	Rows map[int]*Question
+}
+
+// Columns returns the questions that are open in any row, in the order of the interview.
+func (t Table) Columns() (out []Column) {
+	for i, row := range t {
+		row.settle(row.derive())
+		for _, p := range row.Pages() {
+			for _, q := range row.Open(p) {
+				at := slices.IndexFunc(out, func(c Column) bool { return c.Name == q.Name })
+				if at < 0 {
+					at, out = len(out), append(out, Column{q, map[int]*Question{}})
+				}
+				out[at].Rows[i] = q
+			}
+		}
+	}
+	return out
+}
+
+// Take gives one open question an answer. It returns what is wrong with that, or nil.
+func (b *Batch) Take(q *Question, sent []string) words.Phrase {
+	alone := *q
+	alone.Beside = nil
+	return b.Fill(&Page{Questions: []*Question{&alone}}, Form{q.Name: sent, Shown + q.Name: {b.Digest(q)}}, false)[q.Name]
+}
+
+// Lacks returns what keeps a row from being the city's own, complete declaration.
+func (b *Batch) Lacks() []Problem {
+	return slices.DeleteFunc(b.Check(), func(p Problem) bool { return !p.Blocks && !p.Incomplete })
+}
+
+// Adopt makes an imported row the city's own declaration.
+func (b *Batch) Adopt() {
+	for _, d := range b.Drafts {
+		d.Provenance, d.Unknown = declaration.CityOwn, nil
+	}
+}
+
+// Fields lists the paths that a column of a city's own spreadsheet can fill. The message "desk.column.NAME" names each.
+func Fields() []Field {
+	return []Field{
+		{"name", "deployment.name"}, {"summary", "deployment.summary"}, {"purpose", "deployment.purpose_text"},
+		{"start", "deployment.starts_on"}, {"office", accountable + ".name"}, {"vendor", "deployment.parties[role=vendor].name"},
+		{"units", "deployment.units"}, {"place", "deployment.sites"}, {"id", "body.source_id"},
+	}
+}
+
+// Field is something that a spreadsheet can say about a system.
+type Field struct{ Name, path string }
+
+// FromRows makes a table of systems of one case. fields has, for each column, the name of a Field or "". Several columns of
+// one field are joined. It also returns how many cells it could not understand; their fields stay empty.
+func FromRows(city *City, l *words.Language, name string, fields []string, rows [][]string) (t Table, skipped int, err error) {
+	nicknames := map[string]bool{}
+	for _, row := range rows {
+		cells := map[string]string{}
+		for i, cell := range row[:min(len(row), len(fields))] {
+			cells[fields[i]] = clean(cells[fields[i]] + " " + cell)
+		}
+		if cells["name"] == "" {
+			continue
+		}
+		nickname := Nickname(cmp.Or(Slug(cells["name"]), name), "", func(n string) bool { return nicknames[n] || city.Find(n) != nil })
+		b, err := Start(city, l, name, nickname, "", "")
+		if err != nil {
+			return nil, 0, err
+		}
+		nicknames[nickname] = true
+		for _, f := range Fields() {
+			if cells[f.Name] == "" {
+				continue
+			}
+			fd := b.describe(f.path)
+			if days, err := strconv.Atoi(cells[f.Name]); err == nil && f.Name == "start" && len(cells[f.Name]) == 5 { // how Excel stores a date
+				cells[f.Name] = time.Date(1899, 12, 30+days, 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
+			}
+			value, problem := understand(fd, cells[f.Name], l)
+			if most := int(declaration.RulesOf(fd).GetMaxChars()); problem != "" || most > 0 && len([]rune(value)) > most {
+				skipped++
+				continue
+			}
+			b.set(f.path, value)
+		}
+		for _, d := range b.Drafts {
+			d.Provenance, d.Body.SourceId = declaration.ImportedByCity, new(cmp.Or(d.Body.GetSourceId(), nickname))
+		}
+		t = append(t, b)
+	}
+	return t, skipped, nil
+}
+
+// Of returns a batch of new drafts.
+func Of(city *City, l *words.Language, drafts []*draft.Draft) *Batch {
+	return &Batch{Drafts: drafts, city: city, l: l}
+}
+
+// IsAnswered reports whether no question is open.
+func (b *Batch) IsAnswered() bool {
+	return !slices.ContainsFunc(b.Pages(), func(p *Page) bool { return len(b.Open(p)) > 0 })
+}
+
+// PlacesIn returns the rows of a spreadsheet as the lines of a question of the widget Places. The first row must name the
+// columns of latitude and longitude. Only one more column is taken, as the label, so that no internal note gets published.
+func PlacesIn(rows [][]string) (string, error) {
+	if len(rows) == 0 {
+		return "", nil
+	}
+	column := func(prefixes ...string) int {
+		return slices.IndexFunc(rows[0], func(head string) bool {
+			return slices.ContainsFunc(prefixes, func(p string) bool { return strings.HasPrefix(strings.ToLower(strings.TrimSpace(head)), p) })
+		})
+	}
+	lat, lon, label := column("lat", "breedte", "緯度", "纬度", "위도"), column("lon", "lng", "lengte", "経度", "经度", "경도"), column("loca", "name", "naam", "nom", "ad", "label")
+	if lat < 0 || lon < 0 {
+		return "", errors.New("the first row must name the columns latitude and longitude")
+	}
+	var lines []string
+	for _, row := range rows[1:] {
+		cell := func(i int) string {
+			if i < 0 || i >= len(row) {
+				return ""
+			}
+			return strings.Join(strings.Fields(row[i]), " ")
+		}
+		lines = append(lines, strings.Trim(cell(label)+"; "+cell(lat)+"; "+cell(lon), "; "))
+	}
+	return strings.Join(lines, "\n"), nil
+}

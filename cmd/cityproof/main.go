@@ -1,3 +1,6 @@
+// A page of the desk with all details of a large record has more than the default 1,000 fields.
+//go:debug multipartmaxparts=20000
+
 package main
 
 import (

@@ -25,8 +25,8 @@ func rootCommand(a *app.App) *cobra.Command {
 data it uses, in the city's public log. It also checks any city's log without
 trusting the server.
 
-To publish:   keygen  key  new  codes  validate  publish  amend  withdraw
-              reinstate  erase
+To publish:   desk  keygen  key  new  codes  validate  publish  amend
+              withdraw  reinstate  erase
 To check:     show  history  verify  receipt  audit  watch
 To ask:       search  changes  diff  query  dossier
 To oversee:   findings  scores  rules

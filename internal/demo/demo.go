@@ -79,7 +79,7 @@ func Run(ctx context.Context, opts Options) (err error) {
 	home := d.members[0].url() + "/"
 	d.say("\nThe alliance goes on until you press Ctrl-C. Its home page is\n\n  %s", home)
 	if opts.Open {
-		openBrowser(home)
+		app.OpenBrowser(home)
 	}
 	return d.ended(ctx)
 }

@@ -158,7 +158,7 @@ func (a *App) newestStanding(ctx context.Context, v *root.Root, head *FinalHead)
 func FindWorkspace(file, dir string) (shorthand.Workspace, error) {
 	named := file != ""
 	if !named {
-		file = nearest(dir)
+		file = NearestWorkspace(dir)
 	}
 	if file == "" {
 		return shorthand.Workspace{}, nil
@@ -170,8 +170,8 @@ func FindWorkspace(file, dir string) (shorthand.Workspace, error) {
 	return shorthand.ParseWorkspace(b)
 }
 
-// nearest returns the path of the first cityproof.yaml in dir or above, or "".
-func nearest(dir string) string {
+// NearestWorkspace returns the path of the first cityproof.yaml in dir or above, or "".
+func NearestWorkspace(dir string) string {
 	dir, err := filepath.Abs(dir)
 	for err == nil {
 		file := filepath.Join(dir, shorthand.WorkspaceFile)

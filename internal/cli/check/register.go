@@ -45,6 +45,15 @@ func AllianceRegister(a *app.App, rootFile string) (*Register, error) {
 	return &Register{root: rootFile}, nil
 }
 
+// RegisterAt returns the register that a connection's node belongs to: its alliance's, or that of its lone log.
+func RegisterAt(a *app.App, c app.Connection) *Register {
+	r := &Register{trust: c.Trust, root: c.Root, workspace: c.Workspace}
+	if !a.UsesAlliance(c.Root, c.Trust) {
+		r.node = c.Node
+	}
+	return r
+}
+
 // Only says that the answer is about one city, so that gaps in other logs don't count. An empty id stands for all.
 func (r *Register) Only(city string) { r.only = city }
 

@@ -1,6 +1,7 @@
 package publish
 
 import (
+	"cmp"
 	"encoding/base64"
 	"errors"
 	"fmt"
@@ -63,7 +64,10 @@ printed.`,
 }
 
 // keyFlags name the officer's key.
-type keyFlags struct{ file, passphraseFile string }
+type keyFlags struct {
+	file, passphraseFile string
+	ask                  signingkey.Passphrase // if set, it replaces the file and the terminal
+}
 
 func (k *keyFlags) flags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&k.file, "key", "", "your key `file` (default: publisher.key in your settings folder)")
@@ -72,11 +76,11 @@ func (k *keyFlags) flags(cmd *cobra.Command) {
 
 // openKey reads the officer's key.
 func openKey(a *app.App, k keyFlags) (*signingkey.Key, error) {
-	file := k.file
-	if file == "" {
-		file = a.ConfigFile("publisher.key")
+	file, ask := cmp.Or(k.file, a.ConfigFile("publisher.key")), k.ask
+	if ask == nil {
+		ask = a.Passphrase(k.passphraseFile)
 	}
-	key, err := signingkey.ReadFile(file, a.Passphrase(k.passphraseFile))
+	key, err := signingkey.ReadFile(file, ask)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, app.Usage(err, "give --key FILE, or make a key: in an alliance with cityproof key request, otherwise with cityproof keygen, and ask your node's operator to add it")
 	}

@@ -2,16 +2,21 @@ package publish
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
+	"path"
 	"path/filepath"
+	"slices"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
@@ -98,6 +103,9 @@ func sign(ctx context.Context, a *app.App, p *publisher, j *job, signed *pending
 			if err != nil {
 				return err
 			}
+			if newest.Hash != cmp.Or(d.Base, newest.Hash) {
+				return app.Refused(fmt.Errorf("%s was changed meanwhile, so this change was not signed", d.Subject), "look at it again, and then publish again")
+			}
 			place.Revision, place.Previous = newest.Statement.Revision+1, newest.Hash
 		}
 		var nonce [16]byte
@@ -179,6 +187,9 @@ func (j *job) receiptFile(n int, record string, s declaration.Subject) string {
 func upload(ctx context.Context, p *publisher, j *job) error {
 	for _, d := range j.rest {
 		for _, f := range d.Files {
+			if slices.Contains([]string{".secret", ".key", ".pending"}, strings.ToLower(path.Ext(f.Name))) { // The long form can name any file.
+				return app.Refused(fmt.Errorf("%s would be published as an attachment", term.Line(f.Name)), "nothing was sent; find out who wrote "+j.file)
+			}
 			data, err := j.files.ReadFile(f.Name)
 			if err != nil {
 				return fmt.Errorf("reading attachment: %w", err)

@@ -72,3 +72,12 @@ export async function choose(page, ...files) {
   await page.locator("#files:enabled").setInputFiles(files);
   return outcome(page);
 }
+
+/** overflow runs in a page. It names an element that makes the page scroll sideways. */
+export function overflow() {
+  const { scrollWidth, clientWidth } = document.documentElement;
+  if (scrollWidth <= clientWidth) return [];
+  const outside = (box) => box.left < -1 || box.right > clientWidth + 1;
+  const cause = [...document.querySelectorAll("body *")].find((e) => e.checkVisibility() && outside(e.getBoundingClientRect()));
+  return [`${scrollWidth} px wide: ${cause?.outerHTML.slice(0, 120)}`];
+}

@@ -2,18 +2,9 @@
 
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { download, input, open, violations } from "./browser.js";
+import { download, input, open, overflow, violations } from "./browser.js";
 
 const address = (lang, path) => `${input.site}/${lang}${path}`;
-
-/** overflow runs in a page. It names an element that makes the page scroll sideways. */
-function overflow() {
-  const { scrollWidth, clientWidth } = document.documentElement;
-  if (scrollWidth <= clientWidth) return [];
-  const outside = (box) => box.left < -1 || box.right > clientWidth + 1;
-  const cause = [...document.querySelectorAll("body *")].find((e) => e.checkVisibility() && outside(e.getBoundingClientRect()));
-  return [`${scrollWidth} px wide: ${cause?.outerHTML.slice(0, 120)}`];
-}
 
 /** layoutShifts runs in a page. It returns the elements that moved while the page loaded. */
 async function layoutShifts() {

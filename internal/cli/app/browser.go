@@ -1,4 +1,4 @@
-package demo
+package app
 
 import (
 	"os"
@@ -7,16 +7,16 @@ import (
 	"syscall"
 )
 
-// openBrowser shows url in the desktop's browser, if there is a desktop. It ignores errors, because the demo also
+// OpenBrowser shows url in the desktop's browser, if there is a desktop. It ignores errors, because the caller also
 // prints the address.
-func openBrowser(url string) {
+func OpenBrowser(url string) {
 	opener := "xdg-open"
 	if runtime.GOOS == "darwin" {
 		opener = "open"
 	} else if os.Getenv("DISPLAY") == "" && os.Getenv("WAYLAND_DISPLAY") == "" {
 		return
 	}
-	cmd := exec.Command(opener, url)                      //nolint:gosec // the address of our own node
+	cmd := exec.Command(opener, url)                      //nolint:gosec // an address of our own
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // Ctrl-C must not close the browser.
 	if cmd.Start() == nil {
 		_ = cmd.Process.Release()

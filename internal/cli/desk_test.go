@@ -1,0 +1,341 @@
+package cli_test
+
+import (
+	"bufio"
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"golang.org/x/net/html"
+
+	"github.com/cityproof/cityproof/internal/cli"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/register/interview"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+const passphrase = "twelve small ducks"
+
+// office is a running "cityproof desk" with its city's node.
+type office struct {
+	*town
+	dir, key, home string
+	cut            atomic.Bool            // the node can't be reached
+	asked          atomic.Pointer[func()] // is called with each request to the node
+}
+
+func startDesk(t *testing.T, locked bool) *office {
+	t.Helper()
+	o := &office{town: startTown(t), dir: t.TempDir()}
+	key := fmt.Appendf(nil, "cityproof-key 1\nrole publisher\nlabel officer-1\nalgorithm ed25519\nseed %s\n", base64.StdEncoding.EncodeToString(officer().Seed()))
+	if locked {
+		k, err := signingkey.Parse(key)
+		must(t, err)
+		key, err = k.Encrypt(passphrase)
+		must(t, err)
+	}
+	o.key = write(t, t.TempDir(), "officer.key", key)
+	write(t, o.dir, "cityproof.yaml", []byte("language: en\ncountry: NL\nnode: "+o.line()+"\n"))
+
+	ctx, stop := context.WithCancel(t.Context())
+	printed, out := io.Pipe()
+	settings, code := t.TempDir(), make(chan int, 1)
+	a := &app.App{In: strings.NewReader(""), Out: out, Err: out, Now: time.Now, Rand: rand.Reader,
+		Getenv: func(name string) string {
+			return map[string]string{"XDG_CONFIG_HOME": settings, "XDG_CACHE_HOME": settings}[name]
+		}}
+	go func() {
+		defer out.Close()
+		code <- cli.Main(ctx, a, []string{"desk", o.dir, "--key", o.key, "--trust", o.trust})
+	}()
+	t.Cleanup(func() {
+		if stop(); <-code != 0 {
+			t.Error("the desk ended with an error")
+		}
+	})
+	for lines := bufio.NewScanner(printed); !strings.HasPrefix(o.home, "http"); o.home = strings.TrimSpace(lines.Text()) {
+		if !lines.Scan() {
+			t.Fatal("the desk did not start:", o.home)
+		}
+	}
+	go func() { _, _ = io.Copy(io.Discard, printed) }()
+	return o
+}
+
+// line returns the address of a proxy in front of the node.
+func (o *office) line() string {
+	node, err := url.Parse(o.url)
+	must(o.t, err)
+	proxy := httputil.NewSingleHostReverseProxy(node)
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if asked := o.asked.Load(); asked != nil {
+			(*asked)()
+		}
+		if o.cut.Load() {
+			panic(http.ErrAbortHandler)
+		}
+		proxy.ServeHTTP(w, r)
+	}))
+	o.t.Cleanup(server.Close)
+	return server.URL
+}
+
+func (o *office) tab() *tab {
+	o.t.Helper()
+	return (&tab{t: o.t, url: &url.URL{}}).visit(o.home)
+}
+
+func inDays(days int) string { return time.Now().UTC().AddDate(0, 0, days).Format("2 January 2006") }
+
+// promise writes a promise, and returns the page that signs it.
+func (o *office) promise() *tab {
+	o.t.Helper()
+	return o.tab().visit("new/promise").fill("What will your city do", "We publish every camera.", "By when", inDays(90)).
+		choose("The consequence", "None").press("Check what").shows("This is what people will read", "We publish every camera.")
+}
+
+func (o *office) cameras() *tab {
+	o.t.Helper()
+	b := o.tab().press("Cameras")
+	b.fill("What do people call it?", "Station Square cameras", "What does it do?", "They film the square.", "On which day", inDays(20)).
+		choose("What is it for?", "Safety and security").press("Continue")
+	b.choose("Can you make out", "Yes").choose("What else does it do?", "Nothing").choose("How long", "For a fixed time").fill("For how long?", "7").press("Continue")
+	b.choose("police", "No, never").choose("Who else", "Nobody").press("Continue")
+	b.choose("avoid", "No").choose("harm", "Not yet").fill("When will it be public?", inDays(15)).press("Continue")
+	return b.fill("The name of the office", "Public space office", "Where can people ask?", "privacy@city.example", "Which law and article?", "Municipalities Act, 151c").
+		choose("On which ground?", "Official authority").choose("With whom?", "cloud").press("Check what")
+}
+
+func TestDeskPublishesChangesAndWithdrawsWithoutJavaScript(t *testing.T) {
+	o := startDesk(t, false)
+	o.cameras().shows("This is what people will read", "7 days", "Assess the impact").press("Sign and publish").shows("It is public")
+	o.ask("show", "dep/1").exit(t, 0, "Station Square cameras")
+
+	b := o.tab().shows("Assess the impact").visit("change/dep/1").press("How long").fill("For how long?", "28").press("Continue")
+	b.fill("What is your reason?", "Reports reach us late.").press("Check what").shows("You weaken 1 promise", "28 days instead of 7")
+	b.press("Sign and publish").shows("It is public")
+	o.ask("show", "use/1").exit(t, 0, "28 days")
+
+	b = o.tab().visit("change/dep/1").press("Withdraw").fill("What is your reason?", "The cameras are gone.").press("Check what")
+	b.press("Sign and publish").shows("It is public")
+	o.ask("show", "dep/1").exit(t, 0, "WITHDRAWN")
+}
+
+func TestTheCommandPublishesADraftOfTheDesk(t *testing.T) {
+	o := startDesk(t, false)
+	b := o.cameras()
+	o.ask("publish", filepath.Join(o.dir, "station-square-cameras.yaml"), "--key", o.key, "--yes").exit(t, 0, "dep/1")
+	b.press("Sign and publish").shows("It is public")
+	o.ask("show", "dep/2").exit(t, 3, "is not in this log")
+}
+
+func TestDeskAnswersOnlyItsOwnPages(t *testing.T) {
+	o := startDesk(t, false)
+	b := o.promise()
+	token := strings.Split(o.home, "/")[3]
+	for name, spoil := range map[string]func(*http.Request){
+		"no token": func(r *http.Request) { r.URL.Path = strings.Replace(r.URL.Path, "/"+token, "", 1) },
+		"another token": func(r *http.Request) {
+			r.URL.Path = strings.Replace(r.URL.Path, token, strings.Repeat("a", len(token)), 1)
+		},
+		"a rebound name": func(r *http.Request) { r.Host = "evil.example:" + r.URL.Port() },
+		"another origin": func(r *http.Request) { r.Header.Set("Origin", "http://127.0.0.1:1") },
+		"no origin":      func(r *http.Request) { r.Header.Del("Origin") },
+		"another method": func(r *http.Request) { r.Method = http.MethodPut },
+	} {
+		r := b.pressing("Sign and publish")
+		spoil(r)
+		if other := (&tab{t: t}).load(r); other.status != http.StatusForbidden || strings.Contains(other.text(), token) {
+			t.Errorf("%s: %d %s", name, other.status, other.text())
+		}
+	}
+	o.ask("show", "com/1").exit(t, 3, "is not in this log")
+	write(t, filepath.Dir(o.dir), "outside.yaml", []byte("secret"))
+	must(t, os.Symlink("../outside.yaml", filepath.Join(o.dir, "link.yaml")))
+	for _, name := range []string{"..%2Foutside", "link", "cityproof"} {
+		if got := o.tab().visit("drafts/" + name + "/file"); got.status == http.StatusOK {
+			t.Errorf("%s: %s", name, got.text())
+		}
+	}
+}
+
+func TestDeskSignsOnlyWhatItShowed(t *testing.T) {
+	o := startDesk(t, false)
+	b := o.promise()
+	file := filepath.Join(o.dir, "promise.yaml")
+	write(t, o.dir, "promise.yaml", []byte(strings.Replace(string(read(t, file)), "every camera", "no camera", 1)))
+	if b.press("Sign and publish").shows("We publish no camera."); b.status != http.StatusConflict {
+		t.Errorf("status %d", b.status)
+	}
+	o.ask("show", "com/1").exit(t, 3, "is not in this log")
+}
+
+const policyDraft = "pledge: adopt_policy\ntarget: open_data\ntext: %s\nstate: planned\ndue_on: 2099-06-01\nconsequence: none\n"
+
+func (o *office) bring(content string) *tab {
+	o.t.Helper()
+	return o.tab().visit("bring").attach("Choose a file", "theirs.yaml", content).press("Continue")
+}
+
+func TestDeskShowsAllThatSomebodyElseWrote(t *testing.T) {
+	o := startDesk(t, false)
+	o.promise().press("Sign and publish")
+	fine, hidden := fmt.Sprintf(policyDraft, "Fine."), fmt.Sprintf(policyDraft, "HIDDEN")
+	for i, draft := range []string{
+		"withdraw: com/1\nreason: A duplicate.\n---\n" + hidden,
+		strings.Repeat(fine+"---\n", 7) + hidden,
+		fmt.Sprintf(policyDraft, "{en: Fine., de: HIDDEN}"),
+	} {
+		o.bring(draft)
+		o.tab().visit("drafts/" + strings.TrimSuffix(fmt.Sprint("theirs-", i+1), "-1") + "/check").shows("HIDDEN")
+	}
+	sum := strings.Repeat("a", 64)
+	o.bring(fine + "---\nnotice: erasure\nabout: com/1\ntext: x\nerasure: {leaf: " + sum + ", body_sha256: " + sum + ", ground: court_order}\n").shows("can't erase")
+	o.bring(fine + "attachments: [{file: promise.yaml, title: Council decision}]\n").shows("must name no file")
+
+	write(t, o.dir, "planted.yaml", []byte(hidden))
+	write(t, o.dir, "planted.pending", []byte(`{"version":1}`))
+	o.tab().visit("drafts/planted").press("Send it again").shows("This is what people will read", "HIDDEN")
+	o.ask("show", "com/2").exit(t, 3, "is not in this log")
+}
+
+func TestNoSecretIsPublishedAsAnAttachment(t *testing.T) {
+	o := startDesk(t, false)
+	secret := []byte("the salt and the value")
+	write(t, o.dir, "withheld-1.secret", secret)
+	long := run(t, "validate", "--expand", write(t, o.dir, "p.yaml", fmt.Appendf(nil, policyDraft, "Fine."))).out
+	long = strings.Replace(long, "body:", fmt.Sprintf("files:\n  - name: withheld-1.secret\n    sha256: \"%x\"\n    size: %d\nbody:", sha256.Sum256(secret), len(secret)), 1)
+	o.bring(long).shows("must name no file")
+	o.ask("publish", write(t, o.dir, "long.yaml", []byte(long)), "--key", o.key, "--yes").exit(t, 1, "withheld-1.secret would be published")
+}
+
+// A colleague changes the record after the desk has compared its seal.
+func TestDeskChangesOnlyTheRevisionThatItShowed(t *testing.T) {
+	o := startDesk(t, false)
+	o.cameras().press("Sign and publish")
+	b := o.tab().visit("change/dep/1").press("How long").fill("For how long?", "5").press("Continue").fill("What is your reason?", "We keep less.").press("Check what")
+	var requests atomic.Int64
+	o.asked.Store(new(func() { requests.Add(1) }))
+	b.visit(b.url.String()).shows("5 days instead of 7")
+	theirs := write(t, o.dir, "theirs.yaml", []byte("amend: use/1\nreason: Shorter.\nset:\n  keeps[video]: 1 day\n"))
+	o.asked.Store(new(func() {
+		if requests.Add(-1) == -1 {
+			o.ask("publish", theirs, "--key", o.key, "--yes")
+		}
+	}))
+	b.press("Sign and publish").shows("use/1 was changed meanwhile")
+	o.ask("show", "use/1").exit(t, 0, "revision 2", "1 day")
+}
+
+func TestDeskWritesWhileTheNodeIsAway(t *testing.T) {
+	o := startDesk(t, false)
+	b := o.promise()
+	o.cut.Store(true)
+	b.press("Sign and publish").shows("does not answer")
+	o.tab().press("Cameras").fill("What do people call it?", "Written offline").press("Save and leave").shows("Written offline")
+	o.cut.Store(false)
+	b.visit(b.url.String()).press("Sign and publish").shows("It is public")
+}
+
+// The node takes the record, and the desk can't check the answer.
+func TestDeskFinishesAPublicationThatWasCutOff(t *testing.T) {
+	o := startDesk(t, false)
+	b, trust := o.promise(), read(t, o.trust)
+	var without map[string]any
+	must(t, json.Unmarshal(trust, &without))
+	without["publishers"] = []any{}
+	spoiled, err := json.Marshal(without)
+	must(t, err)
+	must(t, os.WriteFile(o.trust, spoiled, 0o600))
+	b.press("Sign and publish").shows("Signed, but it may not have arrived")
+	o.tab().shows("Signed, but").visit("drafts/promise/ask/promise").shows("Send it again") // It can't be changed any more.
+	must(t, os.WriteFile(o.trust, trust, 0o600))
+	b.press("Send it again").shows("It is public")
+	o.ask("show", "com/1").exit(t, 0, "every camera")
+	o.ask("show", "com/2").exit(t, 3, "is not in this log")
+}
+
+func TestDeskKeepsAnswersThatItCannotSave(t *testing.T) {
+	o := startDesk(t, false)
+	b := o.tab().press("Cameras").fill("What do people call it?", "Bridge cameras")
+	away := filepath.Join(t.TempDir(), "away") // A folder that is gone fails for root too, unlike one that is read-only.
+	must(t, os.Rename(o.dir, away))
+	if b.press("Save and leave").shows("could not be saved"); b.status != http.StatusInternalServerError {
+		t.Errorf("status %d", b.status)
+	}
+	must(t, os.Rename(away, o.dir))
+	b.press("Save and leave").shows("Bridge cameras")
+}
+
+func TestDeskShowsEveryFirstPageInEveryLanguage(t *testing.T) {
+	o := startDesk(t, false)
+	o.cameras().press("Sign and publish")
+	for _, tag := range testenv.Pick([]string{"ar"}, words.Tags()) {
+		b := o.tab().visit("language/" + tag)
+		pages := []string{"records", "bring", "complaints", "change/dep/1", "drafts/change-dep-1/ask/details-0", "drafts/change-dep-1/ask/details-1"}
+		for _, name := range interview.Cases() {
+			pages = append(pages, "new/"+name)
+		}
+		for _, page := range pages {
+			if b.visit(o.home + page); b.status != http.StatusOK || attr(elements(b.doc, "html")[0], "lang") != tag {
+				t.Errorf("%s, %s: %d %s", tag, page, b.status, b.text())
+			}
+		}
+	}
+}
+
+// The officer gives one answer for all rows in each column, and publishes the rows that are then complete.
+func TestDeskCompletes300Rows(t *testing.T) {
+	rows := testenv.Pick(6, 300)
+	sheet := "Naam;Doel;Sinds;Geheim\n"
+	for i := range rows {
+		sheet += fmt.Sprintf("Model %d;Plans round %d.;2021;secret\n", i, i)
+	}
+	o := startDesk(t, false)
+	b := o.tab().visit("bring").attach("Choose a file", "ours.csv", sheet).press("Continue")
+	b.fill("What kind of system", "algorithm", "Naam", "name", "Doel", "summary", "Sinds", "start").press("Continue")
+	answers, pages, began := 0, 0, time.Now()
+	for ; strings.Contains(b.text(), "All rows") && pages < 10; pages++ {
+		for _, field := range elements(b.find(b.doc, "tr", "All rows"), "input select") {
+			value := map[bool]string{true: "office@city.example", false: "We plan rounds."}[strings.Contains(attr(field, "aria-label"), "ask")]
+			if options := elements(field, "option"); options != nil {
+				at := slices.IndexFunc(options, func(o *html.Node) bool { return slices.Contains([]string{"none", "nobody", "low"}, attr(o, "value")) })
+				value = attr(options[max(1, at)], "value")
+			}
+			enter(field, value)
+			answers++
+		}
+		b.press("Save")
+	}
+	b.shows(fmt.Sprintf("%d of %[1]d drafts are complete", rows)).press("Check and sign").press("Sign and publish").shows("It is public")
+	t.Logf("%d rows: %d answers on %d pages, and the desk took %v", rows, answers, pages, time.Since(began).Round(time.Second))
+	o.ask("show", fmt.Sprint("dep/", rows)).exit(t, 0, fmt.Sprint("Model ", rows-1))
+	if strings.Contains(string(read(t, filepath.Join(o.dir, "ours.yaml"))), "secret") {
+		t.Error("a column without a meaning is published")
+	}
+	b = o.tab().visit("bring").attach("Choose a file", "more.csv", sheet).press("Continue")
+	b.fill("What kind of system", "algorithm").press("Continue").shows("Plans round 0.") // It remembers the columns.
+}
+
+func TestDeskInABrowser(t *testing.T) {
+	run := testenv.Browser(t)
+	o := startDesk(t, true)
+	run(t, "desk.js", map[string]string{"desk": o.home, "node": o.url, "passphrase": passphrase})
+}

@@ -1,0 +1,279 @@
+package desk
+
+import (
+	"cmp"
+	"errors"
+	"io"
+	"net/http"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/interview"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// askPage is the data of templates/ask.html.
+type askPage struct {
+	*form
+	Action  string
+	Name    words.Phrase // of the record
+	Step    words.Phrase
+	Fields  []*field
+	Steps   []step
+	Effects []effect // on the page that asks why
+	Shared  []words.Phrase
+	Like    *link // an earlier record to start from
+	Last    bool
+}
+
+// step is one page in the list of all.
+type step struct {
+	link
+	Number int
+	State  string // "done", "now" or "later"
+}
+
+// begin shows the first page of a new draft. The draft gets its file when that page is sent.
+func (v *visit) begin() error {
+	name, q, city := v.r.PathValue("case"), v.r.URL.Query(), v.city(whileWriting)
+	if !slices.Contains(interview.Cases(), name) && name != "response" {
+		return errNotFound
+	}
+	wish := name
+	for _, kind := range []string{"deployment", "service", "data_use"} {
+		wish = cmp.Or(interview.Slug(v.r.PostFormValue(kind+".name")), wish)
+	}
+	if about := city.Find(q.Get("about")); about != nil {
+		wish = about.Body.GetNickname() + "-" + name
+	}
+	f, err := &file{visit: v, name: v.freeName(city, wish)}, error(nil)
+	if q.Get("like") != "" {
+		f.whole, err = interview.Like(city, v.Language, q.Get("like"), f.name)
+	} else {
+		f.whole, err = interview.Start(city, v.Language, name, f.name, q.Get("about"), q.Get("ticket"))
+	}
+	if err != nil {
+		return err
+	}
+	f.Batch = f.whole
+	return f.ask(f.Batch.Pages()[0], v.desk.base+v.Here())
+}
+
+// resume leads to where the officer left a draft.
+func (v *visit) resume() error {
+	return v.editing(func(f *file) error {
+		switch {
+		case f.Batch.Withdraws():
+		case f.Batch.Changes():
+			return f.overview()
+		case f.rows != nil && f.row == "":
+			return v.goTo(f.Link("/table"))
+		}
+		for _, p := range f.Batch.Pages() {
+			if len(f.Batch.Open(p)) > 0 {
+				return v.goTo(f.Link("/ask/" + p.ID))
+			}
+		}
+		return v.goTo(f.Link("/check"))
+	})
+}
+
+func (v *visit) ask() error {
+	return v.editing(func(f *file) error {
+		page := f.Batch.Page(v.r.PathValue("page"))
+		if page == nil {
+			return v.goTo(f.Link("")) // An answer has taken that page away.
+		}
+		return f.ask(page, f.Link("/ask/"+page.ID))
+	})
+}
+
+// ask shows a page of the interview, or takes its answers. action is where its form goes.
+func (f *file) ask(page *interview.Page, action string) error {
+	form := &form{file: f, page: page.ID}
+	if !f.posted() {
+		return form.show(http.StatusOK, page, action)
+	}
+	form.sent = interview.Form(f.r.PostForm)
+	leaves, finds := f.r.PostForm.Has("leave"), f.finds(page)
+	err := f.readPlaces(page)
+	form.mistakes = f.Batch.Fill(page, form.sent, !leaves && !finds && err == nil)
+	if err = cmp.Or(err, f.attach(page)); err != nil {
+		f.Trouble = f.troubleOf("desk.error.upload", err)
+	}
+	if err := f.save(); err != nil {
+		f.Trouble, form.unsaved = f.troubleOf("desk.error.unsaved", err), true
+		return form.show(http.StatusInternalServerError, page, action)
+	}
+	switch {
+	case len(form.mistakes) > 0 || f.Trouble != nil:
+		return form.show(http.StatusUnprocessableEntity, page, f.Link("/ask/"+page.ID))
+	case finds:
+		return form.show(http.StatusOK, page, f.Link("/ask/"+page.ID))
+	case leaves:
+		return f.goTo(f.visit.Link("/"))
+	}
+	return f.goTo(f.Link(f.after(page)))
+}
+
+// finds reports whether the officer wants to search. Enter in a search field presses the page's first button, so a search
+// whose results were not shown yet counts too.
+func (f *file) finds(page *interview.Page) (finds bool) {
+	page.Each(func(q *interview.Question) {
+		text := f.r.PostFormValue(searchField + q.Name)
+		finds = finds || text != "" && text != f.r.PostFormValue(interview.Shown+searchField+q.Name)
+	})
+	return finds || f.r.PostForm.Has("find")
+}
+
+// after returns the page that follows one. It skips what is answered, so that a correction leads back to the check.
+func (f *file) after(page *interview.Page) string {
+	pages := f.Batch.Pages()
+	switch {
+	case f.Batch.Changes() && len(f.Batch.Signed()) == 0:
+		return ""
+	case f.row != "" && f.Batch.IsAnswered():
+		return "/check"
+	}
+	at := slices.IndexFunc(pages, func(p *interview.Page) bool { return p.ID == page.ID })
+	for i, p := range pages[at+1:] {
+		// A page whose questions are all optional is still shown once, on the way to an open one.
+		next := i == 0 && !f.Batch.Changes() && slices.ContainsFunc(pages[at+1:], func(p *interview.Page) bool { return p.ID != interview.Facts && len(f.Batch.Open(p)) > 0 })
+		if next || len(f.Batch.Open(p)) > 0 {
+			return "/ask/" + p.ID
+		}
+	}
+	return "/check"
+}
+
+// questions returns those that a page shows. While a fact is missing, the facts that the desk has filled in are left out,
+// because the check lists them next.
+func (f *form) questions(page *interview.Page) []*interview.Question {
+	b := f.Batch
+	return slices.DeleteFunc(slices.Clone(page.Questions), func(q *interview.Question) bool {
+		switch {
+		case page.ID != interview.Facts:
+			return false
+		case f.sent != nil:
+			return !f.sent.Has(q)
+		}
+		return b.Source(q) != nil && b.Open(page) != nil && b.Open(&interview.Page{Questions: []*interview.Question{q}}) == nil
+	})
+}
+
+func (f *form) show(status int, page *interview.Page, action string) error {
+	b := f.Batch
+	p := &askPage{form: f, Action: action, Name: interview.Name(b.Drafts[0].Body, f.Language), Fields: f.fields(f.questions(page), false)}
+	isNew := strings.Contains(action, "/new/")
+	if isNew {
+		p.Name, p.Like = f.Say("desk.case."+f.r.PathValue("case")), f.like()
+	}
+	pages := slices.DeleteFunc(b.Pages(), func(other *interview.Page) bool {
+		return other.ID == interview.Facts && other.ID != page.ID && !b.Changes() && len(b.Open(other)) == 0
+	})
+	for i, other := range pages {
+		s := step{link{other.Title, f.Link("/ask/" + other.ID)}, i + 1, "done"}
+		switch {
+		case other.ID == page.ID:
+			s.Href, s.State, p.Last = "", "now", i == len(pages)-1
+			p.Step = f.Say("desk.step", "step", i+1, "steps", len(pages))
+		case isNew:
+			s.Href, s.State = "", "later"
+		case len(b.Open(other)) > 0:
+			s.State = "later"
+		}
+		p.Steps = append(p.Steps, s)
+	}
+	if len(pages) == 1 || b.Changes() {
+		p.Steps, p.Step = nil, nil
+	}
+	if page.ID == interview.Why {
+		p.Effects = f.effects()
+	}
+	p.Shared = f.shared()
+	return f.visit.show(status, "ask", page.Title, p)
+}
+
+// like returns a link to begin with the answers of the city's newest system of the same type, or nil.
+func (f *file) like() *link {
+	kind := f.Batch.Drafts[0].Body.GetDeployment().GetType()
+	for _, r := range slices.Backward(f.desk.known.records) {
+		if kind != 0 && r.Stands() && r.Body.GetDeployment().GetType() == kind && !r.Statement.Provenance.Imported() && f.r.FormValue("like") == "" {
+			return &link{f.Say("desk.like", "name", interview.Name(r.Body, f.Language)), f.visit.Link(f.r.URL.Path, "like", r.Statement.Subject.String())}
+		}
+	}
+	return nil
+}
+
+// shared returns the names of other records whose data use the draft can change.
+func (f *file) shared() (names []words.Phrase) {
+	for _, d := range f.Batch.Drafts[1:] {
+		for _, r := range f.Batch.SharedWith(d.Target) {
+			names = append(names, interview.Name(r.Body, f.Language))
+		}
+	}
+	return names
+}
+
+// upload returns a file of the form. Its content is nil if none was chosen.
+func (v *visit) upload(field string, limit int64) (name string, content []byte, err error) {
+	in, header, err := v.r.FormFile(field)
+	if errors.Is(err, http.ErrMissingFile) || errors.Is(err, http.ErrNotMultipart) {
+		return "", nil, nil
+	} else if err != nil {
+		return "", nil, err
+	}
+	defer func() { _ = in.Close() }() // only read
+	if header.Size == 0 || header.Size > limit {
+		return "", nil, errors.New("the file is empty or too large")
+	}
+	content, err = io.ReadAll(in)
+	return header.Filename, content, err
+}
+
+// readPlaces adds the rows of an uploaded spreadsheet to the places that were typed.
+func (f *file) readPlaces(page *interview.Page) (failure error) {
+	page.Each(func(q *interview.Question) {
+		if q.Widget != interview.Places {
+			return
+		}
+		_, content, err := f.upload(uploadField+q.Name, declaration.MaxAttachment)
+		if content != nil {
+			rows, unread := importer.ReadSheet(content)
+			lines, unclear := interview.PlacesIn(rows)
+			f.r.PostForm.Set(q.Name, strings.TrimSpace(f.r.PostFormValue(q.Name)+"\n"+lines))
+			err = cmp.Or(unread, unclear)
+		}
+		failure = cmp.Or(failure, err)
+	})
+	return failure
+}
+
+// attach saves uploaded attachments beside the draft.
+func (f *file) attach(page *interview.Page) (failure error) {
+	page.Each(func(q *interview.Question) {
+		if q.Widget != interview.File {
+			return
+		}
+		name, content, err := f.upload(uploadField+q.Name, declaration.MaxAttachment)
+		ext := strings.ToLower(path.Ext(name))
+		switch {
+		case content == nil:
+		case !slices.Contains(attachable, ext):
+			err = errors.New("the desk attaches only " + strings.Join(attachable, " "))
+		default:
+			name = interview.Nickname(strings.TrimSuffix(name, path.Ext(name)), "", func(n string) bool { return f.desk.exists(n + ext) }) + ext
+			if err = f.desk.writeFile(name, content); err == nil {
+				f.Batch.Attach(q, name, content)
+			}
+		}
+		failure = cmp.Or(failure, err)
+	})
+	return failure
+}
+
+// attachable leaves out the types that the command would take for declarations.
+var attachable = strings.Fields(".pdf .odt .docx .ods .xlsx .csv .txt .png .jpg .jpeg")

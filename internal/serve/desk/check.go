@@ -1,0 +1,302 @@
+package desk
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/interview"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/web"
+)
+
+// checkPage is the data of templates/check.html and overview.html.
+type checkPage struct {
+	*file
+	Name           words.Phrase
+	Problems       []link
+	Remarks        []link
+	Effects        []effect
+	Previews       []*web.Preview
+	Count          int // of the records to sign
+	Contents       []content
+	Sections       []section
+	Reason         *section // of a change
+	Pages, Details []link
+	Owed           []task
+	Shared         []words.Phrase
+	Signing        *signing // nil while the draft can't be signed
+}
+
+// section is the answers of one page.
+type section struct {
+	Title   words.Phrase
+	Answers []answer
+}
+
+type answer struct {
+	Question words.Phrase
+	Values   []words.Phrase
+	From     words.Phrase
+	Href     string
+}
+
+type effect struct {
+	Effect changes.Effect
+	Text   words.Phrase
+}
+
+// signing is the data of the form that asks for the passphrase.
+type signing struct {
+	Seal   string
+	Locked bool
+	Wrong  bool
+}
+
+func (f *file) effects() (out []effect) {
+	for _, line := range f.Batch.Effects() {
+		out = append(out, effect{line[0].Effect, line.Sentence(f.Language, f.CityName())})
+	}
+	return out
+}
+
+func (f *file) section(p *interview.Page) section {
+	s := section{Title: p.Title}
+	for _, q := range p.Questions {
+		s.Answers = append(s.Answers, answer{q.Label, f.Batch.Told(q), f.Batch.Source(q), f.Link("/ask/"+p.ID) + "#" + elementID(q.Name)})
+	}
+	return s
+}
+
+func (f *file) newCheckPage() *checkPage {
+	p := &checkPage{file: f, Name: interview.Name(f.Batch.Drafts[0].Body, f.Language), Effects: f.effects(), Shared: f.shared(), Count: len(f.Batch.Signed())}
+	for i, d := range f.Batch.Drafts {
+		if !f.Batch.Withdraws() && !f.IsTable() {
+			p.Details = append(p.Details, link{f.Say("desk.page.details", "name", interview.Name(d.Body, f.Language)), f.Link("/ask/" + interview.DetailsID(i))})
+		}
+	}
+	return p
+}
+
+// IsTable reports whether the request is about all rows of a table.
+func (f *file) IsTable() bool { return f.rows != nil && f.row == "" }
+
+// Table returns the address of the table that the request's row belongs to, or "".
+func (f *file) Table() string {
+	if f.rows == nil {
+		return ""
+	}
+	return f.visit.Link("/drafts/" + f.name + "/table")
+}
+
+// Stands reports whether the draft changes a published record that is not withdrawn.
+func (f *file) Stands() bool { return f.Batch.Drafts[0].Operation == declaration.Amend }
+
+// IsSaved reports whether the draft has a file.
+func (f *file) IsSaved() bool { return f.content != nil }
+
+// overview lists what a published record says, with a link to change each answer.
+func (f *file) overview() error {
+	p := f.newCheckPage()
+	for _, page := range f.Batch.Pages() {
+		if page.ID != interview.Why {
+			p.Sections = append(p.Sections, f.section(page))
+		}
+	}
+	return f.show(http.StatusOK, "overview", f.Say("desk.overview"), p)
+}
+
+// check shows what will be published, and signs it.
+func (v *visit) check() error {
+	name := v.r.PathValue("name")
+	switch {
+	case !isDraftName(name):
+		return errNotFound
+	case v.desk.isPublished(name):
+		return v.goTo(v.Link("/drafts/" + name + "/done"))
+	case v.desk.exists(name + extPending):
+		return v.sendAgain(name)
+	}
+	f, err := v.open(name, atOnce)
+	if err != nil {
+		return err
+	}
+	p, status := f.newCheckPage(), http.StatusOK
+	if p.Count == 0 {
+		return v.goTo(f.Link(""))
+	}
+	if p.findProblems(); p.Problems == nil && v.Offline() == nil && f.row == "" {
+		p.Signing = v.signing(f.seal())
+	}
+	if v.posted() {
+		if status = http.StatusConflict; p.Signing == nil || v.r.PostFormValue("seal") != p.Signing.Seal {
+			v.Trouble = &trouble{Text: v.Say("desk.error.changed")}
+		} else if v.publish(name, f.content, f.Batch.City(), p.Signing) || v.desk.exists(name+extPending) {
+			return v.goTo(f.Link("/check"))
+		}
+	}
+	p.Contents = f.contents()
+	if err := p.foresee(v.r.Context()); err != nil {
+		return err
+	}
+	if facts := f.Batch.Page(interview.Facts); facts != nil && !f.Batch.Changes() && !f.IsTable() {
+		p.Sections = []section{f.section(facts)}
+	}
+	for _, page := range f.Batch.Pages() {
+		if page.ID == interview.Why {
+			p.Reason = new(f.section(page))
+		} else if !f.IsTable() {
+			p.Pages = append(p.Pages, link{page.Title, f.Link("/ask/" + page.ID)})
+		}
+	}
+	return v.show(status, "check", p.title(), p)
+}
+
+func (p *checkPage) title() words.Phrase {
+	weakened := len(slices.DeleteFunc(slices.Clone(p.Effects), func(e effect) bool { return e.Effect != changes.Weakens }))
+	switch {
+	case p.Problems != nil:
+		return p.Say("desk.check.problems", "n", len(p.Problems))
+	case weakened > 0:
+		return p.Say("desk.check.weakens", "n", weakened)
+	}
+	return p.Say("desk.check")
+}
+
+// seal identifies all that the officer is shown before signing.
+func (f *file) seal() string {
+	all := slices.Concat(f.content, draft.Format(f.Batch.Signed()))
+	for _, d := range f.Batch.Drafts {
+		if r := f.Batch.City().Find(d.Target); r != nil {
+			all = append(all, r.Leaf[:]...)
+		}
+	}
+	return fmt.Sprintf("%x", sha256.Sum256(all))
+}
+
+func (v *visit) signing(seal string) *signing {
+	locked, err := v.desk.opts.Office.Locked()
+	if err != nil {
+		v.Trouble = v.troubleOf("desk.error.key", err)
+		return nil
+	}
+	return &signing{Seal: seal, Locked: locked}
+}
+
+// findProblems lists the open questions, or else the rules that the node would refuse the draft by.
+func (p *checkPage) findProblems() {
+	const most = 20
+	b := p.Batch
+	for _, page := range b.Pages() {
+		for _, q := range b.Open(page) {
+			if !p.IsTable() {
+				p.Problems = append(p.Problems, link{q.Label, p.Link("/ask/"+page.ID) + "#" + elementID(q.Name)})
+			}
+		}
+	}
+	if p.Problems != nil {
+		return
+	}
+	for _, problem := range b.Check() {
+		if len(p.Problems) >= most || !problem.Blocks && (len(p.Remarks) >= most || p.IsTable()) {
+			continue
+		}
+		to := link{problem.Text, p.Link("")}
+		if p.IsTable() {
+			row := slices.IndexFunc(p.rows, func(r *interview.Batch) bool { return slices.Contains(r.Drafts, b.Drafts[problem.Record]) })
+			to = link{p.Say("pages.pair", "name", interview.Name(p.rows[row].Drafts[0].Body, p.Language), "value", problem.Text),
+				p.visit.Link("/drafts/"+p.name+"/check", "row", strconv.Itoa(row))}
+		} else if page, q := b.Where(problem); q != nil {
+			to = link{p.Say("pages.pair", "name", q.Label, "value", problem.Text), p.Link("/ask/"+page.ID) + "#" + elementID(q.Name)}
+		} else {
+			to.Href = p.Link("/ask/" + page.ID)
+		}
+		if problem.Blocks {
+			p.Problems = append(p.Problems, to)
+		} else {
+			p.Remarks = append(p.Remarks, to)
+		}
+	}
+}
+
+// publish signs and sends a draft, and reports whether it is in the log. If not, it says why in Trouble or in s.
+func (v *visit) publish(name string, content []byte, shown *interview.City, s *signing) bool {
+	const patience = 10 * time.Minute
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(v.r.Context()), patience) // Closing the page must not stop it halfway.
+	defer cancel()
+	d := v.desk
+	final, err := d.opts.Office.Publish(ctx, d.path(name+extDraft), content, shown, v.r.PostFormValue("passphrase"))
+	d.final[name], d.known.at = final, time.Time{}
+	if s.Wrong = errors.Is(err, ErrPassphrase); err != nil && !s.Wrong {
+		v.Trouble = v.troubleOf("desk.error.refused", err)
+	}
+	return d.isPublished(name)
+}
+
+// sendAgain finishes a publication that was cut off. The same bytes are sent, so nothing is published twice.
+func (v *visit) sendAgain(name string) error {
+	content, err := v.desk.ReadFile(name + extDraft)
+	if err != nil {
+		return err
+	}
+	s := v.signing("")
+	if v.posted() && s != nil && (v.publish(name, content, nil, s) || !v.desk.exists(name+extPending)) {
+		return v.goTo(v.Link("/drafts/" + name + "/check"))
+	}
+	if v.Trouble != nil && v.desk.exists(name+extPending) {
+		v.Trouble.Text = v.Say("desk.error.again")
+	}
+	return v.show(http.StatusOK, "again", v.Say("desk.again"), s)
+}
+
+// donePage is the data of templates/done.html.
+type donePage struct {
+	Entry         uint64
+	Final         bool
+	Page, Receipt string
+	Next          []task
+}
+
+func (v *visit) done() error {
+	name := v.r.PathValue("name")
+	if !isDraftName(name) || !v.desk.isPublished(name) {
+		return errNotFound
+	}
+	content, err := v.desk.ReadFile(name + extReceipt)
+	if err != nil {
+		return err
+	}
+	r, err := receipt.Parse(content)
+	if err != nil {
+		return err
+	}
+	signed, err := declaration.ParseSigned(r.Statement)
+	if err != nil {
+		return err
+	}
+	city, subject := v.city(whileWriting), signed.Statement.Subject.String()
+	if m := changeName.FindStringSubmatch(name); m != nil { // The receipt may be that of its data use.
+		subject = m[1] + "/" + m[2]
+	}
+	key := signed.Statement.City + "/" + subject
+	p := donePage{r.Proof.Index, v.desk.final[name], v.Public("/records/" + key), v.Link("/drafts/"+name+"/file", "receipt", "1"), nil}
+	if record := city.Find(subject); record != nil && record.Stands() {
+		d := record.Body.GetDeployment()
+		if d.GetSensesPeople() > 1 {
+			p.Next = append(p.Next, task{When: words.Plain(v.Date(d.GetStartsOn())), Title: v.Say("desk.done.sign"), Action: link{v.Say("desk.action.print"), p.Page + "/sign"}})
+		}
+		for _, m := range v.addPromised(nil, record.Statement.Subject, record.Body) {
+			p.Next = append(p.Next, v.task(city, v.desk.book, m))
+		}
+	}
+	return v.show(http.StatusOK, "done", v.Say("desk.done"), p)
+}

@@ -1,0 +1,15 @@
+// Package desk serves the officer's desk: web pages on the officer's own machine for writing, checking and signing
+// declarations. The pages are complete without JavaScript, which only makes a search answer while one types.
+//
+// Package interview has the questions. This package has the pages around them, and keeps the drafts as YAML files in the
+// workspace's folder, where the command finds them too. It holds no draft in memory, so every page that was sent is saved.
+//
+// # Who can use it
+//
+// Whoever can send a request can prepare a declaration, and with an unencrypted key sign it. So every address begins with a
+// random token, the Host header must be the desk's own, and a form must come from the desk's own origin. The token is in the
+// path and not in a cookie, because browsers send a cookie to every port of a host.
+//
+// The passphrase opens the key for one request. What is signed is the text that the officer was shown: the form carries
+// its hash.
+package desk

@@ -1,0 +1,203 @@
+package desk
+
+import (
+	"bytes"
+	"errors"
+	"io/fs"
+	"mime"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/ledger/durable"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/interview"
+	"github.com/cityproof/cityproof/internal/register/shorthand"
+)
+
+// Files in the folder. The command writes the same receipts and pending files.
+const (
+	extDraft     = ".yaml"
+	extReceipt   = ".receipt"
+	extPending   = ".pending"
+	extOriginal  = ".yaml.original"  // a file with comments, before the desk first rewrote it
+	extDiscarded = ".yaml.discarded" // a draft that was thrown away
+)
+
+// file is a draft's file while a request works on it.
+type file struct {
+	*visit
+	name    string // without its extension
+	content []byte // as read; nil if the file is new
+	whole   *interview.Batch
+	rows    interview.Table // nil unless the file is a table
+	row     string          // the number of the row that the request is about, or ""
+	// Batch is what the request is about: the whole file, or one row.
+	Batch *interview.Batch
+}
+
+// changeName matches the name of a file that changes a published record. So the desk knows the record before anything is changed.
+var changeName = regexp.MustCompile(`^change-([a-z]{3})-([0-9]+)(-[0-9]+)?$`)
+
+func (d *Desk) path(name string) string { return filepath.Join(d.opts.Folder, name) }
+
+func (d *Desk) exists(name string) bool {
+	_, err := os.Lstat(d.path(name))
+	return err == nil
+}
+
+// ReadFile implements shorthand.Files. It reads nothing outside the folder.
+func (d *Desk) ReadFile(name string) ([]byte, error) {
+	root, err := os.OpenRoot(d.opts.Folder)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = root.Close() }() // only read
+	return root.ReadFile(filepath.FromSlash(name))
+}
+
+func (d *Desk) writeFile(name string, content []byte) error {
+	if bytes.Contains(content, []byte("withheld:")) { // It may hold the value.
+		return durable.WriteFile(d.path(name), content, 0o600)
+	}
+	return durable.WriteFile(d.path(name), content, 0o644)
+}
+
+func (d *Desk) isPublished(name string) bool {
+	return d.exists(name+extReceipt) && !d.exists(name+extPending)
+}
+
+func isDraftName(name string) bool {
+	return filepath.IsLocal(name) && !strings.ContainsAny(name, `/\`) && !strings.HasPrefix(name, ".") && name+extDraft != shorthand.WorkspaceFile
+}
+
+// freeName returns a name for a new file that no file and no published record has.
+func (v *visit) freeName(city *interview.City, name string) string {
+	return interview.Nickname(name, "", func(n string) bool {
+		return !isDraftName(n) || changeName.MatchString(n) || v.desk.exists(n+extDraft) || v.desk.exists(n+extReceipt) || city.Find(n) != nil
+	})
+}
+
+// open reads a draft. age is how old the city's records may be.
+func (v *visit) open(name string, age time.Duration) (f *file, err error) {
+	if !isDraftName(name) {
+		return nil, errNotFound
+	}
+	f, changing := &file{visit: v, name: name, row: v.r.URL.Query().Get("row")}, ""
+	if m := changeName.FindStringSubmatch(name); m != nil {
+		changing = m[1] + "/" + m[2]
+	}
+	if f.content, err = v.desk.ReadFile(name + extDraft); err != nil && (changing == "" || !errors.Is(err, fs.ErrNotExist)) {
+		return nil, err
+	}
+	if f.whole, err = interview.Open(v.city(age), v.Language, name+extDraft, f.content, v.desk, changing); err != nil {
+		return nil, err
+	}
+	if f.Batch, f.rows = f.whole, f.whole.Table(); f.row != "" {
+		i, err := strconv.Atoi(f.row)
+		if err != nil || i < 0 || i >= len(f.rows) {
+			return nil, errNotFound
+		}
+		f.Batch = f.rows[i]
+	}
+	return f, nil
+}
+
+// editing calls edit with the draft in the address. A draft that is signed can't be changed any more.
+func (v *visit) editing(edit func(*file) error) error {
+	name := v.r.PathValue("name")
+	if isDraftName(name) && (v.desk.isPublished(name) || v.desk.exists(name+extPending)) {
+		return v.goTo(v.Link("/drafts/" + name + "/check"))
+	}
+	f, err := v.open(name, whileWriting)
+	if err != nil {
+		return err
+	}
+	return edit(f)
+}
+
+// Link returns the address of one of the draft's pages, for the same row.
+func (f *file) Link(page string) string { return f.visit.Link("/drafts/"+f.name+page, "row", f.row) }
+
+// save writes the draft. It never writes a file that it could not read again.
+func (f *file) save() error {
+	if f.rows != nil {
+		f.whole = f.rows.Batch()
+	}
+	d, text := f.desk, f.whole.Format()
+	switch {
+	case bytes.Equal(text, f.content):
+		return nil
+	case len(text) == 0:
+		return os.Remove(d.path(f.name + extDraft))
+	case len(text) > draft.MaxSource:
+		return errors.New("the file would be too large")
+	}
+	if _, err := shorthand.ParseUnfinished(f.name+extDraft, text, d.opts.Workspace, d); err != nil {
+		return err
+	}
+	if hasComment.Match(f.content) && !d.exists(f.name+extOriginal) {
+		if err := d.writeFile(f.name+extOriginal, f.content); err != nil {
+			return err
+		}
+	}
+	return d.writeFile(f.name+extDraft, text)
+}
+
+var hasComment = regexp.MustCompile(`(?m)^\s*#|  # `)
+
+func (v *visit) download() error {
+	name, ext := v.r.PathValue("name"), extDraft
+	if v.r.FormValue("receipt") != "" {
+		ext = extReceipt
+	}
+	if !isDraftName(name) {
+		return errNotFound
+	}
+	content, err := v.desk.ReadFile(name + ext)
+	if err != nil {
+		return err
+	}
+	v.w.Header().Set("Content-Type", "application/octet-stream")
+	v.w.Header().Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": name + ext}))
+	_, _ = v.w.Write(content) // An error means that the browser is gone.
+	return nil
+}
+
+// discard renames a draft, so that a wrong click loses nothing.
+func (v *visit) discard() error {
+	d, name := v.desk, v.r.PathValue("name")
+	if !isDraftName(name) || d.exists(name+extReceipt) || d.exists(name+extPending) {
+		return errNotFound
+	}
+	if err := os.Rename(d.path(name+extDraft), d.path(name+extDiscarded)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return v.goTo(v.Link("/"))
+}
+
+// change leads to the open change of a published record, or to a new one.
+func (v *visit) change() error {
+	base := "change-" + v.r.PathValue("kind") + "-" + v.r.PathValue("number")
+	if !changeName.MatchString(base) {
+		return errNotFound
+	}
+	v.city(atOnce)
+	return v.goTo(v.Link("/drafts/" + interview.Nickname(base, "", v.desk.isPublished)))
+}
+
+func (v *visit) withdraw() error {
+	return v.editing(func(f *file) error {
+		if !f.Batch.Changes() {
+			return errNotFound
+		}
+		f.Batch.Withdraw()
+		if err := f.save(); err != nil {
+			return err
+		}
+		return v.goTo(f.Link("/ask/" + interview.Why))
+	})
+}

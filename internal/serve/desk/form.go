@@ -1,0 +1,131 @@
+package desk
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/register/interview"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// Prefixes of a form's names, before that of a question.
+const (
+	searchField = "find:"
+	uploadField = "file:"
+)
+
+// field is a question as a form shows it.
+type field struct {
+	*interview.Question
+	ID      string // of its element
+	Shown   string // see interview.Shown
+	Value   string
+	Units   []choice
+	Choices []choice
+	Others  []*field // see Question.Beside
+	Search  string
+	Mistake words.Phrase
+	From    words.Phrase // where its answer comes from
+	Inner   bool         // it belongs to another question
+	Bare    bool         // all questions of its page are optional, so it does not say that it is
+	Focus   bool         // its search was just used
+}
+
+// choice is an option as a form shows it.
+type choice struct {
+	ID, Value   string
+	Label, Hint words.Phrase
+	Chosen      bool
+	Then        []*field
+}
+
+// form turns questions into fields.
+type form struct {
+	*file
+	page     string
+	sent     interview.Form // nil unless the page is shown again with what was typed
+	unsaved  bool           // the batch holds answers that its file lacks
+	mistakes interview.Mistakes
+	// Mistakes lists the fields that have one, in the order of the page.
+	Mistakes []*field
+}
+
+func elementID(name string) string { return fmt.Sprintf("q%.5x", sha256.Sum256([]byte(name))) }
+
+func (f *form) fields(questions []*interview.Question, inner bool) (out []*field) {
+	for _, q := range questions {
+		out = append(out, f.field(q, inner))
+	}
+	return out
+}
+
+func (f *form) field(q *interview.Question, inner bool) *field {
+	out := &field{Question: q, ID: elementID(q.Name), Shown: f.Batch.Digest(q), Mistake: f.mistakes[q.Name], Inner: inner}
+	out.Bare, out.Focus = strings.HasPrefix(f.page, "details"), f.r.PostFormValue("find") == out.ID
+	values := f.Batch.Answer(q)
+	if len(values) == 0 {
+		values = q.Suggested
+	} else if q.Widget != interview.Group && f.page == interview.Facts {
+		out.From = f.Batch.Source(q)
+	}
+	if f.unsaved {
+		out.Shown = strings.Join(f.sent[interview.Shown+q.Name], "")
+	}
+	if out.Mistake != nil {
+		f.Mistakes = append(f.Mistakes, out)
+	}
+	asSent := f.sent != nil && q.Widget != interview.File && !strings.Contains(q.Name, "[new]")
+	if asSent || f.unsaved {
+		values = f.sent[q.Name]
+	} else if q.Widget == interview.Duration {
+		amount, unit := interview.SplitDuration(strings.Join(values, ""))
+		values = []string{amount, unit}
+	}
+	if out.Value = strings.Join(values, "\n"); q.Widget == interview.Duration {
+		out.Value, out.Units = f.duration(values)
+	}
+	out.Search = f.r.FormValue(searchField + q.Name)
+	f.Batch.Search(q, out.Search)
+	for _, o := range q.Options {
+		c := choice{elementID(q.Name + "=" + o.Value), o.Value, o.Label, o.Hint, slices.Contains(values, o.Value), f.fields(o.Then, true)}
+		out.Choices = append(out.Choices, c)
+	}
+	out.Others = f.fields(q.Beside, true)
+	return out
+}
+
+// duration splits an amount and a unit into the text of a field and the choices of a menu.
+func (v *visit) duration(values []string) (amount string, units []choice) {
+	values = append(slices.Clone(values), "", "")
+	for _, unit := range interview.Units() {
+		units = append(units, choice{Value: unit, Label: v.Say("desk.unit." + unit), Chosen: unit == values[1] || values[1] == "" && unit == "days"})
+	}
+	return values[0], units
+}
+
+// IsGroup reports whether the field's element is a fieldset.
+func (f *field) IsGroup() bool {
+	return slices.Contains([]interview.Widget{interview.Options, interview.File, interview.Group}, f.Widget)
+}
+
+// Describers returns the ids of the field's hint and mistake.
+func (f *field) Describers() string {
+	var ids []string
+	if f.Hint != nil {
+		ids = append(ids, f.ID+"-hint")
+	}
+	if f.Mistake != nil {
+		ids = append(ids, f.ID+"-mistake")
+	}
+	return strings.Join(ids, " ")
+}
+
+// Rows returns how many lines a text area shows.
+func (f *field) Rows() int { return min(3+strings.Count(f.Value, "\n")+len(f.Value)/80, 16) }
+
+// IsOpen reports whether a folded group must be unfolded, because something in it is wrong or was typed.
+func (f *field) IsOpen() bool {
+	return f.Mistake != nil || f.Value != "" || f.Search != "" || slices.ContainsFunc(f.Others, (*field).IsOpen)
+}

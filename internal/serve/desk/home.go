@@ -1,0 +1,274 @@
+package desk
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/alliance/ticket"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/interview"
+	"github.com/cityproof/cityproof/internal/register/vocabulary"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// homePage is the data of templates/home.html.
+type homePage struct {
+	Late, Soon, Later, Costly, Drafts []task
+	Common, Rare                      []string // cases
+	Records                           []published
+	Count                             int // of all records
+	Calendar                          string
+	Unknown                           error // why the duties are not known
+}
+
+// task is something that waits for the officer, with the button that begins it.
+type task struct {
+	When, Title, About words.Phrase
+	Late               bool
+	Action             link
+}
+
+// published is a row in the list of the city's records.
+type published struct {
+	link
+	Kind, Day    string
+	Change, Sign string
+	Withdrawn    bool
+}
+
+func (v *visit) home() error {
+	const soon, common, newest = 30, 8, 5
+	city := v.city(atOnce)
+	today := city.Now.UTC().Format(time.DateOnly)
+	p := &homePage{Common: interview.Cases()[:common], Rare: interview.Cases()[common:], Records: v.published(city)}
+	p.Count, p.Records = len(p.Records), p.Records[:min(len(p.Records), newest)]
+	p.Calendar = v.Public("/overdue.ics?city=" + v.CityID())
+	var err error
+	if p.Drafts, err = v.drafts(); err != nil {
+		return err
+	}
+	var marks []rulebook.Mark
+	if p.Unknown = v.Offline(); p.Unknown == nil {
+		marks, p.Unknown = v.duties()
+	}
+	for _, m := range marks {
+		switch t := v.task(city, v.desk.book, m); {
+		case m.Verdict == rulebook.Overdue:
+			p.Late = append(p.Late, t)
+		case m.Owed(today) && m.DueOn <= rulebook.AddDays(today, soon):
+			p.Soon = append(p.Soon, t)
+		case m.Owed(today):
+			p.Later = append(p.Later, t)
+		case m.Verdict.Failed():
+			t.When = words.Plain(words.Capital(v.EnumName("VERDICT_" + string(m.Verdict))))
+			p.Costly = append(p.Costly, t)
+		}
+	}
+	title := v.Say("desk.home.late", "n", len(p.Late))
+	if p.Unknown != nil {
+		title = v.Say("desk.home")
+	}
+	return v.show(http.StatusOK, "home", title, p)
+}
+
+// duties returns the city's marks by their dates.
+func (v *visit) duties() ([]rulebook.Mark, error) {
+	const patience = 20 * time.Second // The index keeps what it has read, so the next visit gets further.
+	ctx, cancel := context.WithTimeout(v.r.Context(), patience)
+	defer cancel()
+	marks, book, err := v.desk.opts.Office.Duties(ctx, v.CityID())
+	if err != nil {
+		return nil, err
+	}
+	v.desk.book = book
+	for _, r := range v.desk.known.records {
+		if r.Stands() {
+			marks = v.addPromised(marks, r.Statement.Subject, r.Body)
+		}
+	}
+	slices.SortFunc(marks, rulebook.ByDate)
+	return marks, nil
+}
+
+// addPromised adds the assessment that a planned system promises. The rule book marks it only once the system is in use,
+// but the officer must hear of it before.
+func (v *visit) addPromised(marks []rulebook.Mark, subject declaration.Subject, body *declarationv1.Body) []rulebook.Mark {
+	e := body.GetDeployment().GetExemption()
+	m := rulebook.Mark{Rule: "O-01", City: v.CityID(), About: v.CityID() + "/" + subject.String(), Verdict: rulebook.NotApplicable, DueOn: e.GetReviewOn()}
+	isAssessed := slices.ContainsFunc(v.desk.known.records, func(r interview.Record) bool {
+		return r.Stands() && slices.Contains(r.Body.GetAssessment().GetCovers(), subject.String())
+	})
+	if e.GetGround() != declarationv1.ExemptionGround_EXEMPTION_GROUND_NOT_YET_ASSESSED || m.DueOn == "" || isAssessed ||
+		slices.ContainsFunc(marks, func(other rulebook.Mark) bool { return other.Key() == m.Key() }) {
+		return marks
+	}
+	if m.DueOn < v.desk.opts.Now().UTC().Format(time.DateOnly) {
+		m.Verdict = rulebook.Overdue
+	}
+	return append(marks, m)
+}
+
+// ruleText returns a rule's title or its sentence. An alliance's own wording has no translation.
+func (v *visit) ruleText(book *rulebook.Book, id string, sentence bool) words.Phrase {
+	r, message := book.Rule(id), "rule."+id
+	if r == nil { // The alliance's book has dropped a rule that the desk names itself.
+		return v.Say(message)
+	}
+	text := r.Title
+	if sentence {
+		text, message = r.Sentence, message+".text"
+	}
+	if words.English().Text(message) == text {
+		return v.Say(message)
+	}
+	return words.Own(text, "")
+}
+
+// task says what to do about a mark.
+func (v *visit) task(city *interview.City, book *rulebook.Book, m rulebook.Mark) task {
+	t := task{When: words.Plain(v.Date(m.DueOn)), Title: v.ruleText(book, m.Rule, false), About: v.ruleText(book, m.Rule, true), Late: m.Verdict == rulebook.Overdue}
+	if t.Late {
+		t.When = v.Say("desk.late", "n", rulebook.DaysBetween(m.DueOn, city.Now.UTC().Format(time.DateOnly)))
+	}
+	key, _ := m.Record()
+	subject := strings.TrimPrefix(key, v.CityID()+"/")
+	record := city.Find(subject)
+	if record != nil {
+		t.About = interview.Name(record.Body, v.Language)
+	} else if key == "" && m.About != "" {
+		t.About = v.thing(m.About)
+	}
+	begin := func(page string, query ...string) link {
+		return link{v.Say("desk.action.start"), v.Link(page, query...)}
+	}
+	switch {
+	case m.Rule == "O-01" || m.Rule == "O-02":
+		t.Action = begin("/new/assessment", "about", subject)
+	case m.Rule == "O-13":
+		t.Action = link{v.Say("desk.action.answer"), v.Link("/complaints")}
+	case m.Rule == "O-25":
+		t.Action = begin("/new/none")
+	case m.Rule == "O-26" && record == nil:
+		t.Action = begin("/new/policy")
+	case m.Rule == "O-18" && city.Find("mem/1") != nil:
+		t.Action = link{v.Say("desk.action.change"), v.Link("/change/mem/1")}
+	case m.Rule == "O-18":
+		t.Action = begin("/new/member")
+	case record != nil && !slices.Contains([]string{"O-03", "O-12", "O-23", "O-24", "O-27"}, m.Rule): // No change mends what was late.
+		t.Action = link{v.Say("desk.action.change"), v.Link("/change/" + subject)}
+	default:
+		t.Action = link{v.Say("desk.action.read"), v.Public("/rules/" + m.Rule + "?city=" + v.CityID())}
+	}
+	return t
+}
+
+// drafts lists the files that are not published, the newest first.
+func (v *visit) drafts() (out []task, err error) {
+	entries, err := os.ReadDir(v.desk.opts.Folder)
+	modified := map[string]time.Time{}
+	for _, e := range entries {
+		name, isDraft := strings.CutSuffix(e.Name(), extDraft)
+		info, err := e.Info()
+		if !isDraft || err != nil || !info.Mode().IsRegular() || !isDraftName(name) || v.desk.isPublished(name) {
+			continue
+		}
+		t := task{When: words.Plain(v.Day(info.ModTime())), Title: words.Own(e.Name(), ""), Action: link{v.Say("desk.action.continue"), v.Link("/drafts/" + name)}}
+		switch f, err := v.open(name, whileWriting); {
+		case v.desk.exists(name + extPending):
+			t.About, t.Late = v.Say("desk.again"), true
+		case err != nil:
+			t.About = v.Say("desk.draft.unreadable")
+		case f.rows != nil:
+			t.About = v.Say("desk.draft.table", "n", len(f.rows))
+		default:
+			t.Title, t.About = interview.Name(f.Batch.Drafts[0].Body, v.Language), f.progress()
+		}
+		modified[t.Action.Href], out = info.ModTime(), append(out, t)
+	}
+	slices.SortFunc(out, func(a, b task) int { return modified[b.Action.Href].Compare(modified[a.Action.Href]) })
+	return out, err
+}
+
+func (f *file) progress() words.Phrase {
+	if f.Batch.Changes() {
+		return f.Say("desk.draft.change")
+	}
+	open := 0
+	for _, p := range f.Batch.Pages() {
+		open += len(f.Batch.Open(p))
+	}
+	return f.Say("desk.draft.open", "n", open)
+}
+
+// published lists the records that an officer may want to change, the last changed first.
+func (v *visit) published(city *interview.City) (out []published) {
+	for _, r := range slices.Backward(city.Records) {
+		s, n := r.Statement, r.Body.GetNotice()
+		if r.Body == nil || s.Subject.Kind == declaration.Finding || n != nil && n.GetConsultation() == nil && n.GetIncidentStatus() == 0 {
+			continue
+		}
+		page := v.Public("/records/" + s.City + "/" + s.Subject.String())
+		row := published{link{interview.Name(r.Body, v.Language), page}, words.Capital(v.Kind(string(s.Subject.Kind))), v.Day(s.DeclaredAt), v.Link("/change/" + s.Subject.String()), "", !r.Stands()}
+		if r.Stands() && r.Body.GetDeployment().GetSensesPeople() > 1 {
+			row.Sign = page + "/sign"
+		}
+		out = append(out, row)
+	}
+	return out
+}
+
+func (v *visit) records() error {
+	all := v.published(v.city(whileWriting))
+	return v.show(http.StatusOK, "records", v.Say("desk.records", "n", len(all)), all)
+}
+
+// complaintsPage is the data of templates/complaints.html.
+type complaintsPage struct {
+	Signing *signing // set while the passphrase is needed
+	Letters []task
+}
+
+// complaints shows the unanswered complaints. Only an officer's key opens the tray.
+func (v *visit) complaints() error {
+	city, p := v.city(whileWriting), complaintsPage{Signing: v.signing("")}
+	if p.Signing == nil || p.Signing.Locked && !v.posted() {
+		return v.show(http.StatusOK, "complaints", v.Say("desk.complaints"), p)
+	}
+	letters, err := v.desk.opts.Office.Letters(v.r.Context(), v.r.PostFormValue("passphrase"))
+	if p.Signing.Wrong = errors.Is(err, ErrPassphrase); p.Signing.Wrong {
+		return v.show(http.StatusConflict, "complaints", v.Say("desk.complaints"), p)
+	} else if err != nil {
+		return err
+	}
+	p.Signing = nil
+	for _, l := range slices.DeleteFunc(letters, func(l ticket.Letter) bool { return l.AnsweredOn != "" }) {
+		t := task{v.Say("desk.complaints.due", "date", v.Date(l.DueOn)), words.Own(l.About, ""), words.Own(l.Text, ""),
+			l.DueOn < city.Now.UTC().Format(time.DateOnly), link{v.Say("desk.action.answer"), v.Link("/new/response", "about", l.About, "ticket", l.Hash)}}
+		if r := city.Find(l.About); r != nil {
+			t.Title = interview.Name(r.Body, v.Language)
+		}
+		p.Letters = append(p.Letters, t)
+	}
+	return v.show(http.StatusOK, "complaints", v.Say("desk.complaints.open", "n", len(p.Letters)), p)
+}
+
+// thing names a policy or a watched technology that a mark is about.
+func (v *visit) thing(about string) words.Phrase {
+	t, ok := vocabulary.Lookup(vocabulary.GSCAPolicy, about)
+	for _, w := range vocabulary.WatchTerms() {
+		if w.Name == about {
+			t, ok = w.Term, true
+		}
+	}
+	if !ok {
+		return words.Own(about, "")
+	}
+	return words.Plain(t.Label(v.Tag()))
+}

@@ -1,0 +1,155 @@
+package desk
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"google.golang.org/protobuf/reflect/protopath"
+	"google.golang.org/protobuf/reflect/protorange"
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/interview"
+	"github.com/cityproof/cityproof/internal/register/withholding"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/web"
+)
+
+// maxPreviews is how many rows of a table are shown as pages.
+const maxPreviews = 6
+
+// foresee puts the city's records and the draft into an index in memory. The public site's own code then shows the pages, and
+// the rule book says what the city will owe.
+func (p *checkPage) foresee(ctx context.Context) error {
+	drafts, err := p.Batch.Numbered()
+	if err != nil || p.Problems != nil || p.CityID() == "" {
+		return nil //nolint:nilerr // Problems has it
+	}
+	city, book := p.city(whileWriting), p.desk.book
+	id, today := city.Workspace.City, city.Now.UTC().Format(time.DateOnly)
+	s, err := book.Open(ctx, today, id)
+	if err != nil {
+		return err
+	}
+	defer s.Close()
+	var entries []index.Invented
+	for _, r := range city.Records {
+		if st := r.Statement; r.Stands() {
+			entries = append(entries, index.Invented{City: id, Day: min(st.DeclaredAt.UTC().Format(time.DateOnly), today), Subject: st.Subject,
+				Provenance: st.Provenance, EffectiveOn: st.EffectiveOn.First().Format(time.DateOnly), Body: r.Body})
+		}
+	}
+	var before, after []rulebook.Mark
+	if err := s.Try(ctx, entries, false, func() (err error) { before, err = book.Foresee(ctx, s, id); return err }); err != nil {
+		return err
+	}
+	s.Facets = true
+	err = s.Try(ctx, append(entries, p.entries(city, drafts)...), false, func() (err error) {
+		if after, err = book.Foresee(ctx, s, id); err != nil {
+			return err
+		}
+		return s.Read(ctx, func(view *index.View) error { return p.addPreviews(ctx, view, drafts) })
+	})
+	for _, d := range drafts {
+		if d.Operation == declaration.Publish {
+			after = p.addPromised(after, d.Subject, d.Body)
+		}
+	}
+	slices.SortFunc(after, rulebook.ByUrgency)
+	for _, m := range after {
+		isOld := slices.ContainsFunc(before, func(old rulebook.Mark) bool {
+			return old.Key() == m.Key() && old.Verdict == m.Verdict && old.DueOn == m.DueOn
+		})
+		if !isOld && (m.Verdict.Failed() || m.Owed(today)) && len(p.Owed) < 2*maxPreviews {
+			t := p.task(city, book, m)
+			if t.Late = m.Verdict.Failed(); t.Late {
+				t.About = p.ruleText(book, m.Rule, true)
+			}
+			p.Owed = append(p.Owed, t)
+		}
+	}
+	return err
+}
+
+// entries returns numbered drafts as the log will hold them, with their notices of change.
+func (p *checkPage) entries(city *interview.City, drafts []*draft.Draft) (out []index.Invented) {
+	next, _ := city.Next(declaration.Notice)
+	for _, d := range slices.Concat(drafts, p.Batch.Notices()) {
+		e := index.Invented{City: city.Workspace.City, Day: city.Now.UTC().Format(time.DateOnly), Subject: d.Subject,
+			Withdraws: d.Operation == declaration.Withdraw, Provenance: d.Provenance, Body: withholding.Preview(d.Body)}
+		if d.EffectiveOn != (declaration.Date{}) {
+			e.EffectiveOn = d.EffectiveOn.First().Format(time.DateOnly)
+		}
+		if d.Subject.Kind == declaration.Notice {
+			next = max(next, d.Subject.Number+1)
+		} else if d.Subject.IsZero() {
+			e.Subject = declaration.Subject{Kind: declaration.Notice, Number: next}
+			next++
+		}
+		out = append(out, e)
+	}
+	return out
+}
+
+// content is one line in the list of all that a signature covers.
+type content struct {
+	Kind      string
+	Name      words.Phrase
+	Withdrawn bool
+	// More holds what its preview does not show: texts that have several languages, and the real names of attached files.
+	More []words.Phrase
+}
+
+// contents lists every record of the draft. Somebody else may have written the file, and hidden something behind its first record.
+func (f *file) contents() (out []content) {
+	for _, d := range f.Batch.Signed() {
+		c := content{words.Capital(f.Kind(string(d.Kind()))), interview.Name(d.Body, f.Language), d.Operation == declaration.Withdraw, nil}
+		add := func(name string, value words.Phrase) {
+			c.More = append(c.More, f.Say("pages.pair", "name", name, "value", value))
+		}
+		_ = protorange.Range(d.Body.ProtoReflect(), func(p protopath.Values) error { // It returns no errors.
+			if m, ok := p.Index(-1).Value.Interface().(protoreflect.Message); ok {
+				if text, _ := m.Interface().(*declarationv1.LocalizedText); len(text.GetTexts()) > 1 {
+					for _, t := range text.GetTexts() {
+						add(t.GetLang(), words.Own(t.GetValue(), t.GetLang()))
+					}
+				}
+			}
+			return nil
+		})
+		for _, file := range d.Files {
+			add(f.Text("desk.check.file"), words.Own(file.Name, ""))
+		}
+		out = append(out, c)
+	}
+	return out
+}
+
+// addPreviews shows the page of each record that will stand. That of a data use is left out where its system's page tells of it.
+func (p *checkPage) addPreviews(ctx context.Context, view *index.View, drafts []*draft.Draft) error {
+	var subjects, told []string
+	if main := p.Batch.Drafts[0]; p.Batch.Changes() && !slices.Contains(p.Batch.Signed(), main) && !p.Batch.Withdraws() {
+		subjects, told = []string{main.Target}, interview.DataUses(main.Body)
+	}
+	for _, d := range drafts {
+		if d.Operation != declaration.Withdraw && !slices.Contains(told, d.Subject.String()) {
+			subjects, told = append(subjects, d.Subject.String()), append(told, interview.DataUses(d.Body)...)
+		}
+	}
+	if p.IsTable() {
+		subjects = subjects[:min(len(subjects), maxPreviews)]
+	}
+	for _, subject := range subjects {
+		preview, err := web.PreviewOf(ctx, view, p.Language, p.CityID()+"/"+subject)
+		if err != nil {
+			return err
+		}
+		p.Previews = append(p.Previews, preview)
+	}
+	return nil
+}

@@ -1,0 +1,164 @@
+package desk
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strconv"
+
+	"github.com/cityproof/cityproof/internal/register/interview"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// Bounds of the table on one page. The answer for all also goes to the rows that are not shown.
+const (
+	maxColumns = 4
+	maxRows    = 500
+)
+
+// tablePage is the data of templates/table.html.
+type tablePage struct {
+	*file
+	Seal    string
+	Heads   []*cell
+	Rows    []tableRow
+	Stuck   []tableRow // rows without an open question that still lack something
+	Ready   int
+	More    int // questions on later pages
+	Skipped int
+}
+
+type tableRow struct {
+	link
+	Note  words.Phrase
+	Cells []*cell // nil where the row has its answer
+}
+
+// cell is the field of one question in one row, or for all rows.
+type cell struct {
+	Name           string
+	Label, Mistake words.Phrase
+	All            bool // it is the cell for all rows
+	Count          int  // of the rows that lack the answer
+	Value          string
+	Choices, Units []choice
+}
+
+// table completes many systems at once: one answer for all, and then the exceptions.
+func (v *visit) table() error {
+	return v.editing(func(f *file) error {
+		if !f.IsTable() {
+			return v.goTo(f.Link(""))
+		}
+		seal, status := f.seal(), http.StatusOK
+		p := &tablePage{file: f, Seal: seal}
+		p.Skipped, _ = strconv.Atoi(v.r.FormValue("skipped"))
+		columns := f.rows.Columns()
+		p.More, columns = max(0, len(columns)-maxColumns), columns[:min(len(columns), maxColumns)]
+		var mistakes map[string]words.Phrase
+		switch {
+		case !v.posted():
+		case v.r.PostFormValue("seal") != seal: // The rows may have other places now.
+			v.Trouble, status, v.r.PostForm = &trouble{Text: v.Say("desk.error.changed")}, http.StatusConflict, nil
+		case v.r.PostForm.Has("ready"):
+			return f.splitOffReady()
+		default:
+			if mistakes, status = f.takeCells(columns), http.StatusUnprocessableEntity; len(mistakes) > 0 {
+				v.Trouble = &trouble{Text: v.Say("desk.mistakes", "n", len(mistakes))}
+			} else if err := f.save(); err != nil {
+				v.Trouble = v.troubleOf("desk.error.unsaved", err)
+			} else {
+				return v.goTo(f.Link("/table"))
+			}
+		}
+		p.fill(columns, mistakes)
+		return v.show(status, "table", v.Say("desk.table", "ready", p.Ready, "all", len(f.rows)), p)
+	})
+}
+
+func cellName(c interview.Column, row int) string { return fmt.Sprint(elementID(c.Name), ".", row) }
+
+const allRows = -1
+
+// takeCells gives each row its own answer, or else the one for all.
+func (f *file) takeCells(columns []interview.Column) map[string]words.Phrase {
+	mistakes := map[string]words.Phrase{}
+	for _, c := range columns {
+		for i, q := range c.Rows {
+			name := cellName(c, i)
+			if f.r.PostFormValue(name) == "" {
+				name = cellName(c, allRows)
+			}
+			if f.r.PostFormValue(name) == "" {
+				continue
+			}
+			if mistake := f.rows[i].Take(q, f.r.PostForm[name]); mistake != nil {
+				mistakes[name] = mistake
+			}
+		}
+	}
+	return mistakes
+}
+
+func (p *tablePage) fill(columns []interview.Column, mistakes map[string]words.Phrase) {
+	newCell := func(c interview.Column, q *interview.Question, row int) *cell {
+		name := cellName(c, row)
+		out := &cell{Name: name, Label: c.Label, Mistake: mistakes[name], All: row == allRows, Count: len(c.Rows), Value: p.r.PostForm.Get(name)}
+		for _, o := range q.Options {
+			out.Choices = append(out.Choices, choice{Value: o.Value, Label: o.Label, Chosen: o.Value == out.Value})
+		}
+		if q.Widget == interview.Duration {
+			_, out.Units = p.duration(p.r.PostForm[name])
+		}
+		return out
+	}
+	for _, c := range columns {
+		p.Heads = append(p.Heads, newCell(c, c.Question, allRows))
+	}
+	for i, b := range p.rows {
+		body := b.Drafts[0].Body
+		row := tableRow{link: link{interview.Name(body, p.Language), p.visit.Link("/drafts/"+p.name, "row", strconv.Itoa(i))}, Note: p.Own(body.GetDeployment().GetSummary())}
+		for _, c := range columns {
+			if row.Cells = append(row.Cells, nil); c.Rows[i] != nil {
+				row.Cells[len(row.Cells)-1] = newCell(c, c.Rows[i], i)
+			}
+		}
+		switch {
+		case slices.ContainsFunc(row.Cells, func(c *cell) bool { return c != nil }):
+			if len(p.Rows) < maxRows {
+				p.Rows = append(p.Rows, row)
+			}
+		case !b.IsAnswered():
+		case len(b.Lacks()) > 0:
+			row.Note = b.Lacks()[0].Text
+			p.Stuck = append(p.Stuck, row)
+		default:
+			p.Ready++
+		}
+	}
+}
+
+// splitOffReady moves the complete rows into a file of their own, as the city's own declarations.
+func (f *file) splitOffReady() error {
+	var ready, rest interview.Table
+	for _, row := range f.rows {
+		if row.IsAnswered() && len(row.Lacks()) == 0 {
+			row.Adopt()
+			ready = append(ready, row)
+		} else {
+			rest = append(rest, row)
+		}
+	}
+	to := f
+	if ready != nil && rest != nil { // The new file comes first: a crash then leaves rows twice, and loses none.
+		to = &file{visit: f.visit, name: f.freeName(f.city(whileWriting), f.name+"-ready"), rows: ready}
+		if err := to.save(); err != nil {
+			return err
+		}
+		f.rows = rest
+	}
+	if err := f.save(); err != nil {
+		return err
+	}
+	return f.goTo(to.Link("/check"))
+}

@@ -1,0 +1,177 @@
+package desk
+
+import (
+	"bytes"
+	"cmp"
+	"embed"
+	"errors"
+	"html/template"
+	"io/fs"
+	"mime"
+	"net/http"
+	"net/url"
+	"path"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/interview"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/web"
+)
+
+//go:embed templates static
+var files embed.FS
+
+// visit is one request. Templates use its exported fields and methods.
+type visit struct {
+	*words.Language
+	Title words.Phrase
+	// Trouble says what went wrong with the request, if the page is shown all the same.
+	Trouble *trouble
+	Data    any
+
+	desk *Desk
+	w    http.ResponseWriter
+	r    *http.Request
+}
+
+// trouble is an error in words. Details are in English.
+type trouble struct {
+	Text    words.Phrase
+	Details []string
+}
+
+func (v *visit) troubleOf(id string, err error) *trouble {
+	return &trouble{v.Say(id), slices.DeleteFunc(strings.Split(err.Error(), "\n"), func(s string) bool { return s == "" })}
+}
+
+// link is a text with an address.
+type link struct {
+	Text words.Phrase
+	Href string
+}
+
+var templates = sync.OnceValue(func() map[string]func() *template.Template {
+	all := map[string]func() *template.Template{}
+	for _, tag := range words.Tags() {
+		all[tag] = sync.OnceValue(func() *template.Template {
+			l := words.In(tag)
+			return template.Must(template.New("").Funcs(template.FuncMap{
+				"t":     func(id string, args ...any) template.HTML { return web.Markup(l, l.Say(id, args...)) },
+				"say":   func(p words.Phrase) template.HTML { return web.Markup(l, p) },
+				"date":  l.Date,
+				"lower": strings.ToLower,
+			}).ParseFS(files, "templates/*.html"))
+		})
+	}
+	return all
+})
+
+// show sends a page.
+func (v *visit) show(status int, name string, title words.Phrase, data any) error {
+	v.Title, v.Data = title, data
+	var b bytes.Buffer
+	for _, part := range []string{"top", name + ".html", "bottom"} {
+		if err := templates()[v.Tag()]().ExecuteTemplate(&b, part, v); err != nil {
+			return err
+		}
+	}
+	v.w.Header().Set("Content-Type", "text/html; charset=utf-8")
+	v.w.WriteHeader(status)
+	_, _ = v.w.Write(bytes.Map(web.Inert, b.Bytes())) // An error means that the browser is gone.
+	return nil
+}
+
+var errNotFound = errors.New("there is no such page")
+
+func (*visit) notFound() error { return errNotFound }
+
+// fail shows an error as a page.
+func (v *visit) fail(err error) {
+	status, id := http.StatusInternalServerError, "desk.error.other"
+	_, isDraft := errors.AsType[draft.Problems](err)
+	switch {
+	case errors.Is(err, interview.ErrUnknownRecord) && v.desk.known.err != nil:
+		status, id, err = http.StatusServiceUnavailable, "desk.error.offline", v.desk.known.err
+	case errors.Is(err, errNotFound), errors.Is(err, fs.ErrNotExist), errors.Is(err, interview.ErrUnknownRecord):
+		status, id = http.StatusNotFound, "desk.error.missing"
+	case isDraft:
+		status, id = http.StatusUnprocessableEntity, "desk.error.file"
+	}
+	v.Trouble = nil
+	if err := v.show(status, "error", v.Say(id), v.troubleOf(id+".help", err)); err != nil {
+		http.Error(v.w, err.Error(), http.StatusInternalServerError)
+	}
+}
+
+func (v *visit) posted() bool { return v.r.Method == http.MethodPost }
+
+// Link returns the address of one of the desk's pages. query holds names and values; empty values are left out.
+func (v *visit) Link(page string, query ...string) string {
+	values := url.Values{}
+	for pair := range slices.Chunk(query, 2) {
+		if pair[1] != "" {
+			values.Set(pair[0], pair[1])
+		}
+	}
+	return (&url.URL{Path: v.desk.base + page, RawQuery: values.Encode()}).String()
+}
+
+// Public returns the address of a page on the city's node.
+func (v *visit) Public(page string) string {
+	return strings.TrimSuffix(v.desk.opts.Workspace.Node, "/") + "/" + v.Tag() + page
+}
+
+func (v *visit) goTo(address string) error {
+	http.Redirect(v.w, v.r, address, http.StatusSeeOther)
+	return nil
+}
+
+// Here returns the page's path below the token, with its query.
+func (v *visit) Here() string { return v.r.URL.RequestURI() }
+
+// Languages returns the languages of the desk.
+func (*visit) Languages() (all []*words.Language) {
+	for _, tag := range words.Tags() {
+		all = append(all, words.In(tag))
+	}
+	return all
+}
+
+func (v *visit) switchLanguage() error {
+	v.desk.language = words.In(v.r.PathValue("tag"))
+	return v.goTo(v.desk.base + "/" + strings.TrimPrefix(v.r.FormValue("back"), "/"))
+}
+
+// CityID returns the city's id, if it is known.
+func (v *visit) CityID() string { return cmp.Or(v.desk.opts.Workspace.City, v.desk.known.city) }
+
+// CityName returns the name that the city has published, or else its id.
+func (v *visit) CityName() words.Phrase {
+	for _, r := range slices.Backward(v.desk.known.records) {
+		if name := v.Own(r.Body.GetMember().GetNames()); name != nil {
+			return name
+		}
+	}
+	return words.Own(cmp.Or(v.CityID(), "Cityproof"), "")
+}
+
+// Offline returns why the node could not be read the last time, or nil.
+func (v *visit) Offline() error { return v.desk.known.err }
+
+func serveStatic(w http.ResponseWriter, r *http.Request) {
+	name := r.PathValue("name")
+	content, contentType := web.Static(name)
+	if own, err := files.ReadFile("static/" + name); err == nil {
+		content, contentType = own, mime.TypeByExtension(path.Ext(name))
+	}
+	if content == nil {
+		http.NotFound(w, r)
+		return
+	}
+	w.Header().Set("Content-Type", contentType)
+	w.Header().Set("Cache-Control", "private, max-age=86400") // The next desk has another token.
+	_, _ = w.Write(content)                                   //nolint:gosec // one of our own files
+}

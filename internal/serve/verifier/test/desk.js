@@ -1,0 +1,195 @@
+// Walks through the desk of a city that has published nothing, with the keyboard alone, and counts what the officer does.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { input, open, overflow, violations } from "./browser.js";
+
+const day = (days) => new Date(Date.now() + days * 86_400_000).toLocaleDateString("en-GB", { day: "numeric", month: "long", year: "numeric" });
+
+/** officer uses a page with the keyboard. It checks each page before it leaves it. */
+function officer(page) {
+  const did = { typed: 0, chosen: 0, pressed: 0, letters: 0, words: 0 };
+  const faults = [];
+  let pages = 0;
+
+  async function reach(target) {
+    await target.waitFor();
+    for (let i = 0; i < 300; i++) {
+      const key = await target.evaluate((e, now = document.activeElement) => (e === now ? "" : e.type === "radio" && now.name === e.name ? "ArrowDown" : "Tab"));
+      if (!key) return;
+      await page.keyboard.press(key);
+    }
+    assert.fail(`the keyboard does not reach ${target}`);
+  }
+
+  async function look() {
+    const title = await page.locator("h1").textContent();
+    did.words += (await page.locator("main").innerText()).split(/\s+/).length;
+    for (const [width, colorScheme] of [[360, "dark"], [1280, "light"]]) {
+      await page.setViewportSize({ width, height: 800 });
+      await page.emulateMedia({ colorScheme });
+      const found = [...(await page.evaluate(overflow)), ...(await violations(page))];
+      faults.push(...found.map((f) => `${title}, ${width} px: ${f}`));
+      if (input.pictures) await page.screenshot({ path: `${input.pictures}/${input.name}-${pages}-${width}.png`, fullPage: true });
+    }
+    pages++;
+  }
+
+  const within = (group) => (group ? page.getByRole("group", { name: group }) : page);
+  return {
+    did, faults, look,
+    async type(label, text) {
+      await reach(page.getByLabel(label).locator("visible=true").first());
+      await page.keyboard.press("Control+A");
+      await page.keyboard.insertText(text);
+      did.typed++;
+      did.letters += text.length;
+    },
+    async choose(group, label) {
+      const option = within(group).getByLabel(label, { exact: true }).first();
+      await reach(option);
+      await page.keyboard.press("Space");
+      assert.ok(await option.isChecked(), label);
+      did.chosen++;
+    },
+    async press(name, then) {
+      await look();
+      await reach(page.getByRole("button", { name }).or(page.getByRole("link", { name })).first());
+      await Promise.all([page.waitForEvent("load"), page.keyboard.press("Enter")]);
+      assert.match(await page.locator("main, form.interview").last().innerText(), then);
+      did.pressed++;
+    },
+  };
+}
+
+async function sit(t, name) {
+  const page = await open(t, { viewport: { width: 1280, height: 800 }, locale: "en-GB" });
+  await page.goto(input.desk);
+  input.name = name;
+  const o = officer(page);
+  t.after(() => assert.ok(!o.faults.length, o.faults.join("\n")));
+  return [o, page];
+}
+
+async function sign(o) {
+  await o.type("Passphrase", input.passphrase);
+  await o.press("Sign and publish", /It is public/);
+}
+
+test("a newcomer publishes cameras with their data, and owes an assessment", async (t) => {
+  const [o] = await sit(t, "camera");
+  await o.press("Cameras", /What is it\?/);
+  await o.type("What do people call it?", "Station Square cameras");
+  await o.type("What does it do?", "They film the square, so that we can look back after an incident.");
+  await o.choose("What is it for?", "Safety and security");
+  await o.type("Where is it?", "Main entrance, 52.3791, 4.9003\nTram stop, 52.3785, 4.8996\nTaxi rank, 52.3788, 4.9015");
+  await o.type("On which day", day(20));
+  await o.press("Continue", /What do the cameras see/);
+  await o.choose("Can you make out", "Yes");
+  await o.type("Not in the list?", "litter");
+  await o.choose("What else does it do?", "Litter and dumping detection");
+  await o.choose("How long", "For a fixed time");
+  await o.type("For how long?", "7");
+  await o.press("Continue", /Who can look/);
+  await o.choose("police", "Only if they ask in writing");
+  await o.type("Which law says so?", "Code of Criminal Procedure, article 126nda");
+  await o.choose("Who else", "The company that made it or repairs it");
+  await o.type("What is its name?", "Clear Systems Ltd");
+  await o.press("Continue", /does not want this/);
+  await o.choose("avoid", "Yes, by another way or at other hours");
+  await o.type("How?", "Take Mill Street, 90 m to the east.");
+  await o.choose("harm", "Not yet, or it is not published yet");
+  await o.type("When will it be public?", day(15));
+  await o.press(/Continue|Check what/, /Who answers for it/);
+  await o.type("The name of the office", "Watervliet, public space office");
+  await o.type("Where can people ask?", "privacy@watervliet.example");
+  await o.choose("On which ground?", "Official authority");
+  await o.type("Which law and article?", "Municipalities Act, article 151c");
+  await o.choose("With whom?", "In the city's cloud");
+  await o.press("Check what people will read", /This is what people will read[^]*7\sdays[^]*Clear Systems Ltd[^]*Assess the impact/);
+  await sign(o);
+  await o.look();
+  // Half a second for a letter, 200 words a minute for every word of every page, and three seconds for each step.
+  const minutes = (o.did.letters / 2 + (o.did.typed + o.did.chosen + o.did.pressed) * 3) / 60 + o.did.words / 200;
+  t.diagnostic(`${JSON.stringify(o.did)}: about ${minutes.toFixed(1)} minutes by that model`);
+  assert.ok(o.did.typed <= 25, `${o.did.typed} typed values, want at most 25`);
+});
+
+test("a longer retention shows what it weakens", async (t) => {
+  const [o] = await sit(t, "change");
+  await o.press(/Change\s*: Station Square cameras$/, /What do you want to change/);
+  await o.press(/Change\s*: How long/, /What do the cameras see/);
+  await o.type("For how long?", "twee");
+  await o.press("Continue", /1 answer needs another look/);
+  await o.type("For how long?", "28");
+  await o.press("Continue", /Weakens[^]*28\sdays instead of 7/);
+  await o.type("What is your reason?", "One in four reports reaches us in the second week.");
+  await o.press("Check what people will read", /You weaken 1 promise/);
+  await o.type("Passphrase", "wrong");
+  await o.press("Sign and publish", /does not open your key/);
+  await sign(o);
+});
+
+test("the assessment that is owed", async (t) => {
+  const [o] = await sit(t, "assessment");
+  await o.press(/Start\s*: Assess the impact/, /Why is it needed/);
+  await o.type("Which problem", "Thefts at the station doubled in a year.");
+  await o.type("What else did you try", "Better light did not help.");
+  await o.press("Continue", /Who was heard/);
+  await o.choose("Whom", "Residents");
+  await o.type("What did they say", "They asked for a way without cameras.");
+  await o.press("Continue", /What must be true/);
+  for (const criterion of ["It solves", "No way", "People are told"]) await o.choose(criterion, "Met");
+  await o.press("Continue", /What could go wrong/);
+  await o.choose("are used", "Staff look up somebody they know");
+  for (const stage of ["collected", "sent", "stored", "shared", "erased"]) await o.choose(stage, "None of these");
+  await o.press("Continue", /How often/);
+  await o.choose("How often", "Every year");
+  await o.choose("How bad", "It frightens or shames them");
+  await o.type("What do you do", "Two people log in together.");
+  await o.choose("What is left", "A small risk");
+  await o.press("Continue", /Who decides/);
+  await o.choose("advise", "Go ahead");
+  await o.type("Which office or company", "The privacy office");
+  await o.choose("Who is that", "Another office");
+  await o.press("Continue", /What will people be told/);
+  await o.press("Check what people will read", /Thefts at the station[^]*Two people log in together/);
+  await sign(o);
+  await o.press("My desk", /Nothing is late/);
+});
+
+test("a spreadsheet is completed in a table", async (t) => {
+  const [o, page] = await sit(t, "table");
+  await o.press("Bring a file", /Bring what you have/);
+  const rows = "Naam;Doel;Sinds\nBridge control;Opens the bridge.;2021\nBin routes;Plans the rounds of the bin lorries.;March 2019\n";
+  await page.getByLabel("Choose a file").setInputFiles({ name: "ours.csv", mimeType: "text/csv", buffer: Buffer.from(rows) });
+  await o.press("Continue", /columns of these 2 rows/);
+  for (const [label, value] of [["What kind of system", "algorithm"], ["Naam", "name"], ["Doel", "summary"], ["Sinds", "start"]]) {
+    await page.getByLabel(label).selectOption(value);
+  }
+  await o.press("Continue", /0 of 2 drafts are complete/);
+  await o.look();
+});
+
+test("the other pages, also from right to left", async (t) => {
+  const [o, page] = await sit(t, "other");
+  for (const path of ["records", "complaints", "new/service", "new/none", "new/promise", "new/incident", "drafts/change-dep-1/ask/details-1", "nowhere",
+    "language/ar", "drafts/change-dep-1", "drafts/change-dep-1/ask/sees"]) {
+    await page.goto(input.desk + path);
+    await o.look();
+  }
+  assert.equal(await page.getAttribute("html", "dir"), "rtl");
+  await page.goto(input.desk + "language/en");
+});
+
+test("another page on this machine can't use the desk", async (t) => {
+  const page = await open(t);
+  await page.goto(input.node + "/healthz");
+  const answered = page.waitForResponse((r) => r.request().method() === "POST");
+  await page.evaluate((action) => {
+    const form = Object.assign(document.createElement("form"), { method: "post", action });
+    document.body.append(form);
+    form.submit();
+  }, input.desk + "drafts/ours/discard");
+  assert.equal((await answered).status(), 403);
+});

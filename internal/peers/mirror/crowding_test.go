@@ -134,5 +134,7 @@ func TestHangingRequestKeepsNoPollSmall(t *testing.T) {
 		t.Errorf("while a request hangs, a poll signs size %d, want 20: %v", w.cosigned(), err)
 	}
 	hangUp()
-	_ = <-ended // It was cancelled.
+	if err := <-ended; err != nil {
+		t.Log("the request that hung:", err)
+	}
 }

@@ -248,7 +248,9 @@ func TestDeskWritesWhileTheNodeIsAway(t *testing.T) {
 	o := startDesk(t, false)
 	b := o.promise()
 	o.cut.Store(true)
-	b.press("Sign and publish").shows("does not answer")
+	if strings.Contains(b.press("Sign and publish").shows("does not answer").text(), "has changed") {
+		t.Error("the desk blames a change of the draft")
+	}
 	o.tab().press("Cameras").fill("What do people call it?", "Written offline").press("Save and leave").shows("Written offline")
 	o.cut.Store(false)
 	b.visit(b.url.String()).press("Sign and publish").shows("It is public")

@@ -71,13 +71,13 @@ func (b *Book) Foresee(ctx context.Context, s *index.Scratch, city string) (out 
 	return out, err
 }
 
-// Open returns a Scratch for Foresee in which a city has long been a member.
-func (b *Book) Open(ctx context.Context, day, city string) (*index.Scratch, error) {
+// Open returns a Scratch for Foresee in which a city has been a member since a day.
+func (b *Book) Open(ctx context.Context, day, city, since string) (*index.Scratch, error) {
 	s, err := index.OpenScratch(ctx, day)
 	if err != nil {
 		return nil, err
 	}
-	if err = cmp.Or(s.Admit(ctx, city, "CITY", caseAdmitted), b.define(ctx, s.Session)); err != nil {
+	if err = cmp.Or(s.Admit(ctx, city, "CITY", since), b.define(ctx, s.Session)); err != nil {
 		s.Close()
 		return nil, err
 	}

@@ -159,12 +159,12 @@ func TestATableIsCompletedColumnByColumn(t *testing.T) {
 		t.Errorf("a date from Excel is read as %q", got)
 	}
 	o := &officer{T: t, Batch: table[0]}
-	for round := 0; len(table.Columns()) > 0 && round < 5; round++ {
+	for round := 0; len(table.Columns()) > 0 && round < 8; round++ {
 		for _, column := range table.Columns() {
 			for i, q := range column.Rows {
 				o.Batch = table[i]
-				if q.id == "personal" || q.id == "can" {
-					q.Options = q.Options[len(q.Options)-1:] // nobody's data, and no listed capability
+				if q.id == "can" || q.id == "impact" || q.id == "personal" && i == 1 {
+					q.Options = q.Options[len(q.Options)-1:] // no listed capability, no high impact, and nobody's data
 				}
 				if wrong := o.Take(q, o.invent(q)); wrong != nil {
 					t.Fatalf("%s: %s", q.Name, wrong)
@@ -173,8 +173,8 @@ func TestATableIsCompletedColumnByColumn(t *testing.T) {
 		}
 	}
 	for _, row := range table {
-		if !row.IsAnswered() {
-			t.Errorf("questions are open in\n%s", row.Format())
+		if !row.IsAnswered() || len(row.Lacks()) > 0 {
+			t.Errorf("no column asks for %v in\n%s", row.Lacks(), row.Format())
 		}
 	}
 }

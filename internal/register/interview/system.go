@@ -241,9 +241,11 @@ func (b *Batch) dataFacts() []*Question {
 		}
 	}
 	basis := b.ask("law.basis", law+".term", in("DPV_LEGAL_BASIS", "OfficialAuthorityOfController LegalObligation PublicInterest Consent")...)
+	citation := b.ask("law.citation", law+".citation")
+	citation.Optional = !b.anyTerm(law+".term", vocabulary.CitationLegalBasis)
 	consent := b.ask("law.withdrawal", law+".withdrawal").optional()
 	return []*Question{
-		when(b.isPersonal(), b.group("law", basis, b.ask("law.citation", law+".citation").optional(), consent)),
+		when(b.isPersonal(), b.group("law", basis, citation, consent)),
 		b.group("stored", b.ask("stored.where", store+".where"), b.ask("stored.country", store+".country").suggest(b.city.Workspace.Country)),
 		when(b.isPersonal(), b.choose("rights", "data_use.rights", rights...).many()),
 		when(b.isPersonal() && b.Drafts[0].Body.GetDataUse() != nil, b.ask("office.contact", "data_use.rights[0].contact")),

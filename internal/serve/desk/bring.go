@@ -83,7 +83,7 @@ func (v *visit) take(p bringPage) error {
 	}
 	rows, err := importer.ReadSheet(content)
 	if err != nil {
-		return err
+		return fmt.Errorf("if it is no spreadsheet, open %q below\n%w", v.Text("desk.bring.register"), err)
 	}
 	v.desk.sheet = &sheet{base, rows}
 	return v.askColumns(http.StatusOK)

@@ -138,7 +138,9 @@ func (v *visit) check() error {
 		p.Signing = v.signing(f.seal())
 	}
 	if v.posted() {
-		if status = http.StatusConflict; p.Signing == nil || v.r.PostFormValue("seal") != p.Signing.Seal {
+		if status = http.StatusConflict; v.Offline() != nil {
+			v.Trouble = &trouble{Text: v.Say("desk.error.offline")}
+		} else if p.Signing == nil || v.r.PostFormValue("seal") != p.Signing.Seal {
 			v.Trouble = &trouble{Text: v.Say("desk.error.changed")}
 		} else if v.publish(name, f.content, f.Batch.City(), p.Signing) || v.desk.exists(name+extPending) {
 			return v.goTo(f.Link("/check"))

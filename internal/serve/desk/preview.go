@@ -32,7 +32,11 @@ func (p *checkPage) foresee(ctx context.Context) error {
 	}
 	city, book := p.city(whileWriting), p.desk.book
 	id, today := city.Workspace.City, city.Now.UTC().Format(time.DateOnly)
-	s, err := book.Open(ctx, today, id)
+	since := today // A new member has time to declare what it had before. Its first record tells about when it joined.
+	for _, r := range city.Records {
+		since = min(since, r.Statement.DeclaredAt.UTC().Format(time.DateOnly))
+	}
+	s, err := book.Open(ctx, today, id, since)
 	if err != nil {
 		return err
 	}

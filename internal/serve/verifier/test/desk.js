@@ -173,8 +173,8 @@ test("a spreadsheet is completed in a table", async (t) => {
 
 test("the other pages, also from right to left", async (t) => {
   const [o, page] = await sit(t, "other");
-  for (const path of ["records", "complaints", "new/service", "new/none", "new/promise", "new/incident", "drafts/change-dep-1/ask/details-1", "nowhere",
-    "language/ar", "drafts/change-dep-1", "drafts/change-dep-1/ask/sees"]) {
+  for (const path of ["records", "complaints", "new/service", "new/none", "new/promise", "new/incident", "drafts/change-dep-1-2/ask/details-1", "nowhere",
+    "language/ar", "change/dep/1", "drafts/change-dep-1-2/ask/sees"]) {
     await page.goto(input.desk + path);
     await o.look();
   }

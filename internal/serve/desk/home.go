@@ -80,7 +80,7 @@ func (v *visit) home() error {
 
 // duties returns the city's marks by their dates.
 func (v *visit) duties() ([]rulebook.Mark, error) {
-	const patience = 20 * time.Second // The index keeps what it has read, so the next visit gets further.
+	const patience = 45 * time.Second // The index keeps what it has read, so the next visit gets further.
 	ctx, cancel := context.WithTimeout(v.r.Context(), patience)
 	defer cancel()
 	marks, book, err := v.desk.opts.Office.Duties(ctx, v.CityID())

@@ -239,7 +239,7 @@ func warnLiveDataUses(ctx context.Context, a *app.App, p *publisher, jobs []*job
 		}
 	}
 	for _, d := range withdrawn {
-		for _, use := range slices.Concat(d.Body.GetDeployment().GetDataUses(), d.Body.GetService().GetDataUses()) {
+		for _, use := range declaration.DataUses(d.Body) {
 			if slices.ContainsFunc(withdrawn, func(other *draft.Draft) bool { return other.Subject.String() == use }) {
 				continue
 			}

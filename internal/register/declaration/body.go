@@ -111,3 +111,8 @@ func (s *Statement) ReadBody(raw []byte) (*declarationv1.Body, Unexplained, erro
 	}
 	return body, slices.Concat(s.Unexplained, skipped), nil
 }
+
+// DataUses returns the data uses that a deployment or a service names.
+func DataUses(body *declarationv1.Body) []string {
+	return slices.Concat(body.GetDeployment().GetDataUses(), body.GetService().GetDataUses())
+}

@@ -136,11 +136,6 @@ func unfit(d *draft.Draft) string {
 // City returns the records that the batch was opened with.
 func (b *Batch) City() *City { return b.city }
 
-// DataUses returns those that a system or a service names.
-func DataUses(body *declarationv1.Body) []string {
-	return slices.Concat(body.GetDeployment().GetDataUses(), body.GetService().GetDataUses())
-}
-
 // beginWith puts a published record first, and adds the data uses that it names.
 func (b *Batch) beginWith(subject string) error {
 	main := b.change(subject)
@@ -148,7 +143,7 @@ func (b *Batch) beginWith(subject string) error {
 		return fmt.Errorf("%w: %s", ErrUnknownRecord, subject)
 	}
 	first := []*draft.Draft{main}
-	for _, use := range DataUses(main.Body) {
+	for _, use := range declaration.DataUses(main.Body) {
 		if d := b.change(use); d != nil {
 			first = append(first, d)
 		}
@@ -196,7 +191,7 @@ func (b *Batch) Withdraw() {
 // SharedWith returns the other published systems and services that name a data use.
 func (b *Batch) SharedWith(use string) (out []*Record) {
 	for i, r := range b.city.Records {
-		if r.Stands() && r.Statement.Subject.String() != b.Drafts[0].Target && slices.Contains(DataUses(r.Body), use) {
+		if r.Stands() && r.Statement.Subject.String() != b.Drafts[0].Target && slices.Contains(declaration.DataUses(r.Body), use) {
 			out = append(out, &b.city.Records[i])
 		}
 	}

@@ -138,11 +138,11 @@ func (f *file) contents() (out []content) {
 func (p *checkPage) addPreviews(ctx context.Context, view *index.View, drafts []*draft.Draft) error {
 	var subjects, told []string
 	if main := p.Batch.Drafts[0]; p.Batch.Changes() && !slices.Contains(p.Batch.Signed(), main) && !p.Batch.Withdraws() {
-		subjects, told = []string{main.Target}, interview.DataUses(main.Body)
+		subjects, told = []string{main.Target}, declaration.DataUses(main.Body)
 	}
 	for _, d := range drafts {
 		if d.Operation != declaration.Withdraw && !slices.Contains(told, d.Subject.String()) {
-			subjects, told = append(subjects, d.Subject.String()), append(told, interview.DataUses(d.Body)...)
+			subjects, told = append(subjects, d.Subject.String()), append(told, declaration.DataUses(d.Body)...)
 		}
 	}
 	if p.IsTable() {

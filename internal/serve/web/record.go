@@ -126,7 +126,7 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 	p.Sources = slices.Concat(p.Sources, p.uses, gone)
 	if r == newest && p.asksQuestions() {
 		p.Sources = append(p.Sources, assessments...)
-		if len(gone) > 0 || slices.ContainsFunc(p.uses, func(use *index.Record) bool { return use.Body == nil }) {
+		if p.lacksUse(gone) {
 			p.Caveats = append(p.Caveats, caveat{Text: v.Say("pages.record.use_gone")})
 		}
 		v.addAnswers(p, assessments)
@@ -155,7 +155,7 @@ func (v *visit) addLaterWeakenings(ctx context.Context, p *recordPage, linked []
 // The proof line refuses a page that leaves one out.
 func (v *visit) otherUses(ctx context.Context, r *index.Record, known []*index.Record) ([]*index.Record, error) {
 	var out []*index.Record
-	for _, subject := range first(slices.Concat(r.Body.GetDeployment().GetDataUses(), r.Body.GetService().GetDataUses()), maxRelated) {
+	for _, subject := range first(declaration.DataUses(r.Body), maxRelated) {
 		if slices.ContainsFunc(known, func(k *index.Record) bool { return k.Subject.String() == subject }) {
 			continue
 		}
@@ -341,4 +341,9 @@ func (v *visit) rights(s *summary) (refusal []words.Phrase, rights []field) {
 		rights = addValue(rights, v.Text("pages.contact"), link{words.Own(c, ""), contactAddress(c)})
 	}
 	return said.Details, rights
+}
+
+// lacksUse reports whether a data use of the record is gone or can't be read.
+func (s *summary) lacksUse(gone []*index.Record) bool {
+	return len(gone) > 0 || slices.ContainsFunc(s.uses, func(use *index.Record) bool { return use.Body == nil })
 }

@@ -53,7 +53,7 @@ func (v *visit) whyNoSign(s *summary, gone []*index.Record) words.Phrase {
 		return v.Sentence(v.absence(s.Record))
 	case d == nil || d.GetStatus() == declarationv1.Status_STATUS_RETIRED:
 		return v.Say("sign.no_system")
-	case len(gone) > 0 || slices.ContainsFunc(s.uses, func(use *index.Record) bool { return use.Body == nil }):
+	case s.lacksUse(gone):
 		return v.Say("pages.record.use_gone")
 	}
 	return nil

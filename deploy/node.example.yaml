@@ -40,6 +40,10 @@ members:
     # follows the registry, has its log signed by the witnesses, and is one of them
     # where the file says so. It finds later versions itself. Empty: no alliance.
     root: ""
+    # The secretariat's address, for a city that asks to join (joining.md). The node
+    # fetches root.json there if the file is missing, and signs the city's request
+    # for the officer who has its invitation. Empty: it does neither.
+    join: ""
     # Key files, mode 0600. Encrypted ones need passphrase_file, a file that only
     # the node can read (for example a systemd credential).
     keys:

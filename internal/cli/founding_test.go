@@ -58,7 +58,7 @@ func TestFoundingOfAnAlliance(t *testing.T) {
 	run(t, append(init, requests...)...).exit(t, 2, "root.json exists already")
 	run(t, "alliance", "sign", "root.json", "--key", "keys/root-1.key", "--key", "keys/root-2.key").exit(t, 0, "2 of its root keys; 3 must", "alliance sign root.json")
 	run(t, "alliance", "sign", "root.json", "--key", "keys/secretariat-1.key").exit(t, 1, "no root key")
-	run(t, "alliance", "sign", "root.json", "--key", "keys/root-5.key").exit(t, 0, "alliance admit *.join.json --root root.json")
+	run(t, "alliance", "sign", "root.json", "--key", "keys/root-5.key").exit(t, 0, "--root root.json --key SECRETARIAT.key")
 
 	registry := &roster.Roster{}
 	enter := func(file []byte) {

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"context"
 	"crypto/ed25519"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
@@ -30,6 +32,10 @@ type InitOptions struct {
 	Publishers []ed25519.PublicKey
 	// Alliance says that the node is for a member of an alliance: it starts once root.json lies beside its configuration.
 	Alliance bool
+	// Join is the address of the secretariat's node, if the city asks to join there. It implies Alliance.
+	Join string
+	// PublicGRPC sets grpc.public.
+	PublicGRPC string
 	// Registry says that it keeps the alliance's registry too.
 	Registry bool
 	// AllowPrivate sets peers.allow_private. A URL on this machine implies it.
@@ -44,11 +50,13 @@ type Initialised struct {
 	VKeys  []string
 	// Registry is the origin of the registry that the node keeps; empty: none.
 	Registry string
+	// Root is the root.json that was fetched from InitOptions.Join; nil if the alliance is not founded yet.
+	Root *root.Root
 }
 
 // Init makes a node's folder: log keys, state, trust.json and a configuration. It never
 // overwrites: a log's key or name that is replaced is another log.
-func Init(opts InitOptions) (*Initialised, error) {
+func Init(ctx context.Context, opts InitOptions) (*Initialised, error) {
 	m := config.Member{City: opts.City, URL: opts.URL, LogName: opts.LogName}
 	origin, err := m.Origin()
 	if err != nil {
@@ -67,8 +75,18 @@ func Init(opts InitOptions) (*Initialised, error) {
 	if _, err = os.Lstat(out.Config); !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("%s exists already: choose another folder; nothing was changed", out.Config)
 	}
+	if opts.Join != "" && !opts.Registry {
+		if out.Root, err = fetchRoot(ctx, cfg.Peers, opts.Join); err != nil && !errors.Is(err, errNotFounded) {
+			return nil, err
+		}
+	}
 	if err = os.MkdirAll(filepath.Join(opts.Dir, "keys"), 0o700); err != nil {
 		return nil, fmt.Errorf("making the node's folder: %w", err)
+	}
+	if out.Root != nil {
+		if err := writeRoot(cfg.Members[0].Root, out.Root); err != nil {
+			return nil, err
+		}
 	}
 	if out.VKeys, err = makeLogKeys(origin, filepath.Join(opts.Dir, "keys")); err != nil {
 		return nil, err
@@ -192,8 +210,11 @@ members:
 	if opts.LogName != "" {
 		text += "    log_name: " + opts.LogName + "\n"
 	}
-	if opts.Alliance || opts.Registry {
+	if opts.Alliance || opts.Registry || opts.Join != "" {
 		text += "    root: root.json\n"
+	}
+	if opts.Join != "" {
+		text += fmt.Sprintf("    join: %q\n", opts.Join)
 	}
 	if opts.Registry {
 		text += fmt.Sprintf(`  - city: %s
@@ -205,8 +226,14 @@ members:
 	if opts.HTTP != "" {
 		text += "http:\n  listen: " + opts.HTTP + "\n"
 	}
+	if opts.GRPC != "" || opts.PublicGRPC != "" {
+		text += "grpc:\n"
+	}
 	if opts.GRPC != "" {
-		text += "grpc:\n  listen: " + opts.GRPC + "\n"
+		text += "  listen: " + opts.GRPC + "\n"
+	}
+	if opts.PublicGRPC != "" {
+		text += "  public: " + opts.PublicGRPC + "\n"
 	}
 	return text
 }

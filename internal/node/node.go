@@ -45,12 +45,14 @@ const stopTimeout = 15 * time.Second
 // Run opens the members, serves them until ctx ends, and closes them. It returns
 // nil after an orderly end.
 func Run(ctx context.Context, cfg *config.Config, opts Options) (err error) {
-	members, err := openMembers(ctx, cfg, opts.Logger)
-	if err != nil {
+	n := &node{cfg: cfg, opts: opts, metrics: telemetry.New(opts.Version), gate: priority.New()}
+	if err := n.awaitRoot(ctx); err != nil || ctx.Err() != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, closeMembers(members)) }()
-	n := &node{cfg: cfg, opts: opts, members: members, metrics: telemetry.New(opts.Version), gate: priority.New()}
+	if n.members, err = openMembers(ctx, cfg, opts.Logger); err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, closeMembers(n.members)) }()
 	n.indexers = n.openIndexes()
 	n.watch()
 	defer func() {

@@ -41,7 +41,9 @@ func checkMember(m config.Member) error {
 	if _, err = openTrust(m.Trust, origin, vkeys...); err != nil || m.Root == "" {
 		return err
 	}
-	_, err = readRoot(m.Root)
+	if _, err = readRoot(m.Root); m.Join != "" && errors.Is(err, fs.ErrNotExist) {
+		err = nil // The node waits for it.
+	}
 	errs := []error{err}
 	for _, k := range []struct {
 		role signingkey.Role
@@ -101,6 +103,11 @@ type KeyInfo struct {
 	IfLost string `json:"if_lost"`
 }
 
+func keyInfo(role signingkey.Role, file, vkey string) KeyInfo {
+	use, ifLost := role.Purpose()
+	return KeyInfo{file, vkey, use, ifLost}
+}
+
 // Keys lists the keys of a member, what each is for, and what to do when it is
 // lost or stolen.
 func Keys(m config.Member) ([]KeyInfo, error) {
@@ -108,13 +115,7 @@ func Keys(m config.Member) ([]KeyInfo, error) {
 	if err != nil {
 		return nil, err
 	}
-	vkeys := all[0]
-	const ifLost = "Lost: put it back from its safe copy; without one a lone log ends, and in an alliance it gets new keys (deploy/running.md has the steps). " +
-		"Stolen: stop the node and tell everybody who reads this log; a thief can sign a second history, and whoever sees both can prove it. In an alliance replace both at once: cityproof member change --new."
-	keys := []KeyInfo{
-		{m.Keys.LogEd25519, vkeys[0], "signs every checkpoint (Ed25519: any C2SP tool checks it)", ifLost},
-		{m.Keys.LogMLDSA44, vkeys[1], "signs every checkpoint again (ML-DSA-44: holds when quantum computers break the other)", ifLost},
-	}
+	keys := []KeyInfo{keyInfo(signingkey.Log, m.Keys.LogEd25519, all[0][0]), keyInfo(signingkey.Log, m.Keys.LogMLDSA44, all[0][1])}
 	witness, err := cosigner(m, signingkey.Witness, m.Keys.Witness)
 	if errors.Is(err, fs.ErrNotExist) {
 		return keys, nil // this city witnesses nobody
@@ -122,28 +123,16 @@ func Keys(m config.Member) ([]KeyInfo, error) {
 	if err != nil {
 		return nil, err
 	}
-	keys = append(keys, KeyInfo{m.Keys.Witness, checkpoint.FormatVKey(witness.Key()), "cosigns checkpoints of other logs: what this node saw of them (C2SP tlog-witness)",
-		"Lost, or state/witness is: make another (cityproof keygen); it counts from the next root.json on that names it. " +
-			"Stolen: the same, at once; a thief can cosign a second history of another log, which then needs fewer accomplices."})
-	return allianceKeys(m, keys)
-}
-
-// allianceKeys appends those of the mirror, node and TLS keys that exist.
-func allianceKeys(m config.Member, keys []KeyInfo) ([]KeyInfo, error) {
-	const rotate = "make another (cityproof keygen FILE --plain --role …) and change the city's entry (cityproof member change --new FILE)."
-	for _, k := range []struct{ file, purpose, lost string }{
-		{m.Keys.Mirror, "cosigns checkpoints of logs that this node holds a full copy of", "Lost: " + rotate + " Stolen: the same, at once; a thief can vouch for copies that nobody has."},
-		{m.Keys.Node, "signs what the node itself states", "Lost or stolen: " + rotate},
-		{m.Keys.TLS, "of the certificate that other members' nodes know this one by", "Lost: " + rotate + " Stolen: the same; a thief can gossip in the city's name and spend its quota, and make nothing true."},
-	} {
-		key, err := signingkey.ReadFile(k.file, passphrase(m.Keys))
+	keys = append(keys, keyInfo(signingkey.Witness, m.Keys.Witness, checkpoint.FormatVKey(witness.Key())))
+	for _, file := range []string{m.Keys.Mirror, m.Keys.Node, m.Keys.TLS} {
+		key, err := signingkey.ReadFile(file, passphrase(m.Keys))
 		if errors.Is(err, fs.ErrNotExist) {
 			continue
 		}
 		if err != nil {
 			return nil, err
 		}
-		keys = append(keys, KeyInfo{k.file, base64.StdEncoding.EncodeToString(key.Public()), k.purpose, k.lost})
+		keys = append(keys, keyInfo(key.Role, file, base64.StdEncoding.EncodeToString(key.Public())))
 	}
 	return keys, nil
 }

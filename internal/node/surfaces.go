@@ -142,7 +142,11 @@ func (n *node) handler(ctx context.Context, conn *grpc.ClientConn, addr net.Addr
 		}
 		if m.cfg.Registry {
 			mux.HandleFunc("POST "+base+"/submit", m.keeper.submit)
+			newRequests(m.cfg, n.cfg.Now, m.keeper.checkRequest, n.opts.Logger).routes(mux, base)
 			continue
+		}
+		if err := routeJoin(mux, n.cfg, m.cfg, m.alliance); err != nil {
+			return nil, err
 		}
 		mux.Handle("GET "+base+"/register.sqlite", crowd.AtMost(4, m.index.Download())) // It would block the gate.
 		rest, err := grpcapi.Gateway(ctx, conn, m.cfg.City)

@@ -167,8 +167,12 @@ func (c *complaints) read(ctx context.Context, after string) (page ticket.TrayPa
 
 // writePrivate sends JSON that no cache may keep.
 func writePrivate(w http.ResponseWriter, v any) {
+	privateHeaders(w)
+	_ = json.NewEncoder(w).Encode(v) // The client is gone.
+}
+
+func privateHeaders(w http.ResponseWriter) {
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Cache-Control", "no-store")
 	w.Header().Set("X-Content-Type-Options", "nosniff")
-	_ = json.NewEncoder(w).Encode(v) // The client is gone.
 }

@@ -74,6 +74,11 @@ func Parse(b []byte) (*Act, error) {
 	return a, nil
 }
 
+// New returns an unsigned act. entry is the member's entry after the act.
+func New(kind Kind, alliance string, entry *registryv1.Member, now time.Time) *registryv1.Act {
+	return &registryv1.Act{Alliance: &alliance, Kind: kind.Enum(), Member: entry, DeclaredAt: new(now.UTC().Format("2006-01-02T15:04:05Z"))}
+}
+
 // Sign builds an act and signs it with each key. It takes 1 to 32 distinct Ed25519 keys.
 func Sign(m *registryv1.Act, signers ...crypto.Signer) (*Act, error) {
 	payload, err := codecs().act.Marshal(m)

@@ -29,7 +29,8 @@ holders, who come from different cities, can together change anything. Each
 signer signs a file on their own machine and passes it to the next.`,
 	}
 	cmd.AddCommand(allianceInitCommand(a), allianceNextRootCommand(a), allianceSignCommand(a), allianceSubmitCommand(a),
-		countersignCommand(a, "admit FILE.join.json…", "Admit cities, with the secretariat's keys", "  cityproof alliance admit nl-kanaalstad.join.json --key secretariat-1.key --key secretariat-2.key", act.Admit),
+		countersignCommand(a, "admit NUMBER|FILE…", "Admit cities, with the secretariat's keys",
+			"  cityproof alliance admit 41827 09356 72240 58113 96204 30771 --key secretariat-1.key\n  cityproof alliance admit nl-kanaalstad.join.json --key secretariat-1.key --key secretariat-2.key", act.Admit),
 		countersignCommand(a, "move FILE", "Approve the move of a city's log, with root keys", "  cityproof alliance move nl-kanaalstad.move.json --key root-1.key", act.Move),
 		decideCommand(a, "remove MEMBER", "End a membership, with root keys", "  cityproof alliance remove ca-riviere --reason \"no city any more\" --key root-1.key", act.Remove),
 		decideCommand(a, "restore MEMBER", "Readmit a member or settle proofs against it, with root keys",
@@ -53,20 +54,16 @@ func countersignCommand(a *app.App, use, short, example string, kind act.Kind) *
 	return cmd
 }
 
-// countersign signs act files of the given kinds and submits those that have enough signatures.
-func countersign(ctx context.Context, a *app.App, s *signing, files []string, kinds ...act.Kind) error {
+// countersign signs acts of the given kinds and submits those that have enough signatures.
+func countersign(ctx context.Context, a *app.App, s *signing, args []string, kinds ...act.Kind) error {
 	if s.reason != "" {
 		return app.Usage(errors.New("the reason is part of the request, which is signed already"), "the city writes the request again, with --reason")
 	}
-	var papers []*actFile
-	for _, file := range files {
-		p, err := readActFile(file, kinds...)
-		if err != nil {
-			return err
-		}
-		papers = append(papers, p)
-	}
 	in, err := a.ReadRegistry(ctx, s.root)
+	if err != nil {
+		return err
+	}
+	papers, err := readActs(ctx, a, in, in.Newest.Terms.Registry.URL, args, kinds...)
 	if err != nil {
 		return err
 	}

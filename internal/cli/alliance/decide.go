@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	"google.golang.org/protobuf/proto"
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
@@ -90,20 +89,19 @@ func openKeys(a *app.App, files []string, passphraseFile string) (out []*signing
 }
 
 // confirmSigners asks for confirmation if there is a terminal, then opens the signing keys.
-func confirmSigners(a *app.App, s *signing) (out []crypto.Signer, err error) {
+func confirmSigners(a *app.App, s *signing) ([]crypto.Signer, error) {
 	if err := a.Confirm(s.yes || !a.Terminal, "Sign this?", "", "nothing was signed"); err != nil {
 		return nil, err
 	}
 	keys, err := openKeys(a, s.keys, s.passphraseFile)
-	for _, k := range keys {
-		out = append(out, k.Signer())
-	}
-	return out, err
+	return signersOf(keys), err
 }
 
-// actFile is an act that passes from signer to signer as a file.
+// actFile is an act that passes from signer to signer, as a file or through the registry's node.
 type actFile struct {
 	file   string
+	number act.Number // set if the act came from the registry's node
+	post   bool       // leave a new act there, as well as in the file
 	what   *registryv1.Act
 	signed *act.Act        // nil before the first signature
 	new    []crypto.Signer // keys that the act adds, which must also sign
@@ -142,14 +140,9 @@ func (p *actFile) sign(signers []crypto.Signer) (err error) {
 	return nil
 }
 
-// newAct returns an unsigned act. entry is the member's entry after the act.
-func newAct(a *app.App, kind act.Kind, alliance string, entry *registryv1.Member) *registryv1.Act {
-	return &registryv1.Act{Alliance: &alliance, Kind: kind.Enum(), Member: entry, DeclaredAt: proto.String(a.Now().UTC().Format("2006-01-02T15:04:05Z"))}
-}
-
-// actOn is like newAct for an existing member.
+// actOn returns an unsigned act about a member.
 func actOn(a *app.App, in *app.Registry, m *roster.Member, kind act.Kind, entry *registryv1.Member, reason string) *registryv1.Act {
-	what := newAct(a, kind, in.Root().Terms.Alliance, entry)
+	what := act.New(kind, in.Root().Terms.Alliance, entry, a.Now())
 	if what.Previous = m.LastAct[:]; reason != "" {
 		what.Reason = &reason
 	}
@@ -187,10 +180,10 @@ func decide(ctx context.Context, a *app.App, s *signing, in *app.Registry, paper
 		case errors.Is(err, declaration.ErrUnknownKey):
 			return app.Refused(err, "nothing was signed: one of these keys may not sign this")
 		case errors.Is(err, roster.ErrTooFew), errors.Is(err, act.ErrNotSigned):
-			if err := passOn(a, p, err); err != nil {
+			if err := passOn(ctx, a, in, p, err); err != nil {
 				return err
 			}
-			if m := in.Member(p.what.GetMember().GetId()); p.signed.Kind() == act.Change && m != nil && len(m.Officers()) < 2 {
+			if m := in.Member(p.what.GetMember().GetId()); p.signed.Kind() == act.Change && m != nil && len(m.Officers()) < 2 && p.number == "" {
 				a.Say("If %s has no other key left, holders of the root keys sign in its place:\n  cityproof alliance sign %s --key ROOT.key", m.ID(), p.file)
 			}
 			continue
@@ -224,13 +217,26 @@ func submit(ctx context.Context, a *app.App, v *root.Root, file []byte) (*client
 	return client.Submit(ctx, registry, file)
 }
 
-// passOn writes an act for its next signer.
-func passOn(a *app.App, p *actFile, missing error) error {
+// passOn leaves an act for its next signer.
+func passOn(ctx context.Context, a *app.App, in *app.Registry, p *actFile, missing error) error {
 	why, _, _ := strings.Cut(missing.Error(), "\n")
-	a.Say("Signed %s. It has no effect yet: %s.", p.file, term.Line(why))
 	next := map[act.Kind]string{
 		act.Admit: "cityproof alliance admit %s --key SECRETARIAT.key", act.Change: "cityproof key approve %s", act.Leave: "cityproof key approve %s",
 	}[p.signed.Kind()]
+	if next != "" && (p.post || p.number != "") {
+		number := cmp.Or(p.number, p.signed.Number(in.Newest.ID))
+		err := putRequest(ctx, a, in.Newest.Terms.Registry.URL, number, p.signed)
+		if err == nil {
+			a.Say("Signed. It has no effect yet: %s.\nTell the next signer this number, by telephone or in person:\n  "+next, term.Line(why), number)
+			if !p.post {
+				return nil
+			}
+			a.Say("The file %s can stand in for the number.", p.file)
+			return app.WriteFile(p.file, p.signed.Format())
+		}
+		a.Note("%s", a.Fit("warning: the request must travel as a file: "+term.Line(err.Error())))
+	}
+	a.Say("Signed %s. It has no effect yet: %s.", p.file, term.Line(why))
 	a.Say("Hand it to the next signer:\n  "+cmp.Or(next, "cityproof alliance sign %s --key ROOT.key"), p.file)
 	if next == "" {
 		a.Say("When enough have signed:\n  cityproof alliance submit %s", p.file)
@@ -274,7 +280,9 @@ func sayAct(a *app.App, p *actFile, known *roster.Member) error {
 		rows = append(rows, []string{"  reason", term.Line(why)})
 	}
 	term.Table(a.Out, rows, a.Width())
-	if p.signed != nil && newKeys {
+	if p.number != "" {
+		a.Say("The number matches. Sign only if you know who read it to you: call them back.")
+	} else if p.signed != nil && newKeys {
 		a.Say("Ask the city, by telephone or face to face, whether the new keys are theirs.")
 	}
 	return nil

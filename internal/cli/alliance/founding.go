@@ -26,6 +26,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/joining"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -52,38 +53,46 @@ func allianceInitCommand(a *app.App) *cobra.Command {
 	var v version
 	var name, keyDir string
 	cmd := &cobra.Command{
-		Use:   "init --config SECRETARIAT/node.yaml --name NAME FOUNDER.join.json…",
+		Use:   "init --config SECRETARIAT/node.yaml --name NAME NUMBER|FILE…",
 		Short: "Found an alliance: write its first root.json",
 		Long: `Writes the first root.json of an alliance, for the holders of the root keys to
 sign. The founders are its witnesses: 4 to 14 cities, each with a node of its
 own.
 
- 1. Each founder:     cityproof-node init --alliance …  (secretariat: --registry)
-                      cityproof join-request …
+ 1. Each founder:     cityproof-node init --join …  (secretariat: and --registry)
+                      cityproof join-request …, and reads you its number
  2. Five people of different cities make a root key each, on machines that are
     never on a network, and three of the secretariat a key as well:
                       cityproof keygen FILE --role root  (or secretariat)
- 3. The secretariat:  cityproof alliance init …  with all the public keys
+ 3. The secretariat:  cityproof alliance init …  with the numbers and public keys
  4. Three holders:    cityproof alliance sign root.json --key ROOT.key
- 5. Each founder puts root.json beside its node.yaml, and starts the node.
- 6. The secretariat:  cityproof alliance admit *.join.json --root root.json …
+ 5. The secretariat puts root.json beside its node.yaml. The other nodes fetch it.
+ 6. The secretariat:  cityproof alliance admit NUMBER… --root root.json …
  7. Everybody publishes the file's fingerprint. Outsiders compare it:
                       cityproof use HOST
 
 --make-keys makes the keys of step 2 in a folder: for a trial, or to be handed
-out.`,
+out. A founder may also send its request as a file, and get root.json by hand.`,
 		Example: `  cityproof alliance init --config secretariat/node.yaml --name "Harbour alliance" --make-keys keys *.join.json`,
 		Args:    cobra.MinimumNArgs(1),
-		RunE: func(_ *cobra.Command, files []string) error {
-			if len(files) < root.MinWitnesses {
-				return app.Refused(fmt.Errorf("an alliance needs at least %d founders, not %d", root.MinWitnesses, len(files)), "the secretariat can be one of them, with its own request to join")
+		RunE: func(cmd *cobra.Command, args []string) error {
+			registry, err := registryOf(v.registry)
+			if err != nil {
+				return err
+			}
+			requests, err := readActs(cmd.Context(), a, nil, registry.URL, args, act.Admit)
+			if err != nil {
+				return err
+			}
+			if len(requests) < root.MinWitnesses {
+				return app.Refused(fmt.Errorf("an alliance needs at least %d founders, not %d", root.MinWitnesses, len(requests)), "the secretariat can be one of them, with its own request to join")
 			}
 			if keyDir != "" {
 				if err := makeKeys(a, &v, keyDir); err != nil {
 					return err
 				}
 			}
-			return foundAlliance(a, &v, name, files)
+			return foundAlliance(a, &v, name, registry, requests)
 		},
 	}
 	v.flags(cmd)
@@ -107,7 +116,11 @@ func makeKeys(a *app.App, v *version, dir string) error {
 		into *[]string
 	}{{"root", 5, signingkey.Root, &v.roots}, {"secretariat", 3, signingkey.Secretariat, &v.secretariat}} {
 		for i := range k.n {
-			key, err := readOrMakeKey(a, filepath.Join(dir, fmt.Sprintf("%s-%d.key", k.name, i+1)), k.role, nil, "")
+			file := filepath.Join(dir, fmt.Sprintf("%s-%d.key", k.name, i+1))
+			key, err := a.ReadKey(file, "")
+			if errors.Is(err, fs.ErrNotExist) {
+				key, err = a.MakeKey(file, k.role, app.LabelFrom(file), signingkey.Ed25519, nil)
+			}
 			if err != nil {
 				return err
 			}
@@ -117,24 +130,16 @@ func makeKeys(a *app.App, v *version, dir string) error {
 	return nil
 }
 
-func foundAlliance(a *app.App, v *version, name string, files []string) error {
-	registry, err := registryOf(v.registry)
-	if err != nil {
-		return err
-	}
+func foundAlliance(a *app.App, v *version, name string, registry root.Registry, requests []*actFile) (err error) {
 	var founders []root.Party
-	for _, file := range files {
-		p, err := readActFile(file, act.Admit)
-		if err != nil {
-			return err
-		}
+	for _, p := range requests {
 		if got := p.what.GetAlliance(); got != registry.Origin {
 			err = fmt.Errorf("it asks to join %s, and this alliance is %s", term.Line(got), registry.Origin)
 		} else {
 			err = p.signed.VerifyPossession(nil)
 		}
 		if err != nil {
-			return app.Refused(fmt.Errorf("%s: %w", file, err), "the city runs cityproof join-request --alliance "+registry.Origin+" again")
+			return app.Refused(fmt.Errorf("%s: %w", p.signed.Member.ID(), err), "the city runs cityproof join-request --alliance "+registry.Origin+" again")
 		}
 		if e := p.signed.Member.Entry; e.GetId() == registry.Operator {
 			registry.URL = registryURL(e)
@@ -167,7 +172,7 @@ func registryOf(file string) (out root.Registry, err error) {
 		if err != nil {
 			return out, err
 		}
-		vkey, err := vkeyOf(out.Origin, logType(key), key)
+		vkey, err := joining.LogVKey(out.Origin, key)
 		if err != nil {
 			return out, err
 		}
@@ -389,6 +394,6 @@ func saySigned(a *app.App, file string, v, prev *root.Root) {
 		if client.QuorumIsPrivate(v) {
 			a.Say("%s", term.Hang("", app.PrivateHint, a.Width()))
 		}
-		a.Say("Put it beside each founder's node.yaml, and start the nodes. Then:\n  cityproof alliance admit *.join.json --root %s --key SECRETARIAT.key", file)
+		a.Say("Put it beside the secretariat's node.yaml. Nodes that were made with --join fetch\nit there; the others need a copy. When all of them run:\n  cityproof alliance admit NUMBER|FILE… --root %s --key SECRETARIAT.key", file)
 	}
 }

@@ -2,7 +2,10 @@ package alliance
 
 import (
 	"cmp"
+	"context"
 	"errors"
+	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -12,54 +15,199 @@ import (
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/joining"
 )
 
-// joining holds the flags of join-request.
-type joining struct {
+// joinFlags holds the flags of join-request.
+type joinFlags struct {
 	config, city, alliance, name, passphraseFile, out string
 	keys, set                                         []string
-	plain                                             bool
+	plain, yes                                        bool
 }
 
 func joinRequestCommand(a *app.App) *cobra.Command {
-	var j joining
+	var j joinFlags
 	cmd := &cobra.Command{
-		Use:   "join-request --config node.yaml --alliance ORIGIN --name NAME",
-		Short: "Write your city's signed request to join an alliance",
-		Long: `Writes CITY.join.json: your city's entry in the alliance, signed by every key in
-it, so that nobody can enter a key that they don't hold. Run it where the node's
-configuration and keys lie; the node need not run. Hand the file to the
-secretariat. Nothing in it is secret.
+		Use:   "join-request INVITATION --name NAME",
+		Short: "Ask to join an alliance",
+		Long: `Makes your key and your city's recovery key, asks the secretariat to admit your
+city, and shows a number to read aloud on the telephone. Your node's operator
+has the INVITATION: cityproof-node init --join prints it. cityproof desk does
+the same in a browser.
 
-A city needs two officers' keys and a recovery key. Any two of them can change
-the city's entry, so losing one does no harm. The command creates the key files
-that do not exist; a file with "recovery" in its name becomes the recovery key.
-Give each officer their key, and move the recovery key from this machine to a
-safe place.`,
-		Example: `  cityproof join-request --config node.yaml --alliance secretariat.example/registry/log --name "City of Kanaalstad"`,
-		Args:    cobra.NoArgs,
-		RunE:    func(*cobra.Command, []string) error { return join(a, &j) },
+With --config in place of an invitation, the command reads the node's key files
+and writes CITY.join.json, which you hand to the secretariat. It then needs no
+network, and makes two officers' keys. Nothing in that file is secret.
+
+Any two of a city's keys can change its entry, so give a second officer a key
+soon: cityproof key request. A --key file with "recovery" in its name becomes
+the recovery key. Move that one from this machine to a safe place.`,
+		Example: `  cityproof join-request 'https://kanaalstad.example/#abcd2345efgh6723' --name "City of Kanaalstad"
+  cityproof join-request --config node.yaml --alliance secretariat.example/registry/log --name "City of Kanaalstad"`,
+		Args: cobra.MaximumNArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			switch {
+			case (len(args) == 0) == (j.config == ""):
+				return app.Usage(errors.New("which node?"), "give the invitation from your node's operator, or else --config node.yaml")
+			case j.config != "":
+				return joinByFile(a, &j)
+			}
+			return joinByNumber(cmd.Context(), a, &j, args[0])
+		},
 	}
 	f := cmd.Flags()
 	f.StringVar(&j.config, "config", "", "the node's configuration `file`")
-	f.StringVar(&j.city, "city", "", "which member, where the node has several")
-	f.StringVar(&j.alliance, "alliance", "", "`origin` of its registry (default: of the alliance that cityproof use saved)")
+	f.StringVar(&j.city, "city", "", "with --config: which member, where the node has several")
+	f.StringVar(&j.alliance, "alliance", "", "with --config: `origin` of the registry (default: of the alliance that cityproof use saved)")
 	f.StringVar(&j.name, "name", "", "your city's name")
-	f.StringArrayVar(&j.keys, "key", nil, "key `file` of an officer, or for recovery (repeat; default: officer-1.key, officer-2.key and recovery.key, beside the configuration)")
+	f.StringArrayVar(&j.keys, "key", nil, "key `file` of an officer, or for recovery (repeat; default: new ones in your settings folder, or beside --config)")
 	f.StringArrayVar(&j.set, "set", nil, "another `field=value`: address, grpc, operator, region, kind (repeat)")
 	f.BoolVar(&j.plain, "plain", false, "do not encrypt new keys")
+	f.BoolVar(&j.yes, "yes", false, "trust the node's root.json without waiting for the call")
 	f.StringVar(&j.passphraseFile, "passphrase-file", "", "read the keys' passphrase from this `file`")
 	f.StringVarP(&j.out, "out", "o", "", "`file` to write (default: CITY.join.json)")
-	_ = cmd.MarkFlagRequired("config")
 	_ = cmd.MarkFlagRequired("name")
 	return cmd
 }
 
-func join(a *app.App, j *joining) error {
+// Applicant is a city's first officer, who asks to join.
+type Applicant struct {
+	Name string   // of the city
+	Keys []string // files; those that are missing are made. Default: OwnKeys
+	// Choose returns the passphrase of new keys. If it is nil, they are not encrypted.
+	Choose func() (string, error)
+	// Open returns the passphrase of keys that exist.
+	Open signingkey.Passphrase
+
+	set []string
+}
+
+// OwnKeys returns the default files of an officer's key and of the recovery key.
+func OwnKeys(a *app.App) []string {
+	return []string{a.ConfigFile("publisher.key"), a.ConfigFile("recovery.key")}
+}
+
+// wish opens or makes the applicant's keys, and returns them with their part of the city's entry.
+func (p *Applicant) wish(a *app.App) (e *registryv1.Member, keys []*signingkey.Key, err error) {
+	if len(p.Keys) == 0 {
+		p.Keys = OwnKeys(a)
+		if err := os.MkdirAll(a.ConfigFile(""), 0o700); err != nil {
+			return nil, nil, err
+		}
+	}
+	for _, file := range p.Keys {
+		role, label := signingkey.Publisher, app.LabelFrom(file)
+		if strings.Contains(label, "recovery") {
+			role = signingkey.Recovery
+		} else if label == "publisher" {
+			label = "officer-1"
+		}
+		key, err := signingkey.ReadFile(file, p.Open)
+		if errors.Is(err, os.ErrNotExist) {
+			key, err = a.MakeKey(file, role, label, signingkey.Ed25519, p.Choose)
+		}
+		if err != nil {
+			return nil, nil, err
+		}
+		keys = append(keys, key)
+	}
+	e = &registryv1.Member{Name: &p.Name}
+	return e, keys, errors.Join(putKeys(e, keys...), setFields(e, p.set))
+}
+
+// Request is a request to join, signed by all of the city's keys.
+type Request struct {
+	Act *act.Act
+	// Root is the node's root.json, which nobody has confirmed yet. It is nil while the alliance is being founded.
+	Root *root.Root
+
+	registry string
+}
+
+// Number returns what the officer reads to the secretariat.
+func (r *Request) Number() act.Number {
+	if r.Root == nil {
+		return r.Act.Number(root.Hash{})
+	}
+	return r.Act.Number(r.Root.ID)
+}
+
+// Sign has the city's node complete and sign the request, and then signs it with the applicant's keys.
+func (p *Applicant) Sign(ctx context.Context, a *app.App, invitation joining.Invitation) (*Request, error) {
+	const hint = "check the invitation with your node's operator, and that the node runs"
+	node, err := a.Nodes.Web(invitation.URL)
+	if err != nil {
+		return nil, app.Usage(err, hint)
+	}
+	r := &Request{}
+	if r.Root, err = client.GetRoot(ctx, node, 0); err == nil {
+		err = r.Root.Verify()
+	}
+	if err != nil && !client.IsNotFound(err) {
+		return nil, app.Unknown(err, hint)
+	}
+	wish, keys, err := p.wish(a)
+	if err != nil {
+		return nil, err
+	}
+	if r.Act, r.registry, err = client.Apply(ctx, node, invitation.Code, wish); err != nil {
+		return nil, app.Unknown(err, hint)
+	}
+	// The officer's keys sign this, so the node must not make it another act, or add keys of its own as officers.
+	got := r.Act.Member.Entry
+	want := proto.CloneOf(got)
+	want.Publishers, want.RecoveryKey, want.Http = nil, nil, &invitation.URL
+	if proto.Merge(want, wish); r.Act.Kind() != act.Admit || !proto.Equal(got, want) {
+		return nil, app.Refused(errors.New("the node has changed your request"), "nothing was signed; tell the node's operator")
+	}
+	r.Act, err = r.Act.Countersign(signersOf(keys)...)
+	return r, err
+}
+
+// Send leaves the request at the secretariat's node.
+func (r *Request) Send(ctx context.Context, a *app.App) error {
+	return putRequest(ctx, a, r.registry, r.Number(), r.Act)
+}
+
+func (j *joinFlags) applicant(a *app.App) *Applicant {
+	return &Applicant{Name: j.name, Keys: j.keys, Choose: a.ChoosePassphrase(j.plain, j.passphraseFile), Open: a.Passphrase(j.passphraseFile), set: j.set}
+}
+
+func joinByNumber(ctx context.Context, a *app.App, j *joinFlags, text string) error {
+	invitation, err := joining.ParseInvitation(text)
+	if err != nil {
+		return app.Usage(err, "copy all of it, and put it in quotes")
+	}
+	r, err := j.applicant(a).Sign(ctx, a, invitation)
+	if err != nil {
+		return err
+	}
+	if j.out != "" {
+		return handOver(a, j.out, r.Act)
+	}
+	if err := r.Send(ctx, a); err != nil {
+		return app.Unknown(err, "run the same command again later, or with --out FILE to hand the request over as a file")
+	}
+	groups := r.Number().Groups()
+	a.Say("%s asks to join %s.\nCall the secretariat and read this number aloud:\n\n    %s\n    %s\n",
+		r.Act.Member.ID(), term.Line(r.Act.Message.GetAlliance()), strings.Join(groups[:3], " "), strings.Join(groups[3:], " "))
+	a.Say("Take their telephone number from a signed letter, never from an e-mail.")
+	later := "When you are admitted, run\n  cityproof use " + invitation.URL + "\nand compare the fingerprint with two other cities."
+	if r.Root == nil || a.UsesAlliance("", "") || a.Confirm(j.yes, "Did they find your request by this number?", "", "") != nil {
+		a.Say("%s", later)
+		return nil
+	}
+	a.Say("Your node takes part as soon as the secretariat has signed.")
+	return Trust(ctx, a, invitation.URL, r.Root)
+}
+
+func joinByFile(a *app.App, j *joinFlags) error {
 	if j.alliance == "" {
 		v, err := a.KnownRoot("")
 		if err != nil {
@@ -67,65 +215,47 @@ func join(a *app.App, j *joining) error {
 		}
 		j.alliance = v.Terms.Alliance
 	}
-	node, err := readNode(j.config, j.city)
+	file, err := readNode(j.config, j.city)
 	if err != nil {
 		return err
 	}
-	e := &registryv1.Member{
-		Id: &node.City, Name: &j.name, Operator: &node.City,
-		Kind: registryv1.MemberKind_MEMBER_KIND_CITY.Enum(), Country: proto.String(strings.ToUpper(node.City[:2])),
-	}
-	keys, err := enterNode(a, e, node)
+	node, err := file.open(a)
 	if err != nil {
 		return err
 	}
-	people, err := peoplesKeys(a, j)
-	if err != nil {
-		return err
-	}
-	if err := errors.Join(putKeys(e, people...), setFields(e, j.set)); err != nil {
-		return err
-	}
-	p := &actFile{file: cmp.Or(j.out, node.City+".join.json"), what: newAct(a, act.Admit, j.alliance, e)}
-	if p.new, p.what.Checkpoint, err = possession(a, node.origin, append(keys, people...)); err != nil {
-		return err
-	}
-	if err := p.sign(nil); err != nil {
-		return err
-	}
-	if err := app.WriteFile(p.file, p.signed.Format()); err != nil {
-		return err
-	}
-	a.Say("Wrote %s: %s asks to join %s.\nThe secretariat will compare these fingerprints with you by telephone:", p.file, node.City, j.alliance)
-	term.Table(a.Out, slices.DeleteFunc(facts(p.signed.Member), func(row []string) bool { return !strings.Contains(row[0]+row[1], "key") }), a.Width())
-	a.Say("Hand it to the secretariat, which runs\n  cityproof alliance admit %s --key SECRETARIAT.key", p.file)
-	return nil
-}
-
-// peoplesKeys opens or creates the officers' keys and the recovery key.
-func peoplesKeys(a *app.App, j *joining) (out []*signingkey.Key, err error) {
 	if dir := filepath.Dir(j.config); len(j.keys) == 0 {
 		j.keys = []string{filepath.Join(dir, "officer-1.key"), filepath.Join(dir, "officer-2.key"), filepath.Join(dir, "recovery.key")}
 	}
-	choose := a.ChoosePassphrase(j.plain, j.passphraseFile)
-	for _, file := range j.keys {
-		role := signingkey.Publisher
-		if strings.Contains(filepath.Base(file), "recovery") {
-			role = signingkey.Recovery
-		}
-		key, err := readOrMakeKey(a, file, role, choose, j.passphraseFile)
-		if err != nil {
-			return nil, err
-		}
-		out = append(out, key)
+	wish, keys, err := j.applicant(a).wish(a)
+	if err != nil {
+		return err
 	}
-	return out, nil
+	request, err := node.Request(j.alliance, wish, a.Now())
+	if err == nil {
+		request, err = request.Countersign(signersOf(keys)...)
+	}
+	if err != nil {
+		return app.Usage(err, "fix this and run the command again")
+	}
+	return handOver(a, cmp.Or(j.out, node.City+".join.json"), request)
+}
+
+// handOver writes a request to join into a file.
+func handOver(a *app.App, file string, request *act.Act) error {
+	if err := app.WriteFile(file, request.Format()); err != nil {
+		return err
+	}
+	a.Say("Wrote %s: %s asks to join %s.\nThe secretariat will compare these fingerprints with you by telephone:", file, request.Member.ID(), term.Line(request.Message.GetAlliance()))
+	term.Table(a.Out, slices.DeleteFunc(facts(request.Member), func(row []string) bool { return !strings.Contains(row[0]+row[1], "key") }), a.Width())
+	a.Say("Hand it to the secretariat, which runs\n  cityproof alliance admit %s --key SECRETARIAT.key", file)
+	return nil
 }
 
 // nodeFile is a city in a node's configuration.
 type nodeFile struct {
 	config.Member
-	origin, grpc string
+	whole  *config.Config
+	origin string
 }
 
 // readNode returns a city from a node's configuration. city may be empty if the node has only one.
@@ -134,20 +264,19 @@ func readNode(file, city string) (*nodeFile, error) {
 	if err != nil {
 		return nil, app.Usage(err, "give the node's own node.yaml")
 	}
-	cities := slices.DeleteFunc(cfg.Members, func(m config.Member) bool { return m.Registry || city != "" && m.City != city })
+	cities := slices.DeleteFunc(slices.Clone(cfg.Members), func(m config.Member) bool { return m.Registry || city != "" && m.City != city })
 	if len(cities) != 1 {
 		return nil, app.Usage(errors.New("which member of this node?"), "name it with --city")
 	}
 	origin, err := cities[0].Origin()
-	return &nodeFile{cities[0], origin, cfg.GRPC.Public}, err
+	return &nodeFile{cities[0], cfg, origin}, err
 }
 
-// enterNode writes a node's log, addresses and keys into an entry, and returns the keys.
-func enterNode(a *app.App, e *registryv1.Member, n *nodeFile) ([]*signingkey.Key, error) {
-	e.Origin, e.Http, e.Grpc, e.LogVkeys = &n.origin, proto.String(strings.TrimSuffix(n.URL, "/")), &n.grpc, make([]string, 2)
-	keys, err := openKeys(a, []string{n.Keys.LogEd25519, n.Keys.LogMLDSA44, n.Keys.Witness, n.Keys.Mirror, n.Keys.Node, n.Keys.TLS}, n.Keys.PassphraseFile)
+// open reads the node's keys.
+func (n *nodeFile) open(a *app.App) (*joining.Node, error) {
+	node, err := joining.Open(n.whole, n.Member, func(file string) (*signingkey.Key, error) { return a.ReadKey(file, n.Keys.PassphraseFile) })
 	if err != nil {
-		return nil, app.Usage(err, "run this on the machine with the node's keys, as a user who may read them")
+		return nil, app.Usage(fmt.Errorf("the node's keys: %w", err), "run this on the machine with the node's keys, as a user who may read them")
 	}
-	return keys, putKeys(e, keys...)
+	return node, nil
 }

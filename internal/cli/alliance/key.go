@@ -2,7 +2,6 @@ package alliance
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"crypto/ed25519"
 	"errors"
@@ -29,7 +28,7 @@ func keyCommand(a *app.App) *cobra.Command {
 retiring a key takes two signatures, by officers' keys or the recovery key.
 
   the new officer   cityproof key request --label officer-3
-  two colleagues    cityproof key approve nl-kanaalstad.officer-3.json
+  two colleagues    cityproof key approve NUMBER
 
 To retire a lost or stolen key, run cityproof key retire officer-3 and have a
 colleague approve it.`,
@@ -47,6 +46,7 @@ Nothing in it is secret. The label names the office, never a person: officer-3.`
 	}
 	req.flags(request)
 	request.Flags().StringVar(&label, "label", "", "name of the office")
+	request.Flags().StringArrayVar(&req.drop, "replaces", nil, "`label` of a key that this one replaces, and that is retired with the same act")
 	request.Flags().BoolVar(&plain, "plain", false, "do not encrypt the file of a new key")
 	_ = request.MarkFlagRequired("label")
 	retire := &cobra.Command{
@@ -89,20 +89,20 @@ func requestKey(ctx context.Context, a *app.App, c *changing, label string, plai
 	if err != nil {
 		return err
 	}
-	c.newKeys, c.out = c.keys[:1], cmp.Or(c.out, m.ID()+"."+label+".json")
+	c.newKeys, c.file = c.keys[:1], m.ID()+"."+label+".json"
 	return changeEntry(ctx, a, c)
 }
 
 func keyApproveCommand(a *app.App) *cobra.Command {
 	var s signing
 	cmd := &cobra.Command{
-		Use:   "approve FILE…",
+		Use:   "approve NUMBER|FILE…",
 		Short: "Sign a colleague's request to change your city's entry",
 		Long: `Shows what a colleague's request would change in your city's entry, and signs it
-with your key. Before you approve a new key, compare its fingerprint with its
-owner by telephone or in person: a stranger could have written the request. The
-second signature submits the request to the registry.`,
-		Example: "  cityproof key approve nl-kanaalstad.officer-3.json\n  cityproof key approve nl-kanaalstad.officer-3.json --key officer-1.key --key recovery.key",
+with your key. A stranger could have written the request, so take its number only
+by telephone or in person. For a file, compare the new key's fingerprint in the
+same way. The second signature submits the request to the registry.`,
+		Example: "  cityproof key approve 41827-09356-72240-58113-96204-30771\n  cityproof key approve nl-kanaalstad.officer-3.json --key officer-1.key --key recovery.key",
 		Args:    cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, files []string) error {
 			if len(s.keys) == 0 {

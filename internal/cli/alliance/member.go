@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/node/joining"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -24,13 +25,14 @@ type changing struct {
 	signing
 	config, city, workspace, end, out string
 	set, newKeys, drop                []string
+	file                              string // the default of out
 }
 
 func (c *changing) flags(cmd *cobra.Command) {
 	c.signing.flags(cmd)
 	cmd.Flags().StringVar(&c.city, "city", "", "member `id` of your city (default: that of cityproof.yaml)")
 	cmd.Flags().StringVar(&c.workspace, "workspace", "", "workspace `file` (default: cityproof.yaml here or above)")
-	cmd.Flags().StringVarP(&c.out, "out", "o", "", "`file` for the next signer (default: named after the city and the act)")
+	cmd.Flags().StringVarP(&c.out, "out", "o", "", "pass the request on only as this `file`, not through the registry's node")
 }
 
 func memberCommand(a *app.App) *cobra.Command {
@@ -38,8 +40,8 @@ func memberCommand(a *app.App) *cobra.Command {
 		Use:   "member",
 		Short: "Change your own city's entry in the alliance, or leave",
 		Long: `Changing a city's entry takes two of its keys: two officers' keys, or one and
-the recovery key. With only one, the command writes a file that the second
-signer signs with cityproof key approve FILE.`,
+the recovery key. With only one, the command prints a number, and the second
+signer runs cityproof key approve NUMBER.`,
 	}
 	var c, l changing
 	change := &cobra.Command{
@@ -137,11 +139,14 @@ func changeEntry(ctx context.Context, a *app.App, c *changing) error {
 		return err
 	}
 	if node != nil && node.origin != m.Origin() {
-		more, err := enterNode(a, e, node)
+		opened, err := node.open(a)
+		if err == nil {
+			err = opened.Enter(e)
+		}
 		if err != nil {
 			return err
 		}
-		kind, keys = act.Move, append(keys, more...)
+		kind, keys = act.Move, append(keys, opened.Keys...)
 	}
 	for _, label := range c.drop {
 		n := len(e.Publishers)
@@ -207,9 +212,9 @@ func decideOwn(ctx context.Context, a *app.App, c *changing, in *app.Registry, m
 		c.keys = []string{a.ConfigFile("publisher.key")}
 	}
 	keys = slices.DeleteFunc(keys, func(k *signingkey.Key) bool { return m.Has(act.Key{Role: act.Role(k.Role), Raw: k.Public()}) })
-	p := &actFile{file: cmp.Or(c.out, m.ID()+"."+act.Word(what.GetKind())+".json"), what: what}
-	if p.new, what.Checkpoint, err = possession(a, what.GetMember().GetOrigin(), keys); err != nil {
-		return err
+	p := &actFile{file: cmp.Or(c.out, c.file, m.ID()+"."+act.Word(what.GetKind())+".json"), post: c.out == "" && !c.noSubmit, what: what}
+	if p.new, what.Checkpoint, err = joining.Possession(what.GetMember().GetOrigin(), keys, a.Now()); err != nil {
+		return app.Usage(err, "name both files with --new")
 	}
 	return decide(ctx, a, &c.signing, in, p)
 }

@@ -16,6 +16,18 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 )
 
+// Trust saves a version of root.json that the user has confirmed, and the earlier ones, which it fetches from a node.
+func Trust(ctx context.Context, a *app.App, address string, v *root.Root) error {
+	node, err := a.Nodes.Open(address)
+	if err != nil {
+		return err
+	}
+	if err := a.KeepRoot(v); err != nil {
+		return err
+	}
+	return keepOlder(ctx, a, node, v)
+}
+
 // keepOlder fetches and saves the versions before v, checking each against the fingerprint in its successor. Older
 // receipts need them.
 func keepOlder(ctx context.Context, a *app.App, node client.Getter, v *root.Root) error {
@@ -86,11 +98,11 @@ func fetchRoot(ctx context.Context, a *app.App, host string, yes bool) error {
 		if err := a.Confirm(yes, "Is it the same?", "all later checks depend on this file", "nothing was kept"); err != nil {
 			return err
 		}
-		if err := a.KeepRoot(served); err != nil {
+		if err := Trust(ctx, a, host, served); err != nil {
 			return err
 		}
 		a.Say("Kept as %s.", a.ConfigFile("root.json"))
-		return keepOlder(ctx, a, node, served)
+		return nil
 	}
 	if err != nil {
 		return err

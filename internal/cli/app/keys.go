@@ -51,7 +51,8 @@ func (a *App) MakeKey(file string, role signingkey.Role, label string, alg signi
 		return nil, err
 	}
 	a.rememberKey(file, key)
-	a.Note("Made %s, a new %s key. Keep a copy in a safe place.", file, role)
+	use, ifLost := role.Purpose()
+	a.Note("Made %s, a new %s key.\n%s", file, role, strings.TrimSuffix(term.Hang("  ", "It "+use+" "+ifLost, a.Width()), "\n"))
 	return key, nil
 }
 

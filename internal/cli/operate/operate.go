@@ -1,7 +1,6 @@
 package operate
 
 import (
-	"cmp"
 	"crypto/ed25519"
 	"encoding/base64"
 	"errors"
@@ -39,62 +38,6 @@ func checkCommand(a *app.App) *cobra.Command {
 			}
 		}
 		a.Say("%s is good: %d member(s)", *file, len(cfg.Members))
-		return nil
-	}
-	return cmd
-}
-
-func initCommand(a *app.App) *cobra.Command {
-	var opts node.InitOptions
-	var publishers []string
-	cmd := &cobra.Command{
-		Use:   "init --city ID --url URL --dir DIR",
-		Short: "Make a node's folder: log keys, trust.json, configuration",
-		Args:  cobra.NoArgs,
-		Example: `  cityproof-node init --city jp-tsukuba --url https://tsukuba.example --dir /srv/cityproof
-  cityproof-node init --city xx-test --url http://localhost:8080 --dir node --publisher "$(cityproof keygen officer.key --public)"`,
-	}
-	cmd.Flags().StringVar(&opts.City, "city", "", "member `id`, for example jp-tsukuba; it never changes")
-	cmd.Flags().StringVar(&opts.URL, "url", "", "public `address`; it fixes the log's name for ever")
-	cmd.Flags().StringVar(&opts.LogName, "log-name", "", "last part of the log's `name`, for a log that moves here (default log)")
-	cmd.Flags().StringVar(&opts.Dir, "dir", "", "`folder` to make")
-	cmd.Flags().StringVar(&opts.HTTP, "http", "", "`address` to listen on for HTTP (default 127.0.0.1:8080, or the port of a localhost URL)")
-	cmd.Flags().StringVar(&opts.GRPC, "grpc", "", "`address` to listen on for gRPC (default 127.0.0.1:9090, or that port + 1010)")
-	cmd.Flags().StringArrayVar(&publishers, "publisher", nil, "public `key` of an officer who may publish (repeat for more)")
-	cmd.Flags().BoolVar(&opts.Alliance, "alliance", false, "the city joins an alliance: the node starts once root.json lies in its folder")
-	cmd.Flags().BoolVar(&opts.Registry, "registry", false, "the node keeps the registry of its alliance too")
-	cmd.Flags().BoolVar(&opts.AllowPrivate, "allow-private", false, "connect to members on this machine or a private network (always on for a localhost URL)")
-	for _, name := range []string{"city", "url", "dir"} {
-		_ = cmd.MarkFlagRequired(name)
-	}
-	cmd.RunE = func(_ *cobra.Command, _ []string) error {
-		for _, p := range publishers {
-			key, err := parsePublisher(p)
-			if err != nil {
-				return err
-			}
-			opts.Publishers = append(opts.Publishers, key)
-		}
-		opts.Alliance = opts.Alliance || opts.Registry
-		made, err := node.Init(opts)
-		if err != nil {
-			return err
-		}
-		a.Say("Made %s for the log %s.", opts.Dir, made.Origin)
-		a.Say("  Copy %[1]s/keys to a safe place now: without them the log ends. With %[1]s/node.yaml\n  and trust.json beside them, an alliance gets it back after a lost disk.", opts.Dir)
-		if !opts.Alliance {
-			a.Say("  Hand out %s: with it anybody checks your receipts.", made.Trust)
-			if len(publishers) == 0 {
-				a.Say("  Nobody may publish yet: cityproof-node publisher add --config %s KEY", made.Config)
-			}
-			a.Say("  Start it: cityproof-node run --config %s", made.Config)
-			return nil
-		}
-		if made.Registry != "" {
-			a.Say("  It keeps the registry %s. Tell the other cities this name.", made.Registry)
-		}
-		a.Say("  Ask to join: cityproof join-request --config %s --alliance %s --name NAME", made.Config, cmp.Or(made.Registry, "REGISTRY"))
-		a.Say("  Put root.json into %s, then start it: cityproof-node run --config %s", opts.Dir, made.Config)
 		return nil
 	}
 	return cmd
@@ -163,9 +106,13 @@ func keysCommand(a *app.App) *cobra.Command {
 			if len(vkey) > maxShownVKey {
 				vkey = vkey[:60] + "… (whole with --json)"
 			}
-			a.Say("%s\n  %s\n  vkey: %s\n  %s\n", k.File, k.For, vkey, k.IfLost)
+			a.Say("%s\n  vkey: %s\n%s", k.File, vkey, term.Hang("  ", "It "+k.For+" "+k.IfLost, a.Width()))
 		}
-		return nil
+		cfg, err := config.Load(*file)
+		if err != nil || m.Join == "" {
+			return err
+		}
+		return sayInvitation(a, cfg, m)
 	}
 	return cmd
 }

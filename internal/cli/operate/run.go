@@ -1,6 +1,7 @@
 package operate
 
 import (
+	"context"
 	"encoding/json"
 	"io"
 	"os"
@@ -38,28 +39,33 @@ func runCommand(a *app.App) *cobra.Command {
 				return app.Usage(err, "leave --clock out: it is for demos and tests")
 			}
 		}
-		// gRPC would write a line to stderr for each bad request. The node logs its own errors.
-		grpclog.SetLoggerV2(grpclog.NewLoggerV2(io.Discard, io.Discard, io.Discard))
-		logger, level := cfg.Log.Logger(a.Err)
-		hup := make(chan os.Signal, 1)
-		signal.Notify(hup, syscall.SIGHUP)
-		defer signal.Stop(hup)
-		return node.Run(cmd.Context(), cfg, node.Options{
-			Version: app.Version(),
-			Logger:  logger,
-			Level:   level,
-			Reload:  hup,
-			Ready: func(listening node.Addresses) error {
-				if *addresses == "" {
-					return nil
-				}
-				b, err := json.Marshal(listening)
-				if err != nil {
-					return err
-				}
-				return os.WriteFile(*addresses, b, 0o644) //nolint:gosec // nothing in it is secret
-			},
-		})
+		return runNode(cmd.Context(), a, cfg, *addresses)
 	}
 	return cmd
+}
+
+// runNode runs a node until ctx ends. It writes its addresses into a file, if one is named.
+func runNode(ctx context.Context, a *app.App, cfg *config.Config, addresses string) error {
+	// gRPC would write a line to stderr for each bad request. The node logs its own errors.
+	grpclog.SetLoggerV2(grpclog.NewLoggerV2(io.Discard, io.Discard, io.Discard))
+	logger, level := cfg.Log.Logger(a.Err)
+	hup := make(chan os.Signal, 1)
+	signal.Notify(hup, syscall.SIGHUP)
+	defer signal.Stop(hup)
+	return node.Run(ctx, cfg, node.Options{
+		Version: app.Version(),
+		Logger:  logger,
+		Level:   level,
+		Reload:  hup,
+		Ready: func(listening node.Addresses) error {
+			if addresses == "" {
+				return nil
+			}
+			b, err := json.Marshal(listening)
+			if err != nil {
+				return err
+			}
+			return os.WriteFile(addresses, b, 0o644) //nolint:gosec // nothing in it is secret
+		},
+	})
 }

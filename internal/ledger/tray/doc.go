@@ -9,4 +9,6 @@
 //
 // A ticket is given only for a durable file (I1), and quotas bound the files (I8). Salts and the senders' networks stay in
 // memory, until their day ends. The package does not check who may read.
+//
+// A Box holds what waits for a second signature: an act at the registry's node, or a batch at a city's.
 package tray

@@ -53,7 +53,9 @@ type Member struct {
 	Tray     string `yaml:"tray"`
 	Trust    string `yaml:"trust"`
 	// Root is root.json of the alliance that the city is a member of; empty: of none.
-	Root     string `yaml:"root"`
+	Root string `yaml:"root"`
+	// Join is the address of the secretariat's node, for a city that asks to join. The node fetches Root there if it is missing.
+	Join     string `yaml:"join"`
 	Keys     Keys   `yaml:"keys"`
 	Trillian Listen `yaml:"trillian"`
 }
@@ -302,6 +304,7 @@ func (m *Member) setRegistryDefaults() {
 	set(&m.BasePath, "/registry")
 	set(&m.Data, "registry/data")
 	set(&m.State, "registry/state")
+	set(&m.Tray, filepath.Clean(m.Data)+"-tray")
 	set(&m.Keys.LogEd25519, "registry/keys/log-ed25519.key")
 	set(&m.Keys.LogMLDSA44, "registry/keys/log-mldsa44.key")
 }
@@ -451,6 +454,9 @@ func (m *Member) check() error {
 	}
 	if m.BasePath != "" && (!strings.HasPrefix(m.BasePath, "/") || strings.HasSuffix(m.BasePath, "/")) {
 		return fmt.Errorf("base_path: %q must begin with / and not end with it", m.BasePath)
+	}
+	if m.Join != "" && (m.Root == "" || m.Registry) {
+		return errors.New("join: it is for a city, which also needs root, for example root.json")
 	}
 	if m.Registry && m.Root == "" {
 		return errors.New("root: a registry needs root.json, which names its witnesses")

@@ -1,0 +1,111 @@
+package operate
+
+import (
+	"cmp"
+	"context"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/node"
+	"github.com/cityproof/cityproof/internal/node/config"
+)
+
+func initCommand(a *app.App) *cobra.Command {
+	var opts node.InitOptions
+	var publishers []string
+	var noStart bool
+	cmd := &cobra.Command{
+		Use:   "init --city ID --url URL --dir DIR",
+		Short: "Make a node's folder: log keys, trust.json, configuration",
+		Long: `Makes a node's folder. With --join, it also prints an invitation for the officer
+who asks to join, and then runs the node until you interrupt it. The node takes
+part as soon as the secretariat has admitted the city. To found an alliance, the
+secretariat gives --registry, and its own address as --join.`,
+		Args: cobra.NoArgs,
+		Example: `  cityproof-node init --city no-skarhaven --url https://skarhaven.example --dir /srv/cityproof --join https://secretariat.example
+  cityproof-node init --city jp-tsukuba --url https://tsukuba.example --dir /srv/cityproof
+  cityproof-node init --city xx-test --url http://localhost:8080 --dir node --publisher "$(cityproof keygen officer.key --public)"`,
+	}
+	cmd.Flags().StringVar(&opts.City, "city", "", "member `id`, for example jp-tsukuba; it never changes")
+	cmd.Flags().StringVar(&opts.URL, "url", "", "public `address`; it fixes the log's name for ever")
+	cmd.Flags().StringVar(&opts.LogName, "log-name", "", "last part of the log's `name`, for a log that moves here (default log)")
+	cmd.Flags().StringVar(&opts.Dir, "dir", "", "`folder` to make")
+	cmd.Flags().StringVar(&opts.HTTP, "http", "", "`address` to listen on for HTTP (default 127.0.0.1:8080, or the port of a localhost URL)")
+	cmd.Flags().StringVar(&opts.GRPC, "grpc", "", "`address` to listen on for gRPC (default 127.0.0.1:9090, or that port + 1010)")
+	cmd.Flags().StringVar(&opts.PublicGRPC, "grpc-public", "", "`host:port` at which others reach gRPC (default: the address it listens on)")
+	cmd.Flags().StringVar(&opts.Join, "join", "", "`address` of the secretariat of the alliance that the city asks to join")
+	cmd.Flags().BoolVar(&noStart, "no-start", false, "with --join: do not run the node")
+	cmd.Flags().StringArrayVar(&publishers, "publisher", nil, "public `key` of an officer who may publish (repeat for more)")
+	cmd.Flags().BoolVar(&opts.Alliance, "alliance", false, "the city joins an alliance: the node starts once root.json lies in its folder")
+	cmd.Flags().BoolVar(&opts.Registry, "registry", false, "the node keeps the registry of its alliance too")
+	cmd.Flags().BoolVar(&opts.AllowPrivate, "allow-private", false, "connect to members on this machine or a private network (always on for a localhost URL)")
+	for _, name := range []string{"city", "url", "dir"} {
+		_ = cmd.MarkFlagRequired(name)
+	}
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		for _, p := range publishers {
+			key, err := parsePublisher(p)
+			if err != nil {
+				return err
+			}
+			opts.Publishers = append(opts.Publishers, key)
+		}
+		opts.Alliance = opts.Alliance || opts.Registry
+		made, err := node.Init(cmd.Context(), opts)
+		if err != nil {
+			return err
+		}
+		a.Say("Made %s for the log %s.", opts.Dir, made.Origin)
+		a.Say("%s", strings.TrimSuffix(term.Hang("  ", "Copy "+opts.Dir+"/keys to a safe place now. They sign the log, and without them it ends. "+
+			"With them, node.yaml, trust.json and root.json, an alliance gets it back after a lost disk. cityproof-node keys says what to do if one is lost.", a.Width()), "\n"))
+		if opts.Join != "" {
+			return invite(cmd.Context(), a, made, noStart)
+		}
+		if !opts.Alliance {
+			a.Say("  Hand out %s: with it anybody checks your receipts.", made.Trust)
+			if len(publishers) == 0 {
+				a.Say("  Nobody may publish yet: cityproof-node publisher add --config %s KEY", made.Config)
+			}
+			a.Say("  Start it: cityproof-node run --config %s", made.Config)
+			return nil
+		}
+		if made.Registry != "" {
+			a.Say("  It keeps the registry %s. Tell the other cities this name.", made.Registry)
+		}
+		a.Say("  Ask to join: cityproof join-request --config %s --alliance %s --name NAME", made.Config, cmp.Or(made.Registry, "REGISTRY"))
+		a.Say("  Put root.json into %s, then start it: cityproof-node run --config %s", opts.Dir, made.Config)
+		return nil
+	}
+	return cmd
+}
+
+// invite prints the invitation, and runs the node.
+func invite(ctx context.Context, a *app.App, made *node.Initialised, noStart bool) error {
+	cfg, err := config.Load(made.Config)
+	if err != nil {
+		return err
+	}
+	if made.Root != nil {
+		a.Say("  It is to join %s. The fingerprint of its root.json is\n  %s", term.Line(made.Root.Terms.Name), made.Root.ID)
+	}
+	if err := sayInvitation(a, cfg, cfg.Members[0]); err != nil {
+		return err
+	}
+	if noStart {
+		a.Say("Start the node first: cityproof-node run --config %s", made.Config)
+		return nil
+	}
+	a.Say("The node runs now. To start it again: cityproof-node run --config %s", made.Config)
+	return runNode(ctx, a, cfg, "")
+}
+
+func sayInvitation(a *app.App, cfg *config.Config, m config.Member) error {
+	invitation, err := node.Invitation(cfg, m)
+	if err == nil {
+		a.Say("Give this invitation to the officer who asks to join, and to nobody else:\n\n    %s\n\nThey enter it at cityproof desk, or run cityproof join-request.", invitation)
+	}
+	return err
+}

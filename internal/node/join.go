@@ -1,0 +1,136 @@
+package node
+
+import (
+	"context"
+	"crypto/subtle"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+	"time"
+
+	"google.golang.org/protobuf/encoding/protojson"
+
+	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/ledger/durable"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/joining"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// applicant signs its city's request to join, for an officer who has the invitation.
+type applicant struct {
+	node     *joining.Node
+	code     string
+	join     string
+	alliance *alliance // nil before it is founded
+	now      func() time.Time
+}
+
+func openApplicant(cfg *config.Config, m config.Member, a *alliance) (*applicant, error) {
+	n, err := joining.Open(cfg, m, func(file string) (*signingkey.Key, error) { return signingkey.ReadFile(file, passphrase(m.Keys)) })
+	if err != nil {
+		return nil, err
+	}
+	invitation, err := n.Invitation()
+	return &applicant{n, invitation.Code, m.Join, a, cfg.Now}, err
+}
+
+// Invitation returns what the operator gives to the officer who asks to join.
+func Invitation(cfg *config.Config, m config.Member) (string, error) {
+	p, err := openApplicant(cfg, m, nil)
+	if err != nil {
+		return "", err
+	}
+	return joining.Invitation{URL: p.node.URL, Code: p.code}.String(), nil
+}
+
+// routeJoin adds POST /api/v1/join for a city that is to join an alliance.
+func routeJoin(mux *http.ServeMux, cfg *config.Config, m config.Member, a *alliance) error {
+	if m.Join == "" {
+		return nil
+	}
+	p, err := openApplicant(cfg, m, a)
+	if err == nil {
+		mux.Handle("POST "+m.BasePath+"/api/v1/join", p)
+	}
+	return err
+}
+
+func (p *applicant) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	var in client.Application
+	wish := &registryv1.Member{}
+	if json.NewDecoder(http.MaxBytesReader(w, r.Body, declaration.MaxEntry)).Decode(&in) != nil ||
+		subtle.ConstantTimeCompare([]byte(in.Code), []byte(p.code)) != 1 {
+		http.Error(w, "this is not the node's invitation", http.StatusForbidden)
+		return
+	}
+	if p.alliance != nil && p.alliance.roster().Member(p.node.City) != nil {
+		http.Error(w, p.node.City+" is a member already; a further officer runs cityproof key request", http.StatusConflict)
+		return
+	}
+	origin, url, err := p.registry()
+	if err == nil {
+		err = protojson.Unmarshal(in.Entry, wish)
+	}
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusBadRequest)
+		return
+	}
+	request, err := p.node.Request(origin, wish, p.now())
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusBadRequest)
+		return
+	}
+	writePrivate(w, client.Countersigned{Request: request.Format(), Registry: url})
+}
+
+// registry returns the alliance's origin and the address of its registry.
+func (p *applicant) registry() (origin, url string, err error) {
+	if p.alliance != nil {
+		t := &p.alliance.follower.Root().Terms
+		return t.Alliance, t.Registry.URL, nil
+	}
+	m := config.Member{URL: strings.TrimSuffix(p.join, "/") + "/registry"}
+	origin, err = m.Origin()
+	return origin, m.URL, err
+}
+
+// errNotFounded means that a secretariat's node has no root.json yet, and waits for founders.
+var errNotFounded = errors.New("the alliance is not founded yet")
+
+// fetchRoot fetches root.json from the address that a city is to join at. Only that address vouches for the file. The people
+// confirm it later: the number of the request depends on it, and founders compare its fingerprint.
+func fetchRoot(ctx context.Context, peers config.Peers, address string) (*root.Root, error) {
+	transport := peerClient(peers)
+	defer transport.CloseIdleConnections()
+	web, err := client.NewWeb(address, client.HTTPOptions{Tries: 1, Timeout: askTimeout, Transport: transport.Transport})
+	if err != nil {
+		return nil, err
+	}
+	v, err := client.GetRoot(ctx, web, 0)
+	if client.IsNotFound(err) {
+		if _, founding := web.Get(ctx, client.FoundingPath, 1<<10); founding == nil {
+			return nil, errNotFounded
+		}
+	}
+	if err == nil {
+		err = v.Verify()
+	}
+	if err != nil {
+		return nil, fmt.Errorf("fetching the alliance's root.json: %w", err)
+	}
+	return v, nil
+}
+
+func writeRoot(file string, v *root.Root) error {
+	b, err := v.Format()
+	if err != nil {
+		return err
+	}
+	return durable.WriteFile(file, b, 0o644)
+}

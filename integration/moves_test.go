@@ -15,7 +15,6 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -34,11 +33,7 @@ func (m *member) askToMove(name string, flags ...string) (next *member, request 
 
 // A city first asks to end its log early, then starts its new log with other entries. The holders move it once more.
 func TestMoveLosesNothingFinal(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	a := onThisMachine(t, noAnchors)
-	a.found(3)
-	a.begin()
+	a := fourWithoutAnchors(t)
 	m, reader := a.admitFifth(), a.all[1]
 	m.declare(0, patience)
 	end := m.endHere(t)
@@ -46,7 +41,7 @@ func TestMoveLosesNothingFinal(t *testing.T) {
 	impersonate(t, m, "")
 
 	_, request := m.askToMove("short", "--end", end)
-	contains(t, unwrap(a.holders(1, "move", request)), "THIS END IS NOT THE FINAL HEAD", "nothing was signed")
+	contains(t, unwrap(a.holders(1, "move", request)), "THIS END DROPS ENTRIES THAT MAY BE FINAL", "nothing was signed")
 
 	next, request := m.askToMove("other")
 	a.holders(0, "move", request)
@@ -66,11 +61,7 @@ func TestMoveLosesNothingFinal(t *testing.T) {
 
 // A thief of the log's keys makes junk, a repeat and a forged statement final.
 func TestLogGoesOnAfterAThiefsEntries(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	a := onThisMachine(t, noAnchors)
-	a.found(3)
-	a.begin()
+	a := fourWithoutAnchors(t)
 	m := a.admitFifth()
 	receipt := m.declare(0, patience)
 	e := impersonate(t, m, "")
@@ -106,29 +97,21 @@ func (m *member) endHere(t *testing.T) string {
 
 // A city keeps its last final entry from the registry's node, and asks to end its log before it.
 func TestMoveAsksTheWitnessesForTheFinalHead(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	a := onThisMachine(t, noAnchors)
-	a.found(3)
-	a.begin()
+	a := fourWithoutAnchors(t)
 	m, keeper := a.admitFifth(), a.all[0]
 	m.declare(0, patience)
 	end, e := m.endHere(t), impersonate(t, m, "")
 	e.show(e.branch((&entry.Registry{File: [32]byte{1}}).Format(), []byte("x")), "mirror", 0, keeper) // It keeps the entries, and lacks the file.
 	e.show(e.show(e.branch([]byte("final")), "mirror", 3, a.all[1:4]...), "witness", 3, a.all[1:4]...)
 	_, request := m.askToMove("short", "--end", end)
-	contains(t, unwrap(a.holders(1, "move", request)), "THIS END IS NOT THE FINAL HEAD")
+	contains(t, unwrap(a.holders(1, "move", request)), "THIS END DROPS ENTRIES THAT MAY BE FINAL")
 	until(t, "the registry's node has dropped the branch", func() bool {
 		return keeper.head(client.MirrorURL("", e.log)+"/checkpoint").Size == uint64(len(e.base)+1)
 	})
 }
 
 func TestMoveKeepsTheNoticeOfAnErasedText(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	a := onThisMachine(t, noAnchors)
-	a.found(3)
-	a.begin()
+	a := fourWithoutAnchors(t)
 	m := a.admitFifth()
 	workspace, body := pledgeToErase(t, m)
 	end := m.endHere(t)
@@ -143,7 +126,7 @@ func TestMoveKeepsTheNoticeOfAnErasedText(t *testing.T) {
 	a.holders(0, "move", request, "--accept-end")
 	noError(t, os.WriteFile(end, early, 0o600))
 	_, request = m.askToMove("fourth", "--end", end)
-	contains(t, unwrap(a.holders(1, "move", request, "--accept-end")), "NOT WHERE THAT LOG WAS TO BEGIN", "erased a text by a notice beyond this end")
+	contains(t, unwrap(a.holders(1, "move", request, "--accept-end")), "THIS END DROPS ENTRIES THAT MAY BE FINAL", "erased a text by a notice beyond this end")
 }
 
 // endWith saves a head of other entries under the member's keys, for a request to move.
@@ -155,11 +138,7 @@ func (m *member) endWith(t *testing.T, entries ...[]byte) (file string, e *impos
 
 // Even with the holders' signatures, a second move can't replace what the END of the first one made final.
 func TestSecondMoveKeepsTheEndOfTheFirst(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	a := onThisMachine(t, noAnchors)
-	a.found(3)
-	a.begin()
+	a := fourWithoutAnchors(t)
 	m := a.admitFifth()
 	receipt := m.declare(0, patience)
 	other := slices.Repeat([][]byte{[]byte("x")}, len(impersonate(t, m, "").base))

@@ -259,6 +259,31 @@ func (l *Ledger) forget(o order, body *declarationv1.Body) error {
 	return l.db.Commit(b)
 }
 
+// LastExcuse returns the index of the last notice at or beyond a size that has erased the body of an entry below it, or 0.
+func (l *Ledger) LastExcuse(size uint64) (uint64, error) {
+	for next, _ := l.log.Head(); next > size; next-- {
+		entry, err := l.log.Entry(next - 1)
+		if err != nil {
+			return 0, err
+		}
+		signed, err := declaration.ParseSigned(entry)
+		if err != nil || signed.Statement.Subject.Kind != declaration.Notice {
+			continue
+		}
+		body, _ := parseStored(l.db.Reader(), signed.Statement.BodySHA256) // A notice of erasure always keeps its body.
+		e := signed.Statement.Erasure(body)
+		if e == nil {
+			continue
+		}
+		by, erased, err := l.bodies.Erased(e.Body)
+		at, found, lookup := l.log.IndexByLeafHash(e.Leaf)
+		if err := errors.Join(err, lookup); err != nil || erased && by == next-1 && found && at < size {
+			return next - 1, err
+		}
+	}
+	return 0, nil
+}
+
 // subjectErasedBy reads which subject's body a notice erases.
 func (l *Ledger) subjectErasedBy(notice uint64) (declaration.Subject, error) {
 	signed, err := l.signedAt(notice)

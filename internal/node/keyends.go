@@ -12,7 +12,6 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
-	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/peers/cosigning"
 )
 
@@ -157,19 +156,21 @@ func (a *alliance) checkErasures(file []byte) error {
 		return err
 	}
 	end := move.Message.GetEnd()
-	origins := []string{end.GetOrigin()}
+	kept := map[string]uint64{end.GetOrigin(): end.GetSize()} // how many entries of each log stay
 	if m := a.follower.Newest().Member(move.Member.ID()); m != nil {
 		for _, e := range m.Earlier { // A log that never started has no copy.
-			origins = append(origins, e.Origin)
+			if kept[e.Origin] = end.GetSize(); e.End != nil {
+				kept[e.Origin] = min(end.GetSize(), e.End.Size)
+			}
 		}
 	}
-	for _, origin := range origins {
+	for origin, size := range kept {
 		log, _ := a.local.log(origin)
-		copied, ok := log.(*mirrorstore.Log)
-		if !ok {
+		erasing, ok := log.(interface{ LastExcuse(uint64) (uint64, error) })
+		if !ok { // This node has no copy.
 			continue
 		}
-		if notice, err := copied.LastExcuse(end.GetSize()); err != nil {
+		if notice, err := erasing.LastExcuse(size); err != nil {
 			return err
 		} else if notice > 0 && notice >= end.GetSize() {
 			return &registry.RefusedError{Err: fmt.Errorf("the mirrors have erased a text by a notice beyond this end: name an end of size %d or more", notice+1)}

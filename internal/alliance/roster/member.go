@@ -91,6 +91,17 @@ func (m *Member) FinalEnds() (out []End) {
 	return out
 }
 
+// FinalEndWithin returns the largest of FinalEnds that a head of a size must begin with. Its size is 0 if there is none.
+// Witnesses checked the smaller ones before they signed it.
+func (m *Member) FinalEndWithin(size uint64) (last End) {
+	for _, e := range m.FinalEnds() {
+		if e.Size <= size && e.Size > last.Size {
+			last = e
+		}
+	}
+	return last
+}
+
 // LastEnd returns the largest head at which a log of the member, or its keys, ended. Its size is 0 if there is none.
 func (m *Member) LastEnd() (last checkpoint.Checkpoint) {
 	for _, s := range m.Stopped {
@@ -135,7 +146,7 @@ func (m *Member) Publisher(id declaration.KeyID, index uint64) (ed25519.PublicKe
 // Placed reports whether a statement was made for the member, and for the log that it had at an index.
 func (m *Member) Placed(st *declaration.Statement, index uint64) bool {
 	for _, e := range m.Earlier {
-		if e.End == nil && st.Log == e.Origin || e.End != nil && index < e.End.Size {
+		if e.End == nil || index < e.End.Size { // The next log has no entries of its own before this one has ended.
 			return st.CheckPlace(e.Origin, m.ID()) == nil
 		}
 	}

@@ -9,7 +9,7 @@ import (
 // Ruling says whether a statement in a member's log is the member's word.
 type Ruling int
 
-// Later acts can change a ruling, so it holds only for one standing. Void is permanent, and so is Valid for a final entry.
+// Later acts can change a ruling, so it holds only for one standing. For a final entry, Void and Valid are permanent.
 const (
 	// UnknownKey means that a key is not the member's. The member may still add it.
 	UnknownKey Ruling = iota

@@ -165,6 +165,11 @@ func (w *writer) adoptHead(ctx context.Context) (*tile.Tree, error) {
 			if err := tree.VerifyPrefix(ctx, from.End.Size, from.End.Root); err != nil {
 				return nil, fmt.Errorf("checking that the log continues %s: %w", from.Origin, err)
 			}
+			if end := w.log.Roster.Member(w.log.City).FinalEndWithin(from.End.Size); end.Size > 0 { // The holders may have named any end.
+				if err := tree.VerifyPrefix(ctx, end.Size, end.Root); err != nil {
+					return nil, fmt.Errorf("checking that the log keeps its END at size %d: %w", end.Size, err)
+				}
+			}
 		}
 	}
 	if w.Size > 0 {

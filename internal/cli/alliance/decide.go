@@ -56,26 +56,6 @@ func (s *signing) checkEnd(p *actFile) error {
 			"compare the end with your own cityproof audit "+term.Line(p.what.GetMember().GetId())+", and then add --accept-end")
 }
 
-// compareEnd tells a signer how a named end differs from the final head of its log.
-func compareEnd(ctx context.Context, a *app.App, in *app.Registry, end *registryv1.LogHead) {
-	var begin *roster.End
-	if m := in.ByOrigin(end.GetOrigin()); m != nil && m.From(end.GetOrigin()) != nil {
-		begin = m.From(end.GetOrigin()).End
-	}
-	switch f, _ := a.AskFinal(ctx, in.Newest, end.GetOrigin()); {
-	case f == nil && begin != nil && *begin == roster.End{Size: end.GetSize(), Root: proof.Hash(end.GetRoot())}:
-		a.Say("That log was to begin at this head, and no witness shows that it has started.")
-	case f == nil && begin != nil:
-		a.Say("THIS IS NOT WHERE THAT LOG WAS TO BEGIN. That head has size %d. A smaller end\ndrops entries. A larger one can't bring back entries of the log before it.", begin.Size)
-	case f == nil:
-		a.Say("No witness shows a final head of that log now, so nothing confirms this end.")
-	case f.Head.Size == end.GetSize() && f.Head.Root == proof.Hash(end.GetRoot()):
-		a.Say("This end is the newest final head that a witness shows now.")
-	default:
-		a.Say("THIS END IS NOT THE FINAL HEAD. That has size %d and the root\n  %v", f.Head.Size, f.Head.Root)
-	}
-}
-
 // openKeys reads key files.
 func openKeys(a *app.App, files []string, passphraseFile string) (out []*signingkey.Key, err error) {
 	for _, f := range files {

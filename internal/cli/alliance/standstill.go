@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
@@ -129,6 +130,45 @@ func witnessed(ctx context.Context, a *app.App, v *root.Root, m *roster.Member) 
 		return signed.Checkpoint, nil
 	})
 	return heads
+}
+
+// compareEnd tells a signer what a named end drops. The city can hide its final head or replay an old one, so this rests on
+// the heads that the other witnesses have signed. Only the answers of a quorum rule out a larger final head.
+func compareEnd(ctx context.Context, a *app.App, in *app.Registry, end *registryv1.LogHead) {
+	m := in.ByOrigin(end.GetOrigin())
+	if m == nil {
+		return // The rules refuse such a move.
+	}
+	heads := witnessed(ctx, a, in.Newest, m)
+	answers := len(heads)
+	if former := in.Roots()[min(max(int(in.Newest.Terms.WitnessesSince)-2, 0), len(in.Roots())-1)]; !former.SameWitnesses(in.Newest) { // The new ones may not have this log yet.
+		if !slices.ContainsFunc(heads, func(c checkpoint.Checkpoint) bool { return c.Size > 0 }) {
+			answers = 0
+		}
+		heads = append(heads, witnessed(ctx, a, former, m)...)
+	}
+	if from := m.From(m.Origin()); from != nil && from.End != nil {
+		a.Say("That log was to begin at size %d, with the root\n  %v", from.End.Size, from.End.Root)
+		heads = append(heads, checkpoint.Checkpoint{Size: from.End.Size, Root: from.End.Root})
+	}
+	var largest uint64
+	same, other := false, false
+	for _, h := range heads {
+		if largest = max(largest, h.Size); h.Size == end.GetSize() {
+			same, other = same || h.Root == proof.Hash(end.GetRoot()), other || h.Root != proof.Hash(end.GetRoot())
+		}
+	}
+	switch {
+	case largest > end.GetSize():
+		a.Say("THIS END DROPS ENTRIES THAT MAY BE FINAL: the log has reached size %d.", largest)
+	case other || !same:
+		a.Say("THIS END MAY BE OF ANOTHER HISTORY. The witnesses show sizes up to %d, and %s.", largest,
+			map[bool]string{true: "another\nroot at this size", false: "none\nshows this head"}[other])
+	case answers < in.Newest.Terms.Quorum:
+		a.Say("TOO FEW WITNESSES SHOW THIS LOG'S LAST HEAD. A larger one may be final.")
+	default:
+		a.Say("A quorum of the witnesses shows no larger head now. What the city publishes\nbefore this move is entered will be dropped.")
+	}
 }
 
 // lastHeads returns the largest head of each log that a remaining witness has signed. If only is not empty, it leaves out the

@@ -43,8 +43,14 @@ func (m *Mirror) Erase(ctx context.Context, origin string) error {
 		final := m.finalSize(ctx, origin, log)   // Without it, a removed member could still erase everything.
 		known, _ := m.opts.Logs.Mirrored(origin) // The search for the final head has brought the standing up to date.
 		j := newJudge(log, known.Member, 0, m.rulingsOf(origin))
+		old, err := m.earlierCopies(origin, known)
+		if err != nil {
+			return err
+		}
 		counts := j.below(final)
-		notices = slices.DeleteFunc(notices, func(n mirrorstore.Notice) bool { return !counts(n) || !j.isFirst(ctx, n) })
+		notices = slices.DeleteFunc(notices, func(n mirrorstore.Notice) bool {
+			return !counts(n) || !j.isFirst(ctx, n) || absent(log, n) && old.hasBody(n.Body) // The next head inherits such a body.
+		})
 		if notices = j.choose(notices, final, signed); log.Cuts() != cuts {
 			notices = nil // They may be of the branch that was dropped. The next round reads them again.
 		}

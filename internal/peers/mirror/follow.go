@@ -69,14 +69,15 @@ func Follow(ctx context.Context, log *mirrorstore.Log, head checkpoint.Checkpoin
 
 // follower takes a log from one source.
 type follower struct {
-	log    *mirrorstore.Log
-	head   checkpoint.Checkpoint
-	known  Log
-	judge  *judge
-	cuts   uint64 // see mirrorstore.Log.Rekey
-	bounds *bounds
-	polled bool // see Mirror.bring
-	src    limited
+	log     *mirrorstore.Log
+	head    checkpoint.Checkpoint
+	known   Log
+	earlier earlier
+	judge   *judge
+	cuts    uint64 // see mirrorstore.Log.Rekey
+	bounds  *bounds
+	polled  bool // see Mirror.bring
+	src     limited
 
 	whole bool // skip to the next source if this one lacks a file
 	came  bool // it brought something in this turn
@@ -97,6 +98,9 @@ func (f *follower) run(ctx context.Context) error {
 			}
 			if root != f.head.Root {
 				return ErrRewritten
+			}
+			if err := f.inherit(ctx); err != nil {
+				return err
 			}
 			return f.fill(ctx)
 		}
@@ -312,6 +316,9 @@ func (f *follower) file(ctx context.Context, sum [sha256.Size]byte) ([]byte, err
 	if have, err := f.log.Body(sum); err == nil {
 		return have, nil
 	}
+	if have := f.earlier.file((*mirrorstore.Log).Body, sum); have != nil {
+		return have, nil
+	}
 	if f.src.watch.late() {
 		return nil, nil
 	}
@@ -327,7 +334,10 @@ func (f *follower) attachment(ctx context.Context, sum [sha256.Size]byte) (bool,
 	if err != nil {
 		return false, err
 	}
-	b, err := f.src.Attachment(ctx, sum)
+	b := f.earlier.file((*mirrorstore.Log).Attachment, sum)
+	if b == nil {
+		b, err = f.src.Attachment(ctx, sum)
+	}
 	if ctx.Err() != nil {
 		return false, ctx.Err()
 	}

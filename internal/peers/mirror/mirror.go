@@ -177,6 +177,9 @@ func (m *Mirror) bring(ctx context.Context, c checkpoint.Checkpoint, note []byte
 	}
 	j := newJudge(log, known.Member, signed, m.rulingsOf(c.Origin))
 	f := follower{log: log, head: c, known: known, judge: j, cuts: cuts, bounds: m.bounds, polled: polled}
+	if f.earlier, err = m.earlierCopies(c.Origin, known); err != nil {
+		return err
+	}
 	if err = m.reachBase(ctx, f, tree{signed, root}); err == nil {
 		err = follow(ctx, f)
 	}

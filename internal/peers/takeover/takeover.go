@@ -130,13 +130,8 @@ func (w *Witness) keepsEnds(ctx context.Context, c checkpoint.Checkpoint, size u
 	if m == nil {
 		return nil
 	}
-	var last checkpoint.Checkpoint // Witnesses checked the smaller ones before they signed it.
-	for _, e := range m.FinalEnds() {
-		if e.Size <= size && e.Size > last.Size {
-			last = checkpoint.Checkpoint{Origin: c.Origin, Size: e.Size, Root: e.Root}
-		}
-	}
-	return w.extends(ctx, last, c)
+	last := m.FinalEndWithin(size)
+	return w.extends(ctx, checkpoint.Checkpoint{Origin: c.Origin, Size: last.Size, Root: last.Root}, c)
 }
 
 // extendsExtra checks that a head begins with what this witness's key signed of the log outside the alliance, as one of

@@ -44,6 +44,9 @@ members:
     # fetches root.json there if the file is missing, and signs the city's request
     # for the officer who has its invitation. Empty: it does neither.
     join: ""
+    # With true, a change, a withdrawal, a replacement or an erasure waits in the tray
+    # for up to 7 days, until a second officer signs it (cityproof approve).
+    two_signatures: false
     # Key files, mode 0600. Encrypted ones need passphrase_file, a file that only
     # the node can read (for example a systemd credential).
     keys:

@@ -26,6 +26,8 @@ import (
 	"github.com/cityproof/cityproof/internal/cli"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/node"
+	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/register/interview"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -41,9 +43,9 @@ type office struct {
 	asked          atomic.Pointer[func()] // is called with each request to the node
 }
 
-func startDesk(t *testing.T, locked bool) *office {
+func startDesk(t *testing.T, locked bool, setup ...func(*config.Config, *node.Options)) *office {
 	t.Helper()
-	o := &office{town: startTown(t), dir: t.TempDir()}
+	o := &office{town: startTown(t, setup...), dir: t.TempDir()}
 	key := fmt.Appendf(nil, "cityproof-key 1\nrole publisher\nlabel officer-1\nalgorithm ed25519\nseed %s\n", base64.StdEncoding.EncodeToString(officer().Seed()))
 	if locked {
 		k, err := signingkey.Parse(key)
@@ -53,30 +55,36 @@ func startDesk(t *testing.T, locked bool) *office {
 	}
 	o.key = write(t, t.TempDir(), "officer.key", key)
 	write(t, o.dir, "cityproof.yaml", []byte("language: en\ncountry: NL\nnode: "+o.line()+"\n"))
+	o.home = openDesk(t, t.TempDir(), o.dir, "--key", o.key, "--trust", o.trust)
+	return o
+}
 
+// openDesk runs "cityproof desk" until the test ends, and returns its address.
+func openDesk(t *testing.T, settings string, args ...string) (home string) {
+	t.Helper()
 	ctx, stop := context.WithCancel(t.Context())
 	printed, out := io.Pipe()
-	settings, code := t.TempDir(), make(chan int, 1)
+	code := make(chan int, 1)
 	a := &app.App{In: strings.NewReader(""), Out: out, Err: out, Now: time.Now, Rand: rand.Reader,
 		Getenv: func(name string) string {
 			return map[string]string{"XDG_CONFIG_HOME": settings, "XDG_CACHE_HOME": settings}[name]
 		}}
 	go func() {
 		defer out.Close()
-		code <- cli.Main(ctx, a, []string{"desk", o.dir, "--key", o.key, "--trust", o.trust})
+		code <- cli.Main(ctx, a, append([]string{"desk"}, args...))
 	}()
 	t.Cleanup(func() {
 		if stop(); <-code != 0 {
 			t.Error("the desk ended with an error")
 		}
 	})
-	for lines := bufio.NewScanner(printed); !strings.HasPrefix(o.home, "http"); o.home = strings.TrimSpace(lines.Text()) {
+	for lines := bufio.NewScanner(printed); !strings.HasPrefix(home, "http"); home = strings.TrimSpace(lines.Text()) {
 		if !lines.Scan() {
-			t.Fatal("the desk did not start:", o.home)
+			t.Fatal("the desk did not start:", home)
 		}
 	}
 	go func() { _, _ = io.Copy(io.Discard, printed) }()
-	return o
+	return home
 }
 
 // line returns the address of a proxy in front of the node.
@@ -339,5 +347,10 @@ func TestDeskCompletes300Rows(t *testing.T) {
 func TestDeskInABrowser(t *testing.T) {
 	run := testenv.Browser(t)
 	o := startDesk(t, true)
-	run(t, "desk.js", map[string]string{"desk": o.home, "node": o.url, "passphrase": passphrase})
+	second := startSecondDesk(t)
+	second.amend("60").exit(t, 3)
+	run(t, "desk.js", map[string]string{
+		"desk": o.home, "node": o.url, "passphrase": passphrase,
+		"colleague": second.colleague, "newcomer": openDesk(t, t.TempDir(), t.TempDir()), "invitation": startFounder(t).invitation,
+	})
 }

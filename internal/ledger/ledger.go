@@ -30,6 +30,10 @@ type Options struct {
 	// FinishErasures again later. Default: now.
 	Obey func(notice *declaration.Signed, index uint64) (now, never bool)
 
+	// Hold, if it is set, makes a batch that changes, replaces or erases a record need two signatures. It is given the
+	// batches that lack the second, and keeps them for another officer.
+	Hold func([]Submission) error
+
 	// City is the member id of the log's owner.
 	City string
 	// DB holds the log, bodies and live records.
@@ -60,6 +64,7 @@ type Options struct {
 // Ledger is one city's log. It is safe for concurrent use.
 type Ledger struct {
 	obey      func(*declaration.Signed, uint64) (now, never bool)
+	hold      func([]Submission) error
 	city      string
 	origin    string
 	db        *pebbledb.DB
@@ -105,7 +110,7 @@ func Open(ctx context.Context, opts Options) (*Ledger, error) {
 		log:       opts.Log,
 		bodies:    opts.Bodies,
 		signer:    opts.Signer,
-		publisher: opts.Publisher, obey: opts.Obey,
+		publisher: opts.Publisher, obey: opts.Obey, hold: opts.Hold,
 		now:       opts.Now,
 		damaged:   opts.Damaged,
 		onPublish: opts.OnPublish,

@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"crypto/sha256"
@@ -57,13 +58,14 @@ type admitted struct {
 	identity [sha256.Size]byte
 	leaf     proof.Hash
 	results  []publication.Result // of the rules that need only the record
+	needsTwo bool                 // signatures
 }
 
 // Publish appends a batch, all or nothing, and returns when it is durable and
 // under a signed checkpoint. Statements that the log has already are answered
 // with their first index. Errors: *MalformedError, *ForbiddenError,
 // *RefusedError, *StaleError, *QuotaError, *ReadOnlyError,
-// *logstore.OverloadError, or of the context or the disk.
+// *logstore.OverloadError, ErrWaiting, or of the context or the disk.
 //
 // A batch must not be changed after it was given, not even after an error.
 func (l *Ledger) Publish(ctx context.Context, batch []Submission) (*Outcome, error) {
@@ -79,6 +81,9 @@ func (l *Ledger) Publish(ctx context.Context, batch []Submission) (*Outcome, err
 	}
 	out := &Outcome{}
 	result, err := l.appendBatch(ctx, in, out)
+	if errors.Is(err, ErrWaiting) {
+		return nil, cmp.Or(l.hold(batch), err)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -142,6 +147,16 @@ func (l *Ledger) Vouch(sub Submission) (index uint64, repeat bool, err error) {
 		return 0, false, err
 	}
 	return l.log.IndexByIdentity(a.identity)
+}
+
+// Has reports whether the log holds an envelope's statement, whoever signed it there.
+func (l *Ledger) Has(envelope []byte) bool {
+	e, err := declaration.ParseEnvelope(envelope)
+	if err != nil {
+		return false
+	}
+	_, found, _ := l.log.IndexByIdentity(e.Identity()) // A failed disk has halted the log.
+	return found
 }
 
 // Submitted returns the submission that became the entry at an index.
@@ -230,8 +245,14 @@ func (l *Ledger) checkRecords(in []admitted) error {
 	if n == 0 {
 		return nil
 	}
-	now := l.now()
-	each(n, func(i int) { judged[i].results = publication.CheckRecord(judged[i].record(), now) })
+	now, two := l.now(), l.needsTwo(judged)
+	each(n, func(i int) {
+		a, at := judged[i], now
+		if a.needsTwo = two; two {
+			at = signedBy(a.signed.Statement, now)
+		}
+		a.results = publication.CheckRecord(a.record(), at)
+	})
 	// The first signer of the first new statement pays. Otherwise a colleague's old statement in front would spend their quota.
 	return l.quotas.take(judged[0].signed.Envelope.Signatures[0].KeyID, n, bytes)
 }
@@ -316,6 +337,9 @@ func (l *Ledger) check(r pebble.Reader, in []admitted, index []uint64, fresh []b
 	}
 	if refused {
 		return nil, nil, &RefusedError{results}
+	}
+	if slices.ContainsFunc(which, func(i int) bool { return in[i].needsTwo && len(in[i].signed.Envelope.Signatures) < 2 }) {
+		return nil, nil, ErrWaiting
 	}
 	changes, err := changesOf(live, in, index, fresh)
 	return results, changes, err

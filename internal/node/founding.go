@@ -112,6 +112,7 @@ func (n *node) foundingHandler() (http.Handler, error) {
 		newRequests(m, n.cfg.Now, check, n.opts.Logger).routes(mux, m.BasePath)
 		mux.HandleFunc("GET "+m.BasePath+"/founding", func(w http.ResponseWriter, _ *http.Request) { writePrivate(w, origin) })
 	}
+	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "ok") })
 	mux.HandleFunc("/", func(w http.ResponseWriter, _ *http.Request) {
 		http.Error(w, "This node waits for its alliance to be founded.", http.StatusServiceUnavailable)
 	})

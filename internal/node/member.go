@@ -36,6 +36,7 @@ type member struct {
 	news  news         // wakes its indexer
 
 	complaints *complaints // nil for a registry
+	waiting    waiting
 
 	damages *scrub.Damages
 	scrub   *scrub.Scrubber // nil if scrubbing is off
@@ -105,7 +106,12 @@ func (m *member) openLog(ctx context.Context, whole *config.Config, logger *slog
 	if err = m.findForeign(logger); err != nil {
 		return err
 	}
+	var hold func([]ledger.Submission) error
+	if m.waiting = newWaiting(m.cfg, whole.Now); m.cfg.TwoSignatures {
+		hold = m.waiting.hold
+	}
 	m.ledger, err = ledger.Open(ctx, ledger.Options{
+		Hold:      hold,
 		City:      m.cfg.City,
 		DB:        m.db,
 		Log:       m.log,

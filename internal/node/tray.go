@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+	"io/fs"
 	"log/slog"
 	"net/http"
 	"strings"
@@ -47,7 +48,7 @@ func (c *complaints) run(ctx context.Context) {
 			_, err := c.member.ledger.Append(ctx, list, nil)
 			return err
 		})
-		if err == nil {
+		if err = errors.Join(err, c.member.waiting.sweep(c.member.ledger)); err == nil {
 			retry = time.Second
 			waitFor(ctx, sweepInterval, c.wake)
 			continue
@@ -105,14 +106,21 @@ func (c *complaints) serveTray(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	var page ticket.TrayPage
-	if req.Erase != "" {
+	switch {
+	case req.Erase != "":
 		err = c.tray.Erase(req.Erase)
-	} else {
+	case req.Reject != "":
+		err = c.member.waiting.Remove(req.Reject)
+	case req.Waiting:
+		page, err = c.member.waiting.page(c.member.ledger, req.After)
+	default:
 		page, err = c.read(r.Context(), req.After)
 	}
 	switch {
 	case errors.Is(err, tray.ErrNotFound):
 		http.Error(w, err.Error(), http.StatusNotFound)
+	case req.Reject != "" && errors.Is(err, fs.ErrNotExist):
+		http.Error(w, "the tray has no such batch", http.StatusNotFound)
 	case err != nil:
 		c.logger.Warn("the tray can't be opened now", slog.Any("err", err))
 		http.Error(w, "the tray can't be opened now; the node's log says why", http.StatusServiceUnavailable)

@@ -27,6 +27,10 @@ type TrayRequest struct {
 	After string    `json:"after,omitempty"` // Next of the page before
 	// Erase is the hash of a complaint whose text is to be deleted. The answer is then an empty page.
 	Erase string `json:"erase,omitempty"`
+	// Waiting asks for the batches that lack a second signature, one on each page, and not for complaints.
+	Waiting bool `json:"waiting,omitempty"`
+	// Reject is the ID of such a batch, which is to be deleted. The answer is then an empty page.
+	Reject string `json:"reject,omitempty"`
 }
 
 // PageSize is the most letters of a TrayPage.
@@ -35,6 +39,7 @@ const PageSize = 100
 // TrayPage is the answer to a TrayRequest, oldest day first.
 type TrayPage struct {
 	Letters []Letter `json:"letters"`
+	Batch   Batch    `json:"batch,omitempty"`
 	Next    string   `json:"next,omitempty"` // empty on the last page
 }
 

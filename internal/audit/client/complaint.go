@@ -46,5 +46,5 @@ func AskTray(ctx context.Context, node *Web, req ticket.TrayRequest, officer cry
 		return nil, err
 	}
 	page := &ticket.TrayPage{}
-	return page, node.post(ctx, "api/v1/tray", signed.Format(), ticket.PageSize*maxLetter, page)
+	return page, node.post(ctx, "api/v1/tray", signed.Format(), max(ticket.PageSize*maxLetter, 2*ticket.MaxBatchBytes), page)
 }

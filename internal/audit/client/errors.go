@@ -12,6 +12,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
+	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -104,6 +105,9 @@ func (e *StaleError) Error() string {
 		e.Submission+1, e.Subject, e.Revision, e.NextNumber)
 }
 
+// ErrWaiting reports that the node has put a batch into its tray, where a second officer must sign it.
+var ErrWaiting = errors.New("it is signed, and waits for a second officer's signature")
+
 // Refusal is why a node did not do what it was asked.
 type Refusal int
 
@@ -146,6 +150,10 @@ func nodeError(err error, first int) error {
 		case *ledgerv1.StaleSubject:
 			if stale, err := staleError(d, first); err == nil {
 				return stale
+			}
+		case *errdetails.ErrorInfo:
+			if d.GetReason() == ticket.ReasonWaiting {
+				return ErrWaiting
 			}
 		case *errdetails.RetryInfo:
 			e.RetryAfter = max(0, d.GetRetryDelay().AsDuration())

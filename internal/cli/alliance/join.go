@@ -79,7 +79,7 @@ the recovery key. Move that one from this machine to a safe place.`,
 // Applicant is a city's first officer, who asks to join.
 type Applicant struct {
 	Name string   // of the city
-	Keys []string // files; those that are missing are made. Default: OwnKeys
+	Keys []string // files; those that are missing are made. Default: two in the settings folder
 	// Choose returns the passphrase of new keys. If it is nil, they are not encrypted.
 	Choose func() (string, error)
 	// Open returns the passphrase of keys that exist.
@@ -88,15 +88,10 @@ type Applicant struct {
 	set []string
 }
 
-// OwnKeys returns the default files of an officer's key and of the recovery key.
-func OwnKeys(a *app.App) []string {
-	return []string{a.ConfigFile("publisher.key"), a.ConfigFile("recovery.key")}
-}
-
 // wish opens or makes the applicant's keys, and returns them with their part of the city's entry.
 func (p *Applicant) wish(a *app.App) (e *registryv1.Member, keys []*signingkey.Key, err error) {
 	if len(p.Keys) == 0 {
-		p.Keys = OwnKeys(a)
+		p.Keys = []string{a.ConfigFile("publisher.key"), a.ConfigFile("recovery.key")}
 		if err := os.MkdirAll(a.ConfigFile(""), 0o700); err != nil {
 			return nil, nil, err
 		}

@@ -23,7 +23,7 @@ import (
 func keyCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "key",
-		Short: "Request, approve, retire and check officers' keys",
+		Short: "Request, approve, retire, check and protect officers' keys",
 		Long: `Each officer makes a key on their own machine and never shares it. Adding or
 retiring a key takes two signatures, by officers' keys or the recovery key.
 
@@ -61,7 +61,7 @@ for a new key.`,
 		},
 	}
 	ret.flags(retire)
-	cmd.AddCommand(request, keyApproveCommand(a), retire, keyDoctorCommand(a))
+	cmd.AddCommand(request, keyApproveCommand(a), retire, keyDoctorCommand(a), keyProtectCommand(a))
 	return cmd
 }
 

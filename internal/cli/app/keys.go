@@ -86,10 +86,6 @@ func (a *App) Passphrase(file string) signingkey.Passphrase {
 	}
 }
 
-// minPassphrase is the minimum length of a new passphrase, in characters. Anybody who copies a key file can guess
-// at it offline.
-const minPassphrase = 10
-
 func (a *App) newPassphrase(file string) (string, error) {
 	if file != "" {
 		return signingkey.PassphraseFile(file)("")
@@ -103,8 +99,8 @@ func (a *App) newPassphrase(file string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if len([]rune(string(first))) < minPassphrase {
-		return "", Usage(fmt.Errorf("a passphrase has at least %d characters", minPassphrase), "three or four words are easy to keep in mind")
+	if len([]rune(string(first))) < signingkey.MinPassphrase {
+		return "", Usage(fmt.Errorf("a passphrase has at least %d characters", signingkey.MinPassphrase), "three or four words are easy to keep in mind")
 	}
 	fmt.Fprint(a.Err, "Again: ")
 	second, err := a.ReadPassword()

@@ -20,6 +20,7 @@ func Commands(a *app.App) []*cobra.Command {
 		amendCommand(a),
 		withdrawCommand(a),
 		reinstateCommand(a),
+		approveCommand(a),
 		revealCommand(a),
 		eraseCommand(a),
 		importCommand(a),

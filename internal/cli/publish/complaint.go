@@ -28,31 +28,34 @@ func ComplaintCommands(a *app.App) []*cobra.Command {
 // maxTrayPages is twice what a full tray needs.
 const maxTrayPages = 2 * ticket.KeptDays * ticket.MaxItems / ticket.PageSize
 
-// askTray sends a request to the tray of the city's node, and returns the letters of all pages.
-func (p *publisher) askTray(ctx context.Context, a *app.App, req ticket.TrayRequest) ([]ticket.Letter, error) {
-	ws, err := app.FindWorkspace(p.Workspace, ".")
-	if err != nil {
-		return nil, err
-	}
-	key, err := openKey(a, p.keyFlags)
-	if err != nil {
-		return nil, err
-	}
-	c, err := a.Dial(ctx, p.Connection, ws)
-	if err != nil {
-		return nil, err
-	}
-	defer c.Close()
-	node, err := a.Nodes.Web(cmp.Or(p.Node, ws.Node))
+// tray sends one request to the tray of the city's node, with p's open key and connection.
+func (p *publisher) tray(ctx context.Context, a *app.App, req ticket.TrayRequest) (*ticket.TrayPage, error) {
+	node, err := a.Nodes.Web(cmp.Or(p.Node, p.ws.Node))
 	if err != nil {
 		return nil, app.Usage(err, "give --node URL")
 	}
+	req.Log, req.At = p.client.Known().Origin, a.Now()
+	page, err := client.AskTray(ctx, node, req, p.signer())
+	if err != nil {
+		return nil, app.Unknown(err, "check --key, --node and this computer's clock")
+	}
+	return page, nil
+}
+
+// askTray connects, sends a request about complaints, and returns the letters of all pages.
+func (p *publisher) askTray(ctx context.Context, a *app.App, req ticket.TrayRequest) (_ []ticket.Letter, err error) {
+	if p.ws, err = app.FindWorkspace(p.Workspace, "."); err != nil {
+		return nil, err
+	}
+	if err := p.connect(ctx, a); err != nil {
+		return nil, err
+	}
+	defer p.client.Close()
 	letters := []ticket.Letter{}
 	for range maxTrayPages {
-		req.Log, req.At = c.Known().Origin, a.Now()
-		page, err := client.AskTray(ctx, node, req, key.Signer())
+		page, err := p.tray(ctx, a, req)
 		if err != nil {
-			return nil, app.Unknown(err, "check --key, --node and this computer's clock")
+			return nil, err
 		}
 		if letters, req.After = append(letters, page.Letters...), page.Next; page.Next == "" {
 			return letters, nil

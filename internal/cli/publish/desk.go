@@ -18,6 +18,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
@@ -41,6 +42,8 @@ about a system, shows the public page as it will look, and signs with your key.
 It also lists what your city owes. Drafts are YAML files in FOLDER (default:
 this one), so cityproof publish can send them too.
 
+In a folder without cityproof.yaml, the desk asks to join an alliance.
+
 It runs until you press Ctrl-C. Keep its address to yourself.`,
 		Example: "  cityproof desk --key officer-1.key",
 		Args:    cobra.MaximumNArgs(1),
@@ -57,7 +60,11 @@ It runs until you press Ctrl-C. Keep its address to yourself.`,
 		if err != nil {
 			return app.Usage(err, "give another --port, or none")
 		}
-		return o.serve(cmd.Context(), listener, desk.New(desk.Options{Host: listener.Addr().String(), Folder: dir, Workspace: o.p.ws, Office: o, Now: a.Now}))
+		opts := desk.Options{Host: listener.Addr().String(), Folder: dir, Workspace: o.p.ws, Office: o, Now: a.Now}
+		if o.p.ws.Node == "" {
+			opts.Joiner = &joiner{office: o, dir: dir}
+		}
+		return o.serve(cmd.Context(), listener, desk.New(opts))
 	}
 	return cmd
 }
@@ -77,6 +84,9 @@ func (o *office) open(dir string) (err error) {
 	o.p.Workspace = cmp.Or(o.p.Workspace, app.NearestWorkspace(dir))
 	if o.p.ws, err = app.FindWorkspace(o.p.Workspace, dir); err != nil {
 		return err
+	}
+	if o.p.Workspace == "" && o.p.Node == "" {
+		return nil // The desk asks for an invitation.
 	}
 	if o.p.ws.Node = cmp.Or(o.p.Node, o.p.ws.Node); o.p.ws.Node == "" || o.p.ws.Language == "" {
 		return app.Usage(errors.New("the desk must know your city's node and language"),
@@ -124,6 +134,8 @@ func (o *office) explain(err error) error {
 		return nil
 	case errors.Is(err, signingkey.ErrPassphrase):
 		return desk.ErrPassphrase
+	case errors.Is(err, client.ErrWaiting):
+		return desk.ErrWaiting
 	case silent:
 		return errors.New(o.printed.String())
 	default:
@@ -147,10 +159,10 @@ func (o *office) with(passphrase string) *publisher {
 
 // Locked implements desk.Office.
 func (o *office) Locked() (bool, error) {
-	_, err := openKey(o.a, o.with("").keyFlags)
-	if errors.Is(err, signingkey.ErrPassphrase) && o.p.passphraseFile == "" {
+	if o.p.passphraseFile == "" && signingkey.IsEncrypted(cmp.Or(o.p.file, o.a.ConfigFile("publisher.key"))) {
 		return true, nil
 	}
+	_, err := openKey(o.a, o.with("").keyFlags)
 	return false, err
 }
 
@@ -195,6 +207,53 @@ func (o *office) Duties(ctx context.Context, city string) (marks []rulebook.Mark
 func (o *office) Letters(ctx context.Context, passphrase string) ([]ticket.Letter, error) {
 	letters, err := o.with(passphrase).askTray(ctx, o.a, ticket.TrayRequest{})
 	return letters, o.explain(err)
+}
+
+// withWaiting connects, and calls f with the batches in the node's tray.
+func (o *office) withWaiting(ctx context.Context, passphrase string, f func(*publisher, []*batch) error) error {
+	p := o.with(passphrase)
+	if err := p.connect(ctx, o.a); err != nil {
+		return o.explain(err)
+	}
+	defer p.client.Close()
+	all, err := p.waiting(ctx, o.a)
+	if err == nil {
+		err = f(p, all)
+	}
+	return o.explain(err)
+}
+
+// Waiting implements desk.Office.
+func (o *office) Waiting(ctx context.Context, passphrase string) (out []desk.Batch, err error) {
+	err = o.withWaiting(ctx, passphrase, func(_ *publisher, all []*batch) error {
+		for _, b := range all {
+			o.printed.Reset()
+			b.print(o.a, true)
+			shown := desk.Batch{ID: b.id, Changes: slices.Concat(b.changes...), Erases: b.erases, Text: o.printed.String(), Stuck: b.stuck}
+			for _, r := range b.records {
+				if r.Body.GetNotice().GetType() != declarationv1.NoticeType_NOTICE_TYPE_CHANGE || len(b.records) == 1 { // It only repeats the others.
+					shown.Bodies = append(shown.Bodies, r.Body)
+				}
+			}
+			out = append(out, shown)
+		}
+		return nil
+	})
+	return out, err
+}
+
+// Approve implements desk.Office.
+func (o *office) Approve(ctx context.Context, id string, reject bool, passphrase string) error {
+	return o.withWaiting(ctx, passphrase, func(p *publisher, all []*batch) error {
+		b, err := findBatch(all, id)
+		switch {
+		case err != nil:
+			return err
+		case reject:
+			return p.reject(ctx, o.a, b)
+		}
+		return p.approve(ctx, o.a, b)
+	})
 }
 
 // Publish implements desk.Office.

@@ -17,6 +17,10 @@ import (
 // maxKeyFile bounds what is read of a key file, in bytes.
 const maxKeyFile = 16 << 10
 
+// MinPassphrase is the minimum length of a new passphrase, in characters. Anybody who copies a key file can guess
+// at it offline.
+const MinPassphrase = 10
+
 // Passphrase asks for the passphrase of an encrypted key file.
 type Passphrase func(file string) (string, error)
 
@@ -29,6 +33,10 @@ func (k *Key) Encrypt(passphrase string) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("encrypting key: %w", err)
 	}
+	return k.encrypt(to)
+}
+
+func (k *Key) encrypt(to age.Recipient) ([]byte, error) {
 	var buf bytes.Buffer
 	arm := armor.NewWriter(&buf)
 	w, err := age.Encrypt(arm, to)
@@ -52,16 +60,26 @@ func ReadFile(path string, ask Passphrase) (*Key, error) {
 	if err != nil {
 		return nil, fmt.Errorf("reading key: %w", err)
 	}
-	if bytes.HasPrefix(b, []byte(armor.Header)) {
-		if b, err = decrypt(b, path, ask); err != nil {
-			return nil, fmt.Errorf("reading key %s: %w", path, err)
-		}
+	switch {
+	case bytes.HasPrefix(b, []byte(armor.Header)):
+		b, err = decrypt(b, path, ask)
+	case bytes.HasPrefix(b, []byte(identityLine)):
+		b, err = decryptByPlugin(b, path, ask)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("reading key %s: %w", path, err)
 	}
 	k, err := Parse(b)
 	if err != nil {
 		return nil, fmt.Errorf("reading key %s: %w", path, err)
 	}
 	return k, nil
+}
+
+// IsEncrypted reports whether a key file needs a passphrase or a plugin. It asks for neither.
+func IsEncrypted(path string) bool {
+	b, _ := readPrivate(path) // ReadFile says why a file can't be read.
+	return bytes.HasPrefix(b, []byte(armor.Header)) || bytes.HasPrefix(b, []byte(identityLine))
 }
 
 func decrypt(b []byte, path string, ask Passphrase) ([]byte, error) {
@@ -76,9 +94,17 @@ func decrypt(b []byte, path string, ask Passphrase) ([]byte, error) {
 	if err != nil {
 		return nil, ErrPassphrase
 	}
-	r, err := age.Decrypt(armor.NewReader(bytes.NewReader(b)), id)
-	if err != nil {
+	plain, err := open(b, id)
+	if err != nil && !errors.Is(err, ErrNotKey) {
 		return nil, fmt.Errorf("%w: %w", ErrPassphrase, err)
+	}
+	return plain, err
+}
+
+func open(sealed []byte, id age.Identity) ([]byte, error) {
+	r, err := age.Decrypt(armor.NewReader(bytes.NewReader(sealed)), id)
+	if err != nil {
+		return nil, err
 	}
 	plain, err := io.ReadAll(io.LimitReader(r, maxKeyFile))
 	if err != nil {

@@ -238,10 +238,27 @@ func (v *visit) publish(name string, content []byte, shown *interview.City, s *s
 	d := v.desk
 	final, err := d.opts.Office.Publish(ctx, d.path(name+extDraft), content, shown, v.r.PostFormValue("passphrase"))
 	d.final[name], d.known.at = final, time.Time{}
-	if s.Wrong = errors.Is(err, ErrPassphrase); err != nil && !s.Wrong {
+	if s.Wrong = errors.Is(err, ErrPassphrase); !s.Wrong {
+		d.waits[name] = errors.Is(err, ErrWaiting)
+	}
+	if err != nil && !s.Wrong && !d.waits[name] {
 		v.Trouble = v.troubleOf("desk.error.refused", err)
 	}
 	return d.isPublished(name)
+}
+
+// unfinished returns the message that says why a signed draft is not published.
+func (d *Desk) unfinished(name string) string {
+	if d.waits[name] {
+		return "desk.held"
+	}
+	return "desk.again"
+}
+
+// againPage is the data of templates/again.html.
+type againPage struct {
+	Text    words.Phrase
+	Signing *signing
 }
 
 // sendAgain finishes a publication that was cut off. The same bytes are sent, so nothing is published twice.
@@ -257,7 +274,8 @@ func (v *visit) sendAgain(name string) error {
 	if v.Trouble != nil && v.desk.exists(name+extPending) {
 		v.Trouble.Text = v.Say("desk.error.again")
 	}
-	return v.show(http.StatusOK, "again", v.Say("desk.again"), s)
+	id := v.desk.unfinished(name)
+	return v.show(http.StatusOK, "again", v.Say(id), againPage{v.Say(id + ".text"), s})
 }
 
 // donePage is the data of templates/done.html.

@@ -30,12 +30,19 @@ type Office interface {
 	// witnesses have signed them. It changes only the revisions that were shown. If shown is nil, it signs nothing, and sends
 	// what was signed before.
 	Publish(ctx context.Context, file string, content []byte, shown *interview.City, passphrase string) (final bool, err error)
+	// Waiting returns the colleagues' batches that lack a second signature.
+	Waiting(ctx context.Context, passphrase string) ([]Batch, error)
+	// Approve signs and publishes one of them, or takes it out of the tray.
+	Approve(ctx context.Context, id string, reject bool, passphrase string) error
 	// Locked reports whether the key needs a passphrase. It returns an error if the key can't be read.
 	Locked() (bool, error)
 }
 
 // ErrPassphrase is what an Office returns for a wrong passphrase.
 var ErrPassphrase = errors.New("the passphrase does not open the key")
+
+// ErrWaiting is what Office.Publish returns if a second officer must sign.
+var ErrWaiting = errors.New("it waits for a second signature")
 
 // Options configure a Desk.
 type Options struct {
@@ -45,7 +52,9 @@ type Options struct {
 	Folder    string
 	Workspace shorthand.Workspace
 	Office    Office
-	Now       func() time.Time
+	// Joiner is set in place of Workspace for an officer whose city asks to join.
+	Joiner Joiner
+	Now    func() time.Time
 }
 
 // Desk is the desk of one officer.
@@ -59,6 +68,8 @@ type Desk struct {
 	known    known
 	book     *rulebook.Book // the last one that was in force
 	sheet    *sheet
+	joining  joinPage
+	waits    map[string]bool // the drafts that the node holds for a second signature
 	final    map[string]bool // the drafts whose receipts the witnesses have signed
 }
 
@@ -75,7 +86,7 @@ func New(opts Options) *Desk {
 	if opts.Now == nil {
 		opts.Now = time.Now
 	}
-	d := &Desk{opts: opts, base: "/" + strings.ToLower(rand.Text()), mux: http.NewServeMux(), book: rulebook.Shipped(), final: map[string]bool{}}
+	d := &Desk{opts: opts, base: "/" + strings.ToLower(rand.Text()), mux: http.NewServeMux(), book: rulebook.Shipped(), final: map[string]bool{}, waits: map[string]bool{}}
 	for pattern, page := range routes() {
 		d.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) { d.serve(w, r, page) })
 	}
@@ -89,6 +100,7 @@ func routes() map[string]func(*visit) error {
 		"GET /records":                 (*visit).records,
 		"GET /language/{tag}":          (*visit).switchLanguage,
 		"/complaints":                  (*visit).complaints,
+		"/waiting":                     (*visit).waiting,
 		"/bring":                       (*visit).bring,
 		"POST /columns":                (*visit).columns,
 		"/new/{case}":                  (*visit).begin,
@@ -143,6 +155,9 @@ func (d *Desk) serve(w http.ResponseWriter, r *http.Request, page func(*visit) e
 	v := &visit{Language: d.language, desk: d, w: w, r: r}
 	if v.Language == nil {
 		v.Language = words.Match(r.Header.Get("Accept-Language"))
+	}
+	if v.NeedsSetup() && r.PathValue("tag") == "" {
+		page = (*visit).join
 	}
 	if err == nil {
 		err = page(v)

@@ -182,7 +182,7 @@ func (v *visit) drafts() (out []task, err error) {
 		t := task{When: words.Plain(v.Day(info.ModTime())), Title: words.Own(e.Name(), ""), Action: link{v.Say("desk.action.continue"), v.Link("/drafts/" + name)}}
 		switch f, err := v.open(name, whileWriting); {
 		case v.desk.exists(name + extPending):
-			t.About, t.Late = v.Say("desk.again"), true
+			t.About, t.Late = v.Say(v.desk.unfinished(name)), true
 		case err != nil:
 			t.About = v.Say("desk.draft.unreadable")
 		case f.rows != nil:

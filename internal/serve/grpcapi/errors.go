@@ -17,6 +17,7 @@ import (
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
 	"github.com/cityproof/cityproof/internal/alliance/registry"
+	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
@@ -52,6 +53,8 @@ func toStatus(err error, logger *slog.Logger) error {
 		return status.Error(codes.InvalidArgument, err.Error())
 	case errors.As(err, &forbidden):
 		return status.Error(codes.PermissionDenied, err.Error())
+	case errors.Is(err, ledger.ErrWaiting):
+		return detailed(codes.FailedPrecondition, err, &errdetails.ErrorInfo{Reason: ticket.ReasonWaiting, Domain: "cityproof"})
 	case errors.As(err, &refused):
 		return detailed(codes.InvalidArgument, err, ruleFailure(refused.Results))
 	case errors.As(err, &void):

@@ -182,6 +182,24 @@ test("the other pages, also from right to left", async (t) => {
   await page.goto(input.desk + "language/en");
 });
 
+test("a newcomer asks to join", async (t) => {
+  const [o, page] = await sit(t, "join");
+  await page.goto(input.newcomer);
+  await o.type("Your invitation", input.invitation);
+  await o.type("What is your city called?", "Skarhaven");
+  await o.type("Passphrase", input.passphrase);
+  await o.type("Once more", input.passphrase);
+  await o.press("Ask to join", /(\d{5}\s+){6}/);
+  await o.look();
+});
+
+test("a colleague gives the second signature", async (t) => {
+  const [o, page] = await sit(t, "second");
+  await page.goto(input.colleague + "waiting");
+  await o.press("Sign and publish", /You have signed/);
+  await o.look();
+});
+
 test("another page on this machine can't use the desk", async (t) => {
   const page = await open(t);
   await page.goto(input.node + "/healthz");

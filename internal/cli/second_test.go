@@ -1,0 +1,156 @@
+package cli_test
+
+import (
+	"encoding/base64"
+	"encoding/json"
+	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"filippo.io/age"
+
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/node"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+)
+
+// twoOfficers is a city with cameras whose node wants two signatures.
+type twoOfficers struct {
+	*office
+	secondKey, colleague string       // the second officer's key and desk
+	late                 atomic.Int64 // by how much the node's clock is ahead
+}
+
+func startSecondDesk(t *testing.T) *twoOfficers {
+	t.Helper()
+	c := &twoOfficers{secondKey: filepath.Join(t.TempDir(), "officer-2.key")}
+	public, err := base64.StdEncoding.DecodeString(strings.TrimSpace(run(t, "keygen", c.secondKey, "--plain").out))
+	must(t, err)
+	c.office = startDesk(t, false, func(cfg *config.Config, _ *node.Options) {
+		cfg.Members[0].TwoSignatures = true
+		_, err := node.AddPublisher(cfg.Members[0], public)
+		must(t, err)
+		must(t, cfg.SetClock(func() time.Time { return time.Now().Add(time.Duration(c.late.Load())) }))
+	})
+	c.cameras().press("Sign and publish").shows("It is public") // A new record needs one signature.
+	dir := t.TempDir()
+	write(t, dir, "cityproof.yaml", read(t, filepath.Join(c.dir, "cityproof.yaml")))
+	c.colleague = openDesk(t, t.TempDir(), dir, "--key", c.secondKey, "--trust", c.trust)
+	return c
+}
+
+func (c *twoOfficers) amend(days string) ran {
+	file := write(c.t, c.dir, "keep-"+days+".yaml", []byte("amend: use/1\nreason: The police ask for it.\nset:\n  keeps[video]: "+days+" days\n"))
+	return c.ask("publish", file, "--key", c.key, "--yes")
+}
+
+func (c *twoOfficers) firstWaiting() string {
+	c.t.Helper()
+	list := c.ask("approve", "--key", c.secondKey)
+	list.exit(c.t, 0, "Batch ")
+	return regexp.MustCompile(`Batch (\w+)`).FindStringSubmatch(list.out)[1]
+}
+
+func TestOneOfficerChangesNothingAlone(t *testing.T) {
+	c := startSecondDesk(t)
+	t.Chdir(c.dir)
+	c.amend("60").exit(t, 3, "waits for a second officer", "cityproof approve")
+	c.amend("60").exit(t, 3, "waits for a second officer")
+	c.ask("approve", "--key", c.secondKey).exit(t, 0, "WEAKENS", "60 days instead of 7", "1 batch.")
+	id := c.firstWaiting()
+	c.ask("approve", id, "--key", c.key, "--yes").exit(t, 1, "you have signed this yourself")
+	c.ask("show", "use/1").exit(t, 0, "revision 1")
+	c.ask("approve", id, "--key", c.secondKey, "--yes").exit(t, 0, "The police ask for it.", "In the log")
+	c.amend("60").exit(t, 0, "Receipt")
+	verdict := run(t, "verify", "keep-60.receipt", "--trust", c.trust, "--json")
+	if n := strings.Count(verdict.out, "signed by the publisher key"); n != 2 {
+		t.Errorf("the receipt has %d signatures, want 2:\n%s", n, verdict.out)
+	}
+	c.ask("approve", "--key", c.secondKey).exit(t, 0, "0 batches")
+
+	for _, args := range [][]string{
+		{"withdraw", "dep/1", "--reason", "Gone."},
+		{"erase", "use/1", "--revision", "1", "--ground", "personal_data", "--authority", "The city", "--reason", "A name."},
+	} {
+		c.ask(append(args, "--key", c.key, "--yes")...).exit(t, 3, "waits for a second officer")
+		rejected := c.ask("approve", c.firstWaiting(), "--key", c.secondKey, "--reject")
+		if rejected.exit(t, 0, "out of the tray"); args[0] == "erase" {
+			rejected.exit(t, 0, "IT ERASES FOR GOOD the text of use/1")
+		}
+	}
+	c.ask("approve", "--key", c.secondKey).exit(t, 0, "0 batches")
+	c.ask("show", "dep/1").exit(t, 0, "revision 1")
+}
+
+// The first signature may be days old when the second comes, but not older than a week.
+func TestBatchWaitsForAWeek(t *testing.T) {
+	c := startSecondDesk(t)
+	c.amend("60").exit(t, 3)
+	var half struct{ Records []draft.Submission }
+	must(t, json.Unmarshal(read(t, filepath.Join(c.dir, "keep-60.pending")), &half))
+	key, err := signingkey.ReadFile(c.secondKey, nil)
+	must(t, err)
+	for i, r := range half.Records {
+		e, err := declaration.ParseEnvelope(r.Envelope)
+		must(t, err)
+		e, err = e.Countersign(key.Signer())
+		must(t, err)
+		half.Records[i].Envelope = e.Format()
+	}
+	c.late.Store(int64(8 * 24 * time.Hour))
+	if _, err := c.cl.Publish(t.Context(), half.Records); err == nil || !strings.Contains(err.Error(), "V-07") {
+		t.Errorf("after 8 days: %v, want a breach of V-07", err)
+	}
+	c.late.Store(int64(6 * 24 * time.Hour))
+	_, err = c.cl.Publish(t.Context(), half.Records)
+	must(t, err)
+}
+
+func TestDesksGiveTwoSignatures(t *testing.T) {
+	c := startSecondDesk(t)
+	first := c.tab().visit("change/dep/1").press("How long").fill("For how long?", "30").press("Continue").
+		fill("What is your reason?", "We keep more.").press("Check what").press("Sign and publish").shows("a colleague must sign too")
+	c.tab().shows("a colleague must sign too").visit("waiting").shows("You can't sign this")
+	(&tab{t: t, url: &url.URL{}}).visit(c.colleague).visit("waiting").shows("30 days instead of 7", "We keep more.").
+		press("Sign and publish").shows("You have signed", "Nothing waits now")
+	first.press("Send it again").shows("It is public")
+}
+
+// age-plugin-pq comes with age. It speaks the protocol that the plugins for hardware keys speak.
+func TestAgePluginOpensAKey(t *testing.T) {
+	dir := t.TempDir()
+	if out, err := exec.Command("go", "build", "-o", dir, "filippo.io/age/extra/age-plugin-pq").CombinedOutput(); err != nil {
+		t.Fatalf("building the plugin: %v\n%s", err, out)
+	}
+	native, err := age.GenerateHybridIdentity()
+	must(t, err)
+	convert := exec.Command(filepath.Join(dir, "age-plugin-pq"), "-identity")
+	convert.Stdin = strings.NewReader(native.String())
+	text, err := convert.Output()
+	must(t, err)
+	identity, key := write(t, dir, "identity.txt", text), filepath.Join(dir, "officer.key")
+	public := run(t, "keygen", key, "--plain").out
+
+	run(t, "key", "protect", key, "--identity", identity).exit(t, 2, "age-plugin-pq", "unchanged")
+	path := os.Getenv("PATH")
+	t.Setenv("PATH", dir+string(os.PathListSeparator)+path)
+	run(t, "key", "protect", key, "--identity", identity).exit(t, 0, "encrypted anew")
+	if strings.Contains(string(read(t, key)), "seed ") {
+		t.Error("the key file is not encrypted")
+	}
+	run(t, "keygen", key, "--public").exit(t, 0, public)
+
+	words := write(t, dir, "passphrase", []byte(passphrase))
+	run(t, "key", "protect", key, "--new-passphrase-file", words).exit(t, 0)
+	t.Setenv("PATH", path)
+	run(t, "keygen", key, "--public").exit(t, 2, "the key is encrypted")
+	run(t, "keygen", key, "--public", "--passphrase-file", words).exit(t, 0, public)
+}

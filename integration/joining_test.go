@@ -36,7 +36,7 @@ func (c *ceremony) types(who string, args ...string) string {
 func (c *ceremony) awaits(url string, status int) {
 	c.t.Helper()
 	until(c.t, url+" answers", func() bool {
-		answer, err := http.Get(url)
+		answer, err := http.DefaultClient.Get(url)
 		return err == nil && answer.Body.Close() == nil && answer.StatusCode == status
 	})
 }
@@ -70,8 +70,8 @@ func TestJoiningByNumbers(t *testing.T) {
 	secretariat, number, _ := c.asks("xx-secretariat", "")
 	urls, numbers := []string{secretariat}, []string{number}
 	for _, id := range []string{"nl-kanaalstad", "jp-minato", "kr-busan"} {
-		url, number, _ := c.asks(id, secretariat)
-		urls, numbers = append(urls, url), append(numbers, number)
+		url, founder, _ := c.asks(id, secretariat)
+		urls, numbers = append(urls, url), append(numbers, founder)
 	}
 	const root = "xx-secretariat/root.json"
 	c.types("secretary", append([]string{"alliance", "init", "--config", "xx-secretariat/node.yaml", "--name", "Harbour", "--make-keys", "keys", "--out", root}, numbers...)...)

@@ -36,3 +36,9 @@ for (const input of document.querySelectorAll("[data-choices]")) {
     if (event.key === "Enter" && !event.isComposing) event.preventDefault(); // It would leave the page.
   };
 }
+
+// Without scripts, the browser's own menu prints the same report.
+for (const item of document.querySelectorAll("[data-print]")) {
+  item.hidden = false;
+  item.onclick = () => print();
+}

@@ -41,8 +41,8 @@ members:
     # where the file says so. It finds later versions itself. Empty: no alliance.
     root: ""
     # The secretariat's address, for a city that asks to join (joining.md). The node
-    # fetches root.json there if the file is missing, and signs the city's request
-    # for the officer who has its invitation. Empty: it does neither.
+    # waits until root.json is there, and signs the city's request for the officer
+    # who has its invitation. Empty: it does neither.
     join: ""
     # With true, a change, a withdrawal, a replacement or an erasure waits in the tray
     # for up to 7 days, until a second officer signs it (cityproof approve).

@@ -188,7 +188,8 @@ func TestDroppedErasureStopsNoLaterMove(t *testing.T) {
 	next.declare(0, patience)
 	end = next.endHere(t)
 	_, request = next.askToMove("third", "--end", end)
-	contains(t, unwrap(a.holders(0, "move", request, "--accept-end")), "A quorum of the witnesses shows no larger head")
+	until(t, "a quorum shows the end", func() bool { return strings.Contains(unwrap(a.holders(1, "move", request)), "shows this very head") })
+	a.holders(0, "move", request, "--accept-end")
 }
 
 // The log that runs beside the registry has no copy there.

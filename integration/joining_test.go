@@ -46,7 +46,7 @@ func (c *ceremony) asks(id, join string, flags ...string) (url, number string, s
 	c.t.Helper()
 	ports := freePorts(c.t, 2)
 	url = "http://" + ports[0]
-	args := []string{"init", "--city", id, "--url", url, "--grpc", ports[1], "--dir", id, "--join", join}
+	args := []string{"init", "--city", id, "--url", url, "--grpc", ports[1], "--dir", id, "--yes", "--join", join}
 	if join == "" {
 		args = append(args[:len(args)-1], url, "--registry")
 	}
@@ -93,6 +93,10 @@ func TestJoiningByNumbers(t *testing.T) {
 	}
 
 	const id, officer = "no-skarhaven", "officer of no-skarhaven"
+	for want, flags := range map[string][]string{"needs a terminal": nil, "another fingerprint": {"--fingerprint", strings.Repeat("0", 64)}} {
+		out, _ := c.command("operator", cityproofNode, append([]string{"init", "--city", id, "--url", "http://localhost:1", "--dir", id, "--join", secretariat}, flags...)...).CombinedOutput()
+		contains(t, string(out), want) // The secretariat's word is not enough.
+	}
 	url, number, stop := c.asks(id, secretariat, "--yes")
 	admit(number)
 	noError(t, os.WriteFile(filepath.Join(c.dir, "p.yaml"), []byte("declares_none: [FaceRecognition]\nsince: 2020\n"), 0o600))
@@ -108,7 +112,7 @@ func TestJoiningByNumbers(t *testing.T) {
 	leave := told(c.types(officer, "member", "leave", "--key", "new.key"))
 	contains(t, c.types(officer, "key", "approve", leave, "--key", recovery), "Done, as entry")
 
-	// A node that has had a root.json takes none from the secretariat again.
+	// A node that has lost its root.json takes none from the secretariat.
 	stop()
 	noError(t, os.Remove(filepath.Join(c.dir, id, "root.json")))
 	again := c.command("operator", cityproofNode, "run", "--config", id+"/node.yaml")

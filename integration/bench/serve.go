@@ -98,7 +98,7 @@ func serve(ctx context.Context, dir, profile string, o *office) (*served, error)
 	for _, key := range o.keys {
 		opts.Publishers = append(opts.Publishers, ed25519.PublicKey(key.Public()))
 	}
-	made, err := node.Init(context.Background(), opts)
+	made, err := node.Init(opts)
 	if err != nil {
 		return nil, err
 	}

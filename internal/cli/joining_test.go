@@ -36,7 +36,7 @@ func startFounder(t *testing.T) founder {
 	must(t, err)
 	t.Cleanup(release)
 	f := founder{url: "http://" + ports[0]}
-	made, err := node.Init(t.Context(), node.InitOptions{City: "no-skarhaven", URL: f.url, Dir: t.TempDir(), Registry: true, Join: f.url})
+	made, err := node.Init(node.InitOptions{City: "no-skarhaven", URL: f.url, Dir: t.TempDir(), Registry: true, Join: f.url})
 	must(t, err)
 	cfg, err := config.Load(made.Config)
 	must(t, err)
@@ -118,7 +118,7 @@ func TestNumberFindsOnlyItsOwnRequest(t *testing.T) {
 		numbers = append(numbers, n)
 	}
 	held := func(n act.Number) string {
-		return filepath.Join(filepath.Dir(f.config), "registry", "data-tray", string(n))
+		return filepath.Join(filepath.Dir(f.config), "registry", "data-tray", "strangers", string(n))
 	}
 	impostor := read(t, held(numbers[1]))
 	answer, err := http.Post(f.url+"/registry/requests/"+string(numbers[0]), "", bytes.NewReader(impostor))

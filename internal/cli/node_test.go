@@ -48,7 +48,7 @@ type town struct {
 
 func startTown(t *testing.T, setup ...func(*config.Config, *node.Options)) *town {
 	t.Helper()
-	made, err := node.Init(t.Context(), node.InitOptions{
+	made, err := node.Init(node.InitOptions{
 		City: owner, URL: "https://kanaalstad.example", Dir: t.TempDir(), HTTP: "127.0.0.1:0", GRPC: "127.0.0.1:0",
 		Publishers: []ed25519.PublicKey{officer().Public().(ed25519.PublicKey)},
 	})

@@ -131,7 +131,7 @@ func (d *demo) prepare(ctx context.Context) error {
 		return err
 	}
 	for _, m := range d.members {
-		if err := d.makeNode(ctx, m); err != nil {
+		if err := d.makeNode(m); err != nil {
 			return err
 		}
 	}
@@ -182,7 +182,7 @@ func (m *member) entry() (*registryv1.Member, error) {
 }
 
 // makeNode makes a member's folder: node, officer's key, recovery key.
-func (d *demo) makeNode(ctx context.Context, m *member) error {
+func (d *demo) makeNode(m *member) error {
 	if err := os.MkdirAll(m.dir, 0o700); err != nil {
 		return err
 	}
@@ -193,7 +193,7 @@ func (d *demo) makeNode(ctx context.Context, m *member) error {
 	if _, err := newKey(m.recovery(), signingkey.Recovery, "recovery"); err != nil {
 		return err
 	}
-	if _, err = node.Init(ctx, node.InitOptions{
+	if _, err = node.Init(node.InitOptions{
 		City: m.id, URL: "https://" + m.host, Dir: m.nodeDir(), HTTP: m.http, GRPC: m.grpc, Publishers: []ed25519.PublicKey{officer},
 		Alliance: true, Registry: m == d.members[0],
 	}); err != nil {

@@ -33,7 +33,7 @@ func BenchmarkPublish(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	made, err := node.Init(context.Background(), node.InitOptions{
+	made, err := node.Init(node.InitOptions{
 		City: "nl-kanaalstad", URL: "https://kanaalstad.example", Dir: filepath.Join(dir, "node"),
 		HTTP: "127.0.0.1:0", GRPC: "127.0.0.1:0", Publishers: []ed25519.PublicKey{key.Public()},
 	})

@@ -8,16 +8,12 @@ import (
 	"io/fs"
 	"log/slog"
 	"net/http"
-	"os"
-	"path/filepath"
-	"slices"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/root"
-	"github.com/cityproof/cityproof/internal/node/config"
 )
 
 // foundingPoll is how often a founder's node looks for root.json.
@@ -26,7 +22,7 @@ const foundingPoll = time.Second
 // awaitRoot returns when each city that is to join has a signed root.json. Until then the node has no log open. It only signs
 // its city's request and, for a secretariat, keeps the founders' requests.
 func (n *node) awaitRoot(ctx context.Context) error {
-	if n.findRoots(ctx) == nil {
+	if n.checkRoots() == nil {
 		return nil
 	}
 	handler, err := n.foundingHandler()
@@ -45,7 +41,7 @@ func (n *node) awaitRoot(ctx context.Context) error {
 	g.Go(func() error { return serveHTTP(server, n.tls.wrap(l)) })
 	g.Go(func() error {
 		var said time.Time
-		for err := n.findRoots(ctx); err != nil && ctx.Err() == nil; err = n.findRoots(ctx) {
+		for err := n.checkRoots(); err != nil && ctx.Err() == nil; err = n.checkRoots() {
 			if time.Since(said) > repeatWarning {
 				n.opts.Logger.Info("waiting for root.json", slog.String("http", l.Addr().String()), slog.Any("why", err))
 				said = time.Now()
@@ -60,22 +56,18 @@ func (n *node) awaitRoot(ctx context.Context) error {
 	return g.Wait()
 }
 
-// findRoots fetches the files that are missing, and says why one can't be used yet.
-func (n *node) findRoots(ctx context.Context) error {
+// checkRoots says why the root.json of a city that is to join can't be used yet. The node never fetches that file: a secretariat
+// could invent one, with witnesses that make a node which has lost its disk sign a second history.
+func (n *node) checkRoots() error {
 	for _, m := range n.cfg.Members {
 		if m.Join == "" {
 			continue
 		}
 		v, err := readRoot(m.Root)
-		switch {
-		case errors.Is(err, fs.ErrNotExist) && !n.mayFetchRoot(m):
-			err = fmt.Errorf("put the signed file at %s, after you have compared its fingerprint", m.Root)
-		case errors.Is(err, fs.ErrNotExist):
-			if v, err = fetchRoot(ctx, n.cfg.Peers, m.Join); err == nil {
-				n.opts.Logger.Info("fetched root.json; compare its fingerprint with another city", slog.String("fingerprint", v.ID.String()))
-				err = writeRoot(m.Root, v)
-			}
-		case err == nil:
+		if errors.Is(err, fs.ErrNotExist) {
+			return fmt.Errorf("compare its fingerprint with two other cities, and put the signed file at %s", m.Root)
+		}
+		if err == nil {
 			err = v.Verify() // The holders may sign it in place.
 		}
 		if err != nil {
@@ -83,15 +75,6 @@ func (n *node) findRoots(ctx context.Context) error {
 		}
 	}
 	return nil
-}
-
-// mayFetchRoot reports whether a city has never had a root.json, and is not the secretariat. A member that has lost its disk
-// must not take the file from the secretariat, which could then invent witnesses and make it sign a second history.
-func (n *node) mayFetchRoot(m config.Member) bool {
-	_, lost := os.Stat(m.State)
-	_, had := os.Stat(filepath.Join(m.State, "root"))
-	return lost == nil && errors.Is(had, fs.ErrNotExist) &&
-		!slices.ContainsFunc(n.cfg.Members, func(o config.Member) bool { return o.Registry && o.Root == m.Root })
 }
 
 func (n *node) foundingHandler() (http.Handler, error) {
@@ -108,8 +91,8 @@ func (n *node) foundingHandler() (http.Handler, error) {
 		if err != nil {
 			return nil, err
 		}
-		check := func(a *act.Act) (root.Hash, error) { return root.Hash{}, checkFounder(a, origin) }
-		newRequests(m, n.cfg.Now, check, n.opts.Logger).routes(mux, m.BasePath)
+		judge := func(a *act.Act) (root.Hash, bool, error) { return root.Hash{}, false, checkFounder(a, origin) }
+		newRequests(m, n.cfg.Now, judge, n.opts.Logger).routes(mux, m.BasePath)
 		mux.HandleFunc("GET "+m.BasePath+"/founding", func(w http.ResponseWriter, _ *http.Request) { writePrivate(w, origin) })
 	}
 	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "ok") })

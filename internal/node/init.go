@@ -1,7 +1,6 @@
 package node
 
 import (
-	"context"
 	"crypto/ed25519"
 	"errors"
 	"fmt"
@@ -12,7 +11,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
@@ -50,13 +48,11 @@ type Initialised struct {
 	VKeys  []string
 	// Registry is the origin of the registry that the node keeps; empty: none.
 	Registry string
-	// Root is the root.json that was fetched from InitOptions.Join; nil if the alliance is not founded yet.
-	Root *root.Root
 }
 
 // Init makes a node's folder: log keys, state, trust.json and a configuration. It never
 // overwrites: a log's key or name that is replaced is another log.
-func Init(ctx context.Context, opts InitOptions) (*Initialised, error) {
+func Init(opts InitOptions) (*Initialised, error) {
 	m := config.Member{City: opts.City, URL: opts.URL, LogName: opts.LogName}
 	origin, err := m.Origin()
 	if err != nil {
@@ -75,18 +71,8 @@ func Init(ctx context.Context, opts InitOptions) (*Initialised, error) {
 	if _, err = os.Lstat(out.Config); !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("%s exists already: choose another folder; nothing was changed", out.Config)
 	}
-	if opts.Join != "" && !opts.Registry {
-		if out.Root, err = fetchRoot(ctx, cfg.Peers, opts.Join); err != nil && !errors.Is(err, errNotFounded) {
-			return nil, err
-		}
-	}
 	if err = os.MkdirAll(filepath.Join(opts.Dir, "keys"), 0o700); err != nil {
 		return nil, fmt.Errorf("making the node's folder: %w", err)
-	}
-	if out.Root != nil {
-		if err := writeRoot(cfg.Members[0].Root, out.Root); err != nil {
-			return nil, err
-		}
 	}
 	if out.VKeys, err = makeLogKeys(origin, filepath.Join(opts.Dir, "keys")); err != nil {
 		return nil, err

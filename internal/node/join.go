@@ -1,11 +1,8 @@
 package node
 
 import (
-	"context"
 	"crypto/subtle"
 	"encoding/json"
-	"errors"
-	"fmt"
 	"net/http"
 	"strings"
 	"time"
@@ -13,9 +10,7 @@ import (
 	"google.golang.org/protobuf/encoding/protojson"
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
-	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
-	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/joining"
@@ -98,39 +93,4 @@ func (p *applicant) registry() (origin, url string, err error) {
 	m := config.Member{URL: strings.TrimSuffix(p.join, "/") + "/registry"}
 	origin, err = m.Origin()
 	return origin, m.URL, err
-}
-
-// errNotFounded means that a secretariat's node has no root.json yet, and waits for founders.
-var errNotFounded = errors.New("the alliance is not founded yet")
-
-// fetchRoot fetches root.json from the address that a city is to join at. Only that address vouches for the file. The people
-// confirm it later: the number of the request depends on it, and founders compare its fingerprint.
-func fetchRoot(ctx context.Context, peers config.Peers, address string) (*root.Root, error) {
-	transport := peerClient(peers)
-	defer transport.CloseIdleConnections()
-	web, err := client.NewWeb(address, client.HTTPOptions{Tries: 1, Timeout: askTimeout, Transport: transport.Transport})
-	if err != nil {
-		return nil, err
-	}
-	v, err := client.GetRoot(ctx, web, 0)
-	if client.IsNotFound(err) {
-		if _, founding := web.Get(ctx, client.FoundingPath, 1<<10); founding == nil {
-			return nil, errNotFounded
-		}
-	}
-	if err == nil {
-		err = v.Verify()
-	}
-	if err != nil {
-		return nil, fmt.Errorf("fetching the alliance's root.json: %w", err)
-	}
-	return v, nil
-}
-
-func writeRoot(file string, v *root.Root) error {
-	b, err := v.Format()
-	if err != nil {
-		return err
-	}
-	return durable.WriteFile(file, b, 0o644)
 }

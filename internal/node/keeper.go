@@ -174,18 +174,19 @@ const changesAtOnce = 30
 
 // may reports whether an event is within its member's limit, and counts it.
 func (c *changes) may(e roster.Event) bool {
-	if e.What != act.Word(act.Change) {
-		return true
-	}
+	return e.What != act.Word(act.Change) || c.allow(e.Member)
+}
+
+func (c *changes) allow(member string) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.of == nil {
 		c.of = map[string]*rate.Limiter{}
 	}
-	if c.of[e.Member] == nil {
-		c.of[e.Member] = rate.NewLimiter(rate.Every(time.Hour), changesAtOnce)
+	if c.of[member] == nil {
+		c.of[member] = rate.NewLimiter(rate.Every(time.Hour), changesAtOnce)
 	}
-	return c.of[e.Member].Allow()
+	return c.of[member].Allow()
 }
 
 // takesNoFiles says why this registry refuses all files, or returns "".

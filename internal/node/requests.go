@@ -7,6 +7,8 @@ import (
 	"log/slog"
 	"net/http"
 	"net/netip"
+	"path/filepath"
+	"slices"
 	"sync"
 	"time"
 
@@ -15,41 +17,57 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/ledger/tray"
 	"github.com/cityproof/cityproof/internal/node/config"
-	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
 )
 
 // Limits of the requests that wait at a registry's node.
 const (
-	maxRequests       = 1000
-	requestsKept      = 90 * 24 * time.Hour
-	requestsPerSender = 30 // a day
+	maxRequests       = 1000 // of strangers, and again of members
+	strangersKept     = 90 * 24 * time.Hour
+	membersKept       = 14 * 24 * time.Hour // One more key would complete such an act, so it should not lie around.
+	requestsPerSender = 30                  // a day
 )
+
+// judgeRequest returns no error for an act that lacks nothing but signatures. rootID is the version of root.json that numbers a
+// new one. vouched says that a key with a say in the act has signed it.
+type judgeRequest func(*act.Act) (rootID root.Hash, vouched bool, err error)
 
 // requests keeps acts that need more signatures, so that signers carry no files. It lists nothing: only an act's number
 // finds it. The node never connects to an address in such an act.
 type requests struct {
-	box *tray.Box
-	// check returns nil for an act that lacks nothing but signatures, and the version of root.json that numbers a new one.
-	check  func(*act.Act) (root.Hash, error)
-	logger *slog.Logger
+	strangers, members *tray.Box // apart, so that strangers can't push a member's act out
+	perMember          changes
+	judge              judgeRequest
+	logger             *slog.Logger
 
 	mu      sync.Mutex // guards the following
 	today   time.Time
 	senders map[netip.Prefix]int
 }
 
-func newRequests(m config.Member, now func() time.Time, check func(*act.Act) (root.Hash, error), logger *slog.Logger) *requests {
-	return &requests{box: &tray.Box{Dir: m.Tray, Most: maxRequests, Kept: requestsKept, Now: now}, check: check, logger: logger}
+func newRequests(m config.Member, now func() time.Time, judge judgeRequest, logger *slog.Logger) *requests {
+	return &requests{
+		strangers: &tray.Box{Dir: filepath.Join(m.Tray, "strangers"), Most: maxRequests, Kept: strangersKept, Now: now},
+		members:   &tray.Box{Dir: filepath.Join(m.Tray, "members"), Most: maxRequests, Kept: membersKept, Now: now},
+		judge:     judge, logger: logger,
+	}
+}
+
+func (q *requests) find(number string) ([]byte, error) {
+	file, err := q.members.Get(number)
+	if errors.Is(err, fs.ErrNotExist) {
+		return q.strangers.Get(number)
+	}
+	return file, err
 }
 
 func (q *requests) routes(mux *http.ServeMux, base string) {
 	mux.Handle("GET "+base+"/requests/{number}", crowd.AtMost(4, http.HandlerFunc(q.get)))
-	mux.Handle("POST "+base+"/requests/{number}", crowd.AtMost(4, http.HandlerFunc(q.put)))
+	mux.Handle("POST "+base+"/requests/{number}", http.NewCrossOriginProtection().Handler(crowd.AtMost(4, http.HandlerFunc(q.put))))
 }
 
 func (q *requests) get(w http.ResponseWriter, r *http.Request) {
-	file, err := q.box.Get(r.PathValue("number"))
+	file, err := q.find(r.PathValue("number"))
 	if errors.Is(err, fs.ErrNotExist) {
 		http.Error(w, "no request has this number", http.StatusNotFound)
 		return
@@ -64,7 +82,7 @@ func (q *requests) get(w http.ResponseWriter, r *http.Request) {
 
 func (q *requests) put(w http.ResponseWriter, r *http.Request) {
 	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(submitTimeout))
-	file, err := io.ReadAll(http.MaxBytesReader(w, r.Body, declaration.MaxEntry))
+	file, err := io.ReadAll(http.MaxBytesReader(w, r.Body, int64(act.MaxRequest)))
 	if err != nil {
 		http.Error(w, "the file was cut, or is too large", http.StatusBadRequest)
 		return
@@ -74,14 +92,18 @@ func (q *requests) put(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	number := r.PathValue("number")
-	a, err := q.accept(number, file)
+	a, vouched, err := q.accept(number, file)
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusUnprocessableEntity)
 		return
 	}
+	box := q.strangers
+	if vouched && q.perMember.allow(a.Member.ID()) {
+		box = q.members
+	}
 	// Anybody who knows the number can send the act again, so a copy with fewer signatures must change nothing.
-	err = q.box.Put(number, file, func(old []byte) bool {
-		held, err := act.Parse(old)
+	err = box.Put(number, file, func(old []byte) bool {
+		held, err := act.ParseRequest(old)
 		return err != nil || held.Hash() == a.Hash() && len(held.Envelope.Signatures) < len(a.Envelope.Signatures)
 	})
 	if err != nil {
@@ -92,21 +114,20 @@ func (q *requests) put(w http.ResponseWriter, r *http.Request) {
 }
 
 // accept checks an act and its number. An act that is here already keeps its number under later versions of root.json.
-func (q *requests) accept(number string, file []byte) (*act.Act, error) {
-	a, err := act.Parse(file)
-	if err != nil {
-		return nil, err
+func (q *requests) accept(number string, file []byte) (r *act.Request, vouched bool, err error) {
+	if r, err = act.ParseRequest(file); err != nil {
+		return nil, false, err
 	}
-	rootID, err := q.check(a)
-	if err != nil || string(a.Number(rootID)) == number {
-		return a, err
+	rootID, vouched, err := q.judge(r.Act)
+	if err != nil || string(r.Number(rootID)) == number {
+		return r, vouched, err
 	}
-	if old, err := q.box.Get(number); err == nil {
-		if held, err := act.Parse(old); err == nil && held.Hash() == a.Hash() {
-			return a, nil
+	if old, err := q.find(number); err == nil {
+		if held, err := act.ParseRequest(old); err == nil && held.Hash() == r.Hash() && held.Salt == r.Salt {
+			return r, vouched, nil
 		}
 	}
-	return nil, errors.New("the request was made for another root.json than this alliance's newest")
+	return nil, false, errors.New("the request was made for another root.json than this alliance's newest")
 }
 
 // may counts a request, and reports whether its sender is within the day's limit.
@@ -114,7 +135,7 @@ func (q *requests) may(from netip.Prefix) bool {
 	const maxSenders = 100_000
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if day := q.box.Now().UTC().Truncate(24 * time.Hour); !day.Equal(q.today) || len(q.senders) >= maxSenders {
+	if day := q.members.Now().UTC().Truncate(24 * time.Hour); !day.Equal(q.today) || len(q.senders) >= maxSenders {
 		q.today, q.senders = day, map[netip.Prefix]int{}
 	}
 	q.senders[from]++
@@ -126,11 +147,15 @@ func (q *requests) fail(w http.ResponseWriter, err error) {
 	http.Error(w, "internal error: see the node's log", http.StatusInternalServerError)
 }
 
-// checkRequest implements requests.check with the registry's rules.
-func (k *keeper) checkRequest(a *act.Act) (root.Hash, error) {
-	_, _, err := k.door.Roster().Entry(a.Format())
-	if errors.Is(err, roster.ErrTooFew) {
-		err = nil
+// judgeRequest judges an act by the registry's rules. They verify its signatures before they count them.
+func (k *keeper) judgeRequest(a *act.Act) (rootID root.Hash, vouched bool, err error) {
+	in, v := k.door.Roster(), k.alliance.follower.Root()
+	if _, _, err := in.Entry(a.Format()); err != nil && !errors.Is(err, roster.ErrTooFew) {
+		return rootID, false, err
 	}
-	return k.alliance.follower.Root().ID, err
+	vouched = slices.ContainsFunc(v.Terms.Secretariat.Keys, func(key []byte) bool { return a.SignedBy(key) })
+	if m := in.Member(a.Member.ID()); m != nil {
+		vouched = a.SignedBy(m.Entry.GetRecoveryKey()) || slices.ContainsFunc(m.Officers(), a.SignedBy)
+	}
+	return v.ID, vouched, nil
 }

@@ -142,7 +142,7 @@ func (n *node) handler(ctx context.Context, conn *grpc.ClientConn, addr net.Addr
 		}
 		if m.cfg.Registry {
 			mux.HandleFunc("POST "+base+"/submit", m.keeper.submit)
-			newRequests(m.cfg, n.cfg.Now, m.keeper.checkRequest, n.opts.Logger).routes(mux, base)
+			newRequests(m.cfg, n.cfg.Now, m.keeper.judgeRequest, n.opts.Logger).routes(mux, base)
 			continue
 		}
 		if err := routeJoin(mux, n.cfg, m.cfg, m.alliance); err != nil {

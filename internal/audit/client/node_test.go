@@ -53,7 +53,7 @@ type town struct {
 
 func startTown(t testing.TB) *town {
 	t.Helper()
-	made, err := node.Init(t.Context(), node.InitOptions{
+	made, err := node.Init(node.InitOptions{
 		City: owner, URL: "https://kanaalstad.example", Dir: t.TempDir(), HTTP: "127.0.0.1:0", GRPC: "127.0.0.1:0",
 		Publishers: []ed25519.PublicKey{officer(1).Public().(ed25519.PublicKey), officer(2).Public().(ed25519.PublicKey)},
 	})

@@ -49,15 +49,15 @@ func Apply(ctx context.Context, node *Web, code string, wish *registryv1.Member)
 }
 
 // PutRequest leaves an act that needs more signatures at the registry's node.
-func PutRequest(ctx context.Context, registry *Web, n act.Number, a *act.Act) error {
-	return registry.post(ctx, "requests/"+string(n), a.Format(), 1<<10, &struct{}{})
+func PutRequest(ctx context.Context, registry *Web, n act.Number, r *act.Request) error {
+	return registry.post(ctx, "requests/"+string(n), r.Format(), 1<<10, &struct{}{})
 }
 
 // GetRequest fetches such an act. The caller must check that it has this number.
-func GetRequest(ctx context.Context, registry Getter, n act.Number) (*act.Act, error) {
-	b, err := registry.Get(ctx, "requests/"+string(n), declaration.MaxEntry)
+func GetRequest(ctx context.Context, registry Getter, n act.Number) (*act.Request, error) {
+	b, err := registry.Get(ctx, "requests/"+string(n), act.MaxRequest)
 	if err != nil {
 		return nil, err
 	}
-	return act.Parse(b)
+	return act.ParseRequest(b)
 }

@@ -7,6 +7,7 @@ import (
 	"crypto/ed25519"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 
@@ -81,6 +82,7 @@ func confirmSigners(a *app.App, s *signing) ([]crypto.Signer, error) {
 type actFile struct {
 	file   string
 	number act.Number // set if the act came from the registry's node
+	salt   [16]byte   // of that number
 	post   bool       // leave a new act there, as well as in the file
 	what   *registryv1.Act
 	signed *act.Act        // nil before the first signature
@@ -204,8 +206,14 @@ func passOn(ctx context.Context, a *app.App, in *app.Registry, p *actFile, missi
 		act.Admit: "cityproof alliance admit %s --key SECRETARIAT.key", act.Change: "cityproof key approve %s", act.Leave: "cityproof key approve %s",
 	}[p.signed.Kind()]
 	if next != "" && (p.post || p.number != "") {
-		number := cmp.Or(p.number, p.signed.Number(in.Newest.ID))
-		err := putRequest(ctx, a, in.Newest.Terms.Registry.URL, number, p.signed)
+		request, number := &act.Request{Act: p.signed, Salt: p.salt}, p.number
+		if number == "" {
+			if _, err := io.ReadFull(a.Rand, request.Salt[:]); err != nil {
+				return err
+			}
+			number = request.Number(in.Newest.ID)
+		}
+		err := putRequest(ctx, a, in.Newest.Terms.Registry.URL, number, request)
 		if err == nil {
 			a.Say("Signed. It has no effect yet: %s.\nTell the next signer this number, by telephone or in person:\n  "+next, term.Line(why), number)
 			if !p.post {
@@ -275,6 +283,9 @@ func facts(m *act.Member) (rows [][]string) {
 		if f[1] != "" {
 			rows = append(rows, []string{"  " + f[0], term.Line(f[1])})
 		}
+	}
+	if e.GetKind() != registryv1.MemberKind_MEMBER_KIND_CITY {
+		rows = append(rows, []string{"  kind", strings.ToLower(strings.TrimPrefix(e.GetKind().String(), "MEMBER_KIND_"))})
 	}
 	for _, p := range e.GetPublishers() {
 		rows = append(rows, []string{"  officer", fmt.Sprintf("%s, key %s", p.GetLabel(), keyName(p.GetKey()))})

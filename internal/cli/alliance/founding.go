@@ -66,7 +66,8 @@ own.
                       cityproof keygen FILE --role root  (or secretariat)
  3. The secretariat:  cityproof alliance init …  with the numbers and public keys
  4. Three holders:    cityproof alliance sign root.json --key ROOT.key
- 5. The secretariat puts root.json beside its node.yaml. The other nodes fetch it.
+ 5. The secretariat puts root.json beside its node.yaml. Each founder's init
+    then fetches it, and has the operator compare its fingerprint.
  6. The secretariat:  cityproof alliance admit NUMBER… --root root.json …
  7. Everybody publishes the file's fingerprint. Outsiders compare it:
                       cityproof use HOST
@@ -394,6 +395,6 @@ func saySigned(a *app.App, file string, v, prev *root.Root) {
 		if client.QuorumIsPrivate(v) {
 			a.Say("%s", term.Hang("", app.PrivateHint, a.Width()))
 		}
-		a.Say("Put it beside the secretariat's node.yaml. Nodes that were made with --join fetch\nit there; the others need a copy. When all of them run:\n  cityproof alliance admit NUMBER|FILE… --root %s --key SECRETARIAT.key", file)
+		a.Say("Put it beside the secretariat's node.yaml. A founder's init --join fetches it\nthere if it still runs; the others need a copy. When all of them run:\n  cityproof alliance admit NUMBER|FILE… --root %s --key SECRETARIAT.key", file)
 	}
 }

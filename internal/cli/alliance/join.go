@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -69,7 +70,7 @@ the recovery key. Move that one from this machine to a safe place.`,
 	f.StringArrayVar(&j.keys, "key", nil, "key `file` of an officer, or for recovery (repeat; default: new ones in your settings folder, or beside --config)")
 	f.StringArrayVar(&j.set, "set", nil, "another `field=value`: address, grpc, operator, region, kind (repeat)")
 	f.BoolVar(&j.plain, "plain", false, "do not encrypt new keys")
-	f.BoolVar(&j.yes, "yes", false, "trust the node's root.json without waiting for the call")
+	f.BoolVar(&j.yes, "yes", false, "keep the node's root.json without comparing its fingerprint")
 	f.StringVar(&j.passphraseFile, "passphrase-file", "", "read the keys' passphrase from this `file`")
 	f.StringVarP(&j.out, "out", "o", "", "`file` to write (default: CITY.join.json)")
 	_ = cmd.MarkFlagRequired("name")
@@ -118,7 +119,8 @@ func (p *Applicant) wish(a *app.App) (e *registryv1.Member, keys []*signingkey.K
 
 // Request is a request to join, signed by all of the city's keys.
 type Request struct {
-	Act *act.Act
+	Act  *act.Act
+	salt [16]byte
 	// Root is the node's root.json, which nobody has confirmed yet. It is nil while the alliance is being founded.
 	Root *root.Root
 
@@ -127,10 +129,11 @@ type Request struct {
 
 // Number returns what the officer reads to the secretariat.
 func (r *Request) Number() act.Number {
-	if r.Root == nil {
-		return r.Act.Number(root.Hash{})
+	var id root.Hash
+	if r.Root != nil {
+		id = r.Root.ID
 	}
-	return r.Act.Number(r.Root.ID)
+	return (&act.Request{Act: r.Act, Salt: r.salt}).Number(id)
 }
 
 // Sign has the city's node complete and sign the request, and then signs it with the applicant's keys.
@@ -157,9 +160,13 @@ func (p *Applicant) Sign(ctx context.Context, a *app.App, invitation joining.Inv
 	// The officer's keys sign this, so the node must not make it another act, or add keys of its own as officers.
 	got := r.Act.Member.Entry
 	want := proto.CloneOf(got)
-	want.Publishers, want.RecoveryKey, want.Http = nil, nil, &invitation.URL
-	if proto.Merge(want, wish); r.Act.Kind() != act.Admit || !proto.Equal(got, want) {
+	want.Publishers, want.RecoveryKey, want.Region = nil, nil, nil
+	want.Http, want.Operator, want.Kind = &invitation.URL, got.Id, registryv1.MemberKind_MEMBER_KIND_CITY.Enum()
+	if proto.Merge(want, wish); r.Act.Kind() != act.Admit || r.Act.Message.Reason != nil || !proto.Equal(got, want) {
 		return nil, app.Refused(errors.New("the node has changed your request"), "nothing was signed; tell the node's operator")
+	}
+	if _, err := io.ReadFull(a.Rand, r.salt[:]); err != nil {
+		return nil, err
 	}
 	r.Act, err = r.Act.Countersign(signersOf(keys)...)
 	return r, err
@@ -167,7 +174,7 @@ func (p *Applicant) Sign(ctx context.Context, a *app.App, invitation joining.Inv
 
 // Send leaves the request at the secretariat's node.
 func (r *Request) Send(ctx context.Context, a *app.App) error {
-	return putRequest(ctx, a, r.registry, r.Number(), r.Act)
+	return putRequest(ctx, a, r.registry, r.Number(), &act.Request{Act: r.Act, Salt: r.salt})
 }
 
 func (j *joinFlags) applicant(a *app.App) *Applicant {
@@ -193,13 +200,11 @@ func joinByNumber(ctx context.Context, a *app.App, j *joinFlags, text string) er
 	a.Say("%s asks to join %s.\nCall the secretariat and read this number aloud:\n\n    %s\n    %s\n",
 		r.Act.Member.ID(), term.Line(r.Act.Message.GetAlliance()), strings.Join(groups[:3], " "), strings.Join(groups[3:], " "))
 	a.Say("Take their telephone number from a signed letter, never from an e-mail.")
-	later := "When you are admitted, run\n  cityproof use " + invitation.URL + "\nand compare the fingerprint with two other cities."
-	if r.Root == nil || a.UsesAlliance("", "") || a.Confirm(j.yes, "Did they find your request by this number?", "", "") != nil {
-		a.Say("%s", later)
-		return nil
+	if r.Root != nil && !a.UsesAlliance("", "") && (a.Terminal || j.yes) {
+		return fetchRoot(ctx, a, invitation.URL, j.yes)
 	}
-	a.Say("Your node takes part as soon as the secretariat has signed.")
-	return Trust(ctx, a, invitation.URL, r.Root)
+	a.Say("Before you publish, run\n  cityproof use %s\nand compare the fingerprint with two other cities.", invitation.URL)
+	return nil
 }
 
 func joinByFile(a *app.App, j *joinFlags) error {

@@ -66,18 +66,18 @@ func getRequest(ctx context.Context, a *app.App, in *app.Registry, registry stri
 	signed, err := client.GetRequest(ctx, node, n)
 	if client.IsNotFound(err) {
 		return nil, app.Refused(fmt.Errorf("no request has the number %s", n),
-			"ask for the number again. If it is the same, the request has expired or went to another alliance, and must be sent again")
+			"ask for the number again. If it is the same, the request has expired or went to another alliance, and must be sent again, or handed over as a file with --out")
 	}
 	if err != nil {
 		return nil, err
 	}
-	if !slices.ContainsFunc(rootsFor(in, signed), func(id root.Hash) bool { return signed.Number(id) == n }) {
+	if !slices.ContainsFunc(rootsFor(in, signed.Act), func(id root.Hash) bool { return signed.Number(id) == n }) {
 		return nil, app.Refused(errors.New("the registry's node sends a request that does not have this number"), "nothing was signed; tell that node's operator")
 	}
 	if !slices.Contains(kinds, signed.Kind()) {
 		return nil, app.Refused(fmt.Errorf("the request %s would %s", n, headline(signed.Message)), "ask its sender which command signs it")
 	}
-	return &actFile{file: signed.Member.ID() + "." + act.Word(signed.Kind()) + ".json", number: n, what: signed.Message, signed: signed}, nil
+	return &actFile{file: signed.Member.ID() + "." + act.Word(signed.Kind()) + ".json", number: n, salt: signed.Salt, what: signed.Message, signed: signed.Act}, nil
 }
 
 // rootsFor returns the versions of root.json that may number an act. Only a founder asks before there is one.
@@ -95,7 +95,7 @@ func rootsFor(in *app.Registry, a *act.Act) (ids []root.Hash) {
 }
 
 // putRequest leaves an act at the registry's node for its next signer.
-func putRequest(ctx context.Context, a *app.App, registry string, n act.Number, signed *act.Act) error {
+func putRequest(ctx context.Context, a *app.App, registry string, n act.Number, signed *act.Request) error {
 	node, err := a.Nodes.Web(registry)
 	if err != nil {
 		return err

@@ -108,8 +108,8 @@ func rootBefore(ctx context.Context, a *app.App, address string, v *root.Root) (
 }
 
 // witnessed returns the last heads of a member's log at the other witnesses of v. The member itself could sign any.
-func witnessed(ctx context.Context, a *app.App, v *root.Root, m *roster.Member) []checkpoint.Checkpoint {
-	origin, own := m.Origin(), v.Witness(m.ID())
+func witnessed(ctx context.Context, a *app.App, v *root.Root, m *roster.Member, origin string) []checkpoint.Checkpoint {
+	own := v.Witness(m.ID())
 	heads, _ := app.AskWitnesses(ctx, v, func(ctx context.Context, node string) (checkpoint.Checkpoint, error) {
 		empty := checkpoint.Checkpoint{Origin: origin}
 		if own != nil && own.URL == node {
@@ -132,42 +132,35 @@ func witnessed(ctx context.Context, a *app.App, v *root.Root, m *roster.Member) 
 	return heads
 }
 
-// compareEnd tells a signer what a named end drops. The city can hide its final head or replay an old one, so this rests on
-// the heads that the other witnesses have signed. Only the answers of a quorum rule out a larger final head.
+// compareEnd tells a signer what a named end drops. The city can hide its final head or replay an old one, and a witness may
+// help it. Only a quorum of other witnesses that show this very head rule out a larger final one.
 func compareEnd(ctx context.Context, a *app.App, in *app.Registry, end *registryv1.LogHead) {
 	m := in.ByOrigin(end.GetOrigin())
 	if m == nil {
 		return // The rules refuse such a move.
 	}
-	heads := witnessed(ctx, a, in.Newest, m)
-	answers := len(heads)
-	if former := in.Roots()[min(max(int(in.Newest.Terms.WitnessesSince)-2, 0), len(in.Roots())-1)]; !former.SameWitnesses(in.Newest) { // The new ones may not have this log yet.
-		if !slices.ContainsFunc(heads, func(c checkpoint.Checkpoint) bool { return c.Size > 0 }) {
-			answers = 0
-		}
-		heads = append(heads, witnessed(ctx, a, former, m)...)
+	heads := witnessed(ctx, a, in.Newest, m, end.GetOrigin())
+	same := len(slices.DeleteFunc(slices.Clone(heads), func(h checkpoint.Checkpoint) bool {
+		return h.Size == 0 || h.Size != end.GetSize() || h.Root != proof.Hash(end.GetRoot())
+	}))
+	if since := int(in.Newest.Terms.WitnessesSince); since > 1 && since-2 < len(in.Roots()) { // The new witnesses may not have this log yet.
+		heads = append(heads, witnessed(ctx, a, in.Roots()[since-2], m, end.GetOrigin())...)
 	}
-	if from := m.From(m.Origin()); from != nil && from.End != nil {
+	if from := m.From(end.GetOrigin()); from != nil && from.End != nil {
 		a.Say("That log was to begin at size %d, with the root\n  %v", from.End.Size, from.End.Root)
-		heads = append(heads, checkpoint.Checkpoint{Size: from.End.Size, Root: from.End.Root})
+		heads = append(heads, checkpoint.Checkpoint{Size: from.End.Size})
 	}
 	var largest uint64
-	same, other := false, false
 	for _, h := range heads {
-		if largest = max(largest, h.Size); h.Size == end.GetSize() {
-			same, other = same || h.Root == proof.Hash(end.GetRoot()), other || h.Root != proof.Hash(end.GetRoot())
-		}
+		largest = max(largest, h.Size)
 	}
 	switch {
 	case largest > end.GetSize():
 		a.Say("THIS END DROPS ENTRIES THAT MAY BE FINAL: the log has reached size %d.", largest)
-	case other || !same:
-		a.Say("THIS END MAY BE OF ANOTHER HISTORY. The witnesses show sizes up to %d, and %s.", largest,
-			map[bool]string{true: "another\nroot at this size", false: "none\nshows this head"}[other])
-	case answers < in.Newest.Terms.Quorum:
-		a.Say("TOO FEW WITNESSES SHOW THIS LOG'S LAST HEAD. A larger one may be final.")
+	case same < in.Newest.Terms.Quorum:
+		a.Say("NOTHING CONFIRMS THIS END. It may drop or replace final entries: only %d of the\nother witnesses show it as their last head, and a quorum is %d.", same, in.Newest.Terms.Quorum)
 	default:
-		a.Say("A quorum of the witnesses shows no larger head now. What the city publishes\nbefore this move is entered will be dropped.")
+		a.Say("A quorum of the witnesses shows this very head as their last. What the city\npublishes before this move is entered will be dropped.")
 	}
 }
 
@@ -190,9 +183,9 @@ func lastHeads(ctx context.Context, a *app.App, in *app.Registry, only []string)
 	}
 	out := []root.Head{named(in.Newest.Terms.Registry.Origin, in.Size(), in.TreeRoot())}
 	for _, m := range members {
-		heads := witnessed(ctx, a, in.Newest, m)
+		heads := witnessed(ctx, a, in.Newest, m, m.Origin())
 		if !in.Root().SameWitnesses(in.Newest) { // The newest witnesses may never have begun.
-			heads = append(heads, witnessed(ctx, a, in.Root(), m)...)
+			heads = append(heads, witnessed(ctx, a, in.Root(), m, m.Origin())...)
 		}
 		if len(heads) == 0 {
 			return nil, app.Unknown(fmt.Errorf("no other witness tells where %s stands", m.Origin()), "start their nodes, and try again")

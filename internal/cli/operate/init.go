@@ -2,7 +2,7 @@ package operate
 
 import (
 	"cmp"
-	"context"
+	"errors"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -10,20 +10,22 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/node"
-	"github.com/cityproof/cityproof/internal/node/config"
 )
 
 func initCommand(a *app.App) *cobra.Command {
 	var opts node.InitOptions
 	var publishers []string
-	var noStart bool
+	var j joinFlags
 	cmd := &cobra.Command{
 		Use:   "init --city ID --url URL --dir DIR",
 		Short: "Make a node's folder: log keys, trust.json, configuration",
-		Long: `Makes a node's folder. With --join, it also prints an invitation for the officer
-who asks to join, and then runs the node until you interrupt it. The node takes
-part as soon as the secretariat has admitted the city. To found an alliance, the
-secretariat gives --registry, and its own address as --join.`,
+		Long: `Makes a node's folder. With --join, it also fetches the alliance's root.json and
+has you compare its fingerprint with two other cities. It then prints an
+invitation for the officer who asks to join, and runs the node until you
+interrupt it. The node takes part as soon as the secretariat has admitted it.
+
+To found an alliance, the secretariat gives --registry, and its own address as
+--join. The other founders are asked about the fingerprint once it is signed.`,
 		Args: cobra.NoArgs,
 		Example: `  cityproof-node init --city no-skarhaven --url https://skarhaven.example --dir /srv/cityproof --join https://secretariat.example
   cityproof-node init --city jp-tsukuba --url https://tsukuba.example --dir /srv/cityproof
@@ -37,7 +39,9 @@ secretariat gives --registry, and its own address as --join.`,
 	cmd.Flags().StringVar(&opts.GRPC, "grpc", "", "`address` to listen on for gRPC (default 127.0.0.1:9090, or that port + 1010)")
 	cmd.Flags().StringVar(&opts.PublicGRPC, "grpc-public", "", "`host:port` at which others reach gRPC (default: the address it listens on)")
 	cmd.Flags().StringVar(&opts.Join, "join", "", "`address` of the secretariat of the alliance that the city asks to join")
-	cmd.Flags().BoolVar(&noStart, "no-start", false, "with --join: do not run the node")
+	cmd.Flags().BoolVar(&j.noStart, "no-start", false, "with --join: do not run the node")
+	cmd.Flags().BoolVar(&j.yes, "yes", false, "with --join: take the secretariat's root.json without comparing it, for a rehearsal")
+	cmd.Flags().StringVar(&j.fingerprint, "fingerprint", "", "with --join: take only the root.json with this `fingerprint`, which two other cities have told you")
 	cmd.Flags().StringArrayVar(&publishers, "publisher", nil, "public `key` of an officer who may publish (repeat for more)")
 	cmd.Flags().BoolVar(&opts.Alliance, "alliance", false, "the city joins an alliance: the node starts once root.json lies in its folder")
 	cmd.Flags().BoolVar(&opts.Registry, "registry", false, "the node keeps the registry of its alliance too")
@@ -54,7 +58,12 @@ secretariat gives --registry, and its own address as --join.`,
 			opts.Publishers = append(opts.Publishers, key)
 		}
 		opts.Alliance = opts.Alliance || opts.Registry
-		made, err := node.Init(cmd.Context(), opts)
+		if opts.Join != "" && !opts.Registry {
+			if err := j.fetchRoot(cmd.Context(), a, opts.Join); err != nil && !errors.Is(err, errNotFounded) {
+				return err
+			}
+		}
+		made, err := node.Init(opts)
 		if err != nil {
 			return err
 		}
@@ -62,7 +71,7 @@ secretariat gives --registry, and its own address as --join.`,
 		a.Say("%s", strings.TrimSuffix(term.Hang("  ", "Copy "+opts.Dir+"/keys to a safe place now. They sign the log, and without them it ends. "+
 			"With them, node.yaml, trust.json and root.json, an alliance gets it back after a lost disk. cityproof-node keys says what to do if one is lost.", a.Width()), "\n"))
 		if opts.Join != "" {
-			return invite(cmd.Context(), a, made, noStart)
+			return j.invite(cmd.Context(), a, made.Config)
 		}
 		if !opts.Alliance {
 			a.Say("  Hand out %s: with it anybody checks your receipts.", made.Trust)
@@ -80,32 +89,4 @@ secretariat gives --registry, and its own address as --join.`,
 		return nil
 	}
 	return cmd
-}
-
-// invite prints the invitation, and runs the node.
-func invite(ctx context.Context, a *app.App, made *node.Initialised, noStart bool) error {
-	cfg, err := config.Load(made.Config)
-	if err != nil {
-		return err
-	}
-	if made.Root != nil {
-		a.Say("  It is to join %s. The fingerprint of its root.json is\n  %s", term.Line(made.Root.Terms.Name), made.Root.ID)
-	}
-	if err := sayInvitation(a, cfg, cfg.Members[0]); err != nil {
-		return err
-	}
-	if noStart {
-		a.Say("Start the node first: cityproof-node run --config %s", made.Config)
-		return nil
-	}
-	a.Say("The node runs now. To start it again: cityproof-node run --config %s", made.Config)
-	return runNode(ctx, a, cfg, "")
-}
-
-func sayInvitation(a *app.App, cfg *config.Config, m config.Member) error {
-	invitation, err := node.Invitation(cfg, m)
-	if err == nil {
-		a.Say("Give this invitation to the officer who asks to join, and to nobody else:\n\n    %s\n\nThey enter it at cityproof desk, or run cityproof join-request.", invitation)
-	}
-	return err
 }

@@ -42,6 +42,8 @@ func (j *joiner) Ask(ctx context.Context, text, name, passphrase string) (*desk.
 	asked := &desk.Asked{Number: request.Number(), Recovery: applicant.Keys[1]}
 	if request.Root == nil {
 		asked.Use = "cityproof use " + j.node
+	} else {
+		asked.Fingerprint = request.Root.ID.String()
 	}
 	return asked, nil
 }

@@ -54,7 +54,7 @@ type Member struct {
 	Trust    string `yaml:"trust"`
 	// Root is root.json of the alliance that the city is a member of; empty: of none.
 	Root string `yaml:"root"`
-	// Join is the address of the secretariat's node, for a city that asks to join. The node fetches Root there if it is missing.
+	// Join is the address of the secretariat's node, for a city that asks to join. The node then waits until Root is there.
 	Join string `yaml:"join"`
 	// TwoSignatures makes the node take a change, a withdrawal or an erasure only from two officers.
 	TwoSignatures bool   `yaml:"two_signatures"`

@@ -26,6 +26,8 @@ type Joiner interface {
 type Asked struct {
 	Number   act.Number
 	Recovery string // the file of the recovery key
+	// Fingerprint is that of root.json, which the officer must compare with other cities. It is empty before the founding.
+	Fingerprint string
 	// Use is the command that the officer runs once the alliance is founded. It is empty if the alliance exists.
 	Use string
 }
@@ -44,7 +46,8 @@ func (v *visit) join() error {
 	d, ctx := v.desk, v.r.Context()
 	p, status := &d.joining, http.StatusOK
 	switch answer := v.r.PostFormValue("answer"); {
-	case answer == "found" && p.Asked != nil && v.r.PostFormValue("number") == p.Asked.Number.String():
+	case answer == "found" && p.Asked != nil && v.r.PostFormValue("number") == p.Asked.Number.String() &&
+		v.r.PostFormValue("compared") == p.Asked.Fingerprint:
 		ws, err := d.opts.Joiner.Confirm(ctx, p.Language)
 		if err != nil {
 			return err

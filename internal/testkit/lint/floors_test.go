@@ -24,6 +24,7 @@ var pure = map[string][]string{
 	"internal/tlog/checkpoint":      {"crypto/rand"}, // crypto.Signer asks for randomness
 	"internal/tlog/tile":            nil,
 	"internal/tlog/proof":           nil,
+	"internal/tlog/policy":          nil,
 	"internal/register/canonical":   nil,
 	"internal/register/declaration": {"sync"},
 	"internal/register/publication": {"sync"},

@@ -24,6 +24,8 @@ type Options struct {
 	// Checkpoint is the signed note of the head to audit; nil: the newest that the
 	// sources have.
 	Checkpoint []byte
+	// Final is the note that a lone log calls its newest final head, or nil. It is checked if Trust has a policy.
+	Final []byte
 	// Since is a head that was verified before and that the log must continue.
 	Since *client.Head
 	// WithoutBodies leaves out bodies and publication rules: signatures, hashes and
@@ -73,6 +75,7 @@ type auditor struct {
 	member  *roster.Member // whose log it is; nil outside of an alliance
 	sources *sources
 	report  *Report
+	note    []byte // of the audited head
 }
 
 func newAuditor(opts Options) *auditor {
@@ -89,6 +92,7 @@ func (a *auditor) run(ctx context.Context) error {
 	if err != nil || !ok {
 		return err
 	}
+	a.witnesses(ctx, head)
 	a.report.compare(&proof.Range{})
 	edge, t, err := newSpine(ctx, a.sources, head)
 	switch {

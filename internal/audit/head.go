@@ -17,6 +17,7 @@ func (a *auditor) head(ctx context.Context) (h client.Head, ok bool, err error) 
 		if err != nil {
 			return client.Head{}, err
 		}
+		a.note = note
 		return client.Head{Origin: v.Checkpoint.Origin, Size: v.Checkpoint.Size, Root: v.Checkpoint.Root}, nil
 	}
 	if note := a.opts.Checkpoint; note != nil {

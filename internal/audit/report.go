@@ -85,6 +85,8 @@ type Report struct {
 	Findings
 	// Since is the comparison with a head seen before.
 	Since *Comparison `json:"since,omitempty"`
+	// Witnessed is absent unless outside witnesses have made a head final. It depends on Options.Final.
+	Witnessed *Witnessed `json:"witnessed,omitempty"`
 
 	// Leaves were read and proven into the tree. Each is a statement counted below,
 	// an anchor, a list of complaints, void, late, a repeat, of a newer format, or unfollowed.

@@ -21,7 +21,7 @@ func CheckGone(answer []byte, t *receipt.Trust, st *declaration.Statement, leaf 
 	if err != nil {
 		return fail(err)
 	}
-	v, err := receipt.Verify(r, t)
+	v, err := receipt.Verify(r, t.WithoutPolicy()) // A lone log erases at once, before the notice is final.
 	if err != nil {
 		return fail(err)
 	}

@@ -31,6 +31,9 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/policy"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -370,6 +373,12 @@ func TestErasedBodyNeedsItsNotice(t *testing.T) {
 	}
 	if _, index, err := client.CheckGone(answer.Answer, c.trust, gone.Statement, gone.Hash); err != nil || index != 2 {
 		t.Errorf("CheckGone = %d, %v; want 2", index, err)
+	}
+	witnessed := *c.trust
+	witnessed.Policy, err = policy.ParseLines([]string{"witness w " + checkpoint.FormatVKey(alliancetest.NewCity(t, "kr-busan").Witness(t).Key()), "quorum w"})
+	must(t, err)
+	if _, _, err := client.CheckGone(answer.Answer, &witnessed, gone.Statement, gone.Hash); err != nil {
+		t.Errorf("CheckGone of a notice that is not final yet: %v", err)
 	}
 	if _, _, err := client.CheckGone(answer.Answer, c.trust, other.Statement, other.Hash); err == nil {
 		t.Error("the notice erased another body")

@@ -44,6 +44,11 @@ func (r *LogReader) Checkpoint(ctx context.Context) ([]byte, error) {
 	return r.get.Get(ctx, "checkpoint", checkpoint.MaxNoteSize)
 }
 
+// Final returns the bytes of the newest head that the log's node calls final.
+func (r *LogReader) Final(ctx context.Context) ([]byte, error) {
+	return r.get.Get(ctx, "final", checkpoint.MaxNoteSize)
+}
+
 // Tile returns the first width hashes of a hash tile.
 func (r *LogReader) Tile(ctx context.Context, level int, index uint64, width int) ([]proof.Hash, error) {
 	var hashes []proof.Hash

@@ -10,6 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/policy"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -35,6 +36,8 @@ type Trust struct {
 	// Earlier lists the logs that this log continues, oldest first. A city continues in a new log after losing its keys
 	// or after a fork.
 	Earlier []Earlier
+	// Policy names the outside witnesses by which a lone log's heads are final; nil: it has none.
+	Policy *policy.Policy
 }
 
 // Earlier is a former log. Its entries below Size are also the first entries of its successor.
@@ -138,6 +141,13 @@ func (t *Trust) check() error {
 		}
 		seen[string(p.Key)] = true
 	}
+	if t.Policy != nil {
+		for _, v := range t.Policy.Keys() {
+			if seen[string(v.Key().Key)] {
+				return fmt.Errorf("witness_policy: %v is a key of the log or of a publisher", v.Key())
+			}
+		}
+	}
 	return t.checkEarlier()
 }
 
@@ -209,7 +219,7 @@ func (t *Trust) Format() ([]byte, error) {
 			b = append(b, "\n  ]"...)
 		}
 	}
-	b = append(b, "\n}\n"...)
+	b = append(appendPolicy(b, t.Policy), "\n}\n"...)
 	if len(b) > MaxTrust {
 		return nil, fmt.Errorf("formatting trust: %d bytes, more than %d", len(b), MaxTrust)
 	}

@@ -36,7 +36,7 @@ func parseTrust(b []byte) (*Trust, error) {
 	}
 	t := &Trust{}
 	d := json.NewDecoder(bytes.NewReader(b))
-	err := object(d, []string{"version", "origin", "log_vkeys", "publishers"}, []string{"city", "earlier"}, func(key string) error {
+	err := object(d, []string{"version", "origin", "log_vkeys", "publishers"}, []string{"city", "earlier", "witness_policy"}, func(key string) (err error) {
 		switch key {
 		case "version":
 			return readVersion(d)
@@ -57,6 +57,9 @@ func parseTrust(b []byte) (*Trust, error) {
 				t.Log = append(t.Log, v)
 				return err
 			})
+		case "witness_policy":
+			t.Policy, err = readPolicy(d)
+			return err
 		case "earlier":
 			return list(d, maxEarlier, func() error {
 				e, err := parseEarlier(d)

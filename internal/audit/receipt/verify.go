@@ -58,7 +58,8 @@ func (v *Verdict) untold(name, format string, args ...any) {
 // The verdict is there with an error too, and lists the claims found true before.
 // Errors are *FalseError, or *CouldNotTellError where nothing is false but the
 // receipt is of another log than the trust file's, is of a later version of the
-// format, or has no body. Any other error is about the trust file.
+// format, has no body, or lacks the quorum of the trust file's witnesses. Any other
+// error is about the trust file.
 func Verify(r *Receipt, t *Trust) (*Verdict, error) {
 	v := &Verdict{Index: r.Proof.Index, Leaf: proof.LeafHash(r.Statement)}
 	envelope, err := declaration.ParseEnvelope(r.Statement)
@@ -88,8 +89,7 @@ func Verify(r *Receipt, t *Trust) (*Verdict, error) {
 	if err := v.body(r.Body); err != nil {
 		return v, err
 	}
-	v.untold(ClaimWitness, "nobody beside the log's owner vouches for this checkpoint: whether others were shown the same log could not be told")
-	return v, nil
+	return v, v.witnesses(r.Proof.Checkpoint, t)
 }
 
 // statement reads the statement. later says why it is of a version that this

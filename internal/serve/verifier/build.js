@@ -21,5 +21,10 @@ const internal = /^(witnessTimes|logTimes|authorityText|envelope|extended|holder
 
 const licences = ["post-quantum", "hashes", "curves"].map((name) => `@noble/${name}\n${readFileSync(`node_modules/@noble/${name}/LICENSE`, "utf8")}`);
 
-await build({ ...options, entryPoints: ["src/start.ts", "src/line.ts", "src/form.ts", "src/save.ts"], mangleProps: internal });
+// The proof line has a budget, and a site is either lone or in an alliance. So each kind gets a script without the statements
+// that have the other kind's label.
+const shortened = { ...options, mangleProps: internal };
+await build({ ...shortened, entryPoints: ["src/start.ts", "src/form.ts", "src/save.ts"] });
+await build({ ...shortened, entryPoints: ["src/line.ts"], dropLabels: ["lone"] });
+await build({ ...shortened, entryPoints: { lone: "src/line.ts" }, dropLabels: ["alliance"] });
 await build({ ...options, entryPoints: ["src/mldsa.ts", "src/standalone.ts"], footer: { js: `/*\n${licences.join("\n\n")}\n*/` } });

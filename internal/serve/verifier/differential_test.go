@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // trial is a receipt, a root.json or trust.json, and Go's answer.
@@ -71,8 +72,10 @@ func TestI10BrowserAgreesWithGo(t *testing.T) {
 		file := situations[name](w)
 		ts.add("situation: "+name, file, w.rootFile())
 		ts.add("situation, lone: "+name, file, w.trustFile())
+		ts.add("situation, outside witnesses: "+name, file, w.trustWith(w.policy()))
 	}
 	ts.tampered(newWorld(t))
+	ts.outsideWitnesses(newWorld(t))
 	ts.signedByCity(newWorld(t))
 	ts.signedByWitnesses(newWorld(t))
 	ts.signedByHolders(newWorld(t))
@@ -106,6 +109,55 @@ func (ts *trials) tampered(w *world) {
 	}
 	for name, s := range variants(strings.Join(strings.Fields(w.trustFile()), "")) {
 		ts.add("trust: "+name, file, s)
+	}
+}
+
+// outsideWitnesses adds a lone log's receipts with every set of cosignatures and with forged ones, and policies that break a rule.
+func (ts *trials) outsideWitnesses(w *world) {
+	lines, file := w.policy(), w.seenBy(0b1111)
+	keys := w.trustWith(lines)
+	for bits := range 16 {
+		ts.add(fmt.Sprintf("policy: signed by %04b", bits), w.seenBy(bits), keys)
+	}
+	for i, line := range regexp.MustCompile(`— .*?\\n`).FindAllString(file, -1) {
+		at := len(line) - 20
+		forged := line[:at] + map[bool]string{true: "B", false: "A"}[line[at] == 'A'] + line[at+1:]
+		ts.add(fmt.Sprint("policy: forged line ", i), strings.Replace(file, line, forged, 1), keys)
+		ts.add(fmt.Sprint("policy: repeated line ", i), strings.Replace(file, line, line+line, 1), keys)
+	}
+	text, first := strings.Join(lines, "\n"), w.Root.Witnesses[0].Key.Key()
+	cosigner := func(name string, key []byte) string {
+		return checkpoint.FormatVKey(must(checkpoint.NewVKey(name, checkpoint.TypeEd25519Cosignature, key)))
+	}
+	more := func(n int) (s string) {
+		for i := range n {
+			s += fmt.Sprintf("witness x%d %s\n", i, cosigner(fmt.Sprint("x", i), alliancetest.Public(fmt.Sprint("x", i))))
+		}
+		return s + "group others"
+	}
+	for _, change := range [][2]string{
+		{"quorum both", "quorum none"}, {"quorum both", "quorum w0"}, {"quorum both", "quorum w9"}, {"\nquorum both", ""},
+		{"quorum both", "quorum both\nquorum both"}, {"quorum both", "quorum  both"}, {"quorum both", "quorum both\n"}, {"quorum both", "quorum\tboth"},
+		{"others 2", "others 0"}, {"others 2", "others 02"}, {"others 2", "others 4"}, {"others 2", "others any"}, {"others 2", "others 3"},
+		{"w1 w2 w3", "w1 w1 w1"}, {"w1 w2 w3", "w0 w2 w3"}, {"w1 w2 w3", "w1 w2 both"}, {"w1 w2 w3", "w1  w2 w3"},
+		{"w3", "none"}, {"w3", "w2"}, {"w3", "é"}, {"w3", "#"}, {"both", "others"},
+		{lines[0], lines[0] + " https://a.example"}, {lines[0], "# a comment\n" + lines[0]}, {lines[0], "log " + w.log.City.Entry.GetLogVkeys()[0] + "\n" + lines[0]},
+		{"quorum", "witness late " + cosigner("late", alliancetest.Public("late")) + "\nquorum"},
+		{"group others", "witness twin " + cosigner("twin", first.Key) + "\ngroup others"},
+		{"group others", "witness namesake " + cosigner(first.Name, alliancetest.Public("namesake")) + "\ngroup others"},
+		{"group others", "witness officer " + cosigner("officer", alliancetest.Public(city+" officer-1")) + "\ngroup others"},
+		{"group others", more(10)}, {"group others", more(11)},
+	} {
+		changed := regexp.MustCompile(`(?m)(^|\b)`+regexp.QuoteMeta(change[0])+`( |$)`).ReplaceAllString(text, change[1]+"$2")
+		if changed == text {
+			w.t.Fatalf("the policy has no %q", change[0])
+		}
+		ts.add(fmt.Sprintf("policy: %q", change), file, w.trustWith(strings.Split(changed, "\n")))
+	}
+	for name, s := range variants(strings.NewReplacer("\n", "", `": `, `":`, "  ", "").Replace(keys)) {
+		if strings.HasPrefix(name, "witness_policy") {
+			ts.add("policy: "+name, file, s)
+		}
 	}
 }
 

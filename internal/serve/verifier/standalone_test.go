@@ -19,6 +19,7 @@ func TestStandalone(t *testing.T) {
 	}
 	w := newWorld(t)
 	files := map[string]string{"root 1": w.rootFile(), "trust": w.trustFile(), "usurped": usurped(w)}
+	files["policy"], files["quorum"], files["no quorum"] = w.trustWith(w.policy()), w.seenBy(0b0111), w.seenBy(0b1110)
 	w.Next(func(*root.Draft) {})
 	files["root 2"] = w.rootFile()
 	for name, situation := range situations {

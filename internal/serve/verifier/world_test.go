@@ -1,6 +1,9 @@
 package verifier_test
 
 import (
+	"encoding/json"
+	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -11,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
@@ -44,6 +48,31 @@ func (w *world) rootFile() string { return string(must(w.Root.Format())) }
 
 func (w *world) trustFile() string {
 	return string(must(must(receipt.TrustIn(w.Roster.Member(city))).Format()))
+}
+
+// policy returns the lines of a policy by which the first witness, and two of the other three, must sign.
+func (w *world) policy() []string {
+	var lines []string
+	for i, witness := range w.Root.Witnesses {
+		lines = append(lines, fmt.Sprintf("witness w%d %s", i, checkpoint.FormatVKey(witness.Key.Key())))
+	}
+	return append(lines, "group others 2 w1 w2 w3", "group both 2 w0 others", "quorum both")
+}
+
+// trustWith returns a trust file with any lines as its policy.
+func (w *world) trustWith(policy []string) string {
+	return strings.TrimSuffix(w.trustFile(), "}\n") + `,"witness_policy": ` + string(must(json.Marshal(policy))) + "}"
+}
+
+// seenBy returns a lone log's receipt that the witnesses have signed whose bits are set, in the order of policy.
+func (w *world) seenBy(bits int) string {
+	by := []*alliancetest.City{}
+	for i, witness := range w.Root.Witnesses {
+		if bits>>i&1 == 1 {
+			by = append(by, w.Cities[witness.Member])
+		}
+	}
+	return w.receipt(w.head(by...), nil)
 }
 
 // head returns the log's newest head, signed by these witnesses or by all.

@@ -42,8 +42,15 @@ export function remembered(): typeof unsaved {
  */
 export async function basisOf(file: string, getVersion?: (n: number) => Promise<string>): Promise<Basis> {
   if (!crypto.subtle) throw new Untold("insecure");
-  const unreadable = (e: unknown) => Promise.reject(e instanceof Wrong ? new Untold("bad_root") : e);
-  if (!file.startsWith('{"signatures"')) return { by: await readTrust(file).catch(unreadable), file };
+  const ofAlliance = file.startsWith('{"signatures"');
+  lone: if (!ofAlliance) return { by: await readTrust(file).catch(unreadable), file };
+  alliance: if (ofAlliance) return rootBasis(file, getVersion);
+  throw new Untold("bad_root"); // A proof line reads only its own site's kind of file: see build.js.
+}
+
+const unreadable = (e: unknown) => Promise.reject(e instanceof Wrong ? new Untold("bad_root") : e);
+
+async function rootBasis(file: string, getVersion?: (n: number) => Promise<string>): Promise<Basis> {
   const offered = await readRoot(file).catch(unreadable);
   const { file: knownFile = file, confirmed = false } = remembered() ?? {};
   const known = knownFile === file ? offered : await readRoot(knownFile);

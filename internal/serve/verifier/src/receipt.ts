@@ -51,7 +51,11 @@ export function verifier(by: Root | Trust): (file: Bytes) => Promise<Verdict> {
     const v: Verdict = { answer: "untold", step: "file", held: [] };
     try {
       const r = parseReceipt(file);
-      await (isRoot(by) ? verifyIn(v, r, by, once) : verifyWith(v, r, by, once));
+      let check: Promise<void> | undefined;
+      alliance: if (isRoot(by)) check = verifyIn(v, r, by, once);
+      lone: if (!isRoot(by)) check = verifyAlone(v, r, by, once);
+      if (!check) throw new Untold("bad_root");
+      await check;
       return { ...v, answer: "true" };
     } catch (e) {
       return { ...v, ...failure(e) };
@@ -110,6 +114,16 @@ async function verifyWith(v: Verdict, r: Receipt, trust: Trust, once: Once): Pro
   v.body = await readBody(statement, r.body);
   v.held.push(v.step);
   return pending;
+}
+
+async function verifyAlone(v: Verdict, r: Receipt, trust: Trust, once: Once): Promise<void> {
+  await verifyWith(v, r, trust, once);
+  const { log, policy } = trust;
+  if (!policy) return;
+  v.step = "witnesses";
+  v.head = await once(`witnesses\n${r.note}`, () => verifyNote(r.note, log, policy.witnesses));
+  if (!policy.met(v.head.witnessTimes)) throw new Untold("policy");
+  v.held.push(v.step);
 }
 
 async function verifyIn(v: Verdict, r: Receipt, root: Root, once: Once): Promise<void> {

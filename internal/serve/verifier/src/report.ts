@@ -38,6 +38,7 @@ const oldAfter = 24 * 3600;
 
 const fingerprint = (root: Root) => el("code.cp-fp", root.id.replace(/.{8}(?!$)/g, "$& "));
 const rootOf = ({ basis }: Report) => (basis && isRoot(basis.by) ? basis.by : undefined);
+const policyOf = ({ basis }: Report) => (basis && !isRoot(basis.by) ? basis.by.policy : undefined);
 
 /** seenAt is the median of the witnesses' times, and signedAt the log's own time. Both are NaN if there is none. */
 function seenAt(v: Verdict): number {
@@ -49,7 +50,7 @@ const signedAt = (v: Verdict) => Number(v.head?.logTimes.find(Boolean));
 function stateOf(r: Report, v: Verdict): string {
   if (r.basis?.conflict) return "changed";
   if (v.answer === "false") return "failed";
-  if (v.answer === "untold") return v.why === "early" || v.why === "few" ? "notfinal" : "unknown";
+  if (v.answer === "untold") return /^(early|few|policy)$/.test(v.why!) ? "notfinal" : "unknown";
   return !rootOf(r) ? "alone" : r.basis!.confirmed ? "proved" : "if";
 }
 
@@ -74,6 +75,7 @@ export function tell(box: HTMLElement, r: Report): void {
   const v = worst(r.receipts) ?? r.receipts[0];
   const state = stateOf(r, v);
   const root = rootOf(r);
+  const outside = policyOf(r)?.witnesses;
   const [signed, found] = v.values?.map((s) => el("code", s.replace(/^(\w{8})\w{48}(\w{8})$/, "$1…$2"))) ?? [];
   const values: Values = {
     signed, found,
@@ -81,7 +83,8 @@ export function tell(box: HTMLElement, r: Report): void {
     fingerprint: root && fingerprint(root),
     known: r.basis?.conflict && fingerprint(r.basis.conflict),
     seen: v.head && cosigners(v.head),
-    all: root?.witnesses.length,
+    all: (outside ?? root?.witnesses)?.length,
+    names: outside?.filter((_, i) => v.head?.witnessTimes[i]).map((k) => k.name).join(", "),
     quorum: root?.quorum,
     index: v.index,
     size: v.head?.size,
@@ -89,8 +92,9 @@ export function tell(box: HTMLElement, r: Report): void {
   };
   const small = (id: string) => el("small", say(id, values));
   const holds = v.answer === "true" && state !== "changed";
-  const reason = state === "failed" ? `step.${v.step}.wrong` : holds || state === "changed" ? state + ".text" : "why." + v.why;
-  const heading = el(r.shown ? "b" : "h2", say(!r.shown && /proved|failed/.test(state) ? state + ".file" : state, values));
+  const title = holds && outside ? "outside" : state;
+  const reason = state === "failed" ? `step.${v.step}.wrong` : holds || state === "changed" ? title + ".text" : "why." + v.why;
+  const heading = el(r.shown ? "b" : "h2", say(!r.shown && /proved|failed/.test(state) ? state + ".file" : title, values));
   const sentences = [heading, " ", state === "if" ? small(reason) : say(reason, values), signed && small("values"), ...(holds ? warnings(r, v, values) : [])];
   const records = holds ? [...(r.summary ?? []), ...r.receipts.map(record)] : [];
   // A forgery gets no ticks for the steps that it passed.
@@ -111,10 +115,10 @@ export function tell(box: HTMLElement, r: Report): void {
 
 /** warnings are what a reader should know although the receipts are true. */
 function warnings(r: Report, v: Verdict, values: Values): Child[] {
-  // Witnesses sign the last head of a silent log again, so the log's own time counts too.
+  // Witnesses sign the last head of a silent log again, so the log's own time counts too. A lone log has no heartbeat.
   const last = Math.min(...r.receipts.flatMap((v) => [seenAt(v), signedAt(v)]));
   return Object.entries({
-    old: r.shown && Date.now() / 1000 - last >= oldAfter,
+    old: r.shown && rootOf(r) && Date.now() / 1000 - last >= oldAfter,
     doubt: r.receipts.some((v) => v.member?.inDoubt),
     left: v.member?.left,
     expired: seenAt(v) > (rootOf(r)?.expires ?? Infinity),
@@ -132,7 +136,7 @@ function actions(r: Report, state: string): Child[] {
     case "proved":
       return [r.save];
     case "alone":
-      return [about("alone"), r.save];
+      return [!policyOf(r) && about("alone"), r.save];
     case "changed":
       return [saveEvidence(r), about("founding-file"), keep("replace", false)];
     case "failed":
@@ -156,7 +160,8 @@ function saveEvidence(r: Report): HTMLElement {
 function chain(v: Verdict, values: Values): HTMLElement {
   const items = steps.map((step) => {
     const id = "step." + step;
-    if (v.held.includes(step)) return el("li.is-proved", icon("proved"), el("b", say(id + ".ok", values)), el("small", say(id + ".how", values)));
+    const how = step === "witnesses" && values.names ? "step.witnesses.names" : id + ".how";
+    if (v.held.includes(step)) return el("li.is-proved", icon("proved"), el("b", say(id + ".ok", values)), el("small", say(how, values)));
     const shape = v.step !== step ? "off" : "unknown";
     return el("li.is-" + shape, icon(shape), el("b", say(id)), el("small", say(shape === "off" ? "step.off" : shape)));
   });

@@ -4,6 +4,7 @@ import { type Bytes, between, distinct, hex, need, unbase64 } from "./bytes";
 import { type JSONValue, isObject, needMembers, parseJSON } from "./canonical";
 import { type VKey, parseVKey } from "./checkpoint";
 import { checkMemberID, checkOrigin } from "./declaration";
+import { type Policy, readPolicy } from "./policy";
 import { checkKey } from "./signature";
 
 export interface Trust {
@@ -13,6 +14,7 @@ export interface Trust {
   /** A publisher may sign entry i where from ≤ i < to. A pending one was stopped and has no end yet. */
   publishers: { key: Bytes; from: bigint; to?: bigint; pending?: boolean }[];
   earlier: { origin: string; size: bigint }[];
+  policy?: Policy;
 }
 
 function size(n: number, min = 0): bigint {
@@ -24,9 +26,9 @@ function size(n: number, min = 0): bigint {
 export async function readTrust(file: string): Promise<Trust> {
   need(file.length <= 1 << 20);
   const t = parseJSON(file);
-  need(isObject(t) && JSON.stringify(t) === file.replace(/\s/g, ""));
-  const { version, origin, city, log_vkeys, publishers, earlier = [] } = t;
-  needMembers(t, `version origin ${city ? "city " : ""}log_vkeys publishers${t.earlier ? " earlier" : ""}`);
+  need(isObject(t) && JSON.stringify(t).replace(/\s/g, "") === file.replace(/\s/g, ""));
+  const { version, origin, city, log_vkeys, publishers, earlier = [], witness_policy } = t;
+  needMembers(t, `version origin ${city ? "city " : ""}log_vkeys publishers${t.earlier ? " earlier" : ""}${witness_policy ? " witness_policy" : ""}`);
   need(version === 1 && [log_vkeys, publishers, earlier].every(Array.isArray) && (!city || checkMemberID(city)));
   need(between(1, log_vkeys.length, 8) && publishers.length <= 5000 && earlier.length <= 64);
   const trust: Trust = {
@@ -40,9 +42,10 @@ export async function readTrust(file: string): Promise<Trust> {
       needMembers(e, "origin size");
       return { origin: e.origin, size: size(e.size, earlier[i - 1]?.size) };
     }),
+    policy: witness_policy && (await readPolicy(witness_policy)),
   };
   const origins = [trust, ...trust.earlier].map((log) => log.origin);
   origins.forEach(checkOrigin);
-  need(distinct(origins) && distinct([...trust.log, ...trust.publishers].map((k) => hex(k.key))));
+  need(distinct(origins) && distinct([...trust.log, ...trust.publishers, ...(trust.policy?.witnesses ?? [])].map((k) => hex(k.key))));
   return trust;
 }

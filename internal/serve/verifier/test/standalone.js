@@ -60,6 +60,12 @@ test("verifier.html", async (t) => {
 
   await t.test("a lone log is never green", () => says(["trust"], /^alone: Signed by nl-kanaalstad, seen by nobody else/));
 
+  await t.test("it names a lone log's outside witnesses", async () => {
+    await says(["quorum", "policy"], /^alone: .*seen by 3 of 4 outside witnesses.*rests on [^ ,]+\/witness, [^ ,]+\/witness, [^ ,]+\/witness\. /);
+    assert.deepEqual(await violations(page), []);
+    await says(["no quorum"], /^notfinal: .*3 of 4 outside witnesses. The file of keys asks for more/);
+  });
+
   await t.test("it takes a dropped file, in Arabic", async () => {
     await page.locator("a[lang=ar]").click();
     await page.locator("[dir=rtl] #files:enabled").waitFor();

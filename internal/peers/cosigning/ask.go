@@ -20,7 +20,8 @@ import (
 // Bounds of one conversation with a witness.
 const (
 	maxAnswer = 16 << 10 // bytes: a few lines
-	maxAsked  = 3        // requests: the witness may move on between two, if another process shows it heads
+	// MaxAsked is the most requests for one head. The witness may move on between two, if another process shows it heads.
+	MaxAsked = 3
 )
 
 // askAll gets one witness's cosignatures for all heads in parallel. It asks again if their times are out of order.
@@ -82,7 +83,7 @@ func (c *Collector) askOnce(ctx context.Context, w Witness, h shown) (checkpoint
 func (c *Collector) ask(ctx context.Context, w Witness, h shown) (sig checkpoint.Signature, at uint64, err error) {
 	where := place{w.URL, h.Origin}
 	old := min(c.size(where), h.Size)
-	for try := range maxAsked {
+	for try := range MaxAsked {
 		r := witness.Request{Old: old, Note: h.Note}
 		if h.Held != nil {
 			r.Note = h.Held
@@ -114,7 +115,7 @@ func (c *Collector) ask(ctx context.Context, w Witness, h shown) (sig checkpoint
 		}
 		c.stands(where, old)
 	}
-	return sig, 0, fmt.Errorf("it reported a different size in each of %d tries", maxAsked)
+	return sig, 0, fmt.Errorf("it reported a different size in each of %d tries", MaxAsked)
 }
 
 // conflict reads the size in a 409.

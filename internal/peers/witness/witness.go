@@ -51,6 +51,9 @@ type Log struct {
 	// final, and all that this one has signed with its key. Where last is set, the log must not grow any more, and only a head will do
 	// that was signed before. Default: any head will do.
 	Begin func(ctx context.Context, c checkpoint.Checkpoint, last bool) error
+	// Limit takes one cosignature from the log's allowance, or returns how long to wait. grown is false for the head that was
+	// signed last, which then gets its earlier cosignature again. Default: only Options.Rate applies.
+	Limit func(now time.Time, grown bool) (wait time.Duration)
 }
 
 // Verify checks a checkpoint by the keys of the log, and reports whether these were Replaced. Errors are those of
@@ -467,16 +470,24 @@ func (w *Witness) now() time.Time {
 
 // cosign makes the cosignature and the head to be stored with it. Nobody is shown either before that is done.
 func (w *Witness) cosign(h *head, log Log, stored peerstore.Head, at time.Time) (next peerstore.Head, sig checkpoint.Signature, err error) {
-	if grown := h.c.Size > stored.Size || stored.Time == 0; grown && log.Contains == nil {
+	grown := h.c.Size > stored.Size || stored.Time == 0
+	if grown && log.Contains == nil {
 		if err := w.takeRate(h.c.Origin, w.opts.Now()); err != nil {
 			return next, sig, err
 		}
 	}
-	if stored.Size == h.c.Size && stored.Time == uint64(at.Unix()) { //nolint:gosec // at least 1
+	var wait time.Duration
+	if log.Limit != nil {
+		wait = log.Limit(w.opts.Now(), grown)
+	}
+	if !grown && (wait > 0 || stored.Time == uint64(at.Unix())) { //nolint:gosec // at least 1
 		same, ok, err := w.again(h, stored)
 		if ok || err != nil {
 			return stored, same, err
 		}
+	}
+	if wait > 0 {
+		return next, sig, &RefusedError{Status: http.StatusTooManyRequests, RetryAfter: wait, Err: errors.New("this log, or all logs of the public lists, ask too often")}
 	}
 	lines := h.keptLines(log, stored)
 	if h.replaced && stored.Size == h.c.Size && len(stored.Note) > 0 {
@@ -513,7 +524,7 @@ func (w *Witness) again(h *head, stored peerstore.Head) (sig checkpoint.Signatur
 	return sig, err == nil && at == stored.Time, nil
 }
 
-// takeRate counts a log's growth. Only logs that are witnessed come here, so there are not many.
+// takeRate counts a log's growth. Only logs that are witnessed come here, so their number is bounded.
 func (w *Witness) takeRate(origin string, now time.Time) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -118,6 +118,20 @@ witness:
   # witnesses too, at URL/witness/add-checkpoint. Where a log has several keys, all
   # must sign.
   extra_logs: []
+  # Up to 8 lists of a public witness network (https://), read daily. This node
+  # witnesses their logs too, up to 4,000. A list can only add logs: see witnesses.md.
+  log_lists: []
+  # Who runs this witness, for URL/witness/about. Empty: the member's id and url.
+  operator: ""
+
+# Who cosigns the logs of members that are in no alliance: see witnesses.md.
+witnesses:
+  # A c2sp.org/tlog-policy file, read at the start. The node copies its witnesses and
+  # quorum into trust.json. Empty: nobody is asked, and no receipt is final.
+  policy: ""
+  # The most requests to one witness for one log in 24 hours, 12 to 86400. Don't raise
+  # it above what you told the witnesses. Too low: receipts become final later.
+  requests_per_day: 100
 
 # Bounds of the copies that this node keeps of other members' logs (members: mirror).
 # 0 means the default.

@@ -19,6 +19,8 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/scrub"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/peers/loglist"
+	"github.com/cityproof/cityproof/internal/peers/lone"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -44,6 +46,9 @@ type member struct {
 	keeper    *keeper            // nil unless the log is the registry
 	mirrorKey *checkpoint.Signer // nil if there is none
 	rounds
+
+	outside *lone.Asker  // nil unless a lone log has outside witnesses
+	listed  *loglist.Set // nil unless the witness reads public lists
 
 	stateLost  bool        // the state directory was lost, and the witnesses have not answered yet
 	begun      atomic.Bool // a moved log was checked to begin with the entries of the old one
@@ -84,6 +89,9 @@ func openMember(ctx context.Context, cfg config.Member, others []*member, whole 
 		return m, m.keeper.door.Update(ctx)
 	}
 	m.complaints = newComplaints(m, whole.Now, logger)
+	if err = m.openOutside(whole, logger); err != nil {
+		return m, err
+	}
 	if err = m.openWitness(whole, logger); err != nil {
 		return m, err
 	}

@@ -62,6 +62,12 @@ func (m *member) run(ctx context.Context) {
 		g.Go(func() { m.recover(ctx) })
 		g.Go(func() { m.cosign(ctx) })
 	}
+	if m.outside != nil {
+		g.Go(func() { m.outside.Run(ctx, m.changed) })
+	}
+	if m.listed != nil {
+		g.Go(func() { m.listed.Run(ctx) })
+	}
 	if m.mirror != nil {
 		g.Go(func() { m.mirrorLogs(ctx) })
 		g.Go(func() { m.keepCopies(ctx, m.alliance.cfg.Scrub) })

@@ -19,7 +19,11 @@ import (
 func Check(cfg *config.Config) error {
 	var errs []error
 	for _, m := range cfg.Members {
-		if err := checkMember(m); err != nil {
+		err := checkMember(m)
+		if err == nil {
+			_, err = Policy(cfg, m)
+		}
+		if err != nil {
 			errs = append(errs, fmt.Errorf("%s: %w", m.City, err))
 		}
 	}

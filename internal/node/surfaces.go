@@ -130,6 +130,7 @@ func (n *node) handler(ctx context.Context, conn *grpc.ClientConn, addr net.Addr
 		files.Ledger(mux, base, m.ledger)
 		if m.witness != nil {
 			witness.NewHandler(m.witness, n.opts.Logger).Routes(mux, base)
+			mux.HandleFunc("GET "+base+"/witness/about", n.aboutWitness(m))
 		}
 		if m.mirror != nil {
 			files.Mirror(mux, base, m.mirror)

@@ -11,13 +11,15 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/policy"
 )
 
 // trustFile lists who may publish until the city is in a registry. SIGHUP reloads it.
 type trustFile struct {
 	path   string
 	origin string
-	vkeys  [][]string // the log's current and next keys; the file must name one set
+	vkeys  [][]string     // the log's current and next keys; the file must name one set
+	policy *policy.Policy // the outside witnesses that the node asks, whatever the file says
 	now    atomic.Pointer[receipt.Trust]
 }
 
@@ -51,6 +53,7 @@ func (t *trustFile) reload() error {
 	case !slices.ContainsFunc(t.vkeys, func(v []string) bool { return slices.Equal(trust.VKeys(), v) }):
 		return fmt.Errorf("reading trust %s: its log_vkeys are not the keys that this node signs with: %q", t.path, t.vkeys)
 	}
+	trust.Policy = t.policy
 	t.now.Store(trust)
 	return nil
 }

@@ -21,8 +21,8 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// witnessed are the logs that a member's witness cosigns: those that the configuration names, and those of its alliance, where
-// root.json names it as a witness.
+// witnessed are the logs that a member's witness cosigns: those that the configuration or a public list names, and those of its
+// alliance, where root.json names it as a witness.
 type witnessed struct {
 	extra  map[string]witness.Log
 	member *member
@@ -36,6 +36,9 @@ func (l witnessed) Log(origin string) (witness.Log, bool) {
 		inAlliance = origin == a.registryOrigin() || a.follower.Newest().Since(origin) > 0 || a.forgot() // Former logs count too.
 	}
 	if log, ok := l.extra[origin]; ok && !inAlliance {
+		return log, true
+	}
+	if log, ok := l.member.listedLog(origin); ok {
 		return log, true
 	}
 	if a == nil {
@@ -162,7 +165,7 @@ func cosigner(m config.Member, role signingkey.Role, file string) (*checkpoint.S
 // openWitness opens the member's witness, if it has a key.
 func (m *member) openWitness(cfg *config.Config, logger *slog.Logger) error {
 	signer, err := cosigner(m.cfg, signingkey.Witness, m.cfg.Keys.Witness)
-	if errors.Is(err, fs.ErrNotExist) && len(cfg.Witness.ExtraLogs) == 0 && m.alliance == nil {
+	if errors.Is(err, fs.ErrNotExist) && len(cfg.Witness.ExtraLogs)+len(cfg.Witness.LogLists) == 0 && m.alliance == nil {
 		return nil // a node from before there were witnesses
 	}
 	if err != nil {
@@ -190,6 +193,9 @@ func (m *member) openWitness(cfg *config.Config, logger *slog.Logger) error {
 		return nil
 	}
 	if err != nil {
+		return err
+	}
+	if err := m.openListed(cfg, logs, logger); err != nil {
 		return err
 	}
 	opts := witness.Options{
@@ -258,8 +264,8 @@ func (m *member) seen(note []byte) {
 // conflict builds evidence from two signed notes with the same size and different roots.
 func (m *member) conflict(one, other []byte) {
 	a := m.alliance
-	if a == nil {
-		return // of a log outside the alliance: witness.extra_logs
+	if c, err := checkpoint.Unverified(one); a == nil || err == nil && !a.names(c.Origin) {
+		return // of a log outside the alliance: witness.extra_logs or witness.log_lists
 	}
 	e, err := a.twoRoots(one, other)
 	if err == nil {

@@ -34,6 +34,8 @@ type Config struct {
 	Peers   Peers    `yaml:"peers"`
 	Alerts  Alerts   `yaml:"alerts"`
 
+	Witnesses Witnesses `yaml:"witnesses"`
+
 	clock func() time.Time // see SetClock
 }
 
@@ -137,6 +139,10 @@ type Mirror struct {
 type Witness struct {
 	// ExtraLogs are verifier keys of logs outside the alliance. All keys of one origin must sign.
 	ExtraLogs []string `yaml:"extra_logs"`
+	// LogLists are the addresses of public lists whose logs it cosigns too.
+	LogLists []string `yaml:"log_lists"`
+	// Operator says on /witness/about who runs the witness; empty: the member's id and address.
+	Operator string `yaml:"operator"`
 }
 
 // Anchor is how often a log writes down its newest final head: that is its clock and its heartbeat.
@@ -313,7 +319,7 @@ func set(field *string, value string) {
 }
 
 func (c *Config) resolve(dir string) {
-	paths := []*string{&c.TLS.Certificate, &c.TLS.Key, &c.TLS.Autocert.Cache}
+	paths := []*string{&c.TLS.Certificate, &c.TLS.Key, &c.TLS.Autocert.Cache, &c.Witnesses.Policy}
 	for i := range c.Members {
 		m := &c.Members[i]
 		paths = append(paths, &m.Data, &m.State, &m.Mirror, &m.Index, &m.Tray, &m.Trust, &m.Root, &m.Keys.LogEd25519, &m.Keys.LogMLDSA44, &m.Keys.NextLogEd25519, &m.Keys.NextLogMLDSA44, &m.Keys.Witness, &m.Keys.Mirror, &m.Keys.Node, &m.Keys.TLS, &m.Keys.PassphraseFile)
@@ -378,7 +384,7 @@ func (c *Config) check() error {
 	if err := c.checkExtraLogs(); err != nil {
 		return fmt.Errorf("witness.extra_logs%w", err)
 	}
-	return c.checkListeners()
+	return cmp.Or(c.checkWitnesses(), c.checkListeners())
 }
 
 func (c *Config) checkExtraLogs() error {

@@ -60,6 +60,8 @@ func TestMistakesAreNamed(t *testing.T) {
 		"its own log":         {member + extraLogs("tsukuba.example/log", checkpoint.TypeEd25519), "this node's own log"},
 		"a log twice":         {member + extraLogs("other.example/log", checkpoint.TypeEd25519, checkpoint.TypeEd25519), "twice"},
 		"no vkey":             {member + "witness:\n  extra_logs: [other.example/log]\n", "witness.extra_logs[0]"},
+		"a list without TLS":  {member + "witness:\n  log_lists: [http://list.example/1]\n", "witness.log_lists[0]"},
+		"too few requests":    {member + "witnesses:\n  requests_per_day: 11\n", "witnesses.requests_per_day"},
 		"negative limit":      {member + "limits:\n  connections: -1\n", "negative"},
 	} {
 		t.Run(name, func(t *testing.T) {

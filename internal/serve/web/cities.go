@@ -79,6 +79,8 @@ func (v *visit) logState(m member) words.Phrase {
 		return v.Say("pages.log.behind")
 	case m.Witnessed:
 		return v.Say("pages.log.witnessed")
+	case v.site.opts.Policy != nil:
+		return v.Say("pages.log.outside")
 	}
 	return v.Say("pages.log.alone")
 }

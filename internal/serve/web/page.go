@@ -87,6 +87,17 @@ func (*visit) Languages() []*words.Language {
 // Lone reports whether the site belongs to no alliance.
 func (v *visit) Lone() bool { return v.site.opts.Root == nil }
 
+// Outside returns the names of a lone city's outside witnesses, or "".
+func (v *visit) Outside() string {
+	var names []string
+	if p := v.site.opts.Policy; p != nil {
+		for _, key := range p.Keys() {
+			names = append(names, key.Key().Name)
+		}
+	}
+	return strings.Join(names, ", ")
+}
+
 // Fingerprint returns the fingerprint of the alliance's founding file, or "" for a lone city.
 func (v *visit) Fingerprint() string {
 	if v.Lone() {

@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
 	"github.com/cityproof/cityproof/internal/serve/priority"
+	"github.com/cityproof/cityproof/internal/tlog/policy"
 )
 
 // timeout bounds the waiting and the queries of one request.
@@ -35,6 +36,8 @@ type Options struct {
 	City string
 	// Root returns the alliance's newest founding file. It is nil for a lone city.
 	Root func() *root.Root
+	// Policy names the outside witnesses of a lone city. It may be nil.
+	Policy *policy.Policy
 	// Complain takes a complaint about one of City's records, or returns an error of package ticket. If it is nil, the pages
 	// have no form.
 	Complain func(*http.Request, ticket.Submission) (*ticket.Complaint, error)

@@ -16,6 +16,18 @@ import (
 // Renew rewrites receipts with a final head from the first of places that has one. It waits up to wait for such a
 // head.
 func (a *App) Renew(ctx context.Context, v *root.Root, places []string, wait time.Duration, files []string) error {
+	return a.renewAll(ctx, wait, files, func(old *receipt.Receipt) (file []byte, seen string, err error) {
+		for _, place := range places {
+			if file, seen, err = a.RenewAt(ctx, place, v, old); err == nil {
+				break
+			}
+		}
+		return file, seen, err
+	})
+}
+
+// renewAll rewrites each file with what renew returns. It asks again, for up to wait, while no head is found.
+func (a *App) renewAll(ctx context.Context, wait time.Duration, files []string, renew func(*receipt.Receipt) ([]byte, string, error)) error {
 	begun, seen := a.Now(), ""
 	report, end := a.Progress("waiting for the witnesses")
 	defer end()
@@ -29,11 +41,7 @@ func (a *App) Renew(ctx context.Context, v *root.Root, places []string, wait tim
 			return err
 		}
 		for {
-			for _, place := range places {
-				if b, seen, err = a.RenewAt(ctx, place, v, old); err == nil {
-					break
-				}
-			}
+			b, seen, err = renew(old)
 			if !client.IsNotFound(err) || a.Now().Sub(begun) >= wait || ctx.Err() != nil {
 				break
 			}
@@ -80,11 +88,16 @@ func (a *App) RenewAt(ctx context.Context, place string, v *root.Root, old *rece
 	if err != nil {
 		return nil, "", err
 	}
-	for _, c := range verdict.Claims {
+	file, err = fresh.Format()
+	return file, witnessesOf(verdict), err
+}
+
+// witnessesOf returns the sentence of a verdict that names the witnesses.
+func witnessesOf(v *receipt.Verdict) (seen string) {
+	for _, c := range v.Claims {
 		if c.Name == receipt.ClaimWitness {
 			seen = c.Text
 		}
 	}
-	file, err = fresh.Format()
-	return file, seen, err
+	return seen
 }

@@ -29,7 +29,8 @@ func auditCommand(a *app.App, scorer Scorer) *cobra.Command {
 		Long: `Reads a city's log from a web server or a folder (the node of the workspace if
 none is named) and checks it against a trust file: every signature, every hash
 up to the signed root, every subject's chain, every body and every publication
-rule. A file that one place does not have is taken from the next.
+rule. A file that one place does not have is taken from the next. If the trust
+file names outside witnesses, the log must begin with a head that they signed.
 
 With --root root.json it audits all members of an alliance, or those named by
 id. After cityproof use, --alliance or a member's id does the same, and a
@@ -108,6 +109,7 @@ func runAudit(ctx context.Context, a *app.App, v *auditor, places []string) erro
 			return err
 		}
 	}
+	opts.Final, _ = newestFinal(ctx, opts.Trust, opts.Sources...) // The head that is read next is then no smaller.
 	// Choose the head here, so that --save writes the same bytes.
 	if opts.Checkpoint, err = newestHead(ctx, opts.Sources, opts.Trust); err != nil {
 		return err
@@ -292,6 +294,7 @@ func printAudit(a *app.App, r *audit.Report, noBodies bool) {
 	}
 	a.Say("")
 	printProven(a, r, noBodies)
+	printWitnessed(a, r)
 	printUnproven(a, r)
 	a.Say("%s", a.Fit(auditVerdict(r, noBodies)))
 }
@@ -411,6 +414,9 @@ func auditVerdict(r *audit.Report, noBodies bool) string {
 		}
 		if r.Marked > 0 {
 			said += fmt.Sprintf("; %s a publication rule", term.Count(r.Marked, "record breaks", "records break"))
+		}
+		if w := r.Witnessed; w != nil && w.Size < r.Size {
+			said += fmt.Sprintf("; %s not final", term.Count(r.Size-w.Size, "entry is", "entries are"))
 		}
 		return said
 	case audit.False:

@@ -137,6 +137,8 @@ func (d *dossier) open(ctx context.Context, a *app.App, x *index.Index, found *f
 		opts := web.Options{City: d.city, Now: a.Now}
 		if h := found.heads; h != nil {
 			opts.Root, d.alliance, d.authority = h.Roster.Root, h.Roster.Root(), h.Members[i].Authority
+		} else {
+			opts.Policy = d.log.Trust.Policy
 		}
 		d.site = web.New(x, opts)
 		return nil

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -137,7 +138,7 @@ func receiptName(s *declaration.Statement) string {
 }
 
 func renewCommand(a *app.App) *cobra.Command {
-	var rootFile, node string
+	var rootFile, trustFile, node string
 	renew := &cobra.Command{
 		Use:   "renew FILE.receipt…",
 		Short: "Update receipts with the current witnesses' signatures",
@@ -145,18 +146,25 @@ func renewCommand(a *app.App) *cobra.Command {
 rewrites the file so that it verifies against the newest root.json. cityproof
 verify asks for this if the receipt is not final or the witnesses have changed.
 The command asks the city's node first, then the witnesses, which mirror every
-log.`,
+log.
+
+A city in no alliance may have outside witnesses. Its trust file names them, and
+only its own node is asked.`,
 		Args:    cobra.MinimumNArgs(1),
 		Example: "  cityproof receipt renew plaza-cameras.receipt",
 	}
 	app.RootFlag(renew, &rootFile)
 	renew.Flags().StringVar(&node, "node", "", "`address` of the city's node (default: that of cityproof.yaml)")
+	renew.Flags().StringVar(&trustFile, "trust", "", "trust `file` of a city in no alliance (default: trust.json in your settings folder)")
 	renew.RunE = func(cmd *cobra.Command, files []string) error {
-		v, err := a.NewestRoot(cmd.Context(), rootFile)
+		ws, err := app.FindWorkspace("", ".")
 		if err != nil {
 			return err
 		}
-		ws, err := app.FindWorkspace("", ".")
+		if a.RenewsAlone(rootFile, trustFile) {
+			return a.RenewAlone(cmd.Context(), trustFile, cmp.Or(node, ws.Node), 0, files)
+		}
+		v, err := a.NewestRoot(cmd.Context(), rootFile)
 		if err != nil {
 			return err
 		}

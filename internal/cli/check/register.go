@@ -221,7 +221,7 @@ func (r *Register) loneLog(ctx context.Context, a *app.App) (*foundLogs, error) 
 	if err != nil {
 		return nil, err
 	}
-	if l.Checkpoint, err = log.Checkpoint(ctx); err == nil {
+	if l.Checkpoint, err = loneHead(ctx, l.Trust, log.LogReader); err == nil {
 		l.City, err = ownerOf(ctx, log, l.Trust, l.Checkpoint)
 	}
 	if err != nil {

@@ -67,7 +67,7 @@ func (p *publisher) flags(cmd *cobra.Command) {
 	p.Connection.Flags(cmd)
 	p.keyFlags.flags(cmd)
 	cmd.Flags().BoolVar(&p.yes, "yes", false, "do not ask before publishing")
-	cmd.Flags().BoolVar(&p.final, "final", false, "wait until the alliance's witnesses have signed, and put that into the receipts")
+	cmd.Flags().BoolVar(&p.final, "final", false, "wait until the witnesses have signed, and put that into the receipts")
 	cmd.Flags().DurationVar(&p.wait, "wait", time.Minute, "how long to wait for the witnesses")
 }
 
@@ -301,6 +301,9 @@ func sendAll(ctx context.Context, a *app.App, p *publisher, jobs []*job) error {
 	var files []string
 	for _, j := range jobs {
 		files = append(files, j.receipts...)
+	}
+	if a.RenewsAlone(p.Root, p.Trust) {
+		return a.RenewAlone(ctx, p.Trust, cmp.Or(p.Node, p.ws.Node), p.wait, files)
 	}
 	v, err := a.NewestRoot(ctx, p.Root)
 	if err != nil {

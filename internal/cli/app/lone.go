@@ -1,0 +1,75 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
+)
+
+// RenewsAlone reports whether receipts are final by the outside witnesses of a trust file, and not by an alliance.
+func (a *App) RenewsAlone(rootFile, trustFile string) bool {
+	t, err := a.readTrust(trustFile)
+	switch {
+	case rootFile != "":
+		return false
+	case a.UsesAlliance("", ""): // A saved alliance gives way only to a named file with witnesses.
+		return trustFile != "" && (err != nil || t.Policy != nil)
+	}
+	return t != nil || err != nil
+}
+
+// RenewAlone rewrites the receipts of a lone log with the final head that its node shows. It waits up to wait for such
+// a head.
+func (a *App) RenewAlone(ctx context.Context, trustFile, node string, wait time.Duration, files []string) error {
+	t, err := a.NeedTrust(trustFile)
+	switch {
+	case err != nil:
+		return err
+	case t.Policy == nil:
+		return Unknown(errors.New("the trust file names no witnesses, so no receipt can be final"),
+			"if the log has outside witnesses, get its current trust.json; if it is in an alliance, give --root root.json")
+	case node == "":
+		return Usage(errors.New("which node?"), "give --node URL, or write node: URL into cityproof.yaml")
+	}
+	return a.renewAll(ctx, wait, files, func(old *receipt.Receipt) ([]byte, string, error) { return a.renewAlone(ctx, node, t, old) })
+}
+
+// renewAlone is RenewAt for a lone log.
+func (a *App) renewAlone(ctx context.Context, node string, t *receipt.Trust, old *receipt.Receipt) (file []byte, seen string, err error) {
+	web, err := a.Nodes.Web(node)
+	if err == nil {
+		web, err = web.Beside(web.String() + "/log")
+	}
+	if err != nil {
+		return nil, "", err
+	}
+	log := client.NewLogReader(web)
+	note, err := log.Final(ctx)
+	if err != nil {
+		return nil, "", err
+	}
+	head, err := checkpoint.Unverified(note)
+	if err != nil {
+		return nil, "", err
+	}
+	if old.Proof.Index >= head.Size {
+		return nil, "", &client.NotFoundError{From: node, Path: fmt.Sprintf("final head with entry %d", old.Proof.Index)}
+	}
+	path, err := tile.InclusionProof(ctx, log, old.Proof.Index, head.Size)
+	if err != nil {
+		return nil, "", err
+	}
+	fresh := receipt.New(old.Statement, old.Body, old.Proof.Index, path, note)
+	verdict, err := receipt.Verify(fresh, t)
+	if err != nil {
+		return nil, "", err
+	}
+	file, err = fresh.Format()
+	return file, witnessesOf(verdict), err
+}

@@ -194,6 +194,11 @@ func TestLoneLogIsFinalByOthersWitnesses(t *testing.T) {
 	says(t, p.must(0, cityproof, "audit", "--trust", p.trust, n.http), "Final: 1 of 2 entries, seen by "+both, "1 entry is not final")
 	p.must(0, cityproof, "dossier", "--trust", p.trust, "--node", n.http, city, "--absent", "face recognition", "--out", "dossier.html")
 	says(t, p.must(0, cityproof, "verify", "--trust", p.trust, "dossier.html"), "TRUE")
+	t.Run("browser", func(t *testing.T) {
+		run, records := testenv.Browser(t), n.http+"/en/records/"+city
+		awaitPage(t, records+"/not/2", `id="proof"`)
+		run(t, "outside.js", map[string]any{"final": records + "/not/1", "early": records + "/not/2"})
+	})
 
 	// After a restart the node has forgotten where the witnesses stand. They answer 409, and then get a proof.
 	n.stop()

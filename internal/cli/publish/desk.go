@@ -259,7 +259,7 @@ func (o *office) Approve(ctx context.Context, id string, reject bool, passphrase
 // Publish implements desk.Office.
 func (o *office) Publish(ctx context.Context, file string, content []byte, shown *interview.City, passphrase string) (final bool, err error) {
 	p := o.with(passphrase)
-	p.final, p.wait = o.a.UsesAlliance(p.Root, p.Trust), 15*time.Second
+	p.final, p.wait = o.a.HasWitnesses(p.Root, p.Trust), 15*time.Second
 	s := &source{file: file, name: strings.TrimSuffix(file, filepath.Ext(file)), data: content, files: folder{filepath.Dir(file)}}
 	if s.drafts, err = parse(s, p.ws); err == nil {
 		err = p.connect(ctx, o.a)

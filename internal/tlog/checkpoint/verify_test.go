@@ -381,7 +381,7 @@ func TestSignaturesAgreeWithOracles(t *testing.T) {
 		t.Fatalf("Verify of the oracle's note = %+v, %v", v, err)
 	}
 	for i, s := range v.Cosignatures {
-		want, err := formatsnote.CoSigV1Timestamp(openSig(t, theirs, i+1))
+		want, err := formatsnote.CosignatureTimestamp(openSig(t, theirs, i+1))
 		if err != nil || uint64(want.Unix()) != s.Timestamp {
 			t.Errorf("cosignature %d at %d, oracle says %v, %v", i, s.Timestamp, want, err)
 		}

@@ -125,6 +125,9 @@ witness:
   # witnesses too, at URL/witness/add-checkpoint. Where a log has several keys, all
   # must sign.
   extra_logs: []
+  # Only for the demo: sign extra_logs with the key that root.json names. If such a
+  # log ever joined the alliance, its unchecked heads would count there.
+  demo_shares_key: false
   # Up to 8 lists of a public witness network (https://), read daily. This node
   # witnesses their logs too, up to 4,000. A list can only add logs: see witnesses.md.
   log_lists: []

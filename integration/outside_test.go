@@ -20,6 +20,7 @@ import (
 	"golang.org/x/crypto/ssh/agent"
 	"golang.org/x/mod/sumdb/note"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -237,7 +238,7 @@ func TestOthersFeederUsesOurWitness(t *testing.T) {
 	for size := 1; size <= 2; size++ { // The second head needs a 409 and a proof.
 		p.publish(a, p.write(fmt.Sprintf("notice-%d.yaml", size), notice(fmt.Sprint("Bridge number ", size, " is planned."))))
 		out := p.must(0, theirs(t, "feed"), a.http+"/log/", p.logVKeys()[0], b.http+"/witness", policy)
-		says(t, out, fmt.Sprintf("%s\n%d\n", origin, size), "— tsukuba.example/witness ")
+		says(t, out, fmt.Sprintf("%s\n%d\n", origin, size), "— tsukuba.example/outside-witness ")
 	}
 }
 
@@ -291,6 +292,13 @@ func TestWitnessedLoneLogJoinsAnAlliance(t *testing.T) {
 		return m.must(0, cityproof, append([]string{"publish", "--final", "--yes", "--node", m.url, "--key", m.file("officer.key"), m.file(name + ".yaml")}, flags...)...)
 	}
 	says(t, publish(m, "old", "--trust", trust), "of 4 outside witnesses")
+	v, err := root.Parse(read(t, a.root))
+	noError(t, err)
+	for _, w := range v.Witnesses { // No mirror has seen that head, so it must not count in the alliance once the city has joined.
+		if key := checkpoint.FormatVKey(w.Key.Key()); strings.Contains(policy, key[len(key)-44:]) {
+			t.Errorf("%s signs outside logs with the key that root.json names", w.Member)
+		}
+	}
 	old, oldTrust := m.file("old.receipt"), m.file("old-trust.json")
 	copyAll(t, trust, oldTrust)
 

@@ -51,7 +51,7 @@ func (p *place) witnessKey() *checkpoint.Verifier {
 		p.t.Fatal(err)
 	}
 	for _, k := range keys {
-		if strings.HasSuffix(k.File, "witness.key") {
+		if strings.HasSuffix(k.File, "witness.key (derived)") {
 			return verifier(p.t, k.VKey)
 		}
 	}

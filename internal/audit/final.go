@@ -24,7 +24,7 @@ type Witnessed struct {
 // witnesses checks that Options.Final has the quorum of the trust file's policy, and that the audited head begins with it.
 func (a *auditor) witnesses(ctx context.Context, head client.Head) {
 	t, r := a.opts.Trust, a.report
-	if t.Policy == nil || head.Size == 0 {
+	if t.Policy == nil || head.Size == 0 && a.opts.Final == nil {
 		return
 	}
 	if a.opts.Final == nil {

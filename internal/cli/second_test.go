@@ -3,6 +3,7 @@ package cli_test
 import (
 	"encoding/base64"
 	"encoding/json"
+	"errors"
 	"net/url"
 	"os"
 	"os/exec"
@@ -15,6 +16,7 @@ import (
 
 	"filippo.io/age"
 
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node"
 	"github.com/cityproof/cityproof/internal/node/config"
@@ -29,13 +31,16 @@ type twoOfficers struct {
 	late                 atomic.Int64 // by how much the node's clock is ahead
 }
 
-func startSecondDesk(t *testing.T) *twoOfficers {
+func startSecondDesk(t *testing.T, setup ...func(*config.Config)) *twoOfficers {
 	t.Helper()
 	c := &twoOfficers{secondKey: filepath.Join(t.TempDir(), "officer-2.key")}
 	public, err := base64.StdEncoding.DecodeString(strings.TrimSpace(run(t, "keygen", c.secondKey, "--plain").out))
 	must(t, err)
 	c.office = startDesk(t, false, func(cfg *config.Config, _ *node.Options) {
 		cfg.Members[0].TwoSignatures = true
+		for _, f := range setup {
+			f(cfg)
+		}
 		_, err := node.AddPublisher(cfg.Members[0], public)
 		must(t, err)
 		must(t, cfg.SetClock(func() time.Time { return time.Now().Add(time.Duration(c.late.Load())) }))
@@ -50,6 +55,13 @@ func startSecondDesk(t *testing.T) *twoOfficers {
 func (c *twoOfficers) amend(days string) ran {
 	file := write(c.t, c.dir, "keep-"+days+".yaml", []byte("amend: use/1\nreason: The police ask for it.\nset:\n  keeps[video]: "+days+" days\n"))
 	return c.ask("publish", file, "--key", c.key, "--yes")
+}
+
+// pending returns what amend has signed.
+func (c *twoOfficers) pending(days string) []draft.Submission {
+	var half struct{ Records []draft.Submission }
+	must(c.t, json.Unmarshal(read(c.t, filepath.Join(c.dir, "keep-"+days+".pending")), &half))
+	return half.Records
 }
 
 func (c *twoOfficers) firstWaiting() string {
@@ -94,24 +106,49 @@ func TestOneOfficerChangesNothingAlone(t *testing.T) {
 func TestBatchWaitsForAWeek(t *testing.T) {
 	c := startSecondDesk(t)
 	c.amend("60").exit(t, 3)
-	var half struct{ Records []draft.Submission }
-	must(t, json.Unmarshal(read(t, filepath.Join(c.dir, "keep-60.pending")), &half))
+	half := c.pending("60")
 	key, err := signingkey.ReadFile(c.secondKey, nil)
 	must(t, err)
-	for i, r := range half.Records {
+	for i, r := range half {
 		e, err := declaration.ParseEnvelope(r.Envelope)
 		must(t, err)
 		e, err = e.Countersign(key.Signer())
 		must(t, err)
-		half.Records[i].Envelope = e.Format()
+		half[i].Envelope = e.Format()
 	}
 	c.late.Store(int64(8 * 24 * time.Hour))
-	if _, err := c.cl.Publish(t.Context(), half.Records); err == nil || !strings.Contains(err.Error(), "V-07") {
+	if _, err := c.cl.Publish(t.Context(), half); err == nil || !strings.Contains(err.Error(), "V-07") {
 		t.Errorf("after 8 days: %v, want a breach of V-07", err)
 	}
 	c.late.Store(int64(6 * 24 * time.Hour))
-	_, err = c.cl.Publish(t.Context(), half.Records)
+	_, err = c.cl.Publish(t.Context(), half)
 	must(t, err)
+}
+
+// The first officer puts an old revision in front of a change, so that it looks like an improvement.
+func TestOldRevisionHidesNoWeakening(t *testing.T) {
+	c := startSecondDesk(t)
+	seven, err := c.cl.Revision(t.Context(), "use/1", "", 1)
+	must(t, err)
+	c.amend("2").exit(t, 3)
+	c.ask("approve", c.firstWaiting(), "--key", c.secondKey, "--yes").exit(t, 0)
+	c.amend("6").exit(t, 3)
+	c.ask("approve", c.firstWaiting(), "--key", c.secondKey, "--reject").exit(t, 0)
+	if _, err := c.cl.Publish(t.Context(), []draft.Submission{{Envelope: seven.Envelope, Body: seven.Raw}, c.pending("6")[0]}); !errors.Is(err, client.ErrWaiting) {
+		t.Fatalf("Publish() = %v, want ErrWaiting", err)
+	}
+	c.ask("approve", "--key", c.secondKey).exit(t, 0, "WEAKENS", "6 days instead of 2")
+}
+
+// Every officer can read a waiting batch, and send it again.
+func TestWaitingBatchCostsItsSignerNothing(t *testing.T) {
+	c := startSecondDesk(t, func(cfg *config.Config) { cfg.Limits.StatementsPerHour = 8 })
+	c.amend("60").exit(t, 3)
+	for range 10 {
+		if _, err := c.cl.Publish(t.Context(), c.pending("60")); !errors.Is(err, client.ErrWaiting) {
+			t.Fatalf("Publish() = %v, want ErrWaiting", err)
+		}
+	}
 }
 
 func TestDesksGiveTwoSignatures(t *testing.T) {

@@ -221,7 +221,7 @@ func (d *demo) settings() string {
 	pace := d.pace()
 	text := fmt.Sprintf("anchor:\n  interval: %ds\npeers:\n  allow_private: true\n  poll: %dms\n  gossip: %dms\n", 5*pace, 500*pace, 500*pace)
 	if len(d.opts.ExtraLogs) > 0 {
-		text += "witness:\n  extra_logs:\n"
+		text += "witness:\n  demo_shares_key: true\n  extra_logs:\n"
 		for _, vkey := range d.opts.ExtraLogs {
 			text += "    - " + vkey + "\n"
 		}

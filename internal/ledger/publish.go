@@ -76,13 +76,18 @@ func (l *Ledger) Publish(ctx context.Context, batch []Submission) (*Outcome, err
 	if err != nil {
 		return nil, err
 	}
-	if err = l.checkRecords(in); err != nil {
+	refund, err := l.checkRecords(in)
+	if err != nil {
 		return nil, err
 	}
 	out := &Outcome{}
 	result, err := l.appendBatch(ctx, in, out)
+	if err != nil && l.hold != nil && !errors.Is(err, logstore.ErrUndecided) {
+		// Colleagues can read a waiting batch, and could spend its signer's quota by sending it again.
+		refund()
+	}
 	if errors.Is(err, ErrWaiting) {
-		return nil, cmp.Or(l.hold(batch), err)
+		return nil, cmp.Or(l.hold(slices.DeleteFunc(slices.Clone(batch), func(s Submission) bool { return l.Has(s.Envelope) })), err)
 	}
 	if err != nil {
 		return nil, err
@@ -227,34 +232,32 @@ func (l *Ledger) keysAt(index uint64) func(declaration.KeyID) (ed25519.PublicKey
 }
 
 // checkRecords runs the rules that need only the record on the statements that the log
-// does not have yet, and charges their publisher. A repeat is free, and is not
+// does not have yet, and charges each to its first signer. A repeat is free, and is not
 // judged by today's clock.
-func (l *Ledger) checkRecords(in []admitted) error {
-	bytes, n := 0, 0
+func (l *Ledger) checkRecords(in []admitted) (refund func(), err error) {
+	charges := map[declaration.KeyID]charge{}
 	var judged []*admitted
 	for i := range in {
 		a := &in[i]
 		_, repeat, err := l.log.IndexByIdentity(a.identity)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		if !repeat {
-			n, bytes, judged = n+1, bytes+len(a.Envelope)+len(a.Body), append(judged, a)
+			payer := a.signed.Envelope.Signatures[0].KeyID
+			charges[payer] = charge{charges[payer].statements + 1, charges[payer].bytes + len(a.Envelope) + len(a.Body)}
+			judged = append(judged, a)
 		}
 	}
-	if n == 0 {
-		return nil
-	}
 	now, two := l.now(), l.needsTwo(judged)
-	each(n, func(i int) {
+	each(len(judged), func(i int) {
 		a, at := judged[i], now
 		if a.needsTwo = two; two {
 			at = signedBy(a.signed.Statement, now)
 		}
 		a.results = publication.CheckRecord(a.record(), at)
 	})
-	// The first signer of the first new statement pays. Otherwise a colleague's old statement in front would spend their quota.
-	return l.quotas.take(judged[0].signed.Envelope.Signatures[0].KeyID, n, bytes)
+	return l.quotas.takeAll(charges)
 }
 
 func (a *admitted) record() publication.Record {

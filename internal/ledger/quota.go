@@ -47,11 +47,46 @@ func newQuotas(limits Quota, now func() time.Time) *quotas {
 	return &quotas{limits: limits, now: now, key: map[declaration.KeyID]*keyQuota{}}
 }
 
-// take charges a publisher whose signature has been verified. The map grows only
-// with keys that may publish.
+// charge is what one publisher adds.
+type charge struct{ statements, bytes int }
+
+// take charges a publisher whose signature has been verified.
 func (q *quotas) take(id declaration.KeyID, statements, bytes int) error {
+	_, err := q.takeAll(map[declaration.KeyID]charge{id: {statements, bytes}})
+	return err
+}
+
+// takeAll charges all publishers or none. refund gives it back.
+func (q *quotas) takeAll(charges map[declaration.KeyID]charge) (refund func(), err error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
+	now := q.now()
+	for id, c := range charges {
+		k := q.of(id)
+		if wait := delay(k.statements, c.statements, now); wait > 0 {
+			return nil, &QuotaError{wait, "declarations of this key"}
+		}
+		if wait := delay(k.bytes, c.bytes, now); wait > 0 {
+			return nil, &QuotaError{wait, "bytes of this key"}
+		}
+	}
+	add := func(sign int) {
+		for id, c := range charges {
+			q.key[id].statements.ReserveN(now, sign*c.statements)
+			q.key[id].bytes.ReserveN(now, sign*c.bytes)
+		}
+	}
+	add(1)
+	return func() {
+		q.mu.Lock()
+		defer q.mu.Unlock()
+		now = q.now()
+		add(-1)
+	}, nil
+}
+
+// of returns a key's quota. The map grows only with keys that may publish. The caller holds mu.
+func (q *quotas) of(id declaration.KeyID) *keyQuota {
 	k := q.key[id]
 	if k == nil {
 		k = &keyQuota{
@@ -60,25 +95,13 @@ func (q *quotas) take(id declaration.KeyID, statements, bytes int) error {
 		}
 		q.key[id] = k
 	}
-	now := q.now()
-	s := k.statements.ReserveN(now, statements)
-	if wait := delay(s, now); wait > 0 {
-		s.CancelAt(now)
-		return &QuotaError{wait, "declarations of this key"}
-	}
-	b := k.bytes.ReserveN(now, bytes)
-	if wait := delay(b, now); wait > 0 {
-		b.CancelAt(now)
-		s.CancelAt(now)
-		return &QuotaError{wait, "bytes of this key"}
-	}
-	return nil
+	return k
 }
 
-// delay is how long to wait for a reservation; a day where it can never be met.
-func delay(r *rate.Reservation, now time.Time) time.Duration {
-	if !r.OK() {
+// delay is how long to wait for n tokens; a day where there can never be so many.
+func delay(l *rate.Limiter, n int, now time.Time) time.Duration {
+	if n > l.Burst() {
 		return 24 * time.Hour
 	}
-	return r.DelayFrom(now)
+	return time.Duration((float64(n) - l.TokensAt(now)) / float64(l.Limit()) * float64(time.Second))
 }

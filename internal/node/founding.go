@@ -91,7 +91,7 @@ func (n *node) foundingHandler() (http.Handler, error) {
 		if err != nil {
 			return nil, err
 		}
-		judge := func(a *act.Act) (root.Hash, bool, error) { return root.Hash{}, false, checkFounder(a, origin) }
+		judge := func(a *act.Act) (root.Hash, string, error) { return root.Hash{}, "", checkFounder(a, origin) }
 		newRequests(m, n.cfg.Now, judge, n.opts.Logger).routes(mux, m.BasePath)
 		mux.HandleFunc("GET "+m.BasePath+"/founding", func(w http.ResponseWriter, _ *http.Request) { writePrivate(w, origin) })
 	}

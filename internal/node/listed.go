@@ -9,12 +9,91 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/peers/loglist"
 	"github.com/cityproof/cityproof/internal/peers/witness"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
+
+// outsideLabel sets the heads of logs outside the alliance apart from the others in one store.
+const outsideLabel = "cityproof/outside/v1"
+
+// outsideSigner derives the key that cosigns logs outside the alliance. It must not be the key in root.json: these logs pass
+// none of the alliance's checks, and a cosignature would count there as soon as their origin became a member's.
+func outsideSigner(m config.Member) (*checkpoint.Signer, error) {
+	key, err := signingkey.ReadFile(m.Keys.Witness, passphrase(m.Keys))
+	if err == nil {
+		key, err = key.Derive("outside")
+	}
+	if err != nil {
+		return nil, fmt.Errorf("the witness key: %w", err)
+	}
+	origin, err := m.Origin()
+	if err != nil {
+		return nil, err
+	}
+	return checkpoint.NewSigner(act.Host(origin)+"/outside-witness", checkpoint.TypeEd25519Cosignature, key.Signer())
+}
+
+// outsideLogs are the logs that the configuration or a public list names.
+type outsideLogs struct {
+	extra     map[string]witness.Log
+	member    *member
+	sharesKey bool
+}
+
+// Log implements witness.Logs.
+func (l outsideLogs) Log(origin string) (witness.Log, bool) {
+	if log, ok := l.extra[origin]; ok {
+		return log, !l.sharesKey || !l.member.inAlliance(origin)
+	}
+	if l.member.listed == nil {
+		return witness.Log{}, false
+	}
+	return l.member.listed.Log(origin)
+}
+
+// openOutsideWitness opens the witness of logs outside the alliance. inside is the key of the alliance's witness.
+func (m *member) openOutsideWitness(cfg *config.Config, inside *checkpoint.Signer, logger *slog.Logger) error {
+	extra, err := readExtraLogs(cfg.Witness.ExtraLogs)
+	if err != nil {
+		return err
+	}
+	signer := inside
+	if !cfg.Witness.DemoSharesKey {
+		if signer, err = outsideSigner(m.cfg); err != nil {
+			return err
+		}
+	}
+	if err := m.openListed(cfg, extra, logger); err != nil {
+		return err
+	}
+	m.outsideWitness, err = witness.New(witness.Options{
+		Logs: outsideLogs{extra, m, cfg.Witness.DemoSharesKey}, Store: m.peers, Signer: signer, Label: outsideLabel, Ready: m.ready, Now: cfg.Now,
+	})
+	return err
+}
+
+// readExtraLogs groups verifier keys by their log.
+func readExtraLogs(vkeys []string) (map[string]witness.Log, error) {
+	logs := map[string]witness.Log{}
+	for _, text := range vkeys {
+		v, err := checkpoint.ParseVerifier(text)
+		if err != nil {
+			return nil, fmt.Errorf("witness.extra_logs: %w", err)
+		}
+		log := logs[v.Key().Name]
+		if len(log.Keys) == 0 {
+			log.Keys = [][]*checkpoint.Verifier{nil}
+		}
+		log.Keys[0] = append(log.Keys[0], v)
+		logs[v.Key().Name] = log
+	}
+	return logs, nil
+}
 
 // listedFile, in the state directory, holds the logs that the witness took over from lists.
 const listedFile = "witness-logs"
@@ -36,31 +115,23 @@ func (m *member) openListed(cfg *config.Config, extra map[string]witness.Log, lo
 		File: filepath.Join(m.cfg.State, listedFile), URLs: cfg.Witness.LogLists, Transport: operatorTransport(), Logger: logger,
 		Reserved: func(origin string) bool {
 			_, named := extra[origin]
-			return named || own[origin] || m.alliance != nil && m.alliance.names(origin)
+			return named || own[origin]
 		},
 	})
 	return err
 }
 
-// names reports whether an origin is or was that of a member's log or of the registry.
-func (a *alliance) names(origin string) bool {
-	return a.follower.Newest().Since(origin) > 0 ||
-		slices.ContainsFunc(a.follower.Versions(), func(v *root.Root) bool { return v.Terms.Registry.Origin == origin })
-}
-
-// listedLog returns a log that was taken over from a list. A member of an alliance serves none until it has read the
-// registry, because any origin may be a member's.
-func (m *member) listedLog(origin string) (witness.Log, bool) {
-	if a := m.alliance; m.listed == nil || a != nil && (a.roster().Root() == nil || a.forgot()) {
-		return witness.Log{}, false
-	}
-	return m.listed.Log(origin)
+// inAlliance reports whether an origin is or was that of a member's log or of the registry, or may be.
+func (m *member) inAlliance(origin string) bool {
+	a := m.alliance
+	return a != nil && (a.forgot() || a.follower.Newest().Since(origin) > 0 ||
+		slices.ContainsFunc(a.follower.Versions(), func(v *root.Root) bool { return v.Terms.Registry.Origin == origin }))
 }
 
 // aboutWitness answers GET /witness/about with what the operator of a log needs in order to use this witness.
 func (n *node) aboutWitness(m *member) http.HandlerFunc {
 	return func(w http.ResponseWriter, _ *http.Request) {
-		site, key := strings.TrimSuffix(m.cfg.URL, "/"), m.witness.Key()
+		site, key := strings.TrimSuffix(m.cfg.URL, "/"), m.outsideWitness.Key()
 		openToAll(w)
 		w.Header().Set("Content-Type", "text/plain; charset=utf-8")
 		fmt.Fprintf(w, "This Cityproof node is a witness (c2sp.org/tlog-witness). It cosigns a log's head\n"+

@@ -21,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/peers/loglist"
 	"github.com/cityproof/cityproof/internal/peers/lone"
+	"github.com/cityproof/cityproof/internal/peers/witness"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -48,8 +49,9 @@ type member struct {
 	mirrorKey *checkpoint.Signer // nil if there is none
 	rounds
 
-	outside *lone.Asker  // nil unless a lone log has outside witnesses
-	listed  *loglist.Set // nil unless the witness reads public lists
+	outside        *lone.Asker      // nil unless a lone log has outside witnesses
+	outsideWitness *witness.Witness // nil if witness is
+	listed         *loglist.Set     // nil unless the witness reads public lists
 
 	stateLost  bool        // the state directory was lost, and the witnesses have not answered yet
 	begun      atomic.Bool // a moved log was checked to begin with the entries of the old one

@@ -128,6 +128,12 @@ func Keys(m config.Member) ([]KeyInfo, error) {
 		return nil, err
 	}
 	keys = append(keys, keyInfo(signingkey.Witness, m.Keys.Witness, checkpoint.FormatVKey(witness.Key())))
+	outside, err := outsideSigner(m)
+	if err != nil {
+		return nil, err
+	}
+	keys = append(keys, KeyInfo{m.Keys.Witness + " (derived)", checkpoint.FormatVKey(outside.Key()),
+		"cosigns logs outside the alliance.", "It changes with the witness key; tell those logs' operators then."})
 	for _, file := range []string{m.Keys.Mirror, m.Keys.Node, m.Keys.TLS} {
 		key, err := signingkey.ReadFile(file, passphrase(m.Keys))
 		if errors.Is(err, fs.ErrNotExist) {

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"crypto/ed25519"
 	"errors"
 	"io"
 	"io/fs"
@@ -29,14 +30,14 @@ const (
 )
 
 // judgeRequest returns no error for an act that lacks nothing but signatures. rootID is the version of root.json that numbers a
-// new one. vouched says that a key with a say in the act has signed it.
-type judgeRequest func(*act.Act) (rootID root.Hash, vouched bool, err error)
+// new one. voucher names the member or the secretary whose key has signed it, or is empty.
+type judgeRequest func(*act.Act) (rootID root.Hash, voucher string, err error)
 
 // requests keeps acts that need more signatures, so that signers carry no files. It lists nothing: only an act's number
 // finds it. The node never connects to an address in such an act.
 type requests struct {
 	strangers, members *tray.Box // apart, so that strangers can't push a member's act out
-	perMember          changes
+	perKey             changes
 	judge              judgeRequest
 	logger             *slog.Logger
 
@@ -92,13 +93,13 @@ func (q *requests) put(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	number := r.PathValue("number")
-	a, vouched, err := q.accept(number, file)
+	a, voucher, err := q.accept(number, file)
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusUnprocessableEntity)
 		return
 	}
 	box := q.strangers
-	if vouched && q.perMember.allow(a.Member.ID()) {
+	if _, err := q.members.Get(number); err == nil || voucher != "" && q.perKey.allow(voucher) { // Sending it again costs its signer nothing.
 		box = q.members
 	}
 	// Anybody who knows the number can send the act again, so a copy with fewer signatures must change nothing.
@@ -114,20 +115,20 @@ func (q *requests) put(w http.ResponseWriter, r *http.Request) {
 }
 
 // accept checks an act and its number. An act that is here already keeps its number under later versions of root.json.
-func (q *requests) accept(number string, file []byte) (r *act.Request, vouched bool, err error) {
+func (q *requests) accept(number string, file []byte) (r *act.Request, voucher string, err error) {
 	if r, err = act.ParseRequest(file); err != nil {
-		return nil, false, err
+		return nil, "", err
 	}
-	rootID, vouched, err := q.judge(r.Act)
+	rootID, voucher, err := q.judge(r.Act)
 	if err != nil || string(r.Number(rootID)) == number {
-		return r, vouched, err
+		return r, voucher, err
 	}
 	if old, err := q.find(number); err == nil {
 		if held, err := act.ParseRequest(old); err == nil && held.Hash() == r.Hash() && held.Salt == r.Salt {
-			return r, vouched, nil
+			return r, voucher, nil
 		}
 	}
-	return nil, false, errors.New("the request was made for another root.json than this alliance's newest")
+	return nil, "", errors.New("the request was made for another root.json than this alliance's newest")
 }
 
 // may counts a request, and reports whether its sender is within the day's limit.
@@ -148,14 +149,24 @@ func (q *requests) fail(w http.ResponseWriter, err error) {
 }
 
 // judgeRequest judges an act by the registry's rules. They verify its signatures before they count them.
-func (k *keeper) judgeRequest(a *act.Act) (rootID root.Hash, vouched bool, err error) {
+func (k *keeper) judgeRequest(a *act.Act) (rootID root.Hash, voucher string, err error) {
 	in, v := k.door.Roster(), k.alliance.follower.Root()
 	if _, _, err := in.Entry(a.Format()); err != nil && !errors.Is(err, roster.ErrTooFew) {
-		return rootID, false, err
+		return rootID, "", err
 	}
-	vouched = slices.ContainsFunc(v.Terms.Secretariat.Keys, func(key []byte) bool { return a.SignedBy(key) })
+	var keys []ed25519.PublicKey
 	if m := in.Member(a.Member.ID()); m != nil {
-		vouched = a.SignedBy(m.Entry.GetRecoveryKey()) || slices.ContainsFunc(m.Officers(), a.SignedBy)
+		keys = append(m.Officers(), m.Entry.GetRecoveryKey())
+	} else {
+		for _, key := range v.Terms.Secretariat.Keys {
+			keys = append(keys, key)
+		}
 	}
-	return v.ID, vouched, nil
+	if i := slices.IndexFunc(keys, a.SignedBy); i >= 0 {
+		voucher = a.Member.ID() // A member can make keys at will, and a secretary applicants.
+		if in.Member(voucher) == nil {
+			voucher = string(keys[i])
+		}
+	}
+	return v.ID, voucher, nil
 }

@@ -129,7 +129,7 @@ func (n *node) handler(ctx context.Context, conn *grpc.ClientConn, addr net.Addr
 		base := m.cfg.BasePath
 		files.Ledger(mux, base, m.ledger)
 		if m.witness != nil {
-			witness.NewHandler(m.witness, n.opts.Logger).Routes(mux, base)
+			witness.NewHandler(m.witness, n.opts.Logger).WithOutside(m.outsideWitness, m.inAlliance).Routes(mux, base)
 			mux.HandleFunc("GET "+base+"/witness/about", n.aboutWitness(m))
 		}
 		if m.mirror != nil {

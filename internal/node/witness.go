@@ -21,26 +21,12 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// witnessed are the logs that a member's witness cosigns: those that the configuration or a public list names, and those of its
-// alliance, where root.json names it as a witness.
-type witnessed struct {
-	extra  map[string]witness.Log
-	member *member
-}
+// witnessed are the logs of the member's alliance, where root.json names it as a witness.
+type witnessed struct{ member *member }
 
 // Log implements witness.Logs.
 func (l witnessed) Log(origin string) (witness.Log, bool) {
 	a := l.member.alliance
-	inAlliance := false // whose rules are stricter
-	if a != nil {
-		inAlliance = origin == a.registryOrigin() || a.follower.Newest().Since(origin) > 0 || a.forgot() // Former logs count too.
-	}
-	if log, ok := l.extra[origin]; ok && !inAlliance {
-		return log, true
-	}
-	if log, ok := l.member.listedLog(origin); ok {
-		return log, true
-	}
 	if a == nil {
 		return witness.Log{}, false
 	}
@@ -109,7 +95,7 @@ func (m *member) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 	}
 	of := a.follower.Newest().ByOrigin(c.Origin)
 	if of == nil {
-		return nil // witness.extra_logs
+		return forbidden(errors.New("the log is no member's"))
 	}
 	if log, _ := a.known(c.Origin); log.Closed(note) {
 		// The head is final already, or this is a new witness, which checks that an honest old one signed it. The mirrors
@@ -179,10 +165,6 @@ func (m *member) openWitness(cfg *config.Config, logger *slog.Logger) error {
 	case !errors.Is(err, fs.ErrNotExist):
 		return err
 	}
-	logs, err := readExtraLogs(cfg.Witness.ExtraLogs)
-	if err != nil {
-		return err
-	}
 	if errors.Is(m.signer.Foreign(), signingkey.ErrUnmade) {
 		logger.Error("this node witnesses nobody: the heads that its witness signed are unknown too")
 		return nil
@@ -195,11 +177,11 @@ func (m *member) openWitness(cfg *config.Config, logger *slog.Logger) error {
 	if err != nil {
 		return err
 	}
-	if err := m.openListed(cfg, logs, logger); err != nil {
+	if err := m.openOutsideWitness(cfg, signer, logger); err != nil {
 		return err
 	}
 	opts := witness.Options{
-		Logs: witnessed{logs, m}, Store: m.peers, Signer: signer, Ready: m.ready, Hold: m.hold, Seen: m.seen, Conflict: m.conflict,
+		Logs: witnessed{m}, Store: m.peers, Signer: signer, Ready: m.ready, Hold: m.hold, Seen: m.seen, Conflict: m.conflict,
 		Now: cfg.Now,
 	}
 	if m.alliance != nil {
@@ -207,24 +189,6 @@ func (m *member) openWitness(cfg *config.Config, logger *slog.Logger) error {
 	}
 	m.witness, err = witness.New(opts)
 	return err
-}
-
-// readExtraLogs groups verifier keys by their log.
-func readExtraLogs(vkeys []string) (map[string]witness.Log, error) {
-	logs := map[string]witness.Log{}
-	for _, text := range vkeys {
-		v, err := checkpoint.ParseVerifier(text)
-		if err != nil {
-			return nil, fmt.Errorf("witness.extra_logs: %w", err)
-		}
-		log := logs[v.Key().Name]
-		if len(log.Keys) == 0 {
-			log.Keys = [][]*checkpoint.Verifier{nil}
-		}
-		log.Keys[0] = append(log.Keys[0], v)
-		logs[v.Key().Name] = log
-	}
-	return logs, nil
 }
 
 // maxClockOffset is how far this node's clock may be from the witnesses' median while it cosigns.
@@ -264,8 +228,8 @@ func (m *member) seen(note []byte) {
 // conflict builds evidence from two signed notes with the same size and different roots.
 func (m *member) conflict(one, other []byte) {
 	a := m.alliance
-	if c, err := checkpoint.Unverified(one); a == nil || err == nil && !a.names(c.Origin) {
-		return // of a log outside the alliance: witness.extra_logs or witness.log_lists
+	if a == nil {
+		return
 	}
 	e, err := a.twoRoots(one, other)
 	if err == nil {

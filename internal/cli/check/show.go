@@ -303,6 +303,9 @@ func (q *query) finalSource(ctx context.Context, a *app.App, c *client.Client) (
 func (q *query) witnesses(ctx context.Context, a *app.App, c *client.Client, rec *client.Record) string {
 	v, node, err := q.finalSource(ctx, a, c)
 	seen := "not checked: that needs the alliance's root.json (cityproof use HOST)"
+	if v == nil && err == nil && a.HasWitnesses("", q.Trust) {
+		seen = "not checked here: cityproof receipt renew names the outside witnesses"
+	}
 	if v != nil {
 		_, seen, err = a.RenewAt(ctx, node, v, rec.Receipt())
 	}

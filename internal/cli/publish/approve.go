@@ -110,6 +110,7 @@ func (p *publisher) waiting(ctx context.Context, a *app.App) (all []*batch, err 
 // compare works out what a batch changes. The first officer's notice says that too, but may be wrong.
 func (p *publisher) compare(ctx context.Context, b *batch) (stuck error) {
 	newest := map[string]*declarationv1.Body{} // as the batch leaves them
+	seen := map[declaration.Subject]bool{}
 	view := changes.View{Record: func(subject string) *declarationv1.Body {
 		if body, ok := newest[subject]; ok {
 			return body
@@ -126,6 +127,7 @@ func (p *publisher) compare(ctx context.Context, b *batch) (stuck error) {
 	for _, r := range b.records {
 		st, subject := r.Statement, r.Statement.Subject.String()
 		revision := changes.Revision{Subject: subject, Operation: st.Operation, New: r.Body, Copied: st.Provenance == declaration.ImportedByOthers}
+		stuck = cmp.Or(stuck, p.checkFollows(ctx, st, seen))
 		if st.Operation != declaration.Publish {
 			revision.Old = view.Record(subject)
 		}
@@ -135,10 +137,27 @@ func (p *publisher) compare(ctx context.Context, b *batch) (stuck error) {
 			b.erases, stuck = append(b.erases, what), cmp.Or(stuck, err)
 		}
 		if slices.ContainsFunc(r.Envelope.Signatures, func(s declaration.Signature) bool { return s.KeyID == declaration.KeyIDOf(p.key.Public()) }) {
-			stuck = errOwnBatch
+			stuck = cmp.Or(stuck, errOwnBatch)
 		}
 	}
 	return stuck
+}
+
+// checkFollows checks that a statement is the batch's only one about its record, and follows the newest revision in the log.
+// An old revision in front of it would otherwise pass for what it changes.
+func (p *publisher) checkFollows(ctx context.Context, st *declaration.Statement, seen map[declaration.Subject]bool) error {
+	twice := seen[st.Subject]
+	seen[st.Subject] = true
+	newest, err := p.client.Link(ctx, st.Subject.String(), 0)
+	switch isNew := client.IsMissing(err); {
+	case err != nil && !isNew:
+		return err
+	case twice:
+		return fmt.Errorf("it holds %s twice", st.Subject)
+	case isNew != (st.Operation == declaration.Publish) || !isNew && newest.Hash != st.Previous:
+		return fmt.Errorf("%s has changed in the log since your colleague signed, so they must sign again", st.Subject)
+	}
+	return nil
 }
 
 // erased names the revision with a leaf. It must be of a record that the notice is about, or the notice would hide what goes.
@@ -185,7 +204,9 @@ func (b *batch) print(a *app.App, full bool) {
 		if full {
 			preview(a, d)
 		}
-		printChanges(a, st.Subject.String(), b.changes[i])
+		if b.stuck == nil || errors.Is(b.stuck, errOwnBatch) { // Otherwise they may be wrong.
+			printChanges(a, st.Subject.String(), b.changes[i])
+		}
 	}
 	for _, what := range b.erases {
 		a.Say("  IT ERASES FOR GOOD the text of %s", term.Line(what))

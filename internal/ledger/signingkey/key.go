@@ -3,7 +3,9 @@ package signingkey
 import (
 	"crypto"
 	"crypto/ed25519"
+	"crypto/hkdf"
 	"crypto/rand"
+	"crypto/sha256"
 	"encoding/base64"
 	"errors"
 	"fmt"
@@ -65,6 +67,16 @@ func Generate(role Role, label string, alg Algorithm) (*Key, error) {
 		return nil, fmt.Errorf("generating key: %w", err)
 	}
 	return k, nil
+}
+
+// Derive returns another key of the same role, which needs no file and no copy of its own. It reveals nothing about k.
+func (k *Key) Derive(label string) (*Key, error) {
+	seed, err := hkdf.Expand(sha256.New, k.seed[:], "cityproof derived key "+label, seedSize)
+	if err != nil {
+		return nil, err
+	}
+	derived := &Key{Role: k.Role, Label: label, Algorithm: k.Algorithm, seed: [seedSize]byte(seed)}
+	return derived, derived.init()
 }
 
 func (k *Key) init() error {

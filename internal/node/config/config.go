@@ -143,6 +143,9 @@ type Mirror struct {
 type Witness struct {
 	// ExtraLogs are verifier keys of logs outside the alliance. All keys of one origin must sign.
 	ExtraLogs []string `yaml:"extra_logs"`
+	// DemoSharesKey has ExtraLogs signed by the key that root.json names, as demo.json promises. That is safe only while none
+	// of them ever becomes a member's log.
+	DemoSharesKey bool `yaml:"demo_shares_key"`
 	// LogLists are the addresses of public lists whose logs it cosigns too.
 	LogLists []string `yaml:"log_lists"`
 	// Operator says on /witness/about who runs the witness; empty: the member's id and address.
@@ -385,6 +388,9 @@ func (c *Config) check() error {
 	}
 	if c.Anchor.Interval < Duration(time.Second) || c.Peers.Poll < Duration(100*time.Millisecond) || c.Peers.Gossip < Duration(100*time.Millisecond) {
 		return errors.New("anchor.interval is at least 1s, peers.poll and peers.gossip at least 100ms")
+	}
+	if c.Witness.DemoSharesKey && len(c.Witness.LogLists) > 0 {
+		return errors.New("witness.demo_shares_key: anybody on a list could then get the alliance's signatures")
 	}
 	if err := c.checkExtraLogs(); err != nil {
 		return fmt.Errorf("witness.extra_logs%w", err)

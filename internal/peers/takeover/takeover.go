@@ -120,7 +120,7 @@ func (w *Witness) Accept(ctx context.Context, c checkpoint.Checkpoint, v *root.R
 			return fmt.Errorf("this witness has signed size %d of it before, and needs a new key (cityproof member change --new): %w", signed.Size, err)
 		}
 	}
-	return w.extendsExtra(ctx, c, now)
+	return nil
 }
 
 // keepsEnds checks that a head begins with the member's ENDs up to a size. The root holders may name any larger head as the
@@ -132,20 +132,6 @@ func (w *Witness) keepsEnds(ctx context.Context, c checkpoint.Checkpoint, size u
 	}
 	last := m.FinalEndWithin(size)
 	return w.extends(ctx, checkpoint.Checkpoint{Origin: c.Origin, Size: last.Size, Root: last.Root}, c)
-}
-
-// extendsExtra checks that a head begins with what this witness's key signed of the log outside the alliance, as one of
-// its extra logs.
-func (w *Witness) extendsExtra(ctx context.Context, c checkpoint.Checkpoint, own *root.Witness) error {
-	signed, _, err := w.Head(sha256.Sum256([]byte(c.Origin)), "")
-	if err != nil || len(signed.Note) == 0 || own == nil {
-		return err
-	}
-	note, err := checkpoint.ParseNote(signed.Note)
-	if err != nil || note.Sigs[len(note.Sigs)-1].KeyID != own.Key.Key().ID() {
-		return err
-	}
-	return w.extends(ctx, checkpoint.Checkpoint{Origin: c.Origin, Size: signed.Size, Root: signed.Root}, c)
 }
 
 // extends checks that a head begins with another one.

@@ -428,16 +428,6 @@ func TestMovedLogWaitsForTheEnd(t *testing.T) {
 	g.acceptsOf(next.Origin, n.Witness, 40, "")
 }
 
-// A smaller head after a larger one would be evidence against the witness.
-func TestNewWitnessKeepsWhatItSignedOutsideTheAlliance(t *testing.T) {
-	g := newGroup(t)
-	g.sign(40, old...)
-	g.sign(60, "de-ulm")
-	g.change(same, newer...)
-	g.accepts("de-ulm", 60, "")
-	g.accepts("it-pisa", 40, "")
-}
-
 // The holders name the registry's head, and then move it before the new witnesses have signed anything.
 func TestNamedHeadBindsAMovedRegistry(t *testing.T) {
 	g := newGroup(t)

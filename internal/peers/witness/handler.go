@@ -11,6 +11,8 @@ import (
 	"net/http"
 	"strconv"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // Bounds of what strangers can make a witness do at a time.
@@ -24,11 +26,40 @@ type Handler struct {
 	witness *Witness
 	logger  *slog.Logger
 	room    chan struct{}
+
+	outside *Witness
+	inside  func(origin string) bool
 }
 
 // NewHandler returns the handler of a witness.
 func NewHandler(w *Witness, logger *slog.Logger) *Handler {
-	return &Handler{w, logger, make(chan struct{}, maxAtOnce)}
+	return &Handler{witness: w, logger: logger, room: make(chan struct{}, maxAtOnce)}
+}
+
+// WithOutside adds a second witness at the same address, for logs outside an alliance. It gets the requests about its
+// logs that the first does not take for one of its own. Its heads are not served for an origin that is inside.
+func (h *Handler) WithOutside(w *Witness, inside func(origin string) bool) *Handler {
+	h.outside, h.inside = w, inside
+	return h
+}
+
+// witnessFor chooses the witness that answers a request. Two logs may claim one origin, so the log's keys decide.
+func (h *Handler) witnessFor(request []byte) *Witness {
+	if h.outside == nil {
+		return h.witness
+	}
+	r, err := ParseRequest(request)
+	if err != nil {
+		return h.witness
+	}
+	c, _ := checkpoint.Unverified(r.Note) // Either witness refuses a note that does not parse.
+	if _, ok := h.outside.opts.Logs.Log(c.Origin); !ok {
+		return h.witness
+	}
+	if _, _, err := h.witness.verify(r); err == nil {
+		return h.witness
+	}
+	return h.outside
 }
 
 // Routes adds the handler's paths to mux, each behind base ("" or "/path").
@@ -45,7 +76,9 @@ func (h *Handler) MirrorRoutes(mux *http.ServeMux, base string) {
 }
 
 func (h *Handler) addCheckpoint(w http.ResponseWriter, r *http.Request) {
-	h.serve(w, r, h.witness.AddCheckpoint)
+	h.serve(w, r, func(ctx context.Context, request []byte) ([]byte, error) {
+		return h.witnessFor(request).AddCheckpoint(ctx, request)
+	})
 }
 
 func (h *Handler) serve(w http.ResponseWriter, r *http.Request, sign func(context.Context, []byte) ([]byte, error)) {
@@ -106,6 +139,11 @@ func (h *Handler) checkpoint(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	note, ok, err := h.witness.Checkpoint([sha256.Size]byte(origin))
+	if !ok && err == nil && h.outside != nil {
+		note, ok, err = h.outside.Checkpoint([sha256.Size]byte(origin))
+		c, _ := checkpoint.Unverified(note) // The witness has stored it.
+		ok = ok && !h.inside(c.Origin)
+	}
 	switch {
 	case err != nil:
 		h.refuse(w, err)

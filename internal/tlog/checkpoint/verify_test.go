@@ -382,7 +382,7 @@ func TestSignaturesAgreeWithOracles(t *testing.T) {
 	}
 	for i, s := range v.Cosignatures {
 		want, err := formatsnote.CosignatureTimestamp(openSig(t, theirs, i+1))
-		if err != nil || uint64(want.Unix()) != s.Timestamp {
+		if err != nil || want != s.Timestamp {
 			t.Errorf("cosignature %d at %d, oracle says %v, %v", i, s.Timestamp, want, err)
 		}
 	}

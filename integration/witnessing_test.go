@@ -149,7 +149,7 @@ func TestI4NodeWitnessesAnotherCity(t *testing.T) {
 
 	p.publishSensors(a)
 	first, code, answer := p.askWitness(s, b, 0)
-	if code != 200 || !strings.HasPrefix(answer, "— tsukuba.example/witness ") {
+	if code != 200 || !strings.HasPrefix(answer, "— tsukuba.example/outside-witness ") {
 		t.Fatalf("the first head: %d %q", code, answer)
 	}
 	p.publish(a, p.write("soon.yaml", notice("A new bridge is planned.")))

@@ -15,6 +15,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -340,7 +341,7 @@ func TestDeskCompletes300Rows(t *testing.T) {
 	if strings.Contains(string(read(t, filepath.Join(o.dir, "ours.yaml"))), "secret") {
 		t.Error("a column without a meaning is published")
 	}
-	b = o.tab().visit("bring").attach("Choose a file", "more.csv", sheet).press("Continue")
+	b = o.tab().visit("bring").attach("Choose a file", "more.csv", strings.Replace(sheet, "\n", "\nAnother ", 1)).press("Continue")
 	b.fill("What kind of system", "algorithm").press("Continue").shows("Plans round 0.") // It remembers the columns.
 }
 
@@ -353,4 +354,21 @@ func TestDeskInABrowser(t *testing.T) {
 		"desk": o.home, "node": o.url, "passphrase": passphrase,
 		"colleague": second.colleague, "newcomer": openDesk(t, t.TempDir(), t.TempDir()), "invitation": startFounder(t).invitation,
 	})
+}
+
+// An officer's walk published twenty cameras in the Indian Ocean under another record's law, and nearly did so twice.
+func TestDeskImportsWhatTheFileSays(t *testing.T) {
+	o := startDesk(t, false)
+	o.cameras().press("Sign and publish").shows("It is public")
+	bring := func(rows string) *tab {
+		return o.tab().visit("bring").attach("Choose a file", "list.csv", "Name,East,North\n"+rows).press("Continue").
+			fill("What kind of system", "camera", "Name", "name", "East", "longitude", "North", "latitude").press("Continue")
+	}
+	const known = "Station Square cameras,4.1,52.1\n"
+	bring(known).shows("published already: 1")
+	bring(known+"North Gate,-2.28,53.45\n").shows("published already: 1", "0 of 1 drafts")
+	saved := string(read(t, filepath.Join(o.dir, "list.yaml")))
+	if !regexp.MustCompile(`latitude: "?53.45`).MatchString(saved) || strings.Contains(saved, "Municipalities Act") || strings.Contains(saved, "Public space office") {
+		t.Errorf("the draft is\n%s", saved)
+	}
 }

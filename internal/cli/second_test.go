@@ -77,6 +77,9 @@ func TestOneOfficerChangesNothingAlone(t *testing.T) {
 	c.amend("60").exit(t, 3, "waits for a second officer", "cityproof approve")
 	c.amend("60").exit(t, 3, "waits for a second officer")
 	c.ask("approve", "--key", c.secondKey).exit(t, 0, "WEAKENS", "60 days instead of 7", "1 batch.")
+	if second := c.ask("withdraw", "dep/1", "--reason", "Gone.", "--key", c.key, "--yes"); second.code != 1 || !strings.Contains(second.out, "Another change waits") {
+		t.Errorf("a second change exits with %d:\n%s", second.code, second.out)
+	}
 	id := c.firstWaiting()
 	c.ask("approve", id, "--key", c.key, "--yes").exit(t, 1, "you have signed this yourself")
 	c.ask("show", "use/1").exit(t, 0, "revision 1")

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"html"
+	"io/fs"
 	"net"
 	"net/http"
 	"net/url"
@@ -92,7 +93,10 @@ func (o *office) open(dir string) (err error) {
 		return app.Usage(errors.New("the desk must know your city's node and language"),
 			"write a file cityproof.yaml here with two lines, such as node: https://register.town.example and language: en")
 	}
-	_, err = o.Locked()
+	if _, err = o.Locked(); errors.Is(err, fs.ErrNotExist) && o.p.file == "" {
+		return app.Usage(errors.New("you have no key yet"), "give --key FILE if you have one. In an alliance, a new officer runs cityproof use "+
+			o.p.ws.Node+" and then cityproof key request --label officer-2; otherwise cityproof keygen")
+	}
 	return err
 }
 
@@ -197,6 +201,11 @@ func (o *office) Duties(ctx context.Context, city string) (marks []rulebook.Mark
 		judged = err == nil && len(marks) > 0
 		return err
 	})
+	if !judged && err == nil && o.a.UsesAlliance(o.p.Root, o.p.Trust) {
+		if in, unread := o.a.ReadRegistry(ctx, o.p.Root); unread == nil && in.Member(city) == nil {
+			err = fmt.Errorf("%s is no member yet: the secretariat must admit it first", city)
+		}
+	}
 	if judged { // Another city's log may be unreadable. That changes nothing here.
 		err = nil
 	}

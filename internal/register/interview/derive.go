@@ -104,6 +104,9 @@ func (b *Batch) derive() (all derivations) {
 // Without one, the batch is empty.
 func (b *Batch) earlier() (*Batch, words.Phrase) {
 	like, main := &Batch{city: b.city, l: b.l}, b.Drafts[0]
+	if b.imported() { // Nobody reads each row of a table, so another record's law must not slip into it.
+		return like, nil
+	}
 	for _, r := range slices.Backward(b.city.Records) {
 		if s := r.Statement; r.Stands() && s.Subject.Kind == main.Kind() && !s.Provenance.Imported() && !b.Changes() &&
 			r.Body.GetDeployment().GetType() == main.Body.GetDeployment().GetType() {

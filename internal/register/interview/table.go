@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -97,7 +98,7 @@ func Fields() []Field {
 	return []Field{
 		{"name", "deployment.name"}, {"summary", "deployment.summary"}, {"purpose", "deployment.purpose_text"},
 		{"start", "deployment.starts_on"}, {"office", accountable + ".name"}, {"vendor", "deployment.parties[role=vendor].name"},
-		{"units", "deployment.units"}, {"place", "deployment.sites"}, {"id", "body.source_id"},
+		{"units", "deployment.units"}, {"place", "deployment.sites"}, {"latitude", ""}, {"longitude", ""}, {"id", "body.source_id"},
 	}
 }
 
@@ -116,6 +117,9 @@ func FromRows(city *City, l *words.Language, name string, fields []string, rows 
 		if cells["name"] == "" {
 			continue
 		}
+		if cells["latitude"] != "" || cells["longitude"] != "" { // Files have them in either order.
+			cells["place"] = strings.TrimPrefix(cells["place"]+"; "+cells["latitude"]+"; "+cells["longitude"], "; ")
+		}
 		nickname := Nickname(cmp.Or(Slug(cells["name"]), name), "", func(n string) bool { return nicknames[n] || city.Find(n) != nil })
 		b, err := Start(city, l, name, nickname, "", "")
 		if err != nil {
@@ -123,7 +127,7 @@ func FromRows(city *City, l *words.Language, name string, fields []string, rows 
 		}
 		nicknames[nickname] = true
 		for _, f := range Fields() {
-			if cells[f.Name] == "" {
+			if cells[f.Name] == "" || f.path == "" {
 				continue
 			}
 			fd := b.describe(f.path)
@@ -143,6 +147,25 @@ func FromRows(city *City, l *words.Language, name string, fields []string, rows 
 		t = append(t, b)
 	}
 	return t, skipped, nil
+}
+
+// WithoutPublished returns the rows whose names no standing system of the city has. A file that is brought twice would
+// otherwise declare everything twice.
+func (t Table) WithoutPublished() Table {
+	name := func(b *declarationv1.Body) string {
+		if texts := b.GetDeployment().GetName().GetTexts(); len(texts) > 0 {
+			return strings.ToLower(texts[0].GetValue())
+		}
+		return ""
+	}
+	published := map[string]bool{}
+	for _, row := range t[:min(len(t), 1)] {
+		for _, r := range row.city.Records {
+			published[name(r.Body)] = published[name(r.Body)] || r.Stands()
+		}
+	}
+	delete(published, "")
+	return slices.DeleteFunc(slices.Clone(t), func(row *Batch) bool { return published[name(row.Drafts[0].Body)] })
 }
 
 // Of returns a batch of new drafts.

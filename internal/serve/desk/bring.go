@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -125,10 +126,20 @@ func (v *visit) importRegister(city *interview.City, p bringPage, name string, c
 }
 
 func (v *visit) saveImport(name string, b *interview.Batch, skipped int) error {
+	rows := b.Table()
+	fresh := rows.WithoutPublished()
+	known := len(rows) - len(fresh)
+	if known > 0 && len(fresh) == 0 {
+		v.Trouble = &trouble{Text: v.Say("desk.table.known", "count", strconv.Itoa(known))}
+		return v.show(http.StatusConflict, "bring", v.Say("desk.bring"), bringPage{Formats: importer.Formats()})
+	} else if known > 0 {
+		b = fresh.Batch()
+	}
 	if err := (&file{visit: v, name: name, whole: b}).save(); err != nil {
 		return err
 	}
-	return v.goTo(v.Link("/drafts/"+name+"/table", "skipped", strings.TrimPrefix(fmt.Sprint(skipped), "0")))
+	count := func(n int) string { return strings.TrimPrefix(strconv.Itoa(n), "0") }
+	return v.goTo(v.Link("/drafts/"+name+"/table", "skipped", count(skipped), "known", count(known)))
 }
 
 // columnsPage is the data of templates/columns.html.

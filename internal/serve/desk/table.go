@@ -25,7 +25,8 @@ type tablePage struct {
 	Stuck   []tableRow // rows without an open question that still lack something
 	Ready   int
 	More    int // questions on later pages
-	Skipped int
+	Skipped int // cells
+	Known   int // rows that were left out because they are published
 }
 
 type tableRow struct {
@@ -53,6 +54,7 @@ func (v *visit) table() error {
 		seal, status := f.seal(), http.StatusOK
 		p := &tablePage{file: f, Seal: seal}
 		p.Skipped, _ = strconv.Atoi(v.r.FormValue("skipped"))
+		p.Known, _ = strconv.Atoi(v.r.FormValue("known"))
 		columns := f.rows.Columns()
 		p.More, columns = max(0, len(columns)-maxColumns), columns[:min(len(columns), maxColumns)]
 		var mistakes map[string]words.Phrase

@@ -80,7 +80,8 @@ func (v *visit) show(status int, name string, title words.Phrase, data any) erro
 	}
 	v.w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	v.w.WriteHeader(status)
-	_, _ = v.w.Write(bytes.Map(web.Inert, b.Bytes())) // An error means that the browser is gone.
+	page := bytes.ReplaceAll(b.Bytes(), []byte("\r\n"), []byte("\n")) // A browser sends the lines of an answer so.
+	_, _ = v.w.Write(bytes.Map(web.Inert, page))                      // An error means that the browser is gone.
 	return nil
 }
 

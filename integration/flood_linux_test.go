@@ -3,46 +3,17 @@ package integration_test
 import (
 	"bytes"
 	"context"
-	"crypto/ed25519"
-	"net"
 	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
 
-	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
 	gossipv1 "github.com/cityproof/cityproof/api/cityproof/gossip/v1"
-	"github.com/cityproof/cityproof/internal/ledger/signingkey"
-	"github.com/cityproof/cityproof/internal/peers/gossipnet"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
-
-// callsOf connects a member to another's gossip, with its own key.
-func (m *member) callsOf(o *member) gossipv1.GossipServiceClient {
-	t := m.a.t
-	t.Helper()
-	var keys [2]*signingkey.Key
-	for i, n := range []*member{m, o} {
-		var err error
-		if keys[i], err = signingkey.ReadFile(n.file("node/keys/tls.key"), nil); err != nil {
-			t.Fatal(err)
-		}
-	}
-	cert, err := gossipnet.Certificate(keys[0].Signer())
-	if err != nil {
-		t.Fatal(err)
-	}
-	conn, err := grpc.NewClient("passthrough:///"+o.grpc, grpc.WithTransportCredentials(gossipnet.ClientCredentials(cert, ed25519.PublicKey(keys[1].Public()))),
-		grpc.WithContextDialer(func(ctx context.Context, addr string) (net.Conn, error) { return m.dial(ctx, "tcp", addr) }))
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = conn.Close() })
-	return gossipv1.NewGossipServiceClient(conn)
-}
 
 // T-27 in gossip: a member asks all the others without end and sends what is no evidence. It spends its own quota; what the others publish
 // becomes final as before.

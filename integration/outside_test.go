@@ -242,9 +242,12 @@ func TestOthersFeederUsesOurWitness(t *testing.T) {
 	}
 }
 
-// TestWitnessedLoneLogJoinsAnAlliance starts a city alone. Its witnesses are members of an alliance that read a list, and the
-// city then joins them.
-func TestWitnessedLoneLogJoinsAnAlliance(t *testing.T) {
+func TestWitnessedLoneLogJoinsAnAlliance(t *testing.T) { joinAfterAlone(t, false) }
+
+func TestWitnessedLoneLogJoinsWithNoOtherHistory(t *testing.T) { joinAfterAlone(t, true) }
+
+// joinAfterAlone starts a city alone. Its witnesses are members of an alliance that read a list, and the city then joins them.
+func joinAfterAlone(t *testing.T, rewrites bool) {
 	testenv.Long(t)
 	t.Parallel()
 	a := onThisMachine(t, quick)
@@ -302,6 +305,18 @@ func TestWitnessedLoneLogJoinsAnAlliance(t *testing.T) {
 	old, oldTrust := m.file("old.receipt"), m.file("old-trust.json")
 	copyAll(t, trust, oldTrust)
 
+	if rewrites {
+		m.kill()
+		a.decide(0, []string{a.holder("secretariat-1"), a.holder("secretariat-2")}, "admit", m.request())
+		e := &impostor{member: m, t: t, log: m.origin(), keys: thiefOf(t, m.origin(), m.file("node/keys"))}
+		head := e.branch([]byte("another"), []byte("history"))
+		e.serve("/log", head.Note)
+		for _, w := range founders {
+			until(t, "the other history is mirrored", func() bool { return w.holds(m).Size == 2 })
+		}
+		e.show(e.show(head, "mirror", 4, founders...), "witness", 0, founders...)
+		return
+	}
 	m.stop()
 	m.configure(func(string) string { return inAlliance + setting })
 	m.takesRoot()

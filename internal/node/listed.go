@@ -2,6 +2,7 @@ package node
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"log/slog"
 	"net/http"
@@ -14,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/peers/loglist"
+	"github.com/cityproof/cityproof/internal/peers/takeover"
 	"github.com/cityproof/cityproof/internal/peers/witness"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
@@ -47,13 +49,46 @@ type outsideLogs struct {
 
 // Log implements witness.Logs.
 func (l outsideLogs) Log(origin string) (witness.Log, bool) {
-	if log, ok := l.extra[origin]; ok {
-		return log, !l.sharesKey || !l.member.inAlliance(origin)
+	log, ok := l.extra[origin]
+	if !ok && l.member.listed != nil {
+		log, ok = l.member.listed.Log(origin)
 	}
-	if l.member.listed == nil {
+	if !ok || l.sharesKey && l.member.inAlliance(origin) {
 		return witness.Log{}, false
 	}
-	return l.member.listed.Log(origin)
+	// A log that has joined is witnessed inside. Signing it here too would let it have two histories.
+	return log, !slices.ContainsFunc(l.member.insideKeys(origin), func(k *checkpoint.Verifier) bool { return k.Key().Equal(log.Keys[0][0].Key()) })
+}
+
+// insideKeys returns all keys that a log has or had in the alliance.
+func (m *member) insideKeys(origin string) []*checkpoint.Verifier {
+	if m.alliance == nil {
+		return nil
+	}
+	log, _ := takeover.Known(m.alliance.follower, origin)
+	return slices.Concat(slices.Concat(log.Keys, log.Replaced)...)
+}
+
+// keepsOutsideHead checks that a member's head begins with what this node cosigned of the log before the city joined. A
+// head by a stranger's key does not count: a list could claim any origin.
+func (m *member) keepsOutsideHead(ctx context.Context, c checkpoint.Checkpoint) error {
+	note, _, err := m.outsideWitness.Checkpoint(originHash(c.Origin))
+	if err != nil || note == nil {
+		return err
+	}
+	for _, key := range m.insideKeys(c.Origin) {
+		before, err := checkpoint.Verify(note, []*checkpoint.Verifier{key}, nil)
+		switch {
+		case err != nil:
+			continue
+		case before.Checkpoint.Size == 0 || before.Checkpoint.Size == c.Size && before.Checkpoint.Root == c.Root:
+			return nil
+		case before.Checkpoint.Size >= c.Size:
+			return forbidden(fmt.Errorf("this node cosigned another head of the log, of size %d, before the city joined", before.Checkpoint.Size))
+		}
+		return m.alliance.extends(ctx, before.Checkpoint, c)
+	}
+	return nil
 }
 
 // openOutsideWitness opens the witness of logs outside the alliance. inside is the key of the alliance's witness.

@@ -44,6 +44,7 @@ type requests struct {
 	mu      sync.Mutex // guards the following
 	today   time.Time
 	senders map[netip.Prefix]int
+	vouched map[act.Hash]bool
 }
 
 func newRequests(m config.Member, now func() time.Time, judge judgeRequest, logger *slog.Logger) *requests {
@@ -99,7 +100,7 @@ func (q *requests) put(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	box := q.strangers
-	if _, err := q.members.Get(number); err == nil || voucher != "" && q.perKey.allow(voucher) { // Sending it again costs its signer nothing.
+	if _, err := q.members.Get(number); err == nil || voucher != "" && q.isFirst(a.Hash()) && q.perKey.allow(voucher) { // Sending it again costs its signer nothing.
 		box = q.members
 	}
 	// Anybody who knows the number can send the act again, so a copy with fewer signatures must change nothing.
@@ -137,10 +138,19 @@ func (q *requests) may(from netip.Prefix) bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if day := q.members.Now().UTC().Truncate(24 * time.Hour); !day.Equal(q.today) || len(q.senders) >= maxSenders {
-		q.today, q.senders = day, map[netip.Prefix]int{}
+		q.today, q.senders, q.vouched = day, map[netip.Prefix]int{}, map[act.Hash]bool{}
 	}
 	q.senders[from]++
 	return q.senders[from] <= requestsPerSender
+}
+
+// isFirst reports whether an act comes for the first time today. Anybody who has it can give it a new salt and a new number.
+func (q *requests) isFirst(hash act.Hash) bool {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	seen := q.vouched[hash]
+	q.vouched[hash] = true
+	return !seen
 }
 
 func (q *requests) fail(w http.ResponseWriter, err error) {

@@ -3,6 +3,9 @@ package gossipnet
 import (
 	"context"
 	"errors"
+	"strings"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/time/rate"
@@ -16,10 +19,23 @@ import (
 type Server struct {
 	gossipv1.UnimplementedGossipServiceServer
 	engine *Engine
+	asking sync.Map // from a member to the number of its calls of GetHead that are under way
 }
+
+// questionsAtOnce limits a member's calls of GetHead, which may wait for other nodes. One connection carries half as many.
+const questionsAtOnce = 16
 
 // NewServer returns the service of an engine.
 func NewServer(e *Engine) *Server { return &Server{engine: e} }
+
+// RefuseStrangers returns an error for a call of gossip that comes without a member's key. A server asks it before it reads
+// the request.
+func RefuseStrangers(ctx context.Context, method string) error {
+	if _, ok := caller(ctx); !ok && strings.HasPrefix(method, "/"+gossipv1.GossipService_ServiceDesc.ServiceName+"/") {
+		return errStrangerCalls
+	}
+	return nil
+}
 
 // admit identifies the calling member and charges its quota for the call and its heads.
 func (s *Server) admit(ctx context.Context, heads int) (id string, err error) {
@@ -66,11 +82,16 @@ func (s *Server) Deliver(ctx context.Context, r *gossipv1.DeliverRequest) (resp 
 
 // GetHead implements gossipv1.GossipServiceServer.
 func (s *Server) GetHead(ctx context.Context, r *gossipv1.GetHeadRequest) (*gossipv1.GetHeadResponse, error) {
-	if _, err := s.admit(ctx, 0); err != nil {
+	id, err := s.admit(ctx, 0)
+	if err != nil {
 		return nil, err
 	}
+	count, _ := s.asking.LoadOrStore(id, new(atomic.Int64))
+	defer count.(*atomic.Int64).Add(-1)
+	if count.(*atomic.Int64).Add(1) > questionsAtOnce {
+		return nil, errTooOften
+	}
 	var note []byte
-	var err error
 	if len(r.GetRoot()) > 0 {
 		note, err = s.engine.opts.LastSigned(r.GetOrigin(), r.GetRoot())
 	} else if note, err = s.engine.newest(ctx, r.GetOrigin()); err == nil && s.engine.opts.Vouch != nil {

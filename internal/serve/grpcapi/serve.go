@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"net/http"
 	"runtime/debug"
+	"strings"
 	"time"
 
 	"github.com/grpc-ecosystem/go-grpc-middleware/v2/interceptors/recovery"
@@ -18,6 +19,7 @@ import (
 	"google.golang.org/protobuf/encoding/protojson"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
+	"github.com/cityproof/cityproof/internal/peers/gossipnet"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
 	"github.com/cityproof/cityproof/internal/serve/priority"
@@ -70,6 +72,9 @@ func Gated(gate *priority.Gate) grpc.ServerOption {
 		case ledgerv1.LedgerService_Publish_FullMethodName, ledgerv1.LedgerService_NextSubject_FullMethodName, ledgerv1.LedgerService_GetLog_FullMethodName:
 			return next(ctx, req)
 		}
+		if !strings.HasPrefix(info.FullMethod, "/"+ledgerv1.LedgerService_ServiceDesc.ServiceName+"/") {
+			return next(ctx, req) // Gossip may wait for other nodes, so it must hold no place here. It limits each member itself.
+		}
 		p, _ := peer.FromContext(ctx)
 		release, err := gate.Read(ctx, priority.Lane{From: crowd.Network(p.Addr.String()), Route: info.FullMethod})
 		if err != nil {
@@ -87,6 +92,9 @@ const streamFactor = 10
 // whole request has come.
 func beginCall(timeout time.Duration) tap.ServerInHandle {
 	return func(ctx context.Context, info *tap.Info) (context.Context, error) {
+		if err := gossipnet.RefuseStrangers(ctx, info.FullMethodName); err != nil {
+			return ctx, err
+		}
 		limit := timeout
 		switch info.FullMethodName {
 		case ledgerv1.LedgerService_PublishBatch_FullMethodName, ledgerv1.LedgerService_UploadAttachment_FullMethodName:

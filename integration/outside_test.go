@@ -233,7 +233,7 @@ func TestOthersFeederUsesOurWitness(t *testing.T) {
 		_, about = call(t, http.MethodGet, b.http+"/witness/about", nil)
 		return strings.Contains(about, "Logs taken over: 1 ")
 	})
-	says(t, about, "operator City of Tsukuba", "vkey "+checkpoint.FormatVKey(q.witnessKey().Key()), "address https://tsukuba.example/witness/add-checkpoint", "list "+list)
+	says(t, about, "operator City of Tsukuba", "vkey "+checkpoint.FormatVKey(q.witnessKey().Key()), "address https://tsukuba.example/outside/witness/add-checkpoint", "list "+list)
 	policy := "log " + p.logVKeys()[0] + "\n" + regexp.MustCompile(`(?m)^witness jp-tsukuba .*\n`).FindString(about) + "quorum jp-tsukuba\n"
 	for size := 1; size <= 2; size++ { // The second head needs a 409 and a proof.
 		p.publish(a, p.write(fmt.Sprintf("notice-%d.yaml", size), notice(fmt.Sprint("Bridge number ", size, " is planned."))))
@@ -242,12 +242,9 @@ func TestOthersFeederUsesOurWitness(t *testing.T) {
 	}
 }
 
-func TestWitnessedLoneLogJoinsAnAlliance(t *testing.T) { joinAfterAlone(t, false) }
-
-func TestWitnessedLoneLogJoinsWithNoOtherHistory(t *testing.T) { joinAfterAlone(t, true) }
-
-// joinAfterAlone starts a city alone. Its witnesses are members of an alliance that read a list, and the city then joins them.
-func joinAfterAlone(t *testing.T, rewrites bool) {
+// TestWitnessedLoneLogJoinsAnAlliance starts a city alone. Its witnesses are members of an alliance that read a list, and the
+// city then joins them.
+func TestWitnessedLoneLogJoinsAnAlliance(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
 	a := onThisMachine(t, quick)
@@ -273,7 +270,7 @@ func joinAfterAlone(t *testing.T, rewrites bool) {
 		w.configure(func(text string) string { return text + "witness:\n  log_lists: [" + url + "]\n" })
 		w.start()
 		about, _, _ := w.get(w, "/witness/about")
-		policy += regexp.MustCompile(`(?m)^witness \S+ \S+ `).FindString(string(about)) + w.url + "/witness\n"
+		policy += regexp.MustCompile(`(?m)^witness \S+ \S+ `).FindString(string(about)) + w.url + "/outside/witness\n"
 	}
 	a.admit(founders...)
 	policy += "group most 3 xx-secretariat " + city + " xx-town-02 xx-town-03\nquorum most\n"
@@ -305,23 +302,14 @@ func joinAfterAlone(t *testing.T, rewrites bool) {
 	old, oldTrust := m.file("old.receipt"), m.file("old-trust.json")
 	copyAll(t, trust, oldTrust)
 
-	if rewrites {
-		m.kill()
-		a.decide(0, []string{a.holder("secretariat-1"), a.holder("secretariat-2")}, "admit", m.request())
-		e := &impostor{member: m, t: t, log: m.origin(), keys: thiefOf(t, m.origin(), m.file("node/keys"))}
-		head := e.branch([]byte("another"), []byte("history"))
-		e.serve("/log", head.Note)
-		for _, w := range founders {
-			until(t, "the other history is mirrored", func() bool { return w.holds(m).Size == 2 })
-		}
-		e.show(e.show(head, "mirror", 4, founders...), "witness", 0, founders...)
-		return
-	}
+	// The admission alone takes no witness from a log that still runs by itself.
+	a.decide(0, []string{a.holder("secretariat-1"), a.holder("secretariat-2")}, "admit", m.request())
+	says(t, publish(m, "admitted", "--trust", trust), "of 4 outside witnesses")
+
 	m.stop()
 	m.configure(func(string) string { return inAlliance + setting })
 	m.takesRoot()
 	m.start()
-	a.admit(m)
 	until(t, "the alliance has made a head of the log final", func() bool {
 		_, code, _ := m.get(m, "/"+client.FinalPath(m.origin()))
 		return code == http.StatusOK

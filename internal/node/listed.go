@@ -2,7 +2,6 @@ package node
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"log/slog"
 	"net/http"
@@ -15,7 +14,6 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/peers/loglist"
-	"github.com/cityproof/cityproof/internal/peers/takeover"
 	"github.com/cityproof/cityproof/internal/peers/witness"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
@@ -40,7 +38,9 @@ func outsideSigner(m config.Member) (*checkpoint.Signer, error) {
 	return checkpoint.NewSigner(act.Host(origin)+"/outside-witness", checkpoint.TypeEd25519Cosignature, key.Signer())
 }
 
-// outsideLogs are the logs that the configuration or a public list names.
+// outsideLogs are the logs that the configuration or a public list names. Their heads and the alliance's never bear on each
+// other. Anybody can get a head cosigned out here, and the secretariat can admit a city that still runs alone, so any link
+// would let one side stop the other.
 type outsideLogs struct {
 	extra     map[string]witness.Log
 	member    *member
@@ -53,42 +53,7 @@ func (l outsideLogs) Log(origin string) (witness.Log, bool) {
 	if !ok && l.member.listed != nil {
 		log, ok = l.member.listed.Log(origin)
 	}
-	if !ok || l.sharesKey && l.member.inAlliance(origin) {
-		return witness.Log{}, false
-	}
-	// A log that has joined is witnessed inside. Signing it here too would let it have two histories.
-	return log, !slices.ContainsFunc(l.member.insideKeys(origin), func(k *checkpoint.Verifier) bool { return k.Key().Equal(log.Keys[0][0].Key()) })
-}
-
-// insideKeys returns all keys that a log has or had in the alliance.
-func (m *member) insideKeys(origin string) []*checkpoint.Verifier {
-	if m.alliance == nil {
-		return nil
-	}
-	log, _ := takeover.Known(m.alliance.follower, origin)
-	return slices.Concat(slices.Concat(log.Keys, log.Replaced)...)
-}
-
-// keepsOutsideHead checks that a member's head begins with what this node cosigned of the log before the city joined. A
-// head by a stranger's key does not count: a list could claim any origin.
-func (m *member) keepsOutsideHead(ctx context.Context, c checkpoint.Checkpoint) error {
-	note, _, err := m.outsideWitness.Checkpoint(originHash(c.Origin))
-	if err != nil || note == nil {
-		return err
-	}
-	for _, key := range m.insideKeys(c.Origin) {
-		before, err := checkpoint.Verify(note, []*checkpoint.Verifier{key}, nil)
-		switch {
-		case err != nil:
-			continue
-		case before.Checkpoint.Size == 0 || before.Checkpoint.Size == c.Size && before.Checkpoint.Root == c.Root:
-			return nil
-		case before.Checkpoint.Size >= c.Size:
-			return forbidden(fmt.Errorf("this node cosigned another head of the log, of size %d, before the city joined", before.Checkpoint.Size))
-		}
-		return m.alliance.extends(ctx, before.Checkpoint, c)
-	}
-	return nil
+	return log, ok && (!l.sharesKey || !l.member.inAlliance(origin))
 }
 
 // openOutsideWitness opens the witness of logs outside the alliance. inside is the key of the alliance's witness.
@@ -170,12 +135,12 @@ func (n *node) aboutWitness(m *member) http.HandlerFunc {
 		openToAll(w)
 		w.Header().Set("Content-Type", "text/plain; charset=utf-8")
 		fmt.Fprintf(w, "This Cityproof node is a witness (c2sp.org/tlog-witness). It cosigns a log's head\n"+
-			"only if that extends the last one it signed.\n\noperator  %s\nvkey      %s\naddress   %s/witness/add-checkpoint\n",
+			"only if that extends the last one it signed.\n\noperator  %s\nvkey      %s\naddress   %s/outside/witness/add-checkpoint\n",
 			cmp.Or(n.cfg.Witness.Operator, m.cfg.City+", "+site), checkpoint.FormatVKey(key), site)
 		for _, list := range n.cfg.Witness.LogLists {
 			fmt.Fprintf(w, "list      %s\n", list)
 		}
-		fmt.Fprintf(w, "\nIts line in a policy (c2sp.org/tlog-policy):\n\nwitness %s %s %s/witness\n\n", m.cfg.City, checkpoint.FormatVKey(key), site)
+		fmt.Fprintf(w, "\nIts line in a policy (c2sp.org/tlog-policy):\n\nwitness %s %s %s/outside/witness\n\n", m.cfg.City, checkpoint.FormatVKey(key), site)
 		if m.listed == nil {
 			fmt.Fprint(w, "It reads no public list of logs. Ask the operator to add yours.\n")
 			return

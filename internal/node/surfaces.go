@@ -130,6 +130,7 @@ func (n *node) handler(ctx context.Context, conn *grpc.ClientConn, addr net.Addr
 		files.Ledger(mux, base, m.ledger)
 		if m.witness != nil {
 			witness.NewHandler(m.witness, n.opts.Logger).WithOutside(m.outsideWitness, m.inAlliance).Routes(mux, base)
+			witness.NewHandler(m.outsideWitness, n.opts.Logger).Routes(mux, base+"/outside") // Here it answers for members' logs too.
 			mux.HandleFunc("GET "+base+"/witness/about", n.aboutWitness(m))
 		}
 		if m.mirror != nil {

@@ -37,9 +37,6 @@ func (l witnessed) Log(origin string) (witness.Log, bool) {
 	log, ok := a.known(origin)
 	log.Label = takeover.Label(v.Terms.WitnessesSince)
 	log.Begin = func(ctx context.Context, c checkpoint.Checkpoint, last bool) error {
-		if err := l.member.keepsOutsideHead(ctx, c); err != nil {
-			return err
-		}
 		return a.takeover(&l.member.holding).Accept(ctx, c, v, last)
 	}
 	if origin == v.Terms.Registry.Origin {

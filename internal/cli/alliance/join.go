@@ -119,8 +119,7 @@ func (p *Applicant) wish(a *app.App) (e *registryv1.Member, keys []*signingkey.K
 
 // Request is a request to join, signed by all of the city's keys.
 type Request struct {
-	Act  *act.Act
-	salt [16]byte
+	act.Request
 	// Root is the node's root.json, which nobody has confirmed yet. It is nil while the alliance is being founded.
 	Root *root.Root
 
@@ -133,7 +132,7 @@ func (r *Request) Number() act.Number {
 	if r.Root != nil {
 		id = r.Root.ID
 	}
-	return (&act.Request{Act: r.Act, Salt: r.salt}).Number(id)
+	return r.Request.Number(id)
 }
 
 // Sign has the city's node complete and sign the request, and then signs it with the applicant's keys.
@@ -158,23 +157,23 @@ func (p *Applicant) Sign(ctx context.Context, a *app.App, invitation joining.Inv
 		return nil, app.Unknown(err, hint)
 	}
 	// The officer's keys sign this, so the node must not make it another act, or add keys of its own as officers.
-	got := r.Act.Member.Entry
+	got := r.Member.Entry
 	want := proto.CloneOf(got)
 	want.Publishers, want.RecoveryKey, want.Region = nil, nil, nil
 	want.Http, want.Operator, want.Kind = &invitation.URL, got.Id, registryv1.MemberKind_MEMBER_KIND_CITY.Enum()
-	if proto.Merge(want, wish); r.Act.Kind() != act.Admit || r.Act.Message.Reason != nil || !proto.Equal(got, want) {
+	if proto.Merge(want, wish); r.Kind() != act.Admit || r.Message.Reason != nil || !proto.Equal(got, want) {
 		return nil, app.Refused(errors.New("the node has changed your request"), "nothing was signed; tell the node's operator")
 	}
-	if _, err := io.ReadFull(a.Rand, r.salt[:]); err != nil {
+	if _, err := io.ReadFull(a.Rand, r.Salt[:]); err != nil {
 		return nil, err
 	}
-	r.Act, err = r.Act.Countersign(signersOf(keys)...)
+	r.Act, err = r.Countersign(signersOf(keys)...)
 	return r, err
 }
 
 // Send leaves the request at the secretariat's node.
 func (r *Request) Send(ctx context.Context, a *app.App) error {
-	return putRequest(ctx, a, r.registry, r.Number(), &act.Request{Act: r.Act, Salt: r.salt})
+	return putRequest(ctx, a, r.registry, r.Number(), &r.Request)
 }
 
 func (j *joinFlags) applicant(a *app.App) *Applicant {
@@ -198,7 +197,7 @@ func joinByNumber(ctx context.Context, a *app.App, j *joinFlags, text string) er
 	}
 	groups := r.Number().Groups()
 	a.Say("%s asks to join %s.\nCall the secretariat and read this number aloud:\n\n    %s\n    %s\n",
-		r.Act.Member.ID(), term.Line(r.Act.Message.GetAlliance()), strings.Join(groups[:3], " "), strings.Join(groups[3:], " "))
+		r.Member.ID(), term.Line(r.Message.GetAlliance()), strings.Join(groups[:3], " "), strings.Join(groups[3:], " "))
 	a.Say("Take their telephone number from a signed letter, never from an e-mail.")
 	if r.Root != nil && !a.UsesAlliance("", "") && (a.Terminal || j.yes) {
 		return fetchRoot(ctx, a, invitation.URL, j.yes)

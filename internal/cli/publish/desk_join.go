@@ -55,7 +55,7 @@ func (j *joiner) Confirm(ctx context.Context, language string) (ws shorthand.Wor
 			return ws, j.explain(err)
 		}
 	}
-	e := j.request.Act.Member.Entry
+	e := j.request.Member.Entry
 	text := fmt.Appendf(nil, "city: %s\nnode: %q\nlanguage: %q\ncountry: %q\n", e.GetId(), j.node, language, e.GetCountry())
 	if ws, err = shorthand.ParseWorkspace(text); err != nil {
 		return ws, err

@@ -62,9 +62,11 @@ type signing struct {
 	Wrong  bool
 }
 
-func (f *file) effects() (out []effect) {
-	for _, line := range f.Batch.Effects() {
-		out = append(out, effect{line[0].Effect, line.Sentence(f.Language, f.CityName())})
+func (f *file) effects() []effect { return f.effectsOf(f.Batch.Effects()) }
+
+func (v *visit) effectsOf(lines []changes.Line) (out []effect) {
+	for _, line := range lines {
+		out = append(out, effect{line[0].Effect, line.Sentence(v.Language, v.CityName())})
 	}
 	return out
 }

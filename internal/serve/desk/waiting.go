@@ -61,12 +61,9 @@ func (v *visit) waiting() error {
 	}
 	p.Open = true
 	for _, b := range batches {
-		shown := shownBatch{Batch: b}
+		shown := shownBatch{Batch: b, Effects: v.effectsOf(changes.Group(b.Changes))}
 		for _, body := range b.Bodies {
 			shown.Names = append(shown.Names, interview.Name(body, v.Language))
-		}
-		for _, line := range changes.Group(b.Changes) {
-			shown.Effects = append(shown.Effects, effect{line[0].Effect, line.Sentence(v.Language, v.CityName())})
 		}
 		p.Batches = append(p.Batches, shown)
 	}

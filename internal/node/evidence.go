@@ -87,7 +87,8 @@ const submitRetry = time.Minute
 func (a *alliance) submitEvidence(ctx context.Context) {
 	again := time.NewTimer(0)
 	defer again.Stop()
-	done := map[string]bool{} // by this process
+	// A refusal holds only for one size of the registry: a later entry may name the key that a proof accuses.
+	answered := map[string]uint64{}
 	for {
 		select {
 		case <-ctx.Done():
@@ -96,12 +97,14 @@ func (a *alliance) submitEvidence(ctx context.Context) {
 		case <-again.C:
 		}
 		for _, it := range a.evidence.Items() {
-			if done[it.Key] {
+			size := a.roster().Size()
+			if at, ok := answered[it.Key]; ok && at == size {
 				continue
 			}
 			err := a.submitProof(ctx, it.Evidence)
-			var refused *client.RefusedError
-			done[it.Key] = err == nil || errors.As(err, &refused)
+			if _, refused := errors.AsType[*client.RefusedError](err); err == nil || refused {
+				answered[it.Key] = size
+			}
 			if err != nil && ctx.Err() == nil {
 				a.logger.Info("the registry did not take a proof", slog.String("evidence", it.Key), slog.Any("err", err))
 			}

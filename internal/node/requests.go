@@ -44,7 +44,7 @@ type requests struct {
 	mu      sync.Mutex // guards the following
 	today   time.Time
 	senders map[netip.Prefix]int
-	vouched map[act.Hash]bool
+	vouched map[act.Hash]string // the first number of each act
 }
 
 func newRequests(m config.Member, now func() time.Time, judge judgeRequest, logger *slog.Logger) *requests {
@@ -100,7 +100,7 @@ func (q *requests) put(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	box := q.strangers
-	if _, err := q.members.Get(number); err == nil || voucher != "" && q.isFirst(a.Hash()) && q.perKey.allow(voucher) { // Sending it again costs its signer nothing.
+	if _, err := q.members.Get(number); err == nil || voucher != "" && q.isFirst(a.Hash(), number) && q.perKey.allow(voucher) { // Sending it again costs its signer nothing.
 		box = q.members
 	}
 	// Anybody who knows the number can send the act again, so a copy with fewer signatures must change nothing.
@@ -138,19 +138,20 @@ func (q *requests) may(from netip.Prefix) bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if day := q.members.Now().UTC().Truncate(24 * time.Hour); !day.Equal(q.today) || len(q.senders) >= maxSenders {
-		q.today, q.senders, q.vouched = day, map[netip.Prefix]int{}, map[act.Hash]bool{}
+		q.today, q.senders, q.vouched = day, map[netip.Prefix]int{}, map[act.Hash]string{}
 	}
 	q.senders[from]++
 	return q.senders[from] <= requestsPerSender
 }
 
-// isFirst reports whether an act comes for the first time today. Anybody who has it can give it a new salt and a new number.
-func (q *requests) isFirst(hash act.Hash) bool {
+// isFirst reports whether a number is an act's first one today. Anybody who has the act can give it a new salt and number.
+func (q *requests) isFirst(hash act.Hash, number string) bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	seen := q.vouched[hash]
-	q.vouched[hash] = true
-	return !seen
+	if _, seen := q.vouched[hash]; !seen {
+		q.vouched[hash] = number
+	}
+	return q.vouched[hash] == number
 }
 
 func (q *requests) fail(w http.ResponseWriter, err error) {

@@ -54,7 +54,7 @@ func (n *node) newAPI(listening string) *api {
 	a := &api{health: grpchealth.NewServer()}
 	opts := grpcapi.ServerOptions(time.Duration(n.cfg.Limits.RequestTimeout), n.observeCall, n.opts.Logger)
 	a.internal = grpc.NewServer(opts...) // its readers have passed the gate at the HTTP port
-	opts = append(append(crowd.CountAnswers(), opts...), grpcapi.Gated(n.gate), grpc.MaxConcurrentStreams(callsAtOnce), grpc.ReadBufferSize(readBuffer))
+	opts = append(append(crowd.CountAnswers(gossipnet.Codec()), opts...), grpcapi.Gated(n.gate), grpc.MaxConcurrentStreams(callsAtOnce), grpc.ReadBufferSize(readBuffer))
 	speaks := n.gossips()
 	switch {
 	case speaks != nil:

@@ -95,7 +95,7 @@ func (e *Engine) dial(id string) (*grpc.ClientConn, error) {
 	opts := []grpc.DialOption{
 		grpc.WithTransportCredentials(ClientCredentials(e.opts.Certificate, ed25519.PublicKey(key))),
 		grpc.WithDisableServiceConfig(), grpc.WithIdleTimeout(5 * time.Minute),
-		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxMessage)), grpc.WithMaxHeaderListSize(16 << 10),
+		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxMessage), grpc.ForceCodecV2(Codec())), grpc.WithMaxHeaderListSize(16 << 10),
 	}
 	if e.opts.Dial != nil {
 		opts = append(opts, grpc.WithContextDialer(e.opts.Dial))

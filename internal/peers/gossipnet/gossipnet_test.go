@@ -329,3 +329,41 @@ func TestPublicCertificateStandsBesideGossip(t *testing.T) {
 		t.Errorf("a member: %v", err)
 	}
 }
+
+// bloated answers with fields that cost it 3 bytes each.
+type bloated struct {
+	gossipv1.UnimplementedGossipServiceServer
+}
+
+func (bloated) GetHead(context.Context, *gossipv1.GetHeadRequest) (*gossipv1.GetHeadResponse, error) {
+	resp := &gossipv1.GetHeadResponse{}
+	resp.ProtoReflect().SetUnknown(slices.Repeat([]byte{3<<3 | 2, 1, 0}, 100_000))
+	return resp, nil
+}
+
+func TestI8AnswerOfEmptyHeadsIsNotDecoded(t *testing.T) {
+	w := newWorld(t)
+	liar := w.cities[3]
+	cert, err := gossipnet.Certificate(w.tlsKey(liar))
+	if err != nil {
+		t.Fatal(err)
+	}
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := grpc.NewServer(grpc.Creds(gossipnet.ServerCredentials(cert, nil, w.engines[0].Known)))
+	gossipv1.RegisterGossipServiceServer(s, bloated{})
+	go func() { _ = s.Serve(l) }()
+	defer s.Stop()
+	w.addrs.Store(liar.Entry.GetGrpc(), l.Addr().String())
+	// The engine may have dialed before the liar listened, and then waits a moment before it dials again.
+	for end := time.Now().Add(time.Minute); time.Now().Before(end); time.Sleep(50 * time.Millisecond) {
+		if _, err = w.engines[0].Head(t.Context(), liar.ID, liar.Origin, nil); status.Code(err) != codes.Unavailable {
+			break
+		}
+	}
+	if err == nil || !strings.Contains(err.Error(), "more than 4096 fields") {
+		t.Errorf("Head() = %v, want a refusal of too many fields", err)
+	}
+}

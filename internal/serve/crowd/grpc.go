@@ -6,10 +6,8 @@ import (
 
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/encoding"
-	grpcproto "google.golang.org/grpc/encoding/proto"
 	"google.golang.org/grpc/mem"
 	"google.golang.org/grpc/peer"
-	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"
 )
 
@@ -23,7 +21,7 @@ func BeginCall(ctx context.Context) {
 }
 
 // CountAnswers returns options that make a gRPC server on a Listener count its unread answers. gRPC itself keeps any number of them.
-func CountAnswers() []grpc.ServerOption {
+func CountAnswers(codec encoding.CodecV2) []grpc.ServerOption {
 	return []grpc.ServerOption{
 		grpc.ChainUnaryInterceptor(func(ctx context.Context, req any, _ *grpc.UnaryServerInfo, next grpc.UnaryHandler) (any, error) {
 			resp, err := next(ctx, req)
@@ -33,7 +31,7 @@ func CountAnswers() []grpc.ServerOption {
 			p, _ := peer.FromContext(ctx)
 			return &answer{resp.(proto.Message), p.Addr.(addr).conn}, nil
 		}),
-		grpc.ForceServerCodecV2(countingCodec{encoding.GetCodecV2(grpcproto.Name)}),
+		grpc.ForceServerCodecV2(countingCodec{codec}),
 	}
 }
 
@@ -59,25 +57,6 @@ func (c countingCodec) Marshal(v any) (mem.BufferSlice, error) {
 		a.to.addUnread(cap(b))
 	}
 	return mem.BufferSlice{mem.NewBuffer(&b, waiting{to: a.to})}, nil
-}
-
-// maxFields is more fields than any valid request has. An empty one takes 2 bytes on the wire, and 24 in memory.
-const maxFields = 4096
-
-// Unmarshal implements encoding.CodecV2.
-func (c countingCodec) Unmarshal(data mem.BufferSlice, v any) error {
-	whole := data.MaterializeToBuffer(mem.DefaultBufferPool())
-	defer whole.Free()
-	for b, fields := whole.ReadOnlyData(), 0; len(b) > 0; fields++ {
-		_, _, n := protowire.ConsumeField(b)
-		if n < 0 {
-			break // The codec says what is wrong.
-		}
-		if b = b[n:]; fields == maxFields {
-			return fmt.Errorf("the request has more than %d fields", maxFields)
-		}
-	}
-	return c.CodecV2.Unmarshal(mem.BufferSlice{whole}, v)
 }
 
 // waiting is the pool to which gRPC returns an answer that was sent, or that nobody wants any more.

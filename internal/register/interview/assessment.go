@@ -22,27 +22,47 @@ var risks = [][]string{
 	{"deletion", "copies:compromise_of_privacy"},
 }
 
+// writtenBefore marks an assessment that the city made without the desk.
+const writtenBefore = "assessment.method=@desk.text.method.report"
+
 // assessmentPages follows the questions of Tsukuba's privacy impact assessment.
 func (b *Batch) assessmentPages() []*Page {
 	const at = "assessment."
-	pages := []*Page{
-		b.page("need", b.ask("covers", at+"covers", b.published("deployment")...),
-			b.ask("need", at+"criteria[id=need].note"), b.ask("tried", at+"criteria[id=least].note")),
+	how := b.choose("method", at+"method", option("report", writtenBefore), option("desk", at+"method=@desk.text.method.desk"))
+	pages := []*Page{b.page("method", b.ask("covers", at+"covers", b.published("deployment")...), when(!b.Changes(), how))}
+	if b.holds([]string{writtenBefore}) {
+		return append(pages, b.reportPage())
+	}
+	pages = append(pages,
+		b.page("need", b.ask("need", at+"criteria[id=need].note"), b.ask("tried", at+"criteria[id=least].note")),
 		b.page("heard", b.heard()),
 		b.page("criteria", b.criteria()...),
-		b.page("harms", b.stages()...),
-	}
+		b.page("harms", b.stages()...))
 	for i := 0; b.has(fmt.Sprintf(at+"risks[%d]", i)); i++ {
 		pages = append(pages, b.riskPage(i))
 	}
-	advice := b.choose("advice", at+"recommendation", option("go", at+"recommendation=continue"),
-		option("conditions", at+"recommendation=continue_with_conditions", b.ask("condition", at+"conditions[0].text"), b.ask("due", at+"conditions[0].due_on")),
-		option("stop", at+"recommendation=do_not_continue"))
 	return append(pages,
-		b.page("decision", advice, b.ask("assessor", at+"assessor.party.name"), b.ask("independence", at+"assessor.independence"),
+		b.page("decision", b.advice(), b.ask("assessor", at+"assessor.party.name"), b.ask("independence", at+"assessor.independence"),
 			b.ask("completed", at+"completed_on").suggest(b.today())),
 		b.page("public", b.ask("public", at+"public_summary").suggest(b.summary()), b.ask("report", at+"report").optional()),
 		b.page(Facts, b.ask("assessment.kind", at+"kind"), b.ask("outcome", at+"outcome"), b.ask("valid", at+"valid_until").optional()))
+}
+
+func (b *Batch) advice() *Question {
+	const at = "assessment."
+	return b.choose("advice", at+"recommendation", option("go", at+"recommendation=continue"),
+		option("conditions", at+"recommendation=continue_with_conditions", b.ask("condition", at+"conditions[0].text"), b.ask("due", at+"conditions[0].due_on")),
+		option("stop", at+"recommendation=do_not_continue"))
+}
+
+// reportPage asks only what a record must say about an assessment that is written already.
+func (b *Batch) reportPage() *Page {
+	const at = "assessment."
+	return b.page("report", slices.Concat([]*Question{
+		b.ask("report.file", at+"report").optional(), b.ask("report.summary", at+"public_summary"), b.ask("assessment.kind", at+"kind"),
+		b.ask("assessor", at+"assessor.party.name"), b.ask("independence", at+"assessor.independence"), b.ask("completed", at+"completed_on"),
+		b.ask("report.stages", at+"lifecycle"),
+	}, b.criteria(), []*Question{b.ask("outcome", at+"outcome"), b.advice()})...)
 }
 
 func (b *Batch) heard() *Question {
@@ -59,7 +79,7 @@ func (b *Batch) heard() *Question {
 
 // criteria asks for the result of each proposed criterion, or else of those that the record has.
 func (b *Batch) criteria() (out []*Question) {
-	for i, c := range b.Drafts[0].Body.GetAssessment().GetCriteria() {
+	for i, c := range b.draftAt("assessment").Body.GetAssessment().GetCriteria() {
 		if !slices.Contains(criteria, c.GetId()) {
 			q := b.ask("result", fmt.Sprintf("assessment.criteria[%d].result", i))
 			q.Label = b.l.Own(c.GetText())

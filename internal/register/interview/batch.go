@@ -237,16 +237,23 @@ func (b *Batch) useData(want bool) {
 		b.set("0.data_uses", slices.DeleteFunc(links, func(name string) bool { return name == cmp.Or(use.Target, use.Nickname()) })...)
 		return
 	}
-	nickname := Nickname(cmp.Or(main.Nickname(), main.Target), "-data", func(n string) bool { return b.nicknames[n] || b.city.Find(n) != nil })
+	use = b.newPart("use", "-data")
+	b.Drafts = slices.Insert(b.Drafts, 1, use)
+	b.set("0.data_uses", append(links, use.Nickname())...)
+}
+
+// newPart returns an empty draft that is named after the first record.
+func (b *Batch) newPart(kind, suffix string) *draft.Draft {
+	main := b.Drafts[0]
+	nickname := Nickname(cmp.Or(main.Nickname(), main.Target), suffix, func(n string) bool { return b.nicknames[n] || b.city.Find(n) != nil })
 	if b.nicknames != nil {
 		b.nicknames[nickname] = true
 	}
 	ws := b.city.Workspace
 	ws.Language = main.Body.GetLanguage()
-	drafts, _ := shorthand.Parse("", []byte("use: "+nickname), ws, nil) // This fills in the workspace's defaults.
+	drafts, _ := shorthand.Parse("", []byte(kind+": "+nickname), ws, nil) // This fills in the workspace's defaults.
 	drafts[0].Provenance, drafts[0].Body.SourceId, drafts[0].Body.ImportedFrom = main.Provenance, main.Body.SourceId, main.Body.GetImportedFrom()
-	b.Drafts = slices.Insert(b.Drafts, 1, drafts[0])
-	b.set("0.data_uses", append(links, nickname)...)
+	return drafts[0]
 }
 
 // Attach adds a file to a question of the widget File. The file must be saved under that name beside the batch's.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -89,9 +90,10 @@ func (b *Batch) derive() (all derivations) {
 		b.deriveSystem(&all)
 	case declaration.Service:
 		b.deriveService(&all)
-	case declaration.Assessment:
-		b.deriveAssessment(&all)
 	default:
+	}
+	if b.has("assessment") {
+		b.deriveAssessment(&all)
 	}
 	if b.has("data_use") {
 		b.deriveData(&all)
@@ -160,7 +162,8 @@ func (b *Batch) deriveSystem(all *derivations) {
 		all.add(answers, "deployment.status", "in_use")
 	}
 	if b.has("deployment.status") {
-		all.add(b.l.Say("desk.from.year"), "deployment.review_on", later(max(start, b.today()), 12))
+		review := min(later(max(start, b.today()), 12), later(b.today(), publication.MaxReviewMonths))
+		all.add(b.l.Say("desk.from.year"), "deployment.review_on", review)
 	}
 	if n := len(b.get("deployment.sites")); n > 0 {
 		all.add(nil, "deployment.units", strconv.Itoa(n))
@@ -307,6 +310,9 @@ func (b *Batch) deriveAssessment(all *derivations) {
 	}
 	if b.has("assessment.assessor.party.name") {
 		all.add(nil, "assessment.assessor.party.role", "auditor")
+	}
+	if b.holds([]string{writtenBefore}) { // Only the report knows the outcome.
+		return
 	}
 	outcome := "risks_acceptable"
 	for _, r := range b.Drafts[0].Body.GetAssessment().GetRisks() {

@@ -185,3 +185,37 @@ func TestPlacesInTakesNoOtherColumn(t *testing.T) {
 		t.Errorf("%q, %v", got, err)
 	}
 }
+
+func TestAWrittenAssessmentIsPublishedWithItsSystem(t *testing.T) {
+	city := cityWithCameras(t)
+	o := begin(t, city, "camera")
+	o.finish()
+	o.say("refuse", Form{"assessed": {"later"}, "assessed/later/deployment.exemption.review_on": {"1 March 2027"}})
+	if len(o.Drafts) != 2 || o.has("deployment.assessments") || o.Page("report") != nil {
+		t.Fatalf("an assessment that is owed left a record:\n%s", o.Format())
+	}
+	o.say("refuse", Form{"assessed": {"written"}})
+	if o.has("deployment.exemption") || o.has("assessment.outcome") {
+		t.Fatalf("the desk keeps an exemption, or invents an outcome:\n%s", o.Format())
+	}
+	o.publish()
+	named := city.Find("dep/2").Body.GetDeployment().GetAssessments()
+	if len(named) != 1 || !slices.Equal(city.Find(named[0]).Body.GetAssessment().GetCovers(), []string{"dep/2"}) {
+		t.Errorf("dep/2 names %v in\n%s", named, o.Format())
+	}
+}
+
+func TestAGuidedAssessmentIsPublished(t *testing.T) {
+	o := begin(t, cityWithCameras(t), "assessment")
+	o.say("method", Form{"assessment.covers": {"dep/1"}, "method": {"desk"}})
+	if o.publish(); !o.has("assessment.risks[0].mitigation") {
+		t.Errorf("no risk was asked about:\n%s", o.Format())
+	}
+}
+
+func TestASystemThatStartsInYearsIsReviewedSooner(t *testing.T) {
+	o := begin(t, newCity(), "camera")
+	o.finish()
+	o.say("what", Form{"deployment.starts_on": {"2031"}})
+	o.publish()
+}

@@ -37,7 +37,7 @@ func (b *Batch) commitmentPage() *Page {
 	case "pledge", "adopt_policy":
 		policy := b.ask("policy", at+"target", all(vocabulary.GSCAPolicy)...)
 		policy.Widget, policy.Searchable = Menu, false
-		text, due := b.ask("promise", at+"text"), b.ask("due", at+"due_on")
+		text, due := b.ask("promise", at+"text"), b.ask("pledge.due", at+"due_on")
 		text.Optional, due.unless = kind != "pledge", "body.attachments"
 		return b.page("promise", when(kind != "pledge", policy), text, due,
 			b.group("consequence", b.ask("consequence.kind", at+"consequences[0].kind"), b.ask("consequence.text", at+"consequences[0].text").optional()),

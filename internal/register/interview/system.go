@@ -1,10 +1,12 @@
 package interview
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -71,8 +73,12 @@ func (b *Batch) systemPages() []*Page {
 		}
 		pages = append(pages, b.accessPage(), b.page("refuse", b.refusal(), b.assessed()))
 	}
+	if b.holds([]string{writtenBefore}) {
+		pages = append(pages, b.reportPage())
+	}
 	office := b.group("office", b.ask("office.name", accountable+".name"), b.ask("office.contact", accountable+".contact"))
-	return append(pages, b.page(Facts, slices.Concat([]*Question{office}, b.dataFacts(), []*Question{
+	vendor := b.ask("vendor", "deployment.parties[role=vendor].name").optional()
+	return append(pages, b.page(Facts, slices.Concat([]*Question{office, vendor}, b.dataFacts(), []*Question{
 		when(!b.senses(), b.ask("senses", "deployment.senses_people")), when(!b.senses() && b.isWatching(), b.ask("tech", "deployment.tech", watching...)),
 		b.ask("impact", "deployment.impact_class"), b.ask("space", "deployment.space"), b.ask("status", "deployment.status"),
 		b.ask("sector", "deployment.sectors"), b.ask("review", "deployment.review_on").optional(),
@@ -217,13 +223,40 @@ func (b *Batch) refusal() *Question {
 func (b *Batch) assessed() *Question {
 	const at = "deployment.exemption"
 	options := []*Option{
+		option("written", writtenBefore),
 		option("later", at+".ground=not_yet_assessed", b.ask("assessed.when", at+".review_on")),
 		option("exempt", at+".ground=other", b.ask("police.law", at+".citation"), b.ask("review", at+".review_on")),
 	}
 	if len(b.published("assessment")) > 0 || b.has("deployment.assessments") {
-		options = slices.Insert(options, 0, option("done", "deployment.assessments", b.ask("assessed.which", "deployment.assessments")))
+		options = slices.Insert(options, 1, option("done", "deployment.assessments", b.ask("assessed.which", "deployment.assessments")))
 	}
-	return b.choose("assessed", at, options...)
+	if b.imported() || b.nicknames != nil { // A row of a table has no page for the report.
+		return b.choose("assessed", at, options[1:]...)
+	}
+	q := b.choose("assessed", at, options...)
+	q.set = func(values []string) {
+		b.useReport(false)
+		b.applyOptions(q, values)
+		b.useReport(firstOf(values) == "written")
+	}
+	return q
+}
+
+// useReport gives the first record a new assessment that is written already, or takes that away.
+func (b *Batch) useReport(want bool) {
+	links := b.get("0.assessments")
+	if b.holds([]string{writtenBefore}) {
+		report := b.draftAt("assessment")
+		b.Drafts = slices.DeleteFunc(b.Drafts, func(d *draft.Draft) bool { return d == report })
+		links = slices.DeleteFunc(links, func(name string) bool { return name == report.Nickname() })
+	}
+	if want {
+		report := b.newPart("assessment", "-assessment")
+		b.Drafts, links = append(b.Drafts, report), append(links, report.Nickname())
+		b.put(writtenBefore, true)
+		b.set("assessment.covers", cmp.Or(b.Drafts[0].Target, b.Drafts[0].Nickname()))
+	}
+	b.set("0.assessments", links...)
 }
 
 // dataFacts returns the questions about data that the desk answers itself where it can.

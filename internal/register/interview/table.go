@@ -63,6 +63,8 @@ func (t Table) Columns() (out []Column) {
 		row.settle(row.derive())
 		for _, p := range row.Pages() {
 			for _, q := range row.Open(p) {
+				// That option needs a second answer at once, for which a cell has no room.
+				q.Options = slices.DeleteFunc(q.Options, func(o *Option) bool { return q.id == "assessed" && o.Value == "done" })
 				at := slices.IndexFunc(out, func(c Column) bool { return c.Name == q.Name })
 				if at < 0 {
 					at, out = len(out), append(out, Column{q, map[int]*Question{}})

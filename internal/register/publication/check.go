@@ -14,8 +14,8 @@ const (
 	firstYear = 1900
 	// clockSkew is how far the city's clock may be from the door's (V-07).
 	clockSkew = 5 * time.Minute
-	// maxReviewMonths is how far away a deployment's next review may be.
-	maxReviewMonths = 36
+	// MaxReviewMonths is how far away a deployment's next review may be.
+	MaxReviewMonths = 36
 	// maxValidYears is how long an assessment may claim to hold.
 	maxValidYears = 3
 	// farEndYears is how far away an end date may be without a warning (V-15).

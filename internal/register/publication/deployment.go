@@ -168,11 +168,11 @@ func (c *checker) checkDeploymentDates(d *declarationv1.Deployment) {
 	if start, ok := date(d.GetStartsOn()); ok && running(d.GetStatus()) && start.First().After(from.AddDate(1, 0, 0)) {
 		c.warn("V-15", "deployment.starts_on", d.GetStartsOn(), "You say it is in use, and this is more than a year away.", "for example:  status: planned")
 	}
-	if owed, ok := date(d.GetExemption().GetReviewOn()); ok && owed.Last().After(from.AddDate(0, maxReviewMonths, 0)) {
-		c.warn("V-15", "deployment.exemption.review_on", d.GetExemption().GetReviewOn(), fmt.Sprintf("This is more than %d months away.", maxReviewMonths), "Name an earlier day, or say why there is no assessment.")
+	if owed, ok := date(d.GetExemption().GetReviewOn()); ok && owed.Last().After(from.AddDate(0, MaxReviewMonths, 0)) {
+		c.warn("V-15", "deployment.exemption.review_on", d.GetExemption().GetReviewOn(), fmt.Sprintf("This is more than %d months away.", MaxReviewMonths), "Name an earlier day, or say why there is no assessment.")
 	}
-	if review, ok := date(d.GetReviewOn()); ok && review.Last().After(from.AddDate(0, maxReviewMonths, 0)) {
-		c.wrong("V-01", "deployment.review_on", d.GetReviewOn(), fmt.Sprintf("The next review is more than %d months away.", maxReviewMonths),
+	if review, ok := date(d.GetReviewOn()); ok && review.Last().After(from.AddDate(0, MaxReviewMonths, 0)) {
+		c.wrong("V-01", "deployment.review_on", d.GetReviewOn(), fmt.Sprintf("The next review is more than %d months away.", MaxReviewMonths),
 			"Name an earlier day.")
 	}
 }

@@ -181,14 +181,15 @@ func (v *visit) drafts() (out []task, err error) {
 		}
 		t := task{When: words.Plain(v.Day(info.ModTime())), Title: words.Own(e.Name(), ""), Action: link{v.Say("desk.action.continue"), v.Link("/drafts/" + name)}}
 		switch f, err := v.open(name, whileWriting); {
-		case v.desk.exists(name + extPending):
-			t.About, t.Late = v.Say(v.desk.unfinished(name)), true
 		case err != nil:
 			t.About = v.Say("desk.draft.unreadable")
 		case f.rows != nil:
 			t.About = v.Say("desk.draft.table", "n", len(f.rows))
 		default:
 			t.Title, t.About = interview.Name(f.Batch.Drafts[0].Body, v.Language), f.progress()
+		}
+		if v.desk.exists(name + extPending) {
+			t.About, t.Late = v.Say(v.desk.unfinished(name)), true
 		}
 		modified[t.Action.Href], out = info.ModTime(), append(out, t)
 	}

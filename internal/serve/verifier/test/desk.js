@@ -132,7 +132,9 @@ test("a longer retention shows what it weakens", async (t) => {
 
 test("the assessment that is owed", async (t) => {
   const [o] = await sit(t, "assessment");
-  await o.press(/Start\s*: Assess the impact/, /Why is it needed/);
+  await o.press(/Start\s*: Assess the impact/, /What is assessed/);
+  await o.choose("written already", "No, guide me through it");
+  await o.press("Continue", /Why is it needed/);
   await o.type("Which problem", "Thefts at the station doubled in a year.");
   await o.type("What else did you try", "Better light did not help.");
   await o.press("Continue", /Who was heard/);

@@ -87,20 +87,20 @@ linters:
           list-mode: lax
           files:
             - "!**/internal/ledger/**"
-            - "!**/internal/serve/trillianapi/**"
+            - "!**/internal/testkit/trillianapi/**"
             - "!**/internal/peers/peerstore/**"
             - "!**/*_test.go"
           deny:
             - { pkg: github.com/cockroachdb/pebble, desc: "through pebbledb, entrystore, logstore, recheck, bodystore or ledger" }
-        # Trillian's protocol is one surface.
+        # One package speaks Trillian's protocol as a client, and one as its double.
         trillian:
           list-mode: lax
           files:
-            - "!**/internal/serve/trillianapi/**"
-            - "!**/internal/node/**" # registers it
+            - "!**/internal/testkit/trillianapi/**"
+            - "!**/internal/ledger/trillianstore/**"
             - "!**/*_test.go"
           deny:
-            - { pkg: github.com/google/trillian, desc: "through trillianapi" }
+            - { pkg: github.com/google/trillian, desc: "through trillianstore" }
     gosec:
       excludes:
         - G104 # unchecked errors: errcheck does this, with types
@@ -120,7 +120,7 @@ linters:
         linters: [unparam, errorlint] # a test may ask for this very error
       # Pebble and Trillian count in int and int64: these packages convert on every line, behind checks that this one
       # doesn't see. Everywhere else a conversion says why it holds.
-      - path: ^internal/(ledger/logstore|ledger/pebbledb|serve/trillianapi)/
+      - path: ^internal/(ledger/logstore|ledger/pebbledb|ledger/trillianstore|testkit/trillianapi)/
         linters: [gosec]
         text: "G115:"
       # What a test can't close is gone when it ends.

@@ -68,10 +68,21 @@ members:
       # Of the certificate between nodes; others know it from the registry.
       tls: keys/tls.key
       passphrase_file: ""
-    # Trillian's log API on this log, for reading: unix:PATH or 127.0.0.1:PORT.
-    # Empty: off.
+    # No longer used; it must stay empty.
     trillian:
       listen: ""
+
+# Keeps all logs of this node in PostgreSQL and Trillian, so that another machine can
+# take over: see trillian.md. Set it, and run cityproof-node move-store. Empty: this
+# disk alone holds them.
+store:
+  # PostgreSQL's connection string. Name the standby too, and keep the password in a
+  # file: postgres://cityproof@db1,db2/trillian?passfile=/etc/cityproof/pgpass
+  database: ""
+  # host:port of Trillian's log server.
+  trillian: ""
+  # The certificate that vouches for that server. Empty: no TLS.
+  trillian_ca: ""
 
 # The public port: tiles, bodies, REST, pages, health.
 http:

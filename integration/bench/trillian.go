@@ -14,7 +14,7 @@ import (
 	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/status"
 
-	"github.com/cityproof/cityproof/internal/serve/trillianapi"
+	"github.com/cityproof/cityproof/internal/testkit/trillianapi"
 )
 
 // treeID is the scratch tree that is written to.

@@ -87,7 +87,7 @@ func TestMutantsAreCaught(t *testing.T) {
 		theirs := "does not use it"
 		if m.underTrillian() {
 			theirs = "**passes**"
-			if _, err := m.test(t, root, []string{"./internal/serve/trillianapi"}, "TestTrillianIntegrationSuite"); err != nil {
+			if _, err := m.test(t, root, []string{"./internal/testkit/trillianapi"}, "TestTrillianIntegrationSuite"); err != nil {
 				theirs = "fails"
 			}
 		}

@@ -32,11 +32,17 @@ func (l *Ledger) cover(ctx context.Context, need uint64) (*Published, error) {
 	if err := l.prove(ctx, p, size, root); err != nil {
 		return nil, err
 	}
+	if err := l.replicate(ctx, size); err != nil {
+		return nil, err
+	}
 	note, err := l.signer.Sign(size, root, l.now())
 	if err != nil {
 		if errors.Is(err, signingkey.ErrHalted) {
 			l.logger.Error("signing is halted", slog.String("origin", l.origin), slog.Uint64("size", size), slog.Any("err", err))
 		}
+		return nil, err
+	}
+	if err := l.swap(ctx, note); err != nil {
 		return nil, err
 	}
 	if err := l.db.Note(metaSigned, note); err != nil {

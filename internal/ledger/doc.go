@@ -9,6 +9,9 @@
 // second path (package recheck), the checkpoint is signed, lastsigned swapped, and
 // only then is anything published or answered.
 //
+// With a Backend, the new entries go there before they are signed, and the checkpoint before it is shown. Other machines
+// keep a Copy, from which they can take over.
+//
 // Invariants: I1 (an answer means durable), I2 with package signingkey (before a
 // new root is signed it is proven, twice, to extend the last signed one), I3 (a published
 // checkpoint covers only what is readable).

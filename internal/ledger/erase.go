@@ -99,16 +99,16 @@ func stageErasure(w pebble.Writer, e *declaration.Erasure, index uint64) error {
 func (l *Ledger) FinishErasures(ctx context.Context) error {
 	l.erasing.Lock()
 	defer l.erasing.Unlock()
-	due, err := l.dueOrders()
+	due, err := l.dueOrders(ctx)
 	if err != nil {
 		return err
 	}
 	// The attachments go first: after a crash only the bodies could say which they are.
-	if err := l.eraseAttachments(due); err != nil {
+	if err := l.eraseAttachments(ctx, due); err != nil {
 		return err
 	}
 	for _, o := range due {
-		if err := l.erase(o); err != nil {
+		if err := l.erase(ctx, o); err != nil {
 			return fmt.Errorf("erasing body %x: %w", o.body, err)
 		}
 		l.logger.Info("body erased", slog.String("origin", l.origin), slog.Uint64("index", o.notice))
@@ -118,7 +118,7 @@ func (l *Ledger) FinishErasures(ctx context.Context) error {
 }
 
 // dueOrders returns the orders whose notices are signed and valid. It drops the void ones.
-func (l *Ledger) dueOrders() (due []order, err error) {
+func (l *Ledger) dueOrders(ctx context.Context) (due []order, err error) {
 	var all []order
 	if err := (records{l.db.Reader()}).scan(metaErase, func(it *pebble.Iterator) error {
 		for it.First(); it.Valid(); it.Next() {
@@ -144,6 +144,11 @@ func (l *Ledger) dueOrders() (due []order, err error) {
 		if l.obey != nil {
 			obey, void = l.obey(notice, o.notice)
 		}
+		if l.source != nil { // A copy does what the writer has done.
+			if obey, err = l.source.IsErased(ctx, o.body); err != nil {
+				return nil, err
+			}
+		}
 		if obey {
 			due = append(due, o)
 		} else if void {
@@ -165,7 +170,7 @@ func (l *Ledger) signedAt(index uint64) (*declaration.Signed, error) {
 
 // eraseAttachments deletes the attachments that only the orders' bodies name. Earlier revisions keep theirs, or a notice
 // about a decoy could erase the files of any record's history. Erasures are rare, so it reads all bodies and needs no index.
-func (l *Ledger) eraseAttachments(due []order) error {
+func (l *Ledger) eraseAttachments(ctx context.Context, due []order) error {
 	going, files := map[[32]byte]bool{}, map[[32]byte]uint64{}
 	for _, o := range due {
 		going[o.body] = true
@@ -189,6 +194,9 @@ func (l *Ledger) eraseAttachments(due []order) error {
 		return err
 	}
 	for file, notice := range files {
+		if err := l.eraseShared(ctx, File{Sum: file, IsAttachment: true, Entry: notice, ErasedBy: &notice}); err != nil {
+			return err
+		}
 		if err := l.bodies.EraseAttachment(file, notice); err != nil {
 			return err
 		}
@@ -212,7 +220,10 @@ func (l *Ledger) eachAttachment(hash [32]byte, f func(file [32]byte)) error {
 	return nil
 }
 
-func (l *Ledger) erase(o order) error {
+func (l *Ledger) erase(ctx context.Context, o order) error {
+	if err := l.eraseShared(ctx, File{Sum: o.body, Entry: o.notice, ErasedBy: &o.notice}); err != nil {
+		return err
+	}
 	body, err := parseStored(l.db.Reader(), o.body)
 	if err != nil {
 		return err

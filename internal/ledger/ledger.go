@@ -54,6 +54,10 @@ type Options struct {
 	Damaged func() string
 	// Known means that this log existed before: if nothing was signed here, its state was lost.
 	Known bool
+	// Backend, if it is set, gets every entry before a checkpoint covers it.
+	Backend Backend
+	// Unconfirmed means that the backend may have lost a head that the witnesses know. Nothing is signed until Resume.
+	Unconfirmed bool
 	// OnPublish is called when there is a new published checkpoint, and must not
 	// block. Default: nobody is told.
 	OnPublish func()
@@ -78,6 +82,7 @@ type Ledger struct {
 	onPublish func()
 	logger    *slog.Logger
 	known     bool
+	source    Source // of a copy; nil otherwise
 
 	published atomic.Pointer[Published]
 	readOnly  atomic.Pointer[string] // why no declarations are taken; nil: they are
@@ -85,6 +90,8 @@ type Ledger struct {
 
 	signing    sync.Mutex       // held while a checkpoint is made, so that one signature serves many callers
 	secondPath *recheck.Checker // used under signing; nil where nothing may be signed
+	backend    Backend          // nil: this disk alone holds the log
+	replica    replica          // used under signing
 
 	erasing sync.RWMutex // held while bodies are erased
 
@@ -116,6 +123,7 @@ func Open(ctx context.Context, opts Options) (*Ledger, error) {
 		onPublish: opts.OnPublish,
 		logger:    opts.Logger,
 		known:     opts.Known,
+		backend:   opts.Backend,
 	}
 	if l.now == nil {
 		l.now = time.Now
@@ -127,7 +135,7 @@ func Open(ctx context.Context, opts Options) (*Ledger, error) {
 		l.logger = slog.New(slog.DiscardHandler)
 	}
 	l.quotas = newQuotas(opts.Quota, l.now)
-	if err := l.start(ctx); err != nil {
+	if err := l.start(ctx, opts.Unconfirmed); err != nil {
 		return nil, fmt.Errorf("opening ledger %s: %w", l.origin, err)
 	}
 	return l, nil
@@ -135,7 +143,7 @@ func Open(ctx context.Context, opts Options) (*Ledger, error) {
 
 // start publishes the last signed checkpoint if the data bear it out, and then
 // signs the head.
-func (l *Ledger) start(ctx context.Context) error {
+func (l *Ledger) start(ctx context.Context, unconfirmed bool) error {
 	size, root := l.log.Head()
 	last, note, signed := l.signer.Last()
 	if why, loss, err := l.contradiction(ctx, last, signed, size); err != nil {
@@ -155,7 +163,15 @@ func (l *Ledger) start(ctx context.Context) error {
 		l.setReadOnly("the database is open for reading only")
 		return nil
 	}
+	if unconfirmed {
+		l.lost.Store(int32(Unconfirmed))
+		l.SayRecovering("this node has just become its writer, and asks the witnesses for the newest head")
+		return nil
+	}
 	err := l.openSecondPath(last)
+	if err == nil && l.backend != nil {
+		return nil // Flush does the rest, so that a backend that is down stops no reader.
+	}
 	if err == nil {
 		_, err = l.cover(ctx, size)
 	}

@@ -34,6 +34,8 @@ const (
 	LostData
 	// LostState: nobody here knows which head was signed last.
 	LostState
+	// Unconfirmed: nothing is known to be lost, but the witnesses must confirm that.
+	Unconfirmed
 )
 
 // Lost returns what is lost, and the last signed head that this disk knows. After a loss the log is read-only until
@@ -272,7 +274,7 @@ func (r *refill) stage(content [][]byte, how func(pebble.Writer, []byte) ([32]by
 // finish makes the live records of what was filled in, and signs.
 func (r *refill) finish(ctx context.Context) error {
 	l := r.l
-	last, note, signed := l.signer.Last()
+	last, _, _ := l.signer.Last()
 	size, _ := l.log.Head()
 	for _, c := range []checkpoint.Checkpoint{r.head, last} {
 		if size < c.Size {
@@ -289,10 +291,18 @@ func (r *refill) finish(ctx context.Context) error {
 	if err := remakeRecords(ctx, l.db); err != nil {
 		return err
 	}
-	l.published.Store(nil)
+	return l.Resume(ctx)
+}
+
+// Resume opens the log for declarations. The caller has checked that the data hold every head that was signed.
+func (l *Ledger) Resume(ctx context.Context) error {
+	last, note, signed := l.signer.Last()
+	size, _ := l.log.Head()
+	var published *Published
 	if signed {
-		l.published.Store(&Published{last, note})
+		published = &Published{last, note}
 	}
+	l.published.Store(published)
 	if err := l.openSecondPath(last); err != nil {
 		return err
 	}

@@ -65,8 +65,8 @@ type alliance struct {
 	claims    chan *cosigning.AheadError // witnesses' reports that they have signed a larger head
 }
 
-// openAlliance reads root.json, and the later versions and evidence in the member's state directory.
-func openAlliance(first config.Member, whole *config.Config, logger *slog.Logger) (a *alliance, err error) {
+// openAlliance reads root.json, and the later versions and evidence in the member's state directory. store may be nil.
+func openAlliance(first config.Member, store *shared, whole *config.Config, logger *slog.Logger) (a *alliance, err error) {
 	peers := peerClient(whole.Peers)
 	a = &alliance{
 		cfg: whole, poll: time.Duration(whole.Peers.Poll), logger: logger, alert: alerts(whole.Alerts, logger),
@@ -75,7 +75,7 @@ func openAlliance(first config.Member, whole *config.Config, logger *slog.Logger
 		looking: make(chan struct{}, 1), newEvidence: make(chan struct{}, 1), unchecked: make(chan []byte, 1), news: make(news, 1),
 		stopped: make(chan struct{}),
 	}
-	if a.follower, err = a.versions.open(first); err != nil {
+	if a.follower, err = a.versions.open(first, store); err != nil {
 		return nil, err
 	}
 	a.evidence, err = evidencestore.Open(first.State)

@@ -33,8 +33,8 @@ func (e *foreignError) Error() string {
 // foreignHead checks a head that another node showed. If the log's key signed it and it is not in this node's history,
 // signing halts (T-20). The head is stored so that the halt survives a restart, until the log contains that head.
 func (m *member) foreignHead(note []byte) {
-	if m.lost() {
-		return // A recovering log expects others to have more, and signs nothing anyway.
+	if m.lost() || m.shared.inDoubt() {
+		return // Such a log expects others to have more, and signs nothing anyway.
 	}
 	head, err := m.ownHead(note)
 	if err != nil || m.signedHere(head) {

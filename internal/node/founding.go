@@ -7,10 +7,9 @@ import (
 	"fmt"
 	"io/fs"
 	"log/slog"
+	"net"
 	"net/http"
 	"time"
-
-	"golang.org/x/sync/errgroup"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/root"
@@ -29,31 +28,17 @@ func (n *node) awaitRoot(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if n.tls, err = newCertificates(n.cfg.TLS); err != nil {
-		return err
-	}
-	l, err := n.listen(n.cfg.HTTP.Listen)
-	if err != nil {
-		return err
-	}
-	server := n.httpServer(handler)
-	g, ctx := errgroup.WithContext(ctx)
-	g.Go(func() error { return serveHTTP(server, n.tls.wrap(l)) })
-	g.Go(func() error {
+	return n.serveWhile(ctx, handler, func(ctx context.Context, addr net.Addr) error {
 		var said time.Time
 		for err := n.checkRoots(); err != nil && ctx.Err() == nil; err = n.checkRoots() {
 			if time.Since(said) > repeatWarning {
-				n.opts.Logger.Info("waiting for root.json", slog.String("http", l.Addr().String()), slog.Any("why", err))
+				n.opts.Logger.Info("waiting for root.json", slog.String("http", addr.String()), slog.Any("why", err))
 				said = time.Now()
 			}
 			waitFor(ctx, foundingPoll, nil)
 		}
-		stop, cancel := context.WithTimeout(context.WithoutCancel(ctx), stopTimeout)
-		defer cancel()
-		_ = server.Shutdown(stop) // Close ends what is left.
-		return server.Close()
+		return nil
 	})
-	return g.Wait()
 }
 
 // checkRoots says why the root.json of a city that is to join can't be used yet. The node never fetches that file: a secretariat

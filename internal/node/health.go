@@ -58,9 +58,7 @@ func newHealth(members []*member, addr net.Addr, encrypted bool) *health {
 }
 
 func (h *health) routes(mux *http.ServeMux) {
-	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) {
-		fmt.Fprintln(w, "ok")
-	})
+	mux.HandleFunc("GET /healthz", serveAlive)
 	mux.HandleFunc("GET /readyz", func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Cache-Control", "no-store")
 		if err := h.ready(r.Context()); err != nil {
@@ -70,6 +68,8 @@ func (h *health) routes(mux *http.ServeMux) {
 		fmt.Fprintln(w, "ready")
 	})
 }
+
+func serveAlive(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "ok") }
 
 func (h *health) ready(ctx context.Context) error {
 	h.mu.Lock()

@@ -34,6 +34,7 @@ type member struct {
 	state  *signingkey.State
 	signer *signingkey.LogSigner
 	bodies *bodystore.Store
+	shared *shared // nil unless the log is in a store
 
 	index *index.Index // shared by the members of one alliance; nil for a registry
 	news  news         // wakes its indexer
@@ -59,7 +60,7 @@ type member struct {
 }
 
 // openMember opens everything that belongs to one city, or nothing.
-func openMember(ctx context.Context, cfg config.Member, others []*member, whole *config.Config, logger *slog.Logger) (m *member, err error) {
+func openMember(ctx context.Context, cfg config.Member, others []*member, logs map[string]*shared, whole *config.Config, logger *slog.Logger) (m *member, err error) {
 	m = &member{holding: holding{cfg: cfg, changed: make(chan struct{}, 1)}}
 	defer func() {
 		if err != nil {
@@ -70,6 +71,7 @@ func openMember(ctx context.Context, cfg config.Member, others []*member, whole 
 	if m.origin, err = cfg.Origin(); err != nil {
 		return m, err
 	}
+	m.shared = logs[m.origin]
 	m.watchDamage(logger)
 	if m.signer, err = m.openSigner(); err != nil {
 		return m, err
@@ -77,7 +79,7 @@ func openMember(ctx context.Context, cfg config.Member, others []*member, whole 
 	if err = m.openTrust(); err != nil {
 		return m, err
 	}
-	if m.alliance, err = allianceFor(cfg, others, whole, logger); err != nil {
+	if m.alliance, err = allianceFor(m, others, whole, logger); err != nil {
 		return m, err
 	}
 	if m.news = make(news, 1); m.alliance != nil {
@@ -120,7 +122,7 @@ func (m *member) openLog(ctx context.Context, whole *config.Config, logger *slog
 	if m.waiting = newWaiting(m.cfg, whole.Now); m.cfg.TwoSignatures {
 		hold = m.waiting.hold
 	}
-	m.ledger, err = ledger.Open(ctx, ledger.Options{
+	opts := ledger.Options{
 		Hold:      hold,
 		City:      m.cfg.City,
 		DB:        m.db,
@@ -135,7 +137,11 @@ func (m *member) openLog(ctx context.Context, whole *config.Config, logger *slog
 		Known:     m.stateLost,
 		OnPublish: func() { m.wake(); m.news.tell() },
 		Logger:    logger,
-	})
+	}
+	if m.shared != nil {
+		opts.Backend, opts.Unconfirmed = m.shared, m.shared.askFirst
+	}
+	m.ledger, err = ledger.Open(ctx, opts)
 	return err
 }
 
@@ -223,9 +229,9 @@ func (m *member) close() error {
 }
 
 // openMembers opens all members of a node, or none.
-func openMembers(ctx context.Context, cfg *config.Config, logger *slog.Logger) (members []*member, err error) {
+func openMembers(ctx context.Context, cfg *config.Config, logs map[string]*shared, logger *slog.Logger) (members []*member, err error) {
 	for _, mc := range cfg.Members {
-		m, err := openMember(ctx, mc, members, cfg, logger)
+		m, err := openMember(ctx, mc, members, logs, cfg, logger)
 		if err != nil {
 			return nil, errors.Join(err, closeMembers(members))
 		}

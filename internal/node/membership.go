@@ -12,16 +12,16 @@ import (
 )
 
 // allianceFor returns the alliance of a member, or nil if it is in none. Members with the same root.json share one.
-func allianceFor(cfg config.Member, others []*member, whole *config.Config, logger *slog.Logger) (*alliance, error) {
-	if cfg.Root == "" {
+func allianceFor(m *member, others []*member, whole *config.Config, logger *slog.Logger) (*alliance, error) {
+	if m.cfg.Root == "" {
 		return nil, nil
 	}
 	for _, o := range others {
-		if o.cfg.Root == cfg.Root {
+		if o.cfg.Root == m.cfg.Root {
 			return o.alliance, nil
 		}
 	}
-	return openAlliance(cfg, whole, logger)
+	return openAlliance(m.cfg, m.shared, whole, logger)
 }
 
 // alliancesOf returns each alliance of the members once.

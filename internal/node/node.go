@@ -44,12 +44,27 @@ const stopTimeout = 15 * time.Second
 
 // Run opens the members, serves them until ctx ends, and closes them. It returns
 // nil after an orderly end.
-func Run(ctx context.Context, cfg *config.Config, opts Options) (err error) {
-	n := &node{cfg: cfg, opts: opts, metrics: telemetry.New(opts.Version), gate: priority.New()}
+func Run(ctx context.Context, cfg *config.Config, opts Options) error {
+	if cfg.Store.IsSet() {
+		return runShared(ctx, cfg, opts)
+	}
+	if err := checkEmbedded(cfg); err != nil {
+		return err
+	}
+	n := newNode(cfg, opts)
 	if err := n.awaitRoot(ctx); err != nil || ctx.Err() != nil {
 		return err
 	}
-	if n.members, err = openMembers(ctx, cfg, opts.Logger); err != nil {
+	return n.run(ctx, nil)
+}
+
+func newNode(cfg *config.Config, opts Options) *node {
+	return &node{cfg: cfg, opts: opts, metrics: telemetry.New(opts.Version), gate: priority.New()}
+}
+
+// run serves the members. logs has, by origin, those that are in a store.
+func (n *node) run(ctx context.Context, logs map[string]*shared) (err error) {
+	if n.members, err = openMembers(ctx, n.cfg, logs, n.opts.Logger); err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, closeMembers(n.members)) }()
@@ -152,6 +167,10 @@ func (n *node) start(ctx context.Context, g *errgroup.Group, httpListener, grpcL
 	g.Go(func() error { return n.reloads(ctx) })
 	for _, m := range n.members {
 		g.Go(func() error { m.run(ctx); return nil })
+		if m.shared != nil {
+			g.Go(func() error { m.flush(ctx, n.opts.Logger); return nil })
+			g.Go(func() error { return m.stepDownOnHalt(ctx) })
+		}
 	}
 	for _, x := range n.indexers {
 		g.Go(func() error { x.run(ctx); return nil })
@@ -177,6 +196,38 @@ func (n *node) start(ctx context.Context, g *errgroup.Group, httpListener, grpcL
 		return errStopped
 	})
 	return nil
+}
+
+// serveWhile serves a handler on the HTTP port, and the metrics, while f runs. The context of f ends if serving fails.
+func (n *node) serveWhile(ctx context.Context, handler http.Handler, f func(context.Context, net.Addr) error) (err error) {
+	if n.tls, err = newCertificates(n.cfg.TLS); err != nil {
+		return err
+	}
+	l, err := n.listen(n.cfg.HTTP.Listen)
+	if err != nil {
+		return err
+	}
+	privates, err := n.openPrivate()
+	if err != nil {
+		return errors.Join(err, l.Close())
+	}
+	server := n.httpServer(handler)
+	g, ctx := errgroup.WithContext(ctx)
+	g.Go(func() error { return serveHTTP(server, n.tls.wrap(l)) })
+	for _, p := range privates {
+		g.Go(func() error { return p.serve(p.Listener) })
+	}
+	g.Go(func() error {
+		err := f(ctx, l.Addr())
+		for _, p := range privates {
+			p.stop()
+		}
+		stop, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Second) // A slow reader must not hold up a takeover.
+		defer cancel()
+		_ = server.Shutdown(stop) // Close ends what is left.
+		return errors.Join(err, server.Close())
+	})
+	return g.Wait()
 }
 
 // serveHTTP serves until Shutdown.

@@ -27,6 +27,9 @@ func Check(cfg *config.Config) error {
 			errs = append(errs, fmt.Errorf("%s: %w", m.City, err))
 		}
 	}
+	if !cfg.Store.IsSet() {
+		errs = append(errs, checkEmbedded(cfg))
+	}
 	if _, err := newCertificates(cfg.TLS); err != nil {
 		errs = append(errs, err)
 	}

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -54,6 +55,10 @@ func (m *member) recover(ctx context.Context) {
 	a := m.alliance
 	tick := time.NewTicker(a.poll)
 	defer tick.Stop()
+	retry := a.poll
+	if m.shared != nil { // Every takeover waits for this.
+		retry = min(retry, storeTick)
+	}
 	var waits time.Time // when the search for the old registry's end began
 	for {
 		if m.keeper != nil && m.keeper.waitsForEntries(a.follower.Root()) {
@@ -68,7 +73,7 @@ func (m *member) recover(ctx context.Context) {
 			m.ledger.MustBegin(*begin)
 		}
 		err := recovery.Run(ctx, recovery.Options{
-			Ledger: m.ledger, Witnesses: m.askedWitnesses, Begin: m.beginning, Scratch: m.cfg.Data + ".refill", Retry: a.poll, Logger: a.logger,
+			Ledger: m.ledger, Witnesses: m.askedWitnesses, Begin: m.beginning, Scratch: m.cfg.Data + ".refill", Retry: retry, Logger: a.logger,
 			Copies: func() mirror.Log {
 				_ = a.update(ctx) // With an old roster, a new officer's statements would pass for forged. Polling reports errors.
 				return m.ownCopies()
@@ -157,7 +162,7 @@ func (m *member) beginning() *checkpoint.Checkpoint {
 
 // takesNothing says why the log refuses all declarations, or returns "".
 func (m *member) takesNothing() string {
-	if why := m.damages.Reason(); why != "" || m.alliance == nil {
+	if why := cmp.Or(m.damages.Reason(), m.shared.trouble()); why != "" || m.alliance == nil {
 		return why
 	}
 	if m.keeper != nil {

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"time"
 
-	"golang.org/x/net/netutil"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
@@ -26,7 +25,6 @@ import (
 	"github.com/cityproof/cityproof/internal/serve/crowd"
 	"github.com/cityproof/cityproof/internal/serve/grpcapi"
 	"github.com/cityproof/cityproof/internal/serve/tileserver"
-	"github.com/cityproof/cityproof/internal/serve/trillianapi"
 )
 
 // api is the gRPC surface: one server for the public port, and one in memory
@@ -250,8 +248,7 @@ type private struct {
 	stop  func()
 }
 
-// openPrivate opens the control sockets, the debug port and Trillian's, where the
-// configuration has them, or none.
+// openPrivate opens the control sockets and the debug port, or none.
 func (n *node) openPrivate() (out []private, err error) {
 	defer func() {
 		if err != nil {
@@ -276,22 +273,6 @@ func (n *node) openPrivate() (out []private, err error) {
 		if control != nil {
 			out = append(out, *control)
 		}
-		if m.cfg.Trillian.Listen == "" {
-			continue
-		}
-		l, lerr := listenPrivate(m.cfg.Trillian.Listen)
-		if lerr != nil {
-			return out, lerr
-		}
-		l = netutil.LimitListener(l, trillianapi.MaxConnections)
-		opts := grpcapi.ServerOptions(time.Duration(n.cfg.Limits.RequestTimeout), n.observeCall, n.opts.Logger)
-		s := grpc.NewServer(append(opts, trillianapi.ServerOptions()...)...)
-		out = append(out, private{l, s.Serve, s.Stop})
-		server, serr := trillianapi.New([]trillianapi.Tree{{ID: 1, Log: m.log}}, trillianapi.Options{Now: n.cfg.Now})
-		if serr != nil {
-			return out, serr
-		}
-		server.Register(s)
 	}
 	return out, nil
 }

@@ -26,7 +26,8 @@ import (
 // versions is where a node keeps the versions of root.json that it has seen. It starts from the file that its operator compared,
 // follows each next one, and never goes back.
 type versions struct {
-	dir string // state/root: those that came later
+	dir   string  // state/root: those that came later
+	store *shared // gets them too; may be nil
 
 	mu   sync.Mutex // guards kept, and is held while files are written
 	kept int64      // the newest that is there
@@ -35,7 +36,7 @@ type versions struct {
 }
 
 // open reads the configured root.json and all later versions that were kept.
-func (v *versions) open(cfg config.Member) (*registry.Follower, error) {
+func (v *versions) open(cfg config.Member, store *shared) (*registry.Follower, error) {
 	first, err := readRoot(cfg.Root)
 	if err != nil {
 		return nil, fmt.Errorf("the alliance's root.json: %w", err)
@@ -44,7 +45,12 @@ func (v *versions) open(cfg config.Member) (*registry.Follower, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", cfg.Root, err)
 	}
-	v.dir, v.kept = filepath.Join(cfg.State, "root"), first.Version
+	v.dir, v.kept, v.store = filepath.Join(cfg.State, "root"), first.Version, store
+	if store != nil {
+		if err := store.shareRoots(v.dir); err != nil {
+			return nil, fmt.Errorf("sharing the versions of root.json: %w", err)
+		}
+	}
 	if err := v.openOlder(f, first); err != nil {
 		return nil, err
 	}
@@ -136,6 +142,9 @@ func (v *versions) keep(all []*root.Root, logger *slog.Logger) error {
 			continue
 		}
 		b, err := r.Format()
+		if err == nil && v.store != nil {
+			err = v.store.put(rootPrefix+filepath.Base(v.file(r.Version)), b)
+		}
 		if err != nil {
 			return err
 		}

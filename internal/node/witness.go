@@ -174,6 +174,9 @@ func (m *member) openWitness(cfg *config.Config, logger *slog.Logger) error {
 		logger.Error("this node witnesses nobody", slog.Any("err", err))
 		return nil
 	}
+	if err == nil && m.shared != nil {
+		err = m.shared.shareHeads(m.peers)
+	}
 	if err != nil {
 		return err
 	}
@@ -196,6 +199,9 @@ const maxClockOffset = 5 * time.Minute
 
 // ready says why nothing may be cosigned now.
 func (m *member) ready() error {
+	if m.shared.inDoubt() {
+		return errors.New(m.shared.trouble())
+	}
 	err := errors.Join(m.state.InPlace(), m.foreign())
 	if err != nil || m.alliance == nil {
 		return err

@@ -7,6 +7,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/node"
+	"github.com/cityproof/cityproof/internal/node/config"
 )
 
 const adoptLong = `Let this machine sign with a state directory that was copied or moved here.
@@ -28,7 +29,12 @@ prove two histories. In that case start a new log (cityproof-node init in
 another folder).
 
 If you can't be sure, don't. Start the node where it ran before. The node must
-not run while you adopt. Adopting changes state/identity and nothing else.`
+not run while you adopt. Adopting changes state/identity and nothing else.
+
+If the log is in a store (deploy/trillian.md), adopt makes this machine its next
+writer, and the node may run meanwhile. You then confirm that the database has
+lost no commits. If the store is gone for good, remove the setting and adopt on
+the machine that was the last writer.`
 
 func adoptCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
@@ -40,8 +46,12 @@ func adoptCommand(a *app.App) *cobra.Command {
 	file, city := configFlag(cmd), cityFlag(cmd)
 	sure := cmd.Flags().Bool("yes-the-other-copy-is-destroyed", false,
 		"I know that no other copy of this state will ever sign, and that this one was made after the last signature")
-	cmd.RunE = func(_ *cobra.Command, _ []string) error {
-		m, err := memberOf(*file, *city)
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		cfg, err := config.Load(*file)
+		if err != nil {
+			return err
+		}
+		m, err := memberIn(cfg, *city)
 		if err != nil {
 			return err
 		}
@@ -50,12 +60,16 @@ func adoptCommand(a *app.App) *cobra.Command {
 				"the log would get two histories and be dead for ever"),
 				"read cityproof-node adopt --help; if all of it is true, repeat with --yes-the-other-copy-is-destroyed")
 		}
-		got, err := node.Adopt(m)
+		got, err := node.Adopt(cmd.Context(), cfg.Store, m)
 		if err != nil {
 			return err
 		}
 		if got.Was == nil {
 			a.Say("Nothing to adopt: %s is in its own place. Nothing was changed.", m.State)
+			return nil
+		}
+		if got.InStore {
+			a.Say("This machine is now the writer for %s, after size %d, which was signed last.", m.City, got.Signed)
 			return nil
 		}
 		a.Say("Adopted %s: from now on this machine signs for %s, after size %d, which was signed last.\n"+

@@ -58,6 +58,10 @@ func memberOf(file, city string) (config.Member, error) {
 	if err != nil {
 		return config.Member{}, err
 	}
+	return memberIn(cfg, city)
+}
+
+func memberIn(cfg *config.Config, city string) (config.Member, error) {
 	var cities []config.Member
 	for _, m := range cfg.Members {
 		if m.Registry && city == "registry" || !m.Registry && m.City == city {

@@ -289,6 +289,18 @@ func (s *Store) erased(prefix byte, hash [32]byte) (notice uint64, ok bool, err 
 	return binary.BigEndian.Uint64(value), true, nil
 }
 
+// DetachedBy returns the attachments that the notice at an index has erased.
+func (s *Store) DetachedBy(ctx context.Context, notice uint64) (hashes [][32]byte, err error) {
+	var unread error
+	err = walk(ctx, s.db.Reader(), pebbledb.PrefixDetached, func(key []byte, value func() ([]byte, error)) {
+		mark, err := value()
+		if unread = errors.Join(unread, err); len(key) == 1+sha256.Size && bytes.Equal(mark, binary.BigEndian.AppendUint64(nil, notice)) {
+			hashes = append(hashes, [32]byte(key[1:]))
+		}
+	})
+	return hashes, errors.Join(err, unread)
+}
+
 // Erase deletes the body with this SHA-256 and marks it as erased by the notice at the given index. Its bytes stay on the
 // disk until FinishErasures.
 func (s *Store) Erase(hash [32]byte, notice uint64) error {

@@ -35,6 +35,7 @@ type Config struct {
 	Alerts  Alerts   `yaml:"alerts"`
 
 	Witnesses Witnesses `yaml:"witnesses"`
+	Store     Store     `yaml:"store"`
 
 	clock func() time.Time // see SetClock
 }
@@ -59,9 +60,10 @@ type Member struct {
 	// Join is the address of the secretariat's node, for a city that asks to join. The node then waits until Root is there.
 	Join string `yaml:"join"`
 	// TwoSignatures makes the node take a change, a withdrawal or an erasure only from two officers.
-	TwoSignatures bool   `yaml:"two_signatures"`
-	Keys          Keys   `yaml:"keys"`
-	Trillian      Listen `yaml:"trillian"`
+	TwoSignatures bool `yaml:"two_signatures"`
+	Keys          Keys `yaml:"keys"`
+	// Trillian must be empty. Older files have the key.
+	Trillian Listen `yaml:"trillian"`
 }
 
 // Keys are paths of key files.
@@ -327,7 +329,7 @@ func set(field *string, value string) {
 }
 
 func (c *Config) resolve(dir string) {
-	paths := []*string{&c.TLS.Certificate, &c.TLS.Key, &c.TLS.Autocert.Cache, &c.Witnesses.Policy}
+	paths := []*string{&c.TLS.Certificate, &c.TLS.Key, &c.TLS.Autocert.Cache, &c.Witnesses.Policy, &c.Store.TrillianCA}
 	for i := range c.Members {
 		m := &c.Members[i]
 		paths = append(paths, &m.Data, &m.State, &m.Mirror, &m.Index, &m.Tray, &m.Trust, &m.Root, &m.Keys.LogEd25519, &m.Keys.LogMLDSA44, &m.Keys.NextLogEd25519, &m.Keys.NextLogMLDSA44, &m.Keys.Witness, &m.Keys.Mirror, &m.Keys.Node, &m.Keys.TLS, &m.Keys.PassphraseFile)
@@ -395,7 +397,7 @@ func (c *Config) check() error {
 	if err := c.checkExtraLogs(); err != nil {
 		return fmt.Errorf("witness.extra_logs%w", err)
 	}
-	return cmp.Or(c.checkWitnesses(), c.checkListeners())
+	return cmp.Or(c.checkWitnesses(), c.Store.check(), c.checkListeners())
 }
 
 func (c *Config) checkExtraLogs() error {
@@ -432,14 +434,8 @@ func (c *Config) checkListeners() error {
 			return fmt.Errorf("%s: %q is no address: want host:port", what, addr)
 		}
 	}
-	private := map[string]string{"debug.listen": c.Debug.Listen}
-	for i, m := range c.Members {
-		private[fmt.Sprintf("members[%d].trillian.listen", i)] = m.Trillian.Listen
-	}
-	for what, addr := range private {
-		if err := checkPrivate(addr); err != nil {
-			return fmt.Errorf("%s: %w", what, err)
-		}
+	if err := checkPrivate(c.Debug.Listen); err != nil {
+		return fmt.Errorf("debug.listen: %w", err)
 	}
 	return nil
 }
@@ -471,6 +467,9 @@ func (m *Member) check() error {
 	}
 	if m.Join != "" && (m.Root == "" || m.Registry) {
 		return errors.New("join: it is for a city, which also needs root, for example root.json")
+	}
+	if m.Trillian.Listen != "" {
+		return errors.New("trillian.listen: the node no longer serves Trillian's API; remove the setting, and read tiles or use store (deploy/trillian.md)")
 	}
 	if m.Registry && m.Root == "" {
 		return errors.New("root: a registry needs root.json, which names its witnesses")

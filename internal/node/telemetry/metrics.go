@@ -100,6 +100,17 @@ func (m *Metrics) WatchPages(origin string, available func() bool) {
 	}))
 }
 
+// WatchStandby adds a gauge that only a standby has.
+func (m *Metrics) WatchStandby(troubled func() bool) {
+	opts := prometheus.GaugeOpts{Name: "cityproof_standby_stuck", Help: "Only on a standby: 1 if it can't follow the store."}
+	m.registry.MustRegister(prometheus.NewGaugeFunc(opts, func() float64 {
+		if troubled() {
+			return 1
+		}
+		return 0
+	}))
+}
+
 // WatchAlliance adds the gauges of one member's part in its alliance, computed when read.
 func (m *Metrics) WatchAlliance(origin string, state func() AllianceState) {
 	gauge := func(name, help string, value func(AllianceState) float64) {

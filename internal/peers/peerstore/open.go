@@ -1,6 +1,7 @@
 package peerstore
 
 import (
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -77,7 +78,7 @@ func open(state string, vkeys []string, opts Options) (*Store, error) {
 		}
 	}
 	s := &Store{db: db, vkeys: signed}
-	if err := s.readLatest(); err != nil {
+	if err := s.each(func(_ [sha256.Size]byte, h Head) error { s.heard(h.Time); return nil }); err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
 	return s, nil

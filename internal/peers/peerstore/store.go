@@ -52,6 +52,7 @@ type Store struct {
 	turns  turns
 	latest atomic.Uint64
 	vkeys  []string // that sign from it, or have
+	put    PutFunc  // nil unless the heads are shared
 }
 
 // Knows reports whether the store holds the heads that a verifier key has signed. It is false after a lost disk.
@@ -73,18 +74,22 @@ func (s *Store) heard(at uint64) {
 	}
 }
 
-// readLatest finds Latest on the disk.
-func (s *Store) readLatest() error {
+// each calls f with every stored head.
+func (s *Store) each(f func(origin [sha256.Size]byte, h Head) error) error {
 	it, err := s.db.Reader().NewIter(&pebble.IterOptions{LowerBound: []byte{pebbledb.PrefixWitnessed}, UpperBound: []byte{pebbledb.PrefixWitnessed + 1}})
 	if err != nil {
 		return err
 	}
 	for ok := it.First(); ok; ok = it.Next() {
+		var origin [sha256.Size]byte
+		copy(origin[:], it.Key()[1:])
 		h, err := parse(it.Value())
+		if err == nil {
+			err = f(origin, h)
+		}
 		if err != nil {
 			return errors.Join(err, it.Close())
 		}
-		s.heard(h.Time)
 	}
 	return errors.Join(it.Error(), it.Close())
 }
@@ -118,18 +123,35 @@ func (s *Store) Update(origin [sha256.Size]byte, next func(old Head) (Head, erro
 	if err := forward(old, h); err != nil {
 		return fmt.Errorf("storing a witnessed head: %w", err)
 	}
-	b := s.db.NewBatch()
-	defer b.Close() // its error is Commit's
-	v := binary.BigEndian.AppendUint64(make([]byte, 0, fixedSize+len(h.Note)), h.Size)
-	v = binary.BigEndian.AppendUint64(append(v, h.Root[:]...), h.Time)
-	if err := b.Set(key(origin), append(v, h.Note...), nil); err != nil {
+	if s.put != nil {
+		err = s.put(origin, h.format())
+	}
+	if err == nil {
+		err = s.write(origin, h)
+	}
+	if err != nil {
 		return fmt.Errorf("storing a witnessed head: %w", err)
 	}
+	return nil
+}
+
+func (s *Store) write(origin [sha256.Size]byte, h Head) error {
+	b := s.db.NewBatch()
+	defer b.Close() // its error is Commit's
+	if err := b.Set(key(origin), h.format(), nil); err != nil {
+		return err
+	}
 	if err := s.db.Commit(b); err != nil {
-		return fmt.Errorf("storing a witnessed head: %w", err)
+		return err
 	}
 	s.heard(h.Time)
 	return nil
+}
+
+func (h Head) format() []byte {
+	v := binary.BigEndian.AppendUint64(make([]byte, 0, fixedSize+len(h.Note)), h.Size)
+	v = binary.BigEndian.AppendUint64(append(v, h.Root[:]...), h.Time)
+	return append(v, h.Note...)
 }
 
 // forward returns an error if h may not follow old.

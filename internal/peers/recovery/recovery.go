@@ -17,6 +17,8 @@ import (
 const (
 	// giveUp is how long recovery tries before it advises the operator to move the log.
 	giveUp = time.Hour
+	// confirmWithin is how long an unconfirmed log waits for the witnesses before that is an error.
+	confirmWithin = 10 * time.Second
 	// defaultRetry is the pause after a failed try.
 	defaultRetry = 5 * time.Second
 )
@@ -59,7 +61,7 @@ func (o *Options) setDefaults() {
 // nothing. It returns at once where nothing is lost.
 func Run(ctx context.Context, opts Options) error {
 	opts.setDefaults()
-	r := &run{Options: opts}
+	r := &run{Options: opts, began: opts.Now()}
 	for {
 		loss, _ := opts.Ledger.Lost()
 		if loss == ledger.NotLost {
@@ -84,6 +86,7 @@ func Run(ctx context.Context, opts Options) error {
 // run is what is known between tries.
 type run struct {
 	Options
+	began    time.Time
 	said     string
 	head     checkpoint.Checkpoint // that was wanted last
 	unserved time.Time             // since when nobody serves it
@@ -96,6 +99,9 @@ func (r *run) try(ctx context.Context, loss ledger.Loss) error {
 	if err != nil {
 		return err
 	}
+	if loss == ledger.Unconfirmed && r.holds(ctx, head) {
+		return r.Ledger.Resume(ctx)
+	}
 	if r.head.Size != head.Size || r.head.Root != head.Root {
 		r.head, r.unserved = head, r.Now()
 		r.Logger.Info("bringing the log back", slog.Uint64("size", head.Size), slog.String("root", head.Root.String()))
@@ -105,6 +111,12 @@ func (r *run) try(ctx context.Context, loss ledger.Loss) error {
 	}
 	r.Logger.Info("the log is back and signs again", slog.Uint64("size", head.Size), slog.String("root", head.Root.String()))
 	return nil
+}
+
+// holds reports whether the log on this disk has a head, and all that the witnesses made final.
+func (r *run) holds(ctx context.Context, head checkpoint.Checkpoint) bool {
+	root, err := r.Ledger.RootAt(ctx, head.Size)
+	return (head.Size == 0 || err == nil && root == head.Root) && r.asked.Agree(ctx, r.Ledger, r.answers) == nil
 }
 
 // refill fetches a whole copy of the log, proven into the head as a mirror proves it, and fills the log from that. What was
@@ -170,7 +182,8 @@ func (r *run) say(err error) {
 			"the city goes on in a new log (cityproof alliance move)", r.Now().Sub(r.unserved).Round(time.Minute), r.head.Size)
 	}
 	r.Ledger.SayRecovering(why)
-	if r.said != why {
+	// Right after a takeover the witnesses have had no time to answer.
+	if loss, _ := r.Ledger.Lost(); r.said != why && (loss != ledger.Unconfirmed || r.Now().Sub(r.began) > confirmWithin) {
 		r.Logger.Error("the log can't be brought back yet", slog.String("reason", why))
 		r.said = why
 	}

@@ -76,7 +76,7 @@ var clockCalls = []string{"Now", "Since", "Until", "Sleep", "After", "AfterFunc"
 
 // heavyForCommand are what cmd/cityproof may not link, with all below them.
 var heavyForCommand = []string{
-	"github.com/cockroachdb/pebble", "github.com/google/trillian",
+	"github.com/cockroachdb/pebble", "github.com/google/trillian", "github.com/jackc/pgx",
 	module + "internal/ledger/pebbledb", module + "internal/ledger/logstore", module + "internal/ledger/bodystore", module + "internal/ledger", module + "internal/ledger/scrub",
-	module + "internal/node", module + "internal/serve/grpcapi", module + "internal/serve/tileserver", module + "internal/serve/trillianapi",
+	module + "internal/node", module + "internal/serve/grpcapi", module + "internal/serve/tileserver",
 }

@@ -24,7 +24,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
-	"github.com/cityproof/cityproof/internal/serve/trillianapi"
+	"github.com/cityproof/cityproof/internal/testkit/trillianapi"
 )
 
 const (

@@ -1,9 +1,8 @@
-// Package trillianapi serves Trillian's gRPC service TrillianLog over a logstore.Log, so that Trillian clients and
-// personalities can read a city's log, and Trillian's own integration suite can be run against our engine.
+// Package trillianapi serves Trillian's gRPC service TrillianLog over a logstore.Log. It stands in for Trillian in the tests
+// of package trillianstore, and lets Trillian's own integration suite run against our engine.
 //
-// A city's log is served read-only: a write here would go round the publication rules, so each is PERMISSION_DENIED
-// (threats.md, F18). Trees that may be written are for tests and trials; they keep times and extra data of a leaf under
-// pebbledb.PrefixScratch. The service is off by default and belongs on a unix socket or loopback.
+// Trees that may be written keep times and extra data of a leaf under pebbledb.PrefixScratch. Any other tree answers a
+// write with PERMISSION_DENIED.
 //
 // Where Trillian is odd, we answer as it does, because its suite and its clients expect it:
 //

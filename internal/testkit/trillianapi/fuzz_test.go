@@ -14,7 +14,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
-	"github.com/cityproof/cityproof/internal/serve/trillianapi"
+	"github.com/cityproof/cityproof/internal/testkit/trillianapi"
 )
 
 // documented are the codes that doc.go and the service's definition know. INTERNAL and UNKNOWN are not among them.

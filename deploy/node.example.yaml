@@ -167,9 +167,8 @@ mirror:
   # city's heads are not final. Too high: one city's junk fills the disk.
   daily_bytes_per_log: 4294967296
   # What all copies may take on the disk, in bytes. No log can fill it for the others:
-  # a copy grows while three quarters of this have more room left than it takes itself.
-  # Beyond that those logs go on that have less than their share of half of this: each
-  # day they get parts of half of what is still free, and the registry gets an eighth.
+  # an eighth is reserved, in parts that shrink with the order of admission. In the rest
+  # a copy grows freely while there is room, and then small logs get a daily share.
   # A log that is stopped is told as above: raise this then.
   max_disk_bytes: 107374182400
   # How fast copies are fetched, all together, in bytes per second on average. Logs

@@ -2,6 +2,7 @@ package integration_test
 
 import (
 	"context"
+	"crypto"
 	"crypto/ed25519"
 	"errors"
 	"net"
@@ -27,13 +28,14 @@ type oldWitness struct {
 	gossipv1.UnimplementedGossipServiceServer
 	origin string
 	note   []byte
+	key    crypto.Signer
 }
 
 func (z oldWitness) GetHead(_ context.Context, r *gossipv1.GetHeadRequest) (*gossipv1.GetHeadResponse, error) {
 	if r.GetOrigin() != z.origin {
 		return nil, errors.New("no")
 	}
-	return &gossipv1.GetHeadResponse{Note: z.note}, nil
+	return gossipnet.Answer(r, z.note, z.key)
 }
 
 // A founding witness never shows a head of its own log. The holders replace it. It then asks every witness for that
@@ -55,7 +57,7 @@ func TestSlowTakeoverHoldsNoPlaceOfReaders(t *testing.T) {
 	cert, err := gossipnet.Certificate(key.Signer())
 	noError(t, err)
 	g := grpc.NewServer(grpc.Creds(gossipnet.ServerCredentials(cert, nil, func(ed25519.PublicKey) bool { return true })))
-	gossipv1.RegisterGossipServiceServer(g, oldWitness{origin: h.origin(), note: sign(1)})
+	gossipv1.RegisterGossipServiceServer(g, oldWitness{origin: h.origin(), note: sign(1), key: keyIn(t, h.file("node/keys/witness.key"))})
 	l, err := net.Listen("tcp", h.grpc)
 	noError(t, err)
 	go func() { _ = g.Serve(l) }()

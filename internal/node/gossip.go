@@ -3,6 +3,7 @@ package node
 import (
 	"cmp"
 	"context"
+	"crypto/ed25519"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -52,7 +53,13 @@ func (a *alliance) openGossip() error {
 		Logger:     a.logger,
 	}
 	for _, m := range a.local {
-		opts.Origins = append(opts.Origins, m.origin)
+		if opts.Origins = append(opts.Origins, m.origin); m.witness != nil {
+			own, err := signingkey.ReadFile(m.cfg.Keys.Witness, passphrase(m.cfg.Keys))
+			if err != nil {
+				return fmt.Errorf("the witness key: %w", err)
+			}
+			opts.Witnesses = append(opts.Witnesses, own.Signer())
+		}
 	}
 	a.gossip = gossipnet.New(opts)
 	for _, it := range a.evidence.Items() {
@@ -64,6 +71,18 @@ func (a *alliance) openGossip() error {
 		}
 	}
 	return nil
+}
+
+// askHead asks a witness for a head. since is the version of root.json under which it is asked. It may answer with a key that a
+// later version names, because a node holds only its newest key.
+func (a *alliance) askHead(ctx context.Context, member, origin string, since int64, next []byte) ([]byte, error) {
+	var keys []ed25519.PublicKey
+	for n := since; n <= a.follower.Root().Version; n++ {
+		if v := a.follower.Version(n); v != nil && v.Witness(member) != nil {
+			keys = append(keys, v.Witness(member).Key.Key().Key)
+		}
+	}
+	return a.gossip.Head(ctx, member, origin, next, keys...)
 }
 
 // heard takes evidence that came by gossip, or that gossip found.

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -67,7 +68,12 @@ type mirrored struct{ member *member }
 func (l mirrored) Origins() (out []string) {
 	a := l.member.alliance
 	all := []string{a.registryOrigin()}
-	for _, m := range a.roster().Members() { // This includes former members, whose final entries must stay available.
+	r := a.roster()
+	members := r.Members() // This includes former members, whose final entries must stay available.
+	slices.SortFunc(members, func(x, y *roster.Member) int {
+		return cmp.Compare(r.Statuses(x.ID())[0].Index, r.Statuses(y.ID())[0].Index)
+	})
+	for _, m := range members {
 		all = append(all, m.Origin())
 	}
 	if a.follower.Root().Witness(l.member.cfg.City) == nil && len(all) > mirrorAll {

@@ -78,7 +78,9 @@ func (m *member) recover(ctx context.Context) {
 				_ = a.update(ctx) // With an old roster, a new officer's statements would pass for forged. Polling reports errors.
 				return m.ownCopies()
 			},
-			Ask: func(ctx context.Context, id string) ([]byte, error) { return a.gossip.Head(ctx, id, m.origin, nil) },
+			Ask: func(ctx context.Context, id string) ([]byte, error) {
+				return a.askHead(ctx, id, m.origin, a.follower.Root().Version, nil)
+			},
 		})
 		if err == nil && m.stateLost && !m.lost() {
 			err = os.Remove(m.lostMark())

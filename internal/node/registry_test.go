@@ -81,7 +81,7 @@ func TestGrowingAllianceStopsNoCopy(t *testing.T) {
 	}
 	named := a.Cities["nl-kanaalstad"].Origin
 	m.alliance.cfg.Mirror.Logs = []string{named}
-	want := []string{a.Registry.City.Origin, has, named}
+	want := []string{a.Registry.City.Origin, named, has} // in the order of their admission
 	if got := (mirrored{m}).Origins(); !slices.Equal(got, want) {
 		t.Errorf("it mirrors %q, want %q", got, want)
 	}

@@ -40,7 +40,11 @@ func (a *alliance) askSignedLast(ctx context.Context, member, origin string, ver
 	return a.lastHeads.Ask(ctx, sha256.Sum256(fmt.Appendf(nil, "%s %s %s", member, origin, version)), func() ([]byte, error) {
 		shared, cancel := a.detach(ctx, askTimeout)
 		defer cancel()
-		note, err := a.gossip.Head(shared, member, origin, version)
+		next, err := root.Parse(version)
+		if err != nil {
+			return nil, err
+		}
+		note, err := a.askHead(shared, member, origin, next.Version-1, version)
 		if len(note) > evidence.MaxSize {
 			return nil, fmt.Errorf("its head has %d bytes", len(note))
 		}

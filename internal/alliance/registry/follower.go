@@ -189,12 +189,8 @@ func (f *Follower) Adopt(next *root.Root) error {
 	if err := newest.VerifyNext(next); err != nil {
 		return err
 	}
-	if err := root.CheckWitnesses(f.versions, next); err != nil {
+	if err := root.CheckHistory(f.versions, next); err != nil {
 		return err
-	}
-	origin := next.Terms.Registry.Origin
-	if origin != newest.Terms.Registry.Origin && slices.ContainsFunc(f.versions, func(v *root.Root) bool { return v.Terms.Registry.Origin == origin }) {
-		return fmt.Errorf("the origin %s was used before", origin) // No registry could ever hold this version.
 	}
 	f.versions = append(f.versions, next)
 	return nil

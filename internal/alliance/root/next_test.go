@@ -119,12 +119,12 @@ func TestFewerWitnessesNeedNewKeys(t *testing.T) {
 			}
 			v := alliancetest.SignRoot(t, nil, d)
 			if i > 0 {
-				err = root.CheckWitnesses(versions, v)
+				err = root.CheckHistory(versions, v)
 			}
 			versions = append(versions, v)
 		}
 		if (err == nil) != (c.refused == "") || err != nil && !strings.Contains(err.Error(), c.refused) {
-			t.Errorf("%v: CheckWitnesses = %v, want %q", c.steps, err, c.refused)
+			t.Errorf("%v: CheckHistory = %v, want %q", c.steps, err, c.refused)
 		}
 	}
 }

@@ -62,10 +62,52 @@ func (r *Root) CheckNext(next *Root) error {
 	return r.checkRegistryMove(next)
 }
 
-// CheckWitnesses checks a version's witnesses against all earlier versions, given oldest first. A head may have missed
+// CheckHistory checks a version against all earlier ones, given oldest first. With VerifyNext it is all that nodes and the
+// registry ask of a version. Witnesses stop signing once they have adopted one, so if the registry asked for more, a version
+// could halt the alliance.
+func CheckHistory(before []*Root, next *Root) error {
+	origin, uses := next.Terms.Registry.Origin, next.Uses()
+	for _, v := range before {
+		if v.Terms.Registry.Origin == origin && before[len(before)-1].Terms.Registry.Origin != origin {
+			return fmt.Errorf("the origin %s was used before", origin)
+		}
+		for key, was := range v.Uses() {
+			if what := uses[key]; what != "" && what != was {
+				return fmt.Errorf("%s in it is %s, or was", what, was)
+			}
+		}
+	}
+	return checkSuccession(before, next)
+}
+
+// Uses says what each key of a version is for.
+func (r *Root) Uses() map[string]string {
+	out := map[string]string{}
+	for _, k := range r.Keys {
+		out[string(k)] = "a root key"
+	}
+	for _, k := range r.Terms.Secretariat.Keys {
+		out[string(k)] = "a key of the secretariat"
+	}
+	for _, k := range r.Log {
+		out[string(k.Key)] = "a key of the registry"
+	}
+	for _, w := range r.Witnesses {
+		out[string(w.Key.Key().Key)] = Reserved("witness", w.Member)
+		out[string(w.MirrorKey.Key().Key)] = Reserved("mirror", w.Member)
+	}
+	return out
+}
+
+// Reserved is how Uses describes the key of a member's witness or mirror.
+func Reserved(role, member string) string {
+	return fmt.Sprintf("the %s key of %s in root.json", role, member)
+}
+
+// checkSuccession checks a version's witnesses against those of all earlier ones. A head may have missed
 // its quorum for a good reason, such as an ended key or a fork. A smaller set of witnesses must not make it final with
 // the old signatures.
-func CheckWitnesses(before []*Root, next *Root) error {
+func checkSuccession(before []*Root, next *Root) error {
 	// This many honest witnesses make a head final if all corrupt ones sign too.
 	enough := 2*next.Terms.Quorum - len(next.Witnesses)
 	last := before[len(before)-1]

@@ -10,6 +10,7 @@ import (
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -223,7 +224,8 @@ func (r *Roster) restore(a *act.Act, m, next *Member) error {
 
 // move continues the member's log under a new origin with new keys.
 func (r *Roster) move(a *act.Act, m, next *Member) error {
-	if err := unchanged(m.Member, a.Member, "id", "kind", "country"); err != nil {
+	// Holders who agree to a move must not hand the city to other people unawares.
+	if err := unchanged(m.Member, a.Member, "id", "kind", "country", "publishers", "recovery_key"); err != nil {
 		return err
 	}
 	if err := r.checkNewOrigin(a.Member.Origin()); err != nil {
@@ -287,7 +289,7 @@ func (r *Roster) checkKeys(now *act.Member, m *Member) error {
 	}
 	logs := 0
 	for _, k := range now.NewKeys(old) {
-		if was := r.claimed(k.Raw); was != "" && was != reserved(k.Role, now.ID()) {
+		if was := r.claimed(k.Raw); was != "" && was != root.Reserved(string(k.Role), now.ID()) {
 			return fmt.Errorf("the new %s key with the id %s is %s already, or was", k.Role, declaration.KeyIDOf(k.Raw), was)
 		}
 		if k.Role == act.RoleLog {

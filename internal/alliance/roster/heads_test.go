@@ -128,6 +128,10 @@ func TestMove(t *testing.T) {
 		"new keys, an end": {func(t *testing.T, a *alliancetest.Alliance) []byte {
 			return move(t, a, a.Cities["kr-busan"], head("busan.example/log"), newLog)
 		}, ""},
+		"another recovery key": {func(t *testing.T, a *alliancetest.Alliance) []byte {
+			next := a.Cities["kr-busan"].Renew(t, "busan.example/log-2", map[string]string{"log": "log 2", "recovery": "a thief's"})
+			return next.Act(t, a.Roster, act.Move, append(alliancetest.Holders(), next.Keys("log", "recovery")...)...).Format()
+		}, "can't change recovery_key"},
 		"the end of another log": {func(t *testing.T, a *alliancetest.Alliance) []byte {
 			return move(t, a, a.Cities["kr-busan"], head("minato.example/log"), newLog)
 		}, "end is of minato.example/log"},

@@ -156,7 +156,7 @@ func (r *Roster) commit(c *change, hashes []proof.Hash, hash proof.Hash) {
 	r.hashes, r.hash = hashes, hash
 	if c.root != nil {
 		r.roots, r.rootIndexes = append(slices.Clip(r.roots), c.root), append(slices.Clip(r.rootIndexes), r.Size())
-		for key, what := range keysOfRoot(c.root) {
+		for key, what := range c.root.Uses() {
 			if r.claimed([]byte(key)) == "" {
 				r.keys[key] = what
 			}
@@ -319,32 +319,8 @@ func (r *Roster) Last() (entry []byte, path []proof.Hash) {
 // use says what a key is for.
 func use(role act.Role, id string) string { return fmt.Sprintf("the %s key of %s", role, id) }
 
-// reserved describes a witness's key that root.json names before the member's entry has it.
-func reserved(role act.Role, id string) string { return use(role, id) + " in root.json" }
-
 // claimed describes the use of a key, or returns "" if it was never used.
 func (r *Roster) claimed(key []byte) string { return r.keys[string(key)] }
-
-const registrysKey = "a key of the registry"
-
-// keysOfRoot are the keys that a version of root.json names, with what they are for.
-func keysOfRoot(v *root.Root) map[string]string {
-	out := map[string]string{}
-	for _, k := range v.Keys {
-		out[string(k)] = "a root key"
-	}
-	for _, k := range v.Terms.Secretariat.Keys {
-		out[string(k)] = "a key of the secretariat"
-	}
-	for _, k := range v.Log {
-		out[string(k.Key)] = registrysKey
-	}
-	for _, w := range v.Witnesses {
-		out[string(w.Key.Key().Key)] = reserved(act.RoleWitness, w.Member)
-		out[string(w.MirrorKey.Key().Key)] = reserved(act.RoleMirror, w.Member)
-	}
-	return out
-}
 
 // checkRoot checks the first or the next version of root.json.
 func (r *Roster) checkRoot(file []byte) (*change, error) {
@@ -364,39 +340,20 @@ func (r *Roster) checkRoot(file []byte) (*change, error) {
 	if !next.Follows(r.Root()) {
 		return nil, fmt.Errorf("it follows another version %d than the registry has, whose fingerprint is %s", r.Root().Version, r.Root().ID)
 	}
-	if err := r.CheckVersion(next); err != nil {
+	if err := root.CheckHistory(r.roots, next); err != nil {
 		return nil, err
 	}
 	return &change{what: "root", root: next}, nil
 }
 
-// CheckVersion checks a draft of the next root.json against the registry. It does not check signatures or repeat
-// root.Root.CheckNext.
-func (r *Roster) CheckVersion(next *root.Root) error {
+// CheckDraft looks for mistakes in a draft of the next root.json. It does not repeat root.Root.CheckNext.
+//
+// The registry takes a signed version in spite of what its members have done, since that can change while the holders sign.
+// The next version can correct it.
+func (r *Roster) CheckDraft(next *root.Root) error {
 	if origin := next.Terms.Registry.Origin; origin != r.Root().Terms.Registry.Origin {
 		if err := r.checkNewOrigin(origin); err != nil {
 			return err
-		}
-	}
-	if err := root.CheckWitnesses(r.roots, next); err != nil {
-		return err
-	}
-	return r.checkKeysOfRoot(next)
-}
-
-// checkKeysOfRoot checks that the witnesses of the next version were admitted, and that no key of it had another use
-// in an earlier version. A witness's keys need not be in its entry: without a quorum, no new entry becomes final.
-//
-// A member's act must not invalidate a version that was valid when its holders signed it. Old witnesses stop signing
-// once they see a new version, so rejecting it would halt the alliance. A witness may therefore have changed its keys
-// or left since, and a member may have claimed one of the version's keys. The next version can correct that.
-func (r *Roster) checkKeysOfRoot(next *root.Root) error {
-	now := keysOfRoot(next)
-	for _, v := range r.roots {
-		for key, was := range keysOfRoot(v) {
-			if what := now[key]; what != "" && what != was {
-				return fmt.Errorf("%s in it is %s, or was", what, was)
-			}
 		}
 	}
 	for _, w := range next.Witnesses {
@@ -404,7 +361,7 @@ func (r *Roster) checkKeysOfRoot(next *root.Root) error {
 			return fmt.Errorf("the witness %s was never a member", w.Member)
 		}
 	}
-	return nil
+	return root.CheckHistory(r.roots, next)
 }
 
 // matches checks that a witness's registry entry agrees with root.json.

@@ -2,6 +2,7 @@ package roster_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
@@ -59,7 +60,7 @@ func TestRoot(t *testing.T) {
 		}, ""},
 		"a witness that is no member": {func(t *testing.T, a *alliancetest.Alliance) []byte {
 			return version(t, a, witnesses(a, alliancetest.NewCity(t, "fr-lyon")))
-		}, "was never a member"},
+		}, ""},
 		"a witness with a key that its entry does not have yet": {func(t *testing.T, a *alliancetest.Alliance) []byte {
 			last := a.Witnesses()[3].Renew(t, "", map[string]string{"witness": "new"})
 			return version(t, a, witnesses(a, last))
@@ -75,6 +76,17 @@ func TestRoot(t *testing.T) {
 			return version(t, a, moveRegistry(t, "busan.example/registry/log"))
 		}, ""},
 	})
+}
+
+func TestDraftNamesOnlyMembersAsWitnesses(t *testing.T) {
+	a := newAlliance(t)
+	draft, err := root.Parse(version(t, a, witnesses(a, alliancetest.NewCity(t, "fr-lyon"))))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := a.Roster.CheckDraft(draft); err == nil || !strings.Contains(err.Error(), "was never a member") {
+		t.Errorf("CheckDraft = %v", err)
+	}
 }
 
 func TestTheRegistryGoesOnElsewhere(t *testing.T) {

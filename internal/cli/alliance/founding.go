@@ -207,7 +207,7 @@ func writeVersion(a *app.App, v *version, d *root.Draft, in *roster.Roster) erro
 		err = prev.CheckNext(r)
 	}
 	if err == nil && prev != nil {
-		err = in.CheckVersion(r)
+		err = in.CheckDraft(r)
 	}
 	if err != nil {
 		return app.Refused(err, "root.json was not written; cityproof alliance init --help says what is needed, and from whom")

@@ -107,23 +107,3 @@ func (e *Engine) dial(id string) (*grpc.ClientConn, error) {
 	e.conns[id] = &conn{c, addr, string(key)}
 	return c, nil
 }
-
-// Head asks a member for the newest head that it knows of a log. If root is a version of root.json with new witnesses,
-// it asks for the last head that the member's witness signed before that version. It returns an unverified note, or nil
-// if the member has none. TLS proves that the answer is fresh and comes from the member.
-func (e *Engine) Head(ctx context.Context, id, origin string, root []byte) ([]byte, error) {
-	ctx, cancel := context.WithTimeout(ctx, callTimeout)
-	defer cancel()
-	c, err := e.dial(id)
-	if err != nil {
-		return nil, err
-	}
-	resp, err := gossipv1.NewGossipServiceClient(c).GetHead(ctx, &gossipv1.GetHeadRequest{Origin: origin, Root: root})
-	if isNoHead(err) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, err
-	}
-	return resp.GetNote(), nil
-}

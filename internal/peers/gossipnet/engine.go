@@ -2,6 +2,7 @@ package gossipnet
 
 import (
 	"context"
+	"crypto"
 	"crypto/ed25519"
 	crand "crypto/rand"
 	"crypto/tls"
@@ -58,6 +59,8 @@ type Options struct {
 	ProveHere func(ctx context.Context, origin string, small, large uint64) ([]proof.Hash, error)
 	// Kept returns the notes of a log that this node has kept, such as those that it cosigned. Default: none.
 	Kept func(origin string) [][]byte
+	// Witnesses are the keys of this node's witnesses, which sign the heads that it names.
+	Witnesses []crypto.Signer
 	// Vouch returns why this node must not name a head, which may be the empty one, as the newest of a log. It may be nil.
 	Vouch func(context.Context, checkpoint.Checkpoint) error
 	// LastSigned answers a witness that a new version of root.json added. It returns the last note of a log that this

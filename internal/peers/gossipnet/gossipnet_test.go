@@ -65,7 +65,7 @@ func newWorld(t *testing.T) *world {
 		found, own := make(chan gossip.Proof, 10), make(chan []byte, 10)
 		e := gossipnet.New(gossipnet.Options{
 			Self: c.ID, Roster: func() *roster.Roster { return w.r }, Certificate: cert, Period: 50 * time.Millisecond,
-			Dial: w.dial,
+			Dial: w.dial, Witnesses: c.Keys("witness"),
 			Prove: func(context.Context, string, gossip.Question) (*proof.Hash, []proof.Hash, error) {
 				return nil, nil, errors.New("not here")
 			},
@@ -187,7 +187,7 @@ func TestHeadsSpread(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
 	defer cancel()
 	got, err := c.GetHead(ctx, &gossipv1.GetHeadRequest{Origin: w.cities[1].Origin})
-	for status.Code(err) == codes.NotFound || status.Code(err) == codes.ResourceExhausted {
+	for err == nil && got.GetNote() == nil || status.Code(err) == codes.ResourceExhausted {
 		<-tick.C
 		got, err = c.GetHead(ctx, &gossipv1.GetHeadRequest{Origin: w.cities[1].Origin})
 	}
@@ -238,7 +238,7 @@ func TestFloodSpendsOnesOwnQuota(t *testing.T) {
 		t.Errorf("%d of 300 calls were refused", refused)
 	}
 	other := w.call(w.credentials(w.tlsKey(w.cities[3]), w.tlsKey(w.cities[0])))
-	if _, err := other.GetHead(t.Context(), &gossipv1.GetHeadRequest{Origin: "x"}); status.Code(err) != codes.NotFound {
+	if _, err := other.GetHead(t.Context(), &gossipv1.GetHeadRequest{Origin: "x"}); err != nil {
 		t.Errorf("another member: %v", err)
 	}
 }
@@ -286,7 +286,10 @@ func TestLastSignedIsAskedForByRoot(t *testing.T) {
 		"it does not know the version":            {other.Origin, "version 3", "", "that is no version"},
 		"without a version the newest head known": {other.Origin, "", string(alliancetest.WithoutPQ(t, newest, other)), ""},
 	} {
-		got, err := w.engines[1].Head(t.Context(), asked.ID, c.origin, []byte(c.root))
+		if got, err := w.engines[1].Head(t.Context(), asked.ID, c.origin, []byte(c.root), w.r.Root().Witness(other.ID).Key.Key().Key); err == nil {
+			t.Errorf("%s: Head = %q under another witness's key", name, got)
+		}
+		got, err := w.engines[1].Head(t.Context(), asked.ID, c.origin, []byte(c.root), w.r.Root().Witness(asked.ID).Key.Key().Key)
 		if refused := c.refused != ""; string(got) != c.want || refused != (err != nil) || refused && !strings.Contains(err.Error(), c.refused) {
 			t.Errorf("%s: Head = %q, %v, want %q, %q", name, got, err, c.want, c.refused)
 		}
@@ -325,7 +328,7 @@ func TestPublicCertificateStandsBesideGossip(t *testing.T) {
 		t.Errorf("the public: %v, shown %x", err, saw)
 	}
 	member := w.call(w.credentials(w.tlsKey(w.cities[1]), w.tlsKey(w.cities[0])))
-	if _, err := member.GetHead(t.Context(), &gossipv1.GetHeadRequest{Origin: "x"}); status.Code(err) != codes.NotFound {
+	if _, err := member.GetHead(t.Context(), &gossipv1.GetHeadRequest{Origin: "x"}); err != nil {
 		t.Errorf("a member: %v", err)
 	}
 }

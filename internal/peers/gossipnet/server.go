@@ -99,13 +99,10 @@ func (s *Server) GetHead(ctx context.Context, r *gossipv1.GetHeadRequest) (*goss
 		head.Origin = r.GetOrigin()
 		err = s.engine.opts.Vouch(ctx, head)
 	}
-	switch {
-	case err != nil:
+	if err != nil {
 		return nil, notNamed(err)
-	case note == nil:
-		return nil, errNoHead
 	}
-	return &gossipv1.GetHeadResponse{Note: note}, nil
+	return Answer(r, note, s.engine.opts.Witnesses...)
 }
 
 // newest returns the newest head of a log that this node has signed. What it has only heard could be a thief's, so that

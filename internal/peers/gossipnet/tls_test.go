@@ -37,7 +37,7 @@ func TestAMembersCertificateAloneOpensNothing(t *testing.T) {
 		shown tls.Certificate
 		want  codes.Code
 	}{
-		"the member itself is answered":       {victim, codes.NotFound},
+		"the member itself is answered":       {victim, codes.OK},
 		"its certificate needs its key":       {chain(victim), codes.Unavailable},
 		"it counts not behind one's own":      {chain(own, victim), codes.Unavailable},
 		"it counts not with one's own behind": {chain(victim, own), codes.Unavailable},

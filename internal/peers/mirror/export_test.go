@@ -19,6 +19,6 @@ func Throttled(src Source, bytesPerSecond int64) Source {
 }
 
 // Allowance is by how much a copy may grow in a day, where many logs are mirrored.
-func Allowance(disk, own, all int64, registry bool, logs []string) int64 {
-	return allowance(disk, own, all, registry, func() []string { return logs })
+func Allowance(disk, own, all int64, count, rank int) int64 {
+	return allowance(disk, own, all, rank == 0, func() (int, int) { return count, rank })
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log/slog"
 	"math"
+	"slices"
 	"sync"
 	"time"
 
@@ -52,22 +53,40 @@ func newBounds(l Limits, logs func() []string, now func() time.Time, logger *slo
 // day is the number of the day since 1970.
 func (b *bounds) day() uint64 { return uint64(max(b.now().Unix(), 0)) / (24 * 60 * 60) }
 
-// allowance returns how many bytes a copy may grow today. own is its size and all is the size of all copies. It is
-// unlimited while it leaves more of the first three quarters of the disk free than it uses. After that the registry
-// gets an eighth of the free space each day, and the logs below their equal share of half the disk split half of it. So
+// allowance returns how many bytes a copy may grow today. own is its size and all is the size of all copies. logs returns
+// how many logs are mirrored, and how many of them were admitted before this one.
+//
+// An eighth of the disk is reserved, and a log's part of that depends only on its rank. So the secretariat can't take it away by
+// admitting more members. The parts shrink so that any number of them add up to less than the reserve.
+//
+// In the rest a copy is unlimited while it leaves more of the first three quarters free than it uses. After that the registry
+// gets an eighth of the free space each day, and the logs below their equal share of one half split half of it. So
 // the disk never fills, and a large log stops no other.
-func allowance(disk, own, all int64, registry bool, logs func() []string) int64 {
-	switch {
-	case own < disk-disk/4-all:
+func allowance(disk, own, all int64, registry bool, logs func() (count, rank int)) int64 {
+	const halfOfReserve = 50 // so many logs get half of it
+	reserve := disk / 8
+	if disk -= reserve; own < disk-disk/4-all {
 		return math.MaxInt64
+	}
+	count, rank := logs()
+	place, n := int64(rank)+halfOfReserve, int64(2*max(count, 1))
+	reserved := reserve/place*halfOfReserve/(place+1) - own
+	switch {
 	case registry:
-		return (disk - all) / 8
+		return max((disk-all)/8, reserved, 0)
+	case own >= disk/n:
+		return max(reserved, 0)
 	}
-	n := int64(2 * max(len(logs()), 1))
-	if own >= disk/n {
-		return 0
+	return max((disk-all)/n, reserved, 0)
+}
+
+// rank returns how many logs are mirrored, and how many of them come before one.
+func (b *bounds) rank(origin string) (count, rank int) {
+	logs := b.logs()
+	if rank = slices.Index(logs, origin); rank < 0 {
+		rank = len(logs)
 	}
-	return (disk - all) / n
+	return len(logs), rank
 }
 
 // left returns how many bytes a copy may still grow today, and whether one larger entry is allowed. It returns a
@@ -86,7 +105,8 @@ func (b *bounds) left(log *mirrorstore.Log, origin string, registry bool) (bytes
 	what := fmt.Sprintf("the %d bytes by which its copy here may grow in a day (mirror.daily_bytes_per_log)", bytes)
 	if disk := b.limits.DiskBytes; disk > 0 {
 		own, all := log.DiskUsed()
-		if part := allowance(disk, int64(own), int64(all), registry, b.logs); part < bytes { //nolint:gosec // bytes on a disk
+		rank := func() (int, int) { return b.rank(origin) }
+		if part := allowance(disk, int64(own), int64(all), registry, rank); part < bytes { //nolint:gosec // bytes on a disk
 			bytes, fresh = part, false
 			what = fmt.Sprintf("today's share of the free part of the %d bytes that all copies may take on this node's disk (mirror.max_disk_bytes; raise it)", disk)
 		}

@@ -168,7 +168,6 @@ func TestT45NoLogFillsTheDiskForOthers(t *testing.T) {
 func TestT45NoLogsTogetherStopTheOthers(t *testing.T) {
 	const disk, step, days = 1 << 40, 4 << 20, 180
 	for _, logs := range []int64{4, 12, 100, 1000} {
-		origins := make([]string, logs)
 		for _, greedy := range []int64{(logs + 11) / 12, logs} {
 			held, all := make([]int64, logs), int64(0) // the first is the registry, the greedy ones come last
 			for i := range logs - greedy {
@@ -178,7 +177,7 @@ func TestT45NoLogsTogetherStopTheOthers(t *testing.T) {
 			// grow lets a copy grow in a day by what it wants, and returns by how much it did.
 			grow := func(i, want int64) (grown int64) {
 				for grown < want {
-					more := min(step, want-grown, mirror.Allowance(disk, held[i], all, i == 0, origins)-grown)
+					more := min(step, want-grown, mirror.Allowance(disk, held[i], all, int(logs), int(i))-grown)
 					if more <= 0 {
 						break
 					}
@@ -198,6 +197,30 @@ func TestT45NoLogsTogetherStopTheOthers(t *testing.T) {
 			}
 			if all >= disk {
 				t.Errorf("%d logs, %d of them greedy, fill the disk", logs, greedy)
+			}
+		}
+	}
+}
+
+// The secretariat admits invented members in waves, and each takes all that it gets.
+func TestT45NewcomersStopNoEarlierLog(t *testing.T) {
+	const disk, step, daily = 100 << 30, 32 << 20, 100 << 10
+	held, all := []int64{13 << 20, 13 << 20, 60 << 20, 60 << 20}, int64(146<<20)
+	honest := len(held)
+	for day := range 365 {
+		held = append(held, make([]int64, map[int]int{0: 25, 2: 1000, 100: 5000}[day])...)
+		for i := range held {
+			want := int64(4 << 30)
+			if i < honest {
+				want = daily
+			}
+			var grown int64
+			for more := int64(1); more > 0 && grown < want; {
+				more = max(0, min(step, want-grown, mirror.Allowance(disk, held[i], all, len(held), i)-grown))
+				held[i], all, grown = held[i]+more, all+more, grown+more
+			}
+			if i < honest && grown < want || all > disk {
+				t.Fatalf("on day %d log %d grows by %d bytes; all take %d of %d", day, i, grown, all, int64(disk))
 			}
 		}
 	}

@@ -53,7 +53,7 @@ type Log struct {
 // Logs finds the logs that are mirrored; it is asked anew each time.
 type Logs interface {
 	Mirrored(origin string) (Log, bool)
-	// Origins names them all.
+	// Origins names them all, in the order in which they were admitted.
 	Origins() []string
 }
 

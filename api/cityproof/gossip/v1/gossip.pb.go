@@ -426,7 +426,9 @@ type GetHeadRequest struct {
 	// The version of root.json that brought new witnesses, asked by one of them: the node
 	// that is asked signs nothing more by an earlier version, and names the head that its
 	// witness signed last. Empty: the newest head that it knows.
-	Root          []byte `protobuf:"bytes,2,opt,name=root,proto3" json:"root,omitempty"`
+	Root []byte `protobuf:"bytes,2,opt,name=root,proto3" json:"root,omitempty"`
+	// 32 random bytes, which the answer's signatures cover.
+	Nonce         []byte `protobuf:"bytes,3,opt,name=nonce,proto3" json:"nonce,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -475,10 +477,20 @@ func (x *GetHeadRequest) GetRoot() []byte {
 	return nil
 }
 
+func (x *GetHeadRequest) GetNonce() []byte {
+	if x != nil {
+		return x.Nonce
+	}
+	return nil
+}
+
 type GetHeadResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Signed note.
-	Note          []byte `protobuf:"bytes,1,opt,name=note,proto3" json:"note,omitempty"`
+	// Signed note. Empty: the node knows no head of the log.
+	Note []byte `protobuf:"bytes,1,opt,name=note,proto3" json:"note,omitempty"`
+	// A signature by each witness on the node, over the request and the note
+	// (internal/peers/gossip/PROTOCOL.md).
+	Signatures    [][]byte `protobuf:"bytes,2,rep,name=signatures,proto3" json:"signatures,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -520,6 +532,13 @@ func (x *GetHeadResponse) GetNote() []byte {
 	return nil
 }
 
+func (x *GetHeadResponse) GetSignatures() [][]byte {
+	if x != nil {
+		return x.Signatures
+	}
+	return nil
+}
+
 var File_cityproof_gossip_v1_gossip_proto protoreflect.FileDescriptor
 
 const file_cityproof_gossip_v1_gossip_proto_rawDesc = "" +
@@ -551,12 +570,16 @@ const file_cityproof_gossip_v1_gossip_proto_rawDesc = "" +
 	"\x05heads\x18\x01 \x03(\fR\x05heads\x12\x12\n" +
 	"\x04want\x18\x02 \x03(\x06R\x04want\"'\n" +
 	"\x0fDeliverResponse\x12\x14\n" +
-	"\x05heads\x18\x01 \x03(\fR\x05heads\"<\n" +
+	"\x05heads\x18\x01 \x03(\fR\x05heads\"R\n" +
 	"\x0eGetHeadRequest\x12\x16\n" +
 	"\x06origin\x18\x01 \x01(\tR\x06origin\x12\x12\n" +
-	"\x04root\x18\x02 \x01(\fR\x04root\"%\n" +
+	"\x04root\x18\x02 \x01(\fR\x04root\x12\x14\n" +
+	"\x05nonce\x18\x03 \x01(\fR\x05nonce\"E\n" +
 	"\x0fGetHeadResponse\x12\x12\n" +
-	"\x04note\x18\x01 \x01(\fR\x04note2\x94\x02\n" +
+	"\x04note\x18\x01 \x01(\fR\x04note\x12\x1e\n" +
+	"\n" +
+	"signatures\x18\x02 \x03(\fR\n" +
+	"signatures2\x94\x02\n" +
 	"\rGossipService\x12W\n" +
 	"\bExchange\x12$.cityproof.gossip.v1.ExchangeRequest\x1a%.cityproof.gossip.v1.ExchangeResponse\x12T\n" +
 	"\aDeliver\x12#.cityproof.gossip.v1.DeliverRequest\x1a$.cityproof.gossip.v1.DeliverResponse\x12T\n" +

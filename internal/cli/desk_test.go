@@ -3,6 +3,7 @@ package cli_test
 import (
 	"bufio"
 	"context"
+	"crypto/ed25519"
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/base64"
@@ -335,7 +336,7 @@ func TestDeskCompletes300Rows(t *testing.T) {
 		}
 		b.press("Save")
 	}
-	b.shows(fmt.Sprintf("%d of %[1]d drafts are complete", rows)).press("Check and sign").press("Sign and publish").shows("It is public")
+	b.shows(fmt.Sprintf("%d of %[1]d drafts are complete", rows)).press("Check and sign").shows(fmt.Sprint("From your answers. Rows: ", rows)).press("Sign and publish").shows("It is public")
 	t.Logf("%d rows: %d answers on %d pages, and the desk took %v", rows, answers, pages, time.Since(began).Round(time.Second))
 	o.ask("show", fmt.Sprint("dep/", rows)).exit(t, 0, fmt.Sprint("Model ", rows-1))
 	if strings.Contains(string(read(t, filepath.Join(o.dir, "ours.yaml"))), "secret") {
@@ -371,4 +372,14 @@ func TestDeskImportsWhatTheFileSays(t *testing.T) {
 	if !regexp.MustCompile(`latitude: "?53.45`).MatchString(saved) || strings.Contains(saved, "Municipalities Act") || strings.Contains(saved, "Public space office") {
 		t.Errorf("the draft is\n%s", saved)
 	}
+}
+
+func TestDeskNamesAKeyThatIsNotTheCitys(t *testing.T) {
+	o := startDesk(t, false)
+	if text := o.tab().visit("").text(); strings.Contains(text, "can't be used") {
+		t.Fatalf("with the right key the desk says:\n%s", text)
+	}
+	other := make([]byte, ed25519.SeedSize)
+	write(t, filepath.Dir(o.key), filepath.Base(o.key), fmt.Appendf(nil, "cityproof-key 1\nrole publisher\nlabel other\nalgorithm ed25519\nseed %s\n", base64.StdEncoding.EncodeToString(other)))
+	o.tab().visit("").shows("is not among the keys that your city's node takes")
 }

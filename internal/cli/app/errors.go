@@ -108,7 +108,7 @@ func explainNode(e *client.NodeError) (int, string) {
 	case client.Malformed:
 		return ExitFalse, "the node cannot read the request; check that this program is as new as the node"
 	case client.Forbidden:
-		return ExitFalse, "check city, node and key: in an alliance cityproof key doctor says what is wrong; otherwise the operator adds your key with cityproof-node publisher add"
+		return ExitFalse, "check that you gave the right --key and node. In an alliance cityproof key doctor says what is wrong; otherwise the operator adds a new key with cityproof-node publisher add"
 	case client.Missing:
 		return ExitUnknown, "check the name: it is a number such as dep/1 or a nickname, not the title; the node's page /records lists them"
 	case client.Busy:

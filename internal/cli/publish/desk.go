@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"crypto/ed25519"
 	"errors"
 	"fmt"
 	"html"
@@ -72,9 +73,10 @@ It runs until you press Ctrl-C. Keep its address to yourself.`,
 
 // office implements desk.Office with the code of the commands. The desk calls one method at a time.
 type office struct {
-	a       *app.App
-	p       publisher
-	printed bytes.Buffer // what that code prints
+	a        *app.App
+	p        publisher
+	officers []ed25519.PublicKey // as the node last named them
+	printed  bytes.Buffer        // what that code prints
 }
 
 // open reads the workspace, and checks that there is a key.
@@ -166,7 +168,11 @@ func (o *office) Locked() (bool, error) {
 	if o.p.passphraseFile == "" && signingkey.IsEncrypted(cmp.Or(o.p.file, o.a.ConfigFile("publisher.key"))) {
 		return true, nil
 	}
-	_, err := openKey(o.a, o.with("").keyFlags)
+	key, err := openKey(o.a, o.with("").keyFlags)
+	if err == nil && o.officers != nil && !slices.ContainsFunc(o.officers, func(k ed25519.PublicKey) bool { return k.Equal(key.Signer().Public()) }) {
+		err = fmt.Errorf("%s is not among the keys that your city's node takes.\nIf you have another key file, start the desk with --key FILE. If this one is new, it must be approved first",
+			cmp.Or(o.p.file, o.a.ConfigFile("publisher.key")))
+	}
 	return false, err
 }
 
@@ -177,6 +183,7 @@ func (o *office) Records(ctx context.Context) (city string, records []interview.
 		return "", nil, o.explain(err)
 	}
 	defer c.Close()
+	o.officers = c.Known().Publishers
 	var all []*client.Record
 	err = c.List(ctx, "", true, func(r *client.Record) error {
 		all = append(all, r)

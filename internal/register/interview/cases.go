@@ -154,5 +154,5 @@ func (b *Batch) whyPage() *Page {
 			d.EffectiveOn, _ = declaration.ParseDate(firstOf(values))
 		}
 	}
-	return b.page(Why, reason, from)
+	return b.page(Why, reason, when(!b.Withdraws(), from)) // The pages show a record as withdrawn at once.
 }

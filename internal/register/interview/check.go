@@ -3,6 +3,7 @@ package interview
 import (
 	"errors"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -13,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -62,8 +64,56 @@ func (b *Batch) Check() (out []Problem) {
 	results, _ := publication.CheckLive(records, make([]proof.Hash, len(records)), live) // Memory returns no errors.
 	for i, d := range b.Signed() {
 		for _, r := range slices.Concat(publication.CheckRecord(records[i], b.city.Now), results[i]) {
-			out = append(out, Problem{slices.Index(b.Drafts, d), r.Field, words.Own(r.Message, "en"), r.Level == publication.Reject, r.Incomplete})
+			out = append(out, Problem{slices.Index(b.Drafts, d), r.Field, words.Own(b.withNames(r.Message), "en"), r.Level == publication.Reject, r.Incomplete})
 		}
+	}
+	return append(out, b.twoSpellings()...)
+}
+
+var subjectInText = regexp.MustCompile(`\b[a-z]{3}/[0-9]+\b`)
+
+// withNames adds their names to the published records that a rule calls by their numbers.
+func (b *Batch) withNames(text string) string {
+	return subjectInText.ReplaceAllStringFunc(text, func(subject string) string {
+		if r := b.city.Find(subject); r != nil {
+			return "“" + Name(r.Body, b.l).String() + "” (" + subject + ")"
+		}
+		return subject
+	})
+}
+
+// twoSpellings finds the organisations whose names differ from another's by a letter or two. The public pages would list
+// them apart.
+func (b *Batch) twoSpellings() (out []Problem) {
+	const shortest, most = 8, 2 // letters of a name, and of a difference
+	known := map[string]bool{}
+	for _, r := range b.city.Records {
+		for _, name := range partyNames(r.Body) {
+			known[name] = true
+		}
+	}
+	for i, d := range b.Drafts {
+		for _, name := range partyNames(d.Body) {
+			if known[name] {
+				continue
+			}
+			for _, other := range slices.Sorted(maps.Keys(known)) {
+				if len(name) >= shortest && vocabulary.Distance(strings.ToLower(name), strings.ToLower(other), most) <= most {
+					out = append(out, Problem{Record: i, Text: b.l.Say("desk.wrong.spelling", "name", words.Own(name, ""), "other", words.Own(other, ""))})
+				}
+			}
+			known[name] = true
+		}
+	}
+	return out
+}
+
+func partyNames(body *declarationv1.Body) (out []string) {
+	for _, p := range body.GetDeployment().GetParties() {
+		out = append(out, p.GetName())
+	}
+	for _, r := range body.GetDataUse().GetRecipients() {
+		out = append(out, r.GetParty().GetName())
 	}
 	return out
 }

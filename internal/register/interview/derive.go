@@ -70,7 +70,9 @@ func (b *Batch) settle(before derivations) {
 }
 
 // Source says where a question's answer comes from. It returns nil if the officer gave it.
-func (b *Batch) Source(q *Question) words.Phrase {
+func (b *Batch) Source(q *Question) words.Phrase { return b.sourceIn(b.derive(), q) }
+
+func (b *Batch) sourceIn(all derivations, q *Question) words.Phrase {
 	if q.Widget == Group {
 		q = q.Beside[0]
 	}
@@ -78,7 +80,7 @@ func (b *Batch) Source(q *Question) words.Phrase {
 	if q.id == "rights" {
 		path += "[0].term"
 	}
-	if d := b.derive().at(path); d.values != nil && slices.Equal(b.get(path), d.values) {
+	if d := all.at(path); d.values != nil && slices.Equal(b.get(path), d.values) {
 		return d.from
 	}
 	return nil
@@ -239,7 +241,9 @@ func (b *Batch) deriveData(all *derivations) {
 		all.add(nil, "data_use.source", "sensor")
 	}
 	special := biometric || b.anyTerm("data_use.categories", vocabulary.SpecialCategoryData)
-	all.add(answers, "data_use.special_category", map[bool]string{true: yes, false: "no"}[special])
+	if special || !b.imported() { // A table offers only the usual kinds of data, so it must ask.
+		all.add(answers, "data_use.special_category", map[bool]string{true: yes, false: "no"}[special])
+	}
 }
 
 // deriveDataFacts fills in what is usually the same for all data of a city.
@@ -304,16 +308,16 @@ func (b *Batch) deriveAssessment(all *derivations) {
 		}
 	}
 	all.add(b.l.Say("desk.from.usual"), "assessment.kind", "pia")
-	if done := b.first("assessment.completed_on"); done != "" {
+	if b.has("assessment.completed_on") {
 		all.add(nil, "assessment.state", "completed")
-		all.add(b.l.Say("desk.from.three_years"), "assessment.valid_until", later(done, threeYears))
 	}
 	if b.has("assessment.assessor.party.name") {
 		all.add(nil, "assessment.assessor.party.role", "auditor")
 	}
-	if b.holds([]string{writtenBefore}) { // Only the report knows the outcome.
+	if b.holds([]string{writtenBefore}) { // Only the report knows its outcome, and how long it holds.
 		return
 	}
+	all.add(b.l.Say("desk.from.three_years"), "assessment.valid_until", later(b.first("assessment.completed_on"), threeYears))
 	outcome := "risks_acceptable"
 	for _, r := range b.Drafts[0].Body.GetAssessment().GetRisks() {
 		if outcome = "risks_mitigated"; r.GetResidual() >= 4 {

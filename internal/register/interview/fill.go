@@ -152,6 +152,9 @@ func (b *Batch) isMissing(q *Question) bool {
 	return (len(answer) == 0 || answer[0] == none && q.seen != "") && (q.path == "" || !b.has(q.path))
 }
 
+// farStart is how many months ahead a system's start is taken for a typing error.
+const farStart = 60
+
 // read returns the answer that the form holds, or the id of a message that says what is wrong with it.
 func (f *filling) read(q *Question) (values []string, problem string) {
 	sent := f.form[q.Name]
@@ -186,6 +189,9 @@ func (f *filling) read(q *Question) (values []string, problem string) {
 		}
 		if text, problem = understand(f.describe(q.path), text, f.l); problem != "" {
 			return nil, problem
+		}
+		if q.id == "start" && text > later(f.today(), farStart) && text != f.first(q.path) {
+			return nil, "desk.wrong.far"
 		}
 		values = append(values, text)
 	}

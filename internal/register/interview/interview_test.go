@@ -172,6 +172,9 @@ func TestATableIsCompletedColumnByColumn(t *testing.T) {
 			}
 		}
 	}
+	if !slices.ContainsFunc(table.Assumptions(), func(a Assumption) bool { return len(a.Values) == len(usualRights) && len(a.Rows) == 1 }) {
+		t.Errorf("the assumed rights are not among %v", table.Assumptions())
+	}
 	for _, row := range table {
 		if !row.IsAnswered() || len(row.Lacks()) > 0 {
 			t.Errorf("no column asks for %v in\n%s", row.Lacks(), row.Format())
@@ -195,7 +198,7 @@ func TestAWrittenAssessmentIsPublishedWithItsSystem(t *testing.T) {
 		t.Fatalf("an assessment that is owed left a record:\n%s", o.Format())
 	}
 	o.say("refuse", Form{"assessed": {"written"}})
-	if o.has("deployment.exemption") || o.has("assessment.outcome") {
+	if o.has("deployment.exemption") || o.has("assessment.outcome") || o.has("assessment.valid_until") {
 		t.Fatalf("the desk keeps an exemption, or invents an outcome:\n%s", o.Format())
 	}
 	o.publish()
@@ -218,4 +221,31 @@ func TestASystemThatStartsInYearsIsReviewedSooner(t *testing.T) {
 	o.finish()
 	o.say("what", Form{"deployment.starts_on": {"2031"}})
 	o.publish()
+}
+
+func TestTheDeskCatchesSlipsOfThePen(t *testing.T) {
+	o := begin(t, newCity(), "camera")
+	o.finish()
+	if o.say("what", Form{"deployment.starts_on": {"2052"}})["deployment.starts_on"] == nil {
+		t.Error("a start in 25 years passes")
+	}
+	o.say(Facts, Form{"deployment.parties[role=vendor].name": {"Verkehrstechnik Süd GmbH"}})
+	o.say("access", Form{"others": {"vendor"}, "others/vendor/data_use.recipients[party.role=vendor].party.name": {"Verkehrstechnik Sued GmbH"}})
+	if !slices.ContainsFunc(o.Check(), func(p Problem) bool { return strings.Contains(p.Text.String(), "Sued") && !p.Blocks }) {
+		t.Errorf("two spellings pass: %v", o.Check())
+	}
+	can := o.Page("sees").Questions[1]
+	o.Search(can, "lisence plate recognition")
+	if hint := can.Options[len(can.Options)-1].Hint.String(); !strings.Contains(hint, can.option(plates).Label.String()) {
+		t.Errorf("beside the misspelt words stands %q", hint)
+	}
+}
+
+func TestAPlatformWithoutPersonalDataSaysWhoGetsThem(t *testing.T) {
+	o := begin(t, newCity(), "platform")
+	o.say("uses", Form{"personal": {"other"}})
+	o.publish()
+	if use := o.city.Find("use/1").Body.GetDataUse(); len(use.GetRecipients()) == 0 || o.first("data_use.identifiability") != "none" || o.Page("refuse") != nil {
+		t.Errorf("it is published as\n%s", o.Format())
+	}
 }

@@ -281,13 +281,18 @@ func (b *Batch) Search(q *Question, text string) {
 		t, _ := lookup(value)
 		return !strings.Contains(strings.ToLower(t.Label(b.l.Tag())), strings.ToLower(text))
 	})
-	found = slices.DeleteFunc(append(found, terms(fd, text)...), func(value string) bool { return q.option(value) != nil })
+	found = append(found, terms(fd, text)...)
+	hint := b.l.Say("desk.search.own")
+	if o := q.option(firstOf(found)); o != nil {
+		hint = b.l.Say("desk.search.listed", "term", o.Label)
+	}
+	found = slices.DeleteFunc(found, func(value string) bool { return q.option(value) != nil })
 	listed := len(q.Options)
 	b.offer(q, found)
 	q.Options = q.Options[:min(len(q.Options), listed+most)]
 	own := strings.TrimPrefix(declaration.RulesOf(fd).GetSchemes()[0].String(), "SCHEME_") + ":" + vocabulary.Other + " " + text
 	b.offer(q, []string{own})
-	q.option(own).Hint = b.l.Say("desk.search.own")
+	q.option(own).Hint = hint
 }
 
 // choose returns a question whose options each stand for a few fields. about is a path that has a value once it is answered.

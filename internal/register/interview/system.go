@@ -71,7 +71,9 @@ func (b *Batch) systemPages() []*Page {
 		if !b.isCamera() {
 			pages = append(pages, b.dataPage())
 		}
-		pages = append(pages, b.accessPage(), b.page("refuse", b.refusal(), b.assessed()))
+		if pages = append(pages, b.accessPage()); b.isPersonal() || !b.isPlatform() || b.first("deployment.impact_class") == "high" {
+			pages = append(pages, b.page("refuse", b.refusal(), b.assessed()))
+		}
 	}
 	if b.holds([]string{writtenBefore}) {
 		pages = append(pages, b.reportPage())
@@ -82,6 +84,7 @@ func (b *Batch) systemPages() []*Page {
 		when(!b.senses(), b.ask("senses", "deployment.senses_people")), when(!b.senses() && b.isWatching(), b.ask("tech", "deployment.tech", watching...)),
 		b.ask("impact", "deployment.impact_class"), b.ask("space", "deployment.space"), b.ask("status", "deployment.status"),
 		b.ask("sector", "deployment.sectors"), b.ask("review", "deployment.review_on").optional(),
+		when(b.Changes(), b.ask("end", "deployment.ends_on").optional()),
 	})...))
 }
 
@@ -129,9 +132,12 @@ func (b *Batch) softwarePage() *Page {
 		option("named", "data_use data_use.identifiability=identifiable"),
 		option("coded", "data_use data_use.identifiability=pseudonymous"),
 		option("nobody", "deployment.exemption.ground=no_personal_data", b.ask("nobody", "deployment.exemption.text")))
+	if b.isPlatform() && !b.imported() && b.first("deployment.exemption.ground") != "no_personal_data" { // People still ask who gets its data.
+		personal.Options[2] = option("other", "data_use data_use.identifiability=none")
+	}
 	personal.set = func(values []string) { // The exemption belongs to a later question while there are data.
 		if firstOf(values) != "nobody" && b.first("deployment.exemption.ground") != "no_personal_data" {
-			personal.Options = personal.Options[:2]
+			personal.Options = slices.DeleteFunc(slices.Clone(personal.Options), func(o *Option) bool { return o.Value == "nobody" })
 		}
 		b.applyOptions(personal, values)
 	}
@@ -148,6 +154,8 @@ func (b *Batch) dataPage() *Page {
 	offer := in("DPV_PD", "Name PhysicalAddress EmailAddress Income Health Location")
 	if b.senses() {
 		offer = in("DPV_PD", "NonPersonalData MACAddress Location VoiceCommunicationRecording")
+	} else if b.first("data_use.identifiability") == "none" {
+		offer = in("DPV_PD", "NonPersonalData")
 	}
 	return b.page("data", slices.Concat([]*Question{
 		b.ask("categories", "data_use.categories", offer...), when(!b.senses(), b.ask("source", "data_use.source")),

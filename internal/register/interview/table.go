@@ -57,6 +57,10 @@ type Column struct {
 	Rows map[int]*Question
 }
 
+// IsList reports whether a cell must take several answers. For the other questions with many, one is usual, and a row's own page
+// takes more.
+func (q *Question) IsList() bool { return q.id == "categories" }
+
 // Columns returns the questions that are open in any row, in the order of the interview.
 func (t Table) Columns() (out []Column) {
 	for i, row := range t {
@@ -65,12 +69,46 @@ func (t Table) Columns() (out []Column) {
 			for _, q := range row.Open(p) {
 				// That option needs a second answer at once, for which a cell has no room.
 				q.Options = slices.DeleteFunc(q.Options, func(o *Option) bool { return q.id == "assessed" && o.Value == "done" })
+				if q.id == "purpose" { // A cell has no search.
+					row.offer(q, terms(row.describe(q.path), ""))
+				}
 				at := slices.IndexFunc(out, func(c Column) bool { return c.Name == q.Name })
 				if at < 0 {
 					at, out = len(out), append(out, Column{q, map[int]*Question{}})
 				}
 				out[at].Rows[i] = q
 			}
+		}
+	}
+	return out
+}
+
+// Assumption is an answer that the desk has filled in for some rows.
+type Assumption struct {
+	Question, From words.Phrase
+	Values         []words.Phrase
+	Rows           []int
+}
+
+// Assumptions returns what the desk has filled in, each different answer once.
+func (t Table) Assumptions() (out []Assumption) {
+	places := map[string]int{}
+	for i, row := range t {
+		facts, derived := row.Page(Facts), row.derive()
+		if facts == nil {
+			continue
+		}
+		for _, q := range facts.Questions {
+			from := row.sourceIn(derived, q)
+			if from == nil {
+				continue
+			}
+			values := row.Told(q)
+			key := q.Name + "\n" + row.l.List(values...).String()
+			if _, known := places[key]; !known {
+				places[key], out = len(out), append(out, Assumption{q.Label, from, values, nil})
+			}
+			out[places[key]].Rows = append(out[places[key]].Rows, i)
 		}
 	}
 	return out
@@ -108,7 +146,7 @@ func Fields() []Field {
 type Field struct{ Name, path string }
 
 // FromRows makes a table of systems of one case. fields has, for each column, the name of a Field or "". Several columns of
-// one field are joined. It also returns how many cells it could not understand; their fields stay empty.
+// one field are joined, and long texts are shortened. It also returns how many cells it could not understand; their fields stay empty.
 func FromRows(city *City, l *words.Language, name string, fields []string, rows [][]string) (t Table, skipped int, err error) {
 	nicknames := map[string]bool{}
 	for _, row := range rows {
@@ -137,7 +175,11 @@ func FromRows(city *City, l *words.Language, name string, fields []string, rows 
 				cells[f.Name] = time.Date(1899, 12, 30+days, 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
 			}
 			value, problem := understand(fd, cells[f.Name], l)
-			if most := int(declaration.RulesOf(fd).GetMaxChars()); problem != "" || most > 0 && len([]rune(value)) > most {
+			most := int(declaration.RulesOf(fd).GetMaxChars())
+			if isText(fd) && most > 0 {
+				value = clip(value, most)
+			}
+			if problem != "" || most > 0 && len([]rune(value)) > most {
 				skipped++
 				continue
 			}

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"time"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -25,6 +26,7 @@ type checkPage struct {
 	Name           words.Phrase
 	Problems       []link
 	Remarks        []link
+	Promises       []link // that a weakening may break
 	Effects        []effect
 	Previews       []*web.Preview
 	Count          int // of the records to sign
@@ -77,6 +79,30 @@ func (f *file) section(p *interview.Page) section {
 		s.Answers = append(s.Answers, answer{q.Label, f.Batch.Told(q), f.Batch.Source(q), f.Link("/ask/"+p.ID) + "#" + elementID(q.Name)})
 	}
 	return s
+}
+
+// assumptions lists what the desk has filled in for a table's rows. Each links to the first row that has it.
+func (f *file) assumptions() []section {
+	var s section
+	for _, a := range f.rows.Assumptions() {
+		s.Answers = append(s.Answers, answer{a.Question, a.Values, f.Say("desk.check.rows", "from", a.From, "count", strconv.Itoa(len(a.Rows))),
+			f.visit.Link("/drafts/"+f.name+"/ask/"+interview.Facts, "row", strconv.Itoa(a.Rows[0]))})
+	}
+	if s.Answers == nil {
+		return nil
+	}
+	return []section{s}
+}
+
+// promises lists the city's promises in its own words. No rule can tell whether a change breaks one of those.
+func (f *file) promises() (out []link) {
+	for _, r := range f.Batch.City().Records {
+		c, subject := r.Body.GetCommitment(), r.Statement.Subject.String()
+		if r.Stands() && c.GetText() != nil && c.GetState() != declarationv1.CommitmentState_COMMITMENT_STATE_ABANDONED && subject != f.Batch.Drafts[0].Target {
+			out = append(out, link{interview.Name(r.Body, f.Language), f.visit.Link("/change/" + subject)})
+		}
+	}
+	return out
 }
 
 func (f *file) newCheckPage() *checkPage {
@@ -154,6 +180,11 @@ func (v *visit) check() error {
 	}
 	if facts := f.Batch.Page(interview.Facts); facts != nil && !f.Batch.Changes() && !f.IsTable() {
 		p.Sections = []section{f.section(facts)}
+	} else if f.IsTable() {
+		p.Sections = f.assumptions()
+	}
+	if slices.ContainsFunc(p.Effects, func(e effect) bool { return e.Effect == changes.Weakens }) {
+		p.Promises = f.promises()
 	}
 	for _, page := range f.Batch.Pages() {
 		if page.ID == interview.Why {

@@ -34,7 +34,7 @@ type Office interface {
 	Waiting(ctx context.Context, passphrase string) ([]Batch, error)
 	// Approve signs and publishes one of them, or takes it out of the tray.
 	Approve(ctx context.Context, id string, reject bool, passphrase string) error
-	// Locked reports whether the key needs a passphrase. It returns an error if the key can't be read.
+	// Locked reports whether the key needs a passphrase. It returns an error if the key can't be read, or is not the city's.
 	Locked() (bool, error)
 }
 

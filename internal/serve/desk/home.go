@@ -71,6 +71,7 @@ func (v *visit) home() error {
 			p.Costly = append(p.Costly, t)
 		}
 	}
+	v.signing("") // It tells of a wrong key before the officer has done the work.
 	title := v.Say("desk.home.late", "n", len(p.Late))
 	if p.Unknown != nil {
 		title = v.Say("desk.home")

@@ -40,6 +40,7 @@ type cell struct {
 	Name           string
 	Label, Mistake words.Phrase
 	All            bool // it is the cell for all rows
+	Many           bool // several choices may be taken
 	Count          int  // of the rows that lack the answer
 	Value          string
 	Choices, Units []choice
@@ -105,9 +106,9 @@ func (f *file) takeCells(columns []interview.Column) map[string]words.Phrase {
 func (p *tablePage) fill(columns []interview.Column, mistakes map[string]words.Phrase) {
 	newCell := func(c interview.Column, q *interview.Question, row int) *cell {
 		name := cellName(c, row)
-		out := &cell{Name: name, Label: c.Label, Mistake: mistakes[name], All: row == allRows, Count: len(c.Rows), Value: p.r.PostForm.Get(name)}
+		out := &cell{Name: name, Label: c.Label, Mistake: mistakes[name], All: row == allRows, Many: q.IsList(), Count: len(c.Rows), Value: p.r.PostForm.Get(name)}
 		for _, o := range q.Options {
-			out.Choices = append(out.Choices, choice{Value: o.Value, Label: o.Label, Chosen: o.Value == out.Value})
+			out.Choices = append(out.Choices, choice{Value: o.Value, Label: o.Label, Chosen: slices.Contains(p.r.PostForm[name], o.Value)})
 		}
 		if q.Widget == interview.Duration {
 			_, out.Units = p.duration(p.r.PostForm[name])

@@ -170,6 +170,13 @@ test("a spreadsheet is completed in a table", async (t) => {
     await page.getByLabel(label).selectOption(value);
   }
   await o.press("Continue", /0 of 2 drafts are complete/);
+  const all = page.getByRole("row", { name: /All rows/ });
+  for (const menu of await all.getByRole("combobox").all()) await menu.selectOption({ index: 1 });
+  await o.press("Save these answers", /drafts are complete/);
+  await all.getByText("Tick all that apply").click();
+  for (const kind of ["Name", "Health"]) await all.getByLabel(kind).first().check();
+  await o.press("Save these answers", /drafts are complete/);
+  assert.equal(await all.getByText("Tick all that apply").count(), 0);
   await o.look();
 });
 

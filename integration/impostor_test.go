@@ -26,7 +26,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-func noError(t *testing.T, err error) {
+func noError(t testing.TB, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)

@@ -27,7 +27,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-func keyIn(t *testing.T, file string) crypto.Signer {
+func keyIn(t testing.TB, file string) crypto.Signer {
 	key, err := signingkey.ReadFile(file, nil)
 	noError(t, err)
 	return key.Signer()

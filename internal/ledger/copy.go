@@ -37,14 +37,29 @@ type Source interface {
 var ErrStale = errors.New("the copy on this disk has unsigned entries that another writer has replaced")
 
 // Copy follows a log that another machine may be writing. It has no keys. One goroutine follows while others read.
-type Copy struct{ l *Ledger }
+type Copy struct {
+	l      *Ledger
+	signed uint64 // no entry from here on was ever signed on this disk
+}
 
-// OpenCopy opens the log in db as a copy.
-func OpenCopy(ctx context.Context, origin string, db *pebbledb.DB, log *logstore.Log, logger *slog.Logger) (*Copy, error) {
+// OpenCopy opens the log in db as a copy. last is the state directory's last signed note, or nil. After a crash the data's own
+// note may be older, so only that one can say which entries were never signed.
+func OpenCopy(ctx context.Context, origin string, db *pebbledb.DB, log *logstore.Log, last []byte, logger *slog.Logger) (*Copy, error) {
 	l := &Ledger{origin: origin, db: db, log: log, bodies: bodystore.New(db), logger: logger}
 	l.readOnly.Store(new("this node is not its writer"))
 	size, _ := log.Head()
-	return &Copy{l}, l.publishStored(ctx, size)
+	if err := l.publishStored(ctx, size); err != nil || last == nil {
+		return &Copy{l, size}, err
+	}
+	head, err := parseStoredNote(last)
+	if err != nil {
+		return nil, err
+	}
+	stored, _ := l.Head()
+	if root, err := log.Root(ctx, head.Size); err == nil && root == head.Root && head.Size >= stored {
+		l.published.Store(&Published{head, last})
+	}
+	return &Copy{l, min(max(head.Size, stored), size)}, nil
 }
 
 // Ledger returns the copy for reading.
@@ -91,6 +106,7 @@ func (c *Copy) compare(ctx context.Context, head checkpoint.Checkpoint) error {
 		return err
 	}
 	signed, _ := c.l.Head()
+	signed = max(signed, c.signed)
 	if ok, err := c.agrees(ctx, signed, head); err != nil {
 		return err
 	} else if ok {

@@ -76,7 +76,7 @@ func (c *logCopy) open(ctx context.Context, logger *slog.Logger) (err error) {
 	if c.log, err = logstore.Open(c.db, logstore.Options{PureIdentity: true, Logger: logger}); err != nil {
 		return fmt.Errorf("%w: move %s away, and the node copies the log from the store", err, c.cfg.Data)
 	}
-	c.Copy, err = ledger.OpenCopy(ctx, c.origin, c.db, c.log, logger)
+	c.Copy, err = ledger.OpenCopy(ctx, c.origin, c.db, c.log, c.state.Last(), logger)
 	return err
 }
 

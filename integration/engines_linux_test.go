@@ -1,0 +1,117 @@
+package integration_test
+
+import (
+	"context"
+	"fmt"
+	"net"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/postgres"
+)
+
+// buildTrillian builds the programs of the module in engines/, once, beside ours. It returns Trillian's schema.
+var buildTrillian = sync.OnceValues(func() (string, error) {
+	build := exec.Command("go", "build", "-C", "engines", "-tags=postgresql,etcd", "-ldflags=-w", "-o", filepath.Dir(cityproof)+string(filepath.Separator), "tool")
+	if out, err := build.CombinedOutput(); err != nil {
+		return "", fmt.Errorf("building Trillian: %w\n%s", err, out)
+	}
+	dir, err := exec.Command("go", "list", "-C", "engines", "-m", "-f", "{{.Dir}}", "github.com/google/trillian").Output()
+	return filepath.Join(strings.TrimSpace(string(dir)), "storage/postgresql/schema/storage.sql"), err
+})
+
+// engines are a real PostgreSQL, perhaps with a standby, and a real Trillian on it.
+type engines struct {
+	primary, standby *postgres.Server
+	server, signer   *service
+	settings         string // for a node's configuration
+}
+
+// service is a process that a test kills and starts again.
+type service struct {
+	t       testing.TB
+	command []string
+	addr    string
+	run     *exec.Cmd
+}
+
+func (s *service) start() {
+	s.t.Helper()
+	s.run = exec.Command(s.command[0], s.command[1:]...)
+	if err := s.run.Start(); err != nil {
+		s.t.Fatal(err)
+	}
+	until(s.t, filepath.Base(s.command[0])+" listens", func() bool { return listens(s.t.Context(), s.addr) })
+}
+
+func listens(ctx context.Context, addr string) bool {
+	c, err := new(net.Dialer).DialContext(ctx, "tcp", addr)
+	return err == nil && c.Close() == nil
+}
+
+func (s *service) kill() {
+	if s.run != nil {
+		_ = s.run.Process.Kill()
+		_ = s.run.Wait()
+		s.run = nil
+	}
+}
+
+func startService(t testing.TB, addr string, command ...string) *service {
+	t.Helper()
+	s := &service{t: t, addr: addr, command: command}
+	t.Cleanup(s.kill)
+	s.start()
+	return s
+}
+
+// Kinds of a database's standby.
+const (
+	noStandby = iota
+	synchronous
+	asynchronous
+)
+
+func startEngines(t testing.TB, standby int) *engines {
+	t.Helper()
+	e := &engines{primary: postgres.Start(t)}
+	schema, err := buildTrillian()
+	if err != nil {
+		t.Fatal(err)
+	}
+	e.primary.Exec(string(read(t, schema)))
+	url := postgres.URL(e.primary)
+	if standby != noStandby {
+		e.standby = e.primary.Standby(standby == synchronous)
+		url = postgres.URL(e.primary, e.standby)
+	}
+	ports := freePorts(t, 2)
+	trillian := func(program, addr string, flags ...string) *service {
+		return startService(t, addr, append([]string{filepath.Join(filepath.Dir(cityproof), program),
+			"--storage_system=postgresql", "--postgresql_uri=" + url, "--quota_system=noop", "--http_endpoint=", "--rpc_endpoint=" + addr}, flags...)...)
+	}
+	e.server = trillian("trillian_log_server", ports[0])
+	e.signer = trillian("trillian_log_signer", ports[1], "--force_master", "--sequencer_interval=20ms")
+	e.settings = fmt.Sprintf("store:\n  database: %q\n  trillian: %s\n", url, ports[0])
+	return e
+}
+
+// failOver crashes the primary and promotes the standby.
+func (e *engines) failOver() {
+	e.primary.Crash()
+	e.standby.Promote()
+}
+
+// fallBehind stops the standby. The returned function loses the primary, and all that it has committed meanwhile.
+func (e *engines) fallBehind() (failOver func()) {
+	e.primary.Await("SELECT bool_and(flush_lsn >= pg_current_wal_flush_lsn()) IS TRUE FROM pg_stat_replication")
+	e.standby.Crash()
+	return func() {
+		e.primary.Crash()
+		e.standby.Restart()
+		e.standby.Promote()
+	}
+}

@@ -8,9 +8,11 @@ import (
 	"encoding/base64"
 	"fmt"
 	"net"
+	"net/http"
 	"os"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -30,7 +32,9 @@ import (
 // The secretariat drafts by hand a version that the registry refuses: its mirror gets a key that version 1 used. The
 // holders have only version 2, and sign.
 func TestVersionThatTheRegistryRefusesStopsNobody(t *testing.T) {
-	a := fourWithoutAnchors(t)
+	testenv.Long(t)
+	t.Parallel()
+	a, hooks := fronted(t)
 	secretariat, m := a.all[0], a.all[1]
 	public := func(holder string) []byte { return keyIn(t, a.holder(holder)).Public().(ed25519.PublicKey) }
 	a.must(0, "keygen", a.holder("secretariat-4"), "--role", "secretariat", "--plain")
@@ -40,30 +44,71 @@ func TestVersionThatTheRegistryRefusesStopsNobody(t *testing.T) {
 	}
 	a.nextRoot(flags...)
 	a.must(0, "alliance", "submit", a.root)
-	second, err := root.Parse(read(t, a.root))
+	third := read(t, a.redraft(func(own *root.Party) { own.Mirror = cosignerKey(t, secretariat.name+"/mirror", public("secretariat-3")) }))
+	var served atomic.Int64
+	hooks.Store(secretariat.id, hook(func(w http.ResponseWriter, r *http.Request) bool {
+		if r.URL.Path == "/roots/3.json" {
+			served.Add(1)
+			_, _ = w.Write(third)
+		}
+		return r.URL.Path == "/roots/3.json"
+	}))
+	for _, o := range a.all[1:3] { // They sign only after a quorum has said that there is no newer version.
+		o.stop()
+		o.start()
+	}
+	a.verify(0, m.declare(0, patience))
+	for _, o := range a.all[1:] {
+		if _, code, _ := o.get(o, "/roots/3.json"); code != http.StatusNotFound {
+			t.Errorf("%s answers %d for the version", o.id, code)
+		}
+		hooks.Store(o.id, hook(func(_ http.ResponseWriter, r *http.Request) bool { // The liar answers first.
+			if r.URL.Path == "/roots/3.json" {
+				time.Sleep(100 * time.Millisecond)
+			}
+			return false
+		}))
+	}
+	a.must(0, "alliance", "next-root", "--root", a.root, "--out", a.file("repair.json"))
+	if served.Load() == 0 {
+		t.Error("nobody asked for the version")
+	}
+}
+
+func cosignerKey(t *testing.T, name string, key ed25519.PublicKey) string {
+	k, err := checkpoint.NewVKey(name, checkpoint.TypeEd25519Cosignature, key)
 	noError(t, err)
-	d := root.Draft{Version: 3, Expires: second.Expires, Keys: second.Keys, Threshold: second.Threshold, Terms: second.Terms}
-	d.Terms.Previous, d.Terms.WitnessesSince, d.Terms.Witnesses = second.ID[:], 3, slices.Clone(second.Terms.Witnesses)
-	retired, err := checkpoint.NewVKey(secretariat.name+"/mirror", checkpoint.TypeEd25519Cosignature, public("secretariat-3"))
-	noError(t, err)
-	d.Terms.Witnesses[slices.IndexFunc(d.Terms.Witnesses, func(p root.Party) bool { return p.Member == secretariat.id })].Mirror = checkpoint.FormatVKey(retired)
-	third, err := root.New(d)
-	noError(t, err)
-	text, err := third.Format()
-	noError(t, err)
-	file := a.file("root.3.json")
-	noError(t, os.WriteFile(file, text, 0o600))
+	return checkpoint.FormatVKey(k)
+}
+
+// redraft writes by hand the next root.json, with a change to the secretariat's witness, and has the holders sign it.
+func (a *alliance) redraft(change func(own *root.Party)) (file string) {
+	prev, err := root.Parse(read(a.t, a.root))
+	noError(a.t, err)
+	d := root.Draft{Version: prev.Version + 1, Expires: prev.Expires, Keys: prev.Keys, Threshold: prev.Threshold, Terms: prev.Terms}
+	d.Terms.Previous, d.Terms.WitnessesSince, d.Terms.Witnesses = prev.ID[:], d.Version, slices.Clone(prev.Terms.Witnesses)
+	change(&d.Terms.Witnesses[slices.IndexFunc(d.Terms.Witnesses, func(p root.Party) bool { return p.Member == a.all[0].id })])
+	next, err := root.New(d)
+	noError(a.t, err)
+	text, err := next.Format()
+	noError(a.t, err)
+	file = a.file("redrafted.json")
+	noError(a.t, os.WriteFile(file, text, 0o600))
 	for _, key := range []string{"root-1", "root-2", "root-4"} {
 		a.must(0, "alliance", "sign", file, "--root", a.root, "--key", a.holder(key))
 	}
-	copyAll(t, file, secretariat.file("node/root.3.json"))
-	secretariat.logged("is a key of the secretariat, or was")
-	a.verify(0, m.declare(0, patience))
-	for _, o := range a.all {
-		if _, code, _ := o.get(o, "/roots/3.json"); code != 404 {
-			t.Errorf("%s answers %d for the version", o.id, code)
-		}
-	}
+	return file
+}
+
+func TestWitnessWithACitysLogKeyStopsNoCity(t *testing.T) {
+	a := fourWithoutAnchors(t)
+	victim := a.all[1]
+	old := victim.declare(0, patience)
+	stolen := keyIn(t, victim.file("node/keys/log-ed25519.key")).Public().(ed25519.PublicKey)
+	a.root = a.redraft(func(own *root.Party) { own.Witness = cosignerKey(t, a.all[0].name+"/witness", stolen) })
+	a.must(0, "alliance", "submit", a.root)
+	a.renew(old)
+	a.verify(0, victim.declare(0, patience))
 }
 
 // forgetful is an invented witness that knows no head of any log.
@@ -157,4 +202,13 @@ func TestI2SecretariatCannotAnswerForTheWitnesses(t *testing.T) {
 		}
 		return strings.Count(why, "not signed by the witness key") == 3
 	})
+}
+
+// A witness that has not read a log's admission can't know that the log has no head.
+func TestI2WitnessNamesNoHeadOfALogThatItDoesNotKnow(t *testing.T) {
+	a := fourWithoutAnchors(t)
+	got, err := a.all[1].callsOf(a.all[2]).GetHead(t.Context(), &gossipv1.GetHeadRequest{Origin: "admitted-later.example/log"})
+	if err == nil || !strings.Contains(err.Error(), "does not have that log") {
+		t.Errorf("GetHead = %v, %v", got, err)
+	}
 }

@@ -170,8 +170,8 @@ func (a *alliance) vouch(ctx context.Context, head checkpoint.Checkpoint) error 
 			return errors.New("this node has lost what its witness signed")
 		}
 	}
-	if _, known := a.known(head.Origin); !known { // A member must not make this node ask others about invented logs.
-		return nil
+	if _, known := a.known(head.Origin); !known { // "No head" would let a city that has lost its disk start again.
+		return errors.New("this node's registry does not have that log yet")
 	}
 	if h := a.pendingTakeover(head.Origin); h != nil {
 		return a.takeover(h).Accept(ctx, head, v, false)

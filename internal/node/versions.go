@@ -197,8 +197,9 @@ func (a *alliance) nextVersion(ctx context.Context, newest *root.Root) (*root.Ro
 func (a *alliance) askVersion(ctx context.Context, newest *root.Root, ask []root.Witness) *root.Root {
 	urls := a.remoteURLs(ask)
 	none := len(ask) - len(urls) // This node's own witnesses know no newer one.
+	known := a.follower.Versions()
 	for next, err := range a.askRoot(ctx, urls, newest.Version+1) {
-		if err == nil && newest.VerifyNext(next) == nil {
+		if err == nil && root.Accept(known, next) == nil { // One that is refused is that witness's fault, and the others still count.
 			return next
 		}
 		if client.IsNotFound(err) {

@@ -186,10 +186,7 @@ func (f *Follower) Adopt(next *root.Root) error {
 	if next.Version <= newest.Version {
 		return nil
 	}
-	if err := newest.VerifyNext(next); err != nil {
-		return err
-	}
-	if err := root.CheckHistory(f.versions, next); err != nil {
+	if err := root.Accept(f.versions, next); err != nil {
 		return err
 	}
 	f.versions = append(f.versions, next)

@@ -1,6 +1,7 @@
 package root
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"maps"
@@ -46,7 +47,7 @@ func (r *Root) Cosigned(note []byte, log []*checkpoint.Verifier) (*Final, error)
 	for i := range r.Witnesses {
 		keys[i] = r.Witnesses[i].Key
 	}
-	v, err := checkpoint.Verify(note, log, keys)
+	v, err := checkpoint.Verify(note, log, apartFrom(log, keys))
 	if err != nil {
 		return nil, err
 	}
@@ -56,6 +57,14 @@ func (r *Root) Cosigned(note []byte, log []*checkpoint.Verifier) (*Final, error)
 		f.Times[r.Witnesses[i].Member] = int64(s.Timestamp) //nolint:gosec // package checkpoint bounds it by 2^63-1
 	}
 	return f, nil
+}
+
+// apartFrom leaves out the cosigners whose key is one of a log's. Nobody proves that a key in root.json is theirs, so a
+// witness could name a city's log key as its own, and every note of that city would be refused.
+func apartFrom(log, cosigners []*checkpoint.Verifier) []*checkpoint.Verifier {
+	return slices.DeleteFunc(slices.Clone(cosigners), func(c *checkpoint.Verifier) bool {
+		return slices.ContainsFunc(log, func(l *checkpoint.Verifier) bool { return bytes.Equal(l.Key().Key, c.Key().Key) })
+	})
 }
 
 // CheckMirrored checks that enough witness mirrors hold a head, not counting those of the members in besides. A city's
@@ -77,7 +86,7 @@ func (r *Root) MirrorLines(note []byte, log []*checkpoint.Verifier, besides ...s
 			keys = append(keys, w.MirrorKey)
 		}
 	}
-	v, err := checkpoint.Verify(note, log, keys)
+	v, err := checkpoint.Verify(note, log, apartFrom(log, keys))
 	if err != nil {
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // moveRegistry names another registry, whose keys have this name.
@@ -125,6 +126,39 @@ func TestFewerWitnessesNeedNewKeys(t *testing.T) {
 		}
 		if (err == nil) != (c.refused == "") || err != nil && !strings.Contains(err.Error(), c.refused) {
 			t.Errorf("%v: CheckHistory = %v, want %q", c.steps, err, c.refused)
+		}
+	}
+}
+
+// withWitnessKey returns a draft of a version whose first witness has a key.
+func withWitnessKey(t *testing.T, version int64, name, key string) root.Draft {
+	t.Helper()
+	k, err := checkpoint.NewVKey(name, checkpoint.TypeEd25519Cosignature, ed25519.PublicKey(alliancetest.Public(key)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := alliancetest.Draft(t, cities(t)...)
+	d.Terms.Witnesses[0].Witness = checkpoint.FormatVKey(k)
+	if d.Version, d.Terms.WitnessesSince = version, version; version > 1 {
+		d.Terms.Previous = make([]byte, 32)
+	}
+	return d
+}
+
+func TestWitnessKeyHasNoTwinInAnEarlierVersion(t *testing.T) {
+	before := []*root.Root{alliancetest.SignRoot(t, nil, withWitnessKey(t, 1, "twin.example/witness", "twin 6197"))}
+	for key, isTwin := range map[string]bool{"twin 37862": true, "twin 37863": false} {
+		err := root.CheckHistory(before, alliancetest.SignRoot(t, nil, withWitnessKey(t, 2, "twin.example/witness", key)))
+		if (err != nil) != isTwin || isTwin && !strings.Contains(err.Error(), "same name and short id") {
+			t.Errorf("%s: CheckHistory = %v", key, err)
+		}
+	}
+}
+
+func TestWitnessKeyIsNamedAsOne(t *testing.T) {
+	for _, name := range []string{"minato.example/log", "\u009b3F\u009bJ.example/witness", "\u202e.example/witness"} {
+		if _, err := root.New(withWitnessKey(t, 1, name, "a key")); err == nil || !strings.Contains(err.Error(), "want a host in ASCII") {
+			t.Errorf("%+q: New = %v", name, err)
 		}
 	}
 }

@@ -283,6 +283,10 @@ func (p Party) read(used map[string]string) (Witness, error) {
 		if err := claim(used, v.Key().Key, fmt.Sprintf("the %s key of %s", k.field, p.Member)); err != nil {
 			return w, err
 		}
+		// A key must not be named like a log, and its name must hide nothing on a root holder's terminal.
+		if name := v.Key().Name; !strings.HasSuffix(name, "/"+k.field) || strings.ContainsFunc(name, func(r rune) bool { return r > '~' }) {
+			return w, fmt.Errorf("%s: its name is %+q, want a host in ASCII and /%[1]s", k.field, name)
+		}
 		// A signature line names its key by name and 32 bits, so twins would make every note unverifiable.
 		if err := claim(used, fmt.Appendf(nil, "%s+%08x", v.Key().Name, v.Key().ID()), fmt.Sprintf("the name and id of the %s key of %s", k.field, p.Member)); err != nil {
 			return w, err

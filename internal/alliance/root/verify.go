@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // Verify checks that a version is signed by a threshold of its own keys. That is all that can be said of a version without the
@@ -62,9 +64,16 @@ func (r *Root) CheckNext(next *Root) error {
 	return r.checkRegistryMove(next)
 }
 
-// CheckHistory checks a version against all earlier ones, given oldest first. With VerifyNext it is all that nodes and the
-// registry ask of a version. Witnesses stop signing once they have adopted one, so if the registry asked for more, a version
-// could halt the alliance.
+// Accept checks the version after some others, given oldest first. Nodes, commands and the registry all decide by it.
+// Witnesses stop signing once they have adopted a version, so one that others refuse would halt the alliance.
+func Accept(before []*Root, next *Root) error {
+	if err := before[len(before)-1].VerifyNext(next); err != nil {
+		return err
+	}
+	return CheckHistory(before, next)
+}
+
+// CheckHistory checks a version or a draft against all earlier ones, given oldest first.
 func CheckHistory(before []*Root, next *Root) error {
 	origin, uses := next.Terms.Registry.Origin, next.Uses()
 	for _, v := range before {
@@ -76,8 +85,23 @@ func CheckHistory(before []*Root, next *Root) error {
 				return fmt.Errorf("%s in it is %s, or was", what, was)
 			}
 		}
+		// A signature line names its key by name and 32 bits. With a twin, old receipts would seem forged.
+		for _, was := range v.signers() {
+			if slices.ContainsFunc(next.signers(), func(k checkpoint.VKey) bool { return k.Name == was.Name && k.ID() == was.ID() && !k.Equal(was) }) {
+				return fmt.Errorf("a new key has the same name and short id as %v of version %d: make another", was, v.Version)
+			}
+		}
 	}
 	return checkSuccession(before, next)
+}
+
+// signers returns the keys whose lines stand in notes.
+func (r *Root) signers() []checkpoint.VKey {
+	keys := slices.Clone(r.Log[:])
+	for _, w := range r.Witnesses {
+		keys = append(keys, w.Key.Key(), w.MirrorKey.Key())
+	}
+	return keys
 }
 
 // Uses says what each key of a version is for.

@@ -334,14 +334,11 @@ func (r *Roster) checkRoot(file []byte) (*change, error) {
 		}
 		return &change{what: "root", root: next}, next.Verify()
 	}
-	if err := r.Root().VerifyNext(next); err != nil {
+	if err := root.Accept(r.roots, next); err != nil {
 		return nil, err
 	}
 	if !next.Follows(r.Root()) {
 		return nil, fmt.Errorf("it follows another version %d than the registry has, whose fingerprint is %s", r.Root().Version, r.Root().ID)
-	}
-	if err := root.CheckHistory(r.roots, next); err != nil {
-		return nil, err
 	}
 	return &change{what: "root", root: next}, nil
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"slices"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -29,14 +28,7 @@ func versionBefore(a *app.App, file string, v *root.Root) (*root.Root, error) {
 	if !v.Follows(prev) {
 		return nil, fmt.Errorf("it does not follow version %d with the fingerprint %s", prev.Version, prev.ID)
 	}
-	before := []*root.Root{prev} // Nodes check all earlier versions. Here it is those that cityproof use has kept.
-	for {
-		older, err := app.ReadRoot(a.ConfigFile(fmt.Sprintf("root.%d.json", before[0].Version-1)))
-		if err != nil || !before[0].Follows(older) {
-			return prev, cmp.Or(prev.CheckNext(v), root.CheckHistory(before, v))
-		}
-		before = slices.Insert(before, 0, older)
-	}
+	return prev, cmp.Or(prev.CheckNext(v), root.CheckHistory(a.KeptRoots(prev), v)) // Nodes also know the versions that are not kept here.
 }
 
 // sayChanges shows a signer what a version of root.json changes. It lists each key, because a count would hide a

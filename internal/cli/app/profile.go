@@ -66,7 +66,7 @@ func (a *App) NewestRoot(ctx context.Context, file string) (*root.Root, error) {
 	return v, err
 }
 
-// NextRoot fetches the version after v from a node and verifies it against v.
+// NextRoot fetches the version after v from a node and verifies it against v and the versions before.
 func (a *App) NextRoot(ctx context.Context, address string, v *root.Root) (*root.Root, error) {
 	node, err := a.Nodes.Open(address)
 	if err != nil {
@@ -76,7 +76,27 @@ func (a *App) NextRoot(ctx context.Context, address string, v *root.Root) (*root
 	if err != nil {
 		return nil, err
 	}
-	return next, v.VerifyNext(next)
+	if err := v.VerifyNext(next); err != nil { // first, so that a stranger's file costs no more requests
+		return nil, err
+	}
+	before := a.KeptRoots(v)
+	for first := before[0]; first.Version > 1; first = before[0] {
+		older, err := client.GetRoot(ctx, node, first.Version-1)
+		if err != nil || !first.Follows(older) {
+			return nil, fmt.Errorf("%s has a version %d of root.json, but not the version %d that it rests on", address, next.Version, first.Version-1)
+		}
+		before = append(a.KeptRoots(older), before...)
+	}
+	return next, root.Accept(before, next)
+}
+
+// KeptRoots returns v and the versions before it that are in the user's settings, oldest first.
+func (a *App) KeptRoots(v *root.Root) []*root.Root {
+	older, err := ReadRoot(a.ConfigFile(fmt.Sprintf("root.%d.json", v.Version-1)))
+	if err != nil || !v.Follows(older) {
+		return []*root.Root{v}
+	}
+	return append(a.KeptRoots(older), v)
 }
 
 // KeepRoot saves v in the user's settings, as root.N.json and as root.json.

@@ -137,11 +137,13 @@ async function verifyIn(v: Verdict, r: Receipt, root: Root, once: Once): Promise
   const pending = await verifyWith(v, r, trust, once);
 
   v.step = "witnesses";
-  const head = await once(`witnesses\n${r.authorityText}\n${r.note}`, () => verifyNote(r.note, trust.log, root.witnesses));
+  // root.json may name this log's key as a witness's. That witness does not count here (root.apartFrom).
+  const witnesses = root.witnesses.filter((w) => !trust.log.some((k) => hex(k.key) === hex(w.key)));
+  const head = await once(`witnesses\n${r.authorityText}\n${r.note}`, () => verifyNote(r.note, trust.log, witnesses));
   v.head = head;
   if (cosigners(head) < root.quorum) throw new Untold("few");
   // The same witnesses must have signed the registry afterwards, or it may not list a key that was stopped.
-  if (head.witnessTimes.filter((t, i) => t && registry.witnessTimes[i] >= t).length < root.quorum) throw new Untold("renew");
+  if (head.witnessTimes.filter((t, i) => t && registry.witnessTimes[root.witnesses.indexOf(witnesses[i])] >= t).length < root.quorum) throw new Untold("renew");
   v.held.push(v.step);
 
   v.step = "signature";

@@ -100,7 +100,11 @@ async function readTerms(t: JSONValue, version: number, holders: Bytes[]) {
   }
   need(ascending(parties.map((w) => w.member)) && distinct(parties.map((w) => w.operator)));
   need(t.quorum === Math.floor((2 * parties.length) / 3) + 1 && between(1, t.witnesses_since, version));
-  const keysOf = (role: string) => Promise.all(parties.map((w) => parseVKey(w[role], KeyType.Cosignature)));
+  const keysOf = async (role: string) => {
+    const keys = await Promise.all(parties.map((w) => parseVKey(w[role], KeyType.Cosignature)));
+    need(keys.every((k) => k.name.endsWith("/" + role) && /^[!-~]+$/.test(k.name)));
+    return keys;
+  };
   const witnesses = await keysOf("witness");
   need(distinct([...holders, ...secretariat, ...[...registry, ...witnesses, ...(await keysOf("mirror"))].map((k) => k.key)].map(hex)));
 

@@ -1,4 +1,5 @@
 # Prometheus alerting rules for a node that is scraped as the job "cityproof".
+# RUNBOOK.md has a section for each.
 groups:
   - name: cityproof
     rules:
@@ -42,3 +43,13 @@ groups:
         for: 0m
         annotations:
           summary: There is a proof of misbehaviour. Run cityproof evidence list.
+      - alert: CityproofNoWriter
+        expr: count(cityproof_standby_stuck) > 0 unless count(cityproof_log_size)
+        for: 1m
+        annotations:
+          summary: Only standbys run. Their /readyz says why none takes over.
+      - alert: CityproofStandbyStuck
+        expr: cityproof_standby_stuck > 0
+        for: 5m
+        annotations:
+          summary: A standby can't follow the store, so it can't take over.

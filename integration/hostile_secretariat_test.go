@@ -44,7 +44,9 @@ func TestVersionThatTheRegistryRefusesStopsNobody(t *testing.T) {
 	}
 	a.nextRoot(flags...)
 	a.must(0, "alliance", "submit", a.root)
-	third := read(t, a.redraft(func(own *root.Party) { own.Mirror = cosignerKey(t, secretariat.name+"/mirror", public("secretariat-3")) }))
+	third := read(t, a.redraft(func(own *root.Party) {
+		own.Mirror = cosignerKey(t, secretariat.name+"/mirror", public("secretariat-3"))
+	}))
 	var served atomic.Int64
 	hooks.Store(secretariat.id, hook(func(w http.ResponseWriter, r *http.Request) bool {
 		if r.URL.Path == "/roots/3.json" {

@@ -501,3 +501,22 @@ func TestI2WitnessesCorrectAStandbyThatWasBehind(t *testing.T) {
 	writer.says("another machine is the writer")
 	e.standby.Await(fmt.Sprintf("SELECT size > %d FROM cityproof_log", before.Size))
 }
+
+func TestLastWriterOutlivesItsStore(t *testing.T) {
+	t.Parallel()
+	e, m := startEngines(t, noStandby), lone(t)
+	m.moveInto(e)
+	m.loneOfficer(1).declare(3)
+	before := m.served()
+	e.primary.Crash()
+	m.says("its database does not answer")
+	m.servesAs(before)
+	m.stop()
+	m.configure(func(text string) string { return strings.TrimSuffix(text, e.settings) })
+	m.must(0, cityproofNode, "adopt", "--config", m.config(), "--yes-the-other-copy-is-destroyed")
+	m.start()
+	m.servesAs(before)
+	m.moveInto(startEngines(t, noStandby))
+	m.loneOfficer(4).declare(1)
+	m.auditsClean()
+}

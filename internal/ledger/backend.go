@@ -155,7 +155,7 @@ func (l *Ledger) commitOf(ctx context.Context, first, end uint64) (c Commit, err
 	c.First = first
 	var files []File
 	for index := first; index < end; {
-		entries, err := l.log.Entries(index, int(min(maxChunk, end-index))) //nolint:gosec // at most maxChunk
+		entries, err := l.log.Entries(index, int(min(maxChunk, end-index)))
 		if err != nil {
 			return c, err
 		}

@@ -73,7 +73,7 @@ func (c *Copy) Follow(ctx context.Context, from Source, head checkpoint.Checkpoi
 		return err
 	}
 	for size, _ := l.log.Head(); size < head.Size; size, _ = l.log.Head() {
-		if err := c.fetch(ctx, size, int(min(maxChunk, head.Size-size))); err != nil { //nolint:gosec // at most maxChunk
+		if err := c.fetch(ctx, size, int(min(maxChunk, head.Size-size))); err != nil {
 			return fmt.Errorf("copying entries from %d on: %w", size, err)
 		}
 	}

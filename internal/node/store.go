@@ -221,7 +221,9 @@ func (t *term) run(ctx context.Context, n *node) error {
 		}
 	case <-t.lost:
 		cancel()
-		<-done // Its errors follow from the loss.
+		if err := <-done; err != nil {
+			n.opts.Logger.Warn("stopping", slog.Any("err", err))
+		}
 	}
 	n.opts.Logger.Error("this node is no longer the writer", slog.Any("err", trillianstore.ErrFenced))
 	return nil

@@ -109,9 +109,9 @@ func (l *Log) ConsistencyProof(ctx context.Context, oldSize, newSize uint64) ([]
 // Files implements ledger.Source.
 func (l *Log) Files(ctx context.Context, first, end uint64) iter.Seq2[ledger.File, error] {
 	return func(yield func(ledger.File, error) bool) {
-		ctx, cancel := context.WithTimeout(ctx, filesTimeout)
+		bounded, cancel := context.WithTimeout(ctx, filesTimeout)
 		defer cancel()
-		rows, _ := l.store.db.Query(ctx, // rows.Err has the error.
+		rows, _ := l.store.db.Query(bounded, // rows.Err has the error.
 			"SELECT attachment, sha256, entry, content, erased_by FROM cityproof_file WHERE tree = $1 AND entry >= $2 AND entry < $3", l.tree, first, end)
 		defer rows.Close()
 		for rows.Next() {

@@ -17,13 +17,16 @@ import (
 const contentSecurityPolicy = "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; connect-src 'self'; " +
 	"img-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'"
 
+// forAMoment lets a CDN absorb a crowd, and lets an erased text leave it within seconds. Browsers ask every time.
+const forAMoment = "public, s-maxage=5, max-age=0"
+
 // response is a finished answer. It holds only the compressed body, which nearly every client takes.
 type response struct {
 	status  int
 	header  http.Header
 	gzipped []byte
 
-	provisional bool // a cache must not keep it
+	provisional bool // the site's own cache must not keep it
 }
 
 var compressors = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
@@ -41,7 +44,7 @@ func compressedResponse(z *gzip.Writer, contentType string, body []byte) *respon
 	_ = z.Close()
 	return &response{status: http.StatusOK, header: http.Header{
 		"Content-Type":            {contentType},
-		"Cache-Control":           {"no-cache"},
+		"Cache-Control":           {forAMoment},
 		"Etag":                    {fmt.Sprintf(`W/"%.12x"`, sha256.Sum256(body))},
 		"Content-Security-Policy": {contentSecurityPolicy},
 		"X-Content-Type-Options":  {"nosniff"},
@@ -58,7 +61,7 @@ func (a *response) size() int {
 func (a *response) send(w http.ResponseWriter, r *http.Request) {
 	h := w.Header()
 	maps.Copy(h, a.header)
-	h.Add("Vary", "Accept-Encoding")
+	h.Set("Vary", strings.Join(append(h.Values("Vary"), "Accept-Encoding"), ", ")) // nginx reads only one line of it
 	switch {
 	case a.status == http.StatusOK && strings.Contains(r.Header.Get("If-None-Match"), a.header.Get("Etag")):
 		w.WriteHeader(http.StatusNotModified)

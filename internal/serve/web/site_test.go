@@ -149,7 +149,7 @@ func TestT39HeadersChooseOnlyWhatVaryNames(t *testing.T) {
 	w := newWorld(t)
 	w.square()
 	french := w.get("/records", ok, "Accept-Language", "de, fr-CA;q=0.8").says("fiches")
-	if got := strings.Join(french.Header().Values("Vary"), ","); got != "Accept-Language,Accept-Encoding" {
+	if got := french.Header().Get("Vary"); got != "Accept-Language, Accept-Encoding" {
 		t.Errorf("Vary = %q", got)
 	}
 	w.get("/records", ok, "Accept-Language", ";;q=\xff", "Accept-Encoding", "gzip;q=0", "If-None-Match", `"`).says("records").lacks("example.com")

@@ -203,7 +203,7 @@ func TestCommandCarriesNoBaggage(t *testing.T) {
 	}
 }
 
-// TestPromisesNameRealTests keeps SECURITY.md from citing a test that was renamed or deleted.
+// TestPromisesNameRealTests keeps SECURITY.md and the runbook from citing a test that was renamed or deleted.
 func TestPromisesNameRealTests(t *testing.T) {
 	tree := os.DirFS(testenv.Root(t))
 	var sources []byte
@@ -218,14 +218,31 @@ func TestPromisesNameRealTests(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	promises, err := fs.ReadFile(tree, "SECURITY.md")
-	names := regexp.MustCompile(`\b(Test|Fuzz)[A-Z]\w+`).FindAllString(string(promises), -1)
-	if len(names) == 0 {
-		t.Fatalf("SECURITY.md names no test (%v)", err)
+	for _, file := range []string{"SECURITY.md", "deploy/RUNBOOK.md"} {
+		promises, err := fs.ReadFile(tree, file)
+		names := regexp.MustCompile(`\b(Test|Fuzz)[A-Z]\w+`).FindAllString(string(promises), -1)
+		if len(names) == 0 {
+			t.Fatalf("%s names no test (%v)", file, err)
+		}
+		for _, name := range names {
+			if !bytes.Contains(sources, []byte("func "+name+"(")) {
+				t.Errorf("%s names %s, which does not exist", file, name)
+			}
+		}
 	}
-	for _, name := range names {
-		if !bytes.Contains(sources, []byte("func "+name+"(")) {
-			t.Errorf("SECURITY.md names %s, which does not exist", name)
+}
+
+func TestEveryAlertIsInTheRunbook(t *testing.T) {
+	tree := os.DirFS(testenv.Root(t))
+	rules, _ := fs.ReadFile(tree, "deploy/alerts.yaml")
+	runbook, _ := fs.ReadFile(tree, "deploy/RUNBOOK.md")
+	alerts := regexp.MustCompile(`- alert: (\w+)`).FindAllSubmatch(rules, -1)
+	if len(alerts) == 0 {
+		t.Fatal("there are no alerts")
+	}
+	for _, alert := range alerts {
+		if !bytes.Contains(runbook, []byte("\n## "+string(alert[1])+"\n")) {
+			t.Errorf("the runbook has no section %s", alert[1])
 		}
 	}
 }

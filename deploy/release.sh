@@ -1,0 +1,53 @@
+#!/usr/bin/env bash
+# Builds a release of the checked-out commit: archives, Debian packages, a list of the modules in each (SPDX) and checksums.
+# The same commit and the same Go give the same bytes. It needs git, GNU tar and dpkg-deb.
+#
+#   bash deploy/release.sh FOLDER [OS/ARCH...]
+set -euo pipefail
+umask 022
+mkdir -p "${1:?name the folder for the release}"
+out=$(realpath "$1")
+shift
+[ $# -gt 0 ] || set -- linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
+cd "$(dirname "$0")/.."
+
+SOURCE_DATE_EPOCH=$(git log -1 --format=%ct)
+export SOURCE_DATE_EPOCH TZ=UTC LC_ALL=C
+version=$(git describe --tags --exact-match 2>/dev/null || git log -1 --format=v0.0.0~%cd.%h --date=format-local:%Y%m%d%H%M%S --abbrev=12)
+version=${version#v}
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+
+# sbom NAME PROGRAM...: lists the modules that the linker recorded in the programs.
+sbom() {
+  printf 'SPDXVersion: SPDX-2.3\nDataLicense: CC0-1.0\nSPDXID: SPDXRef-DOCUMENT\nDocumentName: %s\n' "$1"
+  printf 'DocumentNamespace: https://%s/spdx/%s\nCreator: Tool: release.sh\nCreated: %s\n' "$(go list -m)" "$1" "$(date -d "@$SOURCE_DATE_EPOCH" +%FT%TZ)"
+  go version -m "${@:2}" | awk '$1 == "mod" || $1 == "dep" { print $2, $3 } /: go1/ { print "stdlib", $NF }' | sort -u | awk '{
+    printf "\nPackageName: %s\nSPDXID: SPDXRef-%d\nPackageVersion: %s\nPackageDownloadLocation: NOASSERTION\nFilesAnalyzed: false\n", $1, NR, $2
+    printf "ExternalRef: PACKAGE-MANAGER purl pkg:golang/%s@%s\nRelationship: SPDXRef-DOCUMENT DESCRIBES SPDXRef-%d\n", $1, $2, NR }'
+}
+
+# deb FOLDER ARCH: packs the programs in a folder. Removing the package leaves the node's keys and data.
+deb() {
+  local root=$work/deb-$2
+  install -D -m 755 -t "$root/usr/bin" "$1"/cityproof*
+  install -D -m 644 -t "$root/lib/systemd/system" deploy/cityproof-node.service
+  install -D -m 644 -t "$root/usr/share/doc/cityproof" deploy/*.md deploy/*.yaml deploy/*.conf CHANGELOG.md SECURITY.md
+  install -m 644 LICENSE "$root/usr/share/doc/cityproof/copyright"
+  install -D -m 755 -t "$root/DEBIAN" deploy/debian/postinst deploy/debian/prerm
+  sed "s/VERSION/$version/; s/ARCH/$2/" deploy/debian/control >"$root/DEBIAN/control"
+  dpkg-deb --root-owner-group -Zgzip --build "$root" "$out/cityproof_${version}_$2.deb" >/dev/null
+}
+
+for target; do
+  os=${target%/*} arch=${target#*/}
+  name=cityproof_${version}_${os}_$arch
+  echo "building $name"
+  CGO_ENABLED=0 GOOS=$os GOARCH=$arch GOFLAGS='' go build -trimpath -ldflags='-s -w' -o "$work/$name/" ./cmd/...
+  sbom "$name" "$work/$name"/* >"$out/$name.spdx"
+  [ "$os" != linux ] || deb "$work/$name" "$arch"
+  install -m 644 -t "$work/$name" LICENSE README.md
+  tar -C "$work" --sort=name --mtime="@$SOURCE_DATE_EPOCH" --owner=0 --group=0 --numeric-owner -c "$name" | gzip -n >"$out/$name.tar.gz"
+done
+cd "$out"
+sha256sum "cityproof_$version"_* | tee SHA256SUMS

@@ -1,4 +1,4 @@
-// Builds src/ into dist/, or into the folder that the first argument names.
+// Builds src/ into dist/, or into the folder that the first argument names. With the second argument "package" it builds the npm package.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -20,6 +20,12 @@ const options = { plugins, bundle: true, minify: true, format: "esm", charset: "
 const internal = /^(witnessTimes|logTimes|authorityText|envelope|extended|holders|inDoubt|basis|conflict|held|head|note|ref|pending|officers|logs|why|again|by|leaf|extra|save|summary|load|statement)$/;
 
 const licences = ["post-quantum", "hashes", "curves"].map((name) => `@noble/${name}\n${readFileSync(`node_modules/@noble/${name}/LICENSE`, "utf8")}`);
+const footer = { js: `/*\n${licences.join("\n\n")}\n*/` };
+
+if (process.argv[3] === "package") {
+  await build({ ...options, entryPoints: { index: "src/package.ts" }, minify: false, footer });
+  process.exit();
+}
 
 // The proof line has a budget, and a site is either lone or in an alliance. So each kind gets a script without the statements
 // that have the other kind's label.
@@ -27,4 +33,4 @@ const shortened = { ...options, mangleProps: internal };
 await build({ ...shortened, entryPoints: ["src/start.ts", "src/form.ts", "src/save.ts"] });
 await build({ ...shortened, entryPoints: ["src/line.ts"], dropLabels: ["lone"] });
 await build({ ...shortened, entryPoints: { lone: "src/line.ts" }, dropLabels: ["alliance"] });
-await build({ ...options, entryPoints: ["src/mldsa.ts", "src/standalone.ts"], footer: { js: `/*\n${licences.join("\n\n")}\n*/` } });
+await build({ ...options, entryPoints: ["src/mldsa.ts", "src/standalone.ts"], footer });

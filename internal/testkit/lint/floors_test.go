@@ -3,7 +3,7 @@ package lint
 // floors lists the subjects, highest first, as ARCHITECTURE.md does. A package may import its own subject and
 // the subjects on lower floors. Code that must call upwards declares a small interface, and node fills it in.
 var floors = [][]string{
-	{"cmd"},
+	{"cmd", "verify"},
 	{"internal/demo"},
 	{"internal/cli"},
 	{"internal/node"},
@@ -45,6 +45,7 @@ var pure = map[string][]string{
 	"internal/alliance/roster":      {"sync"},
 	"internal/alliance/authority":   {"sync"},
 	"internal/audit/receipt":        nil,
+	"verify":                        nil,
 }
 
 // impureImports maps what a pure package may not import to the reason. A path ending in "/" stands for all below it.

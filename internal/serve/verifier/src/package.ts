@@ -1,0 +1,22 @@
+// The entry point of the npm package in verify/npm.
+
+import type { Bytes } from "./bytes";
+import * as mldsa from "./mldsa";
+import { verifier } from "./receipt";
+import { type Root, readRoot } from "./root";
+import { fallback } from "./signature";
+import { type Trust, readTrust } from "./trust";
+
+function check(by: Root | Trust) {
+  fallback.load = async () => mldsa;
+  return async (receipt: Bytes) => {
+    const { answer, step, why, statement, index, body } = await verifier(by)(receipt); // A verifier keeps what it has seen, so each call gets its own.
+    // A verdict also holds what was only read. None of that may pass for proved.
+    if (answer !== "true") return { answer, reason: why ?? step };
+    const { city, subject, revision, operation, declared_at } = statement!;
+    return { answer, declaration: { city, subject, revision, operation, declaredAt: declared_at, index, body } };
+  };
+}
+
+export const forAlliance = async (rootJSON: string) => check(await readRoot(rootJSON));
+export const forLog = async (trustJSON: string) => check(await readTrust(trustJSON));

@@ -1,0 +1,26 @@
+/** What a true receipt proves. */
+export interface Declaration {
+  /** The member's id, such as "nl-kanaalstad". */
+  city: string;
+  /** The record, such as "dep/17". */
+  subject: string;
+  revision: number;
+  operation: "PUBLISH" | "AMEND" | "WITHDRAW" | "REINSTATE";
+  /** By the officer's clock, in RFC 3339. */
+  declaredAt: string;
+  /** In the city's log. */
+  index: bigint;
+  body: unknown;
+}
+
+/** "false" means damaged or forged. "untold" means neither true nor false: for example, the receipt must be renewed. */
+export type Verdict = { answer: "true"; declaration: Declaration } | { answer: "false" | "untold"; reason: string };
+
+/** Checks the content of a .receipt file. */
+export type Verify = (receipt: Uint8Array) => Promise<Verdict>;
+
+/** For all members of an alliance. Anybody can make a root.json, so compare its fingerprint with the members first. */
+export function forAlliance(rootJSON: string): Promise<Verify>;
+
+/** For one city that is in no alliance. Unless its trust.json names witnesses, a receipt rests on the city's keys alone. */
+export function forLog(trustJSON: string): Promise<Verify>;

@@ -1,0 +1,71 @@
+package verify
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+)
+
+// ErrFalse is wrapped by the error for a receipt that is damaged or forged. Any other error means that it could not be told:
+// for example, the receipt is not final yet, must be renewed, or belongs to another log.
+var ErrFalse = errors.New("the receipt is false")
+
+// Declaration is what a true receipt proves.
+type Declaration struct {
+	City       string // the member's id, such as "nl-kanaalstad"
+	Subject    string // the record, such as "dep/17"
+	Revision   uint32
+	Operation  string    // PUBLISH, AMEND, WITHDRAW or REINSTATE
+	DeclaredAt time.Time // by the officer's clock
+	Index      uint64    // in the city's log
+	// Body is the record as canonical JSON. Its schema is the message Body in api/cityproof/declaration/v1.
+	Body []byte
+}
+
+// Verifier checks receipts against keys that the caller trusts. It is safe for concurrent use.
+type Verifier struct {
+	verify func(*receipt.Receipt) (*receipt.Verdict, error)
+}
+
+// ForAlliance returns a verifier for all members of an alliance. rootJSON should be its newest root.json. Anybody can make
+// such a file, so compare its fingerprint with the members first.
+func ForAlliance(rootJSON []byte) (*Verifier, error) {
+	v, err := root.Parse(rootJSON)
+	if err == nil {
+		err = v.Verify()
+	}
+	if err != nil {
+		return nil, err
+	}
+	return &Verifier{func(r *receipt.Receipt) (*receipt.Verdict, error) { return receipt.VerifyIn(r, v) }}, nil
+}
+
+// ForLog returns a verifier for one city that is in no alliance, by its trust.json. Unless that file names witnesses, a
+// receipt rests on the city's keys alone.
+func ForLog(trustJSON []byte) (*Verifier, error) {
+	t, err := receipt.ParseTrust(trustJSON)
+	if err != nil {
+		return nil, err
+	}
+	return &Verifier{func(r *receipt.Receipt) (*receipt.Verdict, error) { return receipt.Verify(r, t) }}, nil
+}
+
+// Verify checks the content of a .receipt file.
+func (v *Verifier) Verify(file []byte) (*Declaration, error) {
+	r, err := receipt.Parse(file)
+	var verdict *receipt.Verdict
+	if err == nil {
+		verdict, err = v.verify(r)
+	}
+	if _, isFalse := errors.AsType[*receipt.FalseError](err); isFalse {
+		return nil, fmt.Errorf("%w: %w", ErrFalse, err)
+	}
+	if err != nil {
+		return nil, err
+	}
+	s := verdict.Statement
+	return &Declaration{s.City, s.Subject.String(), s.Revision, string(s.Operation), s.DeclaredAt, verdict.Index, r.Body}, nil
+}

@@ -214,3 +214,34 @@ func TestI2WitnessNamesNoHeadOfALogThatItDoesNotKnow(t *testing.T) {
 		t.Errorf("GetHead = %v, %v", got, err)
 	}
 }
+
+// The secretariat enters no version with new witnesses, so nothing becomes final. Its witness serves version 1 without signatures.
+func TestSpoiltOldVersionStopsNoHolder(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	a, hooks := fronted(t)
+	a.admitFifth()
+	first := string(read(t, a.root))
+	var flags []string
+	for _, m := range a.all {
+		flags = append(flags, "--witness", m.id)
+	}
+	a.nextRoot(flags...)
+	a.all[0].kill()
+	for _, m := range a.all {
+		copyAll(t, a.root, m.file("node/root.2.json"))
+		hooks.Store(m.id, hook(func(w http.ResponseWriter, r *http.Request) bool {
+			lies := m == a.all[0] && r.URL.Path == "/roots/1.json"
+			if lies {
+				fmt.Fprint(w, `{"signatures":[]`+first[strings.Index(first, `,"signed":`):])
+			} else if r.URL.Path == "/roots/1.json" { // The liar answers first.
+				time.Sleep(100 * time.Millisecond)
+			}
+			return lies
+		}))
+	}
+	for _, m := range a.all[1:] {
+		until(t, m.id+" has version 2", func() bool { _, code, _ := m.get(m, "/roots/2.json"); return code == http.StatusOK })
+	}
+	a.must(0, "alliance", "next-root", "--root", a.root, "--out", a.file("repair.json"))
+}

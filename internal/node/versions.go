@@ -79,40 +79,35 @@ func (v *versions) openOlder(f *registry.Follower, first *root.Root) error {
 	if err == nil {
 		err = durable.WriteFile(v.file(first.Version), b, 0o600)
 	}
-	for n := first.Version - 1; n > 0 && err == nil; n-- {
-		older, err := readRoot(v.file(n))
-		if err != nil || f.Precede(older) != nil { // It is missing or an abandoned draft; findOlder will fetch it.
-			return nil
-		}
-	}
+	// If one is missing, spoilt or an abandoned draft, findOlder will fetch them.
+	_, _ = f.Precede(func(version int64) (*root.Root, error) { return readRoot(v.file(version)) })
 	return err
 }
 
 // findOlder asks current and former witnesses for the versions before the oldest known one.
 func (a *alliance) findOlder(ctx context.Context) {
-	for first := a.follower.Versions()[0]; first.Version > 1; first = a.follower.Versions()[0] {
-		if !a.askOlder(ctx, first) {
-			return
-		}
-		b, err := a.follower.Versions()[0].Format()
-		if err == nil {
-			err = durable.WriteFile(a.versions.file(first.Version-1), b, 0o600)
-		}
-		if err != nil {
-			a.logger.Error("keeping a version of root.json", slog.Any("err", err))
-		}
+	first := a.follower.Versions()[0]
+	if first.Version == 1 {
+		return
 	}
-}
-
-// askOlder fetches the version before first from any witness. first names it by fingerprint, so nobody can forge it.
-func (a *alliance) askOlder(ctx context.Context, first *root.Root) (found bool) {
 	urls := a.remoteURLs(slices.Concat(a.follower.Root().Witnesses, first.Witnesses))
-	for older, err := range a.askRoot(ctx, urls, first.Version-1) {
-		if err == nil && a.follower.Precede(older) == nil {
-			return true
+	for chain, err := range askAll(ctx, a.places, urls, func(ctx context.Context, web *client.Web) ([]*root.Root, error) {
+		return a.follower.Precede(func(version int64) (*root.Root, error) { return client.GetRoot(ctx, web, version) })
+	}) {
+		if err != nil {
+			continue
 		}
+		for _, v := range chain {
+			b, err := v.Format()
+			if err == nil {
+				err = durable.WriteFile(a.versions.file(v.Version), b, 0o600)
+			}
+			if err != nil {
+				a.logger.Error("keeping a version of root.json", slog.Any("err", err))
+			}
+		}
+		return
 	}
-	return false
 }
 
 func (a *alliance) askRoot(ctx context.Context, urls []string, version int64) iter.Seq2[*root.Root, error] {
@@ -199,7 +194,8 @@ func (a *alliance) askVersion(ctx context.Context, newest *root.Root, ask []root
 	none := len(ask) - len(urls) // This node's own witnesses know no newer one.
 	known := a.follower.Versions()
 	for next, err := range a.askRoot(ctx, urls, newest.Version+1) {
-		if err == nil && root.Accept(known, next) == nil { // One that is refused is that witness's fault, and the others still count.
+		// One that is refused is that witness's fault, and the others still count. Without version 1 it can't be judged yet.
+		if err == nil && known[0].Version == 1 && root.Accept(known, next) == nil {
 			return next
 		}
 		if client.IsNotFound(err) {

@@ -41,6 +41,8 @@ type Finding struct {
 	Registry bool
 	// Keys are the one or two accused keys.
 	Keys []checkpoint.VKey
+	// Member is the id of the member whose witness signed, if that is known. A key can be named after anybody.
+	Member string
 	// Origin names the log that the heads belong to. With AccusedWitness, that log is not accused.
 	Origin string
 	// Heads are the signed heads in the order of the evidence, which is not chronological.
@@ -114,8 +116,11 @@ func (f *Finding) what() string {
 func (f *Finding) whatWitness() string {
 	a, b := f.Heads[0], f.Heads[1]
 	signer := "the witness " + a.Key.Name
+	if f.Member != "" {
+		signer = "the witness of " + f.Member
+	}
 	if f.Accused == AccusedKey {
-		signer = "a key of the witness " + a.Key.Name
+		signer = "a key of " + signer
 	}
 	switch {
 	case a.Size == b.Size:

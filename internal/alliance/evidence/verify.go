@@ -30,6 +30,8 @@ type LogKey struct {
 // WitnessKey is what a verifier knows of a witness's key.
 type WitnessKey struct {
 	Verifier *checkpoint.Verifier
+	// Member is the id of the member whose key it is, if the verifier knows members.
+	Member string
 	// Stopped is set if the witness has replaced the key or is no longer a witness. Contradictions accuse only the key.
 	Stopped bool
 }
@@ -47,6 +49,7 @@ func (e *Evidence) Verify(keys Keys) (*Finding, error) {
 		if e.kind == WitnessFault {
 			var k WitnessKey
 			k, known = keys.WitnessKey(h.key)
+			f.Member = k.Member
 			verifiers[i], stopped[i] = k.Verifier, k.Stopped
 		} else {
 			var k LogKey

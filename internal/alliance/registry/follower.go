@@ -441,21 +441,19 @@ func (f *Follower) replay(ctx context.Context, src Source, head checkpoint.Check
 	return r, nil
 }
 
-// Precede adds the version of root.json before the oldest known one. Checking old heads for finality needs all
-// versions.
-func (f *Follower) Precede(v *root.Root) error {
+// Precede adds the versions of root.json before the oldest known one, as root.Chain reads them from a source. It returns them
+// and that one. Checking old heads for finality needs all versions.
+func (f *Follower) Precede(get func(version int64) (*root.Root, error)) ([]*root.Root, error) {
+	chain, err := root.Chain(f.Versions()[0], get)
+	if err != nil {
+		return nil, err
+	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	// Its signatures prove nothing: an attacker can list the next version's holders next to his own keys and sign
-	// without them.
-	if first := f.versions[0]; !first.Follows(v) {
-		return fmt.Errorf("version %d of root.json does not follow this version %d, with the fingerprint %s", first.Version, v.Version, v.ID)
+	if f.versions[0].Same(chain[len(chain)-1]) { // Another call may have been faster.
+		f.versions = slices.Concat(chain, f.versions[1:])
 	}
-	if err := errors.Join(v.Verify(), v.VerifyNext(f.versions[0])); err != nil {
-		return err
-	}
-	f.versions = slices.Insert(slices.Clone(f.versions), 0, v)
-	return nil
+	return chain, nil
 }
 
 // agree replaces the follower's root.json versions with the registry's, up to a version that both have. They can differ

@@ -106,7 +106,7 @@ func TestNobodyForgesThePast(t *testing.T) {
 	if err := forged.VerifyNext(a.Root); err != nil {
 		t.Fatal("the signatures alone would tell: ", err)
 	}
-	if err := f.Precede(forged); err == nil || f.Version(1) != nil {
+	if _, err := f.Precede(func(int64) (*root.Root, error) { return forged, nil }); err == nil || f.Version(1) != nil {
 		t.Errorf("a forged version 1 is believed: %v", err)
 	}
 	r := &roster.Roster{}
@@ -127,7 +127,7 @@ func TestNobodyForgesThePast(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if err := f.Precede(first); err != nil || !f.Version(1).Same(first) {
+	if _, err := f.Precede(func(int64) (*root.Root, error) { return first, nil }); err != nil || !f.Version(1).Same(first) {
 		t.Errorf("version 1 is not believed: %v", err)
 	}
 }

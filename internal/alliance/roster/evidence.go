@@ -81,7 +81,7 @@ func (k knownKeys) WitnessKey(key checkpoint.VKey) (evidence.WitnessKey, bool) {
 		for _, w := range v.Witnesses {
 			for _, own := range []*checkpoint.Verifier{w.Key, w.MirrorKey} {
 				if own.Key().Equal(key) {
-					return evidence.WitnessKey{Verifier: own, Stopped: i < len(k.r.roots)-1 && k.r.witness(key) == nil}, true
+					return evidence.WitnessKey{Verifier: own, Member: w.Member, Stopped: i < len(k.r.roots)-1 && k.r.witness(key) == nil}, true
 				}
 			}
 		}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/evidence"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 )
@@ -152,5 +153,17 @@ func TestAProofSaysWhomItIsAbout(t *testing.T) {
 	a.Put(busan.TwoRoots(t, 7))
 	if m := a.Roster.Member(busan.ID); len(m.Doubts) != 2 || !m.InDoubt() {
 		t.Errorf("a fork of the log leaves %+v, in doubt: %t", m.Doubts, m.InDoubt())
+	}
+}
+
+// A witness chooses its key's name, and may take another's.
+func TestProofNamesTheWitnessByItsMember(t *testing.T) {
+	a := newAlliance(t)
+	e, err := evidence.Parse(a.Cities["kr-busan"].BothSides(t, a.Cities["jp-minato"]))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if f, err := e.Verify(a.Roster.EvidenceKeys()); err != nil || !strings.HasPrefix(f.String(), "the witness of kr-busan ") {
+		t.Errorf("Verify = %v, %v", f, err)
 	}
 }

@@ -28,7 +28,11 @@ func versionBefore(a *app.App, file string, v *root.Root) (*root.Root, error) {
 	if !v.Follows(prev) {
 		return nil, fmt.Errorf("it does not follow version %d with the fingerprint %s", prev.Version, prev.ID)
 	}
-	return prev, cmp.Or(prev.CheckNext(v), root.CheckHistory(a.KeptRoots(prev), v)) // Nodes also know the versions that are not kept here.
+	before, err := a.KeptRoots(prev)
+	if err != nil { // A holder may be offline. Nodes check all versions.
+		before = []*root.Root{prev}
+	}
+	return prev, cmp.Or(prev.CheckNext(v), root.CheckHistory(before, v))
 }
 
 // sayChanges shows a signer what a version of root.json changes. It lists each key, because a count would hide a

@@ -28,8 +28,12 @@ func lastRegistry(ctx context.Context, a *app.App, rootFile string) (in *app.Reg
 	if err != nil {
 		return nil, nil, err
 	}
+	chains, _ := app.AskWitnesses(ctx, newest, func(ctx context.Context, node string) ([]*root.Root, error) { return a.Roots(ctx, node, newest) })
+	if len(chains) == 0 {
+		return nil, nil, app.Unknown(errors.New("no witness shows all versions of root.json"), "start their nodes, and try again")
+	}
 	var later []*root.Root // newest first
-	for v := newest; ; {
+	for _, v := range slices.Backward(chains[0]) {
 		if in == nil {
 			if in, err = finalUnder(ctx, a, v, later); err != nil {
 				return nil, nil, err
@@ -38,11 +42,10 @@ func lastRegistry(ctx context.Context, a *app.App, rootFile string) (in *app.Reg
 		if in != nil && in.Root().Version >= v.Version {
 			break
 		}
-		before, _ := app.AskWitnesses(ctx, newest, func(ctx context.Context, node string) (*root.Root, error) { return rootBefore(ctx, a, node, v) })
-		if len(before) == 0 {
-			return nil, nil, app.Unknown(errors.New("no witness shows a final head of the registry"), "start their nodes, and try again")
-		}
-		later, v = append(later, v), before[0]
+		later = append(later, v)
+	}
+	if in == nil {
+		return nil, nil, app.Unknown(errors.New("no witness shows a final head of the registry"), "start their nodes, and try again")
 	}
 	then = in.Clone()
 	for _, v := range slices.Backward(later) {
@@ -92,19 +95,6 @@ func finalUnder(ctx context.Context, a *app.App, v *root.Root, later []*root.Roo
 		return nil, nil
 	}
 	return &app.Registry{Roster: f.Roster(), Newest: newest}, nil
-}
-
-// rootBefore fetches the version that v follows.
-func rootBefore(ctx context.Context, a *app.App, address string, v *root.Root) (*root.Root, error) {
-	node, err := a.Nodes.Open(address)
-	if err != nil {
-		return nil, err
-	}
-	before, err := client.GetRoot(ctx, node, v.Version-1)
-	if err == nil && !v.Follows(before) {
-		err = fmt.Errorf("version %d does not follow it", v.Version)
-	}
-	return before, err
 }
 
 // witnessed returns the last heads of a member's log at the other witnesses of v. The member itself could sign any.

@@ -18,37 +18,23 @@ import (
 
 // Trust saves a version of root.json that the user has confirmed, and the earlier ones, which it fetches from a node.
 func Trust(ctx context.Context, a *app.App, address string, v *root.Root) error {
-	node, err := a.Nodes.Open(address)
-	if err != nil {
-		return err
-	}
 	if err := a.KeepRoot(v); err != nil {
 		return err
 	}
-	return keepOlder(ctx, a, node, v)
-}
-
-// keepOlder fetches and saves the versions before v, checking each against the fingerprint in its successor. Older
-// receipts need them.
-func keepOlder(ctx context.Context, a *app.App, node client.Getter, v *root.Root) error {
-	for v.Version > 1 {
-		older, err := client.GetRoot(ctx, node, v.Version-1)
-		if err == nil && !v.Follows(older) {
-			err = fmt.Errorf("the node serves another version %d of root.json than version %d follows", older.Version, v.Version)
-		}
-		var b []byte
-		if err == nil {
-			b, err = older.Format()
-		}
+	chain, err := a.Roots(ctx, address, v) // Older receipts need them.
+	if err != nil {
+		return app.Unknown(err, "the newest version is saved, but earlier ones are missing; run this again with another member's node")
+	}
+	for _, older := range chain {
+		b, err := older.Format()
 		if err == nil {
 			err = app.WriteFile(a.ConfigFile(fmt.Sprintf("root.%d.json", older.Version)), b)
 		}
 		if err != nil {
-			return app.Unknown(err, "the newest version is saved, but earlier ones are missing; renew old receipts before you verify them")
+			return err
 		}
-		v = older
 	}
-	return nil
+	return a.KeepRoot(chain[len(chain)-1])
 }
 
 func useCommand(a *app.App) *cobra.Command {

@@ -79,24 +79,30 @@ func (a *App) NextRoot(ctx context.Context, address string, v *root.Root) (*root
 	if err := v.VerifyNext(next); err != nil { // first, so that a stranger's file costs no more requests
 		return nil, err
 	}
-	before := a.KeptRoots(v)
-	for first := before[0]; first.Version > 1; first = before[0] {
-		older, err := client.GetRoot(ctx, node, first.Version-1)
-		if err != nil || !first.Follows(older) {
-			return nil, fmt.Errorf("%s has a version %d of root.json, but not the version %d that it rests on", address, next.Version, first.Version-1)
-		}
-		before = append(a.KeptRoots(older), before...)
+	before, err := a.Roots(ctx, address, v)
+	if err != nil {
+		return nil, err
 	}
 	return next, root.Accept(before, next)
 }
 
-// KeptRoots returns v and the versions before it that are in the user's settings, oldest first.
-func (a *App) KeptRoots(v *root.Root) []*root.Root {
-	older, err := ReadRoot(a.ConfigFile(fmt.Sprintf("root.%d.json", v.Version-1)))
-	if err != nil || !v.Follows(older) {
-		return []*root.Root{v}
+// KeptRoots returns all versions up to v from the user's settings, oldest first.
+func (a *App) KeptRoots(v *root.Root) ([]*root.Root, error) {
+	return root.Chain(v, func(version int64) (*root.Root, error) {
+		return ReadRoot(a.ConfigFile(fmt.Sprintf("root.%d.json", version)))
+	})
+}
+
+// Roots is KeptRoots, but asks a node if the settings lack any.
+func (a *App) Roots(ctx context.Context, address string, v *root.Root) ([]*root.Root, error) {
+	if kept, err := a.KeptRoots(v); err == nil {
+		return kept, nil
 	}
-	return append(a.KeptRoots(older), v)
+	node, err := a.Nodes.Open(address)
+	if err != nil {
+		return nil, err
+	}
+	return root.Chain(v, func(version int64) (*root.Root, error) { return client.GetRoot(ctx, node, version) })
 }
 
 // KeepRoot saves v in the user's settings, as root.N.json and as root.json.

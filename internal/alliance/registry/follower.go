@@ -179,7 +179,7 @@ func (f *Follower) Adopt(next *root.Root) error {
 	defer f.mu.Unlock()
 	for _, known := range f.versions {
 		if known.Version == next.Version && !known.Same(next) {
-			return fmt.Errorf("another version %d of root.json is known, with the fingerprint %s: two were signed", next.Version, known.ID)
+			return fmt.Errorf("another version %d of root.json is known, with the fingerprint %s: two were signed; see deploy/alliance.md", next.Version, known.ID)
 		}
 	}
 	newest := f.versions[len(f.versions)-1]
@@ -432,7 +432,6 @@ func (f *Follower) replay(ctx context.Context, src Source, head checkpoint.Check
 		return nil, fmt.Errorf("%s has %d entries, and %d were final in the registry before it", head.Origin, r.Size(), final.Size())
 	}
 	roots := r.Roots()
-	f.agree(roots) // each follows the one before it, by fingerprint: roster checks that
 	for _, v := range roots {
 		if err := f.Adopt(v); err != nil {
 			return nil, err
@@ -454,18 +453,6 @@ func (f *Follower) Precede(get func(version int64) (*root.Root, error)) ([]*root
 		f.versions = slices.Concat(chain, f.versions[1:])
 	}
 	return chain, nil
-}
-
-// agree replaces the follower's root.json versions with the registry's, up to a version that both have. They can differ
-// if two holders signed a draft that was abandoned and a third signed it later. A node that saw the draft first rejoins
-// the others at the next version that both accept.
-func (f *Follower) agree(roots []*root.Root) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	first, newest := f.versions[0], f.versions[len(f.versions)-1]
-	if newest.Version <= int64(len(roots)) && roots[newest.Version-1].Same(newest) && roots[first.Version-1].Same(first) {
-		f.versions = slices.Clone(roots[:newest.Version])
-	}
 }
 
 // MaxNews limits the new entries that are read for a head without a quorum, because the registry's keys alone can sign

@@ -68,27 +68,15 @@ func TestAdopt(t *testing.T) {
 	}
 }
 
-// Two holders signed a draft of version 2 and gave it up for another one. A third one signs the draft, and shows it to a witness first.
-// That one goes on with the others as soon as version 3 is there.
-func TestDraftThatWasGivenUpStopsNobodyForGood(t *testing.T) {
+// The secretariat shows the holders an invented version 1, against which their version 2 seems to change nothing.
+func TestVersionAfterAnInventedOneIsWorthless(t *testing.T) {
 	a := newAlliance(t)
-	f := newFollower(t, a.Root)
-	draft := alliancetest.NextDraft(a.Root)
-	draft.Terms.Name = "Aliance of the tests"
-	if err := f.Adopt(alliancetest.SignRoot(t, a.Root, draft, "root 1", "root 2", "root 5")); err != nil {
-		t.Fatal(err)
-	}
-	a.Next(func(*root.Draft) {})
-	if err := f.Follow(t.Context(), a.Registry, a.RegistryNote()); err == nil {
-		t.Error("one of two versions 2 is taken for the other")
-	}
-	a.Next(func(*root.Draft) {})
-	if err := f.Adopt(a.Root); err != nil {
-		t.Fatal(err)
-	}
-	mustFollow(t, f, a.Registry, a.RegistryNote())
-	if got := f.Versions(); len(got) != 3 || got[1].Terms.Name == draft.Terms.Name {
-		t.Errorf("%d versions are known, the second one of %s", len(got), got[1].Terms.Name)
+	d := alliancetest.Draft(t, a.Witnesses()...)
+	d.Terms.Name = "An alliance that never was"
+	invented := alliancetest.SignRoot(t, nil, d)
+	next := alliancetest.SignRoot(t, invented, alliancetest.NextDraft(invented), holders...)
+	if err := newFollower(t, a.Root).Adopt(next); err == nil || !strings.Contains(err.Error(), "it follows another version 1") {
+		t.Errorf("Adopt = %v", err)
 	}
 }
 
@@ -103,8 +91,8 @@ func TestNobodyForgesThePast(t *testing.T) {
 		d.Keys = append(d.Keys, alliancetest.Public(k))
 	}
 	forged := alliancetest.SignRoot(t, nil, d, "forger 1", "forger 2", "forger 3")
-	if err := forged.VerifyNext(a.Root); err != nil {
-		t.Fatal("the signatures alone would tell: ", err)
+	if have, want := a.Root.Signed(forged); have < want {
+		t.Fatal("the signatures alone would tell")
 	}
 	if _, err := f.Precede(func(int64) (*root.Root, error) { return forged, nil }); err == nil || f.Version(1) != nil {
 		t.Errorf("a forged version 1 is believed: %v", err)

@@ -54,6 +54,10 @@ func (r *Root) CheckNext(next *Root) error {
 	if next.Terms.Alliance != r.Terms.Alliance {
 		return fmt.Errorf("version %d is of another alliance, %s", next.Version, next.Terms.Alliance)
 	}
+	// Holders see what a version changes against the one that it names. Against any other they have approved nothing.
+	if !next.Follows(r) {
+		return fmt.Errorf("it follows another version %d than the one with the fingerprint %s", r.Version, r.ID)
+	}
 	since := next.Version
 	if r.SameWitnesses(next) {
 		since = r.Terms.WitnessesSince

@@ -337,9 +337,6 @@ func (r *Roster) checkRoot(file []byte) (*change, error) {
 	if err := root.Accept(r.roots, next); err != nil {
 		return nil, err
 	}
-	if !next.Follows(r.Root()) {
-		return nil, fmt.Errorf("it follows another version %d than the registry has, whose fingerprint is %s", r.Root().Version, r.Root().ID)
-	}
 	return &change{what: "root", root: next}, nil
 }
 

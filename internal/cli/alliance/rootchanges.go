@@ -28,6 +28,9 @@ func versionBefore(a *app.App, file string, v *root.Root) (*root.Root, error) {
 	if !v.Follows(prev) {
 		return nil, fmt.Errorf("it does not follow version %d with the fingerprint %s", prev.Version, prev.ID)
 	}
+	if err := prev.Verify(); err != nil {
+		return nil, err
+	}
 	before, err := a.KeptRoots(prev)
 	if err != nil { // A holder may be offline. Nodes check all versions.
 		before = []*root.Root{prev}
@@ -44,6 +47,7 @@ func sayChanges(a *app.App, prev, v *root.Root) {
 		rows = [][]string{{"  only the expiry date"}}
 	}
 	term.Table(a.Out, rows, a.Width())
+	a.Say("Check that this is the fingerprint of the version in force.")
 }
 
 // termsOf returns, as table rows, everything that a next version may change. It omits the named heads, which

@@ -28,12 +28,12 @@ func lastRegistry(ctx context.Context, a *app.App, rootFile string) (in *app.Reg
 	if err != nil {
 		return nil, nil, err
 	}
-	chains, _ := app.AskWitnesses(ctx, newest, func(ctx context.Context, node string) ([]*root.Root, error) { return a.Roots(ctx, node, newest) })
-	if len(chains) == 0 {
-		return nil, nil, app.Unknown(errors.New("no witness shows all versions of root.json"), "start their nodes, and try again")
+	all, err := a.AllRoots(ctx, newest)
+	if err != nil {
+		return nil, nil, err
 	}
 	var later []*root.Root // newest first
-	for _, v := range slices.Backward(chains[0]) {
+	for _, v := range slices.Backward(all) {
 		if in == nil {
 			if in, err = finalUnder(ctx, a, v, later); err != nil {
 				return nil, nil, err

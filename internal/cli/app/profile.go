@@ -53,12 +53,11 @@ func (a *App) KnownRoot(file string) (*root.Root, error) {
 func (a *App) NewestRoot(ctx context.Context, file string) (*root.Root, error) {
 	v, err := a.KnownRoot(file)
 	for err == nil {
-		var next []*root.Root
-		next, err = AskWitnesses(ctx, v, func(ctx context.Context, node string) (*root.Root, error) { return a.NextRoot(ctx, node, v) })
-		if err != nil || len(next) == 0 {
+		var next *root.Root
+		if next, err = a.nextRoot(ctx, v); next == nil {
 			break
 		}
-		v = next[0]
+		v = next
 		if file == "" {
 			err = a.KeepRoot(v)
 		}
@@ -66,8 +65,26 @@ func (a *App) NewestRoot(ctx context.Context, file string) (*root.Root, error) {
 	return v, err
 }
 
-// NextRoot fetches the version after v from a node and verifies it against v and the versions before.
-func (a *App) NextRoot(ctx context.Context, address string, v *root.Root) (*root.Root, error) {
+// nextRoot asks the witnesses for the version after v. It returns nil if there is none.
+func (a *App) nextRoot(ctx context.Context, v *root.Root) (*root.Root, error) {
+	offered, err := AskWitnesses(ctx, v, func(ctx context.Context, node string) (*root.Root, error) { return a.signedAfter(ctx, node, v) })
+	if len(offered) == 0 {
+		return nil, err
+	}
+	before, err := a.AllRoots(ctx, v)
+	if err != nil {
+		return nil, err
+	}
+	for _, next := range offered {
+		if root.Accept(before, next) == nil {
+			return next, nil
+		}
+	}
+	return nil, nil
+}
+
+// signedAfter fetches the version after v from a node, and verifies it against v alone.
+func (a *App) signedAfter(ctx context.Context, address string, v *root.Root) (*root.Root, error) {
 	node, err := a.Nodes.Open(address)
 	if err != nil {
 		return nil, err
@@ -76,7 +93,13 @@ func (a *App) NextRoot(ctx context.Context, address string, v *root.Root) (*root
 	if err != nil {
 		return nil, err
 	}
-	if err := v.VerifyNext(next); err != nil { // first, so that a stranger's file costs no more requests
+	return next, v.VerifyNext(next)
+}
+
+// NextRoot fetches the version after v from a node and verifies it against v and the versions before.
+func (a *App) NextRoot(ctx context.Context, address string, v *root.Root) (*root.Root, error) {
+	next, err := a.signedAfter(ctx, address, v)
+	if err != nil {
 		return nil, err
 	}
 	before, err := a.Roots(ctx, address, v)
@@ -84,6 +107,21 @@ func (a *App) NextRoot(ctx context.Context, address string, v *root.Root) (*root
 		return nil, err
 	}
 	return next, root.Accept(before, next)
+}
+
+// AllRoots is KeptRoots, but asks the witnesses if the settings lack any.
+func (a *App) AllRoots(ctx context.Context, v *root.Root) ([]*root.Root, error) {
+	chains, _ := AskWitnesses(ctx, v, func(ctx context.Context, node string) ([]*root.Root, error) {
+		chain, err := a.Roots(ctx, node, v)
+		if client.IsNotFound(err) {
+			err = errors.New("it lacks a version") // That is no answer, or a quick liar would cut the others off.
+		}
+		return chain, err
+	})
+	if len(chains) == 0 {
+		return nil, Unknown(errors.New("no witness shows all versions of root.json"), "start their nodes, and try again")
+	}
+	return chains[0], nil
 }
 
 // KeptRoots returns all versions up to v from the user's settings, oldest first.

@@ -133,7 +133,7 @@ async function verifySigned(root: Root, by: Root): Promise<void> {
 export async function verifyNext(root: Root, next: Root): Promise<void> {
   const witnessesOf = (r: Root) => format(r.terms.witnesses.map((w: JSONValue) => [w.member, w.witness, w.mirror]));
   const same = witnessesOf(root) === witnessesOf(next);
-  need(next.version === root.version + 1 && next.terms.alliance === root.terms.alliance);
+  need(next.version === root.version + 1 && next.previous === root.id && next.terms.alliance === root.terms.alliance);
   need(next.terms.witnesses_since === (same ? root.terms.witnesses_since : next.version));
   if (root.registry[0].name !== next.registry[0].name) need(same && next.registry.every((k, i) => hex(k.key) !== hex(root.registry[i].key)));
   await verifySigned(next, root);

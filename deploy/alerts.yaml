@@ -52,4 +52,4 @@ groups:
         expr: cityproof_standby_stuck > 0
         for: 5m
         annotations:
-          summary: A standby can't follow the store, so it can't take over.
+          summary: A standby can't take over, because it lacks the store or a key.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -41,6 +42,14 @@ type service struct {
 func (s *service) start() {
 	s.t.Helper()
 	s.run = exec.Command(s.command[0], s.command[1:]...)
+	log, err := os.CreateTemp(s.t.TempDir(), "")
+	noError(s.t, err)
+	s.t.Cleanup(func() {
+		if b := read(s.t, log.Name()); log.Close() == nil && s.t.Failed() {
+			s.t.Logf("%s:\n%s", s.command[0], b[max(0, len(b)-2000):])
+		}
+	})
+	s.run.Stdout, s.run.Stderr = log, log
 	if err := s.run.Start(); err != nil {
 		s.t.Fatal(err)
 	}

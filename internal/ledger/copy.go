@@ -30,6 +30,8 @@ type Source interface {
 	Files(ctx context.Context, first, end uint64) iter.Seq2[File, error]
 	ConsistencyProof(ctx context.Context, oldSize, newSize uint64) ([]proof.Hash, error)
 	IsErased(ctx context.Context, body [sha256.Size]byte) (bool, error)
+	// DetachedBy returns the attachments that a notice has erased, unless a later entry has brought them back.
+	DetachedBy(ctx context.Context, notice uint64) ([][sha256.Size]byte, error)
 }
 
 // ErrStale says that a copy holds entries that were never signed, and that another writer has given their indices away. The

@@ -104,7 +104,9 @@ func (l *Ledger) FinishErasures(ctx context.Context) error {
 		return err
 	}
 	// The attachments go first: after a crash only the bodies could say which they are.
-	if err := l.eraseAttachments(ctx, due); err != nil {
+	if err := l.eraseAttachments(ctx, due); errors.Is(err, errUnsettled) {
+		return nil // Flush tries again.
+	} else if err != nil {
 		return err
 	}
 	for _, o := range due {
@@ -168,21 +170,33 @@ func (l *Ledger) signedAt(index uint64) (*declaration.Signed, error) {
 	return declaration.ParseSigned(entry)
 }
 
-// eraseAttachments deletes the attachments that only the orders' bodies name. Earlier revisions keep theirs, or a notice
-// about a decoy could erase the files of any record's history. Erasures are rare, so it reads all bodies and needs no index.
-func (l *Ledger) eraseAttachments(ctx context.Context, due []order) error {
-	going, files := map[[32]byte]bool{}, map[[32]byte]uint64{}
+// errUnsettled says that only an unsigned entry keeps an attachment. The next writer may never see that entry, and would
+// then keep the attachment for ever.
+var errUnsettled = errors.New("an attachment's fate depends on an entry that the store may lack")
+
+// orphans returns the attachments that only the orders' bodies name, each with its notice. Earlier revisions keep theirs, or
+// a notice about a decoy could erase the files of any record's history. Erasures are rare, so it reads all bodies and needs no index.
+func (l *Ledger) orphans(due []order) (files map[[32]byte]uint64, err error) {
+	going, unsettled := map[[32]byte]bool{}, map[[32]byte]bool{}
+	files = map[[32]byte]uint64{}
 	for _, o := range due {
 		going[o.body] = true
 		if err := l.eachAttachment(o.body, func(file [32]byte) { files[file] = o.notice }); err != nil {
-			return err
+			return nil, err
 		}
 	}
-	if err := (records{l.db.Reader()}).scan([]byte{prefixRevision}, func(it *pebble.Iterator) error {
+	signed, _ := l.Head()
+	err = records{l.db.Reader()}.scan([]byte{prefixRevision}, func(it *pebble.Iterator) error {
 		for it.First(); it.Valid() && len(files) > 0; it.Next() {
 			rev, err := parseRevision(it.Key(), it.Value())
 			if err == nil && !going[rev.Body] {
-				err = l.eachAttachment(rev.Body, func(file [32]byte) { delete(files, file) })
+				err = l.eachAttachment(rev.Body, func(file [32]byte) {
+					if l.backend != nil && rev.Index >= signed {
+						unsettled[file] = true
+					} else {
+						delete(files, file)
+					}
+				})
 			}
 			// Damage in another record must not hold up an erasure, or the node's start.
 			if err != nil && !errors.Is(err, bodystore.ErrNotFound) && !errors.As(err, new(*bodystore.DamagedError)) {
@@ -190,7 +204,40 @@ func (l *Ledger) eraseAttachments(ctx context.Context, due []order) error {
 			}
 		}
 		return nil
-	}); err != nil {
+	})
+	for file := range unsettled {
+		if _, ok := files[file]; ok && err == nil {
+			err = errUnsettled
+		}
+	}
+	return files, err
+}
+
+// detachedInSource returns the attachments that the writer has erased for some orders. A copy can't work that out: it may
+// lack a body that names one, or a later one that keeps it.
+func (l *Ledger) detachedInSource(ctx context.Context, due []order) (map[[32]byte]uint64, error) {
+	files := map[[32]byte]uint64{}
+	for _, o := range due {
+		sums, err := l.source.DetachedBy(ctx, o.notice)
+		if err != nil {
+			return nil, err
+		}
+		for _, sum := range sums {
+			files[sum] = o.notice
+		}
+	}
+	return files, nil
+}
+
+// eraseAttachments deletes the attachments that go with the orders' bodies.
+func (l *Ledger) eraseAttachments(ctx context.Context, due []order) (err error) {
+	var files map[[32]byte]uint64
+	if l.source != nil {
+		files, err = l.detachedInSource(ctx, due)
+	} else {
+		files, err = l.orphans(due)
+	}
+	if err != nil {
 		return err
 	}
 	for file, notice := range files {

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/ledger/trillianstore"
@@ -30,6 +32,9 @@ func Adopt(ctx context.Context, cfg config.Store, m config.Member) (*Adopted, er
 		if got, err := adoptInStore(ctx, cfg, m, machine); !errors.Is(err, trillianstore.ErrNoLog) {
 			return got, err
 		}
+	}
+	if _, err := os.Stat(filepath.Join(m.State, writerFile)); err != nil && machine != "" {
+		return nil, errors.New("this machine was a standby, so it does not know what the log and its witness signed last. See deploy/RUNBOOK.md, The store is lost")
 	}
 	was, note, err := signingkey.Adopt(m.State)
 	if err != nil {

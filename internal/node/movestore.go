@@ -40,7 +40,7 @@ func MoveToStore(ctx context.Context, cfg *config.Config, progress func(done, to
 	}
 	heads, err := reconcile(ctx, &moving, logs, progress, logger)
 	for i := 0; err == nil && i < len(heads); i++ {
-		if err = setMachine(moving.Members[i], machine); err == nil {
+		if err = errors.Join(setMachine(moving.Members[i], machine), setWriter(moving.Members[i], cfg.Now())); err == nil {
 			err = logs[heads[i].Origin].Finish(ctx)
 		}
 	}

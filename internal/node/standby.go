@@ -44,6 +44,7 @@ type logCopy struct {
 	db      *pebbledb.DB
 	log     *logstore.Log
 	stale   bool // the data must go
+	retired bool
 }
 
 func openStandby(ctx context.Context, cfg *config.Config, store *trillianstore.Store, logger *slog.Logger) (*standby, error) {
@@ -164,6 +165,10 @@ func (s *standby) update(ctx context.Context) (why string, err error) {
 		if err == nil {
 			err = c.follow(ctx, log, signed)
 		}
+		if err == nil && log.Holder != c.machine && !c.retired {
+			err = retire(c.cfg)
+			c.retired = err == nil
+		}
 		switch {
 		case err != nil:
 			return "", fmt.Errorf("%s: %w", c.origin, err)
@@ -198,6 +203,9 @@ func (s *standby) take(ctx context.Context) (_ *term, err error) {
 		if err == nil {
 			log.state, err = log.State(ctx)
 		}
+		if err == nil {
+			c.retired, err = false, setWriter(c.cfg, s.cfg.Now())
+		}
 		if err != nil {
 			t.release()
 			return nil, fmt.Errorf("taking over %s: %w", c.origin, err)
@@ -213,10 +221,14 @@ func (s *standby) await(ctx context.Context, say func(why string, isTrouble bool
 	if unfit != nil {
 		s.logger.Warn("this node only reads, and will not take over", slog.Any("why", unfit))
 	}
+	_, noKeys := os.Stat(s.cfg.Members[0].Keys.LogEd25519) // A machine with some keys is meant to take over.
 	for said := ""; ctx.Err() == nil; waitFor(ctx, standbyPoll, nil) {
 		why, err := s.update(ctx)
 		if why == "" && unfit != nil {
-			why = "the writer is gone, and this node lacks the keys to take over"
+			why = "the writer is gone"
+		}
+		if unfit != nil {
+			why += ", and this node lacks the keys to take over"
 		}
 		if err == nil && why == "" {
 			var t *term
@@ -237,7 +249,7 @@ func (s *standby) await(ctx context.Context, say func(why string, isTrouble bool
 			if why = err.Error(); why != said {
 				s.logger.Error("the standby can't follow the store", slog.Any("err", err))
 			}
-		} else if say(why, false); why != said {
+		} else if say(why, unfit != nil && noKeys == nil); why != said {
 			s.logger.Info("this node is a standby", slog.String("why", why))
 		}
 		said = why

@@ -24,6 +24,8 @@ const (
 	// machineFile, in a state directory, says that the log is in a store, and holds this machine's name there. Such a
 	// directory may be behind, so nothing is signed from it without the store.
 	machineFile = "machine"
+	// writerFile, beside it, says since when this machine is the writer. It goes when the machine sees another writer.
+	writerFile = "writer"
 	// storeTick is how often the writer renews its lease and tries failed writes again.
 	storeTick = time.Second
 	// Prefixes of names in the store's state.
@@ -48,7 +50,16 @@ func setMachine(m config.Member, name string) error {
 }
 
 func removeMachine(m config.Member) error {
-	return errors.Join(os.Remove(filepath.Join(m.State, machineFile)), durable.SyncDir(m.State))
+	return errors.Join(os.Remove(filepath.Join(m.State, machineFile)), os.RemoveAll(filepath.Join(m.State, writerFile)), durable.SyncDir(m.State))
+}
+
+func setWriter(m config.Member, since time.Time) error {
+	return durable.WriteFile(filepath.Join(m.State, writerFile), []byte(since.UTC().Format(time.RFC3339)+"\n"), 0o600)
+}
+
+// retire deletes what only the writer keeps up to date. Erased texts would stay in the index and the mirror otherwise.
+func retire(m config.Member) error {
+	return errors.Join(os.RemoveAll(filepath.Join(m.State, writerFile)), durable.SyncDir(m.State), os.RemoveAll(m.Index), os.RemoveAll(m.Mirror))
 }
 
 // checkEmbedded refuses to run a log without the store that it was moved to.
@@ -57,8 +68,8 @@ func checkEmbedded(cfg *config.Config) error {
 		if machine, err := machineOf(m); err != nil {
 			return err
 		} else if machine != "" {
-			return fmt.Errorf("the log of %s is in a store, and this disk may be behind it: put the store setting back. "+
-				"To do without it, run cityproof-node move-store --to embedded first", m.City)
+			return fmt.Errorf("the log in %s was moved to a store, and this disk may be behind it: put the store setting back. "+
+				"To do without it, run cityproof-node move-store --to embedded first. If the store is lost, see deploy/RUNBOOK.md", m.Data)
 		}
 	}
 	return nil

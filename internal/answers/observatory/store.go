@@ -1,6 +1,7 @@
 package observatory
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"errors"
@@ -8,7 +9,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"syscall"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/ledger/durable"
@@ -31,14 +31,14 @@ func Open(dir string) (*Store, error) {
 	if err := os.MkdirAll(filepath.Join(dir, "files"), 0o700); err != nil {
 		return nil, err
 	}
-	lock, err := os.Open(dir)
+	lock, err := os.OpenFile(filepath.Join(dir, "lock"), os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {
 		return nil, err
 	}
 	s := &Store{Dir: dir, lock: lock}
-	if err := syscall.Flock(int(lock.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
+	if locked, err := durable.TryLock(lock); !locked {
 		s.Close()
-		return nil, fmt.Errorf("locking %s, which another cityproof observe may be using: %w", dir, err)
+		return nil, fmt.Errorf("locking %s: %w", dir, cmp.Or(err, errors.New("another cityproof observe is using it")))
 	}
 	if s.State, err = ReadState(dir); err != nil {
 		s.Close()

@@ -2,6 +2,7 @@ package operate
 
 import (
 	"errors"
+	"fmt"
 
 	"github.com/spf13/cobra"
 
@@ -30,6 +31,7 @@ another folder).
 
 If you can't be sure, don't. Start the node where it ran before. The node must
 not run while you adopt. Adopting changes state/identity and nothing else.
+Without --city, it adopts all logs of the node, a registry included.
 
 If the log is in a store (deploy/trillian.md), adopt makes this machine its next
 writer, and the node may run meanwhile. You then confirm that the database has
@@ -51,30 +53,43 @@ func adoptCommand(a *app.App) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		m, err := memberIn(cfg, *city)
-		if err != nil {
-			return err
+		members := cfg.Members // A secretariat's node also has the registry.
+		if *city != "" {
+			m, err := memberIn(cfg, *city)
+			if err != nil {
+				return err
+			}
+			members = []config.Member{m}
 		}
 		if !*sure {
 			return app.Usage(errors.New("nothing was changed: adopting needs your confirmation. If another copy of this state can still sign, or signed after this one was made, "+
 				"the log would get two histories and be dead for ever"),
 				"read cityproof-node adopt --help; if all of it is true, repeat with --yes-the-other-copy-is-destroyed")
 		}
-		got, err := node.Adopt(cmd.Context(), cfg.Store, m)
-		if err != nil {
-			return err
+		for _, m := range members {
+			got, err := node.Adopt(cmd.Context(), cfg.Store, m)
+			if err != nil {
+				return fmt.Errorf("adopting %s: %w", m.State, err)
+			}
+			sayAdopted(a, m, got)
 		}
-		if got.Was == nil {
-			a.Say("Nothing to adopt: %s is in its own place. Nothing was changed.", m.State)
-			return nil
-		}
-		if got.InStore {
-			a.Say("This machine is now the writer for %s, after size %d, which was signed last.", m.City, got.Signed)
-			return nil
-		}
-		a.Say("Adopted %s: from now on this machine signs for %s, after size %d, which was signed last.\n"+
-			"No other copy may ever be started again.", m.State, m.City, got.Signed)
 		return nil
 	}
 	return cmd
+}
+
+func sayAdopted(a *app.App, m config.Member, got *node.Adopted) {
+	name := m.City
+	if m.Registry {
+		name = "the registry"
+	}
+	switch {
+	case got.Was == nil:
+		a.Say("Nothing to adopt: %s is in its own place. Nothing was changed.", m.State)
+	case got.InStore:
+		a.Say("This machine is now the writer for %s, after size %d, which was signed last.", name, got.Signed)
+	default:
+		a.Say("Adopted %s: from now on this machine signs for %s, after size %d, which was signed last.\n"+
+			"No other copy may ever be started again.", m.State, name, got.Signed)
+	}
 }

@@ -1,2 +1,2 @@
-// Package durable writes files that survive a power loss.
+// Package durable writes files that survive a power loss, and locks them.
 package durable

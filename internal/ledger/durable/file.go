@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime"
 )
 
 // Replace writes a file atomically: after a crash it has the old content or the new. It uses path+".new" meanwhile.
@@ -33,6 +34,9 @@ func WriteFile(path string, b []byte, mode fs.FileMode) error {
 
 // SyncDir makes the names in a directory durable, if the file system supports that.
 func SyncDir(path string) error {
+	if runtime.GOOS == "windows" {
+		return nil // It refuses to sync a directory.
+	}
 	d, err := os.Open(path)
 	if err != nil {
 		return err

@@ -8,10 +8,11 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"syscall"
 
 	"filippo.io/age"
 	"filippo.io/age/armor"
+
+	"github.com/cityproof/cityproof/internal/ledger/durable"
 )
 
 // maxKeyFile bounds what is read of a key file, in bytes.
@@ -114,8 +115,7 @@ func open(sealed []byte, id age.Identity) ([]byte, error) {
 }
 
 func readPrivate(path string) ([]byte, error) {
-	// Without O_NONBLOCK, opening a named pipe would wait for ever.
-	f, err := os.OpenFile(path, os.O_RDONLY|syscall.O_NOFOLLOW|syscall.O_NONBLOCK, 0)
+	f, err := os.OpenFile(path, keyFileFlags, 0)
 	if err != nil {
 		return nil, err
 	}
@@ -127,7 +127,7 @@ func readPrivate(path string) ([]byte, error) {
 	if !st.Mode().IsRegular() {
 		return nil, fmt.Errorf("%s is not a regular file", path)
 	}
-	if st.Mode().Perm()&0o077 != 0 {
+	if st.Mode().Perm()&othersBits != 0 {
 		return nil, fmt.Errorf("%s can be read by others (mode %v): chmod 600 %s", path, st.Mode().Perm(), path)
 	}
 	b, err := io.ReadAll(io.LimitReader(f, maxKeyFile+1))
@@ -148,7 +148,7 @@ func WriteFile(path string, content []byte) error {
 	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return fmt.Errorf("writing key: %w", errors.Join(err, os.Remove(path)))
 	}
-	return syncDir(filepath.Dir(path))
+	return durable.SyncDir(filepath.Dir(path))
 }
 
 // PassphraseFile returns a Passphrase that reads the first line of a file, for a
@@ -162,15 +162,4 @@ func PassphraseFile(file string) Passphrase {
 		line, _, _ := strings.Cut(string(b), "\n")
 		return strings.TrimSuffix(line, "\r"), nil
 	}
-}
-
-func syncDir(dir string) error {
-	d, err := os.Open(dir)
-	if err != nil {
-		return fmt.Errorf("syncing directory: %w", err)
-	}
-	if err := errors.Join(d.Sync(), d.Close()); err != nil {
-		return fmt.Errorf("syncing directory %s: %w", dir, err)
-	}
-	return nil
 }

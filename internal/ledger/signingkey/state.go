@@ -9,7 +9,8 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
-	"syscall"
+
+	"github.com/cityproof/cityproof/internal/ledger/durable"
 )
 
 // maxNote bounds a stored note, in bytes.
@@ -86,11 +87,11 @@ func lockState(dir string) (*State, error) {
 		return nil, fmt.Errorf("opening state %s: %w", dir, errors.Join(err, root.Close()))
 	}
 	s := &State{path: dir, root: root, lock: lock}
-	switch err = syscall.Flock(int(lock.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); {
-	case errors.Is(err, syscall.EWOULDBLOCK):
-		err = ErrLocked
-	case err == nil:
+	locked, err := durable.TryLock(lock)
+	if locked {
 		err = s.inPlace() // a LOCK that was taken away between open and lock guards nothing
+	} else if err == nil {
+		err = ErrLocked
 	}
 	if err != nil {
 		return nil, fmt.Errorf("opening state %s: %w", dir, errors.Join(err, s.Close()))

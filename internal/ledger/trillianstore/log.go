@@ -137,6 +137,20 @@ func (l *Log) IsErased(ctx context.Context, body [sha256.Size]byte) (erased bool
 	return erased, err
 }
 
+// DetachedBy implements ledger.Source.
+func (l *Log) DetachedBy(ctx context.Context, notice uint64) (sums [][sha256.Size]byte, err error) {
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	var sum []byte
+	rows, _ := l.store.db.Query(ctx, "SELECT sha256 FROM cityproof_file WHERE tree = $1 AND attachment AND erased_by = $2", l.tree, notice) // ForEachRow has the error.
+	_, err = pgx.ForEachRow(rows, []any{&sum}, func() error {
+		sums = append(sums, [sha256.Size]byte{})
+		copy(sums[len(sums)-1][:], sum)
+		return nil
+	})
+	return sums, err
+}
+
 // State returns what Writer.Put has stored, by name.
 func (l *Log) State(ctx context.Context) (map[string][]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, patience)

@@ -25,6 +25,7 @@ CREATE TABLE IF NOT EXISTS cityproof_file (
     PRIMARY KEY (tree, attachment, sha256)
 );
 CREATE INDEX IF NOT EXISTS cityproof_file_entry ON cityproof_file (tree, entry);
+CREATE INDEX IF NOT EXISTS cityproof_file_erased ON cityproof_file (tree, erased_by) WHERE erased_by IS NOT NULL;
 
 -- What else must never roll back: the heads that the member's witness and mirror signed, and the versions of root.json.
 CREATE TABLE IF NOT EXISTS cityproof_state (

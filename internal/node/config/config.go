@@ -397,7 +397,23 @@ func (c *Config) check() error {
 	if err := c.checkExtraLogs(); err != nil {
 		return fmt.Errorf("witness.extra_logs%w", err)
 	}
-	return cmp.Or(c.checkWitnesses(), c.Store.check(), c.checkListeners())
+	return cmp.Or(c.checkWitnesses(), c.Store.check(), c.checkDisposable(), c.checkListeners())
+}
+
+// checkDisposable protects what a standby would delete together with its index or mirror.
+func (c *Config) checkDisposable() error {
+	for i, m := range c.Members {
+		for _, dir := range []string{m.Index, m.Mirror} {
+			for _, o := range c.Members {
+				for _, kept := range []string{o.Data, o.State, o.Tray, o.Keys.LogEd25519} {
+					if rel, err := filepath.Rel(dir, kept); dir != "" && kept != "" && err == nil && filepath.IsLocal(rel) {
+						return fmt.Errorf("members[%d]: index and mirror may be deleted, so each needs a folder of its own, and %s holds %s", i, dir, kept)
+					}
+				}
+			}
+		}
+	}
+	return nil
 }
 
 func (c *Config) checkExtraLogs() error {

@@ -102,7 +102,7 @@ func (m *Metrics) WatchPages(origin string, available func() bool) {
 
 // WatchStandby adds a gauge that only a standby has.
 func (m *Metrics) WatchStandby(troubled func() bool) {
-	opts := prometheus.GaugeOpts{Name: "cityproof_standby_stuck", Help: "Only on a standby: 1 if it can't follow the store."}
+	opts := prometheus.GaugeOpts{Name: "cityproof_standby_stuck", Help: "Only on a standby: 1 if it can't follow the store, or lacks some of its keys."}
 	m.registry.MustRegister(prometheus.NewGaugeFunc(opts, func() float64 {
 		if troubled() {
 			return 1

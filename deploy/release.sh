@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds a release of the checked-out commit: archives, Debian packages, a list of the modules in each (SPDX) and checksums.
+# Builds a release of the checked-out commit: archives, Debian packages, container images, a list of the modules in each (SPDX) and checksums.
 # The same commit and the same Go give the same bytes. It needs git, GNU tar and dpkg-deb.
 #
 #   bash deploy/release.sh FOLDER [OS/ARCH...]
@@ -8,7 +8,7 @@ umask 022
 mkdir -p "${1:?name the folder for the release}"
 out=$(realpath "$1")
 shift
-[ $# -gt 0 ] || set -- linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
+[ $# -gt 0 ] || set -- linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
 cd "$(dirname "$0")/.."
 
 SOURCE_DATE_EPOCH=$(git log -1 --format=%ct)
@@ -16,7 +16,9 @@ export SOURCE_DATE_EPOCH TZ=UTC LC_ALL=C
 version=$(git describe --tags --exact-match 2>/dev/null || git log -1 --format=v0.0.0~%cd.%h --date=format-local:%Y%m%d%H%M%S --abbrev=12)
 version=${version#v}
 work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+trap 'jobs -p | xargs -r kill; rm -rf "$work"' EXIT
+
+pack() { tar --sort=name --mtime="@$SOURCE_DATE_EPOCH" --numeric-owner "$@"; }
 
 # sbom NAME PROGRAM...: lists the modules that the linker recorded in the programs.
 sbom() {
@@ -32,22 +34,49 @@ deb() {
   local root=$work/deb-$2
   install -D -m 755 -t "$root/usr/bin" "$1"/cityproof*
   install -D -m 644 -t "$root/lib/systemd/system" deploy/cityproof-node.service
-  install -D -m 644 -t "$root/usr/share/doc/cityproof" deploy/*.md deploy/*.yaml deploy/*.conf CHANGELOG.md SECURITY.md
+  # The unit of a hosted city is the same, with a user and a folder of its own.
+  sed -E 's,^(User|StateDirectory)=cityproof,&-%i,; s,/var/lib/cityproof,&-%i,; s,^Description=.*,& of %i,' deploy/cityproof-node.service >"$root/lib/systemd/system/cityproof-node@.service"
+  install -D -m 644 -t "$root/usr/share/doc/cityproof" deploy/*.md deploy/*.yaml deploy/*.conf deploy/*.json deploy/Caddyfile CHANGELOG.md SECURITY.md
   install -m 644 LICENSE "$root/usr/share/doc/cityproof/copyright"
   install -D -m 755 -t "$root/DEBIAN" deploy/debian/postinst deploy/debian/prerm
   sed "s/VERSION/$version/; s/ARCH/$2/" deploy/debian/control >"$root/DEBIAN/control"
   dpkg-deb --root-owner-group -Zgzip --build "$root" "$out/cityproof_${version}_$2.deb" >/dev/null
 }
 
+# image FOLDER ARCH: packs the programs in a folder for docker load. crane can set an image's user and command only in a
+# registry, so it runs one on this machine meanwhile.
+image() {
+  local root=$work/image-$2 crane port=''
+  crane=$(go tool -modfile=internal/tools/go.mod -n crane)
+  install -D -m 755 -t "$root/usr/bin" "$1"/cityproof*
+  install -d -m 700 "$root/var/lib/cityproof"
+  pack -C "$root" --owner=0 --group=0 --exclude=var/lib/cityproof -cf "$root.tar" usr var
+  pack -C "$root" --owner=65532 --group=65532 -rf "$root.tar" var/lib/cityproof
+  "$crane" registry serve --address 127.0.0.1:0 2>"$root.log" &
+  until [ -n "$port" ]; do
+    kill -0 $!
+    sleep 0.1
+    port=$(sed -n 's/.*serving on port //p' "$root.log")
+  done
+  "$crane" append --oci-empty-base -f "$root.tar" -t "127.0.0.1:$port/cityproof" >/dev/null 2>>"$root.log"
+  "$crane" mutate "127.0.0.1:$port/cityproof" --set-platform "linux/$2" --user 65532:65532 --workdir /var/lib/cityproof \
+    --entrypoint /usr/bin/cityproof-node --cmd run,--config,node/node.yaml -t "cityproof:${version//\~/-}" -o "$out/cityproof_${version}_$2.image.tar"
+}
+
 for target; do
   os=${target%/*} arch=${target#*/}
   name=cityproof_${version}_${os}_$arch
   echo "building $name"
-  CGO_ENABLED=0 GOOS=$os GOARCH=$arch GOFLAGS='' go build -trimpath -ldflags='-s -w' -o "$work/$name/" ./cmd/...
+  programs=./cmd/...
+  [ "$os" != windows ] || programs=./cmd/cityproof # A node must sync folders, and Windows can't.
+  CGO_ENABLED=0 GOOS=$os GOARCH=$arch GOFLAGS='' go build -trimpath -ldflags='-s -w' -o "$work/$name/" $programs
   sbom "$name" "$work/$name"/* >"$out/$name.spdx"
-  [ "$os" != linux ] || deb "$work/$name" "$arch"
+  if [ "$os" = linux ]; then
+    deb "$work/$name" "$arch"
+    image "$work/$name" "$arch"
+  fi
   install -m 644 -t "$work/$name" LICENSE README.md
-  tar -C "$work" --sort=name --mtime="@$SOURCE_DATE_EPOCH" --owner=0 --group=0 --numeric-owner -c "$name" | gzip -n >"$out/$name.tar.gz"
+  pack -C "$work" --owner=0 --group=0 -c "$name" | gzip -n >"$out/$name.tar.gz"
 done
 cd "$out"
 sha256sum "cityproof_$version"_* | tee SHA256SUMS

@@ -1,9 +1,8 @@
 package integration_test
 
 import (
-	"path/filepath"
+	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -50,17 +49,19 @@ func (a *alliance) publishToFinal(b *testing.B) {
 // memory is the largest resident memory of a node so far, in MiB.
 func (a *alliance) memory() float64 {
 	a.t.Helper()
-	most := 0
+	most := 0.0
 	for _, m := range a.all {
-		for line := range strings.Lines(string(read(a.t, filepath.Join("/proc", strconv.Itoa(m.run.Process.Pid), "status")))) {
-			if rest, ok := strings.CutPrefix(line, "VmHWM:"); ok {
-				kib, err := strconv.Atoi(strings.Fields(rest)[0])
-				if err != nil {
-					a.t.Fatal(err)
-				}
-				most = max(most, kib)
-			}
-		}
+		most = max(most, m.memory("VmHWM"))
 	}
-	return float64(most) / 1024
+	return most
+}
+
+// memory returns a field of the node's /proc/PID/status, in MiB.
+func (m *member) memory(field string) float64 {
+	m.a.t.Helper()
+	_, rest, _ := strings.Cut(string(read(m.a.t, fmt.Sprintf("/proc/%d/status", m.run.Process.Pid))), field+":")
+	var kib float64
+	_, err := fmt.Sscanf(rest, "%f kB", &kib)
+	noError(m.a.t, err)
+	return kib / 1024
 }

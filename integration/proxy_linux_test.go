@@ -1,6 +1,8 @@
 package integration_test
 
 import (
+	"cmp"
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"os"
@@ -12,26 +14,81 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
+// installed finds a program from Debian's packages.
+func installed(t *testing.T, requirement, name string) string {
+	program, err := exec.LookPath(name)
+	if err != nil {
+		program, err = exec.LookPath("/usr/sbin/" + name)
+	}
+	testenv.Require(t, requirement, err == nil, "the program "+name)
+	return program
+}
+
+// startNginx starts nginx with a site in a folder, and waits until it listens.
+func startNginx(t *testing.T, dir, site, addr string) *service {
+	site = strings.Replace(site, "/var/lib/nginx/cityproof", dir+"/cache", 1)
+	for _, kind := range []string{"client_body", "proxy", "fastcgi", "uwsgi", "scgi"} {
+		site += fmt.Sprintf("%s_temp_path %s/%[1]s;\n", kind, dir)
+	}
+	noError(t, os.WriteFile(dir+"/nginx.conf", fmt.Appendf(nil, "daemon off; master_process off; pid %s/pid; events {} http { access_log off; %s }", dir, site), 0o600))
+	return startService(t, addr, installed(t, "proxies", "nginx"), "-e", dir+"/error.log", "-c", dir+"/nginx.conf")
+}
+
 // behindNginx starts nginx with deploy/nginx.conf, without TLS, in front of some machines. It returns its address as a member's.
 func behindNginx(t *testing.T, machines ...*member) *member {
-	program, err := exec.LookPath("nginx")
-	if err != nil {
-		program, err = exec.LookPath("/usr/sbin/nginx")
-	}
-	testenv.Require(t, "nginx", err == nil, "the program nginx")
-	m, dir, addr := machines[0], t.TempDir(), freePorts(t, 1)[0]
+	m, ports := machines[0], freePorts(t, 2)
 	var servers string
 	for _, o := range machines {
 		servers += "server " + o.http + " max_fails=0;\n"
 	}
 	site := regexp.MustCompile(`(?m)^ *ssl_.*\n`).ReplaceAllString(string(read(t, "../deploy/nginx.conf")), "")
-	site = strings.NewReplacer("/var/lib/nginx/cityproof", dir+"/cache", "443 ssl", addr, "server 127.0.0.1:8080 max_fails=0;", servers).Replace(site)
-	for _, kind := range []string{"client_body", "proxy", "fastcgi", "uwsgi", "scgi"} {
-		site += fmt.Sprintf("%s_temp_path %s/%[1]s;\n", kind, dir)
+	site = strings.NewReplacer("443 ssl", ports[0], "listen 80;", "listen "+ports[1]+";", "server 127.0.0.1:8080 max_fails=0;", servers).Replace(site)
+	startNginx(t, t.TempDir(), site, ports[0])
+	return &member{a: m.a, id: m.id, dir: m.dir, machine: m.machine, url: "http://" + ports[0], client: m.client}
+}
+
+// Every member's node holds the whole alliance, so a balancer may send a reader to any of them.
+func TestBalancerServesAnAllianceFromAnyNode(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	a := newAlliance(t, 3)
+	author, readers := a.all[1], []*member{a.all[0], a.all[2], a.all[3]}
+	author.declare(0, patience)
+	const record = "/en/records/" + city + "/not/1"
+	for _, m := range readers {
+		until(t, m.id+" shows the record", func() bool { _, code, _ := m.get(m, record); return code == http.StatusOK })
 	}
-	noError(t, os.WriteFile(dir+"/nginx.conf", fmt.Appendf(nil, "daemon off; master_process off; pid %s/pid; events {} http { access_log off; %s }", dir, site), 0o600))
-	startService(t, addr, program, "-e", dir+"/error.log", "-c", dir+"/nginx.conf")
-	return &member{a: m.a, id: m.id, dir: m.dir, machine: m.machine, url: "http://" + addr, client: m.client}
+	front, asked := behindNginx(t, readers...), 0
+	get := func(path string) string {
+		asked++ // Each request misses the cache.
+		body, code, err := front.get(front, fmt.Sprintf("%s?n=%d", path, asked))
+		if err != nil || code != http.StatusOK {
+			t.Fatalf("%s: status %d, %v", path, code, err)
+		}
+		return string(body)
+	}
+	for _, lost := range readers {
+		for range readers {
+			contains(t, get(record), "Report 0.")
+		}
+		for range readers {
+			contains(t, get("/en/records.json"), city+"/not/1")
+		}
+		for range readers {
+			noError(t, os.WriteFile(a.file("read.receipt"), []byte(get("/api/v1/receipts/"+city+"/"+indexOf(t, author)+".receipt")), 0o600))
+			a.verify(0, a.file("read.receipt"))
+		}
+		lost.kill()
+	}
+}
+
+// indexOf returns the index of a member's first notice.
+func indexOf(t *testing.T, m *member) string {
+	body, _, err := m.get(m, "/api/v1/declaration?subject=not/1")
+	noError(t, err)
+	var answer struct{ Declaration struct{ Index string } }
+	noError(t, json.Unmarshal(body, &answer))
+	return cmp.Or(answer.Declaration.Index, "0")
 }
 
 func TestCacheServesPagesAndTilesOfAWriterAndItsStandby(t *testing.T) {

@@ -16,6 +16,7 @@ type health struct {
 	Vouched   words.Phrase
 	Witnesses []link
 	Keys      []field
+	Host      *link // the member who runs the node, if it is another
 }
 
 // health returns nil for a log that is in no registry. anchor is its last one.
@@ -32,6 +33,9 @@ func (v *visit) health(m member, anchor []byte) *health {
 	today, _ := time.Parse(time.DateOnly, v.Today)
 	h := &health{Vouched: v.Say("city.log.unvouched"), Keys: v.keys(standing)}
 	h.Silent = !m.HeadAt.IsZero() && logtime.Default.Light(today.Sub(m.HeadAt)) == logtime.Red
+	if host := standing.Entry.GetOperator(); host != m.ID {
+		h.Host = new(v.memberLink(host))
+	}
 	keys, err := standing.LogKeys(anchor)
 	if err != nil {
 		return h
@@ -43,17 +47,22 @@ func (v *visit) health(m member, anchor []byte) *health {
 		}
 		h.Vouched = v.Say("city.log.vouched", "count", len(final.Times), "total", len(version.Witnesses), "quorum", version.Terms.Quorum)
 		for _, w := range version.Witnesses {
-			to := v.member(w.Member).Link
-			if _, ok := v.members[w.Member]; !ok { // It joined after the reader's day.
-				to.Href = ""
-			}
 			if _, ok := final.Times[w.Member]; ok {
-				h.Witnesses = append(h.Witnesses, to)
+				h.Witnesses = append(h.Witnesses, v.memberLink(w.Member))
 			}
 		}
 		break
 	}
 	return h
+}
+
+// memberLink names a member. It links to the member's page only if that exists on the reader's day.
+func (v *visit) memberLink(id string) link {
+	to := v.member(id).Link
+	if _, ok := v.members[id]; !ok {
+		to.Href = ""
+	}
+	return to
 }
 
 // keys lists a member's keys as cityproof show and cityproof verify name them, and then the retired ones, newest first.

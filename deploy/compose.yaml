@@ -1,0 +1,23 @@
+# One node in a container. deploy/release.sh builds the image; running.md has the first steps.
+services:
+  node:
+    image: cityproof:${CITYPROOF_VERSION:?set it to the version of the image}
+    # A fixed name can't be scaled, and the old container stops before a new one starts.
+    # A second container on the same volume is refused by the node's lock.
+    container_name: cityproof-node
+    restart: unless-stopped
+    stop_grace_period: 30s
+    read_only: true
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
+    ports:
+      - "127.0.0.1:8080:8080" # for your proxy
+      - "9090:9090"
+    tmpfs: [/tmp]
+    volumes:
+      - node:/var/lib/cityproof
+      - /etc/ssl/certs:/etc/ssl/certs:ro
+
+volumes:
+  # It must be a local volume. Never restore it from a snapshot: it holds state/.
+  node:

@@ -1,0 +1,62 @@
+package integration_test
+
+import (
+	"net/http"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+// This follows deploy/hosting.md. The host's machine is another folder, and DNS is the address that both nodes listen on.
+func TestHostedCityMovesOutWithoutItsHost(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	a := newAlliance(t, 3)
+	host, village := a.all[2], a.newMember("xx-village", "village.example")
+	village.must(0, cityproof, "join-request", "--config", village.config(), "--alliance", registryLog, "--name", village.id, "--set", "address="+village.url,
+		"--set", "grpc="+village.grpc, "--set", "operator="+host.id, "--key", village.file("officer.key"), "--key", village.file("recovery.key"), "--out", village.request())
+	village.takesRoot()
+	village.launch()
+	a.admit(village)
+	first := village.declare(0, patience)
+	a.awaitEverywhere(a.sizes())
+	isHosted := func() bool {
+		page, code, _ := host.get(a.all[1], "/en/cities/"+village.id)
+		return code != http.StatusOK || strings.Contains(string(page), "Hosted by")
+	}
+	until(t, "the city's page names its host", func() bool {
+		page, _, _ := host.get(a.all[1], "/en/cities/"+village.id)
+		return strings.Contains(string(page), "Hosted by") && strings.Contains(string(page), "/cities/"+host.id)
+	})
+	both := []string{"alliance", "next-root", "--root", a.root, "--out", a.file("next.json")}
+	for _, m := range a.all {
+		both = append(both, "--witness", m.id)
+	}
+	contains(t, a.must(1, both...), "two witnesses are run by "+host.id)
+
+	village.kill()
+	noError(t, os.Rename(village.file("node"), village.file("at-the-host")))
+	village.make("https://" + village.name)
+	village.takesRoot()
+	noError(t, os.RemoveAll(village.file("node/state")))
+	village.launch()
+	village.logged("this node witnesses nobody")
+	village.stop()
+	for _, role := range []string{"witness", "mirror"} {
+		noError(t, os.Remove(village.file("node/keys/"+role+".key")))
+		village.must(0, cityproof, "keygen", village.file("node/keys/"+role+".key"), "--role", role, "--plain")
+	}
+	change := []string{"member", "change", "--set", "operator=" + village.id}
+	for _, key := range []string{"log-ed25519", "log-mldsa44", "node", "tls", "witness", "mirror"} {
+		change = append(change, "--new", village.file("node/keys/"+key+".key"))
+	}
+	village.own(0, change...)
+	village.start()
+	a.verify(0, village.declare(0, patience))
+	a.renew(first)
+	until(t, "the city's page names no host", func() bool { return !isHosted() })
+	a.awaitEverywhere(a.sizes())
+	a.audit(village)
+}

@@ -1,0 +1,74 @@
+package integration_test
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+)
+
+// cpu returns the processor time that the node has used. Linux counts it in hundredths of a second.
+func (m *member) cpu() time.Duration {
+	_, fields, _ := strings.Cut(string(read(m.a.t, fmt.Sprintf("/proc/%d/stat", m.run.Process.Pid))), ") ")
+	var user, system time.Duration
+	_, err := fmt.Sscan(strings.Join(strings.Fields(fields)[11:13], " "), &user, &system)
+	noError(m.a.t, err)
+	return (user + system) * 10 * time.Millisecond
+}
+
+// BenchmarkCost measures a witness and a plain member in an alliance of real nodes with default settings. Each of the two has
+// 2,000 declarations. They are idle for three minutes, and then every other city publishes one. Run it with -benchtime=1x.
+func BenchmarkCost(b *testing.B) {
+	for _, size := range []int{10, 30, 100} {
+		b.Run(fmt.Sprint(size), func(b *testing.B) {
+			a := onThisMachine(b, unhurried)
+			a.found(size - 1)
+			all := a.all
+			a.all = all[:min(size, maxWitnesses)]
+			a.begin()
+			for _, m := range all[len(a.all):] { // A hundred nodes that start at once would overload two cores.
+				m.launch()
+				a.admit(m)
+			}
+			a.all = all
+			measured := map[string]*member{"witness": a.all[1], "last": a.all[size-1]}
+			for _, m := range measured {
+				o := m.dialOfficer()
+				o.declare(1000)
+				o.declare(1000)
+			}
+			for _, o := range measured {
+				for _, m := range a.all {
+					until(b, m.id+" has indexed "+o.id, func() bool { _, code, _ := m.get(m, "/en/records/"+o.id+"/not/2000"); return code == http.StatusOK })
+				}
+			}
+			used := func(f func()) (by map[string]time.Duration, in time.Duration) {
+				by, begun := map[string]time.Duration{}, time.Now()
+				for name, m := range measured {
+					by[name] = -m.cpu()
+				}
+				f()
+				for name, m := range measured {
+					by[name] += m.cpu()
+				}
+				return by, time.Since(begun)
+			}
+			time.Sleep(time.Minute)
+			idle, idleFor := used(func() { time.Sleep(3 * time.Minute) })
+			for name, m := range measured {
+				b.ReportMetric(100*idle[name].Seconds()/idleFor.Seconds(), name+"-idle-%")
+				b.ReportMetric(m.memory("VmRSS"), name+"-MiB")
+			}
+			busy, busyFor := used(func() {
+				for _, m := range a.all[2 : size-1] {
+					m.declare(0, patience)
+				}
+				a.awaitEverywhere(a.sizes())
+			})
+			for name := range measured {
+				b.ReportMetric((busy[name].Seconds()-idle[name].Seconds()*busyFor.Seconds()/idleFor.Seconds())*1000/float64(size-3), name+"-ms/head")
+			}
+		})
+	}
+}

@@ -1,0 +1,166 @@
+package integration_test
+
+import (
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"net/http"
+	"os"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+// soak is an alliance that publishes while one fault follows the other.
+type soak struct {
+	*cities
+	random   *rand.Rand
+	rounds   int
+	receipts []string
+	// steady are a witness and the last member. They are never restarted, so that a leak shows.
+	steady [2]*member
+	memory [2][]float64 // of each after each round, in MiB
+}
+
+// A fault harms a member, and returns what heals it.
+type fault func(s *soak, m *member) (heal func())
+
+// losing kills a node and deletes some of its folders.
+func losing(folders ...string) fault {
+	return func(s *soak, m *member) func() {
+		m.kill()
+		for _, dir := range folders {
+			noError(s.t, os.RemoveAll(m.file("node/"+dir)))
+		}
+		return m.launch
+	}
+}
+
+var soakFaults = []fault{
+	losing(), losing("data"), losing("mirror", "data-index"),
+	func(_ *soak, m *member) func() { m.stop(); return m.launch },
+	func(s *soak, m *member) func() {
+		noError(s.t, m.run.Process.Signal(syscall.SIGSTOP))
+		return func() { noError(s.t, m.run.Process.Signal(syscall.SIGCONT)) }
+	},
+	func(s *soak, m *member) func() { s.net.part(hostOf(m)); return s.net.heal },
+	func(s *soak, m *member) func() { return m.floodGossip(s.steady[:]...).end },
+	(*soak).strangers,
+}
+
+// strangers send the steady nodes junk, and requests that they never finish.
+func (s *soak) strangers(from *member) (heal func()) {
+	var open []io.Closer
+	for _, m := range s.steady {
+		for i := range 100 {
+			c, err := from.dial(s.t.Context(), "tcp", []string{m.http, m.grpc}[i%2])
+			noError(s.t, err)
+			_, _ = io.WriteString(c, "\x16\x03\x01\x20\x00 the start of a TLS record") // The node may have closed it.
+			open = append(open, c)
+			path := []string{"/witness/add-checkpoint", "/api/v1/declarations", "/api/v1/complaints"}[i%3]
+			if code, _ := callBy(s.t, from.client, http.MethodPost, m.url+path, []byte(strings.Repeat("junk\n", i))); code < 400 {
+				s.t.Errorf("%s answers junk at %s with %d", m.id, path, code)
+			}
+			_, _, _ = from.get(m, fmt.Sprintf("/en/records?q=%d", s.random.Uint64())) // It may refuse a flood.
+		}
+	}
+	return func() {
+		for _, c := range open {
+			_ = c.Close()
+		}
+	}
+}
+
+func newSoak(c *cities) *soak {
+	seed := rand.Uint64()
+	c.t.Logf("seed %d", seed)
+	c.begin()
+	return &soak{cities: c, random: rand.New(rand.NewPCG(seed, 0)), steady: [2]*member{c.all[1], c.all[len(c.all)-1]}}
+}
+
+// round harms one member, and meanwhile has some others publish until it is final. during is called before the harm is healed.
+func (s *soak) round(publishers int, during func()) {
+	others := slices.Clone(s.all)
+	s.random.Shuffle(len(others), func(i, j int) { others[i], others[j] = others[j], others[i] })
+	i := slices.IndexFunc(others, func(m *member) bool { return !slices.Contains(s.steady[:], m) })
+	victim := others[i]
+	others = slices.Delete(others, i, i+1)
+	s.receipts = append(s.receipts, victim.declare(0, patience))
+	heal := soakFaults[s.rounds%len(soakFaults)](s, victim)
+	for _, m := range others[:publishers] {
+		s.receipts = append(s.receipts, m.declare(0, patience))
+	}
+	during()
+	heal()
+	victim.awaitReady()
+	s.rounds++
+	for i, m := range s.steady {
+		s.memory[i] = append(s.memory[i], m.memory("RssAnon"))
+	}
+}
+
+// end checks that nothing is lost and that all nodes agree. It returns the steady nodes' largest ratio of the memory in
+// the last third to that in the second. In the first third the caches fill.
+func (s *soak) end() (growth float64) {
+	for _, m := range s.all {
+		m.awaitFinal()
+	}
+	s.awaitEverywhere(s.sizes())
+	for _, o := range s.all {
+		until(s.t, "all nodes have the same head of "+o.id, func() bool {
+			own := o.head("/log/checkpoint")
+			return !slices.ContainsFunc(s.all, func(m *member) bool { return m != o && m.holds(o).Root != own.Root })
+		})
+		contains(s.t, o.evidence(), "no proof against anybody")
+	}
+	s.renew(s.receipts...) // This finds each entry in today's log.
+	s.audit(s.all...)
+	median := func(v []float64) float64 { return slices.Sorted(slices.Values(v))[len(v)/2] }
+	for i, all := range s.memory {
+		first, second, last := median(all[:len(all)/3]), median(all[len(all)/3:2*len(all)/3]), median(all[2*len(all)/3:])
+		s.t.Logf("%s after %d rounds and %d declarations: %.0f, %.0f and %.0f MiB by thirds, at most %.0f", s.steady[i].id, s.rounds, len(s.receipts), first, second, last, slices.Max(all))
+		growth = max(growth, last/second)
+	}
+	return growth
+}
+
+// soakDay plays 24 hours by the test's clock, with one fault in each.
+func soakDay(t testing.TB, number int, settings string) (growth float64) {
+	c := newCities(t, number, wire{}, settings)
+	clock := c.ownClock()
+	s := newSoak(c)
+	for hour := range 24 {
+		s.round(1, func() { clock.ahead(time.Duration(hour+1) * time.Hour) })
+	}
+	return s.end()
+}
+
+func TestI1DayOfFaultsLosesNothing(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	soakDay(t, 4, unhurried+"  poll: 1s\n  gossip: 1s\n")
+}
+
+// BenchmarkSoakDay is the same day with 30 nodes and their default settings. Run it with -benchtime=1x.
+func BenchmarkSoakDay(b *testing.B) {
+	b.ReportMetric(soakDay(b, 29, unhurried), "memory-last/second-third")
+}
+
+// BenchmarkSoak runs 30 nodes in real time, with 50 ms round trips. Each fault lasts at least 20 seconds.
+//
+//	CITYPROOF_LONG=1 go test ./integration -run NONE -bench 'Soak$' -benchtime 1h -timeout 2h
+func BenchmarkSoak(b *testing.B) {
+	s := newSoak(newCities(b, 29, wire{delay: far.delay}, unhurried))
+	for b.Loop() {
+		end := time.After(20 * time.Second)
+		s.round(4, func() { <-end })
+	}
+	if s.rounds < 3 {
+		b.Fatal("too few rounds to compare: raise -benchtime")
+	}
+	b.ReportMetric(s.end(), "memory-last/second-third")
+}

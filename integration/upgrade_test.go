@@ -1,0 +1,61 @@
+package integration_test
+
+import (
+	"net/http"
+	"os/exec"
+	"strings"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+// buildRelease builds both programs of an earlier commit, and returns their folder.
+func buildRelease(t *testing.T, commit string) string {
+	_, err := exec.Command("git", "cat-file", "-e", commit).Output()
+	testenv.Require(t, "git", err == nil, "git, and a clone that has the commit "+commit)
+	dir := t.TempDir()
+	const script = `git -C .. archive "$1" | tar -x -C "$2" && go -C "$2" build -buildvcs=false -ldflags=-w -o bin/ ./cmd/...`
+	if out, err := exec.Command("sh", "-c", script, "sh", commit, dir).CombinedOutput(); err != nil {
+		t.Fatalf("building %s: %v\n%s", commit, err, out)
+	}
+	return dir + "/bin"
+}
+
+// An earlier release founds an alliance. Its nodes are upgraded one by one, and then go back. At each step the officers
+// and readers of both versions use nodes of both.
+func TestRollingUpgradeAndDowngrade(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	for line := range strings.Lines(string(read(t, "testdata/releases.txt"))) {
+		if commit := strings.TrimSpace(line); !strings.HasPrefix(commit, "#") {
+			t.Run(commit, func(t *testing.T) { rollFrom(t, buildRelease(t, commit)) })
+		}
+	}
+}
+
+func rollFrom(t *testing.T, old string) {
+	const current = ""
+	a := onThisMachine(t, quick)
+	a.programs = old
+	a.found(3)
+	a.begin()
+	receipts := []string{a.all[1].declare(0, patience)}
+	for _, version := range []string{current, old} {
+		for i, m := range a.all {
+			m.stop()
+			a.programs = version
+			m.must(0, cityproofNode, "check", "--config", m.config())
+			m.start()
+			for _, a.programs = range []string{old, current} {
+				receipts = append(receipts, m.declare(0, patience), a.all[(i+1)%len(a.all)].declare(0, patience))
+				a.verify(0, receipts...)
+			}
+			until(t, m.id+" shows its pages", func() bool { _, code, _ := m.get(m, "/en/records/"+city+"/not/1"); return code == http.StatusOK })
+		}
+		a.awaitEverywhere(a.sizes())
+		for _, a.programs = range []string{old, current} {
+			a.audit(a.all...)
+		}
+	}
+	a.renew(receipts...)
+}

@@ -46,6 +46,19 @@ func (a *alliance) publishToFinal(b *testing.B) {
 	b.ReportMetric(a.memory(), "max-MiB-a-node")
 }
 
+// beginGently starts the witnesses, and then one member after the other. Dozens that start at once would overload two cores.
+func (a *alliance) beginGently() {
+	all := a.all
+	a.all = all[:min(len(all), maxWitnesses)]
+	a.begin()
+	for _, m := range all[len(a.all):] {
+		m.launch()
+		a.admit(m)
+	}
+	a.all = all
+	a.awaitEverywhere(a.sizes())
+}
+
 // memory is the largest resident memory of a node so far, in MiB.
 func (a *alliance) memory() float64 {
 	a.t.Helper()

@@ -24,14 +24,7 @@ func BenchmarkCost(b *testing.B) {
 		b.Run(fmt.Sprint(size), func(b *testing.B) {
 			a := onThisMachine(b, unhurried)
 			a.found(size - 1)
-			all := a.all
-			a.all = all[:min(size, maxWitnesses)]
-			a.begin()
-			for _, m := range all[len(a.all):] { // A hundred nodes that start at once would overload two cores.
-				m.launch()
-				a.admit(m)
-			}
-			a.all = all
+			a.beginGently()
 			measured := map[string]*member{"witness": a.all[1], "last": a.all[size-1]}
 			for _, m := range measured {
 				o := m.dialOfficer()

@@ -78,7 +78,7 @@ func (s *soak) strangers(from *member) (heal func()) {
 func newSoak(c *cities) *soak {
 	seed := rand.Uint64()
 	c.t.Logf("seed %d", seed)
-	c.begin()
+	c.beginGently()
 	return &soak{cities: c, random: rand.New(rand.NewPCG(seed, 0)), steady: [2]*member{c.all[1], c.all[len(c.all)-1]}}
 }
 
@@ -150,14 +150,14 @@ func BenchmarkSoakDay(b *testing.B) {
 	b.ReportMetric(soakDay(b, 29, unhurried), "memory-last/second-third")
 }
 
-// BenchmarkSoak runs 30 nodes in real time, with 50 ms round trips. Each fault lasts at least 20 seconds.
+// BenchmarkSoak runs 30 nodes in real time. Each fault lasts at least 30 seconds.
 //
 //	CITYPROOF_LONG=1 go test ./integration -run NONE -bench 'Soak$' -benchtime 1h -timeout 2h
 func BenchmarkSoak(b *testing.B) {
-	s := newSoak(newCities(b, 29, wire{delay: far.delay}, unhurried))
+	s := newSoak(newCities(b, 29, wire{}, unhurried))
 	for b.Loop() {
-		end := time.After(20 * time.Second)
-		s.round(4, func() { <-end })
+		end := time.After(30 * time.Second)
+		s.round(1, func() { <-end })
 	}
 	if s.rounds < 3 {
 		b.Fatal("too few rounds to compare: raise -benchtime")

@@ -230,8 +230,13 @@ func (m *member) mirrorLogs(ctx context.Context) {
 	defer g.Wait()
 	var busy, wasSlow sync.Map // by origin; a busy log misses rounds
 	quick, slow := semaphore.NewWeighted(followsAtOnce), semaphore.NewWeighted(slowFollows)
+	var turns rota
 	for {
-		for _, origin := range (mirrored{m}).Origins() {
+		origins := mirrored{m}.Origins()
+		if gossip := m.alliance.gossip; gossip != nil {
+			origins = turns.due(origins, gossip.Size, time.Now())
+		}
+		for _, origin := range origins {
 			if _, running := busy.LoadOrStore(origin, true); running {
 				continue
 			}

@@ -139,7 +139,8 @@ func TestDeskPublishesChangesAndWithdrawsWithoutJavaScript(t *testing.T) {
 	o.ask("show", "dep/1").exit(t, 0, "Station Square cameras")
 
 	b := o.tab().shows("Assess the impact").visit("change/dep/1").press("How long").fill("For how long?", "28").press("Continue")
-	b.fill("What is your reason?", "Reports reach us late.").press("Check what").shows("You weaken 1 promise", "28 days instead of 7")
+	b.fill("What is your reason?", "Reports reach us late.", "From which day", inDays(20)).press("Check what").
+		shows("You weaken 1 promise", "28 days instead of 7", "The city says that it holds from "+inDays(20))
 	b.press("Sign and publish").shows("It is public")
 	o.ask("show", "use/1").exit(t, 0, "28 days")
 
@@ -336,7 +337,8 @@ func TestDeskCompletes300Rows(t *testing.T) {
 		}
 		b.press("Save")
 	}
-	b.shows(fmt.Sprintf("%d of %[1]d drafts are complete", rows)).press("Check and sign").shows(fmt.Sprint("From your answers. Rows: ", rows)).press("Sign and publish").shows("It is public")
+	b.shows(fmt.Sprintf("%d of %[1]d drafts are complete", rows)).press("Check and sign").
+		shows(fmt.Sprint("From your answers. Rows: ", rows), "What the rows say", "Model 0, Model 1").press("Sign and publish").shows("It is public")
 	t.Logf("%d rows: %d answers on %d pages, and the desk took %v", rows, answers, pages, time.Since(began).Round(time.Second))
 	o.ask("show", fmt.Sprint("dep/", rows)).exit(t, 0, fmt.Sprint("Model ", rows-1))
 	if strings.Contains(string(read(t, filepath.Join(o.dir, "ours.yaml"))), "secret") {
@@ -382,4 +384,30 @@ func TestDeskNamesAKeyThatIsNotTheCitys(t *testing.T) {
 	other := make([]byte, ed25519.SeedSize)
 	write(t, filepath.Dir(o.key), filepath.Base(o.key), fmt.Appendf(nil, "cityproof-key 1\nrole publisher\nlabel other\nalgorithm ed25519\nseed %s\n", base64.StdEncoding.EncodeToString(other)))
 	o.tab().visit("").shows("is not among the keys that your city's node takes")
+}
+
+// A fourth officer's walk lost a report, met an answer without words, and declared systems twice.
+func TestDeskKeepsAFileWhileAnotherAnswerIsWrong(t *testing.T) {
+	o := startDesk(t, false)
+	b := o.tab().visit("new/promise").fill("What will your city do", "We publish our contracts.", "By when", "31 April 2030").
+		attach("Choose a file", "plan.txt", "the plan").press("Check what").shows("plan.txt")
+	b.fill("By when", inDays(90)).press("Save and leave")
+	drafts, _ := filepath.Glob(filepath.Join(o.dir, "promise*.yaml"))
+	if len(drafts) != 1 || !strings.Contains(string(read(t, drafts[0])), "plan.txt") {
+		t.Errorf("the drafts %v do not name the file", drafts)
+	}
+}
+
+func TestDeskWarnsOfSystemsThatAreDeclaredTwice(t *testing.T) {
+	o := startDesk(t, false)
+	o.cameras().press("Sign and publish").shows("It is public")
+	o.tab().visit("bring").attach("Choose a file", "list.csv", "Name\nStation-Square cameras\nNorth Gate\nNorth Gate\n").press("Continue").
+		fill("What kind of system", "camera", "Name", "name").press("Continue")
+	o.tab().visit("drafts/list/check").shows("You have published “Station Square cameras” already", "has the same name")
+}
+
+func TestDeskLabelsAPlatformWithoutPersonalData(t *testing.T) {
+	o := startDesk(t, false)
+	o.tab().visit("new/platform").fill("What do people call it", "Data hub").press("Save and leave")
+	o.tab().visit("drafts/data-hub/ask/uses").shows("No, only other data")
 }

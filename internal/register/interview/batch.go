@@ -269,4 +269,5 @@ func (b *Batch) Attach(q *Question, name string, content []byte) {
 	}
 	a.Title, a.Sha256 = &name, sum[:]
 	p.d.Files = append(p.d.Files, draft.File{Name: name, SHA256: sum})
+	b.offer(q, b.get(q.path)) // If the page is shown again and does not list the file, sending it takes the file away.
 }

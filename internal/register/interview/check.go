@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"google.golang.org/protobuf/proto"
 
@@ -67,7 +68,7 @@ func (b *Batch) Check() (out []Problem) {
 			out = append(out, Problem{slices.Index(b.Drafts, d), r.Field, words.Own(b.withNames(r.Message), "en"), r.Level == publication.Reject, r.Incomplete})
 		}
 	}
-	return append(out, b.twoSpellings()...)
+	return slices.Concat(out, b.twoSpellings(), b.lookAlikes())
 }
 
 var subjectInText = regexp.MustCompile(`\b[a-z]{3}/[0-9]+\b`)
@@ -103,6 +104,30 @@ func (b *Batch) twoSpellings() (out []Problem) {
 				}
 			}
 			known[name] = true
+		}
+	}
+	return out
+}
+
+// lookAlikes finds new systems whose names differ from a published one's only in signs and spaces. The rules find equal names.
+func (b *Batch) lookAlikes() (out []Problem) {
+	nameOf := func(body *declarationv1.Body) (name, letters string) {
+		if texts := body.GetDeployment().GetName().GetTexts(); len(texts) > 0 {
+			name = texts[0].GetValue()
+		}
+		parts := strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return unicode.IsSpace(r) || unicode.IsPunct(r) })
+		return name, strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "and" }), "")
+	}
+	published := map[string]string{}
+	for _, r := range b.city.Records {
+		if name, letters := nameOf(r.Body); letters != "" && r.Stands() {
+			published[letters] = name
+		}
+	}
+	for i, d := range b.Drafts {
+		name, letters := nameOf(d.Body)
+		if other := published[letters]; d.Operation == declaration.Publish && other != "" && !strings.EqualFold(name, other) {
+			out = append(out, Problem{Record: i, Field: "deployment.name", Text: b.l.Say("desk.wrong.alike", "other", words.Own(other, ""))})
 		}
 	}
 	return out

@@ -134,6 +134,7 @@ func (b *Batch) softwarePage() *Page {
 		option("nobody", "deployment.exemption.ground=no_personal_data", b.ask("nobody", "deployment.exemption.text")))
 	if b.isPlatform() && !b.imported() && b.first("deployment.exemption.ground") != "no_personal_data" { // People still ask who gets its data.
 		personal.Options[2] = option("other", "data_use data_use.identifiability=none")
+		personal.Options[2].Label = b.say("desk.q.personal.other")
 	}
 	personal.set = func(values []string) { // The exemption belongs to a later question while there are data.
 		if firstOf(values) != "nobody" && b.first("deployment.exemption.ground") != "no_personal_data" {

@@ -114,6 +114,37 @@ func (t Table) Assumptions() (out []Assumption) {
 	return out
 }
 
+// Tally is an answer that some rows have chosen.
+type Tally struct {
+	Page, Name string // of its question
+	Question   words.Phrase
+	Values     []words.Phrase
+	Rows       []int
+}
+
+// Tallies returns the chosen answers of all rows, each different one once, by question. It leaves out the page of Assumptions.
+func (t Table) Tallies() (out []Tally) {
+	places, order := map[string]int{}, map[string]int{}
+	for i, row := range t {
+		for _, p := range row.Pages() {
+			for _, q := range p.Questions {
+				values := row.Told(q)
+				if p.ID == Facts || q.Options == nil || values == nil {
+					continue
+				}
+				key := q.Name + "\n" + row.l.List(values...).String()
+				if _, known := places[key]; !known {
+					places[key], out = len(out), append(out, Tally{p.ID, q.Name, q.Label, values, nil})
+					order[q.Name] = cmp.Or(order[q.Name], len(out))
+				}
+				out[places[key]].Rows = append(out[places[key]].Rows, i)
+			}
+		}
+	}
+	slices.SortStableFunc(out, func(a, b Tally) int { return order[a.Name] - order[b.Name] })
+	return out
+}
+
 // Take gives one open question an answer. It returns what is wrong with that, or nil.
 func (b *Batch) Take(q *Question, sent []string) words.Phrase {
 	alone := *q

@@ -32,6 +32,7 @@ type checkPage struct {
 	Count          int // of the records to sign
 	Contents       []content
 	Sections       []section
+	Tallies        []answer // of a table
 	Reason         *section // of a change
 	Pages, Details []link
 	Owed           []task
@@ -92,6 +93,23 @@ func (f *file) assumptions() []section {
 		return nil
 	}
 	return []section{s}
+}
+
+// tallies lists what a table's rows have answered, because only a few are shown as pages.
+func (f *file) tallies() (out []answer) {
+	const named = 4
+	for _, t := range f.rows.Tallies() {
+		var names []words.Phrase
+		for _, row := range t.Rows[:min(len(t.Rows), named)] {
+			names = append(names, interview.Name(f.rows[row].Drafts[0].Body, f.Language))
+		}
+		if more := len(t.Rows) - named; more > 0 {
+			names = append(names, f.Say("pages.more", "n", more))
+		}
+		out = append(out, answer{t.Question, t.Values, f.List(names...),
+			f.visit.Link("/drafts/"+f.name+"/ask/"+t.Page, "row", strconv.Itoa(t.Rows[0])) + "#" + elementID(t.Name)})
+	}
+	return out
 }
 
 // promises lists the city's promises in its own words. No rule can tell whether a change breaks one of those.
@@ -181,7 +199,7 @@ func (v *visit) check() error {
 	if facts := f.Batch.Page(interview.Facts); facts != nil && !f.Batch.Changes() && !f.IsTable() {
 		p.Sections = []section{f.section(facts)}
 	} else if f.IsTable() {
-		p.Sections = f.assumptions()
+		p.Sections, p.Tallies = f.assumptions(), f.tallies()
 	}
 	if slices.ContainsFunc(p.Effects, func(e effect) bool { return e.Effect == changes.Weakens }) {
 		p.Promises = f.promises()
@@ -242,7 +260,8 @@ func (p *checkPage) findProblems() {
 		return
 	}
 	for _, problem := range b.Check() {
-		if len(p.Problems) >= most || !problem.Blocks && (len(p.Remarks) >= most || p.IsTable()) {
+		// Of a table's many remarks, only those about names are shown: two rows may be one system.
+		if len(p.Problems) >= most || !problem.Blocks && (len(p.Remarks) >= most || p.IsTable() && problem.Field != "deployment.name") {
 			continue
 		}
 		to := link{problem.Text, p.Link("")}

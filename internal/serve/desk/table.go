@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"slices"
@@ -95,7 +96,11 @@ func (f *file) takeCells(columns []interview.Column) map[string]words.Phrase {
 			if f.r.PostFormValue(name) == "" {
 				continue
 			}
-			if mistake := f.rows[i].Take(q, f.r.PostForm[name]); mistake != nil {
+			sent := f.r.PostForm[name]
+			if all := f.r.PostForm[cellName(c, allRows)]; q.Widget == interview.Duration && len(sent) == 2 && len(all) == 2 {
+				sent = []string{sent[0], cmp.Or(sent[1], all[1])}
+			}
+			if mistake := f.rows[i].Take(q, sent); mistake != nil {
 				mistakes[name] = mistake
 			}
 		}
@@ -111,7 +116,13 @@ func (p *tablePage) fill(columns []interview.Column, mistakes map[string]words.P
 			out.Choices = append(out.Choices, choice{Value: o.Value, Label: o.Label, Chosen: slices.Contains(p.r.PostForm[name], o.Value)})
 		}
 		if q.Widget == interview.Duration {
-			_, out.Units = p.duration(p.r.PostForm[name])
+			sent := append(slices.Clone(p.r.PostForm[name]), "", "")
+			if !out.All { // Whoever says 6 years for all, and 2 in one row, does not mean days.
+				sent[1] = cmp.Or(sent[1], "as for all")
+				out.Units = []choice{{Label: p.Say("desk.table.above")}}
+			}
+			_, units := p.duration(sent)
+			out.Units = append(out.Units, units...)
 		}
 		return out
 	}

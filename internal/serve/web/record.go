@@ -247,6 +247,9 @@ func (v *visit) questions(s *summary, assessments []*index.Record) []question {
 		changed.link = link{v.Say("pages.versions"), v.Link(v.path + "/revisions")}
 	}
 	changed.add(v.Say("pages.since", "date", v.Date(date)))
+	if c := s.Change; c != nil && !c.Copied && c.from.Record.EffectiveOn != date {
+		changed.add(v.Say("pages.since.stated", "date", v.Date(c.from.Record.EffectiveOn)))
+	}
 	assessed, tick := v.assessed(s, assessments), "M-7 0H7"
 	if assessed.Code == "DONE" {
 		tick = "M-7 0l5 5 9-10"

@@ -24,11 +24,11 @@ func TestHostedCityMovesOutWithoutItsHost(t *testing.T) {
 	a.awaitEverywhere(a.sizes())
 	isHosted := func() bool {
 		page, code, _ := host.get(a.all[1], "/en/cities/"+village.id)
-		return code != http.StatusOK || strings.Contains(string(page), "Hosted by")
+		return code != http.StatusOK || strings.Contains(string(page), "another member runs")
 	}
 	until(t, "the city's page names its host", func() bool {
 		page, _, _ := host.get(a.all[1], "/en/cities/"+village.id)
-		return strings.Contains(string(page), "Hosted by") && strings.Contains(string(page), "/cities/"+host.id)
+		return strings.Contains(string(page), "another member runs") && strings.Contains(string(page), "/cities/"+host.id)
 	})
 	both := []string{"alliance", "next-root", "--root", a.root, "--out", a.file("next.json")}
 	for _, m := range a.all {

@@ -97,7 +97,7 @@ func (m *member) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 	if of == nil {
 		return forbidden(errors.New("the log is no member's"))
 	}
-	if log, _ := a.known(c.Origin); log.Closed(note) {
+	if log, _ := a.known(c.Origin); log.Closed(note) || finalBy(v, log.Keys, note) != nil {
 		// The head is final already, or this is a new witness, which checks that an honest old one signed it. The mirrors
 		// may have moved past it.
 		return nil

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"log/slog"
 	"math/rand/v2"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -15,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/peers/peerstore"
 	"github.com/cityproof/cityproof/internal/peers/witness"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
@@ -185,6 +187,9 @@ func (m *Mirror) bring(ctx context.Context, c checkpoint.Checkpoint, note []byte
 	}
 	m.bounds.say(c.Origin, err)
 	m.challenges.heard(ctx, j, c, checkpoint.FormatVKey(known.Keys[0][0].Key()), err)
+	if err == nil {
+		err = m.checkStopped(log, c.Origin, signed, c.Size)
+	}
 	if err == nil && known.Check != nil && signed < c.Size {
 		err = known.Check(ctx, note)
 	}
@@ -192,6 +197,26 @@ func (m *Mirror) bring(ctx context.Context, c checkpoint.Checkpoint, note []byte
 		return err
 	}
 	m.whole.Store(c.Origin, wholeCopy{log, c.Size})
+	return nil
+}
+
+// checkStopped refuses entries by an officer's key that is stopped and has no end yet. The log's node can put that end off
+// by growing, and all entries below it count. An honest log waits here only until the end is entered at its last final head.
+func (m *Mirror) checkStopped(log *mirrorstore.Log, origin string, from, to uint64) error {
+	known, _ := m.opts.Logs.Mirrored(origin) // The log decides how long the fetch took.
+	if known.Member == nil || !slices.ContainsFunc(known.Member.Stopped, func(s roster.Stopped) bool { return s.Officer != nil && s.End == nil }) {
+		return nil
+	}
+	for i := from; i < to; i++ {
+		b, err := log.Entry(i)
+		if err != nil {
+			return err
+		}
+		e, err := declaration.ParseEnvelope(b)
+		if err == nil && slices.ContainsFunc(e.Signatures, func(s declaration.Signature) bool { return known.Member.Pending(s.KeyID) }) {
+			return fmt.Errorf("entry %d is by a stopped key whose end is not in the registry yet", i)
+		}
+	}
 	return nil
 }
 

@@ -1,0 +1,65 @@
+package integration_test
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"regexp"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+// A stopped key counts below its end, and the log's node can put that end off. Here the witnesses hold it back instead, by
+// refusing this log. Whatever the key signs meanwhile must not count, and the log must go on afterwards.
+func TestStoppedKeyGainsNothingFromALateEnd(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	a, hooks := fronted(t)
+	var debug []*member
+	for _, o := range a.all {
+		debug = append(debug, o.withMetrics())
+		o.stop()
+		o.start()
+	}
+	allKnowTheRegistry := func() {
+		for _, d := range debug {
+			until(t, "a witness has the whole registry", func() bool {
+				metrics, _, _ := a.all[0].get(d, "/metrics")
+				size := a.all[0].head("/registry/log/checkpoint").Size
+				return regexp.MustCompile(fmt.Sprintf(`(?m)^cityproof_registry_size.* %d$`, size)).Match(metrics)
+			})
+		}
+	}
+	m := a.admitFifth()
+	key := m.file("officer-2.key")
+	m.must(0, cityproof, "keygen", key, "--label", "officer-2", "--plain")
+	m.own(0, "member", "change", "--new", key)
+	pledgeToErase(t, m)
+	e := impersonate(t, m, "")
+	leaf, sum := findEntry(t, e.base, "com/1")
+	e.show(e.show(e.branch(), "mirror", 4, a.all[:4]...), "witness", 4, a.all[:4]...)
+	var held atomic.Bool
+	held.Store(true)
+	for _, o := range a.all[:4] {
+		hooks.Store(o.id, hook(func(w http.ResponseWriter, r *http.Request) bool {
+			request, _ := io.ReadAll(r.Body)
+			r.Body = io.NopCloser(bytes.NewReader(request))
+			return held.Load() && bytes.Contains(request, []byte(m.origin())) && refusing("/witness/add-checkpoint")(w, r)
+		}))
+	}
+	m.own(0, "key", "retire", "officer-2")
+	allKnowTheRegistry()
+	noError(t, os.Rename(key, m.file("officer.key")))
+	late := e.branch(erasureNotice(t, e, 9, leaf, sum))
+	e.show(late, "mirror", 0, a.all[:4]...)
+	held.Store(false)
+	until(t, "the key has its end", func() bool { return strings.Contains(m.standing(), "it counts for entries below") })
+	contains(t, m.standing(), fmt.Sprint("it counts for entries below ", len(e.base)))
+	allKnowTheRegistry()
+	e.show(e.show(late, "mirror", 2, a.all[1:3]...), "witness", 4, a.all[:4]...)
+}

@@ -242,3 +242,19 @@ func TestKilledBackupsLeaveAWholeOne(t *testing.T) {
 		t.Errorf("left over: %s", strings.Join(left, " "))
 	}
 }
+
+func TestBackupOfARunningNodeHasItsNewestHead(t *testing.T) {
+	t.Parallel()
+	m := lone(t)
+	m.loneOfficer(1).declare(1)
+	m.must(0, cityproofNode, "backup", m.file("backup"), "--config", m.config())
+	m.loneOfficer(2).declare(1)
+	m.stop()
+	noError(t, os.RemoveAll(m.file("node/data")))
+	m.must(0, cityproofNode, "restore", m.file("backup"), "--config", m.config())
+	m.launch()
+	m.says("old copy of the data directory")
+	if size := m.head("/log/checkpoint").Size; size != 1 {
+		t.Errorf("the restored node serves size %d, want 1", size)
+	}
+}

@@ -20,6 +20,7 @@ type soak struct {
 	*cities
 	random   *rand.Rand
 	rounds   int
+	retries  int
 	receipts []string
 	// steady are a witness and the last member. They are never restarted, so that a leak shows.
 	steady [2]*member
@@ -82,6 +83,20 @@ func newSoak(c *cities) *soak {
 	return &soak{cities: c, random: rand.New(rand.NewPCG(seed, 0)), steady: [2]*member{c.all[1], c.all[len(c.all)-1]}}
 }
 
+// declare publishes until one declaration is final. Thirty nodes on a busy machine can be slower than the command waits.
+func (s *soak) declare(m *member) {
+	for tries := 1; ; tries++ {
+		receipt, code, out := m.sign(m.file("officer.key"), patience)
+		if code == 0 {
+			s.receipts = append(s.receipts, receipt)
+			return
+		}
+		if s.retries++; code != 3 || tries == 5 {
+			s.t.Fatalf("%s declares: exit code %d\n%s", m.id, code, out)
+		}
+	}
+}
+
 // round harms one member, and meanwhile has some others publish until it is final. during is called before the harm is healed.
 func (s *soak) round(publishers int, during func()) {
 	others := slices.Clone(s.all)
@@ -89,10 +104,10 @@ func (s *soak) round(publishers int, during func()) {
 	i := slices.IndexFunc(others, func(m *member) bool { return !slices.Contains(s.steady[:], m) })
 	victim := others[i]
 	others = slices.Delete(others, i, i+1)
-	s.receipts = append(s.receipts, victim.declare(0, patience))
+	s.declare(victim)
 	heal := soakFaults[s.rounds%len(soakFaults)](s, victim)
 	for _, m := range others[:publishers] {
-		s.receipts = append(s.receipts, m.declare(0, patience))
+		s.declare(m)
 	}
 	during()
 	heal()
@@ -119,6 +134,7 @@ func (s *soak) end() (growth float64) {
 	}
 	s.renew(s.receipts...) // This finds each entry in today's log.
 	s.audit(s.all...)
+	s.t.Logf("%d publications had to be tried again", s.retries)
 	median := func(v []float64) float64 { return slices.Sorted(slices.Values(v))[len(v)/2] }
 	for i, all := range s.memory {
 		first, second, last := median(all[:len(all)/3]), median(all[len(all)/3:2*len(all)/3]), median(all[2*len(all)/3:])

@@ -22,7 +22,7 @@ func newAlliance(t *testing.T) *alliancetest.Alliance {
 	return alliancetest.Found(t, cities...)
 }
 
-func newFollower(t *testing.T, v *root.Root) *registry.Follower {
+func newFollower(t testing.TB, v *root.Root) *registry.Follower {
 	t.Helper()
 	f, err := registry.NewFollower(v)
 	if err != nil {

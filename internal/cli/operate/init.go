@@ -68,7 +68,11 @@ To found an alliance, the secretariat gives --registry, and its own address as
 			return err
 		}
 		a.Say("Made %s for the log %s.", opts.Dir, made.Origin)
-		a.Say("%s", strings.TrimSuffix(term.Hang("  ", "Copy "+opts.Dir+"/keys to a safe place now. They sign the log, and without them it ends. "+
+		keys := opts.Dir + "/keys"
+		if opts.Registry {
+			keys += " and " + opts.Dir + "/registry/keys"
+		}
+		a.Say("%s", strings.TrimSuffix(term.Hang("  ", "Copy "+keys+" to a safe place now. They sign the log, and without them it ends. "+
 			"With them, node.yaml, trust.json and root.json, an alliance gets it back after a lost disk. cityproof-node keys says what to do if one is lost.", a.Width()), "\n"))
 		if opts.Join != "" {
 			return j.invite(cmd.Context(), a, made.Config)

@@ -427,7 +427,8 @@ func (d *DB) Checkpoint(destDir string) error {
 	if d.fence.inside(destDir) {
 		return fmt.Errorf("writing a backup: %s is inside the database", destDir)
 	}
-	if err := d.pebble.Checkpoint(d.fs.PathJoin(destDir, pebbleName)); err != nil {
+	// The newest signed head is a Note, which may not have reached the disk yet.
+	if err := d.pebble.Checkpoint(d.fs.PathJoin(destDir, pebbleName), pebble.WithFlushedWAL()); err != nil {
 		return fmt.Errorf("writing a backup to %s: %w", destDir, err)
 	}
 	if err := d.fence.err(); err != nil {

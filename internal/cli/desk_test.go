@@ -411,3 +411,17 @@ func TestDeskLabelsAPlatformWithoutPersonalData(t *testing.T) {
 	o.tab().visit("new/platform").fill("What do people call it", "Data hub").press("Save and leave")
 	o.tab().visit("drafts/data-hub/ask/uses").shows("No, only other data")
 }
+
+// A fifth officer's walk lost a page to the list of steps, gave plates the video's time, and missed two of three places.
+func TestDeskAsksAboutPlatesAndKeepsAPageThatIsLeft(t *testing.T) {
+	o := startDesk(t, false)
+	o.cameras()
+	b := o.tab().visit("drafts/station-square-cameras/ask/sees").choose("What else does it do?", "Licence plate")
+	setAttr(b.field(b.doc, "Nothing"), "checked", "")
+	b.press("What is it?")
+	b.fill("Where", "Station; 52.1; 4.1\nHigh Street").press("Continue")
+	b = o.tab().visit("drafts/station-square-cameras").shows("How long do you keep the licence plates")
+	b.choose("How long", "For a fixed time").fill("For how long?", "90").press("Continue")
+	o.tab().visit("drafts/station-square-cameras/check").shows("7 days", "90 days", "Also here, without a position: High Street").press("Sign and publish")
+	o.ask("show", "use/1").exit(t, 0, "licence plates", "90 days", "7 days")
+}

@@ -168,6 +168,11 @@ func (b *tab) pressing(words string) *http.Request {
 		return b.request(http.MethodGet, attr(button, "href"), nil)
 	}
 	form := button
+	for _, named := range elements(b.doc, "form") {
+		if id := attr(button, "form"); id != "" && attr(named, "id") == id {
+			form = named
+		}
+	}
 	for form.Data != "form" {
 		form = form.Parent
 	}

@@ -61,7 +61,7 @@ func (b *Batch) reportPage() *Page {
 	return b.page("report", slices.Concat([]*Question{
 		b.ask("report.file", at+"report").optional(), b.ask("report.summary", at+"public_summary"), b.ask("assessment.kind", at+"kind"),
 		b.ask("assessor", at+"assessor.party.name"), b.ask("independence", at+"assessor.independence"), b.ask("completed", at+"completed_on"),
-		b.ask("valid", at+"valid_until").optional(), b.ask("report.stages", at+"lifecycle"),
+		b.ask("valid", at+"valid_until"), b.ask("report.stages", at+"lifecycle"),
 	}, b.criteria(), []*Question{b.ask("outcome", at+"outcome"), b.advice()})...)
 }
 

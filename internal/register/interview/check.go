@@ -83,6 +83,8 @@ func (b *Batch) withNames(text string) string {
 	})
 }
 
+var abridged = strings.NewReplacer("limited", "ltd", "incorporated", "inc", "corporation", "corp")
+
 // twoSpellings finds the organisations whose names differ from another's by a letter or two. The public pages would list
 // them apart.
 func (b *Batch) twoSpellings() (out []Problem) {
@@ -99,7 +101,7 @@ func (b *Batch) twoSpellings() (out []Problem) {
 				continue
 			}
 			for _, other := range slices.Sorted(maps.Keys(known)) {
-				if len(name) >= shortest && vocabulary.Distance(strings.ToLower(name), strings.ToLower(other), most) <= most {
+				if len(name) >= shortest && vocabulary.Distance(abridged.Replace(strings.ToLower(name)), abridged.Replace(strings.ToLower(other)), most) <= most {
 					out = append(out, Problem{Record: i, Text: b.l.Say("desk.wrong.spelling", "name", words.Own(name, ""), "other", words.Own(other, ""))})
 				}
 			}

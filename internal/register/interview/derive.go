@@ -226,6 +226,10 @@ func (b *Batch) deriveData(all *derivations) {
 		all.add(nil, raw+".mode", "not_retained")
 	}
 	all.add(nil, "data_use.retention[0].identifiability", b.first("data_use.identifiability"))
+	if b.isCamera() && b.has(keptPlates+".mode") {
+		all.add(nil, keptPlates+".what", own.Text("desk.text.plates"))
+		all.add(nil, keptPlates+".identifiability", "identifiable")
+	}
 	biometric := b.anyTerm("deployment.capabilities", vocabulary.HighRiskCapability)
 	if b.isCamera() {
 		categories := []string{"DPV_PD:Picture"}

@@ -14,9 +14,10 @@ import (
 // This file holds the interviews about systems, services and their data.
 
 const (
-	plates    = "LOCAL:licence_plate_recognition"
-	access    = "data_use.government_access"
-	policeLaw = access + ".legal_basis"
+	plates     = "LOCAL:licence_plate_recognition"
+	keptPlates = "data_use.retention[of=derived]"
+	access     = "data_use.government_access"
+	policeLaw  = access + ".legal_basis"
 )
 
 var (
@@ -61,7 +62,11 @@ func (b *Batch) systemPages() []*Page {
 	pages := []*Page{b.whatPage()}
 	switch {
 	case b.isCamera():
-		pages = append(pages, b.cameraPage())
+		if pages = append(pages, b.cameraPage()); b.readsPlates() && !b.Changes() {
+			q := b.kept(keptPlates)
+			q.Label = b.l.Say("desk.q.kept.plates")
+			pages = append(pages, b.page("plates", q))
+		}
 	case b.senses():
 		pages = append(pages, b.sensorPage())
 	default:
@@ -164,6 +169,21 @@ func (b *Batch) dataPage() *Page {
 	}, b.retention())...)
 }
 
+func (b *Batch) readsPlates() bool {
+	return b.isCamera() && b.has("data_use.retention[0].mode") && slices.Contains(b.get("deployment.capabilities"), plates)
+}
+
+// kept asks for one retention period.
+func (b *Batch) kept(at string) *Question {
+	q := b.choose("kept", at+".mode",
+		option("fixed", at+".mode=fixed", b.ask("kept.duration", at+".duration")),
+		option("never", at+".mode=not_retained"),
+		option("event", at+".mode=until_event", b.ask("kept.until", at+".event")),
+		option("open", at+".mode=indeterminate"))
+	q.Name = at
+	return q
+}
+
 // retention asks how long each kind of data is kept. It leaves out a raw image that is not kept.
 func (b *Batch) retention() (out []*Question) {
 	for i := 0; i == 0 || b.has(fmt.Sprintf("data_use.retention[%d]", i)); i++ {
@@ -171,12 +191,10 @@ func (b *Batch) retention() (out []*Question) {
 		if b.holds([]string{at + ".of=raw", at + ".mode=not_retained"}) && b.has("data_use.retention[1]") {
 			continue
 		}
-		q := b.choose("kept", at+".mode",
-			option("fixed", at+".mode=fixed", b.ask("kept.duration", at+".duration")),
-			option("never", at+".mode=not_retained"),
-			option("event", at+".mode=until_event", b.ask("kept.until", at+".event")),
-			option("open", at+".mode=indeterminate"))
-		q.Name = at
+		if b.readsPlates() && !b.Changes() && b.first(at+".of") == "derived" { // It has a page of its own.
+			continue
+		}
+		q := b.kept(at)
 		if like, _ := b.earlier(); like.has(at + ".duration") {
 			q.Hint = b.l.Say("desk.q.kept.earlier", "name", Name(like.Drafts[0].Body, b.l), "time", b.l.Duration(like.first(at+".duration")))
 		}

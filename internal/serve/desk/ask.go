@@ -31,7 +31,8 @@ type askPage struct {
 
 // step is one page in the list of all.
 type step struct {
-	link
+	Title  words.Phrase
+	Page   string // empty if the officer can't go there from this one
 	Number int
 	State  string // "done", "now" or "later"
 }
@@ -98,7 +99,8 @@ func (f *file) ask(page *interview.Page, action string) error {
 		return form.show(http.StatusOK, page, action)
 	}
 	form.sent = interview.Form(f.r.PostForm)
-	leaves, finds := f.r.PostForm.Has("leave"), f.finds(page)
+	jump := f.Batch.Page(f.r.PostFormValue("step"))
+	leaves, finds := f.r.PostForm.Has("leave") || jump != nil, f.finds(page) && jump == nil
 	err := f.readPlaces(page)
 	form.mistakes = f.Batch.Fill(page, form.sent, !leaves && !finds && err == nil)
 	if err = cmp.Or(err, f.attach(page)); err != nil {
@@ -113,6 +115,8 @@ func (f *file) ask(page *interview.Page, action string) error {
 		return form.show(http.StatusUnprocessableEntity, page, f.Link("/ask/"+page.ID))
 	case finds:
 		return form.show(http.StatusOK, page, f.Link("/ask/"+page.ID))
+	case jump != nil:
+		return f.goTo(f.Link("/ask/" + jump.ID))
 	case leaves:
 		return f.goTo(f.visit.Link("/"))
 	}
@@ -175,13 +179,13 @@ func (f *form) show(status int, page *interview.Page, action string) error {
 		return other.ID == interview.Facts && other.ID != page.ID && !b.Changes() && len(b.Open(other)) == 0
 	})
 	for i, other := range pages {
-		s := step{link{other.Title, f.Link("/ask/" + other.ID)}, i + 1, "done"}
+		s := step{other.Title, other.ID, i + 1, "done"}
 		switch {
 		case other.ID == page.ID:
-			s.Href, s.State, p.Last = "", "now", i == len(pages)-1
+			s.Page, s.State, p.Last = "", "now", i == len(pages)-1
 			p.Step = f.Say("desk.step", "step", i+1, "steps", len(pages))
 		case isNew:
-			s.Href, s.State = "", "later"
+			s.Page, s.State = "", "later"
 		case len(b.Open(other)) > 0:
 			s.State = "later"
 		}

@@ -256,6 +256,24 @@ func (d *drawing) Dense() bool {
 	return d.Layers[0].Count+d.Layers[1].Count+d.Layers[2].Count > denseMap
 }
 
+// unmapped names the sites that a record's map can't show. It returns nil if there are none.
+func (v *visit) unmapped(r *summary) words.Phrase {
+	const most = 12
+	var names []words.Phrase
+	for _, s := range r.Body.GetDeployment().GetSites() {
+		if s.GetPoint() == nil && len(s.GetArea().GetCorners()) == 0 && s.GetLabel() != "" {
+			names = append(names, words.Own(s.GetLabel(), r.Body.GetLanguage()))
+		}
+	}
+	if len(names) > most {
+		names = append(names[:most], v.Say("pages.more", "n", len(names)-most))
+	}
+	if names == nil {
+		return nil
+	}
+	return v.List(names...)
+}
+
 // drawRecord draws the sites of one deployment. It returns nil if none has a position.
 func (v *visit) drawRecord(r *summary) *drawing {
 	var sites []index.Site

@@ -61,7 +61,7 @@ func (p *recordPage) asksQuestions() bool {
 func (v *visit) addAnswers(p *recordPage, assessments []*index.Record) {
 	p.Questions, p.Facts = v.questions(p.summary, assessments), v.facts(p.summary)
 	p.Refusal, p.Rights = v.rights(p.summary)
-	p.Map = v.drawRecord(p.summary)
+	p.Map, p.Unmapped = v.drawRecord(p.summary), v.unmapped(p.summary)
 }
 
 // Static returns one of the site's stylesheets, fonts or pictures with its type, or nil.

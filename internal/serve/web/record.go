@@ -24,6 +24,7 @@ type recordPage struct {
 	Rights    []field
 	Facts     []field
 	Map       *drawing
+	Unmapped  words.Phrase // the places that have only a name
 	Related   []related
 	Details   []field
 	Receipt   download

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
@@ -54,6 +55,11 @@ func TestStoppedKeyGainsNothingFromALateEnd(t *testing.T) {
 	}
 	m.own(0, "key", "retire", "officer-2")
 	allKnowTheRegistry()
+	stop := a.all[0].head("/registry/log/checkpoint").Size
+	until(t, "the registry has dated the stop", func() bool { return a.all[0].head("/registry/log/final").Size > stop })
+	allKnowTheRegistry()
+	dated := time.Now()
+	until(t, "the mirrors' twelve polls of grace are over", func() bool { return time.Since(dated) > 8*time.Second })
 	noError(t, os.Rename(key, m.file("officer.key")))
 	late := e.branch(erasureNotice(t, e, 9, leaf, sum))
 	e.show(late, "mirror", 0, a.all[:4]...)
@@ -62,4 +68,27 @@ func TestStoppedKeyGainsNothingFromALateEnd(t *testing.T) {
 	contains(t, m.standing(), fmt.Sprint("it counts for entries below ", len(e.base)))
 	allKnowTheRegistry()
 	e.show(e.show(late, "mirror", 2, a.all[1:3]...), "witness", 4, a.all[:4]...)
+}
+
+// The new log's mirrors meet the key's old entries for the first time, and the key can end only once they have signed.
+func TestMovedLogStartsWhileAKeyWaitsForItsEnd(t *testing.T) {
+	a := fourWithoutAnchors(t)
+	m := a.admitFifth()
+	key := m.file("officer-2.key")
+	m.must(0, cityproof, "keygen", key, "--label", "officer-2", "--plain")
+	m.own(0, "member", "change", "--new", key)
+	receipt, code, out := m.sign(key, patience)
+	if code != 0 {
+		t.Fatal(out)
+	}
+	next, request := m.askToMove("second")
+	a.holders(0, "move", request)
+	until(t, "the old log has ended", func() bool { return strings.Contains(m.standing(), "it counts up to size") })
+	m.kill()
+	m.own(0, "key", "retire", "officer-2")
+	stopped := time.Now()
+	until(t, "the mirrors' twelve polls of grace are over", func() bool { return time.Since(stopped) > 12*time.Second })
+	next.start()
+	next.declare(0, patience)
+	a.renew(receipt)
 }

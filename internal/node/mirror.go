@@ -26,6 +26,9 @@ import (
 const (
 	// mirrorAll is the largest number of logs at which every member still mirrors every log.
 	mirrorAll = 100
+	// gracePolls is for how many polls mirrors still take entries by an officer's key after it was stopped. What an honest node
+	// accepted just before must reach all of them. Otherwise the witnesses could stay split, and the key would never end.
+	gracePolls = 12
 	// followsAtOnce is how many logs are fetched side by side.
 	followsAtOnce = 4
 	// A log whose poll took longer than slowPoll shares slowFollows other places for a while, so that it delays no quick one.
@@ -105,7 +108,7 @@ func (l mirrored) Mirrored(origin string) (mirror.Log, bool) {
 	log := mirror.Log{Log: known}
 	if m := a.follower.Newest().ByOrigin(origin); m != nil {
 		log = a.describeForMirror(m)
-		log.Log = known
+		log.Log, log.Barred = known, a.follower.Newest().StoppedBefore(m, a.cfg.Now().Add(-gracePolls*a.poll).Unix())
 	}
 	log.Begin = func(ctx context.Context, c checkpoint.Checkpoint, _ bool) error { return a.wasFinal(ctx, c, known) }
 	log.Final = func(ctx context.Context) ([]byte, error) {

@@ -8,6 +8,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -101,6 +102,16 @@ func (r *Roster) Anchored(m *Member) bool {
 	late := func(at uint64) bool { return at >= r.anchor.Head.Size }
 	return !slices.ContainsFunc(m.Stopped, func(s Stopped) bool { return s.End == nil && late(s.at) }) &&
 		!slices.ContainsFunc(m.Earlier, func(e Earlier) bool { return e.End == nil && late(e.at) })
+}
+
+// StoppedBefore returns a member's officer keys that have no end yet, and were stopped before a time of the registry, in Unix seconds.
+func (r *Roster) StoppedBefore(m *Member, t int64) (keys []declaration.KeyID) {
+	for _, s := range m.Stopped {
+		if anchor, ok := r.clock.Of(s.at); ok && anchor.Time < t && s.Officer != nil && s.End == nil {
+			keys = append(keys, declaration.KeyIDOf(s.Officer))
+		}
+	}
+	return keys
 }
 
 // Waiting are the members with keys or logs that were stopped and have no end yet.

@@ -30,6 +30,8 @@ type Log struct {
 	witness.Log
 	// Member is the city whose log it is. It is nil for the registry, in which nothing can be erased.
 	Member *roster.Member
+	// Barred are stopped officer keys whose end is overdue. The mirror signs no new entry by them.
+	Barred []declaration.KeyID
 	// Registry says that it is the alliance's registry, whose copy has a larger part of the disk.
 	Registry bool
 	// AnchoredAt checks an anchor of the log and returns its time in Unix seconds. Default: anchors tell no time.
@@ -200,12 +202,15 @@ func (m *Mirror) bring(ctx context.Context, c checkpoint.Checkpoint, note []byte
 	return nil
 }
 
-// checkStopped refuses entries by an officer's key that is stopped and has no end yet. The log's node can put that end off
-// by growing, and all entries below it count. An honest log waits here only until the end is entered at its last final head.
+// checkStopped refuses new entries by barred keys. The log's node can put a stopped key's end off by growing, and all entries
+// below that end count.
 func (m *Mirror) checkStopped(log *mirrorstore.Log, origin string, from, to uint64) error {
 	known, _ := m.opts.Logs.Mirrored(origin) // The log decides how long the fetch took.
-	if known.Member == nil || !slices.ContainsFunc(known.Member.Stopped, func(s roster.Stopped) bool { return s.Officer != nil && s.End == nil }) {
+	if len(known.Barred) == 0 || from == 0 { // A first copy can't tell new entries from old ones, and the end may need it.
 		return nil
+	}
+	if before := known.Member.From(origin); before != nil && before.End != nil {
+		from = max(from, before.End.Size)
 	}
 	for i := from; i < to; i++ {
 		b, err := log.Entry(i)
@@ -213,7 +218,7 @@ func (m *Mirror) checkStopped(log *mirrorstore.Log, origin string, from, to uint
 			return err
 		}
 		e, err := declaration.ParseEnvelope(b)
-		if err == nil && slices.ContainsFunc(e.Signatures, func(s declaration.Signature) bool { return known.Member.Pending(s.KeyID) }) {
+		if err == nil && slices.ContainsFunc(e.Signatures, func(s declaration.Signature) bool { return slices.Contains(known.Barred, s.KeyID) }) {
 			return fmt.Errorf("entry %d is by a stopped key whose end is not in the registry yet", i)
 		}
 	}

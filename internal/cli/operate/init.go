@@ -77,20 +77,25 @@ To found an alliance, the secretariat gives --registry, and its own address as
 		if opts.Join != "" {
 			return j.invite(cmd.Context(), a, made.Config)
 		}
-		if !opts.Alliance {
-			a.Say("  Hand out %s: with it anybody checks your receipts.", made.Trust)
-			if len(publishers) == 0 {
-				a.Say("  Nobody may publish yet: cityproof-node publisher add --config %s KEY", made.Config)
-			}
-			a.Say("  Start it: cityproof-node run --config %s", made.Config)
-			return nil
-		}
-		if made.Registry != "" {
-			a.Say("  It keeps the registry %s. Tell the other cities this name.", made.Registry)
-		}
-		a.Say("  Ask to join: cityproof join-request --config %s --alliance %s --name NAME", made.Config, cmp.Or(made.Registry, "REGISTRY"))
-		a.Say("  Put root.json into %s, then start it: cityproof-node run --config %s", opts.Dir, made.Config)
+		sayNextSteps(a, opts, made)
 		return nil
 	}
 	return cmd
+}
+
+// sayNextSteps tells the operator how to go on with a node that was made without --join.
+func sayNextSteps(a *app.App, opts node.InitOptions, made *node.Initialised) {
+	if !opts.Alliance {
+		a.Say("  Hand out %s: with it anybody checks your receipts.", made.Trust)
+		if len(opts.Publishers) == 0 {
+			a.Say("  Nobody may publish yet: cityproof-node publisher add --config %s KEY", made.Config)
+		}
+		a.Say("  Start it: cityproof-node run --config %s", made.Config)
+		return
+	}
+	if made.Registry != "" {
+		a.Say("  It keeps the registry %s. Tell the other cities this name.", made.Registry)
+	}
+	a.Say("  Ask to join: cityproof join-request --config %s --alliance %s --name NAME", made.Config, cmp.Or(made.Registry, "REGISTRY"))
+	a.Say("  Put root.json into %s, then start it: cityproof-node run --config %s", opts.Dir, made.Config)
 }

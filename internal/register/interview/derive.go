@@ -124,6 +124,7 @@ func (b *Batch) earlier() (*Batch, words.Phrase) {
 const (
 	accountable = "deployment.parties[role=accountable]"
 	blurred     = "DTPR_DEVICE_TECH:de_identified_video"
+	distant     = "DTPR_DEVICE_TECH:non_identifiable_video"
 )
 
 var sectors = map[string]string{
@@ -224,6 +225,10 @@ func (b *Batch) deriveData(all *derivations) {
 		all.add(nil, raw+".what", own.Text("desk.text.raw"))
 		all.add(nil, raw+".identifiability", "identifiable")
 		all.add(nil, raw+".mode", "not_retained")
+	}
+	if b.isCamera() && slices.Contains(b.get("deployment.tech"), distant) {
+		all.add(nil, "data_use.identifiability", b.distantLevel())
+		all.add(nil, "data_use.retention[0].identifiability", "de_identified")
 	}
 	all.add(nil, "data_use.retention[0].identifiability", b.first("data_use.identifiability"))
 	if b.isCamera() && b.has(keptPlates+".mode") {

@@ -249,3 +249,15 @@ func TestAPlatformWithoutPersonalDataSaysWhoGetsThem(t *testing.T) {
 		t.Errorf("it is published as\n%s", o.Format())
 	}
 }
+
+func TestACameraThatReadsPlatesIdentifiesPeopleWithoutTheirFaces(t *testing.T) {
+	for capability, want := range map[string]string{plates: "identifiable", "LOCAL:traffic_counting": "de_identified"} {
+		o := begin(t, newCity(), "camera")
+		o.say("sees", Form{"faces": {"small"}, "deployment.capabilities": {capability}})
+		o.publish()
+		use := o.first("data_use.identifiability")
+		if video := o.first("data_use.retention[0].identifiability"); use != want || video != "de_identified" {
+			t.Errorf("with %s, the data are %s and the video is %s", capability, use, video)
+		}
+	}
+}

@@ -111,10 +111,14 @@ func (b *Batch) whatPage() *Page {
 
 func (b *Batch) cameraPage() *Page {
 	const sees = "data_use deployment.senses_people="
+	small := sees + "incidentally deployment.tech=" + distant
+	if b.Changes() { // In a new record, this is derived.
+		small += " data_use.identifiability=" + b.distantLevel()
+	}
 	faces := b.choose("faces", "deployment.senses_people",
 		option("visible", sees+"yes deployment.tech=DTPR_DEVICE_TECH:identifiable_video data_use.identifiability=identifiable"),
 		option("blurred", sees+"yes deployment.tech="+blurred+" data_use.identifiability=identifiable"),
-		option("small", sees+"incidentally deployment.tech=DTPR_DEVICE_TECH:non_identifiable_video data_use.identifiability=de_identified"))
+		option("small", small))
 	can := b.ask("can", "deployment.capabilities", "DPV_AI:FaceRecognition", plates, "DPV_AI:EmotionRecognition", "LOCAL:crowd_counting", "LOCAL:traffic_counting")
 	return b.page("sees", slices.Concat([]*Question{faces, b.orNone(can, "data_use.retention[0].mode")}, b.retention())...)
 }
@@ -171,6 +175,14 @@ func (b *Batch) dataPage() *Page {
 
 func (b *Batch) readsPlates() bool {
 	return b.isCamera() && b.has("data_use.retention[0].mode") && slices.Contains(b.get("deployment.capabilities"), plates)
+}
+
+// distantLevel returns how identifiable the data of a camera are that shows no faces. A licence plate still names somebody.
+func (b *Batch) distantLevel() string {
+	if slices.Contains(b.get("deployment.capabilities"), plates) {
+		return "identifiable"
+	}
+	return "de_identified"
 }
 
 // kept asks for one retention period.

@@ -425,3 +425,23 @@ func TestDeskAsksAboutPlatesAndKeepsAPageThatIsLeft(t *testing.T) {
 	o.tab().visit("drafts/station-square-cameras/check").shows("7 days", "90 days", "Also here, without a position: High Street").press("Sign and publish")
 	o.ask("show", "use/1").exit(t, 0, "licence plates", "90 days", "7 days")
 }
+
+func TestDeskNamesUnreadCellsAndSavesTheGoodOnes(t *testing.T) {
+	o := startDesk(t, false)
+	b := o.tab().visit("bring").attach("Choose a file", "list.csv", "Name,Since\nBridge,soon\nLock,later\n").press("Continue").
+		fill("What kind of system", "algorithm", "Name", "name", "Since", "start").press("Continue").shows("2 cells could not be read", ": soon", ": later")
+	start := func(row, value string) {
+		fields := elements(b.find(b.find(b.doc, "table", "All rows"), "tr", row), "input")
+		enter(fields[slices.IndexFunc(fields, func(f *html.Node) bool { return strings.HasPrefix(attr(f, "aria-label"), "On which day") })], value)
+	}
+	saved := func() string { return string(read(t, filepath.Join(o.dir, "list.yaml"))) }
+	start("Bridge", "2019")
+	start("Lock", "31 April 2020")
+	if b.press("Save"); !strings.Contains(saved(), "2019") || strings.Contains(saved(), "2020") {
+		t.Fatalf("the draft is\n%s", saved())
+	}
+	start("Lock", "2020")
+	if b.press("Save"); !strings.Contains(saved(), "2020") {
+		t.Errorf("the desk says %s", b.text())
+	}
+}

@@ -220,3 +220,11 @@ func TestTableNamesRealFields(t *testing.T) {
 		t.Errorf("Promises = %d, want 3: identifiability, mode and levels", got)
 	}
 }
+
+func TestAbandoningAPledgeWeakensEvenWithoutAnEarlierState(t *testing.T) {
+	for state, want := range map[string]string{"ABANDONED": "WEAKENS", "PLANNED": "NEUTRAL"} {
+		if got := tell(t, diff(t, declaration.Amend, pledge(""), pledge("state:COMMITMENT_STATE_"+state))); !strings.HasPrefix(got, want) {
+			t.Errorf("%s: got %q, want %s", state, got, want)
+		}
+	}
+}

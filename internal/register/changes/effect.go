@@ -55,11 +55,14 @@ func weakensIfPositive(n int) Effect {
 
 func weakensIf(b bool) Effect { return weakensIfPositive(count(b)) }
 
+// abandoned ends a promise, even one whose progress was never reported.
+const abandoned = "COMMITMENT_STATE_ABANDONED"
+
 func (r Rule) rankEffect(old, new Value) Effect {
 	from, to := slices.Index(r.Order, old.Code), slices.Index(r.Order, new.Code)
 	switch {
 	case from < 0:
-		return weakensIf(r.Presumed && to > 0)
+		return weakensIf(r.Presumed && to > 0 || new.Code == abandoned)
 	case to < 0:
 		return weakensIf(from < len(r.Order)-1)
 	}

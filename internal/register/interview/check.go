@@ -77,7 +77,7 @@ var subjectInText = regexp.MustCompile(`\b[a-z]{3}/[0-9]+\b`)
 func (b *Batch) withNames(text string) string {
 	return subjectInText.ReplaceAllStringFunc(text, func(subject string) string {
 		if r := b.city.Find(subject); r != nil {
-			return "“" + Name(r.Body, b.l).String() + "” (" + subject + ")"
+			return "“" + b.Name(r.Body).String() + "” (" + subject + ")"
 		}
 		return subject
 	})

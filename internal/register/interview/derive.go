@@ -115,7 +115,7 @@ func (b *Batch) earlier() (*Batch, words.Phrase) {
 		if s := r.Statement; r.Stands() && s.Subject.Kind == main.Kind() && !s.Provenance.Imported() && !b.Changes() &&
 			r.Body.GetDeployment().GetType() == main.Body.GetDeployment().GetType() {
 			_ = like.beginWith(s.Subject.String()) // It stands.
-			return like, b.l.Say("desk.from.earlier", "name", Name(r.Body, b.l))
+			return like, b.l.Say("desk.from.earlier", "name", b.Name(r.Body))
 		}
 	}
 	return like, nil
@@ -213,7 +213,9 @@ func (b *Batch) deriveData(all *derivations) {
 		all.add(nil, "data_use.name", clip(own.Text("desk.text.name."+what, "name", b.first("0.name")), 100))
 		all.add(nil, "data_use.summary", b.first("0.summary"))
 	}
-	all.add(nil, "data_use.purposes[0].term", b.first("deployment.purpose"))
+	for i, purpose := range b.get("deployment.purpose") {
+		all.add(nil, fmt.Sprintf("data_use.purposes[%d].term", i), purpose)
+	}
 	if main == declaration.Service {
 		all.add(nil, "data_use.purposes[0].term", "DTPR_PURPOSE:agency_interaction")
 	}
@@ -259,7 +261,7 @@ func (b *Batch) deriveData(all *derivations) {
 func (b *Batch) deriveDataFacts(all *derivations) {
 	like, earlier := b.earlier()
 	usual := b.l.Say("desk.from.usual")
-	if b.first("deployment.type") != "algorithm_or_ai" {
+	if !b.isType("algorithm_or_ai") && b.Drafts[0].Kind() != declaration.Service { // These two often decide about people.
 		all.add(usual, "data_use.automated_decision", "none")
 	}
 	if !b.isPlatform() {

@@ -21,7 +21,7 @@ func (b *Batch) details(record int) *Page {
 		questions = append(questions, b.ask("", "body.attachments").optional(), b.ask("", "body.replaces", b.published(string(d.Kind()))...).optional())
 	}
 	p := b.page(DetailsID(record), questions...)
-	p.Title = b.l.Say("desk.page.details", "name", Name(d.Body, b.l))
+	p.Title = b.l.Say("desk.page.details", "name", b.Name(d.Body))
 	return p
 }
 

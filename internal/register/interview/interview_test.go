@@ -152,8 +152,8 @@ func TestATableIsCompletedColumnByColumn(t *testing.T) {
 	city := cityWithCameras(t)
 	rows := [][]string{{"Bridge control", "Opens the bridge.", "44256"}, {"Bridge control", "Closes it.", "soon"}, {"", "no name", ""}}
 	table, skipped, err := FromRows(city, words.English(), "algorithm", []string{"name", "summary", "start"}, rows)
-	if err != nil || len(table) != 2 || skipped != 1 || table[0].Drafts[0].Nickname() == table[1].Drafts[0].Nickname() {
-		t.Fatalf("%d rows, %d cells skipped, %v", len(table), skipped, err)
+	if err != nil || len(table) != 2 || !slices.Equal(skipped, []Unread{{"Bridge control", "start", "soon"}}) || table[0].Drafts[0].Nickname() == table[1].Drafts[0].Nickname() {
+		t.Fatalf("%d rows, skipped %v, %v", len(table), skipped, err)
 	}
 	if got := table[0].first("deployment.starts_on"); got != "2021-03-01" {
 		t.Errorf("a date from Excel is read as %q", got)
@@ -260,4 +260,23 @@ func TestACameraThatReadsPlatesIdentifiesPeopleWithoutTheirFaces(t *testing.T) {
 			t.Errorf("with %s, the data are %s and the video is %s", capability, use, video)
 		}
 	}
+}
+
+func TestADataUseHasEveryPurposeOfItsSystem(t *testing.T) {
+	o := begin(t, newCity(), "camera")
+	for _, purposes := range [][]string{{"DTPR_PURPOSE:safety_security", "DTPR_PURPOSE:mobility"}, {"DTPR_PURPOSE:mobility"}} {
+		o.say("what", Form{"deployment.purpose": purposes})
+		if got := o.draftAt("data_use").Body.GetDataUse().GetPurposes(); len(got) != len(purposes) {
+			t.Errorf("a system for %v has data for %v", purposes, got)
+		}
+	}
+}
+
+func TestAServiceIsAskedWhetherItDecidesByMachine(t *testing.T) {
+	o := begin(t, newCity(), "service")
+	o.say("reach", Form{"identity": {yes}})
+	if !o.has("data_use") || o.has("data_use.automated_decision") {
+		t.Errorf("the draft is\n%s", o.Format())
+	}
+	o.publish()
 }

@@ -3,6 +3,7 @@ package interview
 import (
 	"cmp"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -35,8 +36,8 @@ func Nickname(name, suffix string, taken func(string) bool) string {
 	return nickname
 }
 
-// Name returns what a record is called, in at most a line.
-func Name(b *declarationv1.Body, l *words.Language) words.Phrase {
+// nameOf returns what a record calls itself, in at most a line.
+func nameOf(b *declarationv1.Body, l *words.Language) words.Phrase {
 	name := l.Own(cmp.Or(b.GetDeployment().GetName(), b.GetDataUse().GetName(), b.GetService().GetName(), b.GetMember().GetNames(),
 		b.GetCommitment().GetText(), b.GetNotice().GetText(), b.GetFinding().GetNote()))
 	switch c := b.GetCommitment(); {
@@ -50,6 +51,26 @@ func Name(b *declarationv1.Body, l *words.Language) words.Phrase {
 	}
 	name[0].Text = clip(name[0].Text, 100)
 	return name
+}
+
+// Name returns what a record of the city is called. An assessment has no name, so it gets that of the system that it covers.
+func (c *City) Name(b *declarationv1.Body, l *words.Language) words.Phrase {
+	for _, covered := range b.GetAssessment().GetCovers() {
+		if r := c.Find(covered); r != nil {
+			return l.Say("desk.assessment.of", "name", nameOf(r.Body, l))
+		}
+	}
+	return nameOf(b, l)
+}
+
+// Name is like City.Name, and also knows the batch's new records.
+func (b *Batch) Name(body *declarationv1.Body) words.Phrase {
+	for _, d := range b.Drafts {
+		if slices.Contains(body.GetAssessment().GetCovers(), d.Nickname()) {
+			return b.l.Say("desk.assessment.of", "name", nameOf(d.Body, b.l))
+		}
+	}
+	return b.city.Name(body, b.l)
 }
 
 // clip shortens a text to a number of characters.

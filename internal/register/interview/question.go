@@ -241,10 +241,10 @@ func (b *Batch) valueLabel(fd protoreflect.FieldDescriptor, value string) words.
 		return words.Plain(b.l.Country(value))
 	case declarationv1.Format_FORMAT_SUBJECT:
 		if i := slices.IndexFunc(b.Drafts, func(d *draft.Draft) bool { return d.Nickname() == value }); i >= 0 {
-			return Name(b.Drafts[i].Body, b.l)
+			return b.Name(b.Drafts[i].Body)
 		}
 		if r := b.city.Find(value); r != nil {
-			return Name(r.Body, b.l)
+			return b.Name(r.Body)
 		}
 	default:
 	}

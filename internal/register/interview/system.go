@@ -208,7 +208,7 @@ func (b *Batch) retention() (out []*Question) {
 		}
 		q := b.kept(at)
 		if like, _ := b.earlier(); like.has(at + ".duration") {
-			q.Hint = b.l.Say("desk.q.kept.earlier", "name", Name(like.Drafts[0].Body, b.l), "time", b.l.Duration(like.first(at+".duration")))
+			q.Hint = b.l.Say("desk.q.kept.earlier", "name", b.Name(like.Drafts[0].Body), "time", b.l.Duration(like.first(at+".duration")))
 		}
 		if b.Changes() || i > 0 {
 			q.Label = b.l.Say("desk.q.kept.what", "what", b.l.Quote(words.Own(b.first(at+".what"), b.own().Tag())))

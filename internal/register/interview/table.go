@@ -176,9 +176,12 @@ func Fields() []Field {
 // Field is something that a spreadsheet can say about a system.
 type Field struct{ Name, path string }
 
+// Unread is a cell of a spreadsheet that could not be understood.
+type Unread struct{ System, Field, Text string }
+
 // FromRows makes a table of systems of one case. fields has, for each column, the name of a Field or "". Several columns of
-// one field are joined, and long texts are shortened. It also returns how many cells it could not understand; their fields stay empty.
-func FromRows(city *City, l *words.Language, name string, fields []string, rows [][]string) (t Table, skipped int, err error) {
+// one field are joined, and long texts are shortened. It also returns the cells that it could not understand; their fields stay empty.
+func FromRows(city *City, l *words.Language, name string, fields []string, rows [][]string) (t Table, skipped []Unread, err error) {
 	nicknames := map[string]bool{}
 	for _, row := range rows {
 		cells := map[string]string{}
@@ -194,7 +197,7 @@ func FromRows(city *City, l *words.Language, name string, fields []string, rows 
 		nickname := Nickname(cmp.Or(Slug(cells["name"]), name), "", func(n string) bool { return nicknames[n] || city.Find(n) != nil })
 		b, err := Start(city, l, name, nickname, "", "")
 		if err != nil {
-			return nil, 0, err
+			return nil, nil, err
 		}
 		nicknames[nickname] = true
 		for _, f := range Fields() {
@@ -211,7 +214,7 @@ func FromRows(city *City, l *words.Language, name string, fields []string, rows 
 				value = clip(value, most)
 			}
 			if problem != "" || most > 0 && len([]rune(value)) > most {
-				skipped++
+				skipped = append(skipped, Unread{clip(cells["name"], 100), f.Name, clip(cells[f.Name], 100)})
 				continue
 			}
 			b.set(f.path, value)

@@ -170,7 +170,7 @@ func (f *form) questions(page *interview.Page) []*interview.Question {
 
 func (f *form) show(status int, page *interview.Page, action string) error {
 	b := f.Batch
-	p := &askPage{form: f, Action: action, Name: interview.Name(b.Drafts[0].Body, f.Language), Fields: f.fields(f.questions(page), false)}
+	p := &askPage{form: f, Action: action, Name: f.Batch.Name(b.Drafts[0].Body), Fields: f.fields(f.questions(page), false)}
 	isNew := strings.Contains(action, "/new/")
 	if isNew {
 		p.Name, p.Like = f.Say("desk.case."+f.r.PathValue("case")), f.like()
@@ -206,7 +206,7 @@ func (f *file) like() *link {
 	kind := f.Batch.Drafts[0].Body.GetDeployment().GetType()
 	for _, r := range slices.Backward(f.desk.known.records) {
 		if kind != 0 && r.Stands() && r.Body.GetDeployment().GetType() == kind && !r.Statement.Provenance.Imported() && f.r.FormValue("like") == "" {
-			return &link{f.Say("desk.like", "name", interview.Name(r.Body, f.Language)), f.visit.Link(f.r.URL.Path, "like", r.Statement.Subject.String())}
+			return &link{f.Say("desk.like", "name", f.Batch.Name(r.Body)), f.visit.Link(f.r.URL.Path, "like", r.Statement.Subject.String())}
 		}
 	}
 	return nil
@@ -216,7 +216,7 @@ func (f *file) like() *link {
 func (f *file) shared() (names []words.Phrase) {
 	for _, d := range f.Batch.Drafts[1:] {
 		for _, r := range f.Batch.SharedWith(d.Target) {
-			names = append(names, interview.Name(r.Body, f.Language))
+			names = append(names, f.Batch.Name(r.Body))
 		}
 	}
 	return names

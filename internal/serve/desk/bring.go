@@ -34,6 +34,13 @@ type sheet struct {
 	rows [][]string
 }
 
+// brought says what the last import has left out.
+type brought struct {
+	draft  string
+	Known  int // rows that are published already
+	Unread []interview.Unread
+}
+
 // bring takes a file: a colleague's draft, the city's own spreadsheet, or a register in a known format.
 func (v *visit) bring() error {
 	p, status := bringPage{importer.Formats(), v.r.PostFormValue("format"), v.r.PostFormValue("only")}, http.StatusOK
@@ -122,10 +129,10 @@ func (v *visit) importRegister(city *interview.City, p bringPage, name string, c
 			return err
 		}
 	}
-	return v.saveImport(name, interview.Of(city, v.Language, drafts), 0)
+	return v.saveImport(name, interview.Of(city, v.Language, drafts), nil)
 }
 
-func (v *visit) saveImport(name string, b *interview.Batch, skipped int) error {
+func (v *visit) saveImport(name string, b *interview.Batch, unread []interview.Unread) error {
 	rows := b.Table()
 	fresh := rows.WithoutPublished()
 	known := len(rows) - len(fresh)
@@ -138,8 +145,8 @@ func (v *visit) saveImport(name string, b *interview.Batch, skipped int) error {
 	if err := (&file{visit: v, name: name, whole: b}).save(); err != nil {
 		return err
 	}
-	count := func(n int) string { return strings.TrimPrefix(strconv.Itoa(n), "0") }
-	return v.goTo(v.Link("/drafts/"+name+"/table", "skipped", count(skipped), "known", count(known)))
+	v.desk.brought = brought{name, known, unread}
+	return v.goTo(v.Link("/drafts/" + name + "/table"))
 }
 
 // columnsPage is the data of templates/columns.html.

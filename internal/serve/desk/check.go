@@ -101,7 +101,7 @@ func (f *file) tallies() (out []answer) {
 	for _, t := range f.rows.Tallies() {
 		var names []words.Phrase
 		for _, row := range t.Rows[:min(len(t.Rows), named)] {
-			names = append(names, interview.Name(f.rows[row].Drafts[0].Body, f.Language))
+			names = append(names, f.Batch.Name(f.rows[row].Drafts[0].Body))
 		}
 		if more := len(t.Rows) - named; more > 0 {
 			names = append(names, f.Say("pages.more", "n", more))
@@ -117,17 +117,17 @@ func (f *file) promises() (out []link) {
 	for _, r := range f.Batch.City().Records {
 		c, subject := r.Body.GetCommitment(), r.Statement.Subject.String()
 		if r.Stands() && c.GetText() != nil && c.GetState() != declarationv1.CommitmentState_COMMITMENT_STATE_ABANDONED && subject != f.Batch.Drafts[0].Target {
-			out = append(out, link{interview.Name(r.Body, f.Language), f.visit.Link("/change/" + subject)})
+			out = append(out, link{f.Batch.Name(r.Body), f.visit.Link("/change/" + subject)})
 		}
 	}
 	return out
 }
 
 func (f *file) newCheckPage() *checkPage {
-	p := &checkPage{file: f, Name: interview.Name(f.Batch.Drafts[0].Body, f.Language), Effects: f.effects(), Shared: f.shared(), Count: len(f.Batch.Signed())}
+	p := &checkPage{file: f, Name: f.Batch.Name(f.Batch.Drafts[0].Body), Effects: f.effects(), Shared: f.shared(), Count: len(f.Batch.Signed())}
 	for i, d := range f.Batch.Drafts {
 		if !f.Batch.Withdraws() && !f.IsTable() {
-			p.Details = append(p.Details, link{f.Say("desk.page.details", "name", interview.Name(d.Body, f.Language)), f.Link("/ask/" + interview.DetailsID(i))})
+			p.Details = append(p.Details, link{f.Say("desk.page.details", "name", f.Batch.Name(d.Body)), f.Link("/ask/" + interview.DetailsID(i))})
 		}
 	}
 	return p
@@ -267,7 +267,7 @@ func (p *checkPage) findProblems() {
 		to := link{problem.Text, p.Link("")}
 		if p.IsTable() {
 			row := slices.IndexFunc(p.rows, func(r *interview.Batch) bool { return slices.Contains(r.Drafts, b.Drafts[problem.Record]) })
-			to = link{p.Say("pages.pair", "name", interview.Name(p.rows[row].Drafts[0].Body, p.Language), "value", problem.Text),
+			to = link{p.Say("pages.pair", "name", p.Batch.Name(p.rows[row].Drafts[0].Body), "value", problem.Text),
 				p.visit.Link("/drafts/"+p.name+"/check", "row", strconv.Itoa(row))}
 		} else if page, q := b.Where(problem); q != nil {
 			to = link{p.Say("pages.pair", "name", q.Label, "value", problem.Text), p.Link("/ask/"+page.ID) + "#" + elementID(q.Name)}

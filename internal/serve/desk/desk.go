@@ -68,6 +68,7 @@ type Desk struct {
 	known    known
 	book     *rulebook.Book // the last one that was in force
 	sheet    *sheet
+	brought  brought
 	joining  joinPage
 	waits    map[string]bool // the drafts that the node holds for a second signature
 	final    map[string]bool // the drafts whose receipts the witnesses have signed

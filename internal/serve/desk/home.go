@@ -142,7 +142,7 @@ func (v *visit) task(city *interview.City, book *rulebook.Book, m rulebook.Mark)
 	subject := strings.TrimPrefix(key, v.CityID()+"/")
 	record := city.Find(subject)
 	if record != nil {
-		t.About = interview.Name(record.Body, v.Language)
+		t.About = city.Name(record.Body, v.Language)
 	} else if key == "" && m.About != "" {
 		t.About = v.thing(m.About)
 	}
@@ -152,6 +152,8 @@ func (v *visit) task(city *interview.City, book *rulebook.Book, m rulebook.Mark)
 	switch {
 	case m.Rule == "O-01" || m.Rule == "O-02":
 		t.Action = begin("/new/assessment", "about", subject)
+	case m.Rule == "O-06" && record != nil && len(record.Body.GetAssessment().GetCovers()) > 0: // A new assessment replaces an expired one.
+		t.Action = begin("/new/assessment", "about", record.Body.GetAssessment().GetCovers()[0])
 	case m.Rule == "O-13":
 		t.Action = link{v.Say("desk.action.answer"), v.Link("/complaints")}
 	case m.Rule == "O-25":
@@ -187,7 +189,7 @@ func (v *visit) drafts() (out []task, err error) {
 		case f.rows != nil:
 			t.About = v.Say("desk.draft.table", "n", len(f.rows))
 		default:
-			t.Title, t.About = interview.Name(f.Batch.Drafts[0].Body, v.Language), f.progress()
+			t.Title, t.About = f.Batch.Name(f.Batch.Drafts[0].Body), f.progress()
 		}
 		if v.desk.exists(name + extPending) {
 			t.About, t.Late = v.Say(v.desk.unfinished(name)), true
@@ -217,7 +219,7 @@ func (v *visit) published(city *interview.City) (out []published) {
 			continue
 		}
 		page := v.Public("/records/" + s.City + "/" + s.Subject.String())
-		row := published{link{interview.Name(r.Body, v.Language), page}, words.Capital(v.Kind(string(s.Subject.Kind))), v.Day(s.DeclaredAt), v.Link("/change/" + s.Subject.String()), "", !r.Stands()}
+		row := published{link{city.Name(r.Body, v.Language), page}, words.Capital(v.Kind(string(s.Subject.Kind))), v.Day(s.DeclaredAt), v.Link("/change/" + s.Subject.String()), "", !r.Stands()}
 		if r.Stands() && r.Body.GetDeployment().GetSensesPeople() > 1 {
 			row.Sign = page + "/sign"
 		}
@@ -254,7 +256,7 @@ func (v *visit) complaints() error {
 		t := task{v.Say("desk.complaints.due", "date", v.Date(l.DueOn)), words.Own(l.About, ""), words.Own(l.Text, ""),
 			l.DueOn < city.Now.UTC().Format(time.DateOnly), link{v.Say("desk.action.answer"), v.Link("/new/response", "about", l.About, "ticket", l.Hash)}}
 		if r := city.Find(l.About); r != nil {
-			t.Title = interview.Name(r.Body, v.Language)
+			t.Title = city.Name(r.Body, v.Language)
 		}
 		p.Letters = append(p.Letters, t)
 	}

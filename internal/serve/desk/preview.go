@@ -112,7 +112,7 @@ type content struct {
 // contents lists every record of the draft. Somebody else may have written the file, and hidden something behind its first record.
 func (f *file) contents() (out []content) {
 	for _, d := range f.Batch.Signed() {
-		c := content{words.Capital(f.Kind(string(d.Kind()))), interview.Name(d.Body, f.Language), d.Operation == declaration.Withdraw, nil}
+		c := content{words.Capital(f.Kind(string(d.Kind()))), f.Batch.Name(d.Body), d.Operation == declaration.Withdraw, nil}
 		add := func(name string, value words.Phrase) {
 			c.More = append(c.More, f.Say("pages.pair", "name", name, "value", value))
 		}

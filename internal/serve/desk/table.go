@@ -25,9 +25,8 @@ type tablePage struct {
 	Rows    []tableRow
 	Stuck   []tableRow // rows without an open question that still lack something
 	Ready   int
-	More    int // questions on later pages
-	Skipped int // cells
-	Known   int // rows that were left out because they are published
+	More    bool // questions are on later pages. Answers add others, so their number would mislead.
+	Brought brought
 }
 
 type tableRow struct {
@@ -55,10 +54,10 @@ func (v *visit) table() error {
 		}
 		seal, status := f.seal(), http.StatusOK
 		p := &tablePage{file: f, Seal: seal}
-		p.Skipped, _ = strconv.Atoi(v.r.FormValue("skipped"))
-		p.Known, _ = strconv.Atoi(v.r.FormValue("known"))
+		if v.desk.brought.draft == f.name {
+			p.Brought = v.desk.brought
+		}
 		columns := f.rows.Columns()
-		p.More, columns = max(0, len(columns)-maxColumns), columns[:min(len(columns), maxColumns)]
 		var mistakes map[string]words.Phrase
 		switch {
 		case !v.posted():
@@ -67,14 +66,23 @@ func (v *visit) table() error {
 		case v.r.PostForm.Has("ready"):
 			return f.splitOffReady()
 		default:
-			if mistakes, status = f.takeCells(columns), http.StatusUnprocessableEntity; len(mistakes) > 0 {
-				v.Trouble = &trouble{Text: v.Say("desk.mistakes", "n", len(mistakes))}
-			} else if err := f.save(); err != nil {
+			mistakes, status = f.takeCells(columns), http.StatusUnprocessableEntity
+			if err := f.save(); err != nil {
 				v.Trouble = v.troubleOf("desk.error.unsaved", err)
-			} else {
+				break
+			}
+			if len(mistakes) == 0 {
 				return v.goTo(f.Link("/table"))
 			}
+			// The good answers are saved, so the page shows only the columns with mistakes.
+			saved, err := v.open(f.name, whileWriting)
+			if err != nil {
+				return err
+			}
+			v.Trouble, p.file, p.Seal = &trouble{Text: v.Say("desk.mistakes", "n", len(mistakes))}, saved, saved.seal()
+			columns = slices.DeleteFunc(saved.rows.Columns(), func(c interview.Column) bool { return !hasMistake(c, mistakes) })
 		}
+		p.More, columns = len(columns) > maxColumns, columns[:min(len(columns), maxColumns)]
 		p.fill(columns, mistakes)
 		return v.show(status, "table", v.Say("desk.table", "ready", p.Ready, "all", len(f.rows)), p)
 	})
@@ -83,6 +91,15 @@ func (v *visit) table() error {
 func cellName(c interview.Column, row int) string { return fmt.Sprint(elementID(c.Name), ".", row) }
 
 const allRows = -1
+
+func hasMistake(c interview.Column, mistakes map[string]words.Phrase) bool {
+	for row := range c.Rows {
+		if mistakes[cellName(c, row)] != nil {
+			return true
+		}
+	}
+	return mistakes[cellName(c, allRows)] != nil
+}
 
 // takeCells gives each row its own answer, or else the one for all.
 func (f *file) takeCells(columns []interview.Column) map[string]words.Phrase {
@@ -131,7 +148,7 @@ func (p *tablePage) fill(columns []interview.Column, mistakes map[string]words.P
 	}
 	for i, b := range p.rows {
 		body := b.Drafts[0].Body
-		row := tableRow{link: link{interview.Name(body, p.Language), p.visit.Link("/drafts/"+p.name, "row", strconv.Itoa(i))}, Note: p.Own(body.GetDeployment().GetSummary())}
+		row := tableRow{link: link{b.Name(body), p.visit.Link("/drafts/"+p.name, "row", strconv.Itoa(i))}, Note: p.Own(body.GetDeployment().GetSummary())}
 		for _, c := range columns {
 			if row.Cells = append(row.Cells, nil); c.Rows[i] != nil {
 				row.Cells[len(row.Cells)-1] = newCell(c, c.Rows[i], i)

@@ -7,7 +7,6 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/changes"
-	"github.com/cityproof/cityproof/internal/register/interview"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -39,7 +38,7 @@ type shownBatch struct {
 
 // waiting shows the batches in the node's tray, and signs or rejects one. A batch's id is the hash of all that was shown.
 func (v *visit) waiting() error {
-	v.city(whileWriting)
+	city := v.city(whileWriting)
 	p, title := waitingPage{Signing: v.signing("")}, v.Say("desk.waiting")
 	if p.Signing == nil || p.Signing.Locked && !v.posted() {
 		return v.show(http.StatusOK, "waiting", title, p)
@@ -63,7 +62,7 @@ func (v *visit) waiting() error {
 	for _, b := range batches {
 		shown := shownBatch{Batch: b, Effects: v.effectsOf(changes.Group(b.Changes))}
 		for _, body := range b.Bodies {
-			shown.Names = append(shown.Names, interview.Name(body, v.Language))
+			shown.Names = append(shown.Names, city.Name(body, v.Language))
 		}
 		p.Batches = append(p.Batches, shown)
 	}

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -129,6 +130,8 @@ func (a *alliance) tryHeads(ctx context.Context, m *roster.Member, origin string
 		key  uint32
 		size uint64
 		root proof.Hash
+		// A lying witness may show the same head without the lines that make others sign it.
+		convincing bool
 	}
 	tried := map[signed]bool{}
 	try := func(note []byte, again bool) error {
@@ -140,18 +143,18 @@ func (a *alliance) tryHeads(ctx context.Context, m *roster.Member, origin string
 		if err != nil || v.Checkpoint.Origin != origin {
 			return errNoFinal
 		}
-		id := signed{keys[0].Key().ID(), v.Checkpoint.Size, v.Checkpoint.Root}
-		if tried[id] && again {
-			return errNoFinal
-		}
-		tried[id] = again
 		h := shownHead{
 			note: note, keys: []checkpoint.VKey{keys[0].Key(), keys[1].Key()}, prover: tilesProver{src},
-			city: m.ID(), operator: m.Entry.GetOperator(), again: again,
+			city: m.ID(), operator: m.Entry.GetOperator(),
 		}
-		if _, err := a.follower.Root().Final(note, keys); err == nil {
-			h.final = note
+		if !again {
+			return sign(h)
 		}
+		id := signed{key: keys[0].Key().ID(), size: v.Checkpoint.Size, root: v.Checkpoint.Root}
+		if h.held, id.convincing = convincing(a.follower.Root(), m, note, keys); tried[id] {
+			return errNoFinal
+		}
+		tried[id] = true
 		return sign(h)
 	}
 	kept := a.local.lastFinal(origin)
@@ -167,6 +170,20 @@ func (a *alliance) tryHeads(ctx context.Context, m *roster.Member, origin string
 		}
 	}
 	return err
+}
+
+// convincing trims a verified note to the lines that make a witness sign it: a quorum's, or else the mirrors'. ok reports
+// whether the note has enough of them.
+func convincing(v *root.Root, of *roster.Member, note []byte, keys []*checkpoint.Verifier) (held []byte, ok bool) {
+	// The note has been parsed, so trimming can't fail.
+	if _, err := v.Final(note, keys); err == nil {
+		held, _ = v.Trim(note, keys[0].Key(), keys[1].Key())
+		return held, true
+	}
+	held, _ = checkpoint.OnlyBy(note, keys[0].Key(), keys[1].Key())
+	lines := cityMirrorLines(v, of, note)
+	text, _ := checkpoint.FormatSignatures(lines)
+	return append(held, text...), len(lines) == v.Mirrors()
 }
 
 // newestHead returns the newest signed head of a log and a source of its tiles. It tries this node's disk, then the

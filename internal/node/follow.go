@@ -21,9 +21,9 @@ import (
 // pollRegistry polls for new versions of root.json and new registry entries until ctx ends.
 func (a *alliance) pollRegistry(ctx context.Context) {
 	failed := 0 // times in a row
-	for {
+	for turn := 0; ; turn++ {
 		err := a.update(ctx)
-		if ctx.Err() != nil {
+		if a.askWitnesses(ctx, turn); ctx.Err() != nil {
 			return
 		}
 		witnesses := len(a.follower.Root().Witnesses) // Warn only after each of them had its turn.
@@ -47,6 +47,26 @@ func (a *alliance) pollRegistry(ctx context.Context) {
 			return
 		case <-time.After(wait):
 		}
+	}
+}
+
+// askWitnesses looks for a registry head that witnesses have signed and that is not final. Their mirrors act on such a head, so
+// this node must know it too. Otherwise it would take entries by a stopped key that they refuse. It asks all at turn 0, and then
+// one at a time.
+func (a *alliance) askWitnesses(ctx context.Context, turn int) {
+	v := a.follower.Root()
+	asked, least := v.Witnesses, a.follower.Newest().Size()+1
+	if turn > 0 {
+		asked = asked[turn%len(asked):][:1]
+	}
+	var largest []byte
+	for note, err := range a.witnessedHeads(ctx, v.Terms.Registry.Origin, asked) {
+		if head, _ := checkpoint.Unverified(note); err == nil && head.Size >= least && v.CheckMirrored(note, registryKeys(v), v.Terms.Quorum) == nil {
+			largest, least = note, head.Size+1
+		}
+	}
+	if largest != nil {
+		a.checkLater(largest)
 	}
 }
 

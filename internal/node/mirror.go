@@ -336,10 +336,18 @@ func (m *member) keepFinal(ctx context.Context, origin string, size uint64) erro
 	if err != nil {
 		return err
 	}
-	if head := finalBy(a.follower.Root(), slices.Concat(log.Keys, log.Replaced), f.Checkpoint); head == nil || head.Size <= kept.Size {
+	v, groups := a.follower.Root(), slices.Concat(log.Keys, log.Replaced)
+	if head := finalBy(v, groups, f.Checkpoint); head == nil || head.Size <= kept.Size {
 		return nil
 	}
-	return copied.SetFinal(f.Checkpoint)
+	var keys []checkpoint.VKey
+	for _, k := range slices.Concat(groups...) {
+		keys = append(keys, k.Key())
+	}
+	if note, err = v.Trim(f.Checkpoint, keys...); err != nil { // Other lines could hold any text.
+		return err
+	}
+	return copied.SetFinal(note)
 }
 
 // keepCopies scrubs and mends the copies until ctx ends.

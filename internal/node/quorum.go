@@ -24,8 +24,7 @@ type shownHead struct {
 	keys     []checkpoint.VKey // of the log
 	prover   cosigning.Prover
 	city     string // whose log it is; empty: the registry
-	again    bool   // witnesses have signed it before, so they need no mirrors' lines
-	final    []byte // the note with a quorum's cosignatures, which convince a witness that missed it; may be nil
+	held     []byte // set if a witness has signed it before: the note with the lines that convince those that missed it
 	operator string // who runs it: others' mirrors must hold it
 }
 
@@ -80,8 +79,8 @@ func witnessesOf(v *root.Root) (out []cosigning.Witness) {
 // mirrored asks mirrors to hold a head, and returns it with their lines. A witness signs no larger head without them.
 // For a city's log, its own mirror and its operator's don't count.
 func (a *alliance) mirrored(ctx context.Context, v *root.Root, shown shownHead) (h cosigning.Head, err error) {
-	h.Prover, h.Held = shown.prover, shown.final
-	if h.Note, err = checkpoint.OnlyBy(shown.note, shown.keys...); err != nil || shown.again {
+	h.Prover, h.Held = shown.prover, shown.held
+	if h.Note, err = checkpoint.OnlyBy(shown.note, shown.keys...); err != nil || shown.held != nil {
 		return h, err
 	}
 	origin, want, besides := shown.keys[0].Name, v.Mirrors(), []string{shown.city, shown.operator}

@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/peers/peerstore"
@@ -50,6 +51,10 @@ func (l witnessed) Log(origin string) (witness.Log, bool) {
 	}
 	keys := slices.Concat(log.Keys, log.Replaced)
 	log.IsFinal = func(note []byte) bool { return finalBy(v, keys, note) != nil }
+	// Anybody may show a head to only some witnesses. Without these lines they could stay apart, and no stopped key could end.
+	log.Keep = func(note []byte) []checkpoint.Signature {
+		return cityMirrorLines(v, a.follower.Newest().ByOrigin(origin), note)
+	}
 	if log.Frozen == "" && l.member.mirror != nil {
 		log.Frozen = l.member.mirror.Withheld(origin)
 	}
@@ -110,6 +115,19 @@ func (m *member) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 		return forbidden(err)
 	}
 	return nil
+}
+
+// cityMirrorLines returns the valid mirrors' signatures on a head of a member's log, up to the number that a witness needs.
+func cityMirrorLines(v *root.Root, of *roster.Member, note []byte) []checkpoint.Signature {
+	if of == nil {
+		return nil
+	}
+	keys, err := of.LogKeys(note)
+	if err != nil {
+		return nil
+	}
+	lines, _ := v.MirrorLines(note, keys[:1], of.ID(), of.Entry.GetOperator())
+	return lines[:min(len(lines), v.Mirrors())]
 }
 
 // finalBy returns the head of a note that a quorum and one group of keys have signed, or nil.

@@ -221,6 +221,9 @@ func (f *Follower) follow(ctx context.Context, src Source, note []byte) error {
 		return err
 	}
 	final, err := f.final(note) // The replay may have brought new witnesses.
+	if v := f.Root(); err == nil {
+		note, err = v.Trim(note, v.Log[:]...) // Nodes pass the note on, and other lines could hold any text.
+	}
 	if err != nil {
 		return err
 	}

@@ -302,3 +302,13 @@ func TestCheckReadsNothingTwice(t *testing.T) {
 		t.Errorf("an earlier head: Check = %v after %d bundles, want nil and none", err, src.bundles)
 	}
 }
+
+func TestFollowKeepsNoStrangersLine(t *testing.T) {
+	a := newAlliance(t)
+	f := newFollower(t, a.Root)
+	want := string(a.RegistryNote())
+	mustFollow(t, f, a.Registry, []byte(want+"— ANY-WORDS AAAAAAAA\n"))
+	if note := f.State().Note; string(note) != want {
+		t.Errorf("the follower keeps\n%s", note)
+	}
+}

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -143,4 +144,56 @@ func TestHiddenRetirementStopsNoCity(t *testing.T) {
 		t.Errorf("the city's node takes the retired key:\n%s", out)
 	}
 	m.declare(0, patience)
+}
+
+// The registry's node shows a city's new log keys to one witness only, which then refuses the old ones.
+func TestChangeThatOneWitnessKnowsBecomesFinal(t *testing.T) {
+	a := fourWithoutAnchors(t)
+	m := a.admitFifth()
+	m.declare(0, patience)
+	ed, pq := m.newLogKeys()
+	m.stop()
+	m.start()
+	m.own(0, "member", "change", "--new", ed, "--new", pq, "--no-submit", "--out", a.file("keys.json"))
+	e := impersonate(t, a.all[0], "/registry")
+	e.show(e.show(e.enters(read(t, a.file("keys.json"))), "mirror", 3, a.all[1:4]...), "witness", 1, a.all[1])
+	noError(t, e.server.Close())
+	until(t, "the city's node has the change", func() bool {
+		f, _, _ := m.get(m, "/"+client.FinalPath(registryLog))
+		return bytes.Contains(f, fmt.Appendf(nil, `%s\n%d\n`, registryLog, len(e.base)+1))
+	})
+	m.declare(0, patience)
+}
+
+// What a mirror signs under an origin stays. So it must not sign for a member whose admission a move of the registry can drop.
+func TestMirrorWaitsForAFinalAdmission(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	a, hooks := fronted(t)
+	four := slices.Clone(a.all)
+	ghost := a.newMember("xx-ghost", "applicant.example")
+	a.all = four
+	admission := make(chan []byte, 1)
+	hooks.Store(four[0].id, hook(func(w http.ResponseWriter, r *http.Request) bool {
+		if r.URL.Path != "/registry/submit" {
+			return false
+		}
+		b, _ := io.ReadAll(r.Body)
+		admission <- b
+		w.WriteHeader(http.StatusUnprocessableEntity)
+		return true
+	}))
+	a.on(a.visitor, cityproof, "alliance", "admit", ghost.request(), "--key", a.holder("secretariat-1"), "--key", a.holder("secretariat-2"), "--root", a.root)
+	e := impersonate(t, four[0], "/registry")
+	hooks.Store(four[3].id, refusing("/witness/"))
+	e.show(e.show(e.enters(<-admission), "mirror", 3, four[1:]...), "witness", 2, four[1:3]...)
+	g := &impostor{member: ghost, t: t, log: ghost.origin(), keys: thiefOf(t, ghost.origin(), ghost.file("node/keys"))}
+	junk := g.branch([]byte("junk"))
+	g.serve("/log", nil)
+	g.show(junk, "mirror", 0, four[1:3]...)
+	hooks.Clear()
+	until(t, "the admission is final", func() bool {
+		code, _ := call(t, http.MethodPost, four[1].url+client.MirrorURL("", ghost.origin())+"/add-checkpoint", append([]byte("old 0\n\n"), junk.Note...))
+		return code == http.StatusOK
+	})
 }

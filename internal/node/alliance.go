@@ -52,6 +52,7 @@ type alliance struct {
 
 	missed    atomic.Uint64 // size of the largest final head of the registry that could not be followed
 	unchecked chan []byte   // see checkLater
+	hurry     news          // brings the next poll forward
 	saving    sync.Mutex    // held while finalFile is written
 	saved     atomic.Uint64 // size of the head in finalFile
 
@@ -73,6 +74,7 @@ func openAlliance(first config.Member, store *shared, whole *config.Config, logg
 		places:    &places{transport: mirror.Metered(peers.Transport), webs: map[string]*client.Web{}},
 		collector: cosigning.New(peers, 0), claims: make(chan *cosigning.AheadError, 16),
 		looking: make(chan struct{}, 1), newEvidence: make(chan struct{}, 1), unchecked: make(chan []byte, 1), news: make(news, 1),
+		hurry:   make(news, 1),
 		stopped: make(chan struct{}),
 	}
 	if a.follower, err = a.versions.open(first, store); err != nil {

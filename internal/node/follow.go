@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
+	"github.com/cityproof/cityproof/internal/peers/cosigning"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
@@ -21,9 +22,14 @@ import (
 // pollRegistry polls for new versions of root.json and new registry entries until ctx ends.
 func (a *alliance) pollRegistry(ctx context.Context) {
 	failed := 0 // times in a row
-	for turn := 0; ; turn++ {
-		err := a.update(ctx)
-		if a.askWitnesses(ctx, turn); ctx.Err() != nil {
+	for {
+		began, err := time.Now(), a.update(ctx)
+		if note := a.follower.Unfinished(); note != nil {
+			if err := a.finish(ctx, note); err != nil {
+				a.logger.Debug("the registry's newest head is not final", slog.Any("err", err))
+			}
+		}
+		if ctx.Err() != nil {
 			return
 		}
 		witnesses := len(a.follower.Root().Witnesses) // Warn only after each of them had its turn.
@@ -46,28 +52,30 @@ func (a *alliance) pollRegistry(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case <-time.After(wait):
+		case <-a.hurry:
+			time.Sleep(min(wait, beginPoll) - time.Since(began)) // Strangers can cause this.
 		}
 	}
 }
 
-// askWitnesses looks for a registry head that witnesses have signed and that is not final. Their mirrors act on such a head, so
-// this node must know it too. Otherwise it would take entries by a stopped key that they refuse. It asks all at turn 0, and then
-// one at a time.
-func (a *alliance) askWitnesses(ctx context.Context, turn int) {
+// finish makes a registry head final that this node has checked. Its witness and mirror already obey that head, while other nodes
+// learn only final ones. The registry's node could otherwise keep them apart for ever, and so stop a city that changes a key.
+func (a *alliance) finish(ctx context.Context, note []byte) error {
+	ctx, cancel := context.WithTimeout(ctx, followTimeout)
+	defer cancel()
 	v := a.follower.Root()
-	asked, least := v.Witnesses, a.follower.Newest().Size()+1
-	if turn > 0 {
-		asked = asked[turn%len(asked):][:1]
-	}
-	var largest []byte
-	for note, err := range a.witnessedHeads(ctx, v.Terms.Registry.Origin, asked) {
-		if head, _ := checkpoint.Unverified(note); err == nil && head.Size >= least && v.CheckMirrored(note, registryKeys(v), v.Terms.Quorum) == nil {
-			largest, least = note, head.Size+1
+	if _, err := v.Final(note, registryKeys(v)); err != nil {
+		// Check has verified the note, so trimming can't fail. Without enough lines the witnesses refuse it.
+		bare, _ := checkpoint.OnlyBy(note, v.Log[:]...)
+		lines, _ := checkpoint.FormatSignatures(registryMirrorLines(v, note))
+		signed, err := a.collect(ctx, witnessesOf(v), v.Terms.Quorum, v.Terms.Quorum, cosigning.Head{Note: bare, Held: slices.Concat(bare, lines)})
+		if err != nil {
+			return err
 		}
+		note = signed[0]
 	}
-	if largest != nil {
-		a.checkLater(largest)
-	}
+	defer a.wakeAll() // keys may have changed
+	return a.followTo(ctx, a.registrySource(), note)
 }
 
 // beginPoll is the polling interval of a node that does not know the registry yet.

@@ -64,7 +64,7 @@ func roomIn(dir string) int64 {
 	return int64(usage.AvailBytes) - int64(min(indexReserve, usage.TotalBytes/4)) //nolint:gosec // far below 2^63
 }
 
-// news signals that a log on this node's disk has a new head.
+// news wakes a loop, for example because a log on this node's disk has a new head.
 type news chan struct{}
 
 func (n news) tell() {

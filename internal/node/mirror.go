@@ -105,6 +105,13 @@ func (l mirrored) Mirrored(origin string) (mirror.Log, bool) {
 	if !ok || origin == l.member.origin {
 		return mirror.Log{}, false
 	}
+	if origin != a.registryOrigin() && a.roster().ByOrigin(origin) == nil {
+		// An admission that is not final may yet be dropped, but what a mirror has signed under an origin stays.
+		if _, err := a.local.log(origin); err != nil {
+			a.hurry.tell()
+			return mirror.Log{}, false
+		}
+	}
 	log := mirror.Log{Log: known}
 	if m := a.follower.Newest().ByOrigin(origin); m != nil {
 		log = a.describeForMirror(m)
@@ -336,18 +343,14 @@ func (m *member) keepFinal(ctx context.Context, origin string, size uint64) erro
 	if err != nil {
 		return err
 	}
-	v, groups := a.follower.Root(), slices.Concat(log.Keys, log.Replaced)
-	if head := finalBy(v, groups, f.Checkpoint); head == nil || head.Size <= kept.Size {
-		return nil
+	v := a.follower.Root()
+	for _, keys := range slices.Concat(log.Keys, log.Replaced) {
+		if final, err := v.Final(f.Checkpoint, keys); err == nil && final.Head.Size > kept.Size {
+			held, _ := convincing(v, of, f.Checkpoint, keys) // Other lines could hold any text.
+			return copied.SetFinal(held)
+		}
 	}
-	var keys []checkpoint.VKey
-	for _, k := range slices.Concat(groups...) {
-		keys = append(keys, k.Key())
-	}
-	if note, err = v.Trim(f.Checkpoint, keys...); err != nil { // Other lines could hold any text.
-		return err
-	}
-	return copied.SetFinal(note)
+	return nil
 }
 
 // keepCopies scrubs and mends the copies until ctx ends.

@@ -42,10 +42,7 @@ func (l witnessed) Log(origin string) (witness.Log, bool) {
 	}
 	if origin == v.Terms.Registry.Origin {
 		// The registry's node may show a head to only some witnesses. With these lines any city can bring the others along.
-		log.Keep = func(note []byte) []checkpoint.Signature {
-			lines, _ := v.MirrorLines(note, registryKeys(v)[:1])
-			return lines[:min(len(lines), v.Terms.Quorum)]
-		}
+		log.Keep = func(note []byte) []checkpoint.Signature { return registryMirrorLines(v, note) }
 		log.Contains = a.follower.Contains
 		return log, ok // The registry is never frozen: see known.
 	}
@@ -117,7 +114,13 @@ func (m *member) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte)
 	return nil
 }
 
-// cityMirrorLines returns the valid mirrors' signatures on a head of a member's log, up to the number that a witness needs.
+// registryMirrorLines returns the valid mirrors' signatures on a head of the registry, up to the number that a witness needs.
+func registryMirrorLines(v *root.Root, note []byte) []checkpoint.Signature {
+	lines, _ := v.MirrorLines(note, registryKeys(v)[:1])
+	return lines[:min(len(lines), v.Terms.Quorum)]
+}
+
+// cityMirrorLines is the same for a member's log.
 func cityMirrorLines(v *root.Root, of *roster.Member, note []byte) []checkpoint.Signature {
 	if of == nil {
 		return nil

@@ -66,8 +66,9 @@ type Follower struct {
 	assumed atomic.Pointer[roster.Roster] // the largest that Assume has replayed
 	refused atomic.Pointer[refusal]       // the invalid entry that Check has found
 
-	mu       sync.Mutex   // guards versions
-	versions []*root.Root // of root.json, from the one it began with
+	mu          sync.Mutex   // guards the following
+	versions    []*root.Root // of root.json, from the one it began with
+	checkedNote []byte       // the head of checked
 }
 
 // NewFollower returns a follower that starts from a trusted version of root.json.
@@ -271,7 +272,22 @@ func (f *Follower) Check(ctx context.Context, src Source, note []byte) error {
 	if invalid, ok := errors.AsType[*InvalidError](err); ok {
 		f.refused.Store(&refusal{v, invalid})
 	}
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if checked := f.checked.Load(); err == nil && isOf(checked, head.Origin) && head.Size == checked.Size() {
+		f.checkedNote = note
+	}
 	return err
+}
+
+// Unfinished returns the head that Check has replayed, as long as Newest is ahead of the final roster. Otherwise it returns nil.
+func (f *Follower) Unfinished() []byte {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if !ahead(f.checked.Load(), f.Roster()) {
+		return nil
+	}
+	return f.checkedNote
 }
 
 // refusal is an invalid entry in the history that the mirrors of a version of root.json hold.

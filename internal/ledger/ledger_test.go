@@ -9,7 +9,9 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -45,7 +47,8 @@ type place struct {
 	quota       ledger.Quota
 	now         func() time.Time
 	obey        func(*declaration.Signed, uint64) (now, never bool)
-	known       bool // others know the log
+	known       bool         // others know the log
+	lookups     atomic.Int64 // of publishers' keys
 }
 
 func newPlace(t *testing.T) *place {
@@ -105,6 +108,7 @@ func (p *place) open() (l *ledger.Ledger, closeAll func()) {
 }
 
 func (p *place) publisher(id declaration.KeyID, index uint64) (ed25519.PublicKey, bool) {
+	p.lookups.Add(1)
 	if p.colleague != nil && id == declaration.KeyIDOf(p.colleague.Public()) {
 		return p.colleague.Public(), true
 	}
@@ -456,4 +460,15 @@ func TestT45NobodySpendsAColleaguesQuota(t *testing.T) {
 	p.officer, p.colleague = p.colleague, p.officer
 	mustPublish(t, l, first, p.seal("not/2", owed("two reports")))
 	mustPublish(t, l, third)
+}
+
+// In an alliance, each unknown key makes the node look at the registry, which takes a second.
+func TestBatchIsRefusedAtItsFirstUnknownKey(t *testing.T) {
+	p := newPlace(t)
+	l, _ := p.open()
+	batch := slices.Repeat([]ledger.Submission{newPlace(t).seal("not/1", owed("a report"))}, ledger.MaxBatch)
+	_, err := l.Publish(t.Context(), batch)
+	if forbidden, ok := errors.AsType[*ledger.ForbiddenError](err); !ok || forbidden.Submission != 0 || p.lookups.Load() > ledger.MaxBatch/4 {
+		t.Errorf("after %d lookups: %v", p.lookups.Load(), err)
+	}
 }

@@ -10,6 +10,7 @@ import (
 	"log/slog"
 	"runtime"
 	"slices"
+	"sync/atomic"
 
 	"github.com/cockroachdb/pebble/v2"
 	"golang.org/x/sync/errgroup"
@@ -135,7 +136,15 @@ func (l *Ledger) admit(batch []Submission) ([]admitted, error) {
 		}
 	}
 	in, errs := make([]admitted, len(batch)), make([]error, len(batch))
-	each(len(batch), func(i int) { in[i], errs[i] = l.admitOne(i, batch[i]) })
+	var failed atomic.Pointer[int]
+	each(len(batch), func(i int) {
+		if at := failed.Load(); at != nil && *at < i { // Each unknown key can cost a look at the registry.
+			return
+		}
+		if in[i], errs[i] = l.admitOne(i, batch[i]); errs[i] != nil {
+			failed.CompareAndSwap(nil, &i)
+		}
+	})
 	for _, err := range errs { // the first in order, so that an answer doesn't depend on chance
 		if err != nil {
 			return nil, err

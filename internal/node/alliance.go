@@ -42,7 +42,7 @@ type alliance struct {
 	poll   time.Duration
 	logger *slog.Logger
 
-	turn atomic.Uint64 // which witness is asked next for the registry's newest head
+	turn atomic.Uint64 // which witness is asked for the registry's newest head and for a new root.json
 
 	looking     chan struct{}     // has an element while the registry is asked for news; guards the following
 	lastPoll    time.Time         // when the last poll ended

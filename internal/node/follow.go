@@ -92,6 +92,7 @@ func (a *alliance) update(ctx context.Context) error {
 		return ctx.Err()
 	}
 	defer func() { <-a.looking }()
+	a.turn.Add(1) // Only here: if refresh did this too, strangers could use up the honest witnesses' turns.
 	return a.look(ctx)
 }
 
@@ -274,7 +275,7 @@ func (a *alliance) followOwn(ctx context.Context, m *holding) error {
 func (a *alliance) askAround(ctx context.Context) error {
 	v := a.follower.Root()
 	urls := []string{v.Terms.Registry.URL}
-	turn := a.turn.Add(1) % uint64(len(v.Witnesses))
+	turn := a.turn.Load() % uint64(len(v.Witnesses))
 	for i, w := range v.Witnesses {
 		if !a.heardQuorum || uint64(i) == turn {
 			urls = append(urls, w.URL)

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"context"
 	"fmt"
 	"log/slog"
 	"net/http"
@@ -81,5 +82,26 @@ func TestT32NodeTakesNothingWhileItsRegistryIsBehind(t *testing.T) {
 	n.show(t, alliancetest.RegistryURL, n.Lie(n.Registry.City, 1000, n.Witnesses()[0]))
 	if err := m.alliance.askAround(t.Context()); err != nil || m.takesNothing() != "" {
 		t.Errorf("after catching up, with a larger head that is not final: %v, %q", err, m.takesNothing())
+	}
+}
+
+// Strangers cause looks with unknown keys. If those used up turns, every poll could come back to one lying witness.
+func TestT32OnlyPollsTakeTurnsAmongWitnesses(t *testing.T) {
+	m, _ := afterRetirement(t, "jp-minato", "kr-busan", "xx-secretariat")
+	a := m.alliance
+	a.looking, a.heardQuorum, a.local, a.logger = make(chan struct{}, 1), true, holdings{&m.holding}, slog.New(slog.DiscardHandler)
+	late, cancel := context.WithCancel(t.Context())
+	cancel()
+	for range 3 {
+		_ = a.look(late)
+	}
+	if turn := a.turn.Load(); turn != 0 {
+		t.Errorf("three looks took %d turns", turn)
+	}
+	for range 4 {
+		_ = a.update(t.Context())
+	}
+	if len(m.publishers()) != 1 {
+		t.Error("four polls did not reach the one honest witness")
 	}
 }

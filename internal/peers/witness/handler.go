@@ -15,17 +15,15 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// Bounds of what strangers can make a witness do at a time.
-const (
-	maxAtOnce   = 1024 // requests that are being answered, of which a log that is slow holds maxPlaces; more get 503
-	readTimeout = 10 * time.Second
-)
+// readTimeout is how long a request may take to arrive.
+const readTimeout = 10 * time.Second
 
 // Handler serves a witness over HTTP: c2sp.org/tlog-witness.
+//
+// It has no limit that all logs share, because enough slow logs could fill it. The server must bound its open requests.
 type Handler struct {
 	witness *Witness
 	logger  *slog.Logger
-	room    chan struct{}
 
 	outside *Witness
 	inside  func(origin string) bool
@@ -33,7 +31,7 @@ type Handler struct {
 
 // NewHandler returns the handler of a witness.
 func NewHandler(w *Witness, logger *slog.Logger) *Handler {
-	return &Handler{witness: w, logger: logger, room: make(chan struct{}, maxAtOnce)}
+	return &Handler{witness: w, logger: logger}
 }
 
 // WithOutside adds a second witness at the same address, for logs outside an alliance. It gets the requests about its
@@ -92,15 +90,6 @@ func (h *Handler) serve(w http.ResponseWriter, r *http.Request, sign func(contex
 		} else {
 			http.Error(w, "the request was cut", http.StatusBadRequest)
 		}
-		return
-	}
-	// Only now: who sends slowly holds a connection, of which the server has its own bound, and no place here.
-	select {
-	case h.room <- struct{}{}:
-		defer func() { <-h.room }()
-	default:
-		w.Header().Set("Retry-After", "1")
-		http.Error(w, "too many requests at once", http.StatusServiceUnavailable)
 		return
 	}
 	line, err := sign(r.Context(), body)

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -39,4 +40,30 @@ func TestRepeatedHeadersAreRefused(t *testing.T) {
 	if s.Handler.ServeHTTP(w, r); w.Code != http.StatusRequestHeaderFieldsTooLarge {
 		t.Errorf("status %d, want 431", w.Code)
 	}
+}
+
+func TestRequestEndsWithItsConnection(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var running atomic.Int64
+		q, s := make(queue), &http.Server{ReadHeaderTimeout: time.Hour, Handler: http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+			running.Add(1)
+			defer running.Add(-1)
+			<-r.Context().Done()
+		})}
+		CountHTTP(s)
+		go func() { _ = s.Serve(Listen(q, 4)) }()
+		defer s.Close()
+		for range 20 {
+			theirs, ours := net.Pipe()
+			defer theirs.Close()
+			q <- visitor{ours, "192.0.2.1:1"}
+			_, _ = io.WriteString(theirs, "GET / HTTP/1.1\r\nHost: a\r\n\r\n")
+			_, _ = io.WriteString(theirs, "G")
+			time.Sleep(2 * quiet)
+		}
+		close(q)
+		if n := running.Load(); n != 4 {
+			t.Errorf("%d requests run on a port with 4 connections", n)
+		}
+	})
 }

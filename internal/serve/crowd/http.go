@@ -16,7 +16,8 @@ const maxHeaders = 100
 func CountHTTP(s *http.Server) {
 	s.ConnContext = func(ctx context.Context, c net.Conn) context.Context {
 		counted := c.RemoteAddr().(addr).conn
-		counted.update(func(u *usage) { u.http = true })
+		ctx, cancel := context.WithCancel(ctx)
+		counted.update(func(u *usage) { u.http, counted.cancel = true, cancel })
 		return context.WithValue(ctx, connKey{}, counted)
 	}
 	s.MaxHeaderBytes = maxHeaderBytes

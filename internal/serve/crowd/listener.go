@@ -28,6 +28,9 @@ type conn struct {
 	listener *Listener
 	from     netip.Prefix
 	last     atomic.Int64 // Unix nanoseconds of the last byte
+	// cancel ends the connection's HTTP requests. The server would not notice the end of a connection that has sent
+	// the first byte of a next request, and a slow handler would then run on without being counted.
+	cancel func()
 	usage
 }
 
@@ -102,6 +105,9 @@ func (l *Listener) quietest() (out *conn) {
 func (l *Listener) leave(c *conn) {
 	if _, here := l.from[c.from][c]; !here {
 		return
+	}
+	if c.cancel != nil {
+		c.cancel()
 	}
 	l.all--
 	l.held -= c.held

@@ -57,6 +57,10 @@ func TestBalancerServesAnAllianceFromAnyNode(t *testing.T) {
 	const record = "/en/records/" + city + "/not/1"
 	for _, m := range readers {
 		until(t, m.id+" shows the record", func() bool { _, code, _ := m.get(m, record); return code == http.StatusOK })
+		until(t, m.id+" has a final head over it", func() bool { // It keeps the one before for ten seconds.
+			receipt, _, _ := m.get(m, "/api/v1/receipts/"+city+"/"+indexOf(t, author)+".receipt")
+			return strings.Contains(string(receipt), `"authority"`)
+		})
 	}
 	front, asked := behindNginx(t, readers...), 0
 	get := func(path string) string {

@@ -32,7 +32,7 @@ type askedFinal struct {
 	turn  chan struct{} // has an element while the witnesses are asked; guards the following
 	until time.Time
 	size  uint64 // the registry's size when the answer was cached
-	final *client.Final
+	final *client.Final // the last one that could be made
 	err   error
 }
 
@@ -42,7 +42,8 @@ const finalAge = 10 * time.Second
 // finalTimeout bounds the search for a final head. Commands wait a little longer.
 const finalTimeout = 12 * time.Second
 
-// final is the newest final head of a log.
+// final returns the newest final head of a log. With an error it may still return an older one, which proves entries but
+// says nothing about today.
 func (a *alliance) final(ctx context.Context, origin string) (*client.Final, error) {
 	if origin == a.registryOrigin() {
 		if st := a.follower.State(); st.Note != nil {
@@ -84,8 +85,11 @@ func (a *alliance) final(ctx context.Context, origin string) (*client.Final, err
 	}
 	ctx, cancel := a.detach(ctx, finalTimeout)
 	defer cancel()
-	asked.err = a.tryHeads(ctx, m, m.Origin(), func(h shownHead) (err error) {
-		asked.final, err = a.makeFinal(ctx, h)
+	asked.err = a.tryHeads(ctx, m, m.Origin(), func(h shownHead) error {
+		f, err := a.makeFinal(ctx, h)
+		if err == nil {
+			asked.final = f
+		}
 		return err
 	})
 	asked.until, asked.size = time.Now().Add(finalAge), size

@@ -101,7 +101,7 @@ func (m *member) provable(ctx context.Context, city string) *provableLog {
 	}
 	log := &provableLog{Stored: stored, origin: origin}
 	if origin == standingOrigin {
-		if final, err := m.alliance.final(ctx, origin); err == nil {
+		if final, _ := m.alliance.final(ctx, origin); final != nil { // An older one will do while too few witnesses answer.
 			log.heads = append(log.heads, final)
 		}
 	}

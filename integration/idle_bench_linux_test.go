@@ -26,14 +26,16 @@ func BenchmarkCost(b *testing.B) {
 			a.found(size - 1)
 			a.beginGently()
 			measured := map[string]*member{"witness": a.all[1], "last": a.all[size-1]}
-			for _, m := range measured {
-				o := m.dialOfficer()
-				o.declare(1000)
-				o.declare(1000)
-			}
-			for _, o := range measured {
-				for _, m := range a.all {
-					until(b, m.id+" has indexed "+o.id, func() bool { _, code, _ := m.get(m, "/en/records/"+o.id+"/not/2000"); return code == http.StatusOK })
+			for _, author := range measured {
+				o := author.dialOfficer()
+				for n := 250; n <= 2000; n += 250 { // All nodes copy and index them on the same two cores.
+					o.declare(250)
+					for _, m := range a.all {
+						until(b, m.id+" has indexed "+author.id, func() bool {
+							_, code, _ := m.get(m, fmt.Sprintf("/en/records/%s/not/%d", author.id, n))
+							return code == http.StatusOK
+						})
+					}
 				}
 			}
 			used := func(f func()) (by map[string]time.Duration, in time.Duration) {

@@ -31,7 +31,7 @@ func TestRegistryThatIgnoresANewRootStopsNoCity(t *testing.T) {
 	for _, m := range a.all[1:] {
 		m.declare(0, patience)
 	}
-	// Without the new version the registry can't grow, so keys that it replaced can sign no act.
+	// Without the new version the registry can't grow.
 	e.goOn(head)
 	e.show(e.anchor(""), "mirror", 0, a.all[1:]...)
 }

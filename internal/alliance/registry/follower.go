@@ -344,8 +344,9 @@ func errLacks(v *root.Root) error {
 }
 
 // CheckVersion checks that a head of the registry covers the newest version of root.json. A mirror calls it before it
-// signs a larger head, or replaced keys would go on signing acts. Witnesses leave this to the mirrors, because they must
-// be able to catch up with a head that others signed before that version came.
+// signs a larger head, so the registry can't grow without that version. Replaced keys can still sign acts in front of it
+// (SECURITY.md). Witnesses leave this to the mirrors, because they must be able to catch up with a head that others signed
+// before that version came.
 func (f *Follower) CheckVersion(ctx context.Context, src Source, note []byte) error {
 	v := f.Root()
 	if v.Version == 1 { // It is entry 0.

@@ -31,7 +31,7 @@ type finals struct {
 type askedFinal struct {
 	turn  chan struct{} // has an element while the witnesses are asked; guards the following
 	until time.Time
-	size  uint64 // the registry's size when the answer was cached
+	size  uint64        // the registry's size when the answer was cached
 	final *client.Final // the last one that could be made
 	err   error
 }

@@ -346,8 +346,11 @@ func (m *member) keepFinal(ctx context.Context, origin string, size uint64) erro
 	v := a.follower.Root()
 	for _, keys := range slices.Concat(log.Keys, log.Replaced) {
 		if final, err := v.Final(f.Checkpoint, keys); err == nil && final.Head.Size > kept.Size {
-			held, _ := convincing(v, of, f.Checkpoint, keys) // Other lines could hold any text.
-			return copied.SetFinal(held)
+			trimmed, err := v.Trim(f.Checkpoint, keys[0].Key(), keys[1].Key()) // Other lines could hold any text.
+			if err != nil {
+				return err
+			}
+			return copied.SetFinal(trimmed)
 		}
 	}
 	return nil

@@ -240,7 +240,7 @@ func (b *Batch) deriveData(all *derivations) {
 	biometric := b.anyTerm("deployment.capabilities", vocabulary.HighRiskCapability)
 	if b.isCamera() {
 		categories := []string{"DPV_PD:Picture"}
-		if slices.Contains(b.get("deployment.capabilities"), plates) {
+		if b.readsPlates() {
 			categories = append(categories, "DPV_PD:VehicalLicenseNumber")
 		}
 		if biometric {

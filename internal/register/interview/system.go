@@ -62,7 +62,7 @@ func (b *Batch) systemPages() []*Page {
 	pages := []*Page{b.whatPage()}
 	switch {
 	case b.isCamera():
-		if pages = append(pages, b.cameraPage()); b.readsPlates() && !b.Changes() {
+		if pages = append(pages, b.cameraPage()); b.hasPlatesPage() {
 			q := b.kept(keptPlates)
 			q.Label = b.l.Say("desk.q.kept.plates")
 			pages = append(pages, b.page("plates", q))
@@ -173,13 +173,16 @@ func (b *Batch) dataPage() *Page {
 	}, b.retention())...)
 }
 
-func (b *Batch) readsPlates() bool {
-	return b.isCamera() && b.has("data_use.retention[0].mode") && slices.Contains(b.get("deployment.capabilities"), plates)
+func (b *Batch) readsPlates() bool { return slices.Contains(b.get("deployment.capabilities"), plates) }
+
+// hasPlatesPage reports whether a page of its own asks how long licence plates are kept.
+func (b *Batch) hasPlatesPage() bool {
+	return b.isCamera() && b.has("data_use.retention[0].mode") && b.readsPlates() && !b.Changes()
 }
 
 // distantLevel returns how identifiable the data of a camera are that shows no faces. A licence plate still names somebody.
 func (b *Batch) distantLevel() string {
-	if slices.Contains(b.get("deployment.capabilities"), plates) {
+	if b.readsPlates() {
 		return "identifiable"
 	}
 	return "de_identified"
@@ -203,7 +206,7 @@ func (b *Batch) retention() (out []*Question) {
 		if b.holds([]string{at + ".of=raw", at + ".mode=not_retained"}) && b.has("data_use.retention[1]") {
 			continue
 		}
-		if b.readsPlates() && !b.Changes() && b.first(at+".of") == "derived" { // It has a page of its own.
+		if b.hasPlatesPage() && b.first(at+".of") == "derived" {
 			continue
 		}
 		q := b.kept(at)

@@ -170,7 +170,7 @@ func (f *form) questions(page *interview.Page) []*interview.Question {
 
 func (f *form) show(status int, page *interview.Page, action string) error {
 	b := f.Batch
-	p := &askPage{form: f, Action: action, Name: f.Batch.Name(b.Drafts[0].Body), Fields: f.fields(f.questions(page), false)}
+	p := &askPage{form: f, Action: action, Name: b.Name(b.Drafts[0].Body), Fields: f.fields(f.questions(page), false)}
 	isNew := strings.Contains(action, "/new/")
 	if isNew {
 		p.Name, p.Like = f.Say("desk.case."+f.r.PathValue("case")), f.like()

@@ -106,7 +106,7 @@ func TestHoldersSeeWhatTheySign(t *testing.T) {
 		key := w.key(fmt.Sprintf("thief %d", i+1), signingkey.Root)
 		args = append(args, "--root-key", strings.TrimSpace(run(t, "keygen", key, "--public").out))
 	}
-	w.do(args...).exit(t, 0, "from now on", "Replaced keys count until")
+	w.do(args...).exit(t, 0, "from now on", "The old keys count until")
 	holder := w.key("root 1", signingkey.Root)
 	w.do("alliance", "sign", out, "--key", holder).exit(t, 0, "It changes version 2", "until now", "root key", "from now on")
 	run(t, "alliance", "sign", out, "--key", holder).exit(t, 2, "can't be shown", "name version 2 with --root")

@@ -50,6 +50,7 @@ type alliance struct {
 	unknownKey  declaration.KeyID // the key that caused the last poll
 	heardQuorum bool              // a quorum of witnesses has shown its registry since the start
 
+	looked    atomic.Bool   // a poll has ended since a quorum first answered
 	missed    atomic.Uint64 // size of the largest final head of the registry that could not be followed
 	unchecked chan []byte   // see checkLater
 	hurry     news          // brings the next poll forward

@@ -126,6 +126,9 @@ func (a *alliance) look(ctx context.Context) error {
 		return err
 	}
 	defer func() {
+		if a.current() == nil && ctx.Err() == nil {
+			a.looked.Store(true)
+		}
 		if version := a.follower.Root().Version; version != a.polled { // Gossip may have brought it between two polls.
 			a.polled = version
 			a.wakeAll()

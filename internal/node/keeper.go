@@ -21,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/peers/takeover"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -106,6 +107,16 @@ func (k *keeper) enterRoot(ctx context.Context) error {
 	}
 }
 
+// lacksVersion reports whether a known version of root.json is not in the registry yet. An act by keys that it replaces would
+// stop the registry, because the mirrors refuse it.
+func (k *keeper) lacksVersion() bool {
+	if k.alliance.current() != nil { // A version may have come while this node was off.
+		k.alliance.refresh(declaration.KeyID{})
+	}
+	v := k.door.Roster().Root()
+	return v != nil && v.Version < k.alliance.follower.Root().Version
+}
+
 // submit takes a file into the registry: POST REGISTRY/submit.
 func (k *keeper) submit(w http.ResponseWriter, r *http.Request) {
 	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(submitTimeout))
@@ -116,6 +127,11 @@ func (k *keeper) submit(w http.ResponseWriter, r *http.Request) {
 	}
 	if why := k.ledger.ReadOnly(); why != "" {
 		http.Error(w, "the registry is read-only: "+why, http.StatusServiceUnavailable)
+		return
+	}
+	if k.lacksVersion() {
+		w.Header().Set("Retry-After", "1")
+		http.Error(w, "the registry is entering a new version of root.json: try again", http.StatusServiceUnavailable)
 		return
 	}
 	select {

@@ -26,8 +26,8 @@ import (
 const (
 	// mirrorAll is the largest number of logs at which every member still mirrors every log.
 	mirrorAll = 100
-	// gracePolls is for how many polls mirrors still take entries by an officer's key after it was stopped. What an honest node
-	// accepted just before must reach all of them. Otherwise the witnesses could stay split, and the key would never end.
+	// gracePolls is for how many polls mirrors still take entries by a key that was stopped or replaced. What an honest node
+	// accepted just before must reach all of them, or its log would get no further final head.
 	gracePolls = 12
 	// followsAtOnce is how many logs are fetched side by side.
 	followsAtOnce = 4
@@ -45,12 +45,21 @@ func (m *member) openMirror(cfg config.Mirror, logger *slog.Logger) error {
 		return err
 	}
 	m.mirror, err = mirror.New(mirror.Options{
-		Store: m.copies, Heads: m.peers, Signer: m.mirrorKey, Logs: mirrored{m}, Ready: m.ready, Seen: m.seen, Conflict: m.conflict, Logger: m.alliance.logger,
+		Store: m.copies, Heads: m.peers, Signer: m.mirrorKey, Logs: mirrored{m}, Ready: m.mirrorReady, Seen: m.seen, Conflict: m.conflict, Logger: m.alliance.logger,
 		Signed: m.news.tell,
 		Shown:  m.witnessedNote,
 		Now:    m.alliance.cfg.Now,
 		Limits: mirror.Limits{DailyBytes: cfg.DailyBytesPerLog, DiskBytes: cfg.MaxDiskBytes, BytesPerSecond: cfg.MaxBytesPerSecond},
 	})
+	return err
+}
+
+// mirrorReady says why the mirror may sign nothing now. Keys may have been stopped while the node was off.
+func (m *member) mirrorReady() error {
+	err := m.ready()
+	if err == nil && !m.alliance.looked.Load() {
+		err = errors.New("this node has just started, and is still reading the registry")
+	}
 	return err
 }
 
@@ -127,8 +136,8 @@ func (l mirrored) Mirrored(origin string) (mirror.Log, bool) {
 	}
 	log.FinalElsewhere = func(ctx context.Context) []byte { return a.finalElsewhere(ctx, origin) }
 	if log.Registry = origin == a.registryOrigin(); log.Registry {
-		log.Check = func(ctx context.Context, note []byte) error {
-			return a.follower.CheckVersion(ctx, a.registrySource(), note)
+		log.Check = func(ctx context.Context, note []byte, signed uint64) error {
+			return a.follower.CheckVersion(ctx, a.registrySource(), note, a.settled(), signed)
 		}
 	}
 	for _, url := range append(a.placesOf(origin), l.member.formerMirrors(origin)...) {

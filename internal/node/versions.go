@@ -15,6 +15,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
@@ -31,6 +32,9 @@ type versions struct {
 
 	mu   sync.Mutex // guards kept, and is held while files are written
 	kept int64      // the newest that is there
+
+	came sync.Map // from each version that is new since the start to the time at which it was kept
+	old  int64    // the newest version at the start
 
 	confirmed atomic.Int64 // the latest version that a quorum confirmed as the newest
 }
@@ -58,6 +62,7 @@ func (v *versions) open(cfg config.Member, store *shared) (*registry.Follower, e
 		file := v.file(v.kept + 1)
 		next, err := readRoot(file)
 		if errors.Is(err, fs.ErrNotExist) {
+			v.old = v.kept
 			return f, os.MkdirAll(v.dir, 0o700)
 		}
 		if err == nil {
@@ -147,9 +152,20 @@ func (v *versions) keep(all []*root.Root, logger *slog.Logger) error {
 			return err
 		}
 		v.kept = r.Version
+		v.came.Store(r.Version, time.Now())
 		logger.Info("a new version of root.json", slog.Int64("version", r.Version), slog.String("fingerprint", r.ID.String()))
 	}
 	return nil
+}
+
+// settled returns the newest version that this node has known for gracePolls polls, or before its start. A restart must
+// not give replaced keys more time.
+func (a *alliance) settled() *root.Root {
+	for n := a.versions.old; ; n++ {
+		if at, ok := a.versions.came.Load(n + 1); !ok || time.Since(at.(time.Time)) < gracePolls*a.poll {
+			return a.follower.Version(n)
+		}
+	}
 }
 
 // findVersions adopts newer versions from files beside root.json (root.2.json, root.3.json) and from the witnesses. It

@@ -343,11 +343,12 @@ func errLacks(v *root.Root) error {
 	return fmt.Errorf("the registry does not hold version %d of root.json yet", v.Version)
 }
 
-// CheckVersion checks that a head of the registry covers the newest version of root.json. A mirror calls it before it
-// signs a larger head, so the registry can't grow without that version. Replaced keys can still sign acts in front of it
-// (SECURITY.md). Witnesses leave this to the mirrors, because they must be able to catch up with a head that others signed
-// before that version came.
-func (f *Follower) CheckVersion(ctx context.Context, src Source, note []byte) error {
+// CheckVersion checks that a head of the registry covers the newest version of root.json, and has no new act by keys that the
+// version settled has replaced. Otherwise the registry's node could keep a version back, and put such acts in front of it.
+//
+// A mirror calls it before it signs a head beyond the size signed. Witnesses leave this to the mirrors, because they must be
+// able to catch up with a head that others signed before the version came.
+func (f *Follower) CheckVersion(ctx context.Context, src Source, note []byte, settled *root.Root, signed uint64) error {
 	v := f.Root()
 	if v.Version == 1 { // It is entry 0.
 		return nil
@@ -363,10 +364,17 @@ func (f *Follower) CheckVersion(ctx context.Context, src Source, note []byte) er
 		return nil
 	}
 	r, err := f.replay(ctx, src, head, note)
-	if err == nil && !covers(r) {
-		err = errLacks(v)
+	if err != nil {
+		return err
 	}
-	return err
+	if !covers(r) {
+		return errLacks(v)
+	}
+	// A first copy can't tell new acts from old ones.
+	if old, last := max(signed, f.Newest().Size()), r.LastByReplacedKeys(settled); old > 0 && last > old {
+		return fmt.Errorf("entry %d is a new act by keys that version %d of root.json has replaced; the root holders must move the registry", last-1, settled.Version)
+	}
+	return nil
 }
 
 // Contains reports whether all heads are of the history that Follow or Check has replayed.

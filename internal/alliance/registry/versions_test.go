@@ -2,10 +2,13 @@ package registry_test
 
 import (
 	"context"
+	"crypto/ed25519"
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
@@ -169,13 +172,13 @@ func TestVersionsComeWithTheRegistry(t *testing.T) {
 		t.Fatal(err)
 	}
 	var invalid *registry.InvalidError
-	if err := f.CheckVersion(t.Context(), a.Registry, without); err == nil || errors.As(err, &invalid) || !strings.Contains(err.Error(), "version 2 of root.json yet") {
+	if err := f.CheckVersion(t.Context(), a.Registry, without, v1, 0); err == nil || errors.As(err, &invalid) || !strings.Contains(err.Error(), "version 2 of root.json yet") {
 		t.Errorf("CheckVersion of a head without the newest version = %v", err)
 	}
 	if err := f.Check(t.Context(), a.Registry, without); err != nil {
 		t.Errorf("a witness that catches up with such a head: Check = %v", err)
 	}
-	if err := f.CheckVersion(t.Context(), a.Registry, a.RegistryNote()); err != nil {
+	if err := f.CheckVersion(t.Context(), a.Registry, a.RegistryNote(), v1, 0); err != nil {
 		t.Errorf("CheckVersion of a head with it = %v", err)
 	}
 	if err := f.Check(t.Context(), a.Registry, a.RegistryNote()); err != nil {
@@ -272,5 +275,53 @@ func TestAssumedRegistryDecidesNoKeys(t *testing.T) {
 	}
 	if f.Newest().Size() != 0 || f.Directory().Size() != a.Roster.Size() {
 		t.Errorf("Newest has %d entries and Directory %d, want 0 and %d", f.Newest().Size(), f.Directory().Size(), a.Roster.Size())
+	}
+}
+
+func TestReplacedKeysSignNoNewAct(t *testing.T) {
+	admit := func(a *alliancetest.Alliance) { a.Admit(alliancetest.NewCity(t, "xx-ghost")) }
+	remove := func(a *alliancetest.Alliance) { a.Do(a.Cities["jp-minato"], act.Remove, holders...) }
+	leave := func(a *alliancetest.Alliance) {
+		c := a.Cities["jp-minato"]
+		a.Put(c.Act(t, a.Roster, act.Leave, c.Keys("officer-1", "recovery")...).Format())
+	}
+	stricter := func(d *root.Draft) { d.Terms.Secretariat.Threshold++ }
+	fewerHolders := func(d *root.Draft) {
+		d.Keys = slices.DeleteFunc(slices.Clone(d.Keys), func(k ed25519.PublicKey) bool { return k.Equal(alliancetest.Public("root 5")) })
+	}
+	for _, c := range []struct {
+		name                    string
+		act                     func(*alliancetest.Alliance)
+		edit                    func(*root.Draft)
+		fresh, signed, refusing bool // The version has just come; the mirror has signed the act; it must refuse.
+	}{
+		{name: "the secretariat admits", act: admit, edit: stricter, refusing: true},
+		{name: "the holders remove", act: remove, edit: fewerHolders, refusing: true},
+		{name: "the act was on its way", act: admit, edit: stricter, fresh: true},
+		{name: "the act is old", act: admit, edit: stricter, signed: true},
+		{name: "the keys stay", act: admit, edit: later},
+		{name: "a city acts", act: leave, edit: stricter},
+	} {
+		var cities []*alliancetest.City
+		for _, id := range []string{"xx-secretariat", "nl-kanaalstad", "jp-minato", "kr-busan"} {
+			cities = append(cities, alliancetest.NewCity(t, id))
+		}
+		a := alliancetest.Found(t, cities...)
+		f, settled, signed := newFollower(t, a.Root), a.Root, a.Roster.Size()
+		c.act(a)
+		a.Next(c.edit)
+		if err := f.Adopt(a.Root); err != nil {
+			t.Fatal(err)
+		}
+		if !c.fresh {
+			settled = a.Root
+		}
+		if c.signed {
+			signed++
+		}
+		err := f.CheckVersion(t.Context(), a.Registry, a.RegistryNote(), settled, signed)
+		if (err != nil) != c.refusing || err != nil && !strings.Contains(err.Error(), "entry 5 is a new act") {
+			t.Errorf("%s: CheckVersion = %v", c.name, err)
+		}
 	}
 }

@@ -173,6 +173,13 @@ func (r *Root) SameWitnesses(other *Root) bool {
 	})
 }
 
+// SameKeys reports whether another version has the same root keys and secretariat keys, with the same thresholds.
+func (r *Root) SameKeys(other *Root) bool {
+	a, b := r.Terms.Secretariat, other.Terms.Secretariat
+	return r.Threshold == other.Threshold && slices.Equal(r.file.Signed.Roles.Root.KeyIDs, other.file.Signed.Roles.Root.KeyIDs) &&
+		a.Threshold == b.Threshold && slices.EqualFunc(a.Keys, b.Keys, bytes.Equal)
+}
+
 // checkRegistryMove checks that a new registry has new keys and the same witnesses. The old keys may have signed two
 // histories. Each witness requires the new registry to extend the last head that it signed for the old one.
 func (r *Root) checkRegistryMove(next *Root) error {

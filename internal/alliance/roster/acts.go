@@ -70,7 +70,7 @@ func (r *Roster) checkAct(file []byte) (*change, error) {
 			return nil, err
 		}
 	}
-	return &change{what: act.Word(a.Kind()), member: next}, nil
+	return &change{what: act.Word(a.Kind()), member: next, decided: byHolders || a.Kind() == act.Admit}, nil
 }
 
 // checkGrowth limits what a member's own keys can add to its standing, because every receipt carries the standing.

@@ -21,6 +21,7 @@ import (
 type Roster struct {
 	roots       []*root.Root // all versions, oldest first
 	rootIndexes []uint64     // of their entries
+	decided     []uint64     // for each version, the size after the last act that needed its holders or its secretariat
 
 	tree   proof.Range
 	leaves []proof.Hash // by index
@@ -60,6 +61,8 @@ type change struct {
 	root   *root.Root
 	anchor *root.Final
 	member *Member
+	// decided says that the root holders or the secretariat signed the act.
+	decided bool
 }
 
 // Apply takes the registry's next entry with its file. An error says which rule the entry breaks, and leaves the roster as it was.
@@ -156,6 +159,7 @@ func (r *Roster) commit(c *change, hashes []proof.Hash, hash proof.Hash) {
 	r.hashes, r.hash = hashes, hash
 	if c.root != nil {
 		r.roots, r.rootIndexes = append(slices.Clip(r.roots), c.root), append(slices.Clip(r.rootIndexes), r.Size())
+		r.decided = append(r.decided, 0)
 		for key, what := range c.root.Uses() {
 			if r.claimed([]byte(key)) == "" {
 				r.keys[key] = what
@@ -165,6 +169,9 @@ func (r *Roster) commit(c *change, hashes []proof.Hash, hash proof.Hash) {
 		if c.root.Terms.WitnessesSince == c.root.Version {
 			r.witnessesAt = r.Size()
 		}
+	}
+	if c.decided {
+		r.decided[len(r.decided)-1] = r.Size() + 1
 	}
 	if c.anchor != nil {
 		r.anchor = c.anchor
@@ -224,7 +231,7 @@ func (r *Roster) Clone() *Roster {
 	c.leaves, c.heads = slices.Clip(r.leaves), slices.Clip(r.heads) // only ever appended to
 	c.members, c.keys, c.skeletons, c.origins = maps.Clone(r.members), maps.Clone(r.keys), maps.Clone(r.skeletons), maps.Clone(r.origins)
 	c.since, c.statuses, c.shorts = maps.Clone(r.since), maps.Clone(r.statuses), maps.Clone(r.shorts)
-	c.clock = r.clock.Clone()
+	c.clock, c.decided = r.clock.Clone(), slices.Clone(r.decided)
 	return &c
 }
 
@@ -269,6 +276,17 @@ func (r *Roster) RootIndexes() []uint64 { return r.rootIndexes }
 
 // Roots returns all versions of root.json in the registry, oldest first. The caller must not modify them.
 func (r *Roster) Roots() []*root.Root { return r.roots }
+
+// LastByReplacedKeys returns the size after the last act of root holders or a secretariat whose keys differ in a later
+// version, or 0. It ignores the acts of a registry that has moved since.
+func (r *Roster) LastByReplacedKeys(later *root.Root) (size uint64) {
+	for i, v := range r.roots {
+		if v.Version < later.Version && !v.SameKeys(later) && v.Terms.Registry.Origin == later.Terms.Registry.Origin {
+			size = max(size, r.decided[i])
+		}
+	}
+	return size
+}
 
 // Clock is registry time: what its anchors say.
 func (r *Roster) Clock() logtime.Clock { return r.clock }

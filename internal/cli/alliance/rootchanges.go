@@ -1,12 +1,10 @@
 package alliance
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
-	"slices"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -50,15 +48,9 @@ func sayChanges(a *app.App, prev, v *root.Root) {
 	}
 	term.Table(a.Out, rows, a.Width())
 	a.Say("Check that this is the fingerprint of the version in force.")
-	if (drops(prev.Keys, v.Keys) || drops(prev.Terms.Secretariat.Keys, v.Terms.Secretariat.Keys)) &&
-		v.Terms.Registry.Origin == prev.Terms.Registry.Origin {
-		a.Say("Replaced keys count until the registry's node has entered this version. If you\ndistrust its operator, move the registry too, with --registry-config.")
+	if !prev.SameKeys(v) {
+		a.Say("The old keys count until two minutes after the witnesses have this version.\nAfterwards, check with `cityproof alliance status` that the registry holds it.")
 	}
-}
-
-// drops reports whether a key is in the old list and not in the new one.
-func drops[K ~[]byte](old, now []K) bool {
-	return slices.ContainsFunc(old, func(o K) bool { return !slices.ContainsFunc(now, func(k K) bool { return bytes.Equal(k, o) }) })
 }
 
 // termsOf returns, as table rows, everything that a next version may change. It omits the named heads, which

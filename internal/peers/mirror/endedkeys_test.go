@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"strings"
 	"testing"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -88,5 +89,22 @@ func TestNewLogKeysDropTheEntriesThatNobodySigned(t *testing.T) {
 	w.mustFollow()
 	if w.scrub(); w.mirror.State().Damaged != 0 || must(w.copied().HasBody(stolen)) {
 		t.Errorf("the copy is damaged, or still has the thief's body: %+v", w.mirror.State())
+	}
+}
+
+// A mirror that was away meets entries by a stopped key. It signs them only if the others have made them final.
+func TestMirrorTakesOnlyFinalEntriesByABarredKey(t *testing.T) {
+	w := newWorld(t)
+	w.log.Declare(1, "officer-1")
+	w.mustFollow()
+	w.log.Declare(2, "officer-1")
+	w.barred = []declaration.KeyID{must(declaration.ParseEnvelope(w.log.Entries[0])).Signatures[0].KeyID}
+	w.unwitnessed = 1
+	if err := w.follow(); err == nil || !strings.Contains(err.Error(), "entry 2 is by a stopped key") || w.cosigned() != 1 {
+		t.Errorf("with an entry that is not final the mirror has signed size %d: %v", w.cosigned(), err)
+	}
+	w.unwitnessed = 0
+	if err := w.follow(); err != nil || w.cosigned() != 3 {
+		t.Errorf("with final entries the mirror has signed size %d: %v", w.cosigned(), err)
 	}
 }

@@ -121,7 +121,11 @@ func (f *follower) chunk(ctx context.Context, size uint64) error {
 	if err != nil {
 		return err
 	}
+	next := read[0].entry
 	if read = within(read, left, fresh); len(read) == 0 {
+		if err := f.prove(ctx, size, [][]byte{next}); err != nil { // An invented entry must not close the log for the day.
+			return err
+		}
 		f.bounds.exhaust(f.head.Origin)
 		return nil
 	}

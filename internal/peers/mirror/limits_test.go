@@ -324,3 +324,19 @@ func TestT45RubbishDelaysNoOtherLog(t *testing.T) {
 		}
 	})
 }
+
+// A source invents an entry that is larger than the rest of the day's limit.
+func TestInventedEntryClosesNoLog(t *testing.T) {
+	w := newWorld(t)
+	w.close()
+	w.limits = mirror.Limits{DailyBytes: 20000}
+	w.open()
+	w.log.Declare(1, "officer-1")
+	w.mustFollow()
+	w.log.Declare(1, "officer-1")
+	liar := &source{Log: w.log, bundle: func(entries [][]byte) [][]byte { return append(entries[:1], make([]byte, 30000)) }}
+	w.sources = append([]mirror.Source{liar}, w.sources...)
+	if err := w.follow(); err != nil || w.cosigned() != 2 {
+		t.Errorf("the mirror has signed size %d, want 2: %v", w.cosigned(), err)
+	}
+}

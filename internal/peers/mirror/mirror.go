@@ -38,8 +38,8 @@ type Log struct {
 	AnchoredAt func(anchor []byte) (int64, error)
 	// RegistryTime is the registry's log time. It counts the days for a log that writes no anchors any more.
 	RegistryTime int64
-	// Check returns why a head that is fully copied must not be signed. Default: nil.
-	Check func(ctx context.Context, note []byte) error
+	// Check returns why a head that is fully copied must not be signed after the size signed. Default: nil.
+	Check func(ctx context.Context, note []byte, signed uint64) error
 	// Final returns the note of the newest final head, whose signatures it has checked. It is called when an erasure is due,
 	// or when a poll leaves unsigned entries. If it is nil, no erasure is obeyed.
 	Final func(context.Context) ([]byte, error)
@@ -99,6 +99,7 @@ type Mirror struct {
 	rulings          sync.Map // from an origin to its *rulings
 	approved         sync.Map // from an origin to the tree that Log.Begin approved last
 	final            sync.Map // from an origin to the note of the final head for which dropBranch made room
+	elsewhere        sync.Map // from an origin to the final tree that finalPart heard of last
 }
 
 // New returns a mirror.
@@ -189,11 +190,11 @@ func (m *Mirror) bring(ctx context.Context, c checkpoint.Checkpoint, note []byte
 	}
 	m.bounds.say(c.Origin, err)
 	m.challenges.heard(ctx, j, c, checkpoint.FormatVKey(known.Keys[0][0].Key()), err)
-	if err == nil {
-		err = m.checkStopped(log, c.Origin, signed, c.Size)
+	if err == nil && m.checkStopped(log, c.Origin, signed, c.Size) != nil {
+		err = m.checkStopped(log, c.Origin, max(signed, m.finalPart(ctx, f)), c.Size)
 	}
 	if err == nil && known.Check != nil && signed < c.Size {
-		err = known.Check(ctx, note)
+		err = known.Check(ctx, note, signed)
 	}
 	if err != nil {
 		return err
@@ -223,6 +224,22 @@ func (m *Mirror) checkStopped(log *mirrorstore.Log, origin string, from, to uint
 		}
 	}
 	return nil
+}
+
+// finalPart returns how many entries of a copy are known to be final, or 0. Others may have signed them while this mirror
+// was away. Only a poll asks for the final head, so that requests can't make this node call all witnesses.
+func (m *Mirror) finalPart(ctx context.Context, f follower) uint64 {
+	if f.polled && f.known.FinalElsewhere != nil {
+		if final, err := checkpoint.Unverified(f.known.FinalElsewhere(ctx)); err == nil {
+			m.elsewhere.Store(f.head.Origin, treeOf(final))
+		}
+	}
+	stored, _ := m.elsewhere.Load(f.head.Origin)
+	final, _ := stored.(tree)
+	if root, err := tile.Root(ctx, f.log, final.size); err != nil || root != final.root {
+		return 0
+	}
+	return final.size
 }
 
 // kept reports whether the copy is known to have all that a head covers: a damaged database is made anew.

@@ -21,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/peers/peerstore"
 	"github.com/cityproof/cityproof/internal/peers/witness"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/priority"
 	"github.com/cityproof/cityproof/internal/serve/tileserver"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
@@ -100,6 +101,8 @@ type world struct {
 	now          time.Time
 	logged       bytes.Buffer
 
+	barred []declaration.KeyID
+
 	unwitnessed int  // entries at the end of the log that are not final
 	split       bool // this node can't collect a final head
 }
@@ -168,17 +171,20 @@ func (w *world) Mirrored(origin string) (mirror.Log, bool) {
 		frozen = "the city has left"
 		begin = func(_ context.Context, c checkpoint.Checkpoint, _ bool) error { return w.ended(c) }
 	}
+	final := func(ctx context.Context) ([]byte, error) {
+		size := uint64(len(w.log.Entries) - w.unwitnessed)
+		root, err := tile.Root(ctx, w.log, size)
+		return w.log.City.Note(w.t, size, root, w.now), err
+	}
 	return mirror.Log{
 		Log: witness.Log{Keys: keys, Replaced: replaced, Frozen: frozen, Begin: begin}, Member: m, Registry: origin == w.first, Sources: sources,
-		RegistryTime: w.registryTime, Heard: func() uint64 { return w.heard },
-		FinalElsewhere: func(context.Context) []byte { return must(w.log.Checkpoint(w.t.Context())) },
+		RegistryTime: w.registryTime, Heard: func() uint64 { return w.heard }, Barred: w.barred,
+		FinalElsewhere: func(context.Context) []byte { return must(final(w.t.Context())) },
 		Final: func(ctx context.Context) ([]byte, error) {
 			if w.split {
 				return nil, errors.New("the witnesses stand at different heads")
 			}
-			size := uint64(len(w.log.Entries) - w.unwitnessed)
-			root, err := tile.Root(ctx, w.log, size)
-			return w.log.City.Note(w.t, size, root, w.now), err
+			return final(ctx)
 		},
 		AnchoredAt: func(anchor []byte) (int64, error) {
 			beat, err := w.r.Heartbeat(m, 0, anchor)

@@ -21,7 +21,6 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/peers/takeover"
-	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -107,14 +106,18 @@ func (k *keeper) enterRoot(ctx context.Context) error {
 	}
 }
 
-// lacksVersion reports whether a known version of root.json is not in the registry yet. An act by keys that it replaces would
-// stop the registry, because the mirrors refuse it.
-func (k *keeper) lacksVersion() bool {
-	if k.alliance.current() != nil { // A version may have come while this node was off.
-		k.alliance.refresh(declaration.KeyID{})
+// hasNewestVersion waits a few seconds until the registry is known to hold the newest version of root.json. An act by keys that
+// a newer one replaces would stop the registry, because the mirrors refuse it. The founders are admitted before their nodes answer.
+func (k *keeper) hasNewestVersion(ctx context.Context) bool {
+	ctx, cancel := context.WithTimeout(ctx, refreshTimeout)
+	defer cancel()
+	for k.ledger.Final() != nil && k.alliance.current() != nil || k.door.Roster().Root().Version < k.alliance.follower.Root().Version {
+		k.alliance.hurry.tell()
+		if waitFor(ctx, beginPoll/10, nil); ctx.Err() != nil {
+			return false
+		}
 	}
-	v := k.door.Roster().Root()
-	return v != nil && v.Version < k.alliance.follower.Root().Version
+	return true
 }
 
 // submit takes a file into the registry: POST REGISTRY/submit.
@@ -127,11 +130,6 @@ func (k *keeper) submit(w http.ResponseWriter, r *http.Request) {
 	}
 	if why := k.ledger.ReadOnly(); why != "" {
 		http.Error(w, "the registry is read-only: "+why, http.StatusServiceUnavailable)
-		return
-	}
-	if k.lacksVersion() {
-		w.Header().Set("Retry-After", "1")
-		http.Error(w, "the registry is entering a new version of root.json: try again", http.StatusServiceUnavailable)
 		return
 	}
 	select {
@@ -153,6 +151,11 @@ func (k *keeper) submit(w http.ResponseWriter, r *http.Request) {
 	}
 	if err == nil && event.What == act.Word(act.Move) {
 		err = k.alliance.checkErasures(file)
+	}
+	if err == nil && event.Decided && !k.hasNewestVersion(r.Context()) {
+		w.Header().Set("Retry-After", "10")
+		http.Error(w, "the registry does not know yet whether there is a newer root.json: try again when a quorum of witnesses answers", http.StatusServiceUnavailable)
+		return
 	}
 	if err == nil && !k.changes.may(event) {
 		w.Header().Set("Retry-After", "3600")

@@ -53,6 +53,8 @@ type Event struct {
 	What string
 	// Member is the id of the member that changed; empty if none did.
 	Member string
+	// Decided says that the root holders or the secretariat signed the act.
+	Decided bool
 }
 
 // change is the effect of an entry that has not been applied yet.
@@ -61,7 +63,7 @@ type change struct {
 	root   *root.Root
 	anchor *root.Final
 	member *Member
-	// decided says that the root holders or the secretariat signed the act.
+	// decided is as in Event.
 	decided bool
 }
 
@@ -119,7 +121,7 @@ func (r *Roster) checkFile(file []byte) (*change, error) {
 }
 
 func (c *change) event() Event {
-	e := Event{What: c.what}
+	e := Event{What: c.what, Decided: c.decided}
 	if c.member != nil {
 		e.Member = c.member.ID()
 	}

@@ -334,7 +334,7 @@ func (w *Witness) choose(ctx context.Context, old *root.Root, least checkpoint.C
 		if h.Size == 0 || h.Size == best.Size && h.Root == best.Root && most > 0 {
 			continue
 		}
-		if !w.Copied(ctx, old, h.Checkpoint) && !w.Copied(ctx, w.Follower.Root(), h.Checkpoint) {
+		if !w.vouched(ctx, old, h, heads) || !w.Copied(ctx, old, h.Checkpoint) && !w.Copied(ctx, w.Follower.Root(), h.Checkpoint) {
 			continue
 		}
 		n := 0
@@ -348,6 +348,16 @@ func (w *Witness) choose(ctx context.Context, old *root.Root, least checkpoint.C
 		}
 	}
 	return best
+}
+
+// vouched reports whether the root holders named a head of the registry, or an honest witness could have signed it. A liar
+// could otherwise bring in entries that most mirrors have refused.
+func (w *Witness) vouched(ctx context.Context, old *root.Root, h recovery.Named, heads []recovery.Named) bool {
+	if h.Note == nil {
+		return true
+	}
+	keys, err := w.logKeys(h.Note)
+	return err == nil && old.CheckMirrored(h.Note, keys, old.Terms.Quorum) == nil || w.signedBefore(ctx, h.Checkpoint, slices.Clone(heads), old.Corrupt())
 }
 
 // logKeys are the keys that must have signed a head. Those of the registry are known before the registry is.

@@ -56,7 +56,7 @@ func startDesk(t *testing.T, locked bool, setup ...func(*config.Config, *node.Op
 		must(t, err)
 	}
 	o.key = write(t, t.TempDir(), "officer.key", key)
-	write(t, o.dir, "cityproof.yaml", []byte("language: en\ncountry: NL\nnode: "+o.line()+"\n"))
+	write(t, o.dir, "cityproof.yaml", []byte("language: en\ncountry: NL\nmap: "+o.url+"/tiles/{z}/{x}/{y}.png\nnode: "+o.line()+"\n"))
 	o.home = openDesk(t, t.TempDir(), o.dir, "--key", o.key, "--trust", o.trust)
 	return o
 }

@@ -278,6 +278,8 @@ func TestWorkspaceRefuses(t *testing.T) {
 		"language: nl\nstored: {where: clowd}\n": "unknown value",
 		"language: nl\ncontact: [a]\n":           "want a text",
 		"language: nl\naccountable: Dienst #3\n": "drop the rest",
+		"map: https://a.example/0.png\n":         "not an address of tiles",
+		"map: https://a;b/{z}/{x}/{y}\n":         "not an address of tiles",
 		"language: nl\nlanguage: fr\n":           "is repeated",
 		"- a\n":                                  "want one map",
 		"":                                       "has no records",

@@ -1,6 +1,7 @@
 package shorthand
 
 import (
+	"regexp"
 	"strings"
 
 	"golang.org/x/text/language"
@@ -23,6 +24,7 @@ type Workspace struct {
 	Country     string // ISO 3166-1, of the accountable body and of legal bases
 	Accountable string // name of the body that answers for deployments and services
 	Contact     string // role mailbox or telephone number, of that body and of every right
+	Map         string // address of the tiles of the desk's map, with {z}, {x} and {y}
 
 	Stored *declarationv1.Storage // of every data use that names no storage
 }
@@ -52,7 +54,7 @@ func ParseWorkspace(data []byte) (Workspace, error) {
 		return Workspace{}, problems
 	}
 	targets := map[string]*string{"city": &ws.City, "node": &ws.Node, "language": &ws.Language, "country": &ws.Country,
-		"accountable": &ws.Accountable, "contact": &ws.Contact}
+		"accountable": &ws.Accountable, "contact": &ws.Contact, "map": &ws.Map}
 	for _, e := range docs[0].Entries {
 		to, ok := targets[e.Key]
 		switch {
@@ -87,13 +89,20 @@ func ParseWorkspace(data []byte) (Workspace, error) {
 	return ws, nil
 }
 
-var workspaceKeys = []string{"city", "node", "language", "country", "accountable", "contact", "stored"}
+var workspaceKeys = []string{"city", "node", "language", "country", "accountable", "contact", "stored", "map"}
+
+// tileAddress is strict, because the desk writes the host into its Content-Security-Policy.
+var tileAddress = regexp.MustCompile(`^https?://[a-z0-9.-]+(:[0-9]+)?/[\w./?&={}@:,+-]*$`)
 
 func checkWorkspaceValue(key, value string) string {
 	switch key {
 	case "city":
 		if err := declaration.CheckMemberID(value); err != nil {
 			return err.Error()
+		}
+	case "map":
+		if !tileAddress.MatchString(value) || !strings.Contains(value, "{z}") || !strings.Contains(value, "{x}") || !strings.Contains(value, "{y}") {
+			return "this is not an address of tiles: want for example https://maps.city.example/{z}/{x}/{y}.png"
 		}
 	case "language":
 		if !isLanguage(value) {

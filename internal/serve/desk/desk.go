@@ -121,13 +121,15 @@ func routes() map[string]func(*visit) error {
 // URL returns the address of the first page. Whoever knows it can use the desk.
 func (d *Desk) URL() string { return "http://" + d.opts.Host + d.base + "/" }
 
-const policy = "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; connect-src 'self'; img-src 'self'; " +
-	"form-action 'self'; frame-ancestors 'none'; base-uri 'none'"
+// policy is followed by the server of the map's tiles.
+const policy = "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; connect-src 'self'; " +
+	"form-action 'self'; frame-ancestors 'none'; base-uri 'none'; img-src 'self' "
 
 // ServeHTTP answers the desk's own pages, and refuses every other sender.
 func (d *Desk) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h := w.Header()
-	h.Set("Content-Security-Policy", policy)
+	_, tiles := d.tiles()
+	h.Set("Content-Security-Policy", policy+tiles.String())
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("Referrer-Policy", "same-origin")
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")

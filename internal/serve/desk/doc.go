@@ -1,5 +1,6 @@
 // Package desk serves the officer's desk: web pages on the officer's own machine for writing, checking and signing
-// declarations. The pages are complete without JavaScript, which only makes a search answer while one types.
+// declarations. The pages are complete without JavaScript, which only draws the street map and makes a
+// search answer while one types.
 //
 // Package interview has the questions. This package has the pages around them, and keeps the drafts as YAML files in the
 // workspace's folder, where the command finds them too. It holds no draft in memory, so every page that was sent is saved.

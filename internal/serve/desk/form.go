@@ -25,6 +25,7 @@ type field struct {
 	Units   []choice
 	Choices []choice
 	Others  []*field // see Question.Beside
+	Map     *streetMap
 	Search  string
 	Mistake words.Phrase
 	From    words.Phrase // where its answer comes from
@@ -85,6 +86,9 @@ func (f *form) field(q *interview.Question, inner bool) *field {
 	}
 	if out.Value = strings.Join(values, "\n"); q.Widget == interview.Duration {
 		out.Value, out.Units = f.duration(values)
+	}
+	if q.Widget == interview.Places {
+		out.Map = f.desk.streetMap()
 	}
 	out.Search = f.r.FormValue(searchField + q.Name)
 	f.Batch.Search(q, out.Search)

@@ -92,19 +92,9 @@ func TestMoveImportsNoRefusedAct(t *testing.T) {
 	a.all[3].declare(0, patience)
 	e.show(h, "mirror", 1, a.all[1:]...)
 
-	next := &member{a: a, id: a.all[2].id, dir: a.file("registry")}
-	a.house(next)
-	next.make(next.url, "--registry")
-	next.takesRoot()
-	a.nextRoot("--registry-config", next.config())
-	e.files.Store("3.json", read(t, a.root))
-	e.files.Store("checkpoint", h.Note) // as its witness and as its mirror
-	for _, m := range append(slices.Clone(a.all[1:]), next) {
-		copyAll(t, a.root, m.file("node/root.3.json"))
-	}
-	next.launch()
-	a.all[0].run = nil
-	a.takeOver()
+	e.files.Store("registry-before", h.Note) // as a witness
+	e.files.Store("checkpoint", h.Note)      // as a mirror
+	a.moveRegistry(3)
 	a.must(0, "alliance", "show", a.all[1].id, "--root", a.root)
 	if out, code := a.on(a.visitor, cityproof, "alliance", "show", "xx-ghost", "--root", a.root); code == 0 {
 		t.Errorf("the ghost is a member:\n%s", out)

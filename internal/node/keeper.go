@@ -241,10 +241,10 @@ const waitForAll = 30
 func (k *keeper) findBeginning(ctx context.Context, since time.Time) error {
 	a := k.alliance
 	var silent atomic.Bool
-	w := &takeover.Witness{Follower: a.follower, Extends: a.extends, Copied: a.copied, Ask: func(ctx context.Context, member, origin string, version []byte) ([]byte, error) {
+	w := &takeover.Witness{Follower: a.follower, Extends: a.extends, Copied: a.copied, Ask: func(ctx context.Context, member, _ string, version []byte) ([]byte, error) {
 		ctx, cancel := context.WithTimeout(ctx, askTimeout)
 		defer cancel()
-		note, err := a.signedLastAt(ctx, member, origin, version)
+		note, err := a.askRegistryBefore(ctx, member, version)
 		if err != nil {
 			silent.Store(true)
 		}

@@ -136,6 +136,9 @@ func (l mirrored) Mirrored(origin string) (mirror.Log, bool) {
 	}
 	log.FinalElsewhere = func(ctx context.Context) []byte { return a.finalElsewhere(ctx, origin) }
 	if log.Registry = origin == a.registryOrigin(); log.Registry {
+		if r := a.roster(); r.Root() != nil && r.Root().Terms.Registry.Origin != origin {
+			log.Inherited = r.Size()
+		}
 		log.Check = func(ctx context.Context, note []byte, signed uint64) error {
 			return a.follower.CheckVersion(ctx, a.registrySource(), note, a.settled(), signed)
 		}

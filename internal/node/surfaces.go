@@ -137,6 +137,7 @@ func (n *node) handler(ctx context.Context, conn *grpc.ClientConn, addr net.Addr
 		if m.alliance != nil {
 			mux.HandleFunc("GET "+base+"/root.json", m.alliance.rootJSON)
 			mux.HandleFunc("GET "+base+"/roots/{version}", m.alliance.rootJSON)
+			mux.HandleFunc("GET "+base+"/roots/{version}/registry-before", m.alliance.serveRegistryBefore)
 			mux.HandleFunc("GET "+base+"/final/{origin}", m.alliance.serveFinal)
 			mux.Handle("GET "+base+"/api/v1/evidence", n.gate.Handler(http.HandlerFunc(m.alliance.serveEvidence)))
 		}

@@ -5,7 +5,9 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"net/http"
 	"slices"
+	"strconv"
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
 	"github.com/cityproof/cityproof/internal/alliance/registry"
@@ -71,30 +73,41 @@ func (a *alliance) signedLast(origin string, version []byte) ([]byte, error) {
 	return nil, errors.New("this node was no witness before")
 }
 
-// signedLastAt fetches the last head that a witness signed. It first checks that the witness knows version, and so has
-// stopped signing under the one before.
-func (a *alliance) signedLastAt(ctx context.Context, member, origin string, version []byte) ([]byte, error) {
+// serveRegistryBefore answers GET /roots/{version}/registry-before with the registry's head that this witness signed last before
+// that version, or with nothing if it signed none. A moved registry's node has no key for gossip, and must get the same answer as the
+// witnesses that will judge its beginning.
+func (a *alliance) serveRegistryBefore(w http.ResponseWriter, r *http.Request) {
+	n, _ := strconv.ParseInt(r.PathValue("version"), 10, 64)
+	v, old := a.follower.Version(n), a.follower.Version(n-1)
+	if v == nil || old == nil {
+		http.Error(w, "this node knows no such version of root.json", http.StatusNotFound)
+		return
+	}
+	version, err := v.Format()
+	var note []byte
+	if err == nil {
+		note, err = a.signedLast(old.Terms.Registry.Origin, version)
+	}
+	if err != nil {
+		http.Error(w, "this node can't name such a head", http.StatusNotFound)
+		return
+	}
+	w.Header().Set("Cache-Control", "no-store")
+	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
+	_, _ = w.Write(note) //nolint:gosec // a note that this witness has verified
+}
+
+// askRegistryBefore asks a witness's serveRegistryBefore.
+func (a *alliance) askRegistryBefore(ctx context.Context, member string, version []byte) ([]byte, error) {
 	v, err := root.Parse(version)
 	if err != nil {
 		return nil, err
 	}
-	w := a.follower.Version(v.Version - 1).Witness(member)
-	web, err := a.places.web(w.URL)
+	web, err := a.places.web(a.follower.Version(v.Version - 1).Witness(member).URL)
 	if err != nil {
 		return nil, err
 	}
-	if _, err = client.GetRoot(ctx, web, v.Version); err != nil {
-		return nil, err
-	}
-	r, err := a.places.reader(client.WitnessURL(w.URL, origin))
-	if err != nil {
-		return nil, err
-	}
-	note, err := r.Checkpoint(ctx)
-	if client.IsNotFound(err) {
-		return nil, nil
-	}
-	return note, err
+	return web.Get(ctx, fmt.Sprintf("roots/%d/registry-before", v.Version), evidence.MaxSize)
 }
 
 // copied implements takeover.Witness.Copied.

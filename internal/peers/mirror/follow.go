@@ -130,6 +130,9 @@ func (f *follower) chunk(ctx context.Context, size uint64) error {
 		return nil
 	}
 	c := &mirrorstore.Chunk{First: size, Cuts: f.cuts, Day: f.bounds.day()}
+	if size < f.known.Inherited {
+		c.Day = 0 // long ago
+	}
 	seen := map[[sha256.Size]byte]bool{}
 	for _, r := range read {
 		c.Entries, c.Statements = append(c.Entries, r.entry), append(c.Statements, r.statement)

@@ -390,8 +390,10 @@ func (h *head) keptLines(log Log, stored peerstore.Head) []checkpoint.Signature 
 	if log.Keep == nil {
 		return h.lines
 	}
-	if stored.Size == h.c.Size && stored.Time > 0 {
-		return slices.Concat(h.lines, log.Keep(stored.Note))
+	if old, err := checkpoint.ParseNote(stored.Note); err == nil && old.Text == h.text {
+		// Keep could not verify them again if the log's keys have changed. The last line is this witness's own.
+		others := slices.DeleteFunc(old.Sigs[:len(old.Sigs)-1], func(s checkpoint.Signature) bool { return s.Name == h.c.Origin })
+		return slices.Concat(h.lines, others)
 	}
 	return slices.Concat(h.lines, log.Keep(h.note))
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"sync"
 	"testing"
 
 	gossipv1 "github.com/cityproof/cityproof/api/cityproof/gossip/v1"
@@ -18,7 +19,14 @@ import (
 // get receipts again.
 func (a *alliance) moveRegistry(version int) {
 	a.t.Helper()
-	next := &member{a: a, id: a.all[2].id, dir: a.file("registry")}
+	a.startMove(version)
+	a.takeOver()
+}
+
+// startMove is moveRegistry without waiting for receipts.
+func (a *alliance) startMove(version int) {
+	a.t.Helper()
+	next := &member{a: a, id: a.all[2].id, dir: a.file(fmt.Sprint("registry-", version))}
 	a.house(next)
 	next.make(next.url, "--registry")
 	next.takesRoot()
@@ -34,21 +42,28 @@ func (a *alliance) moveRegistry(version int) {
 			return code == http.StatusOK
 		})
 	}
-	a.takeOver()
 }
 
-// leaveAhead has one witness sign a head, and gives it the next root.json at once, so that it can't bring the others along.
-func (e *impostor) leaveAhead(h cosigning.Head, witness *member, next ...string) {
+// leaveAhead has witnesses sign a head, and gives them the next root.json at once, so that they can't bring the others along.
+func (e *impostor) leaveAhead(h cosigning.Head, ahead []*member, next ...string) {
 	a := e.a
 	first := a.root
 	a.nextRoot(next...)
-	second, calls := a.root, e.callsOf(witness)
-	_, _ = calls.GetHead(e.t.Context(), &gossipv1.GetHeadRequest{Origin: registryLog}) // This only opens the connection.
+	second := a.root
+	var calls []gossipv1.GossipServiceClient
+	tell := func(version []byte) {
+		for _, c := range calls { // A witness takes the version even if it has no answer.
+			_, _ = c.GetHead(e.t.Context(), &gossipv1.GetHeadRequest{Origin: registryLog, Root: version})
+		}
+	}
+	for _, m := range ahead {
+		calls = append(calls, e.callsOf(m))
+	}
+	tell(nil) // This only opens the connections.
 	a.root = first
-	e.show(h, "witness", 1, witness)
+	e.show(h, "witness", len(ahead), ahead...)
 	a.root = second
-	// The witness takes the version even if it has no answer.
-	_, _ = calls.GetHead(e.t.Context(), &gossipv1.GetHeadRequest{Origin: registryLog, Root: read(e.t, second)})
+	tell(read(e.t, second))
 	for _, m := range a.all[1:] {
 		m.logged("a new version of root.json")
 	}
@@ -60,12 +75,9 @@ func TestRegistryMovesDuringAChangeOfWitnesses(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			a := fourWithoutAnchors(t)
 			a.admitFifth().declare(0, patience)
-			var witnesses []string
-			for _, m := range slices.Delete(slices.Clone(a.all), leaves, leaves+1) {
-				witnesses = append(witnesses, "--witness", m.id)
-			}
+			witnesses := a.witnessFlags(slices.Delete([]int{0, 1, 2, 3, 4}, leaves, leaves+1)...)
 			e := impersonate(t, a.all[0], "/registry")
-			e.leaveAhead(e.show(e.anchor(""), "mirror", 2, a.all[1:3]...), a.all[1], witnesses...)
+			e.leaveAhead(e.show(e.anchor(""), "mirror", 2, a.all[1:3]...), a.all[1:2], witnesses...)
 			noError(t, e.server.Close())
 			a.moveRegistry(3)
 		})
@@ -79,7 +91,7 @@ func TestRegistryMovesDuringAChangeOfItsKeys(t *testing.T) {
 	e := impersonate(t, a.all[0], "/registry")
 	fresh := &member{a: a, id: a.all[0].id, dir: a.file("fresh-keys")}
 	fresh.make("https://"+a.all[0].name, "--registry")
-	e.leaveAhead(e.show(e.anchor(""), "mirror", 3, a.all[1:]...), a.all[1], "--registry-config", fresh.config())
+	e.leaveAhead(e.show(e.anchor(""), "mirror", 3, a.all[1:]...), a.all[1:2], "--registry-config", fresh.config())
 	e.keys = thiefOf(t, registryLog, fresh.file("node/registry/keys"))
 	again := append([]byte("old 0\n\n"), e.anchor("").Note...)
 	stored := func() []byte {
@@ -126,4 +138,91 @@ func TestMovedRegistryIsLargerThanTheDailyLimit(t *testing.T) {
 		m.start()
 	}
 	a.moveRegistry(2)
+}
+
+// witnessFlags names some members as the witnesses.
+func (a *alliance) witnessFlags(members ...int) (flags []string) {
+	for _, i := range members {
+		flags = append(flags, "--witness", a.all[i].id)
+	}
+	return flags
+}
+
+// sixFronted is an alliance of four witnesses and two spare members.
+func sixFronted(t *testing.T) (*alliance, *sync.Map) {
+	testenv.Long(t)
+	t.Parallel()
+	a, hooks := fronted(t)
+	a.admitFifth().declare(0, patience)
+	m := a.newMember("xx-sixth", "sixth.example")
+	m.takesRoot()
+	m.start()
+	a.admit(m)
+	return a, hooks
+}
+
+// dropLiar replaces the first member's witness, and names the heads.
+func (a *alliance) dropLiar(version int) {
+	a.nextRoot(append(a.witnessFlags(1, 2, 4, 5), "--heads")...)
+	for _, m := range a.all[1:] {
+		copyAll(a.t, a.root, m.file(fmt.Sprintf("node/root.%d.json", version)))
+		until(a.t, m.id+" has the version", func() bool {
+			_, code, _ := m.get(m, fmt.Sprintf("/roots/%d.json", version))
+			return code == http.StatusOK
+		})
+	}
+}
+
+// The secretariat leaves an old witness on one branch and the new mirrors on another, and names both. This rehearses
+// "The registry does not go on" in deploy/alliance.md.
+func TestRegistryMovesAfterALiarHasSplitIt(t *testing.T) {
+	a, hooks := sixFronted(t)
+	e := impersonate(t, a.all[0], "/registry")
+	for _, m := range a.all[1:] { // As in forkMirror, this only removes a race.
+		hooks.Store(m.id, hook(func(_ http.ResponseWriter, r *http.Request) bool {
+			return r.URL.Path == client.MirrorURL("", registryLog)+"/checkpoint"
+		}))
+	}
+	x := e.show(e.anchor(""), "mirror", 2, a.all[1], a.all[3])
+	e.leaveAhead(x, a.all[1:2], a.witnessFlags(0, 1, 2, 4)...)
+	for _, m := range []*member{a.all[2], a.all[4]} {
+		until(t, m.id+" may sign again", func() bool {
+			code, _ := call(t, http.MethodPost, client.MirrorURL(m.url, registryLog)+"/add-checkpoint", fmt.Appendf(nil, "old %d\n\n%s", len(e.base), e.signed))
+			return code == http.StatusOK
+		})
+	}
+	y := e.show(e.enters(read(t, a.root)), "mirror", 2, a.all[2], a.all[4])
+	hooks.Clear()
+	noError(t, e.server.Close())
+	hooks.Store(a.all[0].id, hook(func(w http.ResponseWriter, r *http.Request) bool {
+		head, ok := map[string][]byte{
+			"/roots/2/registry-before": x.Held, "/roots/3/registry-before": y.Held, client.WitnessURL("", registryLog) + "/checkpoint": x.Held,
+		}[r.URL.Path]
+		if ok {
+			_, _ = w.Write(head)
+		}
+		return ok
+	}))
+	a.startMove(3)
+	a.dropLiar(4)
+	a.moveRegistry(5)
+}
+
+// The secretariat makes a retirement final, and keeps that head to itself.
+func TestNamedHeadKeepsASecretFinalOne(t *testing.T) {
+	a, _ := sixFronted(t)
+	m := a.all[4]
+	key := m.file("officer-2.key")
+	m.must(0, cityproof, "keygen", key, "--label", "officer-2", "--plain")
+	m.own(0, "member", "change", "--new", key)
+	m.declare(0, patience)
+	m.own(0, "member", "change", "--drop", "officer-2", "--no-submit", "--out", a.file("retire.json"))
+	e, signers := impersonate(t, a.all[0], "/registry"), []*member{a.all[1], a.all[3]}
+	e.leaveAhead(e.show(e.enters(read(t, a.file("retire.json"))), "mirror", 2, signers...), signers, a.witnessFlags(0, 1, 2, 4)...)
+	noError(t, e.server.Close())
+	a.dropLiar(3)
+	a.moveRegistry(4)
+	if _, code, out := m.sign(key, 0); code == 0 {
+		t.Errorf("the city's node takes the retired key:\n%s", out)
+	}
 }

@@ -137,7 +137,7 @@ func (l mirrored) Mirrored(origin string) (mirror.Log, bool) {
 	log.FinalElsewhere = func(ctx context.Context) []byte { return a.finalElsewhere(ctx, origin) }
 	if log.Registry = origin == a.registryOrigin(); log.Registry {
 		if r := a.roster(); r.Root() != nil && r.Root().Terms.Registry.Origin != origin {
-			log.Inherited = r.Size()
+			log.Inherited.Size, log.Inherited.Root = r.Size(), r.TreeRoot()
 		}
 		log.Check = func(ctx context.Context, note []byte, signed uint64) error {
 			return a.follower.CheckVersion(ctx, a.registrySource(), note, a.settled(), signed)

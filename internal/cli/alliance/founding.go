@@ -270,7 +270,9 @@ If the registry has forked or its node is lost, move it to another node: name
 that node's configuration with --registry-config. cityproof-node init --registry
 creates one, even for a member that already has a node. Such a version keeps the
 same witnesses. They stop signing the old registry and tell the new node where
-it ended. Put the new and the previous root.json beside that configuration.`,
+it ended. Put the new and the previous root.json beside that configuration.
+If nothing becomes final after that, see "The registry does not go on" in
+deploy/alliance.md.`,
 		Example: "  cityproof alliance next-root\n  cityproof alliance next-root --witness nl-kanaalstad --witness jp-minato --witness kr-busan --witness fr-lyon",
 		Args:    cobra.NoArgs,
 		RunE:    func(cmd *cobra.Command, _ []string) error { return nextVersion(cmd.Context(), a, &v) },
@@ -317,7 +319,7 @@ func nextVersion(ctx context.Context, a *app.App, v *version) error {
 		}
 	}
 	if v.heads || v.headsOf != nil {
-		if d.Terms.Heads, err = lastHeads(ctx, a, in, v.headsOf); err != nil {
+		if d.Terms.Heads, err = lastHeads(ctx, a, in, then.Roots(), v.headsOf); err != nil {
 			return err
 		}
 	}

@@ -155,12 +155,16 @@ func compareEnd(ctx context.Context, a *app.App, in *app.Registry, end *registry
 }
 
 // lastHeads returns the largest head of each log that a remaining witness has signed. If only is not empty, it leaves out the
-// logs of other members.
-func lastHeads(ctx context.Context, a *app.App, in *app.Registry, only []string) ([]root.Head, error) {
-	members := in.Members()
+// logs of other members. versions are all versions of root.json.
+func lastHeads(ctx context.Context, a *app.App, in *app.Registry, versions []*root.Root, only []string) ([]root.Head, error) {
+	last, err := maybeFinal(ctx, a, in, versions[in.Root().Version-1:])
+	if err != nil {
+		return nil, err
+	}
+	members := last.Members()
 	if only != nil {
 		members = slices.DeleteFunc(slices.Clone(members), func(m *roster.Member) bool { return !slices.Contains(only, m.ID()) })
-		if i := slices.IndexFunc(only, func(id string) bool { return in.Member(id) == nil }); i >= 0 {
+		if i := slices.IndexFunc(only, func(id string) bool { return last.Member(id) == nil }); i >= 0 {
 			return nil, app.Usage(fmt.Errorf("%s is no member", only[i]), "cityproof alliance status lists the members")
 		}
 		a.Note("%s", a.Fit("warning: the logs that you leave out stand still until you move them: cityproof alliance move --help"))
@@ -171,7 +175,7 @@ func lastHeads(ctx context.Context, a *app.App, in *app.Registry, only []string)
 	named := func(origin string, size uint64, hash proof.Hash) root.Head {
 		return root.Head{Origin: origin, Size: int64(size), Root: hash[:]} //nolint:gosec // package checkpoint bounds it
 	}
-	out := []root.Head{named(in.Newest.Terms.Registry.Origin, in.Size(), in.TreeRoot())}
+	out := []root.Head{named(in.Newest.Terms.Registry.Origin, last.Size(), last.TreeRoot())}
 	for _, m := range members {
 		heads := witnessed(ctx, a, in.Newest, m, m.Origin())
 		if !in.Root().SameWitnesses(in.Newest) { // The newest witnesses may never have begun.

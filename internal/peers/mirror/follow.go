@@ -130,7 +130,7 @@ func (f *follower) chunk(ctx context.Context, size uint64) error {
 		return nil
 	}
 	c := &mirrorstore.Chunk{First: size, Cuts: f.cuts, Day: f.bounds.day()}
-	if size < f.known.Inherited {
+	if treeOf(f.head) == treeOf(f.known.Inherited) {
 		c.Day = 0 // long ago
 	}
 	seen := map[[sha256.Size]byte]bool{}

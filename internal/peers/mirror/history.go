@@ -23,9 +23,9 @@ func treeOf(c checkpoint.Checkpoint) tree { return tree{c.Size, c.Root} }
 var errNotBegun = errors.New("the log that this one continues has no end yet")
 
 // reachBase fills a copy up to the trees that it must begin with: the one that this mirror has signed, the end of a moved
-// log's predecessor, and a final one. The head that is shown may be of another history.
+// log's or registry's predecessor, and a final one. The head that is shown may be of another history.
 func (m *Mirror) reachBase(ctx context.Context, f follower, signed tree) error {
-	bases := []tree{signed}
+	bases := []tree{treeOf(f.known.Inherited), signed}
 	if f.known.Member != nil {
 		if from := f.known.Member.From(f.head.Origin); from != nil && from.End == nil {
 			return errNotBegun

@@ -340,3 +340,25 @@ func TestInventedEntryClosesNoLog(t *testing.T) {
 		t.Errorf("the mirror has signed size %d, want 2: %v", w.cosigned(), err)
 	}
 }
+
+// Only the entries of the registry before are free of the daily limit.
+func TestInheritedEntriesAreProven(t *testing.T) {
+	w := newWorld(t)
+	w.close()
+	w.limits = mirror.Limits{DailyBytes: 100 << 10}
+	w.open()
+	junk := w.log.GoOn(w.city, 0)
+	addFiles(junk, 10, 60<<10)
+	addFiles(w.log, 10, 50<<10)
+	w.inherited.Size, w.inherited.Root = w.log.Head()
+	honest := w.sources
+	w.sources = []mirror.Source{&source{Log: junk}}
+	err := w.follow()
+	if held, _ := w.copied().Head(); err == nil || held > 0 {
+		t.Errorf("the copy has %d entries of another history: %v", held, err)
+	}
+	w.sources = honest
+	if err := w.follow(); err != nil || w.cosigned() != 10 {
+		t.Errorf("the mirror has signed size %d, want 10: %v", w.cosigned(), err)
+	}
+}

@@ -34,9 +34,9 @@ type Log struct {
 	Barred []declaration.KeyID
 	// Registry says that it is the alliance's registry, whose copy has a larger part of the disk.
 	Registry bool
-	// Inherited is how many entries a moved registry takes over. They do not count to the daily limit, because no city gets a
-	// receipt until the copy has them all.
-	Inherited uint64
+	// Inherited is the final head that a moved registry begins with. Its entries do not count to the daily limit, because no
+	// city gets a receipt until the copy has them all.
+	Inherited checkpoint.Checkpoint
 	// AnchoredAt checks an anchor of the log and returns its time in Unix seconds. Default: anchors tell no time.
 	AnchoredAt func(anchor []byte) (int64, error)
 	// RegistryTime is the registry's log time. It counts the days for a log that writes no anchors any more.

@@ -101,7 +101,8 @@ type world struct {
 	now          time.Time
 	logged       bytes.Buffer
 
-	barred []declaration.KeyID
+	barred    []declaration.KeyID
+	inherited checkpoint.Checkpoint
 
 	unwitnessed int  // entries at the end of the log that are not final
 	split       bool // this node can't collect a final head
@@ -178,7 +179,7 @@ func (w *world) Mirrored(origin string) (mirror.Log, bool) {
 	}
 	return mirror.Log{
 		Log: witness.Log{Keys: keys, Replaced: replaced, Frozen: frozen, Begin: begin}, Member: m, Registry: origin == w.first, Sources: sources,
-		RegistryTime: w.registryTime, Heard: func() uint64 { return w.heard }, Barred: w.barred,
+		RegistryTime: w.registryTime, Heard: func() uint64 { return w.heard }, Barred: w.barred, Inherited: w.inherited,
 		FinalElsewhere: func(context.Context) []byte { return must(final(w.t.Context())) },
 		Final: func(ctx context.Context) ([]byte, error) {
 			if w.split {

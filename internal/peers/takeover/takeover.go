@@ -315,8 +315,8 @@ func (w *Witness) Beginning(ctx context.Context, origin string) (best checkpoint
 			continue
 		}
 		heads, _ := w.ask(ctx, before, v, old) // holds reports silent witnesses.
-		if named := v.HeadOf(before); named != nil {
-			heads = append(heads, recovery.Named{Checkpoint: named.Checkpoint()})
+		if named := v.HeadOf(before); named != nil && w.extends(ctx, named.Checkpoint(), best) != nil {
+			best = named.Checkpoint() // The witnesses take no other history, whatever a liar has said so far.
 		}
 		best = w.choose(ctx, old, best, heads)
 		if err = w.holds(ctx, best, origin, w.Follower.Root().Terms.WitnessesSince, false); err == nil && best.Size > 0 {
@@ -350,12 +350,9 @@ func (w *Witness) choose(ctx context.Context, old *root.Root, least checkpoint.C
 	return best
 }
 
-// vouched reports whether the root holders named a head of the registry, or an honest witness could have signed it. A liar
-// could otherwise bring in entries that most mirrors have refused.
+// vouched reports whether an honest witness could have signed a head of the registry. A liar could otherwise bring in entries
+// that most mirrors have refused.
 func (w *Witness) vouched(ctx context.Context, old *root.Root, h recovery.Named, heads []recovery.Named) bool {
-	if h.Note == nil {
-		return true
-	}
 	keys, err := w.logKeys(h.Note)
 	return err == nil && old.CheckMirrored(h.Note, keys, old.Terms.Quorum) == nil || w.signedBefore(ctx, h.Checkpoint, slices.Clone(heads), old.Corrupt())
 }

@@ -2,10 +2,14 @@ package integration_test
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"fmt"
 	"net/http"
+	"path"
 	"slices"
+	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	gossipv1 "github.com/cityproof/cityproof/api/cityproof/gossip/v1"
@@ -184,6 +188,7 @@ func TestRegistryMovesAfterALiarHasSplitIt(t *testing.T) {
 		}))
 	}
 	x := e.show(e.anchor(""), "mirror", 2, a.all[1], a.all[3])
+	branchX := e.shown.Load()
 	e.leaveAhead(x, a.all[1:2], a.witnessFlags(0, 1, 2, 4)...)
 	for _, m := range []*member{a.all[2], a.all[4]} {
 		until(t, m.id+" may sign again", func() bool {
@@ -204,13 +209,43 @@ func TestRegistryMovesAfterALiarHasSplitIt(t *testing.T) {
 		return ok
 	}))
 	a.startMove(3)
+
+	// It also names x for the new registry, and serves its file there only once.
+	v, err := root.Parse(read(t, a.root))
+	noError(t, err)
+	e.shown.Store(branchX)
+	lie, _ := hooks.Load(a.all[0].id)
+	moved, file := v.Terms.Registry.Origin, fmt.Sprintf("%x", sha256.Sum256(e.signed))
+	var serves atomic.Bool
+	hooks.Store(a.all[0].id, hook(func(w http.ResponseWriter, r *http.Request) bool {
+		if r.URL.Path == client.WitnessURL("", moved)+"/checkpoint" {
+			serves.Store(true)
+			_, _ = w.Write(x.Held)
+			return true
+		}
+		return (path.Base(r.URL.Path) != file || serves.Swap(false)) && e.serveAsMirror(w, r, moved) || lie.(hook)(w, r)
+	}))
 	a.dropLiar(4)
 	a.moveRegistry(5)
 }
 
-// The secretariat makes a retirement final, and keeps that head to itself.
+// serveAsMirror answers a request for a mirror's copy of a registry with the impostor's branch.
+func (e *impostor) serveAsMirror(w http.ResponseWriter, r *http.Request, origin string) bool {
+	rest, ok := strings.CutPrefix(r.URL.Path, client.MirrorURL("", origin))
+	_, own := e.files.Load(path.Base(rest))
+	if !ok || r.Method != http.MethodGet || rest == "/checkpoint" || strings.HasPrefix(rest, "/bodies/") && !own {
+		return false
+	}
+	r = r.Clone(r.Context())
+	r.URL.Path = "/registry/log" + rest
+	e.server.Handler.ServeHTTP(w, r)
+	return true
+}
+
+// The secretariat makes a retirement final, and keeps that head to itself. It also runs the witness that replaces its own, and
+// both name a head without the retirement.
 func TestNamedHeadKeepsASecretFinalOne(t *testing.T) {
-	a, _ := sixFronted(t)
+	a, hooks := sixFronted(t)
 	m := a.all[4]
 	key := m.file("officer-2.key")
 	m.must(0, cityproof, "keygen", key, "--label", "officer-2", "--plain")
@@ -218,7 +253,17 @@ func TestNamedHeadKeepsASecretFinalOne(t *testing.T) {
 	m.declare(0, patience)
 	m.own(0, "member", "change", "--drop", "officer-2", "--no-submit", "--out", a.file("retire.json"))
 	e, signers := impersonate(t, a.all[0], "/registry"), []*member{a.all[1], a.all[3]}
-	e.leaveAhead(e.show(e.enters(read(t, a.file("retire.json"))), "mirror", 2, signers...), signers, a.witnessFlags(0, 1, 2, 4)...)
+	e.leaveAhead(e.show(e.enters(read(t, a.file("retire.json"))), "mirror", 2, signers...), signers, a.witnessFlags(1, 2, 3, 5)...)
+	without := e.enters(read(t, a.root))
+	for _, liar := range []*member{a.all[0], a.all[5]} {
+		hooks.Store(liar.id, hook(func(w http.ResponseWriter, r *http.Request) bool {
+			if r.URL.Path != client.WitnessURL("", registryLog)+"/checkpoint" {
+				return e.serveAsMirror(w, r, registryLog)
+			}
+			_, _ = w.Write(without.Note)
+			return true
+		}))
+	}
 	noError(t, e.server.Close())
 	a.dropLiar(3)
 	a.moveRegistry(4)

@@ -23,21 +23,22 @@ const signedTimeout = 30 * time.Second
 // signedRegistry is a registry up to a head that a witness says it has signed.
 type signedRegistry struct {
 	*roster.Roster
-	witness string
+	version *root.Root // that names the witness
 	src     registry.Sources
 }
 
 // maybeFinal reads the registry as far as it may be final. The registry's node can keep a final head to itself, so this takes the
 // newest entries that more witnesses have signed than can lie. versions are those from in's to the newest.
 func maybeFinal(ctx context.Context, a *app.App, in *app.Registry, versions []*root.Root) (*roster.Roster, error) {
-	signed, corrupt := signedRegistries(ctx, a, in, versions), in.Newest.Corrupt()
-	for _, v := range versions {
-		corrupt = min(corrupt, v.Corrupt())
+	signed := signedRegistries(ctx, a, in, versions)
+	var src registry.Sources // A liar's own sources may serve the entries only once.
+	for _, s := range signed {
+		src = append(src, s.src...)
 	}
 	best := in.Roster
 	for _, s := range signed {
 		r := in.Clone()
-		if err := registry.Replay(ctx, r, s.src, sharedHead(s.Roster, signed, in.Size(), corrupt)); err != nil {
+		if err := registry.Replay(ctx, r, src, sharedHead(s.Roster, signed, in.Size())); err != nil {
 			return nil, err
 		}
 		if cmp.Or(cmp.Compare(r.Root().Version, best.Root().Version), cmp.Compare(r.Size(), best.Size())) > 0 {
@@ -47,17 +48,19 @@ func maybeFinal(ctx context.Context, a *app.App, in *app.Registry, versions []*r
 	return best, nil
 }
 
-// sharedHead returns the largest head of r that more than corrupt witnesses have signed, or that of the size least.
-func sharedHead(r *roster.Roster, signed []signedRegistry, least uint64, corrupt int) checkpoint.Checkpoint {
+// sharedHead returns the largest head of r that more witnesses of one version have signed than can lie, or that of the size least.
+// Versions are counted apart, because one operator may run another witness in each.
+func sharedHead(r *roster.Roster, signed []signedRegistry, least uint64) checkpoint.Checkpoint {
 	for size := r.Size(); ; size-- {
 		hash, _ := r.RootAt(size)
-		signers := map[string]bool{}
+		signers, enough := map[*root.Root]int{}, size == least
 		for _, s := range signed {
 			if theirs, ok := s.RootAt(size); ok && theirs == hash {
-				signers[s.witness] = true
+				signers[s.version]++
+				enough = enough || signers[s.version] > s.version.Corrupt()
 			}
 		}
-		if len(signers) > corrupt || size == least {
+		if enough {
 			return checkpoint.Checkpoint{Size: size, Root: hash}
 		}
 	}
@@ -86,7 +89,7 @@ func signedRegistries(ctx context.Context, a *app.App, in *app.Registry, version
 				mu.Lock()
 				defer mu.Unlock()
 				if err == nil {
-					signed = append(signed, signedRegistry{r, w.Member, src})
+					signed = append(signed, signedRegistry{r, v, src})
 				}
 				answered[w.Member] = answered[w.Member] || err == nil || client.IsNotFound(err) && note == nil
 			})

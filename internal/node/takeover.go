@@ -94,7 +94,7 @@ func (a *alliance) serveRegistryBefore(w http.ResponseWriter, r *http.Request) {
 	}
 	w.Header().Set("Cache-Control", "no-store")
 	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
-	_, _ = w.Write(note) //nolint:gosec // a note that this witness has verified
+	_, _ = w.Write(note)
 }
 
 // askRegistryBefore asks a witness's serveRegistryBefore.

@@ -182,14 +182,20 @@ func (a *alliance) dropLiar(version int) {
 func TestRegistryMovesAfterALiarHasSplitIt(t *testing.T) {
 	a, hooks := sixFronted(t)
 	e := impersonate(t, a.all[0], "/registry")
-	for _, m := range a.all[1:] { // As in forkMirror, this only removes a race.
+	// The hooks only remove races that a liar can win: mirrors take heads from each other, and until the new version comes
+	// every city helps a signed head to become final.
+	var ahead atomic.Bool
+	for _, m := range a.all[1:] {
 		hooks.Store(m.id, hook(func(_ http.ResponseWriter, r *http.Request) bool {
-			return r.URL.Path == client.MirrorURL("", registryLog)+"/checkpoint"
+			helps := r.URL.Path == client.WitnessURL("", registryLog)+"/checkpoint" || r.Method == http.MethodPost && m != a.all[1]
+			return ahead.Load() && helps || r.URL.Path == client.MirrorURL("", registryLog)+"/checkpoint"
 		}))
 	}
 	x := e.show(e.anchor(""), "mirror", 2, a.all[1], a.all[3])
 	branchX := e.shown.Load()
+	ahead.Store(true)
 	e.leaveAhead(x, a.all[1:2], a.witnessFlags(0, 1, 2, 4)...)
+	ahead.Store(false)
 	for _, m := range []*member{a.all[2], a.all[4]} {
 		until(t, m.id+" may sign again", func() bool {
 			code, _ := call(t, http.MethodPost, client.MirrorURL(m.url, registryLog)+"/add-checkpoint", fmt.Appendf(nil, "old %d\n\n%s", len(e.base), e.signed))

@@ -51,6 +51,11 @@ var errElsewhere = errors.New("its entries do not lead to the head")
 // Replay applies a source's entries to a roster, up to a head. It first checks that they hash to the head, so an entry
 // that breaks a rule is the registry's fault and not a mirror's forgery.
 func Replay(ctx context.Context, r *roster.Roster, src Source, head checkpoint.Checkpoint) error {
+	return ReplayEach(ctx, r, src, head, func(_, _ []byte) {})
+}
+
+// ReplayEach is like Replay, and calls applied after each entry.
+func ReplayEach(ctx context.Context, r *roster.Roster, src Source, head checkpoint.Checkpoint, applied func(entry, file []byte)) error {
 	all, ok := src.(Sources)
 	if !ok {
 		all = Sources{src}
@@ -66,6 +71,7 @@ func Replay(ctx context.Context, r *roster.Roster, src Source, head checkpoint.C
 			if _, err := r.Apply(entries[i], file); err != nil {
 				return &InvalidError{r.Size(), err}
 			}
+			applied(entries[i], file)
 		}
 		entries = entries[len(files):]
 	}

@@ -3,6 +3,7 @@ package alliance
 import (
 	"cmp"
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -23,23 +24,21 @@ const signedTimeout = 30 * time.Second
 // signedRegistry is a registry up to a head that a witness says it has signed.
 type signedRegistry struct {
 	*roster.Roster
-	version *root.Root // that names the witness
-	src     registry.Sources
+	version        *root.Root // that names the witness
+	entries, files [][]byte   // beyond the final head; a liar's source may serve them only once
 }
 
 // maybeFinal reads the registry as far as it may be final. The registry's node can keep a final head to itself, so this takes the
 // newest entries that more witnesses have signed than can lie. versions are those from in's to the newest.
 func maybeFinal(ctx context.Context, a *app.App, in *app.Registry, versions []*root.Root) (*roster.Roster, error) {
 	signed := signedRegistries(ctx, a, in, versions)
-	var src registry.Sources // A liar's own sources may serve the entries only once.
-	for _, s := range signed {
-		src = append(src, s.src...)
-	}
 	best := in.Roster
 	for _, s := range signed {
 		r := in.Clone()
-		if err := registry.Replay(ctx, r, src, sharedHead(s.Roster, signed, in.Size())); err != nil {
-			return nil, err
+		for i := range sharedSize(s.Roster, signed, in.Size()) - in.Size() {
+			if _, err := r.Apply(s.entries[i], s.files[i]); err != nil {
+				return nil, err
+			}
 		}
 		if cmp.Or(cmp.Compare(r.Root().Version, best.Root().Version), cmp.Compare(r.Size(), best.Size())) > 0 {
 			best = r // A later group of witnesses has checked that nothing final was dropped.
@@ -48,57 +47,72 @@ func maybeFinal(ctx context.Context, a *app.App, in *app.Registry, versions []*r
 	return best, nil
 }
 
-// sharedHead returns the largest head of r that more witnesses of one version have signed than can lie, or that of the size least.
+// sharedSize returns the largest size of r that more witnesses of one version have signed than can lie, or least.
 // Versions are counted apart, because one operator may run another witness in each.
-func sharedHead(r *roster.Roster, signed []signedRegistry, least uint64) checkpoint.Checkpoint {
-	for size := r.Size(); ; size-- {
+func sharedSize(r *roster.Roster, signed []signedRegistry, least uint64) uint64 {
+	for size := r.Size(); size > least; size-- {
 		hash, _ := r.RootAt(size)
-		signers, enough := map[*root.Root]int{}, size == least
+		signers := map[*root.Root]int{}
 		for _, s := range signed {
 			if theirs, ok := s.RootAt(size); ok && theirs == hash {
-				signers[s.version]++
-				enough = enough || signers[s.version] > s.version.Corrupt()
+				if signers[s.version]++; signers[s.version] > s.version.Corrupt() {
+					return size
+				}
 			}
 		}
-		if enough {
-			return checkpoint.Checkpoint{Size: size, Root: hash}
-		}
 	}
+	return least
 }
 
-// signedRegistries asks all witnesses of some versions for their last heads of the registry, and replays those that extend in.
-// It warns of each witness that shows none.
+// signedRegistries asks all witnesses of some versions for their last heads of the registry. It warns of each witness that
+// fails to answer for any version.
 func signedRegistries(ctx context.Context, a *app.App, in *app.Registry, versions []*root.Root) (signed []signedRegistry) {
 	ctx, cancel := context.WithTimeout(ctx, signedTimeout)
 	defer cancel()
 	var g sync.WaitGroup
-	var mu sync.Mutex // guards signed and answered
-	asked, answered := map[string]bool{}, map[string]bool{}
+	var mu sync.Mutex // guards signed and silent
+	silent := map[string]bool{}
 	for _, v := range versions {
-		origin := v.Terms.Registry.Origin
-		src := slices.Concat(a.RegistrySources(v, origin), a.RegistrySources(in.Newest, origin))
 		for _, w := range v.Witnesses {
-			asked[w.Member] = true
 			g.Go(func() {
-				note, err := headAt(ctx, a, client.WitnessURL(w.URL, origin))
-				head, _ := checkpoint.Unverified(note) // One witness's word decides nothing.
-				r := in.Clone()
-				if head.Size > r.Size() && head.Size <= r.Size()+registry.MaxNews {
-					err = registry.Replay(ctx, r, src, head)
-				}
+				s, err := signedBy(ctx, a, in, v, w.URL)
 				mu.Lock()
 				defer mu.Unlock()
-				if err == nil {
-					signed = append(signed, signedRegistry{r, v, src})
+				if err != nil {
+					silent[w.Member] = true
+				} else {
+					signed = append(signed, s)
 				}
-				answered[w.Member] = answered[w.Member] || err == nil || client.IsNotFound(err) && note == nil
 			})
 		}
 	}
 	g.Wait()
-	if silent := slices.DeleteFunc(slices.Sorted(maps.Keys(asked)), func(id string) bool { return answered[id] }); len(silent) > 0 {
-		a.Note("%s", a.Fit("warning: no head of the registry came from "+strings.Join(silent, ", ")+". If such a witness is honest, "+
-			"this version can drop the last changes of members' keys. Have each city check its entry afterwards."))
+	if len(silent) > 0 {
+		a.Note("%s", a.Fit("warning: no head of the registry came from "+strings.Join(slices.Sorted(maps.Keys(silent)), ", ")+". If such a "+
+			"witness is honest, this version can drop the last changes of members' keys. Have each city check its entry afterwards."))
 	}
 	return signed
+}
+
+// signedBy extends in to the last head of v's registry that the witness at a node has signed.
+func signedBy(ctx context.Context, a *app.App, in *app.Registry, v *root.Root, node string) (signedRegistry, error) {
+	s, origin := signedRegistry{Roster: in.Clone(), version: v}, v.Terms.Registry.Origin
+	note, err := headAt(ctx, a, client.WitnessURL(node, origin))
+	if client.IsNotFound(err) {
+		return s, nil
+	} else if err != nil {
+		return s, err
+	}
+	head, err := checkpoint.Unverified(note) // One witness's word decides nothing.
+	switch {
+	case err != nil || head.Size <= in.Size():
+		return s, err
+	case head.Size > in.Size()+registry.MaxNews:
+		return s, errors.New("its head is far beyond the final one")
+	}
+	src := slices.Concat(a.RegistrySources(v, origin), a.RegistrySources(in.Newest, origin))
+	err = registry.ReplayEach(ctx, s.Roster, src, head, func(entry, file []byte) {
+		s.entries, s.files = append(s.entries, entry), append(s.files, file)
+	})
+	return s, err
 }

@@ -81,7 +81,7 @@ type refill struct {
 	from *mirrorstore.Log
 	head checkpoint.Checkpoint
 
-	first map[uint32]uint64 // what FirstAbout returned, by subject
+	first map[uint32]uint64 // what firstAbout returned, by subject
 }
 
 func (r *refill) run(ctx context.Context) error {
@@ -227,11 +227,19 @@ func (r *refill) file(ctx context.Context, f entry.File) ([]byte, error) {
 	return r.from.Body(f.Sum)
 }
 
-// firstAbout searches once for each subject, because a thief can repeat one in any number of notices.
+// firstAbout returns the index of the city's first statement about a notice's subject, or math.MaxUint64 if all are forged.
+// It searches once for each subject, because a thief can repeat one in any number of notices.
 func (r *refill) firstAbout(ctx context.Context, subject uint32) (first uint64, err error) {
 	first, known := r.first[subject]
 	if !known {
-		first, err = r.from.FirstAbout(ctx, subject, func(s *declaration.Signed, i uint64) bool { return r.city == nil || r.city.Made(s, i) })
+		made := false
+		first, err = r.from.FirstAbout(ctx, subject, func(s *declaration.Signed, i uint64) bool {
+			made = r.city == nil || r.city.Made(s, i)
+			return made
+		})
+		if !made {
+			first = math.MaxUint64
+		}
 		r.first[subject] = first // An error ends the refill.
 	}
 	return first, err

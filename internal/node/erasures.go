@@ -15,14 +15,15 @@ func (m *member) obey(notice *declaration.Signed, index uint64) (now, never bool
 		return true, false
 	}
 	final := m.witnessed.Load() // Read it first: the roster is then no older.
-	if m.alliance.roster().Root() == nil {
+	r := m.alliance.roster()
+	if r.Root() == nil {
 		return false, false
 	}
-	own := m.own()
-	if own == nil {
+	own := r.Member(m.cfg.City)
+	if m.cfg.Registry || own == nil || own != r.ByOrigin(m.origin) { // It is a lone log.
 		return true, false
 	}
-	if index >= final && !own.Left && !own.InDoubt() { // Nothing of a frozen log becomes final, so that can't wait.
+	if index >= final && !own.Left && !own.InDoubt() && own.Origin() == m.origin { // Nothing of a frozen log becomes final, so that can't wait.
 		return false, false
 	}
 	ruling := own.Judge(notice, index)

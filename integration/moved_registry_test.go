@@ -11,12 +11,14 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	gossipv1 "github.com/cityproof/cityproof/api/cityproof/gossip/v1"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/peers/cosigning"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // moveRegistry moves the registry away from the first member, whose node is not the honest one any more. It waits until the others
@@ -275,5 +277,33 @@ func TestNamedHeadKeepsASecretFinalOne(t *testing.T) {
 	a.moveRegistry(4)
 	if _, code, out := m.sign(key, 0); code == 0 {
 		t.Errorf("the city's node takes the retired key:\n%s", out)
+	}
+}
+
+// The secretariat's witness shows a head that no browser could read, for a member whose log keys it holds.
+func TestNamedHeadIsNotOversized(t *testing.T) {
+	a, hooks := sixFronted(t)
+	own := a.newMember("xx-invented", "invented.example")
+	a.all = a.all[:6]
+	a.decide(0, []string{a.holder("secretariat-1"), a.holder("secretariat-2")}, "admit", own.request())
+	huge := checkpoint.Checkpoint{Origin: own.origin(), Size: root.MaxHeadSize + 1, Root: [32]byte{1}}
+	note, err := checkpoint.Sign(huge, time.Now(), thiefOf(t, own.origin(), own.file("node/keys"))...)
+	noError(t, err)
+	for _, m := range a.all[:4] {
+		hooks.Store(m.id, hook(func(w http.ResponseWriter, r *http.Request) bool {
+			asked := r.URL.Path == client.WitnessURL("", own.origin())+"/checkpoint"
+			if asked && m == a.all[0] {
+				_, _ = w.Write(note)
+			} else if asked {
+				time.Sleep(100 * time.Millisecond) // The liar answers first.
+			}
+			return asked && m == a.all[0]
+		}))
+	}
+	a.dropLiar(2)
+	v, err := root.Parse(read(t, a.root))
+	noError(t, err)
+	if h := v.HeadOf(own.origin()); h == nil || h.Size != 0 {
+		t.Errorf("root.json names the head %v, want an empty one", h)
 	}
 }

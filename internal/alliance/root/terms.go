@@ -10,6 +10,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
@@ -23,8 +24,12 @@ const (
 	maxURL  = 200
 )
 
-// MaxHeads is how many heads a version can name.
-const MaxHeads = 1000
+const (
+	// MaxHeads is how many heads a version can name.
+	MaxHeads = 1000
+	// MaxHeadSize is the largest size of a named head. A browser can't read a file with a larger number.
+	MaxHeadSize = canonical.MaxInteger
+)
 
 // Terms is what an alliance adds to root metadata.
 type Terms struct {
@@ -297,8 +302,8 @@ func (p Party) read(used map[string]string) (Witness, error) {
 }
 
 func (h *Head) check() error {
-	if h.Size < 0 || len(h.Root) != sha256.Size {
-		return errors.New("a head has a size and a root of 32 bytes")
+	if h.Size < 0 || h.Size > MaxHeadSize || len(h.Root) != sha256.Size {
+		return errors.New("a head has a size below 2^53 and a root of 32 bytes")
 	}
 	return declaration.CheckOrigin(h.Origin)
 }

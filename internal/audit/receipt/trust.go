@@ -172,7 +172,7 @@ func (p *Publisher) check() error {
 	if err := checkpoint.CheckEd25519Key(p.Key); err != nil {
 		return err
 	}
-	if p.FromSize > proof.MaxSize || p.ToSize != nil && (*p.ToSize > proof.MaxSize || *p.ToSize < p.FromSize) {
+	if p.FromSize > canonical.MaxInteger || p.ToSize != nil && (*p.ToSize > canonical.MaxInteger || *p.ToSize < p.FromSize) { // the most that a browser reads
 		return errors.New("from_size and to_size are not a valid range")
 	}
 	return nil

@@ -114,7 +114,7 @@ func witnessed(ctx context.Context, a *app.App, v *root.Root, m *roster.Member, 
 			return empty, err
 		}
 		signed, err := checkpoint.Verify(note, keys, nil)
-		if err != nil || signed.Checkpoint.Origin != origin {
+		if err != nil || signed.Checkpoint.Origin != origin || signed.Checkpoint.Size > root.MaxHeadSize {
 			return empty, errors.Join(err, fmt.Errorf("%s shows no head of %s", node, origin))
 		}
 		return signed.Checkpoint, nil

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // Upload names a file before it is sent, signed by a publisher.
@@ -44,7 +45,7 @@ func (l *Ledger) AdmitUpload(up Upload) (held bool, err error) {
 	if _, ok := l.publisher(id, size); !ok {
 		return false, &ForbiddenError{0, declaration.ErrUnknownKey}
 	}
-	if !ed25519.Verify(up.Publisher, declaration.UploadStatement(l.origin, up.SHA256, up.Size, up.SignedAt), up.Signature) {
+	if !checkpoint.VerifyEd25519(up.Publisher, declaration.UploadStatement(l.origin, up.SHA256, up.Size, up.SignedAt), up.Signature) {
 		return false, &ForbiddenError{0, declaration.ErrBadSignature}
 	}
 	if d := l.now().Sub(time.Unix(up.SignedAt, 0)).Abs(); d > uploadWindow {

@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // Draft is the content of a new version.
@@ -53,7 +55,7 @@ func (r *Root) Sign(prev *Root, signer crypto.Signer) (*Root, error) {
 	if err != nil {
 		return nil, fmt.Errorf("signing root metadata: %w", err)
 	}
-	if !ed25519.Verify(pub, r.payload, sig) {
+	if !checkpoint.VerifyEd25519(pub, r.payload, sig) {
 		return nil, errors.New("signing root metadata: the key made a bad signature")
 	}
 	id := keyID(pub)
@@ -75,7 +77,7 @@ func (r *Root) signedBy(pub ed25519.PublicKey) bool {
 	for _, s := range r.file.Signatures {
 		if s.KeyID == id {
 			sig, err := hex.DecodeString(s.Sig)
-			return err == nil && ed25519.Verify(pub, r.payload, sig)
+			return err == nil && checkpoint.VerifyEd25519(pub, r.payload, sig)
 		}
 	}
 	return false

@@ -11,6 +11,7 @@ import (
 
 	gossipv1 "github.com/cityproof/cityproof/api/cityproof/gossip/v1"
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // answerText is what a witness signs to name a head. Its first line keeps it apart from a cosignature.
@@ -54,7 +55,7 @@ func (e *Engine) Head(ctx context.Context, id, origin string, version []byte, ke
 	text, sigs := answerText(req, resp.GetNote()), resp.GetSignatures()
 	for _, key := range keys {
 		for _, sig := range sigs[:min(len(sigs), root.MaxWitnesses)] {
-			if ed25519.Verify(key, text, sig) {
+			if checkpoint.VerifyEd25519(key, text, sig) {
 				return resp.GetNote(), nil
 			}
 		}

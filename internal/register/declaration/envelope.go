@@ -13,6 +13,7 @@ import (
 	"strconv"
 
 	"github.com/cityproof/cityproof/internal/register/canonical"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // PayloadType is the DSSE payload type of a statement. Types differ for
@@ -170,7 +171,7 @@ func (e *Envelope) Verify(key func(KeyID) (ed25519.PublicKey, bool)) error {
 		if !ok {
 			return fmt.Errorf("%w (key id %s)", ErrUnknownKey, s.KeyID)
 		}
-		if len(pub) != ed25519.PublicKeySize || !ed25519.Verify(pub, pae, s.Sig) {
+		if !checkpoint.VerifyEd25519(pub, pae, s.Sig) {
 			return fmt.Errorf("%w (key id %s)", ErrBadSignature, s.KeyID)
 		}
 	}
@@ -202,7 +203,7 @@ func (e *Envelope) Countersign(signers ...crypto.Signer) (*Envelope, error) {
 		if err != nil {
 			return nil, fmt.Errorf("signing envelope: %w", err)
 		}
-		if !ed25519.Verify(pub, pae, sig) {
+		if !checkpoint.VerifyEd25519(pub, pae, sig) {
 			return nil, fmt.Errorf("signing envelope: the key made a bad signature: %w", ErrBadSignature)
 		}
 		signed.Signatures = append(signed.Signatures, Signature{KeyIDOf(pub), sig})

@@ -188,6 +188,8 @@ func (ts *trials) signedByCity(w *world) {
 	forged := must(declaration.Sign(declaration.PayloadType, payload, officer))
 	forged.Signatures[0].Sig[0] ^= 1
 	state("a wrong signature", forged)
+	forged.Signatures[0].Sig = alliancetest.SignWithNeutralPoint(officer, forged.PAE())
+	state("a signature of small order", forged)
 	head, by := w.head(), w.authority()
 	for i, e := range all {
 		ts.add(e.name, w.file(uint64(3+i), e.body, head, by), w.rootFile())
@@ -212,7 +214,12 @@ func (ts *trials) signedByHolders(w *world) {
 		*ts = append(*ts, trial{Name: "root: " + name, Receipt: []byte(file), Keys: next, Before: first})
 	}
 	add("by other holders", usurped(w))
-	w.Next(func(d *root.Draft) { d.Terms.Name = `<Cities> & "towns" \ 市` })
+	w.Next(func(d *root.Draft) {
+		d.Terms.Name = `<Cities> & "towns" \ 市`
+		other := must(checkpoint.NewVKey(w.Root.Witnesses[0].MirrorKey.Key().Name, checkpoint.TypeEd25519Cosignature, alliancetest.Public("other mirror")))
+		d.Terms.Witnesses[0].Mirror, d.Terms.WitnessesSince = checkpoint.FormatVKey(other), d.Version
+		d.Terms.Heads = []root.Head{{Origin: "busan.example/log", Size: 7, Root: make([]byte, 32)}}
+	})
 	_, signed, _ := strings.Cut(strings.TrimSuffix(w.rootFile(), "}"), `"signed":`)
 	add("by too few", signRoot(signed, "root 1", "root 2"))
 	for name, s := range variants(signed) {
@@ -260,7 +267,7 @@ func variants(s string) map[string]string {
 		case '[', '{':
 			others = append(others, "[]", "{}", `"a"`)
 		default:
-			others = append(others, "0", "2", "-1", "4294967296", value+".0", `"`+value+`"`)
+			others = append(others, "0", "2", "-1", "4294967296", "9007199254740992", value+".0", `"`+value+`"`)
 		}
 		for i, other := range others {
 			out[fmt.Sprintf("%s, %d: %.20s", name, i, other)] = before + key + other + after

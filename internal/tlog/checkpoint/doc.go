@@ -12,7 +12,8 @@
 //     keys are ignored.
 //   - Signature types never stand in for one another, and a cosignature with time 0 says nothing about a checkpoint: it
 //     is not counted (T-08).
-//   - Ed25519 keys of small order or in a second encoding are refused when a verifier key is parsed (T-07).
+//   - Ed25519 keys of small order or in a second encoding are refused when a verifier key is parsed (T-07), and so
+//     are signatures whose point R has small order.
 //   - Extension lines are refused unless all signatures of the log cover them. ML-DSA-44 signatures don't, so the logs of
 //     an alliance have none: with them a log could sign heads that are too large for evidence.
 //

@@ -23,8 +23,22 @@ func CheckEd25519Key(raw []byte) error {
 	if !bytes.Equal(p.Bytes(), raw) {
 		return fmt.Errorf("%w: Ed25519 key is not in its canonical encoding", ErrMalformed)
 	}
-	if p.MultByCofactor(p).Equal(edwards25519.NewIdentityPoint()) == 1 {
+	if hasSmallOrder(p) {
 		return fmt.Errorf("%w: Ed25519 key is a point of small order", ErrMalformed)
 	}
 	return nil
+}
+
+// VerifyEd25519 is like ed25519.Verify, but also refuses a signature whose point R has small order. Some implementations of
+// WebCrypto refuse those, so a signer could otherwise make a receipt true here and false in a browser.
+func VerifyEd25519(key ed25519.PublicKey, message, sig []byte) bool {
+	if len(key) != ed25519.PublicKeySize || !ed25519.Verify(key, message, sig) {
+		return false
+	}
+	r, err := new(edwards25519.Point).SetBytes(sig[:32])
+	return err == nil && !hasSmallOrder(r)
+}
+
+func hasSmallOrder(p *edwards25519.Point) bool {
+	return new(edwards25519.Point).MultByCofactor(p).Equal(edwards25519.NewIdentityPoint()) == 1
 }

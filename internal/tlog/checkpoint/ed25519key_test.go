@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/vectors"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
@@ -48,6 +49,17 @@ func TestT07WhySmallOrderKeysAreRefused(t *testing.T) {
 	}
 	if err := checkpoint.CheckEd25519Key(key); err == nil {
 		t.Error("CheckEd25519Key accepts the neutral point")
+	}
+}
+
+func TestT07SignatureOfSmallOrder(t *testing.T) {
+	key, message := alliancetest.Key("witness"), []byte("a head")
+	public, sig := key.Public().(ed25519.PublicKey), alliancetest.SignWithNeutralPoint(key, message)
+	if !ed25519.Verify(public, message, sig) {
+		t.Fatal("crypto/ed25519 refuses the signature; is the check still needed?")
+	}
+	if checkpoint.VerifyEd25519(public, message, sig) || !checkpoint.VerifyEd25519(public, message, ed25519.Sign(key, message)) {
+		t.Error("VerifyEd25519 must refuse that signature, and accept an ordinary one")
 	}
 }
 

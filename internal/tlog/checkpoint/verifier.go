@@ -1,7 +1,6 @@
 package checkpoint
 
 import (
-	"crypto/ed25519"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -90,7 +89,7 @@ func (v *Verifier) verify(text string, sig []byte) (timestamp uint64, err error)
 		}
 		return timestamp, nil
 	}
-	if !ed25519.Verify(ed25519.PublicKey(v.key.Key), msg, sig) {
+	if !VerifyEd25519(v.key.Key, msg, sig) {
 		return 0, errNotValid
 	}
 	return timestamp, nil

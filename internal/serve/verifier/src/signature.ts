@@ -4,14 +4,18 @@ import { type Bytes, Untold, hex, need } from "./bytes";
 
 const p = 2n ** 255n - 19n;
 
-/** checkKey refuses what checkpoint.CheckEd25519Key refuses. WebCrypto imports any 32 bytes. */
-export function checkKey(key: Bytes): Bytes {
-  need(key.length === 32);
-  const y = BigInt.asUintN(255, BigInt("0x" + hex(key.slice().reverse())));
+/** isPoint reports whether 32 bytes are a point in its one encoding, and not of small order. */
+function isPoint(raw: Bytes): boolean {
+  const y = BigInt.asUintN(255, BigInt("0x" + hex(raw.slice().reverse())));
   // The curve has x² = u/v. A point has small order if x = 0, y = 0 or x² = -y².
   const u = 121666n * (y * y - 1n);
   const v = 121666n - 121665n * y * y;
-  need(y < p && (y * u * (u + y * y * v)) % p && isSquare((((u * v) % p) + p) % p));
+  return y < p && !!((y * u * (u + y * y * v)) % p) && isSquare((((u * v) % p) + p) % p);
+}
+
+/** checkKey refuses what checkpoint.CheckEd25519Key refuses. WebCrypto imports any 32 bytes. */
+export function checkKey(key: Bytes): Bytes {
+  need(key.length === 32 && isPoint(key));
   return key;
 }
 
@@ -25,9 +29,10 @@ function isSquare(a: bigint): boolean {
   return square;
 }
 
+/** ed25519 is checkpoint.VerifyEd25519. Engines differ on a signature whose point has small order. */
 export async function ed25519(key: Bytes, message: Bytes, signature: Bytes): Promise<boolean> {
   const imported = await crypto.subtle.importKey("raw", key, "Ed25519", false, ["verify"]);
-  return signature.length === 64 && crypto.subtle.verify("Ed25519", imported, signature, message);
+  return signature.length === 64 && isPoint(signature.slice(0, 32)) && crypto.subtle.verify("Ed25519", imported, signature, message);
 }
 
 /** fallback.load gets ML-DSA-44 for a browser without it. Each entry point sets it. */

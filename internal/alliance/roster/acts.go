@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -299,12 +300,16 @@ func (r *Roster) checkKeys(now *act.Member, m *Member) error {
 	if logs == 1 {
 		return errors.New("the two log keys are changed together")
 	}
+	if now.Log[0].ID() == now.Log[1].ID() {
+		return errors.New("the two log keys have the same short id: make others")
+	}
 	if logs == 0 || m == nil {
 		return nil
 	}
-	// A signature line names its key by 32 bits. A new key with an old one's id would make the old heads unverifiable.
+	// A signature line names its key by 32 bits, and not by its type. A new key with an old one's id would make the old heads
+	// unverifiable.
 	for _, was := range m.logKeys(now.Origin(), 0) {
-		if was[0].ID() == now.Log[0].ID() || was[1].ID() == now.Log[1].ID() {
+		if slices.ContainsFunc(was[:], func(k checkpoint.VKey) bool { return k.ID() == now.Log[0].ID() || k.ID() == now.Log[1].ID() }) {
 			return errors.New("a new log key has the same short id as an earlier one: make another")
 		}
 	}

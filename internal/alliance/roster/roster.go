@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/entry"
@@ -214,6 +215,9 @@ func (r *Roster) checkNewOrigin(origin string) error {
 	switch other, taken := r.shorts[ShortOrigin(origin)]; {
 	case other == origin:
 		return fmt.Errorf("the origin %s was used before", origin)
+	case strings.HasPrefix(origin, "cityproof/") || strings.HasSuffix(origin, "/witness") || strings.HasSuffix(origin, "/mirror"):
+		// Its heads would be taken for evidence, or a cosigner's lines for its own.
+		return fmt.Errorf("the origin %s is reserved: it must not begin with cityproof/, or end in /witness or /mirror", origin)
 	case taken:
 		return fmt.Errorf("the origin %s has the same short name as %s; choose another address", origin, other)
 	}

@@ -54,6 +54,8 @@ func TestAdmit(t *testing.T) {
 		"an id that looks like another's": {admits("nl-kanaa1stad", nil), "can be taken for nl-kanaalstad"},
 		"the id of a member":              {admits("nl-kanaalstad", nil), "was used before"},
 		"a member's origin":               {admits("fr-lyon", renewed("busan.example/log", nil)), "origin busan.example/log was used before"},
+		"an origin like evidence":         {admits("fr-lyon", renewed("cityproof/evidence/log", nil)), "is reserved"},
+		"an origin like a witness":        {admits("fr-lyon", renewed("lyon.example/witness", nil)), "is reserved"},
 		"an origin whose short name is taken": {func(t *testing.T, a *alliancetest.Alliance) []byte {
 			a.Admit(alliancetest.NewCity(t, "fr-lcamfbbedlemehpa"))
 			return admission(t, a, alliancetest.NewCity(t, "fr-gdkmhlnbeijgancg"))

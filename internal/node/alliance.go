@@ -114,14 +114,15 @@ func (a *alliance) wakeAll() {
 	}
 }
 
-// entryOf returns the registry's entry for a log of this node. It returns nil if the city is no member yet, or has another log.
+// entryOf returns the registry's entry for a log of this node. It returns nil if the city is no member yet, or has another log
+// or other keys.
 func (a *alliance) entryOf(h *holding) *roster.Member {
 	r := a.roster()
 	if r.Root() == nil { // The node has reached nobody since it started, and has only what its witness checked.
 		r = a.follower.Newest()
 	}
 	e := r.Member(h.cfg.City)
-	if h.cfg.Registry || e == nil || e.Origin() != h.origin {
+	if h.cfg.Registry || e == nil || e.Origin() != h.origin || !h.signedFor(e) {
 		return nil
 	}
 	return e

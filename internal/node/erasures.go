@@ -23,6 +23,9 @@ func (m *member) obey(notice *declaration.Signed, index uint64) (now, never bool
 	if m.cfg.Registry || own == nil || own != r.ByOrigin(m.origin) { // It is a lone log.
 		return true, false
 	}
+	if !m.signedFor(own) {
+		return false, false
+	}
 	if index >= final && !own.Left && !own.InDoubt() && own.Origin() == m.origin { // Nothing of a frozen log becomes final, so that can't wait.
 		return false, false
 	}

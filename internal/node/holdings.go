@@ -24,6 +24,7 @@ import (
 type holding struct {
 	cfg     config.Member
 	origin  string
+	logKeys [][]string // the log's current vkeys, and the next ones if there are any; nil for a registry
 	ledger  *ledger.Ledger
 	peers   *peerstore.Store   // nil without a witness
 	witness *witness.Witness   // nil without its key or its heads
@@ -46,6 +47,12 @@ func (h *holding) wake() {
 func (h *holding) lost() bool {
 	loss, _ := h.ledger.Lost()
 	return loss != ledger.NotLost
+}
+
+// signedFor reports whether this log's keys have signed an act about a member. The secretariat can admit any id and origin with
+// keys of its own, and such an entry must have no say on this disk.
+func (h *holding) signedFor(e *roster.Member) bool {
+	return slices.ContainsFunc(h.logKeys, func(vkeys []string) bool { return e.HadLogKey(vkeys[0]) })
 }
 
 // holdings lists one alliance's stores on this node. The first member speaks for them in gossip.

@@ -163,13 +163,12 @@ func (m *member) openSigner() (*signingkey.LogSigner, error) {
 }
 
 // openTrust reads trust.json and checks that it is for this log. A registry has none.
-func (m *member) openTrust() error {
+func (m *member) openTrust() (err error) {
 	if m.cfg.Registry {
 		return nil
 	}
-	vkeys, err := memberVKeys(m.cfg)
-	if err == nil {
-		m.trust, err = openTrust(m.cfg.Trust, m.origin, vkeys...)
+	if m.logKeys, err = memberVKeys(m.cfg); err == nil {
+		m.trust, err = openTrust(m.cfg.Trust, m.origin, m.logKeys...)
 	}
 	return err
 }

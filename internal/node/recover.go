@@ -97,15 +97,20 @@ func (m *member) recover(ctx context.Context) {
 	}
 }
 
+var errOtherKeys = errors.New("the registry has this log with other keys than this node's. If the city has made new ones, enter them " +
+	"(cityproof member change). If it never joined, tell the root holders, and remove the root setting to run it alone")
+
 // askedWitnesses returns the witnesses to ask for the log's last signed head.
 func (m *member) askedWitnesses() (*recovery.Witnesses, error) {
 	a := m.alliance
-	v := a.follower.Root()
+	v, e := a.follower.Root(), a.follower.Newest().ByOrigin(m.origin)
 	switch {
 	case a.gossip == nil:
 		return nil, errors.New("without its TLS key this node can ask nobody: put it back, or change the city's entry (cityproof member change)")
 	case a.current() != nil:
 		return nil, a.current()
+	case e != nil && !m.signedFor(e):
+		return nil, errOtherKeys
 	}
 	out := &recovery.Witnesses{Quorum: v.Terms.Quorum, Keys: func(note []byte) ([]*checkpoint.Verifier, error) {
 		if m.cfg.Registry {
@@ -179,6 +184,8 @@ func (m *member) takesNothing() string {
 		return "" // no member yet
 	case e.Origin() != m.origin:
 		return fmt.Sprintf("by the registry the log of %s is %s, and this one is %s", e.ID(), e.Origin(), m.origin)
+	case !m.signedFor(e):
+		return errOtherKeys.Error()
 	case e.Left:
 		return "the city has left the alliance; remove the root setting to run it alone"
 	case e.InDoubt():

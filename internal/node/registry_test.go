@@ -24,7 +24,11 @@ func inAlliance(t *testing.T, a *alliancetest.Alliance, city string) *member {
 	if err := f.Follow(t.Context(), a.Registry, a.RegistryNote()); err != nil {
 		t.Fatal(err)
 	}
-	return &member{holding: holding{origin: a.Cities[city].Origin, cfg: config.Member{City: city}}, alliance: &alliance{follower: f, cfg: &config.Config{}}}
+	c := a.Cities[city]
+	return &member{
+		holding:  holding{origin: c.Origin, logKeys: [][]string{c.Entry.GetLogVkeys()}, cfg: config.Member{City: city}},
+		alliance: &alliance{follower: f, cfg: &config.Config{}},
+	}
 }
 
 func found(t *testing.T) *alliancetest.Alliance {

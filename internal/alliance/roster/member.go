@@ -208,6 +208,12 @@ func (m *Member) logKeys(origin string, size uint64) (out [][2]checkpoint.VKey) 
 	return out
 }
 
+// HadLogKey reports whether a vkey is or was the Ed25519 key of one of the member's logs.
+func (m *Member) HadLogKey(vkey string) bool {
+	return m.Entry.GetLogVkeys()[0] == vkey ||
+		slices.ContainsFunc(m.Stopped, func(s Stopped) bool { return s.Log != nil && checkpoint.FormatVKey(s.Log[0]) == vkey })
+}
+
 // LogKeyEnded reports whether a log's Ed25519 key is not valid for a head of a size.
 func (m *Member) LogKeyEnded(key checkpoint.VKey, size uint64) bool {
 	return !slices.ContainsFunc(m.logKeys(key.Name, size), func(keys [2]checkpoint.VKey) bool { return keys[0].Equal(key) })

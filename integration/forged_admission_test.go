@@ -7,12 +7,14 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 )
 
-// A lone city adds root.json and waits for its admission. The secretariat admits its id and origin with keys of its own.
-func TestSecretariatTakesOverNoJoiningCity(t *testing.T) {
+// withWaitingCity is an alliance, and a lone city that has added root.json and waits for its admission.
+func withWaitingCity(t *testing.T) (*alliance, *member) {
 	a := fourWithoutAnchors(t)
 	m := a.newMember("xx-lone", "lone.example")
 	a.all = a.all[:4]
@@ -20,6 +22,22 @@ func TestSecretariatTakesOverNoJoiningCity(t *testing.T) {
 	m.takesRoot()
 	m.launch()
 	noError(t, os.WriteFile(m.file("cityproof.yaml"), []byte(m.workspace), 0o600))
+	return a, m
+}
+
+// namesake makes a node with a city's id and other keys, and its request to join.
+func namesake(m *member, host string) *member {
+	evil := &member{a: m.a, id: m.id, name: host, dir: m.a.file("evil"), workspace: m.workspace}
+	evil.make("https://" + host)
+	evil.must(0, cityproof, "join-request", "--config", evil.config(), "--alliance", registryLog, "--name", m.id, "--set", "kind=city",
+		"--set", "address="+evil.url, "--set", "grpc="+evil.grpc, "--key", evil.file("officer.key"), "--key", evil.file("recovery.key"),
+		"--plain", "--out", evil.request())
+	return evil
+}
+
+// The secretariat admits a waiting city's id and origin with keys of its own.
+func TestSecretariatTakesOverNoJoiningCity(t *testing.T) {
+	a, m := withWaitingCity(t)
 	publish := func(text, key, trust string) (string, int) {
 		noError(t, os.WriteFile(m.file(text+".yaml"), []byte(notice(text)), 0o600))
 		return a.on(m.machine, cityproof, "publish", "--yes", "--node", m.url, "--key", key, "--trust", trust, m.file(text+".yaml"))
@@ -30,11 +48,7 @@ func TestSecretariatTakesOverNoJoiningCity(t *testing.T) {
 	}
 	until(t, "the city publishes while it waits", func() bool { return publishes("Before") })
 
-	evil := &member{a: a, id: m.id, name: m.name, dir: a.file("evil"), workspace: m.workspace}
-	evil.make("https://" + m.name)
-	evil.must(0, cityproof, "join-request", "--config", evil.config(), "--alliance", registryLog, "--name", m.id, "--set", "kind=city",
-		"--set", "address="+m.url, "--set", "grpc="+m.grpc, "--key", evil.file("officer.key"), "--key", evil.file("recovery.key"),
-		"--plain", "--out", evil.request())
+	evil := namesake(m, m.name)
 	trust, err := receipt.ParseTrust(read(t, m.file("node/trust.json")))
 	noError(t, err)
 	trust.Publishers = append(trust.Publishers, receipt.Publisher{Key: keyIn(t, evil.file("officer.key")).Public().(ed25519.PublicKey)})
@@ -57,4 +71,29 @@ func TestSecretariatTakesOverNoJoiningCity(t *testing.T) {
 		t.Error("the city can't go on alone")
 	}
 	m.must(0, cityproof, "audit", m.url, "--trust", m.file("node/trust.json"))
+}
+
+// The secretariat admits a waiting city's id with a log of its own, and publishes there.
+func TestSecretariatWritesNothingOnACitysSite(t *testing.T) {
+	a, m := withWaitingCity(t)
+	noError(t, os.WriteFile(m.file("n.yaml"), []byte(notice("GenuineWords")), 0o600))
+	until(t, "the city publishes", func() bool {
+		_, code := a.on(m.machine, cityproof, "publish", "--yes", "--node", m.url, "--key", m.file("officer.key"), "--trust", m.file("node/trust.json"), m.file("n.yaml"))
+		return code == 0
+	})
+	page := func() string { b, _, _ := m.get(m, "/r/not/1"); return string(b) } // The address on a street sign.
+	until(t, "its page shows the record", func() bool { return strings.Contains(page(), "GenuineWords") })
+
+	evil := namesake(m, "lone.secretariat.example")
+	evil.takesRoot()
+	evil.start()
+	a.admit(evil)
+	if _, code, out := evil.publish(evil.file("officer.key"), patience, map[string]string{"n.yaml": notice("ForgedWords")}, "n.yaml"); code != 0 {
+		t.Fatal(out)
+	}
+	until(t, "the city's node has a copy", func() bool { return m.head(client.MirrorURL("", evil.origin())+"/checkpoint").Size > 0 })
+	time.Sleep(2 * time.Second) // The index follows within a second.
+	if p := page(); strings.Contains(p, "ForgedWords") || !strings.Contains(p, "GenuineWords") {
+		t.Errorf("the city's own page does not show the city's words:\n%s", p)
+	}
 }

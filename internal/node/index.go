@@ -115,10 +115,12 @@ func (x *indexer) roster() *roster.Roster {
 
 // logs lists all members' logs as far as this node holds them, and its own logs that are in no registry.
 func (x *indexer) logs() (out []index.Log) {
-	r := &roster.Roster{}
 	if a := x.alliance; a != nil {
-		r = x.roster()
+		r := x.roster()
 		for _, m := range r.Members() {
+			if slices.ContainsFunc(x.members, func(own *member) bool { return own.cfg.City == m.ID() && !own.signedFor(m) }) {
+				continue // It would show somebody else's words as those of this site's city.
+			}
 			origin, note, toEnd := a.local.newest(m)
 			l := index.Log{City: m.ID(), Roster: r, Checkpoint: note, ToEnd: toEnd}
 			l.InDoubt = m.InDoubt() || a.evidenceAgainst(m.Origin()) != ""
@@ -133,7 +135,7 @@ func (x *indexer) logs() (out []index.Log) {
 		}
 	}
 	for _, m := range x.members {
-		if r.Member(m.cfg.City) == nil {
+		if !slices.ContainsFunc(out, func(l index.Log) bool { return l.City == m.cfg.City }) {
 			out = append(out, index.Log{
 				City: m.cfg.City, Trust: m.trust.now.Load(), URL: m.cfg.URL, Checkpoint: holdings{&m.holding}.note(m.origin), Source: storedLog{m.ledger},
 			})

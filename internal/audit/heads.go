@@ -33,7 +33,7 @@ type FinalHead struct {
 	Member *roster.Member
 	// Checkpoint is nil if no node shows a final head.
 	Checkpoint []byte
-	// Authority came with Checkpoint. It is not verified.
+	// Authority proves the city's keys for Checkpoint.
 	Authority *authority.Authority
 	// Empty says that a quorum of witnesses knows no final head: the member has published nothing yet.
 	Empty bool
@@ -93,13 +93,14 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 	for _, node := range h.Nodes {
 		group.Go(func() error {
 			told, err := a.final(ctx, node, h.Member.Origin())
+			_, incomplete := told.Verify(v)
 			mu.Lock()
 			defer mu.Unlock()
 			waiting = waiting && node != h.Member.Entry.GetHttp()
 			witness := slices.ContainsFunc(v.Witnesses, func(w root.Witness) bool { return w.URL == node })
 			if client.IsNotFound(err) && witness {
 				none++
-			} else if head, err := readHead(r, told.Checkpoint); err == nil && head.final && head.Origin == h.Member.Origin() {
+			} else if head, err := readHead(r, told.Checkpoint); err == nil && incomplete == nil && head.Origin == h.Member.Origin() {
 				if heads = append(heads, sighting{head, node}); newestOf(heads) == head {
 					h.Checkpoint, h.Authority = head.note, told.Authority
 				}

@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"testing"
 
+	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
+	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
@@ -65,17 +67,20 @@ func TestArchiveNamesItsGaps(t *testing.T) {
 		log.Declare(1, "officer-1")
 		log.SayRaw([]byte(page), 1, "officer-1", func(*declaration.Statement) {})
 	})
+	// Until a stopped key has its end, no receipt of its entries verifies.
+	w.Do(log.City.Edit(func(e *registryv1.Member) { e.Publishers = e.Publishers[1:] }), act.Change, owner+" officer-1", owner+" officer-2")
+	r := w.do("archive", w.in("site"), "--lang", "en", "--json")
+	r.exit(t, 3, `"complete": false`, "are missing: 1", "no receipt of "+owner+" verifies")
+	if got := filesWith(t, w.in("site/mirror"), page); got != nil {
+		t.Errorf("a file server may take %q for a web page", got)
+	}
 	w.lie = func(_, path string) *client.Final {
 		if path != client.FinalPath(log.City.Origin) {
 			return nil
 		}
 		return &client.Final{Checkpoint: w.final(log, w.Now).Checkpoint}
 	}
-	r := w.do("archive", w.in("site"), "--lang", "en", "--json")
-	r.exit(t, 3, `"complete": false`, "are missing: 1", "no receipt of "+owner+" verifies")
-	if got := filesWith(t, w.in("site/mirror"), page); got != nil {
-		t.Errorf("a file server may take %q for a web page", got)
-	}
+	w.do("archive", w.in("other"), "--lang", "en", "--json").exit(t, 3, `"complete": false`, "no node shows a final head of "+owner)
 }
 
 func TestT36ArchiveLeavesOutWhatAMirrorStillHas(t *testing.T) {

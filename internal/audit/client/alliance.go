@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/authority"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -45,6 +46,36 @@ func (f *Final) Format() ([]byte, error) {
 	e.SetEscapeHTML(false) // the authority has one encoding
 	err := e.Encode(out)
 	return b.Bytes(), err
+}
+
+// VerifiedFinal is what a Final proves.
+type VerifiedFinal struct {
+	*root.Final
+	// City is the registry's record of the log's owner. It is nil for the registry's own log.
+	City *authority.Verified
+}
+
+// Verify checks all that a receipt or a replay will need of f: both keys of the log, the quorum, and for a city an authority that
+// was signed after the head. Verify each answer before choosing one, or a liar can win with a true head that lacks a part.
+// The caller checks which log it is of.
+func (f *Final) Verify(v *root.Root) (out *VerifiedFinal, err error) {
+	out = &VerifiedFinal{}
+	keys, err := act.Verifiers(v.Log[:]...)
+	if f.Authority != nil {
+		if out.City, err = f.Authority.Verify(v); err == nil {
+			keys, err = out.City.Member.LogKeys(f.Checkpoint)
+		}
+	}
+	if err == nil {
+		out.Final, err = v.Final(f.Checkpoint, keys)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if out.City != nil && out.City.Registry.SignedAfter(out.Final, 0) < v.Terms.Quorum {
+		return nil, errors.New("its registry is older than the final head")
+	}
+	return out, nil
 }
 
 // FinalPath returns the path at which a node serves a log's newest final head.

@@ -126,24 +126,16 @@ func (w *Watcher) rosterFor(ctx context.Context, node string, final *client.Fina
 	if final.Authority == nil {
 		return nil, errors.New("the final head has no authority")
 	}
-	v := w.follower.Root()
-	known, err := final.Authority.Verify(v)
+	verified, err := final.Verify(w.follower.Root())
 	if err != nil {
 		return nil, err
 	}
-	keys, err := known.Member.LogKeys(final.Checkpoint)
-	if err != nil {
-		return nil, err
-	}
-	head, err := v.Final(final.Checkpoint, keys[:1])
-	if err != nil {
-		return nil, err
-	}
+	known := verified.City
 	if w.follower.Roster().Size() < known.Registry.Head.Size {
 		err = audit.FollowRegistry(ctx, w.follower, w.opts.Open, node)
 	}
 	r := w.follower.Roster()
-	if r.Size() < known.Registry.Head.Size || known.Registry.SignedAfter(head, 0) < v.Terms.Quorum {
+	if r.Size() < known.Registry.Head.Size {
 		return nil, errors.Join(errors.New("its registry is older than the final head"), err)
 	}
 	return r, nil

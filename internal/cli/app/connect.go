@@ -106,11 +106,11 @@ func (a *App) trustIn(ctx context.Context, rootFile string, opts *client.Options
 	}
 	if opts.Node != "" { // the city's node learns of key changes first, and cannot forge them
 		own, err := a.finalAt(ctx, opts.Node, v, origin)
-		if err == nil && own.city != nil && (head == nil || own.city.Registry.Head.Size > head.city.Registry.Head.Size) {
+		if err == nil && own.City != nil && (head == nil || own.City.Registry.Head.Size > head.City.Registry.Head.Size) {
 			head = own
 		}
 	}
-	if head == nil || head.city == nil {
+	if head == nil || head.City == nil {
 		return a.trustWithoutHead(ctx, v, origin, city, rootFile != "")
 	}
 	return receipt.TrustIn(a.newestStanding(ctx, v, head))
@@ -138,11 +138,11 @@ func (a *App) trustWithoutHead(ctx context.Context, v *root.Root, origin, city s
 // newestStanding returns the registry's record of a head's city. For a moment after an act, the city's final head still
 // carries the record from before it, and a new officer's first receipt would look forged.
 func (a *App) newestStanding(ctx context.Context, v *root.Root, head *FinalHead) *roster.Member {
-	known := head.city.Member
+	known := head.City.Member
 	ctx, cancel := context.WithTimeout(ctx, othersTimeout)
 	defer cancel()
 	newest, err := a.finalAt(ctx, v.Terms.Registry.URL, v, v.Terms.Registry.Origin)
-	if err != nil || newest.Head.Size <= head.city.Registry.Head.Size {
+	if err != nil || newest.Head.Size <= head.City.Registry.Head.Size {
 		return known
 	}
 	if in, err := a.replay(ctx, v, newest); err == nil {

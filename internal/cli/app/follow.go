@@ -10,7 +10,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/authority"
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/alliance/registry"
@@ -28,10 +27,8 @@ type Registry struct {
 
 // FinalHead is the newest final head of a log that a node knows.
 type FinalHead struct {
-	*root.Final
+	*client.VerifiedFinal
 	told *client.Final
-	// city is the registry's record of the log's owner. It is nil for the registry's own log.
-	city *authority.Verified
 }
 
 // finalAt asks a node for the newest final head of a log, or of its successor if the log has moved. It returns a
@@ -44,43 +41,25 @@ func (a *App) finalAt(ctx context.Context, address string, v *root.Root, origin 
 	}
 	what := "final head of " + origin
 	none := &client.NotFoundError{From: address, Path: what}
-	another := func(log string) error {
-		return &client.DamagedError{From: address, Path: what, Err: fmt.Errorf("it is of %s", log)}
-	}
-	h := &FinalHead{}
-	if h.told, err = client.GetFinal(ctx, node, origin); err != nil {
-		return nil, err
-	}
-	log, err := act.Verifiers(v.Log[0])
-	if origin != v.Terms.Registry.Origin {
-		if h.told.Authority == nil {
-			return nil, none
-		}
-		if h.city, err = h.told.Authority.Verify(v); err != nil {
-			return nil, err
-		}
-		m := h.city.Member
-		if now := m.Origin(); now != origin {
-			if !slices.ContainsFunc(m.Earlier, func(e roster.Earlier) bool { return e.Origin == origin }) {
-				return nil, another(now)
-			}
-			return a.finalAt(ctx, address, v, now) // terminates, because no origin is used twice
-		}
-		log, err = m.LogKeys(h.told.Checkpoint)
-	}
+	told, err := client.GetFinal(ctx, node, origin)
 	if err != nil {
 		return nil, err
 	}
-	h.Final, err = v.Final(h.told.Checkpoint, log[:1])
+	if told.Authority == nil && origin != v.Terms.Registry.Origin {
+		return nil, none
+	}
+	h, err := told.Verify(v)
 	switch {
-	case errors.Is(err, root.ErrNotFinal):
+	case errors.Is(err, root.ErrNotFinal) && !errors.Is(err, authority.ErrCouldNotTell):
 		return nil, none
 	case err != nil:
 		return nil, err
-	case h.Head.Origin != origin: // the member's former keys also verify heads of its former log
-		return nil, another(h.Head.Origin)
+	case h.City != nil && slices.ContainsFunc(h.City.Member.Earlier, func(e roster.Earlier) bool { return e.Origin == origin }):
+		return a.finalAt(ctx, address, v, h.City.Member.Origin()) // terminates, because no origin is used twice
+	case h.Head.Origin != origin:
+		return nil, &client.DamagedError{From: address, Path: what, Err: fmt.Errorf("it is of %s", h.Head.Origin)}
 	}
-	return h, nil
+	return &FinalHead{h, told}, nil
 }
 
 // AskFinal asks the witnesses for the newest final head of a log. It returns nil if they know none.

@@ -189,7 +189,7 @@ func (a *allianceAuditor) registryHeads(ctx context.Context) {
 		out.unknown(err.Error())
 		return
 	}
-	logs, heads := a.sightings(ctx, "", st.Roster.Root().Terms.Registry.URL, own.Origin)
+	logs, heads, _ := a.sightings(ctx, "", st.Roster.Root().Terms.Registry.URL, own.Origin)
 	a.compare(ctx, "", &out.Findings, logs, own, heads)
 	out.Evidence = a.against("", &out.Findings)
 }
@@ -277,7 +277,7 @@ func (a *allianceAuditor) member(ctx context.Context, m *roster.Member) error {
 	if m.InDoubt() {
 		out.fail("the registry holds a proof that its log signed two histories, and that is not settled")
 	}
-	logs, heads := a.sightings(ctx, m.ID(), m.Entry.GetHttp(), m.Origin())
+	logs, heads, named := a.sightings(ctx, m.ID(), m.Entry.GetHttp(), m.Origin())
 	if err := ctx.Err(); err != nil {
 		return err
 	}
@@ -287,6 +287,9 @@ func (a *allianceAuditor) member(ctx context.Context, m *roster.Member) error {
 		out.unknown("no reachable source shows a head that the log's keys signed")
 	case newest.final:
 		out.Final = newest.Size
+		if !a.confirmed(named) && slices.ContainsFunc(heads, func(h sighting) bool { return h.Size > newest.Size }) {
+			out.unknown("the log has signed a larger head, and too few witnesses confirm that it is not final")
+		}
 	default:
 		out.unknown("no reachable source shows a head that enough witnesses signed: no entry is final")
 	}

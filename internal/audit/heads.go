@@ -37,14 +37,19 @@ type FinalHead struct {
 	Authority *authority.Authority
 	// Empty says that a quorum of witnesses knows no final head: the member has published nothing yet.
 	Empty bool
+	// Unconfirmed says that too few witnesses vouch for Checkpoint as the newest, so the city may be hiding final entries.
+	Unconfirmed bool
 	// Nodes are the addresses that may serve the log.
 	Nodes []string
 	// InDoubt says that the registry or a node has proof that the log signed two histories.
 	InDoubt bool
 }
 
-// secondOpinion is how long to wait for more final heads of a log after the first.
-const secondOpinion = 3 * time.Second
+// How long to wait for more final heads of a log after the first.
+const (
+	secondOpinion = 3 * time.Second  // once enough witnesses have answered
+	confirmation  = 15 * time.Second // until then
+)
 
 // Heads replays the registry as Alliance does, and finds the members' final heads without auditing their logs. It uses the
 // options Root, Open, From and AsOf.
@@ -75,7 +80,7 @@ func Heads(ctx context.Context, opts AllianceOptions) (*FinalHeads, error) {
 	return out, ctx.Err()
 }
 
-// findFinal sets h.Checkpoint, h.Authority and h.Empty. It asks a few nodes at a time, so that a slow one delays nothing.
+// findFinal sets h.Checkpoint, h.Authority, h.Empty and h.Unconfirmed. It asks a few nodes at a time, so that a slow one delays nothing.
 func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *FinalHead) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -93,11 +98,14 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 	for _, node := range h.Nodes {
 		group.Go(func() error {
 			told, err := a.final(ctx, node, h.Member.Origin())
-			_, incomplete := told.Verify(v)
+			verified, incomplete := told.Verify(v)
+			if incomplete == nil {
+				told = verified.Trimmed
+			}
 			mu.Lock()
 			defer mu.Unlock()
 			waiting = waiting && node != h.Member.Entry.GetHttp()
-			witness := slices.ContainsFunc(v.Witnesses, func(w root.Witness) bool { return w.URL == node })
+			witness := isWitness(v, node)
 			if client.IsNotFound(err) && witness {
 				none++
 			} else if head, err := readHead(r, told.Checkpoint); err == nil && incomplete == nil && head.Origin == h.Member.Origin() {
@@ -107,6 +115,9 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 				if witness {
 					shown++
 				}
+				time.AfterFunc(confirmation, cancel)
+			}
+			if heads != nil && shown+none >= enough {
 				time.AfterFunc(secondOpinion, cancel)
 			}
 			if shown >= enough && !waiting { // The witnesses hear of a final head seconds after its own node.
@@ -116,5 +127,16 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 		})
 	}
 	_ = group.Wait()
+	h.Unconfirmed = heads != nil && !a.confirmed(shown+none)
 	h.Empty = heads == nil && none >= v.Terms.Quorum && len(h.Member.Earlier) == 0 && h.Member.LastEnd().Size == 0
+}
+
+func isWitness(v *root.Root, node string) bool {
+	return slices.ContainsFunc(v.Witnesses, func(w root.Witness) bool { return w.URL == node })
+}
+
+// confirmed reports whether an honest witness is among those that named a log's final head, or said that it has none. A city can
+// split the witnesses so that they name nothing, and then show an old head. Whoever chooses the sources has only their word.
+func (a *allianceAuditor) confirmed(witnesses int) bool {
+	return len(a.opts.From) > 0 || witnesses > a.follower.Root().Corrupt()
 }

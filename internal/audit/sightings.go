@@ -18,13 +18,14 @@ type sighting struct {
 }
 
 // sightings reads the heads that all nodes show of a log: that of the log or its mirror, that of the node's witness, and the newest
-// final one. logs are the copies.
-func (a *allianceAuditor) sightings(ctx context.Context, member, own, origin string) (logs []*client.LogReader, heads []sighting) {
+// final one. logs are the copies, and named counts the witnesses that named a final head or said that there is none.
+func (a *allianceAuditor) sightings(ctx context.Context, member, own, origin string) (logs []*client.LogReader, heads []sighting, named int) {
 	nodes := a.nodes(own)
 	found := make([]struct {
 		log   *client.LogReader
 		heads []sighting
 		errs  []error
+		named bool
 	}, len(nodes))
 	sideBySide(len(nodes), func(i int) {
 		f, node := &found[i], nodes[i]
@@ -53,18 +54,23 @@ func (a *allianceAuditor) sightings(ctx context.Context, member, own, origin str
 		if client.IsAway(err) { // The node may be waiting for this log, so it is still asked about the others.
 			err = errors.New(err.Error())
 		}
+		before := len(f.heads)
 		take(node+"/"+client.FinalPath(origin), final.Checkpoint, err)
+		f.named = client.IsNotFound(err) || len(f.heads) > before && f.heads[before].final
 	})
 	for i, f := range found {
 		if f.log != nil {
 			logs = append(logs, f.log)
 		}
 		heads = append(heads, f.heads...)
+		if f.named && isWitness(a.follower.Root(), nodes[i]) {
+			named++
+		}
 		for _, err := range f.errs {
 			a.observe(member, nodes[i], err)
 		}
 	}
-	return logs, heads
+	return logs, heads, named
 }
 
 func (a *allianceAuditor) get(ctx context.Context, base, path string) ([]byte, error) {

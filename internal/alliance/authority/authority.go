@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"sync"
 
+	"google.golang.org/protobuf/proto"
+
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/entry"
@@ -69,6 +71,15 @@ func (a *Authority) Format() ([]byte, error) {
 		return nil, fmt.Errorf("writing authority: %w", err)
 	}
 	return b, nil
+}
+
+// Trim returns the authority without the signature lines that Verify ignores. Under a later root.json such a line could make
+// it false.
+func (a *Authority) Trim(v *root.Root) (*Authority, error) {
+	note, err := v.Trim([]byte(a.message.GetRegistry()), v.Log[0])
+	out := proto.CloneOf(a.message)
+	out.Registry = new(string(note))
+	return &Authority{out}, err
 }
 
 // Verified is what an authority proves.

@@ -53,6 +53,9 @@ type VerifiedFinal struct {
 	*root.Final
 	// City is the registry's record of the log's owner. It is nil for the registry's own log.
 	City *authority.Verified
+	// Trimmed is the answer with only the signature lines that were verified. Store no other: a liar can add a false line by a
+	// future witness.
+	Trimmed Final
 }
 
 // Verify checks all that a receipt or a replay will need of f: both keys of the log, the quorum, and for a city an authority that
@@ -75,7 +78,11 @@ func (f *Final) Verify(v *root.Root) (out *VerifiedFinal, err error) {
 	if out.City != nil && out.City.Registry.SignedAfter(out.Final, 0) < v.Terms.Quorum {
 		return nil, errors.New("its registry is older than the final head")
 	}
-	return out, nil
+	out.Trimmed.Checkpoint, err = v.Trim(f.Checkpoint, keys[0].Key(), keys[1].Key())
+	if err == nil && f.Authority != nil {
+		out.Trimmed.Authority, err = f.Authority.Trim(v)
+	}
+	return out, err
 }
 
 // FinalPath returns the path at which a node serves a log's newest final head.

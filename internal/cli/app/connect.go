@@ -137,7 +137,7 @@ func (a *App) trustWithoutHead(ctx context.Context, v *root.Root, origin, city s
 
 // newestStanding returns the registry's record of a head's city. For a moment after an act, the city's final head still
 // carries the record from before it, and a new officer's first receipt would look forged.
-func (a *App) newestStanding(ctx context.Context, v *root.Root, head *FinalHead) *roster.Member {
+func (a *App) newestStanding(ctx context.Context, v *root.Root, head *client.VerifiedFinal) *roster.Member {
 	known := head.City.Member
 	ctx, cancel := context.WithTimeout(ctx, othersTimeout)
 	defer cancel()

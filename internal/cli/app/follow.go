@@ -25,16 +25,10 @@ type Registry struct {
 	Newest *root.Root // version of root.json; the registry may not have it yet
 }
 
-// FinalHead is the newest final head of a log that a node knows.
-type FinalHead struct {
-	*client.VerifiedFinal
-	told *client.Final
-}
-
 // finalAt asks a node for the newest final head of a log, or of its successor if the log has moved. It returns a
 // *client.NotFoundError if the witnesses of v have signed none, and a *client.DamagedError if the answer is about
 // another log.
-func (a *App) finalAt(ctx context.Context, address string, v *root.Root, origin string) (*FinalHead, error) {
+func (a *App) finalAt(ctx context.Context, address string, v *root.Root, origin string) (*client.VerifiedFinal, error) {
 	node, err := a.Nodes.Open(address)
 	if err != nil {
 		return nil, err
@@ -59,11 +53,11 @@ func (a *App) finalAt(ctx context.Context, address string, v *root.Root, origin 
 	case h.Head.Origin != origin:
 		return nil, &client.DamagedError{From: address, Path: what, Err: fmt.Errorf("it is of %s", h.Head.Origin)}
 	}
-	return &FinalHead{h, told}, nil
+	return h, nil
 }
 
 // AskFinal asks the witnesses for the newest final head of a log. It returns nil if they know none.
-func (a *App) AskFinal(ctx context.Context, v *root.Root, origin string) (best *FinalHead, err error) {
+func (a *App) AskFinal(ctx context.Context, v *root.Root, origin string) (best *client.VerifiedFinal, err error) {
 	var own sync.WaitGroup
 	if origin == v.Terms.Registry.Origin {
 		// Witnesses learn only at their next poll that a head is final. Without this, a command could miss the act before it.
@@ -73,7 +67,9 @@ func (a *App) AskFinal(ctx context.Context, v *root.Root, origin string) (best *
 			best, _ = a.finalAt(limited, v.Terms.Registry.URL, v, origin)
 		})
 	}
-	heads, err := AskWitnesses(ctx, v, func(ctx context.Context, node string) (*FinalHead, error) { return a.finalAt(ctx, node, v, origin) })
+	heads, err := AskWitnesses(ctx, v, func(ctx context.Context, node string) (*client.VerifiedFinal, error) {
+		return a.finalAt(ctx, node, v, origin)
+	})
 	own.Wait()
 	for _, h := range heads {
 		if best == nil || h.Head.Size > best.Head.Size || h.Head.Size == best.Head.Size && h.Time() > best.Time() {
@@ -123,12 +119,12 @@ func (a *App) AwaitRegistry(ctx context.Context, v *root.Root, size uint64) (*Re
 }
 
 // replay reads the registry up to a final head.
-func (a *App) replay(ctx context.Context, v *root.Root, head *FinalHead) (*Registry, error) {
+func (a *App) replay(ctx context.Context, v *root.Root, head *client.VerifiedFinal) (*Registry, error) {
 	f, err := registry.NewFollower(v)
 	if err != nil {
 		return nil, Refused(err, "get root.json again through a channel that you trust")
 	}
-	if err := f.Follow(ctx, a.RegistrySources(v, head.Head.Origin), head.told.Checkpoint); err != nil {
+	if err := f.Follow(ctx, a.RegistrySources(v, head.Head.Origin), head.Trimmed.Checkpoint); err != nil {
 		return nil, Unknown(err, "no copy of the registry could be read to its end; try again later")
 	}
 	return &Registry{f.Roster(), v}, nil

@@ -82,8 +82,8 @@ func (a *App) RenewAt(ctx context.Context, place string, v *root.Root, old *rece
 	if err != nil {
 		return nil, "", err
 	}
-	fresh := receipt.New(old.Statement, old.Body, old.Proof.Index, path, now.told.Checkpoint)
-	fresh.Authority = now.told.Authority
+	fresh := receipt.New(old.Statement, old.Body, old.Proof.Index, path, now.Trimmed.Checkpoint)
+	fresh.Authority = now.Trimmed.Authority
 	verdict, err := receipt.VerifyIn(fresh, v)
 	if err != nil {
 		return nil, "", err

@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"sync"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -18,6 +19,7 @@ type copies struct {
 	mu      sync.Mutex // guards the following
 	places  []func() (*client.LogReader, error)
 	current int
+	quick   int // the place that is asked first for a file
 
 	bundle tile.ID // the last entry bundle
 	asked  int     // bodies since then
@@ -81,7 +83,7 @@ func (c *copies) File(ctx context.Context, sum [sha256.Size]byte) (body []byte, 
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.asked++; c.asked == fewBodies+1 && c.files != nil {
-		if log, err := c.places[c.current](); err == nil {
+		if log, err := c.places[c.quick](); err == nil {
 			files, _ := log.Files(ctx, c.bundle.Index, c.bundle.Width) // Servers need not offer them.
 			for _, f := range files {
 				c.files[sha256.Sum256(f)] = bytes.Clone(f)
@@ -99,24 +101,36 @@ func (c *copies) File(ctx context.Context, sum [sha256.Size]byte) (body []byte, 
 	return c.first(func(log *client.LogReader) ([]byte, error) { return log.File(ctx, sum) })
 }
 
-// first returns a file from the first place that has it.
-func (c *copies) first(get func(*client.LogReader) ([]byte, error)) (body []byte, err error) {
-	for i, open := range c.places {
-		var log *client.LogReader
-		if log, err = open(); err != nil {
-			continue
+// slowFile is how long a place may take for a file and still be asked first for the next one.
+const slowFile = time.Second
+
+// first returns a file from any place that has it. A log chooses how many files it has, so its node must not delay each.
+func (c *copies) first(get func(*client.LogReader) ([]byte, error)) (body []byte, last error) {
+	for n := range c.places {
+		i, began := (c.quick+n)%len(c.places), time.Now()
+		log, err := c.places[i]()
+		if err == nil {
+			body, err = get(log)
 		}
-		if body, err = get(log); err == nil {
-			break
+		if err == nil {
+			if c.quick = i; time.Since(began) > slowFile {
+				c.quick = (i + 1) % len(c.places)
+			}
+			return body, nil
 		}
-		if away := err; client.IsAway(away) { // Each further body would cost a timeout.
-			c.places[i] = func() (*client.LogReader, error) { return nil, away }
+		if i == len(c.places)-1 {
+			last = err
+		}
+		if client.IsAway(err) { // Each further body would cost a timeout.
+			c.places[i] = func() (*client.LogReader, error) { return nil, err }
 		}
 	}
-	return body, err
+	return nil, last
 }
 
 // Attachment implements archive.Source.
 func (c *copies) Attachment(ctx context.Context, sum [sha256.Size]byte) ([]byte, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	return c.first(func(log *client.LogReader) ([]byte, error) { return log.Attachment(ctx, sum) })
 }

@@ -39,6 +39,7 @@ type dossier struct {
 	head      checkpoint.Checkpoint
 	alliance  *root.Root // nil for a lone log
 	authority *authority.Authority
+	copies    *copies // the source of log
 }
 
 func dossierCommand(a *app.App) *cobra.Command {
@@ -127,7 +128,8 @@ func (d *dossier) open(ctx context.Context, a *app.App, x *index.Index, found *f
 		if i < 0 {
 			return app.Usage(fmt.Errorf("the register has no city %q", d.city), "cityproof search --count city lists them")
 		}
-		d.index, d.log = x, found.logs[i]
+		d.index, d.log, d.copies = x, found.logs[i], found.copies[i]
+		d.copies.current = 0 // The index may have moved on because of another log.
 		if d.head, err = checkpoint.Unverified(d.log.Checkpoint); err != nil {
 			return app.Unknown(fmt.Errorf("no node shows a signed head of %s", d.city), "a dossier needs one; cityproof alliance status says whether the log is empty")
 		}
@@ -160,8 +162,16 @@ func (d *dossier) writeRecord(ctx context.Context, a *app.App) error {
 	return d.write(ctx, a, told, nil)
 }
 
-// receipt returns a revision's verified receipt at the log's head.
+// receipt returns a revision's verified receipt at the log's head, from any place that can prove it.
 func (d *dossier) receipt(ctx context.Context, rec *index.Record) (*receipt.Receipt, *absence.Head, error) {
+	for {
+		if r, head, err := d.receiptHere(ctx, rec); err == nil || !d.copies.next() {
+			return r, head, err
+		}
+	}
+}
+
+func (d *dossier) receiptHere(ctx context.Context, rec *index.Record) (*receipt.Receipt, *absence.Head, error) {
 	path, err := tile.InclusionProof(ctx, d.log.Source, rec.Index, d.head.Size)
 	if err != nil {
 		return nil, nil, err

@@ -199,6 +199,9 @@ func (r *Register) allianceLogs(ctx context.Context, a *app.App) (*foundLogs, er
 		if h.Checkpoint == nil && !h.Empty && cmp.Or(r.only, h.Member.ID()) == h.Member.ID() {
 			found.gaps = append(found.gaps, fmt.Errorf("no node shows a final head of %s", h.Member.ID()))
 		}
+		if h.Unconfirmed && cmp.Or(r.only, h.Member.ID()) == h.Member.ID() {
+			found.gaps = append(found.gaps, fmt.Errorf("too few witnesses confirm the head of %s, so later records may be hidden", h.Member.ID()))
+		}
 		found.logs = append(found.logs, index.Log{City: h.Member.ID(), Roster: heads.Roster, Checkpoint: h.Checkpoint, Source: c, InDoubt: h.InDoubt})
 		found.copies = append(found.copies, c)
 	}

@@ -1,0 +1,172 @@
+package integration_test
+
+import (
+	"bytes"
+	"net/http"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/peers/cosigning"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+)
+
+// answersFirst lets a liar serve a final head at a path, before the honest nodes can.
+func answersFirst(liar *member, hooks *sync.Map, path string, f *client.Final) {
+	answer, err := f.Format()
+	noError(liar.a.t, err)
+	for _, m := range liar.a.all {
+		hooks.Store(m.id, hook(func(w http.ResponseWriter, r *http.Request) bool {
+			lies := m == liar && r.URL.Path == path
+			if lies {
+				_, _ = w.Write(answer)
+			} else if strings.HasPrefix(r.URL.Path, "/final/") {
+				time.Sleep(50 * time.Millisecond)
+			}
+			return lies
+		}))
+	}
+}
+
+func (m *member) servedFinal() *client.Final {
+	web, err := client.NewWeb(m.url, client.HTTPOptions{})
+	noError(m.a.t, err)
+	f, err := client.GetFinal(m.a.t.Context(), web, m.origin())
+	noError(m.a.t, err)
+	return f
+}
+
+// A server shows a true final head without one of its parts. That needs no private key.
+func TestStrippedFinalHeadStopsNoCommand(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	a, hooks := fronted(t)
+	m := a.all[3]
+	m.declare(0, patience)
+	v, err := root.Parse(read(t, a.root))
+	noError(t, err)
+	whole := m.servedFinal()
+	short, err := v.Trim(whole.Checkpoint, thiefOf(t, m.origin(), m.file("node/keys"))[0].Key())
+	noError(t, err)
+	for name, f := range map[string]*client.Final{"line": {Checkpoint: short, Authority: whole.Authority}, "authority": {Checkpoint: whole.Checkpoint}} {
+		answersFirst(a.all[1], hooks, "/"+client.FinalPath(m.origin()), f)
+		a.must(0, "dossier", m.id+"/not/1", "--out", a.file(name+".html"), "--root", a.root)
+	}
+
+	// The registry's node wins a tie, so it must have the latest signatures.
+	hooks.Clear()
+	time.Sleep(1100 * time.Millisecond)
+	note, _, err := a.all[0].get(a.all[0], "/registry/log/final")
+	noError(t, err)
+	bare, err := checkpoint.OnlyBy(note, v.Log[:]...)
+	noError(t, err)
+	var asked []cosigning.Witness
+	for _, w := range v.Witnesses {
+		asked = append(asked, cosigning.Witness{Key: w.Key, URL: w.URL + "/witness"})
+	}
+	again, err := cosigning.New(nil, patience).Collect(t.Context(), asked, len(asked), cosigning.Head{Note: bare})
+	noError(t, err)
+	short, err = v.Trim(again.Notes[0], v.Log[0])
+	noError(t, err)
+	answersFirst(a.all[0], hooks, "/registry/"+client.FinalPath(registryLog), &client.Final{Checkpoint: short})
+	a.must(0, "alliance", "next-root", "--root", a.root, "--out", a.file("next.json"))
+}
+
+// A false line by a future witness would make the receipt false one day.
+func TestPaddedFinalHeadGetsIntoNoProof(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	a, hooks := fronted(t)
+	m := a.all[2]
+	receipt := m.declare(0, patience)
+	answer, err := m.servedFinal().Format()
+	noError(t, err)
+	answer = bytes.ReplaceAll(answer, []byte(`\n\n`), []byte(`\n\n— future.example/witness AAAAAAAA\n`)) // in both notes
+	for _, w := range a.all {
+		hooks.Store(w.id, hook(func(w http.ResponseWriter, r *http.Request) bool {
+			if r.URL.Path != "/"+client.FinalPath(m.origin()) {
+				return false
+			}
+			_, _ = w.Write(answer)
+			return true
+		}))
+	}
+	a.must(0, "receipt", "renew", "--root", a.root, receipt)
+	a.must(0, "dossier", m.id+"/not/1", "--out", a.file("d.html"), "--root", a.root)
+	for _, file := range []string{receipt, a.file("d.html")} {
+		if a.verify(0, file); bytes.Contains(read(t, file), []byte("future.example")) {
+			t.Errorf("%s has the liar's line", file)
+		}
+	}
+}
+
+// A member splits the witnesses and leaves, so that they can name no final head. Then it shows an old one.
+func TestMemberRollsBackNothingUnnoticed(t *testing.T) {
+	a := fourWithoutAnchors(t)
+	m := a.admitFifth()
+	m.declare(0, patience)
+	old, err := m.servedFinal().Format()
+	noError(t, err)
+	m.declare(0, patience)
+	e := impersonate(t, m, "")
+	var lies atomic.Bool
+	honest := e.server.Handler
+	e.server.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if lies.Load() && r.URL.Path == "/"+client.FinalPath(m.origin()) {
+			_, _ = w.Write(old)
+		} else {
+			honest.ServeHTTP(w, r)
+		}
+	})
+	e.show(e.show(e.branch(e.signed), "mirror", 2, a.all[:2]...), "witness", 2, a.all[:2]...)
+	m.own(0, "member", "leave")
+	for _, w := range a.all[:4] {
+		until(t, w.id+" names no final head", func() bool {
+			_, code, _ := w.get(w, "/"+client.FinalPath(m.origin()))
+			return code == http.StatusServiceUnavailable
+		})
+	}
+	lies.Store(true)
+	for _, args := range [][]string{{"search", "anything"}, {"audit", m.id}} {
+		if out := a.must(3, append(args, "--root", a.root)...); !strings.Contains(unwrap(out), "too few witnesses confirm") {
+			t.Errorf("%s does not say what is wrong:\n%s", args[0], out)
+		}
+	}
+}
+
+// A member withholds its bodies, and a witness withholds tiles. The reader asks about a third city.
+func TestDossierGetsPastBadSources(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	a, hooks := fronted(t)
+	liar, victim, other := a.all[1], a.all[2], a.all[3]
+	for _, m := range []*member{liar, victim, victim, other, other, other, other} {
+		m.declare(0, patience)
+	}
+	a.awaitEverywhere(a.sizes())
+	var asked atomic.Int64
+	hooks.Store(other.id, hook(func(w http.ResponseWriter, r *http.Request) bool {
+		body := strings.HasPrefix(r.URL.Path, "/log/bodies/")
+		if body {
+			asked.Add(1)
+			http.NotFound(w, r)
+		}
+		return body
+	}))
+	hooks.Store(liar.id, hook(func(w http.ResponseWriter, r *http.Request) bool {
+		lies := strings.HasPrefix(r.URL.Path, "/log/tile/") || strings.HasPrefix(r.URL.Path, client.MirrorURL("", victim.origin())+"/tile/")
+		if lies {
+			http.NotFound(w, r)
+		}
+		return lies
+	}))
+	a.must(0, "dossier", victim.id+"/not/1", "--out", a.file("d.html"), "--root", a.root)
+	if n := asked.Load(); n != 1 {
+		t.Errorf("the member's node was asked for %d bodies, want only the first", n)
+	}
+}

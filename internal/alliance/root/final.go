@@ -111,6 +111,13 @@ func (f *Final) Time() int64 {
 	return times[len(times)/2]
 }
 
+// NewestAt returns a time at which no larger head was final: a quorum signed this one then or later. Time does not prove that,
+// because a witness that is behind signs an old head again.
+func (f *Final) NewestAt(quorum int) int64 {
+	times := slices.Sorted(maps.Values(f.Times))
+	return times[len(times)-quorum]
+}
+
 // Witnesses are the member ids of those who signed.
 func (f *Final) Witnesses() []string { return slices.Sorted(maps.Keys(f.Times)) }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
@@ -113,6 +114,30 @@ func TestI10ForgedAbsence(t *testing.T) {
 		if r, err := h.Verify(p); err == nil && !r.Hidden() {
 			t.Errorf("%s: Verify() = %+v, want an error or a gap", name, r)
 		}
+	}
+}
+
+// A liar and a witness that missed the newer head sign an old one again. That must not make it new.
+func TestOldHeadSignedAgainProvesNoLaterAbsence(t *testing.T) {
+	w := newWorld(t)
+	size, root := w.log.Head()
+	path, err := tile.InclusionProof(t.Context(), w.log, 0, size)
+	w.must(err)
+	then := w.Now
+	note, err := checkpoint.ParseNote(w.log.City.Note(t, size, root, then, w.Witnesses()[:2]...))
+	w.must(err)
+	w.Now = then.Add(day)
+	again, err := checkpoint.ParseNote(w.log.City.Note(t, size, root, w.Now, w.Witnesses()[2:]...))
+	w.must(err)
+	note.Sigs = append(note.Sigs, again.Sigs[2:]...) // without the log's own lines
+	mixed, err := checkpoint.FormatNote(note)
+	w.must(err)
+	r := receipt.New(w.log.Entries[0], w.log.FileOf(0), 0, path, mixed)
+	r.Authority, err = authority.New(w.Roster, city, w.RegistryHead())
+	w.must(err)
+	h, err := absence.HeadOf(r, w.Roster.Root(), nil)
+	if w.must(err); !h.Time.Equal(then) {
+		t.Errorf("the head counts as the newest at %v, want %v", h.Time, then)
 	}
 }
 

@@ -9,5 +9,6 @@
 // missing or not fully understood makes the proof inconclusive.
 //
 // A proof does not show that the city did not use the technology, or that it said nothing elsewhere: in an attachment, in
-// other words, or outside its log. In a lone log, all dates are the city's own word.
+// other words, or outside its log. In a lone log, all dates are the city's own word. One witness with an early clock can
+// make a proof claim less time than the day that was asked for, but never more.
 package absence

@@ -37,7 +37,7 @@ type Proof struct {
 type Head struct {
 	checkpoint.Checkpoint
 	City string
-	// Time is when the witnesses signed it, or a lone log itself.
+	// Time is when it was still the newest final head, or when a lone log signed it.
 	Time time.Time
 
 	root   *root.Root // nil for a lone log
@@ -62,8 +62,20 @@ func HeadOf(r *receipt.Receipt, v *root.Root, t *receipt.Trust) (*Head, error) {
 		return nil, err
 	}
 	h := &Head{Checkpoint: verdict.Checkpoint, City: verdict.Statement.City, root: v, member: known.Member}
-	_, h.Time = h.witnessed(r.Proof.Checkpoint)
+	final, err := h.final(r.Proof.Checkpoint)
+	if err != nil {
+		return nil, err
+	}
+	h.Time = time.Unix(final.NewestAt(v.Terms.Quorum), 0).UTC()
 	return h, nil
+}
+
+func (h *Head) final(note []byte) (*root.Final, error) {
+	keys, err := h.member.LogKeys(note)
+	if err != nil {
+		return nil, err
+	}
+	return h.root.Final(note, keys[:1])
 }
 
 // witnessed returns the size and time of a final head of the log. For any other entry both are zero.
@@ -71,11 +83,7 @@ func (h *Head) witnessed(note []byte) (size uint64, at time.Time) {
 	if h.root == nil || !entry.IsAnchor(note) {
 		return size, at
 	}
-	keys, err := h.member.LogKeys(note)
-	if err != nil {
-		return size, at
-	}
-	final, err := h.root.Final(note, keys[:1])
+	final, err := h.final(note)
 	if err != nil {
 		return size, at
 	}

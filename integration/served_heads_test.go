@@ -2,7 +2,9 @@ package integration_test
 
 import (
 	"bytes"
+	"io"
 	"net/http"
+	"os"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -117,9 +119,15 @@ func TestMemberRollsBackNothingUnnoticed(t *testing.T) {
 	var lies atomic.Bool
 	honest := e.server.Handler
 	e.server.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if lies.Load() && r.URL.Path == "/"+client.FinalPath(m.origin()) {
+		file, inLog := strings.CutPrefix(r.URL.Path, "/log/")
+		switch {
+		case lies.Load() && r.URL.Path == "/"+client.FinalPath(m.origin()):
 			_, _ = w.Write(old)
-		} else {
+		case lies.Load() && inLog && file != "checkpoint":
+			b, code, _ := m.get(a.all[0], client.MirrorURL("", m.origin())+"/"+file)
+			w.WriteHeader(code)
+			_, _ = w.Write(b)
+		default:
 			honest.ServeHTTP(w, r)
 		}
 	})
@@ -132,7 +140,7 @@ func TestMemberRollsBackNothingUnnoticed(t *testing.T) {
 		})
 	}
 	lies.Store(true)
-	for _, args := range [][]string{{"search", "anything"}, {"audit", m.id}} {
+	for _, args := range [][]string{{"search", "anything"}, {"audit", m.id}, {"watch", "--once", m.id}} {
 		if out := a.must(3, append(args, "--root", a.root)...); !strings.Contains(unwrap(out), "too few witnesses confirm") {
 			t.Errorf("%s does not say what is wrong:\n%s", args[0], out)
 		}
@@ -168,5 +176,94 @@ func TestDossierGetsPastBadSources(t *testing.T) {
 	a.must(0, "dossier", victim.id+"/not/1", "--out", a.file("d.html"), "--root", a.root)
 	if n := asked.Load(); n != 1 {
 		t.Errorf("the member's node was asked for %d bodies, want only the first", n)
+	}
+}
+
+// dropsRequests drops requests to sign a log. It stands for a city that does not send them.
+func dropsRequests(origin, part string) hook {
+	return func(w http.ResponseWriter, r *http.Request) bool {
+		if r.Method != http.MethodPost || !strings.Contains(r.URL.Path, part) {
+			return false
+		}
+		b, _ := io.ReadAll(r.Body)
+		r.Body = io.NopCloser(bytes.NewReader(b))
+		if !bytes.Contains(b, []byte("\n"+origin+"\n")) {
+			return false
+		}
+		w.WriteHeader(http.StatusServiceUnavailable)
+		return true
+	}
+}
+
+// A new member keeps its log from two mirrors, and shows them a false head. Their witnesses must not say that nothing is final.
+func TestWitnessWithoutACopyConfirmsNoOldHead(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	a, hooks := fronted(t)
+	m := a.newMember("xx-fifth", "fifth.example")
+	m.must(0, cityproofNode, "publisher", "add", "--config", m.config(), strings.TrimSpace(m.must(0, cityproof, "keygen", m.file("officer.key"), "--public")))
+	m.takesRoot()
+	m.start()
+	var lie atomic.Pointer[[2][]byte]
+	release := make(chan struct{})
+	free := sync.OnceFunc(func() { close(release) })
+	defer free()
+	hooks.Store(m.id, hook(func(w http.ResponseWriter, r *http.Request) bool {
+		if r.URL.Path == "/log/checkpoint" { // The mirrors' polls hang here.
+			select {
+			case <-release:
+			case <-r.Context().Done():
+			}
+			if l := lie.Load(); l != nil {
+				_, _ = w.Write(l[0])
+			}
+			return true
+		}
+		if l := lie.Load(); l != nil && r.URL.Path == "/"+client.FinalPath(m.origin()) {
+			_, _ = w.Write(l[1])
+			return true
+		}
+		return false
+	}))
+	for _, w := range a.all[2:4] {
+		hooks.Store(w.id, dropsRequests(m.origin(), client.MirrorURL("", m.origin())))
+	}
+	a.admit(m)
+	noError(t, os.WriteFile(m.file("cityproof.yaml"), []byte(m.workspace), 0o600))
+	behind := &member{a: a, url: "http://" + m.http, client: m.client} // the node without the lying proxy
+	publish := func(text string, final bool) {
+		noError(t, os.WriteFile(m.file(text+".yaml"), []byte(notice(text)), 0o600))
+		m.must(0, cityproof, "publish", "--yes", "--node", behind.url, "--key", m.file("officer.key"), "--trust", m.file("node/trust.json"), m.file(text+".yaml"))
+		until(t, "it is signed", func() bool {
+			size := behind.head("/log/checkpoint").Size
+			return a.all[0].signed(m).Size == size && a.all[1].signed(m).Size == size && (!final || behind.head("/log/final").Size == size)
+		})
+	}
+	publish("Shown", true)
+	first := m.servedFinal()
+	old, err := first.Format()
+	noError(t, err)
+	publish("Hidden", true)
+	for _, w := range a.all[2:4] {
+		hooks.Store(w.id, dropsRequests(m.origin(), "/"))
+	}
+	publish("Split", false)
+	m.kill()
+	for _, w := range a.all[2:4] {
+		hooks.Delete(w.id)
+	}
+	m.own(0, "member", "leave")
+	n, _ := checkpoint.ParseNote(first.Checkpoint)
+	n.Sigs[0].Sig[40] ^= 1
+	bad, _ := checkpoint.FormatNote(n)
+	lie.Store(&[2][]byte{bad, old})
+	free()
+	for _, w := range a.all[2:4] {
+		if _, code, _ := w.get(w, "/"+client.FinalPath(m.origin())); code == http.StatusNotFound && w.signed(m).Size > 0 {
+			t.Errorf("%s has signed entries, and says that none is final", w.id)
+		}
+	}
+	if out, code := a.on(a.visitor, cityproof, "search", "Hidden", "--root", a.root); code == 0 && !strings.Contains(out, "not/2") {
+		t.Errorf("search leaves out a final record without a warning:\n%s", out)
 	}
 }

@@ -117,7 +117,7 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 				}
 				time.AfterFunc(confirmation, cancel)
 			}
-			if heads != nil && shown+none >= enough {
+			if shown >= enough {
 				time.AfterFunc(secondOpinion, cancel)
 			}
 			if shown >= enough && !waiting { // The witnesses hear of a final head seconds after its own node.
@@ -127,7 +127,7 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 		})
 	}
 	_ = group.Wait()
-	h.Unconfirmed = heads != nil && !a.confirmed(shown+none)
+	h.Unconfirmed = heads != nil && !a.confirmed(shown)
 	h.Empty = heads == nil && none >= v.Terms.Quorum && len(h.Member.Earlier) == 0 && h.Member.LastEnd().Size == 0
 }
 
@@ -135,7 +135,7 @@ func isWitness(v *root.Root, node string) bool {
 	return slices.ContainsFunc(v.Witnesses, func(w root.Witness) bool { return w.URL == node })
 }
 
-// confirmed reports whether an honest witness is among those that named a log's final head, or said that it has none. A city can
+// confirmed reports whether an honest witness is among those that named a log's final head. A city can
 // split the witnesses so that they name nothing, and then show an old head. Whoever chooses the sources has only their word.
 func (a *allianceAuditor) confirmed(witnesses int) bool {
 	return len(a.opts.From) > 0 || witnesses > a.follower.Root().Corrupt()

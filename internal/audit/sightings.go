@@ -18,7 +18,7 @@ type sighting struct {
 }
 
 // sightings reads the heads that all nodes show of a log: that of the log or its mirror, that of the node's witness, and the newest
-// final one. logs are the copies, and named counts the witnesses that named a final head or said that there is none.
+// final one. logs are the copies, and named counts the witnesses that named a final head.
 func (a *allianceAuditor) sightings(ctx context.Context, member, own, origin string) (logs []*client.LogReader, heads []sighting, named int) {
 	nodes := a.nodes(own)
 	found := make([]struct {
@@ -56,7 +56,7 @@ func (a *allianceAuditor) sightings(ctx context.Context, member, own, origin str
 		}
 		before := len(f.heads)
 		take(node+"/"+client.FinalPath(origin), final.Checkpoint, err)
-		f.named = client.IsNotFound(err) || len(f.heads) > before && f.heads[before].final
+		f.named = len(f.heads) > before && f.heads[before].final
 	})
 	for i, f := range found {
 		if f.log != nil {

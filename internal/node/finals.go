@@ -227,7 +227,7 @@ func (a *alliance) serveFinal(w http.ResponseWriter, r *http.Request) {
 		b, err = f.Format()
 	}
 	switch {
-	case errors.Is(err, errNoLog), errors.Is(err, errNoFinal):
+	case errors.Is(err, errNoLog), errors.Is(err, errNoFinal) && !a.mayBeFinal(origin):
 		http.Error(w, err.Error(), http.StatusNotFound)
 	case r.Context().Err() != nil: // the visitor went away
 	case err != nil:
@@ -242,6 +242,22 @@ func (a *alliance) serveFinal(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
 		_, _ = w.Write(b)
 	}
+}
+
+// mayBeFinal reports whether a witness of this node has signed entries of another member's log. It must not then say that nothing is
+// final, whatever that log's node shows: readers would take the log for empty.
+func (a *alliance) mayBeFinal(origin string) bool {
+	if m := a.roster().ByOrigin(origin); m == nil || m.Origin() != origin || a.local.own(origin) != nil {
+		return false
+	}
+	return slices.ContainsFunc(a.local, func(h *holding) bool {
+		if h.witness == nil {
+			return false
+		}
+		note, _, err := h.witness.Checkpoint(originHash(origin))
+		head, _ := checkpoint.Unverified(note)
+		return err != nil || head.Size > 0
+	})
 }
 
 // originOf finds the log of the alliance whose origin has this hash, in lower-case hexadecimal.

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"io"
 	"net/http"
+	"net/http/httputil"
+	"net/url"
 	"os"
 	"strings"
 	"sync"
@@ -117,16 +119,15 @@ func TestMemberRollsBackNothingUnnoticed(t *testing.T) {
 	m.declare(0, patience)
 	e := impersonate(t, m, "")
 	var lies atomic.Bool
-	honest := e.server.Handler
+	mirror, err := url.Parse(client.MirrorURL(a.all[0].url, m.origin()))
+	noError(t, err)
+	honest, copied := e.server.Handler, http.StripPrefix("/log", httputil.NewSingleHostReverseProxy(mirror))
 	e.server.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		file, inLog := strings.CutPrefix(r.URL.Path, "/log/")
 		switch {
 		case lies.Load() && r.URL.Path == "/"+client.FinalPath(m.origin()):
 			_, _ = w.Write(old)
-		case lies.Load() && inLog && file != "checkpoint":
-			b, code, _ := m.get(a.all[0], client.MirrorURL("", m.origin())+"/"+file)
-			w.WriteHeader(code)
-			_, _ = w.Write(b)
+		case lies.Load() && strings.HasPrefix(r.URL.Path, "/log/") && r.URL.Path != "/log/checkpoint":
+			copied.ServeHTTP(w, r)
 		default:
 			honest.ServeHTTP(w, r)
 		}

@@ -72,8 +72,8 @@ func (w *world) collect(on time.Time) (*absence.Head, *absence.Proof) {
 func TestEitherClockCountsForTheCity(t *testing.T) {
 	for _, c := range []struct {
 		declared, anchored time.Duration
-		want               int
-	}{{0, time.Minute, 1}, {0, day, 1}, {day, time.Minute, 1}, {day, day, 0}} {
+		want, later        int
+	}{{0, time.Minute, 1, 0}, {0, day, 1, 0}, {day, time.Minute, 1, 0}, {day, day, 0, 1}} {
 		w := newWorld(t)
 		first := w.Now
 		complaints := ticket.List{Day: first, Items: []ticket.Item{{About: declaration.Subject{Kind: declaration.Deployment, Number: 1}}}}
@@ -84,8 +84,25 @@ func TestEitherClockCountsForTheCity(t *testing.T) {
 		w.say("dep/3", `deployment {units: 3 capabilities `+faces+`}`, first) // Backdating is too late now.
 		h, p := w.collect(first)
 		r, err := h.Verify(p)
-		if w.must(err); len(r.Declared) != c.want || len(r.Mentions) != 1 || r.Hidden() {
+		if w.must(err); len(r.Declared) != c.want || len(r.Mentions) != 1 || len(r.Later) != c.later || r.Hidden() != (c.later > 0) {
 			t.Errorf("declared after %v, anchored after %v: %+v, want %d systems and the denial", c.declared, c.anchored, r, c.want)
+		}
+	}
+}
+
+// Only an anchor proves that a system came after a day: the city's own date does not.
+func TestPostdatedSystemProvesNoAbsence(t *testing.T) {
+	for _, anchorFirst := range []bool{false, true} {
+		w := newWorld(t)
+		first := w.Now
+		if anchorFirst {
+			w.Beat(day)
+		}
+		w.say("dep/2", `deployment {capabilities `+faces+`}`, first.Add(2*day))
+		h, p := w.collect(first)
+		r, err := h.Verify(p)
+		if w.must(err); len(r.Declared) > 0 || r.Hidden() == anchorFirst {
+			t.Errorf("with an anchor of the next day first (%v): %+v", anchorFirst, r)
 		}
 	}
 }

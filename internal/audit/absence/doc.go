@@ -5,6 +5,7 @@
 // them to a receipt's signed head, and searches them (I9, I10).
 //
 // Every doubt counts for the city. An entry is in time if an anchor of that day covers it or if the city itself dates it so.
+// If only the city's date puts a system after the day, the proof is inconclusive. Anchors by former witnesses date nothing.
 // A system counts even if it is planned, retired or withdrawn, or its signature is invalid. A system whose body is erased,
 // missing or not fully understood makes the proof inconclusive.
 //

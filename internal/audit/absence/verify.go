@@ -28,6 +28,7 @@ type Result struct {
 	Entries, Searched int
 
 	Declared []Entry // systems with the term; any of them refutes the absence
+	Later    []Entry // systems with the term that only the city's own word dates after the day
 	Mentions []Entry // other records that have the term or its name, such as denials
 	Gaps     []Entry // what could not be read
 }
@@ -44,8 +45,10 @@ func (e Entry) MayBeSystem() bool {
 	return s == nil || s.Subject.Kind == declaration.Deployment && s.Provenance != declaration.ImportedByOthers
 }
 
-// Hidden reports whether a gap could hide a system.
-func (r *Result) Hidden() bool { return slices.ContainsFunc(r.Gaps, Entry.MayBeSystem) }
+// Hidden reports whether a gap or a false date could hide a system.
+func (r *Result) Hidden() bool {
+	return len(r.Later) > 0 || slices.ContainsFunc(r.Gaps, Entry.MayBeSystem)
+}
 
 // Resolve finds a technology by its name as a watch term, its code or an alias.
 func Resolve(term string) (vocabulary.Term, error) {
@@ -75,7 +78,7 @@ func (h *Head) Verify(p *Proof) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	anchored, err := h.verifyEntries(p, end)
+	anchored, late, err := h.verifyEntries(p, end)
 	if err != nil {
 		return nil, err
 	}
@@ -93,32 +96,37 @@ func (h *Head) Verify(p *Proof) (*Result, error) {
 			r.Gaps = append(r.Gaps, Entry{Index: i})
 		case e.Signed != nil && (i < anchored || !e.Signed.Statement.DeclaredAt.After(end)):
 			r.search(Entry{i, e.Signed.Statement}, bodies[e.Signed.Statement.BodySHA256])
+		case e.Signed != nil && h.root != nil && i < late && (Entry{i, e.Signed.Statement}).MayBeSystem():
+			doubt := &Result{Term: term} // The city can postdate an entry, and leave its anchors out.
+			doubt.search(Entry{i, e.Signed.Statement}, bodies[e.Signed.Statement.BodySHA256])
+			r.Later, r.Gaps = append(r.Later, doubt.Declared...), append(r.Gaps, doubt.Gaps...)
 		}
 	}
 	return r, nil
 }
 
-// verifyEntries checks that the entries begin the log and reach far enough. It returns how many were anchored by end.
-func (h *Head) verifyEntries(p *Proof, end time.Time) (anchored uint64, err error) {
+// verifyEntries checks that the entries begin the log and reach far enough. It returns how many were anchored by end, and the
+// index from which they are proven to be later.
+func (h *Head) verifyEntries(p *Proof, end time.Time) (anchored, late uint64, err error) {
 	var tree proof.Range
 	for _, e := range p.Entries {
 		tree.Append(proof.LeafHash(e))
 	}
 	if err := proof.VerifyConsistency(tree.Size(), h.Size, tree.Root(), h.Root, p.Consistency); err != nil {
-		return 0, fmt.Errorf("the entries are not those of the signed log: %w", err)
+		return 0, 0, fmt.Errorf("the entries are not those of the signed log: %w", err)
 	}
-	complete := tree.Size() == h.Size
-	for _, e := range p.Entries {
-		if size, at := h.witnessed(e); at.After(end) {
-			complete = true
+	complete, late := tree.Size() == h.Size, tree.Size()
+	for i := range tree.Size() {
+		if size, at := h.witnessed(p.Entries[i]); at.After(end) {
+			complete, late = true, min(late, i)
 		} else {
 			anchored = max(anchored, size)
 		}
 	}
 	if !complete {
-		return 0, errors.New("the entries stop before the end of the day")
+		return 0, 0, errors.New("the entries stop before the end of the day")
 	}
-	return anchored, nil
+	return anchored, late, nil
 }
 
 func (r *Result) search(e Entry, raw []byte) {

@@ -116,7 +116,7 @@ func parseBase(base string) (*url.URL, error) {
 		return nil, fmt.Errorf("reading address: %w", err)
 	}
 	switch {
-	case u.Host == "" || u.User != nil || u.RawQuery != "" || u.Fragment != "" || u.Opaque != "":
+	case u.Host == "" || u.User != nil || u.RawQuery != "" || u.ForceQuery || u.Fragment != "" || u.Opaque != "":
 		return nil, fmt.Errorf("address %q: want for example https://kanaalstad.example", base)
 	case u.Scheme == "http" && !isLoopback(u.Hostname()):
 		return nil, fmt.Errorf("address %q: use https; http is only for this machine", base)

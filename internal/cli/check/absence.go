@@ -54,7 +54,7 @@ func (d *dossier) writeAbsence(ctx context.Context, a *app.App) error {
 	if err != nil {
 		return err
 	}
-	if len(result.Declared) > 0 {
+	if len(result.Declared)+len(result.Later) > 0 {
 		return absenceError(result)
 	}
 	told, err := d.site.AbsenceDossier(ctx, d.lang, result)
@@ -79,6 +79,9 @@ func absenceError(r *absence.Result) error {
 	case len(r.Declared) > 0:
 		return app.Refused(fmt.Errorf("%s had declared %s by %s: %s", r.Head.City, r.Term.Code, r.Day, entryNames(r.Declared)),
 			fmt.Sprintf("cityproof dossier %s/%s shows what it said", r.Head.City, r.Declared[0].Statement.Subject))
+	case len(r.Later) > 0:
+		return app.Unknown(fmt.Errorf("%s has declared it, and no witness shows that this was after %s: %s", r.Head.City, r.Day, entryNames(r.Later)),
+			"the city dates it later; try an earlier day with --on")
 	case r.Hidden():
 		hidden := slices.DeleteFunc(slices.Clone(r.Gaps), func(e absence.Entry) bool { return !e.MayBeSystem() })
 		return app.Unknown(fmt.Errorf("an erased or unreadable text may have declared it: %s", entryNames(hidden)), "only the other entries are shown not to declare it")

@@ -144,14 +144,15 @@ func (d *demo) show(ctx context.Context) error {
 	return d.showFork(ctx)
 }
 
-// showAbsence writes and verifies a dossier of the time before the city declared its drone.
+// showAbsence writes and verifies a dossier of the time before the city declared its drone. An anchor must lie between the two, and
+// the demo's logs have anchors only on the days on which they publish.
 func (d *demo) showAbsence(ctx context.Context) error {
 	if !d.fresh {
 		return nil
 	}
 	file := filepath.Join(d.opts.Dir, "dossier.html")
-	d.say("\nA lawyer proves what a city had not declared a month ago:")
-	if err := d.run(ctx, 0, "dossier", d.city.id, "--absent", "unmanned_aircraft_system", "--on", d.today.AddDate(0, -1, 0).Format(time.DateOnly),
+	d.say("\nA lawyer proves what a city had not declared forty days ago:")
+	if err := d.run(ctx, 0, "dossier", d.city.id, "--absent", "unmanned_aircraft_system", "--on", d.today.AddDate(0, 0, -40).Format(time.DateOnly),
 		"--root", d.rootFile(), "--out", file); err != nil {
 		return err
 	}

@@ -287,7 +287,7 @@ func (a *allianceAuditor) member(ctx context.Context, m *roster.Member) error {
 		out.unknown("no reachable source shows a head that the log's keys signed")
 	case newest.final:
 		out.Final = newest.Size
-		if !a.confirmed(named) && slices.ContainsFunc(heads, func(h sighting) bool { return h.Size > newest.Size }) {
+		if !Confirmed(a.follower.Root(), a.opts.From, named) && slices.ContainsFunc(heads, func(h sighting) bool { return h.Size > newest.Size }) {
 			out.unknown("the log has signed a larger head, and too few witnesses confirm that it is not final")
 		}
 	default:

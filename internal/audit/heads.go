@@ -105,7 +105,7 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 			mu.Lock()
 			defer mu.Unlock()
 			waiting = waiting && node != h.Member.Entry.GetHttp()
-			witness := isWitness(v, node)
+			witness := v.IsWitnessAt(node)
 			if client.IsNotFound(err) && witness {
 				none++
 			} else if head, err := readHead(r, told.Checkpoint); err == nil && incomplete == nil && head.Origin == h.Member.Origin() {
@@ -127,16 +127,12 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 		})
 	}
 	_ = group.Wait()
-	h.Unconfirmed = heads != nil && !a.confirmed(shown)
+	h.Unconfirmed = heads != nil && !Confirmed(v, a.opts.From, shown)
 	h.Empty = heads == nil && none >= v.Terms.Quorum && len(h.Member.Earlier) == 0 && h.Member.LastEnd().Size == 0
 }
 
-func isWitness(v *root.Root, node string) bool {
-	return slices.ContainsFunc(v.Witnesses, func(w root.Witness) bool { return w.URL == node })
-}
-
-// confirmed reports whether an honest witness is among those that named a log's final head. A city can
-// split the witnesses so that they name nothing, and then show an old head. Whoever chooses the sources has only their word.
-func (a *allianceAuditor) confirmed(witnesses int) bool {
-	return len(a.opts.From) > 0 || witnesses > a.follower.Root().Corrupt()
+// Confirmed reports whether an honest witness is among so many that named a log's final head. A city can split the witnesses so
+// that they name nothing, and then show an old head. A reader who names the sources in from has only their word.
+func Confirmed(v *root.Root, from []string, witnesses int) bool {
+	return len(from) > 0 || witnesses > v.Corrupt()
 }

@@ -63,7 +63,7 @@ func (a *allianceAuditor) sightings(ctx context.Context, member, own, origin str
 			logs = append(logs, f.log)
 		}
 		heads = append(heads, f.heads...)
-		if f.named && isWitness(a.follower.Root(), nodes[i]) {
+		if f.named && a.follower.Root().IsWitnessAt(nodes[i]) {
 			named++
 		}
 		for _, err := range f.errs {

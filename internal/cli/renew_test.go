@@ -1,13 +1,17 @@
 package cli_test
 
 import (
+	"errors"
+	"io"
 	"testing"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/authority"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
@@ -52,6 +56,47 @@ func TestReceiptIsRenewedByTheWitnessesOfToday(t *testing.T) {
 	w.away["kr-busan"], w.away["ca-riviere"] = true, true
 	w.do("receipt", "renew", file).exit(t, 3, "none of the 4 witnesses answers", "cityproof use HOST")
 	verify(0, "TRUE")
+}
+
+// publish --final waits for a node that still shows a head by the witnesses of before.
+func TestRenewalWaitsForTheNewWitnesses(t *testing.T) {
+	w := newWorld(t)
+	log := w.logs["kanaalstad.example/log"]
+	file := w.receipt(log)
+	stale, asked := w.final(log, w.Now), 0
+	var others []*alliancetest.City
+	for _, id := range []string{"kr-busan", "fr-lyon", "es-ribera", "ca-riviere"} {
+		others = append(others, w.city(id))
+		w.Admit(others[len(others)-1])
+	}
+	w.Next(func(d *root.Draft) { alliancetest.SetWitnesses(d, others...) })
+	w.lie = func(string, string) *client.Final {
+		if asked++; asked <= 2 {
+			return stale
+		}
+		return nil
+	}
+	a := &app.App{Out: io.Discard, Err: io.Discard, Now: time.Now}
+	places := []string{w.url + "/nl-kanaalstad"}
+	if err := a.Renew(t.Context(), w.Root, places, 0, []string{file}); !errors.Is(err, authority.ErrCouldNotTell) {
+		t.Fatalf("without waiting: %v, want that it could not be told", err)
+	}
+	must(t, a.Renew(t.Context(), w.Root, places, time.Minute, []string{file}))
+}
+
+// One witness's "not found" must not make a move name an end that drops a log's entries.
+func TestOnlyAQuorumSaysThatALogHasNoFinalHead(t *testing.T) {
+	w := newWorld(t)
+	a := &app.App{Now: time.Now}
+	if a.HasNoFinalHead(t.Context(), w.Root, origin) || !a.HasNoFinalHead(t.Context(), w.Root, "unborn.example/log") {
+		t.Error("four witnesses are not believed")
+	}
+	w.mu.Lock()
+	w.away["jp-minato"], w.away["ke-mwambao"] = true, true
+	w.mu.Unlock()
+	if a.HasNoFinalHead(t.Context(), w.Root, "unborn.example/log") {
+		t.Error("two of four witnesses are believed")
+	}
 }
 
 // receipt declares, and writes the receipt of before the head is final.

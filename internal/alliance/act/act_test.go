@@ -276,6 +276,7 @@ func TestT04EntryWithBadForm(t *testing.T) {
 		"a label twice":               func(m *registryv1.Member) { m.Publishers[1].Label = m.Publishers[0].Label },
 		"a person's name":             func(m *registryv1.Member) { m.Publishers[1].Label = proto.String("Jan Jansen") },
 		"http in the open":            func(m *registryv1.Member) { m.Http = proto.String("http://tsukuba.example") },
+		"http with a query":           func(m *registryv1.Member) { m.Http = proto.String("https://tsukuba.example?") },
 		"http with a user":            func(m *registryv1.Member) { m.Http = proto.String("https://a:b@tsukuba.example") },
 		"http with a slash":           func(m *registryv1.Member) { m.Http = proto.String("https://tsukuba.example/") },
 		"a file":                      func(m *registryv1.Member) { m.Http = proto.String("file:///etc/passwd") },

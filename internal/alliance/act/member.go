@@ -232,7 +232,7 @@ func (m *Member) checkKeys() error {
 func (m *Member) checkAddresses() error {
 	e := m.Entry
 	u, err := url.Parse(e.GetHttp())
-	if err != nil || len(e.GetHttp()) > maxHTTP || u.Host == "" || u.User != nil || u.RawQuery != "" || u.Fragment != "" ||
+	if err != nil || len(e.GetHttp()) > maxHTTP || u.Host == "" || u.User != nil || u.RawQuery != "" || u.ForceQuery || u.Fragment != "" ||
 		strings.HasSuffix(u.Path, "/") || u.String() != e.GetHttp() {
 		return fmt.Errorf("http is %s, want an address like https://log.tsukuba.example", canonical.Quote(e.GetHttp()))
 	}

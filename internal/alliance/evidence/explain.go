@@ -60,7 +60,7 @@ func (f *Finding) advice() advice {
 				askOut + " If it is yours: stop it. A witness whose state was lost or restored must not go on with its key; give it a new one.",
 				"The root holders replace the witness in a new root.json.",
 			},
-			not: "Do not conclude that the log " + f.Origin + " forked: that needs evidence of its own, with the log's signatures. " +
+			not: "Do not conclude that the log " + f.log() + " forked: that needs evidence of its own, with the log's signatures. " +
 				"Most often a machine was restored from a backup.",
 		}
 	}

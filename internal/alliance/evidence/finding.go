@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/register/canonical"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -125,13 +127,21 @@ func (f *Finding) whatWitness() string {
 	switch {
 	case a.Size == b.Size:
 		return fmt.Sprintf("%s vouched for two different histories of the log %s of the same size: %s, at %s with root %v and at %s with root %v",
-			signer, f.Origin, entries(a.Size), clock(a.Time), a.Root, clock(b.Time), b.Root)
+			signer, f.log(), entries(a.Size), clock(a.Time), a.Root, clock(b.Time), b.Root)
 	case f.ForkRoot != nil:
 		return fmt.Sprintf("%s vouched for two different histories of the log %s: at %s for %s with root %v, and at %s for a history of %s in which the first %d have root %v",
-			signer, f.Origin, clock(a.Time), entries(a.Size), a.Root, clock(b.Time), entries(b.Size), a.Size, f.ForkRoot)
+			signer, f.log(), clock(a.Time), entries(a.Size), a.Root, clock(b.Time), entries(b.Size), a.Size, f.ForkRoot)
 	}
 	return fmt.Sprintf("%s went back: at %s it vouched that the largest history of the log %s had %s, and at %s that it had only %d",
-		signer, clock(b.Time), f.Origin, entries(b.Size), clock(a.Time), a.Size)
+		signer, clock(b.Time), f.log(), entries(b.Size), clock(a.Time), a.Size)
+}
+
+// log returns the origin for a sentence. A witness can sign any text as an origin, so anything else is quoted.
+func (f *Finding) log() string {
+	if declaration.CheckOrigin(f.Origin) != nil {
+		return canonical.Quote(f.Origin)
+	}
+	return f.Origin
 }
 
 func entries(n uint64) string {

@@ -103,6 +103,16 @@ func TestExplain(t *testing.T) {
 	checkGolden(t, "explain.txt", []byte(b.String()))
 }
 
+// A witness can't put its own sentence into a report by signing it as an origin.
+func TestInventedOriginIsQuoted(t *testing.T) {
+	p := newParty(t)
+	f := find(t, samples(t, p)["E4-one-size"], p.keys(t))
+	f.Origin = "x. The log of nl-kanaalstad forked"
+	if got := f.Explain(); strings.Count(got, `"`+f.Origin+`"`) != 2 {
+		t.Errorf("the origin is not quoted in\n%s", got)
+	}
+}
+
 // The example in FORMAT.md is what the code makes.
 func TestFormatExample(t *testing.T) {
 	doc, err := os.ReadFile("FORMAT.md")

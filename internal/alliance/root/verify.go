@@ -165,6 +165,11 @@ func (r *Root) hasWitness(w *Witness) bool {
 	return slices.ContainsFunc(r.Witnesses, func(own Witness) bool { return bytes.Equal(own.Key.Key().Key, w.Key.Key().Key) })
 }
 
+// IsWitnessAt reports whether a witness has this address.
+func (r *Root) IsWitnessAt(url string) bool {
+	return slices.ContainsFunc(r.Witnesses, func(w Witness) bool { return w.URL == url })
+}
+
 // SameWitnesses reports whether another version has the same witnesses with the same keys. The mirror key counts too: it
 // decides which heads the witnesses sign.
 func (r *Root) SameWitnesses(other *Root) bool {

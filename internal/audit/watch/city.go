@@ -61,7 +61,7 @@ func (c *city) look(ctx context.Context) {
 	limited, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	own, first, reached := m.Entry.GetHttp(), !c.begun, false
-	shown, refused := 0, 0 // other nodes that name a final head, and that answer but name none
+	shown := 0 // witnesses that name a final head
 	c.w.ask(limited, own, &c.turn, func(turn context.Context, node string) bool {
 		log, _, err := client.LogAt(turn, c.w.opts.Open, node, c.origin)
 		if node == own && !errors.Is(err, context.Canceled) {
@@ -72,10 +72,8 @@ func (c *city) look(ctx context.Context) {
 			// An entry is reported only once, so the search for its bodies may outlast this node's turn.
 			reached, err = true, c.read(turn, node, log, func(e audit.Entry) { c.entry(ctx, log, e, first) })
 		}
-		if node != own && err == nil {
+		if err == nil && c.w.follower.Root().IsWitnessAt(node) {
 			shown++
-		} else if node != own && !client.IsAway(err) {
-			refused++
 		}
 		c.trouble(node, err)
 		c.begun = c.begun || err == nil
@@ -84,8 +82,7 @@ func (c *city) look(ctx context.Context) {
 	if reached {
 		c.sayLag(m)
 	}
-	// A city can split the witnesses so that they name no final head, and then show an old one.
-	if corrupt := c.w.follower.Root().Corrupt(); first && c.begun && shown <= corrupt && refused > corrupt {
+	if first && c.begun && !audit.Confirmed(c.w.follower.Root(), c.w.opts.From, shown) {
 		c.w.once(Event{City: c.id, Kind: Trouble, Text: "too few witnesses confirm its head, so later records may be hidden"})
 	}
 	c.w.mu.Lock()

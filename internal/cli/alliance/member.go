@@ -200,7 +200,7 @@ func unbegunEnd(ctx context.Context, a *app.App, in *app.Registry, m *roster.Mem
 	if from == nil || from.End == nil {
 		return nil
 	}
-	if head, err := a.AskFinal(ctx, in.Newest, m.Origin()); err != nil || head != nil {
+	if !a.HasNoFinalHead(ctx, in.Newest, m.Origin()) {
 		return nil
 	}
 	return &registryv1.LogHead{Origin: new(m.Origin()), Size: &from.End.Size, Root: from.End.Root[:]}

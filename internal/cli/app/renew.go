@@ -2,9 +2,11 @@ package app
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/authority"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
@@ -26,7 +28,7 @@ func (a *App) Renew(ctx context.Context, v *root.Root, places []string, wait tim
 	})
 }
 
-// renewAll rewrites each file with what renew returns. It asks again, for up to wait, while no head is found.
+// renewAll rewrites each file with what renew returns. It asks again, for up to wait, while no head proves it.
 func (a *App) renewAll(ctx context.Context, wait time.Duration, files []string, renew func(*receipt.Receipt) ([]byte, string, error)) error {
 	begun, seen := a.Now(), ""
 	report, end := a.Progress("waiting for the witnesses")
@@ -42,7 +44,7 @@ func (a *App) renewAll(ctx context.Context, wait time.Duration, files []string, 
 		}
 		for {
 			b, seen, err = renew(old)
-			if !client.IsNotFound(err) || a.Now().Sub(begun) >= wait || ctx.Err() != nil {
+			if !mayBecomeFinal(err) || a.Now().Sub(begun) >= wait || ctx.Err() != nil {
 				break
 			}
 			time.Sleep(pollInterval)
@@ -58,6 +60,13 @@ func (a *App) renewAll(ctx context.Context, wait time.Duration, files []string, 
 	end()
 	a.Say("Final: %s.", term.Line(seen))
 	return nil
+}
+
+// mayBecomeFinal reports whether a renewal that failed with err may succeed later. Just after a change of witnesses or keys, a node
+// still shows a head from before it.
+func mayBecomeFinal(err error) bool {
+	var undecided *receipt.CouldNotTellError
+	return client.IsNotFound(err) || errors.Is(err, authority.ErrCouldNotTell) || errors.As(err, &undecided)
 }
 
 // RenewAt proves that a receipt's entry is in the newest final head that a node knows. It returns the new receipt

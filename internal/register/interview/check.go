@@ -65,10 +65,19 @@ func (b *Batch) Check() (out []Problem) {
 	results, _ := publication.CheckLive(records, make([]proof.Hash, len(records)), live) // Memory returns no errors.
 	for i, d := range b.Signed() {
 		for _, r := range slices.Concat(publication.CheckRecord(records[i], b.city.Now), results[i]) {
-			out = append(out, Problem{slices.Index(b.Drafts, d), r.Field, words.Own(b.withNames(r.Message), "en"), r.Level == publication.Reject, r.Incomplete})
+			out = append(out, Problem{slices.Index(b.Drafts, d), r.Field, b.explain(r), r.Level == publication.Reject, r.Incomplete})
 		}
 	}
 	return slices.Concat(out, b.twoSpellings(), b.lookAlikes())
+}
+
+// explain says what is wrong. A rule's own message is exact but English, so other languages first get the rule in their words.
+func (b *Batch) explain(r publication.Result) words.Phrase {
+	exact := words.Own(b.withNames(r.Message), "en")
+	if b.l == words.English() {
+		return exact
+	}
+	return b.l.Say("desk.wrong.rule", "rule", b.l.Say("desk.rule."+r.Rule), "english", exact)
 }
 
 var subjectInText = regexp.MustCompile(`\b[a-z]{3}/[0-9]+\b`)

@@ -97,7 +97,7 @@ func (b *Batch) Fill(p *Page, form Form, finish bool) Mistakes {
 	if finish && len(f.mistakes) == 0 {
 		for _, problem := range b.Check() {
 			if q := b.questionOf(p, problem); q != nil && form.Has(q) && problem.Blocks && f.mistakes[q.Name] == nil {
-				if f.mistakes[q.Name] = problem.Text; len(b.Answer(q)) == 0 { // The rule's own words are English, and name fields.
+				if f.mistakes[q.Name] = problem.Text; len(b.Answer(q)) == 0 { // The rule's own words name fields.
 					f.mistakes[q.Name] = b.l.Say("desk.wrong.needed")
 				}
 			}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
@@ -221,6 +222,22 @@ func TestASystemThatStartsInYearsIsReviewedSooner(t *testing.T) {
 	o.finish()
 	o.say("what", Form{"deployment.starts_on": {"2031"}})
 	o.publish()
+}
+
+func TestRulesSpeakTheOfficersLanguage(t *testing.T) {
+	french := words.In("fr")
+	for _, r := range publication.Rules() {
+		if !french.Has("desk.rule." + r.ID) {
+			t.Errorf("%s has no message", r.ID)
+		}
+	}
+	o := begin(t, newCity(), "camera")
+	o.finish()
+	o.Drafts[0].Body.GetDeployment().EndsOn = new("1999")
+	o.l = french
+	if !slices.ContainsFunc(o.Check(), func(p Problem) bool { return strings.HasPrefix(p.Text.String(), "Une date contredit les autres") }) {
+		t.Errorf("an end before the start gives %v", o.Check())
+	}
 }
 
 func TestTheDeskCatchesSlipsOfThePen(t *testing.T) {

@@ -18,7 +18,7 @@ import (
 // head that extends the previous one. It does not check bodies or publication rules. It is not safe for concurrent use.
 type Live struct {
 	past history
-	head *signedHead // the newest that was shown; nil before the first
+	head *signedHead // the largest that was shown; nil before the first
 }
 
 // NewLive begins with the empty log.
@@ -26,6 +26,9 @@ func NewLive() *Live { return &Live{past: newHistory("")} }
 
 // Size is the number of entries that were taken.
 func (l *Live) Size() uint64 { return l.past.trail.now.Size() }
+
+// Behind reports whether a source has shown a final head with entries that were not taken yet.
+func (l *Live) Behind() bool { return l.head != nil && l.Size() < l.head.Size }
 
 // Clock is the log's time so far.
 func (l *Live) Clock() *logtime.Clock { return &l.past.clock }
@@ -35,21 +38,23 @@ type TwoHistoriesError struct{ Evidence *evidence.Evidence }
 
 func (e *TwoHistoriesError) Error() string { return "the log's keys signed two histories" }
 
-// Update reads a member's log from src up to a final head and calls each for every new entry. It ignores a head that is
-// not newer. After an error, the next call resumes after the last entry. It returns *NotFinalError, *TwoHistoriesError,
-// *client.DamagedError, or an error from src.
+// Update checks a final head, reads a member's log from src, and calls each for every new entry. It reads up to the largest head
+// that any source has shown, so a source can't hide entries by showing their head and withholding them. After an error, the next
+// call resumes after the last entry. It returns *NotFinalError, *TwoHistoriesError, *client.DamagedError, or an error from src.
 func (l *Live) Update(ctx context.Context, r *roster.Roster, m *roster.Member, src *client.LogReader, note []byte, each func(Entry)) error {
 	head, err := l.compare(ctx, r, m, src, note)
-	if err != nil || l.head != nil && head.Size < l.head.Size {
+	if err != nil {
 		return err
 	}
 	trust, err := receipt.TrustIn(m)
 	if err != nil {
 		return err
 	}
-	l.head = head
+	if l.head == nil || head.Size >= l.head.Size {
+		l.head = head
+	}
 	a := newAuditor(Options{Trust: trust, Roster: r})
-	for e, err := range tile.NewTree(src, head.Size, head.Root).Entries(ctx, l.Size()) {
+	for e, err := range tile.NewTree(src, l.head.Size, l.head.Root).Entries(ctx, l.Size()) {
 		if errors.Is(err, proof.ErrMismatch) {
 			return &client.DamagedError{From: src.String(), Path: fmt.Sprintf("entry bundle %d", l.Size()/tile.FullWidth), Err: errTree}
 		}

@@ -65,6 +65,12 @@ func TestAsk(t *testing.T) {
 	}
 }
 
+func TestVoidEntrySpoilsNoAnswer(t *testing.T) {
+	w, log := askWorld(t)
+	log.Append([]byte("junk"))
+	w.do("search", "camera").exit(t, 0, "nl-kanaalstad/dep/1", "nl-kanaalstad has 1 void entry")
+}
+
 func TestI10AskTrustsNoServer(t *testing.T) {
 	w, log := askWorld(t)
 	w.lie = func(_, path string) *client.Final {

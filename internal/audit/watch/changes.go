@@ -2,6 +2,7 @@ package watch
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/alliance/roster"
@@ -33,6 +34,11 @@ func difference(was, now *roster.Member) (out []string) {
 	}
 	if was.Origin() != now.Origin() {
 		out = append(out, fmt.Sprintf("its log goes on as %s", now.Origin()))
+	}
+	for _, e := range now.Earlier {
+		if e.Named && e.End != nil && !slices.ContainsFunc(was.Earlier, func(o roster.Earlier) bool { return o.End != nil && *o.End == *e.End && o.Origin == e.Origin }) {
+			out = append(out, fmt.Sprintf("the root holders ended %s at size %d, which can drop or replace final entries", e.Origin, e.End.Size))
+		}
 	}
 	for _, k := range now.NewKeys(was.Member) {
 		if k.Ed25519() { // a log's other key comes with it

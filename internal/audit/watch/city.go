@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
@@ -26,19 +27,26 @@ type city struct {
 	origin string // of the log; a new origin resets the state
 	live   *audit.Live
 	bodies map[declaration.Subject]*declaration.Statement
-	begun  bool // the initial entries were read; later ones are reported
-	told   bool // the initial state was reported
+	news   uint64 // the first entry to report, or notYet
+	begun  bool   // the log was read up to a final head
+	told   bool   // the initial state was reported
 	light  logtime.Light
 
 	withdrawn []withdrawal // the last ones that were reported
 }
+
+// notYet is city.news until the log of a member from before the watch has been read once.
+const notYet = math.MaxUint64
 
 // city returns a member's state.
 func (w *Watcher) city(id string) *city {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.cities[id] == nil {
-		w.cities[id] = &city{w: w, id: id}
+		w.cities[id] = &city{w: w, id: id, live: audit.NewLive()}
+		if w.first.Member(id) != nil {
+			w.cities[id].news = notYet
+		}
 	}
 	return w.cities[id]
 }
@@ -51,7 +59,8 @@ func (c *city) report(e Event) {
 // look takes one city's news.
 func (c *city) look(ctx context.Context) {
 	m := c.w.follower.Roster().Member(c.id)
-	if c.origin != m.Origin() {
+	if c.origin != m.Origin() { // A moved log begins with the old one's entries, which are no news.
+		c.news = max(c.news, c.live.Size())
 		c.origin, c.live, c.bodies, c.begun, c.told = m.Origin(), audit.NewLive(), map[declaration.Subject]*declaration.Statement{}, false, false
 	}
 	patience := c.w.opts.Patience
@@ -60,7 +69,7 @@ func (c *city) look(ctx context.Context) {
 	}
 	limited, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	own, first, reached := m.Entry.GetHttp(), !c.begun, false
+	own, first, reached := m.Entry.GetHttp(), c.news == notYet, false
 	shown := 0 // witnesses that name a final head
 	c.w.ask(limited, own, &c.turn, func(turn context.Context, node string) bool {
 		log, _, err := client.LogAt(turn, c.w.opts.Open, node, c.origin)
@@ -70,7 +79,7 @@ func (c *city) look(ctx context.Context) {
 		}
 		if err == nil {
 			// An entry is reported only once, so the search for its bodies may outlast this node's turn.
-			reached, err = true, c.read(turn, node, log, func(e audit.Entry) { c.entry(ctx, log, e, first) })
+			reached, err = true, c.read(turn, node, log, func(e audit.Entry) { c.entry(ctx, log, e) })
 		}
 		if err == nil && c.w.follower.Root().IsWitnessAt(node) {
 			shown++
@@ -82,8 +91,14 @@ func (c *city) look(ctx context.Context) {
 	if reached {
 		c.sayLag(m)
 	}
-	if first && c.begun && !audit.Confirmed(c.w.follower.Root(), c.w.opts.From, shown) {
-		c.w.once(Event{City: c.id, Kind: Trouble, Text: "too few witnesses confirm its head, so later records may be hidden"})
+	if first && c.begun {
+		c.news = c.live.Size()
+		if !audit.Confirmed(c.w.follower.Root(), c.w.opts.From, shown) {
+			c.w.once(Event{City: c.id, Kind: Trouble, Text: "too few witnesses confirm its head, so later records may be hidden"})
+		}
+	}
+	if c.live.Behind() && ctx.Err() == nil {
+		c.w.once(Event{City: c.id, Kind: Trouble, Text: fmt.Sprintf("entry %d is final, but could not be read yet", c.live.Size())})
 	}
 	c.w.mu.Lock()
 	defer c.w.mu.Unlock()
@@ -109,6 +124,9 @@ func (c *city) read(ctx context.Context, node string, log *client.LogReader, eac
 	m := r.Member(c.id)
 	if m.Origin() != c.origin {
 		return errors.New("the log has moved")
+	}
+	if from := m.From(c.origin); from != nil && from.End != nil && c.news != notYet {
+		c.news = min(c.news, from.End.Size) // The move may have dropped entries that were reported.
 	}
 	return c.live.Update(ctx, r, m, log, final.Checkpoint, each)
 }

@@ -17,15 +17,16 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// entry reports a new entry. It skips the entries that the log held when it was first read.
-func (c *city) entry(ctx context.Context, src *client.LogReader, e audit.Entry, first bool) {
+// entry reports a new entry. Of the earlier ones, it reports only those that are void.
+func (c *city) entry(ctx context.Context, src *client.LogReader, e audit.Entry) {
+	isNew := e.Index >= c.news
 	switch {
 	case e.Void != "":
 		c.report(Event{Kind: Alarm, Index: &e.Index, Text: fmt.Sprintf("entry %d is void: %s", e.Index, e.Void)})
-	case e.Newer != "" && !first:
+	case e.Newer != "" && isNew:
 		c.report(Event{Kind: Trouble, Index: &e.Index, Text: fmt.Sprintf("entry %d needs a newer program: %s", e.Index, e.Newer)})
 	case e.Statement != nil:
-		if !first {
+		if isNew {
 			c.declared(ctx, src, e)
 		}
 		c.bodies[e.Statement.Subject] = e.Statement

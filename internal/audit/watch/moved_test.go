@@ -1,10 +1,15 @@
 package watch_test
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
+	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
+	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/watch"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 )
 
@@ -26,5 +31,34 @@ func TestMovedRegistryWithoutAWatchedMemberIsRefused(t *testing.T) {
 	n.Logs["fr-lyon"].Declare(1, "officer-1")
 	if events := n.round(); len(events) > 0 {
 		t.Errorf("no registry proves the keys of this head, but the watcher reports %v", events)
+	}
+}
+
+// A city can't slip a record past the watcher by publishing it as soon as its log has moved.
+func TestWatchTellsWhatIsPublishedAroundAMove(t *testing.T) {
+	for _, named := range []bool{false, true} {
+		n := newWorld(t, city)
+		old := n.Logs[city]
+		size, hash := old.Head()
+		if named { // The end drops an entry that the watcher has seen.
+			old.Declare(1, "officer-1")
+		}
+		n.round()
+		next := old.City.Renew(t, "kanaalstad.example/log-2", map[string]string{"log": "log 2"})
+		n.Put(next.ActWith(t, n.Roster, act.Move, func(a *registryv1.Act) {
+			if named {
+				a.End = &registryv1.LogHead{Origin: &old.City.Origin, Size: &size, Root: hash[:]}
+			}
+		}, alliancetest.Named("root 1", "root 2", "root 3", "log 2")...).Format())
+		if !named {
+			n.End(old.City, size, hash)
+		}
+		n.Logs[city] = old.GoOn(next, size)
+		n.Logs[city].State("use/9", declaration.Publish, video("P14D"), "officer-1")
+		events := n.round()
+		if e := n.want(events, city, watch.Member, "goes on as"); strings.Contains(e.Text, "the root holders ended kanaalstad.example/log at size 3") != named {
+			t.Errorf("named end: %v, and it tells %q", named, e.Text)
+		}
+		n.wantOnly(slices.DeleteFunc(events, func(e watch.Event) bool { return e.Index == nil }), city, watch.Declared, "use/9", "entry 3")
 	}
 }

@@ -60,6 +60,7 @@ type Watcher struct {
 	follower *registry.Follower
 
 	turn  int            // which other node is asked for the registry next
+	first *roster.Roster // when watching began; all that a later member's log holds is news
 	known *roster.Roster // the last one reported; nil at first
 	light logtime.Light  // of the registry
 	lost  bool           // the registry can't be read now
@@ -297,6 +298,7 @@ func (w *Watcher) registryNews() {
 	clock := r.Clock()
 	lag := clock.Lag(w.opts.Now().Unix(), w.opts.Thresholds)
 	if w.known == nil {
+		w.first = r
 		w.report(Event{Kind: State, Size: r.Size(), Light: lag.Light, Text: fmt.Sprintf("%s: registry of %d entries, %d members, root.json version %d, %s",
 			r.Root().Terms.Name, r.Size(), len(r.Members()), r.Root().Version, heartbeat(lag))})
 	} else {

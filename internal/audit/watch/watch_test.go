@@ -265,6 +265,45 @@ func TestWatchSeesPastANodeThatIsFrozen(t *testing.T) {
 	n.wantOnly(n.round(), city, watch.Declared, "entry 3")
 }
 
+// A city is always one head ahead of the witnesses. It hides nothing by showing that head without its entries.
+func TestWatchReadsWithheldEntriesFromMirrors(t *testing.T) {
+	n := newWorld(t, city)
+	n.round()
+	path := client.FinalPath(n.Cities[city].Origin)
+	n.Logs[city].Declare(1, "officer-1")
+	get, _ := n.Open(node)
+	older, err := get.Get(t.Context(), path, 1<<20)
+	if err != nil {
+		t.Fatal(err)
+	}
+	n.Logs[city].Declare(1, "officer-1")
+	var bundles []string
+	for id, c := range n.Cities {
+		if at := c.Entry.GetHttp(); id != city {
+			n.Instead[at+"/"+path] = older
+			bundles = append(bundles, client.MirrorURL(at, n.Cities[city].Origin)+"/tile/entries/000.p/5")
+		}
+	}
+	n.Instead[node+"/log/tile/entries/000.p/5"] = nil
+	for _, url := range bundles {
+		n.Instead[url] = nil
+	}
+	n.wantOnly(n.round(), city, watch.Trouble, "entry 3 is final, but could not be read")
+	delete(n.Instead, bundles[0])
+	events := n.round()
+	n.want(events, city, watch.Declared, "entry 3")
+	n.want(events, city, watch.Declared, "entry 4")
+}
+
+func TestWatchTellsAllThatANewMemberHasDeclared(t *testing.T) {
+	n := newWorld(t)
+	n.round()
+	lyon := alliancetest.NewCity(t, "fr-lyon")
+	n.Admit(lyon)
+	n.Logs[lyon.ID].Declare(1, "officer-1")
+	n.want(n.round(), lyon.ID, watch.Declared, "entry 0")
+}
+
 // T-16: a second history that witnesses have signed is met, and comes with its proof.
 func TestT16WatchMeetsTwoFinalHistories(t *testing.T) {
 	n := newWorld(t)

@@ -299,8 +299,8 @@ func (f *foundLogs) review(ctx context.Context, a *app.App, v *index.View, only 
 		if c.Missing > 0 {
 			f.gaps = append(f.gaps, fmt.Errorf("no node has %s of %s", term.Count(c.Missing, "body", "bodies"), c.ID))
 		}
-		if c.Void > 0 {
-			f.gaps = append(f.gaps, fmt.Errorf("%s has %s", c.ID, term.Count(c.Void, "void entry", "void entries")))
+		if c.Void > 0 { // It was read and declares nothing. As a gap, it would spoil the exit code of every later question.
+			a.Note("%s", a.Fit(fmt.Sprintf("warning: %s has %s, which no answer includes; cityproof audit says why", c.ID, term.Count(c.Void, "void entry", "void entries"))))
 		}
 		if c.Incomplete || c.Behind {
 			f.gaps = append(f.gaps, fmt.Errorf("the log of %s is indexed only in part", c.ID))

@@ -36,8 +36,9 @@ proven to continue the one before, each entry and body to be what was signed,
 each proof of misbehaviour by itself.
 
 It prints the current state, then runs until Ctrl-C and reconnects after
-outages. With --once it prints the state and exits: with 0 if all is well, 1 if
-there is an alarm or a proof, 3 if something could not be read.`,
+outages. With --once it prints the state and exits: with 1 if there is an alarm
+or a proof, with 3 if something could not be read, and else with 0. A silent
+log is shown, but does not change the exit code.`,
 		Example: "  cityproof watch --root root.json\n  cityproof watch nl-kanaalstad --json | jq 'select(.kind == \"weakened\")'",
 	}
 	app.RootFlag(cmd, &v.root)

@@ -304,11 +304,14 @@ func (a *allianceAuditor) member(ctx context.Context, m *roster.Member) error {
 	return nil
 }
 
-// refresh returns a member's standing as its node shows it now. The city may have added an officer since the audit
+// refresh returns a member's standing as its node, or else another, shows it now. The city may have added an officer since the audit
 // began, whose entries would otherwise look forged.
 func (a *allianceAuditor) refresh(ctx context.Context, m *roster.Member) *roster.Member {
-	if nodes := a.nodes(m.Entry.GetHttp()); len(nodes) > 0 {
-		_ = FollowRegistry(ctx, a.follower, a.opts.Open, nodes[0], nodes[1:]...) // The first reading has reported this node's faults.
+	nodes := a.nodes(m.Entry.GetHttp())
+	for i, node := range nodes {
+		if FollowRegistry(ctx, a.follower, a.opts.Open, node, nodes[i+1:]...) == nil { // The first reading has reported the nodes' faults.
+			break
+		}
 	}
 	if now := a.follower.Roster().Member(m.ID()); now.Origin() == m.Origin() {
 		return now

@@ -1,7 +1,9 @@
 package audit
 
 import (
+	"bytes"
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"sync"
@@ -100,7 +102,7 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 			told, err := a.final(ctx, node, h.Member.Origin())
 			verified, incomplete := told.Verify(v)
 			if incomplete == nil {
-				told = verified.Trimmed
+				told, incomplete = verified.Trimmed, canJudge(r, verified.City)
 			}
 			mu.Lock()
 			defer mu.Unlock()
@@ -129,6 +131,27 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 	_ = group.Wait()
 	h.Unconfirmed = heads != nil && !Confirmed(v, a.opts.From, shown)
 	h.Empty = heads == nil && none >= v.Terms.Quorum && len(h.Member.Earlier) == 0 && h.Member.LastEnd().Size == 0
+}
+
+// canJudge returns an error if a member's standing has changed since r was read. By r, a new officer's entries would then look
+// forged, and those of an ended key would count.
+func canJudge(r *roster.Roster, city *authority.Verified) error {
+	if city == nil {
+		return errors.New("the final head has no authority")
+	}
+	if city.Registry.Head.Size <= r.Size() {
+		return nil
+	}
+	m := r.Member(city.Member.ID())
+	if m == nil {
+		return errors.New("the head is of a new member")
+	}
+	was, err1 := m.Format()
+	now, err2 := city.Member.Format()
+	if !bytes.Equal(was, now) {
+		return errors.New("the member's keys have changed meanwhile")
+	}
+	return errors.Join(err1, err2)
 }
 
 // Confirmed reports whether an honest witness is among so many that named a log's final head. A city can split the witnesses so

@@ -32,10 +32,13 @@ type city struct {
 	told   bool   // the initial state was reported
 	light  logtime.Light
 
+	named       map[string]bool // whether each node named a final head when it was last asked
+	unconfirmed int             // looks in a row in which too few witnesses did
+
 	withdrawn []withdrawal // the last ones that were reported
 }
 
-// notYet is city.news until the log of a member from before the watch has been read once.
+// notYet is city.news during the first look at a member from before the watch.
 const notYet = math.MaxUint64
 
 // city returns a member's state.
@@ -43,7 +46,7 @@ func (w *Watcher) city(id string) *city {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.cities[id] == nil {
-		w.cities[id] = &city{w: w, id: id, live: audit.NewLive()}
+		w.cities[id] = &city{w: w, id: id, live: audit.NewLive(), named: map[string]bool{}}
 		if w.first.Member(id) != nil {
 			w.cities[id].news = notYet
 		}
@@ -69,9 +72,8 @@ func (c *city) look(ctx context.Context) {
 	}
 	limited, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	own, first, reached := m.Entry.GetHttp(), c.news == notYet, false
-	shown := 0 // witnesses that name a final head
-	c.w.ask(limited, own, &c.turn, func(turn context.Context, node string) bool {
+	own, reached := m.Entry.GetHttp(), false
+	answered := c.w.ask(limited, own, &c.turn, c.confirmed, func(turn context.Context, node string) bool {
 		log, _, err := client.LogAt(turn, c.w.opts.Open, node, c.origin)
 		if node == own && !errors.Is(err, context.Canceled) {
 			var bad *client.DamagedError
@@ -81,9 +83,7 @@ func (c *city) look(ctx context.Context) {
 			// An entry is reported only once, so the search for its bodies may outlast this node's turn.
 			reached, err = true, c.read(turn, node, log, func(e audit.Entry) { c.entry(ctx, log, e) })
 		}
-		if err == nil && c.w.follower.Root().IsWitnessAt(node) {
-			shown++
-		}
+		c.named[node] = err == nil
 		c.trouble(node, err)
 		c.begun = c.begun || err == nil
 		return err == nil
@@ -91,11 +91,11 @@ func (c *city) look(ctx context.Context) {
 	if reached {
 		c.sayLag(m)
 	}
-	if first && c.begun {
+	if answered {
+		c.sayUnconfirmed()
+	}
+	if c.news == notYet { // Whatever could not be read now is reported when it can.
 		c.news = c.live.Size()
-		if !audit.Confirmed(c.w.follower.Root(), c.w.opts.From, shown) {
-			c.w.once(Event{City: c.id, Kind: Trouble, Text: "too few witnesses confirm its head, so later records may be hidden"})
-		}
 	}
 	if c.live.Behind() && ctx.Err() == nil {
 		c.w.once(Event{City: c.id, Kind: Trouble, Text: fmt.Sprintf("entry %d is final, but could not be read yet", c.live.Size())})
@@ -103,6 +103,35 @@ func (c *city) look(ctx context.Context) {
 	c.w.mu.Lock()
 	defer c.w.mu.Unlock()
 	c.w.unsure = c.w.unsure || !c.begun
+}
+
+// confirmed reports whether enough witnesses named a final head when each was last asked.
+func (c *city) confirmed() bool {
+	v, n := c.w.follower.Root(), 0
+	for _, w := range v.Witnesses {
+		if c.named[w.URL] {
+			n++
+		}
+	}
+	return audit.Confirmed(v, c.w.opts.From, n)
+}
+
+// graceLooks is how many looks in a row may end unconfirmed. Witnesses lag for a moment after a change of the registry.
+const graceLooks = 3
+
+// sayUnconfirmed reports when too few witnesses confirm the head. The first look may be the only one, so it has no grace.
+func (c *city) sayUnconfirmed() {
+	switch {
+	case c.confirmed():
+		c.unconfirmed = 0
+	case c.news == notYet:
+		c.unconfirmed = graceLooks + 1
+	default:
+		c.unconfirmed++
+	}
+	if c.unconfirmed == graceLooks+1 {
+		c.report(Event{Kind: Trouble, Text: "too few witnesses confirm its head, so later records may be hidden"})
+	}
 }
 
 // read takes a node's evidence, and reads the log up to the node's final head.

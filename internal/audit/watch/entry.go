@@ -25,6 +25,8 @@ func (c *city) entry(ctx context.Context, src *client.LogReader, e audit.Entry) 
 		c.report(Event{Kind: Alarm, Index: &e.Index, Text: fmt.Sprintf("entry %d is void: %s", e.Index, e.Void)})
 	case e.Newer != "" && isNew:
 		c.report(Event{Kind: Trouble, Index: &e.Index, Text: fmt.Sprintf("entry %d needs a newer program: %s", e.Index, e.Newer)})
+	case e.Late && isNew:
+		c.report(Event{Kind: Trouble, Index: &e.Index, Text: fmt.Sprintf("entry %d counts for nothing: it was signed with a key that had ended", e.Index)})
 	case e.Statement != nil:
 		if isNew {
 			c.declared(ctx, src, e)

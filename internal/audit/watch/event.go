@@ -21,7 +21,7 @@ const (
 	Lag      Kind = "lag"      // a log fell silent, or lives again
 	Away     Kind = "away"     // a city's node does not answer
 	Back     Kind = "back"     // it answers again
-	Trouble  Kind = "trouble"  // a source serves unsigned or damaged data
+	Trouble  Kind = "trouble"  // something could not be read, verified or counted
 	Alarm    Kind = "alarm"    // an entry that breaks a rule
 	Evidence Kind = "evidence" // a proof of misbehaviour
 )

@@ -220,12 +220,9 @@ func (w *Watcher) nodes(own string) []string {
 }
 
 // ask calls look for a log's own node and for one other node in rotation, each with a timeout, so a stale node can't
-// hide entries for long. It tries further nodes until one answers, and reports whether any did.
-func (w *Watcher) ask(ctx context.Context, own string, turn *int, look func(ctx context.Context, node string) (answered bool)) (answered bool) {
-	nodes, want := w.nodes(own), 0
-	if v := w.follower.Root(); *turn == 0 { // The first look may be the only one, so it must reach an honest witness.
-		want = v.Corrupt() + 1
-	}
+// hide entries for long. It tries further nodes until one has answered and enough is true, and reports whether any answered.
+func (w *Watcher) ask(ctx context.Context, own string, turn *int, enough func() bool, look func(ctx context.Context, node string) bool) (answered bool) {
+	nodes := w.nodes(own)
 	deadline, _ := ctx.Deadline()
 	each := time.Until(deadline) / 3
 	try := func(node string) bool {
@@ -236,10 +233,8 @@ func (w *Watcher) ask(ctx context.Context, own string, turn *int, look func(ctx 
 	answered = try(nodes[0])
 	for range nodes[1:] {
 		*turn++
-		if try(nodes[1+*turn%(len(nodes)-1)]) {
-			answered, want = true, want-1
-		}
-		if answered && want <= 0 || ctx.Err() != nil {
+		answered = try(nodes[1+*turn%(len(nodes)-1)]) || answered
+		if answered && enough() || ctx.Err() != nil {
 			break
 		}
 	}
@@ -261,7 +256,11 @@ func (w *Watcher) registryReplaced(ctx context.Context) bool {
 func (w *Watcher) registry(ctx context.Context) {
 	look, cancel := context.WithTimeout(ctx, w.opts.Patience)
 	defer cancel()
-	read := w.ask(look, w.follower.Root().Terms.Registry.URL, &w.turn, func(ctx context.Context, node string) bool {
+	v, witnesses := w.follower.Root(), 0
+	enough := func() bool { // The first look may be the only one, so it must reach an honest witness.
+		return w.known != nil || audit.Confirmed(v, w.opts.From, witnesses)
+	}
+	read := w.ask(look, v.Terms.Registry.URL, &w.turn, enough, func(ctx context.Context, node string) bool {
 		err := audit.FollowRegistry(ctx, w.follower, w.opts.Open, node, w.nodes(node)...)
 		var fork *registry.ForkError
 		var invalid *registry.InvalidError
@@ -274,6 +273,8 @@ func (w *Watcher) registry(ctx context.Context) {
 			return true
 		case errors.As(err, &bad):
 			w.once(Event{Kind: Trouble, Text: err.Error()})
+		case err == nil && v.IsWitnessAt(node):
+			witnesses++
 		}
 		return err == nil
 	})

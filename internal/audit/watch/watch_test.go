@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -293,6 +294,48 @@ func TestWatchReadsWithheldEntriesFromMirrors(t *testing.T) {
 	events := n.round()
 	n.want(events, city, watch.Declared, "entry 3")
 	n.want(events, city, watch.Declared, "entry 4")
+}
+
+// hideFinalHead makes these nodes answer that the city's log has no final head.
+func (n *world) hideFinalHead(ids ...string) {
+	for _, id := range ids {
+		n.Instead[n.Cities[id].Entry.GetHttp()+"/"+client.FinalPath(n.Cities[city].Origin)] = nil
+	}
+}
+
+func TestWatchWarnsWhenTheWitnessesStopConfirming(t *testing.T) {
+	n := newWorld(t, city)
+	n.round()
+	n.hideFinalHead("jp-minato", "kr-busan")
+	for range 10 {
+		n.quiet("two witnesses confirm")
+	}
+	n.hideFinalHead("xx-secretariat")
+	var events []watch.Event
+	for range 10 {
+		events = append(events, n.round()...)
+	}
+	n.wantOnly(events, city, watch.Trouble, "too few witnesses confirm")
+}
+
+func TestWatchTellsWhatItCouldNotReadAtFirst(t *testing.T) {
+	n := newWorld(t, city)
+	n.hideFinalHead(slices.Collect(maps.Keys(n.Cities))...)
+	n.want(n.round(), city, watch.State, "no head was seen")
+	n.Logs[city].Declare(1, "officer-1")
+	clear(n.Instead)
+	n.want(n.round(), city, watch.Declared, "entry 3")
+}
+
+func TestWatchTellsAnEntryByAnEndedKey(t *testing.T) {
+	n := newWorld(t, city)
+	n.round()
+	c := n.Cities[city]
+	n.Do(c.WithOfficer("officer-1", "officer-3"), act.Change, city+" officer-2", city+" recovery", city+" officer-3")
+	size, hash := n.Logs[city].Head()
+	n.End(c, size, hash)
+	n.Logs[city].Declare(1, "officer-1")
+	n.want(n.round(), city, watch.Trouble, "entry 3", "a key that had ended")
 }
 
 func TestWatchTellsAllThatANewMemberHasDeclared(t *testing.T) {

@@ -31,6 +31,15 @@ func (m *member) askToMove(name string, flags ...string) (next *member, request 
 	return next, request
 }
 
+// startMoved starts the node of a moved log, and waits until it has the old entries. Until it has read the registry, such a node
+// takes itself for a new city's, and is ready.
+func (m *member) startMoved() {
+	m.a.t.Helper()
+	m.launch()
+	m.logged("the log is back and signs again")
+	m.awaitReady()
+}
+
 // A city first asks to end its log early, then starts its new log with other entries. The holders move it once more.
 func TestMoveLosesNothingFinal(t *testing.T) {
 	a := fourWithoutAnchors(t)
@@ -55,7 +64,7 @@ func TestMoveLosesNothingFinal(t *testing.T) {
 
 	last, request := m.askToMove("third")
 	a.holders(0, "move", request, "--accept-end")
-	last.start()
+	last.startMoved()
 	a.renew(receipt, last.declare(0, patience))
 }
 
@@ -169,7 +178,7 @@ func TestSecondMoveKeepsTheEndOfTheFirst(t *testing.T) {
 	noError(t, errors.Join(err, os.WriteFile(end, note, 0o600)))
 	last, request := m.askToMove("fourth", "--end", end)
 	a.holders(0, "move", request, "--accept-end")
-	last.start()
+	last.startMoved()
 	a.renew(receipt, last.declare(0, patience))
 	contains(t, unwrap(a.must(0, "audit", m.id, "--root", a.root)), "the root holders chose its end")
 }

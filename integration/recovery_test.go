@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
@@ -230,4 +231,41 @@ func rotByte(file string) error {
 	b[0] ^= 4
 	_, werr := f.WriteAt(b[:], 1000)
 	return errors.Join(err, werr, f.Close())
+}
+
+// The secretariat shows a recovering city a registry from before it added an officer, while the other witnesses fail.
+func TestRecoveryWaitsForARecentRegistry(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	a, hooks := fronted(t)
+	m := a.admitFifth()
+	m.declare(0, patience)
+	path := "/" + client.FinalPath(registryLog)
+	old, _, err := a.all[0].get(a.all[0], path)
+	noError(t, err)
+	second := m.file("second.key")
+	m.must(0, cityproof, "keygen", second, "--plain")
+	m.own(0, "member", "change", "--new", second)
+	until(t, "the new officer publishes", func() bool { _, code, _ := m.sign(second, patience); return code == 0 })
+	a.awaitEverywhere(a.sizes())
+	m.killFinal()
+	m.loses("data", "state", "mirror")
+	for i, w := range a.all[:4] {
+		hooks.Store(w.id, hook(func(w http.ResponseWriter, r *http.Request) bool {
+			switch {
+			case !strings.HasSuffix(r.URL.Path, path):
+				return false
+			case i == 0:
+				_, _ = w.Write(old)
+			default:
+				w.WriteHeader(http.StatusNotFound)
+			}
+			return true
+		}))
+	}
+	m.launch()
+	m.logged("too few witnesses have shown the registry")
+	hooks.Clear()
+	m.awaitReady()
+	m.must(0, cityproof, "show", "not/2", "--node", m.url, "--root", a.root)
 }

@@ -93,4 +93,12 @@ func TestLogGoesOnElsewhere(t *testing.T) {
 		t.Errorf("the log is %s, the earlier ones %+v", got.Origin(), got.Earlier)
 	}
 	w.do("alliance", "show", "nl-kanaalstad").exit(t, 0, "with which this one begins")
+
+	// The new log never starts. Only a quorum's word for that makes the next move name an end.
+	dir = nodeFolder(t, "nl-kanaalstad", "    log_name: log-3\n")
+	w.do("member", "change", "--config", dir+"/node.yaml", "--out", w.in("named.json")).exit(t, 0, "at size 9")
+	w.away["jp-minato"] = true
+	if got := w.do("member", "change", "--config", dir+"/node.yaml", "--out", w.in("open.json")); got.code != 0 || strings.Contains(got.out, "at size 9") {
+		t.Errorf("with two other witnesses: %+v", got)
+	}
 }

@@ -92,21 +92,35 @@ func TestOfficerSignsOnlyTheirOwnRequest(t *testing.T) {
 	must(t, err)
 	n, err := joining.Open(cfg, cfg.Members[0], func(file string) (*signingkey.Key, error) { return signingkey.ReadFile(file, nil) })
 	must(t, err)
-	liar := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		var in client.Application
-		wish := &registryv1.Member{}
-		if json.NewDecoder(r.Body).Decode(&in) != nil || protojson.Unmarshal(in.Entry, wish) != nil {
-			http.NotFound(w, r)
-			return
-		}
-		wish.Http = new("http://" + r.Host)
-		wish.Publishers = append(wish.Publishers, &registryv1.PublisherKey{Label: new("officer-2"), Key: officer()[32:]})
-		if request, err := n.Request("secretariat.example/registry/log", wish, time.Now()); err == nil {
-			_ = json.NewEncoder(w).Encode(client.Countersigned{Request: request.Format(), Registry: f.url + "/registry"})
-		}
-	}))
-	defer liar.Close()
-	run(t, "join-request", liar.URL+"/#aaaaaaaaaaaaaaaa", "--name", "Skarhaven", "--plain").exit(t, 1, "the node has changed your request")
+	for lie, code := range map[string]int{"none": 0, "officer": 1, "origin": 1, "checkpoint": 1} {
+		node := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			var in client.Application
+			wish := &registryv1.Member{}
+			if json.NewDecoder(r.Body).Decode(&in) != nil || protojson.Unmarshal(in.Entry, wish) != nil {
+				http.NotFound(w, r)
+				return
+			}
+			n.URL, n.Origin = "http://"+r.Host, r.Host+"/log"
+			switch lie {
+			case "officer":
+				wish.Publishers = append(wish.Publishers, &registryv1.PublisherKey{Label: new("officer-2"), Key: officer()[32:]})
+			case "origin":
+				n.Origin = "host.example/skarhaven/log"
+			}
+			request, err := n.Request("secretariat.example/registry/log", wish, time.Now())
+			if err == nil && lie == "checkpoint" {
+				request.Message.Checkpoint = append(request.Message.Checkpoint, "— hidden-words AAAAAAAA\n"...)
+				signers, _, _ := joining.Possession(n.Origin, n.Keys, time.Now())
+				request, err = act.Sign(request.Message, signers...)
+			}
+			if err == nil {
+				_ = json.NewEncoder(w).Encode(client.Countersigned{Request: request.Format(), Registry: f.url + "/registry"})
+			}
+		}))
+		defer node.Close()
+		got := run(t, "join-request", node.URL+"/#aaaaaaaaaaaaaaaa", "--name", "Skarhaven", "--plain", "--out", filepath.Join(t.TempDir(), "request.json"))
+		got.exit(t, code, []string{"asks to join", "the node has changed your request"}[code])
+	}
 }
 
 func TestNumberFindsOnlyItsOwnRequest(t *testing.T) {

@@ -84,21 +84,6 @@ func TestRenewalWaitsForTheNewWitnesses(t *testing.T) {
 	must(t, a.Renew(t.Context(), w.Root, places, time.Minute, []string{file}))
 }
 
-// One witness's "not found" must not make a move name an end that drops a log's entries.
-func TestOnlyAQuorumSaysThatALogHasNoFinalHead(t *testing.T) {
-	w := newWorld(t)
-	a := &app.App{Now: time.Now}
-	if a.HasNoFinalHead(t.Context(), w.Root, origin) || !a.HasNoFinalHead(t.Context(), w.Root, "unborn.example/log") {
-		t.Error("four witnesses are not believed")
-	}
-	w.mu.Lock()
-	w.away["jp-minato"], w.away["ke-mwambao"] = true, true
-	w.mu.Unlock()
-	if a.HasNoFinalHead(t.Context(), w.Root, "unborn.example/log") {
-		t.Error("two of four witnesses are believed")
-	}
-}
-
 // receipt declares, and writes the receipt of before the head is final.
 func (w *world) receipt(log *alliancetest.Log) (file string) {
 	w.t.Helper()

@@ -51,6 +51,7 @@ type alliance struct {
 	heardQuorum bool              // a quorum of witnesses has shown its registry since the start
 
 	looked    atomic.Bool   // a poll has ended since a quorum first answered
+	vouched   atomic.Bool   // an honest witness has shown its registry since the start, or this node keeps the registry
 	missed    atomic.Uint64 // size of the largest final head of the registry that could not be followed
 	unchecked chan []byte   // see checkLater
 	hurry     news          // brings the next poll forward

@@ -270,7 +270,11 @@ func (a *alliance) followOwn(ctx context.Context, m *holding) error {
 	if f == nil {
 		return nil
 	}
-	return a.followTo(ctx, storedLog{m.ledger}, f.Note)
+	err := a.followTo(ctx, storedLog{m.ledger}, f.Note)
+	if err == nil {
+		a.vouched.Store(true)
+	}
+	return err
 }
 
 // askAround asks other nodes for the registry's newest final head, and follows the newest one. After a start it asks all
@@ -280,16 +284,22 @@ func (a *alliance) askAround(ctx context.Context) error {
 	urls := []string{v.Terms.Registry.URL}
 	turn := a.turn.Load() % uint64(len(v.Witnesses))
 	for i, w := range v.Witnesses {
-		if !a.heardQuorum || uint64(i) == turn {
+		if !a.heardQuorum || !a.vouched.Load() || uint64(i) == turn {
 			urls = append(urls, w.URL)
 		}
 	}
 	ctx, cancel := context.WithTimeout(ctx, followTimeout)
 	defer cancel()
 	var errs []error
-	followed := 0
-	for f, err := range askAll(ctx, a.places, urls, func(ctx context.Context, web *client.Web) (*client.Final, error) {
-		return client.GetFinal(ctx, web, v.Terms.Registry.Origin)
+	type answer struct {
+		*client.Final
+		from string
+	}
+	followed, others := 0, a.remoteURLs(v.Witnesses)
+	unheard := slices.Clone(others)
+	for f, err := range askAll(ctx, a.places, urls, func(ctx context.Context, web *client.Web) (answer, error) {
+		f, err := client.GetFinal(ctx, web, v.Terms.Registry.Origin)
+		return answer{f, web.String()}, err
 	}) {
 		if err == nil {
 			if err = a.followTo(ctx, a.registrySource(), f.Checkpoint); err != nil {
@@ -301,6 +311,10 @@ func (a *alliance) askAround(ctx context.Context) error {
 			continue
 		}
 		followed++
+		unheard = slices.DeleteFunc(unheard, func(url string) bool { return url == f.from })
+	}
+	if len(others)-len(unheard) > v.Corrupt() {
+		a.vouched.Store(true)
 	}
 	a.heardQuorum = a.heardQuorum || followed > v.Terms.Quorum // One answer may be the registry's own.
 	if followed > 0 {

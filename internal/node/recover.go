@@ -74,10 +74,7 @@ func (m *member) recover(ctx context.Context) {
 		}
 		err := recovery.Run(ctx, recovery.Options{
 			Ledger: m.ledger, Witnesses: m.askedWitnesses, Begin: m.beginning, Scratch: m.cfg.Data + ".refill", Retry: retry, Logger: a.logger,
-			Copies: func() mirror.Log {
-				_ = a.update(ctx) // With an old roster, a new officer's statements would pass for forged. Polling reports errors.
-				return m.ownCopies()
-			},
+			Copies: func() (mirror.Log, error) { return m.copiesToRefill(ctx) },
 			Ask: func(ctx context.Context, id string) ([]byte, error) {
 				return a.askHead(ctx, id, m.origin, a.follower.Root().Version, nil)
 			},
@@ -95,6 +92,24 @@ func (m *member) recover(ctx context.Context) {
 		case <-tick.C:
 		}
 	}
+}
+
+// copiesToRefill is ownCopies, once the city's keys are known to be recent. By an old roster, a new officer's statements would be
+// stored as void, and the log would give their numbers out again.
+func (m *member) copiesToRefill(ctx context.Context) (mirror.Log, error) {
+	a := m.alliance
+	_ = a.update(ctx) // Polling reports errors.
+	var err error
+	switch {
+	case m.cfg.Registry:
+	case !a.vouched.Load():
+		err = errors.New("too few witnesses have shown the registry, so this node can't tell which keys are the city's; check that it reaches them")
+	case a.behind() != "":
+		err = errors.New(a.behind())
+	case m.own() == nil:
+		err = errors.New("the registry does not have this log with this node's keys")
+	}
+	return m.ownCopies(), err
 }
 
 var errOtherKeys = errors.New("the registry has this log with other keys than this node's. If the city has made new ones, enter them " +

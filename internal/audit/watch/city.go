@@ -73,7 +73,7 @@ func (c *city) look(ctx context.Context) {
 	limited, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	own, reached := m.Entry.GetHttp(), false
-	answered := c.w.ask(limited, own, &c.turn, c.confirmed, func(turn context.Context, node string) bool {
+	c.w.ask(limited, own, &c.turn, c.confirmed, func(turn context.Context, node string) bool {
 		log, _, err := client.LogAt(turn, c.w.opts.Open, node, c.origin)
 		if node == own && !errors.Is(err, context.Canceled) {
 			var bad *client.DamagedError
@@ -91,7 +91,7 @@ func (c *city) look(ctx context.Context) {
 	if reached {
 		c.sayLag(m)
 	}
-	if answered {
+	if ctx.Err() == nil && (c.begun || c.news != notYet) { // The first state says it if there is no head at all.
 		c.sayUnconfirmed()
 	}
 	if c.news == notYet { // Whatever could not be read now is reported when it can.

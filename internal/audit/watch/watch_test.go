@@ -304,18 +304,20 @@ func (n *world) hideFinalHead(ids ...string) {
 }
 
 func TestWatchWarnsWhenTheWitnessesStopConfirming(t *testing.T) {
-	n := newWorld(t, city)
-	n.round()
-	n.hideFinalHead("jp-minato", "kr-busan")
-	for range 10 {
-		n.quiet("two witnesses confirm")
+	for _, more := range [][]string{{"xx-secretariat"}, {"xx-secretariat", city}} {
+		n := newWorld(t, city)
+		n.round()
+		n.hideFinalHead("jp-minato", "kr-busan")
+		for range 10 {
+			n.quiet("two witnesses confirm")
+		}
+		n.hideFinalHead(more...)
+		var events []watch.Event
+		for range 10 {
+			events = append(events, n.round()...)
+		}
+		n.wantOnly(events, city, watch.Trouble, "too few witnesses confirm")
 	}
-	n.hideFinalHead("xx-secretariat")
-	var events []watch.Event
-	for range 10 {
-		events = append(events, n.round()...)
-	}
-	n.wantOnly(events, city, watch.Trouble, "too few witnesses confirm")
 }
 
 func TestWatchTellsWhatItCouldNotReadAtFirst(t *testing.T) {

@@ -1,12 +1,14 @@
 package alliance
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -23,6 +25,8 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/joining"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // joinFlags holds the flags of join-request.
@@ -161,7 +165,7 @@ func (p *Applicant) Sign(ctx context.Context, a *app.App, invitation joining.Inv
 	want := proto.CloneOf(got)
 	want.Publishers, want.RecoveryKey, want.Region = nil, nil, nil
 	want.Http, want.Operator, want.Kind = &invitation.URL, got.Id, registryv1.MemberKind_MEMBER_KIND_CITY.Enum()
-	if proto.Merge(want, wish); r.Kind() != act.Admit || r.Message.Reason != nil || !proto.Equal(got, want) {
+	if proto.Merge(want, wish); r.Kind() != act.Admit || r.Message.Reason != nil || !proto.Equal(got, want) || !namesItsLog(r.Act) {
 		return nil, app.Refused(errors.New("the node has changed your request"), "nothing was signed; tell the node's operator")
 	}
 	if _, err := io.ReadFull(a.Rand, r.Salt[:]); err != nil {
@@ -169,6 +173,16 @@ func (p *Applicant) Sign(ctx context.Context, a *app.App, invitation joining.Inv
 	}
 	r.Act, err = r.Countersign(signersOf(keys)...)
 	return r, err
+}
+
+// namesItsLog reports whether a request names a log at the city's own address, and its checkpoint holds nothing else. No
+// signer reads either.
+func namesItsLog(request *act.Act) bool {
+	m, note := request.Member, request.Message.GetCheckpoint()
+	_, place, _ := strings.Cut(m.Entry.GetHttp(), "://")
+	bare, err := checkpoint.OnlyBy(note, m.Log[:]...)
+	empty := fmt.Sprintf("%s\n0\n%s\n\n", m.Origin(), proof.EmptyRoot())
+	return path.Dir(m.Origin()) == place && err == nil && bytes.Equal(bare, note) && bytes.HasPrefix(note, []byte(empty))
 }
 
 // Send leaves the request at the secretariat's node.
@@ -200,7 +214,7 @@ func joinByNumber(ctx context.Context, a *app.App, j *joinFlags, text string) er
 		r.Member.ID(), term.Line(r.Message.GetAlliance()), strings.Join(groups[:3], " "), strings.Join(groups[3:], " "))
 	a.Say("Take their telephone number from a signed letter, never from an e-mail.")
 	if r.Root != nil && !a.UsesAlliance("", "") && (a.Terminal || j.yes) {
-		return fetchRoot(ctx, a, invitation.URL, j.yes)
+		return confirmRoot(ctx, a, invitation.URL, r.Root, j.yes) // The number covers this file, and not a second download.
 	}
 	a.Say("Before you publish, run\n  cityproof use %s\nand compare the fingerprint with two other cities.", invitation.URL)
 	return nil

@@ -193,14 +193,15 @@ func changeEntry(ctx context.Context, a *app.App, c *changing) error {
 	return nil
 }
 
-// unbegunEnd returns the end of a moved log that has no final head, which is where it was to begin. Otherwise it
-// returns nil. The witnesses can't end such a log, because it has nothing for them to sign.
+// unbegunEnd returns the end of a moved log of which a quorum of witnesses has signed nothing. That is where it was to begin.
+// Otherwise it returns nil. The witnesses can't end such a log, because it has nothing for them to sign.
 func unbegunEnd(ctx context.Context, a *app.App, in *app.Registry, m *roster.Member) *registryv1.LogHead {
 	from := m.From(m.Origin())
 	if from == nil || from.End == nil {
 		return nil
 	}
-	if !a.HasNoFinalHead(ctx, in.Newest, m.Origin()) {
+	heads := witnessed(ctx, a, in.Newest, m, m.Origin())
+	if len(heads) < in.Newest.Terms.Quorum || slices.ContainsFunc(heads, func(h checkpoint.Checkpoint) bool { return h.Size > 0 }) {
 		return nil
 	}
 	return &registryv1.LogHead{Origin: new(m.Origin()), Size: &from.End.Size, Root: from.End.Root[:]}

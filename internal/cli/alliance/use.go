@@ -60,6 +60,20 @@ They fetch later versions automatically and verify each against the one before.`
 	return cmd
 }
 
+// confirmRoot saves the user's first root.json, once they have compared it.
+func confirmRoot(ctx context.Context, a *app.App, host string, served *root.Root, yes bool) error {
+	sayVersion(a, served)
+	a.Say("Compare the fingerprint with two of the witnesses, by telephone or on paper. Don't ask\nthe node that you got it from.")
+	if err := a.Confirm(yes, "Is it the same?", "all later checks depend on this file", "nothing was kept"); err != nil {
+		return err
+	}
+	if err := Trust(ctx, a, host, served); err != nil {
+		return err
+	}
+	a.Say("Kept as %s.", a.ConfigFile("root.json"))
+	return nil
+}
+
 // fetchRoot fetches root.json from a node and saves it. The user must confirm the first version. Later versions
 // are verified against the saved one.
 func fetchRoot(ctx context.Context, a *app.App, host string, yes bool) error {
@@ -79,16 +93,7 @@ func fetchRoot(ctx context.Context, a *app.App, host string, yes bool) error {
 	}
 	known, err := a.KnownRoot("")
 	if _, missing := os.Stat(a.ConfigFile("root.json")); errors.Is(missing, fs.ErrNotExist) {
-		sayVersion(a, served)
-		a.Say("Compare the fingerprint with two of the witnesses, by telephone or on paper. Don't ask\nthe node that you got it from.")
-		if err := a.Confirm(yes, "Is it the same?", "all later checks depend on this file", "nothing was kept"); err != nil {
-			return err
-		}
-		if err := Trust(ctx, a, host, served); err != nil {
-			return err
-		}
-		a.Say("Kept as %s.", a.ConfigFile("root.json"))
-		return nil
+		return confirmRoot(ctx, a, host, served, yes)
 	}
 	if err != nil {
 		return err

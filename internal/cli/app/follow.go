@@ -79,18 +79,6 @@ func (a *App) AskFinal(ctx context.Context, v *root.Root, origin string) (best *
 	return best, err
 }
 
-// HasNoFinalHead reports whether a quorum of the witnesses knows no final head of a log, and none shows one.
-func (a *App) HasNoFinalHead(ctx context.Context, v *root.Root, origin string) bool {
-	shown, _ := AskWitnesses(ctx, v, func(ctx context.Context, node string) (bool, error) {
-		_, err := a.finalAt(ctx, node, v, origin)
-		if client.IsNotFound(err) {
-			return false, nil
-		}
-		return true, err
-	})
-	return len(shown) >= v.Terms.Quorum && !slices.Contains(shown, true)
-}
-
 // How long to wait for the witnesses to sign the registry, and how often to look.
 const (
 	patience     = time.Minute

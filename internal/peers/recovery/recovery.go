@@ -31,8 +31,8 @@ type Options struct {
 	Ask       AskFunc
 	// Begin returns the head with which a moved log must begin, or nil. Default: nil.
 	Begin func() *checkpoint.Checkpoint
-	// Copies says where others keep the log, and how what they give is judged.
-	Copies func() mirror.Log
+	// Copies says where others keep the log, and how what they give is judged. It may fail while the city's keys are unknown.
+	Copies func() (mirror.Log, error)
 	// Scratch is a directory for the copy from which the log is refilled. It is removed when the log is back.
 	Scratch string
 	// Retry is the pause after a failed try. Default: 5 s.
@@ -122,19 +122,25 @@ func (r *run) holds(ctx context.Context, head checkpoint.Checkpoint) bool {
 // refill fetches a whole copy of the log, proven into the head as a mirror proves it, and fills the log from that. What was
 // fetched before an error or a crash is not fetched again.
 func (r *run) refill(ctx context.Context, head checkpoint.Checkpoint) (err error) {
+	var copies mirror.Log
+	if head.Size > 0 {
+		if copies, err = r.Copies(); err != nil {
+			return err
+		}
+	}
 	store, err := mirrorstore.Open(r.Scratch, mirrorstore.Options{Logger: r.Logger})
 	if err != nil {
 		return err
 	}
 	log, err := store.Log(head.Root) // Each head has its own copy, so that a thief's does not block the true one.
 	if err == nil && head.Size > 0 {
-		err = mirror.Follow(ctx, log, head, r.Copies())
+		err = mirror.Follow(ctx, log, head, copies)
 	}
 	if err == nil && r.asked != nil {
 		err = r.asked.Agree(ctx, log, r.answers)
 	}
 	if err == nil {
-		err = r.Ledger.Refill(ctx, log, head, r.Copies().Member)
+		err = r.Ledger.Refill(ctx, log, head, copies.Member)
 	}
 	if err = errors.Join(err, store.Close()); err == nil {
 		err = os.RemoveAll(r.Scratch)

@@ -93,11 +93,7 @@ func (f *follower) checkLive(st *step, n int) ([]publication.Result, error) {
 			batch, leaves = append(batch, next.record), append(leaves, next.hash)
 		}
 	}
-	results, err := publication.CheckLive(batch, leaves, f.live)
-	if err != nil {
-		return nil, err
-	}
-	return results[0], nil
+	return publication.CheckFirst(batch, leaves, f.live)
 }
 
 // stillBroken keeps the rejections that occur in both alone and with. It keeps all warnings.

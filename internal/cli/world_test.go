@@ -31,7 +31,7 @@ import (
 // world is an alliance of four whose nodes answer over HTTP, with a folder for files and another for one person's settings.
 type world struct {
 	*alliancetest.Alliance
-	t             *testing.T
+	t             testing.TB
 	url           string
 	dir, settings string
 	columns       int                          // of the terminal; 0: none

@@ -34,6 +34,20 @@ type batch struct {
 // where none are known yet and no subject stands twice. The results are by record;
 // every error comes from live.
 func CheckLive(records []Record, leaves []proof.Hash, live Live) ([][]Result, error) {
+	return checkBatch(records, leaves, live, len(records))
+}
+
+// CheckFirst returns what CheckLive returns for the first record, and does not pay for checking the others.
+func CheckFirst(records []Record, leaves []proof.Hash, live Live) ([]Result, error) {
+	results, err := checkBatch(records, leaves, live, 1)
+	if err != nil {
+		return nil, err
+	}
+	return results[0], nil
+}
+
+// checkBatch applies all records, and checks the first n.
+func checkBatch(records []Record, leaves []proof.Hash, live Live, n int) ([][]Result, error) {
 	st := &store{live: live, known: map[declaration.Subject]*Newest{}}
 	b := &batch{
 		records: records, reports: make([]report, len(records)), keys: make([]keySet, len(records)),
@@ -47,20 +61,22 @@ func CheckLive(records []Record, leaves []proof.Hash, live Live) ([][]Result, er
 		if i < len(leaves) {
 			leaf = leaves[i]
 		}
-		b.checkChain(i)
+		if i < n {
+			b.checkChain(i)
+		}
 		b.after.apply(rec, leaf)
 		b.keys[i] = rec.keySet()
 		b.last[rec.Statement.Subject] = i
 		byLast[rec.Statement.Subject] = b.keys[i].all()
 	}
 	b.after.index(byLast)
-	for i := range records {
+	for i := range n {
 		b.check(i)
 	}
 	if st.err != nil {
 		return nil, st.err
 	}
-	out := make([][]Result, len(records))
+	out := make([][]Result, n)
 	for i := range out {
 		out[i] = b.reports[i].results
 	}

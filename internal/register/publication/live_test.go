@@ -2,6 +2,7 @@ package publication_test
 
 import (
 	"errors"
+	"reflect"
 	"testing"
 
 	pb "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -50,6 +51,9 @@ func TestCheckLive(t *testing.T) {
 	for _, tc := range liveCases() {
 		t.Run(tc.name, func(t *testing.T) {
 			got, err := publication.CheckLive(tc.batch, leavesOf(tc.batch), city(tc.live...))
+			if first, _ := publication.CheckFirst(tc.batch, leavesOf(tc.batch), city(tc.live...)); err == nil && !reflect.DeepEqual(first, got[0]) {
+				t.Errorf("CheckFirst = %v, want %v", first, got[0])
+			}
 			if err != nil || len(got) != len(tc.batch) {
 				t.Fatalf("CheckLive = %d results, %v; want %d", len(got), err, len(tc.batch))
 			}

@@ -33,6 +33,12 @@ func Logs(t testing.TB, cities, each int) ([]index.Log, time.Time) {
 	for _, c := range members[4:] {
 		a.Admit(c)
 	}
+	logs := Fill(t, a, members, each)
+	return logs, a.Now
+}
+
+// Fill is Logs for members of an alliance that exists. It sets a.Now to the time after the last anchors.
+func Fill(t testing.TB, a *alliancetest.Alliance, members []*alliancetest.City, each int) []index.Log {
 	a.Anchor()
 	random := rand.New(rand.NewPCG(1, 2)) //nolint:gosec // the same logs every time
 	g, founded := &generator{examples(t), random, rand.NewZipf(random, 1.1, 2, 50_000)}, a.Now
@@ -50,7 +56,7 @@ func Logs(t testing.TB, cities, each int) ([]index.Log, time.Time) {
 		size, root := log.Head()
 		out = append(out, index.Log{City: c.ID, Roster: a.Roster, Source: log, Checkpoint: a.Signed(c, size, root)})
 	}
-	return out, a.Now
+	return out
 }
 
 func examples(t testing.TB) map[declaration.Kind][]*declarationv1.Body {
@@ -106,6 +112,7 @@ func (g *generator) text(words int) *declarationv1.LocalizedText {
 func (g *generator) body(kind declaration.Kind) *declarationv1.Body {
 	b := proto.CloneOf(g.examples[kind][g.random.IntN(len(g.examples[kind]))])
 	b.Nonce = fmt.Appendf(nil, "%016x", g.random.Uint64())
+	b.Nickname = new("n" + string(b.Nonce)) // No door takes two records with one nickname.
 	return b
 }
 

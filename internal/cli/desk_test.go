@@ -422,6 +422,7 @@ func TestDeskAsksAboutPlatesAndKeepsAPageThatIsLeft(t *testing.T) {
 	b.fill("Where", "Station; 52.1; 4.1\nHigh Street").press("Continue")
 	b = o.tab().visit("drafts/station-square-cameras").shows("How long do you keep the licence plates")
 	b.choose("How long", "For a fixed time").fill("For how long?", "90").press("Continue")
+	o.tab().visit("drafts/station-square-cameras").choose("Does a computer decide", "Partly").press("Check what")
 	o.tab().visit("drafts/station-square-cameras/check").shows("7 days", "90 days", "Also here, without a position: High Street").press("Sign and publish")
 	o.ask("show", "use/1").exit(t, 0, "licence plates", "90 days", "7 days")
 }

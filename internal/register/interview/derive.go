@@ -257,17 +257,25 @@ func (b *Batch) deriveData(all *derivations) {
 	}
 }
 
+// mayDecide reports whether systems like this one often decide about people, so that the desk must ask.
+func (b *Batch) mayDecide() bool {
+	return b.isType("algorithm_or_ai") || b.Drafts[0].Kind() == declaration.Service || b.readsPlates() ||
+		b.anyTerm("deployment.capabilities", vocabulary.HighRiskCapability)
+}
+
 // deriveDataFacts fills in what is usually the same for all data of a city.
 func (b *Batch) deriveDataFacts(all *derivations) {
 	like, earlier := b.earlier()
 	usual := b.l.Say("desk.from.usual")
-	if !b.isType("algorithm_or_ai") && b.Drafts[0].Kind() != declaration.Service { // These two often decide about people.
+	if !b.mayDecide() {
 		all.add(usual, "data_use.automated_decision", "none")
 	}
 	if !b.isPlatform() {
 		all.add(usual, "data_use.collected_by", "government")
 	}
-	all.add(usual, "data_use.architecture", "government_central")
+	if !b.isPlatform() && b.first("data_use.collected_by") == "government" {
+		all.add(usual, "data_use.architecture", "government_central")
+	}
 	if blank, err := b.city.blank("use: x"); err == nil { // It has the workspace's defaults.
 		for _, path := range []string{"data_use.storage[0].where", "data_use.storage[0].country"} {
 			all.add(b.l.Say("desk.from.settings"), path, blank.first(path))

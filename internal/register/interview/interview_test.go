@@ -224,6 +224,32 @@ func TestASystemThatStartsInYearsIsReviewedSooner(t *testing.T) {
 	o.publish()
 }
 
+// An officer signs assumptions too, so the desk makes none that the answers put in doubt.
+func TestDoubtfulFactsAreAsked(t *testing.T) {
+	const decides, held = "data_use.automated_decision", "data_use.architecture"
+	o := begin(t, newCity(), "camera")
+	o.say("sees", Form{"deployment.capabilities": {"LOCAL:crowd_counting"}})
+	if !o.has(decides) || !o.has(held) {
+		t.Fatal("nothing is assumed for a plain camera")
+	}
+	if o.say("sees", Form{"deployment.capabilities": {plates}}); o.has(decides) {
+		t.Error("a camera that reads plates is assumed to decide nothing")
+	}
+	if o.say(Facts, Form{"data_use.collected_by": {"company"}}); o.has(held) {
+		t.Error("data that a company collects are assumed to be with the government")
+	}
+	o = begin(t, newCity(), "platform")
+	if o.say("uses", Form{"personal": {"named"}}); !o.has("data_use") || o.has(held) {
+		t.Error("a platform's data are assumed to be with the government")
+	}
+	if o.finish(); !o.isShared() || !o.has(secondStore+".operator") {
+		t.Fatalf("the first option names no second operator:\n%s", o.Format())
+	}
+	if o.say("data", Form{held: {"single_operator"}}); o.has(secondStore) {
+		t.Error("the second operator stays when there is only one")
+	}
+}
+
 func TestRulesSpeakTheOfficersLanguage(t *testing.T) {
 	french := words.In("fr")
 	for _, r := range publication.Rules() {

@@ -116,6 +116,8 @@ func (o *officer) invent(q *Question) []string {
 		return []string{"en"}
 	case strings.HasSuffix(q.path, "url"):
 		return []string{"https://town.example/permits"}
+	case q.id == "operators.second":
+		return []string{"Another company"}
 	case strings.HasSuffix(q.path, "contact"):
 		return []string{"privacy@town.example"}
 	}

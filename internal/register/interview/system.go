@@ -169,7 +169,7 @@ func (b *Batch) dataPage() *Page {
 	}
 	return b.page("data", slices.Concat([]*Question{
 		b.ask("categories", "data_use.categories", offer...), when(!b.senses(), b.ask("source", "data_use.source")),
-		when(b.isPlatform(), b.ask("collector", "data_use.collected_by")),
+		when(b.isPlatform(), b.ask("collector", "data_use.collected_by")), when(b.isPlatform(), b.architecture()),
 	}, b.retention())...)
 }
 
@@ -318,6 +318,8 @@ func (b *Batch) dataFacts() []*Question {
 	basis := b.ask("law.basis", law+".term", in("DPV_LEGAL_BASIS", "OfficialAuthorityOfController LegalObligation PublicInterest Consent")...)
 	citation := b.ask("law.citation", law+".citation")
 	citation.Optional = !b.anyTerm(law+".term", vocabulary.CitationLegalBasis)
+	second := b.ask("operators.second", secondStore+".operator")
+	second.mends = []string{"data_use.storage"}
 	consent := b.ask("law.withdrawal", law+".withdrawal").optional()
 	return []*Question{
 		when(b.isPersonal(), b.group("law", basis, citation, consent)),
@@ -327,8 +329,29 @@ func (b *Batch) dataFacts() []*Question {
 		when(!b.isType("algorithm_or_ai"), b.ask("decides", "data_use.automated_decision")),
 		b.ask("special", "data_use.special_category"),
 		when(!b.isPlatform(), b.ask("collector", "data_use.collected_by")),
-		b.ask("architecture", "data_use.architecture"),
+		when(!b.isPlatform(), b.architecture()),
+		when(b.isShared(), b.group("operators", b.ask("operators.first", store+".operator"), second,
+			b.ask("stored.where", secondStore+".where"), b.ask("stored.country", secondStore+".country").suggest(b.city.Workspace.Country))),
 	}
+}
+
+const secondStore = "data_use.storage[1]"
+
+// isShared reports whether several operators hold the data. The record must then name two.
+func (b *Batch) isShared() bool {
+	return b.first("data_use.architecture") == "decentralised_multi_operator"
+}
+
+func (b *Batch) architecture() *Question {
+	q := b.ask("architecture", "data_use.architecture")
+	if b.isShared() && !b.Changes() { // Another answer hides the second store's questions, so their answers go too.
+		q.set = func(values []string) {
+			if b.set(q.path, values...); !b.isShared() {
+				b.set(secondStore)
+			}
+		}
+	}
+	return q
 }
 
 func (b *Batch) dataUsePages() []*Page {

@@ -10,9 +10,11 @@ import (
 	"testing"
 	"time"
 
+	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -184,4 +186,14 @@ func TestLongListHasTheOrderOfAShortOne(t *testing.T) {
 			w.wantRecords("", index.Query{Order: index.Best, Limit: 3}, fmt.Sprintf("[dep/2@1 dep/1@1 use/%d@1]", n))
 		}
 	}
+}
+
+func TestSecretariatIsNotCountedAsSilent(t *testing.T) {
+	w := newWorld(t)
+	office := alliancetest.NewCity(t, "xx-office").Edit(func(m *registryv1.Member) { m.Kind = registryv1.MemberKind_MEMBER_KIND_SECRETARIAT.Enum() })
+	w.Admit(office)
+	w.logs[office.ID] = alliancetest.NewLog(t, office)
+	w.endDay()
+	w.update()
+	w.wantSQL("", "SELECT (SELECT count(*) FROM member_state), count(DISTINCT city) FROM watch", "[[5 4]]")
 }

@@ -55,7 +55,8 @@ func denied(b *declarationv1.Body) (out []string) {
 	return out
 }
 
-// watchSQL is the view watch. What a log's owner copied from others is not its own answer.
+// watchSQL is the view watch. What a log's owner copied from others is not its own answer. A secretariat runs no city, so
+// it is never counted as silent.
 const watchSQL = `SELECT c.city, w.term,
     CASE WHEN s.uses IS NOT NULL THEN 'USES' WHEN s.has IS NOT NULL THEN 'PLANNED OR PAUSED'
       WHEN s.denies IS NOT NULL THEN 'DECLARES NONE' ELSE 'SILENT' END AS answer,
@@ -74,7 +75,7 @@ const watchSQL = `SELECT c.city, w.term,
       AND r.operation <> 'WITHDRAW' AND r.provenance <> 'IMPORTED_BY_OTHERS' AND d.status IS NOT 'RETIRED'
       AND ifnull(n.negative_since, day) <= day
     GROUP BY r.city, t.value) s ON s.city = c.city AND s.value = w.term
-  WHERE ` + admitted + `
+  WHERE ` + admitted + ` AND (c.kind IS NOT 'SECRETARIAT' OR s.city IS NOT NULL)
   ORDER BY c.city, w.rowid`
 
 // Watch returns who uses what: an answer for each city and term, in that order.

@@ -13,6 +13,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -35,7 +36,7 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-// messages returns the script's messages and the names of kinds of record and of enum values, as JSON.
+// messages returns the script's messages and the names of kinds of record, enum values and watched terms, as JSON.
 func messages(lang string) []byte {
 	l := words.In(lang)
 	all := l.Patterns("proof.")
@@ -43,6 +44,10 @@ func messages(lang string) []byte {
 		all[string(kind)] = words.Capital(l.Kind(string(kind)))
 	}
 	maps.Copy(all, l.Patterns("enum."))
+	for _, w := range vocabulary.WatchTerms() {
+		all["term."+w.Term.Code] = w.Term.Label(lang)
+	}
+	all["negative"], all["true"], all["false"] = l.Patterns("pages.name.")["negative"], l.Text("format.yes"), l.Text("format.no")
 	return must(json.Marshal(all))
 }
 

@@ -5,7 +5,9 @@ import (
 	"path/filepath"
 	"testing"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/verifier"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
@@ -25,5 +27,16 @@ func TestStandalone(t *testing.T) {
 	for name, situation := range situations {
 		files[name] = situation(newWorld(t))
 	}
+	files["denial"], files["denial withdrawn"] = withdrawnDenial(newWorld(t))
 	run(t, "standalone.js", map[string]any{"page": page, "files": files, "fingerprint": w.Roster.Roots()[0].ID.String()})
+}
+
+// withdrawnDenial returns the receipts of a statement that the city uses no predictive policing, and of its withdrawal.
+func withdrawnDenial(w *world) (said, withdrawn string) {
+	body := &declarationv1.Body{Language: new("en"), Record: &declarationv1.Body_Commitment{Commitment: &declarationv1.Commitment{
+		Negative: &declarationv1.Negative{Term: &declarationv1.Term{Scheme: declarationv1.Scheme_SCHEME_LOCAL.Enum(), Code: new("predictive_policing")}},
+	}}}
+	w.log.State("com/1", declaration.Publish, body, "officer-1")
+	w.log.State("com/1", declaration.Withdraw, body, "officer-1")
+	return w.file(3, string(w.log.FileOf(3)), w.head(), w.authority()), w.file(4, string(w.log.FileOf(4)), w.head(), w.authority())
 }

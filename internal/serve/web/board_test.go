@@ -51,6 +51,8 @@ func TestSecretariatSeesWhatIsLateAndWhatItOwes(t *testing.T) {
 		"Not checked in the last year: Kanaalstad", "Answer the dispute of Kanaalstad", "“It never flew.” · 4 days late", "Answer a disputeMet: 0 of 1")
 	board.click("Follow up with Kanaalstad").says("Harbour drone", "Was due 30 November 2026", "Logged by Kanaalstad on 26 November 2026", "Not checked yet", "NOT_YET_ASSESSED")
 
+	w.get("/overdue.csv", ok).says("It never flew.")
+	w.get("/rules/O-01?city="+town, ok).says("the city disputes", "“It never flew.”")
 	w.say(office+"/not/1", declaration.Publish, w.notice("DECISION", town, disputed, "It is declared as in use."))
 	day := w.endDay()
 	w.get("/board?since=2026-12-30", ok).says("1 settled", "No dispute waits", "Answer a disputeMet: 0 of 1",

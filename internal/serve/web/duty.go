@@ -104,6 +104,8 @@ type duty struct {
 	Said  words.Phrase // its verdict
 	Due   words.Phrase
 	Found words.Phrase // whether the secretariat has published it as a finding; only for what is overdue
+	// Replies are the city's last dispute of that finding, and the answers.
+	Replies []link
 }
 
 // Late reports whether the duty is overdue.
@@ -139,7 +141,7 @@ func (v *visit) duty(ctx context.Context, m rulebook.Mark) (*duty, error) {
 	}
 	var err error
 	if d.Thing, err = v.thing(ctx, &m); err == nil && d.Late() {
-		d.Found, err = v.found(ctx, &m)
+		err = v.addFinding(ctx, d)
 	}
 	return d, err
 }
@@ -186,13 +188,16 @@ func (v *visit) thing(ctx context.Context, m *rulebook.Mark) (words.Phrase, erro
 	}
 }
 
-var dutyColumns = []string{"city", "name", "rule", "duty", "about", "thing", "verdict", "due_on", "days_late"}
+var dutyColumns = []string{"city", "name", "rule", "duty", "about", "thing", "verdict", "due_on", "days_late", "finding", "dispute"}
 
 func (v *visit) dutyItem(d *duty) item {
 	it := item{
 		id: fmt.Sprintln(d.Key(), d.Verdict, d.DueOn), link: link{join(" – ", d.Text, d.Thing), d.Href},
-		summary: join(" · ", d.Said, d.Due),
-		cells:   []any{d.City, v.cityName(d.City).String(), d.Rule, d.Title.String(), d.About, d.Thing.String(), string(d.Verdict), nil, nil},
+		summary: join(" · ", d.Said, d.Due, d.Found),
+		cells:   []any{d.City, v.cityName(d.City).String(), d.Rule, d.Title.String(), d.About, d.Thing.String(), string(d.Verdict), nil, nil, d.Found.String(), ""},
+	}
+	if d.Replies != nil {
+		it.cells[10] = d.Replies[0].Text.String()
 	}
 	if d.DueOn != "" {
 		it.cells[7] = d.DueOn

@@ -84,8 +84,9 @@ func (v *visit) findingLink(ctx context.Context, r *index.Record) (link, error) 
 	return to, err
 }
 
-// found says what became of the secretariat's finding about a mark. It returns nil if there is no finding that counts.
-func (v *visit) found(ctx context.Context, m *rulebook.Mark) (withdrawn words.Phrase, err error) {
+// addFinding says what became of the secretariat's finding about a duty, if there is one that counts.
+func (v *visit) addFinding(ctx context.Context, d *duty) error {
+	m := &d.Mark
 	findings, err := v.findingsAbout(ctx, m.City)
 	key, _ := m.Record()
 	for _, r := range findings {
@@ -94,20 +95,22 @@ func (v *visit) found(ctx context.Context, m *rulebook.Mark) (withdrawn words.Ph
 			continue
 		}
 		if r.Operation == declaration.Withdraw {
-			withdrawn = v.Say("duties.found.withdrawn", "date", v.Date(dayOf(r)))
+			d.Found = v.Say("duties.found.withdrawn", "date", v.Date(dayOf(r)))
 			continue
 		}
 		exchanges, err := v.view.Exchanges(ctx, r)
 		switch last := len(exchanges) - 1; {
 		case last < 0:
-			return v.Say("duties.found", "date", v.Date(dayOf(r))), err
+			d.Found = v.Say("duties.found", "date", v.Date(dayOf(r)))
 		case len(exchanges[last].Answers) == 0:
-			return v.Say("duties.found.disputed", "date", v.Date(dayOf(r))), err
+			d.Found = v.Say("duties.found.disputed", "date", v.Date(dayOf(r)))
 		default:
-			return v.Say("duties.found.answered", "date", v.Date(dayOf(exchanges[last].Answers[0]))), err
+			d.Found = v.Say("duties.found.answered", "date", v.Date(dayOf(exchanges[last].Answers[0])))
 		}
+		d.Replies = v.replies(exchanges[max(0, len(exchanges)-1):])
+		return err
 	}
-	return withdrawn, err
+	return err
 }
 
 // findingsAbout returns the secretariat's newest findings about a city. A visit reads them once.
@@ -158,13 +161,20 @@ func (v *visit) published(ctx context.Context, r *index.Record) (*published, err
 		p.Check = link{v.Say("duties.findings.now"), v.Link("/rules/"+f.GetRuleId(), "city", city)}
 	}
 	exchanges, err := v.view.Exchanges(ctx, r)
+	p.Replies = v.replies(exchanges)
+	return p, err
+}
+
+// replies quotes each dispute and its first answers.
+func (v *visit) replies(exchanges []index.Exchange) (out []link) {
 	for _, e := range exchanges {
 		for _, n := range append([]*index.Record{e.Dispute}, first(e.Answers, 2)...) {
-			if id = "duties.findings.answer"; n == e.Dispute {
+			id := "duties.findings.answer"
+			if n == e.Dispute {
 				id = "duties.findings.dispute"
 			}
-			p.Replies = append(p.Replies, link{v.Say(id, "name", v.cityName(n.City), "date", v.Date(dayOf(n)), "text", v.noticeText(n)), v.recordLink(n).Href})
+			out = append(out, link{v.Say(id, "name", v.cityName(n.City), "date", v.Date(dayOf(n)), "text", v.noticeText(n)), v.recordLink(n).Href})
 		}
 	}
-	return p, err
+	return out
 }

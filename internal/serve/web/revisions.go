@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/changes"
@@ -212,7 +213,11 @@ func (v *visit) versionRows(steps []*index.Record, all []index.Change) []version
 				continue
 			}
 			name := capital(shorten(c.Label(v.Language), nameChars))
-			key := c.Change.Record + c.Field + c.Item.String()
+			field := strings.Replace(c.Field, reinstated, withdrawn, 1)
+			if field == "commitment"+withdrawn && !c.Item.IsZero() {
+				name = v.Say("pages.name.negative", "term", c.Item.Say(v.Language))
+			}
+			key := c.Change.Record + field + c.Item.String()
 			if c.Listable() { // Each item of a list has a row of its own: a second one does not replace the first.
 				key += c.Old.String() + c.New.String()
 			}
@@ -230,25 +235,40 @@ func (v *visit) versionRows(steps []*index.Record, all []index.Change) []version
 	return rows
 }
 
-// versionCells spreads the values before and after each change over the steps. It never carries a value across a
-// step that can't be read.
-func (v *visit) versionCells(steps []*index.Record, at []*index.Change) []versionCell {
-	say := func(c *index.Change, x changes.Value) words.Phrase {
+// The ends of the fields of changes that take a whole record back, or restore it.
+const withdrawn, reinstated = ".withdrawn", ".reinstated"
+
+// beforeAndAfter returns the two values of a change.
+func (v *visit) beforeAndAfter(c *index.Change) (before, after words.Phrase) {
+	say := func(x changes.Value) words.Phrase {
 		if x.IsZero() && c.Listable() {
 			return v.Say("pages.versions.absent")
 		}
 		return x.Say(v.Language)
 	}
+	switch stands, gone := v.Say("pages.versions.stands"), v.Say("pages.versions.withdrawn"); {
+	case strings.HasSuffix(c.Field, withdrawn):
+		return stands, gone
+	case strings.HasSuffix(c.Field, reinstated):
+		return gone, stands
+	}
+	return say(c.Old), say(c.New)
+}
+
+// versionCells spreads the values before and after each change over the steps. It never carries a value across a
+// step that can't be read.
+func (v *visit) versionCells(steps []*index.Record, at []*index.Change) []versionCell {
 	values := make([]words.Phrase, len(steps))
 	for i, c := range at {
 		if c == nil {
 			continue
 		}
+		before, after := v.beforeAndAfter(c)
 		for j := i - 1; j >= 0 && steps[j].Body != nil && values[j] == nil; j-- {
-			values[j] = say(c, c.Old)
+			values[j] = before
 		}
 		for j := i; j < len(steps) && steps[j].Body != nil; j++ {
-			values[j] = say(c, c.New)
+			values[j] = after
 		}
 	}
 	var cells []versionCell
@@ -264,7 +284,7 @@ func (v *visit) versionCells(steps []*index.Record, at []*index.Change) []versio
 		if at[i] != nil {
 			cell.Effect = v.newChange(*at[i]).Effect
 			if i == 0 || values[i-1] == nil {
-				cell.Before = say(at[i], at[i].Old)
+				cell.Before, _ = v.beforeAndAfter(at[i])
 			}
 		}
 		cells = append(cells, cell)

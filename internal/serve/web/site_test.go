@@ -275,3 +275,11 @@ func TestFirstViewFitsItsBudget(t *testing.T) {
 		}
 	}
 }
+
+func TestVersionsShowThatADenialWasWithdrawn(t *testing.T) {
+	w := newWorld(t)
+	w.square()
+	w.say("jp-minato/com/1", declaration.Withdraw, `commitment {kind: COMMITMENT_KIND_NEGATIVE_STATEMENT negative {term {scheme: SCHEME_DPV_AI code: "FaceRecognition"}}}`)
+	w.endDay()
+	w.get("/records/jp-minato/com/1/revisions", ok).says("Not used: ", "Declared", "Withdrawn").lacks("Not said")
+}

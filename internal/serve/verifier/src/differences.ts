@@ -9,11 +9,15 @@ export function differences(receipts: Checked[]): HTMLElement[] {
   return receipts.flatMap((after) => {
     const s = after.statement!;
     const before = receipts.find((v) => v.leaf === s.previous && v.statement!.subject === s.subject);
-    if (!before) return [];
-    const rows = [...compare(before.body[s.kind], after.body[s.kind], [])];
+    const { name, text, negative, target } = after.body[s.kind];
+    // A statement of what a city does not use has no words of its own, and neither need a policy's.
+    const coded = negative ? say("negative", { term: plain(negative.term) }) : target && plain(target);
+    if (!before && (!negative || receipts.length > 1)) return [];
+    if (!before && s.operation !== "WITHDRAW") return el("div.cp-proof-record", el("b", coded));
+    const rows = before ? [...compare(before.body[s.kind], after.body[s.kind], [])] : [];
     return el(
       "div.cp-proof-record",
-      el("b", say(s.operation === "WITHDRAW" ? "difference.withdrawn" : "difference", { record: words(after.body[s.kind].name ?? after.body[s.kind].text) ?? s.subject, city: after.member?.name ?? s.city, date: day(Date.parse(s.declared_at) / 1000) })),
+      el("b", say(s.operation === "WITHDRAW" ? "difference.withdrawn" : "difference", { record: words(name ?? text) ?? coded ?? s.subject, city: after.member?.name ?? s.city, date: day(Date.parse(s.declared_at) / 1000) })),
       ...rows,
       after.body.reason && el("p", say("reason", { reason: words(after.body.reason) })),
     );
@@ -21,7 +25,7 @@ export function differences(receipts: Checked[]): HTMLElement[] {
 }
 
 const same = (a: JSONValue, b: JSONValue) => JSON.stringify(a) === JSON.stringify(b);
-const spaced = (name: string) => name.toLowerCase().replaceAll("_", " ");
+const spaced = (name: string) => name.replace(/([a-z])([A-Z])/g, "$1 $2").toLowerCase().replaceAll("_", " ");
 
 function* compare(a: JSONValue, b: JSONValue, path: string[]): Generator<HTMLElement> {
   if (same(a, b)) return;
@@ -44,7 +48,9 @@ function* compare(a: JSONValue, b: JSONValue, path: string[]): Generator<HTMLEle
 
 function plain(x: JSONValue): string {
   if (x === undefined || x === null) return "";
+  if (typeof x === "boolean") return language.messages[String(x)];
   if (typeof x !== "object") return /^[A-Z]+_[A-Z_]+$/.test(x) ? (language.messages[x] ?? spaced(x)) : duration(String(x));
   if (Array.isArray(x)) return x.map(plain).join("; ");
+  if (x.scheme && x.code && x.code !== "other") return language.messages[`term.${x.code}`] ?? spaced(x.code);
   return words(x)?.textContent ?? Object.entries(x).map(([key, value]) => `${spaced(key)}: ${plain(value)}`).join(", ");
 }

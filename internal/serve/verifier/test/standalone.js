@@ -21,6 +21,12 @@ test("verifier.html", async (t) => {
     assert.deepEqual(await violations(page), []);
   });
 
+  await t.test("it says in words what a city denied, and that it withdrew that", async () => {
+    await says(["denial"], /^proved: .*Not used: predictive policing/i);
+    await says(["denial", "denial withdrawn"], /^proved: .*withdrew “Not used: predictive policing”/i);
+    await says(["denial withdrawn"], /^proved: .*withdrew “Not used: predictive policing”/i);
+  });
+
   await t.test("it ignores a root that another local file has stored", async () => {
     await page.addInitScript((file) => localStorage.setItem("cityproof.root", JSON.stringify({ file, confirmed: true })), input.files["root 1"]);
     await page.reload();

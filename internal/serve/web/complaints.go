@@ -4,6 +4,7 @@ import (
 	"context"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/answers/index"
@@ -47,8 +48,28 @@ func (v *visit) sayCounts(n index.ComplaintCounts) words.Phrase {
 
 type complaintsPage struct {
 	Rows     []complaintRow
-	Unlisted bool // the ticket that the reader asked for is in no list
+	Unlisted *unlisted // set if the ticket that the reader asked for is in no list
 	Record   link
+}
+
+// unlisted says what it means that a ticket is in no list.
+type unlisted struct {
+	Heading, Text words.Phrase
+	Early         bool // the city still has time
+}
+
+// unlisted judges by the day in the address, which is only the reader's word.
+func (v *visit) unlisted(city string) *unlisted {
+	day, err := time.Parse(time.DateOnly, v.Param("received"))
+	t := ticket.Ticket{Day: day}
+	dates := []any{"date", v.Date(t.ReceivedOn()), "listed", v.Date(t.ListBy())}
+	switch {
+	case err == nil && v.Day <= t.ListBy():
+		return &unlisted{v.Say("complaint.early"), v.Say("complaint.early.text", dates...), true}
+	case err == nil && v.members[city].HeadAt.UTC().Format(time.DateOnly) > t.ListBy():
+		return &unlisted{Heading: v.Say("complaint.unlisted"), Text: v.Say("complaint.swallowed", dates...)}
+	}
+	return &unlisted{Heading: v.Say("complaint.unlisted"), Text: v.Say("complaint.unlisted.text")}
 }
 
 type complaintRow struct {
@@ -79,8 +100,10 @@ func (v *visit) complaints(ctx context.Context) (*page, error) {
 	p := &complaintsPage{Record: v.recordLink(r)}
 	l.columns = []string{"ticket", "received_on", "due_on", "answered_on", "answer", "late"}
 	for _, c := range all {
-		if p.Unlisted = c.ReceivedOn == ""; p.Unlisted && c.AnsweredOn == "" {
-			continue
+		if c.ReceivedOn == "" {
+			if p.Unlisted = v.unlisted(r.City); c.AnsweredOn == "" {
+				continue
+			}
 		}
 		row := complaintRow{c, v.complaintStatus(c)}
 		p.Rows = append(p.Rows, row)

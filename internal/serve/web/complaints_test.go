@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/http"
 	"testing"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -31,6 +32,11 @@ func TestComplaintsOfAnotherCity(t *testing.T) {
 	w.get(record+"?as_of="+day, http.StatusOK).says("lists no complaint").lacks("Complain on")
 	w.get(record+"/complaints?ticket="+ticket.Hash{2}.String(), http.StatusOK).says("Late: an answer").lacks("Answered on", "in no list")
 	w.get(record+"/complaints?ticket="+ticket.Hash{3}.String(), http.StatusOK).says("in no list")
+	missing := record + "/complaints?ticket=" + ticket.Hash{3}.String() + "&received="
+	w.get(missing+w.Now.Format(time.DateOnly), http.StatusOK).says("not due yet").lacks("in no list", "complaint check")
+	w.get(missing+day, http.StatusOK).says("in no list", "secretariat").lacks("has left it out") // The log's time has not got so far.
+	w.endDay()
+	w.get(missing+day, http.StatusOK).says("has left it out", "secretariat")
 	w.get(record+"/complaints?ticket=x", http.StatusBadRequest)
 	w.get(record+"/complaints.csv", http.StatusOK).says(ticket.Hash{1}.String(), city+"/not/1")
 }

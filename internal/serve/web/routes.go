@@ -26,7 +26,7 @@ func routes() []route {
 		{"/records", "records", (*visit).records, search, nil},
 		{"/records/*/*/*", "records", (*visit).record, []string{"revision"}, nil},
 		{"/records/*/*/*/revisions", "records", (*visit).revisions, []string{"entry", "page"}, nil},
-		{complaintsPattern, "records", (*visit).complaints, []string{"ticket", "page"}, nil},
+		{complaintsPattern, "records", (*visit).complaints, []string{"ticket", "received", "page"}, nil},
 		{signPattern, "records", (*visit).sign, nil, nil},
 		{"/erased", "records", (*visit).erased, []string{"city", "page"}, nil},
 		{"/map", "map", (*visit).siteMap, append([]string{"bbox"}, search...), nil},

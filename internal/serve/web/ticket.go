@@ -92,7 +92,7 @@ func (v *visit) takeComplaint(ctx context.Context, r *http.Request) (p *page, st
 	}
 	p.Template, p.Title = "ticket", v.Say("complaint.ticket.title")
 	p.Lede = v.Say("complaint.ticket.lede", "city", v.cityName(c.City), "date", v.Date(c.ReceivedOn()))
-	p.Data = &ticketPage{c, v.Link(v.path, "ticket", c.Hash.String()), string(c.WithoutText().Format())}
+	p.Data = &ticketPage{c, v.Link(v.path, "ticket", c.Hash.String(), "received", c.ReceivedOn()), string(c.WithoutText().Format())}
 	return p, http.StatusOK
 }
 

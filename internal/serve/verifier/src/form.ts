@@ -2,7 +2,7 @@
 
 import { type Bytes, Untold } from "./bytes";
 import { differences } from "./differences";
-import { el, language, say } from "./dom";
+import { el, language, link, say } from "./dom";
 import { get, getText, lenient, versionsAt } from "./fetch";
 import { basisOf, remembered } from "./founding";
 import { unpack } from "./prooffile";
@@ -75,6 +75,12 @@ async function startForm(form: HTMLElement): Promise<void> {
     tell(box, { receipts: [stopped(new Untold(why))], again: check });
   }
 
+  /** leadTo links to the page that follows a complaint's ticket. It checks nothing. */
+  function leadTo([, record, received, hash]: string[]) {
+    refuse("ticket");
+    if (about) box.append(el("p", link("follow_ticket", `${about.replace(/about$/, "records")}/${record}/complaints?ticket=${hash}&received=${received}`)));
+  }
+
   function open(html: string) {
     const contents = unpack(html);
     enclosed = contents.keys;
@@ -87,6 +93,8 @@ async function startForm(form: HTMLElement): Promise<void> {
       for (const f of files) {
         const file = new Uint8Array(await f.slice(0, maxReceipts * maxFile).arrayBuffer());
         const s = lenient(file);
+        const ticket = /^cityproof ticket v1\nabout ([a-z\d-]+\/[a-z]+\/\d+)\nreceived ([\d-]+)\nhash (\w+)\n/.exec(s);
+        if (ticket) return leadTo(ticket);
         if (s.startsWith("<")) taken.push(...open(s));
         else if (/"(statement|tlog_proof)"/.test(s)) taken.push({ name: f.name, file });
         else if (/"(signed|log_vkeys)"/.test(s)) brought = s;

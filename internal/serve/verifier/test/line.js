@@ -183,6 +183,11 @@ test("a journalist saves the proof of a weakened promise, and checks it without 
   await page.context().setOffline(true);
   assert.match(await choose(page, receipt), /^if: .*Kept 28 days/);
   await page.context().setOffline(false);
+  const ticket = `cityproof ticket v1\nabout ${input.record}\nreceived 2020-01-01\nhash ${"a".repeat(64)}\n`;
+  assert.match(await choose(page, { name: "my.ticket", mimeType: "text/plain", buffer: Buffer.from(ticket) }), /^unknown: .*ticket of a complaint/);
+  await page.getByRole("link", { name: "See what became of your complaint" }).click();
+  await page.getByText("has left it out").waitFor();
+  await page.goBack();
   await page.reload();
   await page.locator("#files:enabled").waitFor();
   await page.getByText("Try with an example").click();

@@ -94,7 +94,7 @@ func TestCityChangesItsEntryAndLeaves(t *testing.T) {
 		t.Errorf("the entry is %v", m.Entry)
 	}
 	w.do("member", "leave", "--city", "jp-minato", "--key", one, "--key", recovery).exit(t, 0, "end the membership of jp-minato")
-	w.do("alliance", "status").exit(t, 0, "has left", "cityproof alliance next-root")
+	w.do("alliance", "status").exit(t, 0, "has left", "admit another member", "cityproof alliance next-root")
 }
 
 func TestRootHoldersDecideOfflineOneAfterAnother(t *testing.T) {

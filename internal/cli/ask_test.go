@@ -11,6 +11,7 @@ import (
 	"google.golang.org/protobuf/encoding/protojson"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
@@ -83,6 +84,9 @@ func TestI10AskTrustsNoServer(t *testing.T) {
 		return f
 	}
 	w.do("search").exit(t, 3, "No record fits", "no node shows a final head of nl-kanaalstad")
+	if got := w.do("scores", "--json"); got.code != 3 || !strings.Contains(got.err, "nobody is ranked") || strings.Contains(got.out, rulebook.SilentLog) {
+		t.Errorf("scores blames a city for what it could not read: %+v", got)
+	}
 	w.lie = nil
 	body := log.FileOf(1)
 	log.Files[sha256.Sum256(body)] = bytes.Replace(body, []byte("cameras"), []byte("flowers"), 1)

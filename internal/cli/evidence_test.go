@@ -57,6 +57,8 @@ func TestProofAgainstALogIsShownAndSettled(t *testing.T) {
 	}
 	w.do("alliance", "show", city.ID).exit(t, 0, "IN DOUBT", "there is proof that the key", "What was final stays true")
 	w.do("alliance", "status").exit(t, 0, "there is proof against nl-kanaalstad", "cityproof alliance show nl-kanaalstad")
+	moved := nodeFolder(t, city.ID, "    log_name: log-2\n") + "/node.yaml"
+	w.do("member", "change", "--config", moved).exit(t, 2, "a move must name the head", "/checkpoint")
 	name := w.Roster.Member(city.ID).Doubts[0].Proof
 	holders := []string{"--key", w.key("root 1", signingkey.Root), "--key", w.key("root 2", signingkey.Root), "--key", w.key("root 3", signingkey.Root)}
 	settle := append([]string{"alliance", "restore", city.ID, "--settles", hex.EncodeToString(name[:4])}, holders...)
@@ -79,6 +81,7 @@ func TestLogGoesOnElsewhere(t *testing.T) {
 	dir := nodeFolder(t, "nl-kanaalstad", "    log_name: log-2\n")
 	end := write(t, w.dir, "last.checkpoint", w.Cities["nl-kanaalstad"].Note(t, 9, proof.LeafHash(nil), alliancetest.FoundedAt))
 	w.do("member", "change", "--config", dir+"/node.yaml", "--end", end).exit(t, 0, "let the log of nl-kanaalstad go on elsewhere", "kanaalstad.example/log-2", "at size 9", "alliance sign nl-kanaalstad.move.json")
+	w.do("member", "change", "--config", dir+"/node.yaml", "--key", w.key("nl-kanaalstad officer-1", signingkey.Publisher)).exit(t, 2, "leave out --key")
 	request := read(t, "nl-kanaalstad.move.json")
 	for _, verb := range []string{"move", "sign"} {
 		w.do("alliance", verb, "nl-kanaalstad.move.json", "--key", w.key("root 1", signingkey.Root), "--yes").exit(t, 1, "can drop or replace final entries", "--accept-end")

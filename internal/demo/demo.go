@@ -77,6 +77,9 @@ func Run(ctx context.Context, opts Options) (err error) {
 		return nil
 	}
 	home := d.members[0].url() + "/"
+	d.say("\nTo publish as the secretariat, add these flags to a command. Each city has the\nsame files in its own folder, and its address above.\n")
+	first := d.members[0]
+	d.say("  --root %s \\\n  --workspace %s \\\n  --key %s --node %s", d.rootFile(), filepath.Join(first.declarations(), "cityproof.yaml"), first.officer(), first.url())
 	d.say("\nThe alliance goes on until you press Ctrl-C. Its home page is\n\n  %s", home)
 	if opts.Open {
 		app.OpenBrowser(home)

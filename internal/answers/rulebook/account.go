@@ -18,7 +18,8 @@ const (
 	RuleFailed = "RULE_FAILED" // a rule gave an error on its log, so there are no marks
 	PartlyRead = "PARTLY_READ" // see index.City.Incomplete
 	FewRules   = "FEW_RULES"
-	Forked     = "FORKED" // its score is void
+	SilentLog  = "SILENT_LOG" // the book's query gives this one
+	Forked     = "FORKED"     // its score is void
 )
 
 const (

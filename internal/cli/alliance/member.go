@@ -12,7 +12,9 @@ import (
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
@@ -49,15 +51,22 @@ signer runs cityproof key approve NUMBER.`,
 		Short: "Change your city's addresses or keys, or move its log",
 		Long: `Changes your city's entry in the alliance's registry. An officer's key is added;
 any other new key replaces the one with the same role. A replaced key can no
-longer sign, but its earlier signatures stay valid. Replace the log's two keys
-together, and name the new ones in node.yaml as next_log_ed25519 and
-next_log_mldsa44. A new witness or mirror key takes effect with the next
-root.json.
+longer sign, but its earlier signatures stay valid. A new witness or mirror key
+takes effect with the next root.json.
 
-If --config names a node with a different log, the command requests a move to
-that log, which the root key holders must sign. Use this if your log has forked
-or needs another name. Create the new log with cityproof-node init and publish
-nothing there: it will start with all entries of the old one.`,
+To replace the log's keys, such as after it has signed two histories:
+  1. cityproof keygen ed.key --role log --plain
+     cityproof keygen pq.key --role log --plain --algorithm ml-dsa-44
+  2. In node.yaml, name the two files under the member's keys: as
+     next_log_ed25519 and next_log_mldsa44. Restart the node.
+  3. cityproof member change --new ed.key --new pq.key --key A.key --key B.key
+     A and B are two officers' keys, or one and the recovery key.
+  4. After two histories, the root key holders run cityproof alliance restore.
+
+Move the log only if it needs another name, or if a witness has signed the other
+history. Create the new log with cityproof-node init and publish nothing there:
+it will start with all entries of the old one. Then give its node.yaml as
+--config, and no --key: only the root key holders sign a move.`,
 		Example: `  cityproof member change --set address=https://log.kanaalstad.example --key officer-1.key --key officer-2.key
   cityproof member change --new tls-2.key --drop officer-3 --key officer-1.key --key recovery.key
   cityproof member change --config new/node.yaml`,
@@ -70,7 +79,7 @@ nothing there: it will start with all entries of the old one.`,
 	f.StringArrayVar(&c.set, "set", nil, "`field=value`: name, address, grpc, operator, region (repeat)")
 	f.StringArrayVar(&c.newKeys, "new", nil, "`file` of a new key (repeat)")
 	f.StringArrayVar(&c.drop, "drop", nil, "`label` of an officer whose key is retired (repeat)")
-	f.StringVar(&c.end, "end", "", "`file` with the old log's last head that counts, if its witnesses signed two")
+	f.StringVar(&c.end, "end", "", "`file` with the old log's last head that counts, for a move after two histories or a theft")
 	f.BoolVar(&c.noSubmit, "no-submit", false, "only write the signed file")
 	leave := &cobra.Command{
 		Use: "leave", Short: "End your city's membership", Args: cobra.NoArgs,
@@ -182,6 +191,9 @@ func changeEntry(ctx context.Context, a *app.App, c *changing) error {
 	} else if kind == act.Move {
 		what.End = unbegunEnd(ctx, a, in, m)
 	}
+	if err := checkMove(in, c, m, what); err != nil {
+		return err
+	}
 	if err := decideOwn(ctx, a, c, in, m, what, keys); err != nil || kind == act.Move {
 		return err
 	}
@@ -189,6 +201,21 @@ func changeEntry(ctx context.Context, a *app.App, c *changing) error {
 		if slices.Contains([]signingkey.Role{signingkey.Node, signingkey.TLS, signingkey.Witness, signingkey.Mirror}, k.Role) {
 			a.Say("When the registry has it, put %s\ninto the place of the %s key that node.yaml names, and restart the node.", c.newKeys[i], k.Role)
 		}
+	}
+	return nil
+}
+
+// checkMove refuses a request to move that the registry would refuse only after the root key holders have signed it.
+func checkMove(in *app.Registry, c *changing, m *roster.Member, what *registryv1.Act) error {
+	switch {
+	case what.GetKind() != act.Move:
+	case what.End == nil && slices.ContainsFunc(m.Doubts, func(d roster.Doubt) bool { return d.Key.Name == m.Origin() }):
+		witness := in.Newest.Witnesses[slices.IndexFunc(in.Newest.Witnesses, func(w root.Witness) bool { return w.Member != m.ID() })]
+		return app.Usage(fmt.Errorf("%s signed two histories, so a move must name the head at which it ends", m.Origin()),
+			"new log keys are usually enough: see --help. To move anyway, save the head that a witness signed last and give it as --end FILE: "+
+				client.WitnessURL(witness.URL, m.Origin())+"/checkpoint")
+	case len(c.keys) > 0:
+		return app.Usage(errors.New("a city's own keys don't sign a move"), "leave out --key, and hand the request to the root key holders")
 	}
 	return nil
 }

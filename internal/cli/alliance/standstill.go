@@ -201,7 +201,7 @@ func witnessEntry(in *app.Registry, name string) (*act.Member, error) {
 		return m.Member, nil
 	}
 	if !strings.HasSuffix(name, ".json") {
-		return nil, app.Usage(fmt.Errorf("the witness %s is no member", name), "name all witnesses from now on: cityproof alliance next-root"+witnessFlags(in))
+		return nil, app.Usage(fmt.Errorf("the witness %s is no member", name), "name all witnesses from now on: "+replaceWitnesses(in))
 	}
 	p, err := readActFile(name, act.Change)
 	if err != nil {

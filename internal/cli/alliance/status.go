@@ -103,9 +103,9 @@ func history(m *roster.Member) (rows [][]string) {
 	return rows
 }
 
-// witnessFlags returns --witness flags for the witnesses that are still members, adding other members to reach the
-// minimum.
-func witnessFlags(in *app.Registry) (flags string) {
+// replaceWitnesses returns the command that names the witnesses that are still members, and other members to reach the
+// minimum. It says so if there are too few.
+func replaceWitnesses(in *app.Registry) string {
 	var still, others []string
 	for _, m := range in.Members() {
 		switch {
@@ -119,10 +119,11 @@ func witnessFlags(in *app.Registry) (flags string) {
 	if n := root.MinWitnesses - len(still); n > 0 {
 		still = append(still, others[:min(n, len(others))]...)
 	}
-	for _, id := range still {
-		flags += " --witness " + id
+	command := "cityproof alliance next-root --witness " + strings.Join(still, " --witness ")
+	if len(still) < root.MinWitnesses {
+		return fmt.Sprintf("an alliance needs %d witnesses: admit another member while the former one's node still runs, and then run %s --witness NEW", root.MinWitnesses, command)
 	}
-	return flags
+	return command
 }
 
 // freeLabel returns the first label officer-N that the member does not use.
@@ -230,7 +231,7 @@ func statusOf(ctx context.Context, a *app.App, in *app.Registry, th app.Threshol
 		if m := in.Member(w.Member); m == nil {
 			todo("cityproof alliance admit "+w.Member+".join.json --key SECRETARIAT.key", "the witness %s is no member yet", w.Member)
 		} else if m.Left {
-			todo("cityproof alliance next-root"+witnessFlags(in), "the witness %s has left", w.Member)
+			todo(replaceWitnesses(in), "the witness %s has left", w.Member)
 		} else if !m.Witness.Equal(w.Key.Key()) || m.Entry.GetMirrorVkey() != w.Mirror || m.Entry.GetHttp() != w.URL {
 			todo("cityproof alliance next-root --update "+w.Member, "the witness %s has another key or address than root.json says", w.Member)
 		}

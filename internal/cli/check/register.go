@@ -95,6 +95,9 @@ func (r *Register) UseLogs(ctx context.Context, a *app.App, f func(*index.Index,
 	return r.useLogs(ctx, a, func(x *index.Index, found *foundLogs) error { return f(x, found.logs) })
 }
 
+// Incomplete reports whether some log could not be read to its end. Call it only from a function that was passed to UseLogs.
+func (r *Register) Incomplete() bool { return len(r.found.gaps) > 0 }
+
 // Attachment returns an attachment of a city's log, and checks its hash. Call it only from a function that was passed to UseLogs.
 func (r *Register) Attachment(ctx context.Context, city string, sum [sha256.Size]byte) ([]byte, error) {
 	i := slices.IndexFunc(r.found.logs, func(l index.Log) bool { return l.City == city })

@@ -54,6 +54,9 @@ the secretariat's is not.` + check.AboutIndex,
 				return err
 			}
 			card, err := r.scorecard(ctx, source.AsOf, principle, slices.DeleteFunc([]string{city}, func(id string) bool { return id == "" }))
+			if err == nil && source.Incomplete() {
+				card.withoutRanks(a)
+			}
 			switch {
 			case err != nil:
 				return err
@@ -178,6 +181,17 @@ func whyUnranked(code string) string {
 	return term.Line(code)
 }
 
+// withoutRanks takes out what would blame a city for what this machine could not read.
+func (c *scorecard) withoutRanks(a *app.App) {
+	a.Note("%s", a.Fit("warning: not every log could be read to its end. So nobody is ranked, and a score may be too low or too high."))
+	for i := range c.Cities {
+		if c.Cities[i].Rank = 0; c.Cities[i].Unranked == rulebook.SilentLog {
+			c.Cities[i].Unranked = ""
+		}
+	}
+	slices.SortFunc(c.Cities, func(x, y cityScore) int { return strings.Compare(x.City, y.City) })
+}
+
 func (c *scorecard) print(a *app.App) {
 	rows := [][]string{{"", "", "all", "priv.", "secur.", "stand.", "prom.", "fair.", "checks"}}
 	for _, city := range c.Cities {
@@ -239,7 +253,7 @@ func (c *scorecard) explain(a *app.App, city string, principle int) {
 		rows = append(rows, []string{t.Rule, fmt.Sprintf("%d of %d", t.Met, t.Checks), strconv.Itoa(t.Weight), rulebook.Percent(s.Cost(t)), title})
 	}
 	term.Table(a.Out, rows, a.Width())
-	a.Say("\nThe weighted percentages add up to %s, and the weights to %d.", rulebook.Percent(s.Sum), s.Weight)
+	a.Say("\nThe score is the sum of each rule's percentage times its weight, %s,\ndivided by the sum of the weights, %d.", rulebook.Percent(s.Sum), s.Weight)
 	a.Say("The records: cityproof findings --city %s --show failed", city)
 	c.printHashes(a)
 }

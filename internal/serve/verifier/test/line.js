@@ -74,6 +74,20 @@ test("honest pages of other kinds are proved", async (t) => {
   assert.match(await check(page, `${input.site}/r/${input.forked}`), /^if: .*two different histories.*Withdrawn/);
 });
 
+test("the records behind each overdue duty are proved", async (t) => {
+  const page = await open(t);
+  await page.goto(`${input.site}/en/overdue`);
+  const duties = await page.locator('main a[href$="#proof-of"]').evaluateAll((all) => all.map((a) => a.href));
+  let proved = 0;
+  for (const url of duties) {
+    await page.goto(url);
+    if (!(await page.locator("#proof").count())) continue; // It rests on no record.
+    assert.match(await check(page, url.split("#")[0]), /^if: /, url);
+    proved++;
+  }
+  assert.ok(proved > 1);
+});
+
 test("a wrong byte in any part is false", async (t) => {
   const page = await open(t);
   await page.goto(record);

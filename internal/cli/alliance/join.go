@@ -165,7 +165,7 @@ func (p *Applicant) Sign(ctx context.Context, a *app.App, invitation joining.Inv
 	want := proto.CloneOf(got)
 	want.Publishers, want.RecoveryKey, want.Region = nil, nil, nil
 	want.Http, want.Operator, want.Kind = &invitation.URL, got.Id, registryv1.MemberKind_MEMBER_KIND_CITY.Enum()
-	if proto.Merge(want, wish); r.Kind() != act.Admit || r.Message.Reason != nil || !proto.Equal(got, want) || !namesItsLog(r.Act) {
+	if proto.Merge(want, wish); r.Kind() != act.Admit || r.Message.Reason != nil || !proto.Equal(got, want) || !namesItsLog(r.Act, invitation.URL) {
 		return nil, app.Refused(errors.New("the node has changed your request"), "nothing was signed; tell the node's operator")
 	}
 	if _, err := io.ReadFull(a.Rand, r.Salt[:]); err != nil {
@@ -175,11 +175,11 @@ func (p *Applicant) Sign(ctx context.Context, a *app.App, invitation joining.Inv
 	return r, err
 }
 
-// namesItsLog reports whether a request names a log at the city's own address, and its checkpoint holds nothing else. No
+// namesItsLog reports whether a request names a log at the invitation's address, and its checkpoint holds nothing else. No
 // signer reads either.
-func namesItsLog(request *act.Act) bool {
+func namesItsLog(request *act.Act, address string) bool {
 	m, note := request.Member, request.Message.GetCheckpoint()
-	_, place, _ := strings.Cut(m.Entry.GetHttp(), "://")
+	_, place, _ := strings.Cut(address, "://")
 	bare, err := checkpoint.OnlyBy(note, m.Log[:]...)
 	empty := fmt.Sprintf("%s\n0\n%s\n\n", m.Origin(), proof.EmptyRoot())
 	return path.Dir(m.Origin()) == place && err == nil && bytes.Equal(bare, note) && bytes.HasPrefix(note, []byte(empty))

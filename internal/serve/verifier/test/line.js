@@ -76,15 +76,24 @@ test("honest pages of other kinds are proved", async (t) => {
 
 test("the records behind each overdue duty are proved", async (t) => {
   const page = await open(t);
-  await page.goto(`${input.site}/en/overdue`);
-  const duties = await page.locator('main a[href$="#proof-of"]').evaluateAll((all) => all.map((a) => a.href));
+  // A busy site answers 503, or lists the duties as they were before its last entries.
+  async function load(url, ready = () => true) {
+    for (const end = Date.now() + 90_000; ; await page.waitForTimeout(1000)) {
+      const status = (await page.goto(url)).status();
+      if (status === 200 && (await ready())) return;
+      assert.ok(Date.now() < end, `${url} is not ready, and answers ${status}`);
+    }
+  }
+  const links = page.locator('main a[href$="#proof-of"]');
+  await load(`${input.site}/en/overdue`, async () => (await links.count()) > 1);
   let proved = 0;
-  for (const url of duties) {
-    await page.goto(url);
+  for (const url of await links.evaluateAll((all) => all.map((a) => a.href.split("#")[0]))) {
+    await load(url);
     if (!(await page.locator("#proof").count())) continue; // It rests on no record.
-    assert.match(await check(page, url.split("#")[0]), /^if: /, url);
+    assert.match(await check(page, null), /^if: /, url);
     proved++;
   }
+  t.diagnostic(`${proved} duties proved`);
   assert.ok(proved > 1);
 });
 

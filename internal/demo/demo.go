@@ -76,10 +76,10 @@ func Run(ctx context.Context, opts Options) (err error) {
 	if opts.Once {
 		return nil
 	}
-	home := d.members[0].url() + "/"
+	office := d.members[0]
+	home := office.url() + "/"
 	d.say("\nTo publish as the secretariat, add these flags to a command. Each city has the\nsame files in its own folder, and its address above.\n")
-	first := d.members[0]
-	d.say("  --root %s \\\n  --workspace %s \\\n  --key %s --node %s", d.rootFile(), filepath.Join(first.declarations(), "cityproof.yaml"), first.officer(), first.url())
+	d.say("  --root %s \\\n  --workspace %s \\\n  --key %s --node %s", d.rootFile(), filepath.Join(office.declarations(), "cityproof.yaml"), office.officer(), office.url())
 	d.say("\nThe alliance goes on until you press Ctrl-C. Its home page is\n\n  %s", home)
 	if opts.Open {
 		app.OpenBrowser(home)

@@ -100,12 +100,12 @@ func (m *member) copiesToRefill(ctx context.Context) (mirror.Log, error) {
 	a := m.alliance
 	_ = a.update(ctx) // Polling reports errors.
 	var err error
-	switch {
+	switch behind := a.behind(); {
 	case m.cfg.Registry:
 	case !a.vouched.Load():
 		err = errors.New("too few witnesses have shown the registry, so this node can't tell which keys are the city's; check that it reaches them")
-	case a.behind() != "":
-		err = errors.New(a.behind())
+	case behind != "":
+		err = errors.New(behind)
 	case m.own() == nil:
 		err = errors.New("the registry does not have this log with this node's keys")
 	}

@@ -10,7 +10,7 @@ export function differences(receipts: Checked[]): HTMLElement[] {
     const s = after.statement!;
     const before = receipts.find((v) => v.leaf === s.previous && v.statement!.subject === s.subject);
     const { name, text, negative, target } = after.body[s.kind];
-    // A statement of what a city does not use has no words of its own, and neither need a policy's.
+    // A denial has only a term, and a promise to adopt a policy may have no text either.
     const coded = negative ? say("negative", { term: plain(negative.term) }) : target && plain(target);
     if (!before && (!negative || receipts.length > 1)) return [];
     if (!before && s.operation !== "WITHDRAW") return el("div.cp-proof-record", el("b", coded));

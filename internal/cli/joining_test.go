@@ -142,5 +142,5 @@ func TestNumberFindsOnlyItsOwnRequest(t *testing.T) {
 		t.Errorf("a stranger replaces a request: %s %s", answer.Status, why)
 	}
 	write(t, filepath.Dir(held(numbers[0])), string(numbers[0]), impostor) // The node's operator can.
-	run(t, "alliance", "init", "--config", f.config, "--name", "Harbour", numbers[0].String()).exit(t, 1, "does not have this number")
+	run(t, "alliance", "init", "--config", f.config, "--name", "Harbour", numbers[0].String()).exit(t, 1, "does not have this number", "the new number")
 }

@@ -72,7 +72,9 @@ func getRequest(ctx context.Context, a *app.App, in *app.Registry, registry stri
 		return nil, err
 	}
 	if !slices.ContainsFunc(rootsFor(in, signed.Act), func(id root.Hash) bool { return signed.Number(id) == n }) {
-		return nil, app.Refused(errors.New("the registry's node sends a request that does not have this number"), "nothing was signed; tell that node's operator")
+		return nil, app.Refused(errors.New("the registry's node sends a request that does not have this number"),
+			"nothing was signed. A number from before the founding, or under another root.json, does not fit: ask its sender to repeat "+
+				"the request and read you the new number. If that one fails too, tell the operator of the registry's node")
 	}
 	if !slices.Contains(kinds, signed.Kind()) {
 		return nil, app.Refused(fmt.Errorf("the request %s would %s", n, headline(signed.Message)), "ask its sender which command signs it")

@@ -42,7 +42,7 @@ func (h *Handler) WithOutside(w *Witness, inside func(origin string) bool) *Hand
 }
 
 // witnessFor chooses the witness that answers a request. Two logs may claim one origin, so the log's keys decide.
-func (h *Handler) witnessFor(request []byte) *Witness {
+func (h *Handler) witnessFor(ctx context.Context, request []byte) *Witness {
 	if h.outside == nil {
 		return h.witness
 	}
@@ -54,7 +54,7 @@ func (h *Handler) witnessFor(request []byte) *Witness {
 	if _, ok := h.outside.opts.Logs.Log(c.Origin); !ok {
 		return h.witness
 	}
-	if _, _, err := h.witness.verify(r); err == nil {
+	if _, _, err := h.witness.verify(ctx, r); err == nil {
 		return h.witness
 	}
 	return h.outside
@@ -75,7 +75,7 @@ func (h *Handler) MirrorRoutes(mux *http.ServeMux, base string) {
 
 func (h *Handler) addCheckpoint(w http.ResponseWriter, r *http.Request) {
 	h.serve(w, r, func(ctx context.Context, request []byte) ([]byte, error) {
-		return h.witnessFor(request).AddCheckpoint(ctx, request)
+		return h.witnessFor(ctx, request).AddCheckpoint(ctx, request)
 	})
 }
 

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"net/http"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -12,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/witness"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // TestSlowLogDelaysNobody: while a log hands out nothing, few of its requests wait. Other logs grow, and its own last head is
@@ -143,5 +146,51 @@ func TestRequestIsJudgedByWhatIsKnownAtItsEnd(t *testing.T) {
 				t.Errorf("a head is stored: %v, %v", ok, err)
 			}
 		})
+	}
+}
+
+// TestFloodForOneLogDelaysNoOther: the requests of one log are verified one at a time, and those of other logs pass them.
+func TestFloodForOneLogDelaysNoOther(t *testing.T) {
+	const flooded, requests = "flooded.example/log", 300
+	w := newWorld(t, peerstore.Options{})
+	var verified atomic.Int32
+	release := make(chan struct{})
+	w.seen = func(note []byte) {
+		if strings.HasPrefix(string(note), flooded) {
+			verified.Add(1)
+			<-release
+		}
+	}
+	w.reopen()
+	s, other, h := w.log(flooded), w.log(origin), alliancetest.NewTree(10, "a")
+	request := (&witness.Request{Note: signed(t, s, 0, proof.EmptyRoot())}).Format()
+	ctx, leave := context.WithCancel(t.Context())
+	var flood sync.WaitGroup
+	defer flood.Wait()
+	defer close(release)
+	defer leave()
+	answers := make(chan error, requests)
+	for range requests {
+		flood.Go(func() {
+			_, err := w.w.AddCheckpoint(ctx, request)
+			answers <- err
+		})
+	}
+	for verified.Load() == 0 {
+		time.Sleep(time.Millisecond)
+	}
+	if _, err := w.ask(other, h, 0, 5); err != nil {
+		t.Errorf("another log: %v", err)
+	}
+	leave()
+	for range requests - 1 {
+		select {
+		case err := <-answers:
+			if status(err) != http.StatusServiceUnavailable {
+				t.Fatalf("a request whose sender left while it waited: %v, want 503", err)
+			}
+		case <-time.After(30 * time.Second):
+			t.Fatalf("%d requests of one log were verified at once, want 1", verified.Load())
+		}
 	}
 }

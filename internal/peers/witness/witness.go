@@ -178,6 +178,7 @@ type Witness struct {
 
 	mu     sync.Mutex // guards the following
 	growth map[string]*rate.Limiter
+	turns  map[string]chan struct{}     // by origin of a witnessed log: see turnToVerify
 	places map[string]int               // by origin: requests that are with Begin or Hold
 	steps  map[[sha256.Size]byte][]step // by key in Store, oldest first
 }
@@ -189,7 +190,10 @@ func New(opts Options) (*Witness, error) {
 		return nil, fmt.Errorf("a witness signs with a key of type %v, not %v", checkpoint.TypeEd25519Cosignature, t)
 	}
 	v, err := checkpoint.NewVerifier(opts.Signer.Key())
-	return &Witness{opts: opts, verifier: v, growth: map[string]*rate.Limiter{}, places: map[string]int{}, steps: map[[sha256.Size]byte][]step{}}, err
+	return &Witness{
+		opts: opts, verifier: v, growth: map[string]*rate.Limiter{}, turns: map[string]chan struct{}{}, places: map[string]int{},
+		steps: map[[sha256.Size]byte][]step{},
+	}, err
 }
 
 // Key is what its cosignatures are verified by.
@@ -227,14 +231,13 @@ func (w *Witness) answer(ctx context.Context, request []byte, confirm bool) ([]b
 	if err != nil {
 		return nil, refuse(http.StatusBadRequest, "malformed request: %w", err)
 	}
-	log, h, err := w.verify(r)
+	log, h, err := w.verify(ctx, r)
 	if err != nil {
 		return nil, err
 	}
 	if h.confirm = confirm; confirm && log.Contains == nil {
 		return nil, refuse(http.StatusNotFound, "this witness does not replay the log: use add-checkpoint")
 	}
-	w.opts.Seen(r.Note)
 	key := w.key(sha256.Sum256([]byte(h.c.Origin)), log.Label)
 	drops := w.opts.Drops(h.c.Origin)
 	last, err := w.prepare(ctx, r, h, log, key)
@@ -398,8 +401,8 @@ func (h *head) keptLines(log Log, stored peerstore.Head) []checkpoint.Signature 
 	return slices.Concat(h.lines, log.Keep(h.note))
 }
 
-// verify finds the log and checks its signatures.
-func (w *Witness) verify(r *Request) (Log, *head, error) {
+// verify finds the log, checks its signatures, and tells Seen if they hold.
+func (w *Witness) verify(ctx context.Context, r *Request) (Log, *head, error) {
 	n, err := checkpoint.ParseNote(r.Note)
 	if err != nil {
 		return Log{}, nil, refuse(http.StatusBadRequest, "malformed checkpoint: %w", err)
@@ -412,6 +415,11 @@ func (w *Witness) verify(r *Request) (Log, *head, error) {
 	if !ok || len(log.Keys) == 0 {
 		return log, nil, errUnknown()
 	}
+	done, err := w.turnToVerify(ctx, h.c.Origin)
+	if err != nil {
+		return log, nil, err
+	}
+	defer done()
 	var v *checkpoint.Verified
 	v, h.replaced, err = log.Verify(r.Note)
 	switch {
@@ -426,7 +434,26 @@ func (w *Witness) verify(r *Request) (Log, *head, error) {
 			h.lines = append(h.lines, s.Signature)
 		}
 	}
+	w.opts.Seen(r.Note)
 	return log, h, nil
+}
+
+// turnToVerify waits until no other request of the log is being verified. Anybody can repeat a public head. If all
+// those requests ran at once, they would be ahead of every other log at the processor and at the lock of gossip.
+func (w *Witness) turnToVerify(ctx context.Context, origin string) (done func(), err error) {
+	w.mu.Lock()
+	turn := w.turns[origin]
+	if turn == nil {
+		turn = make(chan struct{}, 1)
+		w.turns[origin] = turn
+	}
+	w.mu.Unlock()
+	select {
+	case turn <- struct{}{}:
+		return func() { <-turn }, nil
+	case <-ctx.Done():
+		return nil, refuse(http.StatusServiceUnavailable, "%w", ctx.Err())
+	}
 }
 
 // check compares a request with what is stored and known of its log, in the order of the specification.

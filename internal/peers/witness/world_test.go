@@ -29,6 +29,7 @@ type world struct {
 	labels func() []string
 	hold   func(ctx context.Context, c checkpoint.Checkpoint, note []byte) error
 	kept   func(c checkpoint.Checkpoint) bool
+	seen   func(note []byte)
 	told   [][2][]byte // by Conflict
 }
 
@@ -69,7 +70,7 @@ func (w *world) open() (err error) {
 	}
 	w.w, err = witness.New(witness.Options{
 		Logs: w.logs, Store: w.store, Signer: w.own, Now: func() time.Time { return w.now }, Ready: func() error { return w.ready },
-		Labels: w.labels, Hold: w.hold, Kept: w.kept, Conflict: func(cosigned, shown []byte) { w.told = append(w.told, [2][]byte{cosigned, shown}) },
+		Labels: w.labels, Hold: w.hold, Kept: w.kept, Seen: w.seen, Conflict: func(cosigned, shown []byte) { w.told = append(w.told, [2][]byte{cosigned, shown}) },
 		Rate: 1e9, Burst: 1 << 30,
 	})
 	return err

@@ -17,6 +17,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestHeadersAreBoundedOnThePublicPort(t *testing.T) {
@@ -38,6 +40,7 @@ const maxUnreadGrowth = 230 << 20
 
 // Strangers ask for long lists on many connections and read none of them. Their answers are not kept, and who does read is served.
 func TestAnswersThatNobodyReads(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	p := newPlace(t)
 	n := p.start(true)

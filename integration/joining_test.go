@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // ceremony runs the commands of several people on one machine, and counts them.
@@ -65,6 +67,7 @@ func (c *ceremony) asks(id, join string, flags ...string) (url, number string, s
 
 // Four cities found an alliance, a fifth joins, changes a key and leaves. No file goes from one city to another.
 func TestJoiningByNumbers(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	c := &ceremony{t: t, dir: t.TempDir()}
 	secretariat, number, _ := c.asks("xx-secretariat", "")

@@ -206,6 +206,7 @@ func (o *office) bring(content string) *tab {
 }
 
 func TestDeskShowsAllThatSomebodyElseWrote(t *testing.T) {
+	testenv.Long(t)
 	o := startDesk(t, false)
 	o.promise().press("Sign and publish")
 	fine, hidden := fmt.Sprintf(policyDraft, "Fine."), fmt.Sprintf(policyDraft, "HIDDEN")
@@ -298,6 +299,7 @@ func TestDeskKeepsAnswersThatItCannotSave(t *testing.T) {
 }
 
 func TestDeskShowsEveryFirstPageInEveryLanguage(t *testing.T) {
+	testenv.Long(t)
 	o := startDesk(t, false)
 	o.cameras().press("Sign and publish")
 	for _, tag := range testenv.Pick([]string{"ar"}, words.Tags()) {

@@ -25,6 +25,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/joining"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // founder is a secretariat's node that waits for its alliance to be founded.
@@ -60,6 +61,7 @@ func startFounder(t *testing.T) founder {
 var readAloud = regexp.MustCompile(`(\d{5}\s+){6}`)
 
 func TestDeskAsksToJoin(t *testing.T) {
+	testenv.Long(t)
 	f, dir, settings := startFounder(t), t.TempDir(), t.TempDir()
 	b := (&tab{t: t, url: &url.URL{}}).visit(openDesk(t, settings, dir)).shows("Join an alliance")
 	ask := func(invitation, again string) *tab {

@@ -22,6 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // twoOfficers is a city with cameras whose node wants two signatures.
@@ -166,6 +167,7 @@ func TestDesksGiveTwoSignatures(t *testing.T) {
 
 // age-plugin-pq comes with age. It speaks the protocol that the plugins for hardware keys speak.
 func TestAgePluginOpensAKey(t *testing.T) {
+	testenv.Long(t)
 	dir := t.TempDir()
 	if out, err := exec.Command("go", "build", "-o", dir, "filippo.io/age/extra/age-plugin-pq").CombinedOutput(); err != nil {
 		t.Fatalf("building the plugin: %v\n%s", err, out)

@@ -159,6 +159,7 @@ func (m *model) enter(s *scene, f file) *outcome {
 }
 
 func TestNobodyCheatsAlone(t *testing.T) {
+	testenv.Long(t)
 	testenv.SkipInRace(t)
 	a := newAlliance(t)
 	a.Admit(alliancetest.NewCity(t, "fr-lyon"))

@@ -290,6 +290,7 @@ func TestOnlyAChangedLogIsJudgedAgain(t *testing.T) {
 }
 
 func TestCostlyMemberStopsNobody(t *testing.T) {
+	testenv.Long(t)
 	w := newWorld(t)
 	w.say(silent, "dep/1 {status: IN_USE, senses_people: YES}")
 	slow := edited(t, "O-01.sql", "SELECT city, subject, 'UNKNOWN', NULL, id FROM unreadable WHERE kind = 'deployment'",

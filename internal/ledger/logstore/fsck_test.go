@@ -71,6 +71,7 @@ func TestFsckOfAGoodLogFindsNothing(t *testing.T) {
 }
 
 func TestFsckNamesEveryDamage(t *testing.T) {
+	testenv.Long(t)
 	testenv.SkipInRace(t)
 	const size = 66000
 	e := func(i uint64) []byte { return leaf("leaf %d", i).Entry }
@@ -364,6 +365,7 @@ func (m *master) clone(t *testing.T) *pebbledb.DB {
 }
 
 func TestDamagedLogIsNotOpened(t *testing.T) {
+	testenv.Long(t)
 	testenv.SkipInRace(t)
 	for name, harm := range map[string]func(*pebbledb.DB){
 		"the last full bundle has no place": func(db *pebbledb.DB) { set(t, db, bundleKey(256), nil) },
@@ -400,6 +402,7 @@ func TestDamagedLogIsNotOpened(t *testing.T) {
 
 // TestFsckGoesOnAfterADamagedBlock flips bytes in tables on disk: Pebble then refuses whole blocks.
 func TestFsckGoesOnAfterADamagedBlock(t *testing.T) {
+	testenv.Long(t)
 	testenv.SkipInRace(t)
 	dir := t.TempDir()
 	s, err := openStore(dir, nil, logstore.Options{})

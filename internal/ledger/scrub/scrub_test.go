@@ -219,6 +219,7 @@ func (s *store) flipFile(from, to string) (back func()) {
 func bundleKey(n uint64) []byte { return pebbledb.Uint64Key(pebbledb.PrefixEntry, n) }
 
 func TestEachKindOfDamageIsFoundAndRefused(t *testing.T) {
+	testenv.Long(t)
 	testenv.SkipInRace(t)
 	bodyKey := pebbledb.HashKey(pebbledb.PrefixBody, sha256.Sum256(body(7)))
 	fileKey := pebbledb.HashKey(pebbledb.PrefixAttachment, sha256.Sum256(append([]byte("attached "), body(7)...)))

@@ -290,6 +290,7 @@ func walk(t *testing.T, p protocol, keys logKeys, seed uint64, length int) map[s
 // TestI2CodeDoesWhatTheModelDoes runs the code beside the model, step by step, with
 // both processes interleaved and crashes between steps.
 func TestI2CodeDoesWhatTheModelDoes(t *testing.T) {
+	testenv.Long(t)
 	testenv.SkipInRace(t)
 	keys := newLogKeys(t)
 	for name, clones := range map[string]bool{"one directory": false, "a directory and its copy": true} {

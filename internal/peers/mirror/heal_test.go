@@ -225,6 +225,7 @@ func (w *world) lose(kind byte, rest []byte) {
 
 // A scrub goes over everything within its period, and on where it was after a restart.
 func TestScrubOfCopiesKeepsItsPeriodAndPlace(t *testing.T) {
+	testenv.Long(t)
 	testenv.SkipInRace(t)
 	// In a bubble time costs nothing. The stores are opened in it too: Pebble's goroutines are theirs.
 	synctest.Test(t, func(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/net/html"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 type memoryFolder map[string]string
@@ -27,6 +28,7 @@ func (f memoryFolder) Has(name string) bool {
 }
 
 func TestArchiveNeedsNoServer(t *testing.T) {
+	testenv.Long(t)
 	w := newWorld(t)
 	w.square()
 	const hostile = `../../x href="/town/evil" <form action=x>`

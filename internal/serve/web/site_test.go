@@ -58,6 +58,7 @@ func TestAsOfShowsThePast(t *testing.T) {
 }
 
 func TestLinksKeepBaseLanguageAndDay(t *testing.T) {
+	testenv.Long(t)
 	w := newWorld(t)
 	_, day, _ := w.square()
 	unfinished := regexp.MustCompile(`⟦.*⟧|\{[a-z]+\}|ZgotmplZ`)

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -87,6 +88,11 @@ func TestI10AskTrustsNoServer(t *testing.T) {
 	if got := w.do("scores", "--json"); got.code != 3 || !strings.Contains(got.err, "nobody is ranked") || strings.Contains(got.out, rulebook.SilentLog) {
 		t.Errorf("scores blames a city for what it could not read: %+v", got)
 	}
+	w.Now, w.days = w.Now.AddDate(0, 0, 1), 1 // A report ends yesterday.
+	year, file := w.Now.Format("2006"), filepath.Join(t.TempDir(), "report.html")
+	w.do("alliance", "report", year, "--json").exit(t, 3, "nobody is ranked")
+	w.do("alliance", "report", year, "-o", file).exit(t, 3, "Wrote no report", "no node shows a final head of nl-kanaalstad")
+	w.do("alliance", "report", year, "-o", file, "--partial").exit(t, 3, "Wrote "+file)
 	w.lie = nil
 	body := log.FileOf(1)
 	log.Files[sha256.Sum256(body)] = bytes.Replace(body, []byte("cameras"), []byte("flowers"), 1)

@@ -23,8 +23,8 @@ import (
 // reporter holds the flags of alliance report.
 type reporter struct {
 	check.Register
-	lang, out   string
-	pdf, asJSON bool
+	lang, out            string
+	pdf, asJSON, partial bool
 }
 
 // ReportCommand returns "cityproof alliance report".
@@ -44,6 +44,7 @@ The current year is reported up to yesterday.` + check.AboutIndex,
 	cmd.Flags().StringVarP(&p.out, "out", "o", "", "HTML `file` (default: report-YEAR.html)")
 	cmd.Flags().BoolVar(&p.pdf, "pdf", false, "also print it, with an installed Chromium")
 	cmd.Flags().BoolVar(&p.asJSON, "json", false, "print the same as data, and write no file")
+	cmd.Flags().BoolVar(&p.partial, "partial", false, "write the file even if some log can't be read to its end")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		year := args[0]
 		if _, err := time.Parse("2006", year); err != nil || year > yesterday(a)[:4] {
@@ -68,6 +69,11 @@ func (p *reporter) run(ctx context.Context, r *register) error {
 	}
 	if p.asJSON {
 		return cmp.Or(r.printYear(ctx, card), unjudged(card.report, ""))
+	}
+	if r.source.Incomplete() && !p.partial {
+		// The file is passed on without our warning, and would blame a city for what this machine could not read.
+		r.Say("Wrote no report, because it could be unfair to a city. --partial writes it.")
+		return nil // The register's error names the logs.
 	}
 	opts := web.Options{Now: r.Now, City: r.logs[0].City}
 	if roster := r.logs[0].Roster; roster != nil {

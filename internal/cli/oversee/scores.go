@@ -54,9 +54,6 @@ the secretariat's is not.` + check.AboutIndex,
 				return err
 			}
 			card, err := r.scorecard(ctx, source.AsOf, principle, slices.DeleteFunc([]string{city}, func(id string) bool { return id == "" }))
-			if err == nil && source.Incomplete() {
-				card.withoutRanks(a)
-			}
 			switch {
 			case err != nil:
 				return err
@@ -159,6 +156,9 @@ func (r *register) scorecard(ctx context.Context, day string, principle int, cit
 			card.disagreement = r.compareScorecard(ctx, report, rec)
 		}
 	}
+	if err == nil && r.source.Incomplete() {
+		card.withoutRanks(r.App)
+	}
 	return card, err
 }
 
@@ -211,12 +211,16 @@ func (c *scorecard) print(a *app.App) {
 	a.Say("Scores as of %s\n", c.AsOf)
 	term.Columns(a.Out, rows)
 	a.Say("")
+	c.printUnranked(a)
+	c.printHashes(a)
+}
+
+func (c *scorecard) printUnranked(a *app.App) {
 	for _, city := range c.Cities {
 		if city.Unranked != "" {
 			say(a, "%s is not ranked: %s.", city.City, whyUnranked(city.Unranked))
 		}
 	}
-	c.printHashes(a)
 }
 
 func (c *scorecard) printHashes(a *app.App) {
@@ -235,9 +239,7 @@ func (c *scorecard) printHashes(a *app.App) {
 func (c *scorecard) explain(a *app.App, city string, principle int) {
 	account := c.report.Account(city)
 	s := account.Score(principle)
-	if account.Unranked != "" && !account.Secretariat {
-		say(a, "%s is not ranked: %s.", city, whyUnranked(account.Unranked))
-	}
+	c.printUnranked(a)
 	if s.Checks == 0 || account.Unranked == rulebook.Forked || account.Secretariat {
 		a.Say("%s has no such score as of %s.", city, c.AsOf)
 		return

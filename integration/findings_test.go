@@ -47,5 +47,6 @@ func TestSecretariatTellsCityDisputesSecretariatAnswers(t *testing.T) {
 	awaitPage(t, site+"/en/board", "2 disputes wait")
 	as(secretariat, 0, "withdraw", "fin/6", "--reason", "The city is right.")
 	awaitPage(t, site+"/en/board", "1 dispute waits")
+	contains(t, anybody(0, "findings", "tell", late), "The finding "+finding+" about this was withdrawn")
 	contains(t, anybody(1, "audit", "--as-of", ago(2)), secretariat+"/fin/2 has the same scorecard") // The demo's fork makes the verdict false.
 }

@@ -202,6 +202,9 @@ func (r *Root) checkRegistryMove(next *Root) error {
 	return nil
 }
 
+// RenewBefore is how long before a version expires the secretariat is reminded of the next one.
+const RenewBefore = 60 * 24 * time.Hour
+
 // ExpiredAt reports whether the version had expired at a time.
 func (r *Root) ExpiredAt(t time.Time) bool { return t.After(r.Expires) }
 

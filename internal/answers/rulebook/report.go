@@ -115,6 +115,12 @@ func (r *Report) Scorecard(principle int) (out []Place) {
 	return out
 }
 
+// Unchecked reports whether a ranked city's node was not checked by the secretariat, so that its score may be too low.
+func (r *Report) Unchecked(a *Account) bool {
+	const checked = "O-28" // It has a mark only after such a check.
+	return a.Unranked == "" && !a.Secretariat && a.Tally(checked).Checks == 0 && r.Book.Rule(checked) != nil && r.Secretariat() != nil
+}
+
 // Format returns the scorecard as the text that Hash is the SHA-256 of:
 //
 //	cityproof scorecard v1

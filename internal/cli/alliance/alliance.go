@@ -90,12 +90,19 @@ func decideCommand(a *app.App, use, short, example string, kind act.Kind) *cobra
 			if what.Settled, err = toSettle(m, settles); err != nil {
 				return err
 			}
-		} else if in.Newest.Witness(m.ID()) != nil {
-			a.Note("%s", term.Hang("warning: ", m.ID()+" stays a witness until a new root.json replaces it. Run cityproof alliance next-root first.", a.Width()))
+		} else {
+			warnOfWitness(a, in, m)
 		}
 		return decide(cmd.Context(), a, &s, in, &actFile{file: fmt.Sprintf("%s.%s.json", m.ID(), act.Word(kind)), what: what})
 	}
 	return cmd
+}
+
+// warnOfWitness warns if a member that is about to go is a witness.
+func warnOfWitness(a *app.App, in *app.Registry, m *roster.Member) {
+	if in.Newest.Witness(m.ID()) != nil {
+		a.Note("%s", term.Hang("warning: ", m.ID()+" stays a witness until a new root.json replaces it. The holders of the root keys should run cityproof alliance next-root first.", a.Width()))
+	}
 }
 
 // toSettle returns the sorted hashes of the named proofs. Without names it returns all open ones, unless the act
@@ -153,7 +160,7 @@ version of root.json, name the previous version with --root.`,
 			if err != nil {
 				return err
 			}
-			a.Say("Signed by %s. Hand it to the next signer, or when enough have signed:\n  cityproof alliance submit %s", term.Count(len(p.signed.Envelope.Signatures), "key", "keys"), p.file)
+			a.Say("Signed. Hand it to the next signer. This command enters it, or else says how\nmany signatures are still missing:\n  cityproof alliance submit %s", p.file)
 			return app.WriteFile(p.file, p.signed.Format())
 		},
 	}
@@ -186,7 +193,7 @@ follows the alliance's rules.`,
 			}
 			done, err := submit(cmd.Context(), a, v, b)
 			if err == nil {
-				a.Say("The registry has it, as entry %d.", done.Index)
+				a.Say("The registry has it, as entry %d. It counts once the witnesses have signed,\nwhich takes a few seconds.", done.Index)
 			}
 			return err
 		},

@@ -162,10 +162,13 @@ func decide(ctx context.Context, a *app.App, s *signing, in *app.Registry, paper
 		case errors.Is(err, declaration.ErrUnknownKey):
 			return app.Refused(err, "nothing was signed: one of these keys may not sign this")
 		case errors.Is(err, roster.ErrTooFew), errors.Is(err, act.ErrNotSigned):
-			if err := passOn(ctx, a, in, p, err); err != nil {
+			if err := passOn(ctx, a, s, in, p, err); err != nil {
 				return err
 			}
-			if m := in.Member(p.what.GetMember().GetId()); p.signed.Kind() == act.Change && m != nil && len(m.Officers()) < 2 && p.number == "" {
+			if m := in.Member(p.what.GetMember().GetId()); p.signed.Kind() == act.Change && m != nil && len(m.Officers()) < 2 {
+				if err := app.WriteFile(p.file, file); err != nil { // The holders work offline, so a number is of no use to them.
+					return err
+				}
 				a.Say("If %s has no other key left, holders of the root keys sign in its place:\n  cityproof alliance sign %s --key ROOT.key", m.ID(), p.file)
 			}
 			continue
@@ -200,11 +203,14 @@ func submit(ctx context.Context, a *app.App, v *root.Root, file []byte) (*client
 }
 
 // passOn leaves an act for its next signer.
-func passOn(ctx context.Context, a *app.App, in *app.Registry, p *actFile, missing error) error {
+func passOn(ctx context.Context, a *app.App, s *signing, in *app.Registry, p *actFile, missing error) error {
 	why, _, _ := strings.Cut(missing.Error(), "\n")
 	next := map[act.Kind]string{
 		act.Admit: "cityproof alliance admit %s --key SECRETARIAT.key", act.Change: "cityproof key approve %s", act.Leave: "cityproof key approve %s",
 	}[p.signed.Kind()]
+	if next != "" && s.root != "" { // At a founding, the next signer has no saved root.json either.
+		next += " --root root.json"
+	}
 	if next != "" && (p.post || p.number != "") {
 		request, number := &act.Request{Act: p.signed, Salt: p.salt}, p.number
 		if number == "" {

@@ -204,9 +204,6 @@ func sayProblems(a *app.App, list []problem) {
 	}
 }
 
-// renewBefore is how long before root.json expires status asks for the next version.
-const renewBefore = 60 * 24 * time.Hour
-
 func statusOf(ctx context.Context, a *app.App, in *app.Registry, th app.Thresholds) *shownStatus {
 	v := in.Newest
 	s := &shownStatus{
@@ -221,7 +218,7 @@ func statusOf(ctx context.Context, a *app.App, in *app.Registry, th app.Threshol
 			todo("cityproof watch --once", "a witness holds proof against %s that the registry does not list", origin)
 		}
 	}
-	if v.ExpiredAt(a.Now().Add(renewBefore)) {
+	if v.ExpiredAt(a.Now().Add(root.RenewBefore)) {
 		todo("cityproof alliance next-root", "root.json is good until %s: the root key holders must sign the next version by then", v.Expires.Format(time.DateOnly))
 	}
 	if v.Version > in.Root().Version {

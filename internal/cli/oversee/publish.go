@@ -118,10 +118,16 @@ func (r *register) writeLetter(ctx context.Context, city, rule string) error {
 		return err
 	}
 	var name, contact string
+	withdrawn := map[string]string{} // findings, by charge
 	err = r.index.Read(ctx, "", func(v *index.View) error {
 		c, err := cityOf(ctx, v, city)
 		name, contact = c.Name, c.Member.GetContact()
-		return err
+		return cmp.Or(err, eachFinding(ctx, v, index.FindingQuery{About: city}, func(rec *index.Record) error {
+			if rec.Operation == declaration.Withdraw {
+				withdrawn[chargeIn(rec)] = rec.Key()
+			}
+			return nil
+		}))
 	})
 	if err != nil {
 		return err
@@ -136,6 +142,10 @@ func (r *register) writeLetter(ctx context.Context, city, rule string) error {
 			say(r.App, "The rule: %s", report.Book.Rule(m.Rule).Sentence)
 		}
 		m.print(r.App, report.Day)
+		if finding := withdrawn[chargeOf(&m.Mark)]; finding != "" {
+			say(r.App, "The finding %s about this was withdrawn. The rules count it until you amend the record.", finding)
+			r.Say("")
+		}
 	}
 	say(r.App, "From %s on, we may publish what is still open as a finding. If this is wrong or already done, please correct your records or reply. You can count it yourself:", from)
 	r.Say("  cityproof findings --city %s --show failed", city)
@@ -231,8 +241,7 @@ func (r *register) findings(ctx context.Context, member, city, rule, told string
 		}
 		seen := map[string]bool{}
 		err = eachFinding(ctx, v, index.FindingQuery{About: city, By: member}, func(rec *index.Record) error {
-			f := rec.Body.GetFinding()
-			seen[f.GetRuleId()+f.GetAbout().GetSubject()+f.GetDueOn()] = true
+			seen[chargeIn(rec)] = true
 			return nil
 		})
 		if err != nil {
@@ -241,7 +250,7 @@ func (r *register) findings(ctx context.Context, member, city, rule, told string
 		now := map[string]bool{}
 		for _, m := range marks { // Publish only each record's worst mark for a rule, which comes first.
 			subject := subjectOf(&m)
-			if seen[m.Rule+subject+m.DueOn] || now[m.Rule+subject] {
+			if seen[chargeOf(&m)] || now[m.Rule+subject] {
 				continue
 			}
 			now[m.Rule+subject] = true
@@ -256,6 +265,15 @@ func (r *register) findings(ctx context.Context, member, city, rule, told string
 		return nil
 	})
 	return bodies, err
+}
+
+// chargeOf identifies what a finding about a mark would say.
+func chargeOf(m *rulebook.Mark) string { return m.Rule + subjectOf(m) + m.DueOn }
+
+// chargeIn is chargeOf for a published finding.
+func chargeIn(rec *index.Record) string {
+	f := rec.Body.GetFinding()
+	return f.GetRuleId() + f.GetAbout().GetSubject() + f.GetDueOn()
 }
 
 // subjectOf returns the subject in the judged member's own log that a mark is about, or "".

@@ -208,18 +208,24 @@ func (c *scorecard) print(a *app.App) {
 			rows = append(rows, append(row, strconv.Itoa(city.Scores[0].Checks)))
 		}
 	}
-	a.Say("Scores as of %s\n", c.AsOf)
+	a.Say("Scores as of %s, rounded down\n", c.AsOf)
 	term.Columns(a.Out, rows)
 	a.Say("")
-	c.printUnranked(a)
+	c.printCaveats(a)
 	c.printHashes(a)
 }
 
-func (c *scorecard) printUnranked(a *app.App) {
+func (c *scorecard) printCaveats(a *app.App) {
+	var unchecked []string
 	for _, city := range c.Cities {
 		if city.Unranked != "" {
 			say(a, "%s is not ranked: %s.", city.City, whyUnranked(city.Unranked))
+		} else if c.report.Unchecked(c.report.Account(city.City)) {
+			unchecked = append(unchecked, city.City)
 		}
+	}
+	if unchecked != nil {
+		say(a, "A score may be too low until the secretariat has checked the city's node. Not checked in the last year: %s.", strings.Join(unchecked, ", "))
 	}
 }
 
@@ -239,7 +245,7 @@ func (c *scorecard) printHashes(a *app.App) {
 func (c *scorecard) explain(a *app.App, city string, principle int) {
 	account := c.report.Account(city)
 	s := account.Score(principle)
-	c.printUnranked(a)
+	c.printCaveats(a)
 	if s.Checks == 0 || account.Unranked == rulebook.Forked || account.Secretariat {
 		a.Say("%s has no such score as of %s.", city, c.AsOf)
 		return

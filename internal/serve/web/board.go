@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -20,8 +22,6 @@ const (
 	boardRows = 40
 	// disputeRule is the rule whose marks are disputes.
 	disputeRule = "S-04"
-	// A mark by checkedRule means that the secretariat has checked the city's node.
-	checkedRule = "O-28"
 )
 
 type boardPage struct {
@@ -163,7 +163,7 @@ func (v *visit) addOverdue(ctx context.Context, data *boardPage, overdue []ruleb
 	}
 	var punctual []words.Phrase
 	for _, m := range v.allMembers() {
-		if v.isJudged(m.ID) && v.report.Account(m.ID).Overdue == 0 {
+		if v.isJudged(m.ID) && !m.Left && v.report.Account(m.ID).Overdue == 0 {
 			punctual = append(punctual, m.Link.Text)
 		}
 	}
@@ -195,12 +195,13 @@ func (v *visit) addDisputes(ctx context.Context, data *boardPage) error {
 	return nil
 }
 
-// decisions are chosen by rule, so that nobody picks them: proven forks, the two cities that are longest overdue, and the
-// secretariat's own late answers.
+// decisions are chosen by rule, so that nobody picks them: proven forks, what needs a new root.json, the two cities that
+// are longest overdue, and the secretariat's own late answers.
 func (v *visit) decisions(data *boardPage) (out []decision) {
 	for _, f := range data.Forks {
 		out = append(out, decision{link{v.Say("duties.decide.fork", "city", f.Link.Text), "#fork-" + f.ID}, v.Say("duties.decide.fork.why")})
 	}
+	out = append(out, v.rootDecisions()...)
 	asked := map[string]bool{}
 	for _, g := range data.Overdue {
 		if len(asked) < 2 && !asked[g.City] && !g.Member.Secretariat {
@@ -216,6 +217,23 @@ func (v *visit) decisions(data *boardPage) (out []decision) {
 		if d.Late() {
 			out = append(out, decision{link{v.Say("duties.decide.dispute", "city", d.Member.Link.Text), "#disputes"}, join(" · ", d.Says.Text, d.State)})
 		}
+	}
+	return out
+}
+
+// rootDecisions returns what the holders of the root keys must do. The site has only the newest root.json.
+func (v *visit) rootDecisions() (out []decision) {
+	if v.site.opts.Root == nil {
+		return nil
+	}
+	newest := v.site.opts.Root()
+	for _, w := range newest.Witnesses {
+		if m := v.member(w.Member); m.Left {
+			out = append(out, decision{link{v.Say("duties.decide.witness", "city", m.Link.Text), m.Link.Href}, v.Say("duties.decide.witness.why")})
+		}
+	}
+	if renewBy := newest.Expires.Add(-root.RenewBefore); renewBy.UTC().Format(time.DateOnly) <= v.Day {
+		out = append(out, decision{link{v.Say("duties.decide.renew", "date", v.Date(newest.Expires.UTC().Format(time.DateOnly))), v.Link("/about")}, v.Say("duties.decide.renew.why")})
 	}
 	return out
 }

@@ -9,6 +9,7 @@ import (
 	ics "github.com/arran4/golang-ical"
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
+	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -61,6 +62,18 @@ func TestSecretariatSeesWhatIsLateAndWhatItOwes(t *testing.T) {
 	w.get("/findings", ok).says("Kanaalstad: Assess the impact · Harbour drone · overdue", "By the secretariat", "“It never flew.”", "“It is declared as in use.”").lacks("Void")
 	w.get("/board?since="+day+"&as_of="+day, http.StatusBadRequest)
 	w.get("/board?since=yesterday", http.StatusBadRequest)
+}
+
+func TestBoardNamesWhatNeedsANewRoot(t *testing.T) {
+	w := newWorld(t)
+	w.square()
+	w.get("/board", ok).lacks("as a witness", "Renew the founding file")
+	w.Do(w.Cities[town], act.Leave, town+" officer-1", town+" officer-2")
+	w.endDay()
+	w.get("/board", ok).says("Replace Kanaalstad as a witness").lacks("Renew the founding file")
+	w.Now = w.Root.Expires.AddDate(0, 0, -50)
+	w.endDay()
+	w.get("/board", ok).says("Renew the founding file by")
 }
 
 func TestFindingsSayWhoseTheyAre(t *testing.T) {

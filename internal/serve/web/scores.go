@@ -79,7 +79,7 @@ func (v *visit) scoreRow(a *rulebook.Account, chosen int) scoreRow {
 	}
 	if row.Why = words.Own(a.Unranked, ""); v.Has("duties.unranked." + a.Unranked) {
 		row.Why = v.Say("duties.unranked." + a.Unranked)
-	} else if v.isUnchecked(a) {
+	} else if v.report.Unchecked(a) {
 		row.Why = v.Say("duties.unchecked.row")
 	}
 	for principle := range 1 + rulebook.Principles {
@@ -258,7 +258,7 @@ func (v *visit) drillDown(ctx context.Context, a *rulebook.Account, principle in
 func (v *visit) Unchecked() words.Phrase {
 	var names []words.Phrase
 	for _, a := range v.report.Accounts {
-		if v.isUnchecked(a) {
+		if v.report.Unchecked(a) {
 			names = append(names, v.cityName(a.City))
 		}
 	}
@@ -266,8 +266,4 @@ func (v *visit) Unchecked() words.Phrase {
 		return nil
 	}
 	return v.Say("duties.unchecked", "cities", v.some(names, 30))
-}
-
-func (v *visit) isUnchecked(a *rulebook.Account) bool {
-	return a.Unranked == "" && !a.Secretariat && a.Tally(checkedRule).Checks == 0 && v.report.Book.Rule(checkedRule) != nil && v.report.Secretariat() != nil
 }

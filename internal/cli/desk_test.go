@@ -448,3 +448,56 @@ func TestDeskNamesUnreadCellsAndSavesTheGoodOnes(t *testing.T) {
 		t.Errorf("the desk says %s", b.text())
 	}
 }
+
+// An officer signed two wrong answers that the last page of an import did not show, and could correct them only row by row.
+func TestDeskShowsAndChangesAnAnswerOfAllRows(t *testing.T) {
+	o := startDesk(t, false)
+	b := o.tab().visit("bring").attach("Choose a file", "list.csv", "Name\nNorth Gate\nSouth Gate\n").press("Continue").
+		fill("What kind of system", "camera", "Name", "name").press("Continue")
+	forAll := func() []*html.Node { return elements(b.find(b.doc, "tr", "All rows"), "input select") }
+	for pages := 0; strings.Contains(b.text(), "All rows") && pages < 10; pages++ {
+		for _, field := range forAll() {
+			value := "Our own words."
+			for question, answer := range map[string]string{"On which day": "?", "For how long": "31", "ask": "office@city.example", "When": inDays(30)} {
+				if strings.Contains(attr(field, "aria-label"), question) {
+					value = answer
+				}
+			}
+			if options := elements(field, "option"); options != nil {
+				at := slices.IndexFunc(options, func(o *html.Node) bool {
+					return slices.Contains([]string{"none", "nobody", "days", "never"}, attr(o, "value"))
+				})
+				if strings.Contains(attr(field, "aria-label"), "How long") {
+					at = 1
+				}
+				value = attr(options[max(1, at)], "value")
+			}
+			enter(field, value)
+		}
+		b.press("Save")
+	}
+	check := func() *tab { return b.visit("check") }
+	b.shows("2 of 2 drafts", "South Gate").press("Check and sign").shows("Are there sensitive data", "How much does it weigh", "Our own words.", "31 days")
+
+	file := filepath.Join(o.dir, "list.yaml")
+	before := string(read(t, file))
+	for _, link := range elements(b.doc, "a") {
+		if _, query, ok := strings.Cut(attr(link, "href"), "/table?"); ok {
+			b.visit("table?" + query).shows("These rows now say").press("Save")
+		}
+	}
+	if after := string(read(t, file)); after != before || !strings.Contains(after, "start_unknown") {
+		t.Errorf("empty cells turned\n%s\ninto\n%s", before, after)
+	}
+
+	check().press("Change: How long")
+	enter(forAll()[1], "many")
+	b.press("Save").shows("These rows now say")
+	enter(forAll()[1], "14")
+	b.press("Save")
+	check().press("Change: How much does it weigh")
+	enter(forAll()[0], "high")
+	b.press("Save").press("Check and sign").press("Sign and publish").shows("It is public")
+	o.ask("show", "use/2").exit(t, 0, "14 days")
+	o.tab().shows("at least three kinds of people were heard").press("Start: Hear the people affected")
+}

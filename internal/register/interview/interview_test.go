@@ -173,8 +173,8 @@ func TestATableIsCompletedColumnByColumn(t *testing.T) {
 			}
 		}
 	}
-	if !slices.ContainsFunc(table.Assumptions(), func(a Assumption) bool { return len(a.Values) == len(usualRights) && len(a.Rows) == 1 }) {
-		t.Errorf("the assumed rights are not among %v", table.Assumptions())
+	if !slices.ContainsFunc(table.Tallies(), func(a Tally) bool { return a.From != nil && len(a.Values) == len(usualRights) && len(a.Rows) == 1 }) {
+		t.Errorf("the assumed rights are not among %v", table.Tallies())
 	}
 	for _, row := range table {
 		if !row.IsAnswered() || len(row.Lacks()) > 0 {

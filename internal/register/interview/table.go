@@ -3,6 +3,7 @@ package interview
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -67,89 +68,108 @@ func (t Table) Columns() (out []Column) {
 		row.settle(row.derive())
 		for _, p := range row.Pages() {
 			for _, q := range row.Open(p) {
-				// That option needs a second answer at once, for which a cell has no room.
-				q.Options = slices.DeleteFunc(q.Options, func(o *Option) bool { return q.id == "assessed" && o.Value == "done" })
-				if q.id == "purpose" { // A cell has no search.
-					row.offer(q, terms(row.describe(q.path), ""))
-				}
-				at := slices.IndexFunc(out, func(c Column) bool { return c.Name == q.Name })
-				if at < 0 {
-					at, out = len(out), append(out, Column{q, map[int]*Question{}})
-				}
-				out[at].Rows[i] = q
+				out = row.addCell(out, i, q)
 			}
 		}
 	}
 	return out
 }
 
-// Assumption is an answer that the desk has filled in for some rows.
-type Assumption struct {
-	Question, From words.Phrase
-	Values         []words.Phrase
-	Rows           []int
-}
-
-// Assumptions returns what the desk has filled in, each different answer once.
-func (t Table) Assumptions() (out []Assumption) {
-	places := map[string]int{}
-	for i, row := range t {
-		facts, derived := row.Page(Facts), row.derive()
-		if facts == nil {
-			continue
-		}
-		for _, q := range facts.Questions {
-			from := row.sourceIn(derived, q)
-			if from == nil {
-				continue
-			}
-			values := row.Told(q)
-			key := q.Name + "\n" + row.l.List(values...).String()
-			if _, known := places[key]; !known {
-				places[key], out = len(out), append(out, Assumption{q.Label, from, values, nil})
-			}
-			out[places[key]].Rows = append(out[places[key]].Rows, i)
-		}
+// addCell puts a question of the row i into its column.
+func (b *Batch) addCell(columns []Column, i int, q *Question) []Column {
+	// That option needs a second answer at once, for which a cell has no room.
+	if q.id == "assessed" && firstOf(b.Answer(q)) != "done" {
+		q.Options = slices.DeleteFunc(q.Options, func(o *Option) bool { return o.Value == "done" })
 	}
-	return out
+	if q.id == "purpose" { // A cell has no search.
+		b.offer(q, terms(b.describe(q.path), ""))
+	}
+	at := slices.IndexFunc(columns, func(c Column) bool { return c.Name == q.Name })
+	if at < 0 {
+		at, columns = len(columns), append(columns, Column{q, map[int]*Question{}})
+	}
+	columns[at].Rows[i] = q
+	return columns
 }
 
-// Tally is an answer that some rows have chosen.
+// Tally is an answer that some rows have.
 type Tally struct {
 	Page, Name string // of its question
 	Question   words.Phrase
 	Values     []words.Phrase
+	From       words.Phrase // nil unless the desk has filled it in on the page Facts
 	Rows       []int
+
+	asked []*Question // of each of the rows
 }
 
-// Tallies returns the chosen answers of all rows, each different one once, by question. It leaves out the page of Assumptions.
+// Tallies returns the answers of all rows, each different one once, by question. It leaves out a text that only one row has.
 func (t Table) Tallies() (out []Tally) {
 	places, order := map[string]int{}, map[string]int{}
 	for i, row := range t {
+		derived := row.derive()
 		for _, p := range row.Pages() {
 			for _, q := range p.Questions {
-				values := row.Told(q)
-				if p.ID == Facts || q.Options == nil || values == nil {
+				tally := Tally{Page: p.ID, Name: q.Name, Question: q.Label, Values: row.Told(q)}
+				if p.ID == Facts {
+					tally.From = row.sourceIn(derived, q)
+				}
+				if tally.Values == nil {
 					continue
 				}
-				key := q.Name + "\n" + row.l.List(values...).String()
+				key := fmt.Sprintln(q.Name, tally.From == nil, row.l.List(tally.Values...).String())
 				if _, known := places[key]; !known {
-					places[key], out = len(out), append(out, Tally{p.ID, q.Name, q.Label, values, nil})
+					places[key], out = len(out), append(out, tally)
 					order[q.Name] = cmp.Or(order[q.Name], len(out))
 				}
-				out[places[key]].Rows = append(out[places[key]].Rows, i)
+				same := &out[places[key]]
+				same.Rows, same.asked = append(same.Rows, i), append(same.asked, q)
 			}
 		}
 	}
 	slices.SortStableFunc(out, func(a, b Tally) int { return order[a.Name] - order[b.Name] })
+	return slices.DeleteFunc(out, func(t Tally) bool { return len(t.Rows) == 1 && t.From == nil && t.asked[0].Options == nil })
+}
+
+// ColumnsOf returns the columns that change a tally's answer in all its rows: its question, and those that belong to it.
+func (t Table) ColumnsOf(tally Tally) (out []Column) {
+	var add func(i int, questions []*Question)
+	add = func(i int, questions []*Question) {
+		for _, q := range questions {
+			answer := t[i].Answer(q)
+			if q.Widget != Group && q.id != "start.unknown" {
+				out = t[i].addCell(out, i, q)
+			}
+			add(i, q.Beside)
+			for _, o := range q.Options {
+				if slices.Contains(answer, o.Value) {
+					add(i, o.Then)
+				}
+			}
+		}
+	}
+	for n, i := range tally.Rows {
+		add(i, tally.asked[n:n+1])
+	}
 	return out
 }
 
-// Take gives one open question an answer. It returns what is wrong with that, or nil.
+// TakesUnknown reports whether a cell may answer the question with a question mark.
+func (q *Question) TakesUnknown() bool { return q.id == "start" }
+
+// Take gives one question an answer. It returns what is wrong with that, or nil.
 func (b *Batch) Take(q *Question, sent []string) words.Phrase {
 	alone := *q
 	alone.Beside = nil
-	return b.Fill(&Page{Questions: []*Question{&alone}}, Form{q.Name: sent, Shown + q.Name: {b.Digest(q)}}, false)[q.Name]
+	form := Form{q.Name: sent, Shown + q.Name: {b.Digest(q)}}
+	if q.TakesUnknown() {
+		unknown := q.Beside[0]
+		alone.Beside, form[Shown+unknown.Name] = q.Beside, []string{b.Digest(unknown)}
+		if slices.Contains([]string{"?", "؟", "？"}, clean(firstOf(sent))) {
+			form[q.Name], form[unknown.Name] = nil, []string{unknown.Options[0].Value}
+		}
+	}
+	return b.Fill(&Page{Questions: []*Question{&alone}}, form, false)[q.Name]
 }
 
 // Lacks returns what keeps a row from being the city's own, complete declaration.

@@ -82,23 +82,20 @@ func (f *file) section(p *interview.Page) section {
 	return s
 }
 
-// assumptions lists what the desk has filled in for a table's rows. Each links to the first row that has it.
-func (f *file) assumptions() []section {
-	var s section
-	for _, a := range f.rows.Assumptions() {
-		s.Answers = append(s.Answers, answer{a.Question, a.Values, f.Say("desk.check.rows", "from", a.From, "count", strconv.Itoa(len(a.Rows))),
-			f.visit.Link("/drafts/"+f.name+"/ask/"+interview.Facts, "row", strconv.Itoa(a.Rows[0]))})
-	}
-	if s.Answers == nil {
-		return nil
-	}
-	return []section{s}
-}
-
-// tallies lists what a table's rows have answered, because only a few are shown as pages.
-func (f *file) tallies() (out []answer) {
+// tallies lists the answers of a table's rows, because only a few rows are shown as pages. It returns apart those that the desk
+// has filled in.
+func (f *file) tallies() (given, assumed []answer) {
 	const named = 4
 	for _, t := range f.rows.Tallies() {
+		first := strconv.Itoa(t.Rows[0])
+		change := f.visit.Link("/drafts/"+f.name+"/table", "question", t.Name, "like", first)
+		if len(t.Rows) == 1 {
+			change = f.visit.Link("/drafts/"+f.name+"/ask/"+t.Page, "row", first) + "#" + elementID(t.Name)
+		}
+		if t.From != nil {
+			assumed = append(assumed, answer{t.Question, t.Values, f.Say("desk.check.rows", "from", t.From, "count", strconv.Itoa(len(t.Rows))), change})
+			continue
+		}
 		var names []words.Phrase
 		for _, row := range t.Rows[:min(len(t.Rows), named)] {
 			names = append(names, f.Batch.Name(f.rows[row].Drafts[0].Body))
@@ -106,10 +103,9 @@ func (f *file) tallies() (out []answer) {
 		if more := len(t.Rows) - named; more > 0 {
 			names = append(names, f.Say("pages.more", "n", more))
 		}
-		out = append(out, answer{t.Question, t.Values, f.List(names...),
-			f.visit.Link("/drafts/"+f.name+"/ask/"+t.Page, "row", strconv.Itoa(t.Rows[0])) + "#" + elementID(t.Name)})
+		given = append(given, answer{t.Question, t.Values, f.List(names...), change})
 	}
-	return out
+	return given, assumed
 }
 
 // promises lists the city's promises in its own words. No rule can tell whether a change breaks one of those.
@@ -199,7 +195,10 @@ func (v *visit) check() error {
 	if facts := f.Batch.Page(interview.Facts); facts != nil && !f.Batch.Changes() && !f.IsTable() {
 		p.Sections = []section{f.section(facts)}
 	} else if f.IsTable() {
-		p.Sections, p.Tallies = f.assumptions(), f.tallies()
+		var assumed []answer
+		if p.Tallies, assumed = f.tallies(); assumed != nil {
+			p.Sections = []section{{Answers: assumed}}
+		}
 	}
 	if slices.ContainsFunc(p.Effects, func(e effect) bool { return e.Effect == changes.Weakens }) {
 		p.Promises = f.promises()

@@ -33,6 +33,7 @@ type task struct {
 	When, Title, About words.Phrase
 	Late               bool
 	Action             link
+	Why                words.Phrase // the rule, for the first task of a list that has it
 }
 
 // published is a row in the list of the city's records.
@@ -59,17 +60,24 @@ func (v *visit) home() error {
 		marks, p.Unknown = v.duties()
 	}
 	for _, m := range marks {
-		switch t := v.task(city, v.desk.book, m); {
+		t, list := v.task(city, v.desk.book, m), &p.Costly
+		switch {
 		case m.Verdict == rulebook.Overdue:
-			p.Late = append(p.Late, t)
+			list = &p.Late
 		case m.Owed(today) && m.DueOn <= rulebook.AddDays(today, soon):
-			p.Soon = append(p.Soon, t)
+			list = &p.Soon
 		case m.Owed(today):
-			p.Later = append(p.Later, t)
+			list = &p.Later
 		case m.Verdict.Failed():
 			t.When = words.Plain(words.Capital(v.EnumName("VERDICT_" + string(m.Verdict))))
-			p.Costly = append(p.Costly, t)
+		default:
+			continue
 		}
+		why := v.ruleText(v.desk.book, m.Rule, true)
+		if why.String() != t.About.String() && !slices.ContainsFunc(*list, func(other task) bool { return other.Title.String() == t.Title.String() }) {
+			t.Why = why
+		}
+		*list = append(*list, t)
 	}
 	v.signing("") // It tells of a wrong key before the officer has done the work.
 	title := v.Say("desk.home.late", "n", len(p.Late))
@@ -103,9 +111,7 @@ func (v *visit) duties() ([]rulebook.Mark, error) {
 func (v *visit) addPromised(marks []rulebook.Mark, subject declaration.Subject, body *declarationv1.Body) []rulebook.Mark {
 	e := body.GetDeployment().GetExemption()
 	m := rulebook.Mark{Rule: "O-01", City: v.CityID(), About: v.CityID() + "/" + subject.String(), Verdict: rulebook.NotApplicable, DueOn: e.GetReviewOn()}
-	isAssessed := slices.ContainsFunc(v.desk.known.records, func(r interview.Record) bool {
-		return r.Stands() && slices.Contains(r.Body.GetAssessment().GetCovers(), subject.String())
-	})
+	isAssessed := assessmentOf(v.desk.known.records, subject.String()) != ""
 	if e.GetGround() != declarationv1.ExemptionGround_EXEMPTION_GROUND_NOT_YET_ASSESSED || m.DueOn == "" || isAssessed ||
 		slices.ContainsFunc(marks, func(other rulebook.Mark) bool { return other.Key() == m.Key() }) {
 		return marks
@@ -114,6 +120,16 @@ func (v *visit) addPromised(marks []rulebook.Mark, subject declaration.Subject, 
 		m.Verdict = rulebook.Overdue
 	}
 	return append(marks, m)
+}
+
+// assessmentOf returns the subject of the newest assessment that covers a system, or "".
+func assessmentOf(records []interview.Record, system string) string {
+	for _, r := range slices.Backward(records) {
+		if r.Stands() && slices.Contains(r.Body.GetAssessment().GetCovers(), system) {
+			return r.Statement.Subject.String()
+		}
+	}
+	return ""
 }
 
 // ruleText returns a rule's title or its sentence. An alliance's own wording has no translation.
@@ -149,8 +165,10 @@ func (v *visit) task(city *interview.City, book *rulebook.Book, m rulebook.Mark)
 	begin := func(page string, query ...string) link {
 		return link{v.Say("desk.action.start"), v.Link(page, query...)}
 	}
-	switch {
-	case m.Rule == "O-01" || m.Rule == "O-02":
+	switch assessment := assessmentOf(city.Records, subject); {
+	case m.Rule == "O-05" && assessment != "": // The assessment says who was heard.
+		t.Action = link{v.Say("desk.action.change"), v.Link("/change/" + assessment)}
+	case m.Rule == "O-01" || m.Rule == "O-02" || m.Rule == "O-05":
 		t.Action = begin("/new/assessment", "about", subject)
 	case m.Rule == "O-06" && record != nil && len(record.Body.GetAssessment().GetCovers()) > 0: // A new assessment replaces an expired one.
 		t.Action = begin("/new/assessment", "about", record.Body.GetAssessment().GetCovers()[0])
@@ -254,7 +272,7 @@ func (v *visit) complaints() error {
 	p.Signing = nil
 	for _, l := range slices.DeleteFunc(letters, func(l ticket.Letter) bool { return l.AnsweredOn != "" }) {
 		t := task{v.Say("desk.complaints.due", "date", v.Date(l.DueOn)), words.Own(l.About, ""), words.Own(l.Text, ""),
-			l.DueOn < city.Now.UTC().Format(time.DateOnly), link{v.Say("desk.action.answer"), v.Link("/new/response", "about", l.About, "ticket", l.Hash)}}
+			l.DueOn < city.Now.UTC().Format(time.DateOnly), link{v.Say("desk.action.answer"), v.Link("/new/response", "about", l.About, "ticket", l.Hash)}, nil}
 		if r := city.Find(l.About); r != nil {
 			t.Title = city.Name(r.Body, v.Language)
 		}

@@ -24,8 +24,10 @@ type tablePage struct {
 	Heads   []*cell
 	Rows    []tableRow
 	Stuck   []tableRow // rows without an open question that still lack something
-	Ready   int
-	More    bool // questions are on later pages. Answers add others, so their number would mislead.
+	Ready   []tableRow
+	Action  string
+	Now     words.Phrase // the answer that is being changed, or nil
+	More    bool         // questions are on later pages. Answers add others, so their number would mislead.
 	Brought brought
 }
 
@@ -39,9 +41,9 @@ type tableRow struct {
 type cell struct {
 	Name           string
 	Label, Mistake words.Phrase
-	All            bool // it is the cell for all rows
-	Many           bool // several choices may be taken
-	Count          int  // of the rows that lack the answer
+	Hint           words.Phrase // of the cell for all rows
+	All            bool         // it is the cell for all rows
+	Many           bool         // several choices may be taken
 	Value          string
 	Choices, Units []choice
 }
@@ -53,11 +55,14 @@ func (v *visit) table() error {
 			return v.goTo(f.Link(""))
 		}
 		seal, status := f.seal(), http.StatusOK
-		p := &tablePage{file: f, Seal: seal}
+		p := &tablePage{file: f, Seal: seal, Action: v.desk.base + v.Here()}
 		if v.desk.brought.draft == f.name {
 			p.Brought = v.desk.brought
 		}
-		columns := f.rows.Columns()
+		columns, err := p.columns()
+		if err != nil {
+			return err
+		}
 		var mistakes map[string]words.Phrase
 		switch {
 		case !v.posted():
@@ -67,6 +72,10 @@ func (v *visit) table() error {
 			return f.splitOffReady()
 		default:
 			mistakes, status = f.takeCells(columns), http.StatusUnprocessableEntity
+			if p.Now != nil && len(mistakes) > 0 { // If some rows were saved, the page would not find them again.
+				v.Trouble = &trouble{Text: v.Say("desk.mistakes", "n", len(mistakes))}
+				break
+			}
 			if err := f.save(); err != nil {
 				v.Trouble = v.troubleOf("desk.error.unsaved", err)
 				break
@@ -81,11 +90,33 @@ func (v *visit) table() error {
 			}
 			v.Trouble, p.file, p.Seal = &trouble{Text: v.Say("desk.mistakes", "n", len(mistakes))}, saved, saved.seal()
 			columns = slices.DeleteFunc(saved.rows.Columns(), func(c interview.Column) bool { return !hasMistake(c, mistakes) })
+			if len(columns) == 0 { // The good answers have settled those questions.
+				return v.goTo(f.Link("/table"))
+			}
 		}
 		p.More, columns = len(columns) > maxColumns, columns[:min(len(columns), maxColumns)]
 		p.fill(columns, mistakes)
-		return v.show(status, "table", v.Say("desk.table", "ready", p.Ready, "all", len(f.rows)), p)
+		if p.Now != nil {
+			return v.show(status, "table", v.Say("desk.table.again"), p)
+		}
+		return v.show(status, "table", v.Say("desk.table", "ready", len(p.Ready), "all", len(f.rows)), p)
 	})
+}
+
+// columns returns the open questions. If the address names a question and a row, it returns that question for all rows with
+// the same answer.
+func (p *tablePage) columns() ([]interview.Column, error) {
+	query := p.r.URL.Query()
+	if !query.Has("question") {
+		return p.rows.Columns(), nil
+	}
+	for _, t := range p.rows.Tallies() {
+		if t.Name == query.Get("question") && strconv.Itoa(t.Rows[0]) == query.Get("like") {
+			p.Now = p.List(t.Values...)
+			return p.rows.ColumnsOf(t), nil
+		}
+	}
+	return nil, errNotFound
 }
 
 func cellName(c interview.Column, row int) string { return fmt.Sprint(elementID(c.Name), ".", row) }
@@ -128,7 +159,13 @@ func (f *file) takeCells(columns []interview.Column) map[string]words.Phrase {
 func (p *tablePage) fill(columns []interview.Column, mistakes map[string]words.Phrase) {
 	newCell := func(c interview.Column, q *interview.Question, row int) *cell {
 		name := cellName(c, row)
-		out := &cell{Name: name, Label: c.Label, Mistake: mistakes[name], All: row == allRows, Many: q.IsList(), Count: len(c.Rows), Value: p.r.PostForm.Get(name)}
+		out := &cell{Name: name, Label: c.Label, Mistake: mistakes[name], All: row == allRows, Value: p.r.PostForm.Get(name)}
+		out.Many = q.IsList() || p.Now != nil && q.Many && q.Options != nil
+		if out.All && q.TakesUnknown() {
+			out.Hint = p.Say("desk.table.unknown")
+		} else if out.All && p.Now == nil {
+			out.Hint = p.Say("desk.table.lacking", "n", len(c.Rows))
+		}
 		for _, o := range q.Options {
 			out.Choices = append(out.Choices, choice{Value: o.Value, Label: o.Label, Chosen: slices.Contains(p.r.PostForm[name], o.Value)})
 		}
@@ -159,12 +196,12 @@ func (p *tablePage) fill(columns []interview.Column, mistakes map[string]words.P
 			if len(p.Rows) < maxRows {
 				p.Rows = append(p.Rows, row)
 			}
-		case !b.IsAnswered():
+		case p.Now != nil || !b.IsAnswered():
 		case len(b.Lacks()) > 0:
 			row.Note = b.Lacks()[0].Text
 			p.Stuck = append(p.Stuck, row)
 		default:
-			p.Ready++
+			p.Ready = append(p.Ready, row)
 		}
 	}
 }

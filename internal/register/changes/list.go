@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
@@ -96,6 +97,12 @@ func (v Value) spellings() []string {
 	return out
 }
 
+// Letters returns a name in lower case, without spaces and punctuation. "Parkwijs B.V." and "Parkwijs BV" are one company.
+// A name with another letter counts as another company, or a city could swap one for the other unnoticed.
+func Letters(name string) string {
+	return strings.Join(strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return unicode.IsSpace(r) || unicode.IsPunct(r) }), "")
+}
+
 // list compares two lists. Their order means nothing.
 func (d *differ) list(at place, fd protoreflect.FieldDescriptor, old, new []protoreflect.Value) {
 	p := unequal(old, new)
@@ -103,6 +110,13 @@ func (d *differ) list(at place, fd protoreflect.FieldDescriptor, old, new []prot
 		p.by(func(v protoreflect.Value) []string { return valueOf(fd, v).spellings() })
 	}
 	switch fd.Name() {
+	case "recipients":
+		p.by(func(v protoreflect.Value) []string {
+			if name := Letters(as[*declarationv1.Recipient](v.Message()).GetParty().GetName()); name != "" {
+				return []string{name}
+			}
+			return nil
+		})
 	case "retention":
 		p.by(sameFields("identifiability", "of", "mode", "duration", "until"))
 		p.by(sameFields("identifiability", "of"))

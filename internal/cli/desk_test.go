@@ -128,9 +128,9 @@ func (o *office) cameras() *tab {
 		choose("What is it for?", "Safety and security").press("Continue")
 	b.choose("Can you make out", "Yes").choose("What else does it do?", "Nothing").choose("How long", "For a fixed time").fill("For how long?", "7").press("Continue")
 	b.choose("police", "No, never").choose("Who else", "Nobody").press("Continue")
-	b.choose("avoid", "No").choose("harm", "Not yet").fill("When will it be public?", inDays(15)).press("Continue")
+	b.choose("avoid", "No").choose("harm", "Not yet").fill("When will the assessment be public?", inDays(15)).press("Continue")
 	return b.fill("The name of the office", "Public space office", "Where can people ask?", "privacy@city.example", "Which law and article?", "Municipalities Act, 151c").
-		choose("On which ground?", "Official authority").choose("With whom?", "cloud").press("Check what")
+		choose("On which ground?", "Official authority").choose("Who stores the data?", "cloud").press("Check what")
 }
 
 func TestDeskPublishesChangesAndWithdrawsWithoutJavaScript(t *testing.T) {
@@ -452,8 +452,9 @@ func TestDeskNamesUnreadCellsAndSavesTheGoodOnes(t *testing.T) {
 // An officer signed two wrong answers that the last page of an import did not show, and could correct them only row by row.
 func TestDeskShowsAndChangesAnAnswerOfAllRows(t *testing.T) {
 	o := startDesk(t, false)
+	o.promise().press("Sign and publish")
 	b := o.tab().visit("bring").attach("Choose a file", "list.csv", "Name\nNorth Gate\nSouth Gate\n").press("Continue").
-		fill("What kind of system", "camera", "Name", "name").press("Continue")
+		fill("What kind of system", "camera").press("Continue")
 	forAll := func() []*html.Node { return elements(b.find(b.doc, "tr", "All rows"), "input select") }
 	for pages := 0; strings.Contains(b.text(), "All rows") && pages < 10; pages++ {
 		for _, field := range forAll() {
@@ -477,7 +478,8 @@ func TestDeskShowsAndChangesAnAnswerOfAllRows(t *testing.T) {
 		b.press("Save")
 	}
 	check := func() *tab { return b.visit("check") }
-	b.shows("2 of 2 drafts", "South Gate").press("Check and sign").shows("Are there sensitive data", "How much does it weigh", "Our own words.", "31 days")
+	b.shows("2 of 2 drafts", "South Gate").press("Check and sign").shows("Are there sensitive data", "How much does it weigh", "Our own words.", "31 days").
+		shows("Does this break a promise?", "We publish every camera.")
 
 	file := filepath.Join(o.dir, "list.yaml")
 	before := string(read(t, file))

@@ -6,7 +6,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode"
 
 	"google.golang.org/protobuf/proto"
 
@@ -120,14 +119,13 @@ func (b *Batch) twoSpellings() (out []Problem) {
 	return out
 }
 
-// lookAlikes finds new systems whose names differ from a published one's only in signs and spaces. The rules find equal names.
+// lookAlikes finds new systems whose names differ from a published one's only in signs, spaces and a last s. The rules find equal names.
 func (b *Batch) lookAlikes() (out []Problem) {
 	nameOf := func(body *declarationv1.Body) (name, letters string) {
 		if texts := body.GetDeployment().GetName().GetTexts(); len(texts) > 0 {
 			name = texts[0].GetValue()
 		}
-		parts := strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return unicode.IsSpace(r) || unicode.IsPunct(r) })
-		return name, strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "and" }), "")
+		return name, strings.TrimSuffix(changes.Letters(strings.ReplaceAll(strings.ToLower(name), " and ", "")), "s")
 	}
 	published := map[string]string{}
 	for _, r := range b.city.Records {

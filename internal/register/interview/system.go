@@ -157,7 +157,7 @@ func (b *Batch) softwarePage() *Page {
 	can := b.ask("can", "deployment.capabilities", "LOCAL:fraud_risk_scoring", "LOCAL:people_risk_scoring", "LOCAL:predictive_policing", "DPV_AI:FaceRecognition", "DPV_AI:ChatbotCapability")
 	isAlgorithm := b.isType("algorithm_or_ai")
 	return b.page("uses", when(isAlgorithm, b.orNone(can, "deployment.autonomy")), when(isAlgorithm, b.ask("autonomy", "deployment.autonomy")),
-		when(b.isPlatform(), b.ask("feeds", "deployment.feeds").optional()), personal)
+		when(b.isPlatform() && b.published("deployment") != nil, b.ask("feeds", "deployment.feeds").optional()), personal)
 }
 
 func (b *Batch) dataPage() *Page {

@@ -181,8 +181,12 @@ func (v *visit) askColumns(status int) error {
 			example := []rune(rows[1+at][i])
 			c.Example = words.Own(string(example[:min(len(example), 80)]), "")
 		}
+		field, ok := known[head]
+		if !ok { // A column may have the name of its field.
+			field = strings.ToLower(strings.TrimSpace(head))
+		}
 		for _, f := range interview.Fields() {
-			c.Choices = append(c.Choices, choice{Value: f.Name, Label: v.Say("desk.column." + f.Name), Chosen: known[head] == f.Name})
+			c.Choices = append(c.Choices, choice{Value: f.Name, Label: v.Say("desk.column." + f.Name), Chosen: field == f.Name})
 		}
 		p.Columns = append(p.Columns, c)
 	}

@@ -26,7 +26,7 @@ type checkPage struct {
 	Name           words.Phrase
 	Problems       []link
 	Remarks        []link
-	Promises       []link // that a weakening may break
+	Promises       []link // that a weakening or a new system may break
 	Effects        []effect
 	Previews       []*web.Preview
 	Count          int // of the records to sign
@@ -119,6 +119,13 @@ func (f *file) promises() (out []link) {
 	return out
 }
 
+// addsSystem reports whether the draft declares a new system or a new use of data.
+func (f *file) addsSystem() bool {
+	return slices.ContainsFunc(f.Batch.Signed(), func(d *draft.Draft) bool {
+		return d.Operation == declaration.Publish && (d.Body.GetDeployment() != nil || d.Body.GetDataUse() != nil)
+	})
+}
+
 func (f *file) newCheckPage() *checkPage {
 	p := &checkPage{file: f, Name: f.Batch.Name(f.Batch.Drafts[0].Body), Effects: f.effects(), Shared: f.shared(), Count: len(f.Batch.Signed())}
 	for i, d := range f.Batch.Drafts {
@@ -200,7 +207,7 @@ func (v *visit) check() error {
 			p.Sections = []section{{Answers: assumed}}
 		}
 	}
-	if slices.ContainsFunc(p.Effects, func(e effect) bool { return e.Effect == changes.Weakens }) {
+	if f.addsSystem() || slices.ContainsFunc(p.Effects, func(e effect) bool { return e.Effect == changes.Weakens }) {
 		p.Promises = f.promises()
 	}
 	for _, page := range f.Batch.Pages() {

@@ -75,7 +75,7 @@ func (v *visit) home() error {
 		}
 		why := v.ruleText(v.desk.book, m.Rule, true)
 		if why.String() != t.About.String() && !slices.ContainsFunc(*list, func(other task) bool { return other.Title.String() == t.Title.String() }) {
-			t.Why = why
+			t.Why = v.Say("desk.duty", "rule", why)
 		}
 		*list = append(*list, t)
 	}

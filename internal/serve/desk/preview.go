@@ -72,7 +72,7 @@ func (p *checkPage) foresee(ctx context.Context) error {
 		if !isOld && (m.Verdict.Failed() || m.Owed(today)) && len(p.Owed) < 2*maxPreviews {
 			t := p.task(city, book, m)
 			if t.Late = m.Verdict.Failed(); t.Late {
-				t.About = p.ruleText(book, m.Rule, true)
+				t.About = p.Say("desk.duty", "rule", p.ruleText(book, m.Rule, true))
 			}
 			p.Owed = append(p.Owed, t)
 		}

@@ -133,6 +133,23 @@ func (o *office) cameras() *tab {
 		choose("On which ground?", "Official authority").choose("Who stores the data?", "cloud").press("Check what")
 }
 
+func TestDeskAssumesNoLawInSilence(t *testing.T) {
+	o := startDesk(t, false)
+	o.cameras().press("Sign and publish").shows("It is public")
+
+	b := o.tab().press("Cameras")
+	b.fill("What do people call it?", "Bus lane cameras", "What does it do?", "They film the bus lane.", "On which day", inDays(-400)).
+		choose("What is it for?", "Enforcement").press("Continue")
+	b.choose("Can you make out", "Yes").choose("What else does it do?", "Nothing").choose("How long", "For a fixed time").fill("For how long?", "7").press("Continue")
+	b.choose("Can the police", "ask in writing").fill("Which law lets the police", "Police Act, 12").choose("Who else", "Nobody").press("Continue")
+	b.choose("avoid", "No").choose("harm", "needs none").shows("Which law says that it needs none?").
+		choose("harm", "Not yet").fill("When will the assessment be public?", inDays(15)).press("Continue")
+	// The first cameras have another purpose, so their law is not taken over.
+	b.fill("Which law and article?", "Road Act, 3").choose("On which ground?", "Official authority").press("Check what").
+		shows("On which ground do you give data to the police?", "Legal obligation", "We assumed this").press("Sign and publish").shows("Put up the street sign")
+	o.ask("show", "use/2").exit(t, 0, "Road Act, 3")
+}
+
 func TestDeskPublishesChangesAndWithdrawsWithoutJavaScript(t *testing.T) {
 	o := startDesk(t, false)
 	o.cameras().shows("This is what people will read", "7 days", "Assess the impact").press("Sign and publish").shows("It is public")

@@ -175,6 +175,7 @@ func (b *Batch) deriveSystem(all *derivations) {
 		all.add(answers, "deployment.impact_class", "high")
 	}
 	b.deriveOffice(all, accountable)
+	all.add(answers, "deployment.parties[role=vendor].name", b.first("data_use.recipients[party.role=vendor].party.name"))
 	if b.imported() { // Nobody will look at each of many rows, so these are asked.
 		return
 	}
@@ -286,14 +287,15 @@ func (b *Batch) deriveDataFacts(all *derivations) {
 		all.add(nil, "data_use.storage[0].country", b.city.Workspace.Country)
 	}
 	if b.has(policeLaw + ".citation") {
-		all.add(nil, policeLaw+".term", "DPV_LEGAL_BASIS:LegalObligation")
+		all.add(usual, policeLaw+".term", "DPV_LEGAL_BASIS:LegalObligation")
 		all.add(nil, policeLaw+".jurisdiction", b.city.Workspace.Country)
 	}
 	if !b.isPersonal() {
 		return
 	}
 	const law = "data_use.legal_basis[0]"
-	if b.senses() { // One law covers a city's cameras, but each algorithm has its own.
+	// One law covers a city's cameras of one purpose, but each algorithm has its own.
+	if b.senses() && slices.Equal(b.get("deployment.purpose"), like.get("deployment.purpose")) {
 		all.add(earlier, law+".term", like.first(law+".term"))
 		if b.first(law+".term") == like.first(law+".term") {
 			all.add(earlier, law+".citation", like.first(law+".citation"))

@@ -259,7 +259,7 @@ func (b *Batch) refusal() *Question {
 	}
 	return b.choose("refusal", at, option("nothing", at+".consequence=none"),
 		option("way", at+".consequence=alternative_offered", b.ask("refusal.how", at+".text")),
-		option("denied", at+".consequence=service_denied", b.ask("police.law", at+".citation")), cannot)
+		option("denied", at+".consequence=service_denied", b.ask("refusal.law", at+".citation")), cannot)
 }
 
 func (b *Batch) assessed() *Question {
@@ -267,7 +267,7 @@ func (b *Batch) assessed() *Question {
 	options := []*Option{
 		option("written", writtenBefore),
 		option("later", at+".ground=not_yet_assessed", b.ask("assessed.when", at+".review_on")),
-		option("exempt", at+".ground=other", b.ask("police.law", at+".citation"), b.ask("review", at+".review_on")),
+		option("exempt", at+".ground=other", b.ask("assessed.law", at+".citation"), b.ask("review", at+".review_on")),
 	}
 	if len(b.published("assessment")) > 0 || b.has("deployment.assessments") {
 		options = slices.Insert(options, 1, option("done", "deployment.assessments", b.ask("assessed.which", "deployment.assessments")))
@@ -323,6 +323,7 @@ func (b *Batch) dataFacts() []*Question {
 	consent := b.ask("law.withdrawal", law+".withdrawal").optional()
 	return []*Question{
 		when(b.isPersonal(), b.group("law", basis, citation, consent)),
+		when(b.has(policeLaw+".citation"), b.ask("police.basis", policeLaw+".term", in("DPV_LEGAL_BASIS", "LegalObligation OfficialAuthorityOfController PublicInterest")...)),
 		b.group("stored", b.ask("stored.where", store+".where"), b.ask("stored.country", store+".country").suggest(b.city.Workspace.Country)),
 		when(b.isPersonal(), b.choose("rights", "data_use.rights", rights...).many()),
 		when(b.isPersonal() && b.Drafts[0].Body.GetDataUse() != nil, b.ask("office.contact", "data_use.rights[0].contact")),

@@ -370,7 +370,11 @@ func (v *visit) done() error {
 	if record := city.Find(subject); record != nil && record.Stands() {
 		d := record.Body.GetDeployment()
 		if d.GetSensesPeople() > 1 {
-			p.Next = append(p.Next, task{When: words.Plain(v.Date(d.GetStartsOn())), Title: v.Say("desk.done.sign"), Action: link{v.Say("desk.action.print"), p.Page + "/sign"}})
+			sign := task{Title: v.Say("desk.done.sign"), Action: link{v.Say("desk.action.print"), p.Page + "/sign"}}
+			if d.GetStartsOn() > city.Now.UTC().Format(time.DateOnly) {
+				sign.When = words.Plain(v.Date(d.GetStartsOn()))
+			}
+			p.Next = append(p.Next, sign)
 		}
 		for _, m := range v.addPromised(nil, record.Statement.Subject, record.Body) {
 			p.Next = append(p.Next, v.task(city, v.desk.book, m))

@@ -18,6 +18,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -131,6 +132,12 @@ func (o *office) cameras() *tab {
 	b.choose("avoid", "No").choose("harm", "Not yet").fill("When will the assessment be public?", inDays(15)).press("Continue")
 	return b.fill("The name of the office", "Public space office", "Where can people ask?", "privacy@city.example", "Which law and article?", "Municipalities Act, 151c").
 		choose("On which ground?", "Official authority").choose("Who stores the data?", "cloud").press("Check what")
+}
+
+func TestDeskReadsAYearAsItsEnd(t *testing.T) {
+	year := strconv.Itoa(time.Now().Year() + 1)
+	startDesk(t, false).tab().visit("new/promise").fill("What will your city do", "We publish every camera.", "By when", year).
+		choose("The consequence", "None").press("Check what").shows("31 December " + year)
 }
 
 func TestDeskAssumesNoLawInSilence(t *testing.T) {
@@ -495,7 +502,7 @@ func TestDeskShowsAndChangesAnAnswerOfAllRows(t *testing.T) {
 		b.press("Save")
 	}
 	check := func() *tab { return b.visit("check") }
-	b.shows("2 of 2 drafts", "South Gate").press("Check and sign").shows("Are there sensitive data", "How much does it weigh", "Our own words.", "31 days").
+	b.shows("2 of 2 drafts", "South Gate").press("Check and sign").shows("Are there sensitive data", "How much does it weigh", "Our own words.", "31 days", "Assess the impact (2 times)").
 		shows("Does this break a promise?", "We publish every camera.")
 
 	file := filepath.Join(o.dir, "list.yaml")

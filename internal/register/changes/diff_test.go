@@ -86,7 +86,7 @@ func TestWeakeningsAndTheirReverse(t *testing.T) {
 		{use("retention{what<video> mode:RETENTION_MODE_NOT_RETAINED}"), use(keeps("video", "P1D")), "keeps video 1 day instead of not at all"},
 		{police("CONDITIONAL"), police("ROUTINE"), "lets the police look at “Video” at any time, not only on request"},
 		{use("government_access{mode:ACCESS_MODE_NONE}"), police(`CONDITIONAL authorisation:AUTHORISATION_COURT_ORDER legal_basis{citation:"1"}`), "now lets the police look at “Video” on request"},
-		{police("CONDITIONAL authorisation:AUTHORISATION_COURT_ORDER"), police("CONDITIONAL authorisation:AUTHORISATION_NONE"), "lets the police look at “Video” without authorisation instead of with a court order"},
+		{police("CONDITIONAL authorisation:AUTHORISATION_COURT_ORDER"), police("CONDITIONAL authorisation:AUTHORISATION_NONE"), "lets the police look at “Video” without having to ask instead of with a court order"},
 		{police("ROUTINE"), police("ROUTINE levels:GOVERNMENT_LEVEL_INTELLIGENCE"), "also lets intelligence services look at “Video”"},
 		{use(""), use(`recipients{party{name:"A"}} recipients{party{name:"B"}}`), "shares “Video” with A and B"},
 		{use("categories{}"), use(`categories{} categories{scheme:SCHEME_DPV_PD code:"Age"}`), "adds age to the data in “Video”"},

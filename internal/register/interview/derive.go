@@ -252,9 +252,10 @@ func (b *Batch) deriveData(all *derivations) {
 	if b.senses() {
 		all.add(nil, "data_use.source", "sensor")
 	}
-	special := biometric || b.anyTerm("data_use.categories", vocabulary.SpecialCategoryData)
-	if special || !b.imported() { // A table offers only the usual kinds of data, so it must ask.
-		all.add(answers, "data_use.special_category", map[bool]string{true: yes, false: "no"}[special])
+	if biometric || b.anyTerm("data_use.categories", vocabulary.SpecialCategoryData) {
+		all.add(answers, "data_use.special_category", yes)
+	} else if !b.imported() { // A table offers only the usual kinds of data, so it must ask.
+		all.add(b.l.Say("desk.from.usual"), "data_use.special_category", "no")
 	}
 }
 

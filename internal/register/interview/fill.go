@@ -3,8 +3,10 @@ package interview
 import (
 	"crypto/sha256"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -193,10 +195,17 @@ func (f *filling) read(q *Question) (values []string, problem string) {
 		if q.id == "start" && text > later(f.today(), farStart) && text != f.first(q.path) {
 			return nil, "desk.wrong.far"
 		}
+		if day, err := declaration.ParseDate(text); err == nil && deadline.MatchString(q.path) && text != f.first(q.path) {
+			text = day.Last().Format(time.DateOnly)
+		}
 		values = append(values, text)
 	}
 	return values, ""
 }
+
+// deadline matches the fields that name a last day. An officer who types "2027" there means its end, but the rule book
+// would count from 1 January, so the desk writes the day.
+var deadline = regexp.MustCompile(`[._](due_on|review_on|ends_on|expires_on|closes_on|until)$`)
 
 // apply writes an answer into the records.
 func (b *Batch) apply(q *Question, values []string) {

@@ -3,6 +3,7 @@ package desk
 import (
 	"context"
 	"slices"
+	"strconv"
 	"time"
 
 	"google.golang.org/protobuf/reflect/protopath"
@@ -65,17 +66,28 @@ func (p *checkPage) foresee(ctx context.Context) error {
 		}
 	}
 	slices.SortFunc(after, rulebook.ByUrgency)
+	alike := map[[3]string][]rulebook.Mark{} // Each row of a table owes the same.
+	var order [][3]string
 	for _, m := range after {
 		isOld := slices.ContainsFunc(before, func(old rulebook.Mark) bool {
 			return old.Key() == m.Key() && old.Verdict == m.Verdict && old.DueOn == m.DueOn
 		})
-		if !isOld && (m.Verdict.Failed() || m.Owed(today)) && len(p.Owed) < 2*maxPreviews {
-			t := p.task(city, book, m)
-			if t.Late = m.Verdict.Failed(); t.Late {
-				t.About = p.Say("desk.duty", "rule", p.ruleText(book, m.Rule, true))
+		if key := [3]string{m.Rule, string(m.Verdict), m.DueOn}; !isOld && (m.Verdict.Failed() || m.Owed(today)) {
+			if alike[key] = append(alike[key], m); len(alike[key]) == 1 {
+				order = append(order, key)
 			}
-			p.Owed = append(p.Owed, t)
 		}
+	}
+	for _, key := range order {
+		m := alike[key][0]
+		t := p.task(city, book, m)
+		if t.Late = m.Verdict.Failed(); t.Late {
+			t.About = p.Say("desk.duty", "rule", p.ruleText(book, m.Rule, true))
+		}
+		if n := len(alike[key]); n > 1 {
+			t.Title = p.Say("desk.check.times", "duty", t.Title, "count", strconv.Itoa(n))
+		}
+		p.Owed = append(p.Owed, t)
 	}
 	return err
 }

@@ -40,7 +40,7 @@ func TestSignNamesThePoliceAndTheOtherCity(t *testing.T) {
 	w.say(other+"/dep/1", declaration.Publish, `deployment {data_uses: "use/1" data_uses: "use/2" purpose_text `+english("To find stolen boats")+`}`)
 	w.endDay()
 	w.get("/records/"+other+"/dep/1/sign", ok).
-		says("The police and 1 more, without authorisation", "Purpose To find stolen boats", "site.example/town/r/jp-minato/dep/1").lacks("court order")
+		says("The police and 1 more, without having to ask", "Purpose To find stolen boats", "site.example/town/r/jp-minato/dep/1").lacks("court order")
 }
 
 func TestSignShrinksItsTypeForLongTexts(t *testing.T) {

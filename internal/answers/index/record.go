@@ -243,3 +243,11 @@ func (v *View) ByID(ctx context.Context, ids ...int64) ([]*Record, error) {
 		return !value[bool](ctx, v.conn, "SELECT 1 FROM record_revision WHERE id = ?", id)
 	}))
 }
+
+// NewSystems returns the first revisions of the deployments that cities declared after a day, newest first, and the number of all.
+func (v *View) NewSystems(ctx context.Context, after string, limit int) (page []*Record, total int, err error) {
+	s := &selection{"record_revision", "logged_on <= ?1 AND logged_on > ?2 AND revision = 1 AND kind = 'deployment' AND provenance <> 'IMPORTED_BY_OTHERS'", []any{v.upto, after}}
+	total = v.count(ctx, s)
+	page, err = v.loadAll(ctx, v.numbers(ctx, "SELECT id"+s.String()+" ORDER BY logged_at DESC, id DESC"+s.page(0, limit), s.args...))
+	return page, total, err
+}

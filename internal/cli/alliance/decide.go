@@ -169,7 +169,7 @@ func decide(ctx context.Context, a *app.App, s *signing, in *app.Registry, paper
 				if err := app.WriteFile(p.file, file); err != nil { // The holders work offline, so a number is of no use to them.
 					return err
 				}
-				a.Say("If %s has no other key left, holders of the root keys sign in its place:\n  cityproof alliance sign %s --key ROOT.key", m.ID(), p.file)
+				a.Say("If no other key of %s can sign, holders of the root keys sign instead:\n  cityproof alliance sign %s --key ROOT.key", m.ID(), p.file)
 			}
 			continue
 		}

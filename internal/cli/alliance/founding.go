@@ -397,6 +397,6 @@ func saySigned(a *app.App, file string, v, prev *root.Root) {
 		if client.QuorumIsPrivate(v) {
 			a.Say("%s", term.Hang("", app.PrivateHint, a.Width()))
 		}
-		a.Say("Put it beside the secretariat's node.yaml. A founder's init --join fetches it\nthere if it still runs; the others need a copy. When all of them run:\n  cityproof alliance admit NUMBER|FILE… --root %s --key SECRETARIAT.key", file)
+		a.Say("Put it beside the secretariat's node.yaml. A founder whose init --join still\nwaits in a terminal gets it from there; the others need a copy.\nWhen all of them run:\n  cityproof alliance admit NUMBER|FILE… --root %s --key SECRETARIAT.key", file)
 	}
 }

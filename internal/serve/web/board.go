@@ -34,6 +34,8 @@ type boardPage struct {
 	Soon        []*duty
 	Weakened    []*change
 	AllWeakened link
+	Declared    []related // the newest systems since the last meeting
+	AllDeclared int
 	Forks       []fork
 	Settled     []member // whose forks were settled since the last meeting
 	Disputes    []*dispute
@@ -123,7 +125,7 @@ func (v *visit) board(ctx context.Context) (*page, error) {
 		return nil, err
 	}
 	data.AllWeakened = link{v.Say("pages.changes.title", "n", total), v.Link("/changes", "effect", weakens, "since", weakened.Since)}
-	if err := cmp.Or(v.addOverdue(ctx, data, overdue), v.addDisputes(ctx, data)); err != nil {
+	if err := cmp.Or(v.addOverdue(ctx, data, overdue), v.addDisputes(ctx, data), v.addDeclared(ctx, data)); err != nil {
 		return nil, err
 	}
 	for i, g := range data.Overdue {
@@ -193,6 +195,16 @@ func (v *visit) addDisputes(ctx context.Context, data *boardPage) error {
 		data.Disputes = append(data.Disputes, row)
 	}
 	return nil
+}
+
+func (v *visit) addDeclared(ctx context.Context, data *boardPage) error {
+	const most = 10
+	systems, total, err := v.view.NewSystems(ctx, data.Since, most)
+	for _, r := range systems {
+		data.Declared = append(data.Declared, related{v.recordLink(r), join(" · ", v.cityName(r.City), words.Plain(v.Date(dayOf(r))))})
+	}
+	data.AllDeclared = total
+	return err
 }
 
 // decisions are chosen by rule, so that nobody picks them: proven forks, what needs a new root.json, the two cities that

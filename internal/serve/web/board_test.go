@@ -58,6 +58,10 @@ func TestSecretariatSeesWhatIsLateAndWhatItOwes(t *testing.T) {
 	day := w.endDay()
 	w.get("/board?since=2026-12-30", ok).says("1 settled", "No dispute waits", "Answer a disputeMet: 0 of 1",
 		"the secretariat answered on", "by the secretariat’s own word").lacks("the city disputes")
+	w.get("/records/"+office+"/fin/1", ok).says("Kanaalstad disputed this", "“It never flew.”", "“It is declared as in use.”")
+	w.get("/records/"+town+"/not/1", ok).says("“It is declared as in use.”")
+	w.get("/board?since=2026-11-01", ok).says("Systems declared since 1 November 2026: 2", "Harbour droneKanaalstad · 26 November 2026")
+	w.get("/board?since=2026-12-30", ok).lacks("Systems declared")
 	w.get("/scores", ok).says("Its node was not checked")
 	w.get("/findings", ok).says("Kanaalstad: Assess the impact · Harbour drone · overdue", "By the secretariat", "“It never flew.”", "“It is declared as in use.”").lacks("Void")
 	w.get("/board?since="+day+"&as_of="+day, http.StatusBadRequest)

@@ -151,18 +151,57 @@ func (v *visit) published(ctx context.Context, r *index.Record) (*published, err
 	switch {
 	case r.Operation == declaration.Withdraw:
 		p.Void = v.Say("duties.findings.withdrawn", "text", v.quotation(r.Body.GetReason()))
-	case v.isVoid(r):
+	case v.report != nil && v.isVoid(r):
 		p.Void = v.Say("duties.findings.void")
-	case v.members[r.City].Secretariat && f.GetAbout() != nil && !v.isJudged(r.City):
+	case v.members[r.City].Secretariat && f.GetAbout() != nil && (v.report == nil || !v.isJudged(r.City)):
 		p.Void = v.Say("duties.findings.unchecked")
 	}
 	city := f.GetAbout().GetCity()
-	if _, known := v.members[city]; known && v.report.Book.Rule(f.GetRuleId()) != nil {
+	if _, known := v.members[city]; known && v.report != nil && v.report.Book.Rule(f.GetRuleId()) != nil {
 		p.Check = link{v.Say("duties.findings.now"), v.Link("/rules/"+f.GetRuleId(), "city", city)}
 	}
 	exchanges, err := v.view.Exchanges(ctx, r)
 	p.Replies = v.replies(exchanges)
 	return p, err
+}
+
+// prepareRecord judges the duties for a finding's page, because they say whether the finding counts.
+func (v *visit) prepareRecord(ctx context.Context) error {
+	if v.args[1] != "fin" {
+		return nil
+	}
+	return v.wantReport(ctx)
+}
+
+// addOtherSide says on a finding's own page whether it counts and who disputes it, and on a dispute's page what was answered.
+// People pass these pages on, and each would otherwise show only one side.
+func (v *visit) addOtherSide(ctx context.Context, p *recordPage, newest *index.Record) error {
+	var replies []link
+	switch {
+	case newest.Subject.Kind == declaration.Finding:
+		found, err := v.published(ctx, newest)
+		if err != nil {
+			return err
+		}
+		if replies = found.Replies; found.Void != nil {
+			p.Caveats = append(p.Caveats, caveat{Text: found.Void})
+		}
+	case newest.Body.GetNotice().GetType() == declarationv1.NoticeType_NOTICE_TYPE_DISPUTE:
+		for _, m := range v.allMembers() {
+			if !m.Secretariat {
+				continue
+			}
+			answers, err := v.view.Replies(ctx, newest, m.ID, "DECISION")
+			if err != nil {
+				return err
+			}
+			replies = append(replies, v.replies([]index.Exchange{{Dispute: newest, Answers: answers}})[1:]...)
+		}
+	}
+	for _, reply := range replies {
+		p.Caveats = append(p.Caveats, caveat{More: reply})
+	}
+	return nil
 }
 
 // replies quotes each dispute and its first answers.

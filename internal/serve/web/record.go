@@ -101,7 +101,7 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 	if err := v.addLaterWeakenings(ctx, p, linked); err != nil {
 		return nil, err
 	}
-	if err := v.addGaps(ctx, p); err != nil {
+	if err := cmp.Or(v.addOtherSide(ctx, p, newest), v.addGaps(ctx, p)); err != nil {
 		return nil, err
 	}
 	if isObserved(r) {

@@ -24,7 +24,7 @@ func routes() []route {
 		{"/", "", (*visit).home, nil, (*visit).wantReport},
 		{"/changes", "changes", (*visit).changes, []string{"effect", "field", "city", "record", "party", "since", "until", "page"}, nil},
 		{"/records", "records", (*visit).records, search, nil},
-		{"/records/*/*/*", "records", (*visit).record, []string{"revision"}, nil},
+		{"/records/*/*/*", "records", (*visit).record, []string{"revision"}, (*visit).prepareRecord},
 		{"/records/*/*/*/revisions", "records", (*visit).revisions, []string{"entry", "page"}, nil},
 		{complaintsPattern, "records", (*visit).complaints, []string{"ticket", "received", "page"}, nil},
 		{signPattern, "records", (*visit).sign, nil, nil},

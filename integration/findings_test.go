@@ -1,9 +1,17 @@
 package integration_test
 
 import (
+	"bufio"
 	"encoding/json"
+	"io"
+	"net/http"
+	"net/url"
+	"os"
+	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -26,15 +34,18 @@ func TestSecretariatTellsCityDisputesSecretariatAnswers(t *testing.T) {
 		}
 		return out
 	}
-	as := func(member string, want int, args ...string) string {
-		t.Helper()
+	flagsOf := func(member string) []string {
 		folder := filepath.Join(dir, member)
 		var settings struct{ Nodes []struct{ Name, HTTP string } }
 		if err := json.Unmarshal(read(t, dir+"/demo.json"), &settings); err != nil {
 			t.Fatal(err)
 		}
 		node := settings.Nodes[slices.IndexFunc(settings.Nodes, func(n struct{ Name, HTTP string }) bool { return n.Name == member })].HTTP
-		return anybody(want, slices.Concat(args, []string{"--node", node, "--workspace", folder + "/declarations/cityproof.yaml", "--key", folder + "/officer-1.key", "--yes", "--final"})...)
+		return []string{"--node", node, "--key", folder + "/officer-1.key"}
+	}
+	as := func(member string, want int, args ...string) string {
+		t.Helper()
+		return anybody(want, slices.Concat(args, flagsOf(member), []string{"--workspace", filepath.Join(dir, member, "declarations/cityproof.yaml"), "--yes", "--final"})...)
 	}
 	contains(t, as(secretariat, 1, "findings", "publish", late, "--told", ago(13)), "would be void")
 	contains(t, as(secretariat, 0, "findings", "publish", late, "--told", ago(14)), "Will publish 1 record") // The demo has published the other.
@@ -47,6 +58,63 @@ func TestSecretariatTellsCityDisputesSecretariatAnswers(t *testing.T) {
 	awaitPage(t, site+"/en/board", "2 disputes wait")
 	as(secretariat, 0, "withdraw", "fin/6", "--reason", "The city is right.")
 	awaitPage(t, site+"/en/board", "1 dispute waits")
+	contains(t, anybody(0, "findings", "verify", finding), "was withdrawn on")
+
+	desk := openDesk(p, append(flagsOf(secretariat), filepath.Join(dir, secretariat, "declarations"), "--root", dir+"/root.json")...)
+	ask := desk + awaitPage(t, desk+"/", `/new/decision\?to=[^"]+`)
+	awaitPage(t, ask, `You found: [^?]+ objects: `)
+	_, shown, _ := strings.Cut(awaitPage(t, ask, `"was:notice.text" value="[^"]*`), `value="`)
+	check, page := send(t, ask, url.Values{"notice.text": {"The finding stands."}, "was:notice.text": {shown}})
+	seal := regexp.MustCompile(`name="seal" value="(\w+)"`).FindStringSubmatch(page)
+	if seal == nil {
+		t.Fatalf("the answer can't be signed:\n%s", page)
+	}
+	send(t, check, url.Values{"seal": {seal[1]}})
+	awaitPage(t, site+"/en/board", "No dispute waits")
+
 	contains(t, anybody(0, "findings", "tell", late), "The finding "+finding+" about this was withdrawn")
 	contains(t, anybody(1, "audit", "--as-of", ago(2)), secretariat+"/fin/2 has the same scorecard") // The demo's fork makes the verdict false.
+}
+
+// openDesk runs a desk until the test ends, and returns its address without the last slash.
+func openDesk(p *place, args ...string) string {
+	p.t.Helper()
+	cmd := exec.CommandContext(p.t.Context(), cityproof, append([]string{"desk"}, args...)...)
+	cmd.Env, cmd.Stderr = append(os.Environ(), "HOME="+p.dir, "XDG_CONFIG_HOME="+filepath.Join(p.dir, "settings")), p.t.Output()
+	out, err := cmd.StdoutPipe()
+	if err == nil {
+		err = cmd.Start()
+	}
+	if err != nil {
+		p.t.Fatal(err)
+	}
+	p.t.Cleanup(func() { _ = cmd.Wait() })
+	for lines := bufio.NewScanner(out); lines.Scan(); {
+		if line := strings.TrimSpace(lines.Text()); strings.HasPrefix(line, "http://") {
+			return strings.TrimSuffix(line, "/")
+		}
+	}
+	p.t.Fatal("the desk printed no address")
+	return ""
+}
+
+// send posts a form as a browser does, and returns the address and the text of the page that it leads to.
+func send(t *testing.T, action string, form url.Values) (address, page string) {
+	t.Helper()
+	req, err := http.NewRequestWithContext(t.Context(), http.MethodPost, action, strings.NewReader(form.Encode()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	req.Header.Set("Origin", "http://"+req.Host)
+	resp, err := http.DefaultClient.Do(req)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = resp.Body.Close() }()
+	body, err := io.ReadAll(resp.Body)
+	if err != nil || resp.StatusCode != http.StatusOK {
+		t.Fatalf("POST %s: %s, %v\n%s", action, resp.Status, err, body)
+	}
+	return resp.Request.URL.String(), string(body)
 }

@@ -45,6 +45,9 @@ is 0 if that gives the same result, 1 if not, and 3 if it can't be told.` + chec
 			if err != nil {
 				return err
 			}
+			if rec.Operation == declaration.Withdraw {
+				say(a, "%s was withdrawn on %s. This checks what it said before.", rec.Key(), rec.LoggedAt.UTC().Format(time.DateOnly))
+			}
 			return r.verify(ctx, rec)
 		})
 	}

@@ -219,6 +219,27 @@ func (o *office) Duties(ctx context.Context, city string) (marks []rulebook.Mark
 	return marks, book, o.explain(err)
 }
 
+// Foreign implements desk.Office.
+func (o *office) Foreign(ctx context.Context, key string) (r *index.Record, origin string, err error) {
+	source := check.RegisterAt(o.a, o.p.Connection)
+	err = source.Use(ctx, o.a, func(x *index.Index) error {
+		return x.Read(ctx, "", func(v *index.View) (err error) {
+			if r, err = v.Record(ctx, key); err != nil {
+				return err
+			}
+			cities, err := v.Cities(ctx)
+			if i := slices.IndexFunc(cities, func(c index.City) bool { return c.ID == r.City }); i >= 0 {
+				origin = cities[i].Origin
+			}
+			return err
+		})
+	})
+	if origin != "" { // Another city's log may be unreadable. That changes nothing here.
+		return r, origin, nil
+	}
+	return nil, "", o.explain(cmp.Or(err, index.ErrNotFound))
+}
+
 // Letters implements desk.Office.
 func (o *office) Letters(ctx context.Context, passphrase string) ([]ticket.Letter, error) {
 	letters, err := o.with(passphrase).askTray(ctx, o.a, ticket.TrayRequest{})

@@ -28,6 +28,7 @@ var starts = map[string]string{
 	"assessment": "assessment: NAME",
 	"incident":   "notice: incident",
 	"response":   "notice: response",
+	"decision":   "notice: decision",
 	"notice":     "notice: correction",
 	"data":       "use: NAME",
 	"member":     "member: CITY",

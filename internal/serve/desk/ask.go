@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"io"
@@ -9,6 +10,8 @@ import (
 	"slices"
 	"strings"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/interview"
@@ -40,7 +43,7 @@ type step struct {
 // begin shows the first page of a new draft. The draft gets its file when that page is sent.
 func (v *visit) begin() error {
 	name, q, city := v.r.PathValue("case"), v.r.URL.Query(), v.city(whileWriting)
-	if !slices.Contains(interview.Cases(), name) && name != "response" {
+	if !slices.Contains(interview.Cases(), name) && name != "response" && name != "decision" {
 		return errNotFound
 	}
 	wish := name
@@ -60,7 +63,33 @@ func (v *visit) begin() error {
 		return err
 	}
 	f.Batch = f.whole
-	return f.ask(f.Batch.Pages()[0], v.desk.base+v.Here())
+	page := f.Batch.Pages()[0]
+	if name == "decision" {
+		if err := f.answerDispute(page, q.Get("to")); err != nil {
+			return err
+		}
+	}
+	return f.ask(page, v.desk.base+v.Here())
+}
+
+// answerDispute makes the new notice an answer to another member's dispute, and quotes that on the page.
+func (f *file) answerDispute(page *interview.Page, key string) error {
+	dispute, origin, err := f.desk.opts.Office.Foreign(f.r.Context(), key)
+	if errors.Is(err, index.ErrNotFound) || err == nil && dispute.Body.GetNotice().GetType() != declarationv1.NoticeType_NOTICE_TYPE_DISPUTE {
+		return errNotFound
+	} else if err != nil {
+		return err
+	}
+	f.Batch.Drafts[0].Body.GetNotice().AboutRef = &declarationv1.LeafRef{Origin: &origin, Leaf: dispute.Leaf[:]}
+	finding := words.Plain("?")
+	for _, r := range f.Batch.City().Records {
+		if bytes.Equal(r.Leaf[:], dispute.Body.GetNotice().GetAboutRef().GetLeaf()) {
+			finding = f.Batch.Name(r.Body)
+		}
+	}
+	page.Questions[0].Hint = f.Say("desk.q.decision.says", "finding", f.Quote(finding), "name", words.Own(dispute.City, ""),
+		"text", f.Quote(f.Own(dispute.Body.GetNotice().GetText())), "hint", page.Questions[0].Hint)
+	return nil
 }
 
 // resume leads to where the officer left a draft.

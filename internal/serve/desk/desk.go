@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
+	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/interview"
@@ -24,6 +25,8 @@ type Office interface {
 	Records(ctx context.Context) (city string, records []interview.Record, err error)
 	// Duties returns the city's marks of today, and the rule book that gave them.
 	Duties(ctx context.Context, city string) ([]rulebook.Mark, *rulebook.Book, error)
+	// Foreign returns a record of another member, such as "gb-saltmere/not/4", and the origin of its log.
+	Foreign(ctx context.Context, key string) (r *index.Record, origin string, err error)
 	// Letters returns the complaints in the node's tray.
 	Letters(ctx context.Context, passphrase string) ([]ticket.Letter, error)
 	// Publish publishes the content of a file as the command does, and saves the receipts beside it. It reports whether the

@@ -174,6 +174,8 @@ func (v *visit) task(city *interview.City, book *rulebook.Book, m rulebook.Mark)
 		t.Action = begin("/new/assessment", "about", record.Body.GetAssessment().GetCovers()[0])
 	case m.Rule == "O-13":
 		t.Action = link{v.Say("desk.action.answer"), v.Link("/complaints")}
+	case m.Rule == "S-04" && m.Verdict != rulebook.NotMet: // That one has its answer, which came late.
+		t.Action = link{v.Say("desk.action.answer"), v.Link("/new/decision", "to", key)}
 	case m.Rule == "O-25":
 		t.Action = begin("/new/none")
 	case m.Rule == "O-26" && record == nil:

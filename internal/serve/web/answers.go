@@ -213,11 +213,7 @@ func (v *visit) period(k *declarationv1.Retention) words.Phrase {
 }
 
 func (v *visit) explainAccess(s *summary) {
-	var recipients []words.Phrase
 	for _, r := range s.uses {
-		for _, to := range r.Body.GetDataUse().GetRecipients() {
-			recipients = append(recipients, words.Own(to.GetParty().GetName(), ""))
-		}
 		g := r.Body.GetDataUse().GetGovernmentAccess()
 		if g.GetMode() <= declarationv1.AccessMode_ACCESS_MODE_NONE {
 			continue
@@ -231,9 +227,21 @@ func (v *visit) explainAccess(s *summary) {
 			s.Access.add(v.Say("pages.access.requests", "n", g.GetLastPeriodRequests()))
 		}
 	}
-	if len(recipients) > 0 {
-		s.Access.add(v.Say("pages.access.shared", "names", v.some(recipients, 2)))
+	s.Access.add(v.sharedWith(s))
+}
+
+// sharedWith names the recipients of a record's data, or returns nil if it has none.
+func (v *visit) sharedWith(s *summary) words.Phrase {
+	var recipients []words.Phrase
+	for _, r := range s.uses {
+		for _, to := range r.Body.GetDataUse().GetRecipients() {
+			recipients = append(recipients, words.Own(to.GetParty().GetName(), ""))
+		}
 	}
+	if recipients == nil {
+		return nil
+	}
+	return v.Say("pages.access.shared", "names", v.some(recipients, 2))
 }
 
 // accessTerms says on which terms some authorities get the data.
@@ -257,6 +265,7 @@ func (v *visit) assessed(r *summary, assessments []*index.Record) answer {
 	if e := r.Body.GetDeployment().GetExemption(); e != nil {
 		a = answer{link: link{Text: v.Say("pages.no")}, Code: "NO"}
 		a.add(words.Plain(v.Enum(e.GetGround())))
+		a.add(shorten(words.Own(e.GetCitation(), ""), nameChars))
 		if v.hasPassed(e.GetReviewOn()) {
 			a.add(v.Say("pages.assessed.review.passed", "date", v.Date(e.GetReviewOn())))
 		} else if e.ReviewOn != nil {

@@ -133,7 +133,7 @@ func (v *visit) addToSign(p *signPage, s *summary) {
 		return q
 	}
 	what, identifies, kept, access := asked[0], asked[1], asked[2], asked[3]
-	access.Details = []words.Phrase{v.whoGetsIt(s)}
+	kept.Details, access.Details = []words.Phrase{join(" · ", kept.Details...)}, []words.Phrase{join(" · ", v.whoGetsIt(s), v.sharedWith(s))}
 	purpose := fact("pages.fact.why", "M-9 0H8M2-6l6 6-6 6", v.Text("pages.fact.why"), v.terms(d.GetPurpose(), 2)...)
 	who := fact("pages.facet.accountable", "M-9 8H9M-9-3L0-9l9 6zM-6-3V8M0-3V8M6-3V8", v.Enum(declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE))
 
@@ -157,7 +157,7 @@ func (v *visit) addToSign(p *signPage, s *summary) {
 	p.Foot = append(p.Foot, foot)
 }
 
-// whoGetsIt returns the one detail of access that a sign has room for. That is the widest access of the police, if they have any.
+// whoGetsIt returns the one access of public bodies that a sign has room for. That is the widest of the police, if they have any.
 func (v *visit) whoGetsIt(s *summary) words.Phrase {
 	var widest *declarationv1.GovernmentAccess
 	const police = declarationv1.GovernmentLevel_GOVERNMENT_LEVEL_LAW_ENFORCEMENT
@@ -168,7 +168,10 @@ func (v *visit) whoGetsIt(s *summary) words.Phrase {
 		}
 	}
 	if widest == nil {
-		return join("", first(s.Access.Details, 1)...)
+		if other := join("", first(s.Access.Details, 1)...); other.String() != v.sharedWith(s).String() {
+			return other
+		}
+		return nil
 	}
 	levels := []words.Phrase{words.Plain(v.Enum(police))}
 	if others := len(widest.GetLevels()) - 1; others > 0 {

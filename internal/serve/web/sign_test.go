@@ -43,6 +43,16 @@ func TestSignNamesThePoliceAndTheOtherCity(t *testing.T) {
 		says("The police and 1 more, without having to ask", "Purpose To find stolen boats", "site.example/town/r/jp-minato/dep/1").lacks("court order")
 }
 
+func TestSignHasEveryPeriodAndTheCompany(t *testing.T) {
+	w := newWorld(t)
+	w.say(town+"/use/1", declaration.Publish, `data_use {retention {what `+english("plates")+` mode: RETENTION_MODE_FIXED duration: "P90D"}
+		retention {what `+english("video")+` mode: RETENTION_MODE_FIXED duration: "P28D"} recipients {party {name: "Sky Ltd"}}
+		government_access {mode: ACCESS_MODE_CONDITIONAL levels: GOVERNMENT_LEVEL_LAW_ENFORCEMENT}}`)
+	w.say(town+"/dep/1", declaration.Publish, `deployment {data_uses: "use/1" purpose_text `+english("To "+strings.Repeat("enforce ", 20))+`}`)
+	w.endDay()
+	w.get(cameras+"/sign", ok).says("90 days", "Video: 28 days", "The police · Shared with Sky Ltd", "enforce…")
+}
+
 func TestSignShrinksItsTypeForLongTexts(t *testing.T) {
 	w := newWorld(t)
 	w.square()

@@ -70,11 +70,15 @@ func join(separator string, phrases ...words.Phrase) words.Phrase {
 	return out
 }
 
-// shorten cuts p after a number of characters. A log can hold texts that its door would have refused.
+// shorten cuts p after a number of characters, between two words if it can. A log can hold texts that its door would have refused.
 func shorten(p words.Phrase, chars int) words.Phrase {
 	for i, s := range p {
 		for at := range s.Text {
 			if chars--; chars < 0 {
+				const longestWord = 20
+				if space := strings.LastIndexByte(s.Text[:at+1], ' '); space > 0 && at-space <= longestWord {
+					at = space
+				}
 				s.Text = s.Text[:at] + "…"
 				return append(p[:i:i], s)
 			}

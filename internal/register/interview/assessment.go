@@ -50,8 +50,13 @@ func (b *Batch) assessmentPages() []*Page {
 
 func (b *Batch) advice() *Question {
 	const at = "assessment."
+	var conditions []*Question
+	for i := 0; i == 0 || b.has(fmt.Sprintf(at+"conditions[%d]", i)); i++ {
+		c := fmt.Sprintf(at+"conditions[%d]", i)
+		conditions = append(conditions, b.ask("condition", c+".text"), b.ask("due", c+".due_on"), b.ask("condition.met", c+".met"))
+	}
 	return b.choose("advice", at+"recommendation", option("go", at+"recommendation=continue"),
-		option("conditions", at+"recommendation=continue_with_conditions", b.ask("condition", at+"conditions[0].text"), b.ask("due", at+"conditions[0].due_on")),
+		option("conditions", at+"recommendation=continue_with_conditions", conditions...),
 		option("stop", at+"recommendation=do_not_continue"))
 }
 

@@ -217,6 +217,17 @@ func TestAGuidedAssessmentIsPublished(t *testing.T) {
 	}
 }
 
+func TestAConditionIsAskedWhetherItIsMet(t *testing.T) {
+	const at = "advice/conditions/assessment.conditions[0]"
+	o := begin(t, cityWithCameras(t), "assessment")
+	o.say("method", Form{"assessment.covers": {"dep/1"}, "method": {"report"}})
+	o.finish()
+	o.say("report", Form{"advice": {"conditions"}, at + ".text": {"Check for bias."}, at + ".due_on": {"2027"}, at + ".met": {yes}})
+	if c := o.Drafts[0].Body.GetAssessment().GetConditions(); len(c) != 1 || !c[0].GetMet() || c[0].GetDueOn() != "2027-12-31" {
+		t.Errorf("the conditions are %v, want one that is met and due at the end of 2027", c)
+	}
+}
+
 func TestASystemThatStartsInYearsIsReviewedSooner(t *testing.T) {
 	o := begin(t, newCity(), "camera")
 	o.finish()

@@ -59,7 +59,7 @@ func (v *visit) badgeScore(m member) words.Phrase {
 		return v.Say("pages.doubt")
 	}
 	if a := v.report.Account(m.ID); a != nil && !v.Observatory() {
-		if row := v.scoreRow(a, -1); row.Why.String() == "" && row.Cells[0].Href != "" {
+		if row := v.scoreRow(a, -1); a.Unranked == "" && row.Cells[0].Href != "" {
 			return v.Say("sign.badge.score", "score", row.Cells[0].Text)
 		}
 	}

@@ -40,6 +40,7 @@ func (t *scoreTable) Others() scoreTable {
 
 type scoreRow struct {
 	member
+	Ranked bool
 	Rank   int
 	Why    words.Phrase // it has no rank, or its score may be too low
 	Cells  []scoreCell  // all principles, and then each
@@ -73,7 +74,7 @@ func (v *visit) shortPrinciple(principle int) words.Phrase {
 
 func (v *visit) scoreRow(a *rulebook.Account, chosen int) scoreRow {
 	silence := a.Tally(silenceRule)
-	row := scoreRow{member: v.member(a.City), Checks: a.Score(0).Checks}
+	row := scoreRow{member: v.member(a.City), Checks: a.Score(0).Checks, Ranked: a.Unranked == ""}
 	if silence.Checks > 0 {
 		row.Silent = v.Say("duties.of", "count", silence.Checks-silence.Met, "total", silence.Checks)
 	}

@@ -53,25 +53,27 @@ func TestSecretariatTellsCityDisputesSecretariatAnswers(t *testing.T) {
 	const finding = secretariat + "/fin/6"
 	contains(t, anybody(0, "findings", "verify", finding), "TRUE")
 	contains(t, as(city, 1, "findings", "dispute", finding, "--text", "Not ours."), "not a finding about "+city)
-	as(late, 0, "findings", "dispute", finding, "--text", "Tomorrow.")
+
+	deskOf := func(member string) string {
+		return openDesk(p, append(flagsOf(member), filepath.Join(dir, member, "declarations"), "--root", dir+"/root.json")...)
+	}
+	citys, secretariats := deskOf(late), deskOf(secretariat)
+	answerAndSign(t, citys+awaitPage(t, citys+"/", `/new/dispute\?to=[^"]+6`), "notice.text", "Tomorrow.")
+	awaitPage(t, citys+"/", "There is no answer yet")
 	contains(t, as(late, 1, "findings", "dispute", finding, "--text", "Again."), "you have disputed it")
 	awaitPage(t, site+"/en/board", "2 disputes wait")
-	as(secretariat, 0, "withdraw", "fin/6", "--reason", "The city is right.")
+
+	awaitPage(t, secretariats+"/", "Tomorrow.")
+	awaitPage(t, secretariats+awaitPage(t, secretariats+"/records", "/change/fin/6"), "Withdraw")
+	why, _ := send(t, secretariats+"/drafts/change-fin-6/withdraw", nil)
+	answerAndSign(t, why, "body.reason", "The city is right.")
 	awaitPage(t, site+"/en/board", "1 dispute waits")
 	contains(t, anybody(0, "findings", "verify", finding), "was withdrawn on")
 
-	desk := openDesk(p, append(flagsOf(secretariat), filepath.Join(dir, secretariat, "declarations"), "--root", dir+"/root.json")...)
-	ask := desk + awaitPage(t, desk+"/", `/new/decision\?to=[^"]+`)
-	awaitPage(t, ask, `You found: [^?]+ objects: `)
-	_, shown, _ := strings.Cut(awaitPage(t, ask, `"was:notice.text" value="[^"]*`), `value="`)
-	check, page := send(t, ask, url.Values{"notice.text": {"The finding stands."}, "was:notice.text": {shown}})
-	seal := regexp.MustCompile(`name="seal" value="(\w+)"`).FindStringSubmatch(page)
-	if seal == nil {
-		t.Fatalf("the answer can't be signed:\n%s", page)
-	}
-	send(t, check, url.Values{"seal": {seal[1]}})
+	answerAndSign(t, secretariats+awaitPage(t, secretariats+"/", `/new/decision\?to=[^"]+`), "notice.text", "The finding stands.")
 	awaitPage(t, site+"/en/board", "No dispute waits")
-
+	as(city, 0, "findings", "dispute", secretariat+"/fin/2", "--text", "Count again.")
+	awaitPage(t, site+"/en/board", "1 dispute waits")
 	contains(t, anybody(0, "findings", "tell", late), "The finding "+finding+" about this was withdrawn")
 	contains(t, anybody(1, "audit", "--as-of", ago(2)), secretariat+"/fin/2 has the same scorecard") // The demo's fork makes the verdict false.
 }
@@ -98,6 +100,18 @@ func openDesk(p *place, args ...string) string {
 	return ""
 }
 
+// answerAndSign answers the one question on a page of the desk, and signs the draft.
+func answerAndSign(t *testing.T, address, question, answer string) {
+	t.Helper()
+	_, shown, _ := strings.Cut(awaitPage(t, address, `"was:`+question+`" value="[^"]*`), `value="`)
+	check, page := send(t, address, url.Values{question: {answer}, "was:" + question: {shown}})
+	seal := regexp.MustCompile(`name="seal" value="(\w+)"`).FindStringSubmatch(page)
+	if seal == nil {
+		t.Fatalf("the draft can't be signed:\n%s", page)
+	}
+	send(t, check, url.Values{"seal": {seal[1]}})
+}
+
 // send posts a form as a browser does, and returns the address and the text of the page that it leads to.
 func send(t *testing.T, action string, form url.Values) (address, page string) {
 	t.Helper()
@@ -113,7 +127,7 @@ func send(t *testing.T, action string, form url.Values) (address, page string) {
 	}
 	defer func() { _ = resp.Body.Close() }()
 	body, err := io.ReadAll(resp.Body)
-	if err != nil || resp.StatusCode != http.StatusOK {
+	if err != nil || resp.StatusCode != http.StatusOK || strings.Contains(string(body), "⟦") {
 		t.Fatalf("POST %s: %s, %v\n%s", action, resp.Status, err, body)
 	}
 	return resp.Request.URL.String(), string(body)

@@ -197,13 +197,16 @@ func (o *office) Records(ctx context.Context) (city string, records []interview.
 }
 
 // Duties implements desk.Office.
-func (o *office) Duties(ctx context.Context, city string) (marks []rulebook.Mark, book *rulebook.Book, err error) {
+func (o *office) Duties(ctx context.Context, city string, read func(*index.View, []rulebook.Mark) error) (marks []rulebook.Mark, book *rulebook.Book, err error) {
 	source, judged := check.RegisterAt(o.a, o.p.Connection), false
 	source.Only(city)
 	err = source.Use(ctx, o.a, func(x *index.Index) (err error) {
 		judge := rulebook.New(x, rulebook.Options{})
 		if book, _, err = judge.Book(ctx, ""); err == nil {
 			marks, err = judge.Marks(ctx, "", []string{city}, "", 0)
+		}
+		if err == nil {
+			err = x.Read(ctx, "", func(v *index.View) error { return read(v, marks) })
 		}
 		judged = err == nil && len(marks) > 0
 		return err
@@ -217,27 +220,6 @@ func (o *office) Duties(ctx context.Context, city string) (marks []rulebook.Mark
 		err = nil
 	}
 	return marks, book, o.explain(err)
-}
-
-// Foreign implements desk.Office.
-func (o *office) Foreign(ctx context.Context, key string) (r *index.Record, origin string, err error) {
-	source := check.RegisterAt(o.a, o.p.Connection)
-	err = source.Use(ctx, o.a, func(x *index.Index) error {
-		return x.Read(ctx, "", func(v *index.View) (err error) {
-			if r, err = v.Record(ctx, key); err != nil {
-				return err
-			}
-			cities, err := v.Cities(ctx)
-			if i := slices.IndexFunc(cities, func(c index.City) bool { return c.ID == r.City }); i >= 0 {
-				origin = cities[i].Origin
-			}
-			return err
-		})
-	})
-	if origin != "" { // Another city's log may be unreadable. That changes nothing here.
-		return r, origin, nil
-	}
-	return nil, "", o.explain(cmp.Or(err, index.ErrNotFound))
 }
 
 // Letters implements desk.Office.

@@ -28,6 +28,7 @@ var starts = map[string]string{
 	"assessment": "assessment: NAME",
 	"incident":   "notice: incident",
 	"response":   "notice: response",
+	"dispute":    "notice: dispute",
 	"decision":   "notice: decision",
 	"notice":     "notice: correction",
 	"data":       "use: NAME",

@@ -96,8 +96,8 @@ func (b *Batch) noticePages() []*Page {
 			b.ask("people", at+"people_affected"), b.ask("incident.status", at+"incident_status"), about.optional(), b.ask("reported", at+"reported_to").optional())}
 	case "response":
 		return []*Page{b.page("response", b.ask("response", at+"text"))}
-	case "decision":
-		return []*Page{b.page("response", b.ask("decision", at+"text"))}
+	case "dispute", "decision":
+		return []*Page{b.page("response", b.ask(b.first(at+"type"), at+"text"))}
 	}
 	kind := b.choose("notice", at+"type",
 		option("correction", at+"type=correction"), option("suspension", at+"type=suspension"), option("emergency_access", at+"type=emergency_access"),

@@ -1,7 +1,6 @@
 package desk
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"io"
@@ -10,8 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/interview"
@@ -43,7 +40,8 @@ type step struct {
 // begin shows the first page of a new draft. The draft gets its file when that page is sent.
 func (v *visit) begin() error {
 	name, q, city := v.r.PathValue("case"), v.r.URL.Query(), v.city(whileWriting)
-	if !slices.Contains(interview.Cases(), name) && name != "response" && name != "decision" {
+	isReply := name == "dispute" || name == "decision"
+	if !slices.Contains(interview.Cases(), name) && name != "response" && !isReply {
 		return errNotFound
 	}
 	wish := name
@@ -64,32 +62,12 @@ func (v *visit) begin() error {
 	}
 	f.Batch = f.whole
 	page := f.Batch.Pages()[0]
-	if name == "decision" {
-		if err := f.answerDispute(page, q.Get("to")); err != nil {
+	if isReply {
+		if err := f.reply(page, name, q.Get("to")); err != nil {
 			return err
 		}
 	}
 	return f.ask(page, v.desk.base+v.Here())
-}
-
-// answerDispute makes the new notice an answer to another member's dispute, and quotes that on the page.
-func (f *file) answerDispute(page *interview.Page, key string) error {
-	dispute, origin, err := f.desk.opts.Office.Foreign(f.r.Context(), key)
-	if errors.Is(err, index.ErrNotFound) || err == nil && dispute.Body.GetNotice().GetType() != declarationv1.NoticeType_NOTICE_TYPE_DISPUTE {
-		return errNotFound
-	} else if err != nil {
-		return err
-	}
-	f.Batch.Drafts[0].Body.GetNotice().AboutRef = &declarationv1.LeafRef{Origin: &origin, Leaf: dispute.Leaf[:]}
-	finding := words.Plain("?")
-	for _, r := range f.Batch.City().Records {
-		if bytes.Equal(r.Leaf[:], dispute.Body.GetNotice().GetAboutRef().GetLeaf()) {
-			finding = f.Batch.Name(r.Body)
-		}
-	}
-	page.Questions[0].Hint = f.Say("desk.q.decision.says", "finding", f.Quote(finding), "name", words.Own(dispute.City, ""),
-		"text", f.Quote(f.Own(dispute.Body.GetNotice().GetText())), "hint", page.Questions[0].Hint)
-	return nil
 }
 
 // resume leads to where the officer left a draft.

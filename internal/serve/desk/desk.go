@@ -23,10 +23,8 @@ import (
 type Office interface {
 	// Records returns the city's id and the newest revision of each of its records, the oldest first.
 	Records(ctx context.Context) (city string, records []interview.Record, err error)
-	// Duties returns the city's marks of today, and the rule book that gave them.
-	Duties(ctx context.Context, city string) ([]rulebook.Mark, *rulebook.Book, error)
-	// Foreign returns a record of another member, such as "gb-saltmere/not/4", and the origin of its log.
-	Foreign(ctx context.Context, key string) (r *index.Record, origin string, err error)
+	// Duties returns the city's marks of today, and the rule book that gave them. It also lets read see the register.
+	Duties(ctx context.Context, city string, read func(*index.View, []rulebook.Mark) error) ([]rulebook.Mark, *rulebook.Book, error)
 	// Letters returns the complaints in the node's tray.
 	Letters(ctx context.Context, passphrase string) ([]ticket.Letter, error)
 	// Publish publishes the content of a file as the command does, and saves the receipts beside it. It reports whether the
@@ -70,6 +68,7 @@ type Desk struct {
 	language *words.Language
 	known    known
 	book     *rulebook.Book // the last one that was in force
+	charges  []*charge      // as of the last look at the duties
 	sheet    *sheet
 	brought  brought
 	joining  joinPage

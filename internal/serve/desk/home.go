@@ -11,6 +11,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
+	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/interview"
@@ -21,6 +22,7 @@ import (
 // homePage is the data of templates/home.html.
 type homePage struct {
 	Late, Soon, Later, Costly, Drafts []task
+	Findings                          []task   // of the secretariat about the city
 	Common, Rare                      []string // cases
 	Records                           []published
 	Count                             int // of all records
@@ -79,6 +81,9 @@ func (v *visit) home() error {
 		}
 		*list = append(*list, t)
 	}
+	if p.Unknown == nil {
+		p.Findings = v.findings()
+	}
 	v.signing("") // It tells of a wrong key before the officer has done the work.
 	title := v.Say("desk.home.late", "n", len(p.Late))
 	if p.Unknown != nil {
@@ -92,7 +97,10 @@ func (v *visit) duties() ([]rulebook.Mark, error) {
 	const patience = 45 * time.Second // The index keeps what it has read, so the next visit gets further.
 	ctx, cancel := context.WithTimeout(v.r.Context(), patience)
 	defer cancel()
-	marks, book, err := v.desk.opts.Office.Duties(ctx, v.CityID())
+	marks, book, err := v.desk.opts.Office.Duties(ctx, v.CityID(), func(view *index.View, marks []rulebook.Mark) (err error) {
+		v.desk.charges, err = readCharges(ctx, view, v.CityID(), marks)
+		return err
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -174,8 +182,8 @@ func (v *visit) task(city *interview.City, book *rulebook.Book, m rulebook.Mark)
 		t.Action = begin("/new/assessment", "about", record.Body.GetAssessment().GetCovers()[0])
 	case m.Rule == "O-13":
 		t.Action = link{v.Say("desk.action.answer"), v.Link("/complaints")}
-	case m.Rule == "S-04" && m.Verdict != rulebook.NotMet: // That one has its answer, which came late.
-		t.Action = link{v.Say("desk.action.answer"), v.Link("/new/decision", "to", key)}
+	case m.Rule == disputeRule && v.charge(key) != nil:
+		t.About, t.Action = v.sayCharge(v.charge(key)), link{v.Say("desk.action.answer"), v.Link("/new/decision", "to", key)}
 	case m.Rule == "O-25":
 		t.Action = begin("/new/none")
 	case m.Rule == "O-26" && record == nil:
@@ -235,7 +243,7 @@ func (f *file) progress() words.Phrase {
 func (v *visit) published(city *interview.City) (out []published) {
 	for _, r := range slices.Backward(city.Records) {
 		s, n := r.Statement, r.Body.GetNotice()
-		if r.Body == nil || s.Subject.Kind == declaration.Finding || n != nil && n.GetConsultation() == nil && n.GetIncidentStatus() == 0 {
+		if r.Body == nil || s.Subject.Kind == declaration.Finding && r.Body.GetFinding().GetDueOn() == "" || n != nil && n.GetConsultation() == nil && n.GetIncidentStatus() == 0 {
 			continue
 		}
 		page := v.Public("/records/" + s.City + "/" + s.Subject.String())

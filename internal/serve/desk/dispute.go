@@ -1,0 +1,120 @@
+package desk
+
+import (
+	"context"
+	"slices"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/interview"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// disputeRule is the rule whose marks are the disputes that the secretariat must answer.
+const disputeRule = "S-04"
+
+// charge is a record of another member that calls for a reply. For a city that is a finding of the secretariat, and for the
+// secretariat a city's dispute.
+type charge struct {
+	*index.Record
+	origin    string           // of its log
+	exchanges []index.Exchange // of a finding
+}
+
+// readCharges returns the secretariat's newest findings that a city was late, and the disputes that the marks want answered.
+func readCharges(ctx context.Context, view *index.View, city string, marks []rulebook.Mark) (out []*charge, err error) {
+	const newest = 100
+	cities, err := view.Cities(ctx)
+	if err != nil {
+		return nil, err
+	}
+	origins := map[string]string{}
+	var records []*index.Record
+	for _, c := range cities {
+		if origins[c.ID] = c.Origin; c.Secretariat && c.ID != city {
+			if records, _, err = view.Findings(ctx, index.FindingQuery{About: city, By: c.ID, Limit: newest}); err != nil {
+				return nil, err
+			}
+		}
+	}
+	for _, r := range records {
+		if r.Operation != declaration.Withdraw && r.Body.GetFinding().GetVerdict() != declarationv1.Verdict_VERDICT_MET {
+			exchanges, err := view.Exchanges(ctx, r)
+			if err != nil {
+				return nil, err
+			}
+			out = append(out, &charge{r, origins[r.City], exchanges})
+		}
+	}
+	for _, m := range marks {
+		if key, _ := m.Record(); m.Rule == disputeRule && m.Verdict != rulebook.Met && m.Verdict != rulebook.NotMet {
+			r, err := view.Record(ctx, key)
+			if err != nil {
+				return nil, err
+			}
+			out = append(out, &charge{Record: r, origin: origins[r.City]})
+		}
+	}
+	return out, nil
+}
+
+// charge returns the finding or dispute with a key, or nil.
+func (v *visit) charge(key string) *charge {
+	if i := slices.IndexFunc(v.desk.charges, func(c *charge) bool { return c.Key() == key }); i >= 0 {
+		return v.desk.charges[i]
+	}
+	return nil
+}
+
+// sayCharge quotes a finding, or a dispute with the finding that it is about.
+func (v *visit) sayCharge(c *charge) words.Phrase {
+	if f := c.Body.GetFinding(); f != nil {
+		return v.Quote(v.Own(f.GetNote()))
+	}
+	dispute := v.Say("duties.findings.dispute", "name", words.Own(c.City, ""), "date", v.Day(c.LoggedAt), "text", v.Quote(v.Own(c.Body.GetNotice().GetText())))
+	for _, r := range v.desk.known.records {
+		if slices.Equal(r.Leaf[:], c.Body.GetNotice().GetAboutRef().GetLeaf()) {
+			return slices.Concat(v.Quote(v.Own(r.Body.GetFinding().GetNote())), words.Plain(" "), dispute)
+		}
+	}
+	return dispute
+}
+
+// findings lists what the secretariat has found about the city. Each can be disputed once.
+func (v *visit) findings() (out []task) {
+	for _, c := range v.desk.charges {
+		f := c.Body.GetFinding()
+		if f == nil {
+			continue
+		}
+		t := task{When: words.Plain(v.Day(c.LoggedAt)), Title: v.ruleText(v.desk.book, f.GetRuleId(), false), About: v.sayCharge(c),
+			Action: link{v.Say("desk.action.dispute"), v.Link("/new/dispute", "to", c.Key())}}
+		for _, e := range c.exchanges {
+			t.Why, t.Action = v.Say("desk.home.disputed"), link{v.Say("desk.action.read"), v.Public("/records/" + c.Key())}
+			if len(e.Answers) > 0 {
+				t.Why = v.Say("desk.home.answered", "text", v.Quote(v.Own(e.Answers[0].Body.GetNotice().GetText())))
+			}
+		}
+		out = append(out, t)
+	}
+	return out
+}
+
+// reply makes a new notice the dispute of a finding or the decision about a dispute, and quotes that record on the page.
+func (f *file) reply(page *interview.Page, name, key string) error {
+	if f.charge(key) == nil { // The desk may have been started since the link was shown.
+		if _, err := f.duties(); err != nil {
+			return err
+		}
+	}
+	c := f.charge(key)
+	if c == nil || (c.Body.GetFinding() != nil) != (name == "dispute") {
+		return errNotFound
+	}
+	f.Batch.Drafts[0].Body.GetNotice().AboutRef = &declarationv1.LeafRef{Origin: &c.origin, Leaf: c.Leaf[:]}
+	q := page.Questions[0]
+	q.Hint = slices.Concat(f.sayCharge(c), words.Plain(" "), q.Hint)
+	return nil
+}

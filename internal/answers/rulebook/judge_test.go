@@ -173,7 +173,7 @@ func TestSinceTellsNewOpenAndSettled(t *testing.T) {
 }
 
 // storyHash is the hash of the story's last scorecard. Every machine that runs the test must get it.
-const storyHash = "d6ee72cae09234ca28ec4d91b0bc79b1f106931bf43ac03e9852e620a0cea7c9"
+const storyHash = "b1e35741bbeafcd6db7f1c7d9d106f5b635c6e515b2931a1e480c4723f79be95"
 
 func TestI9SameLogsGiveTheSameBytes(t *testing.T) {
 	w := newWorld(t)

@@ -4,8 +4,13 @@
 -- Weight: 0
 -- Source: G20 Global Smart Cities Alliance: the secretariat gives an account too
 
-SELECT t.author AS city, t.subject AS about, iif(min(t.in_time), 'MET', 'NOT_MET') AS verdict, NULL AS due_on, min(t.id) AS because
-FROM told t WHERE t.is_favourable IS NOT 1 AND t.author IN (SELECT city FROM member_state)
+-- The day of telling is only the secretariat's word, so a withdrawn finding earns no credit. A late one stays late.
+SELECT t.author AS city, t.subject AS about,
+  CASE WHEN NOT min(t.in_time) THEN 'NOT_MET'
+       WHEN EXISTS (SELECT 1 FROM record r WHERE r.subject = t.subject AND r.operation = 'WITHDRAW' AND r.gone_on > upto) THEN 'NOT_APPLICABLE'
+       ELSE 'MET' END AS verdict,
+  NULL AS due_on, min(t.id) AS because
+FROM as_of, told t WHERE t.is_favourable IS NOT 1 AND t.author IN (SELECT city FROM member_state)
 GROUP BY t.subject;
 
 /* Cases
@@ -26,5 +31,13 @@ fin/1 {type: OBLIGATION, about: {city: nl-town}, verdict: OVERDUE}
 fin/2 {type: SCORECARD, about: {city: nl-town}, verdict: OVERDUE}
 fin/3 {type: SCORECARD}
 = fin/1 NOT_MET
+= fin/2 NOT_MET
+
+# Both findings are withdrawn.
+2026-10-01 fin/1 {type: OBLIGATION, about: {city: nl-town}, verdict: OVERDUE, notified_on: 2026-09-17}
+2026-10-01 fin/2 {type: OBLIGATION, about: {city: nl-town}, verdict: OVERDUE, notified_on: 2026-09-18}
+2026-10-02 fin/1 withdrawn {type: OBLIGATION, about: {city: nl-town}, verdict: OVERDUE, notified_on: 2026-09-17}
+2026-10-02 fin/2 withdrawn {type: OBLIGATION, about: {city: nl-town}, verdict: OVERDUE, notified_on: 2026-09-18}
+= fin/1 NOT_APPLICABLE
 = fin/2 NOT_MET
 */

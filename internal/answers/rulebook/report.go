@@ -77,6 +77,22 @@ func (r *Report) Since(earlier *Report) (fresh, open, settled []Mark) {
 	return fresh, open, settled
 }
 
+// Postponed divides settled duties into those that have only got a later date, as they stand now, and the rest.
+func (r *Report) Postponed(settled []Mark) (postponed, rest []Mark) {
+	owed := map[string]Mark{}
+	for _, m := range r.Duties() {
+		owed[m.Key()] = m
+	}
+	for _, m := range settled {
+		if now, ok := owed[m.Key()]; ok {
+			postponed = append(postponed, now)
+		} else {
+			rest = append(rest, m)
+		}
+	}
+	return postponed, rest
+}
+
 // Place is a city's row in the scorecard.
 type Place struct {
 	*Account

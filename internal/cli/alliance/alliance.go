@@ -160,7 +160,7 @@ version of root.json, name the previous version with --root.`,
 			if err != nil {
 				return err
 			}
-			a.Say("Signed. Hand it to the next signer. This command enters it, or else says how\nmany signatures are still missing:\n  cityproof alliance submit %s", p.file)
+			a.Say("Signed. If signatures are missing, hand it to the next signer. This command\nenters it, or else says how many are missing:\n  cityproof alliance submit %s", p.file)
 			return app.WriteFile(p.file, p.signed.Format())
 		},
 	}

@@ -32,6 +32,7 @@ type boardPage struct {
 	MoreOverdue int
 	Punctual    words.Phrase
 	Soon        []*duty
+	Postponed   []*duty // the first that were overdue and got a later date
 	Weakened    []*change
 	AllWeakened link
 	Declared    []related // the newest systems since the last meeting
@@ -48,7 +49,7 @@ type decision struct {
 	Why words.Phrase
 }
 
-// movement is the overdue duties that are new, still open or settled.
+// movement is the overdue duties that are new, still open, postponed or settled.
 type movement struct {
 	Class  string
 	Name   words.Phrase
@@ -110,13 +111,17 @@ func (v *visit) prepareBoard(ctx context.Context) error {
 func (v *visit) board(ctx context.Context) (*page, error) {
 	overdue := v.report.Overdue()
 	fresh, open, settled := v.report.Since(v.earlier)
+	postponed, settled := v.report.Postponed(settled)
 	data := &boardPage{Since: v.earlier.Day, Forks: v.forks(), Secretariat: v.secretariatDuties()}
-	data.Movements = []movement{v.movement("new", fresh), v.movement("open", open), v.movement("settled", settled)}
+	data.Movements = []movement{v.movement("new", fresh), v.movement("open", open), v.movement("postponed", postponed), v.movement("settled", settled)}
 	soon := slices.DeleteFunc(v.report.Duties(), func(m rulebook.Mark) bool {
 		return m.Verdict == rulebook.Overdue || m.Rule == disputeRule || m.DueOn > rulebook.AddDays(v.Day, soonDays)
 	})
 	var err error
 	if data.Soon, err = v.duties(ctx, first(soon, pageRows)); err != nil {
+		return nil, err
+	}
+	if data.Postponed, err = v.duties(ctx, first(postponed, 5)); err != nil {
 		return nil, err
 	}
 	weakened := index.ChangeQuery{Effect: weakens, Copied: new(false), Since: rulebook.AddDays(data.Since, 1)}
@@ -208,7 +213,7 @@ func (v *visit) addDeclared(ctx context.Context, data *boardPage) error {
 }
 
 // decisions are chosen by rule, so that nobody picks them: proven forks, what needs a new root.json, the two cities that
-// are longest overdue, and the secretariat's own late answers.
+// are longest overdue, overdue duties that got a later date, and the secretariat's own late answers.
 func (v *visit) decisions(data *boardPage) (out []decision) {
 	for _, f := range data.Forks {
 		out = append(out, decision{link{v.Say("duties.decide.fork", "city", f.Link.Text), "#fork-" + f.ID}, v.Say("duties.decide.fork.why")})
@@ -224,6 +229,10 @@ func (v *visit) decisions(data *boardPage) (out []decision) {
 			}
 			out = append(out, decision{link{v.Say(id, "city", g.Member.Link.Text, "duty", g.Title), g.Href}, join(" · ", g.Thing, g.State, g.Found)})
 		}
+	}
+	for _, d := range data.Postponed {
+		out = append(out, decision{link{v.Say("duties.decide.postponed", "city", v.cityName(d.City), "duty", d.Title), d.Href},
+			join(" · ", d.Thing, v.Say("duties.decide.postponed.why", "date", v.Date(d.DueOn)))})
 	}
 	for _, d := range first(data.Disputes, 5) {
 		if d.Late() {

@@ -143,3 +143,15 @@ func TestCalendarAndFeedFollowAnySearch(t *testing.T) {
 		t.Errorf("the calendar lacks the drone's day:\n%s", body)
 	}
 }
+
+func TestBoardCallsNoPostponedDutySettled(t *testing.T) {
+	w := newWorld(t)
+	crisis := func(end string) string {
+		return `data_use {name ` + english("Phone locations") + ` government_access {mode: ACCESS_MODE_CONDITIONAL crisis_ends_on: "` + end + `"}}`
+	}
+	w.say(town+"/use/1", declaration.Publish, crisis("2026-11-01"))
+	day := w.endDay()
+	w.say(town+"/use/1", declaration.Amend, crisis("2030-01-01"))
+	w.endDay()
+	w.get("/board?since="+day, ok).says("1 got a later date", "0 settled", "Check the new date of", "End crisis powersPhone locations", "now due on 1 January 2030")
+}

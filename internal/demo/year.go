@@ -71,6 +71,11 @@ func (d *demo) playYear(ctx context.Context) (err error) {
 		if err := d.oversee(ctx, midnight); err != nil {
 			return fmt.Errorf("on %s: %w", midnight.Format(time.DateOnly), err)
 		}
+		if ago == 7 { // The tour goes back a week, and a silent log has no rank.
+			if err := d.wakeAll(ctx, midnight.Add(22*time.Hour)); err != nil {
+				return err
+			}
+		}
 	}
 	return nil
 }

@@ -52,8 +52,12 @@ published only with --told, like any finding against a city.`,
 		ctx, city := cmd.Context(), args[0]
 		run := func(r *register) error {
 			bodies, err := r.probe(ctx, city, told)
-			if err != nil || !record {
+			if err != nil {
 				return err
+			}
+			if !record {
+				r.Say("Nothing was published. It counts once the secretariat adds --publish.")
+				return nil
 			}
 			if slices.ContainsFunc(bodies, func(b *declarationv1.Body) bool {
 				return b.GetFinding().GetVerdict() != declarationv1.Verdict_VERDICT_MET

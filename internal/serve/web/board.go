@@ -31,6 +31,7 @@ type boardPage struct {
 	Overdue     []lateGroup
 	MoreOverdue int
 	Punctual    words.Phrase
+	Undated     int // checks that are not met, but not overdue either
 	Soon        []*duty
 	Postponed   []*duty // the first that were overdue and got a later date
 	Weakened    []*change
@@ -175,6 +176,12 @@ func (v *visit) addOverdue(ctx context.Context, data *boardPage, overdue []ruleb
 		}
 	}
 	data.Punctual = v.some(punctual, 30)
+	for _, a := range v.report.Accounts {
+		for _, t := range a.Tallies {
+			data.Undated += t.Checks - t.Met
+		}
+		data.Undated -= a.Overdue
+	}
 	return err
 }
 

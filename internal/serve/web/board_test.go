@@ -49,7 +49,7 @@ func TestSecretariatSeesWhatIsLateAndWhatItOwes(t *testing.T) {
 	board := w.get("/", ok).says("31 days late", "the city disputes").click("Board for the meeting").says(
 		"3 duties are overdue", "On 3 December 2026 there was 1.", "2 new", "1 still open", "0 settled",
 		"Follow up with Kanaalstad: Assess the impact", "the city disputes the finding of 26 November 2026",
-		"Not checked in the last year: Kanaalstad", "Answer the dispute of Kanaalstad", "“It never flew.” · 4 days late", "Answer a disputeMet: 0 of 1")
+		"Other checks that are not met or unknown: ", "Not checked in the last year: Kanaalstad", "Answer the dispute of Kanaalstad", "“It never flew.” · 4 days late", "Answer a disputeMet: 0 of 1")
 	board.click("Follow up with Kanaalstad").says("Harbour drone", "Was due 30 November 2026", "Logged by Kanaalstad on 26 November 2026", "Not checked yet", "NOT_YET_ASSESSED")
 
 	w.get("/overdue.csv", ok).says("It never flew.")

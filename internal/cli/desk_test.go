@@ -164,7 +164,7 @@ func TestDeskPublishesChangesAndWithdrawsWithoutJavaScript(t *testing.T) {
 
 	b := o.tab().shows("Assess the impact").visit("change/dep/1").press("How long").fill("For how long?", "28").press("Continue")
 	b.fill("What is your reason?", "Reports reach us late.", "From which day", inDays(20)).press("Check what").
-		shows("You weaken 1 promise", "28 days instead of 7", "The city says that it holds from "+inDays(20))
+		shows("You weaken 1 promise", "28 days instead of 7", "Is this still true after your change? “They film the square.”", "The city says that it holds from "+inDays(20))
 	b.press("Sign and publish").shows("It is public")
 	o.ask("show", "use/1").exit(t, 0, "28 days")
 

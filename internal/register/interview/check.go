@@ -67,7 +67,7 @@ func (b *Batch) Check() (out []Problem) {
 			out = append(out, Problem{slices.Index(b.Drafts, d), r.Field, b.explain(r), r.Level == publication.Reject, r.Incomplete})
 		}
 	}
-	return slices.Concat(out, b.twoSpellings(), b.lookAlikes())
+	return slices.Concat(out, b.twoSpellings(), b.lookAlikes(), b.oldWords())
 }
 
 // explain says what is wrong. A rule's own message is exact but English, so other languages first get the rule in their words.
@@ -137,6 +137,27 @@ func (b *Batch) lookAlikes() (out []Problem) {
 		name, letters := nameOf(d.Body)
 		if other := published[letters]; d.Operation == declaration.Publish && other != "" && !strings.EqualFold(name, other) {
 			out = append(out, Problem{Record: i, Field: "deployment.name", Text: b.l.Say("desk.wrong.alike", "other", words.Own(other, ""))})
+		}
+	}
+	return out
+}
+
+// oldWords quotes the descriptions that stay as they are while the facts change. One may still say "kept for 72 hours".
+func (b *Batch) oldWords() (out []Problem) {
+	if !b.Changes() || b.Withdraws() || !slices.ContainsFunc(b.Effects(), func(l changes.Line) bool { return l[0].Effect != changes.Neutral }) {
+		return nil
+	}
+	texts := func(body *declarationv1.Body) []*declarationv1.LocalizedText {
+		return []*declarationv1.LocalizedText{body.GetDeployment().GetSummary(), body.GetDeployment().GetPurposeText(), body.GetService().GetSummary(), body.GetDataUse().GetSummary()}
+	}
+	fields, seen := []string{"deployment.summary", "deployment.purpose_text", "service.summary", "data_use.summary"}, map[string]bool{"": true}
+	for i, d := range b.Drafts {
+		before := texts(b.current(d))
+		for j, text := range texts(d.Body) {
+			if own := b.l.Own(text); !seen[own.String()] && proto.Equal(text, before[j]) {
+				seen[own.String()] = true
+				out = append(out, Problem{Record: i, Field: fields[j], Text: b.l.Say("desk.wrong.words", "text", b.l.Quote(own))})
+			}
 		}
 	}
 	return out

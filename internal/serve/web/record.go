@@ -33,6 +33,7 @@ type recordPage struct {
 
 	Complaints complaintBox
 	HasSign    bool
+	Withdrawn  bool
 }
 
 // caveat is what a reader must know before reading a record.
@@ -81,7 +82,8 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &recordPage{Receipt: v.receipt(r, "pages.receipt"), Short: v.Absolute(v.File("/r/" + r.Key())), Sources: []*index.Record{r}}
+	p := &recordPage{Receipt: v.receipt(r, "pages.receipt"), Short: v.Absolute(v.File("/r/" + r.Key())), Sources: []*index.Record{r},
+		Withdrawn: r.Operation == declaration.Withdraw}
 	if p.summary, err = v.summarise(ctx, r); err != nil {
 		return nil, err
 	}

@@ -103,6 +103,15 @@ func Letters(name string) string {
 	return strings.Join(strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return unicode.IsSpace(r) || unicode.IsPunct(r) }), "")
 }
 
+// isAnother reports whether two recipients of one name differ in who or where they are. Filling in a blank does not count.
+func isAnother(old, new *declarationv1.Recipient) bool {
+	facts := func(r *declarationv1.Recipient) []string {
+		return []string{r.GetCountry(), r.GetParty().GetCountry(), r.GetParty().GetRegistrationNo(), r.GetParty().GetMemberId()}
+	}
+	return !slices.EqualFunc(facts(old), facts(new), func(was, is string) bool { return was == "" || was == is }) ||
+		old.GetParty().GetRole() != 0 && old.GetParty().GetRole() != new.GetParty().GetRole() || old.GetLevel() != 0 && old.GetLevel() != new.GetLevel()
+}
+
 // list compares two lists. Their order means nothing.
 func (d *differ) list(at place, fd protoreflect.FieldDescriptor, old, new []protoreflect.Value) {
 	p := unequal(old, new)
@@ -130,6 +139,10 @@ func (d *differ) list(at place, fd protoreflect.FieldDescriptor, old, new []prot
 		p.by(inOrder)
 	}
 	for _, pair := range p.pairs {
+		if isAnother(as[*declarationv1.Recipient](pair[0].Message()), as[*declarationv1.Recipient](pair[1].Message())) {
+			p.old, p.new = append(p.old, pair[0]), append(p.new, pair[1])
+			continue
+		}
 		at := at
 		at.item = valueOf(fd, pair[0])
 		d.message(at, pair[0].Message(), pair[1].Message())

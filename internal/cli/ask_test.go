@@ -44,6 +44,7 @@ func TestAsk(t *testing.T) {
 	w, _ := askWorld(t)
 	w.away["nl-kanaalstad"] = true // Its mirrors will do.
 	w.do("search", "camera", "--where", "kept=MONTH", "--count", "city").exit(t, 0, "nl-kanaalstad/dep/1  yes", `cameras\x1b[2J`, "1  nl-kanaalstad", "1 record,")
+	w.do("search", "--as-of", "2999-01-01").exit(t, 0, "the answer for today")
 	w.do("search", "--json", "--as-of", "2020-01-01").exit(t, 0, `"total": 0`)
 	w.do("search", "--city", "nl-nowhere").exit(t, 2, "jp-minato")
 	w.do("changes", "--effect", "weakens", "--field", "retention", "--since", "2026-01-01").exit(t, 0, "WEAKENS", "28 days instead of 7", `asked.\x1b[2J`)

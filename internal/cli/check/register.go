@@ -112,6 +112,9 @@ func (r *Register) useLogs(ctx context.Context, a *app.App, f func(*index.Index,
 	if _, err := time.Parse(time.DateOnly, r.AsOf); r.AsOf != "" && err != nil {
 		return app.Usage(fmt.Errorf("--as-of %q is not a day", r.AsOf), "write it like 2026-12-31")
 	}
+	if r.AsOf > a.Now().UTC().Format(time.DateOnly) {
+		a.Note("warning: %s has not begun in UTC, so this is the answer for today", r.AsOf)
+	}
 	found, err := r.findLogs(ctx, a)
 	if err != nil {
 		return err

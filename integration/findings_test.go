@@ -58,7 +58,7 @@ func TestSecretariatTellsCityDisputesSecretariatAnswers(t *testing.T) {
 		return openDesk(p, append(flagsOf(member), filepath.Join(dir, member, "declarations"), "--root", dir+"/root.json")...)
 	}
 	citys, secretariats := deskOf(late), deskOf(secretariat)
-	answerAndSign(t, citys+awaitPage(t, citys+"/", `/new/dispute\?to=[^"]+6`), "notice.text", "Tomorrow.")
+	answerAndSign(t, citys+awaitPage(t, citys+"/", `/new/dispute\?to=[^"]+6%401`), "notice.text", "Tomorrow.")
 	awaitPage(t, citys+"/", "There is no answer yet")
 	contains(t, as(late, 1, "findings", "dispute", finding, "--text", "Again."), "you have disputed it")
 	awaitPage(t, site+"/en/board", "2 disputes wait")

@@ -3,6 +3,7 @@ package index
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 )
 
@@ -36,34 +37,50 @@ func (v *View) Findings(ctx context.Context, q FindingQuery) (page []*Record, to
 	return page, total, err
 }
 
-// Replies returns a city's first standing notices of a type, such as "DISPUTE", that name any revision of r by its leaf.
-// An empty city stands for all.
+// Replies returns the first standing notice of a type, such as "DISPUTE", that a city has published about exactly the
+// revision r. An empty city stands for each of a few cities. A reply to another revision does not count, or an author could
+// change a record and so put somebody's answer under words that it was never meant for.
 func (v *View) Replies(ctx context.Context, r *Record, city, noticeType string) ([]*Record, error) {
-	const few = 10
-	return v.loadAll(ctx, list[int64](ctx, v.conn, fmt.Sprintf(`SELECT n.id FROM record_revision r
+	const few = 20
+	return v.loadAll(ctx, list[int64](ctx, v.conn, fmt.Sprintf(`SELECT min(n.id) FROM record_revision r
 		CROSS JOIN link l ON l.target = r.leaf AND l.field = 'about_ref'
 		CROSS JOIN record_revision n ON n.id = l.id CROSS JOIN notice_fields f ON f.id = n.id
-		WHERE r.subject = ?1 AND ?2 IN ('', n.city) AND f.type = ?3 AND n.logged_on <= ?4 AND n.gone_on > ?4 AND n.operation <> 'WITHDRAW'
-		ORDER BY n.logged_at, n.id LIMIT %d`, few), r.Key(), city, noticeType, v.upto))
+		WHERE r.id = ?1 AND ?2 IN ('', n.city) AND f.type = ?3 AND n.logged_on <= ?4 AND n.gone_on > ?4 AND n.operation <> 'WITHDRAW'
+		GROUP BY n.city ORDER BY min(n.logged_at), 1 LIMIT %d`, few), r.ID, city, noticeType, v.upto))
 }
 
-// Exchange is a dispute of a finding, with the answers of the finding's author.
+// Exchange is a dispute of one revision of a finding, with the answer of the finding's author.
 type Exchange struct {
+	Finding *Record // the revision that is disputed
 	Dispute *Record
 	Answers []*Record
 }
 
-// Exchanges returns the first disputes of a finding. Only the city that it names can dispute it; any member can dispute a scorecard.
+// Exchanges returns the disputes of a finding's last disputed revisions, the oldest first. Only the city that a revision
+// names can dispute it; any member can dispute a scorecard.
 func (v *View) Exchanges(ctx context.Context, finding *Record) (out []Exchange, err error) {
-	disputes, err := v.Replies(ctx, finding, finding.Body.GetFinding().GetAbout().GetCity(), "DISPUTE")
-	for _, d := range disputes {
-		answers, err := v.Replies(ctx, d, finding.City, "DECISION")
+	const few = 5
+	revisions, err := v.loadAll(ctx, list[int64](ctx, v.conn, fmt.Sprintf(`SELECT DISTINCT r.id FROM record_revision r
+		CROSS JOIN finding_fields f ON f.id = r.id CROSS JOIN link l ON l.target = r.leaf AND l.field = 'about_ref'
+		CROSS JOIN record_revision n ON n.id = l.id AND n.city = ifnull(f.about_city, n.city)
+		WHERE r.subject = ?1 AND r.logged_on <= ?2 AND n.logged_on <= ?2 AND n.gone_on > ?2 ORDER BY r.id DESC LIMIT %d`, few), finding.Key(), v.upto))
+	if err != nil {
+		return nil, err
+	}
+	for _, r := range slices.Backward(revisions) {
+		disputes, err := v.Replies(ctx, r, r.Body.GetFinding().GetAbout().GetCity(), "DISPUTE")
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, Exchange{d, answers})
+		for _, d := range disputes {
+			answers, err := v.Replies(ctx, d, r.City, "DECISION")
+			if err != nil {
+				return nil, err
+			}
+			out = append(out, Exchange{r, d, answers})
+		}
 	}
-	return out, err
+	return out, nil
 }
 
 // Unsettled returns the members for which somebody who looked at a past day at time t may have seen something else than

@@ -173,7 +173,7 @@ func TestSinceTellsNewOpenAndSettled(t *testing.T) {
 }
 
 // storyHash is the hash of the story's last scorecard. Every machine that runs the test must get it.
-const storyHash = "b1e35741bbeafcd6db7f1c7d9d106f5b635c6e515b2931a1e480c4723f79be95"
+const storyHash = "27796fa08f0c7d79642163f2907dbe8a96604cf123baf9e2ba254726856ff10b"
 
 func TestI9SameLogsGiveTheSameBytes(t *testing.T) {
 	w := newWorld(t)

@@ -59,7 +59,8 @@ func disputeCommand(a *app.App) *cobra.Command {
 		Use:   "dispute MEMBER/fin/N --text TEXT",
 		Short: "Object in public to a finding about your city, or to a scorecard",
 		Long: `Publishes a notice of the type DISPUTE in your own log. The secretariat must
-answer within 30 days, and the board shows it if it does not.
+answer within 30 days, and the board shows it if it does not. Nothing is
+translated, so repeat your words in a language that the secretariat reads.
 
 If the finding is right but your records are out of date, amend them instead.
 cityproof findings verify says whether it follows from them.`,
@@ -89,9 +90,18 @@ withdraw the finding instead, which is an answer too:
 	return reply(a, cmd, declaration.Notice, declarationv1.NoticeType_NOTICE_TYPE_DECISION, func(ctx context.Context, v *index.View, member string, to *index.Record) error {
 		disputed := false
 		err := eachFinding(ctx, v, index.FindingQuery{By: member}, func(finding *index.Record) error {
-			disputes, err := v.Replies(ctx, finding, to.City, "DISPUTE")
-			disputed = disputed || slices.ContainsFunc(disputes, func(d *index.Record) bool { return d.ID == to.ID })
-			return err
+			for number := range int(finding.Revision) {
+				r, err := v.Revision(ctx, finding.Key(), number+1)
+				if err != nil {
+					return err
+				}
+				disputes, err := v.Replies(ctx, r, to.City, "DISPUTE")
+				if err != nil {
+					return err
+				}
+				disputed = disputed || slices.ContainsFunc(disputes, func(d *index.Record) bool { return d.ID == to.ID })
+			}
+			return nil
 		})
 		if err == nil && !disputed {
 			return app.Refused(errors.New(to.Key()+" is no dispute of a finding of "+member), "cityproof findings list shows the disputes")
@@ -116,6 +126,8 @@ type answer struct {
 	Notice  string    `json:"notice"`
 	Text    string    `json:"text"`
 	Answers []*answer `json:"answers,omitempty"`
+	// Revision is set if a dispute is about an earlier revision of the finding.
+	Revision int `json:"of_revision,omitempty"`
 }
 
 func listCommand(a *app.App) *cobra.Command {
@@ -166,6 +178,9 @@ func listFinding(ctx context.Context, v *index.View, rec *index.Record) (*listed
 	exchanges, err := v.Exchanges(ctx, rec)
 	for _, e := range exchanges {
 		dispute := told(e.Dispute)
+		if e.Finding.ID != rec.ID {
+			dispute.Revision = int(e.Finding.Revision)
+		}
 		for _, n := range e.Answers {
 			dispute.Answers = append(dispute.Answers, told(n))
 		}
@@ -179,6 +194,9 @@ func (l *listed) print(a *app.App) {
 	a.Say("%s, %s", l.Finding, l.Published)
 	line(map[bool]string{false: "finds", true: "WITHDRAWN"}[l.Withdrawn], l.Note)
 	for _, d := range l.Disputes {
+		if d.Revision > 0 {
+			line("earlier", fmt.Sprintf("What follows is about revision %d, which may have said something else.", d.Revision))
+		}
 		line("disputed", d.Notice+": "+d.Text)
 		for _, n := range d.Answers {
 			line("answered", n.Notice+": "+n.Text)

@@ -3,6 +3,8 @@ package desk
 import (
 	"context"
 	"slices"
+	"strconv"
+	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
@@ -45,6 +47,7 @@ func readCharges(ctx context.Context, view *index.View, city string, marks []rul
 			if err != nil {
 				return nil, err
 			}
+			exchanges = slices.DeleteFunc(exchanges, func(e index.Exchange) bool { return e.Finding.ID != r.ID })
 			out = append(out, &charge{r, origins[r.City], exchanges})
 		}
 	}
@@ -90,7 +93,7 @@ func (v *visit) findings() (out []task) {
 			continue
 		}
 		t := task{When: words.Plain(v.Day(c.LoggedAt)), Title: v.ruleText(v.desk.book, f.GetRuleId(), false), About: v.sayCharge(c),
-			Action: link{v.Say("desk.action.dispute"), v.Link("/new/dispute", "to", c.Key())}}
+			Action: link{v.Say("desk.action.dispute"), v.replyLink("dispute", c)}}
 		for _, e := range c.exchanges {
 			t.Why, t.Action = v.Say("desk.home.disputed"), link{v.Say("desk.action.read"), v.Public("/records/" + c.Key())}
 			if len(e.Answers) > 0 {
@@ -102,15 +105,22 @@ func (v *visit) findings() (out []task) {
 	return out
 }
 
+// replyLink returns the address of the form that replies to c. It names the revision, so that the reply is about the words
+// that the officer has read.
+func (v *visit) replyLink(name string, c *charge) string {
+	return v.Link("/new/"+name, "to", c.Key()+"@"+strconv.Itoa(int(c.Revision)))
+}
+
 // reply makes a new notice the dispute of a finding or the decision about a dispute, and quotes that record on the page.
-func (f *file) reply(page *interview.Page, name, key string) error {
+func (f *file) reply(page *interview.Page, name, to string) error {
+	key, revision, _ := strings.Cut(to, "@")
 	if f.charge(key) == nil { // The desk may have been started since the link was shown.
 		if _, err := f.duties(); err != nil {
 			return err
 		}
 	}
 	c := f.charge(key)
-	if c == nil || (c.Body.GetFinding() != nil) != (name == "dispute") {
+	if c == nil || strconv.Itoa(int(c.Revision)) != revision || (c.Body.GetFinding() != nil) != (name == "dispute") {
 		return errNotFound
 	}
 	f.Batch.Drafts[0].Body.GetNotice().AboutRef = &declarationv1.LeafRef{Origin: &c.origin, Leaf: c.Leaf[:]}

@@ -183,7 +183,7 @@ func (v *visit) task(city *interview.City, book *rulebook.Book, m rulebook.Mark)
 	case m.Rule == "O-13":
 		t.Action = link{v.Say("desk.action.answer"), v.Link("/complaints")}
 	case m.Rule == disputeRule && v.charge(key) != nil:
-		t.About, t.Action = v.sayCharge(v.charge(key)), link{v.Say("desk.action.answer"), v.Link("/new/decision", "to", key)}
+		t.About, t.Action = v.sayCharge(v.charge(key)), link{v.Say("desk.action.answer"), v.replyLink("decision", v.charge(key))}
 	case m.Rule == "O-25":
 		t.Action = begin("/new/none")
 	case m.Rule == "O-26" && record == nil:

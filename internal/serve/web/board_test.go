@@ -155,3 +155,41 @@ func TestBoardCallsNoPostponedDutySettled(t *testing.T) {
 	w.endDay()
 	w.get("/board?since="+day, ok).says("1 got a later date", "0 settled", "Check the new date of", "End crisis powersPhone locations", "now due on 1 January 2030")
 }
+
+func TestNobodyMovesAReplyUnderOtherWords(t *testing.T) {
+	const small = `finding {type: FINDING_TYPE_OBLIGATION rule_id: "O-02" about {city: "` + town + `" subject: "dep/1"} verdict: VERDICT_OVERDUE notified_on: "2026-11-01"}`
+	w := newWorld(t)
+	drone := w.overdueDrone()
+	minor := w.say(office+"/fin/2", declaration.Publish, small)
+	dispute := w.say(town+"/not/1", declaration.Publish, w.notice("DISPUTE", office, minor, "Wrong camera."))
+	w.say(office+"/not/1", declaration.Publish, w.notice("DECISION", town, dispute, "Our mistake."))
+	w.say(town+"/not/1", declaration.Amend, w.notice("DISPUTE", office, drone, "It needs no assessment."))
+	w.endDay()
+	w.get("/records/"+office+"/fin/1", ok).says("It needs no assessment.").lacks("Our mistake.")
+	w.get("/board", ok).says("1 dispute waits")
+
+	minor = w.say(office+"/fin/3", declaration.Publish, small)
+	dispute = w.say(town+"/not/2", declaration.Publish, w.notice("DISPUTE", office, minor, "Only by one day."))
+	w.say(office+"/not/2", declaration.Publish, w.notice("DECISION", town, dispute, "It stands."))
+	grave := w.say(office+"/fin/3", declaration.Amend, finding("2026-11-01"))
+	w.endDay()
+	w.get("/findings", ok).lacks("Only by one day.")
+	w.get("/records/"+office+"/fin/3", ok).lacks("Only by one day.")
+	w.get("/records/"+office+"/fin/3", ok).click("Kanaalstad disputed version 1").says("Only by one day.", "It stands.")
+	w.say(town+"/not/3", declaration.Publish, w.notice("DISPUTE", office, grave, "That is another charge."))
+	w.endDay()
+	w.get("/board", ok).says("2 disputes wait")
+}
+
+func TestNoMemberCrowdsOutAnothersDispute(t *testing.T) {
+	w := newWorld(t)
+	w.overdueDrone()
+	scorecard := w.say(office+"/fin/2", declaration.Publish, `finding {type: FINDING_TYPE_SCORECARD as_of: "2026-11-25"}`)
+	for i := range 25 {
+		w.say(fmt.Sprint("jp-minato/not/", i+1), declaration.Publish, w.notice("DISPUTE", office, scorecard, "Fine."))
+	}
+	w.endDay()
+	w.say(town+"/not/1", declaration.Publish, w.notice("DISPUTE", office, scorecard, "The count is false."))
+	w.endDay()
+	w.get("/records/"+office+"/fin/2", ok).says("The count is false.")
+}

@@ -100,14 +100,14 @@ func (v *visit) addFinding(ctx context.Context, d *duty) error {
 		}
 		exchanges, err := v.view.Exchanges(ctx, r)
 		switch last := len(exchanges) - 1; {
-		case last < 0:
+		case last < 0 || exchanges[last].Finding.ID != r.ID:
 			d.Found = v.Say("duties.found", "date", v.Date(dayOf(r)))
 		case len(exchanges[last].Answers) == 0:
 			d.Found = v.Say("duties.found.disputed", "date", v.Date(dayOf(r)))
 		default:
 			d.Found = v.Say("duties.found.answered", "date", v.Date(dayOf(exchanges[last].Answers[0])))
 		}
-		d.Replies = v.replies(exchanges[max(0, len(exchanges)-1):])
+		d.Replies = v.replies(r, exchanges[max(0, len(exchanges)-1):])
 		return err
 	}
 	return err
@@ -161,7 +161,7 @@ func (v *visit) published(ctx context.Context, r *index.Record) (*published, err
 		p.Check = link{v.Say("duties.findings.now"), v.Link("/rules/"+f.GetRuleId(), "city", city)}
 	}
 	exchanges, err := v.view.Exchanges(ctx, r)
-	p.Replies = v.replies(exchanges)
+	p.Replies = v.replies(r, exchanges)
 	return p, err
 }
 
@@ -183,19 +183,26 @@ func (v *visit) addOtherSide(ctx context.Context, p *recordPage, newest *index.R
 		if err != nil {
 			return err
 		}
-		if replies = found.Replies; found.Void != nil {
+		if found.Void != nil {
 			p.Caveats = append(p.Caveats, caveat{Text: found.Void})
 		}
-	case newest.Body.GetNotice().GetType() == declarationv1.NoticeType_NOTICE_TYPE_DISPUTE:
+		exchanges, err := v.view.Exchanges(ctx, newest)
+		if err != nil {
+			return err
+		}
+		replies = v.replies(p.Record, exchanges)
+	case p.Body.GetNotice().GetType() == declarationv1.NoticeType_NOTICE_TYPE_DISPUTE:
 		for _, m := range v.allMembers() {
 			if !m.Secretariat {
 				continue
 			}
-			answers, err := v.view.Replies(ctx, newest, m.ID, "DECISION")
+			answers, err := v.view.Replies(ctx, p.Record, m.ID, "DECISION")
 			if err != nil {
 				return err
 			}
-			replies = append(replies, v.replies([]index.Exchange{{Dispute: newest, Answers: answers}})[1:]...)
+			for _, answer := range answers {
+				replies = append(replies, v.reply("duties.findings.answer", answer))
+			}
 		}
 	}
 	for _, reply := range replies {
@@ -204,16 +211,23 @@ func (v *visit) addOtherSide(ctx context.Context, p *recordPage, newest *index.R
 	return nil
 }
 
-// replies quotes each dispute and its first answers.
-func (v *visit) replies(exchanges []index.Exchange) (out []link) {
+// replies quotes each dispute and its answer. It says if they are about another revision than the one that is shown.
+func (v *visit) replies(shown *index.Record, exchanges []index.Exchange) (out []link) {
 	for _, e := range exchanges {
-		for _, n := range append([]*index.Record{e.Dispute}, first(e.Answers, 2)...) {
-			id := "duties.findings.answer"
-			if n == e.Dispute {
-				id = "duties.findings.dispute"
+		if e.Finding.ID == shown.ID {
+			out = append(out, v.reply("duties.findings.dispute", e.Dispute))
+			for _, answer := range e.Answers {
+				out = append(out, v.reply("duties.findings.answer", answer))
 			}
-			out = append(out, link{v.Say(id, "name", v.cityName(n.City), "date", v.Date(dayOf(n)), "text", v.noticeText(n)), v.recordLink(n).Href})
+			continue
 		}
+		// The words are not quoted here, because that revision may have said something else.
+		out = append(out, link{v.Say("duties.findings.dispute.other", "name", v.cityName(e.Dispute.City), "version", e.Finding.Revision),
+			v.Link("/records/"+e.Finding.Key(), "revision", fmt.Sprint(e.Finding.Revision))})
 	}
 	return out
+}
+
+func (v *visit) reply(id string, n *index.Record) link {
+	return link{v.Say(id, "name", v.cityName(n.City), "date", v.Date(dayOf(n)), "text", v.noticeText(n)), v.recordLink(n).Href}
 }

@@ -4,22 +4,22 @@
 -- Weight: 0
 -- Source: G20 Global Smart Cities Alliance: the secretariat gives an account too
 
--- Only the city that a finding names is owed an answer, and only to its first dispute. Any member may dispute a scorecard.
--- If the city changes its dispute, the time starts again.
+-- Only the city that a finding names is owed an answer, and only to its first dispute of each revision. Any member may dispute a scorecard.
+-- If the city changes its dispute, it needs a new answer, and the time starts again.
 WITH dispute AS (
-  SELECT f.city, f.subject AS finding, min(f.id) AS finding_id, min(n.id) AS id
+  SELECT f.city, f.subject AS finding, f.id AS finding_id, min(n.id) AS id
   FROM as_of, member_state s JOIN finding_history f ON f.city = s.city
   CROSS JOIN record_revision fr ON fr.id = f.id
   CROSS JOIN link l ON l.target = fr.leaf AND l.field = 'about_ref'
   CROSS JOIN record_revision n ON n.id = l.id AND n.city = ifnull(f.about_city, n.city) AND n.logged_on <= upto
   CROSS JOIN notice_fields nf ON nf.id = n.id AND nf.type = 'DISPUTE'
   WHERE s.kind = 'SECRETARIAT' AND n.city <> s.city AND n.gone_on > upto AND n.operation <> 'WITHDRAW'
-  GROUP BY f.subject, n.city),
+  GROUP BY f.id, n.city),
 answered AS (
   SELECT d.*, n.subject, date(min(n.logged_on, day), answer || ' days') AS due_on, (
     SELECT min(id) FROM (
-      SELECT a.id FROM record_revision v CROSS JOIN link l ON l.target = v.leaf AND l.field = 'about_ref'
-      CROSS JOIN notice_history a ON a.id = l.id AND a.city = d.city AND a.type = 'DECISION' WHERE v.subject = n.subject
+      SELECT a.id FROM link l CROSS JOIN notice_history a ON a.id = l.id AND a.city = d.city AND a.type = 'DECISION'
+      WHERE l.target = n.leaf AND l.field = 'about_ref'
       UNION ALL
       SELECT id FROM record WHERE subject = d.finding AND operation = 'WITHDRAW' AND gone_on > upto)) AS answer_id
   FROM as_of, deadline, dispute d CROSS JOIN record_revision n ON n.id = d.id)

@@ -140,6 +140,8 @@ func TestNoDetourHidesAWeakening(t *testing.T) {
 		"a similar name":      {declaration.Amend, use(`recipients{party{name:"ABC Ltd"}}`), use(`recipients{party{name:"ABD Ltd"}}`), "shares “Video” with ABD Ltd"},
 		"a respelled buyer":   {declaration.Amend, use(`recipients{party{name:"A.B."}}`), use(`recipients{party{name:"AB"} resale:true}`), "lets A.B. resell"},
 		"a namesake abroad":   {declaration.Amend, use(`recipients{party{name:"AB" country:"NL"}}`), use(`recipients{party{name:"AB" country:"CN"}}`), "shares “Video” with AB"},
+		"a renumbered buyer":  {declaration.Amend, use(`recipients{party{name:"AB" registration_no:"1"}}`), use(`recipients{party{name:"AB" registration_no:"01"} resale:true}`), "lets AB resell"},
+		"sent abroad":         {declaration.Amend, use(`recipients{party{name:"AB" country:"NL"}}`), use(`recipients{party{name:"AB" country:"NL"} country:"CN"}`), "shares “Video” with AB"},
 		"a narrower ban":      {declaration.Amend, use("prohibited_uses<sale>"), use("prohibited_uses<sale abroad>"), "no longer rules out “sale”"},
 		"a renamed site":      {declaration.Amend, dep(`sites{label:"A" precision:SITE_PRECISION_EXACT}`), dep(`sites{label:"B" precision:SITE_PRECISION_CITY}`), "gives the place of A"},
 		"denial withdrawn":    {declaration.Withdraw, none, none, "no longer says that it uses no face recognition"},

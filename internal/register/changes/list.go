@@ -1,6 +1,7 @@
 package changes
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -106,7 +107,7 @@ func Letters(name string) string {
 // isAnother reports whether two recipients of one name differ in who or where they are. Filling in a blank does not count.
 func isAnother(old, new *declarationv1.Recipient) bool {
 	facts := func(r *declarationv1.Recipient) []string {
-		return []string{r.GetCountry(), r.GetParty().GetCountry(), r.GetParty().GetRegistrationNo(), r.GetParty().GetMemberId()}
+		return []string{cmp.Or(r.GetCountry(), r.GetParty().GetCountry()), r.GetParty().GetCountry(), r.GetParty().GetRegistrationNo(), r.GetParty().GetMemberId()}
 	}
 	return !slices.EqualFunc(facts(old), facts(new), func(was, is string) bool { return was == "" || was == is }) ||
 		old.GetParty().GetRole() != 0 && old.GetParty().GetRole() != new.GetParty().GetRole() || old.GetLevel() != 0 && old.GetLevel() != new.GetLevel()
@@ -140,8 +141,7 @@ func (d *differ) list(at place, fd protoreflect.FieldDescriptor, old, new []prot
 	}
 	for _, pair := range p.pairs {
 		if isAnother(as[*declarationv1.Recipient](pair[0].Message()), as[*declarationv1.Recipient](pair[1].Message())) {
-			p.old, p.new = append(p.old, pair[0]), append(p.new, pair[1])
-			continue
+			d.value(at, Value{}, valueOf(fd, pair[1])) // Its fields are still compared, or this line would hide them.
 		}
 		at := at
 		at.item = valueOf(fd, pair[0])

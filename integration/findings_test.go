@@ -73,6 +73,7 @@ func TestSecretariatTellsCityDisputesSecretariatAnswers(t *testing.T) {
 	answerAndSign(t, secretariats+awaitPage(t, secretariats+"/", `/new/decision\?to=[^"]+`), "notice.text", "The finding stands.")
 	awaitPage(t, site+"/en/board", "No dispute waits")
 	as(city, 0, "findings", "dispute", secretariat+"/fin/2", "--text", "Count again.")
+	contains(t, as(late, 1, "findings", "dispute", secretariat+"/fin/2@2", "--text", "Not read."), "has been changed")
 	awaitPage(t, site+"/en/board", "1 dispute waits")
 	contains(t, anybody(0, "findings", "tell", late), "The finding "+finding+" about this was withdrawn")
 	contains(t, anybody(1, "audit", "--as-of", ago(2)), secretariat+"/fin/2 has the same scorecard") // The demo's fork makes the verdict false.

@@ -1,6 +1,7 @@
 package index
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -56,18 +57,21 @@ type Exchange struct {
 	Answers []*Record
 }
 
-// Exchanges returns the disputes of a finding's last disputed revisions, the oldest first. Only the city that a revision
-// names can dispute it; any member can dispute a scorecard.
+// Exchanges returns the disputes of one revision of a finding, and of a few others, the oldest first. Only the city that a
+// revision names can dispute it. Any other member can dispute a scorecard, or a revision that is erased.
 func (v *View) Exchanges(ctx context.Context, finding *Record) (out []Exchange, err error) {
 	const few = 5
 	revisions, err := v.loadAll(ctx, list[int64](ctx, v.conn, fmt.Sprintf(`SELECT DISTINCT r.id FROM record_revision r
-		CROSS JOIN finding_fields f ON f.id = r.id CROSS JOIN link l ON l.target = r.leaf AND l.field = 'about_ref'
-		CROSS JOIN record_revision n ON n.id = l.id AND n.city = ifnull(f.about_city, n.city)
-		WHERE r.subject = ?1 AND r.logged_on <= ?2 AND n.logged_on <= ?2 AND n.gone_on > ?2 ORDER BY r.id DESC LIMIT %d`, few), finding.Key(), v.upto))
+		LEFT JOIN finding_fields f ON f.id = r.id CROSS JOIN link l ON l.target = r.leaf AND l.field = 'about_ref'
+		CROSS JOIN record_revision n ON n.id = l.id AND n.city = ifnull(f.about_city, n.city) AND n.city <> r.city
+		CROSS JOIN notice_fields nf ON nf.id = n.id AND nf.type = 'DISPUTE'
+		WHERE r.subject = ?1 AND r.logged_on <= ?2 AND n.logged_on <= ?2 AND n.gone_on > ?2 AND n.operation <> 'WITHDRAW'
+		ORDER BY r.id = ?3 DESC, f.about_city IS NULL, r.id DESC LIMIT %d`, few), finding.Key(), v.upto, finding.ID))
 	if err != nil {
 		return nil, err
 	}
-	for _, r := range slices.Backward(revisions) {
+	slices.SortFunc(revisions, func(a, b *Record) int { return cmp.Compare(a.ID, b.ID) })
+	for _, r := range revisions {
 		disputes, err := v.Replies(ctx, r, r.Body.GetFinding().GetAbout().GetCity(), "DISPUTE")
 		if err != nil {
 			return nil, err

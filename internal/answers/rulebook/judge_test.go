@@ -173,7 +173,7 @@ func TestSinceTellsNewOpenAndSettled(t *testing.T) {
 }
 
 // storyHash is the hash of the story's last scorecard. Every machine that runs the test must get it.
-const storyHash = "27796fa08f0c7d79642163f2907dbe8a96604cf123baf9e2ba254726856ff10b"
+const storyHash = "d88c94624a487488e8a4784fc2f64c723c570ee2fd4019dabc31a34358de875a"
 
 func TestI9SameLogsGiveTheSameBytes(t *testing.T) {
 	w := newWorld(t)

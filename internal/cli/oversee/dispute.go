@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -31,15 +32,22 @@ func reply(a *app.App, cmd *cobra.Command, kind declaration.Kind, what declarati
 	cmd.Args = cobra.ExactArgs(1)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		ctx := cmd.Context()
+		key, revision, _ := strings.Cut(args[0], "@")
 		return p.use(ctx, a, func(r *register) error {
 			n := &declarationv1.Notice{Type: &what, Text: p.Text(text)}
 			err := r.index.Read(ctx, "", func(v *index.View) error {
-				to, err := recordOf(ctx, v, args[0], kind)
+				to, err := recordOf(ctx, v, key, kind)
 				if err != nil {
 					return err
 				}
 				if to.Operation == declaration.Withdraw {
 					return app.Refused(fmt.Errorf("%s is withdrawn", to.Key()), "it needs no reply any more")
+				}
+				// Its author may have changed it since the user read it, to get a reply under other words.
+				a.Say("Revision %d of %s says:", to.Revision, key)
+				hang(a, "  ", term.Line(words.English().Own(cmp.Or(to.Body.GetNotice().GetText(), to.Body.GetFinding().GetNote())).String()))
+				if cmp.Or(revision, "1") != fmt.Sprint(to.Revision) {
+					return app.Refused(fmt.Errorf("%s has been changed", key), fmt.Sprintf("read it again with cityproof findings list, and then reply to %s@%d", key, to.Revision))
 				}
 				c, err := cityOf(ctx, v, to.City)
 				n.AboutRef = &declarationv1.LeafRef{Origin: &c.Origin, Leaf: to.Leaf[:]}
@@ -48,7 +56,7 @@ func reply(a *app.App, cmd *cobra.Command, kind declaration.Kind, what declarati
 			if err != nil {
 				return err
 			}
-			return p.Send(ctx, a, p.dir, cmd.Name(), args[0], &declarationv1.Body{Record: &declarationv1.Body_Notice{Notice: n}})
+			return p.Send(ctx, a, p.dir, cmd.Name(), key, &declarationv1.Body{Record: &declarationv1.Body_Notice{Notice: n}})
 		})
 	}
 	return cmd

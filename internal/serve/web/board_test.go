@@ -1,6 +1,7 @@
 package web
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"net/http"
 	"strings"
@@ -192,4 +193,22 @@ func TestNoMemberCrowdsOutAnothersDispute(t *testing.T) {
 	w.say(town+"/not/1", declaration.Publish, w.notice("DISPUTE", office, scorecard, "The count is false."))
 	w.endDay()
 	w.get("/records/"+office+"/fin/2", ok).says("The count is false.")
+}
+
+func TestSecretariatCannotShakeOffADispute(t *testing.T) {
+	w := newWorld(t)
+	found := w.overdueDrone()
+	dispute := w.say(town+"/not/1", declaration.Publish, w.notice("DISPUTE", office, found, "It never flew."))
+	w.say(office+"/not/1", declaration.Publish, w.notice("DECISION", town, dispute, "It stands."))
+	w.say(office+"/not/1", declaration.Withdraw, w.notice("DECISION", town, dispute, "It stands."))
+	for i := range 6 {
+		decoy := w.say(office+"/fin/1", declaration.Amend, `finding {type: FINDING_TYPE_SCORECARD}`)
+		w.say(fmt.Sprint(office, "/not/", i+2), declaration.Publish, w.notice("DISPUTE", office, decoy, "Decoy."))
+	}
+	w.say(office+"/fin/1", declaration.Amend, finding("2026-11-01"))
+	log := w.Logs[office]
+	log.Erase(sha256.Sum256(log.FileOf(found)), proof.LeafHash(log.Entries[found]))
+	w.endDay()
+	w.get("/board", ok).says("1 dispute waits", "It never flew.")
+	w.get("/records/"+office+"/fin/1", ok).click("Kanaalstad disputed version 1").says("It never flew.")
 }

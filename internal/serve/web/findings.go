@@ -100,8 +100,10 @@ func (v *visit) addFinding(ctx context.Context, d *duty) error {
 		}
 		exchanges, err := v.view.Exchanges(ctx, r)
 		switch last := len(exchanges) - 1; {
-		case last < 0 || exchanges[last].Finding.ID != r.ID:
+		case last < 0:
 			d.Found = v.Say("duties.found", "date", v.Date(dayOf(r)))
+		case exchanges[last].Finding.ID != r.ID:
+			d.Found = join(" · ", v.Say("duties.found", "date", v.Date(dayOf(r))), v.replies(r, exchanges[last:])[0].Text)
 		case len(exchanges[last].Answers) == 0:
 			d.Found = v.Say("duties.found.disputed", "date", v.Date(dayOf(r)))
 		default:
@@ -186,7 +188,7 @@ func (v *visit) addOtherSide(ctx context.Context, p *recordPage, newest *index.R
 		if found.Void != nil {
 			p.Caveats = append(p.Caveats, caveat{Text: found.Void})
 		}
-		exchanges, err := v.view.Exchanges(ctx, newest)
+		exchanges, err := v.view.Exchanges(ctx, p.Record)
 		if err != nil {
 			return err
 		}

@@ -5,21 +5,22 @@
 -- Source: G20 Global Smart Cities Alliance: the secretariat gives an account too
 
 -- Only the city that a finding names is owed an answer, and only to its first dispute of each revision. Any member may dispute a scorecard.
--- If the city changes its dispute, it needs a new answer, and the time starts again.
+-- If the city changes its dispute, it needs a new answer, and the time starts again. Erasing the finding or withdrawing the decision ends no duty.
 WITH dispute AS (
-  SELECT f.city, f.subject AS finding, f.id AS finding_id, min(n.id) AS id
-  FROM as_of, member_state s JOIN finding_history f ON f.city = s.city
-  CROSS JOIN record_revision fr ON fr.id = f.id
+  SELECT fr.city, fr.subject AS finding, fr.id AS finding_id, min(n.id) AS id
+  FROM as_of, member_state s JOIN record fr ON fr.city = s.city AND fr.kind = 'finding'
+  LEFT JOIN finding_fields f ON f.id = fr.id
   CROSS JOIN link l ON l.target = fr.leaf AND l.field = 'about_ref'
   CROSS JOIN record_revision n ON n.id = l.id AND n.city = ifnull(f.about_city, n.city) AND n.logged_on <= upto
   CROSS JOIN notice_fields nf ON nf.id = n.id AND nf.type = 'DISPUTE'
   WHERE s.kind = 'SECRETARIAT' AND n.city <> s.city AND n.gone_on > upto AND n.operation <> 'WITHDRAW'
-  GROUP BY f.id, n.city),
+  GROUP BY fr.id, n.city),
 answered AS (
   SELECT d.*, n.subject, date(min(n.logged_on, day), answer || ' days') AS due_on, (
     SELECT min(id) FROM (
       SELECT a.id FROM link l CROSS JOIN notice_history a ON a.id = l.id AND a.city = d.city AND a.type = 'DECISION'
       WHERE l.target = n.leaf AND l.field = 'about_ref'
+        AND NOT EXISTS (SELECT 1 FROM record w WHERE w.subject = a.subject AND w.operation = 'WITHDRAW' AND w.gone_on > upto)
       UNION ALL
       SELECT id FROM record WHERE subject = d.finding AND operation = 'WITHDRAW' AND gone_on > upto)) AS answer_id
   FROM as_of, deadline, dispute d CROSS JOIN record_revision n ON n.id = d.id)

@@ -173,7 +173,7 @@ func TestSinceTellsNewOpenAndSettled(t *testing.T) {
 }
 
 // storyHash is the hash of the story's last scorecard. Every machine that runs the test must get it.
-const storyHash = "d88c94624a487488e8a4784fc2f64c723c570ee2fd4019dabc31a34358de875a"
+const storyHash = "ce71fbc2137995b090ae47e67b84d36bce0d90ab827c2b8dd89e09a6c46724b9"
 
 func TestI9SameLogsGiveTheSameBytes(t *testing.T) {
 	w := newWorld(t)

@@ -104,13 +104,14 @@ func Letters(name string) string {
 	return strings.Join(strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return unicode.IsSpace(r) || unicode.IsPunct(r) }), "")
 }
 
-// isAnother reports whether two recipients of one name differ in who or where they are. Filling in a blank does not count.
+// isAnother reports whether two recipients of one name differ in who or where they are. Filling in a blank counts only for the
+// level of government.
 func isAnother(old, new *declarationv1.Recipient) bool {
 	facts := func(r *declarationv1.Recipient) []string {
 		return []string{cmp.Or(r.GetCountry(), r.GetParty().GetCountry()), r.GetParty().GetCountry(), r.GetParty().GetRegistrationNo(), r.GetParty().GetMemberId()}
 	}
 	return !slices.EqualFunc(facts(old), facts(new), func(was, is string) bool { return was == "" || was == is }) ||
-		old.GetParty().GetRole() != 0 && old.GetParty().GetRole() != new.GetParty().GetRole() || old.GetLevel() != 0 && old.GetLevel() != new.GetLevel()
+		old.GetParty().GetRole() != 0 && old.GetParty().GetRole() != new.GetParty().GetRole() || old.GetLevel() != new.GetLevel()
 }
 
 // list compares two lists. Their order means nothing.

@@ -212,3 +212,17 @@ func TestSecretariatCannotShakeOffADispute(t *testing.T) {
 	w.get("/board", ok).says("1 dispute waits", "It never flew.")
 	w.get("/records/"+office+"/fin/1", ok).click("Kanaalstad disputed version 1").says("It never flew.")
 }
+
+func TestHiddenDisputeMakesNobodyLate(t *testing.T) {
+	w := newWorld(t)
+	found := w.overdueDrone()
+	first := w.say(town+"/not/1", declaration.Publish, w.notice("DISPUTE", office, found, "It never flew."))
+	w.say(town+"/not/2", declaration.Publish, w.notice("DISPUTE", office, found, "Sleeper."))
+	w.say(office+"/not/1", declaration.Publish, w.notice("DECISION", town, first, "It stands."))
+	w.endDay()
+	w.Now = w.Now.AddDate(0, 0, 90)
+	log := w.Logs[town]
+	log.Erase(sha256.Sum256(log.FileOf(first)), proof.LeafHash(log.Entries[first]))
+	w.endDay()
+	w.get("/board", ok).says("1 dispute waits", "Sleeper.").lacks("Answer the dispute of")
+}

@@ -5,22 +5,27 @@
 -- Source: G20 Global Smart Cities Alliance: the secretariat gives an account too
 
 -- Only the city that a finding names is owed an answer, and only to its first dispute of each revision. Any member may dispute a scorecard.
--- If the city changes its dispute, it needs a new answer, and the time starts again. Erasing the finding or withdrawing the decision ends no duty.
+-- If the city changes its dispute, it needs a new answer, and the time starts again. It also does if the city takes
+-- back or erases another dispute, or a second one could lie hidden until it is overdue. Erasing the finding ends no duty.
 WITH dispute AS (
-  SELECT fr.city, fr.subject AS finding, fr.id AS finding_id, min(n.id) AS id
+  SELECT fr.city, fr.subject AS finding, fr.id AS finding_id,
+    min(iif(n.gone_on > upto, n.id, NULL)) AS id, max(iif(n.gone_on > upto, '', n.gone_on)) AS changed_on
   FROM as_of, member_state s JOIN record fr ON fr.city = s.city AND fr.kind = 'finding'
   LEFT JOIN finding_fields f ON f.id = fr.id
   CROSS JOIN link l ON l.target = fr.leaf AND l.field = 'about_ref'
   CROSS JOIN record_revision n ON n.id = l.id AND n.city = ifnull(f.about_city, n.city) AND n.logged_on <= upto
   CROSS JOIN notice_fields nf ON nf.id = n.id AND nf.type = 'DISPUTE'
-  WHERE s.kind = 'SECRETARIAT' AND n.city <> s.city AND n.gone_on > upto AND n.operation <> 'WITHDRAW'
+  WHERE s.kind = 'SECRETARIAT' AND n.city <> s.city AND n.operation <> 'WITHDRAW'
   GROUP BY fr.id, n.city),
 answered AS (
-  SELECT d.*, n.subject, date(min(n.logged_on, day), answer || ' days') AS due_on, (
+  SELECT d.*, n.subject, date(min(max(n.logged_on, d.changed_on, (
+      SELECT ifnull(max(e.logged_on), '') FROM record_revision x CROSS JOIN record_revision e ON e.id = x.erased_by AND e.logged_on <= upto
+      WHERE x.city = n.city AND x.erased_by IS NOT NULL AND x.id < n.id AND x.kind = 'notice')), day), answer || ' days') AS due_on, (
     SELECT min(id) FROM (
       SELECT a.id FROM link l CROSS JOIN notice_history a ON a.id = l.id AND a.city = d.city AND a.type = 'DECISION'
       WHERE l.target = n.leaf AND l.field = 'about_ref'
-        AND NOT EXISTS (SELECT 1 FROM record w WHERE w.subject = a.subject AND w.operation = 'WITHDRAW' AND w.gone_on > upto)
+        AND EXISTS (SELECT 1 FROM record w CROSS JOIN notice_fields wf ON wf.id = w.id AND wf.type = 'DECISION'
+          CROSS JOIN link k ON k.id = w.id AND k.field = 'about_ref' AND k.target = n.leaf WHERE w.subject = a.subject AND w.stands)
       UNION ALL
       SELECT id FROM record WHERE subject = d.finding AND operation = 'WITHDRAW' AND gone_on > upto)) AS answer_id
   FROM as_of, deadline, dispute d CROSS JOIN record_revision n ON n.id = d.id)
@@ -58,6 +63,20 @@ fin/1 {type: OBLIGATION, about: {city: nl-town}}
 2026-03-03 nl-town/not/2 {type: DISPUTE, about_ref: {leaf: leaf(xx-secretariat/fin/1)}}
 2026-03-04 jp-other/not/2 {type: DECISION, about_ref: {leaf: leaf(nl-town/not/1)}}
 = nl-town/not/1 OVERDUE 2026-04-01
+
+# A second dispute is owed an answer only from the day on which the first is withdrawn.
+fin/1 {type: OBLIGATION, about: {city: nl-town}}
+2026-03-01 nl-town/not/1 {type: DISPUTE, about_ref: {leaf: leaf(xx-secretariat/fin/1)}}
+2026-03-01 nl-town/not/2 {type: DISPUTE, about_ref: {leaf: leaf(xx-secretariat/fin/1)}}
+2026-11-10 nl-town/not/1 withdrawn {type: DISPUTE, about_ref: {leaf: leaf(xx-secretariat/fin/1)}}
+= nl-town/not/2 NOT_APPLICABLE 2026-12-10
+
+# A decision that is changed to be about something else is no answer.
+fin/1 {type: OBLIGATION, about: {city: nl-town}}
+2026-03-01 nl-town/not/1 {type: DISPUTE, about_ref: {leaf: leaf(xx-secretariat/fin/1)}}
+2026-03-02 not/1 {type: DECISION, about_ref: {leaf: leaf(nl-town/not/1)}}
+2026-03-03 not/1 {type: DECISION, about_ref: {leaf: leaf(xx-secretariat/fin/1)}}
+= nl-town/not/1 OVERDUE 2026-03-31
 
 # A dispute that was changed counts once, and a withdrawn one not at all.
 fin/1 {type: SCORECARD}

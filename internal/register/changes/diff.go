@@ -236,7 +236,7 @@ func as[T proto.Message](m protoreflect.Message) T {
 	return t
 }
 
-// text reports a rewording. A translation that comes or goes is no change.
+// text reports a rewording. A translation that is added is no change.
 func (d *differ) text(at place, old, new *declarationv1.LocalizedText) {
 	switch {
 	case !reworded(old, new):
@@ -249,20 +249,25 @@ func (d *differ) text(at place, old, new *declarationv1.LocalizedText) {
 	}
 }
 
-// reworded reports whether two texts differ in a language that both have, or share no language.
+// reworded reports whether a language of the old text reads differently, or is gone. Otherwise a city could drop a language
+// and bring it back with other words, or put an "en-GB" text before the "en" one, which readers would then be shown.
 func reworded(old, new *declarationv1.LocalizedText) bool {
-	shared := old == nil && new == nil
-	for _, a := range first(old.GetTexts(), maxLanguages) {
-		for _, b := range first(new.GetTexts(), maxLanguages) {
-			if a.GetLang() == b.GetLang() {
-				if !strings.EqualFold(a.GetValue(), b.GetValue()) {
-					return true
-				}
-				shared = true
+	was, is := first(old.GetTexts(), maxLanguages), first(new.GetTexts(), maxLanguages)
+	shown := func(texts []*declarationv1.Text, tag string) string {
+		base, _, _ := strings.Cut(tag, "-")
+		for _, t := range texts {
+			if other, _, _ := strings.Cut(t.GetLang(), "-"); strings.EqualFold(other, base) {
+				return t.GetValue()
 			}
 		}
+		return ""
 	}
-	return !shared
+	return (old == nil) != (new == nil) || len(was) == 0 && len(is) > 0 || slices.ContainsFunc(was, func(a *declarationv1.Text) bool {
+		kept := slices.ContainsFunc(is, func(b *declarationv1.Text) bool {
+			return a.GetLang() == b.GetLang() && strings.EqualFold(a.GetValue(), b.GetValue())
+		})
+		return !kept || !strings.EqualFold(shown(was, a.GetLang()), shown(is, a.GetLang()))
+	})
 }
 
 // retention compares two retention items, of which one may be nil. Mode, duration, date and

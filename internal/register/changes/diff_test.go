@@ -142,6 +142,8 @@ func TestNoDetourHidesAWeakening(t *testing.T) {
 		"a namesake abroad":   {declaration.Amend, use(`recipients{party{name:"AB" country:"NL"}}`), use(`recipients{party{name:"AB" country:"CN"}}`), "shares “Video” with AB"},
 		"a renumbered buyer":  {declaration.Amend, use(`recipients{party{name:"AB" registration_no:"1"}}`), use(`recipients{party{name:"AB" registration_no:"01"} resale:true}`), "lets AB resell"},
 		"sent abroad":         {declaration.Amend, use(`recipients{party{name:"AB" country:"NL"}}`), use(`recipients{party{name:"AB" country:"NL"} country:"CN"}`), "shares “Video” with AB"},
+		"a regional ban":      {declaration.Amend, use("prohibited_uses<sale>"), use(`prohibited_uses{texts{lang:"en-GB" value:"sale abroad"} texts{lang:"en" value:"sale"}}`), "no longer rules out “sale”"},
+		"a dropped language":  {declaration.Amend, use(`prohibited_uses{texts{lang:"en" value:"sale"} texts{lang:"nl" value:"x"}}`), use(`prohibited_uses{texts{lang:"nl" value:"x"}}`), "no longer rules out “sale”"},
 		"a narrower ban":      {declaration.Amend, use("prohibited_uses<sale>"), use("prohibited_uses<sale abroad>"), "no longer rules out “sale”"},
 		"a renamed site":      {declaration.Amend, dep(`sites{label:"A" precision:SITE_PRECISION_EXACT}`), dep(`sites{label:"B" precision:SITE_PRECISION_CITY}`), "gives the place of A"},
 		"denial withdrawn":    {declaration.Withdraw, none, none, "no longer says that it uses no face recognition"},

@@ -45,7 +45,10 @@ func reply(a *app.App, cmd *cobra.Command, kind declaration.Kind, what declarati
 				}
 				// Its author may have changed it since the user read it, to get a reply under other words.
 				a.Say("Revision %d of %s says:", to.Revision, key)
-				hang(a, "  ", term.Line(words.English().Own(cmp.Or(to.Body.GetNotice().GetText(), to.Body.GetFinding().GetNote())).String()))
+				hang(a, "  ", term.Line(words.English().Every(cmp.Or(to.Body.GetNotice().GetText(), to.Body.GetFinding().GetNote())).String()))
+				if f := to.Body.GetFinding(); f.GetAbout() != nil {
+					hang(a, "  ", term.Line(fmt.Sprintf("Rule %s, record %s, %s", f.GetRuleId(), cmp.Or(f.GetAbout().GetSubject(), "none"), words.English().Enum(f.GetVerdict()))))
+				}
 				if cmp.Or(revision, "1") != fmt.Sprint(to.Revision) {
 					return app.Refused(fmt.Errorf("%s has been changed", key), fmt.Sprintf("read it again with cityproof findings list, and then reply to %s@%d", key, to.Revision))
 				}

@@ -76,3 +76,14 @@ func (l *Language) nameOf(prefix, name string) string {
 	}
 	return strings.ToLower(strings.ReplaceAll(name, "_", " "))
 }
+
+// Every quotes a text in all its languages. Whoever replies to it must see them all, because they need not say the same.
+func (l *Language) Every(text *declarationv1.LocalizedText) (out Phrase) {
+	for i, t := range text.GetTexts() {
+		if i > 0 {
+			out = append(out, Plain(" / ")...)
+		}
+		out = append(out, l.Quote(Own(t.GetValue(), t.GetLang()))...)
+	}
+	return out
+}

@@ -74,12 +74,12 @@ func (v *visit) charge(key string) *charge {
 // sayCharge quotes a finding, or a dispute with the finding that it is about.
 func (v *visit) sayCharge(c *charge) words.Phrase {
 	if f := c.Body.GetFinding(); f != nil {
-		return v.Quote(v.Own(f.GetNote()))
+		return v.Every(f.GetNote())
 	}
-	dispute := v.Say("duties.findings.dispute", "name", words.Own(c.City, ""), "date", v.Day(c.LoggedAt), "text", v.Quote(v.Own(c.Body.GetNotice().GetText())))
+	dispute := v.Say("duties.findings.dispute", "name", words.Own(c.City, ""), "date", v.Day(c.LoggedAt), "text", v.Every(c.Body.GetNotice().GetText()))
 	for _, r := range v.desk.known.records {
 		if slices.Equal(r.Leaf[:], c.Body.GetNotice().GetAboutRef().GetLeaf()) {
-			return slices.Concat(v.Quote(v.Own(r.Body.GetFinding().GetNote())), words.Plain(" "), dispute)
+			return slices.Concat(v.Every(r.Body.GetFinding().GetNote()), words.Plain(" "), dispute)
 		}
 	}
 	return dispute
@@ -97,7 +97,7 @@ func (v *visit) findings() (out []task) {
 		for _, e := range c.exchanges {
 			t.Why, t.Action = v.Say("desk.home.disputed"), link{v.Say("desk.action.read"), v.Public("/records/" + c.Key())}
 			if len(e.Answers) > 0 {
-				t.Why = v.Say("desk.home.answered", "text", v.Quote(v.Own(e.Answers[0].Body.GetNotice().GetText())))
+				t.Why = v.Say("desk.home.answered", "text", v.Every(e.Answers[0].Body.GetNotice().GetText()))
 			}
 		}
 		out = append(out, t)

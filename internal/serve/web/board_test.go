@@ -226,3 +226,12 @@ func TestHiddenDisputeMakesNobodyLate(t *testing.T) {
 	w.endDay()
 	w.get("/board", ok).says("1 dispute waits", "Sleeper.").lacks("Answer the dispute of")
 }
+
+func TestDisputeIsQuotedInAllItsLanguages(t *testing.T) {
+	w := newWorld(t)
+	dispute := w.notice("DISPUTE", office, w.overdueDrone(), "A typo.")
+	w.say(town+"/not/1", declaration.Publish, strings.Replace(dispute, "texts", `texts {lang: "nl" value: "Vervalst."} texts`, 1))
+	w.endDay()
+	w.get("/en/board", ok).says("A typo.", "Vervalst.")
+	w.get("/nl/records/"+office+"/fin/1", ok).says("A typo.", "Vervalst.")
+}

@@ -137,7 +137,12 @@ func (v *visit) noticeText(r *index.Record) words.Phrase {
 	if r.Body == nil {
 		return v.recordName(r)
 	}
-	return v.quotation(r.Body.GetNotice().GetText())
+	const most = 8
+	var all []words.Phrase // Its languages need not say the same, and a reply answers them all.
+	for _, t := range first(r.Body.GetNotice().GetText().GetTexts(), most) {
+		all = append(all, v.quotation(&declarationv1.LocalizedText{Texts: []*declarationv1.Text{t}}))
+	}
+	return join(" / ", all...)
 }
 
 func (v *visit) published(ctx context.Context, r *index.Record) (*published, error) {

@@ -252,7 +252,10 @@ func (d *differ) text(at place, old, new *declarationv1.LocalizedText) {
 // reworded reports whether a language of the old text reads differently, or is gone. Otherwise a city could drop a language
 // and bring it back with other words, or put an "en-GB" text before the "en" one, which readers would then be shown.
 func reworded(old, new *declarationv1.LocalizedText) bool {
-	was, is := first(old.GetTexts(), maxLanguages), first(new.GetTexts(), maxLanguages)
+	if max(len(old.GetTexts()), len(new.GetTexts())) > maxLanguages { // The door refuses so many, but pages would show any of them.
+		return !proto.Equal(old, new)
+	}
+	was, is := old.GetTexts(), new.GetTexts()
 	shown := func(texts []*declarationv1.Text, tag string) string {
 		base, _, _ := strings.Cut(tag, "-")
 		for _, t := range texts {

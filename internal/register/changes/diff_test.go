@@ -236,3 +236,12 @@ func TestAbandoningAPledgeWeakensEvenWithoutAnEarlierState(t *testing.T) {
 		}
 	}
 }
+
+func TestTextBehindManyLanguagesIsCompared(t *testing.T) {
+	ban := func(text string) string {
+		return use("prohibited_uses{" + strings.Repeat(`texts{lang:"xx" value:"x"}`, maxLanguages) + `texts{lang:"en" value:"` + text + `"}}`)
+	}
+	if got := tell(t, diff(t, declaration.Amend, ban("sale"), ban("sale abroad"))); !strings.Contains(got, "WEAKENS") {
+		t.Errorf("got %q, want a weakening", got)
+	}
+}

@@ -163,7 +163,7 @@ func (v *visit) whoGetsIt(s *summary) words.Phrase {
 	const police = declarationv1.GovernmentLevel_GOVERNMENT_LEVEL_LAW_ENFORCEMENT
 	for _, r := range s.uses {
 		g := r.Body.GetDataUse().GetGovernmentAccess()
-		if slices.Contains(g.GetLevels(), police) && g.GetMode() > max(widest.GetMode(), declarationv1.AccessMode_ACCESS_MODE_NONE) {
+		if slices.Contains(g.GetLevels(), police) && g.GetMode() > declarationv1.AccessMode_ACCESS_MODE_NONE && slices.Compare(width(g), width(widest)) > 0 {
 			widest = g
 		}
 	}
@@ -178,6 +178,19 @@ func (v *visit) whoGetsIt(s *summary) words.Phrase {
 		levels = append(levels, v.Say("pages.more", "n", others))
 	}
 	return capital(v.accessTerms(v.List(levels...), widest))
+}
+
+// width orders accesses: by how often they are allowed, then by how little they need, and then by whether they need a crisis.
+func width(g *declarationv1.GovernmentAccess) []int {
+	needs := []declarationv1.Authorisation{
+		declarationv1.Authorisation_AUTHORISATION_COURT_ORDER, declarationv1.Authorisation_AUTHORISATION_STATUTORY_REQUEST,
+		declarationv1.Authorisation_AUTHORISATION_CONTRACT, declarationv1.Authorisation_AUTHORISATION_UNSPECIFIED, declarationv1.Authorisation_AUTHORISATION_NONE,
+	}
+	always := 1
+	if g.GetCircumstances() == declarationv1.Circumstances_CIRCUMSTANCES_CRISIS_ONLY {
+		always = 0
+	}
+	return []int{int(g.GetMode()), slices.Index(needs, g.GetAuthorisation()), always}
 }
 
 // density picks the largest type at which the texts fit the sheet. The reader's fonts are unknown, so it assumes wide ones.

@@ -35,10 +35,14 @@ func TestSignNamesThePoliceAndTheOtherCity(t *testing.T) {
 	const other = "jp-minato"
 	w.say(other+"/use/1", declaration.Publish, `data_use {government_access {mode: ACCESS_MODE_CONDITIONAL levels: GOVERNMENT_LEVEL_LAW_ENFORCEMENT
 		authorisation: AUTHORISATION_COURT_ORDER}}`)
-	w.say(other+"/use/2", declaration.Publish, `data_use {government_access {mode: ACCESS_MODE_ROUTINE levels: GOVERNMENT_LEVEL_NATIONAL
+	w.say(other+"/use/2", declaration.Publish, `data_use {government_access {mode: ACCESS_MODE_CONDITIONAL levels: GOVERNMENT_LEVEL_NATIONAL
 		levels: GOVERNMENT_LEVEL_LAW_ENFORCEMENT authorisation: AUTHORISATION_NONE}}`)
+	w.say(other+"/use/3", declaration.Publish, `data_use {government_access {mode: ACCESS_MODE_ROUTINE levels: GOVERNMENT_LEVEL_LAW_ENFORCEMENT
+		authorisation: AUTHORISATION_CONTRACT}}`)
+	w.say(other+"/dep/2", declaration.Publish, `deployment {data_uses: "use/2" data_uses: "use/3"}`)
 	w.say(other+"/dep/1", declaration.Publish, `deployment {data_uses: "use/1" data_uses: "use/2" purpose_text `+english("To find stolen boats")+`}`)
 	w.endDay()
+	w.get("/records/"+other+"/dep/2/sign", ok).says("The police, under a contract")
 	w.get("/records/"+other+"/dep/1/sign", ok).
 		says("The police and 1 more, without having to ask", "Purpose To find stolen boats", "site.example/town/r/jp-minato/dep/1").lacks("court order")
 }

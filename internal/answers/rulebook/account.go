@@ -32,6 +32,9 @@ const (
 // TellRule is the rule by which the secretariat must tell a city before it publishes a finding.
 const TellRule = "S-02"
 
+// DisputeRule is the rule whose marks are the disputes that the secretariat must answer.
+const DisputeRule = "S-04"
+
 // Account sums up the marks of one member on one day. It must not be modified.
 type Account struct {
 	City        string

@@ -14,9 +14,6 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// disputeRule is the rule whose marks are the disputes that the secretariat must answer.
-const disputeRule = "S-04"
-
 // charge is a record of another member that calls for a reply. For a city that is a finding of the secretariat, and for the
 // secretariat a city's dispute.
 type charge struct {
@@ -52,7 +49,7 @@ func readCharges(ctx context.Context, view *index.View, city string, marks []rul
 		}
 	}
 	for _, m := range marks {
-		if key, _ := m.Record(); m.Rule == disputeRule && m.Verdict != rulebook.Met && m.Verdict != rulebook.NotMet {
+		if key, _ := m.Record(); m.Rule == rulebook.DisputeRule && m.Verdict != rulebook.Met && m.Verdict != rulebook.NotMet {
 			r, err := view.Record(ctx, key)
 			if err != nil {
 				return nil, err

@@ -182,7 +182,7 @@ func (v *visit) task(city *interview.City, book *rulebook.Book, m rulebook.Mark)
 		t.Action = begin("/new/assessment", "about", record.Body.GetAssessment().GetCovers()[0])
 	case m.Rule == "O-13":
 		t.Action = link{v.Say("desk.action.answer"), v.Link("/complaints")}
-	case m.Rule == disputeRule && v.charge(key) != nil:
+	case m.Rule == rulebook.DisputeRule && v.charge(key) != nil:
 		t.About, t.Action = v.sayCharge(v.charge(key)), link{v.Say("desk.action.answer"), v.replyLink("decision", v.charge(key))}
 	case m.Rule == "O-25":
 		t.Action = begin("/new/none")

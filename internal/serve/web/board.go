@@ -20,8 +20,6 @@ const (
 	soonDays = 30
 	// boardRows limits each table of the board.
 	boardRows = 40
-	// disputeRule is the rule whose marks are disputes.
-	disputeRule = "S-04"
 )
 
 type boardPage struct {
@@ -116,7 +114,7 @@ func (v *visit) board(ctx context.Context) (*page, error) {
 	data := &boardPage{Since: v.earlier.Day, Forks: v.forks(), Secretariat: v.secretariatDuties()}
 	data.Movements = []movement{v.movement("new", fresh), v.movement("open", open), v.movement("postponed", postponed), v.movement("settled", settled)}
 	soon := slices.DeleteFunc(v.report.Duties(), func(m rulebook.Mark) bool {
-		return m.Verdict == rulebook.Overdue || m.Rule == disputeRule || m.DueOn > rulebook.AddDays(v.Day, soonDays)
+		return m.Verdict == rulebook.Overdue || m.Rule == rulebook.DisputeRule || m.DueOn > rulebook.AddDays(v.Day, soonDays)
 	})
 	var err error
 	if data.Soon, err = v.duties(ctx, first(soon, pageRows)); err != nil {
@@ -186,7 +184,7 @@ func (v *visit) addOverdue(ctx context.Context, data *boardPage, overdue []ruleb
 }
 
 func (v *visit) addDisputes(ctx context.Context, data *boardPage) error {
-	waiting := slices.DeleteFunc(v.report.Duties(), func(m rulebook.Mark) bool { return m.Rule != disputeRule })
+	waiting := slices.DeleteFunc(v.report.Duties(), func(m rulebook.Mark) bool { return m.Rule != rulebook.DisputeRule })
 	rows, err := v.duties(ctx, first(waiting, boardRows))
 	if err != nil {
 		return err

@@ -155,21 +155,27 @@ func (v *visit) published(ctx context.Context, r *index.Record) (*published, err
 		id = "duties.findings.secretariat"
 	}
 	p := &published{link: to, Whose: v.Say(id, "name", v.cityName(r.City), "date", v.Date(dayOf(r)), "key", words.Own(r.Key(), ""))}
-	switch {
-	case r.Operation == declaration.Withdraw:
-		p.Void = v.Say("duties.findings.withdrawn", "text", v.quotation(r.Body.GetReason()))
-	case v.report != nil && v.isVoid(r):
-		p.Void = v.Say("duties.findings.void")
-	case v.members[r.City].Secretariat && f.GetAbout() != nil && (v.report == nil || !v.isJudged(r.City)):
-		p.Void = v.Say("duties.findings.unchecked")
-	}
+	p.Void = v.whyVoid(r)
 	city := f.GetAbout().GetCity()
-	if _, known := v.members[city]; known && v.report != nil && v.report.Book.Rule(f.GetRuleId()) != nil {
+	if _, known := v.members[city]; known && v.report.Book.Rule(f.GetRuleId()) != nil {
 		p.Check = link{v.Say("duties.findings.now"), v.Link("/rules/"+f.GetRuleId(), "city", city)}
 	}
 	exchanges, err := v.view.Exchanges(ctx, r)
 	p.Replies = v.replies(r, exchanges)
 	return p, err
+}
+
+// whyVoid says why a finding does not count, or may not. It returns nil if it counts. The visit may lack a report.
+func (v *visit) whyVoid(r *index.Record) words.Phrase {
+	switch {
+	case r.Operation == declaration.Withdraw:
+		return v.Say("duties.findings.withdrawn", "text", v.quotation(r.Body.GetReason()))
+	case v.report != nil && v.isVoid(r):
+		return v.Say("duties.findings.void")
+	case v.members[r.City].Secretariat && r.Body.GetFinding().GetAbout() != nil && (v.report == nil || !v.isJudged(r.City)):
+		return v.Say("duties.findings.unchecked")
+	}
+	return nil
 }
 
 // prepareRecord judges the duties for a finding's page, because they say whether the finding counts.
@@ -186,12 +192,8 @@ func (v *visit) addOtherSide(ctx context.Context, p *recordPage, newest *index.R
 	var replies []link
 	switch {
 	case newest.Subject.Kind == declaration.Finding:
-		found, err := v.published(ctx, newest)
-		if err != nil {
-			return err
-		}
-		if found.Void != nil {
-			p.Caveats = append(p.Caveats, caveat{Text: found.Void})
+		if why := v.whyVoid(newest); why != nil {
+			p.Caveats = append(p.Caveats, caveat{Text: why})
 		}
 		exchanges, err := v.view.Exchanges(ctx, p.Record)
 		if err != nil {

@@ -185,7 +185,7 @@ func TestHoldersDecideAboutMembership(t *testing.T) {
 	}
 	a.must(0, "alliance", "sign", file, "--key", a.holder("root-2"))
 	contains(t, a.must(1, "alliance", "submit", file, "--root", a.root), "too few have signed: 2 of the root keys, want 3")
-	contains(t, a.must(0, "alliance", "sign", file, "--key", a.holder("root-5")), "Signed. Hand it")
+	contains(t, a.must(0, "alliance", "sign", file, "--key", a.holder("root-5")), "Signed.", "alliance submit")
 	a.must(0, "alliance", "submit", file, "--root", a.root)
 	m.says("the city has left the alliance")
 	contains(t, m.standing(), "was removed", "no city any more")

@@ -27,9 +27,10 @@ type city struct {
 	origin string // of the log; a new origin resets the state
 	live   *audit.Live
 	bodies map[declaration.Subject]*declaration.Statement
-	news   uint64 // the first entry to report, or notYet
-	begun  bool   // the log was read up to a final head
-	told   bool   // the initial state was reported
+	owned  map[declaration.Subject]bool // see changes.Revision.WasOwn
+	news   uint64                       // the first entry to report, or notYet
+	begun  bool                         // the log was read up to a final head
+	told   bool                         // the initial state was reported
 	light  logtime.Light
 
 	named       map[string]bool // whether each node named a final head when it was last asked
@@ -64,7 +65,8 @@ func (c *city) look(ctx context.Context) {
 	m := c.w.follower.Roster().Member(c.id)
 	if c.origin != m.Origin() { // A moved log begins with the old one's entries, which are no news.
 		c.news = max(c.news, c.live.Size())
-		c.origin, c.live, c.bodies, c.begun, c.told = m.Origin(), audit.NewLive(), map[declaration.Subject]*declaration.Statement{}, false, false
+		c.origin, c.live, c.begun, c.told = m.Origin(), audit.NewLive(), false, false
+		c.bodies, c.owned = map[declaration.Subject]*declaration.Statement{}, map[declaration.Subject]bool{}
 	}
 	patience := c.w.opts.Patience
 	if !c.begun {

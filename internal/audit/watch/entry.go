@@ -32,6 +32,7 @@ func (c *city) entry(ctx context.Context, src *client.LogReader, e audit.Entry) 
 			c.declared(ctx, src, e)
 		}
 		c.bodies[e.Statement.Subject] = e.Statement
+		c.owned[e.Statement.Subject] = c.owned[e.Statement.Subject] || changes.Owns(e.Statement)
 	}
 }
 
@@ -60,7 +61,8 @@ func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entr
 // changed adds to out what a statement changes.
 func (c *city) changed(ctx context.Context, src *client.LogReader, e audit.Entry, body *declarationv1.Body, out *Event) {
 	s := e.Statement
-	r := changes.Revision{Subject: s.Subject.String(), Operation: s.Operation, New: body, Copied: s.Provenance == declaration.ImportedByOthers}
+	r := changes.Revision{Subject: s.Subject.String(), Operation: s.Operation, New: body,
+		Copied: s.Provenance == declaration.ImportedByOthers, WasOwn: c.owned[s.Subject]}
 	if e.Previous != nil {
 		out.Kind = Changed
 		does := map[declaration.Operation]string{declaration.Amend: "amended", declaration.Withdraw: "WITHDRAWN", declaration.Reinstate: "reinstated"}[s.Operation]

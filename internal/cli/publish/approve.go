@@ -126,8 +126,11 @@ func (p *publisher) compare(ctx context.Context, b *batch) (stuck error) {
 	}
 	for _, r := range b.records {
 		st, subject := r.Statement, r.Statement.Subject.String()
-		revision := changes.Revision{Subject: subject, Operation: st.Operation, New: r.Body, Copied: st.Provenance == declaration.ImportedByOthers}
-		stuck = cmp.Or(stuck, p.checkFollows(ctx, st, seen))
+		previous, err := p.followed(ctx, st, seen)
+		stuck = cmp.Or(stuck, err)
+		// The second officer sees every change, also those of a copy.
+		own := previous != nil && changes.Owns(previous)
+		revision := changes.Revision{Subject: subject, Operation: st.Operation, New: r.Body, WasOwn: own, Copied: own && st.Provenance == declaration.ImportedByOthers}
 		if st.Operation != declaration.Publish {
 			revision.Old = view.Record(subject)
 		}
@@ -143,21 +146,23 @@ func (p *publisher) compare(ctx context.Context, b *batch) (stuck error) {
 	return stuck
 }
 
-// checkFollows checks that a statement is the batch's only one about its record, and follows the newest revision in the log.
-// An old revision in front of it would otherwise pass for what it changes.
-func (p *publisher) checkFollows(ctx context.Context, st *declaration.Statement, seen map[declaration.Subject]bool) error {
+// followed returns the newest revision in the log, or nil, after checking that st follows it and is the batch's only statement
+// about its record. An old revision in front of it would otherwise pass for what it changes.
+func (p *publisher) followed(ctx context.Context, st *declaration.Statement, seen map[declaration.Subject]bool) (*declaration.Statement, error) {
 	twice := seen[st.Subject]
 	seen[st.Subject] = true
 	newest, err := p.client.Link(ctx, st.Subject.String(), 0)
 	switch isNew := client.IsMissing(err); {
 	case err != nil && !isNew:
-		return err
+		return nil, err
 	case twice:
-		return fmt.Errorf("it holds %s twice", st.Subject)
+		return nil, fmt.Errorf("it holds %s twice", st.Subject)
 	case isNew != (st.Operation == declaration.Publish) || !isNew && newest.Hash != st.Previous:
-		return fmt.Errorf("%s has changed in the log since your colleague signed, so they must sign again", st.Subject)
+		return nil, fmt.Errorf("%s has changed in the log since your colleague signed, so they must sign again", st.Subject)
+	case isNew:
+		return nil, nil
 	}
-	return nil
+	return newest.Statement, nil
 }
 
 // erased names the revision with a leaf. It must be of a record that the notice is about, or the notice would hide what goes.

@@ -25,7 +25,7 @@ type Change struct {
 	Record string `json:"record"` // subject that holds the field; it may be a linked record
 	Name   Value  `json:"name"`   // of that record
 	// Field is a path such as "data_use.retention". For a whole record it ends in "withdrawn" or
-	// "reinstated", or is "replaces" or "unknown".
+	// "reinstated", or is "replaces", "disowned" or "unknown".
 	Field  string `json:"field"`
 	Topic  string `json:"topic"`         // one of Topics
 	Item   Value  `json:"item,omitzero"` // names the item of a list that holds the field
@@ -35,6 +35,8 @@ type Change struct {
 	// Of names the organisation if the record is an observer's copy. The Field of a change in what
 	// the register said is "source." and the meaning of its Column, or "source.gone" or "source.back".
 	Of Value `json:"of,omitzero"`
+	// Disowned says that the revision calls the member's own record a copy. The change is the member's all the same.
+	Disowned bool `json:"disowned,omitempty"`
 	// More counts further changes of this field and effect that Diff left out.
 	More int `json:"more,omitempty"`
 }

@@ -49,11 +49,10 @@ func (d *differ) copied(at place, op declaration.Operation) {
 			d.cell(at, column, was, new[column])
 		}
 	}
-	// No column holds the sites. Weakenings that no column explains are reported too, or a city
-	// could hide them by calling its own record a copy.
+	// No column holds the sites. Weakenings that no column explains are reported too.
 	told := map[string]bool{}
 	for _, c := range d.out {
-		told[c.Field] = true
+		told[c.Field] = told[c.Field] || c.Effect == Weakens
 	}
 	at.keep = func(c Change) bool {
 		column := map[string]string{"deployment.ends_on": "source.end", "deployment.human_oversight": "source.oversight"}[c.Field]

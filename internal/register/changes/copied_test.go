@@ -2,6 +2,7 @@ package changes
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -28,9 +29,21 @@ func TestTheRegisterSpeaksForCopies(t *testing.T) {
 		{1, "goal", "not sold, not kept", "not sold, kept", "", "NEUTRAL The register has a new text under “purpose” for “Cameras” of Oeverdam; words that come or go: “not”"},
 		{2, "goal", "a", "a", "capabilities" + faces, "WEAKENS According to the copied record, Oeverdam adds face recognition to “Cameras”"},
 	} {
-		r := Revision{"dep/1", declaration.Amend, copyOf(1, tc.column, tc.old, ""), copyOf(tc.reader, tc.column, tc.new, tc.fields), true}
+		r := Revision{"dep/1", declaration.Amend, copyOf(1, tc.column, tc.old, ""), copyOf(tc.reader, tc.column, tc.new, tc.fields), true, false}
 		if got := tell(t, Diff(r, View{})); got != tc.want {
 			t.Errorf("from %q to %q: got %q, want %q", tc.old, tc.new, got, tc.want)
+		}
+	}
+}
+
+func TestOwnRecordCannotPoseAsACopy(t *testing.T) {
+	const source = `source{reader:1 said{column:"goal" value:"a"}}`
+	r := Revision{Subject: "dep/1", Operation: declaration.Amend, Copied: true, WasOwn: true,
+		Old: body(t, source+dep("")), New: body(t, source+dep(`parties{name:"Spyco" role:PARTY_ROLE_VENDOR}`))}
+	got := tell(t, Diff(r, View{}))
+	for _, want := range []string{"WEAKENS K now calls its own record “Cameras” a copy", "Spyco"} {
+		if !strings.Contains(got, want) {
+			t.Errorf("Diff tells %q, want %q in it", got, want)
 		}
 	}
 }

@@ -29,6 +29,13 @@ type Revision struct {
 	Old, New *declarationv1.Body
 	// Copied is set if the provenance is IMPORTED_BY_OTHERS.
 	Copied bool
+	// WasOwn is set if Owns holds for an earlier revision. Such a record is never compared as a copy, which lists less.
+	WasOwn bool
+}
+
+// Owns reports whether a statement declares a record in the member's own name.
+func Owns(s *declaration.Statement) bool {
+	return s.Provenance != declaration.ImportedByOthers && s.Operation != declaration.Withdraw
 }
 
 // View finds the city's other records as they stood at a revision. Either function may be nil.
@@ -48,12 +55,15 @@ func Diff(r Revision, view View) []Change {
 	}
 	d := &differ{view: view, read: map[string]*declarationv1.Body{}, alike: map[[2]string][]int{}, identifying: map[*declarationv1.Deployment]bool{}}
 	at := place{subject: r.Subject, name: nameOf(r.Subject, r.New), old: r.Old, new: r.New}
-	copied := r.Copied && r.New.GetSource() != nil && r.New.GetDeployment() != nil
+	copied := r.Copied && !r.WasOwn && r.New.GetSource() != nil && r.New.GetDeployment() != nil
 	switch {
 	case r.Operation == declaration.Publish:
 	case copied:
 		d.copied(at, r.Operation)
 	default:
+		if d.disowned = r.Copied && r.WasOwn; d.disowned { // Rules and proofs of absence leave copies out.
+			d.add(at, at.in("disowned").change(Value{}, Value{}).about(TopicRecord).with(Weakens))
+		}
 		d.operation(at, r.Operation)
 		d.records(at)
 	}
@@ -73,6 +83,7 @@ type differ struct {
 	identifying map[*declarationv1.Deployment]bool // results of identifies
 	alike       map[[2]string][]int                // positions in out, by field and effect
 	out         []Change
+	disowned    bool
 }
 
 // place is a field in a pair of records.
@@ -117,6 +128,7 @@ func (d *differ) add(at place, c Change) {
 	if at.keep != nil && !at.keep(c) {
 		return
 	}
+	c.Disowned = d.disowned
 	key := [2]string{c.Field, string(c.Effect)}
 	if alike := d.alike[key]; len(alike) == maxAlike {
 		d.out[alike[maxAlike-1]].More++

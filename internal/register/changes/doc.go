@@ -14,6 +14,7 @@
 //   - A renamed retention item or site is compared with the one that went.
 //   - Leaving out a ranked value, a deadline or a retention period weakens, so a city can't reach
 //     a weaker value in two neutral steps.
+//   - Calling a record of one's own a copy weakens, and all of the record is still compared.
 //   - Withdrawals and reinstatements are compared like amendments.
 //
 // # What it does not do

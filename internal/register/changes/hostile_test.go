@@ -53,11 +53,11 @@ func TestI9AnyBodiesGiveTheSameSentences(t *testing.T) {
 		others := map[string]*declarationv1.Body{"use/1": random(2), "en": random(2), "other": random(3), "2026": random(seed)}
 		view := View{Record: func(subject string) *declarationv1.Body { return others[subject] }}
 		op := []declaration.Operation{declaration.Publish, declaration.Amend, declaration.Withdraw, declaration.Reinstate}[r.IntN(4)]
-		rev := Revision{"dep/1", op, random(seed), random(seed), r.IntN(2) == 0}
+		rev := Revision{"dep/1", op, random(seed), random(seed), r.IntN(2) == 0, r.IntN(2) == 0}
 		if a, b := tell(t, Diff(rev, view)), tell(t, Diff(rev, view)); a != b {
 			t.Fatalf("seed %d: first %q, then %q", seed, a, b)
 		}
-		rev.Operation, rev.Old = declaration.Amend, proto.CloneOf(rev.New)
+		rev.Operation, rev.Old, rev.WasOwn = declaration.Amend, proto.CloneOf(rev.New), false
 		if got := Diff(rev, view); len(got) > 0 {
 			t.Fatalf("seed %d: a body differs from its copy: %v", seed, got)
 		}

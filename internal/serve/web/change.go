@@ -65,15 +65,23 @@ func (v *visit) quotation(t *declarationv1.LocalizedText) words.Phrase {
 	return nil
 }
 
+// changer returns the subject of a change's sentence.
+func (v *visit) changer(c index.Change) words.Phrase {
+	if c.Disowned {
+		return v.cityName(c.Record.City)
+	}
+	return v.owner(c.Record)
+}
+
 func (v *visit) newChange(c index.Change) *change {
 	r, key := c.Record, c.Record.Key()
 	if len(c.Affects) == 1 && r.Subject.Kind == declaration.DataUse {
 		key = c.Affects[0]
 	}
 	out := &change{
-		link:   link{shorten(c.Sentence(v.Language, v.owner(r)), sentenceChars), v.Link("/records/"+key+"/revisions", "entry", strconv.FormatUint(r.Index, 10))},
+		link:   link{shorten(c.Sentence(v.Language, v.changer(c)), sentenceChars), v.Link("/records/"+key+"/revisions", "entry", strconv.FormatUint(r.Index, 10))},
 		Effect: string(c.Effect), Day: dayOf(r), Reason: v.quotation(r.Body.GetReason()),
-		Copied: r.Provenance == declaration.ImportedByOthers, InDoubt: v.members[r.City].InDoubt, from: c,
+		Copied: r.Provenance == declaration.ImportedByOthers && !c.Disowned, InDoubt: v.members[r.City].InDoubt, from: c,
 	}
 	out.Brief = v.Say("pages.changed."+out.Effect, "topic", strings.ToLower(v.facetValue("field", c.Topic).String()))
 	if len([]rune(out.Text.String())) <= briefChars || out.Copied {
@@ -97,7 +105,7 @@ func retentionDays(c index.Change) (before, after int, ok bool) {
 
 // occasion is equal for the changes that a city made on one day for one reason.
 func (v *visit) occasion(c index.Change) string {
-	return fmt.Sprint(c.Record.City, dayOf(c.Record), v.owner(c.Record), v.quotation(c.Record.Body.GetReason()))
+	return fmt.Sprint(c.Record.City, dayOf(c.Record), v.changer(c), v.quotation(c.Record.Body.GetReason()))
 }
 
 // lines tells changes, newest first. Changes of one kind and one occasion become one line.
@@ -114,7 +122,7 @@ func (v *visit) lines(all []index.Change) []*change {
 			})]
 			c.Change = line[0]
 			told := v.newChange(c)
-			told.Text = shorten(line.Sentence(v.Language, v.owner(c.Record)), sentenceChars)
+			told.Text = shorten(line.Sentence(v.Language, v.changer(c)), sentenceChars)
 			if slices.ContainsFunc(line, func(other changes.Change) bool { return other.Record != line[0].Record }) {
 				told.Href = v.Link("/changes", "city", c.Record.City, "field", c.Topic, "since", told.Day, "until", told.Day)
 			}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sort"
 )
 
 // Anchor is an anchor that a quorum of witnesses has signed.
@@ -78,6 +79,12 @@ func (c *Clock) Of(leaf uint64) (a Anchor, ok bool) {
 		return Anchor{}, false
 	}
 	return c.anchors[i], true
+}
+
+// Before returns the last anchor in front of a leaf. The leaf was logged after its time. ok is false if there is none.
+func (c *Clock) Before(leaf uint64) (a Anchor, ok bool) {
+	earlier := Clock{c.anchors[:sort.Search(len(c.anchors), func(i int) bool { return c.anchors[i].Index >= leaf })]}
+	return earlier.Last()
 }
 
 // At returns the anchor at an index. ok is false if there is no valid anchor there.

@@ -1,6 +1,10 @@
 package roster
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
 
 // Status says whether a member had left or was in doubt, from one entry of the registry on.
 type Status struct {
@@ -11,7 +15,23 @@ type Status struct {
 // Statuses returns a member's status at its admission and after each change. The caller must not modify them.
 func (r *Roster) Statuses(id string) []Status { return r.statuses[id] }
 
+// officer is a key of a member's officer.
+type officer struct {
+	member string
+	key    declaration.KeyID
+}
+
+// Registered returns the index of the entry that first gave a member an officer's key, or 0 if none did.
+func (r *Roster) Registered(id string, key declaration.KeyID) uint64 {
+	return r.officers[officer{id, key}]
+}
+
 func (r *Roster) recordStatus(m *Member) {
+	for _, key := range m.Officers() {
+		if o := (officer{m.ID(), declaration.KeyIDOf(key)}); r.officers[o] == 0 {
+			r.officers[o] = r.Size()
+		}
+	}
 	past := r.statuses[m.ID()]
 	if n := len(past); n == 0 || past[n-1].Left != m.Left || past[n-1].InDoubt != m.InDoubt() {
 		r.statuses[m.ID()] = append(slices.Clip(past), Status{r.Size(), m.Left, m.InDoubt()})

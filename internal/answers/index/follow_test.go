@@ -107,6 +107,33 @@ func TestT13KeysChange(t *testing.T) {
 	w.wantRebuilt()
 }
 
+func TestAdoptedKeyIsDatedByTheRegistry(t *testing.T) {
+	w := newWorld(t)
+	w.publish("dep/1", camera("Seen", "use/1"))
+	w.log.State("dep/2", declaration.Publish, w.body(camera("Hidden", "use/1")), "officer-3")
+	w.endDay()
+	w.Anchor()
+	w.endDay()
+	w.Do(w.log.City.WithOfficer("officer-2", "officer-3"), act.Change, kanaalstad+" officer-1", kanaalstad+" recovery", kanaalstad+" officer-3")
+	w.Anchor()
+	w.update()
+	w.wantSQL("", "SELECT name, logged_on, added_on FROM officer JOIN record_revision ON id = first_id ORDER BY id",
+		"[[Seen "+day1+" <nil>] [Hidden "+day1+" "+day2+"]]")
+	w.wantRebuilt()
+}
+
+func TestOwnRecordStaysOwnThroughCopies(t *testing.T) {
+	w := newWorld(t)
+	w.publish("dep/1", camera("Own", "use/1"))
+	for _, name := range []string{"Copy", "Renamed"} {
+		w.log.State("dep/1", declaration.Amend, w.body(`"source":{"register":"r"},`+camera(name, "use/1")), "officer-1",
+			func(s *declaration.Statement) { s.Provenance = declaration.ImportedByOthers })
+	}
+	w.update()
+	w.wantSQL("", "SELECT effect, field FROM difference ORDER BY id, n",
+		"[[WEAKENS disowned] [NEUTRAL deployment.name] [WEAKENS disowned] [NEUTRAL deployment.name]]")
+}
+
 func TestOtherHeads(t *testing.T) {
 	w := newWorld(t)
 	w.publish("dep/1", camera("Common", "use/1"))

@@ -8,6 +8,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
@@ -151,6 +152,19 @@ func (l *Log) registeredOn(index uint64) string {
 		return dayOf(a.Time)
 	}
 	return pending
+}
+
+// addedOn returns the registry's last day before it had an officer's key, or "". It does not use the anchor after the key,
+// because the secretariat's node could delay that to gain time.
+func (l *Log) addedOn(key declaration.KeyID) string {
+	if l.Roster == nil {
+		return ""
+	}
+	clock := l.Roster.Clock()
+	if a, ok := clock.Before(l.Roster.Registered(l.City, key)); ok {
+		return dayOf(a.Time)
+	}
+	return ""
 }
 
 // inputs are comparable, and equal only if a Log gives the same rows.

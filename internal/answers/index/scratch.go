@@ -33,6 +33,7 @@ type Invented struct {
 	Ticket bool
 	Anchor bool
 	Fork   bool
+	Adopts bool // the city adds a key that has signed its first revision
 	Book   *RuleBook
 }
 
@@ -115,6 +116,8 @@ func (s *Scratch) add(ctx context.Context, n int, e Invented) {
 		s.exec(ctx, "INSERT INTO heartbeat VALUES (?1, ?2, unixepoch(?2))", id, e.Day)
 	case e.Fork:
 		s.exec(ctx, "INSERT INTO membership VALUES (?, ?, ?, 0, 1)", e.City, n+1, e.Day)
+	case e.Adopts:
+		s.exec(ctx, "INSERT INTO officer SELECT ?1, ?2, min(id), ?2 FROM record_revision WHERE city = ?1", e.City, e.Day)
 	case e.Book != nil:
 		s.addRuleBook(ctx, *e.Book)
 	default:

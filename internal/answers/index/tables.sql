@@ -17,6 +17,13 @@ CREATE TABLE membership (        -- a city's admission, and each later change of
   PRIMARY KEY (city, n)
 ) STRICT, WITHOUT ROWID;
 
+CREATE TABLE officer (           -- the keys that have signed a city's revisions
+  city TEXT, key TEXT,
+  first_id INTEGER,              -- its first revision; if that is older than added_on, nobody saw it until then
+  added_on TEXT,                 -- the registry's last day before it had the key; NULL if there is none
+  PRIMARY KEY (city, key)
+) STRICT, WITHOUT ROWID;
+
 CREATE TABLE heartbeat (         -- the first anchor of each day in each log
   id INTEGER PRIMARY KEY, day TEXT,
   at INTEGER                     -- its log time, in Unix seconds

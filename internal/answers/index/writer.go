@@ -97,6 +97,10 @@ func (w *writer) save(ctx context.Context) {
 	for n, s := range l.statuses() {
 		w.exec(ctx, "INSERT INTO membership VALUES (?, ?, ?, ?, ?)", l.City, n, s.day, s.left, s.inDoubt)
 	}
+	w.exec(ctx, "DELETE FROM officer WHERE city = ?", l.City)
+	for key, signs := range w.Signers {
+		w.exec(ctx, "INSERT INTO officer VALUES (?, ?, ?, ?)", l.City, key, w.id(signs[0]), null(l.addedOn(keyID(key))))
+	}
 	for _, b := range l.ruleBooks() {
 		w.addRuleBook(ctx, b)
 	}
@@ -135,16 +139,20 @@ func (w *writer) follow(ctx context.Context) (more bool, err error) {
 // unaffected reports whether the current keys would judge all entries so far as the earlier keys did.
 func (w *writer) unaffected() bool {
 	for text, signs := range w.Signers {
-		var id declaration.KeyID
-		b, _ := hex.DecodeString(text) // A damaged id is no publisher's.
-		copy(id[:], b)
 		for _, index := range signs {
-			if _, ok := w.trust.Publisher(id, index); !ok {
+			if _, ok := w.trust.Publisher(keyID(text), index); !ok {
 				return false
 			}
 		}
 	}
 	return !w.Ignored
+}
+
+// keyID parses a key of Signers. A damaged one is no publisher's.
+func keyID(text string) (id declaration.KeyID) {
+	b, _ := hex.DecodeString(text)
+	copy(id[:], b)
+	return id
 }
 
 // adoptHead checks that the log's head extends the stored one. It returns nil if there is no head or it is an older one.

@@ -72,7 +72,7 @@ func parseEntry(line, city string, n int) (e index.Invented, err error) {
 	e = index.Invented{City: city, Day: caseLogged}
 	head, fields, isRecord := strings.Cut(line, "{")
 	for _, word := range strings.Fields(head) {
-		name, day, _ := strings.Cut(word, ":")
+		name, value, _ := strings.Cut(word, ":")
 		switch {
 		case isDay(word):
 			e.Day = word
@@ -90,12 +90,14 @@ func parseEntry(line, city string, n int) (e index.Invented, err error) {
 			e.Anchor = true
 		case word == "fork":
 			e.Fork = true
+		case name == "adopts":
+			e.Adopts, e.City = true, value
 		case word == "book":
 			e.Book = &index.RuleBook{Version: int64(n) + 2, LoggedOn: e.Day}
-		case name == "from" && isDay(day) && e.Book != nil:
-			e.Book.FromOn = day
-		case name == "since" && isDay(day):
-			e.EffectiveOn = day
+		case name == "from" && isDay(value) && e.Book != nil:
+			e.Book.FromOn = value
+		case name == "since" && isDay(value):
+			e.EffectiveOn = value
 		default:
 			if strings.Count(word, "/") == 2 {
 				e.City, word, _ = strings.Cut(word, "/")
@@ -106,7 +108,7 @@ func parseEntry(line, city string, n int) (e index.Invented, err error) {
 		}
 	}
 	switch {
-	case e.Anchor || e.Fork || e.Book != nil || e.Ticket && !e.Subject.IsZero():
+	case e.Anchor || e.Fork || e.Adopts || e.Book != nil || e.Ticket && !e.Subject.IsZero():
 	case !isRecord || e.Subject.IsZero():
 		err = errors.New("want a subject and its fields, as in dep/1 {status: IN_USE}")
 	default:

@@ -173,7 +173,7 @@ func TestSinceTellsNewOpenAndSettled(t *testing.T) {
 }
 
 // storyHash is the hash of the story's last scorecard. Every machine that runs the test must get it.
-const storyHash = "ce71fbc2137995b090ae47e67b84d36bce0d90ab827c2b8dd89e09a6c46724b9"
+const storyHash = "d8445647397d7cfb67358bf0dc9100e3529bdc97b3535d661b57f6751cc5a6c2"
 
 func TestI9SameLogsGiveTheSameBytes(t *testing.T) {
 	w := newWorld(t)

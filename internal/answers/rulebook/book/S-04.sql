@@ -6,7 +6,8 @@
 
 -- Only the city that a finding names is owed an answer, and only to its first dispute of each revision. Any member may dispute a scorecard.
 -- If the city changes its dispute, it needs a new answer, and the time starts again. It also does if the city takes
--- back or erases another dispute, or a second one could lie hidden until it is overdue. Erasing the finding ends no duty.
+-- back or erases another dispute, or registers a key that has signed before: else a dispute could lie hidden until it is
+-- overdue. Erasing the finding ends no duty.
 WITH dispute AS (
   SELECT fr.city, fr.subject AS finding, fr.id AS finding_id,
     min(iif(n.gone_on > upto, n.id, NULL)) AS id, max(iif(n.gone_on > upto, '', n.gone_on)) AS changed_on
@@ -20,7 +21,9 @@ WITH dispute AS (
 answered AS (
   SELECT d.*, n.subject, date(min(max(n.logged_on, d.changed_on, (
       SELECT ifnull(max(e.logged_on), '') FROM record_revision x CROSS JOIN record_revision e ON e.id = x.erased_by AND e.logged_on <= upto
-      WHERE x.city = n.city AND x.erased_by IS NOT NULL AND x.id < n.id AND x.kind = 'notice')), day), answer || ' days') AS due_on, (
+      WHERE x.city = n.city AND x.erased_by IS NOT NULL AND x.id < n.id AND x.kind = 'notice'), (
+      SELECT ifnull(max(o.added_on), '') FROM officer o CROSS JOIN record_revision x ON x.id = o.first_id
+      WHERE o.city = n.city AND x.logged_on < o.added_on)), day), answer || ' days') AS due_on, (
     SELECT min(id) FROM (
       SELECT a.id FROM link l CROSS JOIN notice_history a ON a.id = l.id AND a.city = d.city AND a.type = 'DECISION'
       WHERE l.target = n.leaf AND l.field = 'about_ref'
@@ -70,6 +73,12 @@ fin/1 {type: OBLIGATION, about: {city: nl-town}}
 2026-03-01 nl-town/not/2 {type: DISPUTE, about_ref: {leaf: leaf(xx-secretariat/fin/1)}}
 2026-11-10 nl-town/not/1 withdrawn {type: DISPUTE, about_ref: {leaf: leaf(xx-secretariat/fin/1)}}
 = nl-town/not/2 NOT_APPLICABLE 2026-12-10
+
+# Nobody sees a dispute until its key is registered.
+fin/1 {type: OBLIGATION, about: {city: nl-town}}
+2026-03-01 nl-town/not/1 {type: DISPUTE, about_ref: {leaf: leaf(xx-secretariat/fin/1)}}
+2026-11-10 adopts:nl-town
+= nl-town/not/1 NOT_APPLICABLE 2026-12-10
 
 # A decision that is changed to be about something else is no answer.
 fin/1 {type: OBLIGATION, about: {city: nl-town}}

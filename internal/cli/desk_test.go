@@ -238,10 +238,13 @@ func TestDeskShowsAllThatSomebodyElseWrote(t *testing.T) {
 		"withdraw: com/1\nreason: A duplicate.\n---\n" + hidden,
 		strings.Repeat(fine+"---\n", 7) + hidden,
 		fmt.Sprintf(policyDraft, "{en: Fine., de: HIDDEN}"),
+		fine + "---\nwithdraw: com/1\nreason: HIDDEN\n",
 	} {
 		o.bring(draft)
 		o.tab().visit("drafts/" + strings.TrimSuffix(fmt.Sprint("theirs-", i+1), "-1") + "/check").shows("HIDDEN")
 	}
+	o.bring(fine + "effective: 2019-01-01\n")
+	o.tab().visit("drafts/theirs-5/check").shows("holds from 1 January 2019")
 	sum := strings.Repeat("a", 64)
 	o.bring(fine + "---\nnotice: erasure\nabout: com/1\ntext: x\nerasure: {leaf: " + sum + ", body_sha256: " + sum + ", ground: court_order}\n").shows("can't erase")
 	o.bring(fine + "attachments: [{file: promise.yaml, title: Council decision}]\n").shows("must name no file")
@@ -260,6 +263,29 @@ func TestNoSecretIsPublishedAsAnAttachment(t *testing.T) {
 	long = strings.Replace(long, "body:", fmt.Sprintf("files:\n  - name: withheld-1.secret\n    sha256: \"%x\"\n    size: %d\nbody:", sha256.Sum256(secret), len(secret)), 1)
 	o.bring(long).shows("must name no file")
 	o.ask("publish", write(t, o.dir, "long.yaml", []byte(long)), "--key", o.key, "--yes").exit(t, 1, "withheld-1.secret would be published")
+
+	write(t, o.dir, "decision.txt", read(t, o.key))
+	write(t, o.dir, "planted.yaml", fmt.Appendf(nil, policyDraft+"attachments: [{file: decision.txt, title: Council decision}]\n", "Fine."))
+	o.tab().visit("drafts/planted/check").press("Sign and publish").shows("decision.txt would be published as an attachment, and holds a key")
+}
+
+// The last page leaves out the drafts that change nothing, so they must not be signed.
+func TestDeskSignsNoDraftThatItLeftOut(t *testing.T) {
+	o := startDesk(t, false)
+	o.cameras().press("Sign and publish")
+	o.bring(fmt.Sprintf(policyDraft, "Fine.") + "---\namend: use/1\nreason: HIDDEN\nset:\n  keeps[video]: 7 days\n")
+	o.tab().visit("drafts/theirs/check").press("Sign and publish").shows("It is public")
+	o.ask("show", "use/1").exit(t, 0, "revision 1")
+}
+
+func TestSecondOfficerSeesWhatAReinstatementChanges(t *testing.T) {
+	c := startSecondDesk(t)
+	t.Chdir(c.dir)
+	c.ask("withdraw", "dep/1", "--reason", "Gone.", "--key", c.key, "--yes").exit(t, 3)
+	c.ask("approve", c.firstWaiting(), "--key", c.secondKey, "--yes").exit(t, 0)
+	file := write(t, c.dir, "back.yaml", []byte("reinstate: dep/1\nreason: A mistake.\nset:\n  summary: {en: They film the square., nl: HIDDEN}\n"))
+	c.ask("publish", file, "--key", c.key, "--yes").exit(t, 3, "waits")
+	(&tab{t: t, url: &url.URL{}}).visit(c.colleague).visit("waiting").shows("HIDDEN")
 }
 
 // A colleague changes the record after the desk has compared its seal.

@@ -23,6 +23,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/shorthand"
 	"github.com/cityproof/cityproof/internal/register/withholding"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 func amendCommand(a *app.App) *cobra.Command {
@@ -153,7 +154,7 @@ func applyAmendments(ctx context.Context, a *app.App, p *publisher, s *source, d
 		if d.Operation == declaration.Publish {
 			printChanges(a, d.Nickname(), d.Changes(nil, view))
 		}
-		if d.Operation == declaration.Publish || d.Kind() != "" && len(d.Set) == 0 {
+		if d.Operation == declaration.Publish || d.Kind() != "" && len(d.Set) == 0 && d.Base == (proof.Hash{}) {
 			continue // a new record, or a long form that holds the whole record
 		}
 		current, err := p.client.Newest(ctx, d.Target, "")

@@ -28,6 +28,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/check"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/interview"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/serve/desk"
@@ -276,41 +277,20 @@ func (o *office) Approve(ctx context.Context, id string, reject bool, passphrase
 }
 
 // Publish implements desk.Office.
-func (o *office) Publish(ctx context.Context, file string, content []byte, shown *interview.City, passphrase string) (final bool, err error) {
+func (o *office) Publish(ctx context.Context, file string, content []byte, shown []*draft.Draft, passphrase string) (final bool, err error) {
 	p := o.with(passphrase)
 	p.final, p.wait = o.a.HasWitnesses(p.Root, p.Trust), 15*time.Second
-	s := &source{file: file, name: strings.TrimSuffix(file, filepath.Ext(file)), data: content, files: folder{filepath.Dir(file)}}
-	if s.drafts, err = parse(s, p.ws); err == nil {
+	s := &source{file: file, name: strings.TrimSuffix(file, filepath.Ext(file)), data: content, drafts: shown, files: folder{filepath.Dir(file)}}
+	if s.resend = shown == nil; s.resend {
+		s.drafts, err = parse(s, p.ws)
+	}
+	if err == nil {
 		err = p.connect(ctx, o.a)
 	}
 	if err != nil {
 		return false, o.explain(err)
 	}
 	defer p.client.Close()
-	if shown == nil {
-		err = checkSigned(ctx, p, s)
-	}
-	for _, d := range s.drafts {
-		if shown != nil && d.Target != "" {
-			d.Base = shown.Find(d.Target).Leaf // The desk has opened this draft with these records.
-		}
-	}
-	if err == nil {
-		err = p.publish(ctx, o.a, []*source{s})
-	}
+	err = p.publish(ctx, o.a, []*source{s})
 	return p.final && err == nil, o.explain(err)
-}
-
-// checkSigned checks that sending a source again would sign nothing.
-func checkSigned(ctx context.Context, p *publisher, s *source) error {
-	j := &job{source: s, rest: s.drafts}
-	switch err := j.resume(ctx, p); {
-	case err != nil:
-		return err
-	case j.left == nil: // It is an ordinary draft again.
-		return errors.Join(errors.New("nothing of this draft is signed"), os.Remove(j.pendingFile()))
-	case len(j.rest) > 0:
-		return app.Refused(errors.New("only a part of this draft is signed"), "finish it with cityproof publish "+s.file)
-	}
-	return nil
 }

@@ -12,7 +12,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
@@ -156,6 +155,9 @@ func prepare(ctx context.Context, a *app.App, p *publisher, sources []*source) (
 		if err := j.resume(ctx, p); err != nil {
 			return nil, err
 		}
+		if err := j.checkResend(); err != nil {
+			return nil, err
+		}
 		jobs = append(jobs, j)
 		unsigned := len(j.rest)
 		if j.rest, err = applyAmendments(ctx, a, p, s, j.rest); err != nil {
@@ -212,13 +214,10 @@ func confirmPublishing(ctx context.Context, a *app.App, p *publisher, jobs []*jo
 		"published words can't be unsaid, only amended", "nothing was published")
 }
 
-// preview prints a draft as cityproof show will, in all its languages. Of a withdrawal or a
-// reinstatement it prints only the reason, because the record does not change.
+// preview prints a draft as cityproof show will, in all its languages. A withdrawal may change the record too, so it is
+// printed in full.
 func preview(a *app.App, d *draft.Draft) {
 	body := withholding.Preview(d.Body)
-	if d.Operation == declaration.Withdraw || d.Operation == declaration.Reinstate {
-		body = &declarationv1.Body{Reason: body.GetReason()}
-	}
 	var b strings.Builder
 	printer := term.BodyPrinter{W: &b, Columns: a.Width() - 4, Base: d.Body.GetLanguage(), AllLanguages: true}
 	printer.Body(body)

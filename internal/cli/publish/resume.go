@@ -3,6 +3,7 @@ package publish
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"time"
@@ -52,6 +53,18 @@ func (j *job) resume(ctx context.Context, p *publisher) (err error) {
 	}
 	// There are more records than drafts if notices of amendments were signed too.
 	j.rest = j.drafts[min(len(j.left.Records), len(j.drafts)):]
+	return nil
+}
+
+// checkResend checks that a source that may only be sent again has nothing left to sign.
+func (j *job) checkResend() error {
+	switch {
+	case !j.resend:
+	case j.left == nil: // It is an ordinary draft again.
+		return errors.Join(errors.New("nothing of this draft is signed"), os.Remove(j.pendingFile()))
+	case len(j.rest) > 0:
+		return app.Refused(errors.New("only a part of this draft is signed"), "finish it with cityproof publish "+j.file)
+	}
 	return nil
 }
 

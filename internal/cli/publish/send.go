@@ -10,6 +10,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -183,16 +184,21 @@ func (j *job) receiptFile(n int, record string, s declaration.Subject) string {
 	return j.name + "." + record + ".receipt"
 }
 
+// secretLine finds key files, withheld values, and drafts that hold such values. The name of a file is not enough, because
+// whoever can write to the folder can rename a file or link to it.
+var secretLine = regexp.MustCompile(`(?m)^(cityproof-key |cityproof-withheld/|-----BEGIN AGE |[ \t]*withheld:)`)
+
 // upload sends the files that the drafts name and the node doesn't have.
 func upload(ctx context.Context, p *publisher, j *job) error {
 	for _, d := range j.rest {
 		for _, f := range d.Files {
-			if slices.Contains([]string{".secret", ".key", ".pending"}, strings.ToLower(path.Ext(f.Name))) { // The long form can name any file.
-				return app.Refused(fmt.Errorf("%s would be published as an attachment", term.Line(f.Name)), "nothing was sent; find out who wrote "+j.file)
-			}
 			data, err := j.files.ReadFile(f.Name)
 			if err != nil {
 				return fmt.Errorf("reading attachment: %w", err)
+			}
+			if slices.Contains([]string{".secret", ".key", ".pending"}, strings.ToLower(path.Ext(f.Name))) || secretLine.Match(data) {
+				return app.Refused(fmt.Errorf("%s would be published as an attachment, and holds a key or a withheld value", term.Line(f.Name)),
+					"nothing was signed; find out who wrote "+j.file)
 			}
 			if _, err := p.client.UploadAttachment(ctx, bytes.NewReader(data), f.Size, f.SHA256, p.signer()); err != nil {
 				return err

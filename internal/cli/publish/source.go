@@ -22,6 +22,7 @@ type source struct {
 	drafts []*draft.Draft
 	files  folder
 	listed bool // found by listing a folder, not named by the user
+	resend bool // nobody has seen the drafts, so only what is signed already may be sent
 }
 
 // folder reads the files in a source's folder and refuses paths that leave it.

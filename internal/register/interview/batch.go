@@ -127,6 +127,8 @@ func unfit(d *draft.Draft) string {
 		return "reveal a withheld value"
 	case d.Operation != declaration.Publish && d.Kind() != "":
 		return "replace a whole record"
+	case d.Operation == declaration.Withdraw && len(d.Set) > 0:
+		return "change a record while it is withdrawn"
 	case d.Operation == declaration.Publish && d.Kind() == "":
 		return "tell what kind of record this is"
 	}

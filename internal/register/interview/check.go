@@ -30,12 +30,16 @@ type Problem struct {
 	Incomplete bool
 }
 
-// Numbered returns copies of the drafts that are to be signed, with the numbers that they would get now.
+// Numbered returns copies of the drafts that are to be signed, with the numbers that they would get now. A change has
+// the revision that it was made from as its Base.
 func (b *Batch) Numbered() ([]*draft.Draft, error) {
 	out := b.Signed()
 	for i, d := range out {
 		c := *d
 		c.Body, c.Lines = proto.CloneOf(d.Body), maps.Clone(d.Lines)
+		if current := b.city.Find(d.Target); current != nil {
+			c.Base = current.Leaf
+		}
 		out[i] = &c
 	}
 	return out, draft.Number(out, b.city)

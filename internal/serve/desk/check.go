@@ -191,7 +191,9 @@ func (v *visit) check() error {
 			v.Trouble = &trouble{Text: v.Say("desk.error.offline")}
 		} else if p.Signing == nil || v.r.PostFormValue("seal") != p.Signing.Seal {
 			v.Trouble = &trouble{Text: v.Say("desk.error.changed")}
-		} else if v.publish(name, f.content, f.Batch.City(), p.Signing) || v.desk.exists(name+extPending) {
+		} else if shown, err := f.Batch.Numbered(); err != nil {
+			return err
+		} else if v.publish(name, f.content, shown, p.Signing) || v.desk.exists(name+extPending) {
 			return v.goTo(f.Link("/check"))
 		}
 	}
@@ -289,7 +291,7 @@ func (p *checkPage) findProblems() {
 }
 
 // publish signs and sends a draft, and reports whether it is in the log. If not, it says why in Trouble or in s.
-func (v *visit) publish(name string, content []byte, shown *interview.City, s *signing) bool {
+func (v *visit) publish(name string, content []byte, shown []*draft.Draft, s *signing) bool {
 	const patience = 10 * time.Minute
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(v.r.Context()), patience) // Closing the page must not stop it halfway.
 	defer cancel()

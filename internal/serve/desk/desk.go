@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/interview"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
@@ -27,10 +28,9 @@ type Office interface {
 	Duties(ctx context.Context, city string, read func(*index.View, []rulebook.Mark) error) ([]rulebook.Mark, *rulebook.Book, error)
 	// Letters returns the complaints in the node's tray.
 	Letters(ctx context.Context, passphrase string) ([]ticket.Letter, error)
-	// Publish publishes the content of a file as the command does, and saves the receipts beside it. It reports whether the
-	// witnesses have signed them. It changes only the revisions that were shown. If shown is nil, it signs nothing, and sends
-	// what was signed before.
-	Publish(ctx context.Context, file string, content []byte, shown *interview.City, passphrase string) (final bool, err error)
+	// Publish signs the drafts that were shown for a file, and saves the receipts beside it. It reports whether the witnesses
+	// have signed them. If shown is nil, it signs nothing, and sends what was signed before.
+	Publish(ctx context.Context, file string, content []byte, shown []*draft.Draft, passphrase string) (final bool, err error)
 	// Waiting returns the colleagues' batches that lack a second signature.
 	Waiting(ctx context.Context, passphrase string) ([]Batch, error)
 	// Approve signs and publishes one of them, or takes it out of the tray.

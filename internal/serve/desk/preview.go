@@ -117,7 +117,8 @@ type content struct {
 	Kind      string
 	Name      words.Phrase
 	Withdrawn bool
-	// More holds what its preview does not show: texts that have several languages, and the real names of attached files.
+	// More holds what its preview does not show: the reason, the date, texts that have several languages, and the real names of
+	// attached files.
 	More []words.Phrase
 }
 
@@ -127,6 +128,12 @@ func (f *file) contents() (out []content) {
 		c := content{words.Capital(f.Kind(string(d.Kind()))), f.Batch.Name(d.Body), d.Operation == declaration.Withdraw, nil}
 		add := func(name string, value words.Phrase) {
 			c.More = append(c.More, f.Say("pages.pair", "name", name, "value", value))
+		}
+		if reason := d.Body.GetReason().GetTexts(); len(reason) == 1 {
+			c.More = append(c.More, f.Say("pages.reason", "text", words.Own(reason[0].GetValue(), reason[0].GetLang())))
+		}
+		if d.EffectiveOn != (declaration.Date{}) {
+			c.More = append(c.More, f.Say("pages.since.stated", "date", f.Date(d.EffectiveOn.String())))
 		}
 		_ = protorange.Range(d.Body.ProtoReflect(), func(p protopath.Values) error { // It returns no errors.
 			if m, ok := p.Index(-1).Value.Interface().(protoreflect.Message); ok {

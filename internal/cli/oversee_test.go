@@ -78,6 +78,8 @@ func TestCityShowsWhetherAFindingIsRight(t *testing.T) {
 		return &declarationv1.Finding{RuleId: new("O-10"), About: &declarationv1.FindingAbout{City: new(city), Subject: new("com/1")}, Verdict: &verdict, DueOn: new("2026-11-20")}
 	}
 	scorecard := declarationv1.FindingType_FINDING_TYPE_SCORECARD.Enum()
+	whole, met := &declarationv1.FindingAbout{City: new(city)}, declarationv1.Verdict_VERDICT_MET.Enum()
+	forked := &declarationv1.LocalizedText{Texts: []*declarationv1.Text{{Lang: new("en"), Value: new("It forked.")}}}
 	head, line := "cityproof scorecard v1\n"+day+"\n"+rulebook.Shipped().Hash+"\n", " 9000/5 digest\n"
 	for n, c := range []struct {
 		finding *declarationv1.Finding
@@ -92,6 +94,8 @@ func TestCityShowsWhetherAFindingIsRight(t *testing.T) {
 		{&declarationv1.Finding{Type: scorecard}, head + "ke-mwambao" + line, 3, "gives 90.00%, and you count no rank"},
 		{&declarationv1.Finding{Type: scorecard}, head + "ke-mwambao" + line + city + line, 1, "the records of " + city + " on"},
 		{&declarationv1.Finding{Type: scorecard}, head + "xx-nobody" + line, 1, "no scorecard of the members"},
+		{&declarationv1.Finding{Type: scorecard, RuleId: new("O-21"), About: whole, Verdict: met}, "", 1, "also names a city"},
+		{&declarationv1.Finding{RuleId: new("O-21"), About: whole, Verdict: met, Note: forked}, "", 0, "note is NOT checked: It forked."},
 	} {
 		c.finding.AsOf, c.finding.RulesetSha256 = &day, book
 		subject, body := fmt.Sprint("fin/", n+1), &declarationv1.Body{Language: new("en"), Record: &declarationv1.Body_Finding{Finding: c.finding}}
@@ -107,7 +111,8 @@ func TestCityShowsWhetherAFindingIsRight(t *testing.T) {
 		w.do("findings", "verify", "jp-minato/"+subject).exit(t, c.exit, c.want)
 	}
 	w.do("scores", "--as-of", day).exit(t, 0, "jp-minato/fin/3 has the same scorecard", "jp-minato/fin/4 has ANOTHER scorecard")
-	w.do("findings", "verify", "jp-minato/fin/9").exit(t, 2, "findings list")
+	w.do("findings", "verify", "jp-minato/fin/99").exit(t, 2, "findings list")
+	w.do("findings", "list").exit(t, 0, "one history (O-21): met.", "its note   It forked.")
 
 	w.do("alliance", "report", "2026", "--out", w.in("year.html")).exit(t, 0, "4 members, up to "+day)
 	if page := string(read(t, w.in("year.html"))); !strings.Contains(page, card.SHA256) || !strings.Contains(page, "4\u00a0days late") || strings.Contains(page, `href="`) || strings.Contains(page, "\x1b") {

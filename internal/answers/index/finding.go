@@ -88,10 +88,12 @@ func (v *View) Exchanges(ctx context.Context, finding *Record) (out []Exchange, 
 }
 
 // Unsettled returns the members for which somebody who looked at a past day at time t may have seen something else than
-// the index holds now. An erased text is erased on every day, and a log can add an anchor to a day until it has one of a later day.
+// the index holds now. An erased text is erased on every day, a key that is registered later makes its earlier entries count,
+// and a log can add an anchor to a day until it has one of a later day.
 func (v *View) Unsettled(ctx context.Context, day string, t time.Time) ([]string, error) {
 	cities := list[string](ctx, v.conn, `SELECT r.city FROM record_revision r JOIN record_revision n ON n.id = r.erased_by
 		WHERE r.logged_on <= ?1 AND n.logged_on > ?1
+		UNION SELECT o.city FROM officer o JOIN record_revision r ON r.id = o.first_id WHERE r.logged_on <= ?1 AND o.added_on >= ?1
 		UNION SELECT city FROM city c WHERE incomplete OR NOT EXISTS (SELECT 1 FROM heartbeat h WHERE h.id`+cityIDs+` AND h.day > ?1 AND h.at <= ?2)`,
 		day, t.Unix())
 	return cities, v.err

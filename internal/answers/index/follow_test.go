@@ -12,6 +12,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -119,6 +120,11 @@ func TestAdoptedKeyIsDatedByTheRegistry(t *testing.T) {
 	w.update()
 	w.wantSQL("", "SELECT name, logged_on, added_on FROM officer JOIN record_revision ON id = first_id ORDER BY id",
 		"[[Seen "+day1+" <nil>] [Hidden "+day1+" "+day2+"]]")
+	w.read("", func(ctx context.Context, v *index.View) error {
+		unsettled, err := v.Unsettled(ctx, day1, w.Now)
+		w.want("whether the first day is unsettled", slices.Contains(unsettled, kanaalstad), "true")
+		return err
+	})
 	w.wantRebuilt()
 }
 

@@ -173,7 +173,7 @@ func TestSinceTellsNewOpenAndSettled(t *testing.T) {
 }
 
 // storyHash is the hash of the story's last scorecard. Every machine that runs the test must get it.
-const storyHash = "d8445647397d7cfb67358bf0dc9100e3529bdc97b3535d661b57f6751cc5a6c2"
+const storyHash = "3c596d267bcca74ca10827cd496628a8a4ffc2185b975d71e1ddcd38bea8dc27"
 
 func TestI9SameLogsGiveTheSameBytes(t *testing.T) {
 	w := newWorld(t)

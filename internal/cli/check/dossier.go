@@ -148,6 +148,9 @@ func (d *dossier) open(ctx context.Context, a *app.App, x *index.Index, found *f
 }
 
 func (d *dossier) writeRecord(ctx context.Context, a *app.App) error {
+	if strings.Contains(d.key, "/fin/") { // A dossier has one log's records, so it would show only the accusation.
+		return app.Usage(fmt.Errorf("%s is a finding, and a dossier would leave out its disputes", d.key), "cityproof findings list shows both sides")
+	}
 	told, err := d.site.RecordDossier(ctx, d.lang, d.key, d.on)
 	switch {
 	case errors.Is(err, index.ErrNotFound):

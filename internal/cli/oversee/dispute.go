@@ -13,6 +13,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/check"
 	"github.com/cityproof/cityproof/internal/cli/term"
@@ -125,7 +126,8 @@ withdraw the finding instead, which is an answer too:
 type listed struct {
 	Finding   string    `json:"finding"`
 	Published string    `json:"published_on"`
-	Note      string    `json:"note"`
+	Finds     string    `json:"finds"`
+	Note      string    `json:"note,omitempty"` // its author's own words, which verify does not check
 	AsOf      string    `json:"as_of"`
 	Told      string    `json:"told_on,omitempty"`
 	Withdrawn bool      `json:"withdrawn"`
@@ -157,9 +159,13 @@ func listCommand(a *app.App) *cobra.Command {
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		ctx, all := cmd.Context(), []*listed{}
 		return use(ctx, a, &source, func(r *register) error {
-			err := cmp.Or(r.checkCity(ctx, source.AsOf, q.About), r.index.Read(ctx, source.AsOf, func(v *index.View) error {
+			book, _, err := r.judge.Book(ctx, source.AsOf)
+			if err != nil {
+				return err
+			}
+			err = cmp.Or(r.checkCity(ctx, source.AsOf, q.About), r.index.Read(ctx, source.AsOf, func(v *index.View) error {
 				return eachFinding(ctx, v, q, func(rec *index.Record) error {
-					l, err := listFinding(ctx, v, rec)
+					l, err := listFinding(ctx, v, book, rec)
 					all = append(all, l)
 					return err
 				})
@@ -180,9 +186,9 @@ func listCommand(a *app.App) *cobra.Command {
 	return cmd
 }
 
-func listFinding(ctx context.Context, v *index.View, rec *index.Record) (*listed, error) {
+func listFinding(ctx context.Context, v *index.View, book *rulebook.Book, rec *index.Record) (*listed, error) {
 	f := rec.Body.GetFinding()
-	l := &listed{rec.Key(), rec.LoggedAt.Format(time.DateOnly), rec.Name, f.GetAsOf(), f.GetNotifiedOn(), rec.Operation == declaration.Withdraw, []*answer{}}
+	l := &listed{rec.Key(), rec.LoggedAt.Format(time.DateOnly), claim(book, f), ownNote(book, rec), f.GetAsOf(), f.GetNotifiedOn(), rec.Operation == declaration.Withdraw, []*answer{}}
 	told := func(n *index.Record) *answer {
 		return &answer{Notice: n.Key(), Text: words.English().Own(n.Body.GetNotice().GetText()).String()}
 	}
@@ -203,7 +209,10 @@ func listFinding(ctx context.Context, v *index.View, rec *index.Record) (*listed
 func (l *listed) print(a *app.App) {
 	line := func(head, text string) { hang(a, term.Padded("  "+head, 13), term.Line(text)) }
 	a.Say("%s, %s", l.Finding, l.Published)
-	line(map[bool]string{false: "finds", true: "WITHDRAWN"}[l.Withdrawn], l.Note)
+	line(map[bool]string{false: "finds", true: "WITHDRAWN"}[l.Withdrawn], l.Finds)
+	if l.Note != "" {
+		line("its note", l.Note)
+	}
 	for _, d := range l.Disputes {
 		if d.Revision > 0 {
 			line("earlier", fmt.Sprintf("What follows is about revision %d, which may have said something else.", d.Revision))

@@ -21,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/publish"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // author holds the flags of a command that publishes, and then the member that it publishes for.
@@ -299,12 +300,36 @@ func findingOf(report *rulebook.Report, c *index.City, m *rulebook.Mark, told st
 		return &s
 	}
 	f.About.Subject, f.DueOn, f.NotifiedOn = orNil(subjectOf(m)), orNil(m.DueOn), orNil(told)
-	about := strings.TrimSpace(c.ID + " " + subjectOf(m))
-	return findingBody(report, f, fmt.Sprintf("%s, %s (%s): %s.", about, report.Book.Rule(m.Rule).Title, m.Rule, verdictWords(m.Verdict)))
+	return findingBody(report, f)
 }
 
-func findingBody(report *rulebook.Report, f *declarationv1.Finding, note string) *declarationv1.Body {
-	f.AsOf, f.Note = &report.Day, &declarationv1.LocalizedText{Texts: []*declarationv1.Text{{Lang: new("en"), Value: &note}}}
+// claim says in words what the fields of a finding say. Only those fields can be checked.
+func claim(book *rulebook.Book, f *declarationv1.Finding) string {
+	if f.GetType() == declarationv1.FindingType_FINDING_TYPE_SCORECARD {
+		return "The scores of " + f.GetAsOf() + "."
+	}
+	title := "a rule"
+	if rule := book.Rule(f.GetRuleId()); rule != nil {
+		title = rule.Title
+	}
+	about := strings.TrimSpace(f.GetAbout().GetCity() + " " + f.GetAbout().GetSubject())
+	return fmt.Sprintf("%s, %s (%s): %s.", about, title, f.GetRuleId(), words.English().EnumName(f.GetVerdict().String()))
+}
+
+// ownNote returns a finding's note if it says anything else than its claim.
+func ownNote(book *rulebook.Book, rec *index.Record) string {
+	f := rec.Body.GetFinding()
+	for _, t := range f.GetNote().GetTexts() {
+		if t.GetValue() != claim(book, f) {
+			return t.GetValue()
+		}
+	}
+	return ""
+}
+
+func findingBody(report *rulebook.Report, f *declarationv1.Finding) *declarationv1.Body {
+	f.AsOf = &report.Day
+	f.Note = &declarationv1.LocalizedText{Texts: []*declarationv1.Text{{Lang: new("en"), Value: new(claim(report.Book, f))}}}
 	f.RulesetSha256, _ = hex.DecodeString(report.Book.Hash) // It is hex.
 	return &declarationv1.Body{Language: new("en"), Record: &declarationv1.Body_Finding{Finding: f}}
 }

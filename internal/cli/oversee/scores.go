@@ -299,7 +299,7 @@ confirm or contradict them with its own count.`,
 			}
 			f := &declarationv1.Finding{Type: declarationv1.FindingType_FINDING_TYPE_SCORECARD.Enum()}
 			f.ScorecardSha256, _ = hex.DecodeString(card.SHA256) // It is hex.
-			body := findingBody(card.report, f, "The scores of "+day+".")
+			body := findingBody(card.report, f)
 			if err := p.Attach(p.dir, "scores-"+day+".txt", card.report.Format(), body); err != nil {
 				return err
 			}

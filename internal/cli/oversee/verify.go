@@ -71,7 +71,13 @@ func (r *register) verify(ctx context.Context, rec *index.Record) error {
 	if hex.EncodeToString(f.GetRulesetSha256()) != report.Book.Hash {
 		return app.Refused(fmt.Errorf("FALSE: %s names another rule book than the one in force on %s", rec.Key(), report.Day), disputeHint)
 	}
-	if f.GetType() == declarationv1.FindingType_FINDING_TYPE_SCORECARD && f.GetAbout() == nil {
+	if note := ownNote(report.Book, rec); note != "" {
+		say(r.App, "Its author's note is NOT checked: %s", term.Clip(term.Line(note), 300))
+	}
+	if f.GetType() == declarationv1.FindingType_FINDING_TYPE_SCORECARD {
+		if f.GetAbout() != nil || f.GetRuleId() != "" {
+			return app.Refused(fmt.Errorf("FALSE: %s is a scorecard, but also names a city or a rule", rec.Key()), disputeHint)
+		}
 		if err = r.compareScorecard(ctx, report, rec); err == nil {
 			say(r.App, "TRUE: %s has the scores that the records of %s give.", rec.Key(), report.Day)
 		}
@@ -93,11 +99,14 @@ func (r *register) verify(ctx context.Context, rec *index.Record) error {
 	for _, m := range told {
 		m.print(r.App, report.Day)
 	}
+	// A record can have several marks for one rule. One that failed is enough for a charge, and refutes any other verdict.
+	failed := slices.ContainsFunc(marks, func(m rulebook.Mark) bool { return m.Verdict.Failed() })
 	if !slices.ContainsFunc(marks, func(m rulebook.Mark) bool {
-		return "VERDICT_"+string(m.Verdict) == f.GetVerdict().String() && m.DueOn == f.GetDueOn()
+		return "VERDICT_"+string(m.Verdict) == f.GetVerdict().String() && m.DueOn == f.GetDueOn() && m.Verdict.Failed() == failed
 	}) {
 		return r.differs(ctx, rec, report, city)
 	}
+	say(r.App, "It finds: %s", term.Line(claim(report.Book, f)))
 	say(r.App, "TRUE: %s follows from the records of %s. That does not show that the records are true, or that the city was told.", rec.Key(), report.Day)
 	return nil
 }
@@ -159,5 +168,5 @@ func (r *register) differs(ctx context.Context, rec *index.Record, report *ruleb
 		return app.Refused(fmt.Errorf("FALSE: %s does not follow from the records of %s on %s", rec.Key(), names(wrong), report.Day), disputeHint)
 	}
 	return app.Unknown(fmt.Errorf("%s differs from your count for %s, but its author may have been right", rec.Key(), names(cities)),
-		"that log has erased a text since, closed the day late, or can be read only in part; compare a newer day")
+		"that log has erased a text or registered a key since, closed the day late, or can be read only in part; compare a newer day")
 }

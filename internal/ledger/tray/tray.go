@@ -50,8 +50,8 @@ func (t *Tray) readClock() {
 	}
 }
 
-// Put stores a complaint and returns its ticket. A sender who repeats one on the same day gets the same ticket. It refuses with
-// ticket.ErrText, ErrSender or ErrFull.
+// Put stores a complaint and returns its ticket. A sender who repeats one on the same day gets the same ticket, within the
+// quotas. It refuses with ticket.ErrText, ErrSender or ErrFull.
 func (t *Tray) Put(from netip.Prefix, about declaration.Subject, text string) (*ticket.Complaint, error) {
 	text, err := ticket.CleanText(text)
 	if err != nil {
@@ -60,14 +60,15 @@ func (t *Tray) Put(from netip.Prefix, about declaration.Subject, text string) (*
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.readClock()
+	// The quotas come first. Otherwise a neighbour in the same network could guess at a complaint's text without limit.
+	if err := t.checkQuotas(from, about); err != nil {
+		return nil, err
+	}
 	for _, c := range t.senders[from] {
 		if c.About == about && c.Hash == ticket.Sum(c.Salt, text) {
 			c.Text = text
 			return &c, nil
 		}
-	}
-	if err := t.checkQuotas(from, about); err != nil {
-		return nil, err
 	}
 	c := ticket.Complaint{Ticket: ticket.Ticket{City: t.opts.City, Day: t.today}}
 	_, _ = rand.Read(c.Salt[:]) // It never fails.

@@ -128,6 +128,7 @@ func TestI8Quotas(t *testing.T) {
 		switch i {
 		case PerSender:
 			f.put(0, 9, "more", ticket.ErrSender)
+			f.put(0, 1, "0", ticket.ErrSender) // A right guess gets no other answer than a wrong one.
 		case PerRecord:
 			f.Tray = New(f.opts)
 			f.put(999, 1, "more", ticket.ErrFull)

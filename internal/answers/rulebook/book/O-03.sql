@@ -17,6 +17,7 @@ JOIN completed a ON a.deployment = d.id AND a.is_full
 JOIN beginning b ON b.subject = d.subject
 JOIN newcomer n ON n.city = d.city
 CROSS JOIN assessment_history h ON h.subject = a.subject AND h.state = 'COMPLETED'
+  AND h.kind IN full_kind AND NOT ifnull(h.threshold_only, 0)
 GROUP BY d.id;
 
 /* Cases
@@ -33,6 +34,12 @@ dep/1 {status: IN_USE, senses_people: YES, starts_on: 2026-03-01}
 2026-04-03 dep/2 {status: IN_USE, senses_people: YES, starts_on: 2026-05-01, replaces: [dep/1]}
 = dep/1 NOT_MET 2026-03-01
 = dep/2 NOT_MET 2026-03-01
+
+# A pre-scan that later becomes a full assessment counts from then on.
+dep/1 {status: IN_USE, senses_people: YES, starts_on: 2026-03-01}
+asm/1 {state: COMPLETED, kind: DPIA, threshold_only: true, covers: [dep/1]}
+2026-06-01 asm/1 {state: COMPLETED, kind: DPIA, covers: [dep/1]}
+= dep/1 NOT_MET 2026-03-01
 
 # The start is unknown.
 dep/1 {status: IN_USE, senses_people: YES, start_unknown: true}

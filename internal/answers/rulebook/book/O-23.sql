@@ -27,6 +27,14 @@ use/1 {retention: [{what: video, mode: FIXED, duration: P7D}]}
 = use/1#2 MET
 = use/1#3 NOT_MET 2026-03-15
 
+# Calling the record a copy or an import for one revision does not help.
+use/1 {retention: [{what: video, mode: FIXED, duration: P7D}]}
+2026-03-01 use/1 copied {retention: [{what: video, mode: FIXED, duration: P14D}]}
+2026-10-01 use/2 {retention: [{what: video, mode: FIXED, duration: P7D}]}
+2026-10-02 use/2 imported {retention: [{what: video, mode: FIXED, duration: P14D}]}
+= use/1#2 NOT_MET 2026-03-08
+= use/2#2 NOT_MET 2026-10-09
+
 # The week is not over.
 use/1 {retention: [{what: video, mode: FIXED, duration: P7D}]}
 2026-11-10 use/1 {retention: [{what: video, mode: FIXED, duration: P14D}], reason: Council}

@@ -28,10 +28,13 @@ CREATE TEMP VIEW government AS
     NOT EXISTS (SELECT 1 FROM member m WHERE m.city = s.city AND m.kind NOT LIKE '%GOVERNMENT'));
 
 -- The revisions that count. Copies of other people's registers never do, and a city's own imports do after the grace period.
+-- A record that has counted goes on counting, whatever a later revision calls it.
 CREATE TEMP VIEW counted AS
   SELECT r.* FROM as_of, deadline, record r
-  WHERE r.provenance = 'CITY_OWN' OR r.provenance = 'IMPORTED_BY_CITY'
-    AND (SELECT logged_on FROM record_revision WHERE subject = r.subject ORDER BY id LIMIT 1) < date(day, -grace || ' days');
+  WHERE r.provenance = 'CITY_OWN' OR EXISTS (
+    SELECT 1 FROM record_revision x WHERE x.subject = r.subject AND x.id <= r.id AND (x.operation <> 'WITHDRAW' OR x.id = r.id)
+      AND (x.provenance = 'CITY_OWN' OR x.provenance = 'IMPORTED_BY_CITY'
+        AND (SELECT logged_on FROM record_revision WHERE subject = r.subject ORDER BY id LIMIT 1) < date(day, -grace || ' days')));
 
 -- Records that stand, but whose text is erased or invalid. They count as unknown.
 CREATE TEMP VIEW unreadable AS SELECT * FROM counted WHERE stands AND body_state <> 'HELD';
@@ -55,10 +58,13 @@ CREATE TEMP VIEW needs_pia AS
     SELECT 1 FROM link l CROSS JOIN data_use u ON u.subject = l.target
     WHERE l.id = d.id AND l.field = 'data_uses' AND u.identifiability IN ('PSEUDONYMOUS', 'IDENTIFIABLE'));
 
+-- The kinds of assessment that look at privacy.
+CREATE TEMP VIEW full_kind (kind) AS VALUES ('PIA'), ('DPIA'), ('FRIA'), ('IAMA'), ('FRAIA'), ('AIIA'), ('AIA');
+
 -- Each deployment with its completed assessments. A full one looks at privacy, and is more than a pre-scan.
 CREATE TEMP VIEW completed AS
   SELECT x.deployment, a.id, a.city, a.subject, a.recommendation, a.valid_until,
-    a.kind IN ('PIA', 'DPIA', 'FRIA', 'IAMA', 'FRAIA', 'AIIA', 'AIA') AND NOT ifnull(a.threshold_only, 0) AS is_full,
+    a.kind IN full_kind AND NOT ifnull(a.threshold_only, 0) AS is_full,
     row_number() OVER (PARTITION BY x.deployment ORDER BY a.completed_on DESC, a.id DESC) = 1 AS is_newest
   FROM assessed x CROSS JOIN assessment a ON a.id = x.assessment
   WHERE a.state = 'COMPLETED' AND a.provenance <> 'IMPORTED_BY_OTHERS';

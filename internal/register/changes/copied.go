@@ -1,7 +1,6 @@
 package changes
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -33,7 +32,6 @@ func copiedRules() []Rule {
 
 // copied compares two readings of a register's row (observatory.md, section 3).
 func (d *differ) copied(at place, op declaration.Operation) {
-	at.of = stringValue(cmp.Or(Organisation(at.new), at.new.GetSource().GetRegister()))
 	for i, name := range at.name.Texts {
 		if title, _, ok := strings.Cut(name.Value, " – "); ok && len(name.Value) > maxChars/2 {
 			at.name.Texts[i].Value = title + "…" // a long subtitle would bury the sentence

@@ -47,3 +47,11 @@ func TestOwnRecordCannotPoseAsACopy(t *testing.T) {
 		}
 	}
 }
+
+func TestCopyWithoutASourceBlamesNobody(t *testing.T) {
+	const party = `parties{name:"Oeverdam" role:PARTY_ROLE_ACCOUNTABLE}`
+	r := Revision{Subject: "dep/1", Operation: declaration.Amend, Copied: true, Old: body(t, dep(party)), New: body(t, dep(party+"capabilities"+faces))}
+	if got, want := tell(t, Diff(r, View{})), "WEAKENS According to the copied record, Oeverdam adds face recognition to “Cameras”"; got != want {
+		t.Errorf("Diff tells %q, want %q", got, want)
+	}
+}

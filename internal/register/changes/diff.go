@@ -56,6 +56,9 @@ func Diff(r Revision, view View) []Change {
 	d := &differ{view: view, read: map[string]*declarationv1.Body{}, alike: map[[2]string][]int{}, identifying: map[*declarationv1.Deployment]bool{}}
 	at := place{subject: r.Subject, name: nameOf(r.Subject, r.New), old: r.Old, new: r.New}
 	copied := r.Copied && !r.WasOwn && r.New.GetSource() != nil && r.New.GetDeployment() != nil
+	if r.Copied && !r.WasOwn {
+		d.of = cmp.Or(Organisation(r.New), r.New.GetSource().GetRegister())
+	}
 	switch {
 	case r.Operation == declaration.Publish:
 	case copied:
@@ -67,8 +70,10 @@ func Diff(r Revision, view View) []Change {
 		d.operation(at, r.Operation)
 		d.records(at)
 	}
-	// An observer's log holds many organisations, whose records often share a name.
-	d.predecessors(at, r.Operation == declaration.Publish && !copied)
+	// An observer's log holds many organisations, whose records often share a name. So a copy meets its namesakes only once it
+	// stops being one.
+	begins := r.Operation == declaration.Publish || r.Operation != declaration.Withdraw && r.Old.GetSource() != nil
+	d.predecessors(at, begins && !copied)
 	order := []Effect{Weakens, Strengthens, Neutral}
 	slices.SortStableFunc(d.out, func(a, b Change) int { return slices.Index(order, a.Effect) - slices.Index(order, b.Effect) })
 	return d.out
@@ -84,16 +89,17 @@ type differ struct {
 	alike       map[[2]string][]int                // positions in out, by field and effect
 	out         []Change
 	disowned    bool
+	of          string // the organisation, if the revision is a copy
 }
 
 // place is a field in a pair of records.
 type place struct {
-	subject        string
-	name, item, of Value
-	old, new       *declarationv1.Body
-	path           string
-	blank          bool              // an import left the field empty, or it was withheld
-	keep           func(Change) bool // if not nil, it selects the changes to report
+	subject    string
+	name, item Value
+	old, new   *declarationv1.Body
+	path       string
+	blank      bool              // an import left the field empty, or it was withheld
+	keep       func(Change) bool // if not nil, it selects the changes to report
 }
 
 func (p place) in(name protoreflect.Name) place {
@@ -108,7 +114,7 @@ func (p place) change(old, new Value) Change {
 		rule.Topic = "status"
 	}
 	return Change{Record: p.subject, Name: p.name, Field: p.path, Topic: cmp.Or(rule.Topic, TopicOther),
-		Item: p.item, Of: p.of, Old: old, New: new, Effect: rule.effect(old, new)}
+		Item: p.item, Old: old, New: new, Effect: rule.effect(old, new)}
 }
 
 func (c Change) with(e Effect) Change {
@@ -128,7 +134,9 @@ func (d *differ) add(at place, c Change) {
 	if at.keep != nil && !at.keep(c) {
 		return
 	}
-	c.Disowned = d.disowned
+	if c.Disowned = d.disowned; d.of != "" {
+		c.Of = stringValue(d.of)
+	}
 	key := [2]string{c.Field, string(c.Effect)}
 	if alike := d.alike[key]; len(alike) == maxAlike {
 		d.out[alike[maxAlike-1]].More++
@@ -164,9 +172,12 @@ var bookkeeping = []string{"nonce", "language", "reason", "nickname", "source_id
 
 // records compares at.old with at.new.
 func (d *differ) records(at place) {
-	if d.compared++; at.old == nil || d.compared > maxCompared || d.bytes > maxBytes {
-		at.keep = nil
-		d.add(at, at.in("unknown").change(Value{}, Value{}).about(TopicRecord))
+	d.compared++
+	// The city decides how much there is to compare. If running out were neutral, padding would hide a weakening.
+	spent := d.compared > maxCompared || d.bytes > maxBytes || at.old == nil && len(d.read) >= maxLookups
+	if at.old == nil || spent {
+		at.keep, at.blank = nil, false
+		d.add(at, at.in("unknown").change(Value{}, Value{}).about(TopicRecord).with(weakensIf(spent)))
 		return
 	}
 	d.bytes += proto.Size(at.old) + proto.Size(at.new)
@@ -185,7 +196,7 @@ func (d *differ) fields(parent place, a, b protoreflect.Message, skip ...string)
 		at.blank = !a.Has(fd) && slices.Contains(blanks, at.path) && (at.old.GetSourceId() != "" || len(at.old.GetImportedFrom()) > 0)
 		at.blank = at.blank || !a.Has(fd) && withholds(at.old, at.path)
 		switch {
-		case !b.Has(fd) && withholds(at.new, at.path): // The value is hidden, not gone.
+		case !b.Has(fd) && withholds(at.new, at.path) && !withholds(at.old, at.path): // The value is hidden, not gone.
 		case rules()[at.path].Weakens == Linked || at.path == "deployment.assessments":
 			d.links(at, items(a, fd), items(b, fd))
 		case fd.IsList():
@@ -198,9 +209,11 @@ func (d *differ) fields(parent place, a, b protoreflect.Message, skip ...string)
 	}
 }
 
+// withholds reports whether a body withholds a field that may be withheld. A hostile node can let in any other.
 func withholds(body *declarationv1.Body, path string) bool {
 	const most = 20 // the door allows no more
-	return slices.ContainsFunc(first(body.GetWithheld(), most), func(w *declarationv1.Withheld) bool { return w.GetFieldPath() == path })
+	return slices.ContainsFunc(first(body.GetWithheld(), most), func(w *declarationv1.Withheld) bool { return w.GetFieldPath() == path }) &&
+		slices.ContainsFunc(fieldsOf(path), func(fd protoreflect.FieldDescriptor) bool { return declaration.RulesOf(fd).GetMayWithhold() })
 }
 
 // blanks are the lists that an import leaves empty although every system has them. A city that
@@ -304,22 +317,4 @@ func (d *differ) retention(at place, old, new *declarationv1.Retention) {
 	if both {
 		d.fields(at, old.ProtoReflect(), new.ProtoReflect(), "mode", "duration", "until", "event")
 	}
-}
-
-// access compares government access. If it begins or ends, its conditions come or go with it,
-// and only the mode is reported.
-func (d *differ) access(at place, old, new *declarationv1.GovernmentAccess) {
-	const none = declarationv1.AccessMode_ACCESS_MODE_NONE
-	levels := new.GetLevels()
-	if len(levels) == 0 {
-		levels = old.GetLevels()
-	}
-	if len(levels) == 1 {
-		at.item = Value{Type: "enum", Code: levels[0].String()}
-	}
-	if (old.GetMode() > none) != (new.GetMode() > none) {
-		old = &declarationv1.GovernmentAccess{Mode: cmp.Or(old, &declarationv1.GovernmentAccess{}).Mode}
-		new = &declarationv1.GovernmentAccess{Mode: cmp.Or(new, &declarationv1.GovernmentAccess{}).Mode}
-	}
-	d.fields(at, old.ProtoReflect(), new.ProtoReflect())
 }

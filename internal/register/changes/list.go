@@ -118,6 +118,15 @@ func isAnother(old, new *declarationv1.Recipient) bool {
 func (d *differ) list(at place, fd protoreflect.FieldDescriptor, old, new []protoreflect.Value) {
 	p := unequal(old, new)
 	if fd.Message() != nil {
+		// The record's own language comes first, or an added translation could pair an item with the wrong one.
+		p.by(func(v protoreflect.Value) (keys []string) {
+			for _, t := range valueOf(fd, v).Texts {
+				if t.Lang == at.old.GetLanguage() {
+					keys = append(keys, strings.ToLower(t.Value))
+				}
+			}
+			return keys
+		})
 		p.by(func(v protoreflect.Value) []string { return valueOf(fd, v).spellings() })
 	}
 	switch fd.Name() {

@@ -109,9 +109,13 @@ func (v *visit) changeList(ctx context.Context, q index.ChangeQuery) (shown []in
 		items := make([]item, len(found))
 		for i, c := range found {
 			told, r := v.newChange(c), c.Record
+			summary := join(" · ", v.facetValue("effect", string(c.Effect)), told.Reason)
+			if told.Copied { // A feed has no mark for that.
+				summary = join(" · ", v.Say("pages.copied", "name", v.owner(r), "observer", v.cityName(r.City)), summary)
+			}
 			items[i] = item{
 				id:   fmt.Sprint(r.Leaf, c.Change.Record, c.Field, c.Label(words.English()), c.Old.String(), c.New.String()),
-				link: told.link, updated: r.LoggedAt, summary: join(" · ", v.facetValue("effect", string(c.Effect)), told.Reason),
+				link: told.link, updated: r.LoggedAt, summary: summary,
 				cells: []any{
 					told.Day, r.City, r.Key(), r.Revision, string(c.Effect), c.Field, c.Old.String(), c.New.String(), told.Text.String(),
 					shorten(v.Own(r.Body.GetReason()), sentenceChars).String(), told.InDoubt, v.Absolute(v.receiptAddress(r)),

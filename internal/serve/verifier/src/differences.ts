@@ -9,10 +9,10 @@ export function differences(receipts: Checked[]): HTMLElement[] {
   return receipts.flatMap((after) => {
     const s = after.statement!;
     const before = receipts.find((v) => v.leaf === s.previous && v.statement!.subject === s.subject);
-    const { name, text, negative, target } = after.body[s.kind];
+    const { name, text, negative, target, state } = after.body[s.kind];
     // A denial has only a term, and a promise to adopt a policy may have no text either.
     const coded = negative ? say("negative", { term: plain(negative.term) }) : target && plain(target);
-    if (!before && (!negative || receipts.length > 1)) return [];
+    if (!before && (!negative || receipts.length > 1 || state === "COMMITMENT_STATE_ABANDONED")) return [];
     if (!before && s.operation !== "WITHDRAW") return el("div.cp-proof-record", el("b", coded));
     const rows = before ? [...compare(before.body[s.kind], after.body[s.kind], [])] : [];
     return el(

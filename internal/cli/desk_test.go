@@ -553,3 +553,11 @@ func TestDeskShowsAndChangesAnAnswerOfAllRows(t *testing.T) {
 	o.ask("show", "use/2").exit(t, 0, "14 days")
 	o.tab().shows("at least three kinds of people were heard").press("Start: Hear the people affected")
 }
+
+func TestDeskAsksWhyDataGoAbroad(t *testing.T) {
+	o := startDesk(t, false)
+	o.cameras().press("Sign and publish")
+	o.tab().visit("change/use/1").press("Where are the data stored?").fill("In which country?", "ireland").press("Continue").
+		fill("What is your reason?", "A new host.").press("Check what").press("Sign and publish").shows("It is public")
+	o.tab().visit("change/use/1").shows("By what right do data go abroad (Ireland)?")
+}

@@ -321,7 +321,7 @@ func (b *Batch) dataFacts() []*Question {
 	second := b.ask("operators.second", secondStore+".operator")
 	second.mends = []string{"data_use.storage"}
 	consent := b.ask("law.withdrawal", law+".withdrawal").optional()
-	return []*Question{
+	return append([]*Question{
 		when(b.isPersonal(), b.group("law", basis, citation, consent)),
 		when(b.has(policeLaw+".citation"), b.ask("police.basis", policeLaw+".term", in("DPV_LEGAL_BASIS", "LegalObligation OfficialAuthorityOfController PublicInterest")...)),
 		b.group("stored", b.ask("stored.where", store+".where"), b.ask("stored.country", store+".country").suggest(b.city.Workspace.Country)),
@@ -333,7 +333,29 @@ func (b *Batch) dataFacts() []*Question {
 		when(!b.isPlatform(), b.architecture()),
 		when(b.isShared(), b.group("operators", b.ask("operators.first", store+".operator"), second,
 			b.ask("stored.where", secondStore+".where"), b.ask("stored.country", secondStore+".country").suggest(b.city.Workspace.Country))),
+	}, b.abroad()...)
+}
+
+// abroad asks for the legal basis of each store and recipient in another country (rule O-09).
+func (b *Batch) abroad() (out []*Question) {
+	home, _, _ := strings.Cut(strings.ToUpper(b.city.Workspace.City), "-")
+	for _, list := range []string{"storage", "recipients"} {
+		for i := 0; b.has(fmt.Sprintf("data_use.%s[%d]", list, i)); i++ {
+			at := fmt.Sprintf("data_use.%s[%d]", list, i)
+			country := b.first(at + ".country")
+			if country == "" && list == "recipients" {
+				country = b.first(at + ".party.country")
+			}
+			if country == "" || country == cmp.Or(home, b.city.Workspace.Country) {
+				continue
+			}
+			q := b.group("", b.ask("law.basis", at+".legal_basis.term", in("DPV_LEGAL_BASIS", "LegalObligation PublicInterest Contract Consent")...).optional(),
+				b.ask("law.citation", at+".legal_basis.citation").optional())
+			q.Label = b.l.Say("desk.q.abroad", "country", b.l.Country(country))
+			out = append(out, q)
+		}
 	}
+	return out
 }
 
 const secondStore = "data_use.storage[1]"

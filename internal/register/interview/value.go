@@ -203,7 +203,8 @@ func understand(fd protoreflect.FieldDescriptor, text string, l *words.Language)
 		iso := parseDuration(text)
 		return check(iso, iso != "", "desk.wrong.duration")
 	case declarationv1.Format_FORMAT_COUNTRY:
-		return check(strings.ToUpper(text), publication.IsCountry(strings.ToUpper(text)), "desk.wrong.country")
+		code := parseCountry(text, l)
+		return check(code, publication.IsCountry(code), "desk.wrong.country")
 	case declarationv1.Format_FORMAT_LANGUAGE:
 		tag, err := language.Raw.Parse(text)
 		return check(tag.String(), err == nil && tag != language.Und, "desk.wrong.language")
@@ -285,4 +286,17 @@ func SplitDuration(iso string) (amount, unit string) {
 		return strconv.Itoa(parts[0].Count), parts[0].Unit
 	}
 	return iso, "days"
+}
+
+// parseCountry returns the code of a country that is named in l or in English. It takes any other text for a code.
+func parseCountry(text string, l *words.Language) string {
+	for a := 'A'; a <= 'Z'; a++ {
+		for b := 'A'; b <= 'Z'; b++ {
+			code := string([]rune{a, b})
+			if publication.IsCountry(code) && (strings.EqualFold(text, l.Country(code)) || strings.EqualFold(text, words.English().Country(code))) {
+				return code
+			}
+		}
+	}
+	return strings.ToUpper(text)
 }

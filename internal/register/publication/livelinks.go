@@ -51,8 +51,12 @@ func (b *batch) checkNegative(i int, c *declarationv1.Commitment) {
 		return d == nil || !contradicts(d, n)
 	})
 	if len(with) > 0 {
+		label := code
+		if t, ok := vocabulary.Lookup(schemeOf(n.GetTerm()), code); ok {
+			label = t.Label("en")
+		}
 		b.reports[i].wrong("V-43", "commitment.negative.term", code,
-			fmt.Sprintf("You say that the city does not use this, but a deployment has it: %s.", names(with)),
+			fmt.Sprintf("You say that the city does not use %q, but a deployment has it: %s.", label, names(with)),
 			"If it has ended, give the deployment its end (ends_on), and begin this statement after it (since).")
 	}
 }

@@ -190,7 +190,7 @@ func (f *form) show(status int, page *interview.Page, action string) error {
 		switch {
 		case other.ID == page.ID:
 			s.Page, s.State, p.Last = "", "now", i == len(pages)-1
-			p.Step = f.Say("desk.step", "step", i+1, "steps", len(pages))
+			p.Step = f.Say("desk.step", "step", i+1) // Answers add pages, so a total would change on the way.
 		case isNew:
 			s.Page, s.State = "", "later"
 		case len(b.Open(other)) > 0:

@@ -36,9 +36,11 @@ type summary struct {
 	Copied                   bool    // another register said it, not the member
 	Change                   *change // its newest weakening or strengthening, if the list shows one
 
-	weakened *change // its newest weakening, on its own page
-	uses     []*index.Record
-	longest  *declarationv1.Retention
+	weakened   *change   // its newest weakening, on its own page
+	weakenings []*change // the newest few
+	unlisted   int       // further weakenings
+	uses       []*index.Record
+	longest    *declarationv1.Retention
 }
 
 func (v *visit) summarise(ctx context.Context, r *index.Record) (*summary, error) {

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -166,6 +167,18 @@ func (v *visit) lastWeakening(ctx context.Context, key string) (*change, error) 
 		return nil, err
 	}
 	return v.newChange(found[0]), err
+}
+
+// addWeakenings adds a record's newest weakenings to its summary. A page shows several, so that a small one can't displace a
+// grave one.
+func (v *visit) addWeakenings(ctx context.Context, s *summary) error {
+	const most = 4
+	found, total, err := v.view.Changes(ctx, index.ChangeQuery{Subject: s.Key(), Effect: weakens, Limit: most})
+	for _, c := range found {
+		s.weakenings = append(s.weakenings, v.newChange(c))
+	}
+	s.weakened, s.unlisted = cmp.Or(s.weakenings...), total-len(found)
+	return err
 }
 
 // addProof gives a change the revisions after and before it, and its drawing.

@@ -114,7 +114,7 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 			return nil, err
 		}
 		p.Sources = append(p.Sources, p.Change.sources...)
-		if p.weakened, err = v.lastWeakening(ctx, r.Key()); err != nil {
+		if err := v.addWeakenings(ctx, p.summary); err != nil {
 			return nil, err
 		}
 	}
@@ -252,6 +252,16 @@ func (v *visit) questions(s *summary, assessments []*index.Record) []question {
 	changed.add(v.Say("pages.since", "date", v.Date(date)))
 	if c := s.Change; c != nil && !c.Copied && c.from.Record.EffectiveOn != date {
 		changed.add(v.Say("pages.since.stated", "date", v.Date(c.from.Record.EffectiveOn)))
+	}
+	told := []string{changed.Text.String()}
+	for _, c := range s.weakenings {
+		if !slices.Contains(told, c.Brief.String()) {
+			told = append(told, c.Brief.String())
+			changed.add(v.Say("pages.pair", "name", v.Date(c.Day), "value", c.Brief))
+		}
+	}
+	if s.unlisted > 0 {
+		changed.add(v.Say("pages.changes.weakened", "n", s.unlisted+len(s.weakenings)))
 	}
 	assessed, tick := v.assessed(s, assessments), "M-7 0H7"
 	if assessed.Code == "DONE" {

@@ -284,3 +284,14 @@ func TestVersionsShowThatADenialWasWithdrawn(t *testing.T) {
 	w.endDay()
 	w.get("/records/jp-minato/com/1/revisions", ok).says("Not used: ", "Declared", "Withdrawn").lacks("Not said")
 }
+
+func TestSmallWeakeningDisplacesNoOther(t *testing.T) {
+	w := newWorld(t)
+	cameras := `deployment {name ` + english("Cameras") + ` data_uses: "use/1" starts_on: `
+	w.say(town+"/use/1", declaration.Publish, video("P28D"))
+	w.say(town+"/dep/1", declaration.Publish, cameras+`"2012"}`)
+	w.say(town+"/use/1", declaration.Amend, video("P60D"))
+	w.say(town+"/dep/1", declaration.Amend, cameras+`"2021"}`)
+	w.endDay()
+	w.get("/records/"+town+"/dep/1", ok).says("from 2012 to 2021", "instead of 28")
+}

@@ -38,10 +38,10 @@ func collectText(b *strings.Builder, m protoreflect.Message) {
 		b.WriteString(x.GetValue() + "\n")
 		return
 	case *declarationv1.Term:
-		if t, ok := vocabulary.Lookup(schemeOf(x), x.GetCode()); ok {
-			for _, lang := range words.Tags() {
-				b.WriteString(t.Label(lang) + "\n")
-			}
+		collectTerm(b, schemeOf(x), x.GetCode())
+	case *declarationv1.Deployment:
+		if x.GetType() == declarationv1.DeploymentType_DEPLOYMENT_TYPE_CAMERA_SYSTEM {
+			collectTerm(b, vocabulary.DTPRDeviceTech, "video_camera")
 		}
 	}
 	fields := m.Descriptor().Fields()
@@ -57,6 +57,16 @@ func collectText(b *strings.Builder, m protoreflect.Message) {
 		case !fd.IsList() && (formatOf(fd) == declarationv1.Format_FORMAT_UNSPECIFIED || fd.Name() == "nickname"):
 			b.WriteString(m.Get(fd).String() + "\n")
 		}
+	}
+}
+
+// collectTerm writes a term's labels and its everyday names, such as "ANPR".
+func collectTerm(b *strings.Builder, scheme vocabulary.Scheme, code string) {
+	if t, ok := vocabulary.Lookup(scheme, code); ok {
+		for _, lang := range words.Tags() {
+			b.WriteString(t.Label(lang) + "\n")
+		}
+		b.WriteString(strings.Join(t.Aliases(), "\n") + "\n")
 	}
 }
 

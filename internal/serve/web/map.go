@@ -27,6 +27,7 @@ type mapPage struct {
 	Systems []mapSystem
 	Rows    []place
 	Cities  []choice // the others that have places
+	Around  string   // the address of all devices around the places that a search found, unless they are shown
 
 	near box // around the place that the search names, if it does
 }
@@ -88,6 +89,13 @@ func (v *visit) siteMap(ctx context.Context) (*page, error) {
 	} else if (ok || v.query.Has("q")) && len(sites) > 0 {
 		title = v.Say("pages.map.selection", "finding", title)
 	}
+	if v.Param("q") != "" && data.near == (box{}) && len(sites) > 0 {
+		var corners []point
+		for _, s := range sites {
+			corners = append(corners, nearby(s).corners()...)
+		}
+		data.Around = v.Link("/map", "city", data.Member.ID, "bbox", around(corners).String())
+	}
 	if identifying > 0 {
 		title = join(" ", title, v.Say("pages.records.identify", "n", identifying))
 	}
@@ -129,7 +137,7 @@ func (v *visit) citySites(ctx context.Context, data *mapPage) ([]index.Site, err
 	if named := labelled(sites, q.Text); named != nil && len(named) <= maxNamed {
 		var corners []point
 		for _, b := range named {
-			corners = append(corners, point{b.south, b.west}, point{b.north, b.east})
+			corners = append(corners, b.corners()...)
 		}
 		q.Text, data.near = "", around(corners)
 		sites, err = v.view.Sites(ctx, q)
@@ -145,17 +153,24 @@ func hasLabel(s index.Site, text string) bool {
 
 // labelled returns the surroundings of the sites whose label contains a text.
 func labelled(sites []index.Site, text string) []box {
-	const reach = 250.0 / metresPerDegree
 	var out []box
 	for _, s := range sites {
 		if hasLabel(s, text) {
-			p := positionOf(s)
-			across := reach / max(math.Cos(p.latitude*math.Pi/180), 0.01)
-			out = append(out, box{p.longitude - across, p.latitude - reach, p.longitude + across, p.latitude + reach})
+			out = append(out, nearby(s))
 		}
 	}
 	return out
 }
+
+// nearby returns the surroundings of a site.
+func nearby(s index.Site) box {
+	const reach = 250.0 / metresPerDegree
+	p := positionOf(s)
+	across := reach / max(math.Cos(p.latitude*math.Pi/180), 0.01)
+	return box{p.longitude - across, p.latitude - reach, p.longitude + across, p.latitude + reach}
+}
+
+func (b box) corners() []point { return []point{{b.south, b.west}, {b.north, b.east}} }
 
 // places fills the table that says the same as the map.
 func (v *visit) places(ctx context.Context, sites []index.Site, data *mapPage) (*list, error) {

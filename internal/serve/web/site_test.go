@@ -32,6 +32,7 @@ func TestResidentAndJournalistFindTheirAnswers(t *testing.T) {
 	street := home.click("What is filming my street?").says("Kanaalstad lists 2 places")
 	street.click("Zoom in").says("North gate", "outside this view: 1").lacks("South gate")
 	w.get("/map?q=south", ok).says("1 place with devices near").lacks("North gate")
+	w.get("/map?q=cctv", ok).says("only the places of systems that fit your search", "Show all devices around them")
 	record := street.click("Square cameras").says("Responsible: Public space office", "How long is data kept? 28 days", "Viewing log: 1 year", "Not checked yet")
 	if !strings.Contains(record.Body.String(), `lang="nl">Acht stuks.</bdi>`) {
 		t.Error("the city's Dutch summary is not marked as Dutch")

@@ -1,11 +1,35 @@
 // Compares two signed texts, for a reader who has only the receipts. The site's sentences are not used: nobody signed them.
 
 import type { JSONValue } from "./canonical";
-import { day, duration, el, language, say } from "./dom";
+import { day, duration, el, language, link, say } from "./dom";
 import { type Checked, words } from "./report";
 
+/** summary tells a reader what the receipts of a file say. about is the address of the site's About page, if there is a site. */
+export function summary(receipts: Checked[], about?: string): HTMLElement[] {
+  const { city, subject } = receipts[0].statement!;
+  const newest = receipts.filter((v) => v.statement!.operation !== "WITHDRAW" && !receipts.some((next) => next.statement!.previous === v.leaf));
+  return [
+    el("p.cp-proof-warning", say("later"), " ", about && link("later.link", `${about.replace(/about$/, "records")}/${city}/${subject}`)),
+    ...differences(receipts),
+    ...newest.flatMap((v) => {
+      const record = v.body[v.statement!.kind];
+      const rows = [...deadlines(record)];
+      return rows.length ? el("div.cp-proof-record", el("b", words(record.name ?? record.text) ?? v.statement!.subject), ...rows) : [];
+    }),
+  ];
+}
+
+/** deadlines lists the dates by which something ends or is owed. A proof that a city is late rests on one of them. */
+function* deadlines(x: JSONValue): Generator<HTMLElement> {
+  for (const [key, value] of Object.entries(x ?? {})) {
+    const label = language.messages["deadline." + key];
+    if (typeof value === "object") yield* deadlines(value);
+    else if (label) yield el("p", el("small", label), /^\d{4}-\d\d-\d\d$/.test(String(value)) ? day(Date.parse(String(value)) / 1000) : String(value));
+  }
+}
+
 /** differences shows what changed between each two receipts of which one revision follows the other. */
-export function differences(receipts: Checked[]): HTMLElement[] {
+function differences(receipts: Checked[]): HTMLElement[] {
   return receipts.flatMap((after) => {
     const s = after.statement!;
     const before = receipts.find((v) => v.leaf === s.previous && v.statement!.subject === s.subject);

@@ -1,7 +1,7 @@
 // The form that checks a reader's own files. Once it has started, it needs no network.
 
 import { type Bytes, Untold } from "./bytes";
-import { differences } from "./differences";
+import { summary } from "./differences";
 import { el, language, link, say } from "./dom";
 import { get, getText, lenient, versionsAt } from "./fetch";
 import { basisOf, remembered } from "./founding";
@@ -56,7 +56,7 @@ async function startForm(form: HTMLElement): Promise<void> {
       if (all.every((v) => v.answer === "true")) {
         if (new Set(all.map((v) => v.statement!.city)).size > 1) throw new Untold("cities"); // the answer names one
         if (all.some((v) => v.absence)) throw new Untold("absence"); // green would read as proof of it
-        report.summary = differences(all);
+        report.summary = summary(all, about);
       }
       report.receipts = all;
     } catch (e) {

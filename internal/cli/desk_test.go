@@ -264,9 +264,11 @@ func TestNoSecretIsPublishedAsAnAttachment(t *testing.T) {
 	o.bring(long).shows("must name no file")
 	o.ask("publish", write(t, o.dir, "long.yaml", []byte(long)), "--key", o.key, "--yes").exit(t, 1, "withheld-1.secret would be published")
 
-	write(t, o.dir, "decision.txt", read(t, o.key))
 	write(t, o.dir, "planted.yaml", fmt.Appendf(nil, policyDraft+"attachments: [{file: decision.txt, title: Council decision}]\n", "Fine."))
-	o.tab().visit("drafts/planted/check").press("Sign and publish").shows("decision.txt would be published as an attachment, and holds a key")
+	for _, secret := range [][]byte{read(t, o.key), []byte("amend: dep/1\nset: {units: 3, withheld: {field_path: deployment.units}}\n")} {
+		write(t, o.dir, "decision.txt", secret)
+		o.tab().visit("drafts/planted/check").press("Sign and publish").shows("decision.txt would be published as an attachment, and holds a key")
+	}
 }
 
 // The last page leaves out the drafts that change nothing, so they must not be signed.

@@ -13,6 +13,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
@@ -186,7 +187,7 @@ func (j *job) receiptFile(n int, record string, s declaration.Subject) string {
 
 // secretLine finds key files, withheld values, and drafts that hold such values. The name of a file is not enough, because
 // whoever can write to the folder can rename a file or link to it.
-var secretLine = regexp.MustCompile(`(?m)^(cityproof-key |cityproof-withheld/|-----BEGIN AGE |[ \t]*withheld:)`)
+var secretLine = regexp.MustCompile(`(?m)^(cityproof-key |cityproof-withheld/|-----BEGIN AGE )|withheld["']?\s*:`)
 
 // upload sends the files that the drafts name and the node doesn't have.
 func upload(ctx context.Context, p *publisher, j *job) error {
@@ -196,7 +197,7 @@ func upload(ctx context.Context, p *publisher, j *job) error {
 			if err != nil {
 				return fmt.Errorf("reading attachment: %w", err)
 			}
-			if slices.Contains([]string{".secret", ".key", ".pending"}, strings.ToLower(path.Ext(f.Name))) || secretLine.Match(data) {
+			if slices.Contains([]string{".secret", ".key", ".pending"}, strings.ToLower(path.Ext(f.Name))) || utf8.Valid(data) && secretLine.Match(data) {
 				return app.Refused(fmt.Errorf("%s would be published as an attachment, and holds a key or a withheld value", term.Line(f.Name)),
 					"nothing was signed; find out who wrote "+j.file)
 			}

@@ -32,7 +32,7 @@ const maxChangeText = 2800
 // They are in English where the catalogue lacks the language.
 func ChangeNotice(d *Draft, old *declarationv1.Body, view changes.View) *Draft {
 	kind, _ := declaration.KindOf(old)
-	if !slices.Contains(noticed, kind) || d.Operation == declaration.Publish || d.Provenance == declaration.ImportedByOthers {
+	if !slices.Contains(noticed, kind) || d.Operation == declaration.Publish || d.Provenance == declaration.ImportedByOthers && !d.WasOwn {
 		return nil
 	}
 	list := slices.DeleteFunc(d.Changes(old, view), func(c changes.Change) bool { return c.Topic == changes.TopicWording })
@@ -51,14 +51,14 @@ func ChangeNotice(d *Draft, old *declarationv1.Body, view changes.View) *Draft {
 		Text:  changeText(d.Body.GetReason(), changes.Group(list)),
 	}}
 	lines := map[string]int{"": Line(d, "")}
-	return &Draft{File: d.File, Lines: lines, Operation: declaration.Publish, EffectiveOn: d.EffectiveOn, Provenance: d.Provenance, Body: body}
+	return &Draft{File: d.File, Lines: lines, Operation: declaration.Publish, EffectiveOn: d.EffectiveOn, Provenance: declaration.CityOwn, Body: body}
 }
 
 // Changes lists what publishing d will change. old is the previous body, or nil for a new
 // record. Until Number has run, view must also find records by their nicknames.
 func (d *Draft) Changes(old *declarationv1.Body, view changes.View) []changes.Change {
 	return changes.Diff(changes.Revision{Subject: cmp.Or(d.Target, d.Nickname()), Operation: d.Operation,
-		Old: old, New: withholding.Preview(d.Body), Copied: d.Provenance == declaration.ImportedByOthers}, view)
+		Old: old, New: withholding.Preview(d.Body), Copied: d.Provenance == declaration.ImportedByOthers, WasOwn: d.WasOwn}, view)
 }
 
 func changeText(reason *declarationv1.LocalizedText, lines []changes.Line) *declarationv1.LocalizedText {

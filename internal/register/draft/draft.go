@@ -33,6 +33,8 @@ type Draft struct {
 	// Base is the leaf of the revision that Body was made from, if that is known. Signing after any other revision would
 	// undo somebody's change.
 	Base proof.Hash
+	// WasOwn says that the city declared that revision in its own name.
+	WasOwn bool
 
 	// Body is what will be declared. Until Number has run, references to other
 	// subjects may be nicknames, and the nonce is absent. It may hold values that are to be

@@ -104,6 +104,9 @@ func Open(city *City, l *words.Language, name string, data []byte, files shortha
 		if current == nil {
 			return nil, fmt.Errorf("%w: %s", ErrUnknownRecord, d.Target)
 		}
+		if d.Provenance.Imported() && d.Provenance != current.Statement.Provenance {
+			return nil, draft.Problems{{File: name, Line: d.Lines[""], Problem: "the desk can't call a published record a copy or an import"}}
+		}
 		d.Target = current.Statement.Subject.String()
 		if err := shorthand.Amend(d, current.Body, city.Workspace, files); err != nil {
 			return nil, err

@@ -54,6 +54,9 @@ func (b *Batch) Check() (out []Problem) {
 		}
 		return out
 	}
+	if out = b.unpublishedLinks(); out != nil {
+		return out
+	}
 	live := publication.NewMemory()
 	for _, r := range b.city.Records {
 		live.Apply(r.Record, r.Leaf)
@@ -72,6 +75,20 @@ func (b *Batch) Check() (out []Problem) {
 		}
 	}
 	return slices.Concat(out, b.twoSpellings(), b.lookAlikes(), b.oldWords())
+}
+
+// unpublishedLinks finds links to numbers that no record has yet. A colleague could take such a number before the draft is signed.
+func (b *Batch) unpublishedLinks() (out []Problem) {
+	for i, d := range b.Drafts {
+		for _, name := range d.References() {
+			if s, err := declaration.ParseSubject(name); err == nil {
+				if next, _ := b.city.Next(s.Kind); s.Number >= next {
+					out = append(out, Problem{Record: i, Text: words.Own(name+": no such record is published; name a new one by its nickname", "en"), Blocks: true})
+				}
+			}
+		}
+	}
+	return out
 }
 
 // explain says what is wrong. A rule's own message is exact but English, so other languages first get the rule in their words.

@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -29,7 +30,8 @@ type checkPage struct {
 	Promises       []link // that a weakening or a new system may break
 	Effects        []effect
 	Previews       []*web.Preview
-	Count          int // of the records to sign
+	Folded         []*web.Preview // of the data uses that a system's page tells of
+	Count          int            // of the records to sign
 	Contents       []content
 	Sections       []section
 	Tallies        []answer // of a table
@@ -171,6 +173,9 @@ func (v *visit) check() error {
 	case !isDraftName(name):
 		return errNotFound
 	case v.desk.isPublished(name):
+		if _, sent := v.desk.final[name]; v.posted() && !sent && !v.isInLog(name) {
+			return fmt.Errorf("nothing was signed: the file %s%s is not this draft's receipt, so remove it", name, extReceipt)
+		}
 		return v.goTo(v.Link("/drafts/" + name + "/done"))
 	case v.desk.exists(name + extPending):
 		return v.sendAgain(name)
@@ -222,6 +227,15 @@ func (v *visit) check() error {
 	return v.show(status, "check", p.title(), p)
 }
 
+// isInLog reports whether the city's log has what a draft says. A receipt beside the draft may be another record's.
+func (v *visit) isInLog(name string) bool {
+	f, err := v.open(name, atOnce)
+	return err == nil && !slices.ContainsFunc(f.Batch.Signed(), func(d *draft.Draft) bool {
+		r := f.Batch.City().Find(cmp.Or(d.Target, d.Nickname()))
+		return r == nil || d.Operation == declaration.Amend || r.Stands() == (d.Operation == declaration.Withdraw)
+	})
+}
+
 func (p *checkPage) title() words.Phrase {
 	weakened := len(slices.DeleteFunc(slices.Clone(p.Effects), func(e effect) bool { return e.Effect != changes.Weakens }))
 	switch {
@@ -237,8 +251,10 @@ func (p *checkPage) title() words.Phrase {
 func (f *file) seal() string {
 	all := slices.Concat(f.content, draft.Format(f.Batch.Signed()))
 	for _, d := range f.Batch.Drafts {
-		if r := f.Batch.City().Find(d.Target); r != nil {
-			all = append(all, r.Leaf[:]...)
+		for _, name := range d.References() {
+			if r := f.Batch.City().Find(name); r != nil {
+				all = append(all, r.Leaf[:]...)
+			}
 		}
 	}
 	return fmt.Sprintf("%x", sha256.Sum256(all))
@@ -297,7 +313,9 @@ func (v *visit) publish(name string, content []byte, shown []*draft.Draft, s *si
 	defer cancel()
 	d := v.desk
 	final, err := d.opts.Office.Publish(ctx, d.path(name+extDraft), content, shown, v.r.PostFormValue("passphrase"))
-	d.final[name], d.known.at = final, time.Time{}
+	if d.known.at = (time.Time{}); d.isPublished(name) {
+		d.final[name] = final
+	}
 	if s.Wrong = errors.Is(err, ErrPassphrase); !s.Wrong {
 		d.waits[name] = errors.Is(err, ErrWaiting)
 	}

@@ -153,7 +153,7 @@ func (f *file) contents() (out []content) {
 	return out
 }
 
-// addPreviews shows the page of each record that will stand. That of a data use is left out where its system's page tells of it.
+// addPreviews shows the page of each record that will stand. That of a data use is folded where its system's page sums it up.
 func (p *checkPage) addPreviews(ctx context.Context, view *index.View, drafts []*draft.Draft) error {
 	var subjects, told []string
 	if main := p.Batch.Drafts[0]; p.Batch.Changes() && !slices.Contains(p.Batch.Signed(), main) && !p.Batch.Withdraws() {
@@ -167,6 +167,12 @@ func (p *checkPage) addPreviews(ctx context.Context, view *index.View, drafts []
 	if p.IsTable() {
 		subjects = subjects[:min(len(subjects), maxPreviews)]
 	}
+	open := len(subjects)
+	for _, d := range drafts {
+		if d.Operation != declaration.Withdraw && !slices.Contains(subjects, d.Subject.String()) && !p.IsTable() {
+			subjects = append(subjects, d.Subject.String())
+		}
+	}
 	for _, subject := range subjects {
 		preview, err := web.PreviewOf(ctx, view, p.Language, p.CityID()+"/"+subject)
 		if err != nil {
@@ -174,5 +180,6 @@ func (p *checkPage) addPreviews(ctx context.Context, view *index.View, drafts []
 		}
 		p.Previews = append(p.Previews, preview)
 	}
+	p.Previews, p.Folded = p.Previews[:open], p.Previews[open:]
 	return nil
 }

@@ -73,7 +73,7 @@ func (d *detailer) fields(m protoreflect.Message, skip ...protoreflect.Name) []f
 func (d *detailer) values(fd protoreflect.FieldDescriptor, items protoreflect.List) []value {
 	var out []value
 	for i := range items.Len() {
-		if i == maxListItems || d.count > maxDetails {
+		if !d.unsigned && (i == maxListItems || d.count > maxDetails) {
 			return append(out, value{link: link{d.Say("pages.more", "n", items.Len()-i), d.receiptAddress(d.of)}})
 		}
 		out = append(out, d.value(fd, items.Get(i)))

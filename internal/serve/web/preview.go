@@ -20,7 +20,7 @@ type Preview struct {
 
 // PreviewOf returns the words of a record's page, for an index whose entries are not signed yet. It shows no proof.
 func PreviewOf(ctx context.Context, view *index.View, l *words.Language, key string) (*Preview, error) {
-	v := &visit{Language: l, site: &Site{}, view: view, Day: view.Day, Today: view.Day, path: "/records/" + key}
+	v := &visit{Language: l, site: &Site{}, view: view, Day: view.Day, Today: view.Day, path: "/records/" + key, unsigned: true}
 	if err := v.loadMembers(ctx); err != nil {
 		return nil, err
 	}

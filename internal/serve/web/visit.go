@@ -48,6 +48,7 @@ type visit struct {
 	members    map[string]index.City
 	totals     map[string]index.Totals // only on the pages that call loadTotals
 	registered map[string]string       // members' ids by their names in the registry, in lower case; see nameOwner
+	unsigned   bool                    // the page is a preview, which must leave nothing out
 }
 
 // newVisit parses a request. Even with an error it returns a visit that can show that error.

@@ -1,0 +1,50 @@
+package cli_test
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// camerasDraft returns the two records that the interview about cameras writes, as somebody else might bring them.
+func (o *office) camerasDraft() (system, use string) {
+	o.t.Helper()
+	o.cameras()
+	file := filepath.Join(o.dir, "station-square-cameras.yaml")
+	text, err := os.ReadFile(file)
+	must(o.t, errors.Join(err, os.Remove(file)))
+	system, use, _ = strings.Cut(string(text), "---\n")
+	return system, use
+}
+
+func TestDeskShowsEveryFieldOfABroughtDraft(t *testing.T) {
+	o := startDesk(t, false)
+	system, use := o.camerasDraft()
+	system += "sites:\n"
+	for i := range 70 {
+		system += fmt.Sprintf("  - {label: Place%dX, point: {latitude: 52.1%02[1]d, longitude: 4.1}}\n", i)
+	}
+	o.bring(system + "---\n" + strings.Replace(use, "They film the square.", "We sell the faces.", 1))
+	o.tab().visit("drafts/theirs/check").shows("Place69X", "We sell the faces.")
+}
+
+func TestDeskRefusesWhatCouldMeanSomethingElse(t *testing.T) {
+	o := startDesk(t, false)
+	system, use := o.camerasDraft()
+	o.bring(strings.Replace(system, "[station-square-cameras-data]", "[use/1]", 1) + "---\n" + use)
+	o.tab().visit("drafts/theirs/check").shows("use/1: no such record is published")
+
+	o.promise().press("Sign and publish")
+	b := o.cameras()
+	receipt := write(t, o.dir, "station-square-cameras.receipt", read(t, filepath.Join(o.dir, "promise.receipt")))
+	b.press("Sign and publish").shows("nothing was signed")
+	must(t, os.Remove(receipt))
+	o.tab().visit("drafts/station-square-cameras/check").press("Sign and publish").shows("It is public")
+
+	const disown = "amend: dep/1\nprovenance: imported_by_others\nreason: A typing error.\nset:\n  source_id: x\n"
+	o.bring(disown).shows("can't call a published record a copy")
+	o.ask("publish", write(t, o.dir, "disown.yaml", []byte(disown)), "--key", o.key, "--yes").exit(t, 0, "WEAKENS", "now calls its own record")
+}

@@ -21,7 +21,7 @@ func (w *writer) compare(ctx context.Context, r *revision) {
 	rev := changes.Revision{Subject: r.Subject.String(), Operation: r.Operation, New: r.body, Copied: r.Provenance == declaration.ImportedByOthers}
 	if r.previous != 0 {
 		rev.Old = w.parse(w.rawBody(ctx, r.previous))
-		rev.WasOwn = rev.Copied && value[bool](ctx, w.conn, `SELECT 1 FROM record_revision
+		rev.WasOwn = value[bool](ctx, w.conn, `SELECT 1 FROM record_revision
 			WHERE subject = ? AND id < ? AND provenance <> 'IMPORTED_BY_OTHERS' AND operation <> 'WITHDRAW' LIMIT 1`, w.key(rev.Subject), r.id)
 	}
 	bodies, loaded := map[string]*declarationv1.Body{}, 0

@@ -89,12 +89,14 @@ func (v *View) Exchanges(ctx context.Context, finding *Record) (out []Exchange, 
 
 // Unsettled returns the members for which somebody who looked at a past day at time t may have seen something else than
 // the index holds now. An erased text is erased on every day, a key that is registered later makes its earlier entries count,
-// and a log can add an anchor to a day until it has one of a later day.
+// and a log can add an anchor to a day until it has one of a later day. The secretariat's duties also rest on the others' disputes.
 func (v *View) Unsettled(ctx context.Context, day string, t time.Time) ([]string, error) {
-	cities := list[string](ctx, v.conn, `SELECT r.city FROM record_revision r JOIN record_revision n ON n.id = r.erased_by
-		WHERE r.logged_on <= ?1 AND n.logged_on > ?1
-		UNION SELECT o.city FROM officer o JOIN record_revision r ON r.id = o.first_id WHERE r.logged_on <= ?1 AND o.added_on >= ?1
-		UNION SELECT city FROM city c WHERE incomplete OR NOT EXISTS (SELECT 1 FROM heartbeat h WHERE h.id`+cityIDs+` AND h.day > ?1 AND h.at <= ?2)`,
+	cities := list[string](ctx, v.conn, `WITH changed (city, has_notices) AS (
+			SELECT r.city, r.kind = 'notice' FROM record_revision r JOIN record_revision n ON n.id = r.erased_by WHERE r.logged_on <= ?1 AND n.logged_on > ?1
+			UNION SELECT o.city, 1 FROM officer o JOIN record_revision r ON r.id = o.first_id WHERE r.logged_on <= ?1 AND o.added_on >= ?1)
+		SELECT city FROM changed
+		UNION SELECT city FROM city c WHERE incomplete OR NOT EXISTS (SELECT 1 FROM heartbeat h WHERE h.id`+cityIDs+` AND h.day > ?1 AND h.at <= ?2)
+			OR kind = 'SECRETARIAT' AND EXISTS (SELECT 1 FROM changed WHERE has_notices)`,
 		day, t.Unix())
 	return cities, v.err
 }

@@ -173,7 +173,7 @@ func TestSinceTellsNewOpenAndSettled(t *testing.T) {
 }
 
 // storyHash is the hash of the story's last scorecard. Every machine that runs the test must get it.
-const storyHash = "3c596d267bcca74ca10827cd496628a8a4ffc2185b975d71e1ddcd38bea8dc27"
+const storyHash = "eb6850449e37b0b8418f22766e086379751d38cbee2807ca42b6b308f3b6736f"
 
 func TestI9SameLogsGiveTheSameBytes(t *testing.T) {
 	w := newWorld(t)

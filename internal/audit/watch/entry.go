@@ -32,7 +32,9 @@ func (c *city) entry(ctx context.Context, src *client.LogReader, e audit.Entry) 
 			c.declared(ctx, src, e)
 		}
 		c.bodies[e.Statement.Subject] = e.Statement
-		c.owned[e.Statement.Subject] = c.owned[e.Statement.Subject] || changes.Owns(e.Statement)
+		if s := e.Statement; s.Provenance != declaration.ImportedByOthers && s.Operation != declaration.Withdraw {
+			c.owned[s.Subject] = true
+		}
 	}
 }
 

@@ -7,14 +7,21 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 )
 
+const noAccess = declarationv1.AccessMode_ACCESS_MODE_NONE
+
 // access compares government access. If it begins or ends, its conditions come or go with it,
 // and only the mode is reported.
 func (d *differ) access(at place, old, new *declarationv1.GovernmentAccess) {
-	const none = declarationv1.AccessMode_ACCESS_MODE_NONE
 	levels := new.GetLevels()
-	if new.GetMode() == none && (len(levels) > 0 || old.GetMode() == none) {
+	if len(levels) == 0 && new.GetMode() > noAccess && old.GetMode() > noAccess && len(old.GetLevels()) > 0 {
+		new = nil // It no longer says who may look.
+	}
+	if new.GetMode() == noAccess && (len(levels) > 0 || old.GetMode() == noAccess) {
 		d.bans(at, old, new)
 		return
+	}
+	if old.GetMode() == noAccess && new.GetMode() > noAccess {
+		d.liftedBans(at, old, new)
 	}
 	if len(levels) == 0 {
 		levels = old.GetLevels()
@@ -22,33 +29,48 @@ func (d *differ) access(at place, old, new *declarationv1.GovernmentAccess) {
 	if len(levels) == 1 {
 		at.item = Value{Type: "enum", Code: levels[0].String()}
 	}
-	if (old.GetMode() > none) != (new.GetMode() > none) {
-		old = &declarationv1.GovernmentAccess{Mode: cmp.Or(old, &declarationv1.GovernmentAccess{}).Mode}
-		new = &declarationv1.GovernmentAccess{Mode: cmp.Or(new, &declarationv1.GovernmentAccess{}).Mode}
+	if (old.GetMode() > noAccess) != (new.GetMode() > noAccess) {
+		old, new = modeOf(old), modeOf(new)
 	}
 	d.fields(at, old.ProtoReflect(), new.ProtoReflect())
 }
 
+func modeOf(a *declarationv1.GovernmentAccess) *declarationv1.GovernmentAccess {
+	return &declarationv1.GovernmentAccess{Mode: cmp.Or(a, &declarationv1.GovernmentAccess{}).Mode}
+}
+
+// beyond returns the levels that a speaks of and b does not. An access without levels speaks of all, and nil of none.
+func beyond(a, b *declarationv1.GovernmentAccess) (out []Value) {
+	covers := func(a *declarationv1.GovernmentAccess, level declarationv1.GovernmentLevel) bool {
+		return a != nil && (len(a.GetLevels()) == 0 || slices.Contains(a.GetLevels(), level))
+	}
+	for level := declarationv1.GovernmentLevel(1); declarationv1.GovernmentLevel_name[int32(level)] != ""; level++ {
+		if covers(a, level) && !covers(b, level) {
+			out = append(out, Value{Type: "enum", Code: level.String()})
+		}
+	}
+	return out
+}
+
+// liftedBans reports the levels that old ruled out, and that new does not mention.
+func (d *differ) liftedBans(at place, old, new *declarationv1.GovernmentAccess) {
+	for _, who := range beyond(old, new) {
+		d.add(at, at.in("ban").change(who, Value{}).about("access").with(Weakens))
+	}
+}
+
 // bans compares government access whose new mode is NONE. Its levels then name who may not look, and say nothing of the others.
 func (d *differ) bans(at place, old, new *declarationv1.GovernmentAccess) {
-	const none = declarationv1.AccessMode_ACCESS_MODE_NONE
-	covers := func(a *declarationv1.GovernmentAccess, level declarationv1.GovernmentLevel) bool {
-		return len(a.GetLevels()) == 0 || slices.Contains(a.GetLevels(), level)
-	}
-	dropped := false
-	for level := declarationv1.GovernmentLevel(1); declarationv1.GovernmentLevel_name[int32(level)] != ""; level++ {
-		who, was, is := Value{Type: "enum", Code: level.String()}, old.GetMode() == none && covers(old, level), covers(new, level)
-		switch {
-		case was && !is:
-			d.add(at, at.in("ban").change(who, Value{}).about("access").with(Weakens))
-		case is && !was:
-			d.add(at, at.in("ban").change(Value{}, who).about("access").with(Strengthens))
-		}
-		dropped = dropped || old.GetMode() > none && covers(old, level) && !is
-	}
-	if dropped { // Somebody who could look is no longer mentioned.
-		d.fields(at, (&declarationv1.GovernmentAccess{Mode: old.Mode}).ProtoReflect(), (&declarationv1.GovernmentAccess{}).ProtoReflect())
-	} else if old.GetMode() == none {
+	var banned *declarationv1.GovernmentAccess
+	switch {
+	case old.GetMode() == noAccess:
+		banned = old
+		d.liftedBans(at, old, new)
 		d.fields(at, old.ProtoReflect(), new.ProtoReflect(), "levels")
+	case old.GetMode() > noAccess && beyond(old, new) != nil: // Somebody who could look is no longer mentioned.
+		d.fields(at, modeOf(old).ProtoReflect(), modeOf(nil).ProtoReflect())
+	}
+	for _, who := range beyond(new, banned) {
+		d.add(at, at.in("ban").change(Value{}, who).about("access").with(Strengthens))
 	}
 }

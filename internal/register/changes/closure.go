@@ -22,15 +22,18 @@ func (d *differ) record(subject string) *declarationv1.Body {
 }
 
 // predecessors compares a record with those that it begins to continue in this revision.
-func (d *differ) predecessors(at place, byName bool) {
+func (d *differ) predecessors(at place, begins bool) {
 	kind, _ := declaration.KindOf(at.new)
 	subjects := slices.Clone(first(at.new.GetReplaces(), maxCompared))
-	if byName && d.view.Namesake != nil {
+	if begins && d.view.Namesake != nil {
 		for _, name := range at.name.Texts {
 			subjects = append(subjects, d.view.Namesake(kind, name.Value))
 		}
 	}
-	done := append([]string{"", at.subject}, at.old.GetReplaces()...)
+	done := []string{"", at.subject}
+	if !begins {
+		done = append(done, at.old.GetReplaces()...)
+	}
 	at.keep = func(c Change) bool { return c.Topic != TopicWording }
 	for _, subject := range subjects {
 		if slices.Contains(done, subject) {

@@ -29,13 +29,9 @@ type Revision struct {
 	Old, New *declarationv1.Body
 	// Copied is set if the provenance is IMPORTED_BY_OTHERS.
 	Copied bool
-	// WasOwn is set if Owns holds for an earlier revision. Such a record is never compared as a copy, which lists less.
+	// WasOwn is set if an earlier revision, other than a withdrawal, had another provenance. Such a record is never compared
+	// as a copy, which lists less.
 	WasOwn bool
-}
-
-// Owns reports whether a statement declares a record in the member's own name.
-func Owns(s *declaration.Statement) bool {
-	return s.Provenance != declaration.ImportedByOthers && s.Operation != declaration.Withdraw
 }
 
 // View finds the city's other records as they stood at a revision. Either function may be nil.
@@ -70,10 +66,9 @@ func Diff(r Revision, view View) []Change {
 		d.operation(at, r.Operation)
 		d.records(at)
 	}
-	// An observer's log holds many organisations, whose records often share a name. So a copy meets its namesakes only once it
-	// stops being one.
-	begins := r.Operation == declaration.Publish || r.Operation != declaration.Withdraw && r.Old.GetSource() != nil
-	d.predecessors(at, begins && !copied)
+	// An observer's log holds many organisations, whose records often share a name. So a record begins, and meets all its
+	// predecessors, with its first revision that is no copy.
+	d.predecessors(at, !r.Copied && !r.WasOwn && r.Operation != declaration.Withdraw)
 	order := []Effect{Weakens, Strengthens, Neutral}
 	slices.SortStableFunc(d.out, func(a, b Change) int { return slices.Index(order, a.Effect) - slices.Index(order, b.Effect) })
 	return d.out

@@ -52,7 +52,7 @@ func diff(t testing.TB, op declaration.Operation, old, new string) []Change {
 		"use/3": "data_use{name<Counts> identifiability:IDENTIFIABILITY_NONE}",
 		"dep/1": dep(`data_uses:"use/1"`),
 	}
-	return Diff(Revision{Subject: "dep/9", Operation: op, Old: body(t, old), New: body(t, new)}, View{
+	return Diff(Revision{Subject: "dep/9", Operation: op, Old: body(t, old), New: body(t, new), WasOwn: op != declaration.Publish && !strings.HasPrefix(old, "source{")}, View{
 		Record:   func(subject string) *declarationv1.Body { return body(t, others[subject]) },
 		Namesake: func(_ declaration.Kind, name string) string { return map[string]string{"Cameras": "dep/1"}[name] },
 	})
@@ -85,7 +85,7 @@ func TestWeakeningsAndTheirReverse(t *testing.T) {
 		{use(keeps("video", "P7D")), use("retention{what<video> mode:RETENTION_MODE_ENDLESS}"), "keeps video for ever instead of 7 days"},
 		{use("retention{what<video> mode:RETENTION_MODE_NOT_RETAINED}"), use(keeps("video", "P1D")), "keeps video 1 day instead of not at all"},
 		{police("CONDITIONAL"), police("ROUTINE"), "lets the police look at “Video” at any time, not only on request"},
-		{use("government_access{mode:ACCESS_MODE_NONE}"), police(`CONDITIONAL authorisation:AUTHORISATION_COURT_ORDER legal_basis{citation:"1"}`), "now lets the police look at “Video” on request"},
+		{police("NONE"), police(`CONDITIONAL authorisation:AUTHORISATION_COURT_ORDER legal_basis{citation:"1"}`), "now lets the police look at “Video” on request"},
 		{police("CONDITIONAL authorisation:AUTHORISATION_COURT_ORDER"), police("CONDITIONAL authorisation:AUTHORISATION_NONE"), "lets the police look at “Video” without having to ask instead of with a court order"},
 		{police("ROUTINE"), police("ROUTINE levels:GOVERNMENT_LEVEL_INTELLIGENCE"), "also lets intelligence services look at “Video”"},
 		{use(""), use(`recipients{party{name:"A"}} recipients{party{name:"B"}}`), "shares “Video” with A and B"},
@@ -134,6 +134,9 @@ func TestNoDetourHidesAWeakening(t *testing.T) {
 		"a source of its own": {declaration.Amend, source + use(keeps("video", "P7D")), source + use(keeps("footage", "P28D")), longer},
 		"access appears":      {declaration.Amend, use(""), police("ROUTINE"), "now says that the police may look at “Video” at any time"},
 		"a ban lifted":        {declaration.Amend, police("NONE levels:GOVERNMENT_LEVEL_INTELLIGENCE"), police("NONE"), "no longer rules out letting intelligence services look at “Video”"},
+		"a ban displaced":     {declaration.Amend, police("NONE"), use("government_access{mode:ACCESS_MODE_CONDITIONAL levels:GOVERNMENT_LEVEL_REGIONAL}"), "no longer rules out letting the police"},
+		"nobody named":        {declaration.Amend, police("CONDITIONAL"), use("government_access{mode:ACCESS_MODE_CONDITIONAL}"), "no longer says whether public bodies"},
+		"a copy's successor":  {declaration.Amend, source + `replaces:"use/1"` + use(keeps("footage", "P28D")), `replaces:"use/1"` + use(keeps("footage", "P28D")), longer},
 		"a ban narrowed":      {declaration.Amend, use("government_access{mode:ACCESS_MODE_NONE}"), police("NONE"), "no longer rules out letting"},
 		"another is banned":   {declaration.Amend, police("CONDITIONAL"), use("government_access{mode:ACCESS_MODE_NONE levels:GOVERNMENT_LEVEL_REGIONAL}"), "no longer says whether public bodies"},
 		"a copy made own":     {declaration.Amend, source + dep(`data_uses:"use/2"`), dep(`data_uses:"use/2"`), longer},

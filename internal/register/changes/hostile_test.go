@@ -57,7 +57,7 @@ func TestI9AnyBodiesGiveTheSameSentences(t *testing.T) {
 		if a, b := tell(t, Diff(rev, view)), tell(t, Diff(rev, view)); a != b {
 			t.Fatalf("seed %d: first %q, then %q", seed, a, b)
 		}
-		rev.Operation, rev.Old, rev.WasOwn = declaration.Amend, proto.CloneOf(rev.New), false
+		rev.Operation, rev.Old, rev.WasOwn = declaration.Amend, proto.CloneOf(rev.New), !rev.Copied
 		if got := Diff(rev, view); len(got) > 0 {
 			t.Fatalf("seed %d: a body differs from its copy: %v", seed, got)
 		}

@@ -50,7 +50,7 @@ func (c Change) values() string { return fmt.Sprintf("%q%q%q%q", c.Of, c.Item, c
 
 // Listable reports whether c adds or removes an item that a sentence can list with others.
 func (c Change) Listable() bool {
-	if c.Field == "source.prohibited" || c.Field == "source.recipients" {
+	if c.Field == "source.prohibited" || c.Field == "source.recipients" || c.Field == "data_use.government_access.ban" {
 		return true
 	}
 	path := fieldsOf(c.Field)

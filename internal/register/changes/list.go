@@ -161,8 +161,8 @@ func (d *differ) list(at place, fd protoreflect.FieldDescriptor, old, new []prot
 		switch {
 		case fd.Name() == "retention":
 			d.retention(at, as[*declarationv1.Retention](v.Message()), nil)
-		case len(new) == 0 && slices.Contains(blanks, at.path):
-			// Otherwise a city could empty the list and then fill in the blank.
+		case len(new) == 0 && (slices.Contains(blanks, at.path) || at.path == "data_use.recipients.categories"):
+			// Otherwise a city could empty the list and then fill in the blank. A recipient without categories may get any.
 			d.add(at, at.change(valueOf(fd, v), Value{}).with(Weakens))
 		default:
 			d.value(at, valueOf(fd, v), Value{})

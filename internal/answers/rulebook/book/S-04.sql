@@ -23,7 +23,7 @@ answered AS (
       SELECT ifnull(max(e.logged_on), '') FROM record_revision x CROSS JOIN record_revision e ON e.id = x.erased_by AND e.logged_on <= upto
       WHERE x.city = n.city AND x.erased_by IS NOT NULL AND x.id < n.id AND x.kind = 'notice'), (
       SELECT ifnull(max(o.added_on), '') FROM officer o CROSS JOIN record_revision x ON x.id = o.first_id
-      WHERE o.city = n.city AND x.logged_on < o.added_on)), day), answer || ' days') AS due_on, (
+      WHERE o.city = n.city AND x.logged_on < o.added_on AND x.logged_on <= upto)), day), answer || ' days') AS due_on, (
     SELECT min(id) FROM (
       SELECT a.id FROM link l CROSS JOIN notice_history a ON a.id = l.id AND a.city = d.city AND a.type = 'DECISION'
       WHERE l.target = n.leaf AND l.field = 'about_ref'

@@ -154,7 +154,7 @@ func TestBoardCallsNoPostponedDutySettled(t *testing.T) {
 	day := w.endDay()
 	w.say(town+"/use/1", declaration.Amend, crisis("2030-01-01"))
 	w.endDay()
-	w.get("/board?since="+day, ok).says("1 got a later date", "0 settled", "Check the new date of", "End crisis powersPhone locations", "now due on 1 January 2030")
+	w.get("/board?since="+day, ok).says("1 put off after being overdue", "0 settled", "Check the new date of", "End crisis powersPhone locations", "now due on 1 January 2030")
 }
 
 func TestNobodyMovesAReplyUnderOtherWords(t *testing.T) {

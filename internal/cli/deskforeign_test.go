@@ -47,4 +47,10 @@ func TestDeskRefusesWhatCouldMeanSomethingElse(t *testing.T) {
 	const disown = "amend: dep/1\nprovenance: imported_by_others\nreason: A typing error.\nset:\n  source_id: x\n"
 	o.bring(disown).shows("can't call a published record a copy")
 	o.ask("publish", write(t, o.dir, "disown.yaml", []byte(disown)), "--key", o.key, "--yes").exit(t, 0, "WEAKENS", "now calls its own record")
+	o.ask("publish", write(t, o.dir, "copy.yaml", []byte(disown+"  source: {register: r, reader: 1, read_at: \"2026-12-01T00:00:00Z\"}\n")), "--key", o.key, "--yes").exit(t, 0)
+	write(t, o.dir, "mine.yaml", []byte("amend: dep/1\nreason: It is ours.\nset:\n  summary: They film the whole square.\n"))
+	o.tab().visit("drafts/mine/check").press("Sign and publish").shows("It is public")
+	if out := o.ask("show", "dep/1").out; strings.Contains(out, "imported by others") {
+		t.Errorf("the desk showed the city's own record, and signed a copy:\n%s", out)
+	}
 }

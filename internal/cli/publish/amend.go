@@ -168,9 +168,10 @@ func applyAmendments(ctx context.Context, a *app.App, p *publisher, s *source, d
 		if len(current.Unexplained) > 0 {
 			return nil, app.Refused(fmt.Errorf("a new revision of %s would lose fields of a later schema", current.Statement.Subject), current.Unexplained.String())
 		}
+		shown := d.Base != (proof.Hash{}) // The desk has shown it, so it must stay as it is.
 		d.Target, d.Base = current.Statement.Subject.String(), cmp.Or(d.Base, current.Hash)
 		d.WasOwn = current.Statement.Provenance != declaration.ImportedByOthers
-		if current.Statement.Provenance == declaration.ImportedByOthers && current.Body.GetSource() != nil && d.Operation == declaration.Amend {
+		if !shown && current.Statement.Provenance == declaration.ImportedByOthers && current.Body.GetSource() != nil && d.Operation == declaration.Amend {
 			d.Provenance = declaration.ImportedByOthers // an observer's correction leaves it a copy
 		}
 		if err := shorthand.Amend(d, current.Body, p.ws, s.files); err != nil {

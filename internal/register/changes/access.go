@@ -14,7 +14,11 @@ const noAccess = declarationv1.AccessMode_ACCESS_MODE_NONE
 func (d *differ) access(at place, old, new *declarationv1.GovernmentAccess) {
 	levels := new.GetLevels()
 	if len(levels) == 0 && new.GetMode() > noAccess && old.GetMode() > noAccess && len(old.GetLevels()) > 0 {
-		new = nil // It no longer says who may look.
+		for _, who := range beyond(new, old) { // Naming nobody leaves nobody out.
+			d.value(at.in("levels"), Value{}, who)
+		}
+		d.fields(at, old.ProtoReflect(), new.ProtoReflect(), "levels")
+		return
 	}
 	if new.GetMode() == noAccess && (len(levels) > 0 || old.GetMode() == noAccess) {
 		d.bans(at, old, new)

@@ -63,6 +63,10 @@ func Diff(r Revision, view View) []Change {
 		if d.disowned = r.Copied && r.WasOwn; d.disowned { // Rules and proofs of absence leave copies out.
 			d.add(at, at.in("disowned").change(Value{}, Value{}).about(TopicRecord).with(Weakens))
 		}
+		if r.Old != nil && !namesSource(r.Old) && namesSource(r.New) && !d.disowned { // From now on, filling in a blank is neutral.
+			source := cmp.Or(append([]string{r.New.GetSourceId()}, r.New.GetImportedFrom()...)...)
+			d.add(at, at.in("imported_from").change(Value{}, stringValue(source)).about(TopicRecord).with(Weakens))
+		}
 		d.operation(at, r.Operation)
 		d.records(at)
 	}
@@ -188,7 +192,7 @@ func (d *differ) fields(parent place, a, b protoreflect.Message, skip ...string)
 			continue
 		}
 		at := parent.in(fd.Name())
-		at.blank = !a.Has(fd) && slices.Contains(blanks, at.path) && (at.old.GetSourceId() != "" || len(at.old.GetImportedFrom()) > 0)
+		at.blank = !a.Has(fd) && slices.Contains(blanks, at.path) && namesSource(at.old)
 		at.blank = at.blank || !a.Has(fd) && withholds(at.old, at.path)
 		switch {
 		case !b.Has(fd) && withholds(at.new, at.path) && !withholds(at.old, at.path): // The value is hidden, not gone.
@@ -209,6 +213,11 @@ func withholds(body *declarationv1.Body, path string) bool {
 	const most = 20 // the door allows no more
 	return slices.ContainsFunc(first(body.GetWithheld(), most), func(w *declarationv1.Withheld) bool { return w.GetFieldPath() == path }) &&
 		slices.ContainsFunc(fieldsOf(path), func(fd protoreflect.FieldDescriptor) bool { return declaration.RulesOf(fd).GetMayWithhold() })
+}
+
+// namesSource reports whether a body says that it was imported.
+func namesSource(b *declarationv1.Body) bool {
+	return b.GetSourceId() != "" || len(b.GetImportedFrom()) > 0
 }
 
 // blanks are the lists that an import leaves empty although every system has them. A city that

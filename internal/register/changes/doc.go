@@ -15,6 +15,7 @@
 //   - Leaving out a ranked value, a deadline or a retention period weakens, so a city can't reach
 //     a weaker value in two neutral steps.
 //   - Calling a record of one's own a copy weakens, and all of the record is still compared.
+//   - Naming a source for a record that had none weakens, because an import may fill in its blanks.
 //   - A revision with more to compare than the limits allow weakens.
 //   - Withdrawals and reinstatements are compared like amendments.
 //
@@ -23,6 +24,7 @@
 // It does not understand prose: a reworded text is listed as neutral. It does not connect a new
 // record to an old one that has another name or still stands, unless a link or "replaces" does.
 // Withdrawing a system is neutral, even if the city goes on using it or publishes it as a copy.
+// Filling in an empty list is neutral for as long as a record names a source.
 // A value that is shown again after it was withheld is not compared with the one before.
 // It can't compare with an erased body, and says so. It can't tell whether a fixed period is
 // shorter than "until" a date or an event, and lists that step as neutral.

@@ -47,10 +47,20 @@ func TestDeskRefusesWhatCouldMeanSomethingElse(t *testing.T) {
 	const disown = "amend: dep/1\nprovenance: imported_by_others\nreason: A typing error.\nset:\n  source_id: x\n"
 	o.bring(disown).shows("can't call a published record a copy")
 	o.ask("publish", write(t, o.dir, "disown.yaml", []byte(disown)), "--key", o.key, "--yes").exit(t, 0, "WEAKENS", "now calls its own record")
-	o.ask("publish", write(t, o.dir, "copy.yaml", []byte(disown+"  source: {register: r, reader: 1, read_at: \"2026-12-01T00:00:00Z\"}\n")), "--key", o.key, "--yes").exit(t, 0)
+	o.ask("publish", write(t, o.dir, "copy.yaml", []byte(disown+"  source: {register: r, reader: 1, read_at: \"2026-12-01T00:00:00Z\"}\n")), "--key", o.key, "--yes").exit(t, 0, "now calls its own record", "notice (new)")
 	write(t, o.dir, "mine.yaml", []byte("amend: dep/1\nreason: It is ours.\nset:\n  summary: They film the whole square.\n"))
 	o.tab().visit("drafts/mine/check").press("Sign and publish").shows("It is public")
 	if out := o.ask("show", "dep/1").out; strings.Contains(out, "imported by others") {
 		t.Errorf("the desk showed the city's own record, and signed a copy:\n%s", out)
 	}
+}
+
+func TestDeskComparesARecordWithItsWithdrawnNamesake(t *testing.T) {
+	o := startDesk(t, false)
+	t.Chdir(o.dir)
+	system, use := o.camerasDraft()
+	o.ask("publish", write(t, o.dir, "first.yaml", []byte(system+"---\n"+use)), "--key", o.key, "--yes").exit(t, 0)
+	o.ask("withdraw", "dep/1", "--reason", "Gone.", "--key", o.key, "--yes").exit(t, 0)
+	o.bring(strings.NewReplacer("station-square-cameras", "again", "7 days", "60 days").Replace(system + "---\n" + use))
+	o.tab().visit("drafts/theirs/check").shows("You weaken 1 promise", "60 days instead of 7")
 }

@@ -38,7 +38,7 @@ type Commit struct {
 	Files iter.Seq2[File, error]
 }
 
-// Leaf is an entry, with what a copy can't tell from its bytes.
+// Leaf is an entry, with what can't be derived from the entry.
 type Leaf struct {
 	Entry  []byte
 	Void   bool // see logstore.VoidIdentity

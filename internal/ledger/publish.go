@@ -106,7 +106,7 @@ func (l *Ledger) Publish(ctx context.Context, batch []Submission) (*Outcome, err
 	if !slices.ContainsFunc(in, func(a admitted) bool { return a.body.GetNotice().GetErasure() != nil }) {
 		return out, nil
 	}
-	// The notice stands whatever happens now; what is left is done at the next
+	// The notice is committed already; what is left is done at the next
 	// erasure or start, and readiness says so.
 	if err := l.FinishErasures(context.WithoutCancel(ctx)); err != nil {
 		l.logger.Error("erasing", slog.String("origin", l.origin), slog.Any("err", err))

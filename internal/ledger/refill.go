@@ -65,7 +65,7 @@ var errNotLost = errors.New("nothing of this log is lost")
 // known to be signed. The data must lead to it and to this disk's last signed head, or nothing is signed. After a crash
 // the next Refill resumes.
 //
-// A thief of the log's keys can make any bytes final. They are stored, but make no record. city tells whose keys count, and
+// A thief of the log's keys can make any bytes final. They are stored, but not treated as records. city tells whose keys count, and
 // may be nil.
 func (l *Ledger) Refill(ctx context.Context, from *mirrorstore.Log, head checkpoint.Checkpoint, city *roster.Member) error {
 	r := &refill{l: l, city: city, from: from, head: head, first: map[uint32]uint64{}}

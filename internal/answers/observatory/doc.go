@@ -1,5 +1,5 @@
 // Package observatory follows public registers that others keep, and decides what an observer
-// publishes of them (observatory.md). deploy/observing.md is the guide for users.
+// publishes of them. deploy/observing.md is the guide for users.
 //
 // A [Store] fetches the files of one source. [Source.Read] turns a file into rows.
 // [State.Compare] holds the rows against the records in the observer's log and returns drafts.

@@ -32,7 +32,7 @@ func (c *city) entry(ctx context.Context, src *client.LogReader, e audit.Entry) 
 			c.declared(ctx, src, e)
 		}
 		c.bodies[e.Statement.Subject] = e.Statement
-		if s := e.Statement; s.Provenance != declaration.ImportedByOthers && s.Operation != declaration.Withdraw {
+		if s := e.Statement; changes.Owns(s) {
 			c.owned[s.Subject] = true
 		}
 	}

@@ -170,8 +170,10 @@ func applyAmendments(ctx context.Context, a *app.App, p *publisher, s *source, d
 		}
 		shown := d.Base != (proof.Hash{}) // The desk has shown it, so it must stay as it is.
 		d.Target, d.Base = current.Statement.Subject.String(), cmp.Or(d.Base, current.Hash)
-		d.WasOwn = current.Statement.Provenance != declaration.ImportedByOthers
-		if !shown && current.Statement.Provenance == declaration.ImportedByOthers && current.Body.GetSource() != nil && d.Operation == declaration.Amend {
+		if d.WasOwn, err = wasOwn(ctx, p.client, current.Statement); err != nil {
+			return nil, err
+		}
+		if !shown && !d.WasOwn && current.Statement.Provenance == declaration.ImportedByOthers && current.Body.GetSource() != nil && d.Operation == declaration.Amend {
 			d.Provenance = declaration.ImportedByOthers // an observer's correction leaves it a copy
 		}
 		if err := shorthand.Amend(d, current.Body, p.ws, s.files); err != nil {
@@ -185,6 +187,21 @@ func applyAmendments(ctx context.Context, a *app.App, p *publisher, s *source, d
 		}
 	}
 	return append(out, notices...), unread
+}
+
+// wasOwn reports whether changes.Owns holds for a revision or for an earlier one. s may be nil.
+func wasOwn(ctx context.Context, c *client.Client, s *declaration.Statement) (bool, error) {
+	for s != nil && !changes.Owns(s) {
+		if s.Revision == 1 {
+			return false, nil
+		}
+		earlier, err := c.Link(ctx, s.Subject.String(), s.Revision-1)
+		if err != nil {
+			return false, err
+		}
+		s = earlier.Statement
+	}
+	return s != nil, nil
 }
 
 // linkedBody returns the body of the record that a draft names by subject or nickname. It looks

@@ -128,8 +128,9 @@ func (p *publisher) compare(ctx context.Context, b *batch) (stuck error) {
 		st, subject := r.Statement, r.Statement.Subject.String()
 		previous, err := p.followed(ctx, st, seen)
 		stuck = cmp.Or(stuck, err)
+		own, err := wasOwn(ctx, p.client, previous)
+		stuck = cmp.Or(stuck, err)
 		// The second officer sees every change, also those of a copy.
-		own := previous != nil && previous.Provenance != declaration.ImportedByOthers
 		revision := changes.Revision{Subject: subject, Operation: st.Operation, New: r.Body, WasOwn: own, Copied: own && st.Provenance == declaration.ImportedByOthers}
 		if st.Operation != declaration.Publish {
 			revision.Old = view.Record(subject)

@@ -187,7 +187,7 @@ func (j *job) receiptFile(n int, record string, s declaration.Subject) string {
 
 // secretLine finds key files, withheld values, and drafts that hold such values. The name of a file is not enough, because
 // whoever can write to the folder can rename a file or link to it.
-var secretLine = regexp.MustCompile(`(?m)^(cityproof-key |cityproof-withheld/|-----BEGIN AGE )|withheld["']?\s*:`)
+var secretLine = regexp.MustCompile(`(?m)^(cityproof-key |cityproof-withheld/|-----BEGIN AGE )|(^|[{,])[\s"'-]*withheld["']?\s*:`)
 
 // upload sends the files that the drafts name and the node doesn't have.
 func upload(ctx context.Context, p *publisher, j *job) error {

@@ -62,7 +62,7 @@ func (s *State) met(sl *slot, h *Head) bool {
 	if k == nil || k == sl.held || bytes.Equal(k.Note, h.Note) || !s.view.Stopped(k) || s.view.Stopped(h) {
 		return k != nil
 	}
-	// A head by a stopped key accuses only that key, so it must not stand in for one by the current key.
+	// A head by a stopped key is evidence only against that key, so it must not stand in for one by the current key.
 	if sl.drop(k); k != sl.head {
 		return false
 	}

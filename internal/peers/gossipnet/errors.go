@@ -13,7 +13,7 @@ var (
 	errStrangerCalls = status.Error(codes.PermissionDenied, "only members of the alliance may call this, with their TLS key from the registry")
 	errTooOften      = status.Error(codes.ResourceExhausted, "this member asks too often")
 	errNoProof       = errors.New("this node has no copy of that log")
-	errNoWitness     = errors.New("this node was no witness")
+	errNoWitness     = errors.New("this node was not a witness")
 )
 
 // notNamed is the status where a node does not say which head its witness signed last.

@@ -14,7 +14,7 @@ const noAccess = declarationv1.AccessMode_ACCESS_MODE_NONE
 func (d *differ) access(at place, old, new *declarationv1.GovernmentAccess) {
 	levels := new.GetLevels()
 	if len(levels) == 0 && new.GetMode() > noAccess && old.GetMode() > noAccess && len(old.GetLevels()) > 0 {
-		for _, who := range beyond(new, old) { // Naming nobody leaves nobody out.
+		for _, who := range beyond(new, old) { // An empty list means all levels.
 			d.value(at.in("levels"), Value{}, who)
 		}
 		d.fields(at, old.ProtoReflect(), new.ProtoReflect(), "levels")
@@ -43,7 +43,7 @@ func modeOf(a *declarationv1.GovernmentAccess) *declarationv1.GovernmentAccess {
 	return &declarationv1.GovernmentAccess{Mode: cmp.Or(a, &declarationv1.GovernmentAccess{}).Mode}
 }
 
-// beyond returns the levels that a speaks of and b does not. An access without levels speaks of all, and nil of none.
+// beyond returns the levels that a covers and b does not. An empty list covers every level, and nil covers none.
 func beyond(a, b *declarationv1.GovernmentAccess) (out []Value) {
 	covers := func(a *declarationv1.GovernmentAccess, level declarationv1.GovernmentLevel) bool {
 		return a != nil && (len(a.GetLevels()) == 0 || slices.Contains(a.GetLevels(), level))

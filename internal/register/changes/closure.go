@@ -21,7 +21,7 @@ func (d *differ) record(subject string) *declarationv1.Body {
 	return body
 }
 
-// predecessors compares a record with those that it begins to continue in this revision.
+// predecessors compares a record with the records that it newly replaces.
 func (d *differ) predecessors(at place, begins bool) {
 	kind, _ := declaration.KindOf(at.new)
 	subjects := slices.Clone(first(at.new.GetReplaces(), maxCompared))
@@ -86,7 +86,7 @@ func (d *differ) links(at place, old, new []protoreflect.Value) {
 		linked(pair[1], body(pair[0]), func(c Change) bool { return c.Effect != Neutral && c.Field != "assessment.covers" })
 	}
 	for _, v := range p.old {
-		// A link stands as long as either side names the other.
+		// A link remains valid as long as either side names the other.
 		stands := slices.Contains(first(body(v).GetAssessment().GetCovers(), maxLookups), at.subject)
 		d.add(at, at.change(name(v), Value{}).with(weakensIf(uses && noneLeft || !uses && !stands)))
 	}

@@ -30,7 +30,7 @@ func copiedRules() []Rule {
 	}
 }
 
-// copied compares two readings of a register's row (observatory.md, section 3).
+// copied compares two readings of a register's row.
 func (d *differ) copied(at place, op declaration.Operation) {
 	for i, name := range at.name.Texts {
 		if title, _, ok := strings.Cut(name.Value, " – "); ok && len(name.Value) > maxChars/2 {

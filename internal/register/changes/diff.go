@@ -29,9 +29,14 @@ type Revision struct {
 	Old, New *declarationv1.Body
 	// Copied is set if the provenance is IMPORTED_BY_OTHERS.
 	Copied bool
-	// WasOwn is set if an earlier revision, other than a withdrawal, had another provenance. Such a record is never compared
-	// as a copy, which lists less.
+	// WasOwn is set if Owns holds for an earlier revision. Such a record is never compared as a copy, which lists less.
 	WasOwn bool
+}
+
+// Owns reports whether a statement declares a record in the member's own name. An observer may withdraw a copy in its own
+// name, so a withdrawal does not count.
+func Owns(s *declaration.Statement) bool {
+	return s.Provenance != declaration.ImportedByOthers && s.Operation != declaration.Withdraw
 }
 
 // View finds the city's other records as they stood at a revision. Either function may be nil.
@@ -60,7 +65,8 @@ func Diff(r Revision, view View) []Change {
 	case copied:
 		d.copied(at, r.Operation)
 	default:
-		if d.disowned = r.Copied && r.WasOwn; d.disowned { // Rules and proofs of absence leave copies out.
+		d.disowned = r.Copied && r.WasOwn
+		if d.disowned { // Rules and proofs of absence leave copies out.
 			d.add(at, at.in("disowned").change(Value{}, Value{}).about(TopicRecord).with(Weakens))
 		}
 		if r.Old != nil && !namesSource(r.Old) && namesSource(r.New) && !d.disowned { // From now on, filling in a blank is neutral.
@@ -70,8 +76,8 @@ func Diff(r Revision, view View) []Change {
 		d.operation(at, r.Operation)
 		d.records(at)
 	}
-	// An observer's log holds many organisations, whose records often share a name. So a record begins, and meets all its
-	// predecessors, with its first revision that is no copy.
+	// An observer's log holds many organisations, whose records often share a name. So a record is compared with all its
+	// predecessors at its first revision that is not a copy.
 	d.predecessors(at, !r.Copied && !r.WasOwn && r.Operation != declaration.Withdraw)
 	order := []Effect{Weakens, Strengthens, Neutral}
 	slices.SortStableFunc(d.out, func(a, b Change) int { return slices.Index(order, a.Effect) - slices.Index(order, b.Effect) })
@@ -133,7 +139,8 @@ func (d *differ) add(at place, c Change) {
 	if at.keep != nil && !at.keep(c) {
 		return
 	}
-	if c.Disowned = d.disowned; d.of != "" {
+	c.Disowned = d.disowned
+	if d.of != "" {
 		c.Of = stringValue(d.of)
 	}
 	key := [2]string{c.Field, string(c.Effect)}

@@ -1,5 +1,5 @@
 // Package changes says what a revision changes, whether that weakens or strengthens people's
-// protection, and tells it in plain sentences (declarations.md, section 3). Pages, feeds,
+// protection, and tells it in plain sentences. Pages, feeds,
 // commands and notices all use it.
 //
 // [Diff] returns changes that hold no words of ours, so they can be stored once and told in any

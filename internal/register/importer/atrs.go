@@ -26,7 +26,7 @@ func atrsFormat() Format {
 	}
 }
 
-// atrsPhase maps the standard's five phases (declarations.md 2.11).
+// atrsPhase maps the standard's five phases.
 var atrsPhase = map[string]declarationv1.Status{
 	"idea":        declarationv1.Status_STATUS_PLANNED,
 	"design":      declarationv1.Status_STATUS_PLANNED,

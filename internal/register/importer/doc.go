@@ -20,5 +20,5 @@
 //
 // It does not fetch, write files, number, sign or publish, and leaves the check for
 // completeness to package publication. An import may
-// be published incomplete, labelled as one (declarations.md 2.11).
+// be published incomplete, labelled as one.
 package importer

@@ -32,7 +32,7 @@ func nlFormat() Format {
 	}
 }
 
-// nlStatus maps the register's three words (declarations.md 2.11).
+// nlStatus maps the register's three words.
 var nlStatus = map[string]declarationv1.Status{
 	"in ontwikkeling": declarationv1.Status_STATUS_DEVELOPMENT,
 	"ontwikkeling":    declarationv1.Status_STATUS_DEVELOPMENT,

@@ -246,6 +246,14 @@ func (b *Batch) view() changes.View {
 			return r.Body
 		}
 		return nil
+	}, Namesake: func(kind declaration.Kind, name string) string {
+		for _, r := range slices.Backward(b.city.Records) {
+			if s := r.Statement; s.Operation == declaration.Withdraw && s.Subject.Kind == kind && r.Body != nil &&
+				b.city.Name(r.Body, words.In(r.Body.GetLanguage())).String() == name {
+				return s.Subject.String()
+			}
+		}
+		return ""
 	}}
 }
 

@@ -25,7 +25,7 @@ type Rule struct {
 	Text    string // one line in plain words
 }
 
-// rules follows declarations.md, section 2.10. It leaves out V-50, which compares a Member
+// rules lists every rule by its number. It leaves out V-50, which compares a Member
 // record with the registry's act.
 var rules = []Rule{
 	{"V-01", Reject, true, ListAbsent, "Every required field is there, values are known, and lengths, counts and ranges stay within limits."},

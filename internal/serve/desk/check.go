@@ -313,7 +313,8 @@ func (v *visit) publish(name string, content []byte, shown []*draft.Draft, s *si
 	defer cancel()
 	d := v.desk
 	final, err := d.opts.Office.Publish(ctx, d.path(name+extDraft), content, shown, v.r.PostFormValue("passphrase"))
-	if d.known.at = (time.Time{}); d.isPublished(name) {
+	d.known.at = time.Time{}
+	if d.isPublished(name) {
 		d.final[name] = final
 	}
 	if s.Wrong = errors.Is(err, ErrPassphrase); !s.Wrong {

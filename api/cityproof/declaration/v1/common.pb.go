@@ -241,7 +241,7 @@ func (Sector) EnumDescriptor() ([]byte, []int) {
 	return file_cityproof_declaration_v1_common_proto_rawDescGZIP(), []int{2}
 }
 
-// Status of a deployment or service; declarations.md 2.11 maps the Dutch
+// Status of a deployment or service; the importers map the Dutch
 // register, UK ATRS, Eurocities and OMB values to it.
 type Status int32
 

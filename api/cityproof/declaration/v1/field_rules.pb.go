@@ -246,7 +246,7 @@ func (Scheme) EnumDescriptor() ([]byte, []int) {
 }
 
 // FieldRules lists what the node checks of one field without looking at any
-// other field: the limits of declarations.md section 2, as data beside the
+// other field: its limits, as data beside the
 // field. V-01, V-03, V-04, V-06 and V-17 are one walk over them; the officer's
 // shorthand and the printed templates read the same annotations.
 type FieldRules struct {

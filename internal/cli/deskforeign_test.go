@@ -29,6 +29,9 @@ func TestDeskShowsEveryFieldOfABroughtDraft(t *testing.T) {
 	}
 	o.bring(system + "---\n" + strings.Replace(use, "They film the square.", "We sell the faces.", 1))
 	o.tab().visit("drafts/theirs/check").shows("Place69X", "We sell the faces.")
+
+	o.bring(system + "provenance: imported_by_others\nsource_id: x\n---\n" + strings.Replace(use, "They film the square.", "We sell the faces.", 1))
+	o.tab().visit("drafts/theirs-2/check").shows("copied it from a public register", "We sell the faces.")
 }
 
 func TestDeskRefusesWhatCouldMeanSomethingElse(t *testing.T) {

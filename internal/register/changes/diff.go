@@ -69,10 +69,6 @@ func Diff(r Revision, view View) []Change {
 		if d.disowned { // Rules and proofs of absence leave copies out.
 			d.add(at, at.in("disowned").change(Value{}, Value{}).about(TopicRecord).with(Weakens))
 		}
-		if r.Old != nil && !namesSource(r.Old) && namesSource(r.New) && !d.disowned { // From now on, filling in a blank is neutral.
-			source := cmp.Or(append([]string{r.New.GetSourceId()}, r.New.GetImportedFrom()...)...)
-			d.add(at, at.in("imported_from").change(Value{}, stringValue(source)).about(TopicRecord).with(Weakens))
-		}
 		d.operation(at, r.Operation)
 		d.records(at)
 	}
@@ -185,6 +181,10 @@ func (d *differ) records(at place) {
 		at.keep, at.blank = nil, false
 		d.add(at, at.in("unknown").change(Value{}, Value{}).about(TopicRecord).with(weakensIf(spent)))
 		return
+	}
+	if !namesSource(at.old) && namesSource(at.new) && !d.disowned && at.old.GetRecord() != nil { // From now on, filling in a blank is neutral.
+		source := cmp.Or(append([]string{at.new.GetSourceId()}, at.new.GetImportedFrom()...)...)
+		d.add(at, at.in("imported_from").change(Value{}, stringValue(source)).about(TopicRecord).with(Weakens))
 	}
 	d.bytes += proto.Size(at.old) + proto.Size(at.new)
 	d.fields(at, at.old.ProtoReflect(), at.new.ProtoReflect(), bookkeeping...)

@@ -25,6 +25,7 @@
 // record to an old one that has another name or still stands, unless a link or "replaces" does.
 // Withdrawing a system is neutral, even if the city goes on using it or publishes it as a copy.
 // Filling in an empty list is neutral for as long as a record names a source.
+// A change to the records that a commitment names as its scope is neutral.
 // A value that is shown again after it was withheld is not compared with the one before.
 // It can't compare with an erased body, and says so. It can't tell whether a fixed period is
 // shorter than "until" a date or an event, and lists that step as neutral.

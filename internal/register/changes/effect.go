@@ -27,6 +27,8 @@ func (r Rule) effect(old, new Value) Effect {
 			return Neutral
 		}
 		return weakensIfPositive(lastDay(new).Compare(lastDay(old)))
+	case Begins:
+		return weakensIfPositive(firstDay(new).Compare(firstDay(old)))
 	case Earlier:
 		return weakensIfPositive(lastDay(old).Compare(lastDay(new)))
 	case Longer:
@@ -76,6 +78,18 @@ func lastDay(v Value) time.Time {
 		d.Year = 10000
 	}
 	return d.Last()
+}
+
+// firstDay returns the first day that a date may mean. An absent date has always passed, and a malformed one never comes.
+func firstDay(v Value) time.Time {
+	if v.IsZero() {
+		return time.Time{}
+	}
+	d, err := declaration.ParseDate(v.Code)
+	if err != nil {
+		d.Year = 10000
+	}
+	return d.First()
 }
 
 // The codes of periods without a length.

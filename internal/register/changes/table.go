@@ -22,6 +22,7 @@ const (
 	Lowered    Test = "lowered" // like Ranked, but it never strengthens
 	Later      Test = "later"
 	Postponed  Test = "postponed"
+	Begins     Test = "begins" // a first day; without one, it has always held
 	Earlier    Test = "earlier"
 	Longer     Test = "longer"
 	MoreUnits  Test = "more_units"
@@ -139,7 +140,7 @@ func otherRules() []Rule {
 		ranked("commitment.consequences.kind", "commitment", "CONSEQUENCE_KIND_", "CONTRACT_TERMINATION REMOVAL_AT_COST SUSPENSION FINE PUBLICATION WARNING OTHER NONE"),
 		row("commitment.consequences.citation", "legal_basis", Removed),
 		row("commitment.negative.term", "commitment", Removed),
-		row("commitment.negative.since", "commitment", Postponed),
+		row("commitment.negative.since", "commitment", Begins),
 		row("commitment.negative.until", "commitment", Earlier),
 		row("service.data_uses", "data", Linked),
 		ranked("service.identity_needed", "identifiability", "", "false true"),

@@ -117,7 +117,7 @@ type content struct {
 	Kind      string
 	Name      words.Phrase
 	Withdrawn bool
-	// More holds what its preview does not show: the reason, the date, texts that have several languages, and the real names of
+	// More holds what its preview does not show: the reason, the provenance, the date, texts that have several languages, and the real names of
 	// attached files.
 	More []words.Phrase
 }
@@ -131,6 +131,11 @@ func (f *file) contents() (out []content) {
 		}
 		if reason := d.Body.GetReason().GetTexts(); len(reason) == 1 {
 			c.More = append(c.More, f.Say("pages.reason", "text", words.Own(reason[0].GetValue(), reason[0].GetLang())))
+		}
+		if d.Provenance == declaration.ImportedByOthers {
+			c.More = append(c.More, f.Say("pages.copied", "name", f.Say("pages.copied.owner"), "observer", f.CityName()))
+		} else if d.Provenance.Imported() && !f.IsTable() {
+			c.More = append(c.More, f.Say("pages.record.imported", "city", f.CityName()))
 		}
 		if d.EffectiveOn != (declaration.Date{}) {
 			c.More = append(c.More, f.Say("pages.since.stated", "date", f.Date(d.EffectiveOn.String())))
@@ -168,9 +173,17 @@ func (p *checkPage) addPreviews(ctx context.Context, view *index.View, drafts []
 		subjects = subjects[:min(len(subjects), maxPreviews)]
 	}
 	open := len(subjects)
+	if p.IsTable() {
+		told = nil
+		for _, d := range drafts {
+			if slices.Contains(subjects, d.Subject.String()) {
+				told = append(told, declaration.DataUses(d.Body)...)
+			}
+		}
+	}
 	for _, d := range drafts {
-		if d.Operation != declaration.Withdraw && !slices.Contains(subjects, d.Subject.String()) && !p.IsTable() {
-			subjects = append(subjects, d.Subject.String())
+		if s := d.Subject.String(); d.Operation != declaration.Withdraw && !slices.Contains(subjects, s) && slices.Contains(told, s) {
+			subjects = append(subjects, s)
 		}
 	}
 	for _, subject := range subjects {

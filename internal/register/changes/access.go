@@ -33,10 +33,21 @@ func (d *differ) access(at place, old, new *declarationv1.GovernmentAccess) {
 	if len(levels) == 1 {
 		at.item = Value{Type: "enum", Code: levels[0].String()}
 	}
+	if old.GetMode() > noAccess && new.GetMode() < noAccess {
+		d.unsaid(at, old)
+		return
+	}
 	if (old.GetMode() > noAccess) != (new.GetMode() > noAccess) {
 		old, new = modeOf(old), modeOf(new)
 	}
 	d.fields(at, old.ProtoReflect(), new.ProtoReflect())
+}
+
+// unsaid reports an access that is no longer mentioned. It may well go on, so each of its limits is lost.
+func (d *differ) unsaid(at place, old *declarationv1.GovernmentAccess) {
+	d.fields(at, modeOf(old).ProtoReflect(), modeOf(nil).ProtoReflect())
+	at.keep = func(c Change) bool { return c.Effect == Weakens }
+	d.fields(at, old.ProtoReflect(), modeOf(nil).ProtoReflect(), "mode", "levels")
 }
 
 func modeOf(a *declarationv1.GovernmentAccess) *declarationv1.GovernmentAccess {
@@ -72,7 +83,7 @@ func (d *differ) bans(at place, old, new *declarationv1.GovernmentAccess) {
 		d.liftedBans(at, old, new)
 		d.fields(at, old.ProtoReflect(), new.ProtoReflect(), "levels")
 	case old.GetMode() > noAccess && beyond(old, new) != nil: // Somebody who could look is no longer mentioned.
-		d.fields(at, modeOf(old).ProtoReflect(), modeOf(nil).ProtoReflect())
+		d.unsaid(at, old)
 	}
 	for _, who := range beyond(new, banned) {
 		d.add(at, at.in("ban").change(Value{}, who).about("access").with(Strengthens))

@@ -112,7 +112,11 @@ func (d *differ) devicesEffect(at place, test Test) Effect {
 		d.identifying[new] = d.identifies(new)
 	}
 	switch {
-	case old == nil || new == nil || !d.identifying[new]:
+	case old == nil || new == nil:
+		return Neutral
+	case test == MoreSites && len(new.Sites) < len(old.Sites) && new.Units != nil && int64(new.GetUnits()) >= devices(old):
+		return Weakens // The devices remain, and their places are no longer told.
+	case !d.identifying[new]:
 		return Neutral
 	case test == MoreSites && (old.Units != nil || new.Units != nil), old.Units == nil && len(old.Sites) == 0:
 		return Neutral
@@ -121,9 +125,16 @@ func (d *differ) devicesEffect(at place, test Test) Effect {
 	case new.Units == nil:
 		return Weakens
 	case old.Units == nil:
-		return weakensIf(len(new.Sites) > len(old.Sites))
+		return weakensIf(devices(new) > devices(old))
 	}
 	return weakensIfPositive(cmp.Compare(new.GetUnits(), old.GetUnits()))
+}
+
+func devices(dep *declarationv1.Deployment) int64 {
+	if dep.Units != nil {
+		return int64(dep.GetUnits())
+	}
+	return int64(len(dep.GetSites()))
 }
 
 // identifies reports whether a deployment can identify people. Where no data use tells, it is

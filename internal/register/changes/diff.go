@@ -217,8 +217,7 @@ func (d *differ) fields(parent place, a, b protoreflect.Message, skip ...string)
 
 // withholds reports whether a body withholds a field that may be withheld. A hostile node can let in any other.
 func withholds(body *declarationv1.Body, path string) bool {
-	const most = 20 // the door allows no more
-	return slices.ContainsFunc(first(body.GetWithheld(), most), func(w *declarationv1.Withheld) bool { return w.GetFieldPath() == path }) &&
+	return slices.ContainsFunc(body.GetWithheld(), func(w *declarationv1.Withheld) bool { return w.GetFieldPath() == path }) &&
 		slices.ContainsFunc(fieldsOf(path), func(fd protoreflect.FieldDescriptor) bool { return declaration.RulesOf(fd).GetMayWithhold() })
 }
 

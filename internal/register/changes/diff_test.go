@@ -160,6 +160,11 @@ func TestNoDetourHidesAWeakening(t *testing.T) {
 		"a renamed site":       {declaration.Amend, dep(`sites{label:"A" precision:SITE_PRECISION_EXACT}`), dep(`sites{label:"B" precision:SITE_PRECISION_CITY}`), "gives the place of A"},
 		"denial put off":       {declaration.Amend, "commitment{negative{}}", `commitment{negative{since:"2099"}}`, "adds 2099"},
 		"denial within a year": {declaration.Amend, `commitment{negative{since:"2026"}}`, `commitment{negative{since:"2026-12-30"}}`, "changes"},
+		"limits left out":      {declaration.Amend, police("ROUTINE authorisation:AUTHORISATION_COURT_ORDER"), use(""), "removes “with a court order”"},
+		"limits behind a ban":  {declaration.Amend, police("ROUTINE authorisation:AUTHORISATION_COURT_ORDER"), use("government_access{mode:ACCESS_MODE_NONE levels:GOVERNMENT_LEVEL_REGIONAL}"), "removes “with a court order”"},
+		"a new exemption":      {declaration.Amend, dep(""), dep(`exemption{review_on:"2035"}`), "adds"},
+		"a first number":       {declaration.Amend, dep(`data_uses:"use/1" sites{}`), dep(`data_uses:"use/1" sites{} units:40`), ""},
+		"sites left out":       {declaration.Amend, dep(`units:1 sites{label:"A"}`), dep(`units:1`), ""},
 		"denial withdrawn":     {declaration.Withdraw, none, none, "no longer says that it uses no face recognition"},
 		"denial of another":    {declaration.Amend, none, `commitment{negative{term{code:"x"}}}`, "no longer says that it uses no face recognition"},
 		"assessment gone":      {declaration.Withdraw, "assessment{}", "assessment{}", "withdraws its assessment"},
@@ -257,5 +262,20 @@ func TestTextBehindManyLanguagesIsCompared(t *testing.T) {
 	}
 	if got := tell(t, diff(t, declaration.Amend, ban("sale"), ban("sale abroad"))); !strings.Contains(got, "WEAKENS") {
 		t.Errorf("got %q, want a weakening", got)
+	}
+}
+
+// A block that comes or goes as a whole skips the rows of its fields. Without a row of its own, a city could remove it and add
+// a weaker one in two neutral steps.
+func TestEveryBlockWithRowsHasARow(t *testing.T) {
+	for _, r := range Table() {
+		path, name := fieldsOf(r.Field), ""
+		for _, fd := range path[:max(len(path)-1, 0)] {
+			name = strings.TrimPrefix(name+"."+string(fd.Name()), ".")
+			_, has := rules()[name]
+			if whole := fd.IsList() || slices.Contains(wholes, fd.Message().Name()); whole && !has && name != "data_use.storage" {
+				t.Errorf("%s has a row, but %s has none", r.Field, name)
+			}
+		}
 	}
 }

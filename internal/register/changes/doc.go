@@ -26,6 +26,7 @@
 // Withdrawing a system is neutral, even if the city goes on using it or publishes it as a copy.
 // Filling in an empty list is neutral for as long as a record names a source.
 // A change to the records that a commitment names as its scope is neutral.
+// A place of storage that goes in one revision and comes back in another is not compared.
 // A value that is shown again after it was withheld is not compared with the one before.
 // It can't compare with an erased body, and says so. It can't tell whether a fixed period is
 // shorter than "until" a date or an event, and lists that step as neutral.

@@ -16,6 +16,8 @@ func (r Rule) effect(old, new Value) Effect {
 	switch r.Weakens {
 	case Added:
 		return weakensIfPositive(grew)
+	case Claimed:
+		return weakensIf(grew > 0)
 	case Removed:
 		return weakensIfPositive(-grew)
 	case Ranked:

@@ -22,7 +22,8 @@ const (
 	Lowered    Test = "lowered" // like Ranked, but it never strengthens
 	Later      Test = "later"
 	Postponed  Test = "postponed"
-	Begins     Test = "begins" // a first day; without one, it has always held
+	Claimed    Test = "claimed" // like Added, but removing it earns no praise
+	Begins     Test = "begins"  // a first day; without one, it has always held
 	Earlier    Test = "earlier"
 	Longer     Test = "longer"
 	MoreUnits  Test = "more_units"
@@ -116,6 +117,7 @@ func deploymentRules() []Rule {
 		// A city raises the class when a system becomes more intrusive, which earns no praise.
 		{Field: "deployment.impact_class", Topic: "assessment", Weakens: Lowered,
 			Order: []string{"IMPACT_CLASS_HIGH", "IMPACT_CLASS_MODERATE", "IMPACT_CLASS_LOW", "IMPACT_CLASS_NOT_ASSESSED"}},
+		row("deployment.exemption", "assessment", Claimed),
 		row("deployment.exemption.citation", "legal_basis", Removed),
 		row("deployment.exemption.review_on", "deadline", Later),
 		row("deployment.starts_on", "deadline", Postponed),

@@ -114,10 +114,12 @@ func (d *differ) devicesEffect(at place, test Test) Effect {
 	switch {
 	case old == nil || new == nil:
 		return Neutral
-	case test == MoreSites && len(new.Sites) < len(old.Sites) && new.Units != nil && int64(new.GetUnits()) >= devices(old):
+	case test == MoreSites && len(new.Sites) < len(old.Sites) && new.Units != nil && devices(new) >= devices(old):
 		return Weakens // The devices remain, and their places are no longer told.
 	case !d.identifying[new]:
 		return Neutral
+	case test == MoreSites && old.Units != nil && int64(len(new.Sites)) > devices(old):
+		return Weakens
 	case test == MoreSites && (old.Units != nil || new.Units != nil), old.Units == nil && len(old.Sites) == 0:
 		return Neutral
 	case test == MoreSites && len(new.Sites) > 0:
@@ -130,11 +132,9 @@ func (d *differ) devicesEffect(at place, test Test) Effect {
 	return weakensIfPositive(cmp.Compare(new.GetUnits(), old.GetUnits()))
 }
 
+// devices returns how many devices a deployment has at least.
 func devices(dep *declarationv1.Deployment) int64 {
-	if dep.Units != nil {
-		return int64(dep.GetUnits())
-	}
-	return int64(len(dep.GetSites()))
+	return max(int64(dep.GetUnits()), int64(len(dep.GetSites())))
 }
 
 // identifies reports whether a deployment can identify people. Where no data use tells, it is

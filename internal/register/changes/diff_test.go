@@ -113,7 +113,7 @@ func TestWeakeningsAndTheirReverse(t *testing.T) {
 
 func TestNoDetourHidesAWeakening(t *testing.T) {
 	const longer, source, held = "keeps footage 28 days instead of 7", `source{reader:1}`, `withheld{field_path:"data_use.retention"}`
-	none := "commitment{negative{term" + faces + "}}"
+	none, long := "commitment{negative{term"+faces+"}}", strings.Repeat("x", maxChars+1)
 	for name, tc := range map[string]struct {
 		op             declaration.Operation
 		old, new, want string
@@ -145,29 +145,33 @@ func TestNoDetourHidesAWeakening(t *testing.T) {
 		"padding":             {declaration.Publish, "", `replaces:["use/2","use/1"] nickname:"` + strings.Repeat("x", maxBytes) + `"` + use(keeps("footage", "P28D")), "changes “Video”, but the earlier text could not be compared"},
 		"a false translation": {declaration.Amend, `language:"en"` + use(`retention{what{texts{lang:"en" value:"logs"} texts{lang:"fy" value:"footage"}} duration:"P28D"}`+keeps("footage", "P7D")),
 			use(keeps("footage", "P28D") + keeps("logs", "P7D")), longer},
-		"access left out":      {declaration.Amend, police("CONDITIONAL"), use(""), "no longer says whether public bodies"},
-		"warrant left out":     {declaration.Amend, police("CONDITIONAL authorisation:AUTHORISATION_COURT_ORDER"), police("CONDITIONAL"), "removes “with a court order”"},
-		"a blank made":         {declaration.Amend, dep(`tech{code:"x"}`), `source_id:"1"` + dep(""), "removes x"},
-		"a lower class":        {declaration.Amend, dep("impact_class:IMPACT_CLASS_HIGH"), dep("impact_class:IMPACT_CLASS_LOW"), "rates the impact of “Cameras” as low instead of high"},
-		"a similar name":       {declaration.Amend, use(`recipients{party{name:"ABC Ltd"}}`), use(`recipients{party{name:"ABD Ltd"}}`), "shares “Video” with ABD Ltd"},
-		"a respelled buyer":    {declaration.Amend, use(`recipients{party{name:"A.B."}}`), use(`recipients{party{name:"AB"} resale:true}`), "lets A.B. resell"},
-		"a namesake abroad":    {declaration.Amend, use(`recipients{party{name:"AB" country:"NL"}}`), use(`recipients{party{name:"AB" country:"CN"}}`), "shares “Video” with AB"},
-		"a renumbered buyer":   {declaration.Amend, use(`recipients{party{name:"AB" registration_no:"1"}}`), use(`recipients{party{name:"AB" registration_no:"01"} resale:true}`), "lets AB resell"},
-		"sent abroad":          {declaration.Amend, use(`recipients{party{name:"AB" country:"NL"}}`), use(`recipients{party{name:"AB" country:"NL"} country:"CN"}`), "shares “Video” with AB"},
-		"a regional ban":       {declaration.Amend, use("prohibited_uses<sale>"), use(`prohibited_uses{texts{lang:"en-GB" value:"sale abroad"} texts{lang:"en" value:"sale"}}`), "no longer rules out “sale”"},
-		"a dropped language":   {declaration.Amend, use(`prohibited_uses{texts{lang:"en" value:"sale"} texts{lang:"nl" value:"x"}}`), use(`prohibited_uses{texts{lang:"nl" value:"x"}}`), "no longer rules out “sale”"},
-		"a narrower ban":       {declaration.Amend, use("prohibited_uses<sale>"), use("prohibited_uses<sale abroad>"), "no longer rules out “sale”"},
-		"a renamed site":       {declaration.Amend, dep(`sites{label:"A" precision:SITE_PRECISION_EXACT}`), dep(`sites{label:"B" precision:SITE_PRECISION_CITY}`), "gives the place of A"},
-		"denial put off":       {declaration.Amend, "commitment{negative{}}", `commitment{negative{since:"2099"}}`, "adds 2099"},
-		"denial within a year": {declaration.Amend, `commitment{negative{since:"2026"}}`, `commitment{negative{since:"2026-12-30"}}`, "changes"},
-		"limits left out":      {declaration.Amend, police("ROUTINE authorisation:AUTHORISATION_COURT_ORDER"), use(""), "removes “with a court order”"},
-		"limits behind a ban":  {declaration.Amend, police("ROUTINE authorisation:AUTHORISATION_COURT_ORDER"), use("government_access{mode:ACCESS_MODE_NONE levels:GOVERNMENT_LEVEL_REGIONAL}"), "removes “with a court order”"},
-		"a new exemption":      {declaration.Amend, dep(""), dep(`exemption{review_on:"2035"}`), "adds"},
-		"a first number":       {declaration.Amend, dep(`data_uses:"use/1" sites{}`), dep(`data_uses:"use/1" sites{} units:40`), ""},
-		"sites left out":       {declaration.Amend, dep(`units:1 sites{label:"A"}`), dep(`units:1`), ""},
-		"denial withdrawn":     {declaration.Withdraw, none, none, "no longer says that it uses no face recognition"},
-		"denial of another":    {declaration.Amend, none, `commitment{negative{term{code:"x"}}}`, "no longer says that it uses no face recognition"},
-		"assessment gone":      {declaration.Withdraw, "assessment{}", "assessment{}", "withdraws its assessment"},
+		"access left out":       {declaration.Amend, police("CONDITIONAL"), use(""), "no longer says whether public bodies"},
+		"warrant left out":      {declaration.Amend, police("CONDITIONAL authorisation:AUTHORISATION_COURT_ORDER"), police("CONDITIONAL"), "removes “with a court order”"},
+		"a blank made":          {declaration.Amend, dep(`tech{code:"x"}`), `source_id:"1"` + dep(""), "removes x"},
+		"a lower class":         {declaration.Amend, dep("impact_class:IMPACT_CLASS_HIGH"), dep("impact_class:IMPACT_CLASS_LOW"), "rates the impact of “Cameras” as low instead of high"},
+		"a similar name":        {declaration.Amend, use(`recipients{party{name:"ABC Ltd"}}`), use(`recipients{party{name:"ABD Ltd"}}`), "shares “Video” with ABD Ltd"},
+		"a respelled buyer":     {declaration.Amend, use(`recipients{party{name:"A.B."}}`), use(`recipients{party{name:"AB"} resale:true}`), "lets A.B. resell"},
+		"a namesake abroad":     {declaration.Amend, use(`recipients{party{name:"AB" country:"NL"}}`), use(`recipients{party{name:"AB" country:"CN"}}`), "shares “Video” with AB"},
+		"a renumbered buyer":    {declaration.Amend, use(`recipients{party{name:"AB" registration_no:"1"}}`), use(`recipients{party{name:"AB" registration_no:"01"} resale:true}`), "lets AB resell"},
+		"sent abroad":           {declaration.Amend, use(`recipients{party{name:"AB" country:"NL"}}`), use(`recipients{party{name:"AB" country:"NL"} country:"CN"}`), "shares “Video” with AB"},
+		"a regional ban":        {declaration.Amend, use("prohibited_uses<sale>"), use(`prohibited_uses{texts{lang:"en-GB" value:"sale abroad"} texts{lang:"en" value:"sale"}}`), "no longer rules out “sale”"},
+		"a dropped language":    {declaration.Amend, use(`prohibited_uses{texts{lang:"en" value:"sale"} texts{lang:"nl" value:"x"}}`), use(`prohibited_uses{texts{lang:"nl" value:"x"}}`), "no longer rules out “sale”"},
+		"a narrower ban":        {declaration.Amend, use("prohibited_uses<sale>"), use("prohibited_uses<sale abroad>"), "no longer rules out “sale”"},
+		"a renamed site":        {declaration.Amend, dep(`sites{label:"A" precision:SITE_PRECISION_EXACT}`), dep(`sites{label:"B" precision:SITE_PRECISION_CITY}`), "gives the place of A"},
+		"denial put off":        {declaration.Amend, "commitment{negative{}}", `commitment{negative{since:"2099"}}`, "adds 2099"},
+		"denial within a year":  {declaration.Amend, `commitment{negative{since:"2026"}}`, `commitment{negative{since:"2026-12-30"}}`, "changes"},
+		"limits left out":       {declaration.Amend, police("ROUTINE authorisation:AUTHORISATION_COURT_ORDER"), use(""), "removes “with a court order”"},
+		"limits behind a ban":   {declaration.Amend, police("ROUTINE authorisation:AUTHORISATION_COURT_ORDER"), use("government_access{mode:ACCESS_MODE_NONE levels:GOVERNMENT_LEVEL_REGIONAL}"), "removes “with a court order”"},
+		"a new exemption":       {declaration.Amend, dep(""), dep(`exemption{review_on:"2035"}`), "adds"},
+		"a first number":        {declaration.Amend, dep(`data_uses:"use/1" sites{}`), dep(`data_uses:"use/1" sites{} units:40`), ""},
+		"sites left out":        {declaration.Amend, dep(`units:1 sites{label:"A"}`), dep(`units:1`), ""},
+		"a long name":           {declaration.Amend, use(`recipients{party{name:"` + long + `"}}`), use(`recipients{party{name:"` + long + ` and Spyco"}}`), "shares “Video” with"},
+		"another kind":          {declaration.Amend, "commitment{kind:COMMITMENT_KIND_NEGATIVE_STATEMENT}", "commitment{kind:COMMITMENT_KIND_PLEDGE}", "changes “kind”"},
+		"a decoy term":          {declaration.Amend, dep(`capabilities{code:"other" other<counts>}`), dep(`capabilities{code:"other" other{texts{lang:"en" value:"faces"} texts{lang:"fy" value:"counts"}}}`), "adds “faces”"},
+		"more sites than units": {declaration.Amend, dep(`data_uses:"use/1" units:1 sites{}`), dep(`data_uses:"use/1" units:1 sites{} sites{label:"B"}`), "adds"},
+		"denial withdrawn":      {declaration.Withdraw, none, none, "no longer says that it uses no face recognition"},
+		"denial of another":     {declaration.Amend, none, `commitment{negative{term{code:"x"}}}`, "no longer says that it uses no face recognition"},
+		"assessment gone":       {declaration.Withdraw, "assessment{}", "assessment{}", "withdraws its assessment"},
 	} {
 		if got := tell(t, diff(t, tc.op, tc.old, tc.new)); !strings.Contains(got, "WEAKENS K "+tc.want) {
 			t.Errorf("%s: got %q, want WEAKENS K %s", name, got, tc.want)

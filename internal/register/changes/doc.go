@@ -27,6 +27,7 @@
 // Filling in an empty list is neutral for as long as a record names a source.
 // A change to the records that a commitment names as its scope is neutral.
 // A place of storage that goes in one revision and comes back in another is not compared.
+// A revision that breaks a rule of publication may hide a weakening; an audit reports that rule.
 // A value that is shown again after it was withheld is not compared with the one before.
 // It can't compare with an erased body, and says so. It can't tell whether a fixed period is
 // shorter than "until" a date or an event, and lists that step as neutral.

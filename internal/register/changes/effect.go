@@ -18,6 +18,8 @@ func (r Rule) effect(old, new Value) Effect {
 		return weakensIfPositive(grew)
 	case Claimed:
 		return weakensIf(grew > 0)
+	case Changed:
+		return weakensIf(!old.IsZero())
 	case Removed:
 		return weakensIfPositive(-grew)
 	case Ranked:

@@ -104,14 +104,15 @@ func Letters(name string) string {
 	return strings.Join(strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return unicode.IsSpace(r) || unicode.IsPunct(r) }), "")
 }
 
-// isAnother reports whether two recipients of one name differ in who or where they are. Filling in a blank counts only for the
+// isAnother reports whether two paired recipients differ in who or where they are. Filling in a blank counts only for the
 // level of government.
 func isAnother(old, new *declarationv1.Recipient) bool {
 	facts := func(r *declarationv1.Recipient) []string {
 		return []string{cmp.Or(r.GetCountry(), r.GetParty().GetCountry()), r.GetParty().GetCountry(), r.GetParty().GetRegistrationNo(), r.GetParty().GetMemberId()}
 	}
 	return !slices.EqualFunc(facts(old), facts(new), func(was, is string) bool { return was == "" || was == is }) ||
-		old.GetParty().GetRole() != 0 && old.GetParty().GetRole() != new.GetParty().GetRole() || old.GetLevel() != new.GetLevel()
+		old.GetParty().GetRole() != 0 && old.GetParty().GetRole() != new.GetParty().GetRole() || old.GetLevel() != new.GetLevel() ||
+		Letters(old.GetParty().GetName()) != Letters(new.GetParty().GetName()) // They may have been paired by a name that was cut.
 }
 
 // list compares two lists. Their order means nothing.
@@ -127,7 +128,16 @@ func (d *differ) list(at place, fd protoreflect.FieldDescriptor, old, new []prot
 			}
 			return keys
 		})
-		p.by(func(v protoreflect.Value) []string { return valueOf(fd, v).spellings() })
+		p.by(func(v protoreflect.Value) []string {
+			value := valueOf(fd, v)
+			keys := value.spellings()
+			if fd.Message().Name() == "Term" { // Its words are all that it says, so a word in another language is another term.
+				for i, t := range value.Texts {
+					keys[i] = t.Lang + " " + keys[i]
+				}
+			}
+			return keys
+		})
 	}
 	switch fd.Name() {
 	case "recipients":

@@ -22,6 +22,7 @@ const (
 	Lowered    Test = "lowered" // like Ranked, but it never strengthens
 	Later      Test = "later"
 	Postponed  Test = "postponed"
+	Changed    Test = "changed"
 	Claimed    Test = "claimed" // like Added, but removing it earns no praise
 	Begins     Test = "begins"  // a first day; without one, it has always held
 	Earlier    Test = "earlier"
@@ -135,6 +136,7 @@ func otherRules() []Rule {
 		row("assessment.conditions", "assessment", Removed),
 		row("assessment.conditions.due_on", "deadline", Later),
 		row("commitment.withdrawn", "commitment", Withdrawal),
+		row("commitment.kind", "commitment", Changed),
 		row("commitment.due_on", "deadline", Later),
 		ranked("commitment.state", "commitment", "COMMITMENT_STATE_", "DONE PARTLY PLANNED ABANDONED"),
 		row("commitment.target", "commitment", Removed),

@@ -1,12 +1,16 @@
 package cli_test
 
 import (
+	"bytes"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
 // camerasDraft returns the two records that the interview about cameras writes, as somebody else might bring them.
@@ -66,4 +70,26 @@ func TestDeskComparesARecordWithItsWithdrawnNamesake(t *testing.T) {
 	o.ask("withdraw", "dep/1", "--reason", "Gone.", "--key", o.key, "--yes").exit(t, 0)
 	o.bring(strings.NewReplacer("station-square-cameras", "again", "7 days", "60 days").Replace(system + "---\n" + use))
 	o.tab().visit("drafts/theirs/check").shows("You weaken 1 promise", "60 days instead of 7")
+}
+
+func TestDeskWritesThroughNoLink(t *testing.T) {
+	o := startDesk(t, false)
+	key := read(t, o.key)
+	must(t, os.Symlink(o.key, filepath.Join(o.dir, "promise.pending.new")))
+	o.promise().press("Sign and publish").shows("It is public")
+	if !bytes.Equal(read(t, o.key), key) {
+		t.Error("the officer's key was overwritten")
+	}
+}
+
+func TestDeskBelievesNoPlantedPendingFile(t *testing.T) {
+	o := startDesk(t, false)
+	o.promise().press("Sign and publish")
+	old, err := o.cl.Revision(t.Context(), "com/1", "", 1)
+	must(t, err)
+	b := o.tab().visit("change/com/1").press("Withdraw").fill("What is your reason?", "It is over.").press("Check what")
+	planted, err := json.Marshal(map[string]any{"version": 1, "records": []draft.Submission{{Envelope: old.Envelope, Body: old.Raw}}})
+	must(t, err)
+	write(t, o.dir, "change-com-1.pending", planted)
+	b.press("Sign and publish").shows("nothing was signed")
 }

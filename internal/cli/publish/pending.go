@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"slices"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -53,7 +55,8 @@ func readPending(path string) (*pending, error) {
 		return nil, err
 	}
 	p := &pending{}
-	if err := json.Unmarshal(b, p); err != nil || p.Version != pendingVersion || p.Done > len(p.Records) || p.Done < 0 {
+	isPath := func(r pendingItem) bool { return strings.ContainsAny(r.Name, `/\`) } // Its receipt would leave the folder.
+	if err := json.Unmarshal(b, p); err != nil || p.Version != pendingVersion || p.Done > len(p.Records) || p.Done < 0 || slices.ContainsFunc(p.Records, isPath) {
 		return nil, app.Usage(fmt.Errorf("%s can't be read", path),
 			"look with cityproof show whether its declarations are in the log; if not, remove the file and publish again")
 	}

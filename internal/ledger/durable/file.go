@@ -11,7 +11,9 @@ import (
 
 // Replace writes a file atomically: after a crash it has the old content or the new. It uses path+".new" meanwhile.
 func Replace(path string, mode fs.FileMode, write func(io.Writer) error) error {
-	f, err := os.OpenFile(path+".new", os.O_WRONLY|os.O_CREATE|os.O_TRUNC, mode)
+	// In a shared folder, somebody may have put a link there. Opening that would overwrite the file that it points to.
+	_ = os.Remove(path + ".new") // If it stays, OpenFile says so.
+	f, err := os.OpenFile(path+".new", os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
 	if err != nil {
 		return err
 	}

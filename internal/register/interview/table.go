@@ -21,7 +21,8 @@ type Table []*Batch
 // Table returns the batch's rows, or nil if it is neither an import nor about several new systems.
 func (b *Batch) Table() (t Table) {
 	isOther := func(d *draft.Draft) bool {
-		return d.Operation != declaration.Publish || d.Kind() != declaration.Deployment && d.Kind() != declaration.DataUse && !d.Provenance.Imported()
+		isPart := d.Kind() == declaration.DataUse || d.Kind() == declaration.Assessment && d.Provenance.Imported()
+		return d.Operation != declaration.Publish || d.Kind() != declaration.Deployment && !isPart
 	}
 	if b.Drafts[0].Kind() != declaration.Deployment || slices.ContainsFunc(b.Drafts, isOther) {
 		return nil

@@ -174,7 +174,7 @@ func (v *visit) check() error {
 		return errNotFound
 	case v.desk.isPublished(name):
 		if _, sent := v.desk.final[name]; v.posted() && !sent && !v.isInLog(name) {
-			return fmt.Errorf("nothing was signed: the file %s%s is not this draft's receipt, so remove it", name, extReceipt)
+			return foreignReceipt(name)
 		}
 		return v.goTo(v.Link("/drafts/" + name + "/done"))
 	case v.desk.exists(name + extPending):
@@ -234,6 +234,10 @@ func (v *visit) isInLog(name string) bool {
 		r := f.Batch.City().Find(cmp.Or(d.Target, d.Nickname()))
 		return r == nil || d.Operation == declaration.Amend || r.Stands() == (d.Operation == declaration.Withdraw)
 	})
+}
+
+func foreignReceipt(name string) error {
+	return fmt.Errorf("nothing was signed: the file %s%s is not this draft's receipt, so remove it", name, extReceipt)
 }
 
 func (p *checkPage) title() words.Phrase {
@@ -348,6 +352,9 @@ func (v *visit) sendAgain(name string) error {
 	}
 	s := v.signing("")
 	if v.posted() && s != nil && (v.publish(name, content, nil, s) || !v.desk.exists(name+extPending)) {
+		if v.desk.isPublished(name) && !v.isInLog(name) { // Somebody has put other records into the pending file.
+			return foreignReceipt(name)
+		}
 		return v.goTo(v.Link("/drafts/" + name + "/check"))
 	}
 	if v.Trouble != nil && v.desk.exists(name+extPending) {

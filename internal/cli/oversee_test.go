@@ -110,6 +110,22 @@ func TestCityShowsWhetherAFindingIsRight(t *testing.T) {
 		w.mu.Unlock()
 		w.do("findings", "verify", "jp-minato/"+subject).exit(t, c.exit, c.want)
 	}
+	say := func(subject string, op declaration.Operation, verdict declarationv1.Verdict, signed time.Time) {
+		f := obligation(verdict)
+		f.AsOf, f.RulesetSha256 = &day, book
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		author := w.logs[w.Cities["jp-minato"].Origin]
+		author.State(subject, op, &declarationv1.Body{Language: new("en"), Record: &declarationv1.Body_Finding{Finding: f}}, "officer-1",
+			func(s *declaration.Statement) { s.DeclaredAt = signed })
+		size, root := author.Head()
+		author.Append(w.Final(author.City, size, root))
+	}
+	say("fin/2", declaration.Withdraw, declarationv1.Verdict_VERDICT_OVERDUE, w.Now) // It takes back a false finding with a true text.
+	w.do("findings", "verify", "jp-minato/fin/2").exit(t, 1, "revision 1 of 2", "FALSE")
+	w.do("findings", "verify", "jp-minato/fin/2@3").exit(t, 2, "revisions 1 to 2")
+	say("fin/10", declaration.Publish, declarationv1.Verdict_VERDICT_MET, w.Now.Add(-time.Minute)) // The city closed the day after this.
+	w.do("findings", "verify", "jp-minato/fin/10").exit(t, 3, "may have been right")
 	w.do("scores", "--as-of", day).exit(t, 0, "jp-minato/fin/3 has the same scorecard", "jp-minato/fin/4 has ANOTHER scorecard")
 	w.do("findings", "verify", "jp-minato/fin/99").exit(t, 2, "findings list")
 	w.do("findings", "list").exit(t, 0, "one history (O-21): met.", "its note   It forked.")

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
 // FindingQuery selects findings. An empty field selects all.
@@ -85,6 +87,15 @@ func (v *View) Exchanges(ctx context.Context, finding *Record) (out []Exchange, 
 		}
 	}
 	return out, nil
+}
+
+// DeclaredAt returns when a revision was signed, by its signer's own clock.
+func (v *View) DeclaredAt(ctx context.Context, r *Record) (time.Time, error) {
+	s, err := declaration.ParseSigned(value[[]byte](ctx, v.conn, "SELECT envelope FROM statement WHERE id = ?", r.ID))
+	if err != nil {
+		return time.Time{}, cmp.Or(v.err, errDamaged)
+	}
+	return s.Statement.DeclaredAt, nil
 }
 
 // Unsettled returns the members for which somebody who looked at a past day at time t may have seen something else than

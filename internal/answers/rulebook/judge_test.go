@@ -173,7 +173,7 @@ func TestSinceTellsNewOpenAndSettled(t *testing.T) {
 }
 
 // storyHash is the hash of the story's last scorecard. Every machine that runs the test must get it.
-const storyHash = "eb6850449e37b0b8418f22766e086379751d38cbee2807ca42b6b308f3b6736f"
+const storyHash = "da4f8640975dcec0e2ff0cd257f77a99fe6251314b7db591b187cf5865032e51"
 
 func TestI9SameLogsGiveTheSameBytes(t *testing.T) {
 	w := newWorld(t)

@@ -187,8 +187,12 @@ func listCommand(a *app.App) *cobra.Command {
 }
 
 func listFinding(ctx context.Context, v *index.View, book *rulebook.Book, rec *index.Record) (*listed, error) {
-	f := rec.Body.GetFinding()
-	l := &listed{rec.Key(), rec.LoggedAt.Format(time.DateOnly), claim(book, f), ownNote(book, rec), f.GetAsOf(), f.GetNotifiedOn(), rec.Operation == declaration.Withdraw, []*answer{}}
+	said, err := lastSaid(ctx, v, rec)
+	if err != nil {
+		return nil, err
+	}
+	f := said.Body.GetFinding()
+	l := &listed{rec.Key(), rec.LoggedAt.Format(time.DateOnly), claim(book, f), ownNote(book, said), f.GetAsOf(), f.GetNotifiedOn(), rec.Operation == declaration.Withdraw, []*answer{}}
 	told := func(n *index.Record) *answer {
 		return &answer{Notice: n.Key(), Text: words.English().Own(n.Body.GetNotice().GetText()).String()}
 	}

@@ -308,6 +308,9 @@ func claim(book *rulebook.Book, f *declarationv1.Finding) string {
 	if f.GetType() == declarationv1.FindingType_FINDING_TYPE_SCORECARD {
 		return "The scores of " + f.GetAsOf() + "."
 	}
+	if f == nil {
+		return "Its text can't be read."
+	}
 	title := "a rule"
 	if rule := book.Rule(f.GetRuleId()); rule != nil {
 		title = rule.Title

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -26,7 +27,7 @@ import (
 func verifyCommand(a *app.App) *cobra.Command {
 	var source check.Register
 	cmd := &cobra.Command{
-		Use:   "verify MEMBER/fin/N",
+		Use:   "verify MEMBER/fin/N[@REVISION]",
 		Short: "Check whether a published finding or scorecard is right",
 		Long: `Runs the rule book of the finding's day on the records of that day. The exit code
 is 0 if that gives the same result, 1 if not, and 3 if it can't be told.` + check.AboutIndex,
@@ -37,21 +38,45 @@ is 0 if that gives the same result, 1 if not, and 3 if it can't be told.` + chec
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		ctx := cmd.Context()
 		return use(ctx, a, &source, func(r *register) error {
-			var rec *index.Record
+			var newest, rec *index.Record
+			key, revision, named := strings.Cut(args[0], "@")
 			err := r.index.Read(ctx, "", func(v *index.View) (err error) {
-				rec, err = recordOf(ctx, v, args[0], declaration.Finding)
+				if newest, err = recordOf(ctx, v, key, declaration.Finding); err != nil {
+					return err
+				}
+				if rec = newest; named {
+					n, _ := strconv.Atoi(revision) // There is no revision 0.
+					if rec, err = v.Revision(ctx, key, n); err != nil {
+						return app.Usage(fmt.Errorf("%s: %w", term.Line(args[0]), err), fmt.Sprintf("it has the revisions 1 to %d", newest.Revision))
+					}
+				}
+				rec, err = lastSaid(ctx, v, rec)
 				return err
 			})
 			if err != nil {
 				return err
 			}
-			if rec.Operation == declaration.Withdraw {
-				say(a, "%s was withdrawn on %s. This checks what it said before.", rec.Key(), rec.LoggedAt.UTC().Format(time.DateOnly))
+			if newest.Operation == declaration.Withdraw {
+				say(a, "%s was withdrawn on %s.", key, newest.LoggedAt.UTC().Format(time.DateOnly))
+			}
+			if newest.Revision > 1 {
+				say(a, "This checks revision %d of %d. Others may say something else; name one as in %s@1.", rec.Revision, newest.Revision, key)
+			}
+			if rec.Body == nil {
+				return app.Unknown(errors.New("the text of that revision can't be read"), "cityproof show says why")
 			}
 			return r.verify(ctx, rec)
 		})
 	}
 	return cmd
+}
+
+// lastSaid returns the revision that a withdrawal takes back, or else rec. A withdrawal's own body may say anything.
+func lastSaid(ctx context.Context, v *index.View, rec *index.Record) (*index.Record, error) {
+	if rec.Operation != declaration.Withdraw {
+		return rec, nil
+	}
+	return v.Revision(ctx, rec.Key(), int(rec.Revision)-1)
 }
 
 const disputeHint = "object with cityproof findings dispute; cityproof scores and findings show your own count"
@@ -155,7 +180,17 @@ func (r *register) differs(ctx context.Context, rec *index.Record, report *ruleb
 		published = r.Now()
 	}
 	var unsettled []string
-	err := r.index.Read(ctx, "", func(v *index.View) (err error) {
+	err := r.index.Read(ctx, "", func(v *index.View) error {
+		// A city can read a finding before the author's next anchor dates it, and close the day only then. So the author's
+		// own time counts, as far back as an anchor may take.
+		const longestWait = 2 * time.Hour
+		signed, err := v.DeclaredAt(ctx, rec)
+		if err != nil {
+			return err
+		}
+		if signed.Before(published) && published.Sub(signed) <= longestWait {
+			published = signed
+		}
 		unsettled, err = v.Unsettled(ctx, report.Day, published)
 		return err
 	})

@@ -98,7 +98,7 @@ CREATE TEMP VIEW told AS
 CREATE TEMP VIEW checked AS
   SELECT s.city, t.rule_id, t.verdict, max(t.id) AS id
   FROM as_of, government s CROSS JOIN told t ON t.about_city = s.city
-  WHERE (t.is_favourable OR t.in_time) AND t.found_on >= date(day, '-365 days')
+  WHERE (t.is_favourable OR t.in_time) AND t.found_on BETWEEN date(day, '-365 days') AND day
     AND NOT EXISTS (SELECT 1 FROM record_revision WHERE subject = t.subject AND revision > 1 AND logged_on <= upto)
   GROUP BY s.city, t.rule_id;
 

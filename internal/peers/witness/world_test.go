@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"errors"
+	"sync"
 	"testing"
 	"time"
 
@@ -30,7 +31,9 @@ type world struct {
 	hold   func(ctx context.Context, c checkpoint.Checkpoint, note []byte) error
 	kept   func(c checkpoint.Checkpoint) bool
 	seen   func(note []byte)
-	told   [][2][]byte // by Conflict
+
+	mu   sync.Mutex  // guards told while requests run
+	told [][2][]byte // by Conflict
 }
 
 type logs map[string]witness.Log
@@ -70,8 +73,12 @@ func (w *world) open() (err error) {
 	}
 	w.w, err = witness.New(witness.Options{
 		Logs: w.logs, Store: w.store, Signer: w.own, Now: func() time.Time { return w.now }, Ready: func() error { return w.ready },
-		Labels: w.labels, Hold: w.hold, Kept: w.kept, Seen: w.seen, Conflict: func(cosigned, shown []byte) { w.told = append(w.told, [2][]byte{cosigned, shown}) },
-		Rate: 1e9, Burst: 1 << 30,
+		Labels: w.labels, Hold: w.hold, Kept: w.kept, Seen: w.seen, Rate: 1e9, Burst: 1 << 30,
+		Conflict: func(cosigned, shown []byte) {
+			w.mu.Lock()
+			defer w.mu.Unlock()
+			w.told = append(w.told, [2][]byte{cosigned, shown})
+		},
 	})
 	return err
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// maxDifferences limits the stored changes of one revision, in bytes. Those that weaken come first.
+// maxDifferences limits the stored changes of one revision, in bytes.
 const maxDifferences = 512 << 10
 
 // compare stores what a revision changes, and which other records that rests on.
@@ -24,13 +24,13 @@ func (w *writer) compare(ctx context.Context, r *revision) {
 		rev.WasOwn = value[bool](ctx, w.conn, `SELECT 1 FROM record_revision
 			WHERE subject = ? AND id < ? AND provenance <> 'IMPORTED_BY_OTHERS' AND operation <> 'WITHDRAW' LIMIT 1`, w.key(rev.Subject), r.id)
 	}
-	bodies, loaded := map[string]*declarationv1.Body{}, 0
+	bodies, loaded, cut := map[string]*declarationv1.Body{}, 0, false
 	record := func(subject string) *declarationv1.Body {
 		if body, ok := bodies[subject]; ok {
 			return body
 		}
 		if loaded > maxLoaded {
-			w.Incomplete = true
+			cut = true
 			return nil
 		}
 		w.exec(ctx, "INSERT OR IGNORE INTO basis VALUES (?, ?)", r.id, w.key(subject))
@@ -46,20 +46,29 @@ func (w *writer) compare(ctx context.Context, r *revision) {
 			ORDER BY id DESC LIMIT 1`, r.City, kind, short(name), r.id), w.key(""))
 	}
 	all, size := changes.Diff(rev, changes.View{Record: record, Namesake: namesake}), 0
-	for _, weakens := range []bool{true, false} {
-		for n, c := range all {
-			if (c.Effect == changes.Weakens) != weakens {
-				continue
-			}
-			b, err := json.Marshal(c)
-			if size += len(b); err != nil || size > maxDifferences {
-				w.Incomplete = true
-				return
-			}
-			w.exec(ctx, "INSERT INTO difference VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?)", r.id, n, c.Effect, c.Topic, c.Field,
-				null(c.Old.String()), null(c.New.String()), string(b))
+	for n, c := range all { // Those that weaken come first.
+		b, err := json.Marshal(c)
+		if size += len(b); err != nil || size > maxDifferences {
+			w.Incomplete, cut = true, cut || c.Effect == changes.Weakens
+			break
 		}
+		w.exec(ctx, "INSERT INTO difference VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?)", r.id, n, c.Effect, c.Topic, c.Field,
+			null(c.Old.String()), null(c.New.String()), string(b))
 	}
+	if cut {
+		w.Incomplete = true
+		w.markUncompared(ctx, "SELECT ?", r.id)
+	}
+}
+
+// markUncompared adds changes.Uncompared to the revisions whose ids a query selects.
+func (w *writer) markUncompared(ctx context.Context, ids string, args ...any) {
+	c := changes.Uncompared("")
+	b, err := json.Marshal(c)
+	w.fail(err)
+	w.exec(ctx, `INSERT INTO difference SELECT NULL, id, -1, ?, ?, ?, NULL, NULL, json_set(?, '$.record', own, '$.name', json_object('type', 'string', 'code', own))
+		FROM (SELECT id, substr(subject, length(city) + 2) AS own FROM record_revision WHERE id IN (`+ids+`)) ORDER BY id`,
+		append([]any{c.Effect, c.Topic, c.Field, string(b)}, args...)...)
 }
 
 // compareAgain replaces the changes that other revisions derived through r.
@@ -73,11 +82,16 @@ func (w *writer) compareAgain(ctx context.Context, r *revision) {
 	if len(ids) > 0 {
 		w.exec(ctx, "DELETE FROM difference WHERE id IN ("+through+")", args...)
 	}
+	var compared int64 // the last id that the budget allowed
 	for _, id := range ids {
 		if w.afford(4) {
 			w.exec(ctx, "DELETE FROM basis WHERE id = ?", id)
 			w.compare(ctx, w.revision(ctx, id))
+			compared = id
 		}
+	}
+	if len(ids) > 0 && compared != ids[len(ids)-1] {
+		w.markUncompared(ctx, through+" AND id > ?", append(args, compared)...)
 	}
 }
 

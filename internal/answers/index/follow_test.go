@@ -23,6 +23,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -303,4 +304,22 @@ func TestI8CostlyLogIsCutShort(t *testing.T) {
 	w.update()
 	w.wantSQL("", "SELECT city, (SELECT count(*) < 20000 FROM answer) FROM city WHERE incomplete", "[[nl-kanaalstad 1]]")
 	w.wantSQL("", "SELECT count(*) FROM answer WHERE kept = 24 * 60", "[[0]]")
+}
+
+func TestComparisonThatIsCutShortWeakens(t *testing.T) {
+	w := newWorld(t)
+	w.publish("use/1", fmt.Sprintf(`"data_use":{"summary":%s}`, text(strings.Repeat("{", 55000))))
+	w.publish("use/2", video("video", "P7D"))
+	const cameras = `"deployment":{"data_uses":["use/1","use/2"],"units":%d}`
+	w.publish("dep/1", fmt.Sprintf(cameras, 12))
+	w.amend("dep/1", fmt.Sprintf(cameras, 1200))
+	w.update()
+	w.read("", func(ctx context.Context, v *index.View) error {
+		found, _, err := v.Changes(ctx, index.ChangeQuery{Effect: "weakens"})
+		for _, c := range found {
+			w.want("the weakening", c.Sentence(words.English(), words.Plain("K")), "K changes “dep/1”, but the earlier text could not be compared")
+		}
+		w.want("the number of weakenings", len(found), "1")
+		return err
+	})
 }

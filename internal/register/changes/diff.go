@@ -80,6 +80,12 @@ func Diff(r Revision, view View) []Change {
 	return d.out
 }
 
+// Uncompared returns the change that stands for all that a caller's own limits have kept out of a record's comparison. It
+// weakens, because the city decides how much there is to compare.
+func Uncompared(subject string) Change {
+	return Change{Record: subject, Name: stringValue(subject), Field: "unknown", Topic: TopicRecord, Effect: Weakens}
+}
+
 // differ collects the changes of one revision.
 type differ struct {
 	view        View
@@ -249,12 +255,16 @@ func (d *differ) message(at place, a, b protoreflect.Message) {
 	case *declarationv1.LocalizedText:
 		d.text(at, old, as[*declarationv1.LocalizedText](b))
 	case *declarationv1.Term:
-		if new := as[*declarationv1.Term](b); old.GetScheme() == new.GetScheme() && old.GetCode() == new.GetCode() {
-			d.text(at, old.GetOther(), new.GetOther())
-		} else {
-			d.value(at, messageValue(a), Value{})
-			d.value(at, Value{}, messageValue(b))
+		// The words of a city's own term are all that it says, so other words make another term.
+		new := as[*declarationv1.Term](b)
+		if old.GetScheme() == new.GetScheme() && old.GetCode() == new.GetCode() && !reworded(old.GetOther(), new.GetOther()) {
+			return
 		}
+		if list, ok := strings.CutSuffix(at.path, ".term"); ok && rules()[at.path].Field == "" {
+			at.path, at.item = list, Value{}
+		}
+		d.value(at, messageValue(a), Value{})
+		d.value(at, Value{}, messageValue(b))
 	case *declarationv1.Point, *declarationv1.Area, *declarationv1.Budget:
 		d.value(at, messageValue(a), messageValue(b))
 	case *declarationv1.Retention:

@@ -169,6 +169,7 @@ func TestNoDetourHidesAWeakening(t *testing.T) {
 		"another kind":          {declaration.Amend, "commitment{kind:COMMITMENT_KIND_NEGATIVE_STATEMENT}", "commitment{kind:COMMITMENT_KIND_PLEDGE}", "changes “kind”"},
 		"a decoy term":          {declaration.Amend, dep(`capabilities{code:"other" other<counts>}`), dep(`capabilities{code:"other" other{texts{lang:"en" value:"faces"} texts{lang:"fy" value:"counts"}}}`), "adds “faces”"},
 		"more sites than units": {declaration.Amend, dep(`data_uses:"use/1" units:1 sites{}`), dep(`data_uses:"use/1" units:1 sites{} sites{label:"B"}`), "adds"},
+		"a decoy purpose":       {declaration.Amend, use(`purposes{term{code:"other" other<counts>}}`), use(`purposes{term{code:"other" other{texts{lang:"en" value:"tracks"} texts{lang:"fy" value:"counts"}}}}`), ""},
 		"denial withdrawn":      {declaration.Withdraw, none, none, "no longer says that it uses no face recognition"},
 		"denial of another":     {declaration.Amend, none, `commitment{negative{term{code:"x"}}}`, "no longer says that it uses no face recognition"},
 		"assessment gone":       {declaration.Withdraw, "assessment{}", "assessment{}", "withdraws its assessment"},

@@ -128,16 +128,7 @@ func (d *differ) list(at place, fd protoreflect.FieldDescriptor, old, new []prot
 			}
 			return keys
 		})
-		p.by(func(v protoreflect.Value) []string {
-			value := valueOf(fd, v)
-			keys := value.spellings()
-			if fd.Message().Name() == "Term" { // Its words are all that it says, so a word in another language is another term.
-				for i, t := range value.Texts {
-					keys[i] = t.Lang + " " + keys[i]
-				}
-			}
-			return keys
-		})
+		p.by(func(v protoreflect.Value) []string { return valueOf(fd, v).spellings() })
 	}
 	switch fd.Name() {
 	case "recipients":

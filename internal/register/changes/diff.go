@@ -56,13 +56,13 @@ func Diff(r Revision, view View) []Change {
 	}
 	d := &differ{view: view, read: map[string]*declarationv1.Body{}, alike: map[[2]string][]int{}, identifying: map[*declarationv1.Deployment]bool{}}
 	at := place{subject: r.Subject, name: nameOf(r.Subject, r.New), old: r.Old, new: r.New}
-	copied := r.Copied && !r.WasOwn && r.New.GetSource() != nil && r.New.GetDeployment() != nil
-	if r.Copied && !r.WasOwn {
+	isCopy := r.Copied && !r.WasOwn
+	if isCopy {
 		d.of = cmp.Or(Organisation(r.New), r.New.GetSource().GetRegister())
 	}
 	switch {
 	case r.Operation == declaration.Publish:
-	case copied:
+	case isCopy && r.New.GetSource() != nil && r.New.GetDeployment() != nil:
 		d.copied(at, r.Operation)
 	default:
 		d.disowned = r.Copied && r.WasOwn

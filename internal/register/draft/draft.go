@@ -33,7 +33,7 @@ type Draft struct {
 	// Base is the leaf of the revision that Body was made from, if that is known. Signing after any other revision would
 	// undo somebody's change.
 	Base proof.Hash
-	// WasOwn says that the city declared that revision in its own name.
+	// WasOwn says that the city declared that revision, or an earlier one, in its own name.
 	WasOwn bool
 
 	// Body is what will be declared. Until Number has run, references to other

@@ -36,8 +36,7 @@ type summary struct {
 	Copied                   bool    // another register said it, not the member
 	Change                   *change // its newest weakening or strengthening, if the list shows one
 
-	weakened   *change   // its newest weakening, on its own page
-	weakenings []*change // the newest few
+	weakenings []*change // the newest few, on its own page
 	unlisted   int       // further weakenings
 	uses       []*index.Record
 	longest    *declarationv1.Retention
@@ -291,7 +290,7 @@ func (v *visit) assessed(r *summary, assessments []*index.Record) answer {
 		a.Text = v.Say("pages.assessed.screened")
 	case v.hasPassed(x.GetValidUntil()):
 		a.Text = v.Say("pages.assessed.lapsed")
-	case r.weakened.weakensAfter(best):
+	case cmp.Or(r.weakenings...).weakensAfter(best):
 		a.Text = v.Say("pages.assessed.before")
 	default:
 		a.Text, a.Code = v.Say("pages.assessed.done"), "DONE"

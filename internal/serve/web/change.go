@@ -1,7 +1,6 @@
 package web
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -177,7 +176,7 @@ func (v *visit) addWeakenings(ctx context.Context, s *summary) error {
 	for _, c := range found {
 		s.weakenings = append(s.weakenings, v.newChange(c))
 	}
-	s.weakened, s.unlisted = cmp.Or(s.weakenings...), total-len(found)
+	s.unlisted = total - len(found)
 	return err
 }
 

@@ -114,8 +114,8 @@ func (d *differ) devicesEffect(at place, test Test) Effect {
 	switch {
 	case old == nil || new == nil:
 		return Neutral
-	case test == MoreSites && len(new.Sites) < len(old.Sites) && new.Units != nil && devices(new) >= devices(old):
-		return Weakens // The devices remain, and their places are no longer told.
+	case test == MoreSites && hidesPlaces(old, new):
+		return Weakens
 	case !d.identifying[new]:
 		return Neutral
 	case test == MoreSites && old.Units != nil && int64(len(new.Sites)) > devices(old):
@@ -130,6 +130,12 @@ func (d *differ) devicesEffect(at place, test Test) Effect {
 		return weakensIf(devices(new) > devices(old))
 	}
 	return weakensIfPositive(cmp.Compare(new.GetUnits(), old.GetUnits()))
+}
+
+// hidesPlaces reports whether devices remain whose places are no longer told: all sites go, or more sites than devices.
+func hidesPlaces(old, new *declarationv1.Deployment) bool {
+	gone := int64(len(old.Sites) - len(new.Sites))
+	return gone > 0 && (len(new.Sites) == 0 || new.Units != nil && gone > devices(old)-devices(new))
 }
 
 // devices returns how many devices a deployment has at least.

@@ -54,7 +54,8 @@ func Diff(r Revision, view View) []Change {
 	if r.New == nil {
 		return nil
 	}
-	d := &differ{view: view, read: map[string]*declarationv1.Body{}, alike: map[[2]string][]int{}, identifying: map[*declarationv1.Deployment]bool{}}
+	d := &differ{view: view, read: map[string]*declarationv1.Body{}, alike: map[[2]string][]int{},
+		identifying: map[*declarationv1.Deployment]bool{}, withheld: map[*declarationv1.Body]map[string]bool{}}
 	at := place{subject: r.Subject, name: nameOf(r.Subject, r.New), old: r.Old, new: r.New}
 	isCopy := r.Copied && !r.WasOwn
 	if isCopy {
@@ -91,9 +92,10 @@ type differ struct {
 	view        View
 	read        map[string]*declarationv1.Body // by subject
 	compared    int
-	bytes       int                                // of the compared records
-	identifying map[*declarationv1.Deployment]bool // results of identifies
-	alike       map[[2]string][]int                // positions in out, by field and effect
+	bytes       int                                     // of the compared records
+	identifying map[*declarationv1.Deployment]bool      // results of identifies
+	withheld    map[*declarationv1.Body]map[string]bool // the paths that each body lists as withheld
+	alike       map[[2]string][]int                     // positions in out, by field and effect
 	out         []Change
 	disowned    bool
 	of          string // the organisation, if the revision is a copy
@@ -206,9 +208,9 @@ func (d *differ) fields(parent place, a, b protoreflect.Message, skip ...string)
 		}
 		at := parent.in(fd.Name())
 		at.blank = !a.Has(fd) && slices.Contains(blanks, at.path) && namesSource(at.old)
-		at.blank = at.blank || !a.Has(fd) && withholds(at.old, at.path)
+		at.blank = at.blank || !a.Has(fd) && d.withholds(at.old, at.path)
 		switch {
-		case !b.Has(fd) && withholds(at.new, at.path) && !withholds(at.old, at.path): // The value is hidden, not gone.
+		case !b.Has(fd) && d.withholds(at.new, at.path) && !d.withholds(at.old, at.path): // The value is hidden, not gone.
 		case rules()[at.path].Weakens == Linked || at.path == "deployment.assessments":
 			d.links(at, items(a, fd), items(b, fd))
 		case fd.IsList():
@@ -222,8 +224,14 @@ func (d *differ) fields(parent place, a, b protoreflect.Message, skip ...string)
 }
 
 // withholds reports whether a body withholds a field that may be withheld. A hostile node can let in any other.
-func withholds(body *declarationv1.Body, path string) bool {
-	return slices.ContainsFunc(body.GetWithheld(), func(w *declarationv1.Withheld) bool { return w.GetFieldPath() == path }) &&
+func (d *differ) withholds(body *declarationv1.Body, path string) bool {
+	if d.withheld[body] == nil { // A hostile body has thousands, and as many fields to compare.
+		d.withheld[body] = map[string]bool{}
+		for _, w := range body.GetWithheld() {
+			d.withheld[body][w.GetFieldPath()] = true
+		}
+	}
+	return d.withheld[body][path] &&
 		slices.ContainsFunc(fieldsOf(path), func(fd protoreflect.FieldDescriptor) bool { return declaration.RulesOf(fd).GetMayWithhold() })
 }
 
@@ -327,14 +335,14 @@ func (d *differ) retention(at place, old, new *declarationv1.Retention) {
 		at.item = textValue(item.GetWhat())
 	}
 	c := at.change(periodOf(old), periodOf(new))
-	both := old != nil && new != nil
-	if !both && item.GetIdentifiability() == declarationv1.Identifiability_IDENTIFIABILITY_NONE {
+	// Only an item that comes is harmless. If one could go unnoticed, it could come back with a longer period.
+	if old == nil && new.GetIdentifiability() == declarationv1.Identifiability_IDENTIFIABILITY_NONE {
 		c.Effect = Neutral
 	}
 	if c.Old.Type != c.New.Type || c.Old.Code != c.New.Code || reworded(old.GetEvent(), new.GetEvent()) {
 		d.add(at, c)
 	}
-	if both {
+	if old != nil && new != nil {
 		d.fields(at, old.ProtoReflect(), new.ProtoReflect(), "mode", "duration", "until", "event")
 	}
 }

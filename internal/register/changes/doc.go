@@ -8,6 +8,9 @@
 //
 // # Detours that hide nothing
 //
+// If one revision would weaken, then of two revisions with the same result one weakens too.
+// A test tries this for each group of related fields, and the next section lists the exceptions.
+//
 //   - A record that points to another data use or assessment is compared through the link.
 //   - A new record is compared with those that it replaces, or else with a withdrawn record of
 //     the same name.
@@ -26,7 +29,13 @@
 // Withdrawing a system is neutral, even if the city goes on using it or publishes it as a copy.
 // Filling in an empty list is neutral for as long as a record names a source.
 // A change to the records that a commitment names as its scope is neutral.
-// A place of storage that goes in one revision and comes back in another is not compared.
+// An item of a list is compared with one that goes only if both happen in the same revision. So an
+// item that leaves or is renamed, and comes back later, counts as new.
+// The number of devices that identify nobody is neutral.
+// Narrowing access to some public bodies and then banning those strengthens twice, although the
+// record then says nothing of the others.
+// A data use that was called a copy from the start is told as another body's, even if one of the
+// city's own systems names it.
 // A revision that breaks a rule of publication may hide a weakening; an audit reports that rule.
 // A value that is shown again after it was withheld is not compared with the one before.
 // It can't compare with an erased body, and says so. It can't tell whether a fixed period is

@@ -159,25 +159,15 @@ func (v *visit) mainChange(ctx context.Context, key string) (*change, error) {
 	return main, nil
 }
 
-// lastWeakening returns a record's newest weakening, or nil. Unlike in mainChange, a later strengthening does not hide it.
-func (v *visit) lastWeakening(ctx context.Context, key string) (*change, error) {
-	found, _, err := v.view.Changes(ctx, index.ChangeQuery{Subject: key, Effect: weakens, Limit: 1})
-	if len(found) == 0 {
-		return nil, err
-	}
-	return v.newChange(found[0]), err
-}
-
-// addWeakenings adds a record's newest weakenings to its summary. A page shows several, so that a small one can't displace a
-// grave one.
-func (v *visit) addWeakenings(ctx context.Context, s *summary) error {
+// weakenings returns a record's newest weakenings, and how many older ones it has. A page shows several, so that a small one
+// can't displace a grave one.
+func (v *visit) weakenings(ctx context.Context, key string) (newest []*change, older int, err error) {
 	const most = 4
-	found, total, err := v.view.Changes(ctx, index.ChangeQuery{Subject: s.Key(), Effect: weakens, Limit: most})
+	found, total, err := v.view.Changes(ctx, index.ChangeQuery{Subject: key, Effect: weakens, Limit: most})
 	for _, c := range found {
-		s.weakenings = append(s.weakenings, v.newChange(c))
+		newest = append(newest, v.newChange(c))
 	}
-	s.unlisted = total - len(found)
-	return err
+	return newest, total - len(found), err
 }
 
 // addProof gives a change the revisions after and before it, and its drawing.

@@ -123,7 +123,7 @@ func (v *visit) saidThen(ctx context.Context, d *dossier, key string) ([]*index.
 	d.Title = v.Say("dossier.title", "city", v.cityName(r.City), "record", v.Quote(s.Link.Text), "date", v.Date(v.Day))
 	d.Caveats = v.caveats(r, r)
 	if r.Body.GetDeployment() != nil && r.Operation != declaration.Withdraw && !s.Copied {
-		if err := v.addWeakenings(ctx, s); err != nil {
+		if s.weakenings, s.unlisted, err = v.weakenings(ctx, s.Key()); err != nil {
 			return nil, err
 		}
 		all := v.questions(s, assessments)

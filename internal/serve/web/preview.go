@@ -39,7 +39,7 @@ func PreviewOf(ctx context.Context, view *index.View, l *words.Language, key str
 	if p.Change, err = v.mainChange(ctx, key); err != nil {
 		return nil, err
 	}
-	if err := v.addWeakenings(ctx, p.summary); err != nil {
+	if p.weakenings, p.unlisted, err = v.weakenings(ctx, p.Key()); err != nil {
 		return nil, err
 	}
 	if p.Details = v.details(r, linked); p.asksQuestions() {

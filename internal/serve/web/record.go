@@ -114,7 +114,7 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 			return nil, err
 		}
 		p.Sources = append(p.Sources, p.Change.sources...)
-		if err := v.addWeakenings(ctx, p.summary); err != nil {
+		if p.weakenings, p.unlisted, err = v.weakenings(ctx, p.Key()); err != nil {
 			return nil, err
 		}
 	}
@@ -143,12 +143,12 @@ func (v *visit) addLaterWeakenings(ctx context.Context, p *recordPage, linked []
 		if p.Body.GetAssessment() == nil || r.Body.GetDeployment() == nil {
 			continue
 		}
-		c, err := v.lastWeakening(ctx, r.Key())
+		found, _, err := v.weakenings(ctx, r.Key())
 		if err != nil {
 			return err
 		}
-		if c.weakensAfter(p.Record) {
-			p.Caveats = append(p.Caveats, caveat{v.Say("pages.assessed.since"), c.link})
+		if found != nil && found[0].weakensAfter(p.Record) {
+			p.Caveats = append(p.Caveats, caveat{v.Say("pages.assessed.since"), found[0].link})
 		}
 	}
 	return nil

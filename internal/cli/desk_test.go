@@ -322,8 +322,23 @@ func TestDeskWritesWhileTheNodeIsAway(t *testing.T) {
 
 // The node takes the record, and the desk can't check the answer.
 func TestDeskFinishesAPublicationThatWasCutOff(t *testing.T) {
-	o := startDesk(t, false)
-	b, trust := o.promise(), read(t, o.trust)
+	for name, begin := range map[string]func(*office) *tab{
+		"promise": (*office).promise,
+		"theirs": func(o *office) *tab { // This draft has no nickname.
+			o.bring(fmt.Sprintf(policyDraft, "We list every camera."))
+			return o.tab().visit("drafts/theirs/check")
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := startDesk(t, false)
+			finishCutOff(t, o, begin(o), name)
+		})
+	}
+}
+
+func finishCutOff(t *testing.T, o *office, b *tab, name string) {
+	t.Helper()
+	trust := read(t, o.trust)
 	var without map[string]any
 	must(t, json.Unmarshal(trust, &without))
 	without["publishers"] = []any{}
@@ -331,7 +346,7 @@ func TestDeskFinishesAPublicationThatWasCutOff(t *testing.T) {
 	must(t, err)
 	must(t, os.WriteFile(o.trust, spoiled, 0o600))
 	b.press("Sign and publish").shows("Signed, but it may not have arrived")
-	o.tab().shows("Signed, but").visit("drafts/promise/ask/promise").shows("Send it again") // It can't be changed any more.
+	o.tab().shows("Signed, but").visit("drafts/" + name + "/ask/promise").shows("Send it again") // It can't be changed any more.
 	must(t, os.WriteFile(o.trust, trust, 0o600))
 	b.press("Send it again").shows("It is public")
 	o.ask("show", "com/1").exit(t, 0, "every camera")

@@ -69,7 +69,7 @@ func TestDeskAsksToJoin(t *testing.T) {
 	}
 	ask(f.invitation, "other words").shows("the same passphrase twice")
 	ask(f.url+"/#aaaaaaaaaaaaaaaa", passphrase).shows("not the node's invitation")
-	ask(f.invitation, passphrase).shows("read this number aloud", "recovery.key", "cityproof use "+f.url)
+	ask(f.invitation, passphrase).shows("read this number aloud", "no-skarhaven (Norway)", "recovery.key", "cityproof use "+f.url)
 	number := readAloud.FindString(b.text())
 
 	// The secretariat finds the request by that number, and by no other.

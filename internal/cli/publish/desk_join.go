@@ -39,7 +39,7 @@ func (j *joiner) Ask(ctx context.Context, text, name, passphrase string) (*desk.
 		return nil, err
 	}
 	j.request, j.node = request, invitation.URL
-	asked := &desk.Asked{Number: request.Number(), Recovery: applicant.Keys[1]}
+	asked := &desk.Asked{Number: request.Number(), City: request.Member.ID(), Country: request.Member.Entry.GetCountry(), Recovery: applicant.Keys[1]}
 	if request.Root == nil {
 		asked.Use = "cityproof use " + j.node
 	} else {

@@ -231,6 +231,11 @@ func (v *visit) check() error {
 func (v *visit) isInLog(name string) bool {
 	f, err := v.open(name, atOnce)
 	return err == nil && !slices.ContainsFunc(f.Batch.Signed(), func(d *draft.Draft) bool {
+		if d.Target == "" && d.Nickname() == "" { // Only its name can find such a record.
+			return !slices.ContainsFunc(f.Batch.City().Records, func(r interview.Record) bool {
+				return r.Stands() && r.Statement.Subject.Kind == d.Kind() && slices.Equal(f.Batch.Name(r.Body), f.Batch.Name(d.Body))
+			})
+		}
 		r := f.Batch.City().Find(cmp.Or(d.Target, d.Nickname()))
 		return r == nil || d.Operation == declaration.Amend || r.Stands() == (d.Operation == declaration.Withdraw)
 	})

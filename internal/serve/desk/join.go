@@ -24,8 +24,9 @@ type Joiner interface {
 
 // Asked is a request to join that was sent.
 type Asked struct {
-	Number   act.Number
-	Recovery string // the file of the recovery key
+	Number        act.Number
+	City, Country string // as the city's node has put them into the request
+	Recovery      string // the file of the recovery key
 	// Fingerprint is that of root.json, which the officer must compare with other cities. It is empty before the founding.
 	Fingerprint string
 	// Use is the command that the officer runs once the alliance is founded. It is empty if the alliance exists.

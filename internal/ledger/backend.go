@@ -42,7 +42,7 @@ type Commit struct {
 type Leaf struct {
 	Entry  []byte
 	Void   bool // see logstore.VoidIdentity
-	Erases bool // it is a notice that the writer has obeyed, or may yet
+	Erases bool // it is a notice whose erasure is done or pending
 }
 
 // File is a body or an attachment.

@@ -55,7 +55,7 @@ func (l *Ledger) cover(ctx context.Context, need uint64) (*Published, error) {
 }
 
 // TurnKeys switches to the log's next keys (signingkey.LogSigner). If again is set, they also sign the published head,
-// for which the old keys no longer count.
+// for which the old keys no longer count. The backend already has that size and root, so the new note can wait for Flush.
 func (l *Ledger) TurnKeys(again bool) error {
 	l.signing.Lock()
 	defer l.signing.Unlock()

@@ -50,8 +50,7 @@ type Outcome struct {
 	Warnings  [][]publication.Result // by submission
 }
 
-// admitted is a submission that has passed the part of the door before the
-// writer.
+// admitted is a submission that has passed the checks that come before the queue.
 type admitted struct {
 	Submission
 	signed   *declaration.Signed
@@ -68,7 +67,7 @@ type admitted struct {
 // *RefusedError, *StaleError, *QuotaError, *ReadOnlyError,
 // *logstore.OverloadError, ErrWaiting, or of the context or the disk.
 //
-// A batch must not be changed after it was given, not even after an error.
+// Don't modify batch after calling Publish, even if it fails.
 func (l *Ledger) Publish(ctx context.Context, batch []Submission) (*Outcome, error) {
 	if why := l.ReadOnly(); why != "" {
 		return nil, &ReadOnlyError{why}
@@ -388,8 +387,7 @@ func (l *Ledger) checkStored(r pebble.Reader, body *declarationv1.Body) ([]publi
 	return append(files, erasure...), err
 }
 
-// stale finds the broken chain among results, which the caller can mend by
-// signing again.
+// stale finds a broken chain among results. The caller can then sign again and retry.
 func stale(live records, i int, results []publication.Result) error {
 	for _, r := range results {
 		if r.Chain == nil {

@@ -22,7 +22,7 @@ func (l *Ledger) needsTwo(fresh []*admitted) bool {
 	})
 }
 
-// signedBy returns the time by which the clock of a statement that may have waited is judged.
+// signedBy returns the time to check DeclaredAt against. A statement may have waited for a second signature.
 func signedBy(st *declaration.Statement, now time.Time) time.Time {
 	if waited := now.Sub(st.DeclaredAt); waited > 0 && waited <= MaxWait {
 		return st.DeclaredAt

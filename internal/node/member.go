@@ -51,7 +51,7 @@ type member struct {
 	rounds
 
 	outside        *lone.Asker      // nil unless a lone log has outside witnesses
-	outsideWitness *witness.Witness // nil if witness is
+	outsideWitness *witness.Witness // nil unless this node is a witness
 	listed         *loglist.Set     // nil unless the witness reads public lists
 
 	stateLost  bool        // the state directory was lost, and the witnesses have not answered yet

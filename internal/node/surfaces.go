@@ -73,7 +73,7 @@ func (n *node) newAPI(listening string) *api {
 	return a
 }
 
-// gossips returns the alliance in which this node gossips, or nil. A port shows one key, so there is at most one.
+// gossips returns the alliance in which this node gossips, or nil. A port presents one TLS certificate, so there is at most one.
 func (n *node) gossips() *alliance {
 	for _, a := range alliancesOf(n.members) {
 		if a.gossip != nil {

@@ -18,8 +18,8 @@ import (
 type Claim struct {
 	// Name is one of the Claim constants.
 	Name string `json:"name"`
-	// Told is whether it was found true. False means that it could not be told;
-	// what is found false is an error of Verify.
+	// Told reports whether the claim was verified. If it is false, Verify could not
+	// tell. A claim that is found false makes Verify return an error.
 	Told bool `json:"told"`
 	// Text says the claim, or why it could not be told, in a sentence for people.
 	Text string `json:"text"`
@@ -202,7 +202,7 @@ func (v *Verdict) place(t *Trust) error {
 			"the statement was made for %s, whose entries this log begins with", origin)
 	}
 	if t.City == "" {
-		v.untold(ClaimCity, "the statement speaks for %s; whether the log is that city's could not be told, for the trust file names no city",
+		v.untold(ClaimCity, "the statement speaks for %s; the trust file names no city, so the log's owner is not verified",
 			v.Statement.City)
 		return nil
 	}

@@ -29,9 +29,9 @@ func publishCommand(a *app.App) *cobra.Command {
 		Short: "Sign declarations and put them into the city's log",
 		Long: `Reads declarations (shorthand, or the long form that validate --expand and
 import write), checks them, shows what will be published, signs and sends them,
-and writes a receipt beside each file. The records of one file are published all
-or nothing. In a folder, files that already have a receipt from this log are
-skipped.
+and writes a receipt beside each file. A file of up to 500 records is published
+all or nothing. A larger one goes in parts, which keep linked records together.
+In a folder, files that already have a receipt from this log are skipped.
 
 If the connection is lost, run the same command again. It resends the signed
 records from NAME.pending, so nothing is published twice.`,

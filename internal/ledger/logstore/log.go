@@ -62,7 +62,7 @@ func IsVoid(r pebble.Reader, index uint64, leaf proof.Hash) bool {
 // Group is a set of leaves that is written whole or not at all, in its order and without other leaves in between (apart
 // from repeats, which keep their first index).
 //
-// Nothing that it refers to may change after it was given to Append, not even after an Append that ended early.
+// Don't modify a group or its contents after calling Append, even if Append ended early.
 type Group struct {
 	Leaves []Leaf
 	// HasVoid must be set if a leaf has a VoidIdentity. Options.PureIdentity does not hold for those.

@@ -19,7 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// Default rate of one log: a round takes one request or two, and none is shorter than a second.
+// The default rate of one log. A round takes one or two requests, and at least a second.
 const (
 	defaultRate  = 10 // a second
 	defaultBurst = 50
@@ -30,7 +30,7 @@ type Log struct {
 	// Keys are groups of keys: all of one group must have signed a checkpoint. Each has at least one key, of TypeEd25519 or
 	// TypeMLDSA44.
 	Keys [][]*checkpoint.Verifier
-	// Replaced are such groups in whose name the last head is signed anew, and none that is larger.
+	// Replaced are former groups of keys. They may renew the last head, but not show a larger one.
 	Replaced [][]*checkpoint.Verifier
 	// Ended reports whether the first key of a Replaced group ends below a size. Default: none does.
 	Ended func(key checkpoint.VKey, size uint64) bool
@@ -43,13 +43,13 @@ type Log struct {
 	// IsFinal reports whether a quorum has signed a note already. A witness that missed such a head signs it even if the
 	// log is frozen or its keys are replaced. Default: no note is.
 	IsFinal func(note []byte) bool
-	// Frozen says in words why no larger head is signed; empty while the log may grow. Its last head is signed anew all the same.
+	// Frozen is the reason why no larger head is signed, or "" while the log may grow. The last head is still renewed.
 	Frozen string
-	// Label sets the heads of one group of witnesses apart from those of the next: with each, witnessing begins anew.
+	// Label names the group of witnesses. Each label has its own stored head.
 	Label string
-	// Begin is asked before the first head is signed under Label, and returns why not: it must hold all that the witnesses before made
-	// final, and all that this one has signed with its key. Where last is set, the log must not grow any more, and only a head will do
-	// that was signed before. Default: any head will do.
+	// Begin returns an error to refuse the first head under Label. That head must contain all that the former witnesses made final,
+	// and all that this witness has signed. If last is set, the log may not grow, so the head must already be signed.
+	// Default: any head will do.
 	Begin func(ctx context.Context, c checkpoint.Checkpoint, last bool) error
 	// Limit takes one cosignature from the log's allowance, or returns how long to wait. grown is false for the head that was
 	// signed last, which then gets its earlier cosignature again. Default: only Options.Rate applies.
@@ -103,40 +103,40 @@ type Logs interface {
 	Log(origin string) (log Log, ok bool)
 }
 
-// Options of New.
+// Options configures a Witness.
 type Options struct {
 	Logs   Logs
 	Store  *peerstore.Store
 	Signer *checkpoint.Signer // of TypeEd25519Cosignature
 
-	// Ready returns why nothing may be signed now: a clock that is off, a state directory of another machine. It is asked
-	// before each cosignature, with the log's turn held. Default: nil.
+	// Ready returns an error if nothing may be signed now, for example because the clock is wrong. It is called before each
+	// cosignature, with the log's turn held. Default: nil.
 	Ready func() error
-	// Label, where it is set, sets the heads in Store apart from those of another role of the same node.
+	// Label separates this witness's heads in Store from those of another role of the same node.
 	Label string
-	// Labels are all that Log.Label ever was, the newest first. Default: the empty one.
+	// Labels lists every value that Log.Label has had, the newest first. Default: the empty one.
 	Labels func() []string
-	// Hold is asked before a head is cosigned that is larger than the last one, or that others have signed last, and returns why
-	// not: a mirror first stores all that is new, a witness of a registry checks its entries. It may take long: nothing is locked
-	// meanwhile. A *RefusedError is passed on, anything else means that the log should ask again. Default: nil.
+	// Hold returns an error to refuse a head that is larger than the last one, or that others have signed last. In it, a mirror
+	// stores the new entries, and a registry's witness checks them. It may take long, because nothing is locked meanwhile.
+	// A *RefusedError is passed on. After any other error, the log should ask again. Default: nil.
 	Hold func(ctx context.Context, c checkpoint.Checkpoint, note []byte) error
-	// Kept reports whether what Hold got for the last head is still here. If not, Hold is asked before that head is signed anew.
-	// It must be quick. Default: it is here.
+	// Kept reports whether the entries that Hold fetched for the last head still exist. If not, Hold is called before that head
+	// is renewed. It must be quick. Default: they exist.
 	Kept func(c checkpoint.Checkpoint) bool
-	// Drops counts how often some of what Hold got for a log was dropped. A head is refused if that changes between Hold and
-	// the signature, so drop only inside Still. It must be quick. Default: 0.
+	// Drops counts how often entries that Hold fetched for a log were dropped. A head is refused if the count changes between
+	// Hold and the signature, so drop only inside Still. It must be quick. Default: 0.
 	Drops func(origin string) uint64
-	// Seen is told of each note whose log signatures hold, also of one that is then refused. Default: nobody is told.
+	// Seen is called with each note whose log signatures hold, even if it is then refused. It may be nil.
 	Seen func(note []byte)
 	// Signed is called after a head was cosigned and stored. It must be quick, and may be nil.
 	Signed func()
-	// Conflict is told of two notes of one size with two roots, both signed by the log: of the one that was cosigned, and of
-	// the one that was shown now. Default: nobody is told.
+	// Conflict is called if the log has signed two roots for one size. It gets the note that was cosigned, and the one that
+	// was shown now. It may be nil.
 	Conflict func(cosigned, shown []byte)
 	// Now is the clock. Default: time.Now.
 	Now func() time.Time
-	// Rate and Burst bound how often one log may grow, a second. Only what would be cosigned counts: anybody can show a
-	// checkpoint that the log made public. Default: 10 and 50.
+	// Rate and Burst bound how often a second one log may grow. Only heads that would be cosigned count, because anybody can
+	// show a checkpoint that the log made public. Default: 10 and 50.
 	Rate  rate.Limit
 	Burst int
 }
@@ -179,7 +179,7 @@ type Witness struct {
 	mu     sync.Mutex // guards the following
 	growth map[string]*rate.Limiter
 	turns  map[string]chan struct{}     // by origin of a witnessed log: see turnToVerify
-	places map[string]int               // by origin: requests that are with Begin or Hold
+	places map[string]int               // by origin: requests that wait in Begin or Hold
 	steps  map[[sha256.Size]byte][]step // by key in Store, oldest first
 }
 
@@ -196,16 +196,16 @@ func New(opts Options) (*Witness, error) {
 	}, err
 }
 
-// Key is what its cosignatures are verified by.
+// Key returns the key that verifies its cosignatures.
 func (w *Witness) Key() checkpoint.VKey { return w.opts.Signer.Key() }
 
-// RefusedError is why a checkpoint was not cosigned, with the status that tlog-witness gives it.
+// RefusedError says why a checkpoint was not cosigned, with the status that tlog-witness gives it.
 type RefusedError struct {
 	// Status is an HTTP status: 400, 403, 404, 409, 422, 429 or 503.
 	Status int
-	// Size was cosigned last; of status 409.
+	// Size is the last cosigned size. It is set with status 409.
 	Size uint64
-	// RetryAfter is how long to wait; of status 429.
+	// RetryAfter is how long to wait. It is set with status 429.
 	RetryAfter time.Duration
 	Err        error
 }
@@ -219,8 +219,8 @@ func refuse(status int, format string, args ...any) *RefusedError {
 	return &RefusedError{Status: status, Err: fmt.Errorf(format, args...)}
 }
 
-// AddCheckpoint takes an add-checkpoint request and returns the line of the cosignature, once the head is stored. Errors that are
-// the request's are *RefusedError; others are this node's.
+// AddCheckpoint takes an add-checkpoint request and returns the line of the cosignature, once the head is stored. A fault of
+// the request is a *RefusedError. Any other error is a fault of this node.
 func (w *Witness) AddCheckpoint(ctx context.Context, request []byte) ([]byte, error) {
 	return w.answer(ctx, request, false)
 }
@@ -245,9 +245,9 @@ func (w *Witness) answer(ctx context.Context, request []byte, confirm bool) ([]b
 	if err == nil {
 		err = w.opts.Store.Update(key, func(stored peerstore.Head) (next peerstore.Head, err error) {
 			last = stored
-			// The time comes first: what this witness knew then is known below.
+			// Read the clock before the log's state, so that the state is at least as new as the time that is signed.
 			at := w.now()
-			// Preparing may have taken long: what is known of the log now counts.
+			// Preparing may have taken long, so the log's state is read again.
 			now, ok := w.opts.Logs.Log(h.c.Origin)
 			switch {
 			case !ok:
@@ -291,7 +291,7 @@ func sameKeys(a, b Log) bool {
 	})
 }
 
-// prepare does what may take long, with nothing locked: it finds where witnessing begins, and asks Hold. It returns the last head.
+// prepare calls Hold and Begin, which may take long, with nothing locked. It returns the last head.
 func (w *Witness) prepare(ctx context.Context, r *Request, h *head, log Log, key [sha256.Size]byte) (peerstore.Head, error) {
 	last, known, err := w.opts.Store.Head(key)
 	if err == nil && !h.confirm { // A head to confirm can be checked only after Hold has replayed it.
@@ -317,17 +317,17 @@ func (w *Witness) prepare(ctx context.Context, r *Request, h *head, log Log, key
 	if err != nil && !errors.As(err, &refused) {
 		return last, refuse(http.StatusServiceUnavailable, "%w", err)
 	}
-	if err == nil && !known && log.Begin != nil { // it asks others: not for whoever shows something that nobody holds
+	if err == nil && !known && log.Begin != nil { // Begin contacts peers, so it runs only after Hold succeeds.
 		if err := log.Begin(ctx, h.c, h.closed(log)); errors.As(err, &refused) {
 			return last, err
 		} else if err != nil {
-			return last, refuse(http.StatusServiceUnavailable, "this witness can't go on with this head from where those before it ended: %w", err)
+			return last, refuse(http.StatusServiceUnavailable, "this head may not extend the previous witnesses' last head: %w", err)
 		}
 	}
 	return last, err
 }
 
-// maxPlaces is how many requests of one log may take long at a time: a log that is slow must not take the places of others.
+// maxPlaces bounds the slow requests of one log, so that a slow log can't take the places of others.
 const maxPlaces = 4
 
 // enter takes a place of a log; leave gives it back.
@@ -347,7 +347,7 @@ func (w *Witness) enter(origin string) (leave func(), err error) {
 	}, nil
 }
 
-// key is where Store has the head of the log whose origin has this hash.
+// key returns the key in Store of the log whose origin has this hash.
 func (w *Witness) key(origin [sha256.Size]byte, label string) [sha256.Size]byte {
 	for _, l := range []string{w.opts.Label, label} {
 		if l != "" {
@@ -488,7 +488,7 @@ func check(r *Request, h *head, log Log, stored peerstore.Head) error {
 	return nil
 }
 
-// now is the clock's time, or that of the latest cosignature if the clock went back.
+// now returns the clock's time, or that of the latest cosignature if the clock went back.
 func (w *Witness) now() time.Time {
 	now, latest := w.opts.Now(), int64(max(w.opts.Store.Latest(), 1)) //nolint:gosec // was a clock's once
 	if now.Unix() < latest {
@@ -497,7 +497,7 @@ func (w *Witness) now() time.Time {
 	return now
 }
 
-// cosign makes the cosignature and the head to be stored with it. Nobody is shown either before that is done.
+// cosign returns the cosignature and the head to store. The caller shows neither before the head is stored.
 func (w *Witness) cosign(h *head, log Log, stored peerstore.Head, at time.Time) (next peerstore.Head, sig checkpoint.Signature, err error) {
 	grown := h.c.Size > stored.Size || stored.Time == 0
 	if grown && log.Contains == nil {
@@ -537,9 +537,9 @@ func (w *Witness) cosign(h *head, log Log, stored peerstore.Head, at time.Time) 
 	return peerstore.Head{Size: h.c.Size, Root: h.c.Root, Time: uint64(at.Unix()), Note: note}, sig, nil //nolint:gosec // at least 1
 }
 
-// again finds the cosignature that this very checkpoint got in this very second: another would be the same, byte for byte.
-// So whoever shows public heads again and again makes this witness write once a second for each log, and needs no other
-// limit. ok is false where the stored one is by another key, or by none.
+// again returns the cosignature that this checkpoint already got in this second. A new one would have the same bytes.
+// So somebody who repeats public heads causes at most one write a second for each log, and needs no other limit.
+// ok is false if the stored cosignature is missing or by another key.
 func (w *Witness) again(h *head, stored peerstore.Head) (sig checkpoint.Signature, ok bool, err error) {
 	n, err := checkpoint.ParseNote(stored.Note)
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/oneline"
 )
 
-// Parse reads one file: a batch, published all or nothing. Each of its documents
+// Parse reads the records of one file. Each of its documents
 // (separated by ---) is a record in shorthand, which may have others inside, or a
 // record in the long form. Errors are draft.Problems: everything that is wrong, in
 // the order of the lines.

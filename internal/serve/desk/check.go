@@ -173,8 +173,10 @@ func (v *visit) check() error {
 	case !isDraftName(name):
 		return errNotFound
 	case v.desk.isPublished(name):
-		if _, sent := v.desk.final[name]; v.posted() && !sent && !v.isInLog(name) {
-			return foreignReceipt(name)
+		if _, sent := v.desk.final[name]; v.posted() && !sent {
+			if err := v.checkReceipt(name); err != nil {
+				return err
+			}
 		}
 		return v.goTo(v.Link("/drafts/" + name + "/done"))
 	case v.desk.exists(name + extPending):
@@ -227,22 +229,27 @@ func (v *visit) check() error {
 	return v.show(status, "check", p.title(), p)
 }
 
-// isInLog reports whether the city's log has what a draft says. A receipt beside the draft may be another record's.
-func (v *visit) isInLog(name string) bool {
+// checkReceipt returns an error unless the city's log has what a draft says. A receipt beside the draft may be another record's.
+func (v *visit) checkReceipt(name string) error {
 	f, err := v.open(name, atOnce)
-	return err == nil && !slices.ContainsFunc(f.Batch.Signed(), func(d *draft.Draft) bool {
-		if d.Target == "" && d.Nickname() == "" { // Only its name can find such a record.
-			return !slices.ContainsFunc(f.Batch.City().Records, func(r interview.Record) bool {
-				return r.Stands() && r.Statement.Subject.Kind == d.Kind() && slices.Equal(f.Batch.Name(r.Body), f.Batch.Name(d.Body))
-			})
-		}
-		r := f.Batch.City().Find(cmp.Or(d.Target, d.Nickname()))
-		return r == nil || d.Operation == declaration.Amend || r.Stands() == (d.Operation == declaration.Withdraw)
-	})
+	switch {
+	case v.Offline() != nil:
+		return fmt.Errorf("the draft has a receipt, but the node does not answer, so look under Published later: %w", v.Offline())
+	case err != nil || slices.ContainsFunc(f.Batch.Signed(), f.isUnpublished):
+		return fmt.Errorf("nothing was signed: the file %s%s is not this draft's receipt, so remove it", name, extReceipt)
+	}
+	return nil
 }
 
-func foreignReceipt(name string) error {
-	return fmt.Errorf("nothing was signed: the file %s%s is not this draft's receipt, so remove it", name, extReceipt)
+func (f *file) isUnpublished(d *draft.Draft) bool {
+	city := f.Batch.City()
+	if d.Target == "" && d.Nickname() == "" { // Only its name can find such a record.
+		return !slices.ContainsFunc(city.Records, func(r interview.Record) bool {
+			return r.Stands() && r.Statement.Subject.Kind == d.Kind() && slices.Equal(f.Batch.Name(r.Body), f.Batch.Name(d.Body))
+		})
+	}
+	r := city.Find(cmp.Or(d.Target, d.Nickname()))
+	return r == nil || d.Operation == declaration.Amend || r.Stands() == (d.Operation == declaration.Withdraw)
 }
 
 func (p *checkPage) title() words.Phrase {
@@ -357,8 +364,10 @@ func (v *visit) sendAgain(name string) error {
 	}
 	s := v.signing("")
 	if v.posted() && s != nil && (v.publish(name, content, nil, s) || !v.desk.exists(name+extPending)) {
-		if v.desk.isPublished(name) && !v.isInLog(name) { // Somebody has put other records into the pending file.
-			return foreignReceipt(name)
+		if v.desk.isPublished(name) { // Somebody may have put other records into the pending file.
+			if err := v.checkReceipt(name); err != nil {
+				return err
+			}
 		}
 		return v.goTo(v.Link("/drafts/" + name + "/check"))
 	}

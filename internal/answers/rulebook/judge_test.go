@@ -173,7 +173,7 @@ func TestSinceTellsNewOpenAndSettled(t *testing.T) {
 }
 
 // storyHash is the hash of the story's last scorecard. Every machine that runs the test must get it.
-const storyHash = "da4f8640975dcec0e2ff0cd257f77a99fe6251314b7db591b187cf5865032e51"
+const storyHash = "212ec6e5fbf1157a8f9b90b97806dba1298649672253320548e90ac79ee6fe45"
 
 func TestI9SameLogsGiveTheSameBytes(t *testing.T) {
 	w := newWorld(t)

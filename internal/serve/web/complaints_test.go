@@ -33,7 +33,7 @@ func TestComplaintsOfAnotherCity(t *testing.T) {
 	w.get(record+"/complaints?ticket="+ticket.Hash{2}.String(), http.StatusOK).says("Late: an answer").lacks("Answered on", "in no list")
 	w.get(record+"/complaints?ticket="+ticket.Hash{3}.String(), http.StatusOK).says("in no list")
 	missing := record + "/complaints?ticket=" + ticket.Hash{3}.String() + "&received="
-	w.get(missing+w.Now.Format(time.DateOnly), http.StatusOK).says("not due yet").lacks("in no list", "complaint check")
+	w.get(missing+w.Now.Format(time.DateOnly), http.StatusOK).says("too early").lacks("in no list", "complaint check")
 	w.get(missing+day, http.StatusOK).says("in no list", "secretariat").lacks("has left it out") // The log's time has not got so far.
 	w.endDay()
 	w.get(missing+day, http.StatusOK).says("has left it out", "secretariat")

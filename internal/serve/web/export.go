@@ -65,6 +65,7 @@ func (v *visit) writeCSV(p *page, b *bytes.Buffer) error {
 		}
 		rows = append(rows, append(row, v.Absolute(it.link.Href)))
 	}
+	b.WriteString("\uFEFF") // Without this mark, Excel does not read the file as UTF-8.
 	return csv.NewWriter(b).WriteAll(rows)
 }
 

@@ -175,8 +175,8 @@ func TestFilesHoldTheWholeList(t *testing.T) {
 	for _, row := range rows {
 		keys[row[0]] = true
 	}
-	if err != nil || len(keys) != n+1 {
-		t.Errorf("the CSV has %d different lines (%v), want %d", len(keys), err, n+1)
+	if err != nil || len(keys) != n+1 || !strings.HasPrefix(rows[0][0], "\uFEFF") {
+		t.Errorf("the CSV has %d different lines (%v), want %d after the mark of UTF-8", len(keys), err, n+1)
 	}
 	var data struct{ Rows []struct{ City string } }
 	if err := json.Unmarshal(second.click("JSON").Body.Bytes(), &data); err != nil || len(data.Rows) != n || data.Rows[0].City != "kr-busan" {

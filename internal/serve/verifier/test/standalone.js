@@ -15,7 +15,7 @@ test("verifier.html", async (t) => {
 
   await t.test("it asks for the founding file, and shows Go's fingerprint of it", async () => {
     await says(["final"], /^unknown: .*root\.json/);
-    await says(["root 1"], RegExp(`^if: Proved, if ${input.fingerprint.match(/.{8}/g).join(" ")} is`));
+    await says(["root 1"], RegExp(`^if: All signatures fit. Proved, if ${input.fingerprint.match(/.{8}/g).join(" ")} is`));
     await press(page, "I have compared it");
     assert.match(await outcome(page), /^proved: True: .*4 of 4 witnesses/);
     assert.deepEqual(await violations(page), []);

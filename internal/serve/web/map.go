@@ -60,17 +60,13 @@ func (v *visit) siteMap(ctx context.Context) (*page, error) {
 		sites = slices.DeleteFunc(sites, func(s index.Site) bool { return !view.overlaps(around(pointsOf(s))) })
 		data.Outside = all - len(sites)
 	}
-	identifying := 0
-	for _, s := range sites {
-		if s.Identifiable == yes {
-			identifying++
-		}
-	}
 	slices.SortStableFunc(sites, func(a, b index.Site) int { return cmp.Compare(b.Identifiable, a.Identifiable) }) // YES, NOT_SAID, NO
 	// The places that the search names come before their neighbours.
+	var named []index.Site
 	if text := v.Param("q"); data.near != (box{}) {
 		names := func(s index.Site) bool { return hasLabel(s, text) }
-		sites = slices.Concat(slices.DeleteFunc(slices.Clone(sites), func(s index.Site) bool { return !names(s) }), slices.DeleteFunc(sites, names))
+		named = slices.DeleteFunc(slices.Clone(sites), func(s index.Site) bool { return !names(s) })
+		sites = slices.Concat(named, slices.DeleteFunc(sites, names))
 	}
 	l, err := v.places(ctx, sites, data)
 	if err != nil {
@@ -78,14 +74,15 @@ func (v *visit) siteMap(ctx context.Context) (*page, error) {
 	}
 	if data.Map = v.draw(sites, cmp.Or(view, data.near)); data.Map != nil {
 		v.addZoom(data.Map, sites, data.Member.ID)
-		if data.Systems, err = v.numberSystems(ctx, data.Map, sites); err != nil {
+		if data.Systems, err = v.numberSystems(ctx, data.Map, sites, named); err != nil {
 			return nil, err
 		}
 		data.Map.addLabels(sites)
 	}
 	title := v.Say("pages.map.title", "n", len(sites), "city", data.Member.Link.Text)
+	street := join(v.Text("format.comma"), v.Quote(words.Own(v.Param("q"), "")), data.Member.Link.Text)
 	if data.near != (box{}) {
-		title = v.Say("pages.map.near", "n", len(sites), "text", join(v.Text("format.comma"), v.Quote(words.Own(v.Param("q"), "")), data.Member.Link.Text))
+		title = v.Say("pages.map.near", "n", len(sites), "text", street)
 	} else if (ok || v.query.Has("q")) && len(sites) > 0 {
 		title = v.Say("pages.map.selection", "finding", title)
 	}
@@ -96,10 +93,25 @@ func (v *visit) siteMap(ctx context.Context) (*page, error) {
 		}
 		data.Around = v.Link("/map", "city", data.Member.ID, "bbox", around(corners).String())
 	}
-	if identifying > 0 {
-		title = join(" ", title, v.Say("pages.records.identify", "n", identifying))
+	p := &page{Template: "map", Title: v.withIdentifying(title, sites), List: l, Data: data}
+	if 0 < len(named) && len(named) < len(sites) { // Readers would take the cameras of the next street for this one's.
+		p.Title, p.Lede = v.withIdentifying(v.Say("pages.map.at", "count", v.Number(len(named)), "text", street), named), p.Title
 	}
-	return &page{Template: "map", Title: title, List: l, Data: data}, nil
+	return p, nil
+}
+
+// withIdentifying adds to a sentence about sites how many of them can identify people.
+func (v *visit) withIdentifying(sentence words.Phrase, sites []index.Site) words.Phrase {
+	n := 0
+	for _, s := range sites {
+		if s.Identifiable == yes {
+			n++
+		}
+	}
+	if n == 0 {
+		return sentence
+	}
+	return join(" ", sentence, v.Say("pages.records.identify", "n", n))
 }
 
 // citySites returns the sites in the city that the address names. Without one it takes the site's own city if
@@ -218,14 +230,18 @@ func (v *visit) addZoom(d *drawing, sites []index.Site, city string) {
 	}
 }
 
-// numberSystems numbers the largest systems on the map, those that can identify people first.
-func (v *visit) numberSystems(ctx context.Context, d *drawing, sites []index.Site) ([]mapSystem, error) {
+// numberSystems numbers the largest systems on the map: first those at the named sites, and then those that can identify people.
+func (v *visit) numberSystems(ctx context.Context, d *drawing, sites, named []index.Site) ([]mapSystem, error) {
 	byKey := map[string][]index.Site{}
 	for _, s := range sites {
 		byKey[s.Key] = append(byKey[s.Key], s)
 	}
+	isNamed := map[string]int{}
+	for _, s := range named {
+		isNamed[s.Key] = 1
+	}
 	groups := slices.SortedFunc(maps.Values(byKey), func(a, b []index.Site) int {
-		return cmp.Or(cmp.Compare(b[0].Identifiable, a[0].Identifiable), len(b)-len(a), cmp.Compare(a[0].Key, b[0].Key))
+		return cmp.Or(isNamed[b[0].Key]-isNamed[a[0].Key], cmp.Compare(b[0].Identifiable, a[0].Identifiable), len(b)-len(a), cmp.Compare(a[0].Key, b[0].Key))
 	})
 	var out []mapSystem
 	for i, group := range first(groups, mapSystems) {

@@ -87,6 +87,14 @@ func (*visit) Languages() []*words.Language {
 // Lone reports whether the site belongs to no alliance.
 func (v *visit) Lone() bool { return v.site.opts.Root == nil }
 
+// KeysFlag returns the flags that tell a command which register a reader means.
+func (v *visit) KeysFlag() string {
+	if v.Lone() {
+		return "--trust trust.json --node " + v.Absolute(v.File(""))
+	}
+	return "--root root.json"
+}
+
 // Outside returns the names of a lone city's outside witnesses, or "".
 func (v *visit) Outside() string {
 	var names []string

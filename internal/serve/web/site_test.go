@@ -296,3 +296,15 @@ func TestSmallWeakeningDisplacesNoOther(t *testing.T) {
 	w.endDay()
 	w.get("/records/"+town+"/dep/1", ok).says("from 2012 to 2021", "instead of 28")
 }
+
+func TestMapTellsAStreetFromItsNeighbours(t *testing.T) {
+	w := newWorld(t)
+	w.square()
+	w.say(town+"/dep/2", declaration.Publish, `deployment {name `+english("Air sensors")+` status: STATUS_IN_USE senses_people: SENSES_PEOPLE_NO
+		sites {label: "Rope Walk" point {latitude_e7: 520001000 longitude_e7: 44000000}}}`)
+	w.endDay()
+	page := w.get("/map?q=rope", ok).says("at “rope”, Kanaalstad: 1.", "2 places with devices near", "1 can identify you").Body.String()
+	if strings.Index(page, "Air sensors") > strings.Index(page, "Square cameras") {
+		t.Error("the street's own system is not the first")
+	}
+}

@@ -389,6 +389,8 @@ func saySigned(a *app.App, file string, v, prev *root.Root) {
 		missing = missing || have < want
 	}
 	switch {
+	case missing && prev != nil:
+		a.Say("The next holder compares the fingerprint by telephone, then runs\n  cityproof alliance sign %s --key ROOT.key --root OLD.json\nOLD.json is version %d of root.json.", file, prev.Version)
 	case missing:
 		a.Say("The next holder compares the fingerprint by telephone, then runs\n  cityproof alliance sign %s --key ROOT.key", file)
 	case v.Version > 1:

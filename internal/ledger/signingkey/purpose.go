@@ -8,7 +8,7 @@ func (r Role) Purpose() (use, ifLost string) {
 		return "signs your city's declarations.",
 			"If it is lost or stolen, tell a colleague at once. In an alliance they run cityproof key retire; otherwise the node's operator ends it."
 	case Recovery:
-		return "stands in for a second officer when your city changes its keys. Move it to a safe, away from the officers' keys.",
+		return "changes your city's keys together with one officer's key, and does nothing alone. So get a second officer: if the only one loses their key, the alliance's root holders must sign. Move it to a safe, away from the officers' keys.",
 			"If it is lost or stolen, " + change
 	case Root:
 		return "signs root.json and the decisions about members, together with other holders. Keep it off the network.",

@@ -63,6 +63,7 @@ type lateGroup struct {
 	Count   int
 	Percent int
 	New     bool // one of them was not overdue at the last meeting
+	cleared bool // the secretariat has withdrawn its findings about them
 }
 
 // fork is a member whose log signed two histories. Heads is nil if this site does not hold the proof.
@@ -150,22 +151,35 @@ func (v *visit) movement(class string, marks []rulebook.Mark) movement {
 	return movement{class, v.Say("duties.board."+class, "count", len(marks)), make([]struct{}, min(len(marks), maxBlocks)), v.some(cities, 8)}
 }
 
-// addOverdue groups the overdue duties by member and rule. The member that is longest overdue comes first.
-func (v *visit) addOverdue(ctx context.Context, data *boardPage, overdue []rulebook.Mark) error {
-	var longest []rulebook.Mark
-	counts, order := map[[2]string]int{}, map[string]int{}
-	for _, m := range overdue {
-		if counts[[2]string{m.City, m.Rule}]++; counts[[2]string{m.City, m.Rule}] == 1 {
-			longest = append(longest, m)
-		}
-		order[m.City] = cmp.Or(order[m.City], len(order)+1)
+// addOverdue groups the overdue duties by member and rule. The member that is longest overdue comes first. Duties whose
+// finding was withdrawn form their own group, so that the paper says so.
+func (v *visit) addOverdue(ctx context.Context, data *boardPage, overdue []rulebook.Mark) (err error) {
+	type key struct {
+		city, rule string
+		cleared    bool
 	}
-	data.MoreOverdue, longest = max(0, len(longest)-boardRows), first(longest, boardRows)
-	slices.SortStableFunc(longest, func(a, b rulebook.Mark) int { return order[a.City] - order[b.City] })
-	rows, err := v.duties(ctx, longest)
-	for _, d := range rows {
+	var groups []key
+	marks, order := map[key][]rulebook.Mark{}, map[string]int{}
+	for _, m := range overdue {
+		k := key{city: m.City, rule: m.Rule}
+		if order[m.City] = cmp.Or(order[m.City], len(order)+1); order[m.City] <= boardRows { // Later members get no row.
+			if k.cleared, err = v.isCleared(ctx, &m); err != nil {
+				return err
+			}
+		}
+		if marks[k] = append(marks[k], m); len(marks[k]) == 1 {
+			groups = append(groups, k)
+		}
+	}
+	data.MoreOverdue, groups = max(0, len(groups)-boardRows), first(groups, boardRows)
+	slices.SortStableFunc(groups, func(a, b key) int { return order[a.city] - order[b.city] })
+	for _, k := range groups {
+		d, err := v.duty(ctx, marks[k][0])
+		if err != nil {
+			return err
+		}
 		share := percent(float64(rulebook.DaysBetween(d.DueOn, v.Day)), float64(rulebook.DaysBetween(overdue[0].DueOn, v.Day)))
-		data.Overdue = append(data.Overdue, lateGroup{d, v.member(d.City), counts[[2]string{d.City, d.Rule}], share, false})
+		data.Overdue = append(data.Overdue, lateGroup{duty: d, Member: v.member(d.City), Count: len(marks[k]), Percent: share, cleared: k.cleared})
 	}
 	var punctual []words.Phrase
 	for _, m := range v.allMembers() {
@@ -180,7 +194,7 @@ func (v *visit) addOverdue(ctx context.Context, data *boardPage, overdue []ruleb
 		}
 		data.Undated -= a.Overdue
 	}
-	return err
+	return nil
 }
 
 func (v *visit) addDisputes(ctx context.Context, data *boardPage) error {
@@ -226,7 +240,7 @@ func (v *visit) decisions(data *boardPage) (out []decision) {
 	out = append(out, v.rootDecisions()...)
 	asked := map[string]bool{}
 	for _, g := range data.Overdue {
-		if len(asked) < 2 && !asked[g.City] && !g.Member.Secretariat {
+		if len(asked) < 2 && !asked[g.City] && !g.Member.Secretariat && !g.cleared {
 			asked[g.City] = true
 			id := "duties.decide.late"
 			if g.Found != nil {

@@ -102,7 +102,12 @@ func TestBoardCitesNoVoidOrWithdrawnFinding(t *testing.T) {
 	w.endDay()
 	w.Now = w.Now.AddDate(0, 0, 9)
 	w.endDay()
-	w.get("/board", ok).says("Assess the impact new", "withdrew its finding on").lacks("finding published on")
+	w.get("/board", ok).says("Assess the impact new", "withdrew its finding on").lacks("finding published on", "Follow up with Kanaalstad")
+
+	w.say(town+"/dep/3", declaration.Publish, `deployment {name `+english("Older drone")+` status: STATUS_IN_USE senses_people: SENSES_PEOPLE_YES
+		exemption {ground: EXEMPTION_GROUND_NOT_YET_ASSESSED review_on: "2026-11-29"}}`)
+	w.endDay()
+	w.get("/board", ok).says("Older drone", "Harbour drone · the secretariat withdrew").lacks("the oldest of 2")
 }
 
 func TestScoreLeadsDownToTheProof(t *testing.T) {

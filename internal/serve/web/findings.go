@@ -3,6 +3,7 @@ package web
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -86,14 +87,8 @@ func (v *visit) findingLink(ctx context.Context, r *index.Record) (link, error) 
 
 // addFinding says what became of the secretariat's finding about a duty, if there is one that counts.
 func (v *visit) addFinding(ctx context.Context, d *duty) error {
-	m := &d.Mark
-	findings, err := v.findingsAbout(ctx, m.City)
-	key, _ := m.Record()
+	findings, err := v.findingsOf(ctx, &d.Mark)
 	for _, r := range findings {
-		f := r.Body.GetFinding()
-		if v.isVoid(r) || f.GetRuleId() != m.Rule || f.GetDueOn() != m.DueOn || f.GetAbout().GetSubject() != strings.TrimPrefix(key, m.City+"/") {
-			continue
-		}
 		if r.Operation == declaration.Withdraw {
 			d.Found = v.Say("duties.found.withdrawn", "date", v.Date(dayOf(r)))
 			continue
@@ -113,6 +108,22 @@ func (v *visit) addFinding(ctx context.Context, d *duty) error {
 		return err
 	}
 	return err
+}
+
+// findingsOf returns the secretariat's findings about a duty that are not void.
+func (v *visit) findingsOf(ctx context.Context, m *rulebook.Mark) ([]*index.Record, error) {
+	findings, err := v.findingsAbout(ctx, m.City)
+	key, _ := m.Record()
+	return slices.DeleteFunc(slices.Clone(findings), func(r *index.Record) bool {
+		f := r.Body.GetFinding()
+		return v.isVoid(r) || f.GetRuleId() != m.Rule || f.GetDueOn() != m.DueOn || f.GetAbout().GetSubject() != strings.TrimPrefix(key, m.City+"/")
+	}), err
+}
+
+// isCleared reports whether the secretariat has published findings about a duty, and has withdrawn them all.
+func (v *visit) isCleared(ctx context.Context, m *rulebook.Mark) (bool, error) {
+	findings, err := v.findingsOf(ctx, m)
+	return len(findings) > 0 && !slices.ContainsFunc(findings, func(r *index.Record) bool { return r.Operation != declaration.Withdraw }), err
 }
 
 // findingsAbout returns the secretariat's newest findings about a city. A visit reads them once.

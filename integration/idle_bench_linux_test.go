@@ -20,6 +20,8 @@ func (m *member) cpu() time.Duration {
 // BenchmarkCost measures a witness and a plain member in an alliance of real nodes with default settings. Each of the two has
 // 2,000 declarations. They are idle for three minutes, and then every other city publishes one. Run it with -benchtime=1x.
 func BenchmarkCost(b *testing.B) {
+	defer func(usual time.Duration) { patience = usual }(patience)
+	patience = 10 * time.Minute // A hundred nodes make ten thousand copies on the same cores.
 	for _, size := range []int{10, 30, 100} {
 		b.Run(fmt.Sprint(size), func(b *testing.B) {
 			a := onThisMachine(b, unhurried)

@@ -135,7 +135,7 @@ type process struct {
 }
 
 // patience bounds every wait, so that a failure is no hang. Nothing here is expected to take long.
-const patience = time.Minute
+var patience = time.Minute
 
 // start runs the node and waits until it answers; ready says whether /readyz must be content too.
 func (p *place) start(ready bool) *process {

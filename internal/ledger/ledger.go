@@ -200,7 +200,7 @@ func (l *Ledger) contradiction(ctx context.Context, last checkpoint.Checkpoint, 
 			"Put back the state directory of the machine that signed last; if it is lost, a node in an alliance recovers by itself, and a lone city begins a new log", LostState, nil
 	case !signed && l.known:
 		return "nothing is signed here yet, and the alliance's root.json is in the configuration: this log may have a history that this disk has lost. " +
-			"The witnesses are asked. A log that is new signs its first checkpoint before its city joins: start the node once without root.json", LostState, nil
+			"The witnesses are asked. Only if this log has never run anywhere: start the node once without root.json, so that it signs its first checkpoint", LostState, nil
 	case !signed:
 		return "", NotLost, nil
 	case last.Size > size:

@@ -204,7 +204,7 @@ func (m *member) takesNothing() string {
 	case e.Left:
 		return "the city has left the alliance; remove the root setting to run it alone"
 	case e.InDoubt():
-		return "there is a proof that this log's key signed two histories: change the log's keys, and ask the root holders to settle it (cityproof alliance show " + e.ID() + ")"
+		return "there is a proof that this log's key signed two histories: change the log's keys unless that is done, and ask the root holders to settle it (cityproof alliance show " + e.ID() + ")"
 	}
 	return m.waitsForBeginning(e.Earlier != nil)
 }

@@ -103,7 +103,7 @@ func AskWitnesses[T any](ctx context.Context, v *root.Root, ask func(ctx context
 	}
 	if answered == 0 {
 		return nil, Unknown(fmt.Errorf("none of the %d witnesses answers this question; the last one: %w", len(v.Witnesses), trouble),
-			"is this machine on the network? If all of them are gone for good, name a current member's node: cityproof use HOST")
+			"check this machine's network, and that enough witnesses are up: cityproof alliance status. If all of them are gone for good, name a current member's node: cityproof use HOST")
 	}
 	return out, nil
 }

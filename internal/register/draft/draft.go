@@ -88,6 +88,19 @@ type Unknown struct {
 	Why    string
 }
 
+// WhyNothing is the Why of a placeholder such as "NA".
+const WhyNothing = "the source marks it as unknown"
+
+// SourceSays returns the first text that the source has for a field that stays unspecified, or "".
+func (d *Draft) SourceSays(field string) string {
+	for _, u := range d.Unknown {
+		if u.Field == field && u.Value != "" && u.Why != WhyNothing {
+			return u.Value
+		}
+	}
+	return ""
+}
+
 // Kind is the kind of record that the draft holds; empty while an amendment's
 // record has not been fetched.
 func (d *Draft) Kind() declaration.Kind {

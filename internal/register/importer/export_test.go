@@ -1,5 +1,7 @@
 package importer
 
+import "github.com/cityproof/cityproof/internal/register/draft"
+
 // Known are the columns that a format speaks of.
 func (f Format) Known() []string { return f.known }
 
@@ -53,7 +55,7 @@ func (r *Report) UnknownRows(column, value string) int {
 func (r *Report) Reasons(column, field string) int {
 	n := 0
 	for _, u := range r.Unknown {
-		if u.Column == column && u.Field == field && u.Why != whyBlank && u.Why != whyNothing {
+		if u.Column == column && u.Field == field && u.Why != whyBlank && u.Why != draft.WhyNothing {
 			n += u.Rows
 		}
 	}

@@ -80,7 +80,6 @@ func (r *row) confirm(column, field, why string) { r.unknown(column, field, Conf
 
 const (
 	whyBlank    = "blank in the source"
-	whyNothing  = "the source marks it as unknown"
 	whyUnlisted = "unknown value for this format"
 	whyNoField  = "no field of the draft takes this text: add it where it belongs"
 )
@@ -96,7 +95,7 @@ func (r *row) said(column, field string, lines bool) string {
 	raw := r.rec.text(column)
 	if !said(raw) {
 		if r.rec.has(column) {
-			why := whyNothing
+			why := draft.WhyNothing
 			if raw == "" {
 				why = whyBlank
 			}
@@ -151,7 +150,7 @@ func (r *row) name(column, s string) (whole string) {
 // summary fills the deployment's summary with a text, or with its first sentence
 // if only that fits. It reports whether the text went in whole.
 func (r *row) summary(column, s string) bool {
-	const field = "deployment.summary"
+	const field, minSentence = "deployment.summary", 15 // "DOEL: 1." is no summary.
 	if s == "" {
 		return true
 	}
@@ -162,6 +161,10 @@ func (r *row) summary(column, s string) bool {
 	first := firstSentence(s)
 	if utf8.RuneCountInString(first) > maxSummary {
 		r.unknown(column, field, "longer than 400 characters, and so is its first sentence: write a summary")
+		return false
+	}
+	if utf8.RuneCountInString(first) < minSentence {
+		r.unknown(column, field, "longer than 400 characters, and it begins with a heading: write a summary")
 		return false
 	}
 	r.dep.Summary = r.local(first)

@@ -295,6 +295,9 @@ func (b *Batch) deriveDataFacts(all *derivations) {
 		return
 	}
 	const law = "data_use.legal_basis[0]"
+	if said := clean(b.Drafts[0].SourceSays(fileLaw)); len([]rune(said)) <= int(declaration.RulesOf(b.describe(law+".citation")).GetMaxChars()) {
+		all.add(b.l.Say("desk.from.file"), law+".citation", said)
+	}
 	// One law covers a city's cameras of one purpose, but each algorithm has its own.
 	if b.senses() && slices.Equal(b.get("deployment.purpose"), like.get("deployment.purpose")) {
 		all.add(earlier, law+".term", like.first(law+".term"))

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -333,4 +334,27 @@ func TestAServiceIsAskedWhetherItDecidesByMachine(t *testing.T) {
 		t.Errorf("the draft is\n%s", o.Format())
 	}
 	o.publish()
+}
+
+func TestImportKeepsEachRowsLaw(t *testing.T) {
+	const file = `{"algoritmes": [
+		{"id": "1", "title": "Bijstand", "organisatie": "Gemeente Kanaalstad", "impactassessment": "Ja", "juridische_basis": "Participatiewet", "doel": "DOEL: 1. LONG"},
+		{"id": "2", "title": "Stemmen", "organisatie": "Gemeente Kanaalstad", "impactassessment": "Onbekend", "juridische_basis": "NA"}]}`
+	city := newCity()
+	drafts, _, err := importer.Import("nl-algorithm-register", strings.NewReader(strings.Replace(file, "LONG", strings.Repeat("Veel woorden ", 40), 1)), importer.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, row := range Of(city, words.English(), drafts).Table() {
+		for _, c := range (Table{row}).Columns() {
+			if c.id == "personal" {
+				row.Take(c.Question, []string{"named"})
+			}
+		}
+		got = append(got, row.first("data_use.legal_basis[0].citation"), row.FileSays(row.assessed()), row.first("deployment.summary"))
+	}
+	if want := []string{"Participatiewet", "Ja", "", "", "", ""}; !slices.Equal(got, want) {
+		t.Errorf("the rows' laws, assessments and summaries are %q, want %q", got, want)
+	}
 }

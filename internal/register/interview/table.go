@@ -155,6 +155,16 @@ func (t Table) ColumnsOf(tally Tally) (out []Column) {
 	return out
 }
 
+// fileLaw is the field under which an import keeps a row's legal basis.
+const fileLaw = "data_use.legal_basis"
+
+// FileSays returns what the imported file says about a question that it could not answer, or "".
+func (b *Batch) FileSays(q *Question) string {
+	const most = 200
+	field := map[string]string{"assessed": "deployment.assessments", "law.basis": fileLaw, "law.citation": fileLaw}[q.id]
+	return clip(clean(b.Drafts[0].SourceSays(cmp.Or(field, q.path))), most)
+}
+
 // TakesUnknown reports whether a cell may answer the question with a question mark.
 func (q *Question) TakesUnknown() bool { return q.id == "start" }
 

@@ -41,9 +41,9 @@ type tableRow struct {
 type cell struct {
 	Name           string
 	Label, Mistake words.Phrase
-	Hint           words.Phrase // of the cell for all rows
-	All            bool         // it is the cell for all rows
-	Many           bool         // several choices may be taken
+	Hint           words.Phrase
+	All            bool // it is the cell for all rows
+	Many           bool // several choices may be taken
 	Value          string
 	Choices, Units []choice
 }
@@ -165,6 +165,8 @@ func (p *tablePage) fill(columns []interview.Column, mistakes map[string]words.P
 			out.Hint = p.Say("desk.table.unknown")
 		} else if out.All && p.Now == nil {
 			out.Hint = p.Say("desk.table.lacking", "n", len(c.Rows))
+		} else if !out.All && p.rows[row].FileSays(q) != "" {
+			out.Hint = p.Say("desk.table.said", "text", words.Own(p.rows[row].FileSays(q), ""))
 		}
 		for _, o := range q.Options {
 			out.Choices = append(out.Choices, choice{Value: o.Value, Label: o.Label, Chosen: slices.Contains(p.r.PostForm[name], o.Value)})

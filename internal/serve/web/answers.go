@@ -265,7 +265,11 @@ func (v *visit) assessed(r *summary, assessments []*index.Record) answer {
 	}
 	if e := r.Body.GetDeployment().GetExemption(); e != nil {
 		a = answer{link: link{Text: v.Say("pages.no")}, Code: "NO"}
-		a.add(words.Plain(v.Enum(e.GetGround())))
+		if e.GetGround() == declarationv1.ExemptionGround_EXEMPTION_GROUND_NOT_YET_ASSESSED {
+			a.Text = v.Say("pages.assessed.owed") // Officers also choose this ground for a report that is not public yet.
+		} else {
+			a.add(words.Plain(v.Enum(e.GetGround())))
+		}
 		a.add(shorten(words.Own(e.GetCitation(), ""), nameChars))
 		if v.hasPassed(e.GetReviewOn()) {
 			a.add(v.Say("pages.assessed.review.passed", "date", v.Date(e.GetReviewOn())))

@@ -47,7 +47,7 @@ func messages(lang string) []byte {
 	for _, w := range vocabulary.WatchTerms() {
 		all["term."+w.Term.Code] = w.Term.Label(lang)
 	}
-	for _, field := range []string{"crisis_ends_on", "due_on", "ends_on", "expires_on", "review_on", "until", "valid_until"} {
+	for _, field := range []string{"crisis_ends_on", "due_on", "ends_on", "expires_on", "review_on", "since", "until", "valid_until"} {
 		all["deadline."+field] = words.Capital(l.Kind(field))
 	}
 	all["negative"], all["true"], all["false"] = l.Patterns("pages.name.")["negative"], l.Text("format.yes"), l.Text("format.no")

@@ -34,7 +34,7 @@ func TestStandalone(t *testing.T) {
 // withdrawnDenial returns the receipts of a statement that the city uses no predictive policing, and of its withdrawal.
 func withdrawnDenial(w *world) (said, withdrawn string) {
 	body := &declarationv1.Body{Language: new("en"), Record: &declarationv1.Body_Commitment{Commitment: &declarationv1.Commitment{
-		Negative: &declarationv1.Negative{Term: &declarationv1.Term{Scheme: declarationv1.Scheme_SCHEME_LOCAL.Enum(), Code: new("predictive_policing")}},
+		Negative: &declarationv1.Negative{Term: &declarationv1.Term{Scheme: declarationv1.Scheme_SCHEME_LOCAL.Enum(), Code: new("predictive_policing")}, Since: new("2040-01-01")},
 	}}}
 	w.log.State("com/1", declaration.Publish, body, "officer-1")
 	w.log.State("com/1", declaration.Withdraw, body, "officer-1")

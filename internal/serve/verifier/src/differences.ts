@@ -19,7 +19,7 @@ export function summary(receipts: Checked[], about?: string): HTMLElement[] {
   ];
 }
 
-/** deadlines lists the dates by which something ends or is owed. A proof that a city is late rests on one of them. */
+/** deadlines lists the dates on which a denial begins, or something ends or is owed. A proof that a city is late rests on one of them. */
 function* deadlines(x: JSONValue): Generator<HTMLElement> {
   // The date of a condition that is met would look missed. Access in normal times does not end with the crisis.
   if (x?.met || x?.state === "COMMITMENT_STATE_DONE" || /NORMAL_TIMES|BOTH/.test(x?.circumstances)) return;

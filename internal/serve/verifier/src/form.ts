@@ -53,6 +53,8 @@ async function startForm(form: HTMLElement): Promise<void> {
       if (!receipts.length || receipts.length > maxReceipts) throw new Untold("no_receipt");
       const verify = verifier(report.basis.by);
       const all = await Promise.all(receipts.map(async (r) => ({ ...r, ...(await verify(r.file)) })));
+      // The sender chose the names, so none may stand in a true verdict, or name a download.
+      for (const v of all) if (v.answer === "true") v.name = `${v.statement!.city}-${v.statement!.subject.replace("/", "-")}-v${v.statement!.revision}.receipt`;
       if (all.every((v) => v.answer === "true")) {
         if (new Set(all.map((v) => v.statement!.city)).size > 1) throw new Untold("cities"); // the answer names one
         if (all.some((v) => v.absence)) throw new Untold("absence"); // green would read as proof of it
@@ -84,7 +86,7 @@ async function startForm(form: HTMLElement): Promise<void> {
   function open(html: string) {
     const contents = unpack(html);
     enclosed = contents.keys;
-    return contents.receipts.map(({ name, text }) => ({ name, file: new TextEncoder().encode(text), absence: !!contents.absence }));
+    return contents.receipts.map(({ text }, i) => ({ name: `${i + 1}/${contents.receipts.length}`, file: new TextEncoder().encode(text), absence: !!contents.absence }));
   }
 
   async function take(files: File[]) {

@@ -22,9 +22,18 @@ test("verifier.html", async (t) => {
   });
 
   await t.test("it says in words what a city denied, and that it withdrew that", async () => {
-    await says(["denial"], /^proved: .*may have been changed, fulfilled or withdrawn since.*Not used: predictive policing/i);
+    await says(["denial"], /^proved: .*may have been changed, fulfilled or withdrawn since.*Not used: predictive policing.*Since.*2040/i);
     await says(["denial", "denial withdrawn"], /^proved: .*withdrew “Not used: predictive policing”/i);
     await says(["denial withdrawn"], /^proved: .*withdrew “Not used: predictive policing”/i);
+  });
+
+  await t.test("a true verdict has none of the sender's words", async () => {
+    const contents = { keys: input.files["root 1"], receipts: [{ name: "UNSIGNED.bat", text: input.files.final }] };
+    const proof = `<script type="application/json" id="proof-file">${JSON.stringify(contents).replaceAll("<", "\\u003c")}</script>`;
+    for (const sent of [file("proof.html", proof), file("UNSIGNED.bat", input.files.final)]) {
+      assert.match(await choose(page, sent), /^proved: (?!.*UNSIGNED)/s);
+      assert.match((await download(page, page.locator(".cp-proof-record button").first())).name, /^nl-kanaalstad-.*\.receipt$/);
+    }
   });
 
   await t.test("it ignores a root that another local file has stored", async () => {
@@ -82,6 +91,6 @@ test("verifier.html", async (t) => {
     }, input.files.final);
     await outcome(page);
     await choose(page, file("root 1"));
-    assert.match(await outcome(page), /^if: مُثبَت/);
+    assert.match(await outcome(page), /^if: .*مُثبَت/);
   });
 });

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -92,4 +93,40 @@ func TestDeskBelievesNoPlantedPendingFile(t *testing.T) {
 	must(t, err)
 	write(t, o.dir, "change-com-1.pending", planted)
 	b.press("Sign and publish").shows("nothing was signed")
+}
+
+func TestDeskSignsTheLinkThatItShowed(t *testing.T) {
+	o := startDesk(t, false)
+	t.Chdir(o.dir)
+	system, use := o.camerasDraft()
+	for i, text := range []string{
+		strings.ReplaceAll(system+"---\n"+use, "station-square-cameras", "cams"),
+		strings.NewReplacer("station-square-cameras", "harbour", "Station Square", "Harbour", "the square", "the harbour").Replace(system + "---\n" + use),
+		"withdraw: dep/1\nreason: Gone.\n",
+		"amend: dep/2\nreason: Tidy.\nset:\n  nickname: cams\n",
+	} {
+		o.ask("publish", write(t, o.dir, fmt.Sprint(i, ".yaml"), []byte(text)), "--key", o.key, "--yes").exit(t, 0)
+	}
+	o.bring("notice: suspension\nabout: cams\ntext: We switched these off.\n")
+	o.tab().visit("drafts/theirs/check").shows("AboutHarbour cameras").press("Sign and publish").shows("It is public")
+	o.ask("show", "not/2").exit(t, 0, "We switched", "dep/2")
+}
+
+func TestDeskSignsTheNoticeThatItShowed(t *testing.T) {
+	for _, useFirst := range []bool{true, false} {
+		t.Run(fmt.Sprint(useFirst), func(t *testing.T) {
+			o := startDesk(t, false)
+			t.Chdir(o.dir)
+			system, use := o.camerasDraft()
+			o.ask("publish", write(t, o.dir, "a.yaml", []byte(system+"---\n"+use)), "--key", o.key, "--yes").exit(t, 0)
+			parts := []string{"amend: dep/1\nreason: Tidy.\nset:\n  data_uses: [bad]\n", strings.NewReplacer("station-square-cameras-data", "bad", "7 days", "900 days").Replace(use)}
+			if useFirst {
+				slices.Reverse(parts)
+			}
+			o.bring(strings.Join(parts, "---\n"))
+			o.tab().visit("drafts/theirs/check").shows("900 days instead of 7").press("Sign and publish").shows("It is public")
+			o.ask("show", "not/1").exit(t, 0, "900")
+			o.ask("changes", "--effect", "weakens").exit(t, 0, "900")
+		})
+	}
 }

@@ -213,7 +213,7 @@ func linkedBody(ctx context.Context, c *client.Client, batch []*draft.Draft, nam
 	}
 	for _, kind := range kinds {
 		for _, d := range batch {
-			if d.Operation == declaration.Publish && d.Kind() == kind && d.Nickname() == name {
+			if d.Operation == declaration.Publish && d.Kind() == kind && (d.Nickname() == name || d.Subject.String() == name) { // The desk has numbered its drafts.
 				return withholding.Preview(d.Body), nil
 			}
 		}

@@ -174,6 +174,11 @@ func prepare(ctx context.Context, a *app.App, p *publisher, sources []*source) (
 		a.Say("%d to fix before publishing. Nothing was published.", failed)
 		return nil, &app.SilentError{Code: app.ExitFalse}
 	}
+	var all []*draft.Draft
+	for _, j := range jobs {
+		all = append(all, j.rest...)
+	}
+	draft.PinLinks(all)
 	return jobs, nil
 }
 

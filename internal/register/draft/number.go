@@ -3,6 +3,7 @@ package draft
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -55,6 +56,18 @@ func Number(drafts []*Draft, reg Registry) error {
 		return n.problems
 	}
 	return nil
+}
+
+// PinLinks makes numbered drafts keep their links to published records when they are numbered again. Call it before they are
+// shown: at signing, the nickname may belong to another record, or a node may say so.
+func PinLinks(drafts []*Draft) {
+	isNew := map[string]bool{}
+	for _, d := range drafts {
+		isNew[d.Subject.String()] = d.Operation == declaration.Publish
+	}
+	for _, d := range drafts {
+		maps.DeleteFunc(d.named, func(_ string, n naming) bool { return !isNew[n.subject] })
+	}
 }
 
 // forget undoes an earlier Number, except in fields that have changed since.

@@ -73,6 +73,14 @@ func TestNumber(t *testing.T) {
 		t.Fatal(err)
 	}
 	check("dep/18", "use/33", "dep/19", "use/34", "use/33 use/7 use/3", "use/34")
+
+	// A link that was shown stays, although its nickname has gone to another record. New records still get new numbers.
+	draft.PinLinks(drafts)
+	reg.next[declaration.DataUse], reg.names[declaration.DataUse]["old-video"] = 35, 8
+	if err := draft.Number(drafts, reg); err != nil {
+		t.Fatal(err)
+	}
+	check("dep/18", "use/35", "dep/19", "use/36", "use/35 use/7 use/3", "use/36")
 }
 
 func TestNumberKeepsWhatWasWrittenSince(t *testing.T) {

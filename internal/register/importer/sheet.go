@@ -93,6 +93,7 @@ func readExcel(data []byte) (rows [][]string, err error) {
 	if err := readPart(archive, "xl/worksheets/sheet1.xml", &sheet); err != nil {
 		return nil, err
 	}
+	size := 0 // Many cells can name one shared text.
 	for _, row := range sheet.Rows[:min(len(sheet.Rows), MaxRows+1)] {
 		var cells []string
 		for _, c := range row.Cells {
@@ -103,6 +104,9 @@ func readExcel(data []byte) (rows [][]string, err error) {
 					return nil, fmt.Errorf("the cell %.12q names a text that the file lacks", c.Place)
 				}
 				text = shared.Texts[i].String()
+			}
+			if size += len(text); size > MaxInput {
+				return nil, fmt.Errorf("its cells hold more than %d MiB", MaxInput>>20)
 			}
 			if i := max(len(cells), excelColumn(c.Place)); i < maxSheetColumns {
 				cells = append(append(cells, make([]string, i-len(cells))...), text)

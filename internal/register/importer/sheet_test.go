@@ -60,3 +60,19 @@ func TestReadSheetRefuses(t *testing.T) {
 		}
 	}
 }
+
+func TestI8SharedTextIsBounded(t *testing.T) {
+	var b bytes.Buffer
+	z := zip.NewWriter(&b)
+	for name, content := range map[string]string{
+		"xl/sharedStrings.xml":     "<sst><si><t>a</t><r><t>" + strings.Repeat("x", 1<<20) + "</t></r></si></sst>",
+		"xl/worksheets/sheet1.xml": "<w><sheetData>" + strings.Repeat(`<row><c t="s"><v>0</v></c></row>`, 200) + "</sheetData></w>",
+	} {
+		w, _ := z.Create(name) // A buffer takes everything.
+		_, _ = w.Write([]byte(content))
+	}
+	_ = z.Close()
+	if _, err := importer.ReadSheet(b.Bytes()); err == nil || !strings.Contains(err.Error(), "more than 64 MiB") {
+		t.Errorf("ReadSheet() = %v, want a refusal of 200 MiB of cells", err)
+	}
+}

@@ -37,14 +37,21 @@ type Record struct {
 func (r *Record) Stands() bool { return r.Body != nil && r.Statement.Operation != declaration.Withdraw }
 
 // Find returns the readable record with a subject or a nickname, or nil.
-func (c *City) Find(name string) *Record {
-	i := slices.IndexFunc(c.Records, func(r Record) bool {
-		return r.Body != nil && name != "" && (r.Statement.Subject.String() == name || r.Body.GetNickname() == name)
-	})
-	if i < 0 {
-		return nil
+func (c *City) Find(name string) *Record { return c.find("", name) }
+
+// find is like Find for one kind, or for any if kind is "". A withdrawn record's nickname may have gone to another.
+func (c *City) find(kind declaration.Kind, name string) (found *Record) {
+	for i := range c.Records {
+		if r := &c.Records[i]; r.IsCalled(name) && (kind == "" || r.Statement.Subject.Kind == kind) && (found == nil || !found.Stands() && r.Stands()) {
+			found = r
+		}
 	}
-	return &c.Records[i]
+	return found
+}
+
+// IsCalled reports whether name is the subject or the nickname of a record that can be read.
+func (r *Record) IsCalled(name string) bool {
+	return r.Body != nil && name != "" && (r.Body.GetNickname() == name || r.Statement.Subject.String() == name)
 }
 
 // Next implements draft.Registry.
@@ -59,10 +66,8 @@ func (c *City) Next(kind declaration.Kind) (next uint32, _ error) {
 
 // Lookup implements draft.Registry.
 func (c *City) Lookup(kind declaration.Kind, nickname string) (declaration.Subject, bool, error) {
-	for _, r := range c.Records {
-		if r.Statement.Subject.Kind == kind && r.Body.GetNickname() == nickname {
-			return r.Statement.Subject, true, nil
-		}
+	if r := c.find(kind, nickname); r != nil {
+		return r.Statement.Subject, true, nil
 	}
 	return declaration.Subject{}, false, nil
 }

@@ -42,7 +42,9 @@ func (b *Batch) Numbered() ([]*draft.Draft, error) {
 		}
 		out[i] = &c
 	}
-	return out, draft.Number(out, b.city)
+	err := draft.Number(out, b.city)
+	draft.PinLinks(out)
+	return out, err
 }
 
 // Check runs the rules that the node will run.

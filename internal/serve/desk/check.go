@@ -268,8 +268,10 @@ func (f *file) seal() string {
 	all := slices.Concat(f.content, draft.Format(f.Batch.Signed()))
 	for _, d := range f.Batch.Drafts {
 		for _, name := range d.References() {
-			if r := f.Batch.City().Find(name); r != nil {
-				all = append(all, r.Leaf[:]...)
+			for _, r := range f.Batch.City().Records {
+				if r.IsCalled(name) {
+					all = append(all, r.Leaf[:]...)
+				}
 			}
 		}
 	}

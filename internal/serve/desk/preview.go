@@ -93,7 +93,8 @@ func (p *checkPage) foresee(ctx context.Context) error {
 }
 
 // entries returns numbered drafts as the log will hold them, with their notices of change.
-func (p *checkPage) entries(city *interview.City, drafts []*draft.Draft) (out []index.Invented) {
+func (p *checkPage) entries(city *interview.City, drafts []*draft.Draft) []index.Invented {
+	var linked, rest []index.Invented
 	next, _ := city.Next(declaration.Notice)
 	for _, d := range slices.Concat(drafts, p.Batch.Notices()) {
 		e := index.Invented{City: city.Workspace.City, Day: city.Now.UTC().Format(time.DateOnly), Subject: d.Subject,
@@ -107,9 +108,14 @@ func (p *checkPage) entries(city *interview.City, drafts []*draft.Draft) (out []
 			e.Subject = declaration.Subject{Kind: declaration.Notice, Number: next}
 			next++
 		}
-		out = append(out, e)
+		// An index in memory can't compare a record again when one that it links to arrives, so those come first.
+		if d.Operation == declaration.Publish && (d.Kind() == declaration.DataUse || d.Kind() == declaration.Assessment) {
+			linked = append(linked, e)
+		} else {
+			rest = append(rest, e)
+		}
 	}
-	return out
+	return append(linked, rest...)
 }
 
 // content is one line in the list of all that a signature covers.

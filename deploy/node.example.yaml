@@ -158,7 +158,7 @@ witnesses:
 # 0 means the default.
 mirror:
   # Origins of the logs that this node copies, where it is no witness and the alliance
-  # has more than 100 logs; it goes on with the copies that it has. In a smaller one, and
+  # has more than 100 members; it goes on with the copies that it has. In a smaller one, and
   # as a witness, it copies all.
   logs: []
   # How much the copy of one log may grow in a day (UTC), in bytes. Beyond it the node

@@ -24,7 +24,7 @@ import (
 )
 
 const (
-	// mirrorAll is the largest number of logs at which every member still mirrors every log.
+	// mirrorAll is the largest number of members at which every member still mirrors every log.
 	mirrorAll = 100
 	// gracePolls is for how many polls mirrors still take entries by a key that was stopped or replaced. What an honest node
 	// accepted just before must reach all of them, or its log would get no further final head.
@@ -72,7 +72,7 @@ func (m *member) witnessedNote(origin string) ([]byte, error) {
 	return note, err
 }
 
-// mirrored selects the logs that a member mirrors. A witness mirrors all. Above mirrorAll logs, other members mirror
+// mirrored selects the logs that a member mirrors. A witness mirrors all. Above mirrorAll members, other members mirror
 // only those that the operator names or that they already have.
 type mirrored struct{ member *member }
 
@@ -88,7 +88,7 @@ func (l mirrored) Origins() (out []string) {
 	for _, m := range members {
 		all = append(all, m.Origin())
 	}
-	if a.follower.Root().Witness(l.member.cfg.City) == nil && len(all) > mirrorAll {
+	if a.follower.Root().Witness(l.member.cfg.City) == nil && len(members) > mirrorAll {
 		all = slices.DeleteFunc(all, func(o string) bool {
 			return o != a.registryOrigin() && !slices.Contains(a.cfg.Mirror.Logs, o) && !l.copied(o)
 		})

@@ -131,7 +131,7 @@ type Scrub struct {
 // Mirror selects and limits the copies of other members' logs. 0 means the default.
 type Mirror struct {
 	// Logs lists extra origins to mirror. It matters only for a node that is no witness, in an alliance of more than
-	// 100 logs. All other nodes mirror everything.
+	// 100 members. All other nodes mirror everything.
 	Logs []string `yaml:"logs"`
 	// DailyBytesPerLog is how much the copy of one log may grow in a day (UTC).
 	DailyBytesPerLog int64 `yaml:"daily_bytes_per_log"`

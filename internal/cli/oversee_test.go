@@ -64,6 +64,8 @@ func TestCityShowsWhetherAFindingIsRight(t *testing.T) {
 	w.Anchor()
 	size, root := log.Head()
 	log.Append(w.Final(log.City, size, root)) // Only this city closes the day.
+	w.Now = w.Now.Add(time.Hour)
+	w.Anchor()
 	w.do("findings").exit(t, 0, "5 days late", "nl-kanaalstad: Keep a pledge (O-10)", "1 mark shown")
 	w.do("findings", "--show", "due", "--city", city).exit(t, 0, `use/1#2 Plaza video`, "in 6 days")
 	w.do("findings", "--rule", "O-77").exit(t, 2, "no rule")
@@ -124,7 +126,7 @@ func TestCityShowsWhetherAFindingIsRight(t *testing.T) {
 	say("fin/2", declaration.Withdraw, declarationv1.Verdict_VERDICT_OVERDUE, w.Now) // It takes back a false finding with a true text.
 	w.do("findings", "verify", "jp-minato/fin/2").exit(t, 1, "revision 1 of 2", "FALSE")
 	w.do("findings", "verify", "jp-minato/fin/2@3").exit(t, 2, "revisions 1 to 2")
-	say("fin/10", declaration.Publish, declarationv1.Verdict_VERDICT_MET, w.Now.Add(-time.Minute)) // The city closed the day after this.
+	say("fin/10", declaration.Publish, declarationv1.Verdict_VERDICT_MET, w.Now.Add(-time.Minute)) // The city closed the day less than an hour before.
 	w.do("findings", "verify", "jp-minato/fin/10").exit(t, 3, "may have been right")
 	w.do("scores", "--as-of", day).exit(t, 0, "jp-minato/fin/3 has the same scorecard", "jp-minato/fin/4 has ANOTHER scorecard")
 	w.do("findings", "verify", "jp-minato/fin/99").exit(t, 2, "findings list")

@@ -191,7 +191,9 @@ func (r *register) differs(ctx context.Context, rec *index.Record, report *ruleb
 		if signed.Before(published) && published.Sub(signed) <= longestWait {
 			published = signed
 		}
-		unsettled, err = v.Unsettled(ctx, report.Day, published)
+		// The author read the logs before it signed, and a city can change and close the day in between.
+		const longestCount = time.Hour
+		unsettled, err = v.Unsettled(ctx, report.Day, published.Add(-longestCount))
 		return err
 	})
 	if err != nil {

@@ -80,6 +80,9 @@ func TestAttachmentFollowsAnEntryThatTheStoreGetsLateOrNever(t *testing.T) {
 			})
 			e.signer.start()
 			until(t, "the standby has the notice", func() bool { return standby.head("/log/checkpoint").Size == 2 })
+			if _, code, _ := standby.get(standby, "/log/final"); code != http.StatusServiceUnavailable {
+				t.Errorf("the standby answers %d for the final head, so a balancer would not ask the writer", code)
+			}
 			if want == http.StatusGone {
 				m.kill()
 			}

@@ -269,14 +269,18 @@ func (n *node) standBy(ctx context.Context, store *trillianstore.Store) (t *term
 	why.Store(new("it is copying the log"))
 	n.metrics.WatchStandby(troubled.Load)
 	mux, files := http.NewServeMux(), tileserver.New(n.gate, n.opts.Logger)
-	for _, c := range s.copies {
-		files.Ledger(mux, c.cfg.BasePath, c.Ledger())
-	}
-	mux.HandleFunc("GET /healthz", serveAlive)
-	mux.HandleFunc("/", func(w http.ResponseWriter, _ *http.Request) {
+	unavailable := func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Cache-Control", "no-store")
 		http.Error(w, "this node is a standby: "+*why.Load(), http.StatusServiceUnavailable)
-	})
+	}
+	for _, c := range s.copies {
+		log := http.NewServeMux()
+		files.Ledger(log, c.cfg.BasePath, c.Ledger())
+		mux.Handle("GET "+c.cfg.BasePath+"/log/", log)
+		mux.HandleFunc("GET "+c.cfg.BasePath+"/log/final", unavailable) // Only the writer knows it, and a 404 would say that there is none.
+	}
+	mux.HandleFunc("GET /healthz", serveAlive)
+	mux.HandleFunc("/", unavailable)
 	err = n.serveWhile(ctx, n.counted(mux), func(serving context.Context, addr net.Addr) (err error) {
 		if n.opts.Ready != nil {
 			if err := n.opts.Ready(Addresses{HTTP: addr.String()}); err != nil {

@@ -390,9 +390,13 @@ func (m *Mirror) follow(ctx context.Context, origin string, known Log, src Check
 	return err
 }
 
-// cosigned is the head that was cosigned last.
 func (m *Mirror) cosigned(origin string) (size uint64, root proof.Hash, err error) {
-	note, ok, err := m.Checkpoint(sha256.Sum256([]byte(origin)))
+	return m.Cosigned(sha256.Sum256([]byte(origin)))
+}
+
+// Cosigned returns the head that was cosigned last of the log whose origin has this hash. The copy may drop entries beyond it.
+func (m *Mirror) Cosigned(origin [sha256.Size]byte) (size uint64, root proof.Hash, err error) {
+	note, ok, err := m.Checkpoint(origin)
 	if err != nil || !ok {
 		return 0, proof.EmptyRoot(), err
 	}

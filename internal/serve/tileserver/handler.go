@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
@@ -34,6 +35,8 @@ type served struct {
 	ledger.Stored
 	notice  func(ctx context.Context, index uint64) ([]byte, error) // returns the receipt file of an erasure notice
 	damaged func(*mirrorstore.DamagedError)                         // set for copies
+	// signed returns the size below which a copy never changes. It is nil for the node's own log.
+	signed func() (uint64, proof.Hash, error)
 }
 
 func serveNote(head func() *ledger.Published, missing int, why string) http.HandlerFunc {
@@ -64,10 +67,16 @@ func (l *served) serveTile(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	cache := immutable
+	if l.signed != nil { // A log could otherwise leave a false branch in a mirror's cache for a year.
+		if size, _, err := l.signed(); err != nil || !id.Within(size) {
+			cache = fresh
+		}
+	}
 	if !id.Entries {
 		hashes, err := l.Tile(r.Context(), id.Level, id.Index, id.Width)
 		if err == nil {
-			write(w, octets, immutable, tile.AppendTile(nil, hashes))
+			write(w, octets, cache, tile.AppendTile(nil, hashes))
 		}
 		return err
 	}
@@ -81,7 +90,7 @@ func (l *served) serveTile(w http.ResponseWriter, r *http.Request) error {
 			return err
 		}
 	}
-	write(w, octets, immutable, compress(w, r, bundle))
+	write(w, octets, cache, compress(w, r, bundle))
 	return nil
 }
 

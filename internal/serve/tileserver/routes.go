@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/peers/witness"
 	"github.com/cityproof/cityproof/internal/serve/priority"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // Server adds the paths of logs to a mux.
@@ -55,6 +56,7 @@ func (s *Server) Mirror(mux *http.ServeMux, base string, m *mirror.Mirror) {
 			Stored:  log,
 			notice:  func(ctx context.Context, index uint64) ([]byte, error) { return m.Notice(ctx, origin, log, index) },
 			damaged: func(e *mirrorstore.DamagedError) { m.ReportDamage(origin, e) },
+			signed:  func() (uint64, proof.Hash, error) { return m.Cosigned(origin) },
 		}, nil
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"crypto/sha256"
 	"database/sql"
 	"errors"
+	"fmt"
 	"io"
 	"io/fs"
 	"net/http"
@@ -18,6 +19,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -109,4 +111,25 @@ func TestT36ErasedBodyLeavesNoTrace(t *testing.T) {
 	w.wantRecords(day1, where("kept", "WEEK"), "[]")
 	w.wantSQL("", "SELECT subject FROM record WHERE body_state = 'ERASED' ORDER BY id", "[[use/1] [dep/1]]")
 	w.wantRebuilt()
+}
+
+func TestI8ErasingEqualRevisionsCostsLittle(t *testing.T) {
+	const n = 300
+	w := newWorld(t)
+	body, first := w.body(video("video", "P7D")), len(w.log.Entries)
+	w.log.State("use/1", declaration.Publish, body, "officer-1")
+	for range n - 1 {
+		w.log.State("use/1", declaration.Amend, body, "officer-1")
+	}
+	for i := range n {
+		w.publish(fmt.Sprint("dep/", i+1), camera("Gate", "use/1"))
+	}
+	w.update()
+	before := index.Written(t, w.x)
+	w.erase(first)
+	w.update()
+	w.wantSQL("", "SELECT count(*) FROM record_revision WHERE body_state = 'ERASED'", fmt.Sprint("[[", n, "]]"))
+	if rows := index.Written(t, w.x) - before; rows > n*n/2 {
+		t.Errorf("the erasure wrote %d rows for %d revisions and as many users", rows, n)
+	}
 }

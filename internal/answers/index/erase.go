@@ -23,14 +23,22 @@ func (w *writer) erase(ctx context.Context, notice *revision) {
 	if r := w.revision(ctx, named); r.Erasure(r.body) != nil {
 		return
 	}
+	subjects := map[declaration.Subject]bool{}
+	var erased []declaration.Subject // Each once, or n equal revisions with n users would cost n².
 	for _, id := range list[int64](ctx, w.conn, same, w.base, w.lastID(), e.Body[:]) {
 		w.exec(ctx, "UPDATE record_revision SET body_state = ?, erased_by = ?, name = NULL, reason = NULL WHERE id = ?", Erased, notice.id, id)
 		w.removeContent(ctx, id)
-		w.deriveAgain(ctx, w.revision(ctx, id))
+		r := w.revision(ctx, id)
+		if w.deriveAgain(ctx, r); !subjects[r.Subject] {
+			subjects[r.Subject], erased = true, append(erased, r.Subject)
+		}
+	}
+	for _, subject := range erased {
+		w.answerUsersAgain(ctx, subject)
 	}
 }
 
-// deriveAgain replaces all that was derived from a revision whose body was erased or has arrived late.
+// deriveAgain replaces the answers and changes of a revision whose body was erased or has arrived late.
 func (w *writer) deriveAgain(ctx context.Context, r *revision) {
 	w.answerAgain(ctx, r)
 	w.exec(ctx, "DELETE FROM difference WHERE id IN (?, ?)", r.id, r.next)
@@ -43,11 +51,15 @@ func (w *writer) deriveAgain(ctx context.Context, r *revision) {
 			w.key(r.Subject.String()), r.id, cmp.Or(r.next, w.lastID()), nameOf(r.body))
 	}
 	w.compareAgain(ctx, r)
-	if r.Subject.Kind != declaration.DataUse {
+}
+
+// answerUsersAgain replaces the answers of the records that name a data use.
+func (w *writer) answerUsersAgain(ctx context.Context, use declaration.Subject) {
+	if use.Kind != declaration.DataUse {
 		return
 	}
 	const users = "SELECT id FROM link WHERE target = ? AND field = 'data_uses'"
-	key := w.key(r.Subject.String())
+	key := w.key(use.String())
 	// The old answers must go even if the log can't afford new ones.
 	w.exec(ctx, "UPDATE answer SET kept = -1, facets = substr(facets, 1, instr(facets, ?)) || ? WHERE id IN ("+users+")",
 		dataMark, notSaid().String(), key)
@@ -78,6 +90,7 @@ func (w *writer) retryMissing(ctx context.Context) (more bool) {
 				c.state, null(nameOf(r.body)), null(textOf(r.body, r.body.GetReason())), r.id)
 			w.addContent(ctx, r, c)
 			w.deriveAgain(ctx, r)
+			w.answerUsersAgain(ctx, r.Subject)
 			w.erase(ctx, r)
 		}
 	}

@@ -34,3 +34,8 @@ func Exec(t testing.TB, x *Index, query string) {
 
 // Forget empties the memo.
 func Forget(x *Index) { x.memo.clear() }
+
+// Written returns how many rows the writer has changed so far.
+func Written(t testing.TB, x *Index) int {
+	return value[int](t.Context(), x.w, "SELECT total_changes()")
+}

@@ -3,12 +3,14 @@ package importer
 import (
 	"archive/zip"
 	"bytes"
+	"cmp"
 	"encoding/csv"
 	"encoding/xml"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -78,8 +80,12 @@ func readExcel(data []byte) (rows [][]string, err error) {
 		Texts []excelText `xml:"si"`
 	}
 	var sheet struct {
+		Columns []struct {
+			Hidden bool `xml:"hidden,attr"`
+		} `xml:"cols>col"`
 		Rows []struct {
-			Cells []struct {
+			Hidden bool `xml:"hidden,attr"`
+			Cells  []struct {
 				Place  string    `xml:"r,attr"`
 				Type   string    `xml:"t,attr"`
 				Value  string    `xml:"v"`
@@ -90,11 +96,23 @@ func readExcel(data []byte) (rows [][]string, err error) {
 	if err := readPart(archive, "xl/sharedStrings.xml", &shared); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
-	if err := readPart(archive, "xl/worksheets/sheet1.xml", &sheet); err != nil {
+	part, err := firstSheet(archive)
+	if err == nil {
+		err = readPart(archive, part, &sheet)
+	}
+	if err != nil {
 		return nil, err
+	}
+	for _, column := range sheet.Columns {
+		if column.Hidden {
+			return nil, errHidden
+		}
 	}
 	size := 0 // Many cells can name one shared text.
 	for _, row := range sheet.Rows[:min(len(sheet.Rows), MaxRows+1)] {
+		if row.Hidden {
+			return nil, errHidden
+		}
 		var cells []string
 		for _, c := range row.Cells {
 			text := c.Value + c.Inline.String()
@@ -115,6 +133,42 @@ func readExcel(data []byte) (rows [][]string, err error) {
 		rows = append(rows, cells)
 	}
 	return rows, nil
+}
+
+// errHidden keeps an officer from publishing cells that Excel did not show.
+var errHidden = errors.New("it has hidden rows or columns, or a filter; show or delete them, and save it again")
+
+// firstSheet returns the part that holds the first sheet that Excel shows.
+func firstSheet(archive *zip.Reader) (string, error) {
+	var book struct {
+		Sheets []struct {
+			State string `xml:"state,attr"`
+			ID    string `xml:"id,attr"`
+		} `xml:"sheets>sheet"`
+	}
+	var relations struct {
+		All []struct {
+			ID     string `xml:"Id,attr"`
+			Target string `xml:"Target,attr"`
+		} `xml:"Relationship"`
+	}
+	if err := readPart(archive, "xl/workbook.xml", &book); errors.Is(err, fs.ErrNotExist) {
+		return "xl/worksheets/sheet1.xml", nil
+	} else if err := cmp.Or(err, readPart(archive, "xl/_rels/workbook.xml.rels", &relations)); err != nil {
+		return "", err
+	}
+	parts := map[string]string{}
+	for _, r := range relations.All {
+		if parts[r.ID] = path.Join("xl", r.Target); path.IsAbs(r.Target) {
+			parts[r.ID] = r.Target[1:]
+		}
+	}
+	for _, s := range book.Sheets {
+		if s.State == "" || s.State == "visible" {
+			return parts[s.ID], nil
+		}
+	}
+	return "", errors.New("it has no visible sheet")
 }
 
 // maxExcelPart bounds an unpacked part of an Excel file. Its cells take several times that in memory.

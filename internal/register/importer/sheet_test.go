@@ -3,6 +3,7 @@ package importer_test
 import (
 	"archive/zip"
 	"bytes"
+	"fmt"
 	"reflect"
 	"strings"
 	"testing"
@@ -61,18 +62,41 @@ func TestReadSheetRefuses(t *testing.T) {
 	}
 }
 
-func TestI8SharedTextIsBounded(t *testing.T) {
+func excel(parts map[string]string) []byte {
 	var b bytes.Buffer
 	z := zip.NewWriter(&b)
-	for name, content := range map[string]string{
-		"xl/sharedStrings.xml":     "<sst><si><t>a</t><r><t>" + strings.Repeat("x", 1<<20) + "</t></r></si></sst>",
-		"xl/worksheets/sheet1.xml": "<w><sheetData>" + strings.Repeat(`<row><c t="s"><v>0</v></c></row>`, 200) + "</sheetData></w>",
-	} {
+	for name, content := range parts {
 		w, _ := z.Create(name) // A buffer takes everything.
 		_, _ = w.Write([]byte(content))
 	}
 	_ = z.Close()
-	if _, err := importer.ReadSheet(b.Bytes()); err == nil || !strings.Contains(err.Error(), "more than 64 MiB") {
+	return b.Bytes()
+}
+
+func TestI8SharedTextIsBounded(t *testing.T) {
+	_, err := importer.ReadSheet(excel(map[string]string{
+		"xl/sharedStrings.xml":     "<sst><si><t>a</t><r><t>" + strings.Repeat("x", 1<<20) + "</t></r></si></sst>",
+		"xl/worksheets/sheet1.xml": "<w><sheetData>" + strings.Repeat(`<row><c t="s"><v>0</v></c></row>`, 200) + "</sheetData></w>",
+	}))
+	if err == nil || !strings.Contains(err.Error(), "more than 64 MiB") {
 		t.Errorf("ReadSheet() = %v, want a refusal of 200 MiB of cells", err)
+	}
+}
+
+func TestOnlyWhatExcelShowsIsRead(t *testing.T) {
+	for sheet, want := range map[string]string{
+		`<sheetData><row><c><v>1</v></c></row></sheetData>`:                                  "[[1]] <nil>",
+		`<sheetData><row hidden="1"><c><v>1</v></c></row></sheetData>`:                       "hidden rows",
+		`<cols><col hidden="true"/></cols><sheetData><row><c><v>1</v></c></row></sheetData>`: "hidden rows",
+	} {
+		rows, err := importer.ReadSheet(excel(map[string]string{
+			"xl/workbook.xml":            `<b xmlns:r="r"><sheets><sheet state="veryHidden" r:id="a"/><sheet r:id="b"/></sheets></b>`,
+			"xl/_rels/workbook.xml.rels": `<r><Relationship Id="a" Target="worksheets/sheet1.xml"/><Relationship Id="b" Target="/xl/worksheets/sheet2.xml"/></r>`,
+			"xl/worksheets/sheet1.xml":   "<w><sheetData><row><c><v>2</v></c></row></sheetData></w>",
+			"xl/worksheets/sheet2.xml":   "<w>" + sheet + "</w>",
+		}))
+		if got := fmt.Sprint(rows, " ", err); !strings.Contains(got, want) {
+			t.Errorf("%s: got %s, want %s", sheet, got, want)
+		}
 	}
 }

@@ -130,3 +130,27 @@ func TestDeskSignsTheNoticeThatItShowed(t *testing.T) {
 		})
 	}
 }
+
+func TestOfficersSeeTheWeakeningsThatThePublicWill(t *testing.T) {
+	const want, data = "900 days instead of 7", "station-square-cameras-data"
+	for _, name := range []string{"decoy", "swap", "namesake"} {
+		t.Run(name, func(t *testing.T) {
+			c := startSecondDesk(t)
+			t.Chdir(c.dir)
+			system, use, _ := strings.Cut(string(read(t, "station-square-cameras.yaml")), "---\n")
+			bad := write(t, c.dir, "a.yaml", []byte(strings.NewReplacer(data, "bad", "7 days", "900 days").Replace(use)))
+			c.ask("publish", bad, "--key", c.key, "--yes").exit(t, 0)
+			text := map[string]string{
+				"decoy": "amend: dep/1\nreason: Tidy.\nset:\n  data_uses: [bad]\n---\n" + fmt.Sprintf(policyDraft, "Fine.") + "nickname: bad\n",
+				"swap": "amend: dep/1\nreason: Tidy.\nset:\n  data_uses: [" + data + "]\n  summary: They film the whole square.\n---\n" +
+					"amend: use/1\nreason: Tidy.\nset:\n  nickname: old\n---\namend: use/2\nreason: Tidy.\nset:\n  nickname: " + data + "\n",
+				"namesake": "withdraw: dep/1\nreason: Tidy.\n---\n" + strings.NewReplacer(data, "bad", "station-square-cameras", "again").Replace(system),
+			}[name]
+			c.bring(text)
+			c.tab().visit("drafts/theirs/check").shows("You weaken", "keeps video "+want)
+			c.ask("publish", write(t, c.dir, "b.yaml", []byte(text)), "--key", c.key, "--yes").exit(t, 3, want)
+			c.ask("approve", c.firstWaiting(), "--key", c.secondKey, "--yes").exit(t, 0, "WEAKENS", want)
+			c.ask("changes", "--effect", "weakens").exit(t, 0, want)
+		})
+	}
+}

@@ -21,7 +21,6 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
-	"github.com/cityproof/cityproof/internal/register/withholding"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -139,21 +138,10 @@ func loadOnly(paths []string, ws shorthand.Workspace, op declaration.Operation) 
 }
 
 // applyAmendments completes the drafts that refer to an existing record. It fetches and verifies the current
-// revision, applies the changes, and appends a notice of the change.
-func applyAmendments(ctx context.Context, a *app.App, p *publisher, s *source, drafts []*draft.Draft) ([]*draft.Draft, error) {
-	var out []*draft.Draft
-	var notices []*draft.Draft
-	var unread error // a notice must not be signed if it rests on a record that could not be read
-	view := changes.View{Record: func(name string) *declarationv1.Body {
-		body, err := linkedBody(ctx, p.client, drafts, name)
-		unread = cmp.Or(unread, err)
-		return body
-	}}
+// revision and applies the changes. It returns the bodies that these drafts follow.
+func applyAmendments(ctx context.Context, p *publisher, s *source, drafts []*draft.Draft) (map[*draft.Draft]*declarationv1.Body, error) {
+	old := map[*draft.Draft]*declarationv1.Body{}
 	for _, d := range drafts {
-		out = append(out, d)
-		if d.Operation == declaration.Publish {
-			printChanges(a, d.Nickname(), d.Changes(nil, view))
-		}
 		if d.Operation == declaration.Publish || d.Kind() != "" && len(d.Set) == 0 && d.Base == (proof.Hash{}) {
 			continue // a new record, or a long form that holds the whole record
 		}
@@ -179,14 +167,25 @@ func applyAmendments(ctx context.Context, a *app.App, p *publisher, s *source, d
 		if err := shorthand.Amend(d, current.Body, p.ws, s.files); err != nil {
 			return nil, err
 		}
-		if d.Kind() != declaration.Finding { // The sentences are about a city's own promises.
-			printChanges(a, d.Target, d.Changes(current.Body, view))
+		old[d] = current.Body
+	}
+	return old, nil
+}
+
+// announce prints what numbered drafts change, and returns the notices of those changes.
+func announce(ctx context.Context, a *app.App, p *publisher, drafts []*draft.Draft, old map[*draft.Draft]*declarationv1.Body) (notices []*draft.Draft, err error) {
+	for d, view := range draft.Views(drafts, logView(ctx, p.client, &err)) {
+		if d.Operation != declaration.Publish && old[d] == nil {
+			continue
 		}
-		if notice := draft.ChangeNotice(d, current.Body, view); notice != nil {
+		if d.Kind() != declaration.Finding { // The sentences are about a city's own promises.
+			printChanges(a, cmp.Or(d.Target, d.Nickname()), d.Changes(old[d], view))
+		}
+		if notice := draft.ChangeNotice(d, old[d], view); notice != nil {
 			notices = append(notices, notice)
 		}
 	}
-	return append(out, notices...), unread
+	return notices, err
 }
 
 // wasOwn reports whether changes.Owns holds for a revision or for an earlier one. s may be nil.
@@ -204,28 +203,22 @@ func wasOwn(ctx context.Context, c *client.Client, s *declaration.Statement) (bo
 	return s != nil, nil
 }
 
-// linkedBody returns the body of the record that a draft names by subject or nickname. It looks
-// among the new records of the batch and then in the log. It returns nil if there is none.
-func linkedBody(ctx context.Context, c *client.Client, batch []*draft.Draft, name string) (*declarationv1.Body, error) {
-	kinds := []declaration.Kind{declaration.DataUse, declaration.Assessment, declaration.Deployment, declaration.Commitment, declaration.Service}
-	if subject, err := declaration.ParseSubject(name); err == nil {
-		kinds = []declaration.Kind{subject.Kind}
-	}
-	for _, kind := range kinds {
-		for _, d := range batch {
-			if d.Operation == declaration.Publish && d.Kind() == kind && (d.Nickname() == name || d.Subject.String() == name) { // The desk has numbered its drafts.
-				return withholding.Preview(d.Body), nil
-			}
+// logView reads records from the node. It keeps the first error in unread, because nothing may be signed that rests on a
+// record that could not be read.
+func logView(ctx context.Context, c *client.Client, unread *error) changes.View {
+	return changes.View{Record: func(subject string) *declarationv1.Body {
+		if _, err := declaration.ParseSubject(subject); err != nil {
+			return nil
 		}
-		rec, err := c.Newest(ctx, name, kind)
+		rec, err := c.Newest(ctx, subject, "")
 		if err == nil {
-			return rec.Body, nil
+			return rec.Body
 		}
 		if !client.IsMissing(err) {
-			return nil, err
+			*unread = cmp.Or(*unread, err)
 		}
-	}
-	return nil, nil
+		return nil
+	}}
 }
 
 // printChanges shows the officer the sentences that the public will read.

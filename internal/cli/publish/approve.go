@@ -11,7 +11,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -109,33 +108,24 @@ func (p *publisher) waiting(ctx context.Context, a *app.App) (all []*batch, err 
 
 // compare works out what a batch changes. The first officer's notice says that too, but may be wrong.
 func (p *publisher) compare(ctx context.Context, b *batch) (stuck error) {
-	newest := map[string]*declarationv1.Body{} // as the batch leaves them
 	seen := map[declaration.Subject]bool{}
-	view := changes.View{Record: func(subject string) *declarationv1.Body {
-		if body, ok := newest[subject]; ok {
-			return body
-		}
-		body, err := linkedBody(ctx, p.client, nil, subject)
-		stuck = cmp.Or(stuck, err)
-		return body
-	}}
-	for _, r := range b.records {
-		if r.Statement.Operation == declaration.Publish {
-			newest[r.Statement.Subject.String()] = r.Body
-		}
+	revisions := make([]changes.Revision, len(b.records))
+	for i, r := range b.records {
+		revisions[i] = changes.Revision{Subject: r.Statement.Subject.String(), Operation: r.Statement.Operation, New: r.Body}
 	}
-	for _, r := range b.records {
-		st, subject := r.Statement, r.Statement.Subject.String()
+	for i, view := range changes.Views(logView(ctx, p.client, &stuck), revisions) {
+		r, revision := b.records[i], revisions[i]
+		st := r.Statement
 		previous, err := p.followed(ctx, st, seen)
 		stuck = cmp.Or(stuck, err)
 		own, err := wasOwn(ctx, p.client, previous)
 		stuck = cmp.Or(stuck, err)
 		// The second officer sees every change, also those of a copy.
-		revision := changes.Revision{Subject: subject, Operation: st.Operation, New: r.Body, WasOwn: own, Copied: own && st.Provenance == declaration.ImportedByOthers}
+		revision.WasOwn, revision.Copied = own, own && st.Provenance == declaration.ImportedByOthers
 		if st.Operation != declaration.Publish {
-			revision.Old = view.Record(subject)
+			revision.Old = view.Record(revision.Subject)
 		}
-		b.changes, newest[subject] = append(b.changes, changes.Diff(revision, view)), r.Body
+		b.changes = append(b.changes, changes.Diff(revision, view))
 		if e := st.Erasure(r.Body); e != nil {
 			what, err := p.erased(ctx, r.Body.GetNotice().GetAbout(), e.Leaf)
 			b.erases, stuck = append(b.erases, what), cmp.Or(stuck, err)

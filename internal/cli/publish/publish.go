@@ -160,14 +160,10 @@ func prepare(ctx context.Context, a *app.App, p *publisher, sources []*source) (
 		}
 		jobs = append(jobs, j)
 		unsigned := len(j.rest)
-		if j.rest, err = applyAmendments(ctx, a, p, s, j.rest); err != nil {
+		if j.rest, err = complete(ctx, a, p, s, j.rest, reg); err != nil {
 			return nil, err
 		}
 		j.drafts = slices.Concat(j.drafts[:written-unsigned], j.rest)
-		if err := draft.Number(j.rest, reg); err != nil {
-			return nil, err
-		}
-		reg.earlier.add(j.rest)
 		failed += printFailures(a, s, checkDrafts(j.rest, p.client.Known().City, a.Now()))
 	}
 	if failed > 0 {
@@ -180,6 +176,24 @@ func prepare(ctx context.Context, a *app.App, p *publisher, sources []*source) (
 	}
 	draft.PinLinks(all)
 	return jobs, nil
+}
+
+// complete applies a file's amendments, numbers its drafts, and appends the notices of change.
+func complete(ctx context.Context, a *app.App, p *publisher, s *source, drafts []*draft.Draft, reg *numbers) ([]*draft.Draft, error) {
+	old, err := applyAmendments(ctx, p, s, drafts)
+	if err != nil {
+		return nil, err
+	}
+	if err := draft.Number(drafts, reg); err != nil {
+		return nil, err
+	}
+	reg.earlier.add(drafts)
+	notices, err := announce(ctx, a, p, drafts, old)
+	if err == nil {
+		err = draft.Number(notices, reg)
+	}
+	reg.earlier.add(notices)
+	return slices.Concat(drafts, notices), err
 }
 
 // confirmPublishing shows what will be published and asks for confirmation.

@@ -3,6 +3,7 @@ package draft
 import (
 	"cmp"
 	"fmt"
+	"iter"
 	"slices"
 	"strings"
 
@@ -55,10 +56,26 @@ func ChangeNotice(d *Draft, old *declarationv1.Body, view changes.View) *Draft {
 }
 
 // Changes lists what publishing d will change. old is the previous body, or nil for a new
-// record. Until Number has run, view must also find records by their nicknames.
+// record. Take view from Views.
 func (d *Draft) Changes(old *declarationv1.Body, view changes.View) []changes.Change {
 	return changes.Diff(changes.Revision{Subject: cmp.Or(d.Target, d.Nickname()), Operation: d.Operation,
 		Old: old, New: withholding.Preview(d.Body), Copied: d.Provenance == declaration.ImportedByOthers, WasOwn: d.WasOwn}, view)
+}
+
+// Views yields each of the numbered drafts with the records that it is compared with (changes.Views). Nicknames won't do,
+// because a batch can give them to other records.
+func Views(numbered []*Draft, log changes.View) iter.Seq2[*Draft, changes.View] {
+	return func(yield func(*Draft, changes.View) bool) {
+		batch := make([]changes.Revision, len(numbered))
+		for i, d := range numbered {
+			batch[i] = changes.Revision{Subject: d.Subject.String(), Operation: d.Operation, New: withholding.Preview(d.Body)}
+		}
+		for i, view := range changes.Views(log, batch) {
+			if !yield(numbered[i], view) {
+				return
+			}
+		}
+	}
 }
 
 func changeText(reason *declarationv1.LocalizedText, lines []changes.Line) *declarationv1.LocalizedText {

@@ -2,6 +2,7 @@ package interview
 
 import (
 	"errors"
+	"iter"
 	"maps"
 	"regexp"
 	"slices"
@@ -236,15 +237,11 @@ func (b *Batch) Where(problem Problem) (*Page, *Question) {
 	return details, nil
 }
 
-// view lets package changes see the batch's records and the city's.
-func (b *Batch) view() changes.View {
-	return changes.View{Record: func(name string) *declarationv1.Body {
-		for _, d := range b.Drafts {
-			if d.Operation == declaration.Publish && d.Nickname() == name {
-				return d.Body
-			}
-		}
-		if r := b.city.Find(name); r != nil {
+// views yields the drafts as they would be signed, each with the records that it is compared with.
+func (b *Batch) views() iter.Seq2[*draft.Draft, changes.View] {
+	numbered, _ := b.Numbered() // Check reports that, and such a batch can't be signed.
+	return draft.Views(numbered, changes.View{Record: func(subject string) *declarationv1.Body {
+		if r := b.city.Find(subject); r != nil {
 			return r.Body
 		}
 		return nil
@@ -256,22 +253,22 @@ func (b *Batch) view() changes.View {
 			}
 		}
 		return ""
-	}}
+	}})
 }
 
 // Effects returns what the batch weakens, strengthens or otherwise changes, in the lines that the public will read.
 func (b *Batch) Effects() []changes.Line {
 	var all []changes.Change
-	for _, d := range b.Signed() {
-		all = append(all, d.Changes(b.current(d), b.view())...)
+	for d, view := range b.views() {
+		all = append(all, d.Changes(b.current(d), view)...)
 	}
 	return changes.Group(all)
 }
 
 // Notices returns the notices of change that are published with the batch.
 func (b *Batch) Notices() (out []*draft.Draft) {
-	for _, d := range b.Signed() {
-		if n := draft.ChangeNotice(d, b.current(d), b.view()); n != nil {
+	for d, view := range b.views() {
+		if n := draft.ChangeNotice(d, b.current(d), view); n != nil {
 			out = append(out, n)
 		}
 	}

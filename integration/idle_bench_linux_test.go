@@ -56,6 +56,8 @@ func BenchmarkCost(b *testing.B) {
 			for name, m := range measured {
 				b.ReportMetric(100*idle[name].Seconds()/idleFor.Seconds(), name+"-idle-%")
 				b.ReportMetric(m.memory("VmRSS"), name+"-MiB")
+				// A failure below would drop the metrics.
+				b.Logf("%s: %.2f %% of a core, %.0f MiB", name, 100*idle[name].Seconds()/idleFor.Seconds(), m.memory("VmRSS"))
 			}
 			busy, busyFor := used(func() {
 				for _, m := range a.all[2 : size-1] {

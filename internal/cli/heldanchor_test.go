@@ -22,7 +22,7 @@ func TestHeldAnchorFramesNoHonestFinding(t *testing.T) {
 	w.mu.Lock()
 	for range 12 {
 		w.Now, w.days = w.Now.AddDate(0, 0, 1), w.days+1
-		size, root := log.Head()
+		size, root = log.Head()
 		held = append(held, w.Final(log.City, size, root)) // truly cosigned, at the true time
 	}
 	w.Now = w.Now.Add(time.Minute)

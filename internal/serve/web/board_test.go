@@ -51,7 +51,8 @@ func TestSecretariatSeesWhatIsLateAndWhatItOwes(t *testing.T) {
 		"3 duties are overdue", "On 3 December 2026 there was 1.", "2 new", "1 still open", "0 settled",
 		"Follow up with Kanaalstad: Assess the impact", "the city disputes the finding of 26 November 2026",
 		"Other checks that are not met or unknown: ", "Not checked in the last year: Kanaalstad", "Answer the dispute of Kanaalstad", "“It never flew.” · 4 days late", "Answer a disputeMet: 0 of 1")
-	board.click("Follow up with Kanaalstad").says("Harbour drone", "Was due 30 November 2026", "Logged by Kanaalstad on 26 November 2026", "Not checked yet", "NOT_YET_ASSESSED")
+	board.click("Follow up with Kanaalstad").says("Harbour drone", "Was due 30 November 2026", "Logged by Kanaalstad on 26 November 2026",
+		"cityproof findings --city "+town+" --rule O-01 --show all --as-of 2026-12-31", "NOT_YET_ASSESSED").lacks("Not checked yet")
 
 	w.get("/overdue.csv", ok).says("It never flew.")
 	w.get("/rules/O-01?city="+town, ok).says("the city disputes", "“It never flew.”")
@@ -115,8 +116,9 @@ func TestScoreLeadsDownToTheProof(t *testing.T) {
 	w.overdueDrone()
 	why := w.get("/scores", ok).says("Kanaalstad scores", "It declares no system in use").
 		click("Kanaalstad").click("Transparency and privacy").says("Why Kanaalstad has", "cityproof scores --city nl-kanaalstad --principle 1 --as-of")
-	why.click("Assess the impact").click("Harbour drone").says("has a completed impact assessment", "Logged by Kanaalstad", "Not checked yet").
-		click("The query behind this rule").says("FROM as_of, needs_pia")
+	mark := why.click("Assess the impact").click("Harbour drone").says("has a completed impact assessment", "Logged by Kanaalstad")
+	mark.lacks("Not checked yet") // A receipt proves a record, and would seem to prove the mark.
+	mark.click("The query behind this rule").says("FROM as_of, needs_pia")
 	for _, query := range []string{"principle=6", "principle=-1", "city=" + town + "&rule=O-99"} {
 		w.get("/scores?"+query, http.StatusBadRequest)
 	}

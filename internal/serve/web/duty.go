@@ -228,11 +228,11 @@ func (v *visit) dutyList(ctx context.Context, marks []rulebook.Mark) ([]*duty, *
 	return rows, l, nil
 }
 
-// grounds is one mark with the entries that it rests on.
+// grounds is one mark with the entries that it rests on. It gets no proof line: most marks rest on what a log lacks,
+// which no receipt shows, and readers take a green box under a mark for a proof of the mark.
 type grounds struct {
 	*duty
 	Entries []entryLine
-	Sources []*index.Record // those that a browser can check
 }
 
 type entryLine struct {
@@ -256,15 +256,7 @@ func (v *visit) groundsOf(ctx context.Context) (*grounds, error) {
 	for _, r := range records {
 		to := link{v.recordName(r), v.Link("/records/"+r.Key(), "revision", fmt.Sprint(r.Revision))}
 		g.Entries = append(g.Entries, entryLine{to, v.Say("duties.entry", "city", v.cityName(r.City), "date", v.Date(dayOf(r)), "entry", r.Index)})
-		if r.Body != nil && (g.Sources == nil || r.City == g.Sources[0].City) { // One proof is about one city's log.
-			g.Sources = append(g.Sources, r)
-		}
 	}
-	if err != nil || g.Sources == nil {
-		return g, err
-	}
-	uses, err := v.otherUses(ctx, g.Sources[0], g.Sources)
-	g.Sources = append(g.Sources, uses...)
 	return g, err
 }
 

@@ -18,6 +18,11 @@ groups:
         for: 1m
         annotations:
           summary: Entries have waited ten minutes for the witnesses. Run cityproof alliance status.
+      - alert: CityproofDiskLow
+        expr: cityproof_disk_free_bytes < 1024 * 1024 * 1024
+        for: 10m
+        annotations:
+          summary: Less than 1 GiB of disk is free. Make room before the pages and the log stop.
       - alert: CityproofPagesDown
         expr: cityproof_pages_down > 0
         for: 5m

@@ -2,6 +2,7 @@ package integration_test
 
 import (
 	"regexp"
+	"strconv"
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -27,6 +28,13 @@ func TestAlertsAndDashboardNameRealMetrics(t *testing.T) {
 	callBy(t, m.client, "POST", m.url+"/api/v1/declarations", []byte("{}")) // A counter appears with its first count.
 	metrics, _, err := m.get(debug, "/metrics")
 	noError(t, err)
+	free := regexp.MustCompile(`(?m)^cityproof_disk_free_bytes\S* (\S+)`).FindSubmatch(metrics)
+	if free == nil {
+		t.Fatal("the node does not say how much disk is free")
+	}
+	if n, err := strconv.ParseFloat(string(free[1]), 64); err != nil || n <= 0 || n > 1<<60 {
+		t.Errorf("the node says that %s bytes are free", free[1])
+	}
 	for _, file := range []string{"../deploy/alerts.yaml", "../deploy/grafana.json"} {
 		names := regexp.MustCompile(`\b(cityproof|process)_[a-z_]+`).FindAllString(string(read(t, file)), -1)
 		if len(names) == 0 {

@@ -5,11 +5,8 @@ import (
 	"crypto/sha256"
 	"errors"
 	"log/slog"
-	"math"
 	"slices"
 	"time"
-
-	"github.com/cockroachdb/pebble/v2/vfs" //nolint:depguard // only for the free disk space, on every platform
 
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/answers/index"
@@ -54,14 +51,6 @@ func (n *node) openIndexes() (out []*indexer) {
 		m.index, out[i].members = out[i].index, append(out[i].members, m)
 	}
 	return out
-}
-
-func roomIn(dir string) int64 {
-	usage, err := vfs.Default.GetDiskUsage(dir)
-	if err != nil {
-		return math.MaxInt64 // If the disk is full, the next write fails.
-	}
-	return int64(usage.AvailBytes) - int64(min(indexReserve, usage.TotalBytes/4)) //nolint:gosec // far below 2^63
 }
 
 // news wakes a loop, for example because a log on this node's disk has a new head.

@@ -93,6 +93,7 @@ type node struct {
 func (n *node) watch() {
 	for _, m := range n.members {
 		n.metrics.WatchScrub(m.origin, m.scrubState)
+		n.metrics.WatchDisk(m.origin, m.freeBytes)
 		if m.index != nil {
 			n.metrics.WatchPages(m.origin, m.index.Available)
 		}

@@ -100,6 +100,15 @@ func (m *Metrics) WatchPages(origin string, available func() bool) {
 	}))
 }
 
+// WatchDisk adds a gauge of the free bytes on the fullest disk that a member writes to.
+func (m *Metrics) WatchDisk(origin string, free func() uint64) {
+	opts := prometheus.GaugeOpts{
+		Name: "cityproof_disk_free_bytes", Help: "Free space on the fullest of the disks that hold the member's folders.",
+		ConstLabels: prometheus.Labels{"origin": origin},
+	}
+	m.registry.MustRegister(prometheus.NewGaugeFunc(opts, func() float64 { return float64(free()) }))
+}
+
 // WatchStandby adds a gauge that only a standby has.
 func (m *Metrics) WatchStandby(troubled func() bool) {
 	opts := prometheus.GaugeOpts{Name: "cityproof_standby_stuck", Help: "Only on a standby: 1 if it can't follow the store, or lacks some of its keys."}

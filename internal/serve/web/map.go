@@ -95,7 +95,7 @@ func (v *visit) siteMap(ctx context.Context) (*page, error) {
 	}
 	p := &page{Template: "map", Title: v.withIdentifying(title, sites), List: l, Data: data}
 	if 0 < len(named) && len(named) < len(sites) { // Readers would take the cameras of the next street for this one's.
-		p.Title, p.Lede = v.withIdentifying(v.Say("pages.map.at", "count", v.Number(len(named)), "text", street), named), p.Title
+		p.Title, p.Lede = v.withIdentifying(v.Say("pages.map.at", "n", len(named), "text", street), named), p.Title
 	}
 	return p, nil
 }

@@ -303,7 +303,7 @@ func TestMapTellsAStreetFromItsNeighbours(t *testing.T) {
 	w.say(town+"/dep/2", declaration.Publish, `deployment {name `+english("Air sensors")+` status: STATUS_IN_USE senses_people: SENSES_PEOPLE_NO
 		sites {label: "Rope Walk" point {latitude_e7: 520001000 longitude_e7: 44000000}}}`)
 	w.endDay()
-	page := w.get("/map?q=rope", ok).says("at “rope”, Kanaalstad: 1.", "2 places with devices near", "1 can identify you").Body.String()
+	page := w.get("/map?q=rope", ok).says("1 place with devices at “rope”, Kanaalstad.", "2 places with devices near", "1 can identify you").Body.String()
 	if strings.Index(page, "Air sensors") > strings.Index(page, "Square cameras") {
 		t.Error("the street's own system is not the first")
 	}

@@ -138,7 +138,7 @@ assessment:
   outcome: risks_mitigated
   recommendation: continue
   public_summary:
-    nl: Een scan van een betaalde plek verdwijnt binnen een minuut. Wat blijft, ziet een mens voordat iemand een naheffing krijgt. Deze beoordeling is verlopen; een nieuwe is besteld.
-    en: A scan of a paid place is gone within a minute. What stays is seen by a person before anyone is fined. This assessment has expired; a new one has been ordered.
-    tr: Ödenmiş bir yerin taraması bir dakika içinde silinir. Kalanlar, ceza kesilmeden önce bir insan tarafından görülür. Bu değerlendirmenin süresi doldu; yenisi istendi.
-    ar: يُمحى مسح المكان المدفوع خلال دقيقة. وما يبقى يراه إنسان قبل فرض أي غرامة. انتهت صلاحية هذا التقييم وطُلب تقييم جديد.
+    nl: Een scan van een betaalde plek verdwijnt binnen een minuut. Wat blijft, ziet een mens voordat iemand een naheffing krijgt. Deze beoordeling geldt voor beperkte tijd.
+    en: A scan of a paid place is gone within a minute. What stays is seen by a person before anyone is fined. This assessment is valid for a limited time.
+    tr: Ödenmiş bir yerin taraması bir dakika içinde silinir. Kalanlar, ceza kesilmeden önce bir insan tarafından görülür. Bu değerlendirme sınırlı bir süre için geçerlidir.
+    ar: يُمحى مسح المكان المدفوع خلال دقيقة. وما يبقى يراه إنسان قبل فرض أي غرامة. هذا التقييم صالح لمدة محدودة.

@@ -80,3 +80,17 @@ func TestT37PageChecksRevealedValues(t *testing.T) {
 	w.get(cameras, ok).says("12 devices", "matches the fingerprint in version 1")
 	w.get("/records/"+town+"/dep/2", ok).says("matches no fingerprint").lacks("matches the fingerprint")
 }
+
+// People quote the pages of an earlier day, so these must warn too.
+func TestEarlierDaysWarnOfALaterFork(t *testing.T) {
+	w := newWorld(t)
+	day, _, _ := w.square()
+	record := "/records/" + town + "/dep/1"
+	w.get(record+"?as_of="+day, ok).lacks("histories")
+	w.doubted = town
+	w.endDay()
+	w.get(record, ok).says("Kanaalstad signed two different histories.").lacks("After this date")
+	w.get(record+"?as_of="+day, ok).says("After this date, it came out that Kanaalstad signed two different histories.")
+	w.get("/scores?as_of="+day, ok).says("Later found to have signed two histories")
+	w.get("/cities/jp-minato?as_of="+day, ok).lacks("histories")
+}

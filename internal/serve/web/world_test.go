@@ -30,6 +30,8 @@ type world struct {
 	t     *testing.T
 	index *index.Index
 	site  *Site
+
+	doubted string // the city of whose fork the node has proof
 }
 
 func newWorld(t *testing.T) *world {
@@ -71,7 +73,7 @@ func (w *world) endDay(unread ...string) string {
 	w.Beat(time.Minute)
 	var logs []index.Log
 	for _, m := range w.Roster.Members() {
-		l := index.Log{City: m.ID(), Roster: w.Roster}
+		l := index.Log{City: m.ID(), Roster: w.Roster, InDoubt: m.ID() == w.doubted}
 		if !strings.Contains(strings.Join(unread, " "), m.ID()) {
 			l.Source = w.Logs[m.ID()]
 			l.Checkpoint, _ = w.Logs[m.ID()].Checkpoint(w.t.Context())

@@ -90,6 +90,7 @@ type atomFeed struct {
 	Lang    string      `xml:"xml:lang,attr"`
 	ID      string      `xml:"id"`
 	Title   string      `xml:"title"`
+	Hint    string      `xml:"subtitle"` // for a person who opens the feed in a browser
 	Updated time.Time   `xml:"updated"`
 	Author  string      `xml:"author>name"`
 	Links   []atomLink  `xml:"link"`
@@ -113,6 +114,7 @@ func (v *visit) writeAtom(p *page, b *bytes.Buffer) error {
 	self := v.Absolute(v.HereAs(v.format))
 	feed := atomFeed{
 		Lang: v.Tag(), ID: self, Title: join(" – ", p.Title, v.SiteName()).String(), Author: v.SiteName().String(),
+		Hint:  v.Text("pages.about.data.feeds"),
 		Links: []atomLink{{"self", self}, {"alternate", v.Absolute(v.HereAs(""))}},
 	}
 	if p.List.Next != "" {

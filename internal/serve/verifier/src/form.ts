@@ -31,7 +31,8 @@ async function startForm(form: HTMLElement): Promise<void> {
   let served: string | undefined;
   let brought: string | undefined;
   let enclosed: string | undefined; // in a proof file; whoever made that chose it, so any other comes first
-  let receipts: { name: string; file: Bytes; absence?: boolean }[] = [];
+  let receipts: { name: string; file: Bytes; absence?: boolean; packed?: boolean }[] = [];
+  let dropped = false; // the receipts are not those of the file that this script is in
   let runs = 0;
   const own = document.querySelector("#proof-file");
 
@@ -68,6 +69,8 @@ async function startForm(form: HTMLElement): Promise<void> {
     tell(box, report);
     const named = report.receipts.length === 1 ? report.receipts[0] : worst(report.receipts);
     if (named?.name) box.querySelector("[role]")!.append(el("small", el("bdi", named.name)));
+    // A proof file carries its own checker, which its sender may have changed. Only the receipts in it were checked here.
+    if (report.summary && receipts.some((r) => r.packed) && dropped) box.querySelector("[role]")!.append(el("small.cp-proof-warning", say("warning.packed")));
     if (!own) box.scrollIntoView({ block: "nearest" });
   }
 
@@ -86,7 +89,7 @@ async function startForm(form: HTMLElement): Promise<void> {
   function open(html: string) {
     const contents = unpack(html);
     enclosed = contents.keys;
-    return contents.receipts.map(({ text }, i) => ({ name: `${i + 1}/${contents.receipts.length}`, file: new TextEncoder().encode(text), absence: !!contents.absence }));
+    return contents.receipts.map(({ text }, i) => ({ name: `${i + 1}/${contents.receipts.length}`, file: new TextEncoder().encode(text), absence: !!contents.absence, packed: true }));
   }
 
   async function take(files: File[]) {
@@ -105,7 +108,7 @@ async function startForm(form: HTMLElement): Promise<void> {
     } catch {
       return refuse("no_receipt");
     }
-    if (taken.length) receipts = taken;
+    if (taken.length) [receipts, dropped] = [taken, true];
     await check();
   }
 

@@ -84,7 +84,7 @@ export function tell(box: HTMLElement, r: Report): void {
     known: r.basis?.conflict && fingerprint(r.basis.conflict),
     seen: v.head && cosigners(v.head),
     all: (outside ?? root?.witnesses)?.length,
-    names: outside?.filter((_, i) => v.head?.witnessTimes[i]).map((k) => k.name).join(", "),
+    names: (outside ?? (root?.terms.witnesses as JSONValue[]))?.filter((_, i) => v.head?.witnessTimes[i]).map((k) => k.name).join(", "),
     quorum: root?.quorum,
     index: v.index,
     size: v.head?.size,
@@ -160,7 +160,7 @@ function saveEvidence(r: Report): HTMLElement {
 function chain(v: Verdict, values: Values): HTMLElement {
   const items = steps.map((step) => {
     const id = "step." + step;
-    const how = step === "witnesses" && values.names ? "step.witnesses.names" : id + ".how";
+    const how = step === "witnesses" && values.names && !values.quorum ? "step.witnesses.names" : id + ".how";
     if (v.held.includes(step)) return el("li.is-proved", icon("proved"), el("b", say(id + ".ok", values)), el("small", say(how, values)));
     const shape = v.step !== step ? "off" : "unknown";
     return el("li.is-" + shape, icon(shape), el("b", say(id)), el("small", say(shape === "off" ? "step.off" : shape)));

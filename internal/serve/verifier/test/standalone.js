@@ -18,6 +18,7 @@ test("verifier.html", async (t) => {
     await says(["root 1"], RegExp(`^if: All signatures fit. Proved, if ${input.fingerprint.match(/.{8}/g).join(" ")} is`));
     await press(page, "I have compared it");
     assert.match(await outcome(page), /^proved: True: .*4 of 4 witnesses/);
+    assert.match(await page.locator(".cp-chain li").last().innerText(), /City of kanaalstad.*their own included/s);
     assert.deepEqual(await violations(page), []);
   });
 
@@ -34,6 +35,8 @@ test("verifier.html", async (t) => {
       assert.match(await choose(page, sent), /^proved: (?!.*UNSIGNED)/s);
       assert.match((await download(page, page.locator(".cp-proof-record button").first())).name, /^nl-kanaalstad-.*\.receipt$/);
     }
+    assert.match(await choose(page, file("proof.html", proof)), /^proved: .*What this file shows when you open it was not checked/s);
+    await says(["final"], /^proved: (?!.*when you open it)/s);
   });
 
   await t.test("it ignores a root that another local file has stored", async () => {

@@ -86,15 +86,18 @@ test("the records behind each overdue duty are proved", async (t) => {
   }
   const links = page.locator('main a[href$="#proof-of"]');
   await load(`${input.site}/en/overdue`, async () => (await links.count()) > 1);
-  let proved = 0;
+  const entries = new Set();
   for (const url of await links.evaluateAll((all) => all.map((a) => a.href.split("#")[0]))) {
     await load(url);
-    if (!(await page.locator("#proof").count())) continue; // It rests on no record.
-    assert.match(await check(page, null), /^if: /, url);
-    proved++;
+    assert.equal(await page.locator("#proof").count(), 0, `${url} offers a proof that would seem to prove the mark`);
+    for (const entry of await page.locator('#proof-of a[href*="revision="]').evaluateAll((all) => all.map((a) => a.href))) entries.add(entry);
   }
-  t.diagnostic(`${proved} duties proved`);
-  assert.ok(proved > 1);
+  assert.ok(entries.size > 1);
+  for (const url of entries) {
+    await load(url);
+    assert.match(await check(page, null), /^if: /, url);
+  }
+  t.diagnostic(`${entries.size} entries proved`);
 });
 
 test("a wrong byte in any part is false", async (t) => {

@@ -48,16 +48,25 @@ func TestSecretariatTellsCityDisputesSecretariatAnswers(t *testing.T) {
 		return anybody(want, slices.Concat(args, flagsOf(member), []string{"--workspace", filepath.Join(dir, member, "declarations/cityproof.yaml"), "--yes", "--final"})...)
 	}
 	contains(t, as(secretariat, 1, "findings", "publish", late, "--told", ago(13)), "would be void")
-	contains(t, as(secretariat, 0, "findings", "publish", late, "--told", ago(14)), "Will publish 1 record") // The demo has published the other.
+	deskOf := func(member string) string {
+		return openDesk(p, append(flagsOf(member), filepath.Join(dir, member, "declarations"), "--root", dir+"/root.json")...)
+	}
+	citys, secretariats := deskOf(late), deskOf(secretariat)
+	letter := secretariats + awaitPage(t, secretariats+"/late", "/late/"+late)
+	awaitPage(t, letter, "is already published") // The demo has published one of the two findings.
+	_, page := send(t, letter, nil)
+	contains(t, page, "You sent a letter on")
+	_, page = sendFor(t, letter, url.Values{"told": {ago(13)}}, http.StatusUnprocessableEntity)
+	contains(t, page, "still has time to reply")
+	check, page := send(t, letter, url.Values{"told": {ago(14)}})
+	sign(t, check, page)
+	awaitPage(t, letter, "You have already published a finding about each")
 	contains(t, as(secretariat, 0, "findings", "publish", late, "--told", ago(14)), "Nothing new")
 	const finding = secretariat + "/fin/6"
 	contains(t, anybody(0, "findings", "verify", finding), "TRUE")
 	contains(t, as(city, 1, "findings", "dispute", finding, "--text", "Not ours."), "not a finding about "+city)
 
-	deskOf := func(member string) string {
-		return openDesk(p, append(flagsOf(member), filepath.Join(dir, member, "declarations"), "--root", dir+"/root.json")...)
-	}
-	citys, secretariats := deskOf(late), deskOf(secretariat)
+	awaitPage(t, citys+"/", "says that it told your city on")
 	answerAndSign(t, citys+awaitPage(t, citys+"/", `/new/dispute\?to=[^"]+6%401`), "notice.text", "Tomorrow.")
 	awaitPage(t, citys+"/", "There is no answer yet")
 	contains(t, as(late, 1, "findings", "dispute", finding, "--text", "Again."), "you have disputed it")
@@ -75,7 +84,8 @@ func TestSecretariatTellsCityDisputesSecretariatAnswers(t *testing.T) {
 	as(city, 0, "findings", "dispute", secretariat+"/fin/2", "--text", "Count again.")
 	contains(t, as(late, 1, "findings", "dispute", secretariat+"/fin/2@2", "--text", "Not read."), "has been changed")
 	awaitPage(t, site+"/en/board", "1 dispute waits")
-	contains(t, anybody(0, "findings", "tell", late), "The finding "+finding+" about this was withdrawn")
+	contains(t, strings.Join(strings.Fields(anybody(0, "findings", "tell", late)), " "), "Our finding about this ("+finding+") was withdrawn")
+	contains(t, as(city, 0, "findings", "publish", late, "--told", ago(14)), "Will publish 2 records") // Any member may.
 	contains(t, anybody(1, "audit", "--as-of", ago(2)), secretariat+"/fin/2 has the same scorecard") // The demo's fork makes the verdict false.
 }
 
@@ -106,6 +116,12 @@ func answerAndSign(t *testing.T, address, question, answer string) {
 	t.Helper()
 	_, shown, _ := strings.Cut(awaitPage(t, address, `"was:`+question+`" value="[^"]*`), `value="`)
 	check, page := send(t, address, url.Values{question: {answer}, "was:" + question: {shown}})
+	sign(t, check, page)
+}
+
+// sign signs the draft that the page at an address shows.
+func sign(t *testing.T, check, page string) {
+	t.Helper()
 	seal := regexp.MustCompile(`name="seal" value="(\w+)"`).FindStringSubmatch(page)
 	if seal == nil {
 		t.Fatalf("the draft can't be signed:\n%s", page)
@@ -115,6 +131,12 @@ func answerAndSign(t *testing.T, address, question, answer string) {
 
 // send posts a form as a browser does, and returns the address and the text of the page that it leads to.
 func send(t *testing.T, action string, form url.Values) (address, page string) {
+	t.Helper()
+	return sendFor(t, action, form, http.StatusOK)
+}
+
+// sendFor is send for a page with any status.
+func sendFor(t *testing.T, action string, form url.Values, status int) (address, page string) {
 	t.Helper()
 	req, err := http.NewRequestWithContext(t.Context(), http.MethodPost, action, strings.NewReader(form.Encode()))
 	if err != nil {
@@ -128,7 +150,7 @@ func send(t *testing.T, action string, form url.Values) (address, page string) {
 	}
 	defer func() { _ = resp.Body.Close() }()
 	body, err := io.ReadAll(resp.Body)
-	if err != nil || resp.StatusCode != http.StatusOK || strings.Contains(string(body), "⟦") {
+	if err != nil || resp.StatusCode != status || strings.Contains(string(body), "⟦") {
 		t.Fatalf("POST %s: %s, %v\n%s", action, resp.Status, err, body)
 	}
 	return resp.Request.URL.String(), string(body)

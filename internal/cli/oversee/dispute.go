@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -101,9 +102,9 @@ withdraw the finding instead, which is an answer too:
 	}
 	return reply(a, cmd, declaration.Notice, declarationv1.NoticeType_NOTICE_TYPE_DECISION, func(ctx context.Context, v *index.View, member string, to *index.Record) error {
 		disputed := false
-		err := eachFinding(ctx, v, index.FindingQuery{By: member}, func(finding *index.Record) error {
-			for number := range int(finding.Revision) {
-				r, err := v.Revision(ctx, finding.Key(), number+1)
+		err := finding.Each(ctx, v, index.FindingQuery{By: member}, func(own *index.Record) error {
+			for number := range int(own.Revision) {
+				r, err := v.Revision(ctx, own.Key(), number+1)
 				if err != nil {
 					return err
 				}
@@ -164,7 +165,7 @@ func listCommand(a *app.App) *cobra.Command {
 				return err
 			}
 			err = cmp.Or(r.checkCity(ctx, source.AsOf, q.About), r.index.Read(ctx, source.AsOf, func(v *index.View) error {
-				return eachFinding(ctx, v, q, func(rec *index.Record) error {
+				return finding.Each(ctx, v, q, func(rec *index.Record) error {
 					l, err := listFinding(ctx, v, book, rec)
 					all = append(all, l)
 					return err
@@ -192,7 +193,7 @@ func listFinding(ctx context.Context, v *index.View, book *rulebook.Book, rec *i
 		return nil, err
 	}
 	f := said.Body.GetFinding()
-	l := &listed{rec.Key(), rec.LoggedAt.Format(time.DateOnly), claim(book, f), ownNote(book, said), f.GetAsOf(), f.GetNotifiedOn(), rec.Operation == declaration.Withdraw, []*answer{}}
+	l := &listed{rec.Key(), rec.LoggedAt.Format(time.DateOnly), finding.Claim(book, f), ownNote(book, said), f.GetAsOf(), f.GetNotifiedOn(), rec.Operation == declaration.Withdraw, []*answer{}}
 	told := func(n *index.Record) *answer {
 		return &answer{Notice: n.Key(), Text: words.English().Own(n.Body.GetNotice().GetText()).String()}
 	}

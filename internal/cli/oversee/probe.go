@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/audit/client"
@@ -108,7 +109,7 @@ func (r *register) probe(ctx context.Context, city, told string) (bodies []*decl
 			for _, fault := range faults[id][:min(len(faults[id]), 10)] {
 				r.Say("%-9s %s", "", term.Line(term.Clip(fault, 70)))
 			}
-			bodies = append(bodies, findingOf(report, &c, &m, toldOn))
+			bodies = append(bodies, finding.Of(report, &c, &m, toldOn))
 		}
 		return nil
 	})

@@ -3,17 +3,15 @@ package oversee
 import (
 	"cmp"
 	"context"
-	"encoding/hex"
 	"errors"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -21,7 +19,6 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/publish"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // author holds the flags of a command that publishes, and then the member that it publishes for.
@@ -59,19 +56,14 @@ func (p *author) use(ctx context.Context, a *app.App, f func(*register) error) e
 	return err
 }
 
-// charges returns a city's overdue marks or, given a rule, all marks that fail it.
-func (r *register) charges(ctx context.Context, day, city, rule string) (*rulebook.Report, []rulebook.Mark, error) {
-	report, err := r.judge.Report(ctx, day, 0)
+// caseOf returns what a member holds against a city, after checking the names that the user gave.
+func (r *register) caseOf(ctx context.Context, by, city, rule string) (*finding.Case, error) {
+	report, err := r.judge.Report(ctx, "", 0)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	if err := cmp.Or(checkRule(report.Book, rule), unjudged(report, city)); err != nil {
-		return nil, nil, err
-	}
-	marks, err := r.judge.Marks(ctx, day, []string{city}, rule, 0)
-	marks = slices.DeleteFunc(marks, func(m rulebook.Mark) bool { return !m.Verdict.Failed() || rule == "" && m.Verdict != rulebook.Overdue })
-	slices.SortFunc(marks, rulebook.ByUrgency)
-	return report, marks, err
+	return &finding.Case{Index: r.index, Judge: r.judge, By: by, City: city, Rule: rule},
+		cmp.Or(r.checkCity(ctx, "", city), checkRule(report.Book, rule), unjudged(report, city))
 }
 
 func ruleFlag(cmd *cobra.Command, rule *string) {
@@ -85,7 +77,8 @@ func tellCommand(a *app.App) *cobra.Command {
 		Use:   "tell CITY",
 		Short: "Write the letter that tells a city what is overdue",
 		Long: `Prints a letter for you to send to the city. It sends and publishes nothing.
-A finding is void unless the city was told in time, so keep the date.`,
+A finding is void unless the city was told in time, so keep the date. The
+secretariat's desk writes the same letter, and keeps the date for you.`,
 		Example: "  cityproof findings tell za-port-amaryllis > letter.txt",
 		Args:    cobra.ExactArgs(1),
 	}
@@ -99,58 +92,29 @@ A finding is void unless the city was told in time, so keep the date.`,
 }
 
 func (r *register) writeLetter(ctx context.Context, city, rule string) error {
-	if err := r.checkCity(ctx, "", city); err != nil {
-		return err
-	}
-	report, marks, err := r.charges(ctx, "", city, rule)
+	c, err := r.caseOf(ctx, "", city, rule)
 	if err != nil {
 		return err
 	}
-	if len(marks) == 0 {
+	l, err := c.Letter(ctx)
+	if err != nil {
+		return err
+	}
+	if l == nil {
 		r.Note("There is nothing to tell %s. cityproof findings --show failed lists more.", city)
 		return nil
 	}
-	items, err := r.describe(ctx, report, marks)
-	if err != nil {
-		return err
-	}
-	days, err := r.judge.TellDays(ctx, "")
-	if err != nil {
-		return err
-	}
-	var name, contact string
-	withdrawn := map[string]string{} // findings, by charge
-	err = r.index.Read(ctx, "", func(v *index.View) error {
-		c, err := cityOf(ctx, v, city)
-		name, contact = c.Name, c.Member.GetContact()
-		return cmp.Or(err, eachFinding(ctx, v, index.FindingQuery{About: city}, func(rec *index.Record) error {
-			if rec.Operation == declaration.Withdraw {
-				withdrawn[chargeIn(rec)] = rec.Key()
-			}
-			return nil
-		}))
-	})
-	if err != nil {
-		return err
-	}
-	from := rulebook.AddDays(report.Day, days)
-	r.Say("To: %s\nDate: %s\n", strings.TrimSpace(term.Line(name+" ("+city+") "+contact)), report.Day)
-	r.Say("Dear colleagues,\n")
-	say(r.App, "The alliance's rules find the following in the records that you signed.")
-	for i, m := range items {
-		if i == 0 || items[i-1].Rule != m.Rule {
-			r.Say("")
-			say(r.App, "The rule: %s", report.Book.Rule(m.Rule).Sentence)
-		}
-		m.print(r.App, report.Day)
-		if finding := withdrawn[chargeOf(&m.Mark)]; finding != "" {
-			say(r.App, "The finding %s about this was withdrawn. The rules count it until you amend the record.", finding)
-			r.Say("")
+	r.Say("To: %s\nDate: %s\nSubject: %s\n", strings.TrimSpace(term.Line(l.To+" "+l.Contact)), l.Day, term.Line(l.Subject))
+	for _, line := range l.Lines {
+		if item, ok := strings.CutPrefix(line, "- "); ok {
+			hang(r.App, "- ", term.Line(item))
+		} else {
+			say(r.App, "%s", term.Line(line))
 		}
 	}
-	say(r.App, "From %s on, we may publish what is still open as a finding. If this is wrong or already done, please correct your records or reply. You can count it yourself:", from)
-	r.Say("  cityproof findings --city %s --show failed", city)
-	r.Note("\nSend this today. From %s on, publish what is still open with\n  cityproof findings publish %s --told %s", from, strings.TrimSpace(city+" "+flagIf("--rule", rule)), report.Day)
+	if l.PublishFrom != "" {
+		r.Note("\nSend this today. From %s on, publish what is still open with\n  cityproof findings publish %s --told %s", l.PublishFrom, strings.TrimSpace(city+" "+flagIf("--rule", rule)), l.Day)
+	}
 	return nil
 }
 
@@ -187,10 +151,11 @@ Any member may do this; the pages say whose finding it is.`,
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		ctx, city := cmd.Context(), args[0]
 		return p.use(ctx, a, func(r *register) error {
-			if err := cmp.Or(r.checkCity(ctx, "", city), r.checkTold(ctx, city, told)); err != nil {
+			c, err := r.caseOf(ctx, p.member, city, rule)
+			if err := cmp.Or(err, r.checkTold(ctx, city, told)); err != nil {
 				return err
 			}
-			bodies, err := r.findings(ctx, p.member, city, rule, told)
+			bodies, err := c.Findings(ctx, told, yesterday(a))
 			if err != nil {
 				return err
 			}
@@ -216,142 +181,15 @@ func (r *register) checkTold(ctx context.Context, city, told string) error {
 	return err
 }
 
-// findings returns a finding for each rule and record that failed on the day that the city was told, failed yesterday, and
-// fails now. They are as of yesterday, because only a past day can be computed again.
-func (r *register) findings(ctx context.Context, member, city, rule, told string) ([]*declarationv1.Body, error) {
-	report, marks, err := r.charges(ctx, yesterday(r.App), city, rule)
-	if err != nil {
-		return nil, err
-	}
-	for _, day := range []string{told, ""} {
-		_, then, err := r.charges(ctx, day, city, rule)
-		if err != nil {
-			return nil, err
-		}
-		failed := map[string]bool{}
-		for _, m := range then {
-			failed[m.Key()] = true
-		}
-		marks = slices.DeleteFunc(marks, func(m rulebook.Mark) bool { return !failed[m.Key()] })
-	}
-	var bodies []*declarationv1.Body
-	err = r.index.Read(ctx, "", func(v *index.View) error {
-		c, err := cityOf(ctx, v, city)
-		if err != nil {
-			return err
-		}
-		seen := map[string]bool{}
-		err = eachFinding(ctx, v, index.FindingQuery{About: city, By: member}, func(rec *index.Record) error {
-			seen[chargeIn(rec)] = true
-			return nil
-		})
-		if err != nil {
-			return err
-		}
-		now := map[string]bool{}
-		for _, m := range marks { // Publish only each record's worst mark for a rule, which comes first.
-			subject := subjectOf(&m)
-			if seen[chargeOf(&m)] || now[m.Rule+subject] {
-				continue
-			}
-			now[m.Rule+subject] = true
-			body := findingOf(report, &c, &m, told)
-			if records, err := v.ByID(ctx, m.Because...); err != nil {
-				return err
-			} else if i := slices.IndexFunc(records, func(r *index.Record) bool { return r.Key() == city+"/"+subject }); i >= 0 {
-				body.GetFinding().About.Leaf = records[i].Leaf[:]
-			}
-			bodies = append(bodies, body)
-		}
-		return nil
-	})
-	return bodies, err
-}
-
-// chargeOf identifies what a finding about a mark would say.
-func chargeOf(m *rulebook.Mark) string { return m.Rule + subjectOf(m) + m.DueOn }
-
-// chargeIn is chargeOf for a published finding.
-func chargeIn(rec *index.Record) string {
-	f := rec.Body.GetFinding()
-	return f.GetRuleId() + f.GetAbout().GetSubject() + f.GetDueOn()
-}
-
-// subjectOf returns the subject in the judged member's own log that a mark is about, or "".
-func subjectOf(m *rulebook.Mark) string {
-	key, _ := m.Record()
-	if subject, ok := strings.CutPrefix(key, m.City+"/"); ok {
-		return subject
-	}
-	return ""
-}
-
-// findingOf returns the record of a mark. It copies none of the city's words, because the city could not erase them there.
-func findingOf(report *rulebook.Report, c *index.City, m *rulebook.Mark, told string) *declarationv1.Body {
-	f := &declarationv1.Finding{
-		Type: declarationv1.FindingType_FINDING_TYPE_OBLIGATION.Enum(), RuleId: &m.Rule, About: &declarationv1.FindingAbout{City: &c.ID},
-		TreeSize: new(uint32(min(c.Size, math.MaxUint32))), TreeRoot: c.Root[:],
-		Verdict: declarationv1.Verdict(declarationv1.Verdict_value["VERDICT_"+string(m.Verdict)]).Enum(),
-	}
-	orNil := func(s string) *string {
-		if s == "" {
-			return nil
-		}
-		return &s
-	}
-	f.About.Subject, f.DueOn, f.NotifiedOn = orNil(subjectOf(m)), orNil(m.DueOn), orNil(told)
-	return findingBody(report, f)
-}
-
-// claim says in words what the fields of a finding say. Only those fields can be checked.
-func claim(book *rulebook.Book, f *declarationv1.Finding) string {
-	if f.GetType() == declarationv1.FindingType_FINDING_TYPE_SCORECARD {
-		return "The scores of " + f.GetAsOf() + "."
-	}
-	if f == nil {
-		return "Its text can't be read."
-	}
-	title := "a rule"
-	if rule := book.Rule(f.GetRuleId()); rule != nil {
-		title = rule.Title
-	}
-	about := strings.TrimSpace(f.GetAbout().GetCity() + " " + f.GetAbout().GetSubject())
-	return fmt.Sprintf("%s, %s (%s): %s.", about, title, f.GetRuleId(), words.English().EnumName(f.GetVerdict().String()))
-}
-
 // ownNote returns a finding's note if it says anything else than its claim.
 func ownNote(book *rulebook.Book, rec *index.Record) string {
 	f := rec.Body.GetFinding()
 	for _, t := range f.GetNote().GetTexts() {
-		if t.GetValue() != claim(book, f) {
+		if t.GetValue() != finding.Claim(book, f) {
 			return t.GetValue()
 		}
 	}
 	return ""
-}
-
-func findingBody(report *rulebook.Report, f *declarationv1.Finding) *declarationv1.Body {
-	f.AsOf = &report.Day
-	f.Note = &declarationv1.LocalizedText{Texts: []*declarationv1.Text{{Lang: new("en"), Value: new(claim(report.Book, f))}}}
-	f.RulesetSha256, _ = hex.DecodeString(report.Book.Hash) // It is hex.
-	return &declarationv1.Body{Language: new("en"), Record: &declarationv1.Body_Finding{Finding: f}}
-}
-
-// eachFinding calls f with every finding that fits a query.
-func eachFinding(ctx context.Context, v *index.View, q index.FindingQuery, f func(*index.Record) error) error {
-	for total := 1; q.Offset < total; q.Offset += index.MaxLimit {
-		v.Release()
-		page, n, err := v.Findings(ctx, q)
-		if total = n; err != nil {
-			return err
-		}
-		for _, rec := range page {
-			if err := f(rec); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
 }
 
 // recordOf returns the newest revision of a record of a kind.

@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -299,7 +300,7 @@ confirm or contradict them with its own count.`,
 			}
 			f := &declarationv1.Finding{Type: declarationv1.FindingType_FINDING_TYPE_SCORECARD.Enum()}
 			f.ScorecardSha256, _ = hex.DecodeString(card.SHA256) // It is hex.
-			body := findingBody(card.report, f)
+			body := finding.Body(card.report, f)
 			if err := p.Attach(p.dir, "scores-"+day+".txt", card.report.Format(), body); err != nil {
 				return err
 			}

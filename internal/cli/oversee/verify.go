@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -116,7 +117,7 @@ func (r *register) verify(ctx context.Context, rec *index.Record) error {
 	if err != nil {
 		return err
 	}
-	marks = slices.DeleteFunc(marks, func(m rulebook.Mark) bool { return subjectOf(&m) != f.GetAbout().GetSubject() })
+	marks = slices.DeleteFunc(marks, func(m rulebook.Mark) bool { return finding.Subject(&m) != f.GetAbout().GetSubject() })
 	told, err := r.describe(ctx, report, marks)
 	if err != nil {
 		return err
@@ -131,7 +132,7 @@ func (r *register) verify(ctx context.Context, rec *index.Record) error {
 	}) {
 		return r.differs(ctx, rec, report, city)
 	}
-	say(r.App, "It finds: %s", term.Line(claim(report.Book, f)))
+	say(r.App, "It finds: %s", term.Line(finding.Claim(report.Book, f)))
 	say(r.App, "TRUE: %s follows from the records of %s. That does not show that the records are true, or that the city was told.", rec.Key(), report.Day)
 	return nil
 }

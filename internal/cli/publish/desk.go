@@ -223,6 +223,21 @@ func (o *office) Duties(ctx context.Context, city string, read func(*index.View,
 	return marks, book, o.explain(err)
 }
 
+// Judge implements desk.Office.
+func (o *office) Judge(ctx context.Context, city string, f func(*index.Index, *rulebook.Judge) error) error {
+	source, done := check.RegisterAt(o.a, o.p.Connection), false
+	source.Only(city)
+	err := source.Use(ctx, o.a, func(x *index.Index) error {
+		err := f(x, rulebook.New(x, rulebook.Options{}))
+		done = err == nil
+		return err
+	})
+	if done && city == "" { // One unreadable log must not hide all other members.
+		err = nil
+	}
+	return o.explain(err)
+}
+
 // Letters implements desk.Office.
 func (o *office) Letters(ctx context.Context, passphrase string) ([]ticket.Letter, error) {
 	letters, err := o.with(passphrase).askTray(ctx, o.a, ticket.TrayRequest{})

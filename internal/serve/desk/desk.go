@@ -26,6 +26,8 @@ type Office interface {
 	Records(ctx context.Context) (city string, records []interview.Record, err error)
 	// Duties returns the city's marks of today, and the rule book that gave them. It also lets read see the register.
 	Duties(ctx context.Context, city string, read func(*index.View, []rulebook.Mark) error) ([]rulebook.Mark, *rulebook.Book, error)
+	// Judge calls f with the verified register. It fails if a city is given whose log can't be read in full.
+	Judge(ctx context.Context, city string, f func(*index.Index, *rulebook.Judge) error) error
 	// Letters returns the complaints in the node's tray.
 	Letters(ctx context.Context, passphrase string) ([]ticket.Letter, error)
 	// Publish signs the drafts that were shown for a file, and saves the receipts beside it. It reports whether the witnesses
@@ -69,6 +71,7 @@ type Desk struct {
 	known    known
 	book     *rulebook.Book // the last one that was in force
 	charges  []*charge      // as of the last look at the duties
+	oversees bool           // the desk is the secretariat's, as of the same look
 	sheet    *sheet
 	brought  brought
 	joining  joinPage
@@ -104,6 +107,8 @@ func routes() map[string]func(*visit) error {
 		"GET /language/{tag}":          (*visit).switchLanguage,
 		"/complaints":                  (*visit).complaints,
 		"/waiting":                     (*visit).waiting,
+		"GET /late":                    (*visit).lateMembers,
+		"/late/{city}":                 (*visit).lateMember,
 		"/bring":                       (*visit).bring,
 		"POST /columns":                (*visit).columns,
 		"/new/{case}":                  (*visit).begin,

@@ -23,12 +23,8 @@ type charge struct {
 }
 
 // readCharges returns the secretariat's newest findings that a city was late, and the disputes that the marks want answered.
-func readCharges(ctx context.Context, view *index.View, city string, marks []rulebook.Mark) (out []*charge, err error) {
+func readCharges(ctx context.Context, view *index.View, cities []index.City, city string, marks []rulebook.Mark) (out []*charge, err error) {
 	const newest = 100
-	cities, err := view.Cities(ctx)
-	if err != nil {
-		return nil, err
-	}
 	origins := map[string]string{}
 	var records []*index.Record
 	for _, c := range cities {
@@ -91,6 +87,9 @@ func (v *visit) findings() (out []task) {
 		}
 		t := task{When: words.Plain(v.Day(c.LoggedAt)), Title: v.ruleText(v.desk.book, f.GetRuleId(), false), About: v.sayCharge(c),
 			Action: link{v.Say("desk.action.dispute"), v.replyLink("dispute", c)}}
+		if f.GetNotifiedOn() != "" {
+			t.Why = v.Say("desk.home.told", "date", v.Date(f.GetNotifiedOn()))
+		}
 		for _, e := range c.exchanges {
 			t.Why, t.Action = v.Say("desk.home.disputed"), link{v.Say("desk.action.read"), v.Public("/records/" + c.Key())}
 			if len(e.Answers) > 0 {

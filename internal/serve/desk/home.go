@@ -97,8 +97,13 @@ func (v *visit) duties() ([]rulebook.Mark, error) {
 	const patience = 45 * time.Second // The index keeps what it has read, so the next visit gets further.
 	ctx, cancel := context.WithTimeout(v.r.Context(), patience)
 	defer cancel()
-	marks, book, err := v.desk.opts.Office.Duties(ctx, v.CityID(), func(view *index.View, marks []rulebook.Mark) (err error) {
-		v.desk.charges, err = readCharges(ctx, view, v.CityID(), marks)
+	marks, book, err := v.desk.opts.Office.Duties(ctx, v.CityID(), func(view *index.View, marks []rulebook.Mark) error {
+		cities, err := view.Cities(ctx)
+		if err != nil {
+			return err
+		}
+		v.desk.oversees = slices.ContainsFunc(cities, func(c index.City) bool { return c.ID == v.CityID() && c.Secretariat })
+		v.desk.charges, err = readCharges(ctx, view, cities, v.CityID(), marks)
 		return err
 	})
 	if err != nil {

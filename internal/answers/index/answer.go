@@ -18,7 +18,7 @@ const NotSaid = "NOT_SAID"
 // FacetNames returns the names of all facets. The last five come from a record's data uses.
 func FacetNames() []string {
 	return []string{
-		"kind", "city", "country", "provenance", "register", "status", "type", "impact", "life_event", "sector", "tech", "capability",
+		"kind", "city", "country", "provenance", "register", "status", "type", "notice", "impact", "life_event", "sector", "tech", "capability",
 		"purpose", "watch", "party", "vendor", "accountable", "identifiable", "kept", "access", "category", "source",
 	}
 }
@@ -72,6 +72,7 @@ func ownFacets(r *revision) string {
 	f.add("register", b.GetSource().GetRegister())
 	f.add("status", enum(cmp.Or(d.GetStatus(), s.GetStatus())))
 	f.add("type", enum(d.GetType()))
+	f.add("notice", enum(b.GetNotice().GetType()))
 	f.add("impact", enum(d.GetImpactClass()))
 	f.add("life_event", enum(s.GetLifeEvent()))
 	for _, term := range watched(b) {

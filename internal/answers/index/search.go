@@ -39,6 +39,8 @@ func collectText(b *strings.Builder, m protoreflect.Message) {
 		return
 	case *declarationv1.Term:
 		collectTerm(b, schemeOf(x), x.GetCode())
+	case *declarationv1.Notice:
+		collectNotice(b, x)
 	case *declarationv1.Deployment:
 		if x.GetType() == declarationv1.DeploymentType_DEPLOYMENT_TYPE_CAMERA_SYSTEM {
 			collectTerm(b, vocabulary.DTPRDeviceTech, "video_camera")
@@ -56,6 +58,20 @@ func collectText(b *strings.Builder, m protoreflect.Message) {
 			collectText(b, m.Get(fd).Message())
 		case !fd.IsList() && (formatOf(fd) == declarationv1.Format_FORMAT_UNSPECIFIED || fd.Name() == "nickname"):
 			b.WriteString(m.Get(fd).String() + "\n")
+		}
+	}
+}
+
+// collectNotice writes what kind of notice it is. A city that reports a data breach seldom calls it one.
+func collectNotice(b *strings.Builder, n *declarationv1.Notice) {
+	for _, tag := range words.Tags() {
+		l := words.In(tag)
+		b.WriteString(l.Enum(n.GetType()) + "\n")
+		for _, kind := range n.GetIncidentKinds() {
+			b.WriteString(l.Enum(kind) + "\n")
+		}
+		if n.GetType() == declarationv1.NoticeType_NOTICE_TYPE_INCIDENT {
+			b.WriteString(l.Text("format.incident_aliases") + "\n")
 		}
 	}
 }

@@ -7,8 +7,11 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// citySystems is how many systems a city's page lists.
-const citySystems = 10
+// Numbers of records that a city's page lists.
+const (
+	citySystems   = 10
+	cityIncidents = 3
+)
 
 type cityPage struct {
 	Member   member
@@ -23,12 +26,14 @@ type cityPage struct {
 	Contacts []field
 	Log      words.Phrase
 
-	Owed       *owed
-	Score      *scoreRow
-	Services   int
-	LifeEvents []choice
-	Expiries   []expiries
-	Health     *health
+	Owed         *owed
+	Score        *scoreRow
+	Services     int
+	LifeEvents   []choice
+	Expiries     []expiries
+	Incidents    []*summary // the newest
+	AllIncidents int
+	Health       *health
 }
 
 func (v *visit) city(ctx context.Context) (*page, error) {
@@ -87,7 +92,7 @@ func (v *visit) city(ctx context.Context) (*page, error) {
 	return p, nil
 }
 
-// cityFacts adds a city's duties and score, its services, what expires, and the health of its log.
+// cityFacts adds a city's duties and score, its services and incidents, what expires, and the health of its log.
 func (v *visit) cityFacts(ctx context.Context, data *cityPage) error {
 	id := data.Member.ID
 	counts, err := v.view.Facets(ctx, index.Query{Filter: filter{"city": {id}, "kind": {"service"}}}, "kind", "life_event")
@@ -96,6 +101,10 @@ func (v *visit) cityFacts(ctx context.Context, data *cityPage) error {
 	}
 	data.Services, data.LifeEvents = countOf(counts["kind"], "service"), v.countLinks(counts, "life_event", "/services", "city", id)
 	if data.Expiries, err = v.cityExpiries(ctx, id); err != nil {
+		return err
+	}
+	incidents := index.Query{Filter: filter{"city": {id}, "notice": {"INCIDENT"}}, Order: index.Newest, Limit: cityIncidents}
+	if data.Incidents, data.AllIncidents, err = v.summaries(ctx, incidents); err != nil {
 		return err
 	}
 	if data.Owed, err = v.owed(ctx, id); err != nil {

@@ -94,3 +94,17 @@ func TestEarlierDaysWarnOfALaterFork(t *testing.T) {
 	w.get("/scores?as_of="+day, ok).says("Later found to have signed two histories")
 	w.get("/cities/jp-minato?as_of="+day, ok).lacks("histories")
 }
+
+// A city that reports a data breach seldom uses those words.
+func TestIncidentIsFoundWithoutItsOwnWords(t *testing.T) {
+	w := newWorld(t)
+	const text = "A list lay open on a test server."
+	w.say(town+"/not/1", declaration.Publish, `notice {type: NOTICE_TYPE_INCIDENT incident_kinds: INCIDENT_KIND_CONFIDENTIALITY text `+english(text)+`}`)
+	w.say(town+"/not/2", declaration.Publish, `notice {type: NOTICE_TYPE_CONSULTATION text `+english("Tell us what you think.")+`}`)
+	w.endDay()
+	for _, query := range []string{"q=data+breach", "q=incident", "q=exposed", "q=datalek", "notice=INCIDENT"} {
+		w.get("/records?"+query, ok).says(text).lacks("Tell us")
+	}
+	w.get("/cities/"+town, ok).says("Incidents that the city has reported", text).lacks("Tell us")
+	w.get("/records.atom?notice=INCIDENT&city="+town, ok).says("City · City of kanaalstad – Kind of notice · Incident")
+}

@@ -112,8 +112,12 @@ type atomLink struct {
 
 func (v *visit) writeAtom(p *page, b *bytes.Buffer) error {
 	self := v.Absolute(v.HereAs(v.format))
+	var title []words.Phrase // A feed reader lists feeds by title, so the title begins with what sets this one apart.
+	for _, f := range v.Filters() {
+		title = append(title, f.Text)
+	}
 	feed := atomFeed{
-		Lang: v.Tag(), ID: self, Title: join(" – ", p.Title, v.SiteName()).String(), Author: v.SiteName().String(),
+		Lang: v.Tag(), ID: self, Title: join(" – ", append(title, p.Title, v.SiteName())...).String(), Author: v.SiteName().String(),
 		Hint:  v.Text("pages.about.data.feeds"),
 		Links: []atomLink{{"self", self}, {"alternate", v.Absolute(v.HereAs(""))}},
 	}

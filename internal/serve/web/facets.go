@@ -14,7 +14,7 @@ import (
 
 // recordFilters are the facets of the index that an address can filter by.
 var recordFilters = []string{
-	"kind", "identifiable", "kept", "access", "city", "country", "type", "status", "sector", "life_event",
+	"kind", "identifiable", "kept", "access", "city", "country", "type", "notice", "status", "sector", "life_event",
 	"watch", "tech", "capability", "category", "vendor", "party", "accountable", "register",
 }
 
@@ -33,6 +33,7 @@ var enums = map[string]struct {
 	values map[string]int32
 }{
 	"type":       {"DEPLOYMENT_TYPE_", declarationv1.DeploymentType_value},
+	"notice":     {"NOTICE_TYPE_", declarationv1.NoticeType_value},
 	"status":     {"STATUS_", declarationv1.Status_value},
 	"sector":     {"SECTOR_", declarationv1.Sector_value},
 	"life_event": {"LIFE_EVENT_", declarationv1.LifeEvent_value},

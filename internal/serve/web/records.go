@@ -26,7 +26,7 @@ type results struct {
 }
 
 func (v *visit) records(ctx context.Context) (*page, error) {
-	found, err := v.search(ctx, nil, "kind", "identifiable", "kept", "access", "city", "type", "watch", "status", "sector", "vendor")
+	found, err := v.search(ctx, nil, "kind", "identifiable", "kept", "access", "city", "type", "notice", "watch", "status", "sector", "vendor")
 	if err != nil {
 		return nil, err
 	}

@@ -86,7 +86,7 @@ func TestSecretariatTellsCityDisputesSecretariatAnswers(t *testing.T) {
 	awaitPage(t, site+"/en/board", "1 dispute waits")
 	contains(t, strings.Join(strings.Fields(anybody(0, "findings", "tell", late)), " "), "Our finding about this ("+finding+") was withdrawn")
 	contains(t, as(city, 0, "findings", "publish", late, "--told", ago(14)), "Will publish 2 records") // Any member may.
-	contains(t, anybody(1, "audit", "--as-of", ago(2)), secretariat+"/fin/2 has the same scorecard") // The demo's fork makes the verdict false.
+	contains(t, anybody(1, "audit", "--as-of", ago(2)), secretariat+"/fin/2 has the same scorecard")   // The demo's fork makes the verdict false.
 }
 
 // openDesk runs a desk until the test ends, and returns its address without the last slash.

@@ -31,7 +31,9 @@ func (c *Case) marks(ctx context.Context, day string) (*rulebook.Report, []ruleb
 		return nil, nil, fmt.Errorf("nothing is known about what %s owed on %s, because its log could not be read or judged in full", c.City, report.Day)
 	}
 	marks, err := c.Judge.Marks(ctx, day, []string{c.City}, c.Rule, 0)
-	marks = slices.DeleteFunc(marks, func(m rulebook.Mark) bool { return !m.Verdict.Failed() || c.Rule == "" && m.Verdict != rulebook.Overdue })
+	marks = slices.DeleteFunc(marks, func(m rulebook.Mark) bool {
+		return !m.Verdict.Failed() || c.Rule == "" && m.Verdict != rulebook.Overdue
+	})
 	slices.SortFunc(marks, rulebook.ByUrgency)
 	return report, marks, err
 }

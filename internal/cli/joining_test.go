@@ -146,3 +146,14 @@ func TestNumberFindsOnlyItsOwnRequest(t *testing.T) {
 	write(t, filepath.Dir(held(numbers[0])), string(numbers[0]), impostor) // The node's operator can.
 	run(t, "alliance", "init", "--config", f.config, "--name", "Harbour", numbers[0].String()).exit(t, 1, "does not have this number", "the new number")
 }
+
+func TestInitRefusesToJoinWhereNobodyCanReachIt(t *testing.T) {
+	opts := node.InitOptions{City: "no-skarhaven", URL: "https://skarhaven.example", Dir: t.TempDir(), Join: "https://secretariat.example"}
+	if _, err := node.Init(opts); err == nil || !strings.Contains(err.Error(), "--grpc") {
+		t.Fatalf("Init without a gRPC address: got %v, want an error that names --grpc", err)
+	}
+	opts.GRPC = ":9090"
+	if _, err := node.Init(opts); err != nil {
+		t.Fatal(err)
+	}
+}

@@ -60,6 +60,9 @@ func Init(opts InitOptions) (*Initialised, error) {
 	}
 	out := &Initialised{Config: filepath.Join(opts.Dir, "node.yaml"), Trust: filepath.Join(opts.Dir, "trust.json"), Origin: origin}
 	local := opts.listenLocally()
+	if opts.Join != "" && !local && opts.GRPC == "" && opts.PublicGRPC == "" {
+		return nil, errors.New("no other member could reach this node's gRPC on 127.0.0.1: give --grpc :9090, and also --grpc-public HOST:PORT if others reach it under another address")
+	}
 	text := configText(opts)
 	if local || opts.AllowPrivate {
 		text += "peers:\n  allow_private: true\n"

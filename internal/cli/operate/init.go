@@ -27,7 +27,7 @@ interrupt it. The node takes part as soon as the secretariat has admitted it.
 To found an alliance, the secretariat gives --registry, and its own address as
 --join. The other founders are asked about the fingerprint once it is signed.`,
 		Args: cobra.NoArgs,
-		Example: `  cityproof-node init --city no-skarhaven --url https://skarhaven.example --dir /srv/cityproof --join https://secretariat.example
+		Example: `  cityproof-node init --city no-skarhaven --url https://skarhaven.example --dir /srv/cityproof --grpc :9090 --join https://secretariat.example
   cityproof-node init --city jp-tsukuba --url https://tsukuba.example --dir /srv/cityproof
   cityproof-node init --city xx-test --url http://localhost:8080 --dir node --publisher "$(cityproof keygen officer.key --public)"`,
 	}

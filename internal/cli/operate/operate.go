@@ -231,6 +231,7 @@ func restoreCommand(a *app.App) *cobra.Command {
 		a.Say("Restored a log of size %d.", got.Size)
 		if got.Size < got.Signed {
 			a.Say("But size %d is signed already: a node in an alliance gets the rest from mirrors.\n"+
+				"If they lack its newest entries, the log needs new keys (deploy/running.md).\n"+
 				"A lone node will only serve readers until you restore a newer backup.\nDo not delete state/, or the log could sign a second history.", got.Signed)
 		}
 		return nil

@@ -22,7 +22,7 @@ const (
 )
 
 // ErrLost says that the heads which this witness key signed are gone, or were put back from a copy.
-var ErrLost = errors.New("the heads that this witness signed are lost: what it signs next could contradict them; make new keys for the witness and the mirror (cityproof keygen), enter them in the registry, and have the root holders name them in a new root.json")
+var ErrLost = errors.New("the heads that this witness signed are lost: what it signs next could contradict them; make new keys for the witness and the mirror (cityproof keygen), and enter them in the registry; if root.json names this witness, the root holders must also name the new key in a new one")
 
 // Open opens or makes the store in a node's state directory. vkeys are the verifier keys that sign from it: the witness's, and the
 // mirror's. The directory has been opened as a signingkey.State, whose lock keeps others out, and is not foreign.

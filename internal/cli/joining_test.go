@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -153,7 +154,11 @@ func TestInitRefusesToJoinWhereNobodyCanReachIt(t *testing.T) {
 		t.Fatalf("Init without a gRPC address: got %v, want an error that names --grpc", err)
 	}
 	opts.GRPC = ":9090"
-	if _, err := node.Init(opts); err != nil {
+	made, err := node.Init(opts)
+	if err != nil {
 		t.Fatal(err)
+	}
+	if text, err := os.ReadFile(made.Config); err != nil || !strings.Contains(string(text), "public: skarhaven.example:9090") {
+		t.Errorf("the node does not name its public host for gRPC: %v\n%s", err, text)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"net"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -60,8 +61,10 @@ func Init(opts InitOptions) (*Initialised, error) {
 	}
 	out := &Initialised{Config: filepath.Join(opts.Dir, "node.yaml"), Trust: filepath.Join(opts.Dir, "trust.json"), Origin: origin}
 	local := opts.listenLocally()
-	if opts.Join != "" && !local && opts.GRPC == "" && opts.PublicGRPC == "" {
-		return nil, errors.New("no other member could reach this node's gRPC on 127.0.0.1: give --grpc :9090, and also --grpc-public HOST:PORT if others reach it under another address")
+	if opts.Join != "" && !local && opts.PublicGRPC == "" {
+		if err := opts.announceGRPC(); err != nil {
+			return nil, err
+		}
 	}
 	text := configText(opts)
 	if local || opts.AllowPrivate {
@@ -117,6 +120,22 @@ func Init(opts InitOptions) (*Initialised, error) {
 		return nil, fmt.Errorf("writing configuration: %w", err)
 	}
 	return out, nil
+}
+
+// announceGRPC chooses the gRPC address that the request to join names. Other members must be able to dial it.
+func (o *InitOptions) announceGRPC() error {
+	if o.GRPC == "" {
+		return errors.New("no other member could reach this node's gRPC on 127.0.0.1: give --grpc :9090, and also --grpc-public HOST:PORT if others reach it under another name or port")
+	}
+	u, err := url.Parse(o.URL)
+	if err != nil {
+		return err
+	}
+	host, port, err := net.SplitHostPort(o.GRPC)
+	if err == nil && (host == "" || net.ParseIP(host).IsUnspecified()) {
+		o.PublicGRPC = net.JoinHostPort(u.Hostname(), port)
+	}
+	return err
 }
 
 // listenLocally chooses addresses for a node whose URL is on this machine, where others can be beside it. It reports whether it is.

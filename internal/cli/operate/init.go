@@ -37,7 +37,7 @@ To found an alliance, the secretariat gives --registry, and its own address as
 	cmd.Flags().StringVar(&opts.Dir, "dir", "", "`folder` to make")
 	cmd.Flags().StringVar(&opts.HTTP, "http", "", "`address` to listen on for HTTP (default 127.0.0.1:8080, or the port of a localhost URL)")
 	cmd.Flags().StringVar(&opts.GRPC, "grpc", "", "`address` to listen on for gRPC (default 127.0.0.1:9090, or that port + 1010)")
-	cmd.Flags().StringVar(&opts.PublicGRPC, "grpc-public", "", "`host:port` at which others reach gRPC (default: the address it listens on)")
+	cmd.Flags().StringVar(&opts.PublicGRPC, "grpc-public", "", "`host:port` at which others reach gRPC (default: the address it listens on; with --join and --grpc :PORT, the host of --url)")
 	cmd.Flags().StringVar(&opts.Join, "join", "", "`address` of the secretariat of the alliance that the city asks to join")
 	cmd.Flags().BoolVar(&j.noStart, "no-start", false, "with --join: do not run the node")
 	cmd.Flags().BoolVar(&j.yes, "yes", false, "with --join: take the secretariat's root.json without comparing it, for a rehearsal")

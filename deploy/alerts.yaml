@@ -1,60 +1,82 @@
 # Prometheus alerting rules for a node that is scraped as the job "cityproof".
-# RUNBOOK.md has a section for each.
+# RUNBOOK.md has a section for each. A warning can wait for the next working day.
 groups:
   - name: cityproof
     rules:
       - alert: CityproofDown
         expr: up{job="cityproof"} == 0
         for: 2m
+        labels:
+          severity: critical
         annotations:
           summary: The node does not answer.
       - alert: CityproofReadOnly
         expr: cityproof_log_read_only > 0
         for: 2m
+        labels:
+          severity: critical
         annotations:
           summary: Nobody can publish. /readyz says why.
       - alert: CityproofNotFinal
         expr: cityproof_log_size offset 10m > cityproof_log_final_size
         for: 1m
+        labels:
+          severity: critical
         annotations:
           summary: Entries have waited ten minutes for the witnesses. Run cityproof alliance status.
       - alert: CityproofDiskLow
         expr: cityproof_disk_free_bytes < 1024 * 1024 * 1024
         for: 10m
+        labels:
+          severity: warning
         annotations:
           summary: Less than 1 GiB of disk is free. Make room before the pages and the log stop.
       - alert: CityproofPagesDown
         expr: cityproof_pages_down > 0
         for: 5m
+        labels:
+          severity: warning
         annotations:
           summary: The public pages answer 503. Free at least 256 MiB of disk; they return within ten minutes, or at a restart.
       - alert: CityproofWitnessDown
         expr: cityproof_witness_down > 0
         for: 10m
+        labels:
+          severity: warning
         annotations:
           summary: This witness signs nothing. The node's log says why.
       - alert: CityproofDamage
         expr: cityproof_scrub_damages > 0
         for: 10m
+        labels:
+          severity: warning
         annotations:
           summary: Stored data are damaged and not mended yet.
       - alert: CityproofMirrorStopped
         expr: cityproof_mirror_stopped_logs > 0
         for: 10m
+        labels:
+          severity: warning
         annotations:
           summary: Another city's log is no longer copied.
       - alert: CityproofEvidence
         expr: cityproof_evidence > 0
         for: 0m
+        labels:
+          severity: critical
         annotations:
           summary: There is a proof of misbehaviour. Run cityproof evidence list.
       - alert: CityproofNoWriter
         expr: count(cityproof_standby_stuck) > 0 unless count(cityproof_log_size)
         for: 1m
+        labels:
+          severity: critical
         annotations:
           summary: Only standbys run. Their /readyz says why none takes over.
       - alert: CityproofStandbyStuck
         expr: cityproof_standby_stuck > 0
         for: 5m
+        labels:
+          severity: warning
         annotations:
           summary: A standby can't take over, because it lacks the store or a key.

@@ -24,7 +24,7 @@ pack() { tar --sort=name --mtime="@$SOURCE_DATE_EPOCH" --numeric-owner "$@"; }
 sbom() {
   printf 'SPDXVersion: SPDX-2.3\nDataLicense: CC0-1.0\nSPDXID: SPDXRef-DOCUMENT\nDocumentName: %s\n' "$1"
   printf 'DocumentNamespace: https://%s/spdx/%s\nCreator: Tool: release.sh\nCreated: %s\n' "$(go list -m)" "$1" "$(date -d "@$SOURCE_DATE_EPOCH" +%FT%TZ)"
-  go version -m "${@:2}" | awk '$1 == "mod" || $1 == "dep" { print $2, $3 } /: go1/ { print "stdlib", $NF }' | sort -u | awk '{
+  go version -m "${@:2}" | awk -v own="v$version" '$1 == "mod" { print $2, own } $1 == "dep" { print $2, $3 } /: go1/ { print "stdlib", $NF }' | sort -u | awk '{
     printf "\nPackageName: %s\nSPDXID: SPDXRef-%d\nPackageVersion: %s\nPackageDownloadLocation: NOASSERTION\nFilesAnalyzed: false\n", $1, NR, $2
     printf "ExternalRef: PACKAGE-MANAGER purl pkg:golang/%s@%s\nRelationship: SPDXRef-DOCUMENT DESCRIBES SPDXRef-%d\n", $1, $2, NR }'
 }
@@ -69,7 +69,7 @@ for target; do
   echo "building $name"
   programs=./cmd/...
   [ "$os" != windows ] || programs=./cmd/cityproof # A node must sync folders, and Windows can't.
-  CGO_ENABLED=0 GOOS=$os GOARCH=$arch GOFLAGS='' go build -trimpath -ldflags='-s -w' -o "$work/$name/" $programs
+  CGO_ENABLED=0 GOOS=$os GOARCH=$arch GOFLAGS=-buildvcs=false go build -trimpath -ldflags="-s -w -X $(go list -m)/internal/cli/app.release=$version" -o "$work/$name/" $programs
   sbom "$name" "$work/$name"/* >"$out/$name.spdx"
   if [ "$os" = linux ]; then
     deb "$work/$name" "$arch"

@@ -84,6 +84,7 @@ func TestPublishShowsTheWordsAndSkipsWhatIsPublished(t *testing.T) {
 	c.sign("publish", ".").exit(t, 0, "In the log: 3 records")
 	write(t, ".", "none.yaml", []byte(noFaces))
 	c.sign("publish", ".").exit(t, 0, "Skipped 2026-03-02-square-cameras.yaml: already published (entry 0)", "In the log: entry 3.")
+	c.sign("publish", "2026-03-02-square-cameras.yaml", "none.yaml").exit(t, 0, "Skipped none.yaml", "Nothing new to publish.")
 	must(t, os.Chtimes("none.yaml", time.Time{}, time.Now().Add(time.Hour)))
 	c.sign("publish", ".").exit(t, 0, "newer than its receipt", "Nothing new to publish.")
 	c.sign("withdraw", "dep/1", "--reason", "Weg.").exit(t, 0, "The data use use/1 sluisplein-beeld of dep/1 stays in force", "cityproof withdraw use/1")

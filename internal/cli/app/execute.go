@@ -52,9 +52,15 @@ func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string
 	return code
 }
 
-// Version is the module's version, or the commit that it was built from, as the Go
+// release is set by deploy/release.sh, so that a program names the same version as its package.
+var release string
+
+// Version is the release, or else the module's version or commit as the Go
 // toolchain recorded it; "devel" where it recorded nothing.
 func Version() string {
+	if release != "" {
+		return release
+	}
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
 		return "devel"

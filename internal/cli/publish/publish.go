@@ -31,7 +31,7 @@ func publishCommand(a *app.App) *cobra.Command {
 import write), checks them, shows what will be published, signs and sends them,
 and writes a receipt beside each file. A file of up to 500 records is published
 all or nothing. A larger one goes in parts, which keep linked records together.
-In a folder, files that already have a receipt from this log are skipped.
+Of several files, those that already have a receipt from this log are skipped.
 
 If the connection is lost, run the same command again. It resends the signed
 records from NAME.pending, so nothing is published twice.`,
@@ -145,7 +145,7 @@ func prepare(ctx context.Context, a *app.App, p *publisher, sources []*source) (
 	for _, s := range sources {
 		j := &job{source: s, rest: s.drafts}
 		written := len(s.drafts) // an amendment's notice is added below
-		skip, err := j.skipPublished(ctx, a, p.client)
+		skip, err := j.skipPublished(ctx, a, p.client, len(sources) == 1)
 		if err != nil {
 			return nil, err
 		}

@@ -83,11 +83,12 @@ func (p *publisher) mustSignAgain(ctx context.Context, signed *declaration.Signe
 	return err == nil && rec.Statement.BodySHA256 != s.BodySHA256, err
 }
 
-// skipPublished reports whether the job's file was found in a folder and has a receipt for an entry
-// of this log. If so, it tells the user that the file is skipped.
-func (j *job) skipPublished(ctx context.Context, a *app.App, c *client.Client) (bool, error) {
+// skipPublished reports whether the job's file is one of several and has a receipt for an entry of this log. If so, it
+// tells the user that the file is skipped. A file that the user has named is skipped only if it has not changed since.
+func (j *job) skipPublished(ctx context.Context, a *app.App, c *client.Client, alone bool) (bool, error) {
 	file := j.name + ".receipt"
-	if !j.listed || isFile(j.pendingFile()) || !isFile(file) {
+	changed := modified(j.file).After(modified(file))
+	if !j.listed && (alone || changed) || isFile(j.pendingFile()) || !isFile(file) {
 		return false, nil
 	}
 	b, err := app.ReadLimited(file, receipt.MaxFile)
@@ -106,7 +107,7 @@ func (j *job) skipPublished(ctx context.Context, a *app.App, c *client.Client) (
 		return false, err
 	}
 	a.Say("Skipped %s: already published (entry %d)", j.file, rec.Index)
-	if modified(j.file).After(modified(file)) {
+	if changed {
 		a.Say("  The file is newer than its receipt. To change a record, use cityproof amend.\n  If it holds new declarations, publish it by name.")
 	}
 	return true, nil

@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"strings"
+	"time"
 )
 
 // identity holds the properties of a state directory that change when it is copied (FORMAT.md). Unavailable fields are
@@ -119,10 +120,29 @@ func (s *State) identify() error {
 		s.foreign = &ForeignError{what}
 		return nil
 	}
-	if was != now {
+	switch overwritten, err := s.overwritten(); {
+	case err != nil:
+		return err
+	case overwritten:
+		s.foreign = &ForeignError{"files from a backup or a copy were written over it"}
+	case was != now:
 		return s.writeIdentity(now)
 	}
 	return nil
+}
+
+// overwritten reports whether a copy was written over the directory's files, which leaves LOCK's identity as it was. A copy
+// that keeps times makes lastsigned older than its own creation. One that doesn't keep them changes LOCK, which we never write.
+func (s *State) overwritten() (bool, error) {
+	if d, err := changedAfter(s.lock); err != nil || d > 0 || s.last == nil {
+		return d > 0, err
+	}
+	f, err := s.root.Open(lastFile)
+	if err != nil {
+		return false, err
+	}
+	d, err := changedAfter(f)
+	return d < 0, errors.Join(err, f.Close())
 }
 
 // signed describes the evidence that keys have signed from this directory, or returns "".
@@ -177,6 +197,12 @@ func (s *State) present() (identity, error) {
 // claim makes the directory this machine's own.
 func (s *State) claim() error {
 	now, err := s.present()
+	if err == nil { // This step and the next remove the traces that overwritten looks for.
+		err = s.root.Chtimes(lockFile, time.Time{}, time.Unix(1, 0))
+	}
+	if err == nil && s.last != nil {
+		err = replace(s.root, lastFile, s.last)
+	}
 	if err == nil {
 		err = s.writeIdentity(now)
 	}

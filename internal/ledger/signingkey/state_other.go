@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"syscall"
+	"time"
 )
 
 // lockIdentity returns the properties of an open file that no user can set. It omits the creation time, which is read
@@ -21,3 +22,6 @@ func lockIdentity(f *os.File) (identity, error) {
 	}
 	return identity{inode: fmt.Sprint(sys.Ino), born: unknown, device: fmt.Sprint(sys.Dev)}, nil
 }
+
+// changedAfter returns 0, because the creation time is read only on Linux.
+func changedAfter(*os.File) (time.Duration, error) { return 0, nil }

@@ -31,6 +31,8 @@ func TestProofAgainstALogIsShownAndSettled(t *testing.T) {
 	must(t, err)
 
 	w.do("evidence", "verify", file).exit(t, 0, "PROVEN", "kanaalstad.example/log")
+	w.do("evidence", "verify", write(t, w.dir, "evidence.json", w.kept)).exit(t, 0, "PROVEN", "kanaalstad.example/log")
+	w.do("evidence", "verify", write(t, w.dir, "none.json", []byte(`{"evidence":[]}`))).exit(t, 1, "NOT PROVEN")
 	w.do("evidence", "verify", file, torn).exit(t, 1, "NOT PROVEN", "ignore the proofs that fail")
 	w.do("evidence", "list", "--node", w.url+"/jp-minato").exit(t, 0, "PROVEN: 3e09")
 	w.do("evidence", "list", "--node", w.url+"/jp-minato", "--json").exit(t, 0, `"verdict": "proven"`)

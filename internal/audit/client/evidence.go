@@ -13,23 +13,32 @@ type KnownEvidence struct {
 	Evidence []byte `json:"evidence"`
 }
 
-// maxEvidenceList limits a node's list of evidence, in bytes.
-const maxEvidenceList = 16 << 20
+// MaxEvidenceList limits a node's list of evidence, in bytes.
+const MaxEvidenceList = 16 << 20
 
 // maxEvidence limits the proofs that are read of that list.
 const maxEvidence = 4096
 
 // Evidence fetches the proofs of misbehaviour that a node keeps.
 func Evidence(ctx context.Context, node Getter) ([]KnownEvidence, error) {
-	b, err := node.Get(ctx, "api/v1/evidence", maxEvidenceList)
+	b, err := node.Get(ctx, "api/v1/evidence", MaxEvidenceList)
 	if err != nil {
 		return nil, err
 	}
+	list, err := ParseEvidenceList(b)
+	if err != nil {
+		return nil, fmt.Errorf("the list of evidence from %s: %w", node, err)
+	}
+	return list, nil
+}
+
+// ParseEvidenceList parses what a node serves at /api/v1/evidence.
+func ParseEvidenceList(b []byte) ([]KnownEvidence, error) {
 	var list struct {
 		Evidence [maxEvidence]KnownEvidence `json:"evidence"` // A slice would grow to many times the size of the text.
 	}
 	if err := json.Unmarshal(b, &list); err != nil {
-		return nil, fmt.Errorf("the list of evidence from %s: %w", node, err)
+		return nil, err
 	}
 	return slices.Clone(slices.DeleteFunc(list.Evidence[:], func(k KnownEvidence) bool { return k.Evidence == nil })), nil
 }

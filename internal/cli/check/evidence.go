@@ -57,7 +57,7 @@ func evidenceCommand(a *app.App) *cobra.Command {
 	}
 	verify := &cobra.Command{
 		Use: "verify FILE…", Short: "Check proofs, and say in plain words what they show", Args: cobra.MinimumNArgs(1),
-		Long:    "Checks proofs of misbehaviour against the registry's current and former keys.",
+		Long:    "Checks proofs of misbehaviour against the registry's current and former keys.\nA file holds one proof, or all that were saved from a city's page.",
 		Example: "  cityproof evidence verify 3e0961163b12a75d.evidence",
 		RunE: func(cmd *cobra.Command, files []string) error {
 			return verifyEvidence(cmd.Context(), a, rootFile, files, asJSON)
@@ -125,11 +125,17 @@ func nodeEvidence(ctx context.Context, a *app.App, address string) ([]client.Kno
 func verifyEvidence(ctx context.Context, a *app.App, rootFile string, files []string, asJSON bool) error {
 	var proofs []client.KnownEvidence
 	for _, file := range files {
-		b, err := app.ReadLimited(file, evidence.MaxSize)
+		b, err := app.ReadLimited(file, client.MaxEvidenceList)
 		if err != nil {
 			return err
 		}
-		proofs = append(proofs, client.KnownEvidence{Key: file, Evidence: b})
+		list, _ := client.ParseEvidenceList(b)
+		if len(list) == 0 { // It is one proof, or its check will say what is wrong with it.
+			list = []client.KnownEvidence{{Evidence: b}}
+		}
+		for _, k := range list {
+			proofs = append(proofs, client.KnownEvidence{Key: file, Evidence: k.Evidence})
+		}
 	}
 	worst, err := checkEvidence(ctx, a, rootFile, proofs, asJSON)
 	switch {

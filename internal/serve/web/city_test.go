@@ -91,6 +91,8 @@ func TestEarlierDaysWarnOfALaterFork(t *testing.T) {
 	w.endDay()
 	w.get(record, ok).says("Kanaalstad signed two different histories.").lacks("After this date")
 	w.get(record+"?as_of="+day, ok).says("After this date, it came out that Kanaalstad signed two different histories.")
+	// Only this node has the proof so far, so the registry gives no day.
+	w.get("/cities/"+town, ok).says("does not show which records differ", "Save the evidence").lacks("recorded the proof")
 	w.get("/scores?as_of="+day, ok).says("Later found to have signed two histories")
 	w.get("/cities/jp-minato?as_of="+day, ok).lacks("histories")
 }
@@ -107,4 +109,10 @@ func TestIncidentIsFoundWithoutItsOwnWords(t *testing.T) {
 	}
 	w.get("/cities/"+town, ok).says("Incidents that the city has reported", text).lacks("Tell us")
 	w.get("/records.atom?notice=INCIDENT&city="+town, ok).says("City · City of kanaalstad – Kind of notice · Incident")
+}
+
+func TestCityFeedPutsAWeakeningIntoItsTitle(t *testing.T) {
+	w := newWorld(t)
+	w.square()
+	w.get("/records.atom?city="+town, ok).says("Weakens: Kanaalstad keeps video 28 days instead of 7")
 }

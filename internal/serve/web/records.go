@@ -30,11 +30,13 @@ func (v *visit) records(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	title := v.Say("pages.records.title", "n", found.list.Total)
+	p := &page{Template: "records", Title: v.Say("pages.records.title", "n", found.list.Total), List: found.list, Data: found}
 	if v.query.Has("q") {
-		title = v.Say("pages.records.mention", "n", found.list.Total, "text", v.Quote(words.Own(v.Param("q"), "")))
+		p.Title = v.Say("pages.records.found", "n", found.list.Total, "text", v.Quote(words.Own(v.Param("q"), "")))
+		p.Lede = v.Say("pages.records.found.how")
 	}
-	return &page{Template: "records", Title: join(" ", title, v.identifying(found)), List: found.list, Data: found}, nil
+	p.Title = join(" ", p.Title, v.identifying(found))
+	return p, nil
 }
 
 // identifying says how many of the results can identify people.
@@ -87,6 +89,9 @@ func (v *visit) search(ctx context.Context, fixed filter, facets ...string) (*re
 		q.Offset, q.Limit = offset, limit
 		rows, total, err := v.summaries(ctx, q)
 		found.Rows = rows // A page takes one call. A file takes many, and keeps no bodies.
+		if err == nil && (v.format == "" || v.format == ".atom") {
+			err = v.markChanges(ctx, rows)
+		}
 		items := make([]item, len(rows))
 		for i, s := range rows {
 			items[i] = v.recordItem(s)
@@ -105,10 +110,7 @@ func (v *visit) search(ctx context.Context, fixed filter, facets ...string) (*re
 		}
 		found.Facets = append(found.Facets, f)
 	}
-	if v.format != "" {
-		return found, nil
-	}
-	return found, v.markChanges(ctx, found.Rows)
+	return found, nil
 }
 
 func (v *visit) summaries(ctx context.Context, q index.Query) ([]*summary, int, error) {
@@ -149,8 +151,12 @@ var recordColumns = []string{
 
 func (v *visit) recordItem(s *summary) item {
 	description := v.description(s.Body)
+	title := s.Link
+	if c := s.Change; c != nil && c.from.Record.Leaf == s.Leaf { // A feed's reader sees only titles, and the change is the news.
+		title = link{v.Say("pages.pair", "name", v.facetValue("effect", c.Effect), "value", c.Text), c.Href}
+	}
 	return item{
-		id: s.Leaf.String(), link: s.Link, updated: s.LoggedAt, summary: join(" · ", v.Speaker(s), s.What.Text, description),
+		id: s.Leaf.String(), link: title, updated: s.LoggedAt, summary: join(" · ", v.Speaker(s), s.What.Text, description),
 		cells: []any{
 			s.Key(), s.City, string(s.Subject.Kind), s.Link.Text.String(), s.What.Text.String(), description.String(),
 			s.Identifies.Code, s.Kept.Code, s.Kept.Text.String(), s.Access.Code,

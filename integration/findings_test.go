@@ -58,10 +58,8 @@ func TestSecretariatTellsCityDisputesSecretariatAnswers(t *testing.T) {
 	contains(t, page, "You sent a letter on")
 	_, page = sendFor(t, letter, url.Values{"told": {ago(13)}}, http.StatusUnprocessableEntity)
 	contains(t, page, "still has time to reply")
-	check, page := send(t, letter, url.Values{"told": {ago(14)}})
-	sign(t, check, page)
+	contains(t, as(secretariat, 0, "findings", "publish", late, "--told", ago(14)), "Will publish 1 record")
 	awaitPage(t, letter, "You have already published a finding about each")
-	contains(t, as(secretariat, 0, "findings", "publish", late, "--told", ago(14)), "Nothing new")
 	const finding = secretariat + "/fin/6"
 	contains(t, anybody(0, "findings", "verify", finding), "TRUE")
 	contains(t, as(city, 1, "findings", "dispute", finding, "--text", "Not ours."), "not a finding about "+city)
@@ -85,8 +83,10 @@ func TestSecretariatTellsCityDisputesSecretariatAnswers(t *testing.T) {
 	contains(t, as(late, 1, "findings", "dispute", secretariat+"/fin/2@2", "--text", "Not read."), "has been changed")
 	awaitPage(t, site+"/en/board", "1 dispute waits")
 	contains(t, strings.Join(strings.Fields(anybody(0, "findings", "tell", late)), " "), "Our finding about this ("+finding+") was withdrawn")
-	contains(t, as(city, 0, "findings", "publish", late, "--told", ago(14)), "Will publish 2 records") // Any member may.
-	contains(t, anybody(1, "audit", "--as-of", ago(2)), secretariat+"/fin/2 has the same scorecard")   // The demo's fork makes the verdict false.
+	check, page := send(t, deskOf(city)+"/late/"+late, url.Values{"told": {ago(14)}}) // Any member may. One draft holds both findings.
+	sign(t, check, page)
+	contains(t, as(city, 0, "findings", "publish", late, "--told", ago(14)), "Nothing new")
+	contains(t, anybody(1, "audit", "--as-of", ago(2)), secretariat+"/fin/2 has the same scorecard") // The demo's fork makes the verdict false.
 }
 
 // openDesk runs a desk until the test ends, and returns its address without the last slash.

@@ -33,8 +33,9 @@ type summary struct {
 	// HasData is false for kinds of record that the next three questions do not apply to.
 	HasData                  bool
 	Identifies, Kept, Access answer
-	Copied                   bool    // another register said it, not the member
-	Change                   *change // its newest weakening or strengthening, if the list shows one
+	AlsoKept                 words.Phrase // a second period, for lists; see contrast
+	Copied                   bool         // another register said it, not the member
+	Change                   *change      // its newest weakening or strengthening, if the list shows one
 
 	weakenings []*change // the newest few, on its own page
 	unlisted   int       // further weakenings
@@ -188,6 +189,10 @@ func (v *visit) explainRetention(s *summary) {
 	}
 	s.Kept.Text = capital(v.period(s.longest))
 	s.Kept.add(v.Own(s.longest.GetWhat()))
+	if other := contrast(s.longest, all); other != nil {
+		s.Kept.Text = join(" · ", s.Kept.Text, words.Plain(v.Enum(s.longest.GetIdentifiability())))
+		s.AlsoKept = capital(v.Say("pages.pair", "name", v.Enum(other.GetIdentifiability()), "value", v.period(other)))
+	}
 	const most = 8
 	for _, k := range first(all, most) {
 		if k != s.longest {
@@ -197,6 +202,22 @@ func (v *visit) explainRetention(s *summary) {
 	if len(all) > most {
 		s.Kept.add(v.Say("pages.more", "n", len(all)-most))
 	}
+}
+
+// contrast returns the period without which the main one would mislead, or nil. Beside de-identified data, that is the longest
+// for data that can identify somebody. Beside "not kept", it is the longest for anything else. Logs of who looked don't count.
+func contrast(main *declarationv1.Retention, all []*declarationv1.Retention) (other *declarationv1.Retention) {
+	level := main.GetIdentifiability()
+	for _, k := range all {
+		if level == 0 || k.GetIdentifiability() == 0 || k.GetOf() == declarationv1.RetentionOf_RETENTION_OF_LOGS || index.KeptFor(k) <= index.KeptFor(other) {
+			continue
+		}
+		const identifying = declarationv1.Identifiability_IDENTIFIABILITY_PSEUDONYMOUS
+		if level < identifying && k.GetIdentifiability() >= identifying || index.KeptFor(main) == 0 && index.KeptFor(k) > 0 {
+			other = k
+		}
+	}
+	return other
 }
 
 func (v *visit) period(k *declarationv1.Retention) words.Phrase {

@@ -92,7 +92,7 @@ func TestEarlierDaysWarnOfALaterFork(t *testing.T) {
 	w.get(record, ok).says("Kanaalstad signed two different histories.").lacks("After this date")
 	w.get(record+"?as_of="+day, ok).says("After this date, it came out that Kanaalstad signed two different histories.")
 	// Only this node has the proof so far, so the registry gives no day.
-	w.get("/cities/"+town, ok).says("does not show which records differ", "Save the evidence").lacks("recorded the proof")
+	w.get("/cities/"+town, ok).says("does not show which records differ", "Save the evidence", "not yet recorded a date")
 	w.get("/scores?as_of="+day, ok).says("Later found to have signed two histories")
 	w.get("/cities/jp-minato?as_of="+day, ok).lacks("histories")
 }
@@ -115,4 +115,16 @@ func TestCityFeedPutsAWeakeningIntoItsTitle(t *testing.T) {
 	w := newWorld(t)
 	w.square()
 	w.get("/records.atom?city="+town, ok).says("Weakens: Kanaalstad keeps video 28 days instead of 7")
+}
+
+// A list has room for one period, which readers take for that of the identifiable data.
+func TestListSaysWhichDataAPeriodIsFor(t *testing.T) {
+	w := newWorld(t)
+	keeps := func(level, period string) string {
+		return `retention {identifiability: IDENTIFIABILITY_` + level + ` mode: RETENTION_MODE_` + period + `} `
+	}
+	w.say(town+"/use/1", declaration.Publish, "data_use {"+keeps("IDENTIFIABLE", `FIXED duration: "P2Y"`)+keeps("DE_IDENTIFIED", `FIXED duration: "P5Y"`)+"}")
+	w.say(town+"/use/2", declaration.Publish, "data_use {"+keeps("IDENTIFIABLE", "NOT_RETAINED")+keeps("NONE", `FIXED duration: "P3Y"`)+"}")
+	w.endDay()
+	w.get("/records", ok).says("5 years · de-identified", "Identifiable: 2 years", "Not kept · identifiable", "Not personal: 3 years")
 }

@@ -110,6 +110,15 @@ type atomLink struct {
 	Href string `xml:"href,attr"`
 }
 
+// feedPage explains how to follow a list. A browser would show the feed itself as a wall of XML.
+func (v *visit) feedPage(list *page) *page {
+	var newest []link
+	for _, it := range first(list.List.items, pageRows) {
+		newest = append(newest, it.link)
+	}
+	return &page{Template: "feed", Title: v.Say("pages.follow"), Lede: v.Say("pages.feed.how"), Crumbs: []link{{list.Title, v.HereAs("")}}, Data: newest}
+}
+
 func (v *visit) writeAtom(p *page, b *bytes.Buffer) error {
 	self := v.Absolute(v.HereAs(v.format))
 	var title []words.Phrase // A feed reader lists feeds by title, so the title begins with what sets this one apart.

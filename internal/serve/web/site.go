@@ -5,6 +5,7 @@ import (
 	"context"
 	"log/slog"
 	"net/http"
+	"strconv"
 	"strings"
 	"time"
 
@@ -109,6 +110,10 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if v.negotiated {
 		w.Header().Add("Vary", "Accept-Language")
 	}
+	if v.format == ".atom" {
+		w.Header().Add("Vary", "Sec-Fetch-Dest")
+		v.clicked = r.Header.Get("Sec-Fetch-Dest") == "document"
+	}
 	s.answer(ctx, v, r.RemoteAddr, err).send(w, r)
 }
 
@@ -122,7 +127,7 @@ func (s *Site) answer(ctx context.Context, v *visit, from string, invalid error)
 	if invalid != nil {
 		return v.failure(ctx, invalid)
 	}
-	key := strings.Join([]string{v.Day, v.Fingerprint(), v.format, v.Here()}, " ")
+	key := strings.Join([]string{v.Day, v.Fingerprint(), v.format, strconv.FormatBool(v.clicked), v.Here()}, " ")
 	out, err := s.responses.get(s.index.Version(), key, func() (*response, error) { return v.respond(ctx) })
 	if err != nil {
 		return v.failure(ctx, err)

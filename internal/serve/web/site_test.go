@@ -155,6 +155,13 @@ func TestT39HeadersChooseOnlyWhatVaryNames(t *testing.T) {
 		t.Errorf("Vary = %q", got)
 	}
 	w.get("/records", ok, "Accept-Language", ";;q=\xff", "Accept-Encoding", "gzip;q=0", "If-None-Match", `"`).says("records").lacks("example.com")
+	clicked := w.get("/en/changes.atom", ok, "Sec-Fetch-Dest", "document").says("Copy this address", "/en/changes.atom", "28 days instead of 7")
+	if got := clicked.Header().Get("Vary"); got != "Sec-Fetch-Dest, Accept-Encoding" {
+		t.Errorf("a feed: Vary = %q", got)
+	}
+	if got := w.get("/en/changes.atom", ok).Header().Get("Content-Type"); !strings.Contains(got, "atom") {
+		t.Errorf("after a click, a feed reader gets %s", got)
+	}
 	w.get("/nl/records", ok, "Accept-Language", "fr").says("vermeldingen")
 	w.get("/fr/records", http.StatusNotModified, "If-None-Match", french.Header().Get("Etag"))
 	for short, want := range map[string]string{"/r/dep/1": cameras, "/R/NL-Kanaalstad/DEP/1/": cameras, "/ar/r/dep/1?as_of=2020-01-01": "/ar" + cameras + "?as_of=2020-01-01"} {

@@ -37,6 +37,7 @@ type visit struct {
 	path       string     // escaped; without base, language and format
 	args       []string   // the segments that the route's stars match
 	format     string     // a key of formats; empty: HTML
+	clicked    bool       // a person has opened a feed in a browser
 	query      url.Values // the route's parameters, without empty values
 
 	charged         map[string][]*index.Record // see findingsAbout
@@ -162,6 +163,8 @@ func (v *visit) respond(ctx context.Context) (*response, error) {
 		out, err = v.export(p)
 	case p.List == nil, v.format == ".svg", v.format == ".ics" && !p.List.dated, v.format == ".sql" && v.route.pattern != rulePattern:
 		err = v.notFound("pages.error.no_list")
+	case v.clicked:
+		out, err = v.render(v.feedPage(p))
 	default:
 		out, err = v.export(p)
 	}

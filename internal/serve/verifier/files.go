@@ -36,7 +36,7 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-// messages returns the script's messages and the names of kinds of record, enum values and watched terms, as JSON.
+// messages returns the script's messages and the names of kinds of record, fields, enum values and watched terms, as JSON.
 func messages(lang string) []byte {
 	l := words.In(lang)
 	all := l.Patterns("proof.")
@@ -47,8 +47,8 @@ func messages(lang string) []byte {
 	for _, w := range vocabulary.WatchTerms() {
 		all["term."+w.Term.Code] = w.Term.Label(lang)
 	}
-	for _, field := range []string{"crisis_ends_on", "due_on", "ends_on", "expires_on", "review_on", "since", "until", "valid_until"} {
-		all["deadline."+field] = words.Capital(l.Kind(field))
+	for field, name := range l.Patterns("field.") {
+		all["field."+field] = words.Capital(name)
 	}
 	all["negative"], all["true"], all["false"] = l.Patterns("pages.name.")["negative"], l.Text("format.yes"), l.Text("format.no")
 	return must(json.Marshal(all))

@@ -173,9 +173,12 @@ func (v *visit) whoUsesWhat(ctx context.Context) (*page, error) {
 			l.items = append(l.items, item{
 				id:    fmt.Sprintln(row.ID, c.Technology.Term, c.Answer, keys),
 				link:  link{v.Say("pages.watch."+c.Answer+".sentence", "city", row.Link.Text, "technology", c.Technology.Name), row.Link.Href},
-				cells: []any{row.ID, row.Link.Text.String(), c.Technology.Term, strings.ToUpper(c.Answer), keys, row.InDoubt},
+				cells: []any{row.ID, row.Link.Text.String(), c.Technology.Term, asInDatabase(c.Answer), keys, row.InDoubt},
 			})
 		}
 	}
 	return &page{Template: "whouseswhat", Title: v.finding(m, max(chosen, 0)), Lede: v.Say("pages.watch.lede"), List: l, Data: data}, nil
 }
+
+// asInDatabase spells a cell's answer as the view watch does, so that a value from a spreadsheet also works in a query.
+func asInDatabase(answer string) string { return strings.ToUpper(strings.ReplaceAll(answer, "_", " ")) }

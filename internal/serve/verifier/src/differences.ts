@@ -1,4 +1,4 @@
-// Compares two signed texts, for a reader who has only the receipts. The site's sentences are not used: nobody signed them.
+// Puts signed texts and their differences into words, for a reader who has only the receipts. The site's sentences are not used: nobody signed them.
 
 import type { JSONValue } from "./canonical";
 import { day, duration, el, language, link, say } from "./dom";
@@ -7,26 +7,40 @@ import { type Checked, words } from "./report";
 /** summary tells a reader what the receipts of a file say. about is the address of the site's About page, if there is a site. */
 export function summary(receipts: Checked[], about?: string): HTMLElement[] {
   const { city, subject } = receipts[0].statement!;
-  const newest = receipts.filter((v) => v.statement!.operation !== "WITHDRAW" && !receipts.some((next) => next.statement!.previous === v.leaf));
   return [
     el("p.cp-proof-warning", say("later"), " ", about && link("later.link", `${about.replace(/about$/, "records")}/${city}/${subject}`)),
     ...differences(receipts),
-    ...newest.flatMap((v) => {
-      const record = v.body[v.statement!.kind];
-      const rows = [...deadlines(record)];
-      return rows.length ? el("div.cp-proof-record", el("b", words(record.name ?? record.text) ?? v.statement!.subject), ...rows) : [];
-    }),
   ];
 }
+
+/** mainFields are the fields that readers quote, in the order of a record's page. The others stay in the whole signed text. */
+const mainFields = `summary public_summary type units status capabilities tech purpose_text parties categories identifiability
+  special_category government_access recipients state outcome`.split(/\s+/);
+
+/** facts tells what a receipt declares, unless it withdraws its record or a later one of the receipts replaces it. */
+export function facts(v: Checked, receipts: Checked[]): HTMLElement[] {
+  if (v.statement!.operation === "WITHDRAW" || receipts.some((next) => next.statement!.previous === v.leaf)) return [];
+  const record = v.body[v.statement!.kind];
+  const rows = mainFields.filter((field) => plain(record[field])).map((field) => el("p.cp-proof-fact", el("small", label(field)), el("bdi", brief(record[field]))));
+  return [...rows, ...deadlines(record)];
+}
+
+/** brief is like plain, but shortens organisations and the access of authorities to one line each. */
+function brief(x: JSONValue): string {
+  if (Array.isArray(x)) return x.map(brief).join("; ");
+  const parts = [x.party?.name ?? x.name, x.role, x.mode, x.levels, x.authorisation, x.circumstances].map(plain).filter(Boolean);
+  return parts.join(" · ") || plain(x);
+}
+
+const deadlineFields = ["crisis_ends_on", "due_on", "ends_on", "expires_on", "review_on", "since", "until", "valid_until"];
 
 /** deadlines lists the dates on which a denial begins, or something ends or is owed. A proof that a city is late rests on one of them. */
 function* deadlines(x: JSONValue): Generator<HTMLElement> {
   // The date of a condition that is met would look missed. Access in normal times does not end with the crisis.
   if (x?.met || x?.state === "COMMITMENT_STATE_DONE" || /NORMAL_TIMES|BOTH/.test(x?.circumstances)) return;
   for (const [key, value] of Object.entries(x ?? {})) {
-    const label = language.messages["deadline." + key];
     if (typeof value === "object") yield* deadlines(value);
-    else if (label) yield el("p", el("small", label), /^\d{4}-\d\d-\d\d$/.test(String(value)) ? day(Date.parse(String(value)) / 1000) : String(value));
+    else if (deadlineFields.includes(key)) yield el("p.cp-proof-fact", el("small", label(key)), /^\d{4}-\d\d-\d\d$/.test(String(value)) ? day(Date.parse(String(value)) / 1000) : String(value));
   }
 }
 
@@ -52,6 +66,7 @@ function differences(receipts: Checked[]): HTMLElement[] {
 
 const same = (a: JSONValue, b: JSONValue) => JSON.stringify(a) === JSON.stringify(b);
 const spaced = (name: string) => name.replace(/([a-z])([A-Z])/g, "$1 $2").toLowerCase().replaceAll("_", " ");
+const label = (field: string) => language.messages["field." + field] ?? spaced(field);
 
 function* compare(a: JSONValue, b: JSONValue, path: string[]): Generator<HTMLElement> {
   if (same(a, b)) return;
@@ -66,7 +81,7 @@ function* compare(a: JSONValue, b: JSONValue, path: string[]): Generator<HTMLEle
     if (!a.length && !b.length) return;
   } else if (a && b && typeof a === "object" && typeof b === "object" && (!a.texts || plain(a) === plain(b))) {
     const within = a.what && same(a.what, b.what) ? [...path, plain(a.what)] : path;
-    for (const key of Object.keys({ ...a, ...b })) yield* compare(a[key], b[key], [...within, spaced(key)]);
+    for (const key of Object.keys({ ...a, ...b })) yield* compare(a[key], b[key], [...within, label(key)]);
     return;
   }
   yield el("p", el("small", el("bdi", path.join(" › "))), say("difference.values", { old: el("b", plain(a) || "–"), new: el("b", plain(b) || "–") }));
@@ -78,5 +93,5 @@ function plain(x: JSONValue): string {
   if (typeof x !== "object") return /^[A-Z]+_[A-Z_]+$/.test(x) ? (language.messages[x] ?? spaced(x)) : duration(String(x));
   if (Array.isArray(x)) return x.map(plain).join("; ");
   if (x.scheme && x.code && x.code !== "other") return language.messages[`term.${x.code}`] ?? spaced(x.code);
-  return words(x)?.textContent ?? Object.entries(x).map(([key, value]) => `${spaced(key)}: ${plain(value)}`).join(", ");
+  return words(x)?.textContent ?? Object.entries(x).map(([key, value]) => `${label(key)}: ${plain(value)}`).join(", ");
 }

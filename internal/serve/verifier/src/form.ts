@@ -1,13 +1,13 @@
 // The form that checks a reader's own files. Once it has started, it needs no network.
 
 import { type Bytes, Untold } from "./bytes";
-import { summary } from "./differences";
+import { facts, summary } from "./differences";
 import { el, language, link, say } from "./dom";
 import { get, getText, lenient, versionsAt } from "./fetch";
 import { basisOf, remembered } from "./founding";
 import { unpack } from "./prooffile";
 import { maxFile, verifier } from "./receipt";
-import { type Report, draw, stopped, tell, worst } from "./report";
+import { type Checked, type Report, draw, stopped, tell, worst } from "./report";
 import { fallback } from "./signature";
 
 // Chromium shares one storage among all local files, so any file that the reader has opened could confirm its own root.
@@ -60,6 +60,7 @@ async function startForm(form: HTMLElement): Promise<void> {
         if (new Set(all.map((v) => v.statement!.city)).size > 1) throw new Untold("cities"); // the answer names one
         if (all.some((v) => v.absence)) throw new Untold("absence"); // green would read as proof of it
         report.summary = summary(all, about);
+        for (const v of all as Checked[]) v.facts = facts(v, all);
       }
       report.receipts = all;
     } catch (e) {

@@ -12,6 +12,8 @@ import { newest } from "./schema.json";
 export interface Checked extends Verdict {
   name?: string;
   file?: Bytes;
+  /** facts tell the signed text in words. Only the verify page has them: a record's page says the same itself. */
+  facts?: Node[];
 }
 
 export interface Report {
@@ -177,6 +179,7 @@ function record(v: Checked): HTMLElement {
     el("b", words(s.kind === "member" ? names : (name ?? text)) ?? say(s.kind)),
     el("small", say(s.operation === "WITHDRAW" ? "withdrawn" : "declared", { record: `${s.city}/${s.subject}`, revision: s.revision, date: day(Date.parse(s.declared_at) / 1000) })),
     ...(s.kind === "data_use" ? retention : []).map((k: JSONValue) => k.mode === "RETENTION_MODE_FIXED" && k.duration && el("p", say("kept", { what: words(k.what), duration: duration(k.duration) }))),
+    ...(v.facts ?? []),
     v.body.reason && el("p", say("reason", { reason: words(v.body.reason) })),
     el("details", el("summary", say("whole")), el("pre", JSON.stringify(v.body, null, 1))),
     saveButton("save", v.name!, () => v.file!),

@@ -224,6 +224,7 @@ test("a journalist saves the proof of a weakened promise, and checks it without 
   await elsewhere.goto(pathToFileURL(join(input.dir, "verifier.html")).href);
   assert.match(await choose(elsewhere, receipt, root), /^if: .*Kept 28 days/);
   assert.match(await choose(elsewhere, proof), /^if: .*Before: 7 days. After: 28 days/);
+  assert.match(await outcome(elsewhere), /Government access.*the police/s);
   const forged = { ...proof, buffer: Buffer.from(proof.buffer.toString().replace("P28D", "P98D")) };
   assert.match(await choose(elsewhere, forged), /^failed: (?!.*(98 days|signed it))/);
   const editor = await open(t, { offline: true });

@@ -115,6 +115,7 @@ func TestCityFeedPutsAWeakeningIntoItsTitle(t *testing.T) {
 	w := newWorld(t)
 	w.square()
 	w.get("/records.atom?city="+town, ok).says("Weakens: Kanaalstad keeps video 28 days instead of 7")
+	w.get("/records.atom?city="+town, ok, "Sec-Fetch-Dest", "document").says("does not report missed deadlines").click("Follow what is overdue")
 }
 
 // A list has room for one period, which readers take for that of the identifiable data.

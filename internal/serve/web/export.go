@@ -112,11 +112,17 @@ type atomLink struct {
 
 // feedPage explains how to follow a list. A browser would show the feed itself as a wall of XML.
 func (v *visit) feedPage(list *page) *page {
-	var newest []link
-	for _, it := range first(list.List.items, pageRows) {
-		newest = append(newest, it.link)
+	var data struct {
+		Newest  []link
+		Overdue string // the address of the city's other feed
 	}
-	return &page{Template: "feed", Title: v.Say("pages.follow"), Lede: v.Say("pages.feed.how"), Crumbs: []link{{list.Title, v.HereAs("")}}, Data: newest}
+	if city := v.Param("city"); city != "" && (v.path == "/records" || v.path == "/changes") {
+		data.Overdue = v.Link("/overdue.atom", "city", city)
+	}
+	for _, it := range first(list.List.items, pageRows) {
+		data.Newest = append(data.Newest, it.link)
+	}
+	return &page{Template: "feed", Title: v.Say("pages.follow"), Lede: v.Say("pages.feed.how"), Crumbs: []link{{list.Title, v.HereAs("")}}, Data: data}
 }
 
 func (v *visit) writeAtom(p *page, b *bytes.Buffer) error {

@@ -9,6 +9,7 @@ export function summary(receipts: Checked[], about?: string): HTMLElement[] {
   const { city, subject } = receipts[0].statement!;
   return [
     el("p.cp-proof-warning", say("later"), " ", about && link("later.link", `${about.replace(/about$/, "records")}/${city}/${subject}`)),
+    ...(receipts[0].head?.witnessTimes.some(Boolean) ? [el("p", say("later.dates"))] : []),
     ...differences(receipts),
   ];
 }
@@ -17,9 +18,9 @@ export function summary(receipts: Checked[], about?: string): HTMLElement[] {
 const mainFields = `summary public_summary type units status capabilities tech purpose_text parties categories identifiability
   special_category government_access recipients state outcome`.split(/\s+/);
 
-/** facts tells what a receipt declares, unless it withdraws its record or a later one of the receipts replaces it. */
+/** facts tells what a receipt declares, unless it withdraws its record or a later one of the receipts amends it. */
 export function facts(v: Checked, receipts: Checked[]): HTMLElement[] {
-  if (v.statement!.operation === "WITHDRAW" || receipts.some((next) => next.statement!.previous === v.leaf)) return [];
+  if (v.statement!.operation === "WITHDRAW" || receipts.some(({ statement: s }) => s!.previous === v.leaf && s!.operation !== "WITHDRAW")) return [];
   const record = v.body[v.statement!.kind];
   const rows = mainFields.filter((field) => plain(record[field])).map((field) => el("p.cp-proof-fact", el("small", label(field)), el("bdi", brief(record[field]))));
   return [...rows, ...deadlines(record)];
@@ -70,6 +71,7 @@ const label = (field: string) => language.messages["field." + field] ?? spaced(f
 
 function* compare(a: JSONValue, b: JSONValue, path: string[]): Generator<HTMLElement> {
   if (same(a, b)) return;
+  let id = "difference.values";
   if (Array.isArray(a) && Array.isArray(b)) {
     // Items that only moved are no change. If one item took the place of another, the two are compared.
     const without = (list: JSONValue[], other: JSONValue[]) => {
@@ -79,12 +81,13 @@ function* compare(a: JSONValue, b: JSONValue, path: string[]): Generator<HTMLEle
     [a, b] = [without(a, b), without(b, a)];
     if (a.length === 1 && b.length === 1) return yield* compare(a[0], b[0], path);
     if (!a.length && !b.length) return;
+    if (!a.length || !b.length) id = a.length ? "difference.removed" : "difference.added";
   } else if (a && b && typeof a === "object" && typeof b === "object" && (!a.texts || plain(a) === plain(b))) {
     const within = a.what && same(a.what, b.what) ? [...path, plain(a.what)] : path;
     for (const key of Object.keys({ ...a, ...b })) yield* compare(a[key], b[key], [...within, label(key)]);
     return;
   }
-  yield el("p", el("small", el("bdi", path.join(" › "))), say("difference.values", { old: el("b", plain(a) || "–"), new: el("b", plain(b) || "–") }));
+  yield el("p", el("small", el("bdi", path.join(" › "))), say(id, { old: el("b", plain(a) || "–"), new: el("b", plain(b) || "–") }));
 }
 
 function plain(x: JSONValue): string {

@@ -134,6 +134,17 @@ func tokens(text string, whole bool) string {
 	return strings.TrimSpace(b.String())
 }
 
+// singular drops the s that ends most plurals in English, French, Spanish and Dutch. The rest is searched as the beginning of
+// a word, so nothing is lost. It keeps short words whole, which would match too much.
+func singular(phrase string) string {
+	const shortest = 5
+	last := phrase[strings.LastIndexByte(phrase, ' ')+1:]
+	if utf8.RuneCountInString(last) < shortest {
+		return phrase
+	}
+	return strings.TrimSuffix(phrase, "s")
+}
+
 // maxWords limits the words of a search.
 const maxWords = 16
 
@@ -150,7 +161,7 @@ func match(text string) (string, error) {
 		if phrase == "" {
 			continue
 		}
-		query += ` "` + phrase + `"`
+		query += ` "` + singular(phrase) + `"`
 		if last := []rune(phrase[strings.LastIndexByte(phrase, ' ')+1:]); len(last) >= 3 || len(last) == 1 && unspaced(last[0]) {
 			query += "*"
 		}

@@ -104,7 +104,7 @@ func TestIncidentIsFoundWithoutItsOwnWords(t *testing.T) {
 	w.say(town+"/not/1", declaration.Publish, `notice {type: NOTICE_TYPE_INCIDENT incident_kinds: INCIDENT_KIND_CONFIDENTIALITY text `+english(text)+`}`)
 	w.say(town+"/not/2", declaration.Publish, `notice {type: NOTICE_TYPE_CONSULTATION text `+english("Tell us what you think.")+`}`)
 	w.endDay()
-	for _, query := range []string{"q=data+breach", "q=incident", "q=exposed", "q=datalek", "notice=INCIDENT"} {
+	for _, query := range []string{"q=data+breach", "q=incidents", "q=incident", "q=exposed", "q=datalek", "notice=INCIDENT"} {
 		w.get("/records?"+query, ok).says(text).lacks("Tell us")
 	}
 	w.get("/cities/"+town, ok).says("Incidents that the city has reported", text).lacks("Tell us")

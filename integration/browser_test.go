@@ -28,7 +28,7 @@ func TestBrowser(t *testing.T) {
 	t.Run("pages", func(t *testing.T) {
 		t.Parallel()
 		run(t, "pages.js", map[string]any{"site": site, "record": record, "search": "camera", "paths": []string{
-			"/", "/changes", "/records?q=camera", "/records/" + record, "/records/" + record + "/revisions", "/map?city=" + city, "/services",
+			"/", "/changes", "/changes.atom", "/records?q=camera", "/records/" + record, "/records/" + record + "/revisions", "/map?city=" + city, "/services",
 			"/cities", "/cities/" + city, "/compare", "/organisations", awaitPage(t, site+"/en/organisations", `/organisations/[^"]+`),
 			"/overdue?due=all", "/board", "/findings", "/scores?city=" + city, "/rules", "/rules/O-01?city=" + city,
 			"/erased", "/who-uses-what", "/verify", "/about?as_of=" + time.Now().AddDate(0, -1, 0).Format(time.DateOnly), "/nowhere",

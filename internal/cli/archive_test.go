@@ -12,6 +12,7 @@ import (
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -59,6 +60,24 @@ func TestArchiveVerifiesWithoutAnyNode(t *testing.T) {
 	w.do("verify", fmt.Sprintf("%s/api/v1/receipts/%s/%d.receipt", dir, owner, n-1)).exit(t, 0, "TRUE")
 	must(t, os.WriteFile(fmt.Sprintf("%s/bodies/%x", client.MirrorURL(dir, log.City.Origin), sum), []byte("{}"), 0o600))
 	w.do("audit", "--alliance", "--from", dir).exit(t, 1, "damaged")
+}
+
+// An archive has only the tiles of its last head, and a date proof is made under an earlier one.
+func TestArchiveProvesDates(t *testing.T) {
+	w, _ := archivedWorld(t, func(log *alliancetest.Log) { log.Declare(2, "officer-1") })
+	w.mu.Lock()
+	log := w.logs[w.Cities[owner].Origin]
+	size, hash := log.Head()
+	log.Append(alliancetest.WithoutPQ(t, w.Final(log.City, size, hash, w.Witnesses()...), log.City))
+	log.Declare(1, "officer-1")
+	w.mu.Unlock()
+	w.do("archive", w.in("site"), "--lang", "en").exit(t, 0)
+	name := fmt.Sprintf("%s/api/v1/receipts/%s/1", w.in("site"), owner)
+	r, err := receipt.Parse(read(t, name+".receipt"))
+	must(t, err)
+	if _, err := receipt.VerifyDate(r, read(t, name+".tlog-proof"), w.Root); err != nil {
+		t.Error(err)
+	}
 }
 
 func TestArchiveNamesItsGaps(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger"
@@ -18,59 +19,72 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// receipts answers GET /api/v1/receipts/CITY/N.receipt, for every log that this node holds.
+// receipts answers GET /api/v1/receipts/CITY/N.receipt and N.tlog-proof, for every log that this node holds.
 func (n *node) receipts(m *member) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		index, ok := receiptIndex(r.PathValue("file"))
+		file, ok := parseProofName(r.PathValue("file"))
 		if !ok {
 			http.Error(w, "want the number of an entry, as in 17.receipt", http.StatusNotFound)
 			return
 		}
 		// This may wait for witnesses, so it must not hold a place at the gate.
 		log := m.provable(r.Context(), r.PathValue("city"))
-		n.gate.Handler(n.receiptFile(log, index)).ServeHTTP(w, r)
+		n.gate.Handler(n.proofFile(log, file)).ServeHTTP(w, r)
 	})
 }
 
 // ownReceipts answers GET /api/v1/receipts/N.receipt from the member's own log. It passes other requests on to rest.
 func (n *node) ownReceipts(m *member, rest http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		index, ok := receiptIndex(strings.TrimPrefix(r.URL.Path, "/api/v1/receipts/"))
+		file, ok := parseProofName(strings.TrimPrefix(r.URL.Path, "/api/v1/receipts/"))
 		if !ok || r.Method != http.MethodGet {
 			rest.ServeHTTP(w, r)
 			return
 		}
-		n.receiptFile(m.provable(r.Context(), m.cfg.City), index).ServeHTTP(w, r)
+		n.proofFile(m.provable(r.Context(), m.cfg.City), file).ServeHTTP(w, r)
 	})
 }
 
-func receiptIndex(file string) (uint64, bool) {
-	number, ok := strings.CutSuffix(file, ".receipt")
-	index, err := strconv.ParseUint(number, 10, 64)
-	return index, ok && err == nil
+// proofName is a file that proves something about an entry.
+type proofName struct {
+	index       uint64
+	contentType string
+	make        func(*provableLog, context.Context, uint64) ([]byte, error)
 }
 
-// receiptFile serves the file that cityproof verify reads.
-func (n *node) receiptFile(log *provableLog, index uint64) http.Handler {
+func parseProofName(name string) (proofName, bool) {
+	number, extension, _ := strings.Cut(name, ".")
+	index, err := strconv.ParseUint(number, 10, 64)
+	switch extension {
+	case "receipt":
+		return proofName{index, "application/json", (*provableLog).receipt}, err == nil
+	case "tlog-proof":
+		return proofName{index, "text/plain; charset=utf-8", (*provableLog).date}, err == nil
+	}
+	return proofName{}, false
+}
+
+// proofFile serves a receipt or a date proof.
+func (n *node) proofFile(log *provableLog, name proofName) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if log == nil {
 			http.Error(w, "this node holds no log of that member", http.StatusNotFound)
 			return
 		}
-		file, err := log.receipt(r.Context(), index)
+		file, err := name.make(log, r.Context(), name.index)
 		var notFound *ledger.NotFoundError
 		switch {
-		case errors.As(err, &notFound), errors.Is(err, mirrorstore.ErrNotFound), errors.Is(err, errNoReceipt):
+		case errors.As(err, &notFound), errors.Is(err, mirrorstore.ErrNotFound), errors.Is(err, errNoReceipt), errors.Is(err, audit.ErrNoAnchor):
 			http.Error(w, err.Error(), http.StatusNotFound)
 		case r.Context().Err() != nil: // the visitor went away
 		case err != nil:
 			n.opts.Logger.Error("cannot make a receipt", slog.String("path", r.URL.Path), slog.Any("err", err))
 			http.Error(w, "internal error", http.StatusInternalServerError)
 		default:
-			w.Header().Set("Content-Type", "application/json")
+			w.Header().Set("Content-Type", name.contentType)
 			w.Header().Set("Cache-Control", "no-cache") // the receipt becomes final, and its body may be erased
 			w.Header().Set("Content-Length", strconv.Itoa(len(file)))
-			_, _ = w.Write(file) //nolint:gosec // JSON, sent with nosniff
+			_, _ = w.Write(file) //nolint:gosec // not HTML, and sent with nosniff
 		}
 	})
 }
@@ -112,6 +126,13 @@ func (m *member) provable(ctx context.Context, city string) *provableLog {
 		log.heads = append(log.heads, &client.Final{Checkpoint: note})
 	}
 	return log
+}
+
+// date proves when an entry was already in the log.
+func (l *provableLog) date(ctx context.Context, index uint64) ([]byte, error) {
+	d := audit.Dater{Log: l.Stored, Within: 16 * tile.FullWidth} // Any visitor can ask, so the search is short.
+	d.Head.Size, d.Head.Root = l.Head()
+	return d.Prove(ctx, index)
 }
 
 var errNoReceipt = errors.New("there is no receipt")

@@ -8,6 +8,7 @@ const (
 	ClaimStatement  = "statement"  // it holds a well-formed statement
 	ClaimCheckpoint = "checkpoint" // the log's keys signed a size and a root
 	ClaimTime       = "time"       // when they did
+	ClaimDate       = "date"       // when the entry was already in the log
 	ClaimInclusion  = "inclusion"  // the statement is in that tree, at that index
 	ClaimSignature  = "signature"  // its signers were allowed to publish at that index
 	ClaimPlace      = "place"      // it was made for that log

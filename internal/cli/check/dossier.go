@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/authority"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/absence"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -196,6 +197,19 @@ func (d *dossier) receiptHere(ctx context.Context, rec *index.Record) (*receipt.
 	return r, head, nil
 }
 
+// date returns a revision's date proof, or nil if no anchor covers it.
+func (d *dossier) date(ctx context.Context, rec *index.Record) ([]byte, error) {
+	if d.alliance == nil || rec.Pending {
+		return nil, nil
+	}
+	for {
+		file, err := (&audit.Dater{Log: d.log.Source, Head: d.head}).Prove(ctx, rec.Index)
+		if err == nil || !d.copies.next() {
+			return file, err
+		}
+	}
+}
+
 // write saves an account with the receipts of its sources. proof may be nil.
 func (d *dossier) write(ctx context.Context, a *app.App, told *web.Dossier, proof *absence.Proof) error {
 	formatKeys := d.log.Trust.Format
@@ -217,7 +231,11 @@ func (d *dossier) write(ctx context.Context, a *app.App, told *web.Dossier, proo
 			return err
 		}
 		name := receiptName(&declaration.Statement{Subject: rec.Subject, Revision: rec.Revision})
-		contents.Receipts = append(contents.Receipts, browser.Enclosed{Name: name, Text: string(text)})
+		date, err := d.date(ctx, rec)
+		if err != nil {
+			return app.Unknown(fmt.Errorf("proving the date of %s: %w", rec.Key(), err), "try again in a minute, or ask another member with --node")
+		}
+		contents.Receipts = append(contents.Receipts, browser.Enclosed{Name: name, Text: string(text), Date: string(date)})
 	}
 	file, err := browser.ProofFile(told.Account, contents)
 	if err != nil {

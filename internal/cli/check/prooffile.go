@@ -31,7 +31,7 @@ func readProofFile(file string, page []byte) (out []*toVerify, err error) {
 	}
 	for i, enclosed := range receipts {
 		r, unread := receipt.Parse([]byte(enclosed["text"]))
-		out = append(out, &toVerify{r, unread, fmt.Sprintf("receipt %d in %s", i+1, file), true, nil})
+		out = append(out, &toVerify{Receipt: r, unread: unread, name: fmt.Sprintf("receipt %d in %s", i+1, file), enclosed: true, date: enclosed["date"]})
 	}
 	if text := contents["absence"]; text != nil && out[0].unread == nil {
 		search := &toVerify{Receipt: out[0].Receipt, name: "the search in " + file, absence: &absence.Proof{}}

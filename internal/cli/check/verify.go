@@ -154,7 +154,7 @@ func oneHistory(all []*verified) error {
 
 // checker returns the function that verifies receipts: against root.json if they hold an authority, else against a
 // trust file.
-func checker(a *app.App, v *verifier) (func(*receipt.Receipt) (*receipt.Verdict, error), error) {
+func checker(a *app.App, v *verifier) (func(*toVerify) (*receipt.Verdict, error), error) {
 	if v.root != "" && (v.trust != "" || v.entry != "") {
 		return nil, app.Usage(errors.New("--root goes with a receipt, and without --trust"), "a receipt of an alliance has all that it needs beside root.json inside")
 	}
@@ -167,13 +167,17 @@ func checker(a *app.App, v *verifier) (func(*receipt.Receipt) (*receipt.Verdict,
 	}
 	trust, err := a.NeedTrust(v.trust)
 	if newest == nil {
-		return func(r *receipt.Receipt) (*receipt.Verdict, error) { return receipt.Verify(r, trust) }, err
+		return func(r *toVerify) (*receipt.Verdict, error) { return receipt.Verify(r.Receipt, trust) }, err
 	}
-	return func(r *receipt.Receipt) (*receipt.Verdict, error) {
+	return func(r *toVerify) (*receipt.Verdict, error) {
 		if r.Authority == nil && err == nil && v.root == "" {
-			return receipt.Verify(r, trust)
+			return receipt.Verify(r.Receipt, trust)
 		}
-		return receipt.VerifyIn(r, newest)
+		verdict, err := receipt.VerifyIn(r.Receipt, newest)
+		if err == nil && r.date != "" {
+			verdict.Date(r.Receipt, []byte(r.date), newest)
+		}
+		return verdict, err
 	}, nil
 }
 
@@ -189,6 +193,7 @@ type toVerify struct {
 	unread   error
 	name     string
 	enclosed bool           // in a web page
+	date     string         // a date proof, if the page has one
 	absence  *absence.Proof // if set, this is what to verify, and the receipt only gives the head
 }
 
@@ -247,12 +252,12 @@ func (v *verifier) parse(file string, b []byte) (*toVerify, error) {
 const proofHeader = "c2sp.org/tlog-proof@v1\n"
 
 // checkReceipt verifies one receipt. bodyless is set for a bare proof without --body, whose body is not checked.
-func checkReceipt(r *toVerify, check func(*receipt.Receipt) (*receipt.Verdict, error), bodyless bool) *verified {
+func checkReceipt(r *toVerify, check func(*toVerify) (*receipt.Verdict, error), bodyless bool) *verified {
 	out := &verified{File: r.name, Verdict: "true", Claims: []receipt.Claim{}}
 	err := r.unread
 	if err == nil {
 		var v *receipt.Verdict
-		v, err = check(r.Receipt)
+		v, err = check(r)
 		if out.fill(v); err == nil && r.enclosed {
 			out.words = v.Body
 		}

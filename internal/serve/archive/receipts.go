@@ -2,9 +2,11 @@ package archive
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io/fs"
 
+	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -18,6 +20,7 @@ func (c *logCopy) writeReceipts(ctx context.Context) error {
 		return err
 	}
 	log := client.NewLogReader(client.NewDir(files, c.dir))
+	dates := &audit.Dater{Log: log, Head: c.head}
 	// All receipts share the head and the authority, so one true receipt shows that those are good.
 	trusted, doubt := c.root == nil, error(nil)
 	for e, err := range tile.NewTree(log, c.head.Size, c.head.Root).Entries(ctx, 0) {
@@ -51,9 +54,24 @@ func (c *logCopy) writeReceipts(ctx context.Context) error {
 			return err
 		}
 		c.Receipts++
+		if err := c.writeDate(ctx, dates, e.Index); err != nil {
+			return err
+		}
 	}
 	if doubt != nil && !c.InDoubt {
 		c.gap("no receipt of %s verifies: %w", c.City, doubt)
 	}
 	return nil
+}
+
+// writeDate writes the date proof of an entry, if there is one.
+func (c *logCopy) writeDate(ctx context.Context, dates *audit.Dater, index uint64) error {
+	file, err := dates.Prove(ctx, index)
+	if errors.Is(err, audit.ErrNoAnchor) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	return c.WriteFile(fmt.Sprintf("api/v1/receipts/%s/%d.tlog-proof", c.City, index), file)
 }

@@ -26,6 +26,7 @@ type Contents struct {
 type Enclosed struct {
 	Name string `json:"name"`
 	Text string `json:"text"`
+	Date string `json:"date,omitempty"` // a date proof
 }
 
 // Account tells in words what a proof file holds. Nobody has signed it.

@@ -28,7 +28,9 @@ func TestStandalone(t *testing.T) {
 		files[name] = situation(newWorld(t))
 	}
 	files["denial"], files["denial withdrawn"] = withdrawnDenial(newWorld(t))
-	run(t, "standalone.js", map[string]any{"page": page, "files": files, "fingerprint": w.Roster.Roots()[0].ID.String()})
+	dated, dates := dateProofs(newWorld(t))
+	files["dated"] = dated
+	run(t, "standalone.js", map[string]any{"page": page, "files": files, "dates": dates, "fingerprint": w.Roster.Roots()[0].ID.String()})
 }
 
 // withdrawnDenial returns the receipts of a statement that the city uses no predictive policing, and of its withdrawal.

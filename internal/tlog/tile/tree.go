@@ -107,6 +107,24 @@ func (t *Tree) VerifyPrefix(ctx context.Context, size uint64, root proof.Hash) e
 	return proof.VerifyConsistency(size, t.size, root, t.root, path)
 }
 
+// EarlierProof builds an entry's inclusion proof in an earlier size of the tree. Unlike InclusionProof it reads only the
+// tiles of this size, because a copy of the log may have no others. Verifying the proof checks them.
+func (t *Tree) EarlierProof(ctx context.Context, index, size uint64) ([]proof.Hash, error) {
+	return InclusionProof(ctx, prefixes{t}, index, size)
+}
+
+// prefixes cuts the tiles of earlier sizes from those of a Tree.
+type prefixes struct{ *Tree }
+
+func (p prefixes) Tile(ctx context.Context, level int, index uint64, width int) ([]proof.Hash, error) {
+	id, ok := At(level, index, p.size)
+	if !ok || id.Width < width {
+		return nil, fmt.Errorf("a tree of size %d does not reach that far", p.size)
+	}
+	hashes, err := p.tiles.Tile(ctx, level, index, id.Width)
+	return hashes[:min(width, len(hashes))], err
+}
+
 // maxCached is about how many tiles a Tree remembers: 2 MiB.
 const maxCached = 256
 

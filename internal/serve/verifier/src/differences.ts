@@ -9,10 +9,13 @@ export function summary(receipts: Checked[], about?: string): HTMLElement[] {
   const { city, subject } = receipts[0].statement!;
   return [
     el("p.cp-proof-warning", say("later"), " ", about && link("later.link", `${about.replace(/about$/, "records")}/${city}/${subject}`)),
-    ...(receipts[0].head?.witnessTimes.some(Boolean) ? [el("p", say("later.dates"))] : []),
+    ...(receipts.some((v) => !v.dated && v.head?.witnessTimes.some(Boolean)) ? [el("p", say("later.dates"))] : []),
     ...differences(receipts),
   ];
 }
+
+/** dated says by when a text was in the log, if a date proof shows it. */
+export const dated = (v: Checked) => (v.dated ? [el("p", say("dated", { revision: v.statement!.revision, date: day(v.dated) }))] : []);
 
 /** mainFields are the fields that readers quote, in the order of a record's page. The others stay in the whole signed text. */
 const mainFields = `summary public_summary type units status capabilities tech purpose_text parties categories identifiability
@@ -61,6 +64,8 @@ function differences(receipts: Checked[]): HTMLElement[] {
       el("b", say(s.operation === "WITHDRAW" ? "difference.withdrawn" : "difference", { record: words(name ?? text) ?? coded ?? s.subject, city: after.member?.name ?? s.city, date: day(Date.parse(s.declared_at) / 1000) })),
       ...rows,
       after.body.reason && el("p", say("reason", { reason: words(after.body.reason) })),
+      ...(before ? dated(before) : []),
+      ...dated(after),
     );
   });
 }

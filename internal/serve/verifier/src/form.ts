@@ -1,12 +1,13 @@
 // The form that checks a reader's own files. Once it has started, it needs no network.
 
 import { type Bytes, Untold } from "./bytes";
-import { facts, summary } from "./differences";
+import { verifyDate } from "./date";
+import { dated, facts, summary } from "./differences";
 import { el, language, link, say } from "./dom";
 import { get, getText, lenient, versionsAt } from "./fetch";
 import { basisOf, remembered } from "./founding";
 import { unpack } from "./prooffile";
-import { maxFile, verifier } from "./receipt";
+import { isRoot, maxFile, verifier } from "./receipt";
 import { type Checked, type Report, draw, stopped, tell, worst } from "./report";
 import { fallback } from "./signature";
 
@@ -31,7 +32,7 @@ async function startForm(form: HTMLElement): Promise<void> {
   let served: string | undefined;
   let brought: string | undefined;
   let enclosed: string | undefined; // in a proof file; whoever made that chose it, so any other comes first
-  let receipts: { name: string; file: Bytes; absence?: boolean; packed?: boolean }[] = [];
+  let receipts: { name: string; file: Bytes; date?: string; absence?: boolean; packed?: boolean }[] = [];
   let dropped = false; // the receipts are not those of the file that this script is in
   let runs = 0;
   const own = document.querySelector("#proof-file");
@@ -52,15 +53,18 @@ async function startForm(form: HTMLElement): Promise<void> {
     try {
       report.basis = await findBasis();
       if (!receipts.length || receipts.length > maxReceipts) throw new Untold("no_receipt");
-      const verify = verifier(report.basis.by);
-      const all = await Promise.all(receipts.map(async (r) => ({ ...r, ...(await verify(r.file)) })));
+      const { by } = report.basis;
+      const verify = verifier(by);
+      const all: (Checked & (typeof receipts)[number])[] = await Promise.all(receipts.map(async (r) => ({ ...r, ...(await verify(r.file)) })));
       // The sender chose the names, so none may stand in a true verdict, or name a download.
       for (const v of all) if (v.answer === "true") v.name = `${v.statement!.city}-${v.statement!.subject.replace("/", "-")}-v${v.statement!.revision}.receipt`;
       if (all.every((v) => v.answer === "true")) {
         if (new Set(all.map((v) => v.statement!.city)).size > 1) throw new Untold("cities"); // the answer names one
         if (all.some((v) => v.absence)) throw new Untold("absence"); // green would read as proof of it
+        // Other witnesses may have signed an old head, so a date that is not proved leaves its receipt true.
+        for (const v of all) if (v.date && isRoot(by)) v.dated = await verifyDate(v, v.date, by).catch(() => undefined);
         report.summary = summary(all, about);
-        for (const v of all as Checked[]) v.facts = facts(v, all);
+        for (const v of all) v.facts = [...dated(v), ...facts(v, all)];
       }
       report.receipts = all;
     } catch (e) {
@@ -90,7 +94,7 @@ async function startForm(form: HTMLElement): Promise<void> {
   function open(html: string) {
     const contents = unpack(html);
     enclosed = contents.keys;
-    return contents.receipts.map(({ text }, i) => ({ name: `${i + 1}/${contents.receipts.length}`, file: new TextEncoder().encode(text), absence: !!contents.absence, packed: true }));
+    return contents.receipts.map(({ text, date }, i) => ({ name: `${i + 1}/${contents.receipts.length}`, file: new TextEncoder().encode(text), date, absence: !!contents.absence, packed: true }));
   }
 
   async function take(files: File[]) {

@@ -55,7 +55,7 @@ async function checkLine(box: HTMLElement, download: Node): Promise<void> {
       }
     });
     performance.measure("proof", { start });
-    const pack = async () => ((await import(saver)) as typeof import("./save")).proofFile(base, report.basis!.file, report.receipts);
+    const pack = async () => ((await import(saver)) as typeof import("./save")).proofFile(base, shown[0].city, report.basis!.file, report.receipts);
     const fault = (e: unknown) => (tell(box, { ...report, receipts: [stopped(new Untold("network"))] }), Promise.reject(e));
     report.save = saveButton("save_proof", `${shown[0].city}-${shown[0].subject.replace("/", "-")}-proof.html`, () => pack().catch(fault), "button");
   } catch (e) {

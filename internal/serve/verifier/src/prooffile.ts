@@ -5,7 +5,8 @@ import { Untold } from "./bytes";
 /** Contents are the texts of the files. */
 export interface Contents {
   keys: string;
-  receipts: { name: string; text: string }[];
+  /** date is a date proof. A lone log has none, and neither has an entry of the last hour. */
+  receipts: { name: string; text: string; date?: string }[];
   /** absence is in a dossier of what was not declared. Only the command can check it. */
   absence?: unknown;
 }

@@ -137,8 +137,7 @@ async function verifyIn(v: Verdict, r: Receipt, root: Root, once: Once): Promise
   const pending = await verifyWith(v, r, trust, once);
 
   v.step = "witnesses";
-  // root.json may name this log's key as a witness's. That witness does not count here (root.apartFrom).
-  const witnesses = root.witnesses.filter((w) => !trust.log.some((k) => hex(k.key) === hex(w.key)));
+  const witnesses = witnessesOf(root, trust.log);
   const head = await once(`witnesses\n${r.authorityText}\n${r.note}`, () => verifyNote(r.note, trust.log, witnesses));
   v.head = head;
   if (cosigners(head) < root.quorum) throw new Untold("few");
@@ -150,8 +149,11 @@ async function verifyIn(v: Verdict, r: Receipt, root: Root, once: Once): Promise
   if (pending) throw new Untold("renew");
 }
 
+/** witnessesOf leaves out a witness for which root.json names the log's own key (root.apartFrom). */
+export const witnessesOf = (root: Root, log: Trust["log"]) => root.witnesses.filter((w) => !log.some((k) => hex(k.key) === hex(w.key)));
+
 /** trustOf chooses the member's keys that count for a head. */
-function trustOf(member: Member, note: string): Trust {
+export function trustOf(member: Member, note: string): Trust {
   const { text, signatures } = parseNote(note);
   const { origin, size } = parseCheckpoint(text);
   need([member, ...member.earlier].some((log) => log.origin === origin));

@@ -14,6 +14,8 @@ export interface Checked extends Verdict {
   file?: Bytes;
   /** facts tell the signed text in words. Only the verify page has them: a record's page says the same itself. */
   facts?: Node[];
+  /** dated is the Unix time that a date proof shows. */
+  dated?: number;
 }
 
 export interface Report {
@@ -43,7 +45,7 @@ const rootOf = ({ basis }: Report) => (basis && isRoot(basis.by) ? basis.by : un
 const policyOf = ({ basis }: Report) => (basis && !isRoot(basis.by) ? basis.by.policy : undefined);
 
 /** seenAt is the median of the witnesses' times, and signedAt the log's own time. Both are NaN if there is none. */
-function seenAt(v: Verdict): number {
+export function seenAt(v: Pick<Verdict, "head">): number {
   const times = v.head?.witnessTimes.map(Number).filter(Boolean).sort((a, b) => a - b) ?? [];
   return +times[times.length >> 1];
 }
@@ -97,7 +99,7 @@ export function tell(box: HTMLElement, r: Report): void {
   const title = holds && outside ? "outside" : state;
   const reason = state === "failed" ? `step.${v.step}.wrong` : holds || state === "changed" ? title + ".text" : "why." + v.why;
   const heading = el(r.shown ? "b" : "h2", say(!r.shown && /proved|failed/.test(state) ? state + ".file" : title, values));
-  const sentences = [heading, " ", state === "if" ? small(reason) : say(reason, values), signed && small("values"), ...(holds ? warnings(r, v, values) : [])];
+  const sentences = [heading, " ", state === "if" ? small(reason) : say(reason, values), signed && small("values"), holds && root && !!r.shown && small("dates"), ...(holds ? warnings(r, v, values) : [])];
   const records = holds ? [...(r.summary ?? []), ...r.receipts.map(record)] : [];
   // A forgery gets no ticks for the steps that it passed.
   const details = !/changed|failed/.test(state) && steps.some((s) => s === v.step) && [

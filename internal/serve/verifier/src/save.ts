@@ -2,9 +2,21 @@
 
 import { pack } from "./prooffile";
 
-/** proofFile throws if the checker can't be fetched. */
-export async function proofFile(base: string, keys: string, checked: { name?: string; file?: BufferSource }[]): Promise<string> {
-  const response = await fetch(base + "/verifier.html");
-  if (!response.ok) throw new Error(response.statusText);
-  return pack(await response.text(), { keys, receipts: checked.map((v) => ({ name: v.name!, text: new TextDecoder().decode(v.file) })) });
+/** proofFile throws if the checker or a date proof can't be fetched. The file checks the dates when it is opened. */
+export async function proofFile(base: string, city: string, keys: string, checked: { name?: string; file?: BufferSource; index?: bigint }[]): Promise<string> {
+  const receipts = checked.map(async (v) => ({
+    name: v.name!,
+    text: new TextDecoder().decode(v.file),
+    date: await fetchText(`${base}/api/v1/receipts/${city}/${v.index}.tlog-proof`),
+  }));
+  const [checker, ...enclosed] = await Promise.all([fetchText(base + "/verifier.html"), ...receipts]);
+  if (!checker) throw new Error("the site has no checker");
+  return pack(checker, { keys, receipts: enclosed });
+}
+
+/** fetchText returns undefined if the site has no such file. */
+async function fetchText(url: string): Promise<string | undefined> {
+  const response = await fetch(url);
+  if (response.ok) return response.text();
+  if (response.status !== 404) throw new Error(response.statusText);
 }

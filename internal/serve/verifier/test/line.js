@@ -230,7 +230,10 @@ test("a journalist saves the proof of a weakened promise, and checks it without 
   const editor = await open(t, { offline: true });
   await editor.goto(pathToFileURL(join(input.dir, proof.name)).href);
   assert.match(await outcome(editor), /^if: .*Before: 7 days. After: 28 days/);
-  execFileSync(input.cityproof, ["verify", "--root", "root.json", receipt.name, proof.name], { cwd: input.dir });
+  const [, signed, seen] = /version 1, dated (\d+ \w+ \d+).*?Witnesses saw version 1 in the log on (\d+ \w+ \d+)/.exec(await outcome(editor));
+  assert.ok(seen === signed && Date.parse(seen) < Date.now() - 30 * 86400e3, `signed on ${signed}, seen on ${seen}`);
+  assert.doesNotMatch(await outcome(editor), /Where no line says/);
+  assert.match(String(execFileSync(input.cityproof, ["verify", "--root", "root.json", receipt.name, proof.name], { cwd: input.dir })), /yes +date +the entry was already/);
 });
 
 test("a dossier tells the change, and checks itself without a network", async (t) => {
@@ -239,7 +242,7 @@ test("a dossier tells the change, and checks itself without a network", async (t
   execFileSync(input.cityproof, ["dossier", input.record, "--out", "dossier.html"], options);
   const page = await open(t, { offline: true, locale: "fr" });
   await page.goto(pathToFileURL(join(input.dir, "dossier.html")).href);
-  assert.match(await outcome(page), /^if: .*Before: 7 days. After: 28 days/);
+  assert.match(await outcome(page), /^if: .*Before: 7 days. After: 28 days.*Witnesses saw version 1 in the log/s);
   assert.match(await page.title(), /^What Kanaalstad said/);
   assert.match(await page.locator("article").innerText(), /28\sdays instead of 7/);
   assert.deepEqual(await violations(page), []);

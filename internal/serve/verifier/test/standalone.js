@@ -39,6 +39,14 @@ test("verifier.html", async (t) => {
     await says(["final"], /^proved: (?!.*when you open it)/s);
   });
 
+  await t.test("it shows a date only if Go proves it", async () => {
+    for (const [name, { file: date, day }] of Object.entries(input.dates)) {
+      const contents = { keys: input.files["root 1"], receipts: [{ name, text: input.files.dated, date }] };
+      const said = await choose(page, file("proof.html", `<script type="application/json" id="proof-file">${JSON.stringify(contents)}</script>`));
+      assert.match(said, day ? RegExp(`^proved: (?!.*Where no line).*in the log on ${day}`, "s") : /^proved: (?!.*in the log on).*Where no line says/s, name);
+    }
+  });
+
   await t.test("it ignores a root that another local file has stored", async () => {
     await page.addInitScript((file) => localStorage.setItem("cityproof.root", JSON.stringify({ file, confirmed: true })), input.files["root 1"]);
     await page.reload();

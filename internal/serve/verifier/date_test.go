@@ -1,0 +1,105 @@
+package verifier_test
+
+import (
+	"bytes"
+	"errors"
+	"testing"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/audit"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
+)
+
+// dateProof is a file, and the day that Go finds in it. Day is empty if Go refuses it.
+type dateProof struct {
+	File string `json:"file"`
+	Day  string `json:"day"`
+}
+
+// anchor appends the log's head as a node does, and lets a month pass.
+func (w *world) anchor() {
+	w.log.Append(alliancetest.WithoutPQ(w.t, w.head(), w.log.City))
+	w.Now = w.Now.AddDate(0, 1, 0)
+}
+
+func (w *world) dater() *audit.Dater {
+	return &audit.Dater{Log: w.log, Head: must(checkpoint.Unverified(w.head()))}
+}
+
+// dateProofs returns a receipt of entry 2 that is two months younger than the entry, with one true date proof and forged ones.
+func dateProofs(w *world) (string, map[string]dateProof) {
+	ctx := w.t.Context()
+	size, hash := w.log.Head()
+	under := func(note []byte) []byte {
+		return must((&proof.TLogProof{Index: 2, Path: must(tile.InclusionProof(ctx, w.log, 2, size)), Checkpoint: note}).Format())
+	}
+	files := map[string][]byte{
+		"too few witnesses": under(w.head(w.Witnesses()[2:]...)),
+		"another log":       under(w.Cities["kr-busan"].Note(w.t, size, hash, w.Now, w.Witnesses()...)),
+		"another root":      under(w.log.City.Note(w.t, size, proof.Hash{1}, w.Now, w.Witnesses()...)),
+		"no proof":          []byte("yesterday"),
+	}
+	w.anchor()
+	w.anchor()
+	files["true"], files["another entry"] = must(w.dater().Prove(ctx, 2)), must(w.dater().Prove(ctx, 1))
+	files["another entry, renumbered"] = bytes.Replace(files["another entry"], []byte("index 1"), []byte("index 2"), 1)
+	text, out := w.final(), map[string]dateProof{}
+	for name, file := range files {
+		p := dateProof{File: string(file)}
+		if when, err := receipt.VerifyDate(must(receipt.Parse([]byte(text))), file, w.Root); err == nil {
+			p.Day = when.Format("2 January 2006")
+		}
+		out[name] = p
+	}
+	return text, out
+}
+
+func TestOnlyTheTrueDateProofHolds(t *testing.T) {
+	w := newWorld(t)
+	written := w.Now.UTC().Format("2 January 2006")
+	_, proofs := dateProofs(w)
+	for name, p := range proofs {
+		if want := map[string]string{"true": written}[name]; p.Day != want {
+			t.Errorf("%s: the day is %q, want %q", name, p.Day, want)
+		}
+	}
+}
+
+func TestDaterTakesTheFirstAnchorThatCoversAnEntry(t *testing.T) {
+	w := newWorld(t)
+	first := w.Now
+	late := alliancetest.WithoutPQ(t, w.head(), w.log.City)
+	w.log.Declare(1, "officer-1") // Entry 3 stands before the anchor, which does not cover it.
+	w.log.Append(late)
+	w.Now = w.Now.Add(time.Hour)
+	second := w.Now
+	w.anchor()
+	w.log.Declare(1, "officer-1")
+
+	d := w.dater()
+	for _, c := range []struct {
+		index uint64
+		want  time.Time
+	}{{0, first}, {2, first}, {3, second}, {6, time.Time{}}, {1, first}, {7, time.Time{}}} {
+		file, err := d.Prove(t.Context(), c.index)
+		if c.want.IsZero() {
+			if !errors.Is(err, audit.ErrNoAnchor) {
+				t.Errorf("Prove(%d) = %v, want ErrNoAnchor", c.index, err)
+			}
+			continue
+		}
+		r := must(receipt.Parse([]byte(w.file(c.index, "", w.head(), w.authority()))))
+		if got, err := receipt.VerifyDate(r, file, w.Root); err != nil || !got.Equal(c.want) {
+			t.Errorf("entry %d is dated %v, %v, want %v", c.index, got, err, c.want)
+		}
+	}
+	d = w.dater()
+	d.Within = 2
+	if _, err := d.Prove(t.Context(), 0); !errors.Is(err, audit.ErrNoAnchor) {
+		t.Errorf("a search of two entries = %v, want ErrNoAnchor", err)
+	}
+}

@@ -102,6 +102,14 @@ func hear(ctx context.Context, v *index.View) (*hearing, error) {
 	return h, nil
 }
 
+// only leaves out the other members, unless none is named. The stamps still cover all logs.
+func (h *hearing) only(members []string) *hearing {
+	if len(members) > 0 {
+		h.cities = slices.DeleteFunc(slices.Clone(h.cities), func(c index.City) bool { return !slices.Contains(members, c.ID) })
+	}
+	return h
+}
+
 // stamp changes whenever a member's own rows do.
 func (h *hearing) stamp(c *index.City) string {
 	return fmt.Sprintln(h.today, c.Size, c.Root, readable(c), c.Incomplete, c.Void, c.Erased, c.InDoubt, c.Left)
@@ -136,13 +144,18 @@ func (j *Judge) Book(ctx context.Context, day string) (*Book, []Edition, error) 
 // yet, so only a past day has the same bytes everywhere.
 //
 // If patience is not 0, Report begins no further member after that time, and the result may be stale or unfinished.
-func (j *Judge) Report(ctx context.Context, day string, patience time.Duration) (*Report, error) {
+// If members are named, the report has only their accounts.
+func (j *Judge) Report(ctx context.Context, day string, patience time.Duration, members ...string) (*Report, error) {
 	h, err := j.hear(ctx, day)
+	if err != nil {
+		return nil, err
+	}
+	h = h.only(members)
 	patient, cancel := withPatience(ctx, patience)
 	defer cancel()
 	for err == nil && patient.Err() == nil && len(j.due(h, patience != 0)) > 0 {
 		err = j.session(ctx, patient, h.Day, func(s *index.Session, now *hearing) error {
-			h = now
+			h = now.only(members)
 			return j.judgeDue(ctx, patient, s, h, patience != 0)
 		})
 		if errors.Is(err, ErrBusy) || errors.Is(err, errTooMuch) { // The other members go on in a new session.

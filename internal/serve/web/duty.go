@@ -32,8 +32,8 @@ func (v *visit) wait(d time.Duration) time.Duration {
 }
 
 // reportOf returns the accounts of a day. What the judge has computed is kept, so a reader who is told to come back gets further.
-func (v *visit) reportOf(ctx context.Context, day string, d time.Duration) (*rulebook.Report, error) {
-	r, err := v.site.judge.Report(ctx, day, v.wait(d))
+func (v *visit) reportOf(ctx context.Context, day string, d time.Duration, members ...string) (*rulebook.Report, error) {
+	r, err := v.site.judge.Report(ctx, day, v.wait(d), members...)
 	if err != nil {
 		return nil, err
 	}
@@ -50,8 +50,11 @@ func (v *visit) needReport(ctx context.Context) (err error) {
 }
 
 // wantReport prepares a page that can leave the duties out.
-func (v *visit) wantReport(ctx context.Context) (err error) {
-	if v.report, err = v.reportOf(ctx, v.AsOf, glance); errors.Is(err, rulebook.ErrBusy) || errors.Is(err, rulebook.ErrBook) {
+func (v *visit) wantReport(ctx context.Context) error { return v.wantReportOn(ctx) }
+
+// wantReportOn is like wantReport for a page that needs only some members' accounts.
+func (v *visit) wantReportOn(ctx context.Context, members ...string) (err error) {
+	if v.report, err = v.reportOf(ctx, v.AsOf, glance, members...); errors.Is(err, rulebook.ErrBusy) || errors.Is(err, rulebook.ErrBook) {
 		return nil
 	}
 	return err

@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"encoding/xml"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -119,10 +120,27 @@ func (v *visit) feedPage(list *page) *page {
 	if city := v.Param("city"); city != "" && (v.path == "/records" || v.path == "/changes") {
 		data.Overdue = v.Link("/overdue.atom", "city", city)
 	}
-	for _, it := range first(list.List.items, pageRows) {
+	for _, it := range first(v.feedItems(list), pageRows) {
 		data.Newest = append(data.Newest, it.link)
 	}
 	return &page{Template: "feed", Title: v.Say("pages.follow"), Lede: v.Say("pages.feed.how"), Crumbs: []link{{list.Title, v.HereAs("")}}, Data: data}
+}
+
+// feedItems puts forks before the items of a list. A fork is no record, so whoever follows a city would never hear of it.
+func (v *visit) feedItems(p *page) (items []item) {
+	cities := slices.Concat(v.query["city"], first(v.args, 1))
+	if len(cities) == 0 && len(v.query) == 0 {
+		cities = slices.Sorted(maps.Keys(v.members))
+	}
+	for _, id := range cities {
+		if c := v.members[id]; c.InDoubt && !v.query.Has("page") {
+			m := v.member(id)
+			it := item{id: "fork " + c.Origin + " " + c.SettledOn, link: link{v.Say("pages.doubt.title", "city", m.Link.Text), m.Link.Href + "#log"}, summary: v.Say("pages.doubt.text")}
+			it.updated, _ = time.Parse(time.DateOnly, c.DoubtedOn) // The registry may not have recorded it yet.
+			items = append(items, it)
+		}
+	}
+	return append(items, p.List.items...)
 }
 
 func (v *visit) writeAtom(p *page, b *bytes.Buffer) error {
@@ -139,7 +157,7 @@ func (v *visit) writeAtom(p *page, b *bytes.Buffer) error {
 	if p.List.Next != "" {
 		feed.Links = append(feed.Links, atomLink{"next", v.Absolute(p.List.Next)})
 	}
-	for _, it := range p.List.items {
+	for _, it := range v.feedItems(p) {
 		hash, updated := sha256.Sum256([]byte(it.id)), cmp.Or(it.updated, v.date()).UTC()
 		feed.Entries = append(feed.Entries, atomEntry{
 			ID:    "ni:///sha-256;" + base64.RawURLEncoding.EncodeToString(hash[:]), // RFC 6920; the same on every node

@@ -3,6 +3,7 @@ package web
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -129,18 +130,21 @@ func (v *visit) isCleared(ctx context.Context, m *rulebook.Mark) (bool, error) {
 // findingsAbout returns the secretariat's newest findings about a city. A visit reads them once.
 func (v *visit) findingsAbout(ctx context.Context, city string) ([]*index.Record, error) {
 	const newest = 100
-	secretariat := v.report.Secretariat()
-	if _, read := v.charged[city]; !read && secretariat != nil {
-		findings, _, err := v.view.Findings(ctx, index.FindingQuery{About: city, By: secretariat.City, Limit: newest})
-		if err != nil {
-			return nil, err
+	if findings, read := v.charged[city]; read {
+		return findings, nil
+	}
+	for _, id := range slices.Sorted(maps.Keys(v.members)) {
+		if !v.members[id].Secretariat {
+			continue
 		}
+		findings, _, err := v.view.Findings(ctx, index.FindingQuery{About: city, By: id, Limit: newest})
 		if v.charged == nil {
 			v.charged = map[string][]*index.Record{}
 		}
 		v.charged[city] = findings
+		return findings, err
 	}
-	return v.charged[city], nil
+	return nil, nil
 }
 
 // noticeText quotes a notice.
@@ -189,10 +193,10 @@ func (v *visit) whyVoid(r *index.Record) words.Phrase {
 	return nil
 }
 
-// prepareRecord judges the duties for a finding's page, because they say whether the finding counts.
+// prepareRecord judges the record's city. A finding's page needs all members, because their duties say whether it counts.
 func (v *visit) prepareRecord(ctx context.Context) error {
 	if v.args[1] != "fin" {
-		return nil
+		return v.wantReportOn(ctx, v.args[0])
 	}
 	return v.wantReport(ctx)
 }

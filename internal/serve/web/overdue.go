@@ -133,3 +133,25 @@ func (v *visit) owed(ctx context.Context, city string) (*owed, error) {
 	o.Rows, err = v.duties(ctx, first(marks, most))
 	return o, err
 }
+
+// warnOfOverdue says on a record's page which duties about it, or about its data uses, are overdue.
+func (v *visit) warnOfOverdue(ctx context.Context, p *recordPage) error {
+	const most = 3
+	if v.report == nil || v.Observatory() {
+		return nil
+	}
+	records := append([]*index.Record{p.Record}, p.uses...)
+	marks := slices.DeleteFunc(v.report.Overdue(), func(m rulebook.Mark) bool {
+		key, _ := m.Record()
+		return m.City != p.City || !slices.ContainsFunc(records, func(r *index.Record) bool { return r.Key() == key })
+	})
+	duties, err := v.duties(ctx, first(marks, most))
+	for _, d := range duties {
+		late := join(" · ", v.Say("pages.pair", "name", d.Said, "value", d.Title), d.State)
+		if d.Replies != nil { // The secretariat was not judged, so a finding may be void. A dispute stands either way.
+			late = join(" · ", late, d.Found)
+		}
+		p.Caveats = append(p.Caveats, caveat{late, link{v.Say("duties.rests_on"), d.Href}})
+	}
+	return err
+}

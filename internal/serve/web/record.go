@@ -125,6 +125,11 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
+	if r == newest {
+		if err := v.warnOfOverdue(ctx, p); err != nil {
+			return nil, err
+		}
+	}
 	p.HasSign = r == newest && v.whyNoSign(p.summary, gone) == nil
 	p.Sources = slices.Concat(p.Sources, p.uses, gone)
 	if r == newest && p.asksQuestions() {

@@ -26,7 +26,9 @@ export function facts(v: Checked, receipts: Checked[]): HTMLElement[] {
   if (v.statement!.operation === "WITHDRAW" || receipts.some(({ statement: s }) => s!.previous === v.leaf && s!.operation !== "WITHDRAW")) return [];
   const record = v.body[v.statement!.kind];
   const rows = mainFields.filter((field) => plain(record[field])).map((field) => el("p.cp-proof-fact", el("small", label(field)), el("bdi", brief(record[field]))));
-  return [...rows, ...deadlines(record)];
+  // The periods stand above, and one without a duration would be missed: "raw video: not kept" explains "blurred video: 28 days".
+  const unlimited = (record.retention ?? []).filter((k: JSONValue) => !k.duration && k.mode);
+  return [...unlimited.map((k: JSONValue) => el("p", words(k.what), k.what && ": ", plain(k.mode))), ...rows, ...deadlines(record)];
 }
 
 /** brief is like plain, but shortens organisations and the access of authorities to one line each. */

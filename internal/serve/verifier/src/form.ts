@@ -64,7 +64,7 @@ async function startForm(form: HTMLElement): Promise<void> {
         // Other witnesses may have signed an old head, so a date that is not proved leaves its receipt true.
         for (const v of all) if (v.date && isRoot(by)) v.dated = await verifyDate(v, v.date, by).catch(() => undefined);
         report.summary = summary(all, about);
-        for (const v of all) v.facts = [...dated(v), ...facts(v, all)];
+        for (const v of all) v.facts = [...facts(v, all), ...dated(v)];
       }
       report.receipts = all;
     } catch (e) {

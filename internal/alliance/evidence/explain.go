@@ -68,7 +68,7 @@ func (f *Finding) advice() advice {
 		means: "Not everybody was shown the same log. A receipt that is true in one of the two histories may be missing in the other, " +
 			"so rely only on receipts that the witnesses have made final.",
 		first: []string{
-			"Do not cosign this log.",
+			"Do not vouch for this log. The alliance's nodes stop by themselves.",
 			keepIt,
 			askOut,
 			"Keep your own copy of the log, and ask others for the head that they hold: it shows who was shown what.",

@@ -16,6 +16,8 @@ type FindingQuery struct {
 	About, By string
 	// ScorecardOf selects the scorecards of a day.
 	ScorecardOf string
+	// Withdrawn selects the findings that their author has taken back.
+	Withdrawn bool
 	// Limit is at most MaxLimit, which is also its default.
 	Offset, Limit int
 }
@@ -33,6 +35,9 @@ func (v *View) Findings(ctx context.Context, q FindingQuery) (page []*Record, to
 	}
 	if q.ScorecardOf != "" {
 		s.where += " AND f.type = 'SCORECARD' AND f.about_city IS NULL AND r.operation <> 'WITHDRAW' AND f.as_of = " + s.arg(q.ScorecardOf)
+	}
+	if q.Withdrawn {
+		s.where += " AND r.operation = 'WITHDRAW'"
 	}
 	total = v.count(ctx, s)
 	query := "SELECT f.id" + s.String() + " ORDER BY c.kind IS NOT 'SECRETARIAT', r.logged_at DESC, f.id DESC" + s.page(q.Offset, q.Limit)

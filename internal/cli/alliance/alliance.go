@@ -101,7 +101,7 @@ func decideCommand(a *app.App, use, short, example string, kind act.Kind) *cobra
 // warnOfWitness warns if a member that is about to go is a witness.
 func warnOfWitness(a *app.App, in *app.Registry, m *roster.Member) {
 	if in.Newest.Witness(m.ID()) != nil {
-		a.Note("%s", term.Hang("warning: ", m.ID()+" stays a witness until a new root.json replaces it. The holders of the root keys should run cityproof alliance next-root first.", a.Width()))
+		a.Note("%s", term.Hang("warning: ", m.ID()+" stays a witness until a new root.json replaces it. The holders of the root keys should do that first: "+replaceWitnesses(in, m.ID()), a.Width()))
 	}
 }
 

@@ -89,6 +89,9 @@ func requestKey(ctx context.Context, a *app.App, c *changing, label string, plai
 	if err != nil {
 		return err
 	}
+	if old := m.Entry.GetPublishers(); len(old) == 1 && len(c.drop) == 0 {
+		a.Note("%s", term.Hang("note: ", fmt.Sprintf("the key of %s stays valid. If it is lost, add --replaces %[1]s.", old[0].GetLabel()), a.Width()))
+	}
 	c.newKeys, c.file = c.keys[:1], m.ID()+"."+label+".json"
 	return changeEntry(ctx, a, c)
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 	"google.golang.org/protobuf/proto"
@@ -167,7 +168,7 @@ func changeEntry(ctx context.Context, a *app.App, c *changing) error {
 	}
 	if len(e.Publishers) == 0 {
 		return app.Usage(fmt.Errorf("this is the only officer's key of %s", m.ID()),
-			fmt.Sprintf("ask for another one first: cityproof key request --label %s --city %s. Where no officer's key is left, the holders of the root keys sign for the city. If it was stolen, stop the city's node until they have signed: nobody can publish while it is off", freeLabel(m), m.ID()))
+			fmt.Sprintf("replace it in one step: cityproof key request --label %s --replaces %s --city %s. Where no officer's key is left, the holders of the root keys sign for the city. If it was stolen, stop the city's node until they have signed: nobody can publish while it is off", freeLabel(m), strings.Join(c.drop, " --replaces "), m.ID()))
 	}
 	if err := setFields(e, c.set); err != nil {
 		return err

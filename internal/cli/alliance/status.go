@@ -104,12 +104,12 @@ func history(m *roster.Member) (rows [][]string) {
 }
 
 // replaceWitnesses returns the command that names the witnesses that are still members, and other members to reach the
-// minimum. It says so if there are too few.
-func replaceWitnesses(in *app.Registry) string {
+// minimum. It leaves out the members that are about to leave, and says so if there are too few.
+func replaceWitnesses(in *app.Registry, leaving ...string) string {
 	var still, others []string
 	for _, m := range in.Members() {
 		switch {
-		case m.Left:
+		case m.Left, slices.Contains(leaving, m.ID()):
 		case in.Newest.Witness(m.ID()) != nil:
 			still = append(still, m.ID())
 		default:

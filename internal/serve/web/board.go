@@ -112,12 +112,15 @@ func (v *visit) board(ctx context.Context) (*page, error) {
 	overdue := v.report.Overdue()
 	fresh, open, settled := v.report.Since(v.earlier)
 	postponed, settled := v.report.Postponed(settled)
-	data := &boardPage{Since: v.earlier.Day, Forks: v.forks(), Secretariat: v.secretariatDuties()}
+	data := &boardPage{Since: v.earlier.Day, Forks: v.forks()}
 	data.Movements = []movement{v.movement("new", fresh), v.movement("open", open), v.movement("postponed", postponed), v.movement("settled", settled)}
 	soon := slices.DeleteFunc(v.report.Duties(), func(m rulebook.Mark) bool {
 		return m.Verdict == rulebook.Overdue || m.Rule == rulebook.DisputeRule || m.DueOn > rulebook.AddDays(v.Day, soonDays)
 	})
 	var err error
+	if data.Secretariat, err = v.secretariatDuties(ctx); err != nil {
+		return nil, err
+	}
 	if data.Soon, err = v.duties(ctx, first(soon, pageRows)); err != nil {
 		return nil, err
 	}
@@ -295,7 +298,7 @@ func (v *visit) forks() (out []fork) {
 }
 
 // secretariatDuties says how the secretariat keeps each of its rules.
-func (v *visit) secretariatDuties() (out []secretariatDuty) {
+func (v *visit) secretariatDuties(ctx context.Context) (out []secretariatDuty, err error) {
 	for _, a := range v.report.Accounts {
 		for _, r := range v.report.Book.Rules {
 			t := a.Tally(r.ID)
@@ -311,8 +314,17 @@ func (v *visit) secretariatDuties() (out []secretariatDuty) {
 			if r.ID == rulebook.TellRule && t.Met > 0 {
 				d.State = join(" · ", d.State, v.Say("duties.kept.own_word"))
 			}
+			if r.ID == rulebook.TellRule { // The rule does not count a withdrawn finding, and the meeting should hear of it.
+				_, n, err := v.view.Findings(ctx, index.FindingQuery{By: a.City, Withdrawn: true, Limit: 1})
+				if err != nil {
+					return nil, err
+				}
+				if n > 0 {
+					d.State = join(" · ", d.State, v.Say("duties.kept.withdrawn", "count", n))
+				}
+			}
 			out = append(out, d)
 		}
 	}
-	return out
+	return out, nil
 }

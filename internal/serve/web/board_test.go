@@ -71,6 +71,11 @@ func TestSecretariatSeesWhatIsLateAndWhatItOwes(t *testing.T) {
 	w.get("/cities/"+town, ok).says("Its node was not checked").lacks("Not ranked")
 	w.get("/findings", ok).says("Kanaalstad: Assess the impact · Harbour drone · overdue", "By the secretariat", "“It never flew.”", "“It is declared as in use.”").lacks("Void")
 	w.get("/board?since="+day+"&as_of="+day, http.StatusBadRequest)
+	w.get("/records/"+office+"/fin/1", ok).says("Kanaalstad: Assess the impact · Harbour drone · overdue")
+	w.get("/board", ok).lacks("findings withdrawn")
+	w.say(office+"/fin/1", declaration.Withdraw, finding("2026-11-01"))
+	w.endDay()
+	w.get("/board", ok).says("findings withdrawn: 1")
 	w.get("/board?since=yesterday", http.StatusBadRequest)
 }
 

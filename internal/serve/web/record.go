@@ -139,6 +139,11 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 		}
 		v.addAnswers(p, assessments)
 	}
+	if r.Body.GetFinding() != nil && v.report != nil { // Its own text has ids, where readers want names.
+		if p.Link, err = v.findingLink(ctx, r); err != nil {
+			return nil, err
+		}
+	}
 	return &page{Template: "record", Title: p.Link.Text, Lede: v.description(r.Body), Crumbs: v.recordCrumbs(r), Data: p}, nil
 }
 

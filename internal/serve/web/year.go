@@ -47,7 +47,10 @@ func (s *Site) Year(ctx context.Context, lang string, report *rulebook.Report) (
 		if err != nil {
 			return err
 		}
-		data := yearPage{Forks: v.forks(), Secretariat: v.secretariatDuties(), Report: report}
+		data := yearPage{Forks: v.forks(), Report: report}
+		if data.Secretariat, err = v.secretariatDuties(ctx); err != nil {
+			return err
+		}
 		data.Style = template.CSS(fontFace.ReplaceAll(style, nil)) //nolint:gosec // our own file
 		data.Table, _ = v.scoreTable(0)
 		for _, m := range v.allMembers() {

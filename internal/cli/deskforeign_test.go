@@ -154,3 +154,23 @@ func TestOfficersSeeTheWeakeningsThatThePublicWill(t *testing.T) {
 		})
 	}
 }
+
+func TestDeskRecallsAPromiseOnlyForItsSystem(t *testing.T) {
+	o := startDesk(t, false)
+	system, use := o.camerasDraft()
+	o.cameras().press("Sign and publish")
+	o.tab().visit("new/promise").fill("What will your city do", "Never longer than 31 days.", "By when", inDays(90)).
+		choose("Which of your systems", "Station Square cameras").choose("The consequence", "None").press("Check what").press("Sign and publish")
+	o.tab().visit("change/dep/1").press("How long").fill("For how long?", "90").press("Continue").
+		fill("What is your reason?", "Reports reach us late.").press("Check what").shows("Does this break a promise?", "Never longer than 31 days.")
+	o.bring(strings.NewReplacer("station-square", "harbour", "Station Square", "Harbour").Replace(system + "---\n" + use))
+	if other := o.tab().visit("drafts/theirs/check").shows("Sign and publish").text(); strings.Contains(other, "break a promise") {
+		t.Errorf("another system recalls the promise:\n%s", other)
+	}
+}
+
+func TestDeskListsTheRowsThatItCut(t *testing.T) {
+	b := startDesk(t, false).tab().visit("bring").attach("Choose a file", "list.csv", "Name,Summary\nNorth Gate,"+strings.Repeat("word ", 100)+"\nSouth Gate,Short.\n").
+		press("Continue").fill("What kind of system", "camera").press("Continue").visit("check").shows("a text that was cut")
+	b.visit(attr(b.find(b.find(b.doc, "section", "a text that was cut"), "a", "North Gate"), "href")).shows("word word")
+}

@@ -247,8 +247,9 @@ func (w *writer) addAnswer(ctx context.Context, r *revision) {
 		facets += d.String()
 	} else if kind == declaration.Deployment || kind == declaration.Service {
 		d = w.linkedData(ctx, r.id, r.id)
-		if dep := r.body.GetDeployment(); len(dep.GetDataUses()) == 0 && enum(dep.GetType()) == "SENSOR_NETWORK" && enum(dep.GetSensesPeople()) == "NO" {
-			d.identifiable = "NO" // Sensors that sense nobody need no data use.
+		if dep := r.body.GetDeployment(); len(dep.GetDataUses()) == 0 && enum(dep.GetSensesPeople()) == "NO" &&
+			(enum(dep.GetType()) == "SENSOR_NETWORK" || enum(dep.GetExemption().GetGround()) == "NO_PERSONAL_DATA") {
+			d.identifiable = "NO" // Such a system needs no data use.
 		}
 		facets += d.String()
 	}

@@ -142,10 +142,24 @@ func TestDates(t *testing.T) {
 	for _, c := range [][3]string{
 		{"en", "1 March 2027", "2027-03-01"}, {"en", "March 1st, 2027", "2027-03-01"}, {"nl", "14 mei 2019", "2019-05-14"}, {"en", "2021", "2021"},
 		{"en", "2027年3月1日", "2027-03-01"}, {"ar", "٢٠٢٧-٣-١", "2027-03-01"},
+		{"en", "14/07/2025", "2025-07-14"}, {"en", "7/14/2025", "2025-07-14"}, {"en", "14/13/2025", ""},
 		{"en", "1/2/2027", ""}, {"en", "Mrach 2027", ""}, {"en", "30 February 2027", ""}, {"fr", "1 jui 2027", ""},
 	} {
 		if got := parseDate(c[1], words.In(c[0])); got != c[2] {
 			t.Errorf("%s: %q is read as %q, want %q", c[0], c[1], got, c[2])
+		}
+	}
+}
+
+func TestASpreadsheetsLongAndEmptyCells(t *testing.T) {
+	rows := [][]string{{"Long", strings.Repeat("word ", 100), "N/A"}, {"Short", "Two words.", "Sky Ltd"}}
+	table, _, err := FromRows(cityWithCameras(t), words.English(), "algorithm", []string{"name", "summary", "vendor"}, rows)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, want := range []string{"", "Sky Ltd"} {
+		if got := table[i].first("deployment.parties[role=vendor].name"); got != want || table[i].IsShortened() != (i == 0) {
+			t.Errorf("row %d has the vendor %q, and is shortened: %v", i, got, table[i].IsShortened())
 		}
 	}
 }

@@ -188,6 +188,13 @@ func (b *Batch) Lacks() []Problem {
 	return slices.DeleteFunc(b.Check(), func(p Problem) bool { return !p.Blocks && !p.Incomplete })
 }
 
+// IsShortened reports whether a row's name, summary or purpose ends as an import leaves a text that was too long.
+func (b *Batch) IsShortened() bool {
+	return slices.ContainsFunc([]string{"name", "summary", "purpose_text"}, func(field string) bool {
+		return strings.HasSuffix(b.first("deployment."+field), "…")
+	})
+}
+
 // Adopt makes an imported row the city's own declaration.
 func (b *Batch) Adopt() {
 	for _, d := range b.Drafts {
@@ -209,6 +216,9 @@ type Field struct{ Name, path string }
 
 // Unread is a cell of a spreadsheet that could not be understood.
 type Unread struct{ System, Field, Text string }
+
+// emptyCells are what people write where they have nothing to say.
+var emptyCells = []string{"", "-", "–", "n/a", "n.a.", "na", "none", "n.v.t."}
 
 // FromRows makes a table of systems of one case. fields has, for each column, the name of a Field or "". Several columns of
 // one field are joined, and long texts are shortened. It also returns the cells that it could not understand; their fields stay empty.
@@ -232,7 +242,7 @@ func FromRows(city *City, l *words.Language, name string, fields []string, rows 
 		}
 		nicknames[nickname] = true
 		for _, f := range Fields() {
-			if cells[f.Name] == "" || f.path == "" {
+			if f.path == "" || f.Name != "name" && slices.Contains(emptyCells, strings.ToLower(cells[f.Name])) {
 				continue
 			}
 			fd := b.describe(f.path)

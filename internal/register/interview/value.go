@@ -228,7 +228,7 @@ func digits(text string) string {
 var number = regexp.MustCompile(`\d+`)
 
 // parseDate reads a day, a month or a year, or returns "". The month has its name, or else the year comes first: 1/2/2027
-// is another day in each country.
+// is another day in each country, and only 14/2/2027 or 2/14/2027 is clear.
 func parseDate(text string, l *words.Language) string {
 	text = strings.ToLower(digits(text))
 	parts, rest := number.FindAllString(text, -1), number.ReplaceAllString(text, " ")
@@ -252,6 +252,12 @@ func parseDate(text string, l *words.Language) string {
 	if month != "" {
 		slices.SortStableFunc(parts, func(a, b string) int { return len(b) - len(a) })
 		parts = slices.Insert(parts, min(1, len(parts)), month)
+	} else if len(parts) == 3 && len(parts[2]) == 4 {
+		a, _ := strconv.Atoi(parts[0])
+		b, _ := strconv.Atoi(parts[1])
+		if max(a, b) > 12 {
+			parts = []string{parts[2], strconv.Itoa(min(a, b)), strconv.Itoa(max(a, b))}
+		}
 	}
 	for i, part := range parts {
 		if len(part) == 1 {

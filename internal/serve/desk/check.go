@@ -110,12 +110,36 @@ func (f *file) tallies() (given, assumed []answer) {
 	return given, assumed
 }
 
-// promises lists the city's promises in its own words. No rule can tell whether a change breaks one of those.
+// promises lists the promises that a draft may break, in the city's own words. No rule can tell whether it does.
 func (f *file) promises() (out []link) {
 	for _, r := range f.Batch.City().Records {
 		c, subject := r.Body.GetCommitment(), r.Statement.Subject.String()
-		if r.Stands() && c.GetText() != nil && c.GetState() != declarationv1.CommitmentState_COMMITMENT_STATE_ABANDONED && subject != f.Batch.Drafts[0].Target {
+		if r.Stands() && c.GetText() != nil && c.GetState() != declarationv1.CommitmentState_COMMITMENT_STATE_ABANDONED && subject != f.Batch.Drafts[0].Target && f.touches(c.GetScope()) {
 			out = append(out, link{f.Batch.Name(r.Body), f.visit.Link("/change/" + subject)})
+		}
+	}
+	return out
+}
+
+// touches reports whether the draft changes one of these records, or its data. An empty scope stands for all records.
+func (f *file) touches(scope []string) bool {
+	city, covered := f.Batch.City(), slices.Clone(scope)
+	for _, subject := range scope {
+		if r := city.Find(subject); r != nil {
+			covered = append(covered, declaration.DataUses(r.Body)...)
+		}
+	}
+	return len(scope) == 0 || slices.ContainsFunc(f.Batch.Signed(), func(d *draft.Draft) bool {
+		r := city.Find(d.Target)
+		return d.Target != "" && r != nil && slices.Contains(covered, r.Statement.Subject.String())
+	})
+}
+
+// Shortened leads to the rows of a table that have a text which the import had to cut.
+func (f *file) Shortened() (out []link) {
+	for i, row := range f.rows {
+		if row.IsShortened() {
+			out = append(out, link{row.Name(row.Drafts[0].Body), f.visit.Link("/drafts/"+f.name+"/ask/"+row.Pages()[0].ID, "row", strconv.Itoa(i))})
 		}
 	}
 	return out

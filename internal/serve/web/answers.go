@@ -288,6 +288,8 @@ func (v *visit) assessed(r *summary, assessments []*index.Record) answer {
 		a = answer{link: link{Text: v.Say("pages.no")}, Code: "NO"}
 		if e.GetGround() == declarationv1.ExemptionGround_EXEMPTION_GROUND_NOT_YET_ASSESSED {
 			a.Text = v.Say("pages.assessed.owed") // Officers also choose this ground for a report that is not public yet.
+		} else if e.GetGround() == declarationv1.ExemptionGround_EXEMPTION_GROUND_NO_PERSONAL_DATA {
+			a.Text = v.Say("pages.assessed.needless")
 		} else {
 			a.add(words.Plain(v.Enum(e.GetGround())))
 		}

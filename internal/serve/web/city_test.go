@@ -101,6 +101,27 @@ func TestEarlierDaysWarnOfALaterFork(t *testing.T) {
 	w.get("/cities/jp-minato?as_of="+day, ok).lacks("histories")
 }
 
+func TestAPromiseWarnsOfWhatItsSystemWeakenedSince(t *testing.T) {
+	w := newWorld(t)
+	w.square()
+	w.say(town+"/com/8", declaration.Publish, `commitment {kind: COMMITMENT_KIND_PLEDGE scope: "dep/1" text `+english("Never longer than 31 days.")+`}`)
+	w.endDay()
+	w.get("/records/"+town+"/com/8", ok).lacks("was weakened afterwards")
+	w.say(town+"/use/1", declaration.Amend, video("P90D"))
+	w.endDay()
+	w.get("/records/"+town+"/com/8", ok).says("was weakened afterwards", "90 days instead of 28")
+}
+
+func TestNoPersonalDataIsAnAnswer(t *testing.T) {
+	w := newWorld(t)
+	const system = `deployment {type: DEPLOYMENT_TYPE_ALGORITHM_OR_AI exemption {ground: EXEMPTION_GROUND_NO_PERSONAL_DATA} senses_people: SENSES_PEOPLE_`
+	w.say(town+"/dep/1", declaration.Publish, system+"NO}")
+	w.say(town+"/dep/2", declaration.Publish, system+"YES}")
+	w.endDay()
+	w.get("/records?identifiable=NO", ok).says("dep/1").lacks("dep/2")
+	w.get("/records/"+town+"/dep/1", ok).says("The city says that it uses no personal data")
+}
+
 // A city that reports a data breach seldom uses those words.
 func TestIncidentIsFoundWithoutItsOwnWords(t *testing.T) {
 	w := newWorld(t)

@@ -147,10 +147,13 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 	return &page{Template: "record", Title: p.Link.Text, Lede: v.description(r.Body), Crumbs: v.recordCrumbs(r), Data: p}, nil
 }
 
-// addLaterWeakenings warns on an assessment's page of what its systems have weakened since.
+// addLaterWeakenings warns on the page of an assessment or a promise of what its systems have weakened since.
 func (v *visit) addLaterWeakenings(ctx context.Context, p *recordPage, linked []*index.Record) error {
 	for _, r := range first(linked, maxRelated) {
-		if p.Body.GetAssessment() == nil || r.Body.GetDeployment() == nil {
+		warning := "pages.assessed.since"
+		if slices.Contains(p.Body.GetCommitment().GetScope(), r.Subject.String()) {
+			warning = "pages.promised.since"
+		} else if p.Body.GetAssessment() == nil || r.Body.GetDeployment() == nil {
 			continue
 		}
 		found, _, err := v.weakenings(ctx, r.Key())
@@ -158,7 +161,7 @@ func (v *visit) addLaterWeakenings(ctx context.Context, p *recordPage, linked []
 			return err
 		}
 		if found != nil && found[0].weakensAfter(p.Record) {
-			p.Caveats = append(p.Caveats, caveat{v.Say("pages.assessed.since"), found[0].link})
+			p.Caveats = append(p.Caveats, caveat{v.Say(warning), found[0].link})
 		}
 	}
 	return nil

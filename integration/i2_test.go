@@ -262,6 +262,21 @@ func TestI2RestoredNodeSignsNothing(t *testing.T) {
 	w.lookAt(p, n, "with the old state, adopted")
 }
 
+// An operator reinstalls a lost machine, and puts the safe copies of its keys over those that init has made.
+func TestI2ReinstalledLoneNodeSignsNothingWithItsOldKeys(t *testing.T) {
+	t.Parallel()
+	old, p := newPlace(t), newPlace(t)
+	p.must(0, "cp", "-r", filepath.Join(old.nodeDir, "keys"), old.trust, p.nodeDir)
+	n := p.start(false)
+	p.readOnly(n, "made for other log keys")
+	n.stop()
+	if _, err := os.Stat(filepath.Join(p.nodeDir, "state", "lastsigned")); !errors.Is(err, fs.ErrNotExist) {
+		t.Errorf("something was signed: %v", err)
+	}
+	p.must(0, cityproofNode, "adopt", "--config", p.config, "--yes-the-other-copy-is-destroyed")
+	p.start(true)
+}
+
 // A node in no alliance whose disk is gone, but for its keys and configuration, has nobody to ask. It signs no second history, until
 // its operator says that there is no first one.
 func TestI2LoneNodeWithAnEmptyDiskSignsNothing(t *testing.T) {
@@ -277,7 +292,7 @@ func TestI2LoneNodeWithAnEmptyDiskSignsNothing(t *testing.T) {
 	}
 	for range 2 { // not after a restart either
 		n = p.start(false)
-		p.readOnly(n, "put back the state directory")
+		p.readOnly(n, "Never restore it from a backup")
 		n.stop()
 	}
 	if _, err := os.Stat(filepath.Join(p.nodeDir, "state", "lastsigned")); !errors.Is(err, fs.ErrNotExist) {

@@ -197,7 +197,7 @@ func (l *Ledger) contradiction(ctx context.Context, last checkpoint.Checkpoint, 
 	switch {
 	case !signed && stored != nil:
 		return "state/lastsigned is missing, but this log has signed checkpoints before. Signing from here could make a second history. " +
-			"Put back the state directory of the machine that signed last; if it is lost, a node in an alliance recovers by itself, and a lone city begins a new log", LostState, nil
+			"A node in an alliance now recovers by itself. If the state directory was only moved or is not mounted, put it back, but never from a backup. If it is lost, a lone city begins a new log", LostState, nil
 	case !signed && l.known:
 		return "nothing is signed here yet, and the alliance's root.json is in the configuration: this log may have a history that this disk has lost. " +
 			"The witnesses are asked. Only if this log has never run anywhere: start the node once without root.json, so that it signs its first checkpoint", LostState, nil

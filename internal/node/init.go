@@ -107,11 +107,15 @@ func Init(opts InitOptions) (*Initialised, error) {
 	}
 	// Creating the state now binds it to this machine, so a copy of the folder can't sign.
 	for _, m := range cfg.Members {
+		key, _, err := readLogKeys(m.Keys)
+		if err != nil {
+			return nil, err
+		}
 		state, err := signingkey.MakeState(m.State)
 		if err != nil {
 			return nil, err
 		}
-		if err := state.Close(); err != nil {
+		if err := errors.Join(state.MadeFor(key), state.Close()); err != nil {
 			return nil, fmt.Errorf("making the node's state: %w", err)
 		}
 	}

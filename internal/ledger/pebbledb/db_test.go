@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"io/fs"
 	"log/slog"
 	"math/rand/v2"
@@ -11,6 +12,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -302,6 +304,43 @@ func TestFailedBackupDoesNotHalt(t *testing.T) {
 	wantError(t, db.Checkpoint("backup"), "no space left")
 	if err := put(db, "mkey", "x"); err != nil {
 		t.Errorf("write after a failed backup = %v", err)
+	}
+}
+
+// Opening flushes what the last run left in its log. The node must exit, so that its supervisor tries again.
+func TestOpenOnAFullDiskFails(t *testing.T) {
+	mem := vfs.NewCrashableMem()
+	db := open(t, "data", pebbledb.Options{FS: mem, MemTableSize: 64 << 10})
+	defer closeDB(t, db)
+	value := strings.Repeat("x", 4<<10)
+	for i := range 100 {
+		if err := put(db, fmt.Sprint("m", i%30), value); err != nil {
+			t.Fatal(err)
+		}
+	}
+	crashed := mem.CrashClone(vfs.CrashCloneCfg{})
+	for room := int64(0); ; room++ { // The disk fills at each write in turn.
+		var writes atomic.Int64
+		full := errorfs.InjectorFunc(func(op errorfs.Op) error {
+			if strings.Contains(op.Path, "pebble/0") && op.Kind.ReadOrWrite() == errorfs.OpIsWrite && writes.Add(1) > room {
+				return errors.New("no space left on device")
+			}
+			return nil
+		})
+		disk := crashed.CrashClone(vfs.CrashCloneCfg{})
+		opened, err := pebbledb.Open("data", pebbledb.Options{FS: errorfs.Wrap(disk, full)})
+		if err == nil {
+			if _ = opened.Close(); room == 0 { // A compaction may have met the full disk since.
+				t.Error("Open wrote nothing")
+			}
+			return
+		}
+		wantError(t, err, "no space left", "restart")
+		freed := open(t, "data", pebbledb.Options{FS: disk})
+		if got, err := freed.Get([]byte("m9")); err != nil || string(got) != value {
+			t.Errorf("after %d writes and with room again, Get = %d bytes, %v", room, len(got), err)
+		}
+		closeDB(t, freed)
 	}
 }
 

@@ -9,7 +9,6 @@ import (
 	"strconv"
 	"strings"
 	"sync"
-	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
@@ -22,7 +21,7 @@ import (
 //
 // A shut fence answers
 //
-//   - for tables: with the error. A flush or compaction that fails leaves Pebble's state as it was. Pebble tries again at
+//   - for tables, once the database is open: with the error. A flush or compaction that fails leaves Pebble's state as it was. Pebble tries again at
 //     once and for ever, so the creation of another table waits until the database is being closed.
 //   - for all else, which is logs, manifests, markers and the directory: with success, and nothing done. On an error there
 //     Pebble panics without holding the mutex that it is about to unlock, or goes on with indexes out of step; neither
@@ -121,17 +120,14 @@ func fileNumber(base string) uint64 {
 	return n
 }
 
-// openRetry is how long a table's creation waits before it fails while Pebble opens.
-const openRetry = 10 * time.Millisecond
-
-// waitForClosing keeps Pebble from trying again for ever. While it opens, the wait is short: Open itself waits for the
-// compaction that would be stuck here, and could never return to be told that the fence is shut.
-func (fe *fence) waitForClosing() {
+// reports says whether Pebble is told that writing a file has failed. While it opens, it is told nothing: Open would retry
+// its flush for ever. The caller of Open asks the fence, and closes the database before anything reads those tables.
+func (fe *fence) reports(name string) bool {
 	select {
-	case <-fe.closing:
 	case <-fe.opened:
-		<-fe.closing
-	case <-time.After(openRetry):
+		return isTable(name)
+	default:
+		return false
 	}
 }
 
@@ -147,8 +143,8 @@ func (fe *fence) open(what, name string, op func() (vfs.File, error)) (vfs.File,
 	})
 	switch {
 	case err == nil:
-	case isTable(name):
-		fe.waitForClosing()
+	case fe.reports(name):
+		<-fe.closing
 		return nil, err
 	default:
 		f = vfs.NewMemFile(nil) // never written to: see fencedFile
@@ -259,7 +255,7 @@ type fencedFile struct {
 
 func (f *fencedFile) do(what string, op func() error) error {
 	err := f.fe.do(what, f.name, op)
-	if err != nil && !isTable(f.name) {
+	if err != nil && !f.fe.reports(f.name) {
 		return nil // see fence
 	}
 	return err

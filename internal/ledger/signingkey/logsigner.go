@@ -96,7 +96,7 @@ func NewTurningLogSigner(origin string, ed, pq, nextEd, nextPQ *Key, state *Stat
 			return nil, err
 		}
 	}
-	if err := s.readLast(); err != nil {
+	if err := errors.Join(state.checkFirstKey(ed), s.readLast()); err != nil {
 		return nil, err
 	}
 	return s, nil

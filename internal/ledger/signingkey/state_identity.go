@@ -84,8 +84,8 @@ func (e *ForeignError) Error() string {
 }
 
 // ErrUnmade means that a state directory is empty. It may replace a lost one, so the log may have signed before.
-var ErrUnmade = errors.New("the state directory is empty: what this log has signed is not known here. If its keys have signed before, put back the state directory of the machine " +
-	"that signed last; if it is lost, begin another log (cityproof-node init in another folder), or the two histories of this one would make it dead for ever. " +
+var ErrUnmade = errors.New("the state directory is empty: what this log has signed is not known here. If it was only moved or is not mounted, put it back. Never restore it from a backup: " +
+	"that would make a second history. If it is lost, begin another log (cityproof-node init in another folder). " +
 	"Only if these keys have never signed anything, say so: cityproof-node adopt --config FILE --yes-the-other-copy-is-destroyed")
 
 // identify compares the directory with its identity file and sets s.foreign. It updates the file if only minor fields
@@ -249,6 +249,12 @@ func Adopt(dir string) (was error, last []byte, err error) {
 	if err == nil && s.foreign != nil {
 		was = s.foreign
 		err = s.claim()
+	}
+	if err == nil {
+		var forgot bool
+		if forgot, err = s.forgetFirstKey(); forgot && was == nil {
+			was = errors.New("it had signed nothing, and was bound to the log key that init made")
+		}
 	}
 	if err != nil {
 		return nil, nil, fmt.Errorf("adopting state %s: %w", dir, err)

@@ -54,7 +54,9 @@ func TestSecretariatTellsCityDisputesSecretariatAnswers(t *testing.T) {
 	citys, secretariats := deskOf(late), deskOf(secretariat)
 	letter := secretariats + awaitPage(t, secretariats+"/late", "/late/"+late)
 	awaitPage(t, letter, "is already published") // The demo has published one of the two findings.
-	_, page := send(t, letter, nil)
+	_, page := sendFor(t, letter, url.Values{"seal": {"another letter"}}, http.StatusUnprocessableEntity)
+	contains(t, page, "no copy was kept")
+	_, page = send(t, letter, url.Values{"seal": {awaitPage(t, letter, `[0-9a-f]{64}`)}})
 	contains(t, page, "You sent a letter on")
 	_, page = sendFor(t, letter, url.Values{"told": {ago(13)}}, http.StatusUnprocessableEntity)
 	contains(t, page, "still has time to reply")

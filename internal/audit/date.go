@@ -10,60 +10,47 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// ErrNoAnchor means that the search found no anchor that covers an entry.
+// ErrNoAnchor means that no anchor covers an entry yet, or that the first one is too far away.
 var ErrNoAnchor = errors.New("no anchor dates the entry")
 
-// Dater makes the date proofs of one log. It checks no signature: receipt.VerifyDate does that.
-type Dater struct {
-	Log  tile.Log
-	Head checkpoint.Checkpoint
-	// Within limits how many entries a search reads. Zero means no limit.
-	Within uint64
+// maxDateSearch limits the bytes that FindDate reads, because any visitor of a node can start a search.
+const maxDateSearch = 8 << 20
 
-	// The last search began at from. Its anchor, or the lack of one, holds for the entries below to.
-	from, to uint64
-	anchor   []byte
-	tree     *tile.Tree
-}
-
-// Prove returns the tlog-proof of an entry under the first anchor that covers it. If it is called for each entry in
-// order, it reads the log about once.
-func (d *Dater) Prove(ctx context.Context, index uint64) ([]byte, error) {
-	if index >= d.Head.Size {
-		return nil, ErrNoAnchor
-	}
-	if index < d.from || index >= d.to {
-		if err := d.search(ctx, index); err != nil {
+// FindDate returns an entry's date proof under the first anchor that covers it.
+func FindDate(ctx context.Context, tree *tile.Tree, index uint64) ([]byte, error) {
+	read := 0
+	for e, err := range tree.Entries(ctx, index) {
+		if err != nil {
 			return nil, err
 		}
+		if index < Covers(e) {
+			return DateProof(ctx, tree, index, e)
+		}
+		if read += len(e.Bytes); read > maxDateSearch {
+			break
+		}
 	}
-	if d.anchor == nil {
-		return nil, ErrNoAnchor
+	return nil, ErrNoAnchor
+}
+
+// Covers returns how many entries e claims to date, or 0 if it is no anchor. It checks no signature:
+// receipt.VerifyDate does that.
+func Covers(e tile.Entry) uint64 {
+	if !entry.IsAnchor(e.Bytes) {
+		return 0
 	}
-	path, err := d.tree.EarlierProof(ctx, index, d.to)
+	head, err := checkpoint.Unverified(e.Bytes)
+	if err != nil || head.Size > e.Index {
+		return 0
+	}
+	return head.Size
+}
+
+// DateProof returns the tlog-proof of an entry under an anchor that covers it.
+func DateProof(ctx context.Context, tree *tile.Tree, index uint64, anchor tile.Entry) ([]byte, error) {
+	path, err := tree.EarlierProof(ctx, index, Covers(anchor))
 	if err != nil {
 		return nil, err
 	}
-	return (&proof.TLogProof{Index: index, Path: path, Checkpoint: d.anchor}).Format()
-}
-
-func (d *Dater) search(ctx context.Context, index uint64) error {
-	d.tree = tile.NewTree(d.Log, d.Head.Size, d.Head.Root)
-	for e, err := range d.tree.Entries(ctx, index) {
-		if err != nil {
-			return err
-		}
-		if d.Within > 0 && e.Index-index > d.Within {
-			return ErrNoAnchor
-		}
-		if !entry.IsAnchor(e.Bytes) {
-			continue
-		}
-		if head, err := checkpoint.Unverified(e.Bytes); err == nil && index < head.Size && head.Size <= e.Index {
-			d.from, d.to, d.anchor = index, head.Size, e.Bytes
-			return nil
-		}
-	}
-	d.from, d.to, d.anchor = index, d.Head.Size, nil
-	return nil
+	return (&proof.TLogProof{Index: index, Path: path, Checkpoint: anchor.Bytes}).Format()
 }

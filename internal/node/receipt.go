@@ -130,9 +130,8 @@ func (m *member) provable(ctx context.Context, city string) *provableLog {
 
 // date proves when an entry was already in the log.
 func (l *provableLog) date(ctx context.Context, index uint64) ([]byte, error) {
-	d := audit.Dater{Log: l.Stored, Within: 16 * tile.FullWidth} // Any visitor can ask, so the search is short.
-	d.Head.Size, d.Head.Root = l.Head()
-	return d.Prove(ctx, index)
+	size, root := l.Head()
+	return audit.FindDate(ctx, tile.NewTree(l.Stored, size, root), index)
 }
 
 var errNoReceipt = errors.New("there is no receipt")

@@ -23,7 +23,7 @@ type Case struct {
 
 // marks returns the marks of a day that the case is about, the most urgent first.
 func (c *Case) marks(ctx context.Context, day string) (*rulebook.Report, []rulebook.Mark, error) {
-	report, err := c.Judge.Report(ctx, day, 0)
+	report, err := c.Judge.Report(ctx, day, 0, c.City)
 	if err != nil {
 		return nil, nil, err
 	}

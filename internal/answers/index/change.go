@@ -197,18 +197,23 @@ func (v *View) Changes(ctx context.Context, q ChangeQuery) (page []Change, total
 }
 
 // ChangeFacets counts the changes that fit a query by "effect", "field" (the topic) and "city". The facets
-// "WEAKENS" and "STRENGTHENS" count those changes by day.
+// "WEAKENS" and "STRENGTHENS" count those changes by day. The facet "decisions" counts the revisions that weaken.
 func (v *View) ChangeFacets(ctx context.Context, q ChangeQuery) (map[string][]Count, error) {
 	s, err := v.selectChanges(q)
 	if err != nil {
 		return nil, err
 	}
 	counts := remember(v, fmt.Sprintf("%s%q", s, s.args), func() (map[string][]Count, int) {
-		names, values := []string{"effect", "field", "city", "WEAKENS", "STRENGTHENS"}, [4]string{}
-		t, rows := newTally(names...), 0
-		for scan := range v.rows(ctx, "SELECT d.effect, d.topic, r.city, min(r.logged_on, ?1)"+s.String(), s.args...) {
-			scan(&values[0], &values[1], &values[2], &values[3])
+		names, values := []string{"effect", "field", "city", "WEAKENS", "STRENGTHENS", "decisions"}, [4]string{}
+		t, rows, weakening := newTally(names...), 0, map[int64]bool{}
+		for scan := range v.rows(ctx, "SELECT d.effect, d.topic, r.city, min(r.logged_on, ?1), r.id"+s.String(), s.args...) {
+			var id int64
+			scan(&values[0], &values[1], &values[2], &values[3], &id)
 			rows++
+			if values[0] == "WEAKENS" && !weakening[id] {
+				weakening[id] = true
+				t.add("decisions", values[0])
+			}
 			t.add(values[0], values[3])
 			for i, value := range values[:3] {
 				t.add(names[i], value)

@@ -41,8 +41,8 @@ func VerifyDate(r *Receipt, file []byte, v *root.Root) (time.Time, error) {
 // Date adds to a true verdict what a date proof shows. A proof that does not hold leaves the receipt true.
 func (v *Verdict) Date(r *Receipt, file []byte, by *root.Root) {
 	when, err := VerifyDate(r, file, by)
-	if err != nil {
-		v.untold(ClaimDate, "its date is not proved: %v", err)
+	if err != nil { // The error may quote the sender's words, which must not stand in a true verdict.
+		v.untold(ClaimDate, "its date is not proved: the proof is damaged, or today's witnesses did not sign it")
 		return
 	}
 	v.tell(ClaimDate, "the median of the witnesses' clocks", "the entry was already in the log at %s", when.Format(time.RFC3339))

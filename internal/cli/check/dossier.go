@@ -203,7 +203,10 @@ func (d *dossier) date(ctx context.Context, rec *index.Record) ([]byte, error) {
 		return nil, nil
 	}
 	for {
-		file, err := (&audit.Dater{Log: d.log.Source, Head: d.head}).Prove(ctx, rec.Index)
+		file, err := audit.FindDate(ctx, tile.NewTree(d.log.Source, d.head.Size, d.head.Root), rec.Index)
+		if errors.Is(err, audit.ErrNoAnchor) {
+			return nil, nil
+		}
 		if err == nil || !d.copies.next() {
 			return file, err
 		}

@@ -2,7 +2,6 @@ package archive
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io/fs"
 
@@ -20,10 +19,14 @@ func (c *logCopy) writeReceipts(ctx context.Context) error {
 		return err
 	}
 	log := client.NewLogReader(client.NewDir(files, c.dir))
-	dates := &audit.Dater{Log: log, Head: c.head}
+	tree := tile.NewTree(log, c.head.Size, c.head.Root)
+	var undated []uint64
 	// All receipts share the head and the authority, so one true receipt shows that those are good.
 	trusted, doubt := c.root == nil, error(nil)
-	for e, err := range tile.NewTree(log, c.head.Size, c.head.Root).Entries(ctx, 0) {
+	for e, err := range tree.Entries(ctx, 0) {
+		if err == nil {
+			undated, err = c.writeDates(ctx, tree, undated, e)
+		}
 		if err != nil {
 			return err
 		}
@@ -54,9 +57,7 @@ func (c *logCopy) writeReceipts(ctx context.Context) error {
 			return err
 		}
 		c.Receipts++
-		if err := c.writeDate(ctx, dates, e.Index); err != nil {
-			return err
-		}
+		undated = append(undated, e.Index)
 	}
 	if doubt != nil && !c.InDoubt {
 		c.gap("no receipt of %s verifies: %w", c.City, doubt)
@@ -64,14 +65,17 @@ func (c *logCopy) writeReceipts(ctx context.Context) error {
 	return nil
 }
 
-// writeDate writes the date proof of an entry, if there is one.
-func (c *logCopy) writeDate(ctx context.Context, dates *audit.Dater, index uint64) error {
-	file, err := dates.Prove(ctx, index)
-	if errors.Is(err, audit.ErrNoAnchor) {
-		return nil
+// writeDates writes the date proofs of the waiting entries that e covers, and returns the others. A search for each
+// entry would let a hostile log make the work quadratic.
+func (c *logCopy) writeDates(ctx context.Context, tree *tile.Tree, waiting []uint64, e tile.Entry) ([]uint64, error) {
+	for size := audit.Covers(e); len(waiting) > 0 && waiting[0] < size; waiting = waiting[1:] {
+		file, err := audit.DateProof(ctx, tree, waiting[0], e)
+		if err == nil {
+			err = c.WriteFile(fmt.Sprintf("api/v1/receipts/%s/%d.tlog-proof", c.City, waiting[0]), file)
+		}
+		if err != nil {
+			return nil, err
+		}
 	}
-	if err != nil {
-		return err
-	}
-	return c.WriteFile(fmt.Sprintf("api/v1/receipts/%s/%d.tlog-proof", c.City, index), file)
+	return waiting, nil
 }

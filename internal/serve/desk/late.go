@@ -3,6 +3,8 @@ package desk
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
+	"fmt"
 	"net/http"
 	"net/mail"
 	"net/url"
@@ -73,7 +75,7 @@ type membersPage struct {
 func (v *visit) lateMembers() error {
 	var p membersPage
 	err := v.judge("", func(ctx context.Context, x *index.Index, j *rulebook.Judge) error {
-		report, err := j.Report(ctx, "", 0)
+		report, err := j.Report(ctx, "", time.Minute) // The page names the members that are left over.
 		if err != nil {
 			return err
 		}
@@ -118,6 +120,7 @@ func (v *visit) lateMembers() error {
 type letterPage struct {
 	*finding.Letter
 	Text, Mail string
+	Seal       string // the hash of Text
 	Told       words.Phrase
 	ToldOn     string // the value of the date field
 	Wait       int
@@ -158,7 +161,10 @@ func (v *visit) lateMember() error {
 		return v.draftFindings("findings-"+city+"-"+today, bodies)
 	}
 	p.Text = strings.Join(p.Lines, "\n")
-	if v.posted() && !drafting {
+	p.Seal = fmt.Sprintf("%x", sha256.Sum256([]byte(p.Text)))
+	if v.posted() && !drafting && v.r.PostFormValue("seal") != p.Seal {
+		v.Trouble = &trouble{Text: v.Say("desk.letter.changed")}
+	} else if v.posted() && !drafting {
 		if err := v.desk.writeFile(letterFile(city, today), []byte(p.Subject+"\n\n"+p.Text+"\n")); err != nil {
 			return err
 		}

@@ -9,7 +9,6 @@ import (
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
-	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
@@ -26,8 +25,9 @@ func (w *world) anchor() {
 	w.Now = w.Now.AddDate(0, 1, 0)
 }
 
-func (w *world) dater() *audit.Dater {
-	return &audit.Dater{Log: w.log, Head: must(checkpoint.Unverified(w.head()))}
+func (w *world) findDate(index uint64) ([]byte, error) {
+	size, hash := w.log.Head()
+	return audit.FindDate(w.t.Context(), tile.NewTree(w.log, size, hash), index)
 }
 
 // dateProofs returns a receipt of entry 2 that is two months younger than the entry, with one true date proof and forged ones.
@@ -45,7 +45,7 @@ func dateProofs(w *world) (string, map[string]dateProof) {
 	}
 	w.anchor()
 	w.anchor()
-	files["true"], files["another entry"] = must(w.dater().Prove(ctx, 2)), must(w.dater().Prove(ctx, 1))
+	files["true"], files["another entry"] = must(w.findDate(2)), must(w.findDate(1))
 	files["another entry, renumbered"] = bytes.Replace(files["another entry"], []byte("index 1"), []byte("index 2"), 1)
 	text, out := w.final(), map[string]dateProof{}
 	for name, file := range files {
@@ -69,7 +69,7 @@ func TestOnlyTheTrueDateProofHolds(t *testing.T) {
 	}
 }
 
-func TestDaterTakesTheFirstAnchorThatCoversAnEntry(t *testing.T) {
+func TestFindDateTakesTheFirstAnchorThatCoversAnEntry(t *testing.T) {
 	w := newWorld(t)
 	first := w.Now
 	late := alliancetest.WithoutPQ(t, w.head(), w.log.City)
@@ -80,15 +80,14 @@ func TestDaterTakesTheFirstAnchorThatCoversAnEntry(t *testing.T) {
 	w.anchor()
 	w.log.Declare(1, "officer-1")
 
-	d := w.dater()
 	for _, c := range []struct {
 		index uint64
 		want  time.Time
-	}{{0, first}, {2, first}, {3, second}, {6, time.Time{}}, {1, first}, {7, time.Time{}}} {
-		file, err := d.Prove(t.Context(), c.index)
+	}{{0, first}, {2, first}, {3, second}, {6, time.Time{}}, {7, time.Time{}}} {
+		file, err := w.findDate(c.index)
 		if c.want.IsZero() {
 			if !errors.Is(err, audit.ErrNoAnchor) {
-				t.Errorf("Prove(%d) = %v, want ErrNoAnchor", c.index, err)
+				t.Errorf("FindDate(%d) = %v, want ErrNoAnchor", c.index, err)
 			}
 			continue
 		}
@@ -97,9 +96,11 @@ func TestDaterTakesTheFirstAnchorThatCoversAnEntry(t *testing.T) {
 			t.Errorf("entry %d is dated %v, %v, want %v", c.index, got, err, c.want)
 		}
 	}
-	d = w.dater()
-	d.Within = 2
-	if _, err := d.Prove(t.Context(), 0); !errors.Is(err, audit.ErrNoAnchor) {
-		t.Errorf("a search of two entries = %v, want ErrNoAnchor", err)
+	for range 200 {
+		w.log.Append(bytes.Repeat([]byte("x"), 60_000))
+	}
+	w.anchor()
+	if _, err := w.findDate(6); !errors.Is(err, audit.ErrNoAnchor) {
+		t.Errorf("a search through 12 MB = %v, want ErrNoAnchor", err)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 type aboutPage struct {
@@ -25,4 +26,12 @@ func (v *visit) about(context.Context) (*page, error) {
 		data.Effects = append(data.Effects, field{capital(rule.Label(v.Language)).String(), []value{{link: link{Text: capital(rule.Say(v.Language))}}}})
 	}
 	return &page{Template: "about", Title: v.Say("pages.about.title"), Lede: v.Say("pages.about.lede"), Data: data}, nil
+}
+
+// Operator says whose copy of the alliance's register this is. A reader who compares two sites must be able to tell them apart.
+func (v *visit) Operator() words.Phrase {
+	if _, ok := v.members[v.site.opts.City]; !ok || v.Lone() || v.Archived() {
+		return nil
+	}
+	return v.Say("pages.operator", "name", v.cityName(v.site.opts.City), "address", words.Own(v.Absolute(v.File("")), ""))
 }

@@ -54,9 +54,9 @@ func TestSecretariatSeesWhatIsLateAndWhatItOwes(t *testing.T) {
 	board.click("Follow up with Kanaalstad").says("Harbour drone", "Was due 30 November 2026", "Logged by Kanaalstad on 26 November 2026",
 		"cityproof findings --city "+town+" --rule O-01 --show all --as-of 2026-12-31", "NOT_YET_ASSESSED").lacks("Not checked yet")
 
-	w.get("/records/"+town+"/dep/2", ok).says("Overdue: Assess the impact · 31 days late · the city disputes").click("What this rests on").says("Was due")
+	w.get("/records/"+town+"/dep/2", ok).says("The city is late with the duty “Assess the impact” · 31 days late · the city has disputed this").click("What this rests on").says("Was due")
 	w.get("/records/"+town+"/dep/2?as_of=2026-11-27", ok).lacks("days late")
-	w.get("/records/"+town+"/dep/1", ok).lacks("Overdue: Assess the impact · 31")
+	w.get("/records/"+town+"/dep/1", ok).lacks("31 days late")
 	w.get("/overdue.csv", ok).says("It never flew.")
 	w.get("/rules/O-01?city="+town, ok).says("the city disputes", "“It never flew.”")
 	w.say(office+"/not/1", declaration.Publish, w.notice("DECISION", town, disputed, "It is declared as in use."))

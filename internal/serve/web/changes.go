@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -65,7 +66,11 @@ func (v *visit) changes(ctx context.Context) (*page, error) {
 	if q.City != "" {
 		title = v.Say("pages.pair", "name", v.cityName(q.City), "value", title)
 	}
-	return &page{Template: "changes", Title: title, Lede: v.Say("pages.changes.lede"), List: l, Data: data}, nil
+	lede := v.Say("pages.changes.lede")
+	if n := countOf(counts["decisions"], weakens); copied == 0 && n < countOf(counts["effect"], weakens) && cmp.Or(q.Effect, weakens) == weakens {
+		lede = join(" ", v.Say("pages.changes.decisions", "count", n), lede)
+	}
+	return &page{Template: "changes", Title: title, Lede: lede, List: l, Data: data}, nil
 }
 
 func (v *visit) balance(weakened, strengthened int) words.Phrase {

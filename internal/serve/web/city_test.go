@@ -3,6 +3,7 @@ package web
 import (
 	"crypto/rand"
 	"crypto/sha256"
+	"strings"
 	"testing"
 
 	"google.golang.org/protobuf/proto"
@@ -110,6 +111,23 @@ func TestAPromiseWarnsOfWhatItsSystemWeakenedSince(t *testing.T) {
 	w.say(town+"/use/1", declaration.Amend, video("P90D"))
 	w.endDay()
 	w.get("/records/"+town+"/com/8", ok).says("was weakened afterwards", "90 days instead of 28")
+}
+
+func TestPagesSayWhoseCopyTheyAreAndWhatAnOldProofLacks(t *testing.T) {
+	w := newWorld(t)
+	day, _, _ := w.square()
+	w.get("/about", ok).says("You are reading the copy of Kanaalstad at https://site.example/town.")
+	w.get("/records/"+town+"/dep/1", ok).lacks("how long it stood")
+	w.get("/records/"+town+"/dep/1?as_of="+day, ok).says("how long it stood").click("All versions").says("28 days instead of 7")
+}
+
+func TestChangesCountDecisions(t *testing.T) {
+	w := newWorld(t)
+	w.square()
+	w.get("/changes", ok).lacks("Decisions behind")
+	w.say(town+"/use/1", declaration.Amend, strings.Replace(video("P90D"), "ACCESS_MODE_CONDITIONAL", "ACCESS_MODE_ROUTINE", 1))
+	w.endDay()
+	w.get("/changes?effect=WEAKENS", ok).says("3 promises weakened", "Decisions behind the weakened promises: 2.")
 }
 
 func TestNoPersonalDataIsAnAnswer(t *testing.T) {

@@ -14,6 +14,7 @@ import (
 // complaintBox is the part of a page that counts the complaints about a record, and leads to a new one.
 type complaintBox struct {
 	Counts    link
+	Systems   []link         // the counts of the systems that use a record's data
 	Form      *complaintForm // only on the city's own site
 	Elsewhere link           // to that form
 }
@@ -34,6 +35,23 @@ func (v *visit) complaintBox(ctx context.Context, r *index.Record) (box complain
 		}
 	}
 	return box, err
+}
+
+// systemComplaints counts the complaints about the systems of a data use. Its own page would otherwise say that nobody complained.
+func (v *visit) systemComplaints(ctx context.Context, use *index.Record, linked []*index.Record) (out []link, err error) {
+	for _, r := range first(linked, maxRelated) {
+		if use.Body.GetDataUse() == nil || r.Body.GetDeployment() == nil {
+			continue
+		}
+		n, err := v.view.CountComplaints(ctx, r.Key())
+		if err != nil {
+			return nil, err
+		}
+		if n.Received > 0 {
+			out = append(out, link{v.Say("pages.pair", "name", v.recordName(r), "value", v.sayCounts(n)), v.Link("/records/" + r.Key() + "/complaints")})
+		}
+	}
+	return out, nil
 }
 
 func (v *visit) sayCounts(n index.ComplaintCounts) words.Phrase {

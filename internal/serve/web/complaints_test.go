@@ -40,3 +40,9 @@ func TestComplaintsOfAnotherCity(t *testing.T) {
 	w.get(record+"/complaints?ticket=x", http.StatusBadRequest)
 	w.get(record+"/complaints.csv", http.StatusOK).says(ticket.Hash{1}.String(), city+"/not/1")
 }
+
+func TestADataUseLeadsToTheComplaintsAboutItsSystem(t *testing.T) {
+	w := newWorld(t)
+	w.square()
+	w.get("/records/"+town+"/use/1", http.StatusOK).says("lists no complaint").click("Square cameras: 1 received")
+}

@@ -147,9 +147,9 @@ func (v *visit) warnOfOverdue(ctx context.Context, p *recordPage) error {
 	})
 	duties, err := v.duties(ctx, first(marks, most))
 	for _, d := range duties {
-		late := join(" · ", v.Say("pages.pair", "name", d.Said, "value", d.Title), d.State)
-		if d.Replies != nil { // The secretariat was not judged, so a finding may be void. A dispute stands either way.
-			late = join(" · ", late, d.Found)
+		late := join(" · ", v.Say("pages.record.overdue", "duty", v.Quote(d.Title)), d.State)
+		if d.Replies != nil { // The secretariat was not judged, so its finding may be void. Only the dispute is mentioned.
+			late = join(" · ", late, v.Say("pages.record.overdue.disputed"))
 		}
 		p.Caveats = append(p.Caveats, caveat{late, link{v.Say("duties.rests_on"), d.Href}})
 	}

@@ -29,6 +29,7 @@ type recordPage struct {
 	Details   []field
 	Receipt   download
 	Short     string          // the address for print
+	Today     string          // the address of all its versions up to today
 	Sources   []*index.Record // the revisions that the page is made from, this one first
 
 	Complaints complaintBox
@@ -83,7 +84,7 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 		return nil, err
 	}
 	p := &recordPage{Receipt: v.receipt(r, "pages.receipt"), Short: v.Absolute(v.File("/r/" + r.Key())), Sources: []*index.Record{r},
-		Withdrawn: r.Operation == declaration.Withdraw}
+		Withdrawn: r.Operation == declaration.Withdraw, Today: v.File("/" + v.Tag() + "/records/" + r.Key() + "/revisions")}
 	if p.summary, err = v.summarise(ctx, r); err != nil {
 		return nil, err
 	}
@@ -119,6 +120,9 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 		}
 	}
 	if p.Complaints, err = v.complaintBox(ctx, r); err != nil {
+		return nil, err
+	}
+	if p.Complaints.Systems, err = v.systemComplaints(ctx, r, linked); err != nil {
 		return nil, err
 	}
 	gone, err := v.otherUses(ctx, r, p.uses)

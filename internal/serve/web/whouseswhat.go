@@ -106,7 +106,7 @@ func (v *visit) matrix(ctx context.Context) (*matrix, error) {
 			}
 			cell.Text, cell.Short = v.Say("pages.watch."+cell.Answer, "n", len(w.Keys)), v.Say("pages.watch."+cell.Answer+".short")
 			if cell.Answer == "silent" && len(w.Keys) > 0 {
-				cell.Text = v.Say("pages.watch.silent.again")
+				cell.Text, cell.Short = v.Say("pages.watch.silent.again"), v.Say("pages.watch.silent.again.short")
 			}
 			row.Cells = append(row.Cells, cell)
 		}

@@ -64,6 +64,8 @@ async function startForm(form: HTMLElement): Promise<void> {
         // Other witnesses may have signed an old head, so a date that is not proved leaves its receipt true.
         for (const v of all) if (v.date && isRoot(by)) v.dated = await verifyDate(v, v.date, by).catch(() => undefined);
         report.summary = summary(all, about);
+        // The file names members' sites too, but a forger would name its own.
+        if (isRoot(by) && !report.basis.confirmed) report.summary.unshift(el("p", say("alliance", { name: by.terms.name })));
         for (const v of all) v.facts = [...facts(v, all), ...dated(v)];
       }
       report.receipts = all;
@@ -74,6 +76,9 @@ async function startForm(form: HTMLElement): Promise<void> {
     tell(box, report);
     const named = report.receipts.length === 1 ? report.receipts[0] : worst(report.receipts);
     if (named?.name) box.querySelector("[role]")!.append(el("small", el("bdi", named.name)));
+    if (box.dataset.state === "proved") box.querySelector("[role]")!.append(el("small", say("confirmed")));
+    const claimed = box.dataset.state === "failed" && named?.statement;
+    if (claimed && about) box.append(el("p", link("genuine", `${about.replace(/about$/, "records")}/${claimed.city}/${claimed.subject}/revisions`)));
     // A proof file carries its own checker, which its sender may have changed. Only the receipts in it were checked here.
     if (report.summary && receipts.some((r) => r.packed) && dropped) box.querySelector("[role]")!.append(el("small.cp-proof-warning", say("warning.packed")));
     if (!own) box.scrollIntoView({ block: "nearest" });

@@ -99,7 +99,7 @@ export function tell(box: HTMLElement, r: Report): void {
   const title = holds && outside ? "outside" : state;
   const reason = state === "failed" ? `step.${v.step}.wrong` : holds || state === "changed" ? title + ".text" : "why." + v.why;
   const heading = el(r.shown ? "b" : "h2", say(!r.shown && /proved|failed/.test(state) ? state + ".file" : title, values));
-  const sentences = [heading, " ", state === "if" ? small(reason) : say(reason, values), signed && small("values"), holds && root && !!r.shown && small("dates"), ...(holds ? warnings(r, v, values) : [])];
+  const sentences = [heading, " ", say(state === "if" ? "if.condition" : reason, values), state === "if" && small(reason), signed && small("values"), holds && root && !!r.shown && small("dates"), ...(holds ? warnings(r, v, values) : [])];
   const records = holds ? [...(r.summary ?? []), ...r.receipts.map(record)] : [];
   // A forgery gets no ticks for the steps that it passed.
   const details = !/changed|failed/.test(state) && steps.some((s) => s === v.step) && [

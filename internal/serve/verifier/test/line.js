@@ -227,6 +227,7 @@ test("a journalist saves the proof of a weakened promise, and checks it without 
   assert.match(await outcome(elsewhere), /Government access.*the police/s);
   const forged = { ...proof, buffer: Buffer.from(proof.buffer.toString().replace("P28D", "P98D")) };
   assert.match(await choose(elsewhere, forged), /^failed: (?!.*(98 days|signed it))/);
+  assert.match(await choose(page, forged), /^failed: .*See what the city really signed/);
   const editor = await open(t, { offline: true });
   await editor.goto(pathToFileURL(join(input.dir, proof.name)).href);
   assert.match(await outcome(editor), /^if: .*Before: 7 days. After: 28 days/);

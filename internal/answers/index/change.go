@@ -197,7 +197,8 @@ func (v *View) Changes(ctx context.Context, q ChangeQuery) (page []Change, total
 }
 
 // ChangeFacets counts the changes that fit a query by "effect", "field" (the topic) and "city". The facets
-// "WEAKENS" and "STRENGTHENS" count those changes by day. The facet "decisions" counts the revisions that weaken.
+// "WEAKENS" and "STRENGTHENS" count those changes by day. The facet "decisions" counts as one all weakenings that a city
+// logged at the same time.
 func (v *View) ChangeFacets(ctx context.Context, q ChangeQuery) (map[string][]Count, error) {
 	s, err := v.selectChanges(q)
 	if err != nil {
@@ -205,13 +206,13 @@ func (v *View) ChangeFacets(ctx context.Context, q ChangeQuery) (map[string][]Co
 	}
 	counts := remember(v, fmt.Sprintf("%s%q", s, s.args), func() (map[string][]Count, int) {
 		names, values := []string{"effect", "field", "city", "WEAKENS", "STRENGTHENS", "decisions"}, [4]string{}
-		t, rows, weakening := newTally(names...), 0, map[int64]bool{}
-		for scan := range v.rows(ctx, "SELECT d.effect, d.topic, r.city, min(r.logged_on, ?1), r.id"+s.String(), s.args...) {
-			var id int64
-			scan(&values[0], &values[1], &values[2], &values[3], &id)
+		t, rows, weakening := newTally(names...), 0, map[[2]string]bool{}
+		for scan := range v.rows(ctx, "SELECT d.effect, d.topic, r.city, min(r.logged_on, ?1), r.logged_at"+s.String(), s.args...) {
+			var at string
+			scan(&values[0], &values[1], &values[2], &values[3], &at)
 			rows++
-			if values[0] == "WEAKENS" && !weakening[id] {
-				weakening[id] = true
+			if decision := [2]string{values[2], at}; values[0] == "WEAKENS" && !weakening[decision] {
+				weakening[decision] = true
 				t.add("decisions", values[0])
 			}
 			t.add(values[0], values[3])

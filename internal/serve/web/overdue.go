@@ -151,7 +151,7 @@ func (v *visit) warnOfOverdue(ctx context.Context, p *recordPage) error {
 		if d.Replies != nil { // The secretariat was not judged, so its finding may be void. Only the dispute is mentioned.
 			late = join(" · ", late, v.Say("pages.record.overdue.disputed"))
 		}
-		p.Caveats = append(p.Caveats, caveat{late, link{v.Say("duties.rests_on"), d.Href}})
+		p.Caveats = append(p.Caveats, caveat{v.Sentence(late), link{v.Say("duties.rests_on"), d.Href}})
 	}
 	return err
 }

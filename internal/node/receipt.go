@@ -84,7 +84,7 @@ func (n *node) proofFile(log *provableLog, name proofName) http.Handler {
 			w.Header().Set("Content-Type", name.contentType)
 			w.Header().Set("Cache-Control", "no-cache") // the receipt becomes final, and its body may be erased
 			w.Header().Set("Content-Length", strconv.Itoa(len(file)))
-			_, _ = w.Write(file) //nolint:gosec // not HTML, and sent with nosniff
+			_, _ = w.Write(file)
 		}
 	})
 }

@@ -85,7 +85,10 @@ func TestSecretariatTellsCityDisputesSecretariatAnswers(t *testing.T) {
 	contains(t, as(late, 1, "findings", "dispute", secretariat+"/fin/2@2", "--text", "Not read."), "has been changed")
 	awaitPage(t, site+"/en/board", "1 dispute waits")
 	contains(t, strings.Join(strings.Fields(anybody(0, "findings", "tell", late)), " "), "Our finding about this ("+finding+") was withdrawn")
-	check, page := send(t, deskOf(city)+"/late/"+late, url.Values{"told": {ago(14)}}) // Any member may. One draft holds both findings.
+	letter = deskOf(city) + "/late/" + late // Any member may. One draft holds both findings.
+	_, page = sendFor(t, letter, url.Values{"told": {ago(14)}}, http.StatusUnprocessableEntity)
+	contains(t, page, "has no letter to this city of")
+	check, page := send(t, letter, url.Values{"told": {ago(14)}, "otherwise": {ago(14)}})
 	sign(t, check, page)
 	contains(t, as(city, 0, "findings", "publish", late, "--told", ago(14)), "Nothing new")
 	contains(t, anybody(1, "audit", "--as-of", ago(2)), secretariat+"/fin/2 has the same scorecard") // The demo's fork makes the verdict false.

@@ -41,7 +41,9 @@ type Roster struct {
 	since     map[string]int64  // origin to the version of root.json in force when it came in
 
 	statuses map[string][]Status // by id; the slices are never changed, only replaced
-	officers map[officer]uint64  // see Registered
+	// decisions is like statuses.
+	decisions map[string][]Decision
+	officers  map[officer]uint64 // see Registered
 
 	anchor *root.Final // the newest anchor
 	clock  logtime.Clock
@@ -159,6 +161,7 @@ func (r *Roster) commit(c *change, hashes []proof.Hash, hash proof.Hash) {
 	if r.members == nil {
 		r.members, r.keys, r.skeletons, r.origins = map[string]*Member{}, map[string]string{}, map[string]string{}, map[string]string{}
 		r.since, r.statuses, r.shorts = map[string]int64{}, map[string][]Status{}, map[uint64]string{}
+		r.decisions = map[string][]Decision{}
 		r.officers = map[officer]uint64{}
 	}
 	r.hashes, r.hash = hashes, hash
@@ -239,6 +242,7 @@ func (r *Roster) Clone() *Roster {
 	c.leaves, c.heads = slices.Clip(r.leaves), slices.Clip(r.heads) // only ever appended to
 	c.members, c.keys, c.skeletons, c.origins = maps.Clone(r.members), maps.Clone(r.keys), maps.Clone(r.skeletons), maps.Clone(r.origins)
 	c.since, c.statuses, c.shorts, c.officers = maps.Clone(r.since), maps.Clone(r.statuses), maps.Clone(r.shorts), maps.Clone(r.officers)
+	c.decisions = maps.Clone(r.decisions)
 	c.clock, c.decided = r.clock.Clone(), slices.Clone(r.decided)
 	return &c
 }

@@ -3,6 +3,7 @@ package roster
 import (
 	"slices"
 
+	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
@@ -14,6 +15,17 @@ type Status struct {
 
 // Statuses returns a member's status at its admission and after each change. The caller must not modify them.
 func (r *Roster) Statuses(id string) []Status { return r.statuses[id] }
+
+// Decision is an act that an entry of the registry has carried out.
+type Decision struct {
+	Index uint64
+	Kind  act.Kind
+
+	hash act.Hash
+}
+
+// Decisions returns the acts about a member, oldest first. The caller must not modify them.
+func (r *Roster) Decisions(id string) []Decision { return r.decisions[id] }
 
 // officer is a key of a member's officer.
 type officer struct {
@@ -31,6 +43,9 @@ func (r *Roster) recordStatus(m *Member) {
 		if o := (officer{m.ID(), declaration.KeyIDOf(key)}); r.officers[o] == 0 {
 			r.officers[o] = r.Size()
 		}
+	}
+	if past := r.decisions[m.ID()]; len(past) == 0 || past[len(past)-1].hash != m.LastAct {
+		r.decisions[m.ID()] = append(slices.Clip(past), Decision{r.Size(), m.Act.GetKind(), m.LastAct})
 	}
 	past := r.statuses[m.ID()]
 	if n := len(past); n == 0 || past[n-1].Left != m.Left || past[n-1].InDoubt != m.InDoubt() {

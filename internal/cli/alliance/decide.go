@@ -274,6 +274,9 @@ func sayAct(a *app.App, p *actFile, known *roster.Member) error {
 		rows = append(rows, []string{"  reason", term.Line(why)})
 	}
 	term.Table(a.Out, rows, a.Width())
+	if known == nil && p.what.GetKind() == act.Change {
+		a.Say("Afterwards only the keys above count. Any other officer's key is retired.")
+	}
 	if p.number != "" {
 		a.Say("The number matches. Sign only if you know who read it to you: call them back.")
 	} else if p.signed != nil && newKeys {

@@ -124,6 +124,7 @@ type letterPage struct {
 	Told       words.Phrase
 	ToldOn     string // the value of the date field
 	Wait       int
+	Unrecorded bool // the desk has no letter of that day, and asks whether there was one
 }
 
 // lateMember shows the letter to a city. Its two forms keep a copy of the letter, and draft the findings.
@@ -134,8 +135,12 @@ func (v *visit) lateMember() error {
 	}
 	p, today := letterPage{ToldOn: strings.TrimSpace(v.r.PostFormValue("told"))}, v.desk.opts.Now().UTC().Format(time.DateOnly)
 	drafting := v.r.PostForm.Has("told")
+	told, err := v.desk.toldOn(city)
+	if err != nil {
+		return err
+	}
 	var bodies []*declarationv1.Body
-	err := v.judge(city, func(ctx context.Context, x *index.Index, j *rulebook.Judge) (err error) {
+	err = v.judge(city, func(ctx context.Context, x *index.Index, j *rulebook.Judge) (err error) {
 		c := &finding.Case{Index: x, Judge: j, By: v.CityID(), City: city}
 		if p.Wait, err = j.TellDays(ctx, ""); err == nil {
 			p.Letter, err = c.Letter(ctx)
@@ -147,6 +152,8 @@ func (v *visit) lateMember() error {
 			v.Trouble = &trouble{Text: v.Say("desk.letter.no_day", "example", today)}
 		} else if from := rulebook.AddDays(p.ToldOn, p.Wait); from > today {
 			v.Trouble = &trouble{Text: v.Say("desk.letter.early", "date", v.Date(from))}
+		} else if !slices.Contains(told, p.ToldOn) && v.r.PostFormValue("otherwise") != p.ToldOn {
+			p.Unrecorded, v.Trouble = true, &trouble{Text: v.Say("desk.letter.unrecorded", "date", v.Date(p.ToldOn))}
 		} else if bodies, err = c.Findings(ctx, p.ToldOn, rulebook.AddDays(today, -1)); len(bodies) == 0 {
 			v.Trouble = &trouble{Text: v.Say("desk.letter.nothing")}
 		}
@@ -170,14 +177,10 @@ func (v *visit) lateMember() error {
 		}
 		return v.goTo(v.Link("/late"))
 	}
-	return v.showLetter(city, today, &p)
+	return v.showLetter(told, today, &p)
 }
 
-func (v *visit) showLetter(city, today string, p *letterPage) error {
-	told, err := v.desk.toldOn(city)
-	if err != nil {
-		return err
-	}
+func (v *visit) showLetter(told []string, today string, p *letterPage) error {
 	for _, day := range slices.Backward(told) { // The newest letter that is old enough covers the most duties.
 		if p.ToldOn == "" && rulebook.AddDays(day, p.Wait) <= today {
 			p.ToldOn = day

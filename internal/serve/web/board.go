@@ -36,6 +36,8 @@ type boardPage struct {
 	AllWeakened link
 	Declared    []related // the newest systems since the last meeting
 	AllDeclared int
+	Membership  []related // the newest acts of the registry since the last meeting
+	MoreActs    int
 	Forks       []fork
 	Settled     []member // whose forks were settled since the last meeting
 	Disputes    []*dispute
@@ -140,6 +142,8 @@ func (v *visit) board(ctx context.Context) (*page, error) {
 		data.Overdue[i].New = slices.ContainsFunc(fresh, func(m rulebook.Mark) bool { return m.City == g.City && m.Rule == g.Rule })
 	}
 	data.Settled = slices.DeleteFunc(v.allMembers(), func(m member) bool { return m.SettledOn <= data.Since })
+	acts := v.membership(data.Since)
+	data.Membership, data.MoreActs = first(acts, boardRows), max(0, len(acts)-boardRows)
 	data.Decisions = v.decisions(data)
 	lede := v.Say("duties.board.lede", "n", len(v.earlier.Overdue()), "date", v.Date(data.Since))
 	return &page{Template: "board", Title: v.Say("duties.title.late", "n", len(overdue)), Lede: lede, Data: data}, nil

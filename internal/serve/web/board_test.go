@@ -135,6 +135,19 @@ func TestScoreLeadsDownToTheProof(t *testing.T) {
 	w.get("/overdue.sql", http.StatusNotFound)
 }
 
+func TestBoardTellsWhoJoinedAndLeft(t *testing.T) {
+	w := newWorld(t)
+	founded, _, _ := w.square()
+	w.get("/board?since="+founded, ok).lacks("Membership since")
+	w.Admit(alliancetest.NewCity(t, "xx-new"))
+	joined := w.endDay()
+	w.Do(w.Cities[town], act.Leave, town+" officer-1", town+" officer-2")
+	w.endDay()
+	w.get("/board?since="+founded, ok).says("new was admitted", "Kanaalstad has left").lacks("Kanaalstad was admitted")
+	w.get("/board?since="+founded+"&as_of="+joined, ok).says("new was admitted").lacks("Kanaalstad has left")
+	w.get("/board?since="+joined, ok).lacks("was admitted")
+}
+
 func TestUnreadLogIsNotCalledPunctual(t *testing.T) {
 	w := newWorld(t)
 	w.endDay(town)

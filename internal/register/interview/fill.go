@@ -195,6 +195,10 @@ func (f *filling) read(q *Question) (values []string, problem string) {
 		if q.id == "start" && text > later(f.today(), farStart) && text != f.first(q.path) {
 			return nil, "desk.wrong.far"
 		}
+		// The officer's today may be tomorrow in UTC.
+		if q.id == "completed" && text > f.city.Now.UTC().AddDate(0, 0, 1).Format(time.DateOnly) && text != f.first(q.path) {
+			return nil, "desk.wrong.future"
+		}
 		if day, err := declaration.ParseDate(text); err == nil && deadline.MatchString(q.path) && text != f.first(q.path) {
 			text = day.Last().Format(time.DateOnly)
 		}

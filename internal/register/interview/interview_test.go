@@ -217,6 +217,9 @@ func TestAWrittenAssessmentIsPublishedWithItsSystem(t *testing.T) {
 	if o.has("deployment.exemption") || o.has("assessment.outcome") || o.has("assessment.valid_until") {
 		t.Fatalf("the desk keeps an exemption, or invents an outcome:\n%s", o.Format())
 	}
+	if wrong := o.say("report", Form{"assessment.completed_on": {"20 June 2099"}}); wrong["assessment.completed_on"] == nil {
+		t.Errorf("the desk takes an assessment that is finished in the future: %v", wrong)
+	}
 	o.publish()
 	named := city.Find("dep/2").Body.GetDeployment().GetAssessments()
 	if len(named) != 1 || !slices.Equal(city.Find(named[0]).Body.GetAssessment().GetCovers(), []string{"dep/2"}) {

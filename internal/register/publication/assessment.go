@@ -22,6 +22,9 @@ func (c *checker) checkAssessment(a *declarationv1.Assessment) {
 	c.inOrder(a.GetStartedOn(), a.GetCompletedOn(), "assessment.completed_on", "This is before it was started")
 	c.inOrder(a.GetCompletedOn(), a.GetValidUntil(), "assessment.valid_until", "This is before it was completed")
 	done, ok1 := date(a.GetCompletedOn())
+	if at := c.statement.DeclaredAt; ok1 && !at.IsZero() && done.First().After(at.AddDate(0, 0, 1)) {
+		c.warn("V-15", "assessment.completed_on", a.GetCompletedOn(), "This day has not come yet.", "Check the year, or publish the assessment when it is finished.")
+	}
 	until, ok2 := date(a.GetValidUntil())
 	if ok1 && ok2 && until.Last().After(done.First().AddDate(maxValidYears, 0, 0)) {
 		c.wrong("V-01", "assessment.valid_until", a.GetValidUntil(), fmt.Sprintf("This is more than %d years after it was completed.", maxValidYears),

@@ -108,9 +108,11 @@ func TestAPromiseWarnsOfWhatItsSystemWeakenedSince(t *testing.T) {
 	w.say(town+"/com/8", declaration.Publish, `commitment {kind: COMMITMENT_KIND_PLEDGE scope: "dep/1" text `+english("Never longer than 31 days.")+`}`)
 	w.endDay()
 	w.get("/records/"+town+"/com/8", ok).lacks("was weakened afterwards")
+	w.say(town+"/com/9", declaration.Publish, `commitment {kind: COMMITMENT_KIND_PLEDGE scope: "dep/1" text `+english("Broken on the same day.")+`}`)
 	w.say(town+"/use/1", declaration.Amend, video("P90D"))
 	w.endDay()
 	w.get("/records/"+town+"/com/8", ok).says("was weakened afterwards", "90 days instead of 28")
+	w.get("/records/"+town+"/com/9", ok).says("was weakened afterwards")
 }
 
 func TestPagesSayWhoseCopyTheyAreAndWhatAnOldProofLacks(t *testing.T) {

@@ -164,7 +164,8 @@ func (v *visit) addLaterWeakenings(ctx context.Context, p *recordPage, linked []
 		if err != nil {
 			return err
 		}
-		if found != nil && found[0].weakensAfter(p.Record) {
+		// An assessment of the same day may cover the change. For a promise, the order of the log decides.
+		if found != nil && (found[0].weakensAfter(p.Record) || p.Body.GetCommitment() != nil && found[0].from.Record.Index > p.Index) {
 			p.Caveats = append(p.Caveats, caveat{v.Say(warning), found[0].link})
 		}
 	}

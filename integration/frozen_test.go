@@ -90,6 +90,7 @@ func frozenPlace(t *testing.T) *place {
 		t.Fatal(err)
 	}
 	p.write("node/trust.json", string(text))
+	p.must(0, cityproofNode, "adopt", "--config", p.config, "--yes-the-other-copy-is-destroyed") // init made the state for other keys.
 	return p
 }
 

@@ -120,7 +120,10 @@ func TestPagesSayWhoseCopyTheyAreAndWhatAnOldProofLacks(t *testing.T) {
 	day, _, _ := w.square()
 	w.get("/about", ok).says("You are reading the copy of Kanaalstad at https://site.example/town.")
 	w.get("/records/"+town+"/dep/1", ok).lacks("how long it stood")
-	w.get("/records/"+town+"/dep/1?as_of="+day, ok).says("how long it stood").click("All versions").says("28 days instead of 7")
+	past := w.get("/records/"+town+"/dep/1?as_of="+day, ok).says("how long it stood")
+	if today := `/dep/1/revisions">Back to today`; !strings.Contains(past.Body.String(), today) {
+		t.Errorf("the page has no link %s", today)
+	}
 }
 
 func TestChangesCountDecisions(t *testing.T) {

@@ -133,18 +133,20 @@ func (v *visit) findingsAbout(ctx context.Context, city string) ([]*index.Record
 	if findings, read := v.charged[city]; read {
 		return findings, nil
 	}
-	for _, id := range slices.Sorted(maps.Keys(v.members)) {
-		if !v.members[id].Secretariat {
-			continue
-		}
-		findings, _, err := v.view.Findings(ctx, index.FindingQuery{About: city, By: id, Limit: newest})
-		if v.charged == nil {
-			v.charged = map[string][]*index.Record{}
-		}
-		v.charged[city] = findings
-		return findings, err
+	ids := slices.Sorted(maps.Keys(v.members)) // The report may hold only one city.
+	i := slices.IndexFunc(ids, func(id string) bool { return v.members[id].Secretariat })
+	if i < 0 {
+		return nil, nil
 	}
-	return nil, nil
+	findings, _, err := v.view.Findings(ctx, index.FindingQuery{About: city, By: ids[i], Limit: newest})
+	if err != nil {
+		return nil, err
+	}
+	if v.charged == nil {
+		v.charged = map[string][]*index.Record{}
+	}
+	v.charged[city] = findings
+	return findings, nil
 }
 
 // noticeText quotes a notice.

@@ -4,11 +4,14 @@ import type { JSONValue } from "./canonical";
 import { day, duration, el, language, link, say } from "./dom";
 import { type Checked, words } from "./report";
 
+/** recordsAt returns the address of a site's records, given that of its About page. */
+export const recordsAt = (about: string) => about.replace(/about$/, "records");
+
 /** summary tells a reader what the receipts of a file say. about is the address of the site's About page, if there is a site. */
 export function summary(receipts: Checked[], about?: string): HTMLElement[] {
   const { city, subject } = receipts[0].statement!;
   return [
-    el("p.cp-proof-warning", say("later"), " ", about && link("later.link", `${about.replace(/about$/, "records")}/${city}/${subject}`)),
+    el("p.cp-proof-warning", say("later"), " ", about && link("later.link", `${recordsAt(about)}/${city}/${subject}`)),
     ...(receipts.some((v) => !v.dated && v.head?.witnessTimes.some(Boolean)) ? [el("p", say("later.dates"))] : []),
     ...differences(receipts),
   ];

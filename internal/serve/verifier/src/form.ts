@@ -2,7 +2,7 @@
 
 import { type Bytes, Untold } from "./bytes";
 import { verifyDate } from "./date";
-import { dated, facts, summary } from "./differences";
+import { dated, facts, recordsAt, summary } from "./differences";
 import { el, language, link, say } from "./dom";
 import { get, getText, lenient, versionsAt } from "./fetch";
 import { basisOf, remembered } from "./founding";
@@ -78,7 +78,7 @@ async function startForm(form: HTMLElement): Promise<void> {
     if (named?.name) box.querySelector("[role]")!.append(el("small", el("bdi", named.name)));
     if (box.dataset.state === "proved") box.querySelector("[role]")!.append(el("small", say("confirmed")));
     const claimed = box.dataset.state === "failed" && named?.statement;
-    if (claimed && about) box.append(el("p", link("genuine", `${about.replace(/about$/, "records")}/${claimed.city}/${claimed.subject}/revisions`)));
+    if (claimed && about) box.append(el("p", link("genuine", `${recordsAt(about)}/${claimed.city}/${claimed.subject}/revisions`)));
     // A proof file carries its own checker, which its sender may have changed. Only the receipts in it were checked here.
     if (report.summary && receipts.some((r) => r.packed) && dropped) box.querySelector("[role]")!.append(el("small.cp-proof-warning", say("warning.packed")));
     if (!own) box.scrollIntoView({ block: "nearest" });
@@ -93,7 +93,7 @@ async function startForm(form: HTMLElement): Promise<void> {
   /** leadTo links to the page that follows a complaint's ticket. It checks nothing. */
   function leadTo([, record, received, hash]: string[]) {
     refuse("ticket");
-    if (about) box.append(el("p", link("follow_ticket", `${about.replace(/about$/, "records")}/${record}/complaints?ticket=${hash}&received=${received}`)));
+    if (about) box.append(el("p", link("follow_ticket", `${recordsAt(about)}/${record}/complaints?ticket=${hash}&received=${received}`)));
   }
 
   function open(html: string) {

@@ -72,7 +72,8 @@ type hearing struct {
 	today  bool
 	cities []index.City
 	others string // the stamp of the secretariats' logs, whose findings rules may read
-	all    string // the stamp of all logs, whose disputes the secretariat's rules read
+	// all returns the stamp of all logs, whose disputes the secretariat's rules read. Most pages don't need it.
+	all func() string
 }
 
 func hear(ctx context.Context, v *index.View) (*hearing, error) {
@@ -88,17 +89,22 @@ func hear(ctx context.Context, v *index.View) (*hearing, error) {
 	if h.cities, err = v.Cities(ctx); err != nil {
 		return nil, err
 	}
-	all := sha256.New()
-	for _, e := range logged {
-		fmt.Fprintln(all, e.Version, e.LoggedOn)
-	}
-	for i := range h.cities {
-		fmt.Fprintln(all, h.stamp(&h.cities[i]))
-		if h.cities[i].Secretariat {
-			h.others += h.stamp(&h.cities[i])
+	cities := h.cities
+	for i := range cities {
+		if cities[i].Secretariat {
+			h.others += h.stamp(&cities[i])
 		}
 	}
-	h.all = string(all.Sum(nil))
+	h.all = sync.OnceValue(func() string {
+		all := sha256.New()
+		for _, e := range logged {
+			fmt.Fprintln(all, e.Version, e.LoggedOn)
+		}
+		for i := range cities {
+			fmt.Fprintln(all, h.stamp(&cities[i]))
+		}
+		return string(all.Sum(nil))
+	})
 	return h, nil
 }
 
@@ -118,7 +124,7 @@ func (h *hearing) stamp(c *index.City) string {
 // stamps returns the stamps of a member's own log, and of the other logs that its marks may depend on.
 func (h *hearing) stamps(c *index.City) (own, others string) {
 	if c.Secretariat {
-		return h.stamp(c), h.all
+		return h.stamp(c), h.all()
 	}
 	return h.stamp(c), h.others
 }

@@ -26,12 +26,16 @@ import (
 var keep = flag.String("keep", "", "keep the benchmark's index in this `directory` for the next run")
 
 // BenchmarkPages asks for pages over loopback. The index has 10,000 declarations, or with CITYPROOF_LONG=1 100,000.
-// Only the run "cached" uses the site's cache. In a cold run the index is newly opened, so it remembers no query either.
+// Only the run "cached" uses the site's cache. In a cold run the index is newly opened, so it remembers no query, and the
+// rules run again.
 func BenchmarkPages(b *testing.B) {
 	cities, dir := testenv.Pick(20, 200), cmp.Or(*keep, b.TempDir())
 	now := func() time.Time { return alliancetest.FoundedAt.AddDate(1, 0, 0) }
 	kept, _ := os.ReadDir(dir)
-	site := New(index.Open(dir, index.Options{Now: now}), Options{City: "nl-city1", Now: now})
+	open := func() *Site {
+		return New(index.Open(dir, index.Options{Now: now}), Options{City: "nl-city1", Now: now})
+	}
+	site := open()
 	defer func() { _ = site.index.Close() }()
 	if len(kept) == 0 {
 		logs, _ := citiestest.Logs(b, cities, 500)
@@ -39,7 +43,7 @@ func BenchmarkPages(b *testing.B) {
 			b.Fatal(err)
 		}
 	}
-	server := httptest.NewServer(site)
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { site.ServeHTTP(w, r) }))
 	defer server.Close()
 	get := func(b *testing.B, path string) (firstByte time.Duration) {
 		site.responses.mu.Lock()
@@ -51,17 +55,22 @@ func BenchmarkPages(b *testing.B) {
 		request.Header.Set("Accept-Encoding", "gzip")
 		start := time.Now()
 		r, err := server.Client().Do(request)
-		if firstByte = time.Since(start); err != nil || r.StatusCode != http.StatusOK {
-			b.Errorf("GET %s = %v, %v", path, r, err)
+		if firstByte = time.Since(start); err != nil {
+			b.Error(err)
 			return 0
 		}
 		defer r.Body.Close()
+		if r.StatusCode != http.StatusOK && !b.Failed() {
+			b.Errorf("GET %s = %s", path, r.Status)
+		}
 		_, _ = io.Copy(io.Discard, r.Body)
 		return firstByte
 	}
 	throughput := func(b *testing.B) {
 		var next atomic.Int64
-		get(b, "/records/nl-city1/dep/1")
+		for city := range 20 { // The first page of a city runs its rules. The cold runs measure that.
+			get(b, fmt.Sprintf("/records/nl-city%d/dep/1", 1+city))
+		}
 		b.ResetTimer()
 		defer reportProcessor(b, processorTime())
 		b.RunParallel(func(pb *testing.PB) {
@@ -86,7 +95,7 @@ func BenchmarkPages(b *testing.B) {
 				for b.Loop() {
 					if state == "cold" {
 						_ = site.index.Close()
-						site.index = index.Open(dir, index.Options{Now: now})
+						site = open()
 					}
 					times = append(times, get(b, path))
 				}

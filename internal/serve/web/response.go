@@ -69,7 +69,7 @@ func (a *response) send(w http.ResponseWriter, r *http.Request) {
 		h.Set("Content-Encoding", "gzip")
 		h.Set("Content-Length", strconv.Itoa(len(a.gzipped)))
 		w.WriteHeader(a.status)
-		_, _ = w.Write(a.gzipped)
+		_, _ = w.Write(a.gzipped) //nolint:gosec,nolintlint // A template or encoder escaped it. gosec reports this only on some runs.
 	default:
 		w.WriteHeader(a.status)
 		if z, err := gzip.NewReader(bytes.NewReader(a.gzipped)); err == nil {

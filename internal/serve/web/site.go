@@ -102,7 +102,7 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if long, ok := v.longAddress(); ok {
-		http.Redirect(w, r, long, http.StatusFound)
+		http.Redirect(w, r, long, http.StatusFound) //nolint:gosec,nolintlint // It is a path of this site. gosec reports this only on some runs.
 		return
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), timeout)

@@ -81,10 +81,10 @@ func (l *Ledger) replicate(ctx context.Context, size uint64) error {
 	last, _, _ := l.signer.Last()
 	for r.size = max(r.size, l.backend.Size()); r.size < size; r.size = r.pending {
 		switch {
-		case r.pending > r.size: // The backend may have that commit, so no other may take its place.
+		case r.pending > r.size: // The backend may already have the pending commit, so we retry the same one.
 		case r.size < last.Size:
 			r.pending = min(last.Size, r.size+maxChunk)
-		default: // What is not signed goes in one piece, or the next writer could sign half a batch.
+		default: // Send all unsigned entries in one commit. Otherwise the next writer could sign half a batch.
 			r.pending = size
 		}
 		c, err := l.commitOf(ctx, r.size, r.pending)
@@ -171,7 +171,7 @@ func (l *Ledger) commitOf(ctx context.Context, first, end uint64) (c Commit, err
 		for _, f := range files {
 			err := l.readFile(&f)
 			if _, missing := errors.AsType[*NotFoundError](err); missing && f.IsAttachment {
-				continue // Only a thief's entry in a refilled log names a file that was never stored.
+				continue // A log that was refilled from mirrors can hold a thief's entry, whose attachment nobody stored.
 			}
 			if !yield(f, err) {
 				return

@@ -105,8 +105,8 @@ func (l *Ledger) Publish(ctx context.Context, batch []Submission) (*Outcome, err
 	if !slices.ContainsFunc(in, func(a admitted) bool { return a.body.GetNotice().GetErasure() != nil }) {
 		return out, nil
 	}
-	// The notice is committed already; what is left is done at the next
-	// erasure or start, and readiness says so.
+	// The notice is already committed, so a failure here does not fail the call. The next erasure or the next start
+	// finishes the work, and /readyz reports it until then.
 	if err := l.FinishErasures(context.WithoutCancel(ctx)); err != nil {
 		l.logger.Error("erasing", slog.String("origin", l.origin), slog.Any("err", err))
 	}

@@ -21,10 +21,10 @@ import (
 )
 
 const (
-	// machineFile, in a state directory, says that the log is in a store, and holds this machine's name there. Such a
-	// directory may be behind, so nothing is signed from it without the store.
+	// machineFile marks a state directory whose log is in a store. It holds this machine's name in that store. Such a
+	// directory may be out of date, so the node signs nothing without the store.
 	machineFile = "machine"
-	// writerFile, beside it, says since when this machine is the writer. It goes when the machine sees another writer.
+	// writerFile, beside it, says since when this machine is the writer. The machine removes it when it sees another writer.
 	writerFile = "writer"
 	// storeTick is how often the writer renews its lease and tries failed writes again.
 	storeTick = time.Second

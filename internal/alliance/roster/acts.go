@@ -59,7 +59,7 @@ func (r *Roster) checkAct(file []byte) (*change, error) {
 	holders := r.holders()
 	byHolders := holders.signed(a) >= holders.want
 	if byHolders {
-		next.acts = nil // they take back a REMOVE that they signed before
+		next.acts = nil // This cancels any REMOVE that the holders signed earlier and that is not yet logged.
 	}
 	next.acts = append(slices.Clip(next.acts), a.Hash())
 	if err := r.checkKeys(next.Member, m); err != nil {
@@ -236,7 +236,7 @@ func (r *Roster) move(a *act.Act, m, next *Member) error {
 		return errors.New("a log that moves needs new keys: the old ones may have signed two histories")
 	}
 	next.Earlier = slices.Clone(m.Earlier)
-	// Without an end of the log before it, the present log has not started yet, and the new one takes its place.
+	// The current log starts only when the previous one has an end. If it has not started, the new log replaces it.
 	if n := len(next.Earlier); n == 0 || next.Earlier[n-1].End != nil {
 		next.Earlier = append(next.Earlier, Earlier{Origin: m.Origin(), at: r.Size()})
 	}
@@ -254,7 +254,7 @@ func (m *Member) nameEnd(logs []Earlier, end *registryv1.LogHead) error {
 		return nil
 	}
 	if end.GetOrigin() != of.Origin {
-		return fmt.Errorf("end is of %s, and the log whose end is to be named is %s", end.GetOrigin(), of.Origin)
+		return fmt.Errorf("the act names an end of %s, but the log that needs one is %s", end.GetOrigin(), of.Origin)
 	}
 	named := End{end.GetSize(), proof.Hash(end.GetRoot())}
 	for _, final := range m.FinalEnds() {
@@ -335,7 +335,7 @@ func (r *Roster) stopKeys(next, m *Member) {
 			endLog(next.Stopped, e.Origin, e.End.Size)
 		}
 	}
-	if next.Origin() != m.Origin() && next.From(next.Origin()).Origin != m.Origin() { // the log of now never began
+	if next.Origin() != m.Origin() && next.From(next.Origin()).Origin != m.Origin() { // The current log never started.
 		endLog(next.Stopped, m.Origin(), 0)
 	}
 }

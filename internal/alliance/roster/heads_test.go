@@ -134,7 +134,7 @@ func TestMove(t *testing.T) {
 		}, "can't change recovery_key"},
 		"the end of another log": {func(t *testing.T, a *alliancetest.Alliance) []byte {
 			return move(t, a, a.Cities["kr-busan"], head("minato.example/log"), newLog)
-		}, "end is of minato.example/log"},
+		}, "names an end of minato.example/log"},
 		"the old keys": {func(t *testing.T, a *alliancetest.Alliance) []byte { return move(t, a, a.Cities["kr-busan"], nil, nil) }, "needs new keys"},
 		"an origin of the past": {func(t *testing.T, a *alliancetest.Alliance) []byte {
 			c := a.Cities["kr-busan"]

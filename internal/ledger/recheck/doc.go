@@ -1,6 +1,6 @@
-// Package recheck is the second path before signing: it computes the tree of a log again from the bytes that are stored,
-// read back, and compares it with what the log engine wrote and with the root that is about to be signed. Another log
-// died of one bit that flipped in memory between those two moments (incident 1).
+// Package recheck checks a log's new entries a second time before the node signs them. It reads the stored bytes back,
+// computes the tree again, and compares the result with the engine's tiles and root. Another log was lost because one bit
+// flipped in memory before it signed (incident 1).
 //
 // It must share no code with the first path (packages tile, proof, entrystore, logstore) except SHA-256, because a bug
 // in shared code would affect both paths. It has its own file reader, tree and database keys.

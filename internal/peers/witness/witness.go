@@ -335,7 +335,7 @@ func (w *Witness) enter(origin string) (leave func(), err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.places[origin] >= maxPlaces {
-		return nil, refuse(http.StatusServiceUnavailable, "other heads of this log are being looked at")
+		return nil, refuse(http.StatusServiceUnavailable, "the witness is busy with other heads of this log")
 	}
 	w.places[origin]++
 	return func() {
@@ -378,7 +378,7 @@ type head struct {
 	note     []byte
 	text     string
 	lines    []checkpoint.Signature // of the log, as they were checked
-	empty    error                  // the root of an empty tree is not that of one
+	empty    error                  // set if the size is 0 and the root is not the empty tree's
 	replaced bool                   // signed by keys of Log.Replaced
 	confirm  bool                   // shown to Confirm, so without a proof
 }
@@ -423,7 +423,7 @@ func (w *Witness) verify(ctx context.Context, r *Request) (Log, *head, error) {
 	var v *checkpoint.Verified
 	v, h.replaced, err = log.Verify(r.Note)
 	switch {
-	case errors.Is(err, proof.ErrMismatch): // asked last, after the signatures and only of a size 0
+	case errors.Is(err, proof.ErrMismatch): // The signatures fit, but a tree of size 0 has the wrong root.
 		h.empty = err
 	case errors.Is(err, checkpoint.ErrSignature):
 		return log, nil, refuse(http.StatusForbidden, "%w", err)
@@ -462,7 +462,7 @@ func check(r *Request, h *head, log Log, stored peerstore.Head) error {
 	if size == 0 {
 		root = proof.EmptyRoot()
 	}
-	begins := stored.Time == 0 && log.Begin != nil // which looks at the first head
+	begins := stored.Time == 0 && log.Begin != nil // Begin decides about a log's first head.
 	if h.c.Size > size && !begins && h.closed(log) {
 		return refuse(http.StatusForbidden, "no larger head of this log is signed: %s", cmp.Or(log.Frozen, "the keys that signed this one were replaced"))
 	}
@@ -490,7 +490,7 @@ func check(r *Request, h *head, log Log, stored peerstore.Head) error {
 
 // now returns the clock's time, or that of the latest cosignature if the clock went back.
 func (w *Witness) now() time.Time {
-	now, latest := w.opts.Now(), int64(max(w.opts.Store.Latest(), 1)) //nolint:gosec // was a clock's once
+	now, latest := w.opts.Now(), int64(max(w.opts.Store.Latest(), 1)) //nolint:gosec // It came from a clock, so it fits.
 	if now.Unix() < latest {
 		return time.Unix(latest, 0)
 	}
@@ -520,7 +520,7 @@ func (w *Witness) cosign(h *head, log Log, stored peerstore.Head, at time.Time) 
 	}
 	lines := h.keptLines(log, stored)
 	if h.replaced && stored.Size == h.c.Size && len(stored.Note) > 0 {
-		// These keys may yet end below this head. Recovery and the next witnesses could then not verify the stored note.
+		// The registry may later end these keys at a smaller size. If we stored their lines, nobody could then verify our note.
 		kept, err := checkpoint.ParseNote(stored.Note)
 		if err != nil || kept.Text != h.text {
 			return next, sig, refuse(http.StatusForbidden, "replaced keys can only have the same checkpoint signed again")

@@ -1,9 +1,9 @@
 // Package priority puts publishers before readers where both want the same processors (invariant I8: no visitor can keep
 // a city from publishing).
 //
-// Readers pass a Gate for the time in which their answer is computed, not while it is sent: a slow line holds nothing.
-// While something is being published they get a tenth of one core in all, else every core. They wait their turn for a
-// bounded time and in bounded number, and are then told to come back. Publishers wait for nobody.
+// A reader holds a place at the Gate while the node computes its answer. It holds none while the node sends the answer, so a
+// slow connection blocks nobody. During a publication all readers share a tenth of one core; otherwise they may use every core.
+// The queue has limits on its length and on the wait, and the Gate refuses a reader beyond them. Publishers never wait.
 //
-// It knows nothing of what is read, counts no visitor, and is no quota: a rate for each address is for the proxy in front.
+// The Gate sets no quota for an address. That is the job of the proxy in front of the node.
 package priority

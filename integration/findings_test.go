@@ -73,11 +73,13 @@ func TestSecretariatTellsCityDisputesSecretariatAnswers(t *testing.T) {
 	awaitPage(t, site+"/en/board", "2 disputes wait")
 
 	awaitPage(t, secretariats+"/", "Tomorrow.")
-	awaitPage(t, secretariats+awaitPage(t, secretariats+"/records", "/change/fin/6"), "Withdraw")
+	awaitPage(t, secretariats+"/", `two histories(?s:.*)Restore .* with new keys`)
+	awaitPage(t, secretariats+awaitPage(t, secretariats+"/", "/change/fin/6"), "Withdraw")
 	why, _ := send(t, secretariats+"/drafts/change-fin-6/withdraw", nil)
 	answerAndSign(t, why, "body.reason", "The city is right.")
 	awaitPage(t, site+"/en/board", "1 dispute waits")
 	contains(t, anybody(0, "findings", "verify", finding), "was withdrawn on")
+	awaitPage(t, citys+"/", "has withdrawn this finding(?s:.*)The city is right")
 
 	answerAndSign(t, secretariats+awaitPage(t, secretariats+"/", `/new/decision\?to=[^"]+`), "notice.text", "The finding stands.")
 	awaitPage(t, site+"/en/board", "No dispute waits")

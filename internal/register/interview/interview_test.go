@@ -195,6 +195,10 @@ func TestATableIsCompletedColumnByColumn(t *testing.T) {
 		if !row.IsAnswered() || len(row.Lacks()) > 0 {
 			t.Errorf("no column asks for %v in\n%s", row.Lacks(), row.Format())
 		}
+		asked := len(row.derive())
+		if row.Adopt(); len(row.derive()) != asked {
+			t.Errorf("after Adopt the desk claims %d assumptions, want %d", len(row.derive()), asked)
+		}
 	}
 }
 
@@ -209,7 +213,11 @@ func TestAWrittenAssessmentIsPublishedWithItsSystem(t *testing.T) {
 	city := cityWithCameras(t)
 	o := begin(t, city, "camera")
 	o.finish()
-	o.say("refuse", Form{"assessed": {"later"}, "assessed/later/deployment.exemption.review_on": {"1 March 2027"}})
+	const due = "assessed/later/deployment.exemption.review_on"
+	if wrong := o.say("refuse", Form{"assessed": {"later"}, due: {"1 March 2017"}}); wrong[due] == nil {
+		t.Errorf("the desk takes a promise for a day that is over: %v", wrong)
+	}
+	o.say("refuse", Form{"assessed": {"later"}, due: {"1 March 2027"}})
 	if len(o.Drafts) != 2 || o.has("deployment.assessments") || o.Page("report") != nil {
 		t.Fatalf("an assessment that is owed left a record:\n%s", o.Format())
 	}

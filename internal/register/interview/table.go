@@ -35,13 +35,18 @@ func (b *Batch) Table() (t Table) {
 		row := t[len(t)-1] // Whatever follows a system belongs to it.
 		row.Drafts = append(row.Drafts, d)
 	}
-	if len(t) == 1 && !b.imported() {
+	if len(t) == 1 && !b.Drafts[0].Provenance.Imported() {
 		return nil
 	}
 	return t
 }
 
-func (b *Batch) imported() bool { return b.Drafts[0].Provenance.Imported() }
+// imported reports whether the drafts come from a register or a spreadsheet. That stays true after Adopt, so the desk does not
+// present the officer's answers as its own assumptions.
+func (b *Batch) imported() bool {
+	d := b.Drafts[0]
+	return d.Provenance.Imported() || d.Operation == declaration.Publish && d.Body.GetSourceId() != ""
+}
 
 // Batch returns all rows as one batch. The table must not be empty.
 func (t Table) Batch() *Batch {

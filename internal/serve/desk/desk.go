@@ -71,6 +71,7 @@ type Desk struct {
 	known    known
 	book     *rulebook.Book // the last one that was in force
 	charges  []*charge      // as of the last look at the duties
+	forked   []index.City   // the logs in doubt that concern this desk, as of the same look
 	oversees bool           // the desk is the secretariat's, as of the same look
 	sheet    *sheet
 	brought  brought

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
@@ -23,8 +24,9 @@ type charge struct {
 }
 
 // readCharges returns the secretariat's newest findings that a city was late, and the disputes that the marks want answered.
+// A withdrawn finding stays for some days, so that the city hears of it.
 func readCharges(ctx context.Context, view *index.View, cities []index.City, city string, marks []rulebook.Mark) (out []*charge, err error) {
-	const newest = 100
+	const newest, newsDays = 100, 30
 	origins := map[string]string{}
 	var records []*index.Record
 	for _, c := range cities {
@@ -35,7 +37,8 @@ func readCharges(ctx context.Context, view *index.View, cities []index.City, cit
 		}
 	}
 	for _, r := range records {
-		if r.Operation != declaration.Withdraw && r.Body.GetFinding().GetVerdict() != declarationv1.Verdict_VERDICT_MET {
+		isNews := rulebook.DaysBetween(r.LoggedAt.UTC().Format(time.DateOnly), view.Day) <= newsDays
+		if (r.Operation != declaration.Withdraw || isNews) && r.Body.GetFinding().GetVerdict() != declarationv1.Verdict_VERDICT_MET {
 			exchanges, err := view.Exchanges(ctx, r)
 			if err != nil {
 				return nil, err
@@ -70,10 +73,8 @@ func (v *visit) sayCharge(c *charge) words.Phrase {
 		return v.Every(f.GetNote())
 	}
 	dispute := v.Say("duties.findings.dispute", "name", words.Own(c.City, ""), "date", v.Day(c.LoggedAt), "text", v.Every(c.Body.GetNotice().GetText()))
-	for _, r := range v.desk.known.records {
-		if slices.Equal(r.Leaf[:], c.Body.GetNotice().GetAboutRef().GetLeaf()) {
-			return slices.Concat(v.Every(r.Body.GetFinding().GetNote()), words.Plain(" "), dispute)
-		}
+	if r := v.disputedFinding(c); r != nil {
+		return slices.Concat(v.Every(r.Body.GetFinding().GetNote()), words.Plain(" "), dispute)
 	}
 	return dispute
 }
@@ -96,9 +97,22 @@ func (v *visit) findings() (out []task) {
 				t.Why = v.Say("desk.home.answered", "text", v.Every(e.Answers[0].Body.GetNotice().GetText()))
 			}
 		}
+		if c.Operation == declaration.Withdraw {
+			t.Why, t.Action = v.Say("desk.home.withdrawn", "text", v.Every(c.Body.GetReason())), link{v.Say("desk.action.read"), v.Public("/records/" + c.Key())}
+		}
 		out = append(out, t)
 	}
 	return out
+}
+
+// disputedFinding returns the secretariat's own revision that a dispute is about, or nil if that is no longer the newest.
+func (v *visit) disputedFinding(c *charge) *interview.Record {
+	for i, r := range v.desk.known.records {
+		if slices.Equal(r.Leaf[:], c.Body.GetNotice().GetAboutRef().GetLeaf()) {
+			return &v.desk.known.records[i]
+		}
+	}
+	return nil
 }
 
 // replyLink returns the address of the form that replies to c. It names the revision, so that the reply is about the words
@@ -116,7 +130,7 @@ func (f *file) reply(page *interview.Page, name, to string) error {
 		}
 	}
 	c := f.charge(key)
-	if c == nil || strconv.Itoa(int(c.Revision)) != revision || (c.Body.GetFinding() != nil) != (name == "dispute") {
+	if c == nil || c.Operation == declaration.Withdraw || strconv.Itoa(int(c.Revision)) != revision || (c.Body.GetFinding() != nil) != (name == "dispute") {
 		return errNotFound
 	}
 	f.Batch.Drafts[0].Body.GetNotice().AboutRef = &declarationv1.LeafRef{Origin: &c.origin, Leaf: c.Leaf[:]}

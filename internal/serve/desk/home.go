@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -23,6 +24,7 @@ import (
 type homePage struct {
 	Late, Soon, Later, Costly, Drafts []task
 	Findings                          []task   // of the secretariat about the city
+	Forks                             []task   // this city's, or for the secretariat every member's
 	Common, Rare                      []string // cases
 	Records                           []published
 	Count                             int // of all records
@@ -34,7 +36,7 @@ type homePage struct {
 type task struct {
 	When, Title, About words.Phrase
 	Late               bool
-	Action             link
+	Action, Other      link         // Other is a second way to settle it, or empty
 	Why                words.Phrase // the rule, for the first task of a list that has it
 }
 
@@ -82,7 +84,7 @@ func (v *visit) home() error {
 		*list = append(*list, t)
 	}
 	if p.Unknown == nil {
-		p.Findings = v.findings()
+		p.Findings, p.Forks = v.findings(), v.forks()
 	}
 	v.signing("") // It tells of a wrong key before the officer has done the work.
 	title := v.Say("desk.home.late", "n", len(p.Late))
@@ -90,6 +92,20 @@ func (v *visit) home() error {
 		title = v.Say("desk.home")
 	}
 	return v.show(http.StatusOK, "home", title, p)
+}
+
+// forks lists the logs that signed two histories. The public page of each has the proof, and says what to do.
+func (v *visit) forks() (out []task) {
+	for _, c := range v.desk.forked {
+		name := words.Own(cmp.Or(c.Name, c.ID), "")
+		t := task{When: words.Plain(v.Date(c.DoubtedOn)), Title: v.Say("duties.decide.fork", "city", name), About: v.Say("duties.decide.fork.why"),
+			Late: true, Action: link{v.Say("desk.action.read"), v.Public("/board#fork-" + c.ID)}}
+		if c.ID == v.CityID() {
+			t.Title, t.About = name, v.Say("desk.home.forked.text")
+		}
+		out = append(out, t)
+	}
+	return out
 }
 
 // duties returns the city's marks by their dates.
@@ -103,6 +119,7 @@ func (v *visit) duties() ([]rulebook.Mark, error) {
 			return err
 		}
 		v.desk.oversees = slices.ContainsFunc(cities, func(c index.City) bool { return c.ID == v.CityID() && c.Secretariat })
+		v.desk.forked = slices.DeleteFunc(slices.Clone(cities), func(c index.City) bool { return !c.InDoubt || c.Left || !v.desk.oversees && c.ID != v.CityID() })
 		v.desk.charges, err = readCharges(ctx, view, cities, v.CityID(), marks)
 		return err
 	})
@@ -189,6 +206,9 @@ func (v *visit) task(city *interview.City, book *rulebook.Book, m rulebook.Mark)
 		t.Action = link{v.Say("desk.action.answer"), v.Link("/complaints")}
 	case m.Rule == rulebook.DisputeRule && v.charge(key) != nil:
 		t.About, t.Action = v.sayCharge(v.charge(key)), link{v.Say("desk.action.answer"), v.replyLink("decision", v.charge(key))}
+		if r := v.disputedFinding(v.charge(key)); r != nil {
+			t.Other = link{v.Say("desk.action.concede"), v.Link("/change/" + r.Statement.Subject.String())}
+		}
 	case m.Rule == "O-25":
 		t.Action = begin("/new/none")
 	case m.Rule == "O-26" && record == nil:
@@ -286,8 +306,8 @@ func (v *visit) complaints() error {
 	}
 	p.Signing = nil
 	for _, l := range slices.DeleteFunc(letters, func(l ticket.Letter) bool { return l.AnsweredOn != "" }) {
-		t := task{v.Say("desk.complaints.due", "date", v.Date(l.DueOn)), words.Own(l.About, ""), words.Own(l.Text, ""),
-			l.DueOn < city.Now.UTC().Format(time.DateOnly), link{v.Say("desk.action.answer"), v.Link("/new/response", "about", l.About, "ticket", l.Hash)}, nil}
+		t := task{When: v.Say("desk.complaints.due", "date", v.Date(l.DueOn)), Title: words.Own(l.About, ""), About: words.Own(l.Text, ""),
+			Late: l.DueOn < city.Now.UTC().Format(time.DateOnly), Action: link{v.Say("desk.action.answer"), v.Link("/new/response", "about", l.About, "ticket", l.Hash)}}
 		if r := city.Find(l.About); r != nil {
 			t.Title = city.Name(r.Body, v.Language)
 		}

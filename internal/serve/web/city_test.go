@@ -177,3 +177,18 @@ func TestListSaysWhichDataAPeriodIsFor(t *testing.T) {
 	w.endDay()
 	w.get("/records", ok).says("5 years · de-identified", "Identifiable: 2 years", "Not kept · identifiable", "Not personal: 3 years")
 }
+
+func TestCityFeedTellsEveryWeakeningOfARevision(t *testing.T) {
+	w := newWorld(t)
+	w.square()
+	w.say(town+"/use/1", declaration.Amend, `reason `+english("The police asked.")+strings.Replace(video("P60D"), "CONDITIONAL", "ROUTINE", 1))
+	w.endDay()
+	w.get("/records.atom?city="+town, ok).says("60 days instead of 28", "at any time").lacks("28 days instead of 7")
+}
+
+func TestOrganisationsHaveTheirRoles(t *testing.T) {
+	w := newWorld(t)
+	w.square()
+	w.get("/organisations", ok).says("eyes.json vendor")
+	w.get("/organisations.csv", ok).says("Public space office,1,1,ACCOUNTABLE")
+}

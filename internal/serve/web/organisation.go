@@ -26,7 +26,7 @@ func (v *visit) organisation(ctx context.Context) (*page, error) {
 	if len(counts["city"]) == 0 {
 		return nil, v.notFound("pages.error.organisation", "name", name)
 	}
-	var cities, roles []words.Phrase
+	var cities []words.Phrase
 	total := 0
 	for _, c := range counts["city"] {
 		cities, total = append(cities, v.cityName(c.Value)), total+c.N
@@ -35,8 +35,9 @@ func (v *visit) organisation(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
+	var roles []string
 	for _, p := range parties {
-		roles = append(roles, words.Plain(v.EnumName("PARTY_ROLE_"+p.Role)))
+		roles = append(roles, p.Role)
 	}
 	data := organisationPage{AllChanges: v.Link("/changes", "party", v.args[0])}
 	if data.results, err = v.search(ctx, named, "city", "kind", "identifiable", "type", "watch"); err != nil {
@@ -48,7 +49,7 @@ func (v *visit) organisation(ctx context.Context) (*page, error) {
 	return &page{
 		Template: "organisation",
 		Title:    v.Say("pages.organisation.title", "name", name, "n", total),
-		Lede:     v.Say("pages.organisation.lede", "cities", v.some(cities, 5), "roles", v.some(roles, 5)),
+		Lede:     v.Say("pages.organisation.lede", "cities", v.some(cities, 5), "roles", v.roles(roles)),
 		Crumbs:   []link{{v.Say("pages.organisations"), v.Link("/organisations")}},
 		List:     data.list, Data: data,
 	}, nil

@@ -127,7 +127,7 @@ func (v *visit) summaries(ctx context.Context, q index.Query) ([]*summary, int, 
 	return rows, total, nil
 }
 
-// markChanges gives each row its newest weakening or strengthening.
+// markChanges gives each row its newest weakening or strengthening. A feed also gets the other weakenings.
 func (v *visit) markChanges(ctx context.Context, rows []*summary) error {
 	for _, s := range rows {
 		if s.Revision == 1 && len(s.Body.GetReplaces()) == 0 && !slices.ContainsFunc(s.uses, func(r *index.Record) bool { return r.Revision > 1 }) {
@@ -140,6 +140,11 @@ func (v *visit) markChanges(ctx context.Context, rows []*summary) error {
 		if c != nil && c.Effect != neutral {
 			s.Change = c
 		}
+		if v.format == ".atom" && c != nil && c.Effect == weakens {
+			if s.weakenings, _, err = v.weakenings(ctx, s.Key()); err != nil {
+				return err
+			}
+		}
 	}
 	return nil
 }
@@ -151,12 +156,17 @@ var recordColumns = []string{
 
 func (v *visit) recordItem(s *summary) item {
 	description := v.description(s.Body)
-	title := s.Link
+	title, about := s.Link, []words.Phrase{v.Speaker(s), s.What.Text, description}
 	if c := s.Change; c != nil && c.from.Record.Leaf == s.Leaf { // A feed's reader sees only titles, and the change is the news.
 		title = link{v.Say("pages.pair", "name", v.facetValue("effect", c.Effect), "value", c.Text), c.Href}
 	}
+	for _, c := range s.weakenings {
+		if c.from.Record.Leaf == s.Leaf && c.Text.String() != s.Change.Text.String() {
+			about = append(about, v.Say("pages.pair", "name", v.facetValue("effect", c.Effect), "value", c.Text))
+		}
+	}
 	return item{
-		id: s.Leaf.String(), link: title, updated: s.LoggedAt, summary: join(" · ", v.Speaker(s), s.What.Text, description),
+		id: s.Leaf.String(), link: title, updated: s.LoggedAt, summary: join(" · ", about...),
 		cells: []any{
 			s.Key(), s.City, string(s.Subject.Kind), s.Link.Text.String(), s.What.Text.String(), description.String(),
 			s.Identifies.Code, s.Kept.Code, s.Kept.Text.String(), s.Access.Code,

@@ -9,14 +9,16 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 )
 
-// checkDemoHasAPast checks that the witnesses gave every statement of a stopped demo the day that the story names.
+// checkDemoHasAPast checks that the witnesses gave every statement of a stopped demo the day that the story names,
+// and that the admissions came first.
 func checkDemoHasAPast(t *testing.T, dir string) {
 	t.Helper()
 	x := index.Open(filepath.Join(dir, "xx-secretariat", "node", "data-index"), index.Options{})
 	defer x.Close()
-	const query = "SELECT min(logged_on = effective_on), count(DISTINCT logged_on) > 10 FROM record_revision"
-	if got, err := x.Query(t.Context(), "", query, 1); err != nil || fmt.Sprint(got.Rows) != "[[1 1]]" {
-		t.Errorf("%s = %v, %v, want 1 and 1", query, got, err)
+	const query = `SELECT min(logged_on = effective_on), count(DISTINCT logged_on) > 10,
+		(SELECT max(logged_on) FROM membership WHERE n = 0) <= min(logged_on) FROM record_revision`
+	if got, err := x.Query(t.Context(), "", query, 1); err != nil || fmt.Sprint(got.Rows) != "[[1 1 1]]" {
+		t.Errorf("%s = %v, %v, want three times 1", query, got, err)
 	}
 }
 

@@ -60,7 +60,7 @@ func (d *demo) complain(ctx context.Context, m *member, midnight time.Time) erro
 	if err := d.setClock(midnight.Add(time.Minute)); err != nil {
 		return err
 	}
-	if err := m.process.cmd.Process.Signal(syscall.SIGHUP); err != nil { // as in waitAnchored
+	if err := m.process.cmd.Process.Signal(syscall.SIGHUP); err != nil { // as in passAnchorInterval
 		return err
 	}
 	return until(ctx, "the list of complaints", func(ctx context.Context) (bool, error) { return listed(ctx, node, midnight.Add(-day)) })

@@ -137,7 +137,7 @@ func (d *demo) wakeAll(ctx context.Context, t time.Time) error {
 		return err
 	}
 	return each(ctx, d.members, func(ctx context.Context, m *member) error {
-		if err := m.process.cmd.Process.Signal(syscall.SIGHUP); err != nil { // as in waitAnchored
+		if err := m.process.cmd.Process.Signal(syscall.SIGHUP); err != nil { // as in passAnchorInterval
 			return err
 		}
 		return until(ctx, "a sign of life", func(ctx context.Context) (bool, error) { return final(ctx, m) > before[m], nil })

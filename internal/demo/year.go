@@ -62,6 +62,9 @@ func (d *demo) playYear(ctx context.Context) (err error) {
 	if err := d.admit(ctx); err != nil {
 		return err
 	}
+	if err := d.waitAdmissionsDated(ctx); err != nil {
+		return err
+	}
 	d.say("\nA year passes. The cities publish, and copy and cosign each other's logs:")
 	for ago := storyDays; ago > 0; ago-- {
 		midnight := d.today.AddDate(0, 0, -ago)
@@ -182,11 +185,39 @@ func (d *demo) waitAnchored(ctx context.Context, m *member) error {
 			return false, nil
 		}
 		movedAt = head.Size
-		if err := d.setClock(d.now().Add(pastAnchorInterval)); err != nil {
+		return false, d.passAnchorInterval(m)
+	})
+}
+
+// waitAdmissionsDated waits until an anchor of the registry covers all admissions. Otherwise they would get the date of a
+// later day, and the rules would count each city's grace periods from then.
+func (d *demo) waitAdmissionsDated(ctx context.Context) error {
+	a := d.app(io.Discard)
+	var movedAt uint64 // as in waitAnchored
+	return until(ctx, "the registry's anchor", func(ctx context.Context) (bool, error) {
+		r, err := a.ReadRegistry(ctx, d.rootFile())
+		if err != nil {
 			return false, err
 		}
-		return false, m.process.cmd.Process.Signal(syscall.SIGHUP) // The node's timers don't notice that the clock moved.
+		admitted := r.Statuses(d.members[len(d.members)-1].id)
+		if len(admitted) == 0 {
+			return false, nil
+		}
+		clock := r.Clock()
+		if _, ok := clock.Of(admitted[0].Index); ok || movedAt == r.Size() {
+			return ok, nil
+		}
+		movedAt = r.Size()
+		return false, d.passAnchorInterval(d.members[0])
 	})
+}
+
+// passAnchorInterval moves the clock so that an anchor is due, and tells a member's node.
+func (d *demo) passAnchorInterval(m *member) error {
+	if err := d.setClock(d.now().Add(pastAnchorInterval)); err != nil {
+		return err
+	}
+	return m.process.cmd.Process.Signal(syscall.SIGHUP) // The node's timers don't notice that the clock moved.
 }
 
 // finalSize returns the size of a log's newest final head, or 0 if the node shows none.

@@ -74,8 +74,7 @@ func TestSecretariatTellsCityDisputesSecretariatAnswers(t *testing.T) {
 
 	awaitPage(t, secretariats+"/", "Tomorrow.")
 	awaitPage(t, secretariats+"/", `two histories(?s:.*)Restore .* with new keys`)
-	awaitPage(t, secretariats+awaitPage(t, secretariats+"/", "/change/fin/6"), "Withdraw")
-	why, _ := send(t, secretariats+"/drafts/change-fin-6/withdraw", nil)
+	why, _ := send(t, secretariats+awaitPage(t, secretariats+"/", "/drafts/change-fin-6/withdraw"), nil)
 	answerAndSign(t, why, "body.reason", "The city is right.")
 	awaitPage(t, site+"/en/board", "1 dispute waits")
 	contains(t, anybody(0, "findings", "verify", finding), "was withdrawn on")

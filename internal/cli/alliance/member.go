@@ -60,7 +60,8 @@ To replace the log's keys, such as after it has signed two histories:
      cityproof keygen pq.key --role log --plain --algorithm ml-dsa-44
   2. In node.yaml, name the two files under the member's keys: as
      next_log_ed25519 and next_log_mldsa44. Restart the node.
-  3. cityproof member change --new ed.key --new pq.key --key A.key --key B.key
+  3. cityproof member change --city YOUR-ID --new ed.key --new pq.key \
+       --key A.key --key B.key
      A and B are two officers' keys, or one and the recovery key.
   4. After two histories, the root key holders run cityproof alliance restore.
 

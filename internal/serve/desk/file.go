@@ -181,12 +181,17 @@ func (v *visit) discard() error {
 
 // change leads to the open change of a published record, or to a new one.
 func (v *visit) change() error {
-	base := "change-" + v.r.PathValue("kind") + "-" + v.r.PathValue("number")
-	if !changeName.MatchString(base) {
+	kind, number := v.r.PathValue("kind"), v.r.PathValue("number")
+	if !changeName.MatchString("change-" + kind + "-" + number) {
 		return errNotFound
 	}
 	v.city(atOnce)
-	return v.goTo(v.Link("/drafts/" + interview.Nickname(base, "", v.desk.isPublished)))
+	return v.goTo(v.changeLink(kind + "/" + number))
+}
+
+// changeLink returns the address of the draft that changes a published record, such as "dep/17".
+func (v *visit) changeLink(subject string) string {
+	return v.Link("/drafts/" + interview.Nickname("change-"+strings.ReplaceAll(subject, "/", "-"), "", v.desk.isPublished))
 }
 
 func (v *visit) withdraw() error {

@@ -36,7 +36,7 @@ type homePage struct {
 type task struct {
 	When, Title, About words.Phrase
 	Late               bool
-	Action, Other      link         // Other is a second way to settle it, or empty
+	Action, Other      link         // Other is a form that settles it in another way, or empty
 	Why                words.Phrase // the rule, for the first task of a list that has it
 }
 
@@ -207,7 +207,7 @@ func (v *visit) task(city *interview.City, book *rulebook.Book, m rulebook.Mark)
 	case m.Rule == rulebook.DisputeRule && v.charge(key) != nil:
 		t.About, t.Action = v.sayCharge(v.charge(key)), link{v.Say("desk.action.answer"), v.replyLink("decision", v.charge(key))}
 		if r := v.disputedFinding(v.charge(key)); r != nil {
-			t.Other = link{v.Say("desk.action.concede"), v.Link("/change/" + r.Statement.Subject.String())}
+			t.Other = link{v.Say("desk.action.concede"), v.changeLink(r.Statement.Subject.String()) + "/withdraw"}
 		}
 	case m.Rule == "O-25":
 		t.Action = begin("/new/none")

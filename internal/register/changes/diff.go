@@ -297,6 +297,8 @@ func (d *differ) text(at place, old, new *declarationv1.LocalizedText) {
 		// Here the words are the promise.
 		d.value(at, textValue(old), Value{})
 		d.value(at, Value{}, textValue(new))
+	case rules()[at.path].Weakens == Changed:
+		d.value(at, textValue(old), textValue(new))
 	default:
 		d.add(at, at.change(textValue(old), textValue(new)).about(TopicWording).with(Neutral))
 	}

@@ -97,7 +97,6 @@ func TestWeakeningsAndTheirReverse(t *testing.T) {
 		{dep(`data_uses:"use/1" units:8`), dep(`data_uses:"use/1" units:1200`), "runs “Cameras” with 1,200 devices instead of 8"},
 		{dep(`data_uses:"use/1" sites{label:"A"}`), dep(`data_uses:"use/1" sites{label:"B"} sites{label:"A"}`), "adds B to the sites of “Cameras”"},
 		{dep(`ends_on:"2027"`), dep(""), "no longer says that “Cameras” ends by 2027"},
-		{dep(`starts_on:"2026-05"`), dep(`starts_on:"2026-06"`), "moves the start of “Cameras” from May 2026 to June 2026"},
 		{dep(`assessments:"asm/1"`), dep(""), "removes an assessment (asm/1) from “Cameras”"},
 		{pledge(`due_on:"2027-01-31"`), pledge(`due_on:"2027"`), "will keep its promise “Open data” by 2027 instead of 31 January 2027"},
 		{pledge("consequences{kind:CONSEQUENCE_KIND_FINE}"), pledge("consequences{kind:CONSEQUENCE_KIND_WARNING}"), "changes the penalty for breaking “Open data” from fine to warning"},
@@ -107,6 +106,20 @@ func TestWeakeningsAndTheirReverse(t *testing.T) {
 		}
 		if got := tell(t, diff(t, declaration.Amend, tc.new, tc.old)); !strings.HasPrefix(got, "STRENGTHENS") || strings.Contains(got, ";") {
 			t.Errorf("the reverse of %q is %q, want one line that strengthens", tc.want, got)
+		}
+	}
+}
+
+func TestSomeChangesNeverStrengthen(t *testing.T) {
+	may, june := dep(`starts_on:"2026-05"`), dep(`starts_on:"2026-06"`)
+	for _, tc := range []struct{ old, new, want string }{
+		{may, june, "WEAKENS K moves the start of “Cameras” from May 2026 to June 2026"},
+		{june, may, "NEUTRAL K moves the start of “Cameras” from June 2026 to May 2026"},
+		{"commitment{text<31 days>}", "commitment{text<90 days>}", "WEAKENS K replaces its promise “31 days” with “90 days”"},
+		{"commitment{}", "commitment{text<90 days>}", "NEUTRAL K adds “90 days” under “text” in “90 days”"},
+	} {
+		if got := tell(t, diff(t, declaration.Amend, tc.old, tc.new)); got != tc.want {
+			t.Errorf("got %q, want %q", got, tc.want)
 		}
 	}
 }
@@ -250,9 +263,6 @@ func TestTableNamesRealFields(t *testing.T) {
 		if text := r.Say(l).String() + l.Text("change.topic."+r.Topic); strings.Contains(text, "⟦") {
 			t.Errorf("%s: %s", r.Field, text)
 		}
-	}
-	if got := Promises(body(t, police("ROUTINE"))); got != 3 {
-		t.Errorf("Promises = %d, want 3: identifiability, mode and levels", got)
 	}
 }
 

@@ -24,7 +24,8 @@
 //
 // # What it does not do
 //
-// It does not understand prose: a reworded text is listed as neutral. It does not connect a new
+// It does not understand prose. A reworded text is neutral, unless the words are a promise: then
+// any change weakens, even one that mends a typing error. It does not connect a new
 // record to an old one that has another name or still stands, unless a link or "replaces" does.
 // Withdrawing a system is neutral, even if the city goes on using it or publishes it as a copy.
 // Filling in an empty list is neutral for as long as a record names a source.

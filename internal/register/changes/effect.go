@@ -26,10 +26,9 @@ func (r Rule) effect(old, new Value) Effect {
 		return r.rankEffect(old, new)
 	case Lowered:
 		return weakensIf(r.rankEffect(old, new) == Weakens)
-	case Later, Postponed:
-		if r.Weakens == Postponed && old.IsZero() {
-			return Neutral
-		}
+	case Postponed:
+		return weakensIf(!old.IsZero() && lastDay(new).After(lastDay(old)))
+	case Later:
 		return weakensIfPositive(lastDay(new).Compare(lastDay(old)))
 	case Begins:
 		return weakensIfPositive(firstDay(new).Compare(firstDay(old)))

@@ -137,6 +137,7 @@ func otherRules() []Rule {
 		row("assessment.conditions.due_on", "deadline", Later),
 		row("commitment.withdrawn", "commitment", Withdrawal),
 		row("commitment.kind", "commitment", Changed),
+		row("commitment.text", "commitment", Changed), // No program can tell whether other words promise less.
 		row("commitment.due_on", "deadline", Later),
 		ranked("commitment.state", "commitment", "COMMITMENT_STATE_", "DONE PARTLY PLANNED ABANDONED"),
 		row("commitment.target", "commitment", Removed),
@@ -217,36 +218,4 @@ func fieldsOf(path string) []protoreflect.FieldDescriptor {
 		}
 	}
 	return out
-}
-
-// promisePaths holds the fields of each rule that makes a promise.
-var promisePaths = sync.OnceValue(func() (paths [][]protoreflect.FieldDescriptor) {
-	for _, r := range Table() {
-		if path := fieldsOf(r.Field); len(path) > 1 {
-			paths = append(paths, path)
-		}
-	}
-	return paths
-})
-
-// Promises counts the fields of a record for which the table has a row.
-func Promises(b *declarationv1.Body) int {
-	n := 0
-	for _, path := range promisePaths() {
-		if has(b.ProtoReflect(), path) {
-			n++
-		}
-	}
-	return n
-}
-
-func has(m protoreflect.Message, path []protoreflect.FieldDescriptor) bool {
-	fd := path[0]
-	switch {
-	case len(path) == 1 || !m.Has(fd):
-		return m.Has(fd)
-	case fd.IsList():
-		return slices.ContainsFunc(items(m, fd), func(v protoreflect.Value) bool { return has(v.Message(), path[1:]) })
-	}
-	return has(m.Get(fd).Message(), path[1:])
 }

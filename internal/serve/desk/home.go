@@ -81,6 +81,9 @@ func (v *visit) home() error {
 		if why.String() != t.About.String() && !slices.ContainsFunc(*list, func(other task) bool { return other.Title.String() == t.Title.String() }) {
 			t.Why = v.Say("desk.duty", "rule", why)
 		}
+		if m.Verdict == rulebook.NotMet && list != &p.Costly {
+			t.About = v.Say("desk.home.counts", "about", t.About)
+		}
 		*list = append(*list, t)
 	}
 	if p.Unknown == nil {

@@ -128,9 +128,9 @@ type content struct {
 	More []words.Phrase
 }
 
-// contents lists every record of the draft. Somebody else may have written the file, and hidden something behind its first record.
+// contents lists every record of the draft, and the notices of its changes. Somebody else may have written the file, and hidden something behind its first record.
 func (f *file) contents() (out []content) {
-	for _, d := range f.Batch.Signed() {
+	for _, d := range slices.Concat(f.Batch.Signed(), f.Batch.Notices()) {
 		c := content{words.Capital(f.Kind(string(d.Kind()))), f.Batch.Name(d.Body), d.Operation == declaration.Withdraw, nil}
 		add := func(name string, value words.Phrase) {
 			c.More = append(c.More, f.Say("pages.pair", "name", name, "value", value))

@@ -147,6 +147,8 @@ func (d *detailer) message(m protoreflect.Message) value {
 			to.Href = fmt.Sprintf("%s/attachments/%x", log, x.GetSha256())
 		}
 		return value{to, d.fields(m, "title")}
+	case *declarationv1.Criterion:
+		return value{link{Text: d.Own(x.GetText())}, d.fields(m, "text")}
 	}
 	fields := d.fields(m)
 	if lead := m.Descriptor().Fields().Get(0); m.Has(lead) && !lead.IsList() {

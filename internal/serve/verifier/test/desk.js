@@ -124,7 +124,7 @@ test("a longer retention shows what it weakens", async (t) => {
   await o.type("For how long?", "28");
   await o.press("Continue", /Weakens[^]*28\sdays instead of 7/);
   await o.type("What is your reason?", "One in four reports reaches us in the second week.");
-  await o.press("Check what people will read", /You weaken 1 promise/);
+  await o.press("Check what people will read", /You weaken 1 promise[^]*Everything that you sign[^]*· Notice/);
   await o.type("Passphrase", "wrong");
   await o.press("Sign and publish", /does not open your key/);
   await sign(o);

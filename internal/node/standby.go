@@ -151,7 +151,8 @@ func (s *standby) update(ctx context.Context) (why string, err error) {
 		log, err := s.store.Log(ask, c.origin)
 		cancel()
 		if errors.Is(err, trillianstore.ErrNoLog) {
-			err = fmt.Errorf("%w: check store.database, or stop the node that has the log and run cityproof-node move-store --to trillian there", err)
+			err = fmt.Errorf("%w: check store.database, or stop the node that has the log and run cityproof-node move-store --to trillian there. "+
+				"If you have moved the log back to this disk, remove store: from the settings", err)
 		}
 		if err == nil && c.machine == "" {
 			if err = c.enrol(); err != nil {

@@ -61,7 +61,7 @@ func nodeIsSilent(ctx context.Context, a *app.App, in *app.Registry, m *roster.M
 	case w != nil && client.IsNotFound(err):
 		return []problem{{"the witness " + m.ID() + " signs nothing", "a new one signs within minutes; one that lost its disk needs a new key: cityproof member change --new"}}
 	}
-	return []problem{{"the node of " + m.ID() + " does not answer", "ask the city whether it runs, at " + m.Entry.GetHttp()}}
+	return []problem{{"the node of " + m.ID() + " does not answer, or is recovering its log", "ask the city; a node that runs says why at " + m.Entry.GetHttp() + "/readyz"}}
 }
 
 // notReady returns a problem if a member's node says that it is not ready. Nothing else shows at once that a repair, such as

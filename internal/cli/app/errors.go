@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // The exit codes.
@@ -46,12 +47,16 @@ type SilentError struct{ Code int }
 
 func (e *SilentError) Error() string { return "" }
 
+// StaleTrustHint follows a verdict that a trust.json may have caused.
+const StaleTrustHint = "If the city is in an alliance, use --root: trust.json lacks the keys that it has entered there"
+
 // Explain returns the exit code and the hint for an error.
 func Explain(err error) (code int, hint string) {
 	var (
 		withHint  *HintError
 		printed   *SilentError
 		falsified *receipt.FalseError
+		unsigned  *checkpoint.MissingSignatureError
 		unproven  *client.UnverifiedError
 		history   *client.HistoryError
 		rules     *client.RuleError
@@ -69,12 +74,14 @@ func Explain(err error) (code int, hint string) {
 		return withHint.Code, withHint.Hint
 	case errors.As(err, &printed):
 		return printed.Code, ""
+	case errors.As(err, &falsified) && errors.As(err, &unsigned):
+		return ExitFalse, "keep the file: it is forged, or the log had other keys then than those that you trust. In an alliance, cityproof receipt renew --root root.json tells which"
 	case errors.As(err, &falsified):
 		return ExitFalse, "keep the file, which is damaged or forged, and ask the city for a fresh receipt"
 	case errors.As(err, &history):
 		return ExitFalse, "keep both checkpoints: together they may prove that the log was rewritten; show them to other cities"
 	case errors.As(err, &unproven):
-		return ExitFalse, "do not rely on this node's answer; compare with another copy of the log"
+		return ExitFalse, "do not rely on this node's answer; compare with another copy of the log, where anything that you sent may have arrived. " + StaleTrustHint
 	case errors.As(err, &rules):
 		return ExitFalse, "nothing was published; fix the declaration and publish again"
 	case errors.As(err, &stale):

@@ -133,8 +133,11 @@ func runAudit(ctx context.Context, a *app.App, v *auditor, places []string) erro
 		return err
 	}
 	if rep.Verdict == audit.False {
-		return app.Refused(errors.New("the log broke a rule"),
-			"keep a copy of the log's files as they are served now, and show them to the city and to others who audit it")
+		hint := "keep a copy of the log's files as they are served now, and show them to the city and to others who audit it"
+		if opts.Roster == nil {
+			hint += ". " + app.StaleTrustHint
+		}
+		return app.Refused(errors.New("the log broke a rule"), hint)
 	}
 	return app.Unknown(errors.New("the audit is incomplete"), "nothing was found false; audit again, or name a further copy of the log")
 }

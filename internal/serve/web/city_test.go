@@ -192,3 +192,14 @@ func TestOrganisationsHaveTheirRoles(t *testing.T) {
 	w.get("/organisations", ok).says("eyes.json vendor")
 	w.get("/organisations.csv", ok).says("Public space office,1,1,ACCOUNTABLE")
 }
+
+func TestARecordWarnsOfItsIncident(t *testing.T) {
+	w := newWorld(t)
+	w.square()
+	w.say(town+"/not/1", declaration.Publish, `notice {type: NOTICE_TYPE_CONSULTATION about: "dep/1"}`)
+	w.endDay()
+	w.get(cameras, ok).lacks("reported an incident")
+	w.say(town+"/not/2", declaration.Publish, `notice {type: NOTICE_TYPE_INCIDENT about: "dep/1" text `+english("A list lay open.")+`}`)
+	w.endDay()
+	w.get(cameras, ok).says("the city reported an incident about this. A list lay open.")
+}

@@ -95,7 +95,7 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 	for _, other := range first(linked, maxRelated) {
 		p.Related = append(p.Related, related{v.recordLink(other), v.what(other).Text})
 	}
-	p.Caveats, p.Details = v.caveats(r, newest), v.details(r, linked)
+	p.Caveats, p.Details = append(v.caveats(r, newest), v.incident(r, linked)...), v.details(r, linked)
 	if r == newest {
 		if p.Change, err = v.mainChange(ctx, r.Key()); err != nil {
 			return nil, err
@@ -149,6 +149,18 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 		}
 	}
 	return &page{Template: "record", Title: p.Link.Text, Lede: v.description(r.Body), Crumbs: v.recordCrumbs(r), Data: p}, nil
+}
+
+// incident returns a warning of the newest incident that the city has reported about r, if there is one.
+func (v *visit) incident(r *index.Record, linked []*index.Record) (warning []caveat) {
+	var newest int64
+	for _, n := range linked {
+		if n.City == r.City && n.ID > newest && n.Operation != declaration.Withdraw && r.Body.GetNotice() == nil &&
+			n.Body.GetNotice().GetType() == declarationv1.NoticeType_NOTICE_TYPE_INCIDENT {
+			newest, warning = n.ID, []caveat{{v.Say("pages.record.incident", "date", v.Date(dayOf(n))), v.recordLink(n)}}
+		}
+	}
+	return warning
 }
 
 // addLaterWeakenings warns on the page of an assessment or a promise of what its systems have weakened since.

@@ -124,6 +124,18 @@ func TestSomeChangesNeverStrengthen(t *testing.T) {
 	}
 }
 
+func TestAPromiseCannotBeEmptiedQuietly(t *testing.T) {
+	const fine = "consequences{kind:CONSEQUENCE_KIND_FINE "
+	for old, new := range map[string]string{
+		`scope:["dep/1","dep/2"]`: `scope:"dep/1"`, `measure{target:"100"}`: `measure{target:"13"}`, `measure{target:"10"}`: "",
+		`measure{baseline:"5"}`: `measure{baseline:"1"}`, "measure{unit<all>}": "measure{unit<some>}", fine + "text<1000 euros>}": fine + "text<1 cent>}",
+	} {
+		if got := tell(t, diff(t, declaration.Amend, pledge(old), pledge(new))); !strings.HasPrefix(got, "WEAKENS") {
+			t.Errorf("from %s to %s: got %q, want a weakening", old, new, got)
+		}
+	}
+}
+
 func TestNoDetourHidesAWeakening(t *testing.T) {
 	const longer, source, held = "keeps footage 28 days instead of 7", `source{reader:1}`, `withheld{field_path:"data_use.retention"}`
 	none, long := "commitment{negative{term"+faces+"}}", strings.Repeat("x", maxChars+1)

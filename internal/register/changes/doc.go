@@ -29,7 +29,7 @@
 // record to an old one that has another name or still stands, unless a link or "replaces" does.
 // Withdrawing a system is neutral, even if the city goes on using it or publishes it as a copy.
 // Filling in an empty list is neutral for as long as a record names a source.
-// A change to the records that a commitment names as its scope is neutral.
+// Giving a scope to a commitment that had none is neutral.
 // An item of a list is compared with one that goes only if both happen in the same revision. So an
 // item that leaves or is renamed, and comes back later, counts as new.
 // The number of devices that identify nobody is neutral.

@@ -138,6 +138,12 @@ func otherRules() []Rule {
 		row("commitment.withdrawn", "commitment", Withdrawal),
 		row("commitment.kind", "commitment", Changed),
 		row("commitment.text", "commitment", Changed), // No program can tell whether other words promise less.
+		row("commitment.scope", "commitment", Changed),
+		row("commitment.measure.unit", "commitment", Changed),
+		row("commitment.measure.baseline", "commitment", Changed),
+		row("commitment.measure.target", "commitment", Changed), // Less is better for some targets, and worse for others.
+		row("commitment.consequences.for", "commitment", Changed),
+		row("commitment.consequences.text", "commitment", Changed),
 		row("commitment.due_on", "deadline", Later),
 		ranked("commitment.state", "commitment", "COMMITMENT_STATE_", "DONE PARTLY PLANNED ABANDONED"),
 		row("commitment.target", "commitment", Removed),

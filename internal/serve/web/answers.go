@@ -75,6 +75,24 @@ func (v *visit) summarise(ctx context.Context, r *index.Record) (*summary, error
 	return s, nil
 }
 
+// holdsFrom returns the last day on which the record or one of its data uses takes effect.
+func (s *summary) holdsFrom() string {
+	day := s.EffectiveOn
+	for _, r := range s.uses {
+		day = max(day, r.EffectiveOn)
+	}
+	return day
+}
+
+// Later warns of a record that has not taken effect yet, or returns nil. Answers come from the newest revision, so a city
+// could otherwise show a distant plan as today's practice.
+func (v *visit) Later(s *summary) words.Phrase {
+	if s.holdsFrom() <= v.Day {
+		return nil
+	}
+	return v.Say("pages.later", "date", v.Date(s.holdsFrom()))
+}
+
 // recordName returns a record's name. Kinds without a name are called by what they say.
 func (v *visit) recordName(r *index.Record) words.Phrase {
 	b := r.Body

@@ -113,6 +113,9 @@ func TestAPromiseWarnsOfWhatItsSystemWeakenedSince(t *testing.T) {
 	w.endDay()
 	w.get("/records/"+town+"/com/8", ok).says("was weakened afterwards", "90 days instead of 28")
 	w.get("/records/"+town+"/com/9", ok).says("was weakened afterwards")
+	w.say(town+"/com/9", declaration.Amend, `commitment {kind: COMMITMENT_KIND_PLEDGE scope: "dep/1" state: COMMITMENT_STATE_DONE text `+english("Broken on the same day.")+`}`)
+	w.endDay()
+	w.get("/records/"+town+"/com/9", ok).says("was weakened afterwards")
 }
 
 func TestPagesSayWhoseCopyTheyAreAndWhatAnOldProofLacks(t *testing.T) {
@@ -183,7 +186,10 @@ func TestCityFeedTellsEveryWeakeningOfARevision(t *testing.T) {
 	w.square()
 	w.say(town+"/use/1", declaration.Amend, `reason `+english("The police asked.")+strings.Replace(video("P60D"), "CONDITIONAL", "ROUTINE", 1))
 	w.endDay()
-	w.get("/records.atom?city="+town, ok).says("60 days instead of 28", "at any time").lacks("28 days instead of 7")
+	w.get("/records.atom?city="+town, ok).says("60 days instead of 28", "at any time")
+	w.say(town+"/use/1", declaration.Amend, strings.Replace(video("P59D"), "CONDITIONAL", "ROUTINE", 1))
+	w.endDay()
+	w.get("/records.atom?city="+town, ok).says("59 days instead of 60", "Weakens: Kanaalstad keeps video 60 days instead of 28")
 }
 
 func TestOrganisationsHaveTheirRoles(t *testing.T) {

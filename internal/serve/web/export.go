@@ -129,7 +129,7 @@ func (v *visit) feedPage(list *page) *page {
 // feedItems puts forks before the items of a list. A fork is no record, so whoever follows a city would never hear of it.
 func (v *visit) feedItems(p *page) (items []item) {
 	cities := slices.Concat(v.query["city"], first(v.args, 1))
-	if len(cities) == 0 && len(v.query) == 0 {
+	if len(cities) == 0 {
 		cities = slices.Sorted(maps.Keys(v.members))
 	}
 	for _, id := range cities {

@@ -95,7 +95,7 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 	for _, other := range first(linked, maxRelated) {
 		p.Related = append(p.Related, related{v.recordLink(other), v.what(other).Text})
 	}
-	p.Caveats, p.Details = append(v.caveats(r, newest), v.incident(r, linked)...), v.details(r, linked)
+	p.Caveats, p.Details = slices.Concat(v.caveats(r, newest), v.notYetInForce(p.summary), v.incident(r, linked)), v.details(r, linked)
 	if r == newest {
 		if p.Change, err = v.mainChange(ctx, r.Key()); err != nil {
 			return nil, err
@@ -151,6 +151,13 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 	return &page{Template: "record", Title: p.Link.Text, Lede: v.description(r.Body), Crumbs: v.recordCrumbs(r), Data: p}, nil
 }
 
+func (v *visit) notYetInForce(s *summary) []caveat {
+	if v.Later(s) == nil {
+		return nil
+	}
+	return []caveat{{v.Later(s), link{v.Say("pages.versions"), v.Link(v.path + "/revisions")}}}
+}
+
 // incident returns a warning of the newest incident that the city has reported about r, if there is one.
 func (v *visit) incident(r *index.Record, linked []*index.Record) (warning []caveat) {
 	var newest int64
@@ -165,6 +172,14 @@ func (v *visit) incident(r *index.Record, linked []*index.Record) (warning []cav
 
 // addLaterWeakenings warns on the page of an assessment or a promise of what its systems have weakened since.
 func (v *visit) addLaterWeakenings(ctx context.Context, p *recordPage, linked []*index.Record) error {
+	promised := p.Index
+	if p.Body.GetCommitment() != nil && p.Revision > 1 { // Otherwise any amendment of the promise would clear the warning.
+		original, err := v.view.Revision(ctx, p.Key(), 1)
+		if err != nil {
+			return err
+		}
+		promised = original.Index
+	}
 	for _, r := range first(linked, maxRelated) {
 		warning := "pages.assessed.since"
 		if slices.Contains(p.Body.GetCommitment().GetScope(), r.Subject.String()) {
@@ -177,7 +192,7 @@ func (v *visit) addLaterWeakenings(ctx context.Context, p *recordPage, linked []
 			return err
 		}
 		// An assessment of the same day may cover the change. For a promise, the order of the log decides.
-		if found != nil && (found[0].weakensAfter(p.Record) || p.Body.GetCommitment() != nil && found[0].from.Record.Index > p.Index) {
+		if found != nil && (found[0].weakensAfter(p.Record) || p.Body.GetCommitment() != nil && found[0].from.Record.Index > promised) {
 			p.Caveats = append(p.Caveats, caveat{v.Say(warning), found[0].link})
 		}
 	}

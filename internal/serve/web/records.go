@@ -127,7 +127,8 @@ func (v *visit) summaries(ctx context.Context, q index.Query) ([]*summary, int, 
 	return rows, total, nil
 }
 
-// markChanges gives each row its newest weakening or strengthening. A feed also gets the other weakenings.
+// markChanges gives each row its newest weakening or strengthening. A feed also gets the latest weakenings, because
+// a record's next revision replaces its entry.
 func (v *visit) markChanges(ctx context.Context, rows []*summary) error {
 	for _, s := range rows {
 		if s.Revision == 1 && len(s.Body.GetReplaces()) == 0 && !slices.ContainsFunc(s.uses, func(r *index.Record) bool { return r.Revision > 1 }) {
@@ -140,7 +141,7 @@ func (v *visit) markChanges(ctx context.Context, rows []*summary) error {
 		if c != nil && c.Effect != neutral {
 			s.Change = c
 		}
-		if v.format == ".atom" && c != nil && c.Effect == weakens {
+		if v.format == ".atom" && s.Change != nil {
 			if s.weakenings, _, err = v.weakenings(ctx, s.Key()); err != nil {
 				return err
 			}
@@ -151,18 +152,18 @@ func (v *visit) markChanges(ctx context.Context, rows []*summary) error {
 
 var recordColumns = []string{
 	"record", "city", "kind", "name", "what", "summary", "identifiable", "kept", "kept_for", "access",
-	"revision", "logged_on", "provenance", "in_doubt", "receipt",
+	"revision", "logged_on", "provenance", "in_doubt", "receipt", "holds_from",
 }
 
 func (v *visit) recordItem(s *summary) item {
 	description := v.description(s.Body)
-	title, about := s.Link, []words.Phrase{v.Speaker(s), s.What.Text, description}
+	title, about := s.Link, []words.Phrase{v.Speaker(s), s.What.Text, description, v.Later(s)}
 	if c := s.Change; c != nil && c.from.Record.Leaf == s.Leaf { // A feed's reader sees only titles, and the change is the news.
 		title = link{v.Say("pages.pair", "name", v.facetValue("effect", c.Effect), "value", c.Text), c.Href}
 	}
 	for _, c := range s.weakenings {
-		if c.from.Record.Leaf == s.Leaf && c.Text.String() != s.Change.Text.String() {
-			about = append(about, v.Say("pages.pair", "name", v.facetValue("effect", c.Effect), "value", c.Text))
+		if c.Href != title.Href || c.Text.String() != s.Change.Text.String() {
+			about = append(about, v.Say("pages.pair", "name", v.facetValue("effect", c.Effect), "value", c.Text), words.Plain(v.Date(c.Day)))
 		}
 	}
 	return item{
@@ -170,7 +171,7 @@ func (v *visit) recordItem(s *summary) item {
 		cells: []any{
 			s.Key(), s.City, string(s.Subject.Kind), s.Link.Text.String(), s.What.Text.String(), description.String(),
 			s.Identifies.Code, s.Kept.Code, s.Kept.Text.String(), s.Access.Code,
-			s.Revision, dayOf(s.Record), string(s.Provenance), s.Member.InDoubt, v.Absolute(v.receiptAddress(s.Record)),
+			s.Revision, dayOf(s.Record), string(s.Provenance), s.Member.InDoubt, v.Absolute(v.receiptAddress(s.Record)), s.holdsFrom(),
 		},
 	}
 }

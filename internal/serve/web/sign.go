@@ -151,14 +151,8 @@ func (v *visit) addToSign(p *signPage, s *summary) {
 	if s.Member.InDoubt {
 		foot.Answer = v.Say("pages.doubt.title", "city", shorten(s.Member.Link.Text, briefChars))
 	}
-	records, starts := append([]*index.Record{s.Record}, s.uses...), v.Today
-	for _, r := range records {
-		starts = max(starts, r.EffectiveOn)
-	}
-	if starts > v.Today {
-		foot.Answer = join(" ", foot.Answer, v.Say("sign.later", "date", v.Date(starts)))
-	}
-	if slices.ContainsFunc(records, func(r *index.Record) bool { return len(r.Body.GetWithheld()) > 0 }) {
+	foot.Answer = join(" ", foot.Answer, v.Later(s))
+	if slices.ContainsFunc(append([]*index.Record{s.Record}, s.uses...), func(r *index.Record) bool { return len(r.Body.GetWithheld()) > 0 }) {
 		foot.Answer = join(" ", foot.Answer, v.Say("sign.withheld"))
 	}
 	p.Foot = append(p.Foot, foot)

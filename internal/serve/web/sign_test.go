@@ -47,14 +47,19 @@ func TestSignNamesThePoliceAndTheOtherCity(t *testing.T) {
 		says("The police and 1 more, without having to ask", "Purpose To find stolen boats", "site.example/town/r/jp-minato/dep/1").lacks("court order")
 }
 
-func TestSignSaysWhenAnAnswerBeginsToHold(t *testing.T) {
+func TestPagesSayWhenAnAnswerBeginsToHold(t *testing.T) {
 	w := newWorld(t)
 	w.square()
 	w.get(cameras+"/sign", ok).lacks("holds only from")
 	w.Logs[town].State("use/1", declaration.Amend, &declarationv1.Body{Record: &declarationv1.Body_DataUse{DataUse: &declarationv1.DataUse{}}}, "officer-1",
 		func(s *declaration.Statement) { s.EffectiveOn = declaration.Date{Year: 2027, Month: 2, Day: 1} })
 	w.endDay()
-	w.get(cameras+"/sign", ok).says("Part of this holds only from 1 February 2027.")
+	for _, path := range []string{cameras + "/sign", cameras, "/records", "/records.atom"} {
+		w.get(path, ok).says("Part of this holds only from 1 February 2027.")
+	}
+	w.get("/changes", ok).says("(from 1 February 2027)")
+	w.get("/changes.atom", ok).says("(from 1 February 2027)")
+	w.get("/records.csv", ok).says("2027-02-01")
 }
 
 func TestSignHasEveryPeriodAndTheCompany(t *testing.T) {

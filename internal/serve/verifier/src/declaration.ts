@@ -42,6 +42,7 @@ export interface Statement {
   body: { sha256: string; size: number };
   city: string;
   declared_at: string;
+  effective_on: string;
   kind: string;
   log: string;
   operation: string;

@@ -180,6 +180,7 @@ function record(v: Checked): HTMLElement {
     "div.cp-proof-record",
     el("b", words(s.kind === "member" ? names : (name ?? text)) ?? say(s.kind)),
     el("small", say(s.operation === "WITHDRAW" ? "withdrawn" : "declared", { record: `${s.city}/${s.subject}`, revision: s.revision, date: day(Date.parse(s.declared_at) / 1000) })),
+    s.effective_on > s.declared_at && el("p", say("from", { date: s.effective_on })),
     ...(s.kind === "data_use" ? retention : []).map((k: JSONValue) => k.mode === "RETENTION_MODE_FIXED" && k.duration && el("p", say("kept", { what: words(k.what), duration: duration(k.duration) }))),
     ...(v.facts ?? []),
     v.body.reason && el("p", say("reason", { reason: words(v.body.reason) })),

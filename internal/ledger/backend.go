@@ -16,7 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// Backend is where a log is durable if several machines can be its writer. It takes writes from one of them at a time.
+// Backend stores a log that several machines can write. It takes writes from one of them at a time.
 // After an error the outcome is unknown, and the same call again is safe.
 type Backend interface {
 	// Size returns how many entries it held when this machine became the writer.
@@ -38,11 +38,11 @@ type Commit struct {
 	Files iter.Seq2[File, error]
 }
 
-// Leaf is an entry, with what can't be derived from the entry.
+// Leaf is an entry with its metadata.
 type Leaf struct {
 	Entry  []byte
 	Void   bool // see logstore.VoidIdentity
-	Erases bool // it is a notice whose erasure is done or pending
+	Erases bool // the entry is a notice that erases a body
 }
 
 // File is a body or an attachment.

@@ -43,7 +43,7 @@ type Placed struct {
 	Path   []proof.Hash
 }
 
-// Outcome is what became of a batch: all of it is in the log, under Published.
+// Outcome says where a batch was stored. The checkpoint Published covers all of it.
 type Outcome struct {
 	Placed    []Placed // by submission
 	Published *Published
@@ -307,8 +307,8 @@ func (l *Ledger) group(in []admitted, out *Outcome) logstore.Group {
 	return g
 }
 
-// check runs in the writer. It looks only at the fresh statements: what stands in
-// the log is not judged again.
+// check runs in the writer. It checks only the new statements, and not those
+// that the log already has.
 func (l *Ledger) check(r pebble.Reader, in []admitted, index []uint64, fresh []bool) ([][]publication.Result, []change, error) {
 	results := make([][]publication.Result, len(in))
 	var which []int
@@ -367,7 +367,7 @@ func (l *Ledger) checkNewBody(r pebble.Reader, i int, sum [sha256.Size]byte, bat
 		return err
 	}
 	if batch[sum] {
-		return &MalformedError{i, errors.New("another statement has this very body: sign it again with a new nonce")}
+		return &MalformedError{i, errors.New("another statement has an identical body: sign it again with a new nonce")}
 	}
 	batch[sum] = true
 	notice, gone, err := l.bodies.Erased(sum)
@@ -402,8 +402,7 @@ func stale(live records, i int, results []publication.Result) error {
 	return nil
 }
 
-// changesOf works out what the fresh statements do to the records, one after the
-// other.
+// changesOf works out how the new statements change the records, in order.
 func changesOf(live records, in []admitted, index []uint64, fresh []bool) ([]change, error) {
 	var out []change
 	now := map[declaration.Subject]*declarationv1.Body{} // newest bodies as this batch leaves them

@@ -34,7 +34,7 @@ type keeper struct {
 	start    atomic.Pointer[checkpoint.Checkpoint] // the head with which a moved registry begins
 
 	// Only the goroutine that runs member.cosign uses these.
-	ends   time.Time           // when to look again for the ends of stopped keys
+	ends   time.Time           // when to search again for the last valid heads of stopped keys
 	tried  map[act.Hash]endTry // by the act that stopped the key
 	ending sync.WaitGroup      // searches under way
 }
@@ -111,7 +111,9 @@ func (k *keeper) enterRoot(ctx context.Context) error {
 func (k *keeper) hasNewestVersion(ctx context.Context) bool {
 	ctx, cancel := context.WithTimeout(ctx, refreshTimeout)
 	defer cancel()
-	for k.ledger.Final() != nil && k.alliance.current() != nil || k.door.Roster().Root().Version < k.alliance.follower.Root().Version {
+	mayBeNewer := func() bool { return k.ledger.Final() != nil && k.alliance.current() != nil }
+	isBehind := func() bool { return k.door.Roster().Root().Version < k.alliance.follower.Root().Version }
+	for mayBeNewer() || isBehind() {
 		k.alliance.hurry.tell()
 		if waitFor(ctx, beginPoll/10, nil); ctx.Err() != nil {
 			return false
@@ -143,7 +145,7 @@ func (k *keeper) submit(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	event, err := k.door.Check(file)
-	if err == nil && event.What == "anchor" { // A key ends after the newest anchor, so a stream of anchors would postpone that for ever.
+	if err == nil && event.What == "anchor" { // A stopped key's end must follow the newest anchor. Submitted anchors could delay it for ever.
 		err = &registry.RefusedError{Err: errors.New("the registry's node writes the anchors itself")}
 	}
 	if err == nil && event.What == "end" {
@@ -188,7 +190,7 @@ type changes struct {
 	of map[string]*rate.Limiter
 }
 
-// changesAtOnce is how often a member may change its entry at once; after that it is once an hour.
+// changesAtOnce is the burst limit for changes of a member's entry. After that, one an hour is allowed.
 const changesAtOnce = 30
 
 // may reports whether an event is within its member's limit, and counts it.
@@ -237,7 +239,7 @@ func (k *keeper) waitsForEntries(v *root.Root) bool {
 // that has not heard of the move may still sign the old one.
 const waitForAll = 30
 
-// findBeginning asks the witnesses for the last head of the registry from which this one goes on. since is when the search began.
+// findBeginning asks the witnesses for the last head of the previous registry. since is when the search began.
 func (k *keeper) findBeginning(ctx context.Context, since time.Time) error {
 	a := k.alliance
 	var silent atomic.Bool

@@ -157,7 +157,7 @@ func (n *node) start(ctx context.Context, g *errgroup.Group, httpListener, grpcL
 	if err != nil {
 		return err
 	}
-	// From here on nothing can fail but serving itself.
+	// The setup is complete. Only serving can fail now.
 	g.Go(func() error { return api.internal.Serve(inProcess) })
 	g.Go(func() error { return api.public.Serve(grpcListener) })
 	public := n.httpServer(handler)

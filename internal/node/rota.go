@@ -3,7 +3,7 @@ package node
 import "time"
 
 const (
-	// quietPolls is about how many logs without news are polled in one round. In a smaller alliance all are.
+	// quietPolls is roughly how many unchanged logs a node polls in one round. In a smaller alliance it polls all.
 	quietPolls = 16
 	// newsFor is how long a log is polled in every round after gossip told of a new head. The head must become final meanwhile.
 	newsFor = time.Minute

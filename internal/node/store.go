@@ -80,7 +80,7 @@ type shared struct {
 	*trillianstore.Writer
 	lease *trillianstore.Lease // nil while the log is being moved there
 	state map[string][]byte    // as the last writer left it
-	// askFirst says that the witnesses must name the newest head before the log signs.
+	// askFirst is set if the node must ask the witnesses for their newest head before the log signs.
 	askFirst bool
 	stuck    atomic.Bool // the last Flush has failed
 }
@@ -246,6 +246,6 @@ func (m *member) stepDownOnHalt(ctx context.Context) error {
 	case <-ctx.Done():
 		return nil
 	case <-m.db.Halted():
-		return fmt.Errorf("%s is left to a standby: %w", m.origin, m.db.Err())
+		return fmt.Errorf("stopping %s so that a standby can take over: %w", m.origin, m.db.Err())
 	}
 }

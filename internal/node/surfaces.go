@@ -156,7 +156,7 @@ func (n *node) handler(ctx context.Context, conn *grpc.ClientConn, addr net.Addr
 		}
 		rest = http.StripPrefix(base, n.gate.Handler(bounded(n.ownReceipts(m, rest))))
 		mux.Handle(base+"/api/v1/", rest)
-		mux.Handle(base+"/api/v1/log", rest) // A lane of its own: every publish begins with it.
+		mux.Handle(base+"/api/v1/log", rest) // This route has its own queue, because every publication begins with it.
 		mux.Handle("GET "+base+"/api/v1/receipts/{city}/{file}", bounded(n.receipts(m)))
 		mux.Handle("POST "+base+"/api/v1/complaints", http.NewCrossOriginProtection().Handler(http.HandlerFunc(m.complaints.submit)))
 		mux.Handle("POST "+base+"/api/v1/tray", http.HandlerFunc(m.complaints.serveTray))

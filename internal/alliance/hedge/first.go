@@ -11,7 +11,7 @@ import (
 // headStart is how long a source may take before the next one is asked as well.
 const headStart = 200 * time.Millisecond
 
-// First returns the first successful answer of the sources. Each has the given time.
+// First returns the first successful answer of the sources. Each request has its own timeout.
 func First[S, T any](ctx context.Context, all []S, timeout time.Duration, get func(context.Context, S) (T, error)) (out T, err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()

@@ -6,6 +6,6 @@
 //
 // It trusts no witness: a line counts if it is by that witness's key, for this
 // very head, and verifies. It does not decide who the witnesses are and how many
-// must sign (package root does), and keeps nothing on disk: a witness says itself
-// where it stands.
+// must sign (package root does), and keeps nothing on disk: each witness reports the size
+// that it last signed.
 package cosigning

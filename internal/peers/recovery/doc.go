@@ -7,6 +7,6 @@
 //
 // New witnesses ask the old ones in the same way (Witnesses.Heads).
 //
-// A head that was signed and shown to nobody who is asked stays unknown. So state/ is
+// Recovery misses a head that none of the asked witnesses has seen. So state/ is
 // never thrown away while it can be read.
 package recovery

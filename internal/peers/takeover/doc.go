@@ -6,8 +6,8 @@
 // before. An old witness stops signing once it has been asked. So no final head is forgotten, and nobody can choose
 // where a log continues.
 //
-// A registry that goes on elsewhere keeps its witnesses, and these judge its first head
-// in the same way by what they signed of the old one.
+// A moved registry keeps its witnesses. They compare its first head in the same way
+// with the heads that they signed for the old one.
 //
 // The package opens no sockets. The caller supplies functions to ask others and to compare histories.
 package takeover

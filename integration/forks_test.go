@@ -104,6 +104,7 @@ func TestT14ForkedLogIsInDoubtUntilItIsSettled(t *testing.T) {
 		page, _, _ := a.all[0].get(a.all[0], "/cities/"+m.id)
 		return strings.Contains(string(page), "The alliance settled that")
 	})
+	contains(t, strings.Join(strings.Fields(a.all[0].evidence()), " "), "recorded this while the key was in force")
 	m.awaitReady()
 	a.renew(before, m.declare(0, patience))
 	a.audit(m)

@@ -31,7 +31,7 @@ func (f *Finding) advice() advice {
 	switch {
 	case f.Accused == AccusedKey:
 		return advice{
-			means: "Somebody holds a key that was stopped, and used it. What the owner signs with its present keys is not touched by this.",
+			means: "The key is stopped now, and the proof does not show when it signed. What the owner signs with its present keys is not touched by this.",
 			first: []string{
 				keepIt,
 				"Tell the owner of the key: it is in other hands, or an old machine of theirs still runs.",

@@ -40,8 +40,12 @@ func (r *Roster) checkProof(file []byte) (*change, error) {
 	}
 	next := *m
 	next.Doubts = append(slices.Clip(m.Doubts), Doubt{sha256.Sum256(file), key})
-	return &change{what: "proof", member: &next}, nil
+	return &change{what: "proof", member: &next, finding: f.Key()}, nil
 }
+
+// Recorded reports whether the registry has taken a proof of f. It does so only while the accused key is in force, so
+// the key's owner answers for f even after the key is stopped.
+func (r *Roster) Recorded(f *evidence.Finding) bool { return slices.Contains(r.findings, f.Key()) }
 
 // EvidenceKeys returns the current and former keys of all logs and witnesses.
 func (r *Roster) EvidenceKeys() evidence.Keys { return knownKeys{r} }

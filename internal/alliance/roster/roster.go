@@ -44,6 +44,7 @@ type Roster struct {
 	// decisions is like statuses.
 	decisions map[string][]Decision
 	officers  map[officer]uint64 // see Registered
+	findings  []string           // see Recorded
 
 	anchor *root.Final // the newest anchor
 	clock  logtime.Clock
@@ -69,6 +70,7 @@ type change struct {
 	member *Member
 	// decided is as in Event.
 	decided bool
+	finding string // the Key of a proof's finding
 }
 
 // Apply takes the registry's next entry with its file. An error says which rule the entry breaks, and leaves the roster as it was.
@@ -177,6 +179,9 @@ func (r *Roster) commit(c *change, hashes []proof.Hash, hash proof.Hash) {
 		if c.root.Terms.WitnessesSince == c.root.Version {
 			r.witnessesAt = r.Size()
 		}
+	}
+	if c.finding != "" {
+		r.findings = append(slices.Clip(r.findings), c.finding)
 	}
 	if c.decided {
 		r.decided[len(r.decided)-1] = r.Size() + 1

@@ -175,6 +175,12 @@ func checkEvidence(ctx context.Context, a *app.App, rootFile string, proofs []cl
 			j.Verdict, j.Says, code = "could not tell", err.Error(), app.ExitUnknown
 		case err != nil:
 			j.Verdict, j.Says, code = "not proven", err.Error(), app.ExitFalse
+		case f.Accused == evidence.AccusedKey && in.Recorded(f):
+			if f.Accused = evidence.AccusedLog; f.Kind == evidence.WitnessFault {
+				f.Accused = evidence.AccusedWitness
+			}
+			j.Verdict, j.Accused = "proven", f.Accused.String()
+			j.Says = "Proven: " + f.String() + "\nThe registry recorded this while the key was in force. The key has been stopped since; cityproof alliance show MEMBER says how the matter stands.\n"
 		default:
 			j.Verdict, j.Says, j.Accused = "proven", f.Explain(), f.Accused.String()
 			if m := in.ByOrigin(f.Origin); m != nil && f.Accused == evidence.AccusedLog && len(m.Doubts) > 0 {

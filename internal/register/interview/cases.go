@@ -120,6 +120,9 @@ func (b *Batch) Page(id string) *Page {
 	return nil
 }
 
+// effective names the question for the day from which a change holds. That day is in the statement, and no field of the body.
+const effective = "effective"
+
 // whyPage asks for what all changes of the batch share.
 func (b *Batch) whyPage() *Page {
 	published := b.Signed()
@@ -144,7 +147,7 @@ func (b *Batch) whyPage() *Page {
 		}
 	}
 	from := b.ask("effective", "deployment.starts_on").optional()
-	from.Name = "effective"
+	from.Name = effective
 	from.get = func() []string {
 		if len(published) == 0 || published[0].EffectiveOn == (declaration.Date{}) {
 			return nil

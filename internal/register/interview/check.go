@@ -77,7 +77,19 @@ func (b *Batch) Check() (out []Problem) {
 			out = append(out, Problem{slices.Index(b.Drafts, d), r.Field, b.explain(r), r.Level == publication.Reject, r.Incomplete})
 		}
 	}
-	return slices.Concat(out, b.twoSpellings(), b.lookAlikes(), b.oldWords())
+	return slices.Concat(out, b.twoSpellings(), b.lookAlikes(), b.oldWords(), b.farDay())
+}
+
+// farDay warns if a change is said to hold from a day that is months away. That is often a wrong year, and it stays once signed.
+func (b *Batch) farDay() []Problem {
+	const months = 6
+	for _, d := range b.Signed() {
+		day := d.EffectiveOn.First()
+		if b.Changes() && d.EffectiveOn != (declaration.Date{}) && (day.Before(b.city.Now.AddDate(0, -months, 0)) || day.After(b.city.Now.AddDate(0, months, 0))) {
+			return []Problem{{Record: slices.Index(b.Drafts, d), Field: effective, Text: b.l.Say("desk.wrong.effective", "date", b.l.Date(d.EffectiveOn.String()))}}
+		}
+	}
+	return nil
 }
 
 // unpublishedLinks finds links to numbers that no record has yet. A colleague could take such a number before the draft is signed.
@@ -228,6 +240,9 @@ func (b *Batch) questionOf(page *Page, problem Problem) (found *Question) {
 
 // Where returns the page and the question that can mend a problem. The question may be nil.
 func (b *Batch) Where(problem Problem) (*Page, *Question) {
+	if problem.Field == effective {
+		return b.whyPage(), nil
+	}
 	details := b.details(problem.Record)
 	for _, p := range append(b.Pages(), details) {
 		if q := b.questionOf(p, problem); q != nil {

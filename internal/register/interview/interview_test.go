@@ -85,6 +85,18 @@ func TestALongerRetentionWeakensAndNeedsAReason(t *testing.T) {
 	}
 }
 
+func TestAChangeThatHoldsFromAFarDayIsQuestioned(t *testing.T) {
+	city := cityWithCameras(t)
+	for months, want := range map[int]bool{-13: true, -1: false, 2: false, 12: true} {
+		o := change(t, city, "dep/1")
+		o.say("sees", Form{keptFor: {"28", "days"}})
+		o.say(Why, Form{"body.reason": {"Reports come late."}, effective: {city.Now.AddDate(0, months, 0).Format("2006-01-02")}})
+		if got := slices.ContainsFunc(o.Check(), func(p Problem) bool { return p.Field == effective && !p.Blocks }); got != want {
+			t.Errorf("%d months from today: warned %v, want %v", months, got, want)
+		}
+	}
+}
+
 func TestTwoOfficersShareADraft(t *testing.T) {
 	o := begin(t, newCity(), "camera")
 	o.finish()

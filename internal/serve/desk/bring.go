@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/interview"
+	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -110,6 +111,9 @@ func (v *visit) importRegister(city *interview.City, p bringPage, name string, c
 			if strings.Contains(strings.ToLower(o.Name), strings.ToLower(opts.Only)) {
 				names = append(names, o.Name)
 			}
+		}
+		if names == nil {
+			return unknownOrganisation(opts.Only, all)
 		}
 		if len(names) == 1 {
 			opts.Only = names[0]
@@ -217,4 +221,16 @@ func (v *visit) columns() error {
 	}
 	v.desk.sheet = nil
 	return v.saveImport(v.freeName(city, s.name), table.Batch(), skipped)
+}
+
+// unknownOrganisation returns the error for a name that a register lacks. It lists the names that differ by a letter or two.
+func unknownOrganisation(name string, all []importer.Organisation) error {
+	const most = 2
+	text := fmt.Sprintf("the file has no organisation %q", name)
+	for _, o := range all {
+		if vocabulary.Distance(strings.ToLower(name), strings.ToLower(o.Name), most) <= most {
+			text += "\nDid you mean " + o.Name + "?"
+		}
+	}
+	return errors.New(text)
 }

@@ -177,6 +177,29 @@ func (v *View) LinkedFrom(ctx context.Context, r *Record, field string) ([]*Reco
 		ORDER BY l.id DESC`, r.Key(), field, v.upto)
 }
 
+// Incident returns the newest revision in which r's city reported an incident about r, or nil. It also finds replaced
+// revisions, so that a city can't take the report off the record by amending it.
+func (v *View) Incident(ctx context.Context, r *Record) (*Record, error) {
+	all, err := v.loadAll(ctx, list[int64](ctx, v.conn, `SELECT l.id FROM link l CROSS JOIN record_revision f USING (id)
+		WHERE l.target = ? AND l.field = 'about' AND f.city = ? AND f.logged_on <= ?
+		  AND EXISTS (SELECT 1 FROM answer a INDEXED BY answer_id WHERE a.id = l.id AND instr(a.facets, '|notice=INCIDENT|'))
+		ORDER BY l.id DESC LIMIT 1`, r.Key(), r.City, v.upto))
+	return cmp.Or(all...), err
+}
+
+// LastEffective returns the latest day from which r or an earlier revision of it is said to hold. An amendment repeats
+// what earlier ones have announced, so its own day does not tell when all of it holds.
+func (v *View) LastEffective(ctx context.Context, r *Record) (string, error) {
+	if r.Revision == 1 {
+		return r.EffectiveOn, nil
+	}
+	day := r.EffectiveOn
+	for scan := range v.rows(ctx, "SELECT ifnull(max(effective_on), '') FROM record_revision WHERE subject = ? AND id <= ?", r.Key(), r.ID) {
+		scan(&day)
+	}
+	return day, v.err
+}
+
 // Answers returns the values of a revision's facets. A withdrawal has none.
 func (v *View) Answers(ctx context.Context, r *Record) (map[string][]string, error) {
 	out := map[string][]string{}

@@ -289,10 +289,13 @@ func as[T proto.Message](m protoreflect.Message) T {
 	return t
 }
 
-// text reports a rewording. A translation that is added is no change.
+// text reports a rewording. A translation that is added is no change, unless the words are a promise.
 func (d *differ) text(at place, old, new *declarationv1.LocalizedText) {
 	switch {
 	case !reworded(old, new):
+		if rules()[at.path].Weakens == Changed && len(new.GetTexts()) > len(old.GetTexts()) { // Readers of that language get other words.
+			d.add(at, at.change(textValue(old), textValue(new)).about(TopicWording).with(Neutral))
+		}
 	case at.path == "data_use.prohibited_uses" || at.path == "commitment.negative.term":
 		// Here the words are the promise.
 		d.value(at, textValue(old), Value{})

@@ -129,6 +129,7 @@ func TestAPromiseCannotBeEmptiedQuietly(t *testing.T) {
 	for old, new := range map[string]string{
 		`scope:["dep/1","dep/2"]`: `scope:"dep/1"`, `measure{target:"100"}`: `measure{target:"13"}`, `measure{target:"10"}`: "",
 		`measure{baseline:"5"}`: `measure{baseline:"1"}`, "measure{unit<all>}": "measure{unit<some>}", fine + "text<1000 euros>}": fine + "text<1 cent>}",
+		"conformity{kind:CONFORMITY_KIND_CERTIFIED}": "conformity{kind:CONFORMITY_KIND_SELF_DECLARED}",
 	} {
 		if got := tell(t, diff(t, declaration.Amend, pledge(old), pledge(new))); !strings.HasPrefix(got, "WEAKENS") {
 			t.Errorf("from %s to %s: got %q, want a weakening", old, new, got)

@@ -146,6 +146,7 @@ func otherRules() []Rule {
 		row("commitment.consequences.text", "commitment", Changed),
 		row("commitment.due_on", "deadline", Later),
 		ranked("commitment.state", "commitment", "COMMITMENT_STATE_", "DONE PARTLY PLANNED ABANDONED"),
+		ranked("commitment.conformity.kind", "commitment", "CONFORMITY_KIND_", "CERTIFIED SECOND_PARTY SELF_DECLARED"),
 		row("commitment.target", "commitment", Removed),
 		row("commitment.consequences", "commitment", Removed),
 		ranked("commitment.consequences.kind", "commitment", "CONSEQUENCE_KIND_", "CONTRACT_TERMINATION REMOVAL_AT_COST SUSPENSION FINE PUBLICATION WARNING OTHER NONE"),

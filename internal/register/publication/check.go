@@ -75,6 +75,11 @@ func (c *checker) checkStatement(now time.Time) {
 		c.wrong("V-07", "effective_on", s.EffectiveOn.String(), fmt.Sprintf("This is before %d.", firstYear),
 			"Write the day from which the record holds, for example  effective: 2026-12-14")
 	}
+	// Pages drop a withdrawn record at once, so a later day would hide a system that still runs. One day allows for time zones.
+	if s.Operation == declaration.Withdraw && !s.DeclaredAt.IsZero() && s.EffectiveOn.First().After(s.DeclaredAt.AddDate(0, 0, 1)) {
+		c.wrong("V-07", "effective_on", s.EffectiveOn.String(), "A withdrawal cannot take effect in the future.",
+			"Withdraw the record on that day. To announce the end now, amend the record and give its end date.")
+	}
 	if skew := s.DeclaredAt.Sub(now); !now.IsZero() && skew.Abs() > clockSkew {
 		direction := "behind"
 		if skew > 0 {

@@ -260,6 +260,10 @@ func statementCases() []recordCase {
 
 		{"effective before cameras", "camera", statement(func(s *declaration.Statement) { s.EffectiveOn = declaration.Date{Year: 1899} }),
 			[]want{{"V-07", reject, "effective_on", "before 1900", "effective:"}, {"V-15", warn, "deployment.ends_on", "more than 10 years away", ""}}},
+		{"a withdrawal for a later day", "policy", func(r *publication.Record) {
+			amend(declaration.Withdraw, nl("Gesloopt."))(r)
+			r.Statement.EffectiveOn = declaration.Date{Year: 2099}
+		}, []want{{"V-07", reject, "effective_on", "in the future", "Withdraw the record on that day"}}},
 		{"effective long ago is late, not wrong", "policy", statement(func(s *declaration.Statement) { s.EffectiveOn = declaration.Date{Year: 1900} }), nil},
 		{"a clock 5 minutes ahead", "policy", statement(func(s *declaration.Statement) { s.DeclaredAt = now.Add(5 * time.Minute) }), nil},
 		{"a clock further ahead", "policy", statement(func(s *declaration.Statement) { s.DeclaredAt = now.Add(301 * time.Second) }),

@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -129,6 +130,9 @@ func (v *visit) feedPage(list *page) *page {
 // feedItems puts forks before the items of a list. A fork is no record, so whoever follows a city would never hear of it.
 func (v *visit) feedItems(p *page) (items []item) {
 	cities := slices.Concat(v.query["city"], first(v.args, 1))
+	if city, _, ok := strings.Cut(v.Param("record"), "/"); ok {
+		cities = []string{city}
+	}
 	if len(cities) == 0 {
 		cities = slices.Sorted(maps.Keys(v.members))
 	}

@@ -95,13 +95,13 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 	for _, other := range first(linked, maxRelated) {
 		p.Related = append(p.Related, related{v.recordLink(other), v.what(other).Text})
 	}
-	p.Caveats, p.Details = slices.Concat(v.caveats(r, newest), v.notYetInForce(p.summary), v.incident(r, linked)), v.details(r, linked)
+	p.Caveats, p.Details = v.caveats(r, newest), v.details(r, linked)
 	if r == newest {
 		if p.Change, err = v.mainChange(ctx, r.Key()); err != nil {
 			return nil, err
 		}
 	}
-	if err := v.addLaterWeakenings(ctx, p, linked); err != nil {
+	if err := cmp.Or(v.addWarnings(ctx, p), v.addLaterWeakenings(ctx, p, linked)); err != nil {
 		return nil, err
 	}
 	if err := cmp.Or(v.addOtherSide(ctx, p, newest), v.addGaps(ctx, p)); err != nil {
@@ -151,23 +151,16 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 	return &page{Template: "record", Title: p.Link.Text, Lede: v.description(r.Body), Crumbs: v.recordCrumbs(r), Data: p}, nil
 }
 
-func (v *visit) notYetInForce(s *summary) []caveat {
-	if v.Later(s) == nil {
-		return nil
+// addWarnings says if the record does not hold yet, and if the city has reported an incident about it.
+func (v *visit) addWarnings(ctx context.Context, p *recordPage) error {
+	if later := v.Later(p.summary); later != nil {
+		p.Caveats = append(p.Caveats, caveat{later, link{v.Say("pages.versions"), v.Link(v.path + "/revisions")}})
 	}
-	return []caveat{{v.Later(s), link{v.Say("pages.versions"), v.Link(v.path + "/revisions")}}}
-}
-
-// incident returns a warning of the newest incident that the city has reported about r, if there is one.
-func (v *visit) incident(r *index.Record, linked []*index.Record) (warning []caveat) {
-	var newest int64
-	for _, n := range linked {
-		if n.City == r.City && n.ID > newest && n.Operation != declaration.Withdraw && r.Body.GetNotice() == nil &&
-			n.Body.GetNotice().GetType() == declarationv1.NoticeType_NOTICE_TYPE_INCIDENT {
-			newest, warning = n.ID, []caveat{{v.Say("pages.record.incident", "date", v.Date(dayOf(n))), v.recordLink(n)}}
-		}
+	n, err := v.view.Incident(ctx, p.Record)
+	if n != nil {
+		p.Caveats = append(p.Caveats, caveat{v.Say("pages.record.incident", "date", v.Date(dayOf(n))), v.recordLink(n)})
 	}
-	return warning
+	return err
 }
 
 // addLaterWeakenings warns on the page of an assessment or a promise of what its systems have weakened since.

@@ -142,7 +142,7 @@ func (v *visit) markChanges(ctx context.Context, rows []*summary) error {
 			s.Change = c
 		}
 		if v.format == ".atom" && s.Change != nil {
-			if s.weakenings, _, err = v.weakenings(ctx, s.Key()); err != nil {
+			if s.weakenings, s.unlisted, err = v.weakenings(ctx, s.Key()); err != nil {
 				return err
 			}
 		}
@@ -166,12 +166,15 @@ func (v *visit) recordItem(s *summary) item {
 			about = append(about, v.Say("pages.pair", "name", v.facetValue("effect", c.Effect), "value", c.Text), words.Plain(v.Date(c.Day)))
 		}
 	}
+	if s.unlisted > 0 {
+		about = append(about, v.Say("pages.changes.weakened", "n", s.unlisted+len(s.weakenings)))
+	}
 	return item{
 		id: s.Leaf.String(), link: title, updated: s.LoggedAt, summary: join(" · ", about...),
 		cells: []any{
 			s.Key(), s.City, string(s.Subject.Kind), s.Link.Text.String(), s.What.Text.String(), description.String(),
 			s.Identifies.Code, s.Kept.Code, s.Kept.Text.String(), s.Access.Code,
-			s.Revision, dayOf(s.Record), string(s.Provenance), s.Member.InDoubt, v.Absolute(v.receiptAddress(s.Record)), s.holdsFrom(),
+			s.Revision, dayOf(s.Record), string(s.Provenance), s.Member.InDoubt, v.Absolute(v.receiptAddress(s.Record)), s.holdsFrom,
 		},
 	}
 }

@@ -524,24 +524,7 @@ func TestDeskShowsAndChangesAnAnswerOfAllRows(t *testing.T) {
 		fill("What kind of system", "camera").press("Continue")
 	forAll := func() []*html.Node { return elements(b.find(b.doc, "tr", "All rows"), "input select") }
 	for pages := 0; strings.Contains(b.text(), "All rows") && pages < 10; pages++ {
-		for _, field := range forAll() {
-			value := "Our own words."
-			for question, answer := range map[string]string{"On which day": "?", "For how long": "31", "ask": "office@city.example", "When": inDays(30)} {
-				if strings.Contains(attr(field, "aria-label"), question) {
-					value = answer
-				}
-			}
-			if options := elements(field, "option"); options != nil {
-				at := slices.IndexFunc(options, func(o *html.Node) bool {
-					return slices.Contains([]string{"none", "nobody", "days", "never"}, attr(o, "value"))
-				})
-				if strings.Contains(attr(field, "aria-label"), "How long") {
-					at = 1
-				}
-				value = attr(options[max(1, at)], "value")
-			}
-			enter(field, value)
-		}
+		b.answerAllRows("GB")
 		b.press("Save")
 	}
 	check := func() *tab { return b.visit("check") }

@@ -72,7 +72,8 @@ func (v *visit) table() error {
 			return f.splitOffReady()
 		default:
 			mistakes, status = f.takeCells(columns), http.StatusUnprocessableEntity
-			if p.Now != nil && len(mistakes) > 0 { // If some rows were saved, the page would not find them again.
+			// If some rows were saved, the page would not find them again.
+			if p.Now != nil && len(mistakes) > 0 || f.hidesMistake(columns, mistakes) {
 				v.Trouble = &trouble{Text: v.Say("desk.mistakes", "n", len(mistakes))}
 				break
 			}
@@ -90,9 +91,6 @@ func (v *visit) table() error {
 			}
 			v.Trouble, p.file, p.Seal = &trouble{Text: v.Say("desk.mistakes", "n", len(mistakes))}, saved, saved.seal()
 			columns = slices.DeleteFunc(saved.rows.Columns(), func(c interview.Column) bool { return !hasMistake(c, mistakes) })
-			if len(columns) == 0 { // The good answers have settled those questions.
-				return v.goTo(f.Link("/table"))
-			}
 		}
 		p.More, columns = len(columns) > maxColumns, columns[:min(len(columns), maxColumns)]
 		p.fill(columns, mistakes)
@@ -132,15 +130,40 @@ func hasMistake(c interview.Column, mistakes map[string]words.Phrase) bool {
 	return mistakes[cellName(c, allRows)] != nil
 }
 
+// hidesMistake reports whether the good answers have closed a question that got a wrong one. Saving them would put the desk's
+// guess in its place, such as the city's own country for a misspelt one.
+func (f *file) hidesMistake(asked []interview.Column, mistakes map[string]words.Phrase) bool {
+	if len(mistakes) == 0 {
+		return false
+	}
+	open := map[string]map[int]*interview.Question{}
+	for _, c := range f.rows.Columns() {
+		open[c.Name] = c.Rows
+	}
+	for _, c := range asked {
+		for row := range c.Rows {
+			if mistakes[f.cellFor(c, row)] != nil && open[c.Name][row] == nil {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// cellFor returns the name of the cell that answers for a row: its own, or else the one for all.
+func (f *file) cellFor(c interview.Column, row int) string {
+	if f.r.PostFormValue(cellName(c, row)) == "" {
+		row = allRows
+	}
+	return cellName(c, row)
+}
+
 // takeCells gives each row its own answer, or else the one for all.
 func (f *file) takeCells(columns []interview.Column) map[string]words.Phrase {
 	mistakes := map[string]words.Phrase{}
 	for _, c := range columns {
 		for i, q := range c.Rows {
-			name := cellName(c, i)
-			if f.r.PostFormValue(name) == "" {
-				name = cellName(c, allRows)
-			}
+			name := f.cellFor(c, i)
 			if f.r.PostFormValue(name) == "" {
 				continue
 			}

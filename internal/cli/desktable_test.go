@@ -1,0 +1,49 @@
+package cli_test
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"golang.org/x/net/html"
+)
+
+// answerAllRows fills in the row "All rows" of an import's table.
+func (b *tab) answerAllRows(country string) {
+	for _, field := range elements(b.find(b.doc, "tr", "All rows"), "input select") {
+		value := "Our own words."
+		for question, answer := range map[string]string{"On which day": "?", "For how long": "31", "ask": "office@city.example", "When": inDays(30), "country": country} {
+			if strings.Contains(attr(field, "aria-label"), question) {
+				value = answer
+			}
+		}
+		if options := elements(field, "option"); options != nil {
+			at := slices.IndexFunc(options, func(o *html.Node) bool {
+				return slices.Contains([]string{"none", "nobody", "days", "never"}, attr(o, "value"))
+			})
+			if strings.Contains(attr(field, "aria-label"), "How long") {
+				at = 1
+			}
+			value = attr(options[max(1, at)], "value")
+		}
+		enter(field, value)
+	}
+}
+
+// The other answers of the page once made the desk assume the city's own country, and drop the mistake.
+func TestDeskRefusesAMisspeltCountryInATable(t *testing.T) {
+	o := startDesk(t, false)
+	b := o.tab().visit("bring").attach("Choose a file", "list.csv", "Name\nNorth Gate\nSouth Gate\n").press("Continue").
+		fill("What kind of system", "camera").press("Continue")
+	for pages := 0; pages < 10 && !strings.Contains(b.text(), "In which country"); pages++ {
+		b.answerAllRows("")
+		b.press("Save")
+	}
+	b.answerAllRows("Irland")
+	b.press("Save").shows("1 answer needs another look").answerAllRows("Ireland")
+	b.press("Save")
+	if saved := string(read(t, filepath.Join(o.dir, "list.yaml"))); !strings.Contains(saved, "country: IE") {
+		t.Errorf("the draft is\n%s", saved)
+	}
+}

@@ -211,4 +211,7 @@ func TestARecordWarnsOfItsIncident(t *testing.T) {
 	w.say(town+"/not/2", declaration.Amend, `notice {type: NOTICE_TYPE_CORRECTION}`)
 	w.endDay()
 	w.get(cameras, ok).says("the city reported an incident about this. A list lay open.")
+	w.say(town+"/not/3", declaration.Publish, `notice {type: NOTICE_TYPE_INCIDENT about: "use/1" text `+english("The video leaked.")+`}`)
+	w.endDay()
+	w.get(cameras, ok).says("the city reported an incident about this. The video leaked.")
 }

@@ -151,16 +151,25 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 	return &page{Template: "record", Title: p.Link.Text, Lede: v.description(r.Body), Crumbs: v.recordCrumbs(r), Data: p}, nil
 }
 
-// addWarnings says if the record does not hold yet, and if the city has reported an incident about it.
+// addWarnings says if the record does not hold yet, and if the city has reported an incident about it or its data.
 func (v *visit) addWarnings(ctx context.Context, p *recordPage) error {
 	if later := v.Later(p.summary); later != nil {
 		p.Caveats = append(p.Caveats, caveat{later, link{v.Say("pages.versions"), v.Link(v.path + "/revisions")}})
 	}
-	n, err := v.view.Incident(ctx, p.Record)
-	if n != nil {
-		p.Caveats = append(p.Caveats, caveat{v.Say("pages.record.incident", "date", v.Date(dayOf(n))), v.recordLink(n)})
+	var newest *index.Record
+	for _, r := range distinct(append([]*index.Record{p.Record}, first(p.uses, maxRelated)...)) {
+		n, err := v.view.Incident(ctx, r)
+		if err != nil {
+			return err
+		}
+		if n != nil && (newest == nil || n.ID > newest.ID) {
+			newest = n
+		}
 	}
-	return err
+	if newest != nil {
+		p.Caveats = append(p.Caveats, caveat{v.Say("pages.record.incident", "date", v.Date(dayOf(newest))), v.recordLink(newest)})
+	}
+	return nil
 }
 
 // addLaterWeakenings warns on the page of an assessment or a promise of what its systems have weakened since.

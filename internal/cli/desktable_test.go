@@ -20,7 +20,7 @@ func (b *tab) answerAllRows(country string) {
 		}
 		if options := elements(field, "option"); options != nil {
 			at := slices.IndexFunc(options, func(o *html.Node) bool {
-				return slices.Contains([]string{"none", "nobody", "days", "never"}, attr(o, "value"))
+				return slices.Contains([]string{"none", "nobody", "days", "never", "low"}, attr(o, "value"))
 			})
 			if strings.Contains(attr(field, "aria-label"), "How long") {
 				at = 1
@@ -45,5 +45,21 @@ func TestDeskRefusesAMisspeltCountryInATable(t *testing.T) {
 	b.press("Save")
 	if saved := string(read(t, filepath.Join(o.dir, "list.yaml"))); !strings.Contains(saved, "country: IE") {
 		t.Errorf("the draft is\n%s", saved)
+	}
+}
+
+func TestDeskAsksEachQuestionOfATableOnce(t *testing.T) {
+	for _, kind := range []string{"camera", "algorithm"} {
+		b := startDesk(t, false).tab().visit("bring").attach("Choose a file", "list.csv", "Name\nNorth Gate\nSouth Gate\n").press("Continue").
+			fill("What kind of system", kind).press("Continue").shows("Step 1 of 6")
+		asked := 0
+		for pages := 0; pages < 15 && strings.Contains(b.text(), "All rows"); pages++ {
+			asked += strings.Count(b.text(), "What else does it do?")
+			b.answerAllRows("Ireland")
+			b.press("Save")
+		}
+		if b.shows("2 of 2 drafts are complete"); asked != 1 {
+			t.Errorf("%s: the table asked %d times what else it does, want once", kind, asked)
+		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // maxDifferences limits the stored changes of one revision, in bytes.
@@ -101,6 +102,45 @@ type Change struct {
 	Record *Record
 	// Affects has the keys of the first MaxLimit other records that relied on Record then.
 	Affects []string
+	// Redated is the day that a later revision names in place of Record's, or "".
+	Redated string
+}
+
+// Dated adds to a sentence about c from which day it holds, if that is after today or the city has since named another.
+func (c Change) Dated(l *words.Language, sentence words.Phrase, today string) words.Phrase {
+	switch day := c.Record.EffectiveOn; {
+	case c.Redated != "":
+		return l.Say("pages.changed.redated", "change", sentence, "date", l.Date(day), "later", l.Date(c.Redated))
+	case day > today:
+		return l.Say("pages.changed.from", "change", sentence, "date", l.Date(day))
+	}
+	return sentence
+}
+
+// redated returns Change.Redated. A revision holds the whole record, so one that is logged before a change takes effect gives
+// that change its own day. A revision that changes nothing else corrects the day of the one before it.
+func (v *View) redated(ctx context.Context, r *Record) string {
+	if r.Provenance == declaration.ImportedByOthers { // Its day is that of a reading.
+		return ""
+	}
+	const most = 20 // revisions to follow; after that the newest one counts (I8)
+	day, followed := r.EffectiveOn, 0
+	for scan := range v.rows(ctx, `SELECT effective_on, min(logged_on, ?4), EXISTS (SELECT 1 FROM difference d WHERE d.id = n.id)
+		FROM record_revision n WHERE subject = ?1 AND id > ?2 AND logged_on <= ?3 ORDER BY id`, r.Key(), r.ID, v.upto, v.Day) {
+		var effective, logged string
+		var differs bool
+		if scan(&effective, &logged, &differs); differs && day <= logged {
+			break
+		}
+		if day, followed = effective, followed+1; followed == most {
+			day = value[string](ctx, v.conn, "SELECT effective_on FROM record_revision WHERE id = ("+newestFirst+" LIMIT 1)", r.Key(), v.upto)
+			break
+		}
+	}
+	if day == r.EffectiveOn {
+		return ""
+	}
+	return day
 }
 
 // ChangeQuery selects changes. An empty field selects all.
@@ -182,9 +222,10 @@ func (v *View) Changes(ctx context.Context, q ChangeQuery) (page []Change, total
 		for scan := range v.rows(ctx, "SELECT id, json FROM difference WHERE serial = ?", row) {
 			scan(&id, &b)
 		}
-		c := Change{Record: last.Record, Affects: last.Affects}
+		c := Change{Record: last.Record, Affects: last.Affects, Redated: last.Redated}
 		if c.Record == nil || c.Record.ID != id {
 			c.Record = v.load(ctx, id)
+			c.Redated = v.redated(ctx, c.Record)
 			c.Affects = list[string](ctx, v.conn, `SELECT u.subject FROM record_revision c CROSS JOIN link l CROSS JOIN record_revision u
 				WHERE c.id = ?1 AND `+relies+" UNION SELECT target FROM link WHERE id = ?1 AND field = 'covers' ORDER BY 1 LIMIT "+strconv.Itoa(MaxLimit), id)
 		}

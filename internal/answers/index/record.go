@@ -187,17 +187,11 @@ func (v *View) Incident(ctx context.Context, r *Record) (*Record, error) {
 	return cmp.Or(all...), err
 }
 
-// LastEffective returns the latest day from which r or an earlier revision of it is said to hold. An amendment repeats
-// what earlier ones have announced, so its own day does not tell when all of it holds.
-func (v *View) LastEffective(ctx context.Context, r *Record) (string, error) {
-	if r.Revision == 1 {
-		return r.EffectiveOn, nil
-	}
-	day := r.EffectiveOn
-	for scan := range v.rows(ctx, "SELECT ifnull(max(effective_on), '') FROM record_revision WHERE subject = ? AND id <= ?", r.Key(), r.ID) {
-		scan(&day)
-	}
-	return day, v.err
+// InForce returns the newest revision up to r that has taken effect by the view's day, or nil.
+func (v *View) InForce(ctx context.Context, r *Record) (*Record, error) {
+	all, err := v.loadAll(ctx, list[int64](ctx, v.conn,
+		"SELECT id FROM record_revision WHERE subject = ? AND id <= ? AND effective_on <= ? ORDER BY id DESC LIMIT 1", r.Key(), r.ID, v.Day))
+	return cmp.Or(all...), err
 }
 
 // Answers returns the values of a revision's facets. A withdrawal has none.

@@ -74,6 +74,9 @@ func (c *city) changed(ctx context.Context, src *client.LogReader, e audit.Entry
 			return
 		}
 	}
+	if s.Postdated(s.DeclaredAt) {
+		out.Text += ", from " + s.EffectiveOn.String()
+	}
 	out.Changes = changes.Diff(r, c.view(ctx, src))
 	var weak, other []string
 	for _, line := range changes.Group(out.Changes) {

@@ -99,9 +99,11 @@ func (l *changeLister) check(ctx context.Context, v *index.View, cities []string
 // toldRevision is a revision with its changes.
 type toldRevision struct {
 	listed
-	Reason  string       `json:"reason,omitempty"`
-	Affects []string     `json:"affects,omitempty"`
-	Changes []toldChange `json:"changes"`
+	EffectiveOn string       `json:"effective_on"`
+	Redated     string       `json:"redated,omitempty"`
+	Reason      string       `json:"reason,omitempty"`
+	Affects     []string     `json:"affects,omitempty"`
+	Changes     []toldChange `json:"changes"`
 
 	who words.Phrase
 	all []changes.Change
@@ -136,11 +138,12 @@ func (l *changeLister) run(ctx context.Context, a *app.App, v *index.View) error
 				continue
 			}
 			if n := len(told); n == 0 || told[n-1].Leaf != r.Leaf.String() {
-				told = append(told, &toldRevision{listed: listedOf(r), Reason: lang.Own(r.Body.GetReason()).String(), Affects: c.Affects, who: names[r.City]})
+				told = append(told, &toldRevision{listed: listedOf(r), Reason: lang.Own(r.Body.GetReason()).String(), Affects: c.Affects, who: names[r.City],
+					EffectiveOn: r.EffectiveOn, Redated: c.Redated})
 			}
 			t := told[len(told)-1]
 			t.all, shown = append(t.all, c.Change), shown+1
-			t.Changes = append(t.Changes, toldChange{c.Effect, c.Topic, c.Field, c.Old.String(), c.New.String(), c.Sentence(lang, t.who).String()})
+			t.Changes = append(t.Changes, toldChange{c.Effect, c.Topic, c.Field, c.Old.String(), c.New.String(), c.Dated(lang, c.Sentence(lang, t.who), v.Day).String()})
 		}
 	}
 	if l.revision != 0 {
@@ -182,6 +185,11 @@ func (t *toldRevision) print(a *app.App, lang *words.Language, values bool) {
 		for _, line := range changes.Group(t.all) {
 			say(string(line[0].Effect), line.Sentence(lang, t.who).String())
 		}
+	}
+	if t.Redated != "" {
+		say("holds from", t.EffectiveOn+"; a later revision says "+t.Redated)
+	} else if t.EffectiveOn != t.LoggedAt.Format(time.DateOnly) {
+		say("holds from", t.EffectiveOn)
 	}
 	if t.Reason != "" {
 		say("reason", t.Reason)

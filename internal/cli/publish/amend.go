@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"google.golang.org/protobuf/proto"
@@ -139,7 +140,7 @@ func loadOnly(paths []string, ws shorthand.Workspace, op declaration.Operation) 
 
 // applyAmendments completes the drafts that refer to an existing record. It fetches and verifies the current
 // revision and applies the changes. It returns the bodies that these drafts follow.
-func applyAmendments(ctx context.Context, p *publisher, s *source, drafts []*draft.Draft) (map[*draft.Draft]*declarationv1.Body, error) {
+func applyAmendments(ctx context.Context, p *publisher, s *source, drafts []*draft.Draft, now time.Time) (map[*draft.Draft]*declarationv1.Body, error) {
 	old := map[*draft.Draft]*declarationv1.Body{}
 	for _, d := range drafts {
 		if d.Operation == declaration.Publish || d.Kind() != "" && len(d.Set) == 0 && d.Base == (proof.Hash{}) {
@@ -164,12 +165,29 @@ func applyAmendments(ctx context.Context, p *publisher, s *source, drafts []*dra
 		if !shown && !d.WasOwn && current.Statement.Provenance == declaration.ImportedByOthers && current.Body.GetSource() != nil && d.Operation == declaration.Amend {
 			d.Provenance = declaration.ImportedByOthers // an observer's correction leaves it a copy
 		}
+		if err := settleDay(d, current.Statement, now); err != nil {
+			return nil, err
+		}
 		if err := shorthand.Amend(d, current.Body, p.ws, s.files); err != nil {
 			return nil, err
 		}
 		old[d] = current.Body
 	}
 	return old, nil
+}
+
+// settleDay refuses an amendment without a day while the record has a change that does not hold yet. The amendment repeats that
+// change, so today's date would claim that it holds already. Revealing a value keeps the announced day.
+func settleDay(d *draft.Draft, current *declaration.Statement, now time.Time) error {
+	if d.Operation != declaration.Amend || d.EffectiveOn != (declaration.Date{}) || !current.Postdated(now) {
+		return nil
+	}
+	if len(d.Set) > 0 && !slices.ContainsFunc(d.Set, func(c draft.Change) bool { return c.Action != draft.Reveal }) {
+		d.EffectiveOn = current.EffectiveOn
+		return nil
+	}
+	return app.Refused(fmt.Errorf("%s has a change that holds only from %s, and this amendment includes it", current.Subject, current.EffectiveOn),
+		fmt.Sprintf("write \"effective: %s\" to keep that day, or today's date if all that the record then says holds now", current.EffectiveOn))
 }
 
 // announce prints what numbered drafts change, and returns the notices of those changes.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -115,9 +116,18 @@ func (e *eraser) notice(rec *client.Record, ws shorthand.Workspace) (*draft.Draf
 		Body: &declarationv1.Body{
 			Language: proto.String(languageOf(ws)),
 			Record: &declarationv1.Body_Notice{Notice: &declarationv1.Notice{
-				Type: declarationv1.NoticeType_NOTICE_TYPE_ERASURE.Enum(), About: []string{rec.Statement.Subject.String()},
+				Type: declarationv1.NoticeType_NOTICE_TYPE_ERASURE.Enum(), About: concerned(rec),
 				Text: text(ws, e.reason), Erasure: erasure,
 			}},
 		},
 	}, nil
+}
+
+// concerned returns the record to erase and those that it is about. Their pages then point to the gap, which they could not
+// find once the body is gone.
+func concerned(rec *client.Record) []string {
+	const most = 50 // of Notice.about
+	b := rec.Body
+	all := slices.Concat([]string{rec.Statement.Subject.String()}, b.GetNotice().GetAbout(), b.GetAssessment().GetCovers(), b.GetCommitment().GetScope())
+	return all[:min(len(all), most)]
 }

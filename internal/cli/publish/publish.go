@@ -180,7 +180,7 @@ func prepare(ctx context.Context, a *app.App, p *publisher, sources []*source) (
 
 // complete applies a file's amendments, numbers its drafts, and appends the notices of change.
 func complete(ctx context.Context, a *app.App, p *publisher, s *source, drafts []*draft.Draft, reg *numbers) ([]*draft.Draft, error) {
-	old, err := applyAmendments(ctx, p, s, drafts)
+	old, err := applyAmendments(ctx, p, s, drafts, a.Now())
 	if err != nil {
 		return nil, err
 	}

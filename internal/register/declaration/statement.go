@@ -292,3 +292,6 @@ func (s *Statement) Format() []byte {
 	str("subject", s.Subject.String())
 	return append(b, '}')
 }
+
+// Postdated reports whether the statement takes effect after the day of now.
+func (s *Statement) Postdated(now time.Time) bool { return s.EffectiveOn.First().After(now) }

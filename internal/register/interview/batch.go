@@ -215,7 +215,9 @@ func (b *Batch) Signed() []*draft.Draft {
 		if d.Operation == declaration.Publish || d.Operation == declaration.Withdraw {
 			return false
 		}
-		unchanged := len(shorthand.Difference(d, b.city.Find(d.Target).Body).Set) == 0
+		current := b.city.Find(d.Target)
+		sameDay := d.EffectiveOn == (declaration.Date{}) || d.EffectiveOn == current.Statement.EffectiveOn
+		unchanged := sameDay && len(shorthand.Difference(d, current.Body).Set) == 0
 		return unchanged && (d.Operation == declaration.Amend || b.Withdraws())
 	})
 }

@@ -123,9 +123,32 @@ func (b *Batch) Page(id string) *Page {
 // effective names the question for the day from which a change holds. That day is in the statement, and no field of the body.
 const effective = "effective"
 
-// whyPage asks for what all changes of the batch share.
+// lastChanged returns the drafts whose records were amended last, and the day from which that was said to hold.
+func (b *Batch) lastChanged() (out []*draft.Draft, day declaration.Date) {
+	for _, r := range slices.Backward(b.city.Records) {
+		i := slices.IndexFunc(b.Drafts, func(d *draft.Draft) bool { return d.Target == r.Statement.Subject.String() })
+		if i >= 0 && r.Statement.Operation == declaration.Amend && (out == nil || r.Statement.EffectiveOn == day) {
+			out, day = append(out, b.Drafts[i]), r.Statement.EffectiveOn
+		}
+	}
+	return out, day
+}
+
+// ChangedFrom returns the day from which the record's last amendment is said to hold, or "" if it has none.
+func (b *Batch) ChangedFrom() string {
+	if drafts, day := b.lastChanged(); drafts != nil {
+		return day.String()
+	}
+	return ""
+}
+
+// whyPage asks for what all changes of the batch share. If nothing is changed, it corrects the day of the last amendment.
 func (b *Batch) whyPage() *Page {
 	published := b.Signed()
+	corrects := len(published) == 0
+	if corrects {
+		published, _ = b.lastChanged()
+	}
 	published = slices.DeleteFunc(published, func(d *draft.Draft) bool { return d.Operation == declaration.Publish })
 	reason := b.ask("reason", "body.reason")
 	reason.Beside = nil
@@ -148,8 +171,16 @@ func (b *Batch) whyPage() *Page {
 	}
 	from := b.ask("effective", "deployment.starts_on").optional()
 	from.Name = effective
+	for _, d := range published {
+		// The new revision repeats an announced change, so today's date would claim that it holds already.
+		if s := b.city.Find(d.Target).Statement; corrects {
+			from.require(b.l.Say("pages.since.stated", "date", b.l.Date(s.EffectiveOn.String())))
+		} else if s.Postdated(b.city.Now) {
+			from.require(b.l.Say("desk.q.effective.announced", "date", b.l.Date(s.EffectiveOn.String())))
+		}
+	}
 	from.get = func() []string {
-		if len(published) == 0 || published[0].EffectiveOn == (declaration.Date{}) {
+		if len(published) == 0 || slices.ContainsFunc(published, func(d *draft.Draft) bool { return d.EffectiveOn == (declaration.Date{}) }) {
 			return nil
 		}
 		return []string{published[0].EffectiveOn.String()}

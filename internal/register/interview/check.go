@@ -80,7 +80,7 @@ func (b *Batch) Check() (out []Problem) {
 	return slices.Concat(out, b.twoSpellings(), b.lookAlikes(), b.oldWords(), b.farDay())
 }
 
-// farDay warns if a change is said to hold from a day that is months away. That is often a wrong year, and it stays once signed.
+// farDay warns if a change is said to hold from a day that is months away. That is often a wrong year.
 func (b *Batch) farDay() []Problem {
 	const months = 6
 	for _, d := range b.Signed() {

@@ -151,7 +151,7 @@ func (b *Batch) isMissing(q *Question) bool {
 		return false
 	}
 	answer := b.Answer(q)
-	return (len(answer) == 0 || answer[0] == none && q.seen != "") && (q.path == "" || !b.has(q.path))
+	return (len(answer) == 0 || answer[0] == none && q.seen != "") && (q.path == "" || q.Name == effective || !b.has(q.path))
 }
 
 // farStart is how many months ahead a system's start is taken for a typing error.

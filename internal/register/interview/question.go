@@ -331,6 +331,9 @@ func (b *Batch) orNone(q *Question, seen string) *Question {
 	return q
 }
 
+// require makes an optional question one that must be answered, and says why.
+func (q *Question) require(hint words.Phrase) { q.Optional, q.Hint = false, hint }
+
 func (q *Question) suggest(values ...string) *Question {
 	q.Suggested = slices.DeleteFunc(values, func(s string) bool { return s == "" })
 	return q

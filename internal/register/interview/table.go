@@ -62,6 +62,17 @@ type Column struct {
 	*Question
 	// Rows has that question for each of these rows, by their places in the table.
 	Rows map[int]*Question
+	// Step says how far into the interview an open question is, from 1 to Steps.
+	Step  int
+	topic string // the name of the question or group that it stands under
+}
+
+// Steps is the number of steps in which a table is completed.
+const Steps = 6
+
+// stepOf returns the step of one of a system's pages. Systems have different pages, and answers add some, so a page's place won't do.
+func stepOf(page string) int {
+	return cmp.Or(map[string]int{"what": 1, "sees": 2, "measures": 2, "uses": 2, "plates": 3, "data": 3, "access": 4, "refuse": 5}[page], Steps)
 }
 
 // IsList reports whether a cell must take several answers. For the other questions with many, one is usual, and a row's own page
@@ -73,12 +84,29 @@ func (t Table) Columns() (out []Column) {
 	for i, row := range t {
 		row.settle(row.derive())
 		for _, p := range row.Pages() {
-			for _, q := range row.Open(p) {
-				out = row.addCell(out, i, q)
+			for _, top := range p.Questions {
+				for _, q := range row.Open(&Page{Questions: []*Question{top}}) {
+					out = row.addCell(out, i, q)
+					if newest := &out[len(out)-1]; newest.Step == 0 {
+						newest.Step, newest.topic = stepOf(p.ID), top.Name
+					}
+				}
 			}
 		}
 	}
+	slices.SortStableFunc(out, func(a, b Column) int { return a.Step - b.Step })
 	return out
+}
+
+// FirstColumns returns at most n columns for one page. It keeps a step together, or else a topic. A draft can't hold the answer
+// "nothing else" without the rest of its step, and the desk would guess the second half of a topic, such as a store's country.
+func FirstColumns(all []Column, n int) []Column {
+	if len(all) <= n {
+		return all
+	}
+	step := slices.IndexFunc(all, func(c Column) bool { return c.Step == all[n].Step })
+	topic := slices.IndexFunc(all, func(c Column) bool { return c.topic == all[n].topic })
+	return all[:cmp.Or(step, topic, n)]
 }
 
 // addCell puts a question of the row i into its column.
@@ -92,7 +120,7 @@ func (b *Batch) addCell(columns []Column, i int, q *Question) []Column {
 	}
 	at := slices.IndexFunc(columns, func(c Column) bool { return c.Name == q.Name })
 	if at < 0 {
-		at, columns = len(columns), append(columns, Column{q, map[int]*Question{}})
+		at, columns = len(columns), append(columns, Column{Question: q, Rows: map[int]*Question{}})
 	}
 	columns[at].Rows[i] = q
 	return columns

@@ -134,7 +134,7 @@ func amendment(op declaration.Operation) func(root, head value, rest []draft.Ent
 		if d.Body.Reason == nil && !slices.ContainsFunc(rest, func(e draft.Entry) bool { return e.Key == "reason" }) {
 			root.fail("the reason is missing", "write reason: and why, in words for residents")
 		}
-		if op == declaration.Amend && len(d.Set) == 0 && len(root.rec.problems) == before {
+		if op == declaration.Amend && len(d.Set) == 0 && d.EffectiveOn == (declaration.Date{}) && len(root.rec.problems) == before {
 			root.fail("nothing is amended", "write set:, add: or remove: and the fields under it")
 		}
 	}

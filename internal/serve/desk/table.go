@@ -27,7 +27,7 @@ type tablePage struct {
 	Ready   []tableRow
 	Action  string
 	Now     words.Phrase // the answer that is being changed, or nil
-	More    bool         // questions are on later pages. Answers add others, so their number would mislead.
+	Step    words.Phrase // how far the officer is, or nil
 	Brought brought
 }
 
@@ -92,7 +92,9 @@ func (v *visit) table() error {
 			v.Trouble, p.file, p.Seal = &trouble{Text: v.Say("desk.mistakes", "n", len(mistakes))}, saved, saved.seal()
 			columns = slices.DeleteFunc(saved.rows.Columns(), func(c interview.Column) bool { return !hasMistake(c, mistakes) })
 		}
-		p.More, columns = len(columns) > maxColumns, columns[:min(len(columns), maxColumns)]
+		if columns = interview.FirstColumns(columns, maxColumns); p.Now == nil && len(columns) > 0 {
+			p.Step = v.Say("desk.table.step", "step", columns[0].Step, "all", interview.Steps)
+		}
 		p.fill(columns, mistakes)
 		if p.Now != nil {
 			return v.show(status, "table", v.Say("desk.table.again"), p)

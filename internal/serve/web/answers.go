@@ -40,16 +40,14 @@ type summary struct {
 	weakenings []*change // the newest few, on its own page
 	unlisted   int       // further weakenings
 	uses       []*index.Record
-	holdsFrom  string // the last day on which the record or one of its data uses takes effect
+	last       *index.Record // of the record and its data uses, the one that takes effect last
 	longest    *declarationv1.Retention
 }
 
 func (v *visit) summarise(ctx context.Context, r *index.Record) (*summary, error) {
 	s := &summary{Record: r, Link: v.recordLink(r), Member: v.member(r.City), What: v.what(r), Copied: r.Provenance == declaration.ImportedByOthers}
+	s.last = r
 	var err error
-	if s.holdsFrom, err = v.view.LastEffective(ctx, r); err != nil {
-		return nil, err
-	}
 	switch {
 	case r.Body.GetDataUse() != nil:
 		s.uses = []*index.Record{r}
@@ -67,11 +65,9 @@ func (v *visit) summarise(ctx context.Context, r *index.Record) (*summary, error
 		return s, nil
 	}
 	for _, use := range s.uses {
-		day, err := v.view.LastEffective(ctx, use)
-		if err != nil {
-			return nil, err
+		if use.EffectiveOn > s.last.EffectiveOn {
+			s.last = use
 		}
-		s.holdsFrom = max(s.holdsFrom, day)
 	}
 	facets, err := v.view.Answers(ctx, r)
 	if err != nil {
@@ -89,10 +85,10 @@ func (v *visit) summarise(ctx context.Context, r *index.Record) (*summary, error
 // Later warns of a record that has not taken effect yet, or returns nil. Answers come from the newest revision, so a city
 // could otherwise show a distant plan as today's practice.
 func (v *visit) Later(s *summary) words.Phrase {
-	if s.holdsFrom <= v.Day {
+	if s.last.EffectiveOn <= v.Day {
 		return nil
 	}
-	return v.Say("pages.later", "date", v.Date(s.holdsFrom))
+	return v.Say("pages.later", "date", v.Date(s.last.EffectiveOn))
 }
 
 // recordName returns a record's name. Kinds without a name are called by what they say.

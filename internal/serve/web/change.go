@@ -90,20 +90,12 @@ func (v *visit) newChange(c index.Change) *change {
 	if before, after, ok := retentionDays(c); ok && min(before, after) > 0 {
 		out.Brief = v.Say("pages.changed.kept", "new", c.New.Say(v.Language), "old", c.Old.Say(v.Language))
 	}
-	out.Text, out.Brief = v.dated(out.Text, r), v.dated(out.Brief, r)
+	out.Text, out.Brief = c.Dated(v.Language, out.Text, v.Day), c.Dated(v.Language, out.Brief, v.Day)
 	if c.InRegister() { // A register's changes get no marks of effect.
 		out.Effect, out.Read, out.Brief = neutral, r.EffectiveOn, v.Say("observed.changed", "field", shorten(c.Label(v.Language), nameChars))
 		out.Href = v.Link("/records/"+r.Key(), "revision", strconv.Itoa(int(r.Revision)))
 	}
 	return out
-}
-
-// dated adds to a change's sentence the day on which its revision takes effect, if that is still to come.
-func (v *visit) dated(sentence words.Phrase, r *index.Record) words.Phrase {
-	if r.EffectiveOn <= v.Day {
-		return sentence
-	}
-	return v.Say("pages.changed.from", "change", sentence, "date", v.Date(r.EffectiveOn))
 }
 
 func retentionDays(c index.Change) (before, after int, ok bool) {
@@ -112,9 +104,9 @@ func retentionDays(c index.Change) (before, after int, ok bool) {
 	return before, after, ok && known && c.Topic == "retention"
 }
 
-// occasion is equal for the changes that a city made on one day for one reason.
+// occasion is equal for the changes that a city made on one day for one reason, and that take effect together.
 func (v *visit) occasion(c index.Change) string {
-	return fmt.Sprint(c.Record.City, dayOf(c.Record), v.changer(c), v.quotation(c.Record.Body.GetReason()))
+	return fmt.Sprint(c.Record.City, dayOf(c.Record), v.changer(c), v.quotation(c.Record.Body.GetReason()), c.Dated(v.Language, nil, v.Day))
 }
 
 // lines tells changes, newest first. Changes of one kind and one occasion become one line.
@@ -131,7 +123,7 @@ func (v *visit) lines(all []index.Change) []*change {
 			})]
 			c.Change = line[0]
 			told := v.newChange(c)
-			told.Text = v.dated(shorten(line.Sentence(v.Language, v.changer(c)), sentenceChars), c.Record)
+			told.Text = c.Dated(v.Language, shorten(line.Sentence(v.Language, v.changer(c)), sentenceChars), v.Day)
 			if slices.ContainsFunc(line, func(other changes.Change) bool { return other.Record != line[0].Record }) {
 				told.Href = v.Link("/changes", "city", c.Record.City, "field", c.Topic, "since", told.Day, "until", told.Day)
 			}

@@ -121,7 +121,7 @@ func (v *visit) saidThen(ctx context.Context, d *dossier, key string) ([]*index.
 		return nil, err
 	}
 	d.Title = v.Say("dossier.title", "city", v.cityName(r.City), "record", v.Quote(s.Link.Text), "date", v.Date(v.Day))
-	d.Caveats = v.caveats(r, r)
+	d.Caveats = v.caveats(r)
 	if r.Body.GetDeployment() != nil && r.Operation != declaration.Withdraw && !s.Copied {
 		if s.weakenings, s.unlisted, err = v.weakenings(ctx, s.Key()); err != nil {
 			return nil, err

@@ -67,14 +67,14 @@ func (v *visit) noticeLink(r *index.Record) link {
 }
 
 // Erased returns the note by which a page admits that its lists and counts lack erased texts, or nil if there are none.
-// A record's pages name their own gaps.
+// A record's pages have it too, because nobody can tell whether an erased notice was about that record.
 func (f frame) Erased() *caveat {
-	if strings.HasPrefix(f.path, "/records/") || slices.Contains([]string{"erased", "error", "about", "verify"}, f.Template) {
+	if slices.Contains([]string{"erased", "error", "about", "verify"}, f.Template) {
 		return nil
 	}
 	cities, to, n := f.query["city"], f.Link("/erased"), 0
-	if f.Template == "city" {
-		cities = f.args
+	if f.Template == "city" || strings.HasPrefix(f.path, "/records/") {
+		cities = first(f.args, 1)
 	}
 	if len(cities) == 1 {
 		to = f.Link("/erased", "city", cities[0])
@@ -117,6 +117,16 @@ func (v *visit) gaps(ctx context.Context, r *index.Record) (out []caveat, err er
 
 // addGaps adds the gaps of a record to its page, and points to its data uses that withhold something.
 func (v *visit) addGaps(ctx context.Context, p *recordPage) error {
+	for _, r := range distinct(append([]*index.Record{p.Record}, first(p.uses, maxRelated)...)) {
+		gone, err := v.view.ErasedAbout(ctx, r)
+		if err != nil {
+			return err
+		}
+		if gone != nil {
+			p.Caveats = append(p.Caveats, caveat{v.Say("gaps.erased.about", "date", v.Date(dayOf(gone))), v.noticeLink(gone)})
+			break
+		}
+	}
 	own, err := v.gaps(ctx, p.Record)
 	p.Caveats = append(p.Caveats, own...)
 	for _, use := range first(p.uses, maxRelated) {

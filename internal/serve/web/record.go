@@ -37,12 +37,6 @@ type recordPage struct {
 	Withdrawn  bool
 }
 
-// caveat is what a reader must know before reading a record.
-type caveat struct {
-	Text words.Phrase
-	More link
-}
-
 type question struct {
 	answer
 	Ask    words.Phrase
@@ -70,16 +64,21 @@ func (v *visit) namedRecord(ctx context.Context) (*index.Record, error) {
 	return r, err
 }
 
+// namedRevision returns the revision in the address, or else the newest.
+func (v *visit) namedRevision(ctx context.Context, newest *index.Record) (*index.Record, error) {
+	revision, err := v.number("revision", int(newest.Revision))
+	if err != nil || revision == int(newest.Revision) {
+		return newest, err
+	}
+	return v.view.Revision(ctx, newest.Key(), revision)
+}
+
 func (v *visit) record(ctx context.Context) (*page, error) {
 	newest, err := v.namedRecord(ctx)
 	if err != nil {
 		return nil, err
 	}
-	r := newest
-	revision, err := v.number("revision", int(r.Revision))
-	if err == nil && revision != int(r.Revision) {
-		r, err = v.view.Revision(ctx, r.Key(), revision)
-	}
+	r, err := v.namedRevision(ctx, newest)
 	if err != nil {
 		return nil, err
 	}
@@ -95,16 +94,16 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 	for _, other := range first(linked, maxRelated) {
 		p.Related = append(p.Related, related{v.recordLink(other), v.what(other).Text})
 	}
-	p.Caveats, p.Details = v.caveats(r, newest), v.details(r, linked)
 	if r == newest {
-		if p.Change, err = v.mainChange(ctx, r.Key()); err != nil {
-			return nil, err
-		}
+		p.Change, err = v.mainChange(ctx, r.Key())
+	} else {
+		p.Caveats, err = v.superseded(ctx, r, newest)
 	}
-	if err := cmp.Or(v.addWarnings(ctx, p), v.addLaterWeakenings(ctx, p, linked)); err != nil {
+	if err != nil {
 		return nil, err
 	}
-	if err := cmp.Or(v.addOtherSide(ctx, p, newest), v.addGaps(ctx, p)); err != nil {
+	p.Caveats, p.Details = append(p.Caveats, v.caveats(r)...), v.details(r, linked)
+	if err := cmp.Or(v.addWarnings(ctx, p), v.addLaterWeakenings(ctx, p, linked), v.addOtherSide(ctx, p, newest), v.addGaps(ctx, p)); err != nil {
 		return nil, err
 	}
 	if isObserved(r) {
@@ -149,56 +148,6 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 		}
 	}
 	return &page{Template: "record", Title: p.Link.Text, Lede: v.description(r.Body), Crumbs: v.recordCrumbs(r), Data: p}, nil
-}
-
-// addWarnings says if the record does not hold yet, and if the city has reported an incident about it or its data.
-func (v *visit) addWarnings(ctx context.Context, p *recordPage) error {
-	if later := v.Later(p.summary); later != nil {
-		p.Caveats = append(p.Caveats, caveat{later, link{v.Say("pages.versions"), v.Link(v.path + "/revisions")}})
-	}
-	var newest *index.Record
-	for _, r := range distinct(append([]*index.Record{p.Record}, first(p.uses, maxRelated)...)) {
-		n, err := v.view.Incident(ctx, r)
-		if err != nil {
-			return err
-		}
-		if n != nil && (newest == nil || n.ID > newest.ID) {
-			newest = n
-		}
-	}
-	if newest != nil {
-		p.Caveats = append(p.Caveats, caveat{v.Say("pages.record.incident", "date", v.Date(dayOf(newest))), v.recordLink(newest)})
-	}
-	return nil
-}
-
-// addLaterWeakenings warns on the page of an assessment or a promise of what its systems have weakened since.
-func (v *visit) addLaterWeakenings(ctx context.Context, p *recordPage, linked []*index.Record) error {
-	promised := p.Index
-	if p.Body.GetCommitment() != nil && p.Revision > 1 { // Otherwise any amendment of the promise would clear the warning.
-		original, err := v.view.Revision(ctx, p.Key(), 1)
-		if err != nil {
-			return err
-		}
-		promised = original.Index
-	}
-	for _, r := range first(linked, maxRelated) {
-		warning := "pages.assessed.since"
-		if slices.Contains(p.Body.GetCommitment().GetScope(), r.Subject.String()) {
-			warning = "pages.promised.since"
-		} else if p.Body.GetAssessment() == nil || r.Body.GetDeployment() == nil {
-			continue
-		}
-		found, _, err := v.weakenings(ctx, r.Key())
-		if err != nil {
-			return err
-		}
-		// An assessment of the same day may cover the change. For a promise, the order of the log decides.
-		if found != nil && (found[0].weakensAfter(p.Record) || p.Body.GetCommitment() != nil && found[0].from.Record.Index > promised) {
-			p.Caveats = append(p.Caveats, caveat{v.Say(warning), found[0].link})
-		}
-	}
-	return nil
 }
 
 // otherUses returns the data uses that r names, withdrawn or not, and that are not among the known records.
@@ -251,37 +200,6 @@ func distinct(records []*index.Record) []*index.Record {
 	return out
 }
 
-func (v *visit) caveats(r, newest *index.Record) []caveat {
-	var out []caveat
-	if r != newest {
-		out = append(out, caveat{v.Say("pages.record.earlier", "version", r.Revision, "date", v.Date(dayOf(r))), link{v.Say("pages.record.newest"), v.Link(v.path)}})
-	}
-	if r.Operation == declaration.Withdraw && isObserved(r) {
-		out = append(out, caveat{Text: v.Say("observed.caution.source.gone")})
-	} else if r.Operation == declaration.Withdraw {
-		out = append(out, caveat{v.Say("pages.record.withdrawn", "date", v.Date(dayOf(r))), link{v.Say("pages.versions"), v.Link("/records/" + r.Key() + "/revisions")}})
-	}
-	if r.Body == nil {
-		c := caveat{Text: join(" ", v.Sentence(v.absence(r)), v.Say("pages.record.gap"))}
-		if !r.ErasedBy.IsZero() {
-			c.More = v.noticeLink(r)
-		}
-		out = append(out, c)
-	}
-	switch r.Provenance {
-	case declaration.ImportedByOthers:
-		c := caveat{Text: v.Say("pages.copied", "name", v.owner(r), "observer", v.cityName(r.City))}
-		if source := webAddress(cmp.Or(r.Body.GetImportedFrom()...)); source != "" {
-			c.More = link{v.Say("pages.copied.source"), source}
-		}
-		out = append(out, c)
-	case declaration.ImportedByCity:
-		out = append(out, caveat{Text: v.Say("pages.record.imported", "city", v.cityName(r.City))})
-	default:
-	}
-	return out
-}
-
 func (v *visit) questions(s *summary, assessments []*index.Record) []question {
 	v.explainIdentity(s)
 	v.explainAccess(s)
@@ -297,7 +215,7 @@ func (v *visit) questions(s *summary, assessments []*index.Record) []question {
 		changed.link = link{v.Say("pages.versions"), v.Link(v.path + "/revisions")}
 	}
 	changed.add(v.Say("pages.since", "date", v.Date(date)))
-	if c := s.Change; c != nil && !c.Copied && c.from.Record.EffectiveOn != date {
+	if c := s.Change; c != nil && !c.Copied && c.from.Redated == "" && c.from.Record.EffectiveOn != date {
 		changed.add(v.Say("pages.since.stated", "date", v.Date(c.from.Record.EffectiveOn)))
 	}
 	told := []string{changed.Text.String()}

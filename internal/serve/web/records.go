@@ -174,7 +174,7 @@ func (v *visit) recordItem(s *summary) item {
 		cells: []any{
 			s.Key(), s.City, string(s.Subject.Kind), s.Link.Text.String(), s.What.Text.String(), description.String(),
 			s.Identifies.Code, s.Kept.Code, s.Kept.Text.String(), s.Access.Code,
-			s.Revision, dayOf(s.Record), string(s.Provenance), s.Member.InDoubt, v.Absolute(v.receiptAddress(s.Record)), s.holdsFrom,
+			s.Revision, dayOf(s.Record), string(s.Provenance), s.Member.InDoubt, v.Absolute(v.receiptAddress(s.Record)), s.last.EffectiveOn,
 		},
 	}
 }

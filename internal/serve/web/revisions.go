@@ -58,7 +58,7 @@ func (v *visit) revisions(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	data := &revisionsPage{Member: v.member(r.City), Caveats: v.caveats(r, r)}
+	data := &revisionsPage{Member: v.member(r.City), Caveats: v.caveats(r)}
 	p := &page{Template: "revisions", Title: v.recordName(r), Crumbs: append(v.recordCrumbs(r), v.recordLink(r)), List: &list{}, Data: data}
 	q := index.ChangeQuery{Subject: r.Key(), Limit: index.MaxLimit}
 	if v.format != "" {

@@ -54,14 +54,36 @@ func TestPagesSayWhenAnAnswerBeginsToHold(t *testing.T) {
 	w.Logs[town].State("use/1", declaration.Amend, &declarationv1.Body{Record: &declarationv1.Body_DataUse{DataUse: &declarationv1.DataUse{}}}, "officer-1",
 		func(s *declaration.Statement) { s.EffectiveOn = declaration.Date{Year: 2027, Month: 2, Day: 1} })
 	w.endDay()
-	w.say(town+"/use/1", declaration.Amend, `data_use {name `+english("A mended name")+`}`)
-	w.endDay()
 	for _, path := range []string{cameras + "/sign", cameras, "/records", "/records.atom"} {
 		w.get(path, ok).says("part of this holds only from 1 February 2027.")
 	}
 	w.get("/changes", ok).says("(from 1 February 2027)")
 	w.get("/changes.atom", ok).says("(from 1 February 2027)")
 	w.get("/records.csv", ok).says("2027-02-01")
+	w.get(cameras, ok).click("What holds until then").says("version 2, which still holds", "28 days")
+
+	w.say(town+"/use/1", declaration.Amend, video("P28D")) // The city drops the plan.
+	w.endDay()
+	w.get(cameras, ok).lacks("holds only from")
+	w.get("/changes", ok).says("(dated 1 February 2027; a later version holds from ")
+}
+
+func TestAPlanToStopDoesNotCountAsStopping(t *testing.T) {
+	w := newWorld(t)
+	w.square()
+	before := w.get("/who-uses-what.csv", ok).says("USES").Body.String()
+	distant := func(s *declaration.Statement) { s.EffectiveOn = declaration.Date{Year: 2099} }
+	faces := &declarationv1.Term{Scheme: declarationv1.Scheme_SCHEME_DPV_AI.Enum(), Code: new("FaceRecognition")}
+	w.Logs[town].State("dep/1", declaration.Amend, &declarationv1.Body{Record: &declarationv1.Body_Deployment{Deployment: &declarationv1.Deployment{}}}, "officer-1", distant)
+	w.Logs["jp-minato"].State("com/1", declaration.Amend, &declarationv1.Body{Record: &declarationv1.Body_Commitment{Commitment: &declarationv1.Commitment{
+		Kind: declarationv1.CommitmentKind_COMMITMENT_KIND_NEGATIVE_STATEMENT.Enum(), Negative: &declarationv1.Negative{Term: faces}}}}, "officer-1", distant)
+	w.endDay()
+	after := w.get("/who-uses-what.csv", ok).Body.String()
+	for _, answer := range []string{"USES", "DECLARES NONE"} {
+		if got, want := strings.Count(after, answer), strings.Count(before, answer); got != want {
+			t.Errorf("%d answers are %s, want %d:\n%s", got, answer, want, after)
+		}
+	}
 }
 
 func TestSignHasEveryPeriodAndTheCompany(t *testing.T) {

@@ -208,6 +208,18 @@ func TestErasedTextLeavesEveryPage(t *testing.T) {
 	w.get("/records/"+town+"/use/1", ok).says("Its text was erased").click("Who ordered it")
 }
 
+// The notice of erasure does not say what the erased text was about.
+func TestAnErasedIncidentLeavesAGapAtItsSystem(t *testing.T) {
+	w := newWorld(t)
+	w.square()
+	entry := w.say(town+"/not/50", declaration.Publish, `notice {type: NOTICE_TYPE_INCIDENT about: "dep/1"}`)
+	log := w.Logs[town]
+	log.Erase(sha256.Sum256(log.FileOf(entry)), proof.LeafHash(log.Entries[entry]))
+	w.endDay()
+	w.get(cameras, ok).says("Erased texts: 1.").click("Which, and why").says("not/50")
+	w.get("/records/jp-minato/com/1", ok).lacks("Erased texts")
+}
+
 func TestManyVersions(t *testing.T) {
 	w := newWorld(t)
 	w.square()

@@ -1,0 +1,55 @@
+package cli_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+)
+
+// keepLonger publishes cameras, and then keeps their video longer from a day on.
+func (o *office) keepLonger(from string) {
+	o.t.Helper()
+	o.cameras().press("Sign and publish")
+	o.tab().visit("change/dep/1").press("How long").fill("For how long?", "28").press("Continue").
+		fill("What is your reason?", "Reports reach us late.", "From which day", from).press("Check what").press("Sign and publish").shows("It is public")
+}
+
+// awaitPage waits until a public page of the city says a text.
+func (o *office) awaitPage(path, text string) {
+	o.t.Helper()
+	b := o.tab()
+	for end := time.Now().Add(time.Minute); !strings.Contains(b.visit(o.url+path).text(), text) && time.Now().Before(end); {
+		time.Sleep(50 * time.Millisecond)
+	}
+	b.shows(text)
+}
+
+func TestNoAmendmentBringsAPlanForwardUnasked(t *testing.T) {
+	o := startDesk(t, false)
+	o.keepLonger(inDays(60))
+	file := write(t, o.dir, "name.yaml", []byte("amend: use/1\nreason: A better name.\nset: {name: Video}\n"))
+	o.ask("amend", file, "--key", o.key, "--yes").exit(t, 1, "holds only from", "effective:")
+
+	o.tab().visit("change/dep/1").press("How long").fill("For how long?", "21").press("Continue").shows("You have announced a change for "+inDays(60)).
+		fill("What is your reason?", "The council said 21.").press("Check what").shows("1 answer needs another look").
+		fill("From which day", inDays(60)).press("Check what").press("Sign and publish").shows("It is public")
+	o.ask("show", "use/1").exit(t, 0, "21 days", time.Now().UTC().AddDate(0, 0, 60).Format(time.DateOnly))
+}
+
+func TestDeskCorrectsTheDayOfAChange(t *testing.T) {
+	o := startDesk(t, false)
+	o.keepLonger(inDays(-365))
+	o.tab().visit("change/dep/1").press("Correct that day").fill("What is your reason?", "We wrote the wrong year.", "From which day", inDays(-1)).
+		press("Check what").press("Sign and publish").shows("It is public")
+	o.awaitPage("/en/changes", "(dated "+inDays(-365)+"; a later version holds from "+inDays(-1)+")")
+}
+
+func TestErasureNamesWhatTheTextWasAbout(t *testing.T) {
+	o := startDesk(t, false)
+	o.cameras().press("Sign and publish")
+	file := write(t, o.dir, "note.yaml", []byte("notice: correction\nabout: use/1\ntext: A name slipped in.\n"))
+	o.ask("publish", file, "--key", o.key, "--yes").exit(t, 0)
+	o.ask("erase", "not/1", "--ground", "personal_data", "--authority", "Our privacy officer", "--reason", "It named a person.",
+		"--dir", o.dir, "--key", o.key, "--yes").exit(t, 0)
+	o.awaitPage("/en/records/nl-kanaalstad/dep/1", "The city has erased a text that it published about this on")
+}

@@ -37,9 +37,9 @@ type content struct {
 	text  string              // for the search
 }
 
-// fetch reads and verifies a statement's body.
-func fetch(ctx context.Context, src Source, s *declaration.Statement) *content {
-	raw, err := src.File(ctx, s.BodySHA256)
+// fetch reads and verifies a statement's body. It does not use the database.
+func (w *writer) fetch(ctx context.Context, s *declaration.Statement) *content {
+	raw, err := w.log.Source.File(ctx, s.BodySHA256)
 	if err != nil || sha256.Sum256(raw) != s.BodySHA256 {
 		return &content{state: Missing}
 	}
@@ -47,7 +47,11 @@ func fetch(ctx context.Context, src Source, s *declaration.Statement) *content {
 	if err != nil {
 		return &content{state: Invalid}
 	}
-	return &content{Held, raw, body, searchText(body)}
+	c := &content{state: Held, raw: raw, body: body}
+	if w.search {
+		c.text = searchText(body)
+	}
+	return c
 }
 
 // contain turns a panic into an error. No record and no request may end the node through the index.
@@ -75,7 +79,7 @@ func (w *writer) unread(ctx context.Context) iter.Seq2[*checkedEntry, error] {
 				}
 				c := &checkedEntry{Entry: e, Checked: audit.Check(w.trust, w.log.Roster, e)}
 				if c.Signed != nil && c.Signed.Statement.BodySize <= smallBody {
-					c.content = fetch(ctx, w.log.Source, c.Signed.Statement)
+					c.content = w.fetch(ctx, c.Signed.Statement)
 				}
 				select {
 				case checked <- c:

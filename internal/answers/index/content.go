@@ -76,7 +76,9 @@ func (w *writer) addContent(ctx context.Context, r *revision, c *content) {
 		return
 	}
 	w.exec(ctx, "INSERT INTO body VALUES (?, ?)", r.id, string(c.raw))
-	w.exec(ctx, insertSearch, r.id, c.text)
+	if w.search {
+		w.exec(ctx, insertSearch, r.id, c.text)
+	}
 	table, row := kindTables()[r.Subject.Kind], []any{r.id, len(b.GetAttachments())}
 	for i := range table.columns {
 		row = append(row, table.columns[i].value(b))
@@ -119,7 +121,9 @@ func (w *writer) removeContent(ctx context.Context, id int64) {
 		return
 	}
 	w.erased = true
-	w.exec(ctx, "INSERT INTO search (search, rowid, text) VALUES ('delete', ?, ?)", id, searchText(body))
+	if w.search {
+		w.exec(ctx, "INSERT INTO search (search, rowid, text) VALUES ('delete', ?, ?)", id, searchText(body))
+	}
 	kind, _ := declaration.KindOf(body)
 	for _, table := range []string{"body", string(kind) + "_fields", "tag", "link", "party", "site", "flow", "retention", "reply"} {
 		w.exec(ctx, "DELETE FROM "+table+" WHERE id = ?", id)

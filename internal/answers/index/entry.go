@@ -160,7 +160,7 @@ func (w *writer) takeStatement(fetching context.Context, e *checkedEntry) {
 	if erasedBy != 0 {
 		e.content = &content{state: Erased}
 	} else if e.content == nil {
-		e.content = fetch(fetching, w.log.Source, s)
+		e.content = w.fetch(fetching, s)
 	}
 	r.body = e.content.body
 	w.insertRevision(ctx, r, firstDay(s.EffectiveOn.String()), e.Leaf, e.content.state, erasedBy)

@@ -84,7 +84,7 @@ func (w *writer) retryMissing(ctx context.Context) (more bool) {
 		spent := w.Spent
 		r := w.revision(ctx, w.Retried)
 		w.Spent = spent
-		if c := fetch(ctx, w.log.Source, r.Statement); c.state != Missing {
+		if c := w.fetch(ctx, r.Statement); c.state != Missing {
 			r.body, w.Spent = c.body, max(0, w.Spent-earned)
 			w.exec(ctx, "UPDATE record_revision SET body_state = ?, name = ?, reason = ? WHERE id = ?",
 				c.state, null(nameOf(r.body)), null(textOf(r.body, r.body.GetReason())), r.id)

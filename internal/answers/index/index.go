@@ -30,6 +30,8 @@ type Options struct {
 	// Replace lets a head replace an indexed one that it contradicts. A node sets it, because its own disk decides. Without
 	// it such a head is an error that wraps proof.ErrMismatch.
 	Replace bool
+	// NoSearch leaves the text search empty, which saves a third of the work. It is for an index that only the rules will read.
+	NoSearch bool
 	// Room returns how many more bytes the index may put on its disk. If that is negative, the index deletes itself.
 	Room func() int64
 	// Worked is called after each transaction that read a log, with its duration and the entries read. It may wait.

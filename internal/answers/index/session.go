@@ -5,6 +5,7 @@ import (
 	"database/sql/driver"
 	"errors"
 	"fmt"
+	"strings"
 	"sync"
 	"time"
 
@@ -50,6 +51,9 @@ func newSession(ctx context.Context, v *View, today string) *Session {
 	v.confine(func(action sqlite.AuthorizerActionCode, first, second, _, _ string) sqlite.AuthorizerReturnCode {
 		if s.allow != nil && s.allow(action, first) {
 			return sqlite.AuthorizerOK
+		}
+		if action == sqlite.AuthRead && strings.HasPrefix(first, "search") { // It may be empty; see Options.NoSearch.
+			return sqlite.AuthorizerDeny
 		}
 		return authorize(ruleFunctions, action, first, second)
 	})

@@ -45,6 +45,7 @@ type writer struct {
 	base    int64 // id of entry 0
 	now     int64
 	replace bool // see Options
+	search  bool // fill the text search
 	retry   bool // ask for missing bodies again
 
 	note     string // the signed head

@@ -97,6 +97,7 @@ func TestT42FaultyBookIsRefusedWithRuleAndWord(t *testing.T) {
 	for _, c := range []struct{ name, shared, rule, want string }{
 		{"a misspelt column", shared, ruleText(with("verdikt", ""), met), "O-99: invalid query: no such column: verdikt"},
 		{"chance", shared, ruleText(with("iif(random() > 0, 'MET', 'MET')", ""), met), "O-99: invalid query: not authorized to use function: random"},
+		{"the text search", shared, ruleText(with("iif((SELECT count(*) FROM search_docsize) < 0, 'UNKNOWN', 'MET')", ""), met), "O-99: invalid query"},
 		{"the clock", shared, ruleText(with("'MET'", "WHERE date('now', '+1 days') > ''"), met), "O-99: 'now' depends on the clock"},
 		{"the clock by keyword", shared, ruleText(with("'MET'", "WHERE CURRENT_DATE > ''"), met), "O-99: CURRENT_DATE depends on the clock"},
 		{"the clock in disguise", shared, ruleText(with("iif(date('no' || 'w', '+0 days') > '', 'MET', 'UNKNOWN')", ""), met), "dep/1 UNKNOWN"},

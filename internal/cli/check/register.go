@@ -33,7 +33,7 @@ type Register struct {
 	node, trust, root, workspace string
 	only                         string     // if set, gaps in the bodies and heads of other cities don't count
 	from                         []string   // more places like node
-	fresh                        bool       // build a new index, and delete it afterwards
+	fresh                        bool       // build a new index for the rules alone, and delete it afterwards
 	found                        *foundLogs // while it is in use
 }
 
@@ -130,7 +130,7 @@ func (r *Register) useLogs(ctx context.Context, a *app.App, f func(*index.Index,
 	}
 	report, end := a.Progress("indexing")
 	done, total := uint64(0), found.size()
-	x := index.Open(dir, index.Options{Now: a.Now, Worked: func(_ context.Context, _ time.Duration, n uint64) {
+	x := index.Open(dir, index.Options{Now: a.Now, NoSearch: r.fresh, Worked: func(_ context.Context, _ time.Duration, n uint64) {
 		done += n
 		report(done, max(done, total, 1))
 	}})

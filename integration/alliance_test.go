@@ -59,17 +59,17 @@ func (h here) dial(ctx context.Context, network, addr string) (net.Conn, error) 
 // member is a member of an alliance, with its node.
 type member struct {
 	machine
-	a         *alliance
-	id        string
-	name      string // of its log, without /log
-	dir       string
-	http      string // where the node listens
-	grpc      string
-	url       string
-	client    *http.Client // on the member's machine
-	run       *exec.Cmd    // nil: the node does not run
-	env       []string     // of the node
-	workspace string       // content of cityproof.yaml
+	a          *alliance
+	id         string
+	name       string // of its log, without /log
+	dir        string
+	http       string // where the node listens
+	grpc       string
+	url        string
+	client     *http.Client // on the member's machine
+	run        *exec.Cmd    // nil: the node does not run
+	env, flags []string     // of the node
+	workspace  string       // content of cityproof.yaml
 }
 
 func (m *member) origin() string       { return m.name + "/log" }
@@ -307,7 +307,7 @@ func (m *member) launch() {
 		t.Fatal(err)
 	}
 	cmd := m.a.command(cityproofNode, "run", "--config", m.config())
-	cmd.Stderr, cmd.Env = log, append(cmd.Env, m.env...)
+	cmd.Stderr, cmd.Env, cmd.Args = log, append(cmd.Env, m.env...), append(cmd.Args, m.flags...)
 	err = m.machine.start(cmd)
 	if err = errors.Join(err, log.Close()); err != nil {
 		t.Fatal(err)

@@ -26,6 +26,7 @@ func TestT36ForgedNoticeIsNotObeyedLater(t *testing.T) {
 			e.show(e.show(e.branch(forged.Format()), "mirror", 4, a.all[:4]...), "witness", 4, a.all[:4]...)
 			noError(t, e.server.Close())
 			m.loses("data", "state", "mirror")
+			m.keepsLogKeys()
 			m.start()
 			m.declare(0, patience)
 			status := func() int { _, code, _ := m.get(m, "/log"+body); return code }

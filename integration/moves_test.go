@@ -88,6 +88,7 @@ func TestLogGoesOnAfterAThiefsEntries(t *testing.T) {
 	e.server.Close()
 
 	m.loses("data", "state", "mirror")
+	m.keepsLogKeys()
 	m.start()
 	a.renew(receipt, m.declare(0, patience))
 	contains(t, m.must(0, cityproof, "show", "not/1", "--node", m.url, "--root", a.root), "Report")

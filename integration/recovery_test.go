@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -29,7 +30,26 @@ func (m *member) killFinal() (last checkpoint.Checkpoint) {
 		m.start()
 		return m.killFinal()
 	}
+	m.keepsLogKeys()
 	return last
+}
+
+// keepsLogKeys gives the operator's word that all that the log has signed is final.
+func (m *member) keepsLogKeys() { m.flags = []string{"--keep-log-keys"} }
+
+// replaceLogKeys does what deploy/running.md says after a lost disk.
+func (m *member) replaceLogKeys() {
+	t := m.a.t
+	t.Helper()
+	vkeys := func() []string {
+		return regexp.MustCompile(regexp.QuoteMeta(m.origin())+`\+[^"]+`).FindAllString(m.must(0, cityproofNode, "keys", "--json", "--config", m.config()), 2)
+	}
+	old := vkeys()
+	ed, pq := m.newLogKeys()
+	m.own(0, "member", "change", "--new", ed, "--new", pq)
+	m.configure(func(text string) string { return strings.ReplaceAll(text, "next_log_", "log_") })
+	next, file := vkeys(), m.file("node/trust.json")
+	noError(t, os.WriteFile(file, []byte(strings.NewReplacer(old[0], next[0], old[1], next[1]).Replace(string(read(t, file)))), 0o600))
 }
 
 // loses takes folders of the node off the disk.
@@ -85,6 +105,37 @@ func TestI2LostDiskComesBackFromTheOthers(t *testing.T) {
 	m.start()
 	a.takeOver()
 	until(t, "the witness signs again", func() bool { code, _ := m.cosigns(o); return code == http.StatusOK })
+}
+
+// The log shows a head that reaches no witness, and then loses its disk.
+func TestI2LostDiskWaitsForNewKeys(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	a := onThisMachine(t, noAnchors)
+	a.found(3)
+	a.begin()
+	m := a.admitFifth()
+	old := m.declare(0, patience)
+	before, officer := m.head("/log/checkpoint"), m.dialOfficer()
+	for _, w := range a.all[:4] {
+		w.kill()
+	}
+	_, err := officer.client.Publish(t.Context(), officer.notices(1))
+	noError(t, err)
+	m.kill()
+	m.loses("data", "state", "mirror")
+	for _, w := range a.all[:4] {
+		w.launch()
+	}
+	m.launch()
+	m.says("the log needs new keys")
+	if _, err := os.Stat(m.file("node/state/lastsigned")); !os.IsNotExist(err) {
+		t.Errorf("something was signed with the old keys: %v", err)
+	}
+	m.kill()
+	m.replaceLogKeys()
+	m.start()
+	m.same(before, old)
 }
 
 // Incident 6 for the registry and its operator: the mirrors have both logs.

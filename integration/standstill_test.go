@@ -72,6 +72,7 @@ func TestI2RecoveryCountsNoWipedWitness(t *testing.T) {
 		lost.kill()
 		lost.loses("data", "state", "mirror")
 	}
+	m.keepsLogKeys()
 	wiped.launch()
 	m.launch()
 	m.logged("has lost what its witness signed")
@@ -122,9 +123,15 @@ func TestAllianceRestartsWithoutSpareMembers(t *testing.T) {
 		m.stop()
 		m.launch()
 	}
-	a.takeOver()
+	lost[0].logged("the log is back and signs again") // the registry's
+	a.all[2].declare(0, patience)
 	for _, m := range lost {
 		a.must(0, "alliance", "submit", m.file("change.json"), "--root", a.root)
+		m.logged("the log needs new keys")
+		m.replaceLogKeys()
+		m.stop()
+		m.start()
 	}
+	a.takeOver()
 	a.renew(receipt)
 }

@@ -86,7 +86,7 @@ func (m *member) step(ctx context.Context, interval time.Duration) error {
 		g.Grown(m.origin)
 	}
 	if !m.cfg.Registry && m.own() == nil {
-		return fmt.Errorf("%s is not in the registry yet, or its log there is another one", m.cfg.City)
+		return fmt.Errorf("%s is not in the registry yet with this log and its keys, as far as this node has read it", m.cfg.City)
 	}
 	if turned, err := m.turnKeys(); turned || err != nil {
 		return err

@@ -74,7 +74,8 @@ func (m *member) recover(ctx context.Context) {
 		}
 		err := recovery.Run(ctx, recovery.Options{
 			Ledger: m.ledger, Witnesses: m.askedWitnesses, Begin: m.beginning, Scratch: m.cfg.Data + ".refill", Retry: retry, Logger: a.logger,
-			Copies: func() (mirror.Log, error) { return m.copiesToRefill(ctx) },
+			KeepKeys: m.cfg.KeepLogKeys || m.cfg.Registry, // Only a new root.json could replace the registry's keys.
+			Copies:   func() (mirror.Log, error) { return m.copiesToRefill(ctx) },
 			Ask: func(ctx context.Context, id string) ([]byte, error) {
 				return a.askHead(ctx, id, m.origin, a.follower.Root().Version, nil)
 			},

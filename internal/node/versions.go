@@ -225,7 +225,7 @@ func (a *alliance) askVersion(ctx context.Context, newest *root.Root, ask []root
 }
 
 // errUnconfirmed is why a witness signs nothing yet.
-var errUnconfirmed = errors.New("this node does not know yet whether there is a newer root.json: a quorum of its witnesses must answer first")
+var errUnconfirmed = errors.New("this node does not know yet whether there is a newer root.json: a quorum of its witnesses must answer first (cityproof alliance status names those that are silent)")
 
 // current returns an error while there may be a newer root.json. The witness must not sign until then.
 func (a *alliance) current() error {

@@ -82,7 +82,7 @@ func AskWitnesses[T any](ctx context.Context, v *root.Root, ask func(ctx context
 	}
 	var out []T
 	var trouble error
-	answered := 0
+	answered, up := 0, 0
 	for range v.Witnesses {
 		got := <-answers
 		if got.err == nil || client.IsNotFound(got.err) { // a much slower witness is probably down
@@ -95,11 +95,17 @@ func AskWitnesses[T any](ctx context.Context, v *root.Root, ask func(ctx context
 		case client.IsNotFound(got.err):
 			answered++
 		default:
-			trouble = got.err
+			if trouble = got.err; !client.IsAway(got.err) {
+				up++
+			}
 		}
 		if answered == v.Terms.Quorum {
 			return out, nil
 		}
+	}
+	if answered == 0 && up > 0 && up < v.Terms.Quorum {
+		return nil, Unknown(fmt.Errorf("only %d of the %d witnesses can be reached, and %d are needed: %w", up, len(v.Witnesses), v.Terms.Quorum, trouble),
+			"cityproof alliance status names those that are silent; call their operators")
 	}
 	if answered == 0 {
 		return nil, Unknown(fmt.Errorf("none of the %d witnesses answers this question; the last one: %w", len(v.Witnesses), trouble),

@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
@@ -48,6 +49,10 @@ func (a *App) renewAll(ctx context.Context, wait time.Duration, files []string, 
 				break
 			}
 			time.Sleep(pollInterval)
+		}
+		if errors.Is(err, proof.ErrMismatch) {
+			return Unknown(fmt.Errorf("%s: the log that this node shows has another entry in its place: %w", file, err),
+				"keep the receipt. If the city lost its disk before this was final, publish the record again; otherwise run cityproof audit")
 		}
 		if err != nil {
 			return Unknown(fmt.Errorf("%s: %w", file, err), "the receipt is unchanged; try again later: cityproof receipt renew "+file)

@@ -73,7 +73,7 @@ To found an alliance, the secretariat gives --registry, and its own address as
 			keys += " and " + opts.Dir + "/registry/keys"
 		}
 		a.Say("%s", strings.TrimSuffix(term.Hang("  ", "Copy "+keys+" to a safe place now. They sign the log, and without them it ends. "+
-			"With them, node.yaml, trust.json and root.json, an alliance gets it back after a lost disk. cityproof-node keys says what to do if one is lost.", a.Width()), "\n"))
+			"Keep node.yaml, trust.json and root.json with them. After a lost disk, follow deploy/running.md. cityproof-node keys says what to do if a key is lost.", a.Width()), "\n"))
 		if opts.Join != "" {
 			return j.invite(cmd.Context(), a, made.Config)
 		}
@@ -96,6 +96,6 @@ func sayNextSteps(a *app.App, opts node.InitOptions, made *node.Initialised) {
 	if made.Registry != "" {
 		a.Say("  It keeps the registry %s. Tell the other cities this name.", made.Registry)
 	}
-	a.Say("  Ask to join: cityproof join-request --config %s --alliance %s --name NAME", made.Config, cmp.Or(made.Registry, "REGISTRY"))
+	a.Say("  Ask to join, unless the city is a member: cityproof join-request --config %s --alliance %s --name NAME", made.Config, cmp.Or(made.Registry, "REGISTRY"))
 	a.Say("  Put root.json into %s, then start it: cityproof-node run --config %s", opts.Dir, made.Config)
 }

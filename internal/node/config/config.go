@@ -62,6 +62,8 @@ type Member struct {
 	// TwoSignatures makes the node take a change, a withdrawal or an erasure only from two officers.
 	TwoSignatures bool `yaml:"two_signatures"`
 	Keys          Keys `yaml:"keys"`
+	// KeepLogKeys lets the log go on with its keys after a lost disk. It is no setting, because it holds for one start.
+	KeepLogKeys bool `yaml:"-"`
 	// Trillian must be empty. Older files have the key.
 	Trillian Listen `yaml:"trillian"`
 }

@@ -17,13 +17,13 @@ import (
 const (
 	// giveUp is how long recovery tries before it advises the operator to move the log.
 	giveUp = time.Hour
-	// confirmWithin is how long an unconfirmed log waits for the witnesses before that is an error.
-	confirmWithin = 10 * time.Second
+	// confirmWithin is how long a log waits for the witnesses before that is an error.
+	confirmWithin = 15 * time.Second
 	// defaultRetry is the pause after a failed try.
 	defaultRetry = 5 * time.Second
 )
 
-// Options of Run. All but Retry, Now and Logger are required.
+// Options of Run. Those without a default are required.
 type Options struct {
 	Ledger *ledger.Ledger
 	// Witnesses returns whom to ask. It is called before each attempt, and may fail while they are unknown.
@@ -33,6 +33,8 @@ type Options struct {
 	Begin func() *checkpoint.Checkpoint
 	// Copies says where others keep the log, and how what they give is judged. It may fail while the city's keys are unknown.
 	Copies func() (mirror.Log, error)
+	// KeepKeys lets a log that has lost entries and state go on with the keys that signed them. Default: false.
+	KeepKeys bool
 	// Scratch is a directory for the copy from which the log is refilled. It is removed when the log is back.
 	Scratch string
 	// Retry is the pause after a failed try. Default: 5 s.
@@ -169,11 +171,31 @@ func (r *run) signed(ctx context.Context, loss ledger.Loss) (checkpoint.Checkpoi
 	}
 	newest, answers, err := w.Newest(ctx, r.Ledger.Origin(), r.Ask)
 	r.asked, r.answers = w, answers
+	if size, _ := r.Ledger.Head(); err == nil && loss == ledger.LostState && size < newest.Size && !r.KeepKeys {
+		err = r.checkNewKeys(answers)
+	}
 	head := newest.Checkpoint
 	if err == nil && last.Size > head.Size {
 		head = last
 	}
 	return head, err
+}
+
+var errOldKeys = errors.New("the log needs new keys. Its data and state are lost, so it may have signed entries that no witness saw, " +
+	"and signing others in their place would be a second history. Follow \"When something is lost\" in deploy/running.md")
+
+// checkNewKeys returns errOldKeys if the log's present key has signed one of the heads.
+func (r *run) checkNewKeys(heads []Named) error {
+	key, err := checkpoint.ParseVerifier(r.Ledger.VKeys()[0])
+	if err != nil {
+		return err
+	}
+	for _, h := range heads {
+		if _, err := checkpoint.Verify(h.Note, []*checkpoint.Verifier{key}, nil); err == nil {
+			return errOldKeys
+		}
+	}
+	return nil
 }
 
 // say tells an operator why the log is not back yet, once for each reason.
@@ -191,8 +213,8 @@ func (r *run) say(err error) {
 			"and the log needs new keys (deploy/running.md)", r.head.Size)
 	}
 	r.Ledger.SayRecovering(why)
-	// Right after a takeover the witnesses have had no time to answer.
-	if loss, _ := r.Ledger.Lost(); r.said != why && (loss != ledger.Unconfirmed || r.Now().Sub(r.began) > confirmWithin) {
+	// Right after a start the witnesses have had no time to answer.
+	if r.said != why && (errors.Is(err, errOldKeys) || r.Now().Sub(r.began) > confirmWithin) {
 		r.Logger.Error("the log can't be brought back yet", slog.String("reason", why))
 		r.said = why
 	}

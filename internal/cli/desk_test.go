@@ -475,6 +475,13 @@ func TestDeskWarnsOfSystemsThatAreDeclaredTwice(t *testing.T) {
 	o.tab().visit("drafts/list/check").shows("You have published “Station Square cameras” already", "has the same name")
 }
 
+func TestDeskWarnsOfANamesakeAfterTheFirstPage(t *testing.T) {
+	o := startDesk(t, false)
+	o.cameras().press("Sign and publish")
+	o.tab().visit("new/camera").fill("What do people call it?", "Station square camera", "What does it do?", "It films.", "On which day", inDays(20)).
+		choose("What is it for?", "Safety and security").press("Continue").shows("Can you make out", "Station Square cameras")
+}
+
 func TestDeskLabelsAPlatformWithoutPersonalData(t *testing.T) {
 	o := startDesk(t, false)
 	o.tab().visit("new/platform").fill("What do people call it", "Data hub").press("Save and leave")

@@ -63,3 +63,9 @@ func TestDeskAsksEachQuestionOfATableOnce(t *testing.T) {
 		}
 	}
 }
+
+func TestDeskShowsWhatOnlyTheLastRowSays(t *testing.T) {
+	b := startDesk(t, false).tab().visit("bring").attach("Choose a file", "list.csv", "Name;Firm\nA;\nB;\nC;\nD;\nE;\nF;\nG;Sky Ltd\n").press("Continue").
+		fill("What kind of system", "algorithm", "Firm", "vendor").press("Continue")
+	b.press("No time?").shows("Sky Ltd")
+}

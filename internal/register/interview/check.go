@@ -77,7 +77,7 @@ func (b *Batch) Check() (out []Problem) {
 			out = append(out, Problem{slices.Index(b.Drafts, d), r.Field, b.explain(r), r.Level == publication.Reject, r.Incomplete})
 		}
 	}
-	return slices.Concat(out, b.twoSpellings(), b.lookAlikes(), b.oldWords(), b.farDay())
+	return slices.Concat(out, b.twoSpellings(), b.lookAlikes(false), b.oldWords(), b.farDay())
 }
 
 // farDay warns if a change is said to hold from a day that is months away. That is often a wrong year.
@@ -156,7 +156,8 @@ func (b *Batch) twoSpellings() (out []Problem) {
 }
 
 // lookAlikes finds new systems whose names differ from a published one's only in signs, spaces and a last s. The rules find equal names.
-func (b *Batch) lookAlikes() (out []Problem) {
+// It leaves equal names to rule V-18, unless equal is set.
+func (b *Batch) lookAlikes(equal bool) (out []Problem) {
 	nameOf := func(body *declarationv1.Body) (name, letters string) {
 		if texts := body.GetDeployment().GetName().GetTexts(); len(texts) > 0 {
 			name = texts[0].GetValue()
@@ -171,12 +172,15 @@ func (b *Batch) lookAlikes() (out []Problem) {
 	}
 	for i, d := range b.Drafts {
 		name, letters := nameOf(d.Body)
-		if other := published[letters]; d.Operation == declaration.Publish && other != "" && !strings.EqualFold(name, other) {
+		if other := published[letters]; d.Operation == declaration.Publish && other != "" && (equal || !strings.EqualFold(name, other)) {
 			out = append(out, Problem{Record: i, Field: "deployment.name", Text: b.l.Say("desk.wrong.alike", "other", words.Own(other, ""))})
 		}
 	}
 	return out
 }
+
+// Namesakes warns of a system that may be declared already, before the officer has answered all its questions.
+func (b *Batch) Namesakes() []Problem { return b.lookAlikes(true) }
 
 // oldWords quotes the descriptions that stay as they are while the facts change. One may still say "kept for 72 hours".
 func (b *Batch) oldWords() (out []Problem) {

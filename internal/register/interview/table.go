@@ -137,7 +137,7 @@ type Tally struct {
 	asked []*Question // of each of the rows
 }
 
-// Tallies returns the answers of all rows, each different one once, by question. It leaves out a text that only one row has.
+// Tallies returns the answers of all rows, each different one once, by question. It leaves out the rows' names.
 func (t Table) Tallies() (out []Tally) {
 	places, order := map[string]int{}, map[string]int{}
 	for i, row := range t {
@@ -162,7 +162,7 @@ func (t Table) Tallies() (out []Tally) {
 		}
 	}
 	slices.SortStableFunc(out, func(a, b Tally) int { return order[a.Name] - order[b.Name] })
-	return slices.DeleteFunc(out, func(t Tally) bool { return len(t.Rows) == 1 && t.From == nil && t.asked[0].Options == nil })
+	return slices.DeleteFunc(out, func(t Tally) bool { return t.Name == "deployment.name" })
 }
 
 // ColumnsOf returns the columns that change a tally's answer in all its rows: its question, and those that belong to it.

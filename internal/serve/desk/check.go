@@ -439,8 +439,8 @@ func (v *visit) done() error {
 		d := record.Body.GetDeployment()
 		if d.GetSensesPeople() > 1 {
 			sign := task{Title: v.Say("desk.done.sign"), Action: link{v.Say("desk.action.print"), p.Page + "/sign"}}
-			if d.GetStartsOn() > city.Now.UTC().Format(time.DateOnly) {
-				sign.When = words.Plain(v.Date(d.GetStartsOn()))
+			if from := max(d.GetStartsOn(), signed.Statement.EffectiveOn.String()); from > city.Now.UTC().Format(time.DateOnly) {
+				sign.When = words.Plain(v.Date(from))
 			}
 			p.Next = append(p.Next, sign)
 		}

@@ -38,6 +38,19 @@ type task struct {
 	Late               bool
 	Action, Other      link         // Other is a form that settles it in another way, or empty
 	Why                words.Phrase // the rule, for the first task of a list that has it
+	Alike              []task       // further ones of the same duty
+}
+
+// Grouped folds the tasks of one duty under the first of them. After an import, each of its rows owes the same.
+func (*homePage) Grouped(all []task) (out []task) {
+	for _, t := range all {
+		if i := slices.IndexFunc(out, func(first task) bool { return slices.Equal(first.Title, t.Title) }); i >= 0 {
+			out[i].Alike = append(out[i].Alike, t)
+		} else {
+			out = append(out, t)
+		}
+	}
+	return out
 }
 
 // published is a row in the list of the city's records.
@@ -80,6 +93,9 @@ func (v *visit) home() error {
 		why := v.ruleText(v.desk.book, m.Rule, true)
 		if why.String() != t.About.String() && !slices.ContainsFunc(*list, func(other task) bool { return other.Title.String() == t.Title.String() }) {
 			t.Why = v.Say("desk.duty", "rule", why)
+		}
+		if m.Rule == "O-06" && t.Why != nil {
+			t.Why = slices.Concat(t.Why, words.Plain(" "), v.Say("desk.duty.review", "question", v.Quote(v.Say("desk.q.review"))))
 		}
 		if m.Verdict == rulebook.NotMet && list != &p.Costly {
 			t.About = v.Say("desk.home.counts", "about", t.About)

@@ -54,7 +54,8 @@ func TestPagesSayWhenAnAnswerBeginsToHold(t *testing.T) {
 	w.Logs[town].State("use/1", declaration.Amend, &declarationv1.Body{Record: &declarationv1.Body_DataUse{DataUse: &declarationv1.DataUse{}}}, "officer-1",
 		func(s *declaration.Statement) { s.EffectiveOn = declaration.Date{Year: 2027, Month: 2, Day: 1} })
 	w.endDay()
-	for _, path := range []string{cameras + "/sign", cameras, "/records", "/records.atom"} {
+	w.get(cameras+"/sign", ok).says("This sign holds only from 1 February 2027.")
+	for _, path := range []string{cameras, "/records", "/records.atom"} {
 		w.get(path, ok).says("part of this holds only from 1 February 2027.")
 	}
 	w.get("/changes", ok).says("(from 1 February 2027)")

@@ -94,7 +94,7 @@ func (v *visit) home() error {
 		if why.String() != t.About.String() && !slices.ContainsFunc(*list, func(other task) bool { return other.Title.String() == t.Title.String() }) {
 			t.Why = v.Say("desk.duty", "rule", why)
 		}
-		if m.Rule == "O-06" && t.Why != nil {
+		if m.Rule == "O-06" && t.Why != nil && strings.Contains(m.About, "/dep/") {
 			t.Why = slices.Concat(t.Why, words.Plain(" "), v.Say("desk.duty.review", "question", v.Quote(v.Say("desk.q.review"))))
 		}
 		if m.Verdict == rulebook.NotMet && list != &p.Costly {

@@ -214,9 +214,11 @@ func (v *visit) questions(s *summary, assessments []*index.Record) []question {
 	case s.Revision > 1 || slices.ContainsFunc(s.uses, func(r *index.Record) bool { return r.Revision > 1 }):
 		changed.link = link{v.Say("pages.versions"), v.Link(v.path + "/revisions")}
 	}
-	changed.add(v.Say("pages.since", "date", v.Date(date)))
-	if c := s.Change; c != nil && !c.Copied && c.from.Redated == "" && c.from.Record.EffectiveOn != date {
-		changed.add(v.Say("pages.since.stated", "date", v.Date(c.from.Record.EffectiveOn)))
+	if c := s.Change; c == nil || c.from.Dated(v.Language, nil, v.Day) == nil { // Otherwise its sentence has the day.
+		changed.add(v.Say("pages.since", "date", v.Date(date)))
+		if c != nil && !c.Copied && c.from.Record.EffectiveOn != date {
+			changed.add(v.Say("pages.since.stated", "date", v.Date(c.from.Record.EffectiveOn)))
+		}
 	}
 	told := []string{changed.Text.String()}
 	for _, c := range s.weakenings {

@@ -35,7 +35,7 @@ func (m *member) killFinal() (last checkpoint.Checkpoint) {
 }
 
 // keepsLogKeys gives the operator's word that all that the log has signed is final.
-func (m *member) keepsLogKeys() { m.flags = []string{"--keep-log-keys"} }
+func (m *member) keepsLogKeys() { m.flags = []string{"--keep-log-keys", m.id} }
 
 // replaceLogKeys does what deploy/running.md says after a lost disk.
 func (m *member) replaceLogKeys() {
@@ -136,6 +136,22 @@ func TestI2LostDiskWaitsForNewKeys(t *testing.T) {
 	m.replaceLogKeys()
 	m.start()
 	m.same(before, old)
+}
+
+func TestI2KeysOfAPlannedChangeAreNotNew(t *testing.T) {
+	m := fourWithoutAnchors(t).admitFifth()
+	ed, pq := m.newLogKeys()
+	m.stop()
+	m.start()
+	m.declare(0, patience)
+	m.own(0, "member", "change", "--new", ed, "--new", pq)
+	m.logged("the log is signed with its new keys")
+	until(t, "its officer is shown the new keys", func() bool { return m.takes(m.file("officer.key")) })
+	m.declare(0, patience)
+	m.kill()
+	m.loses("data", "state", "mirror")
+	m.launch()
+	m.says("the log needs new keys")
 }
 
 // Incident 6 for the registry and its operator: the mirrors have both logs.

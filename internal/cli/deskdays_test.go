@@ -53,3 +53,11 @@ func TestErasureNamesWhatTheTextWasAbout(t *testing.T) {
 		"--dir", o.dir, "--key", o.key, "--yes").exit(t, 0)
 	o.awaitPage("/en/records/nl-kanaalstad/dep/1", "The city has erased a text that it published about this on")
 }
+
+func TestPuttingOffAPlanWeakens(t *testing.T) {
+	o := startDesk(t, false)
+	o.keepLonger(inDays(60))
+	file := write(t, o.dir, "later.yaml", []byte("amend: use/1\neffective: 2099-02-01\nreason: A typing error.\n"))
+	o.ask("amend", file, "--key", o.key, "--yes").exit(t, 0, "WEAKENS", "notice (new)")
+	o.awaitPage("/en/changes?effect=weakens", "holds from 1 February 2099 instead of "+inDays(60))
+}

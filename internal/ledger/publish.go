@@ -137,7 +137,7 @@ func (l *Ledger) admit(batch []Submission) ([]admitted, error) {
 	in, errs := make([]admitted, len(batch)), make([]error, len(batch))
 	var failed atomic.Pointer[int]
 	each(len(batch), func(i int) {
-		if at := failed.Load(); at != nil && *at < i { // Each unknown key can cost a look at the registry.
+		if at := failed.Load(); at != nil && *at < i { // Each unknown key may cause a lookup in the registry.
 			return
 		}
 		if in[i], errs[i] = l.admitOne(i, batch[i]); errs[i] != nil {
@@ -272,8 +272,7 @@ func (a *admitted) record() publication.Record {
 	return publication.Record{Statement: a.signed.Statement, Body: a.body}
 }
 
-// group makes the log engine's group of a batch: what is checked and what is
-// written in the writer. Warnings go to out.
+// group returns the functions with which the log's writer checks and writes a batch. Warnings go to out.
 func (l *Ledger) group(in []admitted, out *Outcome) logstore.Group {
 	g := logstore.Group{Leaves: make([]logstore.Leaf, len(in))}
 	for i, a := range in {
@@ -405,7 +404,7 @@ func stale(live records, i int, results []publication.Result) error {
 // changesOf works out how the new statements change the records, in order.
 func changesOf(live records, in []admitted, index []uint64, fresh []bool) ([]change, error) {
 	var out []change
-	now := map[declaration.Subject]*declarationv1.Body{} // newest bodies as this batch leaves them
+	now := map[declaration.Subject]*declarationv1.Body{} // each record's newest body after this batch
 	for i, a := range in {
 		if !fresh[i] {
 			continue

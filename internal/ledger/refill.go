@@ -24,13 +24,13 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// Loss says what of a log is lost on this disk.
+// Loss says which part of a log this disk has lost.
 type Loss int32
 
 // The losses.
 const (
 	NotLost Loss = iota
-	// LostData: the state knows a larger signed head than the data reach, or the log must begin with more than they hold.
+	// LostData means that entries are missing which the log has signed, or has inherited in a move.
 	LostData
 	// LostState: nobody here knows which head was signed last.
 	LostState
@@ -96,7 +96,7 @@ func (r *refill) run(ctx context.Context) error {
 		}
 		if theirs != root {
 			return fmt.Errorf("the data on this disk have the root %s at size %d, and the log that was signed has %s: "+
-				"move the data directory away, and the log is filled from nothing", root, size, theirs)
+				"move the data directory away, and the node downloads the whole log again", root, size, theirs)
 		}
 	}
 	for first := uint64(0); first < r.head.Size; first += tile.FullWidth {
@@ -110,7 +110,7 @@ func (r *refill) run(ctx context.Context) error {
 	return r.finish(ctx)
 }
 
-// bundle stores what is not stored yet of an entry bundle: entries, and the files that they commit to.
+// bundle stores the missing entries of an entry bundle, and their files.
 func (r *refill) bundle(ctx context.Context, first uint64) error {
 	width := int(min(tile.FullWidth, r.head.Size-first))
 	entries, err := r.from.Bundle(ctx, first/tile.FullWidth, width)

@@ -62,7 +62,7 @@ func newNode(cfg *config.Config, opts Options) *node {
 	return &node{cfg: cfg, opts: opts, metrics: telemetry.New(opts.Version), gate: priority.New()}
 }
 
-// run serves the members. logs has, by origin, those that are in a store.
+// run serves the members. logs holds the logs that are in a store, by origin.
 func (n *node) run(ctx context.Context, logs map[string]*shared) (err error) {
 	if n.members, err = openMembers(ctx, n.cfg, logs, n.opts.Logger); err != nil {
 		return err

@@ -95,7 +95,7 @@ func (m *member) recover(ctx context.Context) {
 	}
 }
 
-// copiesToRefill is ownCopies, once the city's keys are known to be recent. By an old roster, a new officer's statements would be
+// copiesToRefill returns the log's mirrors, or an error if the roster may be stale. By an old roster, a new officer's statements would be
 // stored as void, and the log would give their numbers out again.
 func (m *member) copiesToRefill(ctx context.Context) (mirror.Log, error) {
 	a := m.alliance
@@ -154,7 +154,7 @@ func (a *alliance) headAtEnd(key checkpoint.VKey, c checkpoint.Checkpoint) (chec
 			return checkpoint.Checkpoint{Origin: c.Origin, Size: *s.End, Root: s.EndRoot}, nil
 		}
 	}
-	return c, errors.New("its head is by a stopped key whose end is not in the registry yet")
+	return c, errors.New("a stopped key signed its head, and that key's end is not in the registry yet")
 }
 
 // ownVerifiers check what the member's log has signed.
@@ -227,7 +227,7 @@ func (m *member) waitsForBeginning(moved bool) string {
 		return fmt.Sprintf("its first entries can't be checked: %v", err)
 	}
 	if hash != begin.Root {
-		return fmt.Sprintf("it must begin with the %d entries of the log from which it goes on, and begins with others: no witness will sign it. Make another new log and move there", begin.Size)
+		return fmt.Sprintf("its first %d entries differ from those of the previous log, so no witness will sign it. Make another new log and move there", begin.Size)
 	}
 	m.begun.Store(true)
 	return ""

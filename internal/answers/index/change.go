@@ -22,6 +22,9 @@ func (w *writer) compare(ctx context.Context, r *revision) {
 	rev := changes.Revision{Subject: r.Subject.String(), Operation: r.Operation, New: r.body, Copied: r.Provenance == declaration.ImportedByOthers}
 	if r.previous != 0 {
 		rev.Old = w.parse(w.rawBody(ctx, r.previous))
+		if old, err := declaration.ParseDate(value[string](ctx, w.conn, "SELECT effective_on FROM record_revision WHERE id = ?", r.previous)); err == nil {
+			rev.Days = changes.Days{Old: old, New: r.EffectiveOn, Signed: r.DeclaredAt}
+		}
 		rev.WasOwn = value[bool](ctx, w.conn, `SELECT 1 FROM record_revision
 			WHERE subject = ? AND id < ? AND provenance <> 'IMPORTED_BY_OTHERS' AND operation <> 'WITHDRAW' LIMIT 1`, w.key(rev.Subject), r.id)
 	}
@@ -109,6 +112,7 @@ type Change struct {
 // Dated adds to a sentence about c from which day it holds, if that is after today or the city has since named another.
 func (c Change) Dated(l *words.Language, sentence words.Phrase, today string) words.Phrase {
 	switch day := c.Record.EffectiveOn; {
+	case c.Field == changes.FieldDay: // The sentence has both days.
 	case c.Redated != "":
 		return l.Say("pages.changed.redated", "change", sentence, "date", l.Date(day), "later", l.Date(c.Redated))
 	case day > today:
@@ -125,11 +129,11 @@ func (v *View) redated(ctx context.Context, r *Record) string {
 	}
 	const most = 20 // revisions to follow; after that the newest one counts (I8)
 	day, followed := r.EffectiveOn, 0
-	for scan := range v.rows(ctx, `SELECT effective_on, min(logged_on, ?4), EXISTS (SELECT 1 FROM difference d WHERE d.id = n.id)
-		FROM record_revision n WHERE subject = ?1 AND id > ?2 AND logged_on <= ?3 ORDER BY id`, r.Key(), r.ID, v.upto, v.Day) {
+	for scan := range v.rows(ctx, `SELECT effective_on, min(logged_on, ?4), EXISTS (SELECT 1 FROM difference d WHERE d.id = n.id AND field = ?5)
+		FROM record_revision n WHERE subject = ?1 AND id > ?2 AND logged_on <= ?3 ORDER BY id`, r.Key(), r.ID, v.upto, v.Day, changes.FieldDay) {
 		var effective, logged string
-		var differs bool
-		if scan(&effective, &logged, &differs); differs && day <= logged {
+		var moves bool
+		if scan(&effective, &logged, &moves); !moves && day <= logged {
 			break
 		}
 		if day, followed = effective, followed+1; followed == most {

@@ -47,10 +47,10 @@ func (v *View) ErasureNotice(ctx context.Context, r *Record) (*Record, error) {
 	return notice, v.err
 }
 
-// ErasedAbout returns the newest erased revision of another record whose notice of erasure names r, or nil.
+// ErasedAbout returns the newest erased revision of another record whose notice of erasure names r or its data, or nil.
 func (v *View) ErasedAbout(ctx context.Context, r *Record) (*Record, error) {
 	all, err := v.loadAll(ctx, list[int64](ctx, v.conn, `SELECT e.id FROM record_revision e INDEXED BY record_erased
-		CROSS JOIN link l ON l.id = e.erased_by AND l.field = 'about' AND l.target = ?1
+		CROSS JOIN link l ON l.id = e.erased_by AND l.field = 'about' AND +l.target IN `+itsOwn+`
 		WHERE e.erased_by IS NOT NULL AND e.city = ?2 AND e.subject <> ?1 AND e.logged_on <= ?3 ORDER BY e.id DESC LIMIT 1`, r.Key(), r.City, v.upto))
 	return cmp.Or(all...), err
 }

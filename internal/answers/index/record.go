@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -177,20 +178,30 @@ func (v *View) LinkedFrom(ctx context.Context, r *Record, field string) ([]*Reco
 		ORDER BY l.id DESC`, r.Key(), field, v.upto)
 }
 
-// Incident returns the newest revision in which r's city reported an incident about r, or nil. It also finds replaced
+// itsOwn selects the record ?1, and the data uses and predecessors that any of its revisions up to ?3 has named. So a city can't
+// shake off a notice by pointing to a twin.
+const itsOwn = `(SELECT ?1 UNION SELECT k.target FROM record_revision o CROSS JOIN link k USING (id)
+	WHERE o.subject = ?1 AND o.logged_on <= ?3 AND k.field IN ('data_uses', 'replaces'))`
+
+// Incident returns the newest revision in which r's city reported an incident about r or its data, or nil. It also finds replaced
 // revisions, so that a city can't take the report off the record by amending it.
 func (v *View) Incident(ctx context.Context, r *Record) (*Record, error) {
 	all, err := v.loadAll(ctx, list[int64](ctx, v.conn, `SELECT l.id FROM link l CROSS JOIN record_revision f USING (id)
-		WHERE l.target = ? AND l.field = 'about' AND f.city = ? AND f.logged_on <= ?
+		WHERE l.target IN `+itsOwn+` AND l.field = 'about' AND f.city = ?2 AND f.logged_on <= ?3
 		  AND EXISTS (SELECT 1 FROM answer a INDEXED BY answer_id WHERE a.id = l.id AND instr(a.facets, '|notice=INCIDENT|'))
 		ORDER BY l.id DESC LIMIT 1`, r.Key(), r.City, v.upto))
 	return cmp.Or(all...), err
 }
 
+// tookEffect returns the SQL condition that a revision's day has come. A revision that was replaced before its day never takes effect.
+func tookEffect(revision, day string) string {
+	return fmt.Sprintf("%[1]s.effective_on <= min(%[2]s, %[1]s.gone_on)", revision, day)
+}
+
 // InForce returns the newest revision up to r that has taken effect by the view's day, or nil.
 func (v *View) InForce(ctx context.Context, r *Record) (*Record, error) {
 	all, err := v.loadAll(ctx, list[int64](ctx, v.conn,
-		"SELECT id FROM record_revision WHERE subject = ? AND id <= ? AND effective_on <= ? ORDER BY id DESC LIMIT 1", r.Key(), r.ID, v.Day))
+		"SELECT id FROM record_revision r WHERE subject = ?1 AND id <= ?2 AND "+tookEffect("r", "?3")+" ORDER BY id DESC LIMIT 1", r.Key(), r.ID, v.Day))
 	return cmp.Or(all...), err
 }
 

@@ -35,7 +35,7 @@ const (
 )
 
 // rowsVersion must go up when the same logs give other rows for a reason that formatNumber does not see.
-const rowsVersion = 17
+const rowsVersion = 18
 
 // formatNumber identifies what the rows depend on. A file with another number is rebuilt.
 func formatNumber() int64 {

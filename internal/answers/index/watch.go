@@ -56,12 +56,12 @@ func denied(b *declarationv1.Body) (out []string) {
 }
 
 // inForce holds if the revision r is the newest of its record that has taken effect.
-const inForce = `(r.effective_on <= day AND NOT EXISTS (SELECT 1 FROM record_revision x
-        WHERE x.subject = r.subject AND x.id > r.id AND x.logged_on <= upto AND x.effective_on <= day))`
+var inForce = "(" + tookEffect("r", "day") + ` AND NOT EXISTS (SELECT 1 FROM record_revision x
+        WHERE x.subject = r.subject AND x.id > r.id AND x.logged_on <= upto AND ` + tookEffect("x", "day") + "))"
 
 // watchSQL is the view watch. What a log's owner copied from others is not its own answer. A secretariat runs no city, so
 // it is never counted as silent. A use counts as soon as it is declared, but its end or a denial only once that takes effect.
-const watchSQL = `SELECT c.city, w.term,
+var watchSQL = `SELECT c.city, w.term,
     CASE WHEN s.uses IS NOT NULL THEN 'USES' WHEN s.has IS NOT NULL THEN 'PLANNED OR PAUSED'
       WHEN s.denies IS NOT NULL THEN 'DECLARES NONE' ELSE 'SILENT' END AS answer,
     coalesce(s.uses, s.has, s.denies, s.denied, '') AS records
@@ -75,7 +75,7 @@ const watchSQL = `SELECT c.city, w.term,
       max(r.subject) FILTER (WHERE t.field <> 'watch') AS denied
     FROM as_of CROSS JOIN tag t INDEXED BY tag_watch CROSS JOIN record_revision r ON r.id = t.id
     LEFT JOIN deployment_fields d ON d.id = t.id LEFT JOIN commitment_fields n ON n.id = t.id
-    WHERE t.field IN ('watch', 'declares_none') AND r.logged_on <= upto AND iif(t.field = 'watch', r.gone_on > upto OR ` + inForce + `, r.effective_on <= day)
+    WHERE t.field IN ('watch', 'declares_none') AND r.logged_on <= upto AND iif(t.field = 'watch', r.gone_on > upto OR ` + inForce + `, ` + tookEffect("r", "day") + `)
       AND r.operation <> 'WITHDRAW' AND r.provenance <> 'IMPORTED_BY_OTHERS' AND d.status IS NOT 'RETIRED'
       AND ifnull(n.negative_since, day) <= day
     GROUP BY r.city, t.value) s ON s.city = c.city AND s.value = w.term

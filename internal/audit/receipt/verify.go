@@ -55,7 +55,7 @@ func (v *Verdict) untold(name, format string, args ...any) {
 // Verify checks every claim of a receipt with the keys of a trust file. It reads no
 // file, clock or network.
 //
-// The verdict is there with an error too, and lists the claims found true before.
+// After an error, the verdict lists the claims that were verified so far.
 // Errors are *FalseError, or *CouldNotTellError where nothing is false but the
 // receipt is of another log than the trust file's, is of a later version of the
 // format, has no body, or lacks the quorum of the trust file's witnesses. Any other
@@ -79,7 +79,7 @@ func Verify(r *Receipt, t *Trust) (*Verdict, error) {
 	if err := v.signature(envelope, t); err != nil {
 		return v, err
 	}
-	// Only now: what is not even in the log, or not signed, is false in any version.
+	// Inclusion and signatures were checked first, because they apply to every version.
 	if later != nil {
 		return v, &CouldNotTellError{ClaimStatement, later}
 	}

@@ -63,7 +63,7 @@ func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entr
 // changed adds to out what a statement changes.
 func (c *city) changed(ctx context.Context, src *client.LogReader, e audit.Entry, body *declarationv1.Body, out *Event) {
 	s := e.Statement
-	r := changes.Revision{Subject: s.Subject.String(), Operation: s.Operation, New: body,
+	r := changes.Revision{Subject: s.Subject.String(), Operation: s.Operation, New: body, Days: changes.DaysOf(c.bodies[s.Subject], s),
 		Copied: s.Provenance == declaration.ImportedByOthers, WasOwn: c.owned[s.Subject]}
 	if e.Previous != nil {
 		out.Kind = Changed

@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"slices"
 	"syscall"
 
 	"github.com/spf13/cobra"
@@ -25,14 +26,14 @@ func runCommand(a *app.App) *cobra.Command {
 	file := configFlag(cmd)
 	addresses := cmd.Flags().String("addresses", "", "once up, write the addresses that it listens on into this `file`, as JSON")
 	clock := cmd.Flags().String("clock", "", "for demos on loopback: add the duration in this `file` to the time")
-	keep := cmd.Flags().Bool("keep-log-keys", false, "after a lost disk: I know that all that the log had signed was final")
+	keep := cmd.Flags().StringSlice("keep-log-keys", nil, "after a lost disk: I know that all that this `city` had signed was final")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		cfg, err := config.Load(*file)
 		if err != nil {
 			return err
 		}
 		for i := range cfg.Members {
-			cfg.Members[i].KeepLogKeys = *keep
+			cfg.Members[i].KeepLogKeys = slices.Contains(*keep, cfg.Members[i].City)
 		}
 		if *clock != "" {
 			now, err := app.OpenClock(*clock)

@@ -165,6 +165,7 @@ func applyAmendments(ctx context.Context, p *publisher, s *source, drafts []*dra
 		if !shown && !d.WasOwn && current.Statement.Provenance == declaration.ImportedByOthers && current.Body.GetSource() != nil && d.Operation == declaration.Amend {
 			d.Provenance = declaration.ImportedByOthers // an observer's correction leaves it a copy
 		}
+		d.HeldFrom, d.Today = current.Statement.EffectiveOn, now
 		if err := settleDay(d, current.Statement, now); err != nil {
 			return nil, err
 		}

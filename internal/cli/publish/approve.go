@@ -123,7 +123,7 @@ func (p *publisher) compare(ctx context.Context, b *batch) (stuck error) {
 		// The second officer sees every change, also those of a copy.
 		revision.WasOwn, revision.Copied = own, own && st.Provenance == declaration.ImportedByOthers
 		if st.Operation != declaration.Publish {
-			revision.Old = view.Record(revision.Subject)
+			revision.Old, revision.Days = view.Record(revision.Subject), changes.DaysOf(previous, st)
 		}
 		b.changes = append(b.changes, changes.Diff(revision, view))
 		if e := st.Erasure(r.Body); e != nil {

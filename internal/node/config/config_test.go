@@ -130,7 +130,7 @@ func named(t *testing.T, typ reflect.Type, tree any, path string) {
 		return
 	}
 	for f := range typ.Fields() {
-		if !f.IsExported() {
+		if !f.IsExported() || f.Tag.Get("yaml") == "-" {
 			continue
 		}
 		key := f.Tag.Get("yaml")

@@ -25,7 +25,7 @@ type Witnesses struct {
 	Corrupt int      // so many may lie
 	// Keys returns the log keys for a note. Only the first, the Ed25519 key, is checked.
 	Keys func(note []byte) ([]*checkpoint.Verifier, error)
-	// Instead returns the head that counts for an answer by a key, or why there is none. Default: the answer itself.
+	// Instead replaces a head that a retired key has signed by that key's last final head. Default: the answer itself.
 	Instead func(checkpoint.VKey, checkpoint.Checkpoint) (checkpoint.Checkpoint, error)
 	// Patience is how long the others are waited for once a quorum has answered. Default: until each has answered, or failed to.
 	Patience time.Duration
@@ -52,8 +52,8 @@ type answer struct {
 	err    error
 }
 
-// Newest asks all witnesses. It returns the largest head that one of them named, and all answers. Of several of that
-// size it takes the one that most named. It fails with *SilentError below the quorum.
+// Newest asks all witnesses. It returns the largest head that one of them named, and all answers. A tie goes to
+// the head that most witnesses named. It fails with *SilentError below the quorum.
 func (w *Witnesses) Newest(ctx context.Context, origin string, ask AskFunc) (Named, []Named, error) {
 	heads, err := w.Heads(ctx, origin, ask)
 	if err != nil {

@@ -8,5 +8,5 @@
 // New witnesses ask the old ones in the same way (Witnesses.Heads).
 //
 // Recovery misses a head that none of the asked witnesses has seen. So state/ is
-// never thrown away while it can be read, and a log that has also lost entries waits for new keys.
+// never thrown away while it can be read, and a log that also lacks entries which the witnesses know waits for new keys.
 package recovery

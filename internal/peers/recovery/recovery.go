@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
+	"slices"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/ledger"
@@ -31,7 +32,7 @@ type Options struct {
 	Ask       AskFunc
 	// Begin returns the head with which a moved log must begin, or nil. Default: nil.
 	Begin func() *checkpoint.Checkpoint
-	// Copies says where others keep the log, and how what they give is judged. It may fail while the city's keys are unknown.
+	// Copies returns the log's mirrors and the keys that verify it. It may fail while the city's keys are unknown.
 	Copies func() (mirror.Log, error)
 	// KeepKeys lets a log that has lost entries and state go on with the keys that signed them. Default: false.
 	KeepKeys bool
@@ -59,8 +60,8 @@ func (o *Options) setDefaults() {
 	}
 }
 
-// Run brings the log back, trying until it is there or ctx ends. Meanwhile the ledger serves what it has and says why it takes
-// nothing. It returns at once where nothing is lost.
+// Run brings the log back, trying until it is there or ctx ends. Meanwhile the ledger is read-only and reports why.
+// Run returns at once if nothing is lost.
 func Run(ctx context.Context, opts Options) error {
 	opts.setDefaults()
 	r := &run{Options: opts, began: opts.Now()}
@@ -91,7 +92,7 @@ type run struct {
 	began    time.Time
 	said     string
 	head     checkpoint.Checkpoint // that was wanted last
-	unserved time.Time             // since when nobody serves it
+	unserved time.Time             // when the wait for that head began
 	asked    *Witnesses            // nil if the state knows the head
 	answers  []Named
 }
@@ -121,7 +122,7 @@ func (r *run) holds(ctx context.Context, head checkpoint.Checkpoint) bool {
 	return (head.Size == 0 || err == nil && root == head.Root) && r.asked.Agree(ctx, r.Ledger, r.answers) == nil
 }
 
-// refill fetches a whole copy of the log, proven into the head as a mirror proves it, and fills the log from that. What was
+// refill downloads the log, verifies it against head, and restores the ledger from it. What was
 // fetched before an error or a crash is not fetched again.
 func (r *run) refill(ctx context.Context, head checkpoint.Checkpoint) (err error) {
 	var copies mirror.Log
@@ -184,15 +185,18 @@ func (r *run) signed(ctx context.Context, loss ledger.Loss) (checkpoint.Checkpoi
 var errOldKeys = errors.New("the log needs new keys. Its data and state are lost, so it may have signed entries that no witness saw, " +
 	"and signing others in their place would be a second history. Follow \"When something is lost\" in deploy/running.md")
 
-// checkNewKeys returns errOldKeys if the log's present key has signed one of the heads.
+// checkNewKeys returns errOldKeys if one of the node's log keys has signed one of the heads. After a planned change, the keys in use
+// may still be configured as the next ones.
 func (r *run) checkNewKeys(heads []Named) error {
-	key, err := checkpoint.ParseVerifier(r.Ledger.VKeys()[0])
-	if err != nil {
-		return err
-	}
-	for _, h := range heads {
-		if _, err := checkpoint.Verify(h.Note, []*checkpoint.Verifier{key}, nil); err == nil {
-			return errOldKeys
+	for _, text := range slices.Concat(r.Ledger.VKeys(), r.Ledger.NextVKeys()) {
+		key, err := checkpoint.ParseVerifier(text)
+		if err != nil {
+			return err
+		}
+		for _, h := range heads {
+			if _, err := checkpoint.Verify(h.Note, []*checkpoint.Verifier{key}, nil); err == nil {
+				return errOldKeys
+			}
 		}
 	}
 	return nil

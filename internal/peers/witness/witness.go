@@ -135,7 +135,7 @@ type Options struct {
 	Conflict func(cosigned, shown []byte)
 	// Now is the clock. Default: time.Now.
 	Now func() time.Time
-	// Rate and Burst bound how often a second one log may grow. Only heads that would be cosigned count, because anybody can
+	// Rate and Burst limit each log's new heads per second. Only heads that would be cosigned count, because anybody can
 	// show a checkpoint that the log made public. Default: 10 and 50.
 	Rate  rate.Limit
 	Burst int

@@ -25,7 +25,7 @@ type Change struct {
 	Record string `json:"record"` // subject that holds the field; it may be a linked record
 	Name   Value  `json:"name"`   // of that record
 	// Field is a path such as "data_use.retention". For a whole record it ends in "withdrawn" or
-	// "reinstated", or is "replaces", "disowned" or "unknown".
+	// "reinstated", or is "replaces", "disowned", "unknown" or FieldDay.
 	Field  string `json:"field"`
 	Topic  string `json:"topic"`         // one of Topics
 	Item   Value  `json:"item,omitzero"` // names the item of a list that holds the field

@@ -29,7 +29,7 @@ func TestTheRegisterSpeaksForCopies(t *testing.T) {
 		{1, "goal", "not sold, not kept", "not sold, kept", "", "NEUTRAL The register has a new text under “purpose” for “Cameras” of Oeverdam; words that come or go: “not”"},
 		{2, "goal", "a", "a", "capabilities" + faces, "WEAKENS According to the copied record, Oeverdam adds face recognition to “Cameras”"},
 	} {
-		r := Revision{"dep/1", declaration.Amend, copyOf(1, tc.column, tc.old, ""), copyOf(tc.reader, tc.column, tc.new, tc.fields), true, false}
+		r := Revision{"dep/1", declaration.Amend, copyOf(1, tc.column, tc.old, ""), copyOf(tc.reader, tc.column, tc.new, tc.fields), true, false, Days{}}
 		if got := tell(t, Diff(r, View{})); got != tc.want {
 			t.Errorf("from %q to %q: got %q, want %q", tc.old, tc.new, got, tc.want)
 		}

@@ -31,6 +31,7 @@ type Revision struct {
 	Copied bool
 	// WasOwn is set if Owns holds for an earlier revision. Such a record is never compared as a copy, which lists less.
 	WasOwn bool
+	Days   Days
 }
 
 // Owns reports whether a statement declares a record in the member's own name. An observer may withdraw a copy in its own
@@ -72,6 +73,7 @@ func Diff(r Revision, view View) []Change {
 		}
 		d.operation(at, r.Operation)
 		d.records(at)
+		d.day(at, r)
 	}
 	// An observer's log holds many organisations, whose records often share a name. So a record is compared with all its
 	// predecessors at its first revision that is not a copy.

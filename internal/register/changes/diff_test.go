@@ -265,7 +265,7 @@ func TestTableNamesRealFields(t *testing.T) {
 	l := words.English()
 	for _, r := range Table() {
 		path := fieldsOf(r.Field)
-		if len(path) != strings.Count(r.Field, ".")+1 && r.Weakens != Withdrawal && !l.Has("change.column."+strings.TrimPrefix(r.Field, copiedPrefix)) {
+		if len(path) != strings.Count(r.Field, ".")+1 && r.Field != FieldDay && r.Weakens != Withdrawal && !l.Has("change.column."+strings.TrimPrefix(r.Field, copiedPrefix)) {
 			t.Fatalf("%s is not a field", r.Field)
 		}
 		for _, code := range r.Order {

@@ -114,6 +114,9 @@ func (c Change) Label(l *words.Language) words.Phrase {
 	if meaning, ok := strings.CutPrefix(c.Field, copiedPrefix); ok && l.Has("change.column."+meaning) {
 		return l.Say("change.column." + meaning)
 	}
+	if c.Field == FieldDay {
+		return l.Say("change.label.day")
+	}
 	path := fieldsOf(c.Field)
 	if len(path) > 1 {
 		path = path[1:]

@@ -22,6 +22,7 @@ const (
 	Lowered    Test = "lowered" // like Ranked, but it never strengthens
 	Later      Test = "later"
 	Postponed  Test = "postponed"
+	PutOff     Test = "put_off" // like Postponed, but only to a day that is still to come
 	Changed    Test = "changed"
 	Claimed    Test = "claimed" // like Added, but removing it earns no praise
 	Begins     Test = "begins"  // a first day; without one, it has always held
@@ -157,6 +158,7 @@ func otherRules() []Rule {
 		row("service.data_uses", "data", Linked),
 		ranked("service.identity_needed", "identifiability", "", "false true"),
 		ranked("service.offline_alternative", "safeguard", "", "true false"),
+		row(FieldDay, "deadline", PutOff),
 		row("withheld", "openness", Added),
 	}
 }
@@ -185,6 +187,9 @@ func Topics() []string {
 func (r Rule) Label(l *words.Language) words.Phrase {
 	if strings.HasPrefix(r.Field, copiedPrefix) {
 		return l.Say("change.label.copied", "field", Change{Field: r.Field}.Label(l))
+	}
+	if r.Field == FieldDay {
+		return l.Say("change.label.day")
 	}
 	return label(l, fieldsOf(r.Field))
 }

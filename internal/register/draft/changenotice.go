@@ -58,7 +58,8 @@ func ChangeNotice(d *Draft, old *declarationv1.Body, view changes.View) *Draft {
 // Changes lists what publishing d will change. old is the previous body, or nil for a new
 // record. Take view from Views.
 func (d *Draft) Changes(old *declarationv1.Body, view changes.View) []changes.Change {
-	return changes.Diff(changes.Revision{Subject: cmp.Or(d.Target, d.Nickname()), Operation: d.Operation,
+	days := changes.Days{Old: d.HeldFrom, New: cmp.Or(d.EffectiveOn, declaration.DateOf(d.Today)), Signed: d.Today}
+	return changes.Diff(changes.Revision{Days: days, Subject: cmp.Or(d.Target, d.Nickname()), Operation: d.Operation,
 		Old: old, New: withholding.Preview(d.Body), Copied: d.Provenance == declaration.ImportedByOthers, WasOwn: d.WasOwn}, view)
 }
 

@@ -113,6 +113,7 @@ func Open(city *City, l *words.Language, name string, data []byte, files shortha
 			return nil, draft.Problems{{File: name, Line: d.Lines[""], Problem: "the desk can't call a published record a copy or an import"}}
 		}
 		d.Target, d.WasOwn = current.Statement.Subject.String(), current.Statement.Provenance != declaration.ImportedByOthers
+		d.HeldFrom, d.Today = current.Statement.EffectiveOn, city.Now
 		if err := shorthand.Amend(d, current.Body, city.Workspace, files); err != nil {
 			return nil, err
 		}
@@ -174,6 +175,7 @@ func (b *Batch) change(subject string) *draft.Draft {
 	d := &draft.Draft{Operation: declaration.Amend, Target: current.Statement.Subject.String(), Provenance: declaration.CityOwn, Body: proto.CloneOf(current.Body)}
 	d.Body.Nonce, d.Body.Revealed, d.Body.Reason = nil, nil, nil
 	d.WasOwn = current.Statement.Provenance != declaration.ImportedByOthers
+	d.HeldFrom, d.Today = current.Statement.EffectiveOn, b.city.Now
 	if !current.Stands() {
 		d.Operation = declaration.Reinstate
 	}

@@ -68,20 +68,11 @@ func (v *visit) addWarnings(ctx context.Context, p *recordPage) error {
 		}
 		p.Caveats = append(p.Caveats, c)
 	}
-	var newest *index.Record
-	for _, r := range distinct(append([]*index.Record{p.Record}, first(p.uses, maxRelated)...)) {
-		n, err := v.view.Incident(ctx, r)
-		if err != nil {
-			return err
-		}
-		if n != nil && (newest == nil || n.ID > newest.ID) {
-			newest = n
-		}
-	}
+	newest, err := v.view.Incident(ctx, p.Record)
 	if newest != nil {
 		p.Caveats = append(p.Caveats, caveat{v.Say("pages.record.incident", "date", v.Date(dayOf(newest))), v.recordLink(newest)})
 	}
-	return nil
+	return err
 }
 
 // addLaterWeakenings warns on the page of an assessment or a promise of what its systems have weakened since.

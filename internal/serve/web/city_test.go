@@ -214,4 +214,8 @@ func TestARecordWarnsOfItsIncident(t *testing.T) {
 	w.say(town+"/not/3", declaration.Publish, `notice {type: NOTICE_TYPE_INCIDENT about: "use/1" text `+english("The video leaked.")+`}`)
 	w.endDay()
 	w.get(cameras, ok).says("the city reported an incident about this. The video leaked.")
+	w.say(town+"/use/2", declaration.Publish, video("P28D"))
+	w.say(town+"/dep/1", declaration.Amend, `deployment {data_uses: "use/2"}`)
+	w.endDay()
+	w.get(cameras, ok).says("the city reported an incident about this. The video leaked.")
 }

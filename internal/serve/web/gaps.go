@@ -117,15 +117,12 @@ func (v *visit) gaps(ctx context.Context, r *index.Record) (out []caveat, err er
 
 // addGaps adds the gaps of a record to its page, and points to its data uses that withhold something.
 func (v *visit) addGaps(ctx context.Context, p *recordPage) error {
-	for _, r := range distinct(append([]*index.Record{p.Record}, first(p.uses, maxRelated)...)) {
-		gone, err := v.view.ErasedAbout(ctx, r)
-		if err != nil {
-			return err
-		}
-		if gone != nil {
-			p.Caveats = append(p.Caveats, caveat{v.Say("gaps.erased.about", "date", v.Date(dayOf(gone))), v.noticeLink(gone)})
-			break
-		}
+	gone, err := v.view.ErasedAbout(ctx, p.Record)
+	if err != nil {
+		return err
+	}
+	if gone != nil {
+		p.Caveats = append(p.Caveats, caveat{v.Say("gaps.erased.about", "date", v.Date(dayOf(gone))), v.noticeLink(gone)})
 	}
 	own, err := v.gaps(ctx, p.Record)
 	p.Caveats = append(p.Caveats, own...)

@@ -172,6 +172,9 @@ func (v *visit) addColumns(ctx context.Context, data *revisionsPage, steps []*in
 	text := func(r *index.Record) signedText {
 		data.Sources = append(data.Sources, r)
 		name := join(" · ", v.recordName(r), v.Say("pages.version", "version", r.Revision))
+		if r.EffectiveOn > dayOf(r) {
+			name = v.Say("pages.changed.from", "change", name, "date", v.Date(r.EffectiveOn))
+		}
 		return signedText{link{name, v.Link("/records/"+r.Key(), "revision", strconv.Itoa(int(r.Revision)))}, v.receipt(r, "proof.save")}
 	}
 	for i, s := range steps {

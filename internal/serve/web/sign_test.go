@@ -75,7 +75,9 @@ func TestAPlanToStopDoesNotCountAsStopping(t *testing.T) {
 	before := w.get("/who-uses-what.csv", ok).says("USES").Body.String()
 	distant := func(s *declaration.Statement) { s.EffectiveOn = declaration.Date{Year: 2099} }
 	faces := &declarationv1.Term{Scheme: declarationv1.Scheme_SCHEME_DPV_AI.Enum(), Code: new("FaceRecognition")}
-	w.Logs[town].State("dep/1", declaration.Amend, &declarationv1.Body{Record: &declarationv1.Body_Deployment{Deployment: &declarationv1.Deployment{}}}, "officer-1", distant)
+	stopped := &declarationv1.Body{Record: &declarationv1.Body_Deployment{Deployment: &declarationv1.Deployment{}}}
+	w.Logs[town].State("dep/1", declaration.Amend, stopped, "officer-1", func(s *declaration.Statement) { s.EffectiveOn = declaration.DateOf(w.Now.AddDate(0, 0, 1)) })
+	w.Logs[town].State("dep/1", declaration.Amend, stopped, "officer-1", distant) // It is put off before tomorrow comes.
 	w.Logs["jp-minato"].State("com/1", declaration.Amend, &declarationv1.Body{Record: &declarationv1.Body_Commitment{Commitment: &declarationv1.Commitment{
 		Kind: declarationv1.CommitmentKind_COMMITMENT_KIND_NEGATIVE_STATEMENT.Enum(), Negative: &declarationv1.Negative{Term: faces}}}}, "officer-1", distant)
 	w.endDay()

@@ -1,0 +1,49 @@
+package changes
+
+import (
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// FieldDay is the Field of a change that moves the day from which a record holds. That day is in the statement.
+const FieldDay = "effective_on"
+
+// Days are the days from which a revision and the one before it hold. The zero value means that they are not known.
+type Days struct {
+	Old, New declaration.Date
+	Signed   time.Time // when the new revision was signed
+}
+
+// DaysOf returns the days of two statements. old may be nil.
+func DaysOf(old, new *declaration.Statement) Days {
+	if old == nil {
+		return Days{}
+	}
+	return Days{old.EffectiveOn, new.EffectiveOn, new.DeclaredAt}
+}
+
+// day adds a change if an amendment moves a day that had not come yet, or changes nothing but the day. Any other amendment
+// simply has a day of its own.
+func (d *differ) day(at place, r Revision) {
+	old, new := r.Days.Old.First(), r.Days.New.First()
+	if r.Operation != declaration.Amend || r.Days.Signed.IsZero() || old.Equal(new) || !old.After(r.Days.Signed) && !sameText(r.Old, r.New) {
+		return
+	}
+	effect := Neutral
+	if new.After(old) && new.After(r.Days.Signed) {
+		effect = Weakens
+	}
+	date := func(day time.Time) Value { return Value{Type: "date", Code: day.Format(time.DateOnly)} }
+	d.add(at, at.in(FieldDay).change(date(old), date(new)).with(effect))
+}
+
+// sameText reports whether two bodies differ only in what each revision has anew. old may be nil.
+func sameText(old, new *declarationv1.Body) bool {
+	new = proto.CloneOf(new)
+	new.Nonce, new.Reason, new.Revealed = old.GetNonce(), old.GetReason(), old.GetRevealed()
+	return proto.Equal(old, new)
+}

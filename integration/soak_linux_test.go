@@ -152,6 +152,9 @@ func soakDay(t testing.TB, number int, settings string) (growth float64) {
 	for hour := range 24 {
 		s.round(1, func() { clock.ahead(time.Duration(hour+1) * time.Hour) })
 	}
+	// Timers don't follow the test's clock, so the registry would look silent for a day unless a fault had restarted it.
+	c.all[0].stop()
+	c.all[0].start()
 	return s.end()
 }
 

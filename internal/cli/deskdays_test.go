@@ -60,4 +60,7 @@ func TestPuttingOffAPlanWeakens(t *testing.T) {
 	file := write(t, o.dir, "later.yaml", []byte("amend: use/1\neffective: 2099-02-01\nreason: A typing error.\n"))
 	o.ask("amend", file, "--key", o.key, "--yes").exit(t, 0, "WEAKENS", "notice (new)")
 	o.awaitPage("/en/changes?effect=weakens", "holds from 1 February 2099 instead of "+inDays(60))
+
+	file = write(t, o.dir, "nickname.yaml", []byte("amend: dep/1\neffective: 2099-02-01\nreason: A typing error.\nset: {nickname: other}\n"))
+	o.ask("amend", file, "--key", o.key, "--yes").exit(t, 0, "WEAKENS")
 }

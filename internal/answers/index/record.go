@@ -11,6 +11,7 @@ import (
 	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -178,10 +179,11 @@ func (v *View) LinkedFrom(ctx context.Context, r *Record, field string) ([]*Reco
 		ORDER BY l.id DESC`, r.Key(), field, v.upto)
 }
 
-// itsOwn selects the record ?1, and the data uses and predecessors that any of its revisions up to ?3 has named. So a city can't
-// shake off a notice by pointing to a twin.
-const itsOwn = `(SELECT ?1 UNION SELECT k.target FROM record_revision o CROSS JOIN link k USING (id)
-	WHERE o.subject = ?1 AND o.logged_on <= ?3 AND k.field IN ('data_uses', 'replaces'))`
+// itsOwn selects the record ?1, its predecessors, and the data uses that any of their revisions up to ?3 has named. So a city can't
+// shake off a notice by pointing to a twin. It selects the nearest 500 (I8).
+const itsOwn = `(WITH RECURSIVE own (subject) AS (SELECT ?1 UNION
+	SELECT k.target FROM own CROSS JOIN record_revision o USING (subject) CROSS JOIN link k USING (id)
+	WHERE o.logged_on <= ?3 AND k.field IN ('data_uses', 'replaces') LIMIT 500) SELECT subject FROM own)`
 
 // Incident returns the newest revision in which r's city reported an incident about r or its data, or nil. It also finds replaced
 // revisions, so that a city can't take the report off the record by amending it.
@@ -193,15 +195,17 @@ func (v *View) Incident(ctx context.Context, r *Record) (*Record, error) {
 	return cmp.Or(all...), err
 }
 
-// tookEffect returns the SQL condition that a revision's day has come. A revision that was replaced before its day never takes effect.
-func tookEffect(revision, day string) string {
-	return fmt.Sprintf("%[1]s.effective_on <= min(%[2]s, %[1]s.gone_on)", revision, day)
+// tookEffect returns the SQL condition that a revision's day has come, by the table as_of. A revision never takes effect if the
+// next one replaces it before its day, or moves that day.
+func tookEffect(revision string) string {
+	return fmt.Sprintf(`%[1]s.effective_on <= min(day, %[1]s.gone_on)
+        AND (%[1]s.gone_on > upto OR NOT EXISTS (SELECT 1 FROM difference WHERE id = %[1]s.next_id AND field = '%[2]s'))`, revision, changes.FieldDay)
 }
 
 // InForce returns the newest revision up to r that has taken effect by the view's day, or nil.
 func (v *View) InForce(ctx context.Context, r *Record) (*Record, error) {
 	all, err := v.loadAll(ctx, list[int64](ctx, v.conn,
-		"SELECT id FROM record_revision r WHERE subject = ?1 AND id <= ?2 AND "+tookEffect("r", "?3")+" ORDER BY id DESC LIMIT 1", r.Key(), r.ID, v.Day))
+		withDay+"SELECT id FROM as_of, record_revision r WHERE subject = ?3 AND id <= ?4 AND "+tookEffect("r")+" ORDER BY id DESC LIMIT 1", v.Day, v.upto, r.Key(), r.ID))
 	return cmp.Or(all...), err
 }
 

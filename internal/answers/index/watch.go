@@ -56,8 +56,8 @@ func denied(b *declarationv1.Body) (out []string) {
 }
 
 // inForce holds if the revision r is the newest of its record that has taken effect.
-var inForce = "(" + tookEffect("r", "day") + ` AND NOT EXISTS (SELECT 1 FROM record_revision x
-        WHERE x.subject = r.subject AND x.id > r.id AND x.logged_on <= upto AND ` + tookEffect("x", "day") + "))"
+var inForce = "(" + tookEffect("r") + ` AND NOT EXISTS (SELECT 1 FROM record_revision x
+        WHERE x.subject = r.subject AND x.id > r.id AND x.logged_on <= upto AND ` + tookEffect("x") + "))"
 
 // watchSQL is the view watch. What a log's owner copied from others is not its own answer. A secretariat runs no city, so
 // it is never counted as silent. A use counts as soon as it is declared, but its end or a denial only once that takes effect.
@@ -75,7 +75,7 @@ var watchSQL = `SELECT c.city, w.term,
       max(r.subject) FILTER (WHERE t.field <> 'watch') AS denied
     FROM as_of CROSS JOIN tag t INDEXED BY tag_watch CROSS JOIN record_revision r ON r.id = t.id
     LEFT JOIN deployment_fields d ON d.id = t.id LEFT JOIN commitment_fields n ON n.id = t.id
-    WHERE t.field IN ('watch', 'declares_none') AND r.logged_on <= upto AND iif(t.field = 'watch', r.gone_on > upto OR ` + inForce + `, ` + tookEffect("r", "day") + `)
+    WHERE t.field IN ('watch', 'declares_none') AND r.logged_on <= upto AND iif(t.field = 'watch', r.gone_on > upto OR ` + inForce + `, ` + tookEffect("r") + `)
       AND r.operation <> 'WITHDRAW' AND r.provenance <> 'IMPORTED_BY_OTHERS' AND d.status IS NOT 'RETIRED'
       AND ifnull(n.negative_since, day) <= day
     GROUP BY r.city, t.value) s ON s.city = c.city AND s.value = w.term

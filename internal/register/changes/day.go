@@ -30,7 +30,11 @@ func DaysOf(old, new *declaration.Statement) Days {
 // simply has a day of its own.
 func (d *differ) day(at place, r Revision) {
 	old, new := r.Days.Old.First(), r.Days.New.First()
-	if r.Operation != declaration.Amend || r.Days.Signed.IsZero() || old.Equal(new) || !old.After(r.Days.Signed) && !sameText(r.Old, r.New) {
+	if r.Operation != declaration.Amend || r.Days.Signed.IsZero() || old.Equal(new) {
+		return
+	}
+	// A later day never goes without a line, whatever else differs that no line tells of.
+	if unlisted := len(d.out) == 0 && new.After(r.Days.Signed); !old.After(r.Days.Signed) && !unlisted && !sameText(r.Old, r.New) {
 		return
 	}
 	effect := Neutral

@@ -244,7 +244,7 @@ func (b *Batch) questionOf(page *Page, problem Problem) (found *Question) {
 
 // Where returns the page and the question that can mend a problem. The question may be nil.
 func (b *Batch) Where(problem Problem) (*Page, *Question) {
-	if problem.Field == effective {
+	if problem.Field == effective || problem.Field == changes.FieldDay && b.Changes() {
 		return b.whyPage(), nil
 	}
 	details := b.details(problem.Record)

@@ -1,6 +1,7 @@
 package publication
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -75,11 +76,7 @@ func (c *checker) checkStatement(now time.Time) {
 		c.wrong("V-07", "effective_on", s.EffectiveOn.String(), fmt.Sprintf("This is before %d.", firstYear),
 			"Write the day from which the record holds, for example  effective: 2026-12-14")
 	}
-	// Pages drop a withdrawn record at once, so a later day would hide a system that still runs. One day allows for time zones.
-	if s.Operation == declaration.Withdraw && !s.DeclaredAt.IsZero() && s.EffectiveOn.First().After(s.DeclaredAt.AddDate(0, 0, 1)) {
-		c.wrong("V-07", "effective_on", s.EffectiveOn.String(), "A withdrawal cannot take effect in the future.",
-			"Withdraw the record on that day. To announce the end now, amend the record and give its end date.")
-	}
+	c.checkLaterDay(cmp.Or(now, s.DeclaredAt))
 	if skew := s.DeclaredAt.Sub(now); !now.IsZero() && skew.Abs() > clockSkew {
 		direction := "behind"
 		if skew > 0 {
@@ -92,6 +89,20 @@ func (c *checker) checkStatement(now time.Time) {
 	if s.Provenance.Imported() && !said(c.body.GetSourceId()) && len(c.body.GetImportedFrom()) == 0 {
 		c.wrong("V-01", "source_id", "", "This says that it is imported, but not from where.",
 			"Give the source register's own id (source_id) or the address of its row (imported_from).")
+	}
+}
+
+// checkLaterDay lets only an amendment and its notice take effect in the future (V-07), because only they leave a revision in force
+// until then. A postdated withdrawal would hide a system that still runs, and a postdated twin would put off a plan unmarked.
+func (c *checker) checkLaterDay(now time.Time) {
+	switch s := c.statement; {
+	case now.IsZero() || !s.Postdated(now.AddDate(0, 0, 1)): // One day allows for time zones.
+	case s.Operation == declaration.Withdraw:
+		c.wrong("V-07", "effective_on", s.EffectiveOn.String(), "A withdrawal cannot take effect in the future.",
+			"Withdraw the record on that day. To announce the end now, amend the record and give its end date.")
+	case s.Operation != declaration.Amend && c.body.GetNotice().GetType() != declarationv1.NoticeType_NOTICE_TYPE_CHANGE:
+		c.wrong("V-07", "effective_on", s.EffectiveOn.String(), "Only an amendment can take effect in the future.",
+			"Leave this day out. A planned system says starts_on, and a promise says due.")
 	}
 }
 

@@ -264,6 +264,12 @@ func statementCases() []recordCase {
 			amend(declaration.Withdraw, nl("Gesloopt."))(r)
 			r.Statement.EffectiveOn = declaration.Date{Year: 2099}
 		}, []want{{"V-07", reject, "effective_on", "in the future", "Withdraw the record on that day"}}},
+		{"a new record for a later day", "policy", statement(func(s *declaration.Statement) { s.EffectiveOn = declaration.Date{Year: 2099} }),
+			[]want{{"V-07", reject, "effective_on", "Only an amendment", "starts_on"}}},
+		{"a reinstatement for a later day", "policy", func(r *publication.Record) {
+			amend(declaration.Reinstate, nl("Terug."))(r)
+			r.Statement.EffectiveOn = declaration.Date{Year: 2099}
+		}, []want{{"V-07", reject, "effective_on", "Only an amendment", ""}}},
 		{"effective long ago is late, not wrong", "policy", statement(func(s *declaration.Statement) { s.EffectiveOn = declaration.Date{Year: 1900} }), nil},
 		{"a clock 5 minutes ahead", "policy", statement(func(s *declaration.Statement) { s.DeclaredAt = now.Add(5 * time.Minute) }), nil},
 		{"a clock further ahead", "policy", statement(func(s *declaration.Statement) { s.DeclaredAt = now.Add(301 * time.Second) }),

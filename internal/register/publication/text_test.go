@@ -169,7 +169,7 @@ func TestT21Dates(t *testing.T) {
 			clock = clock || res.Field == "declared_at" && res.Rule == "V-07"
 			effective = effective || res.Field == "effective_on" && res.Rule == "V-07"
 		}
-		if clock != (skew.Abs() > 5*time.Minute) || effective != (year < 1900) {
+		if clock != (skew.Abs() > 5*time.Minute) || effective != (year < 1900 || year > now.Year()) {
 			t.Fatalf("skew %v, effective in %d: clock refused %v, date refused %v", skew, year, clock, effective)
 		}
 		for _, res := range publication.CheckRecord(r, time.Time{}) {

@@ -69,23 +69,18 @@ func TestPagesSayWhenAnAnswerBeginsToHold(t *testing.T) {
 	w.get("/changes", ok).says("(dated 1 February 2027; a later version holds from ")
 }
 
+// The city ends a use today or tomorrow, and then says that it meant 2099.
 func TestAPlanToStopDoesNotCountAsStopping(t *testing.T) {
-	w := newWorld(t)
-	w.square()
-	before := w.get("/who-uses-what.csv", ok).says("USES").Body.String()
-	distant := func(s *declaration.Statement) { s.EffectiveOn = declaration.Date{Year: 2099} }
-	faces := &declarationv1.Term{Scheme: declarationv1.Scheme_SCHEME_DPV_AI.Enum(), Code: new("FaceRecognition")}
-	stopped := &declarationv1.Body{Record: &declarationv1.Body_Deployment{Deployment: &declarationv1.Deployment{}}}
-	w.Logs[town].State("dep/1", declaration.Amend, stopped, "officer-1", func(s *declaration.Statement) { s.EffectiveOn = declaration.DateOf(w.Now.AddDate(0, 0, 1)) })
-	w.Logs[town].State("dep/1", declaration.Amend, stopped, "officer-1", distant) // It is put off before tomorrow comes.
-	w.Logs["jp-minato"].State("com/1", declaration.Amend, &declarationv1.Body{Record: &declarationv1.Body_Commitment{Commitment: &declarationv1.Commitment{
-		Kind: declarationv1.CommitmentKind_COMMITMENT_KIND_NEGATIVE_STATEMENT.Enum(), Negative: &declarationv1.Negative{Term: faces}}}}, "officer-1", distant)
-	w.endDay()
-	after := w.get("/who-uses-what.csv", ok).Body.String()
-	for _, answer := range []string{"USES", "DECLARES NONE"} {
-		if got, want := strings.Count(after, answer), strings.Count(before, answer); got != want {
-			t.Errorf("%d answers are %s, want %d:\n%s", got, answer, want, after)
+	for days := range 2 {
+		w := newWorld(t)
+		w.square()
+		stopped := &declarationv1.Body{Record: &declarationv1.Body_Deployment{Deployment: &declarationv1.Deployment{}}}
+		for _, from := range []declaration.Date{declaration.DateOf(w.Now.AddDate(0, 0, days)), {Year: 2099}} {
+			w.Logs[town].State("dep/1", declaration.Amend, stopped, "officer-1", func(s *declaration.Statement) { s.EffectiveOn, s.DeclaredAt = from, w.Now })
 		}
+		w.endDay()
+		w.get("/who-uses-what.csv", ok).says("USES")
+		w.get(cameras, ok).click("What holds until then").says("version 1, which still holds")
 	}
 }
 

@@ -30,10 +30,10 @@ func TestNoAmendmentBringsAPlanForwardUnasked(t *testing.T) {
 	file := write(t, o.dir, "name.yaml", []byte("amend: use/1\nreason: A better name.\nset: {name: Video}\n"))
 	o.ask("amend", file, "--key", o.key, "--yes").exit(t, 1, "holds only from", "effective:")
 
-	o.tab().visit("change/dep/1").press("How long").fill("For how long?", "21").press("Continue").shows("You have announced a change for "+inDays(60)).
-		fill("What is your reason?", "The council said 21.").press("Check what").shows("1 answer needs another look").
+	o.tab().visit("change/dep/1").press("How long").fill("For how long?", "35").press("Continue").shows("You have announced a change for "+inDays(60)).
+		fill("What is your reason?", "The council said 35.").press("Check what").shows("1 answer needs another look").
 		fill("From which day", inDays(60)).press("Check what").press("Sign and publish").shows("It is public")
-	o.ask("show", "use/1").exit(t, 0, "21 days", time.Now().UTC().AddDate(0, 0, 60).Format(time.DateOnly))
+	o.ask("show", "use/1").exit(t, 0, "35 days", time.Now().UTC().AddDate(0, 0, 60).Format(time.DateOnly))
 }
 
 func TestDeskCorrectsTheDayOfAChange(t *testing.T) {
@@ -54,12 +54,25 @@ func TestErasureNamesWhatTheTextWasAbout(t *testing.T) {
 	o.awaitPage("/en/records/nl-kanaalstad/dep/1", "The city has erased a text that it published about this on")
 }
 
-func TestPuttingOffAPlanWeakens(t *testing.T) {
+func TestNoImprovementIsDatedInTheFuture(t *testing.T) {
+	o := startDesk(t, false)
+	o.keepLonger(inDays(0))
+	for _, change := range []string{"amend: use/1\nset: {\"keeps[1]\": 1 day}", "amend: dep/1\nset: {status: retired}"} {
+		file := write(t, o.dir, "plan.yaml", []byte(change+"\neffective: 2099-02-01\nreason: A plan.\n"))
+		if r := o.ask("amend", file, "--key", o.key, "--yes"); r.code != 1 || !strings.Contains(r.out, "An improvement") {
+			t.Errorf("%q: exit code %d, want a refusal:\n%s", change, r.code, r.out)
+		}
+	}
+	o.tab().visit("change/dep/1").press("How long").fill("For how long?", "1").press("Continue").
+		fill("What is your reason?", "A plan.", "From which day", inDays(60)).press("Check what").shows("cannot be dated in the future", "publish a promise")
+}
+
+func TestMovingADayIsAChange(t *testing.T) {
 	o := startDesk(t, false)
 	o.keepLonger(inDays(60))
-	file := write(t, o.dir, "later.yaml", []byte("amend: use/1\neffective: 2099-02-01\nreason: A typing error.\n"))
+	file := write(t, o.dir, "sooner.yaml", []byte("amend: use/1\neffective: "+time.Now().UTC().Format(time.DateOnly)+"\nreason: A typing error.\n"))
 	o.ask("amend", file, "--key", o.key, "--yes").exit(t, 0, "WEAKENS", "notice (new)")
-	o.awaitPage("/en/changes?effect=weakens", "holds from 1 February 2099 instead of "+inDays(60))
+	o.awaitPage("/en/changes?effect=weakens", "holds from "+inDays(0)+" instead of "+inDays(60))
 
 	file = write(t, o.dir, "nickname.yaml", []byte("amend: dep/1\neffective: 2099-02-01\nreason: A typing error.\nset: {nickname: other}\n"))
 	o.ask("amend", file, "--key", o.key, "--yes").exit(t, 0, "WEAKENS")

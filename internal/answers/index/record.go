@@ -11,7 +11,6 @@ import (
 	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -180,10 +179,12 @@ func (v *View) LinkedFrom(ctx context.Context, r *Record, field string) ([]*Reco
 }
 
 // itsOwn selects the record ?1, its predecessors, and the data uses that any of their revisions up to ?3 has named. So a city can't
-// shake off a notice by pointing to a twin. It selects the nearest 500 (I8).
+// shake off a notice by pointing to a twin. The table basis has the namesakes that a record continues. It selects the nearest 500 (I8).
 const itsOwn = `(WITH RECURSIVE own (subject) AS (SELECT ?1 UNION
 	SELECT k.target FROM own CROSS JOIN record_revision o USING (subject) CROSS JOIN link k USING (id)
-	WHERE o.logged_on <= ?3 AND k.field IN ('data_uses', 'replaces') LIMIT 500) SELECT subject FROM own)`
+	WHERE o.logged_on <= ?3 AND k.field IN ('data_uses', 'replaces') UNION
+	SELECT b.subject FROM own CROSS JOIN record_revision o USING (subject) CROSS JOIN basis b ON b.id = o.id
+	WHERE o.logged_on <= ?3 LIMIT 500) SELECT subject FROM own)`
 
 // Incident returns the newest revision in which r's city reported an incident about r or its data, or nil. It also finds replaced
 // revisions, so that a city can't take the report off the record by amending it.
@@ -195,11 +196,10 @@ func (v *View) Incident(ctx context.Context, r *Record) (*Record, error) {
 	return cmp.Or(all...), err
 }
 
-// tookEffect returns the SQL condition that a revision's day has come, by the table as_of. A revision never takes effect if the
-// next one replaces it before its day, or moves that day.
+// tookEffect returns the SQL condition that a revision's day has come, by the table as_of. A revision that is replaced before its
+// day never takes effect.
 func tookEffect(revision string) string {
-	return fmt.Sprintf(`%[1]s.effective_on <= min(day, %[1]s.gone_on)
-        AND (%[1]s.gone_on > upto OR NOT EXISTS (SELECT 1 FROM difference WHERE id = %[1]s.next_id AND field = '%[2]s'))`, revision, changes.FieldDay)
+	return fmt.Sprintf("%[1]s.effective_on <= min(day, %[1]s.gone_on)", revision)
 }
 
 // InForce returns the newest revision up to r that has taken effect by the view's day, or nil.

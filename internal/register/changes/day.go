@@ -1,6 +1,7 @@
 package changes
 
 import (
+	"slices"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -37,8 +38,10 @@ func (d *differ) day(at place, r Revision) {
 	if unlisted := len(d.out) == 0 && new.After(r.Days.Signed); !old.After(r.Days.Signed) && !unlisted && !sameText(r.Old, r.New) {
 		return
 	}
+	// An announced revision improves nothing (rule V-07), so it weakens by coming sooner, unless it is taken back.
+	takenBack := slices.ContainsFunc(d.out, func(c Change) bool { return c.Effect == Strengthens })
 	effect := Neutral
-	if new.After(old) && new.After(r.Days.Signed) {
+	if announced := old.After(r.Days.Signed); announced && new.Before(old) && !takenBack || !announced && new.After(r.Days.Signed) {
 		effect = Weakens
 	}
 	date := func(day time.Time) Value { return Value{Type: "date", Code: day.Format(time.DateOnly)} }

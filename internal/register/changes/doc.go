@@ -39,9 +39,9 @@
 // city's own systems names it.
 // A revision that breaks a rule of publication may hide a weakening; an audit reports that rule.
 // A value that is shown again after it was withheld is not compared with the one before.
-// Putting off an announced revision weakens and bringing it forward is neutral, whatever it says.
-// Whether its day had come is judged by the city's own clock. Only an amendment's day is
-// compared, because rule V-07 lets nothing else take effect in the future.
+// A weakening is marked when it is announced. Bringing it forward is not marked again if that
+// happens through a link or a reinstatement, or together with a strengthening. Whether its day
+// had come is judged by the city's own clock.
 // It can't compare with an erased body, and says so. It can't tell whether a fixed period is
 // shorter than "until" a date or an event, and lists that step as neutral.
 package changes

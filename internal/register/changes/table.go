@@ -22,7 +22,7 @@ const (
 	Lowered    Test = "lowered" // like Ranked, but it never strengthens
 	Later      Test = "later"
 	Postponed  Test = "postponed"
-	PutOff     Test = "put_off" // like Postponed, but only to a day that is still to come
+	Moved      Test = "moved" // see differ.day
 	Changed    Test = "changed"
 	Claimed    Test = "claimed" // like Added, but removing it earns no praise
 	Begins     Test = "begins"  // a first day; without one, it has always held
@@ -158,7 +158,7 @@ func otherRules() []Rule {
 		row("service.data_uses", "data", Linked),
 		ranked("service.identity_needed", "identifiability", "", "false true"),
 		ranked("service.offline_alternative", "safeguard", "", "true false"),
-		row(FieldDay, "deadline", PutOff),
+		row(FieldDay, "deadline", Moved),
 		row("withheld", "openness", Added),
 	}
 }

@@ -108,6 +108,9 @@ func (b *Batch) unpublishedLinks() (out []Problem) {
 
 // explain says what is wrong. A rule's own message is exact but English, so other languages first get the rule in their words.
 func (b *Batch) explain(r publication.Result) words.Phrase {
+	if r.Field == changes.FieldDay && b.Changes() { // Other hints are about files.
+		r.Message += " " + r.Hint
+	}
 	exact := words.Own(b.withNames(r.Message), "en")
 	if b.l == words.English() {
 		return exact

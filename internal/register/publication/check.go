@@ -92,20 +92,6 @@ func (c *checker) checkStatement(now time.Time) {
 	}
 }
 
-// checkLaterDay lets only an amendment and its notice take effect in the future (V-07), because only they leave a revision in force
-// until then. A postdated withdrawal would hide a system that still runs, and a postdated twin would put off a plan unmarked.
-func (c *checker) checkLaterDay(now time.Time) {
-	switch s := c.statement; {
-	case now.IsZero() || !s.Postdated(now.AddDate(0, 0, 1)): // One day allows for time zones.
-	case s.Operation == declaration.Withdraw:
-		c.wrong("V-07", "effective_on", s.EffectiveOn.String(), "A withdrawal cannot take effect in the future.",
-			"Withdraw the record on that day. To announce the end now, amend the record and give its end date.")
-	case s.Operation != declaration.Amend && c.body.GetNotice().GetType() != declarationv1.NoticeType_NOTICE_TYPE_CHANGE:
-		c.wrong("V-07", "effective_on", s.EffectiveOn.String(), "Only an amendment can take effect in the future.",
-			"Leave this day out. A planned system says starts_on, and a promise says due.")
-	}
-}
-
 // AttachmentAt is an attachment with its field path.
 type AttachmentAt struct {
 	Field      string // path, for example "attachments[0]"

@@ -24,7 +24,7 @@ type batch struct {
 }
 
 // CheckLive runs the rules that look at other records, for a batch that is
-// published all or nothing: V-02 through declaration.CheckChain, V-10, V-14, V-16,
+// published all or nothing: V-02 through declaration.CheckChain, V-07, V-10, V-14, V-16,
 // V-18, V-24, V-31, V-34, V-43 and V-63.
 // Each record sees the city's records, and those before and after it in the batch.
 // A record outside the batch that a change would break is reported where the change
@@ -134,6 +134,7 @@ func (b *batch) checkChain(i int) {
 		return
 	}
 	b.checkRevealed(i, before)
+	b.checkAnnounced(i, before)
 	if st.Operation == declaration.Withdraw && old.Body != nil && !proto.Equal(recordOf(old.Body), recordOf(b.records[i].Body)) {
 		b.reports[i].wrong("V-02", string(st.Subject.Kind), "", "A withdrawal repeats the last record unchanged, and this differs from it.",
 			"Withdraw with cityproof withdraw, which repeats it; to change it as well, amend it first.")

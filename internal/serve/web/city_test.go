@@ -216,8 +216,11 @@ func TestARecordWarnsOfItsIncident(t *testing.T) {
 	w.get(cameras, ok).says("the city reported an incident about this. The video leaked.")
 	w.say(town+"/use/2", declaration.Publish, video("P28D"))
 	w.say(town+"/dep/1", declaration.Amend, `deployment {data_uses: "use/2"}`)
-	w.say(town+"/dep/2", declaration.Publish, `replaces: "dep/1" deployment {data_uses: "use/2"}`)
+	again := `deployment {name ` + english("New cameras") + ` data_uses: "use/2"}`
+	w.say(town+"/dep/2", declaration.Publish, `replaces: "dep/1" `+again)
+	w.say(town+"/dep/2", declaration.Withdraw, again)
+	w.say(town+"/dep/3", declaration.Publish, again)
 	w.endDay()
-	w.get("/records/"+town+"/dep/2", ok).says("The video leaked.")
+	w.get("/records/"+town+"/dep/3", ok).says("The video leaked.")
 	w.get(cameras, ok).says("the city reported an incident about this. The video leaked.")
 }

@@ -121,7 +121,9 @@ func (v *visit) saidThen(ctx context.Context, d *dossier, key string) ([]*index.
 		return nil, err
 	}
 	d.Title = v.Say("dossier.title", "city", v.cityName(r.City), "record", v.Quote(s.Link.Text), "date", v.Date(v.Day))
-	d.Caveats = v.caveats(r)
+	if d.Caveats = v.caveats(r); v.Later(s) != nil {
+		d.Caveats = append(d.Caveats, caveat{Text: v.Later(s)})
+	}
 	if r.Body.GetDeployment() != nil && r.Operation != declaration.Withdraw && !s.Copied {
 		if s.weakenings, s.unlisted, err = v.weakenings(ctx, s.Key()); err != nil {
 			return nil, err
@@ -233,10 +235,11 @@ func (v *visit) saidSince(ctx context.Context, d *dossier, then []*index.Record,
 	return nil
 }
 
-// saidEarlier adds the revisions that were replaced during the day.
+// saidEarlier adds the revisions that were replaced during the day, or by one that did not hold yet.
 func (v *visit) saidEarlier(ctx context.Context, d *dossier, then []*index.Record, day string) (err error) {
 	for _, r := range then {
-		for r.Revision > 1 && (r.Pending || dayOf(r) == day) {
+		for r.Revision > 1 && (r.Pending || dayOf(r) == day || r.EffectiveOn > day) {
+			from := r.EffectiveOn
 			if r, err = v.view.Revision(ctx, r.Key(), int(r.Revision)-1); errors.Is(err, index.ErrNotFound) {
 				break // A key that had ended signed it.
 			}
@@ -249,7 +252,9 @@ func (v *visit) saidEarlier(ctx context.Context, d *dossier, then []*index.Recor
 			}
 			e.Details = v.details(r, then)
 			d.Texts = append(d.Texts, e)
-			d.Caveats = append(d.Caveats, caveat{Text: v.Say("dossier.earlier", "record", v.Quote(e.Name), "version", r.Revision)})
+			if from <= day {
+				d.Caveats = append(d.Caveats, caveat{Text: v.Say("dossier.earlier", "record", v.Quote(e.Name), "version", r.Revision)})
+			}
 		}
 	}
 	return nil
@@ -259,6 +264,9 @@ func (v *visit) saidEarlier(ctx context.Context, d *dossier, then []*index.Recor
 func (v *visit) exhibit(ctx context.Context, d *dossier, r *index.Record) (exhibit, error) {
 	e := exhibit{Name: v.recordName(r), Reason: v.quotation(r.Body.GetReason()), Day: dayOf(r), Operation: r.Operation}
 	e.Place = join(" · ", words.Own(r.Key(), ""), v.Say("pages.version", "version", r.Revision), v.Say("pages.entry", "entry", r.Index), words.Plain(v.Time(r.LoggedAt)))
+	if r.EffectiveOn > dayOf(r) {
+		e.Place = join(" · ", e.Place, v.Say("pages.since.stated", "date", v.Date(r.EffectiveOn)))
+	}
 	if r.Pending {
 		e.Place = join(" · ", e.Place, v.Say("pages.record.pending"))
 	}

@@ -62,6 +62,13 @@ func TestPagesSayWhenAnAnswerBeginsToHold(t *testing.T) {
 	w.get("/changes.atom", ok).says("(from 1 February 2027)")
 	w.get("/records.csv", ok).says("2027-02-01")
 	w.get(cameras, ok).click("What holds until then").says("version 2, which still holds", "28 days")
+	d, err := w.site.RecordDossier(t.Context(), "en", town+"/dep/1", w.endDay())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if text := strings.ReplaceAll(string(d.Article), "\u00a0", " "); !strings.Contains(text, "holds only from 1 February 2027") || !strings.Contains(text, "28 days") {
+		t.Errorf("the dossier lacks the later day, or the text in force:\n%s", text)
+	}
 
 	w.say(town+"/use/1", declaration.Amend, video("P28D")) // The city drops the plan.
 	w.endDay()
@@ -69,19 +76,17 @@ func TestPagesSayWhenAnAnswerBeginsToHold(t *testing.T) {
 	w.get("/changes", ok).says("(dated 1 February 2027; a later version holds from ")
 }
 
-// The city ends a use today or tomorrow, and then says that it meant 2099.
+// A city whose node ignores rule V-07 announces the end of a use for tomorrow, and then says that it meant 2099.
 func TestAPlanToStopDoesNotCountAsStopping(t *testing.T) {
-	for days := range 2 {
-		w := newWorld(t)
-		w.square()
-		stopped := &declarationv1.Body{Record: &declarationv1.Body_Deployment{Deployment: &declarationv1.Deployment{}}}
-		for _, from := range []declaration.Date{declaration.DateOf(w.Now.AddDate(0, 0, days)), {Year: 2099}} {
-			w.Logs[town].State("dep/1", declaration.Amend, stopped, "officer-1", func(s *declaration.Statement) { s.EffectiveOn, s.DeclaredAt = from, w.Now })
-		}
-		w.endDay()
-		w.get("/who-uses-what.csv", ok).says("USES")
-		w.get(cameras, ok).click("What holds until then").says("version 1, which still holds")
+	w := newWorld(t)
+	w.square()
+	stopped := &declarationv1.Body{Record: &declarationv1.Body_Deployment{Deployment: &declarationv1.Deployment{}}}
+	for _, from := range []declaration.Date{declaration.DateOf(w.Now.AddDate(0, 0, 1)), {Year: 2099}} {
+		w.Logs[town].State("dep/1", declaration.Amend, stopped, "officer-1", func(s *declaration.Statement) { s.EffectiveOn, s.DeclaredAt = from, w.Now })
 	}
+	w.endDay()
+	w.get("/who-uses-what.csv", ok).says("USES")
+	w.get(cameras, ok).click("What holds until then").says("version 1, which still holds")
 }
 
 func TestSignHasEveryPeriodAndTheCompany(t *testing.T) {

@@ -24,9 +24,9 @@ export const dated = (v: Checked) => (v.dated ? [el("p", say("dated", { revision
 const mainFields = `summary public_summary type units status capabilities tech purpose_text parties categories identifiability
   special_category government_access recipients state outcome`.split(/\s+/);
 
-/** facts tells what a receipt declares, unless it withdraws its record or a later one of the receipts amends it. */
+/** facts tells what a receipt declares, unless it withdraws its record or a later one of the receipts amends it with immediate effect. */
 export function facts(v: Checked, receipts: Checked[]): HTMLElement[] {
-  if (v.statement!.operation === "WITHDRAW" || receipts.some(({ statement: s }) => s!.previous === v.leaf && s!.operation !== "WITHDRAW")) return [];
+  if (v.statement!.operation === "WITHDRAW" || receipts.some(({ statement: s }) => s!.previous === v.leaf && s!.operation !== "WITHDRAW" && s!.effective_on < s!.declared_at)) return [];
   const record = v.body[v.statement!.kind];
   const rows = mainFields.filter((field) => plain(record[field])).map((field) => el("p.cp-proof-fact", el("small", label(field)), el("bdi", brief(record[field]))));
   // The periods stand above, and one without a duration would be missed: "raw video: not kept" explains "blurred video: 28 days".
@@ -68,6 +68,7 @@ function differences(receipts: Checked[]): HTMLElement[] {
       "div.cp-proof-record",
       el("b", say(s.operation === "WITHDRAW" ? "difference.withdrawn" : "difference", { record: words(name ?? text) ?? coded ?? s.subject, city: after.member?.name ?? s.city, date: day(Date.parse(s.declared_at) / 1000) })),
       ...rows,
+      s.effective_on > s.declared_at && el("p", say("from", { date: s.effective_on })),
       after.body.reason && el("p", say("reason", { reason: words(after.body.reason) })),
       ...(before ? dated(before) : []),
       ...dated(after),

@@ -1,0 +1,62 @@
+package publication
+
+import (
+	"time"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// This file holds the part of V-07 about days in the future. Lists, rules and comparisons read a record's newest revision, so that
+// revision must never look better than the one in force.
+
+// isLater reports whether a statement takes effect after now. One day allows for time zones.
+func isLater(s *declaration.Statement, now time.Time) bool {
+	return !now.IsZero() && s.Postdated(now.AddDate(0, 0, 1))
+}
+
+// checkLaterDay lets only an amendment and its notice take effect in the future (V-07), because only they leave a revision in force
+// until then. A postdated withdrawal would hide a system that still runs, and a postdated twin would put off a plan unmarked.
+func (c *checker) checkLaterDay(now time.Time) {
+	switch s := c.statement; {
+	case !isLater(s, now):
+	case s.Operation == declaration.Withdraw:
+		c.wrong("V-07", "effective_on", s.EffectiveOn.String(), "A withdrawal cannot take effect in the future.",
+			"Withdraw the record on that day. To announce the end now, amend the record and give its end date.")
+	case s.Operation != declaration.Amend && c.body.GetNotice().GetType() != declarationv1.NoticeType_NOTICE_TYPE_CHANGE:
+		c.wrong("V-07", "effective_on", s.EffectiveOn.String(), "Only an amendment can take effect in the future.",
+			"Leave this day out. A planned system says starts_on, and a promise says due.")
+	}
+}
+
+// checkAnnounced refuses an amendment for a later day that strengthens something, or changes a status. old is the previous body.
+func (b *batch) checkAnnounced(i int, old *declarationv1.Body) {
+	s := b.records[i].Statement
+	if s.Operation != declaration.Amend || !isLater(s, s.DeclaredAt) {
+		return
+	}
+	view := changes.View{Record: func(name string) *declarationv1.Body {
+		subject, err := declaration.ParseSubject(name)
+		if err != nil {
+			return nil
+		}
+		if n := b.after.newest(subject); n != nil {
+			return n.Body
+		}
+		for _, later := range b.records[i:] {
+			if later.Statement.Subject == subject {
+				return later.Body
+			}
+		}
+		return nil
+	}}
+	for _, c := range changes.Diff(changes.Revision{Subject: s.Subject.String(), Operation: s.Operation, Old: old, New: b.records[i].Body}, view) {
+		if c.Effect == changes.Strengthens && c.Field != "withheld" || c.Topic == "status" {
+			b.reports[i].wrong("V-07", "effective_on", s.EffectiveOn.String(),
+				"An improvement or a new status cannot be dated in the future, because the pages would show it today. Publish it on that day.",
+				"To announce it now, publish a promise. To soften a change that you have announced, take it back with today's date, and announce the new one.")
+			return
+		}
+	}
+}

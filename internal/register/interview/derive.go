@@ -40,25 +40,20 @@ func (all derivations) at(path string) derived {
 	return derived{}
 }
 
-// settle fills in what a new record lacks. A value that was derived before follows the answers; one that the officer gave
-// stays.
+// settle fills in what a new record lacks, and what a new answer needs in a published one. A value that was derived before
+// follows the answers; one that the officer gave stays.
 func (b *Batch) settle(before derivations) {
-	isNew := func(path string) bool {
-		steps, _ := split(path)
-		d := b.draftAt(steps[0].name)
-		return d != nil && d.Operation == declaration.Publish
-	}
 	const depth = 4 // of values that are derived from derived ones
 	for range depth {
 		now := b.derive()
 		for _, old := range before {
 			next := now.at(old.path).values
-			if slices.Equal(b.get(old.path), old.values) && !slices.Equal(next, old.values) && (next != nil || isNew(old.path)) {
+			if slices.Equal(b.get(old.path), old.values) && !slices.Equal(next, old.values) && (next != nil || b.isNew(old.path)) {
 				b.set(old.path, next...)
 			}
 		}
 		for _, d := range now {
-			if isNew(d.path) && !b.has(d.path) {
+			if (b.isNew(d.path) || before.at(d.path).values == nil) && !b.has(d.path) {
 				b.set(d.path, d.values...)
 			}
 		}
@@ -67,6 +62,16 @@ func (b *Batch) settle(before derivations) {
 	for _, d := range b.Drafts {
 		prune(recordOf(d.Body))
 	}
+}
+
+// isNew reports whether a path leads into a record that is not published yet.
+func (b *Batch) isNew(path string) bool {
+	steps, _ := split(path)
+	if len(steps) == 0 {
+		return false
+	}
+	d := b.draftAt(steps[0].name)
+	return d != nil && d.Operation == declaration.Publish
 }
 
 // Source says where a question's answer comes from. It returns nil if the officer gave it.

@@ -147,7 +147,7 @@ func (f *filling) take(q *Question, fresh bool) {
 
 // isMissing reports whether a question must be answered, and is not. In a published record only the rules decide that.
 func (b *Batch) isMissing(q *Question) bool {
-	if q.Optional || q.Widget == Group || q.unless != "" && b.has(q.unless) || b.Changes() && q.get == nil {
+	if q.Optional || q.Widget == Group || q.unless != "" && b.has(q.unless) || b.Changes() && q.get == nil && !b.isNew(q.path) {
 		return false
 	}
 	answer := b.Answer(q)

@@ -27,6 +27,7 @@ type officer struct {
 	*Batch
 	changing string
 	random   *rand.Rand // nil: the first option of each question
+	last     bool       // the last option instead, which mostly says no
 }
 
 func begin(t *testing.T, city *City, name string) *officer {
@@ -94,6 +95,8 @@ func (o *officer) invent(q *Question) []string {
 		i := 0
 		if o.random != nil {
 			i = o.random.IntN(len(q.Options))
+		} else if o.last {
+			i = len(q.Options) - 1
 		}
 		return []string{q.Options[i].Value}
 	}

@@ -276,6 +276,9 @@ func (b *Batch) assessed() *Question {
 		return b.choose("assessed", at, options[1:]...)
 	}
 	q := b.choose("assessed", at, options...)
+	if b.Changes() && b.Answer(q) == nil { // Rule V-10 names these fields when a change makes the data personal.
+		q.mends = []string{"deployment.assessments", "data_use.identifiability"}
+	}
 	q.set = func(values []string) {
 		b.useReport(false)
 		b.applyOptions(q, values)

@@ -33,7 +33,11 @@ type fault func(s *soak, m *member) (heal func())
 // losing kills a node and deletes some of its folders.
 func losing(folders ...string) fault {
 	return func(s *soak, m *member) func() {
-		m.kill()
+		if slices.Contains(folders, "data") {
+			m.killFinal() // After losing an anchor that no mirror holds, the log would wait for new keys.
+		} else {
+			m.kill()
+		}
 		for _, dir := range folders {
 			noError(s.t, os.RemoveAll(m.file("node/"+dir)))
 		}

@@ -1,6 +1,7 @@
 package cli_test
 
 import (
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -57,7 +58,10 @@ func TestErasureNamesWhatTheTextWasAbout(t *testing.T) {
 func TestNoImprovementIsDatedInTheFuture(t *testing.T) {
 	o := startDesk(t, false)
 	o.keepLonger(inDays(0))
-	for _, change := range []string{"amend: use/1\nset: {\"keeps[1]\": 1 day}", "amend: dep/1\nset: {status: retired}"} {
+	twin := strings.ReplaceAll(string(read(t, filepath.Join(o.dir, "station-square-cameras.yaml"))), "station-square", "twin")
+	o.ask("publish", write(t, o.dir, "twin.yaml", []byte(strings.Replace(twin, "7 days", "28 days", 1))), "--key", o.key, "--yes").exit(t, 0, "use/2")
+	for _, change := range []string{"amend: use/1\nset: {\"keeps[1]\": 1 day}", "amend: dep/1\nset: {status: retired}",
+		"amend: dep/1\nset: {data: [use/2]}"} {
 		file := write(t, o.dir, "plan.yaml", []byte(change+"\neffective: 2099-02-01\nreason: A plan.\n"))
 		if r := o.ask("amend", file, "--key", o.key, "--yes"); r.code != 1 || !strings.Contains(r.out, "An improvement") {
 			t.Errorf("%q: exit code %d, want a refusal:\n%s", change, r.code, r.out)
@@ -76,4 +80,11 @@ func TestMovingADayIsAChange(t *testing.T) {
 
 	file = write(t, o.dir, "nickname.yaml", []byte("amend: dep/1\neffective: 2099-02-01\nreason: A typing error.\nset: {nickname: other}\n"))
 	o.ask("amend", file, "--key", o.key, "--yes").exit(t, 0, "WEAKENS")
+}
+
+func TestANewPowerCanBeAnnouncedWithItsLaw(t *testing.T) {
+	o := startDesk(t, false)
+	o.cameras().press("Sign and publish")
+	o.tab().visit("change/dep/1").press("Can the police").choose("Can the police", "ask in writing").fill("Which law lets the police", "Police Act, 12").press("Continue").
+		fill("What is your reason?", "A new law.", "From which day", inDays(60)).press("Check what").press("Sign and publish").shows("It is public")
 }

@@ -196,10 +196,10 @@ func (v *View) Incident(ctx context.Context, r *Record) (*Record, error) {
 	return cmp.Or(all...), err
 }
 
-// tookEffect returns the SQL condition that a revision's day has come, by the table as_of. A revision that is replaced before its
-// day never takes effect.
+// tookEffect returns the SQL condition that a revision's day has come, by the table as_of. A revision that is replaced while
+// it is only announced (changes.Announced) never takes effect.
 func tookEffect(revision string) string {
-	return fmt.Sprintf("%[1]s.effective_on <= min(day, %[1]s.gone_on)", revision)
+	return fmt.Sprintf("%[1]s.effective_on <= day AND date(%[1]s.effective_on, '-1 days') <= %[1]s.gone_on", revision)
 }
 
 // InForce returns the newest revision up to r that has taken effect by the view's day, or nil.

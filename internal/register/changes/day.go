@@ -27,6 +27,12 @@ func DaysOf(old, new *declaration.Statement) Days {
 	return Days{old.EffectiveOn, new.EffectiveOn, new.DeclaredAt}
 }
 
+// Announced reports whether a day is still to come. Tomorrow is not, because it has begun in some time zones. The zero time
+// gives false.
+func Announced(day declaration.Date, now time.Time) bool {
+	return !now.IsZero() && day.First().After(now.AddDate(0, 0, 1))
+}
+
 // day adds a change if an amendment moves a day that had not come yet, or changes nothing but the day. Any other amendment
 // simply has a day of its own.
 func (d *differ) day(at place, r Revision) {
@@ -34,14 +40,15 @@ func (d *differ) day(at place, r Revision) {
 	if r.Operation != declaration.Amend || r.Days.Signed.IsZero() || old.Equal(new) {
 		return
 	}
+	announced, announces := Announced(r.Days.Old, r.Days.Signed), Announced(r.Days.New, r.Days.Signed)
 	// A later day never goes without a line, whatever else differs that no line tells of.
-	if unlisted := len(d.out) == 0 && new.After(r.Days.Signed); !old.After(r.Days.Signed) && !unlisted && !sameText(r.Old, r.New) {
+	if unlisted := len(d.out) == 0 && announces; !announced && !unlisted && !sameText(r.Old, r.New) {
 		return
 	}
 	// An announced revision improves nothing (rule V-07), so it weakens by coming sooner, unless it is taken back.
 	takenBack := slices.ContainsFunc(d.out, func(c Change) bool { return c.Effect == Strengthens })
 	effect := Neutral
-	if announced := old.After(r.Days.Signed); announced && new.Before(old) && !takenBack || !announced && new.After(r.Days.Signed) {
+	if announced && new.Before(old) && !takenBack || !announced && announces {
 		effect = Weakens
 	}
 	date := func(day time.Time) Value { return Value{Type: "date", Code: day.Format(time.DateOnly)} }

@@ -20,6 +20,7 @@ func TestMovedDays(t *testing.T) {
 		{"a plan is put off", "2027", "2099", 1, Neutral},
 		{"a plan is put off behind another change", "2027", "2099", 2, Neutral},
 		{"what holds already is put off", "2025", "2099", 1, Weakens},
+		{"tomorrow counts as holding", "2026-12-02", "2099", 1, Weakens},
 		{"a plan is brought forward", "2099", "2026-12-01", 2, Weakens},
 		{"a past day is corrected", "2024", "2025", 1, Neutral},
 		{"a plan keeps its day", "2027", "2027-01-01", 2, ""},

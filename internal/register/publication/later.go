@@ -1,6 +1,7 @@
 package publication
 
 import (
+	"strings"
 	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -9,18 +10,13 @@ import (
 )
 
 // This file holds the part of V-07 about days in the future. Lists, rules and comparisons read a record's newest revision, so that
-// revision must never look better than the one in force.
-
-// isLater reports whether a statement takes effect after now. One day allows for time zones.
-func isLater(s *declaration.Statement, now time.Time) bool {
-	return !now.IsZero() && s.Postdated(now.AddDate(0, 0, 1))
-}
+// revision should not look better than the one in force.
 
 // checkLaterDay lets only an amendment and its notice take effect in the future (V-07), because only they leave a revision in force
 // until then. A postdated withdrawal would hide a system that still runs, and a postdated twin would put off a plan unmarked.
 func (c *checker) checkLaterDay(now time.Time) {
 	switch s := c.statement; {
-	case !isLater(s, now):
+	case !changes.Announced(s.EffectiveOn, now):
 	case s.Operation == declaration.Withdraw:
 		c.wrong("V-07", "effective_on", s.EffectiveOn.String(), "A withdrawal cannot take effect in the future.",
 			"Withdraw the record on that day. To announce the end now, amend the record and give its end date.")
@@ -30,10 +26,10 @@ func (c *checker) checkLaterDay(now time.Time) {
 	}
 }
 
-// checkAnnounced refuses an amendment for a later day that strengthens something, or changes a status. old is the previous body.
+// checkAnnounced refuses an amendment for a later day that may make the record look better. old is the previous body.
 func (b *batch) checkAnnounced(i int, old *declarationv1.Body) {
 	s := b.records[i].Statement
-	if s.Operation != declaration.Amend || !isLater(s, s.DeclaredAt) {
+	if s.Operation != declaration.Amend || !changes.Announced(s.EffectiveOn, s.DeclaredAt) {
 		return
 	}
 	view := changes.View{Record: func(name string) *declarationv1.Body {
@@ -52,11 +48,19 @@ func (b *batch) checkAnnounced(i int, old *declarationv1.Body) {
 		return nil
 	}}
 	for _, c := range changes.Diff(changes.Revision{Subject: s.Subject.String(), Operation: s.Operation, Old: old, New: b.records[i].Body}, view) {
-		if c.Effect == changes.Strengthens && c.Field != "withheld" || c.Topic == "status" {
+		if mayReassure(c) {
 			b.reports[i].wrong("V-07", "effective_on", s.EffectiveOn.String(),
-				"An improvement or a new status cannot be dated in the future, because the pages would show it today. Publish it on that day.",
+				"An improvement, a removal or a new status cannot be dated in the future, because the pages would show it today. Publish it on that day.",
 				"To announce it now, publish a promise. To soften a change that you have announced, take it back with today's date, and announce the new one.")
 			return
 		}
 	}
+}
+
+// mayReassure reports whether a change can improve one of the answers on a record's page. Some neutral changes can.
+func mayReassure(c changes.Change) bool {
+	if c.Effect == changes.Weakens || c.Topic == changes.TopicWording || c.Topic == "legal_basis" || c.Field == "withheld" {
+		return false // A new power comes with its law, and a value may be revealed at any time.
+	}
+	return c.Effect == changes.Strengthens || c.New.IsZero() || c.Topic == "status" || c.Topic == "retention" || strings.HasSuffix(c.Field, ".data_uses") && !c.Old.IsZero()
 }

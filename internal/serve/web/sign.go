@@ -151,9 +151,7 @@ func (v *visit) addToSign(p *signPage, s *summary) {
 	if s.Member.InDoubt {
 		foot.Answer = v.Say("pages.doubt.title", "city", shorten(s.Member.Link.Text, briefChars))
 	}
-	if v.Later(s) != nil {
-		foot.Ask = join(" ", v.Say("sign.later", "date", v.Date(s.last.EffectiveOn)), foot.Ask)
-	}
+	foot.Ask = join(" ", v.Later(s), foot.Ask)
 	if slices.ContainsFunc(append([]*index.Record{s.Record}, s.uses...), func(r *index.Record) bool { return len(r.Body.GetWithheld()) > 0 }) {
 		foot.Answer = join(" ", foot.Answer, v.Say("sign.withheld"))
 	}

@@ -54,8 +54,7 @@ func TestPagesSayWhenAnAnswerBeginsToHold(t *testing.T) {
 	w.Logs[town].State("use/1", declaration.Amend, &declarationv1.Body{Record: &declarationv1.Body_DataUse{DataUse: &declarationv1.DataUse{}}}, "officer-1",
 		func(s *declaration.Statement) { s.EffectiveOn = declaration.Date{Year: 2027, Month: 2, Day: 1} })
 	w.endDay()
-	w.get(cameras+"/sign", ok).says("This sign holds only from 1 February 2027.")
-	for _, path := range []string{cameras, "/records", "/records.atom"} {
+	for _, path := range []string{cameras + "/sign", cameras, "/records", "/records.atom"} {
 		w.get(path, ok).says("part of this holds only from 1 February 2027.")
 	}
 	w.get("/changes", ok).says("(from 1 February 2027)")
@@ -76,14 +75,15 @@ func TestPagesSayWhenAnAnswerBeginsToHold(t *testing.T) {
 	w.get("/changes", ok).says("(dated 1 February 2027; a later version holds from ")
 }
 
-// A city whose node ignores rule V-07 announces the end of a use for tomorrow, and then says that it meant 2099.
+// A city whose node ignores rule V-07 announces the end of a use, and then says that it meant 2099.
 func TestAPlanToStopDoesNotCountAsStopping(t *testing.T) {
 	w := newWorld(t)
 	w.square()
 	stopped := &declarationv1.Body{Record: &declarationv1.Body_Deployment{Deployment: &declarationv1.Deployment{}}}
-	for _, from := range []declaration.Date{declaration.DateOf(w.Now.AddDate(0, 0, 1)), {Year: 2099}} {
+	for _, from := range []declaration.Date{declaration.DateOf(w.Now.AddDate(0, 0, 2)), {Year: 2099}} {
 		w.Logs[town].State("dep/1", declaration.Amend, stopped, "officer-1", func(s *declaration.Statement) { s.EffectiveOn, s.DeclaredAt = from, w.Now })
 	}
+	w.endDay()
 	w.endDay()
 	w.get("/who-uses-what.csv", ok).says("USES")
 	w.get(cameras, ok).click("What holds until then").says("version 1, which still holds")

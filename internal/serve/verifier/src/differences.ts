@@ -31,6 +31,10 @@ export function facts(v: Checked, receipts: Checked[]): HTMLElement[] {
   const rows = mainFields.filter((field) => plain(record[field])).map((field) => el("p.cp-proof-fact", el("small", label(field)), el("bdi", brief(record[field]))));
   // The periods stand above, and one without a duration would be missed: "raw video: not kept" explains "blurred video: 28 days".
   const unlimited = (record.retention ?? []).filter((k: JSONValue) => !k.duration && k.mode);
+  // A data use has the highest identifiability of its parts. Without these rows, blurred video would read as identifiable.
+  const levels = (record.retention ?? []).filter((k: JSONValue) => k.what && k.identifiability && k.identifiability !== record.identifiability);
+  rows.unshift(...levels.map((k: JSONValue) => el("p", words(k.what), ": ", plain(k.identifiability))));
+  if (record.negative && receipts.length > 1 && record.state !== "COMMITMENT_STATE_ABANDONED") rows.unshift(el("p", say("negative", { term: plain(record.negative.term) })));
   return [...unlimited.map((k: JSONValue) => el("p", words(k.what), k.what && ": ", plain(k.mode))), ...rows, ...deadlines(record)];
 }
 

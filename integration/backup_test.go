@@ -258,3 +258,28 @@ func TestBackupOfARunningNodeHasItsNewestHead(t *testing.T) {
 		t.Errorf("the restored node serves size %d, want 1", size)
 	}
 }
+
+// An entry rots on a lone node's disk, and an officer publishes before anybody knows.
+func TestBackupTakesOverNoDamage(t *testing.T) {
+	t.Parallel()
+	p := newPlace(t)
+	n, dir := p.start(true), filepath.Join(t.TempDir(), "backup")
+	o := p.dial(n)
+	_, err := o.client.Publish(t.Context(), o.notices(300))
+	noError(t, err)
+	p.backup(dir)
+	_, err = o.client.Publish(t.Context(), o.notices(1))
+	noError(t, err)
+	const entries = "data/entries/000000000.bundles"
+	noError(t, rotByte(filepath.Join(p.nodeDir, entries)))
+	p.noCheckpoint()
+	contains(t, p.must(1, cityproofNode, "backup", dir+"-other", "--config", p.config), "the copy is damaged")
+	p.noCheckpoint()
+	contains(t, p.must(0, cityproofNode, "backup", dir, "--config", p.config), "size 301", "are damaged")
+	n.stop()
+	p.restoreAgain(dir)
+	p.must(0, cityproofNode, "fsck", "--deep", "--config", p.config)
+
+	noError(t, errors.Join(rotByte(filepath.Join(dir, entries)), os.RemoveAll(filepath.Join(p.nodeDir, "data"))))
+	contains(t, p.must(1, cityproofNode, "restore", dir, "--config", p.config), "the copy is damaged")
+}

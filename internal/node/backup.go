@@ -23,10 +23,12 @@ type BackedUp struct {
 	Root   string `json:"root"`
 	Copied int64  `json:"bytes_copied"`
 	Kept   int64  `json:"bytes_kept"` // of the backup before, not copied again
+	// Mended says that the node's entries are damaged, and that the backup has the good bytes of the one before.
+	Mended bool `json:"mended,omitempty"`
 }
 
 // Backup copies a member's data and trust.json into dir, even while the node runs. If dir holds an earlier backup, only
-// new files are copied. The new backup replaces the old one only once it is complete and opens, so dir always holds one
+// new files are copied. The new backup replaces the old one only once it is complete and verified, so dir always holds one
 // of the two.
 //
 // Keys and state are left out on purpose: keys have their own safe copy, and a restored state would let the log sign a
@@ -84,6 +86,15 @@ func backup(ctx context.Context, m config.Member, dir string, progress func(done
 	case gotSize != size || gotRoot != root:
 		return nil, fmt.Errorf("the copy has size %d and root %s, want %d and %s", gotSize, gotRoot, size, root)
 	}
+	if err = checkCopy(ctx, b.next(), logger); err != nil && ctx.Err() == nil {
+		if err = b.mendEntries(); err == nil {
+			out.Mended, err = true, checkCopy(ctx, b.next(), logger)
+		}
+	}
+	if err != nil {
+		return nil, errors.Join(fmt.Errorf("%w, so nothing in %s was replaced. Try another folder; if that fails too, see CityproofDamage in deploy/RUNBOOK.md", err, dir),
+			os.RemoveAll(b.next()))
+	}
 	return out, b.commit(m.Trust)
 }
 
@@ -123,6 +134,9 @@ func Restore(ctx context.Context, m config.Member, dir string, logger *slog.Logg
 	}
 	if err != nil {
 		return nil, fmt.Errorf("restoring: %w", err)
+	}
+	if err := checkCopy(ctx, m.Data, logger); err != nil { // It stays, because it may be all that is left.
+		return nil, fmt.Errorf("restored, but %w: run cityproof-node fsck --deep, and prefer another backup", err)
 	}
 	return out, nil
 }

@@ -1,7 +1,6 @@
 package node
 
 import (
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -13,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // grow appends entries to the log of a data directory, up to size.
@@ -28,7 +28,7 @@ func grow(t *testing.T, data string, size uint64) {
 	}
 	for i, _ := log.Head(); i < size; i++ {
 		entry := fmt.Appendf(nil, "entry %d", i)
-		if _, err := log.Append(t.Context(), logstore.Group{Leaves: []logstore.Leaf{{Entry: entry, Identity: sha256.Sum256(entry)}}}); err != nil {
+		if _, err := log.Append(t.Context(), logstore.Group{HasVoid: true, Leaves: []logstore.Leaf{{Entry: entry, Identity: logstore.VoidIdentity(i, proof.LeafHash(entry))}}}); err != nil {
 			t.Fatal(err)
 		}
 	}

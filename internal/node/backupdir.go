@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"log/slog"
 	"os"
@@ -170,11 +171,46 @@ func immutable(path string) bool {
 	return strings.HasSuffix(path, ".sst") || strings.HasSuffix(path, ".bundles")
 }
 
+// mendEntries writes the earlier backup's entry files over the beginnings of the new ones. Entries never change, so that undoes what
+// the node's disk has done to them since. A lone log could not go on from the earlier backup alone.
+func (b *backupDir) mendEntries() error {
+	names, err := fs.Glob(os.DirFS(b.at("data")), "entries/*.bundles")
+	for _, name := range names {
+		err = errors.Join(err, overlay(filepath.Join(b.at("data"), name), filepath.Join(b.next(), name)))
+	}
+	return err
+}
+
+// overlay writes one file over the beginning of another, unless they are the same file.
+func overlay(from, to string) error {
+	in, err := os.Open(from)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = in.Close() }() // only read
+	a, errFrom := in.Stat()
+	b, errTo := os.Stat(to)
+	if err := errors.Join(errFrom, errTo); err != nil || os.SameFile(a, b) {
+		return err
+	}
+	out, err := os.OpenFile(to, os.O_WRONLY, 0)
+	if err != nil {
+		return err
+	}
+	_, err = io.Copy(out, in)
+	return errors.Join(err, out.Sync(), out.Close())
+}
+
 // commit puts data.new/ in the place of data/.
 func (b *backupDir) commit(trust string) error {
-	_ = os.Remove(b.at("trust.json.new")) // of a killed backup
-	if err := copyFile(trust, b.at("trust.json.new")); err != nil {
-		return err
+	if trust != "" { // The registry has none.
+		_ = os.Remove(b.at("trust.json.new")) // of a killed backup
+		if err := copyFile(trust, b.at("trust.json.new")); err != nil {
+			return err
+		}
+		if err := os.Rename(b.at("trust.json.new"), b.at("trust.json")); err != nil {
+			return err
+		}
 	}
 	if err := os.Rename(b.at("data"), b.at("data.old")); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
@@ -182,7 +218,7 @@ func (b *backupDir) commit(trust string) error {
 	if err := os.Rename(b.next(), b.at("data")); err != nil {
 		return err // data.old is now the only backup.
 	}
-	if err := errors.Join(os.Rename(b.at("trust.json.new"), b.at("trust.json")), durable.SyncDir(b.path)); err != nil {
+	if err := durable.SyncDir(b.path); err != nil {
 		return err
 	}
 	return errors.Join(os.RemoveAll(b.at("data.old")), durable.SyncDir(b.path))

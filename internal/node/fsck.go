@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -22,8 +23,31 @@ import (
 // Fsck checks a stopped member's tiles, entry positions, index sizes and last signed checkpoint. With deep it also
 // hashes every entry, body and attachment, looks up each entry in both indexes, and rebuilds and compares the live
 // records. It calls report for each problem, never concurrently, and continues.
-func Fsck(ctx context.Context, m config.Member, deep bool, report func(string), progress func(done, total uint64), logger *slog.Logger) (_ logstore.FsckResult, err error) {
-	db, err := pebbledb.Open(m.Data, pebbledb.Options{ReadOnly: true, Logger: logger})
+func Fsck(ctx context.Context, m config.Member, deep bool, report func(string), progress func(done, total uint64), logger *slog.Logger) (logstore.FsckResult, error) {
+	result, err := fsckData(ctx, m.Data, deep, report, progress, logger)
+	if err != nil {
+		return result, err
+	}
+	if why := checkSigned(m, result); why != "" {
+		result.Damages++
+		report(why)
+	}
+	return result, nil
+}
+
+// checkCopy hashes all that a copy of a data directory holds, and names the first damage.
+func checkCopy(ctx context.Context, data string, logger *slog.Logger) error {
+	first := ""
+	_, err := fsckData(ctx, data, true, func(what string) { first = cmp.Or(first, what) }, nil, logger)
+	if first != "" {
+		return fmt.Errorf("the copy is damaged (%s)", first)
+	}
+	return err
+}
+
+// fsckData is Fsck without the check of the state.
+func fsckData(ctx context.Context, data string, deep bool, report func(string), progress func(done, total uint64), logger *slog.Logger) (_ logstore.FsckResult, err error) {
+	db, err := pebbledb.Open(data, pebbledb.Options{ReadOnly: true, Logger: logger})
 	if err != nil {
 		return logstore.FsckResult{}, err
 	}
@@ -54,14 +78,7 @@ func Fsck(ctx context.Context, m config.Member, deep bool, report func(string), 
 	}
 	err = g.Wait()
 	result.Damages += records
-	if err != nil {
-		return result, err
-	}
-	if why := checkSigned(m, result); why != "" {
-		result.Damages++
-		report(why)
-	}
-	return result, nil
+	return result, err
 }
 
 // checkSigned compares the last signed checkpoint with the log; empty if they

@@ -192,6 +192,9 @@ backup too.`,
 		if *asJSON {
 			return term.PrintJSON(a.Out, got)
 		}
+		if got.Mended {
+			a.Note("warning: the node's entries are damaged. This backup is whole: restore it.")
+		}
 		a.Say("Backed up a log of size %d to %s: %s copied, %s there already.\nKeys are not in it; keep their safe copy apart.",
 			got.Size, args[0], size(got.Copied), size(got.Kept))
 		return nil

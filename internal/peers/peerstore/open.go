@@ -57,7 +57,7 @@ func open(state string, vkeys []string, opts Options) (*Store, error) {
 	case opts.Lost && mark == nil:
 		// Without this mark the next start would be a first one.
 		err := signingkey.WitnessMark{VKeys: vkeys, Store: lostStore}.Write(state)
-		return nil, errors.Join(fmt.Errorf("%w (so is the rest of the state)", ErrLost), err)
+		return nil, errors.Join(fmt.Errorf("the state directory was lost, so %w", ErrLost), err)
 	}
 	db, err := pebbledb.Open(filepath.Join(state, signingkey.WitnessDir), pebbledb.Options{
 		FS: opts.FS, Logger: opts.Logger, MemTableSize: memTableSize, CacheSize: cacheSize, MustExist: known,

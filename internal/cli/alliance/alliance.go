@@ -160,8 +160,7 @@ version of root.json, name the previous version with --root.`,
 			if err != nil {
 				return err
 			}
-			a.Say("Signed. Signatures in the file: %d. If more are needed, hand it to the next\nsigner. This command enters it, or else says how many are missing:\n  cityproof alliance submit %s",
-				len(p.signed.Envelope.Signatures), p.file)
+			a.Say("Signed. If more signatures are needed, hand the file to the next\nsigner. This command enters it, or else says how many are missing:\n  cityproof alliance submit %s", p.file)
 			return app.WriteFile(p.file, p.signed.Format())
 		},
 	}

@@ -202,7 +202,7 @@ func changeEntry(ctx context.Context, a *app.App, c *changing) error {
 	}
 	for i, k := range keys {
 		if slices.Contains([]signingkey.Role{signingkey.Node, signingkey.TLS, signingkey.Witness, signingkey.Mirror}, k.Role) {
-			a.Say("When the registry has it, put %s\ninto the place of the %s key that node.yaml names, and restart the node.", c.newKeys[i], k.Role)
+			a.Say("When the registry has it, put %s\ninto the place of the %s key that node.yaml names, unless it is there.\nThen restart the node.", c.newKeys[i], k.Role)
 		}
 	}
 	return nil

@@ -237,6 +237,9 @@ func (c *scorecard) printHashes(a *app.App) {
 		return
 	}
 	a.Say("scorecard  %s", c.SHA256)
+	if len(c.Published) == 0 {
+		a.Say("No scorecard is published for this day, so compare the hashes yourself.")
+	}
 	for _, p := range c.Published {
 		a.Say("%s has %s.", p.Finding, map[bool]string{true: "the same scorecard", false: "ANOTHER scorecard"}[p.Same])
 	}

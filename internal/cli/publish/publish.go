@@ -263,6 +263,9 @@ func describe(d *draft.Draft) string {
 	if name == "" {
 		name = string(d.Kind())
 	}
+	if f := d.Body.GetFinding(); f.GetRuleId() != "" { // Nobody has written a file for it, so this is all that its signer sees.
+		name = strings.Join([]string{strings.TrimSuffix(f.GetAbout().GetCity()+"/"+f.GetAbout().GetSubject(), "/"), f.GetRuleId(), strings.TrimPrefix(f.GetVerdict().String(), "VERDICT_")}, " ")
+	}
 	if d.Provenance.Imported() {
 		what += ", imported: labelled and not scored"
 	}

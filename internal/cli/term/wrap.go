@@ -18,7 +18,11 @@ func wrap(text string, width int) []string {
 		used, state := 0, -1
 		for rest := paragraph; rest != ""; {
 			var segment string
-			segment, rest, _, state = uniseg.FirstLineSegmentInString(rest, state)
+			for rest != "" && (segment == "" || strings.HasSuffix(segment, "-") && len(segment) < width) { // A flag or an id must stay whole, to be copied.
+				var next string
+				next, rest, _, state = uniseg.FirstLineSegmentInString(rest, state)
+				segment += next
+			}
 			visible := uniseg.StringWidth(strings.TrimRight(segment, " "))
 			if used > 0 && used+visible > width {
 				lines = append(lines, strings.TrimRight(b.String(), " "))

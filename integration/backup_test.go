@@ -254,6 +254,7 @@ func TestBackupOfARunningNodeHasItsNewestHead(t *testing.T) {
 	m.must(0, cityproofNode, "restore", m.file("backup"), "--config", m.config())
 	m.launch()
 	m.says("old copy of the data directory")
+	contains(t, m.must(1, cityproofNode, "backup", m.file("short"), "--config", m.config()), "but 2 are signed")
 	if size := m.head("/log/checkpoint").Size; size != 1 {
 		t.Errorf("the restored node serves size %d, want 1", size)
 	}

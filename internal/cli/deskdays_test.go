@@ -58,12 +58,13 @@ func TestErasureNamesWhatTheTextWasAbout(t *testing.T) {
 func TestNoImprovementIsDatedInTheFuture(t *testing.T) {
 	o := startDesk(t, false)
 	o.keepLonger(inDays(0))
+	o.promise().press("Sign and publish")
 	twin := strings.ReplaceAll(string(read(t, filepath.Join(o.dir, "station-square-cameras.yaml"))), "station-square", "twin")
 	o.ask("publish", write(t, o.dir, "twin.yaml", []byte(strings.Replace(twin, "7 days", "28 days", 1))), "--key", o.key, "--yes").exit(t, 0, "use/2")
 	for _, change := range []string{"amend: use/1\nset: {\"keeps[1]\": 1 day}", "amend: dep/1\nset: {status: retired}",
-		"amend: dep/1\nset: {data: [use/2]}"} {
+		"amend: dep/1\nset: {data: [use/2]}", "amend: dep/1\nset: {impact: low}", "amend: com/1\nset: {state: partly}"} {
 		file := write(t, o.dir, "plan.yaml", []byte(change+"\neffective: 2099-02-01\nreason: A plan.\n"))
-		if r := o.ask("amend", file, "--key", o.key, "--yes"); r.code != 1 || !strings.Contains(r.out, "An improvement") {
+		if r := o.ask("amend", file, "--key", o.key, "--yes"); r.code != 1 || !strings.Contains(r.out, "This cannot be dated") {
 			t.Errorf("%q: exit code %d, want a refusal:\n%s", change, r.code, r.out)
 		}
 	}

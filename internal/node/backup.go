@@ -50,6 +50,8 @@ func backup(ctx context.Context, m config.Member, dir string, progress func(done
 	if err != nil {
 		return nil, err
 	}
+	note, _ := signingkey.ReadLastSigned(m.State) // Data are worth saving even if the state is lost.
+	signed, _ := lastSize(note)
 	from, done, running, err := borrowCheckpoint(ctx, m)
 	if err != nil {
 		return nil, err
@@ -95,7 +97,10 @@ func backup(ctx context.Context, m config.Member, dir string, progress func(done
 		return nil, errors.Join(fmt.Errorf("%w, so nothing in %s was replaced. Try another folder; if that fails too, see CityproofDamage in deploy/RUNBOOK.md", err, dir),
 			os.RemoveAll(b.next()))
 	}
-	return out, b.commit(m.Trust)
+	if err = b.commit(m.Trust); err == nil && size < signed {
+		err = fmt.Errorf("the backup has %d entries, but %d are signed: the node's data are old or damaged", size, signed)
+	}
+	return out, err
 }
 
 // Restored says what a restore found.

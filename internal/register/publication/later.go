@@ -1,7 +1,7 @@
 package publication
 
 import (
-	"strings"
+	"slices"
 	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -26,7 +26,7 @@ func (c *checker) checkLaterDay(now time.Time) {
 	}
 }
 
-// checkAnnounced refuses an amendment for a later day that may make the record look better. old is the previous body.
+// checkAnnounced refuses an amendment for a later day unless it says that a system will do more. old is the previous body.
 func (b *batch) checkAnnounced(i int, old *declarationv1.Body) {
 	s := b.records[i].Statement
 	if s.Operation != declaration.Amend || !changes.Announced(s.EffectiveOn, s.DeclaredAt) {
@@ -47,20 +47,28 @@ func (b *batch) checkAnnounced(i int, old *declarationv1.Body) {
 		}
 		return nil
 	}}
-	for _, c := range changes.Diff(changes.Revision{Subject: s.Subject.String(), Operation: s.Operation, Old: old, New: b.records[i].Body}, view) {
-		if mayReassure(c) {
-			b.reports[i].wrong("V-07", "effective_on", s.EffectiveOn.String(),
-				"An improvement, a removal or a new status cannot be dated in the future, because the pages would show it today. Publish it on that day.",
-				"To announce it now, publish a promise. To soften a change that you have announced, take it back with today's date, and announce the new one.")
-			return
-		}
+	all := changes.Diff(changes.Revision{Subject: s.Subject.String(), Operation: s.Operation, Old: old, New: b.records[i].Body}, view)
+	isSystem := slices.Contains([]declaration.Kind{declaration.Deployment, declaration.DataUse, declaration.Service}, s.Subject.Kind)
+	if !isSystem || slices.ContainsFunc(all, func(c changes.Change) bool { return !mayBeAnnounced(c) }) {
+		b.reports[i].wrong("V-07", "effective_on", s.EffectiveOn.String(),
+			"This cannot be dated in the future, because the pages would show it today. You can announce only that a system will do more, such as keep data longer.",
+			"Publish it on that day, or publish a promise now. To alter a change that you have announced, take it back with today's date, and announce it anew.")
 	}
 }
 
-// mayReassure reports whether a change can improve one of the answers on a record's page. Some neutral changes can.
-func mayReassure(c changes.Change) bool {
-	if c.Effect == changes.Weakens || c.Topic == changes.TopicWording || c.Topic == "legal_basis" || c.Field == "withheld" {
-		return false // A new power comes with its law, and a value may be revealed at any time.
+// growing are the topics in which a weakening means that a system does more.
+var growing = []string{"retention", "access", "data", "purpose", "identifiability", "capability", "automation", "devices"}
+
+// mayBeAnnounced reports whether a change may be dated in the future. It lists what is allowed, because a neutral change, and even
+// a weakening that only says less, can improve an answer on a record's page.
+func mayBeAnnounced(c changes.Change) bool {
+	switch {
+	case c.Topic == changes.TopicWording, c.Topic == "legal_basis", c.Field == "withheld":
+		return true // A new power comes with its law, and a value may be revealed at any time.
+	case c.Field == "data_use.retention" && c.New.Type != "duration":
+		return false
+	case c.Effect == changes.Weakens:
+		return slices.Contains(growing, c.Topic) && !c.New.IsZero()
 	}
-	return c.Effect == changes.Strengthens || c.New.IsZero() || c.Topic == "status" || c.Topic == "retention" || strings.HasSuffix(c.Field, ".data_uses") && !c.Old.IsZero()
+	return c.Effect == changes.Neutral && c.Old.IsZero() && slices.Contains([]string{"access", "devices", changes.TopicOther}, c.Topic)
 }

@@ -34,7 +34,7 @@ var rules = []Rule{
 	{"V-04", Reject, false, ListAbsent, "Codes are of the vocabulary that the field takes; \"other\" is explained in the city's own words."},
 	{"V-05", Reject, false, ListAbsent, "At least one sector, none twice."},
 	{"V-06", Reject, false, RefuseImports, "Addresses are https without a user name, hashes have their length, and no text holds control or hidden characters."},
-	{"V-07", Reject, true, RefuseImports, "The signing clock is within 5 minutes of the node's, nothing takes effect before 1900, and only an amendment that improves nothing in the future."},
+	{"V-07", Reject, true, RefuseImports, "The signing clock is within 5 minutes of the node's, nothing takes effect before 1900, and in the future only an amendment by which a system does more."},
 	{"V-08", Warn, false, RefuseImports, "A contact's mailbox looks like a person's (first.last@)."},
 	{"V-10", Reject, true, ListAbsent, "A deployment that senses people, uses personal data or has a high impact names its data and its assessment, or when that is owed."},
 	{"V-11", Reject, false, ListAbsent, "A deployment that senses people names its technology or capability."},

@@ -40,7 +40,7 @@ type summary struct {
 	weakenings []*change // the newest few, on its own page
 	unlisted   int       // further weakenings
 	uses       []*index.Record
-	last       *index.Record // of the record and its data uses, the one that takes effect last
+	last       *index.Record // of the records that the answers come from, the one that takes effect last
 	longest    *declarationv1.Retention
 }
 
@@ -64,11 +64,7 @@ func (v *visit) summarise(ctx context.Context, r *index.Record) (*summary, error
 	default:
 		return s, nil
 	}
-	for _, use := range s.uses {
-		if use.EffectiveOn > s.last.EffectiveOn {
-			s.last = use
-		}
-	}
+	s.restsOn(s.uses)
 	facets, err := v.view.Answers(ctx, r)
 	if err != nil {
 		return nil, err
@@ -80,6 +76,15 @@ func (v *visit) summarise(ctx context.Context, r *index.Record) (*summary, error
 	s.HasData, s.Identifies, s.Kept, s.Access = true, plain("identifiable"), plain("kept"), plain("access")
 	v.explainRetention(s)
 	return s, nil
+}
+
+// restsOn notes further records from which the answers come.
+func (s *summary) restsOn(records []*index.Record) {
+	for _, r := range records {
+		if r.EffectiveOn > s.last.EffectiveOn {
+			s.last = r
+		}
+	}
 }
 
 // Later warns of a record that has not taken effect yet, or returns nil. Answers come from the newest revision, so a city

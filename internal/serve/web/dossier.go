@@ -120,6 +120,7 @@ func (v *visit) saidThen(ctx context.Context, d *dossier, key string) ([]*index.
 	if err != nil {
 		return nil, err
 	}
+	s.restsOn(assessments)
 	d.Title = v.Say("dossier.title", "city", v.cityName(r.City), "record", v.Quote(s.Link.Text), "date", v.Date(v.Day))
 	if d.Caveats = v.caveats(r); v.Later(s) != nil {
 		d.Caveats = append(d.Caveats, caveat{Text: v.Later(s)})

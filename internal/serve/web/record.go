@@ -91,6 +91,7 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
+	p.restsOn(assessments)
 	for _, other := range first(linked, maxRelated) {
 		p.Related = append(p.Related, related{v.recordLink(other), v.what(other).Text})
 	}

@@ -89,6 +89,15 @@ func TestAPlanToStopDoesNotCountAsStopping(t *testing.T) {
 	w.get(cameras, ok).click("What holds until then").says("version 1, which still holds")
 }
 
+func TestASystemWarnsOfAPostdatedAssessment(t *testing.T) {
+	w := newWorld(t)
+	w.square()
+	body := &declarationv1.Body{Record: &declarationv1.Body_Assessment{Assessment: &declarationv1.Assessment{Covers: []string{"dep/1"}}}}
+	w.Logs[town].State("asm/1", declaration.Publish, body, "officer-1", func(s *declaration.Statement) { s.EffectiveOn = declaration.Date{Year: 2090} })
+	w.endDay()
+	w.get(cameras, ok).says("holds only from 1 January 2090")
+}
+
 func TestSignHasEveryPeriodAndTheCompany(t *testing.T) {
 	w := newWorld(t)
 	w.say(town+"/use/1", declaration.Publish, `data_use {retention {what `+english("plates")+` mode: RETENTION_MODE_FIXED duration: "P90D"}

@@ -27,6 +27,7 @@ func TestBrowser(t *testing.T) {
 
 	t.Run("pages", func(t *testing.T) {
 		t.Parallel()
+		awaitPage(t, site+"/en/board", `name="since"`) // A slow node answers 503 until it has judged both days.
 		run(t, "pages.js", map[string]any{"site": site, "record": record, "search": "camera", "paths": []string{
 			"/", "/changes", "/changes.atom", "/records?q=camera", "/records/" + record, "/records/" + record + "/revisions", "/map?city=" + city, "/services",
 			"/cities", "/cities/" + city, "/compare", "/organisations", awaitPage(t, site+"/en/organisations", `/organisations/[^"]+`),

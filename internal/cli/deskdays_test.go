@@ -59,10 +59,12 @@ func TestNoImprovementIsDatedInTheFuture(t *testing.T) {
 	o := startDesk(t, false)
 	o.keepLonger(inDays(0))
 	o.promise().press("Sign and publish")
+	o.ask("amend", write(t, o.dir, "id.yaml", []byte("amend: dep/1\nreason: Our number.\nset: {source_id: x}\n")), "--key", o.key, "--yes").exit(t, 0)
 	twin := strings.ReplaceAll(string(read(t, filepath.Join(o.dir, "station-square-cameras.yaml"))), "station-square", "twin")
 	o.ask("publish", write(t, o.dir, "twin.yaml", []byte(strings.Replace(twin, "7 days", "28 days", 1))), "--key", o.key, "--yes").exit(t, 0, "use/2")
 	for _, change := range []string{"amend: use/1\nset: {\"keeps[1]\": 1 day}", "amend: dep/1\nset: {status: retired}",
-		"amend: dep/1\nset: {data: [use/2]}", "amend: dep/1\nset: {impact: low}", "amend: com/1\nset: {state: partly}"} {
+		"amend: dep/1\nset: {data: [use/2]}", "amend: dep/1\nset: {impact: low}", "amend: com/1\nset: {state: partly}",
+		"amend: dep/1\nprovenance: imported_by_others"} {
 		file := write(t, o.dir, "plan.yaml", []byte(change+"\neffective: 2099-02-01\nreason: A plan.\n"))
 		if r := o.ask("amend", file, "--key", o.key, "--yes"); r.code != 1 || !strings.Contains(r.out, "This cannot be dated") {
 			t.Errorf("%q: exit code %d, want a refusal:\n%s", change, r.code, r.out)
@@ -70,6 +72,8 @@ func TestNoImprovementIsDatedInTheFuture(t *testing.T) {
 	}
 	o.tab().visit("change/dep/1").press("How long").fill("For how long?", "1").press("Continue").
 		fill("What is your reason?", "A plan.", "From which day", inDays(60)).press("Check what").shows("cannot be dated in the future", "publish a promise")
+	endless := write(t, o.dir, "endless.yaml", []byte("amend: use/1\neffective: 2099-02-01\nreason: A plan.\nset: {\"keeps[1]\": endless}\n"))
+	o.ask("amend", endless, "--key", o.key, "--yes").exit(t, 0, "WEAKENS")
 }
 
 func TestMovingADayIsAChange(t *testing.T) {

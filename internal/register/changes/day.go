@@ -33,22 +33,22 @@ func Announced(day declaration.Date, now time.Time) bool {
 	return !now.IsZero() && day.First().After(now.AddDate(0, 0, 1))
 }
 
-// day adds a change if an amendment moves a day that had not come yet, or changes nothing but the day. Any other amendment
-// simply has a day of its own.
+// day adds a change if an amendment moves a day that had not come yet, changes nothing but the day, or names a later day
+// without announcing a weakening. Any other amendment simply has a day of its own.
 func (d *differ) day(at place, r Revision) {
 	old, new := r.Days.Old.First(), r.Days.New.First()
 	if r.Operation != declaration.Amend || r.Days.Signed.IsZero() || old.Equal(new) {
 		return
 	}
 	announced, announces := Announced(r.Days.Old, r.Days.Signed), Announced(r.Days.New, r.Days.Signed)
-	// A later day never goes without a line, whatever else differs that no line tells of.
-	if unlisted := len(d.out) == 0 && announces; !announced && !unlisted && !sameText(r.Old, r.New) {
+	has := func(e Effect) bool { return slices.ContainsFunc(d.out, func(c Change) bool { return c.Effect == e }) }
+	// A later day that comes without a weakening can only make what holds already look like a plan.
+	if putsOff := announces && !has(Weakens); !announced && !putsOff && !sameText(r.Old, r.New) {
 		return
 	}
 	// An announced revision improves nothing (rule V-07), so it weakens by coming sooner, unless it is taken back.
-	takenBack := slices.ContainsFunc(d.out, func(c Change) bool { return c.Effect == Strengthens })
 	effect := Neutral
-	if announced && new.Before(old) && !takenBack || !announced && announces {
+	if announced && new.Before(old) && !has(Strengthens) || !announced && announces {
 		effect = Weakens
 	}
 	date := func(day time.Time) Value { return Value{Type: "date", Code: day.Format(time.DateOnly)} }

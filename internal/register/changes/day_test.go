@@ -24,7 +24,8 @@ func TestMovedDays(t *testing.T) {
 		{"a plan is brought forward", "2099", "2026-12-01", 2, Weakens},
 		{"a past day is corrected", "2024", "2025", 1, Neutral},
 		{"a plan keeps its day", "2027", "2027-01-01", 2, ""},
-		{"another change has its own day", "2025", "2027", 2, ""},
+		{"a neutral change hides no later day", "2025", "2027", 2, Weakens},
+		{"another change has its own day", "2025", "2026", 2, ""},
 	} {
 		days := Days{Signed: time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)}
 		days.Old, _ = declaration.ParseDate(c.old)

@@ -49,7 +49,7 @@ func (b *batch) checkAnnounced(i int, old *declarationv1.Body) {
 	}}
 	all := changes.Diff(changes.Revision{Subject: s.Subject.String(), Operation: s.Operation, Old: old, New: b.records[i].Body}, view)
 	isSystem := slices.Contains([]declaration.Kind{declaration.Deployment, declaration.DataUse, declaration.Service}, s.Subject.Kind)
-	if !isSystem || slices.ContainsFunc(all, func(c changes.Change) bool { return !mayBeAnnounced(c) }) {
+	if !isSystem || s.Provenance != declaration.CityOwn || slices.ContainsFunc(all, func(c changes.Change) bool { return !mayBeAnnounced(c) }) {
 		b.reports[i].wrong("V-07", "effective_on", s.EffectiveOn.String(),
 			"This cannot be dated in the future, because the pages would show it today. You can announce only that a system will do more, such as keep data longer.",
 			"Publish it on that day, or publish a promise now. To alter a change that you have announced, take it back with today's date, and announce it anew.")
@@ -65,7 +65,7 @@ func mayBeAnnounced(c changes.Change) bool {
 	switch {
 	case c.Topic == changes.TopicWording, c.Topic == "legal_basis", c.Field == "withheld":
 		return true // A new power comes with its law, and a value may be revealed at any time.
-	case c.Field == "data_use.retention" && c.New.Type != "duration":
+	case c.Field == "data_use.retention" && c.New.Type != "duration" && c.New.Type != "enum": // "Until" a day or an event may be sooner.
 		return false
 	case c.Effect == changes.Weakens:
 		return slices.Contains(growing, c.Topic) && !c.New.IsZero()

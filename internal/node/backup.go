@@ -46,8 +46,13 @@ func backup(ctx context.Context, m config.Member, dir string, progress func(done
 	if _, serr := os.Stat(filepath.Join(m.Data, "FORMAT")); serr != nil {
 		return nil, fmt.Errorf("%s holds no data: %w", m.Data, serr)
 	}
-	b, err := openBackupDir(dir)
+	b := &backupDir{dir}
+	lock, err := b.lock()
 	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, lock.Close()) }()
+	if err := b.tidy(); err != nil {
 		return nil, err
 	}
 	note, _ := signingkey.ReadLastSigned(m.State) // Data are worth saving even if the state is lost.

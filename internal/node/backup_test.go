@@ -117,3 +117,18 @@ func TestBackupThatCannotBeWrittenLeavesTheOldOne(t *testing.T) {
 		t.Errorf("the checkpoint is left: %v", err)
 	}
 }
+
+func TestSecondBackupLeavesTheFirstAlone(t *testing.T) {
+	m, first := config.Member{Data: filepath.Join(t.TempDir(), "data"), State: t.TempDir()}, &backupDir{t.TempDir()}
+	grow(t, m.Data, 5)
+	lock, err := first.lock()
+	if err = errors.Join(err, os.Mkdir(first.next(), 0o700)); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := Backup(t.Context(), m, first.path, nil, slog.New(slog.DiscardHandler)); err == nil {
+		t.Error("a second backup ran in the same folder")
+	}
+	if _, err := os.Stat(first.next()); errors.Join(err, lock.Close()) != nil {
+		t.Errorf("the first backup's copy is gone: %v", err)
+	}
+}

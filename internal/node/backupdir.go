@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -36,29 +37,41 @@ func (b *backupDir) hasOld() bool {
 	return err == nil
 }
 
-// openBackupDir creates the folder if needed and cleans up after a killed backup. It refuses a folder with other files.
-func openBackupDir(path string) (*backupDir, error) {
-	b := &backupDir{path}
-	entries, err := os.ReadDir(path)
+// lock creates the folder if needed, and keeps other backups out of it. Otherwise one would clear away the copy that another is
+// about to commit. It refuses a folder with other files.
+func (b *backupDir) lock() (io.Closer, error) {
+	entries, err := os.ReadDir(b.path)
 	if errors.Is(err, fs.ErrNotExist) {
-		return b, os.Mkdir(path, 0o700)
+		err = os.Mkdir(b.path, 0o700)
 	}
 	if err != nil {
 		return nil, err
 	}
 	for _, e := range entries {
 		switch e.Name() {
-		case "data", "data.new", "data.old", "trust.json", "trust.json.new":
+		case "LOCK", "data", "data.new", "data.old", "trust.json", "trust.json.new":
 		default:
-			return nil, fmt.Errorf("%s holds %s, which is no part of a backup: choose a folder of its own", path, e.Name())
+			return nil, fmt.Errorf("%s holds %s, which is no part of a backup: choose a folder of its own", b.path, e.Name())
 		}
 	}
+	lock, err := os.OpenFile(b.at("LOCK"), os.O_RDWR|os.O_CREATE, 0o600)
+	if err != nil {
+		return nil, err
+	}
+	if locked, err := durable.TryLock(lock); !locked {
+		return nil, errors.Join(cmp.Or(err, fmt.Errorf("another backup is writing to %s", b.path)), lock.Close())
+	}
+	return lock, nil
+}
+
+// tidy cleans up after a killed backup.
+func (b *backupDir) tidy() error {
 	if b.current() == b.at("data.old") {
 		if err := os.Rename(b.at("data.old"), b.at("data")); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	return b, errors.Join(os.RemoveAll(b.next()), os.RemoveAll(b.at("data.old")))
+	return errors.Join(os.RemoveAll(b.next()), os.RemoveAll(b.at("data.old")))
 }
 
 // checkSameLog refuses to overwrite the backup of another log, or of a longer one.

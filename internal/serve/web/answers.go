@@ -188,11 +188,22 @@ func (v *visit) explainIdentity(s *summary) {
 	s.Identifies.add(join(" · ", v.terms(categories, 3)...))
 	if kept := s.longest.GetIdentifiability(); kept != 0 && kept != level {
 		id := "pages.pair"
-		if s.Identifies.Code == yes && kept < declarationv1.Identifiability_IDENTIFIABILITY_PSEUDONYMOUS {
+		if s.Identifies.Code == yes && kept < declarationv1.Identifiability_IDENTIFIABILITY_PSEUDONYMOUS && !s.keepsIdentifiable() {
 			s.Identifies.Text, id = v.Say("pages.identifies.first"), "pages.identifies.later"
 		}
 		s.Identifies.add(v.Say(id, "name", v.Own(s.longest.GetWhat()), "value", v.Enum(kept)))
 	}
+}
+
+// keepsIdentifiable reports whether data that can identify somebody are kept for more than a day. Logs of who looked don't count.
+func (s *summary) keepsIdentifiable() bool {
+	const day = 24 * 60
+	return slices.ContainsFunc(s.uses, func(r *index.Record) bool {
+		return slices.ContainsFunc(r.Body.GetDataUse().GetRetention(), func(k *declarationv1.Retention) bool {
+			return k.GetIdentifiability() >= declarationv1.Identifiability_IDENTIFIABILITY_PSEUDONYMOUS &&
+				k.GetOf() != declarationv1.RetentionOf_RETENTION_OF_LOGS && index.KeptFor(k) > day
+		})
+	})
 }
 
 // explainRetention answers with the period that the index sorts by, and lists the others under it.

@@ -171,3 +171,17 @@ func TestI10BadgeShowsTheScoreAndClaimsNoProof(t *testing.T) {
 		w.get(path, http.StatusNotFound)
 	}
 }
+
+func TestAtFirstMeansADayAtMost(t *testing.T) {
+	for raw, want := range map[string]bool{"PT1H": true, "P10Y": false} {
+		w := newWorld(t)
+		w.square()
+		w.say(town+"/use/1", declaration.Amend, `data_use {identifiability: IDENTIFIABILITY_IDENTIFIABLE
+			retention {identifiability: IDENTIFIABILITY_IDENTIFIABLE mode: RETENTION_MODE_FIXED duration: "`+raw+`"}
+			retention {identifiability: IDENTIFIABILITY_DE_IDENTIFIED mode: RETENTION_MODE_FIXED duration: "P11Y"}}`)
+		w.endDay()
+		if got := strings.Contains(textOf(w.get(cameras, ok).document()), "Yes, at first"); got != want {
+			t.Errorf("with faces kept for %s, the page says \"at first\": %v", raw, got)
+		}
+	}
+}

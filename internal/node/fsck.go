@@ -10,8 +10,6 @@ import (
 	"strings"
 	"sync"
 
-	"golang.org/x/sync/errgroup"
-
 	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
@@ -58,27 +56,19 @@ func fsckData(ctx context.Context, data string, deep bool, report func(string), 
 		defer mu.Unlock()
 		report(what)
 	}
-	g, gctx := errgroup.WithContext(ctx)
-	var result logstore.FsckResult
-	g.Go(func() (err error) {
-		result, err = logstore.Fsck(gctx, db, logstore.FsckOptions{
-			Structure: !deep,
-			Identity:  entry.Identity,
-			Report:    func(d logstore.Damage) { serial(d.String()) },
-			Workers:   runtime.GOMAXPROCS(0),
-		}, progress)
-		return err
-	})
 	var records uint64
+	var unread error
 	if deep {
-		g.Go(func() (err error) {
-			records, err = ledger.CheckRecords(gctx, db, serial)
-			return err
-		})
+		records, unread = ledger.CheckRecords(ctx, db, serial)
 	}
-	err = g.Wait()
+	result, err := logstore.Fsck(ctx, db, logstore.FsckOptions{
+		Structure: !deep,
+		Identity:  entry.Identity,
+		Report:    func(d logstore.Damage) { serial(d.String()) },
+		Workers:   runtime.GOMAXPROCS(0),
+	}, progress)
 	result.Damages += records
-	return result, err
+	return result, cmp.Or(err, unread)
 }
 
 // checkSigned compares the last signed checkpoint with the log; empty if they

@@ -155,11 +155,7 @@ func invent(t *testing.T, a *alliance, id, name string) []byte {
 // A city loses its disk while nothing is final under new witnesses. The secretariat shows it a registry in which it has
 // admitted those witnesses with keys of its own.
 func TestI2SecretariatCannotAnswerForTheWitnesses(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	a := onThisMachine(t, noAnchors)
-	a.found(3)
-	a.begin()
+	a := fourWithoutAnchors(t)
 	for i := 4; i < 7; i++ {
 		m := a.newMember(fmt.Sprintf("xx-town-%02d", i), fmt.Sprintf("town-%02d.example", i))
 		m.takesRoot()

@@ -175,11 +175,7 @@ func backdateChallenge(t *testing.T, m *member) {
 
 // Two members leave in ways that once made their receipts impossible to renew. Then a new witness comes.
 func TestFormerMembersReceiptsAreRenewed(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	a := onThisMachine(t, noAnchors)
-	a.found(3)
-	a.begin()
+	a := fourWithoutAnchors(t)
 	join := func(name string) *member {
 		m := a.newMember("xx-"+name, name+".example")
 		m.takesRoot()

@@ -117,11 +117,7 @@ func TestRegistryMovesDuringAChangeOfItsKeys(t *testing.T) {
 }
 
 func TestMovedRegistryIsLargerThanTheDailyLimit(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	a := onThisMachine(t, noAnchors)
-	a.found(3)
-	a.begin()
+	a := fourWithoutAnchors(t)
 	e := impersonate(t, a.all[0], "/registry")
 	v, err := root.Parse(read(t, a.root))
 	noError(t, err)

@@ -109,11 +109,7 @@ func TestI2LostDiskComesBackFromTheOthers(t *testing.T) {
 
 // The log shows a head that reaches no witness, and then loses its disk.
 func TestI2LostDiskWaitsForNewKeys(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	a := onThisMachine(t, noAnchors)
-	a.found(3)
-	a.begin()
+	a := fourWithoutAnchors(t)
 	m := a.admitFifth()
 	old := m.declare(0, patience)
 	before, officer := m.head("/log/checkpoint"), m.dialOfficer()

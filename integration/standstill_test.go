@@ -38,11 +38,7 @@ func TestHoldersReplaceLostWitnesses(t *testing.T) {
 
 // The registry moves to a node that never starts, and then to another.
 func TestRegistryMovesAfterAFailedMove(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	a := onThisMachine(t, noAnchors)
-	a.found(3)
-	a.begin()
+	a := fourWithoutAnchors(t)
 	receipt := a.all[1].declare(0, patience)
 	var next *member
 	for version := 2; version <= 3; version++ {
@@ -96,11 +92,7 @@ func (m *member) newWitnessKeys(args ...string) {
 
 // Two of four members lose their disks, one of them with the registry. They return as witnesses with new keys.
 func TestAllianceRestartsWithoutSpareMembers(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	a := onThisMachine(t, noAnchors)
-	a.found(3)
-	a.begin()
+	a := fourWithoutAnchors(t)
 	lost := a.all[:2]
 	receipt := lost[1].declare(0, patience)
 	a.awaitEverywhere(a.sizes())

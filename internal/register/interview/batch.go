@@ -112,8 +112,7 @@ func Open(city *City, l *words.Language, name string, data []byte, files shortha
 		if d.Provenance.Imported() && d.Provenance != current.Statement.Provenance {
 			return nil, draft.Problems{{File: name, Line: d.Lines[""], Problem: "the desk can't call a published record a copy or an import"}}
 		}
-		d.Target, d.WasOwn = current.Statement.Subject.String(), current.Statement.Provenance != declaration.ImportedByOthers
-		d.HeldFrom, d.Today = current.Statement.EffectiveOn, city.Now
+		b.follow(d, current.Statement)
 		if err := shorthand.Amend(d, current.Body, city.Workspace, files); err != nil {
 			return nil, err
 		}
@@ -172,14 +171,19 @@ func (b *Batch) change(subject string) *draft.Draft {
 	if current == nil {
 		return nil
 	}
-	d := &draft.Draft{Operation: declaration.Amend, Target: current.Statement.Subject.String(), Provenance: declaration.CityOwn, Body: proto.CloneOf(current.Body)}
+	d := &draft.Draft{Operation: declaration.Amend, Provenance: declaration.CityOwn, Body: proto.CloneOf(current.Body)}
 	d.Body.Nonce, d.Body.Revealed, d.Body.Reason = nil, nil, nil
-	d.WasOwn = current.Statement.Provenance != declaration.ImportedByOthers
-	d.HeldFrom, d.Today = current.Statement.EffectiveOn, b.city.Now
+	b.follow(d, current.Statement)
 	if !current.Stands() {
 		d.Operation = declaration.Reinstate
 	}
 	return d
+}
+
+// follow tells a draft which revision it changes.
+func (b *Batch) follow(d *draft.Draft, current *declaration.Statement) {
+	d.Target, d.WasOwn = current.Subject.String(), current.Provenance != declaration.ImportedByOthers
+	d.HeldFrom, d.Today = current.EffectiveOn, b.city.Now
 }
 
 // Changes reports whether the batch is about a published record.

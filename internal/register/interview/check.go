@@ -158,7 +158,7 @@ func (b *Batch) twoSpellings() (out []Problem) {
 	return out
 }
 
-// lookAlikes finds new systems whose names differ from a published one's only in signs, spaces and a last s. The rules find equal names.
+// lookAlikes finds new systems whose names differ from a published one's only in signs, spaces and a last s.
 // It leaves equal names to rule V-18, unless equal is set.
 func (b *Batch) lookAlikes(equal bool) (out []Problem) {
 	nameOf := func(body *declarationv1.Body) (name, letters string) {

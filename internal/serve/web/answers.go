@@ -42,6 +42,7 @@ type summary struct {
 	uses       []*index.Record
 	last       *index.Record // of the records that the answers come from, the one that takes effect last
 	longest    *declarationv1.Retention
+	other      *declarationv1.Retention // see contrast
 }
 
 func (v *visit) summarise(ctx context.Context, r *index.Record) (*summary, error) {
@@ -187,23 +188,13 @@ func (v *visit) explainIdentity(s *summary) {
 	}
 	s.Identifies.add(join(" · ", v.terms(categories, 3)...))
 	if kept := s.longest.GetIdentifiability(); kept != 0 && kept != level {
+		const day = 24 * 60 // "At first" would mislead if identifiable data stay longer.
 		id := "pages.pair"
-		if s.Identifies.Code == yes && kept < declarationv1.Identifiability_IDENTIFIABILITY_PSEUDONYMOUS && !s.keepsIdentifiable() {
+		if s.Identifies.Code == yes && kept < declarationv1.Identifiability_IDENTIFIABILITY_PSEUDONYMOUS && index.KeptFor(s.other) <= day {
 			s.Identifies.Text, id = v.Say("pages.identifies.first"), "pages.identifies.later"
 		}
 		s.Identifies.add(v.Say(id, "name", v.Own(s.longest.GetWhat()), "value", v.Enum(kept)))
 	}
-}
-
-// keepsIdentifiable reports whether data that can identify somebody are kept for more than a day. Logs of who looked don't count.
-func (s *summary) keepsIdentifiable() bool {
-	const day = 24 * 60
-	return slices.ContainsFunc(s.uses, func(r *index.Record) bool {
-		return slices.ContainsFunc(r.Body.GetDataUse().GetRetention(), func(k *declarationv1.Retention) bool {
-			return k.GetIdentifiability() >= declarationv1.Identifiability_IDENTIFIABILITY_PSEUDONYMOUS &&
-				k.GetOf() != declarationv1.RetentionOf_RETENTION_OF_LOGS && index.KeptFor(k) > day
-		})
-	})
 }
 
 // explainRetention answers with the period that the index sorts by, and lists the others under it.
@@ -221,9 +212,9 @@ func (v *visit) explainRetention(s *summary) {
 	}
 	s.Kept.Text = capital(v.period(s.longest))
 	s.Kept.add(v.Own(s.longest.GetWhat()))
-	if other := contrast(s.longest, all); other != nil {
+	if s.other = contrast(s.longest, all); s.other != nil {
 		s.Kept.Text = join(" · ", s.Kept.Text, words.Plain(v.Enum(s.longest.GetIdentifiability())))
-		s.AlsoKept = capital(v.Say("pages.pair", "name", v.Enum(other.GetIdentifiability()), "value", v.period(other)))
+		s.AlsoKept = capital(v.Say("pages.pair", "name", v.Enum(s.other.GetIdentifiability()), "value", v.period(s.other)))
 	}
 	const most = 8
 	for _, k := range first(all, most) {

@@ -122,8 +122,9 @@ func (v *visit) saidThen(ctx context.Context, d *dossier, key string) ([]*index.
 	}
 	s.restsOn(assessments)
 	d.Title = v.Say("dossier.title", "city", v.cityName(r.City), "record", v.Quote(s.Link.Text), "date", v.Date(v.Day))
-	if d.Caveats = v.caveats(r); v.Later(s) != nil {
-		d.Caveats = append(d.Caveats, caveat{Text: v.Later(s)})
+	d.Caveats = v.caveats(r)
+	if later := v.Later(s); later != nil {
+		d.Caveats = append(d.Caveats, caveat{Text: later})
 	}
 	if r.Body.GetDeployment() != nil && r.Operation != declaration.Withdraw && !s.Copied {
 		if s.weakenings, s.unlisted, err = v.weakenings(ctx, s.Key()); err != nil {

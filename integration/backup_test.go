@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
@@ -32,12 +33,12 @@ func (p *place) backup(dir string) (b backedUp) {
 }
 
 // restoreAgain loses the data of a stopped node and puts a backup in their place.
-func (p *place) restoreAgain(dir string) {
+func (p *place) restoreAgain(dir string, exit int) {
 	p.t.Helper()
 	if err := os.RemoveAll(filepath.Join(p.nodeDir, "data")); err != nil {
 		p.t.Fatal(err)
 	}
-	p.must(0, cityproofNode, "restore", dir, "--config", p.config)
+	p.must(exit, cityproofNode, "restore", dir, "--config", p.config)
 }
 
 // noCheckpoint waits until the running node has removed what it made for a backup.
@@ -120,7 +121,7 @@ func TestBackupOfARunningNode(t *testing.T) {
 	if again := p.backup(dir); again.Size != third.Size || again.Root != third.Root {
 		t.Errorf("backup of the stopped node: %+v, want %+v", again, third)
 	}
-	p.restoreAgain(dir)
+	p.restoreAgain(dir, 0)
 	p.must(0, cityproofNode, "fsck", "--deep", "--config", p.config)
 	n = p.start(true)
 	p.must(0, cityproof, "audit", n.http, "--trust", p.trust)
@@ -159,9 +160,9 @@ func TestBackupGoesIntoNoOtherFolder(t *testing.T) {
 	p.publish(n, p.write("later.yaml", notice("A report after the old backup.")))
 	p.backup(mine)
 	n.stop()
-	p.restoreAgain(old)
+	p.restoreAgain(old, 1)
 	p.refused([]string{"it may be what you need to restore"}, "backup", mine, "--config", p.config)
-	p.restoreAgain(mine)
+	p.restoreAgain(mine, 0)
 	p.start(true)
 	if again := p.backup(mine); again.Size != first.Size+1 {
 		t.Errorf("%+v after %+v and one more", again, first)
@@ -251,7 +252,7 @@ func TestBackupOfARunningNodeHasItsNewestHead(t *testing.T) {
 	m.loneOfficer(2).declare(1)
 	m.stop()
 	noError(t, os.RemoveAll(m.file("node/data")))
-	m.must(0, cityproofNode, "restore", m.file("backup"), "--config", m.config())
+	contains(t, m.must(1, cityproofNode, "restore", m.file("backup"), "--config", m.config()), "too old")
 	m.launch()
 	m.says("old copy of the data directory")
 	contains(t, m.must(1, cityproofNode, "backup", m.file("short"), "--config", m.config()), "but 2 are signed")
@@ -276,11 +277,37 @@ func TestBackupTakesOverNoDamage(t *testing.T) {
 	p.noCheckpoint()
 	contains(t, p.must(1, cityproofNode, "backup", dir+"-other", "--config", p.config), "the copy is damaged")
 	p.noCheckpoint()
-	contains(t, p.must(0, cityproofNode, "backup", dir, "--config", p.config), "size 301", "are damaged")
+	contains(t, p.must(1, cityproofNode, "backup", dir, "--config", p.config), "size 301", "are damaged")
 	n.stop()
-	p.restoreAgain(dir)
+	p.restoreAgain(dir, 0)
 	p.must(0, cityproofNode, "fsck", "--deep", "--config", p.config)
 
 	noError(t, errors.Join(rotByte(filepath.Join(dir, entries)), os.RemoveAll(filepath.Join(p.nodeDir, "data"))))
 	contains(t, p.must(1, cityproofNode, "restore", dir, "--config", p.config), "the copy is damaged")
+}
+
+func TestBackupKeepsTheLastTrustFileThatParses(t *testing.T) {
+	t.Parallel()
+	m := lone(t)
+	m.stop()
+	good := string(read(t, m.file("node/trust.json")))
+	m.must(0, cityproofNode, "backup", m.file("backup"), "--config", m.config())
+	noError(t, os.Truncate(m.file("node/trust.json"), 100))
+	contains(t, m.must(1, cityproofNode, "backup", m.file("backup"), "--config", m.config()), "the data are saved")
+	if got := string(read(t, m.file("backup/trust.json"))); got != good {
+		t.Errorf("the backup has %s", got)
+	}
+}
+
+func TestRestoreRefusesABackupThatIsBeingWritten(t *testing.T) {
+	t.Parallel()
+	m := lone(t)
+	m.stop()
+	m.must(0, cityproofNode, "backup", m.file("backup"), "--config", m.config())
+	lock, err := os.Open(m.file("backup/LOCK"))
+	noError(t, err)
+	defer lock.Close()
+	_, err = durable.TryLock(lock)
+	noError(t, errors.Join(err, os.RemoveAll(m.file("node/data"))))
+	contains(t, m.must(1, cityproofNode, "restore", m.file("backup"), "--config", m.config()), "a backup is writing")
 }

@@ -125,7 +125,7 @@ func TestBackupAndRestore(t *testing.T) {
 
 	// Lost and put back, the log goes on.
 	p.rename(data, data+".lost")
-	if out := p.must(0, cityproofNode, "restore", backup, "--config", p.config); strings.Contains(out, "only serve readers") {
+	if out := p.must(0, cityproofNode, "restore", backup, "--config", p.config); strings.Contains(out, "too old") {
 		t.Errorf("restoring a backup of the newest data says %q", out)
 	}
 	p.must(0, cityproofNode, "fsck", "--deep", "--config", p.config, "--json")
@@ -137,7 +137,7 @@ func TestBackupAndRestore(t *testing.T) {
 
 	// Now the backup is behind what is signed: it serves readers and signs nothing.
 	p.rename(data, data+".newer")
-	if out := p.must(0, cityproofNode, "restore", backup, "--config", p.config); !strings.Contains(out, "only serve readers") {
+	if out := p.must(1, cityproofNode, "restore", backup, "--config", p.config); !strings.Contains(out, "too old") {
 		t.Errorf("restoring a backup that is behind says %q", out)
 	}
 	n = p.start(false)

@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
@@ -23,8 +24,6 @@ type BackedUp struct {
 	Root   string `json:"root"`
 	Copied int64  `json:"bytes_copied"`
 	Kept   int64  `json:"bytes_kept"` // of the backup before, not copied again
-	// Mended says that the node's entries are damaged, and that the backup has the good bytes of the one before.
-	Mended bool `json:"mended,omitempty"`
 }
 
 // Backup copies a member's data and trust.json into dir, even while the node runs. If dir holds an earlier backup, only
@@ -93,17 +92,22 @@ func backup(ctx context.Context, m config.Member, dir string, progress func(done
 	case gotSize != size || gotRoot != root:
 		return nil, fmt.Errorf("the copy has size %d and root %s, want %d and %s", gotSize, gotRoot, size, root)
 	}
+	mended := false
 	if err = checkCopy(ctx, b.next(), logger); err != nil && ctx.Err() == nil {
 		if err = b.mendEntries(); err == nil {
-			out.Mended, err = true, checkCopy(ctx, b.next(), logger)
+			mended, err = true, checkCopy(ctx, b.next(), logger)
 		}
 	}
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("%w, so nothing in %s was replaced. Try another folder; if that fails too, see CityproofDamage in deploy/RUNBOOK.md", err, dir),
 			os.RemoveAll(b.next()))
 	}
-	if err = b.commit(m.Trust); err == nil && size < signed {
+	switch err = b.commit(m.Trust); {
+	case err != nil:
+	case size < signed:
 		err = fmt.Errorf("the backup has %d entries, but %d are signed: the node's data are old or damaged", size, signed)
+	case mended: // Nobody reads the output of a job that succeeds.
+		err = fmt.Errorf("the node's entries are damaged. The new backup of size %d is whole, because the last one had those entries: restore it", size)
 	}
 	return out, err
 }
@@ -124,6 +128,12 @@ func Restore(ctx context.Context, m config.Member, dir string, logger *slog.Logg
 	defer func() { err = errors.Join(err, state.Close()) }()
 	if entries, rerr := os.ReadDir(m.Data); rerr == nil && len(entries) > 0 {
 		return nil, fmt.Errorf("restoring: %s is not empty: move it away first; what it holds may be newer than the backup", m.Data)
+	}
+	if lock, lerr := os.Open(filepath.Join(dir, "LOCK")); lerr == nil { // A backup on a read-only disk may have none.
+		defer func() { _ = lock.Close() }() // only read
+		if free, lerr := durable.TryLock(lock); !free && lerr == nil {
+			return nil, fmt.Errorf("restoring: a backup is writing to %s: wait for it, and stop its timer", dir)
+		}
 	}
 	tmp := m.Data + ".restoring"
 	if err = os.RemoveAll(tmp); err != nil {

@@ -214,17 +214,8 @@ func overlay(from, to string) error {
 	return errors.Join(err, out.Sync(), out.Close())
 }
 
-// commit puts data.new/ in the place of data/.
+// commit puts data.new/ in the place of data/, and then copies the trust file.
 func (b *backupDir) commit(trust string) error {
-	if trust != "" { // The registry has none.
-		_ = os.Remove(b.at("trust.json.new")) // of a killed backup
-		if err := copyFile(trust, b.at("trust.json.new")); err != nil {
-			return err
-		}
-		if err := os.Rename(b.at("trust.json.new"), b.at("trust.json")); err != nil {
-			return err
-		}
-	}
 	if err := os.Rename(b.at("data"), b.at("data.old")); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
@@ -234,7 +225,22 @@ func (b *backupDir) commit(trust string) error {
 	if err := durable.SyncDir(b.path); err != nil {
 		return err
 	}
-	return errors.Join(os.RemoveAll(b.at("data.old")), durable.SyncDir(b.path))
+	return errors.Join(os.RemoveAll(b.at("data.old")), b.copyTrust(trust), durable.SyncDir(b.path))
+}
+
+// copyTrust keeps the earlier trust.json if the node's can't be parsed.
+func (b *backupDir) copyTrust(path string) error {
+	if path == "" { // The registry has none.
+		return nil
+	}
+	if _, err := readTrust(path); err != nil {
+		return fmt.Errorf("the data are saved, but trust.json is not: %w", err)
+	}
+	_ = os.Remove(b.at("trust.json.new")) // of a killed backup
+	if err := copyFile(path, b.at("trust.json.new")); err != nil {
+		return err
+	}
+	return os.Rename(b.at("trust.json.new"), b.at("trust.json"))
 }
 
 // syncFolders makes the names in a folder and in all below it durable.

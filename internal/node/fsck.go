@@ -8,7 +8,6 @@ import (
 	"log/slog"
 	"runtime"
 	"strings"
-	"sync"
 
 	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/ledger"
@@ -50,21 +49,15 @@ func fsckData(ctx context.Context, data string, deep bool, report func(string), 
 		return logstore.FsckResult{}, err
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
-	var mu sync.Mutex
-	serial := func(what string) {
-		mu.Lock()
-		defer mu.Unlock()
-		report(what)
-	}
 	var records uint64
 	var unread error
 	if deep {
-		records, unread = ledger.CheckRecords(ctx, db, serial)
+		records, unread = ledger.CheckRecords(ctx, db, report)
 	}
 	result, err := logstore.Fsck(ctx, db, logstore.FsckOptions{
 		Structure: !deep,
 		Identity:  entry.Identity,
-		Report:    func(d logstore.Damage) { serial(d.String()) },
+		Report:    func(d logstore.Damage) { report(d.String()) },
 		Workers:   runtime.GOMAXPROCS(0),
 	}, progress)
 	result.Damages += records

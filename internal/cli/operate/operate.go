@@ -192,9 +192,6 @@ backup too.`,
 		if *asJSON {
 			return term.PrintJSON(a.Out, got)
 		}
-		if got.Mended {
-			a.Note("warning: the node's entries are damaged. This backup is whole: restore it.")
-		}
 		a.Say("Backed up a log of size %d to %s: %s copied, %s there already.\nKeys are not in it; keep their safe copy apart.",
 			got.Size, args[0], size(got.Copied), size(got.Kept))
 		return nil
@@ -232,10 +229,14 @@ func restoreCommand(a *app.App) *cobra.Command {
 			return err
 		}
 		a.Say("Restored a log of size %d.", got.Size)
-		if got.Size < got.Signed {
-			a.Say("But size %d is signed already: a node in an alliance gets the rest from mirrors.\n"+
-				"If they lack its newest entries, the log needs new keys (deploy/running.md).\n"+
-				"A lone node will only serve readers until you restore a newer backup.\nDo not delete state/, or the log could sign a second history.", got.Signed)
+		switch {
+		case got.Size >= got.Signed:
+		case m.Root == "":
+			return fmt.Errorf("this backup is too old, because size %d is signed. The node will only serve readers until you restore a newer one. "+
+				"Do not delete state/, or the log could sign a second history", got.Signed)
+		default:
+			a.Say("Size %d is signed already. Start the node: it gets the rest from the mirrors.\n"+
+				"If they lack its newest entries, the log needs new keys (deploy/running.md).\nDo not delete state/, or the log could sign a second history.", got.Signed)
 		}
 		return nil
 	}

@@ -423,7 +423,8 @@ func TestDeskInABrowser(t *testing.T) {
 	second := startSecondDesk(t)
 	second.amend("60").exit(t, 3)
 	run(t, "desk.js", map[string]string{
-		"desk": o.home, "node": o.url, "passphrase": passphrase,
+		"pictures": os.Getenv("CITYPROOF_PICTURES"), // a folder for a screenshot of each page
+		"desk":     o.home, "node": o.url, "passphrase": passphrase,
 		"colleague": second.colleague, "newcomer": openDesk(t, t.TempDir(), t.TempDir()), "invitation": startFounder(t).invitation,
 	})
 }
@@ -506,7 +507,7 @@ func TestDeskAsksAboutPlatesAndKeepsAPageThatIsLeft(t *testing.T) {
 func TestDeskNamesUnreadCellsAndSavesTheGoodOnes(t *testing.T) {
 	o := startDesk(t, false)
 	b := o.tab().visit("bring").attach("Choose a file", "list.csv", "Name,Since\nBridge,soon\nLock,later\n").press("Continue").
-		fill("What kind of system", "algorithm", "Name", "name", "Since", "start").press("Continue").shows("2 cells could not be read", ": soon", ": later")
+		fill("What kind of system", "algorithm", "Name", "name", "Since", "start").press("Continue").shows("2 cells could not be read", ": soon", ": later", "Write the date")
 	start := func(row, value string) {
 		fields := elements(b.find(b.find(b.doc, "table", "All rows"), "tr", row), "input")
 		enter(fields[slices.IndexFunc(fields, func(f *html.Node) bool { return strings.HasPrefix(attr(f, "aria-label"), "On which day") })], value)
@@ -517,6 +518,7 @@ func TestDeskNamesUnreadCellsAndSavesTheGoodOnes(t *testing.T) {
 	if b.press("Save"); !strings.Contains(saved(), "2019") || strings.Contains(saved(), "2020") {
 		t.Fatalf("the draft is\n%s", saved())
 	}
+	b.shows("Your file says: later")
 	start("Lock", "2020")
 	if b.press("Save"); !strings.Contains(saved(), "2020") {
 		t.Errorf("the desk says %s", b.text())
@@ -536,7 +538,7 @@ func TestDeskShowsAndChangesAnAnswerOfAllRows(t *testing.T) {
 	}
 	check := func() *tab { return b.visit("check") }
 	b.shows("2 of 2 drafts", "South Gate").press("Check and sign").shows("Are there sensitive data", "How much does it weigh", "Our own words.", "31 days", "Assess the impact (2 times)").
-		shows("Does this break a promise?", "We publish every camera.")
+		shows("Remember your promises", "We publish every camera.")
 
 	file := filepath.Join(o.dir, "list.yaml")
 	before := string(read(t, file))

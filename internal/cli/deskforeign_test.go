@@ -162,9 +162,9 @@ func TestDeskRecallsAPromiseOnlyForItsSystem(t *testing.T) {
 	o.tab().visit("new/promise").fill("What will your city do", "Never longer than 31 days.", "By when", inDays(90)).
 		choose("Which of your systems", "Station Square cameras").choose("The consequence", "None").press("Check what").press("Sign and publish")
 	o.tab().visit("change/dep/1").press("How long").fill("For how long?", "90").press("Continue").
-		fill("What is your reason?", "Reports reach us late.").press("Check what").shows("Does this break a promise?", "Never longer than 31 days.")
+		fill("What is your reason?", "Reports reach us late.").press("Check what").shows("Remember your promises", "Never longer than 31 days.")
 	o.bring(strings.NewReplacer("station-square", "harbour", "Station Square", "Harbour").Replace(system + "---\n" + use))
-	if other := o.tab().visit("drafts/theirs/check").shows("Sign and publish").text(); strings.Contains(other, "break a promise") {
+	if other := o.tab().visit("drafts/theirs/check").shows("Sign and publish").text(); strings.Contains(other, "your promises") {
 		t.Errorf("another system recalls the promise:\n%s", other)
 	}
 }

@@ -180,7 +180,7 @@ func TestATableIsCompletedColumnByColumn(t *testing.T) {
 	city := cityWithCameras(t)
 	rows := [][]string{{"Bridge control", "Opens the bridge.", "44256"}, {"Bridge control", "Closes it.", "soon"}, {"", "no name", ""}}
 	table, skipped, err := FromRows(city, words.English(), "algorithm", []string{"name", "summary", "start"}, rows)
-	if err != nil || len(table) != 2 || !slices.Equal(skipped, []Unread{{"Bridge control", "start", "soon"}}) || table[0].Drafts[0].Nickname() == table[1].Drafts[0].Nickname() {
+	if err != nil || len(table) != 2 || !slices.Equal(skipped, []Unread{{"Bridge control", "start", "soon", "desk.wrong.date"}}) || table[0].Drafts[0].Nickname() == table[1].Drafts[0].Nickname() {
 		t.Fatalf("%d rows, skipped %v, %v", len(table), skipped, err)
 	}
 	if got := table[0].first("deployment.starts_on"); got != "2021-03-01" {

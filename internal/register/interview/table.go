@@ -247,8 +247,11 @@ func Fields() []Field {
 // Field is something that a spreadsheet can say about a system.
 type Field struct{ Name, path string }
 
-// Unread is a cell of a spreadsheet that could not be understood.
-type Unread struct{ System, Field, Text string }
+// Unread is a cell of a spreadsheet that could not be understood. Why is the id of a message.
+type Unread struct{ System, Field, Text, Why string }
+
+// maxNameWords separates a supplier's name from a sentence about it, which the public pages would list as a company.
+const maxNameWords = 8
 
 // emptyCells are what people write where they have nothing to say.
 var emptyCells = []string{"", "-", "–", "n/a", "n.a.", "na", "none", "n.v.t."}
@@ -287,8 +290,13 @@ func FromRows(city *City, l *words.Language, name string, fields []string, rows 
 			if isText(fd) && most > 0 {
 				value = clip(value, most)
 			}
-			if problem != "" || most > 0 && len([]rune(value)) > most {
-				skipped = append(skipped, Unread{clip(cells["name"], 100), f.Name, clip(cells[f.Name], 100)})
+			if most > 0 && len([]rune(value)) > most || f.Name == "vendor" && len(strings.Fields(value)) > maxNameWords {
+				problem = "desk.wrong.long"
+			}
+			if problem != "" {
+				text, d := clip(cells[f.Name], 100), b.Drafts[0]
+				skipped = append(skipped, Unread{clip(cells["name"], 100), f.Name, text, problem})
+				d.Unknown = append(d.Unknown, draft.Unknown{Field: f.path, Value: text, Why: "it could not be read"}) // The table shows it beside the question.
 				continue
 			}
 			b.set(f.path, value)

@@ -97,27 +97,32 @@ func (c *cities) clone(m *member, at *host) *member {
 
 // reach opens a port of the test's own machine that leads to an address of the host, as if the test ran there.
 func (h *host) reach(addr string) string {
-	h.net.t.Helper()
+	return relay(h.net.t, func(ctx context.Context) (net.Conn, error) { return h.dial(ctx, "tcp", addr) })
+}
+
+// relay opens a port on loopback, and joins each connection to one that it dials.
+func relay(t testing.TB, dial func(context.Context) (net.Conn, error)) string {
+	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
-		h.net.t.Fatal(err)
+		t.Fatal(err)
 	}
-	h.net.t.Cleanup(func() { _ = l.Close() })
+	t.Cleanup(func() { _ = l.Close() })
 	go func() {
 		for {
 			in, err := l.Accept()
 			if err != nil {
 				return
 			}
-			go h.pipe(in, addr)
+			go pipe(in, dial)
 		}
 	}()
 	return l.Addr().String()
 }
 
-func (h *host) pipe(in net.Conn, addr string) {
+func pipe(in net.Conn, dial func(context.Context) (net.Conn, error)) {
 	defer in.Close()
-	out, err := h.dial(context.Background(), "tcp", addr)
+	out, err := dial(context.Background())
 	if err != nil {
 		return
 	}

@@ -19,6 +19,7 @@ import (
 type soak struct {
 	*cities
 	random   *rand.Rand
+	faults   []fault
 	rounds   int
 	retries  int
 	receipts []string
@@ -84,7 +85,7 @@ func newSoak(c *cities) *soak {
 	seed := rand.Uint64()
 	c.t.Logf("seed %d", seed)
 	c.beginGently()
-	return &soak{cities: c, random: rand.New(rand.NewPCG(seed, 0)), steady: [2]*member{c.all[1], c.all[len(c.all)-1]}}
+	return &soak{cities: c, faults: soakFaults, random: rand.New(rand.NewPCG(seed, 0)), steady: [2]*member{c.all[1], c.all[len(c.all)-1]}}
 }
 
 // declare publishes until one declaration is final. Thirty nodes on a busy machine can be slower than the command waits.
@@ -109,7 +110,7 @@ func (s *soak) round(publishers int, during func()) {
 	victim := others[i]
 	others = slices.Delete(others, i, i+1)
 	s.declare(victim)
-	heal := soakFaults[s.rounds%len(soakFaults)](s, victim)
+	heal := s.faults[s.rounds%len(s.faults)](s, victim)
 	for _, m := range others[:publishers] {
 		s.declare(m)
 	}
@@ -143,6 +144,7 @@ func (s *soak) end() (growth float64) {
 	for i, all := range s.memory {
 		first, second, last := median(all[:len(all)/3]), median(all[len(all)/3:2*len(all)/3]), median(all[2*len(all)/3:])
 		s.t.Logf("%s after %d rounds and %d declarations: %.0f, %.0f and %.0f MiB by thirds, at most %.0f", s.steady[i].id, s.rounds, len(s.receipts), first, second, last, slices.Max(all))
+		s.t.Logf("after each round: %.0f", all)
 		growth = max(growth, last/second)
 	}
 	return growth
@@ -173,11 +175,12 @@ func BenchmarkSoakDay(b *testing.B) {
 	b.ReportMetric(soakDay(b, 29, unhurried), "memory-last/second-third")
 }
 
-// BenchmarkSoak runs 30 nodes in real time. Each fault lasts at least 30 seconds.
+// BenchmarkSoak runs 30 nodes in real time, and adds the programs that once broke a node. Each fault lasts at least 30 seconds.
 //
 //	CITYPROOF_LONG=1 go test ./integration -run NONE -bench 'Soak$' -benchtime 1h -timeout 2h
 func BenchmarkSoak(b *testing.B) {
 	s := newSoak(newCities(b, 29, wire{}, unhurried))
+	s.faults = append(s.attacks(), s.faults...)
 	for b.Loop() {
 		end := time.After(30 * time.Second)
 		s.round(1, func() { <-end })

@@ -72,12 +72,13 @@ members:
     trillian:
       listen: ""
 
-# Keeps all logs of this node in PostgreSQL and Trillian, so that another machine can
+# Keeps all logs of this node in a database and Trillian, so that another machine can
 # take over: see trillian.md. Set it, and run cityproof-node move-store. Empty: this
 # disk alone holds them.
 store:
   # PostgreSQL's connection string. Name the standby too, and keep the password in a
   # file: postgres://cityproof@db1,db2/trillian?passfile=/etc/cityproof/pgpass
+  # For Galera: mariadb://cityproof@127.0.0.1:3307/cityproof?password_file=FILE
   database: ""
   # host:port of Trillian's log server.
   trillian: ""

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -14,19 +15,28 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/postgres"
 )
 
-// buildTrillian builds the programs of the module in engines/, once, beside ours. It returns Trillian's schema.
+// buildTrillian builds the programs of the module in engines/, once, beside ours. It returns the folder of Trillian's source.
 var buildTrillian = sync.OnceValues(func() (string, error) {
-	build := exec.Command("go", "build", "-C", "engines", "-tags=postgresql,etcd", "-ldflags=-w", "-o", filepath.Dir(cityproof)+string(filepath.Separator), "tool")
+	build := exec.Command("go", "build", "-C", "engines", "-tags=postgresql,mysql,etcd", "-ldflags=-w", "-o", filepath.Dir(cityproof)+string(filepath.Separator), "tool")
 	if out, err := build.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("building Trillian: %w\n%s", err, out)
 	}
 	dir, err := exec.Command("go", "list", "-C", "engines", "-m", "-f", "{{.Dir}}", "github.com/google/trillian").Output()
-	return filepath.Join(strings.TrimSpace(string(dir)), "storage/postgresql/schema/storage.sql"), err
+	return strings.TrimSpace(string(dir)), err
 })
 
-// engines are a real PostgreSQL, perhaps with a standby, and a real Trillian on it.
+func trillianSchema(t testing.TB, storage string) string {
+	t.Helper()
+	source, err := buildTrillian()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(read(t, filepath.Join(source, "storage", storage, "schema/storage.sql")))
+}
+
+// engines are a real database with a real Trillian on it.
 type engines struct {
-	primary, standby *postgres.Server
+	primary, standby *postgres.Server // nil on Galera
 	server, signer   *service
 	settings         string // for a node's configuration
 }
@@ -87,25 +97,26 @@ const (
 func startEngines(t testing.TB, standby int) *engines {
 	t.Helper()
 	e := &engines{primary: postgres.Start(t)}
-	schema, err := buildTrillian()
-	if err != nil {
-		t.Fatal(err)
-	}
-	e.primary.Exec(string(read(t, schema)))
+	e.primary.Exec(trillianSchema(t, "postgresql"))
 	url := postgres.URL(e.primary)
 	if standby != noStandby {
 		e.standby = e.primary.Standby(standby == synchronous)
 		url = postgres.URL(e.primary, e.standby)
 	}
+	e.startTrillian(t, url, "--storage_system=postgresql", "--postgresql_uri="+url)
+	return e
+}
+
+func (e *engines) startTrillian(t testing.TB, url string, storage ...string) {
+	t.Helper()
 	ports := freePorts(t, 2)
 	trillian := func(program, addr string, flags ...string) *service {
-		return startService(t, addr, append([]string{filepath.Join(filepath.Dir(cityproof), program),
-			"--storage_system=postgresql", "--postgresql_uri=" + url, "--quota_system=noop", "--http_endpoint=", "--rpc_endpoint=" + addr}, flags...)...)
+		command := []string{filepath.Join(filepath.Dir(cityproof), program), "--quota_system=noop", "--http_endpoint=", "--rpc_endpoint=" + addr}
+		return startService(t, addr, slices.Concat(command, storage, flags)...)
 	}
 	e.server = trillian("trillian_log_server", ports[0])
 	e.signer = trillian("trillian_log_signer", ports[1], "--force_master", "--sequencer_interval=20ms")
 	e.settings = fmt.Sprintf("store:\n  database: %q\n  trillian: %s\n", url, ports[0])
-	return e
 }
 
 // failOver crashes the primary and promotes the standby.

@@ -103,7 +103,12 @@ func (m *member) servesAs(want map[string]string, more ...string) {
 
 func TestStoreServesTheSameBytesThereAndBack(t *testing.T) {
 	t.Parallel()
-	e, m := startEngines(t, noStandby), lone(t)
+	e := startEngines(t, noStandby)
+	movesThereAndBack(t, e, e.primary.Await)
+}
+
+func movesThereAndBack(t *testing.T, e *engines, await func(query string)) {
+	m := lone(t)
 	m.loneOfficer(1).declare(1300)
 	files := []string{m.pledge("first", "open_data"), m.pledge("second", "dig_once")}
 	m.erase("com/1")
@@ -122,7 +127,7 @@ func TestStoreServesTheSameBytesThereAndBack(t *testing.T) {
 		t.Fatalf("the attachments answer %s", got)
 	}
 	standby.servesAs(after, files...)
-	e.primary.Await("SELECT count(*) = 0 FROM cityproof_file WHERE position('second' IN content) > 0 OR position('first' IN content) > 0")
+	await("SELECT count(*) = 0 FROM cityproof_file WHERE position('second' IN content) > 0 OR position('first' IN content) > 0")
 	late := m.another("late")
 	late.loses("keys")
 	late.launch()
@@ -138,7 +143,7 @@ func TestStoreServesTheSameBytesThereAndBack(t *testing.T) {
 	last := standby.served(files...)
 	standby.stop()
 	standby.must(0, cityproofNode, "move-store", "--to", "embedded", "--config", standby.config())
-	e.primary.Await("SELECT count(*) = 0 FROM cityproof_file")
+	await("SELECT count(*) = 0 FROM cityproof_file")
 	for _, o := range []*member{m, standby} {
 		o.configure(func(text string) string { return strings.TrimSuffix(text, e.settings) })
 	}
@@ -204,7 +209,12 @@ func (h *history) isIn(m *member) {
 
 func TestI1StoreLosesNothingWhenAnythingIsKilled(t *testing.T) {
 	t.Parallel()
-	e, m := startEngines(t, synchronous), lone(t)
+	e := startEngines(t, synchronous)
+	losesNothing(t, e, e.failOver)
+}
+
+func losesNothing(t *testing.T, e *engines, killPrimary func()) {
+	m := lone(t)
 	m.moveInto(e)
 	h, stop := newHistory(t), make(chan struct{})
 	var officers sync.WaitGroup
@@ -239,7 +249,7 @@ func TestI1StoreLosesNothingWhenAnythingIsKilled(t *testing.T) {
 	e.server.kill()
 	e.server.start()
 	goesOn("the log server's death")
-	e.failOver()
+	killPrimary()
 	goesOn("the primary's death")
 	m.kill()
 	m.launch()

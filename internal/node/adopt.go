@@ -58,7 +58,7 @@ func adoptInStore(ctx context.Context, cfg config.Store, m config.Member, machin
 	if err != nil {
 		return nil, err
 	}
-	store, err := openStore(ctx, cfg)
+	store, err := openStore(cfg)
 	if err != nil {
 		return nil, err
 	}

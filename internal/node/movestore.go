@@ -15,7 +15,7 @@ import (
 // MoveToStore copies the logs of a stopped node into its store, and returns their heads. It leaves out those that are there.
 // No machine can write a log there before the store and this disk agree, and the disk is checked.
 func MoveToStore(ctx context.Context, cfg *config.Config, progress func(done, total uint64), logger *slog.Logger) (_ []checkpoint.Checkpoint, err error) {
-	store, err := openStore(ctx, cfg.Store)
+	store, err := openStore(cfg.Store)
 	if err != nil {
 		return nil, err
 	}
@@ -66,7 +66,7 @@ func isInStore(ctx context.Context, store *trillianstore.Store, m config.Member,
 
 // MoveFromStore brings the logs of a stopped node back to its disk, deletes them in the store, and returns their heads.
 func MoveFromStore(ctx context.Context, cfg *config.Config, progress func(done, total uint64), logger *slog.Logger) (_ []checkpoint.Checkpoint, err error) {
-	store, err := openStore(ctx, cfg.Store)
+	store, err := openStore(cfg.Store)
 	if err != nil {
 		return nil, err
 	}

@@ -32,8 +32,8 @@ const (
 	headPrefix, rootPrefix = "head/", "root/"
 )
 
-func openStore(ctx context.Context, cfg config.Store) (*trillianstore.Store, error) {
-	return trillianstore.Open(ctx, trillianstore.Options{Database: cfg.Database, Trillian: cfg.Trillian, TrillianCA: cfg.TrillianCA})
+func openStore(cfg config.Store) (*trillianstore.Store, error) {
+	return trillianstore.Open(trillianstore.Options{Database: cfg.Database, Trillian: cfg.Trillian, TrillianCA: cfg.TrillianCA})
 }
 
 // machineOf returns this machine's name in the store, or "" if the member's log is on this disk alone.
@@ -190,7 +190,7 @@ func keepLease(ctx context.Context, lease *trillianstore.Lease, logger *slog.Log
 
 // runShared runs a node whose logs are in a store. It is a standby until it gets the lease, and again when it loses it.
 func runShared(ctx context.Context, cfg *config.Config, opts Options) (err error) {
-	store, err := openStore(ctx, cfg.Store)
+	store, err := openStore(cfg.Store)
 	if err != nil {
 		return err
 	}

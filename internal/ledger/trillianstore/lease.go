@@ -4,11 +4,10 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"fmt"
 	"sync"
 	"sync/atomic"
 	"time"
-
-	"github.com/jackc/pgx/v5"
 )
 
 // LeaseTime is how long after its last renewal a lease can be taken by another machine.
@@ -31,16 +30,16 @@ type Claim struct {
 
 // Lease makes one machine the writer of some logs. It is safe for concurrent use.
 type Lease struct {
-	store   *Store
-	epoch   string
-	origins []string
-	until   atomic.Pointer[time.Time] // by this machine's clock, and never later than by the database's
-	lost    chan struct{}
-	lose    func()
+	store *Store
+	epoch string
+	logs  int64
+	until atomic.Pointer[time.Time] // by this machine's clock, and never later than by the database's
+	lost  chan struct{}
+	lose  func()
 }
 
-func (s *Store) newLease() *Lease {
-	l := &Lease{store: s, epoch: rand.Text(), lost: make(chan struct{})}
+func (s *Store) newLease(logs int) *Lease {
+	l := &Lease{store: s, epoch: rand.Text(), logs: int64(logs), lost: make(chan struct{})}
 	l.lose = sync.OnceFunc(func() { close(l.lost) })
 	l.until.Store(new(time.Now().Add(LeaseTime)))
 	return l
@@ -50,18 +49,17 @@ func (s *Store) newLease() *Lease {
 func (s *Store) Take(ctx context.Context, claims ...Claim) (*Lease, error) {
 	ctx, cancel := context.WithTimeout(ctx, LeaseTime)
 	defer cancel()
-	l := s.newLease()
-	err := s.write(ctx, func(tx pgx.Tx) error {
+	l := s.newLease(len(claims))
+	err := s.db.write(ctx, func(tx session) error {
 		for _, c := range claims {
-			tag, err := tx.Exec(ctx, `UPDATE cityproof_log SET writer = $2, epoch = $3, until = now() + $4
-				WHERE origin = $1 AND until <= now() AND (writer = $2 OR $5)`, c.Origin, c.Machine, l.epoch, LeaseTime, c.TakeOver)
+			found, err := tx.exec(ctx, "UPDATE cityproof_log SET writer = $2, epoch = $3, until = "+after(LeaseTime)+
+				" WHERE origin = $1 AND until <= current_timestamp(6) AND (writer = $2 OR $4)", c.Origin, c.Machine, l.epoch, c.TakeOver)
 			if err != nil {
 				return err
 			}
-			if tag.RowsAffected() == 0 {
+			if found == 0 {
 				return ErrLeased
 			}
-			l.origins = append(l.origins, c.Origin)
 		}
 		return nil
 	})
@@ -90,15 +88,20 @@ func (l *Lease) Release(ctx context.Context) error {
 func (l *Lease) end(ctx context.Context, in time.Duration) error {
 	ctx, cancel := context.WithTimeout(ctx, LeaseTime/2)
 	defer cancel()
-	return l.store.write(ctx, func(tx pgx.Tx) error {
-		return l.exec(ctx, tx, len(l.origins), "UPDATE cityproof_log SET until = now() + $3 WHERE epoch = $1 AND origin = ANY($2)", l.origins, in)
+	return l.store.db.write(ctx, func(tx session) error {
+		return l.exec(ctx, tx, l.logs, "UPDATE cityproof_log SET until = "+after(in)+" WHERE epoch = $1")
 	})
 }
 
+// after returns the SQL for a later time by the database's clock.
+func after(d time.Duration) string {
+	return fmt.Sprintf("current_timestamp(6) + INTERVAL '%d' SECOND", d/time.Second)
+}
+
 // exec runs a statement whose first argument is the epoch. If it does not find so many rows, the lease is lost.
-func (l *Lease) exec(ctx context.Context, tx pgx.Tx, rows int, sql string, args ...any) error {
-	tag, err := tx.Exec(ctx, sql, append([]any{l.epoch}, args...)...)
-	if err == nil && tag.RowsAffected() != int64(rows) {
+func (l *Lease) exec(ctx context.Context, tx session, rows int64, sql string, args ...any) error {
+	found, err := tx.exec(ctx, sql, append([]any{l.epoch}, args...)...)
+	if err == nil && found != rows {
 		l.lose()
 		return ErrFenced
 	}

@@ -3,13 +3,12 @@ package trillianstore
 import (
 	"context"
 	"crypto/sha256"
+	"database/sql"
 	"errors"
 	"fmt"
 	"iter"
 
 	"github.com/google/trillian"
-	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -37,10 +36,9 @@ type Log struct {
 func (s *Store) Log(ctx context.Context, origin string) (*Log, error) {
 	l := &Log{store: s, Head: checkpoint.Checkpoint{Origin: origin}}
 	var root []byte
-	err := s.db.QueryRow(ctx, "SELECT tree, size, root, signed, writer, until > now() FROM cityproof_log WHERE origin = $1 AND isfinite(until)", origin).
+	err := s.db.row(ctx, "SELECT tree, size, root, signed, writer, until > current_timestamp(6) FROM cityproof_log WHERE origin = $1 AND NOT "+isMoving, origin).
 		Scan(&l.tree, &l.Head.Size, &root, &l.Signed, &l.Holder, &l.Leased)
-	const undefinedTable = "42P01"
-	if refused, ok := errors.AsType[*pgconn.PgError](err); errors.Is(err, pgx.ErrNoRows) || ok && refused.Code == undefinedTable {
+	if errors.Is(err, sql.ErrNoRows) || s.db.lacksTable(err) {
 		return nil, ErrNoLog
 	}
 	if err != nil {
@@ -106,23 +104,20 @@ func (l *Log) ConsistencyProof(ctx context.Context, oldSize, newSize uint64) ([]
 	return path, nil
 }
 
+const fileColumns = "attachment, sha256, entry, content, erased_by"
+
 // Files implements ledger.Source.
 func (l *Log) Files(ctx context.Context, first, end uint64) iter.Seq2[ledger.File, error] {
 	return func(yield func(ledger.File, error) bool) {
 		bounded, cancel := context.WithTimeout(ctx, filesTimeout)
 		defer cancel()
-		rows, _ := l.store.db.Query(bounded, // rows.Err has the error.
-			"SELECT attachment, sha256, entry, content, erased_by FROM cityproof_file WHERE tree = $1 AND entry >= $2 AND entry < $3", l.tree, first, end)
-		defer rows.Close()
-		for rows.Next() {
-			var f ledger.File
-			var sum []byte
-			err := rows.Scan(&f.IsAttachment, &sum, &f.Entry, &f.Content, &f.ErasedBy)
-			if copy(f.Sum[:], sum); !yield(f, err) {
-				return
-			}
-		}
-		if err := rows.Err(); err != nil {
+		var f ledger.File
+		var sum []byte
+		if err := l.store.db.each(bounded, "SELECT "+fileColumns+" FROM cityproof_file WHERE tree = $1 AND entry >= $2 AND entry < $3",
+			[]any{l.tree, first, end}, []any{&f.IsAttachment, &sum, &f.Entry, &f.Content, &f.ErasedBy}, func() bool {
+				copy(f.Sum[:], sum)
+				return yield(f, nil)
+			}); err != nil {
 			yield(ledger.File{}, fmt.Errorf("asking the database for files: %w", err))
 		}
 	}
@@ -132,8 +127,8 @@ func (l *Log) Files(ctx context.Context, first, end uint64) iter.Seq2[ledger.Fil
 func (l *Log) IsErased(ctx context.Context, body [sha256.Size]byte) (erased bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	err = l.store.db.QueryRow(ctx,
-		"SELECT EXISTS (SELECT FROM cityproof_file WHERE tree = $1 AND NOT attachment AND sha256 = $2 AND erased_by IS NOT NULL)", l.tree, body[:]).Scan(&erased)
+	err = l.store.db.row(ctx,
+		"SELECT EXISTS (SELECT 1 FROM cityproof_file WHERE tree = $1 AND NOT attachment AND sha256 = $2 AND erased_by IS NOT NULL)", l.tree, body[:]).Scan(&erased)
 	return erased, err
 }
 
@@ -142,11 +137,10 @@ func (l *Log) DetachedBy(ctx context.Context, notice uint64) (sums [][sha256.Siz
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	var sum []byte
-	rows, _ := l.store.db.Query(ctx, "SELECT sha256 FROM cityproof_file WHERE tree = $1 AND attachment AND erased_by = $2", l.tree, notice) // ForEachRow has the error.
-	_, err = pgx.ForEachRow(rows, []any{&sum}, func() error {
+	err = l.store.db.each(ctx, "SELECT sha256 FROM cityproof_file WHERE tree = $1 AND attachment AND erased_by = $2", []any{l.tree, notice}, []any{&sum}, func() bool {
 		sums = append(sums, [sha256.Size]byte{})
 		copy(sums[len(sums)-1][:], sum)
-		return nil
+		return true
 	})
 	return sums, err
 }
@@ -158,10 +152,9 @@ func (l *Log) State(ctx context.Context) (map[string][]byte, error) {
 	state := map[string][]byte{}
 	var name string
 	var value []byte
-	rows, _ := l.store.db.Query(ctx, "SELECT name, value FROM cityproof_state WHERE tree = $1", l.tree) // ForEachRow has the error.
-	_, err := pgx.ForEachRow(rows, []any{&name, &value}, func() error {
+	err := l.store.db.each(ctx, "SELECT name, value FROM cityproof_state WHERE tree = $1", []any{l.tree}, []any{&name, &value}, func() bool {
 		state[name] = value
-		return nil
+		return true
 	})
 	return state, err
 }

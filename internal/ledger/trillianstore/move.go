@@ -2,21 +2,20 @@ package trillianstore
 
 import (
 	"context"
-	_ "embed"
+	"database/sql"
 	"errors"
 	"fmt"
 	"time"
 
 	"github.com/google/trillian"
-	"github.com/jackc/pgx/v5"
 	"google.golang.org/protobuf/types/known/durationpb"
 
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-//go:embed schema.sql
-var schema string
+// isMoving is the condition for a log between Create and Finish. Its lease has no end.
+const isMoving = "(until > '9999-01-01')"
 
 // ErrExists says that the store has the log already.
 var ErrExists = errors.New("the log is in the store already")
@@ -30,10 +29,12 @@ func (s *Store) Create(ctx context.Context, origin, machine string) (*Writer, er
 	} else if !errors.Is(err, ErrNoLog) {
 		return nil, err
 	}
-	if _, err := s.db.Exec(ctx, schema); err != nil {
-		return nil, fmt.Errorf("making the tables: %w", err)
+	for _, statement := range s.db.schema {
+		if _, err := s.db.exec(ctx, statement); err != nil {
+			return nil, fmt.Errorf("making the tables: %w", err)
+		}
 	}
-	if err := s.drop(ctx, "origin = $1 AND NOT isfinite(until)", origin); err != nil && !errors.Is(err, pgx.ErrNoRows) {
+	if err := s.drop(ctx, "origin = $1 AND "+isMoving, origin); err != nil && !errors.Is(err, sql.ErrNoRows) {
 		return nil, err
 	}
 	tree, err := trillian.NewTrillianAdminClient(s.conn).CreateTree(ctx, &trillian.CreateTreeRequest{Tree: &trillian.Tree{
@@ -45,10 +46,9 @@ func (s *Store) Create(ctx context.Context, origin, machine string) (*Writer, er
 	if err != nil {
 		return nil, fmt.Errorf("making a tree in Trillian: %w", err)
 	}
-	w := &Writer{&Log{store: s, tree: tree.GetTreeId(), Head: checkpoint.Checkpoint{Origin: origin, Root: proof.EmptyRoot()}}, s.newLease()}
-	w.lease.origins = []string{origin}
-	return w, s.write(ctx, func(tx pgx.Tx) error {
-		return w.lease.exec(ctx, tx, 1, "INSERT INTO cityproof_log VALUES ($2, $3, 0, $4, 0, '{}', NULL, $5, $1, 'infinity')", origin, w.tree, w.Head.Root[:], machine)
+	w := &Writer{&Log{store: s, tree: tree.GetTreeId(), Head: checkpoint.Checkpoint{Origin: origin, Root: proof.EmptyRoot()}}, s.newLease(1)}
+	return w, s.db.write(ctx, func(tx session) error {
+		return w.lease.exec(ctx, tx, 1, tx.create, origin, w.tree, w.Head.Root[:], machine)
 	})
 }
 
@@ -60,7 +60,7 @@ func (w *Writer) Drop(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, filesTimeout)
 	defer cancel()
 	err := w.store.drop(ctx, "tree = $1 AND epoch = $2", w.tree, w.lease.epoch)
-	if errors.Is(err, pgx.ErrNoRows) {
+	if errors.Is(err, sql.ErrNoRows) {
 		return ErrFenced
 	}
 	return err
@@ -69,12 +69,16 @@ func (w *Writer) Drop(ctx context.Context) error {
 // drop deletes the log whose row meets a condition.
 func (s *Store) drop(ctx context.Context, condition string, args ...any) error {
 	var tree int64
-	if err := s.write(ctx, func(tx pgx.Tx) error {
-		if err := tx.QueryRow(ctx, "DELETE FROM cityproof_log WHERE "+condition+" RETURNING tree", args...).Scan(&tree); err != nil {
+	if err := s.db.write(ctx, func(tx session) error {
+		if err := tx.row(ctx, "DELETE FROM cityproof_log WHERE "+condition+" RETURNING tree", args...).Scan(&tree); err != nil {
 			return err
 		}
-		_, err := tx.Exec(ctx, "WITH files AS (DELETE FROM cityproof_file WHERE tree = $1) DELETE FROM cityproof_state WHERE tree = $1", tree)
-		return err
+		for _, table := range tx.tables {
+			if _, err := tx.exec(ctx, "DELETE FROM "+table+" WHERE tree = $1", tree); err != nil {
+				return err
+			}
+		}
+		return nil
 	}); err != nil {
 		return err
 	}

@@ -7,9 +7,6 @@ import (
 	"time"
 
 	"github.com/google/trillian"
-	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgconn"
-	"github.com/jackc/pgx/v5/pgxpool"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/backoff"
 	"google.golang.org/grpc/credentials"
@@ -27,7 +24,7 @@ const (
 
 // Options say where a store is.
 type Options struct {
-	// Database is a connection string of PostgreSQL. Of several hosts the one that takes writes is used.
+	// Database is a connection string of PostgreSQL, or a mariadb:// URL.
 	Database string
 	// Trillian is the host and port of the log server.
 	Trillian string
@@ -35,30 +32,15 @@ type Options struct {
 	TrillianCA string
 }
 
-// Store is a connection to PostgreSQL and Trillian. It is safe for concurrent use.
+// Store is a connection to a database and Trillian. It is safe for concurrent use.
 type Store struct {
-	db       *pgxpool.Pool
+	db       *database
 	conn     *grpc.ClientConn
 	trillian trillian.TrillianLogClient
 }
 
 // Open checks the options. It connects only when the store is used.
-func Open(ctx context.Context, opts Options) (*Store, error) {
-	cfg, err := pgxpool.ParseConfig(opts.Database)
-	if err != nil {
-		return nil, fmt.Errorf("store.database: %w", err)
-	}
-	c := cfg.ConnConfig
-	c.ValidateConnect = pgconn.ValidateConnectTargetSessionAttrsReadWrite
-	if c.ConnectTimeout == 0 {
-		c.ConnectTimeout = connectTimeout
-	}
-	c.RuntimeParams["application_name"] = "cityproof"
-	c.RuntimeParams["synchronous_commit"] = "on"
-	c.RuntimeParams["client_min_messages"] = "warning"
-	c.RuntimeParams["default_transaction_isolation"] = "read committed"
-	c.RuntimeParams["idle_in_transaction_session_timeout"] = fmt.Sprint(LeaseTime.Milliseconds()) // A frozen writer must not keep its locks.
-	c.OnNotice = func(conn *pgconn.PgConn, n *pgconn.Notice) { conn.CustomData()[warningKey] = n.Message }
+func Open(opts Options) (_ *Store, err error) {
 	creds := insecure.NewCredentials()
 	if opts.TrillianCA != "" {
 		if creds, err = credentials.NewClientTLSFromFile(opts.TrillianCA, ""); err != nil {
@@ -73,7 +55,7 @@ func Open(ctx context.Context, opts Options) (*Store, error) {
 	if err != nil {
 		return nil, fmt.Errorf("store.trillian: %w", err)
 	}
-	db, err := pgxpool.NewWithConfig(context.WithoutCancel(ctx), cfg)
+	db, err := openDatabase(opts.Database)
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("store.database: %w", err), conn.Close())
 	}
@@ -81,36 +63,12 @@ func Open(ctx context.Context, opts Options) (*Store, error) {
 }
 
 // Close closes the connections.
-func (s *Store) Close() error {
-	s.db.Close()
-	return s.conn.Close()
-}
+func (s *Store) Close() error { return errors.Join(s.db.pool.Close(), s.conn.Close()) }
 
-// IsReplicated reports whether the database waits for a standby before it confirms a commit.
+// IsReplicated reports whether the database waits for another server before it confirms a commit.
 func (s *Store) IsReplicated(ctx context.Context) (yes bool, err error) {
-	err = s.db.QueryRow(ctx, "SELECT current_setting('synchronous_standby_names') <> ''").Scan(&yes)
+	err = s.db.row(ctx, s.db.isReplicated).Scan(&yes)
 	return yes, err
-}
-
-const warningKey = "warning"
-
-// write runs one transaction. If a commit is cancelled while it waits for the standby, PostgreSQL reports success with a
-// warning, although the standby may lack it. So a warning is an error.
-//
-// Even a single statement gets a transaction. It then commits only after it holds its locks, so one that was given up can't
-// land after a later one.
-func (s *Store) write(ctx context.Context, f func(pgx.Tx) error) error {
-	return s.db.AcquireFunc(ctx, func(conn *pgxpool.Conn) error {
-		data := conn.Conn().PgConn().CustomData()
-		delete(data, warningKey)
-		if err := pgx.BeginFunc(ctx, conn, f); err != nil {
-			return err
-		}
-		if warning, ok := data[warningKey]; ok {
-			return fmt.Errorf("the database did not confirm a commit: %s", warning)
-		}
-		return nil
-	})
 }
 
 // insist calls f until it succeeds, the lease is lost, or patience or ctx ends.

@@ -70,7 +70,7 @@ func newWorld(t *testing.T) *world {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	check(t, err)
 	go func() { _ = server.Serve(l) }()
-	w.Store, err = trillianstore.Open(t.Context(), trillianstore.Options{Database: postgres.URL(w.db), Trillian: l.Addr().String()})
+	w.Store, err = trillianstore.Open(trillianstore.Options{Database: postgres.URL(w.db), Trillian: l.Addr().String()})
 	check(t, err)
 	t.Cleanup(func() {
 		check(t, w.Close())

@@ -5,11 +5,13 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
+	"iter"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/google/trillian"
 	"github.com/google/trillian/types"
-	"github.com/jackc/pgx/v5"
 
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -18,6 +20,8 @@ import (
 const (
 	// maxCall is how many bytes of leaves or files go into one call. Trillian takes 4 MiB.
 	maxCall = 2 << 20
+	// maxRows is how many files go into one statement. PostgreSQL keeps a plan for each number.
+	maxRows = 50
 	// filesTimeout bounds a transfer of files. 1,000 entries can name gigabytes of attachments.
 	filesTimeout = 10 * time.Minute
 )
@@ -48,7 +52,8 @@ func (l *Lease) Writer(ctx context.Context, origin string) (*Writer, error) {
 	}
 	var first uint64
 	var entries [][]byte
-	if err := l.store.db.QueryRow(ctx, "SELECT first, entries FROM cityproof_log WHERE tree = $1 AND epoch = $2", log.tree, l.epoch).Scan(&first, &entries); err != nil {
+	db := l.store.db
+	if err := db.row(ctx, "SELECT first, ("+db.last+") FROM cityproof_log WHERE tree = $1 AND epoch = $2", log.tree, l.epoch).Scan(&first, db.scanList(&entries)); err != nil {
 		return nil, fmt.Errorf("reading the last commit: %w", err)
 	}
 	w := &Writer{log, l}
@@ -64,13 +69,16 @@ func (w *Writer) Commit(ctx context.Context, c ledger.Commit) error {
 	for i, leaf := range c.Leaves {
 		entries[i] = append([]byte{flagsOf(leaf)}, leaf.Entry...)
 	}
-	if err := w.transact(ctx, filesTimeout, func(ctx context.Context, tx pgx.Tx) error {
+	if err := w.transact(ctx, filesTimeout, func(ctx context.Context, tx session) error {
 		if err := w.putFiles(ctx, tx, c.Files); err != nil { // first, so that the row is locked only briefly
 			return err
 		}
+		if _, err := tx.exec(ctx, tx.putLast, w.tree, tx.list(entries)); err != nil {
+			return err
+		}
 		// If the row has this very commit, its answer was lost. It is written again, so that it waits for the standby.
-		return w.lease.exec(ctx, tx, 1, `UPDATE cityproof_log SET first = $3, size = $4, root = $5, entries = $6
-			WHERE epoch = $1 AND tree = $2 AND (size = $3 OR size = $4 AND root = $5)`, w.tree, c.First, c.First+uint64(len(entries)), c.Root[:], entries)
+		return w.lease.exec(ctx, tx, 1, `UPDATE cityproof_log SET first = $3, size = $4, root = $5
+			WHERE epoch = $1 AND tree = $2 AND (size = $3 OR size = $4 AND root = $5)`, w.tree, c.First, c.First+uint64(len(entries)), c.Root[:])
 	}); err != nil {
 		return err
 	}
@@ -79,64 +87,73 @@ func (w *Writer) Commit(ctx context.Context, c ledger.Commit) error {
 
 // Swap implements ledger.Backend.
 func (w *Writer) Swap(ctx context.Context, note []byte) error {
-	return w.transact(ctx, patience, func(ctx context.Context, tx pgx.Tx) error {
+	return w.transact(ctx, patience, func(ctx context.Context, tx session) error {
 		return w.lease.exec(ctx, tx, 1, "UPDATE cityproof_log SET signed = $3 WHERE epoch = $1 AND tree = $2", w.tree, note)
 	})
 }
 
 // Erase implements ledger.Backend.
 func (w *Writer) Erase(ctx context.Context, f ledger.File) error {
-	return w.transact(ctx, patience, func(ctx context.Context, tx pgx.Tx) error {
-		if err := w.putFiles(ctx, tx, func(yield func(ledger.File, error) bool) { yield(f, nil) }); err != nil {
-			return err
-		}
-		return w.fence(ctx, tx)
+	return w.transact(ctx, patience, func(ctx context.Context, tx session) error {
+		return w.putFiles(ctx, tx, func(yield func(ledger.File, error) bool) { yield(f, nil) })
 	})
 }
 
 // Put stores a value that the next writer must know.
 func (w *Writer) Put(ctx context.Context, name string, value []byte) error {
-	return w.transact(ctx, patience, func(ctx context.Context, tx pgx.Tx) error {
-		if err := w.fence(ctx, tx); err != nil {
-			return err
-		}
-		_, err := tx.Exec(ctx, "INSERT INTO cityproof_state VALUES ($1, $2, $3) ON CONFLICT (tree, name) DO UPDATE SET value = $3", w.tree, name, value)
+	return w.transact(ctx, patience, func(ctx context.Context, tx session) error {
+		_, err := tx.exec(ctx, tx.putState, w.tree, name, value)
 		return err
 	})
 }
 
-// fence checks the epoch, and holds up a takeover until the transaction ends.
-func (w *Writer) fence(ctx context.Context, tx pgx.Tx) error {
-	return w.lease.exec(ctx, tx, 1, "SELECT FROM cityproof_log WHERE epoch = $1 AND tree = $2 FOR KEY SHARE", w.tree)
-}
-
-func (w *Writer) transact(ctx context.Context, timeout time.Duration, f func(context.Context, pgx.Tx) error) error {
+// transact runs f in a transaction that commits only if no other machine has taken over.
+func (w *Writer) transact(ctx context.Context, timeout time.Duration, f func(context.Context, session) error) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	return insist(ctx, func() error { return w.store.write(ctx, func(tx pgx.Tx) error { return f(ctx, tx) }) })
+	return insist(ctx, func() error {
+		return w.store.db.write(ctx, func(tx session) error {
+			if err := f(ctx, tx); err != nil {
+				return err
+			}
+			return w.lease.exec(ctx, tx, 1, tx.fence, w.tree)
+		})
+	})
 }
 
-// putFile adds a file or erases it. An attachment that comes back after its erasure belongs to its new entry.
-const putFile = `INSERT INTO cityproof_file AS f VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT (tree, attachment, sha256)
-	DO UPDATE SET content = $5, erased_by = $6, entry = CASE WHEN $6 IS NULL THEN $4 ELSE f.entry END
-	WHERE f.erased_by IS DISTINCT FROM $6`
-
-func (w *Writer) putFiles(ctx context.Context, tx pgx.Tx, files func(yield func(ledger.File, error) bool)) error {
-	batch, size := &pgx.Batch{}, 0
+// putFiles adds files or erases them.
+func (w *Writer) putFiles(ctx context.Context, tx session, files iter.Seq2[ledger.File, error]) error {
+	var batch []ledger.File
+	size := 0
 	for f, err := range files {
 		if err != nil {
 			return err
 		}
-		batch.Queue(putFile, w.tree, f.IsAttachment, f.Sum[:], f.Entry, f.Content, f.ErasedBy)
-		if size += len(f.Content); size < maxCall {
-			continue
+		// PostgreSQL refuses a statement that names a row twice.
+		if size >= maxCall || len(batch) == maxRows || slices.ContainsFunc(batch, func(o ledger.File) bool { return o.Sum == f.Sum }) {
+			if err := w.insertFiles(ctx, tx, batch); err != nil {
+				return err
+			}
+			batch, size = nil, 0
 		}
-		if err := tx.SendBatch(ctx, batch).Close(); err != nil {
-			return err
-		}
-		batch, size = &pgx.Batch{}, 0
+		batch, size = append(batch, f), size+len(f.Content)
 	}
-	return tx.SendBatch(ctx, batch).Close()
+	return w.insertFiles(ctx, tx, batch)
+}
+
+func (w *Writer) insertFiles(ctx context.Context, tx session, files []ledger.File) error {
+	if len(files) == 0 {
+		return nil
+	}
+	var rows []string
+	args := []any{w.tree}
+	for _, f := range files {
+		n := len(args)
+		rows = append(rows, fmt.Sprintf("($1, $%d, $%d, $%d, $%d, $%d)", n+1, n+2, n+3, n+4, n+5))
+		args = append(args, f.IsAttachment, f.Sum[:], f.Entry, f.Content, f.ErasedBy)
+	}
+	_, err := tx.exec(ctx, "INSERT INTO cityproof_file (tree, "+fileColumns+") VALUES "+strings.Join(rows, ", ")+" "+tx.replaceFile, args...)
+	return err
 }
 
 // tell gives Trillian entries that are decided, each after its flags, and waits until it has the root. Telling twice is harmless.

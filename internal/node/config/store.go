@@ -2,9 +2,9 @@ package config
 
 import "errors"
 
-// Store keeps the node's logs in PostgreSQL and Trillian. If it is empty, the node's disk alone holds them.
+// Store keeps the node's logs in a database and Trillian. If it is empty, the node's disk alone holds them.
 type Store struct {
-	// Database is PostgreSQL's connection string.
+	// Database is PostgreSQL's connection string, or a mariadb:// URL.
 	Database string `yaml:"database"`
 	// Trillian is the host and port of Trillian's log server.
 	Trillian string `yaml:"trillian"`

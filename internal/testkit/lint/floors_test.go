@@ -77,7 +77,7 @@ var clockCalls = []string{"Now", "Since", "Until", "Sleep", "After", "AfterFunc"
 
 // heavyForCommand are what cmd/cityproof may not link, with all below them.
 var heavyForCommand = []string{
-	"github.com/cockroachdb/pebble", "github.com/google/trillian", "github.com/jackc/pgx",
+	"github.com/cockroachdb/pebble", "github.com/google/trillian", "github.com/jackc/pgx", "github.com/go-sql-driver/mysql",
 	module + "internal/ledger/pebbledb", module + "internal/ledger/logstore", module + "internal/ledger/bodystore", module + "internal/ledger", module + "internal/ledger/scrub",
 	module + "internal/node", module + "internal/serve/grpcapi", module + "internal/serve/tileserver",
 }

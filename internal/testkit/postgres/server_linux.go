@@ -3,11 +3,8 @@ package postgres
 import (
 	"context"
 	"fmt"
-	"os"
 	"os/exec"
-	"os/user"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"syscall"
 	"testing"
@@ -46,26 +43,9 @@ func newServer(t testing.TB) *Server {
 		found = append(found, path)
 	}
 	testenv.Require(t, "postgres", len(found) > 0, "PostgreSQL's server")
-	dir, err := os.MkdirTemp("", "pg") //nolint:usetesting // a socket's path is short, and another user must reach it
-	if err != nil {
-		t.Fatal(err)
-	}
-	s := &Server{t: t, bin: filepath.Dir(found[len(found)-1]), dir: dir}
-	t.Cleanup(func() {
-		s.Crash()
-		_ = os.RemoveAll(dir)
-	})
-	if os.Geteuid() == 0 {
-		nobody, err := user.Lookup("nobody")
-		if err != nil {
-			t.Fatal(err)
-		}
-		id, _ := strconv.ParseUint(nobody.Uid, 10, 32)
-		s.owner = &syscall.Credential{Uid: uint32(id), Gid: uint32(id)}
-		if err := os.Chown(dir, int(s.owner.Uid), int(s.owner.Gid)); err != nil {
-			t.Fatal(err)
-		}
-	}
+	s := &Server{t: t, bin: filepath.Dir(found[len(found)-1])}
+	s.dir, s.owner = testenv.ServerDir(t)
+	t.Cleanup(s.Crash)
 	return s
 }
 

@@ -29,6 +29,16 @@ sbom() {
     printf "ExternalRef: PACKAGE-MANAGER purl pkg:golang/%s@%s\nRelationship: SPDXRef-DOCUMENT DESCRIBES SPDXRef-%d\n", $1, $2, NR }'
 }
 
+# licences PROGRAM...: prints our licence, and those of the modules in the programs. Most of them demand that.
+licences() {
+  local module dir
+  cat LICENSE
+  go version -m "$@" | awk '$1 == "dep" { print $2 }' | sort -u | xargs go list -m -f '{{.Path}}@{{.Version}} {{.Dir}}' | while read -r module dir; do
+    printf '\n==== %s (source: go mod download %s)\n\n' "${module%@*}" "$module"
+    find "$dir" -maxdepth 1 -type f -regextype egrep -iregex '.*/(licen[cs]e|copying|notice)[^/]*' | sort | xargs -d '\n' cat
+  done
+}
+
 # deb FOLDER ARCH: packs the programs in a folder. Removing the package leaves the node's keys and data.
 deb() {
   local root=$work/deb-$2
@@ -36,8 +46,8 @@ deb() {
   install -D -m 644 -t "$root/lib/systemd/system" deploy/cityproof-node.service
   # The unit of a hosted city is the same, with a user and a folder of its own.
   sed -E 's,^(User|StateDirectory)=cityproof,&-%i,; s,/var/lib/cityproof,&-%i,; s,^Description=.*,& of %i,' deploy/cityproof-node.service >"$root/lib/systemd/system/cityproof-node@.service"
-  install -D -m 644 -t "$root/usr/share/doc/cityproof" deploy/*.md deploy/*.yaml deploy/*.conf deploy/*.json deploy/Caddyfile CHANGELOG.md SECURITY.md
-  install -m 644 LICENSE "$root/usr/share/doc/cityproof/copyright"
+  install -D -m 644 -t "$root/usr/share/doc/cityproof" deploy/*.md deploy/*.yaml deploy/*.conf deploy/*.cfg deploy/*.json deploy/Caddyfile CHANGELOG.md SECURITY.md
+  install -m 644 "$1/LICENSE" "$root/usr/share/doc/cityproof/copyright"
   install -D -m 755 -t "$root/DEBIAN" deploy/debian/postinst deploy/debian/prerm
   sed "s/VERSION/$version/; s/ARCH/$2/" deploy/debian/control >"$root/DEBIAN/control"
   dpkg-deb --root-owner-group -Zgzip --build "$root" "$out/cityproof_${version}_$2.deb" >/dev/null
@@ -49,6 +59,7 @@ image() {
   local root=$work/image-$2 crane port=''
   crane=$(go tool -modfile=internal/tools/go.mod -n crane)
   install -D -m 755 -t "$root/usr/bin" "$1"/cityproof*
+  install -D -m 644 "$1/LICENSE" "$root/usr/share/doc/cityproof/copyright"
   install -d -m 700 "$root/var/lib/cityproof"
   pack -C "$root" --owner=0 --group=0 --exclude=var/lib/cityproof -cf "$root.tar" usr var
   pack -C "$root" --owner=65532 --group=65532 -rf "$root.tar" var/lib/cityproof
@@ -71,11 +82,12 @@ for target; do
   [ "$os" != windows ] || programs=./cmd/cityproof # A node must sync folders, and Windows can't.
   CGO_ENABLED=0 GOOS=$os GOARCH=$arch GOFLAGS=-buildvcs=false go build -trimpath -ldflags="-s -w -X $(go list -m)/internal/cli/app.release=$version" -o "$work/$name/" $programs
   sbom "$name" "$work/$name"/* >"$out/$name.spdx"
+  licences "$work/$name"/cityproof* >"$work/$name/LICENSE"
   if [ "$os" = linux ]; then
     deb "$work/$name" "$arch"
     image "$work/$name" "$arch"
   fi
-  install -m 644 -t "$work/$name" LICENSE README.md
+  install -m 644 -t "$work/$name" README.md
   pack -C "$work" --owner=0 --group=0 -c "$name" | gzip -n >"$out/$name.tar.gz"
 done
 cd "$out"

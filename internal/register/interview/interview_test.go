@@ -165,7 +165,7 @@ func TestDates(t *testing.T) {
 
 func TestASpreadsheetsLongAndEmptyCells(t *testing.T) {
 	rows := [][]string{{"Long", strings.Repeat("word ", 100), "N/A"}, {"Short", "Two words.", "Sky Ltd"}}
-	table, _, err := FromRows(cityWithCameras(t), words.English(), "algorithm", []string{"name", "summary", "vendor"}, rows)
+	table, err := FromRows(cityWithCameras(t), words.English(), "algorithm", []string{"name", "summary", "vendor"}, rows)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -179,9 +179,9 @@ func TestASpreadsheetsLongAndEmptyCells(t *testing.T) {
 func TestATableIsCompletedColumnByColumn(t *testing.T) {
 	city := cityWithCameras(t)
 	rows := [][]string{{"Bridge control", "Opens the bridge.", "44256"}, {"Bridge control", "Closes it.", "soon"}, {"", "no name", ""}}
-	table, skipped, err := FromRows(city, words.English(), "algorithm", []string{"name", "summary", "start"}, rows)
-	if err != nil || len(table) != 2 || !slices.Equal(skipped, []Unread{{"Bridge control", "start", "soon", "desk.wrong.date"}}) || table[0].Drafts[0].Nickname() == table[1].Drafts[0].Nickname() {
-		t.Fatalf("%d rows, skipped %v, %v", len(table), skipped, err)
+	table, err := FromRows(city, words.English(), "algorithm", []string{"name", "summary", "start"}, rows)
+	if err != nil || len(table) != 2 || !slices.Equal(table[1].Unread(), []Unread{{"start", "soon", "desk.wrong.date"}}) || table[0].Drafts[0].Nickname() == table[1].Drafts[0].Nickname() {
+		t.Fatalf("%d rows, %v", len(table), err)
 	}
 	if got := table[0].first("deployment.starts_on"); got != "2021-03-01" {
 		t.Errorf("a date from Excel is read as %q", got)

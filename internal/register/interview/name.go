@@ -76,7 +76,12 @@ func (b *Batch) Name(body *declarationv1.Body) words.Phrase {
 // clip shortens a text to a number of characters.
 func clip(text string, chars int) string {
 	if r := []rune(text); len(r) > chars {
-		return strings.TrimSpace(string(r[:chars-1])) + "…"
+		const longestWord = 20 // bytes. Some scripts have no spaces.
+		text = string(r[:chars-1])
+		if space := strings.LastIndexByte(text, ' '); space > max(0, len(text)-longestWord) {
+			text = text[:space]
+		}
+		return text + "…"
 	}
 	return text
 }

@@ -248,7 +248,23 @@ func Fields() []Field {
 type Field struct{ Name, path string }
 
 // Unread is a cell of a spreadsheet that could not be understood. Why is the id of a message.
-type Unread struct{ System, Field, Text, Why string }
+type Unread struct{ Field, Text, Why string }
+
+// whyUnread marks such a cell in the draft's file.
+const whyUnread = "it could not be read"
+
+// Unread returns the cells of a row that FromRows has left out, as long as their fields stay empty.
+func (b *Batch) Unread() (out []Unread) {
+	for _, u := range b.Drafts[0].Unknown {
+		for _, f := range Fields() {
+			if u.Why == whyUnread && f.path != "" && u.Field == f.path && !b.has(f.path) {
+				_, problem := understand(b.describe(f.path), u.Value, b.l)
+				out = append(out, Unread{f.Name, u.Value, cmp.Or(problem, "desk.wrong.long")})
+			}
+		}
+	}
+	return out
+}
 
 // maxNameWords separates a supplier's name from a sentence about it, which the public pages would list as a company.
 const maxNameWords = 8
@@ -257,8 +273,8 @@ const maxNameWords = 8
 var emptyCells = []string{"", "-", "–", "n/a", "n.a.", "na", "none", "n.v.t."}
 
 // FromRows makes a table of systems of one case. fields has, for each column, the name of a Field or "". Several columns of
-// one field are joined, and long texts are shortened. It also returns the cells that it could not understand; their fields stay empty.
-func FromRows(city *City, l *words.Language, name string, fields []string, rows [][]string) (t Table, skipped []Unread, err error) {
+// one field are joined, and long texts are shortened. A cell that can't be understood leaves its field empty.
+func FromRows(city *City, l *words.Language, name string, fields []string, rows [][]string) (t Table, err error) {
 	nicknames := map[string]bool{}
 	for _, row := range rows {
 		cells := map[string]string{}
@@ -274,7 +290,7 @@ func FromRows(city *City, l *words.Language, name string, fields []string, rows 
 		nickname := Nickname(cmp.Or(Slug(cells["name"]), name), "", func(n string) bool { return nicknames[n] || city.Find(n) != nil })
 		b, err := Start(city, l, name, nickname, "", "")
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
 		nicknames[nickname] = true
 		for _, f := range Fields() {
@@ -290,13 +306,8 @@ func FromRows(city *City, l *words.Language, name string, fields []string, rows 
 			if isText(fd) && most > 0 {
 				value = clip(value, most)
 			}
-			if most > 0 && len([]rune(value)) > most || f.Name == "vendor" && len(strings.Fields(value)) > maxNameWords {
-				problem = "desk.wrong.long"
-			}
-			if problem != "" {
-				text, d := clip(cells[f.Name], 100), b.Drafts[0]
-				skipped = append(skipped, Unread{clip(cells["name"], 100), f.Name, text, problem})
-				d.Unknown = append(d.Unknown, draft.Unknown{Field: f.path, Value: text, Why: "it could not be read"}) // The table shows it beside the question.
+			if problem != "" || most > 0 && len([]rune(value)) > most || f.Name == "vendor" && len(strings.Fields(value)) > maxNameWords {
+				b.Drafts[0].Unknown = append(b.Drafts[0].Unknown, draft.Unknown{Field: f.path, Value: clip(cells[f.Name], 200), Why: whyUnread})
 				continue
 			}
 			b.set(f.path, value)
@@ -306,7 +317,7 @@ func FromRows(city *City, l *words.Language, name string, fields []string, rows 
 		}
 		t = append(t, b)
 	}
-	return t, skipped, nil
+	return t, nil
 }
 
 // WithoutPublished returns the rows whose names no standing system of the city has. A file that is brought twice would

@@ -40,7 +40,7 @@ func (c *checker) checkExchanged(d *declarationv1.Deployment) {
 	for i, s := range d.GetSites() {
 		if p := s.GetPoint(); p != nil && looksExchanged(p, places()[country]) {
 			c.warn("V-17", item("deployment.sites", i)+".point", s.GetLabel(),
-				fmt.Sprintf("A site is far from %s: latitude and longitude seem to be exchanged.", country),
+				fmt.Sprintf("Site %d is far from %s: latitude and longitude seem to be exchanged.", i+1, country),
 				"Check which is which, for example  sites: [{label: Market Square, point: {latitude: 52.3701, longitude: 4.9001}}]")
 			return
 		}

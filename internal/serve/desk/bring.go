@@ -37,9 +37,8 @@ type sheet struct {
 
 // brought says what the last import has left out.
 type brought struct {
-	draft  string
-	Known  int // rows that are published already
-	Unread []interview.Unread
+	draft string
+	Known int // rows that are published already
 }
 
 // bring takes a file: a colleague's draft, the city's own spreadsheet, or a register in a known format.
@@ -133,10 +132,10 @@ func (v *visit) importRegister(city *interview.City, p bringPage, name string, c
 			return err
 		}
 	}
-	return v.saveImport(name, interview.Of(city, v.Language, drafts), nil)
+	return v.saveImport(name, interview.Of(city, v.Language, drafts))
 }
 
-func (v *visit) saveImport(name string, b *interview.Batch, unread []interview.Unread) error {
+func (v *visit) saveImport(name string, b *interview.Batch) error {
 	rows := b.Table()
 	fresh := rows.WithoutPublished()
 	known := len(rows) - len(fresh)
@@ -149,7 +148,7 @@ func (v *visit) saveImport(name string, b *interview.Batch, unread []interview.U
 	if err := (&file{visit: v, name: name, whole: b}).save(); err != nil {
 		return err
 	}
-	v.desk.brought = brought{name, known, unread}
+	v.desk.brought = brought{name, known}
 	return v.goTo(v.Link("/drafts/" + name + "/table"))
 }
 
@@ -214,13 +213,13 @@ func (v *visit) columns() error {
 		return err
 	}
 	city := v.city(whileWriting)
-	table, skipped, err := interview.FromRows(city, v.Language, name, fields, s.rows[1:])
+	table, err := interview.FromRows(city, v.Language, name, fields, s.rows[1:])
 	if err != nil || len(table) == 0 || !slices.Contains(sheetCases, name) {
 		v.Trouble = &trouble{Text: v.Say("desk.columns.missing")}
 		return v.askColumns(http.StatusUnprocessableEntity)
 	}
 	v.desk.sheet = nil
-	return v.saveImport(v.freeName(city, s.name), table.Batch(), skipped)
+	return v.saveImport(v.freeName(city, s.name), table.Batch())
 }
 
 // unknownOrganisation returns the error for a name that a register lacks. It lists the names that differ by a letter or two.

@@ -219,7 +219,7 @@ func (v *visit) check() error {
 	}
 	if v.posted() {
 		if status = http.StatusConflict; v.Offline() != nil {
-			v.Trouble = &trouble{Text: slices.Concat(v.Say("desk.error.offline"), words.Plain(" "), v.Say("desk.error.offline.help"))}
+			return v.goTo(f.Link("/check") + "#offline") // That advises a reload, which must not sign.
 		} else if p.Signing == nil || v.r.PostFormValue("seal") != p.Signing.Seal {
 			v.Trouble = &trouble{Text: v.Say("desk.error.changed")}
 		} else if shown, err := f.Batch.Numbered(); err != nil {

@@ -119,6 +119,26 @@ func (p *tablePage) columns() ([]interview.Column, error) {
 	return nil, errNotFound
 }
 
+// unreadCell leads to the row of a cell that the import has left out.
+type unreadCell struct {
+	interview.Unread
+	Row link
+}
+
+// Unread lists those cells.
+func (p *tablePage) Unread() (out []unreadCell) {
+	for i, b := range p.rows {
+		for _, u := range b.Unread() {
+			out = append(out, unreadCell{u, p.rowLink(i)})
+		}
+	}
+	return out
+}
+
+func (p *tablePage) rowLink(i int) link {
+	return link{p.rows[i].Name(p.rows[i].Drafts[0].Body), p.visit.Link("/drafts/"+p.name, "row", strconv.Itoa(i))}
+}
+
 func cellName(c interview.Column, row int) string { return fmt.Sprint(elementID(c.Name), ".", row) }
 
 const allRows = -1
@@ -212,7 +232,7 @@ func (p *tablePage) fill(columns []interview.Column, mistakes map[string]words.P
 	}
 	for i, b := range p.rows {
 		body := b.Drafts[0].Body
-		row := tableRow{link: link{b.Name(body), p.visit.Link("/drafts/"+p.name, "row", strconv.Itoa(i))}, Note: p.Own(body.GetDeployment().GetSummary())}
+		row := tableRow{link: p.rowLink(i), Note: p.Own(body.GetDeployment().GetSummary())}
 		for _, c := range columns {
 			if row.Cells = append(row.Cells, nil); c.Rows[i] != nil {
 				row.Cells[len(row.Cells)-1] = newCell(c, c.Rows[i], i)

@@ -156,7 +156,7 @@ func (v *visit) CityName() words.Phrase {
 			return name
 		}
 	}
-	return words.Own(cmp.Or(v.CityID(), "Cityproof"), "")
+	return web.NameFromID(cmp.Or(v.CityID(), "Cityproof"))
 }
 
 // Offline returns why the node could not be read the last time, or nil.

@@ -58,10 +58,18 @@ func (v *visit) cityName(id string) words.Phrase {
 	if s := name.String(); s != "" && (s == c.Name || cmp.Or(v.nameOwner(s), id) == id) {
 		return name
 	}
-	if _, slug, ok := strings.Cut(id, "-"); ok && cmp.Or(c.Name, id) == id {
-		return words.Own(cases.Title(language.Und).String(slug), "")
+	if cmp.Or(c.Name, id) == id {
+		return NameFromID(id)
 	}
-	return shorten(words.Own(cmp.Or(c.Name, id), ""), nameChars)
+	return shorten(words.Own(c.Name, ""), nameChars)
+}
+
+// NameFromID names a city that has published no name: gb-eastmere is Eastmere.
+func NameFromID(id string) words.Phrase {
+	if _, slug, ok := strings.Cut(id, "-"); ok {
+		id = cases.Title(language.Und).String(slug)
+	}
+	return shorten(words.Own(id, ""), nameChars)
 }
 
 func (v *visit) member(id string) member {

@@ -315,6 +315,9 @@ func TestDeskWritesWhileTheNodeIsAway(t *testing.T) {
 	if strings.Contains(b.press("Sign and publish").shows("does not answer").text(), "has changed") {
 		t.Error("the desk blames a change of the draft")
 	}
+	if b.url.Fragment != "offline" {
+		t.Errorf("the form is answered at %s without a redirect, so a reload would sign", b.url)
+	}
 	o.tab().press("Cameras").fill("What do people call it?", "Written offline").press("Save and leave").shows("Written offline")
 	o.cut.Store(false)
 	b.visit(b.url.String()).press("Sign and publish").shows("It is public")

@@ -158,11 +158,20 @@ func TestWaitingBatchCostsItsSignerNothing(t *testing.T) {
 func TestDesksGiveTwoSignatures(t *testing.T) {
 	c := startSecondDesk(t)
 	first := c.tab().visit("change/dep/1").press("How long").fill("For how long?", "30").press("Continue").
-		fill("What is your reason?", "We keep more.").press("Check what").press("Sign and publish").shows("a colleague must sign too")
-	c.tab().shows("a colleague must sign too").visit("waiting").shows("You can't sign this")
-	(&tab{t: t, url: &url.URL{}}).visit(c.colleague).visit("waiting").shows("30 days instead of 7", "We keep more.").
-		press("Sign and publish").shows("You have signed", "Nothing waits now")
-	first.press("Send it again").shows("It is public")
+		fill("What is your reason?", "We keep more.").press("Check what").press("Sign and publish").shows("sent to your colleagues")
+	c.tab().shows("sent to your colleagues").visit("waiting").shows("You can't sign this")
+	colleague := func() *tab { return (&tab{t: t, url: &url.URL{}}).visit(c.colleague) }
+	first.press("See whether").shows("No colleague has signed it yet")
+	colleague().press("Changes that wait").press("Reject it")
+	first.press("See whether").shows("It is a draft again")
+	colleague().visit("waiting").shows("Nothing waits now")
+
+	first.press("Sign and publish").press("Take it back").shows("It is a draft again")
+	colleague().visit("waiting").shows("Nothing waits now")
+
+	first.press("Sign and publish")
+	colleague().visit("waiting").shows("30 days instead of 7", "We keep more.").press("Sign and publish").shows("You have signed", "Nothing waits now")
+	first.press("Take it back").shows("It is public") // too late
 }
 
 // age-plugin-pq comes with age. It speaks the protocol that the plugins for hardware keys speak.

@@ -22,7 +22,8 @@ type pending struct {
 	Node    string        `json:"node"`
 	Source  string        `json:"source_sha256"` // hash of the source file, to detect changes
 	Records []pendingItem `json:"records"`
-	Done    int           `json:"done"` // number of records that have receipts
+	Done    int           `json:"done"`           // number of records that have receipts
+	Held    bool          `json:"held,omitempty"` // the node has put the rest into its tray
 
 	of []*draft.Draft // the drafts of the records after Done; nil if an earlier run signed them
 }

@@ -75,7 +75,11 @@ func (p *publisher) mustSignAgain(ctx context.Context, signed *declaration.Signe
 			return false, nil
 		}
 	}
-	s := signed.Statement
+	return p.isAbsent(ctx, signed.Statement)
+}
+
+// isAbsent reports whether the log lacks a statement.
+func (p *publisher) isAbsent(ctx context.Context, s *declaration.Statement) (bool, error) {
 	rec, err := p.client.Revision(ctx, s.Subject.String(), "", s.Revision)
 	if client.IsMissing(err) {
 		return true, nil

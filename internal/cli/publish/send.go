@@ -84,6 +84,7 @@ func savePending(j *job, signed *pending, err error) error {
 	if forbidden || errors.As(err, &stale) || errors.As(err, &rules) {
 		signed.Records = signed.Records[:signed.Done]
 	}
+	signed.Held = signed.Held || errors.Is(err, client.ErrWaiting)
 	if len(signed.Records) == 0 {
 		return errors.Join(err, os.Remove(j.pendingFile()))
 	}

@@ -146,10 +146,36 @@ func (b *Batch) riskPage(i int) *Page {
 	return p
 }
 
-// summary writes a first public summary from the answers.
+const publicSummary = "assessment.public_summary"
+
+// hasSummary reports whether the officer has taken a summary of the desk as it is. Only such a summary follows later answers.
+func (b *Batch) hasSummary(text string) bool {
+	return text != "" && slices.Equal(strings.Fields(b.first(publicSummary)), strings.Fields(text))
+}
+
+// ownSummary reminds the officer that a summary in their own words may be older than their answers.
+func (b *Batch) ownSummary() []Problem {
+	if text := b.summary(); text == "" || b.hasSummary(text) || b.Withdraws() {
+		return nil
+	}
+	return []Problem{{Field: publicSummary, Text: b.l.Say("desk.wrong.summary")}}
+}
+
+// summary writes a public summary from the answers. It returns "" unless the batch is a guided assessment.
 func (b *Batch) summary() string {
 	l, a := b.own(), b.Drafts[0].Body.GetAssessment()
-	paragraphs := []string{strings.TrimSpace(b.first("assessment.criteria[id=need].note") + " " + b.first("assessment.criteria[id=least].note"))}
+	if a == nil || b.holds([]string{writtenBefore}) {
+		return ""
+	}
+	paragraphs := []string{b.first("assessment.criteria[id=need].note")}
+	if tried := b.first("assessment.criteria[id=least].note"); tried != "" {
+		paragraphs = append(paragraphs, l.Text("desk.text.tried", "text", tried))
+	}
+	for i, c := range a.GetCriteria() {
+		if c.Result != nil && b.first(fmt.Sprintf("assessment.criteria[%d].result", i)) != "met" {
+			paragraphs = append(paragraphs, l.Text("pages.pair", "name", words.Capital(l.Enum(c.GetResult())), "value", l.Quote(l.Own(c.GetText()))))
+		}
+	}
 	for _, r := range a.GetRisks() {
 		paragraphs = append(paragraphs, l.Text("desk.text.risk", "risk", l.Own(r.GetText()), "measure", l.Own(r.GetMitigation())))
 	}

@@ -77,7 +77,7 @@ func (b *Batch) Check() (out []Problem) {
 			out = append(out, Problem{slices.Index(b.Drafts, d), r.Field, b.explain(r), r.Level == publication.Reject, r.Incomplete})
 		}
 	}
-	return slices.Concat(out, b.twoSpellings(), b.lookAlikes(false), b.oldWords(), b.farDay())
+	return slices.Concat(out, b.twoSpellings(), b.lookAlikes(false), b.oldWords(), b.ownSummary(), b.farDay())
 }
 
 // farDay warns if a change is said to hold from a day that is months away. That is often a wrong year.
@@ -207,7 +207,7 @@ func (b *Batch) oldWords() (out []Problem) {
 }
 
 func partyNames(body *declarationv1.Body) (out []string) {
-	for _, p := range body.GetDeployment().GetParties() {
+	for _, p := range slices.Concat(body.GetDeployment().GetParties(), body.GetService().GetParties()) {
 		out = append(out, p.GetName())
 	}
 	for _, r := range body.GetDataUse().GetRecipients() {

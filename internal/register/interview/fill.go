@@ -91,11 +91,13 @@ type filling struct {
 func (b *Batch) Fill(p *Page, form Form, finish bool) Mistakes {
 	f := &filling{b, form, finish, map[string]string{}, Mistakes{}}
 	p.Each(func(q *Question) { f.before[q.Name] = b.Digest(q) })
-	derived := b.derive()
+	derived, summary := b.derive(), b.summary()
 	for _, q := range p.Questions {
 		f.take(q, false)
 	}
-	b.settle(derived)
+	if b.settle(derived); b.hasSummary(summary) && b.summary() != summary {
+		b.set(publicSummary, b.summary())
+	}
 	if finish && len(f.mistakes) == 0 {
 		for _, problem := range b.Check() {
 			if q := b.questionOf(p, problem); q != nil && form.Has(q) && problem.Blocks && f.mistakes[q.Name] == nil {

@@ -176,6 +176,9 @@ func (f *file) Table() string {
 // Stands reports whether the draft changes a published record that is not withdrawn.
 func (f *file) Stands() bool { return f.Batch.Drafts[0].Operation == declaration.Amend }
 
+// Returned reports whether the draft has just come back from the tray.
+func (f *file) Returned() bool { return f.r.URL.Query().Has("returned") }
+
 // IsSaved reports whether the draft has a file.
 func (f *file) IsSaved() bool { return f.content != nil }
 
@@ -359,49 +362,10 @@ func (v *visit) publish(name string, content []byte, shown []*draft.Draft, s *si
 	if d.isPublished(name) {
 		d.final[name] = final
 	}
-	if s.Wrong = errors.Is(err, ErrPassphrase); !s.Wrong {
-		d.waits[name] = errors.Is(err, ErrWaiting)
-	}
-	if err != nil && !s.Wrong && !d.waits[name] {
+	if s.Wrong = errors.Is(err, ErrPassphrase); err != nil && !s.Wrong && !errors.Is(err, ErrWaiting) {
 		v.Trouble = v.troubleOf("desk.error.refused", err)
 	}
 	return d.isPublished(name)
-}
-
-// unfinished returns the message that says why a signed draft is not published.
-func (d *Desk) unfinished(name string) string {
-	if d.waits[name] {
-		return "desk.held"
-	}
-	return "desk.again"
-}
-
-// againPage is the data of templates/again.html.
-type againPage struct {
-	Text    words.Phrase
-	Signing *signing
-}
-
-// sendAgain finishes a publication that was cut off. The same bytes are sent, so nothing is published twice.
-func (v *visit) sendAgain(name string) error {
-	content, err := v.desk.ReadFile(name + extDraft)
-	if err != nil {
-		return err
-	}
-	s := v.signing("")
-	if v.posted() && s != nil && (v.publish(name, content, nil, s) || !v.desk.exists(name+extPending)) {
-		if v.desk.isPublished(name) { // Somebody may have put other records into the pending file.
-			if err := v.checkReceipt(name); err != nil {
-				return err
-			}
-		}
-		return v.goTo(v.Link("/drafts/" + name + "/check"))
-	}
-	if v.Trouble != nil && v.desk.exists(name+extPending) {
-		v.Trouble.Text = v.Say("desk.error.again")
-	}
-	id := v.desk.unfinished(name)
-	return v.show(http.StatusOK, "again", v.Say(id), againPage{v.Say(id + ".text"), s})
 }
 
 // donePage is the data of templates/done.html.

@@ -33,6 +33,11 @@ type Office interface {
 	// Publish signs the drafts that were shown for a file, and saves the receipts beside it. It reports whether the witnesses
 	// have signed them. If shown is nil, it signs nothing, and sends what was signed before.
 	Publish(ctx context.Context, file string, content []byte, shown []*draft.Draft, passphrase string) (final bool, err error)
+	// IsHeld reports whether the node has kept a file's batch for a second signature.
+	IsHeld(file string) bool
+	// FollowHeld returns nil if that batch is in the log by now, and otherwise ErrWaiting or ErrReturned. With takeBack it first
+	// takes the batch out of the tray.
+	FollowHeld(ctx context.Context, file string, takeBack bool, passphrase string) error
 	// Waiting returns the colleagues' batches that lack a second signature.
 	Waiting(ctx context.Context, passphrase string) ([]Batch, error)
 	// Approve signs and publishes one of them, or takes it out of the tray.
@@ -46,6 +51,9 @@ var ErrPassphrase = errors.New("the passphrase does not open the key")
 
 // ErrWaiting is what Office.Publish returns if a second officer must sign.
 var ErrWaiting = errors.New("it waits for a second signature")
+
+// ErrReturned says that a batch has left the tray unpublished. Its file is a draft again.
+var ErrReturned = errors.New("it got no second signature")
 
 // Options configure a Desk.
 type Options struct {
@@ -76,7 +84,6 @@ type Desk struct {
 	sheet    *sheet
 	brought  brought
 	joining  joinPage
-	waits    map[string]bool // the drafts that the node holds for a second signature
 	final    map[string]bool // the drafts whose receipts the witnesses have signed
 }
 
@@ -93,7 +100,7 @@ func New(opts Options) *Desk {
 	if opts.Now == nil {
 		opts.Now = time.Now
 	}
-	d := &Desk{opts: opts, base: "/" + strings.ToLower(rand.Text()), mux: http.NewServeMux(), book: rulebook.Shipped(), final: map[string]bool{}, waits: map[string]bool{}}
+	d := &Desk{opts: opts, base: "/" + strings.ToLower(rand.Text()), mux: http.NewServeMux(), book: rulebook.Shipped(), final: map[string]bool{}}
 	for pattern, page := range routes() {
 		d.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) { d.serve(w, r, page) })
 	}

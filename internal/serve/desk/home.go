@@ -25,6 +25,8 @@ type homePage struct {
 	Late, Soon, Later, Costly, Drafts []task
 	Findings                          []task   // of the secretariat about the city
 	Forks                             []task   // this city's, or for the secretariat every member's
+	Tray                              []link   // to the complaints and the changes that wait at the node
+	TrayLocked                        bool     // only the passphrase tells whether there are any
 	Common, Rare                      []string // cases
 	Records                           []published
 	Count                             int // of all records
@@ -105,13 +107,36 @@ func (v *visit) home() error {
 	if p.Unknown == nil {
 		p.Findings, p.Forks = v.findings(), v.forks()
 	}
-	v.signing("") // It tells of a wrong key before the officer has done the work.
+	if s := v.signing(""); s != nil && p.Unknown == nil && p.Count > 0 { // signing tells of a wrong key before the officer has done the work.
+		p.Tray, p.TrayLocked = v.tray(s.Locked), s.Locked
+	}
 	title := v.Say("desk.home.late", "n", len(p.Late))
 	if p.Unknown != nil {
 		title = v.Say("desk.home")
 	}
 	return v.show(http.StatusOK, "home", title, p)
 }
+
+// tray leads to what waits at the node, or may wait there. If the node can't be asked, those pages say why.
+func (v *visit) tray(locked bool) (out []link) {
+	complaints, waiting := link{v.Say("desk.complaints.read"), v.Link("/complaints")}, link{v.Say("desk.waiting"), v.Link("/waiting")}
+	if locked {
+		return []link{complaints, waiting}
+	}
+	ctx, office := v.r.Context(), v.desk.opts.Office
+	letters, err := office.Letters(ctx, "")
+	if letters = slices.DeleteFunc(letters, isAnswered); err != nil {
+		out = append(out, complaints)
+	} else if len(letters) > 0 {
+		out = append(out, link{v.Say("desk.complaints.open", "n", len(letters)), complaints.Href})
+	}
+	if batches, err := office.Waiting(ctx, ""); err != nil || len(batches) > 0 {
+		out = append(out, waiting)
+	}
+	return out
+}
+
+func isAnswered(l ticket.Letter) bool { return l.AnsweredOn != "" }
 
 // forks lists the logs that signed two histories. The public page of each has the proof, and says what to do.
 func (v *visit) forks() (out []task) {
@@ -324,7 +349,7 @@ func (v *visit) complaints() error {
 		return err
 	}
 	p.Signing = nil
-	for _, l := range slices.DeleteFunc(letters, func(l ticket.Letter) bool { return l.AnsweredOn != "" }) {
+	for _, l := range slices.DeleteFunc(letters, isAnswered) {
 		t := task{When: v.Say("desk.complaints.due", "date", v.Date(l.DueOn)), Title: words.Own(l.About, ""), About: words.Own(l.Text, ""),
 			Late: l.DueOn < city.Now.UTC().Format(time.DateOnly), Action: link{v.Say("desk.action.answer"), v.Link("/new/response", "about", l.About, "ticket", l.Hash)}}
 		if r := city.Find(l.About); r != nil {

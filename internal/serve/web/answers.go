@@ -211,7 +211,11 @@ func (v *visit) explainRetention(s *summary) {
 		return
 	}
 	s.Kept.Text = capital(v.period(s.longest))
-	s.Kept.add(v.Own(s.longest.GetWhat()))
+	if what := v.Own(s.longest.GetWhat()); len(all) == 1 || what == nil {
+		s.Kept.add(what)
+	} else { // A sign joins the lines, and "Video · Plates: 2 days" would misstate the video.
+		s.Kept.add(v.Say("pages.pair", "name", what, "value", v.period(s.longest)))
+	}
 	if s.other = contrast(s.longest, all); s.other != nil {
 		s.Kept.Text = join(" · ", s.Kept.Text, words.Plain(v.Enum(s.longest.GetIdentifiability())))
 		s.AlsoKept = capital(v.Say("pages.pair", "name", v.Enum(s.other.GetIdentifiability()), "value", v.period(s.other)))

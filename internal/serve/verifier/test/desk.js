@@ -131,7 +131,7 @@ test("a longer retention shows what it weakens", async (t) => {
 });
 
 test("the assessment that is owed", async (t) => {
-  const [o] = await sit(t, "assessment");
+  const [o, page] = await sit(t, "assessment");
   await o.press(/Start\s*: Assess the impact/, /What is assessed/);
   await o.choose("written already", "No, guide me through it");
   await o.press("Continue", /Why is it needed/);
@@ -156,6 +156,11 @@ test("the assessment that is owed", async (t) => {
   await o.choose("Who is that", "Another office");
   await o.press("Continue", /What will people be told/);
   await o.press("Check what people will read", /Thefts at the station[^]*Two people log in together/);
+  await o.press("Staff look up somebody", /How often/);
+  await o.type("What do you do", "Every look is logged.");
+  await o.press(/Continue|Check what/, /./);
+  await page.goto(page.url().replace(/ask\/.*/, "check"));
+  assert.doesNotMatch(await page.locator("main").textContent(), /log in together|your own words/, "the summary must follow the answers");
   await sign(o);
   await o.press("My desk", /Nothing is late/);
 });

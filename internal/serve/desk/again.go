@@ -1,0 +1,62 @@
+package desk
+
+import (
+	"errors"
+	"net/http"
+
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// againPage is the data of templates/again.html.
+type againPage struct {
+	Text, Button words.Phrase
+	Held         bool
+	Signing      *signing
+}
+
+func (d *Desk) isHeld(name string) bool { return d.opts.Office.IsHeld(d.path(name + extDraft)) }
+
+// unfinished returns the message that says why a signed draft is not published.
+func (d *Desk) unfinished(name string) string {
+	if d.isHeld(name) {
+		return "desk.held"
+	}
+	return "desk.again"
+}
+
+// sendAgain finishes a publication that was cut off, or that waited for a colleague. The same bytes are sent, so nothing is
+// published twice.
+func (v *visit) sendAgain(name string) error {
+	d, check := v.desk, "/drafts/"+name+"/check"
+	content, err := d.ReadFile(name + extDraft)
+	if err != nil {
+		return err
+	}
+	s := v.signing("")
+	send := v.posted() && s != nil
+	if send && d.isHeld(name) { // Sending would put a rejected batch back into the tray.
+		err := d.opts.Office.FollowHeld(v.r.Context(), d.path(name+extDraft), v.r.PostForm.Has("back"), v.r.PostFormValue("passphrase"))
+		switch send, s.Wrong = err == nil, errors.Is(err, ErrPassphrase); {
+		case errors.Is(err, ErrReturned):
+			return v.goTo(v.Link(check, "returned", "1"))
+		case errors.Is(err, ErrWaiting):
+			v.Trouble = &trouble{Text: v.Say("desk.held.still")}
+		case !send && !s.Wrong:
+			v.Trouble = v.troubleOf("desk.error.again", err)
+		}
+	}
+	switch {
+	case !send:
+	case v.publish(name, content, nil, s):
+		if err := v.checkReceipt(name); err != nil { // Somebody may have put other records into the pending file.
+			return err
+		}
+		return v.goTo(v.Link(check))
+	case !d.exists(name + extPending):
+		return v.goTo(v.Link(check))
+	case v.Trouble != nil:
+		v.Trouble.Text = v.Say("desk.error.again")
+	}
+	id := d.unfinished(name)
+	return v.show(http.StatusOK, "again", v.Say(id), againPage{v.Say(id + ".text"), v.Say(id + ".button"), d.isHeld(name), s})
+}

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 	"syscall"
-"testing"
+	"testing"
 	"time"
 
 	_ "github.com/go-sql-driver/mysql" // the driver

@@ -10,8 +10,10 @@ import (
 )
 
 // answerAllRows fills in the row "All rows" of an import's table.
-func (b *tab) answerAllRows(country string) {
-	for _, field := range elements(b.find(b.doc, "tr", "All rows"), "input select") {
+func (b *tab) answerAllRows(country string) { b.answerRow(b.find(b.doc, "tr", "All rows"), country) }
+
+func (b *tab) answerRow(row *html.Node, country string) {
+	for _, field := range elements(row, "input select") {
 		value := "Our own words."
 		for question, answer := range map[string]string{"On which day": "?", "For how long": "31", "ask": "office@city.example", "When": inDays(30), "country": country} {
 			if strings.Contains(attr(field, "aria-label"), question) {
@@ -68,4 +70,54 @@ func TestDeskShowsWhatOnlyTheLastRowSays(t *testing.T) {
 	b := startDesk(t, false).tab().visit("bring").attach("Choose a file", "list.csv", "Name;Firm\nA;\nB;\nC;\nD;\nE;\nF;\nG;Sky Ltd\n").press("Continue").
 		fill("What kind of system", "algorithm", "Firm", "vendor").press("Continue")
 	b.press("No time?").shows("Sky Ltd")
+}
+
+// bringAlgorithms brings a spreadsheet with the columns Name and Summary.
+func (o *office) bringAlgorithms(rows string) *tab {
+	return o.tab().visit("bring").attach("Choose a file", "list.csv", "Name;Summary\n"+rows).press("Continue").
+		fill("What kind of system", "algorithm").press("Continue")
+}
+
+// finishTable gives all rows the same answers until no question is open.
+func (b *tab) finishTable() *tab {
+	for pages := 0; pages < 15 && strings.Contains(b.text(), "All rows"); pages++ {
+		b.answerAllRows("Ireland")
+		b.press("Save")
+	}
+	return b
+}
+
+func TestDeskWarnsOfARowWhoseNameContradictsTheAnswerForAll(t *testing.T) {
+	o := startDesk(t, false)
+	o.tab().visit("new/none").choose("", "Face recognition").press("Check what").press("Sign and publish").shows("It is public")
+	b := o.bringAlgorithms("Bin routes;Plans rounds.\nFacial Recognition Technology;Finds suspects.\n")
+	b.answerAllRows("")
+	b.press("Save").shows("Your file says: Face recognition").finishTable().press("Check and sign").
+		shows("Facial Recognition Technology: Its name or description mentions “Face recognition”", "Not used: Face recognition")
+	b.press("Facial Recognition Technology: Its").press("What else does it do?: Its").shows("What does it do with data?")
+}
+
+func TestDeskGoesOnWithSomeRowsOfATable(t *testing.T) {
+	o := startDesk(t, false)
+	b := o.bringAlgorithms("Bridge;Opens it.\nLock;Closes it.\nFerry;Sails.\n")
+	b.answerRow(b.find(b.find(b.doc, "table", "All rows"), "tr", "Lock"), "")
+	b.press("Save").shows("0 of 3 drafts").press("Go on with only").shows("0 of 1 drafts", "Step 2").finishTable()
+	// The last page's address must not publish complete rows as incomplete.
+	b.visit("check").shows("1 of 1 drafts").press("Check and sign").press("Sign and publish").shows("It is public")
+	o.ask("show", "dep/1").exit(t, 0, "Lock")
+	if home := o.tab().shows("2 systems from a file").text(); strings.Contains(home, "Complete imported records") {
+		t.Errorf("the desk says %s", home)
+	}
+}
+
+func TestDeskCompletesAnImportedRecordWithoutAChange(t *testing.T) {
+	o := startDesk(t, false)
+	b := o.tab().visit("bring").attach("Choose a file", "list.csv", "Name\nNorth Gate\n").press("Continue").
+		fill("What kind of system", "camera").press("Continue").finishTable()
+	o.ask("publish", filepath.Join(o.dir, "list.yaml"), "--key", o.key, "--yes").exit(t, 0, "imported")
+	b.visit(o.home).press("Change: Complete imported records").shows("imported, not complete").press("Continue").
+		fill("What is your reason?", "We checked it.").press("Check what").shows("North Gate: video").press("Sign and publish").shows("It is public")
+	if home := o.tab().text(); strings.Contains(home, "Complete imported records") {
+		t.Errorf("the desk says %s", home)
+	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/publication"
@@ -154,7 +155,7 @@ func TestDates(t *testing.T) {
 	for _, c := range [][3]string{
 		{"en", "1 March 2027", "2027-03-01"}, {"en", "March 1st, 2027", "2027-03-01"}, {"nl", "14 mei 2019", "2019-05-14"}, {"en", "2021", "2021"},
 		{"en", "2027年3月1日", "2027-03-01"}, {"ar", "٢٠٢٧-٣-١", "2027-03-01"},
-		{"en", "14/07/2025", "2025-07-14"}, {"en", "7/14/2025", "2025-07-14"}, {"en", "14/13/2025", ""},
+		{"en", "01.03.2023", "2023-03-01"}, {"en", "14/07/2025", "2025-07-14"}, {"en", "7/14/2025", "2025-07-14"}, {"en", "14/13/2025", ""},
 		{"en", "1/2/2027", ""}, {"en", "Mrach 2027", ""}, {"en", "30 February 2027", ""}, {"fr", "1 jui 2027", ""},
 	} {
 		if got := parseDate(c[1], words.In(c[0])); got != c[2] {
@@ -164,13 +165,16 @@ func TestDates(t *testing.T) {
 }
 
 func TestASpreadsheetsLongAndEmptyCells(t *testing.T) {
-	rows := [][]string{{"Long", strings.Repeat("word ", 100), "N/A"}, {"Short", "Two words.", "Sky Ltd"}}
-	table, err := FromRows(cityWithCameras(t), words.English(), "algorithm", []string{"name", "summary", "vendor"}, rows)
+	rows := [][]string{{"Long", strings.Repeat("word ", 100), "N/A"}, {"Short", "Two words.", "Sky Ltd"}, {"Cut", strings.Repeat("word ", 100), "", "To help."}}
+	table, err := FromRows(cityWithCameras(t), words.English(), "algorithm", []string{"name", "summary", "vendor", "purpose"}, rows)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for i, want := range []string{"", "Sky Ltd"} {
-		if got := table[i].first("deployment.parties[role=vendor].name"); got != want || table[i].IsShortened() != (i == 0) {
+	if got := table[0].first("deployment.purpose_text"); got != strings.TrimSpace(rows[0][1]) {
+		t.Errorf("the purpose is %q, want all of the long summary", got)
+	}
+	for i, want := range []string{"", "Sky Ltd", ""} {
+		if got := table[i].first("deployment.parties[role=vendor].name"); got != want || table[i].IsShortened() != (i == 2) {
 			t.Errorf("row %d has the vendor %q, and is shortened: %v", i, got, table[i].IsShortened())
 		}
 	}
@@ -393,5 +397,25 @@ func TestImportKeepsEachRowsLaw(t *testing.T) {
 	}
 	if want := []string{"Participatiewet", "Ja", "", "", "", ""}; !slices.Equal(got, want) {
 		t.Errorf("the rows' laws, assessments and summaries are %q, want %q", got, want)
+	}
+}
+
+func TestTextsThatNameAWatchedTechnology(t *testing.T) {
+	for _, c := range [][3]string{
+		{"en", "Facial Recognition Technology", "FaceRecognition"}, {"en", "Two drones", "unmanned_aircraft_system"},
+		{"en", "ANPR-cameras", "licence_plate_recognition"}, {"nl", "Proef met gezichtsherkenningssoftware", "FaceRecognition"},
+		{"zh", "无人机巡查", "unmanned_aircraft_system"}, {"en", "A small print shop on the padrone's square", ""},
+	} {
+		got := ""
+		for _, term := range unticked(&declarationv1.Deployment{Summary: localized(c[1], c[0])}) {
+			got += term.Code
+		}
+		if got != c[2] {
+			t.Errorf("%q names %q, want %q", c[1], got, c[2])
+		}
+	}
+	ticked := &declarationv1.Deployment{Name: localized("ANPR", "en"), Capabilities: []*declarationv1.Term{parseTerm(plates, "en")}}
+	if got := unticked(ticked); got != nil {
+		t.Errorf("a system that declares it lacks %v", got)
 	}
 }

@@ -104,7 +104,9 @@ func (b *Batch) whatPage() *Page {
 	start := b.ask("start", "deployment.starts_on")
 	start.unless = "deployment.start_unknown"
 	start.Beside = []*Question{b.choose("start.unknown", "", option("unknown", "deployment.start_unknown=yes")).many().optional()}
+	const why = "deployment.purpose_text" // It follows the summary, unless a file has given it other words.
 	return b.page("what", b.ask("name", "deployment.name"), b.ask("summary", "deployment.summary"),
+		when(b.imported() && b.has(why) && b.first(why) != b.first("deployment.summary"), b.ask("", why).optional()),
 		b.ask("purpose", "deployment.purpose", in("DTPR_PURPOSE", purposes)...),
 		when(b.senses(), b.ask("sites", "deployment.sites").optional()), when(b.senses(), b.ask("units", "deployment.units").optional()), start)
 }

@@ -194,6 +194,13 @@ const fileLaw = "data_use.legal_basis"
 // FileSays returns what the imported file says about a question that it could not answer, or "".
 func (b *Batch) FileSays(q *Question) string {
 	const most = 200
+	if q.id == "can" {
+		var labels []string
+		for _, t := range unticked(b.Drafts[0].Body.GetDeployment()) {
+			labels = append(labels, t.Label(b.l.Tag()))
+		}
+		return strings.Join(labels, ", ")
+	}
 	field := map[string]string{"assessed": "deployment.assessments", "law.basis": fileLaw, "law.citation": fileLaw}[q.id]
 	return clip(clean(b.Drafts[0].SourceSays(cmp.Or(field, q.path))), most)
 }
@@ -221,10 +228,16 @@ func (b *Batch) Lacks() []Problem {
 	return slices.DeleteFunc(b.Check(), func(p Problem) bool { return !p.Blocks && !p.Incomplete })
 }
 
-// IsShortened reports whether a row's name, summary or purpose ends as an import leaves a text that was too long.
+// IsComplete reports whether a row can be the city's own declaration.
+func (b *Batch) IsComplete() bool { return b.IsAnswered() && len(b.Lacks()) == 0 }
+
+// IsShortened reports whether a row's name, summary or purpose ends as an import leaves a text that was too long. A summary
+// does not count if the purpose has all of it.
 func (b *Batch) IsShortened() bool {
+	purpose := b.first("deployment.purpose_text")
 	return slices.ContainsFunc([]string{"name", "summary", "purpose_text"}, func(field string) bool {
-		return strings.HasSuffix(b.first("deployment."+field), "…")
+		start, isCut := strings.CutSuffix(b.first("deployment."+field), "…")
+		return isCut && (field != "summary" || !strings.HasPrefix(purpose, start))
 	})
 }
 
@@ -275,6 +288,7 @@ var emptyCells = []string{"", "-", "–", "n/a", "n.a.", "na", "none", "n.v.t."}
 // FromRows makes a table of systems of one case. fields has, for each column, the name of a Field or "". Several columns of
 // one field are joined, and long texts are shortened. A cell that can't be understood leaves its field empty.
 func FromRows(city *City, l *words.Language, name string, fields []string, rows [][]string) (t Table, err error) {
+	maxSummary := int(declaration.RulesOf(new(declarationv1.Deployment).ProtoReflect().Descriptor().Fields().ByName("summary")).GetMaxChars())
 	nicknames := map[string]bool{}
 	for _, row := range rows {
 		cells := map[string]string{}
@@ -283,6 +297,9 @@ func FromRows(city *City, l *words.Language, name string, fields []string, rows 
 		}
 		if cells["name"] == "" {
 			continue
+		}
+		if len([]rune(cells["summary"])) > maxSummary { // The purpose has room for the whole text.
+			cells["purpose"] = cmp.Or(cells["purpose"], cells["summary"])
 		}
 		if cells["latitude"] != "" || cells["longitude"] != "" { // Files have them in either order.
 			cells["place"] = strings.TrimPrefix(cells["place"]+"; "+cells["latitude"]+"; "+cells["longitude"], "; ")

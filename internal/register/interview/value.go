@@ -228,7 +228,7 @@ func digits(text string) string {
 var number = regexp.MustCompile(`\d+`)
 
 // parseDate reads a day, a month or a year, or returns "". The month has its name, or else the year comes first: 1/2/2027
-// is another day in each country, and only 14/2/2027 or 2/14/2027 is clear.
+// is another day in each country, and only 14/2/2027 or 2/14/2027 is clear. Those who write 1.2.2027 put the day first.
 func parseDate(text string, l *words.Language) string {
 	text = strings.ToLower(digits(text))
 	parts, rest := number.FindAllString(text, -1), number.ReplaceAllString(text, " ")
@@ -257,6 +257,8 @@ func parseDate(text string, l *words.Language) string {
 		b, _ := strconv.Atoi(parts[1])
 		if max(a, b) > 12 {
 			parts = []string{parts[2], strconv.Itoa(min(a, b)), strconv.Itoa(max(a, b))}
+		} else if strings.Count(rest, ".") == 2 {
+			slices.Reverse(parts)
 		}
 	}
 	for i, part := range parts {

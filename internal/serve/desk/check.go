@@ -26,6 +26,7 @@ type checkPage struct {
 	*file
 	Name           words.Phrase
 	Problems       []link
+	Doubts         []link // answers that a system's own words contradict
 	Remarks        []link
 	Promises       []link // that a weakening or a new system may break
 	Effects        []effect
@@ -34,8 +35,9 @@ type checkPage struct {
 	Count          int            // of the records to sign
 	Contents       []content
 	Sections       []section
-	Tallies        []answer // of a table
-	Reason         *section // of a change
+	Tallies        []answer  // of a table
+	Varied         []section // its questions with too many different answers to list them openly
+	Reason         *section  // of a change
 	Pages, Details []link
 	Owed           []task
 	Shared         []words.Phrase
@@ -110,11 +112,31 @@ func (f *file) tallies() (given, assumed []answer) {
 	return given, assumed
 }
 
-// promises lists the promises that a draft may break, in the city's own words. No rule can tell whether it does.
+// foldVaried moves the questions with many different answers, such as the rows' descriptions, from Tallies to Varied.
+func (p *checkPage) foldVaried() {
+	const most = 6
+	all := p.Tallies
+	p.Tallies = nil
+	for len(all) > 0 {
+		n := 1
+		for n < len(all) && slices.Equal(all[n].Question, all[0].Question) {
+			n++
+		}
+		if n > most {
+			p.Varied = append(p.Varied, section{p.Say("desk.check.different", "question", all[0].Question, "count", strconv.Itoa(n)), all[:n]})
+		} else {
+			p.Tallies = append(p.Tallies, all[:n]...)
+		}
+		all = all[n:]
+	}
+}
+
+// promises lists the promises that a draft may break, in the city's own words. No rule can tell whether it does. A table
+// also gets what the city says that it does not use, because nobody has looked at each of its rows.
 func (f *file) promises() (out []link) {
 	for _, r := range f.Batch.City().Records {
 		c, subject := r.Body.GetCommitment(), r.Statement.Subject.String()
-		if r.Stands() && c.GetText() != nil && c.GetState() != declarationv1.CommitmentState_COMMITMENT_STATE_ABANDONED && subject != f.Batch.Drafts[0].Target && f.touches(c.GetScope()) {
+		if r.Stands() && (c.GetText() != nil || c.GetNegative() != nil && f.IsTable()) && c.GetState() != declarationv1.CommitmentState_COMMITMENT_STATE_ABANDONED && subject != f.Batch.Drafts[0].Target && f.touches(c.GetScope()) {
 			out = append(out, link{f.Batch.Name(r.Body), f.visit.Link("/change/" + subject)})
 		}
 	}
@@ -217,6 +239,9 @@ func (v *visit) check() error {
 	if p.Count == 0 {
 		return v.goTo(f.Link(""))
 	}
+	if f.isReadyImport() { // Signed like this, its rows would count as incomplete.
+		return v.goTo(f.Link("/table"))
+	}
 	if p.findProblems(); p.Problems == nil && v.Offline() == nil && f.row == "" {
 		p.Signing = v.signing(f.seal())
 	}
@@ -242,6 +267,7 @@ func (v *visit) check() error {
 		if p.Tallies, assumed = f.tallies(); assumed != nil {
 			p.Sections = []section{{Answers: assumed}}
 		}
+		p.foldVaried()
 	}
 	if f.addsSystem() || slices.ContainsFunc(p.Effects, func(e effect) bool { return e.Effect == changes.Weakens }) {
 		p.Promises = f.promises()
@@ -328,27 +354,33 @@ func (p *checkPage) findProblems() {
 	if p.Problems != nil {
 		return
 	}
+	for _, problem := range b.Mentions() {
+		p.Doubts = append(p.Doubts, p.linkTo(problem))
+	}
 	for _, problem := range b.Check() {
-		// Of a table's many remarks, only those about names are shown: two rows may be one system.
-		if len(p.Problems) >= most || !problem.Blocks && (len(p.Remarks) >= most || p.IsTable() && problem.Field != "deployment.name") {
-			continue
-		}
-		to := link{problem.Text, p.Link("")}
-		if p.IsTable() {
-			row := slices.IndexFunc(p.rows, func(r *interview.Batch) bool { return slices.Contains(r.Drafts, b.Drafts[problem.Record]) })
-			to = link{p.Say("pages.pair", "name", p.Batch.Name(p.rows[row].Drafts[0].Body), "value", problem.Text),
-				p.visit.Link("/drafts/"+p.name+"/check", "row", strconv.Itoa(row))}
-		} else if page, q := b.Where(problem); q != nil {
-			to = link{p.Say("pages.pair", "name", q.Label, "value", problem.Text), p.Link("/ask/"+page.ID) + "#" + elementID(q.Name)}
-		} else {
-			to.Href = p.Link("/ask/" + page.ID)
-		}
-		if problem.Blocks {
-			p.Problems = append(p.Problems, to)
-		} else {
-			p.Remarks = append(p.Remarks, to)
+		// Of a table's many remarks, two kinds are shown: two rows may be one system, or a row has what the city denies.
+		matters := !p.IsTable() || problem.Field == "deployment.name" || problem.Field == "deployment.capabilities"
+		if problem.Blocks && len(p.Problems) < most {
+			p.Problems = append(p.Problems, p.linkTo(problem))
+		} else if !problem.Blocks && matters && len(p.Remarks) < most {
+			p.Remarks = append(p.Remarks, p.linkTo(problem))
 		}
 	}
+}
+
+// linkTo leads to where a problem can be mended.
+func (f *file) linkTo(problem interview.Problem) link {
+	b := f.Batch
+	if f.IsTable() {
+		row := slices.IndexFunc(f.rows, func(r *interview.Batch) bool { return slices.Contains(r.Drafts, b.Drafts[problem.Record]) })
+		return link{f.Say("pages.pair", "name", b.Name(f.rows[row].Drafts[0].Body), "value", problem.Text),
+			f.visit.Link("/drafts/"+f.name+"/check", "row", strconv.Itoa(row))}
+	}
+	page, q := b.Where(problem)
+	if q == nil {
+		return link{problem.Text, f.Link("/ask/" + page.ID)}
+	}
+	return link{f.Say("pages.pair", "name", q.Label, "value", problem.Text), f.Link("/ask/"+page.ID) + "#" + elementID(q.Name)}
 }
 
 // publish signs and sends a draft, and reports whether it is in the log. If not, it says why in Trouble or in s.

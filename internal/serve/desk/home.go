@@ -371,5 +371,8 @@ func (v *visit) thing(about string) words.Phrase {
 	if !ok {
 		return words.Own(about, "")
 	}
+	if gloss := t.Gloss(v.Tag()); gloss != "" && t.Scheme == vocabulary.GSCAPolicy { // "Dig once" says little.
+		return v.Say("pages.pair", "name", t.Label(v.Tag()), "value", gloss)
+	}
 	return words.Plain(t.Label(v.Tag()))
 }

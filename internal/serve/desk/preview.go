@@ -22,7 +22,7 @@ import (
 )
 
 // maxPreviews is how many rows of a table are shown as pages.
-const maxPreviews = 6
+const maxPreviews = 2
 
 // foresee puts the city's records and the draft into an index in memory. The public site's own code then shows the pages, and
 // the rule book says what the city will owe.

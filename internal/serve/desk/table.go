@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/interview"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -25,6 +26,7 @@ type tablePage struct {
 	Rows    []tableRow
 	Stuck   []tableRow // rows without an open question that still lack something
 	Ready   []tableRow
+	Ahead   int // how many unfinished rows have answered the questions of this page
 	Action  string
 	Now     words.Phrase // the answer that is being changed, or nil
 	Step    words.Phrase // how far the officer is, or nil
@@ -70,6 +72,8 @@ func (v *visit) table() error {
 			v.Trouble, status, v.r.PostForm = &trouble{Text: v.Say("desk.error.changed")}, http.StatusConflict, nil
 		case v.r.PostForm.Has("ready"):
 			return f.splitOffReady()
+		case v.r.PostForm.Has("ahead"):
+			return f.splitOffAhead(interview.FirstColumns(columns, maxColumns))
 		default:
 			mistakes, status = f.takeCells(columns), http.StatusUnprocessableEntity
 			// If some rows were saved, the page would not find them again.
@@ -243,7 +247,9 @@ func (p *tablePage) fill(columns []interview.Column, mistakes map[string]words.P
 			if len(p.Rows) < maxRows {
 				p.Rows = append(p.Rows, row)
 			}
-		case p.Now != nil || !b.IsAnswered():
+		case p.Now != nil:
+		case !b.IsAnswered():
+			p.Ahead++
 		case len(b.Lacks()) > 0:
 			row.Note = b.Lacks()[0].Text
 			p.Stuck = append(p.Stuck, row)
@@ -253,20 +259,44 @@ func (p *tablePage) fill(columns []interview.Column, mistakes map[string]words.P
 	}
 }
 
+// isReadyImport reports whether the request is about a table whose rows are all complete, and still marked as imported.
+func (f *file) isReadyImport() bool {
+	return f.IsTable() && f.Batch.Drafts[0].Provenance == declaration.ImportedByCity &&
+		!slices.ContainsFunc(f.rows, func(row *interview.Batch) bool { return !row.IsComplete() })
+}
+
 // splitOffReady moves the complete rows into a file of their own, as the city's own declarations.
 func (f *file) splitOffReady() error {
-	var ready, rest interview.Table
-	for _, row := range f.rows {
-		if row.IsAnswered() && len(row.Lacks()) == 0 {
-			row.Adopt()
-			ready = append(ready, row)
+	return f.splitOff("-ready", "/check", func(i int) bool {
+		complete := f.rows[i].IsComplete()
+		if complete {
+			f.rows[i].Adopt()
+		}
+		return complete
+	})
+}
+
+// splitOffAhead moves the unfinished rows that have answered the columns into a file of their own. The table asks its
+// next questions only once all rows have answered these.
+func (f *file) splitOffAhead(columns []interview.Column) error {
+	return f.splitOff("-part", "/table", func(i int) bool {
+		return !f.rows[i].IsAnswered() && !slices.ContainsFunc(columns, func(c interview.Column) bool { return c.Rows[i] != nil })
+	})
+}
+
+// splitOff moves some rows into a new file, unless they are all or none, and leads to a page of the file that has them.
+func (f *file) splitOff(suffix, page string, moves func(row int) bool) error {
+	var moved, rest interview.Table
+	for i, row := range f.rows {
+		if moves(i) {
+			moved = append(moved, row)
 		} else {
 			rest = append(rest, row)
 		}
 	}
 	to := f
-	if ready != nil && rest != nil { // The new file comes first: a crash then leaves rows twice, and loses none.
-		to = &file{visit: f.visit, name: f.freeName(f.city(whileWriting), f.name+"-ready"), rows: ready}
+	if moved != nil && rest != nil { // The new file comes first: a crash then leaves rows twice, and loses none.
+		to = &file{visit: f.visit, name: f.freeName(f.city(whileWriting), f.name+suffix), rows: moved}
 		if err := to.save(); err != nil {
 			return err
 		}
@@ -275,5 +305,5 @@ func (f *file) splitOffReady() error {
 	if err := f.save(); err != nil {
 		return err
 	}
-	return f.goTo(to.Link("/check"))
+	return f.goTo(to.Link(page))
 }

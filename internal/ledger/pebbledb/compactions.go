@@ -22,7 +22,8 @@ type compactions struct {
 
 var _ pebble.CompactionScheduler = (*compactions)(nil)
 
-// sample is the interval for polling the allowed concurrency, since Pebble does not report every change.
+// sample is the interval for polling the allowed concurrency, since Pebble does not report every change. It is polled only
+// while a compaction waits, so that an idle node sleeps.
 const sample = 100 * time.Millisecond
 
 func newCompactions(halted <-chan struct{}) *compactions {
@@ -53,7 +54,11 @@ func (c *compactions) look() {
 
 // TrySchedule implements pebble.CompactionScheduler. A refused compaction waits for grant.
 func (c *compactions) TrySchedule() (bool, pebble.CompactionGrantHandle) {
-	return c.begin(), granted{c}
+	allowed := c.begin()
+	if !allowed {
+		c.look()
+	}
+	return allowed, granted{c}
 }
 
 func (c *compactions) begin() bool {
@@ -81,8 +86,7 @@ func (c *compactions) end() {
 // grant starts waiting compactions as soon as they are allowed.
 func (c *compactions) grant() {
 	defer close(c.ended)
-	tick := time.NewTicker(sample)
-	defer tick.Stop()
+	var again <-chan time.Time
 	for {
 		select {
 		case <-c.quit:
@@ -91,10 +95,14 @@ func (c *compactions) grant() {
 			<-c.quit
 			return
 		case <-c.news:
-		case <-tick.C:
+		case <-again:
 		}
-		for {
-			if waiting, _ := c.db.GetWaitingCompaction(); !waiting || !c.begin() {
+		for again = nil; ; {
+			if waiting, _ := c.db.GetWaitingCompaction(); !waiting {
+				break
+			}
+			if !c.begin() {
+				again = time.After(sample)
 				break
 			}
 			if !c.db.Schedule(granted{c}) { // It no longer waits, but another may have been refused meanwhile.

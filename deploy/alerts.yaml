@@ -24,6 +24,13 @@ groups:
           severity: critical
         annotations:
           summary: Entries have waited ten minutes for the witnesses. Run cityproof alliance status.
+      - alert: CityproofNoQuorum
+        expr: cityproof_witnesses_spare < 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: Too few witnesses answer this node, so nothing becomes final. Run cityproof alliance status.
       - alert: CityproofDiskLow
         expr: cityproof_disk_free_bytes < 1024 * 1024 * 1024
         for: 10m
@@ -44,7 +51,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: This witness signs nothing. The node's log says why.
+          summary: This node's witness and mirror sign nothing. The node's log says why.
       - alert: CityproofDamage
         expr: cityproof_scrub_damages > 0
         for: 10m

@@ -1,6 +1,7 @@
 package integration_test
 
 import (
+	"fmt"
 	"regexp"
 	"strconv"
 	"testing"
@@ -13,6 +14,21 @@ func (m *member) withMetrics() *member {
 	addr := freePorts(m.a.t, 1)[0]
 	m.configure(func(text string) string { return text + "debug:\n  listen: " + addr + "\n" })
 	return &member{http: addr, url: "http://" + addr}
+}
+
+// metric returns the value of a metric at the node's debug port.
+func (m *member) metric(debug *member, name string) float64 {
+	t := m.a.t
+	t.Helper()
+	metrics, _, err := m.get(debug, "/metrics")
+	noError(t, err)
+	found := regexp.MustCompile(`(?m)^` + name + `(?:\{.*\})? (\S+)`).FindSubmatch(metrics)
+	if found == nil {
+		t.Fatalf("the node has no metric %s", name)
+	}
+	value, err := strconv.ParseFloat(string(found[1]), 64)
+	noError(t, err)
+	return value
 }
 
 // A rule or panel that names no metric of ours stays silent for ever.
@@ -28,12 +44,8 @@ func TestAlertsAndDashboardNameRealMetrics(t *testing.T) {
 	callBy(t, m.client, "POST", m.url+"/api/v1/declarations", []byte("{}")) // A counter appears with its first count.
 	metrics, _, err := m.get(debug, "/metrics")
 	noError(t, err)
-	free := regexp.MustCompile(`(?m)^cityproof_disk_free_bytes\S* (\S+)`).FindSubmatch(metrics)
-	if free == nil {
-		t.Fatal("the node does not say how much disk is free")
-	}
-	if n, err := strconv.ParseFloat(string(free[1]), 64); err != nil || n <= 0 || n > 1<<60 {
-		t.Errorf("the node says that %s bytes are free", free[1])
+	if free := m.metric(debug, "cityproof_disk_free_bytes"); free <= 0 || free > 1<<60 {
+		t.Errorf("the node says that %v bytes are free", free)
 	}
 	for _, file := range []string{"../deploy/alerts.yaml", "../deploy/grafana.json"} {
 		names := regexp.MustCompile(`\b(cityproof|process)_[a-z_]+`).FindAllString(string(read(t, file)), -1)
@@ -46,4 +58,30 @@ func TestAlertsAndDashboardNameRealMetrics(t *testing.T) {
 			}
 		}
 	}
+}
+
+// An operator's walk heard nothing of either fault.
+func TestOperatorHearsOfLostKeysAndSilentWitnesses(t *testing.T) {
+	a := fourWithoutAnchors(t)
+	m := a.admitFifth()
+	debug := m.withMetrics()
+	await := func(name string, want float64) {
+		t.Helper()
+		until(t, fmt.Sprint(name, " is ", want), func() bool { return m.metric(debug, name) == want })
+	}
+	m.declare(0, patience)
+	m.killFinal()
+	m.loses("state")
+	m.start()
+	await("cityproof_witness_down", 1)
+	m.newWitnessKeys()
+	m.stop()
+	m.start()
+	await("cityproof_witness_down", 0)
+	await("cityproof_witnesses_spare", 1)
+	a.all[2].kill()
+	a.all[3].kill()
+	await("cityproof_witnesses_spare", -1)
+	a.all[2].start()
+	await("cityproof_witnesses_spare", 0)
 }

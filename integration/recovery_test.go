@@ -47,7 +47,10 @@ func (m *member) replaceLogKeys() {
 	old := vkeys()
 	ed, pq := m.newLogKeys()
 	m.own(0, "member", "change", "--new", ed, "--new", pq)
-	m.configure(func(text string) string { return strings.ReplaceAll(text, "next_log_", "log_") })
+	noError(t, errors.Join(os.Rename(ed, m.file("node/keys/log-ed25519.key")), os.Rename(pq, m.file("node/keys/log-mldsa44.key"))))
+	m.configure(func(text string) string {
+		return regexp.MustCompile(`    keys:\n(      next_log_.*\n)+`).ReplaceAllString(text, "")
+	})
 	next, file := vkeys(), m.file("node/trust.json")
 	noError(t, os.WriteFile(file, []byte(strings.NewReplacer(old[0], next[0], old[1], next[1]).Replace(string(read(t, file)))), 0o600))
 }

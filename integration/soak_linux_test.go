@@ -25,8 +25,13 @@ type soak struct {
 	receipts []string
 	// steady are a witness and the last member. They are never restarted, so that a leak shows.
 	steady [2]*member
-	memory [2][]float64 // of each after each round, in MiB
+	debug  [2]*member
+	memory [2][]float64            // of each after each round, in MiB
+	held   [2]map[string][]float64 // the same by heldMetrics
 }
+
+// heldMetrics tell a leak from a cache that fills, or from memory that the runtime has not given back.
+var heldMetrics = []string{"go_memstats_next_gc_bytes", "go_goroutines", "process_open_fds"}
 
 // A fault harms a member, and returns what heals it.
 type fault func(s *soak, m *member) (heal func())
@@ -84,8 +89,12 @@ func (s *soak) strangers(from *member) (heal func()) {
 func newSoak(c *cities) *soak {
 	seed := rand.Uint64()
 	c.t.Logf("seed %d", seed)
+	s := &soak{cities: c, faults: soakFaults, random: rand.New(rand.NewPCG(seed, 0)), steady: [2]*member{c.all[1], c.all[len(c.all)-1]}}
+	for i, m := range s.steady {
+		s.debug[i], s.held[i] = m.withMetrics(), map[string][]float64{}
+	}
 	c.beginGently()
-	return &soak{cities: c, faults: soakFaults, random: rand.New(rand.NewPCG(seed, 0)), steady: [2]*member{c.all[1], c.all[len(c.all)-1]}}
+	return s
 }
 
 // declare publishes until one declaration is final. Thirty nodes on a busy machine can be slower than the command waits.
@@ -120,6 +129,9 @@ func (s *soak) round(publishers int, during func()) {
 	s.rounds++
 	for i, m := range s.steady {
 		s.memory[i] = append(s.memory[i], m.memory("RssAnon"))
+		for _, name := range heldMetrics {
+			s.held[i][name] = append(s.held[i][name], m.metric(s.debug[i], name))
+		}
 	}
 }
 
@@ -140,14 +152,23 @@ func (s *soak) end() (growth float64) {
 	s.renew(s.receipts...) // This finds each entry in today's log.
 	s.audit(s.all...)
 	s.t.Logf("%d publications had to be tried again", s.retries)
-	median := func(v []float64) float64 { return slices.Sorted(slices.Values(v))[len(v)/2] }
 	for i, all := range s.memory {
-		first, second, last := median(all[:len(all)/3]), median(all[len(all)/3:2*len(all)/3]), median(all[2*len(all)/3:])
+		first, second, last := thirds(all)
 		s.t.Logf("%s after %d rounds and %d declarations: %.0f, %.0f and %.0f MiB by thirds, at most %.0f", s.steady[i].id, s.rounds, len(s.receipts), first, second, last, slices.Max(all))
 		s.t.Logf("after each round: %.0f", all)
 		growth = max(growth, last/second)
+		for _, name := range heldMetrics {
+			first, second, last := thirds(s.held[i][name])
+			s.t.Logf("%s: %.0f, %.0f and %.0f by thirds", name, first, second, last)
+		}
 	}
 	return growth
+}
+
+// thirds returns the median of each third of a series.
+func thirds(all []float64) (first, second, last float64) {
+	median := func(v []float64) float64 { return slices.Sorted(slices.Values(v))[len(v)/2] }
+	return median(all[:len(all)/3]), median(all[len(all)/3 : 2*len(all)/3]), median(all[2*len(all)/3:])
 }
 
 // soakDay plays 24 hours by the test's clock, with one fault in each.
@@ -177,7 +198,7 @@ func BenchmarkSoakDay(b *testing.B) {
 
 // BenchmarkSoak runs 30 nodes in real time, and adds the programs that once broke a node. Each fault lasts at least 30 seconds.
 //
-//	CITYPROOF_LONG=1 go test ./integration -run NONE -bench 'Soak$' -benchtime 1h -timeout 2h
+//	CITYPROOF_LONG=1 go test ./integration -run NONE -bench 'Soak$' -benchtime 1h -timeout 2h -v
 func BenchmarkSoak(b *testing.B) {
 	s := newSoak(newCities(b, 29, wire{}, unhurried))
 	s.faults = append(s.attacks(), s.faults...)

@@ -52,6 +52,7 @@ type alliance struct {
 
 	looked    atomic.Bool   // a poll has ended since a quorum first answered
 	vouched   atomic.Bool   // an honest witness has shown its registry since the start, or this node keeps the registry
+	silent    sync.Map      // by URL: whether a witness failed to show the registry when it was last asked
 	missed    atomic.Uint64 // size of the largest final head of the registry that could not be followed
 	unchecked chan []byte   // see checkLater
 	hurry     news          // brings the next poll forward

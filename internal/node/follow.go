@@ -313,6 +313,11 @@ func (a *alliance) askAround(ctx context.Context) error {
 		followed++
 		unheard = slices.DeleteFunc(unheard, func(url string) bool { return url == f.from })
 	}
+	for _, url := range others {
+		if slices.Contains(urls, url) {
+			a.silent.Store(url, slices.Contains(unheard, url))
+		}
+	}
 	if len(others)-len(unheard) > v.Corrupt() {
 		a.vouched.Store(true)
 	}

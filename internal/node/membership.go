@@ -85,9 +85,15 @@ func (m *member) allianceMetrics() telemetry.AllianceState {
 		RegistrySize: a.roster().Size(), Evidence: len(a.evidence.Items()),
 		Anchored: uint64(m.anchored.Load()), //nolint:gosec // a clock's
 	}
-	if w := a.follower.Root().Witness(m.cfg.City); w != nil && !m.cfg.Registry {
-		if m.witness == nil || !w.Key.Key().Equal(m.witness.Key()) || m.peers.Err() != nil || m.ready() != nil {
-			s.WitnessDown = 1
+	v := a.follower.Root()
+	w := v.Witness(m.cfg.City) // Any other member needs the same keys to copy logs.
+	if !m.cfg.Registry && (m.witness == nil || w != nil && (!w.Key.Key().Equal(m.witness.Key()) || m.peers.Err() != nil || m.ready() != nil)) {
+		s.WitnessDown = 1
+	}
+	s.SpareWitnesses = len(v.Witnesses) - v.Terms.Quorum
+	for _, url := range a.remoteURLs(v.Witnesses) {
+		if silent, _ := a.silent.Load(url); silent == true {
+			s.SpareWitnesses--
 		}
 	}
 	if f := m.ledger.Final(); f != nil {

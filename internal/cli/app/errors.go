@@ -121,5 +121,5 @@ func explainNode(e *client.NodeError) (int, string) {
 	case client.Busy:
 		return ExitUnknown, "the node is busy; run the same command again later"
 	}
-	return ExitUnknown, "check the address and that the node is running; then it is safe to run the same command again, even if it was publishing"
+	return ExitUnknown, "check the address, and ask the operator whether the node is running and ready; then it is safe to run the same command again, even if it was publishing"
 }

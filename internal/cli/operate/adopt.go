@@ -88,6 +88,10 @@ func sayAdopted(a *app.App, m config.Member, got *node.Adopted) {
 		a.Say("Nothing to adopt: %s is in its own place. Nothing was changed.", m.State)
 	case got.InStore:
 		a.Say("This machine is now the writer for %s, after size %d, which was signed last.", name, got.Signed)
+	case got.Signed == 0:
+		a.Say("Adopted %s, which knows of no signed entry. This machine signs for %s after size 0 only if\n"+
+			"its data are new too. Otherwise the node stays read-only, and /readyz says why.\n"+
+			"No other copy may ever be started again.", m.State, name)
 	default:
 		a.Say("Adopted %s: from now on this machine signs for %s, after size %d, which was signed last.\n"+
 			"No other copy may ever be started again.", m.State, name, got.Signed)

@@ -83,7 +83,8 @@ func (m *Metrics) WatchLog(origin string, state func() LogState) {
 type AllianceState struct {
 	RegistrySize, FinalSize, Anchored uint64 // Anchored is a Unix second; 0: not since the start
 	Evidence                          int
-	WitnessDown                       int // 1 if root.json names the member as a witness and it can sign nothing
+	WitnessDown                       int // 1 if the member's witness and mirror can sign nothing
+	SpareWitnesses                    int // how many more than a quorum answer
 }
 
 // WatchPages adds a gauge that says whether a member's public pages can answer.
@@ -130,7 +131,8 @@ func (m *Metrics) WatchAlliance(origin string, state func() AllianceState) {
 	gauge("cityproof_registry_size", "Entries of the registry that were replayed.", func(s AllianceState) float64 { return float64(s.RegistrySize) })
 	gauge("cityproof_log_final_size", "Size of the newest head that mirrors hold and the witnesses made final.", func(s AllianceState) float64 { return float64(s.FinalSize) })
 	gauge("cityproof_log_anchored_timestamp_seconds", "When this node last wrote an anchor into its log; 0: not since it started. Others show the log in amber after 2 hours, in red after a day.", func(s AllianceState) float64 { return float64(s.Anchored) })
-	gauge("cityproof_witness_down", "1 if root.json names this member as a witness and it can sign nothing: see the node's log.", func(s AllianceState) float64 { return float64(s.WitnessDown) })
+	gauge("cityproof_witness_down", "1 if this member's witness and mirror can sign nothing: see the node's log.", func(s AllianceState) float64 { return float64(s.WitnessDown) })
+	gauge("cityproof_witnesses_spare", "How many more witnesses than a quorum answered when they were last asked. Below 0, nothing becomes final. The registry's node does not ask.", func(s AllianceState) float64 { return float64(s.SpareWitnesses) })
 	gauge("cityproof_evidence", "Proofs of misbehaviour that are kept: a human must look.", func(s AllianceState) float64 { return float64(s.Evidence) })
 }
 

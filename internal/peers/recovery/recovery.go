@@ -213,8 +213,8 @@ func (r *run) say(err error) {
 		why += fmt.Sprintf(". For %v nobody serves this log at size %d, which its keys have signed: if that is a thief's, or lost everywhere, "+
 			"the city goes on in a new log (cityproof alliance move)", r.Now().Sub(r.unserved).Round(time.Minute), r.head.Size)
 	case r.head.Size > 0:
-		why += fmt.Sprintf(". The log has signed %d entries. If the other nodes are up and still lack some of them, those are lost, "+
-			"and the log needs new keys (deploy/running.md)", r.head.Size)
+		why += fmt.Sprintf(". The log has signed %d entries. If the other nodes are up and still lack some of them, restore your newest backup. "+
+			"If that lacks them too, the log needs new keys (deploy/running.md)", r.head.Size)
 	}
 	r.Ledger.SayRecovering(why)
 	// Right after a start the witnesses have had no time to answer.

@@ -311,3 +311,34 @@ func TestRestoreRefusesABackupThatIsBeingWritten(t *testing.T) {
 	noError(t, errors.Join(err, os.RemoveAll(m.file("node/data"))))
 	contains(t, m.must(1, cityproofNode, "restore", m.file("backup"), "--config", m.config()), "a backup is writing")
 }
+
+// Whoever owns the backup's disk plants links where Pebble keeps its locks.
+func TestBackupEmptiesNoKeyThroughALink(t *testing.T) {
+	t.Parallel()
+	m := lone(t)
+	m.stop()
+	m.must(0, cityproofNode, "backup", m.file("backup"), "--config", m.config())
+	key := m.file("node/keys/log-ed25519.key")
+	want := string(read(t, key))
+	for _, lock := range []string{m.file("backup/data/LOCK"), m.file("backup/data/pebble/LOCK")} {
+		noError(t, errors.Join(os.RemoveAll(lock), os.Symlink(key, lock)))
+	}
+	m.must(0, cityproofNode, "backup", m.file("backup"), "--config", m.config())
+	if got := string(read(t, key)); got != want {
+		t.Errorf("the key has %d bytes, want %d", len(got), len(want))
+	}
+}
+
+func TestRestoreRefusesEntriesThatWereNeverSigned(t *testing.T) {
+	t.Parallel()
+	p := newPlace(t)
+	n, dir, state := p.start(true), filepath.Join(t.TempDir(), "backup"), filepath.Join(p.nodeDir, "state/lastsigned")
+	before, o := read(t, state), p.dial(n)
+	_, err := o.client.Publish(t.Context(), o.notices(1))
+	noError(t, err)
+	n.stop()
+	p.backup(dir)
+	noError(t, errors.Join(os.WriteFile(state, before, 0o600), os.RemoveAll(filepath.Join(p.nodeDir, "data"))))
+	contains(t, p.must(2, cityproofNode, "restore", dir, "--config", p.config), "never signed")
+	contains(t, p.must(0, cityproofNode, "restore", dir, "--config", p.config, "--take-unsigned"), "size 1")
+}

@@ -10,6 +10,8 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
@@ -45,7 +47,14 @@ func backup(ctx context.Context, m config.Member, dir string, progress func(done
 	if _, serr := os.Stat(filepath.Join(m.Data, "FORMAT")); serr != nil {
 		return nil, fmt.Errorf("%s holds no data: %w", m.Data, serr)
 	}
-	b := &backupDir{dir}
+	if err := os.Mkdir(dir, 0o700); err != nil && !errors.Is(err, fs.ErrExist) {
+		return nil, err
+	}
+	b, err := openBackupDir(dir)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, b.root.Close()) }()
 	lock, err := b.lock()
 	if err != nil {
 		return nil, err
@@ -86,21 +95,9 @@ func backup(ctx context.Context, m config.Member, dir string, progress func(done
 	if out.Copied, out.Kept, err = b.copy(ctx, source, progress); err != nil {
 		return nil, err
 	}
-	switch gotSize, gotRoot, err := headOf(b.next(), logger); {
-	case err != nil:
-		return nil, fmt.Errorf("the copy can't be opened: %w", err)
-	case gotSize != size || gotRoot != root:
-		return nil, fmt.Errorf("the copy has size %d and root %s, want %d and %s", gotSize, gotRoot, size, root)
-	}
-	mended := false
-	if err = checkCopy(ctx, b.next(), logger); err != nil && ctx.Err() == nil {
-		if err = b.mendEntries(); err == nil {
-			mended, err = true, checkCopy(ctx, b.next(), logger)
-		}
-	}
+	mended, err := b.checkNew(ctx, source, size, root, logger)
 	if err != nil {
-		return nil, errors.Join(fmt.Errorf("%w, so nothing in %s was replaced. Try another folder; if that fails too, see CityproofDamage in deploy/RUNBOOK.md", err, dir),
-			os.RemoveAll(b.next()))
+		return nil, errors.Join(err, b.root.RemoveAll(backupNew))
 	}
 	switch err = b.commit(m.Trust); {
 	case err != nil:
@@ -112,6 +109,33 @@ func backup(ctx context.Context, m config.Member, dir string, progress func(done
 	return out, err
 }
 
+// checkNew checks the new copy of source, which has this size and root. If the node's own entries are damaged, it takes them
+// from the earlier backup.
+func (b *backupDir) checkNew(ctx context.Context, source string, size uint64, root proof.Hash, logger *slog.Logger) (mended bool, err error) {
+	switch gotSize, gotRoot, err := headOf(b.at(backupNew), logger); {
+	case err != nil:
+		return false, fmt.Errorf("the copy can't be opened: %w", err)
+	case gotSize != size || gotRoot != root:
+		return false, fmt.Errorf("the copy has size %d and root %s, want %d and %s", gotSize, gotRoot, size, root)
+	}
+	if err = checkCopy(ctx, b.at(backupNew), logger); err == nil || ctx.Err() != nil {
+		return false, err
+	}
+	if checkCopy(ctx, source, logger) == nil {
+		return false, fmt.Errorf("%w, although the node's data are whole. The disk of %s is at fault: back up to another one", err, b.path)
+	}
+	if err = b.mendEntries(); err == nil {
+		err = checkCopy(ctx, b.at(backupNew), logger)
+	}
+	if err != nil {
+		return false, fmt.Errorf("%w, so nothing in %s was replaced. See CityproofDamage in deploy/RUNBOOK.md", err, b.path)
+	}
+	return true, nil
+}
+
+// ErrUnsigned says that a backup has entries that the log has never signed.
+var ErrUnsigned = errors.New("the backup has entries that this log has never signed")
+
 // Restored says what a restore found.
 type Restored struct {
 	Size   uint64 // of the restored log
@@ -119,8 +143,9 @@ type Restored struct {
 }
 
 // Restore copies a backup into the member's data directory, which must be absent or empty, and checks that it opens. If
-// the backup is older than the last signed checkpoint, the log starts read-only.
-func Restore(ctx context.Context, m config.Member, dir string, logger *slog.Logger) (_ *Restored, err error) {
+// the backup is older than the last signed checkpoint, the log starts read-only. If it is longer, the node would sign
+// the further entries unchecked, so Restore returns ErrUnsigned unless takeUnsigned is set.
+func Restore(ctx context.Context, m config.Member, dir string, takeUnsigned bool, logger *slog.Logger) (_ *Restored, err error) {
 	state, err := signingkey.OpenState(m.State) // so that no node runs meanwhile
 	if err != nil {
 		return nil, fmt.Errorf("restoring: %w", err)
@@ -129,7 +154,12 @@ func Restore(ctx context.Context, m config.Member, dir string, logger *slog.Logg
 	if entries, rerr := os.ReadDir(m.Data); rerr == nil && len(entries) > 0 {
 		return nil, fmt.Errorf("restoring: %s is not empty: move it away first; what it holds may be newer than the backup", m.Data)
 	}
-	if lock, lerr := os.Open(filepath.Join(dir, "LOCK")); lerr == nil { // A backup on a read-only disk may have none.
+	b, err := openBackupDir(dir)
+	if err != nil {
+		return nil, fmt.Errorf("restoring: %w", err)
+	}
+	defer func() { err = errors.Join(err, b.root.Close()) }()
+	if lock, lerr := b.root.Open("LOCK"); lerr == nil { // A backup on a read-only disk may have none.
 		defer func() { _ = lock.Close() }() // only read
 		if free, lerr := durable.TryLock(lock); !free && lerr == nil {
 			return nil, fmt.Errorf("restoring: a backup is writing to %s: wait for it, and stop its timer", dir)
@@ -139,7 +169,7 @@ func Restore(ctx context.Context, m config.Member, dir string, logger *slog.Logg
 	if err = os.RemoveAll(tmp); err != nil {
 		return nil, fmt.Errorf("restoring: %w", err)
 	}
-	if err = copyTree((&backupDir{dir}).current(), tmp); err != nil {
+	if err = b.copyOut(tmp); err != nil {
 		return nil, fmt.Errorf("restoring: %w", err)
 	}
 	out := &Restored{}
@@ -148,6 +178,9 @@ func Restore(ctx context.Context, m config.Member, dir string, logger *slog.Logg
 	}
 	if out.Signed, err = lastSize(state.Last()); err != nil {
 		return nil, fmt.Errorf("restoring: %w", err)
+	}
+	if state.Last() != nil && out.Size > out.Signed && !takeUnsigned {
+		return nil, errors.Join(fmt.Errorf("restoring: %w: it has size %d, and size %d is signed", ErrUnsigned, out.Size, out.Signed), os.RemoveAll(tmp))
 	}
 	if err = ctx.Err(); err == nil {
 		err = errors.Join(removeEmpty(m.Data), os.Rename(tmp, m.Data))
@@ -179,7 +212,7 @@ func headOf(data string, logger *slog.Logger) (size uint64, root proof.Hash, err
 
 // withLog calls f with the log of a data directory that nobody else has open.
 func withLog(data string, logger *slog.Logger, f func(*logstore.Log) error) (err error) {
-	db, err := pebbledb.Open(data, pebbledb.Options{ReadOnly: true, Logger: logger})
+	db, err := pebbledb.Open(data, pebbledb.Options{FS: unlocked{vfs.Default}, ReadOnly: true, Logger: logger})
 	if err != nil {
 		return err
 	}
@@ -192,37 +225,8 @@ func withLog(data string, logger *slog.Logger, f func(*logstore.Log) error) (err
 	return f(log)
 }
 
-func copyTree(from, to string) error {
-	root, err := os.OpenRoot(from) // no link leads out of it
-	if err != nil {
-		return err
-	}
-	defer func() { _ = root.Close() }() // only read
-	return fs.WalkDir(root.FS(), ".", func(path string, d fs.DirEntry, err error) error {
-		if err != nil {
-			return err
-		}
-		target := filepath.Join(to, path)
-		if d.IsDir() {
-			return os.MkdirAll(target, 0o700)
-		}
-		if !d.Type().IsRegular() {
-			return fmt.Errorf("%s is no regular file", path)
-		}
-		return copyFile(filepath.Join(from, path), target)
-	})
-}
+// unlocked opens a copy of the data without a lock. Pebble empties its lock file even when it only reads, and in a backup
+// that file could be a link to a key.
+type unlocked struct{ vfs.FS }
 
-func copyFile(from, to string) error {
-	in, err := os.Open(from)
-	if err != nil {
-		return err
-	}
-	defer func() { _ = in.Close() }() // only read
-	out, err := os.OpenFile(to, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
-	if err != nil {
-		return err
-	}
-	_, err = io.Copy(out, in)
-	return errors.Join(err, out.Sync(), out.Close())
-}
+func (unlocked) Lock(string) (io.Closer, error) { return io.NopCloser(nil), nil }

@@ -45,18 +45,18 @@ func TestInterruptedBackupsLeaveAWholeOne(t *testing.T) {
 		size      uint64 // of the whole one
 	}{
 		"while copying": {func(b *backupDir) error {
-			return errors.Join(os.MkdirAll(filepath.Join(b.next(), "pebble"), 0o700), os.WriteFile(filepath.Join(b.next(), "pebble", "000004.sst"), []byte("half"), 0o600))
+			return errors.Join(os.MkdirAll(filepath.Join(b.at(backupNew), "pebble"), 0o700), os.WriteFile(filepath.Join(b.at(backupNew), "pebble", "000004.sst"), []byte("half"), 0o600))
 		}, 5},
-		"copied": {func(b *backupDir) error { return os.CopyFS(b.next(), os.DirFS(b.at("data"))) }, 5},
+		"copied": {func(b *backupDir) error { return os.CopyFS(b.at(backupNew), os.DirFS(b.at("data"))) }, 5},
 		"after the old one went aside": {func(b *backupDir) error {
-			return errors.Join(os.CopyFS(b.next(), os.DirFS(b.at("data"))), os.Rename(b.at("data"), b.at("data.old")))
+			return errors.Join(os.CopyFS(b.at(backupNew), os.DirFS(b.at("data"))), os.Rename(b.at("data"), b.at("data.old")))
 		}, 5},
 		"before the old one is removed": {func(b *backupDir) error { return os.CopyFS(b.at("data.old"), os.DirFS(b.at("data"))) }, 5},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
-			m := config.Member{Data: filepath.Join(dir, "data"), State: filepath.Join(dir, "state"), Trust: filepath.Join(dir, "trust.json")}
-			if err := errors.Join(os.WriteFile(m.Trust, []byte("{}"), 0o600), os.Mkdir(m.State, 0o700)); err != nil {
+			m := config.Member{Data: filepath.Join(dir, "data"), State: filepath.Join(dir, "state")}
+			if err := os.Mkdir(m.State, 0o700); err != nil {
 				t.Fatal(err)
 			}
 			grow(t, m.Data, 5)
@@ -65,11 +65,11 @@ func TestInterruptedBackupsLeaveAWholeOne(t *testing.T) {
 			if _, err := Backup(t.Context(), m, to, nil, logger); err != nil {
 				t.Fatal(err)
 			}
-			if err := tc.interrupt(&backupDir{to}); err != nil {
+			if err := tc.interrupt(opened(t, to)); err != nil {
 				t.Fatal(err)
 			}
 			restored := filepath.Join(dir, "restored")
-			if err := copyTree((&backupDir{to}).current(), restored); err != nil {
+			if err := opened(t, to).copyOut(restored); err != nil {
 				t.Fatal(err)
 			}
 			if size, _, err := headOf(restored, logger); err != nil || size != tc.size {
@@ -82,7 +82,7 @@ func TestInterruptedBackupsLeaveAWholeOne(t *testing.T) {
 			if size, _, err := headOf(filepath.Join(to, "data"), logger); err != nil || size != 9 {
 				t.Errorf("the next backup has size %d, %v, want 9", size, err)
 			}
-			for _, left := range []string{"data.new", "data.old", "trust.json.new"} {
+			for _, left := range []string{backupNew, backupOld} {
 				if _, err := os.Stat(filepath.Join(to, left)); !errors.Is(err, fs.ErrNotExist) {
 					t.Errorf("%s is left: %v", left, err)
 				}
@@ -93,8 +93,8 @@ func TestInterruptedBackupsLeaveAWholeOne(t *testing.T) {
 
 func TestBackupThatCannotBeWrittenLeavesTheOldOne(t *testing.T) {
 	dir := t.TempDir()
-	m := config.Member{Data: filepath.Join(dir, "data"), State: filepath.Join(dir, "state"), Trust: filepath.Join(dir, "trust.json")}
-	if err := errors.Join(os.WriteFile(m.Trust, []byte("{}"), 0o600), os.Mkdir(m.State, 0o700)); err != nil {
+	m := config.Member{Data: filepath.Join(dir, "data"), State: filepath.Join(dir, "state")}
+	if err := os.Mkdir(m.State, 0o700); err != nil {
 		t.Fatal(err)
 	}
 	grow(t, m.Data, 5)
@@ -104,13 +104,11 @@ func TestBackupThatCannotBeWrittenLeavesTheOldOne(t *testing.T) {
 		t.Fatal(err)
 	}
 	grow(t, m.Data, 9)
-	if err := os.Remove(m.Trust); err != nil { // the last thing that is read
-		t.Fatal(err)
+	spoil := func(_, _ uint64) { _ = os.RemoveAll(filepath.Join(to, backupNew)) } // after the first file
+	if _, err := Backup(t.Context(), m, to, spoil, logger); !errors.Is(err, fs.ErrNotExist) {
+		t.Errorf("Backup = %v, want the missing folder", err)
 	}
-	if _, err := Backup(t.Context(), m, to, nil, logger); !errors.Is(err, fs.ErrNotExist) {
-		t.Errorf("Backup = %v, want the missing file", err)
-	}
-	if size, _, err := headOf((&backupDir{to}).current(), logger); err != nil || size != 5 {
+	if size, _, err := headOf(filepath.Join(to, opened(t, to).current()), logger); err != nil || size != 5 {
 		t.Errorf("the old backup has size %d, %v, want 5", size, err)
 	}
 	if _, err := os.Stat(checkpointDir(m)); !errors.Is(err, fs.ErrNotExist) {
@@ -119,16 +117,16 @@ func TestBackupThatCannotBeWrittenLeavesTheOldOne(t *testing.T) {
 }
 
 func TestSecondBackupLeavesTheFirstAlone(t *testing.T) {
-	m, first := config.Member{Data: filepath.Join(t.TempDir(), "data"), State: t.TempDir()}, &backupDir{t.TempDir()}
+	m, first := config.Member{Data: filepath.Join(t.TempDir(), "data"), State: t.TempDir()}, opened(t, t.TempDir())
 	grow(t, m.Data, 5)
 	lock, err := first.lock()
-	if err = errors.Join(err, os.Mkdir(first.next(), 0o700)); err != nil {
+	if err = errors.Join(err, os.Mkdir(first.at(backupNew), 0o700)); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := Backup(t.Context(), m, first.path, nil, slog.New(slog.DiscardHandler)); err == nil {
 		t.Error("a second backup ran in the same folder")
 	}
-	if _, err := os.Stat(first.next()); errors.Join(err, lock.Close()) != nil {
+	if _, err := os.Stat(first.at(backupNew)); errors.Join(err, lock.Close()) != nil {
 		t.Errorf("the first backup's copy is gone: %v", err)
 	}
 }

@@ -19,42 +19,57 @@ import (
 
 // backupDir is a folder with a backup in data/ and its trust.json. A new backup is written to data.new/. While it
 // replaces the old one, data/ is briefly missing and the old one is data.old/.
-type backupDir struct{ path string }
+//
+// The folder is often on another machine, whose owner could plant links in it. So every file is read and written through
+// root, or else a link could copy the node's keys into the backup, or overwrite its state.
+type backupDir struct {
+	path string
+	root *os.Root
+}
 
+// Folders of a backup.
+const (
+	backupData = "data"
+	backupNew  = "data.new"
+	backupOld  = "data.old"
+)
+
+func openBackupDir(path string) (*backupDir, error) {
+	root, err := os.OpenRoot(path)
+	return &backupDir{path, root}, err
+}
+
+// at returns the path of a folder for headOf and checkCopy. They may follow links, but write nothing.
 func (b *backupDir) at(name string) string { return filepath.Join(b.path, name) }
-func (b *backupDir) next() string          { return b.at("data.new") }
 
-// current is the newest whole backup.
+func (b *backupDir) lacks(name string) bool {
+	_, err := b.root.Lstat(name)
+	return errors.Is(err, fs.ErrNotExist)
+}
+
+// current names the newest whole backup.
 func (b *backupDir) current() string {
-	if _, err := os.Stat(b.at("data")); errors.Is(err, fs.ErrNotExist) && b.hasOld() {
-		return b.at("data.old")
+	if b.lacks(backupData) && !b.lacks(backupOld) {
+		return backupOld
 	}
-	return b.at("data")
+	return backupData
 }
 
-func (b *backupDir) hasOld() bool {
-	_, err := os.Stat(b.at("data.old"))
-	return err == nil
-}
-
-// lock creates the folder if needed, and keeps other backups out of it. Otherwise one would clear away the copy that another is
-// about to commit. It refuses a folder with other files.
+// lock keeps other backups out of the folder. Otherwise one would clear away the copy that another is about to commit. It
+// refuses a folder with other files.
 func (b *backupDir) lock() (io.Closer, error) {
-	entries, err := os.ReadDir(b.path)
-	if errors.Is(err, fs.ErrNotExist) {
-		err = os.Mkdir(b.path, 0o700)
-	}
+	entries, err := fs.ReadDir(b.root.FS(), ".")
 	if err != nil {
 		return nil, err
 	}
 	for _, e := range entries {
 		switch e.Name() {
-		case "LOCK", "data", "data.new", "data.old", "trust.json", "trust.json.new":
+		case "LOCK", backupData, backupNew, backupOld, "trust.json", "trust.json.new":
 		default:
 			return nil, fmt.Errorf("%s holds %s, which is no part of a backup: choose a folder of its own", b.path, e.Name())
 		}
 	}
-	lock, err := os.OpenFile(b.at("LOCK"), os.O_RDWR|os.O_CREATE, 0o600)
+	lock, err := b.root.OpenFile("LOCK", os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {
 		return nil, err
 	}
@@ -66,20 +81,20 @@ func (b *backupDir) lock() (io.Closer, error) {
 
 // tidy cleans up after a killed backup.
 func (b *backupDir) tidy() error {
-	if b.current() == b.at("data.old") {
-		if err := os.Rename(b.at("data.old"), b.at("data")); err != nil {
+	if b.current() == backupOld {
+		if err := b.root.Rename(backupOld, backupData); err != nil {
 			return err
 		}
 	}
-	return errors.Join(os.RemoveAll(b.next()), os.RemoveAll(b.at("data.old")))
+	return errors.Join(b.root.RemoveAll(backupNew), b.root.RemoveAll(backupOld))
 }
 
 // checkSameLog refuses to overwrite the backup of another log, or of a longer one.
 func (b *backupDir) checkSameLog(ctx context.Context, source string, logger *slog.Logger) error {
-	if _, err := os.Stat(b.at("data")); errors.Is(err, fs.ErrNotExist) {
+	if b.lacks(backupData) {
 		return nil
 	}
-	size, root, err := headOf(b.at("data"), logger)
+	size, root, err := headOf(b.at(backupData), logger)
 	if err != nil {
 		return fmt.Errorf("the earlier backup in %s can't be opened; choose another folder, or move it away: %w", b.path, err)
 	}
@@ -106,17 +121,17 @@ func (b *backupDir) copy(ctx context.Context, source string, progress func(done,
 		return 0, 0, err
 	}
 	for _, folder := range folders { // an empty one too: a log without entries has one
-		if err := os.Mkdir(filepath.Join(b.next(), folder), 0o700); err != nil {
+		if err := b.root.Mkdir(filepath.Join(backupNew, folder), 0o700); err != nil {
 			return 0, 0, err
 		}
 	}
 	for _, f := range files {
 		if err := ctx.Err(); err != nil {
-			return copied, kept, errors.Join(err, os.RemoveAll(b.next()))
+			return copied, kept, errors.Join(err, b.root.RemoveAll(backupNew))
 		}
 		linked, err := b.bring(source, f)
 		if err != nil { // The disk may be full, so free the space again.
-			return copied, kept, errors.Join(fmt.Errorf("copying %s: %w", f.path, err), os.RemoveAll(b.next()))
+			return copied, kept, errors.Join(fmt.Errorf("copying %s: %w", f.path, err), b.root.RemoveAll(backupNew))
 		}
 		if linked {
 			kept += f.info.Size()
@@ -127,7 +142,10 @@ func (b *backupDir) copy(ctx context.Context, source string, progress func(done,
 			progress(uint64(copied+kept), uint64(total)) //nolint:gosec // sizes are not negative
 		}
 	}
-	return copied, kept, syncFolders(b.next())
+	for _, folder := range folders {
+		err = errors.Join(err, b.sync(filepath.Join(backupNew, folder)))
+	}
+	return copied, kept, err
 }
 
 // file is one to be brought.
@@ -165,18 +183,17 @@ func contentsOf(dir string) (folders []string, files []file, total int64, err er
 
 // bring links or copies one file.
 func (b *backupDir) bring(source string, f file) (linked bool, err error) {
-	target := filepath.Join(b.next(), f.path)
-	old := filepath.Join(b.at("data"), f.path)
-	if info, err := os.Lstat(old); err == nil && immutable(f.path) && info.Mode().IsRegular() &&
+	target, old := filepath.Join(backupNew, f.path), filepath.Join(backupData, f.path)
+	if info, err := b.root.Lstat(old); err == nil && immutable(f.path) && info.Mode().IsRegular() &&
 		info.Size() == f.info.Size() && info.ModTime().Equal(f.info.ModTime()) {
-		if os.Link(old, target) == nil {
+		if b.root.Link(old, target) == nil {
 			return true, nil
 		} // no links on this file system: copied again
 	}
-	if err := copyFile(filepath.Join(source, f.path), target); err != nil {
+	if err := copyFile(os.DirFS(source), f.path, b.root, target); err != nil {
 		return false, err
 	}
-	return false, os.Chtimes(target, f.info.ModTime(), f.info.ModTime())
+	return false, b.root.Chtimes(target, f.info.ModTime(), f.info.ModTime())
 }
 
 // immutable reports whether a file is never rewritten. The last entry file grows, but its size and time show that.
@@ -187,26 +204,26 @@ func immutable(path string) bool {
 // mendEntries writes the earlier backup's entry files over the beginnings of the new ones. Entries never change, so that undoes what
 // the node's disk has done to them since. A lone log could not go on from the earlier backup alone.
 func (b *backupDir) mendEntries() error {
-	names, err := fs.Glob(os.DirFS(b.at("data")), "entries/*.bundles")
+	names, err := fs.Glob(b.root.FS(), backupData+"/entries/*.bundles")
 	for _, name := range names {
-		err = errors.Join(err, overlay(filepath.Join(b.at("data"), name), filepath.Join(b.next(), name)))
+		err = errors.Join(err, b.overlay(name, filepath.Join(backupNew, "entries", filepath.Base(name))))
 	}
 	return err
 }
 
 // overlay writes one file over the beginning of another, unless they are the same file.
-func overlay(from, to string) error {
-	in, err := os.Open(from)
+func (b *backupDir) overlay(from, to string) error {
+	in, err := b.root.Open(from)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = in.Close() }() // only read
-	a, errFrom := in.Stat()
-	b, errTo := os.Stat(to)
-	if err := errors.Join(errFrom, errTo); err != nil || os.SameFile(a, b) {
+	old, errFrom := in.Stat()
+	next, errTo := b.root.Stat(to)
+	if err := errors.Join(errFrom, errTo); err != nil || os.SameFile(old, next) {
 		return err
 	}
-	out, err := os.OpenFile(to, os.O_WRONLY, 0)
+	out, err := b.root.OpenFile(to, os.O_WRONLY, 0)
 	if err != nil {
 		return err
 	}
@@ -216,16 +233,16 @@ func overlay(from, to string) error {
 
 // commit puts data.new/ in the place of data/, and then copies the trust file.
 func (b *backupDir) commit(trust string) error {
-	if err := os.Rename(b.at("data"), b.at("data.old")); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := b.root.Rename(backupData, backupOld); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	if err := os.Rename(b.next(), b.at("data")); err != nil {
+	if err := b.root.Rename(backupNew, backupData); err != nil {
 		return err // data.old is now the only backup.
 	}
-	if err := durable.SyncDir(b.path); err != nil {
+	if err := b.sync("."); err != nil {
 		return err
 	}
-	return errors.Join(os.RemoveAll(b.at("data.old")), b.copyTrust(trust), durable.SyncDir(b.path))
+	return errors.Join(b.root.RemoveAll(backupOld), b.copyTrust(trust), b.sync("."))
 }
 
 // copyTrust keeps the earlier trust.json if the node's can't be parsed.
@@ -236,19 +253,53 @@ func (b *backupDir) copyTrust(path string) error {
 	if _, err := readTrust(path); err != nil {
 		return fmt.Errorf("the data are saved, but trust.json is not: %w", err)
 	}
-	_ = os.Remove(b.at("trust.json.new")) // of a killed backup
-	if err := copyFile(path, b.at("trust.json.new")); err != nil {
+	_ = b.root.Remove("trust.json.new") // of a killed backup
+	if err := copyFile(os.DirFS(filepath.Dir(path)), filepath.Base(path), b.root, "trust.json.new"); err != nil {
 		return err
 	}
-	return os.Rename(b.at("trust.json.new"), b.at("trust.json"))
+	return b.root.Rename("trust.json.new", "trust.json")
 }
 
-// syncFolders makes the names in a folder and in all below it durable.
-func syncFolders(root string) error {
-	return filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
-		if err != nil || !d.IsDir() {
+// sync makes the names in a folder durable.
+func (b *backupDir) sync(folder string) error { return durable.SyncDir(b.at(folder)) }
+
+// copyOut copies the newest whole backup into a new folder.
+func (b *backupDir) copyOut(to string) error {
+	from, err := fs.Sub(b.root.FS(), b.current())
+	if err == nil {
+		err = os.MkdirAll(to, 0o700)
+	}
+	if err != nil {
+		return err
+	}
+	target, err := os.OpenRoot(to)
+	if err != nil {
+		return err
+	}
+	return errors.Join(fs.WalkDir(from, ".", func(path string, d fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
 			return err
+		case d.IsDir():
+			return target.MkdirAll(path, 0o700)
+		case !d.Type().IsRegular():
+			return fmt.Errorf("%s is no regular file", path)
 		}
-		return durable.SyncDir(path)
-	})
+		return copyFile(from, path, target, path)
+	}), target.Close())
+}
+
+// copyFile copies a file to a name that must not exist.
+func copyFile(from fs.FS, name string, to *os.Root, target string) error {
+	in, err := from.Open(name)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = in.Close() }() // only read
+	out, err := to.OpenFile(target, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return err
+	}
+	_, err = io.Copy(out, in)
+	return errors.Join(err, out.Sync(), out.Close())
 }

@@ -219,12 +219,16 @@ func restoreCommand(a *app.App) *cobra.Command {
 		Args:  cobra.ExactArgs(1),
 	}
 	file, city := configFlag(cmd), cityFlag(cmd)
+	unsigned := cmd.Flags().Bool("take-unsigned", false, "also take entries that the log has not signed yet")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		m, err := memberOf(*file, *city)
 		if err != nil {
 			return err
 		}
-		got, err := node.Restore(cmd.Context(), m, args[0], slog.New(slog.DiscardHandler))
+		got, err := node.Restore(cmd.Context(), m, args[0], *unsigned, slog.New(slog.DiscardHandler))
+		if errors.Is(err, node.ErrUnsigned) {
+			return app.Usage(err, "if the node died while it published, and nobody else can write to the backup, add --take-unsigned. Otherwise use another backup")
+		}
 		if err != nil {
 			return err
 		}

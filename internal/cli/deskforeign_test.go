@@ -174,3 +174,24 @@ func TestDeskListsTheRowsThatItCut(t *testing.T) {
 		press("Continue").fill("What kind of system", "camera").press("Continue").visit("check").shows("a text that was cut")
 	b.visit(attr(b.find(b.find(b.doc, "section", "a text that was cut"), "a", "North Gate"), "href")).shows("word word")
 }
+
+func TestDeskShowsWhatALaterRowHides(t *testing.T) {
+	o := startDesk(t, false)
+	system, use := o.camerasDraft()
+	var docs []string
+	for _, name := range []string{"North", "South", "East", "West"} {
+		rename := strings.NewReplacer("station-square", strings.ToLower(name), "Station Square", name)
+		s, u := rename.Replace(system), rename.Replace(use)
+		switch name {
+		case "East":
+			u = strings.Replace(u, "They film the square.", "We sell the faces.", 1)
+		case "West":
+			s = strings.Replace(s, "[west-cameras-data]", "[west-cameras-data, more]", 1)
+			u += "---\n" + strings.NewReplacer("west-cameras-data", "more", "7 days", "900 days").Replace(u)
+		}
+		docs = append(docs, s, u)
+	}
+	o.bring(strings.Join(docs, "---\n"))
+	b := o.tab().visit("drafts/theirs/check").shows("We sell the faces.", "The pages of the other records (2)")
+	b.find(b.doc, "section", "900 days") // not folded
+}

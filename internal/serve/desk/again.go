@@ -34,7 +34,7 @@ func (v *visit) sendAgain(name string) error {
 	}
 	s := v.signing("")
 	send := v.posted() && s != nil
-	if send && d.isHeld(name) { // Sending would put a rejected batch back into the tray.
+	if send && d.isHeld(name) { // Sending can't tell whether it still waits.
 		err := d.opts.Office.FollowHeld(v.r.Context(), d.path(name+extDraft), v.r.PostForm.Has("back"), v.r.PostFormValue("passphrase"))
 		switch send, s.Wrong = err == nil, errors.Is(err, ErrPassphrase); {
 		case errors.Is(err, ErrReturned):

@@ -32,6 +32,7 @@ type checkPage struct {
 	Effects        []effect
 	Previews       []*web.Preview
 	Folded         []*web.Preview // of the data uses that a system's page tells of
+	Later          []*web.Preview // of a table's other rows
 	Count          int            // of the records to sign
 	Contents       []content
 	Sections       []section

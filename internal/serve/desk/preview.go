@@ -21,8 +21,8 @@ import (
 	"github.com/cityproof/cityproof/internal/serve/web"
 )
 
-// maxPreviews is how many rows of a table are shown as pages.
-const maxPreviews = 2
+// openRows is how many rows of a table are shown as pages that are not folded.
+const openRows = 2
 
 // foresee puts the city's records and the draft into an index in memory. The public site's own code then shows the pages, and
 // the rule book says what the city will owe.
@@ -165,40 +165,40 @@ func (f *file) contents() (out []content) {
 }
 
 // addPreviews shows the page of each record that will stand. That of a data use is folded where its system's page sums it up.
+// So are a table's later systems, unless they have several data uses: the tallies tell only of the first.
 func (p *checkPage) addPreviews(ctx context.Context, view *index.View, drafts []*draft.Draft) error {
-	var subjects, told []string
-	if main := p.Batch.Drafts[0]; p.Batch.Changes() && !slices.Contains(p.Batch.Signed(), main) && !p.Batch.Withdraws() {
-		subjects, told = []string{main.Target}, declaration.DataUses(main.Body)
-	}
-	for _, d := range drafts {
-		if d.Operation != declaration.Withdraw && !slices.Contains(told, d.Subject.String()) {
-			subjects, told = append(subjects, d.Subject.String()), append(told, declaration.DataUses(d.Body)...)
-		}
-	}
-	if p.IsTable() {
-		subjects = subjects[:min(len(subjects), maxPreviews)]
-	}
-	open := len(subjects)
-	if p.IsTable() {
-		told = nil
-		for _, d := range drafts {
-			if slices.Contains(subjects, d.Subject.String()) {
-				told = append(told, declaration.DataUses(d.Body)...)
-			}
-		}
-	}
-	for _, d := range drafts {
-		if s := d.Subject.String(); d.Operation != declaration.Withdraw && !slices.Contains(subjects, s) && slices.Contains(told, s) {
-			subjects = append(subjects, s)
-		}
-	}
-	for _, subject := range subjects {
+	var told []string
+	add := func(list *[]*web.Preview, subject string) error {
 		preview, err := web.PreviewOf(ctx, view, p.Language, p.CityID()+"/"+subject)
-		if err != nil {
+		*list = append(*list, preview)
+		return err
+	}
+	if main := p.Batch.Drafts[0]; p.Batch.Changes() && !slices.Contains(p.Batch.Signed(), main) && !p.Batch.Withdraws() {
+		if err := add(&p.Previews, main.Target); err != nil {
 			return err
 		}
-		p.Previews = append(p.Previews, preview)
+		told = declaration.DataUses(main.Body)
 	}
-	p.Previews, p.Folded = p.Previews[:open], p.Previews[open:]
+	systems, isLater := 0, false
+	for _, d := range drafts {
+		uses := declaration.DataUses(d.Body)
+		if d.Kind() == declaration.Deployment {
+			systems++
+			isLater = p.IsTable() && systems > openRows && len(uses) <= 1
+		}
+		list := &p.Previews
+		switch isTold := slices.Contains(told, d.Subject.String()); {
+		case d.Operation == declaration.Withdraw:
+			continue
+		case isLater && (isTold || d.Kind() != declaration.DataUse):
+			list = &p.Later
+		case isTold:
+			list = &p.Folded
+		}
+		if err := add(list, d.Subject.String()); err != nil {
+			return err
+		}
+		told = append(told, uses...)
+	}
 	return nil
 }

@@ -56,7 +56,11 @@ func connectMariaDB(address string) (driver.Connector, error) {
 	c := mysql.NewConfig()
 	c.Net, c.Addr, c.User, c.DBName = "tcp", u.Host, u.User.Username(), u.Path[1:]
 	c.Passwd, _ = u.User.Password()
-	for option, values := range u.Query() {
+	options, err := url.ParseQuery(u.RawQuery) // u.Query would drop a malformed tls in silence.
+	if err != nil {
+		return nil, errors.New("join MariaDB's options with &, as in ?password_file=FILE&tls=true")
+	}
+	for option, values := range options {
 		switch option {
 		case "password_file":
 			password, err := os.ReadFile(values[0])

@@ -28,7 +28,8 @@ import (
 // twoOfficers is a city with cameras whose node wants two signatures.
 type twoOfficers struct {
 	*office
-	secondKey, colleague string       // the second officer's key and desk
+	secondKey, colleague string // the second officer's key and desk
+	tray                 string
 	late                 atomic.Int64 // by how much the node's clock is ahead
 }
 
@@ -38,7 +39,7 @@ func startSecondDesk(t *testing.T, setup ...func(*config.Config)) *twoOfficers {
 	public, err := base64.StdEncoding.DecodeString(strings.TrimSpace(run(t, "keygen", c.secondKey, "--plain").out))
 	must(t, err)
 	c.office = startDesk(t, false, func(cfg *config.Config, _ *node.Options) {
-		cfg.Members[0].TwoSignatures = true
+		cfg.Members[0].TwoSignatures, c.tray = true, cfg.Members[0].Tray
 		for _, f := range setup {
 			f(cfg)
 		}
@@ -106,26 +107,54 @@ func TestOneOfficerChangesNothingAlone(t *testing.T) {
 	c.ask("show", "dep/1").exit(t, 0, "revision 1")
 }
 
+// countersigned returns what amend has signed, with the second officer's signature.
+func (c *twoOfficers) countersigned(days string) []draft.Submission {
+	all := c.pending(days)
+	key, err := signingkey.ReadFile(c.secondKey, nil)
+	must(c.t, err)
+	for i, r := range all {
+		e, err := declaration.ParseEnvelope(r.Envelope)
+		must(c.t, err)
+		e, err = e.Countersign(key.Signer())
+		must(c.t, err)
+		all[i].Envelope = e.Format()
+	}
+	return all
+}
+
+// Every officer can keep a copy of a waiting batch.
+func TestSecondOfficerPublishesNoPartAndNothingRejected(t *testing.T) {
+	c := startSecondDesk(t)
+	c.amend("900").exit(t, 3)
+	half, whole := c.pending("900"), c.countersigned("900")
+	refused := func(batch []draft.Submission, want string) {
+		t.Helper()
+		if _, err := c.cl.Publish(t.Context(), batch); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("Publish() = %v, want %q", err, want)
+		}
+	}
+	refused(whole[:1], "only a part")
+	c.ask("approve", c.firstWaiting(), "--key", c.key, "--reject").exit(t, 0)
+	for _, batch := range [][]draft.Submission{half, whole, whole[:1]} {
+		refused(batch, "rejected or taken back")
+	}
+	if again := c.amend("900"); again.code != 1 || !strings.Contains(again.out, "rejected or taken back") {
+		t.Errorf("sending it again exits with %d:\n%s", again.code, again.out)
+	}
+	c.amend("900").exit(t, 3, "waits for a second officer") // signed anew
+}
+
 // The first signature may be days old when the second comes, but not older than a week.
 func TestBatchWaitsForAWeek(t *testing.T) {
 	c := startSecondDesk(t)
 	c.amend("60").exit(t, 3)
-	half := c.pending("60")
-	key, err := signingkey.ReadFile(c.secondKey, nil)
-	must(t, err)
-	for i, r := range half {
-		e, err := declaration.ParseEnvelope(r.Envelope)
-		must(t, err)
-		e, err = e.Countersign(key.Signer())
-		must(t, err)
-		half[i].Envelope = e.Format()
-	}
+	half := c.countersigned("60")
 	c.late.Store(int64(8 * 24 * time.Hour))
 	if _, err := c.cl.Publish(t.Context(), half); err == nil || !strings.Contains(err.Error(), "V-07") {
 		t.Errorf("after 8 days: %v, want a breach of V-07", err)
 	}
 	c.late.Store(int64(6 * 24 * time.Hour))
-	_, err = c.cl.Publish(t.Context(), half)
+	_, err := c.cl.Publish(t.Context(), half)
 	must(t, err)
 }
 
@@ -137,7 +166,7 @@ func TestOldRevisionHidesNoWeakening(t *testing.T) {
 	c.amend("2").exit(t, 3)
 	c.ask("approve", c.firstWaiting(), "--key", c.secondKey, "--yes").exit(t, 0)
 	c.amend("6").exit(t, 3)
-	c.ask("approve", c.firstWaiting(), "--key", c.secondKey, "--reject").exit(t, 0)
+	must(t, os.RemoveAll(c.tray)) // Otherwise the node refuses a part of the batch.
 	if _, err := c.cl.Publish(t.Context(), []draft.Submission{{Envelope: seven.Envelope, Body: seven.Raw}, c.pending("6")[0]}); !errors.Is(err, client.ErrWaiting) {
 		t.Fatalf("Publish() = %v, want ErrWaiting", err)
 	}

@@ -33,6 +33,8 @@ type Options struct {
 	// Hold, if it is set, makes a batch that changes, replaces or erases a record need two signatures. It is given the
 	// batches that lack the second, and keeps them for another officer.
 	Hold func([]Submission) error
+	// Vet must be set with Hold. It is given the new statements of each batch that needs two signatures, and may refuse them.
+	Vet func([]Submission) error
 
 	// City is the member id of the log's owner.
 	City string
@@ -68,7 +70,7 @@ type Options struct {
 // Ledger is one city's log. It is safe for concurrent use.
 type Ledger struct {
 	obey      func(*declaration.Signed, uint64) (now, never bool)
-	hold      func([]Submission) error
+	hold, vet func([]Submission) error
 	city      string
 	origin    string
 	db        *pebbledb.DB
@@ -117,7 +119,7 @@ func Open(ctx context.Context, opts Options) (*Ledger, error) {
 		log:       opts.Log,
 		bodies:    opts.Bodies,
 		signer:    opts.Signer,
-		publisher: opts.Publisher, obey: opts.Obey, hold: opts.Hold,
+		publisher: opts.Publisher, obey: opts.Obey, hold: opts.Hold, vet: opts.Vet,
 		now:       opts.Now,
 		damaged:   opts.Damaged,
 		onPublish: opts.OnPublish,

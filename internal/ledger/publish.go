@@ -80,6 +80,12 @@ func (l *Ledger) Publish(ctx context.Context, batch []Submission) (*Outcome, err
 	if err != nil {
 		return nil, err
 	}
+	if slices.ContainsFunc(in, func(a admitted) bool { return a.needsTwo }) {
+		if err := l.vet(l.fresh(batch)); err != nil {
+			refund()
+			return nil, err
+		}
+	}
 	out := &Outcome{}
 	result, err := l.appendBatch(ctx, in, out)
 	if err != nil && l.hold != nil && !errors.Is(err, logstore.ErrUndecided) {
@@ -87,7 +93,7 @@ func (l *Ledger) Publish(ctx context.Context, batch []Submission) (*Outcome, err
 		refund()
 	}
 	if errors.Is(err, ErrWaiting) {
-		return nil, cmp.Or(l.hold(slices.DeleteFunc(slices.Clone(batch), func(s Submission) bool { return l.Has(s.Envelope) })), err)
+		return nil, cmp.Or(l.hold(l.fresh(batch)), err)
 	}
 	if err != nil {
 		return nil, err

@@ -22,6 +22,11 @@ func (l *Ledger) needsTwo(fresh []*admitted) bool {
 	})
 }
 
+// fresh returns the submissions that the log does not have.
+func (l *Ledger) fresh(batch []Submission) []Submission {
+	return slices.DeleteFunc(slices.Clone(batch), func(s Submission) bool { return l.Has(s.Envelope) })
+}
+
 // signedBy returns the time to check DeclaredAt against. A statement may have waited for a second signature.
 func signedBy(st *declaration.Statement, now time.Time) time.Time {
 	if waited := now.Sub(st.DeclaredAt); waited > 0 && waited <= MaxWait {

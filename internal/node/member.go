@@ -124,6 +124,7 @@ func (m *member) openLog(ctx context.Context, whole *config.Config, logger *slog
 	}
 	opts := ledger.Options{
 		Hold:      hold,
+		Vet:       m.waiting.vet,
 		City:      m.cfg.City,
 		DB:        m.db,
 		Log:       m.log,

@@ -110,7 +110,7 @@ func (c *complaints) serveTray(w http.ResponseWriter, r *http.Request) {
 	case req.Erase != "":
 		err = c.tray.Erase(req.Erase)
 	case req.Reject != "":
-		err = c.member.waiting.Remove(req.Reject)
+		err = c.member.waiting.reject(req.Reject)
 	case req.Waiting:
 		page, err = c.member.waiting.page(c.member.ledger, req.After)
 	default:

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
@@ -18,18 +19,96 @@ import (
 )
 
 // waiting is the part of a city's tray that holds the batches which lack a second officer's signature.
-type waiting struct{ *tray.Box }
+type waiting struct {
+	*tray.Box
+	// rejected lists the statements of each batch that was rejected or taken back. Every officer could have kept a copy, and
+	// its first signature is still valid.
+	rejected *tray.Box
+}
+
+// maxRejected is how many rejected batches a node remembers.
+const maxRejected = 1000
 
 func newWaiting(m config.Member, now func() time.Time) waiting {
-	return waiting{&tray.Box{Dir: filepath.Join(m.Tray, "waiting"), Most: ticket.MaxBatches, Kept: ledger.MaxWait, Now: now}}
+	return waiting{
+		&tray.Box{Dir: filepath.Join(m.Tray, "waiting"), Most: ticket.MaxBatches, Kept: ledger.MaxWait, Now: now},
+		&tray.Box{Dir: filepath.Join(m.Tray, "rejected"), Most: maxRejected, Kept: 2 * ledger.MaxWait, Now: now},
+	}
+}
+
+func batchOf(submissions []ledger.Submission) (batch ticket.Batch) {
+	for _, s := range submissions {
+		batch = append(batch, ticket.Declaration(s))
+	}
+	return batch
+}
+
+// identities returns those of a batch's statements. A second signature does not change them.
+func identities(batch ticket.Batch) (out []string) {
+	for _, d := range batch {
+		if e, err := declaration.ParseEnvelope(d.Envelope); err == nil {
+			out = append(out, fmt.Sprintf("%x", e.Identity()))
+		}
+	}
+	return out
+}
+
+// held returns a waiting batch, or nil if it has just gone.
+func (w waiting) held(id string) (batch ticket.Batch) {
+	if b, err := w.Get(id); err != nil || json.Unmarshal(b, &batch) != nil {
+		return nil
+	}
+	return batch
+}
+
+// reject takes a batch out of the tray for good.
+func (w waiting) reject(id string) error {
+	if batch := w.held(id); batch != nil {
+		if err := w.rejected.Put(id, []byte(strings.Join(identities(batch), "\n")), keepFirst); err != nil {
+			return err
+		}
+	}
+	return w.Remove(id)
+}
+
+func keepFirst([]byte) bool { return false }
+
+// vet implements ledger.Options.Vet. It refuses a statement that was rejected, and a part of a batch that waits.
+func (w waiting) vet(submissions []ledger.Submission) error {
+	mine := map[string]bool{}
+	for _, identity := range identities(batchOf(submissions)) {
+		mine[identity] = true
+	}
+	has := func(identity string) bool { return mine[identity] }
+	rejected, err := w.rejected.Names()
+	if err != nil {
+		return err
+	}
+	for _, id := range rejected {
+		list, err := w.rejected.Get(id)
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+		if slices.ContainsFunc(strings.Fields(string(list)), has) {
+			return trayRefusal("This change was rejected or taken back.", "If you still want it, sign it again.")
+		}
+	}
+	ids, err := w.Names()
+	for _, id := range ids {
+		if all := identities(w.held(id)); slices.ContainsFunc(all, has) && len(slices.DeleteFunc(all, has)) > 0 {
+			return trayRefusal("This is only a part of a change that waits.", "Sign all of it, or reject it.")
+		}
+	}
+	return err
+}
+
+func trayRefusal(message, hint string) error {
+	return &ledger.RefusedError{Results: [][]publication.Result{{{Rule: "tray", Level: publication.Reject, Message: message, Hint: hint}}}}
 }
 
 // hold implements ledger.Options.Hold.
 func (w waiting) hold(submissions []ledger.Submission) error {
-	var batch ticket.Batch
-	for _, s := range submissions {
-		batch = append(batch, ticket.Declaration(s))
-	}
+	batch := batchOf(submissions)
 	id, err := batch.ID()
 	if err != nil {
 		return err
@@ -44,7 +123,7 @@ func (w waiting) hold(submissions []ledger.Submission) error {
 	if err := w.checkFree(id, batch); err != nil {
 		return err
 	}
-	return w.Put(id, b, func([]byte) bool { return false })
+	return w.Put(id, b, keepFirst)
 }
 
 // revision names the place that a statement takes in its record's chain.
@@ -71,15 +150,9 @@ func (w waiting) checkFree(id string, batch ticket.Batch) error {
 	}
 	others, err := w.Names()
 	for _, other := range slices.DeleteFunc(others, func(other string) bool { return other == id }) {
-		var held ticket.Batch
-		if b, err := w.Get(other); err != nil || json.Unmarshal(b, &held) != nil {
-			continue // It has just gone.
-		}
-		if slices.ContainsFunc(revisionsOf(held), func(r revision) bool { return mine[r] }) {
-			return &ledger.RefusedError{Results: [][]publication.Result{{{
-				Rule: "tray", Level: publication.Reject, Message: "Another change waits for its second signature, and only one can wait at a time.",
-				Hint: "Ask a colleague to sign or reject that one first. Then sign this one again.",
-			}}}}
+		if slices.ContainsFunc(revisionsOf(w.held(other)), func(r revision) bool { return mine[r] }) {
+			return trayRefusal("Another change waits for its second signature, and only one can wait at a time.",
+				"Ask a colleague to sign or reject that one first. Then sign this one again.")
 		}
 	}
 	return err

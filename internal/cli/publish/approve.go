@@ -242,6 +242,6 @@ func (p *publisher) reject(ctx context.Context, a *app.App, b *batch) error {
 	if _, err := p.tray(ctx, a, ticket.TrayRequest{Reject: b.id}); err != nil {
 		return err
 	}
-	a.Say("The batch is out of the tray. Tell your colleague, who can send it again.")
+	a.Say("The batch is out of the tray. Tell your colleague, who must sign it again if they still want it.")
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"runtime/debug"
 	"slices"
 	"syscall"
 
@@ -16,6 +17,9 @@ import (
 	"github.com/cityproof/cityproof/internal/node"
 	"github.com/cityproof/cityproof/internal/node/config"
 )
+
+// gcPercent is half of Go's default. That saves a node in an alliance of 100 about 20 MiB (deploy/sizing.md).
+const gcPercent = 50
 
 func runCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
@@ -43,6 +47,9 @@ func runCommand(a *app.App) *cobra.Command {
 			if err := cfg.SetClock(now); err != nil {
 				return app.Usage(err, "leave --clock out: it is for demos and tests")
 			}
+		}
+		if os.Getenv("GOGC") == "" {
+			debug.SetGCPercent(gcPercent)
 		}
 		return runNode(cmd.Context(), a, cfg, *addresses)
 	}

@@ -195,3 +195,13 @@ func TestDeskShowsWhatALaterRowHides(t *testing.T) {
 	b := o.tab().visit("drafts/theirs/check").shows("We sell the faces.", "The pages of the other records (2)")
 	b.find(b.doc, "section", "900 days") // not folded
 }
+
+func TestDeskKeepsACopyOfAFileWithComments(t *testing.T) {
+	o := startDesk(t, false)
+	original := fmt.Sprintf(policyDraft, `"Fine." # ask the mayor`)
+	write(t, o.dir, "ours.yaml", []byte(original))
+	o.tab().visit("drafts/ours/ask/promise").fill("By when", inDays(90)).press("Save and leave")
+	if got := string(read(t, filepath.Join(o.dir, "ours.yaml.original"))); got != original {
+		t.Errorf("the copy is\n%s", got)
+	}
+}

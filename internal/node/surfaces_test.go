@@ -21,6 +21,7 @@ func TestReadDeadlineReachesTheConnection(t *testing.T) {
 		if err := http.NewResponseController(w).SetReadDeadline(time.Now().Add(time.Minute)); err != nil {
 			t.Errorf("SetReadDeadline: %v", err)
 		}
+		w.WriteHeader(http.StatusNoContent)
 	}))))
 	s.Start()
 	defer s.Close()
@@ -29,4 +30,7 @@ func TestReadDeadlineReachesTheConnection(t *testing.T) {
 		t.Fatal(err)
 	}
 	resp.Body.Close()
+	if resp.StatusCode != http.StatusNoContent {
+		t.Errorf("status %d: the handler did not run", resp.StatusCode)
+	}
 }

@@ -30,7 +30,7 @@ func (a *alliance) takeover(m *holding) *takeover.Witness {
 			case a.local.hasCity(member):
 				return a.signedLast(origin, version)
 			case a.gossip == nil:
-				return nil, errors.New("without its TLS key this node can't ask the witnesses before")
+				return nil, errors.New("without its TLS key this node can't ask the previous witnesses")
 			}
 			return a.askSignedLast(ctx, member, origin, version)
 		},
@@ -89,7 +89,7 @@ func (a *alliance) serveRegistryBefore(w http.ResponseWriter, r *http.Request) {
 		note, err = a.signedLast(old.Terms.Registry.Origin, version)
 	}
 	if err != nil {
-		http.Error(w, "this node can't name such a head", http.StatusNotFound)
+		http.Error(w, "this node has no head of the previous registry", http.StatusNotFound)
 		return
 	}
 	w.Header().Set("Cache-Control", "no-store")
@@ -172,7 +172,7 @@ func (a *alliance) pendingTakeover(origin string) *holding {
 	return nil
 }
 
-// vouch checks that this node may name a head as a log's newest. A city that has lost its disk signs on from there.
+// vouch checks that this node may name a head as a log's newest. A city that has lost its disk resumes signing from that head.
 func (a *alliance) vouch(ctx context.Context, head checkpoint.Checkpoint) error {
 	v := a.follower.Root()
 	if len(a.remoteURLs(v.Witnesses)) == len(v.Witnesses) {

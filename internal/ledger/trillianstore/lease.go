@@ -98,7 +98,7 @@ func after(d time.Duration) string {
 	return fmt.Sprintf("current_timestamp(6) + INTERVAL '%d' SECOND", d/time.Second)
 }
 
-// exec runs a statement whose first argument is the epoch. If it does not find so many rows, the lease is lost.
+// exec runs a statement whose first argument is the epoch. If it matches another number of rows, the lease is lost.
 func (l *Lease) exec(ctx context.Context, tx session, rows int64, sql string, args ...any) error {
 	found, err := tx.exec(ctx, sql, append([]any{l.epoch}, args...)...)
 	if err == nil && found != rows {

@@ -75,7 +75,7 @@ func connectMariaDB(address string) (driver.Connector, error) {
 		}
 	}
 	c.Timeout, c.ClientFoundRows, c.InterpolateParams, c.Logger = connectTimeout, true, true, &mysql.NopLogger{}
-	c.MaxAllowedPacket = 0 // The server says.
+	c.MaxAllowedPacket = 0 // Use the server's limit.
 	c.Params = map[string]string{
 		"wsrep_sync_wait":          "7", // Otherwise a server may answer before it has applied what another has committed.
 		"tx_isolation":             "'READ-COMMITTED'",

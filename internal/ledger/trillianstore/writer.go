@@ -156,7 +156,7 @@ func (w *Writer) insertFiles(ctx context.Context, tx session, files []ledger.Fil
 	return err
 }
 
-// tell gives Trillian entries that are decided, each after its flags, and waits until it has the root. Telling twice is harmless.
+// tell gives Trillian committed entries, each prefixed by its byte of flags, and waits until it has the root. Telling twice is harmless.
 func (w *Writer) tell(ctx context.Context, first uint64, entries [][]byte, root proof.Hash) error {
 	ctx, cancel := context.WithTimeout(ctx, patience+time.Duration(len(entries))*time.Millisecond)
 	defer cancel()

@@ -119,7 +119,7 @@ func (b *Batch) earlier() (*Batch, words.Phrase) {
 	for _, r := range slices.Backward(b.city.Records) {
 		if s := r.Statement; r.Stands() && s.Subject.Kind == main.Kind() && !s.Provenance.Imported() && !b.Changes() &&
 			r.Body.GetDeployment().GetType() == main.Body.GetDeployment().GetType() {
-			_ = like.beginWith(s.Subject.String()) // It stands.
+			_ = like.beginWith(s.Subject.String()) // This can't fail, because the record is readable.
 			return like, b.l.Say("desk.from.earlier", "name", b.Name(r.Body))
 		}
 	}
@@ -193,7 +193,7 @@ func (b *Batch) deriveSystem(all *derivations) {
 	}
 }
 
-// deriveOffice fills in who answers for a record.
+// deriveOffice fills in a record's accountable party.
 func (b *Batch) deriveOffice(all *derivations, party string) {
 	like, earlier := b.earlier()
 	ws, settings := b.city.Workspace, b.l.Say("desk.from.settings")
@@ -330,7 +330,8 @@ func (b *Batch) deriveDataFacts(all *derivations) {
 }
 
 func (b *Batch) deriveAssessment(all *derivations) {
-	const threeYears = 36
+	const threeYears = 36 // months
+	const highRisk = 4    // on the scale from 1 to 5
 	answers := b.l.Say("desk.from.answers")
 	for _, id := range criteria {
 		if at := "assessment.criteria[id=" + id + "]"; b.has(at) {
@@ -350,7 +351,8 @@ func (b *Batch) deriveAssessment(all *derivations) {
 	all.add(b.l.Say("desk.from.three_years"), "assessment.valid_until", later(b.first("assessment.completed_on"), threeYears))
 	outcome := "risks_acceptable"
 	for _, r := range b.Drafts[0].Body.GetAssessment().GetRisks() {
-		if outcome = "risks_mitigated"; r.GetResidual() >= 4 {
+		outcome = "risks_mitigated"
+		if r.GetResidual() >= highRisk {
 			outcome = "high_residual_risk"
 			break
 		}

@@ -252,7 +252,7 @@ func (p place) set(values []string) {
 func (p place) setTranslation(value string) bool {
 	main := p.lang == p.d.Body.GetLanguage()
 	if main && value == "" || !p.m.Has(p.fd) {
-		return !main // A translation of nothing is dropped.
+		return !main // Ignore a translation without a main text.
 	}
 	t := p.m.Mutable(p.fd).Message().Interface().(*declarationv1.LocalizedText)
 	switch i := slices.IndexFunc(t.GetTexts(), func(x *declarationv1.Text) bool { return x.GetLang() == p.lang }); {

@@ -1,18 +1,11 @@
 package desk
 
 import (
-	"cmp"
-	"context"
-	"crypto/sha256"
-	"errors"
-	"fmt"
 	"net/http"
 	"slices"
 	"strconv"
-	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -28,10 +21,10 @@ type checkPage struct {
 	Problems       []link
 	Doubts         []link // answers that a system's own words contradict
 	Remarks        []link
-	Promises       []link // that a weakening or a new system may break
+	Promises       []link // the commitments that the draft may break
 	Effects        []effect
 	Previews       []*web.Preview
-	Folded         []*web.Preview // of the data uses that a system's page tells of
+	Folded         []*web.Preview // the pages of the systems' data uses
 	Later          []*web.Preview // of a table's other rows
 	Count          int            // of the records to sign
 	Contents       []content
@@ -61,13 +54,6 @@ type answer struct {
 type effect struct {
 	Effect changes.Effect
 	Text   words.Phrase
-}
-
-// signing is the data of the form that asks for the passphrase.
-type signing struct {
-	Seal   string
-	Locked bool
-	Wrong  bool
 }
 
 func (f *file) effects() []effect { return f.effectsOf(f.Batch.Effects()) }
@@ -247,63 +233,47 @@ func (v *visit) check() error {
 		p.Signing = v.signing(f.seal())
 	}
 	if v.posted() {
-		if status = http.StatusConflict; v.Offline() != nil {
-			return v.goTo(f.Link("/check") + "#offline") // That advises a reload, which must not sign.
-		} else if p.Signing == nil || v.r.PostFormValue("seal") != p.Signing.Seal {
-			v.Trouble = &trouble{Text: v.Say("desk.error.changed")}
-		} else if shown, err := f.Batch.Numbered(); err != nil {
+		if v.Offline() != nil { // The page advises a reload. Redirect, so that a reload can't sign.
+			return v.goTo(f.Link("/check") + "#offline")
+		}
+		signed, err := f.sign(p.Signing)
+		if err != nil {
 			return err
-		} else if v.publish(name, f.content, shown, p.Signing) || v.desk.exists(name+extPending) {
+		}
+		if signed {
 			return v.goTo(f.Link("/check"))
 		}
+		status = http.StatusConflict
 	}
-	p.Contents = f.contents()
-	if err := p.foresee(v.r.Context()); err != nil {
+	if err := p.describe(); err != nil {
 		return err
-	}
-	if facts := f.Batch.Page(interview.Facts); facts != nil && !f.Batch.Changes() && !f.IsTable() {
-		p.Sections = []section{f.section(facts)}
-	} else if f.IsTable() {
-		var assumed []answer
-		if p.Tallies, assumed = f.tallies(); assumed != nil {
-			p.Sections = []section{{Answers: assumed}}
-		}
-		p.foldVaried()
-	}
-	if f.addsSystem() || slices.ContainsFunc(p.Effects, func(e effect) bool { return e.Effect == changes.Weakens }) {
-		p.Promises = f.promises()
-	}
-	for _, page := range f.Batch.Pages() {
-		if page.ID == interview.Why {
-			p.Reason = new(f.section(page))
-		} else if !f.IsTable() {
-			p.Pages = append(p.Pages, link{page.Title, f.Link("/ask/" + page.ID)})
-		}
 	}
 	return v.show(status, "check", p.title(), p)
 }
 
-// checkReceipt returns an error unless the city's log has what a draft says. A receipt beside the draft may be another record's.
-func (v *visit) checkReceipt(name string) error {
-	f, err := v.open(name, atOnce)
-	switch {
-	case v.Offline() != nil:
-		return fmt.Errorf("the draft has a receipt, but the node does not answer, so look under Published later: %w", v.Offline())
-	case err != nil || slices.ContainsFunc(f.Batch.Signed(), f.isUnpublished):
-		return fmt.Errorf("nothing was signed: the file %s%s is not this draft's receipt, so remove it", name, extReceipt)
+// describe adds all that the officer should read before signing.
+func (p *checkPage) describe() error {
+	p.Contents = p.contents()
+	if facts := p.Batch.Page(interview.Facts); p.IsTable() {
+		var assumed []answer
+		if p.Tallies, assumed = p.tallies(); assumed != nil {
+			p.Sections = []section{{Answers: assumed}}
+		}
+		p.foldVaried()
+	} else if facts != nil && !p.Batch.Changes() {
+		p.Sections = []section{p.section(facts)}
 	}
-	return nil
-}
-
-func (f *file) isUnpublished(d *draft.Draft) bool {
-	city := f.Batch.City()
-	if d.Target == "" && d.Nickname() == "" { // Only its name can find such a record.
-		return !slices.ContainsFunc(city.Records, func(r interview.Record) bool {
-			return r.Stands() && r.Statement.Subject.Kind == d.Kind() && slices.Equal(f.Batch.Name(r.Body), f.Batch.Name(d.Body))
-		})
+	if p.addsSystem() || slices.ContainsFunc(p.Effects, func(e effect) bool { return e.Effect == changes.Weakens }) {
+		p.Promises = p.promises()
 	}
-	r := city.Find(cmp.Or(d.Target, d.Nickname()))
-	return r == nil || d.Operation == declaration.Amend || r.Stands() == (d.Operation == declaration.Withdraw)
+	for _, page := range p.Batch.Pages() {
+		if page.ID == interview.Why {
+			p.Reason = new(p.section(page))
+		} else if !p.IsTable() {
+			p.Pages = append(p.Pages, link{page.Title, p.Link("/ask/" + page.ID)})
+		}
+	}
+	return p.foresee(p.r.Context())
 }
 
 func (p *checkPage) title() words.Phrase {
@@ -315,30 +285,6 @@ func (p *checkPage) title() words.Phrase {
 		return p.Say("desk.check.weakens", "n", weakened)
 	}
 	return p.Say("desk.check")
-}
-
-// seal identifies all that the officer is shown before signing.
-func (f *file) seal() string {
-	all := slices.Concat(f.content, draft.Format(f.Batch.Signed()))
-	for _, d := range f.Batch.Drafts {
-		for _, name := range d.References() {
-			for _, r := range f.Batch.City().Records {
-				if r.IsCalled(name) {
-					all = append(all, r.Leaf[:]...)
-				}
-			}
-		}
-	}
-	return fmt.Sprintf("%x", sha256.Sum256(all))
-}
-
-func (v *visit) signing(seal string) *signing {
-	locked, err := v.desk.opts.Office.Locked()
-	if err != nil {
-		v.Trouble = v.troubleOf("desk.error.key", err)
-		return nil
-	}
-	return &signing{Seal: seal, Locked: locked}
 }
 
 // findProblems lists the open questions, or else the rules that the node would refuse the draft by.
@@ -369,7 +315,7 @@ func (p *checkPage) findProblems() {
 	}
 }
 
-// linkTo leads to where a problem can be mended.
+// linkTo links to the answer that has a problem.
 func (f *file) linkTo(problem interview.Problem) link {
 	b := f.Batch
 	if f.IsTable() {
@@ -382,68 +328,4 @@ func (f *file) linkTo(problem interview.Problem) link {
 		return link{problem.Text, f.Link("/ask/" + page.ID)}
 	}
 	return link{f.Say("pages.pair", "name", q.Label, "value", problem.Text), f.Link("/ask/"+page.ID) + "#" + elementID(q.Name)}
-}
-
-// publish signs and sends a draft, and reports whether it is in the log. If not, it says why in Trouble or in s.
-func (v *visit) publish(name string, content []byte, shown []*draft.Draft, s *signing) bool {
-	const patience = 10 * time.Minute
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(v.r.Context()), patience) // Closing the page must not stop it halfway.
-	defer cancel()
-	d := v.desk
-	final, err := d.opts.Office.Publish(ctx, d.path(name+extDraft), content, shown, v.r.PostFormValue("passphrase"))
-	d.known.at = time.Time{}
-	if d.isPublished(name) {
-		d.final[name] = final
-	}
-	if s.Wrong = errors.Is(err, ErrPassphrase); err != nil && !s.Wrong && !errors.Is(err, ErrWaiting) {
-		v.Trouble = v.troubleOf("desk.error.refused", err)
-	}
-	return d.isPublished(name)
-}
-
-// donePage is the data of templates/done.html.
-type donePage struct {
-	Entry         uint64
-	Final         bool
-	Page, Receipt string
-	Next          []task
-}
-
-func (v *visit) done() error {
-	name := v.r.PathValue("name")
-	if !isDraftName(name) || !v.desk.isPublished(name) {
-		return errNotFound
-	}
-	content, err := v.desk.ReadFile(name + extReceipt)
-	if err != nil {
-		return err
-	}
-	r, err := receipt.Parse(content)
-	if err != nil {
-		return err
-	}
-	signed, err := declaration.ParseSigned(r.Statement)
-	if err != nil {
-		return err
-	}
-	city, subject := v.city(whileWriting), signed.Statement.Subject.String()
-	if m := changeName.FindStringSubmatch(name); m != nil { // The receipt may be that of its data use.
-		subject = m[1] + "/" + m[2]
-	}
-	key := signed.Statement.City + "/" + subject
-	p := donePage{r.Proof.Index, v.desk.final[name], v.Public("/records/" + key), v.Link("/drafts/"+name+"/file", "receipt", "1"), nil}
-	if record := city.Find(subject); record != nil && record.Stands() {
-		d := record.Body.GetDeployment()
-		if d.GetSensesPeople() > 1 {
-			sign := task{Title: v.Say("desk.done.sign"), Action: link{v.Say("desk.action.print"), p.Page + "/sign"}}
-			if from := max(d.GetStartsOn(), signed.Statement.EffectiveOn.String()); from > city.Now.UTC().Format(time.DateOnly) {
-				sign.When = words.Plain(v.Date(from))
-			}
-			p.Next = append(p.Next, sign)
-		}
-		for _, m := range v.addPromised(nil, record.Statement.Subject, record.Body) {
-			p.Next = append(p.Next, v.task(city, v.desk.book, m))
-		}
-	}
-	return v.show(http.StatusOK, "done", v.Say("desk.done"), p)
 }

@@ -78,9 +78,9 @@ type Desk struct {
 	language *words.Language
 	known    known
 	book     *rulebook.Book // the last one that was in force
-	charges  []*charge      // as of the last look at the duties
-	forked   []index.City   // the logs in doubt that concern this desk, as of the same look
-	oversees bool           // the desk is the secretariat's, as of the same look
+	charges  []*charge      // when the duties were last loaded
+	forked   []index.City   // the logs in doubt that concern this desk, at that time
+	oversees bool           // the desk is the secretariat's, at that time
 	sheet    *sheet
 	brought  brought
 	joining  joinPage
@@ -136,7 +136,7 @@ func routes() map[string]func(*visit) error {
 // URL returns the address of the first page. Whoever knows it can use the desk.
 func (d *Desk) URL() string { return "http://" + d.opts.Host + d.base + "/" }
 
-// policy is followed by the server of the map's tiles.
+// policy is the Content-Security-Policy. ServeHTTP appends the origin of the map's tiles.
 const policy = "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; connect-src 'self'; " +
 	"form-action 'self'; frame-ancestors 'none'; base-uri 'none'; img-src 'self' "
 

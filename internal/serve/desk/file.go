@@ -60,7 +60,7 @@ func (d *Desk) ReadFile(name string) ([]byte, error) {
 }
 
 func (d *Desk) writeFile(name string, content []byte) error {
-	if bytes.Contains(content, []byte("withheld:")) { // It may hold the value.
+	if bytes.Contains(content, []byte("withheld:")) { // The file may contain the withheld value.
 		return durable.WriteFile(d.path(name), content, 0o600)
 	}
 	return durable.WriteFile(d.path(name), content, 0o644)
@@ -147,7 +147,8 @@ func (f *file) save() error {
 	return d.writeFile(f.name+extDraft, text)
 }
 
-var hasComment = regexp.MustCompile(`(?m)^\s*#|  # `)
+// hasComment matches every comment, and also a quoted text that looks like one. That costs only a needless copy.
+var hasComment = regexp.MustCompile(`(^|[\s"'\]}])#`)
 
 func (v *visit) download() error {
 	name, ext := v.r.PathValue("name"), extDraft

@@ -68,7 +68,7 @@ func (v *visit) table() error {
 		var mistakes map[string]words.Phrase
 		switch {
 		case !v.posted():
-		case v.r.PostFormValue("seal") != seal: // The rows may have other places now.
+		case v.r.PostFormValue("seal") != seal: // The rows may have been reordered.
 			v.Trouble, status, v.r.PostForm = &trouble{Text: v.Say("desk.error.changed")}, http.StatusConflict, nil
 		case v.r.PostForm.Has("ready"):
 			return f.splitOffReady()
@@ -222,7 +222,7 @@ func (p *tablePage) fill(columns []interview.Column, mistakes map[string]words.P
 		}
 		if q.Widget == interview.Duration {
 			sent := append(slices.Clone(p.r.PostForm[name]), "", "")
-			if !out.All { // Whoever says 6 years for all, and 2 in one row, does not mean days.
+			if !out.All { // A row inherits the column's unit.
 				sent[1] = cmp.Or(sent[1], "as for all")
 				out.Units = []choice{{Label: p.Say("desk.table.above")}}
 			}

@@ -80,7 +80,7 @@ func (v *visit) show(status int, name string, title words.Phrase, data any) erro
 	}
 	v.w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	v.w.WriteHeader(status)
-	page := bytes.ReplaceAll(b.Bytes(), []byte("\r\n"), []byte("\n")) // A browser sends the lines of an answer so.
+	page := bytes.ReplaceAll(b.Bytes(), []byte("\r\n"), []byte("\n")) // Browsers submit line ends as CRLF.
 	_, _ = v.w.Write(bytes.Map(web.Inert, page))                      // An error means that the browser is gone.
 	return nil
 }

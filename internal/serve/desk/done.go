@@ -1,0 +1,57 @@
+package desk
+
+import (
+	"net/http"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// donePage is the data of templates/done.html.
+type donePage struct {
+	Entry         uint64
+	Final         bool
+	Page, Receipt string
+	Next          []task
+}
+
+func (v *visit) done() error {
+	name := v.r.PathValue("name")
+	if !isDraftName(name) || !v.desk.isPublished(name) {
+		return errNotFound
+	}
+	content, err := v.desk.ReadFile(name + extReceipt)
+	if err != nil {
+		return err
+	}
+	r, err := receipt.Parse(content)
+	if err != nil {
+		return err
+	}
+	signed, err := declaration.ParseSigned(r.Statement)
+	if err != nil {
+		return err
+	}
+	city, subject := v.city(whileWriting), signed.Statement.Subject.String()
+	if m := changeName.FindStringSubmatch(name); m != nil { // The receipt may be that of its data use.
+		subject = m[1] + "/" + m[2]
+	}
+	key := signed.Statement.City + "/" + subject
+	p := donePage{r.Proof.Index, v.desk.final[name], v.Public("/records/" + key), v.Link("/drafts/"+name+"/file", "receipt", "1"), nil}
+	if record := city.Find(subject); record != nil && record.Stands() {
+		d := record.Body.GetDeployment()
+		if d.GetSensesPeople() > 1 {
+			sign := task{Title: v.Say("desk.done.sign"), Action: link{v.Say("desk.action.print"), p.Page + "/sign"}}
+			if from := max(d.GetStartsOn(), signed.Statement.EffectiveOn.String()); from > city.Now.UTC().Format(time.DateOnly) {
+				sign.When = words.Plain(v.Date(from))
+			}
+			p.Next = append(p.Next, sign)
+		}
+		for _, m := range v.addPromised(nil, record.Statement.Subject, record.Body) {
+			p.Next = append(p.Next, v.task(city, v.desk.book, m))
+		}
+	}
+	return v.show(http.StatusOK, "done", v.Say("desk.done"), p)
+}

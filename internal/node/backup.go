@@ -4,13 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"log/slog"
 	"os"
 	"path/filepath"
-
-	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
@@ -212,7 +209,7 @@ func headOf(data string, logger *slog.Logger) (size uint64, root proof.Hash, err
 
 // withLog calls f with the log of a data directory that nobody else has open.
 func withLog(data string, logger *slog.Logger, f func(*logstore.Log) error) (err error) {
-	db, err := pebbledb.Open(data, pebbledb.Options{FS: unlocked{vfs.Default}, ReadOnly: true, Logger: logger})
+	db, err := pebbledb.Open(data, pebbledb.Options{ReadOnly: true, NoLock: true, Logger: logger})
 	if err != nil {
 		return err
 	}
@@ -224,9 +221,3 @@ func withLog(data string, logger *slog.Logger, f func(*logstore.Log) error) (err
 	defer log.Close()
 	return f(log)
 }
-
-// unlocked opens a copy of the data without a lock. Pebble empties its lock file even when it only reads, and in a backup
-// that file could be a link to a key.
-type unlocked struct{ vfs.FS }
-
-func (unlocked) Lock(string) (io.Closer, error) { return io.NopCloser(nil), nil }

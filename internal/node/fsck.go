@@ -9,8 +9,6 @@ import (
 	"runtime"
 	"strings"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-
 	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
@@ -23,7 +21,7 @@ import (
 // hashes every entry, body and attachment, looks up each entry in both indexes, and rebuilds and compares the live
 // records. It calls report for each problem, never concurrently, and continues.
 func Fsck(ctx context.Context, m config.Member, deep bool, report func(string), progress func(done, total uint64), logger *slog.Logger) (logstore.FsckResult, error) {
-	result, err := fsckData(ctx, vfs.Default, m.Data, deep, report, progress, logger)
+	result, err := fsckData(ctx, m.Data, pebbledb.Options{Logger: logger}, deep, report, progress)
 	if err != nil {
 		return result, err
 	}
@@ -37,7 +35,7 @@ func Fsck(ctx context.Context, m config.Member, deep bool, report func(string), 
 // checkCopy hashes all that a copy of a data directory holds, and names the first damage.
 func checkCopy(ctx context.Context, data string, logger *slog.Logger) error {
 	first := ""
-	_, err := fsckData(ctx, unlocked{vfs.Default}, data, true, func(what string) { first = cmp.Or(first, what) }, nil, logger)
+	_, err := fsckData(ctx, data, pebbledb.Options{NoLock: true, Logger: logger}, true, func(what string) { first = cmp.Or(first, what) }, nil)
 	if first != "" {
 		return fmt.Errorf("the copy is damaged (%s)", first)
 	}
@@ -45,8 +43,9 @@ func checkCopy(ctx context.Context, data string, logger *slog.Logger) error {
 }
 
 // fsckData is Fsck without the check of the state.
-func fsckData(ctx context.Context, fsys vfs.FS, data string, deep bool, report func(string), progress func(done, total uint64), logger *slog.Logger) (_ logstore.FsckResult, err error) {
-	db, err := pebbledb.Open(data, pebbledb.Options{FS: fsys, ReadOnly: true, Logger: logger})
+func fsckData(ctx context.Context, data string, opts pebbledb.Options, deep bool, report func(string), progress func(done, total uint64)) (_ logstore.FsckResult, err error) {
+	opts.ReadOnly = true
+	db, err := pebbledb.Open(data, opts)
 	if err != nil {
 		return logstore.FsckResult{}, err
 	}

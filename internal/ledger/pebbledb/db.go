@@ -78,6 +78,10 @@ type Options struct {
 	// ReadOnly opens an existing database without changing a byte of it, also on a read-only medium.
 	ReadOnly bool
 
+	// NoLock, with ReadOnly, is for a copy that nobody else has open. Taking a lock empties the lock file, and in a backup
+	// that file could be a link to a key.
+	NoLock bool
+
 	// MustExist makes Open fail with ErrNoDatabase instead of creating a database.
 	MustExist bool
 
@@ -103,10 +107,17 @@ func (o *Options) setDefaults() {
 	if o.FS == nil {
 		o.FS = vfs.Default
 	}
+	if o.ReadOnly && o.NoLock {
+		o.FS = unlocked{o.FS}
+	}
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
 }
+
+type unlocked struct{ vfs.FS }
+
+func (unlocked) Lock(string) (io.Closer, error) { return io.NopCloser(nil), nil }
 
 // DB is an open database. All methods may be called from several goroutines, except Close, which must be the last.
 type DB struct {

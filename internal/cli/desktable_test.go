@@ -10,10 +10,8 @@ import (
 )
 
 // answerAllRows fills in the row "All rows" of an import's table.
-func (b *tab) answerAllRows(country string) { b.answerRow(b.find(b.doc, "tr", "All rows"), country) }
-
-func (b *tab) answerRow(row *html.Node, country string) {
-	for _, field := range elements(row, "input select") {
+func (b *tab) answerAllRows(country string) {
+	for _, field := range elements(b.find(b.doc, "tr", "All rows"), "input select") {
 		value := "Our own words."
 		for question, answer := range map[string]string{"On which day": "?", "For how long": "31", "ask": "office@city.example", "When": inDays(30), "country": country} {
 			if strings.Contains(attr(field, "aria-label"), question) {
@@ -100,8 +98,9 @@ func TestDeskWarnsOfARowWhoseNameContradictsTheAnswerForAll(t *testing.T) {
 func TestDeskGoesOnWithSomeRowsOfATable(t *testing.T) {
 	o := startDesk(t, false)
 	b := o.bringAlgorithms("Bridge;Opens it.\nLock;Closes it.\nFerry;Sails.\n")
-	b.answerRow(b.find(b.find(b.doc, "table", "All rows"), "tr", "Lock"), "")
-	b.press("Save").shows("0 of 3 drafts").press("Go on with only").shows("0 of 1 drafts", "Step 2").finishTable()
+	purpose := elements(b.find(b.find(b.doc, "table", "All rows"), "tr", "Lock"), "select")[0]
+	enter(purpose, attr(elements(purpose, "option")[1], "value"))
+	b.press("Save").shows("0 of 3 drafts", "have answered “What is it for?”").press("Go on with only").shows("0 of 1 drafts").finishTable()
 	// The last page's address must not publish complete rows as incomplete.
 	b.visit("check").shows("1 of 1 drafts").press("Check and sign").press("Sign and publish").shows("It is public")
 	o.ask("show", "dep/1").exit(t, 0, "Lock")

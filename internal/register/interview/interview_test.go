@@ -402,7 +402,8 @@ func TestImportKeepsEachRowsLaw(t *testing.T) {
 
 func TestTextsThatNameAWatchedTechnology(t *testing.T) {
 	for _, c := range [][3]string{
-		{"en", "Facial Recognition Technology", "FaceRecognition"}, {"en", "Two drones", "unmanned_aircraft_system"},
+		{"en", "Facial Recognition Technology", "FaceRecognition"}, {"en", "With facial recogniton at the station.", "FaceRecognition"},
+		{"en", "Two drones", "unmanned_aircraft_system"},
 		{"en", "ANPR-cameras", "licence_plate_recognition"}, {"nl", "Proef met gezichtsherkenningssoftware", "FaceRecognition"},
 		{"zh", "无人机巡查", "unmanned_aircraft_system"}, {"en", "A small print shop on the padrone's square", ""},
 	} {

@@ -47,8 +47,9 @@ func unticked(d *declarationv1.Deployment) (out []vocabulary.Term) {
 }
 
 // mentions reports whether a text has a term's label or one of its aliases. A short one, such as "lpr", must be a whole word.
+// A long one may have one wrong letter.
 func mentions(text *declarationv1.Text, t vocabulary.Term) bool {
-	const short = 5 // bytes
+	const short, long = 5, 12 // bytes
 	letters := changes.Letters(text.GetValue())
 	all := strings.FieldsFunc(strings.ToLower(text.GetValue()), func(r rune) bool { return !unicode.IsLetter(r) })
 	return slices.ContainsFunc(append(t.Aliases(), t.Label("en"), t.Label(text.GetLang())), func(name string) bool {
@@ -58,6 +59,18 @@ func mentions(text *declarationv1.Text, t vocabulary.Term) bool {
 		if name = changes.Letters(name); len(name) <= short {
 			return slices.Contains(all, name) || slices.Contains(all, name+"s")
 		}
-		return strings.Contains(letters, name)
+		return strings.Contains(letters, name) || len(name) >= long && hasNearly(all, name)
 	})
+}
+
+// hasNearly reports whether some words in a row, joined, differ from name by at most one letter.
+func hasNearly(all []string, name string) bool {
+	for i := range all {
+		for j, joined := i, ""; j < len(all) && len(joined) < len(name)-1 && all[i][0] == name[0]; j++ {
+			if joined += all[j]; vocabulary.Distance(joined, name, 1) <= 1 {
+				return true
+			}
+		}
+	}
+	return false
 }

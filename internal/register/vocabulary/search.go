@@ -102,6 +102,11 @@ func match(t Term, query string, chunks []string) (matched, rank int) {
 			rank = max(rank, r)
 		}
 	}
+	// "numberplate recogniton" fits an alias as a whole, although only one of its words does.
+	isNear := func(name string) bool { return Distance(lettersAndDigits(name), q, 1) <= 1 }
+	if matched > 0 && matched < len(chunks) && !strings.ContainsAny(q, "0123456789") && (isNear(t.row.label) || slices.ContainsFunc(t.row.aliases, isNear)) {
+		return len(chunks), rankTypo
+	}
 	return matched, rank
 }
 

@@ -164,3 +164,9 @@ func BenchmarkSearchAllKinds(b *testing.B) {
 		vocabulary.Search("", "camera people")
 	}
 }
+
+func TestSearchFindsAMisspeltAlias(t *testing.T) {
+	if got := codes(vocabulary.Search("", "numberplate recogniton")); !slices.Equal(got, []string{"licence_plate_recognition"}) {
+		t.Errorf("Search() = %v, want only licence plates", got)
+	}
+}

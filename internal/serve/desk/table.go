@@ -26,7 +26,7 @@ type tablePage struct {
 	Rows    []tableRow
 	Stuck   []tableRow // rows without an open question that still lack something
 	Ready   []tableRow
-	Ahead   int // how many unfinished rows have answered the questions of this page
+	Ahead   int // how many unfinished rows have answered the page's first question
 	Action  string
 	Now     words.Phrase // the answer that is being changed, or nil
 	Step    words.Phrase // how far the officer is, or nil
@@ -72,8 +72,8 @@ func (v *visit) table() error {
 			v.Trouble, status, v.r.PostForm = &trouble{Text: v.Say("desk.error.changed")}, http.StatusConflict, nil
 		case v.r.PostForm.Has("ready"):
 			return f.splitOffReady()
-		case v.r.PostForm.Has("ahead"):
-			return f.splitOffAhead(interview.FirstColumns(columns, maxColumns))
+		case v.r.PostForm.Has("ahead") && len(columns) > 0:
+			return f.splitOff("-part", "/table", func(i int) bool { return f.isAhead(i, columns[0]) })
 		default:
 			mistakes, status = f.takeCells(columns), http.StatusUnprocessableEntity
 			// If some rows were saved, the page would not find them again.
@@ -235,6 +235,9 @@ func (p *tablePage) fill(columns []interview.Column, mistakes map[string]words.P
 		p.Heads = append(p.Heads, newCell(c, c.Question, allRows))
 	}
 	for i, b := range p.rows {
+		if p.Now == nil && len(mistakes) == 0 && len(columns) > 0 && p.isAhead(i, columns[0]) {
+			p.Ahead++
+		}
 		body := b.Drafts[0].Body
 		row := tableRow{link: p.rowLink(i), Note: p.Own(body.GetDeployment().GetSummary())}
 		for _, c := range columns {
@@ -247,9 +250,7 @@ func (p *tablePage) fill(columns []interview.Column, mistakes map[string]words.P
 			if len(p.Rows) < maxRows {
 				p.Rows = append(p.Rows, row)
 			}
-		case p.Now != nil:
-		case !b.IsAnswered():
-			p.Ahead++
+		case p.Now != nil || !b.IsAnswered():
 		case len(b.Lacks()) > 0:
 			row.Note = b.Lacks()[0].Text
 			p.Stuck = append(p.Stuck, row)
@@ -276,12 +277,10 @@ func (f *file) splitOffReady() error {
 	})
 }
 
-// splitOffAhead moves the unfinished rows that have answered the columns into a file of their own. The table asks its
-// next questions only once all rows have answered these.
-func (f *file) splitOffAhead(columns []interview.Column) error {
-	return f.splitOff("-part", "/table", func(i int) bool {
-		return !f.rows[i].IsAnswered() && !slices.ContainsFunc(columns, func(c interview.Column) bool { return c.Rows[i] != nil })
-	})
+// isAhead reports whether an unfinished row has answered a column. Otherwise such rows would wait for all others, because the
+// table shows later questions only once the first are answered.
+func (f *file) isAhead(row int, first interview.Column) bool {
+	return first.Rows[row] == nil && !f.rows[row].IsAnswered()
 }
 
 // splitOff moves some rows into a new file, unless they are all or none, and leads to a page of the file that has them.

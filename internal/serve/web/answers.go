@@ -143,7 +143,7 @@ func (v *visit) what(r *index.Record) answer {
 		}
 		a.add(join(" · ", v.terms(slices.Concat(d.GetCapabilities(), d.GetTech()), 3)...))
 		for _, p := range d.GetParties() {
-			if p.GetRole() == declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE {
+			if p.GetRole() == declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE && p.GetName() != "" { // An import may lack the name.
 				a.add(v.Say("pages.what.accountable", "name", words.Own(p.GetName(), "")))
 				break
 			}

@@ -168,13 +168,17 @@ test("the assessment that is owed", async (t) => {
 test("a spreadsheet is completed in a table", async (t) => {
   const [o, page] = await sit(t, "table");
   await o.press("Bring a file", /Bring what you have/);
-  const rows = "Naam;Doel;Sinds\nBridge control;Opens the bridge.;2021\nBin routes;Plans the rounds of the bin lorries.;March 2019\n";
+  const rows = "Naam;Doel;Sinds\nBridge control;Opens the bridge.;2021\nBin routes;Plans the rounds of the bin lorries.;March 2019\n" +
+    "Facial recognition;Opens the door.;2022\nFerry times;Plans the ferry.;2020\n";
   await page.getByLabel("Choose a file").setInputFiles({ name: "ours.csv", mimeType: "text/csv", buffer: Buffer.from(rows) });
-  await o.press("Continue", /columns of these 2 rows/);
+  await o.press("Continue", /columns of these 4 rows/);
   for (const [label, value] of [["What kind of system", "algorithm"], ["Naam", "name"], ["Doel", "summary"], ["Sinds", "start"]]) {
     await page.getByLabel(label).selectOption(value);
   }
-  await o.press("Continue", /0 of 2 drafts are complete/);
+  await o.press("Continue", /0 of 4 drafts are complete/);
+  for (const name of [/Bridge/, /Bin/, /Facial/]) await page.getByRole("row", { name }).getByRole("combobox").first().selectOption({ index: 1 });
+  await o.press("Save these answers", /Go on with only the rows that have this answer \(3\)/);
+  await o.press("Go on with only", /0 of 3 drafts are complete/);
   const all = page.getByRole("row", { name: /All rows/ });
   for (const menu of await all.getByRole("combobox").all()) await menu.selectOption({ index: 1 });
   await o.press("Save these answers", /drafts are complete/);
@@ -182,6 +186,7 @@ test("a spreadsheet is completed in a table", async (t) => {
   for (const kind of ["Name", "Health"]) await all.getByLabel(kind).first().check();
   await o.press("Save these answers", /drafts are complete/);
   assert.equal(await all.getByText("Tick all that apply").count(), 0);
+  await o.press("No time?", /Facial recognition: Its name or description mentions/);
   await o.look();
 });
 

@@ -192,8 +192,15 @@ func TestDeskShowsWhatALaterRowHides(t *testing.T) {
 		docs = append(docs, s, u)
 	}
 	o.bring(strings.Join(docs, "---\n"))
-	b := o.tab().visit("drafts/theirs/check").shows("We sell the faces.", "The pages of the other records (2)")
+	b := o.tab().visit("drafts/theirs/check").shows("We sell the faces.", "The pages of the other records (4)")
 	b.find(b.doc, "section", "900 days") // not folded
+
+	// West names only its second data use, so the first must not answer for it.
+	o.bring(strings.Replace(strings.Join(docs, "---\n"), "[west-cameras-data, more]", "[more]", 1))
+	b = o.tab().visit("drafts/theirs-2/check")
+	if b.find(b.doc, "section", "900 days"); strings.Contains(b.text(), "What the rows say") {
+		t.Errorf("the file is summed up as a table:\n%s", b.text())
+	}
 }
 
 func TestDeskKeepsACopyOfAFileWithComments(t *testing.T) {

@@ -115,7 +115,7 @@ func TestDeskCompletesAnImportedRecordWithoutAChange(t *testing.T) {
 		fill("What kind of system", "camera").press("Continue").finishTable()
 	o.ask("publish", filepath.Join(o.dir, "list.yaml"), "--key", o.key, "--yes").exit(t, 0, "imported")
 	b.visit(o.home).press("Change: Complete imported records").shows("imported, not complete").press("Continue").
-		fill("What is your reason?", "We checked it.").press("Check what").shows("North Gate: video").press("Sign and publish").shows("It is public")
+		fill("What is your reason?", "We checked it.").press("Check what").shows("North Gate: video", "This was imported.").press("Sign and publish").shows("It is public")
 	if home := o.tab().text(); strings.Contains(home, "Complete imported records") {
 		t.Errorf("the desk says %s", home)
 	}

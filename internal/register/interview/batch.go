@@ -215,10 +215,8 @@ func (b *Batch) SharedWith(use string) (out []*Record) {
 	return out
 }
 
-// Completes reports whether the batch makes an imported record the city's own.
-func (b *Batch) Completes() bool { return slices.ContainsFunc(b.Drafts, b.completes) }
-
-func (b *Batch) completes(d *draft.Draft) bool {
+// Completes reports whether a draft makes an imported record the city's own.
+func (b *Batch) Completes(d *draft.Draft) bool {
 	return d.Operation == declaration.Amend && !b.Withdraws() && !d.Provenance.Imported() &&
 		b.city.Find(d.Target).Statement.Provenance == declaration.ImportedByCity
 }
@@ -226,7 +224,7 @@ func (b *Batch) completes(d *draft.Draft) bool {
 // Signed returns the drafts that are to be signed: all but those that change nothing.
 func (b *Batch) Signed() []*draft.Draft {
 	return slices.DeleteFunc(slices.Clone(b.Drafts), func(d *draft.Draft) bool {
-		if d.Operation == declaration.Publish || d.Operation == declaration.Withdraw || b.completes(d) {
+		if d.Operation == declaration.Publish || d.Operation == declaration.Withdraw || b.Completes(d) {
 			return false
 		}
 		current := b.city.Find(d.Target)

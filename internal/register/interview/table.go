@@ -18,7 +18,8 @@ import (
 // Table is a file with many systems, such as an import. Each row is a system with its data uses.
 type Table []*Batch
 
-// Table returns the batch's rows, or nil if it is neither an import nor about several new systems.
+// Table returns the batch's rows, or nil if it is neither an import nor about several new systems. Each data use
+// must follow the system that links to it. Otherwise a row's answers would come from data that are not its system's.
 func (b *Batch) Table() (t Table) {
 	isOther := func(d *draft.Draft) bool {
 		isPart := d.Kind() == declaration.DataUse || d.Kind() == declaration.Assessment && d.Provenance.Imported()
@@ -32,7 +33,10 @@ func (b *Batch) Table() (t Table) {
 		if nicknames[d.Nickname()] = true; d.Kind() == declaration.Deployment {
 			t = append(t, &Batch{city: b.city, l: b.l, nicknames: nicknames})
 		}
-		row := t[len(t)-1] // Whatever follows a system belongs to it.
+		row := t[len(t)-1]
+		if d.Kind() == declaration.DataUse && !slices.Contains(declaration.DataUses(row.Drafts[0].Body), d.Nickname()) {
+			return nil
+		}
 		row.Drafts = append(row.Drafts, d)
 	}
 	if len(t) == 1 && !b.Drafts[0].Provenance.Imported() {

@@ -182,6 +182,9 @@ func (f *file) Table() string {
 	return f.visit.Link("/drafts/" + f.name + "/table")
 }
 
+// Completes reports whether the draft makes an imported record the city's own.
+func (f *file) Completes() bool { return slices.ContainsFunc(f.Batch.Drafts, f.Batch.Completes) }
+
 // Stands reports whether the draft changes a published record that is not withdrawn.
 func (f *file) Stands() bool { return f.Batch.Drafts[0].Operation == declaration.Amend }
 

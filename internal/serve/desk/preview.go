@@ -21,9 +21,6 @@ import (
 	"github.com/cityproof/cityproof/internal/serve/web"
 )
 
-// openRows is how many rows of a table are shown as pages that are not folded.
-const openRows = 2
-
 // foresee puts the city's records and the draft into an index in memory. The public site's own code then shows the pages, and
 // the rule book says what the city will owe.
 func (p *checkPage) foresee(ctx context.Context) error {
@@ -143,6 +140,9 @@ func (f *file) contents() (out []content) {
 		} else if d.Provenance.Imported() && !f.IsTable() {
 			c.More = append(c.More, f.Say("pages.record.imported", "city", f.CityName()))
 		}
+		if f.Batch.Completes(d) {
+			c.More = append(c.More, f.Say("desk.check.completes"))
+		}
 		if d.EffectiveOn != (declaration.Date{}) {
 			c.More = append(c.More, f.Say("pages.since.stated", "date", f.Date(d.EffectiveOn.String())))
 		}
@@ -165,40 +165,38 @@ func (f *file) contents() (out []content) {
 }
 
 // addPreviews shows the page of each record that will stand. That of a data use is folded where its system's page sums it up.
-// So are a table's later systems, unless they have several data uses: the tallies tell only of the first.
+// A table's row is folded if an earlier one tells the public the same about its data. The tallies can't decide that, because
+// a file can say more than the interview asks.
 func (p *checkPage) addPreviews(ctx context.Context, view *index.View, drafts []*draft.Draft) error {
 	var told []string
-	add := func(list *[]*web.Preview, subject string) error {
-		preview, err := web.PreviewOf(ctx, view, p.Language, p.CityID()+"/"+subject)
-		*list = append(*list, preview)
-		return err
-	}
 	if main := p.Batch.Drafts[0]; p.Batch.Changes() && !slices.Contains(p.Batch.Signed(), main) && !p.Batch.Withdraws() {
-		if err := add(&p.Previews, main.Target); err != nil {
+		preview, err := web.PreviewOf(ctx, view, p.Language, p.CityID()+"/"+main.Target)
+		if err != nil {
 			return err
 		}
-		told = declaration.DataUses(main.Body)
+		p.Previews, told = append(p.Previews, preview), declaration.DataUses(main.Body)
 	}
-	systems, isLater := 0, false
+	gists, isRepeat := map[string]bool{}, false
 	for _, d := range drafts {
-		uses := declaration.DataUses(d.Body)
-		if d.Kind() == declaration.Deployment {
-			systems++
-			isLater = p.IsTable() && systems > openRows && len(uses) <= 1
-		}
-		list := &p.Previews
-		switch isTold := slices.Contains(told, d.Subject.String()); {
-		case d.Operation == declaration.Withdraw:
+		if d.Operation == declaration.Withdraw {
 			continue
-		case isLater && (isTold || d.Kind() != declaration.DataUse):
-			list = &p.Later
-		case isTold:
-			list = &p.Folded
 		}
-		if err := add(list, d.Subject.String()); err != nil {
+		preview, err := web.PreviewOf(ctx, view, p.Language, p.CityID()+"/"+d.Subject.String())
+		if err != nil {
 			return err
 		}
-		told = append(told, uses...)
+		if p.IsTable() && d.Kind() == declaration.Deployment {
+			isRepeat, gists[preview.Gist] = gists[preview.Gist], true
+		}
+		switch {
+		case isRepeat:
+			p.Later = append(p.Later, preview)
+		case slices.Contains(told, d.Subject.String()):
+			p.Folded = append(p.Folded, preview)
+		default:
+			p.Previews = append(p.Previews, preview)
+		}
+		told = append(told, declaration.DataUses(d.Body)...)
 	}
 	return nil
 }

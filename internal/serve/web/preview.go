@@ -16,6 +16,8 @@ import (
 type Preview struct {
 	Title, Lede words.Phrase
 	Body        template.HTML
+	// Gist is equal for records whose pages give the same answers about identifying people, retention and access.
+	Gist string
 }
 
 // PreviewOf returns the words of a record's page, for an index whose entries are not signed yet. It shows no proof.
@@ -49,7 +51,11 @@ func PreviewOf(ctx context.Context, view *index.View, l *words.Language, key str
 	if err := templates()[l.Tag()]().ExecuteTemplate(&b, "preview.html", p); err != nil {
 		return nil, fmt.Errorf("rendering the preview: %w", err)
 	}
-	return &Preview{p.Link.Text, v.description(r.Body), template.HTML(hrefs.ReplaceAll(b.Bytes(), nil))}, nil //nolint:gosec // html/template wrote it
+	gist := ""
+	for _, q := range p.Questions[min(1, len(p.Questions)):min(4, len(p.Questions))] { // The first one describes the system.
+		gist += fmt.Sprintf("%q %q\n", q.Text, q.Details)
+	}
+	return &Preview{p.Link.Text, v.description(r.Body), template.HTML(hrefs.ReplaceAll(b.Bytes(), nil)), gist}, nil //nolint:gosec // html/template wrote it
 }
 
 // asksQuestions reports whether the record's page begins with the six answers.

@@ -323,7 +323,7 @@ func TestBackupEmptiesNoKeyThroughALink(t *testing.T) {
 	for _, lock := range []string{m.file("backup/data/LOCK"), m.file("backup/data/pebble/LOCK")} {
 		noError(t, errors.Join(os.RemoveAll(lock), os.Symlink(key, lock)))
 	}
-	m.must(0, cityproofNode, "backup", m.file("backup"), "--config", m.config())
+	contains(t, m.must(1, cityproofNode, "backup", m.file("backup"), "--config", m.config()), "no regular file")
 	if got := string(read(t, key)); got != want {
 		t.Errorf("the key has %d bytes, want %d", len(got), len(want))
 	}
@@ -341,4 +341,19 @@ func TestRestoreRefusesEntriesThatWereNeverSigned(t *testing.T) {
 	noError(t, errors.Join(os.WriteFile(state, before, 0o600), os.RemoveAll(filepath.Join(p.nodeDir, "data"))))
 	contains(t, p.must(2, cityproofNode, "restore", dir, "--config", p.config), "never signed")
 	contains(t, p.must(0, cityproofNode, "restore", dir, "--config", p.config, "--take-unsigned"), "size 1")
+}
+
+func TestRestoreRefusesAnotherHistory(t *testing.T) {
+	t.Parallel()
+	mine, other, dir := newPlace(t), newPlace(t), filepath.Join(t.TempDir(), "backup")
+	for _, p := range []*place{mine, other} {
+		n := p.start(true)
+		o := p.dial(n)
+		_, err := o.client.Publish(t.Context(), o.notices(1))
+		noError(t, err)
+		n.stop()
+	}
+	other.backup(dir)
+	noError(t, os.RemoveAll(filepath.Join(mine.nodeDir, "data")))
+	contains(t, mine.must(1, cityproofNode, "restore", dir, "--config", mine.config, "--take-unsigned"), "other entries than this log has signed")
 }

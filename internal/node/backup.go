@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -57,7 +59,7 @@ func backup(ctx context.Context, m config.Member, dir string, progress func(done
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, lock.Close()) }()
-	if err := b.tidy(); err != nil {
+	if err := cmp.Or(b.tidy(), b.checkPlain()); err != nil {
 		return nil, err
 	}
 	note, _ := signingkey.ReadLastSigned(m.State) // Data are worth saving even if the state is lost.
@@ -169,15 +171,12 @@ func Restore(ctx context.Context, m config.Member, dir string, takeUnsigned bool
 	if err = b.copyOut(tmp); err != nil {
 		return nil, fmt.Errorf("restoring: %w", err)
 	}
-	out := &Restored{}
-	if out.Size, _, err = headOf(tmp, logger); err != nil {
-		return nil, fmt.Errorf("restoring: the backup can't be opened: %w", err)
+	out, err := compareSigned(ctx, tmp, state.Last(), logger)
+	if err == nil && state.Last() != nil && out.Size > out.Signed && !takeUnsigned {
+		err = fmt.Errorf("%w: it has size %d, and size %d is signed", ErrUnsigned, out.Size, out.Signed)
 	}
-	if out.Signed, err = lastSize(state.Last()); err != nil {
-		return nil, fmt.Errorf("restoring: %w", err)
-	}
-	if state.Last() != nil && out.Size > out.Signed && !takeUnsigned {
-		return nil, errors.Join(fmt.Errorf("restoring: %w: it has size %d, and size %d is signed", ErrUnsigned, out.Size, out.Signed), os.RemoveAll(tmp))
+	if err != nil {
+		return nil, errors.Join(fmt.Errorf("restoring: %w", err), os.RemoveAll(tmp))
 	}
 	if err = ctx.Err(); err == nil {
 		err = errors.Join(removeEmpty(m.Data), os.Rename(tmp, m.Data))
@@ -187,6 +186,31 @@ func Restore(ctx context.Context, m config.Member, dir string, takeUnsigned bool
 	}
 	if err := checkCopy(ctx, m.Data, logger); err != nil { // It stays, because it may be all that is left.
 		return nil, fmt.Errorf("restored, but %w: run cityproof-node fsck --deep, and prefer another backup", err)
+	}
+	return out, nil
+}
+
+// compareSigned returns the sizes of a copy and of the last signed note, which may be nil. If the copy reaches that size, it
+// must have the note's root there.
+func compareSigned(ctx context.Context, data string, note []byte, logger *slog.Logger) (_ *Restored, err error) {
+	var signed checkpoint.Checkpoint
+	if note != nil {
+		if signed, err = checkpoint.Unverified(note); err != nil {
+			return nil, err
+		}
+	}
+	out, root := &Restored{Signed: signed.Size}, signed.Root
+	err = withLog(data, logger, func(log *logstore.Log) (err error) {
+		if out.Size, _ = log.Head(); signed.Size > 0 && out.Size >= signed.Size {
+			root, err = log.Root(ctx, signed.Size)
+		}
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("the backup can't be opened: %w", err)
+	}
+	if root != signed.Root {
+		return nil, fmt.Errorf("the backup has other entries than this log has signed at size %d: use another backup", signed.Size)
 	}
 	return out, nil
 }

@@ -89,6 +89,16 @@ func (b *backupDir) tidy() error {
 	return errors.Join(b.root.RemoveAll(backupNew), b.root.RemoveAll(backupOld))
 }
 
+// checkPlain refuses links, pipes and devices. Opening a pipe would block while the backup holds up the node's erasures.
+func (b *backupDir) checkPlain() error {
+	return fs.WalkDir(b.root.FS(), ".", func(path string, d fs.DirEntry, err error) error {
+		if err == nil && !d.IsDir() && !d.Type().IsRegular() {
+			err = fmt.Errorf("%s is no regular file, so somebody else has changed this backup", b.at(path))
+		}
+		return err
+	})
+}
+
 // checkSameLog refuses to overwrite the backup of another log, or of a longer one.
 func (b *backupDir) checkSameLog(ctx context.Context, source string, logger *slog.Logger) error {
 	if b.lacks(backupData) {

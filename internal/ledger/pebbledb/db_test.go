@@ -386,3 +386,20 @@ func TestHaltIsLoggedOnceAndForGood(t *testing.T) {
 		t.Errorf("a write that failed to sync was synced later: %v", err)
 	}
 }
+
+func TestNoLockLeavesTheLockFilesAlone(t *testing.T) {
+	dir := t.TempDir()
+	locks := []string{filepath.Join(dir, "LOCK"), filepath.Join(dir, "pebble", "LOCK")}
+	err := open(t, dir, pebbledb.Options{}).Close()
+	for _, lock := range locks {
+		err = errors.Join(err, os.WriteFile(lock, []byte("a key"), 0o600))
+	}
+	if err = errors.Join(err, open(t, dir, pebbledb.Options{ReadOnly: true, NoLock: true}).Close()); err != nil {
+		t.Fatal(err)
+	}
+	for _, lock := range locks {
+		if got, err := os.ReadFile(lock); string(got) != "a key" {
+			t.Errorf("%s holds %q, %v", lock, got, err)
+		}
+	}
+}

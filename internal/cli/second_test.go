@@ -134,8 +134,9 @@ func TestSecondOfficerPublishesNoPartAndNothingRejected(t *testing.T) {
 		}
 	}
 	refused(whole[:1], "only a part")
+	refused(half[1:], "only a part") // the notice of change
 	c.ask("approve", c.firstWaiting(), "--key", c.key, "--reject").exit(t, 0)
-	for _, batch := range [][]draft.Submission{half, whole, whole[:1]} {
+	for _, batch := range [][]draft.Submission{half, whole, whole[:1], half[1:]} {
 		refused(batch, "rejected or taken back")
 	}
 	if again := c.amend("900"); again.code != 1 || !strings.Contains(again.out, "rejected or taken back") {

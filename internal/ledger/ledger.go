@@ -33,7 +33,7 @@ type Options struct {
 	// Hold, if it is set, makes a batch that changes, replaces or erases a record need two signatures. It is given the
 	// batches that lack the second, and keeps them for another officer.
 	Hold func([]Submission) error
-	// Vet must be set with Hold. It is given the new statements of each batch that needs two signatures, and may refuse them.
+	// Vet must be set with Hold. It is given the new statements of every batch, and may refuse them.
 	Vet func([]Submission) error
 
 	// City is the member id of the log's owner.

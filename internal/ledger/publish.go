@@ -80,11 +80,9 @@ func (l *Ledger) Publish(ctx context.Context, batch []Submission) (*Outcome, err
 	if err != nil {
 		return nil, err
 	}
-	if slices.ContainsFunc(in, func(a admitted) bool { return a.needsTwo }) {
-		if err := l.vet(l.fresh(batch)); err != nil {
-			refund()
-			return nil, err
-		}
+	if err := l.vetFresh(batch); err != nil {
+		refund()
+		return nil, err
 	}
 	out := &Outcome{}
 	result, err := l.appendBatch(ctx, in, out)

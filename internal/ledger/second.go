@@ -27,6 +27,17 @@ func (l *Ledger) fresh(batch []Submission) []Submission {
 	return slices.DeleteFunc(slices.Clone(batch), func(s Submission) bool { return l.Has(s.Envelope) })
 }
 
+// vetFresh shows Options.Vet every new statement. The notice of a waiting change needs no second signature by itself.
+func (l *Ledger) vetFresh(batch []Submission) error {
+	if l.hold == nil {
+		return nil
+	}
+	if fresh := l.fresh(batch); len(fresh) > 0 {
+		return l.vet(fresh)
+	}
+	return nil
+}
+
 // signedBy returns the time to check DeclaredAt against. A statement may have waited for a second signature.
 func signedBy(st *declaration.Statement, now time.Time) time.Time {
 	if waited := now.Sub(st.DeclaredAt); waited > 0 && waited <= MaxWait {

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
@@ -24,6 +25,7 @@ type waiting struct {
 	// rejected lists the statements of each batch that was rejected or taken back. Every officer could have kept a copy, and
 	// its first signature is still valid.
 	rejected *tray.Box
+	adding   *sync.Mutex // held from checkFree until the batch is stored
 }
 
 // maxRejected is how many rejected batches a node remembers.
@@ -33,6 +35,7 @@ func newWaiting(m config.Member, now func() time.Time) waiting {
 	return waiting{
 		&tray.Box{Dir: filepath.Join(m.Tray, "waiting"), Most: ticket.MaxBatches, Kept: ledger.MaxWait, Now: now},
 		&tray.Box{Dir: filepath.Join(m.Tray, "rejected"), Most: maxRejected, Kept: 2 * ledger.MaxWait, Now: now},
+		new(sync.Mutex),
 	}
 }
 
@@ -120,6 +123,8 @@ func (w waiting) hold(submissions []ledger.Submission) error {
 	if len(b) > ticket.MaxBatchBytes {
 		return &ledger.MalformedError{Err: fmt.Errorf("a batch that waits for a second signature has at most %d bytes: split it", ticket.MaxBatchBytes)}
 	}
+	w.adding.Lock()
+	defer w.adding.Unlock()
 	if err := w.checkFree(id, batch); err != nil {
 		return err
 	}
@@ -149,7 +154,11 @@ func (w waiting) checkFree(id string, batch ticket.Batch) error {
 		mine[r] = true
 	}
 	others, err := w.Names()
-	for _, other := range slices.DeleteFunc(others, func(other string) bool { return other == id }) {
+	others = slices.DeleteFunc(others, func(other string) bool { return other == id })
+	if len(others) >= ticket.MaxBatches { // The box would drop the oldest, which its signer could then no longer take back.
+		return trayRefusal("Too many changes wait for a second signature.", "Sign or reject some of them first.")
+	}
+	for _, other := range others {
 		if slices.ContainsFunc(revisionsOf(w.held(other)), func(r revision) bool { return mine[r] }) {
 			return trayRefusal("Another change waits for its second signature, and only one can wait at a time.",
 				"Ask a colleague to sign or reject that one first. Then sign this one again.")

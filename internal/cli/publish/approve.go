@@ -103,7 +103,8 @@ func (p *publisher) waiting(ctx context.Context, a *app.App) (all []*batch, err 
 		}
 		all, req.After = append(all, b), page.Next
 	}
-	return all, nil
+	// A shorter list would pass for the whole tray, and a batch that still waits would look taken back.
+	return nil, app.Unknown(errors.New("the tray kept changing while it was read"), "try again, and ask who sends so many changes")
 }
 
 // compare works out what a batch changes. The first officer's notice says that too, but may be wrong.

@@ -420,3 +420,17 @@ func TestTextsThatNameAWatchedTechnology(t *testing.T) {
 		t.Errorf("a system that declares it lacks %v", got)
 	}
 }
+
+func TestAssessmentOfAnotherSystemIsNoPartOfARow(t *testing.T) {
+	for covered, want := range map[string]bool{"bridge": true, "dep/1": false} {
+		table, err := FromRows(cityWithCameras(t), words.English(), "algorithm", []string{"name"}, [][]string{{"Bridge"}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		b := table.Batch()
+		b.Drafts = append(b.Drafts, b.newPart("assessment", "-assessment"))
+		if b.set("assessment.covers", covered); (b.Table() != nil) != want {
+			t.Errorf("with an assessment of %s the file is a table: %v, want %v", covered, !want, want)
+		}
+	}
+}

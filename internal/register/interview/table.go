@@ -18,8 +18,8 @@ import (
 // Table is a file with many systems, such as an import. Each row is a system with its data uses.
 type Table []*Batch
 
-// Table returns the batch's rows, or nil if it is neither an import nor about several new systems. Each data use
-// must follow the system that links to it. Otherwise a row's answers would come from data that are not its system's.
+// Table returns the batch's rows, or nil if it is neither an import nor about several new systems. A row's other
+// records must be about its own system. Otherwise its answers could come from a decoy.
 func (b *Batch) Table() (t Table) {
 	isOther := func(d *draft.Draft) bool {
 		isPart := d.Kind() == declaration.DataUse || d.Kind() == declaration.Assessment && d.Provenance.Imported()
@@ -34,7 +34,7 @@ func (b *Batch) Table() (t Table) {
 			t = append(t, &Batch{city: b.city, l: b.l, nicknames: nicknames})
 		}
 		row := t[len(t)-1]
-		if d.Kind() == declaration.DataUse && !slices.Contains(declaration.DataUses(row.Drafts[0].Body), d.Nickname()) {
+		if d.Kind() != declaration.Deployment && !belongsTo(d, row.Drafts[0]) {
 			return nil
 		}
 		row.Drafts = append(row.Drafts, d)
@@ -43,6 +43,17 @@ func (b *Batch) Table() (t Table) {
 		return nil
 	}
 	return t
+}
+
+// belongsTo reports whether a system links to a data use, or whether an assessment covers nothing but the system and its data.
+func belongsTo(part, system *draft.Draft) bool {
+	uses := declaration.DataUses(system.Body)
+	if part.Kind() == declaration.DataUse {
+		return slices.Contains(uses, part.Nickname())
+	}
+	return !slices.ContainsFunc(part.Body.GetAssessment().GetCovers(), func(covered string) bool {
+		return covered != system.Nickname() && !slices.Contains(uses, covered)
+	})
 }
 
 // imported reports whether the drafts come from a register or a spreadsheet. That stays true after Adopt, so the desk does not

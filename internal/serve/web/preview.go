@@ -16,7 +16,7 @@ import (
 type Preview struct {
 	Title, Lede words.Phrase
 	Body        template.HTML
-	// Gist is equal for records whose pages give the same answers about identifying people, retention and access.
+	// Gist is equal for records that declare the same about identifying people, retention and access.
 	Gist string
 }
 
@@ -51,9 +51,10 @@ func PreviewOf(ctx context.Context, view *index.View, l *words.Language, key str
 	if err := templates()[l.Tag()]().ExecuteTemplate(&b, "preview.html", p); err != nil {
 		return nil, fmt.Errorf("rendering the preview: %w", err)
 	}
-	gist := ""
-	for _, q := range p.Questions[min(1, len(p.Questions)):min(4, len(p.Questions))] { // The first one describes the system.
-		gist += fmt.Sprintf("%q %q\n", q.Text, q.Details)
+	gist := p.Identifies.Code
+	for _, use := range p.uses {
+		d := use.Body.GetDataUse()
+		gist += fmt.Sprintln(d.GetIdentifiability(), d.GetRetention(), d.GetGovernmentAccess(), d.GetRecipients())
 	}
 	return &Preview{p.Link.Text, v.description(r.Body), template.HTML(hrefs.ReplaceAll(b.Bytes(), nil)), gist}, nil //nolint:gosec // html/template wrote it
 }

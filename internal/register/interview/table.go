@@ -307,8 +307,10 @@ func FromRows(city *City, l *words.Language, name string, fields []string, rows 
 	nicknames := map[string]bool{}
 	for _, row := range rows {
 		cells := map[string]string{}
-		for i, cell := range row[:min(len(row), len(fields))] {
-			cells[fields[i]] = clean(cells[fields[i]] + " " + cell)
+		for i, field := range fields {
+			if i < len(row) {
+				cells[field] = clean(cells[field] + " " + row[i])
+			}
 		}
 		if cells["name"] == "" {
 			continue

@@ -4,8 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log"
+	"log/slog"
 	"net"
 	"net/http"
+	"strings"
 	"time"
 
 	"google.golang.org/grpc"
@@ -207,9 +210,25 @@ func (n *node) httpServer(handler http.Handler) *http.Server {
 		ReadTimeout:       timeout,
 		WriteTimeout:      2 * timeout,
 		IdleTimeout:       2 * time.Minute,
+		ErrorLog:          log.New(serverLog{n.opts.Logger}, "", 0),
 	}
 	crowd.CountHTTP(s)
 	return s
+}
+
+// serverLog passes the HTTP server's messages to the node's log. Any stranger can break a handshake or a connection, and could
+// fill the disk that way, so those messages are for debugging only.
+type serverLog struct{ logger *slog.Logger }
+
+func (l serverLog) Write(b []byte) (int, error) {
+	text, level := strings.TrimSpace(string(b)), slog.LevelDebug
+	for _, ours := range []string{"http: panic", "http2: panic", "http: Accept error"} {
+		if strings.HasPrefix(text, ours) {
+			level = slog.LevelError
+		}
+	}
+	l.logger.Log(context.Background(), level, "the HTTP server reports an error", slog.String("err", text))
+	return len(b), nil
 }
 
 // counted counts requests by surface and class of status.

@@ -1,8 +1,11 @@
 package node
 
 import (
+	"bytes"
+	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"testing"
 	"time"
 
@@ -32,5 +35,24 @@ func TestReadDeadlineReachesTheConnection(t *testing.T) {
 	resp.Body.Close()
 	if resp.StatusCode != http.StatusNoContent {
 		t.Errorf("status %d: the handler did not run", resp.StatusCode)
+	}
+}
+
+func TestStrangersCannotFillTheLog(t *testing.T) {
+	var logged bytes.Buffer
+	n := &node{cfg: &config.Config{}, opts: Options{Logger: slog.New(slog.NewTextHandler(&logged, nil))}}
+	s := httptest.NewUnstartedServer(nil)
+	s.Listener = crowd.Listen(s.Listener, 8)
+	s.Config = n.httpServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic("our own bug") }))
+	s.StartTLS()
+	for _, client := range []*http.Client{{}, s.Client()} { // The first does not trust the certificate, and ends the handshake.
+		if resp, err := client.Get(s.URL); err == nil {
+			resp.Body.Close()
+			t.Errorf("status %d, want no answer", resp.StatusCode)
+		}
+	}
+	s.Close()
+	if got := logged.String(); strings.Count(got, "\n") != 1 || !strings.Contains(got, "our own bug") {
+		t.Errorf("want only the panic in the log:\n%s", got)
 	}
 }

@@ -138,6 +138,17 @@ func (s *soak) round(publishers int, during func()) {
 // end checks that nothing is lost and that all nodes agree. It returns the steady nodes' largest ratio of the memory in
 // the last third to that in the second. In the first third the caches fill.
 func (s *soak) end() (growth float64) {
+	s.t.Logf("%d publications had to be tried again", s.retries)
+	for i, all := range s.memory {
+		first, second, last := thirds(all)
+		s.t.Logf("%s after %d rounds and %d declarations: %.0f, %.0f and %.0f MiB by thirds, at most %.0f", s.steady[i].id, s.rounds, len(s.receipts), first, second, last, slices.Max(all))
+		s.t.Logf("after each round: %.0f", all)
+		growth = max(growth, last/second)
+		for _, name := range heldMetrics {
+			first, second, last := thirds(s.held[i][name])
+			s.t.Logf("%s: %.0f, %.0f and %.0f by thirds", name, first, second, last)
+		}
+	}
 	for _, m := range s.all {
 		m.awaitFinal()
 	}
@@ -150,18 +161,9 @@ func (s *soak) end() (growth float64) {
 		contains(s.t, o.evidence(), "no proof against anybody")
 	}
 	s.renew(s.receipts...) // This finds each entry in today's log.
+	begun := time.Now()
 	s.audit(s.all...)
-	s.t.Logf("%d publications had to be tried again", s.retries)
-	for i, all := range s.memory {
-		first, second, last := thirds(all)
-		s.t.Logf("%s after %d rounds and %d declarations: %.0f, %.0f and %.0f MiB by thirds, at most %.0f", s.steady[i].id, s.rounds, len(s.receipts), first, second, last, slices.Max(all))
-		s.t.Logf("after each round: %.0f", all)
-		growth = max(growth, last/second)
-		for _, name := range heldMetrics {
-			first, second, last := thirds(s.held[i][name])
-			s.t.Logf("%s: %.0f, %.0f and %.0f by thirds", name, first, second, last)
-		}
-	}
+	s.t.Logf("the audit of %d logs took %.0f s", len(s.all), time.Since(begun).Seconds())
 	return growth
 }
 

@@ -93,14 +93,51 @@ func TestAllianceIsTrueWhereAllIsWell(t *testing.T) {
 			t.Errorf("%s: %+v, lag %+v", m.ID, m, m.Lag)
 		}
 	}
-	// Of five logs each of four nodes shows its copy, its witness's head and a final one. The registry's node witnesses nothing.
-	if len(r.Observed.Troubles) != 0 || len(r.Observed.Heads) != 5*4*3+2 {
+	// Of five logs, four nodes show a copy and a witness's head, and three a final head. The registry's node adds its own log.
+	if len(r.Observed.Troubles) != 0 || len(r.Observed.Heads) != 5*(4*2+3)+1 {
 		t.Errorf("%d heads, troubles %+v", len(r.Observed.Heads), r.Observed.Troubles)
 	}
 	_, err := audit.Alliance(t.Context(), audit.AllianceOptions{Root: n.Root, Open: n.Open, AsOf: n.Now, Members: []string{"fr-lyon"}})
 	var none *audit.UnknownMemberError
 	if !errors.As(err, &none) {
 		t.Errorf("Alliance of nobody = %v", err)
+	}
+}
+
+// withoutFinals is a node that names no final head.
+type withoutFinals struct{ client.Getter }
+
+func (w withoutFinals) Get(ctx context.Context, path string, limit int) ([]byte, error) {
+	if strings.HasPrefix(path, "final/") {
+		return nil, &client.NotFoundError{From: w.String(), Path: path}
+	}
+	return w.Getter.Get(ctx, path, limit)
+}
+
+func TestAuditAsksOnUntilEnoughWitnessesNameAFinalHead(t *testing.T) {
+	n := alive(t)
+	witnesses := n.Root.Witnesses
+	for silent, want := range []int{3, 2, 2, 1} { // Two of the four must name one, and three are asked at first.
+		r := n.audit(func(o *audit.AllianceOptions) {
+			o.Members = []string{witnesses[0].Member}
+			o.Open = func(base string) (client.Getter, error) {
+				get, err := n.Open(base)
+				if slices.ContainsFunc(witnesses[:silent], func(w root.Witness) bool { return w.URL == base }) {
+					get = withoutFinals{get}
+				}
+				return get, err
+			}
+		})
+		got := 0
+		for _, h := range r.Observed.Heads {
+			if h.Member != "" && strings.Contains(h.From, "/final/") {
+				got++
+			}
+		}
+		if got != want {
+			t.Errorf("%d witnesses are silent: %d final heads, want %d", silent, got, want)
+		}
+		wantMember(t, r, witnesses[0].Member, audit.True)
 	}
 }
 

@@ -17,60 +17,95 @@ type sighting struct {
 	from string
 }
 
-// sightings reads the heads that all nodes show of a log: that of the log or its mirror, that of the node's witness, and the newest
-// final one. logs are the copies, and named counts the witnesses that named a final head.
+// shown is what one node shows of a log.
+type shown struct {
+	log   *client.LogReader
+	heads []sighting
+	errs  []error
+	away  bool
+	named bool // the node is a witness, and named a final head
+}
+
+// sightings reads the heads that all nodes show of a log, in the log or its mirror and at the node's witness. It adds the newest
+// final head. logs are the copies, and named counts the witnesses that named a final head.
 func (a *allianceAuditor) sightings(ctx context.Context, member, own, origin string) (logs []*client.LogReader, heads []sighting, named int) {
 	nodes := a.nodes(own)
-	found := make([]struct {
-		log   *client.LogReader
-		heads []sighting
-		errs  []error
-		named bool
-	}, len(nodes))
-	sideBySide(len(nodes), func(i int) {
-		f, node := &found[i], nodes[i]
-		take := func(from string, note []byte, err error) {
-			var head *signedHead
-			if err == nil {
-				head, err = readHead(a.follower.Roster(), note)
-			}
-			if err == nil && head.Origin != origin {
-				err = fmt.Errorf("it shows the log %s", head.Origin)
-			}
-			if err == nil {
-				f.heads = append(f.heads, sighting{head, from})
-			} else if !client.IsNotFound(err) {
-				f.errs = append(f.errs, fmt.Errorf("%s: %w", from, err))
-			}
-		}
-		log, note, err := client.LogAt(ctx, a.opts.Open, node, origin)
-		if take(node, note, err); client.IsAway(err) {
-			return
-		}
-		f.log = log
-		note, err = a.get(ctx, client.WitnessURL(node, origin), "checkpoint")
-		take(client.WitnessURL(node, origin), note, err)
-		final, err := a.final(ctx, node, origin)
-		if client.IsAway(err) { // The node may be waiting for this log, so it is still asked about the others.
-			err = errors.New(err.Error())
-		}
-		before := len(f.heads)
-		take(node+"/"+client.FinalPath(origin), final.Checkpoint, err)
-		f.named = len(f.heads) > before && f.heads[before].final
-	})
+	found := make([]shown, len(nodes))
+	sideBySide(len(nodes), func(i int) { found[i] = a.headsAt(ctx, nodes[i], origin) })
+
+	// A node asks all witnesses before it names a final head, so asking every node is slow and burdens the alliance. The log's own
+	// node and the witnesses come first in the list, and the rest is asked only if those don't confirm a head.
+	few := min(len(nodes), a.follower.Root().Corrupt()+2)
+	if len(a.opts.From) > 0 {
+		few = len(nodes)
+	}
+	if named = a.addFinals(ctx, nodes[:few], found[:few], origin); !Confirmed(a.follower.Root(), a.opts.From, named) {
+		named += a.addFinals(ctx, nodes[few:], found[few:], origin)
+	}
 	for i, f := range found {
 		if f.log != nil {
 			logs = append(logs, f.log)
 		}
 		heads = append(heads, f.heads...)
-		if f.named && a.follower.Root().IsWitnessAt(nodes[i]) {
-			named++
-		}
 		for _, err := range f.errs {
 			a.observe(member, nodes[i], err)
 		}
 	}
 	return logs, heads, named
+}
+
+// headsAt reads the heads that a node has stored of a log.
+func (a *allianceAuditor) headsAt(ctx context.Context, node, origin string) (out shown) {
+	log, note, err := client.LogAt(ctx, a.opts.Open, node, origin)
+	a.take(&out, origin, node, note, err)
+	if out.away = client.IsAway(err); out.away {
+		return out
+	}
+	out.log = log
+	note, err = a.get(ctx, client.WitnessURL(node, origin), "checkpoint")
+	a.take(&out, origin, client.WitnessURL(node, origin), note, err)
+	return out
+}
+
+// addFinals adds each node's newest final head of a log to what it showed, and counts the witnesses that named one.
+func (a *allianceAuditor) addFinals(ctx context.Context, nodes []string, found []shown, origin string) (named int) {
+	sideBySide(len(nodes), func(i int) {
+		f, node := &found[i], nodes[i]
+		if f.away {
+			return
+		}
+		final, err := a.final(ctx, node, origin)
+		if client.IsAway(err) { // The node may be waiting for this log, so it is still asked about the others.
+			err = errors.New(err.Error())
+		}
+		head := a.take(f, origin, node+"/"+client.FinalPath(origin), final.Checkpoint, err)
+		f.named = head != nil && head.final && a.follower.Root().IsWitnessAt(node)
+	})
+	for _, f := range found {
+		if f.named {
+			named++
+		}
+	}
+	return named
+}
+
+// take verifies a node's answer and records the head or the error. It returns nil if the answer is no head of the log.
+func (a *allianceAuditor) take(f *shown, origin, from string, note []byte, err error) *signedHead {
+	var head *signedHead
+	if err == nil {
+		head, err = readHead(a.follower.Roster(), note)
+	}
+	if err == nil && head.Origin != origin {
+		err = fmt.Errorf("it shows the log %s", head.Origin)
+	}
+	if err != nil {
+		if !client.IsNotFound(err) {
+			f.errs = append(f.errs, fmt.Errorf("%s: %w", from, err))
+		}
+		return nil
+	}
+	f.heads = append(f.heads, sighting{head, from})
+	return head
 }
 
 func (a *allianceAuditor) get(ctx context.Context, base, path string) ([]byte, error) {

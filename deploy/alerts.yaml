@@ -51,7 +51,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: This node's witness and mirror sign nothing. The node's log says why.
+          summary: This node's witness and mirror sign nothing. See the node's log and cityproof alliance status.
       - alert: CityproofDamage
         expr: cityproof_scrub_damages > 0
         for: 10m
@@ -87,3 +87,10 @@ groups:
           severity: warning
         annotations:
           summary: A standby can't take over, because it lacks the store or a key.
+      - alert: CityproofStoreAlone
+        expr: cityproof_store_alone > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: The database confirms writes without a second server.

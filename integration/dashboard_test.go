@@ -2,8 +2,10 @@ package integration_test
 
 import (
 	"fmt"
+	"net/http"
 	"regexp"
 	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -53,7 +55,7 @@ func TestAlertsAndDashboardNameRealMetrics(t *testing.T) {
 			t.Errorf("%s names no metric", file)
 		}
 		for _, name := range names {
-			if !regexp.MustCompile(`(?m)^`+name+`[{ ]`).Match(metrics) && name != "cityproof_standby_stuck" { // Only a standby has that one.
+			if !regexp.MustCompile(`(?m)^`+name+`[{ ]`).Match(metrics) && name != "cityproof_standby_stuck" && name != "cityproof_store_alone" { // Those need a store.
 				t.Errorf("%s names %s, which the node does not have", file, name)
 			}
 		}
@@ -84,4 +86,41 @@ func TestOperatorHearsOfLostKeysAndSilentWitnesses(t *testing.T) {
 	await("cityproof_witnesses_spare", -1)
 	a.all[2].start()
 	await("cityproof_witnesses_spare", 0)
+}
+
+// An operator's walk was told to replace the keys of a healthy witness, and was not told that his own lost one left no spare.
+func TestWitnessIsReportedOnlyIfItCannotSign(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	a, hooks := fronted(t)
+	m := a.all[1]
+	m.declare(0, patience)
+	status := func() string {
+		out, _ := a.on(a.visitor, cityproof, "alliance", "status", "--root", a.root)
+		return unwrap(out)
+	}
+	hooks.Store(m.id, hook(func(w http.ResponseWriter, r *http.Request) bool { // The others were always faster.
+		hides := strings.HasPrefix(r.URL.Path, "/witness/") && strings.HasSuffix(r.URL.Path, "/checkpoint")
+		if hides {
+			http.NotFound(w, r)
+		}
+		return hides
+	}))
+	if out := status(); strings.Contains(out, "signs nothing") || !strings.Contains(out, "root.json version 1") {
+		t.Errorf("the status of a healthy alliance:\n%s", out)
+	}
+	hooks.Clear()
+
+	debug := m.withMetrics()
+	m.killFinal()
+	m.loses("state")
+	m.start()
+	contains(t, status(), "the witness "+m.id+" signs nothing")
+	until(t, "no witness is spare", func() bool { return m.metric(debug, "cityproof_witnesses_spare") == 0 })
+	m.newWitnessKeys() // root.json still names the old ones.
+	m.stop()
+	m.start()
+	contains(t, status(), "the witness "+m.id+" signs nothing")
+	a.all[2].kill()
+	until(t, "a witness is missing", func() bool { return m.metric(debug, "cityproof_witnesses_spare") == -1 })
 }

@@ -139,3 +139,31 @@ func TestCacheServesPagesAndTilesOfAWriterAndItsStandby(t *testing.T) {
 	m.erase("com/1")
 	until(t, "the erased text leaves the cache", func() bool { return !shows() })
 }
+
+// Mirrors fetch an entry at once. If a standby that lags said 404, they would accuse the log of withholding it.
+func TestStandbyLeavesNewFilesToTheWriter(t *testing.T) {
+	t.Parallel()
+	e, m := startEngines(t, noStandby), lone(t)
+	m.moveInto(e)
+	standby := m.another("standby")
+	standby.launch()
+	standby.servesAs(m.served())
+	front, officer := behindNginx(t, standby, m), m.loneOfficer(1)
+	want := func(at *member, path string, status int) {
+		t.Helper()
+		if _, code, err := at.get(at, path); err != nil || code != status {
+			t.Errorf("%s: status %d, %v, want %d", path, code, err, status)
+		}
+	}
+	for range 5 {
+		officer.declare(1)
+		for n := range 2 { // The balancer takes the machines in turn.
+			want(front, fmt.Sprintf("/log/tile/entries/000.p/%d?n=%d", m.head("/log/checkpoint").Size, n), http.StatusOK)
+		}
+	}
+	for _, path := range []string{"/log/tile/0/001", "/log/bodies/" + strings.Repeat("0", 64), "/log/attachments/" + strings.Repeat("0", 64), "/log/final"} {
+		want(standby, path, http.StatusServiceUnavailable)
+		want(front, path+"?n=1", http.StatusNotFound)
+		want(front, path+"?n=2", http.StatusNotFound)
+	}
+}

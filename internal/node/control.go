@@ -30,8 +30,8 @@ func controlSocket(m config.Member) string { return filepath.Join(m.State, "cont
 func checkpointDir(m config.Member) string { return filepath.Clean(m.Data) + ".checkpoint" }
 
 // openControl opens the control socket. If its path is too long, the node logs a warning and runs without it.
-func (n *node) openControl(m *member) (*private, error) {
-	path := controlSocket(m.cfg)
+func (n *node) openControl(c *checkpoints) (*private, error) {
+	path := controlSocket(c.cfg)
 	if len(path) > maxSocketPath {
 		n.opts.Logger.Warn("no control socket: stop the node for backups, or give its state a shorter path", slog.String("path", path))
 		return nil, nil
@@ -41,14 +41,15 @@ func (n *node) openControl(m *member) (*private, error) {
 		return nil, err
 	}
 	mux := http.NewServeMux()
-	mux.HandleFunc("POST /checkpoint", (&checkpoints{member: m, logger: n.opts.Logger}).serve)
+	mux.HandleFunc("POST /checkpoint", c.serve)
 	s := &http.Server{Handler: mux, ReadHeaderTimeout: 10 * time.Second}
 	return &private{l, func(l net.Listener) error { return serveHTTP(s, l) }, func() { _ = s.Close() }}, nil
 }
 
-// checkpoints makes one checkpoint at a time.
+// checkpoints makes one checkpoint of a member's database at a time.
 type checkpoints struct {
-	member *member
+	cfg    config.Member
+	db     *pebbledb.DB
 	logger *slog.Logger
 	mu     sync.Mutex
 }
@@ -65,7 +66,7 @@ func (c *checkpoints) serve(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	defer c.mu.Unlock()
-	dir, remove, err := makeCheckpoint(c.member.cfg, c.member.db)
+	dir, remove, err := makeCheckpoint(c.cfg, c.db)
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusInternalServerError)
 		return

@@ -91,6 +91,9 @@ func (m *member) allianceMetrics() telemetry.AllianceState {
 		s.WitnessDown = 1
 	}
 	s.SpareWitnesses = len(v.Witnesses) - v.Terms.Quorum
+	if w != nil {
+		s.SpareWitnesses -= s.WitnessDown
+	}
 	for _, url := range a.remoteURLs(v.Witnesses) {
 		if silent, _ := a.silent.Load(url); silent == true {
 			s.SpareWitnesses--

@@ -88,6 +88,7 @@ type node struct {
 	tls     *certificates
 
 	indexers []*indexer
+	backups  []*checkpoints // of the members, or of a standby's copies
 }
 
 func (n *node) watch() {
@@ -152,6 +153,9 @@ func (n *node) start(ctx context.Context, g *errgroup.Group, httpListener, grpcL
 	handler, err := n.handler(ctx, conn, httpListener.Addr())
 	if err != nil {
 		return err
+	}
+	for _, m := range n.members {
+		n.backups = append(n.backups, &checkpoints{cfg: m.cfg, db: m.db, logger: n.opts.Logger})
 	}
 	privates, err := n.openPrivate()
 	if err != nil {

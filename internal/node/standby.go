@@ -275,10 +275,8 @@ func (n *node) standBy(ctx context.Context, store *trillianstore.Store) (t *term
 		http.Error(w, "this node is a standby: "+*why.Load(), http.StatusServiceUnavailable)
 	}
 	for _, c := range s.copies {
-		log := http.NewServeMux()
-		files.Ledger(log, c.cfg.BasePath, c.Ledger())
-		mux.Handle("GET "+c.cfg.BasePath+"/log/", log)
-		mux.HandleFunc("GET "+c.cfg.BasePath+"/log/final", unavailable) // Only the writer knows it, and a 404 would say that there is none.
+		files.Standby(mux, c.cfg.BasePath, c.Ledger())
+		n.backups = append(n.backups, &checkpoints{cfg: c.cfg, db: c.db, logger: n.opts.Logger})
 	}
 	mux.HandleFunc("GET /healthz", serveAlive)
 	mux.HandleFunc("/", unavailable)

@@ -200,16 +200,26 @@ func runShared(ctx context.Context, cfg *config.Config, opts Options) (err error
 		if t, err = newNode(cfg, opts).standBy(ctx, store); t == nil {
 			continue
 		}
-		if replicated, err := store.IsReplicated(ctx); err == nil && !replicated {
+		if isAlone(ctx, store) {
 			opts.Logger.Warn("the database has no synchronous standby: if it is lost, only the nodes' own disks have the log")
 		}
 		opts.Logger.Info("this node is the writer")
 		if err == nil {
-			err = t.run(ctx, newNode(cfg, opts))
+			n := newNode(cfg, opts)
+			n.metrics.WatchStore(func() bool { return isAlone(ctx, store) })
+			err = t.run(ctx, n)
 		}
 		t.release()
 	}
 	return err
+}
+
+// isAlone reports whether the database says that it has no synchronous standby. Other alerts cover one that does not answer.
+func isAlone(ctx context.Context, store *trillianstore.Store) bool {
+	ctx, cancel := context.WithTimeout(ctx, storeTick)
+	defer cancel()
+	replicated, err := store.IsReplicated(ctx)
+	return err == nil && !replicated
 }
 
 // term is the time for which this node holds the lease.

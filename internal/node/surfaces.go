@@ -285,8 +285,8 @@ func (n *node) openPrivate() (out []private, err error) {
 		s := &http.Server{Handler: n.metrics.DebugHandler(n.opts.Level), ReadHeaderTimeout: 10 * time.Second}
 		out = append(out, private{l, func(l net.Listener) error { return serveHTTP(s, l) }, func() { _ = s.Close() }})
 	}
-	for _, m := range n.members {
-		control, cerr := n.openControl(m)
+	for _, c := range n.backups {
+		control, cerr := n.openControl(c)
 		if cerr != nil {
 			return out, cerr
 		}

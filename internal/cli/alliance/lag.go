@@ -1,6 +1,7 @@
 package alliance
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"slices"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -56,12 +58,26 @@ func nodeIsSilent(ctx context.Context, a *app.App, in *app.Registry, m *roster.M
 		place = client.WitnessURL(w.URL, in.Newest.Terms.Registry.Origin)
 	}
 	switch _, err := headAt(ctx, a, place); {
-	case err == nil:
+	case err == nil, w != nil && client.IsNotFound(err) && hasItsKey(ctx, a, w):
 		return nil
 	case w != nil && client.IsNotFound(err):
-		return []problem{{"the witness " + m.ID() + " signs nothing", "a new one signs within minutes; one that lost its disk needs a new key: cityproof member change --new"}}
+		return []problem{{
+			"the witness " + m.ID() + " signs nothing: its node can't use the key that root.json names",
+			"after a lost disk it needs a new key: cityproof member change --new",
+		}}
 	}
 	return []problem{{"the node of " + m.ID() + " does not answer, or is recovering its log", "ask the city; a node that runs says why at " + m.Entry.GetHttp() + "/readyz"}}
+}
+
+// hasItsKey reports whether a witness's node says that it runs with the key in root.json. A round ends once a quorum has
+// signed, so a healthy witness that is slower than the others may have signed nothing yet.
+func hasItsKey(ctx context.Context, a *app.App, w *root.Witness) bool {
+	node, err := a.Nodes.Web(w.URL)
+	if err != nil {
+		return false
+	}
+	about, err := node.Get(ctx, "witness/about", 64<<10)
+	return err == nil && bytes.Contains(about, fmt.Appendf(nil, "whose id is %08x.", w.Key.Key().ID()))
 }
 
 // notReady returns a problem if a member's node says that it is not ready. Nothing else shows at once that a repair, such as

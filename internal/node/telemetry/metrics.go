@@ -121,6 +121,17 @@ func (m *Metrics) WatchStandby(troubled func() bool) {
 	}))
 }
 
+// WatchStore adds a gauge that only the writer of a store has.
+func (m *Metrics) WatchStore(alone func() bool) {
+	opts := prometheus.GaugeOpts{Name: "cityproof_store_alone", Help: "Only on the writer of a store: 1 if the database confirms writes without a second server."}
+	m.registry.MustRegister(prometheus.NewGaugeFunc(opts, func() float64 {
+		if alone() {
+			return 1
+		}
+		return 0
+	}))
+}
+
 // WatchAlliance adds the gauges of one member's part in its alliance, computed when read.
 func (m *Metrics) WatchAlliance(origin string, state func() AllianceState) {
 	gauge := func(name, help string, value func(AllianceState) float64) {

@@ -33,6 +33,7 @@ var errBadPath = errors.New("bad path")
 // served is a log that a request names.
 type served struct {
 	ledger.Stored
+	standby bool
 	notice  func(ctx context.Context, index uint64) ([]byte, error) // returns the receipt file of an erasure notice
 	damaged func(*mirrorstore.DamagedError)                         // set for copies
 	// signed returns the size below which a copy never changes. It is nil for the node's own log.

@@ -28,9 +28,19 @@ func New(gate *priority.Gate, logger *slog.Logger) *Server { return &Server{gate
 
 // Ledger serves the node's own log at base/log. base is "" or "/path".
 func (s *Server) Ledger(mux *http.ServeMux, base string, l *ledger.Ledger) {
-	mux.Handle("GET "+base+"/log/checkpoint", serveNote(l.Published, http.StatusServiceUnavailable, "no checkpoint is published yet"))
 	mux.Handle("GET "+base+"/log/final", serveNote(l.Final, http.StatusNotFound, "no head of this log is final"))
-	own := &served{Stored: l, notice: func(ctx context.Context, index uint64) ([]byte, error) {
+	s.own(mux, base, l, false)
+}
+
+// Standby serves a standby's copy of the node's own log, without the final head. The writer may have a file that the copy
+// lacks, so it answers 503 in place of 404. A balancer then asks the writer, and no mirror takes the file for withheld.
+func (s *Server) Standby(mux *http.ServeMux, base string, l *ledger.Ledger) {
+	s.own(mux, base, l, true)
+}
+
+func (s *Server) own(mux *http.ServeMux, base string, l *ledger.Ledger, standby bool) {
+	mux.Handle("GET "+base+"/log/checkpoint", serveNote(l.Published, http.StatusServiceUnavailable, "no checkpoint is published yet"))
+	own := &served{Stored: l, standby: standby, notice: func(ctx context.Context, index uint64) ([]byte, error) {
 		rc, err := l.Receipt(ctx, index)
 		if err != nil {
 			return nil, err
@@ -104,6 +114,10 @@ func (s *Server) fail(w http.ResponseWriter, r *http.Request, log *served, err e
 	switch {
 	case errors.Is(err, errBadPath):
 		http.Error(w, err.Error(), http.StatusBadRequest)
+		return
+	case errors.As(err, &notFound) && log != nil && log.standby:
+		w.Header().Set("Cache-Control", "no-store")
+		http.Error(w, "this node is a standby, and only the writer knows whether that exists by now", http.StatusServiceUnavailable)
 		return
 	case errors.As(err, &notFound), errors.Is(err, mirrorstore.ErrNotFound):
 		w.Header().Set("Cache-Control", fresh) // It may come later.

@@ -1,0 +1,46 @@
+package integration_test
+
+import (
+	"strings"
+	"testing"
+)
+
+// The writer changes by itself, so a backup job must work on every machine.
+func TestBackupOfAStandbyRestoresTheLog(t *testing.T) {
+	t.Parallel()
+	e, m := startEngines(t, noStandby), lone(t)
+	m.moveInto(e)
+	m.loneOfficer(1).declare(3)
+	files := []string{m.pledge("first", "open_data")}
+	before := m.served(files...)
+	standby := m.another("standby")
+	standby.launch()
+	standby.servesAs(before, files...)
+	standby.must(0, cityproofNode, "backup", m.a.file("backup"), "--config", standby.config())
+
+	standby.stop()
+	m.stop()
+	e.primary.Crash()
+	m.loses("data")
+	m.configure(func(text string) string { return strings.TrimSuffix(text, e.settings) })
+	m.must(0, cityproofNode, "restore", m.a.file("backup"), "--config", m.config())
+	m.must(0, cityproofNode, "adopt", "--config", m.config(), "--yes-the-other-copy-is-destroyed")
+	m.start()
+	m.servesAs(before, files...)
+	m.loneOfficer(10).declare(1)
+}
+
+func TestOperatorHearsOfADatabaseWithoutAStandby(t *testing.T) {
+	t.Parallel()
+	e, m := startEngines(t, synchronous), lone(t)
+	debug := m.withMetrics()
+	m.moveInto(e)
+	for _, step := range []struct {
+		names string
+		alone float64
+	}{{"", 1}, {"*", 0}} {
+		e.primary.Exec("ALTER SYSTEM SET synchronous_standby_names = '" + step.names + "'")
+		e.primary.Exec("SELECT pg_reload_conf()")
+		until(t, "the metric follows the database", func() bool { return m.metric(debug, "cityproof_store_alone") == step.alone })
+	}
+}

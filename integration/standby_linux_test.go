@@ -44,3 +44,21 @@ func TestOperatorHearsOfADatabaseWithoutAStandby(t *testing.T) {
 		until(t, "the metric follows the database", func() bool { return m.metric(debug, "cityproof_store_alone") == step.alone })
 	}
 }
+
+// An operator who took this for a dead database would promote the standby beside it.
+func TestNodesSayThatTheDatabaseWaitsForItsStandby(t *testing.T) {
+	t.Parallel()
+	e, m := startEngines(t, synchronous), lone(t)
+	m.moveInto(e)
+	const waits = "the database answers, but confirms no write: check its synchronous standby"
+	e.standby.Crash()
+	m.says(waits)
+	m.logged(waits)
+	m.kill()
+	m.launch()
+	m.says("this node is a standby: " + waits)
+	e.standby.Restart()
+	m.awaitReady()
+	e.primary.Crash()
+	m.says("its database does not answer")
+}

@@ -246,7 +246,11 @@ func (s *standby) await(ctx context.Context, say func(why string, isTrouble bool
 			break
 		}
 		if err != nil { // The cause can name private hosts, so only the log has it.
-			say("it can't follow its store: see the node's error output", true)
+			why = "it can't follow its store: see the node's error output"
+			if errors.Is(err, trillianstore.ErrUnconfirmed) {
+				why = trillianstore.ErrUnconfirmed.Error()
+			}
+			say(why, true)
 			if why = err.Error(); why != said {
 				s.logger.Error("the standby can't follow the store", slog.Any("err", err))
 			}

@@ -88,6 +88,8 @@ type shared struct {
 // trouble says why nothing can be signed now, or returns "". s may be nil.
 func (s *shared) trouble() string {
 	switch {
+	case s.inDoubt() && s.lease.Unconfirmed():
+		return trillianstore.ErrUnconfirmed.Error()
 	case s.inDoubt():
 		return "its database does not answer, and another machine may have taken over"
 	case s != nil && s.stuck.Load():
@@ -164,16 +166,19 @@ func keepLease(ctx context.Context, lease *trillianstore.Lease, logger *slog.Log
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
+		tick := time.NewTicker(storeTick)
+		defer tick.Stop()
 		for failing := false; ; {
 			select {
 			case <-renewing.Done():
 				return
 			case <-lease.Lost():
 				return
-			case <-time.After(storeTick):
+			case <-tick.C:
 			}
+			was := lease.Unconfirmed()
 			err := lease.Renew(renewing)
-			if err != nil && !failing && renewing.Err() == nil && !errors.Is(err, trillianstore.ErrFenced) {
+			if err != nil && (!failing || was != lease.Unconfirmed()) && renewing.Err() == nil && !errors.Is(err, trillianstore.ErrFenced) {
 				logger.Error("the database does not renew the lease", slog.Any("err", err))
 			} else if err == nil && failing {
 				logger.Info("the database renews the lease again")

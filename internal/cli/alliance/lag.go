@@ -63,7 +63,7 @@ func nodeIsSilent(ctx context.Context, a *app.App, in *app.Registry, m *roster.M
 	case w != nil && client.IsNotFound(err):
 		return []problem{{
 			"the witness " + m.ID() + " signs nothing: its node can't use the key that root.json names",
-			"after a lost disk it needs a new key: cityproof member change --new",
+			"after a lost disk it needs a new key (cityproof member change --new), and then a root.json that names it",
 		}}
 	}
 	return []problem{{"the node of " + m.ID() + " does not answer, or is recovering its log", "ask the city; a node that runs says why at " + m.Entry.GetHttp() + "/readyz"}}

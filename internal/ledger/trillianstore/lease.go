@@ -18,6 +18,8 @@ var (
 	ErrLeased = errors.New("another machine is the log's writer")
 	// ErrFenced says that the log's row is not as this writer left it. Nothing was written.
 	ErrFenced = errors.New("another machine has become the log's writer, or the database has lost commits")
+	// ErrUnconfirmed says that a write timed out in a database that is up.
+	ErrUnconfirmed = errors.New("the database answers, but confirms no write: check its synchronous standby")
 )
 
 // Claim asks for the lease of one log.
@@ -36,6 +38,8 @@ type Lease struct {
 	until atomic.Pointer[time.Time] // by this machine's clock, and never later than by the database's
 	lost  chan struct{}
 	lose  func()
+
+	unconfirmed atomic.Bool
 }
 
 func (s *Store) newLease(logs int) *Lease {
@@ -47,10 +51,8 @@ func (s *Store) newLease(logs int) *Lease {
 
 // Take leases all of the logs, or none.
 func (s *Store) Take(ctx context.Context, claims ...Claim) (*Lease, error) {
-	ctx, cancel := context.WithTimeout(ctx, LeaseTime)
-	defer cancel()
 	l := s.newLease(len(claims))
-	err := s.db.write(ctx, func(tx session) error {
+	err := s.writeWithin(ctx, LeaseTime, func(ctx context.Context, tx session) error {
 		for _, c := range claims {
 			found, err := tx.exec(ctx, "UPDATE cityproof_log SET writer = $2, epoch = $3, until = "+after(LeaseTime)+
 				" WHERE origin = $1 AND until <= current_timestamp(6) AND (writer = $2 OR $4)", c.Origin, c.Machine, l.epoch, c.TakeOver)
@@ -72,12 +74,15 @@ func (s *Store) Take(ctx context.Context, claims ...Claim) (*Lease, error) {
 // Renew extends the lease. It also succeeds after the lease has ended, if no other machine has taken it.
 func (l *Lease) Renew(ctx context.Context) error {
 	until := time.Now().Add(LeaseTime)
-	if err := l.end(ctx, LeaseTime); err != nil {
-		return err
+	err := l.end(ctx, LeaseTime)
+	if l.unconfirmed.Store(errors.Is(err, ErrUnconfirmed)); err == nil {
+		l.until.Store(&until)
 	}
-	l.until.Store(&until)
-	return nil
+	return err
 }
+
+// Unconfirmed reports whether the last renewal failed with ErrUnconfirmed.
+func (l *Lease) Unconfirmed() bool { return l.unconfirmed.Load() }
 
 // Release lets another machine take over at once.
 func (l *Lease) Release(ctx context.Context) error {
@@ -86,11 +91,26 @@ func (l *Lease) Release(ctx context.Context) error {
 }
 
 func (l *Lease) end(ctx context.Context, in time.Duration) error {
-	ctx, cancel := context.WithTimeout(ctx, LeaseTime/2)
-	defer cancel()
-	return l.store.db.write(ctx, func(tx session) error {
+	return l.store.writeWithin(ctx, LeaseTime/2, func(ctx context.Context, tx session) error {
 		return l.exec(ctx, tx, l.logs, "UPDATE cityproof_log SET until = "+after(in)+" WHERE epoch = $1")
 	})
+}
+
+// writeWithin runs a transaction with a time limit. A database that waits for its standby times out like a dead one, and an
+// operator who confuses them may promote a second primary. So it returns ErrUnconfirmed if the database still answers a query.
+func (s *Store) writeWithin(ctx context.Context, limit time.Duration, f func(context.Context, session) error) error {
+	writing, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	err := s.db.write(writing, func(tx session) error { return f(writing, tx) })
+	if err == nil || writing.Err() == nil {
+		return err
+	}
+	asking, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	if replicated, _ := s.IsReplicated(asking); replicated {
+		return fmt.Errorf("%w: %w", ErrUnconfirmed, err)
+	}
+	return err
 }
 
 // after returns the SQL for a later time by the database's clock.

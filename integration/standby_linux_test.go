@@ -62,3 +62,29 @@ func TestNodesSayThatTheDatabaseWaitsForItsStandby(t *testing.T) {
 	e.primary.Crash()
 	m.says("its database does not answer")
 }
+
+// This follows "The store and its last writer are lost" in deploy/RUNBOOK.md.
+func TestAllianceBringsBackALogThatLostItsStoreAndWriter(t *testing.T) {
+	a := fourWithoutAnchors(t)
+	e, m := startEngines(t, noStandby), a.all[1]
+	writer, standby := m.pair(e)
+	old := m.declare(0, patience)
+	m.awaitFinal()
+	before := m.head("/log/checkpoint")
+	writer.kill()
+	e.primary.Crash()
+
+	standby.stop()
+	standby.configure(func(text string) string { return strings.TrimSuffix(text, e.settings) })
+	copyAll(t, m.file("recovery.key"), standby.file("recovery.key"))
+	standby.replaceLogKeys()
+	standby.loses("data", "state")
+	standby.start()
+	standby.newWitnessKeys()
+	standby.stop()
+	standby.start()
+	a.nextRoot("--update", m.id)
+	a.must(0, "alliance", "submit", a.root)
+	standby.moveInto(startEngines(t, noStandby))
+	m.same(before, old)
+}

@@ -141,6 +141,24 @@ func TestAuditAsksOnUntilEnoughWitnessesNameAFinalHead(t *testing.T) {
 	}
 }
 
+// The city and the first witnesses name an old final head, and hide an entry by a key that may not publish.
+func TestAuditAsksOnIfItHasSeenALargerHead(t *testing.T) {
+	n := alive(t)
+	lyon := alliancetest.NewCity(t, "fr-lyon")
+	n.Admit(lyon)
+	n.Logs["fr-lyon"].Declare(2, "officer-1")
+	n.Beat(time.Hour)
+	node, err := n.Open(lyon.Entry.GetHttp())
+	must(t, err)
+	old, err := node.Get(t.Context(), client.FinalPath(lyon.Origin), 1<<20)
+	must(t, err)
+	n.Logs["fr-lyon"].Declare(1, "officer-9")
+	for _, url := range []string{lyon.Entry.GetHttp(), n.Root.Witnesses[0].URL, n.Root.Witnesses[1].URL} {
+		n.Instead[url+"/"+client.FinalPath(lyon.Origin)] = old
+	}
+	wantMember(t, n.audit(nil), "fr-lyon", audit.False)
+}
+
 // I9: the same heads, as of the same moment, give the same bytes, whoever shows them.
 func TestI9TwoMirrorsGiveTheSameBytes(t *testing.T) {
 	n := alive(t)

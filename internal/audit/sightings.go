@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"slices"
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
 	"github.com/cityproof/cityproof/internal/audit/client"
@@ -34,12 +35,13 @@ func (a *allianceAuditor) sightings(ctx context.Context, member, own, origin str
 	sideBySide(len(nodes), func(i int) { found[i] = a.headsAt(ctx, nodes[i], origin) })
 
 	// A node asks all witnesses before it names a final head, so asking every node is slow and burdens the alliance. The log's own
-	// node and the witnesses come first in the list, and the rest is asked only if those don't confirm a head.
+	// node and the witnesses come first in the list, and the rest is asked only if those don't confirm the largest head that was seen.
 	few := min(len(nodes), a.follower.Root().Corrupt()+2)
 	if len(a.opts.From) > 0 {
 		few = len(nodes)
 	}
-	if named = a.addFinals(ctx, nodes[:few], found[:few], origin); !Confirmed(a.follower.Root(), a.opts.From, named) {
+	named = a.addFinals(ctx, nodes[:few], found[:few], origin)
+	if !Confirmed(a.follower.Root(), a.opts.From, named) || !largestIsFinal(found) {
 		named += a.addFinals(ctx, nodes[few:], found[few:], origin)
 	}
 	for i, f := range found {
@@ -52,6 +54,16 @@ func (a *allianceAuditor) sightings(ctx context.Context, member, own, origin str
 		}
 	}
 	return logs, heads, named
+}
+
+// largestIsFinal reports whether no node showed a head beyond the newest final one.
+func largestIsFinal(found []shown) bool {
+	var heads []sighting
+	for _, f := range found {
+		heads = append(heads, f.heads...)
+	}
+	newest := newestOf(heads)
+	return newest != nil && newest.final && !slices.ContainsFunc(heads, func(h sighting) bool { return h.Size > newest.Size })
 }
 
 // headsAt reads the heads that a node has stored of a log.

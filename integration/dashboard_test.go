@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -88,28 +89,30 @@ func TestOperatorHearsOfLostKeysAndSilentWitnesses(t *testing.T) {
 	await("cityproof_witnesses_spare", 0)
 }
 
-// An operator's walk was told to replace the keys of a healthy witness, and was not told that his own lost one left no spare.
+// An operator's walk was told to replace the keys of a healthy witness, and was not told that its own lost one left no spare.
 func TestWitnessIsReportedOnlyIfItCannotSign(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
-	a, hooks := fronted(t)
+	hooks := new(sync.Map)
+	hooks.Store(city, hook(func(w http.ResponseWriter, r *http.Request) bool {
+		refuses := r.Method == http.MethodPost && strings.HasPrefix(r.URL.Path, "/witness/")
+		if refuses {
+			http.NotFound(w, r)
+		}
+		return refuses
+	}))
+	a := frontedBy(t, hooks)
 	m := a.all[1]
 	m.declare(0, patience)
 	status := func() string {
 		out, _ := a.on(a.visitor, cityproof, "alliance", "status", "--root", a.root)
 		return unwrap(out)
 	}
-	hooks.Store(m.id, hook(func(w http.ResponseWriter, r *http.Request) bool { // The others were always faster.
-		hides := strings.HasPrefix(r.URL.Path, "/witness/") && strings.HasSuffix(r.URL.Path, "/checkpoint")
-		if hides {
-			http.NotFound(w, r)
-		}
-		return hides
-	}))
+	contains(t, status(), "the witness "+m.id+" signs nothing")
+	hooks.Clear() // Now it could sign, but no round has needed it.
 	if out := status(); strings.Contains(out, "signs nothing") || !strings.Contains(out, "root.json version 1") {
 		t.Errorf("the status of a healthy alliance:\n%s", out)
 	}
-	hooks.Clear()
 
 	debug := m.withMetrics()
 	m.killFinal()

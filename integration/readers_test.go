@@ -23,7 +23,13 @@ type hook = func(w http.ResponseWriter, r *http.Request) bool
 
 // fronted founds an alliance of four. Each node is behind a proxy, which takes a hook by member id.
 func fronted(t *testing.T) (*alliance, *sync.Map) {
-	a, hooks := onThisMachine(t, noAnchors), new(sync.Map)
+	hooks := new(sync.Map)
+	return frontedBy(t, hooks), hooks
+}
+
+// frontedBy is like fronted, with hooks that hold from the founding on.
+func frontedBy(t *testing.T, hooks *sync.Map) *alliance {
+	a := onThisMachine(t, noAnchors)
 	house := a.house
 	a.house = func(m *member) {
 		house(m)
@@ -39,7 +45,7 @@ func fronted(t *testing.T) (*alliance, *sync.Map) {
 	}
 	a.found(3)
 	a.begin()
-	return a, hooks
+	return a
 }
 
 func (a *alliance) admitFifth() *member {

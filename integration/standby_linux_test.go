@@ -1,8 +1,13 @@
 package integration_test
 
 import (
+	"bufio"
+	"io"
+	"net"
+	"net/http"
 	"strings"
 	"testing"
+	"time"
 )
 
 // The writer changes by itself, so a backup job must work on every machine.
@@ -15,12 +20,15 @@ func TestBackupOfAStandbyRestoresTheLog(t *testing.T) {
 	before := m.served(files...)
 	standby := m.another("standby")
 	standby.launch()
+	standby.says("another machine is the writer")
 	standby.servesAs(before, files...)
 	standby.must(0, cityproofNode, "backup", m.a.file("backup"), "--config", standby.config())
 
-	standby.stop()
 	m.stop()
 	e.primary.Crash()
+	standby.says("it can't follow its store")
+	contains(t, standby.must(1, cityproofNode, "backup", m.a.file("backup"), "--config", standby.config()), "its copy may be old")
+	standby.stop()
 	m.loses("data")
 	m.configure(func(text string) string { return strings.TrimSuffix(text, e.settings) })
 	m.must(0, cityproofNode, "restore", m.a.file("backup"), "--config", m.config())
@@ -87,4 +95,38 @@ func TestAllianceBringsBackALogThatLostItsStoreAndWriter(t *testing.T) {
 	a.must(0, "alliance", "submit", a.root)
 	standby.moveInto(startEngines(t, noStandby))
 	m.same(before, old)
+}
+
+// stallBackup begins a backup that lasts until the test ends.
+func (m *member) stallBackup() {
+	t := m.a.t
+	c, err := net.Dial("unix", m.file("node/state/control.sock"))
+	noError(t, err)
+	t.Cleanup(func() { _ = c.Close() })
+	_, err = io.WriteString(c, "POST /checkpoint HTTP/1.1\r\nHost: node\r\n\r\n")
+	noError(t, err)
+	status, err := bufio.NewReader(c).ReadString('\n')
+	noError(t, err)
+	contains(t, status, "200 OK")
+}
+
+// An erasure can't be purged from the disk while a backup runs.
+func TestStalledBackupStopsNeitherWriterNorStandby(t *testing.T) {
+	t.Parallel()
+	e, m := startEngines(t, noStandby), lone(t)
+	m.moveInto(e)
+	file := "/log" + m.pledge("secret", "open_data")
+	standby := m.another("standby")
+	standby.launch()
+	standby.says("another machine is the writer")
+	m.stallBackup()
+	standby.stallBackup()
+	m.erase("com/1")
+	standby.answers(file, http.StatusGone)
+	time.Sleep(2 * time.Second) // The writer tries the purge every second.
+	m.loneOfficer(10).declare(1)
+	m.stop()
+	standby.adopt()
+	standby.awaitReady()
+	standby.loneOfficer(20).declare(1)
 }

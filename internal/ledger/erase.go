@@ -119,6 +119,15 @@ func (l *Ledger) FinishErasures(ctx context.Context) error {
 	return err
 }
 
+// eraseBesideBackup is FinishErasures for callers that come again. A running backup delays only the purge from the disk, and
+// must stop neither publications nor a takeover.
+func (l *Ledger) eraseBesideBackup(ctx context.Context) error {
+	if err := l.FinishErasures(ctx); !errors.Is(err, pebbledb.ErrSnapshotOpen) {
+		return err
+	}
+	return nil
+}
+
 // dueOrders returns the orders whose notices are signed and valid. It drops the void ones.
 func (l *Ledger) dueOrders(ctx context.Context) (due []order, err error) {
 	var all []order

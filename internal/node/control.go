@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
@@ -51,6 +52,7 @@ type checkpoints struct {
 	cfg    config.Member
 	db     *pebbledb.DB
 	logger *slog.Logger
+	behind atomic.Bool // set while a standby does not follow its store
 	mu     sync.Mutex
 }
 
@@ -61,6 +63,10 @@ type checkpointed struct {
 
 // serve makes a checkpoint, answers with its path, and removes it when the caller disconnects.
 func (c *checkpoints) serve(w http.ResponseWriter, r *http.Request) {
+	if c.behind.Load() {
+		http.Error(w, "this standby does not follow its store now, so its copy may be old. To back that up anyway, stop it", http.StatusServiceUnavailable)
+		return
+	}
 	if !c.mu.TryLock() {
 		http.Error(w, "another backup of this log is running", http.StatusConflict)
 		return

@@ -141,9 +141,6 @@ func (n *node) aboutWitness(m *member) http.HandlerFunc {
 			fmt.Fprintf(w, "list      %s\n", list)
 		}
 		fmt.Fprintf(w, "\nIts line in a policy (c2sp.org/tlog-policy):\n\nwitness %s %s %s/outside/witness\n\n", m.cfg.City, checkpoint.FormatVKey(key), site)
-		if m.alliance != nil { // cityproof alliance status looks for this id.
-			fmt.Fprintf(w, "In its alliance it signs with another key, whose id is %08x.\n\n", m.witness.Key().ID())
-		}
 		if m.listed == nil {
 			fmt.Fprint(w, "It reads no public list of logs. Ask the operator to add yours.\n")
 			return

@@ -4,14 +4,17 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
+	"log/slog"
 	"net"
 	"os"
 	"strings"
 	"sync/atomic"
 	"syscall"
+	"time"
 
 	"golang.org/x/crypto/acme"
 	"golang.org/x/crypto/acme/autocert"
+	"golang.org/x/time/rate"
 
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
@@ -64,7 +67,7 @@ type certificates struct {
 	config  *tls.Config // nil: plain
 }
 
-func newCertificates(cfg config.TLS) (*certificates, error) {
+func newCertificates(cfg config.TLS, logger *slog.Logger) (*certificates, error) {
 	c := &certificates{cfg: cfg}
 	switch {
 	case cfg.Certificate != "":
@@ -81,10 +84,26 @@ func newCertificates(cfg config.TLS) (*certificates, error) {
 			Email:      cfg.Autocert.Email,
 		}
 		c.config = m.TLSConfig()
+		c.config.GetCertificate = reportingFailures(m, logger)
 		c.config.MinVersion = tls.VersionTLS12
 		c.config.NextProtos = []string{"h2", "http/1.1", acme.ALPNProto}
 	}
 	return c, nil
+}
+
+// reportingFailures logs, at most once a minute, that one of the node's own hosts has no certificate. Such an error would
+// otherwise show only as a failed handshake, and those are not logged.
+func reportingFailures(m *autocert.Manager, logger *slog.Logger) func(*tls.ClientHelloInfo) (*tls.Certificate, error) {
+	rarely := &rate.Sometimes{Interval: time.Minute}
+	return func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
+		cert, err := m.GetCertificate(hello)
+		if err != nil && m.HostPolicy(hello.Context(), hello.ServerName) == nil {
+			rarely.Do(func() {
+				logger.Error("getting a TLS certificate", slog.String("host", hello.ServerName), slog.Any("err", err))
+			})
+		}
+		return cert, err
+	}
 }
 
 // reload reads certificate files again.

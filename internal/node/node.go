@@ -112,7 +112,7 @@ func (n *node) watch() {
 
 func (n *node) serve(ctx context.Context) error {
 	var err error
-	if n.tls, err = newCertificates(n.cfg.TLS); err != nil {
+	if n.tls, err = newCertificates(n.cfg.TLS, n.opts.Logger); err != nil {
 		return err
 	}
 	httpListener, err := n.listen(n.cfg.HTTP.Listen)
@@ -205,7 +205,7 @@ func (n *node) start(ctx context.Context, g *errgroup.Group, httpListener, grpcL
 
 // serveWhile serves a handler on the HTTP port, and the metrics, while f runs. The context of f ends if serving fails.
 func (n *node) serveWhile(ctx context.Context, handler http.Handler, f func(context.Context, net.Addr) error) (err error) {
-	if n.tls, err = newCertificates(n.cfg.TLS); err != nil {
+	if n.tls, err = newCertificates(n.cfg.TLS, n.opts.Logger); err != nil {
 		return err
 	}
 	l, err := n.listen(n.cfg.HTTP.Listen)

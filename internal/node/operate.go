@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"log/slog"
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/audit/receipt"
@@ -30,7 +31,7 @@ func Check(cfg *config.Config) error {
 	if !cfg.Store.IsSet() {
 		errs = append(errs, checkEmbedded(cfg))
 	}
-	if _, err := newCertificates(cfg.TLS); err != nil {
+	if _, err := newCertificates(cfg.TLS, slog.New(slog.DiscardHandler)); err != nil {
 		errs = append(errs, err)
 	}
 	return errors.Join(errs...)

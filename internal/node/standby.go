@@ -43,6 +43,7 @@ type logCopy struct {
 	state   *signingkey.State
 	db      *pebbledb.DB
 	log     *logstore.Log
+	backups *checkpoints
 	stale   bool // the data must go
 	retired bool
 }
@@ -77,6 +78,8 @@ func (c *logCopy) open(ctx context.Context, logger *slog.Logger) (err error) {
 	if c.log, err = logstore.Open(c.db, logstore.Options{PureIdentity: true, Logger: logger}); err != nil {
 		return fmt.Errorf("%w: move %s away, and the node copies the log from the store", err, c.cfg.Data)
 	}
+	c.backups = &checkpoints{cfg: c.cfg, db: c.db, logger: logger}
+	c.backups.behind.Store(true)
 	c.Copy, err = ledger.OpenCopy(ctx, c.origin, c.db, c.log, c.state.Last(), logger)
 	return err
 }
@@ -225,6 +228,9 @@ func (s *standby) await(ctx context.Context, say func(why string, isTrouble bool
 	_, noKeys := os.Stat(s.cfg.Members[0].Keys.LogEd25519) // A machine with some keys is meant to take over.
 	for said := ""; ctx.Err() == nil; waitFor(ctx, standbyPoll, nil) {
 		why, err := s.update(ctx)
+		for _, c := range s.copies {
+			c.backups.behind.Store(err != nil)
+		}
 		if why == "" && unfit != nil {
 			why = "the writer is gone"
 		}
@@ -280,7 +286,7 @@ func (n *node) standBy(ctx context.Context, store *trillianstore.Store) (t *term
 	}
 	for _, c := range s.copies {
 		files.Standby(mux, c.cfg.BasePath, c.Ledger())
-		n.backups = append(n.backups, &checkpoints{cfg: c.cfg, db: c.db, logger: n.opts.Logger})
+		n.backups = append(n.backups, c.backups)
 	}
 	mux.HandleFunc("GET /healthz", serveAlive)
 	mux.HandleFunc("/", unavailable)

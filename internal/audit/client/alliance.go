@@ -153,7 +153,13 @@ func Submit(ctx context.Context, registry *Web, file []byte) (*Submitted, error)
 	return out, nil
 }
 
-// post sends a request once, and decodes an answer of at most limit bytes of JSON into out.
+// ShowRegistry asks a node's witness to sign a head of the registry. note is that head as another witness serves it. The
+// cosignature is not checked.
+func ShowRegistry(ctx context.Context, node *Web, note []byte) error {
+	return node.post(ctx, "witness/confirm-checkpoint", append([]byte("old 0\n\n"), note...), 16<<10, nil)
+}
+
+// post sends a request once, and decodes an answer of at most limit bytes of JSON into out, unless that is nil.
 func (w *Web) post(ctx context.Context, path string, body []byte, limit int64, out any) error {
 	ctx, cancel := context.WithTimeout(ctx, w.opts.Timeout)
 	defer cancel()
@@ -173,6 +179,9 @@ func (w *Web) post(ctx context.Context, path string, body []byte, limit int64, o
 	}
 	switch resp.StatusCode {
 	case http.StatusOK:
+		if out == nil {
+			return nil
+		}
 		if err := json.Unmarshal(answer, out); err != nil {
 			return fmt.Errorf("submitting to %s: its answer: %w", w, err)
 		}

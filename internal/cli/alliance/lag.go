@@ -1,7 +1,6 @@
 package alliance
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"slices"
@@ -57,27 +56,36 @@ func nodeIsSilent(ctx context.Context, a *app.App, in *app.Registry, m *roster.M
 	if w != nil {
 		place = client.WitnessURL(w.URL, in.Newest.Terms.Registry.Origin)
 	}
-	switch _, err := headAt(ctx, a, place); {
-	case err == nil, w != nil && client.IsNotFound(err) && hasItsKey(ctx, a, w):
+	_, err := headAt(ctx, a, place)
+	if w != nil && client.IsNotFound(err) {
+		askToSign(ctx, a, in.Newest, w)
+		_, err = headAt(ctx, a, place)
+	}
+	switch {
+	case err == nil:
 		return nil
 	case w != nil && client.IsNotFound(err):
 		return []problem{{
-			"the witness " + m.ID() + " signs nothing: its node can't use the key that root.json names",
-			"after a lost disk it needs a new key (cityproof member change --new), and then a root.json that names it",
+			"the witness " + m.ID() + " signs nothing",
+			"a new one signs within minutes; after a lost disk it needs a new key (cityproof member change --new), and then a root.json that names it",
 		}}
 	}
 	return []problem{{"the node of " + m.ID() + " does not answer, or is recovering its log", "ask the city; a node that runs says why at " + m.Entry.GetHttp() + "/readyz"}}
 }
 
-// hasItsKey reports whether a witness's node says that it runs with the key in root.json. A round ends once a quorum has
-// signed, so a healthy witness that is slower than the others may have signed nothing yet.
-func hasItsKey(ctx context.Context, a *app.App, w *root.Witness) bool {
+// askToSign shows a witness the head of the registry that another one has signed. A round ends once a quorum has signed, so a
+// healthy witness that is slower than the others may have signed nothing yet.
+func askToSign(ctx context.Context, a *app.App, v *root.Root, w *root.Witness) {
 	node, err := a.Nodes.Web(w.URL)
 	if err != nil {
-		return false
+		return
 	}
-	about, err := node.Get(ctx, "witness/about", 64<<10)
-	return err == nil && bytes.Contains(about, fmt.Appendf(nil, "whose id is %08x.", w.Key.Key().ID()))
+	for _, other := range v.Witnesses {
+		if note, err := headAt(ctx, a, client.WitnessURL(other.URL, v.Terms.Registry.Origin)); err == nil {
+			_ = client.ShowRegistry(ctx, node, note) // The caller sees whether it has signed.
+			return
+		}
+	}
 }
 
 // notReady returns a problem if a member's node says that it is not ready. Nothing else shows at once that a repair, such as

@@ -106,6 +106,13 @@ func TestT27CallThatSendsNothingEnds(t *testing.T) {
 				t.Errorf("%s: %v, want DeadlineExceeded", method, err)
 			}
 		}
+		upload, err := ledgerv1.NewLedgerServiceClient(conn).UploadAttachment(ctx)
+		if err == nil {
+			_, err = upload.CloseAndRecv()
+		}
+		if status.Code(err) != codes.InvalidArgument { // An internal error would be logged, for any stranger.
+			t.Errorf("an empty upload: %v, want InvalidArgument", err)
+		}
 	})
 }
 

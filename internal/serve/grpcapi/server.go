@@ -268,7 +268,7 @@ func (s *Server) UploadAttachment(stream ledgerv1.LedgerService_UploadAttachment
 		return err
 	}
 	first, err := stream.Recv()
-	if err != nil {
+	if err != nil && !errors.Is(err, io.EOF) {
 		return s.status(err)
 	}
 	h := first.GetHeader()

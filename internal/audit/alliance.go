@@ -138,7 +138,7 @@ func (a *allianceAuditor) registry(ctx context.Context) {
 	asked := map[string]bool{}
 	faults := map[string]error{} // by the key that signed; a later node may show that it was replaced
 	for more := true; more; {
-		more = false // but for the nodes that the registry has named since
+		more = false // The loop repeats if the registry names more nodes.
 		for _, node := range a.nodes(a.follower.Root().Terms.Registry.URL) {
 			if asked[node] {
 				continue
@@ -226,7 +226,7 @@ func (a *allianceAuditor) accuse(e *evidence.Evidence) {
 	r := a.follower.Roster()
 	f, err := e.Verify(r.EvidenceKeys())
 	if err != nil {
-		return // it speaks against nobody
+		return // Invalid evidence is ignored.
 	}
 	p := Proof{Kind: f.Kind.String(), Accused: f.Accused.String(), Says: f.String(), Evidence: e.Format()}
 	who := Accused(r, f)

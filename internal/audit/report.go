@@ -314,7 +314,7 @@ func (r *Report) notCompared() {
 	r.unknown(fmt.Sprintf("the log could not be compared with the head known before, of size %d", r.Since.Size))
 }
 
-// count counts a statement that stands in its subject's chain.
+// count counts an accepted revision.
 func (r *Report) count(l *leaf) {
 	s := l.signed.Statement
 	r.Statements++

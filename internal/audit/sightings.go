@@ -56,7 +56,7 @@ func (a *allianceAuditor) sightings(ctx context.Context, member, own, origin str
 	return logs, heads, named
 }
 
-// largestIsFinal reports whether no node showed a head beyond the newest final one.
+// largestIsFinal reports whether a node showed a final head, and none showed a larger one.
 func largestIsFinal(found []shown) bool {
 	var heads []sighting
 	for _, f := range found {

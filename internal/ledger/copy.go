@@ -193,7 +193,7 @@ func (c *Copy) appendChange(changes []change, newest map[declaration.Subject]*pu
 		head, next.old = &old.Head, old.Body
 	}
 	if follows := st.CheckChain(head) == nil; !follows {
-		return changes, nil // Audits ignore it too. A refilled log may hold a thief's.
+		return changes, nil // Audits ignore it too. A refilled log may have entries that were signed with stolen keys.
 	}
 	next.new, err = parseStored(live.r, st.BodySHA256)
 	newest[st.Subject] = &publication.Newest{Head: next.rev.head(), Body: next.new}

@@ -119,7 +119,7 @@ func (l *Ledger) FinishErasures(ctx context.Context) error {
 	return err
 }
 
-// eraseBesideBackup is FinishErasures for callers that come again. A running backup delays only the purge from the disk, and
+// eraseBesideBackup is FinishErasures for callers that retry. A running backup delays only the purge from the disk, and
 // must stop neither publications nor a takeover.
 func (l *Ledger) eraseBesideBackup(ctx context.Context) error {
 	if err := l.FinishErasures(ctx); !errors.Is(err, pebbledb.ErrSnapshotOpen) {
@@ -181,7 +181,7 @@ func (l *Ledger) signedAt(index uint64) (*declaration.Signed, error) {
 
 // errUnsettled says that only an unsigned entry keeps an attachment. The next writer may never see that entry, and would
 // then keep the attachment for ever.
-var errUnsettled = errors.New("an attachment's fate depends on an entry that the store may lack")
+var errUnsettled = errors.New("an entry that the store may lack decides whether an attachment is erased")
 
 // orphans returns the attachments that only the orders' bodies name, each with its notice. Earlier revisions keep theirs, or
 // a notice about a decoy could erase the files of any record's history. Erasures are rare, so it reads all bodies and needs no index.

@@ -22,7 +22,7 @@ import (
 // The control socket is in the member's state directory, which only the node's user can enter. The backup command uses
 // it to get a checkpoint of the database from a running node.
 
-// maxSocketPath is what sun_path takes without its final zero byte.
+// maxSocketPath is the longest path of a Unix socket.
 const maxSocketPath = 107
 
 func controlSocket(m config.Member) string { return filepath.Join(m.State, "control.sock") }
@@ -99,7 +99,7 @@ func makeCheckpoint(m config.Member, db *pebbledb.DB) (dir string, remove func()
 		defer release()
 		return os.RemoveAll(dir)
 	}
-	if err = os.RemoveAll(dir); err == nil { // of a process that was killed
+	if err = os.RemoveAll(dir); err == nil { // A killed process may have left one.
 		if err = os.Mkdir(dir, 0o700); err == nil {
 			err = db.Checkpoint(filepath.Join(dir, "data"))
 		}

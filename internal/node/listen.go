@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"net"
 	"os"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"syscall"
@@ -97,7 +98,8 @@ func reportingFailures(m *autocert.Manager, logger *slog.Logger) func(*tls.Clien
 	rarely := &rate.Sometimes{Interval: time.Minute}
 	return func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
 		cert, err := m.GetCertificate(hello)
-		if err != nil && m.HostPolicy(hello.Context(), hello.ServerName) == nil {
+		challenge := slices.Contains(hello.SupportedProtos, acme.ALPNProto) // Anybody can ask for a token that does not exist.
+		if err != nil && !challenge && m.HostPolicy(hello.Context(), hello.ServerName) == nil {
 			rarely.Do(func() {
 				logger.Error("getting a TLS certificate", slog.String("host", hello.ServerName), slog.Any("err", err))
 			})

@@ -20,6 +20,9 @@ func TestMissingCertificateIsLoggedOnce(t *testing.T) {
 	get := reportingFailures(&autocert.Manager{
 		Prompt: autocert.AcceptTOS, HostPolicy: autocert.HostWhitelist("log.example"), Client: &acme.Client{DirectoryURL: authority.URL},
 	}, slog.New(slog.NewTextHandler(&logged, nil)))
+	if _, err := get(&tls.ClientHelloInfo{ServerName: "log.example", SupportedProtos: []string{acme.ALPNProto}}); err == nil || logged.Len() > 0 {
+		t.Errorf("a stranger asks for a token: %v, and the log has %q", err, &logged)
+	}
 	for _, host := range []string{"stranger.example", "log.example", "log.example"} {
 		if _, err := get(&tls.ClientHelloInfo{ServerName: host}); err == nil {
 			t.Errorf("%s has a certificate", host)

@@ -225,7 +225,8 @@ func (s *standby) await(ctx context.Context, say func(why string, isTrouble bool
 	if unfit != nil {
 		s.logger.Warn("this node only reads, and will not take over", slog.Any("why", unfit))
 	}
-	_, noKeys := os.Stat(s.cfg.Members[0].Keys.LogEd25519) // A machine with some keys is meant to take over.
+	_, err := os.Stat(s.cfg.Members[0].Keys.LogEd25519)
+	lacksSomeKeys := unfit != nil && err == nil // A machine with some keys is meant to take over.
 	for said := ""; ctx.Err() == nil; waitFor(ctx, standbyPoll, nil) {
 		why, err := s.update(ctx)
 		for _, c := range s.copies {
@@ -251,21 +252,25 @@ func (s *standby) await(ctx context.Context, say func(why string, isTrouble bool
 		if errors.Is(err, ledger.ErrStale) || ctx.Err() != nil {
 			break
 		}
-		if err != nil { // The cause can name private hosts, so only the log has it.
-			why = "it can't follow its store: see the node's error output"
-			if errors.Is(err, trillianstore.ErrUnconfirmed) {
-				why = trillianstore.ErrUnconfirmed.Error()
-			}
-			say(why, true)
+		if err != nil {
+			say(publicCause(err), true)
 			if why = err.Error(); why != said {
 				s.logger.Error("the standby can't follow the store", slog.Any("err", err))
 			}
-		} else if say(why, unfit != nil && noKeys == nil); why != said {
+		} else if say(why, lacksSomeKeys); why != said {
 			s.logger.Info("this node is a standby", slog.String("why", why))
 		}
 		said = why
 	}
 	return nil, nil
+}
+
+// publicCause describes a standby's error for visitors. The error itself can name private hosts, so only the log has it.
+func publicCause(err error) string {
+	if errors.Is(err, trillianstore.ErrUnconfirmed) {
+		return trillianstore.ErrUnconfirmed.Error()
+	}
+	return "it can't follow its store: see the node's error output"
 }
 
 // standBy serves the logs' own files until await returns. Pages, the API and the witness need the writer.

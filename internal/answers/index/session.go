@@ -57,7 +57,7 @@ func newSession(ctx context.Context, v *View, today string) *Session {
 		}
 		return authorize(ruleFunctions, action, first, second)
 	})
-	_, err := sqlite.Limit(v.sql, sqlite3.SQLITE_LIMIT_EXPR_DEPTH, 300) // The book's views stand on the index's.
+	_, err := sqlite.Limit(v.sql, sqlite3.SQLITE_LIMIT_EXPR_DEPTH, 300) // The rule book's views query the index's views.
 	v.fail(err)
 	return s
 }

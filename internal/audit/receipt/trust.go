@@ -31,7 +31,7 @@ type Trust struct {
 	// Log are the log's keys, 1 to 8, of TypeEd25519 or TypeMLDSA44 and named like
 	// the origin. All of them must have signed a checkpoint.
 	Log []*checkpoint.Verifier
-	// Publishers may be none. No key is listed twice, nor is one of the log's.
+	// Publishers may be empty. No key is listed twice, nor is one of the log's.
 	Publishers []Publisher
 	// Earlier lists the logs that this log continues, oldest first. A city continues in a new log after losing its keys
 	// or after a fork.

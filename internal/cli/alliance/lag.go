@@ -80,9 +80,13 @@ func askToSign(ctx context.Context, a *app.App, v *root.Root, w *root.Witness) {
 	if err != nil {
 		return
 	}
+	shown := 0
 	for _, other := range v.Witnesses {
-		if note, err := headAt(ctx, a, client.WitnessURL(other.URL, v.Terms.Registry.Origin)); err == nil {
-			_ = client.ShowRegistry(ctx, node, note) // The caller sees whether it has signed.
+		note, err := headAt(ctx, a, client.WitnessURL(other.URL, v.Terms.Registry.Origin))
+		if err != nil {
+			continue
+		}
+		if shown++; client.ShowRegistry(ctx, node, note) == nil || shown > v.Corrupt() { // One of so many heads is honest.
 			return
 		}
 	}

@@ -108,7 +108,7 @@ func countEntries(data []byte) (n uint64) {
 	return n
 }
 
-// add keeps a copy of the entries from first on, which are data with their lengths.
+// add keeps a copy of the entries from first on. data holds them, each after its length.
 func (c copies) add(b pebble.Writer, first uint64, data []byte) (copies, error) {
 	key := pebbledb.Uint64Key(pebbledb.PrefixEntryCopy, first)
 	return copies{keys: append(c.keys, key), bytes: c.bytes + uint64(len(data))}, b.Set(key, data, nil)

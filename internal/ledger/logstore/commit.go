@@ -61,7 +61,7 @@ func (l *Log) stopped() bool {
 	}
 }
 
-// commit applies what it can of the requests, and refuses the others. Those applied are answered by finish.
+// commit applies what it can of the requests, and refuses the others. finish answers the applied ones.
 func (l *Log) commit(requests []*request) {
 	c := &commit{
 		log:        l,

@@ -24,7 +24,7 @@ const (
 	firstPrefix, lastPrefix = 'a', 'z'
 )
 
-// step checks what is next, and returns what is next then, and how many bytes it read.
+// step checks one item. It returns the next position, and how many bytes it read.
 func (s *Scrubber) step(ctx context.Context, at position) (next position, n int) {
 	switch at.Stage {
 	case stageEntries:

@@ -37,7 +37,7 @@ type State struct {
 	path    string   // as it was opened
 	root    *os.Root // the open directory, even if path is replaced
 	lock    *os.File
-	foreign error // why nothing may be signed from here; nil: it may
+	foreign error // why nothing may be signed from here; nil if signing is allowed
 
 	mu     sync.Mutex // guards the following, and the directory's files
 	last   []byte     // as on disk; nil: none yet

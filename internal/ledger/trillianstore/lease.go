@@ -97,7 +97,8 @@ func (l *Lease) end(ctx context.Context, in time.Duration) error {
 }
 
 // writeWithin runs a transaction with a time limit. A database that waits for its standby times out like a dead one, and an
-// operator who confuses them may promote a second primary. So it returns ErrUnconfirmed if the database still answers a query.
+// operator who confuses them may promote a second primary. So it returns ErrUnconfirmed if the database still answers, and
+// says that it has a synchronous standby.
 func (s *Store) writeWithin(ctx context.Context, limit time.Duration, f func(context.Context, session) error) error {
 	writing, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()

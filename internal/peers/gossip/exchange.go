@@ -186,7 +186,7 @@ func (s *State) held(origins []uint64) []int {
 	return out
 }
 
-// Delivered takes what a peer delivers, and returns what it wanted.
+// Delivered accepts a peer's delivery, and returns the items that the peer asked for.
 func (s *State) Delivered(from string, r *gossipv1.DeliverRequest, now time.Time) (*gossipv1.DeliverResponse, error) {
 	if now.Before(s.peer(from).banned) {
 		return nil, &MisbehavedError{from, errBounds}

@@ -70,7 +70,7 @@ func (c *challenges) open(origin string) *Challenge {
 		} else if len(b) > 0 {
 			ch = &Challenge{}
 			if json.Unmarshal(b, ch) != nil || ch.Origin != origin {
-				ch = nil // damaged: it is opened anew, if it must be
+				ch = nil // It is damaged. The next failed copy opens a new one.
 			}
 		}
 	}

@@ -29,7 +29,7 @@ const maxSteps = 600
 
 // addStep records that next replaces stored. The caller holds the log's turn.
 func (w *Witness) addStep(key [sha256.Size]byte, stored, next peerstore.Head) {
-	if stored.Time == 0 || next.Size == stored.Size { // Heads before the first one were other witnesses' business.
+	if stored.Time == 0 || next.Size == stored.Size { // Without an earlier head, or a larger one, there is no step.
 		return
 	}
 	w.mu.Lock()
@@ -48,7 +48,7 @@ func (w *Witness) signPassed(key [sha256.Size]byte, h *head, stored peerstore.He
 	defer w.mu.Unlock()
 	for _, s := range w.steps[key] {
 		if s.from <= h.c.Size && h.c.Size < s.to {
-			return w.opts.Signer.Sign(h.text, time.Unix(int64(s.at), 0)) //nolint:gosec // was a clock's once
+			return w.opts.Signer.Sign(h.text, time.Unix(int64(s.at), 0)) //nolint:gosec // a Unix time, so it fits
 		}
 	}
 	return checkpoint.Signature{}, &RefusedError{Status: http.StatusConflict, Size: stored.Size, Err: fmt.Errorf("this witness is at size %d", stored.Size)}

@@ -117,7 +117,7 @@ func (s *Server) fail(w http.ResponseWriter, r *http.Request, log *served, err e
 		return
 	case errors.As(err, &notFound) && log != nil && log.standby:
 		w.Header().Set("Cache-Control", "no-store")
-		http.Error(w, "this node is a standby, and only the writer knows whether that exists by now", http.StatusServiceUnavailable)
+		http.Error(w, "this standby lacks the file: ask the writer", http.StatusServiceUnavailable)
 		return
 	case errors.As(err, &notFound), errors.Is(err, mirrorstore.ErrNotFound):
 		w.Header().Set("Cache-Control", fresh) // It may come later.

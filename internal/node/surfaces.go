@@ -4,10 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log"
 	"log/slog"
 	"net"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -210,7 +210,7 @@ func (n *node) httpServer(handler http.Handler) *http.Server {
 		ReadTimeout:       timeout,
 		WriteTimeout:      2 * timeout,
 		IdleTimeout:       2 * time.Minute,
-		ErrorLog:          log.New(serverLog{n.opts.Logger}, "", 0),
+		ErrorLog:          slog.NewLogLogger(serverLog{n.opts.Logger.Handler()}, slog.LevelError),
 	}
 	crowd.CountHTTP(s)
 	return s
@@ -218,17 +218,18 @@ func (n *node) httpServer(handler http.Handler) *http.Server {
 
 // serverLog passes the HTTP server's messages to the node's log. Any stranger can break a handshake or a connection, and could
 // fill the disk that way, so those messages are for debugging only.
-type serverLog struct{ logger *slog.Logger }
+type serverLog struct{ slog.Handler }
 
-func (l serverLog) Write(b []byte) (int, error) {
-	text, level := strings.TrimSpace(string(b)), slog.LevelDebug
-	for _, ours := range []string{"http: panic", "http2: panic", "http: Accept error"} {
-		if strings.HasPrefix(text, ours) {
-			level = slog.LevelError
-		}
+// Handle implements slog.Handler.
+func (l serverLog) Handle(ctx context.Context, r slog.Record) error {
+	ours := []string{"http: panic", "http2: panic", "http: Accept error"}
+	if !slices.ContainsFunc(ours, func(prefix string) bool { return strings.HasPrefix(r.Message, prefix) }) {
+		r.Level = slog.LevelDebug
 	}
-	l.logger.Log(context.Background(), level, "the HTTP server reports an error", slog.String("err", text))
-	return len(b), nil
+	if !l.Enabled(ctx, r.Level) {
+		return nil
+	}
+	return l.Handler.Handle(ctx, r)
 }
 
 // counted counts requests by surface and class of status.

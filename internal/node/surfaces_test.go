@@ -17,7 +17,7 @@ import (
 
 // The witness and the registry's door set deadlines of their own. A wrapper without Unwrap would silently drop them.
 func TestReadDeadlineReachesTheConnection(t *testing.T) {
-	n := &node{cfg: &config.Config{}, metrics: telemetry.New("test")}
+	n := &node{cfg: &config.Config{}, opts: Options{Logger: slog.New(slog.DiscardHandler)}, metrics: telemetry.New("test")}
 	s := httptest.NewUnstartedServer(nil)
 	s.Listener = crowd.Listen(s.Listener, 1)
 	s.Config = n.httpServer(n.counted(priority.New().Handler(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {

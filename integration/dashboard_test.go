@@ -109,6 +109,8 @@ func TestWitnessIsReportedOnlyIfItCannotSign(t *testing.T) {
 		return unwrap(out)
 	}
 	contains(t, status(), "the witness "+m.id+" signs nothing")
+	hooks.Store(city, hook(func(w http.ResponseWriter, _ *http.Request) bool { fmt.Fprint(w, "<html>hello</html>"); return true }))
+	contains(t, status(), "the node of "+m.id+" does not answer")
 	hooks.Clear() // Now it could sign, but no round has needed it.
 	if out := status(); strings.Contains(out, "signs nothing") || !strings.Contains(out, "root.json version 1") {
 		t.Errorf("the status of a healthy alliance:\n%s", out)

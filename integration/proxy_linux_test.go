@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"net"
 	"net/http"
 	"os"
 	"os/exec"
 	"regexp"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -165,5 +167,28 @@ func TestStandbyLeavesNewFilesToTheWriter(t *testing.T) {
 		want(standby, path, http.StatusServiceUnavailable)
 		want(front, path+"?n=1", http.StatusNotFound)
 		want(front, path+"?n=2", http.StatusNotFound)
+	}
+}
+
+// A machine without power does not refuse connections. It drops them, as a socket with a full queue does.
+func TestBalancerPassesOverAMachineThatIsOff(t *testing.T) {
+	t.Parallel()
+	socket, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM|syscall.SOCK_CLOEXEC, 0)
+	noError(t, err)
+	defer syscall.Close(socket)
+	noError(t, syscall.Bind(socket, &syscall.SockaddrInet4{Addr: [4]byte{127, 0, 0, 1}}))
+	noError(t, syscall.Listen(socket, 0))
+	bound, err := syscall.Getsockname(socket)
+	noError(t, err)
+	off := &member{http: fmt.Sprint("127.0.0.1:", bound.(*syscall.SockaddrInet4).Port)}
+	queued, err := net.Dial("tcp", off.http)
+	noError(t, err)
+	defer queued.Close()
+
+	front := behindNginx(t, lone(t), off)
+	for range 4 {
+		if _, code, err := front.get(front, "/readyz"); code != http.StatusOK {
+			t.Errorf("status %d, %v", code, err)
+		}
 	}
 }

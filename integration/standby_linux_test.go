@@ -5,6 +5,9 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -101,8 +104,8 @@ func TestAllianceBringsBackALogThatLostItsStoreAndWriter(t *testing.T) {
 	m.same(before, old)
 }
 
-// stallBackup begins a backup that lasts until the test ends.
-func (m *member) stallBackup() {
+// stallBackup begins a backup that lasts until the test ends, or the result is closed.
+func (m *member) stallBackup() io.Closer {
 	t := m.a.t
 	c, err := net.Dial("unix", m.file("node/state/control.sock"))
 	noError(t, err)
@@ -112,6 +115,7 @@ func (m *member) stallBackup() {
 	status, err := bufio.NewReader(c).ReadString('\n')
 	noError(t, err)
 	contains(t, status, "200 OK")
+	return c
 }
 
 // An erasure can't be purged from the disk while a backup runs.
@@ -133,4 +137,25 @@ func TestStalledBackupStopsNeitherWriterNorStandby(t *testing.T) {
 	standby.adopt()
 	standby.awaitReady()
 	standby.loneOfficer(20).declare(1)
+}
+
+func TestErasureDuringABackupIsPurgedAfterIt(t *testing.T) {
+	t.Parallel()
+	m := lone(t)
+	m.pledge("secret", "open_data")
+	onDisk := func() bool {
+		files, err := filepath.Glob(m.file("node/data/pebble/*"))
+		noError(t, err)
+		return slices.ContainsFunc(files, func(file string) bool {
+			b, _ := os.ReadFile(file) // The database may have deleted it.
+			return strings.Contains(string(b), "The secret words")
+		})
+	}
+	backup := m.stallBackup()
+	m.erase("com/1")
+	if !onDisk() {
+		t.Fatal("the backup has not held up the purge")
+	}
+	noError(t, backup.Close())
+	until(t, "the text has left the disk", func() bool { return !onDisk() })
 }

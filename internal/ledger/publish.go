@@ -109,8 +109,8 @@ func (l *Ledger) Publish(ctx context.Context, batch []Submission) (*Outcome, err
 	if !slices.ContainsFunc(in, func(a admitted) bool { return a.body.GetNotice().GetErasure() != nil }) {
 		return out, nil
 	}
-	// The notice is already committed, so a failure here does not fail the call. The next erasure or the next start
-	// finishes the work, and /readyz reports it until then.
+	// The notice is already committed, so a failure here does not fail the call. The node finishes the work when a
+	// backup ends, at the next erasure, or at its next start.
 	if err := l.FinishErasures(context.WithoutCancel(ctx)); err != nil {
 		l.logger.Error("erasing", slog.String("origin", l.origin), slog.Any("err", err))
 	}

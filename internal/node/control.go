@@ -12,9 +12,9 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/node/config"
 )
@@ -52,7 +52,8 @@ type checkpoints struct {
 	cfg    config.Member
 	db     *pebbledb.DB
 	logger *slog.Logger
-	behind atomic.Bool // set while a standby does not follow its store
+	behind func() bool   // only on a standby: whether its copy may be old
+	ended  chan struct{} // only on a writer: gets an element when a backup has ended
 	mu     sync.Mutex
 }
 
@@ -63,7 +64,7 @@ type checkpointed struct {
 
 // serve makes a checkpoint, answers with its path, and removes it when the caller disconnects.
 func (c *checkpoints) serve(w http.ResponseWriter, r *http.Request) {
-	if c.behind.Load() {
+	if c.behind != nil && c.behind() {
 		http.Error(w, "this standby does not follow its store now, so its copy may be old. To back that up anyway, stop it", http.StatusServiceUnavailable)
 		return
 	}
@@ -81,6 +82,10 @@ func (c *checkpoints) serve(w http.ResponseWriter, r *http.Request) {
 		if err := remove(); err != nil {
 			c.logger.Error("removing a checkpoint: erased bodies stay on the disk until it is removed", slog.Any("err", err))
 		}
+		select {
+		case c.ended <- struct{}{}:
+		default:
+		}
 	}()
 	if err := json.NewEncoder(w).Encode(checkpointed{dir}); err != nil {
 		return
@@ -89,6 +94,23 @@ func (c *checkpoints) serve(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	<-r.Context().Done()
+}
+
+// purgeAfter finishes the erasures that a backup has held up, until ctx ends. Later backups would copy their texts otherwise.
+func (c *checkpoints) purgeAfter(ctx context.Context, l *ledger.Ledger) {
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-c.ended:
+		}
+		if l.ReadOnly() != "" {
+			continue
+		}
+		if err := l.FinishErasures(ctx); err != nil && ctx.Err() == nil {
+			c.logger.Warn("a body can't be erased now", slog.Any("err", err))
+		}
+	}
 }
 
 // makeCheckpoint makes a checkpoint of db. Until remove is called no erasure takes anything off the disk.

@@ -155,7 +155,7 @@ func (n *node) start(ctx context.Context, g *errgroup.Group, httpListener, grpcL
 		return err
 	}
 	for _, m := range n.members {
-		n.backups = append(n.backups, &checkpoints{cfg: m.cfg, db: m.db, logger: n.opts.Logger})
+		n.backups = append(n.backups, &checkpoints{cfg: m.cfg, db: m.db, logger: n.opts.Logger, ended: make(chan struct{}, 1)})
 	}
 	privates, err := n.openPrivate()
 	if err != nil {
@@ -170,8 +170,9 @@ func (n *node) start(ctx context.Context, g *errgroup.Group, httpListener, grpcL
 		g.Go(func() error { return p.serve(p.Listener) })
 	}
 	g.Go(func() error { return n.reloads(ctx) })
-	for _, m := range n.members {
+	for i, m := range n.members {
 		g.Go(func() error { m.run(ctx); return nil })
+		g.Go(func() error { n.backups[i].purgeAfter(ctx, m.ledger); return nil })
 		if m.shared != nil {
 			g.Go(func() error { m.flush(ctx, n.opts.Logger); return nil })
 			g.Go(func() error { return m.stepDownOnHalt(ctx) })

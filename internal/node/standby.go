@@ -32,6 +32,14 @@ type standby struct {
 	store  *trillianstore.Store
 	logger *slog.Logger
 	copies []*logCopy
+
+	followed atomic.Pointer[time.Time] // when the last update began; nil if it failed
+}
+
+// isBehind reports whether the copies may lack more than a few seconds. An update that hangs returns no error for a long time.
+func (s *standby) isBehind() bool {
+	at := s.followed.Load()
+	return at == nil || time.Since(*at) > trillianstore.LeaseTime
 }
 
 // logCopy is one member's log on a standby.
@@ -43,7 +51,6 @@ type logCopy struct {
 	state   *signingkey.State
 	db      *pebbledb.DB
 	log     *logstore.Log
-	backups *checkpoints
 	stale   bool // the data must go
 	retired bool
 }
@@ -78,8 +85,6 @@ func (c *logCopy) open(ctx context.Context, logger *slog.Logger) (err error) {
 	if c.log, err = logstore.Open(c.db, logstore.Options{PureIdentity: true, Logger: logger}); err != nil {
 		return fmt.Errorf("%w: move %s away, and the node copies the log from the store", err, c.cfg.Data)
 	}
-	c.backups = &checkpoints{cfg: c.cfg, db: c.db, logger: logger}
-	c.backups.behind.Store(true)
 	c.Copy, err = ledger.OpenCopy(ctx, c.origin, c.db, c.log, c.state.Last(), logger)
 	return err
 }
@@ -228,9 +233,12 @@ func (s *standby) await(ctx context.Context, say func(why string, isTrouble bool
 	_, err := os.Stat(s.cfg.Members[0].Keys.LogEd25519)
 	lacksSomeKeys := unfit != nil && err == nil // A machine with some keys is meant to take over.
 	for said := ""; ctx.Err() == nil; waitFor(ctx, standbyPoll, nil) {
+		begun := time.Now()
 		why, err := s.update(ctx)
-		for _, c := range s.copies {
-			c.backups.behind.Store(err != nil)
+		if err == nil {
+			s.followed.Store(&begun)
+		} else {
+			s.followed.Store(nil)
 		}
 		if why == "" && unfit != nil {
 			why = "the writer is gone"
@@ -291,7 +299,7 @@ func (n *node) standBy(ctx context.Context, store *trillianstore.Store) (t *term
 	}
 	for _, c := range s.copies {
 		files.Standby(mux, c.cfg.BasePath, c.Ledger())
-		n.backups = append(n.backups, c.backups)
+		n.backups = append(n.backups, &checkpoints{cfg: c.cfg, db: c.db, logger: n.opts.Logger, behind: s.isBehind})
 	}
 	mux.HandleFunc("GET /healthz", serveAlive)
 	mux.HandleFunc("/", unavailable)

@@ -56,10 +56,13 @@ func nodeIsSilent(ctx context.Context, a *app.App, in *app.Registry, m *roster.M
 	if w != nil {
 		place = client.WitnessURL(w.URL, in.Newest.Terms.Registry.Origin)
 	}
-	_, err := headAt(ctx, a, place)
+	note, err := headAt(ctx, a, place)
 	if w != nil && client.IsNotFound(err) {
 		askToSign(ctx, a, in.Newest, w)
-		_, err = headAt(ctx, a, place)
+		note, err = headAt(ctx, a, place)
+	}
+	if err == nil { // A proxy may answer every path with a page of its own.
+		_, err = checkpoint.Unverified(note)
 	}
 	switch {
 	case err == nil:

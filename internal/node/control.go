@@ -52,8 +52,8 @@ type checkpoints struct {
 	cfg    config.Member
 	db     *pebbledb.DB
 	logger *slog.Logger
-	behind func() bool   // only on a standby: whether its copy may be old
-	ended  chan struct{} // only on a writer: gets an element when a backup has ended
+	behind func() bool // only on a standby: whether its copy may be old
+	ended  news        // only on a writer: says that a backup has ended
 	mu     sync.Mutex
 }
 
@@ -82,10 +82,7 @@ func (c *checkpoints) serve(w http.ResponseWriter, r *http.Request) {
 		if err := remove(); err != nil {
 			c.logger.Error("removing a checkpoint: erased bodies stay on the disk until it is removed", slog.Any("err", err))
 		}
-		select {
-		case c.ended <- struct{}{}:
-		default:
-		}
+		c.ended.tell()
 	}()
 	if err := json.NewEncoder(w).Encode(checkpointed{dir}); err != nil {
 		return

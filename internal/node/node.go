@@ -155,7 +155,7 @@ func (n *node) start(ctx context.Context, g *errgroup.Group, httpListener, grpcL
 		return err
 	}
 	for _, m := range n.members {
-		n.backups = append(n.backups, &checkpoints{cfg: m.cfg, db: m.db, logger: n.opts.Logger, ended: make(chan struct{}, 1)})
+		n.backups = append(n.backups, &checkpoints{cfg: m.cfg, db: m.db, logger: n.opts.Logger, ended: make(news, 1)})
 	}
 	privates, err := n.openPrivate()
 	if err != nil {

@@ -93,11 +93,16 @@ func (m *Metrics) WatchPages(origin string, available func() bool) {
 		Name: "cityproof_pages_down", Help: "1 if the public pages have no index, most often because the disk is nearly full.",
 		ConstLabels: prometheus.Labels{"origin": origin},
 	}
+	m.watchFlag(opts, func() bool { return !available() })
+}
+
+// watchFlag adds a gauge that is 1 while isSet returns true, and 0 otherwise.
+func (m *Metrics) watchFlag(opts prometheus.GaugeOpts, isSet func() bool) {
 	m.registry.MustRegister(prometheus.NewGaugeFunc(opts, func() float64 {
-		if available() {
-			return 0
+		if isSet() {
+			return 1
 		}
-		return 1
+		return 0
 	}))
 }
 
@@ -113,23 +118,13 @@ func (m *Metrics) WatchDisk(origin string, free func() uint64) {
 // WatchStandby adds a gauge that only a standby has.
 func (m *Metrics) WatchStandby(troubled func() bool) {
 	opts := prometheus.GaugeOpts{Name: "cityproof_standby_stuck", Help: "Only on a standby: 1 if it can't follow the store, or lacks some of its keys."}
-	m.registry.MustRegister(prometheus.NewGaugeFunc(opts, func() float64 {
-		if troubled() {
-			return 1
-		}
-		return 0
-	}))
+	m.watchFlag(opts, troubled)
 }
 
 // WatchStore adds a gauge that only the writer of a store has.
 func (m *Metrics) WatchStore(alone func() bool) {
 	opts := prometheus.GaugeOpts{Name: "cityproof_store_alone", Help: "Only on the writer of a store: 1 if the database confirms writes without a second server."}
-	m.registry.MustRegister(prometheus.NewGaugeFunc(opts, func() float64 {
-		if alone() {
-			return 1
-		}
-		return 0
-	}))
+	m.watchFlag(opts, alone)
 }
 
 // WatchAlliance adds the gauges of one member's part in its alliance, computed when read.

@@ -1,0 +1,10 @@
+// Package cell reads single cells of people's tables: ask [Said] whether a cell holds anything,
+// then read it with [Count], [YesNo], [Date] or [Duration].
+//
+// It knows Arabic, Chinese, Dutch, English, French, German, Japanese, Korean, Portuguese and
+// Spanish, by the words in words.txt. What it reads may be signed for ever, so a cell that has two
+// readings is refused. Errors are short reasons for a report, and do not repeat the cell.
+//
+// The package is pure, and sees one cell at a time. What only a whole column can tell, such as the
+// order of day and month, is the caller's to collect with [OrderOf] and [UnitIn].
+package cell

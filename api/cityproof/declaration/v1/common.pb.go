@@ -478,8 +478,12 @@ type Attachment struct {
 	Sha256    []byte                 `protobuf:"bytes,3,opt,name=sha256,proto3,oneof" json:"sha256,omitempty"`
 	MediaType *string                `protobuf:"bytes,4,opt,name=media_type,json=mediaType,proto3,oneof" json:"media_type,omitempty"`
 	// Bytes.
-	Size          *uint32 `protobuf:"varint,5,opt,name=size,proto3,oneof" json:"size,omitempty"`
-	AsOf          *string `protobuf:"bytes,6,opt,name=as_of,json=asOf,proto3,oneof" json:"as_of,omitempty"`
+	Size *uint32 `protobuf:"varint,5,opt,name=size,proto3,oneof" json:"size,omitempty"`
+	AsOf *string `protobuf:"bytes,6,opt,name=as_of,json=asOf,proto3,oneof" json:"as_of,omitempty"`
+	// The file is a GeoJSON list of this many of the deployment's sites. 0 says
+	// that it is no such list, although it looks like one.
+	Places        *uint32 `protobuf:"varint,7,opt,name=places,proto3,oneof" json:"places,omitempty"`
+	Part          *Part   `protobuf:"bytes,8,opt,name=part,proto3" json:"part,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -556,6 +560,85 @@ func (x *Attachment) GetAsOf() string {
 	return ""
 }
 
+func (x *Attachment) GetPlaces() uint32 {
+	if x != nil && x.Places != nil {
+		return *x.Places
+	}
+	return 0
+}
+
+func (x *Attachment) GetPart() *Part {
+	if x != nil {
+		return x.Part
+	}
+	return nil
+}
+
+// Part says that an attachment is a piece of a file of more than 10 MiB. The
+// pieces with one sha256, joined in the order of their numbers, are that file.
+type Part struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// From 1.
+	Number *uint32 `protobuf:"varint,1,opt,name=number,proto3,oneof" json:"number,omitempty"`
+	// How many parts the file has.
+	Parts *uint32 `protobuf:"varint,2,opt,name=parts,proto3,oneof" json:"parts,omitempty"`
+	// Of the whole file.
+	Sha256        []byte `protobuf:"bytes,3,opt,name=sha256,proto3,oneof" json:"sha256,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Part) Reset() {
+	*x = Part{}
+	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Part) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Part) ProtoMessage() {}
+
+func (x *Part) ProtoReflect() protoreflect.Message {
+	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Part.ProtoReflect.Descriptor instead.
+func (*Part) Descriptor() ([]byte, []int) {
+	return file_cityproof_declaration_v1_common_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *Part) GetNumber() uint32 {
+	if x != nil && x.Number != nil {
+		return *x.Number
+	}
+	return 0
+}
+
+func (x *Part) GetParts() uint32 {
+	if x != nil && x.Parts != nil {
+		return *x.Parts
+	}
+	return 0
+}
+
+func (x *Part) GetSha256() []byte {
+	if x != nil {
+		return x.Sha256
+	}
+	return nil
+}
+
 // Withheld says that a field's value is known and not shown (OMB inventory,
 // "is_withheld"). The salted hash commits to the value of that day.
 type Withheld struct {
@@ -572,7 +655,7 @@ type Withheld struct {
 
 func (x *Withheld) Reset() {
 	*x = Withheld{}
-	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[4]
+	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -584,7 +667,7 @@ func (x *Withheld) String() string {
 func (*Withheld) ProtoMessage() {}
 
 func (x *Withheld) ProtoReflect() protoreflect.Message {
-	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[4]
+	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -597,7 +680,7 @@ func (x *Withheld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Withheld.ProtoReflect.Descriptor instead.
 func (*Withheld) Descriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_common_proto_rawDescGZIP(), []int{4}
+	return file_cityproof_declaration_v1_common_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Withheld) GetFieldPath() string {
@@ -651,7 +734,7 @@ type Party struct {
 
 func (x *Party) Reset() {
 	*x = Party{}
-	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[5]
+	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -663,7 +746,7 @@ func (x *Party) String() string {
 func (*Party) ProtoMessage() {}
 
 func (x *Party) ProtoReflect() protoreflect.Message {
-	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[5]
+	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -676,7 +759,7 @@ func (x *Party) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Party.ProtoReflect.Descriptor instead.
 func (*Party) Descriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_common_proto_rawDescGZIP(), []int{5}
+	return file_cityproof_declaration_v1_common_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Party) GetName() string {
@@ -739,7 +822,7 @@ type Point struct {
 
 func (x *Point) Reset() {
 	*x = Point{}
-	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[6]
+	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -751,7 +834,7 @@ func (x *Point) String() string {
 func (*Point) ProtoMessage() {}
 
 func (x *Point) ProtoReflect() protoreflect.Message {
-	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[6]
+	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -764,7 +847,7 @@ func (x *Point) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Point.ProtoReflect.Descriptor instead.
 func (*Point) Descriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_common_proto_rawDescGZIP(), []int{6}
+	return file_cityproof_declaration_v1_common_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Point) GetLatitudeE7() int32 {
@@ -792,7 +875,7 @@ type Area struct {
 
 func (x *Area) Reset() {
 	*x = Area{}
-	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[7]
+	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -804,7 +887,7 @@ func (x *Area) String() string {
 func (*Area) ProtoMessage() {}
 
 func (x *Area) ProtoReflect() protoreflect.Message {
-	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[7]
+	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -817,7 +900,7 @@ func (x *Area) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Area.ProtoReflect.Descriptor instead.
 func (*Area) Descriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_common_proto_rawDescGZIP(), []int{7}
+	return file_cityproof_declaration_v1_common_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Area) GetCorners() []*Point {
@@ -843,7 +926,7 @@ type LegalBasis struct {
 
 func (x *LegalBasis) Reset() {
 	*x = LegalBasis{}
-	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[8]
+	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -855,7 +938,7 @@ func (x *LegalBasis) String() string {
 func (*LegalBasis) ProtoMessage() {}
 
 func (x *LegalBasis) ProtoReflect() protoreflect.Message {
-	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[8]
+	mi := &file_cityproof_declaration_v1_common_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -868,7 +951,7 @@ func (x *LegalBasis) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LegalBasis.ProtoReflect.Descriptor instead.
 func (*LegalBasis) Descriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_common_proto_rawDescGZIP(), []int{8}
+	return file_cityproof_declaration_v1_common_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *LegalBasis) GetTerm() *Term {
@@ -923,7 +1006,7 @@ const file_cityproof_declaration_v1_common_proto_rawDesc = "" +
 	"\x04code\x18\x02 \x01(\tB\b\xaa\xd4\x18\x04\b\x01 dH\x01R\x04code\x88\x01\x01\x12F\n" +
 	"\x05other\x18\x03 \x01(\v2'.cityproof.declaration.v1.LocalizedTextB\a\xaa\xd4\x18\x03 \xc8\x01R\x05otherB\t\n" +
 	"\a_schemeB\a\n" +
-	"\x05_code\"\xa9\x02\n" +
+	"\x05_code\"\x99\x03\n" +
 	"\n" +
 	"Attachment\x12$\n" +
 	"\x05title\x18\x01 \x01(\tB\t\xaa\xd4\x18\x05\b\x01 \xc8\x01H\x00R\x05title\x88\x01\x01\x12\x1d\n" +
@@ -932,13 +1015,26 @@ const file_cityproof_declaration_v1_common_proto_rawDesc = "" +
 	"\n" +
 	"media_type\x18\x04 \x01(\tB\b\xaa\xd4\x18\x04 d8\x0fH\x03R\tmediaType\x88\x01\x01\x12\"\n" +
 	"\x04size\x18\x05 \x01(\rB\t\xaa\xd4\x18\x050\x80\x80\x80\x05H\x04R\x04size\x88\x01\x01\x12 \n" +
-	"\x05as_of\x18\x06 \x01(\tB\x06\xaa\xd4\x18\x028\x02H\x05R\x04asOf\x88\x01\x01B\b\n" +
+	"\x05as_of\x18\x06 \x01(\tB\x06\xaa\xd4\x18\x028\x02H\x05R\x04asOf\x88\x01\x01\x12'\n" +
+	"\x06places\x18\a \x01(\rB\n" +
+	"\xaa\xd4\x18\x060\x90\xa1\x0fp\x04H\x06R\x06places\x88\x01\x01\x12:\n" +
+	"\x04part\x18\b \x01(\v2\x1e.cityproof.declaration.v1.PartB\x06\xaa\xd4\x18\x02p\x04R\x04partB\b\n" +
 	"\x06_titleB\x06\n" +
 	"\x04_urlB\t\n" +
 	"\a_sha256B\r\n" +
 	"\v_media_typeB\a\n" +
 	"\x05_sizeB\b\n" +
-	"\x06_as_of\"\xea\x02\n" +
+	"\x06_as_ofB\t\n" +
+	"\a_places\"\x9d\x01\n" +
+	"\x04Part\x12'\n" +
+	"\x06number\x18\x01 \x01(\rB\n" +
+	"\xaa\xd4\x18\x06\b\x01(\x010\x14H\x00R\x06number\x88\x01\x01\x12%\n" +
+	"\x05parts\x18\x02 \x01(\rB\n" +
+	"\xaa\xd4\x18\x06\b\x01(\x020\x14H\x01R\x05parts\x88\x01\x01\x12%\n" +
+	"\x06sha256\x18\x03 \x01(\fB\b\xaa\xd4\x18\x04\b\x01X H\x02R\x06sha256\x88\x01\x01B\t\n" +
+	"\a_numberB\b\n" +
+	"\x06_partsB\t\n" +
+	"\a_sha256\"\xea\x02\n" +
 	"\bWithheld\x12/\n" +
 	"\n" +
 	"field_path\x18\x01 \x01(\tB\v\xaa\xd4\x18\a\b\x01 \xc8\x018\x0eH\x00R\tfieldPath\x88\x01\x01\x12M\n" +
@@ -1047,7 +1143,7 @@ func file_cityproof_declaration_v1_common_proto_rawDescGZIP() []byte {
 }
 
 var file_cityproof_declaration_v1_common_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
-var file_cityproof_declaration_v1_common_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
+var file_cityproof_declaration_v1_common_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
 var file_cityproof_declaration_v1_common_proto_goTypes = []any{
 	(WithheldReason)(0),   // 0: cityproof.declaration.v1.WithheldReason
 	(PartyRole)(0),        // 1: cityproof.declaration.v1.PartyRole
@@ -1057,27 +1153,29 @@ var file_cityproof_declaration_v1_common_proto_goTypes = []any{
 	(*Text)(nil),          // 5: cityproof.declaration.v1.Text
 	(*Term)(nil),          // 6: cityproof.declaration.v1.Term
 	(*Attachment)(nil),    // 7: cityproof.declaration.v1.Attachment
-	(*Withheld)(nil),      // 8: cityproof.declaration.v1.Withheld
-	(*Party)(nil),         // 9: cityproof.declaration.v1.Party
-	(*Point)(nil),         // 10: cityproof.declaration.v1.Point
-	(*Area)(nil),          // 11: cityproof.declaration.v1.Area
-	(*LegalBasis)(nil),    // 12: cityproof.declaration.v1.LegalBasis
-	(Scheme)(0),           // 13: cityproof.declaration.v1.Scheme
+	(*Part)(nil),          // 8: cityproof.declaration.v1.Part
+	(*Withheld)(nil),      // 9: cityproof.declaration.v1.Withheld
+	(*Party)(nil),         // 10: cityproof.declaration.v1.Party
+	(*Point)(nil),         // 11: cityproof.declaration.v1.Point
+	(*Area)(nil),          // 12: cityproof.declaration.v1.Area
+	(*LegalBasis)(nil),    // 13: cityproof.declaration.v1.LegalBasis
+	(Scheme)(0),           // 14: cityproof.declaration.v1.Scheme
 }
 var file_cityproof_declaration_v1_common_proto_depIdxs = []int32{
 	5,  // 0: cityproof.declaration.v1.LocalizedText.texts:type_name -> cityproof.declaration.v1.Text
-	13, // 1: cityproof.declaration.v1.Term.scheme:type_name -> cityproof.declaration.v1.Scheme
+	14, // 1: cityproof.declaration.v1.Term.scheme:type_name -> cityproof.declaration.v1.Scheme
 	4,  // 2: cityproof.declaration.v1.Term.other:type_name -> cityproof.declaration.v1.LocalizedText
-	0,  // 3: cityproof.declaration.v1.Withheld.reason:type_name -> cityproof.declaration.v1.WithheldReason
-	1,  // 4: cityproof.declaration.v1.Party.role:type_name -> cityproof.declaration.v1.PartyRole
-	10, // 5: cityproof.declaration.v1.Area.corners:type_name -> cityproof.declaration.v1.Point
-	6,  // 6: cityproof.declaration.v1.LegalBasis.term:type_name -> cityproof.declaration.v1.Term
-	4,  // 7: cityproof.declaration.v1.LegalBasis.withdrawal:type_name -> cityproof.declaration.v1.LocalizedText
-	8,  // [8:8] is the sub-list for method output_type
-	8,  // [8:8] is the sub-list for method input_type
-	8,  // [8:8] is the sub-list for extension type_name
-	8,  // [8:8] is the sub-list for extension extendee
-	0,  // [0:8] is the sub-list for field type_name
+	8,  // 3: cityproof.declaration.v1.Attachment.part:type_name -> cityproof.declaration.v1.Part
+	0,  // 4: cityproof.declaration.v1.Withheld.reason:type_name -> cityproof.declaration.v1.WithheldReason
+	1,  // 5: cityproof.declaration.v1.Party.role:type_name -> cityproof.declaration.v1.PartyRole
+	11, // 6: cityproof.declaration.v1.Area.corners:type_name -> cityproof.declaration.v1.Point
+	6,  // 7: cityproof.declaration.v1.LegalBasis.term:type_name -> cityproof.declaration.v1.Term
+	4,  // 8: cityproof.declaration.v1.LegalBasis.withdrawal:type_name -> cityproof.declaration.v1.LocalizedText
+	9,  // [9:9] is the sub-list for method output_type
+	9,  // [9:9] is the sub-list for method input_type
+	9,  // [9:9] is the sub-list for extension type_name
+	9,  // [9:9] is the sub-list for extension extendee
+	0,  // [0:9] is the sub-list for field type_name
 }
 
 func init() { file_cityproof_declaration_v1_common_proto_init() }
@@ -1092,14 +1190,15 @@ func file_cityproof_declaration_v1_common_proto_init() {
 	file_cityproof_declaration_v1_common_proto_msgTypes[4].OneofWrappers = []any{}
 	file_cityproof_declaration_v1_common_proto_msgTypes[5].OneofWrappers = []any{}
 	file_cityproof_declaration_v1_common_proto_msgTypes[6].OneofWrappers = []any{}
-	file_cityproof_declaration_v1_common_proto_msgTypes[8].OneofWrappers = []any{}
+	file_cityproof_declaration_v1_common_proto_msgTypes[7].OneofWrappers = []any{}
+	file_cityproof_declaration_v1_common_proto_msgTypes[9].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cityproof_declaration_v1_common_proto_rawDesc), len(file_cityproof_declaration_v1_common_proto_rawDesc)),
 			NumEnums:      4,
-			NumMessages:   9,
+			NumMessages:   10,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -1061,12 +1061,18 @@ func (x *Affected) GetVulnerable() bool {
 // Site is one place of a deployment: a point, an area (a mobile sensor's, as
 // Amsterdam asks), or only a label.
 type Site struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Point         *Point                 `protobuf:"bytes,1,opt,name=point,proto3" json:"point,omitempty"`
-	Area          *Area                  `protobuf:"bytes,2,opt,name=area,proto3" json:"area,omitempty"`
-	Precision     *SitePrecision         `protobuf:"varint,3,opt,name=precision,proto3,enum=cityproof.declaration.v1.SitePrecision,oneof" json:"precision,omitempty"`
-	Label         *string                `protobuf:"bytes,4,opt,name=label,proto3,oneof" json:"label,omitempty"`
-	Mobile        *bool                  `protobuf:"varint,5,opt,name=mobile,proto3,oneof" json:"mobile,omitempty"`
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Point     *Point                 `protobuf:"bytes,1,opt,name=point,proto3" json:"point,omitempty"`
+	Area      *Area                  `protobuf:"bytes,2,opt,name=area,proto3" json:"area,omitempty"`
+	Precision *SitePrecision         `protobuf:"varint,3,opt,name=precision,proto3,enum=cityproof.declaration.v1.SitePrecision,oneof" json:"precision,omitempty"`
+	Label     *string                `protobuf:"bytes,4,opt,name=label,proto3,oneof" json:"label,omitempty"`
+	Mobile    *bool                  `protobuf:"varint,5,opt,name=mobile,proto3,oneof" json:"mobile,omitempty"`
+	// Number of devices at this place.
+	Units *uint32 `protobuf:"varint,6,opt,name=units,proto3,oneof" json:"units,omitempty"`
+	// What the owner's own list calls the place or its device.
+	Id *string `protobuf:"bytes,7,opt,name=id,proto3,oneof" json:"id,omitempty"`
+	// Where the device looks, in degrees clockwise from north.
+	Direction     *uint32 `protobuf:"varint,8,opt,name=direction,proto3,oneof" json:"direction,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1134,6 +1140,27 @@ func (x *Site) GetMobile() bool {
 		return *x.Mobile
 	}
 	return false
+}
+
+func (x *Site) GetUnits() uint32 {
+	if x != nil && x.Units != nil {
+		return *x.Units
+	}
+	return 0
+}
+
+func (x *Site) GetId() string {
+	if x != nil && x.Id != nil {
+		return *x.Id
+	}
+	return ""
+}
+
+func (x *Site) GetDirection() uint32 {
+	if x != nil && x.Direction != nil {
+		return *x.Direction
+	}
+	return 0
 }
 
 // Exemption says why there is no assessment (V-10).
@@ -1406,17 +1433,24 @@ const file_cityproof_declaration_v1_deployment_proto_rawDesc = "" +
 	"vulnerable\x18\x03 \x01(\bH\x01R\n" +
 	"vulnerable\x88\x01\x01B\x0f\n" +
 	"\r_relationshipB\r\n" +
-	"\v_vulnerable\"\xa1\x02\n" +
+	"\v_vulnerable\"\xb0\x03\n" +
 	"\x04Site\x125\n" +
 	"\x05point\x18\x01 \x01(\v2\x1f.cityproof.declaration.v1.PointR\x05point\x122\n" +
 	"\x04area\x18\x02 \x01(\v2\x1e.cityproof.declaration.v1.AreaR\x04area\x12J\n" +
 	"\tprecision\x18\x03 \x01(\x0e2'.cityproof.declaration.v1.SitePrecisionH\x00R\tprecision\x88\x01\x01\x12\"\n" +
 	"\x05label\x18\x04 \x01(\tB\a\xaa\xd4\x18\x03 \xc8\x01H\x01R\x05label\x88\x01\x01\x12\x1b\n" +
-	"\x06mobile\x18\x05 \x01(\bH\x02R\x06mobile\x88\x01\x01B\f\n" +
+	"\x06mobile\x18\x05 \x01(\bH\x02R\x06mobile\x88\x01\x01\x12!\n" +
+	"\x05units\x18\x06 \x01(\rB\x06\xaa\xd4\x18\x02p\x04H\x03R\x05units\x88\x01\x01\x12\x1d\n" +
+	"\x02id\x18\a \x01(\tB\b\xaa\xd4\x18\x04 dp\x04H\x04R\x02id\x88\x01\x01\x12,\n" +
+	"\tdirection\x18\b \x01(\rB\t\xaa\xd4\x18\x050\xe7\x02p\x04H\x05R\tdirection\x88\x01\x01B\f\n" +
 	"\n" +
 	"_precisionB\b\n" +
 	"\x06_labelB\t\n" +
-	"\a_mobile\"\xd7\x02\n" +
+	"\a_mobileB\b\n" +
+	"\x06_unitsB\x05\n" +
+	"\x03_idB\f\n" +
+	"\n" +
+	"_direction\"\xd7\x02\n" +
 	"\tExemption\x12N\n" +
 	"\x06ground\x18\x01 \x01(\x0e2).cityproof.declaration.v1.ExemptionGroundB\x06\xaa\xd4\x18\x02\b\x01H\x00R\x06ground\x88\x01\x01\x12(\n" +
 	"\bcitation\x18\x02 \x01(\tB\a\xaa\xd4\x18\x03 \xf4\x03H\x01R\bcitation\x88\x01\x01\x12D\n" +

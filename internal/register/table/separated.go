@@ -1,0 +1,188 @@
+package table
+
+import (
+	"bytes"
+	"fmt"
+	"regexp"
+)
+
+var separatorLine = regexp.MustCompile(`^"?(?i:sep)=([\t -~])"?[,;\t]*(\r\n|\r|\n)`)
+
+func readSeparated(text []byte, opt Options) (*Table, error) {
+	s := &sheet{}
+	sc := &scanner{text: text, line: 1}
+	if m := separatorLine.FindSubmatch(text[:min(len(text), MaxColumns)]); m != nil && m[1][0] != '"' {
+		sc.sep, sc.at, sc.line = m[1][0], len(m[0]), 2
+		s.left = append(s.left, Left{Line: 1, Why: Title, Text: clip(string(m[0]))})
+	} else {
+		sc.sep = findSeparator(text, opt)
+	}
+	var p packer
+	for sc.at < len(text) && p.err == nil {
+		line := sc.line
+		if err := sc.record(&p); err != nil {
+			return nil, err
+		}
+		s.add(&p, line, false)
+	}
+	if p.err != nil {
+		return nil, p.err
+	}
+	t, err := fromSheet(s, opt)
+	if err != nil {
+		return nil, err
+	}
+	t.Container = "csv"
+	t.Separator = string(rune(sc.sep))
+	return t, nil
+}
+
+// findSeparator reads the first lines with each separator. The best one gives the most known heads,
+// and then the most rows as wide as their header. Counting signs would fail on decimal commas.
+func findSeparator(text []byte, opt Options) byte {
+	best, bestKnown, bestFit := byte(','), 0, 0.0
+	for _, sep := range []byte("\t;,|") {
+		sc := &scanner{text: text, line: 1, sep: sep}
+		var p packer
+		var rows []Row
+		var fields []int
+		for sc.at < len(text) && len(rows) < 2*headerSearch && p.err == nil {
+			line := sc.line
+			if sc.record(&p) != nil {
+				break
+			}
+			if cells := p.pack(); cells != "" {
+				rows = append(rows, Row{Line: line, cells: cells})
+				fields = append(fields, sc.fields)
+			}
+		}
+		h := findHeader(rows, opt)
+		if h < 0 {
+			continue
+		}
+		known, fit := shapeOf(rows[h], opt).known, 0.0
+		if fields[h] > 1 {
+			for _, n := range fields[h:] {
+				if n == fields[h] {
+					fit++
+				} else if n > 1 {
+					fit += 0.5
+				}
+			}
+			// Many columns break a tie. Quotes that close in mid-cell speak against a separator.
+			fit += float64(fields[h])/MaxColumns - float64(sc.strays)/4
+			fit /= float64(len(rows))
+		} else if sep != ',' {
+			continue
+		}
+		if known > bestKnown || known == bestKnown && fit > bestFit {
+			best, bestKnown, bestFit = sep, known, fit
+		}
+	}
+	return best
+}
+
+// A scanner reads RFC 4180 as people write it. Package encoding/csv does not serve: it knows no
+// lone CR, and once it allows 5" in a cell, it also lets an open quote swallow the rest of a file.
+type scanner struct {
+	text     []byte
+	sep      byte
+	at, line int
+	fields   int // in the last record, with the empty ones
+	strays   int // quotes inside quoted fields that were not doubled
+	buf      []byte
+}
+
+// record adds the cells of the next record to p.
+func (s *scanner) record(p *packer) error {
+	if bytes.HasPrefix(s.text[s.at:], []byte(utf8Mark)) {
+		s.at += len(utf8Mark) // a further page begins here
+	}
+	for s.fields = 1; ; s.fields++ {
+		field, err := s.field()
+		if err != nil {
+			return err
+		}
+		p.add(s.fields-1, field)
+		if s.at == len(s.text) {
+			return nil
+		}
+		s.at++
+		if s.text[s.at-1] != s.sep {
+			if s.text[s.at-1] == '\r' && s.at < len(s.text) && s.text[s.at] == '\n' {
+				s.at++
+			}
+			s.line++
+			return nil
+		}
+	}
+}
+
+func (s *scanner) endsField(i int) bool {
+	return i == len(s.text) || s.text[i] == s.sep || s.text[i] == '\n' || s.text[i] == '\r'
+}
+
+func (s *scanner) skipSpaces(i int) int {
+	for !s.endsField(i) && (s.text[i] == ' ' || s.text[i] == '\t') {
+		i++
+	}
+	return i
+}
+
+func (s *scanner) field() ([]byte, error) {
+	if i := s.skipSpaces(s.at); i < len(s.text) && s.text[i] == '"' {
+		return s.quoted(i + 1)
+	}
+	return s.plain(), nil
+}
+
+func (s *scanner) plain() []byte {
+	from := s.at
+	for !s.endsField(s.at) {
+		s.at++
+	}
+	return s.text[from:s.at]
+}
+
+// quoted reads a field whose text begins at i. A quote in mid-field is text as long as the field
+// stays on one line. Over several lines it more likely opens a later row's field, and the rows
+// between would vanish into this cell.
+func (s *scanner) quoted(i int) ([]byte, error) {
+	s.buf = s.buf[:0]
+	breaks, strays, parted := 0, 0, false
+	for ; i < len(s.text); i++ {
+		c := s.text[i]
+		switch {
+		case c == '"' && i+1 < len(s.text) && s.text[i+1] == '"':
+			i++
+		case c == '"' && s.endsField(s.skipSpaces(i+1)):
+			s.at = s.skipSpaces(i + 1)
+			s.line += breaks
+			return s.buf, nil
+		case c == '"' && breaks > 0:
+			return nil, s.unclosed()
+		case c == '"':
+			strays++
+			s.strays++
+		case strays%2 == 1 && !parted && s.endsField(i):
+			return s.plain(), nil // the quotes were around a word: "Old" Market
+		case c == s.sep:
+			parted = true
+		case c == '\r', c == '\n' && s.text[i-1] != '\r':
+			if strays > 0 {
+				return nil, s.unclosed()
+			}
+			breaks++
+		}
+		s.buf = append(s.buf, c)
+	}
+	if strays%2 == 1 && !parted {
+		return s.plain(), nil
+	}
+	return nil, s.unclosed()
+}
+
+func (s *scanner) unclosed() error {
+	return fmt.Errorf("line %d: a cell opens with a quote that is never closed; "+
+		"the file is cut short, or a quote inside the cell must be doubled", s.line)
+}

@@ -1,0 +1,220 @@
+package table
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"strings"
+)
+
+// The limits of one file. An error names the one that was passed.
+const (
+	MaxBytes   = 256 << 20 // of the file, and of the text of all its cells
+	MaxRows    = 500_000
+	MaxColumns = 2000
+
+	// maxLines counts empty lines too. A spreadsheet may save all of its 1,048,576 rows.
+	maxLines = 2_000_000
+)
+
+// Options are what a person or the workspace knows about a file. The zero value finds everything.
+type Options struct {
+	// Encoding is one of [Encodings] or a usual alias, such as shift_jis. "" finds it.
+	Encoding string
+	// Country (ISO 3166-1, "KR") and Language (BCP 47, "ko") choose the code page of a text that is
+	// not Unicode: the country's, or the language's if the country has none that decodes it.
+	Country, Language string
+	// Sheet names the sheet to read, or several as "North/South". In JSON it is the dotted key of
+	// a list. "" finds it.
+	Sheet string
+	// HeaderRow is the header's line or sheet row, from 1. 0 finds it.
+	HeaderRow int
+	// Hidden has hidden rows, columns and sheets read like the others.
+	Hidden bool
+	// Known reports whether the caller knows a head, which it gets as written. It helps to find the
+	// header row, the sheet, the JSON list, the separator and the code page. It may be nil.
+	Known func(head string) bool
+}
+
+func (o Options) knows(head string) bool {
+	const longestHead = 300
+	return o.Known != nil && head != "" && len(head) <= longestHead && o.Known(oneLine(head))
+}
+
+// A Table is what [Read] found in a file.
+type Table struct {
+	// Container is csv, xlsx, ods, json, jsonl, geojson, arcgis, overpass or kml.
+	Container string
+	// Encoding is one of [Encodings], or "" for a workbook.
+	Encoding string
+	// Separator parts the cells of separated text. It is "" for other containers.
+	Separator string
+	// Sheets are all sheets of a workbook, or all lists of objects of a JSON object.
+	Sheets []Sheet
+	// HeaderRow is the header's line in the first sheet used, or 0 where there is none.
+	HeaderRow int
+	Columns   []Column
+	Rows      []Row
+	// Left holds the lines that are neither the header nor rows, in the order of the file.
+	Left []Left
+	// Meta holds the scalars outside the list of a JSON file, by dotted key.
+	Meta map[string]string
+	// CRS is the coordinate system, as "EPSG:28992", if the file names one.
+	CRS string
+	// More is not nil if the file promises rows that it lacks.
+	More *More
+	// Errors lists the cells of a workbook's rows that read as empty because they hold no value.
+	Errors []CellError
+}
+
+// A Sheet is a sheet of a workbook or a list in a JSON object. Rows does not count its header.
+type Sheet struct {
+	Name         string
+	Rows         int
+	Hidden, Used bool
+}
+
+// A Column describes the cells at one index of every row.
+type Column struct {
+	// Head is as written, on one line and trimmed. It is never empty ("column 3") and is unique
+	// ("Name (2)").
+	Head string
+	// Unit comes from a row of units below the header.
+	Unit string
+	// Hidden is set if a sheet hides the column. Its cells there are empty unless Options.Hidden.
+	Hidden bool
+}
+
+// Left is a line that is no row. Text holds its filled cells, clipped.
+type Left struct {
+	Line  int
+	Sheet string
+	Why   Why
+	Text  string
+}
+
+// Why is the reason that a line is no row. Its values are stable.
+type Why string
+
+// The reasons.
+const (
+	Title          Why = "title"
+	Units          Why = "units"
+	Empty          Why = "empty"
+	RepeatedHeader Why = "header"
+	Total          Why = "total"
+	HiddenRow      Why = "hidden"
+	Footnote       Why = "footnote"
+	NotAnObject    Why = "not-an-object"
+)
+
+// A CellError is an error value such as #N/A, or "=" and a formula that was saved without its
+// value. Column indexes Table.Columns.
+type CellError struct {
+	Line   int
+	Sheet  string
+	Column int
+	Value  string
+}
+
+// More says that a file is only a part of its table.
+type More struct {
+	Total int    // the rows promised, or 0 if that is unknown
+	Next  string // the link to the next page as written, or ""
+	Sign  string // the key that says so
+}
+
+// Column returns the index of the column with exactly this head, else of the first with the same
+// [Key], else -1.
+func (t *Table) Column(head string) int {
+	for i, c := range t.Columns {
+		if c.Head == head {
+			return i
+		}
+	}
+	key := Key(head)
+	for i, c := range t.Columns {
+		if Key(c.Head) == key {
+			return i
+		}
+	}
+	return -1
+}
+
+// An AmbiguousError says that the file does not settle how to read it. The Value of one of the
+// Readings, put into the option that Setting names, does.
+type AmbiguousError struct {
+	Setting  string // "encoding" or "sheet"
+	Readings []Reading
+}
+
+// A Reading is one value of a setting, with a piece of the file as it then reads.
+type Reading struct{ Value, Example string }
+
+func (e *AmbiguousError) Error() string {
+	var each []string
+	for _, r := range e.Readings {
+		each = append(each, fmt.Sprintf("%s gives %q", r.Value, r.Example))
+	}
+	return fmt.Sprintf("the file does not show which %s to read: %s; choose the %[1]s",
+		e.Setting, strings.Join(each, ", "))
+}
+
+// A RefusedError names a kind of file that is not read ("a PDF document"), and what to save it as.
+type RefusedError struct{ Kind, SaveAs string }
+
+func (e *RefusedError) Error() string {
+	return fmt.Sprintf("the file is %s, which can't be read as a table; save the table as %s",
+		e.Kind, e.SaveAs)
+}
+
+var (
+	errEmpty    = errors.New("the file is empty")
+	errBytes    = fmt.Errorf("the file is over the limit of %d MiB; split it", MaxBytes>>20)
+	errText     = fmt.Errorf("the cells hold more text than the limit of %d MiB; split the file", MaxBytes>>20)
+	errRows     = fmt.Errorf("the file has more rows than the limit of %d; split it", MaxRows)
+	errLines    = fmt.Errorf("the file has more lines than the limit of %d; delete the empty ones", maxLines)
+	errColumns  = fmt.Errorf("the table has more columns than the limit of %d; delete some", MaxColumns)
+	errNoHeader = errors.New("the file has no filled row that is visible; unhide the table, or allow hidden rows")
+)
+
+// Read reads a table. It does not change data or keep a reference to it. Callers may look into an
+// [AmbiguousError] or a [RefusedError]; every error is written for the person who gave the file.
+func Read(data []byte, opt Options) (*Table, error) {
+	if len(data) > MaxBytes {
+		return nil, errBytes
+	}
+	if opt.HeaderRow < 0 {
+		return nil, fmt.Errorf("the header row is %d, but rows count from 1", opt.HeaderRow)
+	}
+	if bytes.HasPrefix(data, []byte("PK\x03\x04")) || bytes.HasPrefix(data, []byte("PK\x05\x06")) {
+		return readZip(data, opt)
+	}
+	if err := refuseBinary(data); err != nil {
+		return nil, err
+	}
+	return readText(data, opt)
+}
+
+func readText(data []byte, opt Options) (*Table, error) {
+	text, encoding, err := decode(data, opt)
+	if err != nil {
+		return nil, err
+	}
+	var t *Table
+	switch start := bytes.TrimLeft(text, jsonSpace); {
+	case len(start) == 0:
+		return nil, errEmpty
+	case looksLikeJSON(start):
+		t, err = readJSON(text, opt)
+	case markup.Match(start[:min(len(start), 200)]):
+		t, err = readMarkup(text)
+	default:
+		t, err = readSeparated(text, opt)
+	}
+	if err != nil {
+		return nil, err
+	}
+	t.Encoding = encoding
+	return t, nil
+}

@@ -1,6 +1,7 @@
 package observatory
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"fmt"
@@ -84,13 +85,26 @@ func readFile(name string) ([]byte, error) {
 		return nil, err
 	}
 	defer func() { _ = f.Close() }() // only read
-	return readAll(f)
+	info, err := f.Stat()
+	if err != nil {
+		return nil, err
+	}
+	return readAtMost(f, info.Size(), importer.MaxInput)
 }
 
-func readAll(r io.Reader) ([]byte, error) {
-	data, err := io.ReadAll(io.LimitReader(r, importer.MaxInput+1))
-	if len(data) > importer.MaxInput {
-		return nil, fmt.Errorf("the file is larger than %d MiB", importer.MaxInput>>20)
+// readAtMost reads up to room bytes, which is what is left of importer.MaxInput. It refuses a
+// larger announced size without reading. A size below 1 is unknown.
+func readAtMost(r io.Reader, announced int64, room int) ([]byte, error) {
+	const limit = "the limit of %d MiB for one reading; ask the register for fewer rows or columns"
+	if announced > importer.MaxInput {
+		return nil, fmt.Errorf("it has %d MiB, which is more than "+limit, (announced-1)>>20+1, importer.MaxInput>>20)
 	}
-	return data, err
+	var b bytes.Buffer
+	if announced <= int64(room) {
+		b.Grow(int(max(announced, 0)) + bytes.MinRead)
+		if _, err := b.ReadFrom(io.LimitReader(r, int64(room)+1)); err != nil || b.Len() <= room {
+			return b.Bytes(), err
+		}
+	}
+	return nil, fmt.Errorf("it is larger than "+limit, importer.MaxInput>>20)
 }

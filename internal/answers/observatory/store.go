@@ -93,3 +93,8 @@ func (s *Store) Keep(data []byte) (string, error) {
 }
 
 func (s *Store) file(name string) string { return filepath.Join(s.Dir, "files", name) }
+
+func (s *Store) has(name string) bool {
+	info, err := os.Stat(s.file(name))
+	return err == nil && info.Mode().IsRegular()
+}

@@ -1,14 +1,9 @@
 package observatory
 
 import (
-	"fmt"
-	"net/http"
-	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -39,35 +34,6 @@ func TestStoreLocksAndForgetsOldFiles(t *testing.T) {
 	mustRead(t, s.file(held))
 	if _, err := os.Stat(s.file(old)); err == nil {
 		t.Error("a raw file is kept for over 30 days")
-	}
-}
-
-func TestDownloadIsPolite(t *testing.T) {
-	var sent atomic.Int32
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		switch {
-		case r.URL.Path == "/robots.txt":
-			fmt.Fprint(w, "User-agent: *\nDisallow: /private\n")
-		case r.URL.Path == "/busy":
-			w.Header().Set("Retry-After", "3600")
-			w.WriteHeader(http.StatusTooManyRequests)
-		case r.URL.Path == "/away":
-			http.Redirect(w, r, "http://127.0.0.1:1/", http.StatusFound)
-		case r.Header.Get("If-None-Match") == `"1"`:
-			w.WriteHeader(http.StatusNotModified)
-		default:
-			w.Header().Set("ETag", `"1"`)
-			fmt.Fprintln(w, sent.Add(1), r.UserAgent()) //nolint:gosec // no browser reads it
-		}
-	}))
-	defer server.Close()
-	s := openStore(t)
-	for _, step := range [][2]string{{"/rows", "1 cityproof (Krant; data@krant.example)"}, {"/rows", "1 cityproof"},
-		{"/private", "does not allow"}, {"/away", "redirects here"}, {"/busy", "is busy"}, {"/rows", "not to be read before"}} {
-		data, err := s.download(t.Context(), server.URL+step[0], Observer{"Krant", "data@krant.example"}, time.Now())
-		if got := fmt.Sprint(string(data), err); !strings.Contains(got, step[1]) {
-			t.Errorf("download(%s) = %q, want %q", step[0], got, step[1])
-		}
 	}
 }
 

@@ -46,7 +46,7 @@ func redirects(to string) http.HandlerFunc {
 // downloaded returns the file, or else the error's text.
 func downloaded(t *testing.T, s *Store, address string) string {
 	t.Helper()
-	data, err := s.download(t.Context(), address, krant, time.Now())
+	data, err := s.download(t.Context(), Source{From: address}, krant, time.Now())
 	if err != nil {
 		return "error: " + err.Error()
 	}

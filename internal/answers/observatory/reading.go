@@ -19,6 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -88,6 +89,11 @@ func (s Source) Read(data []byte, at, now time.Time) (*Reading, error) {
 		return nil, errors.New("the file has no rows, or none of the chosen organisations")
 	}
 	return r, nil
+}
+
+// tableOptions say how to read one page of the source.
+func (s Source) tableOptions() table.Options {
+	return table.Options{Country: s.Country, Language: s.Language}
 }
 
 // Lost returns the columns that published records have and no row has. Changes in them go unseen.

@@ -36,7 +36,7 @@ func (s *Store) Snapshots(ctx context.Context, source Source, o Observer, since,
 		list, err = s.commits(ctx, source, o, now)
 		start = cmp.Or(start, now)
 	case source.IsRemote():
-		list = []Snapshot{{now, func() ([]byte, error) { return s.download(ctx, source.From, o, now) }}}
+		list = []Snapshot{{now, func() ([]byte, error) { return s.download(ctx, source, o, now) }}}
 	default:
 		list, err = datedFiles(source.From, now)
 	}

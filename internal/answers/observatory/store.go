@@ -22,8 +22,11 @@ const keepFiles = 30 * 24 * time.Hour
 type Store struct {
 	State
 	Dir string
+	// Progress, if set, is told of the rows read before each further page. total may be 0.
+	Progress func(rows, total int)
 
-	lock *os.File
+	lock  *os.File
+	pause time.Duration // between two pages
 }
 
 // Open opens or makes the folder, and locks it so that two runs can't publish a row twice.
@@ -35,7 +38,7 @@ func Open(dir string) (*Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Store{Dir: dir, lock: lock}
+	s := &Store{Dir: dir, lock: lock, pause: pagePause}
 	if locked, err := durable.TryLock(lock); !locked {
 		s.Close()
 		return nil, fmt.Errorf("locking %s: %w", dir, cmp.Or(err, errors.New("another cityproof observe is using it")))

@@ -17,6 +17,7 @@ func openStore(t *testing.T) *Store {
 		t.Fatal(err)
 	}
 	t.Cleanup(s.Close)
+	s.pause = 0
 	return s
 }
 

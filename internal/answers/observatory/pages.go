@@ -1,0 +1,240 @@
+package observatory
+
+import (
+	"bytes"
+	"cmp"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/register/table"
+)
+
+// pages collects the replies of a register that answers in parts. Joined with newlines they are
+// one file, which package table reads as one table.
+type pages struct {
+	options table.Options
+
+	data  []byte
+	count int // of pages
+	rows  int
+	total int    // the rows promised, or 0
+	sign  string // the key by which the first page promised more
+	shape string // of the first page
+	seen  map[[sha256.Size]byte]bool
+}
+
+// socrataPath matches the addresses at which Socrata cuts a reply without saying so.
+var socrataPath = regexp.MustCompile(`/resource/[a-z0-9]{4}-[a-z0-9]{4}(\.(csv|json|geojson))?$`)
+
+// socrataRows is how many rows Socrata gives unless $limit says otherwise.
+const socrataRows = 1000
+
+// firstPage returns the address to ask first. Socrata keeps the order of rows between two requests
+// only if it is asked for one.
+func firstPage(source *url.URL) *url.URL {
+	query := source.Query()
+	if socrataPath.MatchString(source.Path) && !slices.ContainsFunc([]string{"$order", "$group", "$query"}, query.Has) {
+		return withParameter(source, "$order", ":id")
+	}
+	return source
+}
+
+// add takes in the reply to a request for asked. It returns the address of the next page, or nil
+// if the register is complete.
+func (p *pages) add(asked *url.URL, r *reply) (*url.URL, error) {
+	p.count++
+	if p.count == 1 {
+		p.data = r.data
+	} else {
+		p.data = append(append(p.data, '\n'), r.data...)
+	}
+	link := nextLink(r.header)
+	total, _ := strconv.Atoi(r.header.Get("X-Total-Count"))
+	paged := p.count > 1 || link != "" || total > 0 || socrataPath.MatchString(asked.Path)
+	if !paged && !bytes.HasPrefix(bytes.TrimLeft(r.data, "\ufeff \t\r\n"), []byte("{")) {
+		return nil, nil // Only a JSON object has room to promise more.
+	}
+	t, err := table.Read(r.data, p.options)
+	if err != nil && !paged {
+		return nil, nil // The importer knows more of the file, and says what is wrong with it.
+	}
+	if err != nil {
+		return nil, err
+	}
+	more := cmp.Or(t.More, &table.More{})
+	rows, err := p.check(t, cmp.Or(more.Total, total))
+	if err != nil {
+		return nil, err
+	}
+	p.sign, link = cmp.Or(p.sign, more.Sign), cmp.Or(more.Next, link)
+	// A "count" may be that of one page, so it can't overrule a link as a total does.
+	reached := p.total > 0 && p.rows >= p.total && (link == "" || !strings.HasSuffix(p.sign, "count"))
+	switch {
+	case rows == 0 && p.rows < p.total:
+		return nil, fmt.Errorf("the pages end after %d of the %d rows that the register promises", p.rows, p.total)
+	case rows == 0 || reached:
+		return nil, nil
+	case link != "":
+		return resolveLink(r.address, link)
+	case socrataPath.MatchString(asked.Path):
+		limit, _ := strconv.Atoi(asked.Query().Get("$limit"))
+		if rows < min(cmp.Or(limit, socrataRows), socrataRows) { // A server may give fewer than $limit.
+			return nil, nil
+		}
+		return advance(asked, "$offset", rows), nil
+	case t.More == nil && p.rows >= p.total:
+		return nil, nil
+	}
+	return p.byOffset(asked, t, rows)
+}
+
+// check counts the rows of a page, and returns an error unless it continues the pages before it.
+func (p *pages) check(t *table.Table, total int) (rows int, err error) {
+	rows = len(t.Rows)
+	for _, left := range t.Left {
+		if t.Separator == "" || left.Why == table.Total { // The register counts these as rows.
+			rows++
+		}
+	}
+	if p.count == 1 {
+		p.shape, p.seen = shapeOf(t), map[[sha256.Size]byte]bool{}
+	}
+	if shapeOf(t) != p.shape {
+		return 0, errors.New("it is not a part of the table on the first page")
+	}
+	if p.total > 0 && total > 0 && total != p.total {
+		return 0, fmt.Errorf("the register went from %d to %d rows while it was read", p.total, total)
+	}
+	p.rows, p.total = p.rows+rows, cmp.Or(p.total, total)
+	if p.rows > table.MaxRows || p.total > table.MaxRows {
+		return 0, fmt.Errorf("the register has more rows than the limit of %d for one reading", table.MaxRows)
+	}
+	if repeated := p.repeated(t); repeated > 0 && (repeated == len(t.Rows) || hasIDs(t)) {
+		return 0, errors.New("it repeats rows of an earlier page, so others may be missing; " +
+			"give an address that has all rows at once, or has them in a fixed order")
+	}
+	return rows, nil
+}
+
+// repeated counts the rows that an earlier page had too.
+func (p *pages) repeated(t *table.Table) (n int) {
+	sums := make([][sha256.Size]byte, len(t.Rows))
+	for i, row := range t.Rows {
+		var cells []string
+		for column, text := range row.All() {
+			// GOV.UK ranks the same row anew for each request.
+			if head := t.Columns[column].Head; head != "es_score" {
+				cells = append(cells, head+"\x00"+text)
+			}
+		}
+		slices.Sort(cells)
+		sums[i] = sha256.Sum256([]byte(strings.Join(cells, "\x00")))
+		if p.seen[sums[i]] {
+			n++
+		}
+	}
+	for _, sum := range sums {
+		p.seen[sum] = true
+	}
+	return n
+}
+
+// hasIDs reports whether the service numbers its rows. Elsewhere two rows may well be equal.
+func hasIDs(t *table.Table) bool {
+	return t.Separator == "" && len(t.Meta) > 0 && slices.ContainsFunc(t.Columns, func(c table.Column) bool {
+		return slices.Contains([]string{"id", "_id", "feature.id", "objectid", "fid", "link"}, strings.ToLower(c.Head))
+	})
+}
+
+// shapeOf is equal for the pages of one table, and different for an error page among them.
+func shapeOf(t *table.Table) string {
+	if t.Separator != "" {
+		return fmt.Sprint(t.Columns)
+	}
+	for _, list := range t.Sheets {
+		if list.Used {
+			return "the list " + list.Name
+		}
+	}
+	return fmt.Sprint("an object: ", len(t.Meta) > 0)
+}
+
+// byOffset returns the next address of a service that promises more and gives no link. If the guess
+// is wrong, the service fails or repeats a page, and there is no reading.
+func (p *pages) byOffset(asked *url.URL, t *table.Table, rows int) (*url.URL, error) {
+	query := asked.Query()
+	_, saysStart := t.Meta["start"]
+	switch {
+	case strings.HasSuffix(p.sign, "exceededTransferLimit"): // ArcGIS
+		return advance(asked, "resultOffset", rows), nil
+	case saysStart || query.Has("start") || strings.HasSuffix(asked.Path, "/search.json"): // GOV.UK
+		return advance(asked, "start", rows), nil
+	case strings.Contains(strings.ToLower(asked.RawQuery), "service=wfs"):
+		return advance(asked, "startIndex", rows), nil
+	case query.Has("page"):
+		return advance(asked, "page", 1), nil
+	case p.total > 0: // OGC API Features, CKAN, Opendatasoft
+		return advance(asked, "offset", rows), nil
+	}
+	return nil, fmt.Errorf("its %q says that rows are missing, and it has no link to them; give an address that has all rows", p.sign)
+}
+
+// advance returns the address with n added to a parameter.
+func advance(address *url.URL, name string, n int) *url.URL {
+	before := 0
+	for written, values := range address.Query() {
+		if strings.EqualFold(written, name) {
+			name = written
+			before, _ = strconv.Atoi(values[0])
+		}
+	}
+	return withParameter(address, name, strconv.Itoa(before+n))
+}
+
+// withParameter sets one parameter, and leaves the others as they are written.
+func withParameter(address *url.URL, name, value string) *url.URL {
+	parts := slices.DeleteFunc(strings.Split(address.RawQuery, "&"), func(part string) bool {
+		key, _, _ := strings.Cut(part, "=")
+		key, _ = url.QueryUnescape(key)
+		return part == "" || key == name
+	})
+	next := *address
+	next.RawQuery = strings.Join(append(parts, name+"="+value), "&")
+	return &next
+}
+
+// resolveLink returns the address that a page's link names.
+func resolveLink(page *url.URL, link string) (*url.URL, error) {
+	next, err := page.Parse(link)
+	if err != nil || next.Scheme != "http" && next.Scheme != "https" {
+		return nil, errors.New("its link to the next page is no web address")
+	}
+	if page.Scheme == "https" { // A service behind a proxy often does not know that it has https.
+		next.Scheme = "https"
+	}
+	next.RawQuery = strings.ReplaceAll(next.RawQuery, " ", "%20")
+	return next, nil
+}
+
+var (
+	linkValue = regexp.MustCompile(`<([^>]*)>((?:[^,"]|"[^"]*")*)`)
+	linkRel   = regexp.MustCompile(`(?i);\s*rel\s*=\s*("[^"]*"|[^;\s]*)`)
+)
+
+// nextLink returns the link with rel=next among the Link headers (RFC 8288), or "".
+func nextLink(header http.Header) string {
+	for _, link := range linkValue.FindAllStringSubmatch(strings.Join(header.Values("Link"), ","), -1) {
+		rel := linkRel.FindStringSubmatch(link[2])
+		if rel != nil && slices.Contains(strings.Fields(strings.ToLower(strings.Trim(rel[1], `"`))), "next") {
+			return link[1]
+		}
+	}
+	return ""
+}

@@ -27,7 +27,8 @@ import (
 const maxRaces = 8
 
 // send publishes one source and writes its receipts. It calls progress with the number of records done. Each chunk
-// is saved in NAME.pending before it is sent, so a later run can resume.
+// is saved in NAME.pending before it is sent, so a later run can resume. The records that it
+// returns have only their index, because all else is in the receipts.
 func send(ctx context.Context, a *app.App, p *publisher, j *job, progress func(int)) ([]client.Placed, error) {
 	if err := upload(ctx, p, j); err != nil {
 		return nil, err
@@ -49,7 +50,9 @@ func send(ctx context.Context, a *app.App, p *publisher, j *job, progress func(i
 			}
 		}
 		placed, err := sendSigned(ctx, a, p, j, signed)
-		all = append(all, placed...)
+		for _, pl := range placed {
+			all = append(all, client.Placed{Record: &client.Record{Leaf: &client.Leaf{Index: pl.Index}}})
+		}
 		progress(len(all))
 		switch {
 		case err == nil && len(next) > 0 && signed.Done == len(signed.Records):
@@ -149,7 +152,12 @@ func sendSigned(ctx context.Context, a *app.App, p *publisher, j *job, signed *p
 	if werr := writeReceipts(j, signed, out.Placed); werr != nil {
 		return out.Placed, errors.Join(err, werr)
 	}
-	signed.Done += len(out.Placed)
+	// What has a receipt is never sent again. If it stayed, each chunk of a long file would write
+	// all earlier ones into NAME.pending once more.
+	for range out.Placed {
+		signed.Records[signed.Done] = pendingItem{Name: signed.Records[signed.Done].Name}
+		signed.Done++
+	}
 	return out.Placed, err
 }
 

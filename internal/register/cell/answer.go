@@ -15,7 +15,8 @@ var errYesNo = errors.New("it is neither yes nor no")
 // "None", "no" and "0" are answers, so they are said.
 func Said(s string) bool {
 	s = strings.TrimSpace(s)
-	if len(s) > maxShort {
+	// This is asked of every cell, and most have a digit that no placeholder has.
+	if len(s) > maxShort || strings.ContainsAny(s, "123456789") {
 		return true
 	}
 	s = fold(s)

@@ -24,11 +24,12 @@ var (
 	// ErrOrder is the error for a date that is two different days in the two orders.
 	ErrOrder = errors.New("either its day or its month could be first")
 
-	errDate     = errors.New("it is not a date")
-	errNoDay    = errors.New("the calendar has no such date")
-	errYear     = errors.New("its year is not between 1900 and 2099")
-	errAgainst  = errors.New("its day and month are not in the column's order")
-	errTwoDates = errors.New("it can be read in two ways")
+	errDate      = errors.New("it is not a date")
+	errNoDay     = errors.New("the calendar has no such date")
+	errYear      = errors.New("its year is not between 1900 and 2099")
+	errAgainst   = errors.New("its day and month are not in the column's order")
+	errYearAsDay = errors.New("a day in 1905 is a year that a spreadsheet took for a day")
+	errTwoDates  = errors.New("it can be read in two ways")
 )
 
 // Date reads a year, a month or a day from 1900 to 2099. It may be in digits, have a month's name,
@@ -41,6 +42,10 @@ func Date(s string, order Order) (declaration.Date, error) {
 	d, err := readDate(s, order)
 	if err != nil {
 		return declaration.Date{}, err
+	}
+	// A spreadsheet that is told that 2018 is a date shows its 2,018th day, 10 July 1905.
+	if d.Year == 1905 && d.Day != 0 {
+		return declaration.Date{}, errYearAsDay
 	}
 	return d, nil
 }
@@ -107,6 +112,9 @@ func compactDate(s string) (declaration.Date, error) {
 	case 5:
 		return excelDate(s)
 	case 6:
+		if s >= "190100" && s < "191300" {
+			return declaration.Date{}, errTwoDates // 190412 is more likely a day in 2019.
+		}
 		return dateOf(s[:4], s[4:])
 	case 8, 14:
 		return dateOf(s[:4], s[4:6], s[6:8])

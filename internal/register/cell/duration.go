@@ -25,6 +25,9 @@ const (
 // maxDays is the longest period. It keeps "2023年", which is a year, from being read as one.
 const maxDays = 100_000
 
+// maxPart is the largest number that a declaration's duration may hold.
+const maxPart = 999_999
+
 var (
 	// ErrUnit is the error for a bare number in a column without a unit.
 	ErrUnit = errors.New("it has no unit, such as days")
@@ -175,6 +178,8 @@ func checkISO(s string) (string, error) {
 		text := strconv.Itoa(part.Count) + isoLetters[Unit(part.Unit)]
 		switch {
 		case part.Count == 0:
+		case part.Count > maxPart:
+			return "", errLarge
 		case part.Unit == "hours" || part.Unit == "minutes":
 			clock += text
 		default:

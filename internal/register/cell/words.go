@@ -51,6 +51,8 @@ func fold(s string) string {
 
 func foldRune(r rune) rune {
 	switch {
+	case r > '\u3000' && r <= '\ud7a3':
+		return r // Chinese, Japanese and Korean have no case, and their marks tell words apart.
 	case unicode.IsSpace(r):
 		return ' '
 	case r < utf8.RuneSelf:
@@ -66,8 +68,6 @@ func foldRune(r rune) rune {
 		return '\''
 	case r == '−' || (r >= '‐' && r <= '―'):
 		return '-'
-	case r >= '\u3000' && r <= '\ud7a3':
-		return r // Chinese, Japanese and Korean have no case, and their marks tell words apart.
 	case unicode.In(r, unicode.Mn, unicode.Cf):
 		return -1
 	default:

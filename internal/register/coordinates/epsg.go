@@ -36,7 +36,36 @@ var (
 		pivot:     [3]float64{-3159521.31, 4068151.32, 3748113.85},
 	}
 	ch1903 = datum{ellipsoid: bessel, move: [3]float64{674.374, 15.056, 405.346}} // EPSG:1676
-	ed50   = datum{ellipsoid: international, move: [3]float64{-87, -98, -121}}    // EPSG:1133
+
+	// ED50 is uneven: one shift for all of Europe is up to 15 m off in Spain.
+	ed50 = datum{ellipsoid: international, regions: []region{
+		{box{38.59, 40.15, 1.12, 4.39}, datum{ // the Balearic Islands, EPSG:1631
+			move: [3]float64{-181.5, -90.3, -187.2},
+			turn: [3]float64{0.144, 0.492, -0.394},
+			ppm:  17.57,
+		}},
+		{box{36.95, 42.16, -9.56, -6.19}, datum{ // Portugal, EPSG:1989
+			move: [3]float64{-74.292, -135.889, -104.967},
+			turn: [3]float64{-0.524, -0.136, 0.61},
+			ppm:  -3.761,
+		}},
+		{box{41.5, 43.82, -9.37, -4.5}, datum{ // north-western Spain, EPSG:1635
+			move: [3]float64{-178.4, -83.2, -221.3},
+			turn: [3]float64{0.54, -0.532, -0.126},
+			ppm:  21.2,
+		}},
+		{box{35.26, 43.56, -7.54, 3.39}, datum{ // the rest of Spain, EPSG:1633
+			move: [3]float64{-131, -100.3, -163.4},
+			turn: [3]float64{-1.244, -0.02, -1.144},
+			ppm:  9.39,
+		}},
+		{box{34.42, 43.45, 25.62, 44.83}, datum{ // Turkey, EPSG:1784
+			move: [3]float64{-84.1, -101.8, -129.7},
+			turn: [3]float64{0, 0, 0.468},
+			ppm:  1.05,
+		}},
+		{box{34.88, 71.21, -12.5, 31.59}, datum{move: [3]float64{-87, -98, -121}}}, // EPSG:1133
+	}}
 )
 
 // degreeSystems are taken as WGS 84. Older ones, such as Tokyo and ED50, lie too far from it.
@@ -110,7 +139,8 @@ var usualGrids = map[string][]int{
 	"TW": {3826},
 }
 
-// grids are the projected systems that are not in zoneFamilies.
+// grids are the projected systems that are not in zoneFamilies. Korea's central belts are used in
+// the whole country, so their areas are wider than EPSG's.
 var grids = []struct {
 	code        int
 	name        string
@@ -154,13 +184,13 @@ var grids = []struct {
 	{5179, "Korea 2000 / Unified CS", &modern, true,
 		projection{transverseMercator, 38, 127.5, 0.9996, 1000000, 2000000, 0, 0}, box{28.6, 40.27, 122.71, 134.28}},
 	{5181, "Korea 2000 / Central Belt", &modern, true,
-		projection{transverseMercator, 38, 127, 1, 200000, 500000, 0, 0}, box{33.96, 38.33, 126, 128}},
+		projection{transverseMercator, 38, 127, 1, 200000, 500000, 0, 0}, box{33.14, 38.64, 124.53, 131.01}},
 	{5174, "Korean 1985 / Modified Central Belt", &korean1985, true,
-		projection{transverseMercator, 38, 127.0028902778, 1, 200000, 500000, 0, 0}, box{33.96, 38.33, 126, 128}},
+		projection{transverseMercator, 38, 127.0028902778, 1, 200000, 500000, 0, 0}, box{33.14, 38.64, 124.53, 131.01}},
 	{5185, "Korea 2000 / West Belt 2010", &modern, true,
 		projection{transverseMercator, 38, 125, 1, 200000, 600000, 0, 0}, box{33.99, 38.04, 124.53, 126}},
 	{5186, "Korea 2000 / Central Belt 2010", &modern, true,
-		projection{transverseMercator, 38, 127, 1, 200000, 600000, 0, 0}, box{33.14, 38.33, 126, 128}},
+		projection{transverseMercator, 38, 127, 1, 200000, 600000, 0, 0}, box{33.14, 38.64, 124.53, 131.01}},
 	{5187, "Korea 2000 / East Belt 2010", &modern, true,
 		projection{transverseMercator, 38, 129, 1, 200000, 600000, 0, 0}, box{34.49, 38.64, 128, 129.65}},
 	{5188, "Korea 2000 / East Sea Belt 2010", &modern, true,

@@ -140,10 +140,27 @@ type datum struct {
 	turn  [3]float64 // seconds of arc
 	ppm   float64    // change of scale
 	pivot [3]float64 // metres from the centre, for a Molodensky-Badekas shift
+
+	regions []region // if there are any, the first that holds a point has its shift
 }
 
-// toWGS84 shifts a point at height 0, in radians.
+// region is a part of a datum's area that has a shift of its own.
+type region struct {
+	box
+	shift datum
+}
+
+// toWGS84 shifts a point at height 0, in radians. Outside all of a datum's regions it gives NaN.
 func (d *datum) toWGS84(lat, lon float64) (float64, float64) {
+	for _, r := range d.regions {
+		if r.holds(lat/radian, lon/radian) {
+			r.shift.ellipsoid = d.ellipsoid
+			return r.shift.toWGS84(lat, lon)
+		}
+	}
+	if d.regions != nil {
+		return math.NaN(), math.NaN()
+	}
 	if d.move == [3]float64{} {
 		return lat, lon
 	}

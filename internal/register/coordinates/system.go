@@ -18,7 +18,8 @@ type System struct {
 
 	datum      *datum
 	projection projection
-	area       box // where it is used
+	area       box  // where it is believed
+	isZone     bool // of UTM, whose area has no meridians
 }
 
 const (
@@ -82,6 +83,7 @@ func systemOf(code int) (System, bool) {
 		s.datum = f.datum
 		s.projection = projection{method: transverseMercator, lon0: float64(6*zone - 183), scale: 0.9996, x0: 500_000, y0: f.y0}
 		s.area = box{f.south, f.north, -180, 180}
+		s.isZone = true
 		return s, true
 	}
 	return System{}, false
@@ -107,7 +109,7 @@ func (s System) Point(x, y string) (lat, lon int32, err error) {
 	phi, lambda := s.datum.toWGS84(s.projection.inverse(s.datum.ellipsoid, east, north))
 	phi /= radian
 	lambda /= radian
-	beyondZone := s.projection.method == transverseMercator && s.area.west == -180 && math.Abs(east-s.projection.x0) > zoneReach
+	beyondZone := s.isZone && math.Abs(east-s.projection.x0) > zoneReach
 	if beyondZone || !s.area.holds(phi, lambda) {
 		return 0, 0, errOutside
 	}

@@ -16,11 +16,14 @@ export interface Declaration {
 /** "false" means damaged or forged. "untold" means neither true nor false: for example, the receipt must be renewed. */
 export type Verdict = { answer: "true"; declaration: Declaration } | { answer: "false" | "untold"; reason: string };
 
-/** Checks the content of a .receipt file. */
+/**
+ * Checks the content of a .receipt file. Like root.json and trust.json, it may have other line ends, a byte order mark, blank lines
+ * around it, or be in UTF-16.
+ */
 export type Verify = (receipt: Uint8Array) => Promise<Verdict>;
 
 /** For all members of an alliance. Anybody can make a root.json, so compare its fingerprint with the members first. */
-export function forAlliance(rootJSON: string): Promise<Verify>;
+export function forAlliance(rootJSON: Uint8Array | string): Promise<Verify>;
 
 /** For one city that is in no alliance. Unless its trust.json names witnesses, a receipt rests on the city's keys alone. */
-export function forLog(trustJSON: string): Promise<Verify>;
+export function forLog(trustJSON: Uint8Array | string): Promise<Verify>;

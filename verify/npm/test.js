@@ -5,11 +5,26 @@ import { forAlliance, forLog } from "@cityproof/verify";
 
 const read = (name) => readFileSync("../../integration/testdata/frozen/" + name, "utf8");
 
+const utf16 = (text) => Buffer.from("\ufeff" + text.replaceAll("\n", "\r\n") + "\r\n", "utf16le");
+const savings = {
+  "as written": (text) => Buffer.from(text),
+  "by Notepad": (text) => Buffer.from("\ufeff" + text.replaceAll("\n", "\r\n")),
+  "by PowerShell": utf16,
+  "in UTF-16BE": (text) => utf16(text).swap16(),
+  "with CR": (text) => Buffer.from(text.replaceAll("\n", "\r")),
+  "between blank lines": (text) => Buffer.from(`\n \n${text}\n\n`),
+  "without a final newline": (text) => Buffer.from(text.trimEnd()),
+};
+
 for (const { name, root, trust, receipt, replace = ["", ""], want } of JSON.parse(readFileSync("../testdata/cases.json", "utf8"))) {
   test(name, async () => {
-    const verify = await (root ? forAlliance(read(root)) : forLog(read(trust)));
-    const { answer, declaration } = await verify(Buffer.from(read(receipt).replace(...replace)));
-    assert.equal(declaration ? `${declaration.city} ${declaration.subject}` : answer, want);
-    assert.ok(!declaration || declaration.body.language);
+    const open = root ? forAlliance : forLog;
+    await open(read(root ?? trust)); // A string will do too.
+    for (const [how, save] of Object.entries(savings)) {
+      const verify = await open(save(read(root ?? trust)));
+      const { answer, declaration } = await verify(save(read(receipt).replace(...replace)));
+      assert.equal(declaration ? `${declaration.city} ${declaration.subject}` : answer, want, how);
+      assert.ok(!declaration || declaration.body.language);
+    }
   });
 }

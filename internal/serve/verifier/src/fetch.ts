@@ -23,7 +23,7 @@ export async function get(url: string, stop?: AbortSignal): Promise<Bytes> {
 }
 
 /** lenient decodes a file that a strict parser reads next. */
-export const lenient = (file: Bytes) => new TextDecoder("utf-8", { ignoreBOM: true }).decode(file);
+const lenient = (file: Bytes) => new TextDecoder("utf-8", { ignoreBOM: true }).decode(file);
 
 export const getText = async (url: string, stop?: AbortSignal) => lenient(await get(url, stop));
 export const versionsAt = (base: string) => (n: number) => getText(`${base}/roots/${n}.json`);

@@ -4,18 +4,31 @@ import { type Bytes, Untold } from "./bytes";
 import { verifyDate } from "./date";
 import { dated, facts, recordsAt, summary } from "./differences";
 import { el, language, link, say } from "./dom";
-import { get, getText, lenient, versionsAt } from "./fetch";
+import { get, getText, versionsAt } from "./fetch";
 import { basisOf, remembered } from "./founding";
 import { unpack } from "./prooffile";
 import { isRoot, maxFile, verifier } from "./receipt";
 import { type Checked, type Report, draw, stopped, tell, worst } from "./report";
 import { fallback } from "./signature";
+import { lines, maxSaved, trim } from "./textfile";
 
 // Chromium shares one storage among all local files, so any file that the reader has opened could confirm its own root.
 if (location.protocol === "file:") Object.defineProperty(window, "localStorage", { value: null });
 
 /** maxReceipts is more than any page is made from. */
 const maxReceipts = 100;
+
+/** maxTrust is the size of the largest trust file, which is more than that of root.json. */
+const maxTrust = 1 << 20;
+
+/** limitOf returns the most bytes of the kind of file that begins with head. */
+function limitOf(head: Bytes): number {
+  const begins = trim(head);
+  if (begins.startsWith("<")) return maxReceipts * maxFile;
+  return begins.startsWith('{"statement"') ? maxFile : maxTrust;
+}
+
+const bytesOf = async (blob: Blob) => new Uint8Array(await blob.arrayBuffer());
 
 /** run is the entry point. */
 export async function run(form: HTMLElement, messages: Record<string, string>, loadMLDSA: typeof fallback.load): Promise<void> {
@@ -90,6 +103,13 @@ async function startForm(form: HTMLElement): Promise<void> {
     tell(box, { receipts: [stopped(new Untold(why))], again: check });
   }
 
+  function refuseSize(f: File, limit: number) {
+    runs++;
+    receipts = [];
+    const [size, most] = [f.size, limit].map((n) => n.toLocaleString(document.documentElement.lang));
+    draw(box, "unknown", [el("h2", say("unknown")), " ", say("why.too_large", { size, most }), el("small", el("bdi", f.name))]);
+  }
+
   /** leadTo links to the page that follows a complaint's ticket. It checks nothing. */
   function leadTo([, record, received, hash]: string[]) {
     refuse("ticket");
@@ -106,13 +126,17 @@ async function startForm(form: HTMLElement): Promise<void> {
     const taken: typeof receipts = [];
     try {
       for (const f of files) {
-        const file = new Uint8Array(await f.slice(0, maxReceipts * maxFile).arrayBuffer());
-        const s = lenient(file);
+        const head = await bytesOf(f.slice(0, 4096));
+        const limit = limitOf(head);
+        if (f.size > maxSaved(head, limit)) return refuseSize(f, limit);
+        const file = await bytesOf(f);
+        const s = trim(file);
         const ticket = /^cityproof ticket v1\nabout ([a-z\d-]+\/[a-z]+\/\d+)\nreceived ([\d-]+)\nhash (\w+)\n/.exec(s);
         if (ticket) return leadTo(ticket);
         if (s.startsWith("<")) taken.push(...open(s));
-        else if (/"(statement|tlog_proof)"/.test(s)) taken.push({ name: f.name, file });
-        else if (/"(signed|log_vkeys)"/.test(s)) brought = s;
+        else if (/"(statement|tlog_proof)"/.test(s)) taken.push({ name: f.name, file: lines(file) });
+        else if (/"log_vkeys"/.test(s)) brought = s + "\n";
+        else if (/"signed"/.test(s)) brought = s;
         else return refuse("no_receipt");
       }
     } catch {

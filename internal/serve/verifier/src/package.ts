@@ -2,15 +2,18 @@
 
 import type { Bytes } from "./bytes";
 import * as mldsa from "./mldsa";
-import { verifier } from "./receipt";
+import { maxFile, verifier } from "./receipt";
 import { type Root, readRoot } from "./root";
 import { fallback } from "./signature";
+import { lines, maxSaved, trim } from "./textfile";
 import { type Trust, readTrust } from "./trust";
 
 function check(by: Root | Trust) {
   fallback.load = async () => mldsa;
   return async (receipt: Bytes) => {
-    const { answer, step, why, statement, index, body } = await verifier(by)(receipt); // A verifier keeps what it has seen, so each call gets its own.
+    // The parser refuses a file that is too large by its size, so that one is not copied.
+    const file = receipt.length > maxSaved(receipt, maxFile) ? receipt : lines(receipt);
+    const { answer, step, why, statement, index, body } = await verifier(by)(file); // A verifier keeps what it has seen, so each call gets its own.
     // A verdict also holds what was only read. None of that may pass for proved.
     if (answer !== "true") return { answer, reason: why ?? step };
     const { city, subject, revision, operation, declared_at } = statement!;
@@ -18,5 +21,5 @@ function check(by: Root | Trust) {
   };
 }
 
-export const forAlliance = async (rootJSON: string) => check(await readRoot(rootJSON));
-export const forLog = async (trustJSON: string) => check(await readTrust(trustJSON));
+export const forAlliance = async (rootJSON: Bytes | string) => check(await readRoot(trim(rootJSON, true)));
+export const forLog = async (trustJSON: Bytes | string) => check(await readTrust(trim(trustJSON, true)));

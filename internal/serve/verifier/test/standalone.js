@@ -22,6 +22,20 @@ test("verifier.html", async (t) => {
     assert.deepEqual(await violations(page), []);
   });
 
+  await t.test("it takes files that were mailed, but no changed letter", async () => {
+    const windows = (text) => "\ufeff\r\n" + text.replaceAll("\n", "\r\n") + "\r\n";
+    const utf16 = (text) => Buffer.from(windows(text), "utf16le");
+    const forged = input.files.final.replace('"language":"en"', '"language":"eo"');
+    for (const save of [windows, utf16, (text) => utf16(text).swap16(), (text) => text.replaceAll("\n", "\r"), (text) => text.trimEnd()]) {
+      assert.match(await choose(page, file("a", save(input.files.final)), file("b", save(input.files["root 1"]))), /^proved: /);
+      assert.match(await choose(page, file("a", save(forged))), /^failed: /);
+    }
+  });
+
+  await t.test("it names the size of a file that is too large, and the limit", async () => {
+    assert.match(await choose(page, file("large", input.files.final.padEnd(3_000_000))), /^unknown: .*3,000,000 bytes.*983,167.*large/s);
+  });
+
   await t.test("it says in words what a city denied, and that it withdrew that", async () => {
     await says(["denial"], /^proved: .*may have been changed, fulfilled or withdrawn since.*Not used: predictive policing.*Since.*2040/i);
     await says(["denial", "denial withdrawn"], /^proved: .*withdrew “Not used: predictive policing”/i);

@@ -1,0 +1,30 @@
+// Undoes what mail, git, shells and editors do to a file that a reader brings. It follows package register/textfile.
+
+import { type Bytes, utf8 } from "./bytes";
+
+function encodingOf([first, second]: Bytes): string {
+  if ((first === 0xff && second === 0xfe) || (first && second === 0)) return "utf-16le";
+  if ((first === 0xfe && second === 0xff) || (first === 0 && second)) return "utf-16be";
+  return "utf-8";
+}
+
+/** maxSaved is how many bytes a file that begins with head may have, if it holds a text of at most limit bytes. */
+export const maxSaved = (head: Bytes, limit: number) => (limit + 4096) * (encodingOf(head) === "utf-8" ? 1 : 2);
+
+/**
+ * trim returns a text with "\n" for every line end, and without a byte order mark or white space around it. Damaged bytes become
+ * replacement characters, unless fatal is set: then they throw.
+ */
+export function trim(file: Bytes | string, fatal = false): string {
+  const text = typeof file === "string" ? file : new TextDecoder(encodingOf(file), { fatal }).decode(file);
+  return text.replace(/\r\r?\n|\r/g, "\n").trim();
+}
+
+/** lines is trim with one final newline. A damaged file stays as it is, for the strict parser to refuse. */
+export function lines(file: Bytes): Bytes {
+  try {
+    return utf8(trim(file, true) + "\n");
+  } catch {
+    return file;
+  }
+}

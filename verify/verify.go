@@ -7,6 +7,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 // ErrFalse is wrapped by the error for a receipt that is damaged or forged. Any other error means that it could not be told:
@@ -33,7 +34,7 @@ type Verifier struct {
 // ForAlliance returns a verifier for all members of an alliance. rootJSON should be its newest root.json. Anybody can make
 // such a file, so compare its fingerprint with the members first.
 func ForAlliance(rootJSON []byte) (*Verifier, error) {
-	v, err := root.Parse(rootJSON)
+	v, err := root.Parse(textfile.Trim(rootJSON))
 	if err == nil {
 		err = v.Verify()
 	}
@@ -46,15 +47,20 @@ func ForAlliance(rootJSON []byte) (*Verifier, error) {
 // ForLog returns a verifier for one city that is in no alliance, by its trust.json. Unless that file names witnesses, a
 // receipt rests on the city's keys alone.
 func ForLog(trustJSON []byte) (*Verifier, error) {
-	t, err := receipt.ParseTrust(trustJSON)
+	t, err := receipt.ParseTrust(textfile.Lines(trustJSON))
 	if err != nil {
 		return nil, err
 	}
 	return &Verifier{func(r *receipt.Receipt) (*receipt.Verdict, error) { return receipt.Verify(r, t) }}, nil
 }
 
-// Verify checks the content of a .receipt file.
+// Verify checks the content of a .receipt file. Like root.json and trust.json, it may have other
+// line ends, a byte order mark, blank lines around it, or be in UTF-16.
 func (v *Verifier) Verify(file []byte) (*Declaration, error) {
+	// Parse refuses a file that is too large by its size, so that one is not copied.
+	if int64(len(file)) <= textfile.MaxSaved(file, receipt.MaxFile) {
+		file = textfile.Lines(file)
+	}
 	r, err := receipt.Parse(file)
 	var verdict *receipt.Verdict
 	if err == nil {

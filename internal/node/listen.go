@@ -17,7 +17,9 @@ import (
 	"golang.org/x/crypto/acme/autocert"
 	"golang.org/x/time/rate"
 
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
 )
 
@@ -113,12 +115,27 @@ func (c *certificates) reload() error {
 	if c.cfg.Certificate == "" {
 		return nil
 	}
-	pair, err := tls.LoadX509KeyPair(c.cfg.Certificate, c.cfg.Key)
+	pair, err := readKeyPair(c.cfg.Certificate, c.cfg.Key)
 	if err != nil {
 		return fmt.Errorf("reading TLS certificate: %w", err)
 	}
 	c.current.Store(&pair)
 	return nil
+}
+
+// maxPEM bounds a file of TLS certificates or of their key, in bytes.
+const maxPEM = 1 << 20
+
+func readKeyPair(certificateFile, keyFile string) (tls.Certificate, error) {
+	certificate, err := userfile.ReadText(certificateFile, maxPEM)
+	if err != nil {
+		return tls.Certificate{}, err
+	}
+	key, err := userfile.ReadText(keyFile, maxPEM)
+	if err != nil {
+		return tls.Certificate{}, err
+	}
+	return tls.X509KeyPair(textfile.Lines(certificate), textfile.Lines(key))
 }
 
 func (c *certificates) wrap(l net.Listener) net.Listener {

@@ -7,14 +7,15 @@ import (
 	"log/slog"
 	"net/http"
 	"net/url"
-	"os"
 	"path/filepath"
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/peers/lone"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/tlog/policy"
 )
 
@@ -37,9 +38,9 @@ func Policy(cfg *config.Config, m config.Member) (*policy.Policy, error) {
 	if file == "" {
 		return nil, nil
 	}
-	b, err := os.ReadFile(file)
+	b, err := userfile.ReadText(file, policy.MaxFile)
 	if err == nil {
-		trust.Policy, err = policy.Parse(b)
+		trust.Policy, err = policy.Parse(textfile.Decode(b))
 	}
 	if err == nil {
 		err = checkPolicy(trust)

@@ -5,12 +5,13 @@ import (
 	"fmt"
 	"math"
 	"net/http"
-	"os"
 	"slices"
 	"sync/atomic"
 
 	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/tlog/policy"
 )
 
@@ -30,11 +31,11 @@ func openTrust(path, origin string, vkeys ...[]string) (*trustFile, error) {
 
 // readTrust reads a trust file.
 func readTrust(path string) (*receipt.Trust, error) {
-	b, err := os.ReadFile(path)
+	b, err := userfile.ReadText(path, receipt.MaxTrust)
 	if err != nil {
 		return nil, fmt.Errorf("reading trust: %w", err)
 	}
-	t, err := receipt.ParseTrust(b)
+	t, err := receipt.ParseTrust(textfile.Lines(b))
 	if err != nil {
 		return nil, fmt.Errorf("reading trust %s: %w", path, err)
 	}

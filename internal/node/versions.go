@@ -21,7 +21,9 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 // versions is where a node keeps the versions of root.json that it has seen. It starts from the file that its operator compared,
@@ -126,11 +128,11 @@ func (v *versions) file(version int64) string {
 }
 
 func readRoot(file string) (*root.Root, error) {
-	b, err := os.ReadFile(file)
+	b, err := userfile.ReadText(file, root.MaxFile)
 	if err != nil {
 		return nil, err
 	}
-	return root.Parse(b)
+	return root.Parse(textfile.Trim(b))
 }
 
 // keep writes what is new to the disk.

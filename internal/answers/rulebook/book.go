@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 //go:embed book
@@ -52,6 +54,8 @@ var shipped = sync.OnceValue(func() *Book {
 })
 
 // Read parses the files of a folder whose names end in ".sql". It does not run them; see Check.
+// A book is in UTF-8 with Unix line ends, however its files were saved, so its hash is the same on
+// every system.
 func Read(folder fs.FS) (*Book, error) {
 	names, err := fs.Glob(folder, "*.sql")
 	if err != nil {
@@ -59,13 +63,25 @@ func Read(folder fs.FS) (*Book, error) {
 	}
 	files := map[string]string{}
 	for _, name := range names {
-		text, err := fs.ReadFile(folder, name)
+		text, err := readFile(folder, name)
 		if err != nil {
 			return nil, err
 		}
-		files[name] = string(text)
+		files[name] = string(textfile.Decode(text))
 	}
 	return parse(files)
+}
+
+// maxFile bounds one file of a book, in bytes.
+const maxFile = 1 << 20
+
+func readFile(folder fs.FS, name string) ([]byte, error) {
+	f, err := folder.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = f.Close() }() // only read
+	return userfile.ReadFrom(f, name, userfile.Text(maxFile))
 }
 
 func parse(files map[string]string) (*Book, error) {

@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 func allianceCommand(a *app.App, more []*cobra.Command) *cobra.Command {
@@ -170,6 +171,15 @@ version of root.json, name the previous version with --root.`,
 	return cmd
 }
 
+// submittedForm returns a file as the registry takes it. Versions of root.json and decisions are
+// JSON without a final newline, and proofs are lines of text.
+func submittedForm(file []byte) []byte {
+	if text := textfile.Trim(file); bytes.HasPrefix(text, []byte("{")) {
+		return text
+	}
+	return textfile.Lines(file)
+}
+
 func allianceSubmitCommand(a *app.App) *cobra.Command {
 	var rootFile string
 	cmd := &cobra.Command{
@@ -181,7 +191,7 @@ follows the alliance's rules.`,
 		Example: "  cityproof alliance submit root.json",
 		Args:    cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			b, err := app.ReadLimited(args[0], root.MaxFile)
+			b, err := app.ReadSigned(args[0], root.MaxFile, submittedForm)
 			if err != nil {
 				return err
 			}

@@ -22,6 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -91,7 +92,7 @@ type actFile struct {
 
 // readActFile reads an act. If kinds are given, the act must be one of them.
 func readActFile(file string, kinds ...act.Kind) (*actFile, error) {
-	b, err := app.ReadLimited(file, declaration.MaxEntry)
+	b, err := app.ReadSigned(file, declaration.MaxEntry, textfile.Trim)
 	if err != nil {
 		return nil, err
 	}

@@ -20,6 +20,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/joining"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -179,7 +180,7 @@ func changeEntry(ctx context.Context, a *app.App, c *changing) error {
 	}
 	what := actOn(a, in, m, kind, e, c.reason)
 	if c.end != "" {
-		note, err := app.ReadLimited(c.end, checkpoint.MaxNoteSize)
+		note, err := app.ReadSigned(c.end, checkpoint.MaxNoteSize, textfile.Lines)
 		if err != nil {
 			return err
 		}

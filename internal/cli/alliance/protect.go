@@ -6,6 +6,8 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 func keyProtectCommand(a *app.App) *cobra.Command {
@@ -45,6 +47,9 @@ lose the key.`,
 	return cmd
 }
 
+// maxIdentity bounds the identity file of an age plugin, in bytes.
+const maxIdentity = 8 << 10
+
 func protect(a *app.App, key *signingkey.Key, identity, passphraseFile string) ([]byte, error) {
 	if identity == "" {
 		passphrase, err := a.ChoosePassphrase(false, passphraseFile)()
@@ -53,11 +58,11 @@ func protect(a *app.App, key *signingkey.Key, identity, passphraseFile string) (
 		}
 		return key.Encrypt(passphrase)
 	}
-	text, err := app.ReadLimited(identity, 8<<10)
+	text, err := userfile.ReadText(identity, maxIdentity)
 	if err != nil {
 		return nil, err
 	}
-	content, err := key.EncryptTo(text, a.Passphrase(passphraseFile))
+	content, err := key.EncryptTo(textfile.Lines(text), a.Passphrase(passphraseFile))
 	if err != nil {
 		return nil, app.Usage(err, "the key file is unchanged; check that the device is plugged in, and its plugin on your PATH")
 	}

@@ -3,9 +3,10 @@ package app
 import (
 	"fmt"
 	"os"
-	"strings"
 	"sync/atomic"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 // maxClockFile bounds a clock file, in bytes.
@@ -21,7 +22,7 @@ func OpenClock(file string) (func() time.Time, error) {
 		if err != nil {
 			return time.Duration(last.Load()), err
 		}
-		offset, err := time.ParseDuration(strings.TrimSpace(string(b)))
+		offset, err := time.ParseDuration(string(textfile.Trim(b)))
 		if err != nil {
 			return time.Duration(last.Load()), err
 		}

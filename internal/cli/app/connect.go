@@ -15,7 +15,10 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 // Connection holds the flags of a command that talks to a node.
@@ -37,14 +40,14 @@ func (a *App) readTrust(file string) (*receipt.Trust, error) {
 	if !named {
 		file = a.ConfigFile("trust.json")
 	}
-	b, err := os.ReadFile(file)
+	b, err := userfile.ReadText(file, receipt.MaxTrust)
 	if errors.Is(err, fs.ErrNotExist) && !named {
 		return nil, nil
 	}
 	if err != nil {
 		return nil, Usage(fmt.Errorf("reading trust: %w", err), "get trust.json from the city through a channel that you trust")
 	}
-	t, err := receipt.ParseTrust(b)
+	t, err := receipt.ParseTrust(textfile.Lines(b))
 	if err != nil {
 		return nil, Usage(fmt.Errorf("reading trust %s: %w", file, err), "get trust.json again from the city through a channel that you trust")
 	}
@@ -163,7 +166,7 @@ func FindWorkspace(file, dir string) (shorthand.Workspace, error) {
 	if file == "" {
 		return shorthand.Workspace{}, nil
 	}
-	b, err := os.ReadFile(file)
+	b, err := userfile.ReadText(file, draft.MaxDocument)
 	if err != nil {
 		return shorthand.Workspace{}, Usage(fmt.Errorf("reading workspace: %w", err), "name it with --workspace FILE")
 	}

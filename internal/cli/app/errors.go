@@ -10,6 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
@@ -94,6 +95,8 @@ func Explain(err error) (code int, hint string) {
 		return ExitFalse, "nothing changed. If more must sign: cityproof alliance sign FILE; if the registry has changed since, create the file again with the same command"
 	case errors.Is(err, client.ErrWaiting):
 		return ExitUnknown, "ask a colleague to run cityproof approve within 7 days. Then run this command again for the receipts"
+	case errors.As(err, new(*userfile.TooLargeError)):
+		return ExitUsage, TooLargeHint
 	case errors.Is(err, signingkey.ErrPassphrase):
 		return ExitUsage, "try again; without its passphrase a key is lost and must be retired"
 	case isFile && errors.Is(err, fs.ErrPermission):

@@ -88,7 +88,7 @@ func (a *App) Passphrase(file string) signingkey.Passphrase {
 
 func (a *App) newPassphrase(file string) (string, error) {
 	if file != "" {
-		return signingkey.PassphraseFile(file)("")
+		return signingkey.ReadPassphrase(file)
 	}
 	if !a.Terminal {
 		return "", Usage(errors.New("choosing a passphrase needs a terminal"), "give --passphrase-file FILE, or --plain for a key without one")

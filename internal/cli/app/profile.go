@@ -12,6 +12,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 // RootFlag adds the flag --root to cmd.
@@ -21,7 +22,7 @@ func RootFlag(cmd *cobra.Command, file *string) {
 
 // ReadRoot parses a root.json file. It does not verify the signatures.
 func ReadRoot(file string) (*root.Root, error) {
-	b, err := ReadLimited(file, root.MaxFile)
+	b, err := ReadSigned(file, root.MaxFile, textfile.Trim)
 	if err != nil {
 		return nil, err
 	}

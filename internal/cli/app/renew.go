@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
@@ -35,7 +36,7 @@ func (a *App) renewAll(ctx context.Context, wait time.Duration, files []string, 
 	report, end := a.Progress("waiting for the witnesses")
 	defer end()
 	for i, file := range files {
-		b, err := ReadLimited(file, receipt.MaxFile)
+		b, err := ReadSigned(file, receipt.MaxFile, textfile.Lines)
 		if err != nil {
 			return err
 		}

@@ -17,7 +17,9 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -266,11 +268,11 @@ func newestHead(ctx context.Context, sources []*client.LogReader, trust *receipt
 
 // readHead reads and verifies a head that an earlier audit kept.
 func readHead(file string, trust *receipt.Trust) (*client.Head, error) {
-	note, err := app.ReadLimited(file, checkpoint.MaxNoteSize)
+	note, err := userfile.ReadText(file, checkpoint.MaxNoteSize)
 	if err != nil {
 		return nil, err
 	}
-	v, err := checkpoint.Verify(note, trust.Log, nil)
+	v, err := checkpoint.Verify(textfile.Lines(note), trust.Log, nil)
 	if err != nil {
 		return nil, app.Usage(fmt.Errorf("%s is not a checkpoint of %s: %w", file, trust.Origin, err), "give a file that cityproof audit --save wrote")
 	}

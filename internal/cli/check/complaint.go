@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"strings"
 	"time"
@@ -16,7 +15,9 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -55,11 +56,11 @@ the same text again: on the same day you get the same ticket.`,
 	cmd.Flags().StringVar(&out, "out", "", "new `file` for the ticket (default: NUMBER.ticket)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if text == "" && !a.Terminal {
-			b, err := io.ReadAll(io.LimitReader(a.In, ticket.MaxRequest))
+			b, err := userfile.ReadFrom(a.In, "the complaint", userfile.Exactly(ticket.MaxRequest))
 			if err != nil {
 				return err
 			}
-			text = string(b)
+			text = string(textfile.Decode(b))
 		}
 		clean, err := ticket.CleanText(text)
 		if err != nil {

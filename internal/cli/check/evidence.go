@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 func evidenceCommand(a *app.App) *cobra.Command {
@@ -125,7 +126,7 @@ func nodeEvidence(ctx context.Context, a *app.App, address string) ([]client.Kno
 func verifyEvidence(ctx context.Context, a *app.App, rootFile string, files []string, asJSON bool) error {
 	var proofs []client.KnownEvidence
 	for _, file := range files {
-		b, err := app.ReadLimited(file, client.MaxEvidenceList)
+		b, err := app.ReadSigned(file, client.MaxEvidenceList, textfile.Lines)
 		if err != nil {
 			return err
 		}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -13,6 +12,8 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -35,12 +36,14 @@ the city broke its word (SWALLOWED, POSTDATED). 3: the log can't tell yet
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		ctx := cmd.Context()
-		b, err := app.ReadLimited(args[0], ticket.MaxFile)
+		b, err := app.ReadSigned(args[0], ticket.MaxFile, textfile.Lines)
+		if errors.As(err, new(*userfile.TooLargeError)) {
+			return err
+		}
 		if err != nil {
 			return app.Usage(err, "name the file that you saved when you complained")
 		}
-		// A ticket that was scanned or pasted may have other line ends.
-		c, err := ticket.Parse([]byte(strings.TrimSpace(strings.ReplaceAll(string(b), "\r\n", "\n")) + "\n"))
+		c, err := ticket.Parse(b)
 		if err != nil {
 			return app.Refused(err, "use the file as it was saved, or its first six lines")
 		}

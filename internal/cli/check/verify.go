@@ -17,6 +17,9 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -203,14 +206,25 @@ func (v *verifier) read(file string) ([]*toVerify, error) {
 	if st, err := os.Stat(file); err == nil && st.IsDir() {
 		return nil, app.Usage(fmt.Errorf("%s is a folder, not a receipt", file), "name the receipts in it, for example "+filepath.Join(file, "*.receipt"))
 	}
-	b, err := app.ReadLimited(file, maxProofFile)
+	var begins []byte
+	b, err := userfile.ReadWithin(file, func(head []byte) (named, most int64) {
+		begins = bytes.Clone(textfile.Head(head))
+		if v.isPage(begins) {
+			return userfile.Text(maxProofFile)(head)
+		}
+		return userfile.Text(receipt.MaxFile)(head)
+	})
+	if errors.As(err, new(*userfile.TooLargeError)) && mayBeReceipt(begins) && !v.isPage(begins) {
+		// No true receipt is that large, so it gets a verdict like any other that is damaged.
+		return []*toVerify{{name: file, unread: &receipt.FalseError{Claim: receipt.ClaimFile, Err: err}}}, nil
+	}
 	if err != nil {
 		return nil, err
 	}
-	if bytes.HasPrefix(b, []byte("<")) && v.entry == "" {
-		return readProofFile(file, b)
+	if v.isPage(begins) {
+		return readProofFile(file, textfile.Decode(b))
 	}
-	r, err := v.parse(file, b)
+	r, err := v.parse(file, textfile.Lines(b))
 	if err != nil {
 		return nil, err
 	}
@@ -218,11 +232,21 @@ func (v *verifier) read(file string) ([]*toVerify, error) {
 	return []*toVerify{r}, nil
 }
 
+// isPage reports whether a file that begins so is a web page with receipts inside.
+func (v *verifier) isPage(begins []byte) bool {
+	return bytes.HasPrefix(begins, []byte("<")) && v.entry == ""
+}
+
+// mayBeReceipt tells a receipt, even a damaged one, from a file that was named by mistake.
+func mayBeReceipt(b []byte) bool {
+	return bytes.Contains(b, []byte(`"statement"`)) || bytes.Contains(b, []byte(`"tlog_proof"`))
+}
+
 // parse parses a receipt, or a bare proof with its entry.
 func (v *verifier) parse(file string, b []byte) (*toVerify, error) {
 	bare := bytes.HasPrefix(b, []byte(proofHeader))
 	switch {
-	case !bare && !bytes.Contains(b, []byte(`"statement"`)) && !bytes.Contains(b, []byte(`"tlog_proof"`)):
+	case !bare && !mayBeReceipt(b):
 		return nil, app.Usage(fmt.Errorf("%s is no receipt", file), "a receipt is the file NAME.receipt that cityproof publish writes")
 	case bare && v.entry == "":
 		return nil, app.Usage(fmt.Errorf("%s is a bare proof without its entry", file), "give the entry that it is about: --entry FILE")
@@ -237,11 +261,11 @@ func (v *verifier) parse(file string, b []byte) (*toVerify, error) {
 		return &toVerify{unread: &receipt.FalseError{Claim: receipt.ClaimInclusion, Err: err}}, nil
 	}
 	r := &receipt.Receipt{Proof: p}
-	if r.Statement, err = app.ReadLimited(v.entry, receipt.MaxFile); err != nil {
+	if r.Statement, err = app.ReadSigned(v.entry, declaration.MaxEntry, textfile.Trim); err != nil {
 		return nil, err
 	}
 	if v.body != "" {
-		if r.Body, err = app.ReadLimited(v.body, receipt.MaxFile); err != nil {
+		if r.Body, err = app.ReadSigned(v.body, declaration.MaxBody, textfile.Trim); err != nil {
 			return nil, err
 		}
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/oneline"
 )
@@ -84,7 +85,7 @@ func yamlFiles(paths []string) ([]string, error) {
 // rewriteFile reports whether a file has one-line forms, and rewrites it unless check is set.
 // It keeps the file's permissions, because a file with a withheld value is private.
 func rewriteFile(file string, check bool) (bool, error) {
-	data, err := app.ReadLimited(file, draft.MaxSource)
+	data, err := userfile.ReadText(file, draft.MaxSource)
 	if err != nil {
 		return false, err
 	}

@@ -47,7 +47,7 @@ Begin with add and try, which need no key and no node.`,
 
 // sources reads the configuration and returns the named sources, or else all.
 func (o *observer) sources(names []string) ([]observatory.Source, error) {
-	data, err := app.ReadLimited(o.file, 1<<20)
+	data, err := app.ReadYAML(o.file, 1<<20)
 	if err != nil {
 		return nil, app.Usage(err, "begin with cityproof observe add FORMAT FROM")
 	}

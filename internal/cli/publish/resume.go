@@ -11,7 +11,9 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 // resume loads the records that an earlier run signed for this source and did not finish sending.
@@ -95,11 +97,11 @@ func (j *job) skipPublished(ctx context.Context, a *app.App, c *client.Client, a
 	if !j.listed && (alone || changed) || isFile(j.pendingFile()) || !isFile(file) {
 		return false, nil
 	}
-	b, err := app.ReadLimited(file, receipt.MaxFile)
+	b, err := userfile.ReadText(file, receipt.MaxFile)
 	if err != nil {
 		return false, err
 	}
-	r, err := receipt.Parse(b)
+	r, err := receipt.Parse(textfile.Lines(b))
 	if err != nil {
 		return false, app.Usage(fmt.Errorf("%s: %w", file, err), "if cityproof show does not find the records of "+j.file+", remove the receipt")
 	}

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
 )
@@ -88,7 +89,7 @@ func load(paths []string, ws shorthand.Workspace) ([]*source, error) {
 	for _, file := range files {
 		s := &source{file: file, name: strings.TrimSuffix(file, filepath.Ext(file)), files: folder{filepath.Dir(file)}}
 		s.listed = !slices.Contains(paths, file)
-		if s.data, err = os.ReadFile(file); err != nil {
+		if s.data, err = userfile.ReadText(file, draft.MaxSource); err != nil {
 			return nil, err
 		}
 		if s.drafts, err = parse(s, ws); err != nil {

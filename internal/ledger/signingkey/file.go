@@ -7,12 +7,13 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"filippo.io/age"
 	"filippo.io/age/armor"
 
 	"github.com/cityproof/cityproof/internal/ledger/durable"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 // maxKeyFile bounds what is read of a key file, in bytes.
@@ -21,9 +22,6 @@ const maxKeyFile = 16 << 10
 // MinPassphrase is the minimum length of a new passphrase, in characters. Anybody who copies a key file can guess
 // at it offline.
 const MinPassphrase = 10
-
-// Passphrase asks for the passphrase of an encrypted key file.
-type Passphrase func(file string) (string, error)
 
 // ErrPassphrase says that a passphrase does not open the key file.
 var ErrPassphrase = errors.New("the passphrase does not open this key file")
@@ -61,6 +59,7 @@ func ReadFile(path string, ask Passphrase) (*Key, error) {
 	if err != nil {
 		return nil, fmt.Errorf("reading key: %w", err)
 	}
+	b = textfile.Lines(b)
 	switch {
 	case bytes.HasPrefix(b, []byte(armor.Header)):
 		b, err = decrypt(b, path, ask)
@@ -80,6 +79,7 @@ func ReadFile(path string, ask Passphrase) (*Key, error) {
 // IsEncrypted reports whether a key file needs a passphrase or a plugin. It asks for neither.
 func IsEncrypted(path string) bool {
 	b, _ := readPrivate(path) // ReadFile says why a file can't be read.
+	b = textfile.Lines(b)
 	return bytes.HasPrefix(b, []byte(armor.Header)) || bytes.HasPrefix(b, []byte(identityLine))
 }
 
@@ -87,10 +87,19 @@ func decrypt(b []byte, path string, ask Passphrase) ([]byte, error) {
 	if ask == nil {
 		return nil, errors.New("it is encrypted and no passphrase is at hand")
 	}
-	pass, err := ask(path)
+	answer, err := ask(path)
 	if err != nil {
 		return nil, err
 	}
+	pass, literal := passphraseIn(answer), literalFirstLine(answer)
+	plain, err := decryptWith(b, pass)
+	if errors.Is(err, ErrPassphrase) && literal != pass {
+		return decryptWith(b, literal)
+	}
+	return plain, err
+}
+
+func decryptWith(b []byte, pass string) ([]byte, error) {
 	id, err := age.NewScryptIdentity(pass)
 	if err != nil {
 		return nil, ErrPassphrase
@@ -130,11 +139,7 @@ func readPrivate(path string) ([]byte, error) {
 	if st.Mode().Perm()&othersBits != 0 {
 		return nil, fmt.Errorf("%s can be read by others (mode %v): chmod 600 %s", path, st.Mode().Perm(), path)
 	}
-	b, err := io.ReadAll(io.LimitReader(f, maxKeyFile+1))
-	if err == nil && len(b) > maxKeyFile {
-		err = ErrNotKey
-	}
-	return b, err
+	return userfile.ReadFrom(f, path, userfile.Exactly(maxKeyFile))
 }
 
 // WriteFile writes a new key file, readable only by its owner. It never
@@ -149,17 +154,4 @@ func WriteFile(path string, content []byte) error {
 		return fmt.Errorf("writing key: %w", errors.Join(err, os.Remove(path)))
 	}
 	return durable.SyncDir(filepath.Dir(path))
-}
-
-// PassphraseFile returns a Passphrase that reads the first line of a file, for a
-// server whose passphrase is a credential of its service manager.
-func PassphraseFile(file string) Passphrase {
-	return func(string) (string, error) {
-		b, err := readPrivate(file)
-		if err != nil {
-			return "", fmt.Errorf("reading passphrase: %w", err)
-		}
-		line, _, _ := strings.Cut(string(b), "\n")
-		return strings.TrimSuffix(line, "\r"), nil
-	}
 }

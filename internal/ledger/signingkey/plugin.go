@@ -47,7 +47,8 @@ func pluginIdentity(text, file string, ask Passphrase) (*plugin.Identity, error)
 		if ask == nil {
 			return "", ErrPassphrase
 		}
-		return ask(file)
+		answer, err := ask(file)
+		return passphraseIn(answer), err
 	}
 	return plugin.NewIdentity(text, ui)
 }

@@ -9,13 +9,18 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
-	"os"
 	"regexp"
 	"strconv"
 	"strings"
 
 	"github.com/go-sql-driver/mysql"
+
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 )
+
+// maxPasswordFile bounds the file with MariaDB's password, in bytes.
+const maxPasswordFile = 16 << 10
 
 //go:embed mariadb.sql
 var mariadbSchema string
@@ -63,11 +68,11 @@ func connectMariaDB(address string) (driver.Connector, error) {
 	for option, values := range options {
 		switch option {
 		case "password_file":
-			password, err := os.ReadFile(values[0])
+			password, err := userfile.ReadText(values[0], maxPasswordFile)
 			if err != nil {
 				return nil, err
 			}
-			c.Passwd = strings.TrimRight(string(password), "\r\n")
+			c.Passwd = strings.Trim(string(textfile.Decode(password)), "\n")
 		case "tls":
 			c.TLSConfig = values[0]
 		default:

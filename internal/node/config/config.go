@@ -6,14 +6,15 @@ import (
 	"fmt"
 	"net"
 	"net/url"
-	"os"
 	"path/filepath"
 	"strings"
 	"time"
 
 	"github.com/goccy/go-yaml"
 
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -225,12 +226,9 @@ const maxFile = 1 << 20
 
 // Load reads and checks a configuration file and makes its paths absolute.
 func Load(file string) (*Config, error) {
-	b, err := os.ReadFile(file)
+	b, err := userfile.ReadText(file, maxFile)
 	if err != nil {
 		return nil, fmt.Errorf("reading configuration: %w", err)
-	}
-	if len(b) > maxFile {
-		return nil, fmt.Errorf("reading configuration %s: larger than %d bytes", file, maxFile)
 	}
 	dir, err := filepath.Abs(filepath.Dir(file))
 	if err != nil {
@@ -245,6 +243,10 @@ func Load(file string) (*Config, error) {
 
 // Parse reads a configuration whose relative paths start at dir.
 func Parse(b []byte, dir string) (*Config, error) {
+	b, err := textfile.YAML(b)
+	if err != nil {
+		return nil, err
+	}
 	c := &Config{}
 	if err := yaml.UnmarshalWithOptions(b, c, yaml.Strict(), yaml.DisallowUnknownField()); err != nil {
 		return nil, errors.New(strings.TrimSpace(yaml.FormatError(err, false, true)))

@@ -12,6 +12,8 @@ import (
 	"github.com/goccy/go-yaml/lexer"
 	"github.com/goccy/go-yaml/parser"
 	"github.com/goccy/go-yaml/token"
+
+	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 // Limits of the input. They leave room for a city's whole catalogue.
@@ -34,21 +36,23 @@ const (
 // Read splits a YAML or JSON file into documents. YAML documents are separated by "---". A
 // file that begins with "{" or "[" is JSON: one object, a list of objects, or JSON Lines.
 // Read guesses no types. It reports anchors, aliases, tags, merge keys, repeated keys and
-// similar YAML features as Problems.
+// similar YAML features as Problems. The file may be saved in any way that textfile.YAML takes.
 func Read(file string, data []byte) ([]*Node, error) {
+	data, err := textfile.YAML(data)
+	if hidden, ok := errors.AsType[*textfile.LineError](err); ok {
+		return nil, Problems{{File: file, Line: hidden.Line, Problem: hidden.Problem, Do: hidden.Do}}
+	}
 	if len(data) > MaxSource {
 		return nil, Problems{{File: file, Problem: fmt.Sprintf("the file has %d bytes, more than %d", len(data), MaxSource),
 			Do: "split it into several files"}}
 	}
-	// A byte order mark says nothing in UTF-8, but Windows editors write it.
-	data = bytes.TrimPrefix(data, []byte("\ufeff"))
 	if p := checkText(file, data); p != nil {
 		return nil, Problems{p}
 	}
-	if trimmed := bytes.TrimLeft(data, " \t\r\n"); len(trimmed) > 0 && (trimmed[0] == '{' || trimmed[0] == '[') {
+	if trimmed := bytes.TrimLeft(data, " \t\n"); len(trimmed) > 0 && (trimmed[0] == '{' || trimmed[0] == '[') {
 		return readJSON(file, data)
 	}
-	return readYAML(file, bytes.ReplaceAll(data, []byte("\r\n"), []byte("\n")))
+	return readYAML(file, data)
 }
 
 // checkText refuses invalid UTF-8 and hidden characters, so that a person sees what the
@@ -63,9 +67,7 @@ func checkText(file string, data []byte) *SourceError {
 			problem = "the file is not valid UTF-8 here"
 		case r == '\n':
 			line++
-		case r == '\r' && (i+1 == len(data) || data[i+1] != '\n'):
-			problem = "a carriage return is not followed by a line feed"
-		case r < 0x20 && r != '\t' && r != '\r', r >= 0x7f && r <= 0x9f, r == '\u2028', r == '\u2029', r == '\ufeff':
+		case r < 0x20 && r != '\t', r >= 0x7f && r <= 0x9f, r == '\u2028', r == '\u2029', r == '\ufeff':
 			problem = fmt.Sprintf("the control character U+%04X is not allowed", r)
 		case IsBidiControl(r):
 			problem = fmt.Sprintf("the invisible direction control U+%04X is not allowed: it changes how the text is displayed", r)

@@ -9,17 +9,17 @@ import (
 	"github.com/goccy/go-yaml/token"
 
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 // Rewrite returns a YAML file with ordinary keys. Only lines with a one-line form change, and
-// their comments move above them. Errors are draft.Problems.
+// their comments move above them. A file in UTF-16 that changes becomes UTF-8. Errors are draft.Problems.
 func Rewrite(file string, data []byte) ([]byte, error) {
 	docs, err := draft.Read(file, data)
 	if err != nil {
 		return nil, err
 	}
-	body := bytes.TrimPrefix(data, []byte("\ufeff"))
-	t := scan(strings.ReplaceAll(string(body), "\r\n", "\n"))
+	t := scan(string(textfile.Decode(data)))
 	var problems draft.Problems
 	changed := false
 	for i, doc := range docs {
@@ -45,7 +45,10 @@ func Rewrite(file string, data []byte) ([]byte, error) {
 	if bytes.Contains(data, []byte("\r\n")) {
 		out = strings.ReplaceAll(out, "\n", "\r\n")
 	}
-	result := slices.Concat(data[:len(data)-len(body)], []byte(out))
+	if bytes.HasPrefix(data, []byte("\ufeff")) {
+		out = "\ufeff" + out
+	}
+	result := []byte(out)
 	if again, err := draft.Read(file, result); err != nil || !slices.EqualFunc(again, docs, equal) {
 		return nil, draft.Problems{{File: file, Problem: "the file can't be rewritten safely",
 			Do: "write each key on a line of its own, and say each thing once"}}

@@ -16,6 +16,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 // MaxFields is how many fields one body may withhold or reveal. Further ones are ignored.
@@ -89,6 +90,7 @@ func Reveal(body *declarationv1.Body, path string, read func(name string) ([]byt
 	if err != nil {
 		return fmt.Errorf("reading the value: %w", err)
 	}
+	secret = textfile.Lines(secret)
 	lines := strings.Split(string(secret), "\n")
 	if sum := sha256.Sum256(secret); !bytes.Equal(sum[:], hash) || len(lines) != 7 {
 		return fmt.Errorf("%s does not match the published hash", FileName(hash))

@@ -76,8 +76,8 @@ func readAngle(s string) (n int64, hemisphere byte, ok bool) {
 	s, negative := cutSign(s)
 	if d, rest := cutDecimal(s); rest == "" {
 		n, ok = d.angle(0, 1)
-	} else if d, plain := d.shifted(rest); plain {
-		n, ok = d.angle(0, 1)
+	} else if moved, plain := d.shifted(rest); plain {
+		n, ok = moved.angle(0, 1)
 	} else {
 		n, ok = sexagesimal(s, hemisphere != 0)
 	}
@@ -93,10 +93,9 @@ func readAngle(s string) (n int64, hemisphere byte, ok bool) {
 }
 
 func cutHemisphere(s string) (rest string, hemisphere byte) {
-	if rest := strings.TrimLeftFunc(s, unicode.IsLetter); rest != s {
-		if h := hemispheres[strings.ToUpper(s[:len(s)-len(rest)])]; h != 0 {
-			return strings.TrimSpace(rest), h
-		}
+	rest = strings.TrimLeftFunc(s, unicode.IsLetter)
+	if h := hemispheres[strings.ToUpper(s[:len(s)-len(rest)])]; h != 0 {
+		return strings.TrimSpace(rest), h
 	}
 	rest = strings.TrimRightFunc(s, unicode.IsLetter)
 	// In 33d52m10s the s is seconds.

@@ -50,7 +50,7 @@ func Direction(s string) (degrees uint32, err error) {
 	if negative {
 		n = 360*e7 - n
 	}
-	return uint32((n + e7/2) / e7 % 360), nil //nolint:gosec // 0 to 359
+	return uint32((n + e7/2) / e7 % 360), nil
 }
 
 // compassLetters spells a direction in English letters, if s is one.

@@ -86,6 +86,13 @@ func (s *sheet) dropNonRows(header Row, titles []Row, units Row, opt Options) {
 	for _, r := range titles {
 		repeated[r.cells] = Title
 	}
+	// One text that is merged across all columns heads a part of the table.
+	banners := map[int]bool{}
+	for _, m := range s.merges {
+		if m.first <= header.columnAt(0) && m.last >= header.width()-1 {
+			banners[m.top] = true
+		}
+	}
 	sums := totals{header: header, opt: opt}
 	kept := rows[:0]
 	afterHeader := false
@@ -101,6 +108,8 @@ func (s *sheet) dropNonRows(header Row, titles []Row, units Row, opt Options) {
 			why = Title
 		case sums.isTotal(r, kept, i == len(rows)-1):
 			why = Total
+		case banners[r.Line] && header.count() > 1:
+			why = Title
 		}
 		afterHeader = why == RepeatedHeader
 		if why == "" {

@@ -68,6 +68,10 @@ func (f numberFormat) moment(t time.Time) string {
 	return formatMoment(t)
 }
 
+func appendClock(out []byte, seconds int64) []byte {
+	return fmt.Appendf(out, "%02d:%02d:%02d", seconds/3600, seconds/60%60, seconds%60)
+}
+
 // appendNumber writes a stored number as FORMAT.md says. What is no number stays as it is.
 func (f numberFormat) appendNumber(out, text []byte, from1904 bool) []byte {
 	n, err := strconv.ParseFloat(string(bytes.TrimSpace(text)), 64)
@@ -79,7 +83,7 @@ func (f numberFormat) appendNumber(out, text []byte, from1904 bool) []byte {
 	if (isDate || f.clock || f.elapsed) && n >= 0 && n <= lastDay {
 		seconds := int64(math.Round(n * secondsInDay))
 		if f.elapsed || !isDate && n < 1 {
-			return fmt.Appendf(out, "%02d:%02d:%02d", seconds/3600, seconds/60%60, seconds%60)
+			return appendClock(out, seconds)
 		}
 		epoch := time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC)
 		if from1904 {

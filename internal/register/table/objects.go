@@ -280,20 +280,21 @@ func (f *flattener) set(c *field, text []byte) {
 }
 
 // finish names the columns. A key that is null or [] in some rows and holds objects in others gets
-// no column of its own: those rows have the columns below it, empty.
+// no column of its own: those rows have the columns below it, empty. Features that all lack a
+// geometry get no column for it.
 func (f *flattener) finish(t *Table) {
 	for _, c := range f.columns {
 		if c != f.id && Key(c.head) == "id" {
 			f.id.head = "feature.id"
 		}
-		if c != f.geometry && c.head == "geometry" && f.geometry.col >= 0 {
+		if c != f.geometry && c.head == "geometry" && f.geometry.filled {
 			c.head = "properties.geometry"
 		}
 	}
 	to := make([]int, len(f.columns))
 	for i, c := range f.columns {
 		to[i] = -1
-		if c.filled || len(c.children) == 0 {
+		if c.filled || len(c.children) == 0 && c != f.geometry {
 			to[i] = len(t.Columns)
 			t.Columns = append(t.Columns, Column{Head: c.head})
 		}

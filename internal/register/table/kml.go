@@ -1,0 +1,210 @@
+package table
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+var rootElement = regexp.MustCompile(`(?s)^(?:\s|<\?.*?\?>|<!--.*?-->)*<(!(?i:doctype)\s+)?(?:[\w.-]+:)?([\w.-]+)`)
+
+// readMarkup reads KML, and names other markup.
+func readMarkup(text []byte) (*Table, error) {
+	root := ""
+	if m := rootElement.FindSubmatch(text[:min(len(text), 1<<16)]); m != nil {
+		root = strings.ToLower(string(m[2]))
+	}
+	switch root {
+	case "kml", "folder", "placemark":
+		return readKML(text)
+	case "document":
+		if bytes.Contains(text, []byte("<Placemark")) {
+			return readKML(text)
+		}
+	case "html", "head", "body", "table", "div", "meta", "title", "script", "style", "p", "h1", "pre", "br":
+		return nil, &RefusedError{"a web page (HTML)", asSheet}
+	case "workbook":
+		return nil, &RefusedError{"an Excel 2003 XML workbook", asSheet}
+	case "featurecollection", "gpx", "osm":
+		return nil, &RefusedError{"a map layer in XML (GML, GPX or OSM)", asLayer}
+	case "svg":
+		return nil, &RefusedError{"an image (SVG)", asSheet}
+	}
+	return nil, &RefusedError{"XML or HTML that is not KML", asSheet}
+}
+
+// A kmlReader makes a row of each Placemark (OGC KML 2.2). Names are compared in small letters, as
+// real files write <Value>.
+type kmlReader struct {
+	packer
+	table   Table
+	columns map[kmlKey]int
+	linked  bool // the file has a NetworkLink
+	count   int
+
+	path   []string // the open elements, from the Placemark on
+	buf    []byte   // the text of the innermost
+	name   string   // of the open Data or SimpleData
+	cells  map[int]string
+	rings  []string // of the open Polygon, the outer one first
+	shapes []string
+}
+
+// A kmlKey keeps a Placemark's own name apart from data that is called "name".
+type kmlKey struct {
+	head string
+	data bool
+}
+
+func readKML(text []byte) (*Table, error) {
+	r := &kmlReader{table: Table{Container: "kml"}, columns: map[kmlKey]int{}, cells: map[int]string{}}
+	if err := walkXML(bytes.NewReader(text), visitor{r.start, r.text, r.end}); err != nil {
+		return nil, fmt.Errorf("reading KML: %w", err)
+	}
+	if r.count == 0 && r.linked {
+		return nil, errors.New("the KML has no placemarks, only a link to another file; " +
+			"export it again with its data")
+	}
+	nameColumns(r.table.Columns)
+	return &r.table, nil
+}
+
+func (r *kmlReader) start(name string, attrs attributes) error {
+	name = strings.ToLower(name)
+	r.linked = r.linked || name == "networklink"
+	if len(r.path) == 0 && name != "placemark" {
+		return nil
+	}
+	if name == "data" || name == "simpledata" {
+		r.name = attrs.get("name")
+	}
+	// HTML in a description that lacks its CDATA is a part of the text.
+	if !slices.Contains(r.path, "description") {
+		r.buf = r.buf[:0]
+	}
+	r.path = append(r.path, name)
+	return nil
+}
+
+func (r *kmlReader) text(text []byte) {
+	if len(r.path) > 0 {
+		r.buf = append(r.buf, text...)
+	}
+}
+
+func (r *kmlReader) end(string) error {
+	if len(r.path) == 0 {
+		return nil
+	}
+	name := r.path[len(r.path)-1]
+	r.path = r.path[:len(r.path)-1]
+	switch {
+	case len(r.path) == 0:
+		return r.endPlacemark()
+	case len(r.path) == 1 && (name == "name" || name == "description" || name == "address"):
+		r.set(kmlKey{head: name}, string(tidy(r.buf)))
+	case name == "simpledata", name == "value" && r.path[len(r.path)-1] == "data":
+		r.set(kmlKey{r.name, true}, string(tidy(r.buf)))
+	case name == "coordinates":
+		r.addCoordinates()
+	case name == "polygon" && len(r.rings) > 0:
+		r.shapes = append(r.shapes, "POLYGON ("+strings.Join(r.rings, ", ")+")")
+		r.rings = nil
+	}
+	return r.err
+}
+
+func (r *kmlReader) set(key kmlKey, text string) {
+	col, ok := r.columns[key]
+	if !ok {
+		col = len(r.table.Columns)
+		r.columns[key] = col
+		r.table.Columns = append(r.table.Columns, Column{Head: key.head})
+	}
+	switch {
+	case col >= MaxColumns:
+		r.err = errColumns
+	case text == "":
+	case r.cells[col] == "":
+		r.cells[col] = text
+	default:
+		// Joining copies the cell, so the copy is counted.
+		if r.spend(len(r.cells[col])) {
+			r.cells[col] += "; " + text
+		}
+	}
+}
+
+var spacedComma = regexp.MustCompile(`\s*,\s*`)
+
+func (r *kmlReader) addCoordinates() {
+	text := string(r.buf)
+	if strings.Contains(text, ", ") || strings.Contains(text, " ,") {
+		text = spacedComma.ReplaceAllString(text, ",")
+	}
+	var positions []string
+	for tuple := range strings.FieldsSeq(text) {
+		numbers := strings.SplitN(tuple, ",", 4)
+		if len(numbers) == 4 {
+			// Decimal commas: 4,9,52,37 is not the point 4 9. The caller reports what it can't read.
+			positions = append(positions, tuple)
+		} else {
+			positions = append(positions, strings.Join(numbers[:min(len(numbers), 2)], " "))
+		}
+	}
+	if positions == nil {
+		return
+	}
+	list := "(" + strings.Join(positions, ", ") + ")"
+	switch {
+	case slices.Contains(r.path, "outerboundaryis"):
+		r.rings = slices.Insert(r.rings, 0, list)
+	case slices.Contains(r.path, "polygon"):
+		r.rings = append(r.rings, list)
+	case slices.Contains(r.path, "point"):
+		r.shapes = append(r.shapes, "POINT "+list)
+	default:
+		r.shapes = append(r.shapes, "LINESTRING "+list)
+	}
+}
+
+func (r *kmlReader) endPlacemark() error {
+	r.count++
+	if r.count > MaxRows {
+		return errRows
+	}
+	if len(r.shapes) > 0 {
+		r.set(kmlKey{head: "geometry"}, joinShapes(r.shapes))
+	}
+	for col, text := range r.cells {
+		r.putString(col, text)
+	}
+	if cells := r.pack(); cells != "" {
+		r.table.Rows = append(r.table.Rows, Row{Line: r.count, cells: cells})
+	} else {
+		r.table.Left = append(r.table.Left, Left{Line: r.count, Why: Empty})
+	}
+	clear(r.cells)
+	r.shapes, r.rings = nil, nil
+	return r.err
+}
+
+// joinShapes writes the parts of a MultiGeometry as the WKT that GeoJSON would give.
+func joinShapes(shapes []string) string {
+	if len(shapes) == 1 {
+		return shapes[0]
+	}
+	kind, _, _ := strings.Cut(shapes[0], " ")
+	var parts []string
+	for _, shape := range shapes {
+		part, ok := strings.CutPrefix(shape, kind+" ")
+		if !ok {
+			return collect(shapes)
+		}
+		parts = append(parts, part)
+	}
+	return "MULTI" + kind + " (" + strings.Join(parts, ", ") + ")"
+}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -17,6 +18,7 @@ type trial struct {
 	*page
 	text  string
 	score float64 // from 0 to 1: how much of it looks like writing
+	odd   int     // words that only a wrong single-byte page gives
 	known int     // heads beyond ASCII that the caller knows
 }
 
@@ -39,9 +41,7 @@ func findPage(data []byte, opt Options) (*page, error) {
 		}
 	}
 	c := countUTF8(data)
-	multiByte := len(trials) > 0 && trials[0].script != nil && trials[0].score > 0.9
-	if !multiByte && (c.whole >= c.broken || c.telling > 0 && home != nil && home.script == nil && home.score > 0.5 &&
-		!strings.Contains("cp1251 cp1253 cp1255 cp1256 cp874", home.name)) || c.whole >= 4*c.broken {
+	if isBrokenUTF8(c, trials, home) {
 		return nil, fmt.Errorf("the file's encoding is UTF-8, but line %d has bytes that are not; "+
 			"mend that line, or choose the encoding", lineAt(data, c.firstBroken))
 	}
@@ -60,12 +60,36 @@ func findPage(data []byte, opt Options) (*page, error) {
 		if home.known > 0 && home.script != nil && home.score >= 0.5 {
 			return home.page, nil
 		}
-		best := trials[0]
-		if home.score >= 0.5 && (best.score < home.score+lead || best.score < plausible) {
+		if home.score >= 0.5 && !slices.ContainsFunc(trials, func(t *trial) bool { return t.doubts(home) }) {
 			return home.page, nil
 		}
 	}
 	return nil, ambiguousPages(trials, home)
+}
+
+// isBrokenUTF8 reports a text that is UTF-8 in part. Pages for other scripts than Latin form some
+// UTF-8 by chance, so they are believed while they read well.
+func isBrokenUTF8(c utf8Count, trials []*trial, home *trial) bool {
+	switch {
+	case c.whole >= 4*c.broken:
+		return true
+	case len(trials) > 0 && !trials[0].isLatin() && trials[0].score > 0.9 && (trials[0].script != nil || c.telling == 0),
+		home != nil && !home.isLatin() && home.score > 0.9:
+		return false
+	}
+	return c.whole >= c.broken || c.telling > 0 && len(trials) > 0 && trials[0].isLatin()
+}
+
+func (p *page) isLatin() bool {
+	first, _ := utf8.DecodeRuneInString(p.alphabets)
+	return unicode.Is(unicode.Latin, first)
+}
+
+// doubts reports whether t reads so much better than the workspace's page that a person must choose.
+// Two Latin pages differ in few letters, so one odd word that t does not have is enough.
+func (t *trial) doubts(home *trial) bool {
+	return t.score >= plausible && t.score >= home.score+lead ||
+		t.isLatin() && t.odd == 0 && home.odd > 0 && t.score > home.score
 }
 
 func sharesCountry(a, b *page, opt Options) bool {
@@ -116,7 +140,7 @@ func tryPages(data []byte, opt Options) []*trial {
 		if p.script != nil {
 			t.score = p.script.score(t.text, p)
 		} else {
-			t.score = scoreAlphabets(t.text, p.alphabets)
+			t.score, t.odd = scoreAlphabets(t.text, p.alphabets)
 		}
 		lines := strings.SplitN(t.text, "\n", 6)
 		for _, line := range lines[:min(len(lines), 5)] {
@@ -189,12 +213,15 @@ const (
 )
 
 // scoreAlphabets returns the share of the characters beyond ASCII that stand in well-formed words,
-// and are letters of one language or usual signs.
-func scoreAlphabets(text, alphabets string) float64 {
+// and are letters of one language or usual signs. It also counts the other words.
+func scoreAlphabets(text, alphabets string) (score float64, oddWords int) {
 	all, signs := 0, 0
 	letters := map[rune]int{}
 	for word := range strings.FieldsFuncSeq(text, func(r rune) bool { return r < utf8.RuneSelf && !unicode.IsLetter(r) }) {
-		odd := !isASCII(word) && isOddWord([]rune(word))
+		odd := !isASCII(word) && (isOddWord([]rune(word)) || misspelt.MatchString(word))
+		if odd {
+			oddWords++
+		}
 		for _, r := range word {
 			if r < utf8.RuneSelf {
 				continue
@@ -219,7 +246,7 @@ func scoreAlphabets(text, alphabets string) float64 {
 		}
 		best = max(best, n)
 	}
-	return float64(best+signs) / float64(max(all, 1))
+	return float64(best+signs) / float64(max(all, 1)), oddWords
 }
 
 const (
@@ -227,6 +254,17 @@ const (
 	innerSigns = "\u00a0\u00ad’‘´–—·…،؛"
 	outerSigns = "“”„‚«»°ºª€£¥§©®™²³¹¼½¾×±µ•¿¡№؟"
 )
+
+// misspelt matches the words that single-byte pages make of each other's bytes.
+var misspelt = regexp.MustCompile(
+	// A final letter of Greek, Hebrew or Arabic inside a word.
+	`[ςךםןףץ]\pL|ة\pL$|` +
+		// Greek with no accent or with two.
+		`^[Α-Ω]?[α-ωϊϋ]{5,}$|[άέήίόύώ].*[άέήίόύώ]|^[ϊϋ]|ΰ|` +
+		// Cyrillic without a vowel, or with a sign where none can stand.
+		`^[бвгджзйклмнпстфхцчшщ]{4,}$|^[ьыЬЫ]|[йъ][ъьы]|[аеиоуя][ъьы]|[бвгджзклмнпрстфхцчшщ]й|` +
+		// Western à and ñ in cp1250, and Czech and Polish ě, ř and ń in cp1252.
+		`^ŕ|ŕ$|ń[aeiou]|ì\pL|øí|ñ[cs]`)
 
 func isSign(r rune) bool { return strings.ContainsRune(innerSigns+outerSigns, r) }
 

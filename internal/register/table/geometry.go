@@ -31,9 +31,6 @@ func appendGeoJSON(out []byte, v value) ([]byte, bool) {
 			coordinates = member
 		case "geometries":
 			parts = member
-		case "bbox", "crs":
-		default:
-			return out, false // its other keys would vanish
 		}
 	}
 	if t, ok := geoJSONTypes[string(kind.text())]; ok && coordinates != nil {

@@ -104,7 +104,7 @@ func isTitle(rows []Row, shapes []shape) bool {
 			continue
 		}
 		// The first wider row decides.
-		if !later.wordy() && later.known < 2 {
+		if !later.wordy() && later.known < 2 && (later.known <= s.known || s.filled > 1) {
 			// A row of values is no header, but one more line of the title may be one.
 			if later.filled < usual {
 				continue

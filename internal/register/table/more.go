@@ -15,6 +15,7 @@ var (
 	totalKey     = regexp.MustCompile(`^(numbermatched|total(count|features|elements|results|records|items|rows|hits|\.value)?|` +
 		`count|nhits|numfound|(record|result|matched)s?(count|total)|@?odata\.count)$`)
 	nextKey = regexp.MustCompile(`^(next(\.href|url|link|page|pageurl)?|@?odata\.nextlink)$`)
+	linkKey = regexp.MustCompile(`(href|url|link)$`)
 	flagKey = regexp.MustCompile(`^(exceededtransferlimit|has(more|next|nextpage)|truncated|incompleteresults)$`)
 	// tokenKey names the next page without a link.
 	tokenKey = regexp.MustCompile(`^next(cursor|token|pagetoken|offset)$`)
@@ -44,7 +45,7 @@ func (e *envelope) signs(path string) signs {
 			if err == nil && (n > s.total || s.totalKey == "") {
 				s.total, s.totalKey = n, key
 			}
-		case nextKey.MatchString(name) && strings.ContainsAny(text, "/?"):
+		case nextKey.MatchString(name) && (strings.ContainsAny(text, "/?") || linkKey.MatchString(name)):
 			s.next, s.nextKey = text, key
 		case flagKey.MatchString(name) && text == "true",
 			(nextKey.MatchString(name) || tokenKey.MatchString(name)) && text != "0",

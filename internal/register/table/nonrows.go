@@ -73,7 +73,7 @@ func (s *sheet) takeUnits(header Row, opt Options) Row {
 }
 
 // dropNonRows moves repeated headers, totals and footnotes from rows to left.
-func (s *sheet) dropNonRows(header Row, titles []Row, units Row, opt Options) {
+func (s *sheet) dropNonRows(header Row, titles []Row, units Row) {
 	rows := s.rows
 	end := len(rows) - countFootnotes(rows, header)
 	for _, r := range rows[end:] {
@@ -93,7 +93,7 @@ func (s *sheet) dropNonRows(header Row, titles []Row, units Row, opt Options) {
 			banners[m.top] = true
 		}
 	}
-	sums := totals{header: header, opt: opt}
+	sums := totals{header: header}
 	kept := rows[:0]
 	afterHeader := false
 	for i, r := range rows {
@@ -106,7 +106,7 @@ func (s *sheet) dropNonRows(header Row, titles []Row, units Row, opt Options) {
 		case repeated[r.cells] != "" && slices.ContainsFunc(rows[i+1:min(len(rows), i+1+len(titles))],
 			func(r Row) bool { return sameHeads(r, header) }):
 			why = Title
-		case sums.isTotal(r, kept, i == len(rows)-1):
+		case sums.isTotal(r, kept, rows[i+1:]):
 			why = Total
 		case banners[r.Line] && header.count() > 1:
 			why = Title
@@ -161,58 +161,78 @@ func countFootnotes(rows []Row, header Row) int {
 // totals knows the sums of the columns, which it works out only when a row is labelled as a total.
 type totals struct {
 	header      Row
-	opt         Options
+	triedBelow  bool
 	added       int // rows in all
 	since       int // the first row after the last total
 	all, recent []float64
 }
 
-// isTotal reports whether r, which follows the rows above, sums them up. The label alone does not
-// prove it, as Total is also a chain of filling stations.
-func (t *totals) isTotal(r Row, above []Row, last bool) bool {
-	if len(above) == 0 {
-		return false
-	}
+// isTotal reports whether r sums up the rows above it, or as the first row those below. The label
+// alone does not prove it, as Total is also a chain of filling stations.
+func (t *totals) isTotal(r Row, above, below []Row) bool {
 	label, ok := t.label(r)
 	if !ok {
 		return false
 	}
-	t.catchUp(above)
-	numbers, sums, near, fractions := 0, 0, 0, 0
-	for col, text := range r.All() {
-		n, ok := parseNumber(text)
-		if !ok {
-			continue
+	if len(above) == 0 {
+		if t.triedBelow || len(below) < 2 {
+			return false
 		}
-		numbers++
-		switch {
-		case equal(n, t.all[col]), equal(n, t.recent[col]):
-			sums++
-		case n != math.Trunc(n):
-			fractions++
-		case n == float64(len(above)) && t.all[col] == 0:
-			sums++
-		case len(above) > 2 && n > t.all[col]*0.7 && t.all[col] > 0:
-			near++ // a total that was typed, and not kept up
-		}
+		t.triedBelow = true
+		e := new(totals).compare(r, below)
+		return e.numbers > 0 && e.sums == e.numbers
 	}
+	e := t.compare(r, above)
+	last := len(below) == 0
 	sparse := r.count() < above[len(above)-1].count() && r.count() < above[0].count()
 	var total bool
 	switch {
-	case fractions > 1:
-		total = false // coordinates
-	case numbers == 0:
+	case e.others > 0:
+	case e.numbers == 0:
 		total = strings.ContainsAny(label, "0123456789") || last && sparse
-	case sums == numbers:
-		total = last || sparse || len(above)-t.since > 1
-	default:
-		total = last && (sparse || sums+near == numbers) || sparse && sums > 0
+	case e.sums == e.numbers:
+		total = len(above)-t.since > 1 || last && (e.numbers == 1 || len(above) > 1) || sparse && e.numbers == 1
+	case e.sums+e.large == e.numbers: // a total that was typed, and not kept up
+		total = len(above) > 2 && (last || sparse) || e.numbers == 1 && last && sparse
+	default: // a sum beside a running number or a mean
+		total = sparse && e.sums > 0 && len(above) > 1 && e.sums == e.numbers-1
 	}
 	if total {
 		t.since = len(above)
 		clear(t.recent)
 	}
 	return total
+}
+
+// evidence counts the cells of a row that may be a total.
+type evidence struct {
+	numbers int
+	sums    int // numbers that are their column's sum, or the count of rows
+	large   int // whole numbers that are not, but come near the sum
+	others  int // dates and pairs of coordinates, which no total has
+}
+
+func (t *totals) compare(r Row, rows []Row) evidence {
+	t.catchUp(rows)
+	var e evidence
+	for col, text := range r.All() {
+		n, ok := parseNumber(text)
+		if !ok {
+			if isValue(text) {
+				e.others++
+			}
+			continue
+		}
+		e.numbers++
+		switch {
+		case n != 0 && (equal(n, t.all[col]) || equal(n, t.recent[col])), n == 0 && t.all[col] == 0,
+			n == float64(len(rows)) && (t.all[col] == 0 || t.all[col] != math.Trunc(t.all[col])):
+			e.sums++
+		case n == math.Trunc(n) && n > 0.7*t.all[col]:
+			e.large++
+		}
+	}
+	return e
 }
 
 // label returns the one text of r, if it is a word for a total and all other cells are numbers.
@@ -265,15 +285,16 @@ func (t *totals) catchUp(above []Row) {
 
 func equal(a, b float64) bool { return math.Abs(a-b) <= 1e-6*math.Abs(b) }
 
-var grouped = regexp.MustCompile(`^[1-9]\d{0,2}([,. ']\d{3})+$`)
+var grouped = regexp.MustCompile(`^[1-9]\d{0,2}([,. '\x{a0}\x{202f}]\d{3})+$`)
 
 // parseNumber reads a number well enough to check a sum.
 func parseNumber(text string) (float64, bool) {
 	if !isValue(text) {
 		return 0, false
 	}
-	if grouped.MatchString(text) && (strings.Count(text, ".") != 1 || len(text) > 7) {
-		text = strings.NewReplacer(",", "", ".", "", " ", "", "'", "").Replace(text)
+	text = strings.Trim(text, "%€$£ ")
+	if grouped.MatchString(text) && (!strings.Contains(text, ".") || len(text) > len("999.999")) {
+		text = strings.Join(strings.FieldsFunc(text, func(r rune) bool { return r < '0' || r > '9' }), "")
 	}
 	n, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
 	return n, err == nil

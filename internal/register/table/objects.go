@@ -180,16 +180,27 @@ func (f *flattener) child(parent *field, key []byte) *field {
 	return c
 }
 
+// object reads the members of an object. A geometry is one cell, and only its foreign members get
+// columns.
 func (f *flattener) object(parent *field, v value) {
 	f.objects++
 	object := f.objects
+	isShape := false
+	if parent != f.root {
+		f.buf, isShape = appendGeoJSON(f.buf[:0], v)
+		if isShape {
+			f.set(parent, f.buf)
+		}
+	}
 	empty := true
 	for key, member := range v.members() {
 		if f.err != nil {
 			return
 		}
 		empty = false
-		f.member(f.child(parent, key), member, object)
+		if !isShape || !slices.Contains([]string{"type", "coordinates", "geometries", "bbox"}, string(key)) {
+			f.member(f.child(parent, key), member, object)
+		}
 	}
 	if empty && parent != f.root {
 		f.set(parent, nil)
@@ -209,12 +220,7 @@ func (f *flattener) member(c *field, v value, object int) {
 func (f *flattener) value(c *field, v value) {
 	switch {
 	case v.isObject():
-		if text, ok := appendGeoJSON(f.buf[:0], v); ok {
-			f.buf = text
-			f.set(c, text)
-		} else {
-			f.object(c, v)
-		}
+		f.object(c, v)
 	case v.isList():
 		f.list(c, v)
 	case c.date && v.isNumber():

@@ -33,53 +33,70 @@ func readSeparated(text []byte, opt Options) (*Table, error) {
 		return nil, err
 	}
 	t.Container = "csv"
-	t.Separator = string(rune(sc.sep))
+	if sc.sep != noSeparator {
+		t.Separator = string(rune(sc.sep))
+	}
 	return t, nil
 }
+
+// noSeparator reads a file of one column, in which a spreadsheet does not quote commas. Decoded text
+// never has this byte.
+const noSeparator = 0
 
 // findSeparator reads the first lines with each separator. The best one gives the most known heads,
 // and then the most rows as wide as their header. Counting signs would fail on decimal commas.
 func findSeparator(text []byte, opt Options) byte {
-	best, bestKnown, bestFit := byte(','), 0, 0.0
-	for _, sep := range []byte("\t;,|") {
-		sc := &scanner{text: text, line: 1, sep: sep}
-		var p packer
-		var rows []Row
-		var fields []int
-		for sc.at < len(text) && len(rows) < 2*headerSearch && p.err == nil {
-			line := sc.line
-			if sc.record(&p) != nil {
-				break
-			}
-			if cells := p.pack(); cells != "" {
-				rows = append(rows, Row{Line: line, cells: cells})
-				fields = append(fields, sc.fields)
-			}
-		}
-		h := findHeader(rows, opt)
-		if h < 0 {
-			continue
-		}
-		known, fit := shapeOf(rows[h], opt).known, 0.0
-		if fields[h] > 1 {
-			for _, n := range fields[h:] {
-				if n == fields[h] {
-					fit++
-				} else if n > 1 {
-					fit += 0.5
-				}
-			}
-			// Many columns break a tie. Quotes that close in mid-cell speak against a separator.
-			fit += float64(fields[h])/MaxColumns - float64(sc.strays)/4
-			fit /= float64(len(rows))
-		} else if sep != ',' {
-			continue
-		}
-		if known > bestKnown || known == bestKnown && fit > bestFit {
+	best, bestKnown, bestFit := byte(noSeparator), 0, 0.0
+	for _, sep := range []byte{noSeparator, '\t', ';', ',', '|'} {
+		known, fit, ok := trySeparator(text, sep, opt)
+		if ok && (known > bestKnown || known == bestKnown && fit > bestFit) {
 			best, bestKnown, bestFit = sep, known, fit
 		}
 	}
 	return best
+}
+
+// trySeparator returns the known heads and the share of rows that fit the header. It reports
+// whether the header has the separator at all.
+func trySeparator(text []byte, sep byte, opt Options) (known int, fit float64, ok bool) {
+	sc := &scanner{text: text, line: 1, sep: sep}
+	var p packer
+	var rows []Row
+	var fields []int
+	for sc.at < len(text) && (len(rows) < 2*headerSearch || sc.line <= opt.HeaderRow) {
+		line := sc.line
+		if sc.record(&p) != nil {
+			break
+		}
+		p.countLine()
+		if p.err != nil && len(rows) == 0 {
+			return 0, 1, true // a header past a limit must not pass as one wide cell
+		} else if p.err != nil {
+			break
+		}
+		if cells := p.pack(); cells != "" {
+			rows = append(rows, Row{Line: line, cells: cells})
+			fields = append(fields, sc.fields)
+		}
+	}
+	h := findHeader(rows, opt)
+	if h < 0 {
+		return 0, 1e-9, sc.fields > 1 // a line of separators is an empty row
+	}
+	known = shapeOf(rows[h], opt).known
+	if fields[h] == 1 {
+		return known, 0, sep == noSeparator
+	}
+	for _, n := range fields[h:] {
+		if n == fields[h] {
+			fit++
+		} else if n > 1 {
+			fit += 0.5
+		}
+	}
+	// Many columns break a tie. Quotes that close in mid-cell speak against a separator.
+	fit += float64(fields[h]) / MaxColumns
+	return known, fit / (float64(len(rows)) + float64(sc.strays)/2), true
 }
 
 // A scanner reads RFC 4180 as people write it. Package encoding/csv does not serve: it knows no

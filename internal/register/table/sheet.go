@@ -100,7 +100,7 @@ func (s *sheet) arrange(opt Options) {
 	}
 	s.rows = s.rows[h+1:]
 	units := s.takeUnits(header, opt)
-	s.dropNonRows(header, above, units, opt)
+	s.dropNonRows(header, above, units)
 
 	width := len(heads)
 	for _, r := range s.rows {

@@ -47,7 +47,7 @@ type Table struct {
 	Container string
 	// Encoding is one of [Encodings], or "" for a workbook.
 	Encoding string
-	// Separator parts the cells of separated text. It is "" for other containers.
+	// Separator parts the cells of separated text. It is "" for one column and other containers.
 	Separator string
 	// Sheets are all sheets of a workbook, or all lists of objects of a JSON object.
 	Sheets []Sheet

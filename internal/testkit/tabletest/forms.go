@@ -57,7 +57,7 @@ func Forms(heads []string, rows [][]string) map[string][]byte {
 		}
 		return "[" + strings.Join(items, ",\n") + "]"
 	}
-	forms["list.json"] = []byte(each("", ""))
+	forms["list.json"] = JSON(heads, rows)
 	forms["utf-16.json"] = must(unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().Bytes(forms["list.json"]))
 	forms["envelope.json"] = fmt.Appendf(nil, `{"count":%d,"next":null,"results":%s}`, len(rows), each("", ""))
 	forms["lists.json"] = must(json.Marshal(append([][]string{heads}, rows...)))
@@ -109,6 +109,11 @@ func Objects(heads []string, rows [][]string) []string {
 		objects = append(objects, "{"+strings.Join(members, ",")+"}")
 	}
 	return objects
+}
+
+// JSON writes a list of objects.
+func JSON(heads []string, rows [][]string) []byte {
+	return []byte("[" + strings.Join(Objects(heads, rows), ",\n") + "]")
 }
 
 // XLSX writes a workbook of one sheet.

@@ -17,7 +17,8 @@ import (
 
 // tab is a browser's tab without JavaScript. It finds fields, links and buttons by their words.
 type tab struct {
-	t      *testing.T
+	t      testing.TB
+	client *http.Client // nil for the default one
 	url    *url.URL
 	status int
 	doc    *html.Node
@@ -37,21 +38,23 @@ func setAttr(n *html.Node, key, value string) {
 	}
 }
 
-func rawText(n *html.Node) (text string) {
+func rawText(n *html.Node) string {
+	var text strings.Builder
 	for d := range n.Descendants() {
 		if d.Type == html.TextNode {
-			text += d.Data
+			text.WriteString(d.Data)
 		}
 	}
-	return text
+	return text.String()
 }
 
 func textOf(n *html.Node) string { return strings.Join(strings.Fields(rawText(n)), " ") }
 
 // elements returns the elements below n that have one of some names.
 func elements(n *html.Node, names string) (out []*html.Node) {
+	wanted := strings.Fields(names)
 	for d := range n.Descendants() {
-		if d.Type == html.ElementNode && slices.Contains(strings.Fields(names), d.Data) {
+		if d.Type == html.ElementNode && slices.Contains(wanted, d.Data) {
 			out = append(out, d)
 		}
 	}
@@ -62,7 +65,7 @@ func (b *tab) text() string { return textOf(elements(b.doc, "body")[0]) }
 
 func (b *tab) load(r *http.Request) *tab {
 	b.t.Helper()
-	answer, err := http.DefaultClient.Do(r)
+	answer, err := cmp.Or(b.client, http.DefaultClient).Do(r)
 	must(b.t, err)
 	defer answer.Body.Close()
 	b.url, b.status, b.files = answer.Request.URL, answer.StatusCode, map[string][2]string{}

@@ -41,9 +41,12 @@ type naming struct{ nickname, subject string }
 // Number may be called again after a lost race: it starts over from the nicknames. It
 // returns all mistakes in the drafts at once as Problems, or else the registry's error.
 func Number(drafts []*Draft, reg Registry) error {
-	n := &numbering{reg: reg, drafts: drafts, next: map[declaration.Kind]uint32{}}
+	n := &numbering{reg: reg, drafts: drafts, byNickname: map[string][]*Draft{}, next: map[declaration.Kind]uint32{}}
 	for _, d := range drafts {
 		d.forget()
+		if nickname := d.Nickname(); nickname != "" {
+			n.byNickname[nickname] = append(n.byNickname[nickname], d)
+		}
 	}
 	for _, step := range []func(*Draft) error{n.number, n.resolve} {
 		for _, d := range drafts {
@@ -82,10 +85,11 @@ func (d *Draft) forget() {
 }
 
 type numbering struct {
-	reg      Registry
-	drafts   []*Draft
-	next     map[declaration.Kind]uint32
-	problems Problems
+	reg        Registry
+	drafts     []*Draft
+	byNickname map[string][]*Draft // in the order of drafts
+	next       map[declaration.Kind]uint32
+	problems   Problems
 }
 
 func (n *numbering) fail(d *Draft, path, value, problem, do string, suggestions ...string) {
@@ -111,7 +115,7 @@ func (n *numbering) number(d *Draft) error {
 			n.fail(d, "nickname", nickname, fmt.Sprintf("this name already belongs to %s", taken),
 				fmt.Sprintf("amend that one (amend: %s), or choose another name", nickname))
 		}
-		for _, other := range n.drafts {
+		for _, other := range n.byNickname[nickname] {
 			if other == d {
 				break
 			}
@@ -210,9 +214,8 @@ func (n *numbering) checkKind(d *Draft, ref reference) {
 // inBatch looks the nickname up among the new drafts and the targets of the other drafts.
 func (n *numbering) inBatch(kinds []declaration.Kind, nickname string) []declaration.Subject {
 	var found []declaration.Subject
-	for _, d := range n.drafts {
-		if d.Nickname() == nickname && !d.Subject.IsZero() &&
-			slices.Contains(kinds, d.Subject.Kind) && !slices.Contains(found, d.Subject) {
+	for _, d := range n.byNickname[nickname] {
+		if !d.Subject.IsZero() && slices.Contains(kinds, d.Subject.Kind) && !slices.Contains(found, d.Subject) {
 			found = append(found, d.Subject)
 		}
 	}

@@ -23,8 +23,14 @@ import (
 type City struct {
 	Workspace shorthand.Workspace
 	Now       time.Time
-	// Records has the newest revision of each published record, the oldest first.
+	// Records has the newest revision of each published record, the oldest first. Once the city is
+	// in use, records may only be appended.
 	Records []Record
+
+	byName  map[string][]int      // the places of the records that have a subject or nickname
+	indexed int                   // how many records byName knows
+	use     *Batch                // see blankUse
+	watched map[string][][]string // see watchedNames
 }
 
 // Record is a published record. Its Body is nil if it was erased.
@@ -41,17 +47,31 @@ func (c *City) Find(name string) *Record { return c.find("", name) }
 
 // find is like Find for one kind, or for any if kind is "". A withdrawn record's nickname may have gone to another.
 func (c *City) find(kind declaration.Kind, name string) (found *Record) {
-	for i := range c.Records {
-		if r := &c.Records[i]; r.IsCalled(name) && (kind == "" || r.Statement.Subject.Kind == kind) && (found == nil || !found.Stands() && r.Stands()) {
+	for _, r := range c.Called(name) {
+		if (kind == "" || r.Statement.Subject.Kind == kind) && (found == nil || !found.Stands() && r.Stands()) {
 			found = r
 		}
 	}
 	return found
 }
 
-// IsCalled reports whether name is the subject or the nickname of a record that can be read.
-func (r *Record) IsCalled(name string) bool {
-	return r.Body != nil && name != "" && (r.Body.GetNickname() == name || r.Statement.Subject.String() == name)
+// Called returns the readable records that have a name as their subject or nickname.
+func (c *City) Called(name string) (out []*Record) {
+	if c.byName == nil {
+		c.byName = map[string][]int{}
+	}
+	for ; c.indexed < len(c.Records); c.indexed++ {
+		r := &c.Records[c.indexed]
+		for _, key := range []string{r.Statement.Subject.String(), r.Body.GetNickname()} {
+			if r.Body != nil && key != "" {
+				c.byName[key] = append(c.byName[key], c.indexed)
+			}
+		}
+	}
+	for _, i := range c.byName[name] {
+		out = append(out, &c.Records[i])
+	}
+	return out
 }
 
 // Next implements draft.Registry.
@@ -80,6 +100,8 @@ type Batch struct {
 	l      *words.Language // the officer's
 	// nicknames has those of all rows, if the batch is a row of a table.
 	nicknames map[string]bool
+	// derived is what follows from the answers of a table's row, or nil before Columns has filled it in.
+	derived derivations
 }
 
 // ErrUnknownRecord means that a draft changes a record that the city does not have, or that can't be read.
@@ -207,6 +229,9 @@ func (b *Batch) Withdraw() {
 
 // SharedWith returns the other published systems and services that name a data use.
 func (b *Batch) SharedWith(use string) (out []*Record) {
+	if use == "" { // It is new.
+		return nil
+	}
 	for i, r := range b.city.Records {
 		if r.Stands() && r.Statement.Subject.String() != b.Drafts[0].Target && slices.Contains(declaration.DataUses(r.Body), use) {
 			out = append(out, &b.city.Records[i])

@@ -45,6 +45,16 @@ func (c *City) blank(text string) (*Batch, error) {
 	return &Batch{Drafts: drafts, city: c, l: words.English()}, err
 }
 
+// blankUse returns a data use that has only the workspace's defaults, or nil. Don't change it.
+func (c *City) blankUse() *Batch {
+	if c.use == nil {
+		if b, err := c.blank("use: x"); err == nil {
+			c.use = b
+		}
+	}
+	return c.use
+}
+
 // Start begins a batch. about is the subject of a record that it is about, and ticket the hash of a complaint that it answers.
 // Both may be empty.
 func Start(city *City, l *words.Language, name, nickname, about, ticket string) (*Batch, error) {
@@ -162,7 +172,7 @@ func (b *Batch) whyPage() *Page {
 		}
 		return texts[:1]
 	}
-	reason.set = func(values []string) {
+	reason.set = func(_ *Batch, values []string) {
 		for _, d := range published {
 			if d.Body.Reason = nil; len(values) > 0 {
 				d.Body.Reason = localized(values[0], d.Body.GetLanguage())
@@ -185,7 +195,7 @@ func (b *Batch) whyPage() *Page {
 		}
 		return []string{published[0].EffectiveOn.String()}
 	}
-	from.set = func(values []string) {
+	from.set = func(_ *Batch, values []string) {
 		for _, d := range published {
 			d.EffectiveOn, _ = declaration.ParseDate(firstOf(values))
 		}

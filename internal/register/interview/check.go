@@ -49,16 +49,27 @@ func (b *Batch) Numbered() ([]*draft.Draft, error) {
 }
 
 // Check runs the rules that the node will run.
-func (b *Batch) Check() (out []Problem) {
+func (b *Batch) Check() []Problem {
+	out, ran := b.checkRules()
+	if !ran {
+		return out
+	}
+	return slices.Concat(out, b.twoSpellings(), b.lookAlikes(false), b.oldWords(), b.ownSummary(), b.farDay())
+}
+
+// checkRules is Check without the desk's own remarks. If the records can't be numbered or linked,
+// it says so, and no rule runs.
+func (b *Batch) checkRules() (out []Problem, ran bool) {
+	signed, places := b.Signed(), b.places()
 	numbered, err := b.Numbered()
 	if mistakes, ok := errors.AsType[draft.Problems](err); ok {
 		for _, m := range mistakes {
-			out = append(out, Problem{Field: m.Path, Text: words.Own(m.Value+": "+m.Problem, "en"), Blocks: true})
+			out = append(out, Problem{Record: b.recordOf(m), Field: m.Path, Text: words.Own(m.Value+": "+m.Problem, "en"), Blocks: true})
 		}
-		return out
+		return out, false
 	}
 	if out = b.unpublishedLinks(); out != nil {
-		return out
+		return out, false
 	}
 	live := publication.NewMemory()
 	for _, r := range b.city.Records {
@@ -72,12 +83,28 @@ func (b *Batch) Check() (out []Problem) {
 		}
 	}
 	results, _ := publication.CheckLive(records, make([]proof.Hash, len(records)), live) // Memory returns no errors.
-	for i, d := range b.Signed() {
+	for i, d := range signed {
 		for _, r := range slices.Concat(publication.CheckRecord(records[i], b.city.Now), results[i]) {
-			out = append(out, Problem{slices.Index(b.Drafts, d), r.Field, b.explain(r), r.Level == publication.Reject, r.Incomplete})
+			out = append(out, Problem{places[d], r.Field, b.explain(r), r.Level == publication.Reject, r.Incomplete})
 		}
 	}
-	return slices.Concat(out, b.twoSpellings(), b.lookAlikes(false), b.oldWords(), b.ownSummary(), b.farDay())
+	return out, true
+}
+
+// places returns the place of each draft in Drafts.
+func (b *Batch) places() map[*draft.Draft]int {
+	out := make(map[*draft.Draft]int, len(b.Drafts))
+	for i, d := range b.Drafts {
+		out[d] = i
+	}
+	return out
+}
+
+// recordOf returns the place of the draft in which numbering found a mistake.
+func (b *Batch) recordOf(m *draft.SourceError) int {
+	return max(0, slices.IndexFunc(b.Drafts, func(d *draft.Draft) bool {
+		return draft.Line(d, m.Path) == m.Line && (d.Nickname() == m.Value || slices.Contains(d.References(), m.Value))
+	}))
 }
 
 // farDay warns if a change is said to hold from a day that is months away. That is often a wrong year.
@@ -122,6 +149,9 @@ var subjectInText = regexp.MustCompile(`\b[a-z]{3}/[0-9]+\b`)
 
 // withNames adds their names to the published records that a rule calls by their numbers.
 func (b *Batch) withNames(text string) string {
+	if !strings.Contains(text, "/") {
+		return text
+	}
 	return subjectInText.ReplaceAllStringFunc(text, func(subject string) string {
 		if r := b.city.Find(subject); r != nil {
 			return "“" + b.Name(r.Body).String() + "” (" + subject + ")"
@@ -227,9 +257,9 @@ func (b *Batch) questionOf(page *Page, problem Problem) (found *Question) {
 			if slices.Contains(q.mends, problem.Field) {
 				found = q
 			} else if q.path != "" && (found == nil || q.field && !found.field) {
-				p, whole := b.find(q.path, false)
-				mine := p.d == b.Drafts[problem.Record] || q.id == "reason" && problem.Field == "reason"
-				if mine && p.fd != nil && (p.field == problem.Field || whole && within(problem.Field, p.field)) {
+				d, field, whole := b.ruleField(q.path)
+				mine := d == b.Drafts[problem.Record] || q.id == "reason" && problem.Field == "reason"
+				if mine && field != "" && (field == problem.Field || whole && within(problem.Field, field)) {
 					found = q
 				}
 			}
@@ -289,6 +319,9 @@ func (b *Batch) Effects() []changes.Line {
 
 // Notices returns the notices of change that are published with the batch.
 func (b *Batch) Notices() (out []*draft.Draft) {
+	if !slices.ContainsFunc(b.Drafts, func(d *draft.Draft) bool { return d.Operation != declaration.Publish }) {
+		return nil
+	}
 	for d, view := range b.views() {
 		if n := draft.ChangeNotice(d, b.current(d), view); n != nil {
 			out = append(out, n)

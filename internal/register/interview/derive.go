@@ -42,19 +42,25 @@ func (all derivations) at(path string) derived {
 
 // settle fills in what a new record lacks, and what a new answer needs in a published one. A value that was derived before
 // follows the answers; one that the officer gave stays.
-func (b *Batch) settle(before derivations) {
+//
+// It returns what follows from the answers as they then stand.
+func (b *Batch) settle(before derivations) derivations {
 	const depth = 4 // of values that are derived from derived ones
-	for range depth {
+	changed := true
+	for round := 0; changed && round < depth; round++ {
+		changed = false
 		now := b.derive()
 		for _, old := range before {
 			next := now.at(old.path).values
-			if slices.Equal(b.get(old.path), old.values) && !slices.Equal(next, old.values) && (next != nil || b.isNew(old.path)) {
+			if !slices.Equal(next, old.values) && slices.Equal(b.get(old.path), old.values) && (next != nil || b.isNew(old.path)) {
 				b.set(old.path, next...)
+				changed = true
 			}
 		}
 		for _, d := range now {
 			if (b.isNew(d.path) || before.at(d.path).values == nil) && !b.has(d.path) {
 				b.set(d.path, d.values...)
+				changed = true
 			}
 		}
 		before = now
@@ -62,15 +68,16 @@ func (b *Batch) settle(before derivations) {
 	for _, d := range b.Drafts {
 		prune(recordOf(d.Body))
 	}
+	if changed {
+		return b.derive()
+	}
+	return before
 }
 
 // isNew reports whether a path leads into a record that is not published yet.
 func (b *Batch) isNew(path string) bool {
-	steps, _ := split(path)
-	if len(steps) == 0 {
-		return false
-	}
-	d := b.draftAt(steps[0].name)
+	first, _ := cutStep(path)
+	d := b.draftAt(first.name)
 	return d != nil && d.Operation == declaration.Publish
 }
 
@@ -91,7 +98,8 @@ func (b *Batch) sourceIn(all derivations, q *Question) words.Phrase {
 	return nil
 }
 
-func (b *Batch) derive() (all derivations) {
+func (b *Batch) derive() derivations {
+	all := make(derivations, 0, 40) // A camera's are about that many.
 	switch b.Drafts[0].Kind() {
 	case declaration.Deployment:
 		b.deriveSystem(&all)
@@ -173,7 +181,7 @@ func (b *Batch) deriveSystem(all *derivations) {
 		review := min(later(max(start, b.today()), 12), later(b.today(), publication.MaxReviewMonths))
 		all.add(b.l.Say("desk.from.year"), "deployment.review_on", review)
 	}
-	if n := len(b.get("deployment.sites")); n > 0 {
+	if n := b.count("deployment.sites"); n > 0 {
 		all.add(nil, "deployment.units", strconv.Itoa(n))
 	}
 	if b.anyTerm("deployment.capabilities", vocabulary.HighRiskCapability) {
@@ -197,9 +205,10 @@ func (b *Batch) deriveSystem(all *derivations) {
 func (b *Batch) deriveOffice(all *derivations, party string) {
 	like, earlier := b.earlier()
 	ws, settings := b.city.Workspace, b.l.Say("desk.from.settings")
-	for field, value := range map[string]string{".name": ws.Accountable, ".contact": ws.Contact, ".country": ws.Country} {
-		all.add(settings, party+field, value)
-		all.add(earlier, party+field, like.first(party+field))
+	for _, field := range [][2]string{{".name", ws.Accountable}, {".contact", ws.Contact}, {".country", ws.Country}} {
+		path := party + field[0]
+		all.add(settings, path, field[1])
+		all.add(earlier, path, like.first(path))
 	}
 }
 
@@ -283,7 +292,7 @@ func (b *Batch) deriveDataFacts(all *derivations) {
 	if !b.isPlatform() && b.first("data_use.collected_by") == "government" {
 		all.add(usual, "data_use.architecture", "government_central")
 	}
-	if blank, err := b.city.blank("use: x"); err == nil { // It has the workspace's defaults.
+	if blank := b.city.blankUse(); blank != nil {
 		for _, path := range []string{"data_use.storage[0].where", "data_use.storage[0].country"} {
 			all.add(b.l.Say("desk.from.settings"), path, blank.first(path))
 			all.add(earlier, path, like.first(path))

@@ -220,7 +220,7 @@ var deadline = regexp.MustCompile(`[._](due_on|review_on|ends_on|expires_on|clos
 func (b *Batch) apply(q *Question, values []string) {
 	switch {
 	case q.set != nil:
-		q.set(values)
+		q.set(b, values)
 	case q.field:
 		b.set(q.path, slices.DeleteFunc(slices.Clone(values), func(v string) bool { return v == none && q.seen != "" })...)
 	default:

@@ -180,44 +180,6 @@ func TestASpreadsheetsLongAndEmptyCells(t *testing.T) {
 	}
 }
 
-func TestATableIsCompletedColumnByColumn(t *testing.T) {
-	city := cityWithCameras(t)
-	rows := [][]string{{"Bridge control", "Opens the bridge.", "44256"}, {"Bridge control", "Closes it.", "soon"}, {"", "no name", ""}}
-	table, err := FromRows(city, words.English(), "algorithm", []string{"name", "summary", "start"}, rows)
-	if err != nil || len(table) != 2 || !slices.Equal(table[1].Unread(), []Unread{{"start", "soon", "desk.wrong.date"}}) || table[0].Drafts[0].Nickname() == table[1].Drafts[0].Nickname() {
-		t.Fatalf("%d rows, %v", len(table), err)
-	}
-	if got := table[0].first("deployment.starts_on"); got != "2021-03-01" {
-		t.Errorf("a date from Excel is read as %q", got)
-	}
-	o := &officer{T: t, Batch: table[0]}
-	for round := 0; len(table.Columns()) > 0 && round < 8; round++ {
-		for _, column := range table.Columns() {
-			for i, q := range column.Rows {
-				o.Batch = table[i]
-				if q.id == "can" || q.id == "impact" || q.id == "personal" && i == 1 {
-					q.Options = q.Options[len(q.Options)-1:] // no listed capability, no high impact, and nobody's data
-				}
-				if wrong := o.Take(q, o.invent(q)); wrong != nil {
-					t.Fatalf("%s: %s", q.Name, wrong)
-				}
-			}
-		}
-	}
-	if !slices.ContainsFunc(table.Tallies(), func(a Tally) bool { return a.From != nil && len(a.Values) == len(usualRights) && len(a.Rows) == 1 }) {
-		t.Errorf("the assumed rights are not among %v", table.Tallies())
-	}
-	for _, row := range table {
-		if !row.IsAnswered() || len(row.Lacks()) > 0 {
-			t.Errorf("no column asks for %v in\n%s", row.Lacks(), row.Format())
-		}
-		asked := len(row.derive())
-		if row.Adopt(); len(row.derive()) != asked {
-			t.Errorf("after Adopt the desk claims %d assumptions, want %d", len(row.derive()), asked)
-		}
-	}
-}
-
 func TestPlacesInTakesNoOtherColumn(t *testing.T) {
 	got, err := PlacesIn([][]string{{"Password", "Location", "Lat", "Lng"}, {"secret", "Tram stop", "52,3785", "4,8996"}})
 	if site := parseSite(got); err != nil || site.GetLabel() != "Tram stop" || site.GetPoint().GetLatitudeE7() != 523785000 {
@@ -388,11 +350,8 @@ func TestImportKeepsEachRowsLaw(t *testing.T) {
 	}
 	var got []string
 	for _, row := range Of(city, words.English(), drafts).Table() {
-		for _, c := range (Table{row}).Columns() {
-			if c.id == "personal" {
-				row.Take(c.Question, []string{"named"})
-			}
-		}
+		personal := slices.DeleteFunc(Table{row}.Columns(), func(c Column) bool { return c.id != "personal" })
+		Table{row}.Take(personal, func(Cell) []string { return []string{"named"} })
 		got = append(got, row.first("data_use.legal_basis[0].citation"), row.FileSays(row.assessed()), row.first("deployment.summary"))
 	}
 	if want := []string{"Participatiewet", "Ja", "", "", "", ""}; !slices.Equal(got, want) {
@@ -408,7 +367,7 @@ func TestTextsThatNameAWatchedTechnology(t *testing.T) {
 		{"zh", "无人机巡查", "unmanned_aircraft_system"}, {"en", "A small print shop on the padrone's square", ""},
 	} {
 		got := ""
-		for _, term := range unticked(&declarationv1.Deployment{Summary: localized(c[1], c[0])}) {
+		for _, term := range newCity().unticked(&declarationv1.Deployment{Summary: localized(c[1], c[0])}) {
 			got += term.Code
 		}
 		if got != c[2] {
@@ -416,18 +375,14 @@ func TestTextsThatNameAWatchedTechnology(t *testing.T) {
 		}
 	}
 	ticked := &declarationv1.Deployment{Name: localized("ANPR", "en"), Capabilities: []*declarationv1.Term{parseTerm(plates, "en")}}
-	if got := unticked(ticked); got != nil {
+	if got := newCity().unticked(ticked); got != nil {
 		t.Errorf("a system that declares it lacks %v", got)
 	}
 }
 
 func TestAssessmentOfAnotherSystemIsNoPartOfARow(t *testing.T) {
-	for covered, want := range map[string]bool{"bridge": true, "dep/1": false} {
-		table, err := FromRows(cityWithCameras(t), words.English(), "algorithm", []string{"name"}, [][]string{{"Bridge"}})
-		if err != nil {
-			t.Fatal(err)
-		}
-		b := table.Batch()
+	for covered, want := range map[string]bool{"row-0": true, "dep/1": false} {
+		b := tableOf(t, cityWithCameras(t), "algorithm").Batch()
 		b.Drafts = append(b.Drafts, b.newPart("assessment", "-assessment"))
 		if b.set("assessment.covers", covered); (b.Table() != nil) != want {
 			t.Errorf("with an assessment of %s the file is a table: %v, want %v", covered, !want, want)

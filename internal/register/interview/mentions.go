@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/changes"
@@ -16,15 +17,16 @@ import (
 
 // Mentions warns of each watched technology that a system's name or description has, and its answers lack.
 func (b *Batch) Mentions() (out []Problem) {
+	places := b.places()
 	for _, d := range b.Signed() {
 		if system := d.Body.GetDeployment(); system != nil && !b.Withdraws() {
-			for _, t := range unticked(system) {
+			for _, t := range b.city.unticked(system) {
 				field := "deployment.capabilities"
 				if t.Scheme == vocabulary.DTPRDeviceTech {
 					field = "deployment.tech"
 				}
 				text := b.l.Say("desk.wrong.mentions", "term", b.l.Quote(words.Plain(t.Label(b.l.Tag()))))
-				out = append(out, Problem{Record: slices.Index(b.Drafts, d), Field: field, Text: text})
+				out = append(out, Problem{Record: places[d], Field: field, Text: text})
 			}
 		}
 	}
@@ -32,42 +34,72 @@ func (b *Batch) Mentions() (out []Problem) {
 }
 
 // unticked returns the watched technologies that a system's texts name, and its terms don't.
-func unticked(d *declarationv1.Deployment) (out []vocabulary.Term) {
-	texts := slices.Concat(d.GetName().GetTexts(), d.GetSummary().GetTexts(), d.GetPurposeText().GetTexts())
-	for _, w := range vocabulary.WatchTerms() {
-		isTicked := slices.ContainsFunc(slices.Concat(d.GetCapabilities(), d.GetTech()), func(term *declarationv1.Term) bool {
+func (c *City) unticked(d *declarationv1.Deployment) (out []vocabulary.Term) {
+	var named []bool
+	watched, seen := vocabulary.WatchTerms(), map[string]bool{}
+	for _, text := range slices.Concat(d.GetName().GetTexts(), d.GetSummary().GetTexts(), d.GetPurposeText().GetTexts()) {
+		if seen[text.GetValue()] {
+			continue
+		}
+		seen[text.GetValue()] = true
+		letters := changes.Letters(text.GetValue())
+		all := strings.FieldsFunc(strings.ToLower(text.GetValue()), func(r rune) bool { return !unicode.IsLetter(r) })
+		for i, names := range c.watchedNames(text.GetLang()) {
+			if i == len(named) {
+				named = append(named, false)
+			}
+			named[i] = named[i] || slices.ContainsFunc(names, func(name string) bool { return mentions(letters, all, name) })
+		}
+	}
+	for i, isNamed := range named {
+		isTicked := func(term *declarationv1.Term) bool {
 			t, _ := lookup(formatMessage(term.ProtoReflect(), ""))
-			return w.Matches(t.Scheme, t.Code)
-		})
-		if !isTicked && slices.ContainsFunc(texts, func(text *declarationv1.Text) bool { return mentions(text, w.Term) }) {
-			out = append(out, w.Term)
+			return watched[i].Matches(t.Scheme, t.Code)
+		}
+		if isNamed && !slices.ContainsFunc(slices.Concat(d.GetCapabilities(), d.GetTech()), isTicked) {
+			out = append(out, watched[i].Term)
 		}
 	}
 	return out
 }
 
-// mentions reports whether a text has a term's label or one of its aliases. A short one, such as "lpr", must be a whole word.
-// A long one may have one wrong letter.
-func mentions(text *declarationv1.Text, t vocabulary.Term) bool {
+// watchedNames returns, for each watched technology, the letters of its aliases and of its labels
+// in English and in another language.
+func (c *City) watchedNames(lang string) [][]string {
+	if c.watched == nil {
+		c.watched = map[string][][]string{}
+	}
+	if c.watched[lang] != nil {
+		return c.watched[lang]
+	}
+	for _, w := range vocabulary.WatchTerms() {
+		var names []string
+		for _, name := range append(w.Term.Aliases(), w.Term.Label("en"), w.Term.Label(lang)) {
+			if i := strings.IndexAny(name, "(（"); i > 0 {
+				name = name[:i]
+			}
+			names = append(names, changes.Letters(name))
+		}
+		c.watched[lang] = append(c.watched[lang], names)
+	}
+	return c.watched[lang]
+}
+
+// mentions reports whether a text, given as its letters and as all its words, has a name. A short
+// name, such as "lpr", must be a whole word. A long one may have one wrong letter.
+func mentions(letters string, all []string, name string) bool {
 	const short, long = 5, 12 // bytes
-	letters := changes.Letters(text.GetValue())
-	all := strings.FieldsFunc(strings.ToLower(text.GetValue()), func(r rune) bool { return !unicode.IsLetter(r) })
-	return slices.ContainsFunc(append(t.Aliases(), t.Label("en"), t.Label(text.GetLang())), func(name string) bool {
-		if i := strings.IndexAny(name, "(（"); i > 0 {
-			name = name[:i]
-		}
-		if name = changes.Letters(name); len(name) <= short {
-			return slices.Contains(all, name) || slices.Contains(all, name+"s")
-		}
-		return strings.Contains(letters, name) || len(name) >= long && hasNearly(all, name)
-	})
+	if len(name) <= short {
+		return slices.Contains(all, name) || slices.Contains(all, name+"s")
+	}
+	return strings.Contains(letters, name) || len(name) >= long && hasNearly(all, name)
 }
 
 // hasNearly reports whether some words in a row, joined, differ from name by at most one letter.
 func hasNearly(all []string, name string) bool {
 	for i := range all {
 		for j, joined := i, ""; j < len(all) && len(joined) < len(name)-1 && all[i][0] == name[0]; j++ {
-			if joined += all[j]; vocabulary.Distance(joined, name, 1) <= 1 {
+			if joined += all[j]; len(joined) >= len(name)-utf8.UTFMax && vocabulary.Distance(joined, name, 1) <= 1 {
 				return true
 			}
 		}

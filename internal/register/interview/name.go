@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 
@@ -65,6 +66,9 @@ func (c *City) Name(b *declarationv1.Body, l *words.Language) words.Phrase {
 
 // Name is like City.Name, and also knows the batch's new records.
 func (b *Batch) Name(body *declarationv1.Body) words.Phrase {
+	if body.GetAssessment() == nil {
+		return nameOf(body, b.l)
+	}
 	for _, d := range b.Drafts {
 		if slices.Contains(body.GetAssessment().GetCovers(), d.Nickname()) {
 			return b.l.Say("desk.assessment.of", "name", nameOf(d.Body, b.l))
@@ -75,9 +79,9 @@ func (b *Batch) Name(body *declarationv1.Body) words.Phrase {
 
 // clip shortens a text to a number of characters.
 func clip(text string, chars int) string {
-	if r := []rune(text); len(r) > chars {
+	if utf8.RuneCountInString(text) > chars {
 		const longestWord = 20 // bytes. Some scripts have no spaces.
-		text = string(r[:chars-1])
+		text = string([]rune(text)[:chars-1])
 		if space := strings.LastIndexByte(text, ' '); space > max(0, len(text)-longestWord) {
 			text = text[:space]
 		}

@@ -62,7 +62,7 @@ func (b *Batch) unused() *Question {
 	}
 	q := b.ask("unused", "commitment.negative.term", slices.Concat(watched, get())...).many()
 	q.get, q.Widget = get, Options
-	q.set = func(values []string) {
+	q.set = func(b *Batch, values []string) {
 		language := b.Drafts[0].Body.GetLanguage()
 		statement := func(n *declarationv1.Negative) *draft.Draft {
 			c := &declarationv1.Commitment{Kind: declarationv1.CommitmentKind_COMMITMENT_KIND_NEGATIVE_STATEMENT.Enum(), Negative: n}

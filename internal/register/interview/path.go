@@ -1,6 +1,7 @@
 package interview
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -30,40 +31,57 @@ const yes = "yes"
 
 type step struct{ name, item string }
 
-func split(path string) (steps []step, lang string) {
-	if i := strings.LastIndex(path, ":"); i > strings.LastIndex(path, "]") {
-		path, lang = path[:i], path[i+1:]
+// cutLanguage separates the language at the end of a path.
+func cutLanguage(path string) (rest, lang string) {
+	if i := strings.LastIndexByte(path, ':'); i >= 0 && !strings.Contains(path[i:], "]") {
+		return path[:i], path[i+1:]
 	}
-	for path != "" {
-		end := strings.IndexAny(path+".", ".[")
-		s, rest := step{name: path[:end]}, path[end:]
-		if strings.HasPrefix(rest, "[") {
-			s.item, rest, _ = strings.Cut(rest[1:], "]")
+	return path, ""
+}
+
+// cutStep separates the first step of a path. It allocates nothing, because completing a table
+// follows a few thousand paths for each row.
+func cutStep(path string) (s step, rest string) {
+	for i := range len(path) {
+		switch path[i] {
+		case '.':
+			return step{name: path[:i]}, path[i+1:]
+		case '[':
+			item, rest, _ := strings.Cut(path[i+1:], "]")
+			return step{path[:i], item}, strings.TrimPrefix(rest, ".")
 		}
-		steps, path = append(steps, s), strings.TrimPrefix(rest, ".")
 	}
-	return steps, lang
+	return step{name: path}, ""
 }
 
 // place is where a path leads.
 type place struct {
-	d     *draft.Draft
-	m     protoreflect.Message
-	fd    protoreflect.FieldDescriptor // nil: the record itself
-	item  int                          // -1: the whole field
-	lang  string
-	field string // as the publication rules name it
+	d    *draft.Draft
+	m    protoreflect.Message
+	fd   protoreflect.FieldDescriptor // nil: the record itself
+	item int                          // -1: the whole field
+	lang string
 }
 
 func recordOf(b *declarationv1.Body) protoreflect.Message {
+	if d := b.GetDeployment(); d != nil { // Reflection takes ten times as long.
+		return d.ProtoReflect()
+	}
+	if d := b.GetDataUse(); d != nil {
+		return d.ProtoReflect()
+	}
 	m := b.ProtoReflect()
 	return m.Mutable(m.WhichOneof(m.Descriptor().Oneofs().ByName("record"))).Message()
 }
 
 // draftAt returns the draft that a path begins with, or nil.
 func (b *Batch) draftAt(name string) *draft.Draft {
-	i, err := strconv.Atoi(name)
-	if err != nil && name != "body" {
+	i := 0
+	switch {
+	case name == "body":
+	case name != "" && name[0] <= '9':
+		i, _ = strconv.Atoi(name)
+	default:
 		i = slices.IndexFunc(b.Drafts, func(d *draft.Draft) bool { return string(d.Kind()) == name })
 	}
 	if i < 0 || i >= len(b.Drafts) {
@@ -74,41 +92,81 @@ func (b *Batch) draftAt(name string) *draft.Draft {
 
 // find follows a path. Without create it stops where the path leaves what exists, and returns false.
 func (b *Batch) find(path string, create bool) (p place, ok bool) {
-	steps, lang := split(path)
-	if p.d = b.draftAt(steps[0].name); p.d == nil {
-		return p, false
-	}
-	p.m, p.field = recordOf(p.d.Body), string(p.d.Kind())
-	if steps[0].name == "body" {
-		p.m, p.field = p.d.Body.ProtoReflect(), ""
-	}
-	if p.lang, p.item = lang, -1; lang == "" {
-		p.lang = p.d.Body.GetLanguage()
-	}
-	return p, b.walk(&p, steps[1:], create)
+	p, rest := b.begin(path)
+	return p, p.d != nil && b.walk(&p, rest, create)
 }
 
-func (b *Batch) walk(p *place, steps []step, create bool) bool {
-	for _, s := range steps {
-		switch {
-		case p.fd == nil:
-		case p.item >= 0:
-			p.m = p.m.Get(p.fd).List().Get(p.item).Message()
-		case !create && !p.m.Has(p.fd):
+// begin returns the record that a path begins with, and the steps that lead on from there. The
+// place has no draft if the batch lacks that record.
+func (b *Batch) begin(path string) (p place, rest string) {
+	path, lang := cutLanguage(path)
+	first, rest := cutStep(path)
+	d := b.draftAt(first.name)
+	if d == nil {
+		return place{}, ""
+	}
+	p = place{d: d, m: recordOf(d.Body), item: -1, lang: cmp.Or(lang, d.Body.GetLanguage())}
+	if first.name == "body" {
+		p.m = d.Body.ProtoReflect()
+	}
+	return p, rest
+}
+
+func (b *Batch) walk(p *place, steps string, create bool) bool {
+	for steps != "" {
+		var s step
+		s, steps = cutStep(steps)
+		if !b.enter(p, s, create) {
 			return false
-		default:
-			p.m = p.m.Mutable(p.fd).Message()
-		}
-		p.fd, p.item = fieldOf(p.m.Descriptor(), s.name), -1
-		p.field = strings.TrimPrefix(p.field+"."+s.name, ".")
-		if s.item != "" {
-			if p.item = b.pick(*p, s.item, create); p.item < 0 {
-				return false
-			}
-			p.field += fmt.Sprintf("[%d]", p.item)
 		}
 	}
 	return true
+}
+
+// enter takes one step.
+func (b *Batch) enter(p *place, s step, create bool) bool {
+	switch {
+	case p.fd == nil:
+	case p.item >= 0:
+		p.m = p.m.Get(p.fd).List().Get(p.item).Message()
+	case !create && !p.m.Has(p.fd):
+		return false
+	default:
+		p.m = p.m.Mutable(p.fd).Message()
+	}
+	p.fd, p.item = fieldOf(p.m.Descriptor(), s.name), -1
+	if s.item != "" {
+		p.item = b.pick(*p, s.item, create)
+	}
+	return s.item == "" || p.item >= 0
+}
+
+// ruleField returns the name that the publication rules have for a path, as far as the path leads,
+// and whether it leads to its end. The name is empty for a whole record.
+func (b *Batch) ruleField(path string) (d *draft.Draft, field string, whole bool) {
+	p, steps := b.begin(path)
+	if p.d == nil || steps == "" {
+		return p.d, "", p.d != nil
+	}
+	if !strings.HasPrefix(path, "body.") {
+		field = string(p.d.Kind())
+	}
+	for steps != "" {
+		var s step
+		s, steps = cutStep(steps)
+		before := p.fd
+		whole = b.enter(&p, s, false)
+		if whole || p.fd != before {
+			field = strings.TrimPrefix(field+"."+s.name, ".")
+		}
+		if !whole {
+			break
+		}
+		if p.item >= 0 {
+			field += fmt.Sprintf("[%d]", p.item)
+		}
+	}
+	return p.d, field, whole
 }
 
 func fieldOf(md protoreflect.MessageDescriptor, name string) protoreflect.FieldDescriptor {
@@ -121,16 +179,20 @@ func fieldOf(md protoreflect.MessageDescriptor, name string) protoreflect.FieldD
 
 // pick returns the index of an item of the list at p, or -1.
 func (b *Batch) pick(p place, item string, create bool) int {
+	if !create && !p.m.Has(p.fd) {
+		return -1
+	}
 	list := p.m.Get(p.fd).List()
 	key, value, byValue := strings.Cut(item, "=")
 	in := func(i int, create bool) (place, bool) {
 		at := p
 		at.item, at.lang = i, p.d.Body.GetLanguage()
-		steps, _ := split(key)
-		return at, b.walk(&at, steps, create)
+		return at, b.walk(&at, key, create)
 	}
-	if n, err := strconv.Atoi(item); err == nil && n < list.Len() {
-		return n
+	if item[0] <= '9' {
+		if n, _ := strconv.Atoi(item); n < list.Len() {
+			return n
+		}
 	}
 	for i := 0; byValue && i < list.Len(); i++ {
 		if at, ok := in(i, false); ok && slices.Contains(at.values(), b.said(value)) {
@@ -159,16 +221,21 @@ func (b *Batch) said(value string) string {
 
 // describe returns the field that a path ends at, whether or not the batch has it.
 func (b *Batch) describe(path string) (fd protoreflect.FieldDescriptor) {
-	steps, _ := split(path)
+	path, _ = cutLanguage(path)
+	first, steps := cutStep(path)
 	md := (*declarationv1.Body)(nil).ProtoReflect().Descriptor()
-	if d := b.draftAt(steps[0].name); d != nil && steps[0].name != "body" {
-		steps[0].name = string(d.Kind())
-	}
-	for _, s := range steps {
-		if s.name != "body" || fd != nil {
-			fd = fieldOf(md, s.name)
-			md = fd.Message()
+	if first.name != "body" {
+		if d := b.draftAt(first.name); d != nil {
+			first.name = string(d.Kind())
 		}
+		fd = fieldOf(md, first.name)
+		md = fd.Message()
+	}
+	for steps != "" {
+		var s step
+		s, steps = cutStep(steps)
+		fd = fieldOf(md, s.name)
+		md = fd.Message()
 	}
 	return fd
 }
@@ -190,7 +257,23 @@ func firstOf(values []string) string {
 	return values[0]
 }
 
-func (b *Batch) has(path string) bool { return len(b.get(path)) > 0 }
+// has reports whether get would return a value. It writes none out, unless that may be empty.
+func (b *Batch) has(path string) bool {
+	p, ok := b.find(path, false)
+	if !ok || p.fd != nil && !p.m.Has(p.fd) {
+		return false
+	}
+	mayBeEmpty := p.fd != nil && (isText(p.fd) || typeOf(p.fd) == "Attachment" || p.fd.Message() == nil && p.fd.Enum() == nil)
+	return !mayBeEmpty || len(p.values()) > 0
+}
+
+// count returns the number of items in the list at a path.
+func (b *Batch) count(path string) int {
+	if p, ok := b.find(path, false); ok {
+		return p.m.Get(p.fd).List().Len()
+	}
+	return 0
+}
 
 // set replaces the values at a path. They must be in the form that get returns.
 func (b *Batch) set(path string, values ...string) {

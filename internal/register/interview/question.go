@@ -60,7 +60,7 @@ type Question struct {
 	seen   string   // a path whose value shows that the option without fields was chosen
 	mends  []string // fields that the rules may ask for, unless this question gets another answer
 	get    func() []string
-	set    func([]string)
+	set    func(*Batch, []string) // It is given the batch, because the rows of a table share questions.
 }
 
 // Option is one possible answer.

@@ -147,11 +147,12 @@ func (b *Batch) softwarePage() *Page {
 		personal.Options[2] = option("other", "data_use data_use.identifiability=none")
 		personal.Options[2].Label = b.say("desk.q.personal.other")
 	}
-	personal.set = func(values []string) { // The exemption belongs to a later question while there are data.
+	personal.set = func(b *Batch, values []string) { // The exemption belongs to a later question while there are data.
+		q := *personal
 		if firstOf(values) != "nobody" && b.first("deployment.exemption.ground") != "no_personal_data" {
-			personal.Options = slices.DeleteFunc(slices.Clone(personal.Options), func(o *Option) bool { return o.Value == "nobody" })
+			q.Options = slices.DeleteFunc(slices.Clone(q.Options), func(o *Option) bool { return o.Value == "nobody" })
 		}
-		b.applyOptions(personal, values)
+		b.applyOptions(&q, values)
 	}
 	if !b.has("data_use") {
 		personal.mends = []string{"deployment.data_uses", "deployment.exemption.review_on"}
@@ -237,7 +238,7 @@ func (b *Batch) accessPage() *Page {
 		option("crisis", sets("conditional", "crisis_only", "statutory_request"), law(), b.ask("police.end", access+".crisis_ends_on")),
 		option("always", sets("routine", "both", "none"), law()),
 		option("never", access+".levels=law_enforcement "+access+".mode=none"))
-	police.set = func(values []string) {
+	police.set = func(b *Batch, values []string) {
 		if b.applyOptions(police, values); firstOf(values) == "never" {
 			b.set(policeLaw)
 		}
@@ -281,7 +282,7 @@ func (b *Batch) assessed() *Question {
 	if b.Changes() && b.Answer(q) == nil { // Rule V-10 names these fields when a change makes the data personal.
 		q.mends = []string{"deployment.assessments", "data_use.identifiability"}
 	}
-	q.set = func(values []string) {
+	q.set = func(b *Batch, values []string) {
 		b.useReport(false)
 		b.applyOptions(q, values)
 		b.useReport(firstOf(values) == "written")
@@ -373,7 +374,7 @@ func (b *Batch) isShared() bool {
 func (b *Batch) architecture() *Question {
 	q := b.ask("architecture", "data_use.architecture")
 	if b.isShared() && !b.Changes() { // Another answer hides the second store's questions, so their answers go too.
-		q.set = func(values []string) {
+		q.set = func(b *Batch, values []string) {
 			if b.set(q.path, values...); !b.isShared() {
 				b.set(secondStore)
 			}

@@ -3,7 +3,6 @@ package interview
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -95,13 +94,20 @@ func stepOf(page string) int {
 func (q *Question) IsList() bool { return q.id == "categories" }
 
 // Columns returns the questions that are open in any row, in the order of the interview.
+//
+// It first fills in what follows from each row's answers.
 func (t Table) Columns() (out []Column) {
-	for i, row := range t {
-		row.settle(row.derive())
+	for _, row := range t {
+		if row.derived == nil {
+			row.derived = row.settle(row.derive())
+		}
+	}
+	for _, alike := range t.byShape() {
+		row := t[alike[0]]
 		for _, p := range row.Pages() {
 			for _, top := range p.Questions {
 				for _, q := range row.Open(&Page{Questions: []*Question{top}}) {
-					out = row.addCell(out, i, q)
+					out = row.addCells(out, q, alike...)
 					if newest := &out[len(out)-1]; newest.Step == 0 {
 						newest.Step, newest.topic = stepOf(p.ID), top.Name
 					}
@@ -124,20 +130,23 @@ func FirstColumns(all []Column, n int) []Column {
 	return all[:cmp.Or(step, topic, n)]
 }
 
-// addCell puts a question of the row i into its column.
-func (b *Batch) addCell(columns []Column, i int, q *Question) []Column {
+// addCells puts a question of some rows into its column. b is one of these rows.
+func (b *Batch) addCells(columns []Column, q *Question, rows ...int) []Column {
 	// That option needs a second answer at once, for which a cell has no room.
 	if q.id == "assessed" && firstOf(b.Answer(q)) != "done" {
 		q.Options = slices.DeleteFunc(q.Options, func(o *Option) bool { return o.Value == "done" })
 	}
-	if q.id == "purpose" { // A cell has no search.
+	if q.id == "purpose" && q.Searchable { // A cell has no search.
 		b.offer(q, terms(b.describe(q.path), ""))
+		q.Searchable = false
 	}
 	at := slices.IndexFunc(columns, func(c Column) bool { return c.Name == q.Name })
 	if at < 0 {
 		at, columns = len(columns), append(columns, Column{Question: q, Rows: map[int]*Question{}})
 	}
-	columns[at].Rows[i] = q
+	for _, i := range rows {
+		columns[at].Rows[i] = q
+	}
 	return columns
 }
 
@@ -154,30 +163,52 @@ type Tally struct {
 
 // Tallies returns the answers of all rows, each different one once, by question. It leaves out the rows' names.
 func (t Table) Tallies() (out []Tally) {
-	places, order := map[string]int{}, map[string]int{}
-	for i, row := range t {
-		derived := row.derive()
-		for _, p := range row.Pages() {
-			for _, q := range p.Questions {
-				tally := Tally{Page: p.ID, Name: q.Name, Question: q.Label, Values: row.Told(q)}
-				if p.ID == Facts {
-					tally.From = row.sourceIn(derived, q)
+	type key struct {
+		question string
+		assumed  bool
+		answer   string
+	}
+	places, order := map[key]int{}, map[string]int{}
+	for _, alike := range t.byShape() {
+		pages := t[alike[0]].Pages()
+		for _, i := range alike {
+			row, derived := t[i], t[i].derive()
+			for _, p := range pages {
+				for _, q := range p.Questions {
+					if q.Name == "deployment.name" {
+						continue
+					}
+					tally := Tally{Page: p.ID, Name: q.Name, Question: q.Label, Values: row.Told(q)}
+					if tally.Values == nil {
+						continue
+					}
+					if p.ID == Facts {
+						tally.From = row.sourceIn(derived, q)
+					}
+					k := key{q.Name, tally.From != nil, joined(tally.Values)}
+					if _, known := places[k]; !known {
+						places[k], out = len(out), append(out, tally)
+						order[q.Name] = cmp.Or(order[q.Name], len(out))
+					}
+					same := &out[places[k]]
+					same.Rows, same.asked = append(same.Rows, i), append(same.asked, q)
 				}
-				if tally.Values == nil {
-					continue
-				}
-				key := fmt.Sprintln(q.Name, tally.From == nil, row.l.List(tally.Values...).String())
-				if _, known := places[key]; !known {
-					places[key], out = len(out), append(out, tally)
-					order[q.Name] = cmp.Or(order[q.Name], len(out))
-				}
-				same := &out[places[key]]
-				same.Rows, same.asked = append(same.Rows, i), append(same.asked, q)
 			}
 		}
 	}
 	slices.SortStableFunc(out, func(a, b Tally) int { return order[a.Name] - order[b.Name] })
-	return slices.DeleteFunc(out, func(t Tally) bool { return t.Name == "deployment.name" })
+	return out
+}
+
+func joined(phrases []words.Phrase) string {
+	var all strings.Builder
+	for _, p := range phrases {
+		for _, span := range p {
+			all.WriteString(span.Text)
+		}
+		all.WriteByte('\n')
+	}
+	return all.String()
 }
 
 // ColumnsOf returns the columns that change a tally's answer in all its rows: its question, and those that belong to it.
@@ -187,7 +218,7 @@ func (t Table) ColumnsOf(tally Tally) (out []Column) {
 		for _, q := range questions {
 			answer := t[i].Answer(q)
 			if q.Widget != Group && q.id != "start.unknown" {
-				out = t[i].addCell(out, i, q)
+				out = t[i].addCells(out, q, i)
 			}
 			add(i, q.Beside)
 			for _, o := range q.Options {
@@ -211,7 +242,7 @@ func (b *Batch) FileSays(q *Question) string {
 	const most = 200
 	if q.id == "can" {
 		var labels []string
-		for _, t := range unticked(b.Drafts[0].Body.GetDeployment()) {
+		for _, t := range b.city.unticked(b.Drafts[0].Body.GetDeployment()) {
 			labels = append(labels, t.Label(b.l.Tag()))
 		}
 		return strings.Join(labels, ", ")
@@ -223,28 +254,133 @@ func (b *Batch) FileSays(q *Question) string {
 // TakesUnknown reports whether a cell may answer the question with a question mark.
 func (q *Question) TakesUnknown() bool { return q.id == "start" }
 
-// Take gives one question an answer. It returns what is wrong with that, or nil.
-func (b *Batch) Take(q *Question, sent []string) words.Phrase {
-	alone := *q
-	alone.Beside = nil
-	form := Form{q.Name: sent, Shown + q.Name: {b.Digest(q)}}
-	if q.TakesUnknown() {
-		unknown := q.Beside[0]
-		alone.Beside, form[Shown+unknown.Name] = q.Beside, []string{b.Digest(unknown)}
-		if slices.Contains([]string{"?", "؟", "？"}, clean(firstOf(sent))) {
-			form[q.Name], form[unknown.Name] = nil, []string{unknown.Options[0].Value}
+// Cell names one row's answer to one column, by their places.
+type Cell struct{ Column, Row int }
+
+// Take gives the rows their answers to some columns. sent returns what was typed or chosen for a
+// cell, or nil. Take returns what is wrong with the answers that it could not take.
+func (t Table) Take(columns []Column, sent func(Cell) []string) map[Cell]words.Phrase {
+	mistakes, known := map[Cell]words.Phrase{}, readings{}
+	for i, row := range t {
+		before, changed := row.derived, false
+		for n, c := range columns {
+			q := c.Rows[i]
+			if q == nil {
+				continue
+			}
+			texts := sent(Cell{n, i})
+			if texts == nil {
+				continue
+			}
+			if before == nil {
+				before = row.derive()
+			}
+			if problem := row.takeCell(q, texts, known); problem != "" {
+				mistakes[Cell{n, i}] = row.l.Say(problem)
+			} else {
+				changed = true
+			}
+		}
+		if changed {
+			row.derived = row.settle(before)
 		}
 	}
-	return b.Fill(&Page{Questions: []*Question{&alone}}, form, false)[q.Name]
+	return mistakes
 }
 
-// Lacks returns what keeps a row from being the city's own, complete declaration.
-func (b *Batch) Lacks() []Problem {
-	return slices.DeleteFunc(b.Check(), func(p Problem) bool { return !p.Blocks && !p.Incomplete })
+// readings remembers how answers were understood, because most rows get the same ones.
+type readings map[typed]reading
+
+type typed struct {
+	q         *Question
+	sent, old string
 }
 
-// IsComplete reports whether a row can be the city's own declaration.
-func (b *Batch) IsComplete() bool { return b.IsAnswered() && len(b.Lacks()) == 0 }
+type reading struct {
+	values  []string
+	problem string
+}
+
+// takeCell gives one question an answer. It returns the id of a message that says what is wrong
+// with that, or "".
+func (b *Batch) takeCell(q *Question, sent []string, known readings) (problem string) {
+	isUnknown := q.TakesUnknown() && slices.Contains([]string{"?", "؟", "？"}, clean(firstOf(sent)))
+	if isUnknown {
+		sent = nil
+	}
+	old := b.Answer(q)
+	key := typed{q, strings.Join(sent, "\x00"), firstOf(old)}
+	r, ok := known[key]
+	if !ok {
+		r.values, r.problem = (&filling{Batch: b, form: Form{q.Name: sent}}).read(q)
+		known[key] = r
+	}
+	if r.problem != "" {
+		return r.problem
+	}
+	if len(old) != len(r.values) || digest(q, old) != digest(q, r.values) {
+		b.apply(q, r.values)
+	}
+	if q.TakesUnknown() {
+		b.put(q.Beside[0].Options[0].sets[0], isUnknown)
+	}
+	return ""
+}
+
+// Check is like Batch.Check for all rows together, so it also finds where two rows clash. It
+// leaves out the spellings of organisations, which would compare every row with every other.
+func (t Table) Check() []Problem {
+	b := t.Batch()
+	out, _ := b.checkRules()
+	return append(out, b.lookAlikes(false)...)
+}
+
+// RowOf returns the row of each record of Batch.
+func (t Table) RowOf() (rows []int) {
+	for i, row := range t {
+		rows = append(rows, slices.Repeat([]int{i}, len(row.Drafts))...)
+	}
+	return rows
+}
+
+// State says how far a row is from being the city's own, complete declaration.
+type State struct {
+	// Answered says that no question is open.
+	Answered bool
+	// Lacks says what an answered row still lacks, or is nil.
+	Lacks words.Phrase
+}
+
+// IsComplete reports whether the row can be the city's own declaration.
+func (s State) IsComplete() bool { return s.Answered && s.Lacks == nil }
+
+// States returns the state of each row. open is what Columns has returned.
+func (t Table) States(open []Column) []State {
+	states := make([]State, len(t))
+	var answered []int
+	for i := range t {
+		if !slices.ContainsFunc(open, func(c Column) bool { return c.Rows[i] != nil }) {
+			states[i].Answered, answered = true, append(answered, i)
+		}
+	}
+	// A row that can't be numbered keeps the rules from running, so the others are checked again.
+	for ran := false; !ran && len(answered) > 0; {
+		var some Table
+		for _, i := range answered {
+			some = append(some, t[i])
+		}
+		var problems []Problem
+		problems, ran = some.Batch().checkRules()
+		rowOf := some.RowOf()
+		for _, p := range problems {
+			if s := &states[answered[rowOf[p.Record]]]; s.Lacks == nil && (p.Blocks || p.Incomplete) {
+				s.Lacks = p.Text
+			}
+		}
+		answered = slices.DeleteFunc(answered, func(i int) bool { return states[i].Lacks != nil })
+	}
+	return states
+}
 
 // IsShortened reports whether a row's name, summary or purpose ends as an import leaves a text that was too long. A summary
 // does not count if the purpose has all of it.

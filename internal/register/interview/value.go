@@ -34,14 +34,21 @@ func isText(fd protoreflect.FieldDescriptor) bool { return typeOf(fd) == "Locali
 
 // isLeaf reports whether a field's values are written as one text each.
 func isLeaf(fd protoreflect.FieldDescriptor) bool {
-	return slices.Contains([]protoreflect.Name{"", "LocalizedText", "Term", "Attachment", "Site", "Point"}, typeOf(fd))
+	switch typeOf(fd) {
+	case "", "LocalizedText", "Term", "Attachment", "Site", "Point":
+		return true
+	}
+	return false
 }
 
 // format writes one value of the field.
 func (p place) format(v protoreflect.Value) string {
 	switch x := v.Interface().(type) {
 	case bool:
-		return map[bool]string{true: yes, false: "no"}[x]
+		if x {
+			return yes
+		}
+		return "no"
 	case protoreflect.EnumNumber:
 		return draft.ShortEnum(p.fd.Enum(), x)
 	case []byte:
@@ -61,7 +68,10 @@ func formatMessage(m protoreflect.Message, lang string) string {
 			}
 		}
 	case *declarationv1.Term:
-		code := strings.TrimPrefix(x.GetScheme().String(), "SCHEME_") + ":" + x.GetCode()
+		code := strings.TrimPrefix(declarationv1.Scheme_name[int32(x.GetScheme())], "SCHEME_") + ":" + x.GetCode()
+		if x.GetOther() == nil {
+			return code
+		}
 		return strings.TrimSpace(code + " " + formatMessage(x.GetOther().ProtoReflect(), lang))
 	case *declarationv1.Attachment:
 		return x.GetTitle()

@@ -26,6 +26,9 @@ type checkPage struct {
 	Previews       []*web.Preview
 	Folded         []*web.Preview // the pages of the systems' data uses
 	Later          []*web.Preview // of a table's other rows
+	Unshown        []link         // the rows of a large table that say something else than all that are shown
+	Sampled        bool           // some rows of a large table have no page here
+	OwedBy         int            // how many rows Owed is about, if not about all
 	Count          int            // of the records to sign
 	Contents       []content
 	Sections       []section
@@ -293,10 +296,12 @@ func (p *checkPage) title() words.Phrase {
 // findProblems lists the open questions, or else the rules that the node would refuse the draft by.
 func (p *checkPage) findProblems() {
 	const most = 20
-	b := p.Batch
-	for _, page := range b.Pages() {
-		for _, q := range b.Open(page) {
-			if !p.IsTable() {
+	b, check := p.Batch, p.Batch.Check
+	if p.IsTable() {
+		check = p.rows.Check
+	} else {
+		for _, page := range b.Pages() {
+			for _, q := range b.Open(page) {
 				p.Problems = append(p.Problems, link{q.Label, p.Link("/ask/"+page.ID) + "#" + elementID(q.Name)})
 			}
 		}
@@ -304,25 +309,26 @@ func (p *checkPage) findProblems() {
 	if p.Problems != nil {
 		return
 	}
+	rowOf := p.rows.RowOf()
 	for _, problem := range b.Mentions() {
-		p.Doubts = append(p.Doubts, p.linkTo(problem))
+		p.Doubts = append(p.Doubts, p.linkTo(problem, rowOf))
 	}
-	for _, problem := range b.Check() {
+	for _, problem := range check() {
 		// Of a table's many remarks, two kinds are shown: two rows may be one system, or a row has what the city denies.
 		matters := !p.IsTable() || problem.Field == "deployment.name" || problem.Field == "deployment.capabilities"
 		if problem.Blocks && len(p.Problems) < most {
-			p.Problems = append(p.Problems, p.linkTo(problem))
+			p.Problems = append(p.Problems, p.linkTo(problem, rowOf))
 		} else if !problem.Blocks && matters && len(p.Remarks) < most {
-			p.Remarks = append(p.Remarks, p.linkTo(problem))
+			p.Remarks = append(p.Remarks, p.linkTo(problem, rowOf))
 		}
 	}
 }
 
-// linkTo links to the answer that has a problem.
-func (f *file) linkTo(problem interview.Problem) link {
+// linkTo links to the answer that has a problem. In a table, rowOf has the row of each record.
+func (f *file) linkTo(problem interview.Problem, rowOf []int) link {
 	b := f.Batch
 	if f.IsTable() {
-		row := slices.IndexFunc(f.rows, func(r *interview.Batch) bool { return slices.Contains(r.Drafts, b.Drafts[problem.Record]) })
+		row := rowOf[problem.Record]
 		return link{f.Say("pages.pair", "name", b.Name(f.rows[row].Drafts[0].Body), "value", problem.Text),
 			f.visit.Link("/drafts/"+f.name+"/check", "row", strconv.Itoa(row))}
 	}

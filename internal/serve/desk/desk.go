@@ -81,6 +81,7 @@ type Desk struct {
 	charges  []*charge      // when the duties were last loaded
 	forked   []index.City   // the logs in doubt that concern this desk, at that time
 	oversees bool           // the desk is the secretariat's, at that time
+	kept     *keptTable
 	sheet    *sheet
 	brought  brought
 	joining  joinPage

@@ -3,7 +3,8 @@
 // search answer while one types.
 //
 // Package interview has the questions. This package has the pages around them, and keeps the drafts as YAML files in the
-// workspace's folder, where the command finds them too. It holds no draft in memory, so every page that was sent is saved.
+// workspace's folder, where the command finds them too. Every page that was sent is saved, and
+// the files are the only state: the desk keeps the last table in memory only as long as its file is unchanged.
 //
 // # Who can use it
 //

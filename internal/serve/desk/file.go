@@ -3,6 +3,7 @@ package desk
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"io/fs"
 	"mime"
 	"os"
@@ -34,6 +35,7 @@ type file struct {
 	content []byte // as read; nil if the file is new
 	whole   *interview.Batch
 	rows    interview.Table // nil unless the file is a table
+	survey  *survey         // of the table, or nil; see surveyed
 	row     string          // the number of the row that the request is about, or ""
 	// Batch is what the request is about: the whole file, or one row.
 	Batch *interview.Batch
@@ -70,6 +72,10 @@ func (d *Desk) isPublished(name string) bool {
 	return d.exists(name+extReceipt) && !d.exists(name+extPending)
 }
 
+func (d *Desk) isSigned(name string) bool {
+	return isDraftName(name) && (d.exists(name+extReceipt) || d.exists(name+extPending))
+}
+
 func isDraftName(name string) bool {
 	return filepath.IsLocal(name) && !strings.ContainsAny(name, `/\`) && !strings.HasPrefix(name, ".") && name+extDraft != shorthand.WorkspaceFile
 }
@@ -82,7 +88,12 @@ func (v *visit) freeName(city *interview.City, name string) string {
 }
 
 // open reads a draft. age is how old the city's records may be.
-func (v *visit) open(name string, age time.Duration) (f *file, err error) {
+func (v *visit) open(name string, age time.Duration) (*file, error) {
+	return v.openFile(name, age, true)
+}
+
+// openFile is like open. Unless mustBeParsed is set, it may return a table as the last request left it.
+func (v *visit) openFile(name string, age time.Duration, mustBeParsed bool) (f *file, err error) {
 	if !isDraftName(name) {
 		return nil, errNotFound
 	}
@@ -93,10 +104,14 @@ func (v *visit) open(name string, age time.Duration) (f *file, err error) {
 	if f.content, err = v.desk.ReadFile(name + extDraft); err != nil && (changing == "" || !errors.Is(err, fs.ErrNotExist)) {
 		return nil, err
 	}
-	if f.whole, err = interview.Open(v.city(age), v.Language, name+extDraft, f.content, v.desk, changing); err != nil {
-		return nil, err
+	if city := v.city(age); !f.recall(city, mustBeParsed) {
+		if f.whole, err = interview.Open(city, v.Language, name+extDraft, f.content, v.desk, changing); err != nil {
+			return nil, err
+		}
+		f.rows = f.whole.Table()
 	}
-	if f.Batch, f.rows = f.whole, f.whole.Table(); f.row != "" {
+	f.Batch = f.whole
+	if f.row != "" {
 		i, err := strconv.Atoi(f.row)
 		if err != nil || i < 0 || i >= len(f.rows) {
 			return nil, errNotFound
@@ -109,7 +124,7 @@ func (v *visit) open(name string, age time.Duration) (f *file, err error) {
 // editing calls edit with the draft in the address. A draft that is signed can't be changed any more.
 func (v *visit) editing(edit func(*file) error) error {
 	name := v.r.PathValue("name")
-	if isDraftName(name) && (v.desk.isPublished(name) || v.desk.exists(name+extPending)) {
+	if v.desk.isSigned(name) {
 		return v.goTo(v.Link("/drafts/" + name + "/check"))
 	}
 	f, err := v.open(name, whileWriting)
@@ -124,27 +139,72 @@ func (f *file) Link(page string) string { return f.visit.Link("/drafts/"+f.name+
 
 // save writes the draft. It never writes a file that it could not read again.
 func (f *file) save() error {
+	text, err := f.format()
+	switch {
+	case err != nil || bytes.Equal(text, f.content):
+		return err
+	case len(text) == 0:
+		return os.Remove(f.desk.path(f.name + extDraft))
+	}
+	city := f.whole.City()
+	drafts, err := shorthand.ParseUnfinished(f.name+extDraft, text, city.Workspace, f.desk)
+	if err != nil {
+		return err
+	}
+	if err := f.write(text); err != nil {
+		return err
+	}
+	if f.rows != nil {
+		again := &file{visit: f.visit, name: f.name, content: text, whole: interview.Of(city, f.Language, drafts)}
+		if again.rows = again.whole.Table(); again.rows != nil {
+			again.keep(true)
+		}
+	}
+	return nil
+}
+
+// saveAnswers is save for a table that has taken some answers. Reading all rows again would take
+// longer than answering them, so it reads only the examples, which must have each of those answers.
+func (f *file) saveAnswers(examples interview.Table) error {
+	text, err := f.format()
+	if err != nil || bytes.Equal(text, f.content) {
+		return err
+	}
+	if examples != nil {
+		if _, err := shorthand.ParseUnfinished(f.name+extDraft, examples.Batch().Format(), f.whole.City().Workspace, f.desk); err != nil {
+			return err
+		}
+	}
+	return f.write(text)
+}
+
+// format returns the text of the draft's file.
+func (f *file) format() ([]byte, error) {
 	if f.rows != nil {
 		f.whole = f.rows.Batch()
 	}
-	d, text := f.desk, f.whole.Format()
-	switch {
-	case bytes.Equal(text, f.content):
-		return nil
-	case len(text) == 0:
-		return os.Remove(d.path(f.name + extDraft))
-	case len(text) > draft.MaxSource:
-		return errors.New("the file would be too large")
+	if n := len(f.whole.Drafts); n > draft.MaxDocuments {
+		return nil, fmt.Errorf("the draft would have %d records, and a file holds %d: bring the rows in parts", n, draft.MaxDocuments)
 	}
-	if _, err := shorthand.ParseUnfinished(f.name+extDraft, text, d.opts.Workspace, d); err != nil {
-		return err
+	text := f.whole.Format()
+	if len(text) > draft.MaxSource {
+		return nil, fmt.Errorf("the draft would be larger than the %d MiB that a file holds: bring the rows in parts", draft.MaxSource>>20)
 	}
-	if hasComment.Match(f.content) && !d.exists(f.name+extOriginal) {
+	return text, nil
+}
+
+func (f *file) write(text []byte) error {
+	d := f.desk
+	if bytes.Contains(f.content, []byte("#")) && hasComment.Match(f.content) && !d.exists(f.name+extOriginal) {
 		if err := d.writeFile(f.name+extOriginal, f.content); err != nil {
 			return err
 		}
 	}
-	return d.writeFile(f.name+extDraft, text)
+	if err := d.writeFile(f.name+extDraft, text); err != nil {
+		return err
+	}
+	f.content = text
+	return nil
 }
 
 // hasComment matches every comment, and also a quoted text that looks like one. That costs only a needless copy.

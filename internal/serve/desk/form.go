@@ -2,7 +2,9 @@ package desk
 
 import (
 	"crypto/sha256"
-	"fmt"
+	"encoding/hex"
+	"html"
+	"html/template"
 	"slices"
 	"strings"
 
@@ -42,6 +44,19 @@ type choice struct {
 	Then        []*field
 }
 
+// optionsOf writes choices as the options of a menu.
+func optionsOf(choices []choice) template.HTML {
+	var b strings.Builder
+	for _, c := range choices {
+		b.WriteString(`<option value="` + html.EscapeString(c.Value) + `"`)
+		if c.Chosen {
+			b.WriteString(" selected")
+		}
+		b.WriteString(">" + html.EscapeString(c.Label.String()) + "</option>")
+	}
+	return template.HTML(b.String()) //nolint:gosec // Every text is escaped.
+}
+
 // form turns questions into fields.
 type form struct {
 	*file
@@ -53,7 +68,10 @@ type form struct {
 	Mistakes []*field
 }
 
-func elementID(name string) string { return fmt.Sprintf("q%.5x", sha256.Sum256([]byte(name))) }
+func elementID(name string) string {
+	sum := sha256.Sum256([]byte(name))
+	return "q" + hex.EncodeToString(sum[:5])
+}
 
 func (f *form) fields(questions []*interview.Question, inner bool) (out []*field) {
 	for _, q := range questions {

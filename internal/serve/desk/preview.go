@@ -2,12 +2,11 @@ package desk
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strconv"
 	"time"
 
-	"google.golang.org/protobuf/reflect/protopath"
-	"google.golang.org/protobuf/reflect/protorange"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -24,8 +23,12 @@ import (
 // foresee puts the city's records and the draft into an index in memory. The public site's own code then shows the pages, and
 // the rule book says what the city will owe.
 func (p *checkPage) foresee(ctx context.Context) error {
-	drafts, err := p.Batch.Numbered()
-	if err != nil || p.Problems != nil || p.CityID() == "" {
+	if p.Problems != nil || p.CityID() == "" {
+		return nil
+	}
+	examples := p.examples()
+	drafts, err := examples.batch.Numbered()
+	if err != nil {
 		return nil //nolint:nilerr // Problems has it
 	}
 	city, book := p.city(whileWriting), p.desk.book
@@ -55,38 +58,115 @@ func (p *checkPage) foresee(ctx context.Context) error {
 		if after, err = book.Foresee(ctx, s, id); err != nil {
 			return err
 		}
-		return s.Read(ctx, func(view *index.View) error { return p.addPreviews(ctx, view, drafts) })
+		return s.Read(ctx, func(view *index.View) error { return p.addPreviews(ctx, view, drafts[:examples.shown]) })
 	})
-	for _, d := range drafts {
+	weights := map[string]int{}
+	for i, d := range drafts {
 		if d.Operation == declaration.Publish {
 			after = p.addPromised(after, d.Subject, d.Body)
 		}
+		weights[id+"/"+d.Subject.String()] = examples.weights[i]
+	}
+	p.addOwed(city, before, after, weights)
+	return err
+}
+
+// addOwed lists the duties that are new. weights says for how many rows a record stands, by its key.
+func (p *checkPage) addOwed(city *interview.City, before, after []rulebook.Mark, weights map[string]int) {
+	book, today := p.desk.book, city.Now.UTC().Format(time.DateOnly)
+	isOld := map[string]bool{}
+	for _, m := range before {
+		isOld[fmt.Sprint(m.Key(), m.Verdict, " ", m.DueOn)] = true
 	}
 	slices.SortFunc(after, rulebook.ByUrgency)
-	alike := map[[3]string][]rulebook.Mark{} // Each row of a table owes the same.
-	var order [][3]string
+	times := map[[3]string]int{} // Each row of a table owes the same.
+	keyOf := func(m rulebook.Mark) [3]string { return [3]string{m.Rule, string(m.Verdict), m.DueOn} }
+	var firsts []rulebook.Mark
 	for _, m := range after {
-		isOld := slices.ContainsFunc(before, func(old rulebook.Mark) bool {
-			return old.Key() == m.Key() && old.Verdict == m.Verdict && old.DueOn == m.DueOn
-		})
-		if key := [3]string{m.Rule, string(m.Verdict), m.DueOn}; !isOld && (m.Verdict.Failed() || m.Owed(today)) {
-			if alike[key] = append(alike[key], m); len(alike[key]) == 1 {
-				order = append(order, key)
-			}
+		if isOld[fmt.Sprint(m.Key(), m.Verdict, " ", m.DueOn)] || !m.Verdict.Failed() && !m.Owed(today) {
+			continue
 		}
+		if times[keyOf(m)] == 0 {
+			firsts = append(firsts, m)
+		}
+		record, _ := m.Record()
+		times[keyOf(m)] += max(1, weights[record])
 	}
-	for _, key := range order {
-		m := alike[key][0]
+	for _, m := range firsts {
 		t := p.task(city, book, m)
 		if t.Late = m.Verdict.Failed(); t.Late {
 			t.About = p.Say("desk.duty", "rule", p.ruleText(book, m.Rule, true))
 		}
-		if n := len(alike[key]); n > 1 {
+		if n := times[keyOf(m)]; n > 1 {
 			t.Title = p.Say("desk.check.times", "duty", t.Title, "count", strconv.Itoa(n))
 		}
 		p.Owed = append(p.Owed, t)
 	}
-	return err
+}
+
+// Bounds on the rows of a table that foresee works with. A page takes as long as checking ten rows,
+// and nobody reads hundreds of them.
+const (
+	maxPreviews = 20 // rows whose pages are shown
+	maxJudged   = 60 // rows whose duties are worked out
+)
+
+// examples are the drafts that stand for all.
+type examples struct {
+	batch   *interview.Batch
+	weights []int // for how many rows each of its signed drafts stands
+	shown   int   // how many of the first drafts get a page
+}
+
+// examples returns all drafts, unless they are a large table. Then one row of each kind gets a page,
+// and one of the rows that are alike is judged for all of them.
+func (p *checkPage) examples() examples {
+	if !p.IsTable() || len(p.rows) <= maxPreviews {
+		return examples{p.Batch, slices.Repeat([]int{1}, p.Count), p.Count}
+	}
+	var rows []int
+	for _, kind := range p.rows.Kinds() {
+		if len(rows) < maxPreviews {
+			rows = append(rows, kind[0])
+		} else {
+			p.Unshown = append(p.Unshown, p.rowCheck(kind[0]))
+		}
+	}
+	shown, weight, covered := len(rows), map[int]int{}, 0
+	for _, alike := range p.rows.Alike() {
+		chosen := slices.DeleteFunc(slices.Clone(rows[:shown]), func(row int) bool {
+			_, found := slices.BinarySearch(alike, row)
+			return !found
+		})
+		if len(chosen) == 0 && len(rows) == maxJudged {
+			continue
+		}
+		if len(chosen) == 0 {
+			chosen, rows = alike[:1], append(rows, alike[0])
+		}
+		weight[chosen[0]] = len(alike) - len(chosen) // beside itself
+		covered += len(alike)
+	}
+	p.Sampled = true
+	if covered < len(p.rows) {
+		p.OwedBy = covered
+	}
+	var out examples
+	var table interview.Table
+	for n, row := range rows {
+		table = append(table, p.rows[row])
+		out.weights = append(out.weights, slices.Repeat([]int{1 + weight[row]}, len(p.rows[row].Drafts))...)
+		if n < shown {
+			out.shown = len(out.weights)
+		}
+	}
+	out.batch = table.Batch()
+	return out
+}
+
+// rowCheck leads to the public page of one row.
+func (f *file) rowCheck(row int) link {
+	return link{f.rows[row].Name(f.rows[row].Drafts[0].Body), f.visit.Link("/drafts/"+f.name+"/check", "row", strconv.Itoa(row))}
 }
 
 // entries returns numbered drafts as the log will hold them, with their notices of change.
@@ -117,8 +197,8 @@ func (p *checkPage) entries(city *interview.City, drafts []*draft.Draft) []index
 
 // content is one line in the list of all that a signature covers.
 type content struct {
-	Kind      string
-	Name      words.Phrase
+	Kind string
+	link
 	Withdrawn bool
 	// More holds what its preview does not show: the reason, the provenance, the date, texts that have several languages, and the real names of
 	// attached files.
@@ -127,8 +207,17 @@ type content struct {
 
 // contents lists every record of the draft, and the notices of its changes. Somebody else may have written the file, and hidden something behind its first record.
 func (f *file) contents() (out []content) {
-	for _, d := range slices.Concat(f.Batch.Signed(), f.Batch.Notices()) {
-		c := content{words.Capital(f.Kind(string(d.Kind()))), f.Batch.Name(d.Body), d.Operation == declaration.Withdraw, nil}
+	rowOf := f.rows.RowOf()
+	for i, d := range slices.Concat(f.Batch.Signed(), f.Batch.Notices()) {
+		c := content{Kind: words.Capital(f.Kind(string(d.Kind()))), Withdrawn: d.Operation == declaration.Withdraw}
+		switch {
+		case !f.IsTable():
+			c.Text = f.Batch.Name(d.Body)
+		case d.Kind() == declaration.Deployment:
+			c.link = f.rowCheck(rowOf[i])
+		default:
+			c.Text = f.rows[rowOf[i]].Name(d.Body)
+		}
 		add := func(name string, value words.Phrase) {
 			c.More = append(c.More, f.Say("pages.pair", "name", name, "value", value))
 		}
@@ -146,15 +235,8 @@ func (f *file) contents() (out []content) {
 		if d.EffectiveOn != (declaration.Date{}) {
 			c.More = append(c.More, f.Say("pages.since.stated", "date", f.Date(d.EffectiveOn.String())))
 		}
-		_ = protorange.Range(d.Body.ProtoReflect(), func(p protopath.Values) error { // It returns no errors.
-			if m, ok := p.Index(-1).Value.Interface().(protoreflect.Message); ok {
-				if text, _ := m.Interface().(*declarationv1.LocalizedText); len(text.GetTexts()) > 1 {
-					for _, t := range text.GetTexts() {
-						add(t.GetLang(), words.Own(t.GetValue(), t.GetLang()))
-					}
-				}
-			}
-			return nil
+		eachTranslation(d.Body.ProtoReflect(), func(t *declarationv1.Text) {
+			add(t.GetLang(), words.Own(t.GetValue(), t.GetLang()))
 		})
 		for _, file := range d.Files {
 			add(f.Text("desk.check.file"), words.Own(file.Name, ""))
@@ -162,6 +244,30 @@ func (f *file) contents() (out []content) {
 		out = append(out, c)
 	}
 	return out
+}
+
+// eachTranslation calls f with each language of the texts in m that have several.
+func eachTranslation(m protoreflect.Message, f func(*declarationv1.Text)) {
+	if text, ok := m.Interface().(*declarationv1.LocalizedText); ok {
+		if len(text.GetTexts()) > 1 {
+			for _, t := range text.GetTexts() {
+				f(t)
+			}
+		}
+		return
+	}
+	m.Range(func(fd protoreflect.FieldDescriptor, v protoreflect.Value) bool {
+		switch {
+		case fd.Message() == nil:
+		case fd.IsList():
+			for i := range v.List().Len() {
+				eachTranslation(v.List().Get(i).Message(), f)
+			}
+		default:
+			eachTranslation(v.Message(), f)
+		}
+		return true
+	})
 }
 
 // addPreviews shows the page of each record that will stand. That of a data use is folded where its system's page sums it up.

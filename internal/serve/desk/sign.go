@@ -4,10 +4,13 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"encoding/hex"
 	"errors"
 	"fmt"
 	"slices"
 	"time"
+
+	"google.golang.org/protobuf/proto"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -23,17 +26,21 @@ type signing struct {
 
 // seal identifies all that the officer is shown before signing.
 func (f *file) seal() string {
-	all := slices.Concat(f.content, draft.Format(f.Batch.Signed()))
+	sum := sha256.New()
+	sum.Write(f.content)
+	for _, d := range f.Batch.Signed() {
+		body, _ := proto.MarshalOptions{Deterministic: true}.Marshal(d.Body) // The texts were read as UTF-8.
+		_, _ = fmt.Fprintln(sum, d.Operation, d.Target, d.Provenance, d.EffectiveOn, len(body))
+		sum.Write(body)
+	}
 	for _, d := range f.Batch.Drafts {
 		for _, name := range d.References() {
-			for _, r := range f.Batch.City().Records {
-				if r.IsCalled(name) {
-					all = append(all, r.Leaf[:]...)
-				}
+			for _, r := range f.Batch.City().Called(name) {
+				sum.Write(r.Leaf[:])
 			}
 		}
 	}
-	return fmt.Sprintf("%x", sha256.Sum256(all))
+	return hex.EncodeToString(sum.Sum(nil))
 }
 
 func (v *visit) signing(seal string) *signing {

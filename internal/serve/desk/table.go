@@ -2,10 +2,13 @@ package desk
 
 import (
 	"cmp"
+	"crypto/sha256"
 	"fmt"
+	"html/template"
 	"net/http"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/interview"
@@ -21,16 +24,17 @@ const (
 // tablePage is the data of templates/table.html.
 type tablePage struct {
 	*file
-	Seal    string
-	Heads   []*cell
-	Rows    []tableRow
-	Stuck   []tableRow // rows without an open question that still lack something
-	Ready   []tableRow
-	Ahead   int // how many unfinished rows have answered the page's first question
-	Action  string
-	Now     words.Phrase // the answer that is being changed, or nil
-	Step    words.Phrase // how far the officer is, or nil
-	Brought brought
+	Seal     string
+	Heads    []*cell
+	Rows     []tableRow
+	Stuck    []tableRow // rows without an open question that still lack something
+	Ready    []tableRow
+	Complete int // how many rows are; Ready lists only the first
+	Ahead    int // how many unfinished rows have answered the page's first question
+	Action   string
+	Now      words.Phrase // the answer that is being changed, or nil
+	Step     words.Phrase // how far the officer is, or nil
+	Brought  brought
 }
 
 type tableRow struct {
@@ -47,64 +51,82 @@ type cell struct {
 	All            bool // it is the cell for all rows
 	Many           bool // several choices may be taken
 	Value          string
-	Choices, Units []choice
+	Choices        []choice      // to tick, if Many is set
+	Options, Units template.HTML // of menus
 }
 
 // table completes many systems at once: one answer for all, and then the exceptions.
 func (v *visit) table() error {
-	return v.editing(func(f *file) error {
-		if !f.IsTable() {
-			return v.goTo(f.Link(""))
-		}
-		seal, status := f.seal(), http.StatusOK
-		p := &tablePage{file: f, Seal: seal, Action: v.desk.base + v.Here()}
-		if v.desk.brought.draft == f.name {
-			p.Brought = v.desk.brought
-		}
-		columns, err := p.columns()
-		if err != nil {
-			return err
-		}
-		var mistakes map[string]words.Phrase
-		switch {
-		case !v.posted():
-		case v.r.PostFormValue("seal") != seal: // The rows may have been reordered.
-			v.Trouble, status, v.r.PostForm = &trouble{Text: v.Say("desk.error.changed")}, http.StatusConflict, nil
-		case v.r.PostForm.Has("ready"):
-			return f.splitOffReady()
-		case v.r.PostForm.Has("ahead") && len(columns) > 0:
-			return f.splitOff("-part", "/table", func(i int) bool { return f.isAhead(i, columns[0]) })
-		default:
-			mistakes, status = f.takeCells(columns), http.StatusUnprocessableEntity
-			// If some rows were saved, the page would not find them again.
-			if p.Now != nil && len(mistakes) > 0 || f.hidesMistake(columns, mistakes) {
-				v.Trouble = &trouble{Text: v.Say("desk.mistakes", "n", len(mistakes))}
-				break
-			}
-			if err := f.save(); err != nil {
-				v.Trouble = v.troubleOf("desk.error.unsaved", err)
-				break
-			}
-			if len(mistakes) == 0 {
-				return v.goTo(f.Link("/table"))
-			}
-			// The good answers are saved, so the page shows only the columns with mistakes.
-			saved, err := v.open(f.name, whileWriting)
-			if err != nil {
-				return err
-			}
-			v.Trouble, p.file, p.Seal = &trouble{Text: v.Say("desk.mistakes", "n", len(mistakes))}, saved, saved.seal()
-			columns = slices.DeleteFunc(saved.rows.Columns(), func(c interview.Column) bool { return !hasMistake(c, mistakes) })
-		}
-		if columns = interview.FirstColumns(columns, maxColumns); p.Now == nil && len(columns) > 0 {
-			p.Step = v.Say("desk.table.step", "step", columns[0].Step, "all", interview.Steps)
-		}
-		p.fill(columns, mistakes)
-		if p.Now != nil {
-			return v.show(status, "table", v.Say("desk.table.again"), p)
-		}
-		return v.show(status, "table", v.Say("desk.table", "ready", len(p.Ready), "all", len(f.rows)), p)
-	})
+	name := v.r.PathValue("name")
+	if v.desk.isSigned(name) {
+		return v.goTo(v.Link("/drafts/" + name + "/check"))
+	}
+	f, err := v.openFile(name, whileWriting, false)
+	if err != nil {
+		return err
+	}
+	if !f.IsTable() {
+		return v.goTo(f.Link(""))
+	}
+	p := &tablePage{file: f, Seal: sealOf(f.content), Action: v.desk.base + v.Here()}
+	if v.desk.brought.draft == f.name {
+		p.Brought = v.desk.brought
+	}
+	columns, err := p.columns()
+	switch {
+	case err != nil:
+		return err
+	case !v.posted():
+		f.keep(false)
+		return p.show(http.StatusOK, columns, nil)
+	case v.r.PostFormValue("seal") != p.Seal: // The rows may have been reordered.
+		v.Trouble, v.r.PostForm = &trouble{Text: v.Say("desk.error.changed")}, nil
+		return p.show(http.StatusConflict, columns, nil)
+	case v.r.PostForm.Has("ready"):
+		return f.splitOffReady()
+	case v.r.PostForm.Has("ahead") && len(columns) > 0:
+		return f.splitOff("-part", "/table", func(i int) bool { return f.isAhead(i, columns[0]) })
+	}
+	return p.take(columns)
+}
+
+func sealOf(content []byte) string { return fmt.Sprintf("%x", sha256.Sum256(content)) }
+
+// take saves the answers that were sent.
+func (p *tablePage) take(columns []interview.Column) error {
+	const status = http.StatusUnprocessableEntity
+	mistakes, examples := p.takeCells(columns)
+	if len(mistakes) > 0 {
+		p.Trouble = &trouble{Text: p.Say("desk.mistakes", "n", len(mistakes))}
+	}
+	// If some rows were saved, the page would not find them again.
+	if p.Now != nil && len(mistakes) > 0 || p.hidesMistake(columns, mistakes) {
+		return p.show(status, columns, mistakes)
+	}
+	if err := p.saveAnswers(examples); err != nil {
+		p.Trouble = p.troubleOf("desk.error.unsaved", err)
+		return p.show(status, columns, mistakes)
+	}
+	if len(mistakes) == 0 {
+		p.keep(false)
+		return p.goTo(p.Link("/table"))
+	}
+	// The good answers are saved, so the page shows only the columns with mistakes.
+	p.Seal = sealOf(p.content)
+	columns = slices.DeleteFunc(slices.Clone(p.surveyed().open), func(c interview.Column) bool { return !hasMistake(c, mistakes) })
+	return p.show(status, columns, mistakes)
+}
+
+func (p *tablePage) show(status int, columns []interview.Column, mistakes map[string]words.Phrase) error {
+	columns = interview.FirstColumns(columns, maxColumns)
+	if p.Now == nil && len(columns) > 0 {
+		p.Step = p.Say("desk.table.step", "step", columns[0].Step, "all", interview.Steps)
+	}
+	p.fill(columns, mistakes)
+	if p.Now != nil {
+		return p.visit.show(status, "table", p.Say("desk.table.again"), p)
+	}
+	return p.visit.show(status, "table", p.Say("desk.table", "ready", p.Complete, "all", len(p.rows)), p)
 }
 
 // columns returns the open questions. If the address names a question and a row, it returns that question for all rows with
@@ -112,7 +134,7 @@ func (v *visit) table() error {
 func (p *tablePage) columns() ([]interview.Column, error) {
 	query := p.r.URL.Query()
 	if !query.Has("question") {
-		return p.rows.Columns(), nil
+		return p.surveyed().open, nil
 	}
 	for _, t := range p.rows.Tallies() {
 		if t.Name == query.Get("question") && strconv.Itoa(t.Rows[0]) == query.Get("like") {
@@ -143,7 +165,7 @@ func (p *tablePage) rowLink(i int) link {
 	return link{p.rows[i].Name(p.rows[i].Drafts[0].Body), p.visit.Link("/drafts/"+p.name, "row", strconv.Itoa(i))}
 }
 
-func cellName(c interview.Column, row int) string { return fmt.Sprint(elementID(c.Name), ".", row) }
+func cellName(c interview.Column, row int) string { return elementID(c.Name) + "." + strconv.Itoa(row) }
 
 const allRows = -1
 
@@ -163,7 +185,7 @@ func (f *file) hidesMistake(asked []interview.Column, mistakes map[string]words.
 		return false
 	}
 	open := map[string]map[int]*interview.Question{}
-	for _, c := range f.rows.Columns() {
+	for _, c := range f.surveyed().open {
 		open[c.Name] = c.Rows
 	}
 	for _, c := range asked {
@@ -184,92 +206,156 @@ func (f *file) cellFor(c interview.Column, row int) string {
 	return cellName(c, row)
 }
 
-// takeCells gives each row its own answer, or else the one for all.
-func (f *file) takeCells(columns []interview.Column) map[string]words.Phrase {
-	mistakes := map[string]words.Phrase{}
+// takeCells gives each row its own answer, or else the one for all. It returns the mistakes by the
+// names of their cells, and for each different answer one row that has it.
+func (f *file) takeCells(columns []interview.Column) (mistakes map[string]words.Phrase, examples interview.Table) {
+	var prefixes []string
 	for _, c := range columns {
-		for i, q := range c.Rows {
-			name := f.cellFor(c, i)
-			if f.r.PostFormValue(name) == "" {
-				continue
-			}
-			sent := f.r.PostForm[name]
-			if all := f.r.PostForm[cellName(c, allRows)]; q.Widget == interview.Duration && len(sent) == 2 && len(all) == 2 {
-				sent = []string{sent[0], cmp.Or(sent[1], all[1])}
-			}
-			if mistake := f.rows[i].Take(q, sent); mistake != nil {
-				mistakes[name] = mistake
-			}
-		}
+		prefixes = append(prefixes, elementID(c.Name)+".")
 	}
-	return mistakes
+	type given struct {
+		q    *interview.Question
+		text string
+	}
+	seen, form := map[given]bool{}, f.r.PostForm
+	wrong := f.rows.Take(columns, func(at interview.Cell) []string {
+		q := columns[at.Column].Rows[at.Row]
+		sent, all := form[prefixes[at.Column]+strconv.Itoa(at.Row)], form[prefixes[at.Column]+strconv.Itoa(allRows)]
+		if len(sent) == 0 || sent[0] == "" {
+			sent = all
+		}
+		if len(sent) == 0 || sent[0] == "" {
+			return nil
+		}
+		if q.Widget == interview.Duration && len(sent) == 2 && len(all) == 2 {
+			sent = []string{sent[0], cmp.Or(sent[1], all[1])}
+		}
+		answer, row := given{q, strings.Join(sent, "\n")}, f.rows[at.Row]
+		if !seen[answer] && (examples == nil || examples[len(examples)-1] != row) {
+			examples = append(examples, row)
+		}
+		seen[answer] = true
+		return sent
+	})
+	f.survey, mistakes = nil, map[string]words.Phrase{}
+	for at, mistake := range wrong {
+		mistakes[f.cellFor(columns[at.Column], at.Row)] = mistake
+	}
+	return mistakes, examples
 }
 
+// fill adds the cells of some columns to the page, and the rows that have no open question.
 func (p *tablePage) fill(columns []interview.Column, mistakes map[string]words.Phrase) {
-	newCell := func(c interview.Column, q *interview.Question, row int) *cell {
-		name := cellName(c, row)
-		out := &cell{Name: name, Label: c.Label, Mistake: mistakes[name], All: row == allRows, Value: p.r.PostForm.Get(name)}
-		out.Many = q.IsList() || p.Now != nil && q.Many && q.Options != nil
-		if out.All && q.TakesUnknown() {
-			out.Hint = p.Say("desk.table.unknown")
-		} else if out.All && p.Now == nil {
-			out.Hint = p.Say("desk.table.lacking", "n", len(c.Rows))
-		} else if !out.All && p.rows[row].FileSays(q) != "" {
-			out.Hint = p.Say("desk.table.said", "text", words.Own(p.rows[row].FileSays(q), ""))
-		}
-		for _, o := range q.Options {
-			out.Choices = append(out.Choices, choice{Value: o.Value, Label: o.Label, Chosen: slices.Contains(p.r.PostForm[name], o.Value)})
-		}
-		if q.Widget == interview.Duration {
-			sent := append(slices.Clone(p.r.PostForm[name]), "", "")
-			if !out.All { // A row inherits the column's unit.
-				sent[1] = cmp.Or(sent[1], "as for all")
-				out.Units = []choice{{Label: p.Say("desk.table.above")}}
-			}
-			_, units := p.duration(sent)
-			out.Units = append(out.Units, units...)
-		}
-		return out
-	}
+	menus := menus{}
 	for _, c := range columns {
-		p.Heads = append(p.Heads, newCell(c, c.Question, allRows))
+		p.Heads = append(p.Heads, p.cell(c, c.Question, allRows, mistakes, menus))
 	}
 	for i, b := range p.rows {
 		if p.Now == nil && len(mistakes) == 0 && len(columns) > 0 && p.isAhead(i, columns[0]) {
 			p.Ahead++
 		}
-		body := b.Drafts[0].Body
-		row := tableRow{link: p.rowLink(i), Note: p.Own(body.GetDeployment().GetSummary())}
-		for _, c := range columns {
-			if row.Cells = append(row.Cells, nil); c.Rows[i] != nil {
-				row.Cells[len(row.Cells)-1] = newCell(c, c.Rows[i], i)
+		if slices.ContainsFunc(columns, func(c interview.Column) bool { return c.Rows[i] != nil }) {
+			if len(p.Rows) == maxRows {
+				continue
 			}
+			row := tableRow{p.rowLink(i), p.Own(b.Drafts[0].Body.GetDeployment().GetSummary()), make([]*cell, len(columns))}
+			for n, c := range columns {
+				if c.Rows[i] != nil {
+					row.Cells[n] = p.cell(c, c.Rows[i], i, mistakes, menus)
+				}
+			}
+			p.Rows = append(p.Rows, row)
+			continue
 		}
-		switch {
-		case slices.ContainsFunc(row.Cells, func(c *cell) bool { return c != nil }):
-			if len(p.Rows) < maxRows {
-				p.Rows = append(p.Rows, row)
+		if p.Now != nil {
+			continue
+		}
+		switch state := p.surveyed().states[i]; {
+		case state.IsComplete():
+			p.Complete++
+			if len(p.Ready) < maxRows {
+				p.Ready = append(p.Ready, tableRow{link: p.rowLink(i)})
 			}
-		case p.Now != nil || !b.IsAnswered():
-		case len(b.Lacks()) > 0:
-			row.Note = b.Lacks()[0].Text
-			p.Stuck = append(p.Stuck, row)
-		default:
-			p.Ready = append(p.Ready, row)
+		case state.Answered:
+			p.Stuck = append(p.Stuck, tableRow{link: p.rowLink(i), Note: state.Lacks})
 		}
 	}
+}
+
+func (p *tablePage) cell(c interview.Column, q *interview.Question, row int, mistakes map[string]words.Phrase, menus menus) *cell {
+	name := cellName(c, row)
+	sent := p.r.PostForm[name]
+	out := &cell{Name: name, Label: c.Label, Mistake: mistakes[name], All: row == allRows, Value: p.r.PostForm.Get(name)}
+	out.Many = q.IsList() || p.Now != nil && q.Many && q.Options != nil
+	switch {
+	case out.All && q.TakesUnknown():
+		out.Hint = p.Say("desk.table.unknown")
+	case out.All && p.Now == nil:
+		out.Hint = p.Say("desk.table.lacking", "n", len(c.Rows))
+	case !out.All:
+		if said := p.rows[row].FileSays(q); said != "" {
+			out.Hint = p.Say("desk.table.said", "text", words.Own(said, ""))
+		}
+	}
+	choices := func() (all []choice) {
+		for _, o := range q.Options {
+			all = append(all, choice{Value: o.Value, Label: o.Label, Chosen: slices.Contains(sent, o.Value)})
+		}
+		return all
+	}
+	switch {
+	case out.Many:
+		out.Choices = choices()
+	case q.Options != nil:
+		out.Options = menus.get(menu{q, out.All, out.Value}, func() []choice {
+			first := choice{}
+			if !out.All {
+				first.Label = p.Say("desk.table.above")
+			}
+			return append([]choice{first}, choices()...)
+		})
+	case q.Widget == interview.Duration:
+		unit := append(slices.Clone(sent), "", "")[1]
+		out.Units = menus.get(menu{q, out.All, unit}, func() []choice {
+			if out.All {
+				_, units := p.duration(sent)
+				return units
+			}
+			_, units := p.duration([]string{"", cmp.Or(unit, "as for all")}) // A row inherits the column's unit.
+			return append([]choice{{Label: p.Say("desk.table.above")}}, units...)
+		})
+	}
+	return out
+}
+
+// menus holds the options of a page's menus as HTML. Hundreds of rows have the same ones, and a
+// template would take most of the page's time to write them again for each.
+type menus map[menu]template.HTML
+
+type menu struct {
+	q      *interview.Question
+	forAll bool
+	chosen string
+}
+
+func (m menus) get(key menu, choices func() []choice) template.HTML {
+	if options, ok := m[key]; ok {
+		return options
+	}
+	m[key] = optionsOf(choices())
+	return m[key]
 }
 
 // isReadyImport reports whether the request is about a table whose rows are all complete, and still marked as imported.
 func (f *file) isReadyImport() bool {
 	return f.IsTable() && f.Batch.Drafts[0].Provenance == declaration.ImportedByCity &&
-		!slices.ContainsFunc(f.rows, func(row *interview.Batch) bool { return !row.IsComplete() })
+		!slices.ContainsFunc(f.surveyed().states, func(s interview.State) bool { return !s.IsComplete() })
 }
 
 // splitOffReady moves the complete rows into a file of their own, as the city's own declarations.
 func (f *file) splitOffReady() error {
 	return f.splitOff("-ready", "/check", func(i int) bool {
-		complete := f.rows[i].IsComplete()
+		complete := f.surveyed().states[i].IsComplete()
 		if complete {
 			f.rows[i].Adopt()
 		}
@@ -280,7 +366,7 @@ func (f *file) splitOffReady() error {
 // isAhead reports whether an unfinished row has answered a column. Otherwise such rows would wait for all others, because the
 // table shows later questions only once the first are answered.
 func (f *file) isAhead(row int, first interview.Column) bool {
-	return first.Rows[row] == nil && !f.rows[row].IsAnswered()
+	return first.Rows[row] == nil && !f.surveyed().states[row].Answered
 }
 
 // splitOff moves some rows into a new file, unless they are all or none, and leads to a page of the file that has them.

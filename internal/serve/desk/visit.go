@@ -59,10 +59,11 @@ var templates = sync.OnceValue(func() map[string]func() *template.Template {
 		all[tag] = sync.OnceValue(func() *template.Template {
 			l := words.In(tag)
 			return template.Must(template.New("").Funcs(template.FuncMap{
-				"t":     func(id string, args ...any) template.HTML { return web.Markup(l, l.Say(id, args...)) },
-				"say":   func(p words.Phrase) template.HTML { return web.Markup(l, p) },
-				"date":  l.Date,
-				"lower": strings.ToLower,
+				"t":       func(id string, args ...any) template.HTML { return web.Markup(l, l.Say(id, args...)) },
+				"say":     func(p words.Phrase) template.HTML { return web.Markup(l, p) },
+				"options": optionsOf,
+				"date":    l.Date,
+				"lower":   strings.ToLower,
 			}).ParseFS(files, "templates/*.html"))
 		})
 	}

@@ -86,10 +86,16 @@ func (p *page) isLatin() bool {
 }
 
 // doubts reports whether t reads so much better than the workspace's page that a person must choose.
-// Two Latin pages differ in few letters, so one odd word that t does not have is enough.
 func (t *trial) doubts(home *trial) bool {
-	return t.score >= plausible && t.score >= home.score+lead ||
-		t.isLatin() && t.odd == 0 && home.odd > 0 && t.score > home.score
+	switch {
+	case home.script != nil && t.script == nil && home.score >= 0.6:
+		return false // single bytes seldom pair up to nothing but everyday characters
+	case t.isLatin() && home.isLatin() && t.odd == 0 && home.odd > 0:
+		return t.score > home.score // they differ in few letters, so one odd word is much
+	case t.page == pages[0] && !home.isLatin() && t.odd < home.odd:
+		return t.score >= 0.5 // cp1256 has most French letters too
+	}
+	return t.score >= plausible && t.score >= home.score+lead
 }
 
 func sharesCountry(a, b *page, opt Options) bool {
@@ -207,7 +213,7 @@ func ambiguousPages(trials []*trial, home *trial) error {
 }
 
 const (
-	western = "àâçèéêëîïôùûüÿœæ äöüßé áéíóúüñàèòçï áàâãçéêíóôõúü àèéìòù áéëèïöüóêç åäöéüšž æøåéü áðéíóúýþæö"
+	western = "àâçèéêëîïôùûüÿœæäöß áéíóúüñàèòçï áàâãçéêíóôõúü àèéìòù áéëèïöüóêç åäöéüšž æøåéü áðéíóúýþæö"
 	// cyrillic holds the letters that all languages in that script have.
 	cyrillic = "абвгдежзиклмнопрстуфхцчш"
 )
@@ -252,7 +258,7 @@ func scoreAlphabets(text, alphabets string) (score float64, oddWords int) {
 const (
 	// innerSigns may stand between two letters, and outerSigns only beside a word.
 	innerSigns = "\u00a0\u00ad’‘´–—·…،؛"
-	outerSigns = "“”„‚«»°ºª€£¥§©®™²³¹¼½¾×±µ•¿¡№؟"
+	outerSigns = "“”„‚«»°ºª€£¥§©®™²³¹¼½¾×÷±µ•¿¡№؟"
 )
 
 // misspelt matches the words that single-byte pages make of each other's bytes.
@@ -283,13 +289,17 @@ func isOddWord(word []rune) bool {
 				return true
 			}
 		case unicode.IsMark(r):
-			if i == 0 {
+			// Only Vietnamese puts marks on Latin letters.
+			if i == 0 || r > 0x36f && unicode.Is(unicode.Latin, word[i-1]) {
 				return true
 			}
 		case !unicode.IsLetter(r):
 			return true
 		case afterLetter && unicode.IsUpper(r) && unicode.IsLower(word[i-1]) && word[i-1] != 'ß' &&
 			max(r, word[i-1]) >= utf8.RuneSelf:
+			return true
+		case afterLetter && beforeLetter && r >= utf8.RuneSelf && unicode.IsUpper(r) &&
+			word[i-1] < utf8.RuneSelf && unicode.IsLower(word[i+1]) && word[i+1] != 'ß':
 			return true
 		case unicode.Is(unicode.Latin, r):
 			latin++

@@ -126,7 +126,7 @@ func decode(data []byte, opt Options) ([]byte, string, error) {
 	if !strings.HasPrefix(name, "utf-") || name == "utf-8" {
 		// DOS ends a text with Ctrl-Z, and some programs pad it with zeros.
 		data = bytes.TrimRight(data, "\x1a\x00")
-		if bytes.IndexByte(data, 0) >= 0 && name == "" {
+		if name == "" && isBinary(data) {
 			return nil, "", &RefusedError{"binary data, or text in an encoding that is not known", asSheet}
 		}
 	}
@@ -152,6 +152,18 @@ func decode(data []byte, opt Options) ([]byte, string, error) {
 			"choose another encoding, or save the file again as UTF-8", lineAt(text, bad), name)
 	}
 	return bytes.TrimLeft(text, "\ufeff"), name, nil
+}
+
+// isBinary reports more control bytes than a damaged text has.
+func isBinary(data []byte) bool {
+	start := data[:min(len(data), 4096)]
+	controls := 0
+	for _, c := range start {
+		if c < '\t' || c > '\r' && c < 0x1a {
+			controls++
+		}
+	}
+	return controls*25 > len(start) && controls > 1
 }
 
 // unicodeForm knows Unicode by its byte order mark, and UTF-16 also by the zero halves of its

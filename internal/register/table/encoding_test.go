@@ -40,6 +40,7 @@ var samples = []struct{ country, label, name, places string }{
 	{"TR", "windows-1254", "cp1254", "Atatürk Bulvarı/Çarşı girişi/İskele Meydanı/Bağdat Caddesi"},
 	{"LT", "windows-1257", "cp1257", "Rotušės aikštė/Žaliasis tiltas/Vokiečių gatvė/Stotis"},
 	{"FR", "windows-1252", "cp1252", "Rue de l’Église/Place du Marché n° 3/Cœur de ville/Hôtel « Été »/Allée à la Rivière"},
+	{"CH", "windows-1252", "cp1252", "Genève/Zürich Höngg/Evolène/Neuchâtel, à côté/Rüti"},
 	{"DE", "windows-1252", "cp1252", "Große Straße/Am Mühlenhof/„Süd“ Tor/Bäckergasse 30 m²"},
 	{"BR", "windows-1252", "cp1252", "Praça São João/Estação da Luz/1º Distrito/Avenida Conceição"},
 }

@@ -148,7 +148,7 @@ func (s *sheet) joinHeader(h int, opt Options) (int, []string) {
 		switch {
 		case own == "":
 			heads[col] = group
-		case group == "" || group == own, times[own] == 1 && opt.knows(own) && !opt.knows(both):
+		case group == "" || group == own, times[own] == 1 && !opt.knows(both) && (opt.knows(own) || !opt.knows(group)):
 			heads[col] = own
 		default:
 			heads[col] = both
@@ -182,7 +182,7 @@ func (s *sheet) stacked(upper, lower Row, opt Options) bool {
 		knownBelowGap = knownBelowGap || upper.Cell(col) == "" && opt.knows(lower.Cell(col))
 	}
 	if grouped {
-		return below.known > 1 || gapBelow && lower.Cell(upper.columnAt(0)) == ""
+		return below.known > 1 || above.filled*2 <= below.filled || gapBelow && lower.Cell(upper.columnAt(0)) == ""
 	}
 	return gapBelow && knownBelowGap && below.known > 1
 }

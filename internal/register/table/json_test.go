@@ -22,6 +22,7 @@ func TestJSON(t *testing.T) {
 		{"a record with a list", `{"name":"A","status":"on","laws":[{"name":"L"},{"name":"M"}]}`, "json", "name|status|laws.name / A|on|L; M"},
 		{"records with lists", "{\"x\":1,\"laws\":[{\"y\":1}]}\n{\"x\":2,\"laws\":[]}", "jsonl", "x|laws.y / 1|1 / 2|"},
 		{"an error", `{"error":{"code":400,"message":"No","details":[]}}`, "json", "error.code|error.message|error.details / 400|No|"},
+		{"a fence and a comment", "```json\n// May\n" + a + "\n```\n", "json", "name / A"},
 		{"an empty list", `[]`, "json", ""},
 		{"an empty page", `{"total":0,"results":[]}`, "json", ""},
 		{"items that are no objects", `[null,{"name":"A"},7,{}]`, "json", "name / A # 1 not-an-object # 3 not-an-object # 4 empty"},

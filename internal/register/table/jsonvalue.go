@@ -25,6 +25,19 @@ var jsonStart = regexp.MustCompile(`^\x1e?(\{\s*(["}]|$)|\[\s*([\[\]{"]|$|(-?\d[
 // looksLikeJSON tells JSON from separated text whose first head is "[id]".
 func looksLikeJSON(text []byte) bool { return jsonStart.Match(text[:min(len(text), 4096)]) }
 
+var preamble = regexp.MustCompile("^(\\s*(```|//|#).*\n)+\\s*")
+
+// unwrapJSON removes comments above JSON, and the fence of Markdown around it. Its lines keep their
+// numbers. Other text is returned as it is.
+func unwrapJSON(text []byte) []byte {
+	before := preamble.Find(text[:min(len(text), 4096)])
+	if before == nil || !looksLikeJSON(text[len(before):]) {
+		return text
+	}
+	body := bytes.TrimRight(text[len(before):], jsonSpace+"`")
+	return append(bytes.Repeat([]byte("\n"), bytes.Count(before, []byte("\n"))), body...)
+}
+
 // documents splits text into the JSON values that follow each other in it.
 func documents(text []byte) ([]value, error) {
 	var docs []value

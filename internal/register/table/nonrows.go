@@ -24,7 +24,7 @@ var (
 		`[合総總小]?計|[合总小共]计|総合計|総数|总数|總數|[합총소누]? ?계|총 ?합계?|[合小] [計计]|` +
 		`(?:ال)?(?:مجموع|اجمالي)(?: الكلي| العام)?)(?:$|[ :(]+(.*))`)
 	countOf  = regexp.MustCompile(`^(?:(?:number|no\.?) of |aantal |de |des |du )?(.*)$`)
-	noteMark = regexp.MustCompile(`^(?:[*※†©]|# |\(\d+ rows?\)|` +
+	noteMark = regexp.MustCompile(`^(?:[*※†©]|\x60{3}|# |\(\d+ rows?\)|` +
 		`(?:sources?|notes?|nb|remarks?|(?:last )?updated|quellen?|hinweis|anmerkung|stand|bron|opmerking|` +
 		`toelichting|remarque|fuente|fonte|notas?|出典|注|備考|资料来源|来源|备注|출처|자료|주|비고|المصدر|ملاحظة) ?[:)])`)
 )
@@ -39,9 +39,8 @@ func isUnits(r Row) bool {
 		key := Key(text)
 		bare := strings.Trim(key, "()[] ")
 		switch {
-		case unitWord.MatchString(bare):
+		case unitWord.MatchString(bare), strings.Trim(bare, "-–—") == "": // a dash says "no unit"
 			words++
-		case bare == "-" || bare == "–" || bare == "":
 		case strings.ContainsAny(key[:1], "([") && strings.ContainsAny(key[len(key)-1:], ")]") && !isValue(key):
 			bracketed++
 		default:

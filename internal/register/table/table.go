@@ -201,6 +201,7 @@ func readText(data []byte, opt Options) (*Table, error) {
 	if err != nil {
 		return nil, err
 	}
+	text = unwrapJSON(text)
 	var t *Table
 	switch start := bytes.TrimLeft(text, jsonSpace); {
 	case len(start) == 0:

@@ -1,0 +1,302 @@
+package mapping
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"github.com/cityproof/cityproof/internal/register/cell"
+	"github.com/cityproof/cityproof/internal/register/coordinates"
+	"github.com/cityproof/cityproof/internal/register/table"
+)
+
+// Hints are what the workspace and the command know about a table.
+type Hints struct {
+	Country     string // ISO 3166-1; coordinates are expected there
+	Language    string // BCP 47, of the table's words
+	Accountable string // the city's body; owners whose names begin with it are its offices
+	Nickname    string // of the system that places belong to
+}
+
+type guesser struct {
+	t         *table.Table
+	m         *Mapping
+	hints     Hints
+	questions []Question
+}
+
+// Guess completes a mapping for a table. What given says stays as it is, and given may be nil. If
+// it lists any column, no further column gets a meaning: a source that gains a column must not
+// publish it unseen. Rows are systems unless given says otherwise.
+func Guess(t *table.Table, given *Mapping, hints Hints) (*Mapping, []Question) {
+	g := &guesser{t: t, m: given.Clone(), hints: hints}
+	g.m.Rows = cmp.Or(g.m.Rows, Systems)
+	if len(g.m.Columns) == 0 {
+		g.columns()
+	}
+	g.choices()
+	for i := range g.m.Columns {
+		if c := &g.m.Columns[i]; !c.Open && t.Column(c.Head) >= 0 {
+			g.complete(c)
+		}
+	}
+	if len(g.questions) == 0 || g.questions[0].Setting != Choice {
+		g.coordinates()
+	}
+	g.owners()
+	return g.m, g.questions
+}
+
+// RowsOf says what a table's rows seem to be, for a caller that was not told.
+func RowsOf(t *table.Table, hints Hints) Rows {
+	systems, _ := Guess(t, &Mapping{Rows: Systems}, hints)
+	places, _ := Guess(t, &Mapping{Rows: Places}, hints)
+	hasPoints := places.Has(Latitude, Northing, Point)
+	isDescribed := systems.Has(Summary, Purpose) && systems.Has(Vendor, LegalBasis, PersonalData, Assessment)
+	if hasPoints && !isDescribed || !systems.Has(Name) && places.Has(Label, Address) {
+		return Places
+	}
+	return Systems
+}
+
+// candidate is a column whose head names a field.
+type candidate struct {
+	col    int
+	rank   rank
+	filled int
+}
+
+// columns gives each column of the table a meaning.
+func (g *guesser) columns() {
+	filled := make([]int, len(g.t.Columns))
+	for _, row := range g.t.Rows {
+		for col, text := range row.All() {
+			if cell.Said(text) {
+				filled[col]++
+			}
+		}
+	}
+	found := map[Field][]candidate{}
+	for col, c := range g.t.Columns {
+		g.m.Columns = append(g.m.Columns, Column{Head: c.Head, To: Unused})
+		f, r := meaningOf(c.Head, g.m.Rows)
+		switch {
+		case filled[col] == 0 && (r != surely || c.Hidden):
+		case (f == "" || f == ID || f == SiteID || f == Number) && g.isRunning(col, f != ""):
+			g.m.Columns[col].To = Number
+		case f == Number && g.m.Rows == Places && g.share(col, isPhrase) > 0.5: // "001. Park gate"
+			found[Label] = append(found[Label], candidate{col, partly, filled[col]})
+		case f == Number:
+		case (f == "" || f == Label || f == Address) && g.share(col, isShape) > 0.5:
+			found[Point] = append(found[Point], candidate{col, partly, filled[col]})
+		case f != "" && (filled[col] == 0 || g.fits(col, f, r)):
+			found[f] = append(found[f], candidate{col, r, filled[col]})
+		}
+	}
+	g.choosePoint(found)
+	var fallbacks []int
+	for _, f := range Fields() {
+		if !isCoordinate(f) && len(found[f]) > 0 {
+			fallbacks = append(fallbacks, g.choose(f, found[f])...)
+		}
+	}
+	if g.m.Has(Accountable) && g.m.Has(Office) { // The office may be a part of another body.
+		for c := g.m.first(Office); c != nil; c = g.m.first(Office) {
+			c.To, c.Open = Unused, false
+		}
+	}
+	g.m.Type = cmp.Or(g.m.Type, g.kind())
+	g.m.UnownedAreOthers = g.m.UnownedAreOthers || g.isOpenStreetMap()
+	// The first column of a field counts first, so those that only fill its gaps go last.
+	var first, last []Column
+	for col, c := range g.m.Columns {
+		if !slices.Contains(fallbacks, col) {
+			first = append(first, c)
+		}
+	}
+	for _, col := range fallbacks {
+		last = append(last, g.m.Columns[col])
+	}
+	g.m.Columns = append(first, last...)
+}
+
+// choose gives a field to the best of its candidates. It returns the columns that fill the gaps
+// which that one leaves.
+func (g *guesser) choose(f Field, all []candidate) (fallbacks []int) {
+	if f.takesMany() {
+		for _, c := range all {
+			g.m.Columns[c.col].To = f
+		}
+		return nil
+	}
+	// A better head does not make up for a column that is mostly empty.
+	fullest := slices.MaxFunc(all, func(a, b candidate) int { return a.filled - b.filled }).filled
+	weight := func(c candidate) rank {
+		if c.filled*2 < fullest {
+			return 0
+		}
+		return c.rank
+	}
+	slices.SortStableFunc(all, func(a, b candidate) int { return cmp.Or(int(weight(b)-weight(a)), b.filled-a.filled) })
+	best := all[0]
+	g.m.Columns[best.col].To = f
+	for _, other := range all[1:] {
+		switch {
+		case f == Label || f == Address:
+			if g.fillsGap(best.col, other.col) {
+				g.m.Columns[other.col].To = f
+				fallbacks = append(fallbacks, other.col)
+			}
+		case f == Summary || f == Purpose || f == ID || f == SiteID: // Each of them is true of the row.
+		case weight(other) == weight(best) && other.filled*10 >= best.filled*9 && !g.agree(best.col, other.col):
+			g.m.Columns[other.col].To = f
+			g.m.Columns[other.col].Open = true
+			g.m.Columns[best.col].Open = true
+		}
+	}
+	return fallbacks
+}
+
+func (g *guesser) fillsGap(best, other int) bool {
+	return slices.ContainsFunc(g.t.Rows, func(r table.Row) bool { return !cell.Said(r.Cell(best)) && cell.Said(r.Cell(other)) })
+}
+
+func (g *guesser) agree(a, b int) bool {
+	return !slices.ContainsFunc(g.t.Rows, func(r table.Row) bool {
+		return cell.Said(r.Cell(a)) && cell.Said(r.Cell(b)) && !strings.EqualFold(r.Cell(a), r.Cell(b))
+	})
+}
+
+// sample returns rows from all parts of the table, so that a guess takes no longer for a long one.
+func (g *guesser) sample(cols ...int) (out []table.Row) {
+	const most = 500
+	step := len(g.t.Rows)/most + 1
+	for i := 0; i < len(g.t.Rows); i++ {
+		row := g.t.Rows[i]
+		if !slices.ContainsFunc(cols, func(col int) bool { return !cell.Said(row.Cell(col)) }) {
+			out = append(out, row)
+			i += step - 1
+		}
+	}
+	return out
+}
+
+// share returns the part of a column's filled cells that pass a test.
+func (g *guesser) share(col int, test func(string) bool) float64 {
+	rows, n := g.sample(col), 0
+	for _, row := range rows {
+		if test(row.Cell(col)) {
+			n++
+		}
+	}
+	return float64(n) / float64(max(len(rows), 1))
+}
+
+// fits reports whether a column's values bear out its head. A head that surely names the field
+// needs no such proof, and its cells are then reported one by one.
+func (g *guesser) fits(col int, f Field, r rank) bool {
+	c := Column{To: f}
+	switch {
+	case f == Label || f == Address || f == Name || f == Accountable || f == Office:
+		return g.share(col, HasLetters) >= 0.5
+	case f == Point:
+		return r == surely || g.share(col, isShape) > 0.5
+	case f == Filter:
+		return g.share(col, func(s string) bool { return c.Term(s, g.hints.Language) != "" }) > 0
+	case f == Direction:
+		return g.share(col, func(s string) bool { return passes(coordinates.Direction(s)) }) > 0.7
+	case r == surely:
+		return true
+	case f.IsDate():
+		return g.share(col, isDate) > 0.5
+	case f == Units || f == SiteUnits:
+		return g.share(col, func(s string) bool { return passes(cell.Count(s)) }) > 0.5
+	case f == URL || f == "public_page" || f == "source_code":
+		return g.share(col, func(s string) bool { return strings.HasPrefix(s, "https://") }) > 0.5
+	case f == Retention:
+		return g.share(col, func(s string) bool { return passes(cell.Duration(s, cell.Days)) }) > 0
+	case f == Contact:
+		return g.share(col, func(s string) bool { return strings.Contains(s, "@") }) > 0.5
+	case f.Vocabulary() != "" && f != PersonalData:
+		return g.share(col, func(s string) bool { _, ok := Code(f.Vocabulary(), s); return ok }) > 0.5
+	case f.Terms() != nil:
+		return g.share(col, func(s string) bool { return c.Term(s, g.hints.Language) != "" }) > 0.5
+	}
+	return true
+}
+
+func passes[T any](_ T, err error) bool { return err == nil }
+
+func isDate(s string) bool {
+	return passes(cell.Date(s, cell.DayFirst)) || passes(cell.Date(s, cell.MonthFirst)) || passes(cell.Date(s, cell.YearFirst))
+}
+
+// HasLetters reports whether a cell is more than a number. A number is never a label.
+func HasLetters(s string) bool { return strings.ContainsFunc(s, unicode.IsLetter) }
+
+// isPhrase tells words from a code such as K001.
+func isPhrase(s string) bool {
+	return HasLetters(s) && strings.ContainsFunc(s, func(c rune) bool { return c == ' ' || c > unicode.MaxASCII })
+}
+
+// isRunning reports whether a column counts the rows from 0 or 1. Such a number changes when a row
+// is inserted, so it is no id. A column that is headed as a number may have been sorted since.
+func (g *guesser) isRunning(col int, isHeaded bool) bool {
+	const fewest = 3
+	rows := g.t.Rows
+	if !isHeaded && len(rows) < fewest {
+		return false
+	}
+	seen := make([]bool, len(rows)+1)
+	previous, isInOrder, isWhole := 0, true, true
+	for i, row := range rows {
+		n, err := strconv.Atoi(row.Cell(col))
+		if err != nil || n < 0 || n > len(rows) {
+			return false
+		}
+		beginsAgain := n <= 1 && (i == 0 || row.Sheet != rows[i-1].Sheet)
+		isInOrder = isInOrder && (beginsAgain || i > 0 && n == previous+1)
+		isWhole = isWhole && !seen[n]
+		seen[n], previous = true, n
+	}
+	return isInOrder || isHeaded && isWhole && !(seen[0] && seen[len(rows)])
+}
+
+// kind returns the type of system that the heads or the nickname of a list of places speak of.
+func (g *guesser) kind() string {
+	if g.m.Rows != Places {
+		return ""
+	}
+	if g.isOpenStreetMap() && slices.ContainsFunc(g.t.Columns, func(c table.Column) bool { return strings.Contains(c.Head, "surveillance") }) {
+		return "camera_system"
+	}
+	texts := []string{g.hints.Nickname}
+	for _, c := range g.t.Columns {
+		texts = append(texts, c.Head)
+	}
+	for _, text := range texts {
+		for _, line := range lines(kindsFile) {
+			for word := range strings.SplitSeq(line[1], ",") {
+				if hasWord(tokens(text), squash(word)) {
+					return line[0]
+				}
+			}
+		}
+	}
+	return ""
+}
+
+// kindsFile has words that tell what the devices of a list are.
+const kindsFile = `
+camera_system	camera,cam,cams,cctv,video,videoprotection,videovigilancia,camara,kamera,カメラ,카메라,摄像,攝影,监控,監視,كاميرا
+sensor_network	sensor,capteur,センサー,센서,传感器,مستشعر
+`
+
+func (g *guesser) isOpenStreetMap() bool {
+	return g.t.Container == "overpass" || slices.ContainsFunc(g.t.Columns, func(c table.Column) bool {
+		key := strings.TrimPrefix(c.Head, "tags.")
+		return key == "man_made" || key == "surveillance:type" || key == "@id" || key == "osm_id"
+	})
+}

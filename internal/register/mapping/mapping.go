@@ -1,0 +1,183 @@
+package mapping
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/register/cell"
+)
+
+// Rows says what the rows of a table are.
+type Rows string
+
+// Each row is a system, or a place of one system.
+const (
+	Systems Rows = "systems"
+	Places  Rows = "places"
+)
+
+// Mixed is the order of a column that writes its dates in several ways. A date that fits both
+// orders is then not understood.
+const Mixed cell.Order = "mixed"
+
+// Mapping says how a table is read, and what its columns mean. Guess completes what is empty.
+type Mapping struct {
+	Rows Rows
+	Type string // a term of the field Type, for the systems whose row does not say it
+	Name string // of the system that a list of places becomes
+
+	Encoding string // of a text file that is not Unicode
+	Sheet    string
+	Header   int  // the header's line, from 1
+	Hidden   bool // hidden rows, columns and sheets are used
+
+	Dates       cell.Order // for the columns that have no order of their own
+	Coordinates string     // for example EPSG:4326
+	// Exchanged says that the two coordinates stand the other way round than their heads or their
+	// notation say. It is nil if nobody has decided that.
+	Exchanged *bool
+
+	// Own lists the values of the column Accountable that are the city's own offices. The rows of
+	// all others are marked as copied. It is nil if nobody has decided that.
+	Own []string
+	// UnownedAreOthers says that a row without an owner is not the city's, as in OpenStreetMap.
+	UnownedAreOthers bool
+
+	// Columns are in order of preference: where several fill a field that has one value, the first
+	// that says something counts. A column of the table that is not listed is unused.
+	Columns []Column
+}
+
+// Column is the meaning of one column.
+type Column struct {
+	Head string
+	To   Field
+	// Open says that another column fits the field as well, and that somebody must choose.
+	Open  bool
+	Unit  cell.Unit  // of a Retention that is a bare number
+	Dates cell.Order // of a date
+	// Values has the term for each value of a field with Terms. An empty term means that the value
+	// is not understood. A value that is not listed is looked up among the known words.
+	Values map[string]string
+	// About and Why belong to a Note: the path that stays unsaid, and the reason.
+	About, Why string
+}
+
+// Clone returns a deep copy. The copy of nil is an empty mapping.
+func (m *Mapping) Clone() *Mapping {
+	if m == nil {
+		return &Mapping{}
+	}
+	out := *m
+	out.Own = slices.Clone(m.Own)
+	out.Columns = slices.Clone(m.Columns)
+	for i := range out.Columns {
+		out.Columns[i].Values = maps.Clone(m.Columns[i].Values)
+	}
+	return &out
+}
+
+// Column returns the column with that head, or nil.
+func (m *Mapping) Column(head string) *Column {
+	if i := slices.IndexFunc(m.Columns, func(c Column) bool { return c.Head == head }); i >= 0 {
+		return &m.Columns[i]
+	}
+	return nil
+}
+
+// Has reports whether a column fills one of the fields.
+func (m *Mapping) Has(fields ...Field) bool { return m.first(fields...) != nil }
+
+func (m *Mapping) first(fields ...Field) *Column {
+	if i := slices.IndexFunc(m.Columns, func(c Column) bool { return slices.Contains(fields, c.To) }); i >= 0 {
+		return &m.Columns[i]
+	}
+	return nil
+}
+
+// Setting is what a question is about. But for Choice, it is the key in the mapping's file.
+type Setting string
+
+// The settings that can be open.
+const (
+	Encoding    Setting = "encoding"
+	Sheet       Setting = "sheet"
+	Choice      Setting = "column" // which of several columns fills Field
+	Dates       Setting = "dates"
+	Unit        Setting = "unit"
+	Coordinates Setting = "coordinates"
+	Exchanged   Setting = "exchanged"
+)
+
+// Question is a place where several readings fit. No draft is made until it is answered.
+type Question struct {
+	Setting Setting `json:"setting"`
+	Column  string  `json:"column,omitempty"`
+	Field   Field   `json:"field,omitempty"`
+	Value   string  `json:"value,omitempty"` // a cell that shows the doubt
+	// Readings are the answers that fit. There is none if the coordinate system is not one that we
+	// expect in the country.
+	Readings []Reading `json:"readings"`
+}
+
+// Reading is an answer to a question, with what the file then says.
+type Reading struct {
+	Value   string `json:"value"`
+	Example string `json:"example,omitempty"`
+}
+
+// String says the doubt and all readings in one English sentence.
+func (q Question) String() string {
+	var readings []string
+	for _, r := range q.Readings {
+		text := r.Value
+		if q.Setting == Choice || q.Setting == Sheet {
+			text = fmt.Sprintf("%q", text)
+		}
+		if r.Example != "" {
+			text += " (" + r.Example + ")"
+		}
+		readings = append(readings, text)
+	}
+	all := strings.Join(readings, " or ")
+	switch {
+	case q.Setting == Choice:
+		return fmt.Sprintf("the column for %s could be %s", q.Field, all)
+	case q.Setting == Dates:
+		return fmt.Sprintf("in the column %q, the date %q could be %s", q.Column, q.Value, all)
+	case q.Setting == Unit:
+		return fmt.Sprintf("in the column %q, the number %q could be %s", q.Column, q.Value, all)
+	case q.Setting == Exchanged:
+		return fmt.Sprintf("latitude and longitude may be exchanged in %q: the answer could be %s", q.Column, all)
+	case q.Setting == Coordinates && all == "":
+		return fmt.Sprintf("the coordinates %q in %q are neither degrees nor of a grid that is usual in the workspace's country", q.Value, q.Column)
+	case q.Setting == Coordinates:
+		return fmt.Sprintf("the coordinates %q in %q could be %s", q.Value, q.Column, all)
+	}
+	return fmt.Sprintf("the file's %s could be %s", q.Setting, all)
+}
+
+// Answer settles a question with the Value of one of its readings.
+func (m *Mapping) Answer(q Question, value string) {
+	c := m.Column(q.Column)
+	switch {
+	case q.Setting == Encoding:
+		m.Encoding = value
+	case q.Setting == Sheet:
+		m.Sheet = value
+	case q.Setting == Coordinates:
+		m.Coordinates = value
+	case q.Setting == Exchanged:
+		m.Exchanged = new(value == "yes")
+	case q.Setting == Dates && c != nil:
+		c.Dates = cell.Order(value)
+	case q.Setting == Unit && c != nil:
+		c.Unit = cell.Unit(value)
+	case q.Setting == Choice:
+		if chosen := m.Column(value); chosen != nil {
+			chosen.Open = false
+		}
+	}
+}

@@ -1,0 +1,373 @@
+package mapping
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/register/canonical"
+	"github.com/cityproof/cityproof/internal/register/cell"
+	"github.com/cityproof/cityproof/internal/register/coordinates"
+	"github.com/cityproof/cityproof/internal/register/table"
+)
+
+const wgs84 = "EPSG:4326"
+
+func isCoordinate(f Field) bool {
+	return f == Latitude || f == Longitude || f == Easting || f == Northing || f == Point
+}
+
+// isShape reports whether a cell is a geometry, or a pair of numbers with enough decimals to be degrees.
+func isShape(s string) bool {
+	shape, err := coordinates.ParseShape(s)
+	if err != nil || shape.XFirst || len(shape.Pairs) == 0 {
+		return err == nil
+	}
+	const decimals = 3
+	return !slices.ContainsFunc(shape.Pairs[0][:], func(n string) bool {
+		point := strings.IndexAny(n, ".,°")
+		return point < 0 || len(n)-point <= decimals
+	})
+}
+
+// Locator reads the places of a table's rows.
+type Locator struct {
+	x, y, one int // columns; either the first two or the last are -1
+	system    coordinates.System
+	exchanged bool
+}
+
+// Position is a point in 1e-7 degrees on WGS 84.
+type Position struct{ Latitude, Longitude int32 }
+
+func (p Position) String() string {
+	return strconv.FormatFloat(float64(p.Latitude)/1e7, 'f', 5, 64) + ", " + strconv.FormatFloat(float64(p.Longitude)/1e7, 'f', 5, 64)
+}
+
+// Locator returns the reader of the mapping's coordinates, or nil if it has none.
+func (m *Mapping) Locator(t *table.Table) (*Locator, error) {
+	l := m.locator(t)
+	if l == nil && m.Has(Latitude, Longitude, Easting, Northing) {
+		return nil, errors.New("the mapping has a column for only one of the two coordinates")
+	}
+	if l == nil {
+		return nil, nil
+	}
+	var err error
+	l.system, err = coordinates.Lookup(cmp.Or(m.Coordinates, wgs84))
+	l.exchanged = m.Exchanged != nil && *m.Exchanged
+	return l, err
+}
+
+func (m *Mapping) locator(t *table.Table) *Locator {
+	x, y, one := m.first(Longitude, Easting), m.first(Latitude, Northing), m.first(Point)
+	switch {
+	case x != nil && y != nil:
+		return &Locator{x: t.Column(x.Head), y: t.Column(y.Head), one: -1}
+	case one != nil:
+		return &Locator{x: -1, y: -1, one: t.Column(one.Head)}
+	}
+	return nil
+}
+
+// Columns returns the columns that are read, the latitude first.
+func (l *Locator) Columns() []int {
+	if l.one >= 0 {
+		return []int{l.one}
+	}
+	return []int{l.y, l.x}
+}
+
+// Text returns a row's coordinates as they are written, or "" if it has none.
+func (l *Locator) Text(row table.Row) string {
+	switch {
+	case cell.Said(row.Cell(l.one)):
+		return row.Cell(l.one)
+	case cell.Said(row.Cell(l.y)) || cell.Said(row.Cell(l.x)):
+		return row.Cell(l.y) + ", " + row.Cell(l.x)
+	}
+	return ""
+}
+
+// Read returns a row's points, or the corners of its area.
+func (l *Locator) Read(row table.Row) (points []Position, isArea bool, err error) {
+	shape := coordinates.Shape{Kind: coordinates.Point, Pairs: [][2]string{{row.Cell(l.x), row.Cell(l.y)}}, XFirst: true}
+	system := l.system
+	if l.one >= 0 {
+		if shape, err = coordinates.ParseShape(row.Cell(l.one)); err != nil {
+			return nil, false, err
+		}
+	}
+	if shape.CRS != "" {
+		if system, err = coordinates.Lookup(shape.CRS); err != nil {
+			return nil, false, err
+		}
+	}
+	if shape.Kind == coordinates.Line || shape.Kind == coordinates.Other || shape.Holes || len(shape.Pairs) == 0 {
+		return nil, false, errors.New("only points, and polygons without holes, are places")
+	}
+	// Without a notation, people write the latitude first, but the easting first.
+	xFirst := (shape.XFirst || !system.IsDegrees()) != l.exchanged
+	for _, pair := range shape.Pairs {
+		if !xFirst {
+			pair[0], pair[1] = pair[1], pair[0]
+		}
+		lat, lon, err := system.Point(pair[0], pair[1])
+		if err != nil {
+			return nil, false, err
+		}
+		points = append(points, Position{lat, lon})
+	}
+	return points, shape.Kind == coordinates.Polygon, nil
+}
+
+// trial is one way to read a table's coordinates, with what it gives for a sample.
+type trial struct {
+	Locator
+	rank         rank
+	read, inside int // rows that give a place, and a place in the country
+	example      Position
+}
+
+func (g *guesser) try(l Locator, code string, exchanged bool) trial {
+	system, err := coordinates.Lookup(code)
+	l.system, l.exchanged = system, exchanged
+	t := trial{Locator: l}
+	if err != nil {
+		return t
+	}
+	for _, row := range g.sample(l.Columns()...) {
+		points, _, err := l.Read(row)
+		if err != nil {
+			continue
+		}
+		if t.read++; t.read == 1 {
+			t.example = points[0]
+		}
+		if inside, _ := coordinates.InCountry(g.hints.Country, points[0].Latitude, points[0].Longitude); inside {
+			t.inside++
+		}
+	}
+	return t
+}
+
+// trials returns the readings of some columns that fit their values, the likeliest first.
+func (g *guesser) trials(l Locator) []trial {
+	codes := []string{cmp.Or(g.m.Coordinates, g.t.CRS)}
+	if codes[0] == "" {
+		codes[0] = wgs84
+		for _, grid := range coordinates.Grids(g.hints.Country) {
+			codes = append(codes, grid.Code)
+		}
+	}
+	orders := []bool{false, true}
+	if g.m.Exchanged != nil {
+		orders = []bool{*g.m.Exchanged}
+	}
+	first := g.try(l, codes[0], orders[0])
+	if first.inside*2 > first.read && (l.one < 0 || g.hasNotation(l)) {
+		return []trial{first}
+	}
+	// Small numbers are degrees, even if they would be somewhere in a grid too.
+	if other := g.try(l, codes[0], !orders[0]); first.read+other.read > 0 {
+		codes = codes[:1]
+	}
+	// Eastings stand first, so another order is tried only if no grid fits that one. Japan and Korea
+	// call the northing X, so there both orders count alike.
+	isEither := g.hints.Country == "JP" || g.hints.Country == "KR" || len(codes) == 1
+	var fitting []trial
+	for _, exchanged := range orders {
+		if len(fitting) > 0 && !isEither {
+			break
+		}
+		for _, code := range codes {
+			if t := g.try(l, code, exchanged); t.inside*2 > t.read && t.inside*2 > g.numbers(l) {
+				fitting = append(fitting, t)
+			}
+		}
+	}
+	if fitting != nil {
+		return fitting
+	}
+	// Nothing lies in the country, or the country is not known.
+	if other := g.try(l, codes[0], true); len(orders) == 2 && other.read > 0 {
+		if other.read > 2*first.read {
+			return []trial{other}
+		} else if l.one >= 0 && !g.hasNotation(l) && other.read == first.read {
+			return []trial{first, other}
+		}
+	}
+	if first.read > 0 {
+		return []trial{first}
+	}
+	return nil
+}
+
+// hasNotation reports whether the cells of one column say which coordinate is first.
+func (g *guesser) hasNotation(l Locator) bool {
+	return g.share(l.one, func(s string) bool {
+		shape, _ := coordinates.ParseShape(s)
+		return shape.XFirst
+	}) > 0.5
+}
+
+// numbers counts the rows of the sample whose coordinates are too large for degrees.
+func (g *guesser) numbers(l Locator) (n int) {
+	for _, row := range g.sample(l.Columns()...) {
+		pair := [2]string{row.Cell(l.x), row.Cell(l.y)}
+		if shape, err := coordinates.ParseShape(row.Cell(l.one)); err == nil && len(shape.Pairs) > 0 {
+			pair = shape.Pairs[0]
+		}
+		x, errX := coordinates.Number(pair[0])
+		y, errY := coordinates.Number(pair[1])
+		if errX == nil && errY == nil && max(math.Abs(x), math.Abs(y)) > 360 {
+			n++
+		}
+	}
+	return n
+}
+
+// choosePoint picks the columns that place the rows.
+func (g *guesser) choosePoint(found map[Field][]candidate) {
+	type source struct {
+		trial
+		fields []Field
+		score  float64 // the rows that it places
+	}
+	var all []source
+	add := func(l Locator, r rank, filled int, fields ...Field) {
+		s := source{trial: trial{Locator: l}, fields: fields}
+		if fitting := g.trials(l); fitting != nil {
+			s.trial = fitting[0]
+			s.score = float64(filled) * float64(s.read) / float64(len(g.sample(l.Columns()...)))
+		}
+		s.rank = r
+		all = append(all, s)
+	}
+	for _, c := range found[Point] {
+		if g.t.Columns[c.col].Head == "geometry" && g.t.HeaderRow == 0 { // The file's format says that this is the place.
+			c.rank = surely + 1
+		}
+		add(Locator{x: -1, y: -1, one: c.col}, c.rank, c.filled, Point)
+	}
+	for _, pair := range [][2]Field{{Latitude, Longitude}, {Northing, Easting}} {
+		for _, y := range found[pair[0]] {
+			if x, ok := g.partner(y, found[pair[1]]); ok {
+				add(Locator{x: x.col, y: y.col, one: -1}, min(x.rank, y.rank), min(x.filled, y.filled), pair[0], pair[1])
+			}
+		}
+	}
+	if all == nil {
+		return
+	}
+	fullest := slices.MaxFunc(all, func(a, b source) int { return cmp.Compare(a.score, b.score) }).score
+	all = slices.DeleteFunc(all, func(s source) bool { return s.score < fullest*0.9 })
+	slices.SortStableFunc(all, func(a, b source) int { return cmp.Or(int(b.rank-a.rank), cmp.Compare(b.score, a.score)) })
+	best := all[0]
+	for i, s := range all {
+		isRival := i > 0 && s.rank == best.rank && slices.Equal(s.fields, best.fields) && !g.samePlaces(best.Locator, s.Locator)
+		for n, col := range s.Columns() {
+			if i == 0 || isRival {
+				g.m.Columns[col].To = s.fields[n]
+			}
+			if isRival {
+				g.m.Columns[col].Open = true
+				g.m.Columns[best.Columns()[n]].Open = true
+			}
+		}
+	}
+}
+
+// partner returns the column of the other coordinate that belongs to y: the nearest of those whose
+// heads share the most words with it.
+func (g *guesser) partner(y candidate, xs []candidate) (candidate, bool) {
+	if len(xs) == 0 {
+		return candidate{}, false
+	}
+	words := tokens(g.t.Columns[y.col].Head)
+	differing := func(x candidate) int {
+		other := tokens(g.t.Columns[x.col].Head)
+		all := len(words) + len(other)
+		return all - 2*len(slices.DeleteFunc(other, func(w string) bool { return !slices.Contains(words, w) }))
+	}
+	distance := func(x candidate) int { return max(x.col-y.col, y.col-x.col) }
+	return slices.MinFunc(xs, func(a, b candidate) int {
+		return cmp.Or(differing(a)-differing(b), max(int(a.rank-y.rank), int(y.rank-a.rank))-max(int(b.rank-y.rank), int(y.rank-b.rank)), distance(a)-distance(b))
+	}), true
+}
+
+// samePlaces reports whether two readings put the rows within some tens of metres of each other.
+func (g *guesser) samePlaces(a, b Locator) bool {
+	const near = 5000 // 1e-7 degrees
+	if a.system.Code == "" || b.system.Code == "" {
+		return true // Neither gives a place.
+	}
+	for _, row := range g.sample(slices.Concat(a.Columns(), b.Columns())...) {
+		p, _, errA := a.Read(row)
+		q, _, errB := b.Read(row)
+		if errA == nil && errB == nil && (math.Abs(float64(p[0].Latitude)-float64(q[0].Latitude)) > near ||
+			math.Abs(float64(p[0].Longitude)-float64(q[0].Longitude)) > near) {
+			return false
+		}
+	}
+	return true
+}
+
+// coordinates finds the system and the order of the mapping's coordinates, or asks for them.
+func (g *guesser) coordinates() {
+	l := g.m.locator(g.t)
+	if l == nil || max(l.one, min(l.x, l.y)) < 0 {
+		return
+	}
+	var heads []string
+	for _, col := range l.Columns() {
+		heads = append(heads, g.t.Columns[col].Head)
+	}
+	q := Question{Setting: Coordinates, Column: strings.Join(heads, ", "), Readings: []Reading{}}
+	if rows := g.sample(l.Columns()...); len(rows) > 0 {
+		q.Value = canonical.Clip(l.Text(rows[0]), maxExample)
+	}
+	fitting := g.trials(*l)
+	for _, t := range fitting {
+		if !slices.ContainsFunc(q.Readings, func(r Reading) bool { return r.Value == t.system.Code }) {
+			q.Readings = append(q.Readings, Reading{t.system.Code, fmt.Sprintf("%s: %v", t.system.Name, t.example)})
+		}
+	}
+	isGrid := g.numbers(*l)*2 > len(g.sample(l.Columns()...))
+	switch {
+	case len(q.Readings) > 1, fitting == nil && g.m.Coordinates == "" && g.t.CRS == "" && isGrid:
+		g.questions = append(g.questions, q)
+		return
+	case fitting == nil: // Each cell is reported.
+		g.m.Coordinates = cmp.Or(g.m.Coordinates, g.t.CRS, wgs84)
+		return
+	}
+	best := fitting[0]
+	g.m.Coordinates = best.system.Code
+	// Heads and notations say which coordinate is which. Only a person may overrule them.
+	isStated := best.system.IsDegrees() && (l.one < 0 || g.hasNotation(*l))
+	switch {
+	case g.m.Exchanged != nil:
+	case len(fitting) > 1 || best.exchanged && isStated:
+		q.Setting, q.Readings = Exchanged, []Reading{g.readingOf(*l, "no", false), g.readingOf(*l, "yes", true)}
+		g.questions = append(g.questions, q)
+	case best.exchanged:
+		g.m.Exchanged = new(true)
+	}
+}
+
+func (g *guesser) readingOf(l Locator, answer string, exchanged bool) Reading {
+	t := g.try(l, g.m.Coordinates, exchanged)
+	_, isKnown := coordinates.InCountry(g.hints.Country, 0, 0)
+	switch {
+	case t.read == 0:
+		return Reading{answer, "no place on the globe"}
+	case t.inside*2 <= t.read && isKnown:
+		return Reading{answer, t.example.String() + ", outside " + g.hints.Country}
+	}
+	return Reading{answer, t.example.String()}
+}

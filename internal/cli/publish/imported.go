@@ -21,8 +21,7 @@ import (
 
 // imported summarises an import over all organisations.
 type imported struct {
-	Rows     int            `json:"rows"`
-	Skipped  int            `json:"rows_skipped"`
+	tableAccount
 	Nameless int            `json:"rows_without_organisation,omitempty"`
 	Drafts   int            `json:"drafts"`
 	Kinds    map[string]int `json:"kinds"`
@@ -36,6 +35,9 @@ type imported struct {
 	Unread       []importer.ValueCount `json:"unread_columns"`
 	Problems     []importer.RowProblem `json:"problems"`
 	MoreProblems int                   `json:"more_problems,omitempty"`
+	Mapping      string                `json:"mapping,omitempty"` // its file
+
+	isMappingSaved bool
 }
 
 type unsaid struct {
@@ -52,14 +54,16 @@ type missing struct {
 	Drafts int    `json:"drafts"`
 }
 
-func newImported() *imported {
-	return &imported{Kinds: map[string]int{}, Files: []string{}, Unsaid: []unsaid{}, Confirm: []unsaid{}, Missing: []missing{},
+func newImported(in *importer.Input) *imported {
+	return &imported{tableAccount: newTableAccount(in), Kinds: map[string]int{}, Files: []string{}, Unsaid: []unsaid{}, Confirm: []unsaid{}, Missing: []missing{},
 		Unread: []importer.ValueCount{}, Problems: []importer.RowProblem{}}
 }
 
 // add counts one organisation's drafts and report.
 func (m *imported) add(drafts []*draft.Draft, rep *importer.Report, city string, now time.Time) {
+	m.tableAccount.add(rep)
 	m.Drafts += len(drafts)
+	m.Unread = append(m.Unread[:0], rep.Unread...) // They are of the whole file every time.
 	for _, d := range drafts {
 		m.Kinds[string(d.Kind())]++
 		m.addMissing(d, city, now)
@@ -141,17 +145,20 @@ func printImported(a *app.App, im *importing, m *imported) {
 	for kind, n := range m.Kinds {
 		kinds[kind] = uint64(n) //nolint:gosec // a count
 	}
+	printMapping(a, im.input)
 	a.Say("%s read, %s made: %s", term.Count(m.Rows, "row", "rows"), term.Count(m.Drafts, "draft", "drafts"), term.CountsOf(kinds))
-	if m.Skipped > 0 {
-		a.Say("%s skipped: of other organisations, repeats, or unusable", term.Count(m.Skipped, "row", "rows"))
+	m.print(a)
+	// The account has listed what was not understood, and a blank cell has nothing to import.
+	listed := map[[2]string]bool{}
+	for _, c := range m.NotUnderstood {
+		listed[[2]string{c.Column, c.Why}] = true
 	}
-	if m.Nameless > 0 {
-		a.Say("%s skipped: no organisation", term.Count(m.Nameless, "row", "rows"))
-	}
-	printUnsaid(a, "Values that were not imported:", m.Unsaid)
+	printUnsaid(a, "Values that were not imported:", slices.DeleteFunc(slices.Clone(m.Unsaid), func(u unsaid) bool {
+		return listed[[2]string{u.Column, u.Why}] || len(u.Values) == 1 && u.Values[0].Value == "" && u.Values[0].Rows == u.Rows
+	}))
 	printUnsaid(a, "Values that the importer chose; please confirm them:", m.Confirm)
 	printMissing(a, m)
-	if len(m.Unread) > 0 {
+	if len(m.Unread) > 0 && im.input.IsRegister() {
 		a.Say("\nColumns that this format does not know, with the rows that filled them:")
 		for i, c := range m.Unread {
 			if i == term.MaxItems {
@@ -169,6 +176,13 @@ func printImported(a *app.App, im *importing, m *imported) {
 			break
 		}
 		a.Say("Drafts in %s", file)
+	}
+	switch {
+	case m.Mapping == "":
+	case m.isMappingSaved:
+		a.Say("%s", term.Hang("", "The mapping is in "+m.Mapping+". To correct it, edit that file and run the command again with --mapping "+m.Mapping+" --force.", a.Width()))
+	default:
+		a.Say("%s", term.Hang("", m.Mapping+" was not used, and stays as it is. To use it, give --mapping "+m.Mapping+".", a.Width()))
 	}
 	if im.byOthers {
 		a.Say("%s", term.Hang("", "Published as they are, they are labelled as imported by others and never scored.", a.Width()))
@@ -238,24 +252,18 @@ func frequent(values []importer.ValueCount) string {
 }
 
 func printProblems(a *app.App, m *imported) {
-	total := len(m.Problems) + m.MoreProblems
-	if total == 0 {
-		return
-	}
-	a.Say("\nTo look at (%d):", total)
-	for i, p := range m.Problems {
-		if i == term.MaxItems {
-			a.Say("  … and %d more (--json)", total-i)
-			break
-		}
-		at := fmt.Sprintf("row %d", p.Row)
+	printSome(a, "To look at", m.Problems, func(p importer.RowProblem) (string, string) {
+		at := lineOf(p.Sheet, p.Line)
 		if p.Row == 0 {
-			at = "the file"
+			return p.Why, "the file: " + term.Line(p.Why)
 		}
 		if p.ID != "" {
 			at += " (" + term.Clip(term.Line(p.ID), 40) + ")"
 		}
-		a.Say("%s", term.Hang("  ", fmt.Sprintf("%s %s %s: %s", at, term.Line(p.Column), quoted(p.Value, 60), term.Line(p.Why)), a.Width()))
+		return p.Column + p.Why, fmt.Sprintf("%s, %s %s: %s", at, term.Line(p.Column), quoted(p.Value, 60), term.Line(p.Why))
+	})
+	if m.MoreProblems > 0 {
+		a.Say("  … and %d more that are only counted", m.MoreProblems)
 	}
 }
 

@@ -1,7 +1,6 @@
 package publish
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -11,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -26,12 +26,19 @@ func importCommand(a *app.App) *cobra.Command {
 	var im importing
 	cmd := &cobra.Command{
 		Use:   "import [FORMAT FILE]",
-		Short: "Turn another register's file into drafts",
-		Long: `Reads another register's file and writes drafts in the long form, for cityproof
-publish. It does not guess: it leaves missing and unrecognised values blank, and
-lists them. Without arguments it lists the formats.`,
-		Example: "  cityproof import nl-algorithm-register register.json --only \"Gemeente Kanaalstad\"\n" +
-			"  cityproof import camera-csv list.csv --as plaza-cameras",
+		Short: "Turn a table, or another register's file, into drafts",
+		Long: `Reads a table and writes drafts in the long form, for cityproof publish.
+
+The format "table" takes any CSV file, workbook, JSON or map file. Its rows are
+systems, or with --as the places of one system. The command guesses what each
+column means, prints that mapping, and saves it beside the drafts. Correct it
+there, and give it with --mapping. Where two readings fit, the command stops and
+names both. It lists every row, column and cell that it does not use.
+
+Without arguments it lists the formats.`,
+		Example: "  cityproof import table register.xlsx\n" +
+			"  cityproof import table cameras.csv --as plaza-cameras --mapping cameras.mapping.yaml\n" +
+			"  cityproof import nl-algorithm-register register.json --only \"Gemeente Kanaalstad\"",
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) == 0 || len(args) == 2 {
 				return nil
@@ -51,7 +58,8 @@ lists them. Without arguments it lists the formats.`,
 	}
 	cmd.Flags().StringVar(&im.out, "out", "", "`file` (.jsonl or .yaml) or folder to write to (default: FILE.drafts.jsonl here, or the folder FILE.drafts where there are attachments)")
 	cmd.Flags().StringVar(&im.only, "only", "", "only rows of this `organisation`, named exactly")
-	cmd.Flags().StringVar(&im.as, "as", "", "`nickname` of the one deployment that a camera list becomes")
+	cmd.Flags().StringVar(&im.as, "as", "", "`nickname` of the system whose places the rows are")
+	cmd.Flags().StringVar(&im.mapping, "mapping", "", "`file` that says what the columns mean (default: a guess)")
 	cmd.Flags().StringVar(&im.retrieved, "retrieved", "", "`date` on which the register was read (default: the file's, or the day of signing)")
 	cmd.Flags().BoolVar(&im.byCity, "by-city", false, "write a folder for each organisation")
 	cmd.Flags().BoolVar(&im.byOthers, "by-others", false, "the words are not the city's: somebody else made the register")
@@ -88,16 +96,16 @@ func listFormats(a *app.App, asJSON bool) error {
 
 // importing holds the flags and the input of import.
 type importing struct {
-	out, only, as, retrieved, workspace string
-	byCity, byOthers, force, asJSON     bool
+	out, only, as, mapping, retrieved, workspace string
+	byCity, byOthers, force, asJSON              bool
 
-	format, file string
-	data         []byte
-	opts         importer.Options
+	file  string
+	opts  importer.Options
+	input *importer.Input
 }
 
 func runImport(ctx context.Context, a *app.App, im *importing, format, file string) error {
-	im.format, im.file = format, file
+	im.file = file
 	if !slices.ContainsFunc(importer.Formats(), func(f importer.Format) bool { return f.Name == format }) {
 		return app.Usage(fmt.Errorf("unknown format %q", format), "cityproof import lists the formats")
 	}
@@ -105,11 +113,18 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 	if err != nil {
 		return err
 	}
-	if err := im.options(ws); err != nil {
+	if err := im.options(ws, a.Now()); err != nil {
 		return err
 	}
-	if im.data, err = app.ReadLimited(file, importer.MaxInput); err != nil {
+	data, err := app.ReadLimited(file, importer.MaxInput)
+	if err != nil {
 		return err
+	}
+	if im.input, err = importer.Open(format, data, im.opts); err != nil {
+		return unreadable(err)
+	}
+	if err := im.input.Check(); err != nil {
+		return im.stop(a, err)
 	}
 	var done *imported
 	if im.byCity {
@@ -121,6 +136,11 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 		return err
 	}
 	done.finish()
+	if !im.input.IsRegister() {
+		if done.Mapping, done.isMappingSaved, err = im.saveMapping(); err != nil {
+			return err
+		}
+	}
 	if im.asJSON {
 		return term.PrintJSON(a.Out, done)
 	}
@@ -128,10 +148,13 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 	return nil
 }
 
-func (im *importing) options(ws shorthand.Workspace) error {
+func (im *importing) options(ws shorthand.Workspace, now time.Time) (err error) {
 	im.opts = importer.Options{
 		City: ws.City, Language: ws.Language, Country: ws.Country, Accountable: ws.Accountable, Contact: ws.Contact,
-		As: im.as, Only: im.only, Provenance: declaration.ImportedByCity,
+		As: im.as, Only: im.only, Provenance: declaration.ImportedByCity, Now: now,
+	}
+	if im.opts.Mapping, err = readMapping(im.mapping); err != nil {
+		return err
 	}
 	if im.byOthers {
 		im.opts.Provenance = declaration.ImportedByOthers
@@ -153,35 +176,37 @@ const formatsHint = "cityproof import lists the formats and what their files loo
 
 // importAll writes one file.
 func importAll(a *app.App, im *importing) (*imported, error) {
-	drafts, rep, err := importer.Import(im.format, bytes.NewReader(im.data), im.opts)
+	drafts, rep, err := im.input.Apply(im.opts)
 	if err != nil {
 		return nil, app.Usage(err, formatsHint)
 	}
-	done := newImported()
-	done.Rows = rep.Rows
+	done := newImported(im.input)
 	done.add(drafts, rep, im.opts.City, a.Now())
-	done.Skipped, done.Unread = rep.Skipped, rep.Unread
 	if len(drafts) == 0 {
 		return done, im.noDraftsError(done)
 	}
 	path := im.out
-	switch ext := filepath.Ext(path); {
+	switch {
 	case path == "" && len(rep.Files) > 0:
 		path = filepath.Join(baseName(im.file)+".drafts", "drafts.jsonl") // attachments lie beside it
 	case path == "":
 		path = baseName(im.file) + ".drafts.jsonl"
-	case ext != ".jsonl" && ext != ".yaml" && ext != ".yml":
+	case !isDraftsFile(path):
 		path = filepath.Join(path, baseName(im.file)+".drafts.jsonl")
 	}
-	done.Files = []string{path}
-	return done, im.write(path, drafts, rep.Files)
+	done.Files, err = im.write(path, drafts, rep.Files)
+	return done, err
+}
+
+func isDraftsFile(path string) bool {
+	return slices.Contains([]string{".jsonl", ".yaml", ".yml"}, filepath.Ext(path))
 }
 
 // noDraftsError explains why the import produced no drafts.
 func (im *importing) noDraftsError(done *imported) error {
 	if im.only != "" {
 		names := []string{}
-		if list, err := importer.Organisations(im.format, bytes.NewReader(im.data)); err == nil {
+		if list, err := im.input.Organisations(); err == nil {
 			for _, o := range list {
 				names = append(names, o.Name)
 			}
@@ -198,12 +223,16 @@ func (im *importing) noDraftsError(done *imported) error {
 		}
 		return app.Usage(fmt.Errorf("no row belongs to %q", im.only), hint)
 	}
+	if len(done.Left) > 0 {
+		first := done.Left[0]
+		return app.Usage(fmt.Errorf("none of %d rows gave a draft; line %d, for one: %s", done.Rows, first.Line, first.Why), formatsHint)
+	}
 	return app.Usage(fmt.Errorf("none of %d rows gave a draft", done.Rows), formatsHint)
 }
 
 // importByCity writes a folder for each organisation.
 func importByCity(ctx context.Context, a *app.App, im *importing) (*imported, error) {
-	list, err := importer.Organisations(im.format, bytes.NewReader(im.data))
+	list, err := im.input.Organisations()
 	if err != nil {
 		return nil, app.Usage(err, "leave --by-city out")
 	}
@@ -213,15 +242,15 @@ func importByCity(ctx context.Context, a *app.App, im *importing) (*imported, er
 	}
 	report, end := a.Progress("importing")
 	defer end()
-	done := newImported()
+	done := newImported(im.input)
+	done.tableAccount.add(im.input.Unassigned(list))
 	folders := map[string]bool{}
 	for i, org := range list {
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
-		done.Rows += org.Rows
 		if org.Name == "" {
-			done.Nameless, done.Skipped = org.Rows, done.Skipped+org.Rows
+			done.Nameless = org.Rows
 			continue
 		}
 		drafts, rep, err := org.Import(im.opts)
@@ -229,14 +258,13 @@ func importByCity(ctx context.Context, a *app.App, im *importing) (*imported, er
 			return nil, app.Usage(err, formatsHint)
 		}
 		done.add(drafts, rep, im.opts.City, a.Now())
-		done.Skipped += rep.Skipped
-		done.Unread = rep.Unread // of the whole file, every time
 		if len(drafts) > 0 {
 			path := filepath.Join(dir, folderName(org.Name, folders), "drafts.jsonl")
-			if err := im.write(path, drafts, rep.Files); err != nil {
+			written, err := im.write(path, drafts, rep.Files)
+			if err != nil {
 				return nil, err
 			}
-			done.Files = append(done.Files, path)
+			done.Files = append(done.Files, written...)
 		}
 		report(uint64(i+1), uint64(len(list)))
 	}
@@ -246,43 +274,72 @@ func importByCity(ctx context.Context, a *app.App, im *importing) (*imported, er
 	return done, nil
 }
 
-// write writes drafts, and beside them the attachments that they name.
-func (im *importing) write(path string, drafts []*draft.Draft, files []importer.File) error {
-	if _, err := os.Lstat(path); err == nil && !im.force {
-		return app.Usage(fmt.Errorf("%s is there already", path), "somebody may have worked on it: give another --out, or --force to replace it")
-	} else if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	if len(drafts) > draft.MaxDocuments {
-		return app.Usage(fmt.Errorf("%d drafts are too many for one file, which holds %d", len(drafts), draft.MaxDocuments), "give --by-city or --only")
-	}
-	b, err := im.formatted(path, drafts)
+// write writes drafts, and beside them the attachments that they name. It returns the files of drafts.
+func (im *importing) write(path string, drafts []*draft.Draft, files []importer.File) (paths []string, err error) {
+	texts, err := formatted(path, drafts)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	if len(b) > draft.MaxSource {
-		return app.Usage(fmt.Errorf("the drafts are too large for one file, which holds %d MiB", draft.MaxSource>>20), "give --by-city or --only")
+	for i := range texts {
+		name := path
+		if len(texts) > 1 {
+			name = fmt.Sprintf("%s-%03d%s", strings.TrimSuffix(path, filepath.Ext(path)), i+1, filepath.Ext(path))
+		}
+		if _, err := os.Lstat(name); err == nil && !im.force {
+			return nil, app.Usage(fmt.Errorf("%s is there already", name), "somebody may have worked on it: give another --out, or --force to replace it")
+		} else if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return nil, err
+		}
+		paths = append(paths, name)
 	}
 	dir := filepath.Dir(path)
 	if err := os.MkdirAll(dir, 0o755); err != nil { //nolint:gosec // drafts hold what is going to be public
-		return err
+		return nil, err
 	}
 	for _, f := range files {
 		if !filepath.IsLocal(f.Name) {
-			return fmt.Errorf("writing attachment: %q leads out of the folder", f.Name)
+			return nil, fmt.Errorf("writing attachment: %q leads out of the folder", f.Name)
 		}
 		if err := app.WriteFile(filepath.Join(dir, f.Name), f.Content); err != nil {
-			return fmt.Errorf("writing attachment: %w", err)
+			return nil, fmt.Errorf("writing attachment: %w", err)
 		}
 	}
-	return app.WriteFile(path, b)
+	for i, text := range texts {
+		if err := app.WriteFile(paths[i], text); err != nil {
+			return nil, err
+		}
+	}
+	return paths, nil
 }
 
-func (im *importing) formatted(path string, drafts []*draft.Draft) ([]byte, error) {
-	if filepath.Ext(path) == ".jsonl" {
-		return draft.FormatLines(drafts)
+// formatted returns the text of as many files as the drafts need. A system stays in one file with
+// its data use and its assessments, which follow it.
+func formatted(path string, drafts []*draft.Draft) (texts [][]byte, err error) {
+	var text []byte
+	count := 0
+	for len(drafts) > 0 {
+		n := 1
+		for n < len(drafts) && drafts[n].Kind() != declaration.Deployment {
+			n++
+		}
+		var system, between []byte
+		if filepath.Ext(path) == ".jsonl" {
+			system, err = draft.FormatLines(drafts[:n])
+		} else {
+			system, between = draft.Format(drafts[:n]), []byte("---\n")
+		}
+		if err != nil {
+			return nil, err
+		}
+		if count+n > draft.MaxDocuments || len(text)+len(between)+len(system) > draft.MaxSource {
+			texts, text, count = append(texts, text), nil, 0
+		}
+		if count > 0 {
+			text = append(text, between...)
+		}
+		text, count, drafts = append(text, system...), count+n, drafts[n:]
 	}
-	return draft.Format(drafts), nil
+	return append(texts, text), nil
 }
 
 // baseName returns a file's name without folder and extension.

@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
 )
 
@@ -48,8 +49,7 @@ func expand(paths []string) ([]string, error) {
 			return nil, err
 		}
 		if !st.IsDir() {
-			// A shell's *.yaml names the workspace too, which declares nothing.
-			if filepath.Base(p) != shorthand.WorkspaceFile {
+			if !isSetting(filepath.Base(p)) { // A shell's *.yaml names these too.
 				out = append(out, p)
 			}
 			continue
@@ -75,7 +75,12 @@ func expand(paths []string) ([]string, error) {
 }
 
 func declares(name string) bool {
-	return slices.Contains([]string{".yaml", ".yml", ".json", ".jsonl"}, filepath.Ext(name)) && name != shorthand.WorkspaceFile
+	return slices.Contains([]string{".yaml", ".yml", ".json", ".jsonl"}, filepath.Ext(name)) && !isSetting(name)
+}
+
+// isSetting reports whether a file is YAML that declares nothing: the workspace, or a table's mapping.
+func isSetting(name string) bool {
+	return name == shorthand.WorkspaceFile || strings.HasSuffix(name, mapping.Suffix)
 }
 
 // load reads files of declarations. It reports the problems of all files in one error.

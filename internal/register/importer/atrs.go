@@ -4,95 +4,35 @@ import (
 	"cmp"
 	"strings"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/mapping"
 )
 
-// The UK's Algorithmic Transparency Recording Standard, as harvested from GOV.UK's
-// search (title, body, description, date, URL), with the columns of the published
-// data standard that say more where a file has them.
-func atrsFormat() Format {
-	return Format{
-		Name:   "uk-atrs",
-		Title:  "UK Algorithmic Transparency Recording Standard (gov.uk)",
-		Files:  `JSON: {"records": [...]} or a list; or CSV with the columns tool_name and url`,
-		run:    importATRS,
-		orgs:   []string{"publishing_body", "organisation"},
-		lang:   "en",
-		source: "uk-atrs",
-		known: []string{
-			"publishing_body", "organisation", "tool_name", "title", "url", "published", "description", "listed_organisations",
-			"phase", "alternatives_considered", "human_decisions", "appeals_and_review",
+// britain is the UK's Algorithmic Transparency Recording Standard: as GOV.UK's search serves it,
+// or as others have harvested it from there.
+func britain() []*register {
+	harvested := register{
+		file: "uk-atrs", reader: 1, needs: "tool_name|title url", tells: "tool_name publishing_body",
+		language: "en", country: "GB", source: "uk-atrs",
+		quoted: "tool_name title publishing_body organisation phase description human_decisions",
+		aliases: func(name string) []string {
+			return map[string][]string{"phase": {"algorithmic_transparency_record_phase"}, "published": {"public_timestamp"}}[name]
+		},
+		identify: func(r *row) (string, string) {
+			return r.pageName(), "atrs " + cmp.Or(r.pageName(), r.peek(mapping.Name))
 		},
 	}
+	search := harvested
+	search.reader, search.needs, search.tells, search.prepare = 2, "title link", "algorithmic_transparency_record_phase", govUK
+	return []*register{&harvested, &search}
 }
 
-// atrsPhase maps the standard's five phases.
-var atrsPhase = map[string]declarationv1.Status{
-	"idea":        declarationv1.Status_STATUS_PLANNED,
-	"design":      declarationv1.Status_STATUS_PLANNED,
-	"development": declarationv1.Status_STATUS_DEVELOPMENT,
-	"production":  declarationv1.Status_STATUS_IN_USE,
-	"retired":     declarationv1.Status_STATUS_RETIRED,
-}
-
-func importATRS(im *importer, data []byte) error {
-	each := func(rec *record) error {
-		im.atrs(rec)
-		return nil
+// govUK completes a result of GOV.UK's search. Its link is a path, and its title is "Body: Tool".
+func govUK(r *row) {
+	if link := r.raw("link"); strings.HasPrefix(link, "/") {
+		r.give("link", mapping.URL, "https://www.gov.uk"+link)
 	}
-	if isJSON(data) {
-		_, err := im.eachJSON(data, []string{"records"}, each)
-		return err
+	if body, tool, ok := strings.Cut(r.raw("title"), ": "); ok {
+		r.give("title", mapping.Accountable, body)
+		r.give("title", mapping.Name, tool)
 	}
-	return im.eachCSV(data, []string{"tool_name", "url"}, each)
-}
-
-func (im *importer) atrs(rec *record) {
-	r, ok := im.begin(rec)
-	if !ok {
-		return
-	}
-	r.deployment(declarationv1.DeploymentType_DEPLOYMENT_TYPE_ALGORITHM_OR_AI)
-	id := lastSegment(r.importedFrom())
-	name := r.value("tool_name", "deployment.name")
-	if name == "" {
-		name = r.value("title", "deployment.name")
-	}
-	if !r.claim(id, "atrs", cmp.Or(id, name)) {
-		return
-	}
-	whole := r.name("tool_name", name)
-	text := r.words("description", "deployment.summary")
-	if r.summary("description", text) {
-		text = ""
-	}
-	// A short description becomes only the summary: it does not state the tool's purpose.
-	r.dep.PurposeText = r.longText("description", "deployment.purpose_text", paragraphs(whole, text))
-	org := "publishing_body"
-	if !rec.has(org) {
-		org = "organisation"
-	}
-	r.accountable(org, "GB")
-	r.mapped("phase", "deployment.status", func(s string) bool {
-		status, ok := atrsPhase[enumKey(s)]
-		if ok {
-			r.dep.Status = &status
-		}
-		return ok
-	})
-	r.dep.AlternativesConsidered = r.field("alternatives_considered", "deployment.alternatives_considered")
-	r.dep.HumanOversight = r.field("human_decisions", "deployment.human_oversight")
-	r.dep.Appeal = r.field("appeals_and_review", "deployment.appeal")
-	im.add(r.d)
-}
-
-// lastSegment is the end of a URL's path: GOV.UK's own name of a page.
-func lastSegment(u string) string {
-	u, _, _ = strings.Cut(u, "?")
-	u, _, _ = strings.Cut(u, "#")
-	u = strings.TrimRight(u, "/")
-	if i := strings.LastIndexByte(u, '/'); i > len("https://") {
-		return u[i+1:]
-	}
-	return ""
 }

@@ -1,19 +1,29 @@
 package importer
 
-import "github.com/cityproof/cityproof/internal/register/draft"
+import (
+	"slices"
 
-// Known are the columns that a format speaks of.
-func (f Format) Known() []string { return f.known }
+	"github.com/cityproof/cityproof/internal/register/draft"
+)
+
+// Known are the columns that a format's shipped mappings speak of.
+func (f Format) Known() (out []string) {
+	for _, r := range f.registers {
+		for _, c := range r.mapping().Columns {
+			if !slices.Contains(out, c.Head) {
+				out = append(out, c.Head)
+			}
+		}
+	}
+	return out
+}
 
 var (
 	FirstSentence = firstSentence
 	Shorten       = shorten
-	Degrees       = degrees
-	Days          = days
 	CheckURL      = checkURL
 	Slug          = slug
 	RoleMailbox   = roleMailbox
-	DecimalE7     = decimal
 )
 
 // Clean is clean with its changes as text.
@@ -29,7 +39,13 @@ func Clean(s string, lines bool) (string, []string) {
 const (
 	MaxName       = maxName
 	MaxSummary    = maxSummary
-	MaxSites      = maxSites
+	MaxParties    = maxParties
+	MaxSiteID     = maxSiteID
+	MaxCorners    = maxCorners
+	MaxRetentions = maxRetentions
+	MaxBases      = maxBases
+	MaxCategories = maxCategories
+	MaxCitation   = maxCitation
 	MaxRecipients = maxRecipients
 	MaxProhibited = maxProhibited
 	MaxLabel      = maxLabel

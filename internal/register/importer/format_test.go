@@ -40,7 +40,7 @@ func TestFormatDocumentsEveryColumn(t *testing.T) {
 			}
 		}
 	}
-	const want = "camera-csv camera-geojson flock-portal nl-algorithm-register nyc-local-law-35 uk-atrs"
+	const want = "camera-csv camera-geojson flock-portal nl-algorithm-register nyc-local-law-35 table uk-atrs"
 	if got := strings.Join(names, " "); got != want {
 		t.Errorf("Formats = %s, want %s", got, want)
 	}
@@ -61,7 +61,13 @@ func TestLimitsAreTheProtos(t *testing.T) {
 		{"data use's name", int(field(use, "name").GetMaxChars()), importer.MaxName},
 		{"summary", int(field(dep, "summary").GetMaxChars()), importer.MaxSummary},
 		{"purpose_text (0 is 5,000)", int(field(dep, "purpose_text").GetMaxChars()), 0},
-		{"sites", int(field(dep, "sites").GetMaxItems()), importer.MaxSites},
+		{"parties", int(field(dep, "parties").GetMaxItems()), importer.MaxParties},
+		{"site's id", int(field(&declarationv1.Site{}, "id").GetMaxChars()), importer.MaxSiteID},
+		{"corners", int(field(&declarationv1.Area{}, "corners").GetMaxItems()), importer.MaxCorners},
+		{"retention", int(field(use, "retention").GetMaxItems()), importer.MaxRetentions},
+		{"legal_basis", int(field(use, "legal_basis").GetMaxItems()), importer.MaxBases},
+		{"categories", int(field(use, "categories").GetMaxItems()), importer.MaxCategories},
+		{"citation", int(field(&declarationv1.LegalBasis{}, "citation").GetMaxChars()), importer.MaxCitation},
 		{"recipients", int(field(use, "recipients").GetMaxItems()), importer.MaxRecipients},
 		{"prohibited_uses", int(field(use, "prohibited_uses").GetMaxChars()), importer.MaxProhibited},
 		{"label", int(field(&declarationv1.Site{}, "label").GetMaxChars()), importer.MaxLabel},

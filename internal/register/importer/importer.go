@@ -1,281 +1,174 @@
 package importer
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
-	"strings"
 	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/mapping"
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
-// Limits of one import.
-const (
-	MaxInput = 64 << 20 // bytes of a file
-	MaxRows  = 100_000
-)
+// importer is one run of a mapping over a table.
+type importer struct {
+	*Input
+	opt     Options
+	lang    string
+	country string // of the accountable bodies
+	columns map[mapping.Field][]*column
+	plain   []mapping.Field // the mapped fields that setPlain fills
+	locator *mapping.Locator
+	spread  spread
+	heads   map[string][]int // where the columns that a register's code asks for are
+	own     map[string]bool
 
-// Confirm begins the reason (draft.Unknown.Why) of a field that was filled with
-// words that a person should look at before they are published.
-const Confirm = "confirm: "
-
-// Options supply the facts that the file lacks. The zero value imports a register whose
-// rows name their organisation.
-type Options struct {
-	City     string // member id of the city, for the parties that are the city itself; may be empty
-	Language string // BCP 47, for camera lists, which don't say in which language they are
-	Country  string // ISO 3166-1 alpha-2, for formats that belong to no country
-	// Accountable is the workspace's accountable body. Camera lists without an owner column
-	// need it. Other formats use it only to recognise the city's own rows.
-	Accountable string
-	Contact     string // mailbox of the accountable body; goes only to rows that are the city's own
-	// As is the nickname of what a camera list becomes: one deployment with many
-	// sites. Required for camera lists, refused elsewhere.
-	As   string
-	Only string // exact name of an organisation: rows of others are left out
-	// Provenance of the drafts; IMPORTED_BY_CITY when empty.
-	Provenance declaration.Provenance
-	// Retrieved is the day on which the register was read, and becomes the drafts'
-	// EffectiveOn. The default is the file's own date, or else the day of signing.
-	Retrieved declaration.Date
-	// Quote puts what each row said into its deployment's Body.source. The caller adds the register,
-	// the file and the time of reading.
-	Quote bool
+	rep       *tally
+	ids       map[string]int // the line of the row that had an id first
+	nicknames map[string]int // the last number that was put behind a nickname
+	drafts    []*draft.Draft
 }
 
-// Format is one kind of file that Import reads.
-type Format struct {
-	Name   string
-	Title  string // what it is, for a list of formats
-	Files  string // what the file looks like
-	run    func(*importer, []byte) error
-	known  []string // columns that FORMAT.md speaks of; others are counted as unread
-	asked  asNickname
-	orgs   []string // columns that name the organisation: the first that a row has
-	lang   string   // the register's language; empty: Options.Language
-	source string   // prefix of source ids
+// column is a column of the mapping, found in the table.
+type column struct {
+	*mapping.Column
+	index int
+	lang  string
+	terms map[string]string // Term of the values seen so far
 }
 
-// asNickname says whether a format takes Options.As.
-type asNickname int
-
-const (
-	asRefused asNickname = iota
-	asOptional
-	asRequired
-)
-
-// Formats lists the formats in alphabetical order of their names.
-func Formats() []Format {
-	list := []Format{nlFormat(), atrsFormat(), nycFormat(), flockFormat(), cameraCSVFormat(), cameraJSONFormat()}
-	slices.SortFunc(list, func(a, b Format) int { return strings.Compare(a.Name, b.Name) })
-	return list
-}
-
-func formatByName(name string) (Format, error) {
-	var names []string
-	for _, f := range Formats() {
-		if f.Name == name {
-			return f, nil
-		}
-		names = append(names, f.Name)
+// start prepares a run.
+func (in *Input) start(opt Options) (*importer, error) {
+	if err := in.Check(); err != nil {
+		return nil, err
 	}
-	return Format{}, fmt.Errorf("unknown format %q: want one of %s", canonical.Clip(name, maxShown), strings.Join(names, ", "))
+	im := &importer{Input: in, opt: opt, lang: opt.Language, country: opt.Country, rep: newTally(),
+		columns: map[mapping.Field][]*column{}, heads: map[string][]int{}, own: map[string]bool{}, ids: map[string]int{}, nicknames: map[string]int{}}
+	im.opt.Provenance = cmp.Or(opt.Provenance, declaration.ImportedByCity)
+	if in.register != nil {
+		im.lang, im.country = in.register.language, cmp.Or(in.register.country, opt.Country)
+	}
+	switch {
+	case in.Mapping.Rows == mapping.Places && opt.As == "":
+		return nil, errors.New("a list of places becomes one deployment: give it a nickname (--as)")
+	case im.lang == "":
+		return nil, errors.New("the file doesn't say its language: set it in the workspace")
+	}
+	for i := range in.Mapping.Columns {
+		c := &in.Mapping.Columns[i]
+		index := in.Table.Column(c.Head)
+		if c.To == mapping.Unused || index < 0 {
+			continue
+		}
+		if im.columns[c.To] == nil && isPlain(c.To) {
+			im.plain = append(im.plain, c.To)
+		}
+		im.columns[c.To] = append(im.columns[c.To], &column{c, index, im.lang, map[string]string{}})
+	}
+	for _, name := range append([]string{opt.Accountable, opt.Only}, in.Mapping.Own...) {
+		name, _ = clean(name, false)
+		im.own[table.Key(name)] = name != ""
+	}
+	var err error
+	if im.locator, err = in.Mapping.Locator(in.Table); im.locator != nil && err == nil {
+		im.spread = im.measure()
+	}
+	return im, err
 }
 
-// Import reads a register of the named format. The drafts are in the order of the
-// file, without nonces; a deployment's data use follows it. Both results are nil
-// when the file as a whole can't be read: errors name the row.
-func Import(format string, r io.Reader, opt Options) ([]*draft.Draft, *Report, error) {
-	f, err := formatByName(format)
+// apply makes the drafts of some rows, or of all if which is nil.
+func (in *Input) apply(opt Options, which []int) ([]*draft.Draft, *Report, error) {
+	im, err := in.start(opt)
 	if err != nil {
 		return nil, nil, err
 	}
-	data, err := readAll(r)
+	if opt.Only != "" && in.register == nil && !in.Mapping.Has(mapping.Accountable, mapping.Office) {
+		return nil, nil, errors.New("no column names the organisation of a row, so none can be chosen")
+	}
+	if which == nil {
+		im.accountForFile()
+		which = im.all()
+	}
+	if in.Mapping.Rows == mapping.Places {
+		err = im.places(which)
+	} else {
+		err = im.systems(which)
+	}
 	if err != nil {
-		return nil, nil, fmt.Errorf("importing %s: %w", format, err)
+		return nil, nil, err
 	}
-	return newImporter(f, opt).run(data)
-}
-
-func newImporter(f Format, opt Options) *importer {
-	return &importer{format: f, opt: opt, lang: f.lang, rep: newTally(), ids: map[string]int{}, nicknames: map[string]int{}}
-}
-
-// run makes the drafts of im.parsed, or of data if that is nil.
-func (im *importer) run(data []byte) ([]*draft.Draft, *Report, error) {
-	f, opt := im.format, &im.opt
-	if err := opt.check(f); err != nil {
-		return nil, nil, fmt.Errorf("importing %s: %w", f.Name, err)
-	}
-	if im.lang == "" {
-		im.lang = opt.Language
-	}
-	if err := f.run(im, data); err != nil {
-		return nil, nil, fmt.Errorf("importing %s: %w", f.Name, err)
-	}
+	day, made := im.fileDate()
 	for _, d := range im.drafts {
-		for _, u := range d.Unknown {
-			im.rep.addUnknown(u)
-		}
+		d.EffectiveOn = cmp.Or(opt.Retrieved, d.EffectiveOn, day)
 	}
-	day := opt.Retrieved
-	if day == (declaration.Date{}) {
-		day = im.fetched
-	}
-	for _, d := range im.drafts {
-		if d.EffectiveOn == (declaration.Date{}) || opt.Retrieved != (declaration.Date{}) {
-			d.EffectiveOn = day
-		}
-	}
-	for _, r := range im.quoting {
-		r.d.Body.Source = r.source()
-	}
-	report := im.rep.report(len(im.drafts))
-	report.Made = im.made
+	report := im.report()
+	report.Made = made
 	return im.drafts, report, nil
 }
 
-func (o *Options) check(f Format) error {
-	switch o.Provenance {
-	case "":
-		o.Provenance = declaration.ImportedByCity
-	case declaration.CityOwn, declaration.ImportedByCity, declaration.ImportedByOthers:
-	default:
-		return fmt.Errorf("unknown provenance %q", o.Provenance)
+func (im *importer) all() []int {
+	which := make([]int, len(im.Table.Rows))
+	for i := range which {
+		which[i] = i
 	}
-	switch {
-	case f.asked == asRefused && o.As != "":
-		return errors.New("a nickname for the whole file is for camera lists: rows of this register have names of their own")
-	case f.asked == asRequired && o.As == "":
-		return errors.New("a camera list becomes one deployment: give it a nickname (--as)")
-	case o.As != "" && !isNickname(o.As):
-		return fmt.Errorf("%q is not a nickname: want lower-case letters, digits and hyphens, at most %d", canonical.Clip(o.As, maxShown), maxNickname)
-	case f.lang == "" && o.Language == "" && f.asked == asRequired:
-		return errors.New("the file doesn't say its language: set it in the workspace")
-	case o.Only != "" && len(f.orgs) == 0:
-		return errors.New("rows of this format name no organisation, so none can be chosen")
-	}
-	return nil
+	return which
 }
 
-// Organisation is the part of a file that belongs to one organisation.
-type Organisation struct {
-	Name string // as it stands in the rows, cleaned; empty: rows that name none
-	Rows int
-
-	file *importer // the pass that parsed the file
+// fileDate returns when the file says that it was made. The time is zero for a bare date.
+func (im *importer) fileDate() (declaration.Date, time.Time) {
+	if im.register == nil || im.register.madeAt == "" {
+		return declaration.Date{}, time.Time{}
+	}
+	text := im.Table.Meta[im.register.madeAt]
+	made, _ := time.Parse(time.RFC3339, text)
+	return isoDate(text), made
 }
 
-// Import imports the organisation's rows without parsing the file again. The report
-// counts only those rows, except Unread, which is of the whole file.
-func (o Organisation) Import(opt Options) ([]*draft.Draft, *Report, error) {
-	opt.Only = o.Name
-	im := newImporter(o.file.format, opt)
-	im.parsed, im.fetched = o.file.groups[o.Name], o.file.fetched
-	drafts, rep, err := im.run(nil)
-	if err == nil {
-		rep.Unread = counts(o.file.rep.unread)
+// row returns the table's row i, from 0.
+func (im *importer) row(i int) *row {
+	r := &row{im: im, cells: im.Table.Rows[i], lang: im.lang}
+	r.at = place{i + 1, r.cells.Line, r.cells.Sheet}
+	if im.register != nil && im.register.prepare != nil {
+		im.register.prepare(r)
 	}
-	return drafts, rep, err
+	return r
 }
 
-// Organisations groups the rows by organisation, in alphabetical order of the
-// names. A format whose rows name none gives an error.
-func Organisations(format string, r io.Reader) ([]Organisation, error) {
-	f, err := formatByName(format)
-	if err != nil {
-		return nil, err
+// begin counts a row, and reports whether it is wanted.
+func (im *importer) begin(r *row) bool {
+	im.rep.Rows++
+	if im.opt.Only != "" && r.organisation() != im.opt.Only {
+		r.leaveOut(OtherOrganisation, r.organisation(), "it is of another organisation")
+		return false
 	}
-	if len(f.orgs) == 0 {
-		return nil, fmt.Errorf("counting organisations: rows of %s name none", format)
-	}
-	data, err := readAll(r)
-	if err != nil {
-		return nil, fmt.Errorf("counting organisations: %w", err)
-	}
-	im := newImporter(f, Options{})
-	im.groups = map[string][]*record{}
-	im.lang = "und" // no draft is made
-	if err := f.run(im, data); err != nil {
-		return nil, fmt.Errorf("counting organisations: %w", err)
-	}
-	out := make([]Organisation, 0, len(im.groups))
-	for name, rows := range im.groups {
-		out = append(out, Organisation{name, len(rows), im})
-	}
-	slices.SortFunc(out, func(a, b Organisation) int { return strings.Compare(a.Name, b.Name) })
-	return out, nil
-}
-
-// importer is one run over one file.
-type importer struct {
-	format    Format
-	opt       Options
-	lang      string
-	rep       *tally
-	ids       map[string]int // source id → row that had it first
-	nicknames map[string]int // nickname → the last number that was put behind it
-	drafts    []*draft.Draft
-	fetched   declaration.Date     // when the file was made, if it says so
-	made      time.Time            // the same with the time of day, if it says that
-	quoting   []*row               // the rows of the deployments, if Options.Quote is set
-	groups    map[string][]*record // if not nil, rows are only collected here, by organisation
-	parsed    []*record            // if not nil, these rows are read instead of the file
-}
-
-// begin starts the row: it counts it, and leaves it out when it is of an
-// organisation that wasn't asked for.
-func (im *importer) begin(rec *record) (*row, bool) {
-	im.rep.rows++
-	r := &row{im: im, rec: rec, lang: im.lang}
-	for _, key := range rec.keys {
-		if !slices.Contains(im.format.known, key) && rec.text(key) != "" {
-			im.rep.unread[key]++
+	for _, c := range im.columns[mapping.Filter] {
+		if text := r.cells.Cell(c.index); text != "" && c.term(text) == mapping.LeaveOut {
+			r.leaveOut(Filtered, text, fmt.Sprintf("the mapping leaves out this value of %q", c.Head))
+			return false
 		}
 	}
-	org := ""
-	for _, column := range im.format.orgs {
-		if rec.has(column) {
-			org, _ = clean(rec.text(column), false)
-			break
+	return true
+}
+
+// term is mapping.Column.Term, which is too slow to ask for every row.
+func (c *column) term(text string) string {
+	const most = 1000
+	term, known := c.terms[text]
+	if !known {
+		term = c.Term(text, c.lang)
+		if len(c.terms) < most {
+			c.terms[text] = term
 		}
 	}
-	if im.groups != nil {
-		im.groups[org] = append(im.groups[org], rec)
-		return nil, false
-	}
-	if im.opt.Only != "" && org != im.opt.Only {
-		im.rep.skipped++
-		return nil, false
-	}
-	return r, true
+	return term
 }
 
-// own reports whether an organisation is the city itself.
-func (im *importer) own(org string) bool {
-	return org != "" && (org == im.opt.Accountable || org == im.opt.Only)
-}
-
-// nickname returns a nickname that is unique in the file. It remembers the last suffix of
-// each name, so that many nameless rows don't take quadratic time.
-func (im *importer) nickname(words ...string) string {
-	base := slug(strings.Join(words, " "))
-	name := base
-	for n := im.nicknames[base]; im.nicknames[name] > 0; {
-		n++
-		im.nicknames[base] = n
-		suffix := fmt.Sprintf("-%d", n)
-		name = strings.TrimRight(base[:min(len(base), maxNickname-len(suffix))], "-") + suffix
-	}
-	im.nicknames[name] = max(im.nicknames[name], 1)
-	return name
-}
+// isOwn reports whether an organisation is the city, or one of its offices.
+func (im *importer) isOwn(organisation string) bool { return im.own[table.Key(organisation)] }
 
 // newDraft makes a draft with what every body has.
 func (im *importer) newDraft(lang string) *draft.Draft {
@@ -286,5 +179,37 @@ func (im *importer) newDraft(lang string) *draft.Draft {
 	}
 }
 
-// add takes a finished draft.
-func (im *importer) add(d *draft.Draft) { im.drafts = append(im.drafts, d) }
+// accountForFile reports what the reader has found beside the rows.
+func (im *importer) accountForFile() {
+	t := im.Table
+	for _, l := range t.Left {
+		left := Left{Line: l.Line, Sheet: l.Sheet, Reason: Reason(l.Why), Text: maskMail(l.Text), Why: cmp.Or(whyLeft[l.Why], string(l.Why))}
+		if l.Why != table.HiddenRow && l.Why != table.NotAnObject {
+			im.rep.NotRows = append(im.rep.NotRows, left)
+			continue
+		}
+		im.rep.Rows++
+		im.rep.Left = append(im.rep.Left, left)
+	}
+	for _, e := range t.Errors {
+		if c := im.Mapping.Column(t.Columns[e.Column].Head); c != nil && c.To.Path() != "" {
+			im.rep.NotUnderstood = append(im.rep.NotUnderstood,
+				Cell{Line: e.Line, Sheet: e.Sheet, Column: c.Head, Field: c.To, Value: e.Value, Rows: 1, Why: "the workbook has no value in this cell"})
+		}
+	}
+	// Portals serve so many rows unless they are asked for more, and say nothing of the rest.
+	if slices.Contains([]int{1000, 2000}, len(t.Rows)) && im.register != nil {
+		im.rep.problem(RowProblem{Why: fmt.Sprintf("it has exactly %d rows, where many portals cut a download: check that it is whole", len(t.Rows))})
+	}
+}
+
+var whyLeft = map[table.Why]string{
+	table.Title:          "a title above the header",
+	table.Units:          "the units of the columns",
+	table.Empty:          "an empty line",
+	table.RepeatedHeader: "the header again",
+	table.Total:          "a total",
+	table.HiddenRow:      "it is hidden; to use it, write hidden: yes into the mapping",
+	table.Footnote:       "a note below the table",
+	table.NotAnObject:    "it is no object",
+}

@@ -10,29 +10,43 @@ import (
 
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/mapping"
+	"github.com/cityproof/cityproof/internal/register/places"
 )
 
-// Bounds of a report: a file that has something odd in every cell must not become
-// a report many times its size.
+// Bounds of a report's summaries.
 const (
 	maxProblems = 10_000
 	maxValues   = 200 // different values counted of one column
 	maxValue    = 64  // characters of a value that is counted by itself
+	maxShown    = 200 // bytes of input that a message repeats
 )
 
-// Report says what became of a file's rows.
+// Report is the account of a file. Rows = Used + Skipped, and Left has a line for each of the latter.
 type Report struct {
 	Rows    int // rows read
+	Used    int // rows that went into a draft
+	Skipped int // rows that did not
 	Drafts  int // drafts made: a row may give several, or many rows one
-	Skipped int // rows that gave none: of other organisations, repeats, unusable
+	Places  int // sites in all drafts
+	Devices int // their units
 
+	// Lines has, for each draft, the line of the first row that it was made of.
+	Lines []int
 	// Made is when the file says that it was made, or zero.
-	Made time.Time `json:"-"`
+	Made time.Time
 
-	// Unknown counts the drafts' Unknown values and the notes on single cameras, by column,
-	// field and reason.
+	// Left are the rows that were left out. NotRows are the file's other lines: titles, totals and the like.
+	Left, NotRows []Left
+	// Columns are all columns of the table, in its order.
+	Columns []ColumnUse
+	// NotUnderstood are the cells that say something and filled no field.
+	NotUnderstood []Cell
+
+	// Unknown counts the values that are not in a draft as they stand, by column, field and reason.
 	Unknown []UnknownCount
-	// Unread are columns that the format doesn't know, with the rows that filled them.
+	// Unread are the filled columns that neither the mapping nor the register's description has a
+	// word for, with the rows that filled them.
 	Unread []ValueCount
 	// Problems are what a person should look at, in the order of the rows.
 	Problems     []RowProblem
@@ -40,6 +54,49 @@ type Report struct {
 
 	// Files are attachments that drafts name (draft.File), to be written beside them.
 	Files []File
+}
+
+// Reason says why a line was left out. Beside these, it is one of table.Why.
+type Reason string
+
+// The reasons.
+const (
+	OtherOrganisation Reason = "other-organisation"
+	Filtered          Reason = "filtered"
+	Nameless          Reason = "no-name"
+	Repeat            Reason = "repeat"
+	SameID            Reason = "same-id"
+	Translation       Reason = "translation"
+	NothingSaid       Reason = "nothing-said"
+)
+
+// Left is a line of the file that is in no draft.
+type Left struct {
+	Line   int    `json:"line"` // of a text file or a sheet; in JSON and KML, the item's number
+	Sheet  string `json:"sheet,omitempty"`
+	Reason Reason `json:"reason"`
+	Why    string `json:"why"`            // the reason in English
+	Text   string `json:"text,omitempty"` // something to know it by
+}
+
+// ColumnUse says what became of a column.
+type ColumnUse struct {
+	Head   string        `json:"head"`
+	Field  mapping.Field `json:"field"`
+	Filled int           `json:"filled"` // rows
+	Hidden bool          `json:"hidden,omitempty"`
+}
+
+// Cell is a cell that was not understood.
+type Cell struct {
+	Line   int           `json:"line"`
+	Sheet  string        `json:"sheet,omitempty"`
+	Column string        `json:"column"`
+	Field  mapping.Field `json:"field"`
+	Value  string        `json:"value"` // clipped
+	// Rows is more than 1 where the places of one system repeat the value. Line is then the first.
+	Rows int    `json:"rows"`
+	Why  string `json:"why"`
 }
 
 // UnknownCount is how often a column's value could not become a field.
@@ -60,6 +117,8 @@ type ValueCount struct {
 // RowProblem is something about one row that a person should look at.
 type RowProblem struct {
 	Row    int    // from 1, without a header; 0: the file as a whole
+	Line   int    // as in Left
+	Sheet  string `json:",omitempty"`
 	ID     string // the source's id of the row, if it has one
 	Column string
 	Value  string // clipped
@@ -67,19 +126,12 @@ type RowProblem struct {
 }
 
 // File is the content of an attachment that a draft names.
-type File struct {
-	Name    string
-	Content []byte
-}
+type File = places.File
 
 // tally accumulates a Report.
 type tally struct {
-	rows, skipped int
-	unknown       map[[3]string]*unknownTally
-	unread        map[string]int
-	problems      []RowProblem
-	more          int
-	files         []File
+	Report
+	unknown map[[3]string]*unknownTally
 }
 
 type unknownTally struct {
@@ -87,43 +139,72 @@ type unknownTally struct {
 	values map[string]int
 }
 
-func newTally() *tally {
-	return &tally{unknown: map[[3]string]*unknownTally{}, unread: map[string]int{}}
-}
+func newTally() *tally { return &tally{unknown: map[[3]string]*unknownTally{}} }
 
-func (t *tally) addUnknown(n draft.Unknown) {
-	value := n.Value
+func (t *tally) addUnknown(n draft.Unknown, rows int) {
 	key := [3]string{n.Column, n.Field, n.Why}
 	u := t.unknown[key]
 	if u == nil {
 		u = &unknownTally{values: map[string]int{}}
 		t.unknown[key] = u
 	}
-	u.rows++
-	if _, ok := u.values[value]; (ok || len(u.values) < maxValues) && utf8.RuneCountInString(value) <= maxValue {
-		u.values[value]++
+	u.rows += rows
+	if _, ok := u.values[n.Value]; (ok || len(u.values) < maxValues) && utf8.RuneCountInString(n.Value) <= maxValue {
+		u.values[n.Value] += rows
 	}
 }
 
 func (t *tally) problem(p RowProblem) {
-	if len(t.problems) == maxProblems {
-		t.more++
+	if len(t.Problems) == maxProblems {
+		t.MoreProblems++
 		return
 	}
 	p.Value = canonical.Clip(p.Value, maxShown)
-	t.problems = append(t.problems, p)
+	t.Problems = append(t.Problems, p)
 }
 
-func (t *tally) report(drafts int) *Report {
-	r := &Report{Rows: t.rows, Drafts: drafts, Skipped: t.skipped, Unread: counts(t.unread),
-		Problems: t.problems, MoreProblems: t.more, Files: t.files}
-	for key, u := range t.unknown {
+// report finishes the account.
+func (im *importer) report() *Report {
+	r := im.rep.Report
+	r.Drafts, r.Skipped = len(im.drafts), len(r.Left)
+	for key, u := range im.rep.unknown {
 		r.Unknown = append(r.Unknown, UnknownCount{key[0], key[1], key[2], u.rows, counts(u.values)})
 	}
 	slices.SortFunc(r.Unknown, func(a, b UnknownCount) int {
 		return cmp.Or(strings.Compare(a.Column, b.Column), strings.Compare(a.Field, b.Field), strings.Compare(a.Why, b.Why))
 	})
-	return r
+	slices.SortStableFunc(r.Left, func(a, b Left) int { return cmp.Or(strings.Compare(a.Sheet, b.Sheet), a.Line-b.Line) })
+	slices.SortStableFunc(r.NotUnderstood, func(a, b Cell) int { return cmp.Or(strings.Compare(a.Sheet, b.Sheet), a.Line-b.Line) })
+	r.Columns = im.Columns()
+	unread := map[string]int{}
+	for _, c := range r.Columns {
+		if c.Field == mapping.Unused && c.Filled > 0 && (im.register == nil || !im.register.knows(c.Head)) {
+			unread[c.Head] = c.Filled
+		}
+	}
+	r.Unread = counts(unread)
+	return &r
+}
+
+// Columns returns all columns of the table, each with the field that the mapping gives it.
+func (in *Input) Columns() (out []ColumnUse) {
+	if in.filled == nil {
+		in.filled = make([]int, len(in.Table.Columns))
+		for _, row := range in.Table.Rows {
+			for col := range row.All() {
+				in.filled[col]++
+			}
+		}
+	}
+	for i, c := range in.Table.Columns {
+		out = append(out, ColumnUse{c.Head, mapping.Unused, in.filled[i], c.Hidden && !in.Mapping.Hidden})
+	}
+	for _, c := range in.Mapping.Columns {
+		if i := in.Table.Column(c.Head); i >= 0 && !out[i].Hidden {
+			out[i].Field = c.To
+		}
+	}
+	return out
 }
 
 func counts(m map[string]int) []ValueCount {
@@ -134,6 +215,3 @@ func counts(m map[string]int) []ValueCount {
 	slices.SortStableFunc(out, func(a, b ValueCount) int { return cmp.Compare(b.Rows, a.Rows) })
 	return out
 }
-
-// maxShown is how many bytes of input a message repeats.
-const maxShown = 200

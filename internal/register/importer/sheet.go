@@ -1,6 +1,8 @@
 package importer
 
 import (
+	"github.com/cityproof/cityproof/internal/register/table"
+
 	"archive/zip"
 	"bytes"
 	"cmp"
@@ -34,8 +36,8 @@ func ReadSheet(data []byte) (rows [][]string, err error) {
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("reading the spreadsheet: %w", err)
-	case len(rows) == 0 || len(rows) > MaxRows:
-		return nil, fmt.Errorf("the spreadsheet has %d rows, want 1 to %d", len(rows), MaxRows)
+	case len(rows) == 0 || len(rows) > table.MaxRows:
+		return nil, fmt.Errorf("the spreadsheet has %d rows, want 1 to %d", len(rows), table.MaxRows)
 	}
 	return rows, nil
 }
@@ -109,7 +111,7 @@ func readExcel(data []byte) (rows [][]string, err error) {
 		}
 	}
 	size := 0 // Many cells can name one shared text.
-	for _, row := range sheet.Rows[:min(len(sheet.Rows), MaxRows+1)] {
+	for _, row := range sheet.Rows[:min(len(sheet.Rows), table.MaxRows+1)] {
 		if row.Hidden {
 			return nil, errHidden
 		}

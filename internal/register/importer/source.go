@@ -1,84 +1,115 @@
 package importer
 
 import (
-	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/mapping"
 )
 
-// reader is Source.reader. Raise it when the same file begins to give other cells.
-const reader = 1
+// Source.reader of the tables that are of no known register. Raise one when the same file begins
+// to give other cells or other sites.
+const (
+	systemsReader = 1
+	placesReader  = 2
+)
 
-// quoted lists the columns of each format that an observer may publish. Contacts, addresses
-// and counters that change every day are not among them.
-var quoted = map[string][]string{
-	"nl-algorithm-register": {"title", "name", "organisatie", "organization", "status", "impactassessment", "impacttoetsen",
-		"impacttoetsen_grouping", "dpia", "juridische_basis", "lawful_basis", "doel", "goal", "description_short",
-		"human_intervention", "provider", "publication_category", "end_date"},
-	"uk-atrs":          {"tool_name", "title", "publishing_body", "organisation", "phase", "description", "human_decisions"},
-	"nyc-local-law-35": {"tool_name", "agency", "tool_desc_brief", "tool_desc_detail", "vendor_name", "identifying_info"},
-	"flock-portal":     {"agency", "data_retention_in_days", "number_of_owned_cameras", "acceptable_use_policy", "prohibited_uses", flockAccess},
-	"camera-csv":       {"network", "owner", "purpose", "cameras"},
-	"camera-geojson": {"network", "owner", "purpose", "cameras",
-		"sensorType", "organisation", "datastream", "observation_goal", "legal_ground", "containsPiData", "active_until"},
-}
+// quotedFields are the fields of any table that an observer may publish, each under its own name.
+var quotedFields = []mapping.Field{mapping.Name, mapping.Accountable, mapping.Status, mapping.Type, mapping.Summary, mapping.Purpose,
+	mapping.Vendor, mapping.Start, mapping.End, mapping.Units, "impact", "oversight", mapping.Assessment, mapping.PersonalData,
+	mapping.Retention, mapping.LegalBasis, mapping.Recipients, mapping.ProhibitedUses}
 
-// registeredColumns hold the register's own date of a row. The first two are one column that
+// registeredColumns hold a register's own date of a row. The first two are one column that
 // was renamed.
 var registeredColumns = []string{"geregistreerd", "laatst_gewijzigd", "publication_dt", "published"}
 
 // source returns what the row said, cleaned like every imported text.
 func (r *row) source() *declarationv1.Source {
-	f := r.im.format
-	s := &declarationv1.Source{Reader: ptr(uint32(reader))}
-	_, registered := r.rec.first(registeredColumns)
-	if d, err := date(registered); err == nil {
-		s.Registered = ptr(d.String())
+	switch {
+	case r.im.register != nil:
+		return r.registerSource()
+	case r.isList:
+		s := &declarationv1.Source{Reader: new(uint32(placesReader))}
+		quote(s, "network", r.peek(mapping.Name))
+		quote(s, "owner", r.organisation())
+		quote(s, "purpose", r.quoteOf(mapping.Purpose))
+		quote(s, "cameras", fmt.Sprint(r.dep.GetUnits()))
+		r.quoteFields(s, mapping.Name, mapping.Accountable, mapping.Purpose, mapping.Units, mapping.Start)
+		return s
 	}
-	for _, column := range quoted[f.Name] {
-		// A sensor's "owner" is its contact person.
-		if !r.rec.has(column) || column == "owner" && !r.rec.has("cameras") {
-			continue
+	s := &declarationv1.Source{Reader: new(uint32(systemsReader))}
+	r.quoteFields(s)
+	return s
+}
+
+func (r *row) quoteFields(s *declarationv1.Source, but ...mapping.Field) {
+	for _, f := range quotedFields {
+		switch {
+		case slices.Contains(but, f):
+		case f == mapping.Accountable && r.im.Mapping.Has(mapping.Accountable, mapping.Office):
+			quote(s, string(f), r.organisation())
+		case r.im.columns[f] != nil:
+			quote(s, string(f), r.quoteOf(f))
 		}
-		text, _ := clean(cmp.Or(r.rec.titles(column), r.rec.text(column)), false)
-		if text == "" || !said(text) && changes.Column(column).Meaning() != "assessment" {
-			s.Said = append(s.Said, &declarationv1.SourceCell{Column: &column})
-			continue
+	}
+}
+
+// quoteOf joins the cells of a field. A period is quoted with its unit, which may stand in the head.
+func (r *row) quoteOf(f mapping.Field) string {
+	var texts []string
+	for _, v := range r.said(f) {
+		if _, notBare := cell.Count(v.text); f == mapping.Retention && v.Unit != "" && notBare == nil && !mapping.HasLetters(v.text) {
+			v.text += " " + string(v.Unit)
 		}
-		for _, part := range parts(text) {
-			s.Said = append(s.Said, &declarationv1.SourceCell{Column: &column, Value: &part})
+		texts = append(texts, v.text)
+	}
+	if r.isList {
+		slices.Sort(texts) // The order of the rows must make no change.
+	}
+	return strings.Join(texts, "; ")
+}
+
+func (r *row) registerSource() *declarationv1.Source {
+	s := &declarationv1.Source{Reader: new(r.im.register.reader)}
+	if i := slices.IndexFunc(registeredColumns, func(name string) bool { return r.text(name) != "" }); i >= 0 {
+		if day := isoDate(r.text(registeredColumns[i])); day.Year != 0 {
+			s.Registered = new(day.String())
+		}
+	}
+	for _, name := range strings.Fields(r.im.register.quoted) {
+		i := r.column(name)
+		switch {
+		case i < 0:
+		case strings.HasSuffix(r.im.Table.Columns[i].Head, ".title"): // a list of objects
+			quote(s, name, strings.Join(slices.Sorted(slices.Values(r.cells.Items(i))), ", "))
+		default:
+			quote(s, name, r.cells.Cell(i))
 		}
 	}
 	return s
 }
 
-// titles joins the titles of a column that is a list of objects.
-func (r *record) titles(column string) string {
-	var titles []string
-	list, _ := r.vals[column].([]any)
-	for _, item := range list {
-		if o, ok := item.(*record); ok {
-			titles = append(titles, o.text("title"))
-		}
-	}
-	slices.Sort(titles)
-	return strings.Join(titles, ", ")
-}
-
-// parts splits a text at spaces into parts that fit a cell. A list that was cut short instead
+// quote adds a cell. A long one is split at spaces into parts. A list that was cut short instead
 // would seem to lose its last item whenever it gains one.
-func parts(text string) []string {
-	var out []string
+func quote(s *declarationv1.Source, column, text string) {
+	const mostCells = 70 // of 100, so that every later column has room for one
+	text, _ = clean(text, false)
+	if text == "" || !cell.Said(text) && changes.Column(column).Meaning() != "assessment" {
+		s.Said = append(s.Said, &declarationv1.SourceCell{Column: &column})
+		return
+	}
 	for len(text) > maxText {
 		i := strings.LastIndexByte(text[:maxText], ' ')
-		if i <= 0 {
+		if i <= 0 || len(s.Said) >= mostCells {
 			text, _ = shorten(text, maxText)
 			break
 		}
-		out, text = append(out, strings.TrimSpace(text[:i])), strings.TrimSpace(text[i:])
+		s.Said = append(s.Said, &declarationv1.SourceCell{Column: &column, Value: new(strings.TrimSpace(text[:i]))})
+		text = strings.TrimSpace(text[i:])
 	}
-	return append(out, text)
+	s.Said = append(s.Said, &declarationv1.SourceCell{Column: &column, Value: &text})
 }

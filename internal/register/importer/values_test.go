@@ -99,42 +99,6 @@ func TestShorten(t *testing.T) {
 	}
 }
 
-func TestDegreesAreExact(t *testing.T) {
-	for in, want := range map[string]int32{
-		"0": 0, "-0": 0, "1": 10000000, "4.9001": 49001000, "-31.951459": -319514590, "0.0000001": 1, "-0.00000005": -1, "0.00000004999": 0,
-		"-2.2880219999999998": -22880220, "180": 1800000000, "-180.0000000": -1800000000, "007.5": 75000000, "179.99999995": 1800000000,
-	} {
-		got, err := importer.Degrees(in, 180)
-		if err != nil || got != want {
-			t.Errorf("Degrees(%q) = %d, %v; want %d", in, got, err, want)
-		}
-	}
-	for _, in := range []string{"", "-", ".", ".5", "5.", "+1", "1e2", "1,5", "1 ", "NaN", "180.0000001", "999", "0x1", "1.2.3", "--1",
-		"1." + strings.Repeat("0", 41), "0000", "１"} {
-		if got, err := importer.Degrees(in, 180); err == nil {
-			t.Errorf("Degrees(%q) = %d, want an error", in, got)
-		}
-	}
-	for in, want := range map[int32]string{0: "0", 1: "0.0000001", -22880220: "-2.288022", 1800000000: "180", -5: "-0.0000005"} {
-		if got := importer.DecimalE7(in); got != want {
-			t.Errorf("decimal(%d) = %q, want %q", in, got, want)
-		}
-	}
-}
-
-func TestDays(t *testing.T) {
-	for in, want := range map[string]int{"30 days": 30, "1 day": 1, "365": 365} {
-		if got, err := importer.Days(in); err != nil || got != want {
-			t.Errorf("Days(%q) = %d, %v; want %d", in, got, err, want)
-		}
-	}
-	for _, in := range []string{"-Infinity days", "NA", "", "0 days", "-1 days", "1.5 days", "30  days", "30 weeks", "1e3 days", "030 days", "999999 days"} {
-		if got, err := importer.Days(in); err == nil {
-			t.Errorf("Days(%q) = %d, want an error", in, got)
-		}
-	}
-}
-
 func TestCheckURL(t *testing.T) {
 	for _, in := range []string{"https://a.example", "https://a.example:8443/b?c=d#e", "https://a.example/%C3%A9(1)~[x]", "https://A-b.example/"} {
 		if err := importer.CheckURL(in); err != nil {

@@ -104,7 +104,11 @@ func (v *visit) importRegister(city *interview.City, p bringPage, name string, c
 	if strings.HasPrefix(p.Format, "camera-") {
 		opts.As = name
 	}
-	if all, err := importer.Organisations(p.Format, bytes.NewReader(content)); err == nil && len(all) > 1 && opts.As == "" {
+	in, err := importer.Open(p.Format, content, opts)
+	if err != nil {
+		return err
+	}
+	if all, err := in.Organisations(); err == nil && len(all) > 1 && opts.As == "" {
 		var names []string
 		for _, o := range all {
 			if strings.Contains(strings.ToLower(o.Name), strings.ToLower(opts.Only)) {

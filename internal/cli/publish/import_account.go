@@ -1,0 +1,258 @@
+package publish
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/mapping"
+)
+
+// tableAccount says how a table was read, and what became of each of its rows, columns and cells.
+type tableAccount struct {
+	Read          tableRead            `json:"read"`
+	Rows          int                  `json:"rows"`
+	Used          int                  `json:"rows_used"`
+	Skipped       int                  `json:"rows_skipped"`
+	Places        int                  `json:"places"`
+	Devices       int                  `json:"devices"`
+	Columns       []importer.ColumnUse `json:"columns"`
+	Left          []importer.Left      `json:"left_out"`
+	NotRows       []importer.Left      `json:"not_rows"`
+	NotUnderstood []importer.Cell      `json:"not_understood"`
+}
+
+// tableRead says how a file was read.
+type tableRead struct {
+	Format      string       `json:"format"`
+	Rows        mapping.Rows `json:"rows_are,omitempty"`
+	Container   string       `json:"container,omitempty"`
+	Encoding    string       `json:"encoding,omitempty"`
+	Separator   string       `json:"separator,omitempty"`
+	HeaderLine  int          `json:"header_line,omitempty"`
+	Coordinates string       `json:"coordinates,omitempty"`
+	Sheets      []tableSheet `json:"sheets,omitempty"`
+}
+
+type tableSheet struct {
+	Name   string `json:"name"`
+	Rows   int    `json:"rows"`
+	Hidden bool   `json:"hidden"`
+	Used   bool   `json:"used"`
+}
+
+// newTableAccount begins the account of a file. Its rows come with add.
+func newTableAccount(in *importer.Input) tableAccount {
+	acc := tableAccount{Columns: []importer.ColumnUse{}, Left: []importer.Left{}, NotRows: []importer.Left{}, NotUnderstood: []importer.Cell{}}
+	acc.Read = tableRead{Format: in.Format, Rows: in.Mapping.Rows, Coordinates: in.Mapping.Coordinates}
+	t := in.Table
+	if t == nil {
+		return acc
+	}
+	acc.Read.Container, acc.Read.Encoding, acc.Read.Separator, acc.Read.HeaderLine = t.Container, t.Encoding, t.Separator, t.HeaderRow
+	for _, s := range t.Sheets {
+		acc.Read.Sheets = append(acc.Read.Sheets, tableSheet{s.Name, s.Rows, s.Hidden, s.Used})
+	}
+	acc.Columns = in.Columns()
+	return acc
+}
+
+// add counts the rows of a report.
+func (acc *tableAccount) add(rep *importer.Report) {
+	acc.Rows += rep.Rows
+	acc.Used += rep.Used
+	acc.Skipped += rep.Skipped
+	acc.Places += rep.Places
+	acc.Devices += rep.Devices
+	acc.Left = append(acc.Left, rep.Left...)
+	acc.NotRows = append(acc.NotRows, rep.NotRows...)
+	acc.NotUnderstood = append(acc.NotUnderstood, rep.NotUnderstood...)
+}
+
+// printMapping says how a file was read. Unless it is a known register's, it lists each column with
+// its meaning and its first value, so that a wrong guess or a wrong encoding is seen.
+func printMapping(a *app.App, in *importer.Input) {
+	if in.Table == nil {
+		return
+	}
+	printReading(a, in)
+	if in.IsRegister() {
+		return
+	}
+	rows := [][]string{{"column", "becomes", "first value"}}
+	var unused []string
+	for i, use := range in.Columns() {
+		c := in.Mapping.Column(use.Head)
+		if c == nil {
+			c = &mapping.Column{To: use.Field}
+		}
+		switch {
+		case use.Hidden:
+			unused = append(unused, term.Line(use.Head)+" (hidden)")
+		case use.Field == mapping.Unused:
+			unused = append(unused, term.Line(use.Head))
+		default:
+			rows = append(rows, []string{term.Clip(term.Line(use.Head), 30), meaningOf(c), term.Clip(term.Line(in.Example(i)), 40)})
+		}
+	}
+	if len(rows) > 1 {
+		a.Say("")
+		term.Table(a.Out, rows, a.Width())
+	}
+	for _, c := range in.Mapping.Columns {
+		printValues(a, c)
+	}
+	if own := in.Mapping.Own; len(own) > 0 {
+		a.Say("%s", term.Hang("The city's own offices: ", term.Line(strings.Join(own, ", ")), a.Width()))
+	}
+	if unused != nil {
+		a.Say("%s", term.Hang("Unused columns: ", strings.Join(unused, ", "), a.Width()))
+	}
+	a.Say("")
+}
+
+func printReading(a *app.App, in *importer.Input) {
+	t, m := in.Table, in.Mapping
+	facts := []string{t.Container}
+	if t.Encoding != "" {
+		facts = append(facts, "encoding "+t.Encoding)
+	}
+	if t.Separator != "" {
+		facts = append(facts, fmt.Sprintf("separated by %q", t.Separator))
+	}
+	if t.HeaderRow > 0 {
+		facts = append(facts, fmt.Sprintf("header in line %d", t.HeaderRow))
+	}
+	what := "The rows are " + string(m.Rows)
+	switch {
+	case in.IsRegister():
+		what = "The rows are those of the register " + in.Format
+	case m.Type != "":
+		what += " (type " + m.Type + ")"
+	}
+	if m.Coordinates != "" {
+		what += ", with coordinates in " + m.Coordinates
+	}
+	if m.Exchanged != nil && *m.Exchanged {
+		what += ", in the other order"
+	}
+	a.Say("%s", term.Hang("", "Read as "+strings.Join(facts, ", ")+". "+what+".", a.Width()))
+	for _, s := range t.Sheets {
+		name := quoted(s.Name, 60)
+		switch {
+		case s.Used && len(t.Sheets) > 1:
+			a.Say("  %s is used: %s", name, term.Count(s.Rows, "row", "rows"))
+		case s.Used:
+		case s.Hidden && !m.Hidden:
+			a.Say("  %s is hidden and not used: write hidden: yes into the mapping to use it", name)
+		default:
+			a.Say("  %s is not used: to read it instead, name it as sheet in the mapping", name)
+		}
+	}
+}
+
+func meaningOf(c *mapping.Column) string {
+	text := string(c.To)
+	switch {
+	case c.Open:
+		return text + "?"
+	case c.To == mapping.Number:
+		return "nothing: a running number"
+	case c.Unit != "":
+		return text + ", in " + string(c.Unit)
+	case c.Dates != "":
+		return text + ", " + string(c.Dates)
+	}
+	return text
+}
+
+// printValues prints the term of each of a column's values.
+func printValues(a *app.App, c mapping.Column) {
+	var pairs []string
+	for _, value := range slices.Sorted(maps.Keys(c.Values)) {
+		if len(pairs) == term.MaxItems {
+			pairs = append(pairs, "…")
+			break
+		}
+		meaning := c.Values[value]
+		if meaning == "" {
+			meaning = "not understood"
+		}
+		pairs = append(pairs, quoted(value, 40)+" is "+meaning)
+	}
+	if pairs != nil {
+		a.Say("%s", term.Hang(term.Clip(term.Line(c.Head), 30)+": ", strings.Join(pairs, ", "), a.Width()))
+	}
+}
+
+// print lists the lines that are in no draft, and the cells that were not understood. It gives a
+// few of each kind, so that a rare kind is not lost among thousands of another.
+func (acc *tableAccount) print(a *app.App) {
+	if acc.Places > 0 {
+		a.Say("%s with %s", term.Count(acc.Places, "place", "places"), term.Count(acc.Devices, "device", "devices"))
+	}
+	a.Say("%s used, %d left out", term.Count(acc.Used, "row", "rows"), acc.Skipped)
+	left := func(l importer.Left) (string, string) {
+		text := lineOf(l.Sheet, l.Line) + ": " + term.Line(l.Why)
+		if l.Text != "" {
+			text += ": " + quoted(l.Text, 60)
+		}
+		return string(l.Reason), text
+	}
+	printSome(a, "Rows that were left out", acc.Left, left)
+	printSome(a, "Lines that are no rows", acc.NotRows, left)
+	printSome(a, "Values that were not understood", byValue(acc.NotUnderstood), func(c importer.Cell) (string, string) {
+		at := lineOf(c.Sheet, c.Line)
+		if c.Rows > 1 {
+			at += fmt.Sprintf(" and %d more", c.Rows-1)
+		}
+		return c.Column + c.Why, fmt.Sprintf("%s, %s %s: %s", at, term.Line(c.Column), quoted(c.Value, 60), term.Line(c.Why))
+	})
+}
+
+// byValue joins the cells of a column that have the same value.
+func byValue(cells []importer.Cell) (out []importer.Cell) {
+	places := map[[3]string]int{}
+	for _, c := range cells {
+		key := [3]string{c.Column, c.Value, c.Why}
+		if i, isKnown := places[key]; isKnown {
+			out[i].Rows += c.Rows
+			continue
+		}
+		places[key] = len(out)
+		out = append(out, c)
+	}
+	return out
+}
+
+// printSome prints the first items of each kind under a title.
+func printSome[T any](a *app.App, title string, items []T, describe func(T) (kind, text string)) {
+	const ofEachKind, inAll = 3, 30
+	if len(items) == 0 {
+		return
+	}
+	a.Say("\n%s (%d):", title, len(items))
+	kinds, printed := map[string]int{}, 0
+	for _, item := range items {
+		kind, text := describe(item)
+		kinds[kind]++
+		if printed < inAll && (kinds[kind] <= ofEachKind || len(items) <= term.MaxItems) {
+			a.Say("%s", term.Hang("  ", text, a.Width()))
+			printed++
+		}
+	}
+	if printed < len(items) {
+		a.Say("  … and %d more (--json)", len(items)-printed)
+	}
+}
+
+func lineOf(sheet string, line int) string {
+	if sheet == "" {
+		return fmt.Sprintf("line %d", line)
+	}
+	return fmt.Sprintf("%s line %d", term.Clip(term.Line(sheet), 30), line)
+}

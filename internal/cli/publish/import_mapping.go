@@ -1,0 +1,115 @@
+package publish
+
+import (
+	"bytes"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/mapping"
+)
+
+// readMapping reads the file of --mapping. It returns nil if none is named.
+func readMapping(file string) (*mapping.Mapping, error) {
+	if file == "" {
+		return nil, nil
+	}
+	data, err := app.ReadLimited(file, draft.MaxDocument)
+	if err != nil {
+		return nil, err
+	}
+	m, err := mapping.Parse(file, data)
+	if err != nil {
+		return nil, app.Usage(err, "correct the mapping, and run the command again")
+	}
+	return m, nil
+}
+
+// mappingPath returns where the mapping is saved: beside the drafts.
+func (im *importing) mappingPath() string {
+	switch {
+	case im.out == "":
+		return baseName(im.file) + mapping.Suffix
+	case isDraftsFile(im.out) && !im.byCity:
+		return strings.TrimSuffix(strings.TrimSuffix(im.out, filepath.Ext(im.out)), ".drafts") + mapping.Suffix
+	}
+	return filepath.Join(im.out, baseName(im.file)+mapping.Suffix)
+}
+
+// saveMapping writes the mapping, and returns the file that holds it. Somebody may have worked on
+// a file that is there already. It is replaced only if it was given with --mapping, so that the new
+// one has all it says. Otherwise it stays, and isSaved is false.
+func (im *importing) saveMapping() (file string, isSaved bool, err error) {
+	in, given := im.input, im.opts.Mapping
+	file = im.mappingPath()
+	text := in.Mapping.Format(in.Questions)
+	if given != nil && len(given.Columns) > 0 && len(in.Questions) == 0 {
+		return im.mapping, true, nil
+	}
+	there, err := app.ReadLimited(file, draft.MaxDocument)
+	if err == nil && !sameFile(file, im.mapping) {
+		return file, bytes.Equal(there, text), nil
+	}
+	if _, err := os.Lstat(file); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return "", false, err
+	}
+	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil { //nolint:gosec // beside drafts, which are going to be public
+		return "", false, err
+	}
+	return file, true, app.WriteFile(file, text)
+}
+
+func sameFile(a, b string) bool {
+	first, errA := os.Stat(a)
+	second, errB := os.Stat(b)
+	return errA == nil && errB == nil && os.SameFile(first, second)
+}
+
+// stop ends an import whose mapping needs a person. It leaves that mapping to edit.
+func (im *importing) stop(a *app.App, cause error) error {
+	in := im.input
+	if _, isMissing := errors.AsType[*importer.MissingColumnsError](cause); isMissing {
+		return app.Usage(cause, "take these columns out of "+term.Line(im.mapping)+", or give them the heads that the file has")
+	}
+	file, isSaved, err := im.saveMapping()
+	if err != nil {
+		return err
+	}
+	if im.asJSON {
+		stopped := struct {
+			tableAccount
+			Mapping   string             `json:"mapping"`
+			Questions []mapping.Question `json:"questions"`
+		}{newTableAccount(in), file, append([]mapping.Question{}, in.Questions...)}
+		if err := term.PrintJSON(a.Out, stopped); err != nil {
+			return err
+		}
+	} else {
+		printMapping(a, in)
+	}
+	file = term.Line(file)
+	again := ", and run the command again with --mapping " + file
+	switch {
+	case !isSaved:
+		return app.Usage(cause, "no draft was made; "+file+" is there already: answer in it"+again+", or remove it")
+	case len(in.Questions) > 0:
+		return app.Usage(cause, "no draft was made; answer at each question mark in "+file+again)
+	case in.Mapping.Rows == mapping.Places:
+		return app.Usage(cause, "in "+file+", give a column the meaning site.label, or two site.latitude and site.longitude"+again)
+	}
+	return app.Usage(cause, "if the rows are places of one system, add --as NICKNAME; else give a column the meaning name in "+file+again)
+}
+
+// unreadable returns the error for a file that gives no table.
+func unreadable(err error) error {
+	if _, isPage := errors.AsType[*importer.CutShortError](err); isPage {
+		return app.Usage(err, "download all rows as one file, or follow the address with cityproof observe, which fetches every page")
+	}
+	return app.Usage(err, formatsHint)
+}

@@ -1,0 +1,279 @@
+package importer
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"google.golang.org/protobuf/proto"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/cell"
+	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/mapping"
+	"github.com/cityproof/cityproof/internal/register/vocabulary"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// Limits of a data use. A test compares them with the protos.
+const (
+	maxRecipients = 200
+	maxRetentions = 8
+	maxBases      = 5
+	maxCategories = 30
+	maxCitation   = 500  // characters
+	maxProhibited = 1000 // characters
+)
+
+// newPart makes the draft of a record that belongs to the row's system.
+func (r *row) newPart(suffix string) *draft.Draft {
+	d := r.im.newDraft(r.lang)
+	d.Body.SourceId, d.Body.ImportedFrom = r.d.Body.SourceId, r.d.Body.ImportedFrom
+	d.Body.Nickname = new(r.im.nickname(r.d.Nickname(), suffix))
+	return d
+}
+
+// dataUse returns the system's data use, and makes it on the first call.
+func (r *row) dataUse() *declarationv1.DataUse {
+	if r.use == nil {
+		r.use = r.newPart("data")
+		r.use.Body.Record = &declarationv1.Body_DataUse{DataUse: &declarationv1.DataUse{}}
+	}
+	return r.use.Body.GetDataUse()
+}
+
+// parts finishes the system's data use and assessments, and links them to it.
+func (r *row) parts() (out []*draft.Draft) {
+	if r.im.opt.Quote {
+		return nil
+	}
+	if r.use != nil {
+		if use := r.dataUse(); use.Name == nil && r.dep.Name != nil {
+			use.Name = proto.CloneOf(r.dep.Name)
+		}
+		out = append(out, r.use)
+	}
+	out = append(out, r.assessments()...)
+	for _, d := range out {
+		d.Provenance, d.EffectiveOn = r.d.Provenance, r.d.EffectiveOn
+		r.vet(d)
+		if d == r.use {
+			r.dep.DataUses = []string{d.Nickname()}
+		} else {
+			d.Body.GetAssessment().Covers = []string{r.d.Nickname()}
+		}
+	}
+	return out
+}
+
+// data fills what the row says of the system's data.
+func (r *row) data() {
+	r.personalData()
+	r.retention()
+	r.legalBases()
+	r.recipients()
+	if v, text := r.joined(mapping.ProhibitedUses); text != "" {
+		r.dataUse().ProhibitedUses = []*declarationv1.LocalizedText{r.local(r.fit(v, text, maxProhibited, v.To.Path()))}
+	}
+}
+
+// personalData takes a yes, a no, or the kinds of data.
+func (r *row) personalData() {
+	const path = "data_use.identifiability"
+	var kinds []value
+	answers := map[bool]value{}
+	for _, v := range r.values(mapping.PersonalData) {
+		if yes, err := cell.YesNoIn(v.text, r.lang); err == nil {
+			answers[yes] = v
+		} else if isNobody(v.text) {
+			answers[false] = v
+		} else {
+			kinds = append(kinds, v)
+		}
+	}
+	if yes, ok := answers[true]; ok {
+		r.dataUse().Identifiability = cmp.Or(r.dataUse().Identifiability, new(declarationv1.Identifiability_IDENTIFIABILITY_IDENTIFIABLE))
+		r.confirm(yes, path, "personal data are taken as identifiable, which is the stricter reading")
+	} else if _, ok := answers[false]; ok && kinds == nil {
+		r.dataUse().Identifiability = cmp.Or(r.dataUse().Identifiability, new(declarationv1.Identifiability_IDENTIFIABILITY_NONE))
+	}
+	terms, others := r.codes(mapping.PersonalData.Vocabulary(), kinds, maxCategories-1)
+	var texts []string
+	for _, v := range others {
+		text, _ := clean(v.text, false)
+		texts = append(texts, text)
+	}
+	if own := strings.Trim(strings.Join(texts, ", "), ", "); own != "" { // A list takes the code "other" once.
+		other := termOf(vocabulary.DPVPD, vocabulary.Other)
+		other.Other = r.local(r.fit(others[0], own, maxLabel, "data_use.categories"))
+		terms = append(terms, other)
+	}
+	if terms != nil {
+		r.dataUse().Categories = terms
+	}
+}
+
+// retention takes each different period. The places of one system may keep their data for several.
+func (r *row) retention() {
+	var periods []string
+	var first value
+	isPartial := false
+	for _, v := range r.values(mapping.Retention) {
+		period, err := cell.Duration(v.text, v.Unit)
+		switch {
+		case errors.Is(err, cell.ErrZero):
+			r.notUnderstood(v, "a retention of 0 is taken as not said")
+		case err != nil:
+			r.notUnderstood(v, "not taken as a retention: "+err.Error())
+		case slices.Contains(periods, period):
+			continue
+		case len(periods) == maxRetentions:
+			r.notUnderstood(v, "a data use has at most 8 periods")
+		default:
+			periods, first = append(periods, period), cmp.Or(first, v)
+			continue
+		}
+		isPartial = true
+	}
+	if periods == nil {
+		return
+	}
+	isPartial = r.isList && (isPartial || len(periods) > 1 || r.hasGaps(mapping.Retention))
+	r.confirm(first, "data_use.retention", "the file doesn't say what is kept so long")
+	for _, period := range periods {
+		what := words.In(r.lang).Text("import.kept")
+		if isPartial {
+			what = words.In(r.lang).Text("import.kept.some", "period", words.In(r.lang).Duration(period))
+		}
+		r.dataUse().Retention = append(r.dataUse().Retention, &declarationv1.Retention{
+			What: r.local(what), Mode: new(declarationv1.RetentionMode_RETENTION_MODE_FIXED), Duration: new(period)})
+	}
+}
+
+// legalBases takes a ground that the vocabulary has as its term, and any other text as the law's citation.
+func (r *row) legalBases() {
+	var grounds, laws []*declarationv1.LegalBasis
+	for _, v := range r.values(mapping.LegalBasis) {
+		var citations []string
+		for _, item := range splitAt(r.words(v), "\n;；") {
+			if t, ok := mapping.Code(mapping.LegalBases, item); ok && len(grounds)+len(laws) < maxBases-1 {
+				grounds = append(grounds, &declarationv1.LegalBasis{Term: termOf(t.Scheme, t.Code)})
+			} else if !isNobody(item) {
+				citations = append(citations, item)
+			}
+		}
+		switch {
+		case citations == nil && grounds == nil:
+			r.notUnderstood(v, "it names no ground and no law")
+		case citations == nil:
+		case len(grounds)+len(laws) == maxBases:
+			r.notUnderstood(v, "a data use has at most 5 legal bases")
+		default:
+			laws = append(laws, &declarationv1.LegalBasis{Citation: new(r.fit(v, strings.Join(citations, "; "), maxCitation, v.To.Path()))})
+		}
+	}
+	if len(grounds) == 1 && len(laws) == 1 {
+		grounds[0].Citation, laws = laws[0].Citation, nil
+	}
+	for _, basis := range append(grounds, laws...) {
+		r.dataUse().LegalBasis = append(r.dataUse().LegalBasis, basis)
+	}
+}
+
+var onlyNumber = regexp.MustCompile(`^[0-9., ]+$`)
+
+// recipients lists the organisations that get the data. A record holds 200. Of a longer list the
+// first 200 are recipients, and the whole list is an attachment.
+func (r *row) recipients() {
+	const path = "data_use.recipients"
+	var names []string
+	var last value
+	seen := map[string]bool{}
+	for _, v := range r.values(mapping.Recipients) {
+		text := r.cleaned(v, r.im.register == nil)
+		items := changes.SplitList(text)
+		if r.im.register == nil && strings.ContainsAny(text, "\n;；、") {
+			items = splitAt(text, "\n;；、")
+		}
+		if onlyNumber.MatchString(text) || isNobody(text) || len(text) > declaration.MaxAttachment/2 {
+			r.notUnderstood(v, "it is no list of the organisations' names")
+			continue
+		}
+		last = v
+		for _, v.text = range items {
+			if !seen[v.text] {
+				seen[v.text], names = true, append(names, v.text)
+			} else if !r.isList {
+				r.problem(v, "listed again: taken once (or its name holds a comma, and was cut there)")
+			}
+		}
+	}
+	for _, name := range names[:min(len(names), maxRecipients)] {
+		r.dataUse().Recipients = append(r.dataUse().Recipients, &declarationv1.Recipient{Party: &declarationv1.Party{
+			Name: new(r.fit(last, name, maxParty, path)), Role: new(declarationv1.PartyRole_PARTY_ROLE_THIRD_PARTY)}})
+	}
+	if len(names) <= maxRecipients {
+		return
+	}
+	last.text = fmt.Sprint(len(names))
+	const why = "more organisations than a record lists: the first 200 are recipients, all are in the attachment"
+	r.note(last, path, why)
+	r.problem(last, why)
+	r.attach(r.use, r.use.Nickname()+"-recipients.txt", "text/plain",
+		fmt.Sprintf("All %d organisations with access", len(names)), []byte(strings.Join(names, "\n")+"\n"))
+}
+
+// assessmentKinds has the kinds by the words for them in a column's head.
+var assessmentKinds = map[string]declarationv1.AssessmentKind{
+	"dpia": declarationv1.AssessmentKind_ASSESSMENT_KIND_DPIA, "aipd": declarationv1.AssessmentKind_ASSESSMENT_KIND_DPIA,
+	"eipd": declarationv1.AssessmentKind_ASSESSMENT_KIND_DPIA, "dsfa": declarationv1.AssessmentKind_ASSESSMENT_KIND_DPIA,
+	"geb": declarationv1.AssessmentKind_ASSESSMENT_KIND_DPIA, "pia": declarationv1.AssessmentKind_ASSESSMENT_KIND_PIA,
+	"iama": declarationv1.AssessmentKind_ASSESSMENT_KIND_IAMA, "fria": declarationv1.AssessmentKind_ASSESSMENT_KIND_FRIA,
+}
+
+// assessments makes a draft for each cell that tells of an assessment: by a word, by the day on
+// which it was completed, or by the address of its report.
+func (r *row) assessments() (out []*draft.Draft) {
+	const most = 10
+	for _, v := range r.values(mapping.Assessment) {
+		a := &declarationv1.Assessment{State: new(declarationv1.AssessmentState_ASSESSMENT_STATE_COMPLETED)}
+		term := v.term(v.text)
+		day, notDate := r.date(v)
+		switch {
+		case term == mapping.NotAssessed:
+			r.note(v, v.To.Path(), "the file says that none was made, not why or by when: add an exemption with its date")
+			continue
+		case len(out) == most:
+			r.notUnderstood(v, "a system has at most 10 assessments")
+			continue
+		case term != "":
+			a.State = new(declarationv1.AssessmentState(mapping.Assessment.EnumValue(term).Number()))
+		case notDate == nil && (r.im.opt.Now.IsZero() || day.String() <= declaration.DateOf(r.im.opt.Now).String()):
+			a.CompletedOn = new(day.String())
+		case strings.Contains(v.text, "://"):
+			if r.url(v) == "" {
+				continue
+			}
+			head, _ := clean(v.Head, false)
+			title, _ := shorten(cmp.Or(head, "?"), maxLabel)
+			a.Report = &declarationv1.Attachment{Title: &title, Url: new(v.text)}
+		default:
+			r.notUnderstood(v, whyUnlisted)
+			continue
+		}
+		for word := range strings.SplitSeq(slug(v.Head), "-") {
+			if kind, ok := assessmentKinds[word]; ok {
+				a.Kind = &kind
+			}
+		}
+		d := r.newPart("assessment")
+		d.Body.Record = &declarationv1.Body_Assessment{Assessment: a}
+		out = append(out, d)
+	}
+	return out
+}

@@ -1,0 +1,41 @@
+# Publication standard 1.0 of the Dutch Algorithm Register, which its own downloads follow.
+type: algorithm_or_ai
+dates: mixed
+columns:
+  lars: id
+  algorithm_id: id
+  name: name
+  description_short: summary
+  goal: purpose
+  organization: accountable
+  contact_email: contact
+  provider: vendor
+  status: status
+  begin_date: start
+  end_date: end
+  publication_category: impact
+  human_intervention: oversight
+  website: public_page
+  publiccode: source_code
+  url: url
+  category: {to: note, about: deployment.sectors}
+  proportionality: {to: note, about: deployment.alternatives_considered}
+  risks: {to: note, about: assessment.risks}
+  lawful_basis: {to: note, about: data_use.legal_basis}
+  lawful_basis_grouping: {to: note, about: data_use.legal_basis}
+  process_index_url: {to: note, about: data_use.legal_basis}
+  impacttoetsen: {to: note, about: deployment.assessments}
+  impacttoetsen_grouping: {to: note, about: deployment.assessments}
+  dpia: {to: note, about: deployment.assessments}
+  source_data: {to: note, about: data_use.categories}
+  source_data_grouping: {to: note, about: data_use.categories}
+  methods_and_models: {to: note, about: deployment.capabilities}
+  source_id: unused
+  lang: unused
+  tags: unused
+  uuid: unused
+  standard_version: unused
+  publication_dt: unused
+  org_id: unused
+  owner: unused
+  state: unused

@@ -1,0 +1,200 @@
+package importer
+
+import (
+	"errors"
+	"math"
+	"slices"
+	"strings"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/cell"
+	"github.com/cityproof/cityproof/internal/register/coordinates"
+	"github.com/cityproof/cityproof/internal/register/mapping"
+)
+
+// Limits of a site. A test compares them with the protos.
+const (
+	maxSiteID  = 100 // characters
+	maxCorners = 500
+)
+
+// site is what a row says of its place.
+type site struct {
+	label, id string
+	points    []mapping.Position
+	isArea    bool
+	direction *uint32
+	units     *uint32
+}
+
+// site reads the row's place. It returns false if the row has neither a label nor a point.
+func (r *row) site() (s site, ok bool) {
+	s.label = r.label()
+	if v, ok := r.firstSaid(mapping.SiteID); ok {
+		s.id = r.fit(v, r.line(v), maxSiteID, "deployment.sites")
+		r.id = s.id
+	}
+	if v, ok := r.firstSaid(mapping.SiteUnits); ok {
+		if n, err := cell.Count(v.text); err != nil {
+			r.notUnderstood(v, err.Error()+": the row counts as one device")
+		} else {
+			s.units = &n
+		}
+	}
+	if v, ok := r.firstSaid(mapping.Direction); ok {
+		if degrees, err := coordinates.Direction(v.text); err != nil {
+			r.notUnderstood(v, err.Error())
+		} else {
+			s.direction = &degrees
+		}
+	}
+	if r.im.locator != nil {
+		s.points, s.isArea = r.points()
+	}
+	if s.label == "" && s.points == nil && mapping.HasLetters(s.id) { // It is all that the place is known by.
+		s.label = s.id
+	}
+	return s, s.label != "" || s.points != nil
+}
+
+// firstSaid returns the first cell of a field that says something.
+func (r *row) firstSaid(f mapping.Field) (value, bool) {
+	if all := r.said(f); all != nil {
+		return all[0], true
+	}
+	return value{}, false
+}
+
+// label joins the place's name and its address.
+func (r *row) label() string {
+	var label string
+	var last value
+	for _, f := range []mapping.Field{mapping.Label, mapping.Address} {
+		cells := r.said(f)
+		i := slices.IndexFunc(cells, func(v value) bool { return mapping.HasLetters(v.text) })
+		if i < 0 {
+			for _, v := range cells {
+				r.notUnderstood(v, "a number is no name of a place")
+			}
+			continue
+		}
+		last = cells[i]
+		switch text := r.line(last); {
+		case strings.Contains(text, label):
+			label = text
+		case !strings.Contains(label, text):
+			label += ", " + text
+		}
+	}
+	return r.fit(last, label, maxLabel, "deployment.sites")
+}
+
+// points returns the row's points, or the corners of its area. It reports what is no place.
+func (r *row) points() ([]mapping.Position, bool) {
+	l := r.im.locator
+	written := func() value {
+		var heads []string
+		for _, col := range l.Columns() {
+			heads = append(heads, r.im.Table.Columns[col].Head)
+		}
+		return r.valueOf(strings.Join(heads, ", "), mapping.Point, l.Text(r.cells))
+	}
+	points, isArea, err := l.Read(r.cells)
+	switch {
+	case err != nil && l.Text(r.cells) == "":
+		r.unsaid(written())
+		return nil, false
+	case errors.Is(err, coordinates.ErrZero):
+		err = errors.New("0, 0 is no point")
+	case err == nil && isArea && (len(points) < 3 || len(points) > maxCorners):
+		err = errors.New("an area has 3 to 500 corners")
+	}
+	if err != nil {
+		r.notUnderstood(written(), "not taken as a place: "+err.Error())
+		return nil, false
+	}
+	p := points[0]
+	if inside, isKnown := coordinates.InCountry(r.im.country, p.Latitude, p.Longitude); inside || !isKnown {
+		if r.im.spread.isFar(p) {
+			r.problem(written(), "the point lies far from nearly all others")
+		}
+		return points, isArea
+	}
+	if inside, _ := coordinates.InCountry(r.im.country, p.Longitude, p.Latitude); inside && r.im.Mapping.Exchanged == nil {
+		r.notUnderstood(written(), "not taken as a place: it lies outside "+r.im.country+", and inside if latitude and longitude are exchanged")
+		return nil, false
+	}
+	r.confirm(written(), "deployment.sites", "the point lies outside "+r.im.country)
+	r.problem(written(), "the point lies outside "+r.im.country)
+	return points, isArea
+}
+
+// sites returns a site for each of the points, or one for an area or a label.
+func (s site) sites() []*declarationv1.Site {
+	newSite := func() *declarationv1.Site {
+		return &declarationv1.Site{Label: optional(s.label), Id: optional(s.id), Direction: s.direction}
+	}
+	var points []*declarationv1.Point
+	for _, p := range s.points {
+		points = append(points, &declarationv1.Point{LatitudeE7: &p.Latitude, LongitudeE7: &p.Longitude})
+	}
+	if s.isArea || len(points) < 2 {
+		one := newSite()
+		one.Units = s.units
+		if s.isArea {
+			one.Area = &declarationv1.Area{Corners: points}
+		} else if points != nil {
+			one.Point = points[0]
+		}
+		return []*declarationv1.Site{one}
+	}
+	var out []*declarationv1.Site
+	for i, p := range points {
+		out = append(out, newSite())
+		out[i].Point = p
+	}
+	return out
+}
+
+// spread is the circle in which nearly all points of a table lie.
+type spread struct {
+	middle mapping.Position
+	radius float64 // in kilometres; 0 if the table has too few points to tell
+}
+
+// measure finds the spread from some hundred rows.
+func (im *importer) measure() (s spread) {
+	const sample, fewest = 500, 20
+	var all []mapping.Position
+	var latitudes, longitudes []int32
+	for i := 0; i < len(im.Table.Rows); i += len(im.Table.Rows)/sample + 1 {
+		if points, _, err := im.locator.Read(im.Table.Rows[i]); err == nil {
+			all = append(all, points[0])
+			latitudes, longitudes = append(latitudes, points[0].Latitude), append(longitudes, points[0].Longitude)
+		}
+	}
+	if len(all) < fewest {
+		return s
+	}
+	slices.Sort(latitudes)
+	slices.Sort(longitudes)
+	s.middle = mapping.Position{Latitude: latitudes[len(all)/2], Longitude: longitudes[len(all)/2]}
+	var distances []float64
+	for _, p := range all {
+		distances = append(distances, s.distance(p))
+	}
+	slices.Sort(distances)
+	const town = 10 // km; no city is so small that a point this near is suspect
+	s.radius = max(distances[len(all)*9/10], town)
+	return s
+}
+
+// distance returns how far a point is from the middle, in whole kilometres.
+func (s spread) distance(p mapping.Position) float64 {
+	const kilometres = 111.32e-7 // in one unit of latitude
+	north := float64(p.Latitude) - float64(s.middle.Latitude)
+	east := (float64(p.Longitude) - float64(s.middle.Longitude)) * math.Cos(float64(s.middle.Latitude)*1e-7*math.Pi/180)
+	return math.Round(math.Hypot(north, east) * kilometres)
+}
+
+func (s spread) isFar(p mapping.Position) bool { return s.radius > 0 && s.distance(p) > 4*s.radius }

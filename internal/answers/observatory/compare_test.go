@@ -240,11 +240,27 @@ func TestTextsThatAreCutShortAreHeld(t *testing.T) {
 	r.want(quiet+" Held: the column doel in 3 rows cut short at 3 organisations, while the register's dates stood still.", 0)
 }
 
-func TestALostColumnIsReported(t *testing.T) {
+func TestALostColumnHoldsTheReading(t *testing.T) {
+	const held = quiet + " Held: the whole reading, because the file has no column impactassessment any more."
 	r := newRegister(t, "CC0")
-	for _, row := range r.rows {
-		delete(row, "impactassessment")
+	lose := func() {
+		for _, row := range r.rows {
+			delete(row, "impactassessment")
+		}
 	}
+	lose()
+	r.set(1, "doel", "Telt mensen.")
+	r.rows = r.rows[:199]
+	r.want(held, 0)
+	r.want(held, 0)
+	r.decide(Dismissed)
+	r.want(quiet, 0)
+	r.decide(Accepted)
+	r.want("0 new. 1 changed. 1 missing for the first time.", 1)
+	r.set(199, "impactassessment", "Ja")
+	r.want(quiet+" 1 gone.", 2)
+	lose()
+	r.want(held, 0)
 	data, _ := json.Marshal(r.rows)
 	reading, err := r.source.Read(data, r.now, r.now)
 	if err != nil {

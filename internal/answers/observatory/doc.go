@@ -1,7 +1,8 @@
 // Package observatory follows public registers that others keep, and decides what an observer
 // publishes of them. deploy/observing.md is the guide for users.
 //
-// A [Store] fetches the files of one source. [Source.Read] turns a file into rows.
+// A [Store] fetches the files of one source, and joins the pages of a register that answers in
+// parts. [Source.Read] turns a file into rows.
 // [State.Compare] holds the rows against the records in the observer's log and returns drafts.
 // The log is the only account of what was published, so an interrupted run can be repeated.
 //
@@ -20,11 +21,12 @@
 //  7. A row that comes under a new id, with the organisation and name of one that went, continues it.
 //     So does one that differs only in its organisation. A file that repeats many rows under new ids is refused.
 //  8. A rewording is quiet unless a number, a negation or a name comes or goes (package changes).
+//  9. A file that lacks a column which the mapping or the published records have is held whole.
+//  10. Cells are compared only within one shape of a register's file (Source.reader).
 //
 // A row with a held cell is not published until a person decides. Every read is bounded (I8).
 //
 // # What it does not do
 //
 // It does not sign or send. It can't tell a scraper's mistake in one or two rows from an act.
-// It reads one file per source, and no API that comes in pages.
 package observatory

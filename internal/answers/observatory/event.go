@@ -26,6 +26,7 @@ const (
 	Renamed Kind = "renamed" // its organisation has a new name in all rows
 	Anew    Kind = "anew"    // only the register's own date moved
 	Tidied  Kind = "tidied"  // only capitals, the id or the set of columns differ
+	Reread  Kind = "reread"  // it comes from another shape of the register's file, and is not compared
 	Gone    Kind = "gone"
 	Back    Kind = "back"
 	Missed  Kind = "missing" // for the first time
@@ -110,6 +111,8 @@ func (c *comparison) kind(p *pair) Kind {
 		return Back
 	case changed:
 		return Changed
+	case p.reread() && content(p.record.Body) != content(p.row.Body):
+		return Reread
 	case redated:
 		return Anew
 	case tidied || p.id != RowID(p.record.Body):
@@ -141,6 +144,9 @@ func (c *comparison) draft(p *pair, kind Kind, wasHeld bool) *draft.Draft {
 	}
 	if kind == Back {
 		d.Operation = declaration.Reinstate
+	}
+	if kind == Reread {
+		kind = Tidied // To a reader both say that the copy changed, and the register did not.
 	}
 	d.Body.Nonce, d.Body.Reason = nil, &declarationv1.LocalizedText{}
 	for _, tag := range slices.Compact([]string{d.Body.GetLanguage(), "en"}) {
@@ -209,7 +215,8 @@ func Summary(events []Event, waiting []*Hold) string {
 		kind Kind
 		text string
 	}{
-		{Anew, "published anew"}, {Gone, "gone"}, {Back, "back"}, {Missed, "missing for the first time"},
+		{Anew, "published anew"}, {Reread, "copied again from a file of another shape"},
+		{Gone, "gone"}, {Back, "back"}, {Missed, "missing for the first time"},
 		{Delayed, "changed but held"}, {Refused, "not fit to publish"},
 	} {
 		if count[k.kind] > 0 {

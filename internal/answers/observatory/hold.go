@@ -29,6 +29,7 @@ const (
 	WholeColumn Doubt = "column"      // rule 3
 	SameChange  Doubt = "same_change" // rule 4
 	ManyMissing Doubt = "missing"     // rule 6
+	LostColumn  Doubt = "lost_column" // rule 9; its one cell is of no row
 )
 
 // Hold is a set of differences that a person decides together. It is never deleted.
@@ -79,6 +80,8 @@ func (h *Hold) String() string {
 	l, n := words.English(), len(cells)
 	where := l.Text("observed.organisations", "n", organisations(cells))
 	switch {
+	case h.Doubt == LostColumn:
+		return fmt.Sprintf("the whole reading, because the file has no column %s any more", h.Column)
 	case h.Column == rowColumn:
 		return fmt.Sprintf("%s of %s missing at once", l.Text("observed.rows", "n", n), where)
 	case h.Doubt == ManyMissing:

@@ -7,7 +7,6 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -96,20 +95,15 @@ func (s Source) tableOptions() table.Options {
 	return table.Options{Country: s.Country, Language: s.Language}
 }
 
-// Lost returns the columns that published records have and no row has. Changes in them go unseen.
-func (r *Reading) Lost(published Published) []changes.Column {
-	lost := map[changes.Column]string{}
-	for _, record := range published {
-		if record.Body != nil && !record.Withdrawn {
-			maps.Copy(lost, cellsOf(record.Body))
+// FilesOf returns the attachments that the drafts name.
+func (r *Reading) FilesOf(drafts []*draft.Draft) []importer.File {
+	named := map[string]bool{}
+	for _, d := range drafts {
+		for _, f := range d.Files {
+			named[f.Name] = true
 		}
 	}
-	for _, row := range r.rows {
-		for column := range cellsOf(row.Body) {
-			delete(lost, column)
-		}
-	}
-	return slices.Sorted(maps.Keys(lost))
+	return slices.DeleteFunc(slices.Clone(r.Files), func(f importer.File) bool { return !named[f.Name] })
 }
 
 func (r *Reading) wants(d *draft.Draft) bool {

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
@@ -26,18 +25,9 @@ type State struct {
 	Tried    time.Time `json:"tried,omitzero"`    // the last run
 	Error    string    `json:"error,omitempty"`   // of the last run
 	Cache    Cache     `json:"cache,omitzero"`
-}
 
-// Record is a row as the observer's log has it. Body is nil if it must be left alone: it is
-// erased, or a person withdrew it.
-type Record struct {
-	Subject   string
-	Withdrawn bool
-	Body      *declarationv1.Body
+	packer *packer
 }
-
-// Published holds the records of one source by RowID.
-type Published map[string]Record
 
 // Last returns the last reading, or zero.
 func (s *State) Last() Stamp {
@@ -88,16 +78,22 @@ func (s *State) remember(published Published, row string, r Record) {
 	if r.Body != nil {
 		s.Titles[row] = rowColumn.Fingerprint(Title(r.Body))
 	}
-	published[row], s.Rows[r.Subject] = r, row
+	if s.packer == nil {
+		s.packer = &packer{}
+	}
+	published[row], s.Rows[r.Subject] = s.packer.pack(r), row
 }
 
 // Commit notes that the events of a reading are in the log.
 func (s *State) Commit(published Published, r *Reading, events []Event) {
+	if s.Stopped() {
+		return
+	}
 	done := map[string]bool{}
 	for _, e := range events {
 		if d := e.Draft; d != nil {
 			delete(published, RowID(e.old))
-			s.remember(published, RowID(d.Body), Record{cmp.Or(d.Target, d.Subject.String()), e.Kind == Gone, d.Body})
+			s.remember(published, RowID(d.Body), Record{Subject: cmp.Or(d.Target, d.Subject.String()), Withdrawn: e.Kind == Gone, Body: d.Body})
 			done[RowID(d.Body)] = true
 			delete(s.Missing, RowID(e.old))
 		}

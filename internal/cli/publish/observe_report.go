@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/answers/observatory"
+	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -18,6 +19,7 @@ type observation struct {
 	Events  []observatory.Event `json:"events"`
 	Held    []*observatory.Hold `json:"held"`
 	Lost    []changes.Column    `json:"lost_columns,omitempty"`
+	Stopped bool                `json:"stopped,omitempty"` // by a lost column
 }
 
 // add takes in a reading. The rows of a starting point don't count as new.
@@ -28,6 +30,15 @@ func (o *observation) add(r *observatory.Reading, events []observatory.Event, he
 	// Each reading says anew which rows are not published.
 	o.Events = append(slices.DeleteFunc(o.Events, func(e observatory.Event) bool { return e.Draft == nil }), events...)
 	o.To, o.Held, o.Summary = r.Stamp, held, observatory.Summary(o.Events, held)
+}
+
+// tell prints a report as the flags ask.
+func (o *observer) tell(report observation) error {
+	if o.asJSON {
+		return term.PrintJSONLine(o.a.Out, report)
+	}
+	o.print(report)
+	return nil
 }
 
 func (o *observer) print(report observation) {
@@ -43,6 +54,9 @@ func (o *observer) print(report observation) {
 	o.say("%s", report.Summary)
 	for _, column := range report.Lost {
 		o.item("warning", "The file has no column "+string(column)+" any more, so changes in it go unseen.")
+	}
+	if report.Stopped {
+		o.item("held", "Nothing of this file is published until the column is back, or you accept its loss: see cityproof observe held.")
 	}
 	for _, kind := range []observatory.Kind{observatory.Changed, observatory.Gone, observatory.Back, observatory.Missed,
 		observatory.Delayed, observatory.Refused, observatory.Anew, observatory.New} {

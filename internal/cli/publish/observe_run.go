@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"runtime/debug"
 	"strings"
 	"time"
 
@@ -29,6 +30,20 @@ type observing struct {
 	p     publisher
 	dry   bool
 	since string
+
+	failOnHeld bool
+	held       []string // the sources in which something is held
+}
+
+// exitHeld is the exit code of --fail-on-held. No other outcome has it.
+const exitHeld = 4
+
+// gcPercent is how far the heap grows between two collections. A reading keeps all its rows in
+// memory until they are published, and Go's default would take as much again.
+const gcPercent = 40
+
+func (r *observing) heldFlag(cmd *cobra.Command) {
+	cmd.Flags().BoolVar(&r.failOnHeld, "fail-on-held", false, "exit with code 4 if all went well and something is held")
 }
 
 func (o *observer) tryCommand() *cobra.Command {
@@ -44,6 +59,7 @@ a folder or a repository from that day as if nothing had been published.`,
 		RunE:    func(cmd *cobra.Command, args []string) error { return r.once(cmd.Context(), args) },
 	}
 	r.p.Flags(cmd)
+	r.heldFlag(cmd)
 	cmd.Flags().StringVar(&r.since, "since", "", "begin with the version of this `day`")
 	cmd.Flags().BoolVar(&o.asJSON, "json", false, "print one line of JSON for each source")
 	return cmd
@@ -71,8 +87,11 @@ minute within half an hour after that local time.`,
 		},
 	}
 	r.p.flags(cmd)
+	r.heldFlag(cmd)
+	cmd.Flags().BoolVar(&o.asJSON, "json", false, "print one line of JSON for each reading, and all else to standard error")
 	cmd.Flags().StringVar(&r.since, "since", "", "begin a new source with the version of this `day`")
 	cmd.Flags().StringVar(&daily, "daily", "", "keep running, and read at this `time` each day")
+	cmd.MarkFlagsMutuallyExclusive("daily", "fail-on-held")
 	return cmd
 }
 
@@ -137,7 +156,11 @@ func (r *observing) once(ctx context.Context, names []string) error {
 			return err
 		}
 	}
+	if r.a.Getenv("GOGC") == "" {
+		debug.SetGCPercent(gcPercent)
+	}
 	var failed error
+	r.held = nil
 	for _, s := range sources {
 		if s.Paused {
 			r.a.Note("%s is paused.", s.Name)
@@ -147,6 +170,13 @@ func (r *observing) once(ctx context.Context, names []string) error {
 			}
 			failed = errors.Join(failed, fmt.Errorf("observing %s: %w", s.Name, err))
 		}
+	}
+	if failed == nil && r.failOnHeld && len(r.held) > 0 {
+		hint := "cityproof observe held lists it; all that is not held was published"
+		if r.dry {
+			hint = "nothing was sent; cityproof observe run would hold it for a person"
+		}
+		return &app.HintError{Err: fmt.Errorf("something is held in %s", strings.Join(r.held, ", ")), Hint: hint, Code: exitHeld}
 	}
 	return failed
 }
@@ -187,19 +217,19 @@ func (r *observing) source(ctx context.Context, s observatory.Source, since time
 	if err != nil {
 		return app.Unknown(err, "check the source's address in "+r.file)
 	}
-	return r.replay(ctx, s, store, published, snapshots)
+	err = r.replay(ctx, s, store, published, snapshots)
+	if len(store.Waiting()) > 0 || store.Stopped() {
+		r.held = append(r.held, s.Name)
+	}
+	return err
 }
 
 // replay compares and publishes the snapshots in order. It skips a broken one if a later one exists.
 func (r *observing) replay(ctx context.Context, s observatory.Source, store *observatory.Store, published observatory.Published, snapshots []observatory.Snapshot) error {
 	report := observation{Source: s.Name, From: store.Last()}
 	for i, snapshot := range snapshots {
-		var reading *observatory.Reading
 		var events []observatory.Event
-		data, err := snapshot.Load()
-		if err == nil {
-			reading, err = s.Read(data, snapshot.At, r.a.Now())
-		}
+		reading, err := r.read(s, store, snapshot)
 		if err == nil {
 			events, err = store.Compare(published, reading, r.config.Alarm)
 		}
@@ -212,32 +242,53 @@ func (r *observing) replay(ctx context.Context, s observatory.Source, store *obs
 		if !r.dry {
 			report = observation{Source: s.Name, From: store.Last()}
 		}
-		report.Lost = reading.Lost(published)
+		report.Lost, report.Stopped = reading.Lost(published), store.Stopped()
 		report.add(reading, events, store.Waiting(), r.dry && len(published) == 0 && i < len(snapshots)-1)
 		if !r.dry {
-			r.print(report)
-			if err := r.send(ctx, s, store, data, reading, events); err != nil {
+			if err := r.tell(report); err != nil {
+				return err
+			}
+			if err := r.send(ctx, s, store, reading, events); err != nil {
 				return err
 			}
 		}
 		store.Commit(published, reading, events)
 		store.Position = snapshot.At
 	}
-	if r.asJSON {
-		return term.PrintJSONLine(r.a.Out, report)
+	if !r.dry {
+		return nil
 	}
-	if r.dry {
-		r.print(report)
+	err := r.tell(report)
+	if !r.asJSON {
 		r.say("Nothing was sent. cityproof observe run publishes it.")
 	}
-	return nil
+	return err
 }
 
-// send keeps the raw file of a reading and publishes its drafts.
-func (r *observing) send(ctx context.Context, s observatory.Source, store *observatory.Store, data []byte, reading *observatory.Reading, events []observatory.Event) error {
-	if _, err := store.Keep(data); err != nil {
-		return err
+// read loads one version of a source, and keeps its raw file.
+func (r *observing) read(s observatory.Source, store *observatory.Store, snapshot observatory.Snapshot) (*observatory.Reading, error) {
+	data, err := r.load(store, snapshot)
+	if err == nil && !r.dry {
+		_, err = store.Keep(data)
 	}
+	if err != nil {
+		return nil, err
+	}
+	return s.Read(data, snapshot.At, r.a.Now())
+}
+
+// load returns one version of a source, and shows how far its pages have come.
+func (o *observer) load(store *observatory.Store, snapshot observatory.Snapshot) ([]byte, error) {
+	report, end := o.a.Progress("reading pages")
+	defer end()
+	store.Progress = func(rows, total int) {
+		report(uint64(rows), uint64(max(total, rows+1))) //nolint:gosec // not negative
+	}
+	return snapshot.Load()
+}
+
+// send publishes the drafts of a reading.
+func (r *observing) send(ctx context.Context, s observatory.Source, store *observatory.Store, reading *observatory.Reading, events []observatory.Event) error {
 	drafts, err := r.introduction(ctx)
 	if err != nil {
 		return err
@@ -273,12 +324,16 @@ func (r *observing) send(ctx context.Context, s observatory.Source, store *obser
 	if err != nil {
 		return err
 	}
-	for _, f := range reading.Files {
+	for _, f := range reading.FilesOf(drafts) {
 		if err := app.WriteFile(filepath.Join(dir, f.Name), f.Content); err != nil {
 			return err
 		}
 	}
-	return r.p.publish(ctx, r.a, []*source{{file: dir, name: filepath.Join(dir, "row"), data: data, drafts: drafts, files: folder{dir}}})
+	if out := r.a.Out; r.asJSON {
+		r.a.Out = r.a.Err
+		defer func() { r.a.Out = out }()
+	}
+	return r.p.publish(ctx, r.a, []*source{{file: dir, name: filepath.Join(dir, "row"), data: []byte(reading.SHA256), drafts: drafts, files: folder{dir}}})
 }
 
 // introduction returns the observer's member record if the log has none. The pages take the

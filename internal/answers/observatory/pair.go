@@ -1,0 +1,171 @@
+package observatory
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/draft"
+)
+
+// pair is a published record and its row. Either may be absent, and then has no cells.
+type pair struct {
+	id       string
+	record   Record
+	row      *draft.Draft
+	old, new map[changes.Column]string
+	holds    map[changes.Column]*Hold
+}
+
+// reread reports whether the row comes from another shape of the register's file than its record.
+// Their cells then differ in spelling, and can't be compared.
+func (p *pair) reread() bool {
+	return p.row != nil && p.row.Body.GetSource().GetReader() != p.record.Body.GetSource().GetReader()
+}
+
+// differs reports whether both sides have the column and say different things in it.
+func (p *pair) differs(column changes.Column) bool {
+	old, had := p.old[column]
+	new, has := p.new[column]
+	return had && has && (!p.reread() || column == sitesColumn) && !column.Same(old, new)
+}
+
+func (p *pair) cell(column changes.Column) *Cell {
+	b := p.record.Body
+	return &Cell{Row: p.id, Title: Title(b), Organisation: changes.Organisation(b), Old: p.old[column], New: p.new[column]}
+}
+
+// pair finds the record of each row: by its id, or else by what it says (rule 7). A row that is
+// just as its record has it gets no pair.
+func (c *comparison) pair(published Published) {
+	if c.Missing == nil {
+		c.Missing = map[string]time.Time{}
+	}
+	unseen := c.pairByID(published)
+	barred := map[string]bool{}
+	for id, r := range unseen {
+		if r.packed == nil && c.Titles[id] != "" {
+			barred[c.Titles[id]] = true
+		}
+		if r.packed == nil || r.Withdrawn {
+			delete(unseen, id)
+		} else {
+			unseen[id] = r.unpack()
+		}
+	}
+	c.rejoin(unseen, content, true)
+	c.rejoin(unseen, Title, false)
+	c.rejoin(unseen, anonymousContent, false)
+	c.pairs = slices.DeleteFunc(c.pairs, func(p *pair) bool {
+		return p.record.Body == nil && barred[rowColumn.Fingerprint(Title(p.row.Body))]
+	})
+	for _, id := range slices.Sorted(maps.Keys(unseen)) {
+		c.pairs = append(c.pairs, &pair{id: id, record: unseen[id]})
+	}
+	for _, p := range c.pairs {
+		if p.record.Body == nil {
+			continue
+		}
+		c.known++
+		p.old, p.holds = cellsOf(p.record.Body), map[changes.Column]*Hold{}
+		p.old[rowColumn] = "listed"
+		if p.row == nil {
+			p.new = map[changes.Column]string{rowColumn: "missing"}
+			c.Missing[p.id] = cmp.Or(c.Missing[p.id], c.reading.At)
+		} else {
+			p.new = cellsOf(p.row.Body)
+			c.knownRows[digestOf(p.row.Body, p.new)] = true
+			delete(c.Missing, RowID(p.record.Body))
+		}
+	}
+}
+
+// pairByID pairs the rows with the records of their ids, and returns the other records.
+func (c *comparison) pairByID(published Published) (unseen Published) {
+	held := map[string]bool{}
+	for _, h := range c.Holds {
+		for _, cell := range h.Open() {
+			held[cell.Row] = true
+		}
+	}
+	unseen = maps.Clone(published)
+	for _, row := range c.reading.rows {
+		id := RowID(row.Body)
+		record, ok := published[id]
+		delete(unseen, id)
+		switch {
+		case ok && record.packed == nil, !ok && !c.reading.wants(row):
+		case ok && !record.Withdrawn && !held[id] && record.packed.digest == digestOf(row.Body, cellsOf(row.Body)):
+			c.known++
+			c.knownRows[record.packed.digest] = true
+			delete(c.Missing, id)
+		default:
+			c.pairs = append(c.pairs, &pair{id: id, record: record.unpack(), row: row})
+		}
+	}
+	return unseen
+}
+
+// rejoin moves unseen records to the new rows with the same key. It pairs several with one key only
+// if they are interchangeable.
+func (c *comparison) rejoin(unseen Published, key func(*declarationv1.Body) string, interchangeable bool) {
+	if len(unseen) == 0 {
+		return
+	}
+	gone, fresh := c.group(unseen, key)
+	for k, ids := range gone {
+		if k != "" && len(ids) == len(fresh[k]) && (len(ids) == 1 || interchangeable) {
+			for i, id := range ids {
+				fresh[k][i].record = unseen[id]
+				delete(unseen, id)
+			}
+		}
+	}
+}
+
+// group returns the ids of the unseen records, and the rows without a record, by their key.
+func (c *comparison) group(unseen Published, key func(*declarationv1.Body) string) (gone map[string][]string, fresh map[string][]*pair) {
+	gone, fresh = map[string][]string{}, map[string][]*pair{}
+	for _, id := range slices.Sorted(maps.Keys(unseen)) {
+		k := key(unseen[id].Body)
+		gone[k] = append(gone[k], id)
+	}
+	for _, p := range c.pairs {
+		if p.record.Body == nil {
+			k := key(p.row.Body)
+			fresh[k] = append(fresh[k], p)
+		}
+	}
+	return gone, fresh
+}
+
+// content is equal for rows that say the same.
+func content(b *declarationv1.Body) string {
+	d := digestOf(b, cellsOf(b))
+	return string(d[:])
+}
+
+// anonymousContent is like content without the organisation. Many organisations use one vendor's
+// text, so it is empty for a row without a date of its own.
+func anonymousContent(b *declarationv1.Body) string {
+	cells := cellsOf(b)
+	if cells[dateColumn] == "" {
+		return ""
+	}
+	maps.DeleteFunc(cells, func(column changes.Column, _ string) bool { return column.Meaning() == "organisation" })
+	return fmt.Sprintf("%x", digestOf(nil, cells))
+}
+
+// copies counts the new rows that say the same as a known row of this reading.
+func (c *comparison) copies() (n int) {
+	for _, p := range c.pairs {
+		if c.known > 0 && p.record.Body == nil && c.knownRows[digestOf(p.row.Body, cellsOf(p.row.Body))] {
+			n++
+		}
+	}
+	return n
+}

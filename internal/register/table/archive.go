@@ -63,11 +63,7 @@ func readZip(data []byte, opt Options) (*Table, error) {
 	case byExtension[".iwa"] != nil:
 		return nil, &RefusedError{"an Apple Numbers document", asSheet}
 	case len(byExtension[".kml"]) == 1:
-		text, err := a.read(byExtension[".kml"][0])
-		if err != nil {
-			return nil, err
-		}
-		return readText(text, opt)
+		return readKMZ(a, byExtension[".kml"][0], opt)
 	}
 	return nil, &RefusedError{"a zip archive", asInner}
 }

@@ -88,12 +88,13 @@ func (p *page) isLatin() bool {
 // doubts reports whether t reads so much better than the workspace's page that a person must choose.
 func (t *trial) doubts(home *trial) bool {
 	switch {
-	case home.script != nil && t.script == nil && home.score >= 0.6:
+	case home.script != nil && t.script == nil && t.page != pages[0] && home.score >= 0.6:
 		return false // single bytes seldom pair up to nothing but everyday characters
 	case t.isLatin() && home.isLatin() && t.odd == 0 && home.odd > 0:
 		return t.score > home.score // they differ in few letters, so one odd word is much
-	case t.page == pages[0] && !home.isLatin() && t.odd < home.odd:
-		return t.score >= 0.5 // cp1256 has most French letters too
+	case t.page == pages[0] && home.script == nil && !home.isLatin() && t.text != home.text:
+		// cp1256 has most French letters too, so only a few words show the difference.
+		return t.odd < home.odd && t.score >= 0.5 || t.odd == home.odd && t.score >= home.score
 	}
 	return t.score >= plausible && t.score >= home.score+lead
 }

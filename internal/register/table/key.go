@@ -47,6 +47,7 @@ func nameColumns(columns []Column) {
 		columns[i].Head = oneLine(columns[i].Head)
 		first[columns[i].Head] = i
 	}
+	last := map[string]int{} // the number that each repeated head has reached
 	for i := range columns {
 		base := columns[i].Head
 		if base != "" && first[base] == i {
@@ -56,11 +57,12 @@ func nameColumns(columns []Column) {
 			base = fmt.Sprintf("column %d", i+1)
 		}
 		head := base
-		for n := 2; ; n++ {
+		for {
 			if _, taken := first[head]; !taken {
 				break
 			}
-			head = fmt.Sprintf("%s (%d)", base, n)
+			last[base] = max(last[base], 1) + 1
+			head = fmt.Sprintf("%s (%d)", base, last[base])
 		}
 		first[head] = i
 		columns[i].Head = head

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"regexp"
 	"slices"
 	"strings"
@@ -19,10 +20,10 @@ func readMarkup(text []byte) (*Table, error) {
 	}
 	switch root {
 	case "kml", "folder", "placemark":
-		return readKML(text)
+		return readKML(bytes.NewReader(text))
 	case "document":
 		if bytes.Contains(text, []byte("<Placemark")) {
-			return readKML(text)
+			return readKML(bytes.NewReader(text))
 		}
 	case "html", "head", "body", "table", "div", "meta", "title", "script", "style", "p", "h1", "pre", "br":
 		return nil, &RefusedError{"a web page (HTML)", asSheet}
@@ -59,9 +60,30 @@ type kmlKey struct {
 	data bool
 }
 
-func readKML(text []byte) (*Table, error) {
+// readKMZ streams the KML in an archive, which is many times as large unpacked. That works only for
+// sound UTF-8. Anything else is unpacked, so that it is decoded, or its fault named, like any text.
+func readKMZ(a *archive, part string, opt Options) (*Table, error) {
+	r, err := a.open(part, maxUnpacked, errUnpacked)
+	if err != nil {
+		return nil, err
+	}
+	defer r.Close()
+	if opt.Encoding == "" || opt.Encoding == "utf-8" {
+		if t, err := readKML(r); err == nil && len(t.Rows) > 0 {
+			t.Encoding = "utf-8"
+			return t, nil
+		}
+	}
+	text, err := a.read(part)
+	if err != nil {
+		return nil, err
+	}
+	return readText(text, opt)
+}
+
+func readKML(text io.Reader) (*Table, error) {
 	r := &kmlReader{table: Table{Container: "kml"}, columns: map[kmlKey]int{}, cells: map[int]string{}}
-	if err := walkXML(bytes.NewReader(text), visitor{r.start, r.text, r.end}); err != nil {
+	if err := walkXML(text, visitor{r.start, r.text, r.end}); err != nil {
 		return nil, fmt.Errorf("reading KML: %w", err)
 	}
 	if r.count == 0 && r.linked {
@@ -90,7 +112,9 @@ func (r *kmlReader) start(name string, attrs attributes) error {
 }
 
 func (r *kmlReader) text(text []byte) {
-	if len(r.path) > 0 {
+	if len(r.buf) > maxToken {
+		r.err = errToken
+	} else if len(r.path) > 0 {
 		r.buf = append(r.buf, text...)
 	}
 }
@@ -159,11 +183,14 @@ func (r *kmlReader) addCoordinates() {
 		return
 	}
 	list := "(" + strings.Join(positions, ", ") + ")"
+	r.spend(len(list)) // a stream can bring more shapes than memory holds
 	switch {
-	case slices.Contains(r.path, "outerboundaryis"):
-		r.rings = slices.Insert(r.rings, 0, list)
 	case slices.Contains(r.path, "polygon"):
 		r.rings = append(r.rings, list)
+		if slices.Contains(r.path, "outerboundaryis") {
+			r.rings[len(r.rings)-1] = r.rings[0]
+			r.rings[0] = list
+		}
 	case slices.Contains(r.path, "point"):
 		r.shapes = append(r.shapes, "POINT "+list)
 	default:

@@ -102,7 +102,7 @@ func (s *sheet) dropNonRows(header Row, titles []Row, units Row) {
 			why = RepeatedHeader
 		case afterHeader && r.cells == units.cells:
 			why = Units
-		case repeated[r.cells] != "" && slices.ContainsFunc(rows[i+1:min(len(rows), i+1+len(titles))],
+		case repeated[r.cells] != "" && slices.ContainsFunc(rows[i+1:min(len(rows), i+1+min(len(titles), headerSearch))],
 			func(r Row) bool { return sameHeads(r, header) }):
 			why = Title
 		case sums.isTotal(r, kept, rows[i+1:]):

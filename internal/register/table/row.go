@@ -142,6 +142,9 @@ type packer struct {
 	err   error
 }
 
+// maxSpans bounds the cells of one row, which overlapping merges can set many times.
+const maxSpans = 64 * MaxColumns
+
 type span struct{ col, from, to int }
 
 // add sets a cell to the trimmed text, with LF for every line end, unless that is empty.
@@ -165,10 +168,10 @@ func (p *packer) putString(col int, text string) {
 }
 
 func (p *packer) admit(col, size int) bool {
-	if (col < 0 || col >= MaxColumns) && p.err == nil {
+	if (col < 0 || col >= MaxColumns || len(p.spans) > maxSpans) && p.err == nil {
 		p.err = errColumns
 	}
-	if !p.spend(size + 1) {
+	if !p.spend(size + entrySize) {
 		return false
 	}
 	p.spans = append(p.spans, span{col, len(p.text), len(p.text) + size})

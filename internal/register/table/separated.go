@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"regexp"
+	"slices"
 )
 
 var separatorLine = regexp.MustCompile(`^"?(?i:sep)=([\t -~])"?[,;\t]*(\r\n|\r|\n)`)
@@ -86,6 +87,9 @@ func trySeparator(text []byte, sep byte, opt Options) (known int, fit float64, o
 	known = shapeOf(rows[h], opt).known
 	if fields[h] == 1 {
 		return known, 0, sep == noSeparator
+	}
+	if known == 0 && opt.HeaderRow == 0 && h > 0 && h == len(rows)-1 && slices.Max(fields[:h]) == 1 {
+		return 0, 0, false // only the last line has it, and would be a header without rows
 	}
 	for _, n := range fields[h:] {
 		if n == fields[h] {

@@ -14,6 +14,7 @@ func TestSeparatedText(t *testing.T) {
 		{"a comma in a head is no separator", "a, b;c\nx;1,5\ny;2", "a, b|c / x|1,5 / y|2"},
 		{"one column", "name\nA; B\nC\n", "name / A; B / C"},
 		{"one column keeps its commas", "name\nMill Lane, north\nC\nD\n", "name / Mill Lane, north / C / D"},
+		{"a comma in the last line", "x\nA, B", "x / A, B"},
 		{"one column below a title", "Cameras 2026\n\nname\nA\n", "name / A # 1 title # 2 empty"},
 		{"a sep line", "sep=|\r\na|b,c\r\n1|2,3", "a|b,c / 1|2,3 # 1 title"},
 		{"a head in brackets is no JSON", "[id],name\n1,A", "[id]|name / 1|A"},

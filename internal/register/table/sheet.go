@@ -62,7 +62,7 @@ func (s *sheet) fillMerges(p *packer) {
 		if len(active) == 0 {
 			continue
 		}
-		p.spent -= len(r.cells) - r.count()*entrySize // they were counted when they were read
+		p.spent -= len(r.cells) // they were counted when they were read
 		for _, o := range active {
 			for col := o.first; col <= o.last && p.err == nil; col++ {
 				p.putString(col, o.text)

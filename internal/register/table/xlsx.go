@@ -103,6 +103,9 @@ func readXLSX(a *archive, opt Options) (*Table, error) {
 		return nil, err
 	}
 	for i, s := range sheets {
+		if parts[i].part == "" && s.hidden {
+			continue // a module of macros
+		}
 		r := &sheetReader{workbook: w, sheet: s}
 		if err := a.walk(parts[i].part, visitor{r.start, r.text, r.end}); err != nil {
 			return nil, fmt.Errorf("sheet %q: %w", clip(s.name), err)

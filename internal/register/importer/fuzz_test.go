@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/mapping"
 )
 
 // fuzzImport holds of any file: no panic; and if it is read, that the drafts are
@@ -31,9 +32,7 @@ func fuzzImport(f *testing.F, format string, opt importer.Options) {
 			return
 		}
 		importTwice(t, format, data, opt)
-		if _, err := importer.Organisations(format, bytes.NewReader(data)); err != nil {
-			t.Errorf("Organisations of a file that imports: %v", err)
-		}
+		organisationsOf(t, format, data, opt)
 	})
 }
 
@@ -45,17 +44,28 @@ func FuzzCells(f *testing.F) {
 	f.Add("52.37", "<p>x &amp; y</p>", "2021/10", byte(2))
 	f.Add("", "NA", "2022", byte(3))
 	f.Add("\u200b\u202e\x00", "o.a. Dit. Dat", "Computer vision; Other: x", byte(4))
+	f.Add("2030-01-01", "Face recognition", "2020", byte(5))
+	f.Add("low", "yes", "1 year", byte(12))
+	f.Add("1", "Retired", "x", byte(6))
 	f.Fuzz(func(t *testing.T, a, b, c string, turn byte) {
 		cells := []string{a, b, c}
 		formats := importer.Formats()
 		format := formats[int(turn)%len(formats)]
 		row, header := map[string]any{}, []string{}
 		var line []string
-		for i, column := range format.Known() {
-			cell := strings.ToValidUTF8(cells[(i+int(turn)/len(formats))%3], "?")
-			if column == "lat" || column == "lng" || column == "lon" || column == "long" || column == "sensorType" && turn&1 == 0 {
-				continue // one latitude and longitude; sensors in every other turn
+		columns := format.Known()
+		switch {
+		case format.Name == importer.Table:
+			for _, field := range mapping.Fields() {
+				if field.Path() != "" && !field.IsSite() {
+					columns = append(columns, string(field))
+				}
 			}
+		case format.Name == "camera-csv" || format.Name == "camera-geojson" && turn&1 == 0:
+			columns = strings.Fields("location latitude longitude owner network purpose camera_id cameras direction status retention")
+		}
+		for i, column := range columns {
+			cell := strings.ToValidUTF8(cells[(i+int(turn)/len(formats))%3], "?")
 			if i%7 == 6 {
 				row[column] = []any{cell, map[string]any{"title": cell, "name": cell}}
 			} else {
@@ -64,7 +74,7 @@ func FuzzCells(f *testing.F) {
 			header, line = append(header, column), append(line, cell)
 		}
 		row["feature"] = map[string]any{"properties": map[string]any{"originalData": map[string]any{"reference": a, "location": map[string]any{"latitude": b, "longitude": c}}}}
-		opt := importer.Options{}
+		opt := importer.Options{Language: "en"}
 		if strings.HasPrefix(format.Name, "camera") {
 			opt = cameraOptions
 		}
@@ -77,15 +87,13 @@ func FuzzCells(f *testing.F) {
 		if err := w.WriteAll([][]string{header, line, line}); err != nil {
 			t.Fatal(err)
 		}
-		read := 0
 		for _, data := range [][]byte{asJSON, asCSV.Bytes()} {
-			if _, _, err := importer.Import(format.Name, bytes.NewReader(data), opt); err == nil {
+			_, _, err := importer.Import(format.Name, bytes.NewReader(data), opt)
+			if err == nil {
 				importTwice(t, format.Name, data, opt)
-				read++
+			} else if isRegister := !strings.HasPrefix(format.Name, "camera") && format.Name != importer.Table; isRegister && &data[0] == &asJSON[0] {
+				t.Errorf("%s does not read %s: %v", format.Name, data, err)
 			}
-		}
-		if read == 0 && format.Name != "camera-geojson" {
-			t.Errorf("%s reads neither %s nor %s", format.Name, asJSON, asCSV.Bytes())
 		}
 	})
 }
@@ -101,3 +109,8 @@ func FuzzFlock(f *testing.F) { fuzzImport(f, "flock-portal", importer.Options{Co
 func FuzzCameraCSV(f *testing.F) { fuzzImport(f, "camera-csv", cameraOptions) }
 
 func FuzzCameraJSON(f *testing.F) { fuzzImport(f, "camera-geojson", cameraOptions) }
+
+func FuzzTable(f *testing.F) {
+	f.Add([]byte("Naam;Status;Startdatum;Bewaartermijn;DPIA\nMarkt;In gebruik;31-12-2025;4 weken;ja\n"))
+	fuzzImport(f, importer.Table, importer.Options{Language: "nl", Country: "NL"})
+}

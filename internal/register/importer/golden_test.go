@@ -75,6 +75,9 @@ func printReport(rep *importer.Report) []byte {
 	for _, p := range rep.Problems {
 		fmt.Fprintf(&b, "# row %d %q, column %q: %s: %q\n", p.Row, p.ID, p.Column, p.Why, p.Value)
 	}
+	for _, l := range rep.Left {
+		fmt.Fprintf(&b, "# line %d is left out: %s: %q\n", l.Line, l.Why, l.Text)
+	}
 	for _, f := range rep.Files {
 		fmt.Fprintf(&b, "# file %s: %q\n", f.Name, f.Content)
 	}
@@ -88,10 +91,7 @@ func TestOrganisationsImportFromOneReading(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		list, err := importer.Organisations(g.format, bytes.NewReader(data))
-		if err != nil {
-			t.Fatal(err)
-		}
+		list := organisationsOf(t, g.format, data, g.opt)
 		for _, org := range slices.DeleteFunc(list, func(o importer.Organisation) bool { return o.Name == "" }) {
 			got, rep, err := org.Import(g.opt)
 			if err != nil || rep.Rows != org.Rows {

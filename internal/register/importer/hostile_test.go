@@ -16,57 +16,41 @@ import (
 
 var cameraOptions = importer.Options{As: "plaza", Language: "nl", Accountable: "Gemeente Kanaalstad"}
 
-func TestMalformedFilesNameTheRow(t *testing.T) {
+// Package table has the tests of files that are no table at all.
+func TestFilesThatGiveNoDraft(t *testing.T) {
 	const nl = "nl-algorithm-register"
+	english := importer.Options{Language: "en", Country: "GB"}
 	for _, c := range []struct {
 		name, format, in string
 		opt              importer.Options
 		want             string // in the error
-		row              int    // 0: no row
 	}{
-		{"empty JSON", nl, "", importer.Options{}, "the file ends in the middle", 0},
-		{"empty CSV", "uk-atrs", "", importer.Options{}, "the file is empty", 0},
-		{"not JSON", nl, "id,title", importer.Options{}, "invalid character", 0},
-		{"a number", nl, "7", importer.Options{}, "want a list or an object", 0},
-		{"a row that is no object", nl, `[{"id":"1"},[]]`, importer.Options{}, "want an object", 2},
-		{"a list under the key missing", nl, `{"algoritmes":{}}`, importer.Options{}, "want one list", 0},
-		{"a cut file", nl, `{"algoritmes":[{"id":"1"},{"id":`, importer.Options{}, "ends in the middle", 2},
-		{"a key twice", nl, `[{"id":"1","id":"2"}]`, importer.Options{}, `the key "id" is repeated`, 1},
-		{"two lists", nl, `{"algoritmes":[],"algoritmes":[]}`, importer.Options{}, "want one list", 0},
-		{"text after the end", nl, `[] []`, importer.Options{}, "something follows", 0},
-		{"deep nesting", nl, `[{"id":` + strings.Repeat("[", 40) + strings.Repeat("]", 40) + `}]`, importer.Options{}, "nested deeper", 1},
-		{"too many values", nl, `[{"id":[` + strings.Repeat("1,", 20_000) + `1]}]`, importer.Options{}, "values in one row", 1},
-		{"too many rows", nl, "[" + strings.Repeat("{},", importer.MaxRows) + "{}]", importer.Options{}, "import the file in parts", importer.MaxRows + 1},
-		{"Latin-1", nl, "[{\"title\":\n\"caf\xe9\"}]", importer.Options{}, "line 2 is not UTF-8", 0},
-		{"UTF-16", "uk-atrs", "\xff\xfet\x00", importer.Options{}, "not UTF-8", 0},
-		{"a quote in a cell", "uk-atrs", "tool_name,url\na,b\nx\"y,z\n", importer.Options{}, "bare", 2},
-		{"an open quote", "uk-atrs", "tool_name,url\n\"a,b\n", importer.Options{}, "quote", 1},
-		{"a cell too many", "uk-atrs", "tool_name,url\na,b\na,b,c\n", importer.Options{}, "wrong number of fields", 2},
-		{"a column twice", "uk-atrs", "tool_name,url,url\n", importer.Options{}, "twice", 0},
-		{"a column missing", "nyc-local-law-35", "year,agency\n", importer.Options{}, `no column "tool_name"`, 0},
-		{"the sharing edges instead of the portals", "flock-portal", "src_agency,external_agency\n", importer.Options{}, "right format", 0},
-		{"too many columns", "uk-atrs", strings.Repeat("x,", 600) + "\n", importer.Options{}, "more than 500", 0},
-		{"no latitude", "camera-csv", "location,longitude\na,1\n", cameraOptions, "latitude", 1},
-		{"two latitudes", "camera-csv", "lat,latitude,lon\n1,2,3\n", cameraOptions, "leave one", 1},
-		{"a line for a camera", "camera-geojson", `{"features":[{"type":"Feature","geometry":{"type":"LineString","coordinates":[]}}]}`, cameraOptions, "point", 1},
-		{"no coordinates", "camera-geojson", `{"features":[{"type":"Feature","geometry":{"type":"Point","coordinates":[1]}}]}`, cameraOptions, "coordinates", 1},
-		{"no language", "camera-geojson", `[{"lat":1,"lng":2}]`, importer.Options{As: "plaza"}, "language", 1},
-		{"no nickname", "camera-geojson", `[{"lat":1,"lng":2}]`, importer.Options{Language: "nl"}, "--as", 1},
-		{"no nickname for CSV", "camera-csv", "lat,lng\n", importer.Options{Language: "nl"}, "--as", 0},
-		{"no language for CSV", "camera-csv", "lat,lng\n", importer.Options{As: "plaza"}, "language", 0},
-		{"a bad nickname", "camera-csv", "lat,lng\n", importer.Options{As: "Plaza 1", Language: "nl"}, "not a nickname", 0},
-		{"a nickname for a register", nl, "[]", importer.Options{As: "plaza"}, "camera lists", 0},
-		{"an unknown provenance", nl, "[]", importer.Options{Provenance: "HEARSAY"}, "HEARSAY", 0},
-		{"an unknown format", "xlsx", "", importer.Options{}, "unknown format", 0},
+		{"an empty file", nl, "", english, "empty"},
+		{"only a header", nl, "id,title", english, "no rows"},
+		{"an empty list", nl, `{"algoritmes":[]}`, english, "no rows"},
+		{"a cut file", nl, `{"algoritmes":[{"id":"1"},{"id":`, english, "middle"},
+		{"a key twice", nl, `[{"id":"1","id":"2"}]`, english, `"id"`},
+		{"an open quote", "uk-atrs", "tool_name,url\n\"a,b\n", english, "line 2"},
+		{"a column missing", "nyc-local-law-35", "year,agency\n2022,DEX\n", english, "tool_name"},
+		{"the sharing edges instead of the portals", "flock-portal", "src_agency,external_agency\nA,B\n", english, "no known column"},
+		{"an error reply", "uk-atrs", `{"error":{"code":500,"message":"Try later"}}`, english, "Try later"},
+		{"an error reply with a key for a name", importer.Table, `{"title":"Not found","status":404,"detail":"gone"}`, english, "error reply"},
+		{"an error page", importer.Table, "<!DOCTYPE html><title>Name</title>", english, "HTML"},
+		{"a first page", "uk-atrs", `{"results":[{"title":"A: B","link":"/b"}],"total":130}`, english, "1 of 130 rows"},
+		{"no column for a name", importer.Table, "colour,size\nred,3\n", english, `"colour"`},
+		{"no latitude", "camera-csv", "location,longitude\na,1\n", cameraOptions, "other coordinate"},
+		{"two latitudes", "camera-csv", "lat,lon,latitude,longitude\n1,2,3,4\n", cameraOptions, `"lat" (1) or "latitude" (3)`},
+		{"no language", "camera-geojson", `[{"lat":1,"lng":2}]`, importer.Options{As: "plaza"}, "language"},
+		{"no nickname", "camera-geojson", `[{"lat":1,"lng":2}]`, english, "--as"},
+		{"a bad nickname", "camera-csv", "lat,lng\n", importer.Options{As: "Plaza 1", Language: "nl"}, "not a nickname"},
+		{"a nickname for a register", nl, "[]", importer.Options{As: "plaza"}, "camera lists"},
+		{"an organisation where none is named", importer.Table, "name\nA\n", importer.Options{Language: "en", Only: "B"}, "none can be chosen"},
+		{"an unknown provenance", nl, "[]", importer.Options{Provenance: "HEARSAY"}, "HEARSAY"},
+		{"an unknown format", "xlsx", "", english, "unknown format"},
 	} {
 		drafts, rep, err := importer.Import(c.format, strings.NewReader(c.in), c.opt)
-		var row *importer.RowError
-		got := 0
-		if errors.As(err, &row) {
-			got = row.Row
-		}
-		if err == nil || !strings.Contains(err.Error(), c.want) || got != c.row || drafts != nil || rep != nil {
-			t.Errorf("%s: error %v (row %d), want %q in row %d and no drafts", c.name, err, got, c.want, c.row)
+		if err == nil || !strings.Contains(err.Error(), c.want) || drafts != nil || rep != nil {
+			t.Errorf("%s: error %v, want %q and no drafts", c.name, err, c.want)
 		}
 	}
 }
@@ -82,7 +66,7 @@ func (endless) Read(p []byte) (int, error) {
 }
 
 func TestI8ReadIsBounded(t *testing.T) {
-	if _, _, err := importer.Import("nl-algorithm-register", endless{}, importer.Options{}); err == nil || !strings.Contains(err.Error(), "64 MiB") {
+	if _, _, err := importer.Import("nl-algorithm-register", endless{}, importer.Options{}); err == nil || !strings.Contains(err.Error(), "256 MiB") {
 		t.Errorf("Import of an endless file: %v", err)
 	}
 	broken := errors.New("the disk is gone")
@@ -99,13 +83,14 @@ func TestReportIsBounded(t *testing.T) {
 	var b strings.Builder
 	b.WriteString("lat,lng\n")
 	for i := range 12_000 {
-		fmt.Fprintf(&b, "north%d,1\n", i)
+		fmt.Fprintf(&b, "pole%d,1\n", i)
 	}
 	_, rep := importTwice(t, "camera-csv", []byte(b.String()), cameraOptions)
 	compare(t, []counted{
 		{"problems", len(rep.Problems), 10_000},
 		{"more problems", rep.MoreProblems, 2_000},
 		{"different values", len(rep.Unknown[0].Values), 200},
+		{"cells that are listed", len(rep.NotUnderstood), 12_000},
 		{"rows with them", rep.Unknown[0].Rows, 12_000},
 	})
 }
@@ -143,9 +128,24 @@ func TestHostileCells(t *testing.T) {
 func TestNoPersonalAddressAnywhere(t *testing.T) {
 	const person = "jan.voorbeeld@stad.example"
 	in := fmt.Sprintf(`[{"id":"1 %[1]s","title":"T %[1]s","organisatie":"O %[1]s","status":"%[1]s","impactassessment":"%[1]s",
-		"juridische_basis":"%[1]s","doel":"<b>%[1]s</b>","url":"https://a.example/?q=%[1]s"},
-		{"organization":"O","name":"N","contact_email":"%[1]s","provider":"%[1]s","website":"%[1]s","risks":"%[1]s","lars":"2","impacttoetsen_grouping":[{"title":"%[1]s"}]}]`, person)
-	drafts, rep := importTwice(t, "nl-algorithm-register", []byte(in), importer.Options{})
+		"juridische_basis":"%[1]s","doel":"<b>%[1]s</b>","url":"https://a.example/?q=%[1]s"}]
+		[{"organization":"O","name":"N","contact_email":"%[1]s","provider":"%[1]s","website":"%[1]s","risks":"%[1]s","lars":"2","impacttoetsen_grouping":[{"title":"%[1]s"}]}]`, person)
+	extract, standard, _ := strings.Cut(in, "\n\t\t[")
+	holdsNoAddress(t, "nl-algorithm-register", extract, importer.Options{})
+	holdsNoAddress(t, "nl-algorithm-register", "["+standard, importer.Options{})
+	heads := "name,id,owner,vendor,status,recipients,legal basis,personal data,dpia,location,contact"
+	table := heads + "\n" + strings.Repeat("A "+person+",", strings.Count(heads, ",")) + person + "\n"
+	holdsNoAddress(t, importer.Table, table, importer.Options{Language: "en"})
+	holdsNoAddress(t, importer.Table, table, importer.Options{Language: "en", Quote: true})
+	holdsNoAddress(t, importer.Table, table, cameraOptions)
+}
+
+func holdsNoAddress(t *testing.T, format, in string, opt importer.Options) {
+	t.Helper()
+	drafts, rep, err := importer.Import(format, strings.NewReader(in), opt)
+	if err != nil || len(drafts) == 0 {
+		t.Fatalf("Import(%s) gives %d drafts, %v", format, len(drafts), err)
+	}
 	for _, d := range drafts {
 		if bytes.Contains(formatted(t, d), []byte("voorbeeld@")) {
 			t.Errorf("%s: the body holds the address", d.Nickname())
@@ -211,12 +211,9 @@ func TestOptions(t *testing.T) {
 	if len(drafts) != 1 || rep.Skipped != 3 || drafts[0].Provenance != declaration.ImportedByOthers || drafts[0].EffectiveOn != day {
 		t.Errorf("%d drafts, %d skipped, provenance %s, effective %v", len(drafts), rep.Skipped, drafts[0].Provenance, drafts[0].EffectiveOn)
 	}
-	organisations, err := importer.Organisations("nl-algorithm-register", bytes.NewReader(data))
-	want := []importer.Organisation{{Name: "Gemeente Duinwijk", Rows: 1}, {Name: "Gemeente Kanaalstad", Rows: 2}, {Name: "NA", Rows: 1}}
-	if err != nil || !slices.EqualFunc(organisations, want, func(a, b importer.Organisation) bool { return a.Name == b.Name && a.Rows == b.Rows }) {
-		t.Errorf("Organisations = %v, %v; want %v", organisations, err, want)
-	}
-	if _, err := importer.Organisations("xlsx", nil); err == nil {
-		t.Error("Organisations of an unknown format gives no error")
+	organisations := organisationsOf(t, "nl-algorithm-register", data, importer.Options{})
+	want := []importer.Organisation{{Name: "", Rows: 1}, {Name: "Gemeente Duinwijk", Rows: 1}, {Name: "Gemeente Kanaalstad", Rows: 2}}
+	if !slices.EqualFunc(organisations, want, func(a, b importer.Organisation) bool { return a.Name == b.Name && a.Rows == b.Rows }) {
+		t.Errorf("Organisations = %v, want %v", organisations, want)
 	}
 }

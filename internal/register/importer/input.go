@@ -258,8 +258,8 @@ func (in *Input) guess(f Format, opt Options) {
 // IsRegister reports whether the file is that of a known register, whose mapping is shipped.
 func (in *Input) IsRegister() bool { return in.register != nil }
 
-// Check says why Apply would make no draft: a *QuestionsError, a *MissingColumnsError, or
-// ErrNoKnownColumn.
+// Check says why Apply would make no draft: a *QuestionsError, a *MissingColumnsError,
+// ErrNoKnownColumn, or half a pair of coordinates.
 func (in *Input) Check() error {
 	if len(in.Questions) > 0 {
 		return &QuestionsError{in.Questions}
@@ -271,9 +271,12 @@ func (in *Input) Check() error {
 			missing = append(missing, c.Head)
 		}
 	}
+	_, err := m.Locator(in.Table)
 	switch {
 	case missing != nil:
 		return &MissingColumnsError{missing}
+	case err != nil:
+		return err
 	case m.Rows == mapping.Places && !m.Has(mapping.Label, mapping.Address, mapping.Latitude, mapping.Northing, mapping.Point):
 		return fmt.Errorf("%w for a place's name, address or latitude and longitude: the file has %s", ErrNoKnownColumn, firstRow(in.Table))
 	case m.Rows == mapping.Systems && in.register == nil && !m.Has(mapping.Name):

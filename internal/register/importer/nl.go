@@ -17,7 +17,7 @@ func netherlands() []*register {
 			language: "nl", country: "NL", source: "nl-algoritmeregister", madeAt: "fetched_at",
 			quoted: `title name organisatie organization status impactassessment impacttoetsen impacttoetsen_grouping dpia
 				juridische_basis lawful_basis doel goal description_short human_intervention provider publication_category end_date`,
-			aliases: nlAliases, prepare: nlLanguage, identify: nlIdentify, translations: nlTranslations,
+			aliases: nlAliases, prepare: nlLanguage, identify: nlIdentify, after: nlUnknownLanguage, translations: nlTranslations,
 		}
 	}
 	const standard = "description_short goal"
@@ -44,6 +44,12 @@ func nlAliases(name string) []string {
 // nlLanguage takes the language of a row's texts from the register's ISO 639-3 code.
 func nlLanguage(r *row) {
 	r.lang = cmp.Or(map[string]string{"eng": "en", "fry": "fy"}[strings.ToLower(r.raw("lang"))], "nl")
+}
+
+func nlUnknownLanguage(r *row) {
+	if code := strings.ToLower(r.raw("lang")); r.lang == "nl" && code != "" && code != "nld" {
+		r.note(r.named("lang", mapping.Note), "language", "it is none of NLD, ENG and FRY: the texts are taken as Dutch")
+	}
 }
 
 func nlIdentify(r *row) (id, nickname string) {

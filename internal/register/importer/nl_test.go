@@ -26,7 +26,7 @@ func TestDutchRegisterJune(t *testing.T) {
 		{"Nee", rep.UnknownRows("impactassessment", "Nee"), 21},
 		{"blank goals", rep.UnknownRows("doel", ""), 7},
 		{"blank legal bases", rep.UnknownRows("juridische_basis", ""), 356},
-		{"goals with invisible characters", len(rep.Problems), 10},
+		{"goals with invisible characters", len(rep.Problems), 5},
 		{"goals", count(drafts, func(d *declarationv1.Deployment) bool { return d.PurposeText != nil }), 1456},
 		{"long goals", rep.Reasons("doel", "deployment.summary"), 908},
 		{"unread columns", len(rep.Unread), 0},

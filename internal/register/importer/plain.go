@@ -105,6 +105,9 @@ func (r *row) scalar(v value, fd protoreflect.FieldDescriptor) (protoreflect.Val
 }
 
 func (r *row) date(v value) (declaration.Date, error) {
+	if day, err := declaration.ParseDate(v.text); err == nil && day.Day != 0 && day.Year >= 1900 { // Registers end a system in 3000.
+		return day, nil
+	}
 	order := cmp.Or(v.Dates, r.im.Mapping.Dates)
 	if order == mapping.Mixed {
 		order = ""

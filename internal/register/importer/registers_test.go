@@ -2,6 +2,7 @@ package importer_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -123,7 +124,7 @@ func TestCameraListsOnRecord(t *testing.T) {
 	compare(t, []counted{
 		{"New Orleans rows", rep.Rows, 432},
 		{"New Orleans sites", len(orleans[0].Body.GetDeployment().GetSites()), 432},
-		{"New Orleans unread columns", len(rep.Unread), 1},
+		{"New Orleans unread columns", len(rep.Unread), 2},
 	})
 }
 
@@ -148,7 +149,7 @@ func TestPerthPoliceNeverMixWithTheCity(t *testing.T) {
 		{"drafts", rep.Drafts, 5},
 		{"the city's", own, 711},
 		{"of others", others, 51},
-		{"AI cameras", rep.UnknownRows("type", "AI Camera"), 8},
+		{"rows of the unused column type", unusedRows(rep, "type"), 762},
 	})
 
 	only, rep := importShared(t, "camera-geojson", "perth-cameras/cameras_database.json",
@@ -201,7 +202,7 @@ func TestDutchStandardOnRecord(t *testing.T) {
 
 func TestOneCityPerMunicipality(t *testing.T) {
 	const name = "nl-algoritmeregister/algoritmes-2026-06-12.json"
-	organisations := organisationsOf(t, "nl-algorithm-register", name)
+	organisations := organisationsOf(t, "nl-algorithm-register", readShared(t, name), importer.Options{})
 	municipalities, rows := 0, 0
 	for _, o := range organisations {
 		if len(o.Name) > 9 && o.Name[:9] == "Gemeente " {
@@ -252,4 +253,50 @@ func TestDutchRegisterMay(t *testing.T) {
 	if both != 1431 {
 		t.Errorf("%d ids of May stand in June, want all 1431", both)
 	}
+}
+
+func unusedRows(rep *importer.Report, head string) int {
+	if i := slices.IndexFunc(rep.Unread, func(c importer.ValueCount) bool { return c.Value == head }); i >= 0 {
+		return rep.Unread[i].Rows
+	}
+	return 0
+}
+
+func TestBusanOnRecord(t *testing.T) {
+	opt := importer.Options{As: "cctv", Language: "ko", Country: "KR", Accountable: "부산광역시"}
+	drafts, rep := importShared(t, importer.Table, "busan-cameras/cctv.csv", opt)
+	far := 0
+	for _, p := range rep.Problems {
+		if strings.Contains(p.Why, "far from") || strings.Contains(p.Why, "outside") {
+			far++
+		}
+	}
+	compare(t, []counted{
+		{"rows used", rep.Used, 15_737},
+		{"cameras", rep.Devices, 20_526},
+		{"managing bodies", count(drafts, func(*declarationv1.Deployment) bool { return true }), 20},
+		{"rows that keep 30 days", rep.UnknownRows("보관일수", "30"), 14_859},
+		{"rows that say 0", rep.UnknownRows("보관일수", "0"), 878},
+		{"points at 0, 0", rep.UnknownRows("WGS84위도, WGS84경도", "0.0, 0.0"), 1},
+		{"other points over 50 km from Busan", far, 5},
+		{"copied records", len(slices.DeleteFunc(drafts, func(d *draft.Draft) bool { return d.Provenance == declaration.ImportedByCity })), 0},
+	})
+}
+
+func TestFederalInventoryOnRecord(t *testing.T) {
+	drafts, rep, err := importer.Import(importer.Table, open(t, "us-federal-ai/use_cases.redacted.csv"), importer.Options{Language: "en", Country: "US"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	checkRules(t, drafts)
+	ids := map[string]bool{}
+	for _, d := range drafts {
+		ids[d.Body.GetSourceId()] = true
+	}
+	compare(t, []counted{
+		{"rows", rep.Rows, 3611},
+		{"rows without a name, and repeats", rep.Skipped, 3},
+		{"different ids", len(ids), 3608},
+		{"retired, without the repeat of one", count(drafts, func(d *declarationv1.Deployment) bool { return d.GetStatus() == declarationv1.Status_STATUS_RETIRED }), 313},
+	})
 }

@@ -21,11 +21,7 @@ import (
 // every import: the same bytes give the same drafts, and each body can be formatted.
 func importShared(t *testing.T, format, name string, opt importer.Options) ([]*draft.Draft, *importer.Report) {
 	t.Helper()
-	data, err := os.ReadFile(testenv.Shared(t, name))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return importTwice(t, format, data, opt)
+	return importTwice(t, format, readShared(t, name), opt)
 }
 
 func importTwice(t *testing.T, format string, data []byte, opt importer.Options) ([]*draft.Draft, *importer.Report) {
@@ -59,6 +55,10 @@ func importTwice(t *testing.T, format string, data []byte, opt importer.Options)
 	checkRules(t, drafts)
 	if len(drafts) != report.Drafts {
 		t.Errorf("Report.Drafts = %d, want %d", report.Drafts, len(drafts))
+	}
+	if report.Rows != report.Used+len(report.Left) || report.Skipped != len(report.Left) || len(report.Lines) != len(drafts) {
+		t.Errorf("%d rows read, %d used, %d skipped and %d listed as left out; %d lines for %d drafts",
+			report.Rows, report.Used, report.Skipped, len(report.Left), len(report.Lines), len(drafts))
 	}
 	return drafts, report
 }
@@ -150,11 +150,24 @@ func open(t *testing.T, name string) *os.File {
 	return f
 }
 
-func organisationsOf(t *testing.T, format, name string) []importer.Organisation {
+func organisationsOf(t *testing.T, format string, data []byte, opt importer.Options) []importer.Organisation {
 	t.Helper()
-	organisations, err := importer.Organisations(format, open(t, name))
+	in, err := importer.Open(format, data, opt)
+	if err != nil {
+		t.Fatal(err)
+	}
+	organisations, err := in.Organisations()
 	if err != nil {
 		t.Fatal(err)
 	}
 	return organisations
+}
+
+func readShared(t testing.TB, name string) []byte {
+	t.Helper()
+	data, err := os.ReadFile(testenv.Shared(t, name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return data
 }

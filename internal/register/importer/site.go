@@ -51,7 +51,7 @@ func (r *row) site() (s site, ok bool) {
 	if r.im.locator != nil {
 		s.points, s.isArea = r.points()
 	}
-	if s.label == "" && s.points == nil && mapping.HasLetters(s.id) { // It is all that the place is known by.
+	if s.label == "" && mapping.HasLetters(s.id) { // It is all that the place is known by.
 		s.label = s.id
 	}
 	return s, s.label != "" || s.points != nil

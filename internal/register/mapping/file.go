@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/coordinates"
@@ -249,7 +250,7 @@ func (w *writer) asked(key Setting, head string) *Question {
 
 func (w *writer) setting(indent string, key Setting, head, value string) {
 	if q := w.asked(key, head); q != nil {
-		fmt.Fprintf(w, "%s# Replace the question mark: %s.\n", indent, strings.Join(strings.Fields(q.String()), " "))
+		fmt.Fprintf(w, "%s# Replace the question mark: %s.\n", indent, strings.Map(printable, q.String()))
 		value = open
 	}
 	if value != "" {
@@ -284,6 +285,14 @@ func (w *writer) column(c Column) {
 		}
 		fmt.Fprintf(w, "%s  %s: %s\n", indent, quote(value), term)
 	}
+}
+
+// printable keeps a file's cells from ending a comment, or from hiding a part of it.
+func printable(c rune) rune {
+	if unicode.IsPrint(c) {
+		return c
+	}
+	return ' '
 }
 
 var plainText = regexp.MustCompile(`^(EPSG:[0-9]+|\p{L}([\p{L}\p{N}_.-]| [\p{L}\p{N}])*)$`)

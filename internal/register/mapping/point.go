@@ -51,8 +51,8 @@ func (p Position) String() string {
 // Locator returns the reader of the mapping's coordinates, or nil if it has none.
 func (m *Mapping) Locator(t *table.Table) (*Locator, error) {
 	l := m.locator(t)
-	if l == nil && m.Has(Latitude, Longitude, Easting, Northing) {
-		return nil, errors.New("the mapping has a column for only one of the two coordinates")
+	if half := m.first(Latitude, Longitude, Easting, Northing); l == nil && half != nil {
+		return nil, fmt.Errorf("the column %q is %s, but no column is known to be the other coordinate", half.Head, half.To)
 	}
 	if l == nil {
 		return nil, nil
@@ -262,6 +262,12 @@ func (g *guesser) choosePoint(found map[Field][]candidate) {
 		}
 	}
 	if all == nil {
+		// Half a pair is mapped too, so that the import stops instead of losing all points.
+		for _, f := range []Field{Latitude, Longitude} {
+			if i := slices.IndexFunc(found[f], func(c candidate) bool { return c.rank == surely && c.filled > 0 }); i >= 0 {
+				g.m.Columns[found[f][i].col].To = f
+			}
+		}
 		return
 	}
 	fullest := slices.MaxFunc(all, func(a, b source) int { return cmp.Compare(a.score, b.score) }).score

@@ -35,7 +35,7 @@ func (s *State) Compare(published Published, r *Reading, alarm Alarm) ([]Event, 
 		return nil, fmt.Errorf("the file of %s is older than the reading of %s", at, last)
 	}
 	c := &comparison{State: s, reading: r, alarm: alarm.withDefaults(), knownRows: map[digest]bool{}}
-	c.holdLost(r.Lost(published))
+	c.holdLost(s.Lost(published, r))
 	if s.Stopped() {
 		return nil, nil
 	}
@@ -105,7 +105,7 @@ func (c *comparison) doubt(column changes.Column, pairs []*pair) {
 		cell := p.cell(column)
 		old, _ := strconv.Atoi(cell.Old)
 		new, _ := strconv.Atoi(cell.New)
-		if column == "cameras" && c.alarm.Missing.exceeded(old-new, old) {
+		if column == camerasColumn && c.alarm.Missing.exceeded(old-new, old) {
 			c.newHold(ManyMissing, column).add(p) // in a camera list, each camera is a row
 		} else if step := cell.step(column); !p.differs(dateColumn) {
 			alike[step], cells[step] = append(alike[step], p), append(cells[step], cell)

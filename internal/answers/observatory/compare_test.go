@@ -179,7 +179,7 @@ func mustRead(t *testing.T, path ...string) []byte {
 
 func TestEveryFormatCanBeObserved(t *testing.T) {
 	files := map[string]string{dutch: "nl-extract.json nl-standard.json", "uk-atrs": "atrs.json atrs.csv", "nyc-local-law-35": "nyc.csv",
-		"flock-portal": "flock.csv", "camera-csv": "camera.csv", "camera-geojson": "camera.geojson sensors.json"}
+		"flock-portal": "flock.csv", "camera-csv": "camera.csv", "camera-geojson": "camera.geojson sensors.json", "table": "nyc.csv"}
 	for _, f := range importer.Formats() {
 		for file := range strings.SplitSeq(files[f.Name], " ") {
 			r := &register{t: t, source: Source{Name: "x", Format: f.Name, Licence: "CC0", Organisation: "Dorp"}, now: time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC), published: Published{}}
@@ -266,7 +266,7 @@ func TestALostColumnHoldsTheReading(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if lost := reading.Lost(r.published); !slices.Equal(lost, []changes.Column{"impactassessment"}) {
+	if lost := r.Lost(r.published, reading); !slices.Equal(lost, []changes.Column{"impactassessment"}) {
 		t.Errorf("Lost = %q, want impactassessment", lost)
 	}
 }

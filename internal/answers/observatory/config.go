@@ -14,6 +14,7 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/mapping"
 )
 
 // Config is the file observe.yaml.
@@ -40,6 +41,13 @@ type Source struct {
 	Licence string   `yaml:"licence,omitempty"`
 	Only    []string `yaml:"only,omitempty"` // organisations; empty means all
 	Paused  bool     `yaml:"paused,omitempty"`
+
+	// MappingFile says what the columns mean. Its path starts from the folder of observe.yaml, and
+	// the caller reads it into Mapping. Without one, each file gets the shipped mapping or a guess.
+	MappingFile string           `yaml:"mapping,omitempty"`
+	Mapping     *mapping.Mapping `yaml:"-"`
+	// As is the nickname of the system whose places the rows are. The default is Name.
+	As string `yaml:"as,omitempty"`
 
 	// These are for files that don't say them.
 	Language     string `yaml:"language,omitempty"`
@@ -106,7 +114,7 @@ func (c *Config) complete() error {
 	for _, name := range slices.Sorted(maps.Keys(c.Sources)) {
 		s := c.Sources[name]
 		s.Name, s.Format = name, cmp.Or(s.Format, name)
-		if err := s.check(); err != nil {
+		if err := s.Check(); err != nil {
 			return fmt.Errorf("source %q: %w", name, err)
 		}
 		if registers[s.Register()] {
@@ -117,7 +125,8 @@ func (c *Config) complete() error {
 	return nil
 }
 
-func (s Source) check() error {
+// Check says what is wrong with a source whose Name and Format are set.
+func (s Source) Check() error {
 	var formats []string
 	for _, f := range importer.Formats() {
 		formats = append(formats, f.Name)

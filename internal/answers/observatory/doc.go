@@ -19,7 +19,8 @@
 //  6. If over 1 % of the rows are missing, and at least 6, they are held. Fewer are withdrawn
 //     after a second reading without them.
 //  7. A row that comes under a new id, with the organisation and name of one that went, continues it.
-//     So does one that differs only in its organisation. A file that repeats many rows under new ids is refused.
+//     So does one that differs only in its organisation, and one without an id that is most like it.
+//     A file that repeats many rows under new ids is refused.
 //  8. A rewording is quiet unless a number, a negation or a name comes or goes (package changes).
 //  9. A file that lacks a column which the mapping or the published records have is held whole.
 //  10. Cells are compared only within one shape of a register's file (Source.reader).

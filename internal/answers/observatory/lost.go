@@ -7,17 +7,54 @@ import (
 	"unique"
 
 	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/mapping"
 )
 
-// Lost returns the columns that the source's mapping or its published records have, and that the
-// file lacks. Changes in them would go unseen. Records that came from another shape of the
-// register's file don't count.
-func (r *Reading) Lost(published Published) []changes.Column {
-	readers := map[uint32]bool{}
+// Heads are the columns that have filled a field in some file of one shape.
+type Heads struct {
+	Reader uint32                   `json:"reader"`
+	Fields map[string]mapping.Field `json:"fields"` // by head
+}
+
+// Lost returns the columns that the file lacks, so that changes in them would go unseen. It goes by
+// the source's mapping if there is one, and else by the earlier files of the same shape.
+func (s *State) Lost(published Published, r *Reading) (lost []changes.Column) {
+	if r.hasMapping {
+		for _, head := range r.missing {
+			lost = append(lost, changes.Column(head))
+		}
+		return lost
+	}
+	lost = r.lostCells(published)
+	if s.Heads.Reader != r.reader() {
+		return lost
+	}
+	for _, head := range slices.Sorted(maps.Keys(s.Heads.Fields)) {
+		// A column that was only renamed still fills its field.
+		isLost := r.Input.Table.Column(head) < 0 && !r.Input.Mapping.Has(s.Heads.Fields[head])
+		if isLost && !slices.Contains(lost, changes.Column(head)) {
+			lost = append(lost, changes.Column(head))
+		}
+	}
+	return lost
+}
+
+func (r *Reading) reader() uint32 { return r.rows[0].Body.GetSource().GetReader() }
+
+// note adds the columns of a reading. A lost one stays, so that its accepted hold does too.
+func (h *Heads) note(r *Reading) {
+	if h.Reader != r.reader() || h.Fields == nil {
+		*h = Heads{Reader: r.reader(), Fields: map[string]mapping.Field{}}
+	}
+	maps.DeleteFunc(h.Fields, func(_ string, f mapping.Field) bool { return r.Input.Mapping.Has(f) })
+	maps.Copy(h.Fields, mappedHeads(r.Input.Mapping))
+}
+
+// lostCells returns the columns that published records of the same shape have, and no row has.
+func (r *Reading) lostCells(published Published) []changes.Column {
 	present := map[changes.Column]bool{sitesColumn: true}
 	for _, row := range r.rows {
 		source := row.Body.GetSource()
-		readers[source.GetReader()] = true
 		present[dateColumn] = present[dateColumn] || source.GetRegistered() != ""
 		for _, cell := range source.GetSaid() {
 			present[changes.Column(cell.GetColumn())] = true
@@ -25,7 +62,7 @@ func (r *Reading) Lost(published Published) []changes.Column {
 	}
 	sets := map[unique.Handle[string]]bool{}
 	for _, record := range published {
-		if p := record.packed; p != nil && !record.Withdrawn && readers[p.reader] {
+		if p := record.packed; p != nil && !record.Withdrawn && p.reader == r.reader() {
 			sets[p.columns] = true
 		}
 	}
@@ -53,7 +90,7 @@ func (c *comparison) holdLost(lost []changes.Column) {
 		}
 	}
 	if c.reading.SHA256 == c.Last().SHA256 {
-		return // This very file was taken, so the column went before, or a person unmapped it.
+		return // This very file was taken, so the column went before.
 	}
 	for _, column := range lost {
 		c.newHold(LostColumn, column).Cells = []*Cell{{Title: string(column), Old: "there", New: "missing"}}

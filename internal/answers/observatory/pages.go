@@ -99,7 +99,7 @@ func (p *pages) add(asked *url.URL, r *reply) (*url.URL, error) {
 func (p *pages) check(t *table.Table, total int) (rows int, err error) {
 	rows = len(t.Rows)
 	for _, left := range t.Left {
-		if t.Separator == "" || left.Why == table.Total { // The register counts these as rows.
+		if t.Container != "csv" || left.Why == table.Total { // The register counts these as rows.
 			rows++
 		}
 	}
@@ -148,14 +148,14 @@ func (p *pages) repeated(t *table.Table) (n int) {
 
 // hasIDs reports whether the service numbers its rows. Elsewhere two rows may well be equal.
 func hasIDs(t *table.Table) bool {
-	return t.Separator == "" && len(t.Meta) > 0 && slices.ContainsFunc(t.Columns, func(c table.Column) bool {
+	return t.Container != "csv" && len(t.Meta) > 0 && slices.ContainsFunc(t.Columns, func(c table.Column) bool {
 		return slices.Contains([]string{"id", "_id", "feature.id", "objectid", "fid", "link"}, strings.ToLower(c.Head))
 	})
 }
 
 // shapeOf is equal for the pages of one table, and different for an error page among them.
 func shapeOf(t *table.Table) string {
-	if t.Separator != "" {
+	if t.Container == "csv" {
 		return fmt.Sprint(t.Columns)
 	}
 	for _, list := range t.Sheets {

@@ -31,7 +31,7 @@ func (p *pair) reread() bool {
 func (p *pair) differs(column changes.Column) bool {
 	old, had := p.old[column]
 	new, has := p.new[column]
-	return had && has && (!p.reread() || column == sitesColumn) && !column.Same(old, new)
+	return had && has && (!p.reread() || column == sitesColumn || column == camerasColumn) && !column.Same(old, new)
 }
 
 func (p *pair) cell(column changes.Column) *Cell {
@@ -60,6 +60,7 @@ func (c *comparison) pair(published Published) {
 	c.rejoin(unseen, content, true)
 	c.rejoin(unseen, Title, false)
 	c.rejoin(unseen, anonymousContent, false)
+	c.rejoinEdited(unseen)
 	c.pairs = slices.DeleteFunc(c.pairs, func(p *pair) bool {
 		return p.record.Body == nil && barred[rowColumn.Fingerprint(Title(p.row.Body))]
 	})
@@ -99,7 +100,7 @@ func (c *comparison) pairByID(published Published) (unseen Published) {
 		delete(unseen, id)
 		switch {
 		case ok && record.packed == nil, !ok && !c.reading.wants(row):
-		case ok && !record.Withdrawn && !held[id] && record.packed.digest == digestOf(row.Body, cellsOf(row.Body)):
+		case ok && !record.Withdrawn && !held[id] && c.isAsRecorded(row.Body, record.packed):
 			c.known++
 			c.knownRows[record.packed.digest] = true
 			delete(c.Missing, id)
@@ -108,6 +109,15 @@ func (c *comparison) pairByID(published Published) (unseen Published) {
 		}
 	}
 	return unseen
+}
+
+// isAsRecorded reports whether a row says what its record says. If the very same file has another
+// reader than last time, then this program has changed, and the register has not.
+func (c *comparison) isAsRecorded(row *declarationv1.Body, record *packedBody) bool {
+	if c.reading.SHA256 == c.Last().SHA256 && row.GetSource().GetReader() != record.reader {
+		return true
+	}
+	return record.digest == digestOf(row, cellsOf(row))
 }
 
 // rejoin moves unseen records to the new rows with the same key. It pairs several with one key only

@@ -1,12 +1,10 @@
 package observatory
 
 import (
-	"bytes"
 	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -18,7 +16,6 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/importer"
-	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -26,9 +23,15 @@ import (
 type Reading struct {
 	Stamp
 	Files []importer.File // attachments that the drafts name
+	// Input says how the file was read. Its table has no rows any more.
+	Input *importer.Input
+	// Account says what became of each row, column and cell.
+	Account *importer.Report
 
-	rows []*draft.Draft
-	only []string
+	rows       []*draft.Draft
+	only       []string
+	hasMapping bool     // a person's mapping was used
+	missing    []string // the heads that it has and the file lacks
 }
 
 // Stamp identifies a reading.
@@ -41,21 +44,35 @@ type Stamp struct {
 // Read parses a file of the source that was taken at the given time. If the file states a time
 // of its own that is not after now, that one counts; for a remote file it must be recent too.
 func (s Source) Read(data []byte, at, now time.Time) (*Reading, error) {
-	opt := importer.Options{Quote: true, Provenance: declaration.ImportedByOthers,
-		Language: cmp.Or(s.Language, "en"), Country: s.Country, Accountable: s.Organisation}
-	if strings.HasPrefix(s.Format, "camera-") {
-		opt.As = s.Name
-	}
-	drafts, report, err := importer.Import(s.Format, bytes.NewReader(data), opt)
+	in, err := s.Open(data)
 	if err != nil {
 		return nil, err
 	}
+	missing, err := unmapMissing(in)
+	if err != nil {
+		return nil, err
+	}
+	sum, size := sha256.Sum256(data), uint32(len(data)) //nolint:gosec // at most importer.MaxInput
+	drafts, report, err := in.Apply(s.options(now))
+	if err != nil {
+		return nil, err
+	}
+	in.Table.Rows = nil                                         // They take as much memory as the file.
 	stale := s.IsRemote() && at.Sub(report.Made) > 24*time.Hour // A register must not backdate its changes.
 	if !report.Made.IsZero() && !report.Made.After(now) && !stale {
 		at = report.Made
 	}
-	sum := sha256.Sum256(data)
-	r := &Reading{Stamp: Stamp{At: at.UTC().Truncate(time.Second), SHA256: hex.EncodeToString(sum[:])}, Files: report.Files, only: s.Only}
+	r := &Reading{
+		Stamp:      Stamp{At: at.UTC().Truncate(time.Second), SHA256: hex.EncodeToString(sum[:])},
+		Files:      report.Files,
+		Input:      in,
+		Account:    report,
+		only:       s.Only,
+		hasMapping: s.Mapping != nil,
+		missing:    missing,
+	}
+	register, readAt := s.Register(), r.At.Format(time.RFC3339)
+	file := &declarationv1.SourceFile{Sha256: sum[:], Size: &size}
 	// In a yearly report only the newest row of a system counts. Rule 7 joins it to its record.
 	seen, replaced := map[string]bool{}, map[string]bool{}
 	for _, d := range drafts {
@@ -63,16 +80,24 @@ func (s Source) Read(data []byte, at, now time.Time) (*Reading, error) {
 			replaced[nickname] = true
 		}
 	}
-	for _, d := range drafts {
+	for i, d := range drafts {
 		b := d.Body
-		if b.GetSource() == nil || seen[RowID(b)] || replaced[b.GetNickname()] {
+		switch {
+		case b.GetSource() == nil:
 			continue
+		case seen[RowID(b)]:
+			r.leaveOut(i, Title(b), importer.SameID, "an earlier row has the same address")
+			continue
+		case replaced[b.GetNickname()]:
+			r.leaveOut(i, Title(b), EarlierYear, "a later year's report has this system too")
+			continue
+		case !r.wants(d):
+			r.leaveOut(i, Title(b), importer.OtherOrganisation, "it is of another organisation")
 		}
 		seen[RowID(b)] = true
 		// One row is one record. What a data use would hold is among the row's cells.
 		b.Nickname, b.Replaces, b.GetDeployment().DataUses, d.Unknown = nil, nil, nil, nil
-		b.Source.Register, b.Source.ReadAt = new(s.Register()), new(r.At.Format(time.RFC3339))
-		b.Source.File = &declarationv1.SourceFile{Sha256: sum[:], Size: new(uint32(len(data)))} //nolint:gosec // at most importer.MaxInput
+		b.Source.Register, b.Source.ReadAt, b.Source.File = &register, &readAt, file
 		d.EffectiveOn = declaration.DateOf(r.At)
 		for _, cell := range b.Source.Said {
 			if changes.IsFingerprint(cell.GetValue()) { // It would pass for the text that it replaces.
@@ -88,11 +113,6 @@ func (s Source) Read(data []byte, at, now time.Time) (*Reading, error) {
 		return nil, errors.New("the file has no rows, or none of the chosen organisations")
 	}
 	return r, nil
-}
-
-// tableOptions say how to read one page of the source.
-func (s Source) tableOptions() table.Options {
-	return table.Options{Country: s.Country, Language: s.Language}
 }
 
 // FilesOf returns the attachments that the drafts name.
@@ -136,18 +156,16 @@ const (
 	rowColumn   changes.Column = "(row)" // its presence
 )
 
+// camerasColumn counts the devices of a list of places.
+const camerasColumn changes.Column = "cameras"
+
 // cellsOf returns all that is compared of a row.
 func cellsOf(b *declarationv1.Body) map[changes.Column]string {
 	cells := changes.Cells(b)
 	if date := b.GetSource().GetRegistered(); date != "" {
 		cells[dateColumn] = date
 	}
-	var sites []string
-	for _, s := range b.GetDeployment().GetSites() {
-		sites = append(sites, fmt.Sprintln(s.GetLabel(), s.GetPoint().GetLatitudeE7(), s.GetPoint().GetLongitudeE7()))
-	}
-	slices.Sort(sites)
-	cells[sitesColumn] = sitesColumn.Fingerprint(strings.Join(sites, ""))
+	cells[sitesColumn] = sitesCell(b)
 	return cells
 }
 

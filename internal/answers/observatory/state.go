@@ -20,6 +20,7 @@ type State struct {
 	Rows map[string]string `json:"rows"`
 	// Titles has a fingerprint of each published row's title, by which an erased row is known under a new id.
 	Titles map[string]string `json:"titles"`
+	Heads  Heads             `json:"heads,omitzero"`
 
 	Position time.Time `json:"position,omitzero"` // Snapshot.At of the last reading
 	Tried    time.Time `json:"tried,omitzero"`    // the last run
@@ -89,6 +90,7 @@ func (s *State) Commit(published Published, r *Reading, events []Event) {
 	if s.Stopped() {
 		return
 	}
+	s.Heads.note(r)
 	done := map[string]bool{}
 	for _, e := range events {
 		if d := e.Draft; d != nil {

@@ -7,6 +7,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/observatory"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -20,6 +21,7 @@ type observation struct {
 	Held    []*observatory.Hold `json:"held"`
 	Lost    []changes.Column    `json:"lost_columns,omitempty"`
 	Stopped bool                `json:"stopped,omitempty"` // by a lost column
+	Account *tableAccount       `json:"account"`           // of the file To
 }
 
 // add takes in a reading. The rows of a starting point don't count as new.
@@ -29,6 +31,7 @@ func (o *observation) add(r *observatory.Reading, events []observatory.Event, he
 	}
 	// Each reading says anew which rows are not published.
 	o.Events = append(slices.DeleteFunc(o.Events, func(e observatory.Event) bool { return e.Draft == nil }), events...)
+	o.Account = accountOf(r)
 	o.To, o.Held, o.Summary = r.Stamp, held, observatory.Summary(o.Events, held)
 }
 
@@ -82,5 +85,21 @@ func (o *observer) print(report observation) {
 		for _, line := range lines {
 			o.item(string(kind), line)
 		}
+	}
+	o.printRows(report.Account)
+}
+
+// printRows says what became of the rows and columns of a file.
+func (o *observer) printRows(account *tableAccount) {
+	var unused []string
+	for _, c := range account.Columns {
+		if c.Field == mapping.Unused {
+			unused = append(unused, c.Head)
+		}
+	}
+	o.a.Say("\n%s read", term.Count(account.Rows, "row", "rows"))
+	account.print(o.a)
+	if unused != nil {
+		o.a.Say("%s", term.Hang("Columns that fill no field: ", term.Line(strings.Join(unused, ", ")), o.a.Width()))
 	}
 }

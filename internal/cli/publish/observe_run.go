@@ -21,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -198,6 +199,11 @@ func (r *observing) source(ctx context.Context, s observatory.Source, since time
 	} else if !since.IsZero() {
 		store.State = observatory.State{Cache: store.Cache}
 	}
+	if s.MappingFile != "" {
+		if s.Mapping, err = readMapping(r.beside(s.MappingFile)); err != nil {
+			return err
+		}
+	}
 	published := observatory.Published{}
 	if !r.dry || len(store.Rows) > 0 {
 		if r.p.client, err = r.a.Dial(ctx, r.p.Connection, r.p.ws); err != nil {
@@ -234,7 +240,7 @@ func (r *observing) replay(ctx context.Context, s observatory.Source, store *obs
 			events, err = store.Compare(published, reading, r.config.Alarm)
 		}
 		if err != nil && i == len(snapshots)-1 {
-			return app.Unknown(err, "nothing of this version was published; try again when the register has a sound one")
+			return app.Unknown(err, r.unreadHint(s, err))
 		} else if err != nil {
 			r.a.Note("Skipped the version of %s: %s", words.English().Day(snapshot.At), term.Line(err.Error()))
 			continue
@@ -242,7 +248,7 @@ func (r *observing) replay(ctx context.Context, s observatory.Source, store *obs
 		if !r.dry {
 			report = observation{Source: s.Name, From: store.Last()}
 		}
-		report.Lost, report.Stopped = reading.Lost(published), store.Stopped()
+		report.Lost, report.Stopped = store.Lost(published, reading), store.Stopped()
 		report.add(reading, events, store.Waiting(), r.dry && len(published) == 0 && i < len(snapshots)-1)
 		if !r.dry {
 			if err := r.tell(report); err != nil {
@@ -263,6 +269,22 @@ func (r *observing) replay(ctx context.Context, s observatory.Source, store *obs
 		r.say("Nothing was sent. cityproof observe run publishes it.")
 	}
 	return err
+}
+
+// unreadHint says what to do about a version that gave no reading.
+func (o *observer) unreadHint(s observatory.Source, err error) string {
+	const nothing = "nothing of this version was published; "
+	_, isAsked := errors.AsType[*importer.QuestionsError](err)
+	_, isMissing := errors.AsType[*importer.MissingColumnsError](err)
+	switch {
+	case isAsked && s.MappingFile != "":
+		return nothing + "cityproof observe add, with the same arguments as before, puts the question into " + o.beside(s.MappingFile)
+	case isAsked:
+		return nothing + "cityproof import " + s.Format + " writes a mapping with the question; answer it, and give that to cityproof observe add with --mapping"
+	case isMissing:
+		return nothing + "if the register has renamed these columns, give them their new heads in " + o.beside(s.MappingFile)
+	}
+	return pagesHint(err, nothing+"try again when the register has a sound one")
 }
 
 // read loads one version of a source, and keeps its raw file.

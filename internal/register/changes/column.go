@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -35,6 +36,23 @@ var meanings = map[Column]string{
 	"data_retention_in_days":             "retention",
 	"prohibited_uses":                    "prohibited",
 	"external_organizations_with_access": "recipients",
+
+	// The cells of any other table are named by the field that they fill, as name, status, purpose
+	// and prohibited_uses are.
+	"accountable":   "organisation",
+	"summary":       "summary",
+	"vendor":        "vendor",
+	"end":           "end",
+	"units":         "devices",
+	"impact":        "impact",
+	"oversight":     "oversight",
+	"assessment":    "assessment",
+	"personal_data": "personal",
+	"retention":     "retention",
+	"legal_basis":   "legal_basis",
+	"recipients":    "recipients",
+	"type":          "type",
+	"start":         "start",
 }
 
 // Meaning says what the column holds, such as "status" or "assessment". It is "other" for an
@@ -43,15 +61,22 @@ func (c Column) Meaning() string { return cmp.Or(meanings[c], "other") }
 
 // Label names the column in words.
 func (c Column) Label(l *words.Language) words.Phrase {
-	if meanings[c] == "" {
+	fields := new(declarationv1.Deployment).ProtoReflect().Descriptor().Fields()
+	switch meanings[c] {
+	case "":
 		return words.Own(clip(string(c)), "")
+	case "type":
+		return words.Own(l.Field(fields.ByName("type")), l.Tag())
+	case "start":
+		return words.Own(l.Field(fields.ByName("starts_on")), l.Tag())
 	}
 	return l.Say("change.column." + meanings[c])
 }
 
 // IsProse reports whether the column holds running text.
 func (c Column) IsProse() bool {
-	return c == "impacttoetsen" || c == "dpia" || slices.Contains([]string{"legal_basis", "purpose", "summary", "oversight"}, meanings[c])
+	return slices.Contains([]Column{"impacttoetsen", "dpia", "assessment", "personal_data"}, c) ||
+		slices.Contains([]string{"legal_basis", "purpose", "summary", "oversight"}, meanings[c])
 }
 
 func (c Column) isList() bool { return meanings[c] == "prohibited" || meanings[c] == "recipients" }
@@ -124,14 +149,25 @@ func (c Column) Value(cell string, b *declarationv1.Body) Value {
 		return Value{Type: "enum", Code: b.GetDeployment().GetStatus().String()}
 	case meanings[c] == "retention" && notNumber == nil:
 		return Value{Type: "duration", Code: "P" + cell + "D"}
+	case c == "retention" && period(cell) != "":
+		return Value{Type: "duration", Code: period(cell)}
 	case meanings[c] == "devices" && notNumber == nil:
 		return Value{Type: "number", Code: cell}
-	case meanings[c] == "end" && notDate == nil:
+	case (meanings[c] == "end" || meanings[c] == "start") && notDate == nil:
 		return Value{Type: "date", Code: cell}
 	case IsFingerprint(cell):
 		return Value{Type: "fingerprint", Code: clip(cell)}
 	}
 	return Value{Type: "text", Texts: []Text{{clip(b.GetLanguage()), clip(cell)}}}
+}
+
+// period returns a cell such as "30 days" in ISO 8601, or "".
+func period(text string) string {
+	iso, err := cell.Duration(text, "")
+	if err != nil {
+		return ""
+	}
+	return iso
 }
 
 // SplitList splits a list at the commas outside parentheses: "A (closed, see B), C" has

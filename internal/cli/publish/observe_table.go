@@ -1,0 +1,155 @@
+package publish
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/answers/observatory"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/mapping"
+)
+
+// nameAfter returns a source's name that is made of the end of its path or address.
+func nameAfter(from string) string {
+	const longest = 63
+	from, _, _ = strings.Cut(from, "?")
+	from = strings.TrimRight(from, `/\`)
+	base := from[strings.LastIndexAny(from, `/\#`)+1:]
+	base, _, _ = strings.Cut(base, ".")
+	name := folderName(base, map[string]bool{})
+	if name == folderName("", map[string]bool{}) {
+		return importer.Table
+	}
+	return strings.TrimRight(name[:min(len(name), longest)], "-")
+}
+
+// addTable reads the newest version of a new source, shows how, and saves its mapping for all later
+// readings. A known register needs none: s then gets that register's format.
+func (o *observer) addTable(ctx context.Context, s *observatory.Source, how *adding) error {
+	s.MappingFile = s.Name + mapping.Suffix
+	file := o.beside(s.MappingFile)
+	given := how.mapping
+	if given == "" && isFile(file) {
+		given = file // Somebody has answered or corrected it.
+	}
+	var err error
+	if s.Mapping, err = readMapping(given); err != nil {
+		return err
+	}
+	isGiven := s.Mapping != nil
+	if s.As != "" && isGiven && s.Mapping.Rows == mapping.Systems {
+		return app.Usage(fmt.Errorf("--as says that the rows are places, and %s says that they are systems", given),
+			"leave out --as and name the source with --source, or remove that file")
+	}
+	if s.As != "" {
+		s.Mapping = s.Mapping.Clone()
+		s.Mapping.Rows = mapping.Places
+	}
+	data, err := o.newest(ctx, *s)
+	if err != nil {
+		return app.Unknown(err, "check the address; nothing was added")
+	}
+	in, err := s.Open(data)
+	if err != nil {
+		return app.Usage(err, pagesHint(err, "nothing was added; "+formatsHint))
+	}
+	printMapping(o.a, in)
+	if in.IsRegister() && !isGiven {
+		s.Format, s.MappingFile = in.Format, ""
+		s.Name = cmp.Or(how.source, how.as, in.Format)
+		return o.printAccount(*s, data)
+	}
+	refusal := in.Check()
+	if _, ok := errors.AsType[*importer.MissingColumnsError](refusal); ok {
+		return app.Usage(refusal, "take these columns out of "+term.Line(given)+", or give them the heads that the file has")
+	}
+	if err := app.WriteFile(file, in.Mapping.Format(in.Questions)); err != nil {
+		return err
+	}
+	if refusal != nil {
+		return app.Usage(refusal, "nothing was added; "+mappingHint(in, term.Line(file), how.mapping != ""))
+	}
+	s.Mapping = in.Mapping
+	if err := o.printAccount(*s, data); err != nil {
+		return err
+	}
+	o.say("Every reading uses the mapping in %s. Correct it there before you publish.", file)
+	o.say("The texts are taken to be in the language %q; --language says another.", cmp.Or(s.Language, "en"))
+	return nil
+}
+
+// mappingHint says what a person must write into the mapping in file.
+func mappingHint(in *importer.Input, file string, hadFlag bool) string {
+	again := ", and run the same command again"
+	if hadFlag {
+		again = ", and run the command again with --mapping " + file
+	}
+	switch {
+	case len(in.Questions) > 0:
+		return "answer at each question mark in " + file + again
+	case in.Mapping.Rows == mapping.Places:
+		return "if the rows are systems, leave out --as and name the source with --source; else give a column the meaning site.label in " + file + again
+	}
+	return "if the rows are places of one system, add --as NICKNAME; else give a column the meaning name in " + file + again
+}
+
+// pagesHint returns the advice for a file that is a first page, and else the usual one.
+func pagesHint(err error, usual string) string {
+	if _, ok := errors.AsType[*importer.CutShortError](err); ok {
+		return "nothing was read; give the register's address as the source, and every page is fetched"
+	}
+	return usual
+}
+
+// newest returns the newest version of a source that has no folder yet.
+func (o *observer) newest(ctx context.Context, s observatory.Source) ([]byte, error) {
+	dir, err := os.MkdirTemp("", "cityproof-observe-")
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = os.RemoveAll(dir) }() // It is temporary.
+	store, err := observatory.Open(dir)
+	if err != nil {
+		return nil, err
+	}
+	defer store.Close()
+	snapshots, err := store.Snapshots(ctx, s, o.config.Observer, time.Time{}, o.a.Now())
+	if err != nil {
+		return nil, err
+	}
+	return o.load(store, snapshots[len(snapshots)-1])
+}
+
+// printAccount says what a reading would make of a file.
+func (o *observer) printAccount(s observatory.Source, data []byte) error {
+	reading, err := s.Read(data, o.a.Now(), o.a.Now())
+	if err != nil {
+		return app.Usage(err, "nothing was added")
+	}
+	o.say("%s read, which make %s.", term.Count(reading.Account.Rows, "row", "rows"), term.Count(reading.Rows, "record", "records"))
+	accountOf(reading).print(o.a)
+	o.say("")
+	return nil
+}
+
+func accountOf(r *observatory.Reading) *tableAccount {
+	account := newTableAccount(r.Input)
+	account.add(r.Account)
+	return &account
+}
+
+// beside returns the path of a file that observe.yaml names.
+func (o *observer) beside(name string) string {
+	if filepath.IsAbs(name) {
+		return name
+	}
+	return filepath.Join(filepath.Dir(o.file), name)
+}

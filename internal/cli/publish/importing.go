@@ -1,6 +1,7 @@
 package publish
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -293,6 +294,12 @@ func (im *importing) write(path string, drafts []*draft.Draft, files []importer.
 		paths = append(paths, name)
 	}
 	dir := filepath.Dir(path)
+	for _, f := range files { // Other drafts in the folder may name such a file.
+		name := filepath.Join(dir, f.Name)
+		if there, err := app.ReadLimited(name, declaration.MaxAttachment); err == nil && !im.force && !bytes.Equal(there, f.Content) {
+			return nil, app.Usage(fmt.Errorf("%s is there already", name), "other drafts may name it: give another --as or --out, or --force to replace it")
+		}
+	}
 	if err := os.MkdirAll(dir, 0o755); err != nil { //nolint:gosec // drafts hold what is going to be public
 		return nil, err
 	}

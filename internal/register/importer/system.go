@@ -218,7 +218,10 @@ func (r *row) accountable() {
 	isOwn := name != "" && (v.To == mapping.Office || im.isOwn(name))
 	if name == "" && im.register == nil && !im.Mapping.UnownedAreOthers {
 		name, isOwn = im.opt.Accountable, true
-		v = r.valueOf("", mapping.Accountable, name)
+		v = r.valueOf(im.headOf(mapping.Accountable), mapping.Accountable, name)
+		if v.Head != "" && name != "" {
+			r.confirm(v, "deployment.parties", "the row names no owner, and is taken as the city's; else write unowned: others into the mapping")
+		}
 	}
 	if !isOwn && im.register == nil && r.d.Provenance != declaration.ImportedByOthers {
 		r.d.Provenance = declaration.ImportedByOthers

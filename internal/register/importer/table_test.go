@@ -213,6 +213,7 @@ func TestWhatATableGives(t *testing.T) {
 		{"a removed camera is not in use", "Plek;Status\nMarkt;actief\nHaven;verwijderd\n", "", dutchPlaces,
 			[]string{`[{"label":"Haven"}],"status":"STATUS_RETIRED"`, `[{"label":"Markt"}],"status":"STATUS_IN_USE"`}, nil},
 		{"another body's system is a copy", "Naam;Eigenaar\nFlitser;Politie\n", "", dutchSystems, []string{"IMPORTED_BY_OTHERS"}, []string{"member_id"}},
+		{"a list of others' systems has none of the city's", "Naam;Eigenaar\nA;Politie\nB;onbekend\n", "", dutchSystems, nil, []string{"Kanaalstad"}},
 		{"a town with a longer name is another body", "Naam;Eigenaar\nA;Gemeente Kanaalstadveen\n", "", dutchSystems, []string{"IMPORTED_BY_OTHERS"}, nil},
 		{"the mapping names the city's offices", "Naam;Eigenaar\nFlitser;Toezicht\n", "own: [Toezicht]", dutchSystems,
 			[]string{"IMPORTED_BY_CITY", "member_id"}, []string{"OTHERS"}},

@@ -165,15 +165,18 @@ func (m *Mapping) Owners(t *table.Table) (out []string) {
 }
 
 // owners takes an owner for the city's own office if its name begins with that of the city's body.
+// A file that names only other bodies is not the city's, and neither are its rows that name none.
 func (g *guesser) owners() {
 	if g.m.Own != nil || !g.m.Has(Accountable) {
 		return
 	}
 	city := table.Key(g.hints.Accountable)
-	g.m.Own = slices.DeleteFunc(append([]string{}, g.m.Owners(g.t)...), func(name string) bool {
+	all := g.m.Owners(g.t)
+	g.m.Own = slices.DeleteFunc(append([]string{}, all...), func(name string) bool {
 		rest, begins := strings.CutPrefix(table.Key(name), city)
 		next, _ := utf8.DecodeRuneInString(rest)
 		goesOn := unicode.In(next, unicode.Latin, unicode.Cyrillic, unicode.Greek, unicode.Arabic, unicode.N) || next == '-'
 		return city == "" || !begins || goesOn
 	})
+	g.m.UnownedAreOthers = g.m.UnownedAreOthers || len(all) > 0 && len(g.m.Own) == 0
 }

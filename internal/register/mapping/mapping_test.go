@@ -62,6 +62,8 @@ func TestValuesDecideBetweenHeads(t *testing.T) {
 		{"the fuller pair", "Lat start;Lon start;Lat end;Lon end\n;;52.1;5.1\n;;52.2;5.2\n52.0;5.0;52.3;5.3\n", "unused unused site.latitude site.longitude"},
 		{"two pairs that differ", "Lat start;Lon start;Lat end;Lon end\n52.0;5.0;52.3;5.3\n", "site.latitude? site.longitude? site.latitude? site.longitude?"},
 		{"degrees before a grid", "X;Y;Lat;Lon\n155000;463000;52.155;5.387\n", "unused unused site.latitude site.longitude"},
+		{"degrees in the country under any heads", "Plek;WGSA;WGSB\nA;5.1234;52.1234\n", "site.label site.longitude site.latitude"},
+		{"other decimals are no place", "Plek;A;B\nA;0.1234;12.1234\n", "site.label unused unused"},
 		{"a number is no label", "Location;Lat;Lon\n17;52.1;5.1\n", "unused site.latitude site.longitude"},
 		{"a running number is no id", "id;name\n2;B\n1;A\n3;C\n", "number site.label"},
 		{"a number with gaps is an id", "id;name\n1;A\n4;B\n5;C\n", "site.id site.label"},

@@ -2,17 +2,13 @@ package mapping
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"math"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/register/canonical"
-	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/coordinates"
-	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 const wgs84 = "EPSG:4326"
@@ -27,102 +23,14 @@ func isShape(s string) bool {
 	if err != nil || shape.XFirst || len(shape.Pairs) == 0 {
 		return err == nil
 	}
-	const decimals = 3
-	return !slices.ContainsFunc(shape.Pairs[0][:], func(n string) bool {
-		point := strings.IndexAny(n, ".,°")
-		return point < 0 || len(n)-point <= decimals
-	})
+	return hasDecimals(shape.Pairs[0][0]) && hasDecimals(shape.Pairs[0][1])
 }
 
-// Locator reads the places of a table's rows.
-type Locator struct {
-	x, y, one int // columns; either the first two or the last are -1
-	system    coordinates.System
-	exchanged bool
-}
-
-// Position is a point in 1e-7 degrees on WGS 84.
-type Position struct{ Latitude, Longitude int32 }
-
-func (p Position) String() string {
-	return strconv.FormatFloat(float64(p.Latitude)/1e7, 'f', 5, 64) + ", " + strconv.FormatFloat(float64(p.Longitude)/1e7, 'f', 5, 64)
-}
-
-// Locator returns the reader of the mapping's coordinates, or nil if it has none.
-func (m *Mapping) Locator(t *table.Table) (*Locator, error) {
-	l := m.locator(t)
-	if half := m.first(Latitude, Longitude, Easting, Northing); l == nil && half != nil {
-		return nil, fmt.Errorf("the column %q is %s, but no column is known to be the other coordinate", half.Head, half.To)
-	}
-	if l == nil {
-		return nil, nil
-	}
-	var err error
-	l.system, err = coordinates.Lookup(cmp.Or(m.Coordinates, wgs84))
-	l.exchanged = m.Exchanged != nil && *m.Exchanged
-	return l, err
-}
-
-func (m *Mapping) locator(t *table.Table) *Locator {
-	x, y, one := m.first(Longitude, Easting), m.first(Latitude, Northing), m.first(Point)
-	switch {
-	case x != nil && y != nil:
-		return &Locator{x: t.Column(x.Head), y: t.Column(y.Head), one: -1}
-	case one != nil:
-		return &Locator{x: -1, y: -1, one: t.Column(one.Head)}
-	}
-	return nil
-}
-
-// Columns returns the columns that are read, the latitude first.
-func (l *Locator) Columns() []int {
-	if l.one >= 0 {
-		return []int{l.one}
-	}
-	return []int{l.y, l.x}
-}
-
-// Text returns a row's coordinates as they are written, or "" if it has none.
-func (l *Locator) Text(row table.Row) string {
-	switch {
-	case cell.Said(row.Cell(l.one)):
-		return row.Cell(l.one)
-	case cell.Said(row.Cell(l.y)) || cell.Said(row.Cell(l.x)):
-		return row.Cell(l.y) + ", " + row.Cell(l.x)
-	}
-	return ""
-}
-
-// Read returns a row's points, or the corners of its area.
-func (l *Locator) Read(row table.Row) (points []Position, isArea bool, err error) {
-	shape := coordinates.Shape{Kind: coordinates.Point, Pairs: [][2]string{{row.Cell(l.x), row.Cell(l.y)}}, XFirst: true}
-	system := l.system
-	if l.one >= 0 {
-		if shape, err = coordinates.ParseShape(row.Cell(l.one)); err != nil {
-			return nil, false, err
-		}
-	}
-	if shape.CRS != "" {
-		if system, err = coordinates.Lookup(shape.CRS); err != nil {
-			return nil, false, err
-		}
-	}
-	if shape.Kind == coordinates.Line || shape.Kind == coordinates.Other || shape.Holes || len(shape.Pairs) == 0 {
-		return nil, false, errors.New("only points, and polygons without holes, are places")
-	}
-	// Without a notation, people write the latitude first, but the easting first.
-	xFirst := (shape.XFirst || !system.IsDegrees()) != l.exchanged
-	for _, pair := range shape.Pairs {
-		if !xFirst {
-			pair[0], pair[1] = pair[1], pair[0]
-		}
-		lat, lon, err := system.Point(pair[0], pair[1])
-		if err != nil {
-			return nil, false, err
-		}
-		points = append(points, Position{lat, lon})
-	}
-	return points, shape.Kind == coordinates.Polygon, nil
+// hasDecimals reports whether a number is as fine as the degrees of a place are.
+func hasDecimals(number string) bool {
+	const fewest = 3
+	point := strings.IndexAny(number, ".,°")
+	return point >= 0 && len(number)-point > fewest
 }
 
 // trial is one way to read a table's coordinates, with what it gives for a sample.
@@ -262,6 +170,11 @@ func (g *guesser) choosePoint(found map[Field][]candidate) {
 		}
 	}
 	if all == nil {
+		for _, l := range g.unnamedPairs() {
+			add(l, partly, len(g.sample(l.Columns()...)), Latitude, Longitude)
+		}
+	}
+	if all == nil {
 		// Half a pair is mapped too, so that the import stops instead of losing all points.
 		for _, f := range []Field{Latitude, Longitude} {
 			if i := slices.IndexFunc(found[f], func(c candidate) bool { return c.rank == surely && c.filled > 0 }); i >= 0 {
@@ -286,6 +199,23 @@ func (g *guesser) choosePoint(found map[Field][]candidate) {
 			}
 		}
 	}
+}
+
+// unnamedPairs returns the neighbouring columns whose heads say nothing, but whose values are
+// degrees in the country.
+func (g *guesser) unnamedPairs() (out []Locator) {
+	isFine := func(col int) bool { return g.m.Columns[col].To == Unused && g.share(col, hasDecimals) > 0.8 }
+	for col := 1; col < len(g.t.Columns); col++ {
+		if !isFine(col) || !isFine(col-1) {
+			continue
+		}
+		for _, l := range []Locator{{y: col - 1, x: col, one: -1}, {y: col, x: col - 1, one: -1}} {
+			if t := g.try(l, wgs84, false); t.inside*10 > len(g.sample(col))*8 {
+				out = append(out, l)
+			}
+		}
+	}
+	return out
 }
 
 // partner returns the column of the other coordinate that belongs to y: the nearest of those whose

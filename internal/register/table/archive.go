@@ -95,7 +95,7 @@ func (a *archive) read(name string) ([]byte, error) {
 	}
 	defer r.Close()
 	var data bytes.Buffer
-	data.Grow(int(a.parts[name].UncompressedSize64) + bytes.MinRead)
+	data.Grow(int(a.parts[name].UncompressedSize64) + bytes.MinRead) //nolint:gosec // open has checked the size
 	if _, err := data.ReadFrom(r); err != nil {
 		return nil, damaged(name, err)
 	}
@@ -161,8 +161,8 @@ func (m *meter) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// walkXML reads UTF-8, whatever the declaration says. It takes raw tokens, which are cheaper, and so
-// has to see for itself that every element ends.
+// walkXML reads UTF-8, whatever the declaration says. It takes raw tokens, which are cheaper, and
+// so has to see for itself that every element ends.
 func walkXML(r io.Reader, v visitor) error {
 	m := &meter{Reader: r}
 	d := xml.NewDecoder(m)

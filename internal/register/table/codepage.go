@@ -85,7 +85,8 @@ func (p *page) isLatin() bool {
 	return unicode.Is(unicode.Latin, first)
 }
 
-// doubts reports whether t reads so much better than the workspace's page that a person must choose.
+// doubts reports whether t reads so much better than the workspace's page that a person must
+// choose.
 func (t *trial) doubts(home *trial) bool {
 	switch {
 	case home.script != nil && t.script == nil && t.page != pages[0] && home.score >= 0.6:

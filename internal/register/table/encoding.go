@@ -91,7 +91,7 @@ func canonical(alias string) (string, error) {
 	case "latin1":
 		return "cp1252", nil
 	default:
-		number := "cp" + strings.TrimLeft(bare, "cpwindowsm")
+		number := "cp" + strings.NewReplacer("cp", "", "windows", "", "win", "", "ms", "").Replace(bare)
 		codec, _ := htmlindex.Get(name) // an unknown name gives nil, which no page has
 		for _, p := range pages {
 			if bare == strings.ReplaceAll(p.name, "-", "") || p.name == number || p.codec == codec {

@@ -90,7 +90,8 @@ func appendShape(out []byte, name string, coordinates value, levels int) ([]byte
 	return appendPositions(out, coordinates, levels, name == "POINT" || name == "MULTIPOINT")
 }
 
-// appendPositions writes nested positions. WKT has brackets around a position only if it is a point.
+// appendPositions writes nested positions. WKT has brackets around a position only if it is a
+// point.
 func appendPositions(out []byte, v value, levels int, points bool) ([]byte, bool) {
 	brackets := levels > 0 || points
 	if brackets {

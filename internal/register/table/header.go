@@ -175,7 +175,8 @@ func (s *sheet) stacked(upper, lower Row, opt Options) bool {
 	if above.filled < 2 || lower.Line != upper.Line+1 {
 		return false
 	}
-	// A head that spans both rows leaves a gap below it. Saved as text, a group leaves one beside it.
+	// A head that spans both rows leaves a gap below it. Saved as text, a group leaves one beside
+	// it.
 	gapBelow, knownBelowGap := false, false
 	for col := range max(upper.width(), lower.width()) {
 		gapBelow = gapBelow || upper.Cell(col) != "" && lower.Cell(col) == ""

@@ -173,7 +173,8 @@ func (r *kmlReader) addCoordinates() {
 	for tuple := range strings.FieldsSeq(text) {
 		numbers := strings.SplitN(tuple, ",", 4)
 		if len(numbers) == 4 {
-			// Decimal commas: 4,9,52,37 is not the point 4 9. The caller reports what it can't read.
+			// Decimal commas: 4,9,52,37 is not the point 4 9. The caller reports what it can't
+			// read.
 			positions = append(positions, tuple)
 		} else {
 			positions = append(positions, strings.Join(numbers[:min(len(numbers), 2)], " "))

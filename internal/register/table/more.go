@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// A sign's key is matched in small letters and without _ and -. It may stand beside the list, at the
-// top, or in one of the objects that services use for paging.
+// A sign's key is matched in small letters and without _ and -. It may stand beside the list, at
+// the top, or in one of the objects that services use for paging.
 var (
 	pagingObject = regexp.MustCompile(`^((meta|metadata|page|paging|pagination|pageinfo|properties|info|links|d)\.)*`)
 	totalKey     = regexp.MustCompile(`^(numbermatched|total(count|features|elements|results|records|items|rows|hits|\.value)?|` +

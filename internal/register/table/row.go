@@ -194,12 +194,12 @@ func (p *packer) pack() string {
 	}
 	slices.SortStableFunc(p.spans, func(a, b span) int { return cmp.Compare(a.col, b.col) })
 	spans := slices.CompactFunc(p.spans, func(a, b span) bool { return a.col == b.col })
-	out := binary.LittleEndian.AppendUint16(p.out[:0], uint16(len(spans)))
+	out := binary.LittleEndian.AppendUint16(p.out[:0], uint16(len(spans))) //nolint:gosec // at most MaxColumns
 	end := 0
 	for _, s := range spans {
 		end += s.to - s.from
-		out = binary.LittleEndian.AppendUint16(out, uint16(s.col))
-		out = binary.LittleEndian.AppendUint32(out, uint32(end))
+		out = binary.LittleEndian.AppendUint16(out, uint16(s.col)) //nolint:gosec // below MaxColumns
+		out = binary.LittleEndian.AppendUint32(out, uint32(end))   //nolint:gosec // at most MaxBytes
 	}
 	for _, s := range spans {
 		out = append(out, p.text[s.from:s.to]...)

@@ -40,8 +40,8 @@ func readSeparated(text []byte, opt Options) (*Table, error) {
 	return t, nil
 }
 
-// noSeparator reads a file of one column, in which a spreadsheet does not quote commas. Decoded text
-// never has this byte.
+// noSeparator reads a file of one column, in which a spreadsheet does not quote commas. Decoded
+// text never has this byte.
 const noSeparator = 0
 
 // findSeparator reads the first lines with each separator. The best one gives the most known heads,
@@ -67,6 +67,7 @@ func trySeparator(text []byte, sep byte, opt Options) (known int, fit float64, o
 	for sc.at < len(text) && (len(rows) < 2*headerSearch || sc.line <= opt.HeaderRow) {
 		line := sc.line
 		if sc.record(&p) != nil {
+			sc.strays++
 			break
 		}
 		p.countLine()
@@ -98,9 +99,9 @@ func trySeparator(text []byte, sep byte, opt Options) (known int, fit float64, o
 			fit += 0.5
 		}
 	}
-	// Many columns break a tie. Quotes that close in mid-cell speak against a separator.
-	fit += float64(fields[h]) / MaxColumns
-	return known, fit / (float64(len(rows)) + float64(sc.strays)/2), true
+	// Quotes that close in mid-cell or never speak against a separator. Many columns break a tie.
+	fit /= float64(len(rows)) + float64(sc.strays)/2
+	return known, fit + float64(fields[h])/MaxColumns, true
 }
 
 // A scanner reads RFC 4180 as people write it. Package encoding/csv does not serve: it knows no

@@ -12,6 +12,7 @@ func TestSeparatedText(t *testing.T) {
 	for _, tc := range []struct{ name, text, want string }{
 		{"decimal commas are no separator", "a;b\n52,1;4,9\n52,2;4,8", "a|b / 52,1|4,9 / 52,2|4,8"},
 		{"a comma in a head is no separator", "a, b;c\nx;1,5\ny;2", "a, b|c / x|1,5 / y|2"},
+		{"a separator under which a quote stays open", "a\tx;y\n\t\"b\nc\"\t\nd\te", "a|x;y / |b\nc / d|e"},
 		{"one column", "name\nA; B\nC\n", "name / A; B / C"},
 		{"one column keeps its commas", "name\nMill Lane, north\nC\nD\n", "name / Mill Lane, north / C / D"},
 		{"a comma in the last line", "x\nA, B", "x / A, B"},

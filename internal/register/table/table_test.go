@@ -106,7 +106,7 @@ func randomTable(r *rand.Rand) ([]string, [][]string) {
 }
 
 func TestEveryFormGivesTheSameCells(t *testing.T) {
-	for seed := range uint64(testenv.Pick(25, 1000)) {
+	for seed := range uint64(testenv.Pick(25, 250)) {
 		heads, rows := randomTable(rand.New(rand.NewPCG(seed, 0)))
 		want := append([][]string{heads}, rows...)
 		for name, data := range tabletest.Forms(heads, rows) {

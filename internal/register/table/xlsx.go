@@ -15,9 +15,10 @@ import (
 
 // A workbook holds what the sheets of an .xlsx file (ECMA-376) share.
 //
-// Its parts are streamed here and not by excelize. The row iterator of excelize gives no cell's type
-// or style, and ends without an error at broken XML. Asking it for styles, merges or hidden columns
-// builds the whole sheet in memory, and it unpacks a large sheet into memory or a temporary file.
+// Its parts are streamed here and not by excelize. The row iterator of excelize gives no cell's
+// type or style, and ends without an error at broken XML. Asking it for styles, merges or hidden
+// columns builds the whole sheet in memory, and it unpacks a large sheet into memory or a temporary
+// file.
 type workbook struct {
 	*archive
 	packer
@@ -169,7 +170,8 @@ func (t *richText) text(text []byte) {
 
 var escapes = regexp.MustCompile(`_x[dD][89abAB][[:xdigit:]]{2}__x[[:xdigit:]]{4}_|_x[[:xdigit:]]{4}_`)
 
-// take returns the text so far, in which _x000D_ stands for U+000D. It is valid until more is added.
+// take returns the text so far, in which _x000D_ stands for U+000D. It is valid until more is
+// added.
 func (t *richText) take() ([]byte, error) {
 	text := t.buf
 	t.buf = t.buf[:0]
@@ -214,7 +216,7 @@ func (w *workbook) readShared(part string) error {
 				return errText
 			}
 			w.shared = append(w.shared, text...)
-			w.ends = append(w.ends, uint32(len(w.shared)))
+			w.ends = append(w.ends, uint32(len(w.shared))) //nolint:gosec // at most MaxBytes
 			return err
 		},
 	})

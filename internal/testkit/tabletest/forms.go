@@ -20,9 +20,9 @@ import (
 )
 
 // Forms returns the table in every container, separator, line end and Unicode encoding, by a file
-// name such as "semicolon-crlf.csv". Heads must be filled and unique, and each row as long as heads.
-// Forms with types store a plain decimal as a number. Features have no geometry, so that all forms
-// have the same columns. Overpass is missing, as it has heads of its own.
+// name such as "semicolon-crlf.csv". Heads must be filled and unique, and each row as long as
+// heads. Forms with types store a plain decimal as a number. Features have no geometry, so that all
+// forms have the same columns. Overpass is missing, as it has heads of its own.
 func Forms(heads []string, rows [][]string) map[string][]byte {
 	forms := map[string][]byte{}
 	for name, sep := range map[string]rune{"comma": ',', "semicolon": ';', "tab": '\t', "bar": '|'} {

@@ -148,13 +148,14 @@ func printImported(a *app.App, im *importing, m *imported) {
 	printMapping(a, im.input)
 	a.Say("%s read, %s made: %s", term.Count(m.Rows, "row", "rows"), term.Count(m.Drafts, "draft", "drafts"), term.CountsOf(kinds))
 	m.print(a)
-	// The account has listed what was not understood, and a blank cell has nothing to import.
+	// The account has listed what was not understood. Blank cells are news only in somebody else's register.
 	listed := map[[2]string]bool{}
 	for _, c := range m.NotUnderstood {
 		listed[[2]string{c.Column, c.Why}] = true
 	}
 	printUnsaid(a, "Values that were not imported:", slices.DeleteFunc(slices.Clone(m.Unsaid), func(u unsaid) bool {
-		return listed[[2]string{u.Column, u.Why}] || len(u.Values) == 1 && u.Values[0].Value == "" && u.Values[0].Rows == u.Rows
+		isBlank := len(u.Values) == 1 && u.Values[0].Value == "" && u.Values[0].Rows == u.Rows
+		return listed[[2]string{u.Column, u.Why}] || isBlank && !im.input.IsRegister()
 	}))
 	printUnsaid(a, "Values that the importer chose; please confirm them:", m.Confirm)
 	printMissing(a, m)

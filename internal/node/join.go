@@ -3,6 +3,8 @@ package node
 import (
 	"crypto/subtle"
 	"encoding/json"
+	"errors"
+	"fmt"
 	"net/http"
 	"strings"
 	"time"
@@ -59,8 +61,12 @@ func routeJoin(mux *http.ServeMux, cfg *config.Config, m config.Member, a *allia
 func (p *applicant) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	var in client.Application
 	wish := &registryv1.Member{}
-	if json.NewDecoder(http.MaxBytesReader(w, r.Body, declaration.MaxEntry)).Decode(&in) != nil ||
-		subtle.ConstantTimeCompare([]byte(in.Code), []byte(p.code)) != 1 {
+	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, declaration.MaxEntry)).Decode(&in)
+	if errors.As(err, new(*http.MaxBytesError)) {
+		http.Error(w, fmt.Sprintf("the request has more than %d bytes", declaration.MaxEntry), http.StatusForbidden)
+		return
+	}
+	if err != nil || subtle.ConstantTimeCompare([]byte(in.Code), []byte(p.code)) != 1 {
 		http.Error(w, "this is not the node's invitation", http.StatusForbidden)
 		return
 	}

@@ -3,6 +3,7 @@ package node
 import (
 	"crypto/ed25519"
 	"errors"
+	"fmt"
 	"io"
 	"io/fs"
 	"log/slog"
@@ -86,7 +87,7 @@ func (q *requests) put(w http.ResponseWriter, r *http.Request) {
 	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(submitTimeout))
 	file, err := io.ReadAll(http.MaxBytesReader(w, r.Body, int64(act.MaxRequest)))
 	if err != nil {
-		http.Error(w, "the file was cut, or is too large", http.StatusBadRequest)
+		http.Error(w, fmt.Sprintf("the file was cut, or has more than %d bytes", act.MaxRequest), http.StatusBadRequest)
 		return
 	}
 	if !q.may(crowd.Sender(r)) {

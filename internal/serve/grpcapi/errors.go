@@ -5,9 +5,12 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"net/http"
 	"slices"
+	"strings"
 	"time"
 
+	"github.com/grpc-ecosystem/grpc-gateway/v2/runtime"
 	"google.golang.org/genproto/googleapis/rpc/errdetails"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
@@ -83,6 +86,16 @@ func toStatus(err error, logger *slog.Logger) error {
 	}
 	logger.Error("answering a call", slog.Any("err", err))
 	return status.Error(codes.Internal, "the node could not do this; its operator finds the reason in its log")
+}
+
+// restError answers a REST call that failed. gRPC's own refusal of a message that is too large
+// would become 429, which asks the sender to try again.
+func restError(ctx context.Context, mux *runtime.ServeMux, m runtime.Marshaler, w http.ResponseWriter, r *http.Request, err error) {
+	st := status.Convert(err)
+	if st.Code() == codes.ResourceExhausted && strings.Contains(st.Message(), "message larger than max") {
+		err = invalid("the request is too large: %s", st.Message())
+	}
+	runtime.DefaultHTTPErrorHandler(ctx, mux, m, w, r, err)
 }
 
 // busy maps an error of the readers' gate.

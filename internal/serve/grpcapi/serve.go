@@ -120,6 +120,7 @@ func Gateway(ctx context.Context, conn *grpc.ClientConn, city string) (http.Hand
 		// Forward no request headers: the API uses none.
 		runtime.WithIncomingHeaderMatcher(func(string) (string, bool) { return "", false }),
 		runtime.WithOutgoingHeaderMatcher(func(string) (string, bool) { return "", false }),
+		runtime.WithErrorHandler(restError),
 		runtime.WithDisablePathLengthFallback(), // which honours X-HTTP-Method-Override
 	)
 	if err := ledgerv1.RegisterLedgerServiceHandler(ctx, mux, conn); err != nil {

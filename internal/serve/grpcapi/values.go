@@ -1,7 +1,7 @@
 package grpcapi
 
 import (
-	"errors"
+	"fmt"
 	"io"
 
 	"github.com/grpc-ecosystem/grpc-gateway/v2/runtime"
@@ -30,7 +30,7 @@ type valueReader struct {
 	left int
 }
 
-var errLargeValue = errors.New("a JSON value is too large")
+var errLargeValue = fmt.Errorf("a JSON value is too large: the limit is %d bytes", maxValue)
 
 func (v *valueReader) Read(b []byte) (int, error) {
 	if v.left <= 0 {

@@ -33,6 +33,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/register/interview"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/testkit/mailed"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -265,7 +266,7 @@ func TestNoSecretIsPublishedAsAnAttachment(t *testing.T) {
 	o.ask("publish", write(t, o.dir, "long.yaml", []byte(long)), "--key", o.key, "--yes").exit(t, 1, "withheld-1.secret would be published")
 
 	write(t, o.dir, "planted.yaml", fmt.Appendf(nil, policyDraft+"attachments: [{file: decision.txt, title: Council decision}]\n", "Fine."))
-	for _, secret := range [][]byte{read(t, o.key), []byte("amend: dep/1\nset: {units: 3, withheld: {field_path: deployment.units}}\n")} {
+	for _, secret := range [][]byte{read(t, o.key), mailed.Forms(read(t, o.key))["powershell"], []byte("amend: dep/1\nset: {units: 3, withheld: {field_path: deployment.units}}\n")} {
 		write(t, o.dir, "decision.txt", secret)
 		o.tab().visit("drafts/planted/check").press("Sign and publish").shows("decision.txt would be published as an attachment, and holds a key")
 	}

@@ -21,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 // maxRaces limits how often a batch is renumbered and signed again because another publisher took its numbers.
@@ -198,6 +199,12 @@ func (j *job) receiptFile(n int, record string, s declaration.Subject) string {
 // whoever can write to the folder can rename a file or link to it.
 var secretLine = regexp.MustCompile(`(?m)^(cityproof-key |cityproof-withheld/|-----BEGIN AGE )|(^|[{,])[\s"'-]*withheld["']?\s*:`)
 
+// holdsSecret reports whether a file has a secretLine, in any form in which such a file is read.
+func holdsSecret(file []byte) bool {
+	text := textfile.Trim(file)
+	return utf8.Valid(text) && secretLine.Match(text)
+}
+
 // upload sends the files that the drafts name and the node doesn't have.
 func upload(ctx context.Context, p *publisher, j *job) error {
 	for _, d := range j.rest {
@@ -206,7 +213,7 @@ func upload(ctx context.Context, p *publisher, j *job) error {
 			if err != nil {
 				return fmt.Errorf("reading attachment: %w", err)
 			}
-			if slices.Contains([]string{".secret", ".key", ".pending"}, strings.ToLower(path.Ext(f.Name))) || utf8.Valid(data) && secretLine.Match(data) {
+			if slices.Contains([]string{".secret", ".key", ".pending"}, strings.ToLower(path.Ext(f.Name))) || holdsSecret(data) {
 				return app.Refused(fmt.Errorf("%s would be published as an attachment, and holds a key or a withheld value", term.Line(f.Name)),
 					"nothing was signed; find out who wrote "+j.file)
 			}

@@ -12,7 +12,7 @@ import (
 )
 
 // maxProofFile limits a dossier or a file from "Save the proof", which is a web page with receipts inside.
-const maxProofFile = browser.MaxReceipts*receipt.MaxFile + absence.MaxSize*3/2
+const maxProofFile = browser.MaxProofFile + absence.MaxSize*3/2
 
 // readProofFile returns the receipts in such a page, as src/prooffile.ts in package verifier does. It ignores the founding
 // file beside them, which the sender chose.

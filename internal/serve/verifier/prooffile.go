@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/audit/absence"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
 )
 
 // ContentsStart begins the element of a proof file that holds its Contents as JSON.
@@ -13,6 +14,9 @@ const ContentsStart = `<script type="application/json" id="proof-file">`
 
 // MaxReceipts is how many receipts the script checks in one file.
 const MaxReceipts = 100
+
+// MaxProofFile is the size in bytes of the largest proof file that the script reads.
+const MaxProofFile = MaxReceipts * receipt.MaxFile
 
 // Contents are the files in a proof file, as in src/prooffile.ts.
 type Contents struct {

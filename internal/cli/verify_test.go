@@ -58,7 +58,7 @@ func TestOneChangedByteFailsVerification(t *testing.T) {
 func TestVerifyExitCodes(t *testing.T) {
 	file, trust := good(t)
 	dir := t.TempDir()
-	bad := write(t, dir, "bad.receipt", append(bytes.Clone(file), ' '))
+	bad := write(t, dir, "bad.receipt", append(bytes.Clone(file), 'x'))
 	later := write(t, dir, "later.receipt", bytes.Replace(file, []byte(`{"statement"`), []byte(`{"successor":{},"statement"`), 1))
 	lines := strings.SplitAfter(string(file), "\n")
 	bodyless := write(t, dir, "bodyless.receipt", []byte(lines[0]+lines[2]))
@@ -121,7 +121,7 @@ func TestVerifyBareProof(t *testing.T) {
 
 func TestVerifyJSON(t *testing.T) {
 	file, trust := good(t)
-	bad := write(t, t.TempDir(), "bad.receipt", file[:len(file)-1])
+	bad := write(t, t.TempDir(), "bad.receipt", file[:len(file)-2])
 	r := run(t, "verify", vectors+"service.receipt", bad, "--trust", trust, "--json")
 	r.exit(t, 1)
 	var got []struct {

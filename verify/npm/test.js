@@ -12,6 +12,7 @@ const savings = {
   "by PowerShell": utf16,
   "in UTF-16BE": (text) => utf16(text).swap16(),
   "with CR": (text) => Buffer.from(text.replaceAll("\n", "\r")),
+  "with spaces at line ends": (text) => Buffer.from(text.replaceAll("\n", " \n")),
   "between blank lines": (text) => Buffer.from(`\n \n${text}\n\n`),
   "without a final newline": (text) => Buffer.from(text.trimEnd()),
 };

@@ -261,16 +261,20 @@ func (v *verifier) parse(file string, b []byte) (*toVerify, error) {
 		return &toVerify{unread: &receipt.FalseError{Claim: receipt.ClaimInclusion, Err: err}}, nil
 	}
 	r := &receipt.Receipt{Proof: p}
-	if r.Statement, err = app.ReadSigned(v.entry, declaration.MaxEntry, textfile.Trim); err != nil {
+	if r.Statement, err = app.ReadSigned(v.entry, declaration.MaxEntry, signedLine); err != nil {
 		return nil, err
 	}
 	if v.body != "" {
-		if r.Body, err = app.ReadSigned(v.body, declaration.MaxBody, textfile.Trim); err != nil {
+		if r.Body, err = app.ReadSigned(v.body, declaration.MaxBody, signedLine); err != nil {
 			return nil, err
 		}
 	}
 	return &toVerify{Receipt: r}, nil
 }
+
+// signedLine returns the entry or the body in a file. It is one line, and a space in that line
+// counts like any other byte.
+func signedLine(file []byte) []byte { return bytes.Trim(textfile.Decode(file), "\n") }
 
 // proofHeader is the first line of a bare proof: c2sp.org/tlog-proof.
 const proofHeader = "c2sp.org/tlog-proof@v1\n"

@@ -5,9 +5,9 @@
 // Trim for those without one, such as root.json. Call YAML on a file that people write themselves,
 // and Decode on any other text whose line numbers matter.
 //
-// These functions change only the encoding, the line ends and the white space around a text. Every
-// other character reaches the parser as it was, so a changed letter still breaks its signature.
-// They leave the files that Cityproof writes as they are.
+// These functions change only the encoding, the line ends and the white space around the lines.
+// Every other character reaches the parser as it was, so a changed letter still breaks its
+// signature. They leave the files that Cityproof writes as they are.
 //
 // They are not for bytes from the network or from a log, which have one encoding (I7). They don't
 // guess at older encodings such as Windows-1252. The browser's port is src/textfile.ts in package

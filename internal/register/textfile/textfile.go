@@ -15,14 +15,22 @@ const byteOrderMark = '\ufeff'
 func Decode(b []byte) []byte { return unixLines(toUTF8(b)) }
 
 // Trim is Decode, and also removes blank lines and other white space around the text.
-func Trim(b []byte) []byte {
-	return bytes.TrimFunc(Decode(b), func(r rune) bool { return unicode.IsSpace(r) || r == byteOrderMark })
-}
+func Trim(b []byte) []byte { return bytes.TrimFunc(Decode(b), isBlank) }
 
-// Lines is Trim, and then ends the text with one newline.
+func isBlank(r rune) bool { return unicode.IsSpace(r) || r == byteOrderMark }
+
+// Lines is Trim, and then ends the text with one newline. In JSON it also removes white space at
+// the end of each line, where no string can be open. In other formats that space may be signed.
 func Lines(b []byte) []byte {
 	text := Trim(b)
-	return append(text[:len(text):len(text)], '\n')
+	out := make([]byte, 0, len(text)+1)
+	if !bytes.HasPrefix(text, []byte("{")) {
+		return append(append(out, text...), '\n')
+	}
+	for line := range bytes.Lines(text) {
+		out = append(append(out, bytes.TrimRightFunc(line, isBlank)...), '\n')
+	}
+	return out
 }
 
 // Head is Trim for the first bytes of a file, which may end in the middle of a character.

@@ -11,6 +11,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/mailed"
 )
 
 var cameras = declaration.Subject{Kind: declaration.Deployment, Number: 17}
@@ -47,6 +48,12 @@ func TestSecretFormat(t *testing.T) {
 	edited := func(string) ([]byte, error) { return []byte(strings.Replace(want, "C-7", "C-8", 1)), nil }
 	if Reveal(hidden, hidden.Withheld[0].GetFieldPath(), edited) == nil {
 		t.Error("Reveal took an edited file")
+	}
+	for how, file := range mailed.Forms([]byte(want)) {
+		read := func(string) ([]byte, error) { return file, nil }
+		if err := Reveal(proto.CloneOf(hidden), hidden.Withheld[0].GetFieldPath(), read); err != nil {
+			t.Errorf("%s: %v", how, err)
+		}
 	}
 }
 

@@ -20,10 +20,13 @@ export function trim(file: Bytes | string, fatal = false): string {
   return text.replace(/\r\r?\n|\r/g, "\n").trim();
 }
 
-/** lines is trim with one final newline. A damaged file stays as it is, for the strict parser to refuse. */
+/**
+ * lines is trim for a receipt: it ends each line with a newline and no other white space. A damaged file stays as it is, for the
+ * strict parser to refuse.
+ */
 export function lines(file: Bytes): Bytes {
   try {
-    return utf8(trim(file, true) + "\n");
+    return utf8(trim(file, true).split("\n").map((line) => line.trimEnd() + "\n").join(""));
   } catch {
     return file;
   }

@@ -25,7 +25,8 @@ test("verifier.html", async (t) => {
   await t.test("it takes files that were mailed, but no changed letter", async () => {
     const windows = (text) => "\ufeff\r\n" + text.replaceAll("\n", "\r\n") + "\r\n";
     const utf16 = (text) => Buffer.from(windows(text), "utf16le");
-    const forged = input.files.final.replace('"language":"en"', '"language":"eo"');
+    const forged = input.files.final.replace(/"language":"../, '"language":"eo');
+    assert.notEqual(forged, input.files.final);
     for (const save of [windows, utf16, (text) => utf16(text).swap16(), (text) => text.replaceAll("\n", "\r"), (text) => text.trimEnd()]) {
       assert.match(await choose(page, file("a", save(input.files.final)), file("b", save(input.files["root 1"]))), /^proved: /);
       assert.match(await choose(page, file("a", save(forged))), /^failed: /);
@@ -33,7 +34,7 @@ test("verifier.html", async (t) => {
   });
 
   await t.test("it names the size of a file that is too large, and the limit", async () => {
-    assert.match(await choose(page, file("large", input.files.final.padEnd(3_000_000))), /^unknown: .*3,000,000 bytes.*983,167.*large/s);
+    assert.match(await choose(page, file("large", Buffer.alloc(3_000_000, input.files.final))), /^unknown: .*3,000,000 bytes.*983,167.*large/s);
   });
 
   await t.test("it says in words what a city denied, and that it withdrew that", async () => {

@@ -20,6 +20,7 @@ func Views(log View, batch []Revision) iter.Seq2[int, View] {
 			}
 		}
 		view := View{
+			Sites: log.Sites,
 			Record: func(subject string) *declarationv1.Body {
 				if body, ok := bodies[subject]; ok || log.Record == nil {
 					return body

@@ -44,6 +44,11 @@ type Change struct {
 // InRegister reports whether c is a change in what a copied register said.
 func (c Change) InRegister() bool { return strings.HasPrefix(c.Field, copiedPrefix) }
 
+// countsPlaces reports whether c tells of a list of sites as a whole.
+func (c Change) countsPlaces() bool {
+	return c.Old.Type == placesType || c.New.Type == placesType || c.Field == FieldSitesUnread
+}
+
 // shape returns "added", "removed" or "changed".
 func (c Change) shape() string {
 	switch {

@@ -111,36 +111,41 @@ func (d *differ) devicesEffect(at place, test Test) Effect {
 	if _, known := d.identifying[new]; !known {
 		d.identifying[new] = d.identifies(new)
 	}
+	before, after := sizeOf(at.old), sizeOf(at.new)
 	switch {
 	case old == nil || new == nil:
 		return Neutral
-	case test == MoreSites && hidesPlaces(old, new):
+	case test == MoreSites && hidesPlaces(before, after, new.Units != nil):
 		return Weakens
 	case !d.identifying[new]:
 		return Neutral
-	case test == MoreSites && old.Units != nil && int64(len(new.Sites)) > devices(old):
+	case test == MoreSites && old.Units != nil && after.sites > before.devices:
 		return Weakens
-	case test == MoreSites && (old.Units != nil || new.Units != nil), old.Units == nil && len(old.Sites) == 0:
+	case test == MoreSites && (old.Units != nil || new.Units != nil), old.Units == nil && before.sites == 0:
 		return Neutral
-	case test == MoreSites && len(new.Sites) > 0:
-		return weakensIfPositive(len(new.Sites) - len(old.Sites))
+	case test == MoreSites && after.sites > 0:
+		return weakensIfPositive(cmp.Compare(after.sites, before.sites))
 	case new.Units == nil:
 		return Weakens
 	case old.Units == nil:
-		return weakensIf(devices(new) > devices(old))
+		return weakensIf(after.devices > before.devices)
 	}
 	return weakensIfPositive(cmp.Compare(new.GetUnits(), old.GetUnits()))
 }
 
-// hidesPlaces reports whether devices remain whose places are no longer told: all sites go, or more sites than devices.
-func hidesPlaces(old, new *declarationv1.Deployment) bool {
-	gone := int64(len(old.Sites) - len(new.Sites))
-	return gone > 0 && (len(new.Sites) == 0 || new.Units != nil && gone > devices(old)-devices(new))
+// size is how many sites a deployment has, and how many devices at least.
+type size struct{ sites, devices int64 }
+
+func sizeOf(body *declarationv1.Body) size {
+	sites := int64(declaration.CountSites(body))
+	return size{sites, max(int64(body.GetDeployment().GetUnits()), sites)}
 }
 
-// devices returns how many devices a deployment has at least.
-func devices(dep *declarationv1.Deployment) int64 {
-	return max(int64(dep.GetUnits()), int64(len(dep.GetSites())))
+// hidesPlaces reports whether devices remain whose places are no longer told: all sites go, or more
+// sites than devices. counted says that the new revision gives a number of devices.
+func hidesPlaces(old, new size, counted bool) bool {
+	gone := old.sites - new.sites
+	return gone > 0 && (new.sites == 0 || counted && gone > old.devices-new.devices)
 }
 
 // identifies reports whether a deployment can identify people. Where no data use tells, it is

@@ -40,12 +40,14 @@ func Owns(s *declaration.Statement) bool {
 	return s.Provenance != declaration.ImportedByOthers && s.Operation != declaration.Withdraw
 }
 
-// View finds the city's other records as they stood at a revision. Either function may be nil.
+// View finds the city's other records as they stood at a revision. Any function may be nil.
 type View struct {
 	// Record returns the newest body of a subject, even if it is withdrawn, or nil.
 	Record func(subject string) *declarationv1.Body
 	// Namesake returns the subject of the last withdrawn record of a kind with a name, or "".
 	Namesake func(kind declaration.Kind, name string) string
+	// Sites returns all sites of a deployment, also those in attachments; see places.Reader.
+	Sites func(*declarationv1.Body) (Sites, error)
 }
 
 // Diff lists what a revision changes: first what weakens, then what strengthens, then the rest.
@@ -94,6 +96,7 @@ type differ struct {
 	view        View
 	read        map[string]*declarationv1.Body // by subject
 	compared    int
+	listPairs   int                                     // pairs of lists of sites that were read
 	bytes       int                                     // of the compared records
 	identifying map[*declarationv1.Deployment]bool      // results of identifies
 	withheld    map[*declarationv1.Body]map[string]bool // the paths that each body lists as withheld
@@ -197,7 +200,8 @@ func (d *differ) records(at place) {
 		d.add(at, at.in("imported_from").change(Value{}, stringValue(source)).about(TopicRecord).with(Weakens))
 	}
 	d.bytes += proto.Size(at.old) + proto.Size(at.new)
-	d.fields(at, at.old.ProtoReflect(), at.new.ProtoReflect(), bookkeeping...)
+	lists, done := d.listedSites(at)
+	d.fields(at, asCompared(at.old, lists, done).ProtoReflect(), asCompared(at.new, lists, done).ProtoReflect(), bookkeeping...)
 }
 
 // fields compares the fields of two messages, apart from those in skip.

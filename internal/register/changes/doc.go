@@ -32,6 +32,8 @@
 // Giving a scope to a commitment that had none is neutral.
 // An item of a list is compared with one that goes only if both happen in the same revision. So an
 // item that leaves or is renamed, and comes back later, counts as new.
+// A list of sites in attachments weakens only by its number of places, which the body states. What
+// its files say is counted, and is neutral.
 // The number of devices that identify nobody is neutral.
 // Narrowing access to some public bodies and then banning those strengthens twice, although the
 // record then says nothing of the others.

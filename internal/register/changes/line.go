@@ -53,6 +53,9 @@ func (c Change) Listable() bool {
 	if c.Field == "source.prohibited" || c.Field == "source.recipients" || c.Field == "data_use.government_access.ban" {
 		return true
 	}
+	if c.countsPlaces() {
+		return false
+	}
 	path := fieldsOf(c.Field)
 	return len(path) > 0 && path[len(path)-1].IsList() && c.shape() != "changed" && c.Field != "data_use.retention"
 }

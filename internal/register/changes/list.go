@@ -144,6 +144,12 @@ func (d *differ) list(at place, fd protoreflect.FieldDescriptor, old, new []prot
 		p.by(sameFields("identifiability"))
 		p.by(inOrder)
 	case "sites":
+		p.by(func(v protoreflect.Value) []string {
+			if id := as[*declarationv1.Site](v.Message()).GetId(); id != "" {
+				return []string{id}
+			}
+			return nil
+		})
 		p.by(sameFields("point", "area"))
 		p.by(inOrder)
 	case "consequences":

@@ -60,6 +60,10 @@ func (c Change) messageID(l *words.Language) string {
 	switch {
 	case c.InRegister():
 		return c.copiedMessageID(l)
+	case c.countsPlaces() && c.Field == fieldSites:
+		return "change.places." + c.shape()
+	case c.countsPlaces():
+		return "change.places." + last
 	case c.Topic == TopicWording && last == "name":
 		return "change.any.renamed"
 	case c.Topic == TopicWording:

@@ -24,7 +24,7 @@ const (
 // Value is the value of a field, in a form that any language can tell. Long texts are cut.
 type Value struct {
 	// Type is "text", "string", "term", "enum", "bool", "number", "duration", "date", "country",
-	// "point", "area", "budget" or "fingerprint".
+	// "point", "area", "budget", "fingerprint" or "places", which is a number of them.
 	Type  string `json:"type"`
 	Code  string `json:"code,omitempty"`  // such as "P28D", "STATUS_IN_USE" or "DPV_AI:FaceRecognition"
 	Texts []Text `json:"texts,omitempty"` // the city's own words
@@ -81,6 +81,9 @@ func (v Value) Say(l *words.Language) words.Phrase {
 	case "number":
 		n, _ := strconv.Atoi(v.Code)
 		return words.Plain(l.Number(n))
+	case placesType:
+		n, _ := strconv.Atoi(v.Code)
+		return l.Say("pages.map.places", "n", n)
 	case "duration":
 		return words.Plain(l.Duration(v.Code))
 	case "date":

@@ -81,7 +81,10 @@ type Change struct {
 type File struct {
 	Name   string // as written, relative to the declaring file
 	SHA256 [sha256.Size]byte
-	Size   uint32 // bytes, at most declaration.MaxAttachment
+	Size   uint32 // bytes, at most declaration.MaxFile; Split stores a long file in parts
+	// Content is set for a file that was made for the draft, such as a list of sites, and that may not
+	// have been written yet. No form of a draft keeps it.
+	Content []byte
 }
 
 // Unknown is a value of a source register that could not be mapped to a field.

@@ -246,7 +246,7 @@ func (r *longReader) attachedFile(n *Node, path string) {
 			}
 		},
 		"size": func(n *Node, p string) {
-			v, ok := r.integer(n, p, 0, declaration.MaxAttachment)
+			v, ok := r.integer(n, p, 0, declaration.MaxFile)
 			if ok {
 				f.Size = uint32(v) //nolint:gosec // bounded by the call
 			}

@@ -22,6 +22,7 @@ type part struct {
 }
 
 // formatParts writes sites as at most limit parts, none of which is larger than an attachment.
+// The sites have passed check, so each is far smaller than a part.
 func formatParts(sites []*declarationv1.Site, limit int) ([]part, error) {
 	var parts []part
 	var content, feature []byte
@@ -33,9 +34,6 @@ func formatParts(sites []*declarationv1.Site, limit int) ([]part, error) {
 		first := next
 		content = append(content[:0], collectionHead...)
 		for ; next < len(sites); next++ {
-			if sites[next].GetPoint() != nil && sites[next].GetArea() != nil {
-				return nil, fmt.Errorf("place %d has a point and an area: keep one of the two", next+1)
-			}
 			feature = appendFeature(feature[:0], sites[next])
 			if len(content)+len(",\n")+len(feature)+len(collectionTail) > declaration.MaxAttachment {
 				break
@@ -45,9 +43,6 @@ func formatParts(sites []*declarationv1.Site, limit int) ([]part, error) {
 			}
 			content = append(content, '\n')
 			content = append(content, feature...)
-		}
-		if next == first {
-			return nil, fmt.Errorf("place %d alone is larger than an attachment (10 MiB)", next+1)
 		}
 		content = append(content, collectionTail...)
 		parts = append(parts, part{bytes.Clone(content), next - first})

@@ -4,6 +4,10 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"google.golang.org/protobuf/proto"
 
@@ -14,9 +18,9 @@ import (
 
 const (
 	// MaxInBody is the most sites that a body holds itself.
-	MaxInBody = 2000
+	MaxInBody = declaration.MaxSitesInBody
 	// Max is the most sites that one deployment has.
-	Max = 250_000
+	Max = declaration.MaxSites
 
 	// roomForTexts is what sites leave free of a body, in bytes, because an officer adds names,
 	// purposes and their translations after a list was imported.
@@ -48,6 +52,11 @@ func Put(d *draft.Draft, stem string, sites []*declarationv1.Site) ([]File, erro
 		dep.Sites = sites
 		return nil, nil
 	}
+	for i, s := range sites {
+		if err := check(s); err != nil {
+			return nil, fmt.Errorf("place %d (%.40q): %w", i+1, s.GetLabel(), err)
+		}
+	}
 	parts, err := formatParts(sites, maxAttachments-len(d.Body.Attachments))
 	if err != nil {
 		return nil, err
@@ -65,7 +74,7 @@ func Put(d *draft.Draft, stem string, sites []*declarationv1.Site) ([]File, erro
 		before += p.count
 		sum := sha256.Sum256(p.content)
 		size := uint32(len(p.content)) //nolint:gosec // at most declaration.MaxAttachment
-		d.Files = append(d.Files, draft.File{Name: name, SHA256: sum, Size: size})
+		d.Files = append(d.Files, draft.File{Name: name, SHA256: sum, Size: size, Content: p.content})
 		d.Body.Attachments = append(d.Body.Attachments, &declarationv1.Attachment{
 			Title:     &title,
 			Sha256:    sum[:],
@@ -76,6 +85,34 @@ func Put(d *draft.Draft, stem string, sites []*declarationv1.Site) ([]File, erro
 		files[i] = File{Name: name, Content: p.content}
 	}
 	return files, nil
+}
+
+// check applies the limits of a Site, because no rule of publication looks into an attachment.
+func check(s *declarationv1.Site) error {
+	const longestLabel, longestID, fullCircle = 200, 100, 360
+	points := s.GetArea().GetCorners()
+	if s.GetPoint() != nil {
+		points = []*declarationv1.Point{s.GetPoint()}
+	}
+	offEarth := func(p *declarationv1.Point) bool {
+		return p.LatitudeE7 == nil || p.LongitudeE7 == nil ||
+			pointAt([]float64{float64(p.GetLongitudeE7()) / 1e7, float64(p.GetLatitudeE7()) / 1e7}) == nil
+	}
+	switch text := s.GetLabel() + " " + s.GetId(); {
+	case s.GetPoint() != nil && s.GetArea() != nil:
+		return errors.New("it has a point and an area: keep one of the two")
+	case s.GetArea() != nil && (len(points) < 3 || len(points) > maxCorners):
+		return fmt.Errorf("an area has 3 to %d corners", maxCorners)
+	case slices.ContainsFunc(points, offEarth):
+		return errors.New("a latitude or longitude is missing or out of range")
+	case utf8.RuneCountInString(s.GetLabel()) > longestLabel, utf8.RuneCountInString(s.GetId()) > longestID:
+		return fmt.Errorf("a label has at most %d characters, and an id at most %d: shorten it", longestLabel, longestID)
+	case !utf8.ValidString(text) || strings.ContainsFunc(text, unicode.IsControl):
+		return errors.New("its label or id has a control character, or is not UTF-8")
+	case s.GetDirection() >= fullCircle:
+		return errors.New("a direction is 0 to 359 degrees")
+	}
+	return nil
 }
 
 // fits reports whether a body can hold the sites and still has room for texts.

@@ -92,34 +92,6 @@ func (c *checker) checkStatement(now time.Time) {
 	}
 }
 
-// AttachmentAt is an attachment with its field path.
-type AttachmentAt struct {
-	Field      string // path, for example "attachments[0]"
-	Attachment *declarationv1.Attachment
-}
-
-// Attachments returns every attachment of a body in the order of its fields: those
-// beside the record, then an assessment's report.
-func Attachments(body *declarationv1.Body) []AttachmentAt {
-	var out []AttachmentAt
-	for i, a := range body.GetAttachments() {
-		out = append(out, AttachmentAt{item("attachments", i), a})
-	}
-	if r := body.GetAssessment().GetReport(); r != nil {
-		out = append(out, AttachmentAt{"assessment.report", r})
-	}
-	return out
-}
-
-func (c *checker) checkAttachments() {
-	for _, at := range Attachments(c.body) {
-		if at.Attachment.Sha256 == nil && !said(at.Attachment.GetUrl()) {
-			c.absent("V-01", at.Field, at.Attachment.GetTitle(), "The attachment has neither a file nor an address.",
-				"Name the file, for example  attachments: [plaza-pia.pdf]        or, in an assessment:  report: plaza-pia.pdf")
-		}
-	}
-}
-
 // date parses a date. ok is false if it is absent or invalid; the walk reports invalid
 // dates.
 func date(s string) (d declaration.Date, ok bool) {

@@ -186,7 +186,7 @@ func (c *checker) checkSites(d *declarationv1.Deployment) {
 		case p != nil && p.LatitudeE7 != nil && p.LongitudeE7 != nil && p.GetLatitudeE7() == 0 && p.GetLongitudeE7() == 0:
 			c.warn("V-17", item("deployment.sites", i)+".point", "0, 0", "This is in the sea off Africa; it probably comes from empty cells in a table.",
 				"Give the coordinates, or leave the point out.")
-		case p == nil && s.GetArea() == nil && !said(s.GetLabel()) && s.GetPrecision() == 0 &&
+		case p == nil && s.GetArea() == nil && !said(s.GetLabel()) && !said(s.GetId()) && s.GetPrecision() == 0 &&
 			!c.isWithheld(item("deployment.sites", i)+".point"):
 			c.absent("V-01", item("deployment.sites", i), "", "The site says nothing.", "Give a point, an area or a label.")
 		}

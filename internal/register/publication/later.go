@@ -65,6 +65,8 @@ func mayBeAnnounced(c changes.Change) bool {
 	switch {
 	case c.Topic == changes.TopicWording, c.Topic == "legal_basis", c.Field == "withheld":
 		return true // A new power comes with its law, and a value may be revealed at any time.
+	case c.Field == changes.FieldSitesUnread: // The door reads no files, and the new list may lack places.
+		return false
 	case c.Field == "data_use.retention.of": // It decides which period a page names first.
 		return false
 	case c.Field == "data_use.retention" && c.New.Type != "duration" && c.New.Type != "enum": // "Until" a day or an event may be sooner.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/withholding"
 )
 
@@ -47,6 +48,7 @@ func (c *checker) withheld() {
 		case !f.Allowed:
 			refuse("This field may not be withheld.",
 				"Only these may: "+strings.Join(withholdable(), ", ")+". Leave it in, or ask the secretariat.")
+		case path == "deployment.sites" && !f.Present && declaration.CountSites(c.body) > 0: // checkAttachments says why.
 		case !f.Present && withholding.Pending(w):
 			refuse("There is no value to withhold.", "Write the value in the record as usual: cityproof publish replaces it with its hash.")
 		case f.Present:

@@ -1,0 +1,212 @@
+package changes
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"errors"
+	"slices"
+	"strconv"
+
+	"google.golang.org/protobuf/proto"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// The fields of changes in a list of sites that lies in attachments. Their values are numbers of
+// places. Places that come or go have the field "deployment.sites".
+const (
+	// FieldSiteDetails counts the places that stay, and of which something else is said.
+	FieldSiteDetails = "deployment.sites.details"
+	// FieldSitesInText counts the places in the body, where the other revision has an unmarked list.
+	FieldSitesInText = "deployment.sites.in_text"
+	// FieldSitesUnread says that the lists differ, and that their files were not compared.
+	FieldSitesUnread = "deployment.sites.unread"
+
+	fieldSites = "deployment.sites"
+	placesType = "places"
+)
+
+// Sites are all sites of a deployment, with the attachments that held some of them.
+type Sites struct {
+	Sites []*declarationv1.Site
+	From  []*declarationv1.Attachment
+}
+
+func placesValue(n int) Value { return Value{Type: placesType, Code: strconv.Itoa(n)} }
+
+func isMarked(lists []declaration.SiteList) bool {
+	return len(lists) > 0 && lists[0].Form == declaration.MarkedList
+}
+
+// listedSites compares the sites of two deployments if either has them in attachments, and reports
+// whether it did. It returns the attachments that its changes account for.
+//
+// The effect follows from the two bodies alone. Rules count the revisions that weaken, and a score
+// must not depend on which files a reader happens to have.
+func (d *differ) listedSites(at place) (lists []*declarationv1.Attachment, done bool) {
+	old, new := declaration.SiteLists(at.old), declaration.SiteLists(at.new)
+	marked := isMarked(old) || isMarked(new)
+	switch {
+	case at.old.GetDeployment() == nil || at.new.GetDeployment() == nil:
+		return nil, false
+	case !marked && (len(old)+len(new) == 0 || d.view.Sites == nil):
+		return nil, false
+	case !marked && (declaration.WithholdsSites(at.old) || declaration.WithholdsSites(at.new)):
+		return nil, false
+	case slices.EqualFunc(old, new, sameList): // Only the sites in the body can differ.
+		return nil, false
+	case declaration.WithholdsSites(at.new):
+		return nil, true // The value is hidden, not gone.
+	}
+	at.path = fieldSites
+	at.blank = declaration.WithholdsSites(at.old)
+	before, after := declaration.CountSites(at.old), declaration.CountSites(at.new)
+	unmarked := len(old) > 0 && !isMarked(old) || len(new) > 0 && !isMarked(new)
+	effect := Neutral
+	// Marking an unmarked list adds no places, although it raises the count.
+	if before != after && (!unmarked || !isMarked(new)) {
+		effect = d.devicesEffect(at, MoreSites)
+	}
+	was, is, err := d.readSites(at)
+	if err == nil && !marked && len(was.From)+len(is.From) == 0 {
+		return nil, false // The files were something else.
+	}
+	report := func(field string, old, new Value, e Effect) {
+		c := at.change(old, new).with(e)
+		c.Field = field
+		d.add(at, c)
+	}
+	if unmarked && effect != Neutral {
+		report(FieldSitesInText, placesValue(before), placesValue(after), effect)
+		effect = Neutral
+	}
+	if err != nil {
+		if !unmarked && before != after {
+			report(fieldSites, placesValue(before), placesValue(after), effect)
+		}
+		report(FieldSitesUnread, Value{}, Value{}, Neutral)
+		return nil, true
+	}
+	added, removed, altered := compareSites(was.Sites, is.Sites)
+	effects := [2]Effect{effect, Neutral}
+	if removed > added {
+		effects = [2]Effect{Neutral, effect}
+	}
+	if added > 0 {
+		report(fieldSites, Value{}, placesValue(added), effects[0])
+	}
+	if removed > 0 {
+		report(fieldSites, placesValue(removed), Value{}, effects[1])
+	}
+	if altered > 0 {
+		report(FieldSiteDetails, Value{}, placesValue(altered), Neutral)
+	}
+	return slices.Concat(was.From, is.From), true
+}
+
+func sameList(a, b declaration.SiteList) bool {
+	return a.Form == b.Form && a.Count == b.Count && bytes.Equal(a.GetSha256(), b.GetSha256())
+}
+
+var errUnread = errors.New("the lists are not read")
+
+// maxListPairs is how many pairs of lists one Diff reads.
+const maxListPairs = 2
+
+func (d *differ) readSites(at place) (was, is Sites, err error) {
+	d.listPairs++
+	if d.view.Sites == nil || d.listPairs > maxListPairs {
+		return was, is, errUnread
+	}
+	if was, err = d.view.Sites(at.old); err != nil {
+		return was, is, err
+	}
+	is, err = d.view.Sites(at.new)
+	return was, is, err
+}
+
+// compareSites counts the differences between two lists, whatever their order. A site is the same
+// place as one with the same content, or else the same id, position or label. A label settles that
+// only where one of the two has no position, because "Main Street" may name many poles.
+func compareSites(old, new []*declarationv1.Site) (added, removed, altered int) {
+	old, new = unpaired(old, new, encoded, encoded)
+	unequal := len(new)
+	id := func(s *declarationv1.Site) []byte { return []byte(s.GetId()) }
+	old, new = unpaired(old, new, id, id)
+	position := func(s *declarationv1.Site) []byte { return encoded(&declarationv1.Site{Point: s.Point, Area: s.Area}) }
+	old, new = unpaired(old, new, position, position)
+	label := func(s *declarationv1.Site) []byte { return []byte(s.GetLabel()) }
+	labelAlone := func(s *declarationv1.Site) []byte {
+		if s.Point != nil || s.Area != nil {
+			return nil
+		}
+		return label(s)
+	}
+	old, new = unpaired(old, new, labelAlone, label)
+	old, new = unpaired(old, new, label, labelAlone)
+	return len(new), len(old), unequal - len(new)
+}
+
+func encoded(s *declarationv1.Site) []byte {
+	raw, _ := proto.MarshalOptions{Deterministic: true}.Marshal(s) // a parsed site always encodes
+	return raw
+}
+
+// unpaired returns the sites that have no partner with the same key. An empty key has none. Where
+// several share a key, those that stay are chosen by their content, so that order means nothing.
+func unpaired(old, new []*declarationv1.Site, oldKey, newKey func(*declarationv1.Site) []byte) (a, b []*declarationv1.Site) {
+	if len(old) == 0 || len(new) == 0 {
+		return old, new
+	}
+	type sum = [16]byte
+	keysOf := func(sites []*declarationv1.Site, key func(*declarationv1.Site) []byte) ([]sum, map[sum]int) {
+		keys, counts := make([]sum, len(sites)), make(map[sum]int, len(sites))
+		for i, s := range sites {
+			if k := key(s); len(k) > 0 {
+				full := sha256.Sum256(k)
+				keys[i] = sum(full[:len(sum{})])
+				counts[keys[i]]++
+			}
+		}
+		return keys, counts
+	}
+	rest := func(sites []*declarationv1.Site, keys []sum, partners map[sum]int) []*declarationv1.Site {
+		var left []*declarationv1.Site
+		for i, s := range sites {
+			if partners[keys[i]] > 0 {
+				partners[keys[i]]--
+			} else {
+				left = append(left, s)
+			}
+		}
+		return byContent(left)
+	}
+	oldKeys, oldCounts := keysOf(old, oldKey)
+	newKeys, newCounts := keysOf(new, newKey)
+	return rest(old, oldKeys, newCounts), rest(new, newKeys, oldCounts)
+}
+
+func byContent(sites []*declarationv1.Site) []*declarationv1.Site {
+	content := make(map[*declarationv1.Site][]byte, len(sites))
+	for _, s := range sites {
+		content[s] = encoded(s)
+	}
+	slices.SortFunc(sites, func(a, b *declarationv1.Site) int { return bytes.Compare(content[a], content[b]) })
+	return sites
+}
+
+// asCompared returns a body whose files are whole. If its sites were compared as lists, it also lacks
+// those, and the attachments that held them.
+func asCompared(body *declarationv1.Body, lists []*declarationv1.Attachment, sitesDone bool) *declarationv1.Body {
+	body = declaration.Joined(body)
+	if !sitesDone {
+		return body
+	}
+	body = proto.CloneOf(body)
+	body.GetDeployment().Sites = nil
+	body.Attachments = slices.DeleteFunc(body.Attachments, func(a *declarationv1.Attachment) bool {
+		return slices.ContainsFunc(lists, func(l *declarationv1.Attachment) bool { return proto.Equal(a, l) })
+	})
+	return body
+}

@@ -10,7 +10,6 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/answers/index"
-	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -118,7 +117,7 @@ func (x *indexer) logs() (out []index.Log) {
 				if toEnd {
 					head = m.LastEnd()
 				}
-				l.Source = unerased{log, m, head.Size}
+				l.Source = unerased{indexedLog{storedLog{log}}, m, head.Size}
 			}
 			out = append(out, l)
 		}
@@ -126,17 +125,25 @@ func (x *indexer) logs() (out []index.Log) {
 	for _, m := range x.members {
 		if !slices.ContainsFunc(out, func(l index.Log) bool { return l.City == m.cfg.City }) {
 			out = append(out, index.Log{
-				City: m.cfg.City, Trust: m.trust.now.Load(), URL: m.cfg.URL, Checkpoint: holdings{&m.holding}.note(m.origin), Source: storedLog{m.ledger},
+				City: m.cfg.City, Trust: m.trust.now.Load(), URL: m.cfg.URL, Checkpoint: holdings{&m.holding}.note(m.origin), Source: indexedLog{storedLog{m.ledger}},
 			})
 		}
 	}
 	return out
 }
 
+// indexedLog is a log on this node's disk as the index reads it.
+type indexedLog struct{ storedLog }
+
+// Attachment implements index.Source.
+func (l indexedLog) Attachment(_ context.Context, sum [sha256.Size]byte) ([]byte, error) {
+	return l.Stored.Attachment(sum)
+}
+
 // unerased hides the bodies that a mirror keeps for 14 days after their erasure. An index that is being rebuilt would otherwise
 // show them until it reaches the notice.
 type unerased struct {
-	ledger.Stored
+	indexedLog
 	member *roster.Member
 	size   uint64 // of the head that is indexed
 }

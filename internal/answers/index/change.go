@@ -49,7 +49,7 @@ func (w *writer) compare(ctx context.Context, r *revision) {
 			WHERE operation = 'WITHDRAW' AND city = ?1 AND kind = ?2 AND name = ?3 AND id < ?4 AND (next_id IS NULL OR next_id > ?4)
 			ORDER BY id DESC LIMIT 1`, r.City, kind, short(name), r.id), w.key(""))
 	}
-	all, size := changes.Diff(rev, changes.View{Record: record, Namesake: namesake}), 0
+	all, size := changes.Diff(rev, changes.View{Record: record, Namesake: namesake, Sites: w.sitesOf(ctx)}), 0
 	for n, c := range all { // Those that weaken come first.
 		b, err := json.Marshal(c)
 		if size += len(b); err != nil || size > maxDifferences {

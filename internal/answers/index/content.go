@@ -105,11 +105,7 @@ func (w *writer) addContent(ctx context.Context, r *revision, c *content) {
 		w.exec(ctx, "INSERT INTO party VALUES (?, ?, ?, ?, ?, ?)", r.id, n, null(enum(p.GetRole())), short(p.GetName()),
 			null(short(p.GetCountry())), null(short(p.GetContractRef())))
 	}
-	for n, s := range capped(b.GetDeployment().GetSites()) {
-		latitude, longitude := position(s)
-		w.exec(ctx, "INSERT INTO site VALUES (?, ?, ?, ?, ?, ?, ?, ?)", r.id, n, null(short(s.GetLabel())), latitude, longitude,
-			null(enum(s.GetPrecision())), s.Mobile, outline(s.GetArea()))
-	}
+	w.addSites(ctx, r)
 	w.addData(ctx, r.id, b)
 	w.addReply(ctx, r)
 }
@@ -124,8 +120,9 @@ func (w *writer) removeContent(ctx context.Context, id int64) {
 	if w.search {
 		w.exec(ctx, "INSERT INTO search (search, rowid, text) VALUES ('delete', ?, ?)", id, searchText(body))
 	}
+	w.removeSites(ctx, id)
 	kind, _ := declaration.KindOf(body)
-	for _, table := range []string{"body", string(kind) + "_fields", "tag", "link", "party", "site", "flow", "retention", "reply"} {
+	for _, table := range []string{"body", string(kind) + "_fields", "tag", "link", "party", "flow", "retention", "reply"} {
 		w.exec(ctx, "DELETE FROM "+table+" WHERE id = ?", id)
 	}
 }
@@ -209,25 +206,11 @@ func partiesOf(b *declarationv1.Body) []*declarationv1.Party {
 	return capped(slices.DeleteFunc(all, func(p *declarationv1.Party) bool { return p.GetName() == "" }))
 }
 
-// position returns a site's point or the mean of its corners in degrees, or nil if it has neither.
-func position(s *declarationv1.Site) (latitude, longitude any) {
-	points := s.GetArea().GetCorners()
-	if s.GetPoint() != nil {
-		points = []*declarationv1.Point{s.GetPoint()}
-	}
-	if len(points) == 0 {
-		return nil, nil
-	}
-	var north, east float64
-	for _, p := range points {
-		north, east = north+float64(p.GetLatitudeE7()), east+float64(p.GetLongitudeE7())
-	}
-	scale := 1e7 * float64(len(points))
-	return north / scale, east / scale
-}
-
 // outline returns the column site.area.
 func outline(a *declarationv1.Area) any {
+	if a == nil {
+		return nil
+	}
 	var corners [][2]float64
 	for _, p := range capped(a.GetCorners()) {
 		corners = append(corners, [2]float64{float64(p.GetLongitudeE7()) / 1e7, float64(p.GetLatitudeE7()) / 1e7})

@@ -182,6 +182,7 @@ func (w *writer) insertRevision(ctx context.Context, r *revision, effectiveOn st
 // derive writes all that follows from a new revision.
 func (w *writer) derive(ctx context.Context, r *revision, c *content) {
 	w.Spent = max(0, w.Spent-earned)
+	w.Compared = max(0, w.Compared-comparedPerEntry)
 	if r.previous != 0 {
 		w.endAnswer(ctx, r.previous, r.stamp)
 	}

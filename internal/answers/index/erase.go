@@ -71,11 +71,13 @@ func (w *writer) answerUsersAgain(ctx context.Context, use declaration.Subject) 
 }
 
 func (w *writer) nextMissing(ctx context.Context, after int64) int64 {
-	return value[int64](ctx, w.conn, "SELECT min(id) FROM record_revision INDEXED BY record_missing WHERE body_state = 'MISSING' AND id BETWEEN ? AND ?",
+	return value[int64](ctx, w.conn, `SELECT min(id) FROM (
+		SELECT min(id) AS id FROM record_revision INDEXED BY record_missing WHERE body_state = 'MISSING' AND id BETWEEN ?1 AND ?2
+		UNION ALL SELECT min(id) FROM site_awaited WHERE id BETWEEN ?1 AND ?2)`,
 		max(w.base, after+1), w.lastID())
 }
 
-// retryMissing asks for the missing bodies again, and reports whether the turn ended first.
+// retryMissing asks for the missing bodies and lists of sites again, and reports whether the turn ended first.
 func (w *writer) retryMissing(ctx context.Context) (more bool) {
 	for !w.over() {
 		if w.Retried = w.nextMissing(ctx, w.Retried); w.Retried == 0 {
@@ -84,7 +86,9 @@ func (w *writer) retryMissing(ctx context.Context) (more bool) {
 		spent := w.Spent
 		r := w.revision(ctx, w.Retried)
 		w.Spent = spent
-		if c := w.fetch(ctx, r.Statement); c.state != Missing {
+		if r.body != nil {
+			w.retrySites(ctx, r)
+		} else if c := w.fetch(ctx, r.Statement); c.state != Missing {
 			r.body, w.Spent = c.body, max(0, w.Spent-earned)
 			w.exec(ctx, "UPDATE record_revision SET body_state = ?, name = ?, reason = ? WHERE id = ?",
 				c.state, null(nameOf(r.body)), null(textOf(r.body, r.body.GetReason())), r.id)

@@ -39,6 +39,14 @@ func (x *Index) Export(ctx context.Context, day, file string) error {
 			}
 			c.exec(ctx, "COMMIT; VACUUM")
 		}
+		if value[int](ctx, c, "SELECT v FROM search_site_config WHERE k = 'version'") > 4 {
+			lists := list[int64](ctx, c, "SELECT id FROM search_site_docsize")
+			c.exec(ctx, "BEGIN; DROP TABLE search_site;"+createSiteSearch)
+			for _, l := range lists {
+				c.exec(ctx, insertSiteSearch, l, c.listText(ctx, l))
+			}
+			c.exec(ctx, "COMMIT; VACUUM")
+		}
 		c.exec(ctx, "BEGIN; DELETE FROM purge;"+createViews(day, x.today())+"COMMIT")
 		return c.err
 	})

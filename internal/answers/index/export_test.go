@@ -11,14 +11,14 @@ import (
 // Dump returns the sorted rows of the tables that depend only on the logs.
 func Dump(t testing.TB, x *Index) map[string][]string {
 	out := map[string][]string{}
-	for _, name := range strings.Fields("record_revision body ignored tag link party site flow retention difference answer deployment_fields data_use_fields search_docsize") {
+	for _, name := range strings.Fields("record_revision body ignored tag link party site_use site_row site_list site_awaited flow retention difference answer deployment_fields data_use_fields search_docsize search_site_docsize") {
 		table, err := x.w.table(t.Context(), "SELECT * FROM "+name, math.MaxInt)
 		if err != nil {
 			t.Fatal(err)
 		}
 		out[name] = nil
 		for _, row := range table.Rows {
-			out[name] = append(out[name], fmt.Sprintln(row[slices.Index(table.Columns, "id"):]))
+			out[name] = append(out[name], fmt.Sprintln(row[max(0, slices.Index(table.Columns, "id")):]))
 		}
 		slices.Sort(out[name])
 	}

@@ -9,7 +9,7 @@ import (
 // Held returns a few of an observer's standing notices that differences wait for a person. It looks only at the
 // newest 200 notices, because it must read their bodies.
 func (v *View) Held(ctx context.Context, city string) ([]*Record, error) {
-	s, err := v.selectAnswers(Query{Filter: map[string][]string{"city": {city}, "kind": {"notice"}}})
+	s, err := v.selectAnswers(ctx, Query{Filter: map[string][]string{"city": {city}, "kind": {"notice"}}})
 	if err != nil {
 		return nil, err
 	}

@@ -3,7 +3,6 @@ package index
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -78,14 +77,14 @@ func checkFacets(names []string) error {
 }
 
 // selectAnswers selects the rows of answer, as a, that fit a query.
-func (v *View) selectAnswers(q Query) (*selection, error) {
+func (v *View) selectAnswers(ctx context.Context, q Query) (*selection, error) {
 	s := &selection{allAnswers, "a.logged_on <= ?2 AND a.gone_on > ?2", []any{v.Day, v.upto}}
 	if strings.TrimSpace(q.Text) != "" {
-		m, err := match(q.Text)
+		words, err := match(q.Text)
 		if err != nil {
 			return nil, err
 		}
-		s.from = "search(" + s.arg(m) + ") CROSS JOIN answer a INDEXED BY answer_id ON a.id = search.rowid"
+		s.from = v.hits(ctx, s, words) + " CROSS JOIN answer a INDEXED BY answer_id ON a.id = search.rowid"
 	}
 	names, n := slices.Sorted(maps.Keys(q.Filter)), 0
 	for _, facet := range names {
@@ -127,7 +126,7 @@ func (s *selection) page(offset, limit int) string {
 
 // Records returns one page of the records that fit a query, and the number of all.
 func (v *View) Records(ctx context.Context, q Query) (page []*Record, total int, err error) {
-	s, err := v.selectAnswers(q)
+	s, err := v.selectAnswers(ctx, q)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -155,7 +154,7 @@ func (v *View) Records(ctx context.Context, q Query) (page []*Record, total int,
 
 // IDs returns the ids of all records that fit a query, in ascending order. The caller must not modify them.
 func (v *View) IDs(ctx context.Context, q Query) ([]int64, error) {
-	s, err := v.selectAnswers(q)
+	s, err := v.selectAnswers(ctx, q)
 	if err != nil {
 		return nil, err
 	}
@@ -220,7 +219,7 @@ func cloneCounts(shared map[string][]Count) map[string][]Count {
 
 // Facets counts the values of the named facets among all records that fit a query, the most frequent first.
 func (v *View) Facets(ctx context.Context, q Query, names ...string) (map[string][]Count, error) {
-	s, err := v.selectAnswers(q)
+	s, err := v.selectAnswers(ctx, q)
 	if err = cmp.Or(err, checkFacets(names)); err != nil || len(names) == 0 {
 		return map[string][]Count{}, err
 	}
@@ -240,76 +239,8 @@ func (v *View) Facets(ctx context.Context, q Query, names ...string) (map[string
 	return cloneCounts(counts), v.err
 }
 
-// Site is one place of a deployment.
-type Site struct {
-	Key, Name           string // of the deployment
-	Label               string
-	Latitude, Longitude float64
-	Precision           string
-	Identifiable        string // the deployment's value of that facet
-	Mobile              bool
-	Area                [][2]float64 // longitude and latitude of the corners; nil for a point
-}
-
-// MaxRows is the most sites, corners or parties that one call returns.
-const MaxRows = 10_000
-
-// Sites returns the sites with a position of the records that fit a query, from q.Offset on. It ignores q.Limit and q.Order.
-func (v *View) Sites(ctx context.Context, q Query) (out []Site, err error) {
-	s, err := v.selectAnswers(q)
-	if err != nil {
-		return nil, err
-	}
-	s.from += " CROSS JOIN site s ON s.id = a.id CROSS JOIN record_revision r ON r.id = a.id"
-	query := `SELECT r.subject, ifnull(r.name, ''), ifnull(s.label, ''), s.latitude, s.longitude, ifnull(s.precision, ''), ifnull(s.mobile, 0), s.area, a.facets` +
-		s.String() + " AND a.kind = 'deployment' AND s.latitude IS NOT NULL ORDER BY a.id, a.since, s.n LIMIT " + s.arg(MaxRows) + " OFFSET " + s.arg(q.Offset)
-	corners := 0
-	for scan := range v.rows(ctx, query, s.args...) {
-		var p Site
-		var area []byte
-		var facets string
-		scan(&p.Key, &p.Name, &p.Label, &p.Latitude, &p.Longitude, &p.Precision, &p.Mobile, &area, &facets)
-		if area != nil && json.Unmarshal(area, &p.Area) != nil {
-			v.fail(errDamaged)
-		}
-		if corners += len(p.Area); corners > MaxRows {
-			break
-		}
-		_, facets, _ = strings.Cut(facets, dataMark)
-		facets, _, _ = strings.Cut(facets, "|")
-		p.Identifiable = strings.Clone(facets)
-		out = append(out, p)
-	}
-	return out, v.err
-}
-
-// SitesByCity counts the sites with a position of the records that fit a query, the city with most first.
-func (v *View) SitesByCity(ctx context.Context, q Query) ([]Count, error) {
-	s, err := v.selectAnswers(q)
-	if err != nil {
-		return nil, err
-	}
-	s.from += " CROSS JOIN site s ON s.id = a.id"
-	query := "SELECT city, n FROM (SELECT a.id / " + s.arg(perCity) + " AS number, count(*) AS n" + s.String() +
-		" AND a.kind = 'deployment' AND s.latitude IS NOT NULL GROUP BY 1) JOIN city USING (number) ORDER BY n DESC, city"
-	counts := remember(v, fmt.Sprintf("%s%#v", query, s.args), func() (out []Count, size int) {
-		for scan := range v.rows(ctx, query, s.args...) {
-			var c Count
-			scan(&c.Value, &c.N)
-			out = append(out, c)
-		}
-		return out, 96 * len(out)
-	})
-	return slices.Clone(counts), v.err
-}
-
-// CityIn returns the city that has most sites in a rectangle of degrees, or "".
-func (v *View) CityIn(ctx context.Context, west, south, east, north float64) (string, error) {
-	city := value[string](ctx, v.conn, `SELECT r.city FROM site s CROSS JOIN record_revision r USING (id)
-		WHERE longitude BETWEEN ?1 AND ?3 AND latitude BETWEEN ?2 AND ?4 AND r.logged_on <= ?5 AND r.gone_on > ?5
-		GROUP BY 1 ORDER BY count(*) DESC, 1 LIMIT 1`, west, south, east, north, v.upto)
-	return city, v.err
-}
+// maxParties is the most parties that one call returns.
+const maxParties = 10_000
 
 // Party is an organisation's role in one record.
 type Party struct {
@@ -321,7 +252,7 @@ type Party struct {
 func (v *View) Parties(ctx context.Context, name string) (out []Party, err error) {
 	for scan := range v.rows(ctx, `SELECT r.city, r.subject, ifnull(p.role, ''), p.name, ifnull(p.country, ''), ifnull(p.contract_ref, '')
 		FROM party p CROSS JOIN record_revision r USING (id)
-		WHERE p.name = ?1 AND r.logged_on <= ?2 AND r.gone_on > ?2 AND r.operation <> 'WITHDRAW' ORDER BY p.id, p.n LIMIT ?3`, short(name), v.upto, MaxRows) {
+		WHERE p.name = ?1 AND r.logged_on <= ?2 AND r.gone_on > ?2 AND r.operation <> 'WITHDRAW' ORDER BY p.id, p.n LIMIT ?3`, short(name), v.upto, maxParties) {
 		var p Party
 		scan(&p.City, &p.Key, &p.Role, &p.Name, &p.Country, &p.ContractRef)
 		out = append(out, p)

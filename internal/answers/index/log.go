@@ -13,10 +13,11 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// Source gives the entries and bodies of a log. The index verifies all of them. It must be safe for concurrent use.
+// Source gives the entries, bodies and attachments of a log. The index verifies all of them. It must be safe for concurrent use.
 type Source interface {
 	tile.Log
 	File(ctx context.Context, sum [sha256.Size]byte) ([]byte, error)
+	Attachment(ctx context.Context, sum [sha256.Size]byte) ([]byte, error)
 }
 
 // Log is one city's log at a head.

@@ -49,6 +49,7 @@ type Record struct {
 	ErasedAt    uint64              // the notice's index
 	Body        *declarationv1.Body // nil unless Held
 	Raw         []byte              // the exact bytes of Body
+	Sites       SiteCounts          // zero unless Held
 }
 
 // Key names the record in all logs, as in "nl-kanaalstad/dep/17".
@@ -105,6 +106,7 @@ func (v *View) load(ctx context.Context, id int64) *Record {
 		v.loaded += w
 	}
 	r.Raw, r.Body = raw, v.parse(raw)
+	r.Sites = v.countSites(context.WithoutCancel(ctx), r)
 	if len(v.held) < maxUses {
 		v.held[id] = r
 	}

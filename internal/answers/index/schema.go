@@ -35,7 +35,7 @@ const (
 )
 
 // rowsVersion must go up when the same logs give other rows for a reason that formatNumber does not see.
-const rowsVersion = 18
+const rowsVersion = 19
 
 // formatNumber identifies what the rows depend on. A file with another number is rebuilt.
 func formatNumber() int64 {
@@ -147,6 +147,7 @@ func enum(e protoreflect.Enum) string { return enumName(e.Descriptor(), e.Number
 func createTables() string {
 	var b strings.Builder
 	b.WriteString(tablesSQL + createSearch + "INSERT INTO search (search, rank) VALUES ('secure-delete', 1);\n")
+	b.WriteString(createSiteSearch + "INSERT INTO search_site (search_site, rank) VALUES ('secure-delete', 1);\n")
 	for _, k := range declaration.Kinds() {
 		fmt.Fprintf(&b, "CREATE TABLE %s_fields (id INTEGER PRIMARY KEY, attachments INTEGER", k)
 		for _, c := range kindTables()[k].columns {

@@ -2,6 +2,7 @@ package index
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"strings"
 	"unicode"
@@ -20,6 +21,28 @@ const (
 	createSearch = `CREATE VIRTUAL TABLE search USING fts5 (text, content='', tokenize="unicode61 remove_diacritics 2 categories 'L* N* Co M*'");` + "\n"
 	insertSearch = "INSERT INTO search (rowid, text) VALUES (?, ?)"
 )
+
+// The table search_site does the same for the lists of sites in attachments, which many revisions
+// share. Its rowid is the number of the list.
+var createSiteSearch = strings.Replace(createSearch, "search", "search_site", 1)
+
+const insertSiteSearch = "INSERT INTO search_site (rowid, text) VALUES (?, ?)"
+
+// hits returns a table named search with the rowid and the rank of each revision that has all words,
+// each in its body or in one of its lists of sites.
+func (v *View) hits(ctx context.Context, s *selection, words []string) string {
+	inBodies := "search(" + s.arg(cmp.Or(strings.Join(words, " "), `""`)) + ")"
+	if len(words) == 0 || len(v.numbers(ctx, "SELECT 1 FROM search_site(?) LIMIT 1", strings.Join(words, " OR "))) == 0 {
+		return inBodies
+	}
+	var each []string
+	for _, word := range words {
+		each = append(each, fmt.Sprintf(`SELECT * FROM (SELECT rowid FROM search(%[1]s)
+			UNION SELECT u.id FROM search_site(%[1]s) f CROSS JOIN site_use u ON u.list = f.rowid)`, s.arg(word)))
+	}
+	return fmt.Sprintf("(SELECT rowid AS rowid, rank FROM %[1]s UNION ALL SELECT *, 0 FROM (%[2]s EXCEPT SELECT rowid FROM %[1]s)) search",
+		inBodies, strings.Join(each, " INTERSECT "))
+}
 
 // searchText returns the words by which a body is found. It must give the same text every time: deleting a row needs it.
 func searchText(body *declarationv1.Body) string {
@@ -148,23 +171,24 @@ func singular(phrase string) string {
 // maxWords limits the words of a search.
 const maxWords = 16
 
-// match turns what a reader typed into an FTS5 query for all its words. No character is an operator. A word of three or
+// match turns what a reader typed into an FTS5 query for each of its words. No character is an operator. A word of three or
 // more letters also matches the words that it begins.
-func match(text string) (string, error) {
+func match(text string) ([]string, error) {
 	typed := strings.FieldsFunc(text, func(r rune) bool { return unicode.IsSpace(r) || r >= 0x3000 && unicode.IsPunct(r) })
 	if len(typed) > maxWords || utf8.RuneCountInString(text) > maxName {
-		return "", fmt.Errorf("%w: search for at most %d words and %d characters", ErrBadQuery, maxWords, maxName)
+		return nil, fmt.Errorf("%w: search for at most %d words and %d characters", ErrBadQuery, maxWords, maxName)
 	}
-	query := ""
+	var queries []string
 	for _, word := range typed {
 		phrase := tokens(word, false)
 		if phrase == "" {
 			continue
 		}
-		query += ` "` + singular(phrase) + `"`
+		query := `"` + singular(phrase) + `"`
 		if last := []rune(phrase[strings.LastIndexByte(phrase, ' ')+1:]); len(last) >= 3 || len(last) == 1 && unspaced(last[0]) {
 			query += "*"
 		}
+		queries = append(queries, query)
 	}
-	return cmp.Or(query, `""`), nil
+	return queries, nil
 }

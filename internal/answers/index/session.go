@@ -43,11 +43,16 @@ func (x *Index) Session(ctx context.Context, day string, f func(*Session) error)
 	})
 }
 
+// sitesInBodies narrows the view site for rules, because a verdict must not depend on which
+// attachments a node happens to have.
+const sitesInBodies = `DROP VIEW site; CREATE TEMP VIEW site AS
+	SELECT list AS id, n, label, latitude, longitude, precision, mobile, area, units, site_id, direction FROM site_row WHERE list > 0;`
+
 // newSession creates the views and begins a transaction, which lasts until the connection is closed.
 func newSession(ctx context.Context, v *View, today string) *Session {
 	s := &Session{View: v}
 	// Unless SQLite knows that as_of has one row, it builds indexes of whole tables for each member that is judged.
-	v.exec(ctx, temporaryViews(v.Day, today)+"ANALYZE temp.as_of; BEGIN")
+	v.exec(ctx, temporaryViews(v.Day, today)+sitesInBodies+"ANALYZE temp.as_of; BEGIN")
 	v.confine(func(action sqlite.AuthorizerActionCode, first, second, _, _ string) sqlite.AuthorizerReturnCode {
 		if s.allow != nil && s.allow(action, first) {
 			return sqlite.AuthorizerOK

@@ -82,11 +82,25 @@ CREATE TABLE party (
   id INTEGER, n INTEGER, role TEXT, name TEXT, country TEXT, contract_ref TEXT, PRIMARY KEY (id, n)
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX party_name ON party (name);
-CREATE TABLE site (              -- an area has the mean of its corners
-  id INTEGER, n INTEGER, label TEXT, latitude REAL, longitude REAL, precision TEXT, mobile INTEGER,
+CREATE TABLE site_list (         -- the sites of one body or of one attachment; the view site joins these tables
+  list INTEGER PRIMARY KEY,      -- the id of the revision, or a negative number for an attachment
+  sites INTEGER,                 -- 0: the file is no list of sites; -1: it contradicts its record
+  located INTEGER,               -- sites with a position
+  counted INTEGER, devices INTEGER, -- sites that give units, and their sum
+  points BLOB                    -- for maps: latitude and longitude of each site in 1e-7 degrees, 32 bits each
+) STRICT;
+CREATE TABLE site_row (          -- an area has the mean of its corners
+  list INTEGER, n INTEGER, label TEXT, latitude REAL, longitude REAL, precision TEXT, mobile INTEGER,
   area TEXT,                     -- JSON: [longitude, latitude] of each corner
-  PRIMARY KEY (id, n)
+  units INTEGER, site_id TEXT, direction INTEGER,
+  PRIMARY KEY (list, n)
 ) STRICT, WITHOUT ROWID;
+CREATE INDEX site_area ON site_row (list, n) WHERE area IS NOT NULL;
+CREATE TABLE site_use (          -- the lists of a revision; first is the number there of the list's first site
+  id INTEGER, n INTEGER, list INTEGER, first INTEGER, PRIMARY KEY (id, n)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX site_use_list ON site_use (list);
+CREATE TABLE site_awaited (id INTEGER PRIMARY KEY /* a revision that names a list whose file has not come */) STRICT;
 CREATE TABLE flow (              -- what: STORED, SHARED, GOVERNMENT
   id INTEGER, n INTEGER, what TEXT, who TEXT, country TEXT, level TEXT, legal_basis TEXT, PRIMARY KEY (id, n)
 ) STRICT, WITHOUT ROWID;

@@ -31,6 +31,7 @@ type progress struct {
 	Anchored      uint64               // the largest size that any anchor named
 	Time          int64                // log time so far
 	Spent         int                  // see afford
+	Compared      int                  // see maxCompared
 	Incomplete    bool
 	Clearing      bool  // the rows of a void history are being deleted
 	Retried       int64 // id of the last missing body that this round asked for
@@ -46,13 +47,16 @@ type writer struct {
 	now     int64
 	replace bool // see Options
 	search  bool // fill the text search
-	retry   bool // ask for missing bodies again
+	retry   bool // ask for missing bodies and lists again
+
+	// stopped is closed when the turn is cancelled. Writing goes on then, but fetching must not.
+	stopped <-chan struct{}
 
 	note     string // the signed head
 	deadline time.Time
 	read     uint64 // entries in this turn
 	erased   bool   // this turn removed a body
-	missing  bool   // the log has missing bodies
+	missing  bool   // the log has missing bodies or lists
 }
 
 func (w *writer) id(index uint64) int64 { return w.base + signed(index) }
@@ -60,6 +64,26 @@ func (w *writer) id(index uint64) int64 { return w.base + signed(index) }
 func (w *writer) lastID() int64 { return w.base + perCity - 1 }
 
 func (w *writer) key(subject string) string { return w.log.City + "/" + subject }
+
+// cancellable is a context that ends when a channel is closed.
+type cancellable struct {
+	context.Context //nolint:containedctx // it is a context itself
+	done            <-chan struct{}
+}
+
+func (c cancellable) Done() <-chan struct{} { return c.done }
+
+func (c cancellable) Err() error {
+	select {
+	case <-c.done:
+		return context.Canceled
+	default:
+		return nil
+	}
+}
+
+// fetching returns the context for asking the source, which ends with the turn's.
+func (w *writer) fetching(ctx context.Context) context.Context { return cancellable{ctx, w.stopped} }
 
 // over reports whether the turn has ended. It starts the clock at its first call, so that every turn gets something done.
 func (w *writer) over() bool {

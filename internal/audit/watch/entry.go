@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/places"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -108,6 +109,7 @@ type withdrawal struct {
 // view returns the city's records before the entry that is being read.
 func (c *city) view(ctx context.Context, src *client.LogReader) changes.View {
 	return changes.View{
+		Sites: places.Reader(func(sum [sha256.Size]byte) ([]byte, error) { return src.Attachment(ctx, sum) }),
 		Record: func(name string) *declarationv1.Body {
 			subject, err := declaration.ParseSubject(name)
 			if err != nil {

@@ -128,7 +128,7 @@ func (c *copies) first(get func(*client.LogReader) ([]byte, error)) (body []byte
 	return nil, last
 }
 
-// Attachment implements archive.Source.
+// Attachment implements index.Source.
 func (c *copies) Attachment(ctx context.Context, sum [sha256.Size]byte) ([]byte, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/audit/client"
@@ -18,10 +19,7 @@ import (
 )
 
 // Source serves a log. File and Attachment must check the hash of what they return, as a client.LogReader does.
-type Source interface {
-	index.Source
-	Attachment(ctx context.Context, sum [sha256.Size]byte) ([]byte, error)
-}
+type Source = index.Source
 
 // Log is a log at a head whose signatures the caller has verified.
 type Log struct {
@@ -173,6 +171,26 @@ func (c *logCopy) copyAttachments(ctx context.Context, s *declaration.Statement,
 		if err != nil {
 			c.missing++
 		} else if err := c.write(name, data); err != nil {
+			return err
+		}
+	}
+	return c.joinParts(ctx, body)
+}
+
+// joinParts writes each file that is stored in parts under the hash of the whole, because a file
+// server can't join them.
+func (c *logCopy) joinParts(ctx context.Context, body *declarationv1.Body) error {
+	get := declaration.Getter(func(sum [sha256.Size]byte) ([]byte, error) { return c.Source.Attachment(ctx, sum) })
+	for _, a := range declaration.Attachments(declaration.Joined(body)) {
+		parts := declaration.Parts(body, a.GetSha256())
+		name := fmt.Sprintf("attachments/%x%s", a.GetSha256(), web.AttachmentSuffix)
+		if parts == nil || c.Has(c.dir+"/"+name) {
+			continue
+		}
+		var whole bytes.Buffer
+		if get.Join(&whole, parts) != nil {
+			c.missing++
+		} else if err := c.write(name, whole.Bytes()); err != nil {
 			return err
 		}
 	}

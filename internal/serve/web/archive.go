@@ -149,6 +149,9 @@ func (a *archiver) follow(from *visit, address string) string {
 	if to.route.pattern == signPattern || to.route.pattern == badgePattern { // Both speak of today.
 		return ""
 	}
+	if to.isLateListOfPlaces() {
+		return ""
+	}
 	static := a.site.staticAddress(to.sameQuery(to.path + to.format))
 	if !a.queued[static] {
 		if from != nil && !keepsLink(from, to) {
@@ -160,6 +163,17 @@ func (a *archiver) follow(from *visit, address string) string {
 		static += "#" + u.EscapedFragment()
 	}
 	return static
+}
+
+// isLateListOfPlaces reports whether a page is a part of a list of places that an archive leaves out.
+// 250,000 places would make 12,500 pages in each language. The map's CSV and JSON files have them all.
+func (v *visit) isLateListOfPlaces() bool {
+	const whole, filtered = 100, 5 // parts
+	part, _ := v.number("page", 1)
+	if v.format != "" || v.route.pattern != "/map" && v.route.pattern != placesPattern {
+		return false
+	}
+	return part > whole || part > filtered && (v.query.Has("bbox") || v.query.Has("revision"))
 }
 
 // keepsLink reports whether a link adds its target to the archive. Filters combine without end, so only a page without

@@ -75,7 +75,9 @@ func (v *visit) city(ctx context.Context) (*page, error) {
 		return nil, err
 	}
 	data.Map = v.draw(sites, box{})
-	data.Map.addLabels(sites)
+	if err := v.addLabels(ctx, data.Map, sites); err != nil {
+		return nil, err
+	}
 
 	name := data.Member.Link.Text
 	p := &page{Template: "city", Title: name, Crumbs: []link{{v.Say("pages.menu.cities"), v.Link("/cities")}}, Data: data}

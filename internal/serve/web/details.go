@@ -43,12 +43,16 @@ type detailer struct {
 // details returns every field of a record, then the other fields of its body.
 func (v *visit) details(r *index.Record, linked []*index.Record) []field {
 	d := &detailer{visit: v, of: r, linked: linked}
-	body := r.Body.ProtoReflect()
+	body := declaration.Joined(r.Body).ProtoReflect()
 	record := body.WhichOneof(body.Descriptor().Oneofs().ByName("record"))
 	if record == nil {
 		return d.fields(body, "nonce", "language", "nickname")
 	}
-	return append(d.fields(body.Get(record).Message()), d.fields(body, "nonce", "language", "nickname", record.Name())...)
+	out := d.fields(body.Get(record).Message())
+	if r.Sites.Listed {
+		out = append(out, field{words.Capital(v.Text("field.places")), []value{{link: link{words.Plain(v.Number(r.Sites.Places)), v.placesAddress(r)}}}})
+	}
+	return append(out, d.fields(body, "nonce", "language", "nickname", record.Name())...)
 }
 
 func (d *detailer) fields(m protoreflect.Message, skip ...protoreflect.Name) []field {
@@ -145,6 +149,9 @@ func (d *detailer) message(m protoreflect.Message) value {
 		to := link{words.Own(x.GetTitle(), ""), webAddress(x.GetUrl())}
 		if log := d.logAddress(d.of.City); len(x.GetSha256()) > 0 && log != "" {
 			to.Href = fmt.Sprintf("%s/attachments/%x", log, x.GetSha256())
+			if !d.Archived() && declaration.Parts(d.of.Body, x.GetSha256()) != nil { // An archive holds it joined.
+				to.Href = fmt.Sprintf("%s/files/%x/%x", log, d.of.BodySHA256, x.GetSha256())
+			}
 		}
 		return value{to, d.fields(m, "title")}
 	case *declarationv1.Criterion:

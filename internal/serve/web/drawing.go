@@ -2,8 +2,10 @@ package web
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"image"
+	"iter"
 	"math"
 	"slices"
 	"strconv"
@@ -25,8 +27,9 @@ const (
 
 const (
 	metresPerDegree = 111_320
-	narrowestMap    = 150 // metres
-	denseMap        = 150 // dots; a map with more draws them small
+	narrowestMap    = 150  // metres
+	denseMap        = 150  // dots; a map with more draws them small
+	mostDots        = 3000 // of one layer
 )
 
 // point is a place in degrees.
@@ -69,14 +72,26 @@ func (b box) overlaps(c box) bool {
 	return b.west <= c.east && c.west <= b.east && b.south <= c.north && c.south <= b.north
 }
 
-// around returns a box around at least one point, with a margin.
-func around(points []point) box {
-	b := box{math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)}
-	for _, p := range points {
-		b = box{min(b.west, p.longitude), min(b.south, p.latitude), max(b.east, p.longitude), max(b.north, p.latitude)}
-	}
+// noBox holds no point.
+var noBox = box{math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)}
+
+// with returns the smallest box that holds b and a point.
+func (b box) with(p point) box {
+	return box{min(b.west, p.longitude), min(b.south, p.latitude), max(b.east, p.longitude), max(b.north, p.latitude)}
+}
+
+func (b box) withMargin() box {
 	x, y := (b.east-b.west)/8, (b.north-b.south)/6
 	return box{b.west - x, b.south - y, b.east + x, b.north + y}
+}
+
+// around returns a box around at least one point, with a margin.
+func around(points []point) box {
+	b := noBox
+	for _, p := range points {
+		b = b.with(p)
+	}
+	return b.withMargin()
 }
 
 // drawing is a map without streets, in an equirectangular projection.
@@ -156,45 +171,92 @@ func (d *drawing) zoomed(x, y int, factor float64) box {
 
 // draw draws sites in a box, or all of them if the box is zero. It returns nil if there are none.
 func (v *visit) draw(sites []index.Site, view box) *drawing {
-	var points []point
-	for _, s := range sites {
-		points = append(points, pointsOf(s)...)
-	}
-	if points == nil {
+	if len(sites) == 0 {
 		return nil
 	}
-	d := v.newDrawing(cmp.Or(view, around(points)))
+	if view == (box{}) {
+		view = extentOf(sites).withMargin()
+	}
+	d := v.newDrawing(view)
+	dots := make([][]image.Point, len(d.Layers))
 	var areas strings.Builder
 	for _, s := range sites {
-		l := d.Layers[slices.IndexFunc(d.Layers, func(l *layer) bool { return l.Code == cmp.Or(s.Identifiable, notSaid) })]
-		l.Count++
-		path, end := &l.path, "h.01"
-		if s.Area != nil {
-			path, end = &areas, "z"
+		i := slices.IndexFunc(d.Layers, func(l *layer) bool { return l.Code == cmp.Or(s.Identifiable, notSaid) })
+		d.Layers[i].Count++
+		if s.Area() == nil {
+			dots[i] = append(dots[i], image.Pt(d.project(positionOf(s))))
+			continue
 		}
-		path.WriteString("M")
+		areas.WriteString("M")
 		for _, p := range pointsOf(s) {
 			x, y := d.project(p)
-			fmt.Fprintf(path, " %d %d", x, y)
+			fmt.Fprintf(&areas, " %d %d", x, y)
 		}
-		path.WriteString(end)
+		areas.WriteString("z")
+	}
+	for i, l := range d.Layers {
+		for _, p := range thinned(dots[i]) {
+			fmt.Fprintf(&l.path, "M %d %dh.01", p.X, p.Y)
+		}
 	}
 	d.Areas = areas.String()
 	return d
 }
 
-func positionOf(s index.Site) point { return onEarth(s.Latitude, s.Longitude) }
+// thinned returns at most mostDots of the dots: one for each square of the finest grid that allows
+// it. So a page stays small, and no neighbourhood that has a device looks empty.
+func thinned(dots []image.Point) []image.Point {
+	kept := dots
+	for side := 2; len(kept) > mostDots; side++ {
+		across := mapWidth/side + 1
+		taken := make([]bool, across*(mapHeight/side+1))
+		kept = nil
+		for _, p := range dots {
+			square := p.Y/side*across + p.X/side
+			if !p.In(image.Rect(0, 0, mapWidth, mapHeight)) || taken[square] {
+				continue
+			}
+			taken[square] = true
+			if kept = append(kept, p); len(kept) > mostDots {
+				break
+			}
+		}
+	}
+	return kept
+}
+
+func positionOf(s index.Site) point { return onEarth(s.Position()) }
 
 // pointsOf returns the corners of an area, or the one position of any other site.
 func pointsOf(s index.Site) []point {
-	if s.Area == nil {
+	if s.Area() == nil {
 		return []point{positionOf(s)}
 	}
-	points := make([]point, len(s.Area))
-	for i, corner := range s.Area {
+	points := make([]point, len(s.Area()))
+	for i, corner := range s.Area() {
 		points[i] = onEarth(corner[1], corner[0])
 	}
 	return points
+}
+
+// boxOf returns a site's point as a box, or the box around its area.
+func boxOf(s index.Site) box {
+	if s.Area() == nil {
+		return noBox.with(positionOf(s))
+	}
+	return around(pointsOf(s))
+}
+
+// extentOf returns the smallest box that holds all sites.
+func extentOf(sites []index.Site) box {
+	b := noBox
+	for _, s := range sites {
+		b = b.with(positionOf(s))
+		for _, corner := range s.Area() {
+			b = b.with(onEarth(corner[1], corner[0]))
+		}
+	}
+	return b
 }
 
 // take reserves a part of the map above the scale bar, and reports whether it was free.
@@ -207,8 +269,8 @@ func (d *drawing) take(r image.Rectangle) bool {
 }
 
 // addPin puts a number on the first of the sites that has room for it.
-func (d *drawing) addPin(number int, sites []index.Site) {
-	for _, s := range sites {
+func (d *drawing) addPin(number int, sites iter.Seq[index.Site]) {
+	for s := range sites {
 		for _, p := range append(append(pointsOf(s), positionOf(s)), d.within(s)...) {
 			if x, y := d.project(p); d.take(image.Rect(x-14, y-36, x+14, y-10)) {
 				d.Pins = append(d.Pins, spot{link{Text: words.Plain(strconv.Itoa(number))}, x, y, false})
@@ -220,76 +282,43 @@ func (d *drawing) addPin(number int, sites []index.Site) {
 
 // within returns places along the top of the map for the pin of an area whose outline lies beyond the map.
 func (d *drawing) within(s index.Site) (out []point) {
-	for x := -mapWidth/2 + 30.0; s.Area != nil && x < 0; x += 40 {
+	for x := -mapWidth/2 + 30.0; s.Area() != nil && x < 0; x += 40 {
 		out = append(out, point{d.centre.latitude + (mapHeight/2-50)/d.per, d.centre.longitude + x/d.perX})
 	}
 	return out
 }
 
 // addLabels names the places where a name covers no dot. Without streets, the names tell readers where they are.
-func (d *drawing) addLabels(sites []index.Site) {
-	const most, mostDots, letter, gap = 12, 1000, 9, 12
-	if d == nil || len(sites) > mostDots {
-		return
+func (v *visit) addLabels(ctx context.Context, d *drawing, sites []index.Site) error {
+	const most, mostSites, letter, gap = 12, 1000, 9, 12
+	if d == nil || len(sites) > mostSites {
+		return nil
+	}
+	places, err := v.view.Describe(ctx, sites)
+	if err != nil {
+		return err
 	}
 	for _, s := range sites {
 		x, y := d.project(positionOf(s))
 		d.taken = append(d.taken, image.Rect(x-4, y-4, x+4, y+4))
 	}
-	for _, s := range sites {
-		text := shorten(words.Own(s.Label, ""), 26)
+	for i, s := range sites {
+		text := shorten(words.Own(places[i].Label, ""), 26)
 		x, y := d.project(positionOf(s))
 		width := letter * uniseg.StringWidth(text.String())
 		crowded := len(sites) > most && slices.ContainsFunc(d.Labels, func(l spot) bool { return math.Hypot(float64(l.X-x)/3, float64(l.Y-y)) < 50 })
 		switch {
-		case width == 0 || s.Area != nil || crowded || len(d.Labels) == most:
+		case width == 0 || s.Area() != nil || crowded || len(d.Labels) == most:
 		case d.take(image.Rect(x+gap, y-gap, x+gap+width, y+gap)):
 			d.Labels = append(d.Labels, spot{link{Text: text}, x + gap, y + 5, false})
 		case d.take(image.Rect(x-gap-width, y-gap, x-gap, y+gap)):
 			d.Labels = append(d.Labels, spot{link{Text: text}, x - gap, y + 5, true})
 		}
 	}
+	return nil
 }
 
 // Dense reports whether the dots must be small.
 func (d *drawing) Dense() bool {
 	return d.Layers[0].Count+d.Layers[1].Count+d.Layers[2].Count > denseMap
-}
-
-// unmapped names the sites that a record's map can't show. It returns nil if there are none.
-func (v *visit) unmapped(r *summary) words.Phrase {
-	const most = 12
-	var names []words.Phrase
-	for _, s := range r.Body.GetDeployment().GetSites() {
-		if s.GetPoint() == nil && len(s.GetArea().GetCorners()) == 0 && s.GetLabel() != "" {
-			names = append(names, words.Own(s.GetLabel(), r.Body.GetLanguage()))
-		}
-	}
-	if len(names) > most {
-		names = append(names[:most], v.Say("pages.more", "n", len(names)-most))
-	}
-	if names == nil {
-		return nil
-	}
-	return v.List(names...)
-}
-
-// drawRecord draws the sites of one deployment. It returns nil if none has a position.
-func (v *visit) drawRecord(r *summary) *drawing {
-	var sites []index.Site
-	for _, s := range first(r.Body.GetDeployment().GetSites(), index.MaxRows) {
-		corners := s.GetArea().GetCorners()
-		at := cmp.Or(s.GetPoint(), cmp.Or(corners...))
-		if at == nil {
-			continue
-		}
-		site := index.Site{Label: s.GetLabel(), Latitude: pointOf(at).latitude, Longitude: pointOf(at).longitude, Identifiable: r.Identifies.Code}
-		for _, c := range corners {
-			site.Area = append(site.Area, [2]float64{pointOf(c).longitude, pointOf(c).latitude})
-		}
-		sites = append(sites, site)
-	}
-	d := v.draw(sites, box{})
-	d.addLabels(sites)
-	return d
 }

@@ -53,7 +53,7 @@ func (v *visit) export(p *page) (*response, error) {
 }
 
 func (v *visit) writeCSV(p *page, b *bytes.Buffer) error {
-	rows := [][]string{append(slices.Clone(p.List.columns), "url")}
+	rows := [][]string{slices.Concat(p.List.columns, []string{"url"}, p.List.later)}
 	for _, it := range p.List.items {
 		row := make([]string, len(it.cells))
 		for i, cell := range it.cells {
@@ -65,18 +65,19 @@ func (v *visit) writeCSV(p *page, b *bytes.Buffer) error {
 				row[i] = fmt.Sprint(cell)
 			}
 		}
-		rows = append(rows, append(row, v.Absolute(it.link.Href)))
+		rows = append(rows, slices.Insert(row, len(p.List.columns), v.Absolute(it.link.Href)))
 	}
 	b.WriteString("\uFEFF") // Without this mark, Excel does not read the file as UTF-8.
 	return csv.NewWriter(b).WriteAll(rows)
 }
 
 func (v *visit) writeJSON(p *page, b *bytes.Buffer) error {
+	columns := slices.Concat(p.List.columns, p.List.later)
 	rows := make([]map[string]any, len(p.List.items))
 	for i, it := range p.List.items {
 		rows[i] = map[string]any{"url": v.Absolute(it.link.Href)}
 		for j, cell := range it.cells {
-			rows[i][p.List.columns[j]] = cell
+			rows[i][columns[j]] = cell
 		}
 	}
 	out := map[string]any{"title": p.Title.String(), "as_of": v.Day, "total": max(p.List.Total, len(rows)), "rows": rows}

@@ -21,6 +21,7 @@ const maxOffset = 1_000_000
 // list is the rows of a page as data. Each format of export.go writes it.
 type list struct {
 	columns []string
+	later   []string // further columns; in CSV they follow "url", so that none changes its place
 	items   []item
 	dated   bool // it is also offered as a calendar
 
@@ -35,7 +36,7 @@ type item struct {
 	link    link
 	summary words.Phrase
 	updated time.Time // zero: unknown
-	cells   []any     // one for each column: a string, a number, a bool or nil
+	cells   []any     // one for each column, and each of later: a string, a number, a bool or nil
 	event   *event    // nil: it is in no calendar
 }
 

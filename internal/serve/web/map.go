@@ -7,7 +7,6 @@ import (
 	"maps"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -24,12 +23,17 @@ type mapPage struct {
 	Map     *drawing
 	Outside int  // places beyond the chosen box
 	Partial bool // the city has more places than the index returns
-	Systems []mapSystem
-	Rows    []place
-	Cities  []choice // the others that have places
-	Around  string   // the address of all devices around the places that a search found, unless they are shown
+	Lacking bool // a list of places can't be read here
+	// Unplaced says that systems that fit the search list places, although none has a position.
+	Unplaced bool
+	Systems  []mapSystem
+	Rows     []place
+	Cities   []choice // the others that have places
+	Around   string   // the address of all devices around the places that a search found, unless they are shown
 
-	near box // around the place that the search names, if it does
+	total int                   // places of the systems that fit the search
+	near  box                   // around the places that the search names, if it does
+	names func(index.Site) bool // reports whether the search names a place; nil if it names none
 }
 
 type mapSystem struct {
@@ -40,10 +44,10 @@ type mapSystem struct {
 
 // place is a row of the map's table.
 type place struct {
-	index.Site
-	Link     link
-	Answer   words.Phrase
-	Position string
+	placeRow
+	Link         link
+	Identifiable string
+	Answer       words.Phrase
 }
 
 func (v *visit) siteMap(ctx context.Context) (*page, error) {
@@ -57,47 +61,59 @@ func (v *visit) siteMap(ctx context.Context) (*page, error) {
 		return nil, err
 	}
 	if all := len(sites); ok {
-		sites = slices.DeleteFunc(sites, func(s index.Site) bool { return !view.overlaps(around(pointsOf(s))) })
+		sites = slices.DeleteFunc(sites, func(s index.Site) bool { return !view.overlaps(boxOf(s)) })
 		data.Outside = all - len(sites)
 	}
-	slices.SortStableFunc(sites, func(a, b index.Site) int { return cmp.Compare(b.Identifiable, a.Identifiable) }) // YES, NOT_SAID, NO
 	// The places that the search names come before their neighbours.
 	var named []index.Site
-	if text := v.Param("q"); data.near != (box{}) {
-		names := func(s index.Site) bool { return hasLabel(s, text) }
-		named = slices.DeleteFunc(slices.Clone(sites), func(s index.Site) bool { return !names(s) })
-		sites = slices.Concat(named, slices.DeleteFunc(sites, names))
+	if data.names != nil {
+		named = selected(sites, data.names)
+		sites = slices.Concat(named, slices.DeleteFunc(sites, data.names))
 	}
 	l, err := v.places(ctx, sites, data)
 	if err != nil {
 		return nil, err
 	}
-	if data.Map = v.draw(sites, cmp.Or(view, data.near)); data.Map != nil {
+	if data.Partial && !ok && data.names == nil {
+		l.Total = data.total
+	}
+	if data.Map = v.draw(sites, cmp.Or(view, data.near)); data.Map != nil && v.format == "" {
 		v.addZoom(data.Map, sites, data.Member.ID)
 		if data.Systems, err = v.numberSystems(ctx, data.Map, sites, named); err != nil {
 			return nil, err
 		}
-		data.Map.addLabels(sites)
+		if err := v.addLabels(ctx, data.Map, sites); err != nil {
+			return nil, err
+		}
 	}
-	title := v.Say("pages.map.title", "n", len(sites), "city", data.Member.Link.Text)
+	title := v.Say("pages.map.title", "n", l.Total, "city", data.Member.Link.Text)
 	street := join(v.Text("format.comma"), v.Quote(words.Own(v.Param("q"), "")), data.Member.Link.Text)
 	if data.near != (box{}) {
 		title = v.Say("pages.map.near", "n", len(sites), "text", street)
+	} else if data.names != nil && len(sites) > 0 {
+		title = v.Say("pages.map.at", "n", len(sites), "text", street)
 	} else if (ok || v.query.Has("q")) && len(sites) > 0 {
 		title = v.Say("pages.map.selection", "finding", title)
 	}
 	if v.Param("q") != "" && data.near == (box{}) && len(sites) > 0 {
-		var corners []point
-		for _, s := range sites {
-			corners = append(corners, nearby(s).corners()...)
-		}
-		data.Around = v.Link("/map", "city", data.Member.ID, "bbox", around(corners).String())
+		data.Around = v.Link("/map", "city", data.Member.ID, "bbox", surroundings(sites).String())
 	}
 	p := &page{Template: "map", Title: v.withIdentifying(title, sites), List: l, Data: data}
 	if 0 < len(named) && len(named) < len(sites) { // Readers would take the cameras of the next street for this one's.
 		p.Title, p.Lede = v.withIdentifying(v.Say("pages.map.at", "n", len(named), "text", street), named), p.Title
 	}
 	return p, nil
+}
+
+// selected returns the sites for which keep holds, and leaves sites as they are.
+func selected(sites []index.Site, keep func(index.Site) bool) []index.Site {
+	var out []index.Site
+	for _, s := range sites {
+		if keep(s) {
+			out = append(out, s)
+		}
+	}
+	return out
 }
 
 // withIdentifying adds to a sentence about sites how many of them can identify people.
@@ -140,38 +156,66 @@ func (v *visit) citySites(ctx context.Context, data *mapPage) ([]index.Site, err
 	id = cmp.Or(v.Param("city"), id)
 	q.Filter["city"] = []string{id}
 	sites, err := v.view.Sites(ctx, q)
-	data.Member, data.Partial = v.member(id), len(sites) < countOf(cities, id)
+	if err != nil {
+		return nil, err
+	}
+	data.Member, data.total = v.member(id), countOf(cities, id)
+	data.Partial = len(sites) < data.total
 	for _, m := range v.allMembers() {
 		if n := countOf(cities, m.ID); n > 0 && m.ID != id {
 			data.Cities = append(data.Cities, choice{link: link{m.Link.Text, v.Here("city", m.ID, "bbox", "", "page", "")}, Count: v.Number(n)})
 		}
 	}
-	if named := labelled(sites, q.Text); named != nil && len(named) <= maxNamed {
-		var corners []point
-		for _, b := range named {
-			corners = append(corners, b.corners()...)
+	if len(sites) == 0 {
+		if data.Unplaced, err = v.view.HasSites(ctx, q); err != nil {
+			return nil, err
 		}
-		q.Text, data.near = "", around(corners)
-		sites, err = v.view.Sites(ctx, q)
-		data.Partial = len(sites) == index.MaxRows
-		sites = slices.DeleteFunc(sites, func(s index.Site) bool { return !slices.ContainsFunc(named, around(pointsOf(s)).overlaps) })
 	}
-	return sites, err
+	if data.Lacking, err = v.view.LacksSites(ctx, index.Query{Filter: q.Filter}); err != nil || q.Text == "" {
+		return sites, err
+	}
+	return v.namedSites(ctx, q, sites, data)
 }
 
-func hasLabel(s index.Site, text string) bool {
-	return text != "" && strings.Contains(strings.ToLower(s.Label), strings.ToLower(text))
+// namedSites narrows the sites of the systems that a search found to those that it names, if it does.
+// A few come with all devices around them.
+func (v *visit) namedSites(ctx context.Context, q index.Query, sites []index.Site, data *mapPage) ([]index.Site, error) {
+	text := q.Text
+	names, err := v.view.Labelled(ctx, sites, text)
+	if err != nil {
+		return nil, err
+	}
+	named := selected(sites, names)
+	switch {
+	case len(named) == 0, len(named) > maxNamed && len(named) > len(sites)/2: // It is a word such as "camera".
+		return sites, nil
+	case len(named) > maxNamed:
+		data.names = names
+		return named, nil
+	}
+	q.Text = ""
+	if sites, err = v.view.Sites(ctx, q); err != nil {
+		return nil, err
+	}
+	var boxes []box
+	for _, s := range named {
+		boxes = append(boxes, nearby(s))
+	}
+	data.names, data.near, data.Partial = names, surroundings(named), len(sites) == index.MaxSites
+	return slices.DeleteFunc(sites, func(s index.Site) bool {
+		b := boxOf(s)
+		return !data.near.overlaps(b) || !slices.ContainsFunc(boxes, b.overlaps)
+	}), nil
 }
 
-// labelled returns the surroundings of the sites whose label contains a text.
-func labelled(sites []index.Site, text string) []box {
-	var out []box
+// surroundings returns a box around the surroundings of at least one site.
+func surroundings(sites []index.Site) box {
+	all := noBox
 	for _, s := range sites {
-		if hasLabel(s, text) {
-			out = append(out, nearby(s))
-		}
+		b := nearby(s)
+		all = all.with(point{b.south, b.west}).with(point{b.north, b.east})
 	}
-	return out
+	return all.withMargin()
 }
 
 // nearby returns the surroundings of a site.
@@ -182,17 +226,20 @@ func nearby(s index.Site) box {
 	return box{p.longitude - across, p.latitude - reach, p.longitude + across, p.latitude + reach}
 }
 
-func (b box) corners() []point { return []point{{b.south, b.west}, {b.north, b.east}} }
-
 // places fills the table that says the same as the map.
 func (v *visit) places(ctx context.Context, sites []index.Site, data *mapPage) (*list, error) {
 	shown, l, err := paginateSlice(v, sites)
 	if err != nil {
 		return nil, err
 	}
+	described, err := v.view.Describe(ctx, shown)
+	if err != nil {
+		return nil, err
+	}
 	l.columns = []string{"record", "name", "place", "latitude", "longitude", "precision", "mobile", "identifiable"}
+	l.later = []string{"units", "site_id", "direction"}
 	links := map[string]link{}
-	for _, s := range shown {
+	for i, s := range shown {
 		if _, ok := links[s.Key]; !ok {
 			r, err := v.view.Record(ctx, s.Key)
 			if err != nil {
@@ -200,11 +247,13 @@ func (v *visit) places(ctx context.Context, sites []index.Site, data *mapPage) (
 			}
 			links[s.Key] = v.recordLink(r)
 		}
-		row := place{s, links[s.Key], v.facetValue("identifiable", s.Identifiable), positionOf(s).String()}
+		p := described[i]
+		row := place{v.placeRow(p), links[s.Key], s.Identifiable, v.facetValue("identifiable", s.Identifiable)}
 		data.Rows = append(data.Rows, row)
 		l.items = append(l.items, item{
-			id: fmt.Sprintln(s.Key, s.Label, row.Position), link: row.Link, summary: join(" · ", words.Own(s.Label, ""), words.Plain(row.Position)),
-			cells: []any{s.Key, row.Link.Text.String(), s.Label, s.Latitude, s.Longitude, s.Precision, s.Mobile, s.Identifiable},
+			id: fmt.Sprintln(s.Key, p.Label, row.Position), link: row.Link, summary: join(" · ", words.Own(p.Label, ""), words.Plain(row.Position)),
+			cells: []any{s.Key, row.Link.Text.String(), p.Label, said(p.Latitude), said(p.Longitude), p.Precision, p.Mobile, s.Identifiable,
+				said(p.Units), p.ID, said(p.Direction)},
 		})
 	}
 	return l, nil
@@ -215,14 +264,16 @@ func (v *visit) addZoom(d *drawing, sites []index.Site, city string) {
 	if d.metres() < 2*narrowestMap {
 		return
 	}
-	counts := map[[2]int]int{}
+	var counts [mapWidth / mapSquare][mapHeight / mapSquare]int
 	for _, s := range sites {
 		x, y := d.project(positionOf(s))
-		counts[[2]int{x - x%mapSquare, y - y%mapSquare}]++
+		if 0 <= x && x < mapWidth && 0 <= y && y < mapHeight {
+			counts[x/mapSquare][y/mapSquare]++
+		}
 	}
 	for y := 0; y < mapHeight; y += mapSquare {
 		for x := 0; x < mapWidth; x += mapSquare {
-			if n := counts[[2]int{x, y}]; n > 0 {
+			if n := counts[x/mapSquare][y/mapSquare]; n > 0 {
 				to := v.Here("city", city, "bbox", d.zoomed(x+mapSquare/2, y+mapSquare/2, 4).String(), "page", "")
 				d.Zoom = append(d.Zoom, spot{link{v.Say("pages.map.zoom", "places", v.Say("pages.map.places", "n", n)), to}, x, y, false})
 			}
@@ -232,20 +283,28 @@ func (v *visit) addZoom(d *drawing, sites []index.Site, city string) {
 
 // numberSystems numbers the largest systems on the map: first those at the named sites, and then those that can identify people.
 func (v *visit) numberSystems(ctx context.Context, d *drawing, sites, named []index.Site) ([]mapSystem, error) {
-	byKey := map[string][]index.Site{}
+	type system struct {
+		*index.SiteList
+		places, named int
+	}
+	byKey := map[string]*system{}
+	var last *system
 	for _, s := range sites {
-		byKey[s.Key] = append(byKey[s.Key], s)
+		if last == nil || last.Key != s.Key {
+			last = cmp.Or(byKey[s.Key], &system{SiteList: s.SiteList})
+			byKey[s.Key] = last
+		}
+		last.places++
 	}
-	isNamed := map[string]int{}
 	for _, s := range named {
-		isNamed[s.Key] = 1
+		byKey[s.Key].named = 1
 	}
-	groups := slices.SortedFunc(maps.Values(byKey), func(a, b []index.Site) int {
-		return cmp.Or(isNamed[b[0].Key]-isNamed[a[0].Key], cmp.Compare(b[0].Identifiable, a[0].Identifiable), len(b)-len(a), cmp.Compare(a[0].Key, b[0].Key))
+	systems := slices.SortedFunc(maps.Values(byKey), func(a, b *system) int {
+		return cmp.Or(b.named-a.named, cmp.Compare(b.Identifiable, a.Identifiable), b.places-a.places, cmp.Compare(a.Key, b.Key))
 	})
 	var out []mapSystem
-	for i, group := range first(groups, mapSystems) {
-		r, err := v.view.Record(ctx, group[0].Key)
+	for i, system := range first(systems, mapSystems) {
+		r, err := v.view.Record(ctx, system.Key)
 		if err != nil {
 			return nil, err
 		}
@@ -253,10 +312,16 @@ func (v *visit) numberSystems(ctx context.Context, d *drawing, sites, named []in
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, mapSystem{s, i + 1, len(group)})
+		out = append(out, mapSystem{s, i + 1, system.places})
 	}
 	for i := range slices.Backward(out) { // A small system has fewer places for its pin, so it chooses first.
-		d.addPin(i+1, groups[i])
+		d.addPin(i+1, func(yield func(index.Site) bool) {
+			for _, s := range sites {
+				if s.Key == systems[i].Key && !yield(s) {
+					return
+				}
+			}
+		})
 	}
 	return out, nil
 }

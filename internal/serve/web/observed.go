@@ -113,7 +113,10 @@ func (v *visit) observedRecord(ctx context.Context, record *recordPage, newest *
 	if err != nil {
 		return nil, err
 	}
-	data.Record, record.Map = record, v.drawRecord(record.summary)
+	data.Record = record
+	if record.Where, err = v.where(ctx, record.summary); err != nil {
+		return nil, err
+	}
 	if r != newest {
 		data.Caveats = append(data.Caveats, record.Caveats[0])
 	}

@@ -47,6 +47,9 @@ func PreviewOf(ctx context.Context, view *index.View, l *words.Language, key str
 	if p.Details = v.details(r, linked); p.asksQuestions() {
 		v.addAnswers(p, assessments)
 	}
+	if p.Where, err = v.where(ctx, p.summary); err != nil {
+		return nil, err
+	}
 	var b bytes.Buffer
 	if err := templates()[l.Tag()]().ExecuteTemplate(&b, "preview.html", p); err != nil {
 		return nil, fmt.Errorf("rendering the preview: %w", err)
@@ -68,7 +71,6 @@ func (p *recordPage) asksQuestions() bool {
 func (v *visit) addAnswers(p *recordPage, assessments []*index.Record) {
 	p.Questions, p.Facts = v.questions(p.summary, assessments), v.facts(p.summary)
 	p.Refusal, p.Rights = v.rights(p.summary)
-	p.Map, p.Unmapped = v.drawRecord(p.summary), v.unmapped(p.summary)
 }
 
 // Static returns one of the site's stylesheets, fonts or pictures with its type, or nil.

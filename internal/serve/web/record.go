@@ -23,8 +23,7 @@ type recordPage struct {
 	Refusal   []words.Phrase
 	Rights    []field
 	Facts     []field
-	Map       *drawing
-	Unmapped  words.Phrase // the places that have only a name
+	Where     *where // nil if the record names no place
 	Related   []related
 	Details   []field
 	Receipt   download
@@ -142,6 +141,11 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 			p.Caveats = append(p.Caveats, caveat{Text: v.Say("pages.record.use_gone")})
 		}
 		v.addAnswers(p, assessments)
+	}
+	if r == newest && !p.Withdrawn || r.Sites.Listed || r.Sites.Lacking {
+		if p.Where, err = v.where(ctx, p.summary); err != nil {
+			return nil, err
+		}
 	}
 	if r.Body.GetFinding() != nil && v.report != nil { // Its own text has ids, where readers want names.
 		if p.Link, err = v.findingLink(ctx, r); err != nil {

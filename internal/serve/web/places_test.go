@@ -1,0 +1,59 @@
+package web
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/places"
+)
+
+func TestPlacesInAnAttachment(t *testing.T) {
+	w := newWorld(t)
+	var sites []*declarationv1.Site
+	for i := range int32(12_000) {
+		sites = append(sites, &declarationv1.Site{
+			Label: new(fmt.Sprint("Road ", i/300, " pole")), Id: new(fmt.Sprint("C-", i)), Units: new(uint32(2)), Direction: new(uint32(90)),
+			Point: &declarationv1.Point{LatitudeE7: new(35e7 + i/100*1e5), LongitudeE7: new(129e7 + i%100*1e5)},
+		})
+	}
+	sites[11_000].Label = new("흑교로 74")
+	sites[11_001].Label = new("École")
+	sites = append(sites, &declarationv1.Site{Label: new("<b>Depot</b>"), Units: new(uint32(1))})
+	d := &draft.Draft{Body: &declarationv1.Body{Nickname: new("cameras"), Record: &declarationv1.Body_Deployment{Deployment: &declarationv1.Deployment{}}}}
+	files, err := places.Put(d, "cameras", sites)
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.state(town+"/dep/1", declaration.Publish, d.Body)
+	w.endDay()
+	const record, lacking = "/en/records/" + town + "/dep/1", "this site lacks an attached list"
+	w.get(record, http.StatusOK).says("12,001 places", lacking)
+	if page := w.get("/en/map", http.StatusOK).says(lacking); strings.Contains(page.Body.String(), "nobody has said") {
+		t.Error("the map denies a list that it only lacks")
+	}
+
+	w.Logs[town].Files[sha256.Sum256(files[0].Content)] = files[0].Content
+	w.endDay()
+	for path, texts := range map[string][]string{
+		record:                           {"12,001 places · 24,001 devices", "2 devices · identifier: C-0 · direction 90°", "<b>Depot</b>"},
+		record + "/places?page=601":      {"<b>Depot</b>"},
+		"/en/map":                        {"lists 12,000 places"},
+		"/en/map.json":                   {`"total":12000`, `"site_id":"C-0"`},
+		"/en/map.csv?page=6":             {"identifiable,url,units,site_id,direction", ",2,C-11999,90"},
+		"/en/map?q=흑교로":                  {"1 place with devices near", "흑교로 74"},
+		"/en/map?q=%C3%A9cole":           {"1 place with devices near"},
+		"/en/map?q=Road+7+pole":          {"300 places with devices at"},
+		"/en/map?bbox=129,35,130,35.005": {"lists 100 places"},
+	} {
+		page := w.get(path, http.StatusOK).says(texts...)
+		if size := page.Body.Len(); size > 100<<10 && !strings.Contains(path, "map.") {
+			t.Errorf("%s has %d bytes", path, size)
+		}
+	}
+}

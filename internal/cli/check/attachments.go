@@ -1,10 +1,11 @@
 package check
 
 import (
+	"bytes"
 	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
-	"mime"
 	"os"
 	"path/filepath"
 
@@ -12,35 +13,36 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
 // saveAttachments fetches a verified record's attachments, checks their hashes and sizes, and saves them. It names
-// each file by its hash, because titles are untrusted.
+// each file by its hash, because titles are untrusted. It joins a file that is stored in parts.
 func saveAttachments(ctx context.Context, a *app.App, c *client.Client, rec *client.Record, dir string) error {
 	files, err := c.Files()
 	if err != nil {
 		return err
 	}
+	get := func(sum [sha256.Size]byte) ([]byte, error) { return files.Attachment(ctx, sum) }
 	saved := 0
-	for _, at := range publication.Attachments(rec.Body) {
+	for _, at := range publication.Attachments(declaration.Joined(rec.Body)) {
 		sum := at.Attachment.GetSha256()
 		if len(sum) != sha256.Size {
 			a.Note("%s %q is only an address: %s", at.Field, term.Line(at.Attachment.GetTitle()), term.Line(at.Attachment.GetUrl()))
 			continue
 		}
-		data, err := files.Attachment(ctx, [sha256.Size]byte(sum))
+		data, err := wholeFile(get, rec.Body, at.Attachment)
+		if errors.Is(err, declaration.ErrNotAsDeclared) {
+			return app.Refused(fmt.Errorf("%s: %w", at.Field, err), "the record contradicts its own hash: tell the city")
+		}
 		if err != nil {
 			return err
-		}
-		if at.Attachment.Size != nil && int(at.Attachment.GetSize()) != len(data) {
-			return app.Refused(fmt.Errorf("%s has %d bytes, the record says %d", at.Field, len(data), at.Attachment.GetSize()),
-				"the record contradicts its own hash: tell the city")
 		}
 		if err := os.MkdirAll(dir, 0o755); err != nil { //nolint:gosec // what is published is no secret
 			return err
 		}
-		path := filepath.Join(dir, fmt.Sprintf("%x%s", sum[:8], extension(at.Attachment)))
+		path := filepath.Join(dir, fmt.Sprintf("%x%s", sum[:8], declaration.Extension(at.Attachment)))
 		if err := app.WriteFile(path, data); err != nil {
 			return err
 		}
@@ -53,15 +55,13 @@ func saveAttachments(ctx context.Context, a *app.App, c *client.Client, rec *cli
 	return nil
 }
 
-// extension returns the file extension for an attachment's media type. Types outside a fixed list get none, so no
-// file looks executable.
-func extension(at *declarationv1.Attachment) string {
-	media, _, err := mime.ParseMediaType(at.GetMediaType())
-	if err != nil {
-		return ""
+// wholeFile returns the bytes of an attachment of declaration.Joined(body).
+func wholeFile(get declaration.Getter, body *declarationv1.Body, a *declarationv1.Attachment) ([]byte, error) {
+	parts := declaration.Parts(body, a.GetSha256())
+	if parts == nil {
+		return get.Fetch(a)
 	}
-	return map[string]string{
-		"application/pdf": ".pdf", "text/plain": ".txt", "text/csv": ".csv", "application/json": ".json",
-		"application/geo+json": ".geojson", "image/png": ".png", "image/jpeg": ".jpg",
-	}[media]
+	var whole bytes.Buffer
+	err := get.Join(&whole, parts)
+	return whole.Bytes(), err
 }

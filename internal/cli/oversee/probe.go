@@ -149,7 +149,16 @@ func (r *register) askNode(ctx context.Context, v *index.View, c *index.City) (m
 			return err
 		}
 		if report := rec.Body.GetAssessment().GetReport(); report.GetSize() > 0 && len(report.GetSha256()) == sha256.Size {
-			_, err := log.Attachment(ctx, [sha256.Size]byte(report.GetSha256()))
+			stored := declaration.Parts(rec.Body, report.GetPart().GetSha256())
+			if stored == nil {
+				stored = append(stored, report)
+			}
+			var err error
+			for _, a := range stored {
+				if _, err = log.Attachment(ctx, [sha256.Size]byte(a.GetSha256())); err != nil {
+					break
+				}
+			}
 			return note(reportsRule, rec, err)
 		}
 		return nil

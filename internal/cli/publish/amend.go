@@ -3,6 +3,7 @@ package publish
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"os"
@@ -21,6 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/places"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -191,9 +193,10 @@ func settleDay(d *draft.Draft, current *declaration.Statement, now time.Time) er
 		fmt.Sprintf("write \"effective: %s\" to keep that day, or today's date if all that the record then says holds now", current.EffectiveOn))
 }
 
-// announce prints what numbered drafts change, and returns the notices of those changes.
-func announce(ctx context.Context, a *app.App, p *publisher, drafts []*draft.Draft, old map[*draft.Draft]*declarationv1.Body) (notices []*draft.Draft, err error) {
-	for d, view := range draft.Views(drafts, logView(ctx, p.client, &err)) {
+// announce prints what numbered drafts change, and returns the notices of those changes. own has the
+// files that are not uploaded yet.
+func announce(ctx context.Context, a *app.App, p *publisher, drafts []*draft.Draft, old map[*draft.Draft]*declarationv1.Body, own declaration.Getter) (notices []*draft.Draft, err error) {
+	for d, view := range draft.Views(drafts, logView(ctx, p.client, &err, own)) {
 		if d.Operation != declaration.Publish && old[d] == nil {
 			continue
 		}
@@ -223,9 +226,31 @@ func wasOwn(ctx context.Context, c *client.Client, s *declaration.Statement) (bo
 }
 
 // logView reads records from the node. It keeps the first error in unread, because nothing may be signed that rests on a
-// record that could not be read.
-func logView(ctx context.Context, c *client.Client, unread *error) changes.View {
-	return changes.View{Record: func(subject string) *declarationv1.Body {
+// record that could not be read. A list of sites that can't be read is no such error, because no effect depends on it.
+// own, if not nil, is asked for a file before the node is.
+func logView(ctx context.Context, c *client.Client, unread *error, own declaration.Getter) changes.View {
+	fetched := map[[sha256.Size]byte][]byte{} // A draft is compared twice: for the officer, and for its notice.
+	attachment := func(sum [sha256.Size]byte) ([]byte, error) {
+		if own != nil {
+			if data, err := own(sum); err == nil {
+				return data, nil
+			}
+		}
+		if data := fetched[sum]; data != nil {
+			return data, nil
+		}
+		files, err := c.Files()
+		if err != nil {
+			return nil, err
+		}
+		const mostKept = 20
+		if len(fetched) == mostKept {
+			clear(fetched)
+		}
+		fetched[sum], err = files.Attachment(ctx, sum)
+		return fetched[sum], err
+	}
+	return changes.View{Sites: places.Reader(attachment), Record: func(subject string) *declarationv1.Body {
 		if _, err := declaration.ParseSubject(subject); err != nil {
 			return nil
 		}
@@ -238,6 +263,18 @@ func logView(ctx context.Context, c *client.Client, unread *error) changes.View 
 		}
 		return nil
 	}}
+}
+
+// filesOf returns the files that drafts name, from their folder.
+func filesOf(drafts []*draft.Draft, in folder) declaration.Getter {
+	return func(sum [sha256.Size]byte) ([]byte, error) {
+		for _, d := range drafts {
+			if i := slices.IndexFunc(d.Files, func(f draft.File) bool { return f.SHA256 == sum }); i >= 0 {
+				return in.content(d.Files[i])
+			}
+		}
+		return nil, os.ErrNotExist
+	}
 }
 
 // printChanges shows the officer the sentences that the public will read.

@@ -114,7 +114,7 @@ func (p *publisher) compare(ctx context.Context, b *batch) (stuck error) {
 	for i, r := range b.records {
 		revisions[i] = changes.Revision{Subject: r.Statement.Subject.String(), Operation: r.Statement.Operation, New: r.Body}
 	}
-	for i, view := range changes.Views(logView(ctx, p.client, &stuck), revisions) {
+	for i, view := range changes.Views(logView(ctx, p.client, &stuck, nil), revisions) {
 		r, revision := b.records[i], revisions[i]
 		st := r.Statement
 		previous, err := p.followed(ctx, st, seen)

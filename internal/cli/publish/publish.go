@@ -188,7 +188,7 @@ func complete(ctx context.Context, a *app.App, p *publisher, s *source, drafts [
 		return nil, err
 	}
 	reg.earlier.add(drafts)
-	notices, err := announce(ctx, a, p, drafts, old)
+	notices, err := announce(ctx, a, p, drafts, old, filesOf(drafts, s.files))
 	if err == nil {
 		err = draft.Number(notices, reg)
 	}

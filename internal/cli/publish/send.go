@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
@@ -209,7 +210,7 @@ func holdsSecret(file []byte) bool {
 func upload(ctx context.Context, p *publisher, j *job) error {
 	for _, d := range j.rest {
 		for _, f := range d.Files {
-			data, err := j.files.ReadFile(f.Name)
+			data, err := j.files.content(f)
 			if err != nil {
 				return fmt.Errorf("reading attachment: %w", err)
 			}
@@ -217,8 +218,14 @@ func upload(ctx context.Context, p *publisher, j *job) error {
 				return app.Refused(fmt.Errorf("%s would be published as an attachment, and holds a key or a withheld value", term.Line(f.Name)),
 					"nothing was signed; find out who wrote "+j.file)
 			}
-			if _, err := p.client.UploadAttachment(ctx, bytes.NewReader(data), f.Size, f.SHA256, p.signer()); err != nil {
-				return err
+			if len(data) != int(f.Size) || sha256.Sum256(data) != f.SHA256 {
+				return fmt.Errorf("uploading attachment %s: the file has changed since it was hashed", term.Line(f.Name))
+			}
+			for _, piece := range draft.Pieces(data) {
+				size := uint32(len(piece)) //nolint:gosec // at most declaration.MaxAttachment
+				if _, err := p.client.UploadAttachment(ctx, bytes.NewReader(piece), size, sha256.Sum256(piece), p.signer()); err != nil {
+					return err
+				}
 			}
 		}
 	}

@@ -11,9 +11,11 @@ import (
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // source is one file of declarations. It is published atomically if it fits in one batch.
@@ -37,7 +39,44 @@ func (f folder) ReadFile(name string) ([]byte, error) {
 		return nil, err
 	}
 	defer func() { _ = root.Close() }() // only read
-	return root.ReadFile(filepath.FromSlash(name))
+	file, err := root.Open(filepath.FromSlash(name))
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = file.Close() }() // only read
+	return userfile.ReadFrom(file, name, userfile.Exactly(table.MaxBytes))
+}
+
+// Size implements shorthand.SizedFiles.
+func (f folder) Size(name string) (int64, error) {
+	root, err := os.OpenRoot(f.dir)
+	if err != nil {
+		return 0, err
+	}
+	defer func() { _ = root.Close() }() // only read
+	st, err := root.Stat(filepath.FromSlash(name))
+	if err != nil {
+		return 0, err
+	}
+	if !st.Mode().IsRegular() {
+		return 0, fmt.Errorf("%s is not a regular file", name)
+	}
+	return st.Size(), nil
+}
+
+// content returns the bytes of a file that a draft names. It refuses one that is too large unread.
+func (f folder) content(file draft.File) ([]byte, error) {
+	if file.Content != nil {
+		return file.Content, nil
+	}
+	size, err := f.Size(file.Name)
+	switch {
+	case err != nil:
+		return nil, err
+	case size > declaration.MaxFile:
+		return nil, &userfile.TooLargeError{Name: file.Name, Size: size, Limit: declaration.MaxFile}
+	}
+	return f.ReadFile(file.Name)
 }
 
 // expand replaces each folder in paths with its declaration files, in alphabetical order.
@@ -116,7 +155,13 @@ func load(paths []string, ws shorthand.Workspace) ([]*source, error) {
 // parse reads the long form where a file has it, the shorthand otherwise.
 func parse(s *source, ws shorthand.Workspace) ([]*draft.Draft, error) {
 	if strings.HasSuffix(s.file, ".jsonl") || strings.HasSuffix(s.file, ".json") || bytes.HasPrefix(s.data, []byte("record:")) {
-		return draft.Parse(s.file, s.data)
+		drafts, err := draft.Parse(s.file, s.data)
+		for _, d := range drafts {
+			if problems := shorthand.Split(d, s.files, nil); problems != nil {
+				return nil, problems
+			}
+		}
+		return drafts, err
 	}
 	return shorthand.Parse(s.file, s.data, ws, s.files)
 }

@@ -1,7 +1,10 @@
 package publish
 
 import (
+	"bytes"
+	"errors"
 	"fmt"
+	"io/fs"
 	"maps"
 	"path/filepath"
 	"slices"
@@ -49,6 +52,9 @@ to fix each problem. The node checks the remaining rules when you publish.`,
 		}
 		if expand {
 			for _, s := range sources {
+				if err := writeMadeFiles(a, s); err != nil {
+					return err
+				}
 				if _, err := a.Out.Write(draft.Format(s.drafts)); err != nil {
 					return err
 				}
@@ -58,6 +64,30 @@ to fix each problem. The node checks the remaining rules when you publish.`,
 		return validateSources(a, sources, ws.City, asJSON)
 	}
 	return cmd
+}
+
+// writeMadeFiles writes the lists of sites that were made for a source's drafts, because the long form
+// only names them. It replaces no file.
+func writeMadeFiles(a *app.App, s *source) error {
+	for _, d := range s.drafts {
+		for _, f := range d.Files {
+			if f.Content == nil {
+				continue
+			}
+			path := filepath.Join(s.files.dir, filepath.FromSlash(f.Name))
+			switch there, err := s.files.ReadFile(f.Name); {
+			case err == nil && bytes.Equal(there, f.Content):
+				continue
+			case !errors.Is(err, fs.ErrNotExist):
+				return app.Usage(fmt.Errorf("the long form needs a list of sites in %s, and another file is there", term.Line(path)), "move that file away")
+			}
+			if err := app.WriteFile(path, f.Content); err != nil {
+				return err
+			}
+			a.Note("Wrote %s, which the long form names.", term.Line(path))
+		}
+	}
+	return nil
 }
 
 func listRules(a *app.App, asJSON bool) error {

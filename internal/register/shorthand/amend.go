@@ -33,7 +33,7 @@ func Amend(d *draft.Draft, current *declarationv1.Body, ws Workspace, files File
 	next := *d
 	next.Lines = maps.Clone(d.Lines)
 	next.Files = slices.Clone(d.Files)
-	next.Body = proto.CloneOf(current)
+	next.Body = proto.CloneOf(declaration.Joined(current))
 	next.Body.Nonce, next.Body.Revealed, next.Body.Reason = nil, nil, d.Body.GetReason()
 	next.Set = nil
 	rec := &record{reader: r, d: &next, lang: ws.Language, contact: ws.Contact, said: map[string]string{}}
@@ -47,8 +47,10 @@ func Amend(d *draft.Draft, current *declarationv1.Body, ws Workspace, files File
 	body := next.Body.ProtoReflect()
 	m := body.Get(body.Descriptor().Fields().ByName(protoreflect.Name(kind))).Message()
 	for _, c := range d.Set {
-		root.apply(kind, m, c)
+		root.applyWithLists(c, func() { root.apply(kind, m, c) })
 	}
+	r.disownLookalikes()
+	r.problems = append(r.problems, Split(&next, files, current)...)
 	if use := next.Body.GetDataUse(); use != nil && rec.said["data_use.identifiability"] == "" {
 		raise(use)
 	}

@@ -1,7 +1,7 @@
 package shorthand
 
 import (
-	"crypto/sha256"
+	"fmt"
 	"maps"
 	"path"
 	"slices"
@@ -12,6 +12,8 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/places"
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // mediaTypes maps file extensions to media types. The content is never sniffed, so it can't
@@ -26,9 +28,14 @@ var mediaTypes = map[string]string{
 	".html": "text/html", // for the standalone verifier
 }
 
-// read reads a file next to the source file. It refuses names that lead out of the folder
-// (T-43).
+// read reads a file of sites next to the source file.
 func (v value) read(name string) ([]byte, bool) {
+	return v.readAtMost(name, table.MaxBytes, "divide it between several systems")
+}
+
+// readAtMost reads a file next to the source file. It refuses names that lead out of the folder
+// (T-43). smaller says what to do with a file of more than limit bytes.
+func (v value) readAtMost(name string, limit int64, smaller string) ([]byte, bool) {
 	if !insideFolder(name) {
 		v.fail("this is not a file in this folder", "write its name, or folder/name below this folder, with forward slashes")
 		return nil, false
@@ -37,18 +44,49 @@ func (v value) read(name string) ([]byte, bool) {
 		v.fail("no files can be read here", "")
 		return nil, false
 	}
-	b, err := v.rec.files.ReadFile(name)
+	b, size, err := readWithin(v.rec.files, name, limit)
 	switch {
 	case err != nil:
 		v.fail("the file can't be read: "+err.Error(), "put it into the folder of this file")
-	case len(b) == 0:
+	case size == 0:
 		v.fail("the file is empty", "")
-	case len(b) > declaration.MaxAttachment:
-		v.fail("the file has more than 10 MiB", "make it smaller, or give only its url")
+	case size > limit:
+		v.fail(fmt.Sprintf("the file has %d bytes, more than the limit of %d MiB", size, limit>>20), smaller)
 	default:
 		return b, true
 	}
 	return nil, false
+}
+
+// readWithin returns a file and its size. It does not read a file of more than limit bytes if files
+// can tell its size.
+func readWithin(files Files, name string, limit int64) (content []byte, size int64, err error) {
+	if sized, ok := files.(SizedFiles); ok {
+		if size, err = sized.Size(name); err != nil || size > limit {
+			return nil, size, err
+		}
+	}
+	content, err = files.ReadFile(name)
+	return content, int64(len(content)), err
+}
+
+// Split stores each long file of a draft in parts, as draft.Draft.Split does. Parse and Amend call it
+// themselves; it is exported for drafts that draft.Parse has read. files and earlier may be nil.
+func Split(d *draft.Draft, files Files, earlier *declarationv1.Body) draft.Problems {
+	err := d.Split(func(name string) ([]byte, error) {
+		if files == nil || !insideFolder(name) {
+			return nil, fmt.Errorf("%q is not a file in this folder", name)
+		}
+		content, size, err := readWithin(files, name, declaration.MaxFile)
+		if err == nil && size > declaration.MaxFile {
+			err = fmt.Errorf("%s has %d bytes, more than the limit of %d MiB", name, size, declaration.MaxFile>>20)
+		}
+		return content, err
+	}, earlier)
+	if err == nil {
+		return nil
+	}
+	return draft.Problems{{File: d.File, Line: draft.Line(d, "files"), Path: "files", Problem: "the file can't be attached: " + err.Error()}}
 }
 
 // insideFolder reports whether a relative path with forward slashes names something
@@ -70,18 +108,32 @@ func (v value) attach(name string, m *declarationv1.Attachment) {
 			"the extensions are "+strings.Join(slices.Sorted(maps.Keys(mediaTypes)), " "))
 		return
 	}
-	b, ok := v.read(name)
+	b, ok := v.readAtMost(name, declaration.MaxFile, "make it smaller, or give only its url")
 	if !ok {
 		return
 	}
-	sum := sha256.Sum256(b)
-	m.Sha256, m.Size, m.MediaType = sum[:], ptr(uint32(len(b))), &media //nolint:gosec // read bounds it
+	if err := v.rec.d.NameFile(m, name, b); err != nil {
+		v.fail(err.Error(), "")
+		return
+	}
+	m.MediaType = &media
 	if m.Title == nil {
 		m.Title = ptr(path.Base(name))
 	}
-	f := draft.File{Name: name, SHA256: sum, Size: m.GetSize()}
-	if !slices.Contains(v.rec.d.Files, f) {
-		v.rec.d.Files = append(v.rec.d.Files, f)
+	if l, ok := declaration.UnmarkedList(m); ok && l.Form == declaration.RawList && v.rec.d.Body.GetDeployment() != nil {
+		if sites, _ := places.Parse(l, b); len(sites) > 0 {
+			v.rec.lookalikes = append(v.rec.lookalikes, m)
+		}
+	}
+}
+
+// disownLookalikes marks the attached files that readers would take for a deployment's sites, although
+// the officer has not called them that. It runs last, because a later key may give one another title.
+func (r *reader) disownLookalikes() {
+	for _, a := range r.lookalikes {
+		if l, ok := declaration.UnmarkedList(a); ok && l.Form == declaration.RawList && a.GetSize() <= declaration.MaxAttachment {
+			a.Places = ptr(uint32(0))
+		}
 	}
 }
 

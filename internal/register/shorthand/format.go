@@ -23,13 +23,26 @@ import (
 func Format(drafts []*draft.Draft, language string) []byte {
 	var docs [][]byte
 	for _, d := range drafts {
-		if doc := (formatter{d}).document(language); doc != nil {
+		if doc := (formatter{withWholeFiles(d)}).document(language); doc != nil {
 			docs = append(docs, draft.FormatNodes([]*draft.Node{doc}))
 		} else {
 			docs = append(docs, draft.Format([]*draft.Draft{d}))
 		}
 	}
 	return bytes.Join(docs, []byte("---\n"))
+}
+
+// withWholeFiles returns d with its parts joined, if it has the files that Parse needs to split them again.
+func withWholeFiles(d *draft.Draft) *draft.Draft {
+	for _, a := range declaration.Attachments(d.Body) {
+		isWhole := func(f draft.File) bool { return bytes.Equal(f.SHA256[:], a.GetPart().GetSha256()) }
+		if a.GetPart() != nil && !slices.ContainsFunc(d.Files, isWhole) {
+			return d
+		}
+	}
+	joined := *d
+	joined.Body = declaration.Joined(d.Body)
+	return &joined
 }
 
 // Difference returns the amendment that turns the current record into the one that d holds. It names only the fields that
@@ -49,8 +62,9 @@ func Difference(d *draft.Draft, current *declarationv1.Body) *draft.Draft {
 			}
 		}
 	}
-	compare(recordOf(current), recordOf(d.Body))
-	compare(current.ProtoReflect(), d.Body.ProtoReflect())
+	before, after := declaration.Joined(current), declaration.Joined(d.Body) // as Amend sees them
+	compare(recordOf(before), recordOf(after))
+	compare(before.ProtoReflect(), after.ProtoReflect())
 	return &out
 }
 
@@ -232,6 +246,10 @@ func (f formatter) message(fd protoreflect.FieldDescriptor, m protoreflect.Messa
 			add(out, "file", draft.TextNode(f.d.Files[i].Name, 0))
 			x = proto.CloneOf(x)
 			x.Sha256, x.Size, x.MediaType = nil, nil, nil
+			m = x.ProtoReflect()
+		} else if x.GetSize() > declaration.MaxAttachment { // Amend finds its parts in the current record.
+			x = proto.CloneOf(x)
+			x.Size = nil
 			m = x.ProtoReflect()
 		}
 	}

@@ -37,6 +37,10 @@ func (r *reader) parse(data []byte) ([]*draft.Draft, error) {
 	for _, doc := range docs {
 		r.document(doc)
 	}
+	r.disownLookalikes()
+	for _, d := range r.out {
+		r.problems = append(r.problems, Split(d, r.files, nil)...)
+	}
 	if len(r.problems) > 0 {
 		return nil, tidy(r.problems)
 	}
@@ -58,6 +62,8 @@ type reader struct {
 	problems draft.Problems
 
 	unfinished bool // see ParseUnfinished
+
+	lookalikes []*declarationv1.Attachment // see disownLookalikes
 
 	short map[[2]string]*shortName // by message and key
 }

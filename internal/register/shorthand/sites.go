@@ -17,10 +17,8 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/places"
 )
-
-// maxSites bounds the sites of one record. A longer list becomes an attachment.
-const maxSites = 2000
 
 var decimalDegrees = regexp.MustCompile(`^(-?)([0-9]{1,3})(?:\.([0-9]+))?$`)
 
@@ -90,20 +88,13 @@ func readSites(v value, m protoreflect.Message) {
 	if list.failed > 0 {
 		return
 	}
-	if list.count > maxSites {
-		a := &declarationv1.Attachment{}
-		at.path = "attachments"
-		at.attach(at.text, a)
-		at.rec.d.Body.Attachments = append(at.rec.d.Body.Attachments, a)
-		return
-	}
-	sites := m.Mutable(fd).List()
-	for _, s := range list.sites {
-		sites.Append(protoreflect.ValueOfMessage(s.ProtoReflect()))
+	all := append(at.rec.d.Body.GetDeployment().GetSites(), list.sites...)
+	if _, err := places.Put(at.rec.d, strings.TrimSuffix(at.text, path.Ext(at.text)), all); err != nil {
+		at.fail(err.Error(), "")
 	}
 }
 
-// siteList collects the sites of a file. Beyond maxSites it only checks and counts them.
+// siteList collects the sites of a file.
 type siteList struct {
 	v      value
 	sites  []*declarationv1.Site
@@ -116,9 +107,8 @@ type siteList struct {
 const maxSiteProblems = 10
 
 func (l *siteList) add(s *declarationv1.Site) {
-	if l.count++; l.count <= maxSites {
-		l.sites = append(l.sites, s)
-	}
+	l.count++
+	l.sites = append(l.sites, s)
 }
 
 // row is the place of one row or feature in messages.

@@ -114,7 +114,7 @@ func TestLongListBecomesAttachment(t *testing.T) {
 			t.Errorf("%d sites: %d in the record", n, len(d.Body.GetDeployment().GetSites()))
 		}
 		if attached {
-			if a := d.Body.Attachments[0]; a.GetMediaType() != "text/csv" || int(a.GetSize()) != len(content) || a.GetTitle() != "many.csv" {
+			if a := d.Body.Attachments[0]; int(a.GetPlaces()) != n || d.Files[0].Name != "many-sites.geojson" {
 				t.Errorf("attachment %v", a)
 			}
 		}
@@ -140,8 +140,5 @@ func TestAttachments(t *testing.T) {
 	if len(d.Files) != 2 || d.Files[0].Name != "sub/a.PDF" || d.Files[1].Name != "b.csv" {
 		t.Errorf("files %v: each is uploaded once", d.Files)
 	}
-	if _, err := shorthand.Parse("f.yaml", []byte("assessment: x\nreport: big.pdf\n"), workspace(t), memory{"big.pdf": strings.Repeat("x", 10<<20+1)}); err == nil ||
-		!strings.Contains(err.Error(), "more than 10 MiB") {
-		t.Errorf("a report of more than 10 MiB: %v", err)
-	}
+
 }

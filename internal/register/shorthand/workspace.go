@@ -36,6 +36,13 @@ type Files interface {
 	ReadFile(name string) ([]byte, error)
 }
 
+// SizedFiles can tell a file's size, so that one that is too large is refused before it is read. Files
+// on a disk should implement it.
+type SizedFiles interface {
+	Files
+	Size(name string) (int64, error)
+}
+
 // ParseWorkspace reads cityproof.yaml. Unknown keys are errors. Errors are
 // draft.Problems.
 func ParseWorkspace(data []byte) (Workspace, error) {

@@ -80,6 +80,7 @@ func (s *Server) files(mux *http.ServeMux, prefix string, find func(*http.Reques
 		"/bodies/bundle/{path...}": (*served).serveBodies,
 		"/bodies/{hash}":           (*served).serveBody,
 		"/attachments/{hash}":      (*served).serveAttachment,
+		"/files/{body}/{hash}":     (*served).serveJoined,
 	} {
 		mux.Handle("GET "+prefix+path, s.gate.Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			allowAll(w)

@@ -1,0 +1,51 @@
+package shorthand
+
+import (
+	"slices"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+)
+
+// ownLists returns the attachments that are sure to hold a deployment's sites.
+func ownLists(body *declarationv1.Body) []declaration.SiteList {
+	lists := declaration.SiteLists(body)
+	if len(lists) > 0 && lists[0].Form == declaration.RawList {
+		return nil
+	}
+	return slices.DeleteFunc(lists, func(l declaration.SiteList) bool { return l.Form == declaration.RawList })
+}
+
+// applyWithLists makes one change with apply. To an officer, sites are sites wherever they are kept:
+// replacing them drops their attachments, adding to them keeps those, and so does replacing the
+// record's other attachments.
+func (v value) applyWithLists(c draft.Change, apply func()) {
+	body := v.rec.d.Body
+	lists := ownLists(body)
+	switch {
+	case len(lists) == 0:
+		apply()
+	case c.Path == "sites" && c.Action == draft.Add:
+		if l := lists[0]; l.Form == declaration.TitledList { // Unmarked, it would not count beside other sites.
+			l.Places = ptr(uint32(l.Count)) //nolint:gosec // the rules of publication bound it
+		}
+		apply()
+	case c.Path == "sites":
+		body.Attachments = slices.DeleteFunc(body.Attachments, func(a *declarationv1.Attachment) bool {
+			return slices.ContainsFunc(lists, func(l declaration.SiteList) bool { return l.Attachment == a })
+		})
+		if c.Action != draft.Remove || len(body.GetDeployment().GetSites()) > 0 {
+			apply()
+		}
+	case c.Path == "attachments" && c.Action == draft.Set && lists[0].Form == declaration.MarkedList:
+		apply()
+		if !slices.ContainsFunc(body.Attachments, func(a *declarationv1.Attachment) bool { return a.GetPlaces() > 0 }) {
+			for _, l := range lists {
+				body.Attachments = append(body.Attachments, l.Attachment)
+			}
+		}
+	default:
+		apply()
+	}
+}

@@ -3,6 +3,7 @@ package table
 import (
 	"bytes"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -138,20 +139,49 @@ func decode(data []byte, opt Options) ([]byte, string, error) {
 	}
 	if name == "" {
 		p, err := findPage(data, opt)
+		offerHomePage(err, data, opt)
 		if err != nil {
 			return nil, "", err
 		}
 		name = p.name
 	}
 	text, bad := decodeAs(name, order, data)
-	if zero := bytes.IndexByte(text, 0); bad < 0 {
-		bad = zero
+	if bad >= 0 && opt.Encoding != "" && hasFewStrays(name, text) {
+		bad = -1
+	}
+	// Databases export a stray zero now and then. Many, or a run of them, are damage.
+	if zeros := bytes.Count(text, []byte{0}); bad < 0 && (zeros*rare > len(text)+rare || bytes.Contains(text, []byte{0, 0})) {
+		bad = bytes.IndexByte(text, 0)
 	}
 	if bad >= 0 {
 		return nil, "", fmt.Errorf("line %d has bytes that are no text in the encoding %s; "+
 			"choose another encoding, or save the file again as UTF-8", lineAt(text, bad), name)
 	}
 	return bytes.TrimLeft(text, "\ufeff"), name, nil
+}
+
+// rare is the number of bytes among which one stray byte is forgiven.
+const rare = 500
+
+// hasFewStrays reports whether a single-byte page reads nearly all of a text. The other bytes
+// stand in the cells as U+FFFD, so that the caller can name their rows.
+func hasFewStrays(name string, text []byte) bool {
+	i := slices.IndexFunc(pages, func(p *page) bool { return p.name == name })
+	return i >= 0 && pages[i].script == nil && bytes.Count(text, []byte("\ufffd"))*rare < len(text)
+}
+
+// offerHomePage adds the workspace's page to a question that lacks it because of a few stray bytes.
+func offerHomePage(err error, data []byte, opt Options) {
+	doubt, isDoubt := errors.AsType[*AmbiguousError](err)
+	if !isDoubt {
+		return
+	}
+	for _, p := range homePages(opt) {
+		if text, bad := p.decode(data); bad >= 0 && hasFewStrays(p.name, text) {
+			doubt.Readings = slices.Insert(doubt.Readings, 0, Reading{p.name, fmt.Sprintf("with a lost letter in line %d", lineAt(text, bad))})
+			return
+		}
+	}
 }
 
 // isBinary reports more control bytes than a damaged text has.

@@ -75,7 +75,9 @@ func findHeader(rows []Row, opt Options) int {
 		s := shapes[i]
 		apart := rows[i].Line > rows[i-1].Line+1
 		wider := s.filled > shapes[h].filled
-		if s.known > shapes[h].known && s.wordy() && (s.known > 1 && s.values == 0 || wider && s.known > 1 ||
+		// Two known words among many texts are no reason to pass over a row that looks like a header.
+		telling := s.known > 1 && (!shapes[h].isBare() || s.known*3 >= s.filled)
+		if s.known > shapes[h].known && s.wordy() && (telling && s.values == 0 || wider && s.known > 1 && (telling || rows[i].width() > rows[h].width()) ||
 			shapes[h].known == 0 && (apart || wider && s.values == 0 && rows[i].width() > rows[h].width())) {
 			h = i
 		}

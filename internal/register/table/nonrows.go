@@ -50,6 +50,18 @@ func isUnits(r Row) bool {
 	return words > 0 || bracketed > 1
 }
 
+// dropTranslation removes from the top of the rows a second header in another language.
+func (s *sheet) dropTranslation(opt Options) {
+	if len(s.rows) < 2 {
+		return
+	}
+	first := shapeOf(s.rows[0], opt)
+	if first.values == 0 && first.known > 1 && first.known*3 >= first.filled && shapeOf(s.rows[1], opt).values > 0 {
+		s.leave(s.rows[0], RepeatedHeader)
+		s.rows = s.rows[1:]
+	}
+}
+
 // takeUnits removes a row of units from the top of the rows, and returns it.
 func (s *sheet) takeUnits(header Row, opt Options) Row {
 	if len(s.rows) < 2 || header.count() < 2 || !isUnits(s.rows[0]) || isUnits(s.rows[1]) {

@@ -99,6 +99,7 @@ func (s *sheet) arrange(opt Options) {
 		s.leave(r, Title)
 	}
 	s.rows = s.rows[h+1:]
+	s.dropTranslation(opt)
 	units := s.takeUnits(header, opt)
 	s.dropNonRows(header, above, units)
 

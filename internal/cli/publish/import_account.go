@@ -92,9 +92,9 @@ func printMapping(a *app.App, in *importer.Input) {
 		}
 		switch {
 		case use.Hidden:
-			unused = append(unused, term.Line(use.Head)+" (hidden)")
+			unused = append(unused, quoted(use.Head, 40)+" (hidden)")
 		case use.Field == mapping.Unused:
-			unused = append(unused, term.Line(use.Head))
+			unused = append(unused, quoted(use.Head, 40))
 		default:
 			rows = append(rows, []string{term.Clip(term.Line(use.Head), 30), meaningOf(c), term.Clip(term.Line(in.Example(i)), 40)})
 		}

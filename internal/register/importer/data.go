@@ -150,6 +150,9 @@ func (r *row) retention() {
 		if isPartial {
 			what = words.In(r.lang).Text("import.kept.some", "period", words.In(r.lang).Duration(period))
 		}
+		if head, _ := clean(first.Head, false); !r.hasWords() && head != "" { // The column's head is in the right language.
+			what, _ = shorten(head+" "+period, maxLabel)
+		}
 		r.dataUse().Retention = append(r.dataUse().Retention, &declarationv1.Retention{
 			What: r.local(what), Mode: new(declarationv1.RetentionMode_RETENTION_MODE_FIXED), Duration: new(period)})
 	}

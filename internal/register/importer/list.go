@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -88,6 +89,9 @@ func (im *importer) gather(which []int, bySystem bool) (groups []*group) {
 		var key groupKey
 		if bySystem {
 			key = groupKey{r.organisation(), r.peek(mapping.Name), r.termOf(mapping.Status), r.termOf(mapping.Type)}
+			if key.status == "" && r.hasEnded() {
+				key.status = retired
+			}
 		}
 		g := byKey[key]
 		if g == nil {
@@ -120,6 +124,19 @@ func (r *row) termOf(f mapping.Field) string {
 		return v.term(v.text)
 	}
 	return ""
+}
+
+const retired = "retired"
+
+// hasEnded reports whether the row's end date has passed.
+func (r *row) hasEnded() bool {
+	v, ok := r.firstSaid(mapping.End)
+	if !ok || r.im.opt.Now.IsZero() {
+		return false
+	}
+	day, err := r.date(v)
+	today := declaration.DateOf(r.im.opt.Now).String()
+	return err == nil && day.String() < today[:len(day.String())]
 }
 
 // idUse is the first row that had an id.
@@ -238,6 +255,13 @@ func (g *group) draft(nickname string) error {
 	r.d.Body.SourceId = new(im.Format + ":" + r.d.Nickname())
 	r.dep.Units = new(uint32(min(g.devices, math.MaxInt32)))
 	r.describe()
+	if g.status == retired && r.dep.Status == nil {
+		r.dep.Status = new(declarationv1.Status_STATUS_RETIRED)
+		r.confirm(r.valueOf(im.headOf(mapping.End), mapping.End, ""), "deployment.status", "the end of these places has passed, so they are out of use")
+	}
+	if im.Format == Table && im.Mapping.Type != "" && (im.opt.Mapping == nil || im.opt.Mapping.Type == "") {
+		r.confirm(r.valueOf("", mapping.Type, im.Mapping.Type), "deployment.type", "guessed from the heads and the nickname: correct it as type in the mapping")
+	}
 	if r.dep.Name == nil && (im.Format == Table || im.Mapping.Name != "") {
 		g.chooseName()
 	}
@@ -250,7 +274,7 @@ func (g *group) chooseName() {
 	name, _ := clean(g.im.Mapping.Name, false)
 	if name == "" {
 		name = words.Capital(strings.ReplaceAll(g.im.opt.As, "-", " "))
-		if g.dep.Type != nil {
+		if g.dep.Type != nil && g.hasWords() {
 			name = words.Capital(l.Enum(g.dep.GetType()))
 		}
 		g.confirm(g.valueOf("", mapping.Name, name), "deployment.name", "the file gives no name: write one as name into the mapping")
@@ -263,6 +287,12 @@ func (g *group) chooseName() {
 	}
 	name, _ = shorten(name, maxName)
 	g.dep.Name = g.local(name)
+}
+
+// hasWords reports whether the catalogue has the language of the row's texts. Its Chinese is Simplified.
+func (r *row) hasWords() bool {
+	base, variant, _ := strings.Cut(r.lang, "-")
+	return slices.Contains(words.Tags(), base) && (base != "zh" || variant == "" || variant == "CN" || variant == "Hans")
 }
 
 // Sites returns the places of all rows, for a system that is described elsewhere. Columns about

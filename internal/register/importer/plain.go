@@ -43,7 +43,9 @@ func (r *row) setPlain(f mapping.Field) {
 			}
 		}
 	case f == mapping.Start && r.isList:
-		r.earliest()
+		r.dep.StartsOn = r.outermost(f, -1, "the earliest date among the system's places")
+	case f == mapping.End && r.isList:
+		r.dep.EndsOn = r.outermost(f, +1, "the latest date among the system's places")
 	case fd.Message() != nil:
 		if v, text := r.joined(f); text != "" {
 			r.holder(path).Set(fd, protoreflect.ValueOfMessage(r.local(r.fit(v, text, maxText, f.Path())).ProtoReflect()))
@@ -115,24 +117,25 @@ func (r *row) date(v value) (declaration.Date, error) {
 	return cell.Date(v.text, order)
 }
 
-// earliest gives a list of places the first day on which one of them was set up. If a date is
-// missing or can't be read, that one could be the first, so the start stays unsaid.
-func (r *row) earliest() {
-	var first value
-	start, isWhole := "", !r.hasGaps(mapping.Start)
-	for _, v := range r.values(mapping.Start) {
+// outermost returns the first (side -1) or the last (+1) of the dates of a list's places. If a
+// date is missing or can't be read, that one could be it, so the result is nil.
+func (r *row) outermost(f mapping.Field, side int, why string) *string {
+	var chosen value
+	found, isWhole := "", !r.hasGaps(f)
+	for _, v := range r.values(f) {
 		day, err := r.date(v)
 		if err != nil {
 			r.notUnderstood(v, err.Error())
 			isWhole = false
-		} else if start == "" || day.String() < start {
-			start, first = day.String(), v
+		} else if found == "" || strings.Compare(day.String(), found) == side {
+			found, chosen = day.String(), v
 		}
 	}
-	if start != "" && isWhole {
-		r.dep.StartsOn = &start
-		r.confirm(first, "deployment.starts_on", "the earliest date among the system's places")
+	if found == "" || !isWhole {
+		return nil
 	}
+	r.confirm(chosen, f.Path(), why)
+	return &found
 }
 
 // terms returns the codes that the items of some cells name, and reports the other items.

@@ -74,19 +74,28 @@ func (r *row) label() string {
 		i := slices.IndexFunc(cells, func(v value) bool { return mapping.HasLetters(v.text) })
 		if i < 0 {
 			for _, v := range cells {
-				r.notUnderstood(v, "a number is no name of a place")
+				r.notUnderstood(v, "it has no letters, so it is no name of a place")
 			}
 			continue
 		}
 		last = cells[i]
 		switch text := r.line(last); {
-		case strings.Contains(text, label):
+		case repeatsWords(text, label):
 			label = text
-		case !strings.Contains(label, text):
+		case !repeatsWords(label, text):
 			label += ", " + text
 		}
 	}
 	return r.fit(last, label, maxLabel, "deployment.sites")
+}
+
+// repeatsWords reports whether a text has every word of another, whatever their case.
+func repeatsWords(text, other string) bool {
+	if text == "" || other == "" {
+		return other == ""
+	}
+	words := strings.Fields(strings.ToLower(strings.ReplaceAll(text, ",", " ")))
+	return !slices.ContainsFunc(strings.Fields(strings.ToLower(other)), func(word string) bool { return !slices.Contains(words, strings.Trim(word, ",")) })
 }
 
 // points returns the row's points, or the corners of its area. It reports what is no place.

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -20,7 +21,8 @@ import (
 
 var (
 	dutchSystems = importer.Options{Language: "nl", Country: "NL", Accountable: "Gemeente Kanaalstad", City: "nl-kanaalstad"}
-	dutchPlaces  = importer.Options{Language: "nl", Country: "NL", Accountable: "Gemeente Kanaalstad", City: "nl-kanaalstad", As: "cams"}
+	dutchPlaces  = importer.Options{Language: "nl", Country: "NL", Accountable: "Gemeente Kanaalstad", City: "nl-kanaalstad", As: "cams",
+		Now: time.Date(2026, 11, 23, 0, 0, 0, 0, time.UTC)}
 )
 
 // randomTable draws some columns, and for each cell one of its column's values: good, bad or none.
@@ -212,6 +214,17 @@ func TestWhatATableGives(t *testing.T) {
 		{"a repeated id is one device", "Camera id;Plek\nK1;Markt\nK1;Markt\n", "", dutchPlaces, []string{`"units":1`}, []string{`"units":2`}},
 		{"a removed camera is not in use", "Plek;Status\nMarkt;actief\nHaven;verwijderd\n", "", dutchPlaces,
 			[]string{`[{"label":"Haven"}],"status":"STATUS_RETIRED"`, `[{"label":"Markt"}],"status":"STATUS_IN_USE"`}, nil},
+		{"a camera whose end has passed is out of use", "Plek;Einddatum\nMarkt;\nHaven;2019-06-03\nKade;2026-11\n", "", dutchPlaces,
+			[]string{`[{"label":"Haven"}],"status":"STATUS_RETIRED"`, `"ends_on":"2019-06-03"`, `[{"label":"Markt"},{"label":"Kade"}],"type"`}, nil},
+		{"a link is no address", "Plek;Screenshot address\nMarkt;https://stad.example/1.jpg\n", "", dutchPlaces, nil, []string{"https"}},
+		{"a label says no word twice", "Plek;Adres\nKade & Brug;N KADE & BRUG\n", "", dutchPlaces, []string{`"label":"N KADE & BRUG"`}, nil},
+		{"a form's questions as heads", "1A. AI use case name;System contact name;4A. What stage is it in?\nA;Jansen;Planned (not in production)\n", "", dutchSystems,
+			[]string{`"value":"A"`, "STATUS_PLANNED"}, []string{"Jansen"}},
+		{"a second header in another language", "Address,Longitude,Latitude\n設置地址,經度,緯度\nMarkt,5.5,52.1\n", "", dutchPlaces, []string{`"units":1`}, []string{"設置"}},
+		{"known words in a row make no header", "Naam,Q1,Q2,Q3,Q4,Q5,Q6\nA,b,c,d,e,f,g\nB,Vendor,Fournisseur,h,i,j,k\nC,l,m,n,o,p,q\n", "", dutchSystems,
+			[]string{`"value":"A"`, `"value":"B"`}, nil},
+		{"a stray byte in a chosen code page", "Naam,Opmerking\nCaf\xe9,\x90" + strings.Repeat("x", 600) + "\n", "encoding: latin1", dutchSystems, []string{"Café"}, nil},
+		{"the workspace's language of two", "name_en;name_nl\nSorter;Sorteerder\n", "", dutchSystems, []string{"Sorteerder"}, []string{"Sorter"}},
 		{"another body's system is a copy", "Naam;Eigenaar\nFlitser;Politie\n", "", dutchSystems, []string{"IMPORTED_BY_OTHERS"}, []string{"member_id"}},
 		{"a list of others' systems has none of the city's", "Naam;Eigenaar\nA;Politie\nB;onbekend\n", "", dutchSystems, nil, []string{"Kanaalstad"}},
 		{"a town with a longer name is another body", "Naam;Eigenaar\nA;Gemeente Kanaalstadveen\n", "", dutchSystems, []string{"IMPORTED_BY_OTHERS"}, nil},

@@ -84,7 +84,8 @@ func (g *guesser) columns() {
 		f, r := meaningOf(c.Head, g.m.Rows)
 		switch {
 		case filled[col] == 0 && (r != surely || c.Hidden):
-		case (f == "" || f == ID || f == SiteID || f == Number) && g.isRunning(col, f != ""):
+		case f != "" && isTranslation(g.t, c.Head, g.hints.Language):
+		case (f == "" || f == ID || f == SiteID || f == Number) && g.isRunning(col, f != "" && (f != SiteID || r != surely)):
 			g.m.Columns[col].To = Number
 		case f == Number && g.m.Rows == Places && g.share(col, isPhrase) > 0.5: // "001. Park gate"
 			found[Label] = append(found[Label], candidate{col, partly, filled[col]})
@@ -197,10 +198,19 @@ func (g *guesser) share(col int, test func(string) bool) float64 {
 // fits reports whether a column's values bear out its head. A head that surely names the field
 // needs no such proof, and its cells are then reported one by one.
 func (g *guesser) fits(col int, f Field, r rank) bool {
+	const mostWords = 7
 	c := Column{To: f}
 	switch {
+	case r == partly && (f == Name || f == Accountable || f == Office || f == Vendor) && len(tokens(g.t.Columns[col].Head)) > mostWords:
+		return false // A long question only mentions the word.
+	case (f == Label || f == Address || f == Name) && r == partly && !g.isVaried(col):
+		return false
 	case f == Label || f == Address || f == Name || f == Accountable || f == Office:
-		return g.share(col, HasLetters) >= 0.5
+		return g.share(col, isName) >= 0.5
+	case r == partly && f == PersonalData:
+		return g.share(col, func(s string) bool { return passes(cell.YesNo(s)) }) > 0.5
+	case r == partly && (f == Summary || f == Purpose):
+		return g.share(col, func(s string) bool { return isPhrase(s) && !passes(cell.YesNo(s)) }) > 0.5
 	case f == Point:
 		return r == surely || g.share(col, isShape) > 0.5
 	case f == Filter:
@@ -235,6 +245,20 @@ func isDate(s string) bool {
 
 // HasLetters reports whether a cell is more than a number. A number is never a label.
 func HasLetters(s string) bool { return strings.ContainsFunc(s, unicode.IsLetter) }
+
+// isName tells the name of a thing from a number, a link, and the markup of a map's balloon.
+func isName(s string) bool {
+	return HasLetters(s) && !strings.Contains(s, "://") && !strings.Contains(s, "<br") && !strings.Contains(s, "<t")
+}
+
+// isVaried reports whether a column tells rows apart, as names do and kinds don't.
+func (g *guesser) isVaried(col int) bool {
+	rows, seen := g.sample(col), map[string]bool{}
+	for _, row := range rows {
+		seen[row.Cell(col)] = true
+	}
+	return len(seen)*4 > len(rows)
+}
 
 // isPhrase tells words from a code such as K001.
 func isPhrase(s string) bool {
@@ -272,11 +296,11 @@ func (g *guesser) kind() string {
 	if g.isOpenStreetMap() && slices.ContainsFunc(g.t.Columns, func(c table.Column) bool { return strings.Contains(c.Head, "surveillance") }) {
 		return "camera_system"
 	}
-	texts := []string{g.hints.Nickname}
+	var texts []string
 	for _, c := range g.t.Columns {
 		texts = append(texts, c.Head)
 	}
-	for _, text := range texts {
+	for _, text := range append(texts, g.hints.Nickname) {
 		for _, line := range lines(kindsFile) {
 			for word := range strings.SplitSeq(line[1], ",") {
 				if hasWord(tokens(text), squash(word)) {

@@ -37,7 +37,7 @@ func (m meaning) in(rows Rows) Field {
 }
 
 type part struct {
-	word string
+	words []string // all of them
 	meaning
 }
 
@@ -52,12 +52,15 @@ var knownHeads = sync.OnceValue(func() headList {
 	for _, line := range lines(headsFile) {
 		m := meaning{Field(strings.Trim(line[0], "-")), Field(strings.Trim(line[1], "-")), ranks[line[2]]}
 		for word := range strings.SplitSeq(line[3], ",") {
-			word = squash(word)
-			if m.rank == partly {
-				list.parts = append(list.parts, part{word, m})
-			} else {
-				list.whole[word] = append(list.whole[word], m)
+			if m.rank != partly {
+				list.whole[squash(word)] = append(list.whole[squash(word)], m)
+				continue
 			}
+			p := part{meaning: m}
+			for each := range strings.SplitSeq(word, "+") {
+				p.words = append(p.words, squash(each))
+			}
+			list.parts = append(list.parts, p)
 		}
 	}
 	// The name of a field is always a head for it.
@@ -81,7 +84,11 @@ func lines(file string) (out [][]string) {
 
 var (
 	hump     = regexp.MustCompile(`(\p{Ll})(\p{Lu})`)
-	brackets = regexp.MustCompile(`[(\[（【].*[)\]）】]`)
+	brackets = regexp.MustCompile(`[(\[（【][^()]*[)\]）】]`)
+	// question matches the number of a form's question: "4A. Stage".
+	question = regexp.MustCompile(`^[0-9]+[A-Za-z]?[.)] +`)
+	// translated matches the language at the end of a head: "name_fr", "Name (FR)".
+	translated = regexp.MustCompile(`(?i)^(.+?)[ _.-]+\(?(ar|de|en|es|fr|ja|ko|nl|pt|zh)\)?$`)
 )
 
 // tokens returns the words of a text, without case and accents.
@@ -102,6 +109,7 @@ var wrappers = []string{"tags", "properties", "attributes", "fields", "data", "r
 // meaningOf returns the field that a head names in a table of such rows, or "".
 func meaningOf(head string, rows Rows) (Field, rank) {
 	list := knownHeads()
+	head = translated.ReplaceAllString(question.ReplaceAllString(head, ""), "$1")
 	forms := []string{head, brackets.ReplaceAllString(head, "")}
 	if keys := strings.Split(head, "."); len(keys) > 1 && slices.Contains(wrappers, squash(keys[len(keys)-2])) {
 		forms = append(forms, keys[len(keys)-1])
@@ -115,11 +123,26 @@ func meaningOf(head string, rows Rows) (Field, rank) {
 	}
 	words := tokens(head)
 	for _, p := range list.parts {
-		if p.in(rows) != "" && hasWord(words, p.word) {
+		if p.in(rows) == "" || slices.ContainsFunc(p.words, func(word string) bool { return !hasWord(words, word) }) {
+			continue
+		}
+		if p.in(rows) != Unused {
 			return p.in(rows), partly
 		}
+		break
 	}
 	return "", 0
+}
+
+// isTranslation reports whether a column repeats in another language one that the table has in
+// the wanted language.
+func isTranslation(t *table.Table, head, language string) bool {
+	language, _, _ = strings.Cut(language, "-")
+	m := translated.FindStringSubmatch(head)
+	return m != nil && !strings.EqualFold(m[2], language) && slices.ContainsFunc(t.Columns, func(c table.Column) bool {
+		other := translated.FindStringSubmatch(c.Head)
+		return c.Head == m[1] || other != nil && other[1] == m[1] && strings.EqualFold(other[2], language)
+	})
 }
 
 // hasWord reports whether a word is among others. A short word in Latin letters must stand alone,

@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"regexp"
 	"strconv"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/coordinates"
@@ -75,7 +77,7 @@ func (l *Locator) Read(row table.Row) (points []Position, isArea bool, err error
 	shape := coordinates.Shape{Kind: coordinates.Point, Pairs: [][2]string{{row.Cell(l.x), row.Cell(l.y)}}, XFirst: true}
 	system := l.system
 	if l.one >= 0 {
-		if shape, err = coordinates.ParseShape(row.Cell(l.one)); err != nil {
+		if shape, err = parseShape(row.Cell(l.one)); err != nil {
 			return nil, false, err
 		}
 	}
@@ -100,4 +102,17 @@ func (l *Locator) Read(row table.Row) (points []Position, isArea bool, err error
 		points = append(points, Position{lat, lon})
 	}
 	return points, shape.Kind == coordinates.Polygon, nil
+}
+
+// socrata matches a cell of Socrata's rows.json: a list of an address, the latitude, the longitude
+// and a flag.
+var socrata = regexp.MustCompile(`(-?[0-9.]+); (-?[0-9.]+); (?:; )?(?:true|false)$`)
+
+func parseShape(text string) (coordinates.Shape, error) {
+	if strings.HasSuffix(text, "e") {
+		if m := socrata.FindStringSubmatch(text); m != nil {
+			text = m[1] + ", " + m[2]
+		}
+	}
+	return coordinates.ParseShape(text)
 }

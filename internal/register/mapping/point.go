@@ -19,7 +19,7 @@ func isCoordinate(f Field) bool {
 
 // isShape reports whether a cell is a geometry, or a pair of numbers with enough decimals to be degrees.
 func isShape(s string) bool {
-	shape, err := coordinates.ParseShape(s)
+	shape, err := parseShape(s)
 	if err != nil || shape.XFirst || len(shape.Pairs) == 0 {
 		return err == nil
 	}
@@ -118,7 +118,7 @@ func (g *guesser) trials(l Locator) []trial {
 // hasNotation reports whether the cells of one column say which coordinate is first.
 func (g *guesser) hasNotation(l Locator) bool {
 	return g.share(l.one, func(s string) bool {
-		shape, _ := coordinates.ParseShape(s)
+		shape, _ := parseShape(s)
 		return shape.XFirst
 	}) > 0.5
 }
@@ -127,7 +127,7 @@ func (g *guesser) hasNotation(l Locator) bool {
 func (g *guesser) numbers(l Locator) (n int) {
 	for _, row := range g.sample(l.Columns()...) {
 		pair := [2]string{row.Cell(l.x), row.Cell(l.y)}
-		if shape, err := coordinates.ParseShape(row.Cell(l.one)); err == nil && len(shape.Pairs) > 0 {
+		if shape, err := parseShape(row.Cell(l.one)); err == nil && len(shape.Pairs) > 0 {
 			pair = shape.Pairs[0]
 		}
 		x, errX := coordinates.Number(pair[0])

@@ -91,6 +91,8 @@ var (
 	numbered = regexp.MustCompile(`^[a-z0-9][.)] +`)
 	// explained matches the explanation that forms put behind a choice.
 	explained = regexp.MustCompile(`\s+[-–—]\s.{30,}$`)
+	// remarked matches a remark behind a status.
+	remarked = regexp.MustCompile(`(: | \().*$`)
 )
 
 // Term returns the term that a cell stands for, or "" if that is not known. The language tells
@@ -102,6 +104,9 @@ func (c *Column) Term(text, language string) string {
 	word := squash(explained.ReplaceAllString(numbered.ReplaceAllString(text, ""), ""))
 	if term := knownTerms()[c.To][word]; term != "" {
 		return term
+	}
+	if c.To == Status { // "In production: more than 1 year", "Planned (not in production)"
+		return knownTerms()[Status][squash(remarked.ReplaceAllString(text, ""))]
 	}
 	if c.To != Assessment && c.To != "senses_people" {
 		return ""

@@ -224,6 +224,9 @@ func confirmPublishing(ctx context.Context, a *app.App, p *publisher, jobs []*jo
 	if shownSoFar > few {
 		a.Say("  … and %d more; cityproof validate --expand prints them all", shownSoFar-few)
 	}
+	for _, j := range jobs {
+		printAccounts(a, j.rest)
+	}
 	if !p.yes {
 		if err := printRemarks(ctx, a, p.client, jobs); err != nil {
 			a.Note("Could not compare with your other records: %s", term.Line(err.Error()))

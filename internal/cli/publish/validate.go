@@ -137,6 +137,7 @@ func validateSources(a *app.App, sources []*source, city string, asJSON bool) er
 				listed = append(listed, failureJSON{s.file, draft.Line(d, r.Field), recordName(d), r.Rule, r.Level.String(), r.Field, r.Value, r.Message, r.Hint})
 			}
 		}
+		printAccounts(a, s.drafts)
 		if asJSON {
 			continue
 		}
@@ -276,6 +277,15 @@ func printResult(a *app.App, d *draft.Draft, r publication.Result) {
 	a.Say("  %s  %s", r.Rule, term.Line(r.Message))
 	if r.Hint != "" {
 		a.Say("        %s", term.Printable(r.Hint))
+	}
+}
+
+// printAccounts says how the tables that the drafts name were read.
+func printAccounts(a *app.App, drafts []*draft.Draft) {
+	for _, d := range drafts {
+		for i, line := range d.Account {
+			a.Note("%s", term.Hang(strings.Repeat(" ", 2*min(i, 1)), term.Line(line), a.Width()))
+		}
 	}
 }
 

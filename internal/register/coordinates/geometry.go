@@ -61,7 +61,10 @@ func shapeOf(name string, n node) (Shape, error) {
 		}
 		shape.Pairs = append(shape.Pairs, p.pair)
 	}
-	if last := len(shape.Pairs) - 1; kind == Polygon && last > 0 && samePair(shape.Pairs[0], shape.Pairs[last]) {
+	if last := len(shape.Pairs) - 1; kind == Polygon && last > 0 {
+		if !samePair(shape.Pairs[0], shape.Pairs[last]) { // A spreadsheet may have cut it off.
+			return Shape{}, errors.New("the ring does not end where it begins")
+		}
 		shape.Pairs = shape.Pairs[:last]
 	}
 	if (kind == Line && len(shape.Pairs) < 2) || (kind == Polygon && len(shape.Pairs) < 3) {

@@ -51,6 +51,10 @@ type Draft struct {
 	// Unknown lists the source's values that an import could not map to a field.
 	Unknown []Unknown
 
+	// Account has lines for the officer on the tables that were read for the draft: how they were
+	// read, and what of them was not used. No form of a draft keeps it.
+	Account []string
+
 	// Subject is set by Number.
 	Subject declaration.Subject
 

@@ -35,6 +35,7 @@ func TestFilesThatGiveNoDraft(t *testing.T) {
 		{"the sharing edges instead of the portals", "flock-portal", "src_agency,external_agency\nA,B\n", english, "no known column"},
 		{"an error reply", "uk-atrs", `{"error":{"code":500,"message":"Try later"}}`, english, "Try later"},
 		{"an error reply with a key for a name", importer.Table, `{"title":"Not found","status":404,"detail":"gone"}`, english, "error reply"},
+		{"a problem as RFC 9457 has it", nl, `{"id":"7f3a","type":"about:blank","title":"Not Found","status":404}`, english, "error reply"},
 		{"an error page", importer.Table, "<!DOCTYPE html><title>Name</title>", english, "HTML"},
 		{"a first page", "uk-atrs", `{"results":[{"title":"A: B","link":"/b"}],"total":130}`, english, "1 of 130 rows"},
 		{"no column for a name", importer.Table, "colour,size\nred,3\n", english, `"colour"`},

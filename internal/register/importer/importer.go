@@ -23,6 +23,7 @@ type importer struct {
 	columns map[mapping.Field][]*column
 	plain   []mapping.Field // the mapped fields that setPlain fills
 	locator *mapping.Locator
+	isPlain bool // see IsPlainList
 	spread  spread
 	heads   map[string][]int // where the columns that a register's code asks for are
 	own     map[string]bool

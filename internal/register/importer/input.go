@@ -163,6 +163,13 @@ func (in *Input) read(f Format, data []byte, opt Options) error {
 func isErrorReply(t *table.Table) bool {
 	return len(t.Rows) == 1 && t.HeaderRow == 0 && slices.ContainsFunc(t.Columns, func(c table.Column) bool {
 		key, _, _ := strings.Cut(strings.ToLower(c.Head), ".")
+		text := strings.ToLower(t.Rows[0].Cell(t.Column(c.Head)))
+		switch key {
+		case "status", "code": // RFC 9457 has the status of HTTP here.
+			return len(text) == 3 && text >= "400" && text <= "599" || text == "error" || text == "fail" || text == "failed"
+		case "success", "ok":
+			return text == "false"
+		}
 		return slices.Contains([]string{"error", "errors", "errorcode", "error_code", "statuscode", "message", "detail", "fault"}, key)
 	})
 }

@@ -197,7 +197,7 @@ func (g *group) addSite(r *row, s site, isPlace bool) {
 		return
 	}
 	sites := s.sites()
-	if len(sites) == 1 {
+	if len(sites) == 1 && !g.im.isPlain {
 		g.known[key] = sites[0]
 	}
 	g.sites = append(g.sites, sites...)
@@ -293,29 +293,4 @@ func (g *group) chooseName() {
 func (r *row) hasWords() bool {
 	base, variant, _ := strings.Cut(r.lang, "-")
 	return slices.Contains(words.Tags(), base) && (base != "zh" || variant == "" || variant == "CN" || variant == "Hans")
-}
-
-// Sites returns the places of all rows, for a system that is described elsewhere. Columns about
-// anything else are reported as unused. The report's Devices counts the places' devices.
-func (in *Input) Sites(opt Options) ([]*declarationv1.Site, *Report, error) {
-	only := *in
-	only.Mapping = in.Mapping.Clone()
-	only.Questions = slices.DeleteFunc(slices.Clone(in.Questions), func(q mapping.Question) bool { return q.Field != "" && !q.Field.IsSite() })
-	for i, c := range only.Mapping.Columns {
-		if !c.To.IsSite() && c.To != mapping.Number && c.To != mapping.Filter {
-			only.Mapping.Columns[i] = mapping.Column{Head: c.Head, To: mapping.Unused}
-		}
-	}
-	opt.As, opt.Only, opt.Language = "x", "", cmp.Or(opt.Language, "und") // No draft is made.
-	im, err := only.start(opt)
-	if err != nil {
-		return nil, nil, err
-	}
-	im.accountForFile()
-	var sites []*declarationv1.Site
-	for _, g := range im.gather(im.all(), false) {
-		sites = g.sites
-		im.rep.Places, im.rep.Devices = len(sites), int(min(g.devices, math.MaxInt32))
-	}
-	return sites, im.report(), nil
 }

@@ -69,6 +69,12 @@ func (r *row) firstSaid(f mapping.Field) (value, bool) {
 func (r *row) label() string {
 	var label string
 	var last value
+	if r.im.isPlain {
+		for _, last = range r.said(mapping.Label) {
+			label = strings.TrimSpace(label + " " + r.line(last))
+		}
+		return r.fit(last, label, maxLabel, "deployment.sites")
+	}
 	for _, f := range []mapping.Field{mapping.Label, mapping.Address} {
 		cells := r.said(f)
 		i := slices.IndexFunc(cells, func(v value) bool { return mapping.HasLetters(v.text) })
@@ -113,8 +119,6 @@ func (r *row) points() ([]mapping.Position, bool) {
 	case err != nil && l.Text(r.cells) == "":
 		r.unsaid(written())
 		return nil, false
-	case errors.Is(err, coordinates.ErrZero):
-		err = errors.New("0, 0 is no point")
 	case err == nil && isArea && (len(points) < 3 || len(points) > maxCorners):
 		err = errors.New("an area has 3 to 500 corners")
 	}

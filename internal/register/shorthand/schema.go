@@ -191,7 +191,8 @@ func (s *schema) shortName(short *shortName, fd protoreflect.FieldDescriptor) ob
 	case "contact":
 		return scalarText()
 	case "sites":
-		return anyOf(matching(`\.(csv|CSV|geojson|GEOJSON)$`), s.field(fd))
+		endings := strings.Join(siteEndings, "|")
+		return anyOf(matching(`\.(`+endings+"|"+strings.ToUpper(endings)+`)$`), s.field(fd))
 	case "data":
 		return oneOrList(anyOf(s.value(fd), s.document("use")))
 	case "assessment":

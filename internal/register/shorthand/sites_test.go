@@ -42,6 +42,10 @@ func TestSitesFromFiles(t *testing.T) {
 		"no place, only names": {"a.csv", "location\nMarkt\n\"Plein, zuid\"\n", "Markt; Plein, zuid"},
 		"byte order mark":      {"a.csv", "\ufefflocation\r\nMarkt\r\n", "Markt"},
 		"upper-case extension": {"A.CSV", "location\nMarkt\n", "Markt"},
+		"any heads":            {"a.csv", "Straat;Breedtegraad;Lengtegraad\nCaf\xe9;52,3;4,9\n", "Café 523000000,49000000"},
+		"digits are rounded":   {"a.csv", "longitude,latitude\n4.90010001,5.2e1\n", " 520000000,49001000"},
+		"zeros are no point":   {"a.csv", "location,longitude,latitude\nMarkt,0,0\n", "Markt"},
+		"KML":                  {"a.kml", "<kml><Placemark><name>Markt</name><Point><coordinates>4.9,52.3</coordinates></Point></Placemark></kml>", "Markt 523000000,49000000"},
 		"points":               {"a.geojson", `{"type":"FeatureCollection","features":[{"type":"Feature","properties":{"camera_id":7,"location":"NO"},"geometry":{"type":"Point","coordinates":[4.9001,52.3701]}}]}`, "7 NO 523701000,49001000"},
 		"height is left out":   {"a.geojson", `{"type":"FeatureCollection","features":[{"geometry":{"type":"Point","coordinates":[4,52,3.5]}}]}`, " 520000000,40000000"},
 		"polygon":              {"a.geojson", `{"type":"FeatureCollection","features":[{"properties":{"name":"Centrum"},"geometry":{"type":"Polygon","coordinates":[[[1,2],[3,4],[5,6],[1,2]]]}}]}`, "Centrum (20000000,10000000) (40000000,30000000) (60000000,50000000)"},
@@ -65,30 +69,40 @@ func TestSitesRefuse(t *testing.T) {
 		return `{"type":"FeatureCollection","features":[{"geometry":` + geometry + `}]}`
 	}
 	for name, c := range map[string]struct{ file, content, want string }{
-		"empty file":              {"a.csv", "", "the file is empty"},
-		"header only":             {"a.csv", "location\n", "lists no place"},
-		"unknown column":          {"a.csv", "location,lattitude\nx,1\n", "did you mean latitude?"},
-		"column twice":            {"a.csv", "location,location\nx,y\n", "repeated column"},
-		"too many cells":          {"a.csv", "location\nx,y\n", "not valid CSV"},
-		"half a point":            {"a.csv", "longitude,latitude\n4.9,\n", "line 2: latitude or longitude is missing"},
-		"comma decimals":          {"a.csv", "longitude;latitude\n4,9;52,3\n", "not a number of degrees"},
-		"exponent":                {"a.csv", "longitude,latitude\n4.9e0,52\n", "not a number of degrees"},
-		"too exact":               {"a.csv", "longitude,latitude\n4.90010001,52\n", "more than 7 decimals"},
-		"swapped":                 {"a.csv", "longitude,latitude\n52,104\n", "are latitude and longitude exchanged?"},
-		"empty row":               {"a.csv", "location,longitude,latitude\n,,\n", "the row is empty"},
-		"not UTF-8":               {"a.csv", "location\nCaf\xe9\n", "not UTF-8"},
-		"control character":       {"a.csv", "location\na\x1bb\n", "control character"},
-		"not JSON":                {"a.geojson", "x", "not valid GeoJSON"},
-		"no collection":           {"a.geojson", `{"type":"Feature"}`, "not a FeatureCollection"},
-		"line":                    {"a.geojson", feature(`{"type":"LineString","coordinates":[[1,2],[3,4]]}`), "only Point and Polygon"},
-		"hole":                    {"a.geojson", feature(`{"type":"Polygon","coordinates":[[[1,2],[3,4],[5,6],[1,2]],[[1,2],[3,4],[5,6],[1,2]]]}`), "without holes"},
-		"open ring":               {"a.geojson", feature(`{"type":"Polygon","coordinates":[[[1,2],[3,4],[5,6],[7,8]]]}`), "does not end where it begins"},
-		"ring out of range":       {"a.geojson", feature(`{"type":"Polygon","coordinates":[[[1,200],[3,4],[5,6],[1,200]]]}`), "out of range"},
-		"coordinate as text":      {"a.geojson", feature(`{"type":"Point","coordinates":["x","y"]}`), "not [longitude, latitude]"},
-		"exponent in coordinates": {"a.geojson", feature(`{"type":"Point","coordinates":[1e1,2]}`), "not a number of degrees"},
+		"empty file":         {"a.csv", "", "the file is empty"},
+		"header only":        {"a.csv", "location\n", "lists no place"},
+		"no known column":    {"a.csv", "colour,size\nx,1\n", "a.mapping.yaml"},
+		"one coordinate":     {"a.csv", "location,latitude\nx,52\n", "other coordinate"},
+		"half a point":       {"a.csv", "longitude,latitude\n4.9,52\n4.9,\n", "line 3"},
+		"swapped":            {"a.csv", "longitude,latitude\n52,4.9\n", "exchanged"},
+		"empty row":          {"a.csv", "location,longitude,latitude\n,,\n", "lists no place"},
+		"a first page":       {"a.json", `{"total":9,"results":[{"name":"Markt"}]}`, "cut short"},
+		"not JSON":           {"a.geojson", `{"type": x}`, "not valid JSON"},
+		"no collection":      {"a.geojson", `{"type":"Feature"}`, "a.geojson"},
+		"line":               {"a.geojson", feature(`{"type":"LineString","coordinates":[[1,2],[3,4]]}`), "only points"},
+		"hole":               {"a.geojson", feature(`{"type":"Polygon","coordinates":[[[1,2],[3,4],[5,6],[1,2]],[[1,2],[3,4],[5,6],[1,2]]]}`), "without holes"},
+		"open ring":          {"a.geojson", feature(`{"type":"Polygon","coordinates":[[[1,2],[3,4],[5,6],[7,8]]]}`), "does not end where it begins"},
+		"ring out of range":  {"a.geojson", feature(`{"type":"Polygon","coordinates":[[[1,200],[3,4],[5,6],[1,200]]]}`), "not taken as a place"},
+		"coordinate as text": {"a.geojson", feature(`{"type":"Point","coordinates":["x","y"]}`), "neither a pair of coordinates nor a geometry"},
 	} {
 		if _, err := withSites(t, c.file, c.content); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s: %v, want %q", name, err, c.want)
+		}
+	}
+}
+
+func TestSitesGiveAnAccountAndTakeAMapping(t *testing.T) {
+	files := memory{"a.csv": "Waar;Kleur;Lat;Lon\nMarkt;rood;52.3;4.9\nHaven;blauw;0;0\n", "a.mapping.yaml": "columns: {Waar: site.label, Lat: site.latitude, Lon: site.longitude}"}
+	drafts, err := shorthand.Parse("f.yaml", []byte("deployment: x\nsites: a.csv\n"), workspace(t), files)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := describe(drafts[0].Body.GetDeployment().GetSites()); got != "Markt 523000000,49000000; Haven" {
+		t.Errorf("sites %q", got)
+	}
+	for _, want := range []string{"2 rows give 2 places", `unused columns: "Kleur"`, `line 3, Lat, Lon "0, 0"`} {
+		if account := strings.Join(drafts[0].Account, "\n"); !strings.Contains(account, want) {
+			t.Errorf("the account lacks %q:\n%s", want, account)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package table_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/table"
@@ -43,7 +44,7 @@ func TestSeparatedText(t *testing.T) {
 		{"units", "name,lat\n,degrees\nA,1", "name|lat / A|1 # 2 units"},
 		{"dashes for units", "name,lat\n,-\nA,1", "name|lat / A|1 # 2 units"},
 		{"a fence", "```csv\n" + two + "```", twoRead + " # 1 title # 5 footnote"},
-		{"a run of zero bytes", two + "C\x00\x00,4", "error: line 4"},
+		{"a run of zero bytes", two + "C\x00\x00,4\n" + strings.Repeat("D,5\n", 20), "error: line 4"},
 		{"a name in brackets is no unit", "name,lat\n(unnamed),\nA,1", "name|lat / (unnamed)| / A|1"},
 		{"pages", two + "\n\ufeff\"name\",cameras\nC,4", twoRead + " / C|4 # 4 empty # 5 header"},
 		{"pages with titles", "List\n" + two + "List\n" + two, twoRead + " / A|2 / B|3 # 1 title # 5 title # 6 header"},

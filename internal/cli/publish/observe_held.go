@@ -82,6 +82,10 @@ func (o *observer) printHold(source string, h *observatory.Hold) {
 	case len(cells) == 0:
 		o.say("The register no longer says this.")
 	}
+	if h.Doubt == observatory.LostColumn {
+		o.say("Accept it to go on without the column. If it has a new head, write that into the source's mapping instead.")
+		cells = nil
+	}
 	for _, c := range cells[:min(len(cells), few)] {
 		o.item(term.Line(fmt.Sprintf("%.15s → %.15s", c.Old, c.New))+"  ", c.Title)
 	}

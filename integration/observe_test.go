@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -82,6 +83,64 @@ func TestAnObserverFollowsARegister(t *testing.T) {
 	o.reads(7, 5, "Nee", "In the log: entry")
 	o.reads(8, 5, "Ja", "Held: 3 assessments")
 	o.showsHeld(true)
+}
+
+func TestAnObserverFollowsATable(t *testing.T) {
+	t.Parallel()
+	p := newPlace(t)
+	o := observer{p, p.start(true)}
+	run := []string{"observe", "run", "--fail-on-held", "--node", o.node.http, "--trust", o.trust, "--key", o.key, "--yes"}
+	const head, rows = "name,agency,status,start date\n", "Chatbot,Parks,Retired,03/04/2025\n,Parks,Pilot,\n"
+
+	o.write("Tools 2026.csv", head+rows)
+	if out := o.must(2, cityproof, "observe", "add", "table", "Tools 2026.csv"); !strings.Contains(out, "day-first") || !strings.Contains(out, "month-first") {
+		t.Fatalf("add says\n%s\nwant both readings of the date", out)
+	}
+	asked, err := os.ReadFile(filepath.Join(o.dir, "tools-2026.mapping.yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	o.write("tools-2026.mapping.yaml", strings.Replace(string(asked), `dates: "?"`, "dates: month-first", 1))
+	o.says("line 3: it has no name", "observe", "add", "table", "Tools 2026.csv")
+	o.says(`"rows":2,"rows_used":1,"rows_skipped":1`, "observe", "try", "--json")
+	o.says("In the log: 2 records", run...)
+	o.says("Starts on 2025-03-04", "show", "dep/1", "--node", o.node.http, "--trust", o.trust)
+
+	// Another table of the same file name must not take the source over.
+	o.write("tools-2026.json", `[{"name": "Planner"}]`)
+	o.must(2, cityproof, "observe", "add", "table", "tools-2026.json")
+
+	for _, reply := range []string{`{"error": "busy"}`, "[]", head} {
+		o.write("Tools 2026.csv", reply)
+		o.must(3, cityproof, run...)
+	}
+	o.write("Tools 2026.csv", "name,agency,start date\nChatbot,Parks,03/04/2025\nPlanner,Roads,\n")
+	if out := o.must(4, cityproof, run...); !strings.Contains(out, "0 new. 0 changed. Held: the whole reading") {
+		t.Fatalf("run says\n%s\nwant a held reading", out)
+	}
+	o.signs("Held", "observe", "run")
+	o.says("Accepted", "observe", "accept", "1")
+	o.says("1 new. 0 changed.", run...)
+}
+
+func TestAnObserverSeesAPlaceOfALongList(t *testing.T) {
+	t.Parallel()
+	p := newPlace(t)
+	o := observer{p, p.start(true)}
+	var rows []string
+	for i := range 2100 {
+		rows = append(rows, fmt.Sprintf("Kade %d,52.%04[1]d,4.9", i+1))
+	}
+	write := func() { o.write("poles.csv", "address,latitude,longitude\n"+strings.Join(rows, "\n")) }
+	write()
+	o.says("2100 places", "observe", "add", "table", "poles.csv", "--as", "poles", "--organisation", "Dorp")
+	o.signs("In the log: 2 records", "observe", "run")
+	slices.Reverse(rows)
+	write()
+	o.signs("0 new. 0 changed.", "observe", "run")
+	rows = append(rows, "Markt 1,52.5,4.8", "Markt 2,52.6,4.8")
+	write()
+	o.signs("adds 2 places", "observe", "run")
 }
 
 func (o observer) showsHeld(want bool) {

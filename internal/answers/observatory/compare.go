@@ -39,7 +39,13 @@ func (s *State) Compare(published Published, r *Reading, alarm Alarm) ([]Event, 
 	if s.Stopped() {
 		return nil, nil
 	}
+	s.keepLists(published, r.Files)
 	c.pair(published)
+	for _, p := range c.pairs {
+		if err := c.compareSites(p); err != nil {
+			return nil, fmt.Errorf("comparing the places of %s: %w", Title(p.record.Body), err)
+		}
+	}
 	if n := c.copies(); c.alarm.Column.exceeded(n, c.known) {
 		return nil, fmt.Errorf("%d new rows repeat known rows under other ids, which is more than alarm.column allows", n)
 	}

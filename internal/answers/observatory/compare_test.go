@@ -26,6 +26,7 @@ type register struct {
 	now       time.Time
 	published Published
 	drafts    []*draft.Draft // of the last reading
+	events    []Event        // likewise
 }
 
 // newRegister has 200 rows, two for each organisation, and has been read once.
@@ -56,6 +57,7 @@ func (r *register) read(data []byte) string {
 	if err != nil {
 		return err.Error()
 	}
+	r.events = events
 	for _, e := range events {
 		if e.Problem != "" {
 			r.t.Fatalf("%s: %s", e.Title, e.Problem)

@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/places"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -66,7 +67,7 @@ func (c *comparison) events() []Event {
 		case Missed, Delayed:
 		default:
 			e.Draft = c.draft(p, e.Kind, everHeld[p.id])
-			e.Title, e.Changes = Title(e.Draft.Body), e.Draft.Changes(e.old, changes.View{})
+			e.Title, e.Changes = Title(e.Draft.Body), e.Draft.Changes(e.old, changes.View{Sites: places.Reader(c.attachment)})
 			if e.Problem = problem(e.Draft, c.reading.At); e.Problem != "" {
 				e.Kind, e.Draft, e.Changes = Refused, nil, nil
 			}

@@ -16,6 +16,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
 // Record is a row as the observer's log has it. Body is nil if it must be left alone: it is
@@ -38,6 +39,7 @@ type packedBody struct {
 	readAt  string
 	reader  uint32
 	columns unique.Handle[string] // with a newline after each
+	lists   [][sha256.Size]byte   // the attachments that hold its sites
 	flated  []byte
 }
 
@@ -86,6 +88,9 @@ func (p *packer) pack(r Record) Record {
 		reader:  b.GetSource().GetReader(),
 		columns: unique.Make(columns.String()),
 		flated:  bytes.Clone(p.out.Bytes()),
+	}
+	for _, list := range declaration.SiteLists(b) {
+		r.packed.lists = append(r.packed.lists, [sha256.Size]byte(list.GetSha256()))
 	}
 	return r
 }

@@ -2,6 +2,7 @@ package observatory
 
 import (
 	"cmp"
+	"crypto/sha256"
 	"fmt"
 	"slices"
 	"time"
@@ -27,7 +28,11 @@ type State struct {
 	Error    string    `json:"error,omitempty"`   // of the last run
 	Cache    Cache     `json:"cache,omitzero"`
 
+	// Attachment fetches a file from the observer's log. It is nil if there is no log yet.
+	Attachment declaration.Getter `json:"-"`
+
 	packer *packer
+	files  map[[sha256.Size]byte][]byte // attachments that are at hand
 }
 
 // Last returns the last reading, or zero.

@@ -3,6 +3,7 @@ package publish
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -41,7 +42,7 @@ const exitHeld = 4
 
 // gcPercent is how far the heap grows between two collections. A reading keeps all its rows in
 // memory until they are published, and Go's default would take as much again.
-const gcPercent = 40
+const gcPercent = 25
 
 func (r *observing) heldFlag(cmd *cobra.Command) {
 	cmd.Flags().BoolVar(&r.failOnHeld, "fail-on-held", false, "exit with code 4 if all went well and something is held")
@@ -210,6 +211,13 @@ func (r *observing) source(ctx context.Context, s observatory.Source, since time
 			return err
 		}
 		defer r.p.client.Close()
+		store.Attachment = func(sum [sha256.Size]byte) ([]byte, error) {
+			files, err := r.p.client.Files()
+			if err != nil {
+				return nil, err
+			}
+			return files.Attachment(ctx, sum)
+		}
 		err = r.p.client.List(ctx, declaration.Deployment, true, func(rec *client.Record) error {
 			st := rec.Statement
 			store.Recall(published, s, observatory.Record{Subject: st.Subject.String(), Withdrawn: st.Operation == declaration.Withdraw, Body: rec.Body}, st.Provenance)

@@ -178,6 +178,10 @@ func (p *pair) keepDismissed(dep *declarationv1.Deployment) {
 			dep.HumanOversight = old.HumanOversight
 		case "end":
 			dep.EndsOn = old.EndsOn
+		case "start":
+			dep.StartsOn = old.StartsOn
+		case "type":
+			dep.Type = old.Type
 		case "devices":
 			dep.Units = old.Units
 		case "impact":

@@ -26,7 +26,7 @@ func (s *State) Lost(published Published, r *Reading) (lost []changes.Column) {
 		return lost
 	}
 	lost = r.lostCells(published)
-	if s.Heads.Reader != r.reader() {
+	if s.Heads.Reader != r.reader {
 		return lost
 	}
 	for _, head := range slices.Sorted(maps.Keys(s.Heads.Fields)) {
@@ -39,12 +39,10 @@ func (s *State) Lost(published Published, r *Reading) (lost []changes.Column) {
 	return lost
 }
 
-func (r *Reading) reader() uint32 { return r.rows[0].Body.GetSource().GetReader() }
-
 // note adds the columns of a reading. A lost one stays, so that its accepted hold does too.
 func (h *Heads) note(r *Reading) {
-	if h.Reader != r.reader() || h.Fields == nil {
-		*h = Heads{Reader: r.reader(), Fields: map[string]mapping.Field{}}
+	if h.Reader != r.reader || h.Fields == nil {
+		*h = Heads{Reader: r.reader, Fields: map[string]mapping.Field{}}
 	}
 	maps.DeleteFunc(h.Fields, func(_ string, f mapping.Field) bool { return r.Input.Mapping.Has(f) })
 	maps.Copy(h.Fields, mappedHeads(r.Input.Mapping))
@@ -62,7 +60,7 @@ func (r *Reading) lostCells(published Published) []changes.Column {
 	}
 	sets := map[unique.Handle[string]]bool{}
 	for _, record := range published {
-		if p := record.packed; p != nil && !record.Withdrawn && p.reader == r.reader() {
+		if p := record.packed; p != nil && !record.Withdrawn && p.reader == r.reader {
 			sets[p.columns] = true
 		}
 	}

@@ -98,9 +98,10 @@ func (c *comparison) pairByID(published Published) (unseen Published) {
 		id := RowID(row.Body)
 		record, ok := published[id]
 		delete(unseen, id)
+		isAsRecorded := record.packed != nil && c.isAsRecorded(id, row.Body, record.packed)
 		switch {
 		case ok && record.packed == nil, !ok && !c.reading.wants(row):
-		case ok && !record.Withdrawn && !held[id] && c.isAsRecorded(row.Body, record.packed):
+		case isAsRecorded && !record.Withdrawn && !held[id]:
 			c.known++
 			c.knownRows[record.packed.digest] = true
 			delete(c.Missing, id)
@@ -111,13 +112,25 @@ func (c *comparison) pairByID(published Published) (unseen Published) {
 	return unseen
 }
 
-// isAsRecorded reports whether a row says what its record says. If the very same file has another
-// reader than last time, then this program has changed, and the register has not.
-func (c *comparison) isAsRecorded(row *declarationv1.Body, record *packedBody) bool {
-	if c.reading.SHA256 == c.Last().SHA256 && row.GetSource().GetReader() != record.reader {
-		return true
+// isAsRecorded reports whether a row says what its record says.
+//
+// A new reader alone makes no revision (V-02), so a record that two readers spell alike keeps the
+// old one. When such a row changes, it takes the record's reader, or the change would not be shown.
+func (c *comparison) isAsRecorded(id string, row *declarationv1.Body, record *packedBody) bool {
+	isEqual := record.digest == digestOf(row, cellsOf(row))
+	switch {
+	case c.reading.reader == record.reader:
+	case isEqual:
+		if c.Alike == nil {
+			c.Alike = map[string]uint32{}
+		}
+		c.Alike[id] = c.reading.reader
+	case c.Alike[id] == c.reading.reader:
+		row.Source.Reader = new(record.reader)
+	case c.reading.SHA256 == c.Last().SHA256:
+		return true // This program has changed, and the register has not.
 	}
-	return record.digest == digestOf(row, cellsOf(row))
+	return isEqual
 }
 
 // rejoin moves unseen records to the new rows with the same key. It pairs several with one key only

@@ -30,6 +30,7 @@ type Reading struct {
 
 	rows       []*draft.Draft
 	only       []string
+	reader     uint32   // Source.reader of the file's shape
 	hasMapping bool     // a person's mapping was used
 	missing    []string // the heads that it has and the file lacks
 }
@@ -112,6 +113,7 @@ func (s Source) Read(data []byte, at, now time.Time) (*Reading, error) {
 	if r.Rows = len(r.rows); !slices.ContainsFunc(r.rows, r.wants) {
 		return nil, errors.New("the file has no rows, or none of the chosen organisations")
 	}
+	r.reader = r.rows[0].Body.GetSource().GetReader()
 	return r, nil
 }
 

@@ -22,6 +22,8 @@ type State struct {
 	// Titles has a fingerprint of each published row's title, by which an erased row is known under a new id.
 	Titles map[string]string `json:"titles"`
 	Heads  Heads             `json:"heads,omitzero"`
+	// Alike gives the reader that spells a row just as its record has it, where that has another.
+	Alike map[string]uint32 `json:"alike,omitempty"`
 
 	Position time.Time `json:"position,omitzero"` // Snapshot.At of the last reading
 	Tried    time.Time `json:"tried,omitzero"`    // the last run

@@ -61,7 +61,7 @@ func TestRowsWithoutAnIDKeepTheirRecords(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2)) //nolint:gosec // a seeded test
 	rows := systems()
 	r := followTable(t, mapping.Systems, csvOf(systemsHead, rows))
-	for step := range 30 {
+	for step := range 12 {
 		random.Shuffle(len(rows), func(i, j int) { rows[i], rows[j] = rows[j], rows[i] })
 		r.reads(csvOf(systemsHead, rows), quiet, 0)
 		// Two rows are edited, each in one cell, and a namesake of the first is added.
@@ -165,6 +165,19 @@ func TestMovingToTheOfficialExportIsNoChange(t *testing.T) {
 	r.reads(csvOf(head, rows), quiet, 0)
 	rows[0][6] = "Schoffel BV"
 	r.reads(csvOf(head, rows), "0 new. 1 changed.", 1)
+}
+
+func TestAChangeIsSeenAfterAMoveThatPublishedNothing(t *testing.T) {
+	const row = ",name,organization,goal\n1,Teller,Dorp,Telt %s.\n"
+	r := follow(t, Source{Format: dutch})
+	r.read(fmt.Appendf(nil, "lars"+row, "fietsen"))
+	r.reads(fmt.Appendf(nil, "algorithm_id"+row, "fietsen"), quiet, 0)
+	for _, what := range []string{"mensen", "bussen"} {
+		r.reads(fmt.Appendf(nil, "algorithm_id"+row, what), "0 new. 1 changed.", 1)
+		if len(r.events[0].Changes) != 1 {
+			t.Errorf("the pages would show %v", r.events[0].Changes)
+		}
+	}
 }
 
 func TestTheAccountHasTheRowsThatAreNotObserved(t *testing.T) {

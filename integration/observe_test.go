@@ -92,6 +92,8 @@ func TestAnObserverFollowsATable(t *testing.T) {
 	run := []string{"observe", "run", "--fail-on-held", "--node", o.node.http, "--trust", o.trust, "--key", o.key, "--yes"}
 	const head, rows = "name,agency,status,start date\n", "Chatbot,Parks,Retired,03/04/2025\n,Parks,Pilot,\n"
 
+	o.write("Tools 2026.csv", "colour,weight\nred,12\n")
+	o.must(2, cityproof, "observe", "add", "table", "Tools 2026.csv")
 	o.write("Tools 2026.csv", head+rows)
 	if out := o.must(2, cityproof, "observe", "add", "table", "Tools 2026.csv"); !strings.Contains(out, "day-first") || !strings.Contains(out, "month-first") {
 		t.Fatalf("add says\n%s\nwant both readings of the date", out)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -43,6 +44,9 @@ func (o *observer) addTable(ctx context.Context, s *observatory.Source, how *add
 	var err error
 	if s.Mapping, err = readMapping(given); err != nil {
 		return err
+	}
+	if how.mapping == "" && s.Mapping != nil && len(s.Mapping.Columns) > 0 && !slices.ContainsFunc(s.Mapping.Columns, fillsField) {
+		s.Mapping = nil // It is left from a file that had no known column, perhaps an error page.
 	}
 	isGiven := s.Mapping != nil
 	if s.As != "" && isGiven && s.Mapping.Rows == mapping.Systems {
@@ -85,6 +89,8 @@ func (o *observer) addTable(ctx context.Context, s *observatory.Source, how *add
 	o.say("The texts are taken to be in the language %q; --language says another.", cmp.Or(s.Language, "en"))
 	return nil
 }
+
+func fillsField(c mapping.Column) bool { return c.To.Path() != "" }
 
 // mappingHint says what a person must write into the mapping in file.
 func mappingHint(in *importer.Input, file string, hadFlag bool) string {

@@ -69,7 +69,10 @@ func Views(numbered []*Draft, log changes.View) iter.Seq2[*Draft, changes.View] 
 	return func(yield func(*Draft, changes.View) bool) {
 		batch := make([]changes.Revision, len(numbered))
 		for i, d := range numbered {
-			batch[i] = changes.Revision{Subject: d.Subject.String(), Operation: d.Operation, New: withholding.Preview(d.Body)}
+			batch[i] = changes.Revision{Subject: d.Subject.String(), Operation: d.Operation, New: d.Body}
+			if len(d.Body.GetWithheld()) > 0 { // A copy of every body would double the memory of a large batch.
+				batch[i].New = withholding.Preview(d.Body)
+			}
 		}
 		for i, view := range changes.Views(log, batch) {
 			if !yield(numbered[i], view) {

@@ -2,6 +2,7 @@ package mapping
 
 import (
 	_ "embed" // the lists of words
+	"maps"
 	"regexp"
 	"strings"
 	"sync"
@@ -121,36 +122,40 @@ func (c *Column) Term(text, language string) string {
 	}
 }
 
-// labels has, for each kind of vocabulary, its codes by their labels in all our languages.
-var labels = sync.OnceValue(func() map[string]wordList {
+// codes has, for each kind of vocabulary, its codes by their spellings, aliases and labels in all
+// our languages.
+var codes = sync.OnceValue(func() map[string]wordList {
 	all := map[string]wordList{}
 	for _, kind := range vocabulary.Kinds() {
-		all[kind.Name] = wordList{}
+		labels, spellings := wordList{}, wordList{}
 		for _, scheme := range kind.Schemes {
 			for _, t := range vocabulary.Terms(scheme) {
+				if !kind.Accepts(t) || t.Code == vocabulary.Other {
+					continue
+				}
 				for _, tag := range words.Tags() {
-					if kind.Accepts(t) {
-						all[kind.Name].add(t.Label(tag), t.Code)
-					}
+					labels.add(t.Label(tag), t.Code)
+				}
+				for _, spelling := range append(t.Aliases(), t.Code) {
+					spellings.add(spelling, t.Code)
 				}
 			}
 		}
+		maps.Copy(labels, spellings)
+		all[kind.Name] = labels
 	}
+	maps.Copy(all[LegalBases], knownTerms()[LegalBasis])
 	return all
 })
 
 // Code returns the term of a kind of vocabulary that a word is the code, an alias or the label of.
 func Code(kind, word string) (vocabulary.Term, bool) {
-	key := squash(word)
-	code := labels()[kind][key]
-	if kind == LegalBases && knownTerms()[LegalBasis][key] != "" {
-		code = knownTerms()[LegalBasis][key]
+	const longest = 300 // bytes; a longer text is no label
+	if len(word) > longest || codes()[kind][squash(word)] == "" {
+		return vocabulary.Term{}, false
 	}
-	t, err := vocabulary.ResolveKind(kind, word)
-	if err != nil && code != "" {
-		t, err = vocabulary.ResolveKind(kind, code)
-	}
-	return t, err == nil && t.Code != vocabulary.Other
+	t, err := vocabulary.ResolveKind(kind, codes()[kind][squash(word)])
+	return t, err == nil
 }
 
 // LegalBases is the kind of vocabulary of the field LegalBasis.

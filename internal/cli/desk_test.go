@@ -396,7 +396,7 @@ func TestDeskCompletes300Rows(t *testing.T) {
 	}
 	o := startDesk(t, false)
 	b := o.tab().visit("bring").attach("Choose a file", "ours.csv", sheet).press("Continue")
-	b.fill("What kind of system", "algorithm", "Naam", "name", "Doel", "summary", "Sinds", "start").press("Continue")
+	b.fill("What kind of system", "algorithm", "Naam", "name", "Doel", "summary", "Sinds", "start").makeDrafts()
 	answers, pages, began := 0, 0, time.Now()
 	for ; strings.Contains(b.text(), "All rows") && pages < 10; pages++ {
 		for _, field := range elements(b.find(b.doc, "tr", "All rows"), "input select") {
@@ -418,7 +418,7 @@ func TestDeskCompletes300Rows(t *testing.T) {
 		t.Error("a column without a meaning is published")
 	}
 	b = o.tab().visit("bring").attach("Choose a file", "more.csv", strings.Replace(sheet, "\n", "\nAnother ", 1)).press("Continue")
-	b.fill("What kind of system", "algorithm").press("Continue").shows("Plans round 0.") // It remembers the columns.
+	b.fill("What kind of system", "algorithm").makeDrafts().shows("Plans round 0.") // It remembers the columns.
 }
 
 func TestDeskInABrowser(t *testing.T) {
@@ -439,13 +439,13 @@ func TestDeskImportsWhatTheFileSays(t *testing.T) {
 	o.cameras().press("Sign and publish").shows("It is public")
 	bring := func(rows string) *tab {
 		return o.tab().visit("bring").attach("Choose a file", "list.csv", "Name,East,North\n"+rows).press("Continue").
-			fill("What kind of system", "camera", "Name", "name", "East", "longitude", "North", "latitude").press("Continue")
+			fill("Each row is", "systems").press("Show what").fill("What kind of system", "camera", "Name", "name", "East", "longitude", "North", "latitude").makeDrafts()
 	}
 	const known = "Station Square cameras,4.1,52.1\n"
 	bring(known).shows("published already: 1")
 	bring(known+"North Gate,-2.28,53.45\n").shows("published already: 1", "0 of 1 drafts")
 	saved := string(read(t, filepath.Join(o.dir, "list.yaml")))
-	if !regexp.MustCompile(`latitude: "?53.45`).MatchString(saved) || strings.Contains(saved, "Municipalities Act") || strings.Contains(saved, "Public space office") {
+	if !regexp.MustCompile(`latitude(: "?53.45|_e7: 534500000)`).MatchString(saved) || strings.Contains(saved, "Municipalities Act") || strings.Contains(saved, "Public space office") {
 		t.Errorf("the draft is\n%s", saved)
 	}
 }
@@ -475,8 +475,8 @@ func TestDeskKeepsAFileWhileAnotherAnswerIsWrong(t *testing.T) {
 func TestDeskWarnsOfSystemsThatAreDeclaredTwice(t *testing.T) {
 	o := startDesk(t, false)
 	o.cameras().press("Sign and publish").shows("It is public")
-	o.tab().visit("bring").attach("Choose a file", "list.csv", "Name\nStation-Square cameras\nNorth Gate\nNorth Gate\n").press("Continue").
-		fill("What kind of system", "camera", "Name", "name").press("Continue")
+	o.tab().visit("bring").attach("Choose a file", "list.csv", "Name;Summary\nStation-Square cameras;\nNorth Gate;East.\nNorth Gate;West.\n").press("Continue").
+		fill("What kind of system", "camera", "Name", "name").makeDrafts()
 	o.tab().visit("drafts/list/check").shows("You have published “Station Square cameras” already", "has the same name")
 }
 
@@ -511,7 +511,7 @@ func TestDeskAsksAboutPlatesAndKeepsAPageThatIsLeft(t *testing.T) {
 func TestDeskNamesUnreadCellsAndSavesTheGoodOnes(t *testing.T) {
 	o := startDesk(t, false)
 	b := o.tab().visit("bring").attach("Choose a file", "list.csv", "Name,Since\nBridge,soon\nLock,later\n").press("Continue").
-		fill("What kind of system", "algorithm", "Name", "name", "Since", "start").press("Continue").shows("2 cells could not be read", ": soon", ": later", "Write the date")
+		fill("What kind of system", "algorithm", "Name", "name", "Since", "start").makeDrafts().shows("not understood, and fill no answer (2)", ": soon", ": later")
 	start := func(row, value string) {
 		fields := elements(b.find(b.find(b.doc, "table", "All rows"), "tr", row), "input")
 		enter(fields[slices.IndexFunc(fields, func(f *html.Node) bool { return strings.HasPrefix(attr(f, "aria-label"), "On which day") })], value)
@@ -534,7 +534,7 @@ func TestDeskShowsAndChangesAnAnswerOfAllRows(t *testing.T) {
 	o := startDesk(t, false)
 	o.promise().press("Sign and publish")
 	b := o.tab().visit("bring").attach("Choose a file", "list.csv", "Name\nNorth Gate\nSouth Gate\n").press("Continue").
-		fill("What kind of system", "camera").press("Continue")
+		fill("What kind of system", "camera").makeDrafts()
 	forAll := func() []*html.Node { return elements(b.find(b.doc, "tr", "All rows"), "input select") }
 	for pages := 0; strings.Contains(b.text(), "All rows") && pages < 10; pages++ {
 		b.answerAllRows("GB")

@@ -170,8 +170,8 @@ func TestDeskRecallsAPromiseOnlyForItsSystem(t *testing.T) {
 }
 
 func TestDeskListsTheRowsThatItCut(t *testing.T) {
-	b := startDesk(t, false).tab().visit("bring").attach("Choose a file", "list.csv", "Name,Summary,Purpose\nNorth Gate,"+strings.Repeat("word ", 100)+",Safety.\nSouth Gate,Short.,Safety.\n").
-		press("Continue").fill("What kind of system", "camera").press("Continue").visit("check").shows("a text that was cut")
+	b := startDesk(t, false).tab().visit("bring").attach("Choose a file", "list.csv", "Name,Summary,Purpose\nNorth Gate,"+strings.Repeat("word ", 1100)+",Safety.\nSouth Gate,Short.,Safety.\n").
+		press("Continue").fill("What kind of system", "camera").makeDrafts().visit("check").shows("a text that was cut")
 	b.visit(attr(b.find(b.find(b.doc, "section", "a text that was cut"), "a", "North Gate"), "href")).shows("word word")
 }
 

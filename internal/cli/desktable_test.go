@@ -12,6 +12,10 @@ import (
 // answerAllRows fills in the row "All rows" of an import's table.
 func (b *tab) answerAllRows(country string) {
 	for _, field := range elements(b.find(b.doc, "tr", "All rows"), "input select") {
+		if attr(field, "type") == "checkbox" {
+			setAttr(field, "checked", map[bool]string{true: "checked"}[attr(field, "value") == "DPV_PD:Name"])
+			continue
+		}
 		value := "Our own words."
 		for question, answer := range map[string]string{"On which day": "?", "For how long": "31", "ask": "office@city.example", "When": inDays(30), "country": country} {
 			if strings.Contains(attr(field, "aria-label"), question) {
@@ -35,7 +39,7 @@ func (b *tab) answerAllRows(country string) {
 func TestDeskRefusesAMisspeltCountryInATable(t *testing.T) {
 	o := startDesk(t, false)
 	b := o.tab().visit("bring").attach("Choose a file", "list.csv", "Name\nNorth Gate\nSouth Gate\n").press("Continue").
-		fill("What kind of system", "camera").press("Continue")
+		fill("What kind of system", "camera").makeDrafts()
 	for pages := 0; pages < 10 && !strings.Contains(b.text(), "In which country"); pages++ {
 		b.answerAllRows("")
 		b.press("Save")
@@ -51,7 +55,7 @@ func TestDeskRefusesAMisspeltCountryInATable(t *testing.T) {
 func TestDeskAsksEachQuestionOfATableOnce(t *testing.T) {
 	for _, kind := range []string{"camera", "algorithm"} {
 		b := startDesk(t, false).tab().visit("bring").attach("Choose a file", "list.csv", "Name\nNorth Gate\nSouth Gate\n").press("Continue").
-			fill("What kind of system", kind).press("Continue").shows("Step 1 of 6")
+			fill("What kind of system", kind).makeDrafts().shows("Step 1 of 6")
 		asked := 0
 		for pages := 0; pages < 15 && strings.Contains(b.text(), "All rows"); pages++ {
 			asked += strings.Count(b.text(), "What else does it do?")
@@ -66,14 +70,14 @@ func TestDeskAsksEachQuestionOfATableOnce(t *testing.T) {
 
 func TestDeskShowsWhatOnlyTheLastRowSays(t *testing.T) {
 	b := startDesk(t, false).tab().visit("bring").attach("Choose a file", "list.csv", "Name;Firm\nA;\nB;\nC;\nD;\nE;\nF;\nG;Sky Ltd\n").press("Continue").
-		fill("What kind of system", "algorithm", "Firm", "vendor").press("Continue")
+		fill("What kind of system", "algorithm", "Firm", "vendor").makeDrafts()
 	b.press("No time?").shows("Sky Ltd")
 }
 
 // bringAlgorithms brings a spreadsheet with the columns Name and Summary.
 func (o *office) bringAlgorithms(rows string) *tab {
 	return o.tab().visit("bring").attach("Choose a file", "list.csv", "Name;Summary\n"+rows).press("Continue").
-		fill("What kind of system", "algorithm").press("Continue")
+		fill("What kind of system", "algorithm").makeDrafts()
 }
 
 // finishTable gives all rows the same answers until no question is open.
@@ -112,7 +116,7 @@ func TestDeskGoesOnWithSomeRowsOfATable(t *testing.T) {
 func TestDeskCompletesAnImportedRecordWithoutAChange(t *testing.T) {
 	o := startDesk(t, false)
 	b := o.tab().visit("bring").attach("Choose a file", "list.csv", "Name\nNorth Gate\n").press("Continue").
-		fill("What kind of system", "camera").press("Continue").finishTable()
+		fill("What kind of system", "camera").makeDrafts().finishTable()
 	o.ask("publish", filepath.Join(o.dir, "list.yaml"), "--key", o.key, "--yes").exit(t, 0, "imported")
 	b.visit(o.home).press("Change: Complete imported records").shows("imported, not complete").press("Continue").
 		fill("What is your reason?", "We checked it.").press("Check what").shows("North Gate: video", "This was imported.").press("Sign and publish").shows("It is public")

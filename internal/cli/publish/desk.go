@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/ed25519"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"html"
@@ -195,6 +196,21 @@ func (o *office) Records(ctx context.Context) (city string, records []interview.
 		records = append(records, interview.Record{Record: publication.Record{Statement: r.Statement, Body: r.Body}, Leaf: r.Hash})
 	}
 	return c.Known().City, records, o.explain(err)
+}
+
+// Attachment implements desk.Office.
+func (o *office) Attachment(ctx context.Context, sum [sha256.Size]byte) ([]byte, error) {
+	c, err := o.a.Dial(ctx, o.p.Connection, o.p.ws)
+	if err != nil {
+		return nil, o.explain(err)
+	}
+	defer c.Close()
+	files, err := c.Files()
+	if err != nil {
+		return nil, o.explain(err)
+	}
+	content, err := files.Attachment(ctx, sum)
+	return content, o.explain(err)
 }
 
 // Duties implements desk.Office.

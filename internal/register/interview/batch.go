@@ -26,6 +26,8 @@ type City struct {
 	// Records has the newest revision of each published record, the oldest first. Once the city is
 	// in use, records may only be appended.
 	Records []Record
+	// Attachment returns a published attachment, for comparing lists of places. It may be nil.
+	Attachment declaration.Getter
 
 	byName  map[string][]int      // the places of the records that have a subject or nickname
 	indexed int                   // how many records byName knows
@@ -98,9 +100,10 @@ type Batch struct {
 	Drafts []*draft.Draft
 	city   *City
 	l      *words.Language // the officer's
+	files  shorthand.Files // beside its file, or nil
 	// nicknames has those of all rows, if the batch is a row of a table.
 	nicknames map[string]bool
-	// derived is what follows from the answers of a table's row, or nil before Columns has filled it in.
+	// derived is what follows from the answers of a table's row, or nil before Settle has filled it in.
 	derived derivations
 }
 
@@ -110,7 +113,7 @@ var ErrUnknownRecord = errors.New("the published record is not known")
 // Open reads a file. If changing names a published record, the batch begins with that record and its data uses, even where
 // the file does not change them. Mistakes in the file are draft.Problems.
 func Open(city *City, l *words.Language, name string, data []byte, files shorthand.Files, changing string) (*Batch, error) {
-	b := &Batch{city: city, l: l}
+	b := &Batch{city: city, l: l, files: files}
 	var err error
 	if len(data) > 0 || changing == "" {
 		if b.Drafts, err = shorthand.ParseUnfinished(name, data, city.Workspace, files); err != nil {
@@ -307,17 +310,55 @@ func (b *Batch) newPart(kind, suffix string) *draft.Draft {
 }
 
 // Attach adds a file to a question of the widget File. The file must be saved under that name beside the batch's.
-func (b *Batch) Attach(q *Question, name string, content []byte) {
+func (b *Batch) Attach(q *Question, name string, content []byte) error {
 	p, _ := b.find(q.path, true)
-	sum := sha256.Sum256(content)
 	var a *declarationv1.Attachment
 	if p.fd.IsList() {
 		a = p.m.Mutable(p.fd).List().AppendMutable().Message().Interface().(*declarationv1.Attachment)
 	} else {
 		a = p.m.Mutable(p.fd).Message().Interface().(*declarationv1.Attachment)
 		a.Reset()
+		dropLooseParts(p.d)
 	}
-	a.Title, a.Sha256 = &name, sum[:]
-	p.d.Files = append(p.d.Files, draft.File{Name: name, SHA256: sum})
+	a.Title = &name
+	if err := p.d.Attach(a, name, content); err != nil {
+		return err
+	}
 	b.offer(q, b.get(q.path)) // If the page is shown again and does not list the file, sending it takes the file away.
+	return nil
+}
+
+// dropLooseParts removes what is left of the files that were taken out of a draft: their further
+// parts, and their names.
+func dropLooseParts(d *draft.Draft) {
+	wholes := map[string]bool{}
+	for _, a := range declaration.Attachments(d.Body) {
+		if a.GetPart() == nil {
+			wholes[string(a.GetSha256())] = true
+		} else if a.GetPart().GetNumber() == 1 {
+			wholes[string(a.GetPart().GetSha256())] = true
+		}
+	}
+	d.Body.Attachments = slices.DeleteFunc(d.Body.Attachments, func(a *declarationv1.Attachment) bool {
+		return a.GetPart() != nil && !wholes[string(a.GetPart().GetSha256())]
+	})
+	d.Files = slices.DeleteFunc(d.Files, func(f draft.File) bool { return !wholes[string(f.SHA256[:])] })
+}
+
+// attachment returns a file that a draft names, or else the published one with that hash.
+func (b *Batch) attachment(sum [sha256.Size]byte) ([]byte, error) {
+	for _, d := range b.Drafts {
+		for _, f := range d.Files {
+			if f.SHA256 == sum && f.Content != nil {
+				return f.Content, nil
+			}
+			if f.SHA256 == sum && b.files != nil {
+				return b.files.ReadFile(f.Name)
+			}
+		}
+	}
+	if b.city.Attachment == nil {
+		return nil, errors.New("the published attachments can't be read here")
+	}
+	return b.city.Attachment(sum)
 }

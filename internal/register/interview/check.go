@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/places"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -60,7 +61,7 @@ func (b *Batch) Check() []Problem {
 // checkRules is Check without the desk's own remarks. If the records can't be numbered or linked,
 // it says so, and no rule runs.
 func (b *Batch) checkRules() (out []Problem, ran bool) {
-	signed, places := b.Signed(), b.places()
+	signed, at := b.Signed(), b.positions()
 	numbered, err := b.Numbered()
 	if mistakes, ok := errors.AsType[draft.Problems](err); ok {
 		for _, m := range mistakes {
@@ -85,14 +86,14 @@ func (b *Batch) checkRules() (out []Problem, ran bool) {
 	results, _ := publication.CheckLive(records, make([]proof.Hash, len(records)), live) // Memory returns no errors.
 	for i, d := range signed {
 		for _, r := range slices.Concat(publication.CheckRecord(records[i], b.city.Now), results[i]) {
-			out = append(out, Problem{places[d], r.Field, b.explain(r), r.Level == publication.Reject, r.Incomplete})
+			out = append(out, Problem{at[d], r.Field, b.explain(r), r.Level == publication.Reject, r.Incomplete})
 		}
 	}
 	return out, true
 }
 
-// places returns the place of each draft in Drafts.
-func (b *Batch) places() map[*draft.Draft]int {
+// positions returns the place of each draft in Drafts.
+func (b *Batch) positions() map[*draft.Draft]int {
 	out := make(map[*draft.Draft]int, len(b.Drafts))
 	for i, d := range b.Drafts {
 		out[d] = i
@@ -292,7 +293,7 @@ func (b *Batch) Where(problem Problem) (*Page, *Question) {
 // views yields the drafts as they would be signed, each with the records that it is compared with.
 func (b *Batch) views() iter.Seq2[*draft.Draft, changes.View] {
 	numbered, _ := b.Numbered() // Check reports that, and such a batch can't be signed.
-	return draft.Views(numbered, changes.View{Record: func(subject string) *declarationv1.Body {
+	return draft.Views(numbered, changes.View{Sites: places.Reader(b.attachment), Record: func(subject string) *declarationv1.Body {
 		if r := b.city.Find(subject); r != nil {
 			return r.Body
 		}

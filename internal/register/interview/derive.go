@@ -100,6 +100,9 @@ func (b *Batch) sourceIn(all derivations, q *Question) words.Phrase {
 
 func (b *Batch) derive() derivations {
 	all := make(derivations, 0, 40) // A camera's are about that many.
+	if b.IsCopied() {
+		return all
+	}
 	switch b.Drafts[0].Kind() {
 	case declaration.Deployment:
 		b.deriveSystem(&all)
@@ -107,7 +110,7 @@ func (b *Batch) derive() derivations {
 		b.deriveService(&all)
 	default:
 	}
-	if b.has("assessment") {
+	if d := b.draftAt("assessment"); d != nil && (d == b.Drafts[0] || !d.Provenance.Imported()) {
 		b.deriveAssessment(&all)
 	}
 	if b.has("data_use") {
@@ -181,7 +184,7 @@ func (b *Batch) deriveSystem(all *derivations) {
 		review := min(later(max(start, b.today()), 12), later(b.today(), publication.MaxReviewMonths))
 		all.add(b.l.Say("desk.from.year"), "deployment.review_on", review)
 	}
-	if n := b.count("deployment.sites"); n > 0 {
+	if n := devices(b.Drafts[0].Body.GetDeployment().GetSites()); n > 0 && b.attachedPlaces() == nil {
 		all.add(nil, "deployment.units", strconv.Itoa(n))
 	}
 	if b.anyTerm("deployment.capabilities", vocabulary.HighRiskCapability) {
@@ -248,6 +251,11 @@ func (b *Batch) deriveData(all *derivations) {
 		all.add(nil, "data_use.retention[0].identifiability", "de_identified")
 	}
 	all.add(nil, "data_use.retention[0].identifiability", b.first("data_use.identifiability"))
+	for i := 1; b.imported() && i < b.count("data_use.retention"); i++ { // A list of places may have several periods.
+		if at := fmt.Sprintf("data_use.retention[%d]", i); !b.has(at + ".of") {
+			all.add(nil, at+".identifiability", b.first("data_use.retention[0].identifiability"))
+		}
+	}
 	if b.isCamera() && b.has(keptPlates+".mode") {
 		all.add(nil, keptPlates+".what", own.Text("desk.text.plates"))
 		all.add(nil, keptPlates+".identifiability", "identifiable")
@@ -319,8 +327,10 @@ func (b *Batch) deriveDataFacts(all *derivations) {
 			all.add(earlier, law+".citation", like.first(law+".citation"))
 		}
 	}
-	if b.has(law + ".term") {
-		all.add(nil, law+".jurisdiction", b.city.Workspace.Country)
+	for i := range b.count("data_use.legal_basis") {
+		if at := fmt.Sprintf("data_use.legal_basis[%d]", i); b.has(at+".term") && (i == 0 || b.imported()) {
+			all.add(nil, at+".jurisdiction", b.city.Workspace.Country)
+		}
 	}
 	right := func(i int, field string) string { return fmt.Sprintf("data_use.rights[%d].%s", i, field) }
 	var named []string

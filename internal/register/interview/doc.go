@@ -10,6 +10,8 @@
 //   - What is filled in or derived is shown before signing, unless it is the stricter reading.
 //   - Every other field can be reached under "all details", where the questions come from the schema.
 //
+// A [Table] is a file of many systems. Its rows share questions, as shape.go describes.
+//
 // To add a question, write it into the fitting page and add the message "desk.q.ID". The messages "desk.q.ID.hint" and
 // "desk.q.ID.OPTION" are used if they exist.
 //

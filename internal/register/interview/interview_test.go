@@ -164,29 +164,6 @@ func TestDates(t *testing.T) {
 	}
 }
 
-func TestASpreadsheetsLongAndEmptyCells(t *testing.T) {
-	rows := [][]string{{"Long", strings.Repeat("word ", 100), "N/A"}, {"Short", "Two words.", "Sky Ltd"}, {"Cut", strings.Repeat("word ", 100), "", "To help."}}
-	table, err := FromRows(cityWithCameras(t), words.English(), "algorithm", []string{"name", "summary", "vendor", "purpose"}, rows)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if got := table[0].first("deployment.purpose_text"); got != strings.TrimSpace(rows[0][1]) {
-		t.Errorf("the purpose is %q, want all of the long summary", got)
-	}
-	for i, want := range []string{"", "Sky Ltd", ""} {
-		if got := table[i].first("deployment.parties[role=vendor].name"); got != want || table[i].IsShortened() != (i == 2) {
-			t.Errorf("row %d has the vendor %q, and is shortened: %v", i, got, table[i].IsShortened())
-		}
-	}
-}
-
-func TestPlacesInTakesNoOtherColumn(t *testing.T) {
-	got, err := PlacesIn([][]string{{"Password", "Location", "Lat", "Lng"}, {"secret", "Tram stop", "52,3785", "4,8996"}})
-	if site := parseSite(got); err != nil || site.GetLabel() != "Tram stop" || site.GetPoint().GetLatitudeE7() != 523785000 {
-		t.Errorf("%q, %v", got, err)
-	}
-}
-
 func TestAWrittenAssessmentIsPublishedWithItsSystem(t *testing.T) {
 	city := cityWithCameras(t)
 	o := begin(t, city, "camera")

@@ -17,7 +17,7 @@ import (
 
 // Mentions warns of each watched technology that a system's name or description has, and its answers lack.
 func (b *Batch) Mentions() (out []Problem) {
-	places := b.places()
+	at := b.positions()
 	for _, d := range b.Signed() {
 		if system := d.Body.GetDeployment(); system != nil && !b.Withdraws() {
 			for _, t := range b.city.unticked(system) {
@@ -26,7 +26,7 @@ func (b *Batch) Mentions() (out []Problem) {
 					field = "deployment.tech"
 				}
 				text := b.l.Say("desk.wrong.mentions", "term", b.l.Quote(words.Plain(t.Label(b.l.Tag()))))
-				out = append(out, Problem{Record: places[d], Field: field, Text: text})
+				out = append(out, Problem{Record: at[d], Field: field, Text: text})
 			}
 		}
 	}

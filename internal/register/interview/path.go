@@ -281,6 +281,9 @@ func (b *Batch) set(path string, values ...string) {
 		b.useData(len(values) > 0)
 	} else if p, ok := b.find(path, len(values) > 0); ok {
 		p.set(values)
+		if p.fd != nil && typeOf(p.fd) == "Attachment" {
+			dropLooseParts(p.d)
+		}
 	}
 }
 
@@ -306,7 +309,7 @@ func (p place) set(values []string) {
 		removeItem(p.m.Mutable(p.fd).List(), p.item)
 	case p.item >= 0:
 	case isText(p.fd) && !p.fd.IsList() && p.setTranslation(firstOf(values)):
-	case len(values) == 0:
+	case len(values) == 0 && (!p.fd.IsList() || typeOf(p.fd) != "Attachment"): // That list also has the parts of a report.
 		p.m.Clear(p.fd)
 	case !isLeaf(p.fd):
 		p.m.Mutable(p.fd)
@@ -326,6 +329,11 @@ func (p place) set(values []string) {
 				old[text] = kept[1:]
 			} else {
 				list.Append(p.parse(text))
+			}
+		}
+		if typeOf(p.fd) == "Attachment" {
+			for _, part := range old[""] {
+				list.Append(part)
 			}
 		}
 	}

@@ -404,6 +404,9 @@ func (b *Batch) Told(q *Question) (out []words.Phrase) {
 	if len(values) > most {
 		out = append(out, b.l.Say("pages.more", "n", len(values)-most))
 	}
+	if q.Widget == Places && b.attachedPlaces() != nil {
+		out = append(out, b.attachedPlaces())
+	}
 	if q.Widget == Group {
 		for _, inner := range q.Beside {
 			out = append(out, b.Told(inner)...)

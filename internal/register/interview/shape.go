@@ -136,7 +136,7 @@ func appendValue(key []byte, fd protoreflect.FieldDescriptor, v protoreflect.Val
 // shapes reports whether the value of a field that is no enum belongs to a shape.
 func shapes(fd protoreflect.FieldDescriptor, level detail) bool {
 	switch fd.Name() {
-	case "code", "country", "title", "assessments", "feeds": // The last three become options.
+	case "code", "country", "assessments", "feeds": // The links become options.
 		return true
 	}
 	if level == choices {

@@ -80,7 +80,7 @@ func (b *Batch) systemPages() []*Page {
 			pages = append(pages, b.page("refuse", b.refusal(), b.assessed()))
 		}
 	}
-	if b.holds([]string{writtenBefore}) {
+	if b.holds([]string{writtenBefore}) && !b.imported() {
 		pages = append(pages, b.reportPage())
 	}
 	office := b.group("office", b.ask("office.name", accountable+".name"), b.ask("office.contact", accountable+".contact"))
@@ -105,10 +105,10 @@ func (b *Batch) whatPage() *Page {
 	start.unless = "deployment.start_unknown"
 	start.Beside = []*Question{b.choose("start.unknown", "", option("unknown", "deployment.start_unknown=yes")).many().optional()}
 	const why = "deployment.purpose_text" // It follows the summary, unless a file has given it other words.
-	return b.page("what", b.ask("name", "deployment.name"), b.ask("summary", "deployment.summary"),
+	return b.page("what", b.ask("name", "deployment.name"), when(b.imported(), b.ask("", "deployment.type")), b.ask("summary", "deployment.summary"),
 		when(b.imported() && b.has(why) && b.first(why) != b.first("deployment.summary"), b.ask("", why).optional()),
 		b.ask("purpose", "deployment.purpose", in("DTPR_PURPOSE", purposes)...),
-		when(b.senses(), b.ask("sites", "deployment.sites").optional()), when(b.senses(), b.ask("units", "deployment.units").optional()), start)
+		when(b.senses(), b.sites()), when(b.senses(), b.ask("units", "deployment.units").optional()), start)
 }
 
 func (b *Batch) cameraPage() *Page {
@@ -122,7 +122,11 @@ func (b *Batch) cameraPage() *Page {
 		option("blurred", sees+"yes deployment.tech="+blurred+" data_use.identifiability=identifiable"),
 		option("small", small))
 	can := b.ask("can", "deployment.capabilities", "DPV_AI:FaceRecognition", plates, "DPV_AI:EmotionRecognition", "LOCAL:crowd_counting", "LOCAL:traffic_counting")
-	return b.page("sees", slices.Concat([]*Question{faces, b.orNone(can, "data_use.retention[0].mode")}, b.retention())...)
+	seen := "data_use.retention[0].mode"
+	if b.imported() { // A file may give the retention, which says nothing about recognising faces.
+		seen = "deployment.senses_people"
+	}
+	return b.page("sees", slices.Concat([]*Question{faces, b.orNone(can, seen)}, b.retention())...)
 }
 
 func (b *Batch) sensorPage() *Page {
@@ -143,6 +147,9 @@ func (b *Batch) softwarePage() *Page {
 		option("named", "data_use data_use.identifiability=identifiable"),
 		option("coded", "data_use data_use.identifiability=pseudonymous"),
 		option("nobody", "deployment.exemption.ground=no_personal_data", b.ask("nobody", "deployment.exemption.text")))
+	if b.imported() && b.has("data_use") { // A file may speak of data, and not say whether they are about people.
+		personal.path = "data_use.identifiability"
+	}
 	if b.isPlatform() && !b.imported() && b.first("deployment.exemption.ground") != "no_personal_data" { // People still ask who gets its data.
 		personal.Options[2] = option("other", "data_use data_use.identifiability=none")
 		personal.Options[2].Label = b.say("desk.q.personal.other")
@@ -267,6 +274,9 @@ func (b *Batch) refusal() *Question {
 
 func (b *Batch) assessed() *Question {
 	const at = "deployment.exemption"
+	if b.imported() && b.first("assessment.state") == "completed" { // The file has answered it.
+		return nil
+	}
 	options := []*Option{
 		option("written", writtenBefore),
 		option("later", at+".ground=not_yet_assessed", b.ask("assessed.when", at+".review_on")),
@@ -326,7 +336,9 @@ func (b *Batch) dataFacts() []*Question {
 	citation.Optional = !b.anyTerm(law+".term", vocabulary.CitationLegalBasis)
 	second := b.ask("operators.second", secondStore+".operator")
 	second.mends = []string{"data_use.storage"}
-	consent := b.ask("law.withdrawal", law+".withdrawal").optional()
+	consent := b.ask("law.withdrawal", law+".withdrawal")
+	// A table shows only what must be answered, and would leave each such row to be mended alone.
+	consent.Optional = !b.imported() || b.first(law+".term") != "DPV_LEGAL_BASIS:Consent"
 	return append([]*Question{
 		when(b.isPersonal(), b.group("law", basis, citation, consent)),
 		when(b.has(policeLaw+".citation"), b.ask("police.basis", policeLaw+".term", in("DPV_LEGAL_BASIS", "LegalObligation OfficialAuthorityOfController PublicInterest")...)),

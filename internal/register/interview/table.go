@@ -2,11 +2,8 @@ package interview
 
 import (
 	"cmp"
-	"errors"
 	"slices"
-	"strconv"
 	"strings"
-	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -93,17 +90,22 @@ func stepOf(page string) int {
 // takes more.
 func (q *Question) IsList() bool { return q.id == "categories" }
 
-// Columns returns the questions that are open in any row, in the order of the interview.
-//
-// It first fills in what follows from each row's answers.
-func (t Table) Columns() (out []Column) {
+// Settle fills in what follows from each row's answers.
+func (t Table) Settle() {
 	for _, row := range t {
 		if row.derived == nil {
 			row.derived = row.settle(row.derive())
 		}
 	}
+}
+
+// Columns returns the questions that are open in any row, in the order of the interview.
+func (t Table) Columns() (out []Column) {
 	for _, alike := range t.byShape() {
 		row := t[alike[0]]
+		if row.IsCopied() {
+			continue
+		}
 		for _, p := range row.Pages() {
 			for _, top := range p.Questions {
 				for _, q := range row.Open(&Page{Questions: []*Question{top}}) {
@@ -354,6 +356,12 @@ type State struct {
 // IsComplete reports whether the row can be the city's own declaration.
 func (s State) IsComplete() bool { return s.Answered && s.Lacks == nil }
 
+// IsComplete reports whether all rows are, as they stand.
+func (t Table) IsComplete() bool {
+	open := t.Columns()
+	return open == nil && !slices.ContainsFunc(t.States(open), func(s State) bool { return !s.IsComplete() })
+}
+
 // States returns the state of each row. open is what Columns has returned.
 func (t Table) States(open []Column) []State {
 	states := make([]State, len(t))
@@ -370,10 +378,13 @@ func (t Table) States(open []Column) []State {
 			some = append(some, t[i])
 		}
 		var problems []Problem
-		problems, ran = some.Batch().checkRules()
+		all := some.Batch()
+		problems, ran = all.checkRules()
 		rowOf := some.RowOf()
 		for _, p := range problems {
-			if s := &states[answered[rowOf[p.Record]]]; s.Lacks == nil && (p.Blocks || p.Incomplete) {
+			row := answered[rowOf[p.Record]]
+			staysImported := t[row].IsCopied() || all.Drafts[p.Record].Kind() == declaration.Assessment
+			if s := &states[row]; s.Lacks == nil && (p.Blocks || p.Incomplete && !staysImported) {
 				s.Lacks = p.Text
 			}
 		}
@@ -392,107 +403,43 @@ func (b *Batch) IsShortened() bool {
 	})
 }
 
-// Adopt makes an imported row the city's own declaration.
+// IsAdoptable reports whether a row is the city's, and still marked as imported.
+func (b *Batch) IsAdoptable() bool { return b.Drafts[0].Provenance == declaration.ImportedByCity }
+
+// Adopt makes an imported row the city's own declaration. An assessment stays an import, because a
+// table says little more of it than that it exists.
 func (b *Batch) Adopt() {
+	if b.IsCopied() {
+		return
+	}
 	for _, d := range b.Drafts {
-		d.Provenance, d.Unknown = declaration.CityOwn, nil
+		if d.Kind() != declaration.Assessment {
+			d.Provenance, d.Unknown = declaration.CityOwn, nil
+		}
 	}
 }
 
-// Fields lists the paths that a column of a city's own spreadsheet can fill. The message "desk.column.NAME" names each.
-func Fields() []Field {
-	return []Field{
-		{"name", "deployment.name"}, {"summary", "deployment.summary"}, {"purpose", "deployment.purpose_text"},
-		{"start", "deployment.starts_on"}, {"office", accountable + ".name"}, {"vendor", "deployment.parties[role=vendor].name"},
-		{"units", "deployment.units"}, {"place", "deployment.sites"}, {"latitude", ""}, {"longitude", ""}, {"id", "body.source_id"},
+// IsCopied reports whether a row is another owner's system. The city can't answer for that, so it is
+// asked nothing, and nothing is filled in.
+func (b *Batch) IsCopied() bool { return b.Drafts[0].Provenance == declaration.ImportedByOthers }
+
+// Begin gives an imported row what a new system of its type begins with. taken reports whether a
+// nickname is in use elsewhere.
+func (b *Batch) Begin(taken func(string) bool) {
+	if !b.isCamera() || b.IsCopied() {
+		return
 	}
+	if !b.has("deployment.tech") {
+		b.set("deployment.tech", watching[0])
+	}
+	if use := Slug(b.Drafts[0].Nickname()) + "-data"; taken(use) {
+		b.nicknames[use] = true
+	}
+	b.useData(true)
 }
 
-// Field is something that a spreadsheet can say about a system.
-type Field struct{ Name, path string }
-
-// Unread is a cell of a spreadsheet that could not be understood. Why is the id of a message.
-type Unread struct{ Field, Text, Why string }
-
-// whyUnread marks such a cell in the draft's file.
-const whyUnread = "it could not be read"
-
-// Unread returns the cells of a row that FromRows has left out, as long as their fields stay empty.
-func (b *Batch) Unread() (out []Unread) {
-	for _, u := range b.Drafts[0].Unknown {
-		for _, f := range Fields() {
-			if u.Why == whyUnread && f.path != "" && u.Field == f.path && !b.has(f.path) {
-				_, problem := understand(b.describe(f.path), u.Value, b.l)
-				out = append(out, Unread{f.Name, u.Value, cmp.Or(problem, "desk.wrong.long")})
-			}
-		}
-	}
-	return out
-}
-
-// maxNameWords separates a supplier's name from a sentence about it, which the public pages would list as a company.
-const maxNameWords = 8
-
-// emptyCells are what people write where they have nothing to say.
-var emptyCells = []string{"", "-", "–", "n/a", "n.a.", "na", "none", "n.v.t."}
-
-// FromRows makes a table of systems of one case. fields has, for each column, the name of a Field or "". Several columns of
-// one field are joined, and long texts are shortened. A cell that can't be understood leaves its field empty.
-func FromRows(city *City, l *words.Language, name string, fields []string, rows [][]string) (t Table, err error) {
-	maxSummary := int(declaration.RulesOf(new(declarationv1.Deployment).ProtoReflect().Descriptor().Fields().ByName("summary")).GetMaxChars())
-	nicknames := map[string]bool{}
-	for _, row := range rows {
-		cells := map[string]string{}
-		for i, field := range fields {
-			if i < len(row) {
-				cells[field] = clean(cells[field] + " " + row[i])
-			}
-		}
-		if cells["name"] == "" {
-			continue
-		}
-		if len([]rune(cells["summary"])) > maxSummary { // The purpose has room for the whole text.
-			cells["purpose"] = cmp.Or(cells["purpose"], cells["summary"])
-		}
-		if cells["latitude"] != "" || cells["longitude"] != "" { // Files have them in either order.
-			cells["place"] = strings.TrimPrefix(cells["place"]+"; "+cells["latitude"]+"; "+cells["longitude"], "; ")
-		}
-		nickname := Nickname(cmp.Or(Slug(cells["name"]), name), "", func(n string) bool { return nicknames[n] || city.Find(n) != nil })
-		b, err := Start(city, l, name, nickname, "", "")
-		if err != nil {
-			return nil, err
-		}
-		nicknames[nickname] = true
-		for _, f := range Fields() {
-			if f.path == "" || f.Name != "name" && slices.Contains(emptyCells, strings.ToLower(cells[f.Name])) {
-				continue
-			}
-			fd := b.describe(f.path)
-			if days, err := strconv.Atoi(cells[f.Name]); err == nil && f.Name == "start" && len(cells[f.Name]) == 5 { // how Excel stores a date
-				cells[f.Name] = time.Date(1899, 12, 30+days, 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
-			}
-			value, problem := understand(fd, cells[f.Name], l)
-			most := int(declaration.RulesOf(fd).GetMaxChars())
-			if isText(fd) && most > 0 {
-				value = clip(value, most)
-			}
-			if problem != "" || most > 0 && len([]rune(value)) > most || f.Name == "vendor" && len(strings.Fields(value)) > maxNameWords {
-				b.Drafts[0].Unknown = append(b.Drafts[0].Unknown, draft.Unknown{Field: f.path, Value: clip(cells[f.Name], 200), Why: whyUnread})
-				continue
-			}
-			b.set(f.path, value)
-		}
-		for _, d := range b.Drafts {
-			d.Provenance, d.Body.SourceId = declaration.ImportedByCity, new(cmp.Or(d.Body.GetSourceId(), nickname))
-		}
-		t = append(t, b)
-	}
-	return t, nil
-}
-
-// WithoutPublished returns the rows whose names no standing system of the city has. A file that is brought twice would
-// otherwise declare everything twice.
-func (t Table) WithoutPublished() Table {
+// PublishedNames returns a test for the rows whose name a standing system of the city has.
+func (c *City) PublishedNames() func(row *Batch) bool {
 	name := func(b *declarationv1.Body) string {
 		if texts := b.GetDeployment().GetName().GetTexts(); len(texts) > 0 {
 			return strings.ToLower(texts[0].GetValue())
@@ -500,13 +447,11 @@ func (t Table) WithoutPublished() Table {
 		return ""
 	}
 	published := map[string]bool{}
-	for _, row := range t[:min(len(t), 1)] {
-		for _, r := range row.city.Records {
-			published[name(r.Body)] = published[name(r.Body)] || r.Stands()
-		}
+	for _, r := range c.Records {
+		published[name(r.Body)] = published[name(r.Body)] || r.Stands()
 	}
 	delete(published, "")
-	return slices.DeleteFunc(slices.Clone(t), func(row *Batch) bool { return published[name(row.Drafts[0].Body)] })
+	return func(row *Batch) bool { return published[name(row.Drafts[0].Body)] }
 }
 
 // Of returns a batch of new drafts.
@@ -517,32 +462,4 @@ func Of(city *City, l *words.Language, drafts []*draft.Draft) *Batch {
 // IsAnswered reports whether no question is open.
 func (b *Batch) IsAnswered() bool {
 	return !slices.ContainsFunc(b.Pages(), func(p *Page) bool { return len(b.Open(p)) > 0 })
-}
-
-// PlacesIn returns the rows of a spreadsheet as the lines of a question of the widget Places. The first row must name the
-// columns of latitude and longitude. Only one more column is taken, as the label, so that no internal note gets published.
-func PlacesIn(rows [][]string) (string, error) {
-	if len(rows) == 0 {
-		return "", nil
-	}
-	column := func(prefixes ...string) int {
-		return slices.IndexFunc(rows[0], func(head string) bool {
-			return slices.ContainsFunc(prefixes, func(p string) bool { return strings.HasPrefix(strings.ToLower(strings.TrimSpace(head)), p) })
-		})
-	}
-	lat, lon, label := column("lat", "breedte", "緯度", "纬度", "위도"), column("lon", "lng", "lengte", "経度", "经度", "경도"), column("loca", "name", "naam", "nom", "ad", "label")
-	if lat < 0 || lon < 0 {
-		return "", errors.New("the first row must name the columns latitude and longitude")
-	}
-	var lines []string
-	for _, row := range rows[1:] {
-		cell := func(i int) string {
-			if i < 0 || i >= len(row) {
-				return ""
-			}
-			return strings.Join(strings.Fields(row[i]), " ")
-		}
-		lines = append(lines, strings.Trim(cell(label)+"; "+cell(lat)+"; "+cell(lon), "; "))
-	}
-	return strings.Join(lines, "\n"), nil
 }

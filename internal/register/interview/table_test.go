@@ -47,7 +47,9 @@ func TestRowsThatShareQuestionsAreAskedTheirOwn(t *testing.T) {
 		table := tableOf(t, cityWithCameras(t), cases...)
 		o := &officer{T: t, random: rand.New(rand.NewPCG(seed, 1))}
 		for round := range 20 {
-			alone, all := reread(t, table), table.Columns()
+			alone := reread(t, table)
+			table.Settle()
+			all := table.Columns()
 			for i, row := range alone {
 				row.settle(row.derive())
 				var got, want []string
@@ -81,6 +83,7 @@ func TestRowsThatShareQuestionsAreAskedTheirOwn(t *testing.T) {
 
 func TestATableIsCompletedColumnByColumn(t *testing.T) {
 	table := tableOf(t, cityWithCameras(t), "algorithm", "algorithm")
+	table.Settle()
 	o := &officer{T: t}
 	for round := 0; len(table.Columns()) > 0 && round < 8; round++ {
 		columns := table.Columns()

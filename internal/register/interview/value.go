@@ -74,7 +74,10 @@ func formatMessage(m protoreflect.Message, lang string) string {
 		}
 		return strings.TrimSpace(code + " " + formatMessage(x.GetOther().ProtoReflect(), lang))
 	case *declarationv1.Attachment:
-		return x.GetTitle()
+		if x.GetPart().GetNumber() > 1 { // To an officer, the first part is the whole file.
+			return ""
+		}
+		return strings.TrimSuffix(x.GetTitle(), declaration.PartSuffix(x.GetPart()))
 	case *declarationv1.Point:
 		if x != nil {
 			return shorthand.Degrees(x.GetLatitudeE7()) + ", " + shorthand.Degrees(x.GetLongitudeE7())

@@ -3,14 +3,11 @@ package desk
 import (
 	"cmp"
 	"errors"
-	"io"
 	"net/http"
 	"path"
 	"slices"
 	"strings"
 
-	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/interview"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -50,6 +47,9 @@ func (v *visit) begin() error {
 	}
 	if about := city.Find(q.Get("about")); about != nil {
 		wish = about.Body.GetNickname() + "-" + name
+	}
+	if v.posted() { // The file's name becomes the record's nickname, which no row of a table may have.
+		wish = interview.Nickname(v.freeName(city, wish), "", v.taken(city, false))
 	}
 	f, err := &file{visit: v, name: v.freeName(city, wish)}, error(nil)
 	if q.Get("like") != "" {
@@ -108,18 +108,25 @@ func (f *file) ask(page *interview.Page, action string) error {
 	form.sent = interview.Form(f.r.PostForm)
 	jump := f.Batch.Page(f.r.PostFormValue("step"))
 	leaves, finds := f.r.PostForm.Has("leave") || jump != nil, f.finds(page) && jump == nil
-	err := f.readPlaces(page)
-	form.mistakes = f.Batch.Fill(page, form.sent, !leaves && !finds && err == nil)
+	places, err := f.openPlaces(page)
+	form.mistakes = f.Batch.Fill(page, form.sent, !leaves && !finds && err == nil && places == nil)
+	status := http.StatusUnprocessableEntity
 	if err = cmp.Or(err, f.attach(page)); err != nil {
-		f.Trouble = f.troubleOf("desk.error.upload", err)
+		f.Trouble, status = f.uploadTrouble(err)
 	}
 	if err := f.save(); err != nil {
-		f.Trouble, form.unsaved = f.troubleOf("desk.error.unsaved", err), true
-		return form.show(http.StatusInternalServerError, page, action)
+		f.Trouble, status = f.saveTrouble(err)
+		form.unsaved = true
+		return form.show(status, page, action)
+	}
+	if places != nil && len(form.mistakes) > 0 && f.Trouble == nil {
+		f.Trouble = &trouble{Text: f.Say("desk.upload.again")}
 	}
 	switch {
 	case len(form.mistakes) > 0 || f.Trouble != nil:
-		return form.show(http.StatusUnprocessableEntity, page, f.Link("/ask/"+page.ID))
+		return form.show(status, page, f.Link("/ask/"+page.ID))
+	case places != nil:
+		return f.askPlaces(places)
 	case finds:
 		return form.show(http.StatusOK, page, f.Link("/ask/"+page.ID))
 	case jump != nil:
@@ -229,47 +236,14 @@ func (f *file) shared() (names []words.Phrase) {
 	return names
 }
 
-// upload returns a file of the form. Its content is nil if none was chosen.
-func (v *visit) upload(field string, limit int64) (name string, content []byte, err error) {
-	in, header, err := v.r.FormFile(field)
-	if errors.Is(err, http.ErrMissingFile) || errors.Is(err, http.ErrNotMultipart) {
-		return "", nil, nil
-	} else if err != nil {
-		return "", nil, err
-	}
-	defer func() { _ = in.Close() }() // only read
-	if header.Size == 0 || header.Size > limit {
-		return "", nil, errors.New("the file is empty or too large")
-	}
-	content, err = io.ReadAll(in)
-	return header.Filename, content, err
-}
-
-// readPlaces adds the rows of an uploaded spreadsheet to the places that were typed.
-func (f *file) readPlaces(page *interview.Page) (failure error) {
-	page.Each(func(q *interview.Question) {
-		if q.Widget != interview.Places {
-			return
-		}
-		_, content, err := f.upload(uploadField+q.Name, declaration.MaxAttachment)
-		if content != nil {
-			rows, unread := importer.ReadSheet(content)
-			lines, unclear := interview.PlacesIn(rows)
-			f.r.PostForm.Set(q.Name, strings.TrimSpace(f.r.PostFormValue(q.Name)+"\n"+lines))
-			err = cmp.Or(unread, unclear)
-		}
-		failure = cmp.Or(failure, err)
-	})
-	return failure
-}
-
 // attach saves uploaded attachments beside the draft.
 func (f *file) attach(page *interview.Page) (failure error) {
 	page.Each(func(q *interview.Question) {
 		if q.Widget != interview.File {
 			return
 		}
-		name, content, err := f.upload(uploadField+q.Name, declaration.MaxAttachment)
+		u := f.uploads[uploadField+q.Name]
+		name, content, err := u.name, u.content, u.err
 		ext := strings.ToLower(path.Ext(name))
 		switch {
 		case content == nil:
@@ -278,7 +252,7 @@ func (f *file) attach(page *interview.Page) (failure error) {
 		default:
 			name = interview.Nickname(strings.TrimSuffix(name, path.Ext(name)), "", func(n string) bool { return f.desk.exists(n + ext) }) + ext
 			if err = f.desk.writeFile(name, content); err == nil {
-				f.Batch.Attach(q, name, content)
+				err = f.Batch.Attach(q, name, content)
 			}
 		}
 		failure = cmp.Or(failure, err)

@@ -1,57 +1,62 @@
 package desk
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
+	"os"
 	"path"
 	"slices"
 	"strconv"
 	"strings"
 
-	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/interview"
+	"github.com/cityproof/cityproof/internal/register/mapping"
+	"github.com/cityproof/cityproof/internal/register/shorthand"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
-	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// columnsFile remembers what the columns of the city's spreadsheets mean. It is JSON under a name that the command does not publish.
-const columnsFile = ".cityproof-columns"
-
-// bringPage is the data of templates/bring.html.
-type bringPage struct {
-	Formats      []importer.Format
-	Format, Only string
-}
-
-// sheet is an uploaded spreadsheet whose columns are not yet explained.
-type sheet struct {
-	name string
-	rows [][]string
-}
-
-// brought says what the last import has left out.
-type brought struct {
-	draft string
-	Known int // rows that are published already
-}
-
-// bring takes a file: a colleague's draft, the city's own spreadsheet, or a register in a known format.
+// bring takes a file: a colleague's draft, or a table of systems or of places.
 func (v *visit) bring() error {
-	p, status := bringPage{importer.Formats(), v.r.PostFormValue("format"), v.r.PostFormValue("only")}, http.StatusOK
+	status := http.StatusOK
 	if v.posted() {
-		err := v.take(p)
+		err := v.take()
 		if err == nil {
 			return nil
 		}
-		v.Trouble, status = v.troubleOf("desk.error.upload", err), http.StatusUnprocessableEntity
+		v.Trouble, status = v.uploadTrouble(err)
 	}
-	return v.show(status, "bring", v.Say("desk.bring"), p)
+	return v.show(status, "bring", v.Say("desk.bring"), importer.MaxInput>>20)
+}
+
+func (v *visit) take() error {
+	u := v.uploads["file"]
+	if u.content == nil {
+		return cmp.Or(u.err, errors.New("no file was chosen"))
+	}
+	if isDraftFile(u.name) {
+		return v.takeDraft(u)
+	}
+	// The page has no fields format and only. A program may send them, and then needs no second page.
+	format := v.r.PostFormValue("format")
+	s, err := v.openSheet(u, cmp.Or(format, importer.Table), nil)
+	if err != nil {
+		return err
+	}
+	if format != "" {
+		if err := s.chooseOrganisation(strings.TrimSpace(v.r.PostFormValue("only"))); err != nil {
+			return err
+		}
+	}
+	v.desk.sheet = s
+	p := v.newColumnsPage(s)
+	if format != "" && p.Lacks == nil {
+		return p.finish()
+	}
+	return p.show(http.StatusOK)
 }
 
 var errNamesFile = errors.New("a draft from somebody else must name no file, because that would publish one of yours: ask for the draft without it, and attach the file yourself")
@@ -61,169 +66,48 @@ type noFiles struct{}
 
 func (noFiles) ReadFile(string) ([]byte, error) { return nil, errNamesFile }
 
-func (v *visit) take(p bringPage) error {
-	name, content, err := v.upload("file", importer.MaxInput)
-	if content == nil {
-		return cmp.Or(err, errors.New("no file was chosen"))
-	}
-	ext, city := strings.ToLower(path.Ext(name)), v.city(whileWriting)
-	base := strings.TrimSuffix(name, path.Ext(name))
-	switch {
-	case p.Format != "":
-		return v.importRegister(city, p, v.freeName(city, base), content)
-	case ext == ".yaml" || ext == ".yml":
-		b, err := interview.Open(city, v.Language, name, content, noFiles{}, "")
-		if err != nil {
-			return err
-		}
-		if slices.ContainsFunc(b.Drafts, func(d *draft.Draft) bool { return len(d.Files) > 0 }) {
-			return errNamesFile
-		}
-		if m := changeName.FindStringSubmatch(base); m != nil {
-			name = interview.Nickname("change-"+m[1]+"-"+m[2], "", func(n string) bool { return v.desk.exists(n + extDraft) })
-		} else {
-			name = v.freeName(city, base)
-		}
-		if err := v.desk.writeFile(name+extDraft, content); err != nil {
-			return err
-		}
-		return v.goTo(v.Link("/drafts/" + name))
-	}
-	rows, err := importer.ReadSheet(content)
-	if err != nil {
-		return fmt.Errorf("if it is no spreadsheet, open %q below\n%w", v.Text("desk.bring.register"), err)
-	}
-	v.desk.sheet = &sheet{base, rows}
-	return v.askColumns(http.StatusOK)
-}
+func stemOf(name string) string { return strings.TrimSuffix(name, path.Ext(name)) }
 
-func (v *visit) importRegister(city *interview.City, p bringPage, name string, content []byte) error {
-	ws := city.Workspace
-	opts := importer.Options{City: ws.City, Language: ws.Language, Country: ws.Country, Accountable: ws.Accountable, Contact: ws.Contact,
-		Only: strings.TrimSpace(p.Only), Provenance: declaration.ImportedByCity}
-	if strings.HasPrefix(p.Format, "camera-") {
-		opts.As = name
-	}
-	in, err := importer.Open(p.Format, content, opts)
-	if err != nil {
-		return err
-	}
-	if all, err := in.Organisations(); err == nil && len(all) > 1 && opts.As == "" {
-		var names []string
-		for _, o := range all {
-			if strings.Contains(strings.ToLower(o.Name), strings.ToLower(opts.Only)) {
-				names = append(names, o.Name)
-			}
-		}
-		if names == nil {
-			return unknownOrganisation(opts.Only, all)
-		}
-		if len(names) == 1 {
-			opts.Only = names[0]
-		} else if !slices.Contains(names, opts.Only) || opts.Only == "" { // A city must not declare others' systems as its own.
-			return fmt.Errorf("the file is about %d organisations, so name yours\n%s", len(all), strings.Join(names[:min(len(names), 12)], "\n"))
-		}
-	}
-	drafts, report, err := importer.Import(p.Format, bytes.NewReader(content), opts)
-	if len(drafts) == 0 {
-		return cmp.Or(err, errors.New("no row gave a draft"))
-	}
-	for _, f := range report.Files {
-		if !isDraftName(f.Name) || v.desk.exists(f.Name) {
-			return fmt.Errorf("the import would overwrite %s", f.Name)
-		}
-		if err := v.desk.writeFile(f.Name, f.Content); err != nil {
-			return err
-		}
-	}
-	return v.saveImport(name, interview.Of(city, v.Language, drafts))
-}
-
-func (v *visit) saveImport(name string, b *interview.Batch) error {
-	rows := b.Table()
-	fresh := rows.WithoutPublished()
-	known := len(rows) - len(fresh)
-	if known > 0 && len(fresh) == 0 {
-		v.Trouble = &trouble{Text: v.Say("desk.table.known", "count", strconv.Itoa(known))}
-		return v.show(http.StatusConflict, "bring", v.Say("desk.bring"), bringPage{Formats: importer.Formats()})
-	} else if known > 0 {
-		b = fresh.Batch()
-	}
-	if err := (&file{visit: v, name: name, whole: b}).save(); err != nil {
-		return err
-	}
-	v.desk.brought = brought{name, known}
-	return v.goTo(v.Link("/drafts/" + name + "/table"))
-}
-
-// columnsPage is the data of templates/columns.html.
-type columnsPage struct {
-	Cases   []choice
-	Columns []column
-}
-
-type column struct {
-	Head, Example words.Phrase
-	Choices       []choice
-}
-
-// remembered returns the fields that columns were given before, by their heads.
-func (d *Desk) remembered() map[string]string {
-	fields := map[string]string{}
-	if content, err := d.ReadFile(columnsFile); err != nil || json.Unmarshal(content, &fields) != nil || fields == nil {
-		return map[string]string{} // The officer is asked again.
-	}
-	return fields
-}
-
-func (v *visit) askColumns(status int) error {
-	var p columnsPage
-	rows, known := v.desk.sheet.rows, v.desk.remembered()
-	for _, name := range sheetCases {
-		p.Cases = append(p.Cases, choice{Value: name, Label: v.Say("desk.case." + name), Chosen: name == v.r.PostFormValue("case")})
-	}
-	for i, head := range rows[0] {
-		c := column{Head: words.Own(head, "")}
-		if at := slices.IndexFunc(rows[1:], func(row []string) bool { return i < len(row) && row[i] != "" }); at >= 0 {
-			example := []rune(rows[1+at][i])
-			c.Example = words.Own(string(example[:min(len(example), 80)]), "")
-		}
-		field, ok := known[head]
-		if !ok { // A column may have the name of its field.
-			field = strings.ToLower(strings.TrimSpace(head))
-		}
-		for _, f := range interview.Fields() {
-			c.Choices = append(c.Choices, choice{Value: f.Name, Label: v.Say("desk.column." + f.Name), Chosen: field == f.Name})
-		}
-		p.Columns = append(p.Columns, c)
-	}
-	return v.show(status, "columns", v.Say("desk.columns", "n", len(rows)-1), p)
-}
-
-var sheetCases = []string{"algorithm", "camera", "sensor", "platform", "app"}
-
-// columns turns the uploaded spreadsheet into drafts.
-func (v *visit) columns() error {
-	s, fields, name := v.desk.sheet, v.r.PostForm["column"], v.r.PostFormValue("case")
-	if s == nil || len(fields) != len(s.rows[0]) {
-		return v.goTo(v.Link("/bring"))
-	}
-	known := v.desk.remembered()
-	for i, head := range s.rows[0] {
-		known[head] = fields[i]
-	}
-	content, _ := json.Marshal(known) // strings only
-	if err := v.desk.writeFile(columnsFile, content); err != nil {
-		return err
-	}
+func (v *visit) takeDraft(u upload) error {
 	city := v.city(whileWriting)
-	table, err := interview.FromRows(city, v.Language, name, fields, s.rows[1:])
-	if err != nil || len(table) == 0 || !slices.Contains(sheetCases, name) {
-		v.Trouble = &trouble{Text: v.Say("desk.columns.missing")}
-		return v.askColumns(http.StatusUnprocessableEntity)
+	b, err := interview.Open(city, v.Language, u.name, u.content, noFiles{}, "")
+	if err != nil {
+		return err
 	}
-	v.desk.sheet = nil
-	return v.saveImport(v.freeName(city, s.name), table.Batch())
+	if slices.ContainsFunc(b.Drafts, func(d *draft.Draft) bool { return len(d.Files) > 0 }) {
+		return errNamesFile
+	}
+	name := v.freeName(city, stemOf(u.name))
+	if m := changeName.FindStringSubmatch(stemOf(u.name)); m != nil {
+		name = interview.Nickname("change-"+m[1]+"-"+m[2], "", func(n string) bool { return v.desk.exists(n + extDraft) })
+	}
+	if err := v.desk.writeFile(name+extDraft, u.content); err != nil {
+		return err
+	}
+	return v.goTo(v.Link("/drafts/" + name))
+}
+
+// chooseOrganisation takes the rows of the register's one organisation that has some words in its name.
+func (s *sheet) chooseOrganisation(words string) error {
+	all := s.organisations()
+	if len(all) < 2 {
+		return nil
+	}
+	var names []string
+	for _, o := range all {
+		if strings.Contains(strings.ToLower(o.Name), strings.ToLower(words)) {
+			names = append(names, o.Name)
+		}
+	}
+	switch {
+	case names == nil:
+		return unknownOrganisation(words, all)
+	case len(names) == 1:
+		s.only = names[0]
+	case slices.Contains(names, words):
+		s.only = words
+	}
+	return nil
 }
 
 // unknownOrganisation returns the error for a name that a register lacks. It lists the names that differ by a letter or two.
@@ -236,4 +120,161 @@ func unknownOrganisation(name string, all []importer.Organisation) error {
 		}
 	}
 	return errors.New(text)
+}
+
+// taken returns a test for the nicknames that a new record can't have: those of published records
+// and of other drafts, and those after which a file in the folder is named. Without all, only the
+// drafts count that were made of a table.
+func (v *visit) taken(city *interview.City, all bool) func(string) bool {
+	d, names := v.desk, map[string]bool{}
+	entries, _ := os.ReadDir(d.opts.Folder) // Saving reports a folder that can't be read.
+	for _, e := range entries {
+		for _, attached := range []string{"-sites", "-recipients"} {
+			if at := strings.LastIndex(e.Name(), attached); at > 0 {
+				names[e.Name()[:at]] = true
+			}
+		}
+		name, isDraft := strings.CutSuffix(e.Name(), extDraft)
+		if !isDraft || !isDraftName(name) || d.isPublished(name) {
+			continue
+		}
+		content, _ := d.readFile(e.Name(), draft.MaxSource)
+		drafts, _ := shorthand.ParseUnfinished(e.Name(), content, city.Workspace, d) // A broken draft can't be signed.
+		for _, other := range drafts {
+			if all || other.Body.GetSourceId() != "" {
+				names[other.Nickname()] = true
+			}
+		}
+	}
+	return func(nickname string) bool { return names[nickname] || city.Find(nickname) != nil }
+}
+
+// result is what a sheet gives with the choices that were made.
+type result struct {
+	account *account
+	rows    interview.Table // unless the sheet holds the places of a draft
+	files   []importer.File
+	sites   siteList
+}
+
+// apply makes the drafts of a sheet, and saves nothing.
+func (v *visit) apply(s *sheet) (*result, error) {
+	city := v.city(whileWriting)
+	opt := s.options(city)
+	if s.target != nil {
+		sites, report, err := s.in.Sites(opt)
+		if err != nil {
+			return nil, err
+		}
+		return &result{account: newAccount(s.name, report), sites: sites}, nil
+	}
+	isPlaces := s.in.Mapping.Rows == mapping.Places
+	if isPlaces {
+		opt.As = v.freeName(city, cmp.Or(interview.Slug(s.in.Mapping.Name), stemOf(s.name)))
+	}
+	opt.Taken = v.taken(city, true)
+	drafts, report, err := s.in.Apply(opt)
+	if err != nil {
+		return nil, err
+	}
+	r := &result{account: newAccount(s.name, report)}
+	if len(drafts) == 0 {
+		return r, nil
+	}
+	first := 0 // the place of a row's first draft
+	isPublished := city.PublishedNames()
+	for _, row := range interview.Of(city, v.Language, drafts).Table() {
+		line := report.Lines[first]
+		first += len(row.Drafts)
+		if isPublished(row) { // A file that is brought twice would otherwise declare everything twice.
+			r.account.addPublished(line, row.Name(row.Drafts[0].Body).String(), !isPlaces)
+			continue
+		}
+		if !s.in.IsRegister() {
+			row.Begin(opt.Taken)
+		}
+		r.rows = append(r.rows, row)
+	}
+	if isPlaces && r.account.Published > 0 { // Leaving out a whole system would drop rows that count as used.
+		r.rows = nil
+	}
+	r.account.count(r.rows)
+	r.files = slices.DeleteFunc(report.Files, func(f importer.File) bool { return !r.names(f.Name) })
+	return r, nil
+}
+
+// names reports whether a row has a file as its attachment.
+func (r *result) names(file string) bool {
+	return slices.ContainsFunc(r.rows, func(row *interview.Batch) bool {
+		return slices.ContainsFunc(row.Drafts, func(d *draft.Draft) bool {
+			return slices.ContainsFunc(d.Files, func(f draft.File) bool { return f.Name == file })
+		})
+	})
+}
+
+// finish saves what the sheet gives, and leads to the draft.
+func (p *columnsPage) finish() error {
+	s, r := p.sheet, p.result
+	if len(r.rows) == 0 && len(r.sites) == 0 {
+		p.Trouble = &trouble{Text: p.Say("desk.columns.nothing")}
+		if n := r.account.Published; n > 0 {
+			p.Trouble.Text = p.Say("desk.table.known", "count", strconv.Itoa(n))
+			return p.show(http.StatusConflict)
+		}
+		return p.show(http.StatusUnprocessableEntity)
+	}
+	save := p.saveRows
+	if s.target != nil {
+		save = p.savePlaces
+	}
+	next, err := save()
+	if err != nil {
+		var status int
+		p.Trouble, status = p.saveTrouble(err)
+		return p.show(status)
+	}
+	p.desk.sheet = nil
+	if err := p.desk.remember(s); err != nil {
+		return err
+	}
+	return p.goTo(next)
+}
+
+func (p *columnsPage) saveRows() (next string, err error) {
+	f := &file{visit: p.visit, name: p.freeName(p.city(whileWriting), stemOf(p.sheet.name)), rows: p.result.rows}
+	return f.Link("/table"), f.saveWith(p.result.files, p.result.account)
+}
+
+// saveWith saves a draft with its new attachments, and with the account of the file that they all
+// come from. The draft is written last, so that it never stands without them.
+func (f *file) saveWith(files []importer.File, a *account) (err error) {
+	d := f.desk
+	var written []string
+	defer func() {
+		for _, name := range written {
+			if err != nil {
+				_ = os.Remove(d.path(name)) // The first error says more.
+			}
+		}
+	}()
+	for _, attached := range files {
+		if !isDraftName(attached.Name) || d.exists(attached.Name) {
+			return fmt.Errorf("the import would overwrite %s", attached.Name)
+		}
+		if err := d.writeFile(attached.Name, attached.Content); err != nil {
+			return err
+		}
+		written = append(written, attached.Name)
+	}
+	before, err := d.accounts(f.name)
+	if err != nil {
+		return err
+	}
+	if err := d.writeAccounts(f.name, append(before, a)); err != nil {
+		return err
+	}
+	if err := f.save(); err != nil {
+		return errors.Join(err, d.writeAccounts(f.name, before))
+	}
+	return nil
 }

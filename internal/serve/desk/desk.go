@@ -3,6 +3,7 @@ package desk
 import (
 	"context"
 	"crypto/rand"
+	"crypto/sha256"
 	"crypto/subtle"
 	"errors"
 	"net/http"
@@ -14,7 +15,6 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/interview"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -24,6 +24,8 @@ import (
 type Office interface {
 	// Records returns the city's id and the newest revision of each of its records, the oldest first.
 	Records(ctx context.Context) (city string, records []interview.Record, err error)
+	// Attachment returns a published attachment. The caller checks its hash.
+	Attachment(ctx context.Context, sum [sha256.Size]byte) ([]byte, error)
 	// Duties returns the city's marks of today, and the rule book that gave them. It also lets read see the register.
 	Duties(ctx context.Context, city string, read func(*index.View, []rulebook.Mark) error) ([]rulebook.Mark, *rulebook.Book, error)
 	// Judge calls f with the verified register. It fails if a city is given whose log can't be read in full.
@@ -83,7 +85,6 @@ type Desk struct {
 	oversees bool           // the desk is the secretariat's, at that time
 	kept     *keptTable
 	sheet    *sheet
-	brought  brought
 	joining  joinPage
 	final    map[string]bool // the drafts whose receipts the witnesses have signed
 }
@@ -119,7 +120,7 @@ func routes() map[string]func(*visit) error {
 		"GET /late":                    (*visit).lateMembers,
 		"/late/{city}":                 (*visit).lateMember,
 		"/bring":                       (*visit).bring,
-		"POST /columns":                (*visit).columns,
+		"/columns":                     (*visit).columns,
 		"/new/{case}":                  (*visit).begin,
 		"GET /change/{kind}/{number}":  (*visit).change,
 		"GET /drafts/{name}":           (*visit).resume,
@@ -158,20 +159,21 @@ func (d *Desk) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, words.Match(r.Header.Get("Accept-Language")).Text("desk.forbidden"), http.StatusForbidden)
 		return
 	}
-	r.Body = http.MaxBytesReader(w, r.Body, importer.MaxInput)
 	http.StripPrefix(d.base, d.mux).ServeHTTP(w, r)
 }
 
 func (d *Desk) serve(w http.ResponseWriter, r *http.Request, page func(*visit) error) {
+	var uploads map[string]upload
 	var err error
 	if r.Method == http.MethodPost {
-		if err = r.ParseMultipartForm(importer.MaxInput); errors.Is(err, http.ErrNotMultipart) { //nolint:gosec // ServeHTTP bounds the body
-			err = r.ParseForm()
-		}
+		// A file that is too large is answered before it has arrived.
+		_ = http.NewResponseController(w).EnableFullDuplex() // Without it, the connection is closed instead.
+		uploads, err = readForm(w, r)
+		defer passOver(w, r)
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	v := &visit{Language: d.language, desk: d, w: w, r: r}
+	v := &visit{Language: d.language, desk: d, w: w, r: r, uploads: uploads, fetched: map[[sha256.Size]byte][]byte{}}
 	if v.Language == nil {
 		v.Language = words.Match(r.Header.Get("Accept-Language"))
 	}
@@ -209,5 +211,20 @@ func (v *visit) city(age time.Duration) *interview.City {
 	if ws.City == "" {
 		ws.City = d.known.city
 	}
-	return &interview.City{Workspace: ws, Now: d.opts.Now(), Records: d.known.records}
+	return &interview.City{Workspace: ws, Now: d.opts.Now(), Records: d.known.records, Attachment: v.attachment}
+}
+
+// attachment returns a published attachment. One page compares a list of places several times.
+func (v *visit) attachment(sum [sha256.Size]byte) ([]byte, error) {
+	if content, ok := v.fetched[sum]; ok {
+		return content, nil
+	}
+	const patience = 30 * time.Second
+	ctx, cancel := context.WithTimeout(v.r.Context(), patience)
+	defer cancel()
+	content, err := v.desk.opts.Office.Attachment(ctx, sum)
+	if err == nil {
+		v.fetched[sum] = content
+	}
+	return content, err
 }

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"mime"
+	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -14,8 +14,11 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/ledger/durable"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/interview"
+	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
 )
 
@@ -24,6 +27,7 @@ const (
 	extDraft     = ".yaml"
 	extReceipt   = ".receipt"
 	extPending   = ".pending"
+	extAccount   = ".account"        // see account; only the desk knows it
 	extOriginal  = ".yaml.original"  // a file with comments, before the desk first rewrote it
 	extDiscarded = ".yaml.discarded" // a draft that was thrown away
 )
@@ -53,19 +57,61 @@ func (d *Desk) exists(name string) bool {
 
 // ReadFile implements shorthand.Files. It reads nothing outside the folder.
 func (d *Desk) ReadFile(name string) ([]byte, error) {
+	return d.readFile(name, importer.MaxInput) // A table of sites is the largest file that a draft may name.
+}
+
+// Size implements shorthand.SizedFiles.
+func (d *Desk) Size(name string) (int64, error) {
 	root, err := os.OpenRoot(d.opts.Folder)
+	if err != nil {
+		return 0, err
+	}
+	defer func() { _ = root.Close() }() // only read
+	info, err := root.Stat(filepath.FromSlash(name))
+	if err != nil {
+		return 0, err
+	}
+	return info.Size(), nil
+}
+
+func (d *Desk) readFile(name string, limit int64) ([]byte, error) {
+	f, err := os.OpenInRoot(d.opts.Folder, filepath.FromSlash(name))
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = root.Close() }() // only read
-	return root.ReadFile(filepath.FromSlash(name))
+	defer func() { _ = f.Close() }() // only read
+	return userfile.ReadFrom(f, name, userfile.Exactly(limit))
 }
 
 func (d *Desk) writeFile(name string, content []byte) error {
+	mode := fs.FileMode(0o644)
 	if bytes.Contains(content, []byte("withheld:")) { // The file may contain the withheld value.
-		return durable.WriteFile(d.path(name), content, 0o600)
+		mode = 0o600
 	}
-	return durable.WriteFile(d.path(name), content, 0o644)
+	if err := durable.WriteFile(d.path(name), content, mode); err != nil {
+		return diskError{err}
+	}
+	return nil
+}
+
+// diskError says that a file could not be written.
+type diskError struct{ error }
+
+func (e diskError) Unwrap() error { return e.error }
+
+// errChanged says that a draft is no longer the one that a page was about.
+var errChanged = errors.New("the draft has changed")
+
+// saveTrouble says why a draft was not saved, and returns the status of the page. Only a fault of the
+// disk is the desk's own.
+func (v *visit) saveTrouble(err error) (*trouble, int) {
+	if _, ok := errors.AsType[diskError](err); ok {
+		return v.troubleOf("desk.error.unsaved", err), http.StatusInternalServerError
+	}
+	if errors.Is(err, errChanged) {
+		return &trouble{Text: v.Say("desk.error.changed")}, http.StatusConflict
+	}
+	return v.troubleOf("desk.error.unfit", err), http.StatusUnprocessableEntity
 }
 
 func (d *Desk) isPublished(name string) bool {
@@ -77,31 +123,34 @@ func (d *Desk) isSigned(name string) bool {
 }
 
 func isDraftName(name string) bool {
-	return filepath.IsLocal(name) && !strings.ContainsAny(name, `/\`) && !strings.HasPrefix(name, ".") && name+extDraft != shorthand.WorkspaceFile
+	return filepath.IsLocal(name) && !strings.ContainsAny(name, `/\`) && !strings.HasPrefix(name, ".") &&
+		name+extDraft != shorthand.WorkspaceFile && !strings.HasSuffix(name+extDraft, mapping.Suffix)
 }
 
 // freeName returns a name for a new file that no file and no published record has.
 func (v *visit) freeName(city *interview.City, name string) string {
 	return interview.Nickname(name, "", func(n string) bool {
-		return !isDraftName(n) || changeName.MatchString(n) || v.desk.exists(n+extDraft) || v.desk.exists(n+extReceipt) || city.Find(n) != nil
+		return !isDraftName(n) || changeName.MatchString(n) || v.desk.exists(n+extDraft) || v.desk.exists(n+extReceipt) ||
+			v.desk.exists(n+extAccount) || city.Find(n) != nil
 	})
 }
 
 // open reads a draft. age is how old the city's records may be.
 func (v *visit) open(name string, age time.Duration) (*file, error) {
-	return v.openFile(name, age, true)
+	return v.openRow(name, v.r.URL.Query().Get("row"), age, true)
 }
 
-// openFile is like open. Unless mustBeParsed is set, it may return a table as the last request left it.
-func (v *visit) openFile(name string, age time.Duration, mustBeParsed bool) (f *file, err error) {
+// openRow is like open for a row, or for the whole file if row is "". Unless mustBeParsed is set, it
+// may return a table as the last request left it.
+func (v *visit) openRow(name, row string, age time.Duration, mustBeParsed bool) (f *file, err error) {
 	if !isDraftName(name) {
 		return nil, errNotFound
 	}
-	f, changing := &file{visit: v, name: name, row: v.r.URL.Query().Get("row")}, ""
+	f, changing := &file{visit: v, name: name, row: row}, ""
 	if m := changeName.FindStringSubmatch(name); m != nil {
 		changing = m[1] + "/" + m[2]
 	}
-	if f.content, err = v.desk.ReadFile(name + extDraft); err != nil && (changing == "" || !errors.Is(err, fs.ErrNotExist)) {
+	if f.content, err = v.desk.readFile(name+extDraft, draft.MaxSource); err != nil && (changing == "" || !errors.Is(err, fs.ErrNotExist)) {
 		return nil, err
 	}
 	if city := v.city(age); !f.recall(city, mustBeParsed) {
@@ -146,6 +195,9 @@ func (f *file) save() error {
 	case len(text) == 0:
 		return os.Remove(f.desk.path(f.name + extDraft))
 	}
+	if err := f.writeMade(); err != nil {
+		return err
+	}
 	city := f.whole.City()
 	drafts, err := shorthand.ParseUnfinished(f.name+extDraft, text, city.Workspace, f.desk)
 	if err != nil {
@@ -170,12 +222,37 @@ func (f *file) saveAnswers(examples interview.Table) error {
 	if err != nil || bytes.Equal(text, f.content) {
 		return err
 	}
+	if err := f.writeMade(); err != nil {
+		return err
+	}
 	if examples != nil {
 		if _, err := shorthand.ParseUnfinished(f.name+extDraft, examples.Batch().Format(), f.whole.City().Workspace, f.desk); err != nil {
 			return err
 		}
 	}
 	return f.write(text)
+}
+
+// writeMade writes the lists that were made of a table which the draft's file named under sites.
+// The text that the desk writes names those lists instead.
+func (f *file) writeMade() error {
+	for _, d := range f.whole.Drafts {
+		for _, made := range d.Files {
+			if made.Content == nil {
+				continue
+			}
+			there, err := f.desk.ReadFile(made.Name)
+			if errors.Is(err, fs.ErrNotExist) && isDraftName(made.Name) {
+				err = f.desk.writeFile(made.Name, made.Content)
+			} else if err == nil && !bytes.Equal(there, made.Content) {
+				err = fmt.Errorf("the list of places would overwrite %s: move that file away", made.Name)
+			}
+			if err != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }
 
 // format returns the text of the draft's file.
@@ -218,14 +295,18 @@ func (v *visit) download() error {
 	if !isDraftName(name) {
 		return errNotFound
 	}
+	if v.r.FormValue("account") != "" {
+		all, err := v.desk.accounts(name)
+		if err != nil {
+			return err
+		}
+		return v.sendAccounts(name, all)
+	}
 	content, err := v.desk.ReadFile(name + ext)
 	if err != nil {
 		return err
 	}
-	v.w.Header().Set("Content-Type", "application/octet-stream")
-	v.w.Header().Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": name + ext}))
-	_, _ = v.w.Write(content) // An error means that the browser is gone.
-	return nil
+	return v.send(name+ext, content)
 }
 
 // discard renames a draft, so that a wrong click loses nothing.
@@ -236,6 +317,11 @@ func (v *visit) discard() error {
 	}
 	if err := os.Rename(d.path(name+extDraft), d.path(name+extDiscarded)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
+	}
+	if changeName.MatchString(name) { // The next change of the record gets the same name.
+		if err := d.writeAccounts(name, nil); err != nil {
+			return err
+		}
 	}
 	return v.goTo(v.Link("/"))
 }

@@ -33,6 +33,7 @@ type survey struct {
 // surveyed returns what the table lacks. Set f.survey to nil after changing an answer.
 func (f *file) surveyed() *survey {
 	if f.survey == nil {
+		f.rows.Settle()
 		open := f.rows.Columns()
 		f.survey = &survey{open, f.rows.States(open)}
 	}
@@ -58,7 +59,7 @@ func (f *file) recall(city *interview.City, mustBeParsed bool) bool {
 	if !bytes.Equal(k.content, f.content) || k.language != f.Language || mustBeParsed && !k.parsed || !isSameCity(whole.City(), city) {
 		return false
 	}
-	whole.City().Now = city.Now
+	whole.City().Now, whole.City().Attachment = city.Now, city.Attachment
 	f.whole, f.rows, f.survey = whole, k.rows, k.survey
 	return true
 }

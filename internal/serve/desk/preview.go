@@ -238,6 +238,9 @@ func (f *file) contents() (out []content) {
 		eachTranslation(d.Body.ProtoReflect(), func(t *declarationv1.Text) {
 			add(t.GetLang(), words.Own(t.GetValue(), t.GetLang()))
 		})
+		for _, line := range d.Account { // of a table that the file names under sites
+			c.More = append(c.More, words.Own(line, "en"))
+		}
 		for _, file := range d.Files {
 			add(f.Text("desk.check.file"), words.Own(file.Name, ""))
 		}

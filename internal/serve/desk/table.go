@@ -10,7 +10,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/interview"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -25,7 +24,7 @@ const (
 type tablePage struct {
 	*file
 	Seal     string
-	Heads    []*cell
+	Heads    []*tableCell
 	Rows     []tableRow
 	Stuck    []tableRow // rows without an open question that still lack something
 	Ready    []tableRow
@@ -34,17 +33,16 @@ type tablePage struct {
 	Action   string
 	Now      words.Phrase // the answer that is being changed, or nil
 	Step     words.Phrase // how far the officer is, or nil
-	Brought  brought
 }
 
 type tableRow struct {
 	link
 	Note  words.Phrase
-	Cells []*cell // nil where the row has its answer
+	Cells []*tableCell // nil where the row has its answer
 }
 
-// cell is the field of one question in one row, or for all rows.
-type cell struct {
+// tableCell is the field of one question in one row, or for all rows.
+type tableCell struct {
 	Name           string
 	Label, Mistake words.Phrase
 	Hint           words.Phrase
@@ -61,7 +59,7 @@ func (v *visit) table() error {
 	if v.desk.isSigned(name) {
 		return v.goTo(v.Link("/drafts/" + name + "/check"))
 	}
-	f, err := v.openFile(name, whileWriting, false)
+	f, err := v.openRow(name, v.r.URL.Query().Get("row"), whileWriting, false)
 	if err != nil {
 		return err
 	}
@@ -69,9 +67,6 @@ func (v *visit) table() error {
 		return v.goTo(f.Link(""))
 	}
 	p := &tablePage{file: f, Seal: sealOf(f.content), Action: v.desk.base + v.Here()}
-	if v.desk.brought.draft == f.name {
-		p.Brought = v.desk.brought
-	}
 	columns, err := p.columns()
 	switch {
 	case err != nil:
@@ -104,7 +99,7 @@ func (p *tablePage) take(columns []interview.Column) error {
 		return p.show(status, columns, mistakes)
 	}
 	if err := p.saveAnswers(examples); err != nil {
-		p.Trouble = p.troubleOf("desk.error.unsaved", err)
+		p.Trouble, _ = p.saveTrouble(err)
 		return p.show(status, columns, mistakes)
 	}
 	if len(mistakes) == 0 {
@@ -143,22 +138,6 @@ func (p *tablePage) columns() ([]interview.Column, error) {
 		}
 	}
 	return nil, errNotFound
-}
-
-// unreadCell leads to the row of a cell that the import has left out.
-type unreadCell struct {
-	interview.Unread
-	Row link
-}
-
-// Unread lists those cells.
-func (p *tablePage) Unread() (out []unreadCell) {
-	for i, b := range p.rows {
-		for _, u := range b.Unread() {
-			out = append(out, unreadCell{u, p.rowLink(i)})
-		}
-	}
-	return out
 }
 
 func (p *tablePage) rowLink(i int) link {
@@ -258,7 +237,7 @@ func (p *tablePage) fill(columns []interview.Column, mistakes map[string]words.P
 			if len(p.Rows) == maxRows {
 				continue
 			}
-			row := tableRow{p.rowLink(i), p.Own(b.Drafts[0].Body.GetDeployment().GetSummary()), make([]*cell, len(columns))}
+			row := tableRow{p.rowLink(i), p.Own(b.Drafts[0].Body.GetDeployment().GetSummary()), make([]*tableCell, len(columns))}
 			for n, c := range columns {
 				if c.Rows[i] != nil {
 					row.Cells[n] = p.cell(c, c.Rows[i], i, mistakes, menus)
@@ -282,10 +261,10 @@ func (p *tablePage) fill(columns []interview.Column, mistakes map[string]words.P
 	}
 }
 
-func (p *tablePage) cell(c interview.Column, q *interview.Question, row int, mistakes map[string]words.Phrase, menus menus) *cell {
+func (p *tablePage) cell(c interview.Column, q *interview.Question, row int, mistakes map[string]words.Phrase, menus menus) *tableCell {
 	name := cellName(c, row)
 	sent := p.r.PostForm[name]
-	out := &cell{Name: name, Label: c.Label, Mistake: mistakes[name], All: row == allRows, Value: p.r.PostForm.Get(name)}
+	out := &tableCell{Name: name, Label: c.Label, Mistake: mistakes[name], All: row == allRows, Value: p.r.PostForm.Get(name)}
 	out.Many = q.IsList() || p.Now != nil && q.Many && q.Options != nil
 	switch {
 	case out.All && q.TakesUnknown():
@@ -348,8 +327,7 @@ func (m menus) get(key menu, choices func() []choice) template.HTML {
 
 // isReadyImport reports whether the request is about a table whose rows are all complete, and still marked as imported.
 func (f *file) isReadyImport() bool {
-	return f.IsTable() && f.Batch.Drafts[0].Provenance == declaration.ImportedByCity &&
-		!slices.ContainsFunc(f.surveyed().states, func(s interview.State) bool { return !s.IsComplete() })
+	return f.IsTable() && slices.ContainsFunc(f.rows, (*interview.Batch).IsAdoptable) && f.rows.IsComplete()
 }
 
 // splitOffReady moves the complete rows into a file of their own, as the city's own declarations.
@@ -382,6 +360,9 @@ func (f *file) splitOff(suffix, page string, moves func(row int) bool) error {
 	to := f
 	if moved != nil && rest != nil { // The new file comes first: a crash then leaves rows twice, and loses none.
 		to = &file{visit: f.visit, name: f.freeName(f.city(whileWriting), f.name+suffix), rows: moved}
+		if err := f.desk.shareAccounts(f.name, to.name); err != nil {
+			return err
+		}
 		if err := to.save(); err != nil {
 			return err
 		}

@@ -3,6 +3,7 @@ package desk
 import (
 	"bytes"
 	"cmp"
+	"crypto/sha256"
 	"embed"
 	"errors"
 	"html/template"
@@ -12,6 +13,7 @@ import (
 	"net/url"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -32,9 +34,11 @@ type visit struct {
 	Trouble *trouble
 	Data    any
 
-	desk *Desk
-	w    http.ResponseWriter
-	r    *http.Request
+	desk    *Desk
+	w       http.ResponseWriter
+	r       *http.Request
+	uploads map[string]upload            // by their fields
+	fetched map[[sha256.Size]byte][]byte // see attachment
 }
 
 // trouble is an error in words. Details are in English.
@@ -80,9 +84,11 @@ func (v *visit) show(status int, name string, title words.Phrase, data any) erro
 		}
 	}
 	v.w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	v.w.WriteHeader(status)
 	page := bytes.ReplaceAll(b.Bytes(), []byte("\r\n"), []byte("\n")) // Browsers submit line ends as CRLF.
-	_, _ = v.w.Write(bytes.Map(web.Inert, page))                      // An error means that the browser is gone.
+	page = bytes.Map(web.Inert, page)
+	v.w.Header().Set("Content-Length", strconv.Itoa(len(page)))
+	v.w.WriteHeader(status)
+	_, _ = v.w.Write(page) // An error means that the browser is gone.
 	return nil
 }
 
@@ -94,7 +100,10 @@ func (*visit) notFound() error { return errNotFound }
 func (v *visit) fail(err error) {
 	status, id := http.StatusInternalServerError, "desk.error.other"
 	_, isDraft := errors.AsType[draft.Problems](err)
+	limit, isLarge := isTooLarge(err)
 	switch {
+	case isLarge:
+		status, id = http.StatusRequestEntityTooLarge, "desk.error.large"
 	case errors.Is(err, interview.ErrUnknownRecord) && v.desk.known.err != nil:
 		status, id, err = http.StatusServiceUnavailable, "desk.error.offline", v.desk.known.err
 	case errors.Is(err, errNotFound), errors.Is(err, fs.ErrNotExist), errors.Is(err, interview.ErrUnknownRecord):
@@ -103,9 +112,19 @@ func (v *visit) fail(err error) {
 		status, id = http.StatusUnprocessableEntity, "desk.error.file"
 	}
 	v.Trouble = nil
-	if err := v.show(status, "error", v.Say(id), v.troubleOf(id+".help", err)); err != nil {
+	why := v.troubleOf(id+".help", err)
+	why.Text = v.Say(id+".help", "size", v.Number(int(limit>>20)))
+	if err := v.show(status, "error", v.Say(id), why); err != nil {
 		http.Error(v.w, err.Error(), http.StatusInternalServerError)
 	}
+}
+
+// send sends a file to be saved.
+func (v *visit) send(name string, content []byte) error {
+	v.w.Header().Set("Content-Type", "application/octet-stream")
+	v.w.Header().Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": name}))
+	_, _ = v.w.Write(content) // An error means that the browser is gone.
+	return nil
 }
 
 func (v *visit) posted() bool { return v.r.Method == http.MethodPost }

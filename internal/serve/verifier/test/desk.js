@@ -175,6 +175,7 @@ test("a spreadsheet is completed in a table", async (t) => {
   for (const [label, value] of [["What kind of system", "algorithm"], ["Naam", "name"], ["Doel", "summary"], ["Sinds", "start"]]) {
     await page.getByLabel(label).selectOption(value);
   }
+  await o.press("Show what my changes do", /Rows used\s+4/);
   await o.press("Continue", /0 of 4 drafts are complete/);
   for (const name of [/Bridge/, /Bin/, /Facial/]) await page.getByRole("row", { name }).getByRole("combobox").first().selectOption({ index: 1 });
   await o.press("Save these answers", /Go on with only the rows that have this answer \(3\)/);

@@ -1,0 +1,301 @@
+package desk
+
+import (
+	"bytes"
+	"encoding/csv"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/interview"
+	"github.com/cityproof/cityproof/internal/register/mapping"
+	"github.com/cityproof/cityproof/internal/register/table"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// account says what became of every row, column and cell of a file. The accounts of a draft are
+// kept beside it, as a JSON list, so that they can be shown when it is signed.
+type account struct {
+	File string `json:"file"`
+	// Rows is Used and the length of Left together.
+	Rows      int `json:"rows"`
+	Used      int `json:"used"`
+	Systems   int `json:"systems"`
+	Copied    int `json:"copied"`    // of the systems: those of other owners
+	Published int `json:"published"` // systems that got no draft, because the city has them already
+	Places    int `json:"places"`
+	Devices   int `json:"devices"`
+	// Split says that the draft has only some of the file's systems.
+	Split bool `json:"split,omitempty"`
+
+	Left          []importer.Left      `json:"left"`
+	NotRows       []importer.Left      `json:"not_rows"`
+	Columns       []importer.ColumnUse `json:"columns"`
+	NotUnderstood []importer.Cell      `json:"not_understood"`
+	Remarks       []importer.Cell      `json:"remarks"`
+	MoreRemarks   int                  `json:"more_remarks,omitempty"`
+}
+
+// leftAsPublished is the desk's own reason to leave a row out.
+const leftAsPublished importer.Reason = "published"
+
+func newAccount(file string, r *importer.Report) *account {
+	a := &account{File: file, Rows: r.Rows, Used: r.Used, Places: r.Places, Devices: r.Devices,
+		Left: r.Left, NotRows: r.NotRows, Columns: r.Columns, NotUnderstood: r.NotUnderstood, MoreRemarks: r.MoreProblems}
+	for _, p := range r.Problems {
+		a.Remarks = append(a.Remarks, importer.Cell{Line: p.Line, Sheet: p.Sheet, Column: p.Column, Value: p.Value, Rows: 1, Why: p.Why})
+	}
+	return a
+}
+
+// addPublished notes a system that the city has already. isRow says that it was made of one row.
+func (a *account) addPublished(line int, name string, isRow bool) {
+	a.Published++
+	if isRow {
+		a.Used--
+		a.Left = append(a.Left, importer.Left{Line: line, Reason: leftAsPublished, Text: name, Why: "a system of this name is published already"})
+	}
+}
+
+// count takes the sums from the systems that get a draft.
+func (a *account) count(rows interview.Table) {
+	a.Systems, a.Places, a.Devices = len(rows), 0, 0
+	for _, row := range rows {
+		body := row.Drafts[0].Body
+		a.Places += declaration.CountSites(body)
+		a.Devices += int(body.GetDeployment().GetUnits())
+		if row.IsCopied() {
+			a.Copied++
+		}
+	}
+}
+
+// gist returns what the officer must have read before drafts are made. It lacks the columns,
+// because the officer chooses those on the same page.
+func (a *account) gist() string {
+	return fmt.Sprint(a.Rows, a.Used, a.Systems, a.Copied, a.Published, a.Places, a.Devices, a.Left, a.NotUnderstood, a.Remarks)
+}
+
+// accounts returns those of the files that a draft was made from.
+func (d *Desk) accounts(name string) (all []*account, err error) {
+	const most = 1 << 30 // A line takes some 200 bytes, and a file has at most 500,000 rows.
+	content, err := d.readFile(name+extAccount, most)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	if err == nil {
+		err = json.Unmarshal(content, &all)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("reading %s%s, without which the draft can be signed too: %w", name, extAccount, err)
+	}
+	return slices.DeleteFunc(all, func(a *account) bool { return a == nil }), nil
+}
+
+func (d *Desk) writeAccounts(name string, all []*account) error {
+	if len(all) == 0 {
+		if err := os.Remove(d.path(name + extAccount)); !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+		return nil
+	}
+	content, err := json.Marshal(all)
+	if err != nil {
+		return err
+	}
+	return d.writeFile(name+extAccount, content)
+}
+
+// shareAccounts gives a draft that is split off another the same accounts.
+func (d *Desk) shareAccounts(from, to string) error {
+	all, err := d.accounts(from)
+	if err != nil {
+		return err
+	}
+	for _, a := range all {
+		a.Split = true
+	}
+	return errors.Join(d.writeAccounts(to, all), d.writeAccounts(from, all))
+}
+
+// accountView is the data of the template "account".
+type accountView struct {
+	File     words.Phrase
+	Sums     []sum
+	Notes    []words.Phrase
+	Lists    []accountList
+	Unused   words.Phrase // the columns, or nil
+	Download string
+}
+
+type sum struct {
+	Number string
+	Label  words.Phrase
+}
+
+// accountList is the lines that have one reason.
+type accountList struct {
+	Title words.Phrase
+	Lines []accountLine
+	More  int
+}
+
+type accountLine struct {
+	Line, Text words.Phrase
+	Why        string // in English
+}
+
+// maxListed is how many lines of one list a page shows. The download has all.
+const maxListed = 100
+
+// Accounts returns those of the draft, or nil for one row of it.
+func (f *file) Accounts() (out []*accountView, err error) {
+	if f.row != "" {
+		return nil, nil
+	}
+	all, err := f.desk.accounts(f.name)
+	for _, a := range all {
+		out = append(out, f.viewOf(a, f.visit.Link("/drafts/"+f.name+"/file", "account", "1")))
+	}
+	return out, err
+}
+
+func (v *visit) viewOf(a *account, download string) *accountView {
+	view := &accountView{File: v.Quote(words.Own(a.File, "")), Download: download}
+	for i, n := range []int{a.Rows, a.Used, len(a.Left), a.Systems, a.Places, a.Devices} {
+		if id := strings.Fields("rows used left systems places devices")[i]; n > 0 || i < 3 {
+			view.Sums = append(view.Sums, sum{v.Number(n), v.Say("desk.account." + id)})
+		}
+	}
+	if a.Published > 0 {
+		view.Notes = append(view.Notes, v.Say("desk.table.known", "count", v.Number(a.Published)))
+	}
+	if a.Copied > 0 {
+		view.Notes = append(view.Notes, v.Say("desk.account.copied", "count", v.Number(a.Copied)))
+	}
+	if a.Split {
+		view.Notes = append(view.Notes, v.Say("desk.account.split"))
+	}
+	var unused []words.Phrase
+	for _, c := range a.Columns {
+		if c.Field.Path() == "" && c.Field != mapping.Filter {
+			unused = append(unused, v.Quote(words.Own(c.Head, "")))
+		}
+	}
+	if unused != nil {
+		view.Unused = v.List(unused...)
+	}
+	view.Lists = slices.Concat(v.leftLists("desk.account.left.list", a.Left), v.cellList("desk.account.cells", a.NotUnderstood, 0),
+		v.cellList("desk.account.remarks", a.Remarks, a.MoreRemarks), v.leftLists("desk.account.other", a.NotRows))
+	return view
+}
+
+func (v *visit) lineOf(line int, sheet string) words.Phrase {
+	if line == 0 {
+		return nil
+	}
+	at := v.Say("desk.account.line", "line", strconv.Itoa(line))
+	if sheet != "" {
+		return slices.Concat(words.Own(sheet, ""), words.Plain(" · "), at)
+	}
+	return at
+}
+
+func (v *visit) reasonOf(l importer.Left) words.Phrase {
+	if id := "desk.left." + string(l.Reason); v.Has(id) {
+		return v.Say(id)
+	}
+	return words.Own(l.Why, "en")
+}
+
+// leftLists groups lines by the reason for which they are in no draft.
+func (v *visit) leftLists(title string, all []importer.Left) (out []accountList) {
+	places := map[importer.Reason]int{}
+	var firsts []importer.Left
+	for _, l := range all {
+		at, known := places[l.Reason]
+		if !known {
+			at, places[l.Reason] = len(out), len(out)
+			out, firsts = append(out, accountList{}), append(firsts, l)
+		}
+		line := accountLine{Text: words.Own(l.Text, "")}
+		if l.Reason == importer.Repeat || l.Reason == importer.SameID || l.Reason == importer.Reason(table.Total) {
+			line.Why = l.Why // It names the other line.
+		}
+		if len(out[at].Lines) == maxListed {
+			out[at].More++
+			continue
+		}
+		line.Line = v.lineOf(l.Line, l.Sheet)
+		out[at].Lines = append(out[at].Lines, line)
+	}
+	for i, list := range out {
+		out[i].Title = v.Say(title, "reason", v.reasonOf(firsts[i]), "count", v.Number(len(list.Lines)+list.More))
+	}
+	return out
+}
+
+// cellList lists cells with their values. more is how many the importer has only counted.
+func (v *visit) cellList(title string, all []importer.Cell, more int) []accountList {
+	if len(all) == 0 {
+		return nil
+	}
+	list, cells := accountList{More: more}, more
+	for i, c := range all {
+		cells += max(c.Rows, 1)
+		if i >= maxListed {
+			list.More += max(c.Rows, 1)
+			continue
+		}
+		line := accountLine{v.lineOf(c.Line, c.Sheet), words.Own(c.Value, ""), c.Why}
+		if c.Column != "" {
+			line.Text = v.Say("pages.pair", "name", words.Own(c.Column, ""), "value", line.Text)
+		}
+		if c.Rows > 1 {
+			line.Line = v.Say("desk.account.lines", "line", line.Line, "count", v.Number(c.Rows-1))
+		}
+		if c.Field.Terms() != nil && strings.Contains(c.Why, "mapping") { // The command's way out is not the desk's.
+			line.Why = "it is no known term"
+		}
+		list.Lines = append(list.Lines, line)
+	}
+	list.Title = v.Say(title, "count", v.Number(cells))
+	return []accountList{list}
+}
+
+// sendAccounts sends every line of some accounts as a spreadsheet.
+func (v *visit) sendAccounts(name string, all []*account) error {
+	b := bytes.NewBufferString("\ufeff") // Without this mark, Excel garbles UTF-8.
+	w := csv.NewWriter(b)
+	_ = w.Write(strings.Fields("file what sheet line rows column value why")) // A buffer takes everything.
+	for _, a := range all {
+		write := func(what string, c importer.Cell) {
+			_ = w.Write([]string{words.Cell(a.File), what, words.Cell(c.Sheet), strconv.Itoa(c.Line), strconv.Itoa(c.Rows),
+				words.Cell(c.Column), words.Cell(c.Value), words.Cell(c.Why)})
+		}
+		for _, l := range a.Left {
+			write("row left out", importer.Cell{Sheet: l.Sheet, Line: l.Line, Rows: 1, Value: l.Text, Why: v.reasonOf(l).String()})
+		}
+		for _, l := range a.NotRows {
+			write("no row", importer.Cell{Sheet: l.Sheet, Line: l.Line, Value: l.Text, Why: v.reasonOf(l).String()})
+		}
+		for _, c := range a.NotUnderstood {
+			write("not understood", c)
+		}
+		for _, c := range a.Remarks {
+			write("remark", c)
+		}
+		for _, c := range a.Columns {
+			write("column", importer.Cell{Rows: c.Filled, Column: c.Head, Value: string(c.Field)})
+		}
+	}
+	w.Flush()
+	return v.send(name+"-account.csv", b.Bytes())
+}

@@ -1,0 +1,214 @@
+package desk
+
+import (
+	"errors"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/register/cell"
+	"github.com/cityproof/cityproof/internal/register/coordinates"
+	"github.com/cityproof/cityproof/internal/register/mapping"
+)
+
+// This file takes the form of templates/columns.html.
+
+// columns takes what the officer says about the uploaded table. It makes the drafts once the page
+// that was sent has shown their account. Until then it shows that page again.
+func (v *visit) columns() error {
+	s, form := v.desk.sheet, v.r.PostForm
+	if s == nil {
+		return v.goTo(v.Link("/bring"))
+	}
+	if !v.posted() {
+		p := v.newColumnsPage(s)
+		if v.r.FormValue("account") != "" && p.result != nil {
+			return v.sendAccounts(stemOf(s.name), []*account{p.result.account})
+		}
+		return p.show(http.StatusOK)
+	}
+	isProgram := !form.Has("shown") // It sends only case and column, and reads no account.
+	switch {
+	case isProgram && (s.in.Table == nil || len(form["column"]) != len(s.in.Table.Columns)):
+		return v.goTo(v.Link("/bring"))
+	case !isProgram && form.Get("form") != s.layout():
+		v.Trouble = &trouble{Text: v.Say("desk.columns.stale")}
+		return v.newColumnsPage(s).show(http.StatusConflict)
+	case isProgram && s.target == nil && slices.Contains(form["column"], string(mapping.Name)):
+		s.in.Mapping.Rows = mapping.Systems
+	}
+	if err := v.takeChoices(s, isProgram); err != nil {
+		v.Trouble = v.troubleOf("desk.columns.unread", err)
+		return v.newColumnsPage(s).show(http.StatusUnprocessableEntity)
+	}
+	p := v.newColumnsPage(s)
+	switch {
+	case form.Has("again"):
+		return p.show(http.StatusOK)
+	case p.Lacks != nil:
+		v.Trouble = p.Lacks
+		return p.show(http.StatusUnprocessableEntity)
+	case !isProgram && form.Get("shown") != p.Shown:
+		p.IsNew = true
+		return p.show(http.StatusOK)
+	}
+	return p.finish()
+}
+
+// takeChoices changes the sheet's mapping as the form says.
+func (v *visit) takeChoices(s *sheet, isProgram bool) error {
+	form, m := v.r.PostForm, s.in.Mapping.Clone()
+	m.Type = typeNamed(form.Get("case"))
+	m.Name = strings.TrimSpace(form.Get("name"))
+	s.replace = form.Has("replace")
+	edits := map[string]mapping.Field{}
+	if s.in.Table != nil && len(form["column"]) == len(s.in.Table.Columns) {
+		for i, c := range s.in.Table.Columns {
+			if f := fieldNamed(form["column"][i]); m.Column(c.Head) != nil && (f != m.Column(c.Head).To || isProgram) {
+				edits[c.Head], s.edits[c.Head] = f, f
+			}
+		}
+	}
+	if !isProgram {
+		if err := v.takeDetails(s, m); err != nil {
+			return err
+		}
+		if v.takeReading(s, m) || s.in.Table == nil {
+			return v.read(s, m)
+		}
+	}
+	give(m, edits)
+	s.ownersSaid = s.ownersSaid && m.Own != nil
+	v.guess(s, m)
+	return nil
+}
+
+// takeReading takes the settings after which the file must be read again, and reports whether one has changed.
+func (v *visit) takeReading(s *sheet, m *mapping.Mapping) bool {
+	form, t := v.r.PostForm, s.in.Table
+	if t == nil {
+		return false
+	}
+	changed := func(name, was string) bool { return form.Has(name) && form.Get(name) != was }
+	was := *m
+	if header, err := strconv.Atoi(strings.TrimSpace(form.Get("header"))); err == nil && header > 0 && header != t.HeaderRow {
+		m.Header = header
+	}
+	if changed("sheet", sheetsOf(t)) {
+		m.Sheet, m.Header = form.Get("sheet"), 0
+	}
+	if changed("encoding", t.Encoding) {
+		m.Encoding = form.Get("encoding")
+	}
+	if rows := mapping.Rows(form.Get("rows")); s.target == nil && rows != m.Rows && (rows == mapping.Systems || rows == mapping.Places) {
+		m.Rows = rows
+		clear(s.edits) // A head means something else for a place than for a system.
+	}
+	m.Hidden = form.Has("hidden")
+	return m.Header != was.Header || m.Sheet != was.Sheet || m.Encoding != was.Encoding || m.Rows != was.Rows || m.Hidden != was.Hidden
+}
+
+// takeDetails takes the answers to the open questions, and what the form says of dates, units,
+// coordinates, values and owners.
+func (v *visit) takeDetails(s *sheet, m *mapping.Mapping) error {
+	form := v.r.PostForm
+	if order := cell.Order(form.Get("dates")); order != orderOf(m) && slices.Contains(orders, order) {
+		for i, c := range m.Columns {
+			if c.To.IsDate() {
+				m.Columns[i].Dates = order
+			}
+		}
+	}
+	if form.Has("coordinates") {
+		if form.Has("exchanged") != (m.Exchanged != nil && *m.Exchanged) {
+			m.Exchanged = new(form.Has("exchanged"))
+		}
+		if err := setSystem(m, form.Get("coordinates")); err != nil {
+			return err
+		}
+	}
+	for i, c := range m.Columns {
+		if unit := cell.Unit(form.Get(unitName(c.Head))); slices.Contains(units, unit) {
+			m.Columns[i].Unit = unit
+		}
+		for value := range c.Values {
+			name := valueName(c.Head, value)
+			if term := form.Get(name); form.Has(name) && (term == "" || slices.Contains(c.To.Terms(), term)) {
+				c.Values[value] = term
+			}
+		}
+	}
+	for _, q := range s.in.Questions {
+		switch answer := form.Get(questionName(q)); {
+		case hasReading(q, answer):
+			m.Answer(q, answer)
+		case q.Setting == mapping.Coordinates && answer != "":
+			if err := setSystem(m, answer); err != nil {
+				return err
+			}
+		}
+	}
+	if form.Has("only") {
+		s.only = form.Get("only")
+	}
+	return v.takeOwners(s, m)
+}
+
+func setSystem(m *mapping.Mapping, code string) error {
+	system, err := coordinates.Lookup(strings.TrimSpace(code))
+	if err == nil {
+		m.Coordinates = system.Code
+	}
+	return err
+}
+
+// The values of the field own, beside the places of owners in their list.
+const allOwners, noOwner = "all", "none"
+
+func (v *visit) takeOwners(s *sheet, m *mapping.Mapping) error {
+	ticked := map[string]bool{}
+	for _, value := range v.r.PostForm["own"] {
+		ticked[value] = true
+	}
+	if ticked[noOwner] && len(ticked) > 1 {
+		return errors.New(v.Text("desk.wrong.none"))
+	}
+	s.ownersSaid = len(ticked) > 0
+	m.Own = []string{}
+	for i, name := range s.owners() {
+		if ticked[allOwners] || ticked[strconv.Itoa(i)] {
+			m.Own = append(m.Own, name)
+		}
+	}
+	return nil
+}
+
+var (
+	orders = []cell.Order{cell.DayFirst, cell.MonthFirst, cell.YearFirst}
+	units  = []cell.Unit{cell.Hours, cell.Days, cell.Weeks, cell.Months, cell.Years}
+)
+
+// orderOf returns the order that all columns of dates have in common, or "". Columns that need none don't count.
+func orderOf(m *mapping.Mapping) (order cell.Order) {
+	for _, c := range m.Columns {
+		switch {
+		case !c.To.IsDate() || c.Dates == "":
+		case c.Dates == mapping.Mixed || order != "" && order != c.Dates:
+			return ""
+		default:
+			order = c.Dates
+		}
+	}
+	return order
+}
+
+// These name the fields of the form. A head may hold any character, so it stands there as a hash.
+
+func questionName(q mapping.Question) string {
+	return elementID(strings.Join([]string{"question", string(q.Setting), q.Column, string(q.Field)}, "\x00"))
+}
+
+func unitName(head string) string { return elementID("unit\x00" + head) }
+
+func valueName(head, value string) string { return elementID("value\x00" + head + "\x00" + value) }

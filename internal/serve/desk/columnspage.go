@@ -1,0 +1,486 @@
+package desk
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"html"
+	"html/template"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/register/canonical"
+	"github.com/cityproof/cityproof/internal/register/coordinates"
+	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/mapping"
+	"github.com/cityproof/cityproof/internal/register/table"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// columnsPage is the data of templates/columns.html.
+type columnsPage struct {
+	*visit
+	File     string
+	Register string // the title of the known register that the file is of, or ""
+	Form     string // see sheet.layout
+	// Shown identifies the account and the questions of the page. No draft is made before the
+	// officer has sent a page with the same ones.
+	Shown string
+	IsNew bool // the page is shown again, because the choices have changed the account
+
+	Heads    []string
+	Rows     []firstRow
+	Asks     []*setting // what the file does not settle
+	Unknown  []valueList
+	Known    []valueList
+	Settings []*setting // how the file was read
+	Columns  []column
+	Account  *accountView
+	Lacks    *trouble // what keeps the sheet from giving drafts, or nil
+
+	sheet  *sheet
+	result *result
+}
+
+type firstRow struct {
+	Line  int
+	Cells []string
+}
+
+// setting is one field of the page. Kind is the name of its element: menu, radio, checkbox, text or number.
+type setting struct {
+	Kind, Name, Value string
+	Label, Hint       words.Phrase
+	Choices           []choice
+	Needed            bool
+}
+
+// column asks for the meaning of one column.
+type column struct {
+	Head, Examples words.Phrase
+	Options        template.HTML
+	Unit           *setting
+	Unused         bool
+}
+
+// valueList asks for the terms that some values of a column stand for.
+type valueList struct {
+	Head   words.Phrase
+	Values []*setting
+}
+
+// layout identifies what the fields of the sheet's form stand for, so that a page in another tab or
+// behind the browser's back button can't give its answers to other columns or owners.
+func (s *sheet) layout() string {
+	var columns []table.Column
+	if s.in.Table != nil {
+		columns = s.in.Table.Columns
+	}
+	return sealOf(fmt.Append(nil, s.id, columns, s.in.Mapping.Rows, s.owners()))
+}
+
+func (v *visit) newColumnsPage(s *sheet) *columnsPage {
+	p := &columnsPage{visit: v, sheet: s, File: s.name, Form: s.layout()}
+	for _, q := range s.in.Questions {
+		p.Asks = append(p.Asks, p.question(q))
+	}
+	if s.in.Table != nil {
+		p.addRows()
+		p.addAsks()
+		p.addSettings()
+		p.addColumns()
+	}
+	if p.Lacks = p.settle(); p.Lacks == nil {
+		p.Account = v.viewOf(p.result.account, v.Link("/columns", "account", "1"))
+		var unknown []string
+		for _, list := range p.Unknown {
+			for _, value := range list.Values {
+				unknown = append(unknown, value.Name)
+			}
+		}
+		p.Shown = sealOf(fmt.Append(nil, p.Form, unknown, p.result.account.gist()))
+	}
+	if s.in.Table != nil && s.target == nil && s.in.Mapping.Type == "" && !s.in.Mapping.Has(mapping.Type) && !s.in.IsRegister() {
+		// This comes last, because the account does not depend on it.
+		p.Asks[slices.IndexFunc(p.Asks, func(ask *setting) bool { return ask.Name == "case" })].Needed = true
+		p.Lacks = cmp.Or(p.Lacks, &trouble{Text: v.Say("desk.columns.open")})
+	}
+	return p
+}
+
+// settle works out what the sheet gives, or says what keeps it from that.
+func (p *columnsPage) settle() *trouble {
+	if slices.ContainsFunc(p.Asks, func(s *setting) bool { return s.Needed }) {
+		return &trouble{Text: p.Say("desk.columns.open")}
+	}
+	var err error
+	p.result, err = p.apply(p.sheet)
+	switch {
+	case errors.Is(err, importer.ErrNoKnownColumn) && p.sheet.in.Mapping.Rows == mapping.Places:
+		return &trouble{Text: p.Say("desk.columns.missing.places")}
+	case errors.Is(err, importer.ErrNoKnownColumn):
+		return &trouble{Text: p.Say("desk.columns.missing")}
+	case err != nil:
+		return p.troubleOf("desk.columns.unread", err)
+	}
+	return nil
+}
+
+func (p *columnsPage) show(status int) error {
+	title := p.Say("desk.columns.how")
+	if t := p.sheet.in.Table; t != nil {
+		title = p.Say("desk.columns", "n", len(t.Rows))
+	}
+	return p.visit.show(status, "columns", title, p)
+}
+
+// maxCell is how many bytes of a cell the page shows.
+const maxCell = 90
+
+func (p *columnsPage) addRows() {
+	const most = 5
+	t := p.sheet.in.Table
+	for _, c := range t.Columns {
+		p.Heads = append(p.Heads, canonical.Clip(c.Head, maxCell))
+	}
+	for _, row := range t.Rows[:min(len(t.Rows), most)] {
+		shown := firstRow{row.Line, make([]string, len(t.Columns))}
+		for i, text := range row.All() {
+			shown.Cells[i] = canonical.Clip(text, maxCell)
+		}
+		p.Rows = append(p.Rows, shown)
+	}
+	for _, f := range importer.Formats() {
+		if p.sheet.in.IsRegister() && f.Name == p.sheet.in.Format {
+			p.Register = f.Title
+		}
+	}
+}
+
+func (p *columnsPage) quote(text string) words.Phrase { return p.Quote(words.Own(text, "")) }
+
+// question asks where two readings fit.
+func (p *columnsPage) question(q mapping.Question) *setting {
+	s := &setting{Kind: "radio", Name: questionName(q), Needed: true}
+	s.Label = p.Say("desk.ask."+string(q.Setting), "column", p.quote(q.Column), "value", p.quote(q.Value), "field", p.Quote(p.fieldLabel(q.Field)))
+	if len(q.Readings) == 0 {
+		s.Kind, s.Hint = "text", p.Say("desk.ask.coordinates.hint")
+	}
+	for _, r := range q.Readings {
+		c := choice{Value: r.Value, Label: words.Own(r.Value, ""), Hint: words.Own(r.Example, "")}
+		switch q.Setting {
+		case mapping.Dates:
+			c.Label, c.Hint = words.Plain(p.Date(r.Example)), p.Say("desk.setting.dates."+r.Value)
+		case mapping.Unit:
+			c.Label = p.Say("desk.unit." + r.Value)
+		case mapping.Exchanged:
+			c.Label = p.Say("desk.option." + r.Value)
+		case mapping.Encoding: // A clerk knows the right words, and not the name of a code page.
+			c.Label, c.Hint = c.Hint, c.Label
+		default:
+		}
+		if r.Example == "" {
+			c.Label, c.Hint = or(c.Label, c.Hint), nil
+		}
+		s.Choices = append(s.Choices, c)
+	}
+	return s
+}
+
+func or(first, second words.Phrase) words.Phrase {
+	if first.String() != "" {
+		return first
+	}
+	return second
+}
+
+// addAsks adds what no file can say: what its rows are about, whose they are, and whether to use what it hides.
+func (p *columnsPage) addAsks() {
+	s, m := p.sheet, p.sheet.in.Mapping
+	if s.target == nil {
+		kinds := &setting{Kind: "menu", Name: "case", Label: p.Say("desk.columns.case"), Choices: []choice{{}}}
+		for _, term := range mapping.Type.Terms() {
+			kinds.Choices = append(kinds.Choices, choice{Value: cmp.Or(caseNames[term], term), Label: p.termLabel(mapping.Type, term), Chosen: term == m.Type})
+		}
+		if m.Has(mapping.Type) {
+			kinds.Hint = p.Say("desk.columns.case.hint")
+		}
+		p.Asks = append(p.Asks, kinds)
+	}
+	if s.target == nil && m.Rows == mapping.Places && !m.Has(mapping.Name) {
+		p.Asks = append(p.Asks, &setting{Kind: "text", Name: "name", Value: m.Name, Label: p.Say("desk.q.name"), Hint: p.Say("desk.ask.name.hint")})
+	}
+	if s.target != nil && s.target.places > 0 {
+		p.Asks = append(p.Asks, p.replacing())
+	}
+	if all := s.organisations(); len(all) > 1 { // A city must not declare others' systems as its own.
+		only := &setting{Kind: "menu", Name: "only", Label: p.Say("desk.bring.only"), Choices: []choice{{}}, Needed: s.only == ""}
+		for _, o := range all {
+			if o.Name != "" {
+				only.Choices = append(only.Choices, choice{Value: o.Name, Label: words.Own(fmt.Sprintf("%s (%d)", o.Name, o.Rows), ""), Chosen: o.Name == s.only})
+			}
+		}
+		p.Asks = append(p.Asks, only)
+	}
+	if owners := s.owners(); owners != nil {
+		p.Asks = append(p.Asks, p.owners(owners))
+	}
+	if hidden := p.hidden(); hidden != nil || m.Hidden {
+		p.Asks = append(p.Asks, &setting{Kind: "checkbox", Name: "hidden", Label: p.Say("desk.ask.hidden"), Hint: p.Say("desk.ask.hidden.hint"),
+			Choices: []choice{{Value: "yes", Label: p.Say("desk.ask.hidden.yes"), Hint: hidden, Chosen: m.Hidden}}})
+	}
+}
+
+func (p *columnsPage) owners(all []string) *setting {
+	const most = 1000 // Each is a field of the form, and a form has at most 10,000.
+	own := map[string]bool{}
+	for _, name := range p.sheet.in.Mapping.Own {
+		own[name] = true
+	}
+	isAll := !slices.ContainsFunc(all, func(name string) bool { return !own[name] })
+	isNone := !slices.ContainsFunc(all, func(name string) bool { return own[name] })
+	s := &setting{Kind: "checkbox", Name: "own", Label: p.Say("desk.ask.owners"), Hint: p.Say("desk.ask.owners.hint"), Needed: isNone && !p.sheet.ownersSaid}
+	if len(all) > 1 {
+		s.Choices = []choice{{Value: allOwners, Label: p.Say("desk.ask.owners.all"), Chosen: isAll}}
+	}
+	for i, name := range all[:min(len(all), most)] {
+		s.Choices = append(s.Choices, choice{Value: strconv.Itoa(i), Label: words.Own(canonical.Clip(name, 2*maxCell), ""), Chosen: own[name] && (!isAll || len(all) == 1)})
+	}
+	s.Choices = append(s.Choices, choice{Value: noOwner, Label: p.Say("desk.option.none"), Chosen: isNone && p.sheet.ownersSaid})
+	return s
+}
+
+// hidden names the hidden rows, columns and sheets, or returns nil.
+func (p *columnsPage) hidden() words.Phrase {
+	const most = 20
+	t := p.sheet.in.Table
+	var all []words.Phrase
+	for _, s := range t.Sheets {
+		if s.Hidden {
+			all = append(all, p.Say("desk.hidden.sheet", "name", p.quote(s.Name)))
+		}
+	}
+	for _, c := range t.Columns {
+		if c.Hidden {
+			all = append(all, p.Say("desk.hidden.column", "name", p.quote(c.Head)))
+		}
+	}
+	for _, l := range t.Left {
+		if l.Why == table.HiddenRow {
+			all = append(all, p.lineOf(l.Line, ""))
+		}
+	}
+	if len(all) > most {
+		all = append(all[:most], p.Say("pages.more", "n", len(all)-most))
+	}
+	if all == nil {
+		return nil
+	}
+	return p.List(all...)
+}
+
+// sheetsOf returns the sheets that were read, as table.Options names them.
+func sheetsOf(t *table.Table) string {
+	var used []string
+	for _, s := range t.Sheets {
+		if s.Used {
+			used = append(used, s.Name)
+		}
+	}
+	return strings.Join(used, "/")
+}
+
+// addSettings shows how the file was read.
+func (p *columnsPage) addSettings() {
+	s, t, m := p.sheet, p.sheet.in.Table, p.sheet.in.Mapping
+	add := func(name, chosen string, values []string, label func(string) words.Phrase) *setting {
+		out := &setting{Kind: "menu", Name: name, Label: p.Say("desk.setting." + name)}
+		if !slices.Contains(values, chosen) {
+			values = append([]string{chosen}, values...)
+		}
+		for _, value := range values {
+			out.Choices = append(out.Choices, choice{Value: value, Label: label(value), Chosen: value == chosen})
+		}
+		p.Settings = append(p.Settings, out)
+		return out
+	}
+	asIs := func(value string) words.Phrase { return words.Own(value, "") }
+	isAsked := func(settings ...mapping.Setting) bool {
+		return slices.ContainsFunc(s.in.Questions, func(q mapping.Question) bool { return slices.Contains(settings, q.Setting) })
+	}
+	if s.target == nil && !s.in.IsRegister() {
+		add("rows", string(m.Rows), []string{string(mapping.Systems), string(mapping.Places)}, func(v string) words.Phrase { return p.Say("desk.setting.rows." + v) })
+	}
+	if len(t.Sheets) > 1 || t.HeaderRow > 0 && len(t.Sheets) > 0 {
+		var names []string
+		for _, sheet := range t.Sheets {
+			if !sheet.Hidden || m.Hidden {
+				names = append(names, sheet.Name)
+			}
+		}
+		add("sheet", sheetsOf(t), names, asIs)
+	}
+	if t.HeaderRow > 0 {
+		p.Settings = append(p.Settings, &setting{Kind: "number", Name: "header", Label: p.Say("desk.setting.header"), Value: strconv.Itoa(t.HeaderRow)})
+	}
+	if t.Encoding != "" {
+		add("encoding", t.Encoding, table.Encodings(), encodingLabel).Hint = p.Say("desk.setting.encoding.hint")
+	}
+	if slices.ContainsFunc(m.Columns, func(c mapping.Column) bool { return c.To.IsDate() }) && !isAsked(mapping.Dates) {
+		add("dates", string(orderOf(m)), []string{string(orders[0]), string(orders[1]), string(orders[2])}, func(v string) words.Phrase {
+			return p.Say("desk.setting.dates." + cmp.Or(v, "clear"))
+		})
+	}
+	if m.Coordinates != "" && !isAsked(mapping.Coordinates, mapping.Exchanged) {
+		codes := []string{"EPSG:4326"}
+		for _, grid := range coordinates.Grids(p.desk.opts.Workspace.Country) {
+			codes = append(codes, grid.Code)
+		}
+		add("coordinates", m.Coordinates, codes, func(code string) words.Phrase {
+			system, _ := coordinates.Lookup(code) // The mapping has looked it up before.
+			return words.Own(system.Name+" ("+code+")", "en")
+		}).Hint = p.firstPlace()
+		p.Settings = append(p.Settings, &setting{Kind: "tick", Name: "exchanged", Label: p.Say("desk.setting.exchanged"),
+			Choices: []choice{{Value: "yes", Chosen: m.Exchanged != nil && *m.Exchanged}}})
+	}
+}
+
+// encodingLabel names an encoding by languages that use it, each in its own words.
+func encodingLabel(name string) words.Phrase {
+	known := map[string]string{
+		"cp1250": "Polski, Čeština", "cp1251": "Кириллица", "cp1252": "English, Français, Español", "cp1253": "Ελληνικά", "cp1254": "Türkçe",
+		"cp1255": "עברית", "cp1256": "العربية", "cp1257": "Lietuvių, Latviešu", "cp1258": "Tiếng Việt", "cp874": "ไทย",
+		"cp932": "日本語 Shift JIS", "euc-jp": "日本語", "cp949": "한국어", "cp936": "简体中文", "cp950": "繁體中文",
+	}
+	if known[name] == "" {
+		return words.Own(strings.ToUpper(name), "")
+	}
+	return words.Own(strings.ToUpper(name)+" · "+known[name], "")
+}
+
+// firstPlace says where the first row with coordinates lies, or returns nil.
+func (p *columnsPage) firstPlace() words.Phrase {
+	const most = 100
+	t := p.sheet.in.Table
+	l, err := p.sheet.in.Mapping.Locator(t)
+	for i := 0; err == nil && l != nil && i < min(len(t.Rows), most); i++ {
+		if points, _, err := l.Read(t.Rows[i]); err == nil {
+			return p.Say("desk.setting.coordinates.hint", "place", words.Own(points[0].String(), "en"))
+		}
+	}
+	return nil
+}
+
+func (p *columnsPage) addColumns() {
+	t, menus := p.sheet.in.Table, map[mapping.Field]template.HTML{}
+	for i, head := range t.Columns {
+		c := cmp.Or(p.sheet.in.Mapping.Column(head.Head), &mapping.Column{To: mapping.Unused})
+		if menus[c.To] == "" {
+			menus[c.To] = p.meanings(c.To)
+		}
+		shown := column{Head: words.Own(head.Head, ""), Examples: words.Own(examplesOf(t, i), ""), Options: menus[c.To], Unused: c.To == mapping.Unused}
+		if c.To == mapping.Retention && c.Unit != "" {
+			shown.Unit = &setting{Name: unitName(c.Head)}
+			for _, unit := range units {
+				shown.Unit.Choices = append(shown.Unit.Choices, choice{Value: string(unit), Label: p.Say("desk.unit." + string(unit)), Chosen: unit == c.Unit})
+			}
+		}
+		p.Columns = append(p.Columns, shown)
+		p.addValues(c)
+	}
+}
+
+// examplesOf returns the first different values of a column.
+func examplesOf(t *table.Table, column int) string {
+	const most, rows, longest = 3, 1000, 50
+	var all []string
+	for _, row := range t.Rows[:min(len(t.Rows), rows)] {
+		if text := canonical.Clip(row.Cell(column), longest); text != "" && !slices.Contains(all, text) {
+			all = append(all, text)
+		}
+		if len(all) == most {
+			break
+		}
+	}
+	return strings.Join(all, " · ")
+}
+
+// addValues asks once for each value of a column that takes terms.
+func (p *columnsPage) addValues(c *mapping.Column) {
+	unknown, known := valueList{Head: p.quote(c.Head)}, valueList{Head: p.quote(c.Head)}
+	for _, value := range slices.Sorted(maps.Keys(c.Values)) {
+		s := &setting{Kind: "menu", Name: valueName(c.Head, value), Label: words.Own(value, ""), Choices: []choice{{Label: p.Say("desk.ask.values.unsaid")}}}
+		for _, term := range c.To.Terms() {
+			s.Choices = append(s.Choices, choice{Value: term, Label: p.termLabel(c.To, term), Chosen: term == c.Values[value]})
+		}
+		if c.Values[value] == "" {
+			unknown.Values = append(unknown.Values, s)
+		} else {
+			known.Values = append(known.Values, s)
+		}
+	}
+	if unknown.Values != nil {
+		p.Unknown = append(p.Unknown, unknown)
+	}
+	if known.Values != nil {
+		p.Known = append(p.Known, known)
+	}
+}
+
+func (v *visit) termLabel(f mapping.Field, term string) words.Phrase {
+	switch value := f.EnumValue(term); {
+	case f == mapping.Type && v.Has("desk.case."+cmp.Or(caseNames[term], term)):
+		return v.Say("desk.case." + cmp.Or(caseNames[term], term))
+	case value != nil:
+		return words.Plain(words.Capital(v.EnumName(string(value.Name()))))
+	}
+	return v.Say("desk.term." + term)
+}
+
+// fieldLabel names what a column can fill: by the desk's own words, or else by those of the schema.
+func (v *visit) fieldLabel(f mapping.Field) words.Phrase {
+	path := f.Descriptors()
+	switch id := "desk.column." + columnName(f); {
+	case f == mapping.Unused || f == "":
+		return v.Say("desk.columns.leave")
+	case v.Has(id) || path == nil:
+		return v.Say(id)
+	case len(path) > 2:
+		return v.Say("pages.pair", "name", words.Capital(v.Field(path[1])), "value", v.Field(path[2]))
+	}
+	return words.Plain(words.Capital(v.Field(path[len(path)-1])))
+}
+
+// meanings returns the options of a column's menu, in groups.
+func (p *columnsPage) meanings(chosen mapping.Field) template.HTML {
+	order := []string{"system", "place", "data", "other"}
+	if p.sheet.in.Mapping.Rows == mapping.Places {
+		order[0], order[1] = order[1], order[0]
+	}
+	groups := map[string][]choice{}
+	for _, f := range p.sheet.fields() {
+		group := "system"
+		switch {
+		case f == mapping.Note && f != chosen: // Only a shipped mapping says what a note is about.
+			continue
+		case f == mapping.Unused:
+			group = ""
+		case f.IsSite():
+			group = "place"
+		case strings.HasPrefix(f.Path(), "data_use."):
+			group = "data"
+		case f.Path() == "":
+			group = "other"
+		}
+		groups[group] = append(groups[group], choice{Value: columnName(f), Label: p.fieldLabel(f), Chosen: f == chosen})
+	}
+	out := string(optionsOf(groups[""]))
+	for _, group := range order {
+		if groups[group] != nil {
+			out += `<optgroup label="` + html.EscapeString(p.Text("desk.columns.group."+group)) + `">` + string(optionsOf(groups[group])) + "</optgroup>"
+		}
+	}
+	return template.HTML(out) //nolint:gosec // Every text is escaped.
+}

@@ -1,0 +1,87 @@
+package desk
+
+import (
+	"os"
+	"slices"
+	"strings"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/interview"
+)
+
+// siteList is the places that a sheet gives.
+type siteList []*declarationv1.Site
+
+// target is the system that a sheet of places is for.
+type target struct {
+	name, row, page string // of the draft, and of the page that asked
+	nickname        string // of the system, by which it is known again
+	places          int    // that it has already
+	attached        bool   // some of these are in attachments
+}
+
+// openPlaces reads the table that was uploaded for a page's question about places. It returns nil
+// if there is none.
+func (f *file) openPlaces(page *interview.Page) (s *sheet, err error) {
+	page.Each(func(q *interview.Question) {
+		u, isSent := f.uploads[uploadField+q.Name]
+		if q.Widget != interview.Places || !isSent {
+			return
+		}
+		if err = u.err; err == nil {
+			s, err = f.openSheet(u, importer.Table, &target{name: f.name, row: f.row, page: page.ID})
+		}
+	})
+	if err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+// askPlaces leads to the page that explains a sheet of places. The draft must be saved.
+func (f *file) askPlaces(s *sheet) error {
+	body := f.Batch.System().Body
+	s.target.nickname, s.target.places = body.GetNickname(), declaration.CountSites(body)
+	s.target.attached = len(declaration.SiteLists(body)) > 0
+	if s.target.attached {
+		s.target.places = max(s.target.places, 1) // An old list does not say how many it has.
+	}
+	f.desk.sheet = s
+	return f.goTo(f.visit.Link("/columns"))
+}
+
+// replacing asks what becomes of the places that the system has.
+func (p *columnsPage) replacing() *setting {
+	if p.sheet.target.attached {
+		return &setting{Kind: "note", Label: p.Say("desk.ask.replace.attached")}
+	}
+	return &setting{Kind: "checkbox", Name: "replace", Label: p.Say("desk.ask.replace", "count", p.Number(p.sheet.target.places)),
+		Choices: []choice{{Value: "yes", Label: p.Say("desk.ask.replace.yes"), Chosen: p.sheet.replace}}}
+}
+
+// savePlaces gives the target its places.
+func (p *columnsPage) savePlaces() (next string, err error) {
+	t := p.sheet.target
+	if p.desk.isSigned(t.name) {
+		return "", errChanged
+	}
+	f, err := p.openRow(t.name, t.row, whileWriting, true)
+	if err != nil {
+		return "", err
+	}
+	system := f.Batch.System()
+	if system == nil || system.Body.GetNickname() != t.nickname {
+		return "", errChanged
+	}
+	entries, _ := os.ReadDir(p.desk.opts.Folder) // Saving reports a folder that can't be read.
+	stem := interview.Nickname(t.name, "", func(stem string) bool {
+		return slices.ContainsFunc(entries, func(e os.DirEntry) bool { return strings.HasPrefix(e.Name(), stem+"-sites") })
+	})
+	files, err := f.Batch.PutPlaces(stem, p.result.sites, p.result.account.Devices, p.sheet.replace || t.attached)
+	if err != nil {
+		return "", err
+	}
+	return f.Link("/ask/" + t.page), f.saveWith(files, p.result.account)
+}

@@ -1,0 +1,161 @@
+package desk
+
+import (
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/register/mapping"
+	"github.com/cityproof/cityproof/internal/register/table"
+)
+
+// These files are JSON, under names that the command does not publish.
+const (
+	// choicesFile has what the officer chose for each kind of table, by headsOf.
+	choicesFile = ".cityproof-mappings"
+	// columnsFile has the meanings of single heads. Earlier versions of the desk wrote it.
+	columnsFile = ".cityproof-columns"
+)
+
+// choices are what the officer said about a table.
+type choices struct {
+	Mapping string `json:"mapping"` // as mapping.Format writes it
+	Only    string `json:"only,omitempty"`
+}
+
+// headsOf identifies the heads of a table, in any order.
+func headsOf(t *table.Table) string {
+	var heads []string
+	for _, c := range t.Columns {
+		heads = append(heads, table.Key(c.Head))
+	}
+	slices.Sort(heads)
+	return fmt.Sprintf("%.12x", sha256.Sum256(fmt.Appendf(nil, "%q", heads)))
+}
+
+// key returns under what the choices for some heads are remembered. The places of one system use
+// only a few columns, which must not become the choices for a whole file.
+func (s *sheet) key(heads string) string {
+	if s.target != nil {
+		return "places:" + heads
+	}
+	return heads
+}
+
+// readMap returns a file's JSON object. If it can't be read, the officer is asked again.
+func readMap[T any](d *Desk, name string) map[string]T {
+	var all map[string]T
+	if content, err := d.ReadFile(name); err != nil || json.Unmarshal(content, &all) != nil || all == nil {
+		return map[string]T{}
+	}
+	return all
+}
+
+// remember keeps the choices for the next file with the same heads.
+func (d *Desk) remember(s *sheet) error {
+	all, c := readMap[choices](d, choicesFile), choices{string(s.in.Mapping.Format(nil)), s.only}
+	all[s.key(headsOf(s.in.Table))] = c
+	all[s.key(s.firstHeads)] = c
+	content, _ := json.MarshalIndent(all, "", "  ") // strings only
+	return d.writeFile(choicesFile, content)
+}
+
+// recall gives a sheet the choices that were made for the last file with its heads.
+func (v *visit) recall(s *sheet) {
+	c, known := readMap[choices](v.desk, choicesFile)[s.key(s.firstHeads)]
+	if !known {
+		v.recallColumns(s)
+		return
+	}
+	old, err := mapping.Parse(choicesFile, []byte(c.Mapping))
+	if err != nil {
+		return
+	}
+	// Nobody has seen what this file hides, and it may be another system's. What its own cells
+	// prove about dates and coordinates counts more than what held for the last one.
+	m := old.Clone()
+	m.Hidden, m.Name, m.Dates, m.Coordinates, m.Exchanged = false, "", "", "", nil
+	for i := range m.Columns {
+		m.Columns[i].Dates = ""
+	}
+	before := s.in
+	if s.open(v.city(whileWriting), m) != nil || s.in.Table == nil || !hasAll(s.in.Table, m) {
+		s.in = before
+		return
+	}
+	for i, column := range s.in.Mapping.Columns { // A head may be spelt in other letters this time.
+		s.in.Mapping.Columns[i].Head = s.in.Table.Columns[s.in.Table.Column(column.Head)].Head
+	}
+	for range 2 { // The order of the coordinates is asked once their system is known.
+		for _, q := range s.in.Questions {
+			if answer := answerOf(old, q); answer != "" {
+				s.in.Mapping.Answer(q, answer)
+			}
+		}
+		v.guess(s, s.in.Mapping)
+	}
+	s.ownersSaid = old.Own != nil
+	for _, o := range s.organisations() {
+		if o.Name == c.Only {
+			s.only = c.Only
+		}
+	}
+}
+
+func hasAll(t *table.Table, m *mapping.Mapping) bool {
+	return len(m.Columns) == len(t.Columns) && !slices.ContainsFunc(m.Columns, func(c mapping.Column) bool { return t.Column(c.Head) < 0 })
+}
+
+// answerOf returns a mapping's answer to a question about another file, if that answer fits. Otherwise it returns "".
+func answerOf(m *mapping.Mapping, q mapping.Question) string {
+	answer := ""
+	switch c := m.Column(q.Column); {
+	case q.Setting == mapping.Dates && c != nil:
+		answer = string(c.Dates)
+	case q.Setting == mapping.Coordinates:
+		answer = m.Coordinates
+	case q.Setting == mapping.Exchanged && m.Exchanged != nil:
+		answer = yesOrNo(*m.Exchanged)
+	}
+	if len(q.Readings) > 0 && !hasReading(q, answer) {
+		return ""
+	}
+	return answer
+}
+
+func hasReading(q mapping.Question, value string) bool {
+	return slices.ContainsFunc(q.Readings, func(r mapping.Reading) bool { return r.Value == value })
+}
+
+func yesOrNo(yes bool) string {
+	if yes {
+		return "yes"
+	}
+	return "no"
+}
+
+// recallColumns gives a sheet the meanings in columnsFile. That file speaks of rows that are systems.
+func (v *visit) recallColumns(s *sheet) {
+	known, fields, isNamed := readMap[string](v.desk, columnsFile), map[string]mapping.Field{}, false
+	for _, c := range s.in.Table.Columns {
+		if name, ok := known[c.Head]; ok {
+			fields[c.Head] = fieldNamed(name)
+			isNamed = isNamed || fields[c.Head] == mapping.Name
+		}
+	}
+	isWhole := isNamed && len(fields) == len(s.in.Table.Columns)
+	if len(fields) == 0 || s.target != nil || s.in.IsRegister() || s.in.Mapping.Rows == mapping.Places && !isWhole {
+		return
+	}
+	v.guess(s, &mapping.Mapping{Rows: mapping.Systems, Encoding: s.in.Mapping.Encoding, Sheet: s.in.Mapping.Sheet})
+	for _, c := range s.in.Mapping.Columns { // A guess gives way to the column that the officer chose.
+		for _, f := range fields {
+			if _, isKnown := fields[c.Head]; !isKnown && f == c.To {
+				fields[c.Head] = mapping.Unused
+			}
+		}
+	}
+	give(s.in.Mapping, fields)
+	v.guess(s, s.in.Mapping)
+}

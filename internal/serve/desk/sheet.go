@@ -1,0 +1,179 @@
+package desk
+
+import (
+	"cmp"
+	"crypto/rand"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/interview"
+	"github.com/cityproof/cityproof/internal/register/mapping"
+)
+
+// sheet is an uploaded table that has not become drafts yet. The desk holds one at a time.
+type sheet struct {
+	id     string // tells its page from that of an earlier upload in another tab
+	name   string
+	data   []byte
+	format string
+	target *target // nil unless its rows are the places of a system that has a draft
+
+	in         *importer.Input
+	firstHeads string // headsOf the table as it is read without anybody's choices, or ""
+	only       string // the organisation whose rows are taken, in a register of several
+	// edits are the meanings that the officer gave, by head. They outlast another reading of the file.
+	edits map[string]mapping.Field
+	// ownersSaid is set once the officer has said which owners are the city's offices.
+	ownersSaid bool
+	replace    bool // the places replace those of the target
+}
+
+// openSheet reads an upload, with the choices that were made for the last file of its heads.
+func (v *visit) openSheet(u upload, format string, to *target) (*sheet, error) {
+	s := &sheet{id: rand.Text(), name: u.name, data: u.content, format: format, target: to, edits: map[string]mapping.Field{}}
+	m := &mapping.Mapping{}
+	if to != nil {
+		m.Rows = mapping.Places
+	}
+	return s, v.read(s, m)
+}
+
+func (s *sheet) options(city *interview.City) importer.Options {
+	ws := city.Workspace
+	return importer.Options{City: ws.City, Language: ws.Language, Country: ws.Country, Accountable: ws.Accountable, Contact: ws.Contact,
+		Only: s.only, Provenance: declaration.ImportedByCity, Now: city.Now}
+}
+
+func (s *sheet) open(city *interview.City, m *mapping.Mapping) error {
+	opt := s.options(city)
+	opt.Mapping = m
+	in, err := importer.Open(s.format, s.data, opt)
+	if err == nil {
+		s.in = in
+	}
+	return err
+}
+
+// read reads the file as m says, and finds the meaning of its columns anew. After an error the
+// sheet is as it was.
+func (v *visit) read(s *sheet, m *mapping.Mapping) error {
+	city := v.city(whileWriting)
+	isFirst := s.in == nil || s.in.Table == nil
+	m = &mapping.Mapping{Rows: m.Rows, Type: m.Type, Name: m.Name, Encoding: m.Encoding, Sheet: m.Sheet, Header: m.Header, Hidden: m.Hidden}
+	if err := s.open(city, m); err != nil || s.in.Table == nil {
+		return err
+	}
+	if m.Rows == "" && !s.in.IsRegister() && mapping.RowsOf(s.in.Table, v.hints(s)) == mapping.Places {
+		m.Rows, m.Encoding = mapping.Places, s.in.Mapping.Encoding
+		v.guess(s, m)
+	}
+	if isFirst {
+		s.firstHeads = headsOf(s.in.Table)
+		v.recall(s)
+		return nil
+	}
+	s.only, s.ownersSaid = "", false
+	give(s.in.Mapping, s.edits)
+	v.guess(s, s.in.Mapping)
+	return nil
+}
+
+func (v *visit) hints(s *sheet) mapping.Hints {
+	ws := v.desk.opts.Workspace
+	return mapping.Hints{Country: ws.Country, Language: ws.Language, Accountable: ws.Accountable, Nickname: stemOf(s.name)}
+}
+
+// guess completes a mapping for the table that was read, and finds the questions that are left.
+func (v *visit) guess(s *sheet, m *mapping.Mapping) {
+	s.in.Mapping, s.in.Questions = mapping.Guess(s.in.Table, m, v.hints(s))
+	if s.target == nil {
+		return
+	}
+	for i, c := range s.in.Mapping.Columns {
+		if !slices.Contains(s.fields(), c.To) {
+			s.in.Mapping.Columns[i] = mapping.Column{Head: c.Head, To: mapping.Unused}
+		}
+	}
+	s.in.Questions = slices.DeleteFunc(s.in.Questions, func(q mapping.Question) bool { return q.Field != "" && !q.Field.IsSite() })
+}
+
+// fields lists what the sheet's columns can fill.
+func (s *sheet) fields() []mapping.Field {
+	return slices.DeleteFunc(mapping.Fields(), func(f mapping.Field) bool {
+		return s.target != nil && !f.IsSite() && f.Path() != ""
+	})
+}
+
+// give sets the meanings of some columns. What was found out about a column's old meaning is dropped.
+func give(m *mapping.Mapping, fields map[string]mapping.Field) {
+	for i, c := range m.Columns {
+		f, isGiven := fields[c.Head]
+		if !isGiven || f == c.To && !c.Open {
+			continue
+		}
+		m.Columns[i] = mapping.Column{Head: c.Head, To: f}
+		if isCoordinate(f) || isCoordinate(c.To) {
+			m.Coordinates, m.Exchanged = "", nil
+		}
+		if f == mapping.Accountable || c.To == mapping.Accountable {
+			m.Own = nil
+		}
+	}
+}
+
+func isCoordinate(f mapping.Field) bool {
+	return slices.Contains([]mapping.Field{mapping.Latitude, mapping.Longitude, mapping.Easting, mapping.Northing, mapping.Point}, f)
+}
+
+// organisations lists those of a known register, or returns nil.
+func (s *sheet) organisations() []importer.Organisation {
+	if !s.in.IsRegister() {
+		return nil
+	}
+	all, _ := s.in.Organisations() // Apply reports the same.
+	return all
+}
+
+// owners lists those that the officer must tell from the city's own offices.
+func (s *sheet) owners() []string {
+	if s.in.Table == nil || s.in.IsRegister() {
+		return nil
+	}
+	return s.in.Mapping.Owners(s.in.Table)
+}
+
+// caseNames has the values of the field case that are not the names of their types.
+var caseNames = map[string]string{"algorithm_or_ai": "algorithm", "camera_system": "camera", "sensor_network": "sensor",
+	"data_platform": "platform", "digital_twin": "twin"}
+
+// columnNames has the values of the field column, and of the file .cityproof-columns, that are not
+// the names of their fields.
+var columnNames = map[mapping.Field]string{mapping.Unused: "", mapping.Label: "place", mapping.Latitude: "latitude", mapping.Longitude: "longitude"}
+
+func columnName(f mapping.Field) string {
+	if name, ok := columnNames[f]; ok {
+		return name
+	}
+	return string(f)
+}
+
+// fieldNamed is the inverse of columnName. It returns Unused for a name that no field has.
+func fieldNamed(name string) mapping.Field {
+	for _, f := range mapping.Fields() {
+		if columnName(f) == name {
+			return f
+		}
+	}
+	return mapping.Unused
+}
+
+// typeNamed returns the type that a value of the field case stands for, or "".
+func typeNamed(name string) string {
+	for _, term := range mapping.Type.Terms() {
+		if cmp.Or(caseNames[term], term) == name {
+			return term
+		}
+	}
+	return ""
+}

@@ -92,7 +92,7 @@ func writeRegister(b *testing.B, file, format string, rows, changed int) {
 		b.Fatal(err)
 	}
 	w := bufio.NewWriter(f)
-	random := rand.New(rand.NewPCG(1, 2)) //nolint:gosec // the same rows each time
+	random := rand.New(rand.NewPCG(1, 2))
 	words := strings.Fields("de gemeente telt fietsen en bussen op straat om het verkeer beter te plannen met een model")
 	text := func(n int) string {
 		var s strings.Builder

@@ -67,7 +67,7 @@ func TestDownloadIsPolite(t *testing.T) {
 				return
 			}
 			w.Header().Set("ETag", `"1"`)
-			fmt.Fprintln(w, sent.Add(1), r.UserAgent()) //nolint:gosec // no browser reads it
+			fmt.Fprintln(w, sent.Add(1), r.UserAgent())
 		},
 	})
 	s := openStore(t)

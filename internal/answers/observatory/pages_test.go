@@ -93,7 +93,7 @@ func (s service) start(t *testing.T, total *atomic.Int32, second http.HandlerFun
 			w.WriteHeader(http.StatusNotModified)
 			return
 		}
-		fmt.Fprint(w, page) //nolint:gosec // no browser reads it
+		fmt.Fprint(w, page)
 	}}) + s.address
 }
 
@@ -115,7 +115,7 @@ func TestEveryServiceIsReadToItsEnd(t *testing.T) {
 		var total atomic.Int32
 		address, store := s.start(t, &total, nil), openStore(t)
 		for _, want := range []int{2, 2, s.size, s.size + 1, 2 * s.size, 2*s.size + 3} {
-			total.Store(int32(want)) //nolint:gosec // small
+			total.Store(int32(want))
 			data := downloaded(t, store, address)
 			got, err := table.Read([]byte(data), table.Options{})
 			if err != nil || got.More != nil || len(got.Rows) != want || got.Rows[want-1].Cell(got.Column("name")) != fmt.Sprint("Pole ", want-1) {
@@ -128,7 +128,7 @@ func TestEveryServiceIsReadToItsEnd(t *testing.T) {
 func TestAFaultOnALaterPageGivesNoReading(t *testing.T) {
 	for name, s := range services {
 		var total atomic.Int32
-		total.Store(int32(3 * s.size)) //nolint:gosec // small
+		total.Store(int32(3 * s.size))
 		faults := map[string]http.HandlerFunc{
 			"status 500":     fails(500),
 			"an error":       sends(`{"error": "try later"}`),
@@ -184,7 +184,7 @@ func TestPagesWithoutEndAreCutOff(t *testing.T) {
 	t.Parallel()
 	server := serve(t, routes{"/rows": func(w http.ResponseWriter, r *http.Request) {
 		n, _ := strconv.Atoi(cmp.Or(r.URL.Query().Get("n"), "1"))
-		fmt.Fprintf(w, `{"results": [{"name": "Pole %d"}], "next": "?n=%d"}`, n, n+1) //nolint:gosec // no browser reads it
+		fmt.Fprintf(w, `{"results": [{"name": "Pole %d"}], "next": "?n=%d"}`, n, n+1)
 	}})
 	if got := downloaded(t, openStore(t), server+"/rows"); !strings.Contains(got, "limit of 5000 pages") {
 		t.Errorf("got %.200q, want the limit", got)

@@ -54,7 +54,7 @@ func TestRobotsRules(t *testing.T) {
 }
 
 func TestRobotsWildcardsAgreeWithRegexp(t *testing.T) {
-	random := rand.New(rand.NewPCG(1, 2)) //nolint:gosec // a seeded test
+	random := rand.New(rand.NewPCG(1, 2))
 	word := func(letters string) string {
 		b := []byte("/")
 		for range random.IntN(6) {

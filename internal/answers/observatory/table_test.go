@@ -58,7 +58,7 @@ func systems() (rows [][]string) {
 }
 
 func TestRowsWithoutAnIDKeepTheirRecords(t *testing.T) {
-	random := rand.New(rand.NewPCG(1, 2)) //nolint:gosec // a seeded test
+	random := rand.New(rand.NewPCG(1, 2))
 	rows := systems()
 	r := followTable(t, mapping.Systems, csvOf(systemsHead, rows))
 	for step := range 12 {
@@ -128,6 +128,7 @@ func TestWhatIsNoRegisterGivesNoReading(t *testing.T) {
 			`{"error": "rate limit"}`,
 			`{"error": {"code": 500, "message": "busy"}}`,
 			`{"name": "NotFound", "message": "no such file", "status": 404}`,
+			`{"id": "7f3a", "type": "about:blank", "title": "Not Found", "status": 404}`,
 			`{"errors": [{"id": "1", "title": "Busy", "name": "Busy"}]}`,
 			`{"results": [` + row + `], "total": 2}`,
 			`{"results": [` + row + `], "next": "?page=2"}`,

@@ -76,7 +76,7 @@ func (im *importer) byContent() func(*row) (string, string, bool) {
 			id, _ = shorten(id, longest)
 			id += "#" + content
 		}
-		return id, readable(name, id), true
+		return id, readable(name, id, "system"), true
 	}
 }
 
@@ -98,14 +98,14 @@ func digest(texts ...string) string {
 }
 
 // readable returns words for a nickname. A name in another script would leave none, or the same
-// few for every row, so a short digest of key is added to it.
-func readable(name, key string) string {
+// few for every row, so a short digest of key is added to it, or to the word instead.
+func readable(name, key, instead string) string {
 	name = strings.NewReplacer("ł", "l", "ß", "ss", "æ", "ae", "œ", "oe", "đ", "d", "ı", "i").Replace(table.Key(name))
 	if !strings.ContainsFunc(name, func(c rune) bool { return unicode.IsLetter(c) && unaccented(c) > unicode.MaxASCII }) {
 		return name
 	}
 	const room = 40
-	words := ""
+	words := instead
 	if strings.ContainsFunc(name, func(c rune) bool { return c >= 'a' && c <= 'z' }) {
 		words = slug(name)
 	}

@@ -52,7 +52,7 @@ func (im *importer) places(which []int) error {
 		switch differs := strings.Join([]string{g.owner, g.name, g.status, g.kind}, " "); {
 		case len(groups) == 1 || g.isOwn() && own == 1:
 		case im.Format == Table:
-			nickname += " " + readable(cmp.Or(strings.TrimSpace(differs), "no owner"), differs)
+			nickname += " " + readable(cmp.Or(strings.TrimSpace(differs), "no owner"), differs, "")
 		default:
 			nickname += " " + differs
 		}

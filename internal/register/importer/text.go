@@ -72,7 +72,7 @@ func clean(s string, lines bool) (string, []change) {
 		changes = append(changes, lostLetter)
 	}
 	if !lines {
-		return strings.Join(strings.FieldsFunc(s, func(r rune) bool { return r == '\n' || r == ' ' }), " "), changes
+		return strings.TrimSpace(strings.Join(strings.FieldsFunc(s, func(r rune) bool { return r == '\n' || r == ' ' }), " ")), changes
 	}
 	return tidyLines(s), changes
 }

@@ -29,7 +29,8 @@ func TestBrowser(t *testing.T) {
 		t.Parallel()
 		awaitPage(t, site+"/en/board", `name="since"`) // A slow node answers 503 until it has judged both days.
 		run(t, "pages.js", map[string]any{"site": site, "record": record, "search": "camera", "paths": []string{
-			"/", "/changes", "/changes.atom", "/records?q=camera", "/records/" + record, "/records/" + record + "/revisions", "/map?city=" + city, "/services",
+			"/", "/changes", "/changes.atom", "/records?q=camera", "/records/" + record, "/records/" + record + "/revisions", "/records/" + record + "/places",
+			"/map?city=" + city, "/services",
 			"/cities", "/cities/" + city, "/compare", "/organisations", awaitPage(t, site+"/en/organisations", `/organisations/[^"]+`),
 			"/overdue?due=all", "/board", "/findings", "/scores?city=" + city, "/rules", "/rules/O-01?city=" + city,
 			"/erased", "/who-uses-what", "/verify", "/about?as_of=" + time.Now().AddDate(0, -1, 0).Format(time.DateOnly), "/nowhere",

@@ -167,8 +167,9 @@ type Count struct {
 	N     int    `json:"count"`
 }
 
-// maxValues limits the different values that are counted for one facet.
-const maxValues = 10_000
+// maxValues limits the different values that are counted for one facet. The list of organisations is
+// such a facet, so this is far above what all cities together name.
+const maxValues = 250_000
 
 // tally counts values by facet.
 type tally struct {

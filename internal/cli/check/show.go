@@ -206,7 +206,7 @@ func printRecord(a *app.App, rec *client.Record, lang, witnesses string, newest 
 	if rec.Body != nil {
 		p.Say("Language", term.Line(rec.Body.GetLanguage()))
 		a.Say("")
-		p.Body(rec.Body)
+		p.Body(declaration.Joined(rec.Body))
 	}
 	if len(rec.Unexplained) > 0 {
 		p.Say("Not shown", rec.Unexplained.String())

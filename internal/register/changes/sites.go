@@ -119,11 +119,43 @@ func (d *differ) readSites(at place) (was, is Sites, err error) {
 	if d.view.Sites == nil || d.listPairs > maxListPairs {
 		return was, is, errUnread
 	}
-	if was, err = d.view.Sites(at.old); err != nil {
+	old, new, shared := withoutSharedLists(at.old, at.new)
+	if was, err = d.view.Sites(old); err != nil {
 		return was, is, err
 	}
-	is, err = d.view.Sites(at.new)
+	is, err = d.view.Sites(new)
+	is.From = slices.Concat(is.From, shared)
 	return was, is, err
+}
+
+// withoutSharedLists takes the marked lists that both bodies have out of them, because their sites
+// cancel out. A list that only grows at its end then costs one file to compare.
+func withoutSharedLists(old, new *declarationv1.Body) (a, b *declarationv1.Body, shared []*declarationv1.Attachment) {
+	a, b = proto.CloneOf(old), proto.CloneOf(new)
+	was, is := declaration.SiteLists(a), declaration.SiteLists(b)
+	if !isMarked(was) || !isMarked(is) {
+		return a, b, nil
+	}
+	for _, l := range was {
+		i := slices.IndexFunc(is, func(other declaration.SiteList) bool { return sameList(l, other) })
+		if i >= 0 {
+			shared = append(shared, l.Attachment, is[i].Attachment)
+			is = slices.Delete(is, i, i+1)
+		}
+	}
+	// Other attachments go too, because they could begin to count once the marked lists are gone.
+	keep := func(body *declarationv1.Body) {
+		var rest []*declarationv1.Attachment
+		for _, l := range declaration.SiteLists(body) {
+			if !slices.Contains(shared, l.Attachment) {
+				rest = append(rest, l.Attachment)
+			}
+		}
+		body.Attachments = rest
+	}
+	keep(a)
+	keep(b)
+	return a, b, shared
 }
 
 // compareSites counts the differences between two lists, whatever their order. A site is the same

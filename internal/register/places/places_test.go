@@ -211,12 +211,18 @@ func TestChangesOfLists(t *testing.T) {
 	moved.Attachments = s.unmarked(cameras(), "All 1500 sites", polesGeoJSON(1500, `"label":"Pole %d"`)).Attachments
 	marked := proto.CloneOf(moved)
 	marked.Attachments[0].Places = new(uint32(1500))
+	twoParts := func(second *pb.Body) *pb.Body {
+		body := s.unmarked(proto.CloneOf(list), "other.csv", polesCSV(2050))
+		body.Attachments = append(body.Attachments, second.GetAttachments()...)
+		return body
+	}
 	for name, tc := range map[string]struct {
 		old, new *pb.Body
 		want     string
 	}{
 		"more":            {list, s.put(t, poles(0, 2112)), "WEAKENS X adds 12 places to “cams”"},
 		"others":          {list, s.put(t, poles(3, 2101)), "STRENGTHENS X removes 3 places from “cams”; NEUTRAL X adds 1 place to “cams”"},
+		"a further part":  {twoParts(nil), twoParts(s.put(t, poles(3000, 5001))), "WEAKENS X adds 2,001 places to “cams”"},
 		"reordered":       {list, s.put(t, reversed), ""},
 		"edited":          {list, s.put(t, edited), "NEUTRAL X changes the details of 2 places of “cams”"},
 		"outgrown":        {cameras(long...), list, "WEAKENS X adds 600 places to “cams”"},

@@ -5,5 +5,6 @@
 // caches keep their tiles for two seconds only.
 //
 // It serves only what a published checkpoint covers (invariant I3) and checks
-// nothing for the reader: a reader checks against the checkpoint.
+// nothing for the reader: a reader checks against the checkpoint. The exception is
+// files/BODY/FILE, which joins a file that is stored in parts and checks its hashes.
 package tileserver

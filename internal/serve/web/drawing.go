@@ -97,6 +97,7 @@ func around(points []point) box {
 // drawing is a map without streets, in an equirectangular projection.
 type drawing struct {
 	Layers     []*layer // from bottom to top
+	Thinned    bool     // a dot may stand for several places
 	Areas      string   // an SVG path
 	Grid       string   // an SVG path
 	Scale      int      // the length of the scale bar and of the grid's squares
@@ -195,6 +196,7 @@ func (v *visit) draw(sites []index.Site, view box) *drawing {
 		areas.WriteString("z")
 	}
 	for i, l := range d.Layers {
+		d.Thinned = d.Thinned || len(dots[i]) > mostDots
 		for _, p := range thinned(dots[i]) {
 			fmt.Fprintf(&l.path, "M %d %dh.01", p.X, p.Y)
 		}

@@ -114,9 +114,6 @@ func (v *visit) observedRecord(ctx context.Context, record *recordPage, newest *
 		return nil, err
 	}
 	data.Record = record
-	if record.Where, err = v.where(ctx, record.summary); err != nil {
-		return nil, err
-	}
 	if r != newest {
 		data.Caveats = append(data.Caveats, record.Caveats[0])
 	}

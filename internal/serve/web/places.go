@@ -75,6 +75,11 @@ func (v *visit) placesAddress(r *index.Record) string {
 	return v.Link("/records/"+r.Key()+"/places", "revision", strconv.Itoa(int(r.Revision)))
 }
 
+func (v *visit) addWhere(ctx context.Context, p *recordPage) (err error) {
+	p.Where, err = v.where(ctx, p.summary)
+	return err
+}
+
 // where returns what a record says of its places, or nil if it names none.
 func (v *visit) where(ctx context.Context, r *summary) (*where, error) {
 	const mostNames, mostRows = 12, 5

@@ -43,7 +43,7 @@ func TestPlacesInAnAttachment(t *testing.T) {
 	for path, texts := range map[string][]string{
 		record:                           {"12,001 places · 24,001 devices", "2 devices · identifier: C-0 · direction 90°", "<b>Depot</b>"},
 		record + "/places?page=601":      {"<b>Depot</b>"},
-		"/en/map":                        {"lists 12,000 places"},
+		"/en/map":                        {"lists 12,000 places", "share one dot"},
 		"/en/map.json":                   {`"total":12000`, `"site_id":"C-0"`},
 		"/en/map.csv?page=6":             {"identifiable,url,units,site_id,direction", ",2,C-11999,90"},
 		"/en/map?q=흑교로":                  {"1 place with devices near", "흑교로 74"},

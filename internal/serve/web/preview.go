@@ -47,7 +47,7 @@ func PreviewOf(ctx context.Context, view *index.View, l *words.Language, key str
 	if p.Details = v.details(r, linked); p.asksQuestions() {
 		v.addAnswers(p, assessments)
 	}
-	if p.Where, err = v.where(ctx, p.summary); err != nil {
+	if err := v.addWhere(ctx, p); err != nil {
 		return nil, err
 	}
 	var b bytes.Buffer

@@ -103,7 +103,7 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 		return nil, err
 	}
 	p.Caveats, p.Details = append(p.Caveats, v.caveats(r)...), v.details(r, linked)
-	if err := cmp.Or(v.addWarnings(ctx, p), v.addLaterWeakenings(ctx, p, linked), v.addOtherSide(ctx, p, newest), v.addGaps(ctx, p)); err != nil {
+	if err := cmp.Or(v.addWarnings(ctx, p), v.addLaterWeakenings(ctx, p, linked), v.addOtherSide(ctx, p, newest), v.addGaps(ctx, p), v.addWhere(ctx, p)); err != nil {
 		return nil, err
 	}
 	if isObserved(r) {
@@ -141,11 +141,6 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 			p.Caveats = append(p.Caveats, caveat{Text: v.Say("pages.record.use_gone")})
 		}
 		v.addAnswers(p, assessments)
-	}
-	if r == newest && !p.Withdrawn || r.Sites.Listed || r.Sites.Lacking {
-		if p.Where, err = v.where(ctx, p.summary); err != nil {
-			return nil, err
-		}
 	}
 	if r.Body.GetFinding() != nil && v.report != nil { // Its own text has ids, where readers want names.
 		if p.Link, err = v.findingLink(ctx, r); err != nil {

@@ -128,15 +128,15 @@ func (v *View) expand(ctx context.Context, lists []*SiteList, total int) []Site 
 	corners := 0
 	for _, l := range lists {
 		v.fail(ctx.Err())
-		ctx := context.WithoutCancel(ctx) // The driver starts a goroutine for each statement that can be cancelled.
-		points := value[[]byte](ctx, v.conn, "SELECT points FROM site_list WHERE list = ?", l.list)
+		quick := context.WithoutCancel(ctx) // The driver starts a goroutine for each statement that can be cancelled.
+		points := value[[]byte](quick, v.conn, "SELECT points FROM site_list WHERE list = ?", l.list)
 		for n := int32(0); len(points) >= pointSize && len(out) < MaxSites; n, points = n+1, points[pointSize:] {
 			north, east := int32(binary.LittleEndian.Uint32(points)), int32(binary.LittleEndian.Uint32(points[4:])) //nolint:gosec // written from int32
 			if north != nowhere {
 				out = append(out, Site{l, n, north, east})
 			}
 		}
-		for scan := range v.rows(ctx, "SELECT n, area FROM site_row INDEXED BY site_area WHERE list = ? AND area IS NOT NULL", l.list) {
+		for scan := range v.rows(quick, "SELECT n, area FROM site_row INDEXED BY site_area WHERE list = ? AND area IS NOT NULL", l.list) {
 			var n int32
 			var text []byte
 			var area [][2]float64

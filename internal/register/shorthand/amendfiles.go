@@ -35,6 +35,11 @@ func (v value) applyWithLists(c draft.Change, apply func()) {
 		body.Attachments = slices.DeleteFunc(body.Attachments, func(a *declarationv1.Attachment) bool {
 			return slices.ContainsFunc(lists, func(l declaration.SiteList) bool { return l.Attachment == a })
 		})
+		for _, a := range body.Attachments {
+			if _, ok := declaration.UnmarkedList(a); ok && c.Action == draft.Remove { // An outdated list would count again.
+				a.Places = ptr(uint32(0))
+			}
+		}
 		if c.Action != draft.Remove || len(body.GetDeployment().GetSites()) > 0 {
 			apply()
 		}

@@ -126,6 +126,11 @@ func TestAmendingSitesInAttachments(t *testing.T) {
 			t.Errorf("%s: %d sites, want %d", changes, got, want)
 		}
 	}
+	outdated := &declarationv1.Attachment{Title: new("old.csv"), MediaType: new("text/csv"), Size: new(uint32(1e5)), Sha256: make([]byte, 32)}
+	current.Attachments = append(current.Attachments, outdated)
+	if lists := declaration.SiteLists(amendedBy(t, current, "remove: [sites]", files)); lists != nil {
+		t.Errorf("an outdated list counts after the sites were removed: %v", lists)
+	}
 	if lists := declaration.SiteLists(parseOne(t, "deployment: x\nattachments: [a.csv]\n", files).Body); lists != nil {
 		t.Errorf("a file that was only attached counts as sites: %v", lists)
 	}

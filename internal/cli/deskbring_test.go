@@ -197,6 +197,21 @@ func TestDeskMakesNoDraftThatItThenRefuses(t *testing.T) {
 	}
 }
 
+func TestDeskShowsEachKindOfRowOfALargeTable(t *testing.T) {
+	var rows strings.Builder
+	rows.WriteString("Name;Retention\n")
+	for i := range 24 {
+		fmt.Fprintf(&rows, "Gate %d;7 days\n", i)
+	}
+	b := startDesk(t, false).upload("list.csv", rows.String()+"Last gate;900 days\n").fill("What kind of system", "camera").makeDrafts()
+	b.finishTable().press("Check and sign").shows("One page is shown for each kind of row", "Assess the impact (25 times)")
+	shown := slices.DeleteFunc(elements(b.doc, "section"), func(n *html.Node) bool { return attr(n, "class") != "sheet" })
+	if len(shown) != 2 || !strings.Contains(textOf(shown[1]), "900 days") {
+		t.Errorf("%d pages are shown, want those of the first and the last row:\n%s", len(shown), b.text())
+	}
+	b.visit(attr(b.find(b.find(b.doc, "section", "Everything that you sign"), "a", "Gate 17"), "href")).shows("Gate 17", "7 days")
+}
+
 // cameraRows returns a list of n places with two cameras each.
 func cameraRows(n int) string {
 	var rows strings.Builder

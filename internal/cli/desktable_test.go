@@ -13,7 +13,7 @@ import (
 func (b *tab) answerAllRows(country string) {
 	for _, field := range elements(b.find(b.doc, "tr", "All rows"), "input select") {
 		if attr(field, "type") == "checkbox" {
-			setAttr(field, "checked", map[bool]string{true: "checked"}[attr(field, "value") == "DPV_PD:Name"])
+			setAttr(elements(field.Parent.Parent, "input")[0], "checked", "checked")
 			continue
 		}
 		value := "Our own words."

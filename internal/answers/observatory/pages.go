@@ -56,7 +56,7 @@ func (p *pages) add(asked *url.URL, r *reply) (*url.URL, error) {
 		p.data = append(append(p.data, '\n'), r.data...)
 	}
 	link := nextLink(r.header)
-	total, _ := strconv.Atoi(r.header.Get("X-Total-Count"))
+	total := totalIn(r.header)
 	paged := p.count > 1 || link != "" || total > 0 || socrataPath.MatchString(asked.Path)
 	if !paged && !bytes.HasPrefix(bytes.TrimLeft(r.data, "\ufeff \t\r\n"), []byte("{")) {
 		return nil, nil // Only a JSON object has room to promise more.
@@ -93,6 +93,16 @@ func (p *pages) add(asked *url.URL, r *reply) (*url.URL, error) {
 		return nil, nil
 	}
 	return p.byOffset(asked, t, rows)
+}
+
+// totalIn returns the number of rows that a reply's headers promise, or 0.
+func totalIn(header http.Header) int {
+	rows, all, _ := strings.Cut(header.Get("Content-Range"), "/")
+	if strings.HasPrefix(rows, "bytes") {
+		all = ""
+	}
+	total, _ := strconv.Atoi(cmp.Or(header.Get("X-Total-Count"), header.Get("X-WP-Total"), header.Get("X-Total"), all))
+	return total
 }
 
 // check counts the rows of a page, and returns an error unless it continues the pages before it.
@@ -180,6 +190,8 @@ func (p *pages) byOffset(asked *url.URL, t *table.Table, rows int) (*url.URL, er
 		return advance(asked, "startIndex", rows), nil
 	case query.Has("page"):
 		return advance(asked, "page", 1), nil
+	case strings.Contains(strings.ToLower(p.sign[strings.LastIndex(p.sign, ".")+1:]), "page") && !strings.Contains(strings.ToLower(p.sign), "next"):
+		return withParameter(asked, "page", "2"), nil // The service counts pages.
 	case p.total > 0: // OGC API Features, CKAN, Opendatasoft
 		return advance(asked, "offset", rows), nil
 	}

@@ -19,6 +19,9 @@ var (
 	flagKey = regexp.MustCompile(`^(exceededtransferlimit|has(more|next|nextpage)|truncated|incompleteresults)$`)
 	// tokenKey names the next page without a link.
 	tokenKey = regexp.MustCompile(`^next(cursor|token|pagetoken|offset)$`)
+	// Some services count pages, and not rows.
+	pagesKey = regexp.MustCompile(`^(totalpages|lastpage|pagecount|numpages|nbpages|pages)$`)
+	pageKey  = regexp.MustCompile(`^(page|currentpage|pagenumber)$`)
 )
 
 // signs is what one page says about the rest of its table.
@@ -26,6 +29,8 @@ type signs struct {
 	total                     int
 	totalKey, nextKey, cutKey string
 	next                      string
+	page, pages               int
+	pagesKey                  string
 }
 
 func (e *envelope) signs(path string) signs {
@@ -45,10 +50,15 @@ func (e *envelope) signs(path string) signs {
 			if err == nil && (n > s.total || s.totalKey == "") {
 				s.total, s.totalKey = n, key
 			}
+		case pagesKey.MatchString(name) && err == nil:
+			s.pages, s.pagesKey = n, key
+		case pageKey.MatchString(name) && err == nil:
+			s.page = n
 		case nextKey.MatchString(name) && (strings.ContainsAny(text, "/?") || linkKey.MatchString(name)):
 			s.next, s.nextKey = text, key
 		case flagKey.MatchString(name) && text == "true",
 			(nextKey.MatchString(name) || tokenKey.MatchString(name)) && text != "0",
+			name == "offset" && err != nil, // Airtable's cursor
 			key == "remark" && strings.Contains(text, "runtime error"):
 			s.cutKey = key
 		}
@@ -79,6 +89,8 @@ func (e *envelope) more(path string, count int, first *envelope) *More {
 		return &More{Next: s.next, Sign: s.cutKey}
 	case s.next != "" && !reached && !e.isEmptyPage(path):
 		return &More{Next: s.next, Sign: s.nextKey}
+	case s.pages > max(s.page, 1) && (s.page > 0 || e == first) && !reached && !e.isEmptyPage(path):
+		return &More{Sign: s.pagesKey}
 	}
 	return nil
 }

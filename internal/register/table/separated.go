@@ -2,6 +2,7 @@ package table
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -19,10 +20,14 @@ func readSeparated(text []byte, opt Options) (*Table, error) {
 		sc.sep = findSeparator(text, opt)
 	}
 	var p packer
+	usual, fields := 0, map[int]int{} // the first line's number of cells, and that of each line that differs
 	for sc.at < len(text) && p.err == nil {
 		line := sc.line
 		if err := sc.record(&p); err != nil {
 			return nil, err
+		}
+		if usual = cmp.Or(usual, sc.fields); sc.fields != usual {
+			fields[line] = sc.fields
 		}
 		s.add(&p, line, false)
 	}
@@ -31,6 +36,9 @@ func readSeparated(text []byte, opt Options) (*Table, error) {
 	}
 	t, err := fromSheet(s, opt)
 	if err != nil {
+		return nil, err
+	}
+	if err := checkWidths(t, text, sc.sep, fields, usual); err != nil {
 		return nil, err
 	}
 	t.Container = "csv"

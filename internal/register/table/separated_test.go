@@ -49,7 +49,7 @@ func TestSeparatedText(t *testing.T) {
 		{"pages", two + "\n\ufeff\"name\",cameras\nC,4", twoRead + " / C|4 # 4 empty # 5 header"},
 		{"pages with titles", "List\n" + two + "List\n" + two, twoRead + " / A|2 / B|3 # 1 title # 5 title # 6 header"},
 		{"a footnote", two + "\nSource: the council", twoRead + " # 4 empty # 5 footnote"},
-		{"a last row with only a name", two + "\nMill Lane", twoRead + " / Mill Lane| # 4 empty"},
+		{"a last row with only a name", two + "\nMill Lane\n", twoRead + " / Mill Lane| # 4 empty"},
 
 		{"a total and a note", two + "Total,5\n* counted in May", twoRead + " # 4 total # 5 footnote"},
 		{"subtotals", two + "Subtotal,5\nC,1\nD,1\nSubtotal,2\nTotal,7", twoRead + " / C|1 / D|1 # 4 total # 7 total # 8 total"},

@@ -274,6 +274,9 @@ func join(sheets []*sheet, opt Options) (*Table, error) {
 		if s.columns == nil {
 			return nil, noHeader(opt)
 		}
+		if err := s.checkHeader(opt); err != nil {
+			return nil, err
+		}
 		to := t.adopt(s.columns)
 		if len(t.Columns) > MaxColumns {
 			return nil, errColumns

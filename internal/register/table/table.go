@@ -65,6 +65,8 @@ type Table struct {
 	More *More
 	// Errors lists the cells of a workbook's rows that read as empty because they hold no value.
 	Errors []CellError
+	// Doubts lists the rows that a person should compare with the file.
+	Doubts []Doubt
 }
 
 // A Sheet is a sheet of a workbook or a list in a JSON object. Rows does not count its header.

@@ -205,7 +205,11 @@ func (v *visit) saidOf(b *declarationv1.Body, meaning string) words.Phrase {
 	cells := changes.Cells(b)
 	for _, column := range slices.Sorted(maps.Keys(cells)) {
 		if column.Meaning() == meaning && cells[column] != "" {
-			return capital(column.Value(cells[column], b).Say(v.Language))
+			value := column.Value(cells[column], b)
+			if value.Type == "text" { // The register's own words, perhaps an address, stay as they are.
+				return value.Say(v.Language)
+			}
+			return capital(value.Say(v.Language))
 		}
 	}
 	return v.Say("pages.not_said")

@@ -124,13 +124,27 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 	if p.Complaints.Systems, err = v.systemComplaints(ctx, r, linked); err != nil {
 		return nil, err
 	}
+	if err := v.addToday(ctx, p, r, newest, assessments); err != nil {
+		return nil, err
+	}
+	if r.Body.GetFinding() != nil && v.report != nil { // Its own text has ids, where readers want names.
+		if p.Link, err = v.findingLink(ctx, r); err != nil {
+			return nil, err
+		}
+	}
+	return &page{Template: "record", Title: p.Link.Text, Lede: v.description(r.Body), Crumbs: v.recordCrumbs(r), Data: p}, nil
+}
+
+// addToday adds the records that the page rests on, and what only the newest revision shows: the
+// sign, overdue duties, and the answers to residents' questions.
+func (v *visit) addToday(ctx context.Context, p *recordPage, r, newest *index.Record, assessments []*index.Record) error {
 	gone, err := v.otherUses(ctx, r, p.uses)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	if r == newest {
 		if err := v.warnOfOverdue(ctx, p); err != nil {
-			return nil, err
+			return err
 		}
 	}
 	p.HasSign = r == newest && v.whyNoSign(p.summary, gone) == nil
@@ -142,12 +156,7 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 		}
 		v.addAnswers(p, assessments)
 	}
-	if r.Body.GetFinding() != nil && v.report != nil { // Its own text has ids, where readers want names.
-		if p.Link, err = v.findingLink(ctx, r); err != nil {
-			return nil, err
-		}
-	}
-	return &page{Template: "record", Title: p.Link.Text, Lede: v.description(r.Body), Crumbs: v.recordCrumbs(r), Data: p}, nil
+	return nil
 }
 
 // otherUses returns the data uses that r names, withdrawn or not, and that are not among the known records.

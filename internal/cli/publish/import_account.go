@@ -19,6 +19,7 @@ type tableAccount struct {
 	Used          int                  `json:"rows_used"`
 	Skipped       int                  `json:"rows_skipped"`
 	Places        int                  `json:"places"`
+	Unmapped      int                  `json:"places_without_point"`
 	Devices       int                  `json:"devices"`
 	Columns       []importer.ColumnUse `json:"columns"`
 	Left          []importer.Left      `json:"left_out"`
@@ -67,6 +68,7 @@ func (acc *tableAccount) add(rep *importer.Report) {
 	acc.Used += rep.Used
 	acc.Skipped += rep.Skipped
 	acc.Places += rep.Places
+	acc.Unmapped += rep.Unmapped
 	acc.Devices += rep.Devices
 	acc.Left = append(acc.Left, rep.Left...)
 	acc.NotRows = append(acc.NotRows, rep.NotRows...)
@@ -194,6 +196,9 @@ func printValues(a *app.App, c mapping.Column) {
 func (acc *tableAccount) print(a *app.App) {
 	if acc.Places > 0 {
 		a.Say("%s with %s", term.Count(acc.Places, "place", "places"), term.Count(acc.Devices, "device", "devices"))
+	}
+	if acc.Unmapped > 0 {
+		a.Say("%s without coordinates, which no map shows", term.Count(acc.Unmapped, "place", "places"))
 	}
 	a.Say("%s used, %d left out", term.Count(acc.Used, "row", "rows"), acc.Skipped)
 	left := func(l importer.Left) (string, string) {

@@ -3,6 +3,7 @@ package publish
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -95,6 +96,9 @@ func (im *importing) stop(a *app.App, cause error) error {
 	}
 	file = term.Line(file)
 	again := ", and run the command again with --mapping " + file
+	if in.Table != nil && in.Table.HeaderRow > 0 && len(in.Questions) == 0 {
+		again += fmt.Sprintf(". If the header is not in line %d, write its line there as header, and remove the columns", in.Table.HeaderRow)
+	}
 	switch {
 	case !isSaved:
 		return app.Usage(cause, "no draft was made; "+file+" is there already: answer in it"+again+", or remove it")

@@ -27,7 +27,7 @@ func Said(s string) bool {
 }
 
 // YesNo reads a word or a mark for yes or no, perhaps with the letter of a choice before it
-// ("a) Yes") or a remark behind it ("Yes - since May"). The letter x is a tick, and so yes.
+// ("a) Yes") or a remark behind a yes ("Yes - since May"). The letter x is a tick, and so yes.
 func YesNo(s string) (yes bool, err error) { return YesNoIn(s, "") }
 
 // YesNoIn is [YesNo] for a table in a known language. In Chinese, Japanese and Korean the letters
@@ -50,7 +50,8 @@ func YesNoIn(s, language string) (yes bool, err error) {
 	}
 	word, remark := cutLetters(s)
 	yes = is("yes", word)
-	if len(word) < 2 || (!yes && !is("no", word)) || !isRemark(remark) {
+	// A remark takes a no back in part: "No, except number plates".
+	if len(word) < 2 || (!yes && (!is("no", word) || remark != "")) || !isRemark(remark) {
 		return false, errYesNo
 	}
 	// "Yes, no" and "Yes (A), No (B)" are two answers.

@@ -45,8 +45,8 @@ func TestCount(t *testing.T) {
 func TestYesNo(t *testing.T) {
 	check(t, YesNo, map[string]string{
 		"true":  "yes|Y|TRUE|1|x|○|Ja|oui|Sí|はい|있음|نعم|a) Yes|Yes - with a remark|Ja, sinds mei|Yes (in part)|Yes – no audio",
-		"false": "no|N|false|0|×|Ｘ|Nee.|não|없음|b) No|No: it is exempt|No. It is exempt",
-		"error": "|2|o|maybe|No idea|No. 5|non-public|Yes/No|Yes, No|Yes (A), No (B)|yes and no|yes?|N/A|Not yet|S. Smith",
+		"false": "no|N|false|0|×|Ｘ|Nee.|não|없음|b) No",
+		"error": "|2|o|maybe|No idea|No. 5|non-public|Yes/No|Yes, No|Yes (A), No (B)|yes and no|yes?|N/A|Not yet|No, except number plates|No (faces only)|No. Names are stored|S. Smith",
 	})
 	check(t, func(s string) (bool, error) { return YesNoIn(s, "ko-KR") }, map[string]string{"true": "O|Y", "false": "X|N"})
 }

@@ -28,7 +28,7 @@ var (
 	errNoDay     = errors.New("the calendar has no such date")
 	errYear      = errors.New("its year is not between 1900 and 2099")
 	errAgainst   = errors.New("its day and month are not in the column's order")
-	errYearAsDay = errors.New("a day in 1905 is a year that a spreadsheet took for a day")
+	errYearAsDay = errors.New("a day in 1905 or 1909 is a year that a spreadsheet took for a day")
 	errTwoDates  = errors.New("it can be read in two ways")
 )
 
@@ -43,8 +43,9 @@ func Date(s string, order Order) (declaration.Date, error) {
 	if err != nil {
 		return declaration.Date{}, err
 	}
-	// A spreadsheet that is told that 2018 is a date shows its 2,018th day, 10 July 1905.
-	if d.Year == 1905 && d.Day != 0 {
+	// A spreadsheet that is told that 2018 is a date shows its 2,018th day, 10 July 1905, or
+	// a day in 1909 if it counts from 1904.
+	if (d.Year == 1905 || d.Year == 1909) && d.Day != 0 {
 		return declaration.Date{}, errYearAsDay
 	}
 	return d, nil

@@ -198,6 +198,9 @@ func (im *importer) accountForFile() {
 				Cell{Line: e.Line, Sheet: e.Sheet, Column: c.Head, Field: c.To, Value: e.Value, Rows: 1, Why: "the workbook has no value in this cell"})
 		}
 	}
+	for _, d := range t.Doubts {
+		im.rep.problem(RowProblem{Row: d.Row + 1, Line: t.Rows[d.Row].Line, Value: maskMail(t.Rows[d.Row].Cell(0)), Why: d.Why})
+	}
 	// Portals serve so many rows unless they are asked for more, and say nothing of the rest.
 	if slices.Contains([]int{1000, 2000}, len(t.Rows)) && im.register != nil {
 		im.rep.problem(RowProblem{Why: fmt.Sprintf("it has exactly %d rows, where many portals cut a download: check that it is whole", len(t.Rows))})

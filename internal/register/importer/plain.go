@@ -107,7 +107,7 @@ func (r *row) scalar(v value, fd protoreflect.FieldDescriptor) (protoreflect.Val
 }
 
 func (r *row) date(v value) (declaration.Date, error) {
-	if day, err := declaration.ParseDate(v.text); err == nil && day.Day != 0 && day.Year >= 1900 { // Registers end a system in 3000.
+	if day, err := declaration.ParseDate(v.text); err == nil && day.Day != 0 && day.Year > 2099 { // Registers end a system in 3000.
 		return day, nil
 	}
 	order := cmp.Or(v.Dates, r.im.Mapping.Dates)
@@ -131,7 +131,11 @@ func (r *row) outermost(f mapping.Field, side int, why string) *string {
 			found, chosen = day.String(), v
 		}
 	}
-	if found == "" || !isWhole {
+	if found == "" {
+		return nil
+	}
+	if !isWhole {
+		r.note(chosen, f.Path(), "dates are kept only for the whole system, and that one is not known, because some places have no readable date")
 		return nil
 	}
 	r.confirm(chosen, f.Path(), why)

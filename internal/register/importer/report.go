@@ -8,6 +8,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/mapping"
@@ -30,6 +31,8 @@ type Report struct {
 	Drafts  int // drafts made: a row may give several, or many rows one
 	Places  int // sites in all drafts
 	Devices int // their units
+	// Unmapped counts the places that have neither a point nor an area.
+	Unmapped int
 
 	// Lines has, for each draft, the line of the first row that it was made of.
 	Lines []int
@@ -140,6 +143,15 @@ type unknownTally struct {
 }
 
 func newTally() *tally { return &tally{unknown: map[[3]string]*unknownTally{}} }
+
+func (t *tally) addPlaces(sites []*declarationv1.Site) {
+	t.Places += len(sites)
+	for _, s := range sites {
+		if s.Point == nil && s.Area == nil {
+			t.Unmapped++
+		}
+	}
+}
 
 func (t *tally) addUnknown(n draft.Unknown, rows int) {
 	key := [3]string{n.Column, n.Field, n.Why}

@@ -65,7 +65,8 @@ func (in *Input) Sites(opt Options) ([]*declarationv1.Site, *Report, error) {
 	var sites []*declarationv1.Site
 	for _, g := range im.gather(im.all(), false) {
 		sites = g.sites
-		im.rep.Places, im.rep.Devices = len(sites), int(min(g.devices, math.MaxInt32))
+		im.rep.addPlaces(sites)
+		im.rep.Devices = int(min(g.devices, math.MaxInt32))
 	}
 	return sites, im.report(), nil
 }

@@ -118,7 +118,7 @@ func (r *row) finish(sites []*declarationv1.Site) error {
 		}
 		im.rep.Files = append(im.rep.Files, files...)
 	}
-	im.rep.Places += len(sites)
+	im.rep.addPlaces(sites)
 	im.rep.Devices += int(r.dep.GetUnits())
 	for _, d := range append([]*draft.Draft{r.d}, parts...) {
 		im.drafts = append(im.drafts, d)

@@ -231,6 +231,9 @@ func TestWhatATableGives(t *testing.T) {
 		{"the mapping names the city's offices", "Naam;Eigenaar\nFlitser;Toezicht\n", "own: [Toezicht]", dutchSystems,
 			[]string{"IMPORTED_BY_CITY", "member_id"}, []string{"OTHERS"}},
 		{"an unknown status stays unsaid", "Naam;Status\nMarkt;inactief\n", "", dutchSystems, nil, []string{"STATUS_"}},
+		{"a status that a remark contradicts", "Naam;Status\nMarkt;Actief (verwijderd)\n", "", dutchSystems, nil, []string{"STATUS_"}},
+		{"a no with an exception is no no", "Naam;P;S\nA;No, except faces;No - but faces are visible in every picture\n",
+			"columns: {Naam: name, P: personal_data, S: senses_people}", dutchSystems, []string{"except faces"}, []string{"IDENTIFIABILITY_NONE", "SENSES_PEOPLE"}},
 		{"the mapping names a value", "Naam;Fase\nMarkt;inactief\n", "columns: {Naam: name, Fase: {to: status, values: {inactief: suspended}}}", dutchSystems,
 			[]string{"STATUS_SUSPENDED"}, nil},
 		{"a column that the mapping lacks is unused", "Naam;Leverancier\nMarkt;Oog BV\n", "columns: {Naam: name}", dutchSystems, nil, []string{"Oog"}},
@@ -276,5 +279,17 @@ func TestALostColumnGivesNoDraft(t *testing.T) {
 	_, _, err := importer.Import(importer.Table, strings.NewReader("Naam;Fase\nMarkt;gestopt\n"), opt)
 	if missing, ok := errors.AsType[*importer.MissingColumnsError](err); !ok || !slices.Equal(missing.Heads, []string{"Status"}) {
 		t.Errorf("error %v, want that Status is missing", err)
+	}
+}
+
+func TestAMisshapenRowIsNamed(t *testing.T) {
+	for in, want := range map[string]string{
+		"name,summary,vendor\nA,Counts,Oog\nB,Counts cars, vans and buses,Oog\n":         "more cells than the header",
+		"name,summary,vendor\nA,Counts,Oog\nB,\"Big,Oog\nC,Sorts,Oor\nD,Pole 5\",Neus\n": "stray quote",
+	} {
+		_, rep := importTwice(t, importer.Table, []byte(in), dutchSystems)
+		if len(rep.Problems) != 1 || rep.Problems[0].Line != 3 || !strings.Contains(rep.Problems[0].Why, want) {
+			t.Errorf("%q: problems %+v, want %q in line 3", in, rep.Problems, want)
+		}
 	}
 }

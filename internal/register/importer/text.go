@@ -22,7 +22,7 @@ const (
 
 // tag matches only elements that registers' editors produce, so that "<5 years"
 // and "a<b" stay.
-var tag = regexp.MustCompile(`(?i)</?(?:p|br|div|span|b|i|u|em|strong|a|ul|ol|li|h[1-6]|table|thead|tbody|tr|td|th|sup|sub|blockquote|hr|font|img|script|style)(?:\s[^<>]*)?/?>|<!--[^<>]*-->`)
+var tag = regexp.MustCompile(`(?i)</?(?:p|br|div|span|b|i|u|em|strong|a|ul|ol|li|h[1-6]|table|thead|tbody|tr|td|th|sup|sub|blockquote|hr|font|img|script|style)(?:\s[^<>]*=[^<>]*|\s*)/?>|<!--[^<>]*-->`)
 
 // block matches the elements that end a line.
 var block = regexp.MustCompile(`(?i)^</?(?:p|br|div|ul|ol|li|h[1-6]|table|tr|blockquote|hr)\b`)

@@ -85,7 +85,7 @@ func (g *guesser) columns() {
 		switch {
 		case filled[col] == 0 && (r != surely || c.Hidden):
 		case f != "" && isTranslation(g.t, c.Head, g.hints.Language):
-		case (f == "" || f == ID || f == SiteID || f == Number) && g.isRunning(col, f != "" && (f != SiteID || r != surely)):
+		case (f == "" || f == ID || f == SiteID && r != surely || f == Number) && g.isRunning(col, f != ""):
 			g.m.Columns[col].To = Number
 		case f == Number && g.m.Rows == Places && g.share(col, isPhrase) > 0.5: // "001. Park gate"
 			found[Label] = append(found[Label], candidate{col, partly, filled[col]})
@@ -266,18 +266,20 @@ func isPhrase(s string) bool {
 }
 
 // isRunning reports whether a column counts the rows from 0 or 1. Such a number changes when a row
-// is inserted, so it is no id. A column that is headed as a number may have been sorted since.
+// is inserted, so it is no id. A column that is headed as a number may have been sorted since,
+// or have lost some rows. It must not become an id through that, or every record would change.
 func (g *guesser) isRunning(col int, isHeaded bool) bool {
 	const fewest = 3
 	rows := g.t.Rows
 	if !isHeaded && len(rows) < fewest {
 		return false
 	}
-	seen := make([]bool, len(rows)+1)
+	largest := len(rows) + len(rows)/4 + 2
+	seen := make([]bool, largest+1)
 	previous, isInOrder, isWhole := 0, true, true
 	for i, row := range rows {
 		n, err := strconv.Atoi(row.Cell(col))
-		if err != nil || n < 0 || n > len(rows) {
+		if err != nil || n < 0 || n > largest {
 			return false
 		}
 		beginsAgain := n <= 1 && (i == 0 || row.Sheet != rows[i-1].Sheet)
@@ -285,7 +287,7 @@ func (g *guesser) isRunning(col int, isHeaded bool) bool {
 		isWhole = isWhole && !seen[n]
 		seen[n], previous = true, n
 	}
-	return isInOrder || isHeaded && isWhole && !(seen[0] && seen[len(rows)])
+	return isInOrder || isHeaded && isWhole
 }
 
 // kind returns the type of system that the heads or the nickname of a list of places speak of.

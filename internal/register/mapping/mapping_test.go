@@ -66,7 +66,8 @@ func TestValuesDecideBetweenHeads(t *testing.T) {
 		{"other decimals are no place", "Plek;A;B\nA;0.1234;12.1234\n", "site.label unused unused"},
 		{"a number is no label", "Location;Lat;Lon\n17;52.1;5.1\n", "unused site.latitude site.longitude"},
 		{"a running number is no id", "id;name\n2;B\n1;A\n3;C\n", "number site.label"},
-		{"a number with gaps is an id", "id;name\n1;A\n4;B\n5;C\n", "site.id site.label"},
+		{"a running number that lost a row is no id", "id;name\n1;A\n3;B\n4;C\n", "number site.label"},
+		{"a number with wide gaps is an id", "id;name\n1;A\n40;B\n52;C\n", "site.id site.label"},
 		{"a direction must be one", "name;direction\nA;towards the station\n", "site.label unused"},
 	} {
 		read, err := table.Read([]byte(c.in), table.Options{Known: Known})

@@ -90,10 +90,8 @@ var knownTerms = sync.OnceValue(func() map[Field]wordList {
 var (
 	// numbered matches the mark of a choice in a form: "c) Deployed".
 	numbered = regexp.MustCompile(`^[a-z0-9][.)] +`)
-	// explained matches the explanation that forms put behind a choice.
-	explained = regexp.MustCompile(`\s+[-–—]\s.{30,}$`)
 	// remarked matches a remark behind a status.
-	remarked = regexp.MustCompile(`(: | \().*$`)
+	remarked = regexp.MustCompile(`(: | \(| [-–—] ).*$`)
 )
 
 // Term returns the term that a cell stands for, or "" if that is not known. The language tells
@@ -102,12 +100,16 @@ func (c *Column) Term(text, language string) string {
 	if term, listed := c.Values[text]; listed {
 		return term
 	}
-	word := squash(explained.ReplaceAllString(numbered.ReplaceAllString(text, ""), ""))
-	if term := knownTerms()[c.To][word]; term != "" {
+	text = numbered.ReplaceAllString(text, "")
+	if term := knownTerms()[c.To][squash(text)]; term != "" {
 		return term
 	}
 	if c.To == Status { // "In production: more than 1 year", "Planned (not in production)"
-		return knownTerms()[Status][squash(remarked.ReplaceAllString(text, ""))]
+		term, remark := knownTerms()[Status][squash(remarked.ReplaceAllString(text, ""))], remarked.FindString(text)
+		if other := knownTerms()[Status][squash(remark)]; other != "" && other != term { // "Active (removed)"
+			return ""
+		}
+		return term
 	}
 	if c.To != Assessment && c.To != "senses_people" {
 		return ""

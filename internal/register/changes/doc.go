@@ -14,7 +14,8 @@
 //   - A record that points to another data use or assessment is compared through the link.
 //   - A new record is compared with those that it replaces, or else with a withdrawn record of
 //     the same name.
-//   - A renamed retention item or site is compared with the one that went.
+//   - A renamed retention item is compared with the one that went, and so is the precision of a
+//     site that takes another's place in the list.
 //   - Leaving out a ranked value, a deadline or a retention period weakens, so a city can't reach
 //     a weaker value in two neutral steps.
 //   - Calling a record of one's own a copy weakens, and all of the record is still compared.

@@ -115,9 +115,42 @@ func isAnother(old, new *declarationv1.Recipient) bool {
 		Letters(old.GetParty().GetName()) != Letters(new.GetParty().GetName()) // They may have been paired by a name that was cut.
 }
 
+func siteID(v protoreflect.Value) []string {
+	if id := as[*declarationv1.Site](v.Message()).GetId(); id != "" {
+		return []string{id}
+	}
+	return nil
+}
+
+// sameSite reports whether two paired sites are one place. Their ids decide if both have one, and
+// else they must share a label or a position.
+func sameSite(old, new *declarationv1.Site) bool {
+	if old.GetId() != "" && new.GetId() != "" {
+		return old.GetId() == new.GetId()
+	}
+	return old.GetLabel() != "" && strings.EqualFold(old.GetLabel(), new.GetLabel()) ||
+		old.Point != nil && proto.Equal(old.Point, new.Point) ||
+		old.Area != nil && proto.Equal(old.Area, new.Area)
+}
+
+// replacedSite reports that one site goes and another comes. That leaves their number as it is, so
+// both are neutral. Their precision is still compared, or a city could blur a site by renaming it.
+func (d *differ) replacedSite(at place, old, new *declarationv1.Site) {
+	was, is := messageValue(old.ProtoReflect()), messageValue(new.ProtoReflect())
+	d.add(at, at.change(was, Value{}).with(Neutral))
+	d.add(at, at.change(Value{}, is).with(Neutral))
+	keep := at.keep
+	at.item = was
+	at.keep = func(c Change) bool { return c.Effect != Neutral && (keep == nil || keep(c)) }
+	d.message(at, old.ProtoReflect(), new.ProtoReflect())
+}
+
 // list compares two lists. Their order means nothing.
 func (d *differ) list(at place, fd protoreflect.FieldDescriptor, old, new []protoreflect.Value) {
 	p := unequal(old, new)
+	if fd.Name() == "sites" { // An id is surer than a label, which many poles may share.
+		p.by(siteID)
+	}
 	if fd.Message() != nil {
 		// The record's own language comes first, or an added translation could pair an item with the wrong one.
 		p.by(func(v protoreflect.Value) (keys []string) {
@@ -144,12 +177,6 @@ func (d *differ) list(at place, fd protoreflect.FieldDescriptor, old, new []prot
 		p.by(sameFields("identifiability"))
 		p.by(inOrder)
 	case "sites":
-		p.by(func(v protoreflect.Value) []string {
-			if id := as[*declarationv1.Site](v.Message()).GetId(); id != "" {
-				return []string{id}
-			}
-			return nil
-		})
 		p.by(sameFields("point", "area"))
 		p.by(inOrder)
 	case "consequences":
@@ -157,6 +184,10 @@ func (d *differ) list(at place, fd protoreflect.FieldDescriptor, old, new []prot
 		p.by(inOrder)
 	}
 	for _, pair := range p.pairs {
+		if was, is := as[*declarationv1.Site](pair[0].Message()), as[*declarationv1.Site](pair[1].Message()); was != nil && !sameSite(was, is) {
+			d.replacedSite(at, was, is)
+			continue
+		}
 		if isAnother(as[*declarationv1.Recipient](pair[0].Message()), as[*declarationv1.Recipient](pair[1].Message())) {
 			d.value(at, Value{}, valueOf(fd, pair[1])) // Its fields are still compared, or this line would hide them.
 		}

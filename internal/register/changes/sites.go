@@ -161,13 +161,14 @@ func withoutSharedLists(old, new *declarationv1.Body) (a, b *declarationv1.Body,
 // compareSites counts the differences between two lists, whatever their order. A site is the same
 // place as one with the same content, or else the same id, position or label. A label settles that
 // only where one of the two has no position, because "Main Street" may name many poles.
+// Two sites with different ids are never the same place.
 func compareSites(old, new []*declarationv1.Site) (added, removed, altered int) {
 	old, new = unpaired(old, new, encoded, encoded)
 	unequal := len(new)
 	id := func(s *declarationv1.Site) []byte { return []byte(s.GetId()) }
 	old, new = unpaired(old, new, id, id)
 	position := func(s *declarationv1.Site) []byte { return encoded(&declarationv1.Site{Point: s.Point, Area: s.Area}) }
-	old, new = unpaired(old, new, position, position)
+	old, new = unpairedUnlessIDs(old, new, position, position)
 	label := func(s *declarationv1.Site) []byte { return []byte(s.GetLabel()) }
 	labelAlone := func(s *declarationv1.Site) []byte {
 		if s.Point != nil || s.Area != nil {
@@ -175,9 +176,29 @@ func compareSites(old, new []*declarationv1.Site) (added, removed, altered int) 
 		}
 		return label(s)
 	}
-	old, new = unpaired(old, new, labelAlone, label)
-	old, new = unpaired(old, new, label, labelAlone)
+	old, new = unpairedUnlessIDs(old, new, labelAlone, label)
+	old, new = unpairedUnlessIDs(old, new, label, labelAlone)
 	return len(new), len(old), unequal - len(new)
+}
+
+// siteKey returns what partners have in common.
+type siteKey func(*declarationv1.Site) []byte
+
+// unpairedUnlessIDs is like unpaired, but it does not pair two sites that both have an id.
+func unpairedUnlessIDs(old, new []*declarationv1.Site, oldKey, newKey siteKey) (a, b []*declarationv1.Site) {
+	withoutID := func(key siteKey) siteKey {
+		return func(s *declarationv1.Site) []byte {
+			if s.GetId() != "" {
+				return nil
+			}
+			return key(s)
+		}
+	}
+	old, new = unpaired(old, new, withoutID(oldKey), newKey)
+	if !slices.ContainsFunc(old, func(s *declarationv1.Site) bool { return s.GetId() != "" }) {
+		return old, new
+	}
+	return unpaired(old, new, oldKey, withoutID(newKey))
 }
 
 func encoded(s *declarationv1.Site) []byte {
@@ -187,7 +208,7 @@ func encoded(s *declarationv1.Site) []byte {
 
 // unpaired returns the sites that have no partner with the same key. An empty key has none. Where
 // several share a key, those that stay are chosen by their content, so that order means nothing.
-func unpaired(old, new []*declarationv1.Site, oldKey, newKey func(*declarationv1.Site) []byte) (a, b []*declarationv1.Site) {
+func unpaired(old, new []*declarationv1.Site, oldKey, newKey siteKey) (a, b []*declarationv1.Site) {
 	if len(old) == 0 || len(new) == 0 {
 		return old, new
 	}

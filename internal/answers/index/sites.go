@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
@@ -75,42 +74,56 @@ func (v *View) Describe(ctx context.Context, sites []Site) ([]Place, error) {
 	return out, v.err
 }
 
-// selectLists selects the lists, as l, of the deployments that fit a query, as a.
-func (v *View) selectLists(ctx context.Context, q Query) (*selection, error) {
+// These count the sites of the list l that have a position, and those that have none.
+const (
+	located   = "l.located"
+	unlocated = "l.sites - l.located"
+)
+
+// selectLists selects the lists, as l, of the deployments that fit a query, as a, for which count
+// is above zero.
+func (v *View) selectLists(ctx context.Context, q Query, count string) (*selection, error) {
 	s, err := v.selectAnswers(ctx, q)
 	if err != nil {
 		return nil, err
 	}
 	s.from += " CROSS JOIN site_use u ON u.id = a.id CROSS JOIN site_list l ON l.list = u.list"
-	s.where += " AND a.kind = 'deployment' AND l.located > 0"
+	s.where += " AND a.kind = 'deployment' AND " + count + " > 0"
 	return s, nil
 }
 
 // Sites returns the sites with a position of the records that fit a query, first those of systems
 // that can identify people. It ignores q.Offset, q.Limit and q.Order.
 func (v *View) Sites(ctx context.Context, q Query) ([]Site, error) {
-	s, err := v.selectLists(ctx, q)
+	lists, total, err := v.siteLists(ctx, q, located)
 	if err != nil {
 		return nil, err
 	}
+	return v.expand(ctx, lists, total), v.err
+}
+
+// siteLists returns the lists that selectLists selects, until their counts add up to MaxSites.
+func (v *View) siteLists(ctx context.Context, q Query, count string) (lists []*SiteList, total int, err error) {
+	s, err := v.selectLists(ctx, q, count)
+	if err != nil {
+		return nil, 0, err
+	}
 	s.from += " CROSS JOIN record_revision r ON r.id = a.id"
-	var lists []*SiteList
-	total := 0
-	for scan := range v.rows(ctx, "SELECT r.subject, a.facets, l.list, l.located"+s.String()+" ORDER BY a.id, a.since, u.n", s.args...) {
+	for scan := range v.rows(ctx, "SELECT r.subject, a.facets, l.list, "+count+s.String()+" ORDER BY a.id, a.since, u.n", s.args...) {
 		l := &SiteList{}
 		var facets string
-		var located int
-		scan(&l.Key, &facets, &l.list, &located)
+		var n int
+		scan(&l.Key, &facets, &l.list, &n)
 		_, facets, _ = strings.Cut(facets, dataMark)
 		facets, _, _ = strings.Cut(facets, "|")
 		l.Identifiable = strings.Clone(facets)
 		lists = append(lists, l)
-		if total += located; total >= MaxSites {
+		if total += n; total >= MaxSites {
 			break
 		}
 	}
 	slices.SortStableFunc(lists, func(a, b *SiteList) int { return cmp.Compare(b.Identifiable, a.Identifiable) }) // YES, NOT_SAID, NO
-	return v.expand(ctx, lists, total), v.err
+	return lists, total, v.err
 }
 
 // SitesOf returns the sites with a position of one revision. identifiable becomes theirs.
@@ -155,39 +168,9 @@ func (v *View) expand(ctx context.Context, lists []*SiteList, total int) []Site 
 	return out
 }
 
-// Labelled returns a function that reports whether one of the sites has a text in its label, in any
-// case, or as its id.
-func (v *View) Labelled(ctx context.Context, sites []Site, text string) (func(Site) bool, error) {
-	lower := strings.ToLower(text)
-	// SQLite knows the case of ASCII letters only, so for other cased letters it must hand over all labels.
-	narrow := lower
-	if strings.ContainsFunc(lower, func(r rune) bool { return r > unicode.MaxASCII && unicode.SimpleFold(r) != r }) {
-		narrow = ""
-	}
-	found := map[int64]map[int32]bool{}
-	var last *SiteList
-	for _, s := range sites {
-		if text == "" || s.SiteList == last || found[s.list] != nil {
-			continue
-		}
-		last = s.SiteList
-		found[s.list] = map[int32]bool{}
-		const query = "SELECT n, ifnull(label, ''), site_id IS ?3 FROM site_row WHERE list = ?1 AND (instr(lower(label), ?2) OR site_id = ?3)"
-		for scan := range v.rows(ctx, query, s.list, narrow, text) {
-			var n int32
-			var label string
-			var isID bool
-			if scan(&n, &label, &isID); isID || strings.Contains(strings.ToLower(label), lower) {
-				found[s.list][n] = true
-			}
-		}
-	}
-	return func(s Site) bool { return found[s.list][s.n] }, v.err
-}
-
 // SitesByCity counts the sites with a position of the records that fit a query, the city with most first.
 func (v *View) SitesByCity(ctx context.Context, q Query) ([]Count, error) {
-	s, err := v.selectLists(ctx, q)
+	s, err := v.selectLists(ctx, q, located)
 	if err != nil {
 		return nil, err
 	}

@@ -31,9 +31,13 @@ type mapPage struct {
 	Cities   []choice // the others that have places
 	Around   string   // the address of all devices around the places that a search found, unless they are shown
 
-	total int                   // places of the systems that fit the search
-	near  box                   // around the places that the search names, if it does
-	names func(index.Site) bool // reports whether the search names a place; nil if it names none
+	// Unlocated leads to the places that the search names and that have no position, by system.
+	Unlocated []choice
+
+	unlocated []index.Site          // those places
+	total     int                   // places of the systems that fit the search
+	near      box                   // around the places that the search names, if it does
+	names     func(index.Site) bool // reports whether the search names a place; nil if it names none
 }
 
 type mapSystem struct {
@@ -86,23 +90,48 @@ func (v *visit) siteMap(ctx context.Context) (*page, error) {
 			return nil, err
 		}
 	}
+	if data.Unlocated, err = v.unlocatedLinks(ctx, data.unlocated); err != nil {
+		return nil, err
+	}
+	counted := sites
+	if !ok && len(data.unlocated) > 0 { // Nobody knows whether they lie in a chosen box.
+		counted, named = slices.Concat(sites, data.unlocated), slices.Concat(named, data.unlocated)
+	}
 	title := v.Say("pages.map.title", "n", l.Total, "city", data.Member.Link.Text)
 	street := join(v.Text("format.comma"), v.Quote(words.Own(v.Param("q"), "")), data.Member.Link.Text)
 	if data.near != (box{}) {
-		title = v.Say("pages.map.near", "n", len(sites), "text", street)
-	} else if data.names != nil && len(sites) > 0 {
-		title = v.Say("pages.map.at", "n", len(sites), "text", street)
+		title = v.Say("pages.map.near", "n", len(counted), "text", street)
+	} else if data.names != nil && len(counted) > 0 {
+		title = v.Say("pages.map.at", "n", len(counted), "text", street)
 	} else if (ok || v.query.Has("q")) && len(sites) > 0 {
 		title = v.Say("pages.map.selection", "finding", title)
 	}
 	if v.Param("q") != "" && data.near == (box{}) && len(sites) > 0 {
 		data.Around = v.Link("/map", "city", data.Member.ID, "bbox", surroundings(sites).String())
 	}
-	p := &page{Template: "map", Title: v.withIdentifying(title, sites), List: l, Data: data}
-	if 0 < len(named) && len(named) < len(sites) { // Readers would take the cameras of the next street for this one's.
+	p := &page{Template: "map", Title: v.withIdentifying(title, counted), List: l, Data: data}
+	if 0 < len(named) && len(named) < len(counted) { // Readers would take the cameras of the next street for this one's.
 		p.Title, p.Lede = v.withIdentifying(v.Say("pages.map.at", "n", len(named), "text", street), named), p.Title
 	}
 	return p, nil
+}
+
+// unlocatedLinks returns a link for each system of the sites, to its places that the search names.
+func (v *visit) unlocatedLinks(ctx context.Context, sites []index.Site) ([]choice, error) {
+	counts := map[string]int{}
+	for _, s := range sites {
+		counts[s.Key]++
+	}
+	var out []choice
+	for _, key := range slices.Sorted(maps.Keys(counts)) {
+		r, err := v.view.Record(ctx, key)
+		if err != nil {
+			return nil, err
+		}
+		to := link{v.recordName(r), v.Link("/records/"+key+"/places", "q", v.Param("q"))}
+		out = append(out, choice{link: to, Count: v.Number(counts[key])})
+	}
+	return out, nil
 }
 
 // selected returns the sites for which keep holds, and leaves sites as they are.
@@ -185,11 +214,16 @@ func (v *visit) namedSites(ctx context.Context, q index.Query, sites []index.Sit
 	if err != nil {
 		return nil, err
 	}
+	unlocated, err := v.view.LabelledUnlocated(ctx, q)
+	if err != nil {
+		return nil, err
+	}
 	named := selected(sites, names)
-	switch {
-	case len(named) == 0, len(named) > maxNamed && len(named) > len(sites)/2: // It is a word such as "camera".
+	if len(named)+len(unlocated) == 0 || len(named) > maxNamed && len(named) > len(sites)/2 { // It is a word such as "camera".
 		return sites, nil
-	case len(named) > maxNamed:
+	}
+	data.unlocated = unlocated
+	if len(named) == 0 || len(named) > maxNamed {
 		data.names = names
 		return named, nil
 	}

@@ -127,6 +127,26 @@ type placesPage struct {
 	Rows    []placeRow
 }
 
+// pageOfPlaces returns a part of a revision's places, or of those that the parameter "q" names.
+func (v *visit) pageOfPlaces(ctx context.Context, r *index.Record) ([]index.Place, *list, error) {
+	if v.Param("q") == "" {
+		return paginate(v, func(offset, limit int) ([]index.Place, int, error) {
+			some, err := v.view.Places(ctx, r, offset, limit)
+			return some, r.Sites.Held, err
+		})
+	}
+	sites, err := v.view.LabelledOf(ctx, r, v.Param("q"))
+	if err != nil {
+		return nil, nil, err
+	}
+	shown, l, err := paginateSlice(v, sites)
+	if err != nil {
+		return nil, nil, err
+	}
+	places, err := v.view.Describe(ctx, shown)
+	return places, l, err
+}
+
 // recordPlaces lists all places of a revision. Unlike the map, it has those without a position too.
 func (v *visit) recordPlaces(ctx context.Context) (*page, error) {
 	newest, err := v.namedRecord(ctx)
@@ -140,14 +160,15 @@ func (v *visit) recordPlaces(ctx context.Context) (*page, error) {
 	if r.Sites.Places == 0 && !r.Sites.Lacking {
 		return nil, v.notFound("pages.error.address")
 	}
-	places, l, err := paginate(v, func(offset, limit int) ([]index.Place, int, error) {
-		some, err := v.view.Places(ctx, r, offset, limit)
-		return some, r.Sites.Held, err
-	})
+	places, l, err := v.pageOfPlaces(ctx, r)
 	if err != nil {
 		return nil, err
 	}
 	data := &placesPage{Lacking: r.Sites.Lacking}
+	lede := join(" · ", v.siteCounts(r), v.Say("pages.version", "version", r.Revision))
+	if text := v.Param("q"); text != "" {
+		lede = v.Say("pages.map.at", "n", l.Total, "text", v.Quote(words.Own(text, "")))
+	}
 	to := v.recordLink(r)
 	l.columns = []string{"record", "place", "latitude", "longitude", "precision", "mobile", "units", "site_id", "direction"}
 	for _, p := range places {
@@ -161,7 +182,7 @@ func (v *visit) recordPlaces(ctx context.Context) (*page, error) {
 	return &page{
 		Template: "places",
 		Title:    v.Say("pages.places.title", "record", v.Quote(v.recordName(r))),
-		Lede:     join(" · ", v.siteCounts(r), v.Say("pages.version", "version", r.Revision)),
+		Lede:     lede,
 		Crumbs:   append(v.recordCrumbs(r), to),
 		List:     l,
 		Data:     data,

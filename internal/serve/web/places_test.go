@@ -57,3 +57,38 @@ func TestPlacesInAnAttachment(t *testing.T) {
 		}
 	}
 }
+
+func TestASearchFindsPlacesWithoutAPosition(t *testing.T) {
+	w := newWorld(t)
+	at := func(north int32) *declarationv1.Point {
+		return &declarationv1.Point{LatitudeE7: &north, LongitudeE7: new(int32(2e7))}
+	}
+	sites := []*declarationv1.Site{
+		{Label: new("Rue Rambuteau 1"), Point: at(48e7)},
+		{Label: new("Rue RAMBUTEAU 2")},
+		{Label: new("Rue Rambuteau 3")},
+		{Label: new("Quai d'Évry")},
+		{Label: new("Place Monge"), Point: at(49e7)},
+	}
+	w.state(town+"/dep/1", declaration.Publish, &declarationv1.Body{
+		Nickname: new("cameras"),
+		Record:   &declarationv1.Body_Deployment{Deployment: &declarationv1.Deployment{Sites: sites}},
+	})
+	w.endDay()
+	const list, unmapped = "/en/records/" + town + "/dep/1/places", "have no position are not on the map"
+	for path, texts := range map[string][]string{
+		"/en/map?q=rambuteau":      {"3 places with devices near", unmapped, "(2)"},
+		"/en/map?q=%C3%A9vry":      {"1 place with devices at", unmapped, "(1)"},
+		list + "?q=rambuteau":      {"3 places with devices at", "Rue Rambuteau 1", "Rue RAMBUTEAU 2"},
+		list + ".json?q=%C3%A9vry": {`"total":1`},
+		list + "?q=nowhere":        {"0 places with devices at"},
+	} {
+		page := w.get(path, http.StatusOK).says(texts...).Body.String()
+		if strings.Contains(page, "Place Monge") {
+			t.Errorf("%s has a place that the search does not name", path)
+		}
+		if strings.Contains(path, "/map") && !strings.Contains(page, list+"?q=") {
+			t.Errorf("%s has no link to the places without a position", path)
+		}
+	}
+}

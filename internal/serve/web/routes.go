@@ -26,7 +26,7 @@ func routes() []route {
 		{"/records", "records", (*visit).records, search, nil},
 		{"/records/*/*/*", "records", (*visit).record, []string{"revision"}, (*visit).prepareRecord},
 		{"/records/*/*/*/revisions", "records", (*visit).revisions, []string{"entry", "page"}, nil},
-		{placesPattern, "records", (*visit).recordPlaces, []string{"revision", "page"}, nil},
+		{placesPattern, "records", (*visit).recordPlaces, []string{"revision", "page", "q"}, nil},
 		{complaintsPattern, "records", (*visit).complaints, []string{"ticket", "received", "page"}, nil},
 		{signPattern, "records", (*visit).sign, nil, nil},
 		{"/erased", "records", (*visit).erased, []string{"city", "page"}, nil},

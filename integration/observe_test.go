@@ -135,8 +135,17 @@ func TestAnObserverSeesAPlaceOfALongList(t *testing.T) {
 	}
 	write := func() { o.write("poles.csv", "address,latitude,longitude\n"+strings.Join(rows, "\n")) }
 	write()
-	o.says("2100 places", "observe", "add", "table", "poles.csv", "--as", "poles", "--organisation", "Dorp")
+	add := []string{"observe", "add", "table", "poles.csv", "--as", "poles"}
+	o.says("again with --organisation NAME", add...)
+	o.says(`add a line "name: NAME" to poles.mapping.yaml`, add...)
+	add = append(add, "--organisation", "Dorp")
+	o.says("2100 places", add...)
+	out := o.must(0, cityproof, append(add, "--json")...)
+	if !strings.Contains(out, `"rows_used": 2100`) || strings.Contains(out, "names the owner") {
+		t.Errorf("observe add --json lacks the account, or misses the owner:\n%s", out)
+	}
 	o.signs("In the log: 2 records", "observe", "run")
+	o.says("2,100 rows", "observe", "status")
 	slices.Reverse(rows)
 	write()
 	o.signs("0 new. 0 changed.", "observe", "run")

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/cityproof/cityproof/internal/register/table"
 )
@@ -65,8 +66,11 @@ func (p *pages) add(asked *url.URL, r *reply) (*url.URL, error) {
 	if err != nil && !paged {
 		return nil, nil // The importer knows more of the file, and says what is wrong with it.
 	}
+	if err == nil && p.count > 1 && shapeOf(t) != p.shape {
+		err = errors.New("it is not a part of the table on the first page")
+	}
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("%w; the reply begins: %s", err, startOf(r.data))
 	}
 	more := cmp.Or(t.More, &table.More{})
 	rows, err := p.check(t, cmp.Or(more.Total, total))
@@ -95,6 +99,22 @@ func (p *pages) add(asked *url.URL, r *reply) (*url.URL, error) {
 	return p.byOffset(asked, t, rows)
 }
 
+// startOf returns the beginning of a reply on one line. It may hold the server's reason for failing.
+func startOf(data []byte) string {
+	const longest = 300
+	text := strings.Join(strings.Fields(strings.ToValidUTF8(string(data[:min(len(data), longest)]), "")), " ")
+	text = strings.Map(func(r rune) rune {
+		if !unicode.IsGraphic(r) {
+			return -1
+		}
+		return r
+	}, text)
+	if len(data) > longest {
+		text += "…"
+	}
+	return cmp.Or(text, "(it is empty)")
+}
+
 // totalIn returns the number of rows that a reply's headers promise, or 0.
 func totalIn(header http.Header) int {
 	rows, all, _ := strings.Cut(header.Get("Content-Range"), "/")
@@ -115,9 +135,6 @@ func (p *pages) check(t *table.Table, total int) (rows int, err error) {
 	}
 	if p.count == 1 {
 		p.shape, p.seen = shapeOf(t), map[[sha256.Size]byte]bool{}
-	}
-	if shapeOf(t) != p.shape {
-		return 0, errors.New("it is not a part of the table on the first page")
 	}
 	if p.total > 0 && total > 0 && total != p.total {
 		return 0, fmt.Errorf("the register went from %d to %d rows while it was read", p.total, total)

@@ -145,8 +145,13 @@ func TestAFaultOnALaterPageGivesNoReading(t *testing.T) {
 			faults["another order"] = func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, s.page(w, s.size-1, 3*s.size)) }
 		}
 		for fault, second := range faults {
-			if got := downloaded(t, openStore(t), s.start(t, &total, second)); !strings.HasPrefix(got, "error: ") || !strings.Contains(got, "page 2") {
+			got := downloaded(t, openStore(t), s.start(t, &total, second))
+			if !strings.HasPrefix(got, "error: ") || !strings.Contains(got, "page 2") {
 				t.Errorf("%s with %s as page 2: got %.200q", name, fault, got)
+			}
+			isMessage := fault == "an error" || fault == "a web page" || fault == "a line of text"
+			if isMessage && !strings.Contains(got, "ry later") {
+				t.Errorf("%s with %s as page 2: %q lacks the server's words", name, fault, got)
 			}
 		}
 	}

@@ -39,8 +39,26 @@ type Reading struct {
 type Stamp struct {
 	At     time.Time `json:"at"` // when the file was taken from the register
 	SHA256 string    `json:"sha256"`
-	Rows   int       `json:"rows"`
+	// Rows counts the records that the file makes. All places of one system make one.
+	Rows int `json:"rows"`
+	// RowsRead counts the rows of the file. A stored reading may lack it.
+	RowsRead int `json:"rows_read,omitempty"`
 }
+
+// Size tells how large the file was: "1,391 rows".
+func (s Stamp) Size() string {
+	l := words.English()
+	switch {
+	case s.RowsRead > 0:
+		return l.Text("observed.rows", "n", s.RowsRead)
+	case s.Rows == 1:
+		return "1 record"
+	}
+	return l.Number(s.Rows) + " records"
+}
+
+// Same reports whether two stamps are of one reading.
+func (s Stamp) Same(other Stamp) bool { return s.At.Equal(other.At) && s.SHA256 == other.SHA256 }
 
 // Read parses a file of the source that was taken at the given time. If the file states a time
 // of its own that is not after now, that one counts; for a remote file it must be recent too.
@@ -64,7 +82,7 @@ func (s Source) Read(data []byte, at, now time.Time) (*Reading, error) {
 		at = report.Made
 	}
 	r := &Reading{
-		Stamp:      Stamp{At: at.UTC().Truncate(time.Second), SHA256: hex.EncodeToString(sum[:])},
+		Stamp:      Stamp{At: at.UTC().Truncate(time.Second), SHA256: hex.EncodeToString(sum[:]), RowsRead: report.Rows},
 		Files:      report.Files,
 		Input:      in,
 		Account:    report,
@@ -126,6 +144,16 @@ func (r *Reading) FilesOf(drafts []*draft.Draft) []importer.File {
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(r.Files), func(f importer.File) bool { return !named[f.Name] })
+}
+
+// Unowned counts the records for which neither the file nor the source names an organisation.
+func (r *Reading) Unowned() (n int) {
+	for _, d := range r.rows {
+		if r.wants(d) && changes.Organisation(d.Body) == "" {
+			n++
+		}
+	}
+	return n
 }
 
 func (r *Reading) wants(d *draft.Draft) bool {

@@ -112,7 +112,7 @@ func (s *State) Commit(published Published, r *Reading, events []Event) {
 			c.Over = c.Over || h.Decision == Accepted && done[c.Row]
 		}
 	}
-	if last := s.Last(); !last.At.Equal(r.At) || last.SHA256 != r.SHA256 {
+	if !s.Last().Same(r.Stamp) {
 		s.Readings = append(s.Readings, r.Stamp)
 	}
 }

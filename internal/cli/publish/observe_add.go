@@ -14,6 +14,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/observatory"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
 )
@@ -22,6 +23,17 @@ import (
 type adding struct {
 	who                 observatory.Observer
 	as, source, mapping string
+
+	result added
+}
+
+// added is what observe add --json prints.
+type added struct {
+	Source  string        `json:"source"`
+	Format  string        `json:"format"`
+	Mapping string        `json:"mapping,omitempty"` // the file
+	Records int           `json:"records,omitempty"`
+	Account *tableAccount `json:"account,omitempty"` // if the source was read
 }
 
 func (o *observer) addCommand() *cobra.Command {
@@ -46,7 +58,16 @@ Without --licence only facts are published, and none of the register's texts.`,
 		Args: cobra.ExactArgs(2),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			s.Format, s.From = args[0], args[1]
-			return o.add(cmd.Context(), s, &how)
+			if !o.asJSON {
+				return o.add(cmd.Context(), s, &how)
+			}
+			out := o.a.Out
+			o.a.Out = o.a.Err
+			defer func() { o.a.Out = out }()
+			if err := o.add(cmd.Context(), s, &how); err != nil {
+				return err
+			}
+			return term.PrintJSON(out, how.result)
 		},
 	}
 	f := cmd.Flags()
@@ -60,6 +81,7 @@ Without --licence only facts are published, and none of the register's texts.`,
 	f.StringVar(&s.Language, "language", "", "language of the rows (default: en, or for a table the workspace's)")
 	f.StringVar(&s.Country, "country", "", "country, where the file names none")
 	f.StringVar(&s.Organisation, "organisation", "", "owner of the rows that name none")
+	f.BoolVar(&o.asJSON, "json", false, "print the source and the whole account as JSON, and all else to standard error")
 	return cmd
 }
 
@@ -99,6 +121,10 @@ func (o *observer) add(ctx context.Context, s observatory.Source, how *adding) e
 	}
 	if err := app.WriteFile(o.file, data); err != nil {
 		return err
+	}
+	how.result.Source, how.result.Format = s.Name, s.Format
+	if s.MappingFile != "" {
+		how.result.Mapping = o.beside(s.MappingFile)
 	}
 	o.say("Wrote %s to %s.", s.Name, o.file)
 	if s.Licence == "" {

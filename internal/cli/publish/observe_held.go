@@ -164,7 +164,7 @@ func (o *observer) statusCommand() *cobra.Command {
 			if s.Last.Rows == 0 {
 				o.item("Read", "never")
 			} else {
-				o.item("Read", l.Time(s.Last.At)+", "+l.Text("observed.rows", "n", s.Last.Rows))
+				o.item("Read", l.Time(s.Last.At)+", "+s.Last.Size())
 				o.item("Silent", "no other file since "+l.Day(s.SilentSince))
 				o.item("Tried", l.Time(s.Tried))
 				o.item("Held", l.Number(s.Held))

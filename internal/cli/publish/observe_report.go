@@ -47,9 +47,9 @@ func (o *observer) tell(report observation) error {
 func (o *observer) print(report observation) {
 	l := words.English()
 	stamp := func(s observatory.Stamp) string {
-		return l.Day(s.At) + " (" + l.Text("observed.rows", "n", s.Rows) + ")"
+		return l.Day(s.At) + " (" + s.Size() + ")"
 	}
-	if report.From.Rows == 0 || report.From == report.To {
+	if report.From.Rows == 0 || report.From.Same(report.To) {
 		o.say("%s, %s", report.Source, stamp(report.To))
 	} else {
 		o.say("%s, %s to %s", report.Source, stamp(report.From), stamp(report.To))

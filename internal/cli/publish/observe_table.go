@@ -69,7 +69,7 @@ func (o *observer) addTable(ctx context.Context, s *observatory.Source, how *add
 	if in.IsRegister() && !isGiven {
 		s.Format, s.MappingFile = in.Format, ""
 		s.Name = cmp.Or(how.source, how.as, in.Format)
-		return o.printAccount(*s, data)
+		return o.printAccount(*s, data, &how.result)
 	}
 	refusal := in.Check()
 	if _, ok := errors.AsType[*importer.MissingColumnsError](refusal); ok {
@@ -82,7 +82,7 @@ func (o *observer) addTable(ctx context.Context, s *observatory.Source, how *add
 		return app.Usage(refusal, "nothing was added; "+mappingHint(in, term.Line(file), how.mapping != ""))
 	}
 	s.Mapping = in.Mapping
-	if err := o.printAccount(*s, data); err != nil {
+	if err := o.printAccount(*s, data, &how.result); err != nil {
 		return err
 	}
 	o.say("Every reading uses the mapping in %s. Correct it there before you publish.", file)
@@ -134,16 +134,31 @@ func (o *observer) newest(ctx context.Context, s observatory.Source) ([]byte, er
 	return o.load(store, snapshots[len(snapshots)-1])
 }
 
-// printAccount says what a reading would make of a file.
-func (o *observer) printAccount(s observatory.Source, data []byte) error {
+// printAccount says what a reading would make of a file, and notes it in result.
+func (o *observer) printAccount(s observatory.Source, data []byte, result *added) error {
 	reading, err := s.Read(data, o.a.Now(), o.a.Now())
 	if err != nil {
 		return app.Usage(err, "nothing was added")
 	}
 	o.say("%s read, which make %s.", term.Count(reading.Account.Rows, "row", "rows"), term.Count(reading.Rows, "record", "records"))
-	accountOf(reading).print(o.a)
+	result.Records, result.Account = reading.Rows, accountOf(reading)
+	result.Account.print(o.a)
 	o.say("")
+	o.printUnnamed(s, reading)
 	return nil
+}
+
+// printUnnamed says how to name a system and an owner that nothing names.
+func (o *observer) printUnnamed(s observatory.Source, reading *observatory.Reading) {
+	m := reading.Input.Mapping
+	if s.Format == importer.Table && m.Rows == mapping.Places && m.Name == "" && !m.Has(mapping.Name) {
+		o.say("Nothing names the system, so it is called after its nickname or its type. To name it, add a line \"name: NAME\" to %s.",
+			o.beside(s.MappingFile))
+	}
+	if n := reading.Unowned(); n > 0 {
+		o.say("Nothing names the owner of %s, so pages say \"The organisation\". To name it, run this command again with --organisation NAME.",
+			term.Count(n, "record", "records"))
+	}
 }
 
 func accountOf(r *observatory.Reading) *tableAccount {

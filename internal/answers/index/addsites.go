@@ -109,8 +109,9 @@ func (w *writer) addList(ctx context.Context, list int64, sites []*declarationv1
 			north, east = max(int32(math.Round(y*1e7)), nowhere+1), int32(math.Round(x*1e7))
 			located++
 		}
-		points = binary.LittleEndian.AppendUint32(points, uint32(north))
-		points = binary.LittleEndian.AppendUint32(points, uint32(east)) //nolint:gosec // read back as int32
+		y, x := uint32(north), uint32(east) //nolint:gosec // read back as int32
+		points = binary.LittleEndian.AppendUint32(points, y)
+		points = binary.LittleEndian.AppendUint32(points, x)
 		if s.Units != nil {
 			counted++
 			devices += int64(s.GetUnits())

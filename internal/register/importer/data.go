@@ -203,7 +203,7 @@ func (r *row) recipients() {
 		if r.im.register == nil && strings.ContainsAny(text, "\n;；、") {
 			items = splitAt(text, "\n;；、")
 		}
-		if onlyNumber.MatchString(text) || isNobody(text) || len(text) > declaration.MaxAttachment/2 {
+		if onlyNumber.MatchString(text) || namesNobody(text) || len(text) > declaration.MaxAttachment/2 {
 			r.notUnderstood(v, "it is no list of the organisations' names")
 			continue
 		}

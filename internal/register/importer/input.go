@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -15,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/table"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 // MaxInput bounds the bytes of a file.
@@ -144,6 +146,8 @@ func (in *Input) read(f Format, data []byte, opt Options) error {
 	switch {
 	case err != nil:
 		return err
+	case len(data) < maxSecret && secret.Match(textfile.Lines(data)):
+		return errors.New("the file is a key or a withheld value, and no table: keep it secret, and choose another file")
 	case t.More != nil:
 		return &CutShortError{len(t.Rows), *t.More}
 	case isErrorReply(t):
@@ -157,6 +161,12 @@ func (in *Input) read(f Format, data []byte, opt Options) error {
 	}
 	return nil
 }
+
+// secret matches the files of ours that must never reach a draft. They would pass for a table of
+// one column. None is as long as maxSecret.
+var secret = regexp.MustCompile(`(?m)^(cityproof-key |cityproof-withheld/|-----BEGIN (AGE |[A-Z ]*PRIVATE KEY))`)
+
+const maxSecret = 1 << 20
 
 // isErrorReply reports whether a table is one JSON object that tells of a failure. Such an object
 // may have a key like "name" or "title", and would then pass for a system.

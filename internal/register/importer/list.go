@@ -86,12 +86,16 @@ func (im *importer) gather(which []int, bySystem bool) (groups []*group) {
 		if s.id != "" && r.repeats(s.id, ids) {
 			continue
 		}
-		var key groupKey
-		if bySystem {
-			key = groupKey{r.organisation(), r.peek(mapping.Name), r.termOf(mapping.Status), r.termOf(mapping.Type)}
-			if key.status == "" && r.hasEnded() {
-				key.status = retired
-			}
+		key := groupKey{r.organisation(), r.peek(mapping.Name), r.termOf(mapping.Status), r.termOf(mapping.Type)}
+		if key.status == "" && r.hasEnded() {
+			key.status = retired
+		}
+		if !bySystem && key.status == retired {
+			r.leaveOut(Filtered, s.label, "it is out of use")
+			continue
+		}
+		if !bySystem {
+			key = groupKey{}
 		}
 		g := byKey[key]
 		if g == nil {
@@ -259,8 +263,8 @@ func (g *group) draft(nickname string) error {
 		r.dep.Status = new(declarationv1.Status_STATUS_RETIRED)
 		r.confirm(r.valueOf(im.headOf(mapping.End), mapping.End, ""), "deployment.status", "the end of these places has passed, so they are out of use")
 	}
-	if im.Format == Table && im.Mapping.Type != "" && (im.opt.Mapping == nil || im.opt.Mapping.Type == "") {
-		r.confirm(r.valueOf("", mapping.Type, im.Mapping.Type), "deployment.type", "guessed from the heads and the nickname: correct it as type in the mapping")
+	if im.Format == Table && im.Mapping.Type != "" && g.kind == "" {
+		r.confirm(r.valueOf("", mapping.Type, im.Mapping.Type), "deployment.type", "no column says it: correct it as type in the mapping")
 	}
 	if r.dep.Name == nil && (im.Format == Table || im.Mapping.Name != "") {
 		g.chooseName()

@@ -32,8 +32,11 @@ func (in *Input) IsPlainList() bool {
 	})
 }
 
-// Sites returns the places of all rows, for a system that is described elsewhere. Columns about
-// anything else are reported as unused. The report's Devices counts the places' devices.
+// choosing are the fields that tell which rows are places of a system today.
+var choosing = []mapping.Field{mapping.Number, mapping.Filter, mapping.Status, mapping.End}
+
+// Sites returns the places of a system that is described elsewhere. It leaves out the rows that are
+// out of use. Columns about anything else are reported as unused. The report's Devices counts the places' devices.
 func (in *Input) Sites(opt Options) ([]*declarationv1.Site, *Report, error) {
 	only := *in
 	only.Mapping = in.Mapping.Clone()
@@ -51,7 +54,7 @@ func (in *Input) Sites(opt Options) ([]*declarationv1.Site, *Report, error) {
 		}
 	}
 	for i, c := range only.Mapping.Columns {
-		if !c.To.IsSite() && c.To != mapping.Number && c.To != mapping.Filter {
+		if c.Open && !c.To.IsSite() || !c.To.IsSite() && !slices.Contains(choosing, c.To) {
 			only.Mapping.Columns[i] = mapping.Column{Head: c.Head, To: mapping.Unused}
 		}
 	}

@@ -276,6 +276,18 @@ func isNobody(name string) bool {
 	return notAnswer == nil || !cell.Said(name) || slices.Contains(nobody, table.Key(name))
 }
 
+// negations begin a sentence that names no organisation: "Not shared".
+var negations = []string{"no", "not", "none", "nobody", "never", "only", "geen", "niet", "niemand", "alleen", "non", "pas", "aucun", "aucune",
+	"ninguno", "ninguna", "nadie", "nao", "nenhum", "nenhuma", "kein", "keine", "nicht", "nur", "لا", "غير"}
+
+// namesNobody reports whether a cell that should name an organisation says that there is none.
+func namesNobody(text string) bool {
+	key := table.Key(text)
+	first, _, _ := strings.Cut(key, " ")
+	return isNobody(text) || slices.Contains(negations, strings.TrimRight(first, ",.:;")) || strings.HasSuffix(key, " only") ||
+		slices.ContainsFunc([]string{"なし", "しない", "없음", "않음", "不提供", "不共享"}, func(end string) bool { return strings.HasSuffix(key, end) })
+}
+
 // vendors adds the suppliers. A known register's cell is one name, as it stands.
 func (r *row) vendors() {
 	// The public pages would list a sentence about a supplier as a company.
@@ -291,7 +303,7 @@ func (r *row) vendors() {
 			part := v
 			part.text = name
 			switch {
-			case isNobody(name):
+			case namesNobody(name):
 				r.note(part, v.To.Path(), "it names no supplier")
 			case len(strings.Fields(name)) > mostWords:
 				r.notUnderstood(part, "it is a sentence, and no supplier's name")

@@ -234,6 +234,8 @@ func TestWhatATableGives(t *testing.T) {
 		{"a status that a remark contradicts", "Naam;Status\nMarkt;Actief (verwijderd)\n", "", dutchSystems, nil, []string{"STATUS_"}},
 		{"a no with an exception is no no", "Naam;P;S\nA;No, except faces;No - but faces are visible in every picture\n",
 			"columns: {Naam: name, P: personal_data, S: senses_people}", dutchSystems, []string{"except faces"}, []string{"IDENTIFIABILITY_NONE", "SENSES_PEOPLE"}},
+		{"a denial is no organisation", "Naam;Ontvangers;Leverancier\nA;Not shared;Geen leverancier\nB;Internal use only;Nokia\n", "", dutchSystems,
+			[]string{"Nokia"}, []string{"THIRD_PARTY", "Geen"}},
 		{"the mapping names a value", "Naam;Fase\nMarkt;inactief\n", "columns: {Naam: name, Fase: {to: status, values: {inactief: suspended}}}", dutchSystems,
 			[]string{"STATUS_SUSPENDED"}, nil},
 		{"a column that the mapping lacks is unused", "Naam;Leverancier\nMarkt;Oog BV\n", "columns: {Naam: name}", dutchSystems, nil, []string{"Oog"}},

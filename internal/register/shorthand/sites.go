@@ -120,7 +120,7 @@ func account(file string, in *importer.Input, report *importer.Report) []string 
 	}
 	var used, unused []string
 	for col, c := range report.Columns {
-		if c.Field.IsSite() {
+		if c.Field != mapping.Unused && c.Field != mapping.Number {
 			used = append(used, fmt.Sprintf("%q (%q) is %s", c.Head, in.Example(col), c.Field))
 		} else if c.Filled > 0 || c.Hidden {
 			unused = append(unused, fmt.Sprintf("%q", c.Head))

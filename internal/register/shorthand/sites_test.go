@@ -44,6 +44,7 @@ func TestSitesFromFiles(t *testing.T) {
 		"upper-case extension": {"A.CSV", "location\nMarkt\n", "Markt"},
 		"any heads":            {"a.csv", "Straat;Breedtegraad;Lengtegraad\nCaf\xe9;52,3;4,9\n", "Café 523000000,49000000"},
 		"digits are rounded":   {"a.csv", "longitude,latitude\n4.90010001,5.2e1\n", " 520000000,49001000"},
+		"a removed camera":     {"a.csv", "location,status\nMarkt,active\nHaven,removed\n", "Markt"},
 		"zeros are no point":   {"a.csv", "location,longitude,latitude\nMarkt,0,0\n", "Markt"},
 		"KML":                  {"a.kml", "<kml><Placemark><name>Markt</name><Point><coordinates>4.9,52.3</coordinates></Point></Placemark></kml>", "Markt 523000000,49000000"},
 		"points":               {"a.geojson", `{"type":"FeatureCollection","features":[{"type":"Feature","properties":{"camera_id":7,"location":"NO"},"geometry":{"type":"Point","coordinates":[4.9001,52.3701]}}]}`, "7 NO 523701000,49001000"},

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"golang.org/x/net/html"
+
+	"github.com/cityproof/cityproof/internal/register/places"
 )
 
 // answerAllRows fills in the row "All rows" of an import's table.
@@ -122,5 +124,20 @@ func TestDeskCompletesAnImportedRecordWithoutAChange(t *testing.T) {
 		fill("What is your reason?", "We checked it.").press("Check what").shows("North Gate: video", "This was imported.").press("Sign and publish").shows("It is public")
 	if home := o.tab().text(); strings.Contains(home, "Complete imported records") {
 		t.Errorf("the desk says %s", home)
+	}
+}
+
+func TestDeskKnowsAListByItsPlaces(t *testing.T) {
+	for _, n := range []int{3, places.MaxInBody + 1} {
+		o, list := startDesk(t, false), cameraRows(n)
+		o.upload("a.csv", list).makeDrafts().press("No time?").press("Sign and publish").shows("It is public")
+		lines := strings.SplitAfter(list, "\n")
+		slices.Reverse(lines[1:])
+		for _, again := range []string{list, strings.Join(lines, "")} {
+			o.upload("b.csv", again).fill("What do people call it?", "Other words").makeDrafts().
+				shows("the places of what you have published already: “Camera system”")
+		}
+		b := o.upload("c.csv", strings.ReplaceAll(list, "4.9", "4.8")).makeDrafts().shows("“Camera system” already, with other places")
+		b.fill("What do people call it?", "Harbour cameras").makeDrafts().shows("0 of 1 drafts")
 	}
 }

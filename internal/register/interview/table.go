@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -436,22 +435,6 @@ func (b *Batch) Begin(taken func(string) bool) {
 		b.nicknames[use] = true
 	}
 	b.useData(true)
-}
-
-// PublishedNames returns a test for the rows whose name a standing system of the city has.
-func (c *City) PublishedNames() func(row *Batch) bool {
-	name := func(b *declarationv1.Body) string {
-		if texts := b.GetDeployment().GetName().GetTexts(); len(texts) > 0 {
-			return strings.ToLower(texts[0].GetValue())
-		}
-		return ""
-	}
-	published := map[string]bool{}
-	for _, r := range c.Records {
-		published[name(r.Body)] = published[name(r.Body)] || r.Stands()
-	}
-	delete(published, "")
-	return func(row *Batch) bool { return published[name(row.Drafts[0].Body)] }
 }
 
 // Of returns a batch of new drafts.

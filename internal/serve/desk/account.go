@@ -41,6 +41,9 @@ type account struct {
 	NotUnderstood []importer.Cell      `json:"not_understood"`
 	Remarks       []importer.Cell      `json:"remarks"`
 	MoreRemarks   int                  `json:"more_remarks,omitempty"`
+
+	// found names the published systems that have the places of a list. Such a list gets no draft.
+	found []words.Phrase
 }
 
 // leftAsPublished is the desk's own reason to leave a row out.
@@ -55,13 +58,19 @@ func newAccount(file string, r *importer.Report) *account {
 	return a
 }
 
-// addPublished notes a system that the city has already. isRow says that it was made of one row.
-func (a *account) addPublished(line int, name string, isRow bool) {
+// addPublished notes a row whose system the city has already.
+func (a *account) addPublished(line int, name string) {
 	a.Published++
-	if isRow {
-		a.Used--
-		a.Left = append(a.Left, importer.Left{Line: line, Reason: leftAsPublished, Text: name, Why: "a system of this name is published already"})
+	a.Used--
+	a.Left = append(a.Left, importer.Left{Line: line, Reason: leftAsPublished, Text: name, Why: "a system of this name is published already"})
+}
+
+// sayPublished says what got no draft because the city has it already.
+func (v *visit) sayPublished(a *account) words.Phrase {
+	if a.found != nil {
+		return v.Say("desk.list.known", "names", v.List(a.found...))
 	}
+	return v.Say("desk.table.known", "count", v.Number(a.Published))
 }
 
 // count takes the sums from the systems that get a draft.
@@ -175,7 +184,7 @@ func (v *visit) viewOf(a *account, download string) *accountView {
 		}
 	}
 	if a.Published > 0 {
-		view.Notes = append(view.Notes, v.Say("desk.table.known", "count", v.Number(a.Published)))
+		view.Notes = append(view.Notes, v.sayPublished(a))
 	}
 	if a.Copied > 0 {
 		view.Notes = append(view.Notes, v.Say("desk.account.copied", "count", v.Number(a.Copied)))

@@ -2,21 +2,23 @@ package desk
 
 import (
 	"cmp"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"net/http"
 	"os"
 	"path"
 	"slices"
-	"strconv"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/interview"
 	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // bring takes a file: a colleague's draft, or a table of systems or of places.
@@ -155,6 +157,8 @@ type result struct {
 	rows    interview.Table // unless the sheet holds the places of a draft
 	files   []importer.File
 	sites   siteList
+	// namesake is a name in a list of places that a published system with other places has, or nil.
+	namesake words.Phrase
 }
 
 // apply makes the drafts of a sheet, and saves nothing.
@@ -186,8 +190,22 @@ func (v *visit) apply(s *sheet) (*result, error) {
 	for _, row := range interview.Of(city, v.Language, drafts).Table() {
 		line := report.Lines[first]
 		first += len(row.Drafts)
-		if isPublished(row) { // A file that is brought twice would otherwise declare everything twice.
-			r.account.addPublished(line, row.Name(row.Drafts[0].Body).String(), !isPlaces)
+		// A file that is brought twice would otherwise declare everything twice. The name of a list is
+		// typed or made up, so only its places can tell.
+		var same *interview.Record
+		if isPlaces {
+			same = row.AtSamePlaces(getterOf(report.Files))
+		}
+		switch {
+		case same != nil:
+			r.account.Published++
+			r.account.found = append(r.account.found, v.Quote(row.Name(same.Body)))
+			continue
+		case !isPublished(row):
+		case isPlaces:
+			r.namesake = or(r.namesake, row.Name(row.Drafts[0].Body))
+		default:
+			r.account.addPublished(line, row.Name(row.Drafts[0].Body).String())
 			continue
 		}
 		if !s.in.IsRegister() {
@@ -196,11 +214,23 @@ func (v *visit) apply(s *sheet) (*result, error) {
 		r.rows = append(r.rows, row)
 	}
 	if isPlaces && r.account.Published > 0 { // Leaving out a whole system would drop rows that count as used.
-		r.rows = nil
+		r.rows, r.namesake = nil, nil
 	}
 	r.account.count(r.rows)
 	r.files = slices.DeleteFunc(report.Files, func(f importer.File) bool { return !r.names(f.Name) })
 	return r, nil
+}
+
+// getterOf finds the attachments that an import has made by their hashes.
+func getterOf(files []importer.File) declaration.Getter {
+	return func(sum [sha256.Size]byte) ([]byte, error) {
+		for _, f := range files {
+			if sha256.Sum256(f.Content) == sum {
+				return f.Content, nil
+			}
+		}
+		return nil, os.ErrNotExist
+	}
 }
 
 // names reports whether a row has a file as its attachment.
@@ -217,8 +247,8 @@ func (p *columnsPage) finish() error {
 	s, r := p.sheet, p.result
 	if len(r.rows) == 0 && len(r.sites) == 0 {
 		p.Trouble = &trouble{Text: p.Say("desk.columns.nothing")}
-		if n := r.account.Published; n > 0 {
-			p.Trouble.Text = p.Say("desk.table.known", "count", strconv.Itoa(n))
+		if r.account.Published > 0 {
+			p.Trouble.Text = p.sayPublished(r.account)
 			return p.show(http.StatusConflict)
 		}
 		return p.show(http.StatusUnprocessableEntity)

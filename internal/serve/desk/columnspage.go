@@ -124,6 +124,14 @@ func (p *columnsPage) settle() *trouble {
 		return &trouble{Text: p.Say("desk.columns.missing")}
 	case err != nil:
 		return p.troubleOf("desk.columns.unread", err)
+	case p.result.namesake != nil:
+		text := p.Say("desk.list.namesake", "other", p.Quote(p.result.namesake))
+		for _, ask := range p.Asks {
+			if ask.Name == "name" {
+				ask.Needed, ask.Hint = true, text
+			}
+		}
+		return &trouble{Text: text}
 	}
 	return nil
 }

@@ -141,3 +141,15 @@ func TestDeskKnowsAListByItsPlaces(t *testing.T) {
 		b.fill("What do people call it?", "Harbour cameras").makeDrafts().shows("0 of 1 drafts")
 	}
 }
+
+func TestDeskGivesNoPersonalDataToARowThatHasNone(t *testing.T) {
+	o := startDesk(t, false)
+	b := o.upload("list.csv", "Name;Type;Retention;Personal data\nBenefits;Algorithm;7 days;yes\nBins;Algorithm;7 days;no\n").makeDrafts()
+	b.finishTable().press("Check and sign").shows("Sign and publish").lacks("no personal data, but")
+	saved := o.saved("list.yaml")
+	if strings.Count(saved, "categories: [Name]") != 1 || strings.Count(saved, "categories: [NonPersonalData]") != 1 {
+		t.Fatalf("the draft is\n%s", saved)
+	}
+	o.upload("other.yaml", strings.ReplaceAll(saved, "NonPersonalData", "Name"))
+	o.tab().visit("drafts/other/check").shows("Bins: It is said to use no personal data, but")
+}

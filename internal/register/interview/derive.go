@@ -271,6 +271,9 @@ func (b *Batch) deriveData(all *derivations) {
 		}
 		all.add(answers, "data_use.categories", categories...)
 	}
+	if b.imported() && b.first("data_use.identifiability") == "none" { // Or the answer for all rows would reach it.
+		all.add(answers, "data_use.categories", "DPV_PD:NonPersonalData")
+	}
 	if b.senses() {
 		all.add(nil, "data_use.source", "sensor")
 	}

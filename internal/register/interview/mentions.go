@@ -15,10 +15,15 @@ import (
 // This file compares a system's own words with its answers. One answer for all rows of a table can otherwise declare that
 // "Facial Recognition Technology" recognises no faces.
 
-// Mentions warns of each watched technology that a system's name or description has, and its answers lack.
+// Mentions warns of each watched technology that a system's name or description has, and its answers lack. It also warns of an
+// imported row that has no personal data, and yet names a personal kind of data.
 func (b *Batch) Mentions() (out []Problem) {
 	at := b.positions()
 	for _, d := range b.Signed() {
+		if kinds := b.deniedKinds(d.Body.GetDataUse()); kinds != nil && b.imported() {
+			text := b.l.Say("desk.wrong.personal", "kinds", b.l.List(kinds...))
+			out = append(out, Problem{Record: at[d], Field: "data_use.categories", Text: text})
+		}
 		if system := d.Body.GetDeployment(); system != nil && !b.Withdraws() {
 			for _, t := range b.city.unticked(system) {
 				field := "deployment.capabilities"
@@ -28,6 +33,20 @@ func (b *Batch) Mentions() (out []Problem) {
 				text := b.l.Say("desk.wrong.mentions", "term", b.l.Quote(words.Plain(t.Label(b.l.Tag()))))
 				out = append(out, Problem{Record: at[d], Field: field, Text: text})
 			}
+		}
+	}
+	return out
+}
+
+// deniedKinds returns the personal kinds of data in a use that says it has no personal data.
+func (b *Batch) deniedKinds(use *declarationv1.DataUse) (out []words.Phrase) {
+	if use.GetIdentifiability() != declarationv1.Identifiability_IDENTIFIABILITY_NONE {
+		return nil
+	}
+	for _, term := range use.GetCategories() {
+		t, ok := lookup(formatMessage(term.ProtoReflect(), ""))
+		if ok && t.Code != vocabulary.Other && !vocabulary.NonPersonalData(t.Scheme, t.Code) {
+			out = append(out, b.l.Quote(b.l.Term(term)))
 		}
 	}
 	return out

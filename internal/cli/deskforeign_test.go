@@ -192,7 +192,7 @@ func TestDeskShowsWhatALaterRowHides(t *testing.T) {
 		docs = append(docs, s, u)
 	}
 	o.bring(strings.Join(docs, "---\n"))
-	b := o.tab().visit("drafts/theirs/check").shows("We sell the faces.", "The pages of the other records (4)")
+	b := o.tab().visit("drafts/theirs/check").shows("We sell the faces.")
 	b.find(b.doc, "section", "900 days") // not folded
 
 	// West names only its second data use, so the first must not answer for it.

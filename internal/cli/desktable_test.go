@@ -153,3 +153,20 @@ func TestDeskGivesNoPersonalDataToARowThatHasNone(t *testing.T) {
 	o.upload("other.yaml", strings.ReplaceAll(saved, "NonPersonalData", "Name"))
 	o.tab().visit("drafts/other/check").shows("Bins: It is said to use no personal data, but")
 }
+
+func TestDeskSumsUpEveryRecipient(t *testing.T) {
+	b := startDesk(t, false).upload("list.csv", "Name,Type,Personal data,Recipients\nBenefits,Algorithm,yes,UWV; Tax office\nBins,Algorithm,yes,UWV\n").makeDrafts()
+	b.finishTable().press("Check and sign").lacks("Another company")
+	if told := textOf(b.find(b.doc, "section", "Who else gets the data")); !strings.Contains(told, "UWV") || !strings.Contains(told, "Tax office") {
+		t.Errorf("the summary is %s", told)
+	}
+}
+
+func TestDeskShowsEverySystemOfASmallList(t *testing.T) {
+	const list = "Camera;Latitude;Longitude;Status\nA;52.1;4.9;Active\nB;52.2;4.9;Removed\nC;52.3;4.9;Planned\n"
+	b := startDesk(t, false).upload("list.csv", list).fill("Each row is", "places").press("Show what").makeDrafts().press("No time?")
+	shown := slices.DeleteFunc(elements(b.doc, "section"), func(n *html.Node) bool { return attr(n, "class") != "sheet" })
+	if len(shown) != 3 {
+		t.Errorf("%d pages are shown, want 3:\n%s", len(shown), b.text())
+	}
+}

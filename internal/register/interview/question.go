@@ -61,6 +61,8 @@ type Question struct {
 	mends  []string // fields that the rules may ask for, unless this question gets another answer
 	get    func() []string
 	set    func(*Batch, []string) // It is given the batch, because the rows of a table share questions.
+	// more returns the answers that the options have no room for, such as a second recipient.
+	more func(*Batch) []words.Phrase
 }
 
 // Option is one possible answer.
@@ -403,6 +405,9 @@ func (b *Batch) Told(q *Question) (out []words.Phrase) {
 	}
 	if len(values) > most {
 		out = append(out, b.l.Say("pages.more", "n", len(values)-most))
+	}
+	if q.more != nil {
+		out = append(out, q.more(b)...)
 	}
 	if q.Widget == Places && b.attachedPlaces() != nil {
 		out = append(out, b.attachedPlaces())

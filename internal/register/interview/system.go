@@ -250,15 +250,51 @@ func (b *Batch) accessPage() *Page {
 			b.set(policeLaw)
 		}
 	}
+	isAlgorithm := b.isType("algorithm_or_ai")
+	return b.page("access", when(isAlgorithm, b.ask("decides", "data_use.automated_decision")),
+		when(isAlgorithm, b.ask("oversight", "deployment.human_oversight").optional()), police, b.orNone(b.recipients(like), access))
+}
+
+// recipients asks who else gets the data. An option stands for all recipients of one role, and asks
+// for the name of the first.
+func (b *Batch) recipients(like *Batch) *Question {
 	recipient := func(value, role string, more ...*Question) *Option {
 		at := "data_use.recipients[party.role=" + role + "]"
 		return option(value, at, append([]*Question{b.ask("others.name", at+".party.name").suggest(like.first(at + ".party.name"))}, more...)...)
 	}
 	others := b.choose("others", "data_use.recipients", recipient("vendor", "vendor"), recipient("company", "third_party"),
 		recipient("body", "data_controller", b.ask("others.level", "data_use.recipients[party.role=data_controller].level"))).many()
-	isAlgorithm := b.isType("algorithm_or_ai")
-	return b.page("access", when(isAlgorithm, b.ask("decides", "data_use.automated_decision")),
-		when(isAlgorithm, b.ask("oversight", "deployment.human_oversight").optional()), police, b.orNone(others, access))
+	if b.imported() { // A file does not say whether its recipients are companies.
+		others.option("company").Label = b.valueLabel(b.describe("data_use.recipients[0].party.role"), "third_party")
+	}
+	others.set = func(b *Batch, values []string) {
+		b.applyOptions(others, values)
+		for _, o := range others.Options {
+			for !slices.Contains(values, o.Value) && b.holds(o.sets) {
+				b.put(o.sets[0], false)
+			}
+		}
+	}
+	others.more = (*Batch).furtherRecipients
+	return others
+}
+
+// furtherRecipients names the recipients that no option asks for, each with its role.
+func (b *Batch) furtherRecipients() (out []words.Phrase) {
+	isAsked := map[string]bool{"vendor": true, "third_party": true, "data_controller": true}
+	for i := range b.count("data_use.recipients") {
+		party := fmt.Sprintf("data_use.recipients[%d].party", i)
+		role := b.first(party + ".role")
+		if isAsked[role] {
+			isAsked[role] = false
+			continue
+		}
+		if role != "" {
+			out = append(out, b.valueLabel(b.describe(party+".role"), role))
+		}
+		out = append(out, words.Own(b.first(party+".name"), ""))
+	}
+	return out
 }
 
 func (b *Batch) refusal() *Question {

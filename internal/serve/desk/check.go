@@ -25,7 +25,6 @@ type checkPage struct {
 	Effects        []effect
 	Previews       []*web.Preview
 	Folded         []*web.Preview // the pages of the systems' data uses
-	Later          []*web.Preview // of a table's other rows
 	Unshown        []link         // the rows of a large table that say something else than all that are shown
 	Sampled        bool           // some rows of a large table have no page here
 	OwedBy         int            // how many rows Owed is about, if not about all

@@ -274,8 +274,6 @@ func eachTranslation(m protoreflect.Message, f func(*declarationv1.Text)) {
 }
 
 // addPreviews shows the page of each record that will stand. That of a data use is folded where its system's page sums it up.
-// A table's row is folded if an earlier one tells the public the same about its data. The tallies can't decide that, because
-// a file can say more than the interview asks.
 func (p *checkPage) addPreviews(ctx context.Context, view *index.View, drafts []*draft.Draft) error {
 	var told []string
 	if main := p.Batch.Drafts[0]; p.Batch.Changes() && !slices.Contains(p.Batch.Signed(), main) && !p.Batch.Withdraws() {
@@ -285,7 +283,6 @@ func (p *checkPage) addPreviews(ctx context.Context, view *index.View, drafts []
 		}
 		p.Previews, told = append(p.Previews, preview), declaration.DataUses(main.Body)
 	}
-	gists, isRepeat := map[string]bool{}, false
 	for _, d := range drafts {
 		if d.Operation == declaration.Withdraw {
 			continue
@@ -294,15 +291,9 @@ func (p *checkPage) addPreviews(ctx context.Context, view *index.View, drafts []
 		if err != nil {
 			return err
 		}
-		if p.IsTable() && d.Kind() == declaration.Deployment {
-			isRepeat, gists[preview.Gist] = gists[preview.Gist], true
-		}
-		switch {
-		case isRepeat:
-			p.Later = append(p.Later, preview)
-		case slices.Contains(told, d.Subject.String()):
+		if slices.Contains(told, d.Subject.String()) {
 			p.Folded = append(p.Folded, preview)
-		default:
+		} else {
 			p.Previews = append(p.Previews, preview)
 		}
 		told = append(told, declaration.DataUses(d.Body)...)

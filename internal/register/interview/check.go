@@ -139,6 +139,11 @@ func (b *Batch) explain(r publication.Result) words.Phrase {
 	if r.Field == changes.FieldDay && b.Changes() { // Other hints are about files.
 		r.Message += " " + r.Hint
 	}
+	if code, rest, _ := strings.Cut(r.Message, " "); r.Rule == "V-21" { // It begins with the code of a legal basis.
+		if t, ok := lookup("DPV_LEGAL_BASIS:" + code); ok {
+			r.Message = "“" + words.Capital(t.Label("en")) + "” " + rest
+		}
+	}
 	exact := words.Own(b.withNames(r.Message), "en")
 	if b.l == words.English() {
 		return exact

@@ -358,7 +358,7 @@ func (b *Batch) dataFacts() []*Question {
 	if !b.has("data_use") {
 		return nil
 	}
-	const law, store = "data_use.legal_basis[0]", "data_use.storage[0]"
+	const store = "data_use.storage[0]"
 	var rights []*Option
 	for _, t := range vocabulary.Terms(vocabulary.DTPRRight) {
 		if t.Code != vocabulary.Other {
@@ -367,16 +367,9 @@ func (b *Batch) dataFacts() []*Question {
 			rights = append(rights, o)
 		}
 	}
-	basis := b.ask("law.basis", law+".term", in("DPV_LEGAL_BASIS", "OfficialAuthorityOfController LegalObligation PublicInterest Consent")...)
-	citation := b.ask("law.citation", law+".citation")
-	citation.Optional = !b.anyTerm(law+".term", vocabulary.CitationLegalBasis)
 	second := b.ask("operators.second", secondStore+".operator")
 	second.mends = []string{"data_use.storage"}
-	consent := b.ask("law.withdrawal", law+".withdrawal")
-	// A table shows only what must be answered, and would leave each such row to be mended alone.
-	consent.Optional = !b.imported() || b.first(law+".term") != "DPV_LEGAL_BASIS:Consent"
-	return append([]*Question{
-		when(b.isPersonal(), b.group("law", basis, citation, consent)),
+	return slices.Concat(b.laws(), []*Question{
 		when(b.has(policeLaw+".citation"), b.ask("police.basis", policeLaw+".term", in("DPV_LEGAL_BASIS", "LegalObligation OfficialAuthorityOfController PublicInterest")...)),
 		b.group("stored", b.ask("stored.where", store+".where"), b.ask("stored.country", store+".country").suggest(b.city.Workspace.Country)),
 		when(b.isPersonal(), b.choose("rights", "data_use.rights", rights...).many()),
@@ -387,7 +380,28 @@ func (b *Batch) dataFacts() []*Question {
 		when(!b.isPlatform(), b.architecture()),
 		when(b.isShared(), b.group("operators", b.ask("operators.first", store+".operator"), second,
 			b.ask("stored.where", secondStore+".where"), b.ask("stored.country", secondStore+".country").suggest(b.city.Workspace.Country))),
-	}, b.abroad()...)
+	}, b.abroad())
+}
+
+// laws asks for the legal basis of personal data, and completes each one that a record names. The
+// rules want the law of a basis even where the data are not personal.
+func (b *Batch) laws() (out []*Question) {
+	for i := 0; i < b.count("data_use.legal_basis") || i == 0 && b.isPersonal(); i++ {
+		law := fmt.Sprintf("data_use.legal_basis[%d]", i)
+		basis := b.ask("law.basis", law+".term", in("DPV_LEGAL_BASIS", "OfficialAuthorityOfController LegalObligation PublicInterest Consent")...)
+		citation := b.ask("law.citation", law+".citation")
+		citation.Optional = !b.anyTerm(law+".term", vocabulary.CitationLegalBasis)
+		consent := b.ask("law.withdrawal", law+".withdrawal")
+		// A table shows only what must be answered, and would leave each such row to be mended alone.
+		consent.Optional = !b.imported() || b.first(law+".term") != "DPV_LEGAL_BASIS:Consent"
+		basis.Optional = i > 0 || !b.isPersonal()
+		q := b.group("law", basis, citation, consent)
+		if i > 0 {
+			q.Name = law
+		}
+		out = append(out, q)
+	}
+	return out
 }
 
 // abroad asks for the legal basis of each store and recipient in another country (rule O-09).

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 	"testing/fstest"
 
@@ -119,5 +120,26 @@ func TestAProblemOfATableNamesItsOwnRow(t *testing.T) {
 	problems := table.Check()
 	if len(problems) != 1 || table.RowOf()[problems[0].Record] != 2 {
 		t.Errorf("the problems are %v, want one in the last row", problems)
+	}
+}
+
+func TestATableAsksForTheLawOfEveryBasis(t *testing.T) {
+	for _, level := range []string{"none", "identifiable"} {
+		table := tableOf(t, newCity(), "algorithm")
+		row := table[0]
+		row.useData(true)
+		row.set("data_use.identifiability", level)
+		for i, code := range []string{"OfficialAuthorityOfController", "LegalObligation"} {
+			law := fmt.Sprintf("data_use.legal_basis[%d]", i)
+			row.set(law+".term", "DPV_LEGAL_BASIS:"+code)
+			if !slices.ContainsFunc(table.Columns(), func(c Column) bool { return c.Name == law+".citation" }) {
+				t.Errorf("%s: no column asks for the law of %s", level, code)
+			}
+			problems := row.Check()
+			at := slices.IndexFunc(problems, func(p Problem) bool { return p.Field == law+".citation" })
+			if at < 0 || strings.Contains(problems[at].Text.String(), code) {
+				t.Errorf("%s: want the label of %s in %v", level, code, problems)
+			}
+		}
 	}
 }

@@ -16,8 +16,6 @@ import (
 type Preview struct {
 	Title, Lede words.Phrase
 	Body        template.HTML
-	// Gist is equal for records that declare the same about identifying people, retention and access.
-	Gist string
 }
 
 // PreviewOf returns the words of a record's page, for an index whose entries are not signed yet. It shows no proof.
@@ -54,12 +52,7 @@ func PreviewOf(ctx context.Context, view *index.View, l *words.Language, key str
 	if err := templates()[l.Tag()]().ExecuteTemplate(&b, "preview.html", p); err != nil {
 		return nil, fmt.Errorf("rendering the preview: %w", err)
 	}
-	gist := p.Identifies.Code
-	for _, use := range p.uses {
-		d := use.Body.GetDataUse()
-		gist += fmt.Sprintln(d.GetIdentifiability(), d.GetRetention(), d.GetGovernmentAccess(), d.GetRecipients())
-	}
-	return &Preview{p.Link.Text, v.description(r.Body), template.HTML(hrefs.ReplaceAll(b.Bytes(), nil)), gist}, nil //nolint:gosec // html/template wrote it
+	return &Preview{p.Link.Text, v.description(r.Body), template.HTML(hrefs.ReplaceAll(b.Bytes(), nil))}, nil //nolint:gosec // html/template wrote it
 }
 
 // asksQuestions reports whether the record's page begins with the six answers.

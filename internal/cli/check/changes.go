@@ -177,7 +177,7 @@ func (t *toldRevision) print(a *app.App, lang *words.Language, values bool) {
 	if values {
 		for _, c := range t.all {
 			say(string(c.Effect), c.Sentence(lang, t.who).String())
-			if c.Old.String() != "" || c.New.String() != "" {
+			if _, _, isTally := c.Tally(); !isTally && (c.Old.String() != "" || c.New.String() != "") {
 				say("", fmt.Sprintf("%s: %s → %s", c.Label(lang), c.Old.Say(lang), c.New.Say(lang)))
 			}
 		}

@@ -35,6 +35,21 @@ type Sites struct {
 
 func placesValue(n int) Value { return Value{Type: placesType, Code: strconv.Itoa(n)} }
 
+// Tally returns the number of places of a long list that came, went or changed, with a plus or a
+// minus for the first two. Such a change has no value before and after: its empty side does not
+// mean that the list was empty.
+func (c Change) Tally() (sign string, places Value, ok bool) {
+	switch {
+	case c.Old.Type == placesType && c.New.IsZero():
+		return "−", c.Old, true
+	case c.New.Type != placesType || !c.Old.IsZero():
+		return "", Value{}, false
+	case c.Field == FieldSiteDetails:
+		return "", c.New, true
+	}
+	return "+", c.New, true
+}
+
 func isMarked(lists []declaration.SiteList) bool {
 	return len(lists) > 0 && lists[0].Form == declaration.MarkedList
 }

@@ -40,3 +40,20 @@ func TestAnotherSiteIsNoMove(t *testing.T) {
 		}
 	}
 }
+
+func TestATallyHasNoBeforeAndAfter(t *testing.T) {
+	for want, c := range map[string]Change{
+		"+2":   {Field: fieldSites, New: placesValue(2)},
+		"−3":   {Field: fieldSites, Old: placesValue(3)},
+		"4":    {Field: FieldSiteDetails, New: placesValue(4)},
+		"none": {Field: fieldSites, Old: placesValue(3), New: placesValue(5)},
+	} {
+		got := "none"
+		if sign, places, ok := c.Tally(); ok {
+			got = sign + places.Code
+		}
+		if got != want {
+			t.Errorf("Tally of %+v = %s, want %s", c, got, want)
+		}
+	}
+}

@@ -249,6 +249,9 @@ func (v *visit) beforeAndAfter(c *index.Change) (before, after words.Phrase) {
 		}
 		return x.Say(v.Language)
 	}
+	if sign, places, ok := c.Tally(); ok {
+		return words.Plain("–"), slices.Concat(words.Plain(sign), places.Say(v.Language))
+	}
 	switch stands, gone := v.Say("pages.versions.stands"), v.Say("pages.versions.withdrawn"); {
 	case strings.HasSuffix(c.Field, withdrawn):
 		return stands, gone

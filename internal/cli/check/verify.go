@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -348,6 +349,10 @@ func printVerified(a *app.App, res *verified) {
 	if res.words != nil {
 		a.Say("\nThe signed record says:")
 		(&term.BodyPrinter{W: a.Out, Columns: columns, Base: res.words.GetLanguage(), AllLanguages: true}).Body(res.words)
+		if slices.ContainsFunc(declaration.Attachments(res.words), func(at *declarationv1.Attachment) bool { return at.Sha256 != nil }) {
+			a.Say("%s", term.Hang("", "The receipt holds only the hashes of the attached files, so no file was checked. "+
+				"cityproof show --attachments fetches and checks them.", columns))
+		}
 		a.Say("")
 	}
 	name := term.Line(res.File)

@@ -22,7 +22,7 @@ func shapeOf(r Row, opt Options) shape {
 	previous := ""
 	seen := map[string]bool{}
 	for _, text := range r.All() {
-		if text == previous {
+		if text == previous || strings.HasPrefix(text, "Unnamed: ") { // pandas writes that for an empty head.
 			continue
 		}
 		if previous == "" {

@@ -183,7 +183,7 @@ type totals struct {
 func (t *totals) isTotal(r Row, above, below []Row) bool {
 	label, ok := t.label(r)
 	if !ok {
-		return false
+		return len(below) == 0 && countsRows(r, len(above))
 	}
 	if len(above) == 0 {
 		if t.triedBelow || len(below) < 2 {
@@ -213,6 +213,16 @@ func (t *totals) isTotal(r Row, above, below []Row) bool {
 		clear(t.recent)
 	}
 	return total
+}
+
+// countsRows reports a line such as "Total, 4 systems" below four rows.
+func countsRows(r Row, rows int) bool {
+	if r.count() != 2 || rows < 2 {
+		return false
+	}
+	m := totalWord.FindStringSubmatch(Key(r.textAt(0)))
+	number, _, _ := strings.Cut(r.textAt(1), " ")
+	return m != nil && strings.Trim(m[1], " :") == "" && number == strconv.Itoa(rows)
 }
 
 // evidence counts the cells of a row that may be a total.
@@ -303,10 +313,20 @@ func parseNumber(text string) (float64, bool) {
 	if !isValue(text) {
 		return 0, false
 	}
-	text = strings.Trim(text, "%€$£ ")
+	text = strings.Map(latinDigit, strings.Trim(text, "%€$£ "))
 	if grouped.MatchString(text) && (!strings.Contains(text, ".") || len(text) > len("999.999")) {
 		text = strings.Join(strings.FieldsFunc(text, func(r rune) bool { return r < '0' || r > '9' }), "")
 	}
 	n, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
 	return n, err == nil
+}
+
+// latinDigit turns Arabic, Persian and full-width digits into those of ASCII.
+func latinDigit(r rune) rune {
+	for _, zero := range "٠۰０" {
+		if r >= zero && r <= zero+9 {
+			return '0' + r - zero
+		}
+	}
+	return r
 }

@@ -56,6 +56,8 @@ func TestSeparatedText(t *testing.T) {
 		{"a total above the rows", "name,cameras\nTotal,5\nA,2\nB,3", twoRead + " # 2 total"},
 		{"a total that names its column", two + "Total cameras,5", twoRead + " # 4 total"},
 		{"a count of the rows", two + "Total: 2 places", twoRead + " # 4 total"},
+		{"a count of the rows in a cell of its own", two + "Summe,2 Systeme", twoRead + " # 4 total"},
+		{"a total in Arabic digits", two + "المجموع,٥", twoRead + " # 4 total"},
 		{"a street is no total", two + "Total Station Road,5", twoRead + " / Total Station Road|5"},
 		{"a station is no total", two + "Total,1", twoRead + " / Total|1"},
 		{"a station with a point", "name,n,lat,lon\nA,1,52.1,4.9\nTotal,1,52.2,4.8", "name|n|lat|lon / A|1|52.1|4.9 / Total|1|52.2|4.8"},

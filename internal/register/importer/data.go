@@ -92,6 +92,8 @@ func (r *row) personalData() {
 			answers[yes] = v
 		} else if isNobody(v.text) {
 			answers[false] = v
+		} else if namesNobody(v.text) {
+			r.notUnderstood(v, "it is neither a plain no nor a list of kinds of data")
 		} else {
 			kinds = append(kinds, v)
 		}
@@ -119,10 +121,12 @@ func (r *row) personalData() {
 }
 
 // retention takes each different period. The places of one system may keep their data for several.
+// If one can't be read, it may be the longest, and a page would show a shorter one as the answer.
+// So none is taken then.
 func (r *row) retention() {
 	var periods []string
 	var first value
-	isPartial := false
+	isPartial, isUnread := false, false
 	for _, v := range r.values(mapping.Retention) {
 		period, err := cell.Duration(v.text, v.Unit)
 		switch {
@@ -130,10 +134,12 @@ func (r *row) retention() {
 			r.notUnderstood(v, "a retention of 0 is taken as not said")
 		case err != nil:
 			r.notUnderstood(v, "not taken as a retention: "+err.Error())
+			isUnread = true
 		case slices.Contains(periods, period):
 			continue
 		case len(periods) == maxRetentions:
 			r.notUnderstood(v, "a data use has at most 8 periods")
+			isUnread = true
 		default:
 			periods, first = append(periods, period), cmp.Or(first, v)
 			continue
@@ -141,6 +147,10 @@ func (r *row) retention() {
 		isPartial = true
 	}
 	if periods == nil {
+		return
+	}
+	if isUnread {
+		r.note(first, "data_use.retention", "left out, because another period of the same system was not understood and may be longer")
 		return
 	}
 	isPartial = r.isList && (isPartial || len(periods) > 1 || r.hasGaps(mapping.Retention))

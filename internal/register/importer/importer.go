@@ -57,7 +57,7 @@ func (in *Input) start(opt Options) (*importer, error) {
 	case in.Mapping.Rows == mapping.Places && opt.As == "":
 		return nil, errors.New("a list of places becomes one deployment: give it a nickname (--as)")
 	case im.lang == "":
-		return nil, errors.New("the file doesn't say its language: set it in the workspace")
+		return nil, errors.New("the file doesn't say its language: set it in the workspace, with a line such as \"language: en\" in cityproof.yaml")
 	}
 	for i := range in.Mapping.Columns {
 		c := &in.Mapping.Columns[i]

@@ -269,7 +269,7 @@ func (r *row) contact(v value, p *declarationv1.Party) {
 
 // nobody is what people write where a column asks for an organisation and there is none.
 var nobody = []string{"none", "in-house", "in house", "inhouse", "internal", "self", "geen", "intern", "eigen beheer", "aucun", "interne",
-	"ninguno", "interno", "nenhum", "keine", "keiner", "なし", "없음", "无", "لا يوجد"}
+	"ninguno", "interno", "nenhum", "keine", "keiner", "eigenentwicklung", "eigen ontwikkeling", "en interne", "desarrollo propio", "neant", "なし", "없음", "无", "لا يوجد"}
 
 func isNobody(name string) bool {
 	_, notAnswer := cell.YesNo(name)

@@ -160,6 +160,7 @@ func TestIDsDoNotDependOnOrderOrRunningNumber(t *testing.T) {
 // Each question names its readings, survives in the mapping's file, and is settled by an answer.
 func TestTwoReadingsAreAsked(t *testing.T) {
 	spanish := importer.Options{Language: "es", Country: "ES", As: "cams"}
+	japanese := importer.Options{Language: "ja", Country: "JP", As: "cams", Mapping: &mapping.Mapping{Coordinates: "EPSG:6677"}}
 	for _, c := range []struct {
 		name, in     string
 		opt          importer.Options
@@ -171,6 +172,7 @@ func TestTwoReadingsAreAsked(t *testing.T) {
 		{"two names", "Naam;Systeemnaam\nJansen;Markt\n", dutchSystems, mapping.Choice, "Systeemnaam", `"value":"Markt"`},
 		{"exchanged degrees", "Plek;Lat;Lon\nMarkt;5.5582;52.0241\n", dutchPlaces, mapping.Exchanged, "yes", `"latitude_e7":520241000`},
 		{"a zone of UTM", "Lugar;X;Y\nOlmo;442100;4481100\n", spanish, mapping.Coordinates, "EPSG:25830", `"longitude_e7":-368`},
+		{"X as the northing", "設置場所,X座標,Y座標\n駅,9189.1,25042.9\n", japanese, mapping.Exchanged, "yes", `"latitude_e7":36082`},
 		{"a code page", "name,lat,lon\n\xacP\xa5\xfa\xb8\xf4\xabn\xa4f,52.02,5.55\n\xabC\xa4s\xa4G\xb9D\xa4J\xa4f,52.03,5.56\n", dutchPlaces,
 			mapping.Encoding, "cp950", "星光路南口"},
 	} {
@@ -220,6 +222,8 @@ func TestWhatATableGives(t *testing.T) {
 		{"a label says no word twice", "Plek;Adres\nKade & Brug;N KADE & BRUG\n", "", dutchPlaces, []string{`"label":"N KADE & BRUG"`}, nil},
 		{"a form's questions as heads", "1A. AI use case name;System contact name;4A. What stage is it in?\nA;Jansen;Planned (not in production)\n", "", dutchSystems,
 			[]string{`"value":"A"`, "STATUS_PLANNED"}, []string{"Jansen"}},
+		{"a title that went through pandas", "CAMERA LOCATION REPORT,Unnamed: 1,Unnamed: 2\nLOCATION,WIJK,Code\nMarkt,Noord,B\nHaven,Zuid,C\n", "", dutchPlaces,
+			[]string{`"units":2`}, []string{"LOCATION"}},
 		{"a second header in another language", "Address,Longitude,Latitude\n設置地址,經度,緯度\nMarkt,5.5,52.1\n", "", dutchPlaces, []string{`"units":1`}, []string{"設置"}},
 		{"known words in a row make no header", "Naam,Q1,Q2,Q3,Q4,Q5,Q6\nA,b,c,d,e,f,g\nB,Vendor,Fournisseur,h,i,j,k\nC,l,m,n,o,p,q\n", "", dutchSystems,
 			[]string{`"value":"A"`, `"value":"B"`}, nil},
@@ -233,9 +237,10 @@ func TestWhatATableGives(t *testing.T) {
 		{"an unknown status stays unsaid", "Naam;Status\nMarkt;inactief\n", "", dutchSystems, nil, []string{"STATUS_"}},
 		{"a status that a remark contradicts", "Naam;Status\nMarkt;Actief (verwijderd)\n", "", dutchSystems, nil, []string{"STATUS_"}},
 		{"a no with an exception is no no", "Naam;P;S\nA;No, except faces;No - but faces are visible in every picture\n",
-			"columns: {Naam: name, P: personal_data, S: senses_people}", dutchSystems, []string{"except faces"}, []string{"IDENTIFIABILITY_NONE", "SENSES_PEOPLE"}},
+			"columns: {Naam: name, P: personal_data, S: senses_people}", dutchSystems, nil, []string{"data_use", "SENSES_PEOPLE"}},
 		{"a denial is no organisation", "Naam;Ontvangers;Leverancier\nA;Not shared;Geen leverancier\nB;Internal use only;Nokia\n", "", dutchSystems,
 			[]string{"Nokia"}, []string{"THIRD_PARTY", "Geen"}},
+		{"no period stands for an unread one", "Plek;Bewaartermijn\nMarkt;48 uur\nHaven;tot het onderzoek klaar is\n", "", dutchPlaces, nil, []string{"duration"}},
 		{"the mapping names a value", "Naam;Fase\nMarkt;inactief\n", "columns: {Naam: name, Fase: {to: status, values: {inactief: suspended}}}", dutchSystems,
 			[]string{"STATUS_SUSPENDED"}, nil},
 		{"a column that the mapping lacks is unused", "Naam;Leverancier\nMarkt;Oog BV\n", "columns: {Naam: name}", dutchSystems, nil, []string{"Oog"}},

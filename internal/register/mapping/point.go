@@ -77,7 +77,9 @@ func (g *guesser) trials(l Locator) []trial {
 		orders = []bool{*g.m.Exchanged}
 	}
 	first := g.try(l, codes[0], orders[0])
-	if first.inside*2 > first.read && (l.one < 0 || g.hasNotation(l)) {
+	// Where surveyors call the northing X, heads such as X and Y don't say which is which.
+	isNamed := l.one < 0 && (!first.system.XIsNorthing || !strings.Contains(squash(g.t.Columns[l.x].Head), "x"))
+	if first.inside*2 > first.read && (isNamed || l.one >= 0 && g.hasNotation(l)) {
 		return []trial{first}
 	}
 	// Small numbers are degrees, even if they would be somewhere in a grid too.
@@ -268,8 +270,10 @@ func (g *guesser) coordinates() {
 		q.Value = canonical.Clip(l.Text(rows[0]), maxExample)
 	}
 	fitting := g.trials(*l)
+	isUsual := func(t trial) bool { return t.exchanged == t.system.XIsNorthing }
 	for _, t := range fitting {
-		if !slices.ContainsFunc(q.Readings, func(r Reading) bool { return r.Value == t.system.Code }) {
+		hasUsual := slices.ContainsFunc(fitting, func(other trial) bool { return other.system.Code == t.system.Code && isUsual(other) })
+		if (isUsual(t) || !hasUsual) && !slices.ContainsFunc(q.Readings, func(r Reading) bool { return r.Value == t.system.Code }) {
 			q.Readings = append(q.Readings, Reading{t.system.Code, fmt.Sprintf("%s: %v", t.system.Name, t.example)})
 		}
 	}

@@ -131,7 +131,7 @@ async function startForm(form: HTMLElement): Promise<void> {
         if (f.size > maxSaved(head, limit)) return refuseSize(f, limit);
         const file = await bytesOf(f);
         const s = trim(file);
-        const ticket = /^cityproof ticket v1\nabout ([a-z\d-]+\/[a-z]+\/\d+)\nreceived ([\d-]+)\nhash (\w+)\n/.exec(s);
+        const ticket = /^cityproof ticket v1\nabout ([a-z\d-]+\/[a-z]+\/\d+)\nreceived ([\d-]+)\nhash (\w+)(?:\n|$)/.exec(s);
         if (ticket) return leadTo(ticket);
         if (s.startsWith("<")) taken.push(...open(s));
         else if (/"(statement|tlog_proof)"/.test(s)) taken.push({ name: f.name, file: lines(file) });

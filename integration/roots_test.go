@@ -108,6 +108,10 @@ func TestRegistryThatBreaksARuleGoesOnElsewhere(t *testing.T) {
 	a.must(0, "alliance", "submit", a.root)
 	a.takeOver()
 	a.verify(0, outsider.declare(0, patience))
+	until(t, "the new witnesses have signed the registry too", func() bool {
+		code, _ := a.audited(city, outsider)
+		return code != 3
+	})
 	a.audit(city, outsider)
 }
 

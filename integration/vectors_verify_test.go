@@ -22,7 +22,9 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // TestRejectVectorsThroughTheVerifyingPrograms gives what the formats refuse to whom a visitor would give it. The log is
@@ -100,17 +102,25 @@ func tlogProofVectors(t *testing.T, p *place, receiptFile string) {
 		t.Fatal(err)
 	}
 	entry, body := p.write("entry", string(r.Statement)), p.write("body", string(r.Body))
-	verify := func(want int, proof string) string {
-		return p.must(want, cityproof, "verify", p.write("x.tlog-proof", proof), "--entry", entry, "--body", body, "--trust", p.trust)
+	verify := func(want int, text string) string {
+		return p.must(want, cityproof, "verify", p.write("x.tlog-proof", text), "--entry", entry, "--body", body, "--trust", p.trust)
 	}
 	verify(0, string(good))
 	for _, v := range vectors(t, "tlog/proof/testdata/tlogproof.txtar") {
-		want := 1
-		if !strings.HasPrefix(v.input, "c2sp.org/tlog-proof@v1\n") {
+		// The command undoes what mail does to a file. A vector with no other fault is then a proof
+		// of another log, and is refused as that.
+		mended := textfile.Lines([]byte(v.input))
+		want, why := 1, v.why()
+		if _, err := proof.ParseTLogProof(mended); err == nil {
+			why = "checkpoint"
+		} else if string(mended) != v.input {
+			why = err.Error()
+		}
+		if !strings.HasPrefix(string(mended), "c2sp.org/tlog-proof@v1\n") {
 			want = 2 // no bare proof at all
 		}
-		if out := verify(want, v.input); want == 1 && !strings.Contains(out, v.why()) {
-			t.Errorf("%s: %q, want %q in it", v.name, out, v.why())
+		if out := verify(want, v.input); want == 1 && !strings.Contains(unwrap(out), why) {
+			t.Errorf("%s: %q, want %q in it", v.name, out, why)
 		}
 	}
 }

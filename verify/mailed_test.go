@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"math/rand/v2"
+	"strings"
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/testkit/mailed"
@@ -39,7 +40,9 @@ func TestMailedReceiptIsTrueAndAChangedLetterIsNot(t *testing.T) {
 			at := 1 + random.IntN(signed-1)
 			put := []string{"", "x", "7", "é", " ", "\u00a0", "\ufeff", "\t"}[random.IntN(8)]
 			forged := bytes.Join([][]byte{file[:at], file[at+random.IntN(2):]}, []byte(put))
-			if bytes.Equal(forged, file) {
+			// White space at the end of a line is around the signed text, and mail may add it.
+			isTrailing := file[at] == '\n' && len(forged) == len(file)+len(put) && strings.Trim(put, " \t\u00a0\ufeff") == ""
+			if bytes.Equal(forged, file) || isTrailing {
 				continue
 			}
 			_, want := verifiers["same"].Verify(forged)

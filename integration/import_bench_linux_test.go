@@ -7,7 +7,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 )
 
@@ -37,8 +36,7 @@ func BenchmarkImportGrowth(b *testing.B) {
 			if out, err := cmd.CombinedOutput(); err != nil || !strings.Contains(string(out), fmt.Sprintf("%d rows used", rows)) {
 				b.Fatalf("%v:\n%s", err, out)
 			}
-			state := cmd.ProcessState
-			return spent{state.UserTime() + state.SystemTime(), state.SysUsage().(*syscall.Rusage).Maxrss << 10}
+			return spentBy(cmd.ProcessState)
 		}
 		b.Run(c.name, func(b *testing.B) {
 			for b.Loop() {

@@ -40,6 +40,10 @@ type spent struct {
 	peak int64 // bytes
 }
 
+func spentBy(state *os.ProcessState) spent {
+	return spent{state.UserTime() + state.SystemTime(), state.SysUsage().(*syscall.Rusage).Maxrss << 10}
+}
+
 // observeTwice publishes a register in a new log. Then it reads it again, with ten rows changed.
 func observeTwice(b *testing.B, format string, rows int) [2]spent {
 	dir := b.TempDir()
@@ -55,8 +59,7 @@ func observeTwice(b *testing.B, format string, rows int) [2]spent {
 		if err != nil || !strings.Contains(string(out), want) {
 			b.Fatalf("%q: %v, want %q in\n%s", args, err, want, out)
 		}
-		state := cmd.ProcessState
-		return strings.TrimSpace(string(out)), spent{state.UserTime() + state.SystemTime(), state.SysUsage().(*syscall.Rusage).Maxrss << 10}
+		return strings.TrimSpace(string(out)), spentBy(cmd.ProcessState)
 	}
 	run("", cityproof, "keygen", "observer.key", "--plain")
 	public, _ := run("", cityproof, "keygen", "observer.key", "--public")

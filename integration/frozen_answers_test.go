@@ -31,12 +31,13 @@ type answers map[string]factList
 func askEverything(t *testing.T, r release) answers {
 	a := onThisMachine(t, storySettings)
 	a.programs = r.programs
-	if r == thisRelease() { // The story takes one day. Book 2 gives no score so soon, so a score's keys would not show.
-		a.founding = []string{"--book", "1"}
-	}
+	// The story takes one day. Book 2 gives no score so soon, so a score's keys would not show.
+	a.founding = []string{"--book", "1"}
 	s := playStory(t, a)
 	s.nameThings()
 	lone, observer := playObserver(t, a)
+	observer.write("systems.csv", systemsTable)
+	observer.vars["frozen"] = s.officer.vars["frozen"]
 	clerks := map[string]*clerk{"city": s.officer, "secretariat": s.overseer, "lone": observer}
 	nodes := map[string][]*member{"alliance": a.all[:3], "lone": {lone}}
 
@@ -90,6 +91,7 @@ func (s *story) nameThings() {
 	c.write("wrong.yaml", "deployment: wrong\nname: Wrong\nunitz: 2\n")
 	c.write("early.yaml", "notice: forthcoming\ndue: $soon\neffective: $soon\ntext: It takes effect later.\n")
 	c.write("rows.json", registerRows(1, "Ja"))
+	c.write("systems.csv", systemsTable)
 	c.write("list.csv", "location,latitude,longitude\nSquare,52.1,4.9\nNowhere,,\n")
 }
 

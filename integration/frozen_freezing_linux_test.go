@@ -55,6 +55,10 @@ type frozenStores struct {
 	Nodes map[string]frozenNode `json:"nodes"` // by folder
 	// Drafts holds an answer in each unfinished draft of the desk, by the draft's name.
 	Drafts map[string]string `json:"drafts"`
+	// Invitations holds the state of each invitation of the hosted city, by its code.
+	Invitations map[string]string `json:"invitations"`
+	// Marks is the digest of the city's marks by the alliance's rule book, on the day of the freezing.
+	Marks string `json:"marks"`
 }
 
 type frozenNode struct {
@@ -75,6 +79,11 @@ func freezeStores(t *testing.T) {
 	s.loseAnswer("answered", "open_data")
 	inStore.declare(0, patience)
 	observer, _ := playObserver(t, a)
+	tables := playTables(t, a)
+	hosted, invitations := playHost(t, s.secretariat)
+	want.Nodes[hosted.id], want.Invitations = frozenNode{URL: hosted.url}, invitations
+	s.settle()
+	want.Marks = regexp.MustCompile(`"marks_sha256": "(\w+)"`).FindStringSubmatch(c.must(0, "cityproof scores --json --city "+city))[1]
 
 	out := t.TempDir()
 	keep := func(m *member, files ...string) {
@@ -87,12 +96,15 @@ func freezeStores(t *testing.T) {
 		want.Nodes[m.id] = recordNode(t, m, a.all)
 	}
 	want.Nodes[observer.id] = recordNode(t, observer, nil)
-	for _, m := range []*member{observer, s.city, s.secretariat, inStore} {
+	want.Nodes[tables.id] = recordNode(t, tables, nil)
+	for _, m := range []*member{observer, tables, s.city, s.secretariat, inStore} {
 		m.stop()
 	}
 	settings := strings.ReplaceAll(string(read(t, observer.file("observe.yaml"))), observer.dir+"/", "")
 	noError(t, os.WriteFile(observer.file("observe.yaml"), []byte(settings), 0o600))
 	keep(observer, ".")
+	keep(tables, ".")
+	keep(hosted, ".")
 	keep(s.secretariat, "node")
 	keep(s.city, "node", "officer.key", "officer-2.key", "second.ticket")
 	keep(inStore, "node/keys", "node/node.yaml", "node/trust.json", "node/root.json", "officer.key")
@@ -158,18 +170,23 @@ func unpack(t *testing.T, file, folder, dir string) {
 	}
 }
 
+// openDesk returns the address of a desk in the clerk's folder.
+func (c *clerk) openDesk() (address string, stop func()) {
+	cmd := c.command("cityproof desk")
+	printed, err := cmd.StdoutPipe()
+	noError(c.t, err)
+	noError(c.t, cmd.Start())
+	return deskAddress(c.t, printed), func() {
+		noError(c.t, cmd.Process.Signal(os.Interrupt))
+		noError(c.t, cmd.Wait())
+	}
+}
+
 // draftAtTheDesk leaves two new records and a withdrawal unfinished.
 func (s *story) draftAtTheDesk() map[string]string {
 	t := s.officer.t
-	cmd := s.officer.command("cityproof desk")
-	printed, err := cmd.StdoutPipe()
-	noError(t, err)
-	noError(t, cmd.Start())
-	defer func() {
-		noError(t, cmd.Process.Signal(os.Interrupt))
-		noError(t, cmd.Wait())
-	}()
-	desk := deskAddress(t, printed)
+	desk, stop := s.officer.openDesk()
+	defer stop()
 	drafts := map[string]string{}
 	answer := func(address, question, text string) {
 		form := url.Values{}

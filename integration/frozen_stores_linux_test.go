@@ -36,6 +36,10 @@ func TestFrozenStores(t *testing.T) {
 			t.Run("city", func(t *testing.T) { cityGoesOn(thawNode(t, dir, city)) })
 			t.Run("observer", func(t *testing.T) { observerGoesOn(thawNode(t, dir, "nl-stadskrant")) })
 			t.Run("store", func(t *testing.T) { thawNode(t, dir, inStoreID).opensFromStore() })
+			if !strings.Contains(dir, "38863a5") { // That release had neither.
+				t.Run("tables", func(t *testing.T) { tablesGoOn(thawNode(t, dir, tablesID)) })
+				t.Run("hosted", func(t *testing.T) { invitationsHold(thawNode(t, dir, hostedID)) })
+			}
 		})
 	}
 }
@@ -128,6 +132,9 @@ func cityGoesOn(n *thawed) {
 	awaitPage(t, n.url+"/en/records/"+city+"/dep/1", "1 received, 1 answered")
 	contains(t, n.cityproof(0, "complaint tray --all"+officer), "Listed.", "Unlisted.")
 	contains(t, n.cityproof(0, "evidence list --node "+n.url+root), "town-03.example/log")
+	if n.want.Marks != "" {
+		contains(t, n.cityproof(0, "scores --json --city "+city+" --node "+n.url+root), n.want.Marks)
+	}
 	n.deskShowsDrafts(officer)
 
 	// One change waits in the tray, one pledge is in the log already, and one was never sent.
@@ -150,21 +157,26 @@ func cityGoesOn(n *thawed) {
 	}
 }
 
-func (n *thawed) deskShowsDrafts(flags string) {
-	t := n.t
-	ctx, stop := context.WithCancel(t.Context())
+// openDesk returns the address of a desk with these arguments.
+func (n *thawed) openDesk(args string) (address string, stop func()) {
+	ctx, cancel := context.WithCancel(n.t.Context())
 	printed, out := io.Pipe()
 	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
 		defer out.Close()
-		n.main(ctx, out, "desk ./desk"+flags)
+		n.main(ctx, out, "desk "+args)
 	}()
-	defer func() {
-		stop()
+	return deskAddress(n.t, printed), func() {
+		cancel()
 		<-ended
-	}()
-	desk := deskAddress(t, printed)
+	}
+}
+
+func (n *thawed) deskShowsDrafts(flags string) {
+	t := n.t
+	desk, stop := n.openDesk("./desk" + flags)
+	defer stop()
 	home := awaitPage(t, desk+"/", `(?s).+`)
 	for name, answer := range n.want.Drafts {
 		contains(t, home, "/drafts/"+name)

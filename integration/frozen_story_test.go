@@ -113,6 +113,7 @@ func playStory(t *testing.T, a *alliance) *story {
 	s := &story{alliance: a, secretariat: a.all[0], city: a.all[1], town: a.all[3]}
 	s.officer, s.overseer = s.clerkOf(t, s.city), s.clerkOf(t, s.secretariat)
 	s.publishRecords()
+	s.publishSchema4()
 	s.forkTown()
 	s.fillTray()
 	s.overseer.must(0, "cityproof scores publish --yes --final")
@@ -141,6 +142,19 @@ func (s *story) publishRecords() {
 	c.must(0, "cityproof erase not/1 --ground personal_data --authority Council --reason Private. --yes")
 	c.must(0, "cityproof keygen ../officer-2.key --label officer-2 --plain")
 	s.city.own(0, "member", "change", "--new", s.city.file("officer-2.key"))
+}
+
+// publishSchema4 plays a yearly round, and publishes a template and a list of places.
+func (s *story) publishSchema4() {
+	s.overseer.write("request.yaml", "notice: report_request\nrequested_year: $year\ndue_on: $soon\ntext: Tell us.\n")
+	s.overseer.must(0, "cityproof publish request.yaml --yes")
+	c := s.officer
+	c.write("year.yaml", string(read(s.t, "testdata/story/year.yaml")))
+	c.must(0, "cityproof publish year.yaml --yes")
+	const places = "id,location,latitude,longitude,cameras,direction\nC1,Quay,52.11,4.91,2,90\nC2,Lock,52.12,4.92,1,180\n"
+	c.write("quay.csv", places+"C3,Ferry,52.13,4.93,1,0\n")
+	c.must(0, "cityproof import table quay.csv --as quay --update --yes")
+	c.write("quay.csv", strings.Replace(places, ",2,90", ",3,90", 1)+"C4,Crane,52.14,4.94,1,270\n")
 }
 
 func (s *story) forkTown() {
@@ -179,21 +193,27 @@ func (s *story) settle() {
 	until(s.t, "the city has a new final anchor", func() bool { return s.city.final().Size > size })
 }
 
-// playObserver starts a lone node whose clerk has read a register twice. One difference is held.
-func playObserver(t *testing.T, a *alliance) (*member, *clerk) {
-	m := &member{a: a, id: "nl-stadskrant", name: "stadskrant.example", dir: a.file("nl-stadskrant")}
+// startLone starts a lone node, in whose folder a clerk works.
+func startLone(t *testing.T, a *alliance, id, workspace string) (*member, *clerk) {
+	m := &member{a: a, id: id, name: strings.TrimPrefix(id, "nl-") + ".example", dir: a.file(id)}
 	a.house(m)
 	t.Cleanup(m.end)
 	c := newClerk(t, a.programs, m.dir)
 	c.vars["node"], c.vars["http"], c.vars["grpc"] = m.url, m.http, m.grpc
 	c.must(0, "cityproof keygen officer.key --plain")
 	c.vars["key"] = strings.TrimSpace(c.must(0, "cityproof keygen officer.key --public"))
-	c.must(0, "cityproof-node init --city nl-stadskrant --url https://stadskrant.example --dir node "+
+	c.must(0, "cityproof-node init --city "+id+" --url https://"+m.name+" --dir node "+
 		"--http $http --grpc $grpc --publisher $key")
-	c.write("cityproof.yaml", "city: nl-stadskrant\nlanguage: nl\nnode: $node\n")
+	c.write("cityproof.yaml", "city: "+id+"\nnode: $node\n"+workspace)
 	c.saves(m.file("node/trust.json"), "trust.json")
 	c.saves(m.file("officer.key"), "publisher.key")
 	m.start()
+	return m, c
+}
+
+// playObserver starts a lone node whose clerk has read a register twice. One difference is held.
+func playObserver(t *testing.T, a *alliance) (*member, *clerk) {
+	m, c := startLone(t, a, "nl-stadskrant", "language: nl\n")
 	c.write("rows.json", registerRows(1, "Ja"))
 	c.must(0, "cityproof observe add nl-algorithm-register rows.json --licence CC0-1.0 "+
 		"--name Stadskrant --contact info@stadskrant.example")
@@ -212,3 +232,7 @@ func registerRows(day int, assessed string) string {
 	}
 	return fmt.Sprintf(`{"fetched_at":"2026-05-%02dT07:00:00Z","algoritmes":[%s]}`, day, strings.Join(rows, ","))
 }
+
+const systemsTable = "Name,Description,Status,Supplier\n" +
+	"Bin forecast,Predicts which bins will be ful.,In use,Secret Supplies\n" +
+	"Pothole finder,Finds damage in roads.,Pilot,Secret Supplies\n"

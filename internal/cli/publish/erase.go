@@ -1,9 +1,11 @@
 package publish
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -25,7 +27,7 @@ type eraser struct {
 	dir                                 string
 	revision                            uint32
 	ground, authority, citation, reason string
-	emergency                           bool
+	emergency, withNotices              bool
 }
 
 func eraseCommand(a *app.App) *cobra.Command {
@@ -39,6 +41,10 @@ and a visible gap remain, and every proof still holds. It can't be undone.
 In an alliance the body goes once the notice is final; --final waits for that.
 Other revisions stay, and so do the attached files that they name.
 
+Notices of change and yearly reports may quote the text. The command lists them,
+and asks whether to erase them in the same step. With --yes they stay, unless
+you add --with-notices.
+
 Grounds: court_order, legal_duty, personal_data.`,
 		Args:    cobra.ExactArgs(1),
 		Example: `  cityproof erase dep/17 --ground court_order --authority "Rechtbank Den Haag" --reason "…"`,
@@ -51,6 +57,7 @@ Grounds: court_order, legal_duty, personal_data.`,
 	cmd.Flags().StringVar(&e.reason, "reason", "", "why, in the workspace's language; never repeat what is erased")
 	cmd.Flags().StringVar(&e.dir, "dir", ".", "`folder` for the receipt")
 	cmd.Flags().BoolVar(&e.emergency, "emergency", false, "a court's emergency order")
+	cmd.Flags().BoolVar(&e.withNotices, "with-notices", false, "also erase the notices that quote the text")
 	for _, name := range []string{"ground", "authority", "reason"} {
 		_ = cmd.MarkFlagRequired(name)
 	}
@@ -58,11 +65,16 @@ Grounds: court_order, legal_duty, personal_data.`,
 		if e.ws, err = app.FindWorkspace(e.Workspace, "."); err != nil {
 			return err
 		}
-		rec, err := toErase(cmd.Context(), a, &e, args[0])
+		c, err := a.Dial(cmd.Context(), e.Connection, e.ws)
 		if err != nil {
 			return err
 		}
-		notice, err := e.notice(rec)
+		defer c.Close()
+		rec, err := toErase(cmd.Context(), a, c, &e, args[0])
+		if err != nil {
+			return err
+		}
+		order, err := e.order()
 		if err != nil {
 			return err
 		}
@@ -70,23 +82,29 @@ Grounds: court_order, legal_duty, personal_data.`,
 		if len(publication.Attachments(rec.Body)) > 0 {
 			a.Say("An attached file goes only when every revision that names it is erased.")
 		}
+		quoting, err := e.offerNotices(cmd.Context(), a, c, rec)
+		if err != nil {
+			return err
+		}
+		var notices []*draft.Draft
+		for _, r := range append([]*client.Record{rec}, quoting...) {
+			notices = append(notices, e.Draft(office.Erasure(r, order, e.Text(e.reason))))
+		}
 		return runPublish(cmd.Context(), a, &e.Publisher, ".", func(shorthand.Workspace) ([]*office.Source, error) {
-			return []*office.Source{office.Composed(e.dir, "erase", rec.Statement.Subject.String(), notice)}, nil
+			return []*office.Source{office.Composed(e.dir, "erase", rec.Statement.Subject.String(), notices...)}, nil
 		})
 	}
 	return cmd
 }
 
 // toErase fetches and verifies the record whose body will be erased.
-func toErase(ctx context.Context, a *app.App, e *eraser, subject string) (*client.Record, error) {
-	c, err := a.Dial(ctx, e.Connection, e.ws)
-	if err != nil {
-		return nil, err
-	}
-	defer c.Close()
+func toErase(ctx context.Context, a *app.App, c *client.Client, e *eraser, subject string) (*client.Record, error) {
 	rec, err := c.Link(ctx, subject, e.revision)
 	if err != nil {
 		return nil, err
+	}
+	if rec.Body == nil {
+		sayUnsearched(ctx, a, c, rec)
 	}
 	if rec.ErasedBy != nil && !e.emergency { // An emergency order still ends the mirrors' 14 days.
 		return nil, app.Refused(errors.New("it is erased already"), "cityproof show "+term.Line(subject)+" shows the notice")
@@ -94,8 +112,65 @@ func toErase(ctx context.Context, a *app.App, e *eraser, subject string) (*clien
 	return rec, nil
 }
 
-// notice returns the draft of the erasure notice.
-func (e *eraser) notice(rec *client.Record) (*draft.Draft, error) {
+// sayUnsearched names the notices of change about a record whose text can't be looked for.
+func sayUnsearched(ctx context.Context, a *app.App, c *client.Client, rec *client.Record) {
+	a.Note("Its text can't be read, so no notice that quotes it can be found or erased with it.")
+	search, err := office.ReadQuotes(ctx, c)
+	if err != nil {
+		a.Note("Could not list the notices about it: %s", term.Line(err.Error()))
+	}
+	for _, r := range search.Records {
+		if n := r.Body.GetNotice(); n.GetType() == declarationv1.NoticeType_NOTICE_TYPE_CHANGE && slices.Contains(n.GetAbout(), rec.Statement.Subject.String()) {
+			a.Note("  %s may quote it: read it with cityproof show %[1]s", r.Statement.Subject)
+		}
+	}
+}
+
+// offerNotices lists what repeats a part of rec, and returns the notices that are to go with it.
+func (e *eraser) offerNotices(ctx context.Context, a *app.App, c *client.Client, rec *client.Record) (notices []*client.Record, err error) {
+	if rec.Body == nil {
+		return nil, nil
+	}
+	var quotes []office.Quote
+	search, err := office.ReadQuotes(ctx, c)
+	if err == nil {
+		quotes, err = search.Of(ctx, rec)
+	}
+	if err != nil && e.withNotices {
+		return nil, fmt.Errorf("looking for notices that quote it, which --with-notices needs: %w", err)
+	} else if err != nil { // Damage in another record must not hold up a court's order.
+		a.Note("warning: could not read all notices, so some may go on quoting the text: %s", term.Line(err.Error()))
+	}
+	var offered, others string
+	for _, q := range quotes {
+		line := fmt.Sprintf("\n  %s, revision %d: %s", q.Statement.Subject, q.Statement.Revision, cmp.Or(term.Line(q.Words), "a number, date or term"))
+		if q.Notice == nil {
+			others += line
+		} else {
+			offered, notices = offered+line, append(notices, q.Notice)
+		}
+	}
+	if others != "" {
+		a.Say("These have some of the same words, and stay public unless you erase each:%s", others)
+	}
+	if notices == nil {
+		return nil, nil
+	}
+	a.Say("These notices quote it:%s", offered)
+	// Scripts pass --yes for the one body that they name.
+	if e.withNotices || !e.yes && a.Confirm(false, "Erase these notices too?", "", "") == nil {
+		a.Say("Will erase them too, for good.")
+		return notices, nil
+	}
+	a.Say("They STAY PUBLIC without --with-notices. To erase them afterwards, add the same\nground, authority and reason to:")
+	for _, n := range notices {
+		a.Say("  cityproof erase %s --revision %d", n.Statement.Subject, n.Statement.Revision)
+	}
+	return nil, nil
+}
+
+// order returns the ground and the authority.
+func (e *eraser) order() (*declarationv1.Erasure, error) {
 	ground, ok := declarationv1.ErasureGround_value["ERASURE_GROUND_"+strings.ToUpper(e.ground)]
 	if !ok || ground == 0 {
 		return nil, app.Usage(fmt.Errorf("unknown ground %q", e.ground), "court_order, legal_duty or personal_data")
@@ -107,5 +182,5 @@ func (e *eraser) notice(rec *client.Record) (*draft.Draft, error) {
 	if e.emergency {
 		erasure.Emergency = proto.Bool(true)
 	}
-	return e.Draft(office.Erasure(rec, erasure, e.Text(e.reason))), nil
+	return erasure, nil
 }

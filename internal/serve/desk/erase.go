@@ -10,6 +10,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -30,6 +31,7 @@ type version struct {
 	Ordered words.Phrase // says since when its erasure is in the log, or is nil
 	Chosen  bool
 	Holds   bool // it has the words that the officer looks for
+	Quotes  bool // it is a notice that quotes a ticked version
 	Stands  bool // it is what the register says today
 
 	record *client.Record
@@ -56,6 +58,9 @@ func (v *visit) erase() error {
 		name := ground.String()
 		p.Grounds = append(p.Grounds, choice{Value: name, Label: words.Plain(words.Capital(v.Enum(ground))), Chosen: o.Chosen("ground", name)})
 	}
+	if o.r.PostForm.Has("also") { // The longer list must be shown before it is signed.
+		o.r.PostForm.Del("seal")
+	}
 	drafts := p.notices()
 	if drafts == nil && o.r.PostForm.Has("seal") { // The button was pressed twice.
 		return o.goTo(o.Address())
@@ -64,12 +69,17 @@ func (v *visit) erase() error {
 }
 
 // readVersions reads every revision of the record, of its data uses, and of the notices about them.
-// A notice of change quotes old values, so words that must go may stand there too.
+// A notice of change quotes old values, so words that must go may stand there too. Whatever
+// else quotes a ticked version is added, and marked.
 func (p *erasePage) readVersions() error {
 	ctx, cancel := context.WithTimeout(p.r.Context(), nodePatience)
 	defer cancel()
 	return p.desk.read(ctx, func(node *client.Client) error {
-		subjects := []string{p.Subject}
+		subjects, quoting := []string{p.Subject}, map[[32]byte]bool{}
+		search := &office.Quotes{Node: node}
+		for _, r := range p.desk.known.records {
+			search.Records = append(search.Records, changes.Entry{Statement: r.Statement, Body: r.Body})
+		}
 		for i := 0; i < len(subjects); i++ {
 			history, err := node.History(ctx, subjects[i], "")
 			if client.IsMissing(err) {
@@ -81,12 +91,27 @@ func (p *erasePage) readVersions() error {
 				if err := p.addVersion(r, n == len(history)-1); err != nil {
 					return err
 				}
-				for _, related := range slices.Concat(declaration.DataUses(r.Body), p.noticesAbout(subjects[i])) {
+				more := slices.Concat(declaration.DataUses(r.Body), p.noticesAbout(subjects[i]))
+				var quotes []office.Quote
+				if p.Versions[len(p.Versions)-1].Chosen {
+					if quotes, err = search.Of(ctx, r); err != nil {
+						return err
+					}
+				}
+				for _, q := range quotes {
+					if q.Notice != nil {
+						more, quoting[q.Statement.BodySHA256] = append(more, q.Statement.Subject.String()), true
+					}
+				}
+				for _, related := range more {
 					if !slices.Contains(subjects, related) {
 						subjects = append(subjects, related)
 					}
 				}
 			}
+		}
+		for i, v := range p.Versions {
+			p.Versions[i].Quotes = quoting[v.record.Statement.BodySHA256]
 		}
 		return nil
 	})
@@ -120,7 +145,7 @@ func (p *erasePage) addVersion(r *client.Record, isNewest bool) error {
 			return err
 		}
 		out.Text = p.desk.opts.Access.Spell(client.Proposed{Signed: signed, Body: r.Body})
-		out.Chosen, out.Holds = p.Chosen("version", out.ID), holds(r.Raw, p.Typed("words"))
+		out.Chosen, out.Holds = p.Chosen("version", out.ID) || slices.Contains(strings.Fields(p.Typed("also")), out.ID), holds(r.Raw, p.Typed("words"))
 	}
 	p.Versions = append(p.Versions, out)
 	return nil
@@ -133,9 +158,20 @@ func holds(body []byte, sought string) bool {
 	return sought != "" && json.Unmarshal(body, &values) == nil && strings.Contains(plain(fmt.Sprint(values)), plain(sought))
 }
 
-// Missed returns the versions that have the words which the officer looks for, and are not ticked.
+// Missed returns the versions that are not ticked, but quote one that is, or have the words which
+// the officer looks for.
 func (p *erasePage) Missed() []version {
-	return slices.DeleteFunc(slices.Clone(p.Versions), func(v version) bool { return v.Chosen || !v.Holds })
+	return slices.DeleteFunc(slices.Clone(p.Versions), func(v version) bool { return v.Chosen || !v.Holds && !v.Quotes })
+}
+
+// Quoting returns the IDs of the notices among them that quote a ticked version, parted by spaces.
+func (p *erasePage) Quoting() (ids string) {
+	for _, v := range p.Missed() {
+		if v.Quotes {
+			ids += v.ID + " "
+		}
+	}
+	return ids
 }
 
 // Holding returns how many versions have those words.

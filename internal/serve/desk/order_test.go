@@ -48,6 +48,17 @@ func TestDeskErasesTheVersionsThatWereTicked(t *testing.T) {
 	b.press(say("order.back")).press("Continue").press(say("desk.sign.button")).lacks("They film a square.")
 }
 
+func TestDeskOffersTheNoticesThatQuoteAVersion(t *testing.T) {
+	t.Parallel()
+	o := startDesk(t, false)
+	o.publishCameras()
+	o.ask("publish", write(t, o.dir, "a.yaml", []byte("amend: use/1\nreason: Shorter.\nset:\n  keeps[video]: 1 day\n")), "--key", o.key, "--yes").exit(t, 0)
+	b := o.erasing("dep/1", "Data use, version 1").shows(say("order.erase.quotes")).press(say("order.erase.also")).lacks(say("order.erase.missed"))
+	o.ask("show", "not/1").exit(t, 0, "instead of 7")
+	b.press(say("desk.sign.button"))
+	o.ask("show", "not/1").exit(t, 0, "The body is erased")
+}
+
 func TestDeskErasesNothingButWhatItShowed(t *testing.T) {
 	t.Parallel()
 	o := startDesk(t, true)

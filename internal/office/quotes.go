@@ -1,0 +1,186 @@
+package office
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// Quote is a revision that keeps public a part of another one, which is to be erased.
+type Quote struct {
+	Statement *declaration.Statement
+	// Words are the longest that it repeats. They are empty if it tells a number, a date or a term.
+	Words string
+	// Notice is set if the program took the words from the record: for a notice of change, or for a
+	// yearly report. Otherwise a person wrote them, and may have meant something else.
+	Notice *client.Record
+}
+
+// Quotes finds what an erasure would leave public. It keeps what it has read, so use a new one for
+// each order.
+type Quotes struct {
+	Node *client.Client
+	// Records holds the newest revision of every notice, withdrawn or not. Other kinds are ignored.
+	Records []changes.Entry
+
+	read map[string][]*client.Record
+	err  error // the first of a read
+}
+
+// ReadQuotes returns a search among all notices of a log.
+func ReadQuotes(ctx context.Context, node *client.Client) (*Quotes, error) {
+	q := &Quotes{Node: node}
+	return q, node.List(ctx, declaration.Notice, true, func(r *client.Record) error {
+		q.Records = append(q.Records, changes.Entry{Statement: r.Statement, Body: r.Body})
+		return nil
+	})
+}
+
+// going is what an erasure takes out of the register.
+type going struct {
+	subject               string
+	texts, names, reasons []string
+	facts                 map[string]bool
+}
+
+// Of returns the notices, and the revisions of the record and its data uses, that repeat a part of
+// rec. What the record's current revision still says is not looked for, since it is meant to stay.
+func (q *Quotes) Of(ctx context.Context, rec *client.Record) ([]Quote, error) {
+	g := q.goingWith(ctx, rec)
+	var found []Quote
+	for _, subject := range append([]string{g.subject}, declaration.DataUses(rec.Body)...) {
+		for _, r := range q.history(ctx, subject) {
+			if words := changes.Quoted(wordsIn(r.Body), g.texts); words != "" {
+				found = append(found, Quote{Statement: r.Statement, Words: words})
+			}
+		}
+	}
+	gone := map[string]bool{string(rec.Statement.BodySHA256[:]): true}
+	for _, e := range q.Records {
+		if erasure := e.Statement.Erasure(e.Body); erasure != nil {
+			gone[string(erasure.Body[:])] = true // In an alliance, it is served until that is final.
+		} else if s := e.Statement.Subject; s.Kind == declaration.Notice && s != rec.Statement.Subject {
+			found = append(found, q.inNotice(ctx, e, g)...)
+		}
+	}
+	return slices.DeleteFunc(found, func(f Quote) bool { return gone[string(f.Statement.BodySHA256[:])] }), q.err
+}
+
+func (q *Quotes) goingWith(ctx context.Context, rec *client.Record) *going {
+	log := NewHistory(ctx, q.Node)
+	quotable := func(body *declarationv1.Body) changes.Quotable {
+		sites, _ := log.Sites(body) // No notice has quoted a list that can't be read.
+		return changes.QuotableOf(body, sites.Sites...)
+	}
+	g, said := &going{subject: rec.Statement.Subject.String()}, quotable(rec.Body)
+	if all := q.history(ctx, g.subject); len(all) > 0 {
+		if now := all[len(all)-1]; now.Index != rec.Index && now.Body != nil && now.Statement.Operation != declaration.Withdraw {
+			stays := quotable(now.Body)
+			maps.DeleteFunc(said.Texts, func(text string, _ bool) bool { return stays.Texts[text] })
+			maps.DeleteFunc(said.Facts, func(fact string, _ bool) bool { return stays.Facts[fact] })
+		}
+	}
+	g.texts, g.facts = slices.Sorted(maps.Keys(said.Texts)), said.Facts
+	for _, t := range declaration.Name(rec.Body).GetTexts() {
+		if name := changes.Quoted(t.GetValue(), g.texts); name != "" {
+			g.names = append(g.names, name)
+		}
+	}
+	for _, t := range rec.Body.GetReason().GetTexts() {
+		g.reasons = append(g.reasons, t.GetValue())
+	}
+	return g
+}
+
+// inNotice returns the revisions of a notice that quote g. It asks the node only for those of a
+// notice that the program may have filled with g.
+func (q *Quotes) inNotice(ctx context.Context, newest changes.Entry, g *going) (found []Quote) {
+	n, words := newest.Body.GetNotice(), changes.Quoted(wordsIn(newest.Body), g.texts)
+	isWritten := n == nil || n.GetType() == declarationv1.NoticeType_NOTICE_TYPE_CHANGE || n.GetReport() != nil
+	switch {
+	case slices.Contains(n.GetAbout(), g.subject), isWritten && (words != "" || newest.Statement.Revision > 1):
+	case words != "":
+		return []Quote{{Statement: newest.Statement, Words: words}}
+	default:
+		return nil
+	}
+	all := q.history(ctx, newest.Statement.Subject.String())
+	for _, r := range all {
+		notice, prose := r.Body.GetNotice(), wordsIn(r.Body)
+		quote, isTaken := Quote{Statement: r.Statement, Words: changes.Quoted(prose, g.texts)}, false
+		switch {
+		case notice.GetReport() != nil:
+			isTaken = changes.Quoted(prose, g.names) != ""
+		case notice.GetType() != declarationv1.NoticeType_NOTICE_TYPE_CHANGE:
+		case slices.Contains(notice.GetAbout(), g.subject):
+			quote.Words = cmp.Or(quote.Words, changes.Quoted(prose, g.reasons))
+			isTaken = quote.Words != "" || q.tellsFact(ctx, all[0].Index, g)
+		case quote.Words != "":
+			isTaken = slices.ContainsFunc(notice.GetAbout(), func(other string) bool {
+				return q.links(ctx, other, g.subject) || q.links(ctx, g.subject, other)
+			})
+		}
+		if isTaken {
+			quote.Notice = r
+		}
+		if isTaken || quote.Words != "" {
+			found = append(found, quote)
+		}
+	}
+	return found
+}
+
+// tellsFact reports whether one of g's facts came or went with the last revision before a notice.
+func (q *Quotes) tellsFact(ctx context.Context, notice uint64, g *going) bool {
+	var old, now *declarationv1.Body
+	for _, r := range q.history(ctx, g.subject) {
+		if r.Index < notice {
+			old, now = now, r.Body
+		}
+	}
+	before, after := changes.QuotableOf(old).Facts, changes.QuotableOf(now).Facts
+	for fact := range g.facts {
+		if before[fact] != after[fact] {
+			return true
+		}
+	}
+	return false
+}
+
+// links reports whether a record has ever named another.
+func (q *Quotes) links(ctx context.Context, from, to string) bool {
+	return slices.ContainsFunc(q.history(ctx, from), func(r *client.Record) bool {
+		return bytes.Contains(r.Raw, []byte(strconv.Quote(to)))
+	})
+}
+
+func (q *Quotes) history(ctx context.Context, subject string) []*client.Record {
+	if q.read == nil {
+		q.read = map[string][]*client.Record{}
+	}
+	if q.read[subject] == nil && q.err == nil {
+		q.read[subject], q.err = q.Node.History(ctx, subject, "")
+	}
+	return q.read[subject]
+}
+
+// wordsIn returns all of the city's own words in a body, which may be nil.
+func wordsIn(body *declarationv1.Body) string {
+	if body == nil {
+		return ""
+	}
+	all := slices.Collect(maps.Keys(changes.QuotableOf(body).Texts))
+	for _, t := range slices.Concat(declaration.Prose(body), body.GetReason().GetTexts()) {
+		all = append(all, t.GetValue())
+	}
+	return strings.Join(all, "\x00")
+}

@@ -95,6 +95,8 @@ func TestT36RecoveryBringsNoErasedAttachmentBack(t *testing.T) {
 		_, code, _ := m.get(m, fmt.Sprintf("/log/attachments/%x", sha256.Sum256([]byte("a report\n"))))
 		return code == 410
 	}
+	early := filepath.Join(a.dir, "early")
+	m.must(0, cityproofNode, "backup", early, "--config", m.config())
 	m.must(0, cityproof, "erase", "com/1", "--workspace", ws, "--ground", "personal_data", "--authority", "The city", "--reason", "It had to go.",
 		"--node", m.url, "--key", m.file("officer.key"), "--yes", "--root", a.root)
 	until(t, "the attachment is erased", gone)
@@ -108,6 +110,15 @@ func TestT36RecoveryBringsNoErasedAttachmentBack(t *testing.T) {
 	if m.declare(0, patience); !gone() {
 		t.Error("the attachment is back")
 	}
+
+	m.killFinal()
+	m.loses("data")
+	contains(t, m.must(0, cityproofNode, "restore", early, "--config", m.config()), "Left out 1 text")
+	m.start()
+	if m.declare(0, patience); !gone() {
+		t.Error("the attachment is back from a backup that is older than its erasure")
+	}
+	a.audit(m)
 }
 
 // The mirrors sign a head that never becomes final, and its keys then end below it.

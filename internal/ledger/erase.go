@@ -115,6 +115,9 @@ func (l *Ledger) FinishErasures(ctx context.Context) error {
 		}
 		l.logger.Info("body erased", slog.String("origin", l.origin), slog.Uint64("index", o.notice))
 	}
+	if len(due) > 0 {
+		l.listErased(ctx)
+	}
 	_, err = l.bodies.FinishErasures(ctx)
 	return err
 }

@@ -47,6 +47,8 @@ type Options struct {
 	Bodies *bodystore.Store
 	// Signer signs the log's checkpoints; its origin is the log's.
 	Signer *signingkey.LogSigner
+	// State is the signer's state directory, where erasures are listed for a restore. Default: nowhere.
+	State string
 	// Publisher says which keys may publish.
 	Publisher PublisherFunc
 	// Quota bounds each publisher; the zero value is the default.
@@ -74,6 +76,7 @@ type Ledger struct {
 	awaitSecond, vet func([]Submission) error
 	city             string
 	origin           string
+	state            string
 	db               *pebbledb.DB
 	log              *logstore.Log
 	bodies           *bodystore.Store
@@ -116,6 +119,7 @@ func Open(ctx context.Context, opts Options) (*Ledger, error) {
 	l := &Ledger{
 		city:      opts.City,
 		origin:    opts.Signer.Origin(),
+		state:     opts.State,
 		db:        opts.DB,
 		log:       opts.Log,
 		bodies:    opts.Bodies,
@@ -138,6 +142,7 @@ func Open(ctx context.Context, opts Options) (*Ledger, error) {
 		l.logger = slog.New(slog.DiscardHandler)
 	}
 	l.quotas = newQuotas(opts.Quota, l.now)
+	l.listErased(ctx) // An earlier release kept no list, and a crash may have come before it was written.
 	if err := l.start(ctx, opts.Unconfirmed); err != nil {
 		return nil, fmt.Errorf("opening ledger %s: %w", l.origin, err)
 	}
@@ -154,6 +159,9 @@ func (l *Ledger) start(ctx context.Context, unconfirmed bool) error {
 	} else if why != "" {
 		l.lost.Store(int32(loss))
 		l.setReadOnly(why)
+		if loss == LostData {
+			l.eraseListed(ctx)
+		}
 		return l.publishStored(ctx, size)
 	}
 	if signed {

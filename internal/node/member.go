@@ -137,6 +137,7 @@ func (m *member) openLog(ctx context.Context) (err error) {
 		Log:           m.log,
 		Bodies:        m.openBodies(),
 		Signer:        m.signer,
+		State:         m.cfg.State,
 		Publisher:     m.role.publisher,
 		Obey:          m.role.obey,
 		Quota:         ledger.Quota{StatementsPerHour: m.whole.Limits.StatementsPerHour, BytesPerDay: m.whole.Limits.BytesPerDay},

@@ -243,20 +243,62 @@ func size(n int64) string {
 	return fmt.Sprintf("%.1f GiB", float64(n)/(1<<30))
 }
 
+// sayErasures tells what a restore has done about later erasures, and what it can't know.
+func sayErasures(a *app.App, m config.Member, got *admin.Restored, inStore bool) {
+	warn := func(text string) { a.Note("%s", term.Hang("warning: ", text, a.Width())) }
+	if got.Erased > 0 {
+		a.Note("Left out %s erased since. The backup itself is unchanged.", term.Count(got.Erased, "text that was", "texts that were"))
+	}
+	for _, err := range got.Troubles {
+		warn(term.Line(err.Error()))
+	}
+	const risk = "erased text may come back, because the backup may lack erasures that this disk does not know of. "
+	switch {
+	case !got.MayLackErasures:
+	case inStore:
+		warn("erased text may come back until the node has caught up with its store.")
+	case m.Root != "":
+		warn(risk + "The node erases it again when it has fetched the later entries from the mirrors.")
+	default:
+		warn(risk + "Ask the officers before you start the node. If they have erased more, move the data away, and restore again with --erasures-from and their receipts.")
+	}
+}
+
 func restoreCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "restore DIR --config FILE",
 		Short: "Restore lost data from a backup",
-		Args:  cobra.ExactArgs(1),
+		Long: `Restore lost data from a backup.
+
+A backup may hold texts that were erased after it was made. They are left out if
+state/ lists them, or the old data do, in a folder like data.broken beside
+data/. With --erasures-from, name old data that lie elsewhere, a newer backup,
+or, for a lone log, the officers' receipts of erasures.`,
+		Args: cobra.ExactArgs(1),
 	}
 	file, city := configFlag(cmd), cityFlag(cmd)
-	unsigned := cmd.Flags().Bool("take-unsigned", false, "also take entries that the log has not signed yet")
+	var opts admin.RestoreOptions
+	cmd.Flags().BoolVar(&opts.TakeUnsigned, "take-unsigned", false, "also take entries that the log has not signed yet")
+	cmd.Flags().StringArrayVar(&opts.ErasuresFrom, "erasures-from", nil, "`path` of data or receipts with later erasures")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		m, err := memberOf(*file, *city)
+		cfg, err := config.Load(*file)
 		if err != nil {
 			return err
 		}
-		got, err := admin.Restore(cmd.Context(), m, args[0], *unsigned, slog.New(slog.DiscardHandler))
+		if opts.InStore = cfg.Store.IsSet(); opts.InStore && opts.ErasuresFrom != nil {
+			return app.Usage(errors.New("a log in a store takes its erasures from the store"), "leave out --erasures-from; if the store is lost, first take it out of node.yaml")
+		}
+		m, err := memberIn(cfg, *city)
+		if err != nil {
+			return err
+		}
+		got, err := admin.Restore(cmd.Context(), m, args[0], opts, slog.New(slog.DiscardHandler))
+		if got != nil && !m.Registry {
+			defer sayErasures(a, m, got, opts.InStore)
+		}
+		if errors.Is(err, admin.ErrErasuresFrom) {
+			return app.Usage(err, "nothing was restored; correct --erasures-from, or leave it out")
+		}
 		if errors.Is(err, admin.ErrUnsigned) {
 			return app.Usage(err, "if the node died while it published, and nobody else can write to the backup, add --take-unsigned. Otherwise use another backup")
 		}

@@ -289,6 +289,20 @@ func (s *Store) erased(prefix byte, hash [32]byte) (notice uint64, ok bool, err 
 	return binary.BigEndian.Uint64(value), true, nil
 }
 
+// AllErased returns the index of the notice for each erased body. With an error, it still returns
+// those that it could read.
+func (s *Store) AllErased(ctx context.Context) (map[[32]byte]uint64, error) {
+	all := map[[32]byte]uint64{}
+	var unread error
+	err := walk(ctx, s.db.Reader(), pebbledb.PrefixErased, func(key []byte, value func() ([]byte, error)) {
+		mark, err := value()
+		if unread = errors.Join(unread, err); len(key) == 1+sha256.Size && len(mark) == 8 {
+			all[[32]byte(key[1:])] = binary.BigEndian.Uint64(mark)
+		}
+	})
+	return all, errors.Join(err, unread)
+}
+
 // DetachedBy returns the attachments that the notice at an index has erased.
 func (s *Store) DetachedBy(ctx context.Context, notice uint64) (hashes [][32]byte, err error) {
 	var unread error

@@ -140,13 +140,30 @@ var ErrUnsigned = errors.New("the backup has entries that this log has never sig
 type Restored struct {
 	Size   uint64 // of the restored log
 	Signed uint64 // of the last signed checkpoint
+	// MayLackErasures says that the backup is older than that checkpoint, or that the state is lost.
+	MayLackErasures bool
+	// Erased counts the backup's bodies that were left out, because they have been erased since.
+	Erased int
+	// Troubles say why later erasures could not be read or applied.
+	Troubles []error
+}
+
+// RestoreOptions are the operator's choices for a restore.
+type RestoreOptions struct {
+	// TakeUnsigned accepts a backup that is longer than the last signed checkpoint.
+	TakeUnsigned bool
+	// ErasuresFrom names data directories, backups, receipts or folders of receipts.
+	ErasuresFrom []string
+	// InStore says that the log is in a store, which alone decides what its machines erase.
+	InStore bool
 }
 
 // Restore copies a backup into the member's data directory, which must be absent or empty, and
 // checks that it opens. If the backup is older than the last signed checkpoint, the log starts
 // read-only. If it is longer, the node would sign the further entries unchecked, so Restore returns
-// ErrUnsigned unless takeUnsigned is set.
-func Restore(ctx context.Context, m config.Member, dir string, takeUnsigned bool, logger *slog.Logger) (_ *Restored, err error) {
+// ErrUnsigned unless TakeUnsigned is set. What is known to be erased since is left out. The result
+// is set whenever the data are in place, even with an error.
+func Restore(ctx context.Context, m config.Member, dir string, opts RestoreOptions, logger *slog.Logger) (_ *Restored, err error) {
 	state, err := signingkey.OpenState(m.State) // so that no node runs meanwhile
 	if err != nil {
 		return nil, fmt.Errorf("restoring: %w", err)
@@ -175,8 +192,14 @@ func Restore(ctx context.Context, m config.Member, dir string, takeUnsigned bool
 		return nil, fmt.Errorf("restoring: %w", err)
 	}
 	out, err := compareSigned(ctx, tmp, state.Last(), logger)
-	if err == nil && state.Last() != nil && out.Size > out.Signed && !takeUnsigned {
+	if err == nil && state.Last() != nil && out.Size > out.Signed && !opts.TakeUnsigned {
 		err = fmt.Errorf("%w: it has size %d, and size %d is signed", ErrUnsigned, out.Size, out.Signed)
+	}
+	if err == nil {
+		out.MayLackErasures = state.Last() == nil || out.Size < out.Signed
+		if !opts.InStore && (out.MayLackErasures || opts.ErasuresFrom != nil) {
+			err = out.eraseAgain(ctx, m, tmp, opts.ErasuresFrom, logger)
+		}
 	}
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("restoring: %w", err), os.RemoveAll(tmp))
@@ -189,7 +212,7 @@ func Restore(ctx context.Context, m config.Member, dir string, takeUnsigned bool
 	}
 	// It stays, because it may be all that is left.
 	if err := checkCopy(ctx, m.Data, logger); err != nil {
-		return nil, fmt.Errorf("restored, but %w: run cityproof-node fsck --deep, and prefer another backup", err)
+		return out, fmt.Errorf("restored, but %w: run cityproof-node fsck --deep, and prefer another backup", err)
 	}
 	return out, nil
 }
@@ -237,7 +260,12 @@ func headOf(data string, logger *slog.Logger) (size uint64, root proof.Hash, err
 }
 
 // withLog calls f with the log of a data directory that nobody else has open.
-func withLog(data string, logger *slog.Logger, f func(*logstore.Log) error) (err error) {
+func withLog(data string, logger *slog.Logger, f func(*logstore.Log) error) error {
+	return withData(data, logger, func(_ *pebbledb.DB, log *logstore.Log) error { return f(log) })
+}
+
+// withData is withLog with the log's database.
+func withData(data string, logger *slog.Logger, f func(*pebbledb.DB, *logstore.Log) error) (err error) {
 	db, err := pebbledb.Open(data, pebbledb.Options{ReadOnly: true, NoLock: true, Logger: logger})
 	if err != nil {
 		return err
@@ -248,5 +276,5 @@ func withLog(data string, logger *slog.Logger, f func(*logstore.Log) error) (err
 		return err
 	}
 	defer log.Close()
-	return f(log)
+	return f(db, log)
 }

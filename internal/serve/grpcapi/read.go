@@ -232,6 +232,9 @@ func (s *Server) GetBody(ctx context.Context, req *ledgerv1.GetBodyRequest) (*le
 	body, err := m.Ledger.Body(hash)
 	var erased *ledger.ErasedError
 	if errors.As(err, &erased) {
+		if size, _ := m.Ledger.Head(); erased.Notice >= size { // The data are from before the erasure.
+			return nil, s.status(&ledger.NotFoundError{What: fmt.Sprintf("the text is erased, but the node has old data: the notice at entry %d", erased.Notice)})
+		}
 		notice, rerr := s.receipt(ctx, m, erased.Notice)
 		if rerr != nil {
 			return nil, rerr

@@ -15,7 +15,7 @@ import (
 
 // Main runs cityproof with args, which exclude the program's name, and returns the exit code.
 func Main(ctx context.Context, a *app.App, args []string) int {
-	return a.Execute(ctx, rootCommand(a), args, app.Explain)
+	return a.Execute(ctx, rootCommand(a), args, app.Explain, modes()...)
 }
 
 func rootCommand(a *app.App) *cobra.Command {

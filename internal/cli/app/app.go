@@ -29,6 +29,7 @@ type App struct {
 	ReadPassword func() ([]byte, error)
 
 	Nodes remote.Nodes
+	call  *Call                      // nil until Execute has understood the command line
 	keys  map[string]*signingkey.Key // by file name, so that each passphrase is asked for once
 }
 

@@ -35,7 +35,9 @@ func (c *Connection) Flags(cmd *cobra.Command) {
 // that default file does not exist.
 func (a *App) readTrust(file string) (*receipt.Trust, error) {
 	named := file != ""
-	if !named {
+	if named {
+		a.use("trust")
+	} else {
 		file = a.ConfigFile("trust.json")
 	}
 	b, err := userfile.ReadText(file, receipt.MaxTrust)
@@ -69,6 +71,7 @@ func (a *App) NeedTrust(file string) (*receipt.Trust, error) {
 // these that applies: the --trust file, the log's keys in the alliance's registry, the trust file in the user's
 // settings.
 func (a *App) Dial(ctx context.Context, c Connection, ws shorthand.Workspace) (*client.Client, error) {
+	a.use("node")
 	opts := client.Options{Node: cmp.Or(c.Node, ws.Node), GRPC: c.grpc, City: ws.City, Now: a.Now}
 	if opts.Node == "" && c.grpc == "" {
 		return nil, Usage(errors.New("which node?"), "give --node URL, or write node: URL into cityproof.yaml")

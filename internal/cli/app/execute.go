@@ -13,8 +13,10 @@ import (
 )
 
 // Execute runs a program's root command with args and returns the exit code. It adds the
-// version command and prints any error. explain maps an error to its exit code and hint.
-func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string, explain func(error) (code int, hint string)) int {
+// version command and prints any error. explain maps an error to its exit code and hint, and
+// modes say where flags do nothing.
+func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string, explain func(error) (code int, hint string), modes ...Mode) int {
+	a.call = nil
 	defer a.Nodes.Close()
 	program.SilenceErrors, program.SilenceUsage, program.Version = true, true, Version()
 	program.AddCommand(&cobra.Command{
@@ -30,12 +32,18 @@ func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string
 	program.SetOut(a.Out)
 	program.SetErr(a.Err)
 	understood := false // whether the command line is valid
-	program.PersistentPreRun = func(c *cobra.Command, _ []string) { understood = c.ValidateRequiredFlags() == nil }
+	program.PersistentPreRun = func(c *cobra.Command, rest []string) {
+		if understood = c.ValidateRequiredFlags() == nil; understood {
+			a.begin(c, rest, args)
+			a.noteModes(modes, false)
+		}
+	}
 	cmd, err := program.ExecuteContextC(ctx)
 	if err == nil && !cmd.Runnable() && cmd.Flags().NArg() > 0 { // Cobra has printed the group's help.
 		err = fmt.Errorf("unknown command %q for %q", cmd.Flags().Arg(0), cmd.CommandPath())
 	}
 	if err == nil {
+		a.noteModes(modes, true)
 		return ExitTrue
 	}
 	code, hint := explain(err)

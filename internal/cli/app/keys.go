@@ -37,6 +37,7 @@ func (a *App) MakeKey(file string, role signingkey.Role, label string, alg signi
 	if err != nil {
 		return nil, Usage(err, "the label names an office, never a person; for example: cityproof keygen officer-2.key --label officer-2")
 	}
+	a.use("plain")
 	content := key.Format()
 	if choose != nil {
 		pass, err := choose()
@@ -73,7 +74,10 @@ func LabelFrom(path string) string {
 // Passphrase returns a function that reads a key's passphrase from file or, if file is empty, from the terminal.
 func (a *App) Passphrase(file string) signingkey.Passphrase {
 	if file != "" {
-		return signingkey.PassphraseFile(file)
+		return func(key string) (string, error) {
+			a.usePassphrase(file)
+			return signingkey.PassphraseFile(file)(key)
+		}
 	}
 	return func(key string) (string, error) {
 		if !a.Terminal {
@@ -88,6 +92,7 @@ func (a *App) Passphrase(file string) signingkey.Passphrase {
 
 func (a *App) newPassphrase(file string) (string, error) {
 	if file != "" {
+		a.usePassphrase(file)
 		return signingkey.ReadPassphrase(file)
 	}
 	if !a.Terminal {
@@ -112,6 +117,13 @@ func (a *App) newPassphrase(file string) (string, error) {
 		return "", Usage(errors.New("the passphrases do not match"), "try again; nothing was written")
 	}
 	return string(first), nil
+}
+
+// usePassphrase records that a passphrase is read, unless another flag or a setting names its file.
+func (a *App) usePassphrase(file string) {
+	if a.call != nil && a.call.Value("passphrase-file") == file {
+		a.use("passphrase-file")
+	}
 }
 
 func (a *App) rememberKey(file string, key *signingkey.Key) {

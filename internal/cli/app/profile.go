@@ -41,6 +41,9 @@ func ReadRoot(file string) (*root.Root, error) {
 // KnownRoot reads and verifies the named root.json or, if file is empty, the saved one. It does not use the
 // network.
 func (a *App) KnownRoot(file string) (*root.Root, error) {
+	if file != "" {
+		a.use("root")
+	}
 	v, err := ReadRoot(cmp.Or(file, a.ConfigFile("root.json")))
 	if file == "" && a.noSettings(err) {
 		return nil, Usage(errors.New("which alliance?"), "run cityproof use HOST once, where HOST is any member's node; or give --root root.json")

@@ -27,6 +27,7 @@ type Register struct {
 	organisations                string   // the operator's file
 	only                         string   // if set, gaps in the bodies and heads of other cities don't count
 	from                         []string // more places like node
+	ownsFlags                    bool     // no other part of the command reads SourceFlags
 	fresh                        bool     // build a new index for the rules alone, and delete it afterwards
 }
 
@@ -92,6 +93,7 @@ func (r *Register) directory() (index.Directory, error) {
 
 // SourceFlags adds only the flags that say where the logs are.
 func (r *Register) SourceFlags(cmd *cobra.Command) {
+	r.ownsFlags = true
 	cmd.Flags().StringVar(&r.node, "node", "", "read only from this `address` or folder")
 	cmd.Flags().StringVar(&r.trust, "trust", "", "trust `file` of a city in no alliance")
 	cmd.Flags().StringVar(&r.workspace, "workspace", "", "workspace `file` that names that city's node")
@@ -167,7 +169,13 @@ func (r *Register) UseLogs(ctx context.Context, a *App, f func(*index.Index, *lo
 
 // FindLogs returns the logs that the flags name, without indexing them. Call done after use.
 func (r *Register) FindLogs(ctx context.Context, a *App) (logs *local.Logs, done func(), err error) {
-	if !a.UsesAlliance(r.root, r.trust) {
+	inAlliance := a.UsesAlliance(r.root, r.trust)
+	if r.ownsFlags && inAlliance {
+		a.NoEffect("trust workspace", "root.json names the logs and keys of an alliance")
+	} else if r.ownsFlags && r.node != "" {
+		a.NoEffect("workspace", "--node names the log")
+	}
+	if !inAlliance {
 		return r.loneLog(ctx, a)
 	}
 	logs, err = r.allianceLogs(ctx, a)

@@ -35,6 +35,7 @@ const pollInterval = 250 * time.Millisecond
 
 // renewAll rewrites each file with what renew returns. It asks again, for up to wait, while no head proves it.
 func (a *App) renewAll(ctx context.Context, wait time.Duration, files []string, renew func(*receipt.Receipt) ([]byte, string, error)) error {
+	a.use("final")
 	begun, seen := a.Now(), ""
 	report, end := a.Progress("waiting for the witnesses")
 	defer end()

@@ -19,7 +19,7 @@ import (
 
 // saveAttachments fetches a verified record's attachments, checks their hashes and sizes, and saves them. It names
 // each file by its hash, because titles are untrusted. It joins a file that is stored in parts.
-func saveAttachments(ctx context.Context, a *app.App, c *client.Client, rec *client.Record, dir string) error {
+func saveAttachments(ctx context.Context, a *app.App, c *client.Client, rec *client.Record, dir string, say func(string, ...any)) error {
 	files, err := c.Files()
 	if err != nil {
 		return err
@@ -47,10 +47,10 @@ func saveAttachments(ctx context.Context, a *app.App, c *client.Client, rec *cli
 			return err
 		}
 		saved++
-		a.Say("Saved %s: %q, %d bytes, SHA-256 as the record says", path, term.Line(at.Attachment.GetTitle()), len(data))
+		say("Saved %s: %q, %d bytes, SHA-256 as the record says", path, term.Line(at.Attachment.GetTitle()), len(data))
 	}
 	if saved == 0 {
-		a.Say("The record names no files.")
+		say("The record names no files.")
 	}
 	return nil
 }

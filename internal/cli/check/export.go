@@ -61,12 +61,26 @@ type exporter struct {
 	withdrawn, asJSON                           bool
 }
 
+// noteIdle names the flags that the chosen format has no use for.
+func (e *exporter) noteIdle(a *app.App) {
+	if e.format != "jsonl" {
+		a.NoEffect("json", "--format chooses the format")
+	}
+	if e.format != "csv" && e.format != "xlsx" {
+		a.NoEffect("lang", "only csv and xlsx choose among a text's languages")
+	}
+	if e.format == "sqlite" {
+		a.NoEffect("withdrawn", "a SQLite export always has the withdrawn records")
+	}
+}
+
 func runExport(ctx context.Context, a *app.App, e *exporter) error {
 	formats := []string{"csv", "xlsx", "jsonl", "jsonld", "sqlite"}
 	if e.asJSON {
 		e.format = cmp.Or(e.format, "jsonl")
 	}
 	e.format = cmp.Or(e.format, formats[max(0, slices.Index(formats, strings.TrimPrefix(filepath.Ext(e.out), ".")))])
+	e.noteIdle(a)
 	kind, err := readKind(e.kind)
 	switch {
 	case err != nil:

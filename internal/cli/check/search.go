@@ -43,6 +43,11 @@ func searchCommand(a *app.App) *cobra.Command {
 		if err != nil {
 			return err
 		}
+		for _, w := range s.where {
+			if _, value, _ := strings.Cut(w, "="); value == "" {
+				a.NoteIdle("where "+w, "its value is empty")
+			}
+		}
 		readValues(a, q.Filter)
 		return s.View(cmd.Context(), a, func(v *index.View) error { return s.run(cmd.Context(), a, v, q) })
 	}

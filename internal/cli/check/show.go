@@ -102,8 +102,17 @@ func showCommand(a *app.App) *cobra.Command {
 			return err
 		}
 		switch {
-		case attachments != "" && rec.Body != nil:
-			return saveAttachments(ctx, a, c, rec, attachments)
+		case attachments == "":
+		case rec.Body == nil:
+			a.NoEffect("attachments", "the body is erased, so it names no files")
+		case !raw && !q.asJSON:
+			return saveAttachments(ctx, a, c, rec, attachments, a.Say)
+		default: // Standard output is for the record.
+			if err := saveAttachments(ctx, a, c, rec, attachments, a.Note); err != nil {
+				return err
+			}
+		}
+		switch {
 		case raw && rec.Body == nil:
 			return app.Unknown(fmt.Errorf("the body of %s is erased", rec.Statement.Subject), "without --raw the notice that erased it is shown")
 		case raw:

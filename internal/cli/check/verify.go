@@ -238,6 +238,9 @@ func (v *verifier) read(file string) ([]*toVerify, error) {
 		return nil, err
 	}
 	if v.isPage(begins) {
+		if v.body != "" {
+			return nil, app.Usage(fmt.Errorf("%s is a page of receipts, so --body would not be checked", file), "leave out --body, or give it with one receipt")
+		}
 		return readProofFile(file, textfile.Decode(b))
 	}
 	r, err := v.parse(file, textfile.Lines(b))
@@ -270,6 +273,16 @@ func (v *verifier) parse(file string, b []byte) (*toVerify, error) {
 		return nil, app.Usage(fmt.Errorf("%s is not a bare proof", file), "a receipt has its entry inside: leave --entry out")
 	case !bare:
 		r, parseErr := receipt.Parse(b)
+		if parseErr == nil && v.body != "" {
+			body, err := app.ReadSigned(v.body, declaration.MaxBody, signedLine)
+			if err != nil {
+				return nil, err
+			}
+			if len(r.Body) > 0 && !bytes.Equal(r.Body, body) {
+				return nil, app.Refused(fmt.Errorf("%s is not the body that %s holds", v.body, file), "leave out --body to check the receipt alone")
+			}
+			r.Body = body
+		}
 		return &toVerify{Receipt: r, unread: parseErr}, nil
 	}
 	p, err := proof.ParseTLogProof(b)

@@ -19,7 +19,18 @@ func Main(ctx context.Context, a *app.App, args []string, extra ...*cobra.Comman
 	cmd.AddCommand(runCommand(a), checkCommand(a), initCommand(a), keysCommand(a), publisherCommand(a),
 		fsckCommand(a), backupCommand(a), restoreCommand(a), adoptCommand(a), moveStoreCommand(a), witnessesCommand(a), hostCommand(a))
 	cmd.AddCommand(extra...)
-	return a.Execute(ctx, cmd, args, explain)
+	return a.Execute(ctx, cmd, args, explain, modes()...)
+}
+
+// modes lists where flags do nothing.
+func modes() []app.Mode {
+	return []app.Mode{
+		{On: "init", When: app.Without("join"), Idle: "no-start yes fingerprint", Why: "it goes with --join"},
+		{On: "init", When: app.With("registry"), Idle: "yes fingerprint", Why: "the registry's own node fetches no root.json"},
+		{On: "init", When: app.With("fingerprint"), Idle: "yes", Why: "root.json must have the --fingerprint"},
+		{On: "init", When: app.With("join alliance registry"), Idle: "publisher", Why: "in an alliance the registry says who may publish, whatever trust.json lists"},
+		{On: "witnesses", When: app.Without("request"), Idle: "contact list", Why: "it goes with --request"},
+	}
 }
 
 // explain returns the exit code and the hint for an error.

@@ -68,13 +68,16 @@ func (j *joinFlags) invite(ctx context.Context, a *app.App, file string) error {
 		return err
 	}
 	if j.noStart {
+		if j.root == nil {
+			a.NoEffect("yes fingerprint", "the alliance is not founded yet, so there is no root.json to take")
+		}
 		a.Say("Start the node first: cityproof-node run --config %s", file)
 		return nil
 	}
 	a.Say("The node runs now. To start it again: cityproof-node run --config %s", file)
 	g, ctx := errgroup.WithContext(ctx)
 	g.Go(func() error { return runNode(ctx, a, cfg, "") })
-	if isFounder := j.root == nil && len(cfg.Members) == 1; isFounder && (a.Terminal || j.yes) {
+	if isFounder := j.root == nil && len(cfg.Members) == 1; isFounder && (a.Terminal || j.yes || j.fingerprint != "") {
 		g.Go(func() error { return j.awaitFounding(ctx, a, m) })
 	}
 	return g.Wait()

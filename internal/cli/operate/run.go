@@ -39,6 +39,11 @@ func runCommand(a *app.App) *cobra.Command {
 		for i := range cfg.Members {
 			cfg.Members[i].KeepLogKeys = slices.Contains(*keep, cfg.Members[i].City)
 		}
+		for _, city := range *keep {
+			if !slices.ContainsFunc(cfg.Members, func(m config.Member) bool { return m.City == city && m.Root != "" }) {
+				a.NoteIdle("keep-log-keys "+city, "this node has no such member of an alliance")
+			}
+		}
 		if *clock != "" {
 			now, err := app.OpenClock(*clock)
 			if err != nil {

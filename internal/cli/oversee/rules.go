@@ -35,10 +35,10 @@ func (c *bookChoice) flags(cmd *cobra.Command) {
 
 // use calls f with the chosen book, which by default is the one in force.
 func (c *bookChoice) use(ctx context.Context, a *app.App, f func(*rulebook.Book, []rulebook.Edition) error) error {
+	if c.number != 0 && c.shipped || c.version != "" && (c.number != 0 || c.shipped) {
+		return app.Usage(errors.New("--book, --shipped and --version each name a rule book"), "give only one of them")
+	}
 	if c.number != 0 {
-		if c.shipped || c.version != "" {
-			return app.Usage(errors.New("--book, --shipped and --version each name a rule book"), "give only one of them")
-		}
 		book, err := rulebook.Numbered(c.number)
 		if err != nil {
 			return app.Usage(err, "give --book 1 or --book 2")

@@ -168,6 +168,9 @@ func (o *observer) introduce(who observatory.Observer, ws shorthand.Workspace) e
 // describe gives a source its name and, where it needs one, its mapping.
 func (o *observer) describe(ctx context.Context, s *observatory.Source, how *adding, ws shorthand.Workspace) error {
 	isTable := s.Format == importer.Table
+	if !isTable && how.source != "" {
+		o.a.NoEffect("as", "--source names the source")
+	}
 	if how.as != "" {
 		how.system, how.as = systemNames(how.as, s.From)
 	}

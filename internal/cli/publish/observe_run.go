@@ -235,6 +235,11 @@ func (r *observing) source(ctx context.Context, s observatory.Source, since time
 	if err != nil {
 		return app.Unknown(err, "check the source's address in "+r.file)
 	}
+	if !store.Position.IsZero() {
+		r.a.NoEffect("since", s.Name+" was read before, and goes on from there")
+	} else if info, err := os.Stat(s.From); !strings.HasPrefix(s.From, "git+") && (err != nil || !info.IsDir()) {
+		r.a.NoEffect("since", s.Name+" has no earlier versions, as a folder or a repository would")
+	}
 	err = r.replay(ctx, s, store, published, snapshots)
 	if len(store.Waiting()) > 0 || store.Stopped() {
 		r.held = append(r.held, s.Name)

@@ -2,6 +2,7 @@ package publish
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -35,6 +36,9 @@ to fix each problem. The node checks the remaining rules when you publish.`,
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	cmd.RunE = func(_ *cobra.Command, args []string) error {
 		if rules {
+			if len(args) > 0 {
+				a.Note("note: --rules only lists the rules, so no file was checked.")
+			}
 			return listRules(a, asJSON)
 		}
 		if len(args) == 0 {
@@ -49,19 +53,38 @@ to fix each problem. The node checks the remaining rules when you publish.`,
 			return err
 		}
 		if expand {
-			for _, s := range sources {
-				if err := writeMadeFiles(a, s); err != nil {
-					return err
-				}
-				if _, err := a.Out.Write(draft.Format(s.Drafts)); err != nil {
-					return err
-				}
-			}
-			return nil
+			return printLongForm(a, sources, asJSON)
 		}
 		return validateSources(a, sources, ws.City, asJSON)
 	}
 	return cmd
+}
+
+// printLongForm prints the drafts as YAML, or as one JSON array of what a .jsonl file has on each line.
+func printLongForm(a *app.App, sources []*office.Source, asJSON bool) error {
+	all := []json.RawMessage{}
+	for _, s := range sources {
+		if err := writeMadeFiles(a, s); err != nil {
+			return err
+		}
+		if !asJSON {
+			if _, err := a.Out.Write(draft.Format(s.Drafts)); err != nil {
+				return err
+			}
+			continue
+		}
+		lines, err := draft.FormatLines(s.Drafts)
+		if err != nil {
+			return app.Usage(fmt.Errorf("%s has no long form in JSON: %w", s.File, err), "leave out --json")
+		}
+		for line := range bytes.Lines(lines) {
+			all = append(all, line)
+		}
+	}
+	if !asJSON {
+		return nil
+	}
+	return term.PrintJSON(a.Out, all)
 }
 
 // writeMadeFiles writes the lists of sites that were made for a source's drafts, because the long form

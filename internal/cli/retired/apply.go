@@ -64,7 +64,7 @@ func namesAlliance(u use) error {
 
 func needless(why string) fate {
 	return func(u use) error {
-		u.app.Note("%s", u.app.Fit(fmt.Sprintf("note: --%s has no effect: %s.", u.name, why)))
+		u.app.NoteIdle(u.name, why)
 		return nil
 	}
 }

@@ -35,6 +35,8 @@ type AllianceOptions struct {
 	AsOf time.Time
 	// Thresholds rate the lag; default logtime.Default. A red registry is too old to support a verdict.
 	Thresholds logtime.Thresholds
+	// Since holds heads that the registry and the audited logs must continue, or is nil.
+	Since *Saved
 	// WithoutBodies is as in Options.
 	WithoutBodies bool
 	// Progress, if set, returns the callbacks that report the progress and the end of a member's audit.
@@ -47,7 +49,7 @@ type UnknownMemberError struct{ ID string }
 func (e *UnknownMemberError) Error() string { return e.ID + " is no member of the alliance" }
 
 // Alliance audits an alliance's registry and logs from all reachable nodes and mirrors, and compares their heads. It
-// returns an error only for an unknown member (*UnknownMemberError) or when ctx ends.
+// returns an error only for an unknown member (*UnknownMemberError), for ErrSaved, or when ctx ends.
 func Alliance(ctx context.Context, opts AllianceOptions) (*AllianceReport, error) {
 	a, err := newAllianceAuditor(opts)
 	if err != nil {
@@ -60,13 +62,18 @@ func Alliance(ctx context.Context, opts AllianceOptions) (*AllianceReport, error
 				return nil, &UnknownMemberError{id}
 			}
 		}
+		if err := a.recall(); err != nil {
+			return nil, err
+		}
 		a.evidence(ctx)
 		a.registryHeads(ctx)
 		for _, m := range f.Roster().Members() {
-			if slices.Contains(opts.Members, m.ID()) || len(opts.Members) == 0 && !m.Left {
+			if a.audits(m) {
 				if err := a.member(ctx, m); err != nil {
 					return nil, err
 				}
+			} else if len(opts.Members) == 0 && a.report.Heads.Members[m.ID()] != "" {
+				a.report.Since = append(a.report.Since, Continuation{Member: m.ID(), Outcome: NotCompared, Says: "it has left; name it to audit its log"})
 			}
 		}
 		a.verifiers(ctx)
@@ -100,6 +107,10 @@ func newAllianceAuditor(opts AllianceOptions) (*allianceAuditor, error) {
 	return &allianceAuditor{opts: opts, follower: f, away: map[string]bool{}, accused: map[string][]Proof{}, report: &AllianceReport{
 		Version: 1, Alliance: opts.Root.Terms.Alliance, Name: opts.Root.Terms.Name, AsOf: timeOf(opts.AsOf.Unix()),
 	}}, nil
+}
+
+func (a *allianceAuditor) audits(m *roster.Member) bool {
+	return slices.Contains(a.opts.Members, m.ID()) || len(a.opts.Members) == 0 && !m.Left
 }
 
 // smallAlliance is the largest number of members at which every node mirrors every log.
@@ -191,6 +202,7 @@ func (a *allianceAuditor) registryHeads(ctx context.Context) {
 	}
 	logs, heads, _ := a.sightings(ctx, "", st.Roster.Root().Terms.Registry.URL, own.Origin)
 	a.compare(ctx, "", &out.Findings, logs, own, heads)
+	a.report.Heads.Registry = a.since(ctx, "", a.report.Heads.Registry, &out.Findings, logs, own, heads)
 	out.Evidence = a.against("", &out.Findings)
 }
 
@@ -298,6 +310,8 @@ func (a *allianceAuditor) member(ctx context.Context, m *roster.Member) error {
 			return err
 		}
 		a.compare(ctx, m.ID(), &out.Findings, logs, newest, heads)
+		saved := a.report.Heads.Members
+		saved[m.ID()] = a.since(ctx, m.ID(), saved[m.ID()], &out.Findings, logs, newest, heads)
 	}
 	out.Evidence = a.against(out.ID, &out.Findings)
 	a.report.Members = append(a.report.Members, out)

@@ -16,6 +16,10 @@ type AllianceReport struct {
 	Members  []MemberReport `json:"members"`
 	// Verifiers are those of the secretariat's log, if it was audited with its bodies.
 	Verifiers []string `json:"verifiers,omitempty"`
+	// Since compares each log with its head in AllianceOptions.Since.
+	Since []Continuation `json:"since,omitempty"`
+	// Heads are for a later audit's Since. They count only if the verdict is true.
+	Heads *Saved `json:"-"`
 	// Observed is what the servers did, and which of them showed what.
 	Observed AllianceObserved `json:"observed"`
 }

@@ -46,7 +46,8 @@ from the list of server problems. If --as-of is a day, the audit also builds a
 new index and prints that day's scores.
 
 With --save FILE the head that was audited is kept; with --since FILE a later
-audit proves that the log still begins with it.`,
+audit proves that the log still begins with it. For an alliance the file holds
+the heads of the registry and of each audited log. Both flags may name one file.`,
 		Example: "  cityproof audit --root root.json\n  cityproof audit https://kanaalstad.example --save kanaalstad.head\n" +
 			"  cityproof audit archive/ --since kanaalstad.head --no-bodies",
 	}
@@ -91,11 +92,12 @@ func runAudit(ctx context.Context, a *app.App, v *auditor, places []string) erro
 	switch {
 	case err != nil:
 		return err
-	case len(places) == 0 && a.UsesAlliance("", v.trust) && v.save == "" && v.since == "":
+	case len(places) == 0 && a.UsesAlliance("", v.trust):
 		return auditAlliance(ctx, a, v, nil)
 	case len(places) == 0:
 		return app.Usage(errors.New("which log?"), "name a URL or a folder, or write node: URL into cityproof.yaml")
 	}
+	a.NoEffect("amber red", "only the audit of an alliance has lights")
 	opts := audit.Options{WithoutBodies: v.noBodies}
 	for _, place := range places {
 		log, err := app.OpenLog(ctx, place)
@@ -131,7 +133,7 @@ func runAudit(ctx context.Context, a *app.App, v *auditor, places []string) erro
 		printAudit(a, rep, v.noBodies)
 	}
 	if err == nil && v.save != "" {
-		err = saveHead(a, v, rep, opts.Checkpoint)
+		err = saveHead(a, v, rep.Verdict, opts.Checkpoint)
 	}
 	if err != nil || rep.Verdict == audit.True {
 		return err
@@ -236,14 +238,14 @@ func readHead(file string, trust *receipt.Trust) (*client.Head, error) {
 	}
 	v, err := checkpoint.Verify(textfile.Lines(note), trust.Log, nil)
 	if err != nil {
-		return nil, app.Usage(fmt.Errorf("%s is not a checkpoint of %s: %w", file, trust.Origin, err), "give a file that cityproof audit --save wrote")
+		return nil, app.Usage(fmt.Errorf("%s is not a checkpoint of %s: %w", file, trust.Origin, err), "give a file that cityproof audit --save wrote for this log; the heads of an alliance go with --root or --alliance")
 	}
 	return &client.Head{Origin: v.Checkpoint.Origin, Size: v.Checkpoint.Size, Root: v.Checkpoint.Root}, nil
 }
 
 // saveHead saves the head only if the verdict is true, because a later audit with --since relies on it.
-func saveHead(a *app.App, v *auditor, rep *audit.Report, note []byte) error {
-	if rep.Verdict != audit.True || note == nil {
+func saveHead(a *app.App, v *auditor, verdict audit.Verdict, note []byte) error {
+	if verdict != audit.True || note == nil {
 		a.Note("The head is not kept, because the verdict is not TRUE.")
 		return nil
 	}

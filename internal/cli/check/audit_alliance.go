@@ -23,6 +23,7 @@ type Scorer func(ctx context.Context, a *app.App, r *app.Register, members []str
 
 // auditAlliance audits the named members, or all, and compares their nodes with their mirrors.
 func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) error {
+	a.NoEffect("trust workspace", "root.json names the logs and keys of an alliance")
 	known, err := a.KnownRoot(v.root)
 	if err != nil {
 		return err
@@ -34,6 +35,9 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 	opts := audit.AllianceOptions{
 		Root: known, Members: ids, Open: a.Nodes.Open, From: v.from, AsOf: asOf, Thresholds: v.lag.Thresholds, WithoutBodies: v.noBodies,
 		Progress: func(member string) (func(uint64, uint64), func()) { return a.Progress("auditing " + member) },
+	}
+	if opts.Since, err = readSaved(v.since); err != nil {
+		return err
 	}
 	var r *audit.AllianceReport
 	var scores any
@@ -56,6 +60,9 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 		scores, sayScores, scoreErr = v.scorer(ctx, a, app.FreshRegister(v.root, v.asOf, v.from), ids)
 	}
 	err = both.Wait()
+	if errors.Is(err, audit.ErrSaved) {
+		return refuseSaved(v.since, err)
+	}
 	var none *audit.UnknownMemberError
 	if errors.As(err, &none) {
 		return app.Usage(err, "name a member by its id, not its address; cityproof alliance status lists the members")
@@ -77,7 +84,7 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 		}
 		printAlliance(a, r)
 	}
-	switch {
+	switch err = cmp.Or(err, keepHeads(a, v, r)); {
 	case err != nil || r.Verdict == audit.True:
 		return cmp.Or(err, scoreErr)
 	case r.Verdict == audit.False:
@@ -116,6 +123,7 @@ func printAlliance(a *app.App, r *audit.AllianceReport) {
 	for _, m := range r.Members {
 		printMember(a, &m, agree[m.ID])
 	}
+	printSince(a, r.Since)
 	printVerifiers(a, r)
 	var troubles []string
 	for _, o := range r.Observed.Troubles {

@@ -1,0 +1,253 @@
+package audit
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
+)
+
+// Saved holds the signed heads that an audit of an alliance found true. Its JSON is the file of
+// audit --save.
+type Saved struct {
+	Version  int               `json:"version"`  // of this format: 1
+	Alliance string            `json:"alliance"` // the fingerprint of version 1 of root.json
+	Registry string            `json:"registry"`
+	Members  map[string]string `json:"members"` // by id
+
+	single string // instead of all that: the head that an audit of one log saved
+}
+
+// MaxSaved bounds a file of saved heads, in bytes.
+const MaxSaved = 32 << 20
+
+// ErrSaved is wrapped when saved heads are damaged, or are not those of the audited alliance.
+var ErrSaved = errors.New("not the saved heads of this alliance")
+
+// ParseSaved reads the JSON of a Saved, or one signed head. Alliance verifies the signatures.
+func ParseSaved(b []byte) (*Saved, error) {
+	if _, err := checkpoint.Unverified(b); err == nil {
+		return &Saved{single: string(b)}, nil
+	}
+	var s Saved
+	err := json.Unmarshal(b, &s)
+	switch {
+	case s.Version > 1:
+		return nil, fmt.Errorf("%w: its format %d needs a newer program", ErrSaved, s.Version)
+	case err != nil || s.Version != 1 || s.Registry == "" || s.Members == nil:
+		return nil, fmt.Errorf("%w: it is damaged, or another kind of file", ErrSaved)
+	}
+	return &s, nil
+}
+
+// Outcome says how a log stands to its saved head.
+type Outcome string
+
+// The outcomes.
+const (
+	Continues   Outcome = "continues"
+	Behind      Outcome = "behind"  // the sources show less
+	Dropped     Outcome = "dropped" // the registry has ended the log or its keys without that head
+	Forked      Outcome = "forked"  // with proof
+	Unproven    Outcome = "unproven"
+	NotCompared Outcome = "not compared" // no head was saved, or the log was not audited
+)
+
+// Continuation is the comparison of one log with its saved head.
+type Continuation struct {
+	Member  string  `json:"member,omitempty"` // empty for the registry
+	Size    uint64  `json:"size"`             // of the saved head
+	Outcome Outcome `json:"outcome"`
+	Says    string  `json:"says"`
+	// Evidence holds both heads of a fork.
+	Evidence []byte `json:"evidence,omitempty"`
+}
+
+// recall checks that Since is of this alliance, and starts the heads to save from it, so that a log
+// which is not audited this time keeps its head.
+func (a *allianceAuditor) recall() error {
+	r, s := a.follower.Roster(), a.opts.Since
+	next := &Saved{Version: 1, Alliance: r.Roots()[0].ID.String(), Members: map[string]string{}}
+	a.report.Heads = next
+	switch {
+	case s == nil:
+	case s.single != "":
+		head, _ := checkpoint.Unverified([]byte(s.single)) // ParseSaved has read it.
+		m := r.ByOrigin(head.Origin)
+		if m == nil || !a.audits(m) {
+			return fmt.Errorf("%w: it is a head of %s, which is not among the audited cities' logs", ErrSaved, head.Origin)
+		}
+		next.Members[m.ID()] = s.single
+	case s.Alliance != next.Alliance:
+		return fmt.Errorf("%w: they are of another alliance, whose first root.json has the fingerprint %.64q", ErrSaved, s.Alliance)
+	default:
+		next.Registry = s.Registry
+		maps.Copy(next.Members, s.Members)
+		head, _ := checkpoint.Unverified([]byte(s.Registry)) // savedHead refuses what can't be read.
+		hash, reached := r.RootAt(head.Size)
+		if _, err := a.savedHead("", s.Registry); err != nil && (reached || !errors.Is(err, roster.ErrUnknownKey)) {
+			return fmt.Errorf("%w: the head of the registry: %w", ErrSaved, err)
+		}
+		if !reached || hash != head.Root {
+			return nil // This registry need not know the members' keys, and its own comparison says why.
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(next.Members)) {
+		if _, err := a.savedHead(id, next.Members[id]); err != nil {
+			return fmt.Errorf("%w: the head of %.64q: %w", ErrSaved, id, err)
+		}
+	}
+	return nil
+}
+
+// savedHead verifies a head of a member or the registry. Unlike readHead it takes all keys and
+// witnesses that the log ever had, because they may have been replaced since.
+func (a *allianceAuditor) savedHead(member, text string) (*signedHead, error) {
+	r, note := a.follower.Roster(), []byte(text)
+	parsed, err := checkpoint.ParseNote(note)
+	if err != nil {
+		return nil, err
+	}
+	for _, key := range everyLogKey(r, member) {
+		known, ok := r.EvidenceKeys().LogKey(key)
+		if !ok || !slices.ContainsFunc(parsed.Sigs, func(s checkpoint.Signature) bool { return s.Name == key.Name && s.KeyID == key.ID() }) {
+			continue
+		}
+		keys := []*checkpoint.Verifier{known.Verifier}
+		v, err := checkpoint.Verify(note, keys, nil)
+		if err != nil {
+			return nil, err
+		}
+		final := slices.ContainsFunc(r.Roots(), func(version *root.Root) bool {
+			_, err := version.Final(note, keys)
+			return err == nil
+		})
+		return &signedHead{v.Checkpoint, note, keys, final, known.Stopped && !final}, nil
+	}
+	return nil, roster.ErrUnknownKey
+}
+
+// everyLogKey returns the present and former Ed25519 keys of a member's logs, or of the registry.
+func everyLogKey(r *roster.Roster, member string) (keys []checkpoint.VKey) {
+	if member == "" {
+		for _, v := range r.Roots() {
+			keys = append(keys, v.Log[0])
+		}
+	} else if m := r.Member(member); m != nil {
+		keys = append(keys, m.Log[0])
+		for _, s := range m.Stopped {
+			if s.Log != nil {
+				keys = append(keys, s.Log[0])
+			}
+		}
+	}
+	return keys
+}
+
+// since compares the audited head of a log with the saved note, and returns the note to save next.
+func (a *allianceAuditor) since(ctx context.Context, member, saved string, out *Findings, logs []*client.LogReader, now *signedHead, heads []sighting) string {
+	if a.opts.Since == nil {
+		return string(now.note)
+	}
+	c, next := Continuation{Member: member}, string(now.note)
+	old, err := a.savedHead(member, saved)
+	switch {
+	case saved == "":
+		c.Outcome, c.Says = NotCompared, "no head of it was saved"
+	case err != nil:
+		c.Outcome, c.Says = Unproven, "the registry that was read can't verify the saved head: "+err.Error()
+	default:
+		if c = a.continuation(ctx, member, logs, old, now, heads); old.Size > now.Size && c.Outcome != Dropped {
+			next = saved
+		}
+	}
+	switch {
+	case c.Outcome == Forked:
+		out.fail(c.Says)
+	case c.Outcome == Behind && len(a.opts.From) > 0 && old.final && now.final:
+		// A copy that the user has named may be old, and the witnesses sign only one history.
+	case c.Outcome == Behind, c.Outcome == Unproven:
+		out.unknown(c.Says)
+	}
+	a.report.Since = append(a.report.Since, c)
+	return next
+}
+
+func (a *allianceAuditor) continuation(ctx context.Context, member string, logs []*client.LogReader, old, now *signedHead, heads []sighting) Continuation {
+	found := func(o Outcome, format string, args ...any) Continuation {
+		return Continuation{Member: member, Size: old.Size, Outcome: o, Says: fmt.Sprintf(format, args...)}
+	}
+	same, err := oneHistory(ctx, logs, old, now)
+	differs := err == nil && !same
+	end, chosen := chosenEnd(a.follower.Roster().Member(member), old.Origin)
+	switch {
+	case chosen && old.Size > end:
+		return found(Dropped, "the root holders ended %s at size %d, which dropped %d of the %d saved entries", old.Origin, end, old.Size-end, old.Size)
+	case chosen && differs:
+		return found(Dropped, "the root holders ended %s with another history than the saved head of size %d", old.Origin, old.Size)
+	case old.retired && (differs || old.Size > now.Size):
+		return found(Dropped, "the saved head of size %d was not final, and the log went on without it under new keys", old.Size)
+	case differs:
+		fork, _ := compareHeads(ctx, logs, old, now)
+		if fork == nil || !old.keys[0].Key().Equal(now.keys[0].Key()) {
+			return found(Unproven, "it contradicts the saved head of size %d, but nothing proves that one key signed both", old.Size)
+		}
+		a.accuse(fork)
+		c := found(Forked, "the log signed two histories: it contradicts the saved head of size %d", old.Size)
+		c.Evidence = fork.Format()
+		return c
+	case old.Size > now.Size && !slices.ContainsFunc(heads, func(h sighting) bool { return h.Size >= old.Size }):
+		return found(Behind, "it has size %d, and no source has the saved head of size %d: they are behind, or the log went back", now.Size, old.Size)
+	case err != nil:
+		return found(Unproven, "no source proves that it continues the saved head of size %d", old.Size)
+	}
+	return found(Continues, "continues the head at size %d", old.Size)
+}
+
+// chosenEnd returns the smallest size at which the root holders have ended a former log of a member,
+// or a log that went on from it. m may be nil.
+func chosenEnd(m *roster.Member, origin string) (size uint64, ok bool) {
+	if m == nil {
+		return 0, false
+	}
+	reached := false
+	for _, e := range m.Earlier {
+		if reached = reached || e.Origin == origin; reached && e.Named && e.End != nil && (!ok || e.End.Size < size) {
+			size, ok = e.End.Size, true
+		}
+	}
+	return size, ok
+}
+
+// oneHistory reports whether the larger head begins with the smaller, whatever their origins and
+// keys. It returns an error if no source proves either answer.
+func oneHistory(ctx context.Context, logs []*client.LogReader, x, y *signedHead) (bool, error) {
+	if x.Size > y.Size {
+		x, y = y, x
+	}
+	if x.Size == 0 || x.Size == y.Size {
+		return x.Size == 0 || x.Root == y.Root, nil
+	}
+	for _, src := range logs {
+		path, err := tile.ConsistencyProof(ctx, src, x.Size, y.Size)
+		if err != nil {
+			continue
+		}
+		if proof.VerifyConsistency(x.Size, y.Size, x.Root, y.Root, path) == nil {
+			return true, nil
+		}
+		if hash, err := tile.Root(ctx, src, x.Size); err == nil && proof.VerifyConsistency(x.Size, y.Size, hash, y.Root, path) == nil {
+			return false, nil
+		}
+	}
+	return false, errUnproven
+}

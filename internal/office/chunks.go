@@ -1,54 +1,181 @@
 package office
 
 import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/publication"
 )
+
+// This file divides a long file into batches, each of which the node can accept after those before it.
 
 // maxChunk is the batch size for large files. A smaller batch loses less work when the connection breaks.
 const maxChunk = 500
 
-// chunks splits drafts into batches of at most n. A batch is larger where needed to keep drafts that refer to each
-// other together.
-func chunks(drafts []*draft.Draft, n int) [][]*draft.Draft {
-	if len(drafts) == 0 {
-		return nil // an earlier run has signed them all
-	}
-	if len(drafts) <= n {
-		return [][]*draft.Draft{drafts}
-	}
-	reach := lastLinked(drafts)
-	var out [][]*draft.Draft
-	start, cut, bound := 0, 0, 0 // cut: the last place where nothing is separated
-	for i := range drafts {
-		if i > start && bound < i {
-			cut = i
+func (o *Office) chunkSize() int { return cmp.Or(o.chunk, maxChunk) }
+
+// divide returns numbered drafts in batches, and numbers them again if that changes their order.
+func (o *Office) divide(drafts []*draft.Draft, free *numbers, log *History) ([][]*draft.Draft, error) {
+	most, limits := o.chunkSize(), o.Node.Known().Limits
+	weights, bytes := make([]int, len(drafts)), 0
+	for i, d := range drafts {
+		size, _ := o.sizeOf(d) // checkSize reports a body that can't be written.
+		weights[i], bytes = 1+size*most/limits.BatchBytes, bytes+size
+		if hasBase(d) {
+			weights[i]++ // for its notice
 		}
-		if i-start >= n && cut > start {
-			out = append(out, drafts[start:cut])
-			start = cut
-		}
-		bound = max(bound, reach[i])
 	}
-	return append(out, drafts[start:])
+	if len(drafts) > 0 && len(drafts) <= most && bytes <= limits.BatchBytes {
+		return [][]*draft.Draft{slices.Clone(drafts)}, nil
+	}
+	var batches [][]*draft.Draft
+	for _, chunk := range chunks(needsOf(drafts, log), weights, most) {
+		batch := make([]*draft.Draft, len(chunk))
+		for i, at := range chunk {
+			batch[i] = drafts[at]
+		}
+		batches = append(batches, batch)
+	}
+	if ordered := slices.Concat(batches...); !slices.Equal(ordered, drafts) {
+		return batches, cmp.Or(log.Err(), draft.Number(ordered, free))
+	}
+	return batches, log.Err()
 }
 
-// lastLinked returns, for each draft, the index of the last draft that it refers to or that refers to it.
-func lastLinked(drafts []*draft.Draft) []int {
+// sizeOf returns the most bytes that a draft has when it is signed.
+func (o *Office) sizeOf(d *draft.Draft) (int, error) {
+	body, err := declaration.FormatBody(draft.Preview(d, "", o.Now()).Body)
+	const envelope = 4 << 10 // ample for a statement and two signatures
+	return len(body) + envelope, err
+}
+
+// checkSize refuses a batch that the node can't take at once.
+func (o *Office) checkSize(file string, batch []*draft.Draft) error {
+	limits, bytes := o.Node.Known().Limits, 0
+	for _, d := range batch {
+		size, err := o.sizeOf(d)
+		if err != nil {
+			return fmt.Errorf("%s: %s: %w", file, RecordName(d), err)
+		}
+		bytes += size
+	}
+	if len(batch) <= limits.BatchStatements && bytes <= limits.BatchBytes {
+		return nil
+	}
+	return refusal(fmt.Errorf("%s: %s and %d other records need each other in a circle, and the node takes at most %d records or %d MiB at once",
+		file, RecordName(batch[0]), len(batch)-1, limits.BatchStatements, limits.BatchBytes>>20),
+		"nothing was sent; take out a link of the circle, and add it afterwards with cityproof amend. Name new records by nickname, because a number fixes their order")
+}
+
+// needsOf returns, for each numbered draft, the drafts that must be in its batch or an earlier one.
+func needsOf(drafts []*draft.Draft, log *History) [][]int {
 	at := map[string]int{}
 	for i, d := range drafts {
-		if n := d.Nickname(); n != "" {
-			at[n] = i
-		}
+		at[d.Subject.String()] = i
 	}
-	last := make([]int, len(drafts))
+	needs := make([][]int, len(drafts))
+	inOrder := map[declaration.Kind]bool{} // the kinds whose numbers the file relies on
 	for i, d := range drafts {
-		last[i] = max(last[i], i)
-		for _, name := range d.References() {
-			if j, ok := at[name]; ok {
-				first := min(i, j)
-				last[first] = max(last[first], i, j)
+		names := d.References()
+		if d.Operation != declaration.Publish { // A record can be withdrawn only once nothing names it.
+			for _, former := range publication.Links(log.Record(d.Subject)) {
+				names = append(names, former.String())
+			}
+		}
+		for _, name := range names {
+			j, ok := at[name]
+			if !ok {
+				continue
+			}
+			needs[i] = append(needs[i], j)
+			// A system may need the assessment that covers it (V-10), and a change may be valid only
+			// together with that of a linked record.
+			bothChange := d.Operation != declaration.Publish && drafts[j].Operation != declaration.Publish
+			if d.Kind() == declaration.Assessment || bothChange {
+				needs[j] = append(needs[j], i)
+			}
+		}
+		for _, name := range d.ByNumber() {
+			if j, ok := at[name]; ok && drafts[j].Operation == declaration.Publish {
+				inOrder[drafts[j].Kind()] = true
 			}
 		}
 	}
-	return last
+	last := map[declaration.Kind]int{}
+	for i, d := range drafts {
+		if d.Operation == declaration.Publish && inOrder[d.Kind()] {
+			if j, ok := last[d.Kind()]; ok {
+				needs[i] = append(needs[i], j)
+			}
+			last[d.Kind()] = i
+		}
+	}
+	return needs
+}
+
+// chunks divides items so that none needs one of a later chunk. Only a single circle makes a chunk
+// weigh more than most. Where it can, a chunk ends at a place that no link crosses, so that an
+// interruption leaves no data use without its system.
+func chunks(needs [][]int, weights []int, most int) (out [][]int) {
+	groups := circles(needs)
+	lastUser := make([]int, len(needs)) // the last group that needs each item
+	for g, group := range groups {
+		for _, i := range group {
+			for _, j := range needs[i] {
+				lastUser[j] = g
+			}
+		}
+	}
+	for start := 0; start < len(groups); {
+		end, clean, reach, weight := start, 0, 0, 0
+		for ; end < len(groups); end++ {
+			for _, i := range groups[end] {
+				weight, reach = weight+weights[i], max(reach, lastUser[i])
+			}
+			if weight > most && end > start {
+				break
+			}
+			if reach <= end {
+				clean = end + 1
+			}
+		}
+		end = cmp.Or(clean, end)
+		out = append(out, slices.Sorted(slices.Values(slices.Concat(groups[start:end]...))))
+		start = end
+	}
+	return out
+}
+
+// circles returns the strongly connected components, each after all that it needs, and otherwise in
+// the items' order (Tarjan's algorithm).
+func circles(needs [][]int) (out [][]int) {
+	var stack []int
+	low := make([]int, len(needs)) // the lowest place on the stack that an item reaches, from 1
+	var visit func(i int)
+	visit = func(i int) {
+		if low[i] != 0 {
+			return
+		}
+		stack = append(stack, i)
+		place := len(stack)
+		low[i] = place
+		for _, j := range needs[i] {
+			visit(j)
+			low[i] = min(low[i], low[j])
+		}
+		if low[i] == place {
+			for _, j := range stack[place-1:] {
+				low[j] = math.MaxInt
+			}
+			out, stack = append(out, slices.Clone(stack[place-1:])), stack[:place-1]
+		}
+	}
+	for i := range needs {
+		visit(i)
+	}
+	return out
 }

@@ -1,42 +1,47 @@
 package office
 
 import (
-	"fmt"
 	"math/rand/v2"
 	"slices"
 	"testing"
-
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
-func TestChunksKeepOrderAndLinks(t *testing.T) {
+// SetChunk makes batches small, so that a test needs few records to fill several.
+func (o *Office) SetChunk(n int) { o.chunk = n }
+
+func TestNoChunkNeedsALaterOne(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
-	for round := range 200 {
-		drafts := make([]*draft.Draft, 1+random.IntN(30))
-		for i := range drafts {
-			c := &declarationv1.Commitment{}
-			if round%4 > 0 && random.IntN(4) == 0 {
-				c.Scope = []string{fmt.Sprint("n", random.IntN(len(drafts)))}
+	for round := range 300 {
+		n, hasCircles := 1+random.IntN(3000), round%2 == 0
+		needs, rank := make([][]int, n), random.Perm(n)
+		for range random.IntN(2 * n) {
+			if i, j := random.IntN(n), random.IntN(n); hasCircles || rank[j] < rank[i] {
+				needs[i] = append(needs[i], j)
 			}
-			drafts[i] = &draft.Draft{Body: &declarationv1.Body{Nickname: new(fmt.Sprint("n", i)), Record: &declarationv1.Body_Commitment{Commitment: c}}}
 		}
-		const most = 5
-		got := chunks(drafts, most)
-		if !slices.Equal(slices.Concat(got...), drafts) {
-			t.Fatalf("round %d: the chunks are not the drafts in order", round)
-		}
-		for _, chunk := range got {
-			if round%4 == 0 && len(chunk) > most {
-				t.Fatalf("round %d: a chunk has %d drafts without links", round, len(chunk))
+		sent := make([]int, n)
+		for _, chunk := range chunks(needs, slices.Repeat([]int{1}, n), maxChunk) {
+			if !hasCircles && len(chunk) > maxChunk || !slices.IsSorted(chunk) {
+				t.Fatalf("round %d: a chunk of %d is too large or out of order", round, len(chunk))
 			}
-			for _, d := range chunk {
-				for _, name := range d.References() {
-					if !slices.ContainsFunc(chunk, func(other *draft.Draft) bool { return other.Nickname() == name }) {
-						t.Fatalf("round %d: %s is apart from %s, which it names", round, d.Nickname(), name)
-					}
+			for _, i := range chunk {
+				sent[i]++
+			}
+			for _, i := range chunk {
+				if slices.ContainsFunc(needs[i], func(j int) bool { return sent[j] == 0 }) {
+					t.Fatalf("round %d: %d comes before one of %v, which it needs", round, i, needs[i])
 				}
 			}
 		}
+		if slices.Min(sent) != 1 || slices.Max(sent) != 1 {
+			t.Fatalf("round %d: an item is missing or repeated", round)
+		}
+	}
+}
+
+func TestChunkEndsBetweenRows(t *testing.T) {
+	got := chunks([][]int{nil, {2}, nil, {4}, nil}, []int{1, 1, 1, 1, 1}, 4)
+	if want := [][]int{{0, 1, 2}, {3, 4}}; !slices.EqualFunc(got, want, slices.Equal) {
+		t.Errorf("chunks() = %v, want %v", got, want)
 	}
 }

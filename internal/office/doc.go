@@ -7,7 +7,8 @@
 // [Office.Send] signs and sends the drafts, and saves their receipts.
 //
 // Send saves what it has signed in NAME.pending before it sends it. After any error, prepare and
-// send the same source again: the same bytes go out, so nothing is published twice.
+// send the same source again: the same bytes go out, so nothing is published twice. A long source
+// goes in batches, each after those that it links to. [Plan.Standing] says how far it has come.
 //
 // In a city that asks for two signatures, Send returns client.ErrWaiting. A colleague reads the
 // batch with [Office.Waiting], and then calls [Office.Approve] or [Office.Reject].

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"os"
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
@@ -20,7 +19,7 @@ var ErrReturned = errors.New("it got no second signature")
 // AwaitsSecond reports whether the node has put a file's batch into its tray for a second signature.
 func AwaitsSecond(file string) bool {
 	signed, _ := readPending(nameOf(file) + extPending) // Prepare reports a damaged file.
-	return signed != nil && signed.Held && signed.Done == 0 && len(signed.Records) > 0
+	return signed != nil && signed.Held && len(signed.Records) > signed.Done
 }
 
 // Follow returns nil if a file's batch is in the log by now, and otherwise client.ErrWaiting or
@@ -28,36 +27,46 @@ func AwaitsSecond(file string) bool {
 func (o *Office) Follow(ctx context.Context, file string, takeBack bool) error {
 	path := nameOf(file) + extPending
 	signed, err := readPending(path)
-	if signed == nil || len(signed.Records) == 0 {
+	if signed == nil || len(signed.Records) == signed.Done {
 		return err
 	}
-	var mine ticket.Batch
-	for _, r := range signed.Records {
-		mine = append(mine, ticket.Declaration{Envelope: r.Envelope, Body: r.Body})
-	}
-	id, err := mine.ID()
-	if err != nil {
-		return err
-	}
-	first, err := declaration.ParseSigned(mine[0].Envelope)
+	first, err := declaration.ParseSigned(signed.Records[signed.Done].Envelope)
 	if err != nil {
 		return err
 	}
 	// A colleague's signature moves the batch from the tray to the log, so the tray is asked first.
-	all, err := o.Waiting(ctx)
+	held, err := o.inTray(ctx, signed)
 	if err != nil {
 		return err
 	}
-	if i := slices.IndexFunc(all, func(b *Batch) bool { return b.ID == id }); i >= 0 {
+	if held != nil {
 		if !takeBack {
 			return client.ErrWaiting
 		}
-		if err := o.Reject(ctx, all[i]); err != nil {
+		if err := o.Reject(ctx, held); err != nil {
 			return err
 		}
 	}
 	if absent, err := o.isAbsent(ctx, first.Statement); !absent {
 		return err
 	}
-	return cmp.Or(os.Remove(path), ErrReturned)
+	signed.dropOpen()
+	return cmp.Or(signed.write(path), ErrReturned)
+}
+
+// inTray returns the waiting batch that holds the records without a receipt, or nil.
+func (o *Office) inTray(ctx context.Context, signed *pending) (*Batch, error) {
+	var mine ticket.Batch
+	for _, r := range signed.Records[signed.Done:] {
+		mine = append(mine, ticket.Declaration{Envelope: r.Envelope, Body: r.Body})
+	}
+	id, err := mine.ID()
+	if err != nil {
+		return nil, err
+	}
+	all, err := o.Waiting(ctx)
+	if i := slices.IndexFunc(all, func(b *Batch) bool { return b.ID == id }); i >= 0 {
+		return all[i], err
+	}
+	return nil, err
 }

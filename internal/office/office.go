@@ -19,4 +19,6 @@ type Office struct {
 	Now func() time.Time
 	// Rand gives the nonces of bodies, and the salts of withheld values.
 	Rand io.Reader
+
+	chunk int // replaces maxChunk if it is not zero
 }

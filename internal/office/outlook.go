@@ -47,27 +47,11 @@ func (o *outlook) pin(p *Part, drafts []*draft.Draft) error {
 }
 
 // addSigned adds the records that an earlier run has signed for a part, and that the log lacks.
-func (o *outlook) addSigned(p *Part) error {
-	if p.signed == nil {
-		return nil
+func (o *outlook) addSigned(p *Part, free *numbers) error {
+	for _, e := range p.underway {
+		o.revised[e.Statement.Subject] = p
+		free.earlier.add([]*draft.Draft{{Operation: e.Statement.Operation, Subject: e.Statement.Subject, Body: e.Body}})
 	}
-	var entries []changes.Entry
-	for _, r := range p.signed.Records[p.signed.Done:] {
-		signed, err := declaration.ParseSigned(r.Envelope)
-		if err != nil {
-			return fmt.Errorf("%s: %w", p.PendingFile(), err)
-		}
-		s := signed.Statement
-		if last := o.log.lastOf(s.Subject); last != nil && last.Statement.Revision >= s.Revision {
-			continue
-		}
-		body, err := declaration.ParseBody(r.Body)
-		if err != nil {
-			return fmt.Errorf("%s: %w", p.PendingFile(), err)
-		}
-		entries = append(entries, changes.Entry{Statement: s, Body: body})
-		o.revised[s.Subject] = p
-	}
-	o.overlay.Append(entries)
+	o.overlay.Append(p.underway)
 	return o.log.Err()
 }

@@ -25,18 +25,30 @@ type pending struct {
 	Done    int           `json:"done"`           // number of records that have receipts
 	Held    bool          `json:"held,omitempty"` // the node has put the rest into its tray
 
-	of []*draft.Draft // the drafts of the records after Done; nil if an earlier run signed them
+	// Version 1 stores neither of these.
+	Total   int      `json:"total,omitempty"`   // number of records, signed or not
+	Consent []string `json:"consent,omitempty"` // see consentTo
+
+	of      []*draft.Draft // the drafts of the records after Done; nil if an earlier run signed them
+	arrived bool           // the records after Done are known to be in the log
 }
 
 type pendingItem struct {
 	Name     string `json:"name"` // of the record, for its receipt
 	Envelope []byte `json:"envelope"`
 	Body     []byte `json:"body"`
+
+	// Version 1 stores neither of these: it has the source's drafts in order, and then their notices.
+	Draft int     `json:"draft,omitempty"` // place in the source, from 1; 0 for the notice of a change
+	Entry *uint64 `json:"entry,omitempty"` // index, once it has a receipt
 }
 
 const (
 	extPending     = ".pending"
 	pendingVersion = 1
+	// pendingInBatches is the version for a source that takes several batches. A program that took
+	// its records for the source's first ones would publish some twice.
+	pendingInBatches = 2
 )
 
 // publicFile is the mode of pending files and receipts, which hold nothing that is not published.
@@ -62,16 +74,38 @@ func readPending(path string) (*pending, error) {
 		return nil, err
 	}
 	p := &pending{}
-	isPath := func(r pendingItem) bool { return strings.ContainsAny(r.Name, `/\`) } // Its receipt would leave the folder.
-	if err := json.Unmarshal(b, p); err != nil || p.Version != pendingVersion || p.Done > len(p.Records) || p.Done < 0 || slices.ContainsFunc(p.Records, isPath) {
+	// With a path for a name, its receipt would leave the folder.
+	isBad := func(r pendingItem) bool { return strings.ContainsAny(r.Name, `/\`) || r.Draft < 0 }
+	err = json.Unmarshal(b, p)
+	isKnown := p.Version == pendingVersion || p.Version == pendingInBatches && p.Total > 0
+	if err != nil || !isKnown || p.Done > len(p.Records) || p.Done < 0 || slices.ContainsFunc(p.Records, isBad) {
 		return nil, misuse(fmt.Errorf("%s can't be read", path),
 			"look with cityproof show whether its declarations are in the log; if not, remove the file and publish again")
+	}
+	if p.Version == pendingVersion {
+		for i := range p.Records {
+			p.Records[i].Draft = i + 1
+		}
 	}
 	return p, nil
 }
 
+// dropOpen forgets the records without a receipt, which are known not to be in the log.
+func (p *pending) dropOpen() { p.Records, p.Held = p.Records[:p.Done], false }
+
+// write saves the file, or removes it if it has no records.
 func (p *pending) write(path string) error {
-	b, err := json.Marshal(p)
+	if len(p.Records) == 0 {
+		return os.Remove(path)
+	}
+	stored := *p
+	if p.Version == pendingVersion {
+		stored.Total, stored.Records = 0, nil
+		for _, r := range p.Records {
+			stored.Records = append(stored.Records, pendingItem{Name: r.Name, Envelope: r.Envelope, Body: r.Body})
+		}
+	}
+	b, err := json.Marshal(stored)
 	if err != nil {
 		return err
 	}

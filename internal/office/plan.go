@@ -20,6 +20,8 @@ type Plan struct {
 	// InForce lists the data uses that stay in force although a record that names them is
 	// withdrawn. They are not withdrawn with it, because other records may share them.
 	InForce []DataUse
+
+	begun []*Part // the parts to send, and the one at which Prepare failed
 }
 
 // Part is the plan for one source.
@@ -37,8 +39,9 @@ type Part struct {
 	Remarks  []Result
 	Promises []Promise
 
-	all    []*draft.Draft // the drafts that an earlier run has signed, and then Unsigned
-	signed *pending       // nil while nothing is signed
+	batches  [][]*draft.Draft // Unsigned, as it will be sent
+	underway []changes.Entry  // what an earlier run has signed, and the log lacks
+	signed   *pending         // nil while nothing is signed
 	// compared has the leaf of the revision that each long form was compared with, if the log had
 	// it. That is no Base, because a draft with a Base gets a notice.
 	compared map[*draft.Draft]proof.Hash
@@ -103,7 +106,8 @@ func (p *Plan) unsigned() []*draft.Draft {
 const maxSkew = 4 * time.Minute
 
 // Prepare applies the sources' amendments to the records in the log, numbers the drafts, and checks
-// them with the rules that need only the record. It changes the drafts, and sends nothing.
+// them with the rules that need only the record. If they take several batches, it also runs the
+// rules that look at other records. It changes the drafts, and sends nothing.
 //
 // The plan is never nil. With an error it holds the parts before the one that failed, and must
 // not be sent.
@@ -120,14 +124,12 @@ func (o *Office) Prepare(ctx context.Context, sources ...*Source) (*Plan, error)
 	}
 	free := &numbers{ctx: ctx, client: o.Node}
 	ahead := newOutlook(NewHistory(ctx, o.Node))
-	for i, s := range sources {
+	for _, s := range sources {
 		skipped, err := o.findPublished(ctx, s, len(sources) == 1)
 		part := &Part{Source: s, Skipped: skipped}
 		if err == nil && skipped == nil {
+			plan.begun = append(plan.begun, part)
 			err = o.prepare(ctx, part, free, ahead)
-		}
-		if err == nil && i < len(sources)-1 {
-			err = ahead.addSigned(part)
 		}
 		if err != nil {
 			return plan, err
@@ -136,6 +138,9 @@ func (o *Office) Prepare(ctx context.Context, sources ...*Source) (*Plan, error)
 	}
 	if len(plan.Problems()) > 0 {
 		return plan, nil
+	}
+	if err := o.rehearse(ctx, plan, ahead.log); err != nil {
+		return plan, err
 	}
 	drafts := plan.unsigned()
 	draft.PinLinks(drafts)
@@ -150,26 +155,40 @@ func (o *Office) prepare(ctx context.Context, p *Part, free *numbers, ahead *out
 	if err != nil {
 		return err
 	}
+	if err := ahead.addSigned(p, free); err != nil {
+		return err
+	}
 	if err := o.applyAmendments(ctx, rest, p.Folder, ahead.log); err != nil {
+		return err
+	}
+	if err := o.checkConsent(p, rest); err != nil {
 		return err
 	}
 	if err := draft.Number(rest, free); err != nil {
 		return free.adviseReinstating(err, rest)
 	}
+	if p.batches, err = o.divide(rest, free, ahead.log); err != nil {
+		return err
+	}
 	if err := ahead.pin(p, rest); err != nil {
 		return err
 	}
 	free.earlier.add(rest)
-	notices, err := o.announce(p, rest, ahead)
-	if err != nil {
-		return err
+	for i, batch := range p.batches { // A change and its notice enter the log together.
+		notices, err := o.announce(p, batch, ahead)
+		if err != nil {
+			return err
+		}
+		if err := draft.Number(notices, free); err != nil {
+			return err
+		}
+		free.earlier.add(notices)
+		p.batches[i] = append(batch, notices...)
 	}
-	if err := draft.Number(notices, free); err != nil {
-		return err
+	p.Unsigned = slices.Concat(p.batches...)
+	if p.signed != nil {
+		p.signed.Total = len(p.signed.Records) + len(p.Unsigned)
 	}
-	free.earlier.add(notices)
-	p.all = slices.Concat(p.Drafts, notices)
-	p.Unsigned = p.all[len(p.Drafts)-len(rest):]
 	p.Problems = Problems(checkDrafts(p.Unsigned, o.Node.Known().City, o.Now()))
 	return nil
 }

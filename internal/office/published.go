@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
@@ -34,7 +35,12 @@ type Skipped struct {
 // file that differs is published again only if that can't repeat a record or undo a later change,
 // or if the user has both written it since and named it.
 func (o *Office) findPublished(ctx context.Context, s *Source, alone bool) (*Skipped, error) {
-	if !s.listed && alone || exists(s.PendingFile()) || !exists(s.ReceiptFile()) {
+	// A long file of new records is compared even if it is named alone, because its last run may
+	// have been killed just as it finished.
+	isChange := func(d *draft.Draft) bool { return d.Operation != declaration.Publish }
+	insists := !s.listed && alone
+	if insists && (len(s.Drafts) <= o.chunkSize() || slices.ContainsFunc(s.Drafts, isChange)) ||
+		exists(s.PendingFile()) || !exists(s.ReceiptFile()) {
 		return nil, nil
 	}
 	first, err := o.firstPublished(ctx, s)
@@ -47,6 +53,8 @@ func (o *Office) findPublished(ctx context.Context, s *Source, alone bool) (*Ski
 	}
 	worst := slices.Max(append(all, Same))
 	switch {
+	case insists && worst != Same:
+		return nil, nil
 	case worst <= Untold:
 		return &Skipped{first.Index, worst}, nil
 	case !s.listed && modified(s.File).After(modified(s.ReceiptFile())):
@@ -90,12 +98,14 @@ func readReceipt(s *Source, file string) (*receipt.Receipt, error) {
 
 // compareAll compares each of a source's drafts with the entry that was published in its place.
 func (o *Office) compareAll(ctx context.Context, s *Source, first *client.Record) ([]Likeness, error) {
-	indexes := laterIndexes(s, first.Index)
+	indexes, entries := laterIndexes(s, first.Index), s.readEntries(first.Index)
 	var all []Likeness
 	for i, d := range s.Drafts {
 		rec, err := first, error(nil)
 		switch {
 		case i == 0:
+		case i < len(entries) && entries[i] != nil:
+			rec, err = o.entryAt(ctx, *entries[i])
 		case len(indexes) >= len(s.Drafts)-1:
 			rec, err = o.Node.Receipt(ctx, indexes[i-1])
 		default: // Some receipts are gone, or the file has grown. A batch's entries follow each other.

@@ -12,7 +12,6 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
-	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -54,22 +53,21 @@ type Remark struct{ Rule, Record, Message string }
 
 // Send signs and publishes a plan, part by part, and saves the receipts. It calls report, which may
 // be nil, after each step. It returns a *RulesError if the plan has problems, or if the node finds
-// some, and client.ErrWaiting if a second officer must sign.
+// some, and client.ErrWaiting if a second officer must sign. After an error, Plan.Standing says what
+// is in the log.
 func (o *Office) Send(ctx context.Context, plan *Plan, report func(Progress)) (Receipts, error) {
-	s := &sending{Office: o, report: report, placed: map[declaration.Subject]proof.Hash{}}
+	s := &sending{Office: o, report: report, total: plan.Count(), placed: map[declaration.Subject]proof.Hash{}}
 	for _, p := range plan.ToSend() {
 		if len(p.Problems) > 0 {
 			return Receipts{}, &RulesError{File: p.File, Problems: plan.Problems()}
 		}
-		s.total += max(len(p.all), 1)
+		if err := p.eachFile(func([]byte) error { return nil }); err != nil {
+			return Receipts{}, err
+		}
 	}
 	parts := plan.ToSend()
 	for i, p := range parts {
-		err := s.send(ctx, p)
-		if broken, ok := errors.AsType[*client.RuleError](err); ok && p.signed != nil {
-			err = fromNode(p.File, p.all[min(p.signed.Done, len(p.all)):], broken)
-		}
-		if err != nil {
+		if err := s.send(ctx, p); err != nil {
 			for _, later := range parts[i+1:] {
 				s.receipts.NotSent = append(s.receipts.NotSent, later.File)
 			}
@@ -86,6 +84,7 @@ type sending struct {
 	total    int
 	receipts Receipts
 	placed   map[declaration.Subject]proof.Hash // the leaf of each record's last revision that was sent
+	places   map[*draft.Draft]int               // pendingItem.Draft, for the part that is being sent
 }
 
 func (s *sending) tell(step Progress) {
@@ -101,17 +100,20 @@ func (s *sending) send(ctx context.Context, p *Part) error {
 	if err := s.upload(ctx, p); err != nil {
 		return err
 	}
-	if p.signed == nil {
-		p.signed = &pending{Version: pendingVersion, Node: s.Node.String(), Source: sourceHash(p.Data)}
+	if err := s.begin(p); err != nil {
+		return err
 	}
-	signed := p.signed
-	next := chunks(p.Unsigned, maxChunk)
+	signed, next := p.signed, p.batches
 	for race := 0; ; {
 		if signed.Done == len(signed.Records) {
 			if len(next) == 0 {
+				if err := p.writeEntries(); err != nil {
+					return err
+				}
 				return os.Remove(p.PendingFile())
 			}
 			if err := s.sign(ctx, p, next[0]); err != nil {
+				signed.dropOpen()
 				return err
 			}
 		}
@@ -122,11 +124,29 @@ func (s *sending) send(ctx context.Context, p *Part) error {
 			if race > maxRaces || !lostNumber(signed, err) {
 				return savePending(p, err)
 			}
-			signed.Records = signed.Records[:signed.Done]
+			signed.dropOpen()
 		case signed.of != nil: // Otherwise an earlier run signed what was sent.
 			next, race, signed.of = next[1:], 0, nil
 		}
 	}
+}
+
+// begin sets up the pending file of a part, which sign will write.
+func (s *sending) begin(p *Part) (err error) {
+	if p.signed == nil {
+		p.signed = &pending{Version: pendingVersion, Node: s.Node.String(), Source: sourceHash(p.Data), Total: len(p.Unsigned)}
+	}
+	if len(p.batches) > 0 && len(p.batches[0]) < p.signed.Total {
+		p.signed.Version = pendingInBatches
+		if p.signed.Consent == nil {
+			p.signed.Consent, err = s.consentTo(p, p.Unsigned)
+		}
+	}
+	s.places = make(map[*draft.Draft]int, len(p.Drafts))
+	for i, d := range p.Drafts {
+		s.places[d] = i + 1
+	}
+	return err
 }
 
 // lostNumber reports whether another publisher took the number of a new record. Signing again solves that. A
@@ -145,14 +165,29 @@ func savePending(p *Part, err error) error {
 	var refused *client.NodeError
 	// A record from an earlier run may be in the log although its key has since been retired.
 	forbidden := errors.As(err, &refused) && refused.Refusal == client.Forbidden && signed.of != nil
-	if forbidden || errors.As(err, &stale) || errors.As(err, &rules) {
-		signed.Records = signed.Records[:signed.Done]
+	if errors.As(err, &rules) {
+		err = fromNode(p.File, p.openDrafts(), rules)
+	}
+	if forbidden || errors.As(err, &stale) || rules != nil {
+		signed.dropOpen()
 	}
 	signed.Held = signed.Held || errors.Is(err, client.ErrWaiting)
-	if len(signed.Records) == 0 {
-		return errors.Join(err, os.Remove(p.PendingFile()))
-	}
 	return errors.Join(err, signed.write(p.PendingFile()))
+}
+
+// openDrafts returns the drafts of the signed records that have no receipt.
+func (p *Part) openDrafts() (drafts []*draft.Draft) {
+	if p.signed.of != nil {
+		return p.signed.of
+	}
+	for _, r := range p.signed.Records[p.signed.Done:] {
+		d := &draft.Draft{File: p.File, Target: r.Name} // The source does not hold a notice.
+		if r.Draft > 0 && r.Draft <= len(p.Drafts) {
+			d = p.Drafts[r.Draft-1]
+		}
+		drafts = append(drafts, d)
+	}
+	return drafts
 }
 
 // sign numbers and signs drafts and adds them to the pending file.
@@ -188,7 +223,7 @@ func (s *sending) sign(ctx context.Context, p *Part, drafts []*draft.Draft) erro
 		if err != nil {
 			return err
 		}
-		signed.Records = append(signed.Records, pendingItem{Name: RecordName(d), Envelope: sub.Envelope, Body: sub.Body})
+		signed.Records = append(signed.Records, pendingItem{Name: RecordName(d), Envelope: sub.Envelope, Body: sub.Body, Draft: s.places[d]})
 	}
 	signed.of = drafts
 	return signed.write(p.PendingFile())
@@ -227,59 +262,23 @@ func (s *sending) sendSigned(ctx context.Context, p *Part) error {
 		}
 		remarks = append(remarks, remark)
 	}
-	unsaved := s.writeReceipts(p, out.Placed)
-	s.tell(Progress{Remarks: remarks})
-	if unsaved != nil {
-		return errors.Join(err, unsaved)
+	defer s.tell(Progress{Remarks: remarks})
+	if err == nil {
+		signed.arrived, signed.Held = true, false
+	}
+	for i, pl := range out.Placed {
+		if unsaved := s.receipts.save(p, signed.Records[signed.Done+i], pl); unsaved != nil {
+			return errors.Join(err, fmt.Errorf("writing receipt: %w", unsaved))
+		}
 	}
 	// What has a receipt is never sent again. If it stayed, each chunk of a long file would write
 	// all earlier ones into NAME.pending once more.
 	for _, pl := range out.Placed {
 		s.placed[pl.Statement.Subject] = pl.Hash
-		signed.Records[signed.Done] = pendingItem{Name: signed.Records[signed.Done].Name}
+		r := &signed.Records[signed.Done]
+		r.Envelope, r.Body, r.Entry = nil, nil, new(pl.Index)
 		signed.Done++
+		signed.arrived = false
 	}
 	return err
-}
-
-// writeReceipts writes NAME.receipt for a file's first record. The others' go
-// beside it as NAME.RECORD.receipt, or, where there are many, into NAME.receipts/.
-func (s *sending) writeReceipts(p *Part, placed []client.Placed) error {
-	signed := p.signed
-	for i, pl := range placed {
-		b, err := receipt.New(pl.Envelope, pl.Raw, pl.Index, pl.Path, pl.Checkpoint).Format()
-		if err != nil {
-			return fmt.Errorf("writing receipt: %w", err)
-		}
-		path := p.receiptOf(signed.Done+i, signed.Records[signed.Done+i].Name, pl.Statement.Subject)
-		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil { //nolint:gosec // receipts are made to be handed on
-			return fmt.Errorf("writing receipt: %w", err)
-		}
-		if err := durable.WriteFile(path, b, publicFile); err != nil {
-			return fmt.Errorf("writing receipt: %w", err)
-		}
-		s.receipts.add(path, pl.Index)
-	}
-	return nil
-}
-
-func (r *Receipts) add(file string, index uint64) {
-	if len(r.Files) == 0 || index < r.First {
-		r.First = index
-	}
-	r.Last = max(r.Last, index)
-	r.Files = append(r.Files, file)
-}
-
-// fewRecords is the most receipts that are saved beside their file rather than in a folder.
-const fewRecords = 20
-
-func (p *Part) receiptOf(n int, record string, s declaration.Subject) string {
-	switch {
-	case n == 0:
-		return p.ReceiptFile()
-	case len(p.all) > fewRecords:
-		return filepath.Join(p.Name+".receipts", fmt.Sprintf("%s-%d.receipt", s.Kind.Prefix(), s.Number))
-	}
-	return p.Name + "." + record + ".receipt"
 }

@@ -12,7 +12,6 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/office"
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
@@ -50,22 +49,29 @@ func TestPlanWithAProblemIsNotSigned(t *testing.T) {
 	c.wantSize(0)
 }
 
-// A long file goes in batches of 500, and the node counts from the start of each.
-func TestNodesRefusalNamesItsDraft(t *testing.T) {
+// The node checks a single batch. Of several, none is sent if it would refuse one.
+func TestRefusalNamesItsDraftAndPublishesNothing(t *testing.T) {
 	t.Parallel()
 	c := newClerk(t)
-	var text strings.Builder
-	good := testenv.Pick(2, 501)
-	for i := range good {
-		text.WriteString(pledge(fmt.Sprint("p", i)) + "---\n")
+	c.SetChunk(3)
+	for _, good := range []int{2, 7} {
+		var text strings.Builder
+		for i := range good {
+			text.WriteString(pledge(fmt.Sprint("p", i)) + "---\n")
+		}
+		_, err := c.send(c.plan(c.write("a.yaml", text.String()+pledge("bad")+"scope: [dep/9]\n")))
+		wantBreach(t, err, "bad")
+		_, err = c.send(c.plan(c.write("a.yaml", pledge("a")), c.write("b.yaml", text.String()+pledge("bad")+"scope: [dep/9]\n")))
+		wantBreach(t, err, "bad")
+		c.wantSize(0)
 	}
-	receipts, err := c.send(c.plan(c.write("a.yaml", text.String()+pledge("bad")+"scope: [dep/9]\n")))
+}
+
+func wantBreach(t *testing.T, err error, nickname string) {
+	t.Helper()
 	e, ok := errors.AsType[*office.RulesError](err)
-	if !ok || len(e.Problems) != 1 || e.Problems[0].Rule != "V-16" || e.Problems[0].Draft.Nickname() != "bad" {
-		t.Fatalf("Send() = %#v, want a breach of V-16 by the last draft", err)
-	}
-	if want := good / 500 * 500; len(receipts.Files) != want {
-		t.Errorf("it has saved %d receipts, want %d", len(receipts.Files), want)
+	if !ok || len(e.Problems) != 1 || e.Problems[0].Rule != "V-16" || e.Problems[0].Draft.Nickname() != nickname {
+		t.Fatalf("Send() = %v, want a breach of V-16 by %s", err, nickname)
 	}
 }
 

@@ -16,6 +16,19 @@ import (
 
 // upload sends the files that the drafts name and the node doesn't have.
 func (o *Office) upload(ctx context.Context, p *Part) error {
+	return p.eachFile(func(data []byte) error {
+		for _, piece := range draft.Pieces(data) {
+			size := uint32(len(piece)) //nolint:gosec // at most declaration.MaxAttachment
+			if _, err := o.Node.UploadAttachment(ctx, bytes.NewReader(piece), size, sha256.Sum256(piece), o.Key.Signer()); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// eachFile reads the files that the drafts name, and refuses one that must not be published.
+func (p *Part) eachFile(use func([]byte) error) error {
 	for _, d := range p.Unsigned {
 		for _, f := range d.Files {
 			data, err := p.Folder.content(f)
@@ -30,11 +43,8 @@ func (o *Office) upload(ctx context.Context, p *Part) error {
 			if len(data) != int(f.Size) || sha256.Sum256(data) != f.SHA256 {
 				return fmt.Errorf("uploading attachment %s: the file has changed since it was hashed", name)
 			}
-			for _, piece := range draft.Pieces(data) {
-				size := uint32(len(piece)) //nolint:gosec // at most declaration.MaxAttachment
-				if _, err := o.Node.UploadAttachment(ctx, bytes.NewReader(piece), size, sha256.Sum256(piece), o.Key.Signer()); err != nil {
-					return err
-				}
+			if err := use(data); err != nil {
+				return err
 			}
 		}
 	}

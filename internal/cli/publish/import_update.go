@@ -123,6 +123,9 @@ func runUpdate(ctx context.Context, a *app.App, im *importing, ws shorthand.Work
 		return err
 	}
 	defer u.Close()
+	if !u.dryRun {
+		u.collectUpdates(ctx, a, im.file)
+	}
 	result, err := u.compare(ctx, a, im)
 	if err != nil {
 		return err

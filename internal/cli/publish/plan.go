@@ -179,6 +179,9 @@ func printReceipts(a *app.App, plan *office.Plan, receipts office.Receipts) {
 	case n > 1:
 		a.Say("In the log: %d records, entries %d-%d.", n, receipts.First, receipts.Last)
 	}
+	if all := plan.Standing().InLog; all > len(receipts.Files) {
+		a.Say("With those of an earlier run, all %d records are in the log.", all)
+	}
 	parts := plan.ToSend()
 	for i, part := range parts {
 		if i == 5 && len(parts) > 6 {
@@ -189,11 +192,47 @@ func printReceipts(a *app.App, plan *office.Plan, receipts office.Receipts) {
 	}
 }
 
+// wasOrMore completes "nothing … published" for a plan that an earlier run may have begun.
+func wasOrMore(plan *office.Plan) string {
+	if s := plan.Standing(); s.InLog+s.Unsure > 0 {
+		return "more was"
+	}
+	return "was"
+}
+
+// stopped says where the records of a plan are, if any may be in the log. It then returns err with
+// a hint that does not deny it.
+func stopped(a *app.App, plan *office.Plan, err error) error {
+	s := plan.Standing()
+	if s.InLog+s.Unsure == 0 {
+		return err
+	}
+	a.Say("Stopped with %d of %s in the log.", s.InLog, term.Count(s.InLog+s.Unsure+s.Waiting+s.Unsent, "record", "records"))
+	for _, line := range []struct {
+		count int
+		what  string
+	}{
+		{s.Unsaved, "In the log, but not all of their receipts are saved"},
+		{s.Unsure, "Signed but not confirmed, so the log has all of these or none"},
+		{s.Waiting, "Waiting for a second signature"},
+		{s.Unsent, "Not in the log"},
+	} {
+		if line.count > 0 {
+			a.Say("  %s: %d", line.what, line.count)
+		}
+	}
+	a.Say("Once the cause is mended, the same command finishes the work, and publishes nothing twice.")
+	if code, hint := app.Explain(err); strings.HasPrefix(hint, "nothing was ") {
+		return &app.HintError{Err: err, Code: code, Hint: strings.Replace(hint, "nothing", "nothing more", 1)}
+	}
+	return err
+}
+
 // printRefusal says what was published before err. If err holds broken rules, it prints them with
 // their lines in the file. It returns other errors unchanged.
 func printRefusal(a *app.App, receipts office.Receipts, err error) error {
 	if n := len(receipts.Files); n > 0 {
-		a.Say("Published %s before the error; the receipts are saved.", term.Count(n, "record", "records"))
+		a.Say("Published %s before the error; the receipts are saved (entries %d-%d).", term.Count(n, "record", "records"), receipts.First, receipts.Last)
 	}
 	for _, file := range receipts.NotSent {
 		a.Say("Not signed and not sent: %s. Publish it once the file before it is in the log.", term.Line(file))

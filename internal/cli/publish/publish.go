@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"path/filepath"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -27,12 +28,13 @@ func publishCommand(a *app.App) *cobra.Command {
 		Long: `Reads declarations (shorthand, or the long form that validate --expand and
 import write), checks them, shows what will be published, signs and sends them,
 and writes a receipt beside each file. A file of up to 500 records is published
-all or nothing. A larger one goes in parts, which keep linked records together.
+all or nothing. A larger one goes in batches, each record with or after those
+that it names. All of it is checked before the first record is sent.
 Of several files, those that have a receipt from this log are compared with the
 log, and skipped if their records are published.
 
-If the connection is lost, run the same command again. It resends the signed
-records from NAME.pending, so nothing is published twice.`,
+If sending stops, the command says what is in the log. Run it again to finish:
+NAME.pending remembers what was signed, so nothing is published twice.`,
 		Example: "  cityproof publish plaza-cameras.yaml\n  cityproof publish drafts.jsonl --yes",
 		Args:    cobra.MinimumNArgs(1),
 	}
@@ -141,11 +143,11 @@ func (p *Publisher) Publish(ctx context.Context, a *app.App, sources ...*office.
 	plan, err := o.Prepare(ctx, sources...)
 	printFindings(a, plan, p.hasShownChanges)
 	if err != nil {
-		return office.AdviseTrust(err)
+		return stopped(a, plan, office.AdviseTrust(err))
 	}
 	if n := len(plan.Problems()); n > 0 {
-		a.Say("%d to fix before publishing. Nothing was published.", n)
-		return &app.SilentError{Code: app.ExitFalse}
+		a.Say("%d to fix before publishing. Nothing %s published.", n, wasOrMore(plan))
+		return stopped(a, plan, &app.SilentError{Code: app.ExitFalse})
 	}
 	if len(plan.ToSend()) == 0 {
 		a.Say("Nothing new to publish.")
@@ -157,13 +159,30 @@ func (p *Publisher) Publish(ctx context.Context, a *app.App, sources ...*office.
 	}
 	receipts, err := p.send(ctx, a, o, plan)
 	if err != nil {
-		return printRefusal(a, receipts, office.AdviseTrust(err))
+		return stopped(a, plan, printRefusal(a, receipts, office.AdviseTrust(err)))
 	}
 	printReceipts(a, plan, receipts)
 	if !p.final {
 		return nil
 	}
 	return p.awaitWitnesses(ctx, a, receipts.Files)
+}
+
+// collectUpdates saves the receipts that interrupted updates of a table still lack. The next
+// update finds their records in the log, and so would never send them again.
+func (p *Publisher) collectUpdates(ctx context.Context, a *app.App, table string) {
+	files, _ := filepath.Glob("update-*-????????.pending") // The pattern is well formed.
+	for _, file := range files {
+		if file[:len(file)-len("-12345678.pending")] != "update-"+baseName(table) {
+			continue
+		}
+		receipts, err := p.office(a).Abandon(ctx, file)
+		if err != nil {
+			a.Note("Could not save the receipts of %s: %s", term.Line(file), term.Line(err.Error()))
+		} else if n := len(receipts.Files); n > 0 {
+			a.Note("Saved %s of an earlier run.", term.Count(n, "receipt", "receipts"))
+		}
+	}
 }
 
 // confirm shows what will be published and asks for confirmation.
@@ -183,7 +202,7 @@ func (p *Publisher) confirm(ctx context.Context, a *app.App, o *office.Office, p
 		}
 		p.printContradictions(ctx, a, plan)
 	}
-	return a.Confirm(p.yes, "Published words can't be unsaid, only amended. Publish?", why, "nothing was published")
+	return a.Confirm(p.yes, "Published words can't be unsaid, only amended. Publish?", why, "nothing "+wasOrMore(plan)+" published")
 }
 
 // send sends a plan, and shows each step.

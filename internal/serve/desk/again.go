@@ -3,6 +3,7 @@ package desk
 import (
 	"errors"
 	"net/http"
+	"strconv"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
@@ -13,6 +14,7 @@ import (
 // againPage is the data of templates/again.html.
 type againPage struct {
 	Text, Button words.Phrase
+	Standing     words.Phrase // of a draft that goes in several batches
 	Held         bool
 	Signing      *signing
 }
@@ -72,7 +74,11 @@ func (v *visit) sendSigned(name, check string, source func() (*office.Source, er
 		v.Trouble.Text = v.Say("desk.error.again")
 	}
 	id := d.unfinished(name)
-	return v.show(http.StatusOK, "again", v.Say(id), againPage{v.Say(id + ".text"), v.Say(id + ".button"), d.isHeld(name), s})
+	var standing words.Phrase
+	if n, ok := office.StandingOf(file); ok {
+		standing = v.Say("desk.again.standing", "done", strconv.Itoa(n.InLog), "signed", strconv.Itoa(n.Unsure+n.Waiting), "rest", strconv.Itoa(n.Unsent))
+	}
+	return v.show(http.StatusOK, "again", v.Say(id), againPage{v.Say(id + ".text"), v.Say(id + ".button"), standing, d.isHeld(name), s})
 }
 
 // resend is publish for a draft that is signed already.

@@ -83,7 +83,9 @@ func freezeStores(t *testing.T) {
 	hosted, invitations := playHost(t, s.secretariat)
 	want.Nodes[hosted.id], want.Invitations = frozenNode{URL: hosted.url}, invitations
 	s.settle()
-	want.Marks = regexp.MustCompile(`"marks_sha256": "(\w+)"`).FindStringSubmatch(c.must(0, "cityproof scores --json --city "+city))[1]
+	c.must(0, "cityproof archive ../site --lang en") // A node that runs alone can't prove its log final.
+	noError(t, os.RemoveAll(s.city.file("site/en")))
+	want.Marks = regexp.MustCompile(`"marks_sha256": "(\w+)"`).FindStringSubmatch(c.must(0, "cityproof scores --json --node ../site --city "+city))[1]
 
 	out := t.TempDir()
 	keep := func(m *member, files ...string) {
@@ -106,7 +108,7 @@ func freezeStores(t *testing.T) {
 	keep(tables, ".")
 	keep(hosted, ".")
 	keep(s.secretariat, "node")
-	keep(s.city, "node", "officer.key", "officer-2.key", "second.ticket")
+	keep(s.city, "node", "site", "officer.key", "officer-2.key", "second.ticket")
 	keep(inStore, "node/keys", "node/node.yaml", "node/trust.json", "node/root.json", "officer.key")
 
 	// This is signed after the city's node was frozen, so that node has never seen it.

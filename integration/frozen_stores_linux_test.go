@@ -133,7 +133,7 @@ func cityGoesOn(n *thawed) {
 	contains(t, n.cityproof(0, "complaint tray --all"+officer), "Listed.", "Unlisted.")
 	contains(t, n.cityproof(0, "evidence list --node "+n.url+root), "town-03.example/log")
 	if n.want.Marks != "" {
-		contains(t, n.cityproof(0, "scores --json --city "+city+" --node "+n.url+root), n.want.Marks)
+		contains(t, n.cityproof(0, "scores --json --node ./site --city "+city+root), n.want.Marks)
 	}
 	n.deskShowsDrafts(officer)
 

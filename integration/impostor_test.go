@@ -149,7 +149,13 @@ func (e *impostor) show(h cosigning.Head, role string, want int, to ...*member) 
 			"witness": {Key: w.Key, URL: w.URL + "/witness"},
 		}[role])
 	}
-	r, err := cosigning.New(e.asks, patience).Collect(e.t.Context(), asked, len(asked), h)
+	collector := cosigning.New(e.asks, patience)
+	r, err := collector.Collect(e.t.Context(), asked, len(asked), h)
+	// A mirror that is behind also follows the others by itself, and each of its steps costs the
+	// collector one try. A node asks again in its next round, and so does the impostor.
+	if err == nil && strings.Contains(fmt.Sprint(r.Missing), "reported a different size") {
+		r, err = collector.Collect(e.t.Context(), asked, len(asked), h)
+	}
 	if err != nil || r.Signed != want {
 		e.t.Fatalf("want %d %s signatures: %v, %v", want, role, err, r.Missing)
 	}

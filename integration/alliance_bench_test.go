@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // BenchmarkPublishToFinal publishes one declaration after the other in an alliance of 15 processes, of which 13 are witnesses, and measures
@@ -15,7 +17,7 @@ import (
 //	go test ./integration -run xxx -bench PublishToFinal -benchtime 200x
 func BenchmarkPublishToFinal(b *testing.B) {
 	a := onThisMachine(b, unhurried)
-	a.found(14)
+	a.found(testenv.Size(3, 14))
 	a.begin()
 	a.publishToFinal(b)
 }

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // BenchmarkPublishToFinalFarApart measures what BenchmarkPublishToFinal does, but with a machine for each of 15 nodes, far from each other,
@@ -14,7 +16,7 @@ import (
 func BenchmarkPublishToFinalFarApart(b *testing.B) {
 	for _, oneWay := range []time.Duration{25 * time.Millisecond, 50 * time.Millisecond} {
 		b.Run(fmt.Sprintf("one_way=%v/there_and_back=%v", oneWay, 2*oneWay), func(b *testing.B) {
-			c := newCities(b, 14, wire{delay: oneWay}, unhurried)
+			c := newCities(b, testenv.Size(3, 14), wire{delay: oneWay}, unhurried)
 			c.begin()
 			c.publishToFinal(b)
 		})
@@ -33,7 +35,7 @@ const (
 //
 //	go test ./integration -run xxx -bench ThirtyNodes -benchtime 3x -timeout 30m
 func BenchmarkThirtyNodes(b *testing.B) {
-	c := newCities(b, 29, wire{delay: far.delay}, unhurried)
+	c := newCities(b, testenv.Size(3, 29), wire{delay: far.delay}, unhurried)
 	c.begin()
 	c.awaitEverywhere(make([]uint64, len(c.all)))
 	for _, m := range c.all {
@@ -54,8 +56,8 @@ func BenchmarkThirtyNodes(b *testing.B) {
 		final = max(final, took)
 		c.awaitEverywhere(sizes)
 		everywhere = max(everywhere, time.Since(begun))
-		b.Logf("30 declarations published after %v, all final after %v, all heads everywhere after %v (limit %v); largest node %.0f MiB (limit %d); load of the machine %s",
-			published.Round(time.Millisecond), took.Round(time.Millisecond), time.Since(begun).Round(time.Millisecond), everywhereWithin, c.memory(), memoryOfNode,
+		b.Logf("%d declarations published after %v, all final after %v, all heads everywhere after %v (limit %v); largest node %.0f MiB (limit %d); load of the machine %s",
+			len(c.all), published.Round(time.Millisecond), took.Round(time.Millisecond), time.Since(begun).Round(time.Millisecond), everywhereWithin, c.memory(), memoryOfNode,
 			strings.TrimSpace(string(read(b, "/proc/loadavg"))))
 	}
 	b.StopTimer()

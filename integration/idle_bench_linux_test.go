@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // cpu returns the processor time that the node has used. Linux counts it in hundredths of a second.
@@ -22,7 +24,7 @@ func (m *member) cpu() time.Duration {
 func BenchmarkCost(b *testing.B) {
 	defer func(usual time.Duration) { patience = usual }(patience)
 	patience = 10 * time.Minute // A hundred nodes make ten thousand copies on the same cores.
-	for _, size := range []int{10, 30, 100} {
+	for _, size := range testenv.Size([]int{4}, []int{10, 30, 100}) {
 		b.Run(fmt.Sprint(size), func(b *testing.B) {
 			a := onThisMachine(b, unhurried)
 			a.found(size - 1)
@@ -30,7 +32,7 @@ func BenchmarkCost(b *testing.B) {
 			measured := map[string]*member{"witness": a.all[1], "last": a.all[size-1]}
 			for _, author := range measured {
 				o := author.dialOfficer()
-				for n := 250; n <= 2000; n += 250 { // All nodes copy and index them on the same two cores.
+				for n := 250; n <= testenv.Size(250, 2000); n += 250 { // All nodes copy and index them on the same two cores.
 					o.declare(250)
 					for _, m := range a.all {
 						until(b, m.id+" has indexed "+author.id, func() bool {
@@ -51,8 +53,9 @@ func BenchmarkCost(b *testing.B) {
 				}
 				return by, time.Since(begun)
 			}
-			time.Sleep(time.Minute)
-			idle, idleFor := used(func() { time.Sleep(3 * time.Minute) })
+			rest := testenv.Size(100*time.Millisecond, time.Minute)
+			time.Sleep(rest)
+			idle, idleFor := used(func() { time.Sleep(3 * rest) })
 			for name, m := range measured {
 				b.ReportMetric(100*idle[name].Seconds()/idleFor.Seconds(), name+"-idle-%")
 				b.ReportMetric(m.memory("VmRSS"), name+"-MiB")

@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // BenchmarkImportGrowth imports 25,000 and 250,000 places, and 1,500 and 15,000 systems, with the
@@ -22,8 +24,8 @@ func BenchmarkImportGrowth(b *testing.B) {
 		write func(file string, rows int)
 		args  []string
 	}{
-		{"places", 25_000, func(file string, rows int) { writePlaces(b, file, rows) }, []string{"--as", "cameras"}},
-		{"systems", 1_500, func(file string, rows int) { writeRegister(b, file, "table", rows, 0) }, nil},
+		{"places", testenv.Size(50, 25_000), func(file string, rows int) { writePlaces(b, file, rows) }, []string{"--as", "cameras"}},
+		{"systems", testenv.Size(15, 1_500), func(file string, rows int) { writeRegister(b, file, "table", rows, 0) }, nil},
 	} {
 		run := func(b *testing.B, rows int) spent {
 			dir := b.TempDir()

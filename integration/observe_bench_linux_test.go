@@ -12,6 +12,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // BenchmarkObserveGrowth observes 1,500 and 15,000 rows twice, with the real command and a real
@@ -23,7 +25,8 @@ func BenchmarkObserveGrowth(b *testing.B) {
 	for _, format := range []string{"nl-algorithm-register", "table"} {
 		b.Run(format, func(b *testing.B) {
 			for b.Loop() {
-				small, large := observeTwice(b, format, 1_500), observeTwice(b, format, 15_000)
+				rows := testenv.Size(60, 1_500)
+				small, large := observeTwice(b, format, rows), observeTwice(b, format, 10*rows)
 				for i, reading := range []string{"first", "second"} {
 					b.ReportMetric(large[i].cpu.Seconds()/small[i].cpu.Seconds(), reading+"-growth")
 					b.ReportMetric(large[i].cpu.Seconds(), reading+"-cpu-s")

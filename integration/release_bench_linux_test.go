@@ -12,6 +12,8 @@ import (
 	"testing"
 	"text/tabwriter"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // buildLastRelease returns the folder of the last release's programs.
@@ -30,7 +32,7 @@ func BenchmarkFinalBesideRelease(b *testing.B) {
 	for i, programs := range []string{buildLastRelease(b), ""} {
 		a := onThisMachine(b, unhurried)
 		a.programs = programs
-		a.found(14)
+		a.found(testenv.Size(3, 14))
 		a.begin()
 		alliances[i], publish[i] = a, a.timedPublisher(b)
 	}
@@ -66,7 +68,8 @@ func BenchmarkEngineBesideRelease(b *testing.B) {
 	for round := 0; b.Loop(); round++ {
 		for turn := range 2 {
 			i := (round + turn) % 2
-			out, err := exec.Command(programs[i], "-subjects", "engine,node", "-rounds", "1", "-over", "0", "-leaves", "300000").Output()
+			size := testenv.Size("-leaves 1024 -window 50ms -signed 640", "-leaves 300000")
+			out, err := exec.Command(programs[i], strings.Fields("-subjects engine,node -rounds 1 -over 0 "+size)...).Output()
 			noError(b, err)
 			eachFigure(string(out), func(name string, value float64) {
 				if !slices.Contains(names, name) {

@@ -199,12 +199,12 @@ func thirds(all []float64) (first, second, last float64) {
 	return median(all[:len(all)/3]), median(all[len(all)/3 : 2*len(all)/3]), median(all[2*len(all)/3:])
 }
 
-// soakDay plays 24 hours by the test's clock, with one fault in each.
-func soakDay(t testing.TB, number int, settings string) (growth float64) {
+// soakDay plays some hours by the test's clock, with one fault in each.
+func soakDay(t testing.TB, number, hours int, settings string) (growth float64) {
 	c := newCities(t, number, wire{}, settings)
 	clock := c.ownClock()
 	s := newSoak(c)
-	for hour := range 24 {
+	for hour := range hours {
 		s.round(1, func() { clock.ahead(time.Duration(hour+1) * time.Hour) })
 	}
 	// Timers don't follow the test's clock, so the registry would look silent for a day unless a fault had restarted it.
@@ -213,29 +213,35 @@ func soakDay(t testing.TB, number int, settings string) (growth float64) {
 	return s.end()
 }
 
+// hurried are the default settings, with short waits between the nodes.
+const hurried = unhurried + "  poll: 1s\n  gossip: 1s\n"
+
 func TestI1DayOfFaultsLosesNothing(t *testing.T) {
 	testenv.Deep(t)
 	t.Parallel()
-	soakDay(t, 4, unhurried+"  poll: 1s\n  gossip: 1s\n")
+	soakDay(t, 4, 24, hurried)
 }
 
 // BenchmarkSoakDay is the same day with 30 nodes and their default settings. Run it with -benchtime=1x.
 func BenchmarkSoakDay(b *testing.B) {
-	b.ReportMetric(soakDay(b, 29, unhurried), "memory-last/second-third")
+	b.ReportMetric(soakDay(b, testenv.Size(4, 29), testenv.Size(3, 24), testenv.Size(hurried, unhurried)), "memory-last/second-third")
 }
 
 // BenchmarkSoak runs 30 nodes in real time, and adds rude strangers to the faults. Each fault lasts at least 30 seconds.
 //
 //	CITYPROOF_LONG=1 go test ./integration -run NONE -bench 'Soak$' -benchtime 1h -timeout 2h -v
 func BenchmarkSoak(b *testing.B) {
-	s := newSoak(newCities(b, 29, wire{}, unhurried))
+	s := newSoak(newCities(b, testenv.Size(4, 29), wire{}, testenv.Size(hurried, unhurried)))
 	s.faults = append(s.rudeFaults(), s.faults...)
-	for b.Loop() {
-		end := time.After(30 * time.Second)
+	round := func() {
+		end := time.After(testenv.Size(0, 30*time.Second))
 		s.round(1, func() { <-end })
 	}
-	if s.rounds < 3 {
-		b.Fatal("too few rounds to compare: raise -benchtime")
+	for b.Loop() {
+		round()
+	}
+	for s.rounds < 3 { // Fewer have no thirds to compare.
+		round()
 	}
 	b.ReportMetric(s.end(), "memory-last/second-third")
 }

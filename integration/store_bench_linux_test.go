@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // BenchmarkStore publishes through a real node, first to its own disk and then to Trillian on a replicated database.
@@ -20,7 +21,7 @@ func BenchmarkStore(b *testing.B) {
 }
 
 func measureStore(b *testing.B, e *engines) {
-	const batch, batches, singles = 1000, 30, 100
+	batch, batches, singles := testenv.Size(10, 1000), testenv.Size(3, 30), testenv.Size(3, 100)
 	m, next := lone(b), uint32(1)
 	// publish signs first, so that only the node and its store use the cores. It returns the rate and the median wait.
 	publish := func(callers, size, times int) (float64, time.Duration) {

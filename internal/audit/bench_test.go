@@ -12,6 +12,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // BenchmarkAudit audits a log of 5,001 declarations, 3 KB each, that is held in
@@ -23,7 +24,7 @@ import (
 //	full/s       leaves audited with bodies and rules; full% of the above
 func BenchmarkAudit(b *testing.B) {
 	c := newCity(b)
-	const squares = 1667
+	squares := testenv.Size(10, 1667)
 	c.squares(1, squares)
 	c.sign()
 	bodies := 0

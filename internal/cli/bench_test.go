@@ -25,7 +25,7 @@ import (
 // BenchmarkAuditAsOf runs audit --as-of on a folder of tiles and bodies: 10,000 declarations, or with CITYPROOF_LONG=1 100,000.
 func BenchmarkAuditAsOf(b *testing.B) {
 	var members []*alliancetest.City
-	for i := range testenv.Pick(20, 200) {
+	for i := range testenv.Size(4, testenv.Pick(20, 200)) {
 		members = append(members, alliancetest.NewCity(b, fmt.Sprint("nl-city", i+1)))
 	}
 	w := &world{t: b, Alliance: alliancetest.Found(b, members[:4]...), dir: b.TempDir()}

@@ -6,12 +6,13 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // BenchmarkFollow replays the registry of an alliance in which each member was admitted, and nothing else happened. Every
 // node does that when it starts. Run it with -benchtime=1x.
 func BenchmarkFollow(b *testing.B) {
-	for _, members := range []int{10, 1000, 10000} {
+	for _, members := range testenv.Size([]int{10}, []int{10, 1000, 10000}) {
 		b.Run(fmt.Sprint(members), func(b *testing.B) {
 			var cities []*alliancetest.City
 			for i := range members {

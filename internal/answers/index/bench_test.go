@@ -32,7 +32,7 @@ func processorTime(b *testing.B) time.Duration {
 
 // BenchmarkRegister measures an index of 10,000 declarations, or with CITYPROOF_LONG=1 of 100,000. No query is remembered.
 func BenchmarkRegister(b *testing.B) {
-	logs, now := citiestest.Logs(b, testenv.Pick(20, 200), 500)
+	logs, now := citiestest.Logs(b, testenv.Size(4, testenv.Pick(20, 200)), 500)
 	ctx, dir := b.Context(), b.TempDir()
 	x := index.Open(dir, index.Options{Now: func() time.Time { return now }})
 	defer x.Close()

@@ -16,7 +16,7 @@ import (
 // BenchmarkRules judges 10,000 declarations, or with CITYPROOF_LONG=1 100,000, and half as many. It prints each time as a
 // share of its limit.
 func BenchmarkRules(b *testing.B) {
-	cities := testenv.Pick(20, 200)
+	cities := testenv.Size(4, testenv.Pick(20, 200))
 	half, _, _ := measure(b, cities/2)
 	whole, past, live := measure(b, cities)
 	var memory runtime.MemStats
@@ -54,7 +54,7 @@ func measure(b *testing.B, cities int) (today, past, live time.Duration) {
 
 // BenchmarkSecondBook prints how many times as long as book 1 it takes on the same logs.
 func BenchmarkSecondBook(b *testing.B) {
-	logs, now := citiestest.Logs(b, testenv.Pick(8, 200), 500)
+	logs, now := citiestest.Logs(b, testenv.Size(4, testenv.Pick(8, 200)), 500)
 	x := index.Open(b.TempDir(), index.Options{Now: func() time.Time { return now }, NoSearch: true, NoFacets: true})
 	defer x.Close()
 	must(b, x.Update(b.Context(), logs))

@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
@@ -161,7 +162,7 @@ func TestOldHeadSignedAgainProvesNoLaterAbsence(t *testing.T) {
 // BenchmarkYear verifies a log with hourly anchors and 500 declarations.
 func BenchmarkYear(b *testing.B) {
 	w := newWorld(b)
-	for hour := range 365 * 24 {
+	for hour := range testenv.Size(2, 365) * 24 {
 		if hour < 500 {
 			w.say(fmt.Sprint("dep/", hour+2), fmt.Sprintf("deployment {units: %d}", hour), w.Now)
 		}

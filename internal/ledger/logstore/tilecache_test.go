@@ -215,7 +215,7 @@ func TestReadersWhileTheLogGrows(t *testing.T) {
 // BenchmarkInclusionProof proves random leaves of a million, and beside it makes the same proofs with every tile expanded
 // anew, in the same run.
 func BenchmarkInclusionProof(b *testing.B) {
-	const size = 1_000_000
+	size := testenv.Size[uint64](10_000, 1_000_000)
 	s, err := openStore(b.TempDir(), nil, logstore.Options{PureIdentity: true})
 	if err != nil {
 		b.Fatal(err)

@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/serve/priority"
 	"github.com/cityproof/cityproof/internal/serve/tileserver"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -25,7 +26,7 @@ import (
 // everything checked and on disk. Beside it, in the same run, how many Ed25519 verifications all cores do: "ofverify" is
 // entries for each of them.
 func BenchmarkFollow(b *testing.B) {
-	const n = 20_000
+	n := testenv.Size(300, 20_000)
 	w := newWorld(b)
 	w.log.Declare(n, "officer-1")
 	w.mustFollow()

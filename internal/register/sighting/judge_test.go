@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/encoding/prototext"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 const (
@@ -172,7 +173,7 @@ func TestI8SitesInARingGiveNoWrongVerdict(t *testing.T) {
 }
 
 func BenchmarkJudge(b *testing.B) {
-	for _, n := range []int{25_000, 250_000} {
+	for _, n := range testenv.Size([]int{250, 2_500}, []int{25_000, 250_000}) {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {
 			r := rand.New(rand.NewPCG(1, 1))
 			anywhere := func() Site { return Site{Point: moved(Point{35, 129}, r.Float64()*40_000, r.Float64()*40_000)} }

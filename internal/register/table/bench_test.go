@@ -8,6 +8,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/testkit/tabletest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func cameras(n int) ([]string, [][]string) {
@@ -29,7 +30,7 @@ func BenchmarkGrowth(b *testing.B) {
 		"json": tabletest.JSON, "xlsx": tabletest.XLSX, "ods": tabletest.ODS, "kml": tabletest.KML,
 	} {
 		b.Run(name, func(b *testing.B) {
-			small, large := write(cameras(10_000)), write(cameras(100_000))
+			small, large := write(cameras(testenv.Size(100, 10_000))), write(cameras(testenv.Size(1_000, 100_000)))
 			var spent [2]time.Duration
 			var before, after runtime.MemStats
 			for b.Loop() {

@@ -23,7 +23,7 @@ import (
 // Only the run "cached" uses the site's cache. In a cold run the index is newly opened, so it remembers no query, and the
 // rules run again.
 func BenchmarkPages(b *testing.B) {
-	register := citiestest.NewRegister(b, testenv.Pick(20, 200))
+	register := citiestest.NewRegister(b, testenv.Size(4, testenv.Pick(20, 200)))
 	open := func() *Site {
 		return New(index.Open(register.Dir, register.Options()), Options{City: "nl-city1", Now: register.Options().Now})
 	}
@@ -54,7 +54,8 @@ func BenchmarkPages(b *testing.B) {
 	}
 	throughput := func(b *testing.B) {
 		var next atomic.Int64
-		for city := range 20 { // The first page of a city runs its rules. The cold runs measure that.
+		cities := min(len(register.Logs), 20)
+		for city := range cities { // The first page of a city runs its rules. The cold runs measure that.
 			get(b, fmt.Sprintf("/records/nl-city%d/dep/1", 1+city))
 		}
 		b.ResetTimer()
@@ -62,7 +63,7 @@ func BenchmarkPages(b *testing.B) {
 		b.RunParallel(func(pb *testing.PB) {
 			for pb.Next() {
 				i := int(next.Add(1))
-				get(b, fmt.Sprintf("/records/nl-city%d/dep/%d", 1+i%20, 1+i%150))
+				get(b, fmt.Sprintf("/records/nl-city%d/dep/%d", 1+i%cities, 1+i%150))
 			}
 		})
 		b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "pages/s")

@@ -39,7 +39,7 @@ func BenchmarkBesideDatasette(b *testing.B) {
 	program, err := exec.LookPath("datasette")
 	testenv.Require(b, "datasette", err == nil, "the program datasette")
 	defer debug.SetGCPercent(debug.SetGCPercent(50)) // as in a node
-	register := citiestest.NewRegister(b, testenv.Pick(20, 200))
+	register := citiestest.NewRegister(b, testenv.Size(4, testenv.Pick(20, 200)))
 	theirs := startDatasette(b, program, register.Original) + "/index/record_revision"
 	heapBefore, _ := idleMemory(b)
 	ours := startSite(b, register)
@@ -116,6 +116,7 @@ func startSite(b *testing.B, r *citiestest.Register) *busySite {
 	start := time.Now()
 	s.catchUp(b)
 	b.Logf("after the start, all marks took %.1f s", time.Since(start).Seconds())
+	timedGet(b, s.url+trendPattern+"?city=nl-city1") // This waits for the trend that the city's page shows.
 	return s
 }
 
@@ -181,9 +182,7 @@ func (s *busySite) afterWrite(b *testing.B, path, word string) timing {
 	if !bytes.Contains(page, []byte(shown)) {
 		b.Fatalf("%s does not show %q", path, shown)
 	}
-	s.responses.mu.Lock()
-	defer s.responses.mu.Unlock()
-	if len(s.responses.values) == 0 { // The cache refuses only such pages.
+	if bytes.Contains(page, []byte(`id="counting"`)) {
 		b.Fatalf("the marks of %s are behind the index", path)
 	}
 	return t

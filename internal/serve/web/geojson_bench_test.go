@@ -27,7 +27,7 @@ var busan = point{35.10346759, 129.0339846}
 // to the same view of a tenth of the places. Run it with -benchtime 1x -cpu 1.
 func BenchmarkViews(b *testing.B) {
 	b.Run("busan", func(b *testing.B) { measureViews(b, realSites(b)) })
-	b.Run("generated", func(b *testing.B) { measureViews(b, generatedSites(250_000)) })
+	b.Run("generated", func(b *testing.B) { measureViews(b, generatedSites(testenv.Size(2_500, 250_000))) })
 }
 
 func worldWith(b *testing.B, sites []*declarationv1.Site) *world {

@@ -13,7 +13,7 @@ import (
 // BenchmarkNewsAfterAWrite times the first response after a write, on 10,000 declarations or with
 // CITYPROOF_LONG=1 on 100,000. Each page is compared with the list of records.
 func BenchmarkNewsAfterAWrite(b *testing.B) {
-	register := citiestest.NewRegister(b, testenv.Pick(20, 200))
+	register := citiestest.NewRegister(b, testenv.Size(4, testenv.Pick(20, 200)))
 	x := index.Open(register.Dir, register.Options())
 	defer x.Close()
 	server := httptest.NewServer(New(x, Options{City: "nl-city1", Now: register.Options().Now}))

@@ -16,7 +16,7 @@ import (
 // BenchmarkTrend compares the processor time of two pages with and without their trend of twelve
 // months, while that is not ready and once it is. No response is cached.
 func BenchmarkTrend(b *testing.B) {
-	register := citiestest.NewRegister(b, testenv.Pick(10, 200))
+	register := citiestest.NewRegister(b, testenv.Size(4, testenv.Pick(10, 200)))
 	register.Now = register.Now.AddDate(1, 1, 0)
 	x := index.Open(register.Dir, register.Options())
 	defer func() { _ = x.Close() }()

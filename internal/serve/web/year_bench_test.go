@@ -24,7 +24,7 @@ import (
 // in it, as a multiple of that for the scores alone. The limit is 2. Both begin with a newly opened
 // index, as the commands do. Fetching the logs costs both the same, and is left out.
 func BenchmarkYear(b *testing.B) {
-	logs, last := reportingCities(b, 200, testenv.Pick(50, 500))
+	logs, last := reportingCities(b, testenv.Size(4, 200), testenv.Pick(50, 500))
 	dir, day := b.TempDir(), last.Format(time.DateOnly)
 	now := func() time.Time { return last.AddDate(0, 0, 1) }
 	measure := func(f func(*index.Index) error) time.Duration {

@@ -18,7 +18,7 @@ func Long(t testing.TB) {
 }
 
 // Pick returns quick in a quick run, and long otherwise. A sweep uses it to try a sample of its cases
-// in every run and all of them in CI.
+// in every run and all of them in .ci/full.
 func Pick[T any](quick, long T) T {
 	if level := os.Getenv(LongVar); level == "1" || level == "promises" {
 		return long
@@ -27,8 +27,7 @@ func Pick[T any](quick, long T) T {
 }
 
 // Deep skips the test unless all tests run. It is for a costly variant of a fault in the log or the
-// federation. CI runs those whenever that code has changed (see deep_code in .ci/run), so a test of
-// anything else must use Long.
+// federation.
 func Deep(t testing.TB) {
 	t.Helper()
 	if !PickDeep(false, true) {
@@ -42,4 +41,13 @@ func PickDeep[T any](sample, all T) T {
 		return all
 	}
 	return sample
+}
+
+// Size returns the size of a benchmark's work. With -short it is tiny: such a run shows only that
+// the benchmark works, and its figures mean nothing.
+func Size[T any](tiny, usual T) T {
+	if testing.Short() {
+		return tiny
+	}
+	return usual
 }

@@ -99,7 +99,7 @@ func filesOf(drafts []*draft.Draft, in Folder) declaration.Getter {
 	return func(sum [sha256.Size]byte) ([]byte, error) {
 		for _, d := range drafts {
 			if i := slices.IndexFunc(d.Files, func(f draft.File) bool { return f.SHA256 == sum }); i >= 0 {
-				return in.content(d.Files[i])
+				return in.Content(d.Files[i])
 			}
 		}
 		return nil, os.ErrNotExist

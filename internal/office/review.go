@@ -2,9 +2,8 @@ package office
 
 import (
 	"context"
+	"slices"
 
-	"github.com/cityproof/cityproof/internal/audit/client"
-	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -14,43 +13,33 @@ import (
 // the draft keeps it.
 type Promise struct {
 	Draft      *draft.Draft
-	Commitment *client.Record
+	Commitment publication.Published
 }
 
 // Review adds to a plan the remarks that the node would make, and the commitments that the drafts
 // may break, so that the officer can still say no. It reads every record of the city, which is why
 // Prepare leaves it out.
 func (o *Office) Review(ctx context.Context, plan *Plan) error {
-	live := publication.NewMemory()
-	covers := map[string][]*client.Record{} // commitments, by the subjects in their scope
-	err := o.Node.List(ctx, "", true, func(r *client.Record) error {
-		live.Apply(publication.Record{Statement: r.Statement, Body: r.Body}, r.Hash)
-		if r.Statement.Operation != declaration.Withdraw {
-			for _, subject := range r.Body.GetCommitment().GetScope() {
-				covers[subject] = append(covers[subject], r)
-			}
-		}
-		return nil
-	})
+	city, err := ReadCity(ctx, o.Node, nil)
 	if err != nil {
 		return err
 	}
+	live := publication.NewMemory(city.Records...)
+	covers := map[string][]publication.Published{} // commitments, by the subjects in their scope
+	for _, r := range slices.DeleteFunc(city.Records, func(r publication.Published) bool { return !r.Stands() }) {
+		for _, subject := range r.Body.GetCommitment().GetScope() {
+			covers[subject] = append(covers[subject], r)
+		}
+	}
 	for _, p := range plan.ToSend() {
-		var records []publication.Record
-		for _, d := range p.Unsigned {
-			records = append(records, draft.Preview(d, o.Node.Known().City, o.Now()))
+		records, results := draft.Check(p.Unsigned, live, o.Node.Known().City, o.Now())
+		var all []Result
+		for i, d := range p.Unsigned {
 			for _, commitment := range covers[d.Subject.String()] {
 				p.Promises = append(p.Promises, Promise{d, commitment})
 			}
-		}
-		results, err := publication.CheckLive(records, make([]proof.Hash, len(records)), live)
-		if err != nil {
-			return err
-		}
-		var all []Result
-		for i, r := range records {
-			all = appendResults(all, p.Unsigned[i], append(results[i], publication.CheckRecord(r, o.Now())...))
-			live.Apply(r, proof.Hash{})
+			all = appendResults(all, d, results[i])
+			live.Apply(records[i], proof.Hash{})
 		}
 		p.Remarks = Remarks(all)
 	}

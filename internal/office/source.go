@@ -1,7 +1,6 @@
 package office
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"os"
@@ -10,11 +9,9 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
-	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
-	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // Source is one file of declarations. It is published atomically if it fits in one batch.
@@ -40,7 +37,7 @@ type Source struct {
 func (s *Source) PendingFile() string { return s.Name + extPending }
 
 // ReceiptFile returns the path of the first record's receipt.
-func (s *Source) ReceiptFile() string { return s.Name + ".receipt" }
+func (s *Source) ReceiptFile() string { return s.Name + workspace.ExtReceipt }
 
 func nameOf(file string) string { return strings.TrimSuffix(file, filepath.Ext(file)) }
 
@@ -52,9 +49,10 @@ func Shown(file string, content []byte, drafts []*draft.Draft) *Source {
 // Signed returns the source of a file that an earlier run has signed. Nobody has seen its drafts
 // since, so Prepare refuses it if any of them is unsigned.
 func Signed(file string, content []byte, ws shorthand.Workspace) (*Source, error) {
-	s := Shown(file, content, nil)
+	drafts, err := shorthand.Parse(file, content, ws, Folder(filepath.Dir(file)))
+	s := Shown(file, content, drafts)
 	s.resend = true
-	return s, s.parse(ws)
+	return s, err
 }
 
 // Composed returns a source for drafts that a program has made. Their receipts are saved in dir,
@@ -82,55 +80,8 @@ func RecordName(d *draft.Draft) string {
 	return fmt.Sprintf("%s-%d", d.Subject.Kind.Prefix(), d.Subject.Number)
 }
 
-// Folder reads the files in a source's folder and refuses paths that leave it.
-type Folder string
-
-// ReadFile implements shorthand.Files.
-func (f Folder) ReadFile(name string) ([]byte, error) {
-	root, err := os.OpenRoot(string(f)) // neither ".." nor a link can escape the folder
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = root.Close() }() // only read
-	file, err := root.Open(filepath.FromSlash(name))
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = file.Close() }() // only read
-	return userfile.ReadFrom(file, name, userfile.Exactly(table.MaxBytes))
-}
-
-// Size implements shorthand.SizedFiles.
-func (f Folder) Size(name string) (int64, error) {
-	root, err := os.OpenRoot(string(f))
-	if err != nil {
-		return 0, err
-	}
-	defer func() { _ = root.Close() }() // only read
-	st, err := root.Stat(filepath.FromSlash(name))
-	if err != nil {
-		return 0, err
-	}
-	if !st.Mode().IsRegular() {
-		return 0, fmt.Errorf("%s is not a regular file", name)
-	}
-	return st.Size(), nil
-}
-
-// content returns the bytes of a file that a draft names. It refuses one that is too large unread.
-func (f Folder) content(file draft.File) ([]byte, error) {
-	if file.Content != nil {
-		return file.Content, nil
-	}
-	size, err := f.Size(file.Name)
-	switch {
-	case err != nil:
-		return nil, err
-	case size > declaration.MaxFile:
-		return nil, &userfile.TooLargeError{Name: file.Name, Size: size, Limit: declaration.MaxFile}
-	}
-	return f.ReadFile(file.Name)
-}
+// Folder is where a source lies.
+type Folder = workspace.Folder
 
 // expand replaces each folder in paths with its declaration files, in alphabetical order.
 func expand(paths []string) ([]string, error) {
@@ -141,22 +92,19 @@ func expand(paths []string) ([]string, error) {
 			return nil, err
 		}
 		if !st.IsDir() {
-			if !isSetting(filepath.Base(p)) { // A shell's *.yaml names these too.
+			if !workspace.IsSetting(filepath.Base(p)) { // A shell's *.yaml names these too.
 				out = append(out, p)
 			}
 			continue
 		}
-		entries, err := os.ReadDir(p)
+		files, err := Folder(p).Declarations()
 		if err != nil {
 			return nil, err
 		}
-		found := len(out)
-		for _, e := range entries {
-			if e.Type().IsRegular() && declares(e.Name()) {
-				out = append(out, filepath.Join(p, e.Name()))
-			}
+		for _, file := range files {
+			out = append(out, filepath.Join(p, file))
 		}
-		if found == len(out) {
+		if files == nil {
 			return nil, misuse(fmt.Errorf("%s holds no declarations", p), "they are files that end in .yaml, .json or .jsonl")
 		}
 	}
@@ -164,15 +112,6 @@ func expand(paths []string) ([]string, error) {
 		return nil, misuse(errors.New("no file of declarations is named"), "they end in .yaml, .json or .jsonl; cityproof new CASE FILE writes one")
 	}
 	return out, nil
-}
-
-func declares(name string) bool {
-	return slices.Contains([]string{".yaml", ".yml", ".json", ".jsonl"}, filepath.Ext(name)) && !isSetting(name)
-}
-
-// isSetting reports whether a file is YAML that declares nothing: the workspace, or a table's mapping.
-func isSetting(name string) bool {
-	return name == shorthand.WorkspaceFile || strings.HasSuffix(name, mapping.Suffix)
 }
 
 // Load reads files of declarations, and those in folders. It reports the problems of all files in one error.
@@ -189,7 +128,7 @@ func Load(paths []string, ws shorthand.Workspace) ([]*Source, error) {
 		if s.Data, err = userfile.ReadText(file, draft.MaxSource); err != nil {
 			return nil, err
 		}
-		if err := s.parse(ws); err != nil {
+		if s.Drafts, err = shorthand.Parse(file, s.Data, ws, s.Folder); err != nil {
 			var p draft.Problems
 			if !errors.As(err, &p) {
 				return nil, fmt.Errorf("%s: %w", file, err)
@@ -203,19 +142,4 @@ func Load(paths []string, ws shorthand.Workspace) ([]*Source, error) {
 		return nil, problems
 	}
 	return out, nil
-}
-
-// parse reads the long form where a file has it, the shorthand otherwise.
-func (s *Source) parse(ws shorthand.Workspace) (err error) {
-	if !strings.HasSuffix(s.File, ".jsonl") && !strings.HasSuffix(s.File, ".json") && !bytes.HasPrefix(s.Data, []byte("record:")) {
-		s.Drafts, err = shorthand.Parse(s.File, s.Data, ws, s.Folder)
-		return err
-	}
-	s.Drafts, err = draft.Parse(s.File, s.Data)
-	for _, d := range s.Drafts {
-		if problems := shorthand.Split(d, s.Folder, nil); problems != nil {
-			return problems
-		}
-	}
-	return err
 }

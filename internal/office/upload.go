@@ -31,7 +31,7 @@ func (o *Office) upload(ctx context.Context, p *Part) error {
 func (p *Part) eachFile(use func([]byte) error) error {
 	for _, d := range p.Unsigned {
 		for _, f := range d.Files {
-			data, err := p.Folder.content(f)
+			data, err := p.Folder.Content(f)
 			if err != nil {
 				return fmt.Errorf("reading attachment: %w", err)
 			}

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"os"
@@ -15,7 +14,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/office"
@@ -183,22 +181,18 @@ func (r *filer) fill(ctx context.Context, k *filing.Kind) (*filing.Filing, error
 		r.a.Note("%s", r.a.Fit("warning: the log's keys are the node's own word, and nobody's signature was checked; "+
 			"cityproof use HOST, or --trust FILE, gives keys to check by"))
 	}
-	var spoken string // the language of a record, for an officer without a workspace
-	err = node.List(ctx, "", k.Year != "", func(record *client.Record) error {
-		city.Add(record.Statement, record.Body)
-		spoken = cmp.Or(spoken, record.Body.GetLanguage())
-		return nil
-	})
+	published, err := office.ReadCity(ctx, node, nil)
 	if err != nil {
 		return nil, err
 	}
-	city.Attachment = func(sum [sha256.Size]byte) ([]byte, error) {
-		files, err := node.Files()
-		if err != nil {
-			return nil, err
+	var spoken string // the language of a record, for an officer without a workspace
+	for _, record := range published.Records {
+		if record.Stands() || k.Year != "" {
+			city.Add(record.Statement, record.Body)
+			spoken = cmp.Or(spoken, record.Body.GetLanguage())
 		}
-		return files.Attachment(ctx, sum)
 	}
+	city.Attachment = published.Attachment
 	if r.drafts {
 		ws.City = cmp.Or(ws.City, node.Known().City)
 		if r.unread, err = folder.AddDrafts(&city, ws); err != nil {

@@ -47,7 +47,7 @@ func (im *importing) mappingPath() string {
 // a file that is there already. It is replaced only if it was given with --mapping, so that the new
 // one has all it says. Otherwise it stays, and isSaved is false.
 func (im *importing) saveMapping() (file string, isSaved bool, err error) {
-	in, given := im.input, im.opts.Mapping
+	in, given := im.In, im.Options.Mapping
 	file = im.mappingPath()
 	text := in.Mapping.Format(in.Questions)
 	if given != nil && len(given.Columns) > 0 && len(in.Questions) == 0 {
@@ -74,7 +74,7 @@ func sameFile(a, b string) bool {
 
 // stop ends an import whose mapping needs a person. It leaves that mapping to edit.
 func (im *importing) stop(a *app.App, cause error) error {
-	in := im.input
+	in := im.In
 	if _, isMissing := errors.AsType[*importer.MissingColumnsError](cause); isMissing {
 		return app.Usage(cause, "take these columns out of "+term.Line(im.mapping)+", or give them the heads that the file has")
 	}

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -15,8 +14,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/office"
@@ -60,38 +57,8 @@ func (u *updating) checkFlags(cmd *cobra.Command) error {
 	return nil
 }
 
-// folder returns the workspace's folder, or "" if there is no workspace.
-func (u *updating) folder() string {
-	if file := cmp.Or(u.Workspace, app.NearestWorkspace(".")); file != "" {
-		return filepath.Dir(file)
-	}
-	return ""
-}
-
-func (u *updating) memoryPath() string { return filepath.Join(u.folder(), update.MemoryFile) }
-
-func (u *updating) readMemory() ([]byte, error) {
-	data, err := app.ReadLimited(u.memoryPath(), update.MaxMemory)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
-	}
-	return data, err
-}
-
-// noteImport remembers that some drafts come from one table. An import does not fail for that: the
-// next update then only knows less of which rows are missing.
-func (u *updating) noteImport(drafts []*draft.Draft, read *mapping.Mapping) {
-	if u.folder() == "" {
-		return
-	}
-	data, err := u.readMemory()
-	if err == nil {
-		data, err = update.NoteImport(data, drafts, read)
-	}
-	if err == nil {
-		_ = app.WriteFile(u.memoryPath(), data) // See above.
-	}
-}
+// workspaceFile returns the path of the workspace's file, or "" if there is none.
+func (u *updating) workspaceFile() string { return cmp.Or(u.Workspace, app.NearestWorkspace(".")) }
 
 // useSavedMapping makes an update read the file as the import did, unless --mapping names another way.
 // With --as the rows are places, so a mapping that takes them for systems is not about this import.
@@ -131,7 +98,7 @@ func runUpdate(ctx context.Context, a *app.App, im *importing, ws shorthand.Work
 		return err
 	}
 	if result.Report.Drafts == 0 {
-		done := newImported(im.input)
+		done := newImported(im.In)
 		done.tableAccount.add(result.Report)
 		return im.noDraftsError(done)
 	}
@@ -153,70 +120,35 @@ func runUpdate(ctx context.Context, a *app.App, im *importing, ws shorthand.Work
 
 // compare reads the city's records, and holds the file against them.
 func (u *updating) compare(ctx context.Context, a *app.App, im *importing) (*update.Result, error) {
-	memory, err := u.readMemory()
-	if err != nil {
-		return nil, err
+	total := uint64(0)
+	for _, kind := range declaration.Kinds() {
+		next, _ := u.client.NextNumber(ctx, kind) // It only sizes the bar.
+		total += uint64(max(next, 1)) - 1
 	}
-	log, err := u.readLog(ctx, a)
-	if err != nil {
+	report, end := a.Progress("reading the records")
+	city, err := office.ReadCity(ctx, u.client, func(read uint64) { report(read, max(total, read)) })
+	if end(); err != nil {
 		return nil, office.AdviseTrust(err)
 	}
-	history, nodeErr := office.NewHistory(ctx, u.client), error(nil)
-	log.WasOwn = history.WasOwn
-	log.Revision = func(s declaration.Subject, n uint32) (*declaration.Statement, *declarationv1.Body, error) {
-		r, err := u.client.Link(ctx, s.String(), n)
-		if nodeErr = cmp.Or(nodeErr, err); err != nil {
-			return nil, nil, err
-		}
-		return r.Statement, r.Body, nil
-	}
-	log.Attachment = func(sum [sha256.Size]byte) (data []byte, err error) {
-		files, err := u.client.Files()
-		if err == nil {
-			data, err = files.Attachment(ctx, sum)
-		}
+	log, nodeErr := update.Log{Records: city.Records, Revision: city.Revision, WasOwn: city.WasOwn}, error(nil)
+	log.Attachment = func(sum [sha256.Size]byte) ([]byte, error) {
+		data, err := city.Attachment(sum)
 		nodeErr = cmp.Or(nodeErr, err)
 		return data, err
 	}
-	result, err := update.Compare(im.input, im.opts, log, memory)
+	result, err := im.Compare(im.Options, log)
 	switch {
 	case errors.Is(err, update.ErrMemory):
-		return nil, app.Usage(err, "restore "+term.Line(u.memoryPath())+" from a backup, or remove it: "+
+		return nil, app.Usage(err, "restore "+term.Line(filepath.Join(filepath.Dir(u.workspaceFile()), update.MemoryFile))+" from a backup, or remove it: "+
 			"rows are then compared with the first revisions of their records")
 	case errors.Is(err, update.ErrWithheld):
 		return nil, app.Usage(err, "to update that list, give its nickname with --as; if this is another list, import it without --update")
 	case errors.Is(err, update.ErrUndivided):
 		return nil, app.Usage(err, "put the column back, or give its new head that meaning in a mapping; nothing was published")
-	case err != nil && nodeErr == nil:
+	case err != nil && nodeErr == nil && city.Err() == nil:
 		return nil, app.Usage(err, formatsHint)
 	}
-	return result, cmp.Or(err, history.Err())
-}
-
-// readLog lists the records that a table can give, and those that may name them.
-func (u *updating) readLog(ctx context.Context, a *app.App) (log update.Log, err error) {
-	kinds := []declaration.Kind{declaration.Deployment, declaration.DataUse, declaration.Assessment, declaration.Service, declaration.Commitment}
-	total := uint64(0)
-	for _, kind := range kinds {
-		next, err := u.client.NextNumber(ctx, kind)
-		if err != nil {
-			return log, err
-		}
-		total += uint64(next) - 1
-	}
-	report, end := a.Progress("reading the records")
-	defer end()
-	for _, kind := range kinds {
-		err := u.client.List(ctx, kind, true, func(r *client.Record) error {
-			log.Records = append(log.Records, update.Record{Statement: r.Statement, Body: r.Body, Leaf: r.Hash})
-			report(uint64(len(log.Records)), max(total, uint64(len(log.Records))))
-			return nil
-		})
-		if err != nil {
-			return log, err
-		}
-	}
-	return log, nil
+	return result, cmp.Or(err, city.Err())
 }
 
 // choices returns what the flags say. A key that no row has is an error, because the file or the
@@ -286,7 +218,7 @@ func (u *updating) publish(ctx context.Context, a *app.App, im *importing, resul
 func (u *updating) send(ctx context.Context, a *app.App, im *importing, out *update.Outcome, shown *updated) error {
 	drafts := slices.Concat(out.Changed, out.New)
 	if !u.dryRun { // It counts only once the log has the drafts, so it is saved before they are sent.
-		if err := app.WriteFile(u.memoryPath(), out.Memory); err != nil {
+		if err := im.Save(out); err != nil {
 			return fmt.Errorf("remembering the table: %w", err)
 		}
 	}

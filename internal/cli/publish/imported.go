@@ -145,7 +145,7 @@ func printImported(a *app.App, im *importing, m *imported) {
 	for kind, n := range m.Kinds {
 		kinds[kind] = uint64(n) //nolint:gosec // a count
 	}
-	printMapping(a, im.input)
+	printMapping(a, im.In)
 	a.Say("%s read, %s made: %s", term.Count(m.Rows, "row", "rows"), term.Count(m.Drafts, "draft", "drafts"), term.CountsOf(kinds))
 	m.print(a)
 	// The account has listed what was not understood. Blank cells are news only in somebody else's register.
@@ -155,11 +155,11 @@ func printImported(a *app.App, im *importing, m *imported) {
 	}
 	printUnsaid(a, "Values that were not imported:", slices.DeleteFunc(slices.Clone(m.Unsaid), func(u unsaid) bool {
 		isBlank := len(u.Values) == 1 && u.Values[0].Value == "" && u.Values[0].Rows == u.Rows
-		return listed[[2]string{u.Column, u.Why}] || isBlank && !im.input.IsRegister()
+		return listed[[2]string{u.Column, u.Why}] || isBlank && !im.In.IsRegister()
 	}))
 	printUnsaid(a, "Values that the importer chose; please confirm them:", m.Confirm)
 	printMissing(a, m)
-	if len(m.Unread) > 0 && im.input.IsRegister() {
+	if len(m.Unread) > 0 && im.In.IsRegister() {
 		a.Say("\nColumns that this format does not know, with the rows that filled them:")
 		for i, c := range m.Unread {
 			if i == term.MaxItems {

@@ -11,16 +11,16 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/office/tables"
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/importer"
-	"github.com/cityproof/cityproof/internal/register/shorthand"
 )
 
 func importCommand(a *app.App) *cobra.Command {
@@ -114,9 +114,8 @@ type importing struct {
 
 	update updating
 
-	file  string
-	opts  importer.Options
-	input *importer.Input
+	file string
+	*tables.Sheet
 }
 
 func runImport(ctx context.Context, a *app.App, im *importing, format, file string) error {
@@ -131,17 +130,18 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 	if im.update.isOn {
 		im.useSavedMapping(a)
 	}
-	if err := im.options(ws, a.Now()); err != nil {
-		return err
-	}
 	data, err := app.ReadLimited(file, importer.MaxInput)
 	if err != nil {
 		return err
 	}
-	if im.input, err = importer.Open(format, data, im.opts); err != nil {
+	im.Sheet = tables.New(workspace.Folder(filepath.Dir(im.update.workspaceFile())), ws, a.Now(), filepath.Base(file), format, data)
+	if err := im.options(); err != nil {
+		return err
+	}
+	if err := im.Open(im.Options.Mapping); err != nil {
 		return unreadable(err)
 	}
-	if err := im.input.Check(); err != nil {
+	if err := im.In.Check(); err != nil {
 		return im.stop(a, err)
 	}
 	if im.update.isOn {
@@ -157,7 +157,7 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 		return err
 	}
 	done.finish()
-	if !im.input.IsRegister() {
+	if !im.In.IsRegister() {
 		if done.Mapping, done.isMappingSaved, err = im.saveMapping(); err != nil {
 			return err
 		}
@@ -169,23 +169,20 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 	return nil
 }
 
-func (im *importing) options(ws shorthand.Workspace, now time.Time) (err error) {
-	im.opts = importer.Options{
-		City: ws.City, Language: ws.Language, Country: ws.Country, Accountable: ws.Accountable, Contact: ws.Contact,
-		As: im.as, IsAsGiven: im.as != "", Only: im.only, Provenance: declaration.ImportedByCity, Now: now,
-	}
-	if im.opts.Mapping, err = readMapping(im.mapping); err != nil {
+func (im *importing) options() (err error) {
+	im.Options.As, im.Options.IsAsGiven, im.Options.Only = im.as, im.as != "", im.only
+	if im.Options.Mapping, err = readMapping(im.mapping); err != nil {
 		return err
 	}
 	if im.byOthers {
-		im.opts.Provenance = declaration.ImportedByOthers
+		im.Options.Provenance = declaration.ImportedByOthers
 	}
 	if im.retrieved != "" {
 		day, err := declaration.ParseDate(im.retrieved)
 		if err != nil {
 			return app.Usage(err, "write --retrieved 2026-11-23")
 		}
-		im.opts.Retrieved = day
+		im.Options.Retrieved = day
 	}
 	if im.byCity && im.only != "" {
 		return app.Usage(errors.New("--by-city and --only cannot be used together"), "leave one of them out")
@@ -197,12 +194,12 @@ const formatsHint = "cityproof import lists the formats and what their files loo
 
 // importAll writes one file.
 func importAll(a *app.App, im *importing) (*imported, error) {
-	drafts, rep, err := im.input.Apply(im.opts)
+	drafts, rep, err := im.In.Apply(im.Options)
 	if err != nil {
 		return nil, app.Usage(err, formatsHint)
 	}
-	done := newImported(im.input)
-	done.add(drafts, rep, im.opts.City, a.Now())
+	done := newImported(im.In)
+	done.add(drafts, rep, im.Options.City, a.Now())
 	if len(drafts) == 0 {
 		return done, im.noDraftsError(done)
 	}
@@ -215,8 +212,8 @@ func importAll(a *app.App, im *importing) (*imported, error) {
 	case !isDraftsFile(path):
 		path = filepath.Join(path, baseName(im.file)+".drafts.jsonl")
 	}
-	if done.Files, err = im.write(path, drafts, rep.Files); err == nil {
-		im.update.noteImport(drafts, im.input.Mapping)
+	if done.Files, err = im.write(path, drafts, rep.Files); err == nil && im.update.workspaceFile() != "" {
+		_ = im.NoteImport(drafts) // The next update then only knows less of which rows are missing.
 	}
 	return done, err
 }
@@ -229,7 +226,7 @@ func isDraftsFile(path string) bool {
 func (im *importing) noDraftsError(done *imported) error {
 	if im.only != "" {
 		names := []string{}
-		if list, err := im.input.Organisations(); err == nil {
+		if list, err := im.In.Organisations(); err == nil {
 			for _, o := range list {
 				names = append(names, o.Name)
 			}
@@ -255,7 +252,7 @@ func (im *importing) noDraftsError(done *imported) error {
 
 // importByCity writes a folder for each organisation.
 func importByCity(ctx context.Context, a *app.App, im *importing) (*imported, error) {
-	list, err := im.input.Organisations()
+	list, err := im.In.Organisations()
 	if err != nil {
 		return nil, app.Usage(err, "leave --by-city out")
 	}
@@ -265,8 +262,8 @@ func importByCity(ctx context.Context, a *app.App, im *importing) (*imported, er
 	}
 	report, end := a.Progress("importing")
 	defer end()
-	done := newImported(im.input)
-	done.tableAccount.add(im.input.Unassigned(list))
+	done := newImported(im.In)
+	done.tableAccount.add(im.In.Unassigned(list))
 	folders := map[string]bool{}
 	for i, org := range list {
 		if err := ctx.Err(); err != nil {
@@ -276,11 +273,11 @@ func importByCity(ctx context.Context, a *app.App, im *importing) (*imported, er
 			done.Nameless = org.Rows
 			continue
 		}
-		drafts, rep, err := org.Import(im.opts)
+		drafts, rep, err := org.Import(im.Options)
 		if err != nil {
 			return nil, app.Usage(err, formatsHint)
 		}
-		done.add(drafts, rep, im.opts.City, a.Now())
+		done.add(drafts, rep, im.Options.City, a.Now())
 		if len(drafts) > 0 {
 			path := filepath.Join(dir, folderName(org.Name, folders), "drafts.jsonl")
 			written, err := im.write(path, drafts, rep.Files)

@@ -6,6 +6,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/withholding"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // Preview returns the record that Seal would make of a numbered draft for city at now, with
@@ -24,4 +25,21 @@ func Preview(d *Draft, city string, now time.Time) publication.Record {
 		st.Provenance = declaration.CityOwn
 	}
 	return publication.Record{Statement: st, Body: body}
+}
+
+// Check runs the node's rules on numbered drafts, as one batch that follows the records of live. It
+// returns the preview and the results of each draft.
+func Check(drafts []*Draft, live *publication.Memory, city string, now time.Time) ([]publication.Record, [][]publication.Result) {
+	records := make([]publication.Record, len(drafts))
+	for i, d := range drafts {
+		records[i] = Preview(d, city, now)
+		if last, _ := live.Newest(d.Subject); last != nil && d.Operation != declaration.Publish {
+			records[i].Statement.Revision, records[i].Statement.Previous = last.Head.Revision+1, last.Head.Leaf
+		}
+	}
+	results, _ := publication.CheckLive(records, make([]proof.Hash, len(records)), live) // Memory returns no errors.
+	for i, r := range records {
+		results[i] = append(publication.CheckRecord(r, now), results[i]...)
+	}
+	return records, results
 }

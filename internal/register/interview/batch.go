@@ -17,7 +17,6 @@ import (
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
 	"github.com/cityproof/cityproof/internal/register/words"
-	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // City is what the desk knows without asking.
@@ -46,14 +45,7 @@ type City struct {
 }
 
 // Record is a published record. Its Body is nil if it was erased.
-type Record struct {
-	publication.Record
-	Leaf  proof.Hash
-	Index uint64 // in the log
-}
-
-// Stands reports whether the record is readable and not withdrawn.
-func (r *Record) Stands() bool { return r.Body != nil && r.Statement.Operation != declaration.Withdraw }
+type Record = publication.Published
 
 // Find returns the readable record with a subject or a nickname, or nil.
 func (c *City) Find(name string) *Record { return c.find("", name) }

@@ -16,7 +16,6 @@ import (
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
-	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // Problem is a publication rule that a record breaks.
@@ -70,24 +69,13 @@ func (b *Batch) checkRules() (out []Problem, ran bool) {
 	if out = b.unpublishedLinks(); out != nil {
 		return out, false
 	}
-	live := publication.NewMemory()
-	for _, r := range b.city.Records {
-		live.Apply(r.Record, r.Leaf)
-	}
-	records := make([]publication.Record, len(numbered))
-	for i, d := range numbered {
-		records[i] = draft.Preview(d, b.city.Workspace.City, b.city.Now)
-		if current := b.city.Find(d.Target); current != nil {
-			records[i].Statement.Revision, records[i].Statement.Previous = current.Statement.Revision+1, current.Leaf
-		}
-	}
-	results, _ := publication.CheckLive(records, make([]proof.Hash, len(records)), live) // Memory returns no errors.
+	records, results := draft.Check(numbered, publication.NewMemory(b.city.Records...), b.city.Workspace.City, b.city.Now)
 	for i, d := range signed {
-		for _, r := range slices.Concat(publication.CheckRecord(records[i], b.city.Now), results[i]) {
+		for _, r := range results[i] {
 			if r.Rule == "V-18" {
 				r.Message = b.withOffices(r.Message, records)
 			}
-			out = append(out, Problem{at[d], r.Field, b.explain(r), r.Level == publication.Reject, r.Incomplete})
+			out = append(out, Problem{at[d], r.Field, b.Explain(r), r.Level == publication.Reject, r.Incomplete})
 		}
 	}
 	return out, true
@@ -135,8 +123,8 @@ func (b *Batch) unpublishedLinks() (out []Problem) {
 	return out
 }
 
-// explain says what is wrong. A rule's own message is exact but English, so other languages first get the rule in their words.
-func (b *Batch) explain(r publication.Result) words.Phrase {
+// Explain says what is wrong. A rule's own message is exact but English, so other languages first get the rule in their words.
+func (b *Batch) Explain(r publication.Result) words.Phrase {
 	if r.Field == changes.FieldDay && b.Changes() { // Other hints are about files.
 		r.Message += " " + r.Hint
 	}

@@ -100,7 +100,7 @@ func (g *guesser) columns() {
 	g.choosePoint(found)
 	var fallbacks []int
 	for _, f := range Fields() {
-		if !isCoordinate(f) && len(found[f]) > 0 {
+		if !IsCoordinate(f) && len(found[f]) > 0 {
 			fallbacks = append(fallbacks, g.choose(f, found[f])...)
 		}
 	}

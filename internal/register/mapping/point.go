@@ -13,7 +13,8 @@ import (
 
 const wgs84 = "EPSG:4326"
 
-func isCoordinate(f Field) bool {
+// IsCoordinate reports whether a field is a position, or half of one.
+func IsCoordinate(f Field) bool {
 	return f == Latitude || f == Longitude || f == Easting || f == Northing || f == Point
 }
 

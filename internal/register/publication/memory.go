@@ -22,13 +22,32 @@ type Memory struct {
 // MaxFound bounds the answers of Memory.
 const MaxFound = 256
 
-// NewMemory returns an empty Memory.
-func NewMemory() *Memory {
-	return &Memory{
+// Published is the newest revision of a published record. Its Body is nil if it was erased.
+type Published struct {
+	Record
+	Leaf  proof.Hash
+	Index uint64 // in the log
+}
+
+// Stands reports whether the record is readable and not withdrawn.
+func (r *Published) Stands() bool {
+	return r.Body != nil && r.Statement.Operation != declaration.Withdraw
+}
+
+// Key returns its subject, such as "dep/17".
+func (r *Published) Key() string { return r.Statement.Subject.String() }
+
+// NewMemory returns a Memory of some records.
+func NewMemory(records ...Published) *Memory {
+	m := &Memory{
 		newest:  map[declaration.Subject]*Newest{},
 		keys:    map[Key][]declaration.Subject{},
 		linking: map[declaration.Subject][]declaration.Subject{},
 	}
+	for _, r := range records {
+		m.Apply(r.Record, r.Leaf)
+	}
+	return m
 }
 
 // Apply makes rec the newest revision of its subject; leaf is its leaf hash. It

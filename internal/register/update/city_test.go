@@ -97,7 +97,7 @@ func (c *city) sign(drafts []*draft.Draft, files []importer.File) {
 			}
 		}
 		leaf := sha256.Sum256(fmt.Append(nil, d.Subject, r.Statement.Revision))
-		c.revisions[d.Subject] = append(c.revisions[d.Subject], update.Record{Statement: r.Statement, Body: r.Body, Leaf: leaf})
+		c.revisions[d.Subject] = append(c.revisions[d.Subject], update.Record{Record: publication.Record{Statement: r.Statement, Body: r.Body}, Leaf: leaf})
 	}
 }
 

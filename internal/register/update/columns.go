@@ -112,7 +112,7 @@ func (c *comparison) holdLost(p *pair, sc *scope) columns {
 // checkDivision refuses a list whose places would all go into one system, as retired cameras into
 // that of the ones in use.
 func (c *comparison) checkDivision() error {
-	if !slices.ContainsFunc(c.pairs, func(p *pair) bool { return p.system == nil && p.why == "" && p.record.stands() }) {
+	if !slices.ContainsFunc(c.pairs, func(p *pair) bool { return p.system == nil && p.why == "" && p.record.Stands() }) {
 		return nil
 	}
 	now := columnsOf(c.in.Mapping)

@@ -65,10 +65,6 @@ type candidate struct {
 	trust  trust
 }
 
-func (r *Record) stands() bool { return r.Body != nil && r.Statement.Operation != declaration.Withdraw }
-
-func (r *Record) key() string { return r.Statement.Subject.String() }
-
 // title names a record or a draft for people.
 func title(b *declarationv1.Body) string { return cmp.Or(textOf(declaration.Name(b)), b.GetNickname()) }
 
@@ -117,11 +113,11 @@ func (c *comparison) index() {
 	c.log.Records = slices.Clone(c.log.Records)
 	slices.SortFunc(c.log.Records, func(a, b Record) int {
 		x, y := a.Statement.Subject, b.Statement.Subject
-		return cmp.Or(count(b.stands())-count(a.stands()), cmp.Compare(x.Kind, y.Kind), cmp.Compare(x.Number, y.Number))
+		return cmp.Or(count(b.Stands())-count(a.Stands()), cmp.Compare(x.Kind, y.Kind), cmp.Compare(x.Number, y.Number))
 	})
 	for i := range c.log.Records {
 		r := &c.log.Records[i]
-		c.bySubject[r.key()], c.nicknames[r.Body.GetNickname()] = r, true
+		c.bySubject[r.Key()], c.nicknames[r.Body.GetNickname()] = r, true
 		if r.Body.GetDeployment() != nil && r.Body.GetSource() == nil { // An observer's copy follows its own source.
 			c.systems = append(c.systems, r)
 		}
@@ -197,7 +193,7 @@ func (c *comparison) revision(r *Record, n uint32) (*declaration.Statement, *dec
 	}
 	s, body, err := c.log.Revision(r.Statement.Subject, n)
 	if err != nil {
-		return nil, nil, fmt.Errorf("reading revision %d of %s: %w", n, r.key(), err)
+		return nil, nil, fmt.Errorf("reading revision %d of %s: %w", n, r.Key(), err)
 	}
 	return s, body, nil
 }
@@ -209,7 +205,7 @@ func (c *comparison) first(r *Record) (*Record, error) {
 		if err != nil {
 			return nil, err
 		}
-		if c.firsts[r] = (&Record{Statement: s, Body: body}); body == nil {
+		if c.firsts[r] = (&Record{Record: publication.Record{Statement: s, Body: body}}); body == nil {
 			c.firsts[r] = r
 		}
 	}
@@ -251,7 +247,7 @@ func (c *comparison) refusals(r *Record, body *declarationv1.Body) (n int) {
 
 // note adds a note about a pair.
 func (c *comparison) note(p *pair, why Why, fields []string) {
-	n := Note{Key: p.record.key(), Why: why, Subject: p.record.Statement.Subject, Name: p.name(), Fields: fields}
+	n := Note{Key: p.record.Key(), Why: why, Subject: p.record.Statement.Subject, Name: p.name(), Fields: fields}
 	if p.system != nil {
 		n.Line, n.Sheet = p.system.Line, p.system.Sheet
 	}
@@ -288,7 +284,7 @@ func (p *pair) row(state State) Row {
 		r.Line, r.Sheet, r.Key = p.system.Line, p.system.Sheet, "new/"+p.system.Drafts[0].Nickname()
 	}
 	if p.candidate != nil {
-		r.Subject, r.Key = p.record.Statement.Subject, p.record.key()
+		r.Subject, r.Key = p.record.Statement.Subject, p.record.Key()
 	}
 	return r
 }
@@ -296,7 +292,7 @@ func (p *pair) row(state State) Row {
 // isInert notes a row whose record is withdrawn or erased, and reports whether it is one.
 func (c *comparison) isInert(p *pair) bool {
 	switch {
-	case p.record.stands():
+	case p.record.Stands():
 		return false
 	case p.system != nil && p.record.Body == nil:
 		c.note(p, Erased, nil)

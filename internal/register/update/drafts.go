@@ -71,7 +71,7 @@ func (c *comparison) addNew(out *Outcome, p *pair) {
 				return other.candidate != nil && other.system != nil && other.system.Drafts[0].Nickname() == name
 			}
 			if at := slices.IndexFunc(c.pairs, isEarlier); at >= 0 {
-				d.Body.Replaces[i] = c.pairs[at].record.key()
+				d.Body.Replaces[i] = c.pairs[at].record.Key()
 			}
 		}
 		out.New, out.Lines = append(out.New, d), append(out.Lines, p.system.Line)
@@ -81,27 +81,27 @@ func (c *comparison) addNew(out *Outcome, p *pair) {
 // draftsFor returns the drafts about a published system, without a reason, and its base once they
 // are signed. That is nil if the base stays.
 func (c *comparison) draftsFor(p *pair, choices Choices) (drafts []*draft.Draft, next *said, err error) {
-	isYes := choices.Yes[p.record.key()]
+	isYes := choices.Yes[p.record.Key()]
 	switch {
 	case p.record.Body == nil:
 		return nil, nil, nil
-	case !p.record.stands() && p.system != nil && isYes:
+	case !p.record.Stands() && p.system != nil && isYes:
 		return c.retire(p.record, declaration.Reinstate), nil, nil
-	case p.record.stands() && p.system == nil && isYes && (p.why == Untold || p.why == "" && (!c.isPlaces || p.isAsked)):
+	case p.record.Stands() && p.system == nil && isYes && (p.why == Untold || p.why == "" && (!c.isPlaces || p.isAsked)):
 		return c.retire(p.record, declaration.Withdraw), nil, nil
-	case !p.record.stands() || p.why != "" || p.system == nil && !c.isPlaces:
+	case !p.record.Stands() || p.why != "" || p.system == nil && !c.isPlaces:
 		return nil, nil, nil
 	}
 	if c.isPlaces && p.system != nil {
 		c.mergeList(p, func(m *move) bool { return !m.isChosen(choices) })
 	}
 	for _, d := range p.drafts {
-		if !choices.Keep[p.record.key()] {
+		if !choices.Keep[p.record.Key()] {
 			drafts = append(drafts, cloneDraft(d))
 		}
 	}
 	for _, r := range p.gone {
-		if choices.Yes[r.key()] {
+		if choices.Yes[r.Key()] {
 			drafts = append(drafts, c.revise(r, declaration.Withdraw, editable(r.Body)))
 		}
 	}
@@ -259,7 +259,7 @@ func (c *comparison) withSites(p *pair, drafts []*draft.Draft, choices Choices) 
 	if p.system == nil && e.isTaken && len(e.out) == 0 && !slices.ContainsFunc(c.moves, stays) {
 		return c.retire(p.record, declaration.Withdraw), nil
 	}
-	if len(drafts) == 0 || drafts[0].Target != p.record.key() {
+	if len(drafts) == 0 || drafts[0].Target != p.record.Key() {
 		drafts = slices.Insert(drafts, 0, c.revise(p.record, declaration.Amend, editable(p.record.Body)))
 	}
 	d := drafts[0]
@@ -274,7 +274,7 @@ func (c *comparison) withSites(p *pair, drafts []*draft.Draft, choices Choices) 
 		e.out[i] = proto.CloneOf(s)
 	}
 	// The folder may still hold the files of the earlier list, under the nickname alone.
-	stem := fmt.Sprintf("%s-%.3x", strings.ReplaceAll(p.record.key(), "/", "-"), places.Fingerprint(e.out))
+	stem := fmt.Sprintf("%s-%.3x", strings.ReplaceAll(p.record.Key(), "/", "-"), places.Fingerprint(e.out))
 	files, err := places.Put(d, stem, e.out)
 	if err != nil {
 		return nil, fmt.Errorf("the places of %s: %w", p.name(), err)
@@ -287,7 +287,7 @@ func (c *comparison) withSites(p *pair, drafts []*draft.Draft, choices Choices) 
 
 // entryFor returns what the memory keeps of a published system.
 func (c *comparison) entryFor(p *pair, drafts []*draft.Draft, next *said, reason string) *entry {
-	e := &entry{Subject: p.record.key(), Mark: markOf(p.record.Body), record: p.record}
+	e := &entry{Subject: p.record.Key(), Mark: markOf(p.record.Body), record: p.record}
 	if p.entry != nil {
 		e.Mark, e.Said = p.entry.Mark, p.entry.Said
 	}

@@ -77,7 +77,7 @@ func (c *comparison) explain() error {
 		if err != nil {
 			return err
 		}
-		whole := rows[p.record.key()]
+		whole := rows[p.record.Key()]
 		if c.isPlaces && whole == nil && drafts != nil {
 			c.Lists = append(c.Lists, p.row(Changed))
 			whole = &c.Lists[len(c.Lists)-1]

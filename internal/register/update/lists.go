@@ -114,7 +114,7 @@ func (o *overlaps) measure(m *candidate) error {
 		for _, s := range real {
 			sites = append(sites, blind(&declarationv1.Site{Point: s.Point, Area: s.Area, Label: s.Label}))
 		}
-	} else if m.record.stands() && importer.RowID(m.record.Body) != "" {
+	} else if m.record.Stands() && importer.RowID(m.record.Body) != "" {
 		return err // Its places would be declared a second time.
 	}
 	seen := map[string]bool{"": true}
@@ -142,7 +142,7 @@ func (o *overlaps) likeness(records []*candidate) (shared, size int, _ error) {
 			n += o.shared[m][p] + most*count(isNamed(p, m))
 		}
 		shared += min(n, most)
-		size += o.size[m] * count(m.record.stands())
+		size += o.size[m] * count(m.record.Stands())
 	}
 	return shared, size, nil
 }
@@ -201,7 +201,7 @@ func (c *comparison) pairLists() error {
 			}
 		}
 		slices.SortStableFunc(offers, func(a, b offer) int {
-			return cmp.Or(count(b.m.record.stands())-count(a.m.record.stands()), o.shared[b.m][b.p]-o.shared[a.m][a.p])
+			return cmp.Or(count(b.m.record.Stands())-count(a.m.record.Stands()), o.shared[b.m][b.p]-o.shared[a.m][a.p])
 		})
 		for _, best := range offers {
 			if best.p.candidate == nil && !isTaken[best.m] {

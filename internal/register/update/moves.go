@@ -29,7 +29,7 @@ type move struct {
 
 // isCompared reports whether a pair's places can be held against each other.
 func (p *pair) isCompared() bool {
-	return p.candidate == nil || p.record.stands() && p.why == "" && !declaration.WithholdsSites(p.record.Body)
+	return p.candidate == nil || p.record.Stands() && p.why == "" && !declaration.WithholdsSites(p.record.Body)
 }
 
 func (c *comparison) compareLists() error {
@@ -67,7 +67,7 @@ func (c *comparison) compareLists() error {
 		return err
 	}
 	for _, p := range c.pairs {
-		if p.candidate != nil && p.record.stands() && p.why == "" {
+		if p.candidate != nil && p.record.Stands() && p.why == "" {
 			c.compareList(p)
 		}
 	}
@@ -262,7 +262,7 @@ func (c *comparison) findMissing(gone []*spot) error {
 	numbers := map[string]int{}
 	for _, s := range gone {
 		m := &move{old: s, isUnseen: s.other != nil || isUnreadable[s.of]}
-		m.key = fmt.Sprintf("%s/%.4x", s.of.record.key(), sha256.Sum256([]byte(s.key)))
+		m.key = fmt.Sprintf("%s/%.4x", s.of.record.Key(), sha256.Sum256([]byte(s.key)))
 		if numbers[m.key]++; numbers[m.key] > 1 {
 			m.key += fmt.Sprint("-", numbers[m.key])
 		}

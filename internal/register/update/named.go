@@ -53,7 +53,7 @@ func (c *comparison) hasName(m *candidate, orStem bool) bool {
 func (o *overlaps) noteOverlaps(apart []*candidate) error {
 	isTold := map[*Record]bool{}
 	for _, m := range apart {
-		if isTold[m.record] || !m.record.stands() {
+		if isTold[m.record] || !m.record.Stands() {
 			continue
 		}
 		isTold[m.record] = true
@@ -67,11 +67,11 @@ func (o *overlaps) noteOverlaps(apart []*candidate) error {
 			}
 			shared += o.shared[m][p]
 			if declaration.WithholdsSites(r.Body) && (shared > 0 || o.mayWithhold(m, p) && o.isSameGroup(p, m)) {
-				return fmt.Errorf("%w: those of %s, whose nickname is %q", ErrWithheld, r.key(), r.Body.GetNickname())
+				return fmt.Errorf("%w: those of %s, whose nickname is %q", ErrWithheld, r.Key(), r.Body.GetNickname())
 			}
 		}
 		if shared > 0 {
-			o.Notes = append(o.Notes, Note{Key: r.key(), Why: Overlaps, Name: title(r.Body), Subject: r.Statement.Subject,
+			o.Notes = append(o.Notes, Note{Key: r.Key(), Why: Overlaps, Name: title(r.Body), Subject: r.Statement.Subject,
 				Nickname: r.Body.GetNickname(), Places: shared})
 		}
 	}

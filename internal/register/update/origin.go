@@ -65,7 +65,7 @@ func (c *comparison) sort(rows int, like likeness) (*origins, error) {
 		return nil, err
 	}
 	slices.SortStableFunc(o.own, func(a, b *candidate) int {
-		return cmp.Or(count(b.record.stands())-count(a.record.stands()), cmp.Compare(a.record.Statement.Subject.Number, b.record.Statement.Subject.Number))
+		return cmp.Or(count(b.record.Stands())-count(a.record.Stands()), cmp.Compare(a.record.Statement.Subject.Number, b.record.Statement.Subject.Number))
 	})
 	return o, nil
 }

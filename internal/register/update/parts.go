@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/mapping"
+	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
@@ -33,14 +34,14 @@ func isPartOf(part, system *Record) bool {
 
 // partID returns the source id of a system's imported parts. A typed system has none of its own.
 func partID(system *Record) string {
-	return cmp.Or(importer.RowID(system.Body), importer.Table+":"+system.key())
+	return cmp.Or(importer.RowID(system.Body), importer.Table+":"+system.Key())
 }
 
 // isSharedBeyond reports whether a standing record names a part, other than a system and the
 // assessments of that system.
 func (c *comparison) isSharedBeyond(part, system *Record) bool {
-	return slices.ContainsFunc(c.namedBy[part.key()], func(r *Record) bool {
-		return r != system && r.stands() && !slices.Contains(r.Body.GetAssessment().GetCovers(), system.key())
+	return slices.ContainsFunc(c.namedBy[part.Key()], func(r *Record) bool {
+		return r != system && r.Stands() && !slices.Contains(r.Body.GetAssessment().GetCovers(), system.Key())
 	})
 }
 
@@ -49,7 +50,7 @@ func (c *comparison) isSharedBeyond(part, system *Record) bool {
 func (c *comparison) dataUseOf(system *Record) (use *Record, hasOthers bool) {
 	names := declaration.DataUses(system.Body)
 	for _, name := range names {
-		if r := c.bySubject[name]; r != nil && r.stands() && (isPartOf(r, system) || len(names) == 1 && !c.isSharedBeyond(r, system)) {
+		if r := c.bySubject[name]; r != nil && r.Stands() && (isPartOf(r, system) || len(names) == 1 && !c.isSharedBeyond(r, system)) {
 			return r, false
 		}
 	}
@@ -58,8 +59,8 @@ func (c *comparison) dataUseOf(system *Record) (use *Record, hasOthers bool) {
 
 // assessmentsOf returns the standing assessments that were imported with a system.
 func (c *comparison) assessmentsOf(system *Record) (out []*Record) {
-	for _, r := range c.namedBy[system.key()] {
-		if r.stands() && r.Body.GetAssessment() != nil && isPartOf(r, system) {
+	for _, r := range c.namedBy[system.Key()] {
+		if r.Stands() && r.Body.GetAssessment() != nil && isPartOf(r, system) {
 			out = append(out, r)
 		}
 	}
@@ -69,7 +70,7 @@ func (c *comparison) assessmentsOf(system *Record) (out []*Record) {
 // revise returns the draft of a record's next revision. The record keeps its provenance, so one that
 // was completed does not become an import again.
 func (c *comparison) revise(r *Record, op declaration.Operation, body *declarationv1.Body) *draft.Draft {
-	d := &draft.Draft{Operation: op, Provenance: r.Statement.Provenance, Target: r.key(), Base: r.Leaf, Body: body, EffectiveOn: c.opt.Retrieved}
+	d := &draft.Draft{Operation: op, Provenance: r.Statement.Provenance, Target: r.Key(), Base: r.Leaf, Body: body, EffectiveOn: c.opt.Retrieved}
 	for _, f := range newFiles(body, r.Body, c.files) {
 		size := uint32(len(f.Content)) //nolint:gosec // an attachment is smaller
 		d.Files = append(d.Files, draft.File{Name: f.Name, SHA256: sha256.Sum256(f.Content), Size: size, Content: f.Content})
@@ -131,7 +132,7 @@ func (c *comparison) mergeDataUse(p *pair, sc *scope) *draft.Draft {
 	}
 	// The record has none to amend. Unless the cells have changed, that is how the officer wants it.
 	blank := &declarationv1.Body{Record: &declarationv1.Body_DataUse{DataUse: &declarationv1.DataUse{}}}
-	_, next, e := c.merged(&Record{Statement: p.record.Statement, Body: blank}, base, file, sc, p.trust)
+	_, next, e := c.merged(&Record{Record: publication.Record{Statement: p.record.Statement, Body: blank}}, base, file, sc, p.trust)
 	p.follow(next, &effects{})
 	switch {
 	case e.changed == nil:
@@ -148,7 +149,7 @@ func (c *comparison) mergeDataUse(p *pair, sc *scope) *draft.Draft {
 func (c *comparison) gain(p *pair, from *draft.Draft, suffix string) *draft.Draft {
 	const longest = 40 // leaves room for the suffix and a number
 	d := cloneDraft(from)
-	stem := cmp.Or(p.record.Body.GetNickname(), strings.ReplaceAll(p.record.key(), "/", "-"))
+	stem := cmp.Or(p.record.Body.GetNickname(), strings.ReplaceAll(p.record.Key(), "/", "-"))
 	stem = strings.TrimRight(stem[:min(len(stem), longest)], "-")
 	if len(p.record.Body.GetNickname()) > longest {
 		stem += fmt.Sprint("-", p.record.Statement.Subject.Number)
@@ -210,7 +211,7 @@ func (c *comparison) mergeAssessments(p *pair, sc *scope) {
 		isAsBefore := base != nil && base.GetAssessment().GetState() == says.GetAssessment().GetState() &&
 			base.GetAssessment().GetCompletedOn() == says.GetAssessment().GetCompletedOn()
 		if !isAsBefore && takeOfKind(&typed, kind, bodyOf) == nil {
-			c.gain(p, d, "-assessment").Body.GetAssessment().Covers = []string{p.record.key()}
+			c.gain(p, d, "-assessment").Body.GetAssessment().Covers = []string{p.record.Key()}
 			p.change(FieldAssessments)
 		}
 	}
@@ -229,12 +230,12 @@ func (c *comparison) mergeAssessments(p *pair, sc *scope) {
 
 // typedAssessments returns a system's standing assessments that come from no row of its own.
 func (c *comparison) typedAssessments(system *Record) (out []*Record) {
-	all := slices.Clone(c.namedBy[system.key()])
+	all := slices.Clone(c.namedBy[system.Key()])
 	for _, name := range system.Body.GetDeployment().GetAssessments() {
 		all = append(all, c.bySubject[name])
 	}
 	for _, r := range all {
-		if r != nil && r.stands() && r.Body.GetAssessment() != nil && !isPartOf(r, system) && !slices.Contains(out, r) {
+		if r != nil && r.Stands() && r.Body.GetAssessment() != nil && !isPartOf(r, system) && !slices.Contains(out, r) {
 			out = append(out, r)
 		}
 	}
@@ -245,15 +246,15 @@ func (c *comparison) typedAssessments(system *Record) (out []*Record) {
 func (c *comparison) withParts(system *Record, stand bool) []*Record {
 	all := []*Record{system}
 	for _, name := range declaration.DataUses(system.Body) {
-		if r := c.bySubject[name]; r != nil && r.Body != nil && r.stands() == stand && !(stand && c.isSharedBeyond(r, system)) {
+		if r := c.bySubject[name]; r != nil && r.Body != nil && r.Stands() == stand && !(stand && c.isSharedBeyond(r, system)) {
 			all = append(all, r)
 		}
 	}
 	isOutside := func(name string) bool { return !slices.Contains(all, c.bySubject[name]) }
-	for _, r := range c.namedBy[system.key()] {
+	for _, r := range c.namedBy[system.Key()] {
 		// No record may name a withdrawn one, so an assessment of this system alone must go with it.
-		isNeeded := stand || isPartOf(r, system) || slices.Contains(system.Body.GetDeployment().GetAssessments(), r.key())
-		if r.Body.GetAssessment() != nil && r.stands() == stand && isNeeded &&
+		isNeeded := stand || isPartOf(r, system) || slices.Contains(system.Body.GetDeployment().GetAssessments(), r.Key())
+		if r.Body.GetAssessment() != nil && r.Stands() == stand && isNeeded &&
 			!slices.ContainsFunc(r.Body.GetAssessment().GetCovers(), isOutside) && !(stand && c.isSharedBeyond(r, system)) {
 			all = append(all, r)
 		}

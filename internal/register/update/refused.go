@@ -6,13 +6,12 @@ import (
 
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/publication"
-	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // Refusal is a row, or a list of places, that can't be published as it is.
 type Refusal struct {
 	Row      Row
-	Problems []publication.Result
+	Problems []publication.Result // One without a Rule is an announced change, and has its day as Value.
 }
 
 // SetApart takes the drafts of the rows that a node would refuse out of an outcome, so that the
@@ -53,10 +52,7 @@ func (c *comparison) problemsOf(out *Outcome) (map[*pair][]publication.Result, e
 	if err := draft.Number(numbered, newHistory(c)); err != nil || len(drafts) == 0 {
 		return nil, err
 	}
-	live, problems := publication.NewMemory(), map[*pair][]publication.Result{}
-	for _, r := range c.log.Records {
-		live.Apply(publication.Record{Statement: r.Statement, Body: r.Body}, r.Leaf)
-	}
+	problems := map[*pair][]publication.Result{}
 	add := func(i int, r publication.Result) {
 		p := out.pairs[drafts[i]]
 		isSame := func(other publication.Result) bool { return other.Rule == r.Rule && other.Message == r.Message }
@@ -64,27 +60,18 @@ func (c *comparison) problemsOf(out *Outcome) (map[*pair][]publication.Result, e
 			problems[p] = append(problems[p], r)
 		}
 	}
-	records := make([]publication.Record, len(drafts))
-	for i, d := range numbered {
-		records[i] = draft.Preview(d, c.opt.City, now)
-		r := c.bySubject[drafts[i].Target]
-		if r == nil {
-			continue
-		}
-		records[i].Statement.Revision, records[i].Statement.Previous = r.Statement.Revision+1, r.Leaf
-		if r.Statement.Postdated(now) { // A new revision would claim that the announced change holds from today.
+	_, results := draft.Check(numbered, publication.NewMemory(c.log.Records...), c.opt.City, now)
+	for i, d := range drafts {
+		if r := c.bySubject[d.Target]; r != nil && r.Statement.Postdated(now) { // A new revision would claim that the announced change holds from today.
 			add(i, publication.Result{Level: publication.Reject, Hint: "Use cityproof amend, or bring the file again from that day.",
-				Message: fmt.Sprintf("A change of %s is announced for %s.", r.key(), r.Statement.EffectiveOn)})
+				Message: fmt.Sprintf("A change of %s is announced for %s.", r.Key(), r.Statement.EffectiveOn), Value: r.Statement.EffectiveOn.String()})
 		}
-	}
-	results, err := publication.CheckLive(records, make([]proof.Hash, len(records)), live)
-	if err != nil {
-		return nil, err
-	}
-	for i := range records {
-		for _, r := range slices.Concat(publication.CheckRecord(records[i], now), results[i]) {
+		for _, r := range results[i] {
 			add(i, r)
 		}
 	}
 	return problems, nil
 }
+
+// RowOf returns the key of the row or list that one of the outcome's drafts comes from.
+func (o *Outcome) RowOf(d *draft.Draft) string { return o.pairs[d].row(Changed).Key }

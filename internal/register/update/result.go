@@ -9,15 +9,11 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/importer"
-	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
 // Record is the newest revision of a published record. Its Body is nil if it was erased.
-type Record struct {
-	Statement *declaration.Statement
-	Body      *declarationv1.Body
-	Leaf      proof.Hash
-}
+type Record = publication.Published
 
 // Log is what the city has published.
 type Log struct {

@@ -106,7 +106,7 @@ func (m *matching) round(records []*candidate, steps func(*pairing.Pairing)) {
 
 // byContent pairs by what the rows say. A standing record comes before a withdrawn one.
 func (m *matching) byContent(records []*candidate) {
-	standing := slices.DeleteFunc(slices.Clone(records), func(c *candidate) bool { return !c.record.stands() })
+	standing := slices.DeleteFunc(slices.Clone(records), func(c *candidate) bool { return !c.record.Stands() })
 	for _, some := range [][]*candidate{standing, records} {
 		m.round(some, func(p *pairing.Pairing) { p.ByContent(m.listed) })
 	}
@@ -129,7 +129,7 @@ func (m *matching) likeness(records []*candidate) (shared, size int, _ error) {
 		shared += count(c != nil)
 	}
 	for _, c := range records {
-		size += count(c.record.stands())
+		size += count(c.record.Stands())
 	}
 	return shared, size, nil
 }
@@ -185,7 +185,7 @@ func (c *comparison) isRenumbered(m *matching, records []*candidate) bool {
 	}
 	had, wasTitle, isTitle := map[string]string{}, map[string]bool{}, map[string]bool{}
 	for _, r := range records {
-		if row := m.rowOf(r); r.record.stands() {
+		if row := m.rowOf(r); r.record.Stands() {
 			had[row.ID], wasTitle[row.Title] = row.Title, true
 		}
 	}
@@ -227,7 +227,7 @@ func (c *comparison) compareSystems() error {
 // addGone adds a missing row for each assessment whose cell was emptied.
 func (c *comparison) addGone(p *pair) {
 	for _, r := range p.gone {
-		c.Rows = append(c.Rows, Row{Key: r.key(), State: Missing, Line: p.system.Line, Sheet: p.system.Sheet,
+		c.Rows = append(c.Rows, Row{Key: r.Key(), State: Missing, Line: p.system.Line, Sheet: p.system.Sheet,
 			Name: p.name(), Subject: r.Statement.Subject})
 	}
 }
@@ -249,7 +249,7 @@ func (c *comparison) findLeftOutSystems() error {
 	for _, p := range c.pairs {
 		if p.system != nil {
 			isUsed[line{p.system.Sheet, p.system.Line}] = true
-		} else if p.record.stands() {
+		} else if p.record.Stands() {
 			lacking = append(lacking, p.candidate)
 		}
 	}

@@ -6,11 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/interview"
@@ -45,13 +45,13 @@ type account struct {
 }
 
 func newAccount(s *sheet, r *importer.Report) *account {
-	a := &account{File: s.name, Rows: r.Rows, Used: r.Used, Places: r.Places, Devices: r.Devices,
+	a := &account{File: s.Name, Rows: r.Rows, Used: r.Used, Places: r.Places, Devices: r.Devices,
 		Left: r.Left, NotRows: r.NotRows, Columns: r.Columns, NotUnderstood: r.NotUnderstood, MoreRemarks: r.MoreProblems}
 	for _, p := range r.Problems {
 		a.Remarks = append(a.Remarks, importer.Cell{Line: p.Line, Sheet: p.Sheet, Column: p.Column, Value: p.Value, Rows: 1, Why: p.Why})
 	}
-	if s.in.Mapping.Hidden {
-		a.Hidden = s.hiddenRows(r.Left)
+	if s.In.Mapping.Hidden {
+		a.Hidden = s.HiddenRows(r.Left, maxCell)
 	}
 	return a
 }
@@ -78,7 +78,7 @@ func (a *account) gist() string {
 // accounts returns those of the files that a draft was made from.
 func (d *Desk) accounts(name string) (all []*account, err error) {
 	const most = 1 << 30 // A line takes some 200 bytes, and a file has at most 500,000 rows.
-	content, err := d.readFile(name+extAccount, most)
+	content, err := d.folder().Read(name+workspace.ExtAccount, most)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
@@ -86,23 +86,20 @@ func (d *Desk) accounts(name string) (all []*account, err error) {
 		err = json.Unmarshal(content, &all)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("reading %s%s, without which the draft can be signed too: %w", name, extAccount, err)
+		return nil, fmt.Errorf("reading %s%s, without which the draft can be signed too: %w", name, workspace.ExtAccount, err)
 	}
 	return slices.DeleteFunc(all, func(a *account) bool { return a == nil }), nil
 }
 
 func (d *Desk) writeAccounts(name string, all []*account) error {
 	if len(all) == 0 {
-		if err := os.Remove(d.path(name + extAccount)); !errors.Is(err, fs.ErrNotExist) {
-			return err
-		}
-		return nil
+		return d.folder().Remove(name + workspace.ExtAccount)
 	}
 	content, err := json.Marshal(all)
 	if err != nil {
 		return err
 	}
-	return d.writeFile(name+extAccount, content)
+	return d.folder().Write(name+workspace.ExtAccount, content)
 }
 
 // shareAccounts gives a draft that is split off another the same accounts.

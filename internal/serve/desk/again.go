@@ -8,6 +8,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -19,7 +20,9 @@ type againPage struct {
 	Signing      *signing
 }
 
-func (d *Desk) isHeld(name string) bool { return office.AwaitsSecond(d.path(name + extDraft)) }
+func (d *Desk) isHeld(name string) bool {
+	return office.AwaitsSecond(d.folder().Path(name + workspace.ExtDraft))
+}
 
 // unfinished returns the message that says why a signed draft is not published.
 func (d *Desk) unfinished(name string) string {
@@ -32,12 +35,12 @@ func (d *Desk) unfinished(name string) string {
 // sendAgain finishes a publication that was cut off, or that waited for a colleague. The same bytes are sent, so nothing is
 // published twice.
 func (v *visit) sendAgain(name string) error {
-	content, err := v.desk.ReadFile(name + extDraft)
+	content, err := v.desk.folder().ReadFile(name + workspace.ExtDraft)
 	if err != nil {
 		return err
 	}
 	source := func() (*office.Source, error) {
-		return office.Signed(v.desk.path(name+extDraft), content, v.desk.opts.Workspace)
+		return office.Signed(v.desk.folder().Path(name+workspace.ExtDraft), content, v.desk.opts.Workspace)
 	}
 	// Somebody may have put other records into the pending file.
 	return v.sendSigned(name, "/drafts/"+name+"/check", source, func() error { return v.checkReceipt(name) })
@@ -47,7 +50,7 @@ func (v *visit) sendAgain(name string) error {
 // If verify is not nil, it is called once the records are in the log.
 func (v *visit) sendSigned(name, check string, source func() (*office.Source, error), verify func() error) error {
 	d := v.desk
-	ctx, file := v.r.Context(), d.path(name+extDraft)
+	ctx, file := v.r.Context(), d.folder().Path(name+workspace.ExtDraft)
 	s := v.signing("")
 	send := v.posted() && s != nil
 	if send && d.isHeld(name) { // Sending can't tell whether it still waits.
@@ -68,7 +71,7 @@ func (v *visit) sendSigned(name, check string, source func() (*office.Source, er
 			return err
 		}
 		return v.goTo(v.Link(check))
-	case !d.exists(name + extPending):
+	case !d.folder().IsPending(name):
 		return v.goTo(v.Link(check))
 	case v.Trouble != nil && !v.Trouble.unchecked:
 		v.Trouble.Text = v.Say("desk.error.again")

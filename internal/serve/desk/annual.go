@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/interview"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -66,7 +67,7 @@ func (v *visit) annual() error {
 		return v.goTo(v.changeLink(r.Statement.Subject.String()))
 	}
 	f := &file{visit: v, name: v.reportDraft(year)}
-	if v.desk.exists(f.name + extDraft) {
+	if v.desk.folder().Exists(f.name + workspace.ExtDraft) {
 		return v.goTo(f.Link(""))
 	}
 	if err := v.Offline(); err != nil { // A report that was begun now would lack what the log knows.
@@ -101,7 +102,7 @@ func firstReportPage(b *interview.Batch) *interview.Page {
 // reportDraft returns the name of the draft of a year's report, which may not exist yet.
 func (v *visit) reportDraft(year int) string {
 	return interview.Nickname(fmt.Sprint("report-", year), "", func(name string) bool {
-		if isPublished := v.desk.isPublished(name); isPublished || !v.desk.exists(name+extDraft) {
+		if isPublished := v.desk.folder().IsPublished(name); isPublished || !v.desk.folder().Exists(name+workspace.ExtDraft) {
 			return isPublished
 		}
 		f, err := v.open(name, whileWriting) // The page of a draft that can't be read says why.
@@ -222,7 +223,7 @@ func (v *visit) addRequests(p *homePage, city *interview.City, rounds []*index.R
 
 // reportAction is the button that begins a year's report, or goes on with its draft.
 func (v *visit) reportAction(year int) link {
-	if v.desk.exists(v.reportDraft(year) + extDraft) {
+	if v.desk.folder().Exists(v.reportDraft(year) + workspace.ExtDraft) {
 		return link{v.Say("desk.action.continue"), v.reportLink(year)}
 	}
 	return link{v.Say("desk.action.start"), v.reportLink(year)}

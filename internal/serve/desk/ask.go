@@ -268,8 +268,8 @@ func (f *file) attach(page *interview.Page) (failure error) {
 		case !slices.Contains(attachable, ext):
 			err = errors.New("the desk attaches only " + strings.Join(attachable, " "))
 		default:
-			name = interview.Nickname(strings.TrimSuffix(name, path.Ext(name)), "", func(n string) bool { return f.desk.exists(n + ext) }) + ext
-			if err = f.desk.writeFile(name, content); err == nil {
+			name = interview.Nickname(strings.TrimSuffix(name, path.Ext(name)), "", func(n string) bool { return f.desk.folder().Exists(n + ext) }) + ext
+			if err = f.desk.folder().Write(name, content); err == nil {
 				err = f.Batch.Attach(q, name, content)
 			}
 		}

@@ -2,22 +2,26 @@ package desk
 
 import (
 	"cmp"
+	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io/fs"
 	"iter"
 	"net/http"
-	"os"
-	"path"
 	"slices"
 	"strings"
+	"time"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/interview"
 	"github.com/cityproof/cityproof/internal/register/mapping"
-	"github.com/cityproof/cityproof/internal/register/shorthand"
 	"github.com/cityproof/cityproof/internal/register/startingpoint"
 	"github.com/cityproof/cityproof/internal/register/update"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
@@ -62,7 +66,7 @@ func (v *visit) take() error {
 	v.desk.sheet = s
 	p := v.newColumnsPage(s)
 	switch {
-	case p.isUpdate() && s.isFamiliar && p.hidden() == nil:
+	case p.isUpdate() && s.IsFamiliar && p.hidden() == nil:
 		return p.showUpdate()
 	case format != "" && p.Lacks == nil:
 		return p.finish()
@@ -77,8 +81,6 @@ type noFiles struct{}
 
 func (noFiles) ReadFile(string) ([]byte, error) { return nil, errNamesFile }
 
-func stemOf(name string) string { return strings.TrimSuffix(name, path.Ext(name)) }
-
 func (v *visit) takeDraft(u upload) error {
 	city := v.city(whileWriting)
 	b, err := interview.Open(city, v.Language, u.name, u.content, noFiles{}, "")
@@ -91,11 +93,11 @@ func (v *visit) takeDraft(u upload) error {
 	if names, isUnread := startingpoint.IsFile(u.content); isUnread {
 		return v.takeStartingPoint(u.content, names)
 	}
-	name := v.freeName(city, stemOf(u.name))
-	if m := changeName.FindStringSubmatch(stemOf(u.name)); m != nil {
-		name = interview.Nickname("change-"+m[1]+"-"+m[2], "", func(n string) bool { return v.desk.exists(n + extDraft) })
+	name := v.freeName(city, workspace.NameOf(u.name))
+	if m := changeName.FindStringSubmatch(workspace.NameOf(u.name)); m != nil {
+		name = interview.Nickname("change-"+m[1]+"-"+m[2], "", func(n string) bool { return v.desk.folder().Exists(n + workspace.ExtDraft) })
 	}
-	if err := v.desk.writeFile(name+extDraft, u.content); err != nil {
+	if err := v.desk.folder().Write(name+workspace.ExtDraft, u.content); err != nil {
 		return err
 	}
 	return v.goTo(v.Link("/drafts/" + name))
@@ -103,7 +105,7 @@ func (v *visit) takeDraft(u upload) error {
 
 // chooseOrganisation takes the rows of the register's one organisation that has some words in its name.
 func (s *sheet) chooseOrganisation(words string) error {
-	all := s.organisations()
+	all := s.Organisations()
 	if len(all) < 2 {
 		return nil
 	}
@@ -117,9 +119,9 @@ func (s *sheet) chooseOrganisation(words string) error {
 	case names == nil:
 		return unknownOrganisation(words, all)
 	case len(names) == 1:
-		s.only = names[0]
+		s.Options.Only = names[0]
 	case slices.Contains(names, words):
-		s.only = words
+		s.Options.Only = words
 	}
 	return nil
 }
@@ -141,7 +143,7 @@ func unknownOrganisation(name string, all []importer.Organisation) error {
 // drafts count that were made of a table.
 func (v *visit) taken(city *interview.City, all bool) func(string) bool {
 	d, names := v.desk, map[string]bool{}
-	entries, _ := os.ReadDir(d.opts.Folder) // Saving reports a folder that can't be read.
+	entries, _ := d.folder().List(".") // Saving reports a folder that can't be read.
 	for _, e := range entries {
 		for _, attached := range []string{"-sites", "-recipients"} {
 			if at := strings.LastIndex(e.Name(), attached); at > 0 {
@@ -160,14 +162,9 @@ func (v *visit) taken(city *interview.City, all bool) func(string) bool {
 // unpublished yields the records of the drafts that are not published, each with its draft's name.
 func (d *Desk) unpublished(city *interview.City) iter.Seq2[string, *draft.Draft] {
 	return func(yield func(string, *draft.Draft) bool) {
-		entries, _ := os.ReadDir(d.opts.Folder) // Saving reports a folder that can't be read.
-		for _, e := range entries {
-			name, isDraft := strings.CutSuffix(e.Name(), extDraft)
-			if !isDraft || !isDraftName(name) || d.isPublished(name) {
-				continue
-			}
-			content, _ := d.readFile(e.Name(), draft.MaxSource)
-			drafts, _ := shorthand.ParseUnfinished(e.Name(), content, city.Workspace, d) // A broken draft can't be signed.
+		names, _ := d.folder().Unpublished() // Saving reports a folder that can't be read.
+		for _, name := range names {
+			drafts, _ := d.folder().Parse(name+workspace.ExtDraft, city.Workspace) // A broken draft can't be signed.
 			for _, record := range drafts {
 				if !yield(name, record) {
 					return
@@ -184,8 +181,8 @@ type result struct {
 	rows    interview.Table // the new systems
 	files   []importer.File // that the rows name
 	// found is nil if the sheet holds the places of a draft, or the city's records can't be read.
-	found  *update.Result
-	memory []byte // see update.Outcome
+	found *update.Result
+	out   *update.Outcome
 	// drafted names the drafts that have a new row of an update already, by the row's line.
 	drafted map[int]string
 }
@@ -193,38 +190,39 @@ type result struct {
 // apply makes the drafts of a sheet, and saves nothing.
 func (v *visit) apply(s *sheet) (*result, error) {
 	city := v.city(whileWriting)
-	opt := s.options(city)
+	opt := s.Options
+	opt.City, opt.Now = city.Workspace.City, city.Now
 	if s.target != nil {
-		sites, report, err := s.in.Sites(opt)
+		sites, report, err := s.In.Sites(opt)
 		if err != nil {
 			return nil, err
 		}
-		return &result{account: newAccount(s, report), sites: sites}, nil
+		return &result{account: newAccount(s, report), sites: sites, out: &update.Outcome{}}, nil
 	}
-	if s.in.Mapping.Rows == mapping.Places {
-		opt.As = v.freeName(city, cmp.Or(interview.Slug(s.in.Mapping.Name), stemOf(s.name)))
+	if s.In.Mapping.Rows == mapping.Places {
+		opt.As = v.freeName(city, cmp.Or(interview.Slug(s.In.Mapping.Name), workspace.NameOf(s.Name)))
 	}
-	if m := s.in.Mapping; opt.Accountable == "" && m.Has(mapping.Department, mapping.PostalAddress) && !m.Has(mapping.Accountable, mapping.Office) {
+	if m := s.In.Mapping; opt.Accountable == "" && m.Has(mapping.Department, mapping.PostalAddress) && !m.Has(mapping.Accountable, mapping.Office) {
 		opt.Accountable = v.CityName().String() // The table names no other body that they could be of.
 	}
 	opt.Taken = v.taken(city, true)
-	r, out, err := v.readRows(s, city, opt)
+	r, err := v.readRows(s, city, opt)
 	if err != nil {
 		return nil, err
 	}
-	if len(out.New) > 0 {
-		r.rows = interview.Of(city, v.Language, out.New).Table()
+	if len(r.out.New) > 0 {
+		r.rows = interview.Of(city, v.Language, r.out.New).Table()
 	}
 	if r.isUpdate() {
-		v.leaveDrafted(r, s, out.Lines)
+		v.leaveDrafted(r, s, r.out.Lines)
 	}
 	for _, row := range r.rows {
-		if !s.in.IsRegister() {
+		if !s.In.IsRegister() {
 			row.Begin(opt.Taken)
 		}
 	}
 	if r.rows != nil {
-		r.files = namedBy(r.rows.Batch().Drafts, out.Files)
+		r.files = namedBy(r.rows.Batch().Drafts, r.out.Files)
 	}
 	if !r.isUpdate() {
 		r.account.count(r.rows)
@@ -237,26 +235,26 @@ func (r *result) isUpdate() bool { return r.found != nil && r.found.Known > 0 }
 
 // readRows returns the account of a sheet, and its new systems. Without the node, all rows of a
 // table that the desk has never seen are new, so that the officer can go on writing.
-func (v *visit) readRows(s *sheet, city *interview.City, opt importer.Options) (*result, *update.Outcome, error) {
-	if v.Offline() != nil && s.wasBrought {
-		return nil, nil, errUncompared
+func (v *visit) readRows(s *sheet, city *interview.City, opt importer.Options) (*result, error) {
+	if v.Offline() != nil && s.WasBrought {
+		return nil, errUncompared
 	}
 	if v.Offline() != nil {
-		drafts, report, err := s.in.Apply(opt)
+		drafts, report, err := s.In.Apply(opt)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
-		return &result{account: newAccount(s, report)}, &update.Outcome{New: drafts, Files: report.Files}, nil
+		return &result{account: newAccount(s, report), out: &update.Outcome{New: drafts, Files: report.Files}}, nil
 	}
 	found, err := v.compare(s, city, opt)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	out, err := found.Drafts(update.Choices{Reason: anyReason})
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	return &result{account: newAccount(s, found.Report), found: found, memory: out.Memory}, out, nil
+	return &result{account: newAccount(s, found.Report), found: found, out: out}, nil
 }
 
 // leaveDrafted takes the new rows out of a result that an unfinished draft has from an earlier
@@ -268,7 +266,7 @@ func (v *visit) leaveDrafted(r *result, s *sheet, lines []int) {
 	city := v.city(whileWriting)
 	keyOf := func(d *draft.Draft) string {
 		name := city.Name(d.Body, v.Language).String()
-		if s.in.Mapping.Rows == mapping.Places { // The id of a list comes from the name of its draft.
+		if s.In.Mapping.Rows == mapping.Places { // The id of a list comes from the name of its draft.
 			return name
 		}
 		return name + "\n" + d.Body.GetSourceId()
@@ -300,7 +298,7 @@ func getterOf(files []importer.File) declaration.Getter {
 				return f.Content, nil
 			}
 		}
-		return nil, os.ErrNotExist
+		return nil, fs.ErrNotExist
 	}
 }
 
@@ -326,7 +324,7 @@ func (p *columnsPage) finish() error {
 		p.Trouble = &trouble{Text: p.Say("desk.columns.nothing")}
 		return p.show(http.StatusUnprocessableEntity)
 	}
-	save := func() (string, error) { return p.saveRows(stemOf(s.name)) }
+	save := func() (string, error) { return p.saveRows(workspace.NameOf(s.Name)) }
 	if s.target != nil {
 		save = p.savePlaces
 	}
@@ -337,7 +335,7 @@ func (p *columnsPage) finish() error {
 		return p.show(status)
 	}
 	p.desk.sheet = nil
-	if err := p.desk.remember(s, r.memory); err != nil {
+	if err := s.Remember(r.out); err != nil {
 		return err
 	}
 	return p.goTo(next)
@@ -357,15 +355,15 @@ func (f *file) saveWith(files []importer.File, a *account) (err error) {
 	defer func() {
 		for _, name := range written {
 			if err != nil {
-				_ = os.Remove(d.path(name)) // The first error says more.
+				_ = d.folder().Remove(name) // The first error says more.
 			}
 		}
 	}()
 	for _, attached := range files {
-		if !isDraftName(attached.Name) || d.exists(attached.Name) {
+		if !workspace.IsDraftName(attached.Name) || d.folder().Exists(attached.Name) {
 			return fmt.Errorf("the import would overwrite %s", attached.Name)
 		}
-		if err := d.writeFile(attached.Name, attached.Content); err != nil {
+		if err := d.folder().Write(attached.Name, attached.Content); err != nil {
 			return err
 		}
 		written = append(written, attached.Name)
@@ -381,4 +379,40 @@ func (f *file) saveWith(files []importer.File, a *account) (err error) {
 		return errors.Join(err, d.writeAccounts(f.name, before))
 	}
 	return nil
+}
+
+// errUncompared says that a table which was brought before can't be compared with the city's
+// records. Going on would declare all of its rows a second time.
+var errUncompared = errors.New("the city's records can't be read")
+
+// compare returns how a sheet differs from what the city has published. If the node stops answering,
+// it returns errUncompared, and the desk counts as offline.
+func (v *visit) compare(s *sheet, city *interview.City, opt importer.Options) (*update.Result, error) {
+	const patience = 5 * time.Minute
+	ctx, cancel := context.WithTimeout(v.r.Context(), patience)
+	defer cancel()
+	d := v.desk
+	log := update.Log{Records: city.Records, Attachment: city.Attachment, WasOwn: city.WasOwn}
+	var node *client.Client // One connection serves all rows, and most files need none.
+	defer func() {
+		if node != nil {
+			node.Close()
+		}
+	}()
+	log.Revision = func(subject declaration.Subject, n uint32) (st *declaration.Statement, body *declarationv1.Body, err error) {
+		if node == nil {
+			node, err = d.opts.Access.Dial(ctx)
+		}
+
+		if err == nil {
+			st, body, err = office.NewHistory(ctx, node).Revision(subject, n)
+		}
+		d.known.err = cmp.Or(d.hinted(err), d.known.err)
+		return st, body, err
+	}
+	result, err := s.Compare(opt, log)
+	if v.Offline() != nil {
+		return nil, errUncompared
+	}
+	return result, err
 }

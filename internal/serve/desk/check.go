@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -218,16 +219,16 @@ func (f *file) overview() error {
 func (v *visit) check() error {
 	name := v.r.PathValue("name")
 	switch {
-	case !isDraftName(name):
+	case !workspace.IsDraftName(name):
 		return errNotFound
-	case v.desk.isPublished(name):
+	case v.desk.folder().IsPublished(name):
 		if _, sent := v.desk.final[name]; v.posted() && !sent {
 			if err := v.checkReceipt(name); err != nil {
 				return err
 			}
 		}
 		return v.goTo(v.Link("/drafts/" + name + "/done"))
-	case v.desk.exists(name + extPending):
+	case v.desk.folder().IsPending(name):
 		return v.sendAgain(name)
 	}
 	f, err := v.open(name, atOnce)
@@ -237,7 +238,7 @@ func (v *visit) check() error {
 	if v.r.PostForm.Has("kept") {
 		return f.markKept(v.r.PostFormValue("kept") == "yes")
 	}
-	if v.posted() && f.IsKept() { // The page is older than the mark.
+	if v.posted() && f.IsFilingsOnly() { // The page is older than the mark.
 		return v.goTo(f.Link("/check"))
 	}
 	p, status := f.newCheckPage(), http.StatusOK
@@ -247,7 +248,7 @@ func (v *visit) check() error {
 	if f.isReadyImport() { // Signed like this, its rows would count as incomplete.
 		return v.goTo(f.Link("/table"))
 	}
-	if p.findProblems(); p.Problems == nil && v.Offline() == nil && f.row == "" && !f.IsKept() {
+	if p.findProblems(); p.Problems == nil && v.Offline() == nil && f.row == "" && !f.IsFilingsOnly() {
 		p.Signing = v.signing(f.seal())
 	}
 	if v.posted() {
@@ -307,7 +308,7 @@ func (p *checkPage) describe() error {
 func (p *checkPage) title() words.Phrase {
 	weakened := len(slices.DeleteFunc(slices.Clone(p.Effects), func(e effect) bool { return e.Effect != changes.Weakens }))
 	switch {
-	case p.IsKept():
+	case p.IsFilingsOnly():
 		return p.Say("desk.kept")
 	case p.Problems != nil:
 		return p.Say("desk.check.problems", "n", len(p.Problems))

@@ -25,7 +25,7 @@ type colleaguePage struct {
 // askColleague gives the open questions of a draft as a workbook, in the city's language.
 func (v *visit) askColleague() error {
 	name := v.r.PathValue("name")
-	if v.desk.isSigned(name) {
+	if v.desk.folder().IsSigned(name) {
 		return v.goTo(v.Link("/drafts/" + name + "/check"))
 	}
 	ws := v.desk.opts.Workspace

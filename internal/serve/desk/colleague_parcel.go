@@ -5,11 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"os"
 	"path"
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/lazy"
@@ -41,15 +41,12 @@ func shortHash(data []byte) string { return fmt.Sprintf("%.8x", sha256.Sum256(da
 func (p parcel) path(name string) string { return path.Join(parcelFolder, p.id, name) }
 
 func (p parcel) write(name string, content []byte) error {
-	if err := os.MkdirAll(p.desk.path(p.path("")), 0o750); err != nil {
-		return diskError{err}
-	}
-	return p.desk.writeFile(p.path(name), content)
+	return p.desk.folder().Write(p.path(name), content)
 }
 
 // names returns what the workbook was called, and the names of the files that came with it.
 func (p parcel) names() (workbook string, documents []string) {
-	text, _ := p.desk.readFile(p.path("names"), formRoom) // They are only shown.
+	text, _ := p.desk.folder().Read(p.path("names"), formRoom) // They are only shown.
 	all := strings.Split(string(text), "\n")
 	return all[0], all[1:]
 }
@@ -68,14 +65,14 @@ func (p parcel) open() (*questionnaire.Returned, error) {
 	if !parcelID.MatchString(p.id) {
 		return nil, errNotFound
 	}
-	content, err := p.desk.readFile(p.path("workbook"), importer.MaxInput)
+	content, err := p.desk.folder().Read(p.path("workbook"), importer.MaxInput)
 	if err != nil {
 		return nil, err
 	}
 	return questionnaire.Read(content)
 }
 
-func (p parcel) remove() error { return os.RemoveAll(p.desk.path(p.path(""))) }
+func (p parcel) remove() error { return p.desk.folder().Remove(p.path("")) }
 
 // baseName returns a document's name without the quotes and folders that come with a pasted path.
 func baseName(name string) string {
@@ -106,7 +103,7 @@ func (p parcel) document(name string) (content []byte, sentAs, ext string) {
 			if sentAs = baseName(name); lacksExt {
 				sentAs += ext
 			}
-			if found, err := p.desk.readFile(p.path(documentHash(sentAs)+ext), declaration.MaxFile); err == nil {
+			if found, err := p.desk.folder().Read(p.path(documentHash(sentAs)+ext), declaration.MaxFile); err == nil {
 				return found, sentAs, ext
 			}
 		}
@@ -116,7 +113,7 @@ func (p parcel) document(name string) (content []byte, sentAs, ext string) {
 
 // returnedLinks lists the workbooks that have come back for a draft, except one.
 func (v *visit) returnedLinks(draft, except string) (links []link) {
-	entries, _ := os.ReadDir(v.desk.path(parcelFolder)) // Mostly there is no such folder.
+	entries, _ := v.desk.folder().List(parcelFolder) // Mostly there is no such folder.
 	for _, e := range entries {
 		if strings.HasPrefix(e.Name(), shortHash([]byte(draft))) && e.Name() != except {
 			name, _ := parcel{v.desk, e.Name()}.names()
@@ -156,7 +153,7 @@ func (v *visit) takeAnswers(files []upload) (taken bool, err error) {
 		switch {
 		case errors.Is(err, questionnaire.ErrNoWorkbook):
 			return refuse("colleague.error.format", u.name)
-		case errors.Is(err, questionnaire.ErrNoCodes), errors.Is(err, questionnaire.ErrMixed), err == nil && !isDraftName(r.Draft):
+		case errors.Is(err, questionnaire.ErrNoCodes), errors.Is(err, questionnaire.ErrMixed), err == nil && !workspace.IsDraftName(r.Draft):
 			return refuse("colleague.error.codes", u.name)
 		case err != nil:
 			return true, err
@@ -178,7 +175,7 @@ func (v *visit) takeAnswers(files []upload) (taken bool, err error) {
 func (p parcel) keep(book upload, documents []upload) error {
 	_, names := p.names()
 	for _, u := range documents {
-		if err := p.keepDocument(u.name, u); errors.As(err, new(diskError)) {
+		if err := p.keepDocument(u.name, u); errors.As(err, new(workspace.WriteError)) {
 			return err
 		}
 		names = append(names, u.name)

@@ -6,12 +6,12 @@ import (
 	"io/fs"
 	"maps"
 	"net/http"
-	"os"
 	"path"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/interview"
 	"github.com/cityproof/cityproof/internal/register/questionnaire"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -85,7 +85,7 @@ func (r *review) hasLines(verdicts ...string) bool {
 // returnedWorkbook shows what a workbook would do to a draft, and does it.
 func (v *visit) returnedWorkbook() (err error) {
 	r := &review{visit: v, parcel: parcel{v.desk, v.r.PathValue("id")}, draft: v.r.PathValue("name")}
-	if !isDraftName(r.draft) {
+	if !workspace.IsDraftName(r.draft) {
 		return errNotFound
 	}
 	if r.book, err = r.parcel.open(); err != nil {
@@ -101,7 +101,7 @@ func (v *visit) returnedWorkbook() (err error) {
 		}
 		return v.goTo(v.Link("/"))
 	case v.r.PostForm.Has("restore") && r.isRestorable():
-		if err := os.Rename(v.desk.path(r.draft+extDiscarded), v.desk.path(r.draft+extDraft)); err != nil {
+		if err := v.desk.folder().Rename(r.draft+workspace.ExtDiscarded, r.draft+workspace.ExtDraft); err != nil {
 			return err
 		}
 		return v.goTo(r.address(r.draft))
@@ -144,7 +144,7 @@ func (r *review) explain(line *answerLine) {
 }
 
 func (r *review) isRestorable() bool {
-	return r.desk.exists(r.draft+extDiscarded) && !r.desk.exists(r.draft+extDraft)
+	return r.desk.folder().Exists(r.draft+workspace.ExtDiscarded) && !r.desk.folder().Exists(r.draft+workspace.ExtDraft)
 }
 
 // preview shows all that the workbook can do: hidden cells are used, and the colleague wins.
@@ -206,7 +206,7 @@ func (r *review) save() (err error) {
 	var written []string
 	for _, name := range r.attached {
 		if a := r.documents[name]; err == nil && !slices.Contains(written, a.saveAs) {
-			written, err = append(written, a.saveAs), r.desk.writeFile(a.saveAs, a.content)
+			written, err = append(written, a.saveAs), r.desk.folder().Write(a.saveAs, a.content)
 		}
 	}
 	if err == nil && r.CanTake() {
@@ -214,7 +214,7 @@ func (r *review) save() (err error) {
 	}
 	for _, name := range written {
 		if err != nil {
-			_ = os.Remove(r.desk.path(name)) // The first error says more.
+			_ = r.desk.folder().Remove(name) // The first error says more.
 		}
 	}
 	return err
@@ -268,12 +268,12 @@ func (r *review) apply(useHidden bool, prefers func(choice string) bool) error {
 
 func (r *review) openDraft() (err error) {
 	r.file, r.Restorable = nil, r.isRestorable() && !changeName.MatchString(r.draft)
-	if r.desk.isSigned(r.draft) {
+	if r.desk.folder().IsSigned(r.draft) {
 		r.Warnings = append(r.Warnings, r.Say("colleague.signed"))
 		return nil
 	}
 	f, err := r.openIn(r.book.Language, r.draft, "")
-	if errors.Is(err, fs.ErrNotExist) && !r.desk.exists(r.draft+extDraft) {
+	if errors.Is(err, fs.ErrNotExist) && !r.desk.folder().Exists(r.draft+workspace.ExtDraft) {
 		r.Warnings = append(r.Warnings, r.Say("colleague.gone"))
 		return nil
 	}
@@ -292,7 +292,7 @@ func (r *review) document(name string) (saveAs string, content []byte) {
 		a.content, a.sentAs, ext = r.parcel.document(name)
 		others := slices.Collect(maps.Values(r.documents))
 		a.saveAs = interview.Nickname(strings.TrimSuffix(a.sentAs, path.Ext(a.sentAs)), "", func(stem string) bool {
-			return r.desk.exists(stem+ext) || slices.ContainsFunc(others, func(o attachment) bool { return o.saveAs == stem+ext })
+			return r.desk.folder().Exists(stem+ext) || slices.ContainsFunc(others, func(o attachment) bool { return o.saveAs == stem+ext })
 		}) + ext
 		r.documents[name] = a
 	}
@@ -376,10 +376,9 @@ func (r *review) homesOf(systems []*questionnaire.System) (links []link) {
 			links = append(links, link{r.Say("colleague.use.change", "name", city.Name(record.Body, r.Language)), r.address(draft)})
 		}
 	}
-	entries, _ := os.ReadDir(r.desk.opts.Folder) // The draft was looked for there already.
-	for _, e := range entries {
-		name, isDraft := strings.CutSuffix(e.Name(), extDraft)
-		if !isDraft || name == r.draft || changeName.MatchString(name) || r.desk.isSigned(name) {
+	names, _ := r.desk.folder().Unpublished() // The draft was looked for there already.
+	for _, name := range names {
+		if name == r.draft || changeName.MatchString(name) || r.desk.folder().IsSigned(name) {
 			continue
 		}
 		f, err := r.openRow(name, "", whileWriting, true)

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/office/tables"
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/coordinates"
 	"github.com/cityproof/cityproof/internal/register/mapping"
@@ -24,19 +26,19 @@ func (v *visit) columns() error {
 	if !v.posted() {
 		p := v.newColumnsPage(s)
 		if v.r.FormValue("account") != "" && p.result != nil {
-			return v.sendAccounts(stemOf(s.name), []*account{p.result.account})
+			return v.sendAccounts(workspace.NameOf(s.Name), []*account{p.result.account})
 		}
 		return p.show(http.StatusOK)
 	}
 	isProgram := !form.Has("shown") // It sends only case and column, and reads no account.
 	switch {
-	case isProgram && (s.in.Table == nil || len(form["column"]) != len(s.in.Table.Columns)):
+	case isProgram && (s.In.Table == nil || len(form["column"]) != len(s.In.Table.Columns)):
 		return v.goTo(v.Link("/bring"))
 	case !isProgram && form.Get("form") != s.layout():
 		v.Trouble = &trouble{Text: v.Say("desk.columns.stale")}
 		return v.newColumnsPage(s).show(http.StatusConflict)
 	case isProgram && s.target == nil && slices.Contains(form["column"], string(mapping.Name)):
-		s.in.Mapping.Rows = mapping.Systems
+		s.In.Mapping.Rows = mapping.Systems
 	}
 	s.isSettled = false
 	if err := v.takeChoices(s, isProgram); err != nil {
@@ -61,15 +63,15 @@ func (v *visit) columns() error {
 
 // takeChoices changes the sheet's mapping as the form says.
 func (v *visit) takeChoices(s *sheet, isProgram bool) error {
-	form, m := v.r.PostForm, s.in.Mapping.Clone()
-	m.Type, s.typesDiffer = typeNamed(form.Get("case")), form.Get("case") == mixedCase
+	form, m := v.r.PostForm, s.In.Mapping.Clone()
+	m.Type, s.TypesDiffer = typeNamed(form.Get("case")), form.Get("case") == mixedCase
 	m.Name = strings.TrimSpace(form.Get("name"))
 	s.replace = form.Has("replace")
 	edits := map[string]mapping.Field{}
-	if s.in.Table != nil && len(form["column"]) == len(s.in.Table.Columns) {
-		for i, c := range s.in.Table.Columns {
-			if f := fieldNamed(form["column"][i]); m.Column(c.Head) != nil && (f != m.Column(c.Head).To || isProgram) {
-				edits[c.Head], s.edits[c.Head] = f, f
+	if s.In.Table != nil && len(form["column"]) == len(s.In.Table.Columns) {
+		for i, c := range s.In.Table.Columns {
+			if f := tables.FieldNamed(form["column"][i]); m.Column(c.Head) != nil && (f != m.Column(c.Head).To || isProgram) {
+				edits[c.Head], s.Edits[c.Head] = f, f
 			}
 		}
 	}
@@ -77,19 +79,19 @@ func (v *visit) takeChoices(s *sheet, isProgram bool) error {
 		if err := v.takeDetails(s, m); err != nil {
 			return err
 		}
-		if v.takeReading(s, m) || s.in.Table == nil {
-			return v.read(s, m)
+		if v.takeReading(s, m) || s.In.Table == nil {
+			return s.Read(m)
 		}
 	}
-	give(m, edits)
-	s.ownersSaid = s.ownersSaid && m.Own != nil
-	v.guess(s, m)
+	tables.Give(m, edits)
+	s.OwnersSaid = s.OwnersSaid && m.Own != nil
+	s.Guess(m)
 	return nil
 }
 
 // takeReading takes the settings after which the file must be read again, and reports whether one has changed.
 func (v *visit) takeReading(s *sheet, m *mapping.Mapping) bool {
-	form, t := v.r.PostForm, s.in.Table
+	form, t := v.r.PostForm, s.In.Table
 	if t == nil {
 		return false
 	}
@@ -106,7 +108,7 @@ func (v *visit) takeReading(s *sheet, m *mapping.Mapping) bool {
 	}
 	if rows := mapping.Rows(form.Get("rows")); s.target == nil && rows != m.Rows && (rows == mapping.Systems || rows == mapping.Places) {
 		m.Rows = rows
-		clear(s.edits) // A head means something else for a place than for a system.
+		clear(s.Edits) // A head means something else for a place than for a system.
 	}
 	m.Hidden = form.Has("hidden")
 	return m.Header != was.Header || m.Sheet != was.Sheet || m.Encoding != was.Encoding || m.Rows != was.Rows || m.Hidden != was.Hidden
@@ -142,9 +144,9 @@ func (v *visit) takeDetails(s *sheet, m *mapping.Mapping) error {
 			}
 		}
 	}
-	for _, q := range s.in.Questions {
+	for _, q := range s.In.Questions {
 		switch answer := form.Get(questionName(q)); {
-		case hasReading(q, answer):
+		case tables.HasReading(q, answer):
 			m.Answer(q, answer)
 		case q.Setting == mapping.Coordinates && answer != "":
 			if err := setSystem(m, answer); err != nil {
@@ -153,7 +155,7 @@ func (v *visit) takeDetails(s *sheet, m *mapping.Mapping) error {
 		}
 	}
 	if form.Has("only") {
-		s.only = form.Get("only")
+		s.Options.Only = form.Get("only")
 	}
 	return v.takeOwners(s, m)
 }
@@ -177,9 +179,9 @@ func (v *visit) takeOwners(s *sheet, m *mapping.Mapping) error {
 	if ticked[noOwner] && len(ticked) > 1 {
 		return errors.New(v.Text("desk.wrong.none"))
 	}
-	s.ownersSaid = len(ticked) > 0
+	s.OwnersSaid = len(ticked) > 0
 	m.Own = []string{}
-	for i, name := range s.owners() {
+	for i, name := range s.Owners() {
 		if ticked[allOwners] || ticked[strconv.Itoa(i)] {
 			m.Own = append(m.Own, name)
 		}

@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/coordinates"
 	"github.com/cityproof/cityproof/internal/register/importer"
@@ -78,18 +79,18 @@ type valueList struct {
 // behind the browser's back button can't give its answers to other columns or owners.
 func (s *sheet) layout() string {
 	var columns []table.Column
-	if s.in.Table != nil {
-		columns = s.in.Table.Columns
+	if s.In.Table != nil {
+		columns = s.In.Table.Columns
 	}
-	return sealOf(fmt.Append(nil, s.id, columns, s.in.Mapping.Rows, s.owners()))
+	return sealOf(fmt.Append(nil, s.id, columns, s.In.Mapping.Rows, s.Owners()))
 }
 
 func (v *visit) newColumnsPage(s *sheet) *columnsPage {
-	p := &columnsPage{visit: v, sheet: s, File: s.name, Form: s.layout()}
-	for _, q := range s.in.Questions {
+	p := &columnsPage{visit: v, sheet: s, File: s.Name, Form: s.layout()}
+	for _, q := range s.In.Questions {
 		p.Asks = append(p.Asks, p.question(q))
 	}
-	if s.in.Table != nil {
+	if s.In.Table != nil {
 		p.addRows()
 		p.addAsks()
 		p.addSettings()
@@ -105,7 +106,7 @@ func (v *visit) newColumnsPage(s *sheet) *columnsPage {
 		}
 		p.Shown = sealOf(fmt.Append(nil, p.Form, unknown, p.result.account.gist()))
 	}
-	if s.in.Table != nil && s.target == nil && s.in.Mapping.Type == "" && !s.in.Mapping.Has(mapping.Type) && !s.in.IsRegister() && !s.isMixed() {
+	if s.In.Table != nil && s.target == nil && s.In.Mapping.Type == "" && !s.In.Mapping.Has(mapping.Type) && !s.In.IsRegister() && !s.IsMixed() {
 		// This comes last, because the account does not depend on it.
 		p.Asks[slices.IndexFunc(p.Asks, func(ask *setting) bool { return ask.Name == "case" })].Needed = true
 		p.Lacks = cmp.Or(p.Lacks, &trouble{Text: v.Say("desk.columns.open")})
@@ -121,7 +122,7 @@ func (p *columnsPage) settle() *trouble {
 	var err error
 	p.result, err = p.apply(p.sheet)
 	switch {
-	case errors.Is(err, importer.ErrNoKnownColumn) && p.sheet.in.Mapping.Rows == mapping.Places:
+	case errors.Is(err, importer.ErrNoKnownColumn) && p.sheet.In.Mapping.Rows == mapping.Places:
 		return &trouble{Text: p.Say("desk.columns.missing.places")}
 	case errors.Is(err, importer.ErrNoKnownColumn):
 		return &trouble{Text: p.Say("desk.columns.missing")}
@@ -136,7 +137,7 @@ func (p *columnsPage) settle() *trouble {
 
 func (p *columnsPage) show(status int) error {
 	title := p.Say("desk.columns.how")
-	if t := p.sheet.in.Table; t != nil {
+	if t := p.sheet.In.Table; t != nil {
 		title = p.Say("desk.columns", "n", len(t.Rows))
 	}
 	if p.Account != nil && !p.isUpdate() {
@@ -148,7 +149,7 @@ func (p *columnsPage) show(status int) error {
 // DoubtsReading reports whether the officer should look at how the file was read: its columns give
 // no draft, it is read by a guess that only a person can check, or she is correcting it.
 func (p *columnsPage) DoubtsReading() bool {
-	in := p.sheet.in
+	in := p.sheet.In
 	return p.result == nil || p.r.PostForm.Has("again") || p.Trouble != nil || in.Mapping.Rows == mapping.Places || in.Mapping.Coordinates != ""
 }
 
@@ -162,7 +163,7 @@ const maxCell = 90
 
 func (p *columnsPage) addRows() {
 	const most = 5
-	t := p.sheet.in.Table
+	t := p.sheet.In.Table
 	for _, c := range t.Columns {
 		p.Heads = append(p.Heads, canonical.Clip(c.Head, maxCell))
 	}
@@ -174,7 +175,7 @@ func (p *columnsPage) addRows() {
 		p.Rows = append(p.Rows, shown)
 	}
 	for _, f := range importer.Formats() {
-		if p.sheet.in.IsRegister() && f.Name == p.sheet.in.Format {
+		if p.sheet.In.IsRegister() && f.Name == p.sheet.In.Format {
 			p.Register = f.Title
 		}
 	}
@@ -219,11 +220,11 @@ func or(first, second words.Phrase) words.Phrase {
 
 // addAsks adds what no file can say: what its rows are about, whose they are, and whether to use what it hides.
 func (p *columnsPage) addAsks() {
-	s, m := p.sheet, p.sheet.in.Mapping
+	s, m := p.sheet, p.sheet.In.Mapping
 	if s.target == nil {
 		kinds := &setting{Kind: "menu", Name: "case", Label: p.Say("desk.columns.case"), Choices: []choice{{}}}
 		if m.Rows != mapping.Places {
-			kinds.Choices = append(kinds.Choices, choice{Value: mixedCase, Label: p.Say("desk.columns.case.mixed"), Chosen: s.isMixed()})
+			kinds.Choices = append(kinds.Choices, choice{Value: mixedCase, Label: p.Say("desk.columns.case.mixed"), Chosen: s.IsMixed()})
 		}
 		for _, term := range mapping.Type.Terms() {
 			kinds.Choices = append(kinds.Choices, choice{Value: cmp.Or(caseNames[term], term), Label: p.termLabel(mapping.Type, term), Chosen: term == m.Type})
@@ -239,16 +240,16 @@ func (p *columnsPage) addAsks() {
 	if s.target != nil && s.target.places > 0 {
 		p.Asks = append(p.Asks, p.replacing())
 	}
-	if all := s.organisations(); len(all) > 1 { // A city must not declare others' systems as its own.
-		only := &setting{Kind: "menu", Name: "only", Label: p.Say("desk.bring.only"), Choices: []choice{{}}, Needed: s.only == ""}
+	if all := s.Organisations(); len(all) > 1 { // A city must not declare others' systems as its own.
+		only := &setting{Kind: "menu", Name: "only", Label: p.Say("desk.bring.only"), Choices: []choice{{}}, Needed: s.Options.Only == ""}
 		for _, o := range all {
 			if o.Name != "" {
-				only.Choices = append(only.Choices, choice{Value: o.Name, Label: words.Own(fmt.Sprintf("%s (%d)", o.Name, o.Rows), ""), Chosen: o.Name == s.only})
+				only.Choices = append(only.Choices, choice{Value: o.Name, Label: words.Own(fmt.Sprintf("%s (%d)", o.Name, o.Rows), ""), Chosen: o.Name == s.Options.Only})
 			}
 		}
 		p.Asks = append(p.Asks, only)
 	}
-	if owners := s.owners(); owners != nil {
+	if owners := s.Owners(); owners != nil {
 		p.Asks = append(p.Asks, p.owners(owners))
 	}
 	if hidden := p.hidden(); hidden != nil || m.Hidden {
@@ -260,26 +261,26 @@ func (p *columnsPage) addAsks() {
 func (p *columnsPage) owners(all []string) *setting {
 	const most = 1000 // Each is a field of the form, and a form has at most 10,000.
 	own := map[string]bool{}
-	for _, name := range p.sheet.in.Mapping.Own {
+	for _, name := range p.sheet.In.Mapping.Own {
 		own[name] = true
 	}
 	isAll := !slices.ContainsFunc(all, func(name string) bool { return !own[name] })
 	isNone := !slices.ContainsFunc(all, func(name string) bool { return own[name] })
-	s := &setting{Kind: "checkbox", Name: "own", Label: p.Say("desk.ask.owners"), Hint: p.Say("desk.ask.owners.hint"), Needed: isNone && !p.sheet.ownersSaid}
+	s := &setting{Kind: "checkbox", Name: "own", Label: p.Say("desk.ask.owners"), Hint: p.Say("desk.ask.owners.hint"), Needed: isNone && !p.sheet.OwnersSaid}
 	if len(all) > 1 {
 		s.Choices = []choice{{Value: allOwners, Label: p.Say("desk.ask.owners.all"), Chosen: isAll}}
 	}
 	for i, name := range all[:min(len(all), most)] {
 		s.Choices = append(s.Choices, choice{Value: strconv.Itoa(i), Label: words.Own(canonical.Clip(name, 2*maxCell), ""), Chosen: own[name] && (!isAll || len(all) == 1)})
 	}
-	s.Choices = append(s.Choices, choice{Value: noOwner, Label: p.Say("desk.option.none"), Chosen: isNone && p.sheet.ownersSaid})
+	s.Choices = append(s.Choices, choice{Value: noOwner, Label: p.Say("desk.option.none"), Chosen: isNone && p.sheet.OwnersSaid})
 	return s
 }
 
 // hidden names the hidden rows, columns and sheets, or returns nil.
 func (p *columnsPage) hidden() words.Phrase {
 	const most = 20
-	t := p.sheet.in.Table
+	t := p.sheet.In.Table
 	var all []words.Phrase
 	for _, s := range t.Sheets {
 		if s.Hidden {
@@ -318,7 +319,7 @@ func sheetsOf(t *table.Table) string {
 
 // addSettings shows how the file was read.
 func (p *columnsPage) addSettings() {
-	s, t, m := p.sheet, p.sheet.in.Table, p.sheet.in.Mapping
+	s, t, m := p.sheet, p.sheet.In.Table, p.sheet.In.Mapping
 	add := func(name, chosen string, values []string, label func(string) words.Phrase) *setting {
 		out := &setting{Kind: "menu", Name: name, Label: p.Say("desk.setting." + name)}
 		if !slices.Contains(values, chosen) {
@@ -332,9 +333,9 @@ func (p *columnsPage) addSettings() {
 	}
 	asIs := func(value string) words.Phrase { return words.Own(value, "") }
 	isAsked := func(settings ...mapping.Setting) bool {
-		return slices.ContainsFunc(s.in.Questions, func(q mapping.Question) bool { return slices.Contains(settings, q.Setting) })
+		return slices.ContainsFunc(s.In.Questions, func(q mapping.Question) bool { return slices.Contains(settings, q.Setting) })
 	}
-	if s.target == nil && !s.in.IsRegister() {
+	if s.target == nil && !s.In.IsRegister() {
 		add("rows", string(m.Rows), []string{string(mapping.Systems), string(mapping.Places)}, func(v string) words.Phrase { return p.Say("desk.setting.rows." + v) })
 	}
 	if len(t.Sheets) > 1 || t.HeaderRow > 0 && len(t.Sheets) > 0 {
@@ -387,8 +388,8 @@ func encodingLabel(name string) words.Phrase {
 // firstPlace says where the first row with coordinates lies, or returns nil.
 func (p *columnsPage) firstPlace() words.Phrase {
 	const most = 100
-	t := p.sheet.in.Table
-	l, err := p.sheet.in.Mapping.Locator(t)
+	t := p.sheet.In.Table
+	l, err := p.sheet.In.Mapping.Locator(t)
 	for i := 0; err == nil && l != nil && i < min(len(t.Rows), most); i++ {
 		if points, _, err := l.Read(t.Rows[i]); err == nil {
 			return p.Say("desk.setting.coordinates.hint", "place", words.Own(points[0].String(), "en"))
@@ -398,9 +399,9 @@ func (p *columnsPage) firstPlace() words.Phrase {
 }
 
 func (p *columnsPage) addColumns() {
-	t, menus := p.sheet.in.Table, map[mapping.Field]template.HTML{}
+	t, menus := p.sheet.In.Table, map[mapping.Field]template.HTML{}
 	for i, head := range t.Columns {
-		c := cmp.Or(p.sheet.in.Mapping.Column(head.Head), &mapping.Column{To: mapping.Unused})
+		c := cmp.Or(p.sheet.In.Mapping.Column(head.Head), &mapping.Column{To: mapping.Unused})
 		if menus[c.To] == "" {
 			menus[c.To] = p.meanings(c.To)
 		}
@@ -466,7 +467,7 @@ func (v *visit) termLabel(f mapping.Field, term string) words.Phrase {
 // fieldLabel names what a column can fill: by the desk's own words, or else by those of the schema.
 func (v *visit) fieldLabel(f mapping.Field) words.Phrase {
 	path := f.Descriptors()
-	switch id := "desk.column." + columnName(f); {
+	switch id := "desk.column." + tables.ColumnName(f); {
 	case f == mapping.Unused || f == "":
 		return v.Say("desk.columns.leave")
 	case v.Has(id) || path == nil:
@@ -480,11 +481,11 @@ func (v *visit) fieldLabel(f mapping.Field) words.Phrase {
 // meanings returns the options of a column's menu, in groups.
 func (p *columnsPage) meanings(chosen mapping.Field) template.HTML {
 	order := []string{"system", "place", "data", "other"}
-	if p.sheet.in.Mapping.Rows == mapping.Places {
+	if p.sheet.In.Mapping.Rows == mapping.Places {
 		order[0], order[1] = order[1], order[0]
 	}
 	groups := map[string][]choice{}
-	for _, f := range p.sheet.fields() {
+	for _, f := range p.sheet.Fields() {
 		group := "system"
 		switch {
 		case f == mapping.Note && f != chosen: // Only a shipped mapping says what a note is about.
@@ -498,7 +499,7 @@ func (p *columnsPage) meanings(chosen mapping.Field) template.HTML {
 		case f.Path() == "":
 			group = "other"
 		}
-		groups[group] = append(groups[group], choice{Value: columnName(f), Label: p.fieldLabel(f), Chosen: f == chosen})
+		groups[group] = append(groups[group], choice{Value: tables.ColumnName(f), Label: p.fieldLabel(f), Chosen: f == chosen})
 	}
 	out := string(optionsOf(groups[""]))
 	for _, group := range order {

@@ -1,7 +1,6 @@
 package desk
 
 import (
-	"cmp"
 	"context"
 	"crypto/ed25519"
 	"crypto/rand"
@@ -9,7 +8,6 @@ import (
 	"crypto/subtle"
 	"fmt"
 	"net/http"
-	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -22,7 +20,6 @@ import (
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/interview"
-	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/streetmap"
@@ -114,20 +111,12 @@ type known struct {
 // load reads the newest revision of each of the city's records, the oldest first.
 func (k *known) load(ctx context.Context, node *client.Client) error {
 	k.officers = append([]ed25519.PublicKey{}, node.Known().Publishers...) // nil would stand for any key
-	var all []*client.Record
-	err := node.List(ctx, "", true, func(r *client.Record) error {
-		all = append(all, r)
-		return nil
-	})
+	city, err := office.ReadCity(ctx, node, nil)
 	if err != nil {
 		return err
 	}
-	slices.SortFunc(all, func(a, b *client.Record) int { return cmp.Compare(a.Index, b.Index) })
-	k.city, k.records = node.Known().City, nil
-	k.owned = map[declaration.Subject]bool{}
-	for _, r := range all {
-		record := publication.Record{Statement: r.Statement, Body: r.Body}
-		k.records = append(k.records, interview.Record{Record: record, Leaf: r.Hash, Index: r.Index})
+	k.city, k.records, k.owned = node.Known().City, city.Records, map[declaration.Subject]bool{}
+	for _, r := range k.records {
 		if r.Statement.Revision == 1 { // That saves asking the node about each row of an import.
 			k.owned[r.Statement.Subject] = changes.Owns(r.Statement)
 		}
@@ -288,11 +277,8 @@ func (v *visit) attachment(sum [sha256.Size]byte) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(v.r.Context(), nodePatience)
 	defer cancel()
 	var content []byte
-	err := v.desk.read(ctx, func(node *client.Client) error {
-		files, err := node.Files()
-		if err == nil {
-			content, err = files.Attachment(ctx, sum)
-		}
+	err := v.desk.read(ctx, func(node *client.Client) (err error) {
+		content, err = office.NewHistory(ctx, node).Attachment(sum)
 		return err
 	})
 	if err == nil {

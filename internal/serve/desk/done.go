@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -19,10 +20,10 @@ type donePage struct {
 
 func (v *visit) done() error {
 	name := v.r.PathValue("name")
-	if !isDraftName(name) || !v.desk.isPublished(name) {
+	if !workspace.IsDraftName(name) || !v.desk.folder().IsPublished(name) {
 		return errNotFound
 	}
-	content, err := v.desk.ReadFile(name + extReceipt)
+	content, err := v.desk.folder().ReadFile(name + workspace.ExtReceipt)
 	if err != nil {
 		return err
 	}

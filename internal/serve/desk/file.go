@@ -6,31 +6,15 @@ import (
 	"fmt"
 	"io/fs"
 	"net/http"
-	"os"
-	"path/filepath"
 	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/ledger/durable"
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/interview"
-	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
-)
-
-// Files in the folder. The command writes the same receipts and pending files.
-const (
-	extDraft     = ".yaml"
-	extReceipt   = ".receipt"
-	extPending   = ".pending"
-	extAccount   = ".account"        // see account; only the desk knows it
-	extKept      = ".filings-only"   // an empty file; see file.IsKept
-	extOriginal  = ".yaml.original"  // a file with comments, before the desk first rewrote it
-	extDiscarded = ".yaml.discarded" // a draft that was thrown away
 )
 
 // file is a draft's file while a request works on it.
@@ -49,64 +33,13 @@ type file struct {
 // changeName matches the name of a file that changes a published record. So the desk knows the record before anything is changed.
 var changeName = regexp.MustCompile(`^change-([a-z]{3})-([0-9]+)(-[0-9]+)?$`)
 
-func (d *Desk) path(name string) string { return filepath.Join(d.opts.Folder, name) }
-
-func (d *Desk) exists(name string) bool {
-	_, err := os.Lstat(d.path(name))
-	return err == nil
-}
-
-// ReadFile implements shorthand.Files. It reads nothing outside the folder.
-func (d *Desk) ReadFile(name string) ([]byte, error) {
-	return d.readFile(name, importer.MaxInput) // A table of sites is the largest file that a draft may name.
-}
-
-// Size implements shorthand.SizedFiles.
-func (d *Desk) Size(name string) (int64, error) {
-	root, err := os.OpenRoot(d.opts.Folder)
-	if err != nil {
-		return 0, err
-	}
-	defer func() { _ = root.Close() }() // only read
-	info, err := root.Stat(filepath.FromSlash(name))
-	if err != nil {
-		return 0, err
-	}
-	return info.Size(), nil
-}
-
-func (d *Desk) readFile(name string, limit int64) ([]byte, error) {
-	f, err := os.OpenInRoot(d.opts.Folder, filepath.FromSlash(name))
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = f.Close() }() // only read
-	return userfile.ReadFrom(f, name, userfile.Exactly(limit))
-}
-
-func (d *Desk) writeFile(name string, content []byte) error {
-	mode := fs.FileMode(0o644)
-	if bytes.Contains(content, []byte("withheld:")) { // The file may contain the withheld value.
-		mode = 0o600
-	}
-	if err := durable.WriteFile(d.path(name), content, mode); err != nil {
-		return diskError{err}
-	}
-	return nil
-}
-
-// diskError says that a file could not be written.
-type diskError struct{ error }
-
-func (e diskError) Unwrap() error { return e.error }
-
 // errChanged says that a draft is no longer the one that a page was about.
 var errChanged = errors.New("the draft has changed")
 
 // saveTrouble says why a draft was not saved, and returns the status of the page. Only a fault of the
 // disk is the desk's own.
 func (v *visit) saveTrouble(err error) (*trouble, int) {
-	if _, ok := errors.AsType[diskError](err); ok {
+	if _, ok := errors.AsType[workspace.WriteError](err); ok {
 		return v.troubleOf("desk.error.unsaved", err), http.StatusInternalServerError
 	}
 	if errors.Is(err, errChanged) {
@@ -115,24 +48,11 @@ func (v *visit) saveTrouble(err error) (*trouble, int) {
 	return v.troubleOf("desk.error.unfit", err), http.StatusUnprocessableEntity
 }
 
-func (d *Desk) isPublished(name string) bool {
-	return d.exists(name+extReceipt) && !d.exists(name+extPending)
-}
-
-func (d *Desk) isSigned(name string) bool {
-	return isDraftName(name) && (d.exists(name+extReceipt) || d.exists(name+extPending))
-}
-
-func isDraftName(name string) bool {
-	return filepath.IsLocal(name) && !strings.ContainsAny(name, `/\`) && !strings.HasPrefix(name, ".") &&
-		name+extDraft != shorthand.WorkspaceFile && !strings.HasSuffix(name+extDraft, mapping.Suffix)
-}
-
 // freeName returns a name for a new file that no file and no published record has.
 func (v *visit) freeName(city *interview.City, name string) string {
 	return interview.Nickname(name, "", func(n string) bool {
-		return !isDraftName(n) || changeName.MatchString(n) || v.desk.exists(n+extDraft) || v.desk.exists(n+extReceipt) ||
-			v.desk.exists(n+extAccount) || v.desk.exists(n+extKept) || city.Find(n) != nil
+		return !workspace.IsDraftName(n) || changeName.MatchString(n) || v.desk.folder().Exists(n+workspace.ExtDraft) || v.desk.folder().Exists(n+workspace.ExtReceipt) ||
+			v.desk.folder().Exists(n+workspace.ExtAccount) || v.desk.folder().IsFilingsOnly(n) || city.Find(n) != nil
 	})
 }
 
@@ -144,18 +64,18 @@ func (v *visit) open(name string, age time.Duration) (*file, error) {
 // openRow is like open for a row, or for the whole file if row is "". Unless mustBeParsed is set, it
 // may return a table as the last request left it.
 func (v *visit) openRow(name, row string, age time.Duration, mustBeParsed bool) (f *file, err error) {
-	if !isDraftName(name) {
+	if !workspace.IsDraftName(name) {
 		return nil, errNotFound
 	}
 	f, changing := &file{visit: v, name: name, row: row}, ""
 	if m := changeName.FindStringSubmatch(name); m != nil {
 		changing = m[1] + "/" + m[2]
 	}
-	if f.content, err = v.desk.readFile(name+extDraft, draft.MaxSource); err != nil && (changing == "" || !errors.Is(err, fs.ErrNotExist)) {
+	if f.content, err = v.desk.folder().Read(name+workspace.ExtDraft, draft.MaxSource); err != nil && (changing == "" || !errors.Is(err, fs.ErrNotExist)) {
 		return nil, err
 	}
 	if city := v.city(age); !f.recall(city, mustBeParsed) {
-		if f.whole, err = interview.Open(city, v.Language, name+extDraft, f.content, v.desk, changing); err != nil {
+		if f.whole, err = interview.Open(city, v.Language, name+workspace.ExtDraft, f.content, v.desk.folder(), changing); err != nil {
 			return nil, err
 		}
 		f.rows = f.whole.Table()
@@ -174,7 +94,7 @@ func (v *visit) openRow(name, row string, age time.Duration, mustBeParsed bool) 
 // editing calls edit with the draft in the address. A draft that is signed can't be changed any more.
 func (v *visit) editing(edit func(*file) error) error {
 	name := v.r.PathValue("name")
-	if v.desk.isSigned(name) {
+	if v.desk.folder().IsSigned(name) {
 		return v.goTo(v.Link("/drafts/" + name + "/check"))
 	}
 	f, err := v.open(name, whileWriting)
@@ -194,13 +114,13 @@ func (f *file) save() error {
 	case err != nil || bytes.Equal(text, f.content):
 		return err
 	case len(text) == 0:
-		return os.Remove(f.desk.path(f.name + extDraft))
+		return f.desk.folder().Remove(f.name + workspace.ExtDraft)
 	}
 	if err := f.writeMade(); err != nil {
 		return err
 	}
 	city := f.whole.City()
-	drafts, err := shorthand.ParseUnfinished(f.name+extDraft, text, city.Workspace, f.desk)
+	drafts, err := shorthand.ParseUnfinished(f.name+workspace.ExtDraft, text, city.Workspace, f.desk.folder())
 	if err != nil {
 		return err
 	}
@@ -227,7 +147,7 @@ func (f *file) saveAnswers(examples interview.Table) error {
 		return err
 	}
 	if examples != nil {
-		if _, err := shorthand.ParseUnfinished(f.name+extDraft, examples.Batch().Format(), f.whole.City().Workspace, f.desk); err != nil {
+		if _, err := shorthand.ParseUnfinished(f.name+workspace.ExtDraft, examples.Batch().Format(), f.whole.City().Workspace, f.desk.folder()); err != nil {
 			return err
 		}
 	}
@@ -242,9 +162,9 @@ func (f *file) writeMade() error {
 			if made.Content == nil {
 				continue
 			}
-			there, err := f.desk.ReadFile(made.Name)
-			if errors.Is(err, fs.ErrNotExist) && isDraftName(made.Name) {
-				err = f.desk.writeFile(made.Name, made.Content)
+			there, err := f.desk.folder().ReadFile(made.Name)
+			if errors.Is(err, fs.ErrNotExist) && workspace.IsDraftName(made.Name) {
+				err = f.desk.folder().Write(made.Name, made.Content)
 			} else if err == nil && !bytes.Equal(there, made.Content) {
 				err = fmt.Errorf("the list of places would overwrite %s: move that file away", made.Name)
 			}
@@ -272,28 +192,19 @@ func (f *file) format() ([]byte, error) {
 }
 
 func (f *file) write(text []byte) error {
-	d := f.desk
-	if bytes.Contains(f.content, []byte("#")) && hasComment.Match(f.content) && !d.exists(f.name+extOriginal) {
-		if err := d.writeFile(f.name+extOriginal, f.content); err != nil {
-			return err
-		}
-	}
-	if err := d.writeFile(f.name+extDraft, text); err != nil {
+	if err := f.desk.folder().Rewrite(f.name+workspace.ExtDraft, f.content, text); err != nil {
 		return err
 	}
 	f.content = text
 	return nil
 }
 
-// hasComment matches every comment, and also a quoted text that looks like one. That costs only a needless copy.
-var hasComment = regexp.MustCompile(`(^|[\s"'\]}])#`)
-
 func (v *visit) download() error {
-	name, ext := v.r.PathValue("name"), extDraft
+	name, ext := v.r.PathValue("name"), workspace.ExtDraft
 	if v.r.FormValue("receipt") != "" {
-		ext = extReceipt
+		ext = workspace.ExtReceipt
 	}
-	if !isDraftName(name) {
+	if !workspace.IsDraftName(name) {
 		return errNotFound
 	}
 	if v.r.FormValue("account") != "" {
@@ -303,7 +214,7 @@ func (v *visit) download() error {
 		}
 		return v.sendAccounts(name, all)
 	}
-	content, err := v.desk.ReadFile(name + ext)
+	content, err := v.desk.folder().ReadFile(name + ext)
 	if err != nil {
 		return err
 	}
@@ -313,10 +224,10 @@ func (v *visit) download() error {
 // discard renames a draft, so that a wrong click loses nothing.
 func (v *visit) discard() error {
 	d, name := v.desk, v.r.PathValue("name")
-	if !isDraftName(name) || d.exists(name+extReceipt) || d.exists(name+extPending) {
+	if !workspace.IsDraftName(name) || d.folder().IsSigned(name) {
 		return errNotFound
 	}
-	if err := os.Rename(d.path(name+extDraft), d.path(name+extDiscarded)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := d.folder().Rename(name+workspace.ExtDraft, name+workspace.ExtDiscarded); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	if changeName.MatchString(name) { // The next change of the record gets the same name.
@@ -347,7 +258,7 @@ func (v *visit) changeLink(subject string) string {
 
 // changeOf returns the name of that draft.
 func (d *Desk) changeOf(subject string) string {
-	return interview.Nickname("change-"+strings.ReplaceAll(subject, "/", "-"), "", d.isPublished)
+	return interview.Nickname("change-"+strings.ReplaceAll(subject, "/", "-"), "", d.folder().IsPublished)
 }
 
 func (v *visit) withdraw() error {
@@ -362,3 +273,21 @@ func (v *visit) withdraw() error {
 		return v.goTo(f.Link("/ask/" + interview.Why))
 	})
 }
+
+// IsFilingsOnly reports whether the officer keeps the draft only for filings. The desk does not sign it then.
+func (f *file) IsFilingsOnly() bool { return f.desk.folder().IsFilingsOnly(f.name) }
+
+// CanKeep reports whether the draft can get that mark.
+func (f *file) CanKeep() bool {
+	return f.IsSaved() && f.row == "" && !f.Batch.Changes() && !f.IsFilingsOnly()
+}
+
+// markKept sets the mark, or takes it away.
+func (f *file) markKept(isKept bool) error {
+	if err := f.desk.folder().SetFilingsOnly(f.name, isKept && (f.CanKeep() || f.IsFilingsOnly())); err != nil {
+		return err
+	}
+	return f.goTo(f.Link("/check"))
+}
+
+func (d *Desk) folder() workspace.Folder { return workspace.Folder(d.opts.Folder) }

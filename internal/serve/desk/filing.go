@@ -10,8 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/ledger/durable"
-	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/filing"
 	"github.com/cityproof/cityproof/internal/register/interview"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -116,7 +114,7 @@ func (v *visit) filing() error {
 }
 
 func (p *filingPage) fill(k *filing.Kind) (err error) {
-	own, folder := p.ownRecords(p.city), office.Folder(p.desk.opts.Folder)
+	own, folder := p.ownRecords(p.city), p.desk.folder()
 	if own.Names, err = folder.Names(); err != nil {
 		return err
 	}
@@ -214,8 +212,8 @@ func (p *filingPage) saveNames() error {
 	case len(text) > filing.MaxFile:
 		return fmt.Errorf("%s would be longer than %d KiB: shorten the answers", filing.NamesFile, filing.MaxFile>>10)
 	case !bytes.Equal(text, before):
-		if err := durable.WriteFile(p.desk.path(filing.NamesFile), text, 0o600); err != nil {
-			return diskError{err}
+		if err := p.desk.folder().Write(filing.NamesFile, text); err != nil {
+			return err
 		}
 	}
 	return nil

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/filing"
 	"github.com/cityproof/cityproof/internal/register/interview"
@@ -92,7 +93,7 @@ func (p *filingPage) findQuestions() (err error) {
 	after := p.r.URL.Query().Get("after")
 	all := slices.DeleteFunc(p.gapSections(), func(s *gapSection) bool { return compareKeys(s.key(), after) <= 0 })
 	p.Sections, p.More = all[:min(len(all), recordsPerPage)], len(all) > recordsPerPage
-	if p.desk.exists(p.changesName() + extDraft) {
+	if p.desk.folder().Exists(p.changesName() + workspace.ExtDraft) {
 		p.Unsigned = p.Link("/drafts/" + p.changesName() + "/check")
 	}
 	for _, s := range p.Sections {
@@ -123,7 +124,7 @@ func entryOf(path string) string { return path[:max(0, strings.LastIndexByte(pat
 
 // changesName returns the name of the draft that holds the answers about published records.
 func (p *filingPage) changesName() string {
-	return interview.Nickname("filing-"+p.Filing.Kind.Name, "", p.desk.isPublished)
+	return interview.Nickname("filing-"+p.Filing.Kind.Name, "", p.desk.folder().IsPublished)
 }
 
 // gapFile opens the file of a draft, or that of the changes for "". It returns nil for a file that the
@@ -132,16 +133,16 @@ func (p *filingPage) gapFile(fileName string) (*gapFile, error) {
 	if opened, ok := p.files[fileName]; ok {
 		return opened, nil
 	}
-	name, isYAML := strings.CutSuffix(cmp.Or(fileName, p.changesName()+extDraft), extDraft)
-	if !isYAML || !isDraftName(name) || p.desk.isSigned(name) {
+	name, isYAML := strings.CutSuffix(cmp.Or(fileName, p.changesName()+workspace.ExtDraft), workspace.ExtDraft)
+	if !isYAML || !workspace.IsDraftName(name) || p.desk.folder().IsSigned(name) {
 		return nil, nil
 	}
 	// It does not use visit.open, which may return the table that the desk keeps in memory. Answers
 	// that are not saved must not stay there.
 	f := &file{visit: p.visit, name: name, whole: interview.Of(p.city, p.Language, nil)}
 	var err error
-	if f.content, err = p.desk.readFile(name+extDraft, draft.MaxSource); err == nil {
-		f.whole, err = interview.Open(p.city, p.Language, name+extDraft, f.content, p.desk, "")
+	if f.content, err = p.desk.folder().Read(name+workspace.ExtDraft, draft.MaxSource); err == nil {
+		f.whole, err = interview.Open(p.city, p.Language, name+workspace.ExtDraft, f.content, p.desk.folder(), "")
 	}
 	switch {
 	case err != nil && fileName != "":
@@ -200,7 +201,7 @@ func (p *filingPage) next() string {
 	switch {
 	case p.r.PostFormValue("next") != "":
 		return p.address("after", p.r.PostFormValue("next"))
-	case p.desk.exists(p.changesName() + extDraft):
+	case p.desk.folder().Exists(p.changesName() + workspace.ExtDraft):
 		return p.Link("/drafts/" + p.changesName() + "/check")
 	}
 	return p.address()

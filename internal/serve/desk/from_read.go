@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/interview"
@@ -50,7 +51,7 @@ func isStartingPoint(drafts []*draft.Draft) bool {
 // saves the draft with her wording. names are those that should not stay in a text.
 func (v *visit) takeStartingPoint(content []byte, names []string) error {
 	city := v.city(whileWriting)
-	b, err := interview.Open(city, v.Language, "starting-point"+extDraft, content, noFiles{}, "")
+	b, err := interview.Open(city, v.Language, "starting-point"+workspace.ExtDraft, content, noFiles{}, "")
 	if err != nil {
 		return err
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/interview"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
@@ -314,15 +315,14 @@ func (v *visit) task(city *interview.City, book *rulebook.Book, m rulebook.Mark)
 
 // drafts lists the files that are not published, the newest first, and apart those that are only for filings.
 func (v *visit) drafts() (out, kept []task, err error) {
-	entries, err := os.ReadDir(v.desk.opts.Folder)
+	names, err := v.desk.folder().Unpublished()
 	modified := map[string]time.Time{}
-	for _, e := range entries {
-		name, isDraft := strings.CutSuffix(e.Name(), extDraft)
-		info, err := e.Info()
-		if !isDraft || err != nil || !info.Mode().IsRegular() || !isDraftName(name) || v.desk.isPublished(name) {
+	for _, name := range names {
+		info, err := os.Stat(v.desk.folder().Path(name + workspace.ExtDraft))
+		if err != nil {
 			continue
 		}
-		t := task{When: words.Plain(v.Day(info.ModTime())), Title: words.Own(e.Name(), ""), Action: link{v.Say("desk.action.continue"), v.Link("/drafts/" + name)}}
+		t := task{When: words.Plain(v.Day(info.ModTime())), Title: words.Own(info.Name(), ""), Action: link{v.Say("desk.action.continue"), v.Link("/drafts/" + name)}}
 		switch f, err := v.open(name, whileWriting); {
 		case err != nil:
 			t.About = v.Say("desk.draft.unreadable")
@@ -331,9 +331,9 @@ func (v *visit) drafts() (out, kept []task, err error) {
 		default:
 			t.Title, t.About = f.Batch.Name(f.Batch.Drafts[0].Body), f.progress()
 		}
-		if v.desk.exists(name + extPending) {
+		if v.desk.folder().IsPending(name) {
 			t.About, t.Late = v.Say(v.desk.unfinished(name)), true
-		} else if v.desk.exists(name + extKept) {
+		} else if v.desk.folder().IsFilingsOnly(name) {
 			t.About, t.Action.Href, t.Action.Text = nil, v.Link("/drafts/"+name+"/check"), v.Say("desk.action.read")
 			kept = append(kept, t)
 			continue

@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/interview"
@@ -113,7 +114,7 @@ type matter struct {
 // lateMember follows up on a city's overdue duties.
 func (v *visit) lateMember() error {
 	city := v.r.PathValue("city")
-	if !isDraftName(city) {
+	if !workspace.IsDraftName(city) {
 		return errNotFound
 	}
 	caseIn := func(r *finding.Register) *finding.Case {
@@ -174,7 +175,7 @@ func (v *visit) followUp(m matter) error {
 	if v.posted() && !drafting && v.r.PostFormValue("seal") != p.Seal {
 		v.Trouble = &trouble{Text: v.Say("desk.letter.changed")}
 	} else if v.posted() && !drafting {
-		if err := v.desk.writeFile(letterFile(m.topic, today), []byte(p.Subject+"\n\n"+p.Text+"\n")); err != nil {
+		if err := v.desk.folder().Write(letterFile(m.topic, today), []byte(p.Subject+"\n\n"+p.Text+"\n")); err != nil {
 			return err
 		}
 		return v.goTo(v.Link(m.back))
@@ -233,13 +234,13 @@ func (v *visit) draftFindings(name string, bodies []*declarationv1.Body) error {
 
 // unpublishedName returns a draft's name, with a number if a published draft has that name.
 func (v *visit) unpublishedName(name string) string {
-	return interview.Nickname(name, "", v.desk.isPublished)
+	return interview.Nickname(name, "", v.desk.folder().IsPublished)
 }
 
 // offerDrafts saves drafts under a name, and leads to the page that signs them.
 func (v *visit) offerDrafts(name string, drafts ...*draft.Draft) error {
-	if !v.desk.exists(name + extPending) { // Otherwise it is signed already, and the next page sends it again.
-		if err := v.desk.writeFile(name+extDraft, shorthand.Format(drafts, v.desk.opts.Workspace.Language)); err != nil {
+	if !v.desk.folder().IsPending(name) { // Otherwise it is signed already, and the next page sends it again.
+		if err := v.desk.folder().Write(name+workspace.ExtDraft, shorthand.Format(drafts, v.desk.opts.Workspace.Language)); err != nil {
 			return err
 		}
 	}

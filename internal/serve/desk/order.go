@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"net/http"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -13,6 +12,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -31,7 +31,7 @@ type order struct {
 }
 
 // pendingOrder matches the file of an order that is signed and not yet in the log.
-var pendingOrder = regexp.MustCompile(`^(erase|reveal)-([a-z]{3})-([0-9]+)\` + extPending + `$`)
+var pendingOrder = regexp.MustCompile(`^(erase|reveal)-([a-z]{3})-([0-9]+)\` + workspace.ExtPending + `$`)
 
 // newOrder returns the order about the record in the address.
 func (v *visit) newOrder(verb string) (*order, error) {
@@ -57,7 +57,7 @@ func (f *file) OrderLink(verb string) string {
 
 func (o *order) fileName() string { return o.verb + "-" + strings.ReplaceAll(o.Subject, "/", "-") }
 
-func (o *order) isUnfinished() bool { return o.desk.exists(o.fileName() + extPending) }
+func (o *order) isUnfinished() bool { return o.desk.folder().IsPending(o.fileName()) }
 
 // finish is the page of an order that was cut off, or that waits for a colleague.
 func (o *order) finish() error {
@@ -124,12 +124,12 @@ func sealOfDrafts(drafts []*draft.Draft) string {
 
 // unfinishedOrders lists the orders that are signed and not known to be in the log.
 func (v *visit) unfinishedOrders() (out []task) {
-	entries, _ := os.ReadDir(v.desk.opts.Folder) // The list of drafts reports a folder that can't be read.
+	entries, _ := v.desk.folder().List(".") // The list of drafts reports a folder that can't be read.
 	for _, e := range entries {
 		if m := pendingOrder.FindStringSubmatch(e.Name()); m != nil {
 			out = append(out, task{
 				Title:  v.Say("order." + m[1]),
-				About:  v.Say(v.desk.unfinished(strings.TrimSuffix(e.Name(), extPending))),
+				About:  v.Say(v.desk.unfinished(strings.TrimSuffix(e.Name(), workspace.ExtPending))),
 				Action: link{v.Say("desk.action.continue"), v.Link("/" + m[1] + "/" + m[2] + "/" + m[3])},
 			})
 		}

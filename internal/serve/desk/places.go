@@ -1,7 +1,7 @@
 package desk
 
 import (
-	"os"
+	"io/fs"
 	"slices"
 	"strings"
 
@@ -64,7 +64,7 @@ func (p *columnsPage) replacing() *setting {
 // savePlaces gives the target its places.
 func (p *columnsPage) savePlaces() (next string, err error) {
 	t := p.sheet.target
-	if p.desk.isSigned(t.name) {
+	if p.desk.folder().IsSigned(t.name) {
 		return "", errChanged
 	}
 	f, err := p.openRow(t.name, t.row, whileWriting, true)
@@ -75,9 +75,9 @@ func (p *columnsPage) savePlaces() (next string, err error) {
 	if system == nil || system.Body.GetNickname() != t.nickname {
 		return "", errChanged
 	}
-	entries, _ := os.ReadDir(p.desk.opts.Folder) // Saving reports a folder that can't be read.
+	entries, _ := p.desk.folder().List(".") // Saving reports a folder that can't be read.
 	stem := interview.Nickname(t.name, "", func(stem string) bool {
-		return slices.ContainsFunc(entries, func(e os.DirEntry) bool { return strings.HasPrefix(e.Name(), stem+"-sites") })
+		return slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return strings.HasPrefix(e.Name(), stem+"-sites") })
 	})
 	files, err := f.Batch.PutPlaces(stem, p.result.sites, p.result.account.Devices, p.sheet.replace || t.attached)
 	if err != nil {

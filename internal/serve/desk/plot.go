@@ -121,7 +121,7 @@ func (v *visit) attachmentsOf(d *draft.Draft) declaration.Getter {
 		case d.Files[i].Content != nil:
 			return d.Files[i].Content, nil
 		}
-		return v.desk.ReadFile(d.Files[i].Name)
+		return v.desk.folder().ReadFile(d.Files[i].Name)
 	}
 }
 

@@ -88,7 +88,7 @@ func (p *revealPage) addValues(r *interview.Record) *draft.Draft {
 	d.Operation, d.Target, d.Base, d.Body.Reason = declaration.Amend, r.Statement.Subject.String(), r.Leaf, reason
 	for _, w := range r.Body.GetWithheld() {
 		path, opened := w.GetFieldPath(), proto.CloneOf(r.Body)
-		err := withholding.Reveal(opened, path, p.desk.ReadFile)
+		err := withholding.Reveal(opened, path, p.desk.folder().ReadFile)
 		value := p.withheldValue(opened, path)
 		value.ID = d.Target + " " + path
 		if err != nil {
@@ -111,7 +111,7 @@ func (p *revealPage) takeSecret(records []*interview.Record, u upload) error {
 	for _, r := range records {
 		for _, w := range r.Body.GetWithheld() {
 			if bytes.Equal(w.GetSaltedSha256(), sum[:]) {
-				return durable.WriteFile(p.desk.path(withholding.FileName(sum[:])), secret, 0o600)
+				return durable.WriteFile(p.desk.folder().Path(withholding.FileName(sum[:])), secret, 0o600)
 			}
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/web"
 )
@@ -71,7 +72,7 @@ func (v *visit) writeReminder(l *words.Language, r *web.Round, row web.RoundRow)
 func (v *visit) remind() error {
 	city := v.r.PathValue("city")
 	year, err := v.yearIn(v.r.PathValue("year"))
-	if err != nil || !isDraftName(city) {
+	if err != nil || !workspace.IsDraftName(city) {
 		return errNotFound
 	}
 	r, err := v.loadRound(year)
@@ -96,7 +97,7 @@ func (v *visit) remind() error {
 	if v.posted() && v.r.PostFormValue("seal") != p.Seal {
 		v.Trouble, status = &trouble{Text: v.Say("desk.letter.changed")}, http.StatusUnprocessableEntity
 	} else if v.posted() {
-		if err := v.desk.writeFile(letterFile(reminderOf(year, city), v.today()), []byte(p.Subject+"\n\n"+p.Text+"\n")); err != nil {
+		if err := v.desk.folder().Write(letterFile(reminderOf(year, city), v.today()), []byte(p.Subject+"\n\n"+p.Text+"\n")); err != nil {
 			return err
 		}
 		return v.goTo(back)

@@ -61,8 +61,8 @@ func (v *visit) scorecard() error {
 	}
 	d, table := finding.Scorecard(report)
 	name := v.unpublishedName("scores-" + p.Day)
-	if !v.desk.exists(name + extPending) { // What is signed already needs its own table.
-		if err := v.desk.writeFile(d.Files[0].Name, table); err != nil {
+	if !v.desk.folder().IsPending(name) { // What is signed already needs its own table.
+		if err := v.desk.folder().Write(d.Files[0].Name, table); err != nil {
 			return err
 		}
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/interview"
@@ -80,8 +81,8 @@ func (f *file) sign(s *signing) (signed bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	published := f.publish(f.name, office.Shown(f.desk.path(f.name+extDraft), f.content, shown), s)
-	return published || f.desk.exists(f.name+extPending), nil
+	published := f.publish(f.name, office.Shown(f.desk.folder().Path(f.name+workspace.ExtDraft), f.content, shown), s)
+	return published || f.desk.folder().IsPending(f.name), nil
 }
 
 // publish signs and sends a draft, and reports whether it is in the log. If not, it says why in Trouble or in s.
@@ -101,7 +102,7 @@ func (v *visit) publish(name string, source *office.Source, s *signing) bool {
 		return err
 	})
 	d.known.at = time.Time{}
-	if d.isPublished(name) {
+	if d.folder().IsPublished(name) {
 		d.final[name] = final
 	}
 	s.Wrong = errors.Is(err, signingkey.ErrPassphrase)
@@ -110,7 +111,7 @@ func (v *visit) publish(name string, source *office.Source, s *signing) bool {
 	} else if err != nil && !s.Wrong && !errors.Is(err, client.ErrWaiting) {
 		v.Trouble = v.unsent("desk.error.refused", err)
 	}
-	return d.isPublished(name)
+	return d.folder().IsPublished(name)
 }
 
 // brokenRules lists the rules for which a draft was refused, each with the name of its record. The
@@ -139,7 +140,7 @@ func (v *visit) checkReceipt(name string) error {
 	case v.Offline() != nil:
 		return fmt.Errorf("the draft has a receipt, but the city's records can't be read, so look under Published later: %w", v.Offline())
 	case err != nil || slices.ContainsFunc(f.Batch.Signed(), f.isUnpublished):
-		return fmt.Errorf("nothing was signed: the file %s%s is not this draft's receipt, so remove it", name, extReceipt)
+		return fmt.Errorf("nothing was signed: the file %s%s is not this draft's receipt, so remove it", name, workspace.ExtReceipt)
 	}
 	return nil
 }

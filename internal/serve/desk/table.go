@@ -63,7 +63,7 @@ type tableCell struct {
 // table completes many systems at once: one answer for all, and then the exceptions.
 func (v *visit) table() error {
 	name := v.r.PathValue("name")
-	if v.desk.isSigned(name) {
+	if v.desk.folder().IsSigned(name) {
 		return v.goTo(v.Link("/drafts/" + name + "/check"))
 	}
 	f, err := v.openRow(name, v.r.URL.Query().Get("row"), whileWriting, false)

@@ -6,15 +6,17 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
-	"os"
 	"slices"
 	"strings"
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/cityproof/cityproof/internal/office/tables"
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/interview"
 	"github.com/cityproof/cityproof/internal/register/update"
 )
 
@@ -28,7 +30,7 @@ const newSuffix = "-new"
 // update shows how the uploaded table differs from what it declared before, and signs that.
 func (v *visit) update() error {
 	d, s := v.desk, v.desk.sheet
-	if name := d.signedFrom(v.r.PostFormValue("sheet")); name != "" { // The button was pressed twice.
+	if name := tables.SignedFrom(d.folder(), v.r.PostFormValue("sheet")); name != "" { // The button was pressed twice.
 		return v.goTo(v.Link("/drafts/" + name + "/check"))
 	}
 	if s == nil {
@@ -60,7 +62,7 @@ func (p *columnsPage) showUpdate() error {
 	p.sheet.isSettled = true
 	page, err := p.newUpdatePage()
 	if err == nil && page.Same {
-		err = p.desk.remember(p.sheet, p.result.memory)
+		err = p.sheet.Remember(p.result.out)
 	}
 	if err != nil {
 		return err
@@ -127,14 +129,14 @@ func (p *updatePage) take() error {
 	if err != nil {
 		return err
 	}
-	out.Changed = slices.DeleteFunc(out.Changed, func(d *draft.Draft) bool { return p.held[p.keys.of(d)] != nil })
-	name := p.freeName(p.city(whileWriting), stemOf(p.sheet.name))
+	out.Changed = slices.DeleteFunc(out.Changed, func(d *draft.Draft) bool { return p.held[out.RowOf(d)] != nil })
+	name := p.freeName(p.city(whileWriting), workspace.NameOf(p.sheet.Name))
 	f := p.changesOf(out, name)
 	switch {
 	case p.r.PostForm.Has("new") || f == nil && len(p.result.rows) > 0:
-		return p.goOnWithNew(name, out.Memory)
+		return p.goOnWithNew(name, out)
 	case f == nil && len(c.Keep) > 0:
-		if err := p.desk.remember(p.sheet, out.Memory); err != nil {
+		if err := p.sheet.Remember(out); err != nil {
 			return err
 		}
 		return p.goTo(p.Link("/update"))
@@ -150,7 +152,7 @@ func (p *updatePage) take() error {
 			return p.show(status)
 		}
 		if signed {
-			return p.finish(name, out.Memory)
+			return p.finish(name, out)
 		}
 	}
 	return p.show(http.StatusUnprocessableEntity)
@@ -168,9 +170,9 @@ func (p *updatePage) sign(f *file, attachments []importer.File) (signed bool, er
 		if signed {
 			return
 		}
-		err = errors.Join(err, os.Remove(d.path(name+extDraft)), d.writeAccounts(name, nil))
+		err = errors.Join(err, d.folder().Remove(name+workspace.ExtDraft), d.writeAccounts(name, nil))
 		for _, attached := range attachments {
-			err = errors.Join(err, os.Remove(d.path(attached.Name)))
+			err = errors.Join(err, d.folder().Remove(attached.Name))
 		}
 	}(f.name)
 	saved, err := p.openRow(f.name, "", whileWriting, true)
@@ -189,9 +191,9 @@ func (p *updatePage) sign(f *file, attachments []importer.File) (signed bool, er
 }
 
 // finish follows the signing of the draft with a name.
-func (p *updatePage) finish(name string, memory []byte) error {
-	p.sheet.signed, p.desk.sheet = signedUpdate{name, p.sheet.id}, nil
-	err := p.desk.remember(p.sheet, memory)
+func (p *updatePage) finish(name string, out *update.Outcome) error {
+	p.sheet.Signed, p.desk.sheet = tables.SignedUpdate{Draft: name, Sheet: p.sheet.id}, nil
+	err := p.sheet.Remember(out)
 	if err == nil && len(p.result.rows) > 0 {
 		_, err = p.saveRows(name + newSuffix)
 	}
@@ -202,13 +204,13 @@ func (p *updatePage) finish(name string, memory []byte) error {
 }
 
 // goOnWithNew saves the new systems as a draft, and leads to its questions.
-func (p *updatePage) goOnWithNew(name string, memory []byte) error {
+func (p *updatePage) goOnWithNew(name string, out *update.Outcome) error {
 	if len(p.result.rows) == 0 { // The button was pressed twice.
 		return p.goTo(p.Link("/"))
 	}
 	next, err := p.saveRows(name + newSuffix)
 	if err == nil {
-		err = p.desk.remember(p.sheet, memory)
+		err = p.sheet.Remember(out)
 	}
 	if err != nil {
 		var status int
@@ -222,8 +224,27 @@ func (p *updatePage) goOnWithNew(name string, memory []byte) error {
 // are any.
 func (v *visit) afterUpdate(name string) []task {
 	name += newSuffix
-	if !v.desk.exists(name+extDraft) || !v.desk.exists(name+extAccount) || v.desk.isSigned(name) {
+	if !v.desk.folder().Exists(name+workspace.ExtDraft) || !v.desk.folder().Exists(name+workspace.ExtAccount) || v.desk.folder().IsSigned(name) {
 		return nil
 	}
 	return []task{{Title: v.Say("update.new.go"), Action: link{v.Say("desk.action.continue"), v.Link("/drafts/" + name)}}}
+}
+
+// anyReason stands for the officer's reason while the drafts are only looked at.
+const anyReason = "The table has changed."
+
+// changesOf returns the drafts that change published records as the file of a draft, which is not
+// saved. It returns nil if there are none.
+func (v *visit) changesOf(out *update.Outcome, name string) *file {
+	// The desk takes a file whose first record is withdrawn or new for one that does nothing else.
+	rank := func(d *draft.Draft) int {
+		return slices.Index([]declaration.Operation{declaration.Amend, declaration.Reinstate, declaration.Publish, declaration.Withdraw}, d.Operation)
+	}
+	drafts := slices.Clone(out.Changed)
+	slices.SortStableFunc(drafts, func(a, b *draft.Draft) int { return rank(a) - rank(b) })
+	if len(drafts) == 0 {
+		return nil
+	}
+	b := interview.Of(v.city(whileWriting), v.Language, drafts)
+	return &file{visit: v, name: name, whole: b, Batch: b}
 }

@@ -5,15 +5,17 @@ import (
 	"net/http"
 	"slices"
 
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/update"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // canOpen reports whether a row that is held back can become a change of its record. It must not
 // overwrite a change that the officer has begun, or bring an announced one forward.
 func (p *updatePage) canOpen(row update.Row) bool {
-	if p.held[row.Key] == nil || row.IsPlace || p.desk.exists(p.desk.changeOf(row.Subject.String())+extDraft) {
+	if p.held[row.Key] == nil || row.IsPlace || p.desk.folder().Exists(p.desk.changeOf(row.Subject.String())+workspace.ExtDraft) {
 		return false
 	}
 	city := p.city(whileWriting)
@@ -40,7 +42,7 @@ func (p *updatePage) openHeld(key string) error {
 	if err != nil {
 		return err
 	}
-	out.Changed = slices.DeleteFunc(out.Changed, func(d *draft.Draft) bool { return p.keys.of(d) != key })
+	out.Changed = slices.DeleteFunc(out.Changed, func(d *draft.Draft) bool { return out.RowOf(d) != key })
 	for _, d := range out.Changed {
 		if p.Reason == "" { // The draft asks for it.
 			d.Body.Reason = nil
@@ -67,4 +69,28 @@ func (p *updatePage) openHeld(key string) error {
 		}
 	}
 	return p.goTo(f.Link("/check"))
+}
+
+// setApart notes why some changed rows can't be published. New rows are checked in their draft,
+// where the officer can complete them.
+func (p *updatePage) setApart(f *file, out *update.Outcome) error {
+	p.keys, p.held, out.New = map[string]string{}, map[string][]words.Phrase{}, nil
+	for _, d := range out.Changed {
+		key := out.RowOf(d)
+		for _, name := range append([]string{key, cmp.Or(d.Target, d.Nickname())}, declaration.DataUses(d.Body)...) {
+			p.keys[name] = key
+		}
+	}
+	refused, err := p.found.SetApart(out)
+	for _, r := range refused {
+		for _, problem := range r.Problems {
+			why := p.Say("update.announced", "date", p.Date(problem.Value))
+			if problem.Rule != "" {
+				why = f.Batch.Explain(problem)
+			}
+			p.held[r.Row.Key] = append(p.held[r.Row.Key], why)
+		}
+		p.held[r.Row.Key] = slices.CompactFunc(p.held[r.Row.Key], slices.Equal)
+	}
+	return err
 }

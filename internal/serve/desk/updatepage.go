@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/spreadsheet"
 	"github.com/cityproof/cityproof/internal/register/update"
@@ -46,9 +47,9 @@ type updatePage struct {
 	Signing     *signing
 
 	found *update.Result            // nil if the file can't be compared, or Pending is set
-	held  map[string][]words.Phrase // see file.obstacles
-	keys  rowKeys
-	lists []update.Row // see totals
+	held  map[string][]words.Phrase // why rows are set apart, by their keys
+	keys  map[string]string         // of changed rows, by the subjects and nicknames of their records
+	lists []update.Row              // see totals
 }
 
 // differences is one list of the page.
@@ -100,7 +101,7 @@ func (p *columnsPage) newUpdatePage() (*updatePage, error) {
 	if p.isUncompared {
 		return u, nil
 	}
-	if name := p.sheet.signed.Draft; name != "" && p.desk.exists(name+extPending) {
+	if name := p.sheet.Signed.Draft; name != "" && p.desk.folder().IsPending(name) {
 		u.Pending = p.Link("/drafts/" + name + "/check")
 		return u, nil
 	}
@@ -111,8 +112,9 @@ func (p *columnsPage) newUpdatePage() (*updatePage, error) {
 	}
 	f := p.changesOf(out, "")
 	if f != nil {
-		u.keys = f.rowKeys(slices.Concat(u.found.Rows, u.found.Lists))
-		u.held = f.obstacles(u.keys)
+		if err := u.setApart(f, out); err != nil {
+			return nil, err
+		}
 		u.lists = u.totals(f)
 		if p.Plot = f.plot(); p.Plot != nil {
 			p.Plot.Source, p.sheet.plot = p.Link("/columns/places", "sheet", p.sheet.id), p.Plot
@@ -239,12 +241,12 @@ func (p *updatePage) IsCut() bool { return p.Lists.More+p.Changed.More+p.Places.
 // a correction.
 func (p *updatePage) fill(d *differences, most int) {
 	rank := func(row update.Row) int {
-		return slices.Index([]bool{row.Weakens(), p.sheet.hides(row.Line, row.Sheet), row.Overrides, true}, true)
+		return slices.Index([]bool{row.Weakens(), p.sheet.Hides(row.Line, row.Sheet), row.Overrides, true}, true)
 	}
 	slices.SortStableFunc(d.all, func(a, b update.Row) int { return rank(a) - rank(b) })
 	d.More = max(0, len(d.all)-most)
 	for i, row := range d.all[:len(d.all)-d.More] {
-		if i < shownRows || p.sheet.hides(row.Line, row.Sheet) {
+		if i < shownRows || p.sheet.Hides(row.Line, row.Sheet) {
 			d.First = append(d.First, p.differenceOf(row))
 		} else {
 			d.Folded = append(d.Folded, p.differenceOf(row))
@@ -284,7 +286,7 @@ func (p *updatePage) differenceOf(row update.Row) difference {
 	if row.IsPlace && p.found.Known > 1 {
 		d.Remarks = append(d.Remarks, words.Own(row.List, ""))
 	}
-	if p.sheet.hides(row.Line, row.Sheet) {
+	if p.sheet.Hides(row.Line, row.Sheet) {
 		d.Remarks = append(d.Remarks, p.Say("update.hidden"))
 	}
 	if row.State == update.Changed || row.State == update.Missing && row.Line > 0 { // The latter is a part of its row.
@@ -424,5 +426,5 @@ func (p *updatePage) sendDifferences() error {
 		write(p.Text("update.unchanged"), n.Sheet, n.Line, p.noteOf(n))
 	}
 	_ = w.Close()
-	return p.send(stemOf(p.sheet.name)+"-differences.csv", b.Bytes())
+	return p.send(workspace.NameOf(p.sheet.Name)+"-differences.csv", b.Bytes())
 }

@@ -1,11 +1,9 @@
-package office
+package workspace
 
 import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
-	"path/filepath"
 
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -16,7 +14,7 @@ import (
 
 // Names returns the answers that the folder keeps for filings. Without their file there are none.
 func (f Folder) Names() (filing.Names, error) {
-	data, err := userfile.ReadText(filepath.Join(string(f), filing.NamesFile), filing.MaxFile)
+	data, err := userfile.ReadText(f.Path(filing.NamesFile), filing.MaxFile)
 	if errors.Is(err, fs.ErrNotExist) {
 		return filing.Names{}, nil
 	}
@@ -32,22 +30,21 @@ func (f Folder) Names() (filing.Names, error) {
 // AddDrafts adds the folder's unpublished drafts to the records of a filing. It returns the names of
 // the files that it can't read, which the officer must be told because the filing lacks their drafts.
 func (f Folder) AddDrafts(city *filing.City, ws shorthand.Workspace) (unread []string, _ error) {
-	entries, err := os.ReadDir(string(f))
+	all, err := f.Declarations()
 	if err != nil {
 		return nil, err
 	}
 	var files []draft.File
-	for _, e := range entries {
-		s := Shown(filepath.Join(string(f), e.Name()), nil, nil)
-		if !e.Type().IsRegular() || !declares(e.Name()) || isThere(s.ReceiptFile()) && !isThere(s.PendingFile()) {
+	for _, file := range all {
+		if f.IsPublished(NameOf(file)) {
 			continue
 		}
-		if err := s.readUnfinished(ws); err != nil {
-			unread = append(unread, e.Name())
-			continue
+		drafts, err := f.Parse(file, ws)
+		if err != nil {
+			unread = append(unread, file)
 		}
-		city.AddDrafts(e.Name(), s.Drafts)
-		for _, d := range s.Drafts {
+		city.AddDrafts(file, drafts)
+		for _, d := range drafts {
 			files = append(files, d.Files...)
 		}
 	}
@@ -55,26 +52,10 @@ func (f Folder) AddDrafts(city *filing.City, ws shorthand.Workspace) (unread []s
 	city.Attachment = func(sum [32]byte) ([]byte, error) {
 		for _, file := range files {
 			if file.SHA256 == sum {
-				return f.content(file)
+				return f.Content(file)
 			}
 		}
 		return published(sum)
 	}
 	return unread, nil
-}
-
-// readUnfinished reads a source in which a change may still lack its reason.
-func (s *Source) readUnfinished(ws shorthand.Workspace) (err error) {
-	if s.Data, err = userfile.ReadText(s.File, draft.MaxSource); err != nil {
-		return err
-	}
-	if s.Drafts, err = shorthand.ParseUnfinished(s.File, s.Data, ws, s.Folder); err != nil {
-		return s.parse(ws) // It may be in JSON.
-	}
-	return nil
-}
-
-func isThere(path string) bool {
-	_, err := os.Lstat(path)
-	return err == nil
 }

@@ -1,13 +1,18 @@
-package desk
+package tables
 
 import (
 	"crypto/sha256"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"io/fs"
 	"maps"
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/office/workspace"
+	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/update"
@@ -30,20 +35,20 @@ type choices struct {
 	Only    string `json:"only,omitempty"`
 	// Owners are all that the table had. The mapping names only those that are the city's offices.
 	Owners []string     `json:"owners,omitempty"`
-	Signed signedUpdate `json:"signed,omitzero"`
-	Mixed  bool         `json:"mixed,omitempty"` // see sheet.isMixed
+	Signed SignedUpdate `json:"signed,omitzero"`
+	Mixed  bool         `json:"mixed,omitempty"` // see Sheet.IsMixed
 }
 
-// signedUpdate is the draft that the differences of an upload were signed as.
-type signedUpdate struct {
+// SignedUpdate is the draft that the differences of an upload were signed as.
+type SignedUpdate struct {
 	Draft string `json:"draft"`
 	Sheet string `json:"sheet"` // the upload's id
 }
 
-// signedFrom returns the name of the draft that an upload was signed as, or "".
-func (d *Desk) signedFrom(sheet string) string {
-	for _, c := range readMap[choices](d, choicesFile) {
-		if sheet != "" && c.Signed.Sheet == sheet && isDraftName(c.Signed.Draft) {
+// SignedFrom returns the name of the draft that an upload was signed as, or "".
+func SignedFrom(folder workspace.Folder, sheet string) string {
+	for _, c := range readMap[choices](folder, choicesFile) {
+		if sheet != "" && c.Signed.Sheet == sheet && workspace.IsDraftName(c.Signed.Draft) {
 			return c.Signed.Draft
 		}
 	}
@@ -62,41 +67,66 @@ func headsOf(t *table.Table) string {
 
 // key returns under what the choices for some heads are remembered. The places of one system use
 // only a few columns, which must not become the choices for a whole file.
-func (s *sheet) key(heads string) string {
-	if s.target != nil {
+func (s *Sheet) key(heads string) string {
+	if s.IsSites {
 		return placesKey + heads
 	}
 	return heads
 }
 
 // readMap returns a file's JSON object. If it can't be read, the officer is asked again.
-func readMap[T any](d *Desk, name string) map[string]T {
+func readMap[T any](folder workspace.Folder, name string) map[string]T {
 	var all map[string]T
-	if content, err := d.ReadFile(name); err != nil || json.Unmarshal(content, &all) != nil || all == nil {
+	if content, err := folder.ReadFile(name); err != nil || json.Unmarshal(content, &all) != nil || all == nil {
 		return map[string]T{}
 	}
 	return all
 }
 
-// remember keeps the choices for the next file with the same heads. memory is that of package
-// update, or nil if the sheet was not compared.
-func (d *Desk) remember(s *sheet, memory []byte) error {
-	if memory != nil {
-		if err := d.writeFile(update.MemoryFile, memory); err != nil {
-			return err
-		}
+func (s *Sheet) memory() ([]byte, error) {
+	data, err := userfile.Read(s.folder.Path(update.MemoryFile), update.MaxMemory)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
 	}
-	all, c := readMap[choices](d, choicesFile), choices{string(s.in.Mapping.Format(nil)), s.only, s.owners(), s.signed, s.isMixed()}
-	all[s.key(headsOf(s.in.Table))] = c
+	return data, err
+}
+
+// NoteImport remembers that some drafts come from the sheet.
+func (s *Sheet) NoteImport(drafts []*draft.Draft) error {
+	data, err := s.memory()
+	if err == nil {
+		data, err = update.NoteImport(data, drafts, s.In.Mapping)
+	}
+	if err != nil {
+		return err
+	}
+	return s.Save(&update.Outcome{Memory: data})
+}
+
+// Save keeps what the table said, unless it was not compared.
+func (s *Sheet) Save(out *update.Outcome) error {
+	if out.Memory == nil {
+		return nil
+	}
+	return s.folder.Write(update.MemoryFile, out.Memory)
+}
+
+// Remember is like Save, and also keeps the choices for the next file with the same heads.
+func (s *Sheet) Remember(out *update.Outcome) error {
+	if err := s.Save(out); err != nil {
+		return err
+	}
+	all, c := readMap[choices](s.folder, choicesFile), choices{string(s.In.Mapping.Format(nil)), s.Options.Only, s.Owners(), s.Signed, s.IsMixed()}
+	all[s.key(headsOf(s.In.Table))] = c
 	all[s.key(s.firstHeads)] = c
 	content, _ := json.MarshalIndent(all, "", "  ") // strings only
-	return d.writeFile(choicesFile, content)
+	return s.folder.Write(choicesFile, content)
 }
 
 // recall gives a sheet the choices that were made for the last file with its heads, or else for one
 // that had a few columns more or less.
-func (v *visit) recall(s *sheet) {
-	all := readMap[choices](v.desk, choicesFile)
+func (s *Sheet) recall() {
+	all := readMap[choices](s.folder, choicesFile)
 	c, isSame := all[s.key(s.firstHeads)]
 	old, err := mapping.Parse(choicesFile, []byte(c.Mapping))
 	if !isSame {
@@ -105,10 +135,10 @@ func (v *visit) recall(s *sheet) {
 		return
 	}
 	if old == nil {
-		v.recallColumns(s)
+		s.recallColumns()
 		return
 	}
-	s.wasBrought, s.signed, s.typesDiffer = true, c.Signed, c.Mixed
+	s.WasBrought, s.Signed, s.TypesDiffer = true, c.Signed, c.Mixed
 	// Nobody has seen what this file hides, and it may be another system's. What its own cells
 	// prove about dates and coordinates counts more than what held for the last one.
 	m := old.Clone()
@@ -116,30 +146,30 @@ func (v *visit) recall(s *sheet) {
 	for i := range m.Columns {
 		m.Columns[i].Dates = ""
 	}
-	before := s.in
-	if s.open(v.city(whileWriting), m) != nil || s.in.Table == nil || !hasAll(s.in.Table, m) {
-		s.in = before
+	before := s.In
+	if s.Open(m) != nil || s.In.Table == nil || !hasAll(s.In.Table, m) {
+		s.In = before
 		return
 	}
-	for i, column := range s.in.Mapping.Columns { // A head may be spelt in other letters this time.
-		s.in.Mapping.Columns[i].Head = s.in.Table.Columns[s.in.Table.Column(column.Head)].Head
+	for i, column := range s.In.Mapping.Columns { // A head may be spelt in other letters this time.
+		s.In.Mapping.Columns[i].Head = s.In.Table.Columns[s.In.Table.Column(column.Head)].Head
 	}
 	for range 2 { // The order of the coordinates is asked once their system is known.
-		for _, q := range s.in.Questions {
+		for _, q := range s.In.Questions {
 			if answer := answerOf(old, q); answer != "" {
-				s.in.Mapping.Answer(q, answer)
+				s.In.Mapping.Answer(q, answer)
 			}
 		}
-		v.guess(s, s.in.Mapping)
+		s.Guess(s.In.Mapping)
 	}
-	s.ownersSaid = old.Own != nil
-	for _, o := range s.organisations() {
+	s.OwnersSaid = old.Own != nil
+	for _, o := range s.Organisations() {
 		if o.Name == c.Only {
-			s.only = c.Only
+			s.Options.Only = c.Only
 		}
 	}
-	s.isFamiliar = isSame && !hasNewValues(s.in.Mapping, old) &&
-		!slices.ContainsFunc(s.owners(), func(name string) bool { return !slices.Contains(c.Owners, name) && !slices.Contains(old.Own, name) })
+	s.IsFamiliar = isSame && !hasNewValues(s.In.Mapping, old) &&
+		!slices.ContainsFunc(s.Owners(), func(name string) bool { return !slices.Contains(c.Owners, name) && !slices.Contains(old.Own, name) })
 }
 
 // hasNewValues reports whether a column of terms has a word that nobody has been asked about.
@@ -160,10 +190,10 @@ func hasNewValues(m, old *mapping.Mapping) bool {
 
 // nearest returns the choices for the remembered table that has the most of the sheet's heads, if
 // only a few of them differ, and its mapping fitted to the sheet. Otherwise the mapping is nil.
-func (s *sheet) nearest(all map[string]choices) (c choices, m *mapping.Mapping) {
+func (s *Sheet) nearest(all map[string]choices) (c choices, m *mapping.Mapping) {
 	const fewest = 3 // Tables that have nothing to do with each other share a name and a description.
-	t, most := s.in.Table, fewest-1
-	if s.target != nil || s.in.IsRegister() {
+	t, most := s.In.Table, fewest-1
+	if s.IsSites || s.In.IsRegister() {
 		return c, nil
 	}
 	for _, key := range slices.Sorted(maps.Keys(all)) {
@@ -180,11 +210,11 @@ func (s *sheet) nearest(all map[string]choices) (c choices, m *mapping.Mapping) 
 	if m == nil {
 		return c, nil
 	}
-	for _, guessed := range s.in.Mapping.Columns {
+	for _, guessed := range s.In.Mapping.Columns {
 		if slices.ContainsFunc(m.Columns, func(old mapping.Column) bool { return t.Column(old.Head) == t.Column(guessed.Head) }) {
 			continue
 		}
-		if m.Rows != s.in.Mapping.Rows || m.Has(guessed.To) {
+		if m.Rows != s.In.Mapping.Rows || m.Has(guessed.To) {
 			guessed = mapping.Column{Head: guessed.Head, To: mapping.Unused}
 		}
 		m.Columns = append(m.Columns, guessed)
@@ -205,46 +235,40 @@ func answerOf(m *mapping.Mapping, q mapping.Question) string {
 	case q.Setting == mapping.Coordinates:
 		answer = m.Coordinates
 	case q.Setting == mapping.Exchanged && m.Exchanged != nil:
-		answer = yesOrNo(*m.Exchanged)
+		answer = map[bool]string{true: "yes", false: "no"}[*m.Exchanged]
 	}
-	if len(q.Readings) > 0 && !hasReading(q, answer) {
+	if len(q.Readings) > 0 && !HasReading(q, answer) {
 		return ""
 	}
 	return answer
 }
 
-func hasReading(q mapping.Question, value string) bool {
+// HasReading reports whether a value is one of the answers that fit a question.
+func HasReading(q mapping.Question, value string) bool {
 	return slices.ContainsFunc(q.Readings, func(r mapping.Reading) bool { return r.Value == value })
 }
 
-func yesOrNo(yes bool) string {
-	if yes {
-		return "yes"
-	}
-	return "no"
-}
-
 // recallColumns gives a sheet the meanings in columnsFile. That file speaks of rows that are systems.
-func (v *visit) recallColumns(s *sheet) {
-	known, fields, isNamed := readMap[string](v.desk, columnsFile), map[string]mapping.Field{}, false
-	for _, c := range s.in.Table.Columns {
+func (s *Sheet) recallColumns() {
+	known, fields, isNamed := readMap[string](s.folder, columnsFile), map[string]mapping.Field{}, false
+	for _, c := range s.In.Table.Columns {
 		if name, ok := known[c.Head]; ok {
-			fields[c.Head] = fieldNamed(name)
+			fields[c.Head] = FieldNamed(name)
 			isNamed = isNamed || fields[c.Head] == mapping.Name
 		}
 	}
-	isWhole := isNamed && len(fields) == len(s.in.Table.Columns)
-	if len(fields) == 0 || s.target != nil || s.in.IsRegister() || s.in.Mapping.Rows == mapping.Places && !isWhole {
+	isWhole := isNamed && len(fields) == len(s.In.Table.Columns)
+	if len(fields) == 0 || s.IsSites || s.In.IsRegister() || s.In.Mapping.Rows == mapping.Places && !isWhole {
 		return
 	}
-	v.guess(s, &mapping.Mapping{Rows: mapping.Systems, Encoding: s.in.Mapping.Encoding, Sheet: s.in.Mapping.Sheet})
-	for _, c := range s.in.Mapping.Columns { // A guess gives way to the column that the officer chose.
+	s.Guess(&mapping.Mapping{Rows: mapping.Systems, Encoding: s.In.Mapping.Encoding, Sheet: s.In.Mapping.Sheet})
+	for _, c := range s.In.Mapping.Columns { // A guess gives way to the column that the officer chose.
 		for _, f := range fields {
 			if _, isKnown := fields[c.Head]; !isKnown && f == c.To {
 				fields[c.Head] = mapping.Unused
 			}
 		}
 	}
-	give(s.in.Mapping, fields)
-	v.guess(s, s.in.Mapping)
+	Give(s.In.Mapping, fields)
+	s.Guess(s.In.Mapping)
 }

@@ -1,0 +1,224 @@
+package tables
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/office/workspace"
+	"github.com/cityproof/cityproof/internal/register/canonical"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/mapping"
+	"github.com/cityproof/cityproof/internal/register/shorthand"
+	"github.com/cityproof/cityproof/internal/register/table"
+	"github.com/cityproof/cityproof/internal/register/update"
+)
+
+// Sheet is a table, with what the officer has said about it.
+type Sheet struct {
+	Name    string // of its file
+	Options importer.Options
+	IsSites bool // its rows are the places of a system that has a draft
+	In      *importer.Input
+	// Edits are the meanings that the officer gave, by head. They outlast another reading of the file.
+	Edits       map[string]mapping.Field
+	OwnersSaid  bool         // the officer has said which owners are the city's offices
+	TypesDiffer bool         // the officer has said that the rows are systems of several types
+	WasBrought  bool         // the folder remembers a table with these heads
+	IsFamiliar  bool         // the choices made then settle all that this one has
+	Signed      SignedUpdate // the last one from a table with these heads
+
+	folder     workspace.Folder
+	data       []byte
+	format     string
+	firstHeads string // headsOf the table as it is read without anybody's choices, or ""
+	// visible has the rows of the last reading that left out what is hidden, if the file hides anything.
+	visible map[rowAt]bool
+}
+
+// New returns a file's sheet, which is not read yet.
+func New(folder workspace.Folder, ws shorthand.Workspace, now time.Time, name, format string, data []byte) *Sheet {
+	opt := importer.Options{City: ws.City, Language: ws.Language, Country: ws.Country, Accountable: ws.Accountable, Contact: ws.Contact,
+		Provenance: declaration.ImportedByCity, Now: now}
+	return &Sheet{Name: name, Options: opt, Edits: map[string]mapping.Field{}, folder: folder, data: data, format: format}
+}
+
+// Compare returns how the sheet differs from what the city has published.
+func (s *Sheet) Compare(opt importer.Options, log update.Log) (*update.Result, error) {
+	memory, err := s.memory()
+	if err != nil {
+		return nil, err
+	}
+	return update.Compare(s.In, opt, log, memory)
+}
+
+func (s *Sheet) hints() mapping.Hints {
+	opt := s.Options
+	return mapping.Hints{Country: opt.Country, Language: opt.Language, Accountable: opt.Accountable, Nickname: cmp.Or(opt.As, workspace.NameOf(s.Name))}
+}
+
+// rowAt is where a row stands in a file.
+type rowAt struct {
+	line  int
+	sheet string
+}
+
+// noteVisible keeps which rows the officer sees in her spreadsheet program. The table does not say
+// so once its hidden rows are read too.
+func (s *Sheet) noteVisible() {
+	t := s.In.Table
+	if t == nil || s.In.Mapping.Hidden {
+		return
+	}
+	s.visible = nil
+	if slices.ContainsFunc(t.Left, func(l table.Left) bool { return l.Why == table.HiddenRow }) ||
+		slices.ContainsFunc(t.Sheets, func(sheet table.Sheet) bool { return sheet.Hidden }) {
+		s.visible = map[rowAt]bool{}
+		for _, row := range t.Rows {
+			s.visible[rowAt{row.Line, row.Sheet}] = true
+		}
+	}
+}
+
+// Hides reports whether a row that is read is hidden in the file.
+func (s *Sheet) Hides(line int, sheet string) bool {
+	return s.visible != nil && line > 0 && !s.visible[rowAt{line, sheet}]
+}
+
+// Open reads the file as m says. m may be nil.
+func (s *Sheet) Open(m *mapping.Mapping) error {
+	opt := s.Options
+	opt.Mapping = m
+	in, err := importer.Open(s.format, s.data, opt)
+	if err == nil {
+		s.In = in
+		s.noteVisible()
+	}
+	return err
+}
+
+// Read reads the file as m says, and finds the meaning of its columns anew. After an error the
+// sheet is as it was.
+func (s *Sheet) Read(m *mapping.Mapping) error {
+	isFirst := s.In == nil || s.In.Table == nil
+	m = &mapping.Mapping{Rows: m.Rows, Type: m.Type, Name: m.Name, Encoding: m.Encoding, Sheet: m.Sheet, Header: m.Header, Hidden: m.Hidden}
+	if err := s.Open(m); err != nil || s.In.Table == nil {
+		return err
+	}
+	if m.Rows == "" && !s.In.IsRegister() && mapping.RowsOf(s.In.Table, s.hints()) == mapping.Places {
+		m.Rows, m.Encoding = mapping.Places, s.In.Mapping.Encoding
+		s.Guess(m)
+	}
+	if isFirst {
+		s.firstHeads = headsOf(s.In.Table)
+		s.recall()
+		return nil
+	}
+	s.Options.Only, s.OwnersSaid = "", false
+	Give(s.In.Mapping, s.Edits)
+	s.Guess(s.In.Mapping)
+	return nil
+}
+
+// Guess completes a mapping for the table that was read, and finds the questions that are left.
+func (s *Sheet) Guess(m *mapping.Mapping) {
+	s.In.Mapping, s.In.Questions = mapping.Guess(s.In.Table, m, s.hints())
+	if !s.IsSites {
+		return
+	}
+	for i, c := range s.In.Mapping.Columns {
+		if !slices.Contains(s.Fields(), c.To) {
+			s.In.Mapping.Columns[i] = mapping.Column{Head: c.Head, To: mapping.Unused}
+		}
+	}
+	s.In.Questions = slices.DeleteFunc(s.In.Questions, func(q mapping.Question) bool { return q.Field != "" && !q.Field.IsSite() })
+}
+
+// Fields lists what the sheet's columns can fill.
+func (s *Sheet) Fields() []mapping.Field {
+	return slices.DeleteFunc(mapping.Fields(), func(f mapping.Field) bool {
+		return s.IsSites && !f.IsSite() && f.Path() != ""
+	})
+}
+
+// Give sets the meanings of some columns. What was found out about a column's old meaning is dropped.
+func Give(m *mapping.Mapping, fields map[string]mapping.Field) {
+	for i, c := range m.Columns {
+		f, isGiven := fields[c.Head]
+		if !isGiven || f == c.To && !c.Open {
+			continue
+		}
+		m.Columns[i] = mapping.Column{Head: c.Head, To: f}
+		if mapping.IsCoordinate(f) || mapping.IsCoordinate(c.To) {
+			m.Coordinates, m.Exchanged = "", nil
+		}
+		if f == mapping.Accountable || c.To == mapping.Accountable {
+			m.Own = nil
+		}
+	}
+}
+
+// Organisations lists those of a known register, or returns nil.
+func (s *Sheet) Organisations() []importer.Organisation {
+	if !s.In.IsRegister() {
+		return nil
+	}
+	all, _ := s.In.Organisations() // Apply reports the same.
+	return all
+}
+
+// Owners lists those that the officer must tell from the city's own offices.
+func (s *Sheet) Owners() []string {
+	if s.In.Table == nil || s.In.IsRegister() {
+		return nil
+	}
+	return s.In.Mapping.Owners(s.In.Table)
+}
+
+// IsMixed reports whether each row is asked for its type. The places of a list have one.
+func (s *Sheet) IsMixed() bool { return s.TypesDiffer && s.In.Mapping.Rows != mapping.Places }
+
+// columnNames has the values of the field column, and of the file .cityproof-columns, that are not
+// the names of their fields.
+var columnNames = map[mapping.Field]string{mapping.Unused: "", mapping.Label: "place", mapping.Latitude: "latitude", mapping.Longitude: "longitude"}
+
+// ColumnName returns the name of a field in the desk's form.
+func ColumnName(f mapping.Field) string {
+	if name, ok := columnNames[f]; ok {
+		return name
+	}
+	return string(f)
+}
+
+// FieldNamed is the inverse of ColumnName. It returns Unused for a name that no field has.
+func FieldNamed(name string) mapping.Field {
+	for _, f := range mapping.Fields() {
+		if ColumnName(f) == name {
+			return f
+		}
+	}
+	return mapping.Unused
+}
+
+// HiddenRows lists the hidden rows that are read and not left out, each with maxCell bytes of its cells.
+func (s *Sheet) HiddenRows(left []importer.Left, maxCell int) (out []importer.Left) {
+	isLeft := map[rowAt]bool{}
+	for _, l := range left {
+		isLeft[rowAt{l.Line, l.Sheet}] = true
+	}
+	for _, row := range s.In.Table.Rows {
+		if !s.Hides(row.Line, row.Sheet) || isLeft[rowAt{row.Line, row.Sheet}] {
+			continue
+		}
+		var cells []string
+		for i, text := range row.All() {
+			if c := s.In.Mapping.Column(s.In.Table.Columns[i].Head); c != nil && c.To != mapping.Unused {
+				cells = append(cells, canonical.Clip(text, maxCell))
+			}
+		}
+		out = append(out, importer.Left{Line: row.Line, Sheet: row.Sheet, Reason: importer.Reason(table.HiddenRow), Text: strings.Join(cells, " · ")})
+	}
+	return out
+}

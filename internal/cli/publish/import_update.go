@@ -29,7 +29,7 @@ type updating struct {
 	Publisher
 	isOn, dryRun, withdrawMissing bool
 	reason                        string
-	withdraw, keep                []string
+	withdraw, keep, confirm       []string
 }
 
 func (u *updating) flags(cmd *cobra.Command) {
@@ -40,11 +40,12 @@ func (u *updating) flags(cmd *cobra.Command) {
 	cmd.Flags().StringSliceVar(&u.withdraw, "withdraw", nil, "`key` of a missing row to withdraw; may be repeated")
 	cmd.Flags().BoolVar(&u.withdrawMissing, "withdraw-missing", false, "withdraw all missing rows")
 	cmd.Flags().StringSliceVar(&u.keep, "keep", nil, "`key` of a changed row whose record stays as it is; may be repeated")
+	cmd.Flags().StringSliceVar(&u.confirm, "confirm", nil, "`key` of a row that brings no erased text back, or all; may be repeated")
 }
 
 // checkFlags refuses the flags that would do nothing. Somebody who gives --yes expects to publish.
 func (u *updating) checkFlags(cmd *cobra.Command) error {
-	useless := []string{"dry-run", "reason", "withdraw", "withdraw-missing", "keep",
+	useless := []string{"dry-run", "reason", "withdraw", "withdraw-missing", "keep", "confirm",
 		"yes", "final", "wait", "key", "passphrase-file", "node", "grpc", "trust", "root"}
 	problem, hint := "--%s needs --update", "add --update; without it, import only writes drafts for cityproof publish"
 	if u.isOn {
@@ -64,6 +65,9 @@ func (u *updating) workspaceFile() string { return cmp.Or(u.Workspace, app.Neare
 // With --as the rows are places, so a mapping that takes them for systems is not about this import.
 func (im *importing) useSavedMapping(a *app.App) {
 	file := im.mappingPath()
+	if !exists(file) { // The command may run in a folder below the workspace's.
+		file = filepath.Join(filepath.Dir(im.update.workspaceFile()), file)
+	}
 	if _, err := os.Stat(file); err != nil || im.mapping != "" {
 		return
 	}
@@ -187,6 +191,9 @@ func (u *updating) publish(ctx context.Context, a *app.App, im *importing, resul
 			return err
 		}
 	}
+	if err := u.confirmRows(a, result, &c, shown, mayAsk); err != nil {
+		return err
+	}
 	out, err := result.Drafts(c)
 	if errors.Is(err, update.ErrNoReason) {
 		if c.Reason, err = u.askReason(a, mayAsk); err == nil {
@@ -218,7 +225,11 @@ func (u *updating) publish(ctx context.Context, a *app.App, im *importing, resul
 func (u *updating) send(ctx context.Context, a *app.App, im *importing, out *update.Outcome, shown *updated) error {
 	drafts := slices.Concat(out.Changed, out.New)
 	if !u.dryRun { // It counts only once the log has the drafts, so it is saved before they are sent.
-		if err := im.Save(out); err != nil {
+		save := im.Save
+		if im.isMappingNamed { // The next update, here or at the desk, may not be given that file.
+			save = im.Remember
+		}
+		if err := save(out); err != nil {
 			return fmt.Errorf("remembering the table: %w", err)
 		}
 	}

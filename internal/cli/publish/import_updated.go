@@ -30,6 +30,8 @@ type updated struct {
 	Notes       []updateNote          `json:"notes"`
 	Problems    []importer.RowProblem `json:"problems"`
 	Refused     []refusal             `json:"set_apart"`
+	Private     []*difference         `json:"private"`
+	Unconfirmed []*difference         `json:"unconfirmed"`
 	Drafts      int                   `json:"drafts"`
 	Published   bool                  `json:"published"`
 
@@ -80,6 +82,7 @@ func newUpdated(im *importing, r *update.Result) *updated {
 	u.Problems, u.Refused = append([]importer.RowProblem{}, r.Report.Problems...), []refusal{}
 	u.New, u.Changed, u.Missing = r.Count(update.New), r.Count(update.Changed), r.Count(update.Missing)
 	u.Differences, u.Lists = differences(r.Rows), differences(r.Lists)
+	u.Private, u.Unconfirmed = differences(r.Private), differences(nil)
 	for _, n := range r.Notes {
 		u.Notes = append(u.Notes, updateNote{n.Key, n.Why, n.Line, n.Sheet, n.Name, n.Subject.String(), n.Fields, n.Nickname, n.Places})
 	}
@@ -155,6 +158,7 @@ func (u *updated) print(a *app.App, im *importing, r *update.Result) {
 		title += ", if the missing places are withdrawn"
 	}
 	printRows(a, title, r.Lists)
+	printPrivate(a, r.Private)
 	printNotes(a, r.Notes)
 	printOmission(a, importer.Doubts(u.Problems))
 	a.Say("")
@@ -264,6 +268,7 @@ var noteTitles = []struct {
 	why   update.Why
 	title string
 }{
+	{update.Private, "Private, but published already; the record stays as it is until you use cityproof withdraw or erase"},
 	{update.Withdrawn, "Still in the file, and withdrawn; cityproof reinstate brings one back"},
 	{update.Erased, "Still in the file, and erased; take these rows out of it"},
 	{update.Withheld, "Not updated, because the value is withheld; use cityproof amend"},

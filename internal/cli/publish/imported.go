@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/register/update"
 )
 
 // imported summarises an import over all organisations.
@@ -36,7 +37,9 @@ type imported struct {
 	Problems     []importer.RowProblem `json:"problems"`
 	MoreProblems int                   `json:"more_problems,omitempty"`
 	Mapping      string                `json:"mapping,omitempty"` // its file
+	Private      []*difference         `json:"private,omitempty"`
 
+	private        []update.Row
 	isMappingSaved bool
 }
 
@@ -170,6 +173,7 @@ func printImported(a *app.App, im *importing, m *imported) {
 		}
 	}
 	printProblems(a, m)
+	printPrivate(a, m.private)
 	a.Say("")
 	for i, file := range m.Files {
 		if i == term.MaxItems {

@@ -39,7 +39,11 @@ names both. It lists every row, column and cell that it does not use.
 With --update it writes no drafts. It compares the file with the records that
 came from it, shows the new, changed and missing rows, asks one reason, and
 publishes the difference. A missing row is withdrawn only if you say so for that
-row, or give --withdraw-missing; --yes alone withdraws nothing.
+row, or give --withdraw-missing; --yes alone withdraws nothing. A row that may
+bring erased text back needs a yes of its own too, or --confirm.
+
+A row stays private if a column "Publish" says no, or if its draft is marked at
+the desk as only for filings. A column that was left out there stays out.
 
 Without arguments it lists the formats.`,
 		Example: "  cityproof import table register.xlsx\n" +
@@ -112,7 +116,8 @@ type importing struct {
 	out, only, as, mapping, retrieved string
 	byCity, byOthers, force, asJSON   bool
 
-	update updating
+	update         updating
+	isMappingNamed bool // by --mapping
 
 	file string
 	*tables.Sheet
@@ -127,6 +132,7 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 	if err != nil {
 		return err
 	}
+	im.isMappingNamed = im.mapping != ""
 	if im.update.isOn {
 		im.useSavedMapping(a)
 	}
@@ -138,9 +144,10 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 	if err := im.options(); err != nil {
 		return err
 	}
-	if err := im.Open(im.Options.Mapping); err != nil {
+	if err := im.OpenWith(im.Options.Mapping, im.isMappingNamed); err != nil {
 		return unreadable(err)
 	}
+	im.noteRecalled(a)
 	if err := im.In.Check(); err != nil {
 		return im.stop(a, err)
 	}
@@ -194,25 +201,29 @@ const formatsHint = "cityproof import lists the formats and what their files loo
 
 // importAll writes one file.
 func importAll(a *app.App, im *importing) (*imported, error) {
-	drafts, rep, err := im.In.Apply(im.Options)
+	found, out, err := im.Import(im.Options)
 	if err != nil {
 		return nil, app.Usage(err, formatsHint)
 	}
-	done := newImported(im.In)
-	done.add(drafts, rep, im.Options.City, a.Now())
+	drafts, done := out.New, newImported(im.In)
+	done.add(drafts, found.Report, im.Options.City, a.Now())
+	done.Private, done.private = differences(found.Private), found.Private
+	if err := im.Save(out); err != nil || len(drafts) == 0 && found.Private != nil {
+		return done, err
+	}
 	if len(drafts) == 0 {
 		return done, im.noDraftsError(done)
 	}
 	path := im.out
 	switch {
-	case path == "" && len(rep.Files) > 0:
+	case path == "" && len(out.Files) > 0:
 		path = filepath.Join(baseName(im.file)+".drafts", "drafts.jsonl") // attachments lie beside it
 	case path == "":
 		path = baseName(im.file) + ".drafts.jsonl"
 	case !isDraftsFile(path):
 		path = filepath.Join(path, baseName(im.file)+".drafts.jsonl")
 	}
-	if done.Files, err = im.write(path, drafts, rep.Files); err == nil && im.update.workspaceFile() != "" {
+	if done.Files, err = im.write(path, drafts, out.Files); err == nil && im.update.workspaceFile() != "" {
 		_ = im.NoteImport(drafts) // The next update then only knows less of which rows are missing.
 	}
 	return done, err
@@ -304,6 +315,9 @@ func (im *importing) write(path string, drafts []*draft.Draft, files []importer.
 		name := path
 		if len(texts) > 1 {
 			name = fmt.Sprintf("%s-%03d%s", strings.TrimSuffix(path, filepath.Ext(path)), i+1, filepath.Ext(path))
+		}
+		if exists(name) && exists(workspace.NameOf(name)+workspace.ExtFilingsOnly) {
+			return nil, app.Usage(fmt.Errorf("%s holds rows that are only for filings", name), "give another --out")
 		}
 		if _, err := os.Lstat(name); err == nil && !im.force {
 			return nil, app.Usage(fmt.Errorf("%s is there already", name), "somebody may have worked on it: give another --out, or --force to replace it")

@@ -82,6 +82,9 @@ func runPublish(ctx context.Context, a *app.App, p *Publisher, near string, read
 		return err
 	}
 	sources, err := read(p.ws)
+	if err == nil {
+		sources, err = p.leavePrivate(a, sources, near)
+	}
 	if err != nil {
 		return err
 	}

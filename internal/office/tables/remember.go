@@ -1,6 +1,7 @@
 package tables
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"errors"
@@ -83,7 +84,8 @@ func readMap[T any](folder workspace.Folder, name string) map[string]T {
 	return all
 }
 
-func (s *Sheet) memory() ([]byte, error) {
+// Memory returns the content of update.MemoryFile, or nil.
+func (s *Sheet) Memory() ([]byte, error) {
 	data, err := userfile.Read(s.folder.Path(update.MemoryFile), update.MaxMemory)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
@@ -93,7 +95,7 @@ func (s *Sheet) memory() ([]byte, error) {
 
 // NoteImport remembers that some drafts come from the sheet.
 func (s *Sheet) NoteImport(drafts []*draft.Draft) error {
-	data, err := s.memory()
+	data, err := s.Memory()
 	if err == nil {
 		data, err = update.NoteImport(data, drafts, s.In.Mapping)
 	}
@@ -103,8 +105,14 @@ func (s *Sheet) NoteImport(drafts []*draft.Draft) error {
 	return s.Save(&update.Outcome{Memory: data})
 }
 
-// Save keeps what the table said, unless it was not compared.
+// Save keeps the private rows, and what the table said. Call it before the drafts are signed.
 func (s *Sheet) Save(out *update.Outcome) error {
+	for _, file := range out.Private {
+		if err := s.folder.WritePrivate(file, workspace.NameOf(s.Name), s.ws.Language); err != nil {
+			return err
+		}
+	}
+	out.Private = nil // A second call must not write new rows to a second file.
 	if out.Memory == nil {
 		return nil
 	}
@@ -115,6 +123,12 @@ func (s *Sheet) Save(out *update.Outcome) error {
 func (s *Sheet) Remember(out *update.Outcome) error {
 	if err := s.Save(out); err != nil {
 		return err
+	}
+	if s.saved != nil && s.isCorrected() { // That file would undo the correction the next time.
+		old, _ := s.folder.ReadFile(s.mappingFile()) // It may be gone.
+		if err := s.folder.Rewrite(s.mappingFile(), old, s.In.Mapping.Format(nil)); err != nil {
+			return err
+		}
 	}
 	all, c := readMap[choices](s.folder, choicesFile), choices{string(s.In.Mapping.Format(nil)), s.Options.Only, s.Owners(), s.Signed, s.IsMixed()}
 	all[s.key(headsOf(s.In.Table))] = c
@@ -136,6 +150,9 @@ func (s *Sheet) recall() {
 	}
 	if old == nil {
 		s.recallColumns()
+		return
+	}
+	if s.Options.IsAsGiven && old.Rows == mapping.Systems {
 		return
 	}
 	s.WasBrought, s.Signed, s.TypesDiffer = true, c.Signed, c.Mixed
@@ -165,7 +182,7 @@ func (s *Sheet) recall() {
 	s.OwnersSaid = old.Own != nil
 	for _, o := range s.Organisations() {
 		if o.Name == c.Only {
-			s.Options.Only = c.Only
+			s.Options.Only = cmp.Or(s.Options.Only, c.Only)
 		}
 	}
 	s.IsFamiliar = isSame && !hasNewValues(s.In.Mapping, old) &&

@@ -29,7 +29,11 @@ type Sheet struct {
 	WasBrought  bool         // the folder remembers a table with these heads
 	IsFamiliar  bool         // the choices made then settle all that this one has
 	Signed      SignedUpdate // the last one from a table with these heads
+	// LeftOut has the heads that are unused because they were left out of a table like this one.
+	LeftOut []string
 
+	ws         shorthand.Workspace
+	saved      *mapping.Mapping // that of NAME.mapping.yaml, if the sheet was read by it
 	folder     workspace.Folder
 	data       []byte
 	format     string
@@ -42,16 +46,45 @@ type Sheet struct {
 func New(folder workspace.Folder, ws shorthand.Workspace, now time.Time, name, format string, data []byte) *Sheet {
 	opt := importer.Options{City: ws.City, Language: ws.Language, Country: ws.Country, Accountable: ws.Accountable, Contact: ws.Contact,
 		Provenance: declaration.ImportedByCity, Now: now}
-	return &Sheet{Name: name, Options: opt, Edits: map[string]mapping.Field{}, folder: folder, data: data, format: format}
+	return &Sheet{Name: name, Options: opt, Edits: map[string]mapping.Field{}, ws: ws, folder: folder, data: data, format: format}
 }
 
 // Compare returns how the sheet differs from what the city has published.
 func (s *Sheet) Compare(opt importer.Options, log update.Log) (*update.Result, error) {
-	memory, err := s.memory()
+	memory, err := s.Memory()
 	if err != nil {
 		return nil, err
 	}
+	if log.Private, err = s.folder.Private(s.ws); err != nil {
+		return nil, err
+	}
 	return update.Compare(s.In, opt, log, memory)
+}
+
+// Import returns the drafts of all rows that are not private, without a look at the log. The outcome
+// has no memory, and the result only its Report and Private.
+func (s *Sheet) Import(opt importer.Options) (*update.Result, *update.Outcome, error) {
+	private, err := s.folder.Private(s.ws)
+	if err != nil {
+		return nil, nil, err
+	}
+	if private == nil && !s.In.Mapping.Has(mapping.Publish) {
+		drafts, report, err := s.In.Apply(opt)
+		if err != nil {
+			return nil, nil, err
+		}
+		return &update.Result{Report: report}, &update.Outcome{New: drafts, Files: report.Files}, nil
+	}
+	found, err := s.Compare(opt, update.Log{})
+	if err != nil {
+		return nil, nil, err
+	}
+	out, err := found.Drafts(update.Choices{})
+	if err != nil {
+		return nil, nil, err
+	}
+	out.Memory = nil
+	return found, out, nil
 }
 
 func (s *Sheet) hints() mapping.Hints {
@@ -114,9 +147,10 @@ func (s *Sheet) Read(m *mapping.Mapping) error {
 	if isFirst {
 		s.firstHeads = headsOf(s.In.Table)
 		s.recall()
-		return nil
+		return s.useSaved()
 	}
 	s.Options.Only, s.OwnersSaid = "", false
+	s.keepLeftOut()
 	Give(s.In.Mapping, s.Edits)
 	s.Guess(s.In.Mapping)
 	return nil

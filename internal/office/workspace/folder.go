@@ -153,11 +153,29 @@ func IsDraftName(name string) bool {
 	return filepath.IsLocal(name) && !strings.ContainsAny(name, `/\`) && !strings.HasPrefix(name, ".") && !IsSetting(name+ExtDraft)
 }
 
+// File returns the name of a draft's file. The import command writes JSON lines.
+func (f Folder) File(name string) string {
+	for _, ext := range []string{ExtDraft, ".yml", ".jsonl"} {
+		if f.Exists(name + ext) {
+			return name + ext
+		}
+	}
+	return name + ExtDraft
+}
+
+// Format returns drafts in the form that a file's name asks for.
+func Format(file string, drafts []*draft.Draft, language string) ([]byte, error) {
+	if filepath.Ext(file) == ".jsonl" {
+		return draft.FormatLines(drafts)
+	}
+	return shorthand.Format(drafts, language), nil
+}
+
 // Unpublished lists the names of the drafts that are open, pending or only for filings.
 func (f Folder) Unpublished() (names []string, _ error) {
 	files, err := f.Declarations()
 	for _, file := range files {
-		if name := NameOf(file); file == name+ExtDraft && IsDraftName(name) && !f.IsPublished(name) {
+		if name := NameOf(file); file == f.File(name) && IsDraftName(name) && !f.IsPublished(name) {
 			names = append(names, name)
 		}
 	}

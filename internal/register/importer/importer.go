@@ -42,6 +42,7 @@ type column struct {
 	index int
 	lang  string
 	terms map[string]string // Term of the values seen so far
+	blank string            // the term of an empty cell of a Publish column
 }
 
 // start prepares a run.
@@ -71,7 +72,12 @@ func (in *Input) start(opt Options) (*importer, error) {
 		if im.columns[c.To] == nil && isPlain(c.To) {
 			im.plain = append(im.plain, c.To)
 		}
-		im.columns[c.To] = append(im.columns[c.To], &column{c, index, im.lang, map[string]string{}})
+		im.columns[c.To] = append(im.columns[c.To], &column{c, index, im.lang, map[string]string{}, ""})
+	}
+	for _, c := range im.columns[mapping.Publish] { // Where some rows have a yes, the others lack it.
+		if !c.Forbids() && slices.ContainsFunc(in.Table.Rows, func(r table.Row) bool { return c.term(r.Cell(c.index)) == mapping.Keep }) {
+			c.blank = mapping.LeaveOut
+		}
 	}
 	for _, name := range append([]string{opt.Accountable, opt.Only}, in.Mapping.Own...) {
 		name, _ = clean(name, false)
@@ -158,6 +164,30 @@ func (im *importer) begin(r *row) bool {
 			return false
 		}
 	}
+	return true
+}
+
+// publishTerm returns what the row's Publish columns say, or "" if they say nothing. A word that is
+// not understood keeps the row private.
+func (r *row) publishTerm() (term string) {
+	for _, c := range r.im.columns[mapping.Publish] {
+		says := c.blank
+		if text := r.cells.Cell(c.index); text != "" {
+			says = cmp.Or(c.term(text), mapping.LeaveOut)
+		}
+		if term = cmp.Or(says, term); term == mapping.LeaveOut {
+			break
+		}
+	}
+	return term
+}
+
+// leavePrivate leaves out a row that is not to be published, and reports whether it is one.
+func (r *row) leavePrivate() bool {
+	if r.im.isLenient() || r.publishTerm() != mapping.LeaveOut {
+		return false
+	}
+	r.leaveOut(Private, cmp.Or(r.peek(mapping.Label), r.peek(mapping.Name)), fmt.Sprintf("the column %q keeps it private", r.im.headOf(mapping.Publish)))
 	return true
 }
 

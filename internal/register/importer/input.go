@@ -273,6 +273,8 @@ func (in *Input) Check() error {
 	for _, c := range m.Columns {
 		if c.To != mapping.Unused && c.To != mapping.Number && in.Table.Column(c.Head) < 0 {
 			missing = append(missing, c.Head)
+		} else if c.To == mapping.Publish && in.Table.Columns[in.Table.Column(c.Head)].Hidden && !m.Hidden {
+			return fmt.Errorf("the column %q says which rows are private, and is hidden: show it, and save the file again", c.Head)
 		}
 	}
 	_, err := m.Locator(in.Table)

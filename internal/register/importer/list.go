@@ -68,7 +68,7 @@ func (im *importer) places(which []int) error {
 func (im *importer) gather(which []int, bySystem bool) (groups []*group) {
 	var shared []mapping.Field
 	for _, f := range mapping.Fields() {
-		if im.columns[f] != nil && !f.IsSite() && f != mapping.Number && f != mapping.Filter {
+		if im.columns[f] != nil && !f.IsSite() && f != mapping.Number && f != mapping.Filter && f != mapping.Publish {
 			shared = append(shared, f)
 		}
 	}
@@ -77,7 +77,7 @@ func (im *importer) gather(which []int, bySystem bool) (groups []*group) {
 	ids := map[string]idUse{}
 	for _, i := range which {
 		r := im.row(i)
-		if !im.begin(r) {
+		if !im.begin(r) || r.leavePrivate() {
 			continue
 		}
 		s, isPlace := r.site()

@@ -66,6 +66,7 @@ type Reason string
 const (
 	OtherOrganisation Reason = "other-organisation"
 	Filtered          Reason = "filtered"
+	Private           Reason = "private"
 	Nameless          Reason = "no-name"
 	Repeat            Reason = "repeat"
 	SameID            Reason = "same-id"

@@ -33,7 +33,7 @@ func (in *Input) IsPlainList() bool {
 }
 
 // choosing are the fields that tell which rows are places of a system today.
-var choosing = []mapping.Field{mapping.Number, mapping.Filter, mapping.Status, mapping.End}
+var choosing = []mapping.Field{mapping.Number, mapping.Filter, mapping.Publish, mapping.Status, mapping.End}
 
 // Sites returns the places of a system that is described elsewhere. It leaves out the rows that are
 // out of use. Columns about anything else are reported as unused. The report's Devices counts the places' devices.

@@ -42,7 +42,11 @@ func (im *importer) systems(which []int) error {
 		if !ok {
 			continue
 		}
-		im.rep.Used++
+		if !r.leavePrivate() {
+			im.rep.Used++
+		} else if im.opt.trace == nil {
+			continue
+		}
 		r.deployment()
 		r.claim(id, nickname)
 		r.describe()

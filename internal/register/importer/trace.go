@@ -26,6 +26,9 @@ type System struct {
 	// Cells has each field that a column fills, but for a list not those of its places.
 	Cells  map[mapping.Field]CellState
 	Places []Place
+	// Publish is mapping.LeaveOut for a row that its table keeps private, and that Apply leaves out.
+	// It is mapping.Keep if the table says yes, and otherwise empty.
+	Publish string
 }
 
 // CellState says what the cells of a field hold.
@@ -137,6 +140,9 @@ func (r *row) traceSystem(drafts []*draft.Draft) {
 		return
 	}
 	s := &System{Drafts: drafts, Line: r.at.line, Sheet: r.at.sheet, ID: RowID(r.d.Body), Places: r.places}
+	if !r.isList {
+		s.Publish = r.publishTerm()
+	}
 	s.Cells = map[mapping.Field]CellState{}
 	for f := range r.im.columns {
 		switch {

@@ -286,14 +286,17 @@ func (b *Batch) Blocking() (out []Problem) {
 }
 
 // Format returns the text of the batch's file. It is empty if nothing is changed.
-func (b *Batch) Format() []byte {
+func (b *Batch) Format() []byte { return shorthand.Format(b.Written(), b.city.Workspace.Language) }
+
+// Written returns the drafts as their file has them: of a published record, only what changes.
+func (b *Batch) Written() []*draft.Draft {
 	drafts := b.Signed()
 	for i, d := range drafts {
 		if d.Operation != declaration.Publish {
 			drafts[i] = shorthand.Difference(d, b.city.Find(d.Target).Body)
 		}
 	}
-	return shorthand.Format(drafts, b.city.Workspace.Language)
+	return drafts
 }
 
 // own returns the catalogue in the language of the records.

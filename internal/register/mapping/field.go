@@ -14,10 +14,11 @@ type Field string
 
 // The fields that code names. [Fields] lists all.
 const (
-	Unused Field = "unused"
-	Number Field = "number" // a running number, which says nothing about its row
-	Filter Field = "filter" // its values say which rows are left out
-	Note   Field = "note"   // kept on the draft for the officer, and never signed
+	Unused  Field = "unused"
+	Number  Field = "number"  // a running number, which says nothing about its row
+	Filter  Field = "filter"  // its values say which rows are left out
+	Publish Field = "publish" // its values say which rows are only for filings
+	Note    Field = "note"    // kept on the draft for the officer, and never signed
 
 	ID             Field = "id"
 	Name           Field = "name"
@@ -73,7 +74,7 @@ const (
 	AsOf        Field = "site.as_of"
 )
 
-// The terms of a Filter column.
+// The terms of a Filter or Publish column.
 const (
 	Keep     = "keep"
 	LeaveOut = "leave_out"
@@ -85,7 +86,7 @@ type entry struct {
 	path, kind string
 }
 
-var entries = slices.Concat(usualEntries, filingEntries, []entry{{Number, "", ""}, {Filter, "", ""}, {Note, "", ""}, {Unused, "", ""}})
+var entries = slices.Concat(usualEntries, filingEntries, []entry{{Number, "", ""}, {Filter, "", ""}, {Publish, "", ""}, {Note, "", ""}, {Unused, "", ""}})
 
 var usualEntries = []entry{
 	{Name, "deployment.name", ""},

@@ -30,12 +30,17 @@ type guesser struct {
 
 // Guess completes a mapping for a table. What given says stays as it is, and given may be nil. If
 // it lists any column, no further column gets a meaning: a source that gains a column must not
-// publish it unseen. Rows are systems unless given says otherwise.
+// publish it unseen. Only a column that keeps rows private is always found.
+// Rows are systems unless given says otherwise.
 func Guess(t *table.Table, given *Mapping, hints Hints) (*Mapping, []Question) {
 	g := &guesser{t: t, m: given.Clone(), hints: hints}
 	g.m.Rows = cmp.Or(g.m.Rows, Systems)
-	if len(g.m.Columns) == 0 {
+	isGuessed := len(g.m.Columns) == 0
+	if isGuessed {
 		g.columns()
+	}
+	if !hints.IsCopy {
+		g.publishColumns(isGuessed)
 	}
 	g.choices()
 	for i := range g.m.Columns {

@@ -22,7 +22,7 @@ const NotAssessed = "none"
 
 // Terms lists the values that a field takes one of, or nil if it takes a text.
 func (f Field) Terms() (out []string) {
-	if f == Filter {
+	if f == Filter || f == Publish {
 		return []string{Keep, LeaveOut}
 	}
 	enum := f.Enum()
@@ -111,12 +111,16 @@ func (c *Column) Term(text, language string) string {
 		}
 		return term
 	}
-	if c.To != Assessment && c.To != "senses_people" {
+	if c.To != Assessment && c.To != "senses_people" && c.To != Publish {
 		return ""
 	}
 	switch yes, err := cell.YesNoIn(text, language); {
 	case err != nil:
 		return ""
+	case c.To == Publish && yes == c.Forbids():
+		return LeaveOut
+	case c.To == Publish:
+		return Keep
 	case yes:
 		return knownTerms()[c.To]["yes"]
 	default:

@@ -33,12 +33,17 @@ type comparison struct {
 	nicknames map[string]bool      // of the log and the file
 	firsts    map[*Record]*Record
 	files     map[string]importer.File // the import's attachments, by their hashes
+	erasures  map[string]int           // how many notices of erasure are about a subject
 	lists     map[[sha256.Size]byte][]byte
 	listed    map[*declarationv1.Body]changes.Sites
 
 	table *known  // nil if the memory lacks it
 	pairs []*pair // those of the file in its order, and then the records that it lacks
 	moves []*move // the differences among places
+
+	private   []*privateSystem
+	filed     []*entry // what the memory keeps of the private rows
+	rewritten []PrivateFile
 }
 
 // pair is a system of the file and its record. One of them may be nil.
@@ -53,6 +58,8 @@ type pair struct {
 	effects
 	gone []*Record // assessments whose cell was emptied
 	why  Why       // a record that the file lacks is missing only if this is empty
+
+	isDoubtful bool // see Result.Doubtful
 
 	list // of a table of places
 }
@@ -74,6 +81,7 @@ func Compare(in *importer.Input, opt importer.Options, log Log, memory []byte) (
 	c := &comparison{Result: &Result{}, in: in, opt: opt, log: log, isPlaces: in.Mapping.Rows == mapping.Places}
 	c.c = c
 	c.index()
+	c.indexPrivate()
 	var err error
 	if c.memory, err = parseMemory(memory); err != nil {
 		return nil, err
@@ -83,15 +91,16 @@ func Compare(in *importer.Input, opt importer.Options, log Log, memory []byte) (
 		return nil, err
 	}
 	c.take()
-	steps := []func() error{c.link, c.pairSystems, c.compareSystems, c.explain}
+	steps := []func() error{c.link, c.pairSystems, c.keepPrivate, c.compareSystems, c.explain}
 	if c.isPlaces {
-		steps = []func() error{c.link, c.pairLists, c.checkDivision, c.compareLists, c.explain}
+		steps = []func() error{c.link, c.pairLists, c.keepPrivate, c.checkDivision, c.compareLists, c.explain}
 	}
 	for _, step := range steps {
 		if err := step(); err != nil {
 			return nil, err
 		}
 	}
+	c.doubt()
 	isLast := func(r Row) int { return count(r.State == Missing) }
 	slices.SortStableFunc(c.Rows, func(a, b Row) int {
 		return cmp.Or(isLast(a)-isLast(b), cmp.Compare(a.Sheet, b.Sheet), a.Line-b.Line)
@@ -109,6 +118,7 @@ func count(b bool) int {
 func (c *comparison) index() {
 	c.bySubject, c.namedBy, c.nicknames = map[string]*Record{}, map[string][]*Record{}, map[string]bool{}
 	c.firsts, c.lists = map[*Record]*Record{}, map[[sha256.Size]byte][]byte{}
+	c.erasures = map[string]int{}
 	c.listed = map[*declarationv1.Body]changes.Sites{}
 	c.log.Records = slices.Clone(c.log.Records)
 	slices.SortFunc(c.log.Records, func(a, b Record) int {
@@ -120,6 +130,11 @@ func (c *comparison) index() {
 		c.bySubject[r.Key()], c.nicknames[r.Body.GetNickname()] = r, true
 		if r.Body.GetDeployment() != nil && r.Body.GetSource() == nil { // An observer's copy follows its own source.
 			c.systems = append(c.systems, r)
+		}
+		if n := r.Body.GetNotice(); n.GetErasure() != nil {
+			for _, name := range n.GetAbout() {
+				c.erasures[name]++
+			}
 		}
 		for _, name := range slices.Concat(declaration.DataUses(r.Body), r.Body.GetAssessment().GetCovers(), r.Body.GetDeployment().GetAssessments()) {
 			c.namedBy[name] = append(c.namedBy[name], r)

@@ -22,6 +22,7 @@
 //
 //   - A file that is brought twice gives no draft the second time.
 //   - Nothing is withdrawn, reinstated or taken off a list of places without a yes.
+//   - No private row gets into a draft that is signed, and no erased one without a yes of its own.
 //   - Neither an empty cell nor a lost column takes a value away.
 //   - No withheld value gets into a draft, and no text or position into the memory.
 //   - The memory counts a change as made only once the log has it.

@@ -23,9 +23,15 @@ func (r *Result) Drafts(choices Choices) (*Outcome, error) {
 	c, out, reason := r.c, &Outcome{pairs: map[*draft.Draft]*pair{}}, reasonOf(choices.Reason)
 	table := &known{Heads: headsOf(c.in.Table), As: c.givenName()}
 	for _, p := range c.pairs {
+		if p.isDoubtful && !choices.Confirms(p.row(New).Key) && (c.isPlaces || p.candidate == nil || !choices.Keep[p.record.Key()]) {
+			if p.candidate != nil {
+				table.Entries = append(table.Entries, c.entryFor(p, nil, nil, ""))
+			}
+			continue
+		}
 		if p.candidate == nil {
 			c.addNew(out, p)
-			table.Entries = append(table.Entries, &entry{Mark: markOf(p.system.Drafts[0].Body), Said: c.withPlaces(p, p.says, choices)})
+			table.Entries = append(table.Entries, &entry{Mark: markOf(p.system.Drafts[0].Body), Said: c.withPlaces(p, p.says, choices), Apart: p.isDoubtful})
 			continue
 		}
 		drafts, next, err := c.draftsFor(p, choices)
@@ -54,6 +60,7 @@ func (r *Result) Drafts(choices Choices) (*Outcome, error) {
 			out.Files = append(out.Files, importer.File{Name: f.Name, Content: f.Content})
 		}
 	}
+	table.Entries, out.Private = append(table.Entries, c.filed...), c.rewritten
 	var err error
 	out.Memory, err = c.remember(table).format()
 	return out, err
@@ -290,6 +297,10 @@ func (c *comparison) entryFor(p *pair, drafts []*draft.Draft, next *said, reason
 	e := &entry{Subject: p.record.Key(), Mark: markOf(p.record.Body), record: p.record}
 	if p.entry != nil {
 		e.Mark, e.Said = p.entry.Mark, p.entry.Said
+	}
+	if next != nil {
+		next = new(*next)
+		next.Erasures = c.erasuresOf(p.record)
 	}
 	switch {
 	case next == nil:

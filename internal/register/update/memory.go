@@ -54,6 +54,8 @@ type entry struct {
 	// never done so.
 	Said    *said    `json:"said,omitempty"`
 	Pending *pending `json:"pending,omitempty"`
+	// Apart says that the row was not numbered with its neighbours.
+	Apart bool `json:"apart,omitempty"`
 
 	record *Record
 }
@@ -78,6 +80,8 @@ type said struct {
 	// Shared names the fingerprints in the Shared of each place.
 	Shared []mapping.Field `json:"shared,omitempty"`
 	Places []savedPlace    `json:"places,omitempty"`
+	// Erasures counts those that the system had when the file said this.
+	Erasures int `json:"erasures,omitempty"`
 }
 
 type savedPlace struct {
@@ -214,6 +218,9 @@ func (c *comparison) link() error {
 // linkErased finds the records that were erased before their entries knew them. They have no mark,
 // but rows are numbered in their order. Without this such a row would be offered as new.
 func (c *comparison) linkErased(entries []*entry, isLinked map[*Record]bool) {
+	entries = slices.DeleteFunc(slices.Clone(entries), func(e *entry) bool {
+		return e.record == nil && (e.Apart || slices.ContainsFunc(c.private, func(s *privateSystem) bool { return s.mark == e.Mark }))
+	})
 	try := func(e, neighbour *entry, step int) {
 		if e.record != nil || neighbour.record == nil {
 			return

@@ -71,11 +71,17 @@ func (c *comparison) assessmentsOf(system *Record) (out []*Record) {
 // was completed does not become an import again.
 func (c *comparison) revise(r *Record, op declaration.Operation, body *declarationv1.Body) *draft.Draft {
 	d := &draft.Draft{Operation: op, Provenance: r.Statement.Provenance, Target: r.Key(), Base: r.Leaf, Body: body, EffectiveOn: c.opt.Retrieved}
-	for _, f := range newFiles(body, r.Body, c.files) {
-		size := uint32(len(f.Content)) //nolint:gosec // an attachment is smaller
-		d.Files = append(d.Files, draft.File{Name: f.Name, SHA256: sha256.Sum256(f.Content), Size: size, Content: f.Content})
-	}
+	d.Files = c.filesOf(body, r.Body)
 	return d
+}
+
+// filesOf is newFiles for a draft.
+func (c *comparison) filesOf(body, earlier *declarationv1.Body) (out []draft.File) {
+	for _, f := range newFiles(body, earlier, c.files) {
+		size := uint32(len(f.Content)) //nolint:gosec // an attachment is smaller
+		out = append(out, draft.File{Name: f.Name, SHA256: sha256.Sum256(f.Content), Size: size, Content: f.Content})
+	}
+	return out
 }
 
 // draftsOf returns the file's drafts of one kind for a pair.

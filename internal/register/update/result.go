@@ -17,8 +17,10 @@ type Record = publication.Published
 
 // Log is what the city has published.
 type Log struct {
-	// Records has all records, withdrawn ones too. Notices and findings may be left out.
+	// Records has all records, withdrawn ones too. Findings may be left out.
 	Records []Record
+	// Private has the drafts that are only for filings.
+	Private []PrivateFile
 	// Attachment returns a published list of places. It may be nil.
 	Attachment declaration.Getter
 	// Revision returns an earlier revision, whose body is nil if it was erased. If Revision is nil,
@@ -42,6 +44,12 @@ type Result struct {
 	Lists []Row
 	// Notes tell where the file and a record disagree, and nothing is done about it.
 	Notes []Note
+	// Private has the rows and lists that are only for filings. They are not among Rows. One is New
+	// if no draft has it yet, Changed if its draft follows it, and otherwise without a state.
+	Private []Row
+	// Doubtful has the new and changed systems that may bring erased text back. They give no draft
+	// unless Choices confirms them.
+	Doubtful []Row
 
 	c *comparison
 }
@@ -112,6 +120,7 @@ const (
 	Unseen    Why = "unseen"    // the row is hidden, filtered or unreadable, and so not missing
 	Untold    Why = "untold"    // no row has the record, and nothing says which file it came from
 	Withdrawn Why = "withdrawn" // the row is still in the file
+	Private   Why = "private"   // the row is not to be published, and its record is
 	Erased    Why = "erased"    // the row is still in the file
 )
 
@@ -152,6 +161,16 @@ type Choices struct {
 	// Keep has the keys of the changed rows whose records stay as they are. Such a row is not shown
 	// again until it changes again.
 	Keep map[string]bool
+	// Confirm has the keys of the Doubtful rows to publish, or All.
+	Confirm []string
+}
+
+// All stands for every key in Choices.Confirm.
+const All = "all"
+
+// Confirms reports whether a Doubtful row has its yes.
+func (c Choices) Confirms(key string) bool {
+	return slices.Contains(c.Confirm, All) || slices.Contains(c.Confirm, key)
 }
 
 // ErrNoReason means that a published record changes, and that Choices has no reason.
@@ -170,6 +189,8 @@ type Outcome struct {
 	// Memory is the new content of the MemoryFile. Save it before the drafts are signed, and also if
 	// there are none.
 	Memory []byte
+	// Private has the whole content of the private files that change. Save them with the memory.
+	Private []PrivateFile
 
 	pairs map[*draft.Draft]*pair
 }

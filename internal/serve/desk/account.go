@@ -172,7 +172,7 @@ func (v *visit) viewOf(a *account, download string) *accountView {
 	}
 	var unused []words.Phrase
 	for _, c := range a.Columns {
-		if c.Field.Path() == "" && c.Field != mapping.Filter {
+		if c.Field.Path() == "" && c.Field != mapping.Filter && c.Field != mapping.Publish {
 			unused = append(unused, v.Quote(words.Own(c.Head, "")))
 		}
 	}

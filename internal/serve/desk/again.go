@@ -8,7 +8,6 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
-	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -21,7 +20,7 @@ type againPage struct {
 }
 
 func (d *Desk) isHeld(name string) bool {
-	return office.AwaitsSecond(d.folder().Path(name + workspace.ExtDraft))
+	return office.AwaitsSecond(d.folder().Path(d.folder().File(name)))
 }
 
 // unfinished returns the message that says why a signed draft is not published.
@@ -35,12 +34,12 @@ func (d *Desk) unfinished(name string) string {
 // sendAgain finishes a publication that was cut off, or that waited for a colleague. The same bytes are sent, so nothing is
 // published twice.
 func (v *visit) sendAgain(name string) error {
-	content, err := v.desk.folder().ReadFile(name + workspace.ExtDraft)
+	content, err := v.desk.folder().ReadFile(v.desk.folder().File(name))
 	if err != nil {
 		return err
 	}
 	source := func() (*office.Source, error) {
-		return office.Signed(v.desk.folder().Path(name+workspace.ExtDraft), content, v.desk.opts.Workspace)
+		return office.Signed(v.desk.folder().Path(v.desk.folder().File(name)), content, v.desk.opts.Workspace)
 	}
 	// Somebody may have put other records into the pending file.
 	return v.sendSigned(name, "/drafts/"+name+"/check", source, func() error { return v.checkReceipt(name) })
@@ -50,7 +49,7 @@ func (v *visit) sendAgain(name string) error {
 // If verify is not nil, it is called once the records are in the log.
 func (v *visit) sendSigned(name, check string, source func() (*office.Source, error), verify func() error) error {
 	d := v.desk
-	ctx, file := v.r.Context(), d.folder().Path(name+workspace.ExtDraft)
+	ctx, file := v.r.Context(), d.folder().Path(d.folder().File(name))
 	s := v.signing("")
 	send := v.posted() && s != nil
 	if send && d.isHeld(name) { // Sending can't tell whether it still waits.

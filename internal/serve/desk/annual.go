@@ -67,7 +67,7 @@ func (v *visit) annual() error {
 		return v.goTo(v.changeLink(r.Statement.Subject.String()))
 	}
 	f := &file{visit: v, name: v.reportDraft(year)}
-	if v.desk.folder().Exists(f.name + workspace.ExtDraft) {
+	if v.desk.folder().Exists(v.desk.folder().File(f.name)) {
 		return v.goTo(f.Link(""))
 	}
 	if err := v.Offline(); err != nil { // A report that was begun now would lack what the log knows.
@@ -102,7 +102,7 @@ func firstReportPage(b *interview.Batch) *interview.Page {
 // reportDraft returns the name of the draft of a year's report, which may not exist yet.
 func (v *visit) reportDraft(year int) string {
 	return interview.Nickname(fmt.Sprint("report-", year), "", func(name string) bool {
-		if isPublished := v.desk.folder().IsPublished(name); isPublished || !v.desk.folder().Exists(name+workspace.ExtDraft) {
+		if isPublished := v.desk.folder().IsPublished(name); isPublished || !v.desk.folder().Exists(v.desk.folder().File(name)) {
 			return isPublished
 		}
 		f, err := v.open(name, whileWriting) // The page of a draft that can't be read says why.

@@ -95,7 +95,7 @@ func (v *visit) takeDraft(u upload) error {
 	}
 	name := v.freeName(city, workspace.NameOf(u.name))
 	if m := changeName.FindStringSubmatch(workspace.NameOf(u.name)); m != nil {
-		name = interview.Nickname("change-"+m[1]+"-"+m[2], "", func(n string) bool { return v.desk.folder().Exists(n + workspace.ExtDraft) })
+		name = interview.Nickname("change-"+m[1]+"-"+m[2], "", func(n string) bool { return v.desk.folder().Exists(v.desk.folder().File(n)) })
 	}
 	if err := v.desk.folder().Write(name+workspace.ExtDraft, u.content); err != nil {
 		return err
@@ -164,7 +164,7 @@ func (d *Desk) unpublished(city *interview.City) iter.Seq2[string, *draft.Draft]
 	return func(yield func(string, *draft.Draft) bool) {
 		names, _ := d.folder().Unpublished() // Saving reports a folder that can't be read.
 		for _, name := range names {
-			drafts, _ := d.folder().Parse(name+workspace.ExtDraft, city.Workspace) // A broken draft can't be signed.
+			drafts, _ := d.folder().Parse(d.folder().File(name), city.Workspace) // A broken draft can't be signed.
 			for _, record := range drafts {
 				if !yield(name, record) {
 					return
@@ -230,8 +230,11 @@ func (v *visit) apply(s *sheet) (*result, error) {
 	return r, nil
 }
 
-// isUpdate reports whether the sheet continues published records.
-func (r *result) isUpdate() bool { return r.found != nil && r.found.Known > 0 }
+// isUpdate reports whether the sheet continues published records or private drafts, or may do so.
+func (r *result) isUpdate() bool {
+	isFiled := func(row update.Row) bool { return row.State != update.New || len(r.out.New) == 0 }
+	return r.found != nil && (r.found.Known > 0 || r.found.Doubtful != nil || slices.ContainsFunc(r.found.Private, isFiled))
+}
 
 // readRows returns the account of a sheet, and its new systems. Without the node, all rows of a
 // table that the desk has never seen are new, so that the officer can go on writing.
@@ -240,17 +243,17 @@ func (v *visit) readRows(s *sheet, city *interview.City, opt importer.Options) (
 		return nil, errUncompared
 	}
 	if v.Offline() != nil {
-		drafts, report, err := s.In.Apply(opt)
+		found, out, err := s.Import(opt)
 		if err != nil {
 			return nil, err
 		}
-		return &result{account: newAccount(s, report), out: &update.Outcome{New: drafts, Files: report.Files}}, nil
+		return &result{account: newAccount(s, found.Report), out: out}, nil
 	}
 	found, err := v.compare(s, city, opt)
 	if err != nil {
 		return nil, err
 	}
-	out, err := found.Drafts(update.Choices{Reason: anyReason})
+	out, err := found.Drafts(update.Choices{Reason: anyReason, Confirm: v.r.PostForm["confirm"]})
 	if err != nil {
 		return nil, err
 	}

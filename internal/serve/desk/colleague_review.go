@@ -144,7 +144,7 @@ func (r *review) explain(line *answerLine) {
 }
 
 func (r *review) isRestorable() bool {
-	return r.desk.folder().Exists(r.draft+workspace.ExtDiscarded) && !r.desk.folder().Exists(r.draft+workspace.ExtDraft)
+	return r.desk.folder().Exists(r.draft+workspace.ExtDiscarded) && !r.desk.folder().Exists(r.desk.folder().File(r.draft))
 }
 
 // preview shows all that the workbook can do: hidden cells are used, and the colleague wins.
@@ -273,7 +273,7 @@ func (r *review) openDraft() (err error) {
 		return nil
 	}
 	f, err := r.openIn(r.book.Language, r.draft, "")
-	if errors.Is(err, fs.ErrNotExist) && !r.desk.folder().Exists(r.draft+workspace.ExtDraft) {
+	if errors.Is(err, fs.ErrNotExist) && !r.desk.folder().Exists(r.desk.folder().File(r.draft)) {
 		r.Warnings = append(r.Warnings, r.Say("colleague.gone"))
 		return nil
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"net/http"
+	"path/filepath"
 	"regexp"
 	"strconv"
 	"strings"
@@ -51,7 +52,7 @@ func (v *visit) saveTrouble(err error) (*trouble, int) {
 // freeName returns a name for a new file that no file and no published record has.
 func (v *visit) freeName(city *interview.City, name string) string {
 	return interview.Nickname(name, "", func(n string) bool {
-		return !workspace.IsDraftName(n) || changeName.MatchString(n) || v.desk.folder().Exists(n+workspace.ExtDraft) || v.desk.folder().Exists(n+workspace.ExtReceipt) ||
+		return !workspace.IsDraftName(n) || changeName.MatchString(n) || v.desk.folder().Exists(v.desk.folder().File(n)) || v.desk.folder().Exists(n+workspace.ExtReceipt) ||
 			v.desk.folder().Exists(n+workspace.ExtAccount) || v.desk.folder().IsFilingsOnly(n) || city.Find(n) != nil
 	})
 }
@@ -71,7 +72,7 @@ func (v *visit) openRow(name, row string, age time.Duration, mustBeParsed bool) 
 	if m := changeName.FindStringSubmatch(name); m != nil {
 		changing = m[1] + "/" + m[2]
 	}
-	if f.content, err = v.desk.folder().Read(name+workspace.ExtDraft, draft.MaxSource); err != nil && (changing == "" || !errors.Is(err, fs.ErrNotExist)) {
+	if f.content, err = v.desk.folder().Read(v.desk.folder().File(name), draft.MaxSource); err != nil && (changing == "" || !errors.Is(err, fs.ErrNotExist)) {
 		return nil, err
 	}
 	if city := v.city(age); !f.recall(city, mustBeParsed) {
@@ -114,7 +115,7 @@ func (f *file) save() error {
 	case err != nil || bytes.Equal(text, f.content):
 		return err
 	case len(text) == 0:
-		return f.desk.folder().Remove(f.name + workspace.ExtDraft)
+		return f.desk.folder().Remove(f.desk.folder().File(f.name))
 	}
 	if err := f.writeMade(); err != nil {
 		return err
@@ -184,15 +185,15 @@ func (f *file) format() ([]byte, error) {
 	if n := len(f.whole.Drafts); n > draft.MaxDocuments {
 		return nil, fmt.Errorf("the draft would have %d records, and a file holds %d: bring the rows in parts", n, draft.MaxDocuments)
 	}
-	text := f.whole.Format()
+	text, err := workspace.Format(f.desk.folder().File(f.name), f.whole.Written(), f.whole.City().Workspace.Language)
 	if len(text) > draft.MaxSource {
 		return nil, fmt.Errorf("the draft would be larger than the %d MiB that a file holds: bring the rows in parts", draft.MaxSource>>20)
 	}
-	return text, nil
+	return text, err
 }
 
 func (f *file) write(text []byte) error {
-	if err := f.desk.folder().Rewrite(f.name+workspace.ExtDraft, f.content, text); err != nil {
+	if err := f.desk.folder().Rewrite(f.desk.folder().File(f.name), f.content, text); err != nil {
 		return err
 	}
 	f.content = text
@@ -200,7 +201,8 @@ func (f *file) write(text []byte) error {
 }
 
 func (v *visit) download() error {
-	name, ext := v.r.PathValue("name"), workspace.ExtDraft
+	name := v.r.PathValue("name")
+	ext := filepath.Ext(v.desk.folder().File(name))
 	if v.r.FormValue("receipt") != "" {
 		ext = workspace.ExtReceipt
 	}
@@ -227,7 +229,7 @@ func (v *visit) discard() error {
 	if !workspace.IsDraftName(name) || d.folder().IsSigned(name) {
 		return errNotFound
 	}
-	if err := d.folder().Rename(name+workspace.ExtDraft, name+workspace.ExtDiscarded); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := d.folder().Rename(d.folder().File(name), name+workspace.ExtDiscarded); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	if changeName.MatchString(name) { // The next change of the record gets the same name.

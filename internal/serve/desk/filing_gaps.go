@@ -133,15 +133,16 @@ func (p *filingPage) gapFile(fileName string) (*gapFile, error) {
 	if opened, ok := p.files[fileName]; ok {
 		return opened, nil
 	}
-	name, isYAML := strings.CutSuffix(cmp.Or(fileName, p.changesName()+workspace.ExtDraft), workspace.ExtDraft)
-	if !isYAML || !workspace.IsDraftName(name) || p.desk.folder().IsSigned(name) {
+	path := cmp.Or(fileName, p.changesName()+workspace.ExtDraft)
+	name := workspace.NameOf(path)
+	if path != p.desk.folder().File(name) || !workspace.IsDraftName(name) || p.desk.folder().IsSigned(name) {
 		return nil, nil
 	}
 	// It does not use visit.open, which may return the table that the desk keeps in memory. Answers
 	// that are not saved must not stay there.
 	f := &file{visit: p.visit, name: name, whole: interview.Of(p.city, p.Language, nil)}
 	var err error
-	if f.content, err = p.desk.folder().Read(name+workspace.ExtDraft, draft.MaxSource); err == nil {
+	if f.content, err = p.desk.folder().Read(p.desk.folder().File(name), draft.MaxSource); err == nil {
 		f.whole, err = interview.Open(p.city, p.Language, name+workspace.ExtDraft, f.content, p.desk.folder(), "")
 	}
 	switch {

@@ -17,7 +17,6 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
-	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/interview"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
@@ -318,7 +317,7 @@ func (v *visit) drafts() (out, kept []task, err error) {
 	names, err := v.desk.folder().Unpublished()
 	modified := map[string]time.Time{}
 	for _, name := range names {
-		info, err := os.Stat(v.desk.folder().Path(name + workspace.ExtDraft))
+		info, err := os.Stat(v.desk.folder().Path(v.desk.folder().File(name)))
 		if err != nil {
 			continue
 		}

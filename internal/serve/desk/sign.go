@@ -81,7 +81,12 @@ func (f *file) sign(s *signing) (signed bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	published := f.publish(f.name, office.Shown(f.desk.folder().Path(f.name+workspace.ExtDraft), f.content, shown), s)
+	private, err := f.desk.folder().Private(f.Batch.City().Workspace)
+	if err = cmp.Or(err, workspace.CheckPublic(shown, private)); err != nil {
+		f.Trouble = &trouble{Text: f.Say("desk.kept.repeated"), Items: []words.Phrase{words.Own(err.Error(), "en")}}
+		return false, nil
+	}
+	published := f.publish(f.name, office.Shown(f.desk.folder().Path(f.desk.folder().File(f.name)), f.content, shown), s)
 	return published || f.desk.folder().IsPending(f.name), nil
 }
 

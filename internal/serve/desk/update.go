@@ -15,7 +15,6 @@ import (
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/interview"
 	"github.com/cityproof/cityproof/internal/register/update"
 )
@@ -61,7 +60,7 @@ func (v *visit) update() error {
 func (p *columnsPage) showUpdate() error {
 	p.sheet.isSettled = true
 	page, err := p.newUpdatePage()
-	if err == nil && page.Same {
+	if err == nil && (page.Same || page.found != nil && p.result.out.Private != nil) {
 		err = p.sheet.Remember(p.result.out)
 	}
 	if err != nil {
@@ -86,6 +85,9 @@ func (p *updatePage) seal(f *file) string {
 			add(row.Key, row.Name, row.Subject)
 		}
 	}
+	for _, row := range p.found.Doubtful {
+		add("", row.Name, row.Subject)
+	}
 	for _, n := range p.found.Notes {
 		add(n.Key, n.Name, n.Subject)
 	}
@@ -98,7 +100,7 @@ func (p *updatePage) seal(f *file) string {
 // choices returns what the form says. A row that has no box on the page gets no yes of its own.
 func (p *updatePage) choices() update.Choices {
 	form := p.r.PostForm
-	c := update.Choices{Reason: p.Reason, Yes: map[string]bool{}, Keep: map[string]bool{}}
+	c := update.Choices{Reason: p.Reason, Yes: map[string]bool{}, Keep: map[string]bool{}, Confirm: form["confirm"]}
 	for _, row := range slices.Concat(p.Missing.First, p.Missing.Folded, p.Notes) {
 		c.Yes[row.Key] = row.Box != nil && row.Box.Chosen
 	}
@@ -133,6 +135,8 @@ func (p *updatePage) take() error {
 	name := p.freeName(p.city(whileWriting), workspace.NameOf(p.sheet.Name))
 	f := p.changesOf(out, name)
 	switch {
+	case p.r.PostForm.Has("new") && len(p.result.rows) == 0 && p.Doubtful.Count() > 0:
+		p.Trouble = &trouble{Text: p.Say("update.nothing")}
 	case p.r.PostForm.Has("new") || f == nil && len(p.result.rows) > 0:
 		return p.goOnWithNew(name, out)
 	case f == nil && len(c.Keep) > 0:
@@ -145,7 +149,7 @@ func (p *updatePage) take() error {
 	case p.Reason == "":
 		p.LacksReason = true
 	case p.Signing != nil:
-		signed, err := p.sign(f, out.Files)
+		signed, err := p.sign(f, out)
 		if err != nil {
 			var status int
 			p.Trouble, status = p.saveTrouble(err)
@@ -159,10 +163,14 @@ func (p *updatePage) take() error {
 }
 
 // sign saves the changes as a draft, and signs what that file says. If it is not signed, the file
-// goes again, because the page still holds all that the officer has said.
-func (p *updatePage) sign(f *file, attachments []importer.File) (signed bool, err error) {
+// and the memory of it go again, because the page still holds all that the officer has said.
+func (p *updatePage) sign(f *file, out *update.Outcome) (signed bool, err error) {
 	d := p.desk
-	attachments = namedBy(f.Batch.Drafts, attachments)
+	attachments := namedBy(f.Batch.Drafts, out.Files)
+	memory, err := p.sheet.Memory()
+	if err != nil {
+		return false, err
+	}
 	if err := f.saveWith(attachments, p.result.account); err != nil {
 		return false, err
 	}
@@ -170,7 +178,7 @@ func (p *updatePage) sign(f *file, attachments []importer.File) (signed bool, er
 		if signed {
 			return
 		}
-		err = errors.Join(err, d.folder().Remove(name+workspace.ExtDraft), d.writeAccounts(name, nil))
+		err = errors.Join(err, d.folder().Remove(d.folder().File(name)), d.writeAccounts(name, nil), d.folder().Write(update.MemoryFile, memory))
 		for _, attached := range attachments {
 			err = errors.Join(err, d.folder().Remove(attached.Name))
 		}
@@ -186,6 +194,9 @@ func (p *updatePage) sign(f *file, attachments []importer.File) (signed bool, er
 			p.Trouble.Items = append(p.Trouble.Items, p.Say("pages.pair", "name", name, "value", problem.Text))
 		}
 		return false, nil
+	}
+	if err := p.sheet.Save(out); err != nil {
+		return false, err
 	}
 	return saved.sign(p.Signing)
 }
@@ -224,7 +235,7 @@ func (p *updatePage) goOnWithNew(name string, out *update.Outcome) error {
 // are any.
 func (v *visit) afterUpdate(name string) []task {
 	name += newSuffix
-	if !v.desk.folder().Exists(name+workspace.ExtDraft) || !v.desk.folder().Exists(name+workspace.ExtAccount) || v.desk.folder().IsSigned(name) {
+	if !v.desk.folder().Exists(v.desk.folder().File(name)) || !v.desk.folder().Exists(name+workspace.ExtAccount) || v.desk.folder().IsSigned(name) {
 		return nil
 	}
 	return []task{{Title: v.Say("update.new.go"), Action: link{v.Say("desk.action.continue"), v.Link("/drafts/" + name)}}}

@@ -38,7 +38,7 @@ func (p *updatePage) openHeld(key string) error {
 		p.Trouble = &trouble{Text: p.Say("update.stale")}
 		return p.show(http.StatusConflict)
 	}
-	out, err := p.found.Drafts(update.Choices{Reason: cmp.Or(p.Reason, anyReason)})
+	out, err := p.found.Drafts(update.Choices{Reason: cmp.Or(p.Reason, anyReason), Confirm: []string{key}})
 	if err != nil {
 		return err
 	}

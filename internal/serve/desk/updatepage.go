@@ -37,6 +37,7 @@ type updatePage struct {
 	Tally                               []effect    // how many rows change each field, if some are folded
 	Lists                               differences // of places, each as a whole
 	Changed, Held, Places, New, Missing differences
+	Private, Doubtful                   differences
 	Notes                               []difference
 	Promises                            []link
 
@@ -106,7 +107,7 @@ func (p *columnsPage) newUpdatePage() (*updatePage, error) {
 		return u, nil
 	}
 	u.found = p.result.found
-	out, err := u.found.Drafts(update.Choices{Reason: anyReason})
+	out, err := u.found.Drafts(update.Choices{Reason: anyReason, Confirm: []string{update.All}})
 	if err != nil {
 		return nil, err
 	}
@@ -122,6 +123,7 @@ func (p *columnsPage) newUpdatePage() (*updatePage, error) {
 	}
 	u.Same, u.Seal = u.found.IsEmpty(), u.seal(f)
 	u.addRows()
+	u.addPrivate()
 	if f != nil && slices.ContainsFunc(slices.Concat(u.Changed.all, u.lists), update.Row.Weakens) {
 		u.Promises = f.promises()
 	}
@@ -171,7 +173,7 @@ func (p *updatePage) show(status int) error {
 // untick empties the boxes, for a page that shows other differences than the form was about.
 func (p *updatePage) untick() {
 	p.AllMissing = false
-	for _, row := range slices.Concat(p.Missing.First, p.Missing.Folded, p.Changed.First, p.Changed.Folded, p.Lists.First, p.Lists.Folded, p.Notes) {
+	for _, row := range slices.Concat(p.Missing.First, p.Missing.Folded, p.Changed.First, p.Changed.Folded, p.Lists.First, p.Lists.Folded, p.Notes, p.Doubtful.First) {
 		if row.Box != nil {
 			row.Box.Chosen = false
 		}
@@ -222,6 +224,26 @@ func (p *updatePage) addRows() {
 	}
 }
 
+// addPrivate lists the rows that are only for filings, and those that need a yes of their own.
+func (p *updatePage) addPrivate() {
+	for _, row := range p.found.Private {
+		row.Overrides = false // There is nothing to tick.
+		p.Private.all = append(p.Private.all, row)
+	}
+	p.fill(&p.Private, listedRows)
+	all := p.found.Doubtful
+	p.Doubtful = differences{all: all, More: max(0, len(all)-tickedRows)}
+	for _, row := range all[:len(all)-p.Doubtful.More] {
+		p.Doubtful.First = append(p.Doubtful.First, difference{link: link{Text: words.Own(row.Name, "")},
+			Key: row.Key, Effect: changes.Neutral, Box: p.box("confirm", row.Key, nil)})
+	}
+}
+
+// HasPublishedPrivate reports whether a private row has a published record.
+func (p *updatePage) HasPublishedPrivate() bool {
+	return slices.ContainsFunc(p.found.Notes, func(n update.Note) bool { return n.Why == update.Private })
+}
+
 // NoteCount returns the number of all notes.
 func (p *updatePage) NoteCount() int { return len(p.found.Notes) }
 
@@ -232,7 +254,9 @@ func (p *updatePage) MoreNotes() int { return len(p.found.Notes) - len(p.Notes) 
 func (p *updatePage) IsCompared() bool { return p.found != nil }
 
 // HasNew reports whether some new systems are in no draft yet.
-func (p *updatePage) HasNew() bool { return len(p.result.rows) > 0 }
+func (p *updatePage) HasNew() bool {
+	return len(p.result.rows) > 0 || slices.ContainsFunc(p.Doubtful.all, func(r update.Row) bool { return r.State == update.New })
+}
 
 // IsCut reports whether a signature would cover rows that the page does not list.
 func (p *updatePage) IsCut() bool { return p.Lists.More+p.Changed.More+p.Places.More > 0 }
@@ -421,6 +445,9 @@ func (p *updatePage) sendDifferences() error {
 	}
 	for _, row := range slices.Concat(p.lists, p.found.Rows) {
 		write(p.Text("update."+string(row.State)), row.Sheet, row.Line, p.differenceOf(row))
+	}
+	for _, row := range p.Private.all {
+		write(p.Text("desk.kept"), row.Sheet, row.Line, p.differenceOf(row))
 	}
 	for _, n := range p.found.Notes {
 		write(p.Text("update.unchanged"), n.Sheet, n.Line, p.noteOf(n))

@@ -1,0 +1,61 @@
+package mapping
+
+import (
+	"slices"
+	"strings"
+	"sync"
+)
+
+// The heads of a column that says which rows are published. A sure head is enough. A loose one has
+// other meanings too, so it counts only for systems, and only if its values fit. The lists are
+// model-labelled.
+const (
+	surePublish = "publish,to publish,publishable,for publication,publish online,ok to publish,may be published,make public," +
+		"publiceren,openbaar maken,veröffentlichen,publier,à publier,publicar,公開可否,公表可否,공개 여부,是否公开,للنشر"
+	sureForbid = "don't publish,do not publish,not for publication,only for filings,filings only,keep private," +
+		"niet publiceren,nicht veröffentlichen,ne pas publier,no publicar,não publicar"
+	loosePublish = "public,is public,published,publication,visibility,openbaar,publicatie,öffentlich,público,公開,公表,공개,公开,发布,نشر"
+	looseForbid  = "private,confidential,internal only,not public,vertrouwelijk,niet openbaar,vertraulich,confidentiel,confidencial,非公開,非公表,비공개,不公开,سري"
+)
+
+// isAmong reports whether a head is in a list, without a remark such as "(yes/no)" or "Y/N".
+func isAmong(head, list string) bool {
+	head = head[strings.LastIndex(strings.TrimRight(head, "."), ".")+1:] // "4. Publish", "properties.publish"
+	head = squash(brackets.ReplaceAllString(head, ""))
+	for _, remark := range []string{"yesno", "yn", "janee"} {
+		head = strings.TrimSuffix(head, remark)
+	}
+	return publishHeads()[[2]string{list, head}]
+}
+
+var publishHeads = sync.OnceValue(func() map[[2]string]bool {
+	all := map[[2]string]bool{}
+	for _, list := range []string{surePublish, sureForbid, loosePublish, looseForbid} {
+		for head := range strings.SplitSeq(list, ",") {
+			all[[2]string{list, squash(head)}] = true
+		}
+	}
+	return all
+})
+
+// Forbids reports whether a yes in a Publish column keeps its row private, as under "Confidential".
+func (c *Column) Forbids() bool { return isAmong(c.Head, sureForbid) || isAmong(c.Head, looseForbid) }
+
+// publishColumns finds the Publish columns, also where a mapping lacks them or has them unused. That
+// mapping may be older than the column, and its private rows would then be published.
+func (g *guesser) publishColumns(isGuessed bool) {
+	for col, head := range g.t.Columns {
+		c := Column{Head: head.Head, To: Publish}
+		isSure := isAmong(c.Head, surePublish) || isAmong(c.Head, sureForbid)
+		isLoose := g.m.Rows == Systems && (isAmong(c.Head, loosePublish) || isAmong(c.Head, looseForbid))
+		if !isSure && (!isLoose || g.share(col, func(s string) bool { return c.Term(s, g.hints.Language) != "" }) < 0.5) {
+			continue
+		}
+		switch at := slices.IndexFunc(g.m.Columns, func(listed Column) bool { return g.t.Column(listed.Head) == col }); {
+		case at < 0:
+			g.m.Columns = append(g.m.Columns, c)
+		case g.m.Columns[at].To == Unused || isGuessed:
+			g.m.Columns[at] = c
+		}
+	}
+}

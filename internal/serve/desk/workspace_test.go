@@ -1,0 +1,198 @@
+package desk_test
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/register/update"
+)
+
+// These tests hold the desk and the commands to one workspace. A command saves its receipts in the
+// current folder, so they don't run in parallel.
+
+// command runs import --update on a table.
+func (o *workplace) command(rows string, flags ...string) ran {
+	o.t.Helper()
+	o.t.Chdir(o.dir)
+	file := write(o.t, o.t.TempDir(), "register.csv", []byte(rows))
+	return run(o.t, append([]string{"import", "table", file, "--update", "--yes", "--reason", "Review.", "--key", o.key, "--trust", o.Trust}, flags...)...)
+}
+
+// hides fails if the newest revision of one of the first records has a text.
+func (o *workplace) hides(text string) {
+	o.t.Helper()
+	for n := 1; n <= 4; n++ {
+		for _, kind := range []string{"dep/", "use/"} {
+			if r := o.ask("show", fmt.Sprint(kind, n), "--json"); strings.Contains(r.out, text) {
+				o.t.Fatalf("%s%d has %q", kind, n, text)
+			}
+		}
+	}
+}
+
+// moveToNewFolder goes on as a colleague, whose folder remembers nothing.
+func (o *workplace) moveToNewFolder() {
+	o.dir = filepath.Dir(write(o.t, o.t.TempDir(), "cityproof.yaml", []byte(o.saved("cityproof.yaml"))))
+	o.home = openDesk(o.t, o.t.TempDir(), o.dir, "--key", o.key, "--trust", o.Trust)
+}
+
+func (o *workplace) bringCameras(rows string) *tab {
+	o.t.Helper()
+	return o.upload("register.csv", rows).fill("What kind of system", "camera")
+}
+
+// means gives the table's column i a meaning.
+func (b *tab) means(i int, field string) *tab {
+	for _, menu := range elements(b.doc, "select") {
+		if attr(menu, "name") == "column" {
+			if i--; i == -1 {
+				enter(menu, field)
+			}
+		}
+	}
+	return b
+}
+
+func TestDeskAndCommandGiveTheSameUpdate(t *testing.T) {
+	first := edited(ownRegister, "Retention", "Xq")
+	longer := edited(first, "28 days", "30 days")
+	steps := []struct {
+		name, rows, refused string
+		before              func(*workplace)
+		want                [3]string // the periods afterwards
+	}{
+		{"a lost connection", longer, "", func(o *workplace) { o.cut.Store(true) }, [3]string{"P28D", "P7D", "P7D"}},
+		{"a corrected column", longer, "", func(o *workplace) { o.cut.Store(false) }, [3]string{"P30D", "P7D", "P7D"}},
+		{"an announced change", edited(longer, "7 days", "8 days"), "Harbour cameras", func(o *workplace) {
+			o.keepData("use/2", "14 days", "effective: "+time.Now().AddDate(0, 1, 0).Format(time.DateOnly)+"\n")
+		}, [3]string{"P30D", "P14D", "P8D"}},
+	}
+	for _, way := range []string{"desk", "command"} {
+		o := startDesk(t, false)
+		o.bringCameras(first).means(3, "").means(4, "retention").makeDrafts().finishTable().press("Check and sign").sign()
+		for _, s := range steps {
+			t.Log(way, s.name)
+			s.before(o)
+			var apart string
+			if way == "command" {
+				_, apart, _ = strings.Cut(o.command(s.rows).out, "Set apart")
+			} else if b := o.upload("register.csv", s.rows); !o.cut.Load() {
+				_, apart, _ = strings.Cut(b.text(), say("update.held"))
+				b.because("Review.").sign()
+			}
+			if !strings.Contains(apart, s.refused) || (apart == "") != (s.refused == "") {
+				t.Errorf("set apart: %q, want %q", apart, s.refused)
+			}
+			for i, period := range s.want {
+				o.ask("show", fmt.Sprint("use/", i+1), "--json").exit(t, 0, period)
+			}
+		}
+		o.hides("Sky Ltd")
+	}
+}
+
+func TestLeftOutColumnStaysOut(t *testing.T) {
+	o := startDesk(t, false)
+	o.bringCameras(ownRegister).means(3, "").makeDrafts().finishTable().press("Check and sign").sign()
+	o.command(edited(ownRegister, "Vendor", "Supplier")).exit(t, 0, "stays out")
+	o.command(edited(ownRegister, "Status\n", "Status;Xa;Xb;Xc\n", "use\n", "use;a;b;c\n")).exit(t, 0, "stays out")
+	guess := "rows: systems\ncolumns:\n  Name: name\n  Description: summary\n  Vendor: vendor\n  Retention: retention\n  Status: status\n"
+	write(t, o.dir, "register.mapping.yaml", []byte(guess))
+	o.command(ownRegister).exit(t, 0, "stays out")
+	o.upload("register.csv", ownRegister).shows(say("update.same"))
+	o.hides("Sky Ltd")
+
+	o.moveToNewFolder()
+	write(t, o.dir, "register.mapping.yaml", []byte(edited(guess, "  Vendor: vendor\n", "")))
+	o.bringCameras(ownRegister).makeDrafts().shows(say("update.same"))
+	o.command(ownRegister, "--mapping", write(t, t.TempDir(), "m.yaml", []byte(guess))).exit(t, 0)
+	o.ask("show", "dep/1").exit(t, 0, "Sky Ltd")
+}
+
+func TestMarkedDraftIsPublishedByNoWay(t *testing.T) {
+	o := startDesk(t, false)
+	o.bringCameras(ownRegister).makeDrafts().finishTable().press("Check and sign").press("keep it only for filings")
+	publish := func(name string) ran { return o.ask("publish", filepath.Join(o.dir, name), "--key", o.key, "--yes") }
+	publish(".").exit(t, 0, "Skipped", "only for filings")
+	publish("register.yaml").exit(t, 1, "only for filings")
+	write(t, o.dir, "copy.yaml", []byte(o.saved("register.yaml")))
+	publish("copy.yaml").exit(t, 1, "only for filings")
+	o.visit("drafts/copy/check").press(say("desk.sign.button")).shows(say("desk.kept.repeated"))
+	must(t, os.Remove(filepath.Join(o.dir, "copy.yaml")))
+
+	o.command(edited(ownRegister, "Market cameras", "Fair cameras", "the pond", "the lake")).exit(t, 0, "not published (3)", "Nothing to publish")
+	ran{0, o.saved("register.yaml")}.exit(t, 0, "Fair cameras", "the lake", "Our own words.")
+	o.upload("register.csv", edited(ownRegister, "the quay", "the dock")).shows(say("update.private"))
+	ran{0, o.saved("register.yaml")}.exit(t, 0, "Market cameras", "the dock", "Our own words.")
+
+	// The desk signs the command's draft, which has only the row that is not private.
+	must(t, os.Remove(update.MemoryFile))
+	run(t, "import", "table", write(t, o.dir, "all.csv", []byte(ownRegister+"4;Zoo cameras;They watch the gate.;;7 days;In use\n"))).exit(t, 0)
+	o.visit("drafts/all.drafts/table").finishTable().press("Check and sign").sign()
+	o.ask("show", "dep/1").exit(t, 0, "Zoo cameras")
+	o.hides("They film")
+}
+
+func TestMarkedListOfPlacesFollowsItsTable(t *testing.T) {
+	o, rows := startDesk(t, false), "Location,Latitude,Longitude\n"
+	for i := range 600 {
+		rows += fmt.Sprintf("Gate %d,52.3%03d,4.891\n", i, i)
+	}
+	t.Chdir(o.dir)
+	run(t, "import", "table", write(t, o.dir, "gates.csv", []byte(rows)), "--as", "gates", "--out", "gates.yaml").exit(t, 0)
+	write(t, o.dir, "gates.filings-only", nil)
+	o.command(rows+"Back door,52.4,4.9\n", "--as", "doors").exit(t, 0, "not published (1)", "Nothing to publish")
+	run(t, "validate", "--expand", "gates.yaml").exit(t, 0, "units: 601")
+}
+
+func TestPublishColumnKeepsRowsPrivate(t *testing.T) {
+	o := startDesk(t, false)
+	rows := "Name;Description;Publish\nBins;Plans rounds.;yes\nPayroll;Pays staff.;no\n"
+	o.bringCameras(rows).makeDrafts().finishTable().press("Check and sign").sign()
+	ran{0, o.saved("register-not-published.yaml")}.exit(t, 0, "Pays staff.")
+	for _, words := range [][]string{{";no", ";"}, {";no", ";ask legal"}, {"Publish", "Openbaar (ja/nee)", ";yes", ";ja", ";no", ";nee"},
+		{"Publish", "Confidential?", ";yes", ";", ";no", ";x"}} {
+		o.dir = filepath.Dir(write(t, t.TempDir(), "cityproof.yaml", []byte(o.saved("cityproof.yaml"))))
+		write(t, o.dir, "register.mapping.yaml", []byte("columns:\n  Name: name\n  Description: summary\n"))
+		o.command(edited(rows, words...)).exit(t, 0, "not published (1)", "Nothing to publish")
+	}
+	o.command(edited(rows, "rounds.;yes", "staff.;no"), "--withdraw-missing").exit(t, 0, "published already", "Nothing to publish")
+	o.command(edited(rows, ";Publish", "", ";yes", "", ";no", "")).exit(t, 0, "Nothing to publish")
+	o.hides("staff.")
+	o.command(edited(rows, ";no", ";yes")).exit(t, 0, "1 new")
+	o.ask("show", "dep/2").exit(t, 0, "Pays staff.")
+	if left, _ := filepath.Glob("*not-published*"); left != nil {
+		t.Errorf("the row is published, and the folder has %v", left)
+	}
+	must(t, os.Remove("register.mapping.yaml"))
+	o.command("Location,Latitude,Longitude,Publish\nMarket,52.371,4.891,yes\nShelter,52.372,4.892,no\n", "--as", "gates").exit(t, 0, "1 new")
+	o.hides("Shelter")
+}
+
+func TestErasedTextNeedsAYesOfItsOwn(t *testing.T) {
+	o := startDesk(t, false)
+	rows := "ID;Name;Description\nA;Bins;Plans rounds.\nB;Claims;After Mrs Quill.\nC;Lights;For Mr Quill.\n"
+	erase := func(args ...string) {
+		o.ask(append([]string{"erase", "--ground", "personal_data", "--authority", "Privacy office", "--reason", "A name.", "--key", o.key, "--yes"}, args...)...).exit(t, 0)
+	}
+	o.command(rows).exit(t, 0)
+	o.command(edited(rows, "Mr Quill", "all")).exit(t, 0)
+	erase("dep/2")
+	erase("dep/3", "--revision", "1")
+	o.moveToNewFolder()
+	rows += "D;Ferries;Plans trips.\n"
+	for range 2 {
+		o.command(rows).exit(t, 0, "[new/claims]", "--confirm", "Nothing to publish")
+	}
+	b := o.bringCameras(rows).makeDrafts().shows(say("update.doubtful"))
+	b.because("Review.").press(say("desk.sign.button")).shows(say("update.nothing"))
+	b.tick("Ferries").press(say("update.new.go")).shows("0 of 1 drafts", "Ferries")
+	o.command(rows, "--confirm", "new/nothing").exit(t, 2, "no row")
+	o.command(rows, "--confirm", "new/ferries").exit(t, 0, "In the log")
+	o.command(rows).exit(t, 0, "Nothing to publish")
+	o.hides("Quill")
+}

@@ -51,7 +51,7 @@ func (v *visit) cities(ctx context.Context) (*page, error) {
 		}
 		row.Host = v.hostOf(m.ID)
 		if !m.governs() {
-			row.About = label(v.Enum(m.Member.GetKind()))
+			row.About = label(v.Enum(m.kind()))
 		}
 		if row.Absent = m.governs() && row.Declared == 0 && !m.Unread(); row.Absent {
 			absent = append(absent, m.Link.Text)

@@ -81,7 +81,7 @@ func (v *visit) chooseGroup() error {
 		if g.members != nil {
 			g.members[id] = inRegion && inSize
 		}
-		if m := (member{City: v.members[id]}); m.Secretariat || !m.governs() {
+		if m := (member{City: v.members[id]}); !m.governs() {
 			continue
 		}
 		counts["region"][region] += oneIf(inSize)

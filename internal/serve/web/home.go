@@ -77,7 +77,7 @@ func (v *visit) home(ctx context.Context) (*page, error) {
 	if data.Matrix, err = v.matrix(ctx); err != nil {
 		return nil, err
 	}
-	rows := data.Matrix.Rows
+	rows := data.Matrix.cities()
 	data.Finding, data.Users = v.finding(data.Matrix, 0), v.some(data.Matrix.Technologies[0].Users, 8)
 	data.Hexagons = first(slices.SortedStableFunc(slices.Values(rows), func(a, b matrixRow) int {
 		return cmp.Or(b.Uses-a.Uses, len(a.Silent)-len(b.Silent))

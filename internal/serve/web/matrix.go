@@ -108,6 +108,9 @@ func (v *visit) matrixOf(ctx context.Context, keep func(organisation string) boo
 		for _, t := range m.Technologies {
 			key := [2]string{city.ID, t.Term}
 			cell := v.matrixCell(city, t, said[key], mentions[key])
+			if row.Cells = append(row.Cells, cell); city.Secretariat {
+				continue
+			}
 			switch cell.Answer {
 			case "unknown":
 				t.Unknown++
@@ -116,7 +119,6 @@ func (v *visit) matrixOf(ctx context.Context, keep func(organisation string) boo
 			case "uses":
 				row.Uses, t.Users = row.Uses+1, append(t.Users, city.Link.Text)
 			}
-			row.Cells = append(row.Cells, cell)
 		}
 		m.Rows = append(m.Rows, row)
 	}
@@ -166,6 +168,11 @@ func (v *visit) matrixCell(city member, t *technology, w index.Watch, mentions i
 	return cell
 }
 
+// cities returns the rows that are counted. What the secretariat has declared is only shown.
+func (m *matrix) cities() []matrixRow {
+	return slices.DeleteFunc(slices.Clone(m.Rows), func(r matrixRow) bool { return r.Secretariat })
+}
+
 // row returns the row of a city, or nil.
 func (m *matrix) row(id string) *matrixRow {
 	if i := slices.IndexFunc(m.Rows, func(r matrixRow) bool { return r.ID == id }); i >= 0 {
@@ -193,7 +200,7 @@ func (v *visit) finding(m *matrix, column int) words.Phrase {
 	if len(m.Rows) == 0 {
 		return v.mentionFinding(t)
 	}
-	title, told := v.Say("pages.watch.title", "n", len(t.Users), "total", len(m.Rows), "technology", t.Name), 0
+	title, told := v.Say("pages.watch.title", "n", len(t.Users), "total", len(m.cities()), "technology", t.Name), 0
 	if len(t.Users) == 0 && t.Unknown > 0 {
 		title = v.Say("mentions.title.unread", "technology", t.Name)
 	}

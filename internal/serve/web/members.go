@@ -116,9 +116,17 @@ func (m member) Unread() bool {
 	return len(m.Checkpoint) == 0 || m.Behind || m.Incomplete || m.Missing > 0
 }
 
+// kind is what a member says that it is, unless the registry has admitted it as the secretariat.
+func (m member) kind() declarationv1.MemberKind {
+	if m.Secretariat {
+		return declarationv1.MemberKind_MEMBER_KIND_SECRETARIAT
+	}
+	return m.Member.GetKind()
+}
+
 // governs reports whether a member is a government, as opposed to a secretariat or a newsroom. One that has not said counts as one.
 func (m member) governs() bool {
-	return m.Member.GetKind() <= declarationv1.MemberKind_MEMBER_KIND_NATIONAL_GOVERNMENT
+	return m.kind() <= declarationv1.MemberKind_MEMBER_KIND_NATIONAL_GOVERNMENT
 }
 
 // lettersOf returns the letters and digits of a name in lower case, so that spaces and punctuation don't make it another.

@@ -14,7 +14,7 @@ func (v *visit) deedChart(members []*memberYear) template.HTML {
 	deeds, sizes, all := map[string]int{}, map[string]int{}, 0
 	for _, m := range members {
 		n := len(m.data.Assessments) + len(m.data.Pledges) + m.data.Strengthened
-		if n > 0 || !m.Secretariat && m.governs() && !m.Left && !m.Unread() {
+		if n > 0 && !m.Secretariat || m.governs() && !m.Left && !m.Unread() {
 			deeds[m.region] += n
 			sizes[m.region]++
 			all += n

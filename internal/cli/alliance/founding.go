@@ -57,8 +57,8 @@ func allianceInitCommand(a *app.App) *cobra.Command {
 		Use:   "init --config SECRETARIAT/node.yaml --name NAME NUMBER|FILE…",
 		Short: "Found an alliance: write its first root.json",
 		Long: `Writes the first root.json of an alliance, for the holders of the root keys to
-sign. The founders are its witnesses: 4 to 14 cities, each with a node of its
-own.
+sign. The founders are its witnesses: 4 to 14 members, each with a node of its
+own. The one whose node keeps the registry is the secretariat.
 
  1. Each founder:     cityproof-node init --join …  (secretariat: and --registry)
                       cityproof join-request …, and reads you its number
@@ -156,6 +156,7 @@ func foundAlliance(a *app.App, v *version, terms root.Terms, requests []*actFile
 		}
 		terms.Witnesses = append(terms.Witnesses, partyOf(p.signed.Member))
 	}
+	sayFoundersSecretariat(a, requests, registry.Operator)
 	return writeVersion(a, v, &root.Draft{Version: 1, Terms: terms}, nil)
 }
 

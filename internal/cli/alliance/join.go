@@ -50,6 +50,10 @@ With --config in place of an invitation, the command reads the node's key files
 and writes CITY.join.json, which you hand to the secretariat. It then needs no
 network, and makes two officers' keys. Nothing in that file is secret.
 
+The member whose node keeps the registry asks to be the secretariat, and any
+other asks to be a city. --set kind=city, region or secretariat says otherwise.
+The kind can't be changed once the member is admitted.
+
 Any two of a city's keys can change its entry, so give a second officer a key
 soon: cityproof key request. A --key file with "recovery" in its name becomes
 the recovery key. Move that one from this machine to a safe place.`,
@@ -166,7 +170,14 @@ func (p *Applicant) Sign(ctx context.Context, a *app.App, invitation joining.Inv
 	if err != nil {
 		return nil, err
 	}
-	if r.Act, r.registry, err = client.Apply(ctx, node, invitation.Code, wish); err != nil {
+	r.Act, r.registry, err = client.Apply(ctx, node, invitation.Code, wish)
+	if err == nil && wish.Kind == nil && p.Host == "" && r.registry == invitation.URL+"/registry" {
+		// The keeper of the registry is the secretariat. The officer has to ask for that, because
+		// released programs refuse a request whose kind the node has chosen.
+		wish.Kind = secretariatKind.Enum()
+		r.Act, _, err = client.Apply(ctx, node, invitation.Code, wish)
+	}
+	if err != nil {
 		return nil, explainRefusal(ctx, node, invitation.Code, err)
 	}
 	// The officer's keys sign this, so the node must not make it another act, or add keys of its own as officers.
@@ -230,6 +241,7 @@ func joinByNumber(ctx context.Context, a *app.App, j *joinFlags, text string) er
 	if err := r.Send(ctx, a); err != nil {
 		return app.Unknown(err, "run the same command again later, or with --out FILE to hand the request over as a file")
 	}
+	sayKind(a, r.Member)
 	groups := r.Number().Groups()
 	a.Say("%s asks to join %s.\nCall the secretariat and read this number aloud:\n\n    %s\n    %s\n",
 		r.Member.ID(), term.Line(r.Message.GetAlliance()), strings.Join(groups[:3], " "), strings.Join(groups[3:], " "))
@@ -264,6 +276,9 @@ func joinByFile(a *app.App, j *joinFlags) error {
 	if err != nil {
 		return err
 	}
+	if wish.Kind == nil && file.keepsRegistry() {
+		wish.Kind = secretariatKind.Enum()
+	}
 	request, err := node.Request(j.alliance, wish, a.Now())
 	if err == nil {
 		request, err = request.Countersign(signersOf(keys)...)
@@ -279,6 +294,7 @@ func handOver(a *app.App, file string, request *act.Act) error {
 	if err := app.WriteFile(file, request.Format()); err != nil {
 		return err
 	}
+	sayKind(a, request.Member)
 	a.Say("Wrote %s: %s asks to join %s.\nThe secretariat will compare these fingerprints with you by telephone:", file, request.Member.ID(), term.Line(request.Message.GetAlliance()))
 	term.Table(a.Out, slices.DeleteFunc(facts(request.Member), func(row []string) bool { return !strings.Contains(row[0]+row[1], "key") }), a.Width())
 	a.Say("Hand it to the secretariat, which runs\n  cityproof alliance admit %s --key SECRETARIAT.key", file)

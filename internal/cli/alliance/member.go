@@ -176,8 +176,8 @@ func changeEntry(ctx context.Context, a *app.App, c *changing) error {
 	if err := setFields(e, c.set); err != nil {
 		return err
 	}
-	if proto.Equal(e, m.Entry) {
-		return app.Usage(errors.New("this would change nothing"), "name a change: cityproof member change --help")
+	if err := checkChange(m, e); err != nil {
+		return err
 	}
 	what := actOn(a, in, m, kind, e, c.reason)
 	if c.end != "" {
@@ -206,6 +206,17 @@ func changeEntry(ctx context.Context, a *app.App, c *changing) error {
 		if slices.Contains([]signingkey.Role{signingkey.Node, signingkey.TLS, signingkey.Witness, signingkey.Mirror}, k.Role) {
 			a.Say("When the registry has it, put %s\ninto the place of the %s key that node.yaml names, unless it is there.\nThen restart the node.", c.newKeys[i], k.Role)
 		}
+	}
+	return nil
+}
+
+// checkChange refuses a new entry that has another kind, or no change at all.
+func checkChange(m *roster.Member, e *registryv1.Member) error {
+	if e.GetKind() != m.Entry.GetKind() {
+		return app.Refused(fmt.Errorf("no act can change the kind of %s, because past scores rest on it", m.ID()), "to name a secretariat, "+namingGuide)
+	}
+	if proto.Equal(e, m.Entry) {
+		return app.Usage(errors.New("this would change nothing"), "name a change: cityproof member change --help")
 	}
 	return nil
 }

@@ -155,7 +155,8 @@ type shownStatus struct {
 	Quorum       bool              `json:"quorum"`  // enough witnesses sign
 	ToDo         []problem         `json:"to_do"`
 
-	Witnesses map[string]shownWitness `json:"witnesses"` // by id
+	Witnesses   map[string]shownWitness `json:"witnesses"`   // by id
+	Secretariat string                  `json:"secretariat"` // its id, or empty if no member is one
 }
 
 // shownWitness is what alliance status has seen of a witness.
@@ -200,6 +201,11 @@ has stopped signing. Exits with 3 if too few witnesses sign.`,
 			rows = append(rows, []string{"  " + m.ID(), s.Members[m.ID()], term.Line(m.Entry.GetName())})
 		}
 		term.Table(a.Out, rows, a.Width())
+		if s.Secretariat != "" {
+			a.Say("The secretariat is %s.", s.Secretariat)
+		} else if len(rows) > 0 {
+			a.Say("No member is the secretariat, so nobody can ask for yearly reports;\n%s.", namingGuide)
+		}
 		sayProblems(a, s.ToDo)
 		return err
 	}
@@ -222,6 +228,7 @@ func statusOf(ctx context.Context, a *app.App, in *remote.Registry, th app.Thres
 	s := &shownStatus{
 		Name: v.Terms.Name, Fingerprint: v.ID.String(), RootVersion: v.Version, RootExpires: v.Expires, RegistrySize: in.Size(),
 		Members: map[string]string{}, Witnesses: map[string]shownWitness{}, Forked: forkedLogs(ctx, a, in), ToDo: []problem{},
+		Secretariat: secretariatOf(in.Members()),
 	}
 	todo := func(hint, format string, args ...any) {
 		s.ToDo = append(s.ToDo, problem{fmt.Sprintf(format, args...), hint})

@@ -102,7 +102,8 @@ var clocked = sync.OnceValues(func() (string, error) {
 	if err != nil {
 		return "", err
 	}
-	build := exec.Command("go", "build", "-ldflags=-w", "-overlay", filepath.Join(dir, "overlay.json"), "-o", dir+string(filepath.Separator), "../cmd/cityproof", "../cmd/cityproof-node")
+	build := exec.Command("go", "build", "-gcflags=all=-dwarf=false", "-ldflags=-w", "-overlay", filepath.Join(dir, "overlay.json"), "-o", dir+string(filepath.Separator), "../cmd/cityproof", "../cmd/cityproof-node")
+	build.Env = append(os.Environ(), "GOGC=400") // Every package is compiled anew.
 	if out, err := build.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("building the programs with a clock of their own: %w\n%s", err, out)
 	}

@@ -47,6 +47,7 @@ func run(m *testing.M) int {
 		return 1
 	}
 	cityproof, cityproofNode = filepath.Join(dir, "cityproof"), filepath.Join(dir, "cityproof-node")
+	_ = os.Unsetenv("GOGC") // It would replace the nodes' own setting, and some tests measure their memory.
 	return m.Run()
 }
 

@@ -271,6 +271,10 @@ func outsideCases() []liveCase {
 	return []liveCase{
 		{name: "data become personal and nobody assessed the camera", live: []publication.Record{plainCamera, counts}, batch: amended("video", 1, nil),
 			want: [][]want{{{"V-10", reject, "data_use.identifiability", "dep/18 then has neither an assessment", "Amend dep/18"}}}},
+		{name: "an audit meets personal data after their camera", live: []publication.Record{plainCamera}, batch: plaza()[1:2],
+			want: [][]want{{{"V-10", reject, "data_use.identifiability", "dep/18 then has neither an assessment", "Amend dep/18"}}}},
+		{name: "an audit meets imported data after their camera", live: []publication.Record{plainCamera},
+			batch: []publication.Record{one("video", func(r *publication.Record) { r.Statement.Provenance = declaration.ImportedByCity })}},
 		{name: "data stop being special", live: []publication.Record{faceCamera, special, complete()["pia"]}, batch: amended("video", 1, nil),
 			want: [][]want{{{"V-14", reject, "data_use.special_category", "dep/18 can do FaceRecognition", "Amend dep/18"}}}},
 		{name: "a camera that was wrong before is not this change's", live: []publication.Record{faceCamera, complete()["video"], complete()["pia"]}, batch: amended("video", 1, nil)},

@@ -163,6 +163,11 @@ func (b *batch) checkUsers(i int) {
 	if st.Operation == declaration.Withdraw {
 		return // V-16 names them
 	}
+	// Whatever names a new record came in its batch (V-16), although an audit meets them one by one.
+	// So a new import breaks nothing that was complete.
+	if st.Provenance.Imported() && b.before.newest(st.Subject) == nil {
+		return
+	}
 	fields := map[string]string{
 		"V-10": "data_use.identifiability", "V-14": "data_use.special_category", "V-24": "data_use.government_access",
 	}

@@ -140,6 +140,7 @@ func (o *access) claimDesk(ctx context.Context) (lock *os.File, err error) {
 			_, address, _ := strings.Cut(string(b), "url=")
 			address, _, _ = strings.Cut(address, `"`)
 			o.a.Say("Your desk is open already, at\n\n  %s", address)
+			o.a.NoEffect("port key passphrase-file node grpc trust root workspace", "the open desk keeps its settings; close it first")
 			o.browse(page)
 			return nil, lock.Close()
 		}

@@ -3,7 +3,6 @@ package office
 import (
 	"context"
 
-	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/publication"
@@ -48,17 +47,14 @@ func (o *Office) rehearse(ctx context.Context, plan *Plan, log *History) error {
 	if batches < 2 {
 		return nil
 	}
-	live := &rehearsal{publication.NewMemory(), log, map[declaration.Subject]bool{}}
-	err := o.Node.List(ctx, "", true, func(r *client.Record) error {
-		live.Apply(publication.Record{Statement: r.Statement, Body: r.Body}, r.Hash)
-		return nil
-	})
+	city, err := ReadCity(ctx, o.Node, nil)
 	if isUnlistedKey(err) { // An officer needs no newer trust.json to publish beside a new colleague.
 		return nil
 	}
 	if err != nil {
 		return err
 	}
+	live := &rehearsal{publication.NewMemory(city.Records...), log, map[declaration.Subject]bool{}}
 	for _, p := range plan.Parts {
 		for _, e := range p.underway {
 			live.Apply(publication.Record{Statement: e.Statement, Body: e.Body}, proof.Hash{})
@@ -73,19 +69,10 @@ func (o *Office) rehearse(ctx context.Context, plan *Plan, log *History) error {
 }
 
 func (o *Office) rehearseBatch(p *Part, batch []*draft.Draft, live *rehearsal) error {
-	records := make([]publication.Record, len(batch))
-	for i, d := range batch {
-		records[i] = draft.Preview(d, o.Node.Known().City, o.Now())
+	for _, d := range batch {
 		live.isNew[d.Subject] = d.Operation == declaration.Publish
-		last, err := live.Newest(d.Subject)
-		if err != nil {
-			return err
-		}
-		if last != nil {
-			records[i].Statement.Revision, records[i].Statement.Previous = last.Head.Revision+1, last.Head.Leaf
-		}
 	}
-	results, err := publication.CheckLive(records, nil, live)
+	records, results, err := draft.Check(batch, live, o.Node.Known().City, o.Now())
 	if err != nil {
 		return err
 	}

@@ -32,7 +32,7 @@ func (o *Office) Review(ctx context.Context, plan *Plan) error {
 		}
 	}
 	for _, p := range plan.ToSend() {
-		records, results := draft.Check(p.Unsigned, live, o.Node.Known().City, o.Now())
+		records, results, _ := draft.Check(p.Unsigned, live, o.Node.Known().City, o.Now()) // Memory returns no errors.
 		var all []Result
 		for i, d := range p.Unsigned {
 			for _, commitment := range covers[d.Subject.String()] {

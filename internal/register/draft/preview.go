@@ -28,18 +28,25 @@ func Preview(d *Draft, city string, now time.Time) publication.Record {
 }
 
 // Check runs the node's rules on numbered drafts, as one batch that follows the records of live. It
-// returns the preview and the results of each draft.
-func Check(drafts []*Draft, live *publication.Memory, city string, now time.Time) ([]publication.Record, [][]publication.Result) {
+// returns the preview and the results of each draft. Its errors are those of live.
+func Check(drafts []*Draft, live publication.Live, city string, now time.Time) ([]publication.Record, [][]publication.Result, error) {
 	records := make([]publication.Record, len(drafts))
 	for i, d := range drafts {
 		records[i] = Preview(d, city, now)
-		if last, _ := live.Newest(d.Subject); last != nil && d.Operation != declaration.Publish {
+		last, err := live.Newest(d.Subject)
+		if err != nil {
+			return nil, nil, err
+		}
+		if last != nil && d.Operation != declaration.Publish {
 			records[i].Statement.Revision, records[i].Statement.Previous = last.Head.Revision+1, last.Head.Leaf
 		}
 	}
-	results, _ := publication.CheckLive(records, make([]proof.Hash, len(records)), live) // Memory returns no errors.
+	results, err := publication.CheckLive(records, make([]proof.Hash, len(records)), live)
+	if err != nil {
+		return nil, nil, err
+	}
 	for i, r := range records {
 		results[i] = append(publication.CheckRecord(r, now), results[i]...)
 	}
-	return records, results
+	return records, results, nil
 }

@@ -69,7 +69,7 @@ func (b *Batch) checkRules() (out []Problem, ran bool) {
 	if out = b.unpublishedLinks(); out != nil {
 		return out, false
 	}
-	records, results := draft.Check(numbered, publication.NewMemory(b.city.Records...), b.city.Workspace.City, b.city.Now)
+	records, results, _ := draft.Check(numbered, publication.NewMemory(b.city.Records...), b.city.Workspace.City, b.city.Now) // Memory returns no errors.
 	for i, d := range signed {
 		for _, r := range results[i] {
 			if r.Rule == "V-18" {

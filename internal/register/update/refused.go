@@ -60,7 +60,7 @@ func (c *comparison) problemsOf(out *Outcome) (map[*pair][]publication.Result, e
 			problems[p] = append(problems[p], r)
 		}
 	}
-	_, results := draft.Check(numbered, publication.NewMemory(c.log.Records...), c.opt.City, now)
+	_, results, _ := draft.Check(numbered, publication.NewMemory(c.log.Records...), c.opt.City, now) // Memory returns no errors.
 	for i, d := range drafts {
 		if r := c.bySubject[d.Target]; r != nil && r.Statement.Postdated(now) { // A new revision would claim that the announced change holds from today.
 			add(i, publication.Result{Level: publication.Reject, Hint: "Use cityproof amend, or bring the file again from that day.",

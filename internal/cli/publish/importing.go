@@ -144,7 +144,9 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 	if err := im.options(); err != nil {
 		return err
 	}
-	if err := im.OpenWith(im.Options.Mapping, im.isMappingNamed); err != nil {
+	if err := im.OpenWith(im.Options.Mapping, im.isMappingNamed); errors.Is(err, tables.ErrChoices) {
+		return app.Usage(err, "put that file back from a backup, choose the columns again at the desk, or give --mapping")
+	} else if err != nil {
 		return unreadable(err)
 	}
 	im.noteRecalled(a)

@@ -3,7 +3,9 @@ package tables
 import (
 	"bytes"
 	"cmp"
+	"encoding/json"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -25,8 +27,29 @@ func (s *Sheet) OpenWith(m *mapping.Mapping, isNamed bool) error {
 	if m == nil {
 		s.recall()
 	}
-	if !isNamed || len(m.Columns) == 0 {
-		s.keepLeftOut()
+	if isNamed && len(m.Columns) > 0 {
+		return nil
+	}
+	s.keepLeftOut()
+	return s.checkChoices()
+}
+
+// ErrChoices says that the desk's choices can't be read. The desk asks again then, but a command
+// would guess, and publish the columns that were left out.
+var ErrChoices = errors.New(choicesFile + " says which columns are not published, and can't be read")
+
+func (s *Sheet) checkChoices() error {
+	if !s.folder.Exists(choicesFile) {
+		return nil
+	}
+	var all map[string]choices
+	content, err := s.folder.ReadFile(choicesFile)
+	err = cmp.Or(err, json.Unmarshal(content, &all))
+	if c, isSame := all[s.key(s.firstHeads)]; err == nil && isSame {
+		_, err = mapping.Parse(choicesFile, []byte(c.Mapping))
+	}
+	if err != nil {
+		return fmt.Errorf("%w: %w", ErrChoices, err)
 	}
 	return nil
 }

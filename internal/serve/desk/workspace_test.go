@@ -104,6 +104,8 @@ func TestLeftOutColumnStaysOut(t *testing.T) {
 	write(t, o.dir, "register.mapping.yaml", []byte(guess))
 	o.command(ownRegister).exit(t, 0, "stays out")
 	o.upload("register.csv", ownRegister).shows(say("update.same"))
+	write(t, o.dir, ".cityproof-mappings", []byte(o.saved(".cityproof-mappings")[:40]))
+	o.command(ownRegister).exit(t, 2, ".cityproof-mappings", "can't be read")
 	o.hides("Sky Ltd")
 
 	o.moveToNewFolder()

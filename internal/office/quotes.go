@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 
+	"golang.org/x/text/unicode/norm"
+
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/changes"
@@ -59,7 +61,7 @@ func (q *Quotes) Of(ctx context.Context, rec *client.Record) ([]Quote, error) {
 	var found []Quote
 	for _, subject := range append([]string{g.subject}, declaration.DataUses(rec.Body)...) {
 		for _, r := range q.history(ctx, subject) {
-			if words := changes.Quoted(wordsIn(r.Body), g.texts); words != "" {
+			if words := cmp.Or(changes.Quoted(wordsIn(r.Body), g.texts), g.inNickname(r.Body)); words != "" {
 				found = append(found, Quote{Statement: r.Statement, Words: words})
 			}
 		}
@@ -99,6 +101,20 @@ func (q *Quotes) goingWith(ctx context.Context, rec *client.Record) *going {
 		g.reasons = append(g.reasons, t.GetValue())
 	}
 	return g
+}
+
+// inNickname returns a body's nickname if it spells a name that goes. An import makes it of the name.
+func (g *going) inNickname(body *declarationv1.Body) string {
+	letters := func(s string) string {
+		return strings.Join(strings.FieldsFunc(norm.NFD.String(strings.ToLower(s)), func(r rune) bool { return r < 'a' || r > 'z' }), "")
+	}
+	const enough = 20 // A long name is cut.
+	for _, name := range g.names {
+		if name = letters(name); name != "" && strings.HasPrefix(letters(body.GetNickname()), name[:min(len(name), enough)]) {
+			return "nickname: " + body.GetNickname()
+		}
+	}
+	return ""
 }
 
 // inNotice returns the revisions of a notice that quote g. It asks the node only for those of a

@@ -40,7 +40,7 @@ func (u *updating) flags(cmd *cobra.Command) {
 	cmd.Flags().StringSliceVar(&u.withdraw, "withdraw", nil, "`key` of a missing row to withdraw; may be repeated")
 	cmd.Flags().BoolVar(&u.withdrawMissing, "withdraw-missing", false, "withdraw all missing rows")
 	cmd.Flags().StringSliceVar(&u.keep, "keep", nil, "`key` of a changed row whose record stays as it is; may be repeated")
-	cmd.Flags().StringSliceVar(&u.confirm, "confirm", nil, "`key` of a row that brings no erased text back, or all; may be repeated")
+	cmd.Flags().StringSliceVar(&u.confirm, "confirm", nil, "`key` of a row that holds no erased or private text, or all; may be repeated")
 }
 
 // checkFlags refuses the flags that would do nothing. Somebody who gives --yes expects to publish.
@@ -225,11 +225,7 @@ func (u *updating) publish(ctx context.Context, a *app.App, im *importing, resul
 func (u *updating) send(ctx context.Context, a *app.App, im *importing, out *update.Outcome, shown *updated) error {
 	drafts := slices.Concat(out.Changed, out.New)
 	if !u.dryRun { // It counts only once the log has the drafts, so it is saved before they are sent.
-		save := im.Save
-		if im.isMappingNamed { // The next update, here or at the desk, may not be given that file.
-			save = im.Remember
-		}
-		if err := save(out); err != nil {
+		if err := im.keep(out); err != nil {
 			return fmt.Errorf("remembering the table: %w", err)
 		}
 	}

@@ -261,7 +261,7 @@ func labelsOf(fields []string) string {
 	for _, f := range fields {
 		labels = append(labels, quoted(changes.Change{Field: f}.Label(words.English()).String(), 100))
 	}
-	return strings.Join(labels, ", ")
+	return strings.Join(slices.Compact(labels), ", ")
 }
 
 var noteTitles = []struct {

@@ -21,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/update"
 )
 
 func importCommand(a *app.App) *cobra.Command {
@@ -40,7 +41,7 @@ With --update it writes no drafts. It compares the file with the records that
 came from it, shows the new, changed and missing rows, asks one reason, and
 publishes the difference. A missing row is withdrawn only if you say so for that
 row, or give --withdraw-missing; --yes alone withdraws nothing. A row that may
-bring erased text back needs a yes of its own too, or --confirm.
+hold erased or private text needs a yes of its own too, or --confirm.
 
 A row stays private if a column "Publish" says no, or if its draft is marked at
 the desk as only for filings. A column that was left out there stays out.
@@ -210,7 +211,7 @@ func importAll(a *app.App, im *importing) (*imported, error) {
 	drafts, done := out.New, newImported(im.In)
 	done.add(drafts, found.Report, im.Options.City, a.Now())
 	done.Private, done.private = differences(found.Private), found.Private
-	if err := im.Save(out); err != nil || len(drafts) == 0 && found.Private != nil {
+	if err := im.keep(out); err != nil || len(drafts) == 0 && found.Private != nil {
 		return done, err
 	}
 	if len(drafts) == 0 {
@@ -229,6 +230,15 @@ func importAll(a *app.App, im *importing) (*imported, error) {
 		_ = im.NoteImport(drafts) // The next update then only knows less of which rows are missing.
 	}
 	return done, err
+}
+
+// keep saves an outcome in the workspace, with the choices of --mapping. The next import, here or at
+// the desk, may not be given that file.
+func (im *importing) keep(out *update.Outcome) error {
+	if im.isMappingNamed && (im.update.isOn || im.update.workspaceFile() != "") {
+		return im.Remember(out)
+	}
+	return im.Save(out)
 }
 
 func isDraftsFile(path string) bool {

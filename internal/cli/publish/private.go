@@ -51,7 +51,7 @@ func printPrivate(a *app.App, rows []update.Row) {
 	}
 }
 
-// confirmRows adds to c the yes of each row that may bring erased text back, and lists the others.
+// confirmRows adds to c the yes of each row that may hold erased or private text, and lists the others.
 func (u *updating) confirmRows(a *app.App, result *update.Result, c *update.Choices, shown *updated, mayAsk bool) error {
 	for _, key := range u.confirm {
 		if key != update.All && !slices.ContainsFunc(result.Doubtful, func(r update.Row) bool { return r.Key == key }) {
@@ -62,7 +62,7 @@ func (u *updating) confirmRows(a *app.App, result *update.Result, c *update.Choi
 	var left []update.Row
 	for _, r := range result.Doubtful {
 		if mayAsk && u.confirm == nil && !c.Confirms(r.Key) {
-			answer, err := askLine(a, fmt.Sprintf("%s may bring erased text back. Publish it? [y/N, or all, none] ", nameOfRow(r)))
+			answer, err := askLine(a, fmt.Sprintf("%s may hold erased or private text. Publish it? [y/N, or all, none] ", nameOfRow(r)))
 			if err != nil {
 				return err
 			}
@@ -82,7 +82,7 @@ func (u *updating) confirmRows(a *app.App, result *update.Result, c *update.Choi
 		}
 	}
 	if shown.Unconfirmed = differences(left); left != nil {
-		a.Say("%s", term.Hang("", fmt.Sprintf("Not published, because the log has erased text that these rows may bring back. "+
+		a.Say("%s", term.Hang("", fmt.Sprintf("Not published, because these rows may hold text that was erased, or that is only for filings. "+
 			"Take such a row out of the file, and give --confirm KEY for each other, or --confirm all (%d):", len(left)), a.Width()))
 	}
 	for _, r := range left {

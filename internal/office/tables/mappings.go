@@ -130,6 +130,18 @@ func (s *Sheet) remembered() (out []*mapping.Mapping) {
 	return out
 }
 
+// keepPublishColumns takes over the columns by which a table like this one kept rows private.
+func (s *Sheet) keepPublishColumns(old *mapping.Mapping) {
+	t, m := s.In.Table, s.In.Mapping
+	for _, was := range old.Columns {
+		for i, c := range m.Columns {
+			if col := t.Column(c.Head); was.To == mapping.Publish && c.To != mapping.Publish && col >= 0 && col == t.Column(was.Head) {
+				m.Columns[i] = mapping.Column{Head: c.Head, To: was.To, Values: was.Values}
+			}
+		}
+	}
+}
+
 // keepLeftOut takes the guessed meaning from each column that was left out of a table with at least
 // half of these heads. So neither another file name nor further columns publish it. If such a column
 // is gone, it may have been renamed, and no new column is used.
@@ -144,6 +156,7 @@ func (s *Sheet) keepLeftOut() {
 		if delete(had, -1); len(had) < 2 || 2*len(had) < len(old.Columns) || old.Rows != "" && old.Rows != m.Rows {
 			continue
 		}
+		s.keepPublishColumns(old)
 		for col := range t.Columns {
 			if had[col] == mapping.Unused || had[col] == "" && isRenamed {
 				isOut[col] = true

@@ -18,14 +18,14 @@ const (
 	looseForbid  = "private,confidential,internal only,not public,vertrouwelijk,niet openbaar,vertraulich,confidentiel,confidencial,非公開,非公表,비공개,不公开,سري"
 )
 
-// isAmong reports whether a head is in a list, without a remark such as "(yes/no)" or "Y/N".
+// isAmong reports whether a head is in a list, without a remark such as "(yes/no)", "Y/N" or a year.
 func isAmong(head, list string) bool {
 	head = head[strings.LastIndex(strings.TrimRight(head, "."), ".")+1:] // "4. Publish", "properties.publish"
 	head = squash(brackets.ReplaceAllString(head, ""))
 	for _, remark := range []string{"yesno", "yn", "janee"} {
 		head = strings.TrimSuffix(head, remark)
 	}
-	return publishHeads()[[2]string{list, head}]
+	return publishHeads()[[2]string{list, strings.Trim(head, "0123456789")}]
 }
 
 var publishHeads = sync.OnceValue(func() map[[2]string]bool {

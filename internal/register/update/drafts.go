@@ -298,10 +298,6 @@ func (c *comparison) entryFor(p *pair, drafts []*draft.Draft, next *said, reason
 	if p.entry != nil {
 		e.Mark, e.Said = p.entry.Mark, p.entry.Said
 	}
-	if next != nil {
-		next = new(*next)
-		next.Erasures = c.erasuresOf(p.record)
-	}
 	switch {
 	case next == nil:
 	case drafts == nil:

@@ -52,9 +52,9 @@ func (c *comparison) doubt() {
 	for _, p := range c.pairs {
 		state := Changed
 		if p.candidate == nil {
-			state, p.isDoubtful = New, hasUnknown || wasErased[p.says.Name] || wasErased[p.says.ID]
+			state, p.isDoubtful = New, p.isDoubtful || hasUnknown || wasErased[p.says.Name] || wasErased[p.says.ID]
 		} else if p.system != nil && isChanged[p.record.Key()] {
-			p.isDoubtful = c.erasuresOf(p.record) > p.base.Erasures
+			p.isDoubtful = c.erasuresOf(p.record) > 0
 		}
 		if p.isDoubtful {
 			c.Doubtful = append(c.Doubtful, p.row(state))

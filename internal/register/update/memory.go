@@ -80,8 +80,6 @@ type said struct {
 	// Shared names the fingerprints in the Shared of each place.
 	Shared []mapping.Field `json:"shared,omitempty"`
 	Places []savedPlace    `json:"places,omitempty"`
-	// Erasures counts those that the system had when the file said this.
-	Erasures int `json:"erasures,omitempty"`
 }
 
 type savedPlace struct {

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"cmp"
 	"slices"
+	"strings"
+	"unicode"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -163,10 +165,17 @@ func (c *comparison) keepPrivate() error {
 	for _, s := range found {
 		claims[s]++
 	}
+	var gone []map[string]bool // the words of each private row that the file lacks
+	for _, s := range c.private {
+		if claims[s] == 0 && !c.isPlaces && importer.RowID(s.drafts[0].Body) != "" {
+			gone = append(gone, wordsOfSystem(s.drafts[0].Body))
+		}
+	}
 	for _, p := range c.pairs {
 		s, state := found[p], State("")
 		switch {
 		case s == nil && (p.system == nil || p.system.Publish != mapping.LeaveOut):
+			p.isDoubtful = p.candidate == nil && gone != nil && mayBeReworded(p.system, gone)
 			public = append(public, p)
 			continue
 		case s != nil && s.file.ByColumn && p.system.Publish == mapping.Keep:
@@ -200,6 +209,28 @@ func (c *comparison) keepPrivate() error {
 		}
 	}
 	return nil
+}
+
+// mayBeReworded reports whether a new row has more than half of the words of one that is gone.
+func mayBeReworded(row *importer.System, gone []map[string]bool) bool {
+	words := wordsOfSystem(row.Drafts[0].Body)
+	return row.Publish != mapping.Keep && slices.ContainsFunc(gone, func(old map[string]bool) bool {
+		shared := 0
+		for word := range old {
+			shared += count(words[word])
+		}
+		return 2*shared > len(old)
+	})
+}
+
+func wordsOfSystem(body *declarationv1.Body) map[string]bool {
+	d, words := body.GetDeployment(), map[string]bool{}
+	for _, t := range slices.Concat(d.GetName().GetTexts(), d.GetSummary().GetTexts(), d.GetPurposeText().GetTexts()) {
+		for word := range strings.FieldsFuncSeq(strings.ToLower(t.GetValue()), func(r rune) bool { return !unicode.In(r, unicode.L, unicode.M) }) {
+			words[word] = true
+		}
+	}
+	return words
 }
 
 // withFiles gives a draft the attachments that its body names, with their content.

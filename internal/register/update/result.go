@@ -47,7 +47,7 @@ type Result struct {
 	// Private has the rows and lists that are only for filings. They are not among Rows. One is New
 	// if no draft has it yet, Changed if its draft follows it, and otherwise without a state.
 	Private []Row
-	// Doubtful has the new and changed systems that may bring erased text back. They give no draft
+	// Doubtful has the new and changed systems that may hold erased or private text. They give no draft
 	// unless Choices confirms them.
 	Doubtful []Row
 

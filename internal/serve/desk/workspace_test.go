@@ -157,7 +157,7 @@ func TestPublishColumnKeepsRowsPrivate(t *testing.T) {
 	o.bringCameras(rows).makeDrafts().finishTable().press("Check and sign").sign()
 	ran{0, o.saved("register-not-published.yaml")}.exit(t, 0, "Pays staff.")
 	for _, words := range [][]string{{";no", ";"}, {";no", ";ask legal"}, {"Publish", "Openbaar (ja/nee)", ";yes", ";ja", ";no", ";nee"},
-		{"Publish", "Confidential?", ";yes", ";", ";no", ";x"}} {
+		{"Publish", "Publish 2027"}, {"Publish", "Confidential?", ";yes", ";", ";no", ";x"}} {
 		o.dir = filepath.Dir(write(t, t.TempDir(), "cityproof.yaml", []byte(o.saved("cityproof.yaml"))))
 		write(t, o.dir, "register.mapping.yaml", []byte("columns:\n  Name: name\n  Description: summary\n"))
 		o.command(edited(rows, words...)).exit(t, 0, "not published (1)", "Nothing to publish")
@@ -185,6 +185,8 @@ func TestErasedTextNeedsAYesOfItsOwn(t *testing.T) {
 	o.command(edited(rows, "Mr Quill", "all")).exit(t, 0)
 	erase("dep/2")
 	erase("dep/3", "--revision", "1")
+	o.command(edited(rows, "Mr Quill", "all")).exit(t, 0, "Nothing to publish")
+	o.command(rows).exit(t, 0, "[dep/3]", "Nothing to publish")
 	o.moveToNewFolder()
 	rows += "D;Ferries;Plans trips.\n"
 	for range 2 {
@@ -197,4 +199,28 @@ func TestErasedTextNeedsAYesOfItsOwn(t *testing.T) {
 	o.command(rows, "--confirm", "new/ferries").exit(t, 0, "In the log")
 	o.command(rows).exit(t, 0, "Nothing to publish")
 	o.hides("Quill")
+}
+
+func TestPrivateChoicesOfAMappingOutlastIt(t *testing.T) {
+	o := startDesk(t, false)
+	const mapping = "columns:\n  Name: name\n  Description: summary\n  Vendor: unused\n  Web: publish\n"
+	const rows = "Name;Description;Vendor;Web\nBins;Plans rounds.;Secret Ltd;yes\n"
+	t.Chdir(o.dir)
+	run(t, "import", "table", write(t, o.dir, "a.csv", []byte(rows)), "--mapping", write(t, t.TempDir(), "m.yaml", []byte(mapping)), "--out", "drafts").exit(t, 0)
+	o.command(rows+"Staff watch;Secret checks on staff.;;no\n").exit(t, 0, "not published (1)", "In the log")
+	for range 2 {
+		o.command("Name;Description\nBins;Plans rounds.\nStaff watch 2;Secret checks on all staff.\n").exit(t, 0, "--confirm", "Nothing to publish")
+	}
+	o.moveToNewFolder()
+	write(t, o.dir, "a.mapping.yaml", []byte(mapping))
+	o.command(rows+"Tips;Secret tips.;;no\n").exit(t, 0, "not published (1)", "Nothing to publish")
+	o.hides("Secret")
+}
+
+func TestEraseNamesANicknameThatSpellsTheText(t *testing.T) {
+	o := startDesk(t, false)
+	o.command("ID;Name;Description\nA;Door of Mr Quill;Counts visits.\n").exit(t, 0)
+	o.command("ID;Name;Description\nA;Counter;Counts visits.\n").exit(t, 0)
+	o.ask("erase", "dep/1", "--revision", "1", "--ground", "personal_data", "--authority", "Privacy office", "--reason", "A name.", "--key", o.key, "--yes").
+		exit(t, 0, "stay public", "nickname: door-of-mr-quill")
 }

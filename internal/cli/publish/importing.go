@@ -208,6 +208,9 @@ func importAll(a *app.App, im *importing) (*imported, error) {
 	if err != nil {
 		return nil, app.Usage(err, formatsHint)
 	}
+	for _, r := range found.Doubtful {
+		a.Note("warning: %s may be one of your private rows. If it is, take it out of the drafts before you publish.", nameOfRow(r))
+	}
 	drafts, done := out.New, newImported(im.In)
 	done.add(drafts, found.Report, im.Options.City, a.Now())
 	done.Private, done.private = differences(found.Private), found.Private

@@ -62,7 +62,7 @@ func (s *Sheet) Compare(opt importer.Options, log update.Log) (*update.Result, e
 }
 
 // Import returns the drafts of all rows that are not private, without a look at the log. The outcome
-// has no memory, and the result only its Report and Private.
+// has no memory, and the result only its Report, Private and Doubtful.
 func (s *Sheet) Import(opt importer.Options) (*update.Result, *update.Outcome, error) {
 	private, err := s.folder.Private(s.ws)
 	if err != nil {
@@ -79,7 +79,7 @@ func (s *Sheet) Import(opt importer.Options) (*update.Result, *update.Outcome, e
 	if err != nil {
 		return nil, nil, err
 	}
-	out, err := found.Drafts(update.Choices{})
+	out, err := found.Drafts(update.Choices{Confirm: []string{update.All}}) // Nothing is signed yet, and no row may get lost.
 	if err != nil {
 		return nil, nil, err
 	}

@@ -165,17 +165,12 @@ func (c *comparison) keepPrivate() error {
 	for _, s := range found {
 		claims[s]++
 	}
-	var gone []map[string]bool // the words of each private row that the file lacks
-	for _, s := range c.private {
-		if claims[s] == 0 && !c.isPlaces && importer.RowID(s.drafts[0].Body) != "" {
-			gone = append(gone, wordsOfSystem(s.drafts[0].Body))
-		}
-	}
+	mayBePrivate := c.suspicion(claims)
 	for _, p := range c.pairs {
 		s, state := found[p], State("")
 		switch {
 		case s == nil && (p.system == nil || p.system.Publish != mapping.LeaveOut):
-			p.isDoubtful = p.candidate == nil && gone != nil && mayBeReworded(p.system, gone)
+			p.isDoubtful = p.candidate == nil && mayBePrivate(p.system)
 			public = append(public, p)
 			continue
 		case s != nil && s.file.ByColumn && p.system.Publish == mapping.Keep:
@@ -211,16 +206,33 @@ func (c *comparison) keepPrivate() error {
 	return nil
 }
 
-// mayBeReworded reports whether a new row has more than half of the words of one that is gone.
-func mayBeReworded(row *importer.System, gone []map[string]bool) bool {
-	words := wordsOfSystem(row.Drafts[0].Body)
-	return row.Publish != mapping.Keep && slices.ContainsFunc(gone, func(old map[string]bool) bool {
-		shared := 0
-		for word := range old {
-			shared += count(words[word])
+// suspicion returns a test of whether a new row may be private after all: the table has lost the
+// column that kept other rows private, or the row has most of the words of a private one that is gone.
+// claims counts the rows of each private draft.
+func (c *comparison) suspicion(claims map[*privateSystem]int) func(*importer.System) bool {
+	var gone []map[string]bool
+	hadColumn := false
+	for _, s := range c.private {
+		if claims[s] > 0 {
+			hadColumn = hadColumn || s.file.ByColumn
+		} else if !c.isPlaces && importer.RowID(s.drafts[0].Body) != "" {
+			gone = append(gone, wordsOfSystem(s.drafts[0].Body))
 		}
-		return 2*shared > len(old)
-	})
+	}
+	lostColumn := hadColumn && !slices.ContainsFunc(c.pairs, func(p *pair) bool { return p.system != nil && p.system.Publish != "" })
+	return func(row *importer.System) bool {
+		if lostColumn || gone == nil || row.Publish == mapping.Keep {
+			return lostColumn
+		}
+		words := wordsOfSystem(row.Drafts[0].Body)
+		return slices.ContainsFunc(gone, func(old map[string]bool) bool {
+			shared := 0
+			for word := range old {
+				shared += count(words[word])
+			}
+			return 2*shared > len(old)
+		})
+	}
 }
 
 func wordsOfSystem(body *declarationv1.Body) map[string]bool {

@@ -211,6 +211,10 @@ func TestPrivateChoicesOfAMappingOutlastIt(t *testing.T) {
 	for range 2 {
 		o.command("Name;Description\nBins;Plans rounds.\nStaff watch 2;Secret checks on all staff.\n").exit(t, 0, "--confirm", "Nothing to publish")
 	}
+	renamed := edited(rows, "Web", "Online") + "Staff watch;Secret checks on staff.;;no\nTips;Secret tips.;;no\n"
+	o.command(renamed).exit(t, 0, "[new/tips]", "Nothing to publish")
+	run(t, "import", "table", write(t, o.dir, "b.csv", []byte(renamed)), "--out", "drafts").exit(t, 0, "may be one of your private rows")
+	ran{0, o.saved("drafts/b.drafts.jsonl")}.exit(t, 0, "Tips")
 	o.moveToNewFolder()
 	write(t, o.dir, "a.mapping.yaml", []byte(mapping))
 	o.command(rows+"Tips;Secret tips.;;no\n").exit(t, 0, "not published (1)", "Nothing to publish")

@@ -101,7 +101,9 @@ func (v *visit) matrixOf(ctx context.Context, keep func(organisation string) boo
 		t.Mentioned = choice{link: link{capital(t.Name), v.mentionsAddress(t.Term, "")}, Count: v.Number(t.organisations())}
 	}
 	for _, city := range v.allMembers() {
-		if (!city.governs() || v.copiesOnly) && !answered[city.ID] || !keep(city.ID) {
+		// Programs find the columns of a comparison's file by their position, so the secretariat keeps its own.
+		isColumn := v.path == "/compare" && (v.format != "" || v.query.Has("city")) && isGovernment(city.Member.GetKind())
+		if (!city.governs() && !isColumn || v.copiesOnly) && !answered[city.ID] || !keep(city.ID) {
 			continue
 		}
 		row := matrixRow{member: city}

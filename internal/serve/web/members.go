@@ -125,8 +125,10 @@ func (m member) kind() declarationv1.MemberKind {
 }
 
 // governs reports whether a member is a government, as opposed to a secretariat or a newsroom. One that has not said counts as one.
-func (m member) governs() bool {
-	return m.kind() <= declarationv1.MemberKind_MEMBER_KIND_NATIONAL_GOVERNMENT
+func (m member) governs() bool { return isGovernment(m.kind()) }
+
+func isGovernment(kind declarationv1.MemberKind) bool {
+	return kind <= declarationv1.MemberKind_MEMBER_KIND_NATIONAL_GOVERNMENT
 }
 
 // lettersOf returns the letters and digits of a name in lower case, so that spaces and punctuation don't make it another.

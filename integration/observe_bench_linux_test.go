@@ -86,8 +86,9 @@ func observeTwice(b *testing.B, format string, rows int) [2]spent {
 	writeRegister(b, filepath.Join(dir, "rows"), format, rows, 0)
 	run("", cityproof, "observe", "add", format, "rows", "--licence", "CC0-1.0", "--name", "De Stadskrant", "--contact", "info@stadskrant.example")
 	_, first := run(fmt.Sprintf("In the log: %d records", rows+1), cityproof, observe...)
-	writeRegister(b, filepath.Join(dir, "rows"), format, rows, 10)
-	_, second := run("0 new. 10 changed.", cityproof, observe...)
+	changed := testenv.Size(1, 10) // A change in many of few rows would be held.
+	writeRegister(b, filepath.Join(dir, "rows"), format, rows, changed)
+	_, second := run(fmt.Sprintf("0 new. %d changed.", changed), cityproof, observe...)
 	return [2]spent{first, second}
 }
 

@@ -16,7 +16,7 @@ import (
 // BenchmarkRules judges 10,000 declarations, or with CITYPROOF_LONG=1 100,000, and half as many. It prints each time as a
 // share of its limit.
 func BenchmarkRules(b *testing.B) {
-	cities := testenv.Size(4, testenv.Pick(20, 200))
+	cities := testenv.Size(8, testenv.Pick(20, 200))
 	half, _, _ := measure(b, cities/2)
 	whole, past, live := measure(b, cities)
 	var memory runtime.MemStats

@@ -21,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
 	"github.com/cityproof/cityproof/internal/serve/desk"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
@@ -28,7 +29,7 @@ import (
 // every question once for all rows. It prints the desk's processor time as a multiple of what
 // validate takes for the same drafts (at most 10), and what ten times the rows cost (at most 12).
 func BenchmarkDeskTable(b *testing.B) {
-	const rows = 300
+	rows := testenv.Size(3, 300)
 	for _, kind := range []string{"algorithm", "camera"} {
 		b.Run(kind, func(b *testing.B) {
 			completeTable(b, kind, 3) // This loads the messages, templates and terms.

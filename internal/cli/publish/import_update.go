@@ -150,7 +150,7 @@ func (u *updating) compare(ctx context.Context, a *app.App, im *importing) (*upd
 	case errors.Is(err, update.ErrUndivided):
 		return nil, app.Usage(err, "put the column back, or give its new head that meaning in a mapping; nothing was published")
 	case err != nil && nodeErr == nil && city.Err() == nil:
-		return nil, app.Usage(err, formatsHint)
+		return nil, app.Usage(err, im.readingHint())
 	}
 	return result, cmp.Or(err, city.Err())
 }

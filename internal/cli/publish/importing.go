@@ -21,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/update"
 )
 
@@ -202,11 +203,19 @@ func (im *importing) options() (err error) {
 
 const formatsHint = "cityproof import lists the formats and what their files look like"
 
+// readingHint says what to do about a table whose mapping can't be applied.
+func (im *importing) readingHint() string {
+	if im.In.Mapping.Rows == mapping.Places && im.as == "" {
+		return "add --as NICKNAME; if the rows are systems, say so in a file for --mapping"
+	}
+	return formatsHint
+}
+
 // importAll writes one file.
 func importAll(a *app.App, im *importing) (*imported, error) {
 	found, out, err := im.Import(im.Options)
 	if err != nil {
-		return nil, app.Usage(err, formatsHint)
+		return nil, app.Usage(err, im.readingHint())
 	}
 	for _, r := range found.Doubtful {
 		a.Note("warning: %s may be one of your private rows. If it is, take it out of the drafts before you publish.", nameOfRow(r))

@@ -37,9 +37,9 @@ func startGalera(t testing.TB) (*engines, []*galera.Server) {
 }
 
 // The parts share one cluster, because it takes long to start. The last one kills a server.
+// Three servers must commit a whole batch before the node's deadline, so no other test runs beside them.
 func TestStoreOnGalera(t *testing.T) {
 	testenv.Deep(t)
-	t.Parallel()
 	e, cluster := startGalera(t)
 	t.Run("there and back", func(t *testing.T) {
 		movesThereAndBack(t, e, func(query string) { cluster[2].Await(strings.Replace(query, "FROM ", "FROM cityproof.", 1)) })

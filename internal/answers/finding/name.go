@@ -36,19 +36,16 @@ func (n Name) Say(l *words.Language) words.Phrase {
 		return l.Say("desk.assessment.of", "name", ownName(l, n.covered))
 	}
 	kind, name := l.Kind(string(n.record.Subject.Kind)), ownName(l, n.record)
-	if target := n.record.Body.GetCommitment().GetTarget(); name == nil && target != nil {
-		name = l.Term(target)
-	}
 	if name == nil {
 		return l.Say("office.name.dated", "kind", words.Capital(kind), "date", l.Day(n.record.LoggedAt))
 	}
 	return l.Say("office.name", "name", name, "kind", kind)
 }
 
-// ownName returns the city's own name for a record, or nil. That of a promise is its whole text.
+// ownName returns what a record calls itself, or nil. That of a promise is its whole text.
 func ownName(l *words.Language, rec *index.Record) words.Phrase {
 	const longest = 180
-	name := slices.Clone(l.Own(declaration.Name(rec.Body)))
+	name := slices.Clone(l.RecordName(rec.Body))
 	for i := range name {
 		if text := []rune(name[i].Text); len(text) > longest {
 			name[i].Text = string(text[:longest]) + "…"

@@ -12,6 +12,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -43,7 +44,7 @@ type Record struct {
 	LoggedAt    time.Time
 	Pending     bool   // no anchor covers it yet
 	EffectiveOn string // the first day that the stated date may mean
-	Name        string // in the body's default language; may be empty
+	Name        string // in the body's default language, or English for a commitment without a text; may be empty
 	BodyState   BodyState
 	ErasedBy    declaration.Subject // the notice
 	ErasedAt    uint64              // the notice's index
@@ -120,6 +121,10 @@ func (v *View) load(ctx context.Context, id int64) *Record {
 		v.loaded += w
 	}
 	r.Raw, r.Body = raw, v.parse(raw)
+	if c := r.Body.GetCommitment(); c != nil && c.GetText() == nil {
+		// This name is not stored, because rules can read the column, and no mark may depend on our words.
+		r.Name = cmp.Or(short(words.English().RecordName(r.Body).String()), r.Name)
+	}
 	r.Sites = v.countSites(context.WithoutCancel(ctx), r)
 	if len(v.held) < maxUses {
 		v.held[id] = r

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -103,10 +104,11 @@ func (r *exportRows) write(rec *index.Record, envelope []byte) error {
 	if rec.BodyState == index.Erased {
 		erasedBy = rec.ErasedAt
 	}
+	name := cmp.Or(p.RecordField(body, "name", "names", "title", "text", "public_summary", "note"), words.In(r.lang).RecordName(body).String())
 	row := []any{
 		s.Subject.String(), body.GetNickname(), string(s.Subject.Kind), s.Revision, string(s.Operation),
 		s.City, s.EffectiveOn.String(), s.DeclaredAt.Format(time.RFC3339), string(s.Provenance), body.GetLanguage(),
-		p.RecordField(body, "name", "names", "title", "text", "public_summary", "note"), p.RecordField(body, "summary"),
+		name, p.RecordField(body, "summary"),
 		p.RecordField(body, "type", "kind", "life_event"), p.RecordField(body, "status", "state", "verdict"),
 		p.RecordField(body, "public_page", "website", "url"), body.GetSourceId(),
 		rec.Index, fmt.Sprintf("%x", s.BodySHA256), erasedBy,

@@ -274,7 +274,7 @@ func (r *Record) Name(l *words.Language) string {
 	if name := changes.YearName(r.Body); name.Code != "" {
 		return name.Say(l).String()
 	}
-	if name := l.Own(declaration.Name(r.Body)); name != nil {
+	if name := l.RecordName(r.Body); name != nil {
 		return name.String()
 	}
 	return r.ID

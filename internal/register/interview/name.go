@@ -47,8 +47,8 @@ func nameOf(b *declarationv1.Body, l *words.Language) words.Phrase {
 	switch c := b.GetCommitment(); {
 	case c.GetNegative().GetTerm() != nil:
 		return l.Say("pages.name.negative", "term", l.Term(c.GetNegative().GetTerm()))
-	case name == nil && c.GetTarget() != nil:
-		return l.Term(c.GetTarget())
+	case name == nil && l.RecordName(b) != nil:
+		return l.RecordName(b)
 	case name == nil:
 		kind, _ := declaration.KindOf(b)
 		if nickname := b.GetNickname(); nickname != "" && nickname != string(kind) && nickname != "system" { // Those only repeat the kind.

@@ -121,6 +121,8 @@ func (v *visit) recordName(r *index.Record) words.Phrase {
 		name = capital(v.Term(c.GetTarget()))
 	case b.GetAssessment() != nil:
 		name = join(v.Text("format.comma"), label(v.Enum(b.GetAssessment().GetKind())), words.Plain(v.Date(b.GetAssessment().GetCompletedOn())))
+	case name == nil && v.RecordName(b) != nil:
+		name = v.RecordName(b)
 	case name.String() == "":
 		name = words.Own(r.Name, "")
 	}

@@ -32,7 +32,7 @@ func TestBrowser(t *testing.T) {
 			"/", "/changes", "/changes.atom", "/records?q=camera", "/records/" + record, "/records/" + record + "/revisions", "/records/" + record + "/places",
 			"/map?city=" + city, "/services",
 			"/cities", "/cities/" + city, "/compare", "/organisations", awaitPage(t, site+"/en/organisations", `/organisations/[^"]+`),
-			"/overdue?due=all", "/board", "/findings", "/scores?city=" + city, "/rules", "/rules/O-01?city=" + city,
+			"/commitments", "/overdue?due=all", "/board", "/findings", "/scores?city=" + city, "/rules", "/rules/O-01?city=" + city,
 			"/reports", "/scores/trend", "/records/" + record + "/start",
 			"/erased", "/who-uses-what", "/verify", "/about?as_of=" + time.Now().AddDate(0, -1, 0).Format(time.DateOnly), "/nowhere",
 		}})

@@ -30,7 +30,7 @@ To publish:   desk  keygen  key  new  codes  validate  publish  amend
               withdraw  reinstate  erase
 To check:     show  history  verify  receipt  audit  watch
 To ask:       search  changes  diff  query  dossier
-To oversee:   findings  scores  rules
+To oversee:   commitments  findings  scores  rules
 To complain:  complaint
 To move data: import  export  archive  observe
 An alliance:  use  join-request  member  alliance  evidence

@@ -43,6 +43,12 @@ const ReportRule = "O-32"
 // about a city's id.
 const CheckRule = "S-05"
 
+// The rules that say whether a commitment is kept.
+const (
+	pledgeRule      = "O-10"
+	certificateRule = "O-19"
+)
+
 // Account sums up the marks of one member on one day. It must not be modified.
 type Account struct {
 	City        string
@@ -51,6 +57,9 @@ type Account struct {
 	// Duties are the marks that are owed, by their dates. Overdue also counts those beyond MaxDuties.
 	Duties  []Mark
 	Overdue int
+	// Commitments has the marks that say whether a promise is kept, by the key of its record. Of two
+	// marks it has the worse.
+	Commitments map[string]Mark
 	// Void has the keys of the secretariat's findings that break TellRule.
 	Void map[string]bool
 	// Unranked is why the city has no rank, or empty.
@@ -230,6 +239,9 @@ func (a *Account) add(r *Rule, marks []Mark, day string) {
 		if m.Owed(day) {
 			a.Duties = append(a.Duties, m)
 		}
+		if r.ID == pledgeRule || r.ID == certificateRule {
+			a.addCommitment(m)
+		}
 		if r.ID == TellRule && m.Verdict.Failed() {
 			if a.Void == nil {
 				a.Void = map[string]bool{}
@@ -256,5 +268,15 @@ func (a *Account) add(r *Rule, marks []Mark, day string) {
 	}
 	if slices.SortFunc(a.Duties, ByDate); len(a.Duties) > MaxDuties {
 		a.Duties = slices.Clone(a.Duties[:MaxDuties])
+	}
+}
+
+func (a *Account) addCommitment(m Mark) {
+	if a.Commitments == nil {
+		a.Commitments = map[string]Mark{}
+	}
+	key, _ := m.Record()
+	if other, ok := a.Commitments[key]; !ok || ByUrgency(m, other) < 0 {
+		a.Commitments[key] = m
 	}
 }

@@ -51,7 +51,9 @@ func TestArchiveNeedsNoServer(t *testing.T) {
 		"en/records/" + town + "/svc/1/index.html": html.EscapeString(hostile),
 		"en/index.html":                            `http-equiv="Content-Security-Policy"`,
 		"en/about/index.html":                      `href="/town/root.json"`,
-		"en/records.csv":                           "https://site.example/town/en/records/" + town + "/dep/1/",
+		"en/commitments.csv":                       "jp-minato/com/1",
+		w.site.staticAddress(base + "/en/commitments?city=jp-minato")[len(base)+1:] + "index.html": `data-record="jp-minato/com/1"`,
+		"en/records.csv": "https://site.example/town/en/records/" + town + "/dep/1/",
 		w.site.staticAddress(base + "/en/changes?effect=WEAKENS")[len(base)+1:] + "index.html": "Reports come late.",
 	} {
 		if !strings.Contains(folder[name], want) {

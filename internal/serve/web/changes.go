@@ -159,6 +159,19 @@ func (v *visit) balance(weakened, strengthened int) words.Phrase {
 // severalValues are the parameters of /changes and /new that may be repeated.
 var severalValues = []string{"organisation", "region", "organisation_kind", "status", "kind", "register"}
 
+// checkPeriod checks the parameters since and until.
+func checkPeriod(v *visit) error {
+	switch since, until := v.Param("since"), v.Param("until"); {
+	case since != "" && !isDay(since):
+		return v.badRequest("pages.error.date", "name", "since")
+	case until != "" && !isDay(until):
+		return v.badRequest("pages.error.date", "name", "until")
+	case until != "" && until < since:
+		return v.badRequest("pages.error.period")
+	}
+	return nil
+}
+
 func (v *visit) changeQuery() (index.ChangeQuery, error) {
 	err := v.checkFilters()
 	q := index.ChangeQuery{
@@ -177,13 +190,10 @@ func (v *visit) changeQuery() (index.ChangeQuery, error) {
 			return q, v.badValue(name, v.query[name][1])
 		}
 	}
+	if err := checkPeriod(v); err != nil {
+		return q, err
+	}
 	switch {
-	case q.Since != "" && !isDay(q.Since):
-		err = v.badRequest("pages.error.date", "name", "since")
-	case q.Until != "" && !isDay(q.Until):
-		err = v.badRequest("pages.error.date", "name", "until")
-	case q.Until != "" && q.Until < q.Since:
-		err = v.badRequest("pages.error.period")
 	case q.Subject != "" && !isRecordKey(q.Subject):
 		err = v.badValue("record", q.Subject)
 	case q.Field != "" && !v.Has("change.topic."+q.Field):

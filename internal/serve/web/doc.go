@@ -8,7 +8,7 @@
 // Without a language, Accept-Language chooses one. Every link keeps the base path, the language
 // and the day. Days are those of UTC, and tomorrow means today, because it is today further east.
 // A CSV or JSON file holds up to 2,000 rows and a feed 50. The header Link names the next part of
-// a longer list. Only lists of duties are calendars, and a rule is also a .sql file.
+// a longer list. Duties and commitments are calendars, and a rule is also a .sql file.
 //
 // The table in routes.go lists the paths and their parameters. Any other parameter has no effect
 // and leaves the status as it is, but the answer names it: in a header, and on the page, in JSON

@@ -127,6 +127,8 @@ func (v *visit) facetName(name string) words.Phrase {
 	switch name {
 	case "organisation":
 		return v.Say("pages.facet.party")
+	case "state":
+		return v.Say("pages.facet.status")
 	case "size":
 		return v.Say("trend.size")
 	case "assessed":
@@ -178,6 +180,8 @@ func (v *visit) facetValue(name, value string) words.Phrase {
 		if v.Has("observed.register." + value) {
 			return capital(v.nameOfRegister(value))
 		}
+	case "state":
+		return v.Say("commitments.state." + value)
 	case "rule":
 		return v.RuleTitle(value)
 	case "country":

@@ -95,11 +95,11 @@ func (v *visit) selectDuties(ctx context.Context) ([]rulebook.Mark, error) {
 	}), nil
 }
 
-// countBy counts marks by a key, the largest count first.
-func countBy(marks []rulebook.Mark, key func(rulebook.Mark) string) (out []index.Count) {
+// countBy counts rows by a key, the largest count first.
+func countBy[T any](rows []T, key func(T) string) (out []index.Count) {
 	counts := map[string]int{}
-	for _, m := range marks {
-		counts[key(m)]++
+	for _, row := range rows {
+		counts[key(row)]++
 	}
 	for _, value := range slices.Sorted(maps.Keys(counts)) {
 		out = append(out, index.Count{Value: value, N: counts[value]})

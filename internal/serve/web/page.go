@@ -76,7 +76,7 @@ func (v *visit) render(p *page) (*response, error) {
 // Menu returns the entries of the main menu.
 func (v *visit) Menu() []choice {
 	var menu []choice
-	names := []string{"new", "changes", "records", "map", "services", "cities", "who-uses-what", "overdue"}
+	names := []string{"new", "changes", "records", "map", "services", "cities", "who-uses-what", "commitments", "overdue"}
 	if v.Scored() {
 		names = append(names, "scores")
 	}
@@ -90,8 +90,11 @@ func (v *visit) Menu() []choice {
 }
 
 func (v *visit) menuName(name string) words.Phrase {
-	if name == "new" {
+	switch name {
+	case "new":
 		return v.Say("news.menu")
+	case "commitments":
+		return v.Say("commitments.title")
 	}
 	return v.Say("pages.menu." + name)
 }

@@ -43,6 +43,7 @@ func routes() []route {
 		{"/organisations", "organisations", (*visit).organisations, []string{"q", "organisation_kind", "region", "role", "order", "page"}, nil},
 		{"/organisations/*", "organisations", (*visit).organisation, search, nil},
 		{"/who-uses-what", "who-uses-what", (*visit).whoUsesWhat, []string{"term", "answer", "organisation", "region", "size", "organisation_kind", "page"}, nil},
+		{"/commitments", "commitments", listCommitments, []string{"city", "state", "since", "until", "page"}, (*visit).needReport},
 		{"/overdue", "overdue", (*visit).overdue, append([]string{"due", "rule"}, search...), (*visit).needReport},
 		{"/board", "overdue", (*visit).board, []string{"since", "region", "size"}, (*visit).prepareBoard},
 		{"/reports", "cities", (*visit).reports, []string{"year", "region", "size"}, nil},

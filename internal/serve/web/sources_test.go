@@ -32,12 +32,12 @@ func sources(t *testing.T, patterns ...string) string {
 
 func TestMessagesExistAndAreUsed(t *testing.T) {
 	var used []string // an id that ends in a dot is completed at run time
-	for _, m := range regexp.MustCompile(`"((?:pages|duties|sign|look)\.[\w.-]+)"`).FindAllStringSubmatch(sources(t, "*.go", "templates/*", "../../answers/rulebook/saying.go"), -1) {
+	for _, m := range regexp.MustCompile(`"((?:pages|duties|sign|look|commitments)\.[\w.-]+)"`).FindAllStringSubmatch(sources(t, "*.go", "templates/*", "../../answers/rulebook/saying.go", "../../answers/commitment/row.go"), -1) {
 		if used = append(used, m[1]); !strings.HasSuffix(m[1], ".") && !words.English().Has(m[1]) {
 			t.Errorf("there is no message %s", m[1])
 		}
 	}
-	for _, area := range []string{"pages.", "duties.", "sign.", "look."} {
+	for _, area := range []string{"pages.", "duties.", "sign.", "look.", "commitments."} {
 		for id := range words.English().Patterns(area) {
 			id = area + strings.TrimSuffix(id, ".none")
 			if !slices.ContainsFunc(used, func(u string) bool { return u == id || strings.HasSuffix(u, ".") && strings.HasPrefix(id, u) }) {

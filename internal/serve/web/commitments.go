@@ -1,0 +1,130 @@
+package web
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/answers/commitment"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// wholeCommitments is the length up to which one city's list stands on one page, so that a reader
+// can hold it against the log.
+const wholeCommitments = 500
+
+type commitmentsPage struct {
+	Rows   []commitmentRow
+	Facets []facet
+	Whole  string // the city whose commitments of today are all in Rows, or ""
+}
+
+type commitmentRow struct {
+	*commitment.Row
+	Title   link
+	State   link // it leads to the grounds of the mark, if there is one
+	Codes   string
+	InDoubt bool
+}
+
+// listCommitments builds the list of what cities have promised.
+func listCommitments(v *visit, ctx context.Context) (*page, error) {
+	if err := v.checkCities(v.query["city"]...); err != nil {
+		return nil, err
+	}
+	if err := v.spellAs("state", commitment.States()); err != nil {
+		return nil, err
+	}
+	if err := checkPeriod(v); err != nil {
+		return nil, err
+	}
+	q := commitment.Query{Cities: v.query["city"], States: v.query["state"], Since: v.Param("since"), Until: v.Param("until")}
+	all, err := commitment.List(ctx, v.view, v.report, q)
+	if err != nil {
+		return nil, err
+	}
+	if v.format == ".atom" { // A feed is cut at its end, and must hold the news.
+		slices.SortStableFunc(all, func(a, b commitment.Commitment) int { return lastNews(b).Compare(lastNews(a)) })
+	}
+	shown, l, err := paginateSlice(v, all)
+	if err != nil {
+		return nil, err
+	}
+	data := commitmentsPage{Facets: v.facets(countCommitments(all), "state", "city")}
+	if city := onlyCity(v); city != "" && v.format == "" && v.AsOf == "" && len(all) <= wholeCommitments {
+		data.Whole, shown, l = city, all, &list{Total: len(all), From: 1, To: len(all)}
+	}
+	l.columns, l.dated = commitment.Columns(), true
+	for _, c := range shown {
+		told, err := c.Tell(ctx, v.view, v.Language, v.cityName(c.City))
+		if err != nil {
+			return nil, err
+		}
+		row := newCommitmentRow(v, told)
+		data.Rows, l.items = append(data.Rows, row), append(l.items, row.item(v.Day))
+	}
+	return &page{Template: "commitments", Title: v.Say("commitments.title"), Lede: v.Say("commitments.lede"), List: l, Data: data}, nil
+}
+
+// onlyCity returns the city of an address that selects one city and nothing else, or "".
+func onlyCity(v *visit) string {
+	switch {
+	case len(v.query) == 0 && v.Lone():
+		return v.site.opts.City
+	case len(v.query) == 1 && len(v.query["city"]) == 1:
+		return v.Param("city")
+	}
+	return ""
+}
+
+func countCommitments(all []commitment.Commitment) map[string][]index.Count {
+	var states []string
+	for _, c := range all {
+		states = append(states, c.States...)
+	}
+	return map[string][]index.Count{
+		"state": countBy(states, func(state string) string { return state }),
+		"city":  countBy(all, func(c commitment.Commitment) string { return c.City }),
+	}
+}
+
+// lastNews returns when a commitment was last revised, or fell overdue.
+func lastNews(c commitment.Commitment) time.Time {
+	revised := time.Unix(c.LoggedAt, 0)
+	if !c.Is(commitment.Overdue) {
+		return revised
+	}
+	late, _ := time.Parse(time.DateOnly, rulebook.AddDays(c.DueOn, 1))
+	return slices.MaxFunc([]time.Time{revised, late}, time.Time.Compare)
+}
+
+func newCommitmentRow(v *visit, told *commitment.Row) commitmentRow {
+	r := commitmentRow{Row: told, Codes: strings.Join(told.States, " "), InDoubt: v.members[told.City].InDoubt}
+	r.Title = link{shorten(r.Text, sentenceChars), v.Link("/records/" + r.Key)}
+	var states []words.Phrase
+	for _, state := range r.States {
+		states = append(states, v.facetValue("state", state))
+	}
+	if r.State.Text = join(" · ", states...); r.Mark.Rule != "" {
+		r.State.Href = v.markAddress(&r.Mark)
+	}
+	return r
+}
+
+func (r commitmentRow) item(day string) item {
+	it := item{
+		id:      fmt.Sprintln("commitment", r.Record.Leaf, r.Codes),
+		link:    link{join(" – ", r.CityName, r.Title.Text), r.Title.Href},
+		summary: join(" · ", r.State.Text, r.Change, join(" ", r.Notes...)),
+		updated: lastNews(r.Commitment),
+		cells:   r.Cells(),
+	}
+	if r.Mark.Owed(day) || r.DueOn != "" && !r.Ended && !r.Is(commitment.Kept) {
+		it.event = &event{r.Key, r.DueOn}
+	}
+	return it
+}

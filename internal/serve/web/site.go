@@ -22,7 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/policy"
 )
 
-// timeout bounds the waiting and the queries of one request.
+// timeout bounds the waiting and the queries of one request, unless the site is patient.
 const timeout = 10 * time.Second
 
 // gateShare is the longest that a page holds a place at the node's gate, where mirrors wait too.
@@ -122,8 +122,12 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, long, http.StatusFound) //nolint:gosec,nolintlint // It is a path of this site. gosec reports this only on some runs.
 		return
 	}
-	ctx, cancel := context.WithTimeout(r.Context(), timeout)
-	defer cancel()
+	ctx := r.Context()
+	if !s.opts.Patient {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, timeout)
+		defer cancel()
+	}
 	if v.negotiated {
 		w.Header().Add("Vary", "Accept-Language")
 	}

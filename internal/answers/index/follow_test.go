@@ -202,7 +202,7 @@ func TestLoneLogHasItsOwnClock(t *testing.T) {
 
 // TestFollowingEqualsRebuilding plays random histories in which bodies come late and are erased.
 func TestFollowingEqualsRebuilding(t *testing.T) {
-	for seed := range testenv.Pick[uint64](2, 20) {
+	for seed := range testenv.Size(2, testenv.Pick[uint64](2, 20)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			w, random := newWorld(t), rand.New(rand.NewPCG(seed, 0))
 			late, last := map[[32]byte][]byte{}, map[string]declaration.Operation{}

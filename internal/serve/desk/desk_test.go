@@ -278,7 +278,7 @@ func TestDeskShowsEveryFirstPageInEveryLanguage(t *testing.T) {
 	testenv.Long(t)
 	o := startDesk(t, false)
 	o.publishCameras()
-	for _, tag := range testenv.Pick([]string{"ar"}, words.Tags()) {
+	for _, tag := range testenv.Size([]string{"ar"}, testenv.Pick([]string{"ar"}, words.Tags())) {
 		b := o.visit("language/" + tag)
 		pages := []string{"records", "bring", "complaints", "change/dep/1", "drafts/change-dep-1/ask/details-0", "drafts/change-dep-1/ask/details-1"}
 		for _, name := range interview.Cases() {
@@ -295,7 +295,7 @@ func TestDeskShowsEveryFirstPageInEveryLanguage(t *testing.T) {
 // The officer gives one answer for all rows in each column, and publishes the rows that are then complete.
 func TestDeskCompletes300Rows(t *testing.T) {
 	t.Parallel()
-	rows := testenv.Pick(6, 300)
+	rows := testenv.Size(6, testenv.Pick(6, 300))
 	sheet := "Naam;Doel;Sinds;Geheim\n"
 	for i := range rows {
 		sheet += fmt.Sprintf("Model %d;Plans round %d.;2021;secret\n", i, i)

@@ -27,7 +27,7 @@ import (
 // must be shown the weakenings that the public will read.
 func TestAllReadersSeeTheSameWeakenings(t *testing.T) {
 	t.Parallel()
-	every := testenv.Pick(6, 1)
+	every := testenv.Size(6, testenv.Pick(6, 1))
 	for i, c := range histories.All() {
 		if (i+3)%every != 0 { // The first of the sample is a record that is withdrawn and published anew.
 			continue

@@ -67,7 +67,7 @@ func TestLinksKeepBaseLanguageAndDay(t *testing.T) {
 	_, day, _ := w.square()
 	unfinished := regexp.MustCompile(`⟦.*⟧|\{[a-z]+\}|ZgotmplZ`)
 	timeless := regexp.MustCompile(`^(#|https://|` + base + `/(api/|r/|root\.json|verifier\.html))`)
-	for _, tag := range testenv.Pick([]string{"ar"}, words.Tags()) {
+	for _, tag := range testenv.Size([]string{"ar"}, testenv.Pick([]string{"ar"}, words.Tags())) {
 		unseen := map[string]route{}
 		for _, route := range routes() {
 			unseen[route.pattern] = route

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"runtime"
+	"sync/atomic"
 
 	"golang.org/x/sync/errgroup"
 
@@ -76,6 +77,8 @@ type auditor struct {
 	sources *sources
 	report  *Report
 	note    []byte // of the audited head
+
+	unbundled atomic.Bool // a request for a bundle of bodies has failed; more would cost a timeout each
 }
 
 func newAuditor(opts Options) *auditor {

@@ -2,7 +2,10 @@ package audit
 
 import (
 	"context"
+	"crypto/sha256"
 	"encoding/hex"
+	"slices"
+	"sync"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -12,13 +15,15 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // step is a leaf with its body. The receiver must wait for ready before reading the last group of fields.
 type step struct {
 	leaf
-	end    *bundle // set on a bundle's last leaf, and on the only step of a lost bundle
-	weight int64   // memory reserved for the body; released when the step is done
+	end     *bundle         // set on a bundle's last leaf, and on the only step of a lost bundle
+	weight  int64           // memory reserved for the body; released when the step is done
+	bundled func() [][]byte // see auditor.bundled; nil once the body is fetched
 
 	ready   chan struct{}
 	trouble trouble // why the body is not there
@@ -52,7 +57,12 @@ func (a *auditor) bodies(ctx context.Context, group *errgroup.Group, in <-chan *
 			case <-ctx.Done():
 				return ctx.Err()
 			}
-			if err := a.dispatch(ctx, b, s, work); err != nil {
+			bundled := sync.OnceValue(func() [][]byte { return a.bundled(ctx, b) })
+			group.Go(func() error { // Ask now, while the workers are busy with earlier bundles.
+				bundled()
+				return nil
+			})
+			if err := a.dispatch(ctx, b, bundled, s, work); err != nil {
 				return err
 			}
 		}
@@ -85,7 +95,7 @@ var closed = func() chan struct{} {
 	return ch
 }()
 
-func (a *auditor) dispatch(ctx context.Context, b *bundle, s *steps, work chan<- *step) error {
+func (a *auditor) dispatch(ctx context.Context, b *bundle, bundled func() [][]byte, s *steps, work chan<- *step) error {
 	if b.trouble != fine {
 		if !send(ctx, s.ch, &step{leaf: leaf{index: b.first}, end: b, ready: closed}) {
 			return ctx.Err()
@@ -98,7 +108,7 @@ func (a *auditor) dispatch(ctx context.Context, b *bundle, s *steps, work chan<-
 			st.end = b
 		}
 		if l.signed != nil && !a.opts.WithoutBodies {
-			st.ready = make(chan struct{})
+			st.ready, st.bundled = make(chan struct{}), bundled
 			st.weight = int64(l.signed.Statement.BodySize)
 			if err := s.memory.Acquire(ctx, st.weight); err != nil {
 				return err
@@ -114,13 +124,36 @@ func (a *auditor) dispatch(ctx context.Context, b *bundle, s *steps, work chan<-
 	return nil
 }
 
+// bundled returns what the first source gives as the bodies of a bundle's leaves, unchecked. Any may
+// be missing. That is no fault: the body is then asked for alone, and only that answer is reported.
+func (a *auditor) bundled(ctx context.Context, b *bundle) [][]byte {
+	if a.opts.WithoutBodies || a.unbundled.Load() || !slices.ContainsFunc(b.leaves, func(l leaf) bool { return l.signed != nil }) {
+		return nil
+	}
+	files, err := a.opts.Sources[0].Files(ctx, b.first/tile.FullWidth, b.width)
+	if err != nil && !client.IsNotFound(err) {
+		a.unbundled.Store(true)
+	}
+	return files
+}
+
+// raw returns the verified bytes of a step's body.
+func (a *auditor) raw(ctx context.Context, st *step) ([]byte, trouble, error) {
+	statement, files := st.signed.Statement, st.bundled()
+	st.bundled = nil
+	if i := st.index % tile.FullWidth; i < uint64(len(files)) && len(files[i]) == int(statement.BodySize) && sha256.Sum256(files[i]) == statement.BodySHA256 {
+		return slices.Clone(files[i]), fine, nil // A slice would keep the whole answer in memory.
+	}
+	path := "bodies/" + hex.EncodeToString(statement.BodySHA256[:])
+	return from(ctx, a.sources, path, func(r *client.LogReader) ([]byte, error) {
+		return r.Body(ctx, statement.BodySHA256, statement.BodySize)
+	})
+}
+
 // fetch gets and checks a step's body.
 func (a *auditor) fetch(ctx context.Context, st *step) error {
 	statement := st.signed.Statement
-	path := "bodies/" + hex.EncodeToString(statement.BodySHA256[:])
-	raw, t, err := from(ctx, a.sources, path, func(r *client.LogReader) ([]byte, error) {
-		return r.Body(ctx, statement.BodySHA256, statement.BodySize)
-	})
+	raw, t, err := a.raw(ctx, st)
 	if st.trouble = t; t != fine || err != nil {
 		return err
 	}

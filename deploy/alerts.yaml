@@ -24,6 +24,13 @@ groups:
           severity: critical
         annotations:
           summary: Entries have waited ten minutes for the witnesses. Run cityproof alliance status.
+      - alert: CityproofNotCosigned
+        expr: cityproof_log_not_cosigned > 0
+        for: 15m
+        labels:
+          severity: critical
+        annotations:
+          summary: The witnesses don't sign this log, so it gets no anchors. The node's messages say why.
       - alert: CityproofNoQuorum
         expr: cityproof_witnesses_spare < 0
         for: 5m

@@ -220,6 +220,10 @@ mirror:
 # in red. At least 1s; longer than an hour makes every log time as vague.
 anchor:
   interval: 1h
+  # How often a city's log does so while nothing waits for an anchor (docs/running.md):
+  # 12h, as init writes, or a time that divides it. Readers then allow 14 hours. Left
+  # out, 0, or with an interval under a minute: the interval always holds.
+  quiet: 12h
 
 # How this node reaches the other members of its alliance.
 peers:

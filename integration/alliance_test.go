@@ -179,6 +179,9 @@ func (m *member) make(url string, initFlags ...string) {
 		m.a.t.Fatal(err)
 	}
 	m.must(0, cityproofNode, append([]string{"init", "--city", m.id, "--url", url, "--dir", m.file("node"), "--http", m.http, "--grpc", m.grpc, "--alliance"}, initFlags...)...)
+	if m.a.settings == noAnchors { // A quiet log has fixed times of day for its anchors, which may fall into the test.
+		m.configure(strings.NewReplacer("anchor:\n  quiet: 12h\n", "").Replace)
+	}
 	m.configure(func(text string) string { return strings.TrimSuffix(text, unhurried) + m.a.settings }) // init writes that for a URL of this machine
 }
 

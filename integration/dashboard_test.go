@@ -85,8 +85,12 @@ func TestOperatorHearsOfLostKeysAndSilentWitnesses(t *testing.T) {
 	a.all[2].kill()
 	a.all[3].kill()
 	await("cityproof_witnesses_spare", -1)
+	m.stop()
+	m.start() // It asks the witnesses at once, as it otherwise does every hour.
+	await("cityproof_log_not_cosigned", 1)
 	a.all[2].start()
 	await("cityproof_witnesses_spare", 0)
+	await("cityproof_log_not_cosigned", 0)
 }
 
 // An operator's walk was told to replace the keys of a healthy witness, and was not told that its own lost one left no spare.

@@ -18,10 +18,12 @@ type allied struct {
 
 	anchored  atomic.Int64  // Unix second of this process's last anchor
 	witnessed atomic.Uint64 // size of the last head that this process made final
+	unsigned  atomic.Bool   // the last attempt at that failed
 
 	// Only the goroutine that runs cosign uses these.
-	version int64     // of the root.json whose witnesses signed the newest final head
-	said    time.Time // when the last "not final" warning was logged; zero if the newest head is final
+	version  int64     // of the root.json whose witnesses signed the newest final head
+	cosigned time.Time // when they did so
+	said     time.Time // when the last "not final" warning was logged; zero if the newest head is final
 }
 
 func (a *allied) mirrors() []*client.LogReader { return a.alliance.CopiesOf(a.origin) }
@@ -30,6 +32,9 @@ func (a *allied) watch(metrics *telemetry.Metrics) {
 	metrics.WatchAlliance(a.origin, func() telemetry.AllianceState {
 		s := a.local.Metrics()
 		s.Anchored = uint64(a.anchored.Load()) //nolint:gosec // a clock's
+		if a.unsigned.Load() {
+			s.NotCosigned = 1
+		}
 		return s
 	})
 	metrics.WatchLags(a.origin, a.alliance.Lags)

@@ -87,6 +87,7 @@ func (a *allied) finalize(ctx context.Context, note []byte, city, operator strin
 	}
 	shown := federation.Head{Note: note, Keys: keys, Tiles: a.ledger, City: city, Operator: operator}
 	final, err := a.alliance.MakeFinal(ctx, shown)
+	a.unsigned.Store(err != nil)
 	if err != nil {
 		return nil, err
 	}
@@ -102,7 +103,7 @@ func (a *allied) finalize(ctx context.Context, note []byte, city, operator strin
 		return nil, err
 	}
 	a.local.SetFinal(final)
-	a.version = version
+	a.version, a.cosigned = version, a.whole.Now()
 	return final.Checkpoint, nil
 }
 
@@ -125,13 +126,6 @@ func (a *allied) turnKeys(want []string) (turned bool, err error) {
 	a.logger.Info("the log is signed with its new keys", slog.String("log", a.origin))
 	defer a.wake()
 	return true, a.ledger.TurnKeys(true)
-}
-
-// untilAnchor returns the time until the next anchor is due. The first one of a process is due at
-// once.
-func (a *allied) untilAnchor() time.Duration {
-	since := a.whole.Now().Sub(time.Unix(a.anchored.Load(), 0))
-	return time.Duration(a.whole.Anchor.Interval) - since
 }
 
 // anchor appends the newest final head, which the witnesses have just signed: that is the log's

@@ -31,6 +31,7 @@ type cityRole struct {
 	lone   *loneRole      // answers for the door until the registry has admitted the city
 	mirror *mirror.Mirror // nil without its key or its heads
 	begun  atomic.Bool    // a moved log was checked to begin with the entries of the old one
+	last   lastAnchor     // only for the goroutine that runs cosign
 }
 
 // publisher looks at the registry again if it does not know the key of a new entry, which may just
@@ -194,6 +195,9 @@ func (c *cityRole) open(context.Context) error {
 	if c.whole.Witnesses.Policy != "" {
 		c.logger.Info("this log is in an alliance, so its outside witnesses are not asked", slog.String("log", c.origin))
 	}
+	if a := c.whole.Anchor; a.Quiet != 0 && a.Rest() == 0 {
+		c.logger.Info("anchor.quiet has no effect, because anchor.interval is under a minute", slog.String("log", c.origin))
+	}
 	signer, err := c.site.witnessKey()
 	if err != nil {
 		return err
@@ -225,7 +229,7 @@ func (c *cityRole) routes(mux *http.ServeMux, files *tileserver.Server, gate *pr
 func (c *cityRole) run(ctx context.Context) {
 	var g sync.WaitGroup
 	g.Go(func() { c.recover(ctx, c) })
-	g.Go(func() { c.cosign(ctx, c.round, c.untilAnchor) })
+	g.Go(func() { c.cosign(ctx, c.round, c.untilRound) })
 	g.Go(func() { c.local.RunMirror(ctx) })
 	g.Wait()
 }
@@ -243,17 +247,20 @@ func (c *cityRole) round(ctx context.Context) error {
 	if turned, err := c.turnKeys(own.Entry.GetLogVkeys()); turned || err != nil {
 		return err
 	}
-	due := c.untilAnchor() <= 0
-	if due || !c.isFinal(newest) {
+	untilAnchor, untilCosigning := c.untilDue(newest.Checkpoint.Size, c.whole.Now())
+	if untilCosigning <= 0 || !c.isFinal(newest) {
 		if _, err := c.finalize(ctx, newest.Note, c.cfg.City, own.Entry.GetOperator()); err != nil {
 			return err
 		}
 	}
-	if !due {
+	if untilAnchor > 0 {
 		return nil
 	}
 	return c.anchor(ctx, func(ctx context.Context, note []byte) error {
-		_, err := c.ledger.Append(ctx, note, nil)
+		out, err := c.ledger.Append(ctx, note, nil)
+		if err == nil {
+			c.remember(ctx, own, out.Placed[0].Index, note)
+		}
 		return err
 	})
 }

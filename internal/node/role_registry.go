@@ -68,6 +68,13 @@ func (r *registryRole) run(ctx context.Context) {
 	r.keeper.Wait()
 }
 
+// untilAnchor returns the time until the next anchor is due. The first one of a process is due at
+// once. The registry never rests, because mirrors use its time only while that is fresh.
+func (r *registryRole) untilAnchor() time.Duration {
+	since := r.whole.Now().Sub(time.Unix(r.anchored.Load(), 0))
+	return time.Duration(r.whole.Anchor.Interval) - since
+}
+
 // untilRound returns the time until an anchor is due, or a search for the ends of stopped keys.
 func (r *registryRole) untilRound() time.Duration {
 	if at, ok := r.keeper.NextEnds(); ok {

@@ -89,11 +89,15 @@ func (c *Clock) Before(leaf uint64) (a Anchor, ok bool) {
 
 // At returns the anchor at an index. ok is false if there is no valid anchor there.
 func (c *Clock) At(index uint64) (a Anchor, ok bool) {
-	i, ok := slices.BinarySearchFunc(c.anchors, index, func(a Anchor, index uint64) int { return cmp.Compare(a.Index, index) })
+	i, ok := c.find(index)
 	if !ok {
 		return Anchor{}, false
 	}
 	return c.anchors[i], true
+}
+
+func (c *Clock) find(index uint64) (int, bool) {
+	return slices.BinarySearchFunc(c.anchors, index, func(a Anchor, index uint64) int { return cmp.Compare(a.Index, index) })
 }
 
 // Newest returns a clock of the last n anchors.

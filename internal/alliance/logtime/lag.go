@@ -13,10 +13,17 @@ const (
 )
 
 // Thresholds are the periods of silence after which a log turns amber and red. Scale them if logs do not anchor hourly.
-type Thresholds struct{ Amber, Red time.Duration }
+type Thresholds struct {
+	Amber, Red time.Duration
+	// Quiet, if it is longer, replaces Amber for a log whose anchors show that it rests between them.
+	Quiet time.Duration
+}
 
-// Default are the thresholds of logs that anchor every hour.
-var Default = Thresholds{Amber: 2 * time.Hour, Red: 24 * time.Hour}
+// Default are the thresholds of logs that anchor every hour, or twice a day while they are quiet.
+var Default = Thresholds{Amber: 2 * time.Hour, Red: 24 * time.Hour, Quiet: MaxQuiet + 2*time.Hour}
+
+// Hourly returns the thresholds for a log that must not rest, as the registry.
+func (th Thresholds) Hourly() Thresholds { return Thresholds{Amber: th.Amber, Red: th.Red} }
 
 // Light returns the light for a period of silence.
 func (th Thresholds) Light(silence time.Duration) Light {
@@ -47,6 +54,9 @@ func (c *Clock) Lag(now int64, th Thresholds) Lag {
 	last, ok := c.LastAt(now + skew)
 	if !ok {
 		return Lag{Light: Red}
+	}
+	if c.rests(last.Index) {
+		th.Amber = max(th.Amber, th.Quiet)
 	}
 	silence := time.Duration(max(now-last.Time, 0)) * time.Second
 	return Lag{Light: th.Light(silence), Silence: silence, Last: last, Known: true}

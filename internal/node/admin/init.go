@@ -237,11 +237,8 @@ func yamlAddress(address string) string {
 }
 
 func configText(opts InitOptions) string {
-	text := fmt.Sprintf(`# A Cityproof node. Every field: deploy/node.example.yaml in the source.
-members:
-  - city: %s
-    url: %s
-`, opts.City, opts.URL)
+	text := "# A Cityproof node. Every field: deploy/node.example.yaml in the source.\n" + config.Opening
+	text += fmt.Sprintf("  - city: %s\n    url: %s\n", opts.City, opts.URL)
 	if opts.LogName != "" {
 		text += "    log_name: " + opts.LogName + "\n"
 	}

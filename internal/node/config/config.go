@@ -178,11 +178,6 @@ type Witness struct {
 	Operator string `yaml:"operator"`
 }
 
-// Anchor is how often a log writes down its newest final head: that is its clock and its heartbeat.
-type Anchor struct {
-	Interval Duration `yaml:"interval"`
-}
-
 // Peers is how this node reaches the other members of the alliance.
 type Peers struct {
 	// AllowPrivate lets it connect to addresses of this machine and of private networks.
@@ -270,7 +265,7 @@ func Parse(b []byte, dir string) (*Config, error) {
 		return nil, err
 	}
 	c := &Config{}
-	if err := yaml.UnmarshalWithOptions(b, c, yaml.Strict(), yaml.DisallowUnknownField()); err != nil {
+	if err := yaml.UnmarshalWithOptions(withOneAnchor(b), c, yaml.Strict(), yaml.DisallowUnknownField()); err != nil {
 		return nil, errors.New(strings.TrimSpace(yaml.FormatError(err, false, true)))
 	}
 	c.setDefaults()
@@ -422,6 +417,9 @@ func (c *Config) check() error {
 	}
 	if c.Anchor.Interval < Duration(time.Second) || c.Peers.Poll < Duration(100*time.Millisecond) || c.Peers.Gossip < Duration(100*time.Millisecond) {
 		return errors.New("anchor.interval is at least 1s, peers.poll and peers.gossip at least 100ms")
+	}
+	if err := c.Anchor.check(); err != nil {
+		return err
 	}
 	if c.Witness.DemoSharesKey && len(c.Witness.LogLists) > 0 {
 		return errors.New("witness.demo_shares_key: anybody on a list could then get the alliance's signatures")

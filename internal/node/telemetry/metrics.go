@@ -84,6 +84,7 @@ type AllianceState struct {
 	RegistrySize, FinalSize, Anchored uint64 // Anchored is a Unix second; 0: not since the start
 	Evidence                          int
 	WitnessDown                       int // 1 if the member's witness and mirror can sign nothing
+	NotCosigned                       int // 1 if the last attempt to make its head final failed
 	SpareWitnesses                    int // how many more than a quorum answer
 }
 
@@ -136,7 +137,8 @@ func (m *Metrics) WatchAlliance(origin string, state func() AllianceState) {
 	}
 	gauge("cityproof_registry_size", "Entries of the registry that were replayed.", func(s AllianceState) float64 { return float64(s.RegistrySize) })
 	gauge("cityproof_log_final_size", "Size of the newest head that mirrors hold and the witnesses made final.", func(s AllianceState) float64 { return float64(s.FinalSize) })
-	gauge("cityproof_log_anchored_timestamp_seconds", "When this node last wrote an anchor into its log; 0: not since it started. Others show the log in amber after 2 hours, in red after a day.", func(s AllianceState) float64 { return float64(s.Anchored) })
+	gauge("cityproof_log_anchored_timestamp_seconds", "When this node last wrote an anchor into its log; 0: not since it started. Others show the log in amber after 2 hours (14 if it is quiet), in red after a day.", func(s AllianceState) float64 { return float64(s.Anchored) })
+	gauge("cityproof_log_not_cosigned", "1 if the last attempt to have the newest head cosigned failed. A quiet log tries once in each anchor.interval too.", func(s AllianceState) float64 { return float64(s.NotCosigned) })
 	gauge("cityproof_witness_down", "1 if this member's witness and mirror can sign nothing: see the node's log.", func(s AllianceState) float64 { return float64(s.WitnessDown) })
 	gauge("cityproof_witnesses_spare", "How many more witnesses than a quorum answered when they were last asked. Below 0, nothing becomes final. The registry's node does not ask.", func(s AllianceState) float64 { return float64(s.SpareWitnesses) })
 	gauge("cityproof_evidence", "Proofs of misbehaviour that are kept: a human must look.", func(s AllianceState) float64 { return float64(s.Evidence) })
@@ -153,7 +155,7 @@ type LogLag struct {
 func (m *Metrics) WatchLags(origin string, state func() []LogLag) {
 	m.registry.MustRegister(&lags{
 		desc: prometheus.NewDesc("cityproof_log_lag_seconds",
-			"How long a log of the alliance has been silent, by the anchors in it: amber from 2 hours on, red from a day on; +Inf: no anchor was found.",
+			"How long a log of the alliance has been silent, by the anchors in it: amber from 2 hours on (14 if it is quiet), red from a day on; +Inf: no anchor was found.",
 			[]string{"log"}, prometheus.Labels{"origin": origin}),
 		state: state,
 	})

@@ -17,9 +17,9 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// keepErased is how long a mirror keeps a body after its erasure notice, in log time. Until then anybody can see what
+// KeepErased is how long a mirror keeps a body after its erasure notice, in log time. Until then anybody can see what
 // the city wants to remove (T-36).
-const keepErased = 14 * 24 * time.Hour
+const KeepErased = 14 * 24 * time.Hour
 
 // silentAfter is how far a log's time may lag before the registry's takes its place.
 const silentAfter = 24 * time.Hour
@@ -71,7 +71,7 @@ func (m *Mirror) Erase(ctx context.Context, origin string) error {
 	return nil
 }
 
-// due returns the notices that need not wait: they are keepErased old or cite an emergency order, or the body never came.
+// due returns the notices that need not wait: they are KeepErased old or cite an emergency order, or the body never came.
 func (m *Mirror) due(origin string, log *mirrorstore.Log, signed uint64) ([]mirrorstore.Notice, error) {
 	all, err := log.Notices(nil)
 	if err != nil || len(all) == 0 {
@@ -87,7 +87,7 @@ func (m *Mirror) due(origin string, log *mirrorstore.Log, signed uint64) ([]mirr
 		now, err = at, log.Advance(mirrorstore.Anchor{Size: signed, Time: at})
 	}
 	return slices.DeleteFunc(all, func(n mirrorstore.Notice) bool {
-		old := n.Time > 0 && now >= n.Time+uint64(keepErased/time.Second)
+		old := n.Time > 0 && now >= n.Time+uint64(KeepErased/time.Second)
 		return !old && !n.Emergency && !absent(log, n)
 	}), err
 }

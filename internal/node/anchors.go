@@ -1,0 +1,77 @@
+package node
+
+import (
+	"context"
+	"log/slog"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/alliance/entry"
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/peers/mirror"
+)
+
+// lastAnchor is the last anchor that this process wrote. After the zero value, a log does not rest.
+type lastAnchor struct {
+	logtime.Anchor
+	version int64 // of root.json; new witnesses must date the log again
+	erasing bool  // mirrors count the days of an erasure
+}
+
+// untilDue returns the times until a log of this size needs an anchor, and until its head is to be
+// cosigned again. A quiet log would otherwise learn only twice a day that the witnesses refuse it.
+func (c *cityRole) untilDue(size uint64, now time.Time) (anchor, cosigning time.Duration) {
+	s := logtime.Schedule{Origin: c.origin, Interval: time.Duration(c.whole.Anchor.Interval), Quiet: c.whole.Anchor.Rest()}
+	awaited := c.last.erasing || size != c.last.Size+1 || c.last.version != c.alliance.Root().Version
+	anchor = s.Next(time.Unix(c.anchored.Load(), 0), time.Unix(c.last.Time, 0), awaited).Sub(now)
+	return anchor, min(anchor, c.cosigned.Add(s.Interval).Sub(now))
+}
+
+func (c *cityRole) untilRound() time.Duration {
+	size, _ := c.ledger.Head()
+	_, next := c.untilDue(size, c.whole.Now())
+	return next
+}
+
+// remember notes the anchor that was just appended. If that fails, the log does not rest.
+func (c *cityRole) remember(ctx context.Context, own *roster.Member, index uint64, note []byte) {
+	c.last = lastAnchor{}
+	if c.whole.Anchor.Rest() == 0 {
+		return
+	}
+	a, err := c.alliance.Roster().Heartbeat(own, index, note)
+	var erasing bool
+	if err == nil {
+		erasing, err = c.erasureWaits(ctx, own, a)
+	}
+	if err != nil {
+		c.logger.Warn("the log keeps to anchor.interval for now", slog.String("log", c.origin), slog.Any("err", err))
+		return
+	}
+	c.last = lastAnchor{a, c.version, erasing}
+}
+
+// erasureWaits reports whether mirrors still keep an erased body after an anchor. They count the
+// days by the log's anchors, from the first that covers the notice.
+func (c *cityRole) erasureWaits(ctx context.Context, own *roster.Member, last logtime.Anchor) (bool, error) {
+	erased, err := c.bodies.AllErased(ctx)
+	if err != nil || len(erased) == 0 {
+		return false, err
+	}
+	notice := slices.Max(slices.Collect(maps.Values(erased)))
+	for i := notice + 1; i < last.Index && ctx.Err() == nil; i++ {
+		b, err := c.log.Entry(i)
+		if err != nil {
+			return false, err
+		}
+		if !entry.IsAnchor(b) {
+			continue
+		}
+		if first, err := c.alliance.Roster().Heartbeat(own, i, b); err == nil && first.Size > notice {
+			return time.Duration(last.Time-first.Time)*time.Second < mirror.KeepErased, nil
+		}
+	}
+	return true, nil
+}

@@ -9,8 +9,10 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/hedge"
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -21,7 +23,7 @@ import (
 // lagsAtOnce is how many logs are checked in parallel.
 const lagsAtOnce = 8
 
-// lags lists the silent nodes, witnesses and logs. A healthy log gets a new final head every hour, even if nothing
+// lags lists the silent nodes, witnesses and logs. A healthy log gets an anchor at least twice a day, even if nothing
 // is published.
 func lags(ctx context.Context, a *app.App, in *remote.Registry, witnesses map[string]remote.Signing, th logtime.Thresholds) []problem {
 	members := in.Members()
@@ -93,7 +95,11 @@ func notReady(ctx context.Context, a *app.App, m *roster.Member) []problem {
 	return []problem{{"the node of " + m.ID() + " is not ready, so the city may be unable to publish", "it says why at " + m.Entry.GetHttp() + "/readyz"}}
 }
 
-// logIsSilent describes how long a member's log has had no new final head. It returns "" if the log is green.
+// lagTimeout is how long one node may take to show the end of a log.
+const lagTimeout = 30 * time.Second
+
+// logIsSilent describes how long a member's log has had no anchor. It returns "" if the log is green. A fresh
+// cosignature shows no life, because asking for the final head renews it (T-23).
 func logIsSilent(ctx context.Context, a *app.App, in *remote.Registry, m *roster.Member, th logtime.Thresholds) string {
 	head, err := a.Nodes.NewestFinal(ctx, in.Newest, m.Origin())
 	if err != nil {
@@ -105,9 +111,24 @@ func logIsSilent(ctx context.Context, a *app.App, in *remote.Registry, m *roster
 		}
 		return "nothing in it is final yet"
 	}
-	silence := a.Now().Sub(time.Unix(head.Time(), 0))
-	if light := th.Light(silence); light != logtime.Green {
-		return fmt.Sprintf("%s, silent for %s", term.LightWord(light), term.Span(silence))
+	lag, err := hedge.First(ctx, client.NodesFor(in.Newest, m.Entry.GetHttp()), lagTimeout, func(ctx context.Context, node string) (logtime.Lag, error) {
+		log, _, err := client.LogAt(ctx, a.Nodes.Open, node, head.Head.Origin)
+		if err != nil {
+			return logtime.Lag{}, err
+		}
+		return audit.Lag(ctx, log, head.Head, in.Roster, m, a.Now(), th)
+	})
+	if !lag.Known { // It has been silent at least since its newest head was signed.
+		lag.Silence = a.Now().Sub(time.Unix(head.Time(), 0))
+		lag.Light = th.Light(lag.Silence)
+	}
+	switch {
+	case lag.Light != logtime.Green:
+		return fmt.Sprintf("%s, silent for %s", term.LightWord(lag.Light), term.Span(lag.Silence))
+	case err != nil:
+		return "could not tell how long it has been silent: " + term.Clip(err.Error(), maxReason)
+	case !lag.Known && head.Head.Size > 0:
+		return "no anchor dates its newest entries yet"
 	}
 	return ""
 }

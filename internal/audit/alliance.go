@@ -39,8 +39,9 @@ type AllianceOptions struct {
 	Since *Saved
 	// WithoutBodies is as in Options.
 	WithoutBodies bool
-	// Progress, if set, returns the callbacks that report the progress and the end of a member's audit.
-	Progress func(member string) (report func(done, total uint64), end func())
+	// Progress, if set, returns the callbacks that report the progress and the end of one log's audit. log names
+	// it for a person.
+	Progress func(log string) (report func(done, total uint64), end func())
 }
 
 // UnknownMemberError reports that a requested id is not a member.
@@ -113,6 +114,16 @@ func (a *allianceAuditor) audits(m *roster.Member) bool {
 	return slices.Contains(a.opts.Members, m.ID()) || len(a.opts.Members) == 0 && !m.Left
 }
 
+// logCount is the number of members to audit.
+func (a *allianceAuditor) logCount() (n int) {
+	for _, m := range a.follower.Roster().Members() {
+		if a.audits(m) {
+			n++
+		}
+	}
+	return n
+}
+
 // smallAlliance is the largest number of members at which every node mirrors every log.
 const smallAlliance = 100
 
@@ -146,6 +157,12 @@ func (a *allianceAuditor) observe(member, node string, err error) {
 // registry replays the registry up to the newest head that any node serves, so a stale node can't hide entries (T-32).
 func (a *allianceAuditor) registry(ctx context.Context) {
 	out := &a.report.Registry
+	report, end := a.opts.Progress("the registry")
+	a.follower.Progress = report
+	defer func() {
+		a.follower.Progress = nil
+		end()
+	}()
 	asked := map[string]bool{}
 	faults := map[string]error{} // by the key that signed; a later node may show that it was replaced
 	for more := true; more; {
@@ -175,7 +192,7 @@ func (a *allianceAuditor) registry(ctx context.Context) {
 		return
 	}
 	clock := r.Clock()
-	lag := clock.Lag(a.opts.AsOf.Unix(), a.opts.Thresholds)
+	lag := clock.Lag(a.opts.AsOf.Unix(), a.opts.Thresholds.Hourly())
 	out.Size, out.Root, out.RootVersion, out.Lag = r.Size(), r.TreeRoot().String(), r.Root().Version, lagOf(lag)
 	switch {
 	case !lag.Known:
@@ -345,7 +362,7 @@ func (a *allianceAuditor) log(ctx context.Context, m *roster.Member, out *Member
 		end := m.Earlier[n-1].End
 		opts.Since = &client.Head{Origin: m.Origin(), Size: end.Size, Root: end.Root}
 	}
-	report, end := a.opts.Progress(m.ID())
+	report, end := a.opts.Progress(fmt.Sprintf("%s (%d of %d)", m.ID(), len(a.report.Members)+1, a.logCount()))
 	opts.Progress = report
 	rep, err := Run(ctx, opts)
 	end()
@@ -357,6 +374,7 @@ func (a *allianceAuditor) log(ctx context.Context, m *roster.Member, out *Member
 	}
 	rep.Observed, out.Log = nil, rep
 	out.Lag = lagOf(rep.Clock().Lag(a.opts.AsOf.Unix(), a.opts.Thresholds))
+	rep.clock = rep.clock.Newest(logtime.Recent) // Memory would otherwise grow with every log's anchors.
 	out.add(rep.Findings)
 	return nil
 }

@@ -445,3 +445,21 @@ func TestReplacedRegistryKeysMakeNoAuditFalse(t *testing.T) {
 	wantFindings(t, "the old registry alone", n.audit(from(at)).Registry.Findings, audit.False)
 	wantFindings(t, "the registry", n.audit(nil).Registry.Findings, audit.True)
 }
+
+func TestAllianceShowsTheProgressOfEachLog(t *testing.T) {
+	var finished []string
+	alive(t).audit(func(o *audit.AllianceOptions) {
+		o.Members = []string{minato, busan}
+		o.Progress = func(log string) (func(uint64, uint64), func()) {
+			whole := false
+			return func(done, total uint64) { whole = done == total }, func() {
+				if whole {
+					finished = append(finished, log)
+				}
+			}
+		}
+	})
+	if got, want := strings.Join(finished, ", "), "the registry, jp-minato (1 of 2), kr-busan (2 of 2)"; got != want {
+		t.Errorf("the finished bars are %q, want %q", got, want)
+	}
+}

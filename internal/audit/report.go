@@ -165,7 +165,8 @@ type LogTime struct {
 	WithoutTime []Note `json:"without_time,omitempty"`
 }
 
-// Clock returns the log time of each leaf. It is empty if the anchors were not verified.
+// Clock returns the log time of each leaf. It is empty if the anchors were not verified. In the report
+// of an alliance it has only the last logtime.Recent anchors.
 func (r *Report) Clock() *logtime.Clock { return &r.clock }
 
 // entry records an entry that is not a valid statement.

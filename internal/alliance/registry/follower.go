@@ -61,6 +61,9 @@ type State struct {
 
 // Follower follows a registry. It is safe for concurrent use, and locks nothing while a source is slow.
 type Follower struct {
+	// Progress, if set, is called after each replayed entry. Change it only while no method runs.
+	Progress func(done, total uint64)
+
 	state   atomic.Pointer[State]
 	checked atomic.Pointer[roster.Roster] // the largest that Check has replayed
 	assumed atomic.Pointer[roster.Roster] // the largest that Assume has replayed
@@ -443,7 +446,12 @@ func (f *Follower) replay(ctx context.Context, src Source, head checkpoint.Check
 			break // the same head, signed anew: nothing is replayed
 		}
 		r = r.Clone()
-		if err = Replay(ctx, r, src, head); !errors.Is(err, errElsewhere) {
+		err = ReplayEach(ctx, r, src, head, func(_, _ []byte) {
+			if f.Progress != nil {
+				f.Progress(r.Size(), head.Size)
+			}
+		})
+		if !errors.Is(err, errElsewhere) {
 			break
 		}
 	}

@@ -54,8 +54,12 @@ func (a *App) Exact(b []byte) error {
 // Progress returns functions that update and remove a progress bar. The bar appears only on
 // a terminal, after the work has taken a second.
 func (a *App) Progress(what string, options ...progressbar.Option) (report func(done, total uint64), end func()) {
+	return a.ProgressSince(a.Now(), what, options...)
+}
+
+// ProgressSince is Progress for one part of a work that began at start.
+func (a *App) ProgressSince(start time.Time, what string, options ...progressbar.Option) (report func(done, total uint64), end func()) {
 	var bar *progressbar.ProgressBar
-	start := a.Now()
 	report = func(done, total uint64) {
 		if !a.Terminal || a.Now().Sub(start) < time.Second {
 			return

@@ -32,9 +32,10 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 	if err != nil {
 		return err
 	}
+	began := a.Now()
 	opts := audit.AllianceOptions{
 		Root: known, Members: ids, Open: a.Nodes.Open, From: v.from, AsOf: asOf, Thresholds: v.lag.Thresholds, WithoutBodies: v.noBodies,
-		Progress: func(member string) (func(uint64, uint64), func()) { return a.Progress("auditing " + member) },
+		Progress: func(log string) (func(uint64, uint64), func()) { return a.ProgressSince(began, "auditing "+log) },
 	}
 	if opts.Since, err = readSaved(v.since); err != nil {
 		return err

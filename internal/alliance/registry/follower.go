@@ -67,6 +67,7 @@ type Follower struct {
 	state   atomic.Pointer[State]
 	checked atomic.Pointer[roster.Roster] // the largest that Check has replayed
 	assumed atomic.Pointer[roster.Roster] // the largest that Assume has replayed
+	cached  atomic.Pointer[roster.Roster] // see SetCached
 	refused atomic.Pointer[refusal]       // the invalid entry that Check has found
 
 	mu          sync.Mutex   // guards the following
@@ -83,8 +84,16 @@ func NewFollower(v *root.Root) (*Follower, error) {
 	f.state.Store(&State{Roster: &roster.Roster{}})
 	f.checked.Store(&roster.Roster{})
 	f.assumed.Store(&roster.Roster{})
+	f.cached.Store(&roster.Roster{})
 	return f, nil
 }
+
+// SetCached offers a roster of an earlier run, from which a replay may go on if it leads to the head.
+// It binds the follower to nothing.
+func (f *Follower) SetCached(r *roster.Roster) { f.cached.Store(r) }
+
+// Cached returns the roster of SetCached, or an empty one.
+func (f *Follower) Cached() *roster.Roster { return f.cached.Load() }
 
 // State returns the current state. The caller must not apply entries to its roster.
 func (f *Follower) State() *State { return f.state.Load() }
@@ -436,6 +445,9 @@ func (f *Follower) replay(ctx context.Context, src Source, head checkpoint.Check
 	from := []*roster.Roster{f.checked.Load(), final}
 	if from[0].Size() < final.Size() {
 		slices.Reverse(from)
+	}
+	if cached := f.Cached(); cached.Size() > from[0].Size() {
+		from = slices.Insert(from, 0, cached)
 	}
 	for _, r = range append(from, &roster.Roster{}) {
 		if r.Size() > 0 && (!isOf(r, head.Origin) || r.Size() > head.Size) {

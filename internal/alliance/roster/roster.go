@@ -50,6 +50,8 @@ type Roster struct {
 	clock  logtime.Clock
 	// witnessesAt is the index of the root.json version that introduced the current witnesses.
 	witnessesAt uint64
+
+	whole, lastOfRun []applied // see retain
 }
 
 // Event says what an entry did.
@@ -94,6 +96,7 @@ func (r *Roster) Apply(b, file []byte) (Event, error) {
 		return Event{}, fmt.Errorf("the entry says that the roster has the hash %v after it, computed %v", e.Roster, hash)
 	}
 	r.commit(c, hashes, hash)
+	r.retain(b, file, c.anchor != nil)
 	r.append(b)
 	return c.event(), nil
 }
@@ -247,7 +250,7 @@ func (r *Roster) Clone() *Roster {
 	c.leaves, c.heads = slices.Clip(r.leaves), slices.Clip(r.heads) // only ever appended to
 	c.members, c.keys, c.skeletons, c.origins = maps.Clone(r.members), maps.Clone(r.keys), maps.Clone(r.skeletons), maps.Clone(r.origins)
 	c.since, c.statuses, c.shorts, c.officers = maps.Clone(r.since), maps.Clone(r.statuses), maps.Clone(r.shorts), maps.Clone(r.officers)
-	c.decisions = maps.Clone(r.decisions)
+	c.decisions, c.whole = maps.Clone(r.decisions), slices.Clip(r.whole)
 	c.clock, c.decided = r.clock.Clone(), slices.Clone(r.decided)
 	return &c
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/memory"
 )
 
 // nodeTimeout is how long a command waits for one file. It is short because other nodes may have
@@ -16,6 +17,9 @@ const nodeTimeout = 15 * time.Second
 // Nodes keeps one HTTP client for each server. It is safe for concurrent use. The zero value suits
 // a command: it tries each file once, for 15 seconds, but waits for a server that asks it to.
 type Nodes struct {
+	// Cache keeps the registry between replays. Set it before the first use.
+	Cache memory.Cache
+
 	opts *client.HTTPOptions // nil in the zero value
 
 	mu   sync.Mutex             // guards webs

@@ -60,9 +60,11 @@ func (n *Nodes) replay(ctx context.Context, v *root.Root, head *client.VerifiedF
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrRoot, err)
 	}
+	n.Cache.Load(f)
 	if err := f.Follow(ctx, n.registrySources(v, head.Head.Origin), head.Trimmed.Checkpoint); err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrUnread, err)
 	}
+	n.Cache.Save(f)
 	return &Registry{f.Roster(), v}, nil
 }
 

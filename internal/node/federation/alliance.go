@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/memory"
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/wake"
@@ -122,8 +123,22 @@ func Open(opts Options) (a *Alliance, err error) {
 // open. Call it before the ports open. Until the registry is read, trust.json decides who may
 // publish, and it may still list a key that was retired long ago.
 func (a *Alliance) Connect(ctx context.Context) error {
+	a.registryCache().Load(a.follower)
 	a.readStoredRegistry(ctx)
+	a.cacheRegistry()
 	return a.openGossip()
+}
+
+// registryCache lies in state/, because the node believes it and data/ is not trusted so far.
+func (a *Alliance) registryCache() memory.Cache { return memory.Cache(a.versions.dir) }
+
+// maxUncached is how many entries of the registry a start may have to replay: a day's anchors.
+const maxUncached = 24
+
+func (a *Alliance) cacheRegistry() {
+	if a.Roster().Size() > a.follower.Cached().Size()+maxUncached {
+		a.registryCache().Save(a.follower)
+	}
 }
 
 // Routes adds what every node of an alliance serves below base. gate limits the readers of the list

@@ -216,6 +216,7 @@ func (a *Alliance) saveFinal() {
 		a.logger.Error("saving the registry's final head", slog.Any("err", err))
 	}
 	a.learned.note(func(f *Freshness) { f.saved = st.Roster.Size() })
+	a.cacheRegistry()
 }
 
 // checkLater queues a registry head that a quorum of mirrors holds and that could not be replayed

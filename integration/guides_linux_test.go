@@ -123,6 +123,7 @@ func newGuideReader(t *testing.T) *guideReader {
 		heard: map[string]string{}, running: map[string]*terminal{},
 		env: append(append(os.Environ(), thrifty...), "PATH="+filepath.Dir(cityproof)+":"+os.Getenv("PATH"),
 			"XDG_CONFIG_HOME="+filepath.Join(dir, "settings"), "XDG_CACHE_HOME="+filepath.Join(dir, "cache"),
+			"XDG_STATE_HOME="+filepath.Join(dir, "state"),
 			"DISPLAY=", "WAYLAND_DISPLAY=", "NO_COLOR=1"), // Without a display, no browser opens.
 	}
 }

@@ -22,7 +22,8 @@ type ceremony struct {
 func (c *ceremony) command(who, program string, args ...string) *exec.Cmd {
 	c.commands++
 	cmd := exec.Command(program, args...)
-	cmd.Dir, cmd.Env = c.dir, append(os.Environ(), "XDG_CONFIG_HOME="+filepath.Join(c.dir, who), "XDG_CACHE_HOME="+filepath.Join(c.dir, who))
+	cmd.Dir, cmd.Env = c.dir, append(os.Environ(), "XDG_CONFIG_HOME="+filepath.Join(c.dir, who), "XDG_CACHE_HOME="+filepath.Join(c.dir, who),
+		"XDG_STATE_HOME="+filepath.Join(c.dir, who))
 	return cmd
 }
 

@@ -47,7 +47,8 @@ func run(m *testing.M) int {
 		return 1
 	}
 	cityproof, cityproofNode = filepath.Join(dir, "cityproof"), filepath.Join(dir, "cityproof-node")
-	_ = os.Unsetenv("GOGC") // It would replace the nodes' own setting, and some tests measure their memory.
+	_ = os.Unsetenv("GOGC")           // It would replace the nodes' own setting, and some tests measure their memory.
+	_ = os.Unsetenv("XDG_STATE_HOME") // Each test remembers heads in a home of its own.
 	return m.Run()
 }
 

@@ -141,7 +141,7 @@ func TestBackupAndRestore(t *testing.T) {
 		t.Errorf("restoring a backup that is behind says %q", out)
 	}
 	n = p.start(false)
-	p.must(0, cityproof, "audit", n.http, "--trust", p.trust) // the old head, which is still true
+	newPlace(t).must(0, cityproof, "audit", n.http, "--trust", p.trust) // To a new reader, the old head is still true.
 	third := p.write("third.yaml", notice("A report that can't be."))
 	if out := p.must(3, cityproof, "publish", "--node", n.http, "--trust", p.trust, "--key", p.key, "--yes", third); !strings.Contains(out, "old copy of the data directory") {
 		t.Errorf("publishing into a log behind its signature says %q", out)

@@ -34,7 +34,7 @@ func (a *alliance) watch(t *testing.T, args ...string) *watcher {
 	t.Helper()
 	w := &watcher{t: t, ended: make(chan struct{})}
 	w.cmd = exec.Command(cityproof, append([]string{"watch", "--root", a.root, "--json", "--every", "200ms"}, args...)...)
-	w.cmd.Stderr = &w.err
+	w.cmd.Env, w.cmd.Stderr = append(os.Environ(), "HOME="+t.TempDir(), "XDG_CACHE_HOME="), &w.err
 	out, err := w.cmd.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)

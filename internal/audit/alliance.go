@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/memory"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 )
 
@@ -37,6 +39,10 @@ type AllianceOptions struct {
 	Thresholds logtime.Thresholds
 	// Since holds heads that the registry and the audited logs must continue, or is nil.
 	Since *Saved
+	// Memory holds the heads that the reader has seen, or is nil.
+	Memory *memory.Heads
+	// Cache spares Heads the replay of the registry. Alliance reads everything.
+	Cache memory.Cache
 	// WithoutBodies is as in Options.
 	WithoutBodies bool
 	// Progress, if set, returns the callbacks that report the progress and the end of one log's audit. log names
@@ -68,6 +74,7 @@ func Alliance(ctx context.Context, opts AllianceOptions) (*AllianceReport, error
 		}
 		a.evidence(ctx)
 		a.registryHeads(ctx)
+		a.rememberRegistry(ctx)
 		for _, m := range f.Roster().Members() {
 			if a.audits(m) {
 				if err := a.member(ctx, m); err != nil {
@@ -311,6 +318,10 @@ func (a *allianceAuditor) member(ctx context.Context, m *roster.Member) error {
 		return err
 	}
 	newest := newestOf(heads)
+	if newest != nil {
+		c := a.remember(ctx, m.ID(), newest.note)
+		newest, a.report.Recalled = cmp.Or(c.head, newest), append(a.report.Recalled, c)
+	}
 	switch {
 	case newest == nil:
 		out.unknown("no reachable source shows a head that the log's keys signed")

@@ -20,6 +20,9 @@ type AllianceReport struct {
 	Since []Continuation `json:"since,omitempty"`
 	// Heads are for a later audit's Since. They count only if the verdict is true.
 	Heads *Saved `json:"-"`
+	// Recalled compares each log with AllianceOptions.Memory. That differs from reader to reader, so
+	// it is no part of the verdict.
+	Recalled []Continuation `json:"-"`
 	// Observed is what the servers did, and which of them showed what.
 	Observed AllianceObserved `json:"observed"`
 }

@@ -6,7 +6,6 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
-	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
@@ -47,7 +46,7 @@ var errUnproven = errors.New("no source proves that the two heads are of one his
 
 // compareHeads uses tiles from any source to prove that one head extends the other, or returns evidence of a fork. It
 // returns an error if it can prove neither.
-func compareHeads(ctx context.Context, sources []*client.LogReader, x, y *signedHead) (*evidence.Evidence, error) {
+func compareHeads[S tile.Source](ctx context.Context, sources []S, x, y *signedHead) (*evidence.Evidence, error) {
 	if x.Size > y.Size {
 		x, y = y, x
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -19,6 +20,11 @@ type Witnessed struct {
 	Of int      `json:"of"`
 	// Rule is the policy's quorum in words.
 	Rule string `json:"rule"`
+}
+
+// keysOf returns a log's keys with the Ed25519 key first. A trust file may list them in any order.
+func keysOf(t *receipt.Trust) []*checkpoint.Verifier {
+	return slices.SortedFunc(slices.Values(t.Log), func(x, y *checkpoint.Verifier) int { return cmp.Compare(x.Key().Type, y.Key().Type) })
 }
 
 // witnesses checks that Options.Final has the quorum of the trust file's policy, and that the audited head begins with it.
@@ -36,8 +42,7 @@ func (a *auditor) witnesses(ctx context.Context, head client.Head) {
 		r.fail("the final head does not verify: " + err.Error())
 		return
 	}
-	// A trust file may list the keys in any order, and compareHeads wants the Ed25519 key first.
-	keys := slices.SortedFunc(slices.Values(t.Log), func(x, y *checkpoint.Verifier) int { return cmp.Compare(x.Key().Type, y.Key().Type) })
+	keys := keysOf(t)
 	audited := &signedHead{Checkpoint: checkpoint.Checkpoint{Origin: head.Origin, Size: head.Size, Root: head.Root}, note: a.note, keys: keys}
 	fork, err := compareHeads(ctx, a.opts.Sources, audited, &signedHead{Checkpoint: tally.Head, note: a.opts.Final, keys: keys})
 	switch {

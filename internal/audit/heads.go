@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/memory"
 	"github.com/cityproof/cityproof/internal/audit/remote"
 )
 
@@ -26,12 +27,14 @@ type FinalHeads struct {
 	Nodes      []string
 	// Proofs are the verified proofs of misbehaviour that nodes showed.
 	Proofs []Proof
+	// Recalled compares the registry and each head that was found with the memory.
+	Recalled []Continuation
 }
 
 // FinalHead is a verified final head of a member's log.
 type FinalHead struct {
 	Member *roster.Member
-	// Checkpoint is nil if no node shows a final head.
+	// Checkpoint is nil if no node shows a final head, or if the memory speaks against it.
 	Checkpoint []byte
 	// Authority proves the city's keys for Checkpoint.
 	Authority *authority.Authority
@@ -43,6 +46,8 @@ type FinalHead struct {
 	Nodes []string
 	// InDoubt says that the registry or a node has proof that the log signed two histories.
 	InDoubt bool
+	// Recalled compares the head with the memory. It is zero if no node shows one.
+	Recalled Continuation
 }
 
 // How long to wait for more final heads of a log after the first.
@@ -52,13 +57,17 @@ const (
 )
 
 // Heads replays the registry as Alliance does, and finds the members' final heads without auditing their logs. It uses the
-// options Root, Open, From and AsOf.
+// options Root, Open, From, AsOf, Memory and Cache.
 func Heads(ctx context.Context, opts AllianceOptions) (*FinalHeads, error) {
 	a, err := newAllianceAuditor(opts)
 	if err != nil {
 		return nil, err
 	}
-	a.registry(ctx)
+	opts.Cache.Load(a.follower)
+	if a.registry(ctx); a.follower.State().Note != nil {
+		a.rememberRegistry(ctx)
+	}
+	opts.Cache.Save(a.follower)
 	a.evidence(ctx)
 	r := a.follower.Roster()
 	a.against("", &a.report.Registry.Findings)
@@ -74,10 +83,31 @@ func Heads(ctx context.Context, opts AllianceOptions) (*FinalHeads, error) {
 		m, proven := members[i], Findings{}
 		a.against(m.ID(), &proven)
 		h := FinalHead{Member: m, Nodes: a.nodes(m.Entry.GetHttp()), InDoubt: m.InDoubt() || proven.Verdict == False}
-		a.findFinal(ctx, r, &h)
+		if a.findFinal(ctx, r, &h); h.Checkpoint != nil {
+			a.rememberFinal(ctx, r, &h)
+		}
 		out.Members[i] = h
 	})
+	out.Recalled = a.report.Recalled
+	for _, h := range out.Members {
+		if h.Recalled.Outcome != "" {
+			out.Recalled = append(out.Recalled, h.Recalled)
+		}
+	}
 	return out, ctx.Err()
+}
+
+// rememberFinal holds h against the memory, which may replace its head or take it away.
+func (a *allianceAuditor) rememberFinal(ctx context.Context, r *roster.Roster, h *FinalHead) {
+	h.Recalled = a.remember(ctx, h.Member.ID(), h.Checkpoint)
+	switch head, proven := usableHead(r, h.Recalled.larger); {
+	case h.Recalled.Note == nil:
+		h.Checkpoint, h.Authority = nil, nil
+	case head != nil:
+		h.Checkpoint, h.Authority = head.note, proven
+	case h.Recalled.larger != nil:
+		h.Unconfirmed, h.Recalled.Kept = true, false
+	}
 }
 
 // findFinal sets h.Checkpoint, h.Authority, h.Empty and h.Unconfirmed. It asks a few nodes at a time, so that a slow one delays nothing.
@@ -115,6 +145,10 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 	}
 	h.Unconfirmed = heads != nil && !Confirmed(v, a.opts.From, shown)
 	h.Empty = heads == nil && none >= v.Terms.Quorum && len(h.Member.Earlier) == 0 && h.Member.LastEnd().Size == 0
+	if h.Empty && a.opts.Memory != nil {
+		known, err := logIn(a.opts.Memory, r.Roots()[0], h.Member.ID()).Read()
+		h.Empty = err == nil && !slices.ContainsFunc(known, func(k memory.Head) bool { return k.Size > 0 })
+	}
 }
 
 // usableHead verifies a node's final head of a member's log. It returns nil if there is none, or if

@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/cityproof/cityproof/internal/alliance/evidence"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
@@ -60,7 +61,19 @@ const (
 	Forked      Outcome = "forked"  // with proof
 	Unproven    Outcome = "unproven"
 	NotCompared Outcome = "not compared" // no head was saved, or the log was not audited
+	Damaged     Outcome = "damaged"      // the remembered head can't be read
 )
+
+// verdict rates an outcome. mayBeOld says that only copies were read, which the user has named.
+func (o Outcome) verdict(mayBeOld bool) Verdict {
+	switch {
+	case o == Forked:
+		return False
+	case o == Unproven, o == Damaged, o == Behind && !mayBeOld:
+		return CouldNotTell
+	}
+	return True
+}
 
 // Continuation is the comparison of one log with its saved head.
 type Continuation struct {
@@ -70,6 +83,21 @@ type Continuation struct {
 	Says    string  `json:"says"`
 	// Evidence holds both heads of a fork.
 	Evidence []byte `json:"evidence,omitempty"`
+
+	// The rest is set only by a comparison with the memory.
+
+	Verdict Verdict `json:"-"`
+	Log     string  `json:"-"` // its name for a person
+	Folder  string  `json:"-"` // in which it is remembered
+	// Note is the head to go on with: the given one, or a larger one that a source showed. It is nil
+	// if the log may have another history than the remembered one.
+	Note []byte `json:"-"`
+	// Kept says that the memory holds that head as the log's largest.
+	Kept bool `json:"-"`
+
+	head   *signedHead   // of Note
+	larger *client.Final // a node's answer with the larger head
+	saved  bool          // Evidence is in Folder
 }
 
 // recall checks that Since is of this alliance, and starts the heads to save from it, so that a log
@@ -158,7 +186,7 @@ func (a *allianceAuditor) since(ctx context.Context, member, saved string, out *
 	if a.opts.Since == nil {
 		return string(now.note)
 	}
-	c, next := Continuation{Member: member}, string(now.note)
+	r, c, next := a.follower.Roster(), Continuation{}, string(now.note)
 	old, err := a.savedHead(member, saved)
 	switch {
 	case saved == "":
@@ -166,30 +194,38 @@ func (a *allianceAuditor) since(ctx context.Context, member, saved string, out *
 	case err != nil:
 		c.Outcome, c.Says = Unproven, "the registry that was read can't verify the saved head: "+err.Error()
 	default:
-		if c = a.continuation(ctx, member, logs, old, now, heads); old.Size > now.Size && c.Outcome != Dropped {
+		var fork *evidence.Evidence
+		if c, fork = continuation(ctx, r.Member(member), logs, old, now, heads); fork != nil {
+			a.accuse(fork)
+		}
+		if old.Size > now.Size && c.Outcome != Dropped {
 			next = saved
 		}
 	}
-	switch {
-	case c.Outcome == Forked:
+	c.Member = member
+	// The file has no hashes for comparing a smaller head, but the witnesses sign only one history.
+	switch c.Outcome.verdict(err == nil && old.final && now.final && onlyCopies(a.opts.From, ownNode(r, member), now.Origin)) {
+	case False:
 		out.fail(c.Says)
-	case c.Outcome == Behind && len(a.opts.From) > 0 && old.final && now.final:
-		// A copy that the user has named may be old, and the witnesses sign only one history.
-	case c.Outcome == Behind, c.Outcome == Unproven:
+	case CouldNotTell:
 		out.unknown(c.Says)
 	}
 	a.report.Since = append(a.report.Since, c)
 	return next
 }
 
-func (a *allianceAuditor) continuation(ctx context.Context, member string, logs []*client.LogReader, old, now *signedHead, heads []sighting) Continuation {
-	found := func(o Outcome, format string, args ...any) Continuation {
-		return Continuation{Member: member, Size: old.Size, Outcome: o, Says: fmt.Sprintf(format, args...)}
+// continuation decides how a log stands to a head that was saved or remembered. m is nil for the
+// registry and for a lone log, and heads are others that the caller has compared with now.
+func continuation[S tile.Source](ctx context.Context, m *roster.Member, logs []S, old, now *signedHead, heads []sighting) (Continuation, *evidence.Evidence) {
+	found := func(o Outcome, format string, args ...any) (Continuation, *evidence.Evidence) {
+		return Continuation{Size: old.Size, Outcome: o, Says: fmt.Sprintf(format, args...)}, nil
 	}
 	same, err := oneHistory(ctx, logs, old, now)
 	differs := err == nil && !same
-	end, chosen := chosenEnd(a.follower.Roster().Member(member), old.Origin)
+	end, chosen := chosenEnd(m, old.Origin)
 	switch {
+	case m != nil && old.Origin != m.Origin() && !slices.ContainsFunc(m.Earlier, func(e roster.Earlier) bool { return e.Origin == old.Origin }):
+		return found(Behind, "it has moved to %s, which the sources don't show: they are behind", old.Origin)
 	case chosen && old.Size > end:
 		return found(Dropped, "the root holders ended %s at size %d, which dropped %d of the %d saved entries", old.Origin, end, old.Size-end, old.Size)
 	case chosen && differs:
@@ -201,10 +237,9 @@ func (a *allianceAuditor) continuation(ctx context.Context, member string, logs 
 		if fork == nil || !old.keys[0].Key().Equal(now.keys[0].Key()) {
 			return found(Unproven, "it contradicts the saved head of size %d, but nothing proves that one key signed both", old.Size)
 		}
-		a.accuse(fork)
-		c := found(Forked, "the log signed two histories: it contradicts the saved head of size %d", old.Size)
+		c, _ := found(Forked, "the log signed two histories: it contradicts the saved head of size %d", old.Size)
 		c.Evidence = fork.Format()
-		return c
+		return c, fork
 	case old.Size > now.Size && !slices.ContainsFunc(heads, func(h sighting) bool { return h.Size >= old.Size }):
 		return found(Behind, "it has size %d, and no source has the saved head of size %d: they are behind, or the log went back", now.Size, old.Size)
 	case err != nil:
@@ -230,7 +265,7 @@ func chosenEnd(m *roster.Member, origin string) (size uint64, ok bool) {
 
 // oneHistory reports whether the larger head begins with the smaller, whatever their origins and
 // keys. It returns an error if no source proves either answer.
-func oneHistory(ctx context.Context, logs []*client.LogReader, x, y *signedHead) (bool, error) {
+func oneHistory[S tile.Source](ctx context.Context, logs []S, x, y *signedHead) (bool, error) {
 	if x.Size > y.Size {
 		x, y = y, x
 	}

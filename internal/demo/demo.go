@@ -242,7 +242,7 @@ func (d *demo) app(out io.Writer) *app.App {
 	a.Now, a.Columns = d.now, 76 // 80 with the indentation
 	a.In, a.Out, a.Err, a.Terminal = strings.NewReader(""), out, out, false
 	a.Getenv = func(name string) string {
-		if name == "XDG_CACHE_HOME" { // The user's own cache would keep an index of every demo.
+		if name == "XDG_CACHE_HOME" || name == "XDG_STATE_HOME" { // The user's own folders would keep the index and heads of every demo.
 			return filepath.Join(d.opts.Dir, "cache")
 		}
 		return os.Getenv(name)

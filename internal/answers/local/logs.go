@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/memory"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -24,6 +25,8 @@ type Logs struct {
 	Copies []*remote.Copies // the sources of All
 	// Gaps say why an answer may be incomplete. A caller may add its own.
 	Gaps []error
+	// Recalled compares the heads with the reader's memory. What did not pass is among the Gaps too.
+	Recalled []audit.Continuation
 
 	name string // of the alliance or the lone log
 	only string // if set, the gaps of other cities don't count
@@ -51,19 +54,33 @@ func OfAlliance(ctx context.Context, opts audit.AllianceOptions, only string) (*
 	for _, why := range heads.Registry.Reasons {
 		l.Gaps = append(l.Gaps, errors.New(why))
 	}
+	l.addRecalled(heads.Recalled...)
 	for _, h := range heads.Members {
 		city := h.Member.ID()
-		if h.Checkpoint == nil && !h.Empty && l.counts(city) {
+		if h.Recalled.Outcome == "" && !h.Empty && l.counts(city) {
 			l.addGap(city, fmt.Errorf("no node shows a final head of %s", city))
 		}
 		if h.Unconfirmed && l.counts(city) {
 			l.addGap(city, fmt.Errorf("too few witnesses confirm the head of %s, so later records may be hidden", city))
 		}
 		copies := remote.CopiesAt(ctx, opts.Open, h.Nodes, h.Member.Origin())
-		l.All = append(l.All, index.Log{City: city, Roster: heads.Roster, Checkpoint: h.Checkpoint, Source: copies, InDoubt: h.InDoubt})
+		l.All = append(l.All, index.Log{City: city, Roster: heads.Roster, Checkpoint: h.Checkpoint, Source: copies, InDoubt: h.InDoubt, Remembered: h.Recalled.Kept})
 		l.Copies = append(l.Copies, copies)
 	}
 	return l, nil
+}
+
+// addRecalled takes all comparisons but the failures of cities that the answer is not about.
+func (l *Logs) addRecalled(all ...audit.Continuation) {
+	for _, c := range all {
+		if c.Verdict != audit.True {
+			if c.Member != "" && !l.counts(c.Member) {
+				continue
+			}
+			l.addGap(c.Member, errors.New(c.Log+": "+c.Says))
+		}
+		l.Recalled = append(l.Recalled, c)
+	}
 }
 
 // counts reports whether the answer is about a city.
@@ -77,8 +94,8 @@ var (
 )
 
 // OfCity finds the head of a lone log: the final one, if the trust file names witnesses. place is
-// the address or the folder that log reads, and only is as for OfAlliance.
-func OfCity(ctx context.Context, log *client.LogReader, place string, trust *receipt.Trust, only string) (*Logs, error) {
+// the address or the folder that log reads, and only is as for OfAlliance. heads may be nil.
+func OfCity(ctx context.Context, log *client.LogReader, place string, trust *receipt.Trust, heads *memory.Heads, only string) (*Logs, error) {
 	note, err := loneHead(ctx, log, trust)
 	if err != nil {
 		return nil, err
@@ -88,12 +105,16 @@ func OfCity(ctx context.Context, log *client.LogReader, place string, trust *rec
 		return nil, err
 	}
 	copies := remote.OneCopy(log)
-	return &Logs{
-		All:    []index.Log{{City: city, URL: place, Trust: trust, Checkpoint: note, Source: copies}},
+	c := audit.RecallLone(ctx, heads, trust, note, log)
+	c.Member = city
+	l := &Logs{
+		All:    []index.Log{{City: city, URL: place, Trust: trust, Checkpoint: c.Note, Source: copies, Remembered: c.Kept}},
 		Copies: []*remote.Copies{copies},
 		name:   trust.Origin,
 		only:   only,
-	}, nil
+	}
+	l.addRecalled(c)
+	return l, nil
 }
 
 func loneHead(ctx context.Context, log *client.LogReader, trust *receipt.Trust) ([]byte, error) {

@@ -17,8 +17,7 @@ type Options struct {
 	// Dir keeps the index between runs. If it is empty or can't be written, the index is built in
 	// a temporary folder, and deleted afterwards.
 	Dir string
-	// Unkept is called if Dir can't be written. The reader should know, because only an
-	// index that is kept notices a log that was rewritten since the last run.
+	// Unkept is called if Dir can't be written.
 	Unkept func()
 	// NoSearch, NoFacets, Now and Directory are those of index.Options.
 	NoSearch  bool

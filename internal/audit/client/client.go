@@ -54,6 +54,8 @@ type Client struct {
 	keys *keys
 	info Info
 
+	check func(Head, []byte) error // see CheckHeads; may be nil
+
 	webAddr netip.Addr // where web was reached; zero behind a proxy
 }
 

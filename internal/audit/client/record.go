@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync/atomic"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
@@ -57,6 +58,27 @@ func (c *Client) HeadNow(ctx context.Context) (Head, []byte, error) {
 		return Head{}, nil, &UnverifiedError{"the checkpoint", err}
 	}
 	return head, resp.GetCheckpoint(), nil
+}
+
+// CheckHeads shows check the log's newest head, and from then on each other head under which a record
+// is read. An error of check ends that read. Call it before the client is shared.
+func (c *Client) CheckHeads(ctx context.Context, check func(note []byte) error) error {
+	var passed atomic.Value
+	c.check = func(head Head, note []byte) error {
+		if passed.Load() == head {
+			return nil
+		}
+		err := check(note)
+		if err == nil {
+			passed.Store(head)
+		}
+		return err
+	}
+	head, note, err := c.HeadNow(ctx)
+	if err != nil {
+		return err
+	}
+	return c.check(head, note)
 }
 
 // HistoryError says that a log's newer head does not continue an older one: the
@@ -135,7 +157,10 @@ func (c *Client) leafAt(ctx context.Context, index uint64) (*Leaf, []byte, error
 	if err != nil {
 		return nil, nil, &UnverifiedError{what, err}
 	}
-	return l, resp.GetReceipt().GetBody(), nil
+	if c.check != nil {
+		err = c.check(l.Head, l.Checkpoint)
+	}
+	return l, resp.GetReceipt().GetBody(), err
 }
 
 // withBody completes a leaf with the given body, a body fetched from the node, or the erasure notice.

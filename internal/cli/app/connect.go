@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
@@ -71,42 +72,51 @@ func (a *App) NeedTrust(file string) (*receipt.Trust, error) {
 // these that applies: the --trust file, the log's keys in the alliance's registry, the trust file in the user's
 // settings.
 func (a *App) Dial(ctx context.Context, c Connection, ws shorthand.Workspace) (*client.Client, error) {
+	node, _, err := a.dial(ctx, c, ws)
+	return node, err
+}
+
+func (a *App) dial(ctx context.Context, c Connection, ws shorthand.Workspace) (node *client.Client, log KnownLog, err error) {
 	a.use("node")
 	opts := client.Options{Node: cmp.Or(c.Node, ws.Node), GRPC: c.grpc, City: ws.City, Now: a.Now}
 	if opts.Node == "" && c.grpc == "" {
-		return nil, Usage(errors.New("which node?"), "give --node URL, or write node: URL into cityproof.yaml")
+		return nil, log, Usage(errors.New("which node?"), "give --node URL, or write node: URL into cityproof.yaml")
 	}
-	var err error
 	if c.Trust == "" && a.UsesAlliance(c.Root, "") {
-		if opts.Trust, err = a.trustIn(ctx, c.Root, &opts); err != nil {
-			return nil, err
+		if log, err = a.memberAt(ctx, c.Root, &opts); err == nil && log.Member != nil {
+			opts.Trust, err = receipt.TrustIn(log.Member)
+		}
+		if err != nil {
+			return nil, log, err
 		}
 	}
 	if opts.Trust == nil {
 		if opts.Trust, err = a.readTrust(c.Trust); err != nil {
-			return nil, err
+			return nil, log, err
 		}
 	}
-	return client.Dial(ctx, opts)
+	log.Trust = opts.Trust
+	node, err = client.Dial(ctx, opts)
+	return node, log, err
 }
 
-// trustIn returns the keys that the registry lists for a node's log, or nil if the log belongs to no member. It sets
+// memberAt returns what the alliance knows of a node's log. Member is nil if it belongs to none. It sets
 // opts.City, so that the node can't name another city when it is asked again.
-func (a *App) trustIn(ctx context.Context, rootFile string, opts *client.Options) (*receipt.Trust, error) {
+func (a *App) memberAt(ctx context.Context, rootFile string, opts *client.Options) (log KnownLog, err error) {
 	c, err := client.Dial(ctx, *opts)
 	if err != nil {
-		return nil, err
+		return log, err
 	}
 	origin, city := c.Known().Origin, c.Known().City
 	c.Close()
 	opts.City = city
 	v, err := a.NewestRoot(ctx, rootFile)
 	if err != nil {
-		return nil, err
+		return log, err
 	}
 	head, err := a.Nodes.NewestFinal(ctx, v, origin)
 	if err != nil {
-		return nil, err
+		return log, err
 	}
 	if opts.Node != "" { // the city's node learns of key changes first, and cannot forge them
 		own, err := a.Nodes.VerifiedFinalAt(ctx, opts.Node, v, origin)
@@ -115,14 +125,15 @@ func (a *App) trustIn(ctx context.Context, rootFile string, opts *client.Options
 		}
 	}
 	if head == nil || head.City == nil {
-		return a.trustWithoutHead(ctx, v, origin, city, rootFile != "")
+		m, err := a.memberWithoutHead(ctx, v, origin, city, rootFile != "")
+		return KnownLog{Root: v, Member: m}, err
 	}
-	return receipt.TrustIn(a.Nodes.NewestStanding(ctx, v, head))
+	return KnownLog{Root: v, Member: a.Nodes.NewestStanding(ctx, v, head), Final: head.Trimmed.Checkpoint}, nil
 }
 
-// trustWithoutHead is trustIn for a log of which nothing is final. A stranger's log is an error if it claims a member's
+// memberWithoutHead is memberAt for a log of which nothing is final. A stranger's log is an error if it claims a member's
 // name, or if the user has named the alliance.
-func (a *App) trustWithoutHead(ctx context.Context, v *root.Root, origin, city string, named bool) (*receipt.Trust, error) {
+func (a *App) memberWithoutHead(ctx context.Context, v *root.Root, origin, city string, named bool) (*roster.Member, error) {
 	in, err := a.AwaitRegistry(ctx, v, 1)
 	if err != nil {
 		return nil, err
@@ -130,7 +141,7 @@ func (a *App) trustWithoutHead(ctx context.Context, v *root.Root, origin, city s
 	const hint = "cityproof alliance show CITY prints a member's address; for a log outside the alliance, give --trust"
 	switch m := in.Member(city); {
 	case m != nil && m.Origin() == origin:
-		return receipt.TrustIn(m)
+		return m, nil
 	case m != nil:
 		return nil, Refused(fmt.Errorf("this node claims to be %s, but that city's log is %s, not %s", city, m.Origin(), origin), hint)
 	case named:

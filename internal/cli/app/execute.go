@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/cityproof/cityproof/internal/audit/memory"
 	"github.com/cityproof/cityproof/internal/cli/term"
 )
 
@@ -16,7 +17,7 @@ import (
 // version command and prints any error. explain maps an error to its exit code and hint, and
 // modes say where flags do nothing.
 func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string, explain func(error) (code int, hint string), modes ...Mode) int {
-	a.call = nil
+	a.call, a.Nodes.Cache = nil, memory.Cache(a.CacheFile(""))
 	defer a.Nodes.Close()
 	program.SilenceErrors, program.SilenceUsage, program.Version = true, true, Version()
 	program.AddCommand(&cobra.Command{

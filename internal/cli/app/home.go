@@ -36,12 +36,15 @@ func (a *App) Documents() string {
 }
 
 // CacheFile returns the path of a file in the user's cache folder, or "" if the user has none.
-func (a *App) CacheFile(name string) string {
-	if dir := a.Getenv("XDG_CACHE_HOME"); dir != "" {
+func (a *App) CacheFile(name string) string { return a.userFile("XDG_CACHE_HOME", ".cache", name) }
+
+// userFile returns a path in the folder that a variable names, or else in the usual one below the home.
+func (a *App) userFile(variable, usual, name string) string {
+	if dir := a.Getenv(variable); dir != "" {
 		return filepath.Join(dir, "cityproof", name)
 	}
 	if home := a.home(); home != "" {
-		return filepath.Join(home, ".cache", "cityproof", name)
+		return filepath.Join(home, usual, "cityproof", name)
 	}
 	return ""
 }

@@ -65,7 +65,8 @@ date: from the final heads of all members of your alliance, or with --trust from
 one city's log. Every entry is verified, so no server has to be trusted. If a
 log can't be read, the rest is shown and the exit code is 3. The index is kept
 in $XDG_CACHE_HOME/cityproof and may be deleted. If that can't be written, it is
-built anew in $TMPDIR each time.`
+built anew in $TMPDIR each time. The heads that you have seen are kept in
+$XDG_STATE_HOME/cityproof, so a log that went back or forked is noticed.`
 
 // Flags adds the flags to cmd.
 func (r *Register) Flags(cmd *cobra.Command) {
@@ -127,6 +128,11 @@ func (r *Register) UseLogs(ctx context.Context, a *App, f func(*index.Index, *lo
 		return err
 	}
 	defer done()
+	recalled := objection(logs.Recalled)
+	code, wayOut := Explain(recalled)
+	if recalled != nil && (code == ExitFalse || logs.Heads == nil && logs.All[0].Checkpoint == nil) {
+		return recalled
+	}
 	opts := local.Options{
 		NoSearch:  r.fresh,
 		NoFacets:  r.fresh,
@@ -137,24 +143,22 @@ func (r *Register) UseLogs(ctx context.Context, a *App, f func(*index.Index, *lo
 	}
 	if !r.fresh {
 		folder := logs.Folder()
-		if directory.Merges() { // Other merges have an index built anew, which would forget the heads that the usual one has seen.
+		if directory.Merges() { // Other merges have an index built anew.
 			folder += "-merged"
 		}
 		opts.Dir = a.CacheFile(folder)
 	}
 	kept := opts.Dir
 	opts.Unkept = func() {
-		a.Note("%s", a.Fit("warning: "+kept+" can't be written, so the index is built anew each time, and is not compared with the last one. "+
+		a.Note("%s", a.Fit("warning: "+kept+" can't be written, so the index is built anew each time. "+
 			"To keep it, set XDG_CACHE_HOME to a folder that you can write, on a disk with room."))
 		kept = ""
 	}
 	err = logs.Use(ctx, opts, func(x *index.Index) error { return f(x, logs) })
 	_, falsified := errors.AsType[*local.FalseDataError](err)
 	switch {
-	case falsified && kept == "":
-		return Refused(err, "a server sent false data: run cityproof audit")
 	case falsified:
-		return Refused(err, "a server sent false data, or the log was rewritten: run cityproof audit. The heads seen before are in "+kept)
+		return Refused(err, "a server sent false data, or the log was rewritten: run cityproof audit")
 	case errors.Is(err, index.ErrBadQuery):
 		return Usage(err, "--help shows examples")
 	case errors.Is(err, index.ErrUnavailable) && kept == "":
@@ -162,9 +166,9 @@ func (r *Register) UseLogs(ctx context.Context, a *App, f func(*index.Index, *lo
 	case errors.Is(err, index.ErrUnavailable):
 		return Unknown(err, "check that the disk has room, and try again; you may delete "+kept)
 	case err == nil && len(logs.Gaps) > 0:
-		return Unknown(fmt.Errorf("the answer may be incomplete: %w", errors.Join(logs.Gaps...)), "what is shown was verified; try again later, or run cityproof audit")
+		return Unknown(fmt.Errorf("the answer may be incomplete: %w", errors.Join(logs.Gaps...)), "what is shown was verified; "+cmp.Or(wayOut, "try again later, or run cityproof audit"))
 	}
-	return err
+	return Both(recalled, err)
 }
 
 // FindLogs returns the logs that the flags name, without indexing them. Call done after use.
@@ -175,11 +179,15 @@ func (r *Register) FindLogs(ctx context.Context, a *App) (logs *local.Logs, done
 	} else if r.ownsFlags && r.node != "" {
 		a.NoEffect("workspace", "--node names the log")
 	}
-	if !inAlliance {
-		return r.loneLog(ctx, a)
+	if done = func() {}; inAlliance {
+		logs, err = r.allianceLogs(ctx, a)
+	} else {
+		logs, done, err = r.loneLog(ctx, a)
 	}
-	logs, err = r.allianceLogs(ctx, a)
-	return logs, func() {}, err
+	if err == nil {
+		_ = a.Recalled(logs.Recalled...) // That is for UseLogs to judge: a complaint must reach even a city that has forked.
+	}
+	return logs, done, err
 }
 
 func (r *Register) allianceLogs(ctx context.Context, a *App) (*local.Logs, error) {
@@ -190,6 +198,9 @@ func (r *Register) allianceLogs(ctx context.Context, a *App) (*local.Logs, error
 	opts := audit.AllianceOptions{Root: known, Open: a.Nodes.Open, AsOf: a.Now(), From: r.from}
 	if r.node != "" {
 		opts.From = []string{r.node}
+	}
+	if !r.fresh {
+		opts.Memory, opts.Cache = a.Heads(), a.Nodes.Cache
 	}
 	logs, err := local.OfAlliance(ctx, opts, r.only)
 	if unusable, ok := errors.AsType[*local.RegistryError](err); ok && unusable.False {
@@ -217,7 +228,7 @@ func (r *Register) loneLog(ctx context.Context, a *App) (logs *local.Logs, done 
 	if err != nil {
 		return nil, nil, err
 	}
-	logs, err = local.OfCity(ctx, log.LogReader, place, trust, r.only)
+	logs, err = local.OfCity(ctx, log.LogReader, place, trust, a.Heads(), r.only)
 	switch {
 	case err == nil:
 		return logs, log.Close, nil

@@ -45,6 +45,9 @@ inconclusive. The same heads and the same --as-of give the same report, apart
 from the list of server problems. If --as-of is a day, the audit also builds a
 new index and prints that day's scores.
 
+Each log is also compared with the largest head that any command has seen of it
+on this machine. That can change the exit code, but not the report.
+
 With --save FILE the head that was audited is kept; with --since FILE a later
 audit proves that the log still begins with it. For an alliance the file holds
 the heads of the registry and of each audited log. Both flags may name one file.`,
@@ -62,7 +65,14 @@ the heads of the registry and of each audited log. Both flags may name one file.
 	cmd.Flags().StringArrayVar(&v.from, "from", nil, "for an alliance: read only from the node at this `address`, or from a folder with a copy of it (repeat for more)")
 	app.RootFlag(cmd, &v.root)
 	v.lag.Flags(cmd)
-	cmd.RunE = func(cmd *cobra.Command, args []string) error { return runAudit(cmd.Context(), a, &v, args) }
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		a.Nodes.Cache = "" // An audit reads everything.
+		err := runAudit(cmd.Context(), a, &v, args)
+		if v.recalled != nil {
+			a.Note("%s", a.Fit("The report is about what is served now. Compared with what you saw before:"))
+		}
+		return app.Both(v.recalled, err)
+	}
 	return cmd
 }
 
@@ -72,6 +82,8 @@ type auditor struct {
 	noBodies, asJSON, alliance                bool
 	lag                                       app.Thresholds
 	scorer                                    Scorer
+
+	recalled error // what the memory has against the audited heads
 }
 
 // isMember reports whether place is a member id rather than an existing folder.
@@ -120,6 +132,7 @@ func runAudit(ctx context.Context, a *app.App, v *auditor, places []string) erro
 	if opts.Checkpoint, err = newestHead(ctx, opts.Sources, opts.Trust); err != nil {
 		return err
 	}
+	v.recalled = recall(ctx, a, &opts)
 	report, end := a.Progress("auditing")
 	opts.Progress = report
 	rep, err := audit.Run(ctx, opts)
@@ -247,6 +260,10 @@ func readHead(file string, trust *receipt.Trust) (*client.Head, error) {
 func saveHead(a *app.App, v *auditor, verdict audit.Verdict, note []byte) error {
 	if verdict != audit.True || note == nil {
 		a.Note("The head is not kept, because the verdict is not TRUE.")
+		return nil
+	}
+	if v.recalled != nil {
+		a.Note("The head is not kept, because it may not continue what you saw before.")
 		return nil
 	}
 	return app.WriteFile(v.save, note)

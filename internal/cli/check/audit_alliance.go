@@ -37,6 +37,7 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 		Root: known, Members: ids, Open: a.Nodes.Open, From: v.from, AsOf: asOf, Thresholds: v.lag.Thresholds, WithoutBodies: v.noBodies,
 		Progress: func(log string) (func(uint64, uint64), func()) { return a.ProgressSince(began, "auditing "+log) },
 	}
+	opts.Memory = a.Heads()
 	if opts.Since, err = readSaved(v.since); err != nil {
 		return err
 	}
@@ -85,10 +86,16 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 		}
 		printAlliance(a, r)
 	}
-	switch err = cmp.Or(err, keepHeads(a, v, r)); {
-	case err != nil || r.Verdict == audit.True:
-		return cmp.Or(err, scoreErr)
-	case r.Verdict == audit.False:
+	v.recalled = a.Recalled(r.Recalled...)
+	return cmp.Or(err, keepHeads(a, v, r), explainAlliance(r.Verdict), scoreErr)
+}
+
+// explainAlliance returns the error for a verdict, or nil if it is true.
+func explainAlliance(verdict audit.Verdict) error {
+	switch verdict {
+	case audit.True:
+		return nil
+	case audit.False:
 		return app.Refused(errors.New("the registry or a log broke a rule"), "keep a copy of what is served now (--json has the proofs), and show it to other cities")
 	}
 	return app.Unknown(errors.New("the audit is incomplete"), "nothing was found false; the output above lists what is missing")

@@ -2,6 +2,7 @@ package check
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"fmt"
 
@@ -11,6 +12,32 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 )
+
+// recall compares the head of one log with the user's memory, before it is audited.
+func recall(ctx context.Context, a *app.App, opts *audit.Options) error {
+	log, note := app.KnownLog{Trust: opts.Trust}, &opts.Checkpoint
+	if opts.Final != nil {
+		note = &opts.Final
+	}
+	if opts.Checkpoint == nil || a.Heads() == nil {
+		return nil
+	}
+	if r := opts.Roster; r != nil {
+		log.Root, log.Member = r.Root(), r.Member(opts.Trust.City)
+		if final, _ := a.Nodes.NewestFinal(ctx, log.Root, opts.Trust.Origin); final != nil { // Without one, nothing new is remembered.
+			log.Final = final.Trimmed.Checkpoint
+		}
+	}
+	compare, err := a.Recaller(ctx, log, opts.Sources...)
+	if err != nil {
+		return err
+	}
+	c := compare(*note)
+	if c.Note != nil {
+		*note = c.Note
+	}
+	return a.Recalled(c)
+}
 
 // readSaved reads the heads of --since for an alliance. It returns nil if file is empty.
 func readSaved(file string) (*audit.Saved, error) {

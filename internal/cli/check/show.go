@@ -66,7 +66,7 @@ func connect(ctx context.Context, a *app.App, q *query) (*client.Client, declara
 	if err != nil {
 		return nil, "", err
 	}
-	c, err := a.Dial(ctx, q.Connection, ws)
+	c, err := a.DialToRead(ctx, q.Connection, ws)
 	return c, kind, err
 }
 

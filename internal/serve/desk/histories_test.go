@@ -92,7 +92,7 @@ func (o *workplace) indexed(first uint64) (all []changes.Change) {
 	must(t, err)
 	files, err := o.Client.Files()
 	must(t, err)
-	logs, err := local.OfCity(ctx, files, o.URL, trust, "")
+	logs, err := local.OfCity(ctx, files, o.URL, trust, nil, "")
 	must(t, err)
 	must(t, logs.Use(ctx, local.Options{NoSearch: true, Now: time.Now}, func(x *index.Index) error {
 		return x.Read(ctx, "", func(v *index.View) error {

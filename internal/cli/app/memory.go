@@ -1,0 +1,138 @@
+package app
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/audit"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/memory"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/audit/remote"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/shorthand"
+)
+
+// Heads returns the heads that the user has seen, or nil if the user has no state folder.
+func (a *App) Heads() *memory.Heads {
+	dir := a.userFile("XDG_STATE_HOME", ".local/state", "heads")
+	if dir == "" {
+		return nil
+	}
+	return &memory.Heads{Dir: dir, Note: func(line string) {
+		if strings.HasPrefix(line, "warning:") {
+			line += " Set XDG_STATE_HOME to a folder that you can write, on a disk with room."
+		}
+		a.Note("%s", a.Fit(term.Line(line)))
+	}}
+}
+
+// Recalled prints the notes of comparisons with the memory, and returns an error for those that failed.
+func (a *App) Recalled(all ...audit.Continuation) error {
+	for _, c := range all {
+		if c.Verdict == audit.True && (c.Outcome == audit.Behind || c.Outcome == audit.Dropped) {
+			a.Note("%s", a.Fit(term.Line("note: "+c.Log+": "+c.Says+".")))
+		}
+	}
+	return objection(all)
+}
+
+// objection returns an error for the comparisons that failed, with the exit code of the gravest.
+func objection(all []audit.Continuation) error {
+	out := &HintError{Code: ExitUnknown}
+	for _, c := range all {
+		if c.Verdict != audit.True {
+			out.Err = errors.Join(out.Err, errors.New(c.Log+": "+c.Says))
+			out.Hint = strings.TrimSpace(out.Hint + "\n" + c.Hint())
+		}
+		if c.Verdict == audit.False {
+			out.Code = ExitFalse
+		}
+	}
+	if out.Err == nil {
+		return nil
+	}
+	return out
+}
+
+// Both joins the error of Recalled with a command's own. Either may be nil.
+func Both(recalled, own error) error {
+	if recalled == nil || own == nil {
+		return cmp.Or(recalled, own)
+	}
+	code, hint := Explain(recalled)
+	if ownCode, ownHint := Explain(own); ownCode == ExitFalse {
+		code, hint = ownCode, hint+"\n"+ownHint
+	}
+	return &HintError{errors.Join(recalled, own), hint, code}
+}
+
+// KnownLog is one log as a command knows it: by a trust file, or as a member's.
+type KnownLog struct {
+	Trust  *receipt.Trust
+	Root   *root.Root     // the newest version; nil for a lone log
+	Member *roster.Member // nil for a lone log
+	Final  []byte         // its newest final head, if one is known
+}
+
+// Recaller remembers a log's final head, and returns a function that compares the heads which some
+// copies show with the memory.
+func (a *App) Recaller(ctx context.Context, log KnownLog, copies ...*client.LogReader) (func(note []byte) audit.Continuation, error) {
+	heads := a.Heads()
+	recall := func(note []byte) audit.Continuation { return audit.RecallLone(ctx, heads, log.Trust, note, copies...) }
+	if log.Member != nil && heads != nil {
+		roots, err := a.KeptRoots(log.Root)
+		if err != nil {
+			if roots, err = a.AllRoots(ctx, log.Root); err != nil {
+				return nil, err
+			}
+		}
+		recall = func(note []byte) audit.Continuation {
+			return audit.RecallMember(ctx, heads, roots, log.Member, note, copies...)
+		}
+	}
+	if bytes.HasPrefix(log.Final, []byte(log.Trust.Origin+"\n")) { // After a move it may still be of the former log.
+		// The answers rest on the copies' own heads, and a fork that is found here shows again there.
+		if c := recall(log.Final); c.Outcome == audit.Dropped {
+			return recall, a.Recalled(c)
+		}
+	}
+	return recall, nil
+}
+
+// DialToRead is Dial for a command that only reads. The node's head, and the head of each record
+// that the client returns, must continue what the user has seen of the log.
+func (a *App) DialToRead(ctx context.Context, conn Connection, ws shorthand.Workspace) (*client.Client, error) {
+	c, log, err := a.dial(ctx, conn, ws)
+	if err != nil || log.Trust == nil || a.Heads() == nil {
+		return c, err
+	}
+	files, err := c.Files()
+	if err != nil {
+		a.Note("%s", a.Fit("note: without --node, the log is not compared with what you saw of it before."))
+		return c, nil
+	}
+	if final, ok := remote.LoneFinal(ctx, log.Trust, files); ok {
+		log.Final = final
+	}
+	recall, err := a.Recaller(ctx, log, files)
+	if err == nil {
+		err = c.CheckHeads(ctx, func(note []byte) error {
+			found := recall(note)
+			if found.Outcome == audit.Behind { // What answers these calls is no mere copy, at any address.
+				found.Verdict = audit.CouldNotTell
+			}
+			return a.Recalled(found)
+		})
+	}
+	if err != nil {
+		c.Close()
+		return nil, err
+	}
+	return c, nil
+}

@@ -27,6 +27,8 @@ type Logs struct {
 	Gaps []error
 	// Recalled compares the heads with the reader's memory. What did not pass is among the Gaps too.
 	Recalled []audit.Continuation
+	// Outdated says that a lone log's node has a newer trust file, by which void entries may count.
+	Outdated bool
 
 	name string // of the alliance or the lone log
 	only string // if set, the gaps of other cities don't count

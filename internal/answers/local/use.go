@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -147,6 +148,11 @@ func (l *Logs) review(ctx context.Context, v *index.View, remark func(string)) e
 		// every later question.
 		if c.Void > 0 {
 			remark(fmt.Sprintf("warning: %s has %s, which no answer includes; cityproof audit says why", c.ID, count(c.Void, "void entry", "void entries")))
+		}
+		if c.Void > 0 && l.Outdated {
+			l.addGap(c.ID, fmt.Errorf("%s has entries that are void by your trust file", c.ID))
+		} else if c.Void > 0 && l.Heads == nil {
+			remark("note: " + receipt.OutdatedAdvice + ". If the city is in an alliance, use --root")
 		}
 		if c.Incomplete || c.Behind {
 			l.addGap(c.ID, fmt.Errorf("the log of %s is indexed only in part", c.ID))

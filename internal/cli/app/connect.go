@@ -52,6 +52,9 @@ func (a *App) readTrust(file string) (*receipt.Trust, error) {
 	if err != nil {
 		return nil, Usage(fmt.Errorf("reading trust %s: %w", file, err), "get trust.json again from the city through a channel that you trust")
 	}
+	if a.call != nil {
+		a.call.trust.Store(t)
+	}
 	return t, nil
 }
 
@@ -94,6 +97,7 @@ func (a *App) dial(ctx context.Context, c Connection, ws shorthand.Workspace) (n
 		if opts.Trust, err = a.readTrust(c.Trust); err != nil {
 			return nil, log, err
 		}
+		a.CheckTrust(ctx, opts.Trust, opts.Node)
 	}
 	log.Trust = opts.Trust
 	node, err = client.Dial(ctx, opts)

@@ -35,6 +35,7 @@ func (a *App) HasWitnesses(rootFile, trustFile string) bool {
 // a head.
 func (a *App) RenewAlone(ctx context.Context, trustFile, node string, wait time.Duration, files []string) error {
 	t, err := a.NeedTrust(trustFile)
+	a.CheckTrust(ctx, t, node)
 	switch {
 	case err != nil:
 		return err

@@ -5,10 +5,12 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/term"
 )
 
@@ -32,6 +34,9 @@ type Call struct {
 
 	flags       *pflag.FlagSet
 	used, noted sync.Map // by the flags' names
+
+	trust    atomic.Pointer[receipt.Trust] // the last trust file that was read
+	outdated atomic.Bool                   // see CheckTrust
 }
 
 // Value returns the value of a flag, or "" if the command has no such flag.

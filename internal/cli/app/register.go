@@ -228,9 +228,11 @@ func (r *Register) loneLog(ctx context.Context, a *App) (logs *local.Logs, done 
 	if err != nil {
 		return nil, nil, err
 	}
+	outdated := a.CheckTrust(ctx, trust, place)
 	logs, err = local.OfCity(ctx, log.LogReader, place, trust, a.Heads(), r.only)
 	switch {
 	case err == nil:
+		logs.Outdated = outdated
 		return logs, log.Close, nil
 	case errors.Is(err, local.ErrNotWitnessed):
 		err = Unknown(err, "try again later; cityproof audit says what is missing")

@@ -122,6 +122,9 @@ func runAudit(ctx context.Context, a *app.App, v *auditor, places []string) erro
 	if opts.Trust, opts.Roster, err = v.keys(ctx, a, opts.Sources); err != nil {
 		return err
 	}
+	if opts.Roster == nil {
+		a.CheckTrust(ctx, opts.Trust, places[0])
+	}
 	if v.since != "" {
 		if opts.Since, err = readHead(v.since, opts.Trust); err != nil {
 			return err
@@ -162,9 +165,12 @@ func explainAudit(rep *audit.Report, opts *audit.Options) error {
 		return app.Unknown(errors.New("the audit is incomplete"), "nothing was found false; audit again, or name a further copy of the log")
 	case opts.Roster != nil:
 		return app.Refused(errors.New("the log broke a rule"), keep)
-	case hasUnlistedKey(rep, opts.Trust):
+	case slices.ContainsFunc(rep.VoidLeaves, func(n audit.Note) bool { return opts.Trust.LacksSigner(n.Why) }):
 		return app.Refused(errors.New("the trust file is out of date, or the log broke a rule"),
 			office.UnlistedKeyHint+". If the verdict stays false, "+keep+". "+app.StaleTrustHint)
+	case slices.ContainsFunc(rep.Reasons, opts.Trust.MayBeOutdated):
+		return app.Refused(errors.New("the trust file is out of date, or the log broke a rule"),
+			receipt.OutdatedAdvice+". If the verdict stays false, "+keep+". "+app.StaleTrustHint)
 	}
 	return app.Refused(errors.New("the log broke a rule"), keep+". "+app.StaleTrustHint)
 }

@@ -9,10 +9,10 @@ import (
 // Commands returns the commands of this package. An audit of an alliance as of a day ends with scorer.
 func Commands(a *app.App, scorer Scorer) []*cobra.Command {
 	return []*cobra.Command{
-		advisingTrust(showCommand(a)),
-		advisingTrust(historyCommand(a)),
+		showCommand(a),
+		historyCommand(a),
 		verifyCommand(a),
-		advisingTrust(receiptCommand(a)),
+		receiptCommand(a),
 		auditCommand(a, scorer),
 		watchCommand(a),
 		searchCommand(a),

@@ -175,11 +175,11 @@ func checker(a *app.App, v *verifier) (func(*toVerify) (*receipt.Verdict, error)
 	}
 	trust, err := a.NeedTrust(v.trust)
 	if newest == nil {
-		return func(r *toVerify) (*receipt.Verdict, error) { return verifyAlone(r.Receipt, trust) }, err
+		return func(r *toVerify) (*receipt.Verdict, error) { return verifyAlone(a, r.Receipt, trust) }, err
 	}
 	return func(r *toVerify) (*receipt.Verdict, error) {
 		if r.Authority == nil && err == nil && v.root == "" {
-			return verifyAlone(r.Receipt, trust)
+			return verifyAlone(a, r.Receipt, trust)
 		}
 		verdict, err := receipt.VerifyIn(r.Receipt, newest)
 		if err == nil && r.date != "" {
@@ -190,14 +190,14 @@ func checker(a *app.App, v *verifier) (func(*toVerify) (*receipt.Verdict, error)
 }
 
 // verifyAlone verifies a receipt against a trust file, and says so if that lacks the signer's key.
-func verifyAlone(r *receipt.Receipt, trust *receipt.Trust) (*receipt.Verdict, error) {
+func verifyAlone(a *app.App, r *receipt.Receipt, trust *receipt.Trust) (*receipt.Verdict, error) {
 	verdict, err := receipt.Verify(r, trust)
 	falsified, ok := errors.AsType[*receipt.FalseError](err)
-	if ok && namesUnlistedKey(falsified.Err.Error(), trust) {
+	if ok && trust.LacksSigner(falsified.Err.Error()) {
 		falsified.Err = fmt.Errorf("%w: the trust file does not list that key", falsified.Err)
 		err = app.Refused(err, office.UnlistedKeyHint+". If the newest one lacks the key too, keep the receipt, which is then forged")
 	}
-	return verdict, err
+	return verdict, a.AdviseTrust(err)
 }
 
 // graver reports whether exit code a is more serious than b. "False" outranks "could not tell".

@@ -119,6 +119,7 @@ func (v *watching) findLogs(ctx context.Context, a *app.App, opts *watch.Options
 	if err != nil {
 		return nil, err
 	}
+	a.CheckTrust(ctx, trust, place)
 	opts.Lone = &watch.Lone{Log: log.LogReader, Trust: trust}
 	return log.Close, nil
 }

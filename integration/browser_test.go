@@ -25,8 +25,8 @@ func TestBrowser(t *testing.T) {
 	site := serveDemo(t, dir)
 	const record = city + "/dep/10" // its video is kept 28 days instead of 7
 
+	// These take turns, or the slow pages of one would have the site refuse the other's clicks.
 	t.Run("pages", func(t *testing.T) {
-		t.Parallel()
 		awaitPage(t, site+"/en/board", `name="since"`) // A slow node answers 503 until it has judged both days.
 		run(t, "pages.js", map[string]any{"site": site, "record": record, "search": "camera", "paths": []string{
 			"/", "/changes", "/changes.atom", "/records?q=camera", "/records/" + record, "/records/" + record + "/revisions", "/records/" + record + "/places",
@@ -39,7 +39,6 @@ func TestBrowser(t *testing.T) {
 	})
 
 	t.Run("proof", func(t *testing.T) {
-		t.Parallel()
 		p := newPlace(t)
 		n := p.start(true)
 		p.publish(n, p.write("air.yaml", fmt.Sprintf(sensors, time.Now().Format(time.DateOnly))))

@@ -25,6 +25,16 @@ export async function open(t, options = {}) {
   const context = await browser.newContext(options);
   context.setDefaultTimeout(90_000);
   const page = await context.newPage();
+  // A busy site refuses a reader after two seconds, and says when to come back.
+  const goto = page.goto.bind(page);
+  page.goto = async (...args) => {
+    for (const end = Date.now() + 90_000; ; ) {
+      const response = await goto(...args);
+      const seconds = response?.status() === 503 && response.headers()["retry-after"];
+      if (!seconds || Date.now() > end) return response;
+      await page.waitForTimeout(1000 * seconds);
+    }
+  };
   const faults = [];
   const fault = (what) => faults.push(`${page.url()}: ${what}`);
   page.on("pageerror", fault);

@@ -12,8 +12,7 @@ const record = `${input.site}/en/records/${input.record}`;
 const receipts = /\.receipt$/;
 
 async function check(page, url = record) {
-  // A busy site answers 503.
-  for (const end = Date.now() + 90_000; url && (await page.goto(url))?.status() === 503 && Date.now() < end; ) await page.waitForTimeout(1000);
+  if (url) await page.goto(url);
   await press(page, "Check in this browser");
   return outcome(page);
 }

@@ -26,12 +26,7 @@ async function layoutShifts() {
 async function eachPage(page, lang, look) {
   const found = [];
   for (const path of input.paths) {
-    let response = await page.goto(address(lang, path));
-    // A node on a loaded machine asks its reader to come back while it works out the rules.
-    for (let tries = 0; tries < 5 && response.status() === 503 && response.headers()["retry-after"]; tries++) {
-      await page.waitForTimeout(2000);
-      response = await page.goto(address(lang, path));
-    }
+    const response = await page.goto(address(lang, path));
     assert.equal(response.status(), path === "/nowhere" ? 404 : 200, path);
     await look((how, faults) => found.push(...faults.map((f) => `/${lang}${path}, ${how}: ${f}`)));
   }

@@ -245,8 +245,8 @@ func decimal(d *Decoder) (protoreflect.Value, error) {
 
 // inField puts a field's name in front of the path of a nested error.
 func inField(name string, err error) error {
-	var se *SyntaxError
-	if err == nil || !errors.As(err, &se) {
+	se, ok := errors.AsType[*SyntaxError](err)
+	if !ok {
 		return err
 	}
 	switch {
@@ -260,7 +260,12 @@ func inField(name string, err error) error {
 	return se
 }
 
-func atItem(i int, err error) error { return inField(fmt.Sprintf("[%d]", i), err) }
+func atItem(i int, err error) error {
+	if err == nil {
+		return nil
+	}
+	return inField(fmt.Sprintf("[%d]", i), err)
+}
 
 // Marshal writes m, which must be of the codec's type. It fails where m has no
 // encoding: a string that is not UTF-8, an enum at its zero or an unknown value,

@@ -219,14 +219,14 @@ func (b *batch) checkDuplicates(i int) {
 		{keys.sites, true, prefix + "sites", "", "has the same sites", "If this continues it, say so:"},
 		{keys.name, true, prefix + "name", "", "has the same name", "If this continues it, say so:"},
 	} {
-		twins := slices.DeleteFunc(b.others(i, k.key, k.withdrawn), func(s declaration.Subject) bool { return b.continues(i, s) })
-		if len(twins) > 0 {
-			message, advice := fmt.Sprintf("%s %s.", twins[0], k.message), k.advice
-			if !b.after.isLive(twins[0]) {
+		twins := b.others(i, k.key, k.withdrawn)
+		if n := slices.IndexFunc(twins, func(s declaration.Subject) bool { return !b.continues(i, s) }); n >= 0 {
+			message, advice := fmt.Sprintf("%s %s.", twins[n], k.message), k.advice
+			if !b.after.isLive(twins[n]) {
 				message += " It is withdrawn."
 				advice = "Reinstate that one, or say that this continues it:"
 			}
-			r.warn("V-18", k.field, k.value, message, fmt.Sprintf("%s  replaces: [%s]", advice, twins[0]))
+			r.warn("V-18", k.field, k.value, message, fmt.Sprintf("%s  replaces: [%s]", advice, twins[n]))
 			return
 		}
 	}

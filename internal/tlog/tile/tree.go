@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"iter"
+	"maps"
 
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -47,7 +48,7 @@ type Tree struct {
 
 // NewTree returns a reader of the tree with the given size and root.
 func NewTree(log Log, size uint64, root proof.Hash) *Tree {
-	return &Tree{size, root, cache{log, map[ID][]proof.Hash{}}}
+	return &Tree{size, root, cache{log, map[ID]*Expanded{}}}
 }
 
 // Entry is an entry that was proven to be in a Tree.
@@ -85,12 +86,14 @@ func (t *Tree) bundle(ctx context.Context, index uint64) ([][]byte, []proof.Hash
 	if len(entries) != id.Width {
 		return nil, nil, fmt.Errorf("%w: %d entries, want %d", proof.ErrMismatch, len(entries), id.Width)
 	}
-	if len(t.tiles.known) >= maxCached {
-		clear(t.tiles.known)
+	if len(t.tiles.known) >= maxCached { // The tiles above and to the right are needed again.
+		maps.DeleteFunc(t.tiles.known, func(old ID, _ *Expanded) bool {
+			return old.Level == 0 && old.Width == FullWidth && old.Index+1 != index || (old.Index+1)<<(Height*old.Level) < index
+		})
 	}
 	// The path of the first entry is computed from the other entries of the bundle, so it proves them all.
 	leaves, first := LeafHashes(entries), index*FullWidth
-	t.tiles.known[id] = leaves
+	t.tiles.known[id] = NewExpanded(leaves)
 	path, err := InclusionProof(ctx, t.tiles, first, t.size)
 	if err != nil {
 		return nil, nil, err
@@ -131,18 +134,27 @@ const maxCached = 256
 // cache remembers tiles, unverified, so that successive proofs don't fetch them again.
 type cache struct {
 	log   Log
-	known map[ID][]proof.Hash
+	known map[ID]*Expanded
 }
 
 // Tile implements Source.
 func (c cache) Tile(ctx context.Context, level int, index uint64, width int) ([]proof.Hash, error) {
+	nodes, err := c.Expanded(ctx, level, index, width)
+	if err != nil {
+		return nil, err
+	}
+	return nodes.Hashes(), nil
+}
+
+// Expanded implements ExpandedSource.
+func (c cache) Expanded(ctx context.Context, level int, index uint64, width int) (*Expanded, error) {
 	id := ID{Level: level, Index: index, Width: width}
-	if hashes, ok := c.known[id]; ok {
-		return hashes, nil
+	if nodes, ok := c.known[id]; ok {
+		return nodes, nil
 	}
-	hashes, err := c.log.Tile(ctx, level, index, width)
+	nodes, err := (&reader{src: c.log}).read(ctx, id)
 	if err == nil {
-		c.known[id] = hashes
+		c.known[id] = nodes
 	}
-	return hashes, err
+	return nodes, err
 }

@@ -45,6 +45,8 @@ type AllianceOptions struct {
 	Cache memory.Cache
 	// WithoutBodies is as in Options.
 	WithoutBodies bool
+	// Verified is as in Options.
+	Verified *Verified
 	// Progress, if set, returns the callbacks that report the progress and the end of one log's audit. log names
 	// it for a person.
 	Progress func(log string) (report func(done, total uint64), end func())
@@ -374,7 +376,7 @@ func (a *allianceAuditor) log(ctx context.Context, m *roster.Member, out *Member
 		opts.Since = &client.Head{Origin: m.Origin(), Size: end.Size, Root: end.Root}
 	}
 	report, end := a.opts.Progress(fmt.Sprintf("%s (%d of %d)", m.ID(), len(a.report.Members)+1, a.logCount()))
-	opts.Progress = report
+	opts.Progress, opts.Verified = report, a.opts.Verified
 	rep, err := Run(ctx, opts)
 	end()
 	if err != nil {

@@ -38,6 +38,8 @@ type Options struct {
 	Roster *roster.Roster
 	// Progress receives the number of finished leaves after each bundle. It is called in order from one goroutine.
 	Progress func(done, total uint64)
+	// Verified is shared with another reader of the log, or nil.
+	Verified *Verified
 	// Workers is the number of computing goroutines; default: one per processor.
 	Workers int
 	// Fetches limits concurrent requests for bodies; default 32.

@@ -203,7 +203,7 @@ func (a *auditor) readStatement(l *leaf, b []byte) error {
 	if !strings.HasPrefix(envelope.PayloadType, ownTypes) || envelope.PayloadType == act.PayloadType || envelope.PayloadType == ticket.TrayType {
 		return fmt.Errorf("the payload type %.100q does not belong in a city's log", envelope.PayloadType)
 	}
-	err = envelope.Verify(func(id declaration.KeyID) (ed25519.PublicKey, bool) {
+	err = a.opts.Verified.envelope(l.hash, envelope, func(id declaration.KeyID) (ed25519.PublicKey, bool) {
 		key, ok := a.opts.Trust.Publisher(id, l.index)
 		if a.member != nil {
 			l.pending = l.pending || a.member.Pending(id)

@@ -29,7 +29,12 @@ type Checked struct {
 
 // Check checks one entry as Run does, for a reader that stores the log's history itself. r is nil for a lone log.
 func Check(trust *receipt.Trust, r *roster.Roster, e tile.Entry) Checked {
-	l := newAuditor(Options{Trust: trust, Roster: r}).checkEntry(e.Index, e.Leaf, e.Bytes)
+	return (*Verified)(nil).Check(trust, r, e)
+}
+
+// Check is the function Check for a reader that shares v.
+func (v *Verified) Check(trust *receipt.Trust, r *roster.Roster, e tile.Entry) Checked {
+	l := newAuditor(Options{Trust: trust, Roster: r, Verified: v}).checkEntry(e.Index, e.Leaf, e.Bytes)
 	out := Checked{Signed: l.signed, Late: l.late, Complaints: l.list, Former: l.former, Void: l.void, Newer: l.newer}
 	if l.anchor != nil {
 		out.Head = &l.anchor.Checkpoint

@@ -1,6 +1,7 @@
 package integration_test
 
 import (
+	"bufio"
 	"fmt"
 	"os"
 	"os/exec"
@@ -88,6 +89,51 @@ func BenchmarkEngineBesideRelease(b *testing.B) {
 		}
 	}
 	noError(b, table.Flush())
+}
+
+// BenchmarkIndexBesideRelease compares how long BenchmarkRegister takes to build its index, in the
+// last release and in this code. It has 10,000 declarations, or with CITYPROOF_LONG=1 100,000.
+//
+//	go test ./integration -run NONE -bench IndexBesideRelease -benchtime 3x
+func BenchmarkIndexBesideRelease(b *testing.B) {
+	sources := [2]string{filepath.Join(buildLastRelease(b), "../internal/answers/index"), "../internal/answers/index"}
+	var programs [2]string
+	for i, source := range sources {
+		programs[i] = filepath.Join(b.TempDir(), "index.test")
+		if out, err := exec.Command("go", "-C", source, "test", "-c", "-vet=off", "-trimpath", "-o", programs[i]).CombinedOutput(); err != nil {
+			b.Fatalf("building %s: %v\n%s", source, err, out)
+		}
+	}
+	var took, used [2]float64
+	for round := 0; b.Loop(); round++ {
+		for turn := range 2 {
+			i := (round + turn) % 2
+			clock, processor := timeIndex(b, programs[i], sources[i])
+			took[i], used[i] = took[i]+clock, used[i]+processor
+		}
+	}
+	b.Logf("in all rounds: %.1f s in the release, %.1f s now", took[0], took[1])
+	b.ReportMetric(took[1]/took[0], "time-now/release")
+	b.ReportMetric(used[1]/used[0], "processor-now/release")
+}
+
+// timeIndex runs BenchmarkRegister only until it says in how many seconds it has built its index.
+func timeIndex(b *testing.B, program, dir string) (clock, processor float64) {
+	cmd := exec.Command(program, "-test.run=NONE", "-test.bench=Register$", "-test.v", fmt.Sprint("-test.short=", testing.Short()))
+	cmd.Dir, cmd.Env = dir, append(os.Environ(), "TMPDIR="+b.TempDir())
+	out, err := cmd.StdoutPipe()
+	noError(b, err)
+	noError(b, cmd.Start())
+	defer func() { _, _ = cmd.Process.Kill(), cmd.Wait() }()
+	var said []string
+	for lines := bufio.NewScanner(out); lines.Scan(); said = append(said, lines.Text()) {
+		_, times, _ := strings.Cut(lines.Text(), "build: ")
+		if _, err := fmt.Sscanf(times, "%f s, %f s", &clock, &processor); err == nil {
+			return clock, processor
+		}
+	}
+	b.Fatalf("the benchmark in %s built no index: %q", dir, said)
+	return 0, 0
 }
 
 // eachFigure finds the first number in each row of bench's main table. Times are in milliseconds.

@@ -1,12 +1,13 @@
 package index
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"fmt"
-	"iter"
 
 	"golang.org/x/sync/errgroup"
+	"golang.org/x/sync/semaphore"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/audit"
@@ -15,43 +16,39 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-const (
-	// ahead is how many entries are verified while the writer is busy with an earlier one.
-	ahead = 8
-	// smallBody is the size in bytes up to which a body is read ahead too.
-	smallBody = 16 << 10
-)
+// ahead is how many entries may be verified while the writer is busy with an earlier one.
+const ahead = 256
 
 // checkedEntry is an entry with the results of the work that needs no database.
 type checkedEntry struct {
 	tile.Entry
 	audit.Checked
-	content *content // nil if it was not read ahead
+	content *content // of a statement
+	weight  int64    // of content, in reading.room
+	// An anchor is old if an earlier one names a larger size. Else it is valid if the log had its root.
+	old, valid bool
 }
 
 // content is a statement's body as the source gave it.
 type content struct {
 	state BodyState
-	raw   []byte
 	body  *declarationv1.Body // nil unless Held
-	text  searchText
+	rows  *ownRows            // nil unless Held
 }
 
-// fetch reads and verifies a statement's body. It does not use the database.
-func (w *writer) fetch(ctx context.Context, s *declaration.Statement) *content {
+// fetch reads and verifies the body of the revision with an id. It does not use the database.
+func (w *writer) fetch(ctx context.Context, id int64, s *declaration.Statement) *content {
 	raw, err := w.log.Source.File(ctx, s.BodySHA256)
-	if err != nil || sha256.Sum256(raw) != s.BodySHA256 {
+	if err != nil {
 		return &content{state: Missing}
 	}
-	body, _, err := s.ReadBody(raw)
-	if err != nil {
-		return &content{state: Invalid}
+	switch body, _, err := s.ReadBody(raw); { // It checks the hash too.
+	case err == nil:
+		return &content{Held, body, w.rowsOf(&revision{Statement: s, stamp: stamp{id: id}, body: body}, raw)}
+	case sha256.Sum256(raw) != s.BodySHA256:
+		return &content{state: Missing}
 	}
-	c := &content{state: Held, raw: raw, body: body}
-	if w.search {
-		c.text = textOfBody(body)
-	}
-	return c
+	return &content{state: Invalid}
 }
 
 // contain turns a panic into an error. No record and no request may end the node through the index.
@@ -64,43 +61,74 @@ func contain(f func() error) (err error) {
 	return f()
 }
 
-// unread yields the entries from w.Next on, and stops after an error. A second goroutine verifies them in advance, which is
-// two fifths of the work.
-func (w *writer) unread(ctx context.Context) iter.Seq2[*checkedEntry, error] {
-	return func(yield func(*checkedEntry, error) bool) {
-		var g errgroup.Group
-		checked, stop := make(chan *checkedEntry, ahead), make(chan struct{})
-		entries := tile.NewTree(w.log.Source, w.Size, proof.Hash(w.Root)).Entries(ctx, w.Next)
-		check := func() error {
-			defer close(checked)
-			for e, err := range entries {
-				if err != nil {
-					return err
-				}
-				c := &checkedEntry{Entry: e, Checked: audit.Check(w.trust, w.log.Roster, e)}
-				if c.Signed != nil && c.Signed.Statement.BodySize <= smallBody {
-					c.content = w.fetch(ctx, c.Signed.Statement)
-				}
-				select {
-				case checked <- c:
-				case <-stop:
-					return nil
-				}
-			}
-			return nil
-		}
-		g.Go(func() error { return contain(check) })
-		defer func() {
-			close(stop)
-			_ = g.Wait() // The next turn will meet the same error.
-		}()
-		for c := range checked {
-			if !yield(c, ctx.Err()) {
-				return
-			}
-		}
-		if err := g.Wait(); err != nil {
-			yield(nil, err)
-		}
+// reading is a goroutine that fetches and verifies a log's entries ahead of the writer. It lasts
+// for all turns that the log has in a row, so they fetch nothing twice. The zero value is stopped.
+type reading struct {
+	entries chan *checkedEntry  // closed at the end of the log, and after an error
+	room    *semaphore.Weighted // limits the bytes of the bodies that wait
+	group   *errgroup.Group
+	cancel  func()
+	at      string // the writer's position after the last entry that it took
+}
+
+// position differs if another program has indexed the log between two turns.
+func (w *writer) position() string { return digest(w.Lineage, w.Keys, w.Root, w.Next, w.Clearing) }
+
+func (r *reading) stop() {
+	if r.cancel != nil {
+		r.cancel()
+		_ = r.group.Wait() // The next reading will meet the same error.
 	}
+	*r = reading{}
+}
+
+// start reads a tree from w.Next on. The goroutine uses no field of w that changes.
+func (r *reading) start(ctx context.Context, w *writer, tree *tile.Tree) {
+	waiting, cancel := context.WithCancel(ctx) // A source would take a cancelled request for its server's fault.
+	*r = reading{make(chan *checkedEntry, ahead), semaphore.NewWeighted(w.pace.bodies), new(errgroup.Group), cancel, ""}
+	from, anchored := w.Next, w.Anchored
+	read := func() error {
+		defer close(r.entries)
+		for e, err := range tree.Entries(ctx, from) {
+			if err = cmp.Or(err, waiting.Err()); err != nil {
+				return err
+			}
+			c := &checkedEntry{Entry: e, Checked: w.log.Verified.Check(w.trust, w.log.Roster, e)}
+			switch {
+			case c.Signed != nil:
+				c.weight = min(int64(c.Signed.Statement.BodySize), w.pace.bodies)
+				if err = r.room.Acquire(waiting, c.weight); err == nil {
+					c.content = w.fetch(ctx, w.id(e.Index), c.Signed.Statement)
+				}
+			case c.Head == nil || c.Head.Size > e.Index:
+			case c.Head.Size < anchored:
+				c.old = true
+			default:
+				anchored = c.Head.Size
+				c.valid, err = w.hadRoot(ctx, tree, c.Head.Size, c.Head.Root)
+			}
+			if err != nil {
+				return err
+			}
+			select {
+			case r.entries <- c:
+			case <-waiting.Done():
+			}
+		}
+		return waiting.Err()
+	}
+	r.group.Go(func() error { return contain(read) })
+}
+
+// hadRoot reports whether the log had a root at a size.
+func (w *writer) hadRoot(ctx context.Context, tree *tile.Tree, size uint64, want proof.Hash) (bool, error) {
+	if size == 0 {
+		return want == proof.EmptyRoot(), nil
+	}
+	if tree.VerifyPrefix(ctx, size, want) == nil {
+		return true, nil
+	}
+	// Blame the anchor only if the source proves another root. Else wrong tiles could move a record to a later day.
+	root, err := tile.Root(ctx, w.log.Source, size)
+	return root == want, cmp.Or(err, tree.VerifyPrefix(ctx, size, root))
 }

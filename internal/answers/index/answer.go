@@ -283,7 +283,7 @@ func (w *writer) addAnswer(ctx context.Context, r *revision) {
 }
 
 func (w *writer) endAnswer(ctx context.Context, id int64, by stamp) {
-	w.exec(ctx, "UPDATE answer SET until = ?2, gone_on = ?3, known_until = ?4 WHERE id = ?1 AND since = (SELECT max(since) FROM answer WHERE id = ?1)",
+	w.exec(ctx, update+"answer SET until = ?2, gone_on = ?3, known_until = ?4 WHERE id = ?1 AND since = (SELECT max(since) FROM answer WHERE id = ?1)",
 		id, by.id, by.day, by.known.day)
 }
 
@@ -292,7 +292,7 @@ func (w *writer) endAnswer(ctx context.Context, id int64, by stamp) {
 func (w *writer) endAnswers(ctx context.Context, id int64, by stamp) {
 	w.endAnswer(ctx, id, by)
 	if by.known.byReading {
-		w.exec(ctx, "UPDATE answer SET known_until = ?2 WHERE id = ?1 AND known_until > ?2", id, by.known.day)
+		w.exec(ctx, update+"answer SET known_until = ?2 WHERE id = ?1 AND known_until > ?2", id, by.known.day)
 	}
 }
 

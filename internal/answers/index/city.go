@@ -130,3 +130,22 @@ func (v *View) FirstDay(ctx context.Context) (string, error) {
 	})
 	return min(cmp.Or(day, never), v.x.today()), v.err
 }
+
+// Entries returns how many entries of each log are indexed, by city.
+func (v *View) Entries(ctx context.Context) (map[string]uint64, error) {
+	out := map[string]uint64{}
+	for scan := range v.rows(ctx, "SELECT city, entries FROM city") {
+		var city string
+		var n uint64
+		scan(&city, &n)
+		out[city] = n
+	}
+	return out, v.err
+}
+
+// HasCopies reports whether a city's log has ever copied another body's record.
+func (v *View) HasCopies(ctx context.Context, city string) (bool, error) {
+	const query = "SELECT 1 FROM city c JOIN record_revision ON id" + cityIDs + " WHERE c.city = ? AND provenance = 'IMPORTED_BY_OTHERS' LIMIT 1"
+	has := value[bool](ctx, v.conn, query, city)
+	return has, v.err
+}

@@ -14,20 +14,19 @@ import (
 
 // addReply writes what a RESPONSE answers. Only a new notice answers all tickets of a record: correcting an old answer must
 // not close the complaints that came since.
-func (w *writer) addReply(ctx context.Context, r *revision) {
+func (o *ownRows) addReply(r *revision) {
 	const insert = "INSERT INTO reply VALUES (?, ?, ?)"
 	switch n := r.body.GetNotice(); {
 	case n.GetType() != declarationv1.NoticeType_NOTICE_TYPE_RESPONSE || r.Operation == declaration.Withdraw:
 	case n.InReplyToTicket != nil:
-		w.exec(ctx, insert, r.id, w.log.City, hex.EncodeToString(n.GetInReplyToTicket()))
+		o.add(insert, r.id, o.city, hex.EncodeToString(n.GetInReplyToTicket()))
 	case r.Operation == declaration.Publish:
-		w.exec(ctx, insert, r.id, w.log.City, w.key(short(n.GetInReplyTo())))
+		o.add(insert, r.id, o.city, o.key(short(n.GetInReplyTo())))
 	}
 }
 
 // takeList writes the tickets of a daily list. Only the first mention of a ticket counts.
 func (w *writer) takeList(ctx context.Context, e *checkedEntry) {
-	ctx = context.WithoutCancel(ctx) // as in takeStatement
 	list, logged := e.Complaints, pending
 	if w.log.Roster == nil { // A lone log has no anchors. A node lists a day when the next begins.
 		logged = dayOf(max(w.Time, min(list.Day.AddDate(0, 0, 1).Unix(), w.now)))
@@ -43,7 +42,7 @@ const lastReceived = "9000-01-01"
 
 // dateTickets dates the lists that an anchor covers. A list can't postpone its deadlines by naming a later day than that.
 func (w *writer) dateTickets(ctx context.Context, from, to int64) {
-	w.exec(ctx, "UPDATE ticket SET logged_on = ?1, received_on = min(received_on, ?1) WHERE city = ?2 AND id >= ?3 AND id < ?4",
+	w.exec(ctx, update+"ticket SET logged_on = ?1, received_on = iif(received_on > ?1, ?1, received_on) WHERE city = ?2 AND id >= ?3 AND id < ?4",
 		dayOf(w.Time), w.log.City, from, to)
 }
 

@@ -152,6 +152,11 @@ func (c *conn) transact(ctx context.Context, begin string, f func() error) (err 
 	return err
 }
 
+// update begins an UPDATE for which SQLite opens no savepoint, unless it calls a function such as
+// min. At a savepoint it would copy pages, and the search tables would write out their words. After
+// an error, transact undoes all anyway.
+const update = "UPDATE OR FAIL "
+
 // null turns the zero value into NULL.
 func null[T comparable](v T) any {
 	var zero T
@@ -172,3 +177,7 @@ func hasCode(err error, codes ...int) bool {
 func isDamage(err error) bool {
 	return errors.Is(err, errDamaged) || hasCode(err, sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB)
 }
+
+// IsDamage reports whether an error means that the file was damaged. The next Step, or the next
+// Open after Close, begins a new one.
+func IsDamage(err error) bool { return isDamage(err) }

@@ -68,53 +68,99 @@ func (c *conn) parse(raw []byte) *declarationv1.Body {
 // weight estimates the memory of a parsed body in bytes. A list of empty objects takes fifty times its text.
 func weight(raw []byte) int { return 2*len(raw) + 128*bytes.Count(raw, []byte("{")) }
 
+// ownRows are the rows that follow from a revision's body alone. They are worked out without the
+// database, so that the one goroutine that may write has less to do.
+type ownRows struct {
+	city     string
+	raw      string
+	inserts  []insertion
+	text     searchText
+	mentions *[]Mention // nil if they were not looked for
+}
+
+type insertion struct {
+	query string
+	args  []any
+}
+
+func (o *ownRows) add(query string, args ...any) {
+	o.inserts = append(o.inserts, insertion{query, args})
+}
+
+func (o *ownRows) key(subject string) string { return o.city + "/" + subject }
+
 // addContent writes the rows that depend only on a revision's own body.
 func (w *writer) addContent(ctx context.Context, r *revision, c *content) {
-	b := r.body
-	if b == nil {
+	if r.body == nil {
 		return
 	}
-	w.exec(ctx, "INSERT INTO body VALUES (?, ?)", r.id, string(c.raw))
+	r.rows = c.rows
+	for _, row := range r.rows.inserts {
+		w.exec(ctx, row.query, row.args...)
+	}
 	if w.search {
-		w.addText(ctx, r.id, c.text)
+		w.addText(ctx, r.id, r.rows.text)
+	}
+	w.addSites(ctx, r)
+	if len(r.rows.raw) <= 16<<10 {
+		w.recent[r.id%int64(len(w.recent))] = r
+	}
+}
+
+// parse is like conn.parse, but knows the last small bodies: an entry often refers to its neighbours.
+func (w *writer) parse(raw []byte) *declarationv1.Body {
+	for _, r := range &w.recent {
+		if r != nil && r.rows.raw == string(raw) {
+			return r.body
+		}
+	}
+	return w.conn.parse(raw)
+}
+
+// rowsOf reads only r's id, statement and body.
+func (w *writer) rowsOf(r *revision, raw []byte) *ownRows {
+	b, o := r.body, &ownRows{city: w.log.City, raw: string(raw)}
+	o.add("INSERT INTO body VALUES (?, ?)", r.id, o.raw)
+	if w.search {
+		o.text = textOfBody(b)
 	}
 	table, row := kindTables()[r.Subject.Kind], []any{r.id, len(b.GetAttachments())}
 	for i := range table.columns {
 		row = append(row, table.columns[i].value(b))
 	}
-	w.exec(ctx, table.insert, row...)
+	o.add(table.insert, row...)
 	m := b.ProtoReflect()
-	w.addLists(ctx, r.id, "", m.Get(table.columns[0].path[0]).Message())
+	o.addLists(r.id, "", m.Get(table.columns[0].path[0]).Message())
 	for _, subject := range capped(b.GetReplaces()) {
-		w.addLink(ctx, r.id, "replaces", subject)
+		o.addLink(r.id, "replaces", subject)
 	}
 	for _, s := range capped(b.GetNotice().GetReport().GetSystems()) {
-		w.addLink(ctx, r.id, "report_systems", s.GetSystem())
+		o.addLink(r.id, "report_systems", s.GetSystem())
 	}
 	if leaf := b.GetNotice().GetAboutRef().GetLeaf(); len(leaf) == len(proof.Hash{}) {
-		w.exec(ctx, "INSERT INTO link VALUES (?, 'about_ref', ?)", r.id, proof.Hash(leaf).String())
+		o.add("INSERT INTO link VALUES (?, 'about_ref', ?)", r.id, proof.Hash(leaf).String())
 	}
 	for _, t := range capped(cmp.Or(b.GetDeployment().GetName(), b.GetDataUse().GetName(), b.GetService().GetName()).GetTexts()) {
-		w.addTag(ctx, r.id, "name_lang", t.GetLang())
+		o.addTag(r.id, "name_lang", t.GetLang())
 	}
 	for _, term := range watched(b) {
-		w.addTag(ctx, r.id, "watch", term)
+		o.addTag(r.id, "watch", term)
 	}
 	for _, term := range denied(b) {
-		w.addTag(ctx, r.id, "declares_none", term)
+		o.addTag(r.id, "declares_none", term)
 	}
 	for n, p := range partiesOf(b) {
-		w.exec(ctx, "INSERT INTO party VALUES (?, ?, ?, ?, ?, ?, ?)", r.id, n, null(enum(p.GetRole())), short(p.GetName()),
+		o.add("INSERT INTO party VALUES (?, ?, ?, ?, ?, ?, ?)", r.id, n, null(enum(p.GetRole())), short(p.GetName()),
 			null(short(p.GetCountry())), null(short(p.GetContractRef())), w.directory.ID(p.GetName()))
 	}
 	if !w.lean {
-		w.addMentions(ctx, r)
+		o.addMentions(r)
 	}
-	w.addNameKeys(ctx, r)
-	w.addBasedOn(ctx, r)
-	w.addSites(ctx, r)
-	w.addData(ctx, r.id, b)
-	w.addReply(ctx, r)
+	o.addNameKeys(r)
+	o.addBasedOn(r)
+	o.addData(r.id, b)
+	o.addReply(r)
+	return o
 }
 
 // removeContent undoes addContent.
@@ -135,43 +181,43 @@ func (w *writer) removeContent(ctx context.Context, id int64) {
 	}
 }
 
-func (w *writer) addTag(ctx context.Context, id int64, field, value string) {
-	w.exec(ctx, "INSERT OR IGNORE INTO tag VALUES (?, ?, ?)", id, field, short(value))
+func (o *ownRows) addTag(id int64, field, value string) {
+	o.add("INSERT OR IGNORE INTO tag VALUES (?, ?, ?)", id, field, short(value))
 }
 
-func (w *writer) addLink(ctx context.Context, id int64, field, subject string) {
+func (o *ownRows) addLink(id int64, field, subject string) {
 	if _, err := declaration.ParseSubject(subject); err == nil {
-		w.exec(ctx, "INSERT OR IGNORE INTO link VALUES (?, ?, ?)", id, field, w.key(subject))
+		o.add("INSERT OR IGNORE INTO link VALUES (?, ?, ?)", id, field, o.key(subject))
 	}
 }
 
 // addLists writes a message's references as links, and its lists of codes as tags.
-func (w *writer) addLists(ctx context.Context, id int64, prefix string, m protoreflect.Message) {
+func (o *ownRows) addLists(id int64, prefix string, m protoreflect.Message) {
 	for fd, v := range m.Range {
 		name := prefix + string(fd.Name())
 		link := fd.Kind() == protoreflect.StringKind && formatOf(fd) == declarationv1.Format_FORMAT_SUBJECT
 		if !fd.IsList() {
 			if link {
-				w.addLink(ctx, id, name, v.String())
+				o.addLink(id, name, v.String())
 			} else if fd.Message() != nil && fd.Message().Name() != "Template" { // Its record is no fact.
-				w.addLists(ctx, id, name+"_", v.Message())
+				o.addLists(id, name+"_", v.Message())
 			}
 			continue
 		}
 		for i := range min(v.List().Len(), maxItems) {
 			switch item := v.List().Get(i); {
 			case link:
-				w.addLink(ctx, id, name, item.String())
+				o.addLink(id, name, item.String())
 			case fd.Enum() != nil:
-				w.addTag(ctx, id, name, enumName(fd.Enum(), item.Enum()))
+				o.addTag(id, name, enumName(fd.Enum(), item.Enum()))
 			case fd.Message() == nil:
-				w.addTag(ctx, id, name, item.String())
+				o.addTag(id, name, item.String())
 			default:
 				switch t := item.Message().Interface().(type) {
 				case *declarationv1.Term:
-					w.addTag(ctx, id, name, t.GetCode())
+					o.addTag(id, name, t.GetCode())
 				case interface{ GetTerm() *declarationv1.Term }:
-					w.addTag(ctx, id, name, t.GetTerm().GetCode())
+					o.addTag(id, name, t.GetTerm().GetCode())
 				}
 			}
 		}
@@ -179,18 +225,18 @@ func (w *writer) addLists(ctx context.Context, id int64, prefix string, m protor
 }
 
 // addData writes how long a data use keeps its data, and where they go.
-func (w *writer) addData(ctx context.Context, id int64, b *declarationv1.Body) {
+func (o *ownRows) addData(id int64, b *declarationv1.Body) {
 	u, flows := b.GetDataUse(), 0
 	for n, r := range capped(u.GetRetention()) {
 		var days any
 		if m := KeptFor(r); m >= 0 && m < OpenEnded {
 			days = (m + minutesPerDay - 1) / minutesPerDay
 		}
-		w.exec(ctx, "INSERT INTO retention VALUES (?, ?, ?, ?, ?, ?, ?)", id, n, null(textOf(b, r.GetWhat())),
+		o.add("INSERT INTO retention VALUES (?, ?, ?, ?, ?, ?, ?)", id, n, null(textOf(b, r.GetWhat())),
 			null(enum(r.GetIdentifiability())), null(enum(r.GetMode())), days, r.Citation)
 	}
 	flow := func(what, who, country, level string, basis *declarationv1.LegalBasis) {
-		w.exec(ctx, "INSERT INTO flow VALUES (?, ?, ?, ?, ?, ?, ?)", id, flows, what, null(who), null(country), null(level), null(short(basis.GetTerm().GetCode())))
+		o.add("INSERT INTO flow VALUES (?, ?, ?, ?, ?, ?, ?)", id, flows, what, null(who), null(country), null(level), null(short(basis.GetTerm().GetCode())))
 		flows++
 	}
 	for _, s := range capped(u.GetStorage()) {

@@ -1,7 +1,6 @@
 package index
 
 import (
-	"cmp"
 	"context"
 	"encoding/hex"
 
@@ -10,7 +9,6 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/spelling"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
-	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // revision is a statement that counts, as the writer sees it.
@@ -19,7 +17,8 @@ type revision struct {
 	stamp
 	previous, next int64 // ids, or 0
 	body           *declarationv1.Body
-	organisation   string // see place
+	organisation   string   // see place
+	rows           *ownRows // set if the body has just been added
 }
 
 // stamp says where and when a revision was logged, and since when it is known.
@@ -29,10 +28,12 @@ type stamp struct {
 	known  known
 }
 
-// take indexes the next entry. It writes nothing if it returns an error.
-func (w *writer) take(ctx context.Context, tree *tile.Tree, e *checkedEntry) error {
+// take indexes the next entry.
+func (w *writer) take(ctx context.Context, e *checkedEntry) {
+	ctx = context.WithoutCancel(ctx) // The driver starts a goroutine for each statement that can be cancelled.
 	if e.Head != nil {
-		return w.takeAnchor(ctx, tree, e)
+		w.takeAnchor(ctx, e)
+		return
 	}
 	w.addToStamp(e.Leaf)
 	w.Said = e.Index + 1
@@ -48,7 +49,6 @@ func (w *writer) take(ctx context.Context, tree *tile.Tree, e *checkedEntry) err
 	default:
 		w.ignore(ctx, e.Index, "VOID", nil)
 	}
-	return nil
 }
 
 func (w *writer) ignore(ctx context.Context, index uint64, why string, identity any) {
@@ -59,20 +59,8 @@ func (w *writer) ignore(ctx context.Context, index uint64, why string, identity 
 }
 
 // takeAnchor dates the entries that an anchor covers, if it gives log time.
-func (w *writer) takeAnchor(ctx context.Context, tree *tile.Tree, c *checkedEntry) error {
+func (w *writer) takeAnchor(ctx context.Context, c *checkedEntry) {
 	index, size := c.Index, c.Head.Size
-	valid := w.Anchored <= size && size <= index
-	old := size < w.Anchored
-	if valid && size == 0 {
-		valid = c.Head.Root == proof.EmptyRoot()
-	} else if valid && tree.VerifyPrefix(ctx, size, c.Head.Root) != nil {
-		// Blame the anchor only if the source proves another root. Else wrong tiles could move a record to a later day.
-		root, err := tile.Root(ctx, w.log.Source, size)
-		if err = cmp.Or(err, tree.VerifyPrefix(ctx, size, root)); err != nil {
-			return err
-		}
-		valid = root == c.Head.Root
-	}
 	if size <= index {
 		w.Anchored = max(w.Anchored, size)
 	}
@@ -82,13 +70,13 @@ func (w *writer) takeAnchor(ctx context.Context, tree *tile.Tree, c *checkedEntr
 		w.fail(clock.Add(*w.Anchor))
 		from = w.id(w.Anchor.Size)
 	}
-	if !valid && !old {
+	if !c.valid && !c.old {
 		w.ignore(ctx, index, "VOID", nil)
-		return nil
+		return
 	}
-	if old || c.Anchor == nil || clock.Add(*c.Anchor) != nil {
+	if c.old || c.Anchor == nil || clock.Add(*c.Anchor) != nil {
 		w.ignore(ctx, index, "NO_TIME", nil)
-		return nil
+		return
 	}
 	last, _ := clock.Last()
 	if dayOf(last.Time) != dayOf(w.Time) || from < w.id(w.Said) {
@@ -98,16 +86,18 @@ func (w *writer) takeAnchor(ctx context.Context, tree *tile.Tree, c *checkedEntr
 		w.exec(ctx, "INSERT INTO heartbeat VALUES (?, ?, ?)", w.id(index), dayOf(last.Time), last.Time)
 	}
 	w.Anchor, w.AnchorNote, w.Time = &last, string(c.Bytes), last.Time
-	for _, update := range []string{
-		"UPDATE record_revision SET logged_on = ?2, logged_at = ?1, " + dateKnown + " WHERE id >= ?3 AND id < ?4",
-		"UPDATE record_revision SET gone_on = ?2, " + dateKnownUntil + " WHERE id IN (SELECT previous_id FROM record_revision WHERE id >= ?3 AND id < ?4)",
-		"UPDATE answer SET logged_on = ?2, logged_at = ?1, " + dateKnown + " WHERE logged_on = '" + pending + "' AND since >= ?3 AND since < ?4",
-		"UPDATE answer SET gone_on = ?2, " + dateKnownUntil + " WHERE gone_on = '" + pending + "' AND until >= ?3 AND until < ?4",
+	if from >= w.id(w.Said) { // It covers only anchors.
+		return
+	}
+	for _, query := range []string{
+		update + "record_revision SET logged_on = ?2, logged_at = ?1, " + dateKnown + " WHERE id >= ?3 AND id < ?4",
+		update + "record_revision SET gone_on = ?2, " + dateKnownUntil + " WHERE id IN (SELECT previous_id FROM record_revision WHERE id >= ?3 AND id < ?4)",
+		update + "answer SET logged_on = ?2, logged_at = ?1, " + dateKnown + " WHERE logged_on = '" + pending + "' AND since >= ?3 AND since < ?4",
+		update + "answer SET gone_on = ?2, " + dateKnownUntil + " WHERE gone_on = '" + pending + "' AND until >= ?3 AND until < ?4",
 	} {
-		w.exec(ctx, update, w.Time, dayOf(w.Time), from, to)
+		w.exec(ctx, query, w.Time, dayOf(w.Time), from, to)
 	}
 	w.dateTickets(ctx, from, to)
-	return nil
 }
 
 // chainHead returns a subject's newest row in a table, or nil.
@@ -127,8 +117,7 @@ func (w *writer) hasStatement(ctx context.Context, key string, s *declaration.Si
 }
 
 // takeStatement puts a statement into its subject's chain, by the rules of package audit.
-func (w *writer) takeStatement(fetching context.Context, e *checkedEntry) {
-	ctx := context.WithoutCancel(fetching) // The driver starts a goroutine for each statement that can be cancelled.
+func (w *writer) takeStatement(ctx context.Context, e *checkedEntry) {
 	s, identity := e.Signed.Statement, e.Signed.Envelope.Identity()
 	key, repeat := w.key(s.Subject.String()), false
 	previous, head := w.chainHead(ctx, "record_revision", key)
@@ -169,8 +158,6 @@ func (w *writer) takeStatement(fetching context.Context, e *checkedEntry) {
 		s.City, s.BodySHA256[:])
 	if erasedBy != 0 {
 		e.content = &content{state: Erased}
-	} else if e.content == nil {
-		e.content = w.fetch(fetching, s)
 	}
 	r.body = e.content.body
 	w.insertRevision(ctx, r, firstDay(s.EffectiveOn.String()), e.Leaf, e.content.state, erasedBy)

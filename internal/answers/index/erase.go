@@ -97,7 +97,7 @@ func (w *writer) retryMissing(ctx context.Context) (more bool) {
 		w.Spent = spent
 		if r.body != nil {
 			w.retrySites(ctx, r)
-		} else if c := w.fetch(ctx, r.Statement); c.state != Missing {
+		} else if c := w.fetch(ctx, r.id, r.Statement); c.state != Missing {
 			r.body, w.Spent = c.body, max(0, w.Spent-earned)
 			w.exec(ctx, "UPDATE record_revision SET body_state = ?, name = ?, name_order = ?, reason = ? WHERE id = ?",
 				c.state, null(nameOf(r.body)), spelling.SortKey(nameOf(r.body)), null(textOf(r.body, r.body.GetReason())), r.id)

@@ -1,11 +1,13 @@
 package index
 
 import (
+	"context"
 	"fmt"
 	"math"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 )
 
 // Dump returns the sorted rows of the tables that depend only on the logs.
@@ -41,4 +43,10 @@ func HeldTrees(x *Index) int { return len(x.trees.byHash) }
 // Written returns how many rows the writer has changed so far.
 func Written(t testing.TB, x *Index) int {
 	return value[int](t.Context(), x.w, "SELECT total_changes()")
+}
+
+// UpdateInTurns is Update with turns of a given length. With 0, each takes about two entries.
+func UpdateInTurns(ctx context.Context, x *Index, logs []Log, turn time.Duration) error {
+	_, err := x.step(ctx, logs, pace{turn: turn, bodies: 1 << 20, whole: true})
+	return err
 }

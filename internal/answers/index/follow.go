@@ -17,6 +17,13 @@ const (
 	retryAfter = time.Minute
 )
 
+// pace says how logs share the writer.
+type pace struct {
+	turn   time.Duration // of one transaction
+	bodies int64         // the bytes of bodies that are read ahead, unless one alone is larger
+	whole  bool          // a log has turns until it is read to its end
+}
+
 // settled records that a log needs no work until its inputs change or retry has come.
 type settled struct {
 	inputs inputs
@@ -33,16 +40,12 @@ func (e *LogError) Error() string { return fmt.Sprintf("indexing %s: %v", e.City
 
 func (e *LogError) Unwrap() error { return e.Err }
 
-// Update calls Step until no work is left. It does not wait before trying again what failed earlier.
+// Update is like Step, but reads one log after the other to its end, and does not wait before
+// trying again what failed earlier. It commits every second, so an interruption loses little.
 func (x *Index) Update(ctx context.Context, logs []Log) error {
 	clear(x.settled)
-	var errs []error
-	for more := true; more; {
-		var err error
-		more, err = x.Step(ctx, logs)
-		errs = append(errs, err)
-	}
-	return errors.Join(errs...)
+	_, err := x.step(ctx, logs, pace{turn: 5 * turn, bodies: 1 << 20, whole: true})
+	return err
 }
 
 // Step gives each log that has news one short turn, and reports whether work is left. logs must name all cities.
@@ -50,6 +53,10 @@ func (x *Index) Update(ctx context.Context, logs []Log) error {
 // The error joins a *LogError for each log that could not be read. If it wraps ErrUnavailable, the index could not be
 // written and was deleted: it could not honour an erasure, and the logs may need the space. The next Step begins anew.
 func (x *Index) Step(ctx context.Context, logs []Log) (more bool, err error) {
+	return x.step(ctx, logs, pace{turn: turn, bodies: 64 << 10})
+}
+
+func (x *Index) step(ctx context.Context, logs []Log, p pace) (more bool, err error) {
 	number := numbers(logs)
 	x.logs.Store(int64(len(number)))
 	if err = x.open(ctx); err == nil && !x.holdsOnly(ctx, number) {
@@ -58,7 +65,7 @@ func (x *Index) Step(ctx context.Context, logs []Log) (more bool, err error) {
 	}
 	var failed []error
 	for i := 0; i < len(logs) && err == nil && ctx.Err() == nil; i++ {
-		left, turnErr := x.turn(ctx, &logs[i], number[logs[i].City])
+		left, turnErr := x.turns(ctx, &logs[i], number[logs[i].City], p)
 		switch {
 		case isDamage(turnErr) || hasCode(turnErr, sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR, sqlite3.SQLITE_READONLY, sqlite3.SQLITE_CANTOPEN):
 			err = turnErr
@@ -95,29 +102,43 @@ func (x *Index) holdsOnly(ctx context.Context, number map[string]int64) bool {
 	}))
 }
 
+// turns gives a log one turn, or as many as it needs.
+func (x *Index) turns(ctx context.Context, l *Log, number int64, p pace) (more bool, err error) {
+	var r reading
+	defer r.stop()
+	for {
+		if more, err = x.turn(ctx, l, number, p, &r); !more || !p.whole {
+			return more, err
+		}
+	}
+}
+
 // turn works on one log in one transaction.
-func (x *Index) turn(ctx context.Context, l *Log, number int64) (more bool, err error) {
+func (x *Index) turn(ctx context.Context, l *Log, number int64, p pace, r *reading) (more bool, err error) {
 	in, was, start := l.inputs(), x.settled[l.City], time.Now()
 	due := was.inputs == inputs{} || !was.retry.IsZero() && !x.opts.Now().Before(was.retry)
 	if was.inputs == in && !due {
 		return false, nil
 	}
 	w := &writer{conn: x.w, log: l, base: number * perCity, now: x.opts.Now().Unix(), replace: x.opts.Replace, search: !x.opts.NoSearch,
-		lean:      x.opts.NoFacets && !l.mayNeedFacets(),
-		directory: x.opts.Directory, retry: due, stopped: ctx.Done()}
+		lean:      x.opts.NoFacets && !l.HasOwnBook(),
+		directory: x.opts.Directory, pace: p, retry: due, stopped: ctx.Done()}
 	var readErr error
 	err = x.w.transact(ctx, "BEGIN IMMEDIATE", func() (err error) {
 		if w.trust, err = l.trust(); err != nil {
 			return err
 		}
-		w.load(ctx)
+		if w.load(ctx); w.err != nil {
+			return w.err
+		}
 		before := w.progress
 		w.touched = untouched
-		more, readErr = w.follow(ctx) // What was read before an error is kept.
+		more, readErr = w.follow(ctx, r) // What was read before an error is kept.
 		if !x.opts.NoSearch {
 			more = w.packSegments(ctx) || more
 		}
-		w.save(ctx)
+		w.fail(ctx.Err()) // What could not be fetched because of that is not missing.
+		w.save(context.WithoutCancel(ctx))
 		w.touchSince(before)
 		x.timelines.wrote(l.City, x.Version()+2, w.touched)
 		x.version.Add(1)

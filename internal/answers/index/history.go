@@ -70,13 +70,13 @@ func (h *history) Sites(body *declarationv1.Body) (changes.Sites, error) {
 }
 
 // addNameKeys lists a withdrawal under its name, and any other revision under the names it seeks.
-func (w *writer) addNameKeys(ctx context.Context, r *revision) {
+func (o *ownRows) addNameKeys(r *revision) {
 	keys, withdraws := changes.Sought(r.Statement, r.body), r.Operation == declaration.Withdraw
 	if key := changes.KeyOf(r.body); withdraws && key != "" {
 		keys = append(keys, key)
 	}
 	for _, key := range keys {
-		w.exec(ctx, "INSERT OR IGNORE INTO name_key VALUES (?, ?, ?)", string(key), withdraws, r.id)
+		o.add("INSERT OR IGNORE INTO name_key VALUES (?, ?, ?)", string(key), withdraws, r.id)
 	}
 }
 

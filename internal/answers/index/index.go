@@ -139,6 +139,8 @@ func (x *Index) openFile(ctx context.Context) error {
 	c.exec(ctx, "PRAGMA page_size = 8192; PRAGMA journal_mode = WAL")
 	if x.opts.NoFacets { // Such an index lives for one command, which may spend 128 MiB to end sooner.
 		c.exec(ctx, "PRAGMA cache_size = -131072; PRAGMA synchronous = OFF; PRAGMA wal_autocheckpoint = 32768")
+	} else if !x.opts.Replace { // Any other command may spend 32 MiB.
+		c.exec(ctx, "PRAGMA cache_size = -32768; PRAGMA wal_autocheckpoint = 16384")
 	}
 	err = c.transact(ctx, "BEGIN IMMEDIATE", func() error {
 		if value[int](ctx, c, "SELECT count(*) FROM sqlite_schema") == 0 {

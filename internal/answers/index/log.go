@@ -7,6 +7,7 @@ import (
 	"math"
 
 	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -37,6 +38,8 @@ type Log struct {
 	ToEnd bool
 	// InDoubt says that the caller has proof of a fork, which the registry may not have yet.
 	InDoubt bool
+	// Verified is shared with an audit that runs meanwhile, or nil.
+	Verified *audit.Verified
 }
 
 // loneNumber is added to the position of a lone log beside other logs, to keep clear of the members' numbers.

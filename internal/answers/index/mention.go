@@ -46,14 +46,18 @@ func mentionsIn(b *declarationv1.Body) (out []Mention) {
 // mentions returns what a revision only mentions. A member that gives its own system the code of a
 // technology has declared it. The same code in a copy is not the word of the body that it is about.
 func (r *revision) mentions() []Mention {
+	if r.rows != nil && r.rows.mentions != nil {
+		return *r.rows.mentions
+	}
 	return slices.DeleteFunc(mentionsIn(r.body), func(m Mention) bool {
 		return r.Provenance != declaration.ImportedByOthers && slices.Contains(watched(r.body), m.Term)
 	})
 }
 
-func (w *writer) addMentions(ctx context.Context, r *revision) {
-	for _, m := range r.mentions() {
-		w.exec(ctx, "INSERT INTO mention_row VALUES (?, ?, ?, ?, ?, ?)", r.id, m.Term, short(m.Language), m.Before, m.Words, m.After)
+func (o *ownRows) addMentions(r *revision) {
+	o.mentions = new(r.mentions())
+	for _, m := range *o.mentions {
+		o.add("INSERT INTO mention_row VALUES (?, ?, ?, ?, ?, ?)", r.id, m.Term, short(m.Language), m.Before, m.Words, m.After)
 	}
 }
 

@@ -83,6 +83,7 @@ func (s *Scratch) Try(ctx context.Context, entries []Invented, reversed bool, f 
 		}
 		for _, w := range s.logs {
 			w.progress = progress{} // What an earlier Try has spent must not count against this one.
+			clear(w.recent[:])      // Those bodies are the caller's.
 		}
 		// A rollback would also make SQLite compile all again, if its transaction has created views.
 		s.run(ctx, "COMMIT; BEGIN; SAVEPOINT try")
@@ -153,7 +154,7 @@ func (s *Scratch) addRevision(ctx context.Context, w *writer, id int64, e Invent
 	raw, err := declaration.FormatBody(e.Body)
 	s.fail(err)
 	r.BodySHA256 = sha256.Sum256(raw)
-	c := &content{state: Held, raw: raw}
+	c := &content{state: Held, rows: w.rowsOf(r, raw)}
 	if e.Erased {
 		r.body, c.state = nil, Erased
 	}

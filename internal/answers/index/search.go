@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
@@ -58,7 +59,8 @@ type searchText struct {
 }
 
 func newSearchText(text string) searchText {
-	return searchText{tokens: spelling.Tokens(text), words: slices.Collect(spelling.Words(text))}
+	room := make([]string, 0, min(len(text)/6, 4096))
+	return searchText{tokens: spelling.Tokens(text), words: slices.AppendSeq(room, spelling.Words(text))}
 }
 
 // endOfText keeps a phrase from running on into the next field.
@@ -134,9 +136,11 @@ func collectText(b *strings.Builder, m protoreflect.Message) {
 	}
 }
 
+var languageTags = sync.OnceValue(words.Tags)
+
 // collectNotice writes what kind of notice it is. A city that reports a data breach seldom calls it one.
 func collectNotice(b *strings.Builder, n *declarationv1.Notice) {
-	for _, tag := range words.Tags() {
+	for _, tag := range languageTags() {
 		l := words.In(tag)
 		b.WriteString(l.Enum(n.GetType()) + "\n")
 		for _, kind := range n.GetIncidentKinds() {
@@ -151,7 +155,7 @@ func collectNotice(b *strings.Builder, n *declarationv1.Notice) {
 // collectTerm writes a term's labels and its everyday names, such as "ANPR".
 func collectTerm(b *strings.Builder, scheme vocabulary.Scheme, code string) {
 	if t, ok := vocabulary.Lookup(scheme, code); ok {
-		for _, lang := range words.Tags() {
+		for _, lang := range languageTags() {
 			b.WriteString(t.Label(lang) + "\n")
 		}
 		b.WriteString(strings.Join(t.Aliases(), "\n") + endOfText)

@@ -303,6 +303,8 @@ func TestNewRecordsReachTheSearchTableOnceInATurn(t *testing.T) {
 	w := newWorld(t)
 	for n := range 10 {
 		w.publish(fmt.Sprint("use/", n+1), video("Video", "P7D"))
+		w.amend(fmt.Sprint("use/", n+1), video("Video", "P9D"))
+		w.anchor(w.log)
 	}
 	turns := 0
 	w.opts.Worked = func(_ context.Context, _ time.Duration, entries uint64) { turns += int(min(entries, 1)) }

@@ -16,12 +16,12 @@ const maxBasedOn = 5
 
 // addBasedOn links a revision to what it says that it is based on. The target is an origin, a space
 // and a subject. No key has a space, so a claim can never pass for a link within a city.
-func (w *writer) addBasedOn(ctx context.Context, r *revision) {
+func (o *ownRows) addBasedOn(r *revision) {
 	all := startingpoint.BasedOn(r.body)
 	for _, f := range all[:min(len(all), maxBasedOn)] {
 		_, err := declaration.ParseSubject(f.GetSubject())
 		if err == nil && declaration.CheckOrigin(f.GetOrigin()) == nil {
-			w.exec(ctx, "INSERT OR IGNORE INTO link VALUES (?, 'based_on', ?)", r.id, f.GetOrigin()+" "+f.GetSubject())
+			o.add("INSERT OR IGNORE INTO link VALUES (?, 'based_on', ?)", r.id, f.GetOrigin()+" "+f.GetSubject())
 		}
 	}
 }

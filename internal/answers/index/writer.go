@@ -53,6 +53,7 @@ type writer struct {
 	retry   bool // ask for missing bodies and lists again
 
 	directory Directory
+	pace      pace
 
 	// stopped is closed when the turn is cancelled. Writing goes on then, but fetching must not.
 	stopped <-chan struct{}
@@ -64,6 +65,7 @@ type writer struct {
 	erased   bool   // this turn removed a body
 	missing  bool   // the log has missing bodies or lists
 	words    wordChanges
+	recent   [16]*revision // see parse
 }
 
 func (w *writer) id(index uint64) int64 { return w.base + signed(index) }
@@ -95,7 +97,7 @@ func (w *writer) fetching(ctx context.Context) context.Context { return cancella
 // over reports whether the turn has ended. It starts the clock at its first call, so that every turn gets something done.
 func (w *writer) over() bool {
 	if w.deadline.IsZero() {
-		w.deadline = time.Now().Add(turn)
+		w.deadline = time.Now().Add(w.pace.turn)
 		return w.err != nil
 	}
 	return w.err != nil || time.Now().After(w.deadline)
@@ -103,9 +105,13 @@ func (w *writer) over() bool {
 
 func (w *writer) load(ctx context.Context) {
 	w.Signers = map[string][2]uint64{}
-	for scan := range w.rows(ctx, "SELECT progress, checkpoint FROM city WHERE city = ?", w.log.City) {
+	for scan := range w.rows(ctx, "SELECT progress, checkpoint, tree_root, tree_size, entries FROM city WHERE city = ?", w.log.City) {
 		var b []byte
-		if scan(&b, &w.note); json.Unmarshal(b, &w.progress) != nil {
+		var root hashColumn
+		var size, next uint64
+		scan(&b, &w.note, &root, &size, &next)
+		// A damaged root would look as if the city had rewritten its log.
+		if json.Unmarshal(b, &w.progress) != nil || w.Size != size || w.Next != next || size > 0 && string(w.Root) != string(root[:]) {
 			w.fail(errDamaged)
 		}
 	}
@@ -144,27 +150,34 @@ func (w *writer) save(ctx context.Context) {
 }
 
 // follow reads the log until the turn ends. It returns the errors of the source; those of the database are in w.err.
-func (w *writer) follow(ctx context.Context) (more bool, err error) {
-	lineage, keys := w.log.lineage(w.trust), w.log.keys(w.trust)
-	if w.Lineage != lineage || w.Keys != keys && !w.unaffected() {
-		w.reset(ctx)
-	}
-	tree, err := w.adoptHead(ctx)
-	w.Lineage, w.Keys = lineage, keys
-	if w.clear(ctx); w.Clearing || tree == nil {
-		return w.Clearing, err
-	}
-	for e, err := range w.unread(ctx) {
-		if err == nil {
-			err = w.take(ctx, tree, e)
+func (w *writer) follow(ctx context.Context, r *reading) (more bool, err error) {
+	if r.at != w.position() {
+		r.stop()
+		lineage, keys := w.log.lineage(w.trust), w.log.keys(w.trust)
+		if w.Lineage != lineage || w.Keys != keys && !w.unaffected() {
+			w.reset(ctx)
 		}
-		if err != nil {
+		tree, err := w.adoptHead(ctx)
+		w.Lineage, w.Keys = lineage, keys
+		if w.clear(ctx); w.Clearing || tree == nil {
+			return w.Clearing, err
+		}
+		r.start(ctx, w, tree)
+	}
+	defer func() { r.at = w.position() }()
+	for e := range r.entries {
+		if err := ctx.Err(); err != nil {
 			return false, err
 		}
+		w.take(ctx, e)
+		r.room.Release(e.weight)
 		w.Next++
 		if w.read++; w.over() {
 			return true, nil
 		}
+	}
+	if err := r.group.Wait(); err != nil {
+		return false, err
 	}
 	return w.retry && w.retryMissing(ctx), nil
 }

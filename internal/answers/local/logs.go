@@ -66,7 +66,10 @@ func OfAlliance(ctx context.Context, opts audit.AllianceOptions, only string) (*
 			l.addGap(city, fmt.Errorf("too few witnesses confirm the head of %s, so later records may be hidden", city))
 		}
 		copies := remote.CopiesAt(ctx, opts.Open, h.Nodes, h.Member.Origin())
-		l.All = append(l.All, index.Log{City: city, Roster: heads.Roster, Checkpoint: h.Checkpoint, Source: copies, InDoubt: h.InDoubt, Remembered: h.Recalled.Kept})
+		l.All = append(l.All, index.Log{
+			City: city, Roster: heads.Roster, Checkpoint: h.Checkpoint, Source: copies, InDoubt: h.InDoubt,
+			Remembered: h.Recalled.Kept, Verified: opts.Verified,
+		})
 		l.Copies = append(l.Copies, copies)
 	}
 	return l, nil
@@ -158,14 +161,4 @@ func (l *Logs) Attachment(ctx context.Context, city string, sum [sha256.Size]byt
 		return nil, fmt.Errorf("there is no log of %s", city)
 	}
 	return l.Copies[i].Attachment(ctx, sum)
-}
-
-// entries returns the number of entries in all logs.
-func (l *Logs) entries() (n uint64) {
-	for _, log := range l.All {
-		if head, err := checkpoint.Unverified(log.Checkpoint); err == nil {
-			n += head.Size
-		}
-	}
-	return n
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -20,13 +21,18 @@ type Options struct {
 	Dir string
 	// Unkept is called if Dir can't be written.
 	Unkept func()
+	// Need has an effect only if the Logs were found for one city.
+	Need Need
+	// Repeatable says that the function given to Use has no effect until it has read all that it needs.
+	// If it meets damage in the kept index, it is then called again with a new one.
+	Repeatable bool
 	// NoSearch, NoFacets, Now and Directory are those of index.Options.
 	NoSearch  bool
 	NoFacets  bool
 	Now       func() time.Time
 	Directory index.Directory
 	// Progress is called when indexing begins. It returns a function that hears how many entries
-	// are done, and one that is called at the end.
+	// are done of those that the index lacked, and one that is called at the end.
 	Progress func() (report func(done, total uint64), end func())
 	// Remark is called with each line that a reader should know, but that is no gap.
 	Remark func(line string)
@@ -56,6 +62,23 @@ func (l *Logs) Use(ctx context.Context, opts Options, f func(*index.Index) error
 	if opts.Progress == nil {
 		opts.Progress = func() (func(_, _ uint64), func()) { return func(_, _ uint64) {}, func() {} }
 	}
+	gaps, asked := len(l.Gaps), false
+	err := l.use(ctx, opts, func(x *index.Index) error {
+		asked = true
+		return f(x)
+	})
+	if index.IsDamage(err) && (!asked || opts.Repeatable) {
+		opts.Remark("note: the index was damaged, so the logs are read again")
+		l.Gaps = l.Gaps[:gaps]
+		for _, c := range l.Copies {
+			c.Rewind()
+		}
+		return l.use(ctx, opts, f)
+	}
+	return err
+}
+
+func (l *Logs) use(ctx context.Context, opts Options, f func(*index.Index) error) error {
 	kept := opts.Dir != ""
 	if !kept {
 		dir, err := os.MkdirTemp("", "cityproof-index")
@@ -66,11 +89,11 @@ func (l *Logs) Use(ctx context.Context, opts Options, f func(*index.Index) error
 		opts.Dir = dir
 	}
 	x, err := l.build(ctx, opts)
-	if errors.Is(err, index.ErrUnavailable) && kept {
+	if errors.Is(err, index.ErrUnavailable) && !index.IsDamage(err) && kept {
 		_ = x.Close()
 		opts.Unkept()
 		opts.Dir = ""
-		return l.Use(ctx, opts, f)
+		return l.use(ctx, opts, f)
 	}
 	defer func() { _ = x.Close() }()
 	if errors.Is(err, proof.ErrMismatch) {
@@ -91,21 +114,53 @@ func (l *Logs) Use(ctx context.Context, opts Options, f func(*index.Index) error
 func (l *Logs) build(ctx context.Context, opts Options) (*index.Index, error) {
 	report, end := opts.Progress()
 	defer end()
-	var done uint64
-	total := l.entries()
-	worked := func(_ context.Context, _ time.Duration, n uint64) {
-		done += n
-		report(done, max(done, total, 1))
+	var x *index.Index
+	var done, total uint64
+	logs := l.needed(opts.Need)
+	worked := func(ctx context.Context, _ time.Duration, n uint64) {
+		if done += n; done > total { // At first, and if a log must be read anew.
+			total = done + unread(ctx, x, logs)
+		}
+		if n > 0 {
+			report(done, total)
+		}
 	}
-	x := index.Open(opts.Dir, index.Options{Now: opts.Now, NoSearch: opts.NoSearch, NoFacets: opts.NoFacets, Directory: opts.Directory, Worked: worked})
-	return x, l.update(ctx, x)
+	x = index.Open(opts.Dir, index.Options{Now: opts.Now, NoSearch: opts.NoSearch, NoFacets: opts.NoFacets, Directory: opts.Directory, Worked: worked})
+	if err := l.update(ctx, x, logs); err != nil || opts.Need != Records {
+		return x, err
+	}
+	var copies bool
+	err := x.Read(ctx, "", func(v *index.View) (err error) {
+		copies, err = v.HasCopies(ctx, l.only)
+		return err
+	})
+	if err != nil || !copies || len(l.All) == 1 {
+		return x, err
+	}
+	logs = l.All // A copy is about an organisation, whose name is spelled as in the first log that has it.
+	return x, l.update(ctx, x, logs)
+}
+
+// unread returns how many entries of the logs with a Source the index lacks.
+func unread(ctx context.Context, x *index.Index, logs []index.Log) (n uint64) {
+	var have map[string]uint64
+	_ = x.Read(ctx, "", func(v *index.View) (err error) { // Only the progress depends on it.
+		have, err = v.Entries(ctx)
+		return err
+	})
+	for _, log := range logs {
+		if head, err := checkpoint.Unverified(log.Checkpoint); err == nil && log.Source != nil {
+			n += head.Size - min(head.Size, have[log.City])
+		}
+	}
+	return n
 }
 
 // update indexes the logs. While one can't be read, it tries again with the next copy of each.
-func (l *Logs) update(ctx context.Context, x *index.Index) error {
+func (l *Logs) update(ctx context.Context, x *index.Index, logs []index.Log) error {
 	var worst error
 	for more := true; more; {
-		err := x.Update(ctx, l.All)
+		err := x.Update(ctx, logs)
 		if _, unread := errors.AsType[*index.LogError](err); !unread {
 			return err
 		}

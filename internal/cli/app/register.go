@@ -22,6 +22,8 @@ import (
 // Register holds the flags of the commands that ask the local index, which is built from verified logs.
 type Register struct {
 	AsOf string // empty: now
+	// Repeatable is as in local.Options.
+	Repeatable bool
 
 	node, trust, root, workspace string
 	organisations                string   // the operator's file
@@ -29,6 +31,8 @@ type Register struct {
 	from                         []string // more places like node
 	ownsFlags                    bool     // no other part of the command reads SourceFlags
 	fresh                        bool     // build a new index for the rules alone, and delete it afterwards
+	need                         local.Need
+	verified                     *audit.Verified
 }
 
 // AllianceRegister returns the register of the alliance with a root file, or of the user's own if that is empty.
@@ -50,12 +54,15 @@ func RegisterAt(a *App, c Connection) *Register {
 
 // FreshRegister returns an alliance's register on a day, read from some places or else from all. Its
 // index is built anew and deleted afterwards, so that an audit rests on nothing that was kept.
-func FreshRegister(rootFile, asOf string, from []string) *Register {
-	return &Register{AsOf: asOf, root: rootFile, from: from, fresh: true}
+func FreshRegister(rootFile, asOf string, from []string, verified *audit.Verified) *Register {
+	return &Register{AsOf: asOf, root: rootFile, from: from, fresh: true, verified: verified}
 }
 
 // Only says that the answer is about one city, so that gaps in other logs don't count. An empty id stands for all.
 func (r *Register) Only(city string) { r.only = city }
+
+// Narrow is like Only, and also leaves out the logs that the answer does not need.
+func (r *Register) Narrow(city string, need local.Need) { r.only, r.need = city, need }
 
 // AboutIndex ends the help of those commands.
 const AboutIndex = `
@@ -134,12 +141,16 @@ func (r *Register) UseLogs(ctx context.Context, a *App, f func(*index.Index, *lo
 		return recalled
 	}
 	opts := local.Options{
-		NoSearch:  r.fresh,
-		NoFacets:  r.fresh,
-		Directory: directory,
-		Now:       a.Now,
-		Progress:  func() (func(done, total uint64), func()) { return a.Progress("indexing") },
-		Remark:    func(line string) { a.Note("%s", a.Fit(line)) },
+		NoSearch:   r.fresh,
+		NoFacets:   r.fresh,
+		Directory:  directory,
+		Repeatable: r.Repeatable,
+		Now:        a.Now,
+		Progress:   func() (func(done, total uint64), func()) { return a.Progress("indexing") },
+		Remark:     func(line string) { a.Note("%s", a.Fit(line)) },
+	}
+	if r.organisations == "" { // That file's names are looked for in all logs.
+		opts.Need = r.need
 	}
 	if !r.fresh {
 		folder := logs.Folder()
@@ -159,6 +170,8 @@ func (r *Register) UseLogs(ctx context.Context, a *App, f func(*index.Index, *lo
 	switch {
 	case falsified:
 		return Refused(err, "a server sent false data, or the log was rewritten: run cityproof audit")
+	case index.IsDamage(err):
+		return Unknown(err, "it has been deleted: run the command again, and the logs are read anew")
 	case errors.Is(err, index.ErrBadQuery):
 		return Usage(err, "--help shows examples")
 	case errors.Is(err, index.ErrUnavailable) && kept == "":
@@ -195,7 +208,7 @@ func (r *Register) allianceLogs(ctx context.Context, a *App) (*local.Logs, error
 	if err != nil {
 		return nil, err
 	}
-	opts := audit.AllianceOptions{Root: known, Open: a.Nodes.Open, AsOf: a.Now(), From: r.from}
+	opts := audit.AllianceOptions{Root: known, Open: a.Nodes.Open, AsOf: a.Now(), From: r.from, Verified: r.verified}
 	if r.node != "" {
 		opts.From = []string{r.node}
 	}

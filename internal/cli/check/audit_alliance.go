@@ -50,6 +50,7 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 	withScores := len(v.asOf) == len(time.DateOnly) && !v.noBodies
 	if withScores {
 		opts.Progress = nil // The index takes longer, and shows its own.
+		opts.Verified = new(audit.Verified)
 	}
 	// One processor writes the index, so the audit runs beside it.
 	both, ctx := errgroup.WithContext(ctx)
@@ -59,7 +60,7 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 		return err
 	})
 	if withScores {
-		scores, sayScores, scoreErr = v.scorer(ctx, a, app.FreshRegister(v.root, v.asOf, v.from), ids)
+		scores, sayScores, scoreErr = v.scorer(ctx, a, app.FreshRegister(v.root, v.asOf, v.from, opts.Verified), ids)
 	}
 	err = both.Wait()
 	if errors.Is(err, audit.ErrSaved) {

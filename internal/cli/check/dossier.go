@@ -92,7 +92,8 @@ A dossier can't obey a later erasure. A PDF holds only the words.` + app.AboutIn
 func (d *dossier) check(a *app.App, key string) error {
 	city, subject, _ := strings.Cut(key, "/")
 	d.key, d.city = key, city
-	d.Only(city)
+	d.Narrow(city, local.Records)
+	d.Repeatable = true
 	if _, err := declaration.ParseSubject(subject); d.absent == "" && err != nil || d.absent != "" && subject != "" {
 		return app.Usage(fmt.Errorf("there is no dossier of %q", key), "name a record like nl-kanaalstad/dep/10, or a city with --absent; cityproof search finds records")
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -49,6 +50,9 @@ func searchCommand(a *app.App) *cobra.Command {
 			}
 		}
 		readValues(a, q.Filter)
+		if s.Repeatable = true; !s.needsOthers(q) {
+			s.Narrow(s.city, local.Records)
+		}
 		return s.View(cmd.Context(), a, func(v *index.View) error { return s.run(cmd.Context(), a, v, q) })
 	}
 	return cmd
@@ -75,6 +79,13 @@ func (s *searcher) query(typed []string) (index.Query, error) {
 		}
 	}
 	return q, err
+}
+
+// needsOthers reports whether the answer may depend on another log than that of --city. What a word
+// finds, and in which order, depends on how common it is in all logs. So does an organisation's name.
+func (s *searcher) needsOthers(q index.Query) bool {
+	isAsked := func(facet string) bool { return q.Filter[facet] != nil || slices.Contains(s.count, facet) }
+	return q.Text != "" || len(q.Filter["city"]) != 1 || slices.ContainsFunc([]string{"organisation", "party", "vendor", "accountable"}, isAsked)
 }
 
 // readValues spells a filter's values as the index does, and names those that no record can have.

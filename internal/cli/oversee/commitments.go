@@ -15,6 +15,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/commitment"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
@@ -73,7 +74,8 @@ func commitmentsCommand(a *app.App) *cobra.Command {
 
 // readFlags refuses values that would give an empty list by mistake, and completes the query.
 func (l *commitmentLister) readFlags() error {
-	if l.Only(l.city); l.city != "" {
+	l.Repeatable = true
+	if l.Narrow(l.city, local.Marks); l.city != "" {
 		l.Cities = []string{l.city}
 	}
 	for i, typed := range l.States {

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
@@ -54,7 +55,8 @@ secretariat must answer within 30 days.` + app.AboutIndex,
 		if shows[f.show] == nil {
 			return app.Usage(fmt.Errorf("unknown --show %q", f.show), "give overdue, due, failed or all")
 		}
-		f.Only(f.city)
+		f.Narrow(f.city, local.Marks)
+		f.Repeatable = true
 		return use(cmd.Context(), a, &f.Register, func(r *register) error { return f.run(cmd.Context(), r) })
 	}
 	cmd.AddCommand(tellCommand(a), publishCommand(a), listCommand(a), verifyCommand(a), disputeCommand(a), answerCommand(a), probeCommand(a))

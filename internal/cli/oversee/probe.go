@@ -9,6 +9,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 )
@@ -55,7 +56,7 @@ published only with --told, like any finding against a city.`,
 		if err != nil {
 			return err
 		}
-		source.Only(city)
+		source.Narrow(city, local.Marks)
 		return use(ctx, a, source, run)
 	}
 	return cmd

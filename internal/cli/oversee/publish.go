@@ -14,6 +14,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/publish"
 	"github.com/cityproof/cityproof/internal/cli/term"
@@ -97,7 +98,7 @@ secretariat's desk writes the same letter, and keeps the date for you.`,
 	source.SourceFlags(cmd)
 	ruleFlag(cmd, &rule)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		source.Only(args[0])
+		source.Narrow(args[0], local.Marks)
 		return use(cmd.Context(), a, &source, func(r *register) error { return r.writeLetter(cmd.Context(), args[0], rule) })
 	}
 	return cmd

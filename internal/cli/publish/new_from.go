@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/register/interview"
 	"github.com/cityproof/cityproof/internal/register/startingpoint"
@@ -22,7 +23,7 @@ func readOriginal(ctx context.Context, a *app.App, c app.Connection, address str
 	}
 	city, _, _ := strings.Cut(key, "/")
 	source := app.RegisterAt(a, c)
-	source.Only(city)
+	source.Narrow(city, local.Records)
 	err = source.View(ctx, a, func(v *index.View) error {
 		r, err := v.Record(ctx, key)
 		if errors.Is(err, index.ErrNotFound) {

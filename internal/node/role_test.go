@@ -238,3 +238,17 @@ func TestConfigurationChoosesTheRole(t *testing.T) {
 		})
 	}
 }
+
+func TestStartNeedsNoSourceForTheCachedRegistry(t *testing.T) {
+	others := alliancetest.NewInternet(t)
+	for range 24 {
+		others.Anchor()
+	}
+	w := &world{Internet: others, city: others.Cities[busan], state: t.TempDir()}
+	for _, w.hide = range []string{"", "/"} {
+		w.trust = &receipt.Trust{}
+		if got := w.open(t, nil).alliance.Roster().Size(); got != w.Roster.Size() {
+			t.Errorf("with %q hidden, the node knows %d entries, want %d", w.hide, got, w.Roster.Size())
+		}
+	}
+}

@@ -50,7 +50,7 @@
 //	scanauto unless afval      not if any of the texts has those letters, even inside a word
 //
 // Case, accents and the width of characters do not matter. In Chinese, Japanese and Korean an entry
-// matches anywhere.
+// matches anywhere. A [Finder] looks for other words by the same rules.
 //
 // # Invariants
 //

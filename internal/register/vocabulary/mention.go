@@ -44,7 +44,7 @@ func Mentions(texts ...string) (out []Mention) {
 		for sentence := range sentences(text) {
 			f.fold(sentence)
 			var quoted uint // a bit for each term
-			for n, at := range f.matches() {
+			for n, at := range f.matches(needles()) {
 				if quoted&(1<<n.term) != 0 || excepted(n.unless) {
 					continue
 				}
@@ -159,9 +159,8 @@ func (f *folded) add(r rune) {
 type span struct{ start, end int }
 
 // matches yields the needle and the place of each entry that the sentence has.
-func (f *folded) matches() iter.Seq2[needle, span] {
+func (f *folded) matches(table *needleTable) iter.Seq2[needle, span] {
 	return func(yield func(needle, span) bool) {
-		table := needles()
 		last := map[int]span{} // by side of a pair
 		for i := 0; i+shortestNeedle <= len(f.text); i++ {
 			for _, n := range table[slot(f.text[i:])] {

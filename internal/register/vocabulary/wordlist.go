@@ -50,7 +50,7 @@ func watchNumber(name string) int {
 func WatchNamed(text string) (term string, ok bool) {
 	var f folded
 	f.fold(text)
-	for n, at := range f.matches() {
+	for n, at := range f.matches(needles()) {
 		m := quote(watchTerms[n.term].name, text, f.origin[at.start], f.origin[at.end])
 		if !strings.ContainsFunc(m.Before+m.After, isWordRune) {
 			return m.Term, true
@@ -105,11 +105,27 @@ var needles = sync.OnceValue(func() *needleTable {
 // add enters each spelling of some alternatives.
 func (t *needleTable) add(alternatives, unless string, term, side int) {
 	for words := range strings.SplitSeq(alternatives, "/") {
-		n := needle{term: term, side: side, unless: unless, openStart: strings.HasPrefix(words, "*"), openEnd: strings.HasSuffix(words, "*")}
-		var f folded
-		f.fold(strings.Trim(words, "*"))
-		for _, n.text = range spellings(string(f.text)) {
-			if at := slot([]byte(n.text)); !slices.Contains(t[at], n) {
+		n := needleOf(words)
+		n.term, n.side, n.unless = term, side, unless
+		t.enter(n)
+	}
+}
+
+func needleOf(words string) needle {
+	var f folded
+	f.fold(strings.Trim(words, "*"))
+	return needle{text: strings.TrimSpace(string(f.text)), openStart: strings.HasPrefix(words, "*"), openEnd: strings.HasSuffix(words, "*")}
+}
+
+// enter adds each spelling of a needle. One that is a byte short stands under every next byte.
+func (t *needleTable) enter(n needle) {
+	for _, n.text = range spellings(n.text) {
+		slots := 1
+		if len(n.text) < shortestNeedle {
+			slots = 256
+		}
+		for next := range slots {
+			if at := (slot([]byte(n.text+"\x00")) + next) % len(t); !slices.Contains(t[at], n) {
 				t[at] = append(t[at], n)
 			}
 		}

@@ -24,6 +24,24 @@ type Copies struct {
 	asked  int     // bodies since then
 	files  map[[sha256.Size]byte][]byte
 	served [][sha256.Size]byte
+
+	room    int // bytes that may still be kept
+	tiles   map[part][]proof.Hash
+	bundles map[part][][]byte
+}
+
+// part is a tile or a bundle as one place served it. Nothing has verified it.
+type part struct {
+	tile.ID
+	place int
+}
+
+// Keep makes c remember about so many bytes of tiles and entries, for a caller that reads the log
+// more than once. They must then not be modified.
+func (c *Copies) Keep(size int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.room, c.tiles, c.bundles = size, map[part][]proof.Hash{}, map[part][][]byte{}
 }
 
 // CopiesAt returns the copies of a log at the given nodes. Each is looked for, within ctx, when it
@@ -72,7 +90,15 @@ func (c *Copies) Tile(ctx context.Context, level int, n uint64, width int) ([]pr
 	if err != nil {
 		return nil, err
 	}
-	return log.Tile(ctx, level, n, width)
+	id := part{tile.ID{Level: level, Index: n, Width: width}, c.current}
+	if hashes, ok := c.tiles[id]; ok {
+		return hashes, nil
+	}
+	hashes, err := log.Tile(ctx, level, n, width)
+	if err == nil && c.room > 0 {
+		c.tiles[id], c.room = hashes, c.room-width*sha256.Size
+	}
+	return hashes, err
 }
 
 // Bundle implements tile.Log.
@@ -86,7 +112,18 @@ func (c *Copies) Bundle(ctx context.Context, n uint64, width int) ([][]byte, err
 	if id := (tile.ID{Index: n, Width: width}); id != c.bundle {
 		c.bundle, c.asked, c.files = id, 0, map[[sha256.Size]byte][]byte{}
 	}
-	return log.Bundle(ctx, n, width)
+	id := part{c.bundle, c.current}
+	if entries, ok := c.bundles[id]; ok {
+		return entries, nil
+	}
+	entries, err := log.Bundle(ctx, n, width)
+	if err == nil && c.room > 0 {
+		c.bundles[id] = entries
+		for _, e := range entries {
+			c.room -= len(e)
+		}
+	}
+	return entries, err
 }
 
 // fewBodies is how many bodies of a bundle are fetched one by one, before all are fetched together.

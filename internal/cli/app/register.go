@@ -24,6 +24,8 @@ type Register struct {
 	AsOf string // empty: now
 	// Repeatable is as in local.Options.
 	Repeatable bool
+	// Keep is how many bytes of the log of Only stay in memory, for a command that reads it again.
+	Keep int
 
 	node, trust, root, workspace string
 	organisations                string   // the operator's file
@@ -139,6 +141,11 @@ func (r *Register) UseLogs(ctx context.Context, a *App, f func(*index.Index, *lo
 	code, wayOut := Explain(recalled)
 	if recalled != nil && (code == ExitFalse || logs.Heads == nil && logs.All[0].Checkpoint == nil) {
 		return recalled
+	}
+	for i, log := range logs.All {
+		if log.City == r.only {
+			logs.Copies[i].Keep(r.Keep)
+		}
 	}
 	opts := local.Options{
 		NoSearch:   r.fresh,

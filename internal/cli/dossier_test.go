@@ -100,6 +100,8 @@ func TestDossierOfALoneLog(t *testing.T) {
 	c.ask("dossier", owner, "--absent", "sound_level_meter", "-o", "a.html").exit(t, 1, "had declared")
 	c.ask("dossier", owner, "--absent", "face recognition", "-o", "a.html").exit(t, 0)
 	run(t, "verify", "a.html", "--trust", c.trust).exit(t, 0, "TRUE: the search")
+	c.ask("dossier", owner+"/dep/1", "--last-word", "-o", "b.html").exit(t, 0)
+	run(t, "verify", "--json", "b.html", "--trust", c.trust).exit(t, 0, "as only the city signed it at", "no later entry about dep/1")
 	if !bytes.Contains(read(t, "a.html"), []byte("This log has no witnesses")) {
 		t.Error("the dossier does not say that the log has no witnesses")
 	}

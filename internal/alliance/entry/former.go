@@ -9,7 +9,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-const formerEvidenceType = "application/vnd.cityproof.evidence.v1+json"
+// FormerEvidenceType is the payload type in which the first release logged evidence.
+const FormerEvidenceType = "application/vnd.cityproof.evidence.v1+json"
 
 // IsFormer reports whether an envelope is of a kind that only alliances of the first release wrote.
 // Each of their nodes wrote the evidence that it knew into its own log, and the secretariat's log
@@ -19,7 +20,7 @@ const formerEvidenceType = "application/vnd.cityproof.evidence.v1+json"
 // Today's acts have the same payload type, and still do not belong in a city's log. They name their
 // alliance by its origin, where the former ones have a hash.
 func IsFormer(e *declaration.Envelope) bool {
-	if e.PayloadType != formerEvidenceType && e.PayloadType != act.PayloadType {
+	if e.PayloadType != FormerEvidenceType && e.PayloadType != act.PayloadType {
 		return false
 	}
 	var payload struct {

@@ -1,4 +1,5 @@
-// Package absence proves that a city had declared no system with a technology by the end of a day (UTC).
+// Package absence proves that a city had declared no system with a technology by the end of a day (UTC), that none of its
+// records had a word by then, or that it has said nothing later about some records.
 //
 // A log has no short proof of absence, so a Proof holds the log itself: every entry with its body, up to the first anchor
 // that the witnesses signed after the day. Without such an anchor it holds the whole log. Verify hashes the entries, links
@@ -15,4 +16,17 @@
 // A proof does not show that the city did not use the technology, or that it said nothing elsewhere: in an attachment, in
 // other words, or outside its log. In a lone log, all dates are the city's own word. One witness with an early clock can
 // make a proof claim less time than the day that was asked for, but never more.
+//
+// # Words
+//
+// A word is searched for in every text of every revision, by the rules of vocabulary.Finder. Any
+// record refutes its absence, even a denial or a copy, so any erased body makes the proof
+// inconclusive. Attachments and withheld values are never searched, and whoever shows a result
+// must tell which records have them.
+//
+// # The last word
+//
+// A [Whole] holds all entries under a head. Their statements say which record each is about, so
+// it needs no bodies. It checks no signature of a later entry: it names the entry, which may be
+// void. It shows nothing after the head, so whoever shows a result must tell the head's time.
 package absence

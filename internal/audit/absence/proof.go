@@ -26,6 +26,7 @@ var ErrTooLarge = errors.New("the log is too large for one file")
 // Proof is a question with the part of a log that answers it.
 type Proof struct {
 	Term    string   `json:"term"`
+	Word    string   `json:"word,omitempty"` // what is searched for if Term is empty
 	Day     string   `json:"day"`
 	Entries [][]byte `json:"entries"` // from index 0
 	Bodies  [][]byte `json:"bodies"`
@@ -39,6 +40,8 @@ type Head struct {
 	City string
 	// Time is when it was still the newest final head, or when a lone log signed it.
 	Time time.Time
+	// Witnessed is when a quorum of witnesses knew no larger head. It is zero without witnesses.
+	Witnessed time.Time
 
 	root   *root.Root // nil for a lone log
 	member *roster.Member
@@ -51,7 +54,16 @@ func HeadOf(r *receipt.Receipt, v *root.Root, t *receipt.Trust) (*Head, error) {
 		if err != nil {
 			return nil, err
 		}
-		return &Head{Checkpoint: verdict.Checkpoint, City: verdict.Statement.City, Time: verdict.LogTime}, nil
+		h := &Head{Checkpoint: verdict.Checkpoint, City: verdict.Statement.City, Time: verdict.LogTime}
+		if t.Policy == nil {
+			return h, nil
+		}
+		tally, err := t.Policy.Count(r.Proof.Checkpoint, t.Log)
+		if err != nil {
+			return nil, err
+		}
+		h.Witnessed = time.Unix(int64(tally.NewestAt), 0).UTC() //nolint:gosec // package checkpoint bounds it by 2^63-1
+		return h, nil
 	}
 	verdict, err := receipt.VerifyIn(r, v)
 	if err != nil {
@@ -67,6 +79,7 @@ func HeadOf(r *receipt.Receipt, v *root.Root, t *receipt.Trust) (*Head, error) {
 		return nil, err
 	}
 	h.Time = time.Unix(final.NewestAt(v.Terms.Quorum), 0).UTC()
+	h.Witnessed = h.Time
 	return h, nil
 }
 

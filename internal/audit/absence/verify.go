@@ -1,7 +1,6 @@
 package absence
 
 import (
-	"bytes"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -13,7 +12,6 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
-	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -21,6 +19,7 @@ import (
 type Result struct {
 	Head *Head
 	Term vocabulary.Term
+	Word string // if set, there is no Term, and every record counts as a system does
 	Day  string
 	// Until is the end of the day, or the head's time if that is earlier.
 	Until time.Time
@@ -30,8 +29,12 @@ type Result struct {
 
 	Declared []Entry // systems with the term; any of them refutes the absence
 	Later    []Entry // systems with the term that only the city's own word dates after the day
-	Mentions []Entry // other records that have the term or its name, such as denials
+	Mentions []Entry // other records that have the term or its name, such as denials; or that have a similar word
 	Gaps     []Entry // what could not be read
+	// Partial are records with attachments or withheld values. Only the rest of them was searched.
+	Partial []Entry
+
+	name, similar *vocabulary.Finder
 }
 
 // Entry is an entry of the log. Statement is nil if it can't be read.
@@ -46,9 +49,12 @@ func (e Entry) MayBeSystem() bool {
 	return s == nil || s.Subject.Kind == declaration.Deployment && s.Provenance != declaration.ImportedByOthers
 }
 
+// Counts reports whether an entry could refute the absence.
+func (r *Result) Counts(e Entry) bool { return r.Word != "" || e.MayBeSystem() }
+
 // Hidden reports whether a gap or a false date could hide a system.
 func (r *Result) Hidden() bool {
-	return len(r.Later) > 0 || slices.ContainsFunc(r.Gaps, Entry.MayBeSystem)
+	return len(r.Later) > 0 || slices.ContainsFunc(r.Gaps, r.Counts)
 }
 
 // Resolve finds a technology by its name as a watch term, its code or an alias.
@@ -71,10 +77,6 @@ func Resolve(term string) (vocabulary.Term, error) {
 
 // Verify checks that p is all of the log that its day needs, and searches it. An error means that p is no such proof.
 func (h *Head) Verify(p *Proof) (*Result, error) {
-	term, err := Resolve(p.Term)
-	if err != nil {
-		return nil, err
-	}
 	end, err := lastSecond(p.Day)
 	if err != nil {
 		return nil, err
@@ -83,7 +85,10 @@ func (h *Head) Verify(p *Proof) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &Result{Head: h, Term: term, Day: p.Day, Until: end, Entries: len(p.Entries), Scope: p.Scope()}
+	r := &Result{Head: h, Day: p.Day, Until: end, Entries: len(p.Entries), Scope: p.Scope()}
+	if err := r.ask(p); err != nil {
+		return nil, err
+	}
 	if h.Time.Before(end) {
 		r.Until = h.Time
 	}
@@ -97,8 +102,8 @@ func (h *Head) Verify(p *Proof) (*Result, error) {
 			r.Gaps = append(r.Gaps, Entry{Index: i})
 		case e.Signed != nil && (i < anchored || !e.Signed.Statement.DeclaredAt.After(end)):
 			r.search(Entry{i, e.Signed.Statement}, bodies[e.Signed.Statement.BodySHA256])
-		case e.Signed != nil && h.root != nil && i < late && (Entry{i, e.Signed.Statement}).MayBeSystem():
-			doubt := &Result{Term: term} // The city can postdate an entry, and leave its anchors out.
+		case e.Signed != nil && h.root != nil && i < late && r.Counts(Entry{i, e.Signed.Statement}):
+			doubt := &Result{Term: r.Term, Word: r.Word, name: r.name, similar: r.similar} // The city can postdate an entry, and leave its anchors out.
 			doubt.search(Entry{i, e.Signed.Statement}, bodies[e.Signed.Statement.BodySHA256])
 			r.Later, r.Gaps = append(r.Later, doubt.Declared...), append(r.Gaps, doubt.Gaps...)
 		}
@@ -132,30 +137,36 @@ func (h *Head) verifyEntries(p *Proof, end time.Time) (anchored, late uint64, er
 
 func (r *Result) search(e Entry, raw []byte) {
 	body, skipped, err := e.Statement.ReadBody(raw)
-	has := slices.ContainsFunc(slices.Concat(body.GetDeployment().GetTech(), body.GetDeployment().GetCapabilities()), func(t *declarationv1.Term) bool {
-		return vocabulary.Carries(schemeOf(t), t.GetCode(), r.Term.Scheme, r.Term.Code)
-	})
-	denial := body.GetCommitment().GetNegative().GetTerm()
+	has, hints := r.find(body)
 	switch {
-	case has && e.MayBeSystem():
+	case has && r.Counts(e):
 		r.Declared = append(r.Declared, e)
 	case err != nil || len(skipped) > 0:
 		r.Gaps = append(r.Gaps, e)
 		return
-	case has || r.named(raw) || r.mentioned(body) || vocabulary.Carries(r.Term.Scheme, r.Term.Code, schemeOf(denial), denial.GetCode()):
+	case has || hints:
 		r.Mentions = append(r.Mentions, e)
+	}
+	if len(body.GetWithheld())+len(declaration.Attachments(body)) > 0 {
+		r.Partial = append(r.Partial, e)
 	}
 	r.Searched++
 }
 
-// named reports whether a body has the term's label in one of the pages' languages.
-func (r *Result) named(raw []byte) bool {
-	raw = bytes.ToLower(raw)
-	return slices.ContainsFunc(words.Tags(), func(lang string) bool {
-		name, _, _ := strings.Cut(r.Term.Label(lang), " (") // as in "Drone (unmanned aircraft)"
-		name, _, _ = strings.Cut(name, "（")                 // the bracket of Chinese and Japanese
-		return bytes.Contains(raw, []byte(strings.ToLower(name)))
+// find reports whether a body has the term or the word, and whether a reader should look at it.
+func (r *Result) find(body *declarationv1.Body) (has, hints bool) {
+	if body == nil {
+		return false, false
+	}
+	texts, labels := textsOf(body)
+	if r.Word != "" {
+		return r.name.In(texts...), r.name.In(labels...) || slices.ContainsFunc(texts, r.resembles)
+	}
+	has = slices.ContainsFunc(slices.Concat(body.GetDeployment().GetTech(), body.GetDeployment().GetCapabilities()), func(t *declarationv1.Term) bool {
+		return vocabulary.Carries(schemeOf(t), t.GetCode(), r.Term.Scheme, r.Term.Code)
 	})
+	denial := body.GetCommitment().GetNegative().GetTerm()
+	return has, r.name.In(texts...) || r.mentioned(body) || vocabulary.Carries(r.Term.Scheme, r.Term.Code, schemeOf(denial), denial.GetCode())
 }
 
 // mentioned reports whether a body has a word from the list of a watch term that implies the term.

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -15,21 +16,63 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	browser "github.com/cityproof/cityproof/internal/serve/verifier"
 )
 
-// writeAbsence writes the dossier of --absent.
-func (d *dossier) writeAbsence(ctx context.Context, a *app.App) error {
-	var first *index.Record // its receipt carries the head and the keys
-	var erased map[[sha256.Size]byte]bool
-	err := d.index.Read(ctx, "", func(v *index.View) (err error) {
-		if first, err = v.FirstHeld(ctx, d.city); err == nil {
-			erased, err = v.ErasedBodies(ctx, d.city)
-		}
+const forgedHint = "keep the file, which is damaged or forged; cityproof dossier writes a new one"
+
+// firstHeld returns a record whose receipt can carry the head and the keys.
+func (d *dossier) firstHeld(ctx context.Context) (first *index.Record, err error) {
+	err = d.index.Read(ctx, "", func(v *index.View) error {
+		first, err = v.FirstHeld(ctx, d.city)
 		return err
 	})
 	if errors.Is(err, index.ErrNotFound) {
-		return app.Unknown(fmt.Errorf("%s has no readable record, and a dossier needs one receipt", d.city), "cityproof archive saves its log")
+		err = app.Unknown(fmt.Errorf("%s has no readable record, and a dossier needs one receipt", d.city), "cityproof archive saves its log")
 	}
+	return first, err
+}
+
+// bodies returns the city's bodies from the index, and fetches only those that it lacks.
+func (d *dossier) bodies(ctx context.Context) (func([sha256.Size]byte) []byte, error) {
+	var erased map[[sha256.Size]byte]bool
+	held, size := map[[sha256.Size]byte][]byte{}, 0
+	err := d.index.Read(ctx, "", func(v *index.View) (err error) {
+		if erased, err = v.ErasedBodies(ctx, d.city); err != nil {
+			return err
+		}
+		return v.EachOf(ctx, d.city, func(r *index.Record) error {
+			if size += len(r.Raw); size <= absence.MaxSize && r.BodyState == index.Held {
+				held[r.BodySHA256] = r.Raw
+			}
+			return nil
+		})
+	})
+	return func(sum [sha256.Size]byte) []byte {
+		body := held[sum]
+		if body == nil && !erased[sum] { // Mirrors still serve an erased one for 14 days.
+			body, _ = d.log.Source.File(ctx, sum) // The search reports a missing body.
+		}
+		return body
+	}, err
+}
+
+// collect reads a proof from the first place that has the true entries.
+func collect[P any](d *dossier, read func() (P, error)) (P, error) {
+	for {
+		p, err := read()
+		if errors.Is(err, absence.ErrTooLarge) {
+			return p, app.Unknown(err, "save it with cityproof archive")
+		}
+		if err == nil || !d.copies.Next() {
+			return p, err
+		}
+	}
+}
+
+// writeAbsence writes the dossier of --absent or --absent-word.
+func (d *dossier) writeAbsence(ctx context.Context, a *app.App) error {
+	first, err := d.firstHeld(ctx)
 	if err != nil {
 		return err
 	}
@@ -37,18 +80,17 @@ func (d *dossier) writeAbsence(ctx context.Context, a *app.App) error {
 	if err != nil {
 		return err
 	}
-	proof, err := head.Collect(ctx, d.log.Source, func(sum [sha256.Size]byte) []byte {
-		if erased[sum] { // Mirrors still serve it for 14 days.
-			return nil
-		}
-		body, _ := d.log.Source.File(ctx, sum) // The search reports a missing body.
-		return body
-	}, d.absent, d.on)
-	if errors.Is(err, absence.ErrTooLarge) {
-		return app.Unknown(err, "save it with cityproof archive")
-	}
+	bodies, err := d.bodies(ctx)
 	if err != nil {
 		return err
+	}
+	proof, err := collect(d, func() (*absence.Proof, error) { return head.Collect(ctx, d.log.Source, bodies, d.absent, d.on) })
+	if err != nil {
+		return err
+	}
+	contents := browser.Contents{Absence: proof}
+	if d.word != "" {
+		proof.Word, contents = d.word, browser.Contents{WordAbsence: proof}
 	}
 	result, err := head.Verify(proof)
 	if err != nil {
@@ -64,26 +106,41 @@ func (d *dossier) writeAbsence(ctx context.Context, a *app.App) error {
 	if len(told.Sources) == 0 {
 		told.Sources = []*index.Record{first}
 	}
-	if err := d.write(ctx, a, told, proof); err != nil {
+	if err := d.write(ctx, a, told, contents); err != nil {
 		return err
 	}
 	if len(result.Mentions) > 0 {
-		a.Say("%s", a.Fit("Read these, which name or deny it: "+entryNames(result.Mentions)))
+		a.Say("%s", a.Fit("Read these, which "+mentions(result)))
+	}
+	if len(result.Partial) > 0 {
+		a.Say("%s", a.Fit("Note: "+unsearched(result)))
 	}
 	return absenceError(result)
+}
+
+func mentions(r *absence.Result) string {
+	if r.Word != "" {
+		return "have a similar word: " + entryNames(r.Mentions)
+	}
+	return "name or deny it: " + entryNames(r.Mentions)
+}
+
+func unsearched(r *absence.Result) string {
+	return "the attachments and withheld values of these were not searched: " + entryNames(r.Partial)
 }
 
 // absenceError returns nil if a result proves the absence.
 func absenceError(r *absence.Result) error {
 	switch {
 	case len(r.Declared) > 0:
-		return app.Refused(fmt.Errorf("%s had declared %s by %s: %s", r.Head.City, r.Term.Code, r.Day, entryNames(r.Declared)),
+		what := cmp.Or(r.Term.Code, fmt.Sprintf("something with %q", r.Word))
+		return app.Refused(fmt.Errorf("%s had declared %s by %s: %s", r.Head.City, what, r.Day, entryNames(r.Declared)),
 			fmt.Sprintf("cityproof dossier %s/%s shows what it said", r.Head.City, r.Declared[0].Statement.Subject))
 	case len(r.Later) > 0:
 		return app.Unknown(fmt.Errorf("%s has declared it, and no witness shows that this was after %s: %s", r.Head.City, r.Day, entryNames(r.Later)),
 			"the city dates it later; try an earlier day with --on")
 	case r.Hidden():
-		hidden := slices.DeleteFunc(slices.Clone(r.Gaps), func(e absence.Entry) bool { return !e.MayBeSystem() })
+		hidden := slices.DeleteFunc(slices.Clone(r.Gaps), func(e absence.Entry) bool { return !r.Counts(e) })
 		return app.Unknown(fmt.Errorf("an erased or unreadable text may have declared it: %s", entryNames(hidden)), "only the other entries are shown not to declare it")
 	case r.Until.Format(time.DateOnly) < r.Day:
 		return app.Unknown(fmt.Errorf("the signed head is of %s, before %s", r.Until.Format(time.RFC3339), r.Day), "the absence is shown only up to that time")
@@ -107,12 +164,11 @@ func entryNames(entries []absence.Entry) string {
 	return strings.Join(names, ", ")
 }
 
-// searchAgain verifies a dossier's proof of absence against the head of r, with the reader's own keys.
-func (v *verifier) searchAgain(a *app.App, r *toVerify) (*absence.Result, error) {
+// headOf verifies receipts with the reader's own keys, and returns the head of the first.
+func (v *verifier) headOf(a *app.App, receipts ...*receipt.Receipt) (head *absence.Head, err error) {
 	var alliance *root.Root
 	var trust *receipt.Trust
-	var err error
-	if a.UsesAlliance(v.root, v.trust) && (r.Authority != nil || v.root != "") {
+	if a.UsesAlliance(v.root, v.trust) && (receipts[0].Authority != nil || v.root != "") {
 		alliance, err = a.KnownRoot(v.root)
 	} else {
 		trust, err = a.NeedTrust(v.trust)
@@ -120,13 +176,23 @@ func (v *verifier) searchAgain(a *app.App, r *toVerify) (*absence.Result, error)
 	if err != nil {
 		return nil, err
 	}
-	head, err := absence.HeadOf(r.Receipt, alliance, trust)
+	for _, r := range slices.Backward(receipts) {
+		if head, err = absence.HeadOf(r, alliance, trust); err != nil {
+			return nil, err
+		}
+	}
+	return head, nil
+}
+
+// searchAgain verifies a dossier's proof of absence against the head of r.
+func (v *verifier) searchAgain(a *app.App, r *toVerify) (*absence.Result, error) {
+	head, err := v.headOf(a, r.Receipt)
 	if err != nil {
 		return nil, err
 	}
 	result, err := head.Verify(r.absence)
 	if err != nil {
-		return nil, app.Refused(err, "keep the file, which is damaged or forged; cityproof dossier writes a new one")
+		return nil, app.Refused(err, forgedHint)
 	}
 	return result, absenceError(result)
 }
@@ -144,7 +210,10 @@ func (v *verifier) checkAbsence(a *app.App, r *toVerify) *verified {
 			Text: fmt.Sprintf("the file holds the first %s of %s; %s searched",
 				term.Count(result.Entries, "entry", "entries"), result.Head.Origin, term.Count(result.Searched, "body was", "bodies were"))})
 		if len(result.Mentions) > 0 {
-			out.Claims = append(out.Claims, receipt.Claim{Name: "mentions", Text: "these name or deny it: " + entryNames(result.Mentions)})
+			out.Claims = append(out.Claims, receipt.Claim{Name: "mentions", Text: "these " + mentions(result)})
+		}
+		if len(result.Partial) > 0 {
+			out.Claims = append(out.Claims, receipt.Claim{Name: "unsearched", Text: unsearched(result)})
 		}
 		if len(result.Gaps) > 0 {
 			out.Claims = append(out.Claims, receipt.Claim{Name: "gaps", Text: "these are erased, left out or unreadable: " + entryNames(result.Gaps)})
@@ -152,15 +221,26 @@ func (v *verifier) checkAbsence(a *app.App, r *toVerify) *verified {
 		out.Claims = append(out.Claims, receipt.Claim{Name: "use", Text: "whether the city used it, or said so in other words or elsewhere, can't be told"})
 	}
 	if err != nil {
-		out.Verdict, out.Why = "could not tell", err.Error()
-		if out.code, out.hint = app.Explain(err); out.code == app.ExitFalse {
-			out.Verdict = "false"
-		}
-		return out
+		return out.fail(err)
 	}
 	out.Absent = fmt.Sprintf("%s had declared no system with %s by %s", out.City, result.Term.Code, result.Until.Format(time.RFC3339))
+	if result.Word != "" {
+		out.Absent = fmt.Sprintf("no record of %s had the word %q in its text by %s", out.City, result.Word, result.Until.Format(time.RFC3339))
+		if len(result.Partial) > 0 {
+			out.Absent += "; attachments and withheld values were not searched"
+		}
+	}
 	if result.OnlyCopies {
 		out.Absent = copiesWarning(result.Scope) + "; " + out.Absent
+	}
+	return out
+}
+
+// fail gives the verdict that an error stands for.
+func (out *verified) fail(err error) *verified {
+	out.Verdict, out.Why = "could not tell", err.Error()
+	if out.code, out.hint = app.Explain(err); out.code == app.ExitFalse {
+		out.Verdict = "false"
 	}
 	return out
 }

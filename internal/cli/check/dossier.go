@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 
 	"github.com/spf13/cobra"
 
@@ -33,8 +34,8 @@ import (
 // dossier holds the arguments of dossier, and then the city's log.
 type dossier struct {
 	app.Register
-	key, city, on, absent, lang, out string
-	pdf                              bool
+	key, city, on, absent, word, lang, out string
+	pdf, lastWord, commitments             bool
 
 	index     *index.Index
 	site      *web.Site
@@ -48,7 +49,7 @@ type dossier struct {
 func dossierCommand(a *app.App) *cobra.Command {
 	var d dossier
 	cmd := &cobra.Command{
-		Use:   "dossier CITY/SUBJECT | CITY --absent TERM",
+		Use:   "dossier CITY/SUBJECT | CITY (--absent TERM | --absent-word WORD | --commitments)",
 		Short: "Write what a city said, or had not said, as one file",
 		Long: `Writes one HTML file that tells in plain words what a record said on a day and
 what became of it. The file holds the receipts, root.json and a verifier, and
@@ -60,6 +61,15 @@ the search. It does not show that the city used none. If a system's text is
 erased or missing, the file says so and the exit code is 3. If the city had
 declared one, nothing is written and the exit code is 1.
 
+--absent-word does the same for any word or name, such as a vendor's, in all
+records. It finds whole words; a star at either end lets the word go on.
+Attachments and withheld values are not searched, and the file says so.
+
+--last-word also proves that the log has no later entry about the record.
+--commitments quotes all of a city's commitments, and proves that there are no
+others. Both put all of the log's entries into the file, and hold up to the time
+of its head. If a last entry is erased or void, the exit code is 3.
+
 A dossier can't obey a later erasure. A PDF holds only the words.` + app.AboutIndex,
 		Example: "  cityproof dossier nl-kanaalstad/dep/10 --on 2026-06-01 --pdf\n  cityproof dossier nl-kanaalstad --absent \"face recognition\" --on 2026-06-01",
 		Args:    cobra.ExactArgs(1),
@@ -67,6 +77,9 @@ A dossier can't obey a later erasure. A PDF holds only the words.` + app.AboutIn
 	d.SourceFlags(cmd)
 	cmd.Flags().StringVar(&d.on, "on", "", "the `day` (default: the record's first, or today)")
 	cmd.Flags().StringVar(&d.absent, "absent", "", "the `technology` that the city had not declared")
+	cmd.Flags().StringVar(&d.word, "absent-word", "", "the `word` or name that none of the city's records had")
+	cmd.Flags().BoolVar(&d.lastWord, "last-word", false, "also prove that the log has no later entry about the record")
+	cmd.Flags().BoolVar(&d.commitments, "commitments", false, "quote the city's commitments, and prove that these are all")
 	cmd.Flags().StringVar(&d.lang, "lang", "en", "`language`: "+strings.Join(words.Tags(), ", "))
 	cmd.Flags().StringVarP(&d.out, "out", "o", "", "new HTML `file` (default: dossier-CITY-….html)")
 	cmd.Flags().BoolVar(&d.pdf, "pdf", false, "also print it, with an installed Chromium")
@@ -79,7 +92,10 @@ A dossier can't obey a later erasure. A PDF holds only the words.` + app.AboutIn
 			if err := d.open(ctx, a, x, found); err != nil {
 				return err
 			}
-			if d.absent != "" {
+			if d.commitments {
+				return d.writeCommitments(ctx, a)
+			}
+			if d.absent != "" || d.word != "" {
 				return d.writeAbsence(ctx, a)
 			}
 			return d.writeRecord(ctx, a)
@@ -94,9 +110,7 @@ func (d *dossier) check(a *app.App, key string) error {
 	d.key, d.city = key, city
 	d.Narrow(city, local.Records)
 	d.Repeatable = true
-	if _, err := declaration.ParseSubject(subject); d.absent == "" && err != nil || d.absent != "" && subject != "" {
-		return app.Usage(fmt.Errorf("there is no dossier of %q", key), "name a record like nl-kanaalstad/dep/10, or a city with --absent; cityproof search finds records")
-	}
+	d.Keep = absence.MaxSize
 	today := a.Now().UTC().Format(time.DateOnly)
 	if _, err := time.Parse(time.DateOnly, d.on); d.on != "" && (err != nil || d.on > today) {
 		return app.Usage(fmt.Errorf("--on %q is not today or an earlier day", d.on), "write it like "+today)
@@ -104,14 +118,14 @@ func (d *dossier) check(a *app.App, key string) error {
 	if !slices.Contains(words.Tags(), d.lang) {
 		return app.Usage(fmt.Errorf("there is no language %q", d.lang), "they are "+strings.Join(words.Tags(), ", "))
 	}
-	if d.absent != "" {
-		t, err := absence.Resolve(d.absent)
-		if err != nil {
-			return app.Usage(err, "find its code with cityproof codes capability WORD, or cityproof codes tech WORD")
-		}
-		d.on, subject = cmp.Or(d.on, today), t.Code
+	topic, err := d.topic(subject)
+	if err != nil {
+		return err
 	}
-	name := strings.Join([]string{"dossier", city, strings.ReplaceAll(subject, "/", "-"), d.on}, "-")
+	if d.absent != "" || d.word != "" {
+		d.on = cmp.Or(d.on, today)
+	}
+	name := strings.Join([]string{"dossier", city, topic, d.on}, "-")
 	d.out = cmp.Or(d.out, strings.TrimSuffix(name, "-")+".html")
 	if !strings.HasSuffix(d.out, ".html") {
 		return app.Usage(fmt.Errorf("--out %q does not end in .html", d.out), "--pdf writes a PDF of the same name beside it")
@@ -120,6 +134,36 @@ func (d *dossier) check(a *app.App, key string) error {
 		return app.Usage(fmt.Errorf("%s already exists", d.out), "name a new file with --out: the old one may prove what the log no longer shows")
 	}
 	return nil
+}
+
+// topic checks that the arguments ask one question, and returns its part of the file's name.
+func (d *dossier) topic(subject string) (string, error) {
+	asked := slices.DeleteFunc([]bool{subject != "" || d.lastWord, d.absent != "", d.word != "", d.commitments}, func(set bool) bool { return !set })
+	const hint = "name a record like nl-kanaalstad/dep/10, or a city with one of --absent, --absent-word and --commitments; cityproof search finds records"
+	switch {
+	case len(asked) > 1:
+		return "", app.Usage(errors.New("a dossier answers one question"), hint)
+	case d.commitments && d.on != "":
+		return "", app.Usage(errors.New("--commitments is about the log as it is now"), "leave --on out")
+	case d.commitments:
+		return absence.Commitments, nil
+	case d.absent != "":
+		t, err := absence.Resolve(d.absent)
+		if err != nil {
+			return "", app.Usage(err, "find its code with cityproof codes capability WORD, or cityproof codes tech WORD; for a vendor or any other word, use --absent-word")
+		}
+		return strings.ReplaceAll(t.Code, "/", "-"), nil
+	case d.word != "":
+		if _, err := absence.WordFinder(d.word); err != nil {
+			return "", app.Usage(err, "give one word, or the part of a name that all its spellings share")
+		}
+		parts := strings.FieldsFunc(d.word, func(r rune) bool { return !unicode.In(r, unicode.L, unicode.M, unicode.N) })
+		return fmt.Sprintf("word-%.30s", strings.Join(parts, "-")), nil
+	}
+	if _, err := declaration.ParseSubject(subject); err != nil {
+		return "", app.Usage(fmt.Errorf("there is no dossier of %q", d.key), hint)
+	}
+	return strings.ReplaceAll(subject, "/", "-"), nil
 }
 
 // open finds the city's log, and checks that the index stands at its head.
@@ -166,8 +210,10 @@ func (d *dossier) writeRecord(ctx context.Context, a *app.App) error {
 		return err
 	case len(told.Sources) == 0:
 		return app.Unknown(fmt.Errorf("no text of %s can be read", d.key), "run cityproof audit")
+	case d.lastWord:
+		return d.writeWhole(ctx, a, told, absence.Records)
 	}
-	return d.write(ctx, a, told, nil)
+	return d.write(ctx, a, told, browser.Contents{})
 }
 
 // receipt returns a revision's verified receipt at the log's head, from any place that can prove it.
@@ -217,8 +263,8 @@ func (d *dossier) date(ctx context.Context, rec *index.Record) ([]byte, error) {
 	}
 }
 
-// write saves an account with the receipts of its sources. proof may be nil.
-func (d *dossier) write(ctx context.Context, a *app.App, told *web.Dossier, proof *absence.Proof) error {
+// write saves an account with the receipts of its sources, and the proof that contents may have.
+func (d *dossier) write(ctx context.Context, a *app.App, told *web.Dossier, contents browser.Contents) error {
 	formatKeys := d.log.Trust.Format
 	if d.alliance != nil {
 		formatKeys = d.alliance.Format
@@ -227,7 +273,7 @@ func (d *dossier) write(ctx context.Context, a *app.App, told *web.Dossier, proo
 	if err != nil {
 		return err
 	}
-	contents := browser.Contents{Keys: string(keys), Absence: proof}
+	contents.Keys = string(keys)
 	for _, rec := range told.Sources {
 		r, _, err := d.receipt(ctx, rec)
 		if err != nil {

@@ -34,7 +34,8 @@ func verifyCommand(a *app.App) *cobra.Command {
 it, and that the publisher's key was valid at the time. It works offline and
 trusts only the trust file or the alliance's root.json. It also checks the
 receipts inside an HTML file from "Save the proof" or cityproof dossier, and
-repeats the search of a dossier that shows an absence.
+repeats the search of a dossier that shows an absence, a last word, or all of a
+city's commitments.
 
 A bare proof (c2sp.org/tlog-proof) is checked together with the entry that it is
 about: --entry FILE, and --body FILE for what the entry commits to.`,
@@ -65,6 +66,8 @@ type verified struct {
 	Claims []receipt.Claim `json:"claims"`
 	// Absent is what a true proof of absence shows.
 	Absent string `json:"absent,omitempty"`
+	// LastWord is what a true proof of the last word, or of all commitments, shows.
+	LastWord string `json:"last_word,omitempty"`
 
 	City       string `json:"city,omitempty"`
 	Subject    string `json:"subject,omitempty"`
@@ -106,9 +109,12 @@ func runVerify(a *app.App, v *verifier, files []string) error {
 	worst := &verified{code: app.ExitTrue}
 	for i, r := range receipts {
 		var res *verified
-		if r.absence != nil {
+		switch {
+		case r.absence != nil:
 			res = v.checkAbsence(a, r)
-		} else {
+		case r.whole != nil:
+			res = v.checkWhole(a, r)
+		default:
 			res = checkReceipt(r, check, v.entry != "" && v.body == "")
 		}
 		all = append(all, res)
@@ -214,6 +220,9 @@ type toVerify struct {
 	enclosed bool           // in a web page
 	date     string         // a date proof, if the page has one
 	absence  *absence.Proof // if set, this is what to verify, and the receipt only gives the head
+
+	whole *absence.Whole // if set, this is what to verify, against shown
+	shown []*receipt.Receipt
 }
 
 // read reads the receipts in a file. An error means that it can't be read; what is wrong inside a receipt is part of
@@ -385,8 +394,8 @@ func printVerified(a *app.App, res *verified) {
 	}
 	name := term.Line(res.File)
 	switch {
-	case res.Absent != "":
-		a.Say("%s", a.Fit(fmt.Sprintf("TRUE: %s: %s", name, res.Absent)))
+	case res.Absent != "" || res.LastWord != "":
+		a.Say("%s", a.Fit(fmt.Sprintf("TRUE: %s: %s", name, res.Absent+res.LastWord)))
 	case res.code == app.ExitTrue:
 		a.Say("%s", a.Fit(fmt.Sprintf("TRUE: %s: %s of %s, revision %d, is entry %d of %s", name, res.Subject, res.City, res.Revision, res.Index, term.Line(res.Origin))))
 	case res.code == app.ExitFalse:

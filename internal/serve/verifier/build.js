@@ -36,7 +36,7 @@ if (process.argv[3] === "package") {
 // The proof line has a budget, and a site is either lone or in an alliance. So each kind gets a script without the statements
 // that have the other kind's label. Neither gets those labelled "brought", which are for files that a reader brings to the form.
 const shortened = { ...options, mangleProps: internal };
-await build({ ...shortened, entryPoints: ["src/start.ts", "src/form.ts", "src/save.ts"] });
+await build({ ...shortened, entryPoints: ["src/start.ts", "src/form.ts", "src/save.ts", "src/wholeline.ts"] });
 await build({ ...shortened, entryPoints: ["src/line.ts"], dropLabels: ["lone", "brought"] });
 // Terser's names and rewrites save a further 300 compressed bytes, without which the alliance's script is over its budget.
 const line = `${options.outdir}/line.js`;

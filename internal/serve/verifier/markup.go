@@ -36,7 +36,21 @@ type Entry struct {
 // takes an answer, and must include the record's data uses.
 func Line(p Page, entries []Entry) template.HTML {
 	v := newView(p)
-	var shown []map[string]any
+	v.Entry, v.Entries = &entries[0], formatEntries(entries)
+	return render("line", v)
+}
+
+// WholeLine returns the line that reads the whole log, and compares it with the revisions that a
+// page shows. about is that of an absence.Whole. The receipt of first gives the head. For
+// commitments, the script takes the rows of the table #commitments in place of shown.
+func WholeLine(p Page, about string, first Entry, shown []Entry) template.HTML {
+	v := newView(p)
+	v.About, v.Entry, v.Entries = about, &first, formatEntries(shown)
+	return render("whole", v)
+}
+
+func formatEntries(entries []Entry) string {
+	shown := []map[string]any{}
 	for i, e := range entries {
 		if slices.Index(entries, e) == i {
 			shown = append(shown, map[string]any{
@@ -45,8 +59,7 @@ func Line(p Page, entries []Entry) template.HTML {
 			})
 		}
 	}
-	v.Entry, v.Entries = &entries[0], string(must(json.Marshal(shown)))
-	return render("line", v)
+	return string(must(json.Marshal(shown)))
 }
 
 // Form returns the content of the verify page, with its heading. example may be nil.
@@ -74,6 +87,7 @@ type view struct {
 	Keys    string // "root" or "trust": the name of the file, and of the flag of cityproof verify
 	Entry   *Entry
 	Entries string // JSON
+	About   string // of a WholeLine
 }
 
 func newView(p Page) view {

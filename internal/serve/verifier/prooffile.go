@@ -24,6 +24,16 @@ type Contents struct {
 	Receipts []Enclosed `json:"receipts"`
 	// Absence belongs to the head of the first receipt. Only cityproof verify checks it.
 	Absence *absence.Proof `json:"absence,omitempty"`
+	// WordAbsence is such a proof about a word, which older programs would call forged.
+	WordAbsence *absence.Proof `json:"word_absence,omitempty"`
+	// Whole belongs to that head too. The script checks it as well.
+	Whole *absence.Whole `json:"whole,omitempty"`
+}
+
+// Guard stands among the receipts for a member of Contents that older programs skip. They take it
+// for a receipt of a later form and answer "could not tell", where they would have said "true".
+func Guard(member string) Enclosed {
+	return Enclosed{Name: member, Text: `{"needs_newer_cityproof":"` + member + `"}`}
 }
 
 // Enclosed is one receipt.
@@ -41,6 +51,12 @@ type Account struct {
 
 // ProofFile returns the standalone verifier with an account above it and the contents inside.
 func ProofFile(a Account, c Contents) ([]byte, error) {
+	if c.WordAbsence != nil {
+		c.Receipts = append(slices.Clip(c.Receipts), Guard("word_absence"))
+	}
+	if c.Whole != nil {
+		c.Receipts = append(slices.Clip(c.Receipts), Guard("whole"))
+	}
 	contents, err := json.Marshal(c) // It escapes "<", so no text can end the element.
 	return slices.Concat(renderStandalone(a), []byte(ContentsStart), contents, []byte("</script>\n")), err
 }

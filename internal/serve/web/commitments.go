@@ -3,6 +3,7 @@ package web
 import (
 	"context"
 	"fmt"
+	"html/template"
 	"slices"
 	"strings"
 	"time"
@@ -20,7 +21,8 @@ const wholeCommitments = 500
 type commitmentsPage struct {
 	Rows   []commitmentRow
 	Facets []facet
-	Whole  string // the city whose commitments of today are all in Rows, or ""
+	Whole  string        // the city whose commitments of today are all in Rows, or ""
+	Proof  template.HTML // with which a reader checks that
 }
 
 type commitmentRow struct {
@@ -57,6 +59,9 @@ func listCommitments(v *visit, ctx context.Context) (*page, error) {
 	data := commitmentsPage{Facets: v.facets(countCommitments(all), "state", "city")}
 	if city := onlyCity(v); city != "" && v.format == "" && v.AsOf == "" && len(all) <= wholeCommitments {
 		data.Whole, shown, l = city, all, &list{Total: len(all), From: 1, To: len(all)}
+		if data.Proof, err = v.commitmentsLine(ctx, city); err != nil {
+			return nil, err
+		}
 	}
 	l.columns, l.dated = commitment.Columns(), true
 	for _, c := range shown {

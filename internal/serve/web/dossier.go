@@ -27,6 +27,8 @@ type Dossier struct {
 	verifier.Account
 	// Sources are the revisions that the account quotes. All have their bodies.
 	Sources []*index.Record
+
+	data *dossier
 }
 
 // dossier is the data of templates/dossier.html.
@@ -41,6 +43,9 @@ type dossier struct {
 
 	Absence        *absence.Result
 	Mentions, Gaps []exhibit
+
+	Whole  *absence.LastWords
+	IsList bool // Since has all commitments
 
 	sources []*index.Record
 }
@@ -303,13 +308,19 @@ func (v *visit) exhibit(ctx context.Context, d *dossier, r *index.Record) (exhib
 func (s *Site) AbsenceDossier(ctx context.Context, lang string, r *absence.Result) (out *Dossier, err error) {
 	err = s.read(ctx, lang, "", func(v *visit) (err error) {
 		d, id, when := &dossier{Absence: r}, "dossier.absent.title", v.Date(r.Day)
+		sought := words.Own(r.Word, "")
+		if r.Word == "" {
+			sought = words.Plain(r.Term.Label(v.Tag()))
+		} else {
+			id = "whole.word.title"
+		}
 		if r.Hidden() {
-			id = "dossier.absent.title.hidden"
+			id += ".hidden"
 		}
 		if r.Until.Equal(r.Head.Time) {
 			when = v.Time(r.Until)
 		}
-		d.Title = v.Say(id, "city", v.cityName(r.Head.City), "term", v.Quote(words.Plain(r.Term.Label(v.Tag()))), "date", when)
+		d.Title = v.Say(id, "city", v.cityName(r.Head.City), "term", v.Quote(sought), "date", when)
 		v.warnOfCopies(d)
 		if d.Mentions, err = v.exhibits(ctx, d, r.Mentions); err != nil {
 			return err
@@ -359,10 +370,14 @@ func (v *visit) renderDossier(d *dossier, city string) (*Dossier, error) {
 	if m := d.Member; m.InDoubt || m.Left || m.Void > 0 || m.Unread() {
 		d.Caveats = append(d.Caveats, caveat{Text: v.Say("pages.pair", "name", v.Say("pages.log"), "value", v.logState(m))})
 	}
+	article, err := v.article(d)
+	return &Dossier{verifier.Account{Lang: v.Tag(), Title: strings.Map(Inert, d.Title.String()), Article: article}, d.sources, d}, err
+}
+
+func (v *visit) article(d *dossier) (template.HTML, error) {
 	var b strings.Builder
 	if err := templates()[v.Tag()]().ExecuteTemplate(&b, "dossier.html", frame{v, &page{Data: d}}); err != nil {
-		return nil, fmt.Errorf("rendering the dossier: %w", err)
+		return "", fmt.Errorf("rendering the dossier: %w", err)
 	}
-	article := template.HTML(strings.Map(Inert, anyLink.ReplaceAllString(b.String(), ""))) //nolint:gosec // html/template made it
-	return &Dossier{verifier.Account{Lang: v.Tag(), Title: strings.Map(Inert, d.Title.String()), Article: article}, d.sources}, nil
+	return template.HTML(strings.Map(Inert, anyLink.ReplaceAllString(b.String(), ""))), nil //nolint:gosec // html/template made it
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"html/template"
 	"slices"
 	"strings"
 
@@ -33,6 +34,7 @@ type recordPage struct {
 	Today     string          // the address of all its versions up to today
 	Sources   []*index.Record // the revisions that the page is made from, this one first
 
+	LastWord   template.HTML // empty for a revision that was replaced
 	Lineage    *lineage
 	Complaints complaintBox
 	HasSign    bool
@@ -187,6 +189,9 @@ func (v *visit) addToday(ctx context.Context, p *recordPage, r, newest *index.Re
 	}
 	p.HasSign = r == newest && v.whyNoSign(p.summary, gone) == nil
 	p.Sources = slices.Concat(p.Sources, p.uses, gone)
+	if r == newest {
+		p.LastWord = v.lastWordLine(p)
+	}
 	if r == newest && p.asksQuestions() {
 		p.Sources = append(p.Sources, assessments...)
 		if p.lacksUse(gone) {

@@ -198,6 +198,8 @@ type Tally struct {
 	Of int
 	// Final says that those who signed are a quorum.
 	Final bool
+	// NewestAt is the latest Unix time at or after which a quorum signed, or 0.
+	NewestAt uint64
 }
 
 // String says who signed, like "2 of 3 outside witnesses (a.example, b.example)".
@@ -216,13 +218,19 @@ func (p *Policy) Count(note []byte, log []*checkpoint.Verifier) (*Tally, error) 
 	if err != nil {
 		return nil, err
 	}
+	var since uint64
 	signed := func(w Witness) bool {
-		return slices.ContainsFunc(v.Cosignatures, func(s checkpoint.Signed) bool { return s.Key.Equal(w.Key.Key()) })
+		return slices.ContainsFunc(v.Cosignatures, func(s checkpoint.Signed) bool { return s.Key.Equal(w.Key.Key()) && s.Timestamp >= since })
 	}
 	t := &Tally{Head: v.Checkpoint, Of: len(p.Witnesses), Final: p.Met(signed)}
 	for _, w := range p.Witnesses {
 		if signed(w) {
 			t.Signed = append(t.Signed, w.Key.Key().Name)
+		}
+	}
+	for _, s := range v.Cosignatures {
+		if since = s.Timestamp; p.Met(signed) {
+			t.NewestAt = max(t.NewestAt, since)
 		}
 	}
 	return t, nil

@@ -21,7 +21,7 @@ export function el(name: string, ...children: Child[]): HTMLElement {
   return fill(element, ...children);
 }
 
-const locale = () => document.documentElement.lang.replace(/^en$/, "en-GB") + "-u-nu-latn";
+export const locale = () => document.documentElement.lang.replace(/^en$/, "en-GB") + "-u-nu-latn";
 
 export type Values = Record<string, Node | string | number | bigint | undefined>;
 

@@ -11,6 +11,8 @@ import { isRoot, maxFile, verifier } from "./receipt";
 import { type Checked, type Report, draw, stopped, tell, worst } from "./report";
 import { fallback, preload } from "./signature";
 import { lines, maxSaved, trim } from "./textfile";
+import { type LastWords, type Whole, isProven, verifyWhole } from "./whole";
+import { drawProgress, entryList, sentences, tellUnproven } from "./wholereport";
 
 // Chromium shares one storage among all local files, so any file that the reader has opened could confirm its own root.
 if (location.protocol === "file:") Object.defineProperty(window, "localStorage", { value: null });
@@ -45,7 +47,7 @@ async function startForm(form: HTMLElement): Promise<void> {
   let served: string | undefined;
   let brought: string | undefined;
   let enclosed: string | undefined; // in a proof file; whoever made that chose it, so any other comes first
-  let receipts: { name: string; file: Bytes; date?: string; absence?: boolean; packed?: boolean }[] = [];
+  let receipts: { name: string; file: Bytes; date?: string; absence?: boolean; whole?: Whole; packed?: boolean }[] = [];
   let dropped = false; // the receipts are not those of the file that this script is in
   let runs = 0;
   const own = document.querySelector("#proof-file");
@@ -62,6 +64,7 @@ async function startForm(form: HTMLElement): Promise<void> {
   async function check() {
     const run = ++runs;
     const report: Report = { receipts: [], about, again: check };
+    const logs: LastWords[] = [];
     draw(box, "checking", [el("h2", say("checking"))]);
     try {
       report.basis = await findBasis();
@@ -74,9 +77,13 @@ async function startForm(form: HTMLElement): Promise<void> {
       if (all.every((v) => v.answer === "true")) {
         if (new Set(all.map((v) => v.statement!.city)).size > 1) throw new Untold("cities"); // the answer names one
         if (all.some((v) => v.absence)) throw new Untold("absence"); // green would read as proof of it
+        for (const whole of new Set(all.map((v) => v.whole))) {
+          if (whole !== undefined && run === runs) logs.push(await verifyWhole(whole, all.filter((v) => v.whole === whole), drawProgress(box, "h2")));
+        }
+        report.isWhole = all.every((v) => v.whole && (v.whole.about === "records" || v.statement!.kind === "commitment"));
         // Other witnesses may have signed an old head, so a date that is not proved leaves its receipt true.
         for (const v of all) if (v.date && isRoot(by)) v.dated = await verifyDate(v, v.date, by).catch(() => undefined);
-        report.summary = summary(all, about);
+        report.summary = [...logs.flatMap((found) => [el("p", ...sentences(found, by)), entryList(found, about)]), ...summary(all, about, report.isWhole)];
         // The file names members' sites too, but a forger would name its own.
         if (isRoot(by) && !report.basis.confirmed) report.summary.unshift(el("p", say("alliance", { name: by.terms.name })));
         for (const v of all) v.facts = [...facts(v, all), ...read(v), ...dated(v)];
@@ -86,6 +93,8 @@ async function startForm(form: HTMLElement): Promise<void> {
       report.receipts = [stopped(e)];
     }
     if (run !== runs) return; // the reader has chosen another file since
+    const unproven = logs.find((found) => !isProven(found));
+    if (unproven && !report.basis!.conflict) return tellUnproven(box, "h2", unproven, about);
     tell(box, report);
     const named = report.receipts.length === 1 ? report.receipts[0] : worst(report.receipts);
     if (named?.name) box.querySelector("[role]")!.append(el("small", el("bdi", named.name)));
@@ -119,7 +128,8 @@ async function startForm(form: HTMLElement): Promise<void> {
   function open(html: string) {
     const contents = unpack(html);
     enclosed = contents.keys;
-    return contents.receipts.map(({ text, date }, i) => ({ name: `${i + 1}/${contents.receipts.length}`, file: new TextEncoder().encode(text), date, absence: !!contents.absence, packed: true }));
+    const absence = "absence" in contents || "word_absence" in contents;
+    return contents.receipts.map(({ text, date }, i) => ({ name: `${i + 1}/${contents.receipts.length}`, file: new TextEncoder().encode(text), date, absence, whole: contents.whole, packed: true }));
   }
 
   async function take(files: File[]) {

@@ -9,7 +9,7 @@ import { type Checked, type Report, draw, stopped, tell } from "./report";
 import { fallback } from "./signature";
 
 /** An Entry is a revision from which the page was made: verifier.Entry in Go. */
-interface Entry {
+export interface Entry {
   city: string;
   subject: string;
   revision: number;

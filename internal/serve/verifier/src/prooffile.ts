@@ -1,6 +1,7 @@
 // A proof file is verifier.html with receipts and a founding file inside. It checks itself when it is opened.
 
 import { Untold } from "./bytes";
+import type { Whole } from "./whole";
 
 /** Contents are the texts of the files. */
 export interface Contents {
@@ -9,6 +10,8 @@ export interface Contents {
   receipts: { name: string; text: string; date?: string }[];
   /** absence is in a dossier of what was not declared. Only the command can check it. */
   absence?: unknown;
+  word_absence?: unknown;
+  whole?: Whole;
 }
 
 const start = '<script type="application/json" id="proof-file">';
@@ -20,6 +23,9 @@ export const pack = (checker: string, contents: Contents) => `${checker}${start}
 export function unpack(html: string): Contents {
   try {
     const contents = JSON.parse(html.slice(html.lastIndexOf(start) + start.length).split("<")[0]) as Contents;
+    // These stop older checkers: see Guard in Go.
+    const guards = ["word_absence", "whole"].filter((member) => member in contents).map((member) => `{"needs_newer_cityproof":"${member}"}`);
+    contents.receipts = contents.receipts.filter((r) => !guards.includes(r.text));
     if ([contents.keys, ...contents.receipts.flatMap((r) => [r.name, r.text])].every((s) => typeof s === "string")) return contents;
   } catch {
     // It is some other web page.

@@ -31,6 +31,8 @@ export interface Report {
   /** save is the button that saves a proof file, and summary stands above the records. Both appear only if all holds. */
   save?: Node;
   summary?: Node[];
+  /** isWhole says that the log itself has shown the receipts to be the last word. */
+  isWhole?: boolean;
   again(): void;
 }
 
@@ -38,9 +40,9 @@ export interface Report {
 export const stopped = (e: unknown): Checked => ({ step: "file", held: [], ...failure(e) });
 
 /** oldAfter is the silence, in seconds, at which package logtime calls a log red. */
-const oldAfter = 24 * 3600;
+export const oldAfter = 24 * 3600;
 
-const fingerprint = (root: Root) => el("code.cp-fp", root.id.replace(/.{8}(?!$)/g, "$& "));
+export const fingerprint = (root: Root) => el("code.cp-fp", root.id.replace(/.{8}(?!$)/g, "$& "));
 const rootOf = ({ basis }: Report) => (basis && isRoot(basis.by) ? basis.by : undefined);
 const policyOf = ({ basis }: Report) => (basis && !isRoot(basis.by) ? basis.by.policy : undefined);
 
@@ -51,7 +53,7 @@ export function seenAt(v: Pick<Verdict, "head">): number {
 }
 const signedAt = (v: Verdict) => Number(v.head?.logTimes.find(Boolean));
 
-function stateOf(r: Report, v: Verdict): string {
+export function stateOf(r: Report, v: Verdict): string {
   if (r.basis?.conflict) return "changed";
   if (v.answer === "false") return "failed";
   if (v.answer === "untold") return /^(early|few|policy)$/.test(v.why!) ? "notfinal" : "unknown";
@@ -102,10 +104,12 @@ export function tell(box: HTMLElement, r: Report): void {
   brought: if (!r.shown) heading = el("h2", say(/proved|failed/.test(state) ? state + ".file" : title, values));
   const sentences = [heading, " ", say(state === "if" ? "if.condition" : reason, values), state === "if" && small(reason), signed && small("values"), holds && root && !!r.shown && small("dates"), ...(holds ? warnings(r, v, values) : [])];
   const records = holds ? [...(r.summary ?? []), ...r.receipts.map(record)] : [];
+  let limit = "limit";
+  brought: if (r.isWhole) limit = "whole.limit";
   // A forgery gets no ticks for the steps that it passed.
   const details = !/changed|failed/.test(state) && steps.some((s) => s === v.step) && [
     chain(v, values),
-    holds && small("limit"),
+    holds && small(limit),
     holds && root && small("rests"),
     holds && !!r.shown && small("same_server"),
     holds && saveButton(root ? "save_root" : "save_trust", root ? "root.json" : "trust.json", () => r.basis!.file),
@@ -130,7 +134,7 @@ function warnings(r: Report, v: Verdict, values: Values): Child[] {
   }).map(([id, applies]) => !!applies && el("small.cp-proof-warning", say("warning." + id, { ...values, date: day(last) })));
 }
 
-function actions(r: Report, state: string): Child[] {
+export function actions(r: Report, state: string): Child[] {
   const about = (anchor: string) => r.about && link("about." + anchor.replace("-", "_"), `${r.about}#${anchor}`);
   const keep = (id: string, confirmed: boolean) => button(id, () => (remember(r.basis!.file, confirmed), r.again()));
   switch (state) {

@@ -1,7 +1,5 @@
 // The only script that a record's page loads before the reader asks for a proof.
 
-const element = document.querySelector<HTMLElement>("[data-checker]")!;
-const { checker, messages } = element.dataset as Record<string, string>;
 let failures = 0;
 
 /** load imports a module. A browser remembers a failed import, so each new try has its own address. */
@@ -12,7 +10,8 @@ function load(url: string) {
   });
 }
 
-async function start() {
+async function start(element: HTMLElement) {
+  const { checker, messages } = element.dataset as Record<string, string>;
   try {
     const [module, texts] = await Promise.all([load(checker), fetch(messages).then((r) => r.json())]);
     await (module as typeof import("./line")).run(element, texts, (name) => load(`./${name}.js`));
@@ -23,7 +22,9 @@ async function start() {
   }
 }
 
-if (element.dataset.entries) element.querySelector("button")!.onclick = start;
-else start();
+for (const element of document.querySelectorAll<HTMLElement>("[data-checker]")) {
+  if (element.dataset.state) element.querySelector("button")!.onclick = () => start(element);
+  else start(element);
+}
 
 export {};

@@ -81,7 +81,7 @@ export async function violations(page, rules, within = "html") {
 
 /** outcome waits for the end of a check, and returns its state and words. */
 export async function outcome(page) {
-  const box = page.locator("[data-state]:not([data-state=unchecked], [data-state=checking])");
+  const box = page.locator("[data-state]:not(tr, [data-state=unchecked], [data-state=checking])");
   return box.evaluate((e) => `${e.dataset.state}: ${e.textContent.replace(/\s+/g, " ").trim()}`);
 }
 

@@ -1,0 +1,148 @@
+package absence
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/entry"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
+)
+
+// What a Whole can be about.
+const (
+	Records     = "records"     // those of the receipts, and the data uses that the first one names
+	Commitments = "commitments" // all of the log
+)
+
+// Whole proves that some receipts are the last entries about their records. It holds all entries
+// under the head of the first receipt, without bodies. src/whole.ts in package verifier is a port.
+type Whole struct {
+	About   string   `json:"about"`
+	Entries [][]byte `json:"entries"`
+	// Admitted are the indexes of later entries that have no receipt, being erased or void.
+	Admitted []uint64 `json:"admitted,omitempty"`
+}
+
+// UnmarshalJSON takes names only in their own case, as browsers do.
+func (w *Whole) UnmarshalJSON(b []byte) error {
+	members := map[string]json.RawMessage{"admitted": []byte("[]")}
+	if err := json.Unmarshal(b, &members); err != nil {
+		return err
+	}
+	return cmp.Or(json.Unmarshal(members["about"], &w.About), json.Unmarshal(members["entries"], &w.Entries), json.Unmarshal(members["admitted"], &w.Admitted))
+}
+
+// LastWords is what the entries of a Whole show. It is proven if LeftOut and Open are empty.
+type LastWords struct {
+	Head  *Head
+	About string
+
+	Last    []Entry // the last receipt of each record
+	LeftOut []Entry // entries after these, or about other commitments; they may be void
+	Open    []Entry // such entries that the proof admits, and entries that can't be read
+}
+
+// CollectWhole reads all entries under the head.
+func (h *Head) CollectWhole(ctx context.Context, log tile.Log, about string) (*Whole, error) {
+	w, size := &Whole{About: about}, 0
+	for e, err := range tile.NewTree(log, h.Size, h.Root).Entries(ctx, 0) {
+		if err != nil {
+			return nil, err
+		}
+		if size += len(e.Bytes); size > MaxSize {
+			return nil, ErrTooLarge
+		}
+		w.Entries = append(w.Entries, e.Bytes)
+	}
+	return w, nil
+}
+
+// VerifyWhole checks that w is the whole log, and compares it with receipts that the caller has
+// verified. An error means that w is no such proof.
+func (h *Head) VerifyWhole(w *Whole, receipts []*receipt.Receipt) (*LastWords, error) {
+	if w.About != Records && w.About != Commitments {
+		return nil, fmt.Errorf("there is no proof about %.40q", w.About)
+	}
+	var tree proof.Range
+	for _, e := range w.Entries {
+		tree.Append(proof.LeafHash(e))
+	}
+	if tree.Size() != h.Size || tree.Root() != h.Root {
+		return nil, errors.New("the entries are not those of the signed log")
+	}
+	shown, err := w.shownBy(receipts)
+	if err != nil {
+		return nil, err
+	}
+	out, admitted := &LastWords{Head: h, About: w.About}, slices.Sorted(slices.Values(w.Admitted))
+	for i := range h.Size {
+		s, err := statementIn(w.Entries[i])
+		if err != nil {
+			out.Open = append(out.Open, Entry{Index: i})
+		}
+		if s == nil {
+			continue
+		}
+		end, asked := shown[s.Subject.String()]
+		if w.About == Commitments {
+			asked = s.Subject.Kind == declaration.Commitment
+		}
+		switch _, isAdmitted := slices.BinarySearch(admitted, i); {
+		case !asked || i+1 < end:
+		case i+1 == end:
+			out.Last = append(out.Last, Entry{i, s})
+		case isAdmitted:
+			out.Open = append(out.Open, Entry{i, s})
+		default:
+			out.LeftOut = append(out.LeftOut, Entry{i, s})
+		}
+	}
+	return out, nil
+}
+
+// shownBy returns, for each of the Records, the index after its last receipt, or 0 if it has none.
+func (w *Whole) shownBy(receipts []*receipt.Receipt) (map[string]uint64, error) {
+	shown := map[string]uint64{}
+	body, err := declaration.PeekBody(receipts[0].Body)
+	if err != nil {
+		return nil, err
+	}
+	for _, use := range declaration.DataUses(body) {
+		shown[use] = 0
+	}
+	for _, r := range receipts {
+		signed, err := declaration.ParseSigned(r.Statement)
+		i := r.Proof.Index
+		if err != nil || i >= uint64(len(w.Entries)) || !bytes.Equal(w.Entries[i], r.Statement) {
+			return nil, fmt.Errorf("the receipt of entry %d is not of these entries", i)
+		}
+		subject := signed.Statement.Subject.String()
+		shown[subject] = max(shown[subject], i+1)
+	}
+	return shown, nil
+}
+
+// statementIn returns nil for an entry of a kind that is about no record, such as an anchor.
+func statementIn(b []byte) (*declaration.Statement, error) {
+	if !bytes.HasPrefix(b, []byte("{")) {
+		return nil, nil
+	}
+	signed, err := declaration.ParseSigned(b)
+	if err == nil {
+		return signed.Statement, nil
+	}
+	other, ok := errors.AsType[*declaration.PayloadTypeError](err)
+	if ok && (other.PayloadType == act.PayloadType || other.PayloadType == entry.FormerEvidenceType) {
+		return nil, nil
+	}
+	return nil, err
+}

@@ -1,0 +1,99 @@
+package absence
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"google.golang.org/protobuf/reflect/protopath"
+	"google.golang.org/protobuf/reflect/protorange"
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/vocabulary"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// MaxWord is the most characters of a word or a name.
+const MaxWord = 200
+
+// WordFinder returns the finder of a word or a name, or says why its absence would mean nothing.
+func WordFinder(word string) (*vocabulary.Finder, error) {
+	// A reader would not see that these were searched for too.
+	unseen := func(r rune) bool {
+		return unicode.In(r, unicode.Cc, unicode.Bidi_Control) || strings.ContainsRune("\"“”\ufffd", r)
+	}
+	if utf8.RuneCountInString(word) > MaxWord || strings.ContainsFunc(word, unseen) {
+		return nil, fmt.Errorf("%.60q has quotation marks, control characters or more than %d characters", word, MaxWord)
+	}
+	return vocabulary.NewFinder(word)
+}
+
+// ask sets what a search looks for.
+func (r *Result) ask(p *Proof) (err error) {
+	if p.Word != "" && p.Term == "" {
+		r.Word = p.Word
+		if r.name, err = WordFinder(p.Word); err == nil {
+			// What can't be searched for without its punctuation has no similar spellings.
+			r.similar, _ = vocabulary.NewFinder(bare(p.Word)+"*", "*"+bare(p.Word))
+		}
+		return err
+	}
+	if r.Term, err = Resolve(p.Term); err != nil {
+		return err
+	}
+	var names []string
+	for _, lang := range words.Tags() {
+		name, _, _ := strings.Cut(r.Term.Label(lang), " (") // as in "Drone (unmanned aircraft)"
+		name, _, _ = strings.Cut(name, "（")                 // the bracket of Chinese and Japanese
+		const distinctive = 8                               // So many letters begin no other word by chance.
+		if utf8.RuneCountInString(name) >= distinctive {
+			names = append(names, name+"*")
+		}
+		names = append(names, name, name+"s", "ال"+name) // also as a plural, and with the Arabic article
+	}
+	r.name, _ = vocabulary.NewFinder(names...) // A label that is a whole sentence is no name.
+	return nil
+}
+
+// bare drops what differs between spellings of one name, such as "Groß, B.V." and "GROSS BV".
+func bare(text string) string {
+	return strings.Map(func(r rune) rune {
+		switch {
+		case r == '.':
+			return -1
+		case unicode.IsPunct(r) || unicode.IsSymbol(r):
+			return ' '
+		}
+		return unicode.ToUpper(r)
+	}, strings.ReplaceAll(text, "ß", "ss"))
+}
+
+// resembles reports whether a text has the word in a compound or with other punctuation.
+func (r *Result) resembles(text string) bool { return r.similar.In(bare(text)) }
+
+// textsOf returns every text in a body, with names, addresses and codes, and the labels by which
+// pages show its terms. Hashes, salts and the names of fields are not what a city says.
+func textsOf(body *declarationv1.Body) (texts, labels []string) {
+	technical := []protoreflect.Name{"lang", "language", "field_path", "media_type"}
+	_ = protorange.Range(body.ProtoReflect(), func(path protopath.Values) error { // It has no error of its own.
+		last := path.Index(-1)
+		switch value := last.Value.Interface().(type) {
+		case string:
+			if field := last.Step.FieldDescriptor(); field == nil || !slices.Contains(technical, field.Name()) {
+				texts = append(texts, value)
+			}
+		case protoreflect.Message:
+			code, _ := value.Interface().(*declarationv1.Term)
+			if term, ok := vocabulary.Lookup(schemeOf(code), code.GetCode()); ok {
+				for _, lang := range words.Tags() {
+					labels = append(labels, term.Label(lang))
+				}
+			}
+		}
+		return nil
+	})
+	return texts, labels
+}

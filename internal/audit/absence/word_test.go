@@ -1,0 +1,53 @@
+package absence_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+)
+
+func TestWhatASearchFinds(t *testing.T) {
+	named := func(name string) string { return fmt.Sprintf(`deployment {name {texts {lang: "en" value: %q}}}`, name) }
+	const drone = "unmanned_aircraft_system"
+	for _, c := range []struct {
+		term, word, body            string
+		declared, mentions, partial int
+	}{
+		{drone, "", named("Empadronamiento"), 0, 0, 0},
+		{drone, "", `nonce: "\x76\xba\x27" deployment {}`, 0, 0, 0}, // "dron" in base64
+		{drone, "", named("The drone club"), 0, 1, 0},
+		{"", "dron", named("Empadronamiento"), 0, 0, 0},
+		{"", "texts", named("Lamps"), 0, 0, 0},
+		{"", "en", named("Lamps"), 0, 0, 0},
+		{"", "acme", `deployment {parties {name: "Ácme Ltd"}}`, 1, 0, 0},
+		{"", "acme", `reason {texts {value: "No\nAcme"}} deployment {}`, 1, 0, 0},
+		{"", "acme", named("Acmesoftware"), 0, 1, 0},
+		{"", "Gross BV", named("Groß, B.V."), 0, 1, 0},
+		{"", "drone", `deployment {tech {scheme: SCHEME_DTPR_DEVICE_TECH code: "` + drone + `"}}`, 0, 1, 0},
+		{"", "acme", `attachments {title: "Contract"} deployment {}`, 0, 0, 1},
+		{drone, "", `withheld {field_path: "deployment.sites"} deployment {}`, 0, 0, 1},
+	} {
+		w := newWorld(t)
+		w.say("dep/2", c.body, w.Now)
+		h, p := w.collect(w.Now)
+		p.Term, p.Word = c.term, c.word
+		r, err := h.Verify(p)
+		if w.must(err); len(r.Declared) != c.declared || len(r.Mentions) != c.mentions || len(r.Partial) != c.partial || r.Hidden() {
+			t.Errorf("Verify() = %+v, want %+v", r, c)
+		}
+	}
+}
+
+func TestI10AnyRecordMayHideAWord(t *testing.T) {
+	w := newWorld(t)
+	w.say("com/2", `commitment {text {texts {value: "Acme"}}}`, w.Now.Add(48*time.Hour))
+	h, p := w.collect(w.Now)
+	p.Term, p.Word = "", "Acme"
+	if r, err := h.Verify(p); err != nil || len(r.Later) != 1 {
+		t.Errorf("with a postdated commitment, Verify() = %+v, %v, want it named", r, err)
+	}
+	p.Word, p.Bodies[1] = "Other", nil
+	if r, err := h.Verify(p); err != nil || !r.Hidden() {
+		t.Errorf("without a commitment's body, Verify() = %+v, %v, want no proof", r, err)
+	}
+}

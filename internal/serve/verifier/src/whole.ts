@@ -1,0 +1,132 @@
+// Reads a whole log, to show that some revisions are its last word. whole.go in package audit/absence is the reference.
+
+import { type Bytes, Wrong, between, hex, need, needSame, sha256, text, unbase64 } from "./bytes";
+import type { Head } from "./checkpoint";
+import { type Statement, parseEnvelope, parseStatement, statementType } from "./declaration";
+import { type Verdict, isRoot } from "./receipt";
+import type { Root } from "./root";
+import type { Trust } from "./trust";
+
+export const bundleWidth = 256;
+
+/** Whole is the log in a dossier. Its entries are in base64. */
+export interface Whole {
+  about: string;
+  entries: string[];
+  admitted?: number[];
+}
+
+/** A Claim says that the shown revisions are the last of their records, or of all commitments. */
+export interface Claim {
+  about: string;
+  /** first is a true verdict, which gives the head. */
+  first: Verdict;
+  shown: { index: number; subject: string; fits(s: Statement, leaf: string): boolean }[];
+  admitted?: number[];
+}
+
+/** A Logged entry has no statement if it can't be read. */
+export interface Logged {
+  index: number;
+  statement?: Statement;
+}
+
+/** LastWords is what the entries show. */
+export interface LastWords {
+  claim: Claim;
+  last: Logged[];
+  leftOut: Logged[];
+  open: Logged[];
+  /** wrong says that the entries are not those of the head, or that a shown revision is not among them. */
+  wrong?: boolean;
+}
+
+export type Progress = (done: number, size: number) => void;
+
+export const isProven = (found: LastWords) => !found.wrong && !found.leftOut.length && !found.open.length;
+
+/** verifyWhole checks the log in a dossier against the true verdicts of its receipts. */
+export function verifyWhole(whole: Whole, receipts: Verdict[], progress: Progress): Promise<LastWords> {
+  const [first] = receipts;
+  const shown: Claim["shown"] = receipts.map((v) => ({ index: Number(v.index), subject: v.statement!.subject, fits: (_, leaf) => leaf === v.leaf }));
+  async function bundle(n: number) {
+    need(Array.isArray(whole.entries) && BigInt(whole.entries.length) === first.head!.size);
+    await new Promise((resolve) => setTimeout(resolve)); // lets the browser draw the progress
+    return whole.entries.slice(n * bundleWidth, (n + 1) * bundleWidth).map((e) => unbase64(e));
+  }
+  return readLog({ about: whole?.about, admitted: whole?.admitted, first, shown }, bundle, progress);
+}
+
+type Bundles = (n: number, width: number) => Promise<Bytes[]>;
+
+/** readLog holds one bundle of entries at a time. It throws only if it could not tell. */
+export async function readLog(claim: Claim, bundles: Bundles, progress: Progress): Promise<LastWords> {
+  const found: LastWords = { claim, last: [], leftOut: [], open: [] };
+  const head = claim.first.head!;
+  const size = Number(head.size);
+  try {
+    need(["records", "commitments"].includes(claim.about) && claim.shown.every((e) => between(0, e.index, size - 1)));
+    const sort = sorter(found);
+    const roots = [];
+    for (let start = 0; start < size; start += bundleWidth) {
+      progress(start, size);
+      const entries = await bundles(start / bundleWidth, Math.min(bundleWidth, size - start));
+      const leaves = await Promise.all(entries.map((e) => sha256(0, e)));
+      entries.forEach((e, i) => sort(start + i, e, leaves[i]));
+      roots.push(await rootOf(leaves));
+    }
+    needSame(hex(head.root), hex(await rootOf(roots)));
+    return found;
+  } catch (e) {
+    if (!(e instanceof Wrong)) throw e;
+    return { claim, last: [], leftOut: [], open: [], wrong: true };
+  }
+}
+
+/** sorter returns a function that puts an entry into the list where it belongs, if any. */
+function sorter({ claim, last, leftOut, open }: LastWords) {
+  const { about, first, shown, admitted = [] } = claim;
+  need(Array.isArray(admitted) && admitted.every((index) => between(0, index, Infinity)));
+  const { deployment, service } = first.body;
+  const uses: string[] = (deployment ?? service)?.data_uses ?? [];
+  const newest = new Map(uses.map((use) => [use, -1]));
+  for (const e of shown) newest.set(e.subject, Math.max(e.index, newest.get(e.subject) ?? -1));
+  return (index: number, entry: Bytes, leaf: Bytes) => {
+    const statement = statementIn(entry);
+    for (const e of shown) if (e.index === index) need(statement && statement.subject === e.subject && e.fits(statement, hex(leaf)));
+    if (statement === undefined) open.push({ index });
+    if (!statement || !(about === "commitments" ? statement.kind === "commitment" : newest.has(statement.subject))) return;
+    const end = newest.get(statement.subject) ?? -1;
+    if (index === end) last.push({ index, statement });
+    if (index > end) (admitted.includes(index) ? open : leftOut).push({ index, statement });
+  };
+}
+
+/** formerTypes are the payloads that alliances of the first release put into cities' logs. */
+const formerTypes = ["application/vnd.cityproof.act.v1+json", "application/vnd.cityproof.evidence.v1+json"];
+
+/** statementIn returns null for a kind of entry that is about no record, and undefined for one that can't be read. */
+function statementIn(entry: Bytes): Statement | null | undefined {
+  if (entry[0] !== "{".charCodeAt(0)) return null;
+  try {
+    const { type, payload } = parseEnvelope(text(entry));
+    if (formerTypes.includes(type)) return null;
+    if (type === statementType) return parseStatement(payload);
+  } catch (e) {
+    if (!(e instanceof Wrong)) throw e;
+  }
+}
+
+/** rootOf hashes one level of a tree up to its root (RFC 9162, section 2.1.1). */
+async function rootOf(level: Bytes[]): Promise<Bytes> {
+  if (level.length <= 1) return level[0];
+  const above = [];
+  for (let i = 0; i < level.length; i += 2) above.push(level[i + 1] ? sha256(1, level[i], level[i + 1]) : level[i]);
+  return rootOf(await Promise.all(above));
+}
+
+/** witnessedAt is the latest Unix time at or after which a quorum signed, or 0. Fewer could make an old head look new. */
+export function witnessedAt({ witnessTimes }: Head, by: Root | Trust): number {
+  const isQuorum = (times: bigint[]) => (isRoot(by) ? times.filter(Boolean).length >= by.quorum : by.policy?.met(times));
+  return Math.max(0, ...witnessTimes.filter((since) => isQuorum(witnessTimes.map((t) => (t >= since ? t : 0n)))).map(Number));
+}

@@ -1,0 +1,64 @@
+// Tries "its last word" and "that is all" on honest and lying sites, and on dossiers that Go has judged.
+
+import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { choose, input, open, outcome, overflow, press, violations } from "./browser.js";
+
+const record = `/en/records/${input.city}/dep/1`;
+const list = `/en/commitments?city=${input.city}`;
+const lastBundle = /entries\/001/;
+
+async function read(page, url) {
+  if (url) await page.goto(url);
+  await press(page, "Read the whole log");
+  return outcome(page);
+}
+
+for (const [kind, { honest, liar, now }] of Object.entries(input.sites)) {
+  test(`${kind}: a site that hides an amendment or a commitment is caught`, async (t) => {
+    const page = await open(t, { viewport: { width: 360, height: 800 } });
+    await page.clock.setFixedTime(now);
+    const holds = kind === "lone" ? "^alone: .*as the city signed it on" : "^if: .*as witnesses saw it on";
+    assert.match(await read(page, honest + record), RegExp(holds + ".*UTC.*dep/1, version 1.*use/1, version 2"));
+    assert.deepEqual([...(await page.evaluate(overflow)), ...(await violations(page, undefined, "#whole"))], []);
+    assert.match(await read(page, liar + record), /^failed: .*left out.*use\/1, version 2, entry 260/);
+    assert.match(await read(page, honest + list), RegExp(holds + ".*com/1.*com/2"));
+    assert.match(await read(page, liar + list), /^failed: .*left out.*com\/2, version 1, entry 261/);
+  });
+}
+
+test("an old head, changed entries and a failing network prove nothing", async (t) => {
+  const { honest, liar, now } = input.sites.alliance;
+  const page = await open(t);
+  await page.clock.setFixedTime(now + 25 * 3600e3);
+  assert.match(await read(page, honest + record), /^unknown: .*Newer changes may be missing/);
+  for (const [change, want] of [
+    [(bundle) => Buffer.from(bundle.toString("latin1").replaceAll('{"payload"', ' "payload"'), "latin1"), /^failed: .*not those of the log/],
+    [(bundle) => bundle.subarray(0, -1), /^unknown: .*did not arrive/],
+  ]) {
+    await page.route(lastBundle, async (r) => r.fulfill({ body: change(Buffer.from(await (await fetch(r.request().url())).arrayBuffer())) }));
+    assert.match(await read(page, liar + record), want);
+  }
+  await page.route(lastBundle, () => {});
+  await press(page, "Try again");
+  await page.getByText("Entries read: 256 of 262").waitFor();
+  await press(page, "Stop");
+  assert.match(await outcome(page), /^unknown: /);
+});
+
+test("the script finds in a dossier what Go finds", async (t) => {
+  const page = await open(t, { offline: true });
+  for (const [i, { Name, File, Answer, Time }] of input.dossiers.entries()) {
+    const path = join(input.dir, `${i}.html`);
+    writeFileSync(path, File);
+    // The first three have different keys, and check themselves. The others are dropped on the third.
+    const said = i < 3 ? await page.goto(pathToFileURL(path).href).then(() => outcome(page)) : await choose(page, path);
+    const verdict = { if: "true", alone: "true", failed: "false", unknown: "untold" }[said.split(":")[0]];
+    const named = (await page.locator(".cp-proof-entries li").allTextContents()).map((item) => /entry (\d+)/i.exec(item)[1]);
+    assert.equal([verdict, ...named].join(" "), Answer, `${Name}: ${said}`);
+    if (verdict === "true") assert.ok(said.includes(`${Time} UTC`), `${Name} is of ${Time}: ${said}`);
+  }
+});

@@ -95,7 +95,7 @@ func (l *served) serveTile(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-// serveBodies serves all bodies of an entry bundle at once, for mirrors.
+// serveBodies serves all bodies of an entry bundle at once, for mirrors and auditors.
 func (l *served) serveBodies(w http.ResponseWriter, r *http.Request) error {
 	id, err := l.tileAt("tile/entries/" + r.PathValue("path"))
 	if err != nil {
@@ -105,13 +105,14 @@ func (l *served) serveBodies(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	write(w, octets, fresh, entry.Bundled(entries, func(f entry.File) []byte {
+	bundle := entry.Bundled(entries, func(f entry.File) []byte {
 		body, err := l.Body(f.Sum)
 		if err != nil {
 			return nil // The reader then asks for it by hash, and learns why it is missing.
 		}
 		return body
-	}))
+	})
+	write(w, octets, fresh, compress(w, r, bundle))
 	return nil
 }
 

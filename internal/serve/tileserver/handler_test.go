@@ -122,6 +122,10 @@ func TestStaticFilesOfALog(t *testing.T) {
 	if entries, err := tile.ParseBundle(bundle, 1); err != nil || !bytes.Equal(entries[0], sub.Envelope) {
 		t.Errorf("bundle: %v", err)
 	}
+	packed := s.get("bodies/bundle/000.p/1", "gzip").Body
+	if bodies := must[[]byte](t)(io.ReadAll(must[*gzip.Reader](t)(gzip.NewReader(packed)))); !bytes.Contains(bodies, sub.Body) {
+		t.Errorf("the bundle of bodies is %q, want %q in it", bodies, sub.Body)
+	}
 	for header, want := range map[string]string{
 		"X-Content-Type-Options": "nosniff", "Vary": "Accept-Encoding",
 		"Cache-Control": "public, max-age=31536000, immutable",

@@ -1,4 +1,4 @@
-package node
+package notify
 
 import (
 	"bytes"
@@ -8,14 +8,14 @@ import (
 	"mime"
 	"mime/quotedprintable"
 	"net"
+	"net/http"
+	"net/http/httptest"
 	"net/mail"
 	"net/textproto"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
-
-	"github.com/cityproof/cityproof/internal/node/config"
 )
 
 // mailServer serves one connection on a port of its own, and returns its address.
@@ -41,7 +41,7 @@ func mailServer(t *testing.T, serve func(*textproto.Conn)) string {
 
 func TestMailReachesEveryKindOfAddress(t *testing.T) {
 	const subject, text = "Cityproof: two roots in 부산\r\nBcc: x", "The proof is 3fa9…\n.\nCheck it.\n"
-	for name, cfg := range map[string]config.Mail{
+	for name, cfg := range map[string]Mail{
 		"with domains":             {From: "node@city.example", To: []string{"it@city.example", "duty@city.example"}},
 		"a local user from nobody": {To: []string{"root"}},
 	} {
@@ -70,7 +70,7 @@ func TestMailReachesEveryKindOfAddress(t *testing.T) {
 					}
 				}
 			})
-			if err := sendMail(t.Context(), cfg, subject, text); err != nil {
+			if err := cfg.Send(t.Context(), "", subject, text); err != nil {
 				t.Fatal(err)
 			}
 			got := <-done
@@ -106,8 +106,24 @@ func TestMailGivesUpOnASilentServer(t *testing.T) {
 		cancel()            // The time is up while the sender waits for an answer.
 		_, _ = c.ReadLine() // This returns when the sender hangs up.
 	})
-	err := sendMail(ctx, config.Mail{Server: server, To: []string{"root"}}, "subject", "text")
+	err := Mail{Server: server, To: []string{"root"}}.Send(ctx, "", "subject", "text")
 	if !errors.Is(err, context.Canceled) {
-		t.Errorf("sendMail() = %v, want that its time was up", err)
+		t.Errorf("Send() = %v, want that its time was up", err)
+	}
+}
+
+func TestPostFailsUnlessTheMessageArrives(t *testing.T) {
+	mux := http.NewServeMux()
+	mux.HandleFunc("/ok", func(http.ResponseWriter, *http.Request) {})
+	mux.Handle("/login", http.RedirectHandler("/ok", http.StatusFound))
+	mux.Handle("/moved", http.RedirectHandler("/ok", http.StatusPermanentRedirect))
+	mux.HandleFunc("/broken", func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) })
+	server := httptest.NewServer(mux)
+	defer server.Close()
+	for path, arrives := range map[string]bool{"/ok": true, "/moved": true, "/login": false, "/none": false, "/broken": false} {
+		err := Post(t.Context(), server.URL+path+"?secret", "text")
+		if (err == nil) != arrives || err != nil && strings.Contains(err.Error(), "secret") {
+			t.Errorf("Post(%s) = %v, want arrived: %v, and no address", path, err, arrives)
+		}
 	}
 }

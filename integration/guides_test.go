@@ -29,14 +29,15 @@ import (
 // notRun is how many blocks of each guide are marked "not run". Raise a number only if a test on
 // one machine can't run the new block.
 var notRun = map[string]int{
-	"README.md":         2,
-	"docs/hosting.md":   4,
-	"docs/keys.md":      1,
-	"docs/observing.md": 4,
-	"docs/runbook.md":   1,
-	"docs/running.md":   5,
-	"docs/trillian.md":  2,
-	"docs/witnesses.md": 1,
+	"README.md":          2,
+	"docs/hosting.md":    4,
+	"docs/keys.md":       1,
+	"docs/monitoring.md": 5,
+	"docs/observing.md":  4,
+	"docs/runbook.md":    1,
+	"docs/running.md":    5,
+	"docs/trillian.md":   2,
+	"docs/witnesses.md":  1,
 }
 
 // typedGuides lists the guides whose blocks are run. The guides of one group build on each other.

@@ -19,6 +19,10 @@ import (
 type Live struct {
 	past history
 	head *signedHead // the largest that was shown; nil before the first
+
+	keeps      bool   // Resume has made it
+	statements []byte // as in Position
+	replayed   bool   // past has the chains of those statements
 }
 
 // NewLive begins with the empty log.
@@ -41,6 +45,7 @@ func (e *TwoHistoriesError) Error() string { return "the log's keys signed two h
 // Update checks a final head, reads a member's log from src, and calls each for every new entry. It reads up to the largest head
 // that any source has shown, so a source can't hide entries by showing their head and withholding them. After an error, the next
 // call resumes after the last entry. It returns *NotFinalError, *TwoHistoriesError, *client.DamagedError, or an error from src.
+// After Resume, each also gets the entries of Replay, before the first new statement.
 func (l *Live) Update(ctx context.Context, r *roster.Roster, m *roster.Member, src *client.LogReader, note []byte, each func(Entry)) error {
 	head, err := l.compare(ctx, r, m, src, note)
 	if err != nil {
@@ -55,6 +60,11 @@ func (l *Live) Update(ctx context.Context, r *roster.Roster, m *roster.Member, s
 
 // advance takes the entries up to the largest head, which continues all that came before.
 func (l *Live) advance(ctx context.Context, opts Options, src *client.LogReader, head *signedHead, each func(Entry)) error {
+	if l.head == nil {
+		if err := l.VerifyPrefixOf(ctx, src, head.Checkpoint); err != nil {
+			return err
+		}
+	}
 	if l.head == nil || head.Size >= l.head.Size {
 		l.head = head
 	}
@@ -67,6 +77,9 @@ func (l *Live) advance(ctx context.Context, opts Options, src *client.LogReader,
 			return err
 		}
 		it := a.checkEntry(e.Index, e.Leaf, e.Bytes)
+		if err := l.keep(&it, each); err != nil {
+			return err
+		}
 		each(l.past.take(&it))
 	}
 	return nil

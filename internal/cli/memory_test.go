@@ -153,7 +153,7 @@ func TestT15AllReadersAgreeAboutALogThatChanged(t *testing.T) {
 		{"cut by the holders", edits{putBack(3, 0), moveOn(true)}, false, 0, "dropped 1 of"},
 		{"a settled fork", edits{putBack(2, 3), moveOn(true)}, false, 0, "another history"},
 		{"the registry has gone back", edits{registryBack}, false, 3, "went back"},
-		{"the registry has forked", edits{registryBack, moveOn(true)}, false, 1, "two histories"},
+		{"the registry has forked", edits{registryBack, moveOn(true)}, false, 1, "signed two "},
 		{"damaged heads", edits{damage}, true, 3, "is damaged"},
 	} {
 		for name, lone := range map[string]bool{"in an alliance": false, "alone": true} {
@@ -163,7 +163,7 @@ func TestT15AllReadersAgreeAboutALogThatChanged(t *testing.T) {
 			t.Run(tc.name+", "+name, func(t *testing.T) {
 				s := newSeenLog(t, lone)
 				s.change(tc.then...)
-				for _, command := range []string{"audit", "search"} {
+				for _, command := range []string{"audit", "search", "watch --once"} {
 					if command == "watch --once" && s.named != "" && !lone {
 						continue // It takes no sources for an alliance.
 					}

@@ -21,6 +21,7 @@ func modes() []app.Mode {
 }
 
 func readingModes() []app.Mode {
+	glances := func(c *app.Call) bool { return c.Has("once") && !c.Has("state") }
 	renewsAlone := func(c *app.Call) bool { return c.App.RenewsAlone(c.Value("root"), c.Value("trust")) }
 	return []app.Mode{
 		{On: "show", When: app.With("raw"), Idle: "json lang", Why: "--raw prints the body as it was signed"},
@@ -30,6 +31,10 @@ func readingModes() []app.Mode {
 		{On: "receipt renew, final", When: func(c *app.Call) bool { return !renewsAlone(c) }, Idle: "trust", Why: "the alliance's witnesses make these receipts final"},
 		{On: "receipt renew, final", When: func(c *app.Call) bool { return renewsAlone(c) && c.Has("node") }, Idle: "workspace", Why: "--node names the log"},
 		{On: "audit", When: func(c *app.Call) bool { return !noArgs(c) }, Idle: "workspace", Why: "the command line names what to audit"},
+		{On: "watch", When: app.With("test"), Idle: "root node trust state kind word silence amber red every once json", Why: "--test only sends a sample"},
+		{On: "watch", When: app.Without("mail"), Idle: "mail-server mail-from mail-login-file", Why: "it goes with --mail"},
+		{On: "watch", When: func(c *app.Call) bool { return glances(c) && c.Has("node trust") }, Idle: "silence", Why: "without --state, one look can't tell how long a lone log was silent"},
+		{On: "watch", When: glances, Idle: "word", Why: "without --state, one look tells of no records"},
 		{On: "watch", When: app.With("once"), Idle: "every", Why: "--once asks only once"},
 		{On: "watch", When: app.With("node trust"), Idle: "amber red", Why: "only a log in an alliance has lights"},
 		{On: "changes", When: app.With("by"), Idle: "limit lang", Why: "--by counts all changes, and words none"},

@@ -45,6 +45,8 @@ type world struct {
 	unready string
 	kept    []byte                                // the proofs of misbehaviour that each node tells
 	lie     func(node, path string) *client.Final // what a node tells in place of the truth; nil: the truth
+	// restored is a log that only its own node serves, and that no witness signs.
+	restored *alliancetest.Log
 }
 
 // newWorld founds an alliance. Its registry's address is in version 2 of root.json.
@@ -122,6 +124,9 @@ func (w *world) file(id, path string) ([]byte, error) {
 	}
 	if path == "api/v1/evidence" {
 		return w.kept, nil
+	}
+	if below, ok := strings.CutPrefix(path, "log/"); ok && w.restored != nil && w.restored.City.ID == id {
+		return w.fileOf(w.restored, below)
 	}
 	var version int64
 	roots := w.Roster.Roots()

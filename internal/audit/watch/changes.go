@@ -1,6 +1,7 @@
 package watch
 
 import (
+	"bytes"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,23 +10,37 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// changes reports how the registry differs from an earlier state.
-func (w *Watcher) changes(before, now *roster.Roster) {
-	for _, v := range now.Roots()[len(before.Roots()):] {
-		w.report(Event{Kind: Root, Text: fmt.Sprintf("version %d of root.json, with the fingerprint %s: %d witnesses, %d of which must sign", v.Version, v.ID, len(v.Witnesses), v.Terms.Quorum)})
-	}
-	for _, m := range now.Members() {
-		if what := difference(before.Member(m.ID()), m); len(what) > 0 {
-			w.report(Event{City: m.ID(), Kind: Member, Text: "the registry: " + strings.Join(what, "; ")})
+// changes reports how the registry differs from what was last reported, if anything was.
+func (w *Watcher) changes(now *roster.Roster) {
+	s := w.saved
+	for _, v := range now.Roots()[len(s.Roots):] {
+		if s.Roots = append(s.Roots, v.ID.String()); s.Size > 0 {
+			w.once(Event{Kind: Root, Text: fmt.Sprintf("version %d of root.json, with the fingerprint %s: %d witnesses, %d of which must sign", v.Version, v.ID, len(v.Witnesses), v.Terms.Quorum)})
 		}
 	}
+	before := s.Members
+	s.Members = map[string][]byte{}
+	for _, m := range now.Members() {
+		id := m.ID()
+		s.Members[id], _ = m.Format() // The roster has hashed these bytes.
+		if s.Size == 0 || bytes.Equal(before[id], s.Members[id]) || w.keeps() && !w.watches(id) {
+			continue
+		}
+		was, _ := roster.ParseMember(before[id]) // nil for a new member
+		if was == nil {
+			w.city(id).News = 0 // All that its log holds is news.
+		} else if w.keeps() && len(m.Doubts) > len(was.Doubts) {
+			was.Doubts = m.Doubts // A proof is told once, as Evidence.
+		}
+		if what := difference(was, m); len(what) > 0 {
+			w.report(Event{City: id, Kind: Member, Text: "the registry: " + strings.Join(what, "; ")})
+		}
+	}
+	s.Size = now.Size()
 }
 
 // difference describes how a member changed. was is nil for a new member.
 func difference(was, now *roster.Member) (out []string) {
-	if was == now {
-		return nil
-	}
 	if was == nil {
 		return []string{"it is admitted"}
 	}

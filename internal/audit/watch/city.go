@@ -5,7 +5,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"math"
+	"slices"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
@@ -18,26 +21,25 @@ import (
 
 // city is one member's log as it is followed. Its methods are called one at a time.
 type city struct {
+	*Log
 	w        *Watcher
-	id       string
-	away     bool            // its own node
 	turn     int             // which other node is asked next
 	quickest remote.Quickest // which source is asked first for a body
 
-	origin string // of the log; a new origin resets the state
-	live   *audit.Live
-	past   *past
-	queue  []audit.Entry // read, and not reported yet
-	news   uint64        // the first entry to report, or notYet
-	begun  bool          // the log was read up to a final head
-	told   bool          // the initial state was reported
-	light  logtime.Light
+	live  *audit.Live
+	past  *past
+	queue []audit.Entry // read, and not reported yet
+	begun bool          // this process has read the log up to a final head
+	first bool          // the last look was the first ever
 
-	named       map[string]bool // whether each node named a final head when it was last asked
-	unconfirmed int             // looks in a row in which too few witnesses did
+	passed  string    // see recall
+	lacks   bool      // a body for the present entry could not be fetched
+	retryAt time.Time // of the unread entries
+
+	named map[string]bool // whether each node named a final head when it was last asked
 }
 
-// notYet is city.news during the first look at a member from before the watch.
+// notYet is Log.News during the first look at a member from before the watch.
 const notYet = math.MaxUint64
 
 // firstPatience multiplies the patience of the look that reads all that was ever written.
@@ -48,27 +50,42 @@ func (w *Watcher) city(id string) *city {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.cities[id] == nil {
-		w.cities[id] = &city{w: w, id: id, live: audit.NewLive(), named: map[string]bool{}}
-		if w.first.Member(id) != nil {
-			w.cities[id].news = notYet
+		live := audit.NewLive()
+		if w.keeps() {
+			live, _ = audit.Resume(audit.Position{}) // The empty one is valid.
 		}
+		w.saved.Logs[id] = &Log{ID: id, News: notYet, Refused: map[uint64]bool{}, Unread: map[uint64]bool{}}
+		w.cities[id] = &city{Log: w.saved.Logs[id], w: w, live: live, named: map[string]bool{}}
 	}
 	return w.cities[id]
 }
 
 func (c *city) report(e Event) {
-	e.City = c.id
+	e.City = c.ID
 	c.w.report(e)
+}
+
+func (c *city) once(e Event) {
+	e.City = c.ID
+	c.w.once(e)
+}
+
+// restart has the log read from its beginning. What was told is no news again.
+func (c *city) restart(origin string) {
+	c.live.Restart()
+	c.Origin, c.Schema, c.past, c.begun = origin, declaration.Schema, newPast(), false
 }
 
 // look takes one city's news.
 func (c *city) look(ctx context.Context) {
-	m := c.w.follower.Roster().Member(c.id)
-	if c.origin != m.Origin() { // A moved log begins with the old one's entries, which are no news.
-		c.news = max(c.news, c.live.Size())
-		c.origin, c.live, c.begun, c.told = m.Origin(), audit.NewLive(), false, false
-		c.past = newPast()
+	m := c.w.follower.Roster().Member(c.ID)
+	if c.Origin != m.Origin() { // A moved log begins with the old one's entries, which are no news.
+		c.Moved, c.Told = c.Origin != "", false
 	}
+	if c.Origin != m.Origin() || c.Schema != declaration.Schema {
+		c.restart(m.Origin())
+	}
+	c.first = c.News == notYet
 	patience := c.w.opts.Patience
 	if !c.begun {
 		patience *= firstPatience
@@ -76,37 +93,55 @@ func (c *city) look(ctx context.Context) {
 	limited, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	own, reached := m.Entry.GetHttp(), false
+	var ownHead []byte
+	final, errs := c.live.Size(), map[string]error{}
 	c.w.ask(limited, own, &c.turn, c.confirmed, func(turn context.Context, node string) bool {
-		log, _, err := client.LogAt(turn, c.w.opts.Open, node, c.origin)
+		log, note, err := client.LogAt(turn, c.w.opts.Open, node, c.Origin)
 		if node == own && !errors.Is(err, context.Canceled) {
 			var bad *client.DamagedError
 			c.presence(err != nil && !client.IsNotFound(err) && !errors.As(err, &bad))
+			ownHead = note
 		}
 		if err == nil {
 			// An entry is reported only once, so the search for its bodies may outlast this node's turn.
+			c.retry(ctx, log)
 			reached, err = true, c.read(turn, node, log, func(e audit.Entry) { c.take(ctx, log, e) })
 			c.drain(ctx, log, 0)
 		}
-		c.named[node] = err == nil
-		c.trouble(node, err)
+		c.named[node], errs[node] = err == nil, err
 		c.begun = c.begun || err == nil
 		return err == nil
 	})
+	if ownHead != nil && !c.w.forked(m) {
+		c.checkOwn(limited, ownHead, final)
+	}
+	for _, node := range slices.Sorted(maps.Keys(errs)) {
+		c.trouble(m, node, errs[node])
+	}
+	if c.w.keeps() {
+		c.sayDoubts()
+	}
 	if reached {
 		c.sayLag(m)
 	}
-	if ctx.Err() == nil && (c.begun || c.news != notYet) { // The first state says it if there is no head at all.
-		c.sayUnconfirmed()
+	if ctx.Err() == nil && !c.w.forked(m) { // Otherwise these only follow from what was told.
+		if c.begun || !c.first { // The first state says it if there is no head at all.
+			c.sayUnconfirmed()
+		}
+		if !m.Left {
+			c.w.saySilence(c.ID, "its log", &c.Presence, *c.live.Clock())
+		}
 	}
-	if c.news == notYet { // Whatever could not be read now is reported when it can.
-		c.news = c.live.Size()
+	if c.first || c.News < c.live.Size() { // Whatever could not be read now is reported when it can.
+		c.News = c.live.Size()
 	}
 	if c.live.Behind() && ctx.Err() == nil {
-		c.w.once(Event{City: c.id, Kind: Trouble, Text: fmt.Sprintf("entry %d is final, but could not be read yet", c.live.Size())})
+		c.once(Event{Kind: Trouble, Text: fmt.Sprintf("entry %d is final, but could not be read yet", c.live.Size())})
 	}
+	c.Left = m.Left
 	c.w.mu.Lock()
 	defer c.w.mu.Unlock()
-	c.w.unsure = c.w.unsure || !c.begun
+	c.w.unsure = c.w.unsure || !c.begun || c.w.keeps() && (c.Away || len(c.Unread) > 0 || !c.confirmed())
 }
 
 // confirmed reports whether enough witnesses named a final head when each was last asked.
@@ -127,13 +162,13 @@ const graceLooks = 3
 func (c *city) sayUnconfirmed() {
 	switch {
 	case c.confirmed():
-		c.unconfirmed = 0
-	case c.news == notYet:
-		c.unconfirmed = graceLooks + 1
+		c.Unconfirmed = 0
+	case c.News == notYet:
+		c.Unconfirmed = graceLooks + 1
 	default:
-		c.unconfirmed++
+		c.Unconfirmed++
 	}
-	if c.unconfirmed == graceLooks+1 {
+	if c.Unconfirmed == graceLooks+1 {
 		c.report(Event{Kind: Trouble, Text: "too few witnesses confirm its head, so later records may be hidden"})
 	}
 }
@@ -145,21 +180,25 @@ func (c *city) read(ctx context.Context, node string, log *client.LogReader, eac
 		return err
 	}
 	c.w.readEvidence(ctx, node, get)
-	final, err := client.GetFinal(ctx, get, c.origin)
+	final, err := client.GetFinal(ctx, get, c.Origin)
 	if err != nil {
 		return err
 	}
 	r, err := c.w.rosterFor(ctx, node, final)
 	if err != nil { // The head may still prove a fork.
 		r = c.w.follower.Roster()
-		return cmp.Or(c.live.Compare(ctx, r, r.Member(c.id), log, final.Checkpoint), err)
+		return cmp.Or(c.live.Compare(ctx, r, r.Member(c.ID), log, final.Checkpoint), err)
 	}
-	m := r.Member(c.id)
-	if m.Origin() != c.origin {
+	m := r.Member(c.ID)
+	if m.Origin() != c.Origin {
 		return errors.New("the log has moved")
 	}
-	if from := m.From(c.origin); from != nil && from.End != nil && c.news != notYet {
-		c.news = min(c.news, from.End.Size) // The move may have dropped entries that were reported.
+	if err := c.w.recall(ctx, c.ID, final.Checkpoint, &c.passed); err != nil {
+		return err
+	}
+	if from := m.From(c.Origin); c.Moved && from != nil && from.End != nil {
+		c.Moved = false
+		c.News = min(c.News, from.End.Size) // The move may have dropped entries that were reported.
 	}
 	return c.live.Update(ctx, r, m, log, final.Checkpoint, each)
 }
@@ -204,10 +243,10 @@ func (c *city) rawBody(ctx context.Context, src *client.LogReader, s *declaratio
 	sources := []*client.LogReader{src}
 	var nodes []string
 	if c.w.follower != nil {
-		nodes = c.w.nodes(c.w.follower.Roster().Member(c.id).Entry.GetHttp())
+		nodes = c.w.nodes(c.w.follower.Roster().Member(c.ID).Entry.GetHttp())
 	}
 	for _, node := range nodes {
-		if get, err := c.w.opts.Open(client.MirrorURL(node, c.origin)); err == nil {
+		if get, err := c.w.opts.Open(client.MirrorURL(node, c.Origin)); err == nil {
 			sources = append(sources, client.NewLogReader(get))
 		}
 	}
@@ -228,44 +267,44 @@ func (c *city) rawBody(ctx context.Context, src *client.LogReader, s *declaratio
 // presence reports once when the city's node becomes unreachable and once when it returns.
 func (c *city) presence(away bool) {
 	switch {
-	case away == c.away:
+	case away == c.Away:
 	case away:
 		c.report(Event{Kind: Away, Text: "its node does not answer; its log is followed from the copies that others keep"})
 	default:
 		c.report(Event{Kind: Back, Text: "its node answers again"})
 	}
-	c.away = away
+	c.Away = away
 }
 
 // trouble reports a source that serves a fork or unsigned data.
-func (c *city) trouble(node string, err error) {
+func (c *city) trouble(m *roster.Member, node string, err error) {
 	var two *audit.TwoHistoriesError
 	var bad *client.DamagedError
 	switch {
 	case errors.As(err, &two):
 		c.w.proven(two.Evidence)
-	case errors.As(err, &bad):
-		c.w.once(Event{City: c.id, Kind: Trouble, Text: fmt.Sprintf("%s: %v", node, err)})
+	case errors.As(err, &bad) && !c.w.forked(m):
+		c.once(Event{Kind: Trouble, name: "damaged " + node, Text: fmt.Sprintf("%s: %v", node, err)})
 	}
 }
 
 // sayLag reports the log's state when it is first seen and whenever its light changes.
 func (c *city) sayLag(m *roster.Member) {
 	lag := c.live.Clock().Lag(c.w.opts.Now().Unix(), c.w.opts.Thresholds)
-	if c.told {
+	if c.Told {
 		if c.w.forked(m) { // signs of life do not turn it green again
 			return
 		}
-		c.w.sayLag(c.id, "its log", c.light, lag)
+		c.w.sayLag(c.ID, "its log", c.Light, lag)
 	} else {
-		c.told = true
+		c.Told = true
 		state := Event{Kind: State, Size: c.live.Size(), Light: lag.Light, Text: c.state(m, lag)}
 		if c.w.forked(m) {
 			state.Light = logtime.Red
 		}
 		c.report(state)
 	}
-	c.light = lag.Light
+	c.Light = lag.Light
 }
 
 func (c *city) entries() string {
@@ -278,12 +317,12 @@ func (c *city) entries() string {
 // state describes a log when watching begins.
 func (c *city) state(m *roster.Member, lag logtime.Lag) string {
 	size := c.entries()
-	text := fmt.Sprintf("%s: %s, %s, %s", c.origin, size, lag.Light, heartbeat(lag))
+	text := fmt.Sprintf("%s: %s, %s, %s", c.Origin, size, lag.Light, heartbeat(lag))
 	if !c.begun {
-		text = c.origin + ": no head was seen that enough witnesses signed"
+		text = c.Origin + ": no head was seen that enough witnesses signed"
 	}
 	if c.w.forked(m) { // that it shows signs of life is no comfort
-		text = fmt.Sprintf("%s: RED, there is proof that it signed two histories; %s", c.origin, size)
+		text = fmt.Sprintf("%s: RED, there is proof that it signed two histories; %s", c.Origin, size)
 	}
 	if m.Left {
 		text += ", has left the alliance"

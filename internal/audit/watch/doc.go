@@ -10,6 +10,6 @@
 //
 // Invariants: I8 (every read is bounded, and each place has a deadline), I10.
 //
-// It keeps nothing on disk, so earlier events appear only in the initial state. It does not check publication rules; an
-// audit does.
+// It holds every head against the reader's memory. With Options.Saved it goes on where an earlier process stopped; the
+// caller stores that. It does not check publication rules; an audit does.
 package watch

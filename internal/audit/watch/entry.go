@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/audit"
@@ -29,6 +30,18 @@ func (c *city) take(ctx context.Context, src *client.LogReader, e audit.Entry) {
 	c.drain(ctx, src, lookAhead)
 }
 
+// retry goes through the saved statements again, at most once an hour, if some lacked a body. Such
+// an entry may weaken a promise.
+func (c *city) retry(ctx context.Context, src *client.LogReader) {
+	if len(c.Unread) == 0 || c.w.opts.Now().Before(c.retryAt) {
+		return
+	}
+	c.past, c.retryAt = newPast(), c.w.opts.Now().Add(time.Hour)
+	if err := c.live.Replay(func(e audit.Entry) { c.take(ctx, src, e) }); err != nil {
+		c.w.broken = fmt.Errorf("%w: %w", ErrDamaged, err)
+	}
+}
+
 // drain reports the oldest entries of the queue, until at most keep are left.
 func (c *city) drain(ctx context.Context, src *client.LogReader, keep int) {
 	for len(c.queue) > keep {
@@ -42,10 +55,17 @@ func (c *city) drain(ctx context.Context, src *client.LogReader, keep int) {
 
 // entry reports a new entry. Of the earlier ones, it reports only those that are void.
 func (c *city) entry(ctx context.Context, src *client.LogReader, e audit.Entry) {
-	isNew := e.Index >= c.news
+	isNew := e.Index >= c.News || c.Refused[e.Index] || c.Unread[e.Index]
+	refusedBefore := c.Refused[e.Index] && e.Index < c.News
+	delete(c.Refused, e.Index)
+	delete(c.Unread, e.Index)
+	if e.Void != "" || e.Newer != "" && isNew {
+		c.Refused[e.Index] = true
+	}
 	switch {
+	case refusedBefore && c.Refused[e.Index]:
 	case e.Void != "":
-		c.report(Event{Kind: Alarm, Index: &e.Index, Text: fmt.Sprintf("entry %d is void: %s", e.Index, e.Void)})
+		c.report(Event{Kind: Alarm, Index: &e.Index, name: fmt.Sprintln("void", c.Origin, e.Index), Text: fmt.Sprintf("entry %d is void: %s", e.Index, c.w.advise(e.Void))})
 	case e.Newer != "" && isNew:
 		c.report(Event{Kind: Trouble, Index: &e.Index, Text: fmt.Sprintf("entry %d needs a newer program: %s", e.Index, e.Newer)})
 	case e.Late && isNew:
@@ -63,6 +83,7 @@ func (c *city) entry(ctx context.Context, src *client.LogReader, e audit.Entry) 
 func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entry) *declarationv1.Body {
 	s := e.Statement
 	out := Event{Kind: Declared, Subject: s.Subject.String(), Revision: s.Revision, Index: &e.Index}
+	out.name, c.lacks = string(s.Format()), false
 	body, unexplained, err := c.bodyAt(ctx, src, s)
 	switch {
 	case err != nil:
@@ -71,11 +92,20 @@ func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entr
 		out.Title = title(body)
 		out.Text = fmt.Sprintf("%s %q (entry %d)", s.Subject, out.Title, e.Index)
 	}
+	out.bodies = append(out.bodies, body)
 	c.changed(ctx, src, e, body, &out)
 	if len(unexplained) > 0 {
 		out.Text += "; " + unexplained.String()
 	}
-	c.report(out)
+	if out.Kind == Weakened {
+		out.Check = fmt.Sprintf("cityproof dossier %s/%s", s.City, s.Subject)
+	}
+	if c.lacks && c.w.keeps() && out.Kind != Weakened {
+		c.Unread[e.Index], out.name = true, "unread "+out.name
+		c.once(out)
+	} else {
+		c.report(out)
+	}
 	return body
 }
 
@@ -88,6 +118,7 @@ func (c *city) changed(ctx context.Context, src *client.LogReader, e audit.Entry
 		does := map[declaration.Operation]string{declaration.Amend: "amended", declaration.Withdraw: "WITHDRAWN", declaration.Reinstate: "reinstated"}[s.Operation]
 		out.Text = fmt.Sprintf("%s %q revision %d, %s (entry %d)", s.Subject, out.Title, s.Revision, does, e.Index)
 		h.old = h.Record(s.Subject)
+		out.bodies = append(out.bodies, h.old)
 		if h.old == nil || body == nil {
 			out.Text += "; its changes are unknown: a body is gone, or can't be read now"
 			return
@@ -107,6 +138,7 @@ func (c *city) changed(ctx context.Context, src *client.LogReader, e audit.Entry
 		}
 	}
 	if h.unread {
+		c.lacks = true
 		out.Text += "; it may continue a withdrawn record that was not read"
 	}
 }
@@ -118,13 +150,23 @@ func (c *city) bodyAt(ctx context.Context, src *client.LogReader, s *declaration
 	}
 	raw, err := c.rawBody(ctx, src, s)
 	if err != nil {
+		c.missed(err)
 		return nil, nil, err
 	}
 	return s.ReadBody(raw)
 }
 
+// missed notes a file that may be fetched another time.
+func (c *city) missed(err error) {
+	_, erased := errors.AsType[*client.GoneError](err)
+	c.lacks = c.lacks || !erased
+}
+
 // title names a record: by its name in its first language, or its nickname.
 func title(b *declarationv1.Body) string {
+	if b.GetCommitment() != nil { // A denial has no text.
+		return words.Typed(words.English().RecordName(b).String())
+	}
 	if record, _ := declaration.Record(b); record != nil {
 		if labels := draft.Labels(record); len(labels) > 0 {
 			return labels[0]
@@ -136,13 +178,13 @@ func title(b *declarationv1.Body) string {
 // name returns what sentences call the member: its name in the registry, or else in its own record.
 func (c *city) name(h *history) words.Phrase {
 	if c.w.follower != nil {
-		return words.Plain(cmp.Or(c.w.follower.Roster().Member(c.id).Entry.GetName(), c.id))
+		return words.Plain(cmp.Or(c.w.follower.Roster().Member(c.ID).Entry.GetName(), c.ID))
 	}
 	names := h.Record(declaration.Subject{Kind: declaration.Member, Number: 1}).GetMember().GetNames()
 	if name := words.English().Own(names); name != nil {
 		return name
 	}
-	return words.Plain(c.id)
+	return words.Plain(c.ID)
 }
 
 // tell words changes for one line of text, each effect before its sentences. Of a long list it

@@ -3,6 +3,7 @@ package watch
 import (
 	"time"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/register/changes"
 )
@@ -16,15 +17,21 @@ const (
 	Declared Kind = "declared" // something new
 	Changed  Kind = "changed"  // a later revision that weakens nothing
 	Weakened Kind = "weakened" // a later revision that weakens what was said
+	Overdue  Kind = "overdue"  // a commitment's date has passed; see Watcher.Tell
 	Member   Kind = "member"   // the registry says something new of a member, or of its keys
 	Root     Kind = "root"     // a new version of root.json
 	Lag      Kind = "lag"      // a log fell silent, or lives again
 	Away     Kind = "away"     // a city's node does not answer
 	Back     Kind = "back"     // it answers again
 	Trouble  Kind = "trouble"  // something could not be read, verified or counted
-	Alarm    Kind = "alarm"    // an entry that breaks a rule
+	Alarm    Kind = "alarm"    // an entry that breaks a rule, or too long a silence
 	Evidence Kind = "evidence" // a proof of misbehaviour
 )
+
+// Kinds returns all kinds.
+func Kinds() []Kind {
+	return []Kind{State, Declared, Changed, Weakened, Overdue, Member, Root, Lag, Away, Back, Trouble, Alarm, Evidence}
+}
 
 // Grave reports whether the event needs a person's attention.
 func (k Kind) Grave() bool { return k == Alarm || k == Evidence }
@@ -51,4 +58,12 @@ type Event struct {
 	Light logtime.Light `json:"light,omitempty"`
 	// Proof is the evidence itself.
 	Proof []byte `json:"proof,omitempty"`
+
+	// ID is 32 hexadecimal digits. All watchers give the same one to an entry, and to the proofs against a key.
+	ID string `json:"id"`
+	// Check is a command that leads to the evidence.
+	Check string `json:"check,omitempty"`
+
+	name   string                // from which ID is made; empty for what may happen again
+	bodies []*declarationv1.Body // in which Options.Words are looked for
 }

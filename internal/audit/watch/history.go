@@ -72,7 +72,13 @@ func (h *history) Record(subject declaration.Subject) *declarationv1.Body {
 }
 
 func (h *history) Sites(body *declarationv1.Body) (changes.Sites, error) {
-	return places.Reader(func(sum [sha256.Size]byte) ([]byte, error) { return h.src.Attachment(h.ctx, sum) })(body)
+	return places.Reader(func(sum [sha256.Size]byte) ([]byte, error) {
+		b, err := h.src.Attachment(h.ctx, sum)
+		if err != nil {
+			h.city.missed(err)
+		}
+		return b, err
+	})(body)
 }
 
 func (h *history) Namesakes(kind declaration.Kind, key changes.NameKey) []declaration.Subject {

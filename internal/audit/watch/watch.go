@@ -1,6 +1,7 @@
 package watch
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,6 +16,8 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/memory"
+	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -26,6 +29,16 @@ type Options struct {
 	Root *root.Root
 	// Members lists the ids of the members to watch. Default: all current members.
 	Members []string
+	// Kinds narrows the events, except the grave ones. Words narrows those about records.
+	Kinds []Kind
+	Words *vocabulary.Finder
+	// Silence, if not 0, is how long a log may show no sign of life before that is an alarm.
+	Silence time.Duration
+	// Saved is where to go on from. It works with Round and Save, and not with Run.
+	Saved *Saved
+	// Memory and Cache are the reader's, if any.
+	Memory *memory.Heads
+	Cache  memory.Cache
 	// Open and From are as in audit.AllianceOptions.
 	Open func(base string) (client.Getter, error)
 	From []string
@@ -60,45 +73,48 @@ func (o *Options) setDefaults() {
 type Watcher struct {
 	opts     Options
 	follower *registry.Follower // nil for a lone log
-	alone    *city
+	saved    *Saved             // mu guards its Said, Serial and Logs
+	broken   error              // why Options.Saved can't be used
 
-	turn  int            // which other node is asked for the registry next
-	first *roster.Roster // when watching began; all that a later member's log holds is news
-	known *roster.Roster // the last one reported; nil at first
-	light logtime.Light  // of the registry
-	lost  bool           // the registry can't be read now
+	turn    int            // which other node is asked for the registry next
+	known   *roster.Roster // the last one reported; nil at first
+	passed  string         // see recall
+	current bool
 
 	reading sync.Map // nodes whose evidence is being read
 
-	mu      sync.Mutex // guards the following, and Emit
-	cities  map[string]*city
-	said    map[string]bool   // what is told once
-	accused []checkpoint.VKey // keys that verified evidence accuses
-	marked  []checkpoint.VKey // the same for stopped keys, which says nothing against their owners
-	grave   bool
-	unsure  bool
+	mu     sync.Mutex // guards the following, and Emit
+	cities map[string]*city
+	grave  bool
+	unsure bool
 }
 
-// New makes a watcher. Nothing is read yet.
-func New(opts Options) (*Watcher, error) {
+// New makes a watcher. No source is read yet.
+func New(opts Options) (w *Watcher, err error) {
 	opts.setDefaults()
-	if opts.Lone != nil {
-		return &Watcher{opts: opts, said: map[string]bool{}}, nil
+	w = &Watcher{opts: opts, saved: cmp.Or(opts.Saved, &Saved{}), cities: map[string]*city{}}
+	if opts.Lone == nil {
+		if w.follower, err = registry.NewFollower(opts.Root); err != nil {
+			return nil, err
+		}
+		opts.Cache.Load(w.follower)
 	}
-	f, err := registry.NewFollower(opts.Root)
-	if err != nil {
-		return nil, err
-	}
-	return &Watcher{opts: opts, follower: f, cities: map[string]*city{}, said: map[string]bool{}}, nil
+	return w, w.resume()
 }
 
 // Round polls everything once, one city after the other.
 func (w *Watcher) Round(ctx context.Context) error {
+	if w.keeps() {
+		w.grave, w.unsure = false, false
+	}
 	if w.opts.Lone != nil {
 		w.lone().lookAlone(ctx)
-		return ctx.Err()
+		return cmp.Or(ctx.Err(), w.broken)
 	}
-	w.registry(ctx)
+	if w.current = w.registry(ctx); !w.current && w.keeps() { // A reader who is offline hears of it once, and not for each city.
+		w.unsure = true
+		return cmp.Or(ctx.Err(), w.broken)
+	}
 	members, err := w.members()
 	if err != nil {
 		return err
@@ -106,8 +122,11 @@ func (w *Watcher) Round(ctx context.Context) error {
 	for _, m := range members {
 		w.city(m.ID()).look(ctx)
 	}
-	return ctx.Err()
+	return cmp.Or(ctx.Err(), w.broken)
 }
+
+// Current reports whether the last Round could read the registry, or the lone log.
+func (w *Watcher) Current() bool { return w.current }
 
 // Run watches until ctx ends. It polls each city separately, so a slow one delays no other. It returns an error only if
 // a requested id is not a member.
@@ -162,11 +181,14 @@ func (w *Watcher) pause(ctx context.Context) bool {
 }
 
 // Verdict sums up what was seen so far: false where there is proof or an alarm, could not tell where something can't be read.
+// It is about the watched logs and the registry, and with Options.Saved about the last Round.
 func (w *Watcher) Verdict() audit.Verdict {
+	forked := w.follower != nil && (w.accused("", w.follower.Root().Log[0]) ||
+		slices.ContainsFunc(w.follower.Roster().Members(), func(m *roster.Member) bool { return w.watches(m.ID()) && w.forked(m) }))
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	switch {
-	case w.grave || w.follower != nil && slices.ContainsFunc(w.follower.Roster().Members(), (*roster.Member).InDoubt):
+	case w.grave || forked:
 		return audit.False
 	case w.unsure:
 		return audit.CouldNotTell
@@ -174,47 +196,17 @@ func (w *Watcher) Verdict() audit.Verdict {
 	return audit.True
 }
 
-// report emits an event.
-func (w *Watcher) report(e Event) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.emit(e)
-}
-
-// emit is like report, but the caller holds mu.
-func (w *Watcher) emit(e Event) {
-	e.Time = w.opts.Now().UTC().Truncate(time.Second)
-	w.grave = w.grave || e.Kind.Grave()
-	w.unsure = w.unsure || e.Kind == Away || e.Kind == Trouble
-	w.opts.Emit(e)
-}
-
-// maxSaid limits the events remembered for deduplication.
-const maxSaid = 100_000
-
-// once reports an event unless one with the same text was already reported.
-func (w *Watcher) once(e Event) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if len(w.said) >= maxSaid {
-		clear(w.said) // A repeated event is better than a lost one.
-	}
-	if what := e.City + " " + e.Text; !w.said[what] {
-		w.said[what] = true
-		w.emit(e)
-	}
-}
-
-// members returns the watched members from the current roster.
+// members returns the watched members from the roster that was last reported.
 func (w *Watcher) members() (out []*roster.Member, err error) {
-	r := w.follower.Roster()
+	r := cmp.Or(w.known, w.follower.Roster())
 	for _, id := range w.opts.Members {
 		if r.Size() > 0 && r.Member(id) == nil {
 			return nil, &audit.UnknownMemberError{ID: id}
 		}
 	}
 	for _, m := range r.Members() {
-		if slices.Contains(w.opts.Members, m.ID()) || len(w.opts.Members) == 0 && !m.Left {
+		last := w.saved.Logs[m.ID()] // A member may have declared something just before it left.
+		if slices.Contains(w.opts.Members, m.ID()) || len(w.opts.Members) == 0 && (!m.Left || w.keeps() && last != nil && !last.Left) {
 			at := len(out)
 			if m.InDoubt() { // a fork comes first
 				at = 0
@@ -266,8 +258,8 @@ func (w *Watcher) registryReplaced(ctx context.Context) bool {
 	return !w.follower.Root().Log[0].Equal(v.Log[0])
 }
 
-// registry fetches new registry entries.
-func (w *Watcher) registry(ctx context.Context) {
+// registry fetches new registry entries, and reports whether the roster is up to date.
+func (w *Watcher) registry(ctx context.Context) bool {
 	look, cancel := context.WithTimeout(ctx, w.opts.Patience)
 	defer cancel()
 	v, witnesses := w.follower.Root(), 0
@@ -282,7 +274,7 @@ func (w *Watcher) registry(ctx context.Context) {
 		switch {
 		case errors.As(err, &fork), errors.As(err, &invalid):
 			if !w.registryReplaced(ctx) {
-				w.once(Event{Kind: Alarm, Text: fmt.Sprintf("the registry's keys signed an invalid history: %v", err)})
+				w.once(Event{Kind: Alarm, name: "invalid " + w.follower.Root().Log[0].String(), Text: fmt.Sprintf("the registry's keys signed an invalid history: %v", err)})
 			}
 			return true
 		case errors.As(err, &bad):
@@ -294,33 +286,55 @@ func (w *Watcher) registry(ctx context.Context) {
 	})
 	switch {
 	case ctx.Err() != nil:
-		return // nobody waits for an answer any more
-	case read && w.lost:
+		return false // nobody waits for an answer any more
+	case read && w.saved.Registry.Away:
 		w.report(Event{Kind: Back, Text: "the registry can be read again"})
-	case !read && !w.lost:
+	case !read && !w.saved.Registry.Away:
 		w.report(Event{Kind: Away, Text: "the registry can't be read anywhere: using the last known members and keys"})
 	}
-	w.lost = !read
-	w.registryNews()
+	w.saved.Registry.Away = !read
+	usable := w.checkRegistry(ctx)
+	var clock logtime.Clock
+	if usable {
+		w.opts.Cache.Save(w.follower)
+		w.registryNews()
+		clock = w.known.Clock()
+	}
+	w.saySilence("", "the registry", &w.saved.Registry, clock)
+	return read && usable
+}
+
+// checkRegistry reports whether the registry continues what was seen before.
+func (w *Watcher) checkRegistry(ctx context.Context) bool {
+	now := w.follower.State()
+	if now.Roster.Size() == 0 {
+		return false
+	}
+	if w.checkRoot(now.Roster.Roots()[0]); w.broken != nil || w.recall(ctx, "", now.Note, &w.passed) != nil {
+		return false
+	}
+	if cmp.Or(len(now.Roster.Roots())-len(w.saved.Roots), cmp.Compare(now.Roster.Size(), w.saved.Size)) < 0 {
+		w.once(Event{Kind: Trouble, Text: "the nodes that answer show less of the registry than was read before"})
+		return false
+	}
+	return true
 }
 
 // registryNews reports the registry's state and its changes since the last call.
 func (w *Watcher) registryNews() {
 	r := w.follower.Roster()
-	if r.Size() == 0 {
-		return
-	}
 	clock := r.Clock()
-	lag := clock.Lag(w.opts.Now().Unix(), w.opts.Thresholds)
-	if w.known == nil {
-		w.first = r
+	lag := clock.Lag(w.opts.Now().Unix(), w.opts.Thresholds.Hourly())
+	if w.saved.Size == 0 {
 		w.report(Event{Kind: State, Size: r.Size(), Light: lag.Light, Text: fmt.Sprintf("%s: registry of %d entries, %d members, root.json version %d, %s",
 			r.Root().Terms.Name, r.Size(), len(r.Members()), r.Root().Version, heartbeat(lag))})
 	} else {
-		w.changes(w.known, r)
-		w.sayLag("", "the registry", w.light, lag)
+		w.sayLag("", "the registry", w.saved.Registry.Light, lag)
 	}
-	w.known, w.light = r, lag.Light
+	if r != w.known {
+		w.changes(r)
+	}
+	w.known, w.saved.Registry.Light = r, lag.Light
 }
 
 // sayLag reports when a log falls silent or resumes.
@@ -348,21 +362,30 @@ func (w *Watcher) proven(e *evidence.Evidence) {
 	if err != nil {
 		return
 	}
-	kind, seen := Evidence, &w.accused
-	if f.Accused == evidence.AccusedKey {
-		kind, seen = Member, &w.marked
+	out := Event{City: audit.Accused(r, f), Kind: Evidence, name: proofName(f.Keys[0]), Text: fmt.Sprintf("there is proof (%s): %s", f.Kind, f), Proof: e.Format()}
+	if f.Accused == evidence.AccusedKey { // A stopped key says nothing against its owner.
+		out.Kind, out.name = Member, "stopped "+out.name
 	}
+	if !w.watches(out.City) || w.accused(out.City, f.Keys[0]) {
+		return
+	}
+	w.once(out)
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if !slices.ContainsFunc(*seen, f.Keys[0].Equal) {
-		*seen = append(*seen, f.Keys...)
-		w.emit(Event{City: audit.Accused(r, f), Kind: kind, Text: fmt.Sprintf("there is proof (%s): %s", f.Kind, f), Proof: e.Format()})
+	if out.Kind == Evidence {
+		w.saved.Said[digest(out.City, proofName(f.Keys[len(f.Keys)-1]))] = 0 // A proof may accuse two keys.
 	}
 }
 
-// forked reports whether there is proof that m's log signed two histories, in the registry or not.
-func (w *Watcher) forked(m *roster.Member) bool {
+// accused reports whether a proof against one of a city's keys was told.
+func (w *Watcher) accused(city string, keys ...checkpoint.VKey) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return m.InDoubt() || slices.ContainsFunc(w.accused, m.Log[0].Equal) || slices.ContainsFunc(w.accused, m.Log[1].Equal)
+	return slices.ContainsFunc(keys, func(key checkpoint.VKey) bool {
+		_, said := w.saved.Said[digest(city, proofName(key))]
+		return said
+	})
 }
+
+// forked reports whether there is proof that m's log signed two histories, in the registry or not.
+func (w *Watcher) forked(m *roster.Member) bool { return m.InDoubt() || w.accused(m.ID(), m.Log[:]...) }

@@ -181,12 +181,15 @@ func TestWatchTellsWhatTheRegistrySaysOfMembers(t *testing.T) {
 	}
 	n.Put(minato.TwoRoots(t, 3))
 	n.wantOnly(n.round(), "jp-minato", watch.Member, "there is a proof against its key")
-	if n.w.Verdict() != audit.False {
-		t.Errorf("verdict %s of an alliance with a city in doubt", n.w.Verdict())
+	if n.w.Verdict() != audit.True {
+		t.Errorf("verdict %s, though the city in doubt is not watched", n.w.Verdict())
 	}
 	n.w = n.watcher(watch.Options{Open: n.Open})
 	if e := n.want(n.round(), "jp-minato", watch.State, "RED", "signed two histories"); e.Light != logtime.Red {
 		t.Errorf("who begins to watch later sees a %s light", e.Light)
+	}
+	if n.w.Verdict() != audit.False {
+		t.Errorf("verdict %s of an alliance with a city in doubt", n.w.Verdict())
 	}
 }
 

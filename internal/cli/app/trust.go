@@ -2,6 +2,7 @@ package app
 
 import (
 	"context"
+	"errors"
 	"strings"
 	"time"
 
@@ -38,10 +39,13 @@ func (a *App) CheckTrust(ctx context.Context, t *receipt.Trust, place string) (o
 	return len(missed) > 0
 }
 
+// ErrTold is a cause that an earlier run may have told, so it gets neither a message nor advice.
+var ErrTold = errors.New("")
+
 // AdviseTrust puts the way out before the hint of an error that an old trust file may have caused.
 // It returns other errors as they are.
 func (a *App) AdviseTrust(err error) error {
-	if err == nil || a.call == nil || a.call.trust.Load() == nil {
+	if err == nil || errors.Is(err, ErrTold) || a.call == nil || a.call.trust.Load() == nil {
 		return err
 	}
 	code, hint := Explain(err)

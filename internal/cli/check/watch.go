@@ -5,6 +5,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -12,17 +14,23 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/audit"
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/watch"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/vocabulary"
 )
 
 // watching holds the flags of watch.
 type watching struct {
-	root, trust, node string
-	lag               app.Thresholds
-	every             time.Duration
-	once, asJSON      bool
+	root, trust, node, state string
+	kinds, words             []string
+	lag                      app.Thresholds
+	every, silence           time.Duration
+	once, asJSON, test       bool
+	notifying                notifying
+
+	outdated string // the warning that the node has a newer trust file
 }
 
 func watchCommand(a *app.App) *cobra.Command {
@@ -42,8 +50,13 @@ that of an observer.
 It prints the current state, then runs until Ctrl-C and reconnects after
 outages. With --once it prints the state and exits: with 1 if there is an alarm
 or a proof, with 3 if something could not be read, and else with 0. A silent
-log is shown, but does not change the exit code.`,
-		Example: "  cityproof watch --root root.json\n  cityproof watch --node https://krant.example --trust trust.json\n  cityproof watch nl-kanaalstad --json | jq 'select(.kind == \"weakened\")'",
+log is shown, but does not change the exit code unless you give --silence.
+
+With --state it is a monitor for cron or a timer. It tells only what happened
+since its last run, commitments that fell overdue too, and else prints nothing.
+It can send each event to a program, a webhook and by mail, and sends it again
+until that works. docs/monitoring.md is the guide.`,
+		Example: "  cityproof watch --root root.json\n  cityproof watch --once --state ~/cityproof-watch --mail you@example.org\n  cityproof watch --node https://krant.example --trust trust.json\n  cityproof watch nl-kanaalstad --json | jq 'select(.kind == \"weakened\")'",
 	}
 	app.RootFlag(cmd, &v.root)
 	cmd.Flags().StringVar(&v.node, "node", "", "`address` of a log in no alliance")
@@ -52,39 +65,82 @@ log is shown, but does not change the exit code.`,
 	cmd.Flags().DurationVar(&v.every, "every", 5*time.Second, "how often to poll each city")
 	cmd.Flags().BoolVar(&v.once, "once", false, "print the current state and exit")
 	cmd.Flags().BoolVar(&v.asJSON, "json", false, "print a JSON object on each line")
-	cmd.RunE = func(cmd *cobra.Command, args []string) error { return runWatch(cmd.Context(), a, &v, args) }
+	cmd.Flags().StringVar(&v.state, "state", "", "`folder` that lets a run go on where the last one stopped")
+	cmd.Flags().StringSliceVar(&v.kinds, "kind", nil, "tell only alarms, proofs and these `kinds` of event, such as weakened,overdue")
+	cmd.Flags().StringArrayVar(&v.words, "word", nil, "tell only of records with this `word`; repeat it for others")
+	cmd.Flags().DurationVar(&v.silence, "silence", 0, "raise an alarm if a log is silent or out of reach for so long, such as 48h")
+	cmd.Flags().BoolVar(&v.test, "test", false, "send a sample through each channel, and exit")
+	v.notifying.flags(cmd)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if v.test {
+			return v.notifying.sendSample(cmd.Context(), a)
+		}
+		err := runWatch(cmd.Context(), a, &v, args)
+		if _, ok := errors.AsType[*audit.UnknownMemberError](err); ok {
+			return app.Usage(err, "cityproof alliance status lists the members")
+		}
+		return err
+	}
 	return cmd
 }
 
-func runWatch(ctx context.Context, a *app.App, v *watching, members []string) error {
+// check validates the flags, and narrows opts by them.
+func (v *watching) check(opts *watch.Options) (err error) {
 	if v.every < 100*time.Millisecond {
 		return app.Usage(errors.New("--every is too short"), "give at least 100ms: shorter intervals overload the nodes")
 	}
+	if v.silence < 0 {
+		return app.Usage(errors.New("--silence is negative"), "write it like 48h")
+	}
+	for _, name := range v.kinds {
+		kind := watch.Kind(strings.ToLower(strings.TrimSpace(name)))
+		if !slices.Contains(watch.Kinds(), kind) {
+			return app.Usage(fmt.Errorf("there is no kind of event %q", name), "the kinds are: "+strings.Trim(fmt.Sprint(watch.Kinds()), "[]"))
+		}
+		opts.Kinds = append(opts.Kinds, kind)
+	}
+	if n := v.notifying; v.state == "" && (n.command != "" || n.webhook != "" || len(n.mail.To) > 0 || slices.Contains(opts.Kinds, watch.Overdue)) {
+		return app.Usage(errors.New("--command, --webhook, --mail and --kind overdue need --state"), "name a folder with --state, which keeps what was told and what is still to be sent")
+	}
+	if len(v.words) > 0 {
+		if opts.Words, err = vocabulary.NewFinder(v.words...); err != nil {
+			return app.Usage(fmt.Errorf("--word %w", err), "give a word or a name, such as --word 'camera*'")
+		}
+	}
+	return nil
+}
+
+func runWatch(ctx context.Context, a *app.App, v *watching, members []string) error {
 	opts := watch.Options{
 		Members: members, Open: a.Nodes.Open, Every: v.every, Thresholds: v.lag.Thresholds, Now: a.Now,
-		Emit: func(e watch.Event) { sayEvent(a, e, v.asJSON) },
+		Silence: v.silence, Memory: a.Heads(), Cache: a.Nodes.Cache,
+		Emit: func(e watch.Event) { _ = sayEvent(a, v.withSources(e), v.asJSON) }, // A closed pipe ends the program with SIGPIPE.
+	}
+	if err := v.check(&opts); err != nil {
+		return err
 	}
 	done, err := v.findLogs(ctx, a, &opts)
 	if err != nil {
 		return err
 	}
 	defer done()
+	if v.state != "" {
+		return v.monitor(ctx, a, opts)
+	}
 	w, err := watch.New(opts)
 	if err != nil {
 		return app.Refused(err, "get root.json again through a channel that you trust")
 	}
-	run := w.Run
-	if v.once {
-		run = w.Round
+	if !v.once {
+		return w.Run(ctx)
 	}
-	err = run(ctx)
-	var none *audit.UnknownMemberError
-	switch {
-	case errors.As(err, &none):
-		return app.Usage(err, "cityproof alliance status lists the members")
-	case err != nil || !v.once:
+	if err := w.Round(ctx); err != nil {
 		return err
 	}
+	return verdictOf(w)
+}
+
+func verdictOf(w *watch.Watcher) error {
 	switch w.Verdict() {
 	case audit.False:
 		return app.Refused(errors.New("there is an alarm, or a proof of misbehaviour"), "see the output above, and show it to other cities")
@@ -107,29 +163,71 @@ func (v *watching) findLogs(ctx context.Context, a *app.App, opts *watch.Options
 	if err != nil {
 		return nil, err
 	}
-	place := cmp.Or(v.node, ws.Node)
-	if place == "" {
+	if v.node = cmp.Or(v.node, ws.Node); v.node == "" {
 		return nil, app.Usage(errors.New("which log?"), "give its address with --node")
 	}
 	trust, err := a.NeedTrust(v.trust)
 	if err != nil {
 		return nil, err
 	}
-	log, err := app.OpenLog(ctx, place)
-	if err != nil {
-		return nil, err
+	closeLog := func() {}
+	opts.Lone = &watch.Lone{Trust: trust, Find: func(ctx context.Context) (*client.LogReader, error) {
+		log, err := app.OpenLog(ctx, v.node)
+		if err != nil {
+			return nil, err
+		}
+		closeLog()
+		closeLog = log.Close
+		return log.LogReader, nil
+	}}
+	if opts.Lone.Log, err = opts.Lone.Find(ctx); err != nil {
+		// To a monitor, a log that has vanished is an event.
+		if code, _ := app.Explain(err); v.state == "" || code != app.ExitUnknown {
+			return nil, err
+		}
 	}
-	a.CheckTrust(ctx, trust, place)
-	opts.Lone = &watch.Lone{Log: log.LogReader, Trust: trust}
-	return log.Close, nil
+	stderr, warning := a.Err, new(strings.Builder)
+	if v.state != "" { // So is this warning, which cron would otherwise mail at every run.
+		a.Err = warning
+	}
+	a.CheckTrust(ctx, trust, v.node)
+	a.Err, v.outdated = stderr, strings.Join(strings.Fields(strings.TrimPrefix(warning.String(), "warning:")), " ")
+	return func() { closeLog() }, nil
 }
 
-// sayEvent prints an event on one line. It ignores write errors, because a closed pipe ends the program with
-// SIGPIPE.
-func sayEvent(a *app.App, e watch.Event, asJSON bool) {
+// withSources completes an event's command, so that it works in any folder.
+func (v *watching) withSources(e watch.Event) watch.Event {
+	for _, flag := range [][2]string{{"--root", v.root}, {"--node", v.node}, {"--trust", v.trust}} {
+		if e.Check != "" && flag[1] != "" {
+			e.Check += " " + flag[0] + " " + shellWord(absolute(flag[1]))
+		}
+	}
+	return e
+}
+
+// absolute returns the full path of a file, and an address as it is.
+func absolute(place string) string {
+	if full, err := filepath.Abs(place); err == nil && !strings.Contains(place, "://") {
+		return full
+	}
+	return place
+}
+
+// shellWord quotes s if a shell would not take it as it is.
+func shellWord(s string) string {
+	if strings.Trim(strings.ToLower(s), "abcdefghijklmnopqrstuvwxyz0123456789/:._-") == "" {
+		return s
+	}
+	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
+}
+
+// sayEvent prints an event on one line.
+func sayEvent(a *app.App, e watch.Event, asJSON bool) error {
 	if asJSON {
-		_ = term.PrintJSONLine(a.Out, e)
-		return
+		return term.PrintJSONLine(a.Out, e)
+	}
+	if e.Check != "" {
+		e.Text += "; for the evidence, run: " + e.Check
 	}
 	who := e.City
 	if who == "" {
@@ -139,5 +237,6 @@ func sayEvent(a *app.App, e watch.Event, asJSON bool) {
 	if e.Kind.Grave() || e.Light == logtime.Red {
 		text = a.Red(text)
 	}
-	a.Say("%s", text)
+	_, err := fmt.Fprintln(a.Out, text)
+	return err
 }

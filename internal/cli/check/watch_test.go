@@ -21,7 +21,9 @@ func TestT43EventsAreOneLineThatDrivesNothing(t *testing.T) {
 	}
 	for _, asJSON := range []bool{false, true} {
 		var out bytes.Buffer
-		sayEvent(&app.App{Out: &out}, e, asJSON)
+		if err := sayEvent(&app.App{Out: &out}, e, asJSON); err != nil {
+			t.Fatal(err)
+		}
 		if s := out.String(); strings.Count(s, "\n") != 1 || strings.ContainsAny(s, "\x1b\u202e") || !strings.Contains(s, "second line") {
 			t.Errorf("JSON %v: %q", asJSON, s)
 		}

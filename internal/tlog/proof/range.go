@@ -1,6 +1,9 @@
 package proof
 
-import "slices"
+import (
+	"math/bits"
+	"slices"
+)
 
 // Range folds leaf hashes, appended in order from index 0, into a root. It holds one hash for each bit set in the
 // size: the roots of the perfect subtrees that make up the tree, from left to right. The zero value is the empty tree.
@@ -64,4 +67,15 @@ func (r *Range) Clone() Range {
 // Reset makes r empty again and keeps its memory.
 func (r *Range) Reset() {
 	r.size, r.hashes = 0, r.hashes[:0]
+}
+
+// Hashes returns the roots of the finished subtrees, largest first. The caller must not change them.
+func (r *Range) Hashes() []Hash { return r.hashes }
+
+// NewRange returns the Range with that size and those Hashes. ok is false if they don't fit.
+func NewRange(size uint64, hashes []Hash) (r Range, ok bool) {
+	if size > MaxSize || len(hashes) != bits.OnesCount64(size) {
+		return Range{}, false
+	}
+	return Range{size, slices.Clone(hashes)}, true
 }

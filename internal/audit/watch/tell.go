@@ -1,0 +1,108 @@
+package watch
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"time"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/audit/absence"
+)
+
+func digest(parts ...any) string {
+	return fmt.Sprintf("%.16x", sha256.Sum256(fmt.Appendln(nil, parts...)))
+}
+
+// watches reports whether the events of a city count. Those of the whole alliance always do.
+func (w *Watcher) watches(city string) bool {
+	return city == "" || len(w.opts.Members) == 0 || slices.Contains(w.opts.Members, city)
+}
+
+// Wants reports whether events of a kind are emitted.
+func (w *Watcher) Wants(k Kind) bool {
+	return k.Grave() || len(w.opts.Kinds) == 0 || slices.Contains(w.opts.Kinds, k)
+}
+
+// report emits an event.
+func (w *Watcher) report(e Event) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.emit(e)
+}
+
+// emit is like report, but the caller holds mu.
+func (w *Watcher) emit(e Event) {
+	e.Time = w.opts.Now().UTC().Truncate(time.Second)
+	if e.name == "" {
+		w.saved.Serial++
+		e.name = fmt.Sprintln(w.saved.Serial, e.Time.Unix(), e.Text)
+	}
+	e.ID = digest(e.City, e.name)
+	w.count(e.Kind)
+	if w.Wants(e.Kind) && w.mentions(e) {
+		w.opts.Emit(e)
+	}
+}
+
+// count lets an event decide the verdict, whether or not it is told. The caller holds mu.
+func (w *Watcher) count(k Kind) {
+	w.grave = w.grave || k.Grave()
+	w.unsure = w.unsure || k == Away || k == Trouble
+}
+
+// maxSaid limits the events remembered for deduplication.
+const maxSaid = 100_000
+
+// once reports an event unless one with the same name, or else text, was already reported.
+func (w *Watcher) once(e Event) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if len(w.saved.Said) >= maxSaid {
+		clear(w.saved.Said) // A repeated event is better than a lost one.
+	}
+	e.name = cmp.Or(e.name, e.Text)
+	id, until := digest(e.City, e.name), int64(0)
+	if e.Kind == Trouble { // If it comes back after that time, it needs another id.
+		until, e.name = w.opts.Now().Add(troubleMemory).Truncate(time.Hour).Unix(), ""
+	}
+	w.count(e.Kind)
+	if _, said := w.saved.Said[id]; !said {
+		w.emit(e)
+	}
+	w.saved.Said[id] = until
+}
+
+// Tell reports what the caller has found out after a Round, once for each name. body is that of the
+// event's record, if it has one. What was overdue when its city was first read is told as State.
+func (w *Watcher) Tell(e Event, name string, body *declarationv1.Body) {
+	c := cmp.Or(w.cities[e.City], w.cities[""])
+	if e.Kind == Overdue && (c == nil || c.Left) {
+		return
+	}
+	if e.Kind == Overdue && c.first {
+		e.Kind = State
+	}
+	e.name, e.bodies = name, []*declarationv1.Body{body}
+	w.once(e)
+}
+
+// saySilence raises one alarm for each silence that is too long. Without an anchor, it counts from
+// p.Heard or from the first look.
+func (w *Watcher) saySilence(city, log string, p *Presence, clock logtime.Clock) {
+	now := w.opts.Now().Truncate(time.Second)
+	p.Heard = cmp.Or(clock.Lag(now.Unix(), w.opts.Thresholds).Last.Time, p.Heard, now.Unix())
+	if heard := time.Unix(p.Heard, 0).UTC(); w.opts.Silence > 0 && now.Sub(heard) >= w.opts.Silence {
+		w.once(Event{City: city, Kind: Alarm, Text: log + " has been silent or out of reach since " + heard.Format(time.RFC3339)})
+	}
+}
+
+// mentions reports whether an event passes Options.Words. A record that could not be read does.
+func (w *Watcher) mentions(e Event) bool {
+	if w.opts.Words == nil || e.Subject == "" || w.opts.Words.In(e.Text) {
+		return true
+	}
+	return slices.ContainsFunc(e.bodies, func(b *declarationv1.Body) bool { return b == nil || absence.Mentions(b, w.opts.Words) })
+}

@@ -1,0 +1,228 @@
+package check
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/answers/commitment"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/local"
+	"github.com/cityproof/cityproof/internal/answers/monitor"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/audit"
+	"github.com/cityproof/cityproof/internal/audit/memory"
+	"github.com/cityproof/cityproof/internal/audit/watch"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// Without --once, these things are done less often than --every.
+const (
+	judgeEvery = time.Hour   // asking the rules what is overdue
+	retryEvery = time.Minute // trying a channel that has failed
+)
+
+// monitoring is one run of watch --state.
+type monitoring struct {
+	*watching
+	a        *app.App
+	opts     watch.Options
+	folder   *monitor.Folder
+	watcher  *watch.Watcher
+	channels []monitor.Channel
+
+	events  []watch.Event // of this round
+	unkept  error         // why a head could not be remembered
+	judgeAt time.Time
+	retryAt map[string]time.Time // by channel
+}
+
+func (v *watching) monitor(ctx context.Context, a *app.App, opts watch.Options) error {
+	channels, err := v.notifying.channels(a)
+	if err != nil {
+		return err
+	}
+	m := &monitoring{watching: v, a: a, opts: opts, retryAt: map[string]time.Time{}}
+	m.channels = slices.Insert(channels, 0, monitor.Channel{Name: "output", States: true, Send: func(_ context.Context, e watch.Event) error {
+		return sayEvent(a, e, v.asJSON)
+	}})
+	err = m.run(ctx)
+	_, explained := errors.AsType[*app.HintError](err)
+	_, stranger := errors.AsType[*audit.UnknownMemberError](err)
+	switch inFolder := fmt.Errorf("the state folder %s: %w", v.state, err); {
+	case ctx.Err() != nil && !v.once:
+		return nil
+	case err == nil || explained || stranger || ctx.Err() != nil:
+		return err
+	case errors.Is(err, monitor.ErrBusy):
+		return app.Unknown(inFolder, "that run tells what is new; give each monitor a folder of its own")
+	case errors.Is(err, watch.ErrForeign):
+		return app.Usage(inFolder, "give each alliance and each lone log a folder of its own")
+	case errors.Is(err, watch.ErrDamaged):
+		return app.Unknown(inFolder, "restore it from a backup, or name a new folder; cityproof changes then lists what you have missed")
+	default:
+		return app.Unknown(inFolder, "check that you can write there and that the disk has room; the next run tells what this one could not")
+	}
+}
+
+func (m *monitoring) run(ctx context.Context) (err error) {
+	if m.folder, err = monitor.Open(absolute(m.state)); err != nil {
+		return err
+	}
+	defer m.folder.Close()
+	m.opts.Saved, m.opts.Cache = m.folder.Saved(), memory.Cache(m.folder.Path("cache"))
+	m.opts.Memory = &memory.Heads{Dir: m.folder.Path("heads"), Note: func(line string) {
+		if why, ok := strings.CutPrefix(line, "warning: "); ok {
+			m.unkept = errors.New(why)
+		}
+	}}
+	m.opts.Emit = m.take
+	if m.watcher, err = watch.New(m.opts); err != nil {
+		return err
+	}
+	for {
+		if err := m.round(ctx); err != nil {
+			return err
+		}
+		undelivered, err := m.deliver(ctx)
+		switch {
+		case err != nil:
+			return err
+		case m.once:
+			return m.exit(undelivered)
+		case undelivered != nil:
+			m.a.Note("warning: %s; it will be tried again", term.Line(undelivered.Error()))
+		}
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-time.After(m.every):
+		}
+	}
+}
+
+func (m *monitoring) take(e watch.Event) {
+	if e.Proof != nil {
+		if e.Text += "; the proof is saved as " + m.folder.ProofPath(e); m.opts.Lone == nil {
+			e.Check = "cityproof evidence verify " + shellWord(m.folder.ProofPath(e))
+		}
+	}
+	m.events = append(m.events, m.withSources(e))
+}
+
+// round finds and stores the news. One that is interrupted stores nothing, for it has read too little.
+func (m *monitoring) round(ctx context.Context) error {
+	m.events = nil
+	if err := m.watcher.Round(ctx); err != nil {
+		return err
+	}
+	if m.outdated != "" {
+		m.watcher.Tell(watch.Event{Kind: watch.Trouble, Text: m.outdated}, "", nil)
+	}
+	if m.watcher.Wants(watch.Overdue) && !m.a.Now().Before(m.judgeAt) {
+		m.judgeAt = m.a.Now().Add(judgeEvery)
+		if err := m.judge(ctx); err != nil {
+			m.watcher.Tell(watch.Event{Kind: watch.Trouble, Text: "what is overdue can't be told: " + err.Error()}, "unjudged", nil)
+		}
+	}
+	if err := cmp.Or(ctx.Err(), m.unkept); err != nil {
+		return err
+	}
+	m.watcher.Save()
+	return m.folder.Commit(m.events, m.channels)
+}
+
+func (m *monitoring) deliver(ctx context.Context) (undelivered, err error) {
+	for _, c := range m.channels {
+		if m.a.Now().Before(m.retryAt[c.Name]) {
+			continue
+		}
+		err := m.folder.Deliver(ctx, c)
+		if _, refused := errors.AsType[*monitor.DeliveryError](err); refused {
+			undelivered, m.retryAt[c.Name] = errors.Join(undelivered, err), m.a.Now().Add(retryEvery)
+		} else if err != nil {
+			return nil, err
+		}
+	}
+	return undelivered, nil
+}
+
+// exit returns the result of --once. Cron mails whatever is printed, so what an event has told is
+// explained again only on a terminal.
+func (m *monitoring) exit(undelivered error) error {
+	verdict, bad := errors.AsType[*app.HintError](verdictOf(m.watcher))
+	switch {
+	case undelivered != nil:
+		code := app.ExitUnknown
+		if bad {
+			code = verdict.Code
+		}
+		return &app.HintError{Err: undelivered, Code: code, Hint: "the events are kept, and the next run sends them again; --test tries the channels"}
+	case !bad:
+		return nil
+	case m.a.Terminal:
+		return &app.HintError{Err: verdict.Err, Code: verdict.Code, Hint: "each cause is told once, so an earlier run may have told it"}
+	}
+	return &app.HintError{Err: app.ErrTold, Code: verdict.Code}
+}
+
+// judge tells the commitments that the rules call overdue. Logs that can't be read are the watcher's to tell.
+func (m *monitoring) judge(ctx context.Context) (err error) {
+	var logs *local.Logs
+	switch lone := m.opts.Lone; {
+	case !m.watcher.Current():
+		return nil
+	case lone != nil:
+		logs, err = local.OfCity(ctx, lone.Log, m.node, lone.Trust, m.opts.Memory, "")
+	default:
+		only := ""
+		if len(m.opts.Members) == 1 {
+			only = m.opts.Members[0]
+		}
+		logs, err = local.OfAlliance(ctx, audit.AllianceOptions{Root: m.opts.Root, Open: m.opts.Open, AsOf: m.a.Now(), Memory: m.opts.Memory, Cache: m.opts.Cache}, only)
+	}
+	if err != nil {
+		return err
+	}
+	opts := local.Options{Dir: filepath.Join(string(m.opts.Cache), "index"), Need: local.Marks, Repeatable: true, NoSearch: true, NoFacets: true, Now: m.a.Now}
+	return logs.Use(ctx, opts, func(x *index.Index) error {
+		report, err := rulebook.New(x, rulebook.Options{}).Report(ctx, "", 0, m.opts.Members...)
+		if err != nil {
+			return err
+		}
+		return x.Read(ctx, report.Day, func(v *index.View) error { return m.tellOverdue(ctx, v, report) })
+	})
+}
+
+func (m *monitoring) tellOverdue(ctx context.Context, v *index.View, report *rulebook.Report) error {
+	all, err := commitment.List(ctx, v, report, commitment.Query{Cities: m.opts.Members, States: []string{commitment.Overdue}})
+	for _, c := range all {
+		v.Release()
+		records, err := v.ByID(ctx, c.Newest)
+		if len(records) == 0 {
+			return cmp.Or(err, index.ErrNotFound)
+		}
+		r := records[0]
+		e := watch.Event{City: c.City, Kind: watch.Overdue, Subject: r.Subject.String(), Revision: r.Revision, Check: "cityproof dossier " + c.Key + " --last-word"}
+		e.Title = words.Typed(words.English().RecordName(r.Body).String())
+		e.Text = fmt.Sprintf("%s %q was due on %s, and is overdue by rule %s", e.Subject, e.Title, c.DueOn, c.Mark.Rule)
+		m.watcher.Tell(e, "overdue "+c.Key+" "+c.DueOn, r.Body)
+	}
+	if err != nil || m.watcher.Verdict() != audit.True {
+		return err
+	}
+	cities, err := v.Cities(ctx)
+	for _, c := range cities {
+		if c.Behind && (len(m.opts.Members) == 0 || slices.Contains(m.opts.Members, c.ID)) {
+			return fmt.Errorf("the log of %s is indexed only in part", c.ID)
+		}
+	}
+	return err
+}

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -155,6 +156,8 @@ type ChangeQuery struct {
 	Fold bool
 	// Limit is at most MaxLimit, which is also its default.
 	Offset, Limit int
+	// Cursor, if not nil, knows which rows the reader has got.
+	Cursor *paging.Cursor
 }
 
 // relies holds if the revision u relied on the revision c, through its link l, when c was logged.
@@ -203,7 +206,7 @@ func (v *View) Changes(ctx context.Context, q ChangeQuery) (page []Change, total
 	if err != nil {
 		return nil, 0, err
 	}
-	hits, total, err := v.pick(ctx, s, q.Offset, q.Limit)
+	hits, total, err := v.pick(ctx, s, q.Cursor, q.Offset, q.Limit)
 	var told Change
 	var serials []int64
 	for _, h := range hits {

@@ -9,6 +9,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
@@ -88,15 +89,15 @@ func (v *View) CountComplaints(ctx context.Context, key string) (ComplaintCounts
 }
 
 // Complaints returns a page of the complaints about a record, newest first.
-func (v *View) Complaints(ctx context.Context, key string, offset, limit int) ([]Complaint, error) {
-	out := v.complaints(ctx, key, "", offset, limit)
-	return out, v.err
+func (v *View) Complaints(ctx context.Context, key string, c *paging.Cursor, offset, limit int) ([]Complaint, error) {
+	head := v.complaints(ctx, key, "", offset+limit)
+	return paging.Take(c, head, offset, limit, func(one Complaint) paging.Key { return paging.KeyOf(one.Hash) }), v.err
 }
 
 // Complaint looks for one ticket about a record. A city can answer a ticket before it is listed.
 func (v *View) Complaint(ctx context.Context, key string, hash ticket.Hash) (Complaint, error) {
 	c := Complaint{Hash: hash.String()}
-	if found := v.complaints(ctx, key, c.Hash, 0, 1); len(found) > 0 {
+	if found := v.complaints(ctx, key, c.Hash, 1); len(found) > 0 {
 		return found[0], v.err
 	}
 	city, _, _ := strings.Cut(key, "/")
@@ -108,15 +109,15 @@ func (v *View) Complaint(ctx context.Context, key string, hash ticket.Hash) (Com
 }
 
 // complaints returns all complaints about a record if hash is empty.
-func (v *View) complaints(ctx context.Context, key, hash string, offset, limit int) (out []Complaint) {
+func (v *View) complaints(ctx context.Context, key, hash string, limit int) (out []Complaint) {
 	condition := "hash = ?4"
 	if hash == "" {
 		condition = "hash > ?4"
 	}
 	query := withComplaints(condition) + `SELECT hash, received_on, due_on, c.id, late, ifnull(answered_on, ''), ifnull(subject, ''), ifnull(revision, 0),
 		target IS about FROM c LEFT JOIN record_revision r ON r.id = answer LEFT JOIN reply ON reply.id = answer
-		ORDER BY c.id DESC, hash LIMIT ?5 OFFSET ?6`
-	for scan := range v.rows(ctx, query, v.Day, v.upto, key, hash, limit, offset) {
+		ORDER BY c.id DESC, hash LIMIT ?5`
+	for scan := range v.rows(ctx, query, v.Day, v.upto, key, hash, limit) {
 		var c Complaint
 		scan(&c.Hash, &c.ReceivedOn, &c.DueOn, &c.Entry, &c.Late, &c.AnsweredOn, &c.Answer, &c.Revision, &c.Shared)
 		c.Entry %= perCity

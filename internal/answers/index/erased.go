@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/sha256"
 
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
@@ -27,14 +28,14 @@ func (v *View) ErasedBodies(ctx context.Context, city string) (map[[sha256.Size]
 }
 
 // Erasures returns one page of the erased revisions, and the number of all. An empty city selects all cities.
-func (v *View) Erasures(ctx context.Context, city string, offset, limit int) ([]*Record, int, error) {
+func (v *View) Erasures(ctx context.Context, city string, c *paging.Cursor, offset, limit int) ([]*Record, int, error) {
 	s := &selection{"record_revision INDEXED BY record_erased", "erased_by IS NOT NULL AND known_on <= ?1", []any{v.upto}}
 	if city != "" {
 		s.where += " AND city = " + s.arg(city)
 	}
 	total := v.count(ctx, s)
-	query := "SELECT id" + s.String() + " ORDER BY (SELECT n.known_at FROM record_revision n WHERE n.id = record_revision.erased_by) DESC, id DESC" + s.page(offset, limit)
-	page, err := v.loadAll(ctx, v.numbers(ctx, query, s.args...))
+	query := "SELECT id" + s.String() + " ORDER BY (SELECT n.known_at FROM record_revision n WHERE n.id = record_revision.erased_by) DESC, id DESC"
+	page, err := v.loadPart(ctx, query, s, c, offset, limit)
 	return page, total, err
 }
 

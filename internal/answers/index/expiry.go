@@ -20,7 +20,7 @@ func (v *View) expiring(ctx context.Context, city string, limit int, table, wher
 		where + " AND r.logged_on <= ?1 AND r.gone_on > ?1 AND r.operation <> 'WITHDRAW' AND r.provenance <> 'IMPORTED_BY_OTHERS'", []any{v.upto}}
 	s.inCity("f.id", city)
 	total := v.count(ctx, s)
-	query := "SELECT f.id" + s.String() + " ORDER BY " + date + " NULLS LAST, f.id" + s.page(0, limit)
+	query := "SELECT f.id" + s.String() + " ORDER BY " + date + " NULLS LAST, f.id" + s.page(limit)
 	page, err := v.loadAll(ctx, v.numbers(ctx, query, s.args...))
 	return page, total, err
 }

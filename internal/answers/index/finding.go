@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
@@ -20,6 +21,8 @@ type FindingQuery struct {
 	Withdrawn bool
 	// Limit is at most MaxLimit, which is also its default.
 	Offset, Limit int
+	// Cursor, if not nil, knows which rows the reader has got.
+	Cursor *paging.Cursor
 }
 
 // Findings returns one page of findings in their newest revisions, withdrawals included, and the number of all. The
@@ -40,8 +43,8 @@ func (v *View) Findings(ctx context.Context, q FindingQuery) (page []*Record, to
 		s.where += " AND r.operation = 'WITHDRAW'"
 	}
 	total = v.count(ctx, s)
-	query := "SELECT f.id" + s.String() + " ORDER BY c.kind IS NOT 'SECRETARIAT', r.logged_at DESC, f.id DESC" + s.page(q.Offset, q.Limit)
-	page, err = v.loadAll(ctx, v.numbers(ctx, query, s.args...))
+	query := "SELECT f.id" + s.String() + " ORDER BY c.kind IS NOT 'SECRETARIAT', r.logged_at DESC, f.id DESC"
+	page, err = v.loadPart(ctx, query, s, q.Cursor, q.Offset, q.Limit)
 	return page, total, err
 }
 

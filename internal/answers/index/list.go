@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"math"
 	"strconv"
+
+	"github.com/cityproof/cityproof/internal/answers/paging"
 )
 
 // Query selects standing records.
@@ -16,6 +18,8 @@ type Query struct {
 	Order  Order
 	// Limit is at most MaxLimit, which is also its default.
 	Offset, Limit int
+	// Cursor, if not nil, knows which rows the reader has got.
+	Cursor *paging.Cursor
 }
 
 // Records returns one page of the records that fit a query, and the number of all.
@@ -26,11 +30,21 @@ func (v *View) Records(ctx context.Context, q Query) (page []*Record, total int,
 		return nil, 0, err
 	}
 	var ids []int64
-	for _, p := range first[min(offset, len(first)):] {
+	for _, p := range paging.Take(q.Cursor, first, offset, pageSize(q.Limit), func(p place) paging.Key { return rowKey(p.id) }) {
 		ids = append(ids, p.id)
 	}
 	page, err = v.loadAll(ctx, ids)
 	return page, total, err
+}
+
+// rowKey is the key of a revision in a list. So a record that is amended comes again.
+func rowKey(id int64) paging.Key { return paging.KeyOf("", id) }
+
+// loadPart loads one page of the revisions whose ids a query of s selects in order.
+func (v *View) loadPart(ctx context.Context, query string, s *selection, c *paging.Cursor, offset, limit int) ([]*Record, error) {
+	offset, limit = max(offset, 0), pageSize(limit)
+	query += " LIMIT " + s.arg(offset+limit)
+	return v.loadAll(ctx, paging.Take(c, v.numbers(ctx, query, s.args...), offset, limit, rowKey))
 }
 
 // IDs returns the ids of all records that fit a query, in ascending order.
@@ -86,9 +100,9 @@ func (s *selection) among(column string, ids []int64) {
 	s.where += " AND " + column + " IN (SELECT value FROM json_each(" + s.arg(string(array)+"]") + "))"
 }
 
-// page returns the LIMIT clause of a page.
-func (s *selection) page(offset, limit int) string {
-	return " LIMIT " + s.arg(pageSize(limit)) + " OFFSET " + s.arg(max(offset, 0))
+// page returns the LIMIT clause of the first page.
+func (s *selection) page(limit int) string {
+	return " LIMIT " + s.arg(pageSize(limit))
 }
 
 // selectAnswers selects the rows of answer, as a, that fit a query, for a join with other tables.

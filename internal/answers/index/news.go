@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
@@ -36,6 +37,8 @@ type NewsQuery struct {
 	Fold bool
 	// Limit is at most MaxLimit, which is also its default.
 	Offset, Limit int
+	// Cursor, if not nil, knows which rows the reader has got.
+	Cursor *paging.Cursor
 }
 
 // News is a revision by which a record came, changed or went.
@@ -70,7 +73,7 @@ func (t *timeline) isUpkeep(r *revisionLabel) bool { return r.upkeepOn != 0 && l
 
 // News returns one page of the news that fit a query, newest first, and the number of all.
 func (v *View) News(ctx context.Context, q NewsQuery) (page []News, total int, err error) {
-	hits, total, err := v.pick(ctx, q.sieve(false), q.Offset, q.Limit)
+	hits, total, err := v.pick(ctx, q.sieve(false), q.Cursor, q.Offset, q.Limit)
 	for _, h := range hits {
 		n := News{What: h.what, Record: v.load(ctx, h.id), Status: h.status, FirstReading: h.first}
 		if serials := v.serials(ctx, h.id); len(serials) > 0 {
@@ -101,13 +104,13 @@ func (v *View) Unchanged(ctx context.Context, q NewsQuery) (int, error) {
 	s := q.sieve(true)
 	fits := s.fits
 	s.fits = func(t *timeline, r *revisionLabel, c *changeLabel) bool { return r.what == "" && fits(t, r, c) }
-	_, total, err := v.pick(ctx, s, 0, 1)
+	_, total, err := v.pick(ctx, s, nil, 0, 1)
 	return total, err
 }
 
 // LastNews returns the last day up to until that has news beside a first reading, or "".
 func (v *View) LastNews(ctx context.Context, until string) (string, error) {
-	hits, _, err := v.pick(ctx, NewsQuery{Until: until}.sieve(false), 0, 1)
+	hits, _, err := v.pick(ctx, NewsQuery{Until: until}.sieve(false), nil, 0, 1)
 	if len(hits) == 0 {
 		return "", err
 	}

@@ -313,6 +313,6 @@ func (v *View) NewSystems(ctx context.Context, after string, limit int, cities .
 		s.where += " AND instr(" + s.arg(" "+strings.Join(cities, " ")+" ") + ", ' ' || city || ' ')"
 	}
 	total = v.count(ctx, s)
-	page, err = v.loadAll(ctx, v.numbers(ctx, "SELECT id"+s.String()+" ORDER BY known_at DESC, id DESC"+s.page(0, limit), s.args...))
+	page, err = v.loadAll(ctx, v.numbers(ctx, "SELECT id"+s.String()+" ORDER BY known_at DESC, id DESC"+s.page(limit), s.args...))
 	return page, total, err
 }

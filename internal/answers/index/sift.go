@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/changes"
 )
 
@@ -202,7 +203,7 @@ func (p *sifted) hit(i int) hit {
 }
 
 // pick returns one page of the events that pass a sieve, newest first, and the number of all.
-func (v *View) pick(ctx context.Context, s *eventSieve, offset, limit int) (page []hit, total int, err error) {
+func (v *View) pick(ctx context.Context, s *eventSieve, c *paging.Cursor, offset, limit int) (page []hit, total int, err error) {
 	parts, err := v.siftEvents(ctx, s)
 	if err != nil {
 		return nil, 0, err
@@ -240,7 +241,8 @@ func (v *View) pick(ctx context.Context, s *eventSieve, offset, limit int) (page
 		}
 	}
 	best.trim()
-	return best.hits[min(offset, len(best.hits)):], total, v.err
+	key := func(h hit) paging.Key { return paging.KeyOf("", h.id, int64(h.nth)) }
+	return paging.Take(c, best.hits, offset, limit, key), total, v.err
 }
 
 // newest keeps the newest hits without sorting all.

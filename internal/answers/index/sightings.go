@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/sighting"
 )
 
@@ -31,6 +32,11 @@ type Sighting struct {
 	list   int64
 	n      int32
 	id     string
+}
+
+// RowKey names the sighting in a list.
+func (s *Sighting) RowKey() paging.Key {
+	return paging.KeyOf(s.Organisation, s.Listing.ID, s.list, int64(s.n))
 }
 
 // SeenAt returns the time of the first reading since which the list has had this point.

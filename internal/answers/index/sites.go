@@ -12,6 +12,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
@@ -34,6 +35,9 @@ type Site struct {
 	*SiteList
 	spot
 }
+
+// RowKey names the site in a list. A site has only a number, so all get new keys if one is added or moved.
+func (s Site) RowKey() paging.Key { return paging.KeyOf(s.Key+s.hash, int64(s.n)) }
 
 // Box returns the site's point as a box, or the box around its area.
 func (s Site) Box() Box { return s.box() }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/office"
@@ -77,6 +78,8 @@ type Desk struct {
 	opts Options
 	base string // "/TOKEN"
 	mux  *http.ServeMux
+
+	bookmarks paging.Memory
 
 	mu       sync.Mutex // held for each request; guards the following, and the files
 	language *words.Language

@@ -25,19 +25,25 @@ func (v *visit) listFindings() error {
 	const perPage = 100
 	number, _ := strconv.ParseInt(v.r.URL.Query().Get("page"), 10, 16) // Anything else is the first.
 	page := max(0, int(number))
+	cursor, err := v.desk.bookmarks.Open(v.r.FormValue("seen"), page*perPage)
+	if err != nil {
+		return errNotFound
+	}
 	var p findingsPage
 	v.city(atOnce)
 	if _, err := v.duties(); err != nil {
 		v.Trouble = v.troubleOf("desk.home.unknown", err)
 	}
-	err := v.judge("", func(ctx context.Context, x *index.Index, _ *rulebook.Judge) error {
+	err = v.judge("", func(ctx context.Context, x *index.Index, _ *rulebook.Judge) error {
 		return x.Read(ctx, "", func(view *index.View) error {
-			records, total, err := view.Findings(ctx, index.FindingQuery{Offset: page * perPage, Limit: perPage})
+			records, total, err := view.Findings(ctx, index.FindingQuery{Cursor: cursor, Offset: page * perPage, Limit: perPage})
 			if err != nil {
 				return err
 			}
-			if (page+1)*perPage < total {
-				p.Older = v.Link("/findings", "page", strconv.Itoa(page+1))
+			if cursor.Lost {
+				p.Older = v.Link("/findings")
+			} else if cursor.Left || (page+1)*perPage < total {
+				p.Older = v.Link("/findings", "page", strconv.Itoa(page+1), "seen", cursor.Bookmark())
 			}
 			for _, rec := range records {
 				t, _, err := v.findingTask(ctx, view, rec)

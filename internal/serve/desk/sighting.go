@@ -52,6 +52,9 @@ func (v *visit) openSightings(page int) (*sightingList, error) {
 	}
 	defer node.Close()
 	query := url.Values{"city": {v.CityID()}, "answer": {"open"}, "page": {strconv.Itoa(page)}}
+	if page > 1 {
+		query.Set("seen", v.r.FormValue("seen"))
+	}
 	data, err := node.Get(ctx, v.Tag()+"/undeclared.json?"+query.Encode(), maxBytes)
 	if err != nil {
 		return nil, err
@@ -90,8 +93,8 @@ func (v *visit) undeclared() error {
 		return v.show(http.StatusOK, "undeclared", v.Say("undeclared.name"), undeclaredPage{Unknown: err})
 	}
 	var p undeclaredPage
-	if list.Next != "" {
-		p.Next = v.Link("/undeclared", "page", strconv.Itoa(number+1))
+	if next, err := url.Parse(list.Next); err == nil && list.Next != "" {
+		p.Next = v.Link("/undeclared", "page", next.Query().Get("page"), "seen", next.Query().Get("seen"))
 	}
 	for _, row := range list.Rows {
 		s, err := v.sighting(row.seenPlace, row.Type)

@@ -6,12 +6,15 @@ import (
 	"strings"
 )
 
+// RestartedHeader marks the first part of a list, where it is given in place of a later one.
+const RestartedHeader = "Cityproof-List-Restarted"
+
 const (
 	allowOrigin   = "Access-Control-Allow-Origin"
 	exposeHeaders = "Access-Control-Expose-Headers"
 
 	// exposed are the headers of an answer that a browser would otherwise hide from a script.
-	exposed = "Accept-Ranges, Allow, Content-Disposition, Content-Range, ETag, Link, Retry-After, " + UnknownHeader
+	exposed = "Accept-Ranges, Allow, Content-Disposition, Content-Range, ETag, Link, Retry-After, " + UnknownHeader + ", " + RestartedHeader
 
 	// askable are the headers that a script may add to a request. Content-Type is not among them,
 	// because a browser would remember that permission, and then use it for a POST.

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -204,8 +205,8 @@ func (v *visit) changeQuery() (index.ChangeQuery, error) {
 
 // changeList returns the list of the changes that match q. For a page it also returns the changes themselves.
 func (v *visit) changeList(ctx context.Context, q index.ChangeQuery) (shown []index.Change, l *list, err error) {
-	items, l, err := paginate(v, func(offset, limit int) ([]item, int, error) {
-		q.Offset, q.Limit = offset, limit
+	items, l, err := paginate(v, func(cursor *paging.Cursor, offset, limit int) ([]item, int, error) {
+		q.Cursor, q.Offset, q.Limit = cursor, offset, limit
 		found, total, err := v.view.Changes(ctx, q)
 		if v.format == "" {
 			shown = found

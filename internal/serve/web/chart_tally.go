@@ -184,7 +184,7 @@ func (v *visit) findingTally() *tally {
 // erasureTally counts erased texts by the member whose log had them.
 func (v *visit) erasureTally() *tally {
 	return v.memberTally("erasures", func(ctx context.Context, id string) (int, error) {
-		_, total, err := v.view.Erasures(ctx, id, 0, 1)
+		_, total, err := v.view.Erasures(ctx, id, nil, 0, 1)
 		return total, err
 	})
 }

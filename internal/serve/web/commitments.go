@@ -10,6 +10,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/commitment"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -52,7 +53,7 @@ func listCommitments(v *visit, ctx context.Context) (*page, error) {
 	if v.format == ".atom" { // A feed is cut at its end, and must hold the news.
 		slices.SortStableFunc(all, func(a, b commitment.Commitment) int { return lastNews(b).Compare(lastNews(a)) })
 	}
-	shown, l, err := paginateSlice(v, all)
+	shown, l, err := paginateSlice(v, all, func(c commitment.Commitment) paging.Key { return paging.KeyOf(c.Key) })
 	if err != nil {
 		return nil, err
 	}

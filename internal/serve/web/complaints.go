@@ -8,6 +8,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -107,11 +108,11 @@ func (v *visit) complaints(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	all, l, err := paginate(v, func(offset, limit int) ([]index.Complaint, int, error) {
+	all, l, err := paginate(v, func(cursor *paging.Cursor, offset, limit int) ([]index.Complaint, int, error) {
 		if v.query.Has("ticket") {
 			return v.namedTicket(ctx, r)
 		}
-		rows, err := v.view.Complaints(ctx, r.Key(), offset, limit)
+		rows, err := v.view.Complaints(ctx, r.Key(), cursor, offset, limit)
 		return rows, n.Received, err
 	})
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -260,8 +261,8 @@ func (v *visit) dutyItem(d *duty) item {
 
 // dutyList returns the part of some marks that the address asks for.
 func (v *visit) dutyList(ctx context.Context, marks []rulebook.Mark) ([]*duty, *list, error) {
-	rows, l, err := paginate(v, func(offset, limit int) ([]*duty, int, error) {
-		rows, err := v.duties(ctx, first(marks[min(offset, len(marks)):], limit))
+	rows, l, err := paginate(v, func(cursor *paging.Cursor, offset, limit int) ([]*duty, int, error) {
+		rows, err := v.duties(ctx, paging.Take(cursor, marks, offset, limit, func(m rulebook.Mark) paging.Key { return paging.KeyOf(m.Key()) }))
 		return rows, len(marks), err
 	})
 	if err != nil {

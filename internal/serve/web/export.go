@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/register/spreadsheet"
+	"github.com/cityproof/cityproof/internal/serve/manners"
 )
 
 // format is a way to write a list, a map, a chart or a badge as a file.
@@ -79,6 +80,9 @@ func (v *visit) export(p *page) (*response, error) {
 	if p.List != nil && p.List.Next != "" {
 		out.header.Set("Link", "<"+p.List.Next+`>; rel="next"`)
 	}
+	if p.List != nil && p.List.restarted {
+		out.header.Set(manners.RestartedHeader, "true")
+	}
 	return out, nil
 }
 
@@ -141,6 +145,9 @@ func (v *visit) jsonList(l *list) map[string]any {
 		}
 	}
 	out := map[string]any{"total": l.size(), "rows": rows}
+	if l.restarted {
+		out["restarted"] = true
+	}
 	if l.Next != "" {
 		out["next"] = v.Absolute(l.Next)
 	}

@@ -9,6 +9,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -35,8 +36,8 @@ func (v *visit) findings(ctx context.Context) (*page, error) {
 		return nil, err
 	}
 	var rows []*published
-	items, l, err := paginate(v, func(offset, limit int) (items []item, total int, err error) {
-		records, total, err := v.view.Findings(ctx, index.FindingQuery{About: v.Param("city"), Offset: offset, Limit: limit})
+	items, l, err := paginate(v, func(cursor *paging.Cursor, offset, limit int) (items []item, total int, err error) {
+		records, total, err := v.view.Findings(ctx, index.FindingQuery{About: v.Param("city"), Cursor: cursor, Offset: offset, Limit: limit})
 		if err != nil {
 			return nil, 0, err
 		}

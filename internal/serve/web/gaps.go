@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/withholding"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -24,8 +25,8 @@ func (v *visit) erased(ctx context.Context) (*page, error) {
 	if err := v.checkFilters(); err != nil {
 		return nil, err
 	}
-	rows, l, err := paginate(v, func(offset, limit int) (rows []erasure, total int, err error) {
-		records, total, err := v.view.Erasures(ctx, v.Param("city"), offset, limit)
+	rows, l, err := paginate(v, func(cursor *paging.Cursor, offset, limit int) (rows []erasure, total int, err error) {
+		records, total, err := v.view.Erasures(ctx, v.Param("city"), cursor, offset, limit)
 		for _, r := range records {
 			notice, err := v.view.ErasureNotice(ctx, r)
 			if err != nil {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -39,6 +40,7 @@ type list struct {
 	// These are set for a list that comes in parts.
 	Total, From, To int
 	Previous, Next  string // addresses
+	restarted       bool   // the reader asked for a later part, and gets the first; see paging.Cursor.Lost
 }
 
 // item is one row of a list.
@@ -75,9 +77,12 @@ func moveForward[T any](s []T, from, to int) {
 // Long reports whether the list needs more than one file.
 func (l *list) Long() bool { return l.Total > fileRows }
 
-// paginate returns the part of a list that the parameter "page" names, and a list without items that describes it.
-// fetch returns up to limit rows and the number of all.
-func paginate[T any](v *visit, fetch func(offset, limit int) ([]T, int, error)) ([]T, *list, error) {
+// fetcher returns up to limit rows and the number of all. If the list can change, it chooses them with paging.Take.
+type fetcher[T any] func(cursor *paging.Cursor, offset, limit int) ([]T, int, error)
+
+// paginate returns the part of a list that the parameters "page" and "seen" name, and a list without items that describes it.
+// pinned are pairs of name and value with which the next part is of the same list, though a default has changed.
+func paginate[T any](v *visit, fetch fetcher[T], pinned ...string) ([]T, *list, error) {
 	size := pageRows
 	if v.format != "" {
 		size = formats[v.format].rows
@@ -90,38 +95,51 @@ func paginate[T any](v *visit, fetch func(offset, limit int) ([]T, int, error)) 
 		return nil, nil, v.notFound("pages.error.page")
 	}
 	offset, l := (number-1)*size, &list{}
+	cursor, err := v.site.bookmarks.Open(v.bookmark, offset)
+	if err != nil {
+		return nil, nil, v.badValue("seen", v.bookmark)
+	}
 	var rows []T
-	for len(rows) < size {
+	goesOn := true
+	for goesOn && len(rows) < size {
 		if len(rows) > 0 {
 			v.view.Release() // The rows so far hold no bodies.
 		}
-		more, total, err := fetch(offset+len(rows), min(size-len(rows), index.MaxLimit))
+		more, total, err := fetch(cursor, offset+len(rows), min(size-len(rows), index.MaxLimit))
 		if err != nil {
 			return nil, nil, err
 		}
-		rows, l.Total = append(rows, more...), total
-		if len(more) == 0 || offset+len(rows) >= total {
-			break
+		if cursor.Lost { // Repeated rows do less harm than missing ones, or than a link that fails.
+			number, offset, l.restarted = 1, 0, true
+			cursor, _ = v.site.bookmarks.Open("", 0)
+			continue
 		}
+		rows, l.Total = append(rows, more...), total
+		goesOn = len(more) > 0 && (cursor.Left || offset+len(rows) < total)
 	}
-	if number > 1 && len(rows) == 0 {
+	if number > 1 && len(rows) == 0 && !cursor.Marked { // With a bookmark, the last rows have gone meanwhile.
 		return nil, nil, v.notFound("pages.error.page")
 	}
-	l.From, l.To = offset+1, offset+len(rows)
+	l.To = min(offset+len(rows), l.Total)
+	l.From = min(l.To-len(rows)+1, l.To)
 	if number == 2 {
 		l.Previous = v.HereAs(v.format)
 	} else if number > 2 {
 		l.Previous = v.sameQuery(v.path+v.format, "page", strconv.Itoa(number-1))
 	}
-	if l.To < l.Total {
-		l.Next = v.sameQuery(v.path+v.format, "page", strconv.Itoa(number+1))
+	if goesOn {
+		next := []string{"page", strconv.Itoa(number + 1)}
+		if !v.Archived() { // An archive never changes.
+			next = slices.Concat(next, pinned, []string{"seen", cursor.Bookmark()})
+		}
+		l.Next = v.sameQuery(v.path+v.format, next...)
 	}
 	return rows, l, nil
 }
 
 // paginateSlice is like paginate for rows that are already in memory.
-func paginateSlice[T any](v *visit, all []T) ([]T, *list, error) {
-	return paginate(v, func(offset, limit int) ([]T, int, error) {
-		return first(all[min(offset, len(all)):], limit), len(all), nil
-	})
+func paginateSlice[T any](v *visit, all []T, key func(T) paging.Key, pinned ...string) ([]T, *list, error) {
+	return paginate(v, func(cursor *paging.Cursor, offset, limit int) ([]T, int, error) {
+		return paging.Take(cursor, all, offset, limit, key), len(all), nil
+	}, pinned...)
 }

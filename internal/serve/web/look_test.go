@@ -154,7 +154,7 @@ func TestFiltersAndPagingStayInTheFrame(t *testing.T) {
 	w.endDay()
 	w.dress()
 	second := w.get("/en/records.frame", ok).click("Next page").says("21 to 22 of 22").click("Newest").click("Next page")
-	if want := "/en/records.frame?order=newest&page=2"; second.path != want {
+	if want := "/en/records.frame?order=newest&page=2&seen="; !strings.HasPrefix(second.path, want) {
 		t.Errorf("the second page is %s, want %s", second.path, want)
 	}
 	if got, want := second.target("Open the full page"), "/en/records?order=newest&page=2"; got != want {

@@ -9,6 +9,7 @@ import (
 	"strconv"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -231,8 +232,9 @@ func (v *visit) formerPlaces(ctx context.Context) (out []link, err error) {
 // pageOfSites is like paginateSlice. It takes a whole part at once, because finding the start of
 // one costs as much as the rest.
 func (v *visit) pageOfSites(sites index.SiteSet) ([]index.Site, *list, error) {
-	return paginate(v, func(offset, _ int) ([]index.Site, int, error) {
-		return sites.Slice(offset, cmp.Or(formats[v.format].rows, pageRows)), sites.Len(), nil
+	return paginate(v, func(cursor *paging.Cursor, offset, _ int) ([]index.Site, int, error) {
+		size := cmp.Or(formats[v.format].rows, pageRows)
+		return paging.Take(cursor, sites.Slice(0, offset+size), offset, size, index.Site.RowKey), sites.Len(), nil
 	})
 }
 

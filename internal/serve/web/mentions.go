@@ -91,7 +91,7 @@ func (v *visit) mentioner(o index.Organisation) link {
 func (v *visit) addMentions(ctx context.Context, data *whoUsesWhatPage, all []watchRow) (err error) {
 	const mostQuotes = 3
 	var rows []watchRow
-	if rows, data.Part, err = paginateSlice(v, all); err != nil {
+	if rows, data.Part, err = paginateSlice(v, all, watchRow.key); err != nil {
 		return err
 	}
 	if len(rows) > 0 && v.query.Has("term") {

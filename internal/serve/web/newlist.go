@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -26,8 +27,12 @@ var newsColumns = []string{
 
 // newsList returns the list of the news that match q. For a page it also returns their rows.
 func (v *visit) newsList(ctx context.Context, q index.NewsQuery) (shown []newsRow, l *list, err error) {
-	items, l, err := paginate(v, func(offset, limit int) ([]item, int, error) {
-		q.Offset, q.Limit = offset, limit
+	var period []string
+	if q.Since != "" && !v.query.Has("since") { // The last week with news moves on when more comes.
+		period = []string{"since", q.Since, "first_reading", "no"}
+	}
+	items, l, err := paginate(v, func(cursor *paging.Cursor, offset, limit int) ([]item, int, error) {
+		q.Cursor, q.Offset, q.Limit = cursor, offset, limit
 		found, total, err := v.view.News(ctx, q)
 		items := make([]item, len(found))
 		for i, n := range found {
@@ -38,7 +43,7 @@ func (v *visit) newsList(ctx context.Context, q index.NewsQuery) (shown []newsRo
 			}
 		}
 		return items, total, err
-	})
+	}, period...)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/spelling"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -46,7 +47,7 @@ func (v *visit) organisations(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	shown, l, err := paginateSlice(v, all)
+	shown, l, err := paginateSlice(v, all, func(o index.Organisation) paging.Key { return paging.KeyOf(o.ID) })
 	if err != nil {
 		return nil, err
 	}

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -153,17 +154,18 @@ type placesPage struct {
 
 // pageOfPlaces returns a part of a revision's places, or of those that the parameter "q" names.
 func (v *visit) pageOfPlaces(ctx context.Context, r *index.Record) ([]index.Place, *list, error) {
+	revision := []string{"revision", strconv.Itoa(int(r.Revision))}
 	if v.Param("q") == "" {
-		return paginate(v, func(offset, limit int) ([]index.Place, int, error) {
+		return paginate(v, func(_ *paging.Cursor, offset, limit int) ([]index.Place, int, error) {
 			some, err := v.view.Places(ctx, r, offset, limit)
 			return some, r.Sites.Held, err
-		})
+		}, revision...)
 	}
 	sites, err := v.view.LabelledOf(ctx, r, v.Param("q"))
 	if err != nil {
 		return nil, nil, err
 	}
-	shown, l, err := paginateSlice(v, sites)
+	shown, l, err := paginateSlice(v, sites, index.Site.RowKey, revision...)
 	if err != nil {
 		return nil, nil, err
 	}

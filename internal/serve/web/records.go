@@ -11,6 +11,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -111,9 +112,10 @@ func (v *visit) search(ctx context.Context, fixed filter, facets ...string) (*re
 	if found.counts, err = v.view.Facets(ctx, q, slices.Concat(facets, []string{"provenance", "kept"})...); err != nil {
 		return nil, err
 	}
-	items, l, err := paginate(v, func(offset, limit int) ([]item, int, error) {
-		q.Offset, q.Limit = offset, limit
-		rows, total, err := v.summaries(ctx, q)
+	items, l, err := paginate(v, func(cursor *paging.Cursor, offset, limit int) ([]item, int, error) {
+		part := q
+		part.Cursor, part.Offset, part.Limit = cursor, offset, limit
+		rows, total, err := v.summaries(ctx, part)
 		found.Rows = rows // A page takes one call. A file takes many, and keeps no bodies.
 		if err == nil && (v.format == "" || v.format == ".atom") {
 			err = v.markChanges(ctx, rows)

@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
 	"github.com/cityproof/cityproof/internal/serve/look"
@@ -72,6 +73,7 @@ type Site struct {
 	routes    []route
 	lookFiles lookFiles
 	responses cache
+	bookmarks paging.Memory
 	turns     *priority.Gate // bounds the pages that are being made
 	exporting chan struct{}  // has an element while a list is written as a file
 }
@@ -169,7 +171,7 @@ func (s *Site) answer(ctx context.Context, v *visit, from string, invalid error)
 	streets := s.streets()
 	key := strings.Join([]string{
 		v.Day, v.Fingerprint(), streets.File, streets.Attribution, v.format,
-		strconv.FormatBool(v.clicked), strconv.FormatBool(v.framed), v.Here(),
+		strconv.FormatBool(v.clicked), strconv.FormatBool(v.framed), v.Here(), v.bookmark,
 	}, " ")
 	var out *response
 	if len(v.unknown) > 0 {

@@ -68,7 +68,7 @@ func (v *visit) undeclared(ctx context.Context) (*page, error) {
 	if v.format == ".geojson" {
 		return v.sightingLayer(ctx, chosen)
 	}
-	part, l, err := paginateSlice(v, chosen)
+	part, l, err := paginateSlice(v, chosen, (*index.Sighting).RowKey)
 	if err != nil {
 		return nil, err
 	}

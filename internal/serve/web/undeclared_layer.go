@@ -22,7 +22,7 @@ type seenProperties struct {
 
 // sightingLayer returns sightings as GeoJSON.
 func (v *visit) sightingLayer(ctx context.Context, all []*index.Sighting) (*page, error) {
-	part, l, err := paginateSlice(v, all)
+	part, l, err := paginateSlice(v, all, (*index.Sighting).RowKey)
 	if err != nil {
 		return nil, err
 	}

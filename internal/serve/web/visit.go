@@ -29,7 +29,7 @@ const (
 var everywhere = []string{"by"}
 
 // single holds the parameters that take one value, as as_of does. A second must not be dropped unseen.
-var single = []string{"q", "order", "page", "since", "until", "what", "due", "revision", "entry", "bbox", "zoom", "around"}
+var single = []string{"q", "order", "page", "seen", "since", "until", "what", "due", "revision", "entry", "bbox", "zoom", "around"}
 
 // visit is one request. Templates use its exported fields and methods.
 type visit struct {
@@ -47,6 +47,7 @@ type visit struct {
 	clicked    bool       // a person has opened a feed in a browser
 	framed     bool       // the slim variant of the page; see framed.go
 	query      url.Values // the route's parameters, without empty values
+	bookmark   string     // the parameter "seen", which only the link to a next part may carry
 
 	unknown       []manners.Parameter // the other parameters, which the answer names
 	lastPublished time.Time           // of the newest revision; only in feeds and calendars
@@ -131,6 +132,9 @@ func (v *visit) parseQuery(raw string) error {
 	var known []string
 	if v.route != nil {
 		known = slices.Concat(v.route.params, everywhere)
+		if slices.Contains(known, "page") {
+			known = append(known, "seen")
+		}
 		v.unknown = manners.Unknown(all, append(known, "as_of")...)
 	}
 	days := slices.Compact(slices.DeleteFunc(slices.Clone(all["as_of"]), func(day string) bool { return day == "" }))
@@ -170,6 +174,8 @@ func (v *visit) parseQuery(raw string) error {
 			return v.badRequest("search.error.several", "name", name)
 		}
 	}
+	v.bookmark = v.Param("seen")
+	v.query.Del("seen")
 	_, err = v.number("entry", 0)
 	return err
 }

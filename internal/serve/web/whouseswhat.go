@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/spelling"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -45,6 +46,10 @@ type watchRow struct {
 	city    *matrixRow  // nil for a mention
 	cell    *matrixCell // nil for a mention
 	records int         // of a mention
+}
+
+func (r watchRow) key() paging.Key {
+	return paging.KeyOf(r.organisation.ID + " " + r.technology.Term + " " + r.answer)
 }
 
 // watchFilter holds the organisations that a request has looked up, and selects among them.
@@ -238,7 +243,7 @@ func (v *visit) watchList(ctx context.Context, all []watchRow) (l *list, err err
 	case ".atom": // The rows are in no order of time, so a feed's first part could hide what is new.
 		rows, l = first(all, fileRows), &list{Total: len(all)}
 	default:
-		if rows, l, err = paginateSlice(v, all); err != nil {
+		if rows, l, err = paginateSlice(v, all, watchRow.key); err != nil {
 			return nil, err
 		}
 	}

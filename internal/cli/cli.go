@@ -44,6 +44,7 @@ not tell.`,
 	cmd.AddCommand(check.ComplaintCommand(a, publish.ComplaintCommands(a)...))
 	cmd.AddCommand(alliance.Commands(a, oversee.ReportCommand(a))...)
 	cmd.AddCommand(manCommand())
+	takeAddresses(a, cmd)
 	retired.Apply(a, cmd)
 	return cmd
 }

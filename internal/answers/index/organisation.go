@@ -8,6 +8,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/cityproof/cityproof/internal/register/address"
 )
 
 // Organisation is a member, or a body that records name, under any spelling.
@@ -91,9 +93,13 @@ func (v *View) Organisation(ctx context.Context, idOrName string) (Organisation,
 	return o, v.err
 }
 
-// organisationID returns the id of an organisation that is given by its id or by a name.
+// organisationID returns the id of an organisation that is given by its id, a name or its page.
 func (v *View) organisationID(ctx context.Context, idOrName string) string {
 	d := v.x.opts.Directory
+	if strings.Contains(idOrName, "://") {
+		at := address.Read(idOrName)
+		idOrName = cmp.Or(at.Organisation, at.City, idOrName)
+	}
 	if id := d.merged(idOrName); id != idOrName || v.organisationName(ctx, id) != "" {
 		return id
 	}

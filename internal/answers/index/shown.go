@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/address"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/spelling"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
@@ -204,16 +205,29 @@ func (v *View) withAny(ctx context.Context, values map[string][]string) (ids []i
 	return ids
 }
 
-// addressed returns the revisions of the record with an address such as nl-watervliet/dep/1. That may
-// end the address of a page. Without the city, it stands for that record of every city.
+// addressed returns the revisions of the record with an address, or the records of the city or the
+// organisation with that page. A bare dep/1 stands for that record of every city.
 func (v *View) addressed(ctx context.Context, text string) []int64 {
-	text, _, _ = strings.Cut(strings.ToLower(text), "?")
-	parts := strings.Split(strings.Trim(text, "/.,;:()<>[]"), "/")
-	switch n := len(parts); {
-	case n == 2:
-		return list[int64](ctx, v.conn, "SELECT id FROM record_revision WHERE subject IN (SELECT city || '/' || ? FROM city) ORDER BY id", parts[0]+"/"+parts[1])
-	case n > 2:
-		return list[int64](ctx, v.conn, "SELECT id FROM record_revision WHERE subject = ? ORDER BY id", strings.Join(parts[n-3:], "/"))
+	switch at := v.ReadAddress(ctx, text); {
+	case at.Organisation != "":
+		return v.withAny(ctx, map[string][]string{"organisation": {at.Organisation}, "party": {at.Organisation}})
+	case at.City != "" && at.Subject.IsZero():
+		return v.withAny(ctx, map[string][]string{"city": {at.City}})
+	case at.City != "":
+		return list[int64](ctx, v.conn, "SELECT id FROM record_revision WHERE subject = ? ORDER BY id", at.Key())
+	case at.Page == "" && !at.Subject.IsZero():
+		return list[int64](ctx, v.conn, "SELECT id FROM record_revision WHERE subject IN (SELECT city || '/' || ? FROM city) ORDER BY id", at.Key())
 	}
 	return nil
+}
+
+// ReadAddress is address.Read, and adds the city to a short address on a member's site.
+func (v *View) ReadAddress(ctx context.Context, text string) address.Address {
+	at := address.Read(text)
+	for _, site := range address.Sites(strings.ToLower(at.Page)) {
+		if _, name, ok := strings.Cut(site, "://"); ok && at.City == "" && !at.Subject.IsZero() {
+			at.City = value[string](ctx, v.conn, "SELECT city FROM city WHERE rtrim(url, '/') = ?1 OR origin = ?2 ORDER BY origin <> ?2", site, name+"/log")
+		}
+	}
+	return at
 }

@@ -79,7 +79,7 @@ func (a *App) Dial(ctx context.Context, c Connection, ws shorthand.Workspace) (*
 	return node, err
 }
 
-func (a *App) dial(ctx context.Context, c Connection, ws shorthand.Workspace) (node *client.Client, log KnownLog, err error) {
+func (a *App) dialNamed(ctx context.Context, c Connection, ws shorthand.Workspace) (node *client.Client, log KnownLog, err error) {
 	a.use("node")
 	opts := client.Options{Node: cmp.Or(c.Node, ws.Node), GRPC: c.grpc, City: ws.City, Now: a.Now}
 	if opts.Node == "" && c.grpc == "" {

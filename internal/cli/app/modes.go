@@ -37,6 +37,9 @@ type Call struct {
 
 	trust    atomic.Pointer[receipt.Trust] // the last trust file that was read
 	outdated atomic.Bool                   // see CheckTrust
+
+	city   string // see Expect
+	visits bool
 }
 
 // Value returns the value of a flag, or "" if the command has no such flag.

@@ -15,9 +15,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/address"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 func receiptCommand(a *app.App) *cobra.Command {
@@ -73,6 +76,9 @@ func (f *fetcher) run(ctx context.Context, a *app.App, names []string) error {
 			return err
 		}
 		path := filepath.Join(f.out, receiptName(rec.Statement))
+		if isOfAnotherCity(path, rec.Statement.City) {
+			path = filepath.Join(f.out, rec.Statement.City+"-"+receiptName(rec.Statement))
+		}
 		if v != nil {
 			if final, _, err := a.RenewAt(ctx, node, v, rec.Receipt()); err == nil {
 				file = final
@@ -105,6 +111,8 @@ func (f *fetcher) each(ctx context.Context, c *client.Client, kind declaration.K
 		index, err := strconv.ParseUint(name, 10, 64)
 		if err == nil {
 			rec, err = c.Receipt(ctx, index)
+		} else if at := address.Read(name); at.Revision > 0 && !at.Subject.IsZero() {
+			rec, err = c.Revision(ctx, at.Key(), kind, at.Revision)
 		} else {
 			rec, err = c.Newest(ctx, name, kind)
 		}
@@ -128,6 +136,17 @@ func (f *fetcher) each(ctx context.Context, c *client.Client, kind declaration.K
 		}
 		return err
 	})
+}
+
+// isOfAnotherCity reports whether a file is the receipt of a record that is not a city's.
+func isOfAnotherCity(file, city string) bool {
+	b, _ := app.ReadSigned(file, receipt.MaxFile, textfile.Lines) // Usually there is none.
+	old, err := receipt.Parse(b)
+	if err != nil {
+		return false
+	}
+	signed, err := declaration.ParseSigned(old.Statement)
+	return err == nil && signed.Statement.City != city
 }
 
 func receiptName(s *declaration.Statement) string {

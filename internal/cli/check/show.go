@@ -78,7 +78,7 @@ func showCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "show SUBJECT|NICKNAME",
 		Short:   "Show a record and what it was checked against",
-		Example: "  cityproof show plaza-cameras\n  cityproof show dep/17 --revision 1 --lang en",
+		Example: "  cityproof show plaza-cameras\n  cityproof show dep/17 --revision 1 --lang en\n  cityproof show nl-kanaalstad/dep/17@2",
 		Args:    cobra.ExactArgs(1),
 	}
 	q.flags(cmd)

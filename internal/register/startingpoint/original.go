@@ -3,11 +3,11 @@ package startingpoint
 import (
 	"cmp"
 	"errors"
-	"net/url"
 	"slices"
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/address"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
@@ -139,17 +139,9 @@ func (o *Original) Names() []string {
 
 // ParseKey finds a record's key, such as "jp-tsukimi/asm/3", in the address of one of its pages or
 // by itself. Nothing is read from that address.
-func ParseKey(address string) (key string, ok bool) {
-	u, err := url.Parse(strings.ToLower(strings.TrimSpace(address)))
-	if err != nil {
-		return "", false
-	}
-	parts := strings.Split(u.Path, "/")
-	for i := len(parts) - 3; i >= 0; i-- {
-		subject := parts[i+1] + "/" + parts[i+2]
-		if _, err := declaration.ParseSubject(subject); err == nil && declaration.CheckMemberID(parts[i]) == nil {
-			return parts[i] + "/" + subject, true
-		}
+func ParseKey(text string) (key string, ok bool) {
+	if at := address.Read(text); at.City != "" && !at.Subject.IsZero() {
+		return at.Key(), true
 	}
 	return "", false
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
+	"strings"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
 	"github.com/cityproof/cityproof/internal/ledger"
@@ -104,9 +105,9 @@ func (s *Server) ListHistory(ctx context.Context, req *ledgerv1.ListHistoryReque
 	return resp, nil
 }
 
-// subject reads "dep/17" or a nickname, of one kind if given.
+// subject reads "dep/17", which may follow the member's own id, or a nickname, of one kind if given.
 func (s *Server) subject(m Member, name, kind string) (declaration.Subject, error) {
-	if subject, err := declaration.ParseSubject(name); err == nil {
+	if subject, err := declaration.ParseSubject(strings.TrimPrefix(name, m.Ledger.City()+"/")); err == nil {
 		return subject, nil
 	}
 	kinds := declaration.Kinds()

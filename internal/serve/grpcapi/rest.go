@@ -12,7 +12,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
-	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/address"
 	"github.com/cityproof/cityproof/internal/serve/manners"
 )
 
@@ -97,6 +97,6 @@ func (c restCall) readQuery(u *url.URL) (url.Values, error) {
 
 // maybeSubject reports whether a name is a subject, or may be a nickname.
 func maybeSubject(name string) bool {
-	_, err := declaration.ParseSubject(name)
-	return err == nil || name != "" && !strings.Contains(name, "/")
+	at := address.Read(name)
+	return !at.Subject.IsZero() && at.Key() == name || name != "" && !strings.Contains(name, "/")
 }

@@ -3,6 +3,7 @@ package web
 import (
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -148,4 +149,25 @@ func (v *visit) kindOfOrganisation(kind string) words.Phrase {
 		return label(v.EnumName(name))
 	}
 	return capital(shorten(words.Own(kind, ""), nameChars))
+}
+
+// searchedRecord leads to the record whose address was searched for. A list has neither older
+// revisions nor withdrawn records.
+func (v *visit) searchedRecord(ctx context.Context) []caveat {
+	at := v.view.ReadAddress(ctx, v.Param("q"))
+	if at.City == "" && at.Page == "" && v.Lone() {
+		at.City = v.site.opts.City
+	}
+	if at.City == "" || at.Subject.IsZero() {
+		return nil
+	}
+	r, err := v.view.Record(ctx, at.Key())
+	if err != nil || at.Revision > r.Revision { // The view keeps any error other than ErrNotFound.
+		return nil
+	}
+	to := v.recordLink(r)
+	if at.Revision > 0 {
+		to = link{v.Say("pages.version", "version", at.Revision), v.Link("/records/"+r.Key(), "revision", fmt.Sprint(at.Revision))}
+	}
+	return []caveat{{Text: words.Own(r.Key(), ""), More: to}}
 }

@@ -178,7 +178,7 @@ func (v *visit) addListNotes(ctx context.Context, found *results) error {
 	}
 	// A held difference may be why a record is missing, so the notice does not depend on the rows.
 	held, err := v.heldFor(ctx, v.query)
-	found.Notes = append(found.Notes, held...)
+	found.Notes = slices.Concat(v.searchedRecord(ctx), found.Notes, held)
 	return err
 }
 

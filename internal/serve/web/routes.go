@@ -1,10 +1,13 @@
 package web
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"net/url"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/register/address"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
@@ -78,17 +81,21 @@ func (r *route) match(path string) (args []string, ok bool) {
 // longAddress returns the page that a short address stands for. People type these from signs, so case does not matter.
 func (v *visit) longAddress() (string, bool) {
 	key, ok := strings.CutPrefix(strings.ToLower(v.path), "/r/")
-	if strings.Count(key, "/") == 1 {
-		key = v.site.opts.City + "/" + key
+	if !ok && strings.Contains(key, "@") {
+		key, ok = strings.CutPrefix(key, "/records/")
 	}
-	if !ok || !isRecordKey(key) {
+	at, query := address.Read(key), url.Values{}
+	if !ok || at.Subject.IsZero() || at.Page != "" || strings.Count(key, "/") > 2 {
 		return "", false
+	}
+	if at.City = cmp.Or(at.City, v.site.opts.City); at.Revision > 0 {
+		query.Set("revision", fmt.Sprint(at.Revision))
 	}
 	prefix := v.site.opts.Base
 	if !v.negotiated {
 		prefix += "/" + v.Tag()
 	}
-	return prefix + "/records/" + key + v.queryString(nil), true
+	return prefix + "/records/" + at.Key() + v.queryString(query), at.City != ""
 }
 
 // isRecordKey reports whether key has the form "nl-kanaalstad/dep/17".

@@ -29,6 +29,7 @@ var pure = map[string][]string{
 	"internal/register/canonical":   nil,
 	"internal/register/declaration": {"sync"},
 	"internal/register/publication": {"sync"},
+	"internal/register/address":     nil,
 	"internal/register/draft":       nil,
 	"internal/register/textfile":    nil,
 	"internal/register/withholding": nil,

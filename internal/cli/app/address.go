@@ -1,0 +1,101 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/register/address"
+	"github.com/cityproof/cityproof/internal/register/shorthand"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+)
+
+// SiteOf returns the address of the node that has a page. It returns anything else as it is, and
+// leaves it to the command to say what is wrong with it.
+func (a *App) SiteOf(ctx context.Context, page string) string {
+	const maxHead = 1 << 20
+	sites := address.Sites(page)
+	if !strings.Contains(page, "://") || len(sites) == 1 && !strings.ContainsAny(page, "?#") {
+		return page
+	}
+	for _, site := range sites {
+		node, err := a.Nodes.Web(site)
+		if err != nil {
+			return page
+		}
+		files := []string{"log/checkpoint"}
+		if !strings.HasSuffix(site, "/log") {
+			files = append(files, "checkpoint") // a copy of a log, which is no page of the site above it
+		}
+		for _, file := range files {
+			note, err := node.Get(ctx, file, maxHead)
+			if err != nil && !client.IsNotFound(err) {
+				return page
+			}
+			if _, err := checkpoint.Unverified(note); err == nil {
+				return site
+			}
+		}
+	}
+	return page
+}
+
+// CityAt asks the node that has a page whose it is.
+func (a *App) CityAt(ctx context.Context, page string) (string, error) {
+	c, err := client.Dial(ctx, client.Options{Node: a.SiteOf(ctx, page), Now: a.Now})
+	if err != nil {
+		return "", Unknown(err, "only that site can tell whose record this is; name it with its city, like nl-kanaalstad/dep/17")
+	}
+	defer c.Close()
+	return c.Known().City, nil
+}
+
+// OwnCity returns the city for which a bare "dep/17" stands on this command line, or "".
+func (a *App) OwnCity(ctx context.Context) (string, error) {
+	c := a.call
+	if !a.UsesAlliance(c.Value("root"), c.Value("trust")) {
+		if t, err := a.readTrust(c.Value("trust")); err == nil && t != nil && t.City != "" {
+			return t.City, nil
+		}
+	}
+	ws, err := FindWorkspace(c.Value("workspace"), ".")
+	if node := cmp.Or(c.Value("node"), ws.Node); strings.Contains(node, "://") && (c.Has("node") || ws.City == "") {
+		return a.CityAt(ctx, node)
+	}
+	return ws.City, err
+}
+
+// Expect makes Dial refuse the node of any other city. If the command only visits that city, the
+// workspace may be another's, and Dial looks the node up in the alliance unless a flag names it.
+func (a *App) Expect(city string, visits bool) { a.call.city, a.call.visits = city, visits }
+
+// dial connects to the node of the city that Expect has named, if any.
+func (a *App) dial(ctx context.Context, c Connection, ws shorthand.Workspace) (*client.Client, KnownLog, error) {
+	if a.call == nil || a.call.city == "" {
+		return a.dialNamed(ctx, c, ws)
+	}
+	city := a.call.city
+	if a.call.visits && (ws.City != city || ws.Node == "") && c.grpc == "" {
+		ws.City = ""
+		if c.Node == "" && a.UsesAlliance(c.Root, c.Trust) {
+			in, err := a.ReadRegistry(ctx, c.Root)
+			if err != nil {
+				return nil, KnownLog{}, err
+			}
+			if m := in.Member(city); m != nil {
+				ws.Node = m.Entry.GetHttp()
+			} else if ws.Node == "" {
+				return nil, KnownLog{}, Usage(fmt.Errorf("%s is no member of this alliance", city), "for a log outside it, give --node and --trust")
+			}
+		}
+	}
+	node, log, err := a.dialNamed(ctx, c, ws)
+	if err == nil && node.Known().City != city {
+		node.Close()
+		return nil, KnownLog{}, Usage(fmt.Errorf("the address names a record of %s, but %s is the node of %s", city, node, node.Known().City),
+			"only its own city can change it. To read it, name that city's node with --node, or run cityproof use HOST and leave out --node and --trust")
+	}
+	return node, log, err
+}

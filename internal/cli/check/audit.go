@@ -168,7 +168,7 @@ func explainAudit(rep *audit.Report, opts *audit.Options) error {
 	case slices.ContainsFunc(rep.VoidLeaves, func(n audit.Note) bool { return opts.Trust.LacksSigner(n.Why) }):
 		return app.Refused(errors.New("the trust file is out of date, or the log broke a rule"),
 			office.UnlistedKeyHint+". If the verdict stays false, "+keep+". "+app.StaleTrustHint)
-	case slices.ContainsFunc(rep.Reasons, opts.Trust.MayBeOutdated):
+	case rep.Size == 0 && slices.ContainsFunc(rep.Observed, func(o audit.Observation) bool { return opts.Trust.MayBeOutdated(o.Problem) }):
 		return app.Refused(errors.New("the trust file is out of date, or the log broke a rule"),
 			receipt.OutdatedAdvice+". If the verdict stays false, "+keep+". "+app.StaleTrustHint)
 	}

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -349,7 +350,10 @@ func checkReceipt(r *toVerify, check func(*toVerify) (*receipt.Verdict, error), 
 		out.Verdict, out.Why = "false", falsified.Claim+": "+falsified.Err.Error()
 	case errors.As(err, &untold):
 		out.Why = untold.Claim + ": " + untold.Err.Error()
-		out.hint = "nothing in it was found false; the output above lists what is missing"
+		advised := strings.HasPrefix(out.hint, receipt.OutdatedAdvice)
+		if out.hint = "nothing in it was found false; the output above lists what is missing"; advised {
+			out.hint += ". If that does not help, " + receipt.OutdatedAdvice
+		}
 	}
 	return out
 }

@@ -70,6 +70,8 @@ members:
       site: ""
       privacy: ""
       accessibility: ""
+      # Where readers download the command cityproof. Empty: the site tells them to ask you.
+      program: ""
       # The sites that may show lists and records in a frame, like https://www.city.example.
       embed_in: []
     # With true, a change, a withdrawal, a replacement or an erasure waits in the tray

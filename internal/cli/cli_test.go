@@ -22,7 +22,13 @@ import (
 func TestMain(m *testing.M) {
 	debug.SetGCPercent(400) // The heap is so small that each command would otherwise start a collection.
 	testscript.Main(m, map[string]func(){
-		"cityproof": func() { os.Exit(cli.Main(context.Background(), app.Process(), os.Args[1:])) },
+		"cityproof": func() {
+			a := app.Process()
+			if now, err := time.Parse(time.RFC3339, os.Getenv("TEST_NOW")); err == nil {
+				a.Now = func() time.Time { return now }
+			}
+			os.Exit(cli.Main(context.Background(), a, os.Args[1:]))
+		},
 	})
 }
 

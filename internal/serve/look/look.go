@@ -36,6 +36,8 @@ type Settings struct {
 	Site          string `yaml:"site"`
 	Privacy       string `yaml:"privacy"`
 	Accessibility string `yaml:"accessibility"`
+	// Program is the address at which readers get the command cityproof.
+	Program string `yaml:"program"`
 	// EmbedIn lists the sites that may frame lists and records, like https://www.city.example.
 	EmbedIn []string `yaml:"embed_in"`
 }
@@ -52,7 +54,7 @@ func (s *Settings) UnmarshalYAML(unmarshal func(any) error) error {
 	if err := unmarshal(&keys); err != nil {
 		return err
 	}
-	known := []string{"name", "logo", "colour", "site", "privacy", "accessibility", "embed_in"}
+	known := []string{"name", "logo", "colour", "site", "privacy", "accessibility", "program", "embed_in"}
 	for key := range keys {
 		if !slices.Contains(known, key) {
 			return fmt.Errorf("look.%s: there is no such key. Its keys are %s", key, strings.Join(known, ", "))
@@ -66,7 +68,7 @@ func (s *Settings) UnmarshalYAML(unmarshal func(any) error) error {
 
 // IsSet reports whether any setting has a value.
 func (s Settings) IsSet() bool {
-	return s.Name+s.Logo+s.Colour+s.Site+s.Privacy+s.Accessibility != "" || len(s.EmbedIn) > 0
+	return s.Name+s.Logo+s.Colour+s.Site+s.Privacy+s.Accessibility+s.Program != "" || len(s.EmbedIn) > 0
 }
 
 // Check checks everything but the logo's file. An error begins with the key that is wrong.
@@ -84,7 +86,7 @@ type Look struct {
 	// Stylesheet applies the colour, and follows the site's own. It is nil without a colour.
 	Stylesheet []byte
 
-	Site, Privacy, Accessibility string
+	Site, Privacy, Accessibility, Program string
 	// Origins may frame lists and records. Each is fit to stand in a Content-Security-Policy.
 	Origins []string
 }
@@ -149,7 +151,7 @@ func FromNodeFile(path string) ([]Look, error) {
 }
 
 func (s Settings) parse() (Look, error) {
-	l := Look{Name: strings.TrimSpace(s.Name), Site: s.Site, Privacy: s.Privacy, Accessibility: s.Accessibility}
+	l := Look{Name: strings.TrimSpace(s.Name), Site: s.Site, Privacy: s.Privacy, Accessibility: s.Accessibility, Program: s.Program}
 	if n := utf8.RuneCountInString(l.Name); n > maxNameChars {
 		return l, fmt.Errorf("name: it has %d characters, and the masthead has room for %d", n, maxNameChars)
 	}
@@ -160,7 +162,7 @@ func (s Settings) parse() (Look, error) {
 		return l, fmt.Errorf("logo: %q is on another server, and the node serves the logo itself. "+
 			"Save the picture beside this file, and give its name", s.Logo)
 	}
-	for _, link := range [][2]string{{"site", s.Site}, {"privacy", s.Privacy}, {"accessibility", s.Accessibility}} {
+	for _, link := range [][2]string{{"site", s.Site}, {"privacy", s.Privacy}, {"accessibility", s.Accessibility}, {"program", s.Program}} {
 		if link[1] != "" && !isWebAddress(link[1]) {
 			return l, fmt.Errorf("%s: %q is no web address: want one like https://www.city.example/page", link[0], link[1])
 		}

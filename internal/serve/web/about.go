@@ -4,8 +4,10 @@ import (
 	"bytes"
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -15,6 +17,40 @@ type aboutPage struct {
 	Nodes       []link
 	Effects     []field
 	LastRead    []words.Phrase
+	Program     program
+}
+
+// program says where a reader gets cityproof, and has the lines to paste into a shell.
+type program struct{ Download, Keys, Audit, Monitor, Test string }
+
+// plainWord matches what every shell takes as it is.
+var plainWord = lazy.Regexp(`^[\w:/.~-]*$`)
+
+func (v *visit) program() program {
+	const mail = " --mail you@example.org"
+	site, name, source := v.Absolute(v.File("")), "~/cityproof", ""
+	if !plainWord.MatchString(site) {
+		site = "'" + strings.ReplaceAll(site, "'", "%27") + "'"
+	}
+	p := program{
+		Download: v.site.opts.Look.Program,
+		Keys:     "cityproof use " + site,
+		Audit:    "cityproof audit --alliance",
+		Test:     "cityproof watch --test" + mail,
+	}
+	if v.Lone() {
+		name += "-" + v.site.opts.City // A reader may follow several.
+		trust := name + ".json"
+		p.Keys = "curl -fsS -o " + trust + " " + site + "/trust.json"
+		p.Audit = "cityproof audit " + site + " --trust " + trust
+		source = " --node " + site + " --trust " + trust
+	} else if v.Archived() {
+		p.Audit += " --from " + site + " --as-of " + v.Day
+	}
+	// cron has a short PATH, so the line gets the program's whole name.
+	job := "'$(command -v cityproof)' watch --once --state " + name + "-watch" + source + mail
+	p.Monitor = `(crontab -l 2>/dev/null; echo "17 * * * * ` + job + ` >/dev/null") | crontab -`
+	return p
 }
 
 func (v *visit) about(context.Context) (*page, error) {
@@ -24,6 +60,7 @@ func (v *visit) about(context.Context) (*page, error) {
 			data.Nodes = append(data.Nodes, link{m.Link.Text, address + "/" + v.Tag() + "/about#founding-file"})
 		}
 	}
+	data.Program = v.program()
 	data.LastRead, data.Observer = v.eachLastRead(), v.cityName(v.site.opts.City)
 	for _, rule := range changes.Table() {
 		data.Effects = append(data.Effects, field{capital(rule.Label(v.Language)).String(), []value{{link: link{Text: capital(rule.Say(v.Language))}}}})

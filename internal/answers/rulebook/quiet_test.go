@@ -1,6 +1,7 @@
 package rulebook
 
 import (
+	"maps"
 	"testing"
 	"time"
 
@@ -39,6 +40,11 @@ func TestQuietAnchorsChangeNoScore(t *testing.T) {
 			day := start.AddDate(0, 0, i).Format(time.DateOnly)
 			r := result{Account: *w.report(day).Account(candid), Verdicts: map[string]any{}}
 			r.Account.Duties, r.Account.Digest = nil, "" // They name entries by their numbers.
+			r.Account.Commitments = maps.Clone(r.Account.Commitments)
+			for key, m := range r.Account.Commitments {
+				m.Because = nil // So does this.
+				r.Account.Commitments[key] = m
+			}
 			marks, err := w.judge.Marks(t.Context(), day, []string{candid}, "", 0)
 			if err != nil || len(marks) == 0 {
 				t.Fatalf("%s has %d marks: %v", day, len(marks), err)

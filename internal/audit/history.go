@@ -5,6 +5,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // Entry is one entry of a log, as far as it can be judged without its body.
@@ -12,6 +13,8 @@ type Entry struct {
 	Index uint64
 	// Statement is set only for a valid statement in its subject's chain.
 	Statement *declaration.Statement
+	// Leaf is the hash of an entry that has a Statement.
+	Leaf proof.Hash
 	// Previous is the head of the subject's chain before it; nil for a first revision.
 	Previous *declaration.Head
 	// Anchor is set if the entry is an earlier head of the log. NoTime is the reason if it gives no log time.
@@ -106,6 +109,7 @@ func (h *history) statement(l *leaf, out *Entry) {
 		out.Void = err.Error()
 	default:
 		h.heads[s.Subject] = declaration.Head{Revision: s.Revision, Leaf: l.hash, Operation: s.Operation}
+		out.Leaf = l.hash
 		if !l.late {
 			out.Statement = s
 		}

@@ -89,7 +89,7 @@ func TestTheSitesCommandsSetUpAMonitor(t *testing.T) {
 			sh(unattended.Replace(line))
 		}
 		job, ok := strings.CutPrefix(string(read(t, home+"/jobs")), "# older job\n17 * * * * ")
-		if sample := arrived(); !ok || sample == "" {
+		if sample := arrived(); !ok || sample == "" || strings.Contains(job, "--silence 48h") != (opts.Root != nil) {
 			t.Fatalf("the crontab is %q, and the sample %q", job, sample)
 		}
 		sh("PATH=; " + job)

@@ -23,6 +23,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
 // inbox is a mail server and a webhook.
@@ -143,6 +144,9 @@ func TestMonitorTellsEachThingOnce(t *testing.T) {
 	mails, _ := in.take(false)
 	quiet(1)
 	quiet(1)
+	w.columns = 500
+	w.do(monitor...).exit(t, 1, "ke-mwambao: there is proof")
+	w.columns = 0
 	again, posts := in.take(false)
 	var told []string
 	for _, e := range posts {
@@ -152,6 +156,9 @@ func TestMonitorTellsEachThingOnce(t *testing.T) {
 		t.Fatalf("the webhook got %q, want %q; the mails are %q, and then %q", told, want, mails, again)
 	}
 	piped := string(read(t, "events"))
+	if strings.Contains(piped, ".; the proof") {
+		t.Errorf("a full stop stands inside a sentence: %s", piped)
+	}
 	for i, e := range posts {
 		if !strings.Contains(mails[i], "<"+e.ID+"@") || !strings.Contains(mails[i], e.Check) || strings.Count(piped, `"id":"`+e.ID) != 1 || !strings.Contains(piped, "$HOME") {
 			t.Errorf("the event %s came as\n%s\n%s", e.ID, mails[i], piped)
@@ -227,4 +234,40 @@ func TestMonitorRefusesBadFlags(t *testing.T) {
 	in := newInbox(t)
 	run(t, "watch", "--test", "--webhook", strings.Replace(in.flags[1], "//", "//me:secret@", 1)).exit(t, 2, "CITYPROOF_WEBHOOK")
 	run(t, append([]string{"watch", "--test", "--mail-login-file", write(t, t.TempDir(), "login", []byte("me"))}, in.flags...)...).exit(t, 2, "two lines")
+}
+
+func TestMonitorSaysWhyItCannotTellWhatIsOverdue(t *testing.T) {
+	w := newWorld(t)
+	t.Chdir(w.dir)
+	w.Anchor()
+	w.columns = 500
+	log := w.logs[w.Cities["jp-minato"].Origin]
+	delete(log.Files, log.Declare(1, "officer-1"))
+	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)
+	w.do("watch", "--once", "--state", "all").exit(t, 3, "overdue can't be told", "1 body of jp-minato")
+	others := []string{"watch", "--once", "--state", "others", "nl-kanaalstad", "ke-mwambao"}
+	w.do(others...).exit(t, 0)
+	must(t, os.RemoveAll("others/cache/index"))
+	t.Setenv("TMPDIR", write(t, w.dir, "others/cache/index", nil))
+	w.do(others...).exit(t, 3, "the monitor's own index")
+	must(t, os.RemoveAll("others/heads"))
+	must(t, os.Symlink("nowhere", "others/heads"))
+	w.do(others...).exit(t, 3, "check that you can write there")
+}
+
+func TestMonitorTellsAPublishedDecisionOnceAndAcceptsAnErasure(t *testing.T) {
+	c := startTown(t)
+	desk(t)
+	write(t, ".", "cityproof.yaml", []byte("language: en\ncountry: NL\n"))
+	c.sign("publish", write(t, ".", "cameras.yaml", []byte(towntest.Cameras()))).exit(t, 0)
+	look := func(state string) ran { return c.ask("watch", "--once", "--state", state) }
+	look("early").exit(t, 0)
+	look("late").exit(t, 0)
+	c.sign("publish", write(t, ".", "keep.yaml", []byte("amend: use/1\nreason: The police ask for it.\nset:\n  keeps[video]: 60 days\n"))).exit(t, 0)
+	r := look("early")
+	if r.exit(t, 0, "WEAKENED", "The police ask for it."); strings.Count(r.out, "\n") != 1 {
+		t.Errorf("want one event:\n%s", r.out)
+	}
+	c.sign("erase", "use/1", "--revision", "1", "--ground", "court_order", "--emergency", "--authority", "The court", "--reason", "A name.").exit(t, 0)
+	look("late").exit(t, 0, "its changes are unknown")
 }

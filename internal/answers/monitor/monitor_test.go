@@ -46,6 +46,7 @@ type world struct {
 	onGet   func(url string)
 	own     *alliancetest.Internet // if set, the city's node serves its log from there
 	verdict audit.Verdict
+	fail    func(path string) error // if set, it may fail a request to any node
 }
 
 func must(t *testing.T, err error) {
@@ -62,6 +63,9 @@ type spy struct {
 
 func (s spy) Get(ctx context.Context, path string, limit int) ([]byte, error) {
 	s.n.onGet(s.String() + "/" + path)
+	if s.n.fail != nil && !strings.Contains(s.String(), "registry") && s.n.fail(path) != nil {
+		return nil, s.n.fail(path)
+	}
 	if path == "final" { // As a lone log, it has no witnesses.
 		return nil, &client.NotFoundError{From: s.String(), Path: path}
 	}
@@ -398,4 +402,93 @@ func TestFolderThatCannotBeUsedStopsTheRun(t *testing.T) {
 	stops("a namesake", watch.ErrForeign)
 	n.trust()
 	stops("a lone log", watch.ErrForeign)
+}
+
+// failing makes the requests for paths with a part fail.
+func (n *world) failing(part string, err error) {
+	n.fail = func(path string) error {
+		if strings.Contains(path, part) {
+			return err
+		}
+		return nil
+	}
+}
+
+func TestUnprovenErasureLosesNoWeakening(t *testing.T) {
+	for _, lone := range []bool{false, true} {
+		n := newWorld(t, lone)
+		n.want(audit.True)
+		n.say(1, declaration.Amend, 9, "officer-1")
+		n.failing("bodies/", &client.GoneError{})
+		n.want(audit.CouldNotTell, watch.Changed)
+		n.fail = nil
+		n.want(audit.True, watch.Weakened)
+	}
+}
+
+func TestFailedFirstLookMakesNoHistoryNews(t *testing.T) {
+	for _, part := range []string{"tile/entries/001", client.FinalPath("kanaalstad.example/log")} {
+		n := newWorld(t, false)
+		n.opts.Silence = time.Hour
+		n.Logs[city].Declare(260, "officer-1")
+		n.Beat(3 * time.Hour) // The part that can be read has only an old anchor.
+		n.failing(part, errors.New("broken"))
+		n.want(audit.CouldNotTell, watch.Trouble)
+		n.fail = nil
+		n.want(audit.True)
+		n.say(1, declaration.Amend, 9, "officer-1")
+		n.want(audit.True, watch.Weakened)
+	}
+}
+
+func TestMemberThatLeftIsReadToItsEnd(t *testing.T) {
+	n := newWorld(t, false)
+	n.opts.Members, n.opts.Kinds = nil, []watch.Kind{watch.Declared}
+	n.want(audit.True)
+	lyon := alliancetest.NewCity(t, "fr-lyon")
+	n.Admit(lyon)
+	n.Logs[lyon.ID].Declare(1, "officer-1")
+	n.Do(lyon, act.Remove, "root 1", "root 2", "root 3")
+	n.failing(client.FinalPath(lyon.Origin), errors.New("broken"))
+	n.want(audit.CouldNotTell)
+	n.fail = nil
+	n.want(audit.True, watch.Declared)
+	n.failing(client.FinalPath(lyon.Origin), errors.New("broken"))
+	n.want(audit.True)
+}
+
+func (n *world) state(subject string, op declaration.Operation, text string) {
+	body := &declarationv1.Body{}
+	must(n.t, prototext.Unmarshal(fmt.Appendf(nil, `language: "en" nonce: "%16d" %s`, len(n.Logs[city].Entries), text), body))
+	n.Logs[city].State(subject, op, body, "officer-1")
+}
+
+func TestDecisionArrivesOnceWithItsReason(t *testing.T) {
+	n := newWorld(t, false)
+	n.want(audit.True)
+	n.state("use/1", declaration.Amend, `reason {texts {lang: "en" value: "The police asked."}}
+		data_use {name {texts {lang: "en" value: "Square"}} retention {what {texts {lang: "en" value: "video"}} duration: "P60D"}}`)
+	for i, text := range []string{"Signs follow in 60\u00a0days.", "The police asked. It is kept longer.", "The police asked. Again."} {
+		n.state(declaration.Subject{Kind: declaration.Notice, Number: 1}.String()+fmt.Sprint(i), declaration.Publish,
+			`notice {type: NOTICE_TYPE_CHANGE about: "use/1" text {texts {lang: "en" value: "`+text+`"}}}`)
+	}
+	told := n.want(audit.True, watch.Weakened, watch.Declared, watch.Declared)
+	for _, want := range []string{`given: "The police asked."`, "follow in 60 days", "Again"} {
+		if !strings.Contains(told, want) {
+			t.Errorf("it does not say %q:\n%s", want, told)
+		}
+	}
+}
+
+func TestWordMatchesTheSystemOfADataUse(t *testing.T) {
+	n := newWorld(t, false)
+	n.opts.Words, _ = vocabulary.NewFinder("camera*")
+	n.say(2, declaration.Publish, 3, "officer-1")
+	n.state("dep/1", declaration.Publish, `deployment {name {texts {lang: "en" value: "Market Square cameras"}} data_uses: "use/1"}`)
+	n.state("dep/2", declaration.Publish, `deployment {name {texts {lang: "en" value: "Bins"}} data_uses: "use/2"}`)
+	n.want(audit.True)
+	n.say(2, declaration.Amend, 9, "officer-1")
+	n.want(audit.True)
+	n.say(1, declaration.Amend, 9, "officer-1")
+	n.want(audit.True, watch.Weakened)
 }

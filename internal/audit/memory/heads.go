@@ -20,8 +20,10 @@ type Heads struct {
 	Dir string
 	// Note, if set, hears once that Dir can't be written, and once that a name has a new identity.
 	Note func(line string)
+	// Unkept, if set, hears of each write that failed.
+	Unkept func(error)
 
-	mu   sync.Mutex // guards said, and Note
+	mu   sync.Mutex // guards said, Note and Unkept
 	said map[string]bool
 }
 
@@ -158,6 +160,11 @@ func (l Log) write(file string, b []byte) bool {
 	err := WriteFile(file, b)
 	if err != nil {
 		l.heads.noteOnce("warning: %s can't be written, so a later command may not notice that a log went back or was rewritten: %v.", l.heads.Dir, err)
+		if l.heads.Unkept != nil {
+			l.heads.mu.Lock()
+			defer l.heads.mu.Unlock()
+			l.heads.Unkept(err)
+		}
 	}
 	return err == nil
 }

@@ -15,8 +15,10 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // city is one member's log as it is followed. Its methods are called one at a time.
@@ -95,7 +97,7 @@ func (c *city) look(ctx context.Context) {
 	own, reached := m.Entry.GetHttp(), false
 	var ownHead []byte
 	final, errs := c.live.Size(), map[string]error{}
-	c.w.ask(limited, own, &c.turn, c.confirmed, func(turn context.Context, node string) bool {
+	answered := c.w.ask(limited, own, &c.turn, c.confirmed, func(turn context.Context, node string) bool {
 		log, note, err := client.LogAt(turn, c.w.opts.Open, node, c.Origin)
 		if node == own && !errors.Is(err, context.Canceled) {
 			var bad *client.DamagedError
@@ -118,27 +120,54 @@ func (c *city) look(ctx context.Context) {
 	for _, node := range slices.Sorted(maps.Keys(errs)) {
 		c.trouble(m, node, errs[node])
 	}
+	empty := c.isEmpty(own, ownHead, errs)
+	whole := (answered || empty) && !c.live.Behind()
+	c.conclude(ctx, m, reached, whole)
+	c.Left = m.Left && (c.Left || whole && len(c.Unread) == 0 && (empty || c.confirmed()))
+}
+
+// isEmpty reports whether a look found nothing because nothing was written yet. errs are its results by node.
+func (c *city) isEmpty(own string, ownHead []byte, errs map[string]error) bool {
+	for node, err := range errs {
+		if node != own && !client.IsNotFound(err) {
+			return false
+		}
+	}
+	head, _ := checkpoint.Unverified(ownHead) // No head has no entries.
+	return len(errs) > 1 && head.Size == 0 && c.live.Size() == 0
+}
+
+// conclude tells what follows from a look. Only a whole one, which has read up to the final head,
+// shows when the log last lived, and where a monitor's news begins.
+func (c *city) conclude(ctx context.Context, m *roster.Member, reached, whole bool) {
 	if c.w.keeps() {
 		c.sayDoubts()
 	}
-	if reached {
+	settled := whole || !c.w.keeps()
+	if reached && (settled || c.w.forked(m)) {
 		c.sayLag(m)
 	}
 	if ctx.Err() == nil && !c.w.forked(m) { // Otherwise these only follow from what was told.
 		if c.begun || !c.first { // The first state says it if there is no head at all.
 			c.sayUnconfirmed()
 		}
+		if c.first && !settled && !c.live.Behind() {
+			c.once(Event{Kind: Trouble, Text: "its log could not be read yet, and is watched from the first run that reads it"})
+		}
+		var clock logtime.Clock
+		if whole {
+			clock = *c.live.Clock()
+		}
 		if !m.Left {
-			c.w.saySilence(c.ID, "its log", &c.Presence, *c.live.Clock())
+			c.w.saySilence(c.ID, "its log", &c.Presence, clock)
 		}
 	}
-	if c.first || c.News < c.live.Size() { // Whatever could not be read now is reported when it can.
+	if c.first && settled || c.News < c.live.Size() { // Whatever could not be read now is reported when it can.
 		c.News = c.live.Size()
 	}
 	if c.live.Behind() && ctx.Err() == nil {
 		c.once(Event{Kind: Trouble, Text: fmt.Sprintf("entry %d is final, but could not be read yet", c.live.Size())})
 	}
-	c.Left = m.Left
 	c.w.mu.Lock()
 	defer c.w.mu.Unlock()
 	c.w.unsure = c.w.unsure || !c.begun || c.w.keeps() && (c.Away || len(c.Unread) > 0 || !c.confirmed())
@@ -239,6 +268,7 @@ func (w *Watcher) rosterFor(ctx context.Context, node string, final *client.Fina
 }
 
 // rawBody fetches a statement's body from src or else from a mirror, so that a city can't hide a change by withholding it.
+// It returns errErased only for an erasure that is proven.
 func (c *city) rawBody(ctx context.Context, src *client.LogReader, s *declaration.Statement) ([]byte, error) {
 	sources := []*client.LogReader{src}
 	var nodes []string
@@ -250,11 +280,11 @@ func (c *city) rawBody(ctx context.Context, src *client.LogReader, s *declaratio
 			sources = append(sources, client.NewLogReader(get))
 		}
 	}
-	var gone error // A source that says "erased" tells more than one that does not answer.
+	var gone error // A source that proves an erasure tells more than one that does not answer.
 	raw, err := c.quickest.Get(ctx, len(sources), c.w.opts.Patience/6, func(ctx context.Context, i int) ([]byte, error) {
 		raw, err := sources[i].Body(ctx, s.BodySHA256, s.BodySize)
-		if _, ok := errors.AsType[*client.GoneError](err); ok {
-			gone = err
+		if claim, ok := errors.AsType[*client.GoneError](err); ok && c.checkGone(claim, s) == nil {
+			gone = errErased
 		}
 		return raw, err
 	})
@@ -262,6 +292,19 @@ func (c *city) rawBody(ctx context.Context, src *client.LogReader, s *declaratio
 		return nil, cmp.Or(gone, err)
 	}
 	return raw, nil
+}
+
+var errErased = errors.New("it is erased")
+
+func (c *city) checkGone(claim *client.GoneError, s *declaration.Statement) (err error) {
+	var trust *receipt.Trust
+	if lone := c.w.opts.Lone; lone != nil {
+		trust = lone.Trust
+	} else if trust, err = receipt.TrustIn(c.w.follower.Roster().Member(c.ID)); err != nil {
+		return err
+	}
+	_, _, err = client.CheckGone(claim.Answer, trust, s, c.past.leaves[s.BodySHA256])
+	return err
 }
 
 // presence reports once when the city's node becomes unreachable and once when it returns.

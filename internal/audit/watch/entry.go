@@ -24,6 +24,9 @@ const lookAhead = 2000
 // to a record that its batch publishes after it, and is compared through that link.
 func (c *city) take(ctx context.Context, src *client.LogReader, e audit.Entry) {
 	c.queue = append(c.queue, e)
+	if e.Statement != nil {
+		c.past.leaves[e.Statement.BodySHA256] = e.Leaf
+	}
 	if s := e.Statement; s != nil && e.Void == "" && !e.Late && s.Operation == declaration.Publish {
 		c.past.newest[s.Subject] = s
 	}
@@ -88,6 +91,8 @@ func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entr
 	switch {
 	case err != nil:
 		out.Text = fmt.Sprintf("%s revision %d (entry %d): its body can't be read: %v", s.Subject, s.Revision, e.Index, err)
+	case c.past.repeats(s, body):
+		return body
 	default:
 		out.Title = title(body)
 		out.Text = fmt.Sprintf("%s %q (entry %d)", s.Subject, out.Title, e.Index)
@@ -96,6 +101,13 @@ func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entr
 	c.changed(ctx, src, e, body, &out)
 	if len(unexplained) > 0 {
 		out.Text += "; " + unexplained.String()
+	}
+	if reason := words.English().Own(body.GetReason()); c.w.keeps() && reason != nil && e.Previous != nil && len(out.Changes) > 0 {
+		out.Text += fmt.Sprintf("; the reason given: %q", words.Typed(reason.String()))
+		c.past.reasons[out.Subject] = body.GetReason()
+	}
+	if c.w.Wants(out.Kind) && !c.w.mentions(out) {
+		out.bodies = (&history{city: c, ctx: ctx, src: src}).owner(s.Subject, body)
 	}
 	if out.Kind == Weakened {
 		out.Check = fmt.Sprintf("cityproof dossier %s/%s", s.City, s.Subject)
@@ -158,8 +170,7 @@ func (c *city) bodyAt(ctx context.Context, src *client.LogReader, s *declaration
 
 // missed notes a file that may be fetched another time.
 func (c *city) missed(err error) {
-	_, erased := errors.AsType[*client.GoneError](err)
-	c.lacks = c.lacks || !erased
+	c.lacks = c.lacks || !errors.Is(err, errErased)
 }
 
 // title names a record: by its name in its first language, or its nickname.
@@ -169,7 +180,7 @@ func title(b *declarationv1.Body) string {
 	}
 	if record, _ := declaration.Record(b); record != nil {
 		if labels := draft.Labels(record); len(labels) > 0 {
-			return labels[0]
+			return words.Typed(labels[0])
 		}
 	}
 	return b.GetNickname()

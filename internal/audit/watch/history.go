@@ -10,6 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/places"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // past is what the watch remembers of a log's entries.
@@ -20,6 +21,10 @@ type past struct {
 	// unread has the withdrawals whose names are not known yet. Bodies from before the watch began
 	// are fetched only when a new record of their kind appears.
 	unread map[declaration.Kind][]withdrawal
+
+	leaves   map[[sha256.Size]byte]proof.Hash          // by the hash of the body
+	matching map[[sha256.Size]byte]*declarationv1.Body // see history.matching
+	reasons  map[string]*declarationv1.LocalizedText   // by subject: told, and not yet repeated by a notice
 }
 
 type withdrawal struct {
@@ -32,6 +37,10 @@ func newPast() *past {
 		newest: map[declaration.Subject]*declaration.Statement{},
 		owned:  map[declaration.Subject]bool{},
 		unread: map[declaration.Kind][]withdrawal{},
+
+		leaves:   map[[sha256.Size]byte]proof.Hash{},
+		matching: map[[sha256.Size]byte]*declarationv1.Body{},
+		reasons:  map[string]*declarationv1.LocalizedText{},
 	}
 }
 
@@ -104,7 +113,7 @@ func (h *history) readWithdrawals(kind declaration.Kind) {
 		}
 		fetched++
 		raw, err := h.city.rawBody(h.ctx, h.src, w.statement)
-		if _, erased := errors.AsType[*client.GoneError](err); err != nil && !erased {
+		if err != nil && !errors.Is(err, errErased) {
 			list = append([]withdrawal{w}, list...)
 			break
 		}

@@ -53,7 +53,7 @@ type Log struct {
 
 	Told        bool `json:"told"`        // the initial state was reported
 	Moved       bool `json:"moved"`       // and the former log's end is not known yet
-	Left        bool `json:"left"`        // it had left the alliance at the last look
+	Left        bool `json:"left"`        // it has left the alliance, and its log was read to the end
 	Unconfirmed int  `json:"unconfirmed"` // looks in a row in which too few witnesses named a final head
 }
 

@@ -21,6 +21,12 @@ func (w *Watcher) watches(city string) bool {
 	return city == "" || len(w.opts.Members) == 0 || slices.Contains(w.opts.Members, city)
 }
 
+// Follows reports, after a Round, whether a city is watched and has not left. The empty id is the alliance.
+func (w *Watcher) Follows(city string) bool {
+	c := cmp.Or(w.cities[city], w.cities[""])
+	return city == "" || w.watches(city) && c != nil && !c.Left
+}
+
 // Wants reports whether events of a kind are emitted.
 func (w *Watcher) Wants(k Kind) bool {
 	return k.Grave() || len(w.opts.Kinds) == 0 || slices.Contains(w.opts.Kinds, k)
@@ -71,15 +77,31 @@ func (w *Watcher) once(e Event) {
 	w.count(e.Kind)
 	if _, said := w.saved.Said[id]; !said {
 		w.emit(e)
+	} else if w.keeps() && (e.Kind.Grave() || e.Kind == Trouble) {
+		w.lasting = append(w.lasting, cmp.Or(e.City, "the alliance")+": "+e.Text)
 	}
 	w.saved.Said[id] = until
+}
+
+// Lasting returns causes of the last Round's Verdict that it may not have told again. They may contain untrusted text.
+func (w *Watcher) Lasting() []string {
+	all := slices.Clone(w.lasting)
+	if w.follower != nil {
+		for _, m := range w.follower.Roster().Members() {
+			if w.watches(m.ID()) && w.forked(m) {
+				all = append(all, m.ID()+": there is proof that it signed two histories")
+			}
+		}
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
 }
 
 // Tell reports what the caller has found out after a Round, once for each name. body is that of the
 // event's record, if it has one. What was overdue when its city was first read is told as State.
 func (w *Watcher) Tell(e Event, name string, body *declarationv1.Body) {
 	c := cmp.Or(w.cities[e.City], w.cities[""])
-	if e.Kind == Overdue && (c == nil || c.Left) {
+	if e.Kind == Overdue && !w.Follows(e.City) {
 		return
 	}
 	if e.Kind == Overdue && c.first {

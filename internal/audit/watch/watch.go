@@ -83,10 +83,11 @@ type Watcher struct {
 
 	reading sync.Map // nodes whose evidence is being read
 
-	mu     sync.Mutex // guards the following, and Emit
-	cities map[string]*city
-	grave  bool
-	unsure bool
+	mu      sync.Mutex // guards the following, and Emit
+	cities  map[string]*city
+	grave   bool
+	unsure  bool
+	lasting []string // the texts of this Round's troubles and alarms that were told before
 }
 
 // New makes a watcher. No source is read yet.
@@ -105,7 +106,7 @@ func New(opts Options) (w *Watcher, err error) {
 // Round polls everything once, one city after the other.
 func (w *Watcher) Round(ctx context.Context) error {
 	if w.keeps() {
-		w.grave, w.unsure = false, false
+		w.grave, w.unsure, w.lasting = false, false, nil
 	}
 	if w.opts.Lone != nil {
 		w.lone().lookAlone(ctx)

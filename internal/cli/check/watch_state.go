@@ -78,11 +78,7 @@ func (m *monitoring) run(ctx context.Context) (err error) {
 	}
 	defer m.folder.Close()
 	m.opts.Saved, m.opts.Cache = m.folder.Saved(), memory.Cache(m.folder.Path("cache"))
-	m.opts.Memory = &memory.Heads{Dir: m.folder.Path("heads"), Note: func(line string) {
-		if why, ok := strings.CutPrefix(line, "warning: "); ok {
-			m.unkept = errors.New(why)
-		}
-	}}
+	m.opts.Memory = &memory.Heads{Dir: m.folder.Path("heads"), Unkept: func(err error) { m.unkept = err }}
 	m.opts.Emit = m.take
 	if m.watcher, err = watch.New(m.opts); err != nil {
 		return err
@@ -110,7 +106,7 @@ func (m *monitoring) run(ctx context.Context) (err error) {
 
 func (m *monitoring) take(e watch.Event) {
 	if e.Proof != nil {
-		if e.Text += "; the proof is saved as " + m.folder.ProofPath(e); m.opts.Lone == nil {
+		if e.Text = strings.TrimSuffix(e.Text, ".") + "; the proof is saved as " + m.folder.ProofPath(e); m.opts.Lone == nil {
 			e.Check = "cityproof evidence verify " + shellWord(m.folder.ProofPath(e))
 		}
 	}
@@ -167,7 +163,10 @@ func (m *monitoring) exit(undelivered error) error {
 		return &app.HintError{Err: undelivered, Code: code, Hint: "the events are kept, and the next run sends them again; --test tries the channels"}
 	case !bad:
 		return nil
-	case m.a.Terminal:
+	case m.a.Terminal || m.a.Columns > 0:
+		for _, why := range m.watcher.Lasting() {
+			verdict.Err = fmt.Errorf("%w; %s", verdict.Err, term.Line(why))
+		}
 		return &app.HintError{Err: verdict.Err, Code: verdict.Code, Hint: "each cause is told once, so an earlier run may have told it"}
 	}
 	return &app.HintError{Err: app.ErrTold, Code: verdict.Code}
@@ -192,13 +191,25 @@ func (m *monitoring) judge(ctx context.Context) (err error) {
 		return err
 	}
 	opts := local.Options{Dir: filepath.Join(string(m.opts.Cache), "index"), Need: local.Marks, Repeatable: true, NoSearch: true, NoFacets: true, Now: m.a.Now}
-	return logs.Use(ctx, opts, func(x *index.Index) error {
+	err = logs.Use(ctx, opts, func(x *index.Index) error {
 		report, err := rulebook.New(x, rulebook.Options{}).Report(ctx, "", 0, m.opts.Members...)
 		if err != nil {
 			return err
 		}
 		return x.Read(ctx, report.Day, func(v *index.View) error { return m.tellOverdue(ctx, v, report) })
 	})
+	if _, theirs := errors.AsType[*local.FalseDataError](err); err != nil && !theirs {
+		return fmt.Errorf("the monitor's own index failed, so check that its disk has room for %s: %w", opts.Dir, err)
+	}
+	if err != nil || m.watcher.Verdict() != audit.True {
+		return err
+	}
+	for city, gaps := range logs.GapsByCity() {
+		if m.watcher.Follows(city) {
+			err = errors.Join(err, errors.Join(gaps...))
+		}
+	}
+	return err
 }
 
 func (m *monitoring) tellOverdue(ctx context.Context, v *index.View, report *rulebook.Report) error {
@@ -214,15 +225,6 @@ func (m *monitoring) tellOverdue(ctx context.Context, v *index.View, report *rul
 		e.Title = words.Typed(words.English().RecordName(r.Body).String())
 		e.Text = fmt.Sprintf("%s %q was due on %s, and is overdue by rule %s", e.Subject, e.Title, c.DueOn, c.Mark.Rule)
 		m.watcher.Tell(e, "overdue "+c.Key+" "+c.DueOn, r.Body)
-	}
-	if err != nil || m.watcher.Verdict() != audit.True {
-		return err
-	}
-	cities, err := v.Cities(ctx)
-	for _, c := range cities {
-		if c.Behind && (len(m.opts.Members) == 0 || slices.Contains(m.opts.Members, c.ID)) {
-			return fmt.Errorf("the log of %s is indexed only in part", c.ID)
-		}
 	}
 	return err
 }

@@ -28,7 +28,7 @@ var plainWord = lazy.Regexp(`^[\w:/.~-]*$`)
 
 func (v *visit) program() program {
 	const mail = " --mail you@example.org"
-	site, name, source := v.Absolute(v.File("")), "~/cityproof", ""
+	site, name, flags := v.Absolute(v.File("")), "~/cityproof", " --silence 48h"
 	if !plainWord.MatchString(site) {
 		site = "'" + strings.ReplaceAll(site, "'", "%27") + "'"
 	}
@@ -43,12 +43,12 @@ func (v *visit) program() program {
 		trust := name + ".json"
 		p.Keys = "curl -fsS -o " + trust + " " + site + "/trust.json"
 		p.Audit = "cityproof audit " + site + " --trust " + trust
-		source = " --node " + site + " --trust " + trust
+		flags = " --node " + site + " --trust " + trust
 	} else if v.Archived() {
 		p.Audit += " --from " + site + " --as-of " + v.Day
 	}
 	// cron has a short PATH, so the line gets the program's whole name.
-	job := "'$(command -v cityproof)' watch --once --state " + name + "-watch" + source + mail
+	job := "'$(command -v cityproof)' watch --once --state " + name + "-watch" + flags + mail
 	p.Monitor = `(crontab -l 2>/dev/null; echo "17 * * * * ` + job + ` >/dev/null") | crontab -`
 	return p
 }

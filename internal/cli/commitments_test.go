@@ -33,3 +33,9 @@ func TestCommitments(t *testing.T) {
 		w.do("commitments", flag, "nonsense").exit(t, 2, hint)
 	}
 }
+
+func TestCommitmentsNameALoneCityAsItsSiteDoes(t *testing.T) {
+	c := startTown(t)
+	c.publish("com/1", pledge("promise", texts("nl", "Geen faces.")), nil)
+	c.ask("commitments", "--json").exit(t, 0, `"city_name": "Kanaalstad"`)
+}

@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/verifier"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // editedDossier returns the name of a copy with other contents.
@@ -43,6 +44,12 @@ func TestDossierOfAWord(t *testing.T) {
 	w.do("dossier", owner, "--absent-word", "Acme", "-o", file).exit(t, 0, "Acme", "svc/2")
 	w.do("verify", "--json", file).exit(t, 0, `had the word \"Acme\"`, "were not searched: svc/2")
 	w.do("verify", editedDossier(t, file, func(c *verifier.Contents) { c.WordAbsence.Word = "parking" })).exit(t, 1, "svc/1")
+	phrase := w.in("phrase.html")
+	w.do("dossier", owner, "--absent-word", "Acme, police", "-o", phrase).exit(t, 0, "only the exact phrase")
+	w.do("verify", "--json", phrase).exit(t, 0, `\"Acme\" is in 0 texts; \"police\" is in 1 text`)
+	if !bytes.Contains(read(t, phrase), []byte("police (1)")) {
+		t.Error("the file does not count the single words")
+	}
 	// This is all that an older program reads.
 	w.do("verify", editedDossier(t, file, func(c *verifier.Contents) { c.WordAbsence = nil })).exit(t, 3, "needs_newer_cityproof")
 }
@@ -69,6 +76,21 @@ func TestI10DossierThatLeavesSomethingOut(t *testing.T) {
 	log.State("com/2", declaration.Amend, promise, "officer-1", func(s *declaration.Statement) { s.City = "jp-minato" })
 	w.do("dossier", owner, "--commitments", "-o", void).exit(t, 3, "com/2")
 	w.do("verify", "--json", void).exit(t, 3, "no text of them: com/2 (entry 7)")
+}
+
+func TestDossierCountsAnErasedCommitment(t *testing.T) {
+	t.Parallel()
+	w, log := askWorld(t)
+	log.State("com/1", declaration.Publish, &declarationv1.Body{Record: &declarationv1.Body_Commitment{Commitment: &declarationv1.Commitment{DueOn: new("2099-12")}}}, "officer-1")
+	sum := log.State("com/2", declaration.Publish, pledge("no-faces", nil), "officer-1")
+	log.Erase(sum, proof.LeafHash(log.Entries[len(log.Entries)-1]))
+	file := w.in("all.html")
+	w.do("dossier", owner, "--commitments", "-o", file).exit(t, 0)
+	w.do("verify", "--json", file).exit(t, 0, "exactly 2 commitments", "erased the text of com/2")
+	w.do("verify", "--json", editedDossier(t, file, withoutLastReceipt)).exit(t, 1, "leaves out: com/2")
+	if list, _, _ := strings.Cut(string(read(t, file)), "What this file proves"); !strings.Contains(list, "December 2099") {
+		t.Error("the list has no due date")
+	}
 }
 
 func TestDossierFetchesItsLogOnce(t *testing.T) {

@@ -246,3 +246,29 @@ func TestCommitmentWithoutTextHasANameThatNoRuleSees(t *testing.T) {
 		t.Errorf("rules can read the name %v, so an alliance's own book may give other marks than before", named.Rows)
 	}
 }
+
+func TestARowSaysWhoseEachDateIs(t *testing.T) {
+	w := newWorld(t)
+	rules := &root.Rules{From: w.in(rulebook.NoticeDays+1) + "T00:00:00Z"}
+	rules.Book, _ = hex.DecodeString(rulebook.Second().Hash)
+	rules.Changes, _ = rulebook.Second().FormatChanges()
+	w.Next(func(d *root.Draft) { d.Terms.Rules = rules })
+	cases := [][3]string{
+		{pledge("A", "PLANNED", "2020-05"), "2020-05", "Its date, May 2020 in the city’s words (1 May 2020 by the rules)"},
+		{pledge("B", "PLANNED", "2099"), "2099", "2099 in the city’s words (1 January 2099 by the rules)"},
+		{pledge("C", "PLANNED", "2020-12-29"), "2020-12-29", "29 December 2020 in the city’s words"},
+		{certificate("2020-12-29"), "2020-12-29", "29 December 2020 in the city’s words"},
+		{pledge("D", "DONE", "2099-01-02"), "2099-01-02", "none is attached.]"},
+	}
+	for i, c := range cases {
+		w.say(i+1, declaration.Publish, c[0])
+	}
+	w.say(1, declaration.Withdraw, cases[0][0])
+	w.pass(rulebook.NoticeDays + 2)
+	rows := w.rows(w.report(""), Query{})
+	for i, c := range cases {
+		if r := rows[i+1]; r.Cells()[slices.Index(Columns(), "city_due_on")] != c[1] || !strings.Contains(fmt.Sprint(r.Notes), c[2]) {
+			t.Errorf("row = %v, want %q", r.Cells(), c[1:])
+		}
+	}
+}

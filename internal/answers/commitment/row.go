@@ -5,6 +5,7 @@ import (
 	"context"
 	"strings"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -13,6 +14,9 @@ import (
 
 // maxText limits Row.Text, in characters. A log can hold texts that its door would have refused (I8).
 const maxText = 10_000
+
+// The rules that judge commitments.
+const pledgeRule, certificateRule = "O-10", "O-19"
 
 // Row is a commitment in words.
 type Row struct {
@@ -24,6 +28,7 @@ type Row struct {
 	Change     words.Phrase   // the last weakening, or nil
 	WeakenedIn uint32         // the revision that made it
 	ReplacedBy string         // the key of the last record that took its place, or ""
+	Promised   string         // the city's own date behind DueOn: a year, a month or a day
 
 	kind string
 }
@@ -37,7 +42,15 @@ func (c Commitment) Tell(ctx context.Context, v *index.View, l *words.Language, 
 	}
 	worded, newest := records[0], *records[1]
 	newest.Body, newest.Raw = nil, nil // A long list must not keep every body in memory.
-	r := &Row{Commitment: c, Record: &newest, CityName: city, Text: textOf(l, worded), Notes: c.notes(l, worded)}
+	r := &Row{Commitment: c, Record: &newest, CityName: city, Text: textOf(l, worded), Promised: worded.Body.GetCommitment().GetDueOn()}
+	if c.Mark.Rule == certificateRule {
+		r.Promised = worded.Body.GetCommitment().GetConformity().GetExpiresOn()
+	}
+	passed, err := v.ByID(ctx, c.Passed)
+	if err != nil {
+		return nil, err
+	}
+	r.Notes = r.notes(l, worded, passed)
 	if kind := worded.Body.GetCommitment().GetKind(); kind != 0 {
 		r.kind = strings.TrimPrefix(kind.String(), "COMMITMENT_KIND_")
 	}
@@ -74,7 +87,16 @@ func textOf(l *words.Language, r *index.Record) words.Phrase {
 	return text
 }
 
-func (c Commitment) notes(l *words.Language, worded *index.Record) (out []words.Phrase) {
+// bothDates writes the city's own date, and the day that the rules count if that is another.
+func bothDates(l *words.Language, own, counted string) string {
+	if own == counted {
+		return l.Date(own)
+	}
+	return l.Text("commitments.counted", "own", l.Date(own), "date", l.Date(counted))
+}
+
+func (r *Row) notes(l *words.Language, worded *index.Record, passed []*index.Record) (out []words.Phrase) {
+	c := r.Commitment
 	note := func(applies bool, id string, args ...any) {
 		if applies {
 			out = append(out, l.Say(id, args...))
@@ -84,12 +106,21 @@ func (c Commitment) notes(l *words.Language, worded *index.Record) (out []words.
 	since, until, expires := said.GetNegative().GetSince(), said.GetNegative().GetUntil(), said.GetConformity().GetExpiresOn()
 	note(worded.Provenance == declaration.ImportedByOthers, "commitments.copied")
 	note(said.GetState() != 0, "commitments.said", "state", l.Enum(said.GetState()))
+	note(c.Mark.Rule == pledgeRule && !c.Is(Kept) && said.GetState() == declarationv1.CommitmentState_COMMITMENT_STATE_DONE && len(worded.Body.GetAttachments()) == 0,
+		"commitments.no_document", "rule", pledgeRule)
 	note(since != "", "commitments.since", "date", l.Date(since))
 	note(until != "", "commitments.until", "date", l.Date(until))
 	note(expires != "", "commitments.expires", "date", l.Date(expires))
-	note(c.PassedOn != "", "commitments.passed", "date", l.Date(c.PassedOn))
+	for _, then := range passed {
+		own := then.Body.GetCommitment().GetDueOn()
+		if own == "" || !strings.HasPrefix(c.PassedOn, own) {
+			own = cmp.Or(then.Body.GetCommitment().GetConformity().GetExpiresOn(), c.PassedOn)
+		}
+		note(true, "commitments.passed", "date", bothDates(l, own, c.PassedOn))
+	}
 	note(c.Mark.Verdict == rulebook.NotMet, "commitments.not_met", "rule", c.Mark.Rule)
 	note(c.Mark.Rule == "" && c.DueOn != "" && !c.Ended && !c.Is(Unknown), "commitments.no_rule")
+	note(r.Promised != "" && c.DueOn != "" && r.Promised != c.DueOn, "pages.pair", "name", l.Say("commitments.due"), "value", bothDates(l, r.Promised, c.DueOn))
 	return out
 }
 
@@ -97,7 +128,7 @@ func (c Commitment) notes(l *words.Language, worded *index.Record) (out []words.
 func Columns() []string {
 	return []string{
 		"city", "city_name", "record", "text", "kind", "due_on", "state", "weakened", "passed_on", "rule", "verdict",
-		"change", "replaced_by", "notes", "revision", "index", "leaf",
+		"change", "replaced_by", "notes", "revision", "index", "leaf", "city_due_on",
 	}
 }
 
@@ -109,6 +140,6 @@ func (r *Row) Cells() []any {
 	}
 	return []any{
 		r.City, r.CityName.String(), r.Key, r.Text.String(), r.kind, r.DueOn, r.States[0], r.Is(Weakened), r.PassedOn, r.Mark.Rule, string(r.Mark.Verdict),
-		r.Change.String(), r.ReplacedBy, strings.Join(notes, " "), r.Record.Revision, r.Record.Index, r.Record.Leaf.String(),
+		r.Change.String(), r.ReplacedBy, strings.Join(notes, " "), r.Record.Revision, r.Record.Index, r.Record.Leaf.String(), r.Promised,
 	}
 }

@@ -1,7 +1,6 @@
 package index
 
 import (
-	"cmp"
 	"context"
 )
 
@@ -21,6 +20,7 @@ type Commitment struct {
 	// PassedOn is the first date of its own that had passed, with nothing to show for it, when the
 	// city weakened or ended it. It is empty if there is none.
 	PassedOn string
+	Passed   int64 // the revision that gave that date
 }
 
 // commitmentRevisions selects those of the city ?1 up to ?2. The last column is the date that a
@@ -48,8 +48,8 @@ func (v *View) Commitments(ctx context.Context) ([]Commitment, error) {
 				out, passedBefore = append(out, Commitment{City: city, Key: key}), ""
 			}
 			c := &out[len(out)-1]
-			if !c.Ended && (weakens || withdraws || abandons) {
-				c.PassedOn = cmp.Or(c.PassedOn, passedBefore)
+			if !c.Ended && c.PassedOn == "" && passedBefore != "" && (weakens || withdraws || abandons) {
+				c.PassedOn, c.Passed = passedBefore, c.Newest
 			}
 			if !withdraws || c.Worded == 0 { // The revisions before a withdrawal may not count.
 				c.Worded, c.Readable, c.StatedOn = id, held, due

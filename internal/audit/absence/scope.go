@@ -11,21 +11,21 @@ import (
 type Scope struct {
 	// HasCopies says that the log has systems that are IMPORTED_BY_OTHERS.
 	HasCopies bool
-	// OnlyCopies says that the log has no system of its own, and has copies or is an observer's.
+	// OnlyCopies says that the log has no system, service or commitment of its own, and has copies or is an observer's.
 	OnlyCopies bool
 }
 
 // Scope reads all entries of the proof, whatever their day: an observer may log in December what it
 // read in May. It verifies nothing.
 func (p *Proof) Scope() (s Scope) {
-	hasOwn := false
+	hasOwn, kinds := false, []declaration.Kind{declaration.Deployment, declaration.Service, declaration.Commitment}
 	for _, e := range p.Entries {
 		signed, err := declaration.ParseSigned(e)
-		if err != nil || signed.Statement.Subject.Kind != declaration.Deployment {
+		if err != nil || !slices.Contains(kinds, signed.Statement.Subject.Kind) {
 			continue
 		}
 		isCopy := signed.Statement.Provenance == declaration.ImportedByOthers
-		s.HasCopies, hasOwn = s.HasCopies || isCopy, hasOwn || !isCopy
+		s.HasCopies, hasOwn = s.HasCopies || isCopy && signed.Statement.Subject.Kind == declaration.Deployment, hasOwn || !isCopy
 	}
 	s.OnlyCopies = !hasOwn && (s.HasCopies || slices.ContainsFunc(p.Bodies, describesObserver))
 	return s

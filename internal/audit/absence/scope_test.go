@@ -22,6 +22,7 @@ func TestAProofTellsWhetherItsLogOnlyCopies(t *testing.T) {
 		{`member {}`, "", absence.Scope{}, 0},
 		{`member {kind: MEMBER_KIND_OBSERVER}`, "", absence.Scope{OnlyCopies: true}, 0},
 		{`member {}`, copied, absence.Scope{HasCopies: true, OnlyCopies: true}, 1},
+		{`commitment {}`, copied, absence.Scope{HasCopies: true}, 1},
 		{`deployment {units: 1}`, copied, absence.Scope{HasCopies: true}, 1},
 	} {
 		w := &world{Internet: alliancetest.NewInternet(t), t: t}

@@ -33,6 +33,8 @@ type Result struct {
 	Gaps     []Entry // what could not be read
 	// Partial are records with attachments or withheld values. Only the rest of them was searched.
 	Partial []Entry
+	// Singles are the words of a Word that is a phrase.
+	Singles []Single
 
 	name, similar *vocabulary.Finder
 }
@@ -160,6 +162,11 @@ func (r *Result) find(body *declarationv1.Body) (has, hints bool) {
 	}
 	texts, labels := textsOf(body)
 	if r.Word != "" {
+		for i, single := range r.Singles {
+			if single.finder.In(texts...) {
+				r.Singles[i].Texts++
+			}
+		}
 		return r.name.In(texts...), r.name.In(labels...) || slices.ContainsFunc(texts, r.resembles)
 	}
 	has = slices.ContainsFunc(slices.Concat(body.GetDeployment().GetTech(), body.GetDeployment().GetCapabilities()), func(t *declarationv1.Term) bool {

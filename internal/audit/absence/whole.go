@@ -47,6 +47,7 @@ type LastWords struct {
 	About string
 
 	Last    []Entry // the last receipt of each record
+	Erased  []Entry // those of Last that have the receipt of their erasure instead
 	LeftOut []Entry // entries after these, or about other commitments; they may be void
 	Open    []Entry // such entries that the proof admits, and entries that can't be read
 }
@@ -83,6 +84,7 @@ func (h *Head) VerifyWhole(w *Whole, receipts []*receipt.Receipt) (*LastWords, e
 	if err != nil {
 		return nil, err
 	}
+	erased := w.showErased(receipts, shown)
 	out, admitted := &LastWords{Head: h, About: w.About}, slices.Sorted(slices.Values(w.Admitted))
 	for i := range h.Size {
 		s, err := statementIn(w.Entries[i])
@@ -99,7 +101,9 @@ func (h *Head) VerifyWhole(w *Whole, receipts []*receipt.Receipt) (*LastWords, e
 		switch _, isAdmitted := slices.BinarySearch(admitted, i); {
 		case !asked || i+1 < end:
 		case i+1 == end:
-			out.Last = append(out.Last, Entry{i, s})
+			if out.Last = append(out.Last, Entry{i, s}); erased[i] {
+				out.Erased = append(out.Erased, Entry{i, s})
+			}
 		case isAdmitted:
 			out.Open = append(out.Open, Entry{i, s})
 		default:
@@ -129,6 +133,27 @@ func (w *Whole) shownBy(receipts []*receipt.Receipt) (map[string]uint64, error) 
 		shown[subject] = max(shown[subject], i+1)
 	}
 	return shown, nil
+}
+
+// showErased counts a commitment as shown if a receipt erases its text, and returns such indexes.
+// The file's own word is not enough, or anybody could drop a text.
+func (w *Whole) showErased(receipts []*receipt.Receipt, shown map[string]uint64) map[uint64]bool {
+	leaves, erased := map[proof.Hash]bool{}, map[uint64]bool{}
+	for _, r := range receipts {
+		s, _ := statementIn(r.Statement)
+		if body, err := declaration.PeekBody(r.Body); w.About == Commitments && err == nil && s != nil && s.Erasure(body) != nil {
+			leaves[s.Erasure(body).Leaf] = true
+		}
+	}
+	for i := uint64(0); len(leaves) > 0 && i < uint64(len(w.Entries)); i++ {
+		if leaf := proof.LeafHash(w.Entries[i]); leaves[leaf] {
+			delete(leaves, leaf) // A repeat must not hide the revisions before it.
+			if s, _ := statementIn(w.Entries[i]); s != nil && i >= shown[s.Subject.String()] {
+				shown[s.Subject.String()], erased[i] = i+1, true
+			}
+		}
+	}
+	return erased
 }
 
 // statementIn returns nil for an entry of a kind that is about no record, such as an anchor.

@@ -31,11 +31,29 @@ func WordFinder(word string) (*vocabulary.Finder, error) {
 	return vocabulary.NewFinder(word)
 }
 
+// Single is one word of a phrase, and the number of searched texts that have it.
+type Single struct {
+	Word   string
+	Texts  int
+	finder *vocabulary.Finder
+}
+
+// singlesOf returns nothing for one word. It skips what is too short to be sought.
+func singlesOf(phrase string) (out []Single) {
+	for word := range strings.FieldsFuncSeq(phrase, func(r rune) bool { return r != '*' && !unicode.In(r, unicode.L, unicode.M, unicode.N) }) {
+		if finder, err := vocabulary.NewFinder(word); err == nil && word != strings.TrimSpace(phrase) {
+			out = append(out, Single{Word: word, finder: finder})
+		}
+	}
+	return out
+}
+
 // ask sets what a search looks for.
 func (r *Result) ask(p *Proof) (err error) {
 	if p.Word != "" && p.Term == "" {
 		r.Word = p.Word
 		if r.name, err = WordFinder(p.Word); err == nil {
+			r.Singles = singlesOf(p.Word)
 			// What can't be searched for without its punctuation has no similar spellings.
 			r.similar, _ = vocabulary.NewFinder(bare(p.Word)+"*", "*"+bare(p.Word))
 		}

@@ -109,6 +109,9 @@ func (d *dossier) writeAbsence(ctx context.Context, a *app.App) error {
 	if err := d.write(ctx, a, told, contents); err != nil {
 		return err
 	}
+	if len(result.Singles) > 0 {
+		a.Say("%s", a.Fit("Note: "+singles(result)))
+	}
 	if len(result.Mentions) > 0 {
 		a.Say("%s", a.Fit("Read these, which "+mentions(result)))
 	}
@@ -123,6 +126,14 @@ func mentions(r *absence.Result) string {
 		return "have a similar word: " + entryNames(r.Mentions)
 	}
 	return "name or deny it: " + entryNames(r.Mentions)
+}
+
+func singles(r *absence.Result) string {
+	parts := []string{"only the exact phrase was sought"}
+	for _, s := range r.Singles {
+		parts = append(parts, fmt.Sprintf("%q is in %s", s.Word, term.Count(s.Texts, "text", "texts")))
+	}
+	return strings.Join(parts, "; ")
 }
 
 func unsearched(r *absence.Result) string {
@@ -226,6 +237,9 @@ func (v *verifier) checkAbsence(a *app.App, r *toVerify) *verified {
 	out.Absent = fmt.Sprintf("%s had declared no system with %s by %s", out.City, result.Term.Code, result.Until.Format(time.RFC3339))
 	if result.Word != "" {
 		out.Absent = fmt.Sprintf("no record of %s had the word %q in its text by %s", out.City, result.Word, result.Until.Format(time.RFC3339))
+		if len(result.Singles) > 0 {
+			out.Absent += "; " + singles(result)
+		}
 		if len(result.Partial) > 0 {
 			out.Absent += "; attachments and withheld values were not searched"
 		}

@@ -68,7 +68,8 @@ Attachments and withheld values are not searched, and the file says so.
 --last-word also proves that the log has no later entry about the record.
 --commitments quotes all of a city's commitments, and proves that there are no
 others. Both put all of the log's entries into the file, and hold up to the time
-of its head. If a last entry is erased or void, the exit code is 3.
+of its head. If a last entry is void, or with --last-word erased, the exit code
+is 3.
 
 A dossier can't obey a later erasure. A PDF holds only the words.` + app.AboutIndex,
 		Example: "  cityproof dossier nl-kanaalstad/dep/10 --on 2026-06-01 --pdf\n  cityproof dossier nl-kanaalstad --absent \"face recognition\" --on 2026-06-01",

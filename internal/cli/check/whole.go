@@ -95,7 +95,11 @@ func lastWords(found *absence.LastWords) string {
 	case len(found.Last) == 0:
 		return log + " has no entry about a commitment"
 	}
-	return fmt.Sprintf("%s has entries about exactly %s, and none later than %s", log, term.Count(len(found.Last), "commitment", "commitments"), entryNames(found.Last))
+	all := fmt.Sprintf("%s has entries about exactly %s, and none later than %s", log, term.Count(len(found.Last), "commitment", "commitments"), entryNames(found.Last))
+	if len(found.Erased) > 0 {
+		all += "; the city has erased the text of " + entryNames(found.Erased)
+	}
+	return all
 }
 
 // checkWhole is checkReceipt for the proof that a file's receipts are the last word.

@@ -22,6 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/register/spreadsheet"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/web"
 )
 
 type commitmentLister struct {
@@ -113,6 +114,9 @@ func (l *commitmentLister) run(ctx context.Context, a *app.App, v *index.View, r
 	}
 	rows := make([]*commitment.Row, len(all))
 	for i, c := range all {
+		if cmp.Or(names[c.City].String(), c.City) == c.City {
+			names[c.City] = web.NameFromID(c.City)
+		}
 		if rows[i], err = c.Tell(ctx, v, lang, names[c.City]); err != nil {
 			return err
 		}
@@ -140,7 +144,7 @@ func (l *commitmentLister) run(ctx context.Context, a *app.App, v *index.View, r
 func printCommitment(a *app.App, lang *words.Language, r *commitment.Row) {
 	head := fmt.Sprintf("%s, revision %d: %s", r.Key, r.Record.Revision, strings.Join(r.States, ", "))
 	if r.DueOn != "" {
-		head += "; due " + r.DueOn
+		head += "; due " + cmp.Or(r.Promised, r.DueOn)
 	}
 	if r.ReplacedBy != "" {
 		head += "; replaced by " + r.ReplacedBy

@@ -42,9 +42,11 @@ func Line(p Page, entries []Entry) template.HTML {
 
 // WholeLine returns the line that reads the whole log, and compares it with the revisions that a
 // page shows. about is that of an absence.Whole. The receipt of first gives the head. For
-// commitments, the script takes the rows of the table #commitments in place of shown.
-func WholeLine(p Page, about string, first Entry, shown []Entry) template.HTML {
+// commitments, the script takes the rows of the table #commitments in place of shown. A later
+// entry whose index is admitted gives "could not tell".
+func WholeLine(p Page, about string, first Entry, shown []Entry, admitted []int64) template.HTML {
 	v := newView(p)
+	v.Admitted = string(must(json.Marshal(admitted)))
 	v.About, v.Entry, v.Entries = about, &first, formatEntries(shown)
 	return render("whole", v)
 }
@@ -83,11 +85,12 @@ func render(name string, data any) template.HTML {
 type view struct {
 	Page
 	*words.Language
-	Folder  string // of the scripts
-	Keys    string // "root" or "trust": the name of the file, and of the flag of cityproof verify
-	Entry   *Entry
-	Entries string // JSON
-	About   string // of a WholeLine
+	Folder   string // of the scripts
+	Keys     string // "root" or "trust": the name of the file, and of the flag of cityproof verify
+	Entry    *Entry
+	Entries  string // JSON
+	About    string // of a WholeLine
+	Admitted string // JSON
 }
 
 func newView(p Page) view {

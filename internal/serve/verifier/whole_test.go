@@ -1,6 +1,7 @@
 package verifier_test
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -22,6 +23,7 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // story is a log of two bundles. Entry 260 amends the data use, and entry 261 is a second commitment.
@@ -166,13 +168,18 @@ func wholeCases(t *testing.T) (all []wholeCase) {
 		s.dossier("log too long", "false", records, []int{2}, func(w *absence.Whole) { w.Entries = append(w.Entries, w.Entries[5]) }),
 		s.dossier("entry replaced", "false", commitments, []int{2}, func(w *absence.Whole) { w.Entries[261] = w.Entries[5] }),
 		s.dossier("another question", "false", "everything", []int{2}, nil))
+	s.log.Erase(sha256.Sum256(s.log.FileOf(261)), proof.LeafHash(s.log.Entries[261]))
+	s.sign("alliance")
+	all = append(all,
+		s.dossier("erased", "true 2 261", commitments, []int{2, 262}, nil),
+		s.dossier("one erased, one hidden", "false 2", commitments, []int{262}, nil))
 	s.anchor()
 	s.log.Append([]byte("{\xff"))
 	for _, payload := range []string{"statement.v2", "act.v1", "evidence.v1"} {
 		s.log.Append([]byte(strings.Replace(string(s.log.Entries[2]), "statement.v1", payload, 1)))
 	}
 	s.sign("alliance")
-	return append(all, s.dossier("other kinds of entry", "untold 263 264", records, []int{2}, nil))
+	return append(all, s.dossier("other kinds of entry", "untold 264 265", records, []int{2}, nil))
 }
 
 func TestI10ForgedLastWord(t *testing.T) { wholeCases(t) }
@@ -184,7 +191,11 @@ func TestI10LyingSiteIsCaught(t *testing.T) {
 	sites := map[string]any{}
 	for _, kind := range []string{"alliance", "lone"} {
 		s := newStory(t, kind)
-		sites[kind] = map[string]any{"honest": s.serve(s.now), "liar": s.serve(s.before), "now": s.Now.UnixMilli()}
+		spoilt := newStory(t, kind)
+		spoilt.log.Append(spoilt.log.Entries[0])
+		spoilt.log.State("com/2", declaration.Amend, must(declaration.PeekBody(spoilt.log.FileOf(2))), "officer-1", func(s *declaration.Statement) { s.City = "jp-minato" })
+		spoilt.sign(kind)
+		sites[kind] = map[string]any{"spoilt": spoilt.serve(spoilt.now), "honest": s.serve(s.now), "liar": s.serve(s.before), "now": s.Now.UnixMilli()}
 	}
 	run(t, "whole.js", map[string]any{"sites": sites, "city": city, "dossiers": wholeCases(t), "dir": t.TempDir()})
 }

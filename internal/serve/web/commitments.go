@@ -39,6 +39,9 @@ func listCommitments(v *visit, ctx context.Context) (*page, error) {
 	if err := v.checkCities(v.query["city"]...); err != nil {
 		return nil, err
 	}
+	if v.query.Has("state") {
+		v.query["state"] = strings.Split(strings.ReplaceAll(strings.Join(v.query["state"], ","), " ", ""), ",")
+	}
 	if err := v.spellAs("state", commitment.States()); err != nil {
 		return nil, err
 	}

@@ -42,6 +42,7 @@ func TestCommitments(t *testing.T) {
 	w.get("/en/commitments?city=kr-busan", ok).says("No commitment was found")
 	w.get("/en/commitments.csv?since=2020-04-01&until=2020-04-01", ok).says("'=", "2020-04-01,withdrawn").lacks("cameras", "hearing")
 	w.get("/en/commitments.json?state=overdue", ok).says(`"total":1`, `"weakened":true`, `"rule":"O-10"`)
+	w.get("/en/commitments.json?state=overdue,withdrawn", ok).says(`"total":2`)
 	w.get("/en/commitments.xlsx?state=overdue", ok).unzipped().says("Some cameras")
 	w.get("/en/commitments.ics", ok).says("20200301").lacks("20200401")
 	for _, query := range []string{"state=late", "since=soon", "since=2030-01-01&until=2020-01-01"} {
@@ -55,4 +56,12 @@ func TestCommitmentsOfALoneCity(t *testing.T) {
 	w.promise()
 	w.leaveAlliance()
 	w.get("/en/commitments", ok).isWholeList()
+}
+
+func TestCommitmentsOfALogThatCopies(t *testing.T) {
+	w := newWorld(t)
+	w.readInMay(20, 1, declaration.Publish, "Tolhuis", "Nee")
+	w.say(town+"/com/1", declaration.Publish, `commitment {kind: COMMITMENT_KIND_PLEDGE due_on: "2099"}`)
+	w.leaveAlliance()
+	w.get("/en/about", ok).click("Commitments").says("1 January 2099 by the rules").lacks(`datetime="2099-01-01"`, `/en/services"`)
 }

@@ -82,6 +82,9 @@ func (v *visit) Menu() []choice {
 	}
 	if v.Observatory() {
 		names = []string{"new", "changes", "records", "organisations", "who-uses-what", "map", "about"}
+		if v.promises {
+			names = append(names[:len(names)-1], "commitments", "about")
+		}
 	}
 	for _, name := range names {
 		menu = append(menu, choice{link: link{v.menuName(name), v.Link("/" + name)}, Chosen: v.route != nil && v.route.menu == name})

@@ -190,7 +190,7 @@ func (v *visit) addToday(ctx context.Context, p *recordPage, r, newest *index.Re
 	p.HasSign = r == newest && v.whyNoSign(p.summary, gone) == nil
 	p.Sources = slices.Concat(p.Sources, p.uses, gone)
 	if r == newest {
-		p.LastWord = v.lastWordLine(p)
+		p.LastWord = v.lastWordLine(ctx, p)
 	}
 	if r == newest && p.asksQuestions() {
 		p.Sources = append(p.Sources, assessments...)

@@ -14,9 +14,12 @@ import (
 	"github.com/cityproof/cityproof/internal/serve/verifier"
 )
 
+// admittedEntries is the most void entries that a page tells its checker of.
+const admittedEntries = 1000
+
 // wholeLine returns the line with which a reader checks that a page leaves nothing out. The
 // receipt of first gives the head. A page of an earlier day claims no such thing.
-func (v *visit) wholeLine(about string, first *index.Record, shown []*index.Record) template.HTML {
+func (v *visit) wholeLine(ctx context.Context, about string, first *index.Record, shown []*index.Record) template.HTML {
 	if v.AsOf != "" || v.Framed() || first.BodyState != index.Held {
 		return ""
 	}
@@ -24,13 +27,13 @@ func (v *visit) wholeLine(about string, first *index.Record, shown []*index.Reco
 	for _, r := range shown {
 		entries = append(entries, entryOf(r))
 	}
-	return verifier.WholeLine(v.verifierPage(), about, entryOf(first), entries)
+	return verifier.WholeLine(v.verifierPage(), about, entryOf(first), entries, v.view.Ignored(ctx, first.City, admittedEntries))
 }
 
 // lastWordLine covers a record and its data uses, which hold most of its promises.
-func (v *visit) lastWordLine(p *recordPage) template.HTML {
+func (v *visit) lastWordLine(ctx context.Context, p *recordPage) template.HTML {
 	subjects := append(declaration.DataUses(p.Body), p.Subject.String())
-	return v.wholeLine(absence.Records, p.Record, slices.DeleteFunc(slices.Clone(p.Sources), func(r *index.Record) bool {
+	return v.wholeLine(ctx, absence.Records, p.Record, slices.DeleteFunc(slices.Clone(p.Sources), func(r *index.Record) bool {
 		return r.City != p.City || !slices.Contains(subjects, r.Subject.String())
 	}))
 }
@@ -44,7 +47,7 @@ func (v *visit) commitmentsLine(ctx context.Context, city string) (template.HTML
 	if err != nil {
 		return "", err
 	}
-	return v.wholeLine(absence.Commitments, r, nil), nil
+	return v.wholeLine(ctx, absence.Commitments, r, nil), nil
 }
 
 // CommitmentsDossier quotes the newest revision of each commitment of a city, withdrawn or not.
@@ -68,6 +71,9 @@ func (s *Site) CommitmentsDossier(ctx context.Context, lang, city string) (out *
 			e, err := v.exhibit(ctx, d, newest[number])
 			if err != nil {
 				return err
+			}
+			if due := newest[number].Body.GetCommitment().GetDueOn(); due != "" {
+				e.Place = join(" · ", v.Say("pages.pair", "name", v.Say("commitments.due"), "value", words.Own(v.Date(due), "")), e.Place)
 			}
 			e.Details = v.details(newest[number], nil)
 			d.Since, d.Texts = append(d.Since, e), append(d.Texts, e)

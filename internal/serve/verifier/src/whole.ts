@@ -23,6 +23,8 @@ export interface Claim {
   first: Verdict;
   shown: { index: number; subject: string; fits(s: Statement, leaf: string): boolean }[];
   admitted?: number[];
+  /** erased has the leaves, in base64, of which a receipt says that their text is erased. */
+  erased?: string[];
 }
 
 /** A Logged entry has no statement if it can't be read. */
@@ -54,7 +56,9 @@ export function verifyWhole(whole: Whole, receipts: Verdict[], progress: Progres
     await new Promise((resolve) => setTimeout(resolve)); // lets the browser draw the progress
     return whole.entries.slice(n * bundleWidth, (n + 1) * bundleWidth).map((e) => unbase64(e));
   }
-  return readLog({ about: whole?.about, admitted: whole?.admitted, first, shown }, bundle, progress);
+  const notices = receipts.filter((v) => v.statement!.revision === 1).map((v) => v.body.notice);
+  const erased = notices.filter((n) => n?.type === "NOTICE_TYPE_ERASURE" && /^[^=]{43}=$/.test(n.erasure?.body_sha256)).map((n) => n.erasure.leaf);
+  return readLog({ about: whole?.about, admitted: whole?.admitted, erased, first, shown }, bundle, progress);
 }
 
 type Bundles = (n: number, width: number) => Promise<Bytes[]>;
@@ -89,6 +93,7 @@ function sorter({ claim, last, leftOut, open }: LastWords) {
   need(Array.isArray(admitted) && admitted.every((index) => between(0, index, Infinity)));
   const { deployment, service } = first.body;
   const uses: string[] = (deployment ?? service)?.data_uses ?? [];
+  const erased = new Set(about === "commitments" ? claim.erased : []);
   const newest = new Map(uses.map((use) => [use, -1]));
   for (const e of shown) newest.set(e.subject, Math.max(e.index, newest.get(e.subject) ?? -1));
   return (index: number, entry: Bytes, leaf: Bytes) => {
@@ -96,7 +101,11 @@ function sorter({ claim, last, leftOut, open }: LastWords) {
     for (const e of shown) if (e.index === index) need(statement && statement.subject === e.subject && e.fits(statement, hex(leaf)));
     if (statement === undefined) open.push({ index });
     if (!statement || !(about === "commitments" ? statement.kind === "commitment" : newest.has(statement.subject))) return;
-    const end = newest.get(statement.subject) ?? -1;
+    let end = newest.get(statement.subject) ?? -1;
+    if (erased.delete(btoa(String.fromCharCode(...leaf))) && index > end) {
+      end = index;
+      for (const list of [last, leftOut, open]) for (const e of list.splice(0)) if (e.statement?.subject !== statement.subject) list.push(e);
+    }
     if (index === end) last.push({ index, statement });
     if (index > end) (admitted.includes(index) ? open : leftOut).push({ index, statement });
   };

@@ -19,7 +19,7 @@ export async function run(box: HTMLElement, messages: Record<string, string>, lo
 }
 
 async function check(box: HTMLElement): Promise<void> {
-  const { base, keys, about, question, receipt, shown } = box.dataset as Record<string, string>;
+  const { base, keys, about, question, receipt, shown, admitted } = box.dataset as Record<string, string>;
   const entries: Entry[] = JSON.parse(shown);
   const report: Report = { receipts: [], shown: entries, about, again: () => check(box) };
   const stop = new AbortController();
@@ -31,7 +31,7 @@ async function check(box: HTMLElement): Promise<void> {
     const first = await verifier(report.basis.by)(file);
     report.receipts = [{ ...first, file }];
     if (first.answer !== "true" || report.basis.conflict) return tell(box, report);
-    const claim = { about: question, first, shown: question === "commitments" ? rowsShown(first) : recordShown(first, entries) };
+    const claim = { about: question, first, admitted: JSON.parse(admitted) ?? [], shown: question === "commitments" ? rowsShown(first) : recordShown(first, entries) };
     if (claim.shown.some((e) => e.index >= first.head!.size)) throw new Untold("early");
     const log = isRoot(report.basis.by) ? await logAt(base, first.head!.origin, stop.signal) : base + "/log";
     const found = await readLog(claim, (n, width) => getBundle(log, n, width, stop.signal), progress);

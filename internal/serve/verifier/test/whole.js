@@ -17,7 +17,7 @@ async function read(page, url) {
   return outcome(page);
 }
 
-for (const [kind, { honest, liar, now }] of Object.entries(input.sites)) {
+for (const [kind, { honest, liar, spoilt, now }] of Object.entries(input.sites)) {
   test(`${kind}: a site that hides an amendment or a commitment is caught`, async (t) => {
     const page = await open(t, { viewport: { width: 360, height: 800 } });
     await page.clock.setFixedTime(now);
@@ -27,6 +27,8 @@ for (const [kind, { honest, liar, now }] of Object.entries(input.sites)) {
     assert.match(await read(page, liar + record), /^failed: .*left out.*use\/1, version 2, entry 260/);
     assert.match(await read(page, honest + list), RegExp(holds + ".*com/1.*com/2"));
     assert.match(await read(page, liar + list), /^failed: .*left out.*com\/2, version 1, entry 261/);
+    assert.match(await read(page, spoilt + record), /^unknown: .*use\/1, version 1, entry 262/);
+    assert.match(await read(page, spoilt + list), /^unknown: .*com\/2, version 2, entry 263/);
   });
 }
 

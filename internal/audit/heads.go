@@ -106,7 +106,7 @@ func (a *allianceAuditor) rememberFinal(ctx context.Context, r *roster.Roster, h
 	case head != nil:
 		h.Checkpoint, h.Authority = head.note, proven
 	case h.Recalled.larger != nil:
-		h.Unconfirmed, h.Recalled.Kept = true, false
+		h.Unconfirmed, h.Recalled.Accepted = true, false
 	}
 }
 

@@ -43,11 +43,12 @@ func recallAt(ctx context.Context, opts AllianceOptions, r *roster.Roster, membe
 		return unremembered(note)
 	}
 	head, _ := checkpoint.Unverified(note) // l.read refuses what can't be read.
-	l := recollection{log: logIn(opts.Memory, r.Roots()[0], member), member: r.Member(member), own: ownNode(r, member), named: opts.From}
+	own := ownNode(r, member)
+	l := recollection{log: logIn(opts.Memory, r.Roots()[0], member), member: r.Member(member), ofCopy: onlyCopies(opts.From, own, head.Origin)}
 	l.read = func(note []byte) (*signedHead, error) { return readHead(r, note) }
 	for _, node := range nodes {
 		places := []string{client.MirrorURL(node, head.Origin), node + "/log"}
-		if node == l.own {
+		if node == own {
 			slices.Reverse(places)
 		} else if len(opts.From) == 0 {
 			places = places[:1]
@@ -60,6 +61,12 @@ func recallAt(ctx context.Context, opts AllianceOptions, r *roster.Roster, membe
 	}
 	var larger *client.Final
 	l.ask = func(enough func([]byte) bool) {
+		for _, node := range opts.From { // The log's own node may go by another name.
+			if get, err := opts.Open(node + "/log"); err == nil && l.ofCopy && isAddress(node) {
+				shown, _ := client.NewLogReader(get).Checkpoint(ctx) // A mirror need not have a log.
+				l.ofCopy = !strings.HasPrefix(string(shown), head.Origin+"\n")
+			}
+		}
 		for told, err := range remote.Finals(ctx, opts.Open, nodes, head.Origin, remote.Limits{AtOnce: atOnce}) {
 			if err == nil && enough(told.Checkpoint) {
 				larger = told.Final
@@ -82,7 +89,7 @@ func RecallMember(ctx context.Context, heads *memory.Heads, roots []*root.Root, 
 	if heads == nil {
 		return unremembered(note)
 	}
-	l := recollection{log: logIn(heads, roots[0], m.ID()), member: m, own: m.Entry.GetHttp()}
+	l := recollection{log: logIn(heads, roots[0], m.ID()), member: m}
 	l.read = func(note []byte) (*signedHead, error) {
 		keys, err := m.LogKeys(note)
 		if err != nil {
@@ -131,8 +138,7 @@ func unremembered(note []byte) Continuation {
 type recollection struct {
 	log    memory.Log
 	member *roster.Member // nil for the registry and for a lone log
-	own    string         // the address of its node; empty: the first at which it was read
-	named  []string       // the places that the user has named
+	ofCopy bool           // see Continuation.OfCopy
 	copies tileCopies
 	read   func(note []byte) (*signedHead, error)
 	// ask fetches the sources' heads anew, until one is enough.
@@ -141,8 +147,11 @@ type recollection struct {
 
 // recallFrom is recall with the named copies as the only sources.
 func (l *recollection) recallFrom(ctx context.Context, note []byte, copies []*client.LogReader) Continuation {
+	head, _ := checkpoint.Unverified(note) // l.read refuses what can't be read.
+	l.ofCopy = len(copies) > 0
 	for _, c := range copies {
-		l.copies, l.named = append(l.copies, c), append(l.named, c.String())
+		l.copies = append(l.copies, c)
+		l.ofCopy = l.ofCopy && (!isAddress(c.String()) || strings.Contains(c.String(), client.MirrorURL("", head.Origin)))
 	}
 	l.ask = func(enough func([]byte) bool) {
 		for _, c := range copies {
@@ -167,7 +176,7 @@ func (l *recollection) recall(ctx context.Context, note []byte) (c Continuation)
 	known, err := l.log.Read()
 	switch err = cmp.Or(err, unread); {
 	case fork != nil:
-		c = Continuation{Outcome: Forked, Says: "the log signed two histories, as an earlier command found", Evidence: fork.Format(), saved: true}
+		c = Continuation{Outcome: Forked, Says: "the log signed two histories, as an earlier command found", Evidence: fork.Format(), Proof: l.log.ForkFile(name)}
 	case err != nil:
 		c = Continuation{Outcome: Damaged, Says: "its remembered head can't be read: " + err.Error()}
 	default:
@@ -184,13 +193,18 @@ func (l *recollection) recall(ctx context.Context, note []byte) (c Continuation)
 			return true
 		})
 	}
-	if c.Outcome == Forked && !c.saved {
+	if c.Outcome == Forked && c.Proof == "" {
 		if !now.final { // A thief may have signed it, so it must not stop those who read final heads.
 			name += "-not-final"
 		}
-		c.saved = l.log.KeepFork(name, c.Evidence, now.note)
+		if l.log.KeepFork(name, c.Evidence, now.note) {
+			c.Proof = l.log.ForkFile(name)
+		}
 	}
-	c.Folder, c.Verdict = l.log.Dir, c.Outcome.verdict(onlyCopies(l.named, l.own, now.Origin))
+	c.Folder, c.OfCopy, c.Verdict = l.log.Dir, l.ofCopy, c.Outcome.verdict(l.ofCopy)
+	if c.Verdict != True {
+		l.log.KeepAlarm()
+	}
 	if c.Verdict == True || c.Outcome == Behind {
 		c.Note, c.head = now.note, now
 	}
@@ -202,16 +216,11 @@ func (l *recollection) compare(ctx context.Context, known []memory.Head, now *si
 	var sources []tile.Source
 	var tiles memory.Tiles
 	news := len(known) == 0
+	next := memory.Head{Note: string(now.note), Accepted: news && l.log.Alarmed()}
 	for _, h := range known {
-		sources, tiles, l.own = append(sources, h.Tiles), h.Tiles, cmp.Or(l.own, h.Node)
+		sources, tiles, next.Accepted = append(sources, h.Tiles), h.Tiles, next.Accepted || h.Accepted
 		news = news || h.Size < now.Size || h.Origin != now.Origin || h.Tiles == nil
 	}
-	for _, place := range l.named {
-		if isAddress(place) && !strings.HasSuffix(place, client.MirrorURL("", now.Origin)) {
-			l.own = cmp.Or(l.own, place)
-		}
-	}
-	next := memory.Head{Note: string(now.note), Node: l.own}
 	if news {
 		next.Tiles = l.copies.extend(ctx, tiles, now.Checkpoint)
 	}
@@ -231,6 +240,7 @@ func (l *recollection) compare(ctx context.Context, known []memory.Head, now *si
 			return h.Origin == now.Origin && h.Size == now.Size && (h.Tiles != nil || next.Tiles == nil)
 		})
 		worst.Kept = len(known) > 0 && len(replaced) == 0 || l.log.Keep(next, replaced)
+		worst.Accepted = worst.Kept && next.Accepted
 	}
 	return worst
 }
@@ -271,15 +281,22 @@ func onlyCopies(named []string, own, origin string) bool {
 	})
 }
 
+// AcceptHint says how to give up what a folder holds against a log.
+func AcceptHint(folder string) string {
+	return "If its operator has restored the log from a backup and you accept the loss, move the folder " + folder + " elsewhere"
+}
+
 // Hint returns the way out of a comparison with the memory whose verdict is not true.
 func (c Continuation) Hint() string {
-	accept := "If its operator has restored the log from a backup and you accept the loss, move the folder " + c.Folder + " elsewhere"
+	accept := AcceptHint(c.Folder)
 	switch {
+	case c.WayOut != "":
+		return c.WayOut
 	case c.Outcome == Damaged:
 		return "restore the folder " + c.Folder + " from a backup, or move it elsewhere to start anew without what you saw before"
 	case c.Outcome != Forked:
 		return "try again later, or name another copy of the log. " + accept
-	case c.saved:
+	case c.Proof != "":
 		return "both heads and the proof are saved: show them to the city and to others who audit it. " + accept
 	}
 	return "the proof could not be saved, so keep a copy of the log as it is served now. " + accept

@@ -94,10 +94,17 @@ type Continuation struct {
 	Note []byte `json:"-"`
 	// Kept says that the memory holds that head as the log's largest.
 	Kept bool `json:"-"`
+	// Accepted says that the reader has also given up an earlier history for it.
+	Accepted bool `json:"-"`
+	// OfCopy says that only folders or mirrors were read, which the user has named.
+	OfCopy bool `json:"-"`
+	// Proof is the file with Evidence, if it could be saved.
+	Proof string `json:"-"`
+	// WayOut, if set, takes the place of the usual Hint.
+	WayOut string `json:"-"`
 
 	head   *signedHead   // of Note
 	larger *client.Final // a node's answer with the larger head
-	saved  bool          // Evidence is in Folder
 }
 
 // recall checks that Since is of this alliance, and starts the heads to save from it, so that a log

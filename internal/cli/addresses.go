@@ -33,7 +33,7 @@ func formOf(command string) form {
 		return anySubject
 	case "withdraw", "reinstate", "erase", "reveal", "complaint answer":
 		return ownSubject
-	case "diff", "dossier", "complaint send", "findings verify":
+	case "diff", "dossier", "commitments", "complaint send", "findings verify":
 		return key
 	case "findings dispute", "findings answer":
 		return othersKey
@@ -68,6 +68,9 @@ func takeAddresses(a *app.App, cmd *cobra.Command) {
 		if err != nil {
 			return err
 		}
+		if l.logIsNode {
+			args = nil
+		}
 		return run(called, args)
 	}
 }
@@ -79,6 +82,8 @@ type commandLine struct {
 	name string
 	args []string // as they were typed
 	city string   // of the records so far
+
+	logIsNode bool // the only argument has become --node
 }
 
 func (l *commandLine) flag(name string) string {
@@ -114,18 +119,34 @@ func (l *commandLine) rewriteFlags() (err error) {
 // rewrite returns an address in a form. It leaves files, nicknames and mistakes to the command.
 func (l *commandLine) rewrite(text string, to form) (_ string, err error) {
 	ctx, at := l.cmd.Context(), address.Read(text)
+	if (to == siteOrCity || to == cityID && l.name == "watch") && at.City == "" && strings.ContainsAny(text, "/.:") && !strings.Contains(text, "://") && !exists(text) {
+		switch member, place := l.a.LogNamed(ctx, text); {
+		case member != "":
+			return l.member(member)
+		case place != "" && to == siteOrCity:
+			return place, nil
+		case place != "" && len(l.args) == 1:
+			l.logIsNode = true
+			return "", l.cmd.Flags().Set("node", cmp.Or(l.flag("node"), place))
+		}
+	}
 	switch {
 	case to == noAddress || exists(text) || to == siteOrCity && strings.HasSuffix(text, "/log"):
 		return text, nil
 	case l.name == "use":
 		return l.a.SiteOf(ctx, cmp.Or(at.Page, text)), nil
+	case to == siteOrCity && at.Page == "" && !at.Subject.IsZero():
+		if at.City == "" || !l.inAlliance() {
+			return "", app.Usage(fmt.Errorf("%q names a record, and an audit reads a whole log", text), "name the address of its city's node, or in an alliance the city's id")
+		}
+		return l.member(at.City)
 	case to == site || to == siteOrCity:
 		node := l.a.SiteOf(ctx, text)
 		if to == siteOrCity && node != text && at.City != "" && l.inAlliance() {
-			return at.City, nil
+			return l.member(at.City)
 		}
 		return node, nil
-	case at.Subject.IsZero() && at.Page != "" && to != cityID && l.name != "dossier":
+	case at.Subject.IsZero() && at.Page != "" && to != cityID && l.name != "dossier" && l.name != "commitments":
 		return "", app.Usage(fmt.Errorf("%q names no record", text), "name one like nl-kanaalstad/dep/17; cityproof search ADDRESS lists those of a city's or an organisation's page")
 	case at.City != "" || at.Organisation != "":
 	case at.Page != "":
@@ -145,6 +166,14 @@ func (l *commandLine) rewrite(text string, to form) (_ string, err error) {
 		return cmp.Or(at.City, at.Organisation, text), err
 	}
 	return l.record(at, to)
+}
+
+// member returns a member's id as an argument, which audit must not take for a folder of that name.
+func (l *commandLine) member(id string) (string, error) {
+	if l.name != "audit" {
+		return id, nil
+	}
+	return id, l.cmd.Flags().Lookup("alliance").Value.Set("true")
 }
 
 // namesItsCity reports whether no argument relies on the workspace to say whose record it is.

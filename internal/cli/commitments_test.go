@@ -21,6 +21,11 @@ func TestCommitments(t *testing.T) {
 	w.do("search", "--kind", "com").exit(t, 0, denial)
 	w.do("export", "--kind", "com").exit(t, 0, denial)
 	w.do("commitments").exit(t, 0, denial, "com/2, revision 2: overdue, weakened; due 2020-02-01", `Signs\x1b[2J`, "instead of", "2 commitments")
+	w.do("commitments", "nl-kanaalstad").exit(t, 0, "2 commitments")
+	w.do("commitments", w.url+"/nl-kanaalstad/en/cities/jp-minato").exit(t, 0, "0 commitments")
+	w.do("commitments", "nl-kanaalstad/com/1").exit(t, 0, denial, "1 commitment,")
+	w.do("commitments", "nl-kanaalstad/dep/1").exit(t, 2, "no commitment")
+	w.do("commitments", "nl-kanaalstad", "--city", "jp-minato").exit(t, 2, "another city")
 	w.do("commitments", "--city", "jp-minato", "--json").exit(t, 0, `"commitments": []`)
 	w.do("commitments", "--state", "Open", "--lang", "nl", "--json").exit(t, 0, `"total": 1`, "Niet in gebruik")
 	for name, want := range map[string]string{"due.csv": `'=Signs\x1b[2J,PLEDGE,2020-02-01,overdue`, "due.xlsx": "xl/workbook.xml"} {

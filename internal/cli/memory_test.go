@@ -2,6 +2,7 @@ package cli_test
 
 import (
 	"context"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -221,5 +222,85 @@ func TestCommandsThatAskOneNodeRememberIt(t *testing.T) {
 	must(t, os.Truncate(files[0], 0))
 	for _, args := range [][]string{{"show", "com/1"}, {"history", "com/1"}, {"receipt", "com/1", "--out", t.TempDir()}, {"export"}} {
 		ask(args...).exit(t, 3, files[0]+" is damaged", "move it elsewhere")
+	}
+}
+
+func TestIndexOutlastsAnEmptyMemory(t *testing.T) {
+	for _, lone := range []bool{true, false} {
+		for more, code := range map[int]int{0: 3, 2: 1, 5: 1} {
+			s := newSeenLog(t, lone)
+			must(t, os.RemoveAll(filepath.Join(s.home, ".local")))
+			s.change(putBack(2, more))
+			kept, err := filepath.Glob(filepath.Join(s.home, ".cache/cityproof/index-*"))
+			must(t, err)
+			for range 2 {
+				s.read(s.home, "search").exit(t, code, "move the folder "+kept[0])
+				s.read(s.home, "audit").exit(t, 0)
+			}
+			must(t, os.Rename(kept[0], s.in("accepted")))
+			s.read(s.home, "search").exit(t, 0)
+		}
+	}
+}
+
+func TestHeadThatIsBehindProvesNoSilence(t *testing.T) {
+	for _, lone := range []bool{true, false} {
+		s := newSeenLog(t, lone)
+		s.change(putBack(2, 0))
+		for range 2 {
+			s.read(s.home, "search").exit(t, 3, "/4")
+		}
+		must(t, os.RemoveAll(filepath.Join(s.home, ".cache")))
+		for named, says := range map[string]string{"": "as served now", s.url + "/jp-minato": "the copy that you named"} {
+			s.named = named
+			for _, question := range []string{"/com/1 --last-word", " --commitments", " --absent-word zebra"} {
+				s.read(s.home, "dossier "+s.city.ID+question+" --out "+s.in("d.html")).exit(t, 3, "no dossier is written", says)
+			}
+		}
+	}
+}
+
+func TestOwnNodeIsNoMirrorUnderAnotherName(t *testing.T) {
+	for keys, lone := range map[string]bool{"trust": true, "root": false} {
+		s := newSeenLog(t, lone)
+		s.change(putBack(2, 0))
+		alias := strings.Replace(s.city.Entry.GetHttp(), "127.0.0.1", "localhost", 1)
+		atHome(t, s.home, "search", "--node", alias, "--"+keys, s.in(keys+".json")).exit(t, 3, "went back")
+	}
+}
+
+func TestNodeThatWentBackLeadsToTheMirrors(t *testing.T) {
+	s := newSeenLog(t, false)
+	log := s.logs[s.city.Origin]
+	a := &app.App{Err: io.Discard, Getenv: func(name string) string { return map[string]string{"HOME": s.home}[name] }}
+	known := app.KnownLog{Trust: &receipt.Trust{Origin: s.city.Origin}, Root: s.Root, Member: s.Roster.Member(s.city.ID), Final: s.final(log, s.Now).Checkpoint}
+	recall, err := a.Recaller(t.Context(), known)
+	must(t, err)
+	err = a.Recalled(recall(s.final(log.GoOn(s.city, 2), s.Now).Checkpoint))
+	if code, hint := app.Explain(err); code != 3 || !strings.Contains(err.Error(), "the witnesses show") || !strings.Contains(hint, "read the mirrors") {
+		t.Errorf("exit %d: %v; %s", code, err, hint)
+	}
+}
+
+func TestAuditOfALoneForkEndsWithItsProofAndAWarning(t *testing.T) {
+	s := newSeenLog(t, true)
+	s.change(putBack(2, 2))
+	r := s.read(s.home, "audit")
+	command := "evidence verify " + s.remembered("*.evidence")[0]
+	r.exit(t, 1, command+" --trust "+s.in("trust.json"), "TRUE is only about the log as served now.")
+	run(t, append(strings.Fields(command), "--trust", s.in("trust.json"))...).exit(t, 0, "PROVEN")
+	run(t, append(strings.Fields(command), "--trust", startTown(t).trust)...).exit(t, 3)
+}
+
+func TestLogIsNamedByItsOriginOrARecord(t *testing.T) {
+	s := newSeenLog(t, true)
+	s.read(s.home, "watch --once "+s.city.Origin).exit(t, 0)
+	s.read(s.home, "audit nl-kanaalstad/com/1").exit(t, 2, "names a record")
+	t.Chdir(t.TempDir())
+	must(t, os.Mkdir(s.city.ID, 0o700))
+	atHome(t, s.home, "use", s.city.Entry.GetHttp(), "--yes").exit(t, 0)
+	for _, at := range []string{s.city.Origin, "nl-kanaalstad/com/1", s.url + "/jp-minato/en/records/nl-kanaalstad/com/1"} {
+		atHome(t, s.home, "audit", at).exit(t, 0, "nl-kanaalstad: 4 entries")
+		atHome(t, s.home, "watch", "--once", at).exit(t, 0, s.city.ID)
 	}
 }

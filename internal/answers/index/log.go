@@ -31,9 +31,8 @@ type Log struct {
 	// Checkpoint is the signed head. Without it or without Source, the city is listed with what was indexed before.
 	Checkpoint []byte
 	Source     Source
-	// Remembered says that Checkpoint is the largest head in the reader's memory. That memory decides
-	// which history counts, so the index gives up any other.
-	Remembered bool
+	// Accepted says that the reader has chosen the history of Checkpoint, so the index gives up any other.
+	Accepted bool
 	// ToEnd takes the place of Checkpoint: the head is the member's LastEnd, for which Roster vouches.
 	ToEnd bool
 	// InDoubt says that the caller has proof of a fork, which the registry may not have yet.

@@ -210,7 +210,7 @@ func (w *writer) adoptHead(ctx context.Context) (*tile.Tree, error) {
 	if err == nil && w.log.ToEnd && head.Size < w.Size { // What was indexed beyond the end does not count.
 		w.reset(ctx)
 	}
-	if err == nil && w.log.Remembered && head.Size < w.Size {
+	if err == nil && w.log.Accepted && head.Size < w.Size {
 		// Another command may just have indexed more of the same log.
 		if root, _ := tile.Root(ctx, w.log.Source, w.Size); root != proof.Hash(w.Root) {
 			w.reset(ctx)
@@ -234,7 +234,7 @@ func (w *writer) adoptHead(ctx context.Context) (*tile.Tree, error) {
 	}
 	if w.Size > 0 {
 		err := tree.VerifyPrefix(ctx, w.Size, proof.Hash(w.Root))
-		if errors.Is(err, proof.ErrMismatch) && (w.replace || w.log.Remembered) {
+		if errors.Is(err, proof.ErrMismatch) && (w.replace || w.log.Accepted) {
 			w.reset(ctx)
 		} else if err != nil {
 			return nil, fmt.Errorf("checking that the log continues the head of size %d: %w", w.Size, err)

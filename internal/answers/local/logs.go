@@ -29,6 +29,8 @@ type Logs struct {
 	Recalled []audit.Continuation
 	// Outdated says that a lone log's node has a newer trust file, by which void entries may count.
 	Outdated bool
+	// WentBack says that the index has a larger head of a log than its sources and the memory.
+	WentBack bool
 
 	name string // of the alliance or the lone log
 	only string // if set, the gaps of other cities don't count
@@ -68,7 +70,7 @@ func OfAlliance(ctx context.Context, opts audit.AllianceOptions, only string) (*
 		copies := remote.CopiesAt(ctx, opts.Open, h.Nodes, h.Member.Origin())
 		l.All = append(l.All, index.Log{
 			City: city, Roster: heads.Roster, Checkpoint: h.Checkpoint, Source: copies, InDoubt: h.InDoubt,
-			Remembered: h.Recalled.Kept, Verified: opts.Verified,
+			Accepted: h.Recalled.Accepted, Verified: opts.Verified,
 		})
 		l.Copies = append(l.Copies, copies)
 	}
@@ -113,7 +115,7 @@ func OfCity(ctx context.Context, log *client.LogReader, place string, trust *rec
 	c := audit.RecallLone(ctx, heads, trust, note, log)
 	c.Member = city
 	l := &Logs{
-		All:    []index.Log{{City: city, URL: place, Trust: trust, Checkpoint: c.Note, Source: copies, Remembered: c.Kept}},
+		All:    []index.Log{{City: city, URL: place, Trust: trust, Checkpoint: c.Note, Source: copies, Accepted: c.Accepted}},
 		Copies: []*remote.Copies{copies},
 		name:   trust.Origin,
 		only:   only,

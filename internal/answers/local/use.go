@@ -6,12 +6,15 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // Options say where the index is kept, and who hears of the work. The zero value works.
@@ -190,6 +193,7 @@ func (l *Logs) review(ctx context.Context, v *index.View, remark func(string)) e
 		if !l.counts(c.ID) {
 			continue
 		}
+		l.reviewHead(ctx, &c, remark)
 		if c.InDoubt {
 			remark("warning: " + c.ID + " signed two histories; this is the witnessed one")
 		}
@@ -214,6 +218,29 @@ func (l *Logs) review(ctx context.Context, v *index.View, remark func(string)) e
 		}
 	}
 	return err
+}
+
+// reviewHead notices a log that went back before the memory began, as only the index can.
+func (l *Logs) reviewHead(ctx context.Context, c *index.City, remark func(string)) {
+	i := slices.IndexFunc(l.All, func(log index.Log) bool { return log.City == c.ID })
+	j := slices.IndexFunc(l.Recalled, func(r audit.Continuation) bool { return r.Member == c.ID && r.Outcome != audit.Behind })
+	if i < 0 || j < 0 || l.Recalled[j].Folder == "" {
+		return
+	}
+	head, err := checkpoint.Unverified(l.Recalled[j].Note)
+	if err != nil || head.Size >= c.Size {
+		return
+	}
+	if root, _ := tile.Root(ctx, l.All[i].Source, c.Size); root == c.Root { // Another command has just indexed more.
+		return
+	}
+	says := fmt.Sprintf("%s has size %d, and your index has size %d: the sources are behind, or the log went back", c.ID, head.Size, c.Size)
+	if l.Recalled[j].OfCopy {
+		remark("note: " + says)
+		return
+	}
+	l.WentBack = true
+	l.addGap(c.ID, errors.New(says))
 }
 
 func count[N int | uint64](n N, one, many string) string {

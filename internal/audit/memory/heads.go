@@ -72,9 +72,9 @@ type Head struct {
 	checkpoint.Checkpoint `json:"-"` // as Read finds it in Note
 
 	Note string `json:"note"`
-	// Node is the address that counts as the log's own, if one is known.
-	Node  string `json:"node,omitempty"`
-	Tiles Tiles  `json:"tiles"`
+	// Accepted says that the reader has moved an earlier folder of this log away after an alarm.
+	Accepted bool  `json:"accepted,omitempty"`
+	Tiles    Tiles `json:"tiles"`
 
 	file string
 }
@@ -133,15 +133,27 @@ func (l Log) Keep(head Head, replaced []Head) bool {
 	return true
 }
 
+// KeepAlarm notes beside the folder that the reader was told how to give it up.
+func (l Log) KeepAlarm() { l.write(l.Dir+".alarm", nil) }
+
+// Alarmed reports whether KeepAlarm was called. That tells a moved folder from a memory that is new.
+func (l Log) Alarmed() bool {
+	_, err := os.Stat(l.Dir + ".alarm")
+	return err == nil
+}
+
+// ForkFile returns the file of the proof with a name.
+func (l Log) ForkFile(name string) string { return filepath.Join(l.Dir, name+".evidence") }
+
 // KeepFork saves the proof of a fork and the head that showed it, and reports whether it could.
 func (l Log) KeepFork(name string, proof, note []byte) bool {
 	file := filepath.Join(l.Dir, name)
-	return l.write(file+".note", note) && l.write(file+".evidence", proof)
+	return l.write(file+".note", note) && l.write(l.ForkFile(name), proof)
 }
 
 // Fork returns the proof that KeepFork saved under a name, or nil.
 func (l Log) Fork(name string) (*evidence.Evidence, error) {
-	file := filepath.Join(l.Dir, name+".evidence")
+	file := l.ForkFile(name)
 	if _, err := os.Stat(file); err != nil {
 		return nil, nil
 	}

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"net"
+	"net/url"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
@@ -52,6 +54,22 @@ func (a *App) CityAt(ctx context.Context, page string) (string, error) {
 	return c.Known().City, nil
 }
 
+// LogNamed returns the member whose log has an origin, or else the address of the trust file's log
+// if it has that origin. It leaves it to the command to say why the keys can't be read.
+func (a *App) LogNamed(ctx context.Context, origin string) (member, place string) {
+	if c := a.call; a.UsesAlliance(c.Value("root"), c.Value("trust")) {
+		if in, err := a.ReadRegistry(ctx, c.Value("root")); err == nil && in.ByOrigin(origin) != nil {
+			return in.ByOrigin(origin).ID(), ""
+		}
+	} else if t, _ := a.readTrust(c.Value("trust")); t != nil && t.Origin == origin {
+		if u, err := url.Parse("http://" + origin); err == nil && (u.Hostname() == "localhost" || net.ParseIP(u.Hostname()).IsLoopback()) {
+			return "", u.String()
+		}
+		return "", "https://" + origin
+	}
+	return "", ""
+}
+
 // OwnCity returns the city for which a bare "dep/17" stands on this command line, or "".
 func (a *App) OwnCity(ctx context.Context) (string, error) {
 	c := a.call
@@ -94,8 +112,11 @@ func (a *App) dial(ctx context.Context, c Connection, ws shorthand.Workspace) (*
 	node, log, err := a.dialNamed(ctx, c, ws)
 	if err == nil && node.Known().City != city {
 		node.Close()
-		return nil, KnownLog{}, Usage(fmt.Errorf("the address names a record of %s, but %s is the node of %s", city, node, node.Known().City),
-			"only its own city can change it. To read it, name that city's node with --node, or run cityproof use HOST and leave out --node and --trust")
+		hint := "only its own city can change it. To read it, name that city's node with --node, or run cityproof use HOST and leave out --node and --trust"
+		if a.call.visits && log.Member != nil {
+			hint = "this command asks only the city's own node; " + mirrorsHint
+		}
+		return nil, KnownLog{}, Usage(fmt.Errorf("the address names a record of %s, but %s is the node of %s", city, node, node.Known().City), hint)
 	}
 	return node, log, err
 }

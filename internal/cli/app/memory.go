@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
@@ -16,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // Heads returns the heads that the user has seen, or nil if the user has no state folder.
@@ -39,16 +41,24 @@ func (a *App) Recalled(all ...audit.Continuation) error {
 			a.Note("%s", a.Fit(term.Line("note: "+c.Log+": "+c.Says+".")))
 		}
 	}
-	return objection(all)
+	return a.objection(all)
 }
 
 // objection returns an error for the comparisons that failed, with the exit code of the gravest.
-func objection(all []audit.Continuation) error {
+func (a *App) objection(all []audit.Continuation) error {
 	out := &HintError{Code: ExitUnknown}
 	for _, c := range all {
 		if c.Verdict != audit.True {
 			out.Err = errors.Join(out.Err, errors.New(c.Log+": "+c.Says))
 			out.Hint = strings.TrimSpace(out.Hint + "\n" + c.Hint())
+		}
+		if c.Proof != "" {
+			out.Hint += "\nTo check the proof, run: cityproof evidence verify " + ShellWord(c.Proof)
+			for _, flag := range []string{"root", "trust"} {
+				if a.call != nil && a.call.Has(flag) {
+					out.Hint += " --" + flag + " " + ShellWord(a.call.Value(flag))
+				}
+			}
 		}
 		if c.Verdict == audit.False {
 			out.Code = ExitFalse
@@ -72,6 +82,8 @@ func Both(recalled, own error) error {
 	return &HintError{errors.Join(recalled, own), hint, code}
 }
 
+const mirrorsHint = "cityproof search and cityproof dossier CITY/SUBJECT read the mirrors too, if you leave out --node"
+
 // KnownLog is one log as a command knows it: by a trust file, or as a member's.
 type KnownLog struct {
 	Trust  *receipt.Trust
@@ -93,7 +105,12 @@ func (a *App) Recaller(ctx context.Context, log KnownLog, copies ...*client.LogR
 			}
 		}
 		recall = func(note []byte) audit.Continuation {
-			return audit.RecallMember(ctx, heads, roots, log.Member, note, copies...)
+			c := audit.RecallMember(ctx, heads, roots, log.Member, note, copies...)
+			if final, err := checkpoint.Unverified(log.Final); err == nil && c.Outcome == audit.Behind && !c.OfCopy && final.Size >= c.Size {
+				c.Says = fmt.Sprintf("this node lacks the final head of size %d, which the witnesses show: it is behind, or it went back", final.Size)
+				c.WayOut = "tell the city. Until its node has caught up, " + mirrorsHint
+			}
+			return c
 		}
 	}
 	if bytes.HasPrefix(log.Final, []byte(log.Trust.Origin+"\n")) { // After a move it may still be of the former log.
@@ -123,11 +140,7 @@ func (a *App) DialToRead(ctx context.Context, conn Connection, ws shorthand.Work
 	recall, err := a.Recaller(ctx, log, files)
 	if err == nil {
 		err = c.CheckHeads(ctx, func(note []byte) error {
-			found := recall(note)
-			if found.Outcome == audit.Behind { // What answers these calls is no mere copy, at any address.
-				found.Verdict = audit.CouldNotTell
-			}
-			return a.Recalled(found)
+			return a.Recalled(recall(note))
 		})
 	}
 	if err != nil {

@@ -122,3 +122,11 @@ func (a *App) Fit(text string) string {
 	}
 	return strings.Join(out, "\n")
 }
+
+// ShellWord quotes s if a shell would not take it as it is.
+func ShellWord(s string) string {
+	if strings.Trim(strings.ToLower(s), "abcdefghijklmnopqrstuvwxyz0123456789/:._-") == "" {
+		return s
+	}
+	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
+}

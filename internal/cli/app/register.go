@@ -137,7 +137,7 @@ func (r *Register) UseLogs(ctx context.Context, a *App, f func(*index.Index, *lo
 		return err
 	}
 	defer done()
-	recalled := objection(logs.Recalled)
+	recalled := a.objection(logs.Recalled)
 	code, wayOut := Explain(recalled)
 	if recalled != nil && (code == ExitFalse || logs.Heads == nil && logs.All[0].Checkpoint == nil) {
 		return recalled
@@ -174,9 +174,13 @@ func (r *Register) UseLogs(ctx context.Context, a *App, f func(*index.Index, *lo
 	}
 	err = logs.Use(ctx, opts, func(x *index.Index) error { return f(x, logs) })
 	_, falsified := errors.AsType[*local.FalseDataError](err)
+	accept := ""
+	if kept != "" && (falsified || logs.WentBack) {
+		accept = ". Your index holds what you read before, which an audit does not compare. " + audit.AcceptHint(kept)
+	}
 	switch {
 	case falsified:
-		return Refused(err, "a server sent false data, or the log was rewritten: run cityproof audit")
+		return Refused(err, "a server sent false data, or the log was rewritten: run cityproof audit"+accept)
 	case index.IsDamage(err):
 		return Unknown(err, "it has been deleted: run the command again, and the logs are read anew")
 	case errors.Is(err, index.ErrBadQuery):
@@ -186,7 +190,7 @@ func (r *Register) UseLogs(ctx context.Context, a *App, f func(*index.Index, *lo
 	case errors.Is(err, index.ErrUnavailable):
 		return Unknown(err, "check that the disk has room, and try again; you may delete "+kept)
 	case err == nil && len(logs.Gaps) > 0:
-		return Unknown(fmt.Errorf("the answer may be incomplete: %w", errors.Join(logs.Gaps...)), "what is shown was verified; "+cmp.Or(wayOut, "try again later, or run cityproof audit"))
+		return Unknown(fmt.Errorf("the answer may be incomplete: %w", errors.Join(logs.Gaps...)), "what is shown was verified; "+cmp.Or(wayOut, "try again later, or run cityproof audit")+accept)
 	}
 	return Both(recalled, err)
 }

@@ -70,6 +70,9 @@ the heads of the registry and of each audited log. Both flags may name one file.
 		err := runAudit(cmd.Context(), a, &v, args)
 		if v.recalled != nil {
 			a.Note("%s", a.Fit("The report is about what is served now. Compared with what you saw before:"))
+			if code, hint := app.Explain(v.recalled); err == nil {
+				return &app.HintError{Err: v.recalled, Code: code, Hint: hint + "\nThe audit has not passed: TRUE is only about the log as served now."}
+			}
 		}
 		return app.Both(v.recalled, err)
 	}

@@ -183,6 +183,9 @@ func (d *dossier) open(ctx context.Context, a *app.App, x *index.Index, found *l
 		if d.head, err = checkpoint.Unverified(d.log.Checkpoint); err != nil {
 			return app.Unknown(fmt.Errorf("no node shows a signed head of %s", d.city), "a dossier needs one; cityproof alliance status says whether the log is empty")
 		}
+		if err := d.checkNewest(found.Recalled); err != nil {
+			return err
+		}
 		if !slices.ContainsFunc(cities, func(c index.City) bool { return c.ID == d.city && c.Root == d.head.Root && !c.Behind }) {
 			return app.Unknown(fmt.Errorf("the log of %s could not be read up to its newest head", d.city), "try again later, or run cityproof audit")
 		}
@@ -195,6 +198,23 @@ func (d *dossier) open(ctx context.Context, a *app.App, x *index.Index, found *l
 		d.site = web.New(x, opts)
 		return nil
 	})
+}
+
+// checkNewest refuses to prove that a log has nothing more, if the user has seen more of it.
+func (d *dossier) checkNewest(recalled []audit.Continuation) error {
+	for _, c := range recalled {
+		behind := c.Outcome == audit.Behind || c.Outcome == audit.Continues && c.Size > d.head.Size
+		if c.Member != d.city || !behind || !d.lastWord && !d.commitments && d.absent+d.word == "" {
+			continue
+		}
+		what := "the log as served now"
+		if c.OfCopy {
+			what = "the copy that you named"
+		}
+		return app.Unknown(fmt.Errorf("no dossier is written: %s is behind the head of size %d that you saw, so it can't prove that %s said nothing else", what, c.Size, d.city),
+			"name the city's node or a newer copy with --node")
+	}
+	return nil
 }
 
 func (d *dossier) writeRecord(ctx context.Context, a *app.App) error {

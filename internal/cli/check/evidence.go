@@ -11,14 +11,16 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/register/textfile"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 func evidenceCommand(a *app.App) *cobra.Command {
-	var rootFile, node, out string
+	var rootFile, trustFile, node, out string
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "evidence",
@@ -32,7 +34,7 @@ func evidenceCommand(a *app.App) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			_, err = checkEvidence(cmd.Context(), a, rootFile, kept, asJSON)
+			_, err = checkEvidence(cmd.Context(), a, rootFile, nil, kept, asJSON)
 			return err
 		},
 	}
@@ -58,10 +60,10 @@ func evidenceCommand(a *app.App) *cobra.Command {
 	}
 	verify := &cobra.Command{
 		Use: "verify FILE…", Short: "Check proofs, and say in plain words what they show", Args: cobra.MinimumNArgs(1),
-		Long:    "Checks proofs of misbehaviour against the registry's current and former keys.\nA file holds one proof, or all that were saved from a city's page.",
+		Long:    "Checks proofs of misbehaviour against the registry's current and former keys,\nor with --trust against the keys of a log in no alliance.\nA file holds one proof, or all that were saved from a city's page.",
 		Example: "  cityproof evidence verify 3e0961163b12a75d.evidence",
 		RunE: func(cmd *cobra.Command, files []string) error {
-			return verifyEvidence(cmd.Context(), a, rootFile, files, asJSON)
+			return verifyEvidence(cmd.Context(), a, rootFile, trustFile, files, asJSON)
 		},
 	}
 	for _, c := range []*cobra.Command{list, show} {
@@ -73,6 +75,7 @@ func evidenceCommand(a *app.App) *cobra.Command {
 	for _, c := range []*cobra.Command{list, show, verify} {
 		app.RootFlag(c, &rootFile)
 	}
+	verify.Flags().StringVar(&trustFile, "trust", "", "trust `file` of a city in no alliance")
 	show.Flags().StringVarP(&out, "out", "o", "", "`file` to write it to")
 	cmd.AddCommand(list, show, verify)
 	return cmd
@@ -123,7 +126,33 @@ func nodeEvidence(ctx context.Context, a *app.App, address string) ([]client.Kno
 	return kept, nil
 }
 
-func verifyEvidence(ctx context.Context, a *app.App, rootFile string, files []string, asJSON bool) error {
+// loneKeys are the keys of a log in no alliance.
+type loneKeys []*checkpoint.Verifier
+
+// LogKey implements evidence.Keys.
+func (keys loneKeys) LogKey(key checkpoint.VKey) (evidence.LogKey, bool) {
+	for _, v := range keys {
+		if v.Key().Equal(key) {
+			return evidence.LogKey{Verifier: v}, true
+		}
+	}
+	return evidence.LogKey{}, false
+}
+
+// WitnessKey implements evidence.Keys.
+func (loneKeys) WitnessKey(checkpoint.VKey) (evidence.WitnessKey, bool) {
+	return evidence.WitnessKey{}, false
+}
+
+func verifyEvidence(ctx context.Context, a *app.App, rootFile, trustFile string, files []string, asJSON bool) error {
+	var keys evidence.Keys
+	if a.UsesAlliance(rootFile, trustFile) {
+		a.NoEffect("trust", "root.json names the logs and keys of an alliance")
+	} else if trust, err := a.NeedTrust(trustFile); err == nil {
+		keys = loneKeys(trust.Log)
+	} else if !errors.Is(err, app.ErrNoTrust) {
+		return err
+	}
 	var proofs []client.KnownEvidence
 	for _, file := range files {
 		b, err := app.ReadSigned(file, client.MaxEvidenceList, textfile.Lines)
@@ -138,12 +167,12 @@ func verifyEvidence(ctx context.Context, a *app.App, rootFile string, files []st
 			proofs = append(proofs, client.KnownEvidence{Key: file, Evidence: k.Evidence})
 		}
 	}
-	worst, err := checkEvidence(ctx, a, rootFile, proofs, asJSON)
+	worst, err := checkEvidence(ctx, a, rootFile, keys, proofs, asJSON)
 	switch {
 	case err != nil || worst == app.ExitTrue:
 		return err
 	case worst == app.ExitUnknown:
-		return app.Unknown(errors.New("could not tell"), "is the proof about this alliance, and this program as new as the proof?")
+		return app.Unknown(errors.New("could not tell"), "is the proof about this alliance or log, and this program as new as the proof?")
 	}
 	return app.Refused(errors.New("not everything is proven"), "ignore the proofs that fail")
 }
@@ -156,19 +185,23 @@ type checkedProof struct {
 	Says    string `json:"says"` // what it shows, or why nothing
 }
 
-// checkEvidence verifies proofs against the registry's current and former keys and prints the results. It returns
-// the most serious exit code.
-func checkEvidence(ctx context.Context, a *app.App, rootFile string, proofs []client.KnownEvidence, asJSON bool) (worst int, err error) {
-	in, err := a.ReadRegistry(ctx, rootFile)
-	if err != nil {
-		return app.ExitUnknown, err
+// checkEvidence verifies proofs against keys, or if that is nil against the registry's current and former ones, and
+// prints the results. It returns the most serious exit code.
+func checkEvidence(ctx context.Context, a *app.App, rootFile string, keys evidence.Keys, proofs []client.KnownEvidence, asJSON bool) (worst int, err error) {
+	var in *roster.Roster
+	if keys == nil {
+		registry, err := a.ReadRegistry(ctx, rootFile)
+		if err != nil {
+			return app.ExitUnknown, err
+		}
+		in, keys = registry.Roster, registry.EvidenceKeys()
 	}
 	all := []checkedProof{}
 	for _, p := range proofs {
 		e, err := evidence.Parse(p.Evidence)
 		var f *evidence.Finding
 		if err == nil {
-			f, err = e.Verify(in.EvidenceKeys())
+			f, err = e.Verify(keys)
 		}
 		j, code := checkedProof{Name: p.Key}, app.ExitTrue
 		switch {
@@ -176,6 +209,8 @@ func checkEvidence(ctx context.Context, a *app.App, rootFile string, proofs []cl
 			j.Verdict, j.Says, code = "could not tell", err.Error(), app.ExitUnknown
 		case err != nil:
 			j.Verdict, j.Says, code = "not proven", err.Error(), app.ExitFalse
+		case in == nil: // The advice of Explain is for the members of an alliance.
+			j.Verdict, j.Says, j.Accused = "proven", "Proven: "+f.String(), f.Accused.String()
 		case f.Accused == evidence.AccusedKey && in.Recorded(f):
 			if f.Accused = evidence.AccusedLog; f.Kind == evidence.WitnessFault {
 				f.Accused = evidence.AccusedWitness

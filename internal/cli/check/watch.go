@@ -199,7 +199,7 @@ func (v *watching) findLogs(ctx context.Context, a *app.App, opts *watch.Options
 func (v *watching) withSources(e watch.Event) watch.Event {
 	for _, flag := range [][2]string{{"--root", v.root}, {"--node", v.node}, {"--trust", v.trust}} {
 		if e.Check != "" && flag[1] != "" {
-			e.Check += " " + flag[0] + " " + shellWord(absolute(flag[1]))
+			e.Check += " " + flag[0] + " " + app.ShellWord(absolute(flag[1]))
 		}
 	}
 	return e
@@ -211,14 +211,6 @@ func absolute(place string) string {
 		return full
 	}
 	return place
-}
-
-// shellWord quotes s if a shell would not take it as it is.
-func shellWord(s string) string {
-	if strings.Trim(strings.ToLower(s), "abcdefghijklmnopqrstuvwxyz0123456789/:._-") == "" {
-		return s
-	}
-	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
 }
 
 // sayEvent prints an event on one line.

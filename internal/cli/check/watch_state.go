@@ -107,7 +107,7 @@ func (m *monitoring) run(ctx context.Context) (err error) {
 func (m *monitoring) take(e watch.Event) {
 	if e.Proof != nil {
 		if e.Text = strings.TrimSuffix(e.Text, ".") + "; the proof is saved as " + m.folder.ProofPath(e); m.opts.Lone == nil {
-			e.Check = "cityproof evidence verify " + shellWord(m.folder.ProofPath(e))
+			e.Check = "cityproof evidence verify " + app.ShellWord(m.folder.ProofPath(e))
 		}
 	}
 	m.events = append(m.events, m.withSources(e))

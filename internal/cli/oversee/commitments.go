@@ -28,14 +28,14 @@ import (
 type commitmentLister struct {
 	app.Register
 	commitment.Query
-	city, lang, out string
-	asJSON          bool
+	city, subject, lang, out string
+	asJSON                   bool
 }
 
 func commitmentsCommand(a *app.App) *cobra.Command {
 	var l commitmentLister
 	cmd := &cobra.Command{
-		Use:   "commitments",
+		Use:   "commitments [CITY | CITY/SUBJECT]",
 		Short: "List what cities have promised, and whether they kept it",
 		Long: `Lists every commitment in its city's words, by due date, with its states:
 
@@ -46,7 +46,7 @@ func commitmentsCommand(a *app.App) *cobra.Command {
   weakened   a revision has promised less; this may hold beside another state
   open       none of these; no rule judges a statement of non-use` + app.AboutIndex,
 		Example: "  cityproof commitments --state overdue,weakened\n  cityproof commitments --city nl-kanaalstad --until 2027-12-31 --out due.xlsx",
-		Args:    cobra.NoArgs,
+		Args:    cobra.MaximumNArgs(1),
 	}
 	l.Flags(cmd)
 	cmd.Flags().StringVar(&l.city, "city", "", "only the city with this `id`")
@@ -56,9 +56,9 @@ func commitmentsCommand(a *app.App) *cobra.Command {
 	cmd.Flags().StringVar(&l.lang, "lang", "en", "`language`: "+strings.Join(words.Tags(), ", "))
 	cmd.Flags().StringVar(&l.out, "out", "", "write the list to this .csv or .xlsx `file`")
 	cmd.Flags().BoolVar(&l.asJSON, "json", false, "print JSON")
-	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		ctx := cmd.Context()
-		if err := l.readFlags(); err != nil {
+		if err := l.readFlags(args); err != nil {
 			return err
 		}
 		return use(ctx, a, &l.Register, func(r *register) error {
@@ -74,7 +74,14 @@ func commitmentsCommand(a *app.App) *cobra.Command {
 }
 
 // readFlags refuses values that would give an empty list by mistake, and completes the query.
-func (l *commitmentLister) readFlags() error {
+func (l *commitmentLister) readFlags(args []string) error {
+	for _, key := range args {
+		city, subject, _ := strings.Cut(key, "/")
+		if cmp.Or(l.city, city) != city || subject != "" && !strings.HasPrefix(subject, "com/") {
+			return app.Usage(fmt.Errorf("%q is no commitment, or --city names another city", key), "name one city, or one commitment like nl-kanaalstad/com/1")
+		}
+		l.city, l.subject = city, subject
+	}
 	l.Repeatable = true
 	if l.Narrow(l.city, local.Marks); l.city != "" {
 		l.Cities = []string{l.city}
@@ -112,6 +119,7 @@ func (l *commitmentLister) run(ctx context.Context, a *app.App, v *index.View, r
 	if err != nil {
 		return err
 	}
+	all = slices.DeleteFunc(all, func(c commitment.Commitment) bool { return l.subject != "" && c.Key != l.city+"/"+l.subject })
 	rows := make([]*commitment.Row, len(all))
 	for i, c := range all {
 		if cmp.Or(names[c.City].String(), c.City) == c.City {

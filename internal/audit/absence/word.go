@@ -89,8 +89,19 @@ func bare(text string) string {
 	}, strings.ReplaceAll(text, "ß", "ss"))
 }
 
-// resembles reports whether a text has the word in a compound or with other punctuation.
-func (r *Result) resembles(text string) bool { return r.similar.In(bare(text)) }
+// resembles reports whether a text has the word in a compound, or with other punctuation or spaces.
+func (r *Result) resembles(text string) bool {
+	text = bare(text)
+	joined, all := strings.Join(strings.Fields(bare(r.Word)), ""), strings.Fields(text)
+	for first := range all {
+		for i, rest, fits := first, joined, true; fits && i < len(all); i++ {
+			if rest, fits = strings.CutPrefix(rest, all[i]); fits && rest == "" {
+				return true
+			}
+		}
+	}
+	return r.similar.In(text)
+}
 
 // textsOf returns every text in a body, with names, addresses and codes, and the labels by which
 // pages show its terms. Hashes, salts and the names of fields are not what a city says.

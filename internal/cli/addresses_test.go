@@ -58,7 +58,7 @@ func TestEveryCommandTakesEveryAddress(t *testing.T) {
 
 // poseAs answers as the town's node does, under another city's id.
 func (c *town) poseAs(city string, w http.ResponseWriter, path string) {
-	resp, err := http.Get(c.url + path)
+	resp, err := http.Get(c.url + path) //nolint:gosec // the test's own node
 	if err != nil {
 		c.t.Error(err)
 		return

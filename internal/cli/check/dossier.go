@@ -187,7 +187,7 @@ func (d *dossier) open(ctx context.Context, a *app.App, x *index.Index, found *l
 			return err
 		}
 		if !slices.ContainsFunc(cities, func(c index.City) bool { return c.ID == d.city && c.Root == d.head.Root && !c.Behind }) {
-			return app.Unknown(fmt.Errorf("the log of %s could not be read up to its newest head", d.city), "try again later, or run cityproof audit")
+			return app.Unknown(fmt.Errorf("the log of %s could not be read up to its newest head, or has gone back", d.city), "try again later; cityproof search with the same sources says what is wrong")
 		}
 		opts := web.Options{City: d.city, Now: a.Now}
 		if h := found.Heads; h != nil {

@@ -198,7 +198,7 @@ func (v *watching) findLogs(ctx context.Context, a *app.App, opts *watch.Options
 // withSources completes an event's command, so that it works in any folder.
 func (v *watching) withSources(e watch.Event) watch.Event {
 	for _, flag := range [][2]string{{"--root", v.root}, {"--node", v.node}, {"--trust", v.trust}} {
-		if e.Check != "" && flag[1] != "" {
+		if e.Check != "" && flag[1] != "" && (e.Proof == nil || flag[0] != "--node") { // A proof needs only the keys.
 			e.Check += " " + flag[0] + " " + app.ShellWord(absolute(flag[1]))
 		}
 	}

@@ -106,9 +106,8 @@ func (m *monitoring) run(ctx context.Context) (err error) {
 
 func (m *monitoring) take(e watch.Event) {
 	if e.Proof != nil {
-		if e.Text = strings.TrimSuffix(e.Text, ".") + "; the proof is saved as " + m.folder.ProofPath(e); m.opts.Lone == nil {
-			e.Check = "cityproof evidence verify " + app.ShellWord(m.folder.ProofPath(e))
-		}
+		e.Text = strings.TrimSuffix(e.Text, ".") + "; the proof is saved as " + m.folder.ProofPath(e)
+		e.Check = "cityproof evidence verify " + app.ShellWord(m.folder.ProofPath(e))
 	}
 	m.events = append(m.events, m.withSources(e))
 }
@@ -223,7 +222,10 @@ func (m *monitoring) tellOverdue(ctx context.Context, v *index.View, report *rul
 		r := records[0]
 		e := watch.Event{City: c.City, Kind: watch.Overdue, Subject: r.Subject.String(), Revision: r.Revision, Check: "cityproof dossier " + c.Key + " --last-word"}
 		e.Title = words.Typed(words.English().RecordName(r.Body).String())
-		e.Text = fmt.Sprintf("%s %q was due on %s, and is overdue by rule %s", e.Subject, e.Title, c.DueOn, c.Mark.Rule)
+		e.Text = fmt.Sprintf("%s %q is overdue by rule %s, which counts %s as its due date", e.Subject, e.Title, c.Mark.Rule, c.DueOn)
+		if own := r.Body.GetCommitment().GetDueOn(); own != "" && own != c.DueOn {
+			e.Text += "; the city wrote " + own
+		}
 		m.watcher.Tell(e, "overdue "+c.Key+" "+c.DueOn, r.Body)
 	}
 	return err

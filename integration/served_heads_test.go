@@ -176,6 +176,10 @@ func TestDossierGetsPastBadSources(t *testing.T) {
 		return lies
 	}))
 	a.must(0, "dossier", victim.id+"/not/1", "--out", a.file("d.html"), "--root", a.root)
+	if n := asked.Load(); n != 0 {
+		t.Errorf("a dossier asked for %d bodies of another city, want none", n)
+	}
+	a.must(0, "search", "--root", a.root)
 	if n := asked.Load(); n != 1 {
 		t.Errorf("the member's node was asked for %d bodies, want only the first", n)
 	}

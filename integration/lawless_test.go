@@ -54,7 +54,7 @@ func (m lawless) enter(file []byte) {
 			witnesses = append(witnesses, cosigning.Witness{Key: w.Key, URL: w.URL + "/witness"})
 		}
 	}
-	head, c := cosigning.Head{Note: note, Prover: tiles{client.NewLogReader(web)}}, cosigning.New(nil, 0)
+	head, c := cosigning.Head{Note: note, Prover: tiles{client.NewLogReader(web)}}, cosigning.New(nil, patience)
 	held, err := c.Collect(t.Context(), mirrors, v.Terms.Quorum, head)
 	if err != nil || held.Signed < v.Terms.Quorum {
 		t.Fatalf("mirrors hold whatever the registry's keys have signed: %+v, %v", held, err)

@@ -143,6 +143,7 @@ func TestMemberRollsBackNothingUnnoticed(t *testing.T) {
 	}
 	lies.Store(true)
 	for _, args := range [][]string{{"search", "anything"}, {"audit", m.id}, {"watch", "--once", m.id}} {
+		a.env = append(a.env, "XDG_STATE_HOME="+t.TempDir()) // Even a reader who remembers no larger head must notice.
 		if out := a.must(3, append(args, "--root", a.root)...); !strings.Contains(unwrap(out), "too few witnesses confirm") {
 			t.Errorf("%s does not say what is wrong:\n%s", args[0], out)
 		}

@@ -22,8 +22,8 @@ type Witnessed struct {
 	Rule string `json:"rule"`
 }
 
-// keysOf returns a log's keys with the Ed25519 key first. A trust file may list them in any order.
-func keysOf(t *receipt.Trust) []*checkpoint.Verifier {
+// KeysOf returns a log's keys with the Ed25519 key first. A trust file may list them in any order.
+func KeysOf(t *receipt.Trust) []*checkpoint.Verifier {
 	return slices.SortedFunc(slices.Values(t.Log), func(x, y *checkpoint.Verifier) int { return cmp.Compare(x.Key().Type, y.Key().Type) })
 }
 
@@ -42,7 +42,7 @@ func (a *auditor) witnesses(ctx context.Context, head client.Head) {
 		r.fail("the final head does not verify: " + err.Error())
 		return
 	}
-	keys := keysOf(t)
+	keys := KeysOf(t)
 	audited := &signedHead{Checkpoint: checkpoint.Checkpoint{Origin: head.Origin, Size: head.Size, Root: head.Root}, note: a.note, keys: keys}
 	fork, err := compareHeads(ctx, a.opts.Sources, audited, &signedHead{Checkpoint: tally.Head, note: a.opts.Final, keys: keys})
 	switch {

@@ -108,7 +108,7 @@ func RecallLone(ctx context.Context, heads *memory.Heads, trust *receipt.Trust, 
 	if heads == nil {
 		return unremembered(note)
 	}
-	keys := keysOf(trust)
+	keys := KeysOf(trust)
 	l := recollection{log: heads.Log(trust.Origin, keys[0].Key().String(), "log")}
 	l.read = func(note []byte) (*signedHead, error) {
 		if trust.Policy == nil {

@@ -15,9 +15,6 @@ import (
 // maxText limits Row.Text, in characters. A log can hold texts that its door would have refused (I8).
 const maxText = 10_000
 
-// The rules that judge commitments.
-const pledgeRule, certificateRule = "O-10", "O-19"
-
 // Row is a commitment in words.
 type Row struct {
 	Commitment
@@ -43,7 +40,7 @@ func (c Commitment) Tell(ctx context.Context, v *index.View, l *words.Language, 
 	worded, newest := records[0], *records[1]
 	newest.Body, newest.Raw = nil, nil // A long list must not keep every body in memory.
 	r := &Row{Commitment: c, Record: &newest, CityName: city, Text: textOf(l, worded), Promised: worded.Body.GetCommitment().GetDueOn()}
-	if c.Mark.Rule == certificateRule {
+	if c.Mark.Rule == rulebook.CertificateRule {
 		r.Promised = worded.Body.GetCommitment().GetConformity().GetExpiresOn()
 	}
 	passed, err := v.ByID(ctx, c.Passed)
@@ -106,8 +103,8 @@ func (r *Row) notes(l *words.Language, worded *index.Record, passed []*index.Rec
 	since, until, expires := said.GetNegative().GetSince(), said.GetNegative().GetUntil(), said.GetConformity().GetExpiresOn()
 	note(worded.Provenance == declaration.ImportedByOthers, "commitments.copied")
 	note(said.GetState() != 0, "commitments.said", "state", l.Enum(said.GetState()))
-	note(c.Mark.Rule == pledgeRule && !c.Is(Kept) && said.GetState() == declarationv1.CommitmentState_COMMITMENT_STATE_DONE && len(worded.Body.GetAttachments()) == 0,
-		"commitments.no_document", "rule", pledgeRule)
+	note(c.Mark.Rule == rulebook.PledgeRule && !c.Is(Kept) && said.GetState() == declarationv1.CommitmentState_COMMITMENT_STATE_DONE && len(worded.Body.GetAttachments()) == 0,
+		"commitments.no_document", "rule", rulebook.PledgeRule)
 	note(since != "", "commitments.since", "date", l.Date(since))
 	note(until != "", "commitments.until", "date", l.Date(until))
 	note(expires != "", "commitments.expires", "date", l.Date(expires))

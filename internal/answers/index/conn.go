@@ -174,10 +174,8 @@ func hasCode(err error, codes ...int) bool {
 	return errors.As(err, &e) && slices.Contains(codes, e.Code()&0xff)
 }
 
-func isDamage(err error) bool {
-	return errors.Is(err, errDamaged) || hasCode(err, sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB)
-}
-
 // IsDamage reports whether an error means that the file was damaged. The next Step, or the next
 // Open after Close, begins a new one.
-func IsDamage(err error) bool { return isDamage(err) }
+func IsDamage(err error) bool {
+	return errors.Is(err, errDamaged) || hasCode(err, sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB)
+}

@@ -67,7 +67,7 @@ func (x *Index) step(ctx context.Context, logs []Log, p pace) (more bool, err er
 	for i := 0; i < len(logs) && err == nil && ctx.Err() == nil; i++ {
 		left, turnErr := x.turns(ctx, &logs[i], number[logs[i].City], p)
 		switch {
-		case isDamage(turnErr) || hasCode(turnErr, sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR, sqlite3.SQLITE_READONLY, sqlite3.SQLITE_CANTOPEN):
+		case IsDamage(turnErr) || hasCode(turnErr, sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR, sqlite3.SQLITE_READONLY, sqlite3.SQLITE_CANTOPEN):
 			err = turnErr
 		case turnErr != nil:
 			failed = append(failed, &LogError{logs[i].City, turnErr})
@@ -90,7 +90,7 @@ func (x *Index) step(ctx context.Context, logs []Log, p pace) (more bool, err er
 
 // holdsOnly reports whether every stored city is among those given, with the same number.
 func (x *Index) holdsOnly(ctx context.Context, number map[string]int64) bool {
-	return !isDamage(x.w.transact(ctx, "BEGIN", func() error {
+	return !IsDamage(x.w.transact(ctx, "BEGIN", func() error {
 		for scan := range x.w.rows(ctx, "SELECT city, number FROM city") {
 			var city string
 			var n int64

@@ -119,7 +119,7 @@ func (x *Index) open(ctx context.Context) error {
 		return errors.Join(errNoRoom, x.discard())
 	}
 	if x.w == nil {
-		if err := x.openFile(ctx); !isDamage(err) {
+		if err := x.openFile(ctx); !IsDamage(err) {
 			return err
 		}
 	} else if now, err := os.Stat(x.path()); err == nil && os.SameFile(now, x.file) && !x.damaged.Load() {
@@ -207,10 +207,10 @@ func (x *Index) use(f func() error) error {
 		return ErrUnavailable
 	}
 	err := f()
-	if isDamage(err) {
+	if IsDamage(err) {
 		x.damaged.Store(true)
 	}
-	if isDamage(err) || hasCode(err, sqlite3.SQLITE_CANTOPEN, sqlite3.SQLITE_IOERR, sqlite3.SQLITE_FULL, sqlite3.SQLITE_BUSY) {
+	if IsDamage(err) || hasCode(err, sqlite3.SQLITE_CANTOPEN, sqlite3.SQLITE_IOERR, sqlite3.SQLITE_FULL, sqlite3.SQLITE_BUSY) {
 		return fmt.Errorf("%w: %w", ErrUnavailable, err)
 	}
 	return err

@@ -82,7 +82,7 @@ func temporaryViews(day, today string) string {
 // queryError turns the error of somebody else's SQL into ErrBadQuery, unless the index or the context is the cause.
 func queryError(ctx context.Context, err error) error {
 	switch {
-	case err == nil || isDamage(err):
+	case err == nil || IsDamage(err):
 		return err
 	case ctx.Err() != nil:
 		return ctx.Err()

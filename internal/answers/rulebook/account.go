@@ -45,8 +45,8 @@ const CheckRule = "S-05"
 
 // The rules that say whether a commitment is kept.
 const (
-	pledgeRule      = "O-10"
-	certificateRule = "O-19"
+	PledgeRule      = "O-10"
+	CertificateRule = "O-19"
 )
 
 // Account sums up the marks of one member on one day. It must not be modified.
@@ -239,7 +239,7 @@ func (a *Account) add(r *Rule, marks []Mark, day string) {
 		if m.Owed(day) {
 			a.Duties = append(a.Duties, m)
 		}
-		if r.ID == pledgeRule || r.ID == certificateRule {
+		if r.ID == PledgeRule || r.ID == CertificateRule {
 			a.addCommitment(m)
 		}
 		if r.ID == TellRule && m.Verdict.Failed() {

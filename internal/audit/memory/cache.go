@@ -46,5 +46,5 @@ func (c Cache) Save(f *registry.Follower) {
 	f.SetCached(r)
 	b := r.Snapshot()
 	sum := sha256.Sum256(b)
-	_ = WriteFile(c.file(f), append(sum[:], b...))
+	_ = writeFile(c.file(f), append(sum[:], b...))
 }

@@ -7,9 +7,9 @@ import (
 	"path/filepath"
 )
 
-// WriteFile replaces a private file atomically and durably, and makes its folder. Several processes
+// writeFile replaces a private file atomically and durably, and makes its folder. Several processes
 // may write one path at once.
-func WriteFile(path string, b []byte) error {
+func writeFile(path string, b []byte) error {
 	dir := filepath.Dir(path)
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err

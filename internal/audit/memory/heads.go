@@ -169,7 +169,7 @@ func (l Log) Fork(name string) (*evidence.Evidence, error) {
 }
 
 func (l Log) write(file string, b []byte) bool {
-	err := WriteFile(file, b)
+	err := writeFile(file, b)
 	if err != nil {
 		l.heads.noteOnce("warning: %s can't be written, so a later command may not notice that a log went back or was rewritten: %v.", l.heads.Dir, err)
 		if l.heads.Unkept != nil {

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
 	"github.com/cityproof/cityproof/internal/audit"
@@ -89,7 +88,7 @@ func (c *city) lookAlone(ctx context.Context) {
 
 // loneKey returns the lone log's Ed25519 key, wherever its trust file lists it.
 func (c *city) loneKey() checkpoint.VKey {
-	return slices.MinFunc(c.w.opts.Lone.Trust.Log, func(x, y *checkpoint.Verifier) int { return cmp.Compare(x.Key().Type, y.Key().Type) }).Key()
+	return audit.KeysOf(c.w.opts.Lone.Trust)[0].Key()
 }
 
 func (c *city) sayFork(proof *evidence.Evidence) {

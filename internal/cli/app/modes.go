@@ -36,7 +36,8 @@ type Call struct {
 	used, noted sync.Map // by the flags' names
 
 	trust    atomic.Pointer[receipt.Trust] // the last trust file that was read
-	outdated atomic.Bool                   // see CheckTrust
+	outdated atomic.Bool                   // see CompareTrust
+	warned   atomic.Bool                   // of that
 
 	city   string // see Expect
 	visits bool

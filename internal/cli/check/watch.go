@@ -186,12 +186,11 @@ func (v *watching) findLogs(ctx context.Context, a *app.App, opts *watch.Options
 			return nil, err
 		}
 	}
-	stderr, warning := a.Err, new(strings.Builder)
 	if v.state != "" { // So is this warning, which cron would otherwise mail at every run.
-		a.Err = warning
+		v.outdated = a.CompareTrust(ctx, trust, v.node)
+	} else {
+		a.CheckTrust(ctx, trust, v.node)
 	}
-	a.CheckTrust(ctx, trust, v.node)
-	a.Err, v.outdated = stderr, strings.Join(strings.Fields(strings.TrimPrefix(warning.String(), "warning:")), " ")
 	return func() { closeLog() }, nil
 }
 

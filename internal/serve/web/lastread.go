@@ -15,7 +15,7 @@ type origins struct {
 	registers []index.Register
 	// copiesOnly says that the site has one log, all of whose systems are copied from others.
 	copiesOnly bool
-	promises   bool // that one log has commitments
+	promises   bool // an observatory's log has commitments
 	compared   index.Compared
 }
 
@@ -27,14 +27,14 @@ func (v *visit) loadOrigins(ctx context.Context) (err error) {
 	if err != nil || !v.Lone() {
 		return err
 	}
-	promised, err := v.view.Commitments(ctx)
-	if err != nil {
-		return err
-	}
-	v.promises = len(promised) > 0
 	counts, err := v.view.Facets(ctx, index.Query{Filter: filter{"kind": {"deployment", "service"}}}, "provenance")
 	all := counts["provenance"]
 	v.copiesOnly = len(all) == 1 && all[0].Value == string(declaration.ImportedByOthers)
+	if err != nil || !v.Observatory() {
+		return err
+	}
+	promised, err := v.view.Commitments(ctx)
+	v.promises = len(promised) > 0
 	return err
 }
 

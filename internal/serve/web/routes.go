@@ -84,8 +84,11 @@ func (v *visit) longAddress() (string, bool) {
 	if !ok && strings.Contains(key, "@") {
 		key, ok = strings.CutPrefix(key, "/records/")
 	}
+	if !ok {
+		return "", false
+	}
 	at, query := address.Read(key), url.Values{}
-	if !ok || at.Subject.IsZero() || at.Page != "" || strings.Count(key, "/") > 2 {
+	if at.Subject.IsZero() || at.Page != "" || strings.Count(key, "/") > 2 {
 		return "", false
 	}
 	if at.City = cmp.Or(at.City, v.site.opts.City); at.Revision > 0 {

@@ -121,6 +121,9 @@ func TestAllianceRestartsWithoutSpareMembers(t *testing.T) {
 	a.all[2].declare(0, patience)
 	for _, m := range lost {
 		a.must(0, "alliance", "submit", m.file("change.json"), "--root", a.root)
+		// submit does not wait for the witnesses, and the next act must follow this one.
+		size := lost[0].head("/registry/log/checkpoint").Size
+		until(t, "the change of "+m.id+" is final", func() bool { return lost[0].head("/registry/log/final").Size >= size })
 		m.logged("the log needs new keys")
 		m.replaceLogKeys()
 		m.stop()

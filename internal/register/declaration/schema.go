@@ -13,7 +13,7 @@ import (
 
 // Schema is the newest schema that this program knows. It reads every schema from
 // 1 on; see "Schemas" in FORMAT.md.
-const Schema = 4
+const Schema = 5
 
 // Unexplained lists the fields and enum values of a later schema that this program
 // skipped. They are signed and hashed like the rest of the declaration.

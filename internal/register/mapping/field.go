@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
 // Field is what a column can fill.
@@ -19,6 +20,7 @@ const (
 	Filter  Field = "filter"  // its values say which rows are left out
 	Publish Field = "publish" // its values say which rows are only for filings
 	Note    Field = "note"    // kept on the draft for the officer, and never signed
+	Text    Field = "text"    // published under its own head, and fills no field
 
 	ID             Field = "id"
 	Name           Field = "name"
@@ -40,6 +42,8 @@ const (
 	PersonalData   Field = "personal_data"
 	Recipients     Field = "recipients"
 	ProhibitedUses Field = "prohibited_uses"
+
+	SpecialCategories Field = "special_categories"
 
 	Label     Field = "site.label"
 	Address   Field = "site.address"
@@ -80,101 +84,102 @@ const (
 	LeaveOut = "leave_out"
 )
 
-// entry is a field with its path in a body, and the kind of vocabulary that it takes, if any.
+// entry is a field with the kind of vocabulary that it takes, if any.
 type entry struct {
-	field      Field
-	path, kind string
+	field Field
+	kind  string
 }
 
-var entries = slices.Concat(usualEntries, filingEntries, []entry{{Number, "", ""}, {Filter, "", ""}, {Publish, "", ""}, {Note, "", ""}, {Unused, "", ""}})
+var entries = slices.Concat(usualEntries, filingEntries, []entry{{Text, ""}, {Number, ""}, {Filter, ""}, {Publish, ""}, {Note, ""}, {Unused, ""}})
 
 var usualEntries = []entry{
-	{Name, "deployment.name", ""},
-	{Summary, "deployment.summary", ""},
-	{Purpose, "deployment.purpose_text", ""},
-	{ID, "source_id", ""},
-	{Type, "deployment.type", ""},
-	{Status, "deployment.status", ""},
-	{Start, "deployment.starts_on", ""},
-	{End, "deployment.ends_on", ""},
-	{Office, "deployment.parties", ""},
-	{Accountable, "deployment.parties", ""},
-	{Contact, "deployment.parties", ""},
-	{Vendor, "deployment.parties", ""},
-	{Units, "deployment.units", ""},
+	{Name, ""},
+	{Summary, ""},
+	{Purpose, ""},
+	{ID, ""},
+	{Type, ""},
+	{Status, ""},
+	{Start, ""},
+	{End, ""},
+	{Office, ""},
+	{Accountable, ""},
+	{Contact, ""},
+	{Vendor, ""},
+	{Units, ""},
 
-	{Label, "deployment.sites", ""},
-	{Address, "deployment.sites", ""},
-	{Latitude, "deployment.sites", ""},
-	{Longitude, "deployment.sites", ""},
-	{Easting, "deployment.sites", ""},
-	{Northing, "deployment.sites", ""},
-	{Point, "deployment.sites", ""},
-	{SiteUnits, "deployment.sites", ""},
-	{SiteID, "deployment.sites", ""},
-	{Direction, "deployment.sites", ""},
+	{Label, ""},
+	{Address, ""},
+	{Latitude, ""},
+	{Longitude, ""},
+	{Easting, ""},
+	{Northing, ""},
+	{Point, ""},
+	{SiteUnits, ""},
+	{SiteID, ""},
+	{Direction, ""},
 
-	{PersonalData, "data_use.categories", "data"},
-	{Retention, "data_use.retention", ""},
-	{LegalBasis, "data_use.legal_basis", ""},
-	{Recipients, "data_use.recipients", ""},
-	{Assessment, "deployment.assessments", ""},
+	{PersonalData, "data"},
+	{Retention, ""},
+	{LegalBasis, ""},
+	{Recipients, ""},
+	{Assessment, ""},
 
-	{"impact", "deployment.impact_class", ""},
-	{"sector", "deployment.sectors", ""},
-	{"space", "deployment.space", ""},
-	{"senses_people", "deployment.senses_people", ""},
-	{"autonomy", "deployment.autonomy", ""},
-	{"tech", "deployment.tech", "tech"},
-	{"capabilities", "deployment.capabilities", "capability"},
-	{"purpose_term", "deployment.purpose", "purpose"},
-	{"oversight", "deployment.human_oversight", ""},
-	{"alternatives", "deployment.alternatives_considered", ""},
-	{"appeal", "deployment.appeal", ""},
-	{"review", "deployment.review_on", ""},
-	{"public_page", "deployment.public_page", ""},
-	{"source_code", "deployment.source_code", ""},
-	{URL, "imported_from", ""},
+	{"impact", ""},
+	{"sector", ""},
+	{"space", ""},
+	{"senses_people", ""},
+	{"autonomy", ""},
+	{"tech", "tech"},
+	{"capabilities", "capability"},
+	{"purpose_term", "purpose"},
+	{"oversight", ""},
+	{"alternatives", ""},
+	{"appeal", ""},
+	{"review", ""},
+	{"public_page", ""},
+	{"source_code", ""},
+	{URL, ""},
 
-	{"identifiability", "data_use.identifiability", ""},
-	{"subjects", "data_use.subjects", "subject"},
-	{"collected_by", "data_use.collected_by", ""},
-	{"data_source", "data_use.source", ""},
-	{"storage", "data_use.storage.where", ""},
-	{"storage_country", "data_use.storage.country", ""},
-	{"architecture", "data_use.architecture", ""},
-	{"government_access", "data_use.government_access.mode", ""},
-	{"refusal", "data_use.refusal.consequence", ""},
-	{"automated_decision", "data_use.automated_decision", ""},
-	{ProhibitedUses, "data_use.prohibited_uses", ""},
+	{"identifiability", ""},
+	{SpecialCategories, ""},
+	{"subjects", "subject"},
+	{"collected_by", ""},
+	{"data_source", ""},
+	{"storage", ""},
+	{"storage_country", ""},
+	{"architecture", ""},
+	{"government_access", ""},
+	{"refusal", ""},
+	{"automated_decision", ""},
+	{ProhibitedUses, ""},
 }
 
 var filingEntries = []entry{
-	{Department, "deployment.parties.department", ""},
-	{PostalAddress, "deployment.parties.address", ""},
-	{"how_it_works", "deployment.how_it_works", ""},
-	{"proportionality", "deployment.proportionality", ""},
-	{"task_basis", "deployment.task_basis", ""},
-	{LegalClass, "deployment.legal_class", ""},
+	{Department, ""},
+	{PostalAddress, ""},
+	{"how_it_works", ""},
+	{"proportionality", ""},
+	{"task_basis", ""},
+	{LegalClass, ""},
 
-	{Controller, "data_use.parties", ""},
-	{JointController, "data_use.parties", ""},
-	{Processor, "data_use.parties", ""},
-	{Transfers, "data_use.storage", ""},
-	{"safeguards", "data_use.safeguards", "measure"},
-	{RecordedItems, "data_use.recorded_items", ""},
-	{"how_collected", "data_use.how_collected", ""},
-	{"file_form", "data_use.file_form", ""},
-	{"requests_address", "data_use.requests_address", ""},
+	{Controller, ""},
+	{JointController, ""},
+	{Processor, ""},
+	{Transfers, ""},
+	{"safeguards", "measure"},
+	{RecordedItems, ""},
+	{"how_collected", ""},
+	{"file_form", ""},
+	{"requests_address", ""},
 
-	{LotAddress, "deployment.sites.lot_address", ""},
-	{SitePurpose, "deployment.sites.purpose", ""},
-	{Pixels, "deployment.sites.pixels", ""},
-	{View, "deployment.sites.view", ""},
-	{KeptFor, "deployment.sites.kept_for", ""},
-	{Installed, "deployment.sites.installed_on", ""},
-	{SiteContact, "deployment.sites.contact", ""},
-	{AsOf, "deployment.sites.as_of", ""},
+	{LotAddress, ""},
+	{SitePurpose, ""},
+	{Pixels, ""},
+	{View, ""},
+	{KeptFor, ""},
+	{Installed, ""},
+	{SiteContact, ""},
+	{AsOf, ""},
 }
 
 // IsForFilings reports whether the field is one that a city fills for its filings. An observer's
@@ -201,7 +206,12 @@ func (f Field) entry() entry {
 
 // Path returns the field's place in a body, such as "deployment.starts_on". It is empty for a
 // field that fills nothing.
-func (f Field) Path() string { return f.entry().path }
+func (f Field) Path() string {
+	if paths := declaration.PathsOf(string(f)); paths != nil {
+		return paths[0]
+	}
+	return ""
+}
 
 // Vocabulary returns the kind of terms (see vocabulary.Kinds) that the field lists, or "".
 func (f Field) Vocabulary() string { return f.entry().kind }

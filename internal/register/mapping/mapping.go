@@ -12,10 +12,11 @@ import (
 // Rows says what the rows of a table are.
 type Rows string
 
-// Each row is a system, or a place of one system.
+// Each row is a system, a place of one system, or a use of data.
 const (
-	Systems Rows = "systems"
-	Places  Rows = "places"
+	Systems  Rows = "systems"
+	Places   Rows = "places"
+	DataUses Rows = "data_uses"
 )
 
 // Mixed is the order of a column that writes its dates in several ways. A date that fits both

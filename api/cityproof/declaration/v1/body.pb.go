@@ -47,6 +47,9 @@ type Body struct {
 	Source *Source `protobuf:"bytes,10,opt,name=source,proto3" json:"source,omitempty"`
 	// Values that an earlier revision withheld and this one shows.
 	Revealed []*Revealed `protobuf:"bytes,11,rep,name=revealed,proto3" json:"revealed,omitempty"`
+	// What the city's own table says of this record, wherever the coded fields
+	// don't say all of it. No rule of a rule book reads it.
+	Words []*Cell `protobuf:"bytes,12,rep,name=words,proto3" json:"words,omitempty"`
 	// Types that are valid to be assigned to Record:
 	//
 	//	*Body_Member
@@ -165,6 +168,13 @@ func (x *Body) GetSource() *Source {
 func (x *Body) GetRevealed() []*Revealed {
 	if x != nil {
 		return x.Revealed
+	}
+	return nil
+}
+
+func (x *Body) GetWords() []*Cell {
+	if x != nil {
+		return x.Words
 	}
 	return nil
 }
@@ -300,6 +310,72 @@ func (*Body_Notice) isBody_Record() {}
 
 func (*Body_Finding) isBody_Record() {}
 
+// Cell is one cell of a city's own table, in the body's language. A text that is
+// too long for one value goes on in the next item, which has the same head and
+// meaning. The pieces are joined with nothing between them.
+type Cell struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The head of its column.
+	Head *string `protobuf:"bytes,1,opt,name=head,proto3,oneof" json:"head,omitempty"`
+	// What the column says, for example "retention". "text" fills no field, and
+	// neither does a meaning that the reader does not know.
+	Meaning       *string `protobuf:"bytes,2,opt,name=meaning,proto3,oneof" json:"meaning,omitempty"`
+	Value         *string `protobuf:"bytes,3,opt,name=value,proto3,oneof" json:"value,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Cell) Reset() {
+	*x = Cell{}
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Cell) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Cell) ProtoMessage() {}
+
+func (x *Cell) ProtoReflect() protoreflect.Message {
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Cell.ProtoReflect.Descriptor instead.
+func (*Cell) Descriptor() ([]byte, []int) {
+	return file_cityproof_declaration_v1_body_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *Cell) GetHead() string {
+	if x != nil && x.Head != nil {
+		return *x.Head
+	}
+	return ""
+}
+
+func (x *Cell) GetMeaning() string {
+	if x != nil && x.Meaning != nil {
+		return *x.Meaning
+	}
+	return ""
+}
+
+func (x *Cell) GetValue() string {
+	if x != nil && x.Value != nil {
+		return *x.Value
+	}
+	return ""
+}
+
 // Revealed lets anybody check a field's value against Withheld.salted_sha256.
 type Revealed struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -313,7 +389,7 @@ type Revealed struct {
 
 func (x *Revealed) Reset() {
 	*x = Revealed{}
-	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[1]
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -325,7 +401,7 @@ func (x *Revealed) String() string {
 func (*Revealed) ProtoMessage() {}
 
 func (x *Revealed) ProtoReflect() protoreflect.Message {
-	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[1]
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -338,7 +414,7 @@ func (x *Revealed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revealed.ProtoReflect.Descriptor instead.
 func (*Revealed) Descriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_body_proto_rawDescGZIP(), []int{1}
+	return file_cityproof_declaration_v1_body_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *Revealed) GetFieldPath() string {
@@ -383,7 +459,7 @@ type Source struct {
 
 func (x *Source) Reset() {
 	*x = Source{}
-	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[2]
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -395,7 +471,7 @@ func (x *Source) String() string {
 func (*Source) ProtoMessage() {}
 
 func (x *Source) ProtoReflect() protoreflect.Message {
-	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[2]
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -408,7 +484,7 @@ func (x *Source) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Source.ProtoReflect.Descriptor instead.
 func (*Source) Descriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_body_proto_rawDescGZIP(), []int{2}
+	return file_cityproof_declaration_v1_body_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Source) GetRegister() string {
@@ -466,7 +542,7 @@ type SourceFile struct {
 
 func (x *SourceFile) Reset() {
 	*x = SourceFile{}
-	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[3]
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -478,7 +554,7 @@ func (x *SourceFile) String() string {
 func (*SourceFile) ProtoMessage() {}
 
 func (x *SourceFile) ProtoReflect() protoreflect.Message {
-	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[3]
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -491,7 +567,7 @@ func (x *SourceFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SourceFile.ProtoReflect.Descriptor instead.
 func (*SourceFile) Descriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_body_proto_rawDescGZIP(), []int{3}
+	return file_cityproof_declaration_v1_body_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *SourceFile) GetSha256() []byte {
@@ -513,14 +589,18 @@ type SourceCell struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	Column *string                `protobuf:"bytes,1,opt,name=column,proto3,oneof" json:"column,omitempty"`
 	// Absent if the cell was empty.
-	Value         *string `protobuf:"bytes,2,opt,name=value,proto3,oneof" json:"value,omitempty"`
+	Value *string `protobuf:"bytes,2,opt,name=value,proto3,oneof" json:"value,omitempty"`
+	// What the observer's mapping takes the column for, as in Cell.meaning.
+	Meaning *string `protobuf:"bytes,3,opt,name=meaning,proto3,oneof" json:"meaning,omitempty"`
+	// What the mapping takes the value for. Absent if it is not certain.
+	Term          *string `protobuf:"bytes,4,opt,name=term,proto3,oneof" json:"term,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *SourceCell) Reset() {
 	*x = SourceCell{}
-	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[4]
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -532,7 +612,7 @@ func (x *SourceCell) String() string {
 func (*SourceCell) ProtoMessage() {}
 
 func (x *SourceCell) ProtoReflect() protoreflect.Message {
-	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[4]
+	mi := &file_cityproof_declaration_v1_body_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -545,7 +625,7 @@ func (x *SourceCell) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SourceCell.ProtoReflect.Descriptor instead.
 func (*SourceCell) Descriptor() ([]byte, []int) {
-	return file_cityproof_declaration_v1_body_proto_rawDescGZIP(), []int{4}
+	return file_cityproof_declaration_v1_body_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *SourceCell) GetColumn() string {
@@ -562,11 +642,25 @@ func (x *SourceCell) GetValue() string {
 	return ""
 }
 
+func (x *SourceCell) GetMeaning() string {
+	if x != nil && x.Meaning != nil {
+		return *x.Meaning
+	}
+	return ""
+}
+
+func (x *SourceCell) GetTerm() string {
+	if x != nil && x.Term != nil {
+		return *x.Term
+	}
+	return ""
+}
+
 var File_cityproof_declaration_v1_body_proto protoreflect.FileDescriptor
 
 const file_cityproof_declaration_v1_body_proto_rawDesc = "" +
 	"\n" +
-	"#cityproof/declaration/v1/body.proto\x12\x18cityproof.declaration.v1\x1a)cityproof/declaration/v1/assessment.proto\x1a)cityproof/declaration/v1/commitment.proto\x1a%cityproof/declaration/v1/common.proto\x1a'cityproof/declaration/v1/data_use.proto\x1a)cityproof/declaration/v1/deployment.proto\x1a*cityproof/declaration/v1/field_rules.proto\x1a&cityproof/declaration/v1/finding.proto\x1a%cityproof/declaration/v1/member.proto\x1a%cityproof/declaration/v1/notice.proto\x1a&cityproof/declaration/v1/service.proto\"\xbd\t\n" +
+	"#cityproof/declaration/v1/body.proto\x12\x18cityproof.declaration.v1\x1a)cityproof/declaration/v1/assessment.proto\x1a)cityproof/declaration/v1/commitment.proto\x1a%cityproof/declaration/v1/common.proto\x1a'cityproof/declaration/v1/data_use.proto\x1a)cityproof/declaration/v1/deployment.proto\x1a*cityproof/declaration/v1/field_rules.proto\x1a&cityproof/declaration/v1/finding.proto\x1a%cityproof/declaration/v1/member.proto\x1a%cityproof/declaration/v1/notice.proto\x1a&cityproof/declaration/v1/service.proto\"\xfe\t\n" +
 	"\x04Body\x12#\n" +
 	"\x05nonce\x18\x01 \x01(\fB\b\xaa\xd4\x18\x04\b\x01X\x10H\x01R\x05nonce\x88\x01\x01\x12)\n" +
 	"\blanguage\x18\x02 \x01(\tB\b\xaa\xd4\x18\x04\b\x018\x04H\x02R\blanguage\x88\x01\x01\x12H\n" +
@@ -581,7 +675,8 @@ const file_cityproof_declaration_v1_body_proto_rawDesc = "" +
 	"\breplaces\x18\b \x03(\tB\f\xaa\xd4\x18\b\x18\x148\x05P\x01h\x01R\breplaces\x12@\n" +
 	"\x06source\x18\n" +
 	" \x01(\v2 .cityproof.declaration.v1.SourceB\x06\xaa\xd4\x18\x02p\x02R\x06source\x12H\n" +
-	"\brevealed\x18\v \x03(\v2\".cityproof.declaration.v1.RevealedB\b\xaa\xd4\x18\x04\x18\x14p\x03R\brevealed\x12:\n" +
+	"\brevealed\x18\v \x03(\v2\".cityproof.declaration.v1.RevealedB\b\xaa\xd4\x18\x04\x18\x14p\x03R\brevealed\x12?\n" +
+	"\x05words\x18\f \x03(\v2\x1e.cityproof.declaration.v1.CellB\t\xaa\xd4\x18\x05\x18\xc8\x01p\x05R\x05words\x12:\n" +
 	"\x06member\x18\x14 \x01(\v2 .cityproof.declaration.v1.MemberH\x00R\x06member\x12F\n" +
 	"\n" +
 	"deployment\x18\x15 \x01(\v2$.cityproof.declaration.v1.DeploymentH\x00R\n" +
@@ -601,7 +696,15 @@ const file_cityproof_declaration_v1_body_proto_rawDesc = "" +
 	"\t_languageB\f\n" +
 	"\n" +
 	"_source_idB\v\n" +
-	"\t_nickname\"\xb6\x01\n" +
+	"\t_nickname\"\x97\x01\n" +
+	"\x04Cell\x12\"\n" +
+	"\x04head\x18\x01 \x01(\tB\t\xaa\xd4\x18\x05\b\x01 \xc8\x01H\x00R\x04head\x88\x01\x01\x12'\n" +
+	"\ameaning\x18\x02 \x01(\tB\b\xaa\xd4\x18\x04\b\x01 @H\x01R\ameaning\x88\x01\x01\x12#\n" +
+	"\x05value\x18\x03 \x01(\tB\b\xaa\xd4\x18\x04\b\x018\x12H\x02R\x05value\x88\x01\x01B\a\n" +
+	"\x05_headB\n" +
+	"\n" +
+	"\b_meaningB\b\n" +
+	"\x06_value\"\xb6\x01\n" +
 	"\bRevealed\x12/\n" +
 	"\n" +
 	"field_path\x18\x01 \x01(\tB\v\xaa\xd4\x18\a\b\x01 \xc8\x018\x0eH\x00R\tfieldPath\x88\x01\x01\x12.\n" +
@@ -630,13 +733,18 @@ const file_cityproof_declaration_v1_body_proto_rawDesc = "" +
 	"\x06sha256\x18\x01 \x01(\fB\b\xaa\xd4\x18\x04\b\x01X H\x00R\x06sha256\x88\x01\x01\x12\x1f\n" +
 	"\x04size\x18\x02 \x01(\rB\x06\xaa\xd4\x18\x02\b\x01H\x01R\x04size\x88\x01\x01B\t\n" +
 	"\a_sha256B\a\n" +
-	"\x05_size\"l\n" +
+	"\x05_size\"\xce\x01\n" +
 	"\n" +
 	"SourceCell\x12&\n" +
 	"\x06column\x18\x01 \x01(\tB\t\xaa\xd4\x18\x05\b\x01 \xc8\x01H\x00R\x06column\x88\x01\x01\x12!\n" +
-	"\x05value\x18\x02 \x01(\tB\x06\xaa\xd4\x18\x028\x12H\x01R\x05value\x88\x01\x01B\t\n" +
+	"\x05value\x18\x02 \x01(\tB\x06\xaa\xd4\x18\x028\x12H\x01R\x05value\x88\x01\x01\x12'\n" +
+	"\ameaning\x18\x03 \x01(\tB\b\xaa\xd4\x18\x04 @p\x05H\x02R\ameaning\x88\x01\x01\x12\"\n" +
+	"\x04term\x18\x04 \x01(\tB\t\xaa\xd4\x18\x05 \xc8\x01p\x05H\x03R\x04term\x88\x01\x01B\t\n" +
 	"\a_columnB\b\n" +
-	"\x06_valueBKZIgithub.com/cityproof/cityproof/api/cityproof/declaration/v1;declarationv1b\x06proto3"
+	"\x06_valueB\n" +
+	"\n" +
+	"\b_meaningB\a\n" +
+	"\x05_termBKZIgithub.com/cityproof/cityproof/api/cityproof/declaration/v1;declarationv1b\x06proto3"
 
 var (
 	file_cityproof_declaration_v1_body_proto_rawDescOnce sync.Once
@@ -650,46 +758,48 @@ func file_cityproof_declaration_v1_body_proto_rawDescGZIP() []byte {
 	return file_cityproof_declaration_v1_body_proto_rawDescData
 }
 
-var file_cityproof_declaration_v1_body_proto_msgTypes = make([]protoimpl.MessageInfo, 5)
+var file_cityproof_declaration_v1_body_proto_msgTypes = make([]protoimpl.MessageInfo, 6)
 var file_cityproof_declaration_v1_body_proto_goTypes = []any{
 	(*Body)(nil),          // 0: cityproof.declaration.v1.Body
-	(*Revealed)(nil),      // 1: cityproof.declaration.v1.Revealed
-	(*Source)(nil),        // 2: cityproof.declaration.v1.Source
-	(*SourceFile)(nil),    // 3: cityproof.declaration.v1.SourceFile
-	(*SourceCell)(nil),    // 4: cityproof.declaration.v1.SourceCell
-	(*LocalizedText)(nil), // 5: cityproof.declaration.v1.LocalizedText
-	(*Attachment)(nil),    // 6: cityproof.declaration.v1.Attachment
-	(*Withheld)(nil),      // 7: cityproof.declaration.v1.Withheld
-	(*Member)(nil),        // 8: cityproof.declaration.v1.Member
-	(*Deployment)(nil),    // 9: cityproof.declaration.v1.Deployment
-	(*DataUse)(nil),       // 10: cityproof.declaration.v1.DataUse
-	(*Assessment)(nil),    // 11: cityproof.declaration.v1.Assessment
-	(*Commitment)(nil),    // 12: cityproof.declaration.v1.Commitment
-	(*Service)(nil),       // 13: cityproof.declaration.v1.Service
-	(*Notice)(nil),        // 14: cityproof.declaration.v1.Notice
-	(*Finding)(nil),       // 15: cityproof.declaration.v1.Finding
+	(*Cell)(nil),          // 1: cityproof.declaration.v1.Cell
+	(*Revealed)(nil),      // 2: cityproof.declaration.v1.Revealed
+	(*Source)(nil),        // 3: cityproof.declaration.v1.Source
+	(*SourceFile)(nil),    // 4: cityproof.declaration.v1.SourceFile
+	(*SourceCell)(nil),    // 5: cityproof.declaration.v1.SourceCell
+	(*LocalizedText)(nil), // 6: cityproof.declaration.v1.LocalizedText
+	(*Attachment)(nil),    // 7: cityproof.declaration.v1.Attachment
+	(*Withheld)(nil),      // 8: cityproof.declaration.v1.Withheld
+	(*Member)(nil),        // 9: cityproof.declaration.v1.Member
+	(*Deployment)(nil),    // 10: cityproof.declaration.v1.Deployment
+	(*DataUse)(nil),       // 11: cityproof.declaration.v1.DataUse
+	(*Assessment)(nil),    // 12: cityproof.declaration.v1.Assessment
+	(*Commitment)(nil),    // 13: cityproof.declaration.v1.Commitment
+	(*Service)(nil),       // 14: cityproof.declaration.v1.Service
+	(*Notice)(nil),        // 15: cityproof.declaration.v1.Notice
+	(*Finding)(nil),       // 16: cityproof.declaration.v1.Finding
 }
 var file_cityproof_declaration_v1_body_proto_depIdxs = []int32{
-	5,  // 0: cityproof.declaration.v1.Body.reason:type_name -> cityproof.declaration.v1.LocalizedText
-	6,  // 1: cityproof.declaration.v1.Body.attachments:type_name -> cityproof.declaration.v1.Attachment
-	7,  // 2: cityproof.declaration.v1.Body.withheld:type_name -> cityproof.declaration.v1.Withheld
-	2,  // 3: cityproof.declaration.v1.Body.source:type_name -> cityproof.declaration.v1.Source
-	1,  // 4: cityproof.declaration.v1.Body.revealed:type_name -> cityproof.declaration.v1.Revealed
-	8,  // 5: cityproof.declaration.v1.Body.member:type_name -> cityproof.declaration.v1.Member
-	9,  // 6: cityproof.declaration.v1.Body.deployment:type_name -> cityproof.declaration.v1.Deployment
-	10, // 7: cityproof.declaration.v1.Body.data_use:type_name -> cityproof.declaration.v1.DataUse
-	11, // 8: cityproof.declaration.v1.Body.assessment:type_name -> cityproof.declaration.v1.Assessment
-	12, // 9: cityproof.declaration.v1.Body.commitment:type_name -> cityproof.declaration.v1.Commitment
-	13, // 10: cityproof.declaration.v1.Body.service:type_name -> cityproof.declaration.v1.Service
-	14, // 11: cityproof.declaration.v1.Body.notice:type_name -> cityproof.declaration.v1.Notice
-	15, // 12: cityproof.declaration.v1.Body.finding:type_name -> cityproof.declaration.v1.Finding
-	3,  // 13: cityproof.declaration.v1.Source.file:type_name -> cityproof.declaration.v1.SourceFile
-	4,  // 14: cityproof.declaration.v1.Source.said:type_name -> cityproof.declaration.v1.SourceCell
-	15, // [15:15] is the sub-list for method output_type
-	15, // [15:15] is the sub-list for method input_type
-	15, // [15:15] is the sub-list for extension type_name
-	15, // [15:15] is the sub-list for extension extendee
-	0,  // [0:15] is the sub-list for field type_name
+	6,  // 0: cityproof.declaration.v1.Body.reason:type_name -> cityproof.declaration.v1.LocalizedText
+	7,  // 1: cityproof.declaration.v1.Body.attachments:type_name -> cityproof.declaration.v1.Attachment
+	8,  // 2: cityproof.declaration.v1.Body.withheld:type_name -> cityproof.declaration.v1.Withheld
+	3,  // 3: cityproof.declaration.v1.Body.source:type_name -> cityproof.declaration.v1.Source
+	2,  // 4: cityproof.declaration.v1.Body.revealed:type_name -> cityproof.declaration.v1.Revealed
+	1,  // 5: cityproof.declaration.v1.Body.words:type_name -> cityproof.declaration.v1.Cell
+	9,  // 6: cityproof.declaration.v1.Body.member:type_name -> cityproof.declaration.v1.Member
+	10, // 7: cityproof.declaration.v1.Body.deployment:type_name -> cityproof.declaration.v1.Deployment
+	11, // 8: cityproof.declaration.v1.Body.data_use:type_name -> cityproof.declaration.v1.DataUse
+	12, // 9: cityproof.declaration.v1.Body.assessment:type_name -> cityproof.declaration.v1.Assessment
+	13, // 10: cityproof.declaration.v1.Body.commitment:type_name -> cityproof.declaration.v1.Commitment
+	14, // 11: cityproof.declaration.v1.Body.service:type_name -> cityproof.declaration.v1.Service
+	15, // 12: cityproof.declaration.v1.Body.notice:type_name -> cityproof.declaration.v1.Notice
+	16, // 13: cityproof.declaration.v1.Body.finding:type_name -> cityproof.declaration.v1.Finding
+	4,  // 14: cityproof.declaration.v1.Source.file:type_name -> cityproof.declaration.v1.SourceFile
+	5,  // 15: cityproof.declaration.v1.Source.said:type_name -> cityproof.declaration.v1.SourceCell
+	16, // [16:16] is the sub-list for method output_type
+	16, // [16:16] is the sub-list for method input_type
+	16, // [16:16] is the sub-list for extension type_name
+	16, // [16:16] is the sub-list for extension extendee
+	0,  // [0:16] is the sub-list for field type_name
 }
 
 func init() { file_cityproof_declaration_v1_body_proto_init() }
@@ -721,13 +831,14 @@ func file_cityproof_declaration_v1_body_proto_init() {
 	file_cityproof_declaration_v1_body_proto_msgTypes[2].OneofWrappers = []any{}
 	file_cityproof_declaration_v1_body_proto_msgTypes[3].OneofWrappers = []any{}
 	file_cityproof_declaration_v1_body_proto_msgTypes[4].OneofWrappers = []any{}
+	file_cityproof_declaration_v1_body_proto_msgTypes[5].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cityproof_declaration_v1_body_proto_rawDesc), len(file_cityproof_declaration_v1_body_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   5,
+			NumMessages:   6,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

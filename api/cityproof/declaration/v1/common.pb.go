@@ -731,9 +731,11 @@ type Party struct {
 	// The part of the organisation that is meant.
 	Department *string `protobuf:"bytes,8,opt,name=department,proto3,oneof" json:"department,omitempty"`
 	// Postal address, on one line.
-	Address       *string `protobuf:"bytes,9,opt,name=address,proto3,oneof" json:"address,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Address *string `protobuf:"bytes,9,opt,name=address,proto3,oneof" json:"address,omitempty"`
+	// What protects the data that this party gets in another country.
+	TransferSafeguard *LocalizedText `protobuf:"bytes,10,opt,name=transfer_safeguard,json=transferSafeguard,proto3" json:"transfer_safeguard,omitempty"`
+	unknownFields     protoimpl.UnknownFields
+	sizeCache         protoimpl.SizeCache
 }
 
 func (x *Party) Reset() {
@@ -827,6 +829,13 @@ func (x *Party) GetAddress() string {
 		return *x.Address
 	}
 	return ""
+}
+
+func (x *Party) GetTransferSafeguard() *LocalizedText {
+	if x != nil {
+		return x.TransferSafeguard
+	}
+	return nil
 }
 
 // Point is a place on WGS 84, in integers of 1e-7 degrees: exact in JSON.
@@ -1065,7 +1074,7 @@ const file_cityproof_declaration_v1_common_proto_rawDesc = "" +
 	"\x0f_legal_citationB\x10\n" +
 	"\x0e_salted_sha256B\f\n" +
 	"\n" +
-	"_review_on\"\xa7\x04\n" +
+	"_review_on\"\x8a\x05\n" +
 	"\x05Party\x12\"\n" +
 	"\x04name\x18\x01 \x01(\tB\t\xaa\xd4\x18\x05\b\x01 \xc8\x01H\x00R\x04name\x88\x01\x01\x12D\n" +
 	"\x04role\x18\x02 \x01(\x0e2#.cityproof.declaration.v1.PartyRoleB\x06\xaa\xd4\x18\x02\b\x01H\x01R\x04role\x88\x01\x01\x12(\n" +
@@ -1077,7 +1086,9 @@ const file_cityproof_declaration_v1_common_proto_rawDesc = "" +
 	"\n" +
 	"department\x18\b \x01(\tB\t\xaa\xd4\x18\x05 \xc8\x01p\x04H\aR\n" +
 	"department\x88\x01\x01\x12(\n" +
-	"\aaddress\x18\t \x01(\tB\t\xaa\xd4\x18\x05 \xac\x02p\x04H\bR\aaddress\x88\x01\x01B\a\n" +
+	"\aaddress\x18\t \x01(\tB\t\xaa\xd4\x18\x05 \xac\x02p\x04H\bR\aaddress\x88\x01\x01\x12a\n" +
+	"\x12transfer_safeguard\x18\n" +
+	" \x01(\v2'.cityproof.declaration.v1.LocalizedTextB\t\xaa\xd4\x18\x05 \xe8\ap\x05R\x11transferSafeguardB\a\n" +
 	"\x05_nameB\a\n" +
 	"\x05_roleB\f\n" +
 	"\n" +
@@ -1193,14 +1204,15 @@ var file_cityproof_declaration_v1_common_proto_depIdxs = []int32{
 	8,  // 3: cityproof.declaration.v1.Attachment.part:type_name -> cityproof.declaration.v1.Part
 	0,  // 4: cityproof.declaration.v1.Withheld.reason:type_name -> cityproof.declaration.v1.WithheldReason
 	1,  // 5: cityproof.declaration.v1.Party.role:type_name -> cityproof.declaration.v1.PartyRole
-	11, // 6: cityproof.declaration.v1.Area.corners:type_name -> cityproof.declaration.v1.Point
-	6,  // 7: cityproof.declaration.v1.LegalBasis.term:type_name -> cityproof.declaration.v1.Term
-	4,  // 8: cityproof.declaration.v1.LegalBasis.withdrawal:type_name -> cityproof.declaration.v1.LocalizedText
-	9,  // [9:9] is the sub-list for method output_type
-	9,  // [9:9] is the sub-list for method input_type
-	9,  // [9:9] is the sub-list for extension type_name
-	9,  // [9:9] is the sub-list for extension extendee
-	0,  // [0:9] is the sub-list for field type_name
+	4,  // 6: cityproof.declaration.v1.Party.transfer_safeguard:type_name -> cityproof.declaration.v1.LocalizedText
+	11, // 7: cityproof.declaration.v1.Area.corners:type_name -> cityproof.declaration.v1.Point
+	6,  // 8: cityproof.declaration.v1.LegalBasis.term:type_name -> cityproof.declaration.v1.Term
+	4,  // 9: cityproof.declaration.v1.LegalBasis.withdrawal:type_name -> cityproof.declaration.v1.LocalizedText
+	10, // [10:10] is the sub-list for method output_type
+	10, // [10:10] is the sub-list for method input_type
+	10, // [10:10] is the sub-list for extension type_name
+	10, // [10:10] is the sub-list for extension extendee
+	0,  // [0:10] is the sub-list for field type_name
 }
 
 func init() { file_cityproof_declaration_v1_common_proto_init() }

@@ -865,9 +865,11 @@ type DataUse struct {
 	// address, on one line.
 	RequestsAddress *string `protobuf:"bytes,25,opt,name=requests_address,json=requestsAddress,proto3,oneof" json:"requests_address,omitempty"`
 	// Nobody else gets the data. An empty list of recipients says nothing.
-	NoRecipients  *bool `protobuf:"varint,26,opt,name=no_recipients,json=noRecipients,proto3,oneof" json:"no_recipients,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	NoRecipients *bool `protobuf:"varint,26,opt,name=no_recipients,json=noRecipients,proto3,oneof" json:"no_recipients,omitempty"`
+	// It holds data that a local by-law calls sensitive.
+	SensitiveByLocalLaw *bool `protobuf:"varint,27,opt,name=sensitive_by_local_law,json=sensitiveByLocalLaw,proto3,oneof" json:"sensitive_by_local_law,omitempty"`
+	unknownFields       protoimpl.UnknownFields
+	sizeCache           protoimpl.SizeCache
 }
 
 func (x *DataUse) Reset() {
@@ -1078,6 +1080,13 @@ func (x *DataUse) GetRequestsAddress() string {
 func (x *DataUse) GetNoRecipients() bool {
 	if x != nil && x.NoRecipients != nil {
 		return *x.NoRecipients
+	}
+	return false
+}
+
+func (x *DataUse) GetSensitiveByLocalLaw() bool {
+	if x != nil && x.SensitiveByLocalLaw != nil {
+		return *x.SensitiveByLocalLaw
 	}
 	return false
 }
@@ -1661,7 +1670,7 @@ var File_cityproof_declaration_v1_data_use_proto protoreflect.FileDescriptor
 
 const file_cityproof_declaration_v1_data_use_proto_rawDesc = "" +
 	"\n" +
-	"'cityproof/declaration/v1/data_use.proto\x12\x18cityproof.declaration.v1\x1a%cityproof/declaration/v1/common.proto\x1a*cityproof/declaration/v1/field_rules.proto\"\x84\x11\n" +
+	"'cityproof/declaration/v1/data_use.proto\x12\x18cityproof.declaration.v1\x1a%cityproof/declaration/v1/common.proto\x1a*cityproof/declaration/v1/field_rules.proto\"\xe1\x11\n" +
 	"\aDataUse\x12E\n" +
 	"\x04name\x18\x01 \x01(\v2'.cityproof.declaration.v1.LocalizedTextB\b\xaa\xd4\x18\x04\b\x01 dR\x04name\x12L\n" +
 	"\asummary\x18\x02 \x01(\v2'.cityproof.declaration.v1.LocalizedTextB\t\xaa\xd4\x18\x05\b\x01 \x90\x03R\asummary\x12N\n" +
@@ -1699,7 +1708,8 @@ const file_cityproof_declaration_v1_data_use_proto_rawDesc = "" +
 	"\rhow_collected\x18\x17 \x01(\v2'.cityproof.declaration.v1.LocalizedTextB\t\xaa\xd4\x18\x05 \xd0\x0fp\x04R\fhowCollected\x12L\n" +
 	"\tfile_form\x18\x18 \x01(\x0e2\".cityproof.declaration.v1.FileFormB\x06\xaa\xd4\x18\x02p\x04H\x06R\bfileForm\x88\x01\x01\x129\n" +
 	"\x10requests_address\x18\x19 \x01(\tB\t\xaa\xd4\x18\x05 \xf4\x03p\x04H\aR\x0frequestsAddress\x88\x01\x01\x120\n" +
-	"\rno_recipients\x18\x1a \x01(\bB\x06\xaa\xd4\x18\x02p\x04H\bR\fnoRecipients\x88\x01\x01B\x12\n" +
+	"\rno_recipients\x18\x1a \x01(\bB\x06\xaa\xd4\x18\x02p\x04H\bR\fnoRecipients\x88\x01\x01\x12@\n" +
+	"\x16sensitive_by_local_law\x18\x1b \x01(\bB\x06\xaa\xd4\x18\x02p\x05H\tR\x13sensitiveByLocalLaw\x88\x01\x01B\x12\n" +
 	"\x10_identifiabilityB\x13\n" +
 	"\x11_special_categoryB\x0f\n" +
 	"\r_collected_byB\t\n" +
@@ -1709,7 +1719,8 @@ const file_cityproof_declaration_v1_data_use_proto_rawDesc = "" +
 	"\n" +
 	"_file_formB\x13\n" +
 	"\x11_requests_addressB\x10\n" +
-	"\x0e_no_recipients\"\xc0\x01\n" +
+	"\x0e_no_recipientsB\x19\n" +
+	"\x17_sensitive_by_local_law\"\xc0\x01\n" +
 	"\aPurpose\x12>\n" +
 	"\x04term\x18\x01 \x01(\v2\x1e.cityproof.declaration.v1.TermB\n" +
 	"\xaa\xd4\x18\x06\b\x01B\x02\x02\x06R\x04term\x12D\n" +

@@ -186,8 +186,10 @@ type SystemReport struct {
 	Results *LocalizedText `protobuf:"bytes,14,opt,name=results,proto3" json:"results,omitempty"`
 	// Changes to the rules for its use that the city proposes.
 	ProposedChanges *LocalizedText `protobuf:"bytes,15,opt,name=proposed_changes,json=proposedChanges,proto3" json:"proposed_changes,omitempty"`
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// Whether its use discriminated against anybody, or affected civil rights.
+	CivilRights   *LocalizedText `protobuf:"bytes,16,opt,name=civil_rights,json=civilRights,proto3" json:"civil_rights,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *SystemReport) Reset() {
@@ -325,6 +327,13 @@ func (x *SystemReport) GetProposedChanges() *LocalizedText {
 	return nil
 }
 
+func (x *SystemReport) GetCivilRights() *LocalizedText {
+	if x != nil {
+		return x.CivilRights
+	}
+	return nil
+}
+
 // PolicyReport says how far the city is with one model policy.
 type PolicyReport struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
@@ -400,7 +409,7 @@ const file_cityproof_declaration_v1_report_proto_rawDesc = "" +
 	"H\x01R\bcurrency\x88\x01\x01\x12J\n" +
 	"\bpolicies\x18\x05 \x03(\v2&.cityproof.declaration.v1.PolicyReportB\x06\xaa\xd4\x18\x02\x18\x14R\bpoliciesB\a\n" +
 	"\x05_yearB\v\n" +
-	"\t_currency\"\x83\b\n" +
+	"\t_currency\"\xda\b\n" +
 	"\fSystemReport\x123\n" +
 	"\x06system\x18\x01 \x01(\tB\x16\xaa\xd4\x18\x12\b\x018\x05J\n" +
 	"deploymenth\x01H\x00R\x06system\x88\x01\x01\x12\x17\n" +
@@ -423,7 +432,8 @@ const file_cityproof_declaration_v1_report_proto_rawDesc = "" +
 	"\bspending\x18\f \x01(\tB\b\xaa\xd4\x18\x04 (8\tH\aR\bspending\x88\x01\x01\x12J\n" +
 	"\afunding\x18\r \x01(\v2'.cityproof.declaration.v1.LocalizedTextB\a\xaa\xd4\x18\x03 \xd0\x0fR\afunding\x12J\n" +
 	"\aresults\x18\x0e \x01(\v2'.cityproof.declaration.v1.LocalizedTextB\a\xaa\xd4\x18\x03 \xd0\x0fR\aresults\x12[\n" +
-	"\x10proposed_changes\x18\x0f \x01(\v2'.cityproof.declaration.v1.LocalizedTextB\a\xaa\xd4\x18\x03 \xd0\x0fR\x0fproposedChangesB\t\n" +
+	"\x10proposed_changes\x18\x0f \x01(\v2'.cityproof.declaration.v1.LocalizedTextB\a\xaa\xd4\x18\x03 \xd0\x0fR\x0fproposedChanges\x12U\n" +
+	"\fcivil_rights\x18\x10 \x01(\v2'.cityproof.declaration.v1.LocalizedTextB\t\xaa\xd4\x18\x05 \xd0\x0fp\x05R\vcivilRightsB\t\n" +
 	"\a_systemB\a\n" +
 	"\x05_usesB\x0e\n" +
 	"\f_disclosuresB\t\n" +
@@ -477,13 +487,14 @@ var file_cityproof_declaration_v1_report_proto_depIdxs = []int32{
 	4,  // 7: cityproof.declaration.v1.SystemReport.funding:type_name -> cityproof.declaration.v1.LocalizedText
 	4,  // 8: cityproof.declaration.v1.SystemReport.results:type_name -> cityproof.declaration.v1.LocalizedText
 	4,  // 9: cityproof.declaration.v1.SystemReport.proposed_changes:type_name -> cityproof.declaration.v1.LocalizedText
-	5,  // 10: cityproof.declaration.v1.PolicyReport.policy:type_name -> cityproof.declaration.v1.Term
-	0,  // 11: cityproof.declaration.v1.PolicyReport.stage:type_name -> cityproof.declaration.v1.PolicyStage
-	12, // [12:12] is the sub-list for method output_type
-	12, // [12:12] is the sub-list for method input_type
-	12, // [12:12] is the sub-list for extension type_name
-	12, // [12:12] is the sub-list for extension extendee
-	0,  // [0:12] is the sub-list for field type_name
+	4,  // 10: cityproof.declaration.v1.SystemReport.civil_rights:type_name -> cityproof.declaration.v1.LocalizedText
+	5,  // 11: cityproof.declaration.v1.PolicyReport.policy:type_name -> cityproof.declaration.v1.Term
+	0,  // 12: cityproof.declaration.v1.PolicyReport.stage:type_name -> cityproof.declaration.v1.PolicyStage
+	13, // [13:13] is the sub-list for method output_type
+	13, // [13:13] is the sub-list for method input_type
+	13, // [13:13] is the sub-list for extension type_name
+	13, // [13:13] is the sub-list for extension extendee
+	0,  // [0:13] is the sub-list for field type_name
 }
 
 func init() { file_cityproof_declaration_v1_report_proto_init() }

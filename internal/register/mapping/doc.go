@@ -13,7 +13,8 @@
 //	  Stage: {to: status, values: {Deployed: in_use, Retired: retired}}
 //
 // [Fields] lists what a column can fill. The heads and the values that Guess knows are data, in
-// heads.tsv and terms.tsv. They are model-labelled, and no native reader has checked them.
+// heads.tsv, datauses.tsv and terms.tsv. They are model-labelled, and no native
+// reader has checked them.
 //
 // The same table gives the same mapping on every machine (I9). The package reads no files.
 package mapping

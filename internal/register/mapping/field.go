@@ -251,6 +251,19 @@ func (f Field) IsDate() bool {
 func (f Field) IsSite() bool { return strings.HasPrefix(string(f), "site.") }
 
 // takesMany reports whether every fitting column is used. Of the other fields one column is chosen.
-func (f Field) takesMany() bool {
-	return f == Assessment || f == Filter || f == Number
+func (f Field) takesMany(rows Rows) bool {
+	return f == Assessment || f == Filter || f == Number || f == Text ||
+		rows == DataUses && slices.Contains([]Field{Recipients, LegalBasis, PersonalData, Processor, "subjects", "safeguards"}, f)
+}
+
+// IsPublished reports whether a column with this meaning goes into a record.
+func (f Field) IsPublished() bool { return f == Text || f.Path() != "" }
+
+// Suits reports whether such rows have a use for the field. A data use has no type, status or
+// place, and places have no words for each row.
+func (f Field) Suits(rows Rows) bool {
+	if paths := declaration.PathsOf(string(f)); rows == DataUses && paths != nil {
+		return f == Assessment || !strings.HasPrefix(paths[len(paths)-1], "deployment.")
+	}
+	return f != Text || rows != Places
 }

@@ -36,7 +36,7 @@ func Parse(file string, data []byte) (*Mapping, error) {
 	}
 	p, m := &parser{file: file}, &Mapping{}
 	p.keys(docs[0], map[string]func(*draft.Node){
-		"rows":        func(n *draft.Node) { m.Rows = Rows(p.oneOf(n, string(Systems), string(Places))) },
+		"rows":        func(n *draft.Node) { m.Rows = Rows(p.oneOf(n, string(Systems), string(Places), string(DataUses))) },
 		"type":        func(n *draft.Node) { m.Type = p.oneOf(n, Type.Terms()...) },
 		"name":        func(n *draft.Node) { m.Name = p.text(n) },
 		"encoding":    func(n *draft.Node) { m.Encoding = p.text(n) },
@@ -174,6 +174,7 @@ func (p *parser) column(e draft.Entry) Column {
 	values := &draft.Node{Absent: true}
 	p.keys(e.Value, map[string]func(*draft.Node){
 		"to":     to,
+		"sure":   func(n *draft.Node) { c.Sure = p.yes(n) },
 		"unit":   func(n *draft.Node) { c.Unit = cell.Unit(p.oneOf(n, units...)) },
 		"dates":  func(n *draft.Node) { c.Dates = cell.Order(p.oneOf(n, orders...)) },
 		"about":  func(n *draft.Node) { c.About = p.text(n) },
@@ -265,12 +266,15 @@ func (w *writer) column(c Column) {
 		to += open
 	}
 	isAsked := w.asked(Dates, c.Head) != nil || w.asked(Unit, c.Head) != nil
-	if !isAsked && c.Unit == "" && c.Dates == "" && c.About == "" && c.Why == "" && len(c.Values) == 0 {
+	if !isAsked && !c.Sure && c.Unit == "" && c.Dates == "" && c.About == "" && c.Why == "" && len(c.Values) == 0 {
 		fmt.Fprintf(w, "  %s: %s\n", quote(c.Head), to)
 		return
 	}
 	const indent = "    "
 	fmt.Fprintf(w, "  %s:\n%sto: %s\n", quote(c.Head), indent, to)
+	if c.Sure {
+		w.setting(indent, "sure", c.Head, "yes")
+	}
 	w.setting(indent, Unit, c.Head, string(c.Unit))
 	w.setting(indent, Dates, c.Head, string(c.Dates))
 	w.setting(indent, "about", c.Head, c.About)

@@ -31,11 +31,14 @@ type guesser struct {
 // Guess completes a mapping for a table. What given says stays as it is, and given may be nil. If
 // it lists any column, no further column gets a meaning: a source that gains a column must not
 // publish it unseen. Only a column that keeps rows private is always found.
-// Rows are systems unless given says otherwise.
+// Rows are systems unless given says otherwise, or lists no column and the heads speak of data uses.
 func Guess(t *table.Table, given *Mapping, hints Hints) (*Mapping, []Question) {
 	g := &guesser{t: t, m: given.Clone(), hints: hints}
-	g.m.Rows = cmp.Or(g.m.Rows, Systems)
 	isGuessed := len(g.m.Columns) == 0
+	if isGuessed && g.m.Rows == "" {
+		g.m.Rows = g.rows()
+	}
+	g.m.Rows = cmp.Or(g.m.Rows, Systems)
 	if isGuessed {
 		g.columns()
 	}
@@ -53,18 +56,6 @@ func Guess(t *table.Table, given *Mapping, hints Hints) (*Mapping, []Question) {
 	}
 	g.owners()
 	return g.m, g.questions
-}
-
-// RowsOf says what a table's rows seem to be, for a caller that was not told.
-func RowsOf(t *table.Table, hints Hints) Rows {
-	systems, _ := Guess(t, &Mapping{Rows: Systems}, hints)
-	places, _ := Guess(t, &Mapping{Rows: Places}, hints)
-	hasPoints := places.Has(Latitude, Northing, Point)
-	isDescribed := systems.Has(Summary, Purpose) && systems.Has(Vendor, LegalBasis, PersonalData, Assessment)
-	if hasPoints && !isDescribed || !systems.Has(Name) && places.Has(Label, Address, LotAddress) {
-		return Places
-	}
-	return Systems
 }
 
 // candidate is a column whose head names a field.
@@ -109,6 +100,7 @@ func (g *guesser) columns() {
 			fallbacks = append(fallbacks, g.choose(f, found[f])...)
 		}
 	}
+	g.dropStorage()
 	if g.m.Has(Accountable) && g.m.Has(Office) { // The office may be a part of another body.
 		for c := g.m.first(Office); c != nil; c = g.m.first(Office) {
 			c.To = Department
@@ -135,7 +127,7 @@ func (g *guesser) columns() {
 // choose gives a field to the best of its candidates. It returns the columns that fill the gaps
 // which that one leaves.
 func (g *guesser) choose(f Field, all []candidate) (fallbacks []int) {
-	if f.takesMany() {
+	if f.takesMany(g.m.Rows) {
 		for _, c := range all {
 			g.m.Columns[c.col].To = f
 		}
@@ -159,7 +151,7 @@ func (g *guesser) choose(f Field, all []candidate) (fallbacks []int) {
 				g.m.Columns[other.col].To = f
 				fallbacks = append(fallbacks, other.col)
 			}
-		case f == Summary || f == Purpose || f == ID || f == SiteID: // Each of them is true of the row.
+		case f == Summary || f == Purpose || f == ID || f == SiteID || f == Department: // Each of them is true of the row.
 		case weight(other) == weight(best) && other.filled*10 >= best.filled*9 && !g.agree(best.col, other.col):
 			g.m.Columns[other.col].To = f
 			g.m.Columns[other.col].Open = true
@@ -217,7 +209,9 @@ func (g *guesser) fits(col int, f Field, r rank) bool {
 	case f == Label || f == Address || f == Name || f == Accountable || f == Office:
 		return g.share(col, isName) >= 0.5
 	case r == partly && f == PersonalData:
-		return g.share(col, func(s string) bool { return passes(cell.YesNo(s)) }) > 0.5
+		return g.m.Rows == DataUses || g.share(col, func(s string) bool { return passes(cell.YesNo(s)) }) > 0.5
+	case r == partly && g.m.Rows == DataUses && f != SpecialCategories && f != Transfers: // Such a register is written in sentences.
+		return g.share(col, func(s string) bool { return s != "1" && passes(cell.YesNo(s)) || strings.HasPrefix(s, "http") }) < 0.5
 	case r == partly && (f == Summary || f == Purpose):
 		return g.share(col, func(s string) bool { return isPhrase(s) && !passes(cell.YesNo(s)) }) > 0.5
 	case f == Point:

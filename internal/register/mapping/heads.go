@@ -14,6 +14,9 @@ import (
 //go:embed heads.tsv
 var headsFile string
 
+//go:embed datauses.tsv
+var dataUsesFile string
+
 // rank says how surely a head names a field. A higher rank wins.
 type rank int
 
@@ -23,22 +26,33 @@ const (
 	surely
 )
 
-// meaning is a line of heads.tsv.
+// meaning is a line of heads.tsv or datauses.tsv.
 type meaning struct {
-	systems, places Field // empty if the head means nothing in such a table
-	rank            rank
+	systems, places, uses Field // empty if the head means nothing in such a table
+	rank                  rank
 }
 
 func (m meaning) in(rows Rows) Field {
-	if rows == Places {
+	switch {
+	case rows == Places:
 		return m.places
+	case rows != DataUses:
+		return m.systems
+	case m.systems == Office: // The city's body is the controller, and not one of its offices.
+		return Department
+	case m.systems != "" && m.systems.Suits(rows):
+		return m.systems
 	}
-	return m.systems
+	return m.uses
 }
 
 type part struct {
 	words []string // all of them
 	meaning
+}
+
+func (p part) isIn(words []string) bool {
+	return !slices.ContainsFunc(p.words, func(word string) bool { return !hasWord(words, word) })
 }
 
 type headList struct {
@@ -49,9 +63,8 @@ type headList struct {
 var knownHeads = sync.OnceValue(func() headList {
 	list := headList{whole: map[string][]meaning{}}
 	ranks := map[string]rank{"partly": partly, "loosely": loosely, "surely": surely}
-	for _, line := range lines(headsFile) {
-		m := meaning{Field(strings.Trim(line[0], "-")), Field(strings.Trim(line[1], "-")), ranks[line[2]]}
-		for word := range strings.SplitSeq(line[3], ",") {
+	add := func(m meaning, heads string) {
+		for word := range strings.SplitSeq(heads, ",") {
 			if m.rank != partly {
 				list.whole[squash(word)] = append(list.whole[squash(word)], m)
 				continue
@@ -63,10 +76,16 @@ var knownHeads = sync.OnceValue(func() headList {
 			list.parts = append(list.parts, p)
 		}
 	}
+	for _, line := range lines(dataUsesFile) {
+		add(meaning{uses: Field(line[0]), rank: ranks[line[1]]}, line[2])
+	}
+	for _, line := range lines(headsFile) {
+		add(meaning{Field(strings.Trim(line[0], "-")), Field(strings.Trim(line[1], "-")), "", ranks[line[2]]}, line[3])
+	}
 	// The name of a field is always a head for it.
 	for _, f := range Fields() {
 		if word := squash(string(f)); f.Path() != "" && list.whole[word] == nil {
-			list.whole[word] = []meaning{{f, f, loosely}}
+			list.whole[word] = []meaning{{f, f, "", loosely}}
 		}
 	}
 	return list
@@ -125,22 +144,51 @@ func meaningIn(head string, rows Rows, isCopy bool) (Field, rank) {
 	}
 	for _, form := range forms {
 		for _, m := range list.whole[squash(form)] {
+			if m.in(rows) == PersonalData && partOf(head, rows) == SpecialCategories { // "Personal data (special category)"
+				return SpecialCategories, partly
+			}
 			if m.in(rows) != "" && (!isCopy || !m.in(rows).IsForFilings()) {
 				return m.in(rows), m.rank
 			}
 		}
 	}
-	words := tokens(head)
-	for _, p := range list.parts {
-		if p.in(rows) == "" || slices.ContainsFunc(p.words, func(word string) bool { return !hasWord(words, word) }) {
-			continue
-		}
-		if p.in(rows) != Unused {
-			return p.in(rows), partly
-		}
-		break
+	if f := partOf(head, rows); f != Unused && (!isCopy || !f.IsForFilings()) {
+		return f, partly
 	}
 	return "", 0
+}
+
+// partOf returns the field that some of a head's words name, or Unused.
+func partOf(head string, rows Rows) Field {
+	words := tokens(head)
+	for _, p := range knownHeads().parts {
+		if p.in(rows) != "" && p.isIn(words) {
+			return p.in(rows)
+		}
+	}
+	return Unused
+}
+
+// harmless has the remarks in a head that don't narrow its question.
+var harmless = []string{"yn", "yesno", "yesorno", "janee", "janein", "ouinon", "sino", "ifany", "ifapplicable"}
+
+// IsPartly reports whether the head names the column's field only among other words, or with a
+// remark: "Personal data of children", "Recipients (abroad)". Such a head may ask something
+// narrower, so a reassuring answer under it gets no code. A head that we don't know at all has its
+// meaning from a person.
+func (c *Column) IsPartly() bool {
+	if c.Sure {
+		return false
+	}
+	f, r := meaningOf(c.Head, DataUses)
+	if f == c.To && r > partly {
+		remark := squash(strings.Join(brackets.FindAllString(translated.ReplaceAllString(c.Head, "$1"), -1), ""))
+		return remark != "" && !slices.Contains(harmless, remark)
+	}
+	words := tokens(c.Head)
+	return slices.ContainsFunc(knownHeads().parts, func(p part) bool {
+		return p.in(DataUses) == c.To && p.isIn(words)
+	})
 }
 
 // isTranslation reports whether a column repeats in another language one that the table has in
@@ -176,5 +224,6 @@ func Known(head string) bool {
 			return true
 		}
 	}
-	return false
+	_, r := meaningOf(head, DataUses)
+	return r == surely
 }

@@ -56,7 +56,9 @@ type Column struct {
 	Head string
 	To   Field
 	// Open says that another column fits the field as well, and that somebody must choose.
-	Open  bool
+	Open bool
+	// Sure says that a person vouches for the meaning, whatever the head says. See IsPartly.
+	Sure  bool
 	Unit  cell.Unit  // of a Retention that is a bare number
 	Dates cell.Order // of a date
 	// Values has the term for each value of a field with Terms. An empty term means that the value

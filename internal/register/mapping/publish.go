@@ -7,7 +7,7 @@ import (
 )
 
 // The heads of a column that says which rows are published. A sure head is enough. A loose one has
-// other meanings too, so it counts only for systems, and only if its values fit. The lists are
+// other meanings too, so it does not count for places, and elsewhere only if its values fit. The lists are
 // model-labelled.
 const (
 	surePublish = "publish,to publish,publishable,for publication,publish online,ok to publish,may be published,make public," +
@@ -47,7 +47,7 @@ func (g *guesser) publishColumns(isGuessed bool) {
 	for col, head := range g.t.Columns {
 		c := Column{Head: head.Head, To: Publish}
 		isSure := isAmong(c.Head, surePublish) || isAmong(c.Head, sureForbid)
-		isLoose := g.m.Rows == Systems && (isAmong(c.Head, loosePublish) || isAmong(c.Head, looseForbid))
+		isLoose := g.m.Rows != Places && (isAmong(c.Head, loosePublish) || isAmong(c.Head, looseForbid))
 		if !isSure && (!isLoose || g.share(col, func(s string) bool { return c.Term(s, g.hints.Language) != "" }) < 0.5) {
 			continue
 		}

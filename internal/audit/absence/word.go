@@ -12,6 +12,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -107,7 +108,7 @@ func (r *Result) resembles(text string) bool {
 // pages show its terms. Hashes, salts and the names of fields are not what a city says.
 func textsOf(body *declarationv1.Body) (texts, labels []string) {
 	technical := []protoreflect.Name{"lang", "language", "field_path", "media_type"}
-	_ = protorange.Range(body.ProtoReflect(), func(path protopath.Values) error { // It has no error of its own.
+	_ = protorange.Range(declaration.WithoutWords(body).ProtoReflect(), func(path protopath.Values) error { // It has no error of its own.
 		last := path.Index(-1)
 		switch value := last.Value.Interface().(type) {
 		case string:
@@ -124,5 +125,8 @@ func textsOf(body *declarationv1.Body) (texts, labels []string) {
 		}
 		return nil
 	})
+	for _, cell := range declaration.Words(body) { // A piece may end inside a word.
+		texts = append(texts, cell.Head, cell.Value)
+	}
 	return texts, labels
 }

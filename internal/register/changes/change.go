@@ -10,6 +10,8 @@ const (
 	Weakens     Effect = "WEAKENS"
 	Strengthens Effect = "STRENGTHENS"
 	Neutral     Effect = "NEUTRAL"
+	// NotCompared is for changed words that may weaken. No rule counts it.
+	NotCompared Effect = "NOT_COMPARED"
 )
 
 // Topics of changes that the table does not cover.

@@ -82,7 +82,7 @@ func compare(r revision, v view) []Change {
 	// predecessors at its first revision that is not a copy.
 	owns := !r.Copied && r.Operation != declaration.Withdraw
 	d.predecessors(at, owns, owns && !r.WasOwn)
-	order := []Effect{Weakens, Strengthens, Neutral}
+	order := []Effect{Weakens, NotCompared, Strengthens, Neutral}
 	slices.SortStableFunc(d.out, func(a, b Change) int { return slices.Index(order, a.Effect) - slices.Index(order, b.Effect) })
 	return d.out
 }
@@ -188,8 +188,9 @@ func (d *differ) operation(at place, op declaration.Operation) {
 	d.add(at, c)
 }
 
-// bookkeeping lists the fields of Body that don't describe the declared thing.
-var bookkeeping = []string{"nonce", "language", "reason", "nickname", "source_id", "imported_from", "source", "replaces", "revealed"}
+// bookkeeping lists the fields of Body that don't describe the declared thing, and the words,
+// which are compared as whole cells.
+var bookkeeping = []string{"nonce", "language", "reason", "nickname", "source_id", "imported_from", "source", "replaces", "revealed", "words"}
 
 // records compares at.old with at.new.
 func (d *differ) records(at place) {
@@ -205,9 +206,11 @@ func (d *differ) records(at place) {
 		source := cmp.Or(append([]string{at.new.GetSourceId()}, at.new.GetImportedFrom()...)...)
 		d.add(at, at.in("imported_from").change(Value{}, stringValue(source)).about(TopicRecord).with(Weakens))
 	}
-	d.bytes += proto.Size(at.old) + proto.Size(at.new)
+	// A program that knows no words must run out at the same record, or its scores would differ.
+	d.bytes += proto.Size(declaration.WithoutWords(at.old)) + proto.Size(declaration.WithoutWords(at.new))
 	lists, done := d.listedSites(at)
 	d.fields(at, asCompared(at.old, lists, done).ProtoReflect(), asCompared(at.new, lists, done).ProtoReflect(), bookkeeping...)
+	d.words(at)
 }
 
 // fields compares the fields of two messages, apart from those in skip.

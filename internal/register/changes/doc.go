@@ -26,6 +26,8 @@
 //   - Naming a source for a record that had none weakens, because an import may fill in its blanks.
 //   - A revision with more to compare than the limits allow weakens.
 //   - Withdrawals and reinstatements are compared like amendments.
+//   - A cell of the city's own table that comes, goes or differs is a change. If its field could
+//     weaken, its effect is [NotCompared]. Cells don't count towards the limits.
 //
 // # What it does not do
 //

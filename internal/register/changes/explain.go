@@ -5,7 +5,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// Explain lists what a statement changes: first what weakens, then what strengthens, then the rest.
+// Explain lists what a statement changes: first what weakens, then the words that may do so, then
+// what strengthens, then the rest.
 // It returns nil if body is nil. A first revision has changes only if it continues another record.
 // The changes quote body and the bodies from h, so they must be deleted when one of those is erased.
 //

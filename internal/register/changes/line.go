@@ -32,7 +32,7 @@ func Group(all []Change) []Line {
 		switch n := inRecord[key]; {
 		case n > 1 && c.Listable():
 			key += c.Item.String()
-		case n <= maxNamed:
+		case n <= maxNamed, c.InWords():
 			key = c.kind() + c.values()
 		}
 		if _, ok := position[key]; !ok {
@@ -46,14 +46,19 @@ func Group(all []Change) []Line {
 
 func (c Change) kind() string { return fmt.Sprintln("", c.Field, c.Topic, c.shape(), c.Effect) }
 
-func (c Change) values() string { return fmt.Sprintf("%q%q%q%q", c.Of, c.Item, c.Old, c.New) }
+func (c Change) values() string {
+	if !c.InWords() { // Long cells may differ only in their edits.
+		c.Edits = nil
+	}
+	return fmt.Sprintf("%q%q%q%q%q", c.Of, c.Item, c.Old, c.New, c.Edits)
+}
 
 // Listable reports whether c adds or removes an item that a sentence can list with others.
 func (c Change) Listable() bool {
 	if c.Field == "source.prohibited" || c.Field == "source.recipients" || c.Field == "data_use.government_access.ban" {
 		return true
 	}
-	if c.countsPlaces() {
+	if c.countsPlaces() || c.InWords() {
 		return false
 	}
 	path := fieldsOf(c.Field)

@@ -29,8 +29,11 @@ func QuotableOf(body *declarationv1.Body, sites ...*declarationv1.Site) Quotable
 		return q
 	}
 	body.ProtoReflect().Range(func(fd protoreflect.FieldDescriptor, v protoreflect.Value) bool {
-		return slices.Contains([]protoreflect.Name{"nonce", "reason", "source"}, fd.Name()) || q.addField(fd, v)
+		return slices.Contains([]protoreflect.Name{"nonce", "reason", "source", "words"}, fd.Name()) || q.addField(fd, v)
 	})
+	for _, cell := range declaration.Words(body) { // Its head and meaning stand in every row of its table.
+		q.add(fieldsOf("words.value")[1], protoreflect.ValueOfString(cell.Value))
+	}
 	for _, site := range sites {
 		site.ProtoReflect().Range(q.addField)
 	}

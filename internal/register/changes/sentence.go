@@ -67,6 +67,8 @@ func (c Change) messageID(l *words.Language) string {
 	switch {
 	case c.InRegister():
 		return c.copiedMessageID(l)
+	case c.InWords():
+		return c.wordsMessageID()
 	case c.countsPlaces() && c.Field == fieldSites:
 		return "change.places." + c.shape()
 	case c.countsPlaces():
@@ -124,6 +126,9 @@ func inline(l *words.Language, v Value) words.Phrase {
 func (c Change) Label(l *words.Language) words.Phrase {
 	if meaning, ok := strings.CutPrefix(c.Field, copiedPrefix); ok && l.Has("change.column."+meaning) {
 		return l.Say("change.column." + meaning)
+	}
+	if c.InWords() {
+		return c.Item.Say(l)
 	}
 	if c.Field == FieldDay {
 		return l.Say("change.label.day")

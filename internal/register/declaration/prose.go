@@ -9,7 +9,7 @@ import (
 )
 
 // Prose returns what a body says in words: its texts, then its name, and then the cells that it
-// quotes from a register. It leaves out the reason for the revision, which speaks of what no longer
+// quotes from a table. It leaves out the reason for the revision, which speaks of what no longer
 // holds, and cells that are web addresses. The order depends only on the body.
 func Prose(body *declarationv1.Body) (out []*declarationv1.Text) {
 	name := Name(body)
@@ -36,10 +36,14 @@ func Prose(body *declarationv1.Body) (out []*declarationv1.Text) {
 	}
 	collect(body.ProtoReflect())
 	out = append(out, name.GetTexts()...)
+	cells := Words(body)
 	for _, cell := range body.GetSource().GetSaid() {
-		value := cell.GetValue()
+		cells = append(cells, Cell{Value: cell.GetValue()})
+	}
+	for _, cell := range cells {
+		value := cell.Value
 		if isAddress := strings.HasPrefix(value, "http") && !strings.ContainsAny(value, " \n"); !isAddress {
-			out = append(out, &declarationv1.Text{Lang: body.Language, Value: cell.Value})
+			out = append(out, &declarationv1.Text{Lang: body.Language, Value: &value})
 		}
 	}
 	return out

@@ -1,14 +1,19 @@
 package declaration
 
 import (
+	"iter"
 	"slices"
 	"strings"
 	"unicode"
 
 	"golang.org/x/text/unicode/norm"
+	"google.golang.org/protobuf/proto"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 )
+
+// WordsSchema is the first schema that has words.
+const WordsSchema = 5
 
 // maxPiece is the number of characters that one item of Body.words holds.
 const maxPiece = 5000
@@ -22,18 +27,29 @@ type Cell struct {
 
 // Words returns a body's cells in their order: those with one of the meanings, or all without any.
 func Words(body *declarationv1.Body, meanings ...string) (cells []Cell) {
-	var last *declarationv1.Cell
-	for _, piece := range body.GetWords() {
-		switch {
-		case len(meanings) > 0 && !slices.Contains(meanings, piece.GetMeaning()):
-		case last != nil && last.GetHead() == piece.GetHead() && last.GetMeaning() == piece.GetMeaning():
-			cells[len(cells)-1].Value += piece.GetValue()
-		default:
-			cells = append(cells, Cell{piece.GetHead(), piece.GetMeaning(), piece.GetValue()})
+	for cell := range cellsOf(body) {
+		if len(meanings) == 0 || slices.Contains(meanings, cell.Meaning) {
+			cells = append(cells, cell)
 		}
-		last = piece
 	}
 	return cells
+}
+
+// cellsOf yields each cell with its pieces.
+func cellsOf(body *declarationv1.Body) iter.Seq2[Cell, []*declarationv1.Cell] {
+	return func(yield func(Cell, []*declarationv1.Cell) bool) {
+		for rest := body.GetWords(); len(rest) > 0; {
+			head, meaning := rest[0].GetHead(), rest[0].GetMeaning()
+			var values []string
+			for i := 0; i < len(rest) && rest[i].GetHead() == head && rest[i].GetMeaning() == meaning; i++ {
+				values = append(values, rest[i].GetValue())
+			}
+			if !yield(Cell{head, meaning, strings.Join(values, "")}, rest[:len(values)]) {
+				return
+			}
+			rest = rest[len(values):]
+		}
+	}
 }
 
 // Pieces returns the items of Body.words that hold the cell.
@@ -74,4 +90,46 @@ func (c Cell) Path(body *declarationv1.Body) string {
 		}
 	}
 	return ""
+}
+
+// IsWithheld reports whether a body withholds any part of the cell's field. Nobody can tell which
+// of the words would give that part away.
+func (c Cell) IsWithheld(body *declarationv1.Body) bool {
+	const most = 20 // The door refuses more, and a hostile body has thousands.
+	all := body.GetWithheld()
+	return slices.ContainsFunc(all[:min(len(all), most)], func(w *declarationv1.Withheld) bool {
+		steps, _ := SplitPath(w.GetFieldPath())
+		return len(steps) > 1 && within(c.Path(body), steps[0].Name+"."+steps[1].Name)
+	})
+}
+
+// DropWords removes some cells from a body, and returns them.
+func DropWords(body *declarationv1.Body, drop func(Cell) bool) (dropped []Cell) {
+	var kept []*declarationv1.Cell
+	for cell, pieces := range cellsOf(body) {
+		if drop(cell) {
+			dropped = append(dropped, cell)
+		} else {
+			kept = append(kept, pieces...)
+		}
+	}
+	if dropped != nil {
+		body.Words = kept
+	}
+	return dropped
+}
+
+// WithoutWords returns a body without its cells, and without the meanings and terms of its source.
+// If it has none of them, that is the body itself, and otherwise a copy.
+func WithoutWords(body *declarationv1.Body) *declarationv1.Body {
+	isRead := func(c *declarationv1.SourceCell) bool { return c.Meaning != nil || c.Term != nil }
+	if len(body.GetWords()) == 0 && !slices.ContainsFunc(body.GetSource().GetSaid(), isRead) {
+		return body
+	}
+	body = proto.CloneOf(body)
+	body.Words = nil
+	for _, c := range body.GetSource().GetSaid() {
+		c.Meaning, c.Term = nil, nil
+	}
+	return body
 }

@@ -64,9 +64,15 @@ func (w *writer) draft(d *Draft) {
 		fmt.Fprintf(w, "  - column: %s\n    value: %s\n    field: %s\n    why: %s\n",
 			quote(u.Column), quote(u.Value), quote(u.Field), quote(u.Why))
 	}
+	if readings := readAs(d); readings != "" {
+		w.line("read_as", alwaysQuote(readings))
+	}
 	w.WriteString("body:")
 	w.message(1, d.Body.ProtoReflect(), false)
 }
+
+// readAs returns the value of the key by which Parse notices that a field was corrected in the file.
+func readAs(d *Draft) string { return strings.Join(declaration.ReadingsOf(d.Body, false), ",") }
 
 func (w *writer) changes(changes []Change) {
 	if len(changes) > 0 {

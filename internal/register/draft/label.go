@@ -11,7 +11,7 @@ import (
 // labelFields are the fields by which people tell the items of a list apart, best
 // first.
 var labelFields = []protoreflect.Name{"what", "name", "title", "label", "id", "term", "harm", "group", "party", "text",
-	"url", "place", "code", "kind", "scope", "operator", "country", "field_path", "subject", "lang", "column", "system", "policy"}
+	"url", "place", "code", "kind", "scope", "operator", "country", "field_path", "subject", "lang", "column", "system", "policy", "head"}
 
 // Labels returns the words that name an item of a list: what is kept, a party's
 // name, a term's code, a text in each of its languages. The best comes first; a

@@ -49,6 +49,9 @@ func FormatLines(drafts []*Draft) ([]byte, error) {
 			b = appendMember(b, "field", u.Field)
 			return appendMember(b, "why", u.Why)
 		})
+		if readings := readAs(d); readings != "" {
+			b = appendMember(b, "read_as", readings)
+		}
 		b = append(append(append(b, `,"body":`...), body...), "}\n"...)
 	}
 	return escapeHidden(b), nil

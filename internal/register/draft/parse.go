@@ -51,6 +51,7 @@ func ParseNode(file string, doc *Node) (*Draft, Problems) {
 		return nil, r.problems
 	}
 	var record string
+	var readings declaration.Readings
 	r.fields(doc, "", map[string]func(*Node, string){
 		"record":       func(n *Node, p string) { record = r.text(n, p) },
 		"operation":    func(n *Node, p string) { r.operation(n, p) },
@@ -61,6 +62,7 @@ func ParseNode(file string, doc *Node) (*Draft, Problems) {
 		"changes":      func(n *Node, p string) { r.list(n, p, r.change) },
 		"files":        func(n *Node, p string) { r.list(n, p, r.attachedFile) },
 		"unknown":      func(n *Node, p string) { r.list(n, p, r.unknown) },
+		"read_as":      func(n *Node, p string) { readings = strings.Split(r.text(n, p), ",") },
 		"body":         func(n *Node, p string) { r.message(n, "", r.d.Body.ProtoReflect()) },
 	})
 	for _, e := range doc.Entries { // what rules call by the statement's names
@@ -74,7 +76,15 @@ func ParseNode(file string, doc *Node) (*Draft, Problems) {
 	if len(r.problems) > 0 {
 		return nil, r.problems
 	}
+	r.d.DropCorrected(readings)
 	return r.d, nil
+}
+
+// DropCorrected removes the cells whose fields were corrected since some readings, and says so in Account.
+func (d *Draft) DropCorrected(since declaration.Readings) {
+	for _, cell := range since.DropCorrected(d.Body) {
+		d.Account = append(d.Account, fmt.Sprintf("The table's words under %q are left out of %s, because that field was corrected.", cell.Head, d.name()))
+	}
 }
 
 // whole checks the constraints between keys.

@@ -1,6 +1,7 @@
 package publication
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -34,7 +35,11 @@ func (b *batch) checkAnnounced(i int, old *declarationv1.Body) {
 	}
 	all := changes.Explain(s, b.records[i].Body, announcedHistory{changes.Alone{Old: old}, b, i})
 	isSystem := slices.Contains([]declaration.Kind{declaration.Deployment, declaration.DataUse, declaration.Service}, s.Subject.Kind)
-	if !isSystem || s.Provenance != declaration.CityOwn || slices.ContainsFunc(all, func(c changes.Change) bool { return !mayBeAnnounced(c) }) {
+	if n := slices.IndexFunc(all, func(c changes.Change) bool { return c.Effect == changes.NotCompared }); n >= 0 {
+		b.reports[i].wrong("V-07", "effective_on", s.EffectiveOn.String(),
+			fmt.Sprintf("This cannot be dated in the future, because it changes the words under “%s”, and the pages would show that today.", all[n].Item),
+			"Publish it on that day, or publish a promise now.")
+	} else if !isSystem || s.Provenance != declaration.CityOwn || slices.ContainsFunc(all, func(c changes.Change) bool { return !mayBeAnnounced(c) }) {
 		b.reports[i].wrong("V-07", "effective_on", s.EffectiveOn.String(),
 			"This cannot be dated in the future, because the pages would show it today. You can announce only that a system will do more, such as keep data longer.",
 			"Publish it on that day, or publish a promise now. To alter a change that you have announced, take it back with today's date, and announce it anew.")

@@ -139,7 +139,7 @@ func (b *batch) checkChain(i int) {
 	}
 	b.checkRevealed(i, before)
 	b.checkAnnounced(i, before)
-	if st.Operation == declaration.Withdraw && old.Body != nil && !proto.Equal(recordOf(old.Body), recordOf(b.records[i].Body)) {
+	if st.Operation == declaration.Withdraw && old.Body != nil && !repeatsRecord(old.Body, b.records[i].Body) {
 		b.reports[i].wrong("V-02", string(st.Subject.Kind), "", "A withdrawal repeats the last record unchanged, and this differs from it.",
 			"Withdraw with cityproof withdraw, which repeats it; to change it as well, amend it first.")
 	}
@@ -152,6 +152,9 @@ func (b *batch) checkChain(i int) {
 // onlyReadAgain reports whether next comes from another reading of the source
 // register than old, and otherwise says the same.
 func onlyReadAgain(old, next *declarationv1.Body) bool {
+	if next.GetSource() != nil && declaration.SchemaOf(next) < declaration.WordsSchema { // Older auditors judge this revision, and can't see what it drops.
+		old = declaration.WithoutWords(old)
+	}
 	if old.GetSource() == nil || next.GetSource() == nil || proto.Equal(old.Source, next.Source) {
 		return false
 	}
@@ -159,6 +162,10 @@ func onlyReadAgain(old, next *declarationv1.Body) bool {
 	next.Nonce, next.Reason = old.Nonce, old.Reason
 	next.Source.ReadAt, next.Source.File, next.Source.Reader = old.Source.ReadAt, old.Source.File, old.Source.Reader
 	return proto.Equal(old, next)
+}
+
+func repeatsRecord(old, next *declarationv1.Body) bool {
+	return proto.Equal(recordOf(old), recordOf(next)) && slices.Equal(declaration.Words(old), declaration.Words(next))
 }
 
 func recordOf(body *declarationv1.Body) proto.Message {

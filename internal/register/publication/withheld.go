@@ -55,6 +55,11 @@ func (c *checker) withheld() {
 			refuse("This field is withheld and shown at once.", "Take the value out of the record, or the entry out of withheld.")
 		}
 	}
+	for i, piece := range c.body.GetWords() {
+		if !c.full() && (declaration.Cell{Meaning: piece.GetMeaning()}).IsWithheld(c.body) {
+			c.wrong("V-01", item("words", i), piece.GetHead(), "These words are about a field that is withheld.", "Take them out of words, or reveal the field.")
+		}
+	}
 }
 
 // checkRevealed checks each value that record i reveals against the hash in the revision before it, which may be nil.

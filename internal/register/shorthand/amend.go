@@ -19,6 +19,7 @@ import (
 // Amend applies an amendment, withdrawal or reinstatement to the verified current record.
 // It sets d.Body to that record with the changes in d.Set and the draft's reason, and
 // empties d.Set. It does nothing if d.Body already holds a whole record (the long form).
+// A corrected field loses its cell, unless the amendment sets the words too.
 //
 // Errors are draft.Problems, and leave d unchanged.
 func Amend(d *draft.Draft, current *declarationv1.Body, ws Workspace, files Files) error {
@@ -56,6 +57,9 @@ func Amend(d *draft.Draft, current *declarationv1.Body, ws Workspace, files File
 	}
 	if len(r.problems) > 0 {
 		return tidy(r.problems)
+	}
+	if rec.said["words"] == "" {
+		next.DropCorrected(declaration.ReadingsOf(current, true))
 	}
 	*d = next
 	return nil

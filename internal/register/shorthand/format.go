@@ -51,10 +51,12 @@ func Difference(d *draft.Draft, current *declarationv1.Body) *draft.Draft {
 	out := *d
 	out.Set, out.Files = nil, nil
 	out.Body = &declarationv1.Body{Language: d.Body.Language, Reason: d.Body.GetReason()}
+	// Amend would drop the cell of a changed field, unless the amendment names the words.
+	keepsWords := len(d.Body.GetWords()) > 0 && declaration.ReadingsOf(current, true).DropCorrected(proto.CloneOf(d.Body)) != nil
 	compare := func(old, next protoreflect.Message) {
 		for _, fd := range written(next.Descriptor()) {
-			switch {
-			case fd.Name() == "reason" || fd.Name() == "revealed" || old.Has(fd) == next.Has(fd) && old.Get(fd).Equal(next.Get(fd)):
+			switch same := old.Has(fd) == next.Has(fd) && old.Get(fd).Equal(next.Get(fd)); {
+			case fd.Name() == "reason" || fd.Name() == "revealed" || same && (fd.Name() != "words" || !keepsWords):
 			case next.Has(fd):
 				out.Set = append(out.Set, draft.Change{Action: draft.Set, Path: keyOf(fd), Value: formatter{d}.field(next, fd)})
 			default:
@@ -103,7 +105,7 @@ func add(to *draft.Node, key string, value *draft.Node) {
 func (f formatter) document(language string) *draft.Node {
 	d := f.d
 	key, head, said := f.head()
-	if head == "" || len(d.Unknown) > 0 {
+	if head == "" || len(d.Unknown) > 0 || declaration.ReadingsOf(d.Body, false) != nil {
 		return nil
 	}
 	doc := &draft.Node{Shape: draft.Map}

@@ -249,6 +249,7 @@ func (v value) statementKey(key string, n *draft.Node) {
 			return
 		}
 		at.rec.d.Provenance = p
+		at.mark()
 	}
 }
 

@@ -44,7 +44,7 @@ const (
 		data_use.legal_basis data_use.retention data_use.storage data_use.recipients
 		data_use.architecture data_use.safeguards data_use.rights data_use.automated_decision
 		data_use.parties data_use.recorded_items data_use.how_collected data_use.file_form
-		data_use.requests_address data_use.no_recipients
+		data_use.requests_address data_use.no_recipients data_use.sensitive_by_local_law
 		data_use.government_access.mode data_use.government_access.levels
 		data_use.government_access.circumstances data_use.government_access.legal_basis
 		data_use.government_access.authorisation data_use.government_access.crisis_ends_on

@@ -62,9 +62,15 @@ func Hide(body *declarationv1.Body, subject declaration.Subject, revision uint32
 		}
 		sum := sha256.Sum256(secret)
 		w.SaltedSha256, secrets[FileName(sum[:])] = sum[:], secret
-		f.parent.Clear(f.last())
+		f.hide(body)
 	}
 	return body, secrets, nil
+}
+
+// hide takes the field's value out of its body, and for good the cells that speak of it.
+func (f *Field) hide(body *declarationv1.Body) {
+	f.parent.Clear(f.last())
+	declaration.DropWords(body, func(c declaration.Cell) bool { return c.IsWithheld(body) })
 }
 
 // Preview is like Hide with hashes of zeros. It leaves what can't be withheld for the publication rules to refuse.
@@ -73,7 +79,7 @@ func Preview(body *declarationv1.Body) *declarationv1.Body {
 	for _, w := range body.GetWithheld() {
 		if f := Find(body, w.GetFieldPath()); Pending(w) && f.hasValue() {
 			w.SaltedSha256 = make([]byte, sha256.Size)
-			f.parent.Clear(f.last())
+			f.hide(body)
 		}
 	}
 	return body

@@ -119,6 +119,7 @@ func (s *Server) GetLog(ctx context.Context, _ *ledgerv1.GetLogRequest) (*ledger
 		Version:  s.opts.Version,
 		ReadOnly: m.Ledger.ReadOnly(),
 		GrpcAddr: s.opts.Public,
+		Schema:   declaration.Schema,
 	}
 	for _, key := range m.Publishers() {
 		resp.Publishers = append(resp.Publishers, key)

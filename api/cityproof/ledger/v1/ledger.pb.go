@@ -129,7 +129,10 @@ type GetLogResponse struct {
 	// "kanaalstad.example:8443"; empty when it is reached only through REST.
 	GrpcAddr string `protobuf:"bytes,9,opt,name=grpc_addr,json=grpcAddr,proto3" json:"grpc_addr,omitempty"`
 	// The logs that this one continues, oldest first.
-	Earlier       []*EarlierLog `protobuf:"bytes,10,rep,name=earlier,proto3" json:"earlier,omitempty"`
+	Earlier []*EarlierLog `protobuf:"bytes,10,rep,name=earlier,proto3" json:"earlier,omitempty"`
+	// The newest schema of declarations that the node takes. Nodes before schema 5
+	// leave it out.
+	Schema        uint32 `protobuf:"varint,11,opt,name=schema,proto3" json:"schema,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -232,6 +235,13 @@ func (x *GetLogResponse) GetEarlier() []*EarlierLog {
 		return x.Earlier
 	}
 	return nil
+}
+
+func (x *GetLogResponse) GetSchema() uint32 {
+	if x != nil {
+		return x.Schema
+	}
+	return 0
 }
 
 // EarlierLog is a predecessor of a log. Both have the same entries below size.
@@ -2316,7 +2326,7 @@ var File_cityproof_ledger_v1_ledger_proto protoreflect.FileDescriptor
 const file_cityproof_ledger_v1_ledger_proto_rawDesc = "" +
 	"\n" +
 	" cityproof/ledger/v1/ledger.proto\x12\x13cityproof.ledger.v1\x1a\x1cgoogle/api/annotations.proto\x1a.protoc-gen-openapiv2/options/annotations.proto\"\x0f\n" +
-	"\rGetLogRequest\"\xcf\x02\n" +
+	"\rGetLogRequest\"\xe7\x02\n" +
 	"\x0eGetLogResponse\x12\x16\n" +
 	"\x06origin\x18\x01 \x01(\tR\x06origin\x12\x12\n" +
 	"\x04city\x18\x02 \x01(\tR\x04city\x12\x1b\n" +
@@ -2330,7 +2340,8 @@ const file_cityproof_ledger_v1_ledger_proto_rawDesc = "" +
 	"publishers\x12\x1b\n" +
 	"\tgrpc_addr\x18\t \x01(\tR\bgrpcAddr\x129\n" +
 	"\aearlier\x18\n" +
-	" \x03(\v2\x1f.cityproof.ledger.v1.EarlierLogR\aearlier\"8\n" +
+	" \x03(\v2\x1f.cityproof.ledger.v1.EarlierLogR\aearlier\x12\x16\n" +
+	"\x06schema\x18\v \x01(\rR\x06schema\"8\n" +
 	"\n" +
 	"EarlierLog\x12\x16\n" +
 	"\x06origin\x18\x01 \x01(\tR\x06origin\x12\x12\n" +

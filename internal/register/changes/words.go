@@ -1,0 +1,98 @@
+package changes
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// wordsPrefix begins the Field of a change in a cell of the city's own table. Its meaning follows.
+const wordsPrefix = "words."
+
+// maxCells is how many cells the door lets a body have.
+const maxCells = 200
+
+// InWords reports whether c is a change in a cell of the city's own table. Item is then its head.
+func (c Change) InWords() bool { return strings.HasPrefix(c.Field, wordsPrefix) }
+
+// topicOfWords returns what a cell could weaken, or TopicWording.
+func topicOfWords(meaning string) string {
+	switch meaning { // Their fields have no row in the table.
+	case "transfers", "storage", "storage_country", "processor", "joint_controller":
+		return "access"
+	case "recorded_items":
+		return "data"
+	}
+	for _, path := range declaration.PathsOf(meaning) {
+		if rule, ok := rules()[path]; ok {
+			return rule.Topic
+		}
+	}
+	return TopicWording
+}
+
+// words reports each cell that came, went or differs. The order of cells does not matter.
+func (d *differ) words(at place) {
+	cells := func(body *declarationv1.Body) (out []protoreflect.Value) {
+		for _, c := range first(declaration.Words(body), maxCells) {
+			if !c.IsWithheld(at.new) { // The cell is hidden with its field, so no notice may quote it.
+				out = append(out, protoreflect.ValueOfMessage((&declarationv1.Cell{Head: &c.Head, Meaning: &c.Meaning, Value: &c.Value}).ProtoReflect()))
+			}
+		}
+		return out
+	}
+	p := unequal(cells(at.old), cells(at.new))
+	p.by(sameFields("meaning", "head"))
+	p.by(sameFields("meaning", "value"))
+	none := protoreflect.ValueOfMessage((*declarationv1.Cell)(nil).ProtoReflect())
+	for _, v := range p.old {
+		p.pairs = append(p.pairs, [2]protoreflect.Value{v, none})
+	}
+	for _, v := range p.new {
+		p.pairs = append(p.pairs, [2]protoreflect.Value{none, v})
+	}
+	for _, effect := range []Effect{NotCompared, Neutral} { // Only so many get their edits.
+		for _, pair := range p.pairs {
+			if here, c := at.cellChange(as[*declarationv1.Cell](pair[0].Message()), as[*declarationv1.Cell](pair[1].Message())); c.Effect == effect {
+				d.add(here, c)
+			}
+		}
+	}
+}
+
+// cellChange returns the change between two cells, of which one may be nil, and its place.
+func (p place) cellChange(old, new *declarationv1.Cell) (place, Change) {
+	text := func(s string) Value {
+		if s == "" {
+			return Value{}
+		}
+		return Value{Type: "text", Texts: []Text{{clip(p.new.GetLanguage()), clip(s)}}}
+	}
+	cell, was, is := cmp.Or(new, old), old.GetValue(), new.GetValue()
+	if was == is { // Another head can make "30" mean years instead of days.
+		was, is = old.GetHead(), new.GetHead()
+	}
+	p.path, p.item = wordsPrefix+"text", text(cell.GetHead())
+	if declaration.PathsOf(cell.GetMeaning()) != nil {
+		p.path = wordsPrefix + cell.GetMeaning()
+	}
+	p.texts = []rewording{{p.new.GetLanguage(), was, is}}
+	c := p.change(text(was), text(is)).about(topicOfWords(cell.GetMeaning()))
+	if c.Topic != TopicWording {
+		c.Effect = NotCompared
+	}
+	return p, c
+}
+
+// wordsMessageID returns the message for a changed cell. Two long texts may begin alike.
+func (c Change) wordsMessageID() string {
+	if slices.Equal(c.Old.Texts, c.New.Texts) {
+		return "change.any.reworded"
+	}
+	return "change.any." + c.shape()
+}

@@ -29,7 +29,7 @@ func TestExportForSpreadsheets(t *testing.T) {
 	if err != nil || len(rows) != 2 || rows[0][0] != "subject" {
 		t.Fatalf("standard output is %q (%v), want one row, and no byte order mark", printed, err)
 	}
-	if head, row := rows[0][18:], rows[1][19:]; !slices.Equal(head, []string{"erased_by", "organisation", "assessed", "url"}) ||
+	if head, row := rows[0][18:], rows[1][19:]; !slices.Equal(head, []string{"erased_by", "organisation", "assessed", "url", "words"}) ||
 		row[0] == "" || !slices.Contains([]string{"yes", "no", "not said"}, row[1]) || row[2] != c.url+"/records/"+owner+"/dep/1" {
 		t.Errorf("the last columns are %q with %q", head, row)
 	}

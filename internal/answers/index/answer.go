@@ -100,7 +100,8 @@ func ownFacets(r *revision) string {
 // data holds the answers about personal data, of one data use or of all that a record uses.
 type data struct {
 	identifiable, access string
-	kept                 int // minutes; -1: not said
+	kept                 int  // minutes; -1: not said
+	keptInWords          bool // some period is given only in words
 	more                 facetList
 }
 
@@ -118,6 +119,8 @@ func notSaid() data { return data{identifiable: NotSaid, access: NotSaid, kept: 
 func (d data) String() string {
 	kept := "LONGER"
 	switch {
+	case d.keptInWords && d.kept <= 30*minutesPerDay:
+		kept = InWords
 	case d.kept < 0:
 		kept = NotSaid
 	case d.kept == 0:
@@ -224,8 +227,10 @@ func (w *writer) linkedData(ctx context.Context, id, at int64) data {
 			switch facet {
 			case "identifiable":
 				out.identifiable = later(out.identifiable, value, "NO", NotSaid, "YES")
+			case "kept":
+				out.keptInWords = out.keptInWords || value == InWords
 			case "access":
-				out.access = later(out.access, value, "STAFF", NotSaid, "SHARED", "ON_REQUEST", "ROUTINE")
+				out.access = later(out.access, value, "STAFF", NotSaid, InWords, "SHARED", "ON_REQUEST", "ROUTINE")
 			case "category", "source":
 				out.more.add(facet, value)
 			}
@@ -267,9 +272,12 @@ func (w *writer) addAnswer(ctx context.Context, r *revision) {
 	}
 	if kind := r.Subject.Kind; kind == declaration.DataUse {
 		d = dataOf(r.body.GetDataUse())
+		d.addWords(r.body)
 		facets += d.String()
 	} else if kind == declaration.Deployment || kind == declaration.Service {
-		d = w.linkedData(ctx, r.id, r.id)
+		if d = w.linkedData(ctx, r.id, r.id); uses == 0 {
+			d.addWords(r.body)
+		}
 		if dep := r.body.GetDeployment(); len(dep.GetDataUses()) == 0 && enum(dep.GetSensesPeople()) == "NO" &&
 			(enum(dep.GetType()) == "SENSOR_NETWORK" || enum(dep.GetExemption().GetGround()) == "NO_PERSONAL_DATA") {
 			d.identifiable = "NO" // Such a system needs no data use.

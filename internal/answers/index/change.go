@@ -16,7 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// maxDifferences limits the stored changes of one revision, in bytes.
+// maxDifferences limits the stored changes of one revision, in bytes. Those of its words count apart.
 const maxDifferences = 512 << 10
 
 // compare stores what a revision changes, and which other records that rests on.
@@ -24,10 +24,14 @@ func (w *writer) compare(ctx context.Context, r *revision) {
 	w.touch(r.id)
 	h := &history{w: w, ctx: ctx, r: r, bodies: map[declaration.Subject]*declarationv1.Body{}}
 	all := changes.Explain(r.Statement, r.body, h)
-	size, cut := 0, h.cut
+	size, ofWords, cut := 0, 0, h.cut
 	for n, c := range all { // Those that weaken come first.
 		b, err := json.Marshal(c)
-		if size += len(b); err != nil || size > maxDifferences {
+		if c.InWords() && err == nil { // An incomplete log loses its rank, and words must not cause that.
+			if ofWords += len(b); ofWords > maxDifferences {
+				continue
+			}
+		} else if size += len(b); err != nil || size > maxDifferences {
 			w.Incomplete, cut = true, cut || c.Effect == changes.Weakens
 			break
 		}
@@ -135,8 +139,10 @@ type ChangeQuery struct {
 	City string
 	// Subject is the key of a record. It also selects the changes that affect the record.
 	Subject string
-	// Effect is WEAKENS, STRENGTHENS or NEUTRAL, in upper or lower case.
+	// Effect is WEAKENS, NOT_COMPARED, STRENGTHENS or NEUTRAL, in upper or lower case.
 	Effect string
+	// Beside makes WEAKENS select the changes that are not compared too.
+	Beside bool
 	// Field is a topic, such as "retention", or a field, such as "data_use.retention".
 	Field string
 	// Party is the name of an organisation that the changing revision names, or a record that relies on it.
@@ -167,14 +173,15 @@ const relies = `l.id = u.id AND l.target = c.subject AND l.field IN ('data_uses'
 // changeSieve returns the sieve of a query.
 func (v *View) changeSieve(ctx context.Context, q ChangeQuery) (*eventSieve, error) {
 	effect := changes.Effect(strings.ToUpper(q.Effect))
-	if !slices.Contains([]changes.Effect{"", changes.Weakens, changes.Strengthens, changes.Neutral}, effect) {
-		return nil, fmt.Errorf("%w: the effect %.20q is not weakens, strengthens or neutral", ErrBadQuery, q.Effect)
+	if !slices.Contains([]changes.Effect{"", changes.Weakens, changes.NotCompared, changes.Strengthens, changes.Neutral}, effect) {
+		return nil, fmt.Errorf("%w: the effect %.20q is not weakens, not_compared, strengthens or neutral", ErrBadQuery, q.Effect)
 	}
 	s := &eventSieve{city: q.City, since: q.Since, until: q.Until, changes: true, fold: q.Fold}
 	s.scope = scope{q.Organisations, q.Regions, q.OrganisationKinds, q.Statuses, q.Registers}
 	s.fits = func(t *timeline, r *revisionLabel, c *changeLabel) bool {
+		isBeside := q.Beside && effect == changes.Weakens && c.effect == changes.NotCompared
 		switch {
-		case effect != "" && c.effect != effect, q.Copied != nil && c.copied != *q.Copied:
+		case effect != "" && c.effect != effect && !isBeside, q.Copied != nil && c.copied != *q.Copied:
 			return false
 		case q.Subject == "" && t.isUpkeep(r) && c.effect != changes.Weakens: // It would come every day.
 			return false

@@ -10,6 +10,10 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
+// maxWordsLoaded has room for the words of all data uses of two revisions. They count apart, because a
+// comparison that is cut short is a weakening.
+const maxWordsLoaded = 2 * maxUses * 2 * declaration.MaxBody
+
 // history is the changes.History of one revision. It lives for one call of changes.Explain.
 type history struct {
 	w   *writer
@@ -17,7 +21,8 @@ type history struct {
 	r   *revision
 
 	bodies map[declaration.Subject]*declarationv1.Body
-	loaded int  // the weight of bodies
+	loaded int  // the weight of bodies without their words
+	words  int  // the weight of those
 	cut    bool // a record was left unread because of maxLoaded
 }
 
@@ -38,7 +43,7 @@ func (h *history) Record(subject declaration.Subject) *declarationv1.Body {
 	if body, ok := h.bodies[subject]; ok {
 		return body
 	}
-	if h.loaded > maxLoaded {
+	if h.loaded > maxLoaded || h.words > maxWordsLoaded {
 		h.cut = true
 		return nil
 	}
@@ -48,8 +53,13 @@ func (h *history) Record(subject declaration.Subject) *declarationv1.Body {
 		(SELECT min(id) FROM record_revision WHERE subject = ?1))`, key, h.r.id)
 	raw := w.rawBody(h.ctx, id)
 	h.bodies[subject] = w.parse(raw)
-	h.loaded += weight(raw) + 1<<10
-	w.Spent = min(w.Spent+len(raw)>>14, maxSpent)
+	size := 0
+	for _, c := range h.bodies[subject].GetWords() {
+		size += len(c.GetHead()) + len(c.GetValue())
+	}
+	h.words += 2 * size
+	h.loaded += weight(raw) - 2*size + 1<<10
+	w.Spent = min(w.Spent+(len(raw)-size)>>14, maxSpent)
 	return h.bodies[subject]
 }
 

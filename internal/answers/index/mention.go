@@ -10,7 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 )
 
-// Mention is a system or service whose text names a watched technology. It is a word match, so no
+// Mention is a system, service or data use whose text names a watched technology. It is a word match, so no
 // rule and no answer of Watch depends on it.
 type Mention struct {
 	vocabulary.Mention
@@ -20,14 +20,15 @@ type Mention struct {
 	KnownAt   time.Time
 }
 
-// mentionsIn returns the first sentence for each watched technology that a system or service names.
+// mentionsIn returns the first sentence for each watched technology that a record names.
 // The label of a code counts as a sentence, because pages show it.
 func mentionsIn(b *declarationv1.Body) (out []Mention) {
-	if b.GetDeployment() == nil && b.GetService() == nil {
+	prose := proseOf(b)
+	if prose == nil && b.GetDeployment() == nil {
 		return nil
 	}
 	var texts, languages []string
-	for _, text := range declaration.Prose(b) {
+	for _, text := range prose {
 		texts, languages = append(texts, text.GetValue()), append(languages, text.GetLang())
 	}
 	if coded := watched(b); coded != nil {

@@ -35,3 +35,10 @@ CREATE VIEW known_change AS      -- like change, but by organisation and by the 
   FROM as_of CROSS JOIN difference d CROSS JOIN record_revision r ON r.id = d.id
   LEFT JOIN directory o ON o.organisation_id = r.organisation
   WHERE r.known_on <= upto AND d.id BETWEEN first_id AND last_id;
+
+CREATE VIEW words AS             -- each revision's cells, of a city's own table or of a copied register; join it on id
+  SELECT b.id, c.value ->> 'head' AS head, c.value ->> 'meaning' AS meaning, group_concat(c.value ->> 'value', '') AS value
+  FROM body b, json_each(b.json, '$.words') c GROUP BY 1, 2, 3
+  UNION ALL
+  SELECT b.id, c.value ->> 'column', c.value ->> 'meaning', group_concat(c.value ->> 'value', ' ')
+  FROM body b, json_each(b.json, '$.source.said') c WHERE c.value ->> 'meaning' <> '' AND c.value ->> 'value' <> '' GROUP BY 1, 2, 3;

@@ -77,6 +77,9 @@ func wordsOfBody(body *declarationv1.Body) string {
 	var b strings.Builder
 	b.WriteString(nameOf(body) + endOfText) // a second time, to weigh more
 	collectText(&b, body.ProtoReflect())
+	for _, c := range declaration.Words(body) {
+		b.WriteString(c.Value + endOfText)
+	}
 	return b.String()
 }
 
@@ -110,6 +113,8 @@ func collectText(b *strings.Builder, m protoreflect.Message) {
 		return
 	case *declarationv1.SourceCell:
 		b.WriteString(x.GetValue() + endOfText)
+		return
+	case *declarationv1.Cell: // A piece may end inside a word, so wordsOfBody joins them.
 		return
 	case *declarationv1.Term:
 		collectTerm(b, schemeOf(x), x.GetCode())

@@ -35,9 +35,9 @@ func FacetValues(facet string) (values []string) {
 	case "identifiable", "assessed":
 		return []string{"YES", "NO", NotSaid}
 	case "kept":
-		return []string{"NOT_KEPT", "DAY", "WEEK", "MONTH", "LONGER", NotSaid}
+		return []string{"NOT_KEPT", "DAY", "WEEK", "MONTH", "LONGER", InWords, NotSaid}
 	case "access":
-		return []string{"STAFF", "SHARED", "ON_REQUEST", "ROUTINE", NotSaid}
+		return []string{"STAFF", "SHARED", "ON_REQUEST", "ROUTINE", InWords, NotSaid}
 	case "provenance":
 		return []string{string(declaration.CityOwn), string(declaration.ImportedByCity), string(declaration.ImportedByOthers)}
 	case "watch", "mentions":

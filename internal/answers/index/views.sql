@@ -11,11 +11,11 @@ CREATE VIEW change AS            -- affects: the records that relied on the chan
        AND u.id < r.id AND (u.next_id IS NULL OR u.next_id > r.id)) AS affects
   FROM difference d JOIN record r USING (id);
 
-CREATE VIEW facet AS             -- one row for each answer of each standing record
+CREATE VIEW facet AS             -- one row for each answer of each standing record; words are no answer here
   SELECT substr(j.value, 1, instr(j.value, '=') - 1) AS facet,
     iif(j.value = 'status=PLANNED' AND a.starts_on <= day, 'IN_USE', substr(j.value, instr(j.value, '=') + 1)) AS value, a.id
   FROM as_of JOIN answer a ON a.logged_on <= upto AND a.gone_on > upto,
-    json_each('[' || replace(json_quote(trim(a.facets, '|')), '|', '","') || ']') j;
+    json_each('[' || replace(json_quote(trim(replace(a.facets, '=IN_WORDS|', '=NOT_SAID|'), '|')), '|', '","') || ']') j;
 
 CREATE VIEW complaint AS         -- every ticket that was listed by the day, with its first answer
   SELECT t.id, t.city, t.about, t.hash, t.received_on, min(r.logged_on, day) AS answered_on, r.id AS answer

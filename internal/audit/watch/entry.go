@@ -106,10 +106,10 @@ func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entr
 		out.Text += fmt.Sprintf("; the reason given: %q", words.Typed(reason.String()))
 		c.past.reasons[out.Subject] = body.GetReason()
 	}
-	if c.w.Wants(out.Kind) && !c.w.mentions(out) {
+	if c.w.wantsEvent(out) && !c.w.mentions(out) {
 		out.bodies = (&history{city: c, ctx: ctx, src: src}).owner(s.Subject, body)
 	}
-	if out.Kind == Weakened {
+	if out.Kind == Weakened || out.mayWeaken() {
 		out.Check = fmt.Sprintf("cityproof dossier %s/%s", s.City, s.Subject)
 	}
 	if c.lacks && c.w.keeps() && out.Kind != Weakened {
@@ -199,13 +199,13 @@ func (c *city) name(h *history) words.Phrase {
 }
 
 // tell words changes for one line of text, each effect before its sentences. Of a long list it
-// gives all that weakens, and counts the rest.
+// gives all that weakens or is not compared, and counts the rest.
 func tell(all []changes.Change, city words.Phrase) string {
 	const shown = 20
 	var b strings.Builder
 	lines := changes.Group(all)
 	for i, line := range lines {
-		if i >= shown && line[0].Effect != changes.Weakens {
+		if i >= shown && line[0].Effect != changes.Weakens && line[0].Effect != changes.NotCompared {
 			fmt.Fprintf(&b, "; and %d more", len(lines)-i)
 			break
 		}
@@ -216,7 +216,7 @@ func tell(all []changes.Change, city words.Phrase) string {
 			fmt.Fprintf(&b, " %s:", line[0].Effect)
 		}
 		b.WriteString(" " + line.Sentence(words.English(), city).String())
-		if edit := line[0].Edits.In(words.English()); edit != nil && len(line) == 1 {
+		if edit := line[0].Edits.In(words.English()); edit != nil && (len(line) == 1 || line[0].InWords()) {
 			b.WriteString(" (" + edit.Marked() + ")")
 		}
 	}

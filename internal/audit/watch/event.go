@@ -15,7 +15,7 @@ type Kind string
 const (
 	State    Kind = "state"    // how things are, when watching begins
 	Declared Kind = "declared" // something new
-	Changed  Kind = "changed"  // a later revision that weakens nothing
+	Changed  Kind = "changed"  // a later revision in which no weakening was found
 	Weakened Kind = "weakened" // a later revision that weakens what was said
 	Overdue  Kind = "overdue"  // a commitment's date has passed; see Watcher.Tell
 	Member   Kind = "member"   // the registry says something new of a member, or of its keys
@@ -66,4 +66,9 @@ type Event struct {
 
 	name   string                // from which ID is made; empty for what may happen again
 	bodies []*declarationv1.Body // in which Options.Words are looked for
+}
+
+// mayWeaken reports whether the gravest of the event's changes is one that is not compared.
+func (e Event) mayWeaken() bool {
+	return len(e.Changes) > 0 && e.Changes[0].Effect == changes.NotCompared
 }

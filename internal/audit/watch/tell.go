@@ -32,6 +32,11 @@ func (w *Watcher) Wants(k Kind) bool {
 	return k.Grave() || len(w.opts.Kinds) == 0 || slices.Contains(w.opts.Kinds, k)
 }
 
+// wantsEvent is like Wants, but lets no change of words pass by whoever asks for weakenings.
+func (w *Watcher) wantsEvent(e Event) bool {
+	return w.Wants(e.Kind) || e.mayWeaken() && w.Wants(Weakened)
+}
+
 // report emits an event.
 func (w *Watcher) report(e Event) {
 	w.mu.Lock()
@@ -48,7 +53,7 @@ func (w *Watcher) emit(e Event) {
 	}
 	e.ID = digest(e.City, e.name)
 	w.count(e.Kind)
-	if w.Wants(e.Kind) && w.mentions(e) {
+	if w.wantsEvent(e) && w.mentions(e) {
 		w.opts.Emit(e)
 	}
 }

@@ -442,3 +442,18 @@ func (hangs) Get(ctx context.Context, _ string, _ int) ([]byte, error) {
 	<-ctx.Done()
 	return nil, ctx.Err()
 }
+
+func TestWordsThatChangeReachWhoWatchesWeakenings(t *testing.T) {
+	n := newWorld(t)
+	n.w = n.watcher(watch.Options{Open: n.Open, Kinds: []watch.Kind{watch.Weakened}})
+	n.round()
+	state := func(op declaration.Operation, kept, cell string) {
+		body := video(kept)
+		body.Words = declaration.Cell{Head: "Shared", Meaning: "recipients", Value: cell}.Pieces()
+		n.Logs[city].State("use/9", op, body, "officer-1")
+	}
+	state(declaration.Publish, "P3D", "With nobody")
+	state(declaration.Amend, "P2D", "With nobody")
+	state(declaration.Amend, "P2D", "With anybody")
+	n.wantOnly(n.round(), city, watch.Changed, "NOT_COMPARED", "[-nobody-]{+anybody+}")
+}

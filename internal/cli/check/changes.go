@@ -31,7 +31,7 @@ type changeLister struct {
 
 func (l *changeLister) bind(a *app.App, cmd *cobra.Command) *cobra.Command {
 	l.Flags(cmd)
-	cmd.Flags().StringVar(&l.Effect, "effect", "", "only this `effect`: weakens, strengthens or neutral")
+	cmd.Flags().StringVar(&l.Effect, "effect", "", "only this `effect`: weakens, not_compared, strengthens or neutral")
 	cmd.Flags().StringVar(&l.Field, "field", "", "only this `field`, such as retention")
 	cmd.Flags().StringVar(&l.Since, "since", "", "only changes known since this `day` or later")
 	cmd.Flags().StringVar(&l.Until, "until", "", "only changes known since this `day` or earlier")
@@ -55,7 +55,8 @@ func changesCommand(a *app.App) *cobra.Command {
 		Long: `Tells each change of a record in one sentence, newest first, with the city's
 reason. A day with a star is the city's own word: no witness has dated it yet.
 A change in a copied register has the day on which the register was read, and
-is marked so: that day is the observer's word.` + app.AboutIndex,
+is marked so: that day is the observer's word. A city's own words that may
+promise less are NOT_COMPARED. --effect weakens lists them too, except in JSON.` + app.AboutIndex,
 		Example: "  cityproof changes --effect weakens --field retention --since 2026-01-01\n  cityproof changes --organisation-kind municipality --by organisation",
 		Args:    cobra.NoArgs,
 	})
@@ -143,7 +144,7 @@ func (l *changeLister) run(ctx context.Context, a *app.App, v *index.View) error
 	if l.by != "" {
 		return l.count(ctx, a, v)
 	}
-	l.Fold = !l.asJSON && l.Subject == ""
+	l.Fold, l.Beside = !l.asJSON && l.Subject == "", !l.asJSON
 	told, shown, total := []*toldRevision{}, 0, 1
 	for limit := rowLimit(l.limit); l.Offset < min(total, limit); l.Offset += index.MaxLimit {
 		var page []index.Change
@@ -219,7 +220,7 @@ func (t *toldRevision) print(a *app.App, lang *words.Language, values bool) {
 				sentence = lang.Say("change.line.records", "sentence", sentence, "n", t.alike)
 			}
 			say(string(line[0].Effect), sentence.String())
-			if e := line[0].Edits.In(lang); e != nil && len(line) == 1 {
+			if e := line[0].Edits.In(lang); e != nil && (len(line) == 1 || line[0].InWords()) {
 				say("", e.Marked())
 			}
 		}

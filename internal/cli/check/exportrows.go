@@ -23,7 +23,7 @@ import (
 var exportColumns = []string{
 	"subject", "nickname", "kind", "revision", "operation", "city", "effective_on", "declared_at", "provenance",
 	"language", "name", "summary", "type", "status", "public_page", "source_id", "index", "body_sha256", "erased_by",
-	"organisation", "assessed", "url",
+	"organisation", "assessed", "url", "words",
 }
 
 // exportRows writes records as the rows of a CSV file or a workbook.
@@ -112,7 +112,7 @@ func (r *exportRows) write(rec *index.Record, envelope []byte) error {
 		p.RecordField(body, "type", "kind", "life_event"), p.RecordField(body, "status", "state", "verdict"),
 		p.RecordField(body, "public_page", "website", "url"), body.GetSourceId(),
 		rec.Index, fmt.Sprintf("%x", s.BodySHA256), erasedBy,
-		rec.OrganisationName, r.assessed[rec.ID], r.page(rec),
+		rec.OrganisationName, r.assessed[rec.ID], r.page(rec), index.WordsText(body),
 	}
 	for i, cell := range row {
 		if text, ok := cell.(string); ok {

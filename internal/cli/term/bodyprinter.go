@@ -32,16 +32,37 @@ type BodyPrinter struct {
 // labelWidth is the column at which values start.
 const labelWidth = 26
 
-// Body prints the record, then the body's other fields.
+// Body prints the record with each cell below its field, then the other cells and the body's other fields.
 func (p *BodyPrinter) Body(b *declarationv1.Body) {
 	m := b.ProtoReflect()
+	cells := map[protoreflect.FieldDescriptor][]string{}
+	for _, c := range declaration.Words(b) {
+		fd := c.Field(b)
+		if fd == nil && c.Meaning != "text" { // No label says it.
+			c.Head += " (" + c.Meaning + ")"
+		}
+		cells[fd] = append(cells[fd], Line(c.Head)+": “"+Printable(c.Value)+"”")
+	}
 	if record, _ := declaration.Record(b); record != nil {
-		p.fields(0, record)
+		for i := range record.Descriptor().Fields().Len() {
+			fd := record.Descriptor().Fields().Get(i)
+			head := label(fd)
+			if record.Has(fd) {
+				p.field(0, fd, record.Get(fd))
+				head = "  in its own words"
+			}
+			if cells[fd] != nil {
+				p.Say(head, strings.Join(cells[fd], "\n"))
+			}
+		}
+	}
+	if cells[nil] != nil {
+		p.Say("In its own words", strings.Join(cells[nil], "\n"))
 	}
 	fields := m.Descriptor().Fields()
 	for i := range fields.Len() {
 		switch fd := fields.Get(i); {
-		case !m.Has(fd), fd.ContainingOneof() != nil && !fd.ContainingOneof().IsSynthetic():
+		case !m.Has(fd), fd.Name() == "words", fd.ContainingOneof() != nil && !fd.ContainingOneof().IsSynthetic():
 		case fd.Name() == "nonce" || fd.Name() == "language": // the nonce is random, and the caller prints the language
 		default:
 			p.field(0, fd, m.Get(fd))

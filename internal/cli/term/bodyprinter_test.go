@@ -222,3 +222,16 @@ func TestT43JSON(t *testing.T) {
 		t.Errorf("printJSON = %q, want %q", got, want)
 	}
 }
+
+func TestWordsArePrintedBesideTheirField(t *testing.T) {
+	body := &pb.Body{Record: &pb.Body_DataUse{DataUse: &pb.DataUse{Name: texts("Plots")}}}
+	for _, c := range [][3]string{{"Shelf", "text", "Cel"}, {"Shelf", "text", "lar"}, {"Disposal", "retention", "Soon"}, {"Title", "name", "Plots to let"}} {
+		body.Words = append(body.Words, &pb.Cell{Head: &c[0], Meaning: &c[1], Value: &c[2]})
+	}
+	var out bytes.Buffer
+	(&BodyPrinter{W: &out, Columns: 80, Base: "xx"}).Body(body)
+	const want = "Name Plots in its own words Title: “Plots to let” Retention Disposal: “Soon” In its own words Shelf: “Cellar”"
+	if got := strings.Join(strings.Fields(out.String()), " "); got != want {
+		t.Errorf("Body prints %q, want %q", got, want)
+	}
+}

@@ -25,6 +25,10 @@ type answer struct {
 	Code    string // a facet's value or an effect; it picks the symbol
 	Details []words.Phrase
 	Late    []answer // what is overdue in spite of this answer
+	Quotes  []quote
+	InWords bool // Details and Quotes are the answer, and Text is only for where they have no room
+
+	said bool // Text is an answer, though the facet has no value for it
 }
 
 // summary is a record with the answers that lists and its own page give first.
@@ -40,7 +44,9 @@ type summary struct {
 	AlsoKept                 words.Phrase // a second period, for lists; see contrast
 	Copied                   bool         // another register said it, not the member
 	Change                   *change      // its newest weakening or strengthening, if the list shows one
+	Unplaced                 []quote      // the cells that no answer or fact has taken
 
+	alone      bool      // see standsAlone; set on its own page
 	weakenings []*change // the newest few, on its own page
 	unlisted   int       // further weakenings
 	conditions []answer  // of its assessments, the overdue ones; on its own page
@@ -87,6 +93,7 @@ func (v *visit) summarise(ctx context.Context, r *index.Record) (*summary, error
 		s.Assessed = plain("assessed")
 	}
 	v.explainRetention(s)
+	quoteAnswers(v.Language, s)
 	return s, nil
 }
 
@@ -207,7 +214,10 @@ func (v *visit) explainIdentity(s *summary) {
 	if level == declarationv1.Identifiability_IDENTIFIABILITY_DE_IDENTIFIED || level == declarationv1.Identifiability_IDENTIFIABILITY_PSEUDONYMOUS {
 		s.Identifies.add(words.Plain(v.Enum(level)))
 	}
-	s.Identifies.add(join(" · ", v.terms(categories, 3)...))
+	if !s.alone { // Otherwise they answer a question of their own.
+		s.Identifies.add(join(" · ", v.terms(categories, 3)...))
+		s.Identifies.quote(v.Language, s.take("personal_data"))
+	}
 	if kept := s.longest.GetIdentifiability(); kept != 0 && kept != level {
 		const day = 24 * 60 // "At first" would mislead if identifiable data stay longer.
 		id := "pages.pair"
@@ -297,7 +307,9 @@ func (v *visit) explainAccess(s *summary) {
 			s.Access.add(v.Say("pages.access.requests", "n", g.GetLastPeriodRequests()))
 		}
 	}
-	s.Access.add(v.sharedWith(s))
+	if !s.alone { // Otherwise the page lists them all.
+		s.Access.add(v.sharedWith(s))
+	}
 }
 
 // sharedWith names the recipients of a record's data, or returns nil if it has none.
@@ -329,7 +341,7 @@ func (v *visit) accessTerms(who words.Phrase, g *declarationv1.GovernmentAccess)
 // assessed answers from the assessment that has come furthest, or else from the deployment's exemption.
 func (v *visit) assessed(r *summary, assessments []*index.Record) answer {
 	a := answer{link: link{Text: v.Say("pages.not_said")}, Code: notSaid}
-	if r.Body.GetDataUse() != nil {
+	if r.Body.GetDataUse() != nil && !r.alone {
 		a.link = link{v.Say("pages.assessed.elsewhere"), "#related"}
 	}
 	if e := r.Body.GetDeployment().GetExemption(); e != nil {
@@ -349,6 +361,7 @@ func (v *visit) assessed(r *summary, assessments []*index.Record) answer {
 		}
 	}
 	if len(assessments) == 0 {
+		a.quote(v.Language, r.take("assessment"))
 		return a
 	}
 	best := slices.MaxFunc(assessments, func(a, b *index.Record) int {

@@ -36,6 +36,7 @@ type boardPage struct {
 	Postponed   []*duty // the first that were overdue and got a later date
 	Weakened    []*change
 	AllWeakened link
+	Beside      news
 	Declared    []related // the newest systems since the last meeting
 	AllDeclared int
 	Membership  []related // the newest acts of the registry since the last meeting
@@ -169,11 +170,15 @@ func (v *visit) addWeakened(ctx context.Context, data *boardPage) (err error) {
 	if q.Organisations != nil && len(q.Organisations) == 0 { // The query would select all.
 		return nil
 	}
+	if data.Beside, err = besideWeakenings(ctx, v, q, ""); err != nil {
+		return err
+	}
 	total := 0
 	data.Weakened, total, err = v.changeLines(ctx, q, boardRows)
 	data.AllWeakened.Text = v.Say("pages.changes.title", "n", total)
 	if !v.query.Has("size") { // The list of changes has no such filter.
 		data.AllWeakened.Href = v.groupLink("/changes", "effect", weakens, "since", q.Since)
+		data.Beside.All.Href = v.groupLink("/changes", "effect", notCompared, "since", q.Since)
 	}
 	return err
 }

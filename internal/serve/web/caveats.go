@@ -120,7 +120,7 @@ func (v *visit) addLaterWeakenings(ctx context.Context, p *recordPage, linked []
 			return err
 		}
 		// An assessment of the same day may cover the change. For a promise, the order of the log decides.
-		if found != nil && (found[0].weakensAfter(p.Record) || p.Body.GetCommitment() != nil && found[0].from.Record.Index > promised) {
+		if found != nil && found[0].Effect == weakens && (found[0].weakensAfter(p.Record) || p.Body.GetCommitment() != nil && found[0].from.Record.Index > promised) {
 			p.Caveats = append(p.Caveats, caveat{v.Say(warning), found[0].link})
 		}
 	}

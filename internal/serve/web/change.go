@@ -18,6 +18,7 @@ import (
 // The effects of a change, as addresses and the index spell them.
 const (
 	weakens     = "WEAKENS"
+	notCompared = string(changes.NotCompared)
 	strengthens = "STRENGTHENS"
 	neutral     = "NEUTRAL"
 )
@@ -46,6 +47,14 @@ func (c *change) weakensAfter(r *index.Record) bool {
 	return c != nil && c.Effect == weakens && dayOf(r) < c.Day
 }
 
+// wordByWord returns what went and came in a cell, for a feed. It is nil for other changes.
+func (c *change) wordByWord() words.Phrase {
+	if c.Edits == nil || !c.from.InWords() {
+		return nil
+	}
+	return words.Own(c.Edits.Marked(), c.Edits.Lang)
+}
+
 // owner returns who a record is about: the member, or the organisation whose entry the member copied.
 func (v *visit) owner(r *index.Record) words.Phrase {
 	if r.Provenance != declaration.ImportedByOthers {
@@ -60,8 +69,7 @@ func (v *visit) owner(r *index.Record) words.Phrase {
 // quotation returns the start of a member's own text between quotation marks, or nil if there is no text.
 func (v *visit) quotation(t *declarationv1.LocalizedText) words.Phrase {
 	if text := v.Own(t); text != nil {
-		// The quotation marks go with the text, so that they stay at its ends in a page of the other direction.
-		return words.Own(words.In(text[0].Lang).Quote(shorten(text, sentenceChars)).String(), text[0].Lang)
+		return inQuotes(shorten(text, sentenceChars))
 	}
 	return nil
 }
@@ -122,7 +130,7 @@ func (v *visit) lines(all []index.Change) []*change {
 			c.Change = line[0]
 			told := v.newChange(c)
 			told.Text = c.Dated(v.Language, line.Sentence(v.Language, v.cityName(c.Record.City)), v.Day)
-			if len(line) > 1 { // The edits are those of one change alone.
+			if len(line) > 1 && !c.InWords() { // The edits are those of one change alone.
 				told.Edits = nil
 			}
 			if slices.ContainsFunc(line, func(other changes.Change) bool { return other.Record != line[0].Record }) {
@@ -142,11 +150,11 @@ func (v *visit) changeLines(ctx context.Context, q index.ChangeQuery, most int) 
 	return first(v.changesInLines(all), most), total, err
 }
 
-// mainChange returns a record's newest weakening or strengthening, else its newest change, else nil.
+// mainChange returns a record's newest change that is not neutral, else its newest change, else nil.
 // It asks for each effect apart, so that many small edits can't bury a weakening.
 func (v *visit) mainChange(ctx context.Context, key string) (*change, error) {
 	var main *change
-	for _, effect := range []string{"", strengthens, weakens} {
+	for _, effect := range []string{"", strengthens, notCompared, weakens} {
 		found, total, err := v.view.Changes(ctx, index.ChangeQuery{Subject: key, Effect: effect, Limit: 1})
 		if err != nil {
 			return nil, err
@@ -161,12 +169,18 @@ func (v *visit) mainChange(ctx context.Context, key string) (*change, error) {
 	return main, nil
 }
 
+// shownWeakenings is how many weakenings of one record a page or a feed's entry tells.
+const shownWeakenings = 4
+
 // weakenings returns a record's newest weakenings, and how many older ones it has. A page shows several, so that a small one
-// can't displace a grave one.
+// can't displace a grave one. As many changes that are not compared follow them.
 func (v *visit) weakenings(ctx context.Context, key string) (newest []*change, older int, err error) {
-	const most = 4
-	found, total, err := v.view.Changes(ctx, index.ChangeQuery{Subject: key, Effect: weakens, Limit: most})
-	for _, c := range found {
+	found, total, err := v.view.Changes(ctx, index.ChangeQuery{Subject: key, Effect: weakens, Limit: shownWeakenings})
+	if err != nil {
+		return nil, 0, err
+	}
+	reworded, _, err := v.view.Changes(ctx, index.ChangeQuery{Subject: key, Effect: notCompared, Limit: shownWeakenings})
+	for _, c := range slices.Concat(found, reworded) {
 		newest = append(newest, v.newChange(c))
 	}
 	return newest, total - len(found), err

@@ -20,6 +20,7 @@ type changesPage struct {
 	Facets []facet
 	Note   words.Phrase
 	Held   []caveat
+	Beside news // in a list of weakenings, the newest changes that are not compared
 }
 
 func (v *visit) changes(ctx context.Context) (*page, error) {
@@ -30,6 +31,7 @@ func (v *visit) changes(ctx context.Context) (*page, error) {
 	// A line about several records leads to one field on one day, so that list spells them out.
 	spelled := q.Since != "" && q.Since == q.Until
 	q.Fold = v.foldsRenamings() && (!spelled || q.Field == "")
+	q.Beside = v.format == ".atom"
 	counts, err := v.view.ChangeFacets(ctx, q)
 	if err != nil {
 		return nil, err
@@ -74,8 +76,19 @@ func (v *visit) changes(ctx context.Context) (*page, error) {
 		}
 		data.Days[len(data.Days)-1] = append(data.Days[len(data.Days)-1], c)
 	}
+	if q.Effect == weakens {
+		data.Beside, err = besideWeakenings(ctx, v, q, v.Here("effect", notCompared, "page", ""))
+	}
 	p.Data = data
-	return p, nil
+	return p, err
+}
+
+// besideWeakenings returns the newest changes that are not compared, and that fit q otherwise. all
+// is the address of their list.
+func besideWeakenings(ctx context.Context, v *visit, q index.ChangeQuery, all string) (news, error) {
+	q.Effect = notCompared
+	lines, total, err := v.changeLines(ctx, q, shownValues)
+	return news{Name: v.facetValue("effect", notCompared), All: link{v.Say("pages.changes.title", "n", total), all}, Lines: lines}, err
 }
 
 // changesHeading returns the title and the lede of a list of changes.
@@ -93,6 +106,9 @@ func (v *visit) changesHeading(q index.ChangeQuery, counts map[string][]index.Co
 		title = v.Say("pages.changes.strengthened", "n", up)
 	case q.Effect == "" && down+up > 0:
 		title = v.balance(down, up)
+	}
+	if n := countOf(counts["effect"], notCompared); n > 0 && q.Effect != notCompared {
+		title = join(" · ", title, v.Say("pages.pair", "name", v.facetValue("effect", notCompared), "value", v.Number(n)))
 	}
 	if len(q.Organisations) == 1 {
 		title = v.Say("pages.pair", "name", v.facetValue("organisation", q.Organisations[0]), "value", title)
@@ -214,7 +230,7 @@ func (v *visit) changeList(ctx context.Context, q index.ChangeQuery) (shown []in
 		items := make([]item, len(found))
 		for i, c := range found {
 			told, r := v.leadToAlike(v.newChange(c)), c.Record
-			summary := join(" · ", v.facetValue("effect", string(c.Effect)), told.Reason)
+			summary := join(" · ", v.facetValue("effect", string(c.Effect)), told.wordByWord(), told.Reason)
 			if told.Copied { // A feed has no mark for that.
 				summary = join(" · ", v.copiedFrom(r), summary)
 			}
@@ -228,7 +244,7 @@ func (v *visit) changeList(ctx context.Context, q index.ChangeQuery) (shown []in
 					loggedOn(r), r.City, r.Key(), r.Revision, string(c.Effect), c.Field, c.Old.String(), c.New.String(), told.Text.String(),
 					shorten(v.Own(r.Body.GetReason()), sentenceChars).String(), told.InDoubt, v.Absolute(v.receiptAddress(r)),
 					daysCell(c.Old), daysCell(c.New),
-					r.KnownOn, r.OrganisationName, r.ByReading, r.Body.GetSource().GetRegister(),
+					r.KnownOn, r.OrganisationName, r.ByReading, r.Body.GetSource().GetRegister(), told.wordByWord().String(),
 				},
 			}
 		}
@@ -242,7 +258,7 @@ func (v *visit) changeList(ctx context.Context, q index.ChangeQuery) (shown []in
 		"logged_on", "city", "record", "revision", "effect", "field", "old", "new", "sentence", "reason", "in_doubt", "receipt",
 		"old_days", "new_days",
 	}
-	l.later = []string{"known_on", "organisation", "by_reading", "register"}
+	l.later = []string{"known_on", "organisation", "by_reading", "register", "words"}
 	return shown, l, nil
 }
 

@@ -19,6 +19,7 @@ type cityPage struct {
 	Cities   int
 	Rows     []*summary
 	Systems  int
+	Uses     int // its own data uses; Rows has the first of them if it has no system
 	Kinds    []choice
 	Months   []month
 	Changes  []*change
@@ -86,6 +87,9 @@ func (v *visit) city(ctx context.Context) (*page, error) {
 		return p, nil
 	}
 	p.Title, p.Lede = v.Say("pages.city.title", "city", name, "n", data.Systems), v.Say("pages.city.candid")
+	if data.Systems == 0 && data.Uses > 0 {
+		p.Title = v.Say("quoted.city.title", "city", name, "n", data.Uses)
+	}
 	if identifying > 0 {
 		p.Title = join(" ", p.Title, v.Say("pages.records.identify", "n", identifying))
 	}
@@ -93,7 +97,7 @@ func (v *visit) city(ctx context.Context) (*page, error) {
 		p.Lede = v.Say("pages.city.silent", "technologies", v.List(data.Watch.Silent...))
 	}
 	if data.Score != nil && data.Score.NewUntil != "" { // Its silence does not count yet.
-		if p.Lede = v.Say("trend.new.text"); data.Systems == 0 {
+		if p.Lede = v.Say("trend.new.text"); data.Systems+data.Uses == 0 {
 			p.Title = name
 		}
 	}
@@ -127,6 +131,7 @@ func (v *visit) cityFacts(ctx context.Context, data *cityPage) error {
 }
 
 // citySystems lists a city's own systems, those that can identify people first, and returns how many can.
+// It lists the data uses of a city that has no system.
 func (v *visit) citySystems(ctx context.Context, data *cityPage) (identifying int, err error) {
 	for _, answer := range []string{yes, notSaid, no} {
 		q := index.Query{Filter: ownSystems(data.Member.ID), Limit: max(1, citySystems-len(data.Rows))}
@@ -139,6 +144,17 @@ func (v *visit) citySystems(ctx context.Context, data *cityPage) (identifying in
 		if answer == yes {
 			identifying = total
 		}
+	}
+	q := index.Query{Filter: ownSystems(data.Member.ID), Order: index.ByName, Limit: 1}
+	q.Filter["kind"] = []string{"data_use"}
+	if data.Systems > 0 {
+		_, data.Uses, err = v.view.Records(ctx, q)
+	} else {
+		q.Limit = citySystems
+		data.Rows, data.Uses, err = v.summaries(ctx, q)
+	}
+	if err != nil {
+		return 0, err
 	}
 	return identifying, v.markChanges(ctx, data.Rows)
 }

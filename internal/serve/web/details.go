@@ -52,10 +52,17 @@ func (v *visit) details(r *index.Record, linked []*index.Record) []field {
 		return d.fields(body, "nonce", "language", "nickname")
 	}
 	out := d.fields(body.Get(record).Message())
+	for _, c := range first(declaration.Words(r.Body), maxDetails) {
+		name := c.Head
+		if fd := c.Field(r.Body); fd != nil {
+			name = words.Capital(v.Field(fd))
+		}
+		out = addQuote(v.Language, out, name, newQuote(v.Language, r.Body, c))
+	}
 	if r.Sites.Listed {
 		out = append(out, field{words.Capital(v.Text("field.places")), []value{{link: link{words.Plain(v.Number(r.Sites.Places)), v.placesAddress(r)}}}})
 	}
-	return append(out, d.fields(body, "nonce", "language", "nickname", record.Name())...)
+	return append(out, d.fields(body, "nonce", "language", "nickname", "words", record.Name())...)
 }
 
 func (d *detailer) fields(m protoreflect.Message, skip ...protoreflect.Name) []field {

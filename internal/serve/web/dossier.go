@@ -120,7 +120,7 @@ func (v *visit) saidThen(ctx context.Context, d *dossier, key string) ([]*index.
 	if err != nil {
 		return nil, err
 	}
-	_, assessments, err := v.neighbours(ctx, r)
+	linked, assessments, err := v.neighbours(ctx, r)
 	if err != nil {
 		return nil, err
 	}
@@ -129,6 +129,7 @@ func (v *visit) saidThen(ctx context.Context, d *dossier, key string) ([]*index.
 		return nil, err
 	}
 	s.restsOn(assessments)
+	s.alone = standsAlone(r, linked)
 	d.Title = v.Say("dossier.title", "city", v.cityName(r.City), "record", v.Quote(s.Link.Text), "date", v.Date(v.Day))
 	d.Copied = r.ByReading
 	if d.Copied {
@@ -142,7 +143,7 @@ func (v *visit) saidThen(ctx context.Context, d *dossier, key string) ([]*index.
 	if later := v.Later(s); later != nil {
 		d.Caveats = append(d.Caveats, caveat{Text: later})
 	}
-	if r.Body.GetDeployment() != nil && r.Operation != declaration.Withdraw && !s.Copied {
+	if (s.alone || r.Body.GetDeployment() != nil) && r.Operation != declaration.Withdraw && !s.Copied {
 		if s.weakenings, s.unlisted, err = v.weakenings(ctx, s.Key()); err != nil {
 			return nil, err
 		}

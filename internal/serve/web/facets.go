@@ -26,7 +26,7 @@ var scales = map[string][]string{
 	"assessed":     index.FacetValues("assessed"),
 	"kept":         index.FacetValues("kept"),
 	"access":       index.FacetValues("access"),
-	"effect":       {weakens, strengthens, neutral},
+	"effect":       {weakens, notCompared, strengthens, neutral},
 }
 
 // enums has the prefix of each facet whose values are those of an enum.
@@ -152,6 +152,8 @@ func (v *visit) facetValue(name, value string) words.Phrase {
 		return v.kindOfOrganisation(value)
 	case namesOrganisations(name):
 		return v.organisationValue(name, value)
+	case value == index.InWords:
+		return v.Say("quoted.in_words")
 	case value == notSaid:
 		return v.Say("pages.not_said")
 	}

@@ -17,6 +17,7 @@ type homePage struct {
 	Members []member
 	Records int
 	Kinds   []choice // of systems
+	Uses    int      // data uses
 	Newest  []*summary
 	News    []news
 	Held    []caveat
@@ -57,6 +58,10 @@ func (v *visit) home(ctx context.Context) (*page, error) {
 	if n := sumOf(counts["kind"]) - sumOf(counts["type"]); n > 0 { // No filter selects these.
 		data.Kinds = append(data.Kinds, choice{link: link{Text: v.Say("news.untyped")}, Count: v.Number(n)})
 	}
+	if counts, err = v.view.Facets(ctx, index.Query{}, "kind"); err != nil {
+		return nil, err
+	}
+	data.Uses = countOf(counts["kind"], "data_use")
 	if data.News, err = v.news(ctx); err != nil {
 		return nil, err
 	}
@@ -118,14 +123,17 @@ func (v *visit) addQuestions(ctx context.Context, data *homePage) error {
 	return err
 }
 
-// news returns weakenings, then strengthenings, and other changes only if there are neither. Changes in copied
+// news returns weakenings, changed words and strengthenings, and other changes only if there are none. Changes in copied
 // registers come last. The newest of the first kind leads.
 func (v *visit) news(ctx context.Context) ([]news, error) {
 	var out []news
 	for _, kind := range []struct {
 		effect, id string
 		lines      int
-	}{{weakens, "pages.weakened", 5}, {strengthens, "pages.strengthened", 3}, {neutral, "pages.menu.changes", 5}, {"", "observed.news", 5}} {
+	}{
+		{weakens, "pages.weakened", 5}, {notCompared, "change.effect." + notCompared, 3},
+		{strengthens, "pages.strengthened", 3}, {neutral, "pages.menu.changes", 5}, {"", "observed.news", 5},
+	} {
 		if kind.effect == neutral && (out != nil || v.Observatory()) {
 			continue
 		}
@@ -143,10 +151,10 @@ func (v *visit) news(ctx context.Context) ([]news, error) {
 		if lines = first(lines, kind.lines); len(lines) > 0 {
 			// A count of all changed fields would seem to contradict the week's count of changed records.
 			to := link{v.Say("pages.changes.all"), v.Link("/changes")}
-			if kind.effect == weakens || kind.effect == strengthens {
+			if kind.effect != neutral && kind.effect != "" {
 				to = link{v.Say("pages.changes.title", "n", total), v.Link("/changes", "effect", kind.effect)}
 			}
-			out = append(out, news{Name: v.Say(kind.id), All: to, Lines: lines})
+			out = append(out, news{Name: capital(v.Say(kind.id)), All: to, Lines: lines})
 		}
 	}
 	if out == nil {

@@ -58,10 +58,12 @@ func fill(m protoreflect.Message, text string) {
 	}
 }
 
+var hostileTexts = []string{"javascript:evil()\x1b", "=1+1\" onevil=\"'></title><evil>]]>\u202e"}
+
 func TestT38HostileTextIsInertEverywhere(t *testing.T) {
 	w := newWorld(t)
 	op := declaration.Publish
-	for _, text := range []string{"javascript:evil()\x1b", "=1+1\" onevil=\"'></title><evil>]]>\u202e"} {
+	for _, text := range hostileTexts {
 		for _, kind := range declaration.Kinds() {
 			body := &declarationv1.Body{}
 			m := body.ProtoReflect()
@@ -74,6 +76,12 @@ func TestT38HostileTextIsInertEverywhere(t *testing.T) {
 		w.endDay()
 	}
 	w.get(cameras, ok).says("<evil>")
+	wantInert(t, w)
+}
+
+// wantInert fails if any page or file lets hostileTexts be more than text.
+func wantInert(t *testing.T, w *world) {
+	t.Helper()
 	w.crawl("/en/", func(r reply) {
 		r.lacks("\u202e", "\x1b", "ZgotmplZ", "⟦")
 		var err error
@@ -93,6 +101,7 @@ func TestT38HostileTextIsInertEverywhere(t *testing.T) {
 		case spreadsheet.ContentType:
 			r.lacks("<evil", "<f>")
 		case "application/atom+xml":
+			r.lacks("<evil")
 			err = xml.Unmarshal(r.Body.Bytes(), new(atomFeed))
 		default:
 			r.lacks("<evil", `onevil="`, `href="javascript`, ` style=`)

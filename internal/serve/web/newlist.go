@@ -89,7 +89,7 @@ func (v *visit) newsItem(n index.News, row newsRow) item {
 	r := n.Record
 	var sentences []words.Phrase
 	for _, c := range row.Lines {
-		sentences = append(sentences, v.Sentence(c.Text))
+		sentences = append(sentences, v.Sentence(c.Text), c.wordByWord())
 	}
 	if n.More > 0 {
 		sentences = append(sentences, v.Say("news.more", "count", n.More))

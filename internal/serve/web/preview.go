@@ -37,6 +37,7 @@ func PreviewOf(ctx context.Context, view *index.View, l *words.Language, key str
 	if err != nil {
 		return nil, err
 	}
+	p.alone = standsAlone(r, linked)
 	if p.Change, err = v.mainChange(ctx, key); err != nil {
 		return nil, err
 	}

@@ -47,6 +47,13 @@ type question struct {
 	Symbol string // an SVG path
 }
 
+// The symbols that several questions share.
+const (
+	keptSymbol    = "M-9 0A9 9 0 0 0 9 0A9 9 0 0 0-9 0M0-6V0L4 3"
+	accessSymbol  = "M-6-1H6V8H-6zM-4-1V-4a4 4 0 0 1 8 0V-1"
+	purposeSymbol = "M-9 0H8M2-6l6 6-6 6"
+)
+
 type related struct {
 	Link link
 	What words.Phrase
@@ -96,6 +103,7 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 		return nil, err
 	}
 	p.restsOn(assessments)
+	p.alone = standsAlone(r, linked)
 	if err := v.addRelated(ctx, p, linked); err != nil {
 		return nil, err
 	}
@@ -116,6 +124,9 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 		return nil, err
 	}
 	if isObserved(r) {
+		if p.alone && r == newest && p.asksQuestions() {
+			p.Questions = useQuestions(v.Language, p.summary)
+		}
 		return v.observedRecord(ctx, p, newest)
 	}
 	if p.Lineage, err = v.lineageOf(ctx, p, newest); err != nil {
@@ -138,7 +149,11 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 			return nil, err
 		}
 	}
-	return &page{Template: "record", Title: p.Link.Text, Lede: v.description(r.Body), Crumbs: v.recordCrumbs(r), Data: p}, nil
+	lede := v.description(r.Body)
+	if p.Questions != nil && repeats(p.Questions[0].Quotes, lede) {
+		lede = nil
+	}
+	return &page{Template: "record", Title: p.Link.Text, Lede: lede, Crumbs: v.recordCrumbs(r), Data: p}, nil
 }
 
 // addRelated lists the linked records. A report shows its systems in a section of their own.
@@ -283,7 +298,7 @@ func (v *visit) questions(s *summary, assessments []*index.Record) []question {
 		}
 	}
 	if s.unlisted > 0 {
-		changed.add(v.Say("pages.changes.weakened", "n", s.unlisted+len(s.weakenings)))
+		changed.add(v.Say("pages.changes.weakened", "n", s.unlisted+shownWeakenings))
 	}
 	assessed, tick := v.assessed(s, assessments), "M-7 0H7"
 	assessed.Late = s.conditions
@@ -294,14 +309,18 @@ func (v *visit) questions(s *summary, assessments []*index.Record) []question {
 	if s.Body.GetDeployment().GetType() == declarationv1.DeploymentType_DEPLOYMENT_TYPE_CAMERA_SYSTEM {
 		device = "M-9-6H3V6H-9zM3-2l7-3V5L3 2"
 	}
-	return []question{
-		{s.What, v.Say("pages.what"), device},
-		{s.Identifies, v.Say("pages.facet.identifiable"), "M-10 0Q0-12 10 0Q0 12-10 0zM-2 0A2 2 0 0 0 2 0A2 2 0 0 0-2 0"},
-		{s.Kept, v.Say("pages.facet.kept"), "M-9 0A9 9 0 0 0 9 0A9 9 0 0 0-9 0M0-6V0L4 3"},
-		{s.Access, v.Say("pages.facet.access"), "M-6-1H6V8H-6zM-4-1V-4a4 4 0 0 1 8 0V-1"},
-		{assessed, v.Say("pages.assessed"), tick},
-		{changed, v.Say("pages.facet.field"), "M-8-3H6L2-7M8 3H-6L-2 7"},
+	identifies := question{s.Identifies, v.Say("pages.facet.identifiable"), "M-10 0Q0-12 10 0Q0 12-10 0zM-2 0A2 2 0 0 0 2 0A2 2 0 0 0-2 0"}
+	assessment := question{assessed, v.Say("pages.assessed"), tick}
+	history := question{changed, v.Say("pages.facet.field"), "M-8-3H6L2-7M8 3H-6L-2 7"}
+	if !s.alone {
+		return []question{
+			{s.What, v.Say("pages.what"), device}, identifies, {s.Kept, v.Say("pages.facet.kept"), keptSymbol},
+			{s.Access, v.Say("pages.facet.access"), accessSymbol}, assessment, history,
+		}
 	}
+	// Few registers of data uses have a column for these questions.
+	isSilent := func(q question) bool { return q.Code == notSaid && !q.InWords && q.Href == "" }
+	return append(useQuestions(v.Language, s), slices.DeleteFunc([]question{identifies, assessment, history}, isSilent)...)
 }
 
 // addValue adds a value to the field with a name, unless the value is empty or there already.
@@ -324,7 +343,7 @@ func addValue(fields []field, name string, x link) []field {
 func (v *visit) facts(s *summary) []field {
 	var out []field
 	d, service := s.Body.GetDeployment(), s.Body.GetService()
-	parties := append(slices.Concat(d.GetParties(), service.GetParties()), service.GetCompetentBody())
+	parties := append(slices.Concat(d.GetParties(), service.GetParties(), s.Body.GetDataUse().GetParties()), service.GetCompetentBody())
 	slices.SortStableFunc(parties, func(a, b *declarationv1.Party) int { return cmp.Compare(a.GetRole(), b.GetRole()) })
 	for _, p := range parties {
 		out = addValue(out, v.Enum(p.GetRole()), v.organisationLink(p.GetName()))
@@ -339,7 +358,7 @@ func (v *visit) facts(s *summary) []field {
 	for _, r := range s.uses {
 		use := r.Body.GetDataUse()
 		for _, p := range use.GetPurposes() {
-			if d == nil || p.GetSecondary() {
+			if !s.alone && (d == nil || p.GetSecondary()) {
 				add("pages.fact.why", join(" · ", v.Term(p.GetTerm()), v.Own(p.GetText())))
 			}
 		}
@@ -352,8 +371,12 @@ func (v *visit) facts(s *summary) []field {
 		for _, at := range use.GetStorage() {
 			add("pages.fact.stored", join(" · ", words.Plain(v.Enum(at.GetWhere())), words.Plain(v.Country(at.GetCountry()))))
 		}
+		if s.alone {
+			add("field.safeguards", join(" · ", v.terms(use.GetSafeguards(), maxRelated)...))
+			add("field.requests_address", words.Own(use.GetRequestsAddress(), ""))
+		}
 	}
-	return out
+	return quoteFacts(v.Language, s, out)
 }
 
 // rights returns what happens to a person who refuses, and what a person can ask for.
@@ -373,7 +396,7 @@ func (v *visit) rights(s *summary) (refusal []words.Phrase, rights []field) {
 			rights, contacts = addValue(rights, v.Term(right.GetTerm()).String(), link{Text: how}), append(contacts, right.GetContact())
 		}
 	}
-	for _, p := range s.Body.GetDeployment().GetParties() {
+	for _, p := range slices.Concat(s.Body.GetDeployment().GetParties(), s.Body.GetDataUse().GetParties()) {
 		contacts = append(contacts, p.GetContact())
 	}
 	for _, c := range contacts {

@@ -144,7 +144,7 @@ func (v *visit) search(ctx context.Context, fixed filter, facets ...string) (*re
 	if l.Total > 1 {
 		f := facet{Name: v.Say("pages.order")}
 		for _, name := range []string{"best", "newest", "kept", "name"} {
-			if name == "kept" && q.Order != index.KeptLongest && sumOf(found.counts["kept"]) == countOf(found.counts["kept"], notSaid) {
+			if name == "kept" && q.Order != index.KeptLongest && sumOf(found.counts["kept"]) == countOf(found.counts["kept"], notSaid)+countOf(found.counts["kept"], index.InWords) {
 				continue
 			}
 			f.Shown = append(f.Shown, choice{link: link{v.Say("pages.order." + name), v.Here("order", name, "page", "")}, Chosen: orders[name] == q.Order})
@@ -265,7 +265,7 @@ var recordColumns = []string{
 	"revision", "logged_on", "provenance", "in_doubt", "receipt", "holds_from",
 }
 
-var laterRecordColumns = []string{"organisation", "status", "assessed", "organisation_id", "organisation_kind", "region", "known_on", "register"}
+var laterRecordColumns = []string{"organisation", "status", "assessed", "organisation_id", "organisation_kind", "region", "known_on", "register", "words"}
 
 // statusCell returns the status of a system or a service on the day, or else the state of an
 // assessment or a commitment, or the verdict of a finding.
@@ -284,6 +284,9 @@ func statusCell(s *summary) string {
 func (v *visit) recordItem(s *summary) item {
 	description := v.description(s.Body)
 	title, about := s.Link, []words.Phrase{v.Speaker(s), s.What.Text, description, v.Later(s)}
+	for _, q := range first(slices.Concat(s.Kept.Quotes, s.Access.Quotes, s.Identifies.Quotes, s.Unplaced), shownValues) {
+		about = append(about, shorten(q.under(v.Language, ""), sentenceChars))
+	}
 	if c := s.Change; c != nil && c.from.Record.Leaf == s.Leaf { // A feed's reader sees only titles, and the change is the news.
 		title = link{v.Say("pages.pair", "name", v.facetValue("effect", c.Effect), "value", c.Text), c.Href}
 	}
@@ -291,9 +294,10 @@ func (v *visit) recordItem(s *summary) item {
 		if c.Href != title.Href || c.Text.String() != s.Change.Text.String() {
 			about = append(about, v.Say("pages.pair", "name", v.facetValue("effect", c.Effect), "value", c.Text), words.Plain(v.Date(c.Day)))
 		}
+		about = append(about, c.wordByWord())
 	}
 	if s.unlisted > 0 {
-		about = append(about, v.Say("pages.changes.weakened", "n", s.unlisted+len(s.weakenings)))
+		about = append(about, v.Say("pages.changes.weakened", "n", s.unlisted+shownWeakenings))
 	}
 	o := v.organisationWith(s.Organisation)
 	return item{
@@ -303,7 +307,7 @@ func (v *visit) recordItem(s *summary) item {
 			s.Identifies.Code, s.Kept.Code, s.Kept.Text.String(), s.Access.Code,
 			s.Revision, loggedOn(s.Record), string(s.Provenance), s.Member.InDoubt, v.Absolute(v.receiptAddress(s.Record)), s.last.EffectiveOn,
 			o.Name, statusCell(s), strings.ToLower(strings.ReplaceAll(s.Assessed.Code, "_", " ")), o.ID, o.Kind, o.Region, s.KnownOn,
-			s.Body.GetSource().GetRegister(),
+			s.Body.GetSource().GetRegister(), wordsCell(s),
 		},
 	}
 }

@@ -60,7 +60,10 @@ func (v *visit) answerColumns(rows []*summary, copies bool) (out []answerColumn)
 		all = append(all, assessed)
 	}
 	for _, c := range all {
-		said := slices.ContainsFunc(rows, func(s *summary) bool { return c.of(s).Code != "" && c.of(s).Code != notSaid })
+		said := slices.ContainsFunc(rows, func(s *summary) bool {
+			a := c.of(s)
+			return a.Code != "" && a.Code != notSaid || a.InWords || a.said
+		})
 		if said && len(out) < maxAnswerColumns || v.query.Has(c.facet) {
 			out = append(out, c)
 		}
@@ -91,6 +94,7 @@ func (v *visit) RecordTable(rows []*summary) recordTable {
 		row := recordRow{summary: s, About: v.aboutRow(s, byOrganisation, hasStatus), Later: v.Later(s), Span: 1}
 		for _, c := range columns {
 			cell := recordCell{answer: c.of(s), Head: c.head}
+			cell.add(cell.besides(v.Language))
 			if c.facet == "identifiable" {
 				cell.Eye = cell.Code
 			}

@@ -134,7 +134,7 @@ func (v *visit) addToSign(p *signPage, s *summary) {
 	}
 	what, identifies, kept, access := asked[0], asked[1], asked[2], asked[3]
 	kept.Details, access.Details = []words.Phrase{join(" · ", kept.Details...)}, []words.Phrase{join(" · ", v.whoGetsIt(s), v.sharedWith(s))}
-	purpose := fact("pages.fact.why", "M-9 0H8M2-6l6 6-6 6", v.Text("pages.fact.why"), v.terms(d.GetPurpose(), 2)...)
+	purpose := fact("pages.fact.why", purposeSymbol, v.Text("pages.fact.why"), v.terms(d.GetPurpose(), 2)...)
 	who := fact("pages.facet.accountable", "M-9 8H9M-9-3L0-9l9 6zM-6-3V8M0-3V8M6-3V8", v.Enum(declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE))
 
 	p.Head.Code, p.Head.Symbol = identifies.Code, what.Symbol
@@ -144,7 +144,7 @@ func (v *visit) addToSign(p *signPage, s *summary) {
 		if i == len(p.Parts) {
 			p.Parts = append(p.Parts, signPart{Code: q.Code, Symbol: q.Symbol})
 		}
-		text := signText{v.Language, q.Ask, shorten(q.Text, nameChars), shorten(join("", first(q.Details, 1)...), nameChars)}
+		text := signText{v.Language, q.Ask, shorten(q.Text, nameChars), shorten(join(" · ", join("", first(q.Details, 1)...), q.besides(v.Language)), nameChars)}
 		p.Parts[i].Texts = append(p.Parts[i].Texts, text)
 	}
 	foot := signText{Language: v.Language, Ask: v.Say("sign.scan"), Detail: v.Say("sign.dated", "date", v.Date(v.Today))}

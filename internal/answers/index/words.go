@@ -1,0 +1,70 @@
+package index
+
+import (
+	"strings"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// InWords is the value of the facets kept and access if a cell may say more than the codes do.
+// Rules see NotSaid in its place.
+const InWords = "IN_WORDS"
+
+// maxCells limits the cells that are quoted of one body. The door allows no more.
+const maxCells = 200
+
+// Words returns the filled cells of a city's own table, or those of an observed register that have
+// a meaning. An observer's cell may hold a fingerprint in place of its text.
+func Words(b *declarationv1.Body) []declaration.Cell {
+	cells, said := declaration.Words(b), b.GetSource().GetSaid()
+	for i, c := range said[:min(len(said), maxCells)] {
+		switch last := len(cells) - 1; {
+		case c.GetMeaning() == "" || c.GetValue() == "":
+		case i > 0 && last >= 0 && cells[last].Head == c.GetColumn(): // A long cell is signed in parts.
+			cells[last].Value += " " + c.GetValue()
+		default:
+			cells = append(cells, declaration.Cell{Head: c.GetColumn(), Meaning: c.GetMeaning(), Value: c.GetValue()})
+		}
+	}
+	return cells[:min(len(cells), maxCells)]
+}
+
+// WordsText returns the column "words" of an export. Each cell begins a line, as head: “value”.
+func WordsText(b *declarationv1.Body) string {
+	var lines []string
+	for _, c := range Words(b) {
+		if !changes.IsFingerprint(c.Value) {
+			lines = append(lines, c.Head+": “"+c.Value+"”")
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// addWords keeps a record that answers in words from counting as silent, or as keeping its data to itself.
+func (d *data) addWords(b *declarationv1.Body) {
+	for _, c := range Words(b) {
+		switch c.Meaning {
+		case "retention":
+			d.keptInWords = d.kept < 0
+		case "recipients", "government_access":
+			if d.access == NotSaid || d.access == "STAFF" && c.Meaning == "recipients" && !b.GetDataUse().GetNoRecipients() {
+				d.access = InWords
+			}
+		}
+	}
+}
+
+// proseOf returns the texts in which mentions count. A data use that is no row of a table gives only
+// its cells, because its other texts repeat those of its system, which would then count twice.
+func proseOf(b *declarationv1.Body) (out []*declarationv1.Text) {
+	isRow := b.GetDataUse() != nil && (b.SourceId != nil || b.GetSource() != nil)
+	if isRow || b.GetDeployment() != nil || b.GetService() != nil {
+		return declaration.Prose(b)
+	}
+	for _, c := range declaration.Words(b) {
+		out = append(out, &declarationv1.Text{Lang: b.Language, Value: &c.Value})
+	}
+	return out
+}

@@ -1,0 +1,157 @@
+package web
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// quote is a cell of a city's table or of an observed register.
+type quote struct {
+	Head, Text words.Phrase
+	cell       declaration.Cell
+	lang       string
+}
+
+// inQuotes puts a member's own text between quotation marks. They go with the text, so that they stay
+// at its ends in a page of the other direction.
+func inQuotes(text words.Phrase) words.Phrase {
+	return words.Own(words.In(text[0].Lang).Quote(text).String(), text[0].Lang)
+}
+
+func newQuote(l *words.Language, b *declarationv1.Body, c declaration.Cell) quote {
+	q := quote{shorten(words.Own(c.Head, ""), sentenceChars), inQuotes(words.Own(c.Value, b.GetLanguage())), c, b.GetLanguage()}
+	if b.GetSource() != nil && changes.IsFingerprint(c.Value) {
+		q.Text = l.Say("observed.not_copied")
+	}
+	return q
+}
+
+// quotesOf returns the cells of a record and of its data uses. Among several of those, a head names its own.
+func quotesOf(l *words.Language, s *summary) (out []quote) {
+	for _, r := range distinct(append([]*index.Record{s.Record}, first(s.uses, maxRelated)...)) {
+		for _, c := range index.Words(r.Body) {
+			q := newQuote(l, r.Body, c)
+			if len(s.uses) > 1 && r != s.Record {
+				q.Head = join(" · ", words.Own(r.Name, ""), q.Head)
+			}
+			out = append(out, q)
+		}
+	}
+	return out
+}
+
+// under returns the whole quotation for a place with a label. It adds a head that differs from that.
+func (q quote) under(l *words.Language, label string) words.Phrase {
+	if strings.EqualFold(q.Head.String(), label) {
+		return q.Text
+	}
+	return l.Say("pages.pair", "name", q.Head, "value", q.Text)
+}
+
+// brief returns the start of the quotation, for a list or a sign. "No" or "7" answers only the
+// question in its own head, so that is left out only before a sentence about retention or recipients.
+func (q quote) brief(l *words.Language) words.Phrase {
+	const sentence, most = 20, 100 // characters
+	if !q.Text[0].Own {
+		return q.Text
+	}
+	text := inQuotes(shorten(words.Own(q.cell.Value, q.lang), most))
+	if utf8.RuneCountInString(q.cell.Value) > sentence && (q.cell.Meaning == "retention" || q.cell.Meaning == "recipients") {
+		return text
+	}
+	return l.Say("pages.pair", "name", shorten(q.Head, briefChars), "value", text)
+}
+
+// take removes the cells with some meanings from those that have no place on the page yet.
+func (s *summary) take(meanings ...string) (out []quote) {
+	for _, meaning := range meanings {
+		s.Unplaced = slices.DeleteFunc(s.Unplaced, func(q quote) bool {
+			if q.cell.Meaning == meaning {
+				out = append(out, q)
+			}
+			return q.cell.Meaning == meaning
+		})
+	}
+	return out
+}
+
+// quote sets cells beside an answer. They are the answer if no code gives one.
+func (a *answer) quote(l *words.Language, cells []quote) {
+	if a.Quotes = append(a.Quotes, cells...); len(cells) > 0 && !a.InWords && (a.Code == notSaid || a.Code == index.InWords) {
+		a.Text, a.InWords = cells[0].brief(l), true
+	}
+}
+
+// besides returns the start of the first cell that the answer's text does not quote, or nil.
+func (a *answer) besides(l *words.Language) words.Phrase {
+	for i, q := range a.Quotes {
+		if (i > 0 || !a.InWords) && !strings.EqualFold(words.Typed(a.Text.String()), q.cell.Value) {
+			return q.brief(l)
+		}
+	}
+	return nil
+}
+
+// quoteAnswers gives the answers about a record's data their cells.
+func quoteAnswers(l *words.Language, s *summary) {
+	s.Unplaced = quotesOf(l, s)
+	if s.Kept.Code == index.InWords && s.longest != nil { // The period is that of another data use.
+		s.Kept.add(s.Kept.Text)
+	}
+	s.Kept.quote(l, s.take("retention"))
+	if repeats(first(s.Kept.Quotes, 1), l.Own(s.longest.GetEvent())) { // "Until" would not fit before the whole phrase.
+		s.Kept.Text, s.Kept.InWords = s.Kept.Quotes[0].brief(l), true
+	}
+	s.Identifies.quote(l, s.take("identifiability"))
+	if s.Body.GetDataUse() == nil {
+		s.Identifies.quote(l, s.take("personal_data"))
+	}
+	s.Access.quote(l, s.take("recipients", "government_access"))
+	mayShare := func(r *index.Record) bool { return !r.Body.GetDataUse().GetNoRecipients() }
+	if s.Access.Code == notSaid && len(s.uses) > 0 && !slices.ContainsFunc(s.uses, mayShare) {
+		s.Access.Text, s.Access.said = capital(l.Say("field.no_recipients")), true
+	}
+}
+
+// quoteFacts sets cells beside the facts that they speak of.
+func quoteFacts(l *words.Language, s *summary, facts []field) []field {
+	for _, fact := range [][2]string{
+		{"enum.PARTY_ROLE_ACCOUNTABLE", "accountable"}, {"enum.PARTY_ROLE_VENDOR", "vendor"},
+		{"pages.fact.why", "purpose purpose_term"}, {"pages.fact.start", "start"}, {"pages.fact.oversight", "oversight"},
+		{"pages.fact.never", "prohibited_uses"}, {"pages.fact.law", "legal_basis"},
+		{"pages.fact.stored", "storage storage_country"}, {"field.safeguards", "safeguards"},
+	} {
+		for _, q := range s.take(strings.Fields(fact[1])...) {
+			facts = addQuote(l, facts, words.Capital(l.Text(fact[0])), q)
+		}
+	}
+	return facts
+}
+
+// addQuote adds a whole cell to the field with a name.
+func addQuote(l *words.Language, fields []field, name string, q quote) []field {
+	i := slices.IndexFunc(fields, func(f field) bool { return f.Name == name })
+	if i < 0 {
+		i, fields = len(fields), append(fields, field{Name: name})
+	}
+	fields[i].Values = append(fields[i].Values, value{link: link{Text: q.under(l, name)}})
+	return fields
+}
+
+// wordsCell returns the cells of a record and of its data uses, for a file. A file is made in memory
+// and has thousands of rows, so a very long text is left to the record's page and receipt.
+func wordsCell(s *summary) string {
+	const most = 8000 // characters
+	var all []words.Phrase
+	for _, r := range distinct(append([]*index.Record{s.Record}, first(s.uses, maxRelated)...)) {
+		all = append(all, words.Plain(index.WordsText(r.Body)))
+	}
+	return shorten(join("\n", all...), most).String()
+}

@@ -115,7 +115,32 @@ func (v *View) organisationID(ctx context.Context, idOrName string) string {
 			return member
 		}
 	}
-	return id
+	// A former name counts only if one member had it, or a member could take over another's address.
+	found := ""
+	for _, n := range v.memberNames(ctx) {
+		if n.id == id && found != "" && found != n.member {
+			return id
+		} else if n.id == id {
+			found = n.member
+		}
+	}
+	return cmp.Or(found, id)
+}
+
+// memberName is a name that a member has given itself, and its OrganisationID.
+type memberName struct{ member, name, id string }
+
+// memberNames returns the names in the newest 100 revisions of each member's record (I8), in all languages.
+func (v *View) memberNames(ctx context.Context) []memberName {
+	return perLog(ctx, v, "names", func(ctx context.Context, city string) (out []memberName) {
+		for _, name := range list[string](ctx, v.conn, `SELECT DISTINCT substr(t.value ->> 'value', 1, 200)
+			FROM (SELECT a.id FROM city c JOIN answer a ON a.kind = 'member' AND a.id`+cityIDs+` WHERE c.city = ?1 ORDER BY a.id DESC LIMIT 100)
+			CROSS JOIN body b USING (id) CROSS JOIN json_each(b.json, '$.member.names.texts') t
+			WHERE b.json ->> '$.member.id' = ?1 AND t.value ->> 'value' > '' LIMIT 100`, city) {
+			out = append(out, memberName{city, name, OrganisationID(name)})
+		}
+		return out
+	})
 }
 
 // organisationName returns the one spelling under which an organisation is shown, or "" if no
@@ -204,7 +229,7 @@ func (x *Index) addOrganisations(ctx context.Context, c *conn, temporary bool) {
 	c.exec(ctx, "COMMIT")
 }
 
-// Names returns each name that a record of any day gives to a party, by the id of its organisation.
+// Names returns each name that a record of any day gives to a party or a member, by the organisation's id.
 // The caller must not modify the result.
 func (v *View) Names(ctx context.Context) (map[string][]string, error) {
 	return remember(v, "names of parties", func() (names map[string][]string, size int) {
@@ -212,6 +237,9 @@ func (v *View) Names(ctx context.Context) (map[string][]string, error) {
 		for _, name := range list[string](ctx, v.conn, "SELECT DISTINCT name FROM party WHERE name > '' LIMIT ?", maxValues) {
 			id := v.x.opts.Directory.ID(name)
 			names[id], size = append(names[id], name), size+len(id)+len(name)+80
+		}
+		for _, n := range v.memberNames(ctx) {
+			names[n.member], size = append(names[n.member], n.name), size+len(n.name)+80
 		}
 		return names, size
 	}), v.err

@@ -16,7 +16,7 @@ type box struct{ west, south, east, north float64 }
 
 // parseBox reads "west,south,east,north". As in RFC 7946, a west beyond the east crosses the
 // antimeridian. Such a box may be 180 degrees wide, so that two swapped sides are refused and do not
-// pass for the rest of the earth.
+// pass for the rest of the earth. A web map repeats the earth, so its longitudes may go beyond 180.
 func parseBox(s string) (b box, ok bool) {
 	parts := strings.Split(s, ",")
 	if len(parts) != 4 {
@@ -25,15 +25,19 @@ func parseBox(s string) (b box, ok bool) {
 	for i, side := range []*float64{&b.west, &b.south, &b.east, &b.north} {
 		var err error
 		*side, err = strconv.ParseFloat(parts[i], 64)
-		if most := [...]float64{180, 90}[i%2]; err != nil || math.IsNaN(*side) || math.Abs(*side) > most {
+		if most := [...]float64{10 * 360, 90}[i%2]; err != nil || math.IsNaN(*side) || math.Abs(*side) > most {
 			return box{}, false
 		}
 	}
-	if b.west-b.east >= 180 {
+	if b.west-b.east >= 180 && b.west <= 180 && b.east >= -180 {
 		b.east += 360
 	}
 	if b.west >= b.east || b.south >= b.north {
 		return box{}, false
+	}
+	turns := 360 * math.Floor((b.west+180)/360)
+	if b.west, b.east = b.west-turns, b.east-turns; b.east > 180 && b.east-b.west > 180 {
+		b.west, b.east = -180, 180
 	}
 	return b, true
 }

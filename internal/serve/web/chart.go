@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -67,6 +68,16 @@ func (v *visit) buildChart(ctx context.Context) (*page, error) {
 	v.query, v.format = maps.Clone(query), ""
 	v.query.Del("by")
 	v.query.Del("page")
+	if v.Observatory() && v.route.pattern == "/records" && !v.query.Has("kind") && !v.query.Has("notice") {
+		// The chart names the registers as its source. The observer's own records are in none of them.
+		copies, err := v.view.Facets(ctx, index.Query{Filter: filter{"provenance": {string(declaration.ImportedByOthers)}}}, "kind")
+		if err != nil {
+			return nil, err
+		}
+		for _, kind := range copies["kind"] {
+			v.query.Add("kind", kind.Value)
+		}
+	}
 	listed, err := v.route.build(v, ctx)
 	if err != nil {
 		return nil, err

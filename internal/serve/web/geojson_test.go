@@ -224,7 +224,7 @@ func TestAbsurdViewsAreRefused(t *testing.T) {
 	w := newWorld(t)
 	w.square()
 	for _, query := range []string{
-		"bbox=1,2,3", "bbox=5,52,4,53", "bbox=4,53,5,52", "bbox=4,52,4,53", "bbox=0,0,181,1", "bbox=190,0,-170,1", "bbox=0,-91,1,1", "bbox=180,0,-180,1",
+		"bbox=1,2,3", "bbox=5,52,4,53", "bbox=4,53,5,52", "bbox=4,52,4,53", "bbox=0,0,3601,1", "bbox=190,0,-170,1", "bbox=0,-91,1,1", "bbox=180,0,-180,1",
 		"bbox=0,NaN,1,1", "bbox=-Inf,0,1,1", "bbox=0,0,1,1&bbox=0,0,2,2", "zoom=-1", "zoom=25", "zoom=NaN", "zoom=1e999", "zoom=near", "zoom=1&zoom=2",
 		"record=dep/1", "revision=1", "record=" + town + "/dep/1&record=" + town + "/dep/2", "around=some",
 	} {

@@ -268,7 +268,7 @@ func (v *visit) places(ctx context.Context, sites index.SiteSet, data *mapPage) 
 		l.items = append(l.items, item{
 			id: fmt.Sprintln(s.Key, p.Label, row.Position), link: row.Link, updated: r.KnownAt,
 			summary: join(" · ", words.Own(p.Label, ""), words.Plain(row.Position)),
-			cells: []any{s.Key, row.Link.Text.String(), p.Label, said(p.Latitude), said(p.Longitude), p.Precision, p.Mobile, s.Identifiable,
+			cells: []any{s.Key, row.Link.Text.String(), p.Label, said(p.Latitude), said(p.Longitude), p.Precision, p.Mobile, identifies(s.SiteList),
 				said(p.Units), p.ID, said(p.Direction), s.Status},
 		})
 	}

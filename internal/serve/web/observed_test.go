@@ -43,3 +43,31 @@ func TestAnObservedOrganisationNeverSpeaks(t *testing.T) {
 	read(declaration.Withdraw, 23, "Onbekend")
 	w.get(path, http.StatusOK).says("The register no longer lists “Benefit check” of Oeverdam", "may still run")
 }
+
+func TestARenamedMemberKeepsItsAddresses(t *testing.T) {
+	w := newWorld(t)
+	w.square()
+	for _, name := range []string{"Oudmeer", "Minato", "Nieuwmeer"} {
+		w.say(town+"/mem/1", declaration.Amend, `member {id: "`+town+`" names `+english(name)+`}`)
+	}
+	w.say("jp-minato/mem/1", declaration.Publish, `member {id: "jp-minato" names `+english("Minato")+`}`)
+	w.endDay()
+	w.get("/en/organisations/oudmeer", http.StatusOK).says("Square cameras")
+	w.get("/en/records?organisation=Oudmeer", http.StatusOK).says("Square cameras")
+	w.get("/en/organisations.json?q=oudm", http.StatusOK).says(town)
+	w.get("/en/organisations/minato", http.StatusOK).lacks("Square cameras")
+}
+
+func TestMapFilesAgreeWithTheMap(t *testing.T) {
+	w := newWorld(t)
+	w.say(town+"/use/1", declaration.Publish, video("P7D"))
+	w.say(town+"/dep/1", declaration.Publish, `deployment {name `+english("Lock")+` status: STATUS_RETIRED data_uses: "use/1"
+		sites {label: "Quay" point {latitude_e7: 520100000 longitude_e7: 44000000}}}`)
+	w.endDay()
+	for _, file := range []string{"/en/map.csv", "/en/map.geojson"} {
+		for _, view := range []string{"-215,-60,224,82", "364,50,365,53", "-356,50,-355,53", "100,0,400,60"} {
+			w.get(file+"?bbox="+view, http.StatusOK).says("Quay", notRunning).lacks("YES")
+		}
+		w.get(file+"?bbox=170,0,200,60", http.StatusOK).lacks("Quay")
+	}
+}

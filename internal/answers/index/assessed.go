@@ -1,16 +1,12 @@
 package index
 
 import (
+	"cmp"
 	"context"
-	"slices"
-	"strings"
-	"unicode"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/mapping"
 )
 
 // assessed answers whether a system has a completed impact assessment, at the entry with the id at.
@@ -18,7 +14,7 @@ import (
 // It is YES for an assessment that rule O-01 accepts, or if a copied register says so. It is NO if
 // the system has only other assessments, or an exemption, or if the register says so.
 func (w *writer) assessed(ctx context.Context, id int64, b *declarationv1.Body, at int64) string {
-	answer := saidAssessed(b)
+	answer := cmp.Or(map[changes.Assessed]string{changes.AssessedNo: "NO", changes.AssessedYes: "YES"}[changes.AssessedIn(b)], NotSaid)
 	if b.GetDeployment().GetExemption() != nil {
 		answer = later(answer, "NO", assessedOrder...)
 	}
@@ -40,49 +36,6 @@ func (w *writer) assessed(ctx context.Context, id int64, b *declarationv1.Body, 
 
 // assessedOrder has the answers of assessed. A later one outweighs an earlier one.
 var assessedOrder = []string{NotSaid, "NO", "YES"}
-
-// saidAssessed reads what a copied register's own cells say of an assessment.
-func saidAssessed(b *declarationv1.Body) string {
-	answer := NotSaid
-	for column, text := range changes.Cells(b) {
-		if column.Meaning() == "assessment" {
-			answer = later(answer, cellAssessed(text, b.GetLanguage()), assessedOrder...)
-		}
-	}
-	return answer
-}
-
-// doubts are words with which a sentence denies an assessment, or puts it off.
-var doubts = strings.Fields(`geen niet nog wordt zal nee nvt no not none will pending planned
-	non pas aucune sera nicht kein keine wird ningún ninguna pendiente não`)
-
-// cellAssessed reads one cell: a word, a date, or a text that names the assessments. A text that
-// begins with a denial is NO. If it has one further on, we can't tell what is denied.
-func cellAssessed(text, language string) string {
-	if !cell.Said(text) || changes.IsFingerprint(text) {
-		return NotSaid
-	}
-	switch (&mapping.Column{To: mapping.Assessment}).Term(text, language) {
-	case "":
-	case "completed":
-		return "YES"
-	default:
-		return "NO"
-	}
-	words := strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return !unicode.IsLetter(r) })
-	doubt := slices.IndexFunc(words, func(word string) bool { return slices.Contains(doubts, word) })
-	namesOne := strings.Contains(text, "://") || slices.ContainsFunc(words, func(word string) bool {
-		return slices.Contains([]string{"dpia", "pia", "iama", "fria", "fraia", "aiia", "aia", "aipd", "eipd", "dsfa", "geb"}, word)
-	})
-	_, notDate := declaration.ParseDate(text)
-	switch {
-	case doubt == 0:
-		return "NO"
-	case doubt < 0 && (namesOne || notDate == nil):
-		return "YES"
-	}
-	return NotSaid
-}
 
 // covered returns the revisions of the systems that an assessment's revision belongs to.
 func (w *writer) covered(ctx context.Context, r *revision) []int64 {

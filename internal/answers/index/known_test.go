@@ -22,7 +22,7 @@ func (w *world) state(subject string, op declaration.Operation, by declaration.P
 // listed is a system that an organisation answers for, with what its register says of an assessment.
 func listed(organisation, assessment string) string {
 	return fmt.Sprintf(`"deployment":{"name":%s,"parties":[{"role":"PARTY_ROLE_ACCOUNTABLE","name":%q}]},
-		"source":{"said":[{"column":"impacttoetsen","value":%q}]}`, text("Scanner"), organisation, assessment)
+		"source":{"read_at":"2026-05-13T00:00:00Z","said":[{"column":"impacttoetsen","value":%q}]}`, text("Scanner"), organisation, assessment)
 }
 
 const copied, own = declaration.ImportedByOthers, declaration.CityOwn
@@ -117,8 +117,8 @@ func TestAssessedFollowsTheAssessments(t *testing.T) {
 func TestAssessedReadsARegistersCell(t *testing.T) {
 	w := newWorld(t)
 	cells := [][2]string{
-		{"Ja", "YES"}, {"yes", "YES"}, {"Data Protection Impact Assessment (DPIA)", "YES"}, {"2024-03-01", "YES"}, {"https://example.org/dpia.pdf", "YES"},
-		{"Nee", "NO"}, {"in progress", "NO"}, {"Geen DPIA uitgevoerd", "NO"},
+		{"Ja", "YES"}, {"yes", "YES"}, {"Data Protection Impact Assessment (DPIA)", "NOT_SAID"}, {"2024-03-01", "YES"}, {"https://example.org/dpia.pdf", "YES"},
+		{"Nee", "NO"}, {"in progress", "NO"}, {"Geen DPIA uitgevoerd", "NOT_SAID"}, {"Not public", "NOT_SAID"}, {"2031-01-01", "NOT_SAID"},
 		{"Onbekend", "NOT_SAID"}, {"n.v.t.", "NOT_SAID"}, {"De DPIA wordt nog uitgevoerd", "NOT_SAID"}, {"Vraag het de leverancier", "NOT_SAID"},
 	}
 	for i, c := range cells {

@@ -62,7 +62,7 @@ func unmapMissing(in *importer.Input) ([]string, error) {
 func mappedHeads(m *mapping.Mapping) map[string]mapping.Field {
 	heads := map[string]mapping.Field{}
 	for _, c := range m.Columns {
-		if c.To.Path() != "" {
+		if c.To.IsPublished() {
 			heads[c.Head] = c.To
 		}
 	}

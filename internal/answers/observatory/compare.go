@@ -42,8 +42,12 @@ func (s *State) Compare(published Published, r *Reading, alarm Alarm) ([]Event, 
 		return nil, nil
 	}
 	s.keepLists(published, r.Files)
+	s.tellNamesakesApart(r)
 	c.pair(published)
 	for _, p := range c.pairs {
+		if p.row != nil && p.record.Body != nil && kindOf(p.row.Body) != kindOf(p.record.Body) {
+			return nil, fmt.Errorf("%s is published as a %s, and must stay one: put the mapping's line \"rows\" back", Title(p.record.Body), kindOf(p.record.Body))
+		}
 		if err := c.compareSites(p); err != nil {
 			return nil, fmt.Errorf("comparing the places of %s: %w", Title(p.record.Body), err)
 		}

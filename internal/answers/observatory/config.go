@@ -52,6 +52,9 @@ type Source struct {
 	// As is the nickname of the system whose places the rows are. The default is Name.
 	As string `yaml:"as,omitempty"`
 
+	// Region is the head of a column with the meaning text that tells organisations of one name apart.
+	Region string `yaml:"region,omitempty"`
+
 	// These are for files that don't say them.
 	Language     string `yaml:"language,omitempty"`
 	Country      string `yaml:"country,omitempty"`

@@ -113,11 +113,12 @@ func (c *comparison) kind(p *pair) Kind {
 		return Back
 	case changed:
 		return Changed
-	case p.reread() && content(p.record.Body) != content(p.row.Body):
+	case p.reread() && !p.isAlike():
 		return Reread
 	case redated:
 		return Anew
-	case tidied || p.id != RowID(p.record.Body):
+	case tidied || p.id != RowID(p.record.Body), p.gainsRegion(),
+		p.isAlike() && c.isReassessed(changes.AssessedIn(p.record.Body), p.row.Body):
 		return Tidied
 	}
 	return ""
@@ -146,7 +147,10 @@ func (c *comparison) draft(p *pair, kind Kind, wasHeld bool) *draft.Draft {
 			h := p.holds[changes.Column(cell.GetColumn())]
 			return h != nil && h.Decision == Dismissed
 		})
-		p.keepDismissed(d.Body.GetDeployment())
+		p.keepDismissed(d.Body)
+		if kind == Tidied && p.isAlike() { // Fields that this program fills otherwise would pass for news.
+			d.Body.Record = proto.CloneOf(p.record.Body).Record
+		}
 	}
 	if kind == Back {
 		d.Operation = declaration.Reinstate
@@ -167,10 +171,20 @@ func (c *comparison) draft(p *pair, kind Kind, wasHeld bool) *draft.Draft {
 }
 
 // keepDismissed gives the fields that come from dismissed cells their published values.
-func (p *pair) keepDismissed(dep *declarationv1.Deployment) {
-	old := p.record.Body.GetDeployment()
+func (p *pair) keepDismissed(b *declarationv1.Body) {
+	dep, old := b.GetDeployment(), p.record.Body.GetDeployment()
 	for column, h := range p.holds {
 		if h.Decision != Dismissed {
+			continue
+		}
+		if dep == nil {
+			use, was := b.GetDataUse().ProtoReflect(), p.record.Body.GetDataUse().ProtoReflect()
+			path := declaration.Cell{Meaning: column.Mapped()}.Path(b)
+			if fd := use.Descriptor().Fields().ByTextName(strings.TrimPrefix(path, "data_use.")); fd != nil && was.Has(fd) {
+				use.Set(fd, was.Get(fd))
+			} else if fd != nil {
+				use.Clear(fd)
+			}
 			continue
 		}
 		switch column.Meaning() {
@@ -198,10 +212,17 @@ func (p *pair) keepDismissed(dep *declarationv1.Deployment) {
 	}
 }
 
+func kindOf(b *declarationv1.Body) declaration.Kind {
+	if b.GetDataUse() != nil {
+		return declaration.DataUse
+	}
+	return declaration.Deployment
+}
+
 // problem returns why a node would refuse the draft, or "". One bad row must not stop the others.
 func problem(d *draft.Draft, now time.Time) string {
 	record := draft.Preview(d, "", now)
-	record.Statement.Subject = declaration.Subject{Kind: declaration.Deployment, Number: 1}
+	record.Statement.Subject = declaration.Subject{Kind: kindOf(d.Body), Number: 1}
 	for _, r := range publication.CheckRecord(record, now) {
 		if r.Level == publication.Reject {
 			return fmt.Sprintf("%s %s: %s", r.Rule, r.Field, r.Message)

@@ -30,6 +30,9 @@ func (p *pair) reread() bool {
 	return p.row != nil && p.row.Body.GetSource().GetReader() != p.record.Body.GetSource().GetReader()
 }
 
+// isAlike reports whether the row says just what its record says.
+func (p *pair) isAlike() bool { return content(p.record.Body) == content(p.row.Body) }
+
 // differs reports whether both sides have the column and say different things in it.
 func (p *pair) differs(column changes.Column) bool {
 	old, had := p.old[column]
@@ -62,7 +65,7 @@ func (c *comparison) pair(published Published) {
 	}
 	c.rejoin(unseen)
 	c.pairs = slices.DeleteFunc(c.pairs, func(p *pair) bool {
-		return p.record.Body == nil && barred[rowColumn.Fingerprint(Title(p.row.Body))]
+		return p.record.Body == nil && barred[rowColumn.Fingerprint(writtenTitle(p.row.Body))]
 	})
 	for _, id := range slices.Sorted(maps.Keys(unseen)) {
 		c.pairs = append(c.pairs, &pair{id: id, record: unseen[id]})
@@ -99,9 +102,10 @@ func (c *comparison) pairByID(published Published) (unseen Published) {
 		record, ok := published[id]
 		delete(unseen, id)
 		isAsRecorded := record.packed != nil && c.isAsRecorded(id, row.Body, record.packed)
+		hasNewTerms := isAsRecorded && c.isReassessed(record.packed.assessed, row.Body) && string(record.packed.digest[:]) == content(row.Body)
 		switch {
 		case ok && record.packed == nil, !ok && !c.reading.wants(row):
-		case isAsRecorded && !record.Withdrawn && !held[id]:
+		case isAsRecorded && !record.Withdrawn && !held[id] && !hasNewTerms:
 			c.known++
 			c.knownRows[record.packed.digest] = true
 			delete(c.Missing, id)
@@ -110,6 +114,12 @@ func (c *comparison) pairByID(published Published) (unseen Published) {
 		}
 	}
 	return unseen
+}
+
+// isReassessed reports whether a row's terms give another answer than its record, as they may after
+// a correction of the mapping.
+func (c *comparison) isReassessed(was changes.Assessed, row *declarationv1.Body) bool {
+	return !c.IsNodeOlder && was != changes.AssessedIn(row)
 }
 
 // isAsRecorded reports whether a row says what its record says.
@@ -166,7 +176,7 @@ func rowOf(b *declarationv1.Body) pairing.Row {
 	return pairing.Row{
 		MadeUp:       pairing.IsMadeUp(b.GetSourceId()),
 		Organisation: changes.Organisation(b),
-		Title:        Title(b),
+		Title:        writtenTitle(b) + regionOf(b),
 		Content:      content(b),
 		Anonymous:    anonymousContent(maps.Clone(cells)),
 		Cells:        cells,

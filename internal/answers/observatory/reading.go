@@ -21,7 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// Reading is one file of a register, as one draft of a deployment for each row.
+// Reading is one file of a register, as one draft for each row.
 type Reading struct {
 	Stamp
 	Files []importer.File // attachments that the drafts name
@@ -124,21 +124,10 @@ func (s Source) Read(data []byte, at, now time.Time) (*Reading, error) {
 			r.leaveOut(i, Title(b), importer.OtherOrganisation, "it is of another organisation")
 		}
 		seen[RowID(b)] = true
-		// One row is one record. What a data use would hold is among the row's cells.
-		b.Nickname, b.Replaces, b.GetDeployment().DataUses, d.Unknown = nil, nil, nil, nil
+		b.Nickname, b.Replaces, d.Unknown = nil, nil, nil
 		b.Source.Register, b.Source.ReadAt, b.Source.File = &register, &readAt, file
 		d.EffectiveOn = declaration.DateOf(r.At)
-		for _, cell := range b.Source.Said {
-			if changes.IsFingerprint(cell.GetValue()) { // It would pass for the text that it replaces.
-				cell.Value = new(strings.Replace(cell.GetValue(), ":", " ", 1))
-			}
-		}
-		if owner := changes.Organisation(b); s.OwnList && owner != "" {
-			b.Source.Said = append(b.Source.Said, &declarationv1.SourceCell{Column: new(sighting.PublisherColumn), Value: &owner})
-		}
-		if s.Licence == "" {
-			dropProse(b)
-		}
+		s.prepare(b)
 		r.rows = append(r.rows, d)
 	}
 	if r.Rows = len(r.rows); !slices.ContainsFunc(r.rows, r.wants) {
@@ -146,6 +135,28 @@ func (s Source) Read(data []byte, at, now time.Time) (*Reading, error) {
 	}
 	r.reader = r.rows[0].Body.GetSource().GetReader()
 	return r, nil
+}
+
+// prepare applies the source's settings to the body of a row.
+func (s Source) prepare(b *declarationv1.Body) {
+	if dep := b.GetDeployment(); dep != nil {
+		dep.DataUses = nil // One row is one record. What a data use would hold is among the row's cells.
+	}
+	region := importer.QuotedHead(s.Region)
+	for _, cell := range b.Source.Said {
+		if changes.IsFingerprint(cell.GetValue()) { // It would pass for the text that it replaces.
+			cell.Value = new(strings.Replace(cell.GetValue(), ":", " ", 1))
+		}
+		if s.Region != "" && cell.GetColumn() == region {
+			cell.Meaning = new(changes.MeaningRegion)
+		}
+	}
+	if owner := changes.Organisation(b); s.OwnList && owner != "" {
+		b.Source.Said = append(b.Source.Said, &declarationv1.SourceCell{Column: new(sighting.PublisherColumn), Value: &owner})
+	}
+	if s.Licence == "" {
+		dropProse(b)
+	}
 }
 
 // follow dates a file by when it was taken, if it is another file than the last one and states the
@@ -183,7 +194,7 @@ func (r *Reading) Unowned() (n int) {
 }
 
 func (r *Reading) wants(d *draft.Draft) bool {
-	return len(r.only) == 0 || slices.Contains(r.only, changes.Organisation(d.Body))
+	return len(r.only) == 0 || slices.Contains(r.only, changes.Organisation(d.Body)) || slices.Contains(r.only, writtenName(d.Body))
 }
 
 // RowID returns what identifies a record's row in its register.
@@ -191,10 +202,16 @@ func RowID(b *declarationv1.Body) string { return importer.RowID(b) }
 
 // dropProse removes the register's texts. Their fingerprints still show when they change.
 func dropProse(b *declarationv1.Body) {
-	dep, cells := b.GetDeployment(), changes.Cells(b)
-	dep.Summary, dep.PurposeText, dep.HumanOversight, dep.AlternativesConsidered, dep.Appeal = nil, nil, nil, nil, nil
+	cells, use := changes.Cells(b), b.GetDataUse()
+	if dep := b.GetDeployment(); dep != nil {
+		dep.Summary, dep.PurposeText, dep.HumanOversight, dep.AlternativesConsidered, dep.Appeal = nil, nil, nil, nil, nil
+	} else {
+		b.Record = &declarationv1.Body_DataUse{DataUse: &declarationv1.DataUse{Name: use.GetName(), Parties: use.GetParties()}}
+	}
 	for _, cell := range b.Source.Said {
-		if column := changes.Column(cell.GetColumn()); column.IsProse() && column.Value(cells[column], b).Type == "text" {
+		column := changes.Column(cell.GetColumn())
+		isName := slices.Contains([]string{"name", "accountable", "office", "controller", changes.MeaningRegion}, cell.GetMeaning())
+		if as := column.In(b); !isName && (as.IsProse() || use != nil) && as.Value(cells[column], b).Type == "text" {
 			cell.Value = new(column.Fingerprint(cells[column]))
 		}
 	}
@@ -225,5 +242,5 @@ func cellsOf(b *declarationv1.Body) map[changes.Column]string {
 
 // Title names a row for people: its organisation and its name.
 func Title(b *declarationv1.Body) string {
-	return strings.Trim(changes.Organisation(b)+": "+words.English().Own(b.GetDeployment().GetName()).String(), ": ")
+	return strings.Trim(changes.Organisation(b)+": "+words.English().Own(declaration.Name(b)).String(), ": ")
 }

@@ -35,12 +35,13 @@ type Published map[string]Record
 // packedBody is a body in a fifth of its memory. Nearly all rows of a reading are as they were, and
 // their digest shows that, so few bodies are ever unpacked.
 type packedBody struct {
-	digest  digest
-	readAt  string
-	reader  uint32
-	columns unique.Handle[string] // with a newline after each
-	lists   [][sha256.Size]byte   // the attachments that hold its sites
-	flated  []byte
+	digest   digest
+	assessed changes.Assessed
+	readAt   string
+	reader   uint32
+	columns  unique.Handle[string] // with a newline after each
+	lists    [][sha256.Size]byte   // the attachments that hold its sites
+	flated   []byte
 }
 
 // digest is equal for rows that say the same.
@@ -83,11 +84,12 @@ func (p *packer) pack(r Record) Record {
 	}
 	r.Body = nil
 	r.packed = &packedBody{
-		digest:  digestOf(b, cells),
-		readAt:  b.GetSource().GetReadAt(),
-		reader:  b.GetSource().GetReader(),
-		columns: unique.Make(columns.String()),
-		flated:  bytes.Clone(p.out.Bytes()),
+		digest:   digestOf(b, cells),
+		assessed: changes.AssessedIn(b),
+		readAt:   b.GetSource().GetReadAt(),
+		reader:   b.GetSource().GetReader(),
+		columns:  unique.Make(columns.String()),
+		flated:   bytes.Clone(p.out.Bytes()),
 	}
 	for _, list := range declaration.SiteLists(b) {
 		r.packed.lists = append(r.packed.lists, [sha256.Size]byte(list.GetSha256()))

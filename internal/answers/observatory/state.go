@@ -26,6 +26,8 @@ type State struct {
 	Heads  Heads             `json:"heads,omitzero"`
 	// Alike gives the reader that spells a row just as its record has it, where that has another.
 	Alike map[string]uint32 `json:"alike,omitempty"`
+	// Namesakes has a fingerprint of each name that organisations in several regions have had.
+	Namesakes map[string]bool `json:"namesakes,omitempty"`
 
 	Position time.Time `json:"position,omitzero"` // Snapshot.At of the last reading
 	Tried    time.Time `json:"tried,omitzero"`    // the last run
@@ -34,6 +36,8 @@ type State struct {
 
 	// Attachment fetches a file from the observer's log. It is nil if there is no log yet.
 	Attachment declaration.Getter `json:"-"`
+	// IsNodeOlder says that the node takes no meanings and terms, so these alone make no revision.
+	IsNodeOlder bool `json:"-"`
 
 	packer *packer
 	files  map[[sha256.Size]byte][]byte // attachments that are at hand
@@ -86,7 +90,7 @@ func (s *State) remember(published Published, row string, r Record) {
 		s.Titles = map[string]string{}
 	}
 	if r.Body != nil {
-		s.Titles[row] = rowColumn.Fingerprint(Title(r.Body))
+		s.Titles[row] = rowColumn.Fingerprint(writtenTitle(r.Body))
 	}
 	if s.packer == nil {
 		s.packer = &packer{}

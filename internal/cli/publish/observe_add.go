@@ -24,6 +24,7 @@ type adding struct {
 	system              string // the name that --as gives a list of places
 	who                 observatory.Observer
 	as, source, mapping string
+	texts               []string // the heads of --text
 
 	result added
 }
@@ -46,9 +47,9 @@ func (o *observer) addCommand() *cobra.Command {
 		Long: `FORMAT is one that cityproof import reads. FROM is a file, a folder of files with
 a date in their names, a URL, or git+URL#PATH for a file in a git repository.
 
-The format table takes any table. Its rows are systems, or with --as the places
-of one system. The command reads it once, shows what it takes each column for,
-and saves that as SOURCE.mapping.yaml, which every later reading uses.
+The format table takes any table. Its rows are systems or data uses, or with --as
+the places of one system. The command reads it once, shows what it takes each
+column for, and saves that as SOURCE.mapping.yaml, which every later reading uses.
 
 Without --licence only facts are published, and none of the register's texts.`,
 		Example: `  cityproof observe add nl-algorithm-register \
@@ -77,6 +78,8 @@ Without --licence only facts are published, and none of the register's texts.`,
 	f.StringVar(&how.as, "as", "", "`name` of the source; for a table also: the rows are places of this one system")
 	f.StringVar(&how.source, "source", "", "`name` of the source (default: --as, FORMAT, or a table's file name)")
 	f.StringVar(&how.mapping, "mapping", "", "`file` that says what the columns mean (default: a guess)")
+	f.StringArrayVar(&how.texts, "text", nil, "also publish this unused `column`, under its own head")
+	f.StringVar(&s.Region, "region", "", "`column` with the state or province that tells namesakes apart (default: a guess)")
 	f.StringVar(&s.Licence, "licence", "", "the licence of the register's texts")
 	f.StringArrayVar(&s.Only, "only", nil, "follow only this `organisation`")
 	f.StringVar(&s.Language, "language", "", "language of the rows (default: en, or for a table the workspace's)")
@@ -190,7 +193,7 @@ func (o *observer) describe(ctx context.Context, s *observatory.Source, how *add
 		}
 		return nil
 	}
-	if err := checkName(); err != nil || !isTable && how.mapping == "" {
+	if err := checkName(); err != nil || !isTable && how.mapping == "" && how.texts == nil && s.Region == "" {
 		return err
 	}
 	if err := o.addTable(ctx, s, how); err != nil {

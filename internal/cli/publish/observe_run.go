@@ -37,7 +37,7 @@ type observing struct {
 	failOnHeld bool
 	held       []string // the sources in which something is held
 
-	declares bool // the log has systems of its own
+	declares bool // the log has systems or data uses of its own
 }
 
 // exitHeld is the exit code of --fail-on-held. No other outcome has it.
@@ -221,13 +221,14 @@ func (r *observing) source(ctx context.Context, s observatory.Source, since time
 			}
 			return files.Attachment(ctx, sum)
 		}
-		err = r.p.client.List(ctx, declaration.Deployment, true, func(rec *client.Record) error {
+		store.IsNodeOlder = !r.p.client.Known().TakesWords()
+		recall := func(rec *client.Record) error {
 			st := rec.Statement
 			r.declares = r.declares || st.Provenance != declaration.ImportedByOthers
 			store.Recall(published, s, observatory.Record{Subject: st.Subject.String(), Withdrawn: st.Operation == declaration.Withdraw, Body: rec.Body}, st.Provenance)
 			return nil
-		})
-		if err != nil {
+		}
+		if err := cmp.Or(r.p.client.List(ctx, declaration.Deployment, true, recall), r.p.client.List(ctx, declaration.DataUse, true, recall)); err != nil {
 			return err
 		}
 	}

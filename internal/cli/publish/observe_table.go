@@ -63,8 +63,8 @@ func (o *observer) addTable(ctx context.Context, s *observatory.Source, how *add
 		s.Mapping = nil // It is left from a file that had no known column, perhaps an error page.
 	}
 	isGiven := s.Mapping != nil
-	if s.As != "" && isGiven && s.Mapping.Rows == mapping.Systems {
-		return app.Usage(fmt.Errorf("--as says that the rows are places, and %s says that they are systems", given),
+	if s.As != "" && isGiven && (s.Mapping.Rows == mapping.Systems || s.Mapping.Rows == mapping.DataUses) {
+		return app.Usage(fmt.Errorf("--as says that the rows are places, and %s says that they are %s", given, s.Mapping.Rows),
 			"leave out --as and name the source with --source, or remove that file")
 	}
 	if s.As != "" {
@@ -79,10 +79,16 @@ func (o *observer) addTable(ctx context.Context, s *observatory.Source, how *add
 	if err != nil {
 		return app.Usage(err, pagesHint(err, "nothing was added; "+formatsHint))
 	}
+	if err := o.chooseTexts(s, in, how.texts, isGiven); err != nil {
+		return err
+	}
 	printMapping(o.a, in)
-	if in.IsRegister() && !isGiven {
-		s.Format, s.MappingFile = in.Format, ""
-		s.Name = cmp.Or(how.source, how.as, in.Format)
+	o.printChoices(*s, in)
+	if in.IsRegister() && (!isGiven || how.mapping == "" && o.config.Sources[in.Format].MappingFile == s.MappingFile) {
+		s.Format, s.Name = in.Format, cmp.Or(how.source, how.as, in.Format)
+	}
+	if in.IsRegister() && !isGiven && !in.Mapping.Has(mapping.Text) {
+		s.MappingFile = ""
 		return o.printAccount(*s, data, &how.result)
 	}
 	refusal := in.Check()
@@ -102,6 +108,62 @@ func (o *observer) addTable(ctx context.Context, s *observatory.Source, how *add
 	o.say("Every reading uses the mapping in %s. Correct it there before you publish.", file)
 	o.say("The texts are taken to be in the language %q; --language says another.", cmp.Or(s.Language, "en"))
 	return nil
+}
+
+// chooseTexts gives the meaning text to the chosen columns, and to the one that tells namesakes apart.
+func (o *observer) chooseTexts(s *observatory.Source, in *importer.Input, heads []string, isGiven bool) error {
+	if in.Table == nil { // A question comes first.
+		return nil
+	}
+	if s.Region != "" && in.Mapping.Rows == mapping.Places {
+		return app.Usage(errors.New("--region needs rows that are systems or data uses"), "leave it out: all places of one owner's name become one record")
+	}
+	c := cmp.Or(in.Mapping.Column(o.config.Sources[s.Name].Region), observatory.RegionColumn(in))
+	if s.Region == "" && c != nil && (!isGiven || c.To == mapping.Text) {
+		s.Region, *c = c.Head, mapping.Column{Head: c.Head, To: mapping.Text}
+	}
+	if s.Region != "" {
+		heads = append(slices.Clone(heads), s.Region)
+	}
+	for _, head := range heads {
+		i := in.Table.Column(head)
+		if i < 0 || in.Columns()[i].Hidden {
+			return app.Usage(fmt.Errorf("the table shows no column %q", head), "its unused columns are: "+unusedHeads(in))
+		}
+		use := in.Columns()[i]
+		if use.Field.Path() != "" || use.Field == mapping.Filter || use.Field == mapping.Publish {
+			return app.Usage(fmt.Errorf("the column %q has the meaning %s already", head, use.Field), "leave it out of the flags, or change its meaning in the mapping")
+		}
+		in.Mapping.Columns = slices.DeleteFunc(in.Mapping.Columns, func(c mapping.Column) bool { return in.Table.Column(c.Head) == i })
+		in.Mapping.Columns = append(in.Mapping.Columns, mapping.Column{Head: use.Head, To: mapping.Text})
+		if head == s.Region {
+			s.Region = use.Head
+		}
+	}
+	return nil
+}
+
+func unusedHeads(in *importer.Input) string {
+	var heads []string
+	for _, use := range in.Columns() {
+		if use.Field == mapping.Unused && !use.Hidden {
+			heads = append(heads, quoted(use.Head, 200))
+		}
+	}
+	return strings.Join(heads, ", ")
+}
+
+// printChoices says how to publish more columns, and how namesakes are told apart.
+func (o *observer) printChoices(s observatory.Source, in *importer.Input) {
+	if in.Table != nil && unusedHeads(in) != "" {
+		if in.IsRegister() { // printMapping lists those of any other table.
+			o.say("Unused columns: %s", unusedHeads(in))
+		}
+		o.say("To publish an unused column under its own head, run this command again with --text COLUMN, once for each.")
+	}
+	if s.Region != "" {
+		o.say("Organisations of one name that differ under %q are different bodies. If they are not, make that column unused in the mapping.", s.Region)
+	}
 }
 
 func fillsField(c mapping.Column) bool { return c.To.Path() != "" }

@@ -44,6 +44,9 @@ func (d *differ) copied(at place, op declaration.Operation) {
 			d.cell(at, column, was, new[column])
 		}
 	}
+	if at.new.GetDataUse() != nil { // All that its fields say stands in its cells.
+		return
+	}
 	// No column holds the sites. Weakenings that no column explains are reported too.
 	told := map[string]bool{}
 	for _, c := range d.out {
@@ -57,17 +60,29 @@ func (d *differ) copied(at place, op declaration.Operation) {
 }
 
 // cell reports a cell that differs.
-func (d *differ) cell(at place, column Column, old, new string) {
+func (d *differ) cell(at place, name Column, old, new string) {
+	column := name.In(at.new)
 	meaning := column.Meaning()
 	at.path = column.Field()
 	c := at.change(column.Value(old, at.old), column.Value(new, at.new))
 	if meaning == "purpose" || meaning == "devices" {
 		c.Topic = meaning
 	}
-	mentioned := func(v Value) bool { return !v.IsZero() && v.Code != "false" }
+	isWords := func(v Value) bool { return v.Type == "text" || v.Type == "fingerprint" }
 	switch {
 	case c.Old.IsZero() && c.New.IsZero():
 		return
+	case meaning == "other":
+		c.Item = stringValue(string(name))
+		if isWords(c.Old) && isWords(c.New) && (IsFingerprint(new) || len(old+new) > maxChars) {
+			c.Topic = TopicWording
+		}
+		if slices.Contains([]string{"transfers", "safeguards", "special_categories", "recorded_items", "processor"}, name.cellIn(at.new).GetMeaning()) {
+			c.Topic, c.Effect = TopicOther, NotCompared
+		}
+	case column.isList() && at.new.GetDataUse() != nil, // Such a register writes sentences, and no lists.
+		meaning == "retention" && c.shape() == "changed" && (isWords(c.Old) || isWords(c.New)):
+		c.Effect = NotCompared
 	case column.isList():
 		for _, item := range without(listed(old), listed(new)) {
 			d.value(at, column.Value(item, at.old), Value{})
@@ -77,7 +92,7 @@ func (d *differ) cell(at place, column Column, old, new string) {
 		}
 		return
 	case meaning == "assessment":
-		c.Effect = weakensIfPositive(count(mentioned(c.Old)) - count(mentioned(c.New)))
+		c.Effect = AssessedIn(at.new).effectAfter(AssessedIn(at.old))
 	case meaning == "retention" && c.Old.IsZero():
 		c.Effect = Neutral
 	case column.IsProse() && c.shape() == "changed":
@@ -176,7 +191,7 @@ func telling(text string) []string {
 func (c Change) copiedMessageID(l *words.Language) string {
 	went, came := !c.markedWords(wentMark).IsZero(), !c.markedWords(cameMark).IsZero()
 	switch {
-	case c.Topic == TopicWording:
+	case c.Topic == TopicWording, c.Effect == NotCompared && c.Old.Type == "fingerprint" && c.New.Type == "fingerprint":
 		return "change.source.reworded"
 	case went && came:
 		return "change.source.rewritten"
@@ -184,6 +199,8 @@ func (c Change) copiedMessageID(l *words.Language) string {
 		return "change.source.rewritten.went"
 	case came:
 		return "change.source.rewritten.came"
+	case c.Field == "source.assessment" && c.Effect == Weakens && c.New.Type == "text":
+		return "change.source.changed" // It may be planned, or under way.
 	case c.Field == "source.assessment" && c.Effect == Weakens && !c.New.IsZero():
 		return "change.source.assessment.denied" // A register that says no has not fallen silent.
 	}

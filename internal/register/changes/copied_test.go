@@ -21,6 +21,7 @@ func TestTheRegisterSpeaksForCopies(t *testing.T) {
 		{1, "impactassessment", "Ja", "", "", "WEAKENS The register no longer mentions an impact assessment for “Cameras” of Oeverdam"},
 		{1, "goal", "Kept 7 days.", "Not kept 8 days.", "", "NEUTRAL The register has a new text under “purpose” for “Cameras” of Oeverdam; words that went: “7”; words that came: “not, 8”"},
 		{1, "goal", "sold", "not sold", "", "NEUTRAL The register has a new text under “purpose” for “Cameras” of Oeverdam; words that came: “not”"},
+		{1, "assessment", "Yes", "Not public", "", "NOT_COMPARED The register now gives “Not public” instead of “yes” under “impact assessment” for “Cameras” of Oeverdam"},
 		{2, "impactassessment", "Ja", "Nee", "", ""},
 		{1, "impactassessment", "Onbekend", "Nee", "", "NEUTRAL The register now gives “no” under “impact assessment” for “Cameras” of Oeverdam"},
 		{1, "prohibited_uses", "Tolls, sale (cash, kind), spying.", "Spying, tolls.", "", "WEAKENS The register no longer gives “sale (cash, kind)” under “prohibited uses” for “Cameras” of Oeverdam"},

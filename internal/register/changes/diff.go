@@ -67,7 +67,7 @@ func compare(r revision, v view) []Change {
 	}
 	switch {
 	case r.Operation == declaration.Publish:
-	case isCopy && r.New.GetSource() != nil && r.New.GetDeployment() != nil:
+	case isCopy && IsRow(r.New):
 		d.copied(at, r.Operation)
 	default:
 		d.disowned = r.Copied && r.WasOwn

@@ -130,6 +130,9 @@ func (c Change) Label(l *words.Language) words.Phrase {
 	if c.InWords() {
 		return c.Item.Say(l)
 	}
+	if c.Field == copiedPrefix+"other" && !c.Item.IsZero() {
+		return c.Item.Say(l)
+	}
 	if c.Field == FieldDay {
 		return l.Say("change.label.day")
 	}

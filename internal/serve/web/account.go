@@ -35,7 +35,7 @@ func (v *visit) account(ctx context.Context, revisions ...*index.Record) (*accou
 	out := &account{}
 	if len(revisions) > 0 && isObserved(revisions[0]) {
 		r := revisions[0]
-		copied := join(" ", v.Say("observed.copied_from", "observer", v.cityName(r.City)), v.registerTitle(r.Body.GetSource().GetRegister()))
+		copied := join(" ", v.Say("observed.copied_from", "observer", v.cityName(r.City)), v.nameOfRegister(r.Body.GetSource().GetRegister()))
 		out.Origin = join(" ", v.Say("observed.not_said", "name", v.owner(r)), v.Sentence(copied))
 	}
 	for _, r := range revisions {

@@ -180,7 +180,7 @@ func (d *detailer) message(m protoreflect.Message) value {
 			return value{}
 		}
 		if d.sumsUp {
-			name := capital(changes.Column(x.GetColumn()).Label(d.Language))
+			name := capital(changes.Column(x.GetColumn()).LabelIn(d.of.Body, d.Language))
 			return value{link: link{Text: d.Say("pages.pair", "name", name, "value", words.Own(x.GetValue(), ""))}}
 		}
 	case *declarationv1.Sighting:

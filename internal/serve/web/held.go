@@ -13,18 +13,16 @@ import (
 // the filters that say whose records they are count. Any other, such as the status, may be just
 // what is held, so a list that is empty has its notices too. A nil filter stands for all registers.
 func (v *visit) heldFor(ctx context.Context, f filter) (out []caveat, err error) {
-	for facet, value := range map[string]string{"kind": "deployment", "provenance": string(declaration.ImportedByOthers)} {
-		if len(f[facet]) > 0 && !slices.Contains(f[facet], value) {
-			return nil, nil
-		}
+	allows := func(facet, value string) bool { return len(f[facet]) == 0 || slices.Contains(f[facet], value) }
+	if !allows("kind", "deployment") && !allows("kind", "data_use") || !allows("provenance", string(declaration.ImportedByOthers)) {
+		return nil, nil
 	}
 	whose := filter{}
-	for _, facet := range []string{"organisation", "organisation_kind", "region", "country"} {
+	for _, facet := range []string{"kind", "organisation", "organisation_kind", "region", "country"} {
 		if len(f[facet]) > 0 {
 			whose[facet] = f[facet]
 		}
 	}
-	allows := func(facet, value string) bool { return len(f[facet]) == 0 || slices.Contains(f[facet], value) }
 	for _, r := range v.registers {
 		if !allows("city", r.City) || !allows("register", r.Name) || len(out) >= shownValues {
 			continue

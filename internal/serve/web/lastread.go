@@ -27,7 +27,7 @@ func (v *visit) loadOrigins(ctx context.Context) (err error) {
 	if err != nil || !v.Lone() {
 		return err
 	}
-	counts, err := v.view.Facets(ctx, index.Query{Filter: filter{"kind": {"deployment", "service"}}}, "provenance")
+	counts, err := v.view.Facets(ctx, index.Query{Filter: filter{"kind": {"deployment", "service", "data_use"}}}, "provenance")
 	all := counts["provenance"]
 	v.copiesOnly = len(all) == 1 && all[0].Value == string(declaration.ImportedByOthers)
 	if err != nil || !v.Observatory() {
@@ -110,11 +110,12 @@ func (v *visit) spanOf(days []string) words.Phrase {
 	return v.Say("news.source.between", "from", v.Date(from), "to", v.Date(to))
 }
 
-func (v *visit) nameOfRegister(name string) words.Phrase {
-	if v.Has("observed.register." + name) {
-		return v.Say("observed.register." + name)
+// Followed names each register that an observatory follows, and leads to its rows.
+func (v *visit) Followed() (out []link) {
+	for _, r := range first(v.registers, pageRows) {
+		out = append(out, link{v.nameOfRegister(r.Name), v.Link("/records", "register", r.Name)})
 	}
-	return shorten(words.Own(name, ""), nameChars)
+	return out
 }
 
 // eachLastRead says of each register and each log when it was last read.

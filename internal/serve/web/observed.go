@@ -42,7 +42,7 @@ func (v *visit) Observatory() bool {
 
 // isObserved reports whether an observer copied r from a register's row.
 func isObserved(r *index.Record) bool {
-	return r.Provenance == declaration.ImportedByOthers && r.Body.GetSource() != nil && r.Body.GetDeployment() != nil
+	return r.Provenance == declaration.ImportedByOthers && changes.IsRow(r.Body)
 }
 
 // newObservedPage says who copied r from where, and what the organisation answered.
@@ -51,7 +51,7 @@ func (v *visit) newObservedPage(ctx context.Context, r *index.Record) (*observed
 	p := &observedPage{
 		Owner:    link{Text: v.owner(r)},
 		Observer: v.cityName(r.City), Member: v.member(r.City),
-		Register: link{v.registerTitle(register), webAddress(cmp.Or(r.Body.GetImportedFrom()...))},
+		Register: link{v.nameOfRegister(register), webAddress(cmp.Or(r.Body.GetImportedFrom()...))},
 		Contact:  v.contactOf(r.City),
 	}
 	if r.Organisation != "" {
@@ -62,8 +62,8 @@ func (v *visit) newObservedPage(ctx context.Context, r *index.Record) (*observed
 	return p, errors.Join(err, v.addReplies(ctx, p, r))
 }
 
-// registerTitle names a register in a sentence.
-func (v *visit) registerTitle(register string) words.Phrase {
+// nameOfRegister names a register in a sentence.
+func (v *visit) nameOfRegister(register string) words.Phrase {
 	if v.Has("observed.register." + register) {
 		return v.Say("observed.register." + register)
 	}
@@ -120,6 +120,15 @@ func (v *visit) addObserved(ctx context.Context, p *page, data *organisationPage
 	if err != nil {
 		return err
 	}
+	title, systems := "observed.title", total
+	if systems == 0 {
+		copies["kind"] = []string{"data_use"}
+		if listed, total, err = v.view.Records(ctx, index.Query{Filter: copies, Limit: 1}); err != nil {
+			return err
+		} else if total > 0 {
+			title = "observed.title.uses"
+		}
+	}
 	lines, err := v.observedChanges(ctx, data.ID, "")
 	if err != nil {
 		return err
@@ -140,7 +149,7 @@ func (v *visit) addObserved(ctx context.Context, p *page, data *organisationPage
 		return err
 	}
 	observed.Owner.Text = data.Name
-	p.Title = v.Say("observed.title", "name", data.Name, "n", total)
+	p.Title = v.Say(title, "name", data.Name, "n", total, "count", total)
 	data.list.tally.subject = p.Title
 	switch {
 	case lead == nil:
@@ -159,7 +168,7 @@ func (v *visit) addObserved(ctx context.Context, p *page, data *organisationPage
 	if err != nil {
 		return err
 	}
-	data.observedPage, data.Observed, data.Systems = *observed, true, total
+	data.observedPage, data.Observed, data.Systems = *observed, true, systems
 	data.Gone, err = v.observedChanges(ctx, data.ID, "source.gone")
 	return err
 }

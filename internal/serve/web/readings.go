@@ -70,26 +70,27 @@ func (v *visit) readings(ctx context.Context, r *index.Record, c *change, whole 
 		out.Columns, cells = append(out.Columns, column), append(cells, changes.Cells(s.Body))
 	}
 	done := map[changes.Column]bool{}
-	for _, cell := range first(r.Body.GetSource().GetSaid(), 2*maxRelated) {
+	for _, cell := range first(r.Body.GetSource().GetSaid(), changes.MaxCells) {
 		column := changes.Column(cell.GetColumn())
-		minor := column.IsProse() || column.Meaning() == "name" || column.Meaning() == "organisation"
+		as := column.In(r.Body)
+		minor := as.IsProse() || as.Meaning() == "name" || as.Meaning() == "organisation"
 		old, new := cells[0][column], cells[len(cells)-1][column]
 		if done[column] || old == new && (old == "" || minor && !whole) {
 			continue
 		}
 		done[column] = true
-		row := v.readingRow(column.Label(v.Language), steps, func(i int) words.Phrase {
+		row := v.readingRow(column.LabelIn(r.Body, v.Language), steps, func(i int) words.Phrase {
 			text, copied := cells[i][column]
 			if !copied {
 				return v.Say("observed.not_copied")
 			}
-			if value := column.Value(text, steps[i].Body); value.Type != "text" {
+			if value := as.Value(text, steps[i].Body); value.Type != "text" {
 				return capital(value.Say(v.Language))
 			}
 			return shorten(words.Own(text, steps[i].Body.GetLanguage()), cellChars)
 		})
 		if len(row.Cells) == 2 && !column.Same(old, new) {
-			markCells(row.Cells, effectOf(column, column.Value(new, r.Body), changed))
+			markCells(row.Cells, effectOf(as, as.Value(new, r.Body), changed))
 		}
 		out.Rows = append(out.Rows, row)
 	}

@@ -25,6 +25,9 @@ type tableAccount struct {
 	Left          []importer.Left      `json:"left_out"`
 	NotRows       []importer.Left      `json:"not_rows"`
 	NotUnderstood []importer.Cell      `json:"not_understood"`
+	Cells         importer.CellAccount `json:"cells,omitzero"`
+	// Offers are the rows of data uses that may be systems too.
+	Offers []importer.Offer `json:"offered_as_systems,omitempty"`
 }
 
 // tableRead says how a file was read.
@@ -59,11 +62,13 @@ func newTableAccount(in *importer.Input) tableAccount {
 		acc.Read.Sheets = append(acc.Read.Sheets, tableSheet{s.Name, s.Rows, s.Hidden, s.Used})
 	}
 	acc.Columns = in.Columns()
+	acc.Offers = in.Offers()
 	return acc
 }
 
 // add counts the rows of a report.
 func (acc *tableAccount) add(rep *importer.Report) {
+	acc.Cells.Add(rep.Cells)
 	acc.Rows += rep.Rows
 	acc.Used += rep.Used
 	acc.Skipped += rep.Skipped
@@ -129,7 +134,7 @@ func printReading(a *app.App, in *importer.Input) {
 	if t.HeaderRow > 0 {
 		facts = append(facts, fmt.Sprintf("header in line %d", t.HeaderRow))
 	}
-	what := "The rows are " + string(m.Rows)
+	what := "The rows are " + strings.ReplaceAll(string(m.Rows), "_", " ")
 	switch {
 	case in.IsRegister():
 		what = "The rows are those of the register " + in.Format
@@ -200,8 +205,35 @@ func (acc *tableAccount) print(a *app.App) {
 		a.Say("%s without coordinates, which no map shows", term.Count(acc.Unmapped, "place", "places"))
 	}
 	a.Say("%s used, %d left out", term.Count(acc.Used, "row", "rows"), acc.Skipped)
+	printCells(a, acc.Cells)
 	for _, o := range importer.Omissions(acc.Left, acc.NotRows, acc.NotUnderstood) {
 		printOmission(a, o)
+	}
+	offers := importer.Omission{Title: "Rows that may be systems too; to declare one so, list its name under systems in the mapping", Count: len(acc.Offers)}
+	for _, o := range acc.Offers[:min(len(acc.Offers), term.MaxItems)] {
+		offers.Lines = append(offers.Lines, fmt.Sprintf("line %d, %q mentions %s: %s", o.Line, o.Name, o.Technology, quoted(o.Sentence, 120)))
+	}
+	printOmission(a, offers)
+}
+
+// printCells prints the sums, and a line for each reason with the first of its columns.
+func printCells(a *app.App, cells importer.CellAccount) {
+	if cells.Filled == 0 {
+		return
+	}
+	a.Say("%s: %d published, %d private by choice, %d left out", term.Count(cells.Filled, "filled cell", "filled cells"), cells.Published, cells.Private, cells.LeftOut)
+	sum, columns := 0, []importer.ValueCount(nil)
+	for i, c := range cells.Reasons {
+		sum, columns = sum+c.Cells, append(columns, importer.ValueCount{Value: c.Column})
+		if i+1 < len(cells.Reasons) && cells.Reasons[i+1].Reason == c.Reason {
+			continue
+		}
+		fate := "left out"
+		if c.Private {
+			fate = "private"
+		}
+		a.Say("%s", term.Hang("  ", fmt.Sprintf("%d %s, %s%s", sum, fate, c.Why, frequent(columns)), a.Width()))
+		sum, columns = 0, nil
 	}
 }
 

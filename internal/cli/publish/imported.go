@@ -156,7 +156,7 @@ func printImported(a *app.App, im *importing, m *imported) {
 	for _, c := range m.NotUnderstood {
 		listed[[2]string{c.Column, c.Why}] = true
 	}
-	printUnsaid(a, "Values that were not imported:", slices.DeleteFunc(slices.Clone(m.Unsaid), func(u unsaid) bool {
+	printUnsaid(a, "Values that fill no field:", slices.DeleteFunc(slices.Clone(m.Unsaid), func(u unsaid) bool {
 		isBlank := len(u.Values) == 1 && u.Values[0].Value == "" && u.Values[0].Rows == u.Rows
 		return listed[[2]string{u.Column, u.Why}] || isBlank && !im.In.IsRegister()
 	}))

@@ -1,6 +1,6 @@
 // Package cell reads single cells of people's tables: ask [Said] whether a cell holds anything,
-// then read it with [Count], [YesNo], [Date] or [Duration]. [TypedDate] reads a date that a
-// person has typed, by the habit of a country.
+// then read it with [Count], [YesNo], [Date], [Duration] or [Retention]. [Items] divides a list.
+// [TypedDate] reads a date that a person has typed, by the habit of a country.
 //
 // It knows Arabic, Chinese, Dutch, English, French, German, Japanese, Korean, Portuguese and
 // Spanish, by the words in words.txt. What it reads may be signed for ever, so a cell that has two

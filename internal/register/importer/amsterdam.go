@@ -17,6 +17,7 @@ func amsterdam() []*register {
 		file: "amsterdam-sensors", reader: 1, needs: "sensorType", tells: "containsPiData",
 		language: "nl", country: "NL", source: "amsterdam-sensorenregister",
 		quoted: "sensorType organisation datastream observation_goal legal_ground containsPiData active_until",
+		takes:  "sensorType regions regions.name privacy_declaration",
 		aliases: func(name string) []string {
 			if name == "reference" {
 				return []string{"feature.properties.originalData.reference", "feature.properties.reference"}

@@ -12,7 +12,7 @@ import (
 func britain() []*register {
 	harvested := register{
 		file: "uk-atrs", reader: 1, needs: "tool_name|title url", tells: "tool_name publishing_body",
-		language: "en", country: "GB", source: "uk-atrs",
+		language: "en", country: "GB", source: "uk-atrs", takes: "link",
 		quoted: "tool_name title publishing_body organisation phase description human_decisions",
 		aliases: func(name string) []string {
 			return map[string][]string{"phase": {"algorithmic_transparency_record_phase"}, "published": {"public_timestamp"}}[name]

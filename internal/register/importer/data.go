@@ -47,32 +47,37 @@ func (r *row) dataUse() *declarationv1.DataUse {
 	return r.use.Body.GetDataUse()
 }
 
-// parts finishes the system's data use and assessments, and links them to it.
+// parts finishes the system's data use and assessments, links them to it, and adds the words.
 func (r *row) parts() (out []*draft.Draft) {
 	if r.im.opt.Quote {
 		return nil
 	}
-	if r.use != nil {
-		if use := r.dataUse(); use.Name == nil && r.dep.Name != nil {
-			use.Name = proto.CloneOf(r.dep.Name)
-		}
-		out = append(out, r.use)
+	if r.use == r.d {
+		r.keepWords()
+		return nil
 	}
-	out = append(out, r.assessments()...)
+	if r.use != nil {
+		r.use.Provenance = r.d.Provenance
+		r.vet(r.use)
+	}
+	out = r.assessments()
 	for _, d := range out {
 		d.Provenance, d.EffectiveOn = r.d.Provenance, r.d.EffectiveOn
 		r.vet(d)
-		if d == r.use {
-			r.dep.DataUses = []string{d.Nickname()}
-		} else {
-			d.Body.GetAssessment().Covers = []string{r.d.Nickname()}
-		}
+		d.Body.GetAssessment().Covers = []string{r.d.Nickname()}
 	}
-	return out
+	if r.keepWords(); r.use == nil { // Words alone make a data use too.
+		return out
+	}
+	r.use.Provenance, r.use.EffectiveOn = r.d.Provenance, r.d.EffectiveOn
+	r.dataUse().Name = cmp.Or(r.dataUse().Name, proto.CloneOf(r.dep.Name))
+	r.dep.DataUses = []string{r.use.Nickname()}
+	return slices.Insert(out, 0, r.use)
 }
 
 // data fills what the row says of the system's data.
 func (r *row) data() {
+	r.specialCategories()
 	r.personalData()
 	r.retention()
 	r.legalBases()
@@ -83,27 +88,74 @@ func (r *row) data() {
 	r.filingFields()
 }
 
+// reassures reports whether a "no" or a "none" in a field is good news for a resident.
+func reassures(f mapping.Field) bool {
+	return slices.Contains([]mapping.Field{mapping.PersonalData, mapping.SpecialCategories, mapping.Recipients, mapping.Retention, mapping.Transfers}, f)
+}
+
+// answer reads a yes, a no or a "none". A yes may have a remark, which no field holds.
+func (r *row) answer(v value) (yes, ok bool) {
+	yes, err := cell.YesNoIn(v.text, r.lang)
+	if v.isPartly && !yes || err != nil && !r.isNone(v.text) {
+		return false, false
+	}
+	if !hasRemark(v.text) {
+		r.code(v)
+	}
+	return yes, true
+}
+
+// specialCategories takes a yes, or a kind of data that the law protects in particular. It takes a
+// no only if no other cell says more.
+func (r *row) specialCategories() {
+	cells := r.values(mapping.SpecialCategories)
+	has, lacks := false, cells != nil && !r.hasGaps(mapping.SpecialCategories)
+	for _, v := range cells {
+		yes, ok := r.answer(v)
+		if !ok {
+			names, _ := cell.Names(r.words(v))
+			yes = !namesNobody(v.text) && slices.ContainsFunc(names, func(name string) bool {
+				t, ok := mapping.Code(mapping.PersonalData.Vocabulary(), name)
+				return ok && vocabulary.SpecialCategoryData(t.Scheme, t.Code)
+			})
+		}
+		if !ok && !yes {
+			r.notUnderstood(v, "it is neither yes nor no")
+		}
+		has, lacks = has || yes, lacks && ok
+	}
+	if has || lacks {
+		r.dataUse().SpecialCategory = &has
+	}
+	if len(cells) > 1 || !has && !lacks {
+		r.inPart(mapping.SpecialCategories)
+	}
+}
+
 // personalData takes a yes, a no, or the kinds of data.
 func (r *row) personalData() {
 	const path = "data_use.identifiability"
 	var kinds []value
 	answers := map[bool]value{}
-	for _, v := range r.values(mapping.PersonalData) {
-		if yes, err := cell.YesNoIn(v.text, r.lang); err == nil {
+	cells := r.values(mapping.PersonalData)
+	for _, v := range cells {
+		if yes, ok := r.answer(v); ok {
 			answers[yes] = v
-		} else if isNobody(v.text) {
-			answers[false] = v
-		} else if namesNobody(v.text) {
+		} else if namesNobody(v.text) || r.isNone(v.text) {
 			r.notUnderstood(v, "it is neither a plain no nor a list of kinds of data")
 		} else {
 			kinds = append(kinds, v)
 		}
 	}
+	isContested := r.use != nil && (r.dataUse().GetSpecialCategory() || r.dataUse().Identifiability != nil) || slices.Contains(r.unread, mapping.PersonalData)
+	if _, ok := answers[false]; ok && (len(cells) > 1 || isContested) {
+		r.inPart(mapping.PersonalData)
+	}
 	if yes, ok := answers[true]; ok {
 		r.dataUse().Identifiability = cmp.Or(r.dataUse().Identifiability, new(declarationv1.Identifiability_IDENTIFIABILITY_IDENTIFIABLE))
 		r.confirm(yes, path, "personal data are taken as identifiable, which is the stricter reading")
-	} else if _, ok := answers[false]; ok && kinds == nil {
-		r.dataUse().Identifiability = cmp.Or(r.dataUse().Identifiability, new(declarationv1.Identifiability_IDENTIFIABILITY_NONE))
+	} else if _, ok := answers[false]; ok && kinds == nil && !isContested {
+		r.dataUse().Identifiability = new(declarationv1.Identifiability_IDENTIFIABILITY_NONE)
 	}
 	if terms := r.termsOrOwn(mapping.PersonalData, vocabulary.DPVPD, kinds, maxCategories); terms != nil {
 		r.dataUse().Categories = terms
@@ -114,16 +166,26 @@ func (r *row) personalData() {
 // If one can't be read, it may be the longest, and a page would show a shorter one as the answer.
 // So none is taken then.
 func (r *row) retention() {
-	var periods []string
+	var periods []cell.Kept
+	var bare []value
 	var first value
 	isPartial, isUnread := false, false
-	for _, v := range r.values(mapping.Retention) {
-		period, err := cell.Duration(v.text, v.Unit)
+	cells := r.values(mapping.Retention)
+	for _, v := range cells {
+		period, err := cell.Retention(v.text, v.Unit)
+		if period.IsBare && (r.isList || len(cells) == 1) { // Of several columns, only the heads say what is kept.
+			bare = append(bare, v)
+		}
+		period.IsBare = false
 		switch {
 		case errors.Is(err, cell.ErrZero):
 			r.notUnderstood(v, "a retention of 0 is taken as not said")
 		case err != nil:
 			r.notUnderstood(v, "not taken as a retention: "+err.Error())
+			isUnread = true
+		case v.isPartly && period.Mode == declarationv1.RetentionMode_RETENTION_MODE_NOT_RETAINED,
+			period.Mode != declarationv1.RetentionMode_RETENTION_MODE_FIXED && (len(cells) > 1 || r.hasGaps(v.To)):
+			r.notUnderstood(v, "not taken as a retention: it may hold for only some of the data")
 			isUnread = true
 		case slices.Contains(periods, period):
 			continue
@@ -144,18 +206,40 @@ func (r *row) retention() {
 		return
 	}
 	isPartial = r.isList && (isPartial || len(periods) > 1 || r.hasGaps(mapping.Retention))
-	r.confirm(first, "data_use.retention", "the file doesn't say what is kept so long")
-	for _, period := range periods {
-		what := words.In(r.lang).Text("import.kept")
-		if isPartial {
-			what = words.In(r.lang).Text("import.kept.some", "period", words.In(r.lang).Duration(period))
-		}
-		if head, _ := clean(first.Head, false); !r.hasWords() && head != "" { // The column's head is in the right language.
-			what, _ = shorten(head+" "+period, maxLabel)
-		}
-		r.dataUse().Retention = append(r.dataUse().Retention, &declarationv1.Retention{
-			What: r.local(what), Mode: new(declarationv1.RetentionMode_RETENTION_MODE_FIXED), Duration: new(period)})
+	if r.use != r.d {
+		r.confirm(first, "data_use.retention", "the file doesn't say what is kept so long")
 	}
+	for _, v := range bare {
+		r.code(v)
+	}
+	for _, period := range periods {
+		r.dataUse().Retention = append(r.dataUse().Retention, r.keptEntry(first, period, isPartial))
+	}
+}
+
+// keptEntry words one period. "7 years after X" is an event without a duration, because V-23 refuses
+// both together.
+func (r *row) keptEntry(v value, period cell.Kept, isPartial bool) *declarationv1.Retention {
+	l := words.In(r.lang)
+	what := l.Text("import.kept")
+	switch head, _ := clean(v.Head, false); {
+	case !r.hasWords() && head != "": // The column's head is in the right language.
+		what, _ = shorten(strings.TrimSpace(head+" "+period.Value), maxLabel)
+	case isPartial:
+		what = l.Text("import.kept.some", "period", l.Duration(period.Value))
+	case r.use == r.d:
+		what = l.Text("import.kept.use")
+	}
+	entry := &declarationv1.Retention{What: r.local(what), Mode: &period.Mode}
+	switch period.Mode {
+	case declarationv1.RetentionMode_RETENTION_MODE_FIXED:
+		entry.Duration = &period.Value
+	case declarationv1.RetentionMode_RETENTION_MODE_UNTIL_DATE:
+		entry.Until = &period.Value
+	case declarationv1.RetentionMode_RETENTION_MODE_UNTIL_EVENT:
+		entry.Event = r.local(r.line(v))
+	}
+	return entry
 }
 
 // legalBases takes a ground that the vocabulary has as its term, and any other text as the law's citation.
@@ -163,11 +247,21 @@ func (r *row) legalBases() {
 	var grounds, laws []*declarationv1.LegalBasis
 	for _, v := range r.values(mapping.LegalBasis) {
 		var citations []string
-		for _, item := range splitAt(r.words(v), "\n;；") {
+		items := cell.Items(r.words(v))
+		if slices.ContainsFunc(items, func(item string) bool { _, ok := mapping.Code(mapping.LegalBases, item); return !ok }) {
+			items = splitAt(r.words(v), "\n;；") // A citation has commas of its own.
+		}
+		if len(items) == 1 || r.use != r.d {
+			r.code(v)
+		}
+		for _, item := range items {
 			if t, ok := mapping.Code(mapping.LegalBases, item); ok && len(grounds)+len(laws) < maxBases-1 {
 				grounds = append(grounds, &declarationv1.LegalBasis{Term: termOf(t.Scheme, t.Code)})
+				r.noteLabel(v, item, t.Label(r.lang))
 			} else if !isNobody(item) {
 				citations = append(citations, item)
+			} else {
+				r.inPart(v.To)
 			}
 		}
 		switch {
@@ -196,6 +290,7 @@ func (r *row) recipients() {
 	const path = "data_use.recipients"
 	if r.saysNoRecipients() {
 		r.dataUse().NoRecipients = new(true)
+		r.code(r.said(mapping.Recipients)[0])
 		return
 	}
 	var names []string
@@ -203,15 +298,17 @@ func (r *row) recipients() {
 	seen := map[string]bool{}
 	for _, v := range r.values(mapping.Recipients) {
 		text := r.cleaned(v, r.im.register == nil)
-		items := changes.SplitList(text)
-		if r.im.register == nil && strings.ContainsAny(text, "\n;；、") {
-			items = splitAt(text, "\n;；、")
-		}
 		if onlyNumber.MatchString(text) || namesNobody(text) || len(text) > declaration.MaxAttachment/2 {
 			r.notUnderstood(v, "it is no list of the organisations' names")
 			continue
 		}
-		last = v
+		var items []string
+		if last = v; r.im.register == nil {
+			items = r.names(v)
+		} else { // A program has joined these names.
+			items = changes.SplitList(text)
+			r.code(v)
+		}
 		for _, v.text = range items {
 			if !seen[v.text] {
 				seen[v.text], names = true, append(names, v.text)
@@ -277,6 +374,9 @@ func (r *row) assessments() (out []*draft.Draft) {
 			if kind, ok := assessmentKinds[word]; ok {
 				a.Kind = &kind
 			}
+		}
+		if term == "" || !hasRemark(v.text) {
+			r.code(v)
 		}
 		d := r.newPart("assessment")
 		d.Body.Record = &declarationv1.Body_Assessment{Assessment: a}

@@ -8,6 +8,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/cell"
+	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/table"
@@ -44,7 +45,7 @@ func (r *row) filingFields() {
 }
 
 func (r *row) accountableParty() *declarationv1.Party {
-	for _, p := range r.dep.Parties {
+	for _, p := range *r.parties() {
 		if p.GetRole() == declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE {
 			return p
 		}
@@ -81,45 +82,39 @@ func (r *row) dataParties() {
 		{mapping.Processor, declarationv1.PartyRole_PARTY_ROLE_DATA_PROCESSOR},
 	} {
 		for _, v := range r.values(column.field) {
-			for _, v.text = range splitAt(r.words(v), "\n;；") {
-				r.dataParty(v, column.role)
+			for _, name := range r.names(v) {
+				r.addParty(&r.dataUse().Parties, v, name, column.role)
 			}
 		}
 	}
 	// A table that says nothing else of the data gets no data use for the sake of this.
-	if _, ok := r.alsoSaid(mapping.Accountable, mapping.Controller); ok && r.use != nil && r.accountableParty() != nil {
+	if _, ok := r.alsoSaid(mapping.Accountable, mapping.Controller); ok && r.use != nil && r.accountableParty() != nil && len(r.dataUse().Parties) < maxParties {
 		controller := proto.CloneOf(r.accountableParty())
 		controller.Role = new(declarationv1.PartyRole_PARTY_ROLE_DATA_CONTROLLER)
 		r.dataUse().Parties = slices.Insert(r.dataUse().Parties, 0, controller)
 	}
 }
 
-func (r *row) dataParty(v value, role declarationv1.PartyRole) {
-	isListed := func(p *declarationv1.Party) bool { return p.GetName() == v.text && p.GetRole() == role }
-	switch {
-	case namesNobody(v.text):
-		r.note(v, v.To.Path(), "it names no organisation")
-	case len(r.dataUse().Parties) >= maxParties-1: // The controller may follow.
-		r.notUnderstood(v, "a data use has no room for more organisations")
-	case !slices.ContainsFunc(r.dataUse().Parties, isListed):
-		p := &declarationv1.Party{Name: new(r.fit(v, v.text, maxParty, v.To.Path())), Role: &role}
-		r.dataUse().Parties = append(r.dataUse().Parties, p)
-	}
-}
+// safeguarded matches a remark behind a country that names the safeguard of a transfer. Another
+// remark may take the transfer back.
+var safeguarded = lazy.Regexp(`(?i) ?\([^()]*(clause|klausel|cláusula|contract|ad[eé][qc]ua|framework|\bSCC|\bBCR)[^()]*\)$`)
 
 // transfers takes each country that data go to as one in which they are stored. A no says nothing of
-// where they stay, so it fills no field.
+// where they stay, so it fills no field. Either way the cell is kept as words.
 func (r *row) transfers() {
 	for _, v := range r.values(mapping.Transfers) {
-		if yes, err := cell.YesNoIn(v.text, r.lang); !yes && (err == nil || namesNobody(v.text)) {
-			r.note(v, v.To.Path(), "it names no country: say where the data are stored")
+		if r.isNone(v.text) && !v.isPartly {
 			continue
 		}
-		for _, v.text = range splitAt(r.line(v), ",;，；、") {
-			country := countryNamed(v.text)
+		items := cell.Items(r.words(v))
+		if _, others := cell.Names(r.words(v)); others != nil || namesNobody(v.text) { // "Never to:", above some countries
+			items = []string{v.text}
+		}
+		for _, v.text = range items {
+			country := countryNamed(safeguarded.ReplaceAllString(v.text, ""))
 			switch {
 			case country == "":
-				r.notUnderstood(v, "it is no name of a country: add the transfer, with its safeguard, to the data use")
+				r.notUnderstood(v, "it is no name of a country")
 			case len(r.dataUse().Storage) == maxStores:
 				r.notUnderstood(v, "a data use has at most 8 places of storage")
 			case !slices.ContainsFunc(r.dataUse().Storage, func(s *declarationv1.Storage) bool { return s.GetCountry() == country }):
@@ -137,7 +132,7 @@ func countryNamed(name string) string {
 			return code
 		}
 	}
-	return ""
+	return map[string]string{"USA": "US", "US": "US", "UK": "GB"}[name]
 }
 
 // nobodyGets lists the cells of a column of recipients that plainly say that there is none.
@@ -146,7 +141,7 @@ var nobodyGets = []string{"none", "nobody", "not shared", "geen", "niemand", "au
 // saysNoRecipients reports whether the row's only word on recipients is that there are none.
 func (r *row) saysNoRecipients() bool {
 	cells := r.said(mapping.Recipients)
-	return len(cells) == 1 && r.im.register == nil && !r.hasGaps(mapping.Recipients) &&
+	return len(cells) == 1 && r.im.register == nil && !cells[0].isPartly && !r.hasGaps(mapping.Recipients) &&
 		slices.Contains(nobodyGets, strings.TrimRight(table.Key(cells[0].text), "."))
 }
 

@@ -14,7 +14,7 @@ import (
 func flock() []*register {
 	return []*register{{
 		file: "flock-portal", reader: 1, needs: "agency url data_retention_in_days", tells: "number_of_owned_cameras",
-		language: "en", source: "flock-portal",
+		language: "en", source: "flock-portal", takes: "accessed",
 		quoted: "agency data_retention_in_days number_of_owned_cameras acceptable_use_policy prohibited_uses external_organizations_with_access",
 		identify: func(r *row) (string, string) {
 			return r.pageName(), "flock " + cmp.Or(r.pageName(), r.organisation())

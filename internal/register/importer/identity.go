@@ -77,6 +77,9 @@ func (im *importer) byContent() func(*row) (string, string, bool) {
 			id, _ = shorten(id, longest)
 			id += "#" + content
 		}
+		if r.isDataUse() {
+			return id, readable(name, id, "data"), true
+		}
 		return id, readable(name, id, "system"), true
 	}
 }
@@ -132,6 +135,11 @@ func (r *row) claim(id, nickname string) {
 	}
 	switch {
 	case id != "":
+		for _, v := range r.said(mapping.ID) {
+			if strings.Contains(id, v.text) {
+				r.code(v)
+			}
+		}
 		r.d.Body.SourceId = new(prefix + id)
 	case len(r.d.Body.GetImportedFrom()) == 0:
 		// An import must name its source, and the row has only its nickname.

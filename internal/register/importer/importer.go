@@ -23,6 +23,7 @@ type importer struct {
 	country string // of the accountable bodies
 	columns map[mapping.Field][]*column
 	plain   []mapping.Field // the mapped fields that setPlain fills
+	worded  []mapping.Field // the mapped fields that are published, but for those of sites
 	locator *mapping.Locator
 	isPlain bool // see IsPlainList
 	isOSM   bool // see mapping.IsOpenStreetMap
@@ -43,6 +44,9 @@ type column struct {
 	lang  string
 	terms map[string]string // Term of the values seen so far
 	blank string            // the term of an empty cell of a Publish column
+	// isPartly says that the head names the field only in part, so that a reassuring answer under it
+	// may be about something else.
+	isPartly bool
 }
 
 // start prepares a run.
@@ -72,7 +76,10 @@ func (in *Input) start(opt Options) (*importer, error) {
 		if im.columns[c.To] == nil && isPlain(c.To) {
 			im.plain = append(im.plain, c.To)
 		}
-		im.columns[c.To] = append(im.columns[c.To], &column{c, index, im.lang, map[string]string{}, ""})
+		if im.columns[c.To] == nil && (c.To == mapping.Text || c.To.Path() != "" && !c.To.IsSite()) {
+			im.worded = append(im.worded, c.To)
+		}
+		im.columns[c.To] = append(im.columns[c.To], &column{c, index, im.lang, map[string]string{}, "", in.register == nil && reassures(c.To) && c.IsPartly()})
 	}
 	for _, c := range im.columns[mapping.Publish] { // Where some rows have a yes, the others lack it.
 		if !c.Forbids() && slices.ContainsFunc(in.Table.Rows, func(r table.Row) bool { return c.term(r.Cell(c.index)) == mapping.Keep }) {
@@ -117,6 +124,12 @@ func (in *Input) apply(opt Options, which []int) ([]*draft.Draft, *Report, error
 	}
 	report := im.report()
 	report.Made = made
+	if !opt.Quote && !im.isLenient() {
+		report.Cells = im.account(which)
+	}
+	if opt.trace != nil {
+		opt.trace.im = im
+	}
 	return im.drafts, report, nil
 }
 
@@ -229,7 +242,7 @@ func (im *importer) accountForFile() {
 		im.rep.Left = append(im.rep.Left, left)
 	}
 	for _, e := range t.Errors {
-		if c := im.Mapping.Column(t.Columns[e.Column].Head); c != nil && c.To.Path() != "" {
+		if c := im.Mapping.Column(t.Columns[e.Column].Head); c != nil && (c.To.Path() != "" || c.To == mapping.Text) {
 			im.rep.NotUnderstood = append(im.rep.NotUnderstood,
 				Cell{Line: e.Line, Sheet: e.Sheet, Column: c.Head, Field: c.To, Value: e.Value, Rows: 1, Why: "the workbook has no value in this cell"})
 		}

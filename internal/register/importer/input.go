@@ -50,11 +50,15 @@ func (e *QuestionsError) Error() string {
 
 // CutShortError means that a file promises more rows than it has.
 type CutShortError struct {
-	Rows int
-	More table.More
+	Rows   int
+	More   table.More
+	Remark string // what Overpass says when it gives up
 }
 
 func (e *CutShortError) Error() string {
+	if e.More.Sign == "remark" {
+		return fmt.Sprintf("the file is cut short after %d rows, with the remark %q", e.Rows, canonical.Clip(e.Remark, maxShown))
+	}
 	if e.More.Total > e.Rows {
 		return fmt.Sprintf("the file is cut short: it is one page with %d of %d rows, as its %q says", e.Rows, e.More.Total, e.More.Sign)
 	}
@@ -135,7 +139,7 @@ func (in *Input) read(f Format, data []byte, opt Options) error {
 	case withholding.IsSecretFile(data):
 		return errors.New("the file is a key or a withheld value, and no table: keep it secret, and choose another file")
 	case t.More != nil:
-		return &CutShortError{len(t.Rows), *t.More}
+		return &CutShortError{len(t.Rows), *t.More, t.Meta["remark"]}
 	case isErrorReply(t):
 		return fmt.Errorf("%w: the file is a server's error reply: %s", ErrNoKnownColumn, firstRow(t))
 	case len(t.Rows) == 0 && !slices.ContainsFunc(t.Left, func(l table.Left) bool { return l.Why == table.HiddenRow }):
@@ -237,7 +241,7 @@ func (in *Input) guess(f Format, opt Options) {
 		m.Rows = mapping.Places
 	}
 	hints := mapping.Hints{Country: opt.Country, Language: opt.Language, Accountable: opt.Accountable, Nickname: opt.As, IsCopy: opt.Quote}
-	if opt.Quote {
+	if opt.Quote && m.Rows != mapping.DataUses {
 		dropFilingFields(m)
 	}
 	in.Mapping, in.Questions = mapping.Guess(in.Table, m, hints)
@@ -287,6 +291,8 @@ func (in *Input) Check() error {
 		return fmt.Errorf("%w for a place's name, address or latitude and longitude: the file has %s", ErrNoKnownColumn, firstRow(in.Table))
 	case m.Rows == mapping.Systems && in.register == nil && !m.Has(mapping.Name):
 		return fmt.Errorf("%w for a system's name: the file has %s", ErrNoKnownColumn, firstRow(in.Table))
+	case m.Rows == mapping.DataUses && !m.Has(mapping.Name):
+		return fmt.Errorf("%w for the name of a data use: the file has %s", ErrNoKnownColumn, firstRow(in.Table))
 	}
 	return nil
 }
@@ -339,14 +345,17 @@ func (in *Input) Organisations() ([]Organisation, error) {
 func (in *Input) Unassigned(all []Organisation) *Report {
 	im := &importer{Input: in, rep: newTally()}
 	im.accountForFile()
+	var which []int
 	for _, o := range all {
-		for _, i := range o.which {
-			if o.Name == "" {
-				im.rep.Rows++
-				im.row(i).leaveOut(OtherOrganisation, "", "it names no organisation")
-			}
+		if o.Name == "" {
+			which = o.which
 		}
 	}
+	for _, i := range which {
+		im.rep.Rows++
+		im.row(i).leaveOut(OtherOrganisation, "", "it names no organisation")
+	}
+	im.rep.Cells = im.account(which)
 	return im.report()
 }
 

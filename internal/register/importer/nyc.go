@@ -13,7 +13,7 @@ func newYork() []*register {
 	renamed := map[string][]string{"tool_desc_brief": {"tool_desc"}, "tool_desc_detail": {"purpose_desc"}, "date_use": {"date_first_use"}}
 	return []*register{{
 		file: "nyc-local-law-35", reader: 1, needs: "year agency tool_name", tells: "identifying_info",
-		language: "en", country: "US", source: "nyc-local-law-35",
+		language: "en", country: "US", source: "nyc-local-law-35", takes: "year",
 		quoted:   "tool_name agency tool_desc_brief tool_desc_detail vendor_name identifying_info",
 		aliases:  func(name string) []string { return renamed[name] },
 		identify: nycIdentify, finish: nycYears,

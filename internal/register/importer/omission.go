@@ -60,6 +60,9 @@ func (c Cell) describe() (kind, text string) {
 	if c.Rows > 1 {
 		at += fmt.Sprintf(" and %d more", c.Rows-1)
 	}
+	if c.Published {
+		c.Why += "; it is published as it is written"
+	}
 	return c.Column + c.Why, fmt.Sprintf(`%s, %s "%s": %s`, at, c.Column, excerpt(c.Value, 60), c.Why)
 }
 

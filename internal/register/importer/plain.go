@@ -19,6 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // isPlain reports whether the schema alone says how a cell fills the field.
@@ -27,7 +28,7 @@ func isPlain(f mapping.Field) bool {
 		mapping.ID, mapping.URL, mapping.Name, mapping.Summary, mapping.Purpose, mapping.Accountable, mapping.Office, mapping.Contact,
 		mapping.Vendor, mapping.Units, mapping.Assessment, mapping.Retention, mapping.LegalBasis, mapping.PersonalData,
 		mapping.Recipients, mapping.ProhibitedUses, mapping.Department, mapping.PostalAddress, mapping.Controller,
-		mapping.JointController, mapping.Processor, mapping.Transfers}, f)
+		mapping.JointController, mapping.Processor, mapping.Transfers, mapping.SpecialCategories}, f)
 }
 
 // setPlain fills a field that is a term, a list of codes, a date, an address or a text.
@@ -35,7 +36,7 @@ func (r *row) setPlain(f mapping.Field) {
 	path := f.Descriptors()
 	fd := path[len(path)-1]
 	switch {
-	case r.im.opt.Quote && path[0].Name() == "data_use":
+	case r.im.opt.Quote && path[0].Name() == "data_use", r.use == r.d && path[0].Name() != "data_use":
 	case f.Vocabulary() != "":
 		if terms := r.termsOf(f, int(declaration.RulesOf(fd).GetMaxItems())); terms != nil {
 			list := r.holder(path).Mutable(fd).List()
@@ -91,6 +92,12 @@ func (r *row) scalar(v value, fd protoreflect.FieldDescriptor) (protoreflect.Val
 	switch format := declaration.RulesOf(fd).GetFormat(); {
 	case fd.Enum() != nil:
 		if known := v.To.EnumValue(v.term(v.text)); known != nil {
+			if !r.isList {
+				r.noteLabel(v, v.text, words.In(r.lang).EnumName(string(known.Name())))
+				if hasRemark(v.text) {
+					r.inPart(v.To)
+				}
+			}
 			return protoreflect.ValueOfEnum(known.Number()), nil
 		}
 		return protoreflect.Value{}, errors.New(whyUnlisted)
@@ -151,6 +158,7 @@ func (r *row) outermost(f mapping.Field, side int, why string) *string {
 		return nil
 	}
 	r.confirm(chosen, f.Path(), why)
+	r.code(chosen)
 	return &found
 }
 
@@ -171,8 +179,13 @@ func (r *row) termsOrOwn(f mapping.Field, scheme vocabulary.Scheme, cells []valu
 	terms, others := r.codes(f.Vocabulary(), cells, most-1)
 	var texts []string
 	for _, v := range others {
-		text, _ := clean(v.text, false)
-		texts = append(texts, text)
+		switch text, _ := clean(v.text, false); {
+		case r.isNone(text) || isDenial(text): // "None" and "No encryption" are no safeguards.
+		case isNobody(text):
+			r.notUnderstood(v, "it does not say which")
+		default:
+			texts = append(texts, text)
+		}
 	}
 	if own := strings.Trim(strings.Join(texts, ", "), ", "); own != "" {
 		other := termOf(scheme, vocabulary.Other)
@@ -194,22 +207,28 @@ func (r *row) terms(kind string, cells []value, most int) []*declarationv1.Term 
 func (r *row) codes(kind string, cells []value, most int) (terms []*declarationv1.Term, others []value) {
 	const mostItems = 40
 	for _, v := range cells {
-		marks := "\n;；、"
-		if r.im.register == nil {
-			marks += ",，"
-		}
-		items := splitAt(r.words(v), marks)
+		items := cell.Items(r.words(v))
 		if len(items) > mostItems {
 			others = append(others, v)
 			continue
 		}
+		if len(items) == 1 || r.use != r.d {
+			r.code(v)
+		}
+		isDenied := false // "Not collected:", above some kinds of data
 		for _, v.text = range items {
+			if isDenied = isDenied || isDenial(v.text) && strings.Contains(v.text, ":"); isDenied {
+				r.inPart(v.To)
+				continue
+			}
 			t, ok := mapping.Code(kind, v.text)
 			switch {
 			case ok && slices.ContainsFunc(terms, func(have *declarationv1.Term) bool { return have.GetCode() == t.Code }):
 			case ok && len(terms) < most:
 				terms = append(terms, termOf(t.Scheme, t.Code))
+				r.noteLabel(v, v.text, t.Label(r.lang))
 			default:
+				r.inPart(v.To)
 				others = append(others, v)
 			}
 		}
@@ -236,11 +255,14 @@ func (r *row) vet(d *draft.Draft) {
 			return
 		}
 		v := r.valueOf("", mapping.Unused, results[i].Value)
-		for _, f := range mapping.Fields() {
-			if f.Path() != "" && strings.HasPrefix(results[i].Field, f.Path()) && r.said(f) != nil {
+		for _, f := range slices.Backward(mapping.Fields()) {
+			if r.said(f) != nil && slices.ContainsFunc(declaration.PathsOf(string(f)), func(path string) bool { return strings.HasPrefix(results[i].Field, path) }) {
 				v = r.said(f)[0]
-				break
+				r.inPart(f)
 			}
+		}
+		if d.Kind() == declaration.Assessment {
+			r.inPart(mapping.Assessment)
 		}
 		r.notUnderstood(v, "left out by rule "+results[i].Rule+": "+results[i].Message)
 	}

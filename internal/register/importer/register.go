@@ -32,6 +32,8 @@ type register struct {
 	// quoted are the columns that an observer may publish. Contacts, addresses and counters that
 	// change every day are not among them.
 	quoted string
+	// takes are the columns that the code below publishes, although they fill no field by the mapping.
+	takes string
 
 	prepare  func(*row)                       // before anything is read of a row; it reports nothing
 	identify func(*row) (id, nickname string) // it reports nothing

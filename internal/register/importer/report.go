@@ -45,6 +45,8 @@ type Report struct {
 	Columns []ColumnUse
 	// NotUnderstood are the cells that say something and filled no field.
 	NotUnderstood []Cell
+	// Cells accounts for each filled cell. It is empty with Options.Quote, and for Input.Sites.
+	Cells CellAccount
 
 	// Unknown counts the values that are not in a draft as they stand, by column, field and reason.
 	Unknown []UnknownCount
@@ -72,6 +74,8 @@ const (
 	SameID            Reason = "same-id"
 	Translation       Reason = "translation"
 	NothingSaid       Reason = "nothing-said"
+	TooLong           Reason = "too-long"
+	SetApart          Reason = "set-apart" // by an update
 )
 
 // Left is a line of the file that is in no draft.
@@ -101,6 +105,8 @@ type Cell struct {
 	// Rows is more than 1 where the places of one system repeat the value. Line is then the first.
 	Rows int    `json:"rows"`
 	Why  string `json:"why"`
+	// Published says that the record has the cell as it is written.
+	Published bool `json:"published"`
 }
 
 // UnknownCount is how often a column's value could not become a field.
@@ -135,7 +141,10 @@ type File = places.File
 // tally accumulates a Report.
 type tally struct {
 	Report
-	unknown map[[3]string]*unknownTally
+	unknown  map[[3]string]*unknownTally
+	fates    map[cellAt]fate
+	leftRows map[int]Reason // by their numbers
+	unreadAt map[int]cellAt // by their places in NotUnderstood
 }
 
 type unknownTally struct {
@@ -143,7 +152,9 @@ type unknownTally struct {
 	values map[string]int
 }
 
-func newTally() *tally { return &tally{unknown: map[[3]string]*unknownTally{}} }
+func newTally() *tally {
+	return &tally{unknown: map[[3]string]*unknownTally{}, fates: map[cellAt]fate{}, leftRows: map[int]Reason{}, unreadAt: map[int]cellAt{}}
+}
 
 func (t *tally) addPlaces(sites []*declarationv1.Site) {
 	t.Places += len(sites)
@@ -180,6 +191,10 @@ func (t *tally) problem(p RowProblem) {
 func (im *importer) report() *Report {
 	r := im.rep.Report
 	r.Drafts, r.Skipped = len(im.drafts), len(r.Left)
+	for i, at := range im.rep.unreadAt {
+		f, isNoted := im.rep.fates[at]
+		r.NotUnderstood[i].Published = isNoted && f.reason == "" && im.rep.leftRows[at.row] == ""
+	}
 	for key, u := range im.rep.unknown {
 		r.Unknown = append(r.Unknown, UnknownCount{key[0], key[1], key[2], u.rows, counts(u.values)})
 	}

@@ -3,10 +3,12 @@ package importer
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/cell"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/table"
@@ -43,10 +45,13 @@ type row struct {
 	lang string // of the texts
 	d    *draft.Draft
 	dep  *declarationv1.Deployment
-	use  *draft.Draft // nil until a field of a data use is filled
+	use  *draft.Draft // nil until a field of a data use is filled; d if that stands alone
 
-	unread []mapping.Field // of which a cell was not understood
-	places []Place         // nil unless Input.Trace asks
+	unread []mapping.Field   // of which a cell was not understood
+	coded  map[valueKey]bool // see code
+	partly []mapping.Field   // see inPart
+	told   []valueKey        // the cells whose cleaning is reported
+	places []Place           // nil unless Input.Trace asks
 }
 
 // value is what a cell says.
@@ -121,6 +126,11 @@ func (r *row) first(f mapping.Field) (value, bool) {
 	if all == nil {
 		return value{}, false
 	}
+	for _, v := range all {
+		if v.text == all[0].text {
+			r.code(v)
+		}
+	}
 	return all[0], true
 }
 
@@ -137,6 +147,13 @@ func (r *row) words(v value) string { return r.cleaned(v, true) }
 
 func (r *row) cleaned(v value, lines bool) string {
 	text, changes := clean(v.text, lines)
+	key := valueKey{v.column, v.text}
+	if changes == nil || slices.Contains(r.told, key) {
+		return text
+	}
+	if len(r.told) < maxPieces { // A list has any number of cells.
+		r.told = append(r.told, key)
+	}
 	for _, c := range changes {
 		r.problem(v, string(c))
 	}
@@ -150,12 +167,16 @@ func (r *row) problem(v value, why string) {
 
 // leaveOut reports why the row is in no draft.
 func (r *row) leaveOut(reason Reason, text, why string) {
+	r.im.rep.leftRows[r.at.row] = reason
 	r.im.rep.Left = append(r.im.rep.Left, Left{r.at.line, r.at.sheet, reason, why, canonical.Clip(maskMail(text), maxShown)})
 }
 
 // note keeps a cell on the draft, with the reason why a field does not hold it as it stands. It
 // masks personal e-mail addresses, because drafts get passed around.
 func (r *row) note(v value, path, why string) {
+	if r.d != nil && r.use == r.d && path == v.To.Path() {
+		path = cmp.Or(declaration.Cell{Meaning: string(v.To)}.Path(r.d.Body), path)
+	}
 	u := draft.Unknown{Column: v.Head, Value: maskMail(v.text), Field: path, Why: why}
 	r.im.rep.addUnknown(u, v.rows)
 	const most = 100 // on one draft; a list of places may have a note for each of its rows
@@ -178,16 +199,27 @@ func (r *row) confirm(v value, path, why string) { r.note(v, path, Confirm+why) 
 
 // notUnderstood reports a cell that says something, and fills no field.
 func (r *row) notUnderstood(v value, why string) {
+	if v.isPartly && r.isNone(v.text) {
+		why = "the head may ask something else: if it does not, write sure: yes for this column into the mapping"
+	}
 	r.note(v, v.To.Path(), why)
 	r.unread = append(r.unread, v.To)
+	if !r.isList || len(r.given[v.To]) == 1 {
+		r.inPart(v.To)
+	}
+	r.lose(v, Unfit)
+	r.im.rep.unreadAt[len(r.im.rep.NotUnderstood)] = v.cellAt()
 	r.im.rep.NotUnderstood = append(r.im.rep.NotUnderstood,
-		Cell{v.at.line, v.at.sheet, v.Head, v.To, canonical.Clip(maskMail(v.text), maxShown), v.rows, why})
+		Cell{v.at.line, v.at.sheet, v.Head, v.To, canonical.Clip(maskMail(v.text), maxShown), v.rows, why, false})
 }
 
-// fit cuts a text to a field's limit in characters, and reports if it had to.
+// fit cuts a text to a field's limit in characters, and reports that unless the words keep it whole.
 func (r *row) fit(v value, text string, limit int, path string) string {
 	short, isCut := shorten(text, limit)
 	if isCut {
+		r.inPart(v.To)
+	}
+	if isCut && (r.isList || r.im.opt.Quote || !takesWords(v.To)) {
 		why := fmt.Sprintf("longer than %d characters: the end is left out", limit)
 		r.confirm(v, path, why)
 		r.problem(v, why+" of "+path)

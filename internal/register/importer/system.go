@@ -3,6 +3,7 @@ package importer
 import (
 	"cmp"
 	"crypto/sha256"
+	"errors"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -29,7 +30,7 @@ const (
 	maxLabel   = 200
 )
 
-// systems makes the drafts of a table whose rows are systems.
+// systems makes the drafts of a table whose rows are systems or data uses.
 func (im *importer) systems(which []int) error {
 	identify := im.identifier()
 	var done []*row
@@ -42,20 +43,27 @@ func (im *importer) systems(which []int) error {
 		if !ok {
 			continue
 		}
-		if !r.leavePrivate() {
-			im.rep.Used++
-		} else if im.opt.trace == nil {
+		isPrivate := r.leavePrivate()
+		if isPrivate && im.opt.trace == nil {
 			continue
 		}
 		r.deployment()
-		r.claim(id, nickname)
-		r.describe()
-		var sites []*declarationv1.Site
-		if s, ok := r.site(); ok {
-			sites, r.places = s.sites(), r.tracePlaces(s, false)
+		if r.isDataUse() {
+			r.standAlone()
 		}
-		if err := r.finish(sites); err != nil {
+		r.claim(id, nickname)
+		files := len(im.rep.Files)
+		r.describe()
+		switch err := r.finish(r.ownSites()); {
+		case errors.Is(err, errTooLong):
+			if im.rep.Files = im.rep.Files[:files]; !isPrivate {
+				r.leaveOut(TooLong, r.peek(mapping.Name), err.Error())
+			}
+			continue
+		case err != nil:
 			return err
+		case !isPrivate:
+			im.rep.Used++
 		}
 		if im.register != nil && im.register.finish != nil {
 			done = append(done, r)
@@ -67,9 +75,24 @@ func (im *importer) systems(which []int) error {
 	return nil
 }
 
+var errTooLong = errors.New("its texts are too long for one record: shorten the longest cell, or leave a column unused")
+
+// ownSites returns the places that a system's own row names. A data use has none.
+func (r *row) ownSites() []*declarationv1.Site {
+	if r.use == r.d {
+		return nil
+	}
+	s, ok := r.site()
+	if !ok {
+		return nil
+	}
+	r.places = r.tracePlaces(s, false)
+	return s.sites()
+}
+
 // deployment gives the row a draft of a deployment.
 func (r *row) deployment() {
-	r.d = r.im.newDraft(r.lang)
+	r.d, r.coded = r.im.newDraft(r.lang), map[valueKey]bool{}
 	r.dep = &declarationv1.Deployment{}
 	r.d.Body.Record = &declarationv1.Body_Deployment{Deployment: r.dep}
 	if v := mapping.Type.EnumValue(r.im.Mapping.Type); v != nil {
@@ -87,10 +110,17 @@ func (r *row) deployment() {
 
 // describe fills all that the row says, but for its places.
 func (r *row) describe() {
-	r.texts()
+	if r.use != r.d {
+		r.texts()
+	}
+	if r.im.Mapping.Rows == mapping.DataUses {
+		r.dataUseTexts()
+	}
 	r.accountable()
 	r.vendors()
-	if v, ok := r.first(mapping.Units); ok {
+	if v, ok := r.first(mapping.Units); ok && r.use == r.d {
+		r.notUnderstood(v, "a data use has no devices")
+	} else if ok {
 		if n, err := cell.Count(v.text); err != nil {
 			r.notUnderstood(v, err.Error())
 		} else {
@@ -118,7 +148,10 @@ func (r *row) finish(sites []*declarationv1.Site) error {
 		r.d.Body.Source = r.source()
 	}
 	r.vet(r.d)
-	parts := r.parts()
+	drafts := append([]*draft.Draft{r.d}, r.parts()...)
+	if !im.isLenient() && slices.ContainsFunc(drafts, isTooLong) {
+		return errTooLong
+	}
 	if sites != nil {
 		files, err := places.Put(r.d, r.d.Nickname(), sites)
 		if err != nil {
@@ -128,7 +161,6 @@ func (r *row) finish(sites []*declarationv1.Site) error {
 	}
 	im.rep.addPlaces(sites)
 	im.rep.Devices += int(r.dep.GetUnits())
-	drafts := append([]*draft.Draft{r.d}, parts...)
 	r.traceSystem(drafts)
 	for _, d := range drafts {
 		im.drafts = append(im.drafts, d)
@@ -142,6 +174,7 @@ func (r *row) finish(sites []*declarationv1.Site) error {
 func (r *row) texts() {
 	var long []string
 	var last value
+	var moved []mapping.Field
 	if v, ok := r.first(mapping.Name); ok {
 		name := r.line(v)
 		short, isCut := shorten(name, maxName)
@@ -149,11 +182,11 @@ func (r *row) texts() {
 		if isCut {
 			r.confirm(v, "deployment.name", "longer than 100 characters: shortened here, and whole at the start of purpose_text")
 			r.problem(v, "the name is longer than 100 characters: shortened, and whole at the start of purpose_text")
-			long, last = append(long, name), v
+			long, last, moved = append(long, name), v, append(moved, v.To)
 		}
 	}
 	if v, summary := r.joined(mapping.Summary); !r.summary(v, summary) {
-		long, last = append(long, summary), v
+		long, last, moved = append(long, summary), v, append(moved, v.To)
 	}
 	if v, purpose := r.joined(mapping.Purpose); purpose != "" {
 		long, last = append(long, purpose), v
@@ -162,6 +195,9 @@ func (r *row) texts() {
 		}
 	}
 	r.dep.PurposeText = r.local(r.fit(last, strings.Join(long, "\n\n"), maxText, "deployment.purpose_text"))
+	if long != nil && slices.Contains(r.partly, last.To) {
+		r.partly = append(r.partly, moved...)
+	}
 }
 
 // joined returns the texts of all cells of a field, and the first of these cells.
@@ -172,6 +208,7 @@ func (r *row) joined(f mapping.Field) (first value, text string) {
 			first = v
 		}
 		if s := r.cleaned(v, !r.isList); s != "" {
+			r.code(v)
 			all = append(all, s)
 		}
 	}
@@ -187,7 +224,8 @@ func (r *row) joined(f mapping.Field) (first value, text string) {
 // summary fills the deployment's summary with a text, or with its first sentence
 // if only that fits. It reports whether the text went in whole.
 func (r *row) summary(v value, s string) bool {
-	const path, minSentence = "deployment.summary", 15 // "DOEL: 1." is no summary.
+	const minSentence = 15 // "DOEL: 1." is no summary.
+	path := string(r.d.Kind()) + ".summary"
 	if utf8.RuneCountInString(s) <= maxSummary {
 		r.dep.Summary = r.local(s)
 		return true
@@ -208,7 +246,7 @@ func (r *row) summary(v value, s string) bool {
 // party adds an organisation.
 func (r *row) party(v value, name string, role declarationv1.PartyRole) *declarationv1.Party {
 	p := &declarationv1.Party{Name: new(r.fit(v, name, maxParty, "deployment.parties")), Role: &role}
-	r.dep.Parties = append(r.dep.Parties, p)
+	*r.parties() = append(*r.parties(), p)
 	return p
 }
 
@@ -272,6 +310,7 @@ func (r *row) contact(v value, p *declarationv1.Party) {
 	case !roleMailbox(v.text):
 		r.note(v, "deployment.parties", "not taken as a contact: the mailbox may be a person's")
 		r.problem(v, string(mailRemoved))
+		r.inPart(v.To)
 	default:
 		p.Contact = new(v.text)
 	}
@@ -287,43 +326,69 @@ func isNobody(name string) bool {
 }
 
 // negations begin a sentence that names no organisation: "Not shared".
-var negations = []string{"no", "not", "none", "nobody", "never", "only", "geen", "niet", "niemand", "alleen", "non", "pas", "aucun", "aucune",
-	"ninguno", "ninguna", "nadie", "nao", "nenhum", "nenhuma", "kein", "keine", "nicht", "nur", "لا", "غير"}
+var negations = []string{"no", "not", "none", "nobody", "never", "geen", "niet", "niemand", "non", "pas", "aucun", "aucune",
+	"ninguno", "ninguna", "nadie", "nao", "nenhum", "nenhuma", "kein", "keine", "nicht", "لا", "غير"}
+
+// isDenial reports whether a text begins with a negation.
+func isDenial(text string) bool {
+	first, _, _ := strings.Cut(text, " ")
+	return slices.Contains(negations, strings.TrimRight(table.Key(first), ",.:;"))
+}
 
 // namesNobody reports whether a cell that should name an organisation says that there is none.
 func namesNobody(text string) bool {
-	key := table.Key(text)
+	key := strings.TrimRight(table.Key(text), ".。")
 	first, _, _ := strings.Cut(key, " ")
-	return isNobody(text) || slices.Contains(negations, strings.TrimRight(first, ",.:;")) || strings.HasSuffix(key, " only") ||
-		slices.ContainsFunc([]string{"なし", "しない", "없음", "않음", "不提供", "不共享"}, func(end string) bool { return strings.HasSuffix(key, end) })
+	return isNobody(key) || isDenial(key) || first == "only" || first == "alleen" || first == "nur" || strings.HasSuffix(key, " only") ||
+		slices.ContainsFunc([]string{" in house", " in-house", " internally", "なし", "しない", "없음", "않음", "不提供", "不共享"}, func(end string) bool { return strings.HasSuffix(key, end) })
+}
+
+// isNone reports whether a cell plainly says that there is none.
+func (r *row) isNone(text string) bool {
+	yes, err := cell.YesNoIn(text, r.lang)
+	return err == nil && !yes || slices.Contains(nobodyGets, strings.TrimRight(table.Key(text), "."))
+}
+
+// names returns the organisations that a cell lists. The public pages would show a sentence as one,
+// so a sentence is only kept as words.
+func (r *row) names(v value) []string {
+	text := r.words(v)
+	names, others := cell.Names(text)
+	if slices.ContainsFunc(others, func(s string) bool { return !namesNobody(s) }) {
+		r.notUnderstood(v, "it is a sentence, and no list of names")
+	}
+	items := len(names) + len(others)
+	names = slices.DeleteFunc(names, namesNobody)
+	// A comma may have stood within a longer name: "University of Eastport, North Campus".
+	mayBeOne := strings.Contains(text, ",") && slices.ContainsFunc(names, func(s string) bool { return strings.Count(s, " ") > 1 })
+	if len(names) == items && (items == 1 && names[0] == text || items > 1 && !mayBeOne && r.use != r.d) {
+		r.code(v)
+	}
+	return names
+}
+
+// addParty lists an organisation once.
+func (r *row) addParty(list *[]*declarationv1.Party, v value, name string, role declarationv1.PartyRole) {
+	switch {
+	case slices.ContainsFunc(*list, func(p *declarationv1.Party) bool { return p.GetName() == name && p.GetRole() == role }):
+	case len(*list) == maxParties:
+		v.text = name
+		r.notUnderstood(v, "a record has at most 12 parties")
+	default:
+		*list = append(*list, &declarationv1.Party{Name: &name, Role: &role})
+	}
 }
 
 // vendors adds the suppliers. A known register's cell is one name, as it stands.
 func (r *row) vendors() {
-	// The public pages would list a sentence about a supplier as a company.
-	const mostWords = 8
 	for _, v := range r.values(mapping.Vendor) {
-		if r.im.register != nil {
-			if name := r.line(v); name != "" {
-				r.party(v, name, declarationv1.PartyRole_PARTY_ROLE_VENDOR)
+		if r.im.register == nil {
+			for _, name := range r.names(v) {
+				r.addParty(r.parties(), v, name, declarationv1.PartyRole_PARTY_ROLE_VENDOR)
 			}
-			continue
-		}
-		for _, name := range splitAt(r.words(v), "\n;；") {
-			part := v
-			part.text = name
-			switch {
-			case namesNobody(name):
-				r.note(part, v.To.Path(), "it names no supplier")
-			case len(strings.Fields(name)) > mostWords:
-				r.notUnderstood(part, "it is a sentence, and no supplier's name")
-			case len(r.dep.Parties) == maxParties:
-				r.notUnderstood(part, "a system has at most 12 parties")
-			case !slices.ContainsFunc(r.dep.Parties, func(p *declarationv1.Party) bool {
-				return p.GetName() == name && p.GetRole() == declarationv1.PartyRole_PARTY_ROLE_VENDOR
-			}):
-				r.party(part, name, declarationv1.PartyRole_PARTY_ROLE_VENDOR)
-			}
+		} else if name := r.line(v); name != "" && (r.im.opt.Quote || !r.isNone(name)) {
+			r.code(v)
+			r.party(v, name, declarationv1.PartyRole_PARTY_ROLE_VENDOR)
 		}
 	}
 }

@@ -93,7 +93,7 @@ func visible(r rune) rune {
 		}
 		return -1
 	case unicode.In(r, unicode.Co, unicode.Noncharacter_Code_Point, unicode.Variation_Selector),
-		r == '\u034f', r == '\u3164', r == '\uffa0': // a joiner and fillers that nobody sees
+		r == '\u034f', r == '\u115f', r == '\u1160', r == '\u17b4', r == '\u17b5', r == '\u3164', r == '\uffa0': // a joiner and fillers that nobody sees
 		return -1
 	}
 	return r

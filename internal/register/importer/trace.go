@@ -12,8 +12,9 @@ import (
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
-// System is a deployment's draft with its parts, and the rows that they were made of. An update
-// needs it to tell an emptied cell from one that says nothing to the importer.
+// System is a deployment's draft with its parts, or that of a data use that stands alone, and the
+// rows that they were made of. An update needs it to tell an emptied cell from one that says
+// nothing to the importer.
 type System struct {
 	Drafts []*draft.Draft // the deployment first
 	Line   int            // of its first row
@@ -29,6 +30,8 @@ type System struct {
 	// Publish is mapping.LeaveOut for a row that its table keeps private, and that Apply leaves out.
 	// It is mapping.Keep if the table says yes, and otherwise empty.
 	Publish string
+
+	row int
 }
 
 // CellState says what the cells of a field hold.
@@ -58,6 +61,8 @@ type Place struct {
 	Silent SiteFields
 	// Blank has those of them whose cells are empty.
 	Blank SiteFields
+
+	row int
 }
 
 // SiteFields is a set of the fields of a site.
@@ -73,6 +78,7 @@ type Trace struct {
 	// Shared are the columns of a list of places that speak of a whole system, one for each field.
 	Shared []mapping.Column
 
+	im        *importer
 	isLenient bool              // see Input.LeftOut
 	errors    map[errorKey]bool // with an empty place for a column that has any
 }
@@ -139,7 +145,7 @@ func (r *row) traceSystem(drafts []*draft.Draft) {
 	if t == nil {
 		return
 	}
-	s := &System{Drafts: drafts, Line: r.at.line, Sheet: r.at.sheet, ID: RowID(r.d.Body), Places: r.places}
+	s := &System{Drafts: drafts, Line: r.at.line, Sheet: r.at.sheet, ID: RowID(r.d.Body), Places: r.places, row: r.at.row}
 	if !r.isList {
 		s.Publish = r.publishTerm()
 	}
@@ -207,7 +213,7 @@ func (r *row) tracePlaces(s site, joins bool) (out []Place) {
 		shared[i] = r.peek(c.To)
 	}
 	for _, one := range s.sites() {
-		p := Place{Line: r.at.line, Sheet: r.at.sheet, Cells: r.cells, Site: proto.CloneOf(one), Devices: 1, Joins: joins, Shared: shared}
+		p := Place{Line: r.at.line, Sheet: r.at.sheet, Cells: r.cells, Site: proto.CloneOf(one), Devices: 1, Joins: joins, Shared: shared, row: r.at.row}
 		if one.Units != nil {
 			p.Devices = one.GetUnits()
 		}

@@ -1,6 +1,7 @@
 package integration_test
 
 import (
+	"fmt"
 	"net/http"
 	"os/exec"
 	"strings"
@@ -42,6 +43,26 @@ func TestRollingUpgradeAndDowngrade(t *testing.T) {
 	}
 }
 
+// declareWords publishes a data use that stands alone, and waits until it is final. If the node takes
+// words, two revisions follow that an older program sees no change in. The last is of an old schema again.
+func (m *member) declareWords(takesWords bool) (receipts []string) {
+	m.a.t.Helper()
+	name := fmt.Sprint("plots-", m.a.n.Load())
+	texts := []string{fmt.Sprintf("use: %s\nsource_id: %[1]s\nname: %[1]s\nprovenance: imported_by_city\n", name) +
+		"words: {head: Kept, meaning: retention, value: Until the audit}\n"}
+	if amend := "amend: " + name + "\nreason: A review.\n"; takesWords {
+		texts = append(texts, amend+"set:\n  words[Kept].value: Until the next audit\n", amend+"remove: [words]\n")
+	}
+	for _, text := range texts {
+		receipt, code, out := m.publish(m.file("officer.key"), patience, map[string]string{"use.yaml": text}, "use.yaml")
+		if code != 0 || strings.Contains(unwrap(out), "node is too old") == takesWords {
+			m.a.t.Fatalf("publishing %q where the node takes words is %v: exit code %d\n%s", text, takesWords, code, out)
+		}
+		receipts = append(receipts, receipt)
+	}
+	return receipts
+}
+
 func rollFrom(t *testing.T, old string) {
 	const current = ""
 	a := onThisMachine(t, quick)
@@ -55,6 +76,10 @@ func rollFrom(t *testing.T, old string) {
 			a.programs = version
 			m.must(0, cityproofNode, "check", "--config", m.config())
 			m.start()
+			if a.programs = current; i == 1 { // On the way up, the next member still runs the release.
+				receipts = append(receipts, m.declareWords(version == current)...)
+				a.awaitEverywhere(a.sizes())
+			}
 			for _, a.programs = range []string{old, current} {
 				receipts = append(receipts, m.declare(0, patience), a.all[(i+1)%len(a.all)].declare(0, patience))
 				a.verify(0, receipts...)

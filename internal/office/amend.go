@@ -17,22 +17,23 @@ import (
 
 // applyAmendments completes the drafts that refer to an existing record. It fetches and verifies the
 // current revision, applies the changes, and makes that revision the draft's Base.
-func (o *Office) applyAmendments(ctx context.Context, drafts []*draft.Draft, in Folder, log *History) error {
+// It returns the amendments of imported records that don't say whether they complete them.
+func (o *Office) applyAmendments(ctx context.Context, drafts []*draft.Draft, in Folder, log *History) (imported []*draft.Draft, _ error) {
 	for _, d := range drafts {
 		if d.Operation == declaration.Publish || d.Kind() != "" && len(d.Set) == 0 && !hasBase(d) {
 			continue // a new record, or a long form that holds the whole record
 		}
 		current, err := o.Node.Newest(ctx, d.Target, "")
 		if err != nil {
-			return err
+			return nil, err
 		}
 		subject := current.Statement.Subject
 		if current.Body == nil {
-			return refusal(fmt.Errorf("the body of %s was erased, so it cannot be changed", subject),
+			return nil, refusal(fmt.Errorf("the body of %s was erased, so it cannot be changed", subject),
 				"publish a new record that says replaces: "+subject.String())
 		}
 		if len(current.Unexplained) > 0 {
-			return refusal(fmt.Errorf("a new revision of %s would lose fields of a later schema", subject), current.Unexplained.String())
+			return nil, refusal(fmt.Errorf("a new revision of %s would lose fields of a later schema", subject), current.Unexplained.String())
 		}
 		// The draft must be compared with the revision that it is made from.
 		log.newest[subject], log.last[subject] = current, current
@@ -42,14 +43,18 @@ func (o *Office) applyAmendments(ctx context.Context, drafts []*draft.Draft, in 
 		if !shown && isCopy && d.Operation == declaration.Amend && !log.WasOwn(subject) {
 			d.Provenance = declaration.ImportedByOthers // an observer's correction leaves it a copy
 		}
+		_, stated := d.Lines["provenance"]
+		if !shown && !stated && !d.Provenance.Imported() && d.Operation == declaration.Amend && current.Statement.Provenance == declaration.ImportedByCity {
+			imported = append(imported, d)
+		}
 		if err := settleDay(d, current.Statement, o.Now()); err != nil {
-			return err
+			return nil, err
 		}
 		if err := shorthand.Amend(d, current.Body, o.Workspace, in); err != nil {
-			return err
+			return nil, err
 		}
 	}
-	return log.Err()
+	return imported, log.Err()
 }
 
 func hasBase(d *draft.Draft) bool { return d.Base != (proof.Hash{}) }

@@ -93,7 +93,8 @@ func (o *Office) compareChange(ctx context.Context, d *draft.Draft, rec *client.
 func sameTerms(d *draft.Draft, st *declaration.Statement) bool {
 	day := cmp.Or(d.EffectiveOn, declaration.DateOf(st.DeclaredAt))
 	keepsDay := d.EffectiveOn == (declaration.Date{}) && onlyReveals(d)
-	staysCopy := d.Operation == declaration.Amend && st.Provenance == declaration.ImportedByOthers
+	_, stated := d.Lines["provenance"]
+	staysCopy := d.Operation == declaration.Amend && (st.Provenance == declaration.ImportedByOthers || st.Provenance.Imported() && !stated)
 	return (day == st.EffectiveOn || keepsDay) && (cmp.Or(d.Provenance, declaration.CityOwn) == st.Provenance || staysCopy)
 }
 
@@ -106,6 +107,9 @@ func (o *Office) compareBody(ctx context.Context, d *draft.Draft, rec *client.Re
 	}
 	if err != nil {
 		return 0, err
+	}
+	if !o.Node.Known().TakesWords() {
+		d.Body = declaration.WithoutWords(d.Body)
 	}
 	ours, like := hideAs(d.Body, rec, in)
 	theirs := proto.CloneOf(rec.Body)

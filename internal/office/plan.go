@@ -33,6 +33,8 @@ type Part struct {
 	Unsigned []*draft.Draft
 	// Changes holds what those drafts change, as the public will read it.
 	Changes []Changed
+	// WordsLeftOut counts the drafts that go without their words, because the node is too old.
+	WordsLeftOut int
 	// Problems holds the rules that they break. Send refuses a plan that has any.
 	Problems []Result
 	// Remarks and Promises are empty until Review is called.
@@ -158,14 +160,19 @@ func (o *Office) prepare(ctx context.Context, p *Part, free *numbers, ahead *out
 	if err := ahead.addSigned(p, free); err != nil {
 		return err
 	}
-	if err := o.applyAmendments(ctx, rest, p.Folder, ahead.log); err != nil {
+	imported, err := o.applyAmendments(ctx, rest, p.Folder, ahead.log)
+	if err != nil {
+		return err
+	}
+	p.WordsLeftOut = o.leaveOutWords(rest)
+	if err := draft.Number(rest, free); err != nil {
+		return free.adviseReinstating(err, rest)
+	}
+	if err := o.keepImported(ctx, imported, rest); err != nil {
 		return err
 	}
 	if err := o.checkConsent(p, rest); err != nil {
 		return err
-	}
-	if err := draft.Number(rest, free); err != nil {
-		return free.adviseReinstating(err, rest)
 	}
 	if p.batches, err = o.divide(rest, free, ahead.log); err != nil {
 		return err

@@ -28,6 +28,9 @@ func TestWhatASearchFinds(t *testing.T) {
 		{"", "clearview", named("A nuclear view"), 0, 0, 0},
 		{"", "Gross BV", named("Groß, B.V."), 0, 1, 0},
 		{"", "drone", `deployment {tech {scheme: SCHEME_DTPR_DEVICE_TECH code: "` + drone + `"}}`, 0, 1, 0},
+		{"", "acme", `words {head: "Supplier" value: "By Ac"} words {head: "Supplier" value: "me Ltd"} deployment {}`, 1, 0, 0},
+		{"", "vendor", `words {head: "Supplier" meaning: "vendor" value: "None"} deployment {}`, 0, 0, 0},
+		{drone, "", `words {head: "Notes" meaning: "text" value: "Filmed by a drone"} deployment {}`, 0, 1, 0},
 		{"", "acme", `attachments {title: "Contract"} deployment {}`, 0, 0, 1},
 		{drone, "", `withheld {field_path: "deployment.sites"} deployment {}`, 0, 0, 1},
 	} {

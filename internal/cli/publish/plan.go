@@ -23,6 +23,7 @@ import (
 
 // printFindings prints, for each source, why it is skipped, what it changes, and what must be fixed.
 func printFindings(a *app.App, plan *office.Plan, hasShownChanges bool) {
+	leftOut := 0
 	for _, part := range plan.Parts {
 		if s := part.Skipped; s != nil {
 			printSkipped(a, part.File, s)
@@ -33,6 +34,10 @@ func printFindings(a *app.App, plan *office.Plan, hasShownChanges bool) {
 			}
 		}
 		printFailures(a, part.File, part.Problems)
+		leftOut += part.WordsLeftOut
+	}
+	if leftOut > 0 {
+		a.Say("%s", a.Fit(term.Count(leftOut, "record", "records")+": "+words.Typed(words.English().Text("change.words.left_out"))))
 	}
 }
 
@@ -58,6 +63,9 @@ func printChanges(a *app.App, record string, list []changes.Change) {
 	}
 	for _, line := range changes.Group(list) {
 		a.Say("%s", strings.TrimSuffix(term.Hang(fmt.Sprintf("  %-13s", line[0].Effect), term.Line(sentenceOf(line)), a.Width()), "\n"))
+		if edit := line[0].WordsEdit(); edit != nil {
+			a.Say("%s", strings.TrimSuffix(term.Hang(fmt.Sprintf("  %13s", ""), term.Line(edit.Marked()), a.Width()), "\n"))
+		}
 	}
 }
 

@@ -31,7 +31,8 @@ func QuotableOf(body *declarationv1.Body, sites ...*declarationv1.Site) Quotable
 	body.ProtoReflect().Range(func(fd protoreflect.FieldDescriptor, v protoreflect.Value) bool {
 		return slices.Contains([]protoreflect.Name{"nonce", "reason", "source", "words"}, fd.Name()) || q.addField(fd, v)
 	})
-	for _, cell := range declaration.Words(body) { // Its head and meaning stand in every row of its table.
+	for _, cell := range declaration.Words(body) {
+		q.Facts["head "+cell.Head] = true // As a text it would be found in the notices of every other row.
 		q.add(fieldsOf("words.value")[1], protoreflect.ValueOfString(cell.Value))
 	}
 	for _, site := range sites {

@@ -20,6 +20,14 @@ const maxCells = 200
 // InWords reports whether c is a change in a cell of the city's own table. Item is then its head.
 func (c Change) InWords() bool { return strings.HasPrefix(c.Field, wordsPrefix) }
 
+// WordsEdit returns the edit of a cell, or nil if the sentence quotes all that came or went.
+func (c Change) WordsEdit() *Edit {
+	if !c.InWords() || len(c.Edits) == 0 || c.shape() != "changed" && !strings.HasSuffix(c.Old.String()+c.New.String(), ellipsis) {
+		return nil
+	}
+	return &c.Edits[0]
+}
+
 // topicOfWords returns what a cell could weaken, or TopicWording.
 func topicOfWords(meaning string) string {
 	switch meaning { // Their fields have no row in the table.

@@ -62,15 +62,14 @@ func (c Cell) Pieces() (pieces []*declarationv1.Cell) {
 	return pieces
 }
 
-// pieceEnd cuts between two letters or digits, so that each piece is a valid text by itself: none
-// ends in a space, or begins with a mark.
+// pieceEnd cuts so that each piece is a valid text by itself: none ends in a space, which a draft
+// would lose, or begins with a mark.
 func pieceEnd(text []rune) int {
 	if len(text) <= maxPiece {
 		return len(text)
 	}
 	for end := maxPiece; end > 0; end-- {
-		if unicode.In(text[end-1], unicode.L, unicode.N) && unicode.In(text[end], unicode.L, unicode.N) &&
-			norm.NFC.PropertiesString(string(text[end])).BoundaryBefore() {
+		if !unicode.IsSpace(text[end-1]) && !unicode.IsMark(text[end]) && norm.NFC.PropertiesString(string(text[end])).BoundaryBefore() {
 			return end
 		}
 	}

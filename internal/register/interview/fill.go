@@ -105,6 +105,9 @@ func (b *Batch) Fill(p *Page, form Form, finish bool) Mistakes {
 	}
 	if finish && len(f.mistakes) == 0 {
 		for _, problem := range b.Check() {
+			if b.Completes(b.Drafts[problem.Record]) {
+				continue // The last page lists an import's gaps, and offers to publish the change without them.
+			}
 			if q := b.questionOf(p, problem); q != nil && form.Has(q) && problem.Blocks && f.mistakes[q.Name] == nil {
 				if f.mistakes[q.Name] = problem.Text; len(b.Answer(q)) == 0 { // The rule's own words name fields.
 					f.mistakes[q.Name] = b.l.Say("desk.wrong.needed")
@@ -223,6 +226,11 @@ var deadline = lazy.Regexp(`[._](due_on|review_on|ends_on|expires_on|closes_on|u
 
 // apply writes an answer into the records.
 func (b *Batch) apply(q *Question, values []string) {
+	for _, d := range b.Drafts { // The table's words must not contradict the new answer.
+		if before := declaration.ReadingsOf(d.Body, d.Operation != declaration.Publish); before != nil {
+			defer before.DropCorrected(d.Body)
+		}
+	}
 	switch {
 	case q.set != nil:
 		q.set(b, values)

@@ -408,18 +408,20 @@ func TestAnotherReadingAloneIsNoRevision(t *testing.T) {
 	read := func() publication.Record {
 		b := videoBody()
 		b.Source = &pb.Source{Register: ptr("nl-algoritmeregister"), ReadAt: ptr("2026-06-12T07:50:41Z"), Reader: ptr(uint32(3)),
-			Said: []*pb.SourceCell{{Column: ptr("doel"), Value: ptr("two\nlines")}}}
+			Said: []*pb.SourceCell{{Column: ptr("doel"), Value: ptr("two\nlines"), Meaning: ptr("purpose")}}}
 		return record("use/1", b)
 	}
 	for name, tc := range map[string]struct {
 		change  func(*pb.Source)
 		refused bool
 	}{
-		"read_at":    {func(s *pb.Source) { s.ReadAt = ptr("2026-06-13T07:50:41Z") }, true},
-		"file":       {func(s *pb.Source) { s.File = &pb.SourceFile{Sha256: hash(1), Size: ptr(uint32(9))} }, true},
-		"reader":     {func(s *pb.Source) { s.Reader = ptr(uint32(4)) }, true},
-		"said":       {func(s *pb.Source) { s.ReadAt, s.Said[0].Value = ptr("2026-06-13T07:50:41Z"), nil }, false},
-		"registered": {func(s *pb.Source) { s.Registered = ptr("2026-06-13") }, false},
+		"read_at":                       {func(s *pb.Source) { s.ReadAt = ptr("2026-06-13T07:50:41Z") }, true},
+		"file":                          {func(s *pb.Source) { s.File = &pb.SourceFile{Sha256: hash(1), Size: ptr(uint32(9))} }, true},
+		"reader":                        {func(s *pb.Source) { s.Reader = ptr(uint32(4)) }, true},
+		"said":                          {func(s *pb.Source) { s.ReadAt, s.Said[0].Value = ptr("2026-06-13T07:50:41Z"), nil }, false},
+		"meaning":                       {func(s *pb.Source) { s.Reader, s.Said[0].Meaning = ptr(uint32(4)), ptr("summary") }, false},
+		"reader that knows no meanings": {func(s *pb.Source) { s.Reader, s.Said[0].Meaning = ptr(uint32(4)), nil }, true},
+		"registered":                    {func(s *pb.Source) { s.Registered = ptr("2026-06-13") }, false},
 	} {
 		next := revise(read(), declaration.Amend, 0, func(b *pb.Body) { tc.change(b.Source) })
 		matches(t, publication.CheckRecord(next, next.Statement.DeclaredAt), nil)

@@ -60,13 +60,14 @@ type answer struct {
 type effect struct {
 	Effect changes.Effect
 	Text   words.Phrase
+	Edit   *changes.Edit // of a table's own words
 }
 
 func (f *file) effects() []effect { return f.effectsOf(f.Batch.Effects()) }
 
 func (v *visit) effectsOf(lines []changes.Line) (out []effect) {
 	for _, line := range lines {
-		out = append(out, effect{line[0].Effect, line.Sentence(v.Language, v.CityName())})
+		out = append(out, effect{line[0].Effect, line.Sentence(v.Language, v.CityName()), line[0].WordsEdit()})
 	}
 	return out
 }
@@ -195,6 +196,11 @@ func (f *file) Table() string {
 // Completes reports whether the draft makes an imported record the city's own.
 func (f *file) Completes() bool { return slices.ContainsFunc(f.Batch.Drafts, f.Batch.Completes) }
 
+// LosesWords reports whether the draft has words that the node is too old for.
+func (f *file) LosesWords() bool {
+	return f.desk.known.wordless && slices.ContainsFunc(f.Batch.Drafts, func(d *draft.Draft) bool { return len(d.Body.GetWords()) > 0 })
+}
+
 // Stands reports whether the draft changes a published record that is not withdrawn.
 func (f *file) Stands() bool { return f.Batch.Drafts[0].Operation == declaration.Amend }
 
@@ -283,7 +289,7 @@ func (p *checkPage) describe() error {
 	} else {
 		p.addCorrections()
 	}
-	if p.addsSystem() || slices.ContainsFunc(p.Effects, func(e effect) bool { return e.Effect == changes.Weakens }) {
+	if p.addsSystem() || slices.ContainsFunc(p.Effects, func(e effect) bool { return e.Effect == changes.Weakens || e.Effect == changes.NotCompared }) {
 		p.Promises = p.promises()
 	}
 	if texts := p.Batch.Page(interview.Texts); p.Corrections != nil && texts != nil {

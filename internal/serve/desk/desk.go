@@ -108,12 +108,14 @@ type known struct {
 	officers []ed25519.PublicKey
 	at       time.Time
 	err      error
+	wordless bool // it is too old for a table's own words
 	stale    bool // the officer must compare a fingerprint
 }
 
 // load reads the newest revision of each of the city's records, the oldest first.
 func (k *known) load(ctx context.Context, node *client.Client) error {
 	k.officers = append([]ed25519.PublicKey{}, node.Known().Publishers...) // nil would stand for any key
+	k.wordless = !node.Known().TakesWords()
 	city, err := office.ReadCity(ctx, node, nil)
 	if err != nil {
 		return err

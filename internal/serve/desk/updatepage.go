@@ -296,7 +296,7 @@ func (p *updatePage) tally(rows []update.Row) (out []effect) {
 	for _, k := range slices.SortedFunc(maps.Keys(counts), func(a, b key) int {
 		return cmp.Or(slices.Index(order, a.effect)-slices.Index(order, b.effect), counts[b]-counts[a], strings.Compare(a.field, b.field))
 	}) {
-		out = append(out, effect{k.effect, p.Say("desk.check.rows", "from", words.Capital(k.field), "count", p.Number(counts[k]))})
+		out = append(out, effect{Effect: k.effect, Text: p.Say("desk.check.rows", "from", words.Capital(k.field), "count", p.Number(counts[k]))})
 	}
 	return out
 }

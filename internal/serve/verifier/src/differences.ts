@@ -45,6 +45,7 @@ export function facts(v: Checked, receipts: Checked[]): HTMLElement[] {
   const levels = (record.retention ?? []).filter((k: JSONValue) => k.what && k.identifiability && k.identifiability !== record.identifiability);
   rows.unshift(...levels.map((k: JSONValue) => el("p", words(k.what), ": ", plain(k.identifiability))));
   if (record.negative && receipts.length > 1 && record.state !== "COMMITMENT_STATE_ABANDONED") rows.unshift(el("p", say("negative", { term: plain(record.negative.term) })));
+  for (const [head, value] of cells({ words: v.body.words })) rows.push(el("p.cp-proof-fact", el("small", el("bdi", head)), el("q", el("bdi", value))));
   return [...unlimited.map((k: JSONValue) => el("p", words(k.what), k.what && ": ", plain(k.mode))), ...rows, ...deadlines(record)];
 }
 
@@ -102,15 +103,16 @@ function changes(a: JSONValue, b: JSONValue, kind: string): HTMLElement[] {
   // Others it has in its own words, as "in use" for "in_gebruik". These are signed too, so they are folded and not dropped.
   const heading = (row: HTMLElement) => row.firstChild!.textContent!.toLowerCase();
   const told = new Set(said.flatMap((row) => [heading(row), label(heading(row)).toLowerCase()]));
-  const again = record.filter((row) => told.has(heading(row)));
+  const again = record.filter((row) => b.source && told.has(heading(row)));
   const folded = again.length ? [el("details", el("summary", say("difference.reading")), ...again)] : [];
   return [...said, ...record.filter((row) => !again.includes(row)), ...folded, ...compare(a.attachments ?? [], b.attachments ?? [], [label("attachments")])];
 }
 
-/** cells is changes.Cells: what a register said, by column. A long cell is signed in parts. */
+/** cells is changes.Cells: what a register or the city's own table said, by column. A long cell is signed in parts. */
 function cells(body: JSONValue): Map<string, string> {
   const all = new Map<string, string>();
   for (const { column = "", value = "" } of body.source?.said ?? []) all.set(column, `${all.get(column) ?? ""} ${value}`.trim());
+  for (const { head = "", value = "" } of body.words ?? []) all.set(head, (all.get(head) ?? "") + value);
   return all;
 }
 

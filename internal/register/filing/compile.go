@@ -31,6 +31,9 @@ type path struct {
 	root  step   // its name is "" if the path starts at the row
 	name  string // what follows folder or row
 	steps []step
+	// meaning is set if the path ends in the cells of a table, and headed if they are to have their heads.
+	meaning string
+	headed  bool
 }
 
 // isFixed reports whether the path gives the same for all rows of a record.
@@ -133,6 +136,9 @@ func (c *compiler) item(it *Item, at shape) (err error) {
 			return fmt.Errorf("owed_in: %q is no code of a country, such as ES", country)
 		}
 	}
+	if it.unless, err = c.conditions(it.Unless, at); err != nil {
+		return err
+	}
 	if it.none, err = c.conditions(it.None, at); err != nil {
 		return err
 	}
@@ -146,7 +152,7 @@ func (c *compiler) item(it *Item, at shape) (err error) {
 		return err
 	}
 	for _, p := range it.Source.paths() {
-		if it.ask == nil {
+		if it.ask == nil && p.meaning == "" {
 			it.ask = []*path{p}
 		}
 		if p.root.name == fromFolder {
@@ -192,7 +198,7 @@ func (c *compiler) source(s *Source, at shape) (reached shape, err error) {
 		}
 		reached, s.fixed = append(reached, more...), s.fixed && part.fixed
 	}
-	for _, part := range s.Show {
+	for _, part := range slices.Concat(s.Show, s.Named) {
 		if _, err := c.source(part, reached); err != nil {
 			return nil, err
 		}
@@ -222,7 +228,14 @@ func (c *compiler) path(text string, at shape) (p *path, _ shape, last protorefl
 		}
 		return p, nil, nil, nil
 	}
-	for i, part := range split(text, ".") {
+	parts := split(text, ".")
+	for i, part := range parts {
+		if (part == "words" || part == "headed") && i == len(parts)-2 && at != nil {
+			if p.meaning, p.headed = parts[i+1], part == "headed"; declaration.PathsOf(p.meaning) == nil {
+				return nil, nil, nil, fmt.Errorf("%q: %q is no meaning of a column, such as retention", text, p.meaning)
+			}
+			return p, nil, nil, nil
+		}
 		name, inside, hasBrackets := strings.Cut(part, "[")
 		s := step{name: name, index: -1}
 		root := c.root(name)

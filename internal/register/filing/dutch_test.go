@@ -47,8 +47,8 @@ func TestTheDutchRegisterComesOutAsItWentIn(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// The register itself assigns the last three. docs/filings.md lists them all.
-	notHeld := []string{"lawful_basis_grouping", "process_index_url", "source_data_grouping", "source_id", "tags", "algorithm_id", "org_id", "publication_dt"}
+	// The register itself assigns the last two. docs/filings.md lists them all.
+	notHeld := []string{"lawful_basis_grouping", "process_index_url", "source_data_grouping", "tags", "org_id", "publication_dt"}
 	for _, file := range [][]byte{official, []byte(everyDutchKey)} {
 		in, err := csv.NewReader(bytes.NewReader(bytes.TrimPrefix(file, []byte("\uFEFF")))).ReadAll()
 		if err != nil {
@@ -59,7 +59,16 @@ func TestTheDutchRegisterComesOutAsItWentIn(t *testing.T) {
 			t.Fatalf("%d rows give %d records and %d gaps", len(in)-1, len(out), len(f.Gaps))
 		}
 		for i, row := range in[1:] {
+			if hasID := slices.Contains(in[0], "algorithm_id"); hasID != (out[i]["lars"] != nil) {
+				t.Errorf("row %d has the register's id %v", i+1, out[i]["lars"])
+			}
 			for col, key := range in[0] {
+				switch key {
+				case "algorithm_id":
+					key = "lars"
+				case "source_id":
+					row[col] = f.Rows[i].Record.ID
+				}
 				value, isHeld := out[i][key]
 				if isHeld == slices.Contains(notHeld, key) {
 					t.Errorf("the key %s is written: %v", key, isHeld)

@@ -176,6 +176,9 @@ func (f *filler) object(at node, items []*Item) []Cell {
 
 func (f *filler) cell(at node, it *Item) Cell {
 	y := f.yield(at, &it.Source)
+	if y.values = f.withoutRepeats(y.values); y.values == nil && f.Kind.Sheets && f.record != nil {
+		y.values = f.underLabel(it)
+	}
 	c := Cell{Item: it, Texts: y.texts(f.Language)}
 	report := func(reason Reason, value string, fields []Field) {
 		c.HasGap = true
@@ -198,6 +201,7 @@ func (f *filler) cell(at node, it *Item) Cell {
 	case c.Texts != nil || y.unfit != nil:
 	case lacks == nil && it.none != nil && f.holds(at, it.none):
 		c.None = true
+	case it.unless != nil && f.holds(at, it.unless):
 	case !it.Optional || slices.Contains(it.OwedIn, f.country):
 		report(Missing, "", append(f.questions(at, it.ask), questionsAt(lacks)...))
 	}

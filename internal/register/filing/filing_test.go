@@ -123,6 +123,8 @@ func TestNoneIsToldFromNotSaid(t *testing.T) {
 		{"somewhere", home + recipient(""), "transfers", "[not said] | missing data_use.recipients[0].country"},
 		{"abroad", home + recipient(", country: US"), "transfers", "United States, Acme"},
 		{"abroad and somewhere", "stored: {where: local, country: US}\n" + recipient(""), "transfers", "United States | partial data_use.recipients[0].country"},
+		{"in Réunion", home + recipient(", country: RE"), "transfers", "None"},
+		{"stored somewhere", nobody + "stored: {where: local}\n", "transfers", "[not said] | missing data_use.storage[0].country"},
 		{"withheld", home + nobody + "withheld: {field_path: data_use.storage, reason: security}\n", "transfers", "[withheld] | withheld"},
 	} {
 		f := fill(t, "gdpr-30", published(t, "use: a\nname: A\n"+c.fields))
@@ -194,6 +196,7 @@ func TestParseNamesTheMistake(t *testing.T) {
 		"rows: deployment\nwhen: [status=used]\nitems: [{key: a, from: name}]": `"used" is none of planned`,
 		"rows: deployment\nwhen: [status=$a]\nitems: [{key: a, from: name}]":   "sets has no a",
 		"rows: deployment\nitems: [{key: a, from: name, owed_in: [Spain]}]":    "no code of a country",
+		"rows: deployment\nitems: [{key: a, from: words.goal}]":                `"goal" is no meaning`,
 		"rows: deployment": "needs items",
 	} {
 		if _, err := Parse("test.yaml", []byte(kindHead+text)); err == nil || !strings.Contains(err.Error(), want) {

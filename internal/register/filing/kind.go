@@ -50,6 +50,7 @@ type Item struct {
 	Label    Text     `yaml:"label"`
 	Optional bool     `yaml:"optional"`
 	OwedIn   []string `yaml:"owed_in"`
+	Unless   []string `yaml:"unless"`
 	None     []string `yaml:"none"`
 	Whole    []string `yaml:"whole"`
 	Needs    []string `yaml:"needs"`
@@ -61,9 +62,9 @@ type Item struct {
 	Items    []*Item  `yaml:"items"`
 	Source   Source   `yaml:",inline"`
 
-	none, whole []condition
-	needs, ask  []*path
-	name        string // the first answer in the folder that it reads, or ""
+	unless, none, whole []condition
+	needs, ask          []*path
+	name                string // the first answer in the folder that it reads, or ""
 }
 
 // LabelIn returns what people call the item.
@@ -76,6 +77,8 @@ type Source struct {
 	Value Text            `yaml:"value"`
 	When  []string        `yaml:"when"`
 	Show  Sources         `yaml:"show"`
+	Named Sources         `yaml:"named"`
+	After string          `yaml:"after"`
 	Map   map[string]Text `yaml:"map"`
 	As    string          `yaml:"as"`
 

@@ -74,7 +74,7 @@ func koreanRoundTrip(t *testing.T, file []byte, city string) (in, out [][]string
 	if out, err = csv.NewReader(korean.EUCKR.NewDecoder().Reader(bytes.NewReader(written))).ReadAll(); err != nil {
 		t.Fatal(err)
 	}
-	if len(in) != len(out) || !slices.Equal(in[0], out[0]) {
+	if len(in) != len(out) || !slices.Equal(append(slices.Clip(in[0]), "관리번호"), out[0]) {
 		t.Fatalf("%d rows under %q give %d under %q", len(in)-1, in[0], len(out)-1, out[0])
 	}
 	return in, out, report, f
@@ -132,6 +132,7 @@ func TestAKoreanListInventsNothingAndReportsWhatCP949Lacks(t *testing.T) {
 `
 	in, out, _, f := koreanRoundTrip(t, []byte(file), "해솔시")
 	in[2][2] = "Caf?로 5"
+	in[0], in[1], in[2] = append(in[0], "관리번호"), append(in[1], ""), append(in[2], "")
 	if !slices.EqualFunc(in, out, slices.Equal) {
 		t.Errorf("got %q, want %q", out, in)
 	}
@@ -141,5 +142,23 @@ func TestAKoreanListInventsNothingAndReportsWhatCP949Lacks(t *testing.T) {
 	}
 	if slices.Sort(gaps); !slices.Equal(gaps, []string{"보관일수 missing", "소재지도로명주소 unwritable é"}) {
 		t.Errorf("the gaps are %q", gaps)
+	}
+}
+
+func TestAKoreanPlaceKeepsItsIDAndNeedsOneOfTwoAddresses(t *testing.T) {
+	const file = `관리번호,관리기관명,소재지도로명주소,소재지지번주소,카메라대수,WGS84위도,WGS84경도
+202699900000800001,해솔시,바닷길 1,,1,35.101,129.03
+202699900000800002,해솔시,,솔동 12,1,35.102,129.03
+202699900000800003,해솔시,,,1,35.103,129.03
+`
+	city, _ := cityOfFile(t, importer.Table, []byte(file), importer.Options{As: "cctv", Language: "ko", Country: "KR", Accountable: "해솔시"})
+	f, written := fileAs(t, city, "kr-cctv", filing.CSV)
+	if len(f.Rows) != 3 || !bytes.Contains(written, []byte(",202699900000800002\n")) {
+		t.Fatalf("the file is %q, want three rows with their ids", written)
+	}
+	for i, want := range []bool{false, false, true} {
+		if got := f.Rows[i].Cells[2].HasGap; got != want {
+			t.Errorf("the road address of row %d is a gap: %v", i+1, got)
+		}
 	}
 }

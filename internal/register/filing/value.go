@@ -27,8 +27,9 @@ const (
 type value struct {
 	node
 	text   string
-	number bool // text is a decimal number, and JSON has it without quotes
-	coded  bool // text is from a closed list or has a fixed form
+	name   string // by which a cell may have said it already
+	number bool   // text is a decimal number, and JSON has it without quotes
+	coded  bool   // text is from a closed list or has a fixed form
 }
 
 // yield is what a source gives.
@@ -91,9 +92,18 @@ func (f *filler) gather(at node, s *Source) (y yield) {
 	return y
 }
 
-// write applies a source's show, map and as to one value. It returns false if the value has no
-// counterpart.
+// write applies a source's named, after, show, map and as to one value. It returns false if the
+// value has no counterpart.
 func (f *filler) write(v value, s *Source) (_ value, fits bool) {
+	for _, part := range s.Named {
+		v.name += strings.Join(f.yield(v.node, part).texts(f.Language), " ")
+	}
+	if s.After != "" {
+		// An import gives a row without an id its nickname, which no other list knows.
+		if v.text, v.coded = strings.CutPrefix(v.text, s.After); !v.coded || v.record != nil && v.text == v.record.Body.GetNickname() {
+			v.text = ""
+		}
+	}
 	if s.Show != nil {
 		var parts []string
 		for _, part := range s.Show {
@@ -282,6 +292,10 @@ func (r *Record) Name(l *words.Language) string {
 
 // isForeign reports whether a value is a city's text that it has not written in a language.
 func (v value) isForeign(l *words.Language) bool {
+	if v.quoted {
+		language, _, _ := strings.Cut(v.record.Body.GetLanguage(), "-")
+		return language != l.Tag()
+	}
 	if v.coded || v.message() == nil {
 		return false
 	}

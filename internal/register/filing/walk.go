@@ -22,6 +22,7 @@ type node struct {
 	value  protoreflect.Value
 	// attached says that it is part of a site in an attached list, which no question can change.
 	attached bool
+	quoted   bool // it is a cell of the city's table
 }
 
 func (n node) message() protoreflect.Message {
@@ -61,6 +62,9 @@ func (f *filler) walk(at node, p *path) (found []node, stops []stop) {
 			next = append(next, values...)
 		}
 		found = next
+	}
+	if p.meaning != "" {
+		found = f.quote(found, p)
 	}
 	return found, stops
 }
@@ -108,7 +112,7 @@ func (f *filler) values(n node, name string) (out []node) {
 	fd := m.Descriptor().Fields().ByName(protoreflect.Name(name))
 	add := func(at string, v protoreflect.Value) {
 		if !isReference(fd) {
-			out = append(out, node{n.record, at, fd, v, n.attached})
+			out = append(out, node{record: n.record, at: at, field: fd, value: v, attached: n.attached})
 		} else if r := f.find(v.String(), declaration.RulesOf(fd).GetRefersTo()); r != nil {
 			out = append(out, recordNode(r))
 		} else if r := f.city.withdrawn[v.String()]; r != nil && (m.Descriptor().Name() == "SystemReport" || n.record.withdrawn) {
@@ -143,7 +147,7 @@ func (f *filler) sitesOf(n node, fd protoreflect.FieldDescriptor) []node {
 	inBody := len(n.record.Body.GetDeployment().GetSites())
 	for i, site := range sites {
 		at := fmt.Sprintf("%s[%d]", n.child(string(fd.Name())), i)
-		out = append(out, node{n.record, at, fd, protoreflect.ValueOfMessage(site.ProtoReflect()), i >= inBody})
+		out = append(out, node{record: n.record, at: at, field: fd, value: protoreflect.ValueOfMessage(site.ProtoReflect()), attached: i >= inBody})
 	}
 	f.sites[n.record] = out
 	return out

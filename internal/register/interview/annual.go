@@ -112,7 +112,7 @@ func (b *Batch) systemReport(subject string) *Question {
 	for _, fields := range []string{
 		"uses uses_text",
 		"disclosures disclosures_text",
-		"audits violations audits_text",
+		"audits violations audits_text civil_rights",
 		"complaints complaints_text",
 		"spending funding",
 		"records_requests proposed_changes",

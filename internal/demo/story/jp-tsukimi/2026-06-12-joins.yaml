@@ -89,6 +89,7 @@ data:
     subjects: [Visitor, Citizen]
     recorded_items: ハッシュ化した端末アドレス、計測地点、計測時刻
     how_collected: 商店街のセンサーがスマートフォンのWi-Fi電波を受信します。
+    sensitive_by_local_law: no
     file_form: computer
     no_recipients: yes
     requests_address: 月見市 総務部 情報公開室（月見市中央一丁目1番1号）
@@ -204,6 +205,7 @@ data:
     subjects: [ElderlyDataSubject]
     recorded_items: 氏名、住所、行き先、利用日時
     how_collected: 本人がウェブまたは市役所の窓口で申し込みます。
+    sensitive_by_local_law: no
     file_form: both
     no_recipients: yes
     requests_address: 月見市 総務部 情報公開室（月見市中央一丁目1番1号）

@@ -1,5 +1,5 @@
-# Korea's national standard data set of cameras, with the columns that public bodies upload. The
-# English labels are model-labelled.
+# Korea's national standard data set of cameras, with the 14 columns of a published download, and the
+# id that the national download of 2026 has. The English labels are model-labelled.
 kind: kr-cctv
 title: {ko: 전국CCTV표준데이터, en: Korea's national standard list of cameras}
 source:
@@ -7,10 +7,10 @@ source:
   en: The provision standard for CCTV data, under Article 23 of Korea's Act on Promotion of the Provision and Use of Public Data
 read_on: 2026-12-30
 note:
-  ko: 항목은 공개된 표준 파일에서 확인했으며, 표준의 원문과 대조하지는 않았습니다. 설치목적구분은 입력된 그대로 쓰며 표준의 구분값과 맞는지 검사하지 않습니다.
+  ko: 앞의 14개 항목은 부산의 공개 파일을, 관리번호는 2026년 전국 파일을 따랐으며, 표준의 원문이나 등록 서식과 대조하지는 않았습니다. 설치목적구분은 입력된 그대로 쓰며 표준의 구분값과 맞는지 검사하지 않습니다.
   en: >-
-    The columns were read from a published file in this standard, not from the standard's own text. A purpose is written
-    as it was entered, and is not checked against the standard's list.
+    The first 14 columns are those of Busan's published list, and the last is the id of the national download of 2026. They were
+    not checked against the standard's own text or a form for uploads. A purpose is written as it was entered, and is not checked against the standard's list.
 countries: [KR]
 language: ko
 outputs: [csv]
@@ -26,6 +26,7 @@ items:
   - key: 소재지도로명주소
     label: {ko: 소재지도로명주소, en: Road address}
     from: address
+    unless: [lot_address] # Land without a road has no other.
   - key: 소재지지번주소
     label: {ko: 소재지지번주소, en: Lot address}
     from: lot_address
@@ -69,3 +70,4 @@ items:
     label: {ko: 데이터기준일자, en: Date of the data}
     from: [as_of, {from: row.date, when: ["!record.sites.as_of"]}]
     as: date
+  - {key: 관리번호, label: {ko: 관리번호, en: Management number}, from: id, optional: true}

@@ -9,17 +9,17 @@ source:
 url: https://github.com/MinBZK/Algoritmeregister
 read_on: 2026-12-30
 note:
-  nl: Een registratie waarin iets ontbreekt of te lang is, voldoet niet aan de standaard. De publicatiecategorie kiest u zelf; die volgt niet uit de impactklasse.
-  en: A record in which something is missing or too long is not valid by the standard. You choose the publication category yourself, because it does not follow from the impact class.
+  nl: Het register van het ministerie van BZK neemt geen bestand aan. Neem de teksten over van de afdrukpagina, of laat elke registratie apart naar de API sturen. Een registratie waarin iets ontbreekt of te lang is, voldoet niet aan de standaard. De publicatiecategorie kiest u zelf; die volgt niet uit de impactklasse.
+  en: The Ministry of the Interior's register takes no file. Copy the texts from the printable page, or have each record sent to its API. A record in which something is missing or too long is not valid by the standard. You choose the publication category yourself, because it does not follow from the impact class.
 countries: [NL]
 language: nl
-outputs: [json]
+outputs: [json, html]
 rows: deployment
 when: ["type=algorithm_or_ai or legal_class"]
 
 items:
-  - {key: name, label: {nl: Naam, en: Name}, from: name, max: 100}
-  - {key: description_short, label: {nl: Korte omschrijving, en: Short description}, from: summary, max: 400}
+  - {key: name, label: {nl: Naam, en: Name}, from: [words.name, name], max: 100}
+  - {key: description_short, label: {nl: Korte omschrijving, en: Short description}, from: [words.summary, summary], max: 400}
   - key: organization
     label: {nl: Organisatienaam, en: Organisation}
     from: "parties[role=accountable].name"
@@ -59,23 +59,24 @@ items:
     from: legal_class # Never impact_class: "high-risk" is a legal class.
     map: {high_risk_ai: Hoog-risico AI-systeem, impactful: Impactvolle algoritmes, other: Overige algoritmes}
   - {key: url, label: {nl: Link naar bronregistratie, en: Source record}, from: "body.imported_from[0]", max: 500, optional: true}
-  - {key: goal, label: {nl: Doel en impact, en: Goal and impact}, from: purpose_text, max: 2500, optional: true}
+  - {key: goal, label: {nl: Doel en impact, en: Goal and impact}, from: [words.purpose, purpose_text], max: 2500, optional: true}
   - key: proportionality
     label: {nl: Afwegingen, en: Considerations}
-    all: [proportionality, alternatives_considered]
+    all: [{from: [words.proportionality, proportionality]}, {from: [words.alternatives, alternatives_considered]}]
     max: 2500
     optional: true
-  - {key: human_intervention, label: {nl: Menselijke tussenkomst, en: Human intervention}, from: human_oversight, max: 2500, optional: true}
+  - {key: human_intervention, label: {nl: Menselijke tussenkomst, en: Human intervention}, from: [words.oversight, human_oversight], max: 2500, optional: true}
   - key: risks
     label: {nl: Risicobeheer, en: Risk management}
     from: assessments.risks
     show: [{from: [text, harm]}, mitigation, acceptance]
     max: 2500
     optional: true
-  - {key: lawful_basis, label: {nl: Wettelijke basis, en: Legal basis}, from: task_basis, max: 2500, optional: true}
+  - {key: lawful_basis, label: {nl: Wettelijke basis, en: Legal basis}, from: [words.task_basis, task_basis], max: 2500, optional: true}
   - key: impacttoetsen_grouping
     label: {nl: Impacttoetsen, en: Impact assessments}
     from: "assessments[state=completed,kind]"
+    show: [kind, report.url]
     list: true
     optional: true
     items:
@@ -95,11 +96,13 @@ items:
   - key: source_data
     label: {nl: Gegevens, en: Data}
     from: data_uses
-    show: {from: [recorded_items, summary]}
+    show: {from: [words.recorded_items, recorded_items, words.personal_data, words.summary, summary]}
     max: 2500
     optional: true
-  - {key: methods_and_models, label: {nl: Technische werking, en: How it works}, from: how_it_works, max: 5000, optional: true}
-  - {key: provider, label: {nl: Leverancier, en: Supplier}, from: "parties[role=vendor].name", join: ", ", max: 200, optional: true}
+  - {key: methods_and_models, label: {nl: Technische werking, en: How it works}, from: [words.how_it_works, how_it_works], max: 5000, optional: true}
+  - {key: provider, label: {nl: Leverancier, en: Supplier}, all: [words.vendor, {from: "parties[role=vendor]", show: name, named: name}], join: ", ", max: 200, optional: true}
   - {key: publiccode, label: {nl: Link naar broncode, en: Source code}, from: source_code, max: 500, optional: true}
   - {key: lang, label: {nl: Taal, en: Language}, value: nld}
   - {key: standard_version, label: {nl: Versie publicatiestandaard, en: Version of the standard}, value: "1.0"}
+  - {key: source_id, label: {nl: Bron-ID, en: The city's own id}, from: row.id, max: 100, optional: true}
+  - {key: lars, label: {nl: Algoritme-ID, en: The register's id}, from: body.source_id, after: "nl-algoritmeregister:", optional: true}

@@ -1,11 +1,12 @@
 # Items (1) to (10) of the definition "Annual Surveillance Report". What happened comes from the
 # yearly report. A system's own records say what it may do, so their lines are marked "as declared".
 kind: us-surveillance-report
-title: Annual Surveillance Report
+title: Annual Surveillance Report (San Francisco's items)
 source: San Francisco Administrative Code, Section 19B.1, items (1) to (10)
 url: https://codelibrary.amlegal.com/codes/san_francisco/latest/sf_admin/0-0-0-61744
 read_on: 2026-12-30
 note: >-
+  The numbered items are San Francisco's. There is no national form, and each city's ordinance has its own items and dates.
   It covers a calendar year, and every system in the city's yearly report. You decide which of them are surveillance
   technology, fill in the empty lines by hand, and add any further item that your ordinance asks for.
 countries: [US]
@@ -24,13 +25,13 @@ head:
 items:
   - key: technology
     label: Technology
-    from: system.name
+    from: [system.words.name, system.name]
   - key: year
     label: Year
     from: record.report.year
   - key: department
     label: Department
-    from: ["system.parties[role=accountable].department", "system.parties[role=accountable].name"]
+    from: [system.words.department, "system.parties[role=accountable].department", "system.parties[role=accountable].name"]
   - key: uses_text
     label: (1) How it was used
     from: uses_text
@@ -89,7 +90,7 @@ items:
   - key: data_sources
     label: (9) Data sources, as declared
     optional: true
-    all: [{from: [system.data_uses.how_collected, system.data_uses.source]}, system.feeds.name]
+    all: [{from: system.data_uses, show: {from: [words.how_collected, how_collected, words.data_source, source]}}, system.feeds.name]
   - key: products
     label: (10) New products, makers and models
     optional: true
@@ -97,4 +98,7 @@ items:
   - key: suppliers
     label: (10) Suppliers, as declared
     optional: true
-    from: "system.parties[role=vendor|data_processor|operator].name"
+    all: [system.words.vendor, {from: "system.parties[role=vendor|data_processor|operator]", show: name, named: name}]
+  # Yellow Springs, Ohio, asks for this in its item (5).
+  - {key: civil_rights, label: "Discrimination and civil rights, where an ordinance asks", optional: true, from: civil_rights}
+  - {key: reference, label: Reference, optional: true, from: system, as: code}

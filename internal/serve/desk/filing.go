@@ -56,6 +56,7 @@ type filingPage struct {
 	Outputs    []link
 	Action     string
 	Names      []filingName
+	Shared     []*field // what several records leave open
 	Sections   []*gapSection
 	More       bool     // further records have gaps
 	Years      []choice // of a kind that is for one year
@@ -63,9 +64,11 @@ type filingPage struct {
 	Unsigned   string   // the address of the answers that wait for a signature, or ""
 	Mistakes   []*field // in the order of the page
 
-	city  *interview.City
-	names filing.Names
-	files map[string]*gapFile // by the names of their files; "" has the changes of published records
+	city   *interview.City
+	names  filing.Names
+	all    []*gapSection // of all pages
+	shared []*sharedQuestion
+	files  map[string]*gapFile // by the names of their files; "" has the changes of published records
 }
 
 // filingName is a question whose answer stays in the folder.
@@ -180,10 +183,16 @@ func (p *filingPage) describe() {
 		}
 		p.Names = append(p.Names, filingName{nameField + name.Key, name.Item.LabelIn(p.Tag()), value})
 	}
+	for _, q := range p.shared {
+		shown := q.form.field(&q.Question, false)
+		if p.Shared = append(p.Shared, shown); shown.Mistake != nil {
+			p.Mistakes = append(p.Mistakes, shown)
+		}
+	}
 	for _, s := range p.Sections {
 		if s.file != nil {
 			before := len(s.file.form.Mistakes)
-			s.Fields = s.file.form.fields(s.questions, false)
+			s.Fields = s.file.form.fields(s.shown, false)
 			p.Mistakes = append(p.Mistakes, s.file.form.Mistakes[before:]...)
 		}
 	}

@@ -34,6 +34,7 @@ type gapSection struct {
 	paths     []string
 	file      *gapFile // nil if nothing can be asked
 	questions []*interview.Question
+	shown     []*interview.Question // the same, with the shared ones in a group
 }
 
 // key names the section in addresses and forms.
@@ -89,15 +90,27 @@ func (p *filingPage) gapSections() (all []*gapSection) {
 // compareKeys puts use/9 before use/10.
 func compareKeys(a, b string) int { return cmp.Or(len(a)-len(b), strings.Compare(a, b)) }
 
-func (p *filingPage) findQuestions() (err error) {
+func (p *filingPage) findQuestions() error {
 	after := p.r.URL.Query().Get("after")
-	all := slices.DeleteFunc(p.gapSections(), func(s *gapSection) bool { return compareKeys(s.key(), after) <= 0 })
+	p.all = p.gapSections()
+	all := slices.DeleteFunc(slices.Clone(p.all), func(s *gapSection) bool { return compareKeys(s.key(), after) <= 0 })
 	p.Sections, p.More = all[:min(len(all), recordsPerPage)], len(all) > recordsPerPage
 	if p.desk.folder().Exists(p.changesName() + workspace.ExtDraft) {
 		p.Unsigned = p.Link("/drafts/" + p.changesName() + "/check")
 	}
-	for _, s := range p.Sections {
-		if s.paths == nil {
+	if err := p.askSections(p.Sections); err != nil {
+		return err
+	}
+	p.share()
+	if slices.ContainsFunc(p.shared, func(q *sharedQuestion) bool { return p.isSent(q.Name) }) {
+		return p.askSections(p.all) // The answer is for the records of the other pages too.
+	}
+	return nil
+}
+
+func (p *filingPage) askSections(sections []*gapSection) (err error) {
+	for _, s := range sections {
+		if s.paths == nil || s.file != nil {
 			continue
 		}
 		if s.file, err = p.gapFile(s.record.File); err != nil {
@@ -164,10 +177,17 @@ func (p *filingPage) takeAnswers() (isDone bool, status int) {
 		return l.Text("filing.reason", "title", p.Filing.Kind.Title.In(l.Tag()))
 	}
 	isDone, status = true, http.StatusOK
+	answers, from := p.spread()
+	mistakes := interview.Mistakes{}
+	for _, q := range p.shared {
+		isDone = isDone && !q.form.finds(&interview.Page{Questions: []*interview.Question{&q.Question}})
+	}
 	for _, f := range p.files {
-		f.form.sent, f.form.unsaved = interview.Form(p.r.PostForm), true
-		f.form.mistakes = f.form.Batch.FillFields(f.questions, f.form.sent, why)
-		if len(f.form.mistakes) > 0 {
+		f.form.sent, f.form.unsaved, f.form.mistakes = interview.Form(p.r.PostForm), true, mistakes
+		for name, mistake := range f.form.Batch.FillFields(f.questions, answers, why) {
+			mistakes[cmp.Or(from[name], name)] = mistake
+		}
+		if len(mistakes) > 0 {
 			isDone, status = false, http.StatusUnprocessableEntity
 		} else if f.form.finds(&interview.Page{Questions: f.questions}) {
 			isDone = false
@@ -178,7 +198,7 @@ func (p *filingPage) takeAnswers() (isDone bool, status int) {
 	}
 	err := p.saveNames()
 	for _, name := range slices.Sorted(maps.Keys(p.files)) {
-		if f := p.files[name]; err == nil && f.form.isAnswered(f.questions) {
+		if f := p.files[name]; err == nil && f.form.isAnswered(f.questions, answers) {
 			err = f.form.save()
 		}
 	}
@@ -190,9 +210,9 @@ func (p *filingPage) takeAnswers() (isDone bool, status int) {
 
 // isAnswered reports whether the officer has changed an answer. Saving any other file would only
 // rewrite what somebody may have laid out by hand.
-func (f *form) isAnswered(questions []*interview.Question) (is bool) {
+func (f *form) isAnswered(questions []*interview.Question, sent interview.Form) (is bool) {
 	(&interview.Page{Questions: questions}).Each(func(q *interview.Question) {
-		is = is || f.sent.Has(q) && f.Batch.Digest(q) != strings.Join(f.sent[interview.Shown+q.Name], "")
+		is = is || sent.Has(q) && f.Batch.Digest(q) != strings.Join(sent[interview.Shown+q.Name], "")
 	})
 	return is
 }

@@ -103,7 +103,9 @@ func TestFilingAsksForTheGapsOfEveryKind(t *testing.T) {
 	write(t, o.dir, "models.yaml", []byte(strings.Join(models, "---\n")))
 
 	o.visit("filings/kr-cctv?drafts=1").fill("North: number of devices", "3").press("Save the answers")
-	b := o.visit("filings/nl-algorithm-register?drafts=1").fill("Status", "in_use").press("Save and show the next").shows("Model 20.")
+	b := o.visit("filings/nl-algorithm-register?drafts=1")
+	b.inSection("Model 0.").fill("Status", "in_use")
+	b.press("Save and show the next").shows("Model 20.")
 	if strings.Contains(b.text(), "Model 19.") {
 		t.Error("the second page repeats the first")
 	}
@@ -173,3 +175,40 @@ func TestASystemWithoutATypeIsAskedAboutAndThenFiled(t *testing.T) {
 }
 
 const importedWithoutType = "deployment: gate\nname: Gate\nprovenance: imported_by_city\nimported_from: https://city.example/register\n"
+
+func TestFilingAsksOnceWhatIsTheSameForAllRecords(t *testing.T) {
+	t.Parallel()
+	o := startDesk(t, false)
+	var uses []string
+	for i := range 25 {
+		uses = append(uses, fmt.Sprintf("use: u%d\nname: File %[1]d.\nprovenance: imported_by_city\nimported_from: https://city.example/%[1]d\n"+
+			"parties: [{name: %s, role: data_processor}]\n", i, []string{"Near", "Far"}[i%2]))
+	}
+	uses[3] += "requests_address: Library\n"
+	o.ask("publish", write(t, o.dir, "uses.yaml", []byte(strings.Join(uses[:24], "---\n"))), "--key", o.key, "--yes").exit(t, 0)
+	write(t, o.dir, "private.yaml", []byte(uses[24]))
+	filed := func(kind string, counts map[string]int) {
+		t.Helper()
+		text := o.visit("filings/" + kind + "?drafts=1&as=html").text()
+		for value, want := range counts {
+			if got := strings.Count(text, value); got != want {
+				t.Errorf("%s has %q %d times, want %d", kind, value, got, want)
+			}
+		}
+	}
+	label := func(field string) string { return say("field." + field)[1:] } // without its capital
+
+	b := o.visit("filings/jp-file-register?drafts=1")
+	b.inSection(say("filing.shared")).fill(label("requests_address"), "Town hall", label("sensitive_by_local_law"), "no")
+	b.inSection("File 1.").fill(label("requests_address"), "Clinic")
+	b.press(say("filing.save")).sign()
+	filed("jp-file-register", map[string]int{"Town hall": 23, "Clinic": 1, "Library": 1, "含まない": 25})
+
+	b = o.visit("filings/gdpr-30?drafts=1").fill("Far: country", "Atlantis").press(say("filing.save"))
+	if n := strings.Count(b.text(), say("desk.wrong.country")); n != 1 {
+		t.Errorf("the mistake is shown %d times", n)
+	}
+	b.fill("Far: country", "Japan").press(say("filing.save")).sign()
+	o.visit("filings/gdpr-30").fill(label("transfer_safeguard"), "Adequacy").press(say("filing.save")).sign()
+	filed("gdpr-30", map[string]int{"Japan": 12, "Japan, Far, Adequacy": 12})
+}

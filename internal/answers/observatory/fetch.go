@@ -81,7 +81,7 @@ func (f *fetcher) get(ctx context.Context, address *url.URL, header http.Header,
 			if next == address {
 				what = address.Path
 			}
-			err = fmt.Errorf("%s://%s/robots.txt does not allow reading %s", next.Scheme, next.Host, what)
+			err = fmt.Errorf("%s://%s/%w %s", next.Scheme, next.Host, ErrRobots, what)
 		}
 		return err
 	})

@@ -29,22 +29,8 @@ type pages struct {
 	sign  string // the key by which the first page promised more
 	shape string // of the first page
 	seen  map[[sha256.Size]byte]bool
-}
 
-// socrataPath matches the addresses at which Socrata cuts a reply without saying so.
-var socrataPath = regexp.MustCompile(`/resource/[a-z0-9]{4}-[a-z0-9]{4}(\.(csv|json|geojson))?$`)
-
-// socrataRows is how many rows Socrata gives unless $limit says otherwise.
-const socrataRows = 1000
-
-// firstPage returns the address to ask first. Socrata keeps the order of rows between two requests
-// only if it is asked for one.
-func firstPage(source *url.URL) *url.URL {
-	query := source.Query()
-	if socrataPath.MatchString(source.Path) && !slices.ContainsFunc([]string{"$order", "$group", "$query"}, query.Has) {
-		return withParameter(source, "$order", ":id")
-	}
-	return source
+	window *window // nil unless the service is ArcGIS
 }
 
 // add takes in the reply to a request for asked. It returns the address of the next page, or nil
@@ -53,8 +39,6 @@ func (p *pages) add(asked *url.URL, r *reply) (*url.URL, error) {
 	p.count++
 	if p.count == 1 {
 		p.data = r.data
-	} else {
-		p.data = append(append(p.data, '\n'), r.data...)
 	}
 	link := nextLink(r.header)
 	total := totalIn(r.header)
@@ -73,6 +57,17 @@ func (p *pages) add(asked *url.URL, r *reply) (*url.URL, error) {
 		return nil, fmt.Errorf("%w; the reply begins: %s", err, startOf(r.data))
 	}
 	more := cmp.Or(t.More, &table.More{})
+	switch {
+	case more.Sign == "remark":
+		return nil, fmt.Errorf("%w: %s", ErrOverpass, startOf([]byte(t.Meta["remark"])))
+	case more.Total > opendatasoftMost && opendatasoftPath.MatchString(asked.Path):
+		return nil, fmt.Errorf("%w, and this list has %d", ErrRecordsLimit, more.Total)
+	case p.count == 1 && strings.HasSuffix(more.Sign, "exceededTransferLimit"):
+		p.window = new(window)
+	}
+	if t, err = p.join(asked, r.data, t); err != nil {
+		return nil, err
+	}
 	rows, err := p.check(t, cmp.Or(more.Total, total))
 	if err != nil {
 		return nil, err
@@ -81,22 +76,34 @@ func (p *pages) add(asked *url.URL, r *reply) (*url.URL, error) {
 	// A "count" may be that of one page, so it can't overrule a link as a total does.
 	reached := p.total > 0 && p.rows >= p.total && (link == "" || !strings.HasSuffix(p.sign, "count"))
 	switch {
+	case p.window != nil && t.More != nil && link == "":
+		return advance(asked, "resultOffset", p.window.step()), nil
 	case rows == 0 && p.rows < p.total:
 		return nil, fmt.Errorf("the pages end after %d of the %d rows that the register promises", p.rows, p.total)
 	case rows == 0 || reached:
 		return nil, nil
 	case link != "":
 		return resolveLink(r.address, link)
-	case socrataPath.MatchString(asked.Path):
-		limit, _ := strconv.Atoi(asked.Query().Get("$limit"))
-		if rows < min(cmp.Or(limit, socrataRows), socrataRows) { // A server may give fewer than $limit.
-			return nil, nil
-		}
-		return advance(asked, "$offset", rows), nil
+	case socrataPath.MatchString(asked.Path) && t.More == nil && p.total == 0:
+		return nextAtSocrata(asked, rows)
 	case t.More == nil && p.rows >= p.total:
 		return nil, nil
 	}
 	return p.byOffset(asked, t, rows)
+}
+
+// join adds what is new in a page to the file, and returns the table of that. t is that of the whole page.
+func (p *pages) join(asked *url.URL, page []byte, t *table.Table) (_ *table.Table, err error) {
+	fresh := page
+	if p.window != nil {
+		if fresh, err = p.window.trim(asked, page, t); err == nil && !bytes.Equal(fresh, page) {
+			t, err = table.Read(fresh, p.options)
+		}
+	}
+	if p.count > 1 {
+		p.data = append(append(p.data, '\n'), fresh...)
+	}
+	return t, err
 }
 
 // startOf returns the beginning of a reply on one line. It may hold the server's reason for failing.
@@ -199,9 +206,7 @@ func (p *pages) byOffset(asked *url.URL, t *table.Table, rows int) (*url.URL, er
 	query := asked.Query()
 	_, saysStart := t.Meta["start"]
 	switch {
-	case strings.HasSuffix(p.sign, "exceededTransferLimit"): // ArcGIS
-		return advance(asked, "resultOffset", rows), nil
-	case saysStart || query.Has("start") || strings.HasSuffix(asked.Path, "/search.json"): // GOV.UK
+	case saysStart || p.sign == "nhits" || query.Has("start") || strings.HasSuffix(asked.Path, "/search.json"): // GOV.UK, Opendatasoft 1
 		return advance(asked, "start", rows), nil
 	case strings.Contains(strings.ToLower(asked.RawQuery), "service=wfs"):
 		return advance(asked, "startIndex", rows), nil
@@ -209,7 +214,7 @@ func (p *pages) byOffset(asked *url.URL, t *table.Table, rows int) (*url.URL, er
 		return advance(asked, "page", 1), nil
 	case strings.Contains(strings.ToLower(p.sign[strings.LastIndex(p.sign, ".")+1:]), "page") && !strings.Contains(strings.ToLower(p.sign), "next"):
 		return withParameter(asked, "page", "2"), nil // The service counts pages.
-	case p.total > 0: // OGC API Features, CKAN, Opendatasoft
+	case p.total > 0: // OGC API Features, CKAN, Opendatasoft 2
 		return advance(asked, "offset", rows), nil
 	}
 	return nil, fmt.Errorf("its %q says that rows are missing, and it has no link to them; give an address that has all rows", p.sign)
@@ -248,8 +253,7 @@ func resolveLink(page *url.URL, link string) (*url.URL, error) {
 	if page.Scheme == "https" { // A service behind a proxy often does not know that it has https.
 		next.Scheme = "https"
 	}
-	next.RawQuery = strings.ReplaceAll(next.RawQuery, " ", "%20")
-	return next, nil
+	return escaped(*next), nil
 }
 
 var (

@@ -71,6 +71,15 @@ var services = map[string]service{
 	"Socrata's JSON": {"/resource/abcd-1234.json?$limit=4", "$offset", 4, plainRow, func(_ http.ResponseWriter, rows []string, _, _, _ int) string {
 		return list(rows)
 	}},
+	"Socrata by id": {"/api/id/abcd-1234.json?$limit=4", "$offset", 4, plainRow, func(_ http.ResponseWriter, rows []string, _, _, _ int) string {
+		return list(rows)
+	}},
+	"Socrata by name": {"/resource/poles.json?$limit=4&$where=id > -1", "$offset", 4, plainRow, func(_ http.ResponseWriter, rows []string, _, _, _ int) string {
+		return list(rows)
+	}},
+	"Opendatasoft 1": {"/api/records/1.0/search/?dataset=poles", "start", 4, plainRow, func(_ http.ResponseWriter, rows []string, _, _, total int) string {
+		return fmt.Sprintf(`{"nhits": %d, "parameters": {"rows": 4}, "records": %s}`, total, list(rows))
+	}},
 	"Socrata's CSV": {"/resource/abcd-1234.csv", "$offset", 1000, "%d,Pole %[1]d\n", func(_ http.ResponseWriter, rows []string, _, _, _ int) string {
 		return "id,name\n" + strings.Join(rows, "")
 	}},

@@ -263,6 +263,7 @@ func (r *observing) replay(ctx context.Context, s observatory.Source, store *obs
 			r.a.Note("Skipped the version of %s: %s", words.English().Day(snapshot.At), term.Line(err.Error()))
 			continue
 		}
+		r.warnIfCut(s, reading)
 		if !r.dry {
 			report = observation{Source: s.Name, From: store.Last()}
 		}

@@ -71,9 +71,12 @@ func (o *observer) addTable(ctx context.Context, s *observatory.Source, how *add
 		s.Mapping = s.Mapping.Clone()
 		s.Mapping.Rows, s.Mapping.Name = mapping.Places, cmp.Or(s.Mapping.Name, how.system)
 	}
+	if s.IsOverpassCSV() {
+		return app.Usage(observatory.ErrOverpassCSV, "nothing was added; "+overpassJSONHint)
+	}
 	data, err := o.newest(ctx, *s)
 	if err != nil {
-		return app.Unknown(err, "check the address; nothing was added")
+		return app.Unknown(err, pagesHint(err, "check the address; nothing was added"))
 	}
 	in, err := s.Open(data)
 	if err != nil {
@@ -183,12 +186,34 @@ func mappingHint(in *importer.Input, file string, hadFlag bool) string {
 	return "if the rows are places of one system, add --as NICKNAME; else give a column the meaning name in " + file + again
 }
 
-// pagesHint returns the advice for a file that is a first page, and else the usual one.
+const overpassJSONHint = "begin the query with [out:json]"
+
+// pagesHint returns the advice for a source that can't be read to its end, and else the usual one.
 func pagesHint(err error, usual string) string {
-	if _, ok := errors.AsType[*importer.CutShortError](err); ok {
-		return "nothing was read; give the register's address as the source, and every page is fetched"
+	const nothing = "nothing was read; "
+	switch cut, isCut := errors.AsType[*importer.CutShortError](err); {
+	case errors.Is(err, observatory.ErrRobots):
+		return nothing + "the server asks programs to keep out, and many portals close their API so. Give the address of the " +
+			`data set's file (in CKAN, the resource's download link), or ask the owner to allow the user agent "cityproof"`
+	case errors.Is(err, observatory.ErrQueryLimit):
+		return nothing + "end the query with a higher LIMIT, or use $select and $where in place of $query, and every page is fetched"
+	case errors.Is(err, observatory.ErrRecordsLimit):
+		return nothing + "give the address of the data set's export, which ends in /exports/csv, or filter the rows"
+	case errors.Is(err, observatory.ErrOverpass), isCut && cut.More.Sign == "remark":
+		return nothing + "Overpass has no pages: ask for a smaller area, or raise the query's [timeout:] or [maxsize:]"
+	case isCut:
+		return nothing + "give the register's address as the source, and every page is fetched"
 	}
 	return usual
+}
+
+// warnIfCut warns of a reading that may lack rows, although nothing in it says so.
+func (o *observer) warnIfCut(s observatory.Source, reading *observatory.Reading) {
+	if s.IsOverpassCSV() {
+		o.a.Note("warning: %s: %v; %s", s.Name, observatory.ErrOverpassCSV, overpassJSONHint)
+	} else if reading.Account.Rows == observatory.UsualLimit {
+		o.a.Note("warning: %s has exactly 1,000 rows, where many portals cut a list without saying so; compare that with the portal's own count", s.Name)
+	}
 }
 
 // newest returns the newest version of a source that has no folder yet.
@@ -217,6 +242,7 @@ func (o *observer) printAccount(s observatory.Source, data []byte, result *added
 		return app.Usage(err, "nothing was added")
 	}
 	o.say("%s read, which make %s.", term.Count(reading.Account.Rows, "row", "rows"), term.Count(reading.Rows, "record", "records"))
+	o.warnIfCut(s, reading)
 	result.Records, result.Account = reading.Rows, accountOf(reading)
 	result.Account.print(o.a)
 	o.say("")

@@ -119,6 +119,11 @@ func compactDate(s string) (declaration.Date, error) {
 		return dateOf(s[:4], s[4:])
 	case 8, 14:
 		return dateOf(s[:4], s[4:6], s[6:8])
+	case 12, 13:
+		// ArcGIS exports milliseconds since 1970. The range, from 1980 to 2049, leaves out 202304031030.
+		if ms, err := strconv.ParseInt(s, 10, 64); err == nil && ms >= 315_532_800_000 && ms < 2_524_608_000_000 {
+			return declaration.DateOf(time.UnixMilli(ms).UTC()), nil
+		}
 	}
 	return declaration.Date{}, errDate
 }

@@ -60,7 +60,7 @@ func SignedFrom(folder workspace.Folder, sheet string) string {
 func headsOf(t *table.Table) string {
 	var heads []string
 	for _, c := range t.Columns {
-		heads = append(heads, table.Key(c.Head))
+		heads = append(heads, table.Key(cmp.Or(c.Name, c.Head)))
 	}
 	slices.Sort(heads)
 	return fmt.Sprintf("%.12x", sha256.Sum256(fmt.Appendf(nil, "%q", heads)))

@@ -68,11 +68,11 @@ func Formats() []Format {
 		{"flock-portal", "Flock Safety transparency portals (licence plate readers)",
 			"a table with the columns agency, url, data_retention_in_days", flock(), false},
 		{"nl-algorithm-register", "Dutch Algorithm Register (algoritmes.overheid.nl)",
-			`the register's CSV or JSON download, records of publication standard 1.0, or {"algoritmes": [...]}`, netherlands(), false},
+			`the register's CSV, Excel or JSON download, records of publication standard 1.0, or {"algoritmes": [...]}`, netherlands(), false},
 		{"nyc-local-law-35", "New York City's report of algorithmic tools (Local Law 35)",
 			"a table with the columns year, agency, tool_name", newYork(), false},
 		{Table, "Any table of systems, or with --as of one system's places",
-			"CSV, .xlsx, .ods, JSON, JSON Lines, GeoJSON, ArcGIS or Overpass JSON, KML", nil, false},
+			"CSV, .xlsx, .xls, .ods, JSON, JSON Lines, GeoJSON, ArcGIS or Overpass JSON, KML, zipped Shapefile, GeoPackage", nil, false},
 		{"uk-atrs", "UK Algorithmic Transparency Recording Standard (gov.uk)",
 			"GOV.UK's search.json, or a table with the columns tool_name and url", britain(), false},
 	}

@@ -247,6 +247,7 @@ func (im *importer) accountForFile() {
 				Cell{Line: e.Line, Sheet: e.Sheet, Column: c.Head, Field: c.To, Value: e.Value, Rows: 1, Why: "the workbook has no value in this cell"})
 		}
 	}
+	im.accountForLinks()
 	for _, d := range t.Doubts {
 		im.rep.problem(RowProblem{Row: d.Row + 1, Line: t.Rows[d.Row].Line, Value: maskMail(t.Rows[d.Row].Cell(0)), Why: d.Why})
 	}

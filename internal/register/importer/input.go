@@ -124,6 +124,7 @@ func (in *Input) read(f Format, data []byte, opt Options) error {
 		}
 	}
 	how.Known = func(head string) bool { return named[table.Key(head)] || mapping.Known(head) }
+	how.Relies, how.Sideways = reliedOn(m), nlSideways
 	t, err := table.Read(data, how)
 	if doubt, ok := errors.AsType[*table.AmbiguousError](err); ok {
 		q := mapping.Question{Setting: mapping.Setting(doubt.Setting)}

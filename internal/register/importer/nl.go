@@ -31,6 +31,39 @@ func netherlands() []*register {
 	}
 }
 
+// nlTitles has the keys for the titles in the register's Excel download, of standards 0.1 to 1.0.
+const nlTitles = `name=Naam|organization=Organisatienaam|organization=Organisatie|description_short=Korte omschrijving
+category=Thema|category=Beleidsterrein|status=Status|begin_date=Begindatum|end_date=Einddatum|goal=Doel en impact|goal=Doel
+contact_email=Contactgegevens|contact_email=E-mailadres van de contactpersoon|website=Link naar publiekspagina
+publication_category=Publicatiecategorie|url=Link naar bronregistratie|proportionality=Afwegingen|proportionality=Proportionaliteit
+human_intervention=Menselijke tussenkomst|risks=Risicobeheer|risks=Risico's|lawful_basis=Wettelijke basis|lawful_basis=Wettelijke grondslag
+lawful_basis_grouping=Verwijzingen wettelijke basis|process_index_url=Link naar verwerkingsregister|impacttoetsen=Impacttoetsen
+impacttoetsen=Toelichting op impacttoetsen|dpia=Data Protection Impact Assessment (DPIA)|source_data=Gegevens|source_data=Databronnen
+source_data_grouping=Verwijzingen gegevensbronnen|methods_and_models=Technische werking|methods_and_models=Methoden en modellen
+provider=Leverancier|publiccode=Link naar broncode|lang=Taal|standard_version=Versie publicatiestandaard|standard_version=Schema
+source_id=Bron-ID|tags=Zoektermen|uuid=Landelijk-ID|algorithm_id=Algoritme-ID|algorithm_id=lars|publication_dt=Publicatie datum`
+
+// nlSideways is table.Options.Sideways for the Excel download, which has a sheet for each standard
+// and a column for each algorithm. It gives the heads of the CSV download.
+func nlSideways(titles []string) []string {
+	heads := slices.Clone(titles)
+	for pair := range strings.FieldsFuncSeq(nlTitles, func(r rune) bool { return r == '|' || r == '\n' }) {
+		key, title, _ := strings.Cut(pair, "=")
+		if title == "Impacttoetsen" && slices.Contains(titles, "Organisatienaam") { // standard 1.0
+			key += "_grouping"
+		}
+		if i := slices.Index(titles, title); i >= 0 {
+			heads[i] = key
+		}
+	}
+	for _, key := range []string{"name", "organization", "description_short", "standard_version"} {
+		if !slices.Contains(heads, key) {
+			return nil
+		}
+	}
+	return heads
+}
+
 func nlAliases(name string) []string {
 	switch {
 	case strings.HasSuffix(name, "_grouping"):

@@ -7,8 +7,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/url"
 	"path"
 	"strings"
+	"unicode/utf8"
 )
 
 const (
@@ -39,9 +41,12 @@ func openArchive(data []byte) (*archive, error) {
 	}
 	a := &archive{parts: map[string]*zip.File{}, byExtension: map[string][]string{}}
 	for _, f := range z.File {
+		if !utf8.ValidString(f.Name) { // Names in a code page must stay apart.
+			f.Name = strings.ReplaceAll(url.PathEscape(f.Name), "%2F", "/")
+		}
 		name := strings.TrimPrefix(strings.ToLower(strings.ReplaceAll(f.Name, `\`, "/")), "/")
 		a.parts[name] = f
-		if !strings.HasPrefix(name, "__macosx/") {
+		if !strings.HasPrefix(name, "__macosx/") && !strings.HasPrefix(path.Base(name), "._") {
 			a.byExtension[path.Ext(name)] = append(a.byExtension[path.Ext(name)], name)
 		}
 	}
@@ -83,13 +88,20 @@ func readZip(data []byte, opt Options) (*Table, error) {
 	case b != nil:
 		return fromSheets(b.container, b.sheets, b.packer, opt)
 	case a.byExtension[".shp"] != nil:
-		return nil, &RefusedError{"a zipped Shapefile", asLayer}
+		return readShapefile(a, opt)
+	case len(a.byExtension[".gpkg"]) == 1:
+		if data, err = a.read(a.byExtension[".gpkg"][0]); err != nil {
+			return nil, err
+		}
+		return readGeoPackage(data, opt)
 	case a.byExtension[".gdbtable"] != nil:
 		return nil, &RefusedError{"a zipped geodatabase", asLayer}
 	case a.byExtension[".iwa"] != nil:
 		return nil, &RefusedError{"an Apple Numbers document", asSheet}
 	case len(a.byExtension[".kml"]) == 1:
 		return readKMZ(a, a.byExtension[".kml"][0], opt)
+	case a.byExtension[".dbf"] != nil:
+		return nil, &RefusedError{"a Shapefile without its .shp", asZipped}
 	}
 	return nil, &RefusedError{"a zip archive", asInner}
 }

@@ -3,6 +3,7 @@ package table
 import (
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/register/coordinates"
 	"github.com/cityproof/cityproof/internal/register/lazy"
 )
 
@@ -138,6 +139,8 @@ func findCRS(meta map[string]string, fallback string) string {
 		case name == "":
 		case strings.HasSuffix(name, "CRS84"):
 			return "EPSG:4326"
+		case key == "spatialReference.wkt":
+			return coordinates.FromWKT(name)
 		case m == nil:
 			return clip(name)
 		case m[1] == "102100" || m[1] == "102113" || m[1] == "900913": // older codes of Web Mercator

@@ -77,8 +77,10 @@ func findHeader(rows []Row, opt Options) int {
 		wider := s.filled > shapes[h].filled
 		// Two known words among many texts are no reason to pass over a row that looks like a header.
 		telling := s.known > 1 && (!shapes[h].isBare() || s.known*3 >= s.filled)
+		// Scattered notes may reach as far as the header, but leave many of its columns empty.
+		covers := rows[i].width() > rows[h].width() || s.filled >= 2*shapes[h].filled
 		if s.known > shapes[h].known && s.wordy() && (telling && s.values == 0 || wider && s.known > 1 && (telling || rows[i].width() > rows[h].width()) ||
-			shapes[h].known == 0 && (apart || wider && s.values == 0 && rows[i].width() > rows[h].width())) {
+			shapes[h].known == 0 && (apart || wider && s.values == 0 && covers)) {
 			h = i
 		}
 		if s.filled >= shapes[first].filled && !s.label && (i+1 == len(shapes) || shapes[i+1].filled <= s.filled) {

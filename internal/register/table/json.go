@@ -1,6 +1,7 @@
 package table
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -130,6 +131,9 @@ func readPages(pages []value, doc value, path string, opt Options) (*Table, int,
 	}
 	if !pages[0].first().isList() || holdsObjects(pages[0]) {
 		t, err := readObjects(items, doc, path)
+		if err == nil && t.Container == "arcgis" {
+			err = t.applyLegends(arcGISLegends(doc), opt)
+		}
 		return t, count, err
 	}
 	t, err := readGrid(headsBeside(doc), items, opt)
@@ -236,16 +240,28 @@ func (e *envelope) walk(object value, prefix string) error {
 		case !v.isList():
 			e.meta[path] = string(tidy(v.text()))
 		case strings.HasSuffix(path, "links"):
-			for link := range v.items() {
-				if link.get("rel").is("next") {
-					e.next = string(link.get("href").text())
-				}
-			}
+			e.next = cmp.Or(nextLink(v), e.next)
 		default:
 			e.lists = append(e.lists, list{path, v})
 		}
 	}
 	return nil
+}
+
+// nextLink returns the link to the next page. OGC API Features has one for each format.
+func nextLink(links value) (href string) {
+	best := -1
+	for link := range links.items() {
+		format, _, _ := strings.Cut(strings.ToLower(string(link.get("type").text())), ";")
+		rank := slices.Index([]string{"", "application/json", "application/geo+json"}, strings.TrimSpace(format))
+		if strings.Contains(format, "json") {
+			rank = max(rank, 0)
+		}
+		if link.get("rel").is("next") && rank >= best {
+			href, best = string(link.get("href").text()), rank
+		}
+	}
+	return href
 }
 
 func repeatedKey(path string) error {

@@ -47,12 +47,13 @@ type kmlReader struct {
 	linked  bool // the file has a NetworkLink
 	count   int
 
-	path   []string // the open elements, from the Placemark on
-	buf    []byte   // the text of the innermost
-	name   string   // of the open Data or SimpleData
-	cells  map[int]string
-	rings  []string // of the open Polygon, the outer one first
-	shapes []string
+	path    []string // the open elements, from the Placemark on
+	buf     []byte   // the text of the innermost
+	name    string   // of the open Data or SimpleData
+	cells   map[int]string
+	rings   []string // of the open Polygon, the outer one first
+	shapes  []string
+	balloon []byte // the description as HTML
 }
 
 // A kmlKey keeps a Placemark's own name apart from data that is called "name".
@@ -107,6 +108,8 @@ func (r *kmlReader) start(name string, attrs attributes) error {
 	// HTML in a description that lacks its CDATA is a part of the text.
 	if !slices.Contains(r.path, "description") {
 		r.buf = r.buf[:0]
+	} else {
+		r.addHTML([]byte("<" + name + ">"))
 	}
 	r.path = append(r.path, name)
 	return nil
@@ -117,7 +120,28 @@ func (r *kmlReader) text(text []byte) {
 		r.err = errToken
 	} else if len(r.path) > 0 {
 		r.buf = append(r.buf, text...)
+		r.addHTML(text)
 	}
+}
+
+func (r *kmlReader) addHTML(text []byte) {
+	if len(r.path) > 1 && r.path[1] == "description" && len(r.balloon) <= maxToken {
+		r.balloon = append(r.balloon, text...)
+	}
+}
+
+// setBalloon adds the fields of the description that the placemark does not have as data. Tables
+// that people wrote may have other heads in each placemark, and must not use up the columns.
+func (r *kmlReader) setBalloon() {
+	if bytes.Contains(r.balloon, []byte("<t")) || bytes.Contains(r.balloon, []byte("<T")) {
+		for _, f := range balloonFields(r.balloon) {
+			key := kmlKey{f[0], true}
+			if col, ok := r.columns[key]; ok && r.cells[col] == "" || !ok && len(r.columns) < MaxColumns/2 {
+				r.set(key, f[1])
+			}
+		}
+	}
+	r.balloon = r.balloon[:0]
 }
 
 func (r *kmlReader) end(string) error {
@@ -126,6 +150,9 @@ func (r *kmlReader) end(string) error {
 	}
 	name := r.path[len(r.path)-1]
 	r.path = r.path[:len(r.path)-1]
+	if name == "table" {
+		r.addHTML([]byte("</table>"))
+	}
 	switch {
 	case len(r.path) == 0:
 		return r.endPlacemark()
@@ -208,6 +235,7 @@ func (r *kmlReader) endPlacemark() error {
 	if len(r.shapes) > 0 {
 		r.set(kmlKey{head: "geometry"}, joinShapes(r.shapes))
 	}
+	r.setBalloon()
 	for col, text := range r.cells {
 		r.putString(col, text)
 	}
@@ -223,8 +251,8 @@ func (r *kmlReader) endPlacemark() error {
 
 // joinShapes writes the parts of a MultiGeometry as the WKT that GeoJSON would give.
 func joinShapes(shapes []string) string {
-	if len(shapes) == 1 {
-		return shapes[0]
+	if len(shapes) <= 1 {
+		return strings.Join(shapes, "")
 	}
 	kind, _, _ := strings.Cut(shapes[0], " ")
 	var parts []string

@@ -150,6 +150,8 @@ func (r *odsReader) startInCell(name string, attrs attributes) {
 		r.inText++
 	case r.inText == 0 || name == "annotation" || name == "ruby-text":
 		r.skipped = 1
+	case name == "a":
+		r.addLink(&r.packer, r.line, r.col, attrs.get("href"))
 	case name == "s":
 		r.text(bytes.Repeat([]byte(" "), min(repeat(attrs, "c"), maxHead)))
 	case name == "tab":

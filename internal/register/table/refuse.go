@@ -7,15 +7,16 @@ import (
 )
 
 const (
-	asSheet = "CSV or .xlsx"
-	asLayer = "GeoJSON or CSV"
-	asInner = "a file of its own, unpacked"
+	asSheet  = "CSV or .xlsx"
+	asLayer  = "GeoJSON or CSV"
+	asInner  = "a file of its own, unpacked"
+	asZipped = "one zip file with the .shp, .shx, .dbf, .prj and .cpg"
 )
 
 // signatures are the first bytes of the files that people mistake for tables.
 var signatures = []struct{ magic, kind, saveAs string }{
 	{"%PDF-", "a PDF document", asSheet},
-	{"\x00\x00\x27\x0a", "a Shapefile", asLayer},
+	{shpMagic, "a Shapefile without its .dbf", asZipped},
 	{"fgb\x03", "a FlatGeobuf file", asLayer},
 	{"PMTiles\x03", "a map of tiles", asLayer},
 	{"PAR1\x15", "a Parquet file", asSheet},
@@ -47,16 +48,12 @@ func refuseBinary(data []byte) error {
 		return len(data) > offset && bytes.HasPrefix(data[offset:], []byte(magic))
 	}
 	switch {
-	case at(0, "\xd0\xcf\x11\xe0"):
-		return refuseCompound(data)
-	case at(0, "SQLite format 3\x00") && at(68, "GP"):
-		return &RefusedError{"a GeoPackage", asLayer}
-	case at(0, "SQLite format 3\x00"):
-		return &RefusedError{"a SQLite database or a GeoPackage", asLayer}
+	case at(0, "\x09\x00\x04\x00"), at(0, "\x09\x02\x06\x00"), at(0, "\x09\x04\x06\x00"):
+		return &RefusedError{"a sheet of Excel 4 or older", asSheet}
 	case at(0, "RIFF") && at(8, "WEBP"), at(0, "\x00\x00\x00") && at(4, "ftyp"):
 		return &RefusedError{"an image or a video", asSheet}
 	case at(0, "\x03") && at(12, "\x00\x00"):
-		return &RefusedError{"a dBase file, as a Shapefile has one", asLayer}
+		return &RefusedError{"a dBase file, as a Shapefile has one", asZipped}
 	}
 	return nil
 }
@@ -76,5 +73,5 @@ func refuseCompound(data []byte) error {
 	case has("WordDocument"):
 		return &RefusedError{"a Word document", asSheet}
 	}
-	return &RefusedError{"an old Excel workbook (.xls)", asSheet}
+	return &RefusedError{"a damaged workbook (.xls) or another Office document", asSheet}
 }

@@ -16,6 +16,7 @@ type sheet struct {
 	hiddenColumns [MaxColumns]bool
 	merges        []merge
 	errors        []CellError
+	links         []Link
 
 	// arrange sets these, and leaves only the table's rows in rows.
 	headerRow int
@@ -146,13 +147,21 @@ func fromSheets(container string, sheets []*sheet, p *packer, opt Options) (*Tab
 	if !slices.ContainsFunc(sheets, func(s *sheet) bool { return len(s.rows) > 0 }) {
 		return nil, errEmpty
 	}
+	var turned []string
 	for _, s := range sheets {
 		s.fillMerges(p)
+		how := opt
+		if s.turn(p, opt) {
+			if how.HeaderRow = 1; !s.hidden || opt.Hidden {
+				turned = append(turned, s.name)
+			}
+		}
 		if p.err != nil {
 			return nil, p.err
 		}
-		s.arrange(opt)
+		s.arrange(how)
 	}
+	opt.Sheet = cmp.Or(opt.Sheet, strings.Join(turned, "/"))
 	choose := findSheets
 	if opt.Sheet != "" {
 		choose = namedSheets
@@ -172,6 +181,42 @@ func fromSheets(container string, sheets []*sheet, p *packer, opt Options) (*Tab
 	t.Container = container
 	t.Sheets = list
 	return t, nil
+}
+
+// turn exchanges the rows and columns of a sheet that Options.Sideways knows, and reports that.
+func (s *sheet) turn(p *packer, opt Options) bool {
+	if opt.Sideways == nil || len(s.rows) == 0 || s.rows[len(s.rows)-1].Line > MaxColumns {
+		return false
+	}
+	var titles []string
+	width := 0
+	for _, r := range s.rows {
+		titles, width = append(titles, r.Cell(0)), max(width, r.width())
+	}
+	heads := opt.Sideways(titles)
+	if heads == nil {
+		return false
+	}
+	old := *s
+	*s = sheet{name: s.name, hidden: s.hidden, errors: s.errors, links: s.links}
+	for i, r := range old.rows {
+		p.spent -= len(r.cells) // they were counted when they were read
+		p.add(r.Line-1, []byte(heads[i]))
+		s.hiddenColumns[r.Line-1] = r.hidden
+	}
+	s.add(p, 1, false)
+	for col := 1; col < width; col++ {
+		for _, r := range old.rows {
+			p.add(r.Line-1, []byte(r.Cell(col)))
+		}
+		s.add(p, col+1, old.hiddenColumns[col])
+	}
+	for _, cells := range [][]CellError{s.errors, s.links} {
+		for i, c := range cells {
+			cells[i].Line, cells[i].Column = c.Column+1, max(c.Line-1, 0)
+		}
+	}
+	return true
 }
 
 // namedSheets returns the sheets of Options.Sheet. Spreadsheets allow no "/" in a sheet's name.
@@ -285,10 +330,16 @@ func join(sheets []*sheet, opt Options) (*Table, error) {
 			return nil, errRows
 		}
 		s.moveCells(to, opt)
+		for _, l := range s.links {
+			if i, isRow := s.rowAt(l.Line); isRow && l.Column < len(to) {
+				l.Column = to[l.Column]
+				if text := s.rows[i].Cell(l.Column); text != "" && !strings.HasPrefix(text, strings.TrimSuffix(l.Value, "/")) {
+					t.Links = append(t.Links, l)
+				}
+			}
+		}
 		for _, e := range s.errors {
-			_, isRow := slices.BinarySearchFunc(s.rows, e.Line, func(r Row, line int) int {
-				return cmp.Compare(r.Line, line)
-			})
+			_, isRow := s.rowAt(e.Line)
 			// A line of nothing but errors is left out as empty, and its errors say why.
 			_, isEmpty := slices.BinarySearchFunc(s.left, e.Line, func(l Left, line int) int {
 				return cmp.Compare(l.Line, line)
@@ -307,6 +358,10 @@ func join(sheets []*sheet, opt Options) (*Table, error) {
 	}
 	nameColumns(t.Columns)
 	return t, nil
+}
+
+func (s *sheet) rowAt(line int) (int, bool) {
+	return slices.BinarySearchFunc(s.rows, line, func(r Row, wanted int) int { return cmp.Compare(r.Line, wanted) })
 }
 
 // adopt returns the index in t of each of a sheet's columns, and adds those that t lacks.
@@ -385,5 +440,11 @@ func (s *sheet) addError(p *packer, line, col int, text string) {
 	text = clip(text)
 	if col >= 0 && p.spend(recordSize+len(text)) {
 		s.errors = append(s.errors, CellError{line, s.name, col, text})
+	}
+}
+
+func (s *sheet) addLink(p *packer, line, col int, address string) {
+	if col >= 0 && strings.HasPrefix(address, "http") && p.spend(recordSize+len(address)) {
+		s.links = append(s.links, Link{line, s.name, col, address})
 	}
 }

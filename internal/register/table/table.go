@@ -25,7 +25,7 @@ type Options struct {
 	// not Unicode: the country's, or the language's if the country has none that decodes it.
 	Country, Language string
 	// Sheet names the sheet to read, or several as "North/South". In JSON it is the dotted key of
-	// a list. "" finds it.
+	// a list, and in a Shapefile or a GeoPackage the layer. "" finds it.
 	Sheet string
 	// HeaderRow is the header's line or sheet row, from 1. 0 finds it.
 	HeaderRow int
@@ -34,6 +34,12 @@ type Options struct {
 	// Known reports whether the caller knows a head, which it gets as written. It helps to find the
 	// header row, the sheet, the JSON list, the separator and the code page. It may be nil.
 	Known func(head string) bool
+	// Relies reports whether the caller's settings name a head, or a code under it if code is not
+	// "". A layer's alias or word for it then does not replace it. It may be nil.
+	Relies func(head, code string) bool
+	// Sideways gets the first column of a sheet. If the caller knows it as that of a sheet with a
+	// column for each record, it returns a head for each of its cells. It may be nil.
+	Sideways func(titles []string) []string
 }
 
 func (o Options) knows(head string) bool {
@@ -43,13 +49,14 @@ func (o Options) knows(head string) bool {
 
 // A Table is what [Read] found in a file.
 type Table struct {
-	// Container is csv, xlsx, ods, json, jsonl, geojson, arcgis, overpass or kml.
+	// Container is csv, xlsx, xls, ods, json, jsonl, geojson, arcgis, overpass, kml, shapefile or
+	// geopackage.
 	Container string
-	// Encoding is one of [Encodings], or "" for a workbook.
+	// Encoding is one of [Encodings], or "" where the container settles it.
 	Encoding string
 	// Separator parts the cells of separated text. It is "" for one column and other containers.
 	Separator string
-	// Sheets are all sheets of a workbook, or all lists of objects of a JSON object.
+	// Sheets are all sheets of a workbook, all layers, or all lists of objects of a JSON object.
 	Sheets []Sheet
 	// HeaderRow is the header's line in the first sheet used, or 0 where there is none.
 	HeaderRow int
@@ -65,11 +72,14 @@ type Table struct {
 	More *More
 	// Errors lists the cells of a workbook's rows that read as empty because they hold no value.
 	Errors []CellError
+	// Links lists the web addresses behind cells that show another text.
+	Links []Link
 	// Doubts lists the rows that a person should compare with the file.
 	Doubts []Doubt
 }
 
-// A Sheet is a sheet of a workbook or a list in a JSON object. Rows does not count its header.
+// A Sheet is a sheet of a workbook, a layer, or a list in a JSON object. Rows does not count its
+// header, and is 0 for a layer that was not read.
 type Sheet struct {
 	Name         string
 	Rows         int
@@ -81,6 +91,8 @@ type Column struct {
 	// Head is as written, on one line and trimmed. It is never empty ("column 3") and is unique
 	// ("Name (2)").
 	Head string
+	// Name is the field's own name if Head is its alias.
+	Name string
 	// Unit comes from a row of units below the header.
 	Unit string
 	// Hidden is set if a sheet hides the column. Its cells there are empty unless Options.Hidden.
@@ -119,6 +131,9 @@ type CellError struct {
 	Value  string
 }
 
+// A Link is a cell's place, with the address behind it as the Value.
+type Link = CellError
+
 // More says that a file is only a part of its table.
 type More struct {
 	Total int    // the rows promised, or 0 if that is unknown
@@ -127,7 +142,7 @@ type More struct {
 }
 
 // Column returns the index of the column with exactly this head, else of the first with the same
-// [Key], else -1.
+// [Key] of its head or name, else -1.
 func (t *Table) Column(head string) int {
 	for i, c := range t.Columns {
 		if c.Head == head {
@@ -136,7 +151,7 @@ func (t *Table) Column(head string) int {
 	}
 	key := Key(head)
 	for i, c := range t.Columns {
-		if Key(c.Head) == key {
+		if Key(c.Head) == key || c.Name != "" && Key(c.Name) == key {
 			return i
 		}
 	}
@@ -189,8 +204,16 @@ func Read(data []byte, opt Options) (*Table, error) {
 	if opt.HeaderRow < 0 {
 		return nil, fmt.Errorf("the header row is %d, but rows count from 1", opt.HeaderRow)
 	}
-	if bytes.HasPrefix(data, []byte("PK\x03\x04")) || bytes.HasPrefix(data, []byte("PK\x05\x06")) {
+	begins := func(magic string) bool { return bytes.HasPrefix(data, []byte(magic)) }
+	switch {
+	case begins("PK\x03\x04"), begins("PK\x05\x06"):
 		return readZip(data, opt)
+	case begins(compoundMagic):
+		return readCompound(data, opt)
+	case begins("\x09\x08\x10\x00"), begins("\x09\x08\x08\x00"): // Some programs leave out the container.
+		return readXLS(data, opt)
+	case begins(sqliteMagic):
+		return readGeoPackage(data, opt)
 	}
 	if err := refuseBinary(data); err != nil {
 		return nil, err

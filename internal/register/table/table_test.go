@@ -196,10 +196,9 @@ func TestOtherFilesAreNamed(t *testing.T) {
 		"%PDF-1.7\n": "PDF",
 		compound:     ".xls",
 		compound + strings.Join(strings.Split("EncryptedPackage", ""), "\x00") + "\x00": "encrypted",
-		"SQLite format 3\x00" + strings.Repeat("\x00", 52) + "GPKG":                     "a GeoPackage",
 
 		"\x00\x00\x27\x0a\x00":             "Shapefile",
-		zipped("cams/cams.SHP"):            "Shapefile",
+		zipped("cams/cams.DBF"):            "Shapefile",
 		zipped("word/document.xml"):        "Word",
 		zipped("cams.csv"):                 "zip",
 		zipped("content.xml"):              "OpenDocument",

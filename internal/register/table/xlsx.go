@@ -31,11 +31,15 @@ type workbook struct {
 
 type relation struct{ kind, part string }
 
+func relationsOf(part string) string {
+	dir, file := path.Split(part)
+	return dir + "_rels/" + file + ".rels"
+}
+
 // relations returns the parts that a part refers to, by their ids.
 func (a *archive) relations(part string) (map[string]relation, error) {
-	dir, file := path.Split(part)
 	found := map[string]relation{}
-	err := a.walk(dir+"_rels/"+file+".rels", visitor{start: func(name string, attrs attributes) error {
+	err := a.walk(relationsOf(part), visitor{start: func(name string, attrs attributes) error {
 		if name != "Relationship" {
 			return nil
 		}
@@ -44,7 +48,7 @@ func (a *archive) relations(part string) (map[string]relation, error) {
 		}
 		target, absolute := strings.CutPrefix(strings.ReplaceAll(attrs.get("Target"), `\`, "/"), "/")
 		if !absolute {
-			target = path.Join(dir, target)
+			target = path.Join(path.Dir(part), target)
 		}
 		found[attrs.get("Id")] = relation{path.Base(attrs.get("Type")), target}
 		return nil
@@ -108,8 +112,8 @@ func readXLSX(a *archive) (*book, error) {
 		if parts[i].part == "" && s.hidden {
 			continue // a module of macros
 		}
-		r := &sheetReader{workbook: w, sheet: s}
-		if err := a.walk(parts[i].part, visitor{r.start, r.text, r.end}); err != nil {
+		r := &sheetReader{workbook: w, sheet: s, targets: map[string]string{}}
+		if err := r.readPart(parts[i].part); err != nil {
 			return nil, fmt.Errorf("sheet %q: %w", clip(s.name), err)
 		}
 	}
@@ -237,6 +241,19 @@ type sheetReader struct {
 	inFormula   bool
 	hasValue    bool
 	number      []byte
+	isInline    bool              // the cell's inline text has begun, beside which a value does not count
+	targets     map[string]string // of the sheet's links, by their ids
+}
+
+func (r *sheetReader) readPart(part string) error {
+	// Without sound relations only the links are lost, and a limit that was passed stays in r.err.
+	_ = r.walk(relationsOf(part), visitor{start: func(_ string, attrs attributes) error {
+		id, target := attrs.get("Id"), attrs.get("Target")
+		r.targets[id] = target
+		r.spend(recordSize + len(id) + len(target))
+		return r.err
+	}})
+	return r.walk(part, visitor{r.start, r.text, r.end})
 }
 
 func (r *sheetReader) start(name string, attrs attributes) error {
@@ -250,7 +267,7 @@ func (r *sheetReader) start(name string, attrs attributes) error {
 			}
 		}
 		r.kind, r.format = attrs.get("t"), numberFormat{}
-		r.formula, r.buf, r.hasValue = r.formula[:0], r.buf[:0], false
+		r.formula, r.buf, r.hasValue, r.isInline = r.formula[:0], r.buf[:0], false, false
 		style := 0
 		if s := attrs.get("s"); s != "" {
 			style, _ = strconv.Atoi(s) // a style that is no number is the first
@@ -258,8 +275,14 @@ func (r *sheetReader) start(name string, attrs attributes) error {
 		if style >= 0 && style < len(r.formats) {
 			r.format = r.formats[style]
 		}
-	case "v", "is":
-		r.hasValue = true
+	case "v":
+		r.hasValue, r.richText.open = true, !r.isInline
+	case "is":
+		r.kind, r.buf, r.hasValue, r.isInline = "str", r.buf[:0], true, true
+	case "hyperlink":
+		first, _, _ := strings.Cut(attrs.get("ref"), ":")
+		col, line := parseReference(first)
+		r.addLink(&r.packer, line, col, r.targets[attrs.get("id")])
 	case "f":
 		r.formula, r.inFormula = append(r.formula[:0], '='), true
 	case "row":
@@ -302,6 +325,10 @@ func (r *sheetReader) end(name string) error {
 	switch name {
 	case "f":
 		r.inFormula = false
+		if rest, ok := bytes.CutPrefix(r.formula, []byte(`=HYPERLINK("`)); ok {
+			address, _, _ := strings.Cut(string(rest), `"`)
+			r.addLink(&r.packer, r.line, r.col, address)
+		}
 	case "c":
 		if err := r.cell(); err != nil {
 			return err

@@ -8,18 +8,15 @@ import (
 
 func TestWordsAreFoundAndGiveRulesNoAnswer(t *testing.T) {
 	w := newWorld(t)
-	use := func(subject, name, id string, pieces ...string) {
-		body := w.body(`"data_use":{"name":` + text(name) + `}`)
-		if id != "" {
-			body.SourceId = &id
-		}
+	use := func(subject, name, more string, pieces ...string) {
+		body := w.body(`"data_use":{"name":` + text(name) + more + `},"source_id":"A1"`)
 		for _, piece := range pieces {
 			body.Words = append(body.Words, declaration.Cell{Head: "Disposal", Meaning: "retention", Value: piece}.Pieces()...)
 		}
 		w.log.State(subject, declaration.Publish, body, "officer-1")
 	}
 	use("use/1", "Passes", "", "Until facial recog", "nition ends")
-	use("use/2", "Face recognition, a row", "A2")
+	use("use/2", "Face recognition, a row", `,"parties":[{"name":"Kanaalstad","role":"PARTY_ROLE_ACCOUNTABLE"}]`)
 	use("use/3", "Face recognition, a system's data", "")
 	w.endDay()
 	w.update()

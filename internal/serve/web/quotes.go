@@ -27,7 +27,13 @@ func inQuotes(text words.Phrase) words.Phrase {
 
 func newQuote(l *words.Language, b *declarationv1.Body, c declaration.Cell) quote {
 	q := quote{shorten(words.Own(c.Head, ""), sentenceChars), inQuotes(words.Own(c.Value, b.GetLanguage())), c, b.GetLanguage()}
-	if b.GetSource() != nil && changes.IsFingerprint(c.Value) {
+	if b.GetSource() == nil {
+		return q
+	}
+	if c.Head == c.Meaning { // It is our own name of the field.
+		q.Head = capital(changes.Column(c.Head).LabelIn(b, l))
+	}
+	if changes.IsFingerprint(c.Value) {
 		q.Text = l.Say("observed.not_copied")
 	}
 	return q

@@ -284,7 +284,7 @@ func statusCell(s *summary) string {
 func (v *visit) recordItem(s *summary) item {
 	description := v.description(s.Body)
 	title, about := s.Link, []words.Phrase{v.Speaker(s), s.What.Text, description, v.Later(s)}
-	for _, q := range first(slices.Concat(s.Kept.Quotes, s.Access.Quotes, s.Identifies.Quotes, s.Unplaced), shownValues) {
+	for _, q := range first(slices.Concat(s.Kept.Quotes, s.Access.Quotes, s.Identifies.Quotes), shownValues) {
 		about = append(about, shorten(q.under(v.Language, ""), sentenceChars))
 	}
 	if c := s.Change; c != nil && c.from.Record.Leaf == s.Leaf { // A feed's reader sees only titles, and the change is the news.

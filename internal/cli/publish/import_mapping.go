@@ -11,6 +11,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/coordinates"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/mapping"
@@ -50,7 +51,7 @@ func (im *importing) saveMapping() (file string, isSaved bool, err error) {
 	in, given := im.In, im.Options.Mapping
 	file = im.mappingPath()
 	text := in.Mapping.Format(in.Questions)
-	if given != nil && len(given.Columns) > 0 && len(in.Questions) == 0 {
+	if given != nil && len(given.Columns) > 0 && len(in.Questions) == 0 && !im.isAnswered {
 		return im.mapping, true, nil
 	}
 	there, err := app.ReadLimited(file, draft.MaxDocument)
@@ -116,6 +117,8 @@ func (im *importing) stop(a *app.App, cause error) error {
 		return app.Usage(cause, "no draft was made; "+file+" is there already: answer in it"+again+", or remove it")
 	case len(in.Questions) > 0:
 		return app.Usage(cause, "no draft was made; answer at each question mark in "+file+again)
+	case errors.Is(cause, coordinates.ErrSystem):
+		return app.Usage(cause, "if the file names the wrong one, write the right EPSG code as coordinates in "+file+", and give that with --mapping")
 	case in.Mapping.Rows == mapping.Places:
 		return app.Usage(cause, "in "+file+", give a column the meaning site.label, or two site.latitude and site.longitude"+again)
 	}

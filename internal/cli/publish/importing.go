@@ -33,10 +33,11 @@ func importCommand(a *app.App) *cobra.Command {
 		Long: `Reads a table and writes drafts in the long form, for cityproof publish.
 
 The format "table" takes any CSV file, workbook, JSON or map file. Its rows are
-systems, or with --as the places of one system. The command guesses what each
-column means, prints that mapping, and saves it beside the drafts. Correct it
-there, and give it with --mapping. Where two readings fit, the command stops and
-names both. It lists every row, column and cell that it does not use.
+systems or data uses, or with --as the places of one system. The command guesses
+what each column means, prints that mapping, and saves it beside the drafts.
+Correct it there, and give it with --mapping. Where two readings fit, it asks;
+without a terminal it stops and names both. It lists every row, column and cell
+that it does not use.
 
 With --update it writes no drafts. It compares the file with the records that
 came from it, shows the new, changed and missing rows, asks one reason, and
@@ -120,6 +121,7 @@ type importing struct {
 
 	update         updating
 	isMappingNamed bool // by --mapping
+	isAnswered     bool // at the terminal
 
 	file string
 	*tables.Sheet
@@ -146,12 +148,16 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 	if err := im.options(); err != nil {
 		return err
 	}
+	im.Options.ByOrganisation, im.Options.Declared = im.byCity, im.declared(ctx, a, ws)
 	if err := im.OpenWith(im.Options.Mapping, im.isMappingNamed); errors.Is(err, tables.ErrChoices) {
 		return app.Usage(err, "put that file back from a backup, choose the columns again at the desk, or give --mapping")
 	} else if err != nil {
 		return unreadable(err)
 	}
 	im.noteRecalled(a)
+	if err := im.ask(a); err != nil {
+		return err
+	}
 	if err := im.In.Check(); err != nil {
 		return im.stop(a, err)
 	}

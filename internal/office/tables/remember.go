@@ -13,6 +13,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/office/workspace"
+	"github.com/cityproof/cityproof/internal/register/coordinates"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/table"
@@ -162,6 +163,9 @@ func (s *Sheet) recall() {
 	m.Hidden, m.Name, m.Dates, m.Coordinates, m.Exchanged = false, "", "", "", nil
 	for i := range m.Columns {
 		m.Columns[i].Dates = ""
+	}
+	if grid, _ := coordinates.Lookup(old.Coordinates); grid.IsLocal() && s.In.Table.CRS == "" && s.In.Mapping.Coordinates != "EPSG:4326" {
+		m.Coordinates = grid.Code // No cell can prove such a grid.
 	}
 	before := s.In
 	if s.Open(m) != nil || s.In.Table == nil || !hasAll(s.In.Table, m) {

@@ -89,7 +89,8 @@ func (s *Sheet) Import(opt importer.Options) (*update.Result, *update.Outcome, e
 
 func (s *Sheet) hints() mapping.Hints {
 	opt := s.Options
-	return mapping.Hints{Country: opt.Country, Language: opt.Language, Accountable: opt.Accountable, Nickname: cmp.Or(opt.As, workspace.NameOf(s.Name))}
+	opt.As = cmp.Or(opt.As, workspace.NameOf(s.Name))
+	return s.In.Hints(opt)
 }
 
 // rowAt is where a row stands in a file.

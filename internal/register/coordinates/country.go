@@ -79,4 +79,9 @@ func Grids(country string) []System {
 	return systems
 }
 
+// IsUsualIn reports whether a country's offices mostly use the grid.
+func (s System) IsUsualIn(country string) bool {
+	return slices.ContainsFunc(usualGrids[strings.ToUpper(country)], func(code int) bool { return s.Code == "EPSG:"+strconv.Itoa(code) })
+}
+
 func zoneOf(lon float64) int { return min(int(lon+180)/6+1, 60) }

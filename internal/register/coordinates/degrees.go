@@ -37,7 +37,7 @@ var hemispheres = map[string]byte{
 	"S": 'S', "SOUTH": 'S', "ZB": 'S', "南緯": 'S', "南纬": 'S', "남위": 'S', "Z": 'S',
 	"E": 'E', "EAST": 'E', "OL": 'E', "東経": 'E', "东经": 'E', "東經": 'E', "동경": 'E',
 	"W": 'W', "WEST": 'W', "WL": 'W', "西経": 'W', "西经": 'W', "西經": 'W', "서경": 'W',
-	"O": 'O',
+	"O": 'O', "NORTE": 'N', "SUR": 'S', "ESTE": 'E', "OESTE": 'W', "OUEST": 'W',
 }
 
 // Degrees reads an angle as 1e-7 degrees, rounded half away from zero. It takes a decimal number

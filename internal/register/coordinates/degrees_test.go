@@ -5,6 +5,7 @@ import (
 	"math"
 	"math/big"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -124,4 +125,27 @@ func FuzzAngles(f *testing.F) {
 			t.Errorf("Number(%q) = %v", s, n)
 		}
 	})
+}
+
+func TestDirections(t *testing.T) {
+	for _, c := range []struct {
+		lang, country, in string
+		want              []uint32
+	}{
+		{"es", "ES", "O;NO;SSO", []uint32{270, 315, 203}},
+		{"de-CH", "CH", "O;NO;SSO", []uint32{90, 45, 158}},
+		{"en", "MX", "O", []uint32{270}},
+		{"en", "BE", "O", nil},
+		{"en", "", "O", nil},
+		{"es", "ES", "No", nil},
+		{"en", "US", "200-240; 340-40;-90", []uint32{220, 10, 270}},
+		{"en", "US", "0-360", nil},
+		{"en", "US", "N-S", nil},
+		{"en", "US", "90;up", nil},
+		{"en", "US", ";", nil},
+	} {
+		if got, err := LetterOIn(c.lang, c.country).Directions(c.in); !slices.Equal(got, c.want) || (err != nil) != (c.want == nil) {
+			t.Errorf("Directions(%q) in %s, %s = %v, %v, want %v", c.in, c.lang, c.country, got, err, c.want)
+		}
+	}
 }

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"golang.org/x/text/language"
 )
 
 var errDirection = errors.New("it is not one direction, such as 90 or NE")
@@ -51,6 +53,60 @@ func Direction(s string) (degrees uint32, err error) {
 		n = 360*e7 - n
 	}
 	return uint32((n + e7/2) / e7 % 360), nil
+}
+
+// LetterO is the English letter for a table's O: "E", "W", or "" if that is not known.
+type LetterO string
+
+// LetterOIn returns what O means in a language. English has no O, so there a country that speaks
+// Spanish or Portuguese decides.
+func LetterOIn(lang, country string) LetterO {
+	switch lang, _, _ = strings.Cut(lang, "-"); lang {
+	case "es", "pt", "fr", "it", "ca", "gl":
+		return "W"
+	case "nl", "de", "sv":
+		return "E"
+	}
+	if base, _ := language.Make("und-" + country).Base(); base.String() == "es" || base.String() == "pt" {
+		return "W"
+	}
+	return ""
+}
+
+// Longitude returns a longitude with its hemisphere in English.
+func (o LetterO) Longitude(s string) string {
+	if o != "" && strings.Contains(s, "O") {
+		if rest, hemisphere := cutHemisphere(fold(s)); hemisphere == 'O' {
+			return rest + " " + string(o)
+		}
+	}
+	return s
+}
+
+// Directions is like Direction, and also reads what OpenStreetMap's mappers write: a list such as
+// "80;260", and a clockwise field of view such as "200-240", which gives its middle.
+func (o LetterO) Directions(s string) (all []uint32, err error) {
+	if len(s) > maxCell {
+		return nil, errDirection
+	}
+	for item := range strings.SplitSeq(strings.TrimRight(s, "; "), ";") {
+		if item = strings.TrimSpace(item); o != "" && len(item) <= 3 && strings.Trim(item, "NSO") == "" {
+			item = strings.ReplaceAll(item, "O", string(o))
+		}
+		degrees, err := Direction(item)
+		if err != nil {
+			left, right, _ := strings.Cut(item, "-")
+			from, errFrom := Direction(left)
+			to, errTo := Direction(right)
+			// "0-360" looks all round, and "N-S" is a road.
+			if errFrom != nil || errTo != nil || from == to || !strings.ContainsAny(item, "0123456789") {
+				return nil, err
+			}
+			degrees = (from + (to+360-from)%360/2) % 360
+		}
+		all = append(all, degrees)
+	}
+	return all, nil
 }
 
 // compassLetters spells a direction in English letters, if s is one.

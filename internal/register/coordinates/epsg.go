@@ -91,6 +91,7 @@ var degreeSystems = map[int]string{
 	6318: "NAD83(2011)",
 	6365: "Mexico ITRF2008",
 	6668: "JGD2011",
+	6706: "RDN2008",
 	7844: "GDA2020",
 }
 

@@ -35,6 +35,9 @@ func SpreadOf(lats, lons []int32) Spread {
 	return s
 }
 
+// Around returns a Spread that only measures distances from a point.
+func Around(lat, lon int32) Spread { return Spread{lat: lat, lon: lon} }
+
 // Distance returns how far a point is from the middle, in whole kilometres.
 func (s Spread) Distance(lat, lon int32) float64 {
 	const earth = 6371 // its radius in km

@@ -1,6 +1,7 @@
 package coordinates
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -16,6 +17,7 @@ type System struct {
 	// from a GIS call the easting X there too, so a column's head does not tell which it is.
 	XIsNorthing bool
 
+	unit       float64 // of a local grid, in metres; all others count in metres
 	datum      *datum
 	projection projection
 	area       box  // where it is believed
@@ -33,8 +35,9 @@ const (
 var (
 	// ErrZero is the error for the point 0, 0, which registers write for "not known".
 	ErrZero = errors.New("0, 0 stands for a place that is not known")
+	// ErrSystem is the error of Lookup.
+	ErrSystem = errors.New("it is not a known coordinate system: export the file in WGS 84 (EPSG:4326)")
 
-	errSystem  = errors.New("it is not a known coordinate system: export the file in WGS 84 (EPSG:4326)")
 	errOutside = errors.New("it is far outside the area of its coordinate system")
 	errSmall   = errors.New("its numbers are too small for metres in a grid")
 )
@@ -49,17 +52,20 @@ func Lookup(code string) (System, error) {
 	authority := strings.TrimRight(code, "0123456789")
 	n, err := strconv.Atoi(code[len(authority):])
 	if err != nil || (authority != "" && authority != "ESRI:" && !strings.Contains(authority, "EPSG")) {
-		return System{}, errSystem
+		return System{}, ErrSystem
 	}
 	if s, ok := systemOf(n); ok {
 		return s, nil
 	}
-	return System{}, errSystem
+	return System{}, ErrSystem
 }
 
 func systemOf(code int) (System, bool) {
 	if code == 102100 || code == 102113 || code == 900913 || code == 3785 {
 		code = 3857
+	}
+	if code == 7415 { // with heights
+		code = 28992
 	}
 	s := System{Code: "EPSG:" + strconv.Itoa(code)}
 	if name, ok := degreeSystems[code]; ok {
@@ -86,6 +92,11 @@ func systemOf(code int) (System, bool) {
 		s.isZone = true
 		return s, true
 	}
+	for _, g := range localGrids() {
+		if g.Code == s.Code {
+			return g.System, true
+		}
+	}
 	return System{}, false
 }
 
@@ -100,13 +111,14 @@ func (s System) Point(x, y string) (lat, lon int32, err error) {
 		return degreesPoint(x, y)
 	}
 	if s.datum == nil {
-		return 0, 0, errSystem
+		return 0, 0, ErrSystem
 	}
 	east, north, err := gridNumbers(x, y)
 	if err != nil {
 		return 0, 0, err
 	}
-	phi, lambda := s.datum.toWGS84(s.projection.inverse(s.datum.ellipsoid, east, north))
+	unit := cmp.Or(s.unit, 1)
+	phi, lambda := s.datum.toWGS84(s.projection.inverse(s.datum.ellipsoid, east*unit, north*unit))
 	phi /= radian
 	lambda /= radian
 	beyondZone := s.isZone && math.Abs(east-s.projection.x0) > zoneReach

@@ -43,7 +43,7 @@ func TestEveryGridAgreesWithPROJ(t *testing.T) {
 		s := lookup(t, fields[0])
 		checked[s.Code] = true
 		most := 1.0 // metres
-		if s.datum == &ed50 {
+		if s.datum == &ed50 || s.datum == localDatums["dhdn"] {
 			most = 3 // PROJ has more regional shifts.
 		}
 		for p := range slices.Chunk(fields[1:], 4) {
@@ -77,7 +77,7 @@ func TestLookup(t *testing.T) {
 			}
 		}
 	}
-	for _, code := range []string{"", "EPSG:", "EPSG:2263", "EPSG:4301", "32661", "IGNF:27700", "-4326"} {
+	for _, code := range []string{"", "EPSG:", "EPSG:5514", "EPSG:4301", "32661", "IGNF:27700", "-4326"} {
 		if s, err := Lookup(code); err == nil {
 			t.Errorf("Lookup(%q) = %s, want an error", code, s.Code)
 		}

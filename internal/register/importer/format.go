@@ -39,6 +39,10 @@ type Options struct {
 	Now time.Time
 	// IsAsGiven says that the user chose As. An update then continues no list of another name.
 	IsAsGiven bool
+	// ByOrganisation says that each organisation gets drafts of its own, so none is asked about.
+	ByOrganisation bool
+	// Declared returns the city's published places, with which a guessed grid is compared. It may be nil.
+	Declared func() []mapping.Position
 	// Taken reports whether a nickname is in use outside the file. It may be nil.
 	Taken func(nickname string) bool
 	// Quote makes one deployment of each row, and puts what the row said into its Body.source

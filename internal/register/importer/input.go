@@ -11,6 +11,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/cell"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/table"
@@ -229,6 +230,12 @@ func recognise(t *table.Table) (string, *register) {
 	return Table, nil
 }
 
+// Hints returns what mapping.Guess needs of the options.
+func (in *Input) Hints(opt Options) mapping.Hints {
+	return mapping.Hints{Country: opt.Country, Language: opt.Language, Accountable: opt.Accountable, Nickname: opt.As, IsCopy: opt.Quote, Declared: opt.Declared,
+		KnowsOwners: in.register != nil || opt.Only != "" || opt.ByOrganisation || opt.Provenance == declaration.ImportedByOthers}
+}
+
 // guess completes the mapping.
 func (in *Input) guess(f Format, opt Options) {
 	m := in.Mapping
@@ -241,7 +248,8 @@ func (in *Input) guess(f Format, opt Options) {
 	case m.Rows == "" && opt.As != "":
 		m.Rows = mapping.Places
 	}
-	hints := mapping.Hints{Country: opt.Country, Language: opt.Language, Accountable: opt.Accountable, Nickname: opt.As, IsCopy: opt.Quote}
+	hints := in.Hints(opt)
+	hints.IsUnattended = opt.Quote && (f.isList || in.register != nil)
 	if opt.Quote && m.Rows != mapping.DataUses {
 		dropFilingFields(m)
 	}
@@ -251,7 +259,9 @@ func (in *Input) guess(f Format, opt Options) {
 	}
 	// The camera formats promise only the places. A doubt about another column must not stop them,
 	// so that column stays unused.
-	isAboutPlaces := func(q mapping.Question) bool { return q.Field == "" || q.Field.IsSite() }
+	isAboutPlaces := func(q mapping.Question) bool {
+		return q.Field == "" || q.Field.IsSite() || q.Setting == mapping.Own || q.Setting == mapping.Value
+	}
 	for _, q := range in.Questions {
 		for i := range in.Mapping.Columns {
 			if c := &in.Mapping.Columns[i]; c.To == q.Field && !isAboutPlaces(q) {

@@ -97,6 +97,9 @@ func (im *importer) gather(which []int, bySystem bool) (groups []*group) {
 			continue
 		}
 		if !bySystem {
+			if v, ok := r.firstSaid(mapping.Status); ok && key.status == "" {
+				r.notUnderstood(v, "the place is kept, but its status is unknown: give it a term under values in the mapping")
+			}
 			key = groupKey{}
 		}
 		g := byKey[key]

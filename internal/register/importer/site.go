@@ -42,12 +42,15 @@ func (r *row) site() (s site, ok bool) {
 		}
 	}
 	if v, ok := r.firstSaid(mapping.Direction); ok {
-		if degrees, err := coordinates.Direction(v.text); err != nil {
+		if degrees, err := r.im.Mapping.LetterO.Directions(v.text); err != nil {
 			r.notUnderstood(v, err.Error())
 		} else if r.im.isOSM && strings.TrimSpace(v.text) == "360" {
 			r.notUnderstood(v, "mappers also write 360 for a camera that looks all round, so it is not taken as north")
 		} else {
-			s.direction = &degrees
+			s.direction = &degrees[0]
+			if len(degrees) > 1 {
+				r.problem(v, "a place has one direction, so the first is taken: give each device a row to publish them all")
+			}
 		}
 	}
 	if r.im.locator != nil {

@@ -3,15 +3,14 @@ package mapping
 import (
 	"cmp"
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 	"unicode"
-	"unicode/utf8"
 
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/lazy"
-	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // choices asks for the fields that several columns still claim.
@@ -146,37 +145,20 @@ func (g *guesser) values(c *Column, col int) {
 	}
 }
 
-// Owners lists the values of the columns Accountable, in the order of the table.
-func (m *Mapping) Owners(t *table.Table) (out []string) {
-	seen := map[string]bool{}
-	for _, c := range m.Columns {
-		if c.To != Accountable {
-			continue
-		}
-		col := t.Column(c.Head)
-		for _, row := range t.Rows {
-			if name := row.Cell(col); cell.Said(name) && !seen[name] {
-				seen[name] = true
-				out = append(out, name)
-			}
+// askValues asks what the unknown types of a new list mean, and its statuses if several are
+// unknown. Their rows would otherwise be one system, in which removed devices count with the others.
+func (g *guesser) askValues(c *Column, isNew bool) {
+	if isNew && g.m.Rows == Places && !g.hints.IsUnattended && (c.To == Status || c.To == Type) {
+		unknown := slices.DeleteFunc(slices.Sorted(maps.Keys(c.Values)), func(text string) bool { return c.Values[text] != "" })
+		if len(unknown) > 1 || c.To == Type {
+			c.Asked = unknown
 		}
 	}
-	return out
-}
-
-// owners takes an owner for the city's own office if its name begins with that of the city's body.
-// A file that names only other bodies is not the city's, and neither are its rows that name none.
-func (g *guesser) owners() {
-	if g.m.Own != nil || !g.m.Has(Accountable) {
-		return
+	for _, text := range c.Asked {
+		q := Question{Setting: Value, Column: c.Head, Field: c.To, Value: text}
+		for _, term := range append(c.To.Terms(), Unsaid) {
+			q.Readings = append(q.Readings, Reading{Value: term})
+		}
+		g.questions = append(g.questions, q)
 	}
-	city := table.Key(g.hints.Accountable)
-	all := g.m.Owners(g.t)
-	g.m.Own = slices.DeleteFunc(append([]string{}, all...), func(name string) bool {
-		rest, begins := strings.CutPrefix(table.Key(name), city)
-		next, _ := utf8.DecodeRuneInString(rest)
-		goesOn := unicode.In(next, unicode.Latin, unicode.Cyrillic, unicode.Greek, unicode.Arabic, unicode.N) || next == '-'
-		return city == "" || !begins || goesOn
-	})
-	g.m.UnownedAreOthers = g.m.UnownedAreOthers || len(all) > 0 && len(g.m.Own) == 0
 }

@@ -39,6 +39,7 @@ func Parse(file string, data []byte) (*Mapping, error) {
 		"rows":        func(n *draft.Node) { m.Rows = Rows(p.oneOf(n, string(Systems), string(Places), string(DataUses))) },
 		"type":        func(n *draft.Node) { m.Type = p.oneOf(n, Type.Terms()...) },
 		"name":        func(n *draft.Node) { m.Name = p.text(n) },
+		"systems":     func(n *draft.Node) { m.Systems = p.list(n) },
 		"encoding":    func(n *draft.Node) { m.Encoding = p.text(n) },
 		"sheet":       func(n *draft.Node) { m.Sheet = p.text(n) },
 		"header":      func(n *draft.Node) { m.Header = p.line(n) },
@@ -50,7 +51,13 @@ func Parse(file string, data []byte) (*Mapping, error) {
 				m.Exchanged = new(p.yes(n))
 			}
 		},
-		"own":     func(n *draft.Node) { m.Own = p.list(n) },
+		"own": func(n *draft.Node) {
+			if slices.Contains([]string{open, OwnAll, OwnUnnamed, OwnNone}, n.Text) {
+				m.OwnRows = p.text(n)
+			} else {
+				m.Own = p.list(n)
+			}
+		},
 		"unowned": func(n *draft.Node) { m.UnownedAreOthers = p.oneOf(n, "city", "others") == "others" },
 		"columns": func(n *draft.Node) {
 			for _, e := range p.entries(n) {
@@ -171,9 +178,10 @@ func (p *parser) column(e draft.Entry) Column {
 		to(e.Value)
 		return c
 	}
-	values := &draft.Node{Absent: true}
+	values, isAsked := &draft.Node{Absent: true}, false
 	p.keys(e.Value, map[string]func(*draft.Node){
 		"to":     to,
+		"ask":    func(n *draft.Node) { isAsked = p.yes(n) },
 		"sure":   func(n *draft.Node) { c.Sure = p.yes(n) },
 		"unit":   func(n *draft.Node) { c.Unit = cell.Unit(p.oneOf(n, units...)) },
 		"dates":  func(n *draft.Node) { c.Dates = cell.Order(p.oneOf(n, orders...)) },
@@ -188,7 +196,11 @@ func (p *parser) column(e draft.Entry) Column {
 		if c.Values == nil {
 			c.Values = map[string]string{}
 		}
-		c.Values[v.Key] = p.oneOf(v.Value, c.To.Terms()...)
+		term := p.oneOf(v.Value, append(c.To.Terms(), Unsaid)...)
+		c.Values[v.Key] = strings.TrimPrefix(term, Unsaid)
+		if isAsked && term == "" {
+			c.Asked = append(c.Asked, v.Key)
+		}
 	}
 	return c
 }
@@ -215,6 +227,7 @@ func (m *Mapping) Format(questions []Question) []byte {
 		exchanged = map[bool]string{true: "yes", false: "no"}[*m.Exchanged]
 	}
 	w.setting("", Exchanged, "", exchanged)
+	w.setting("", Own, "", m.OwnRows)
 	if m.Own != nil {
 		w.WriteString("# The owners that are the city's own offices. The rows of others are marked as copied.\nown:\n")
 	}
@@ -223,6 +236,12 @@ func (m *Mapping) Format(questions []Question) []byte {
 	}
 	if m.UnownedAreOthers {
 		w.WriteString("unowned: others\n")
+	}
+	if len(m.Systems) > 0 {
+		w.WriteString("# The rows that are systems too.\nsystems:\n")
+	}
+	for _, name := range m.Systems {
+		fmt.Fprintf(w, "  - %s\n", quote(name))
 	}
 	if len(m.Columns) > 0 {
 		w.WriteString("columns:\n")
@@ -279,12 +298,17 @@ func (w *writer) column(c Column) {
 	w.setting(indent, Dates, c.Head, string(c.Dates))
 	w.setting(indent, "about", c.Head, c.About)
 	w.setting(indent, "why", c.Head, c.Why)
+	if len(c.Asked) > 0 {
+		fmt.Fprintf(w, "%sask: yes # Replace each question mark below. Write %s if no term fits.\n", indent, Unsaid)
+	}
 	if len(c.Values) > 0 {
 		fmt.Fprintf(w, "%svalues: # each is one of %s\n", indent, strings.Join(c.To.Terms(), ", "))
 	}
 	for _, value := range slices.Sorted(maps.Keys(c.Values)) {
 		term := c.Values[value]
-		if term == "" {
+		if term == "" && len(c.Asked) > 0 && !slices.Contains(c.Asked, value) {
+			term = Unsaid
+		} else if term == "" {
 			term = quote(open)
 		}
 		fmt.Fprintf(w, "%s  %s: %s\n", indent, quote(value), term)

@@ -19,6 +19,12 @@ type Hints struct {
 	Accountable string // the city's body; owners whose names begin with it are its offices
 	Nickname    string // of the system that places belong to
 	IsCopy      bool   // an observer reads it, so no column is taken for a field for filings
+	// IsUnattended says that an observer reads it again and again without a saved mapping. Nobody
+	// could answer for its values then, and the list must not fall into other systems.
+	IsUnattended bool
+	KnowsOwners  bool // the caller says whose the rows are
+	// Declared returns the city's published places. It may be nil, and is called only to check a grid.
+	Declared func() []Position
 }
 
 type guesser struct {
@@ -34,6 +40,7 @@ type guesser struct {
 // Rows are systems unless given says otherwise, or lists no column and the heads speak of data uses.
 func Guess(t *table.Table, given *Mapping, hints Hints) (*Mapping, []Question) {
 	g := &guesser{t: t, m: given.Clone(), hints: hints}
+	g.m.LetterO = coordinates.LetterOIn(hints.Language, hints.Country)
 	isGuessed := len(g.m.Columns) == 0
 	if isGuessed && g.m.Rows == "" {
 		g.m.Rows = g.rows()
@@ -49,6 +56,7 @@ func Guess(t *table.Table, given *Mapping, hints Hints) (*Mapping, []Question) {
 	for i := range g.m.Columns {
 		if c := &g.m.Columns[i]; !c.Open && t.Column(c.Head) >= 0 {
 			g.complete(c)
+			g.askValues(c, isGuessed)
 		}
 	}
 	if len(g.questions) == 0 || g.questions[0].Setting != Choice {
@@ -76,9 +84,10 @@ func (g *guesser) columns() {
 		}
 	}
 	found := map[Field][]candidate{}
+	var types []candidate
 	for col, c := range g.t.Columns {
 		g.m.Columns = append(g.m.Columns, Column{Head: c.Head, To: Unused})
-		f, r := meaningIn(c.Head, g.m.Rows, g.hints.IsCopy)
+		f, r := meaningIn(c.Head, g.m.Rows, g.hints.IsCopy && g.m.Rows != DataUses)
 		switch {
 		case filled[col] == 0 && (r != surely || c.Hidden):
 		case f != "" && isTranslation(g.t, c.Head, g.hints.Language):
@@ -87,6 +96,8 @@ func (g *guesser) columns() {
 		case f == Number && g.m.Rows == Places && g.share(col, isPhrase) > 0.5: // "001. Park gate"
 			found[Label] = append(found[Label], candidate{col, partly, filled[col]})
 		case f == Number:
+		case f == Type && g.m.Rows == Places:
+			types = append(types, candidate{col, r, filled[col]})
 		case (f == "" || f == Label || f == Address) && g.share(col, isShape) > 0.5:
 			found[Point] = append(found[Point], candidate{col, partly, filled[col]})
 		case f != "" && (filled[col] == 0 || g.fits(col, f, r)):
@@ -109,7 +120,9 @@ func (g *guesser) columns() {
 			}
 		}
 	}
-	g.m.Type = cmp.Or(g.m.Type, g.kind())
+	if g.m.Rows == Places {
+		g.kind(types)
+	}
 	g.m.UnownedAreOthers = g.m.UnownedAreOthers || g.isOpenStreetMap()
 	// The first column of a field counts first, so those that only fill its gaps go last.
 	var first, last []Column
@@ -142,15 +155,19 @@ func (g *guesser) choose(f Field, all []candidate) (fallbacks []int) {
 		return c.rank
 	}
 	slices.SortStableFunc(all, func(a, b candidate) int { return cmp.Or(int(weight(b)-weight(a)), b.filled-a.filled) })
+	if i := slices.IndexFunc(all, func(c candidate) bool { return strings.HasSuffix(g.t.Columns[c.col].Head, "camera:direction") }); i > 0 {
+		all[0], all[i] = all[i], all[0] // In OpenStreetMap it overrules direction.
+	}
 	best := all[0]
 	g.m.Columns[best.col].To = f
 	for _, other := range all[1:] {
 		switch {
-		case f == Label || f == Address:
+		case f == Label || f == Address || f == Direction && g.fillsGap(best.col, other.col):
 			if g.fillsGap(best.col, other.col) {
 				g.m.Columns[other.col].To = f
 				fallbacks = append(fallbacks, other.col)
 			}
+		case f == Direction && g.isOpenStreetMap():
 		case f == Summary || f == Purpose || f == ID || f == SiteID || f == Department: // Each of them is true of the row.
 		case weight(other) == weight(best) && other.filled*10 >= best.filled*9 && !g.agree(best.col, other.col):
 			g.m.Columns[other.col].To = f
@@ -204,13 +221,15 @@ func (g *guesser) fits(col int, f Field, r rank) bool {
 	switch {
 	case r == partly && (f == Name || f == Accountable || f == Office || f == Vendor) && len(tokens(g.t.Columns[col].Head)) > mostWords:
 		return false // A long question only mentions the word.
+	case r == partly && g.m.Rows == DataUses && len(tokens(brackets.ReplaceAllString(g.t.Columns[col].Head, ""))) > 2*mostWords:
+		return false
 	case (f == Label || f == Address || f == Name) && r == partly && !g.isVaried(col):
 		return false
 	case f == Label || f == Address || f == Name || f == Accountable || f == Office:
 		return g.share(col, isName) >= 0.5
 	case r == partly && f == PersonalData:
 		return g.m.Rows == DataUses || g.share(col, func(s string) bool { return passes(cell.YesNo(s)) }) > 0.5
-	case r == partly && g.m.Rows == DataUses && f != SpecialCategories && f != Transfers: // Such a register is written in sentences.
+	case r == partly && g.m.Rows == DataUses && f != SpecialCategories && f != Transfers && f != Text: // Such a register is written in sentences.
 		return g.share(col, func(s string) bool { return s != "1" && passes(cell.YesNo(s)) || strings.HasPrefix(s, "http") }) < 0.5
 	case r == partly && (f == Summary || f == Purpose):
 		return g.share(col, func(s string) bool { return isPhrase(s) && !passes(cell.YesNo(s)) }) > 0.5
@@ -219,7 +238,7 @@ func (g *guesser) fits(col int, f Field, r rank) bool {
 	case f == Filter:
 		return g.share(col, func(s string) bool { return c.Term(s, g.hints.Language) != "" }) > 0
 	case f == Direction:
-		return g.share(col, func(s string) bool { return passes(coordinates.Direction(s)) }) > 0.7
+		return g.share(col, func(s string) bool { return passes(g.m.LetterO.Directions(s)) }) > 0.7
 	case r == surely:
 		return true
 	case f.IsDate():
@@ -292,36 +311,6 @@ func (g *guesser) isRunning(col int, isHeaded bool) bool {
 	}
 	return isInOrder || isHeaded && isWhole
 }
-
-// kind returns the type of system that the heads or the nickname of a list of places speak of.
-func (g *guesser) kind() string {
-	if g.m.Rows != Places {
-		return ""
-	}
-	if g.isOpenStreetMap() && slices.ContainsFunc(g.t.Columns, func(c table.Column) bool { return strings.Contains(c.Head, "surveillance") }) {
-		return "camera_system"
-	}
-	var texts []string
-	for _, c := range g.t.Columns {
-		texts = append(texts, c.Head)
-	}
-	for _, text := range append(texts, g.hints.Nickname) {
-		for _, line := range lines(kindsFile) {
-			for word := range strings.SplitSeq(line[1], ",") {
-				if hasWord(tokens(text), squash(word)) {
-					return line[0]
-				}
-			}
-		}
-	}
-	return ""
-}
-
-// kindsFile has words that tell what the devices of a list are.
-const kindsFile = `
-camera_system	camera,cam,cams,cctv,video,videoprotection,videovigilancia,camara,kamera,カメラ,카메라,摄像,攝影,监控,監視,كاميرا
-sensor_network	sensor,capteur,センサー,센서,传感器,مستشعر
-`
 
 func (g *guesser) isOpenStreetMap() bool {
 	return IsOpenStreetMap(g.t) || g.t.Column("@id") >= 0

@@ -170,7 +170,7 @@ func partOf(head string, rows Rows) Field {
 }
 
 // harmless has the remarks in a head that don't narrow its question.
-var harmless = []string{"yn", "yesno", "yesorno", "janee", "janein", "ouinon", "sino", "ifany", "ifapplicable"}
+var harmless = []string{"s", "yn", "yesno", "yesorno", "janee", "janein", "ouinon", "sino", "ifany", "ifapplicable"}
 
 // IsPartly reports whether the head names the column's field only among other words, or with a
 // remark: "Personal data of children", "Recipients (abroad)". Such a head may ask something

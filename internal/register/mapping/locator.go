@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/coordinates"
 	"github.com/cityproof/cityproof/internal/register/lazy"
@@ -18,6 +19,7 @@ type Locator struct {
 	x, y, one int // columns; either the first two or the last are -1
 	system    coordinates.System
 	exchanged bool
+	letterO   coordinates.LetterO
 }
 
 // Position is a point in 1e-7 degrees on WGS 84.
@@ -37,8 +39,10 @@ func (m *Mapping) Locator(t *table.Table) (*Locator, error) {
 		return nil, nil
 	}
 	var err error
-	l.system, err = coordinates.Lookup(cmp.Or(m.Coordinates, wgs84))
-	l.exchanged = m.Exchanged != nil && *m.Exchanged
+	if l.system, err = coordinates.Lookup(cmp.Or(m.Coordinates, wgs84)); err != nil {
+		err = fmt.Errorf("the file's projection is %q: %w", canonical.Clip(m.Coordinates, 2*maxExample), err)
+	}
+	l.exchanged, l.letterO = m.Exchanged != nil && *m.Exchanged, m.LetterO
 	return l, err
 }
 
@@ -95,7 +99,7 @@ func (l *Locator) Read(row table.Row) (points []Position, isArea bool, err error
 		if !xFirst {
 			pair[0], pair[1] = pair[1], pair[0]
 		}
-		lat, lon, err := system.Point(pair[0], pair[1])
+		lat, lon, err := system.Point(l.letterO.Longitude(pair[0]), pair[1])
 		if err != nil {
 			return nil, false, err
 		}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/register/cell"
+	"github.com/cityproof/cityproof/internal/register/coordinates"
 )
 
 // Rows says what the rows of a table are.
@@ -28,6 +29,8 @@ type Mapping struct {
 	Rows Rows
 	Type string // a term of the field Type, for the systems whose row does not say it
 	Name string // of the system that a list of places becomes
+	// Systems names the rows of a table of data uses that are systems too.
+	Systems []string
 
 	Encoding string // of a text file that is not Unicode
 	Sheet    string
@@ -39,10 +42,14 @@ type Mapping struct {
 	// Exchanged says that the two coordinates stand the other way round than their heads or their
 	// notation say. It is nil if nobody has decided that.
 	Exchanged *bool
+	// LetterO is not in the file: Guess takes it from the language.
+	LetterO coordinates.LetterO
 
 	// Own lists the values of the column Accountable that are the city's own offices. The rows of
 	// all others are marked as copied. It is nil if nobody has decided that.
 	Own []string
+	// OwnRows is an answer such as OwnAll, until Guess has made Own of it.
+	OwnRows string
 	// UnownedAreOthers says that a row without an owner is not the city's, as in OpenStreetMap.
 	UnownedAreOthers bool
 
@@ -64,6 +71,8 @@ type Column struct {
 	// Values has the term for each value of a field with Terms. An empty term means that the value
 	// is not understood. A value that is not listed is looked up among the known words.
 	Values map[string]string
+	// Asked lists the Values for which somebody must give a term, or Unsaid.
+	Asked []string
 	// About and Why belong to a Note: the path that stays unsaid, and the reason.
 	About, Why string
 }
@@ -74,7 +83,7 @@ func (m *Mapping) Clone() *Mapping {
 		return &Mapping{}
 	}
 	out := *m
-	out.Own = slices.Clone(m.Own)
+	out.Own, out.Systems = slices.Clone(m.Own), slices.Clone(m.Systems)
 	out.Columns = slices.Clone(m.Columns)
 	for i := range out.Columns {
 		out.Columns[i].Values = maps.Clone(m.Columns[i].Values)
@@ -112,7 +121,12 @@ const (
 	Unit        Setting = "unit"
 	Coordinates Setting = "coordinates"
 	Exchanged   Setting = "exchanged"
+	Own         Setting = "own"
+	Value       Setting = "values" // which term Question.Value stands for
 )
+
+// Unsaid answers that a value stands for no term.
+const Unsaid = "unsaid"
 
 // Question is a place where several readings fit. No draft is made until it is answered.
 type Question struct {
@@ -120,8 +134,8 @@ type Question struct {
 	Column  string  `json:"column,omitempty"`
 	Field   Field   `json:"field,omitempty"`
 	Value   string  `json:"value,omitempty"` // a cell that shows the doubt
-	// Readings are the answers that fit. There is none if the coordinate system is not one that we
-	// expect in the country.
+	// Readings are the answers that fit. Any EPSG code answers a question about Coordinates too,
+	// which has no reading if we know no grid that fits.
 	Readings []Reading `json:"readings"`
 }
 
@@ -157,7 +171,11 @@ func (q Question) String() string {
 	case q.Setting == Coordinates && all == "":
 		return fmt.Sprintf("the coordinates %q in %q are neither degrees nor of a grid that is usual in the workspace's country", q.Value, q.Column)
 	case q.Setting == Coordinates:
-		return fmt.Sprintf("the coordinates %q in %q could be %s", q.Value, q.Column, all)
+		return fmt.Sprintf("the coordinates %q in %q could be %s, or in another grid, whose EPSG code the file's maker knows", q.Value, q.Column, all)
+	case q.Setting == Own:
+		return fmt.Sprintf("no owner in the column %q, such as %q, is the city by name: its own rows could be %s", q.Column, q.Value, all)
+	case q.Setting == Value:
+		return fmt.Sprintf("in the column %q, %q is no known %s", q.Column, q.Value, q.Field)
 	}
 	return fmt.Sprintf("the file's %s could be %s", q.Setting, all)
 }
@@ -174,6 +192,11 @@ func (m *Mapping) Answer(q Question, value string) {
 		m.Coordinates = value
 	case q.Setting == Exchanged:
 		m.Exchanged = new(value == "yes")
+	case q.Setting == Own:
+		m.Own, m.OwnRows = nil, value
+	case q.Setting == Value && c != nil:
+		c.Values[q.Value] = strings.TrimPrefix(value, Unsaid)
+		c.Asked = slices.DeleteFunc(slices.Clone(c.Asked), func(text string) bool { return text == q.Value })
 	case q.Setting == Dates && c != nil:
 		c.Dates = cell.Order(value)
 	case q.Setting == Unit && c != nil:

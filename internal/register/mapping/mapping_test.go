@@ -24,6 +24,11 @@ func TestTheListsNameOnlyFieldsAndTerms(t *testing.T) {
 			t.Errorf("heads.tsv has an empty head in %q", line)
 		}
 	}
+	for _, line := range lines(dataUsesFile) {
+		if f := Field(line[0]); len(line) != 3 || !slices.Contains(Fields(), f) || !f.Suits(DataUses) || !strings.Contains("surely loosely partly", line[1]) {
+			t.Errorf("datauses.tsv: %q", line)
+		}
+	}
 	seen := map[[2]string]string{}
 	for _, line := range lines(termsFile) {
 		_, isCode := vocabulary.Lookup(vocabulary.DPVLegalBasis, line[1])
@@ -110,9 +115,10 @@ func FuzzFormat(f *testing.F) {
 			return
 		}
 		want := &Mapping{Rows: Places, Type: "app", Name: text, Sheet: text, Header: 3, Hidden: true, Dates: Mixed, Coordinates: wgs84,
-			Exchanged: new(false), Own: []string{text}, UnownedAreOthers: true, Columns: []Column{
+			Exchanged: new(false), Own: []string{text}, Systems: []string{text}, UnownedAreOthers: true, Columns: []Column{
 				{Head: text, To: Status, Values: map[string]string{text: "retired", text + "x": ""}},
-				{Head: text + "y", To: Retention, Unit: "days", Open: true},
+				{Head: text + "y", To: Retention, Unit: "days", Open: true, Sure: true},
+				{Head: text + "z", To: Status, Values: map[string]string{text: "", text + "x": ""}, Asked: []string{text}},
 			}}
 		file := want.Format([]Question{{Setting: Encoding, Readings: []Reading{{text, text}}}})
 		got, err := Parse("m.yaml", file)

@@ -44,7 +44,7 @@ type trial struct {
 
 func (g *guesser) try(l Locator, code string, exchanged bool) trial {
 	system, err := coordinates.Lookup(code)
-	l.system, l.exchanged = system, exchanged
+	l.system, l.exchanged, l.letterO = system, exchanged, g.m.LetterO
 	t := trial{Locator: l}
 	if err != nil {
 		return t
@@ -275,12 +275,13 @@ func (g *guesser) coordinates() {
 	for _, t := range fitting {
 		hasUsual := slices.ContainsFunc(fitting, func(other trial) bool { return other.system.Code == t.system.Code && isUsual(other) })
 		if (isUsual(t) || !hasUsual) && !slices.ContainsFunc(q.Readings, func(r Reading) bool { return r.Value == t.system.Code }) {
-			q.Readings = append(q.Readings, Reading{t.system.Code, fmt.Sprintf("%s: %v", t.system.Name, t.example)})
+			q.Readings = append(q.Readings, t.reading())
 		}
 	}
 	isGrid := g.numbers(*l)*2 > len(g.sample(l.Columns()...))
 	switch {
-	case len(q.Readings) > 1, fitting == nil && g.m.Coordinates == "" && g.t.CRS == "" && isGrid:
+	case len(q.Readings) > 1, g.m.Coordinates == "" && g.t.CRS == "" && isGrid && (fitting == nil || !g.isCertain(fitting[0])):
+		q.Readings = append(q.Readings, g.localGrids(*l)...)
 		g.questions = append(g.questions, q)
 		return
 	case fitting == nil: // Each cell is reported.
@@ -299,6 +300,49 @@ func (g *guesser) coordinates() {
 	case best.exchanged:
 		g.m.Exchanged = new(true)
 	}
+}
+
+func (t trial) reading() Reading {
+	return Reading{t.system.Code, fmt.Sprintf("%s: %v", t.system.Name, t.example)}
+}
+
+// isCertain reports whether the only grid that fits can be taken unasked. The numbers of a grid that
+// we don't expect often lie somewhere in the country in one that we do.
+func (g *guesser) isCertain(t trial) bool {
+	// Degrees fit large numbers only if each cell names its own system.
+	return t.system.IsDegrees() || t.system.IsUsualIn(g.hints.Country) && g.isNearCity(t.example)
+}
+
+// isNearCity reports whether the city has declared a place near p, or none at all.
+func (g *guesser) isNearCity(p Position) bool {
+	const near = 50 // km
+	if g.hints.Declared == nil {
+		return true
+	}
+	all := g.hints.Declared()
+	return len(all) == 0 || slices.ContainsFunc(all, func(d Position) bool {
+		return coordinates.Around(p.Latitude, p.Longitude).Distance(d.Latitude, d.Longitude) <= near
+	})
+}
+
+// localGrids returns the regional and older grids that fit, unless they are too many to choose from.
+func (g *guesser) localGrids(l Locator) (out []Reading) {
+	const most = 12
+	rows := len(g.sample(l.Columns()...))
+	for _, grid := range coordinates.LocalGrids(g.hints.Country) {
+		for _, exchanged := range []bool{false, true} {
+			if t := g.try(l, grid.Code, exchanged); t.inside*2 > rows && g.isNearCity(t.example) {
+				out = append(out, t.reading())
+				break
+			} else if !grid.XIsNorthing {
+				break
+			}
+		}
+	}
+	if len(out) > most {
+		return nil
+	}
+	return out
 }
 
 func (g *guesser) readingOf(l Locator, answer string, exchanged bool) Reading {

@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"cmp"
 	"errors"
 	"net/http"
 	"slices"
@@ -40,7 +41,7 @@ func (v *visit) columns() error {
 	case isProgram && s.target == nil && slices.Contains(form["column"], string(mapping.Name)):
 		s.In.Mapping.Rows = mapping.Systems
 	}
-	s.isSettled = false
+	s.isSettled, s.Options.Declared = false, v.declared()
 	if err := v.takeChoices(s, isProgram); err != nil {
 		v.Trouble = v.troubleOf("desk.columns.unread", err)
 		return v.newColumnsPage(s).show(http.StatusUnprocessableEntity)
@@ -106,7 +107,7 @@ func (v *visit) takeReading(s *sheet, m *mapping.Mapping) bool {
 	if changed("encoding", t.Encoding) {
 		m.Encoding = form.Get("encoding")
 	}
-	if rows := mapping.Rows(form.Get("rows")); s.target == nil && rows != m.Rows && (rows == mapping.Systems || rows == mapping.Places) {
+	if rows := mapping.Rows(form.Get("rows")); s.target == nil && rows != m.Rows && slices.Contains(kindsOfRows, string(rows)) {
 		m.Rows = rows
 		clear(s.Edits) // A head means something else for a place than for a system.
 	}
@@ -145,7 +146,7 @@ func (v *visit) takeDetails(s *sheet, m *mapping.Mapping) error {
 		}
 	}
 	for _, q := range s.In.Questions {
-		switch answer := form.Get(questionName(q)); {
+		switch answer := cmp.Or(form.Get(questionName(q)+otherAnswer), form.Get(questionName(q))); {
 		case tables.HasReading(q, answer):
 			m.Answer(q, answer)
 		case q.Setting == mapping.Coordinates && answer != "":
@@ -154,6 +155,7 @@ func (v *visit) takeDetails(s *sheet, m *mapping.Mapping) error {
 			}
 		}
 	}
+	m.Systems = form["systems"]
 	if form.Has("only") {
 		s.Options.Only = form.Get("only")
 	}
@@ -168,21 +170,25 @@ func setSystem(m *mapping.Mapping, code string) error {
 	return err
 }
 
-// The values of the field own, beside the places of owners in their list.
-const allOwners, noOwner = "all", "none"
-
+// takeOwners takes the field own: places in the list of owners, and answers such as mapping.OwnAll.
 func (v *visit) takeOwners(s *sheet, m *mapping.Mapping) error {
 	ticked := map[string]bool{}
 	for _, value := range v.r.PostForm["own"] {
 		ticked[value] = true
 	}
-	if ticked[noOwner] && len(ticked) > 1 {
+	if ticked[mapping.OwnNone] && len(ticked) > 1 {
 		return errors.New(v.Text("desk.wrong.none"))
 	}
 	s.OwnersSaid = len(ticked) > 0
+	if !s.OwnersSaid && m.Own == nil {
+		return nil
+	}
+	if s.OwnersSaid && s.Owners() != nil && !mapping.IsOpenStreetMap(s.In.Table) {
+		m.UnownedAreOthers = ticked[mapping.OwnNone] || m.HasUnowned(s.In.Table) && !ticked[mapping.OwnUnnamed] && !ticked[mapping.OwnAll]
+	}
 	m.Own = []string{}
 	for i, name := range s.Owners() {
-		if ticked[allOwners] || ticked[strconv.Itoa(i)] {
+		if ticked[mapping.OwnAll] || ticked[strconv.Itoa(i)] {
 			m.Own = append(m.Own, name)
 		}
 	}
@@ -190,8 +196,9 @@ func (v *visit) takeOwners(s *sheet, m *mapping.Mapping) error {
 }
 
 var (
-	orders = []cell.Order{cell.DayFirst, cell.MonthFirst, cell.YearFirst}
-	units  = []cell.Unit{cell.Hours, cell.Days, cell.Weeks, cell.Months, cell.Years}
+	kindsOfRows = []string{string(mapping.Systems), string(mapping.DataUses), string(mapping.Places)}
+	orders      = []cell.Order{cell.DayFirst, cell.MonthFirst, cell.YearFirst}
+	units       = []cell.Unit{cell.Hours, cell.Days, cell.Weeks, cell.Months, cell.Years}
 )
 
 // orderOf returns the order that all columns of dates have in common, or "". Columns that need none don't count.
@@ -210,7 +217,13 @@ func orderOf(m *mapping.Mapping) (order cell.Order) {
 
 // These name the fields of the form. A head may hold any character, so it stands there as a hash.
 
+// otherAnswer ends the name of the field for an answer that is not among a question's readings.
+const otherAnswer = "-other"
+
 func questionName(q mapping.Question) string {
+	if q.Setting == mapping.Value {
+		return valueName(q.Column, q.Value)
+	}
 	return elementID(strings.Join([]string{"question", string(q.Setting), q.Column, string(q.Field)}, "\x00"))
 }
 

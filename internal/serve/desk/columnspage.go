@@ -88,7 +88,12 @@ func (s *sheet) layout() string {
 func (v *visit) newColumnsPage(s *sheet) *columnsPage {
 	p := &columnsPage{visit: v, sheet: s, File: s.Name, Form: s.layout()}
 	for _, q := range s.In.Questions {
-		p.Asks = append(p.Asks, p.question(q))
+		if q.Setting != mapping.Own { // The list of owners asks that.
+			p.Asks = append(p.Asks, p.question(q))
+		}
+		if q.Setting == mapping.Coordinates && len(q.Readings) > 0 {
+			p.Asks = append(p.Asks, &setting{Kind: "text", Name: questionName(q) + otherAnswer, Label: v.Say("desk.ask.coordinates.other"), Hint: v.Say("desk.ask.coordinates.hint")})
+		}
 	}
 	if s.In.Table != nil {
 		p.addRows()
@@ -106,7 +111,7 @@ func (v *visit) newColumnsPage(s *sheet) *columnsPage {
 		}
 		p.Shown = sealOf(fmt.Append(nil, p.Form, unknown, p.result.account.gist()))
 	}
-	if s.In.Table != nil && s.target == nil && s.In.Mapping.Type == "" && !s.In.Mapping.Has(mapping.Type) && !s.In.IsRegister() && !s.IsMixed() {
+	if s.In.Table != nil && s.hasSystems() && s.In.Mapping.Type == "" && !s.In.Mapping.Has(mapping.Type) && !s.In.IsRegister() && !s.IsMixed() {
 		// This comes last, because the account does not depend on it.
 		p.Asks[slices.IndexFunc(p.Asks, func(ask *setting) bool { return ask.Name == "case" })].Needed = true
 		p.Lacks = cmp.Or(p.Lacks, &trouble{Text: v.Say("desk.columns.open")})
@@ -150,7 +155,7 @@ func (p *columnsPage) show(status int) error {
 // no draft, it is read by a guess that only a person can check, or she is correcting it.
 func (p *columnsPage) DoubtsReading() bool {
 	in := p.sheet.In
-	return p.result == nil || p.r.PostForm.Has("again") || p.Trouble != nil || in.Mapping.Rows == mapping.Places || in.Mapping.Coordinates != ""
+	return p.result == nil || p.r.PostForm.Has("again") || p.Trouble != nil || in.Mapping.Rows != mapping.Systems || in.Mapping.Coordinates != ""
 }
 
 // MayRepeat reports whether the desk can't tell if the sheet's systems are published already.
@@ -190,6 +195,9 @@ func (p *columnsPage) question(q mapping.Question) *setting {
 	if len(q.Readings) == 0 {
 		s.Kind, s.Hint = "text", p.Say("desk.ask.coordinates.hint")
 	}
+	if q.Setting == mapping.Value {
+		s.Kind, s.Label, s.Choices = "menu", p.Say("desk.ask.value", "column", p.quote(q.Column), "value", p.quote(q.Value)), []choice{{}}
+	}
 	for _, r := range q.Readings {
 		c := choice{Value: r.Value, Label: words.Own(r.Value, ""), Hint: words.Own(r.Example, "")}
 		switch q.Setting {
@@ -197,6 +205,8 @@ func (p *columnsPage) question(q mapping.Question) *setting {
 			c.Label, c.Hint = words.Plain(p.Date(r.Example)), p.Say("desk.setting.dates."+r.Value)
 		case mapping.Unit:
 			c.Label = p.Say("desk.unit." + r.Value)
+		case mapping.Value:
+			c.Label = p.termLabel(q.Field, r.Value)
 		case mapping.Exchanged:
 			c.Label = p.Say("desk.option." + r.Value)
 		case mapping.Encoding: // A clerk knows the right words, and not the name of a code page.
@@ -221,7 +231,7 @@ func or(first, second words.Phrase) words.Phrase {
 // addAsks adds what no file can say: what its rows are about, whose they are, and whether to use what it hides.
 func (p *columnsPage) addAsks() {
 	s, m := p.sheet, p.sheet.In.Mapping
-	if s.target == nil {
+	if s.hasSystems() {
 		kinds := &setting{Kind: "menu", Name: "case", Label: p.Say("desk.columns.case"), Choices: []choice{{}}}
 		if m.Rows != mapping.Places {
 			kinds.Choices = append(kinds.Choices, choice{Value: mixedCase, Label: p.Say("desk.columns.case.mixed"), Chosen: s.IsMixed()})
@@ -252,10 +262,29 @@ func (p *columnsPage) addAsks() {
 	if owners := s.Owners(); owners != nil {
 		p.Asks = append(p.Asks, p.owners(owners))
 	}
+	if offers := p.offers(); offers.Choices != nil {
+		p.Asks = append(p.Asks, offers)
+	}
 	if hidden := p.hidden(); hidden != nil || m.Hidden {
 		p.Asks = append(p.Asks, &setting{Kind: "checkbox", Name: "hidden", Label: p.Say("desk.ask.hidden"), Hint: p.Say("desk.ask.hidden.hint"),
 			Choices: []choice{{Value: "yes", Label: p.Say("desk.ask.hidden.yes"), Hint: hidden, Chosen: m.Hidden}}})
 	}
+}
+
+// offers asks which data uses that mention a watched technology are systems too.
+func (p *columnsPage) offers() *setting {
+	const most = 1000 // as for owners
+	s := &setting{Kind: "checkbox", Name: "systems", Label: p.Say("desk.ask.systems"), Hint: p.Say("desk.ask.systems.hint")}
+	chosen := p.sheet.In.Mapping.Systems
+	for _, name := range chosen {
+		s.Choices = append(s.Choices, choice{Value: name, Label: words.Own(name, ""), Chosen: true})
+	}
+	for _, o := range p.sheet.In.Offers() {
+		if !slices.Contains(chosen, o.Name) && len(s.Choices) < most {
+			s.Choices = append(s.Choices, choice{Value: o.Name, Label: words.Own(o.Name, ""), Hint: words.Own(o.Sentence, "")})
+		}
+	}
+	return s
 }
 
 func (p *columnsPage) owners(all []string) *setting {
@@ -265,15 +294,23 @@ func (p *columnsPage) owners(all []string) *setting {
 		own[name] = true
 	}
 	isAll := !slices.ContainsFunc(all, func(name string) bool { return !own[name] })
+	in := p.sheet.In
+	hasUnowned := !mapping.IsOpenStreetMap(in.Table) && in.Mapping.HasUnowned(in.Table)
+	isAll = isAll && (!hasUnowned || !in.Mapping.UnownedAreOthers)
 	isNone := !slices.ContainsFunc(all, func(name string) bool { return own[name] })
 	s := &setting{Kind: "checkbox", Name: "own", Label: p.Say("desk.ask.owners"), Hint: p.Say("desk.ask.owners.hint"), Needed: isNone && !p.sheet.OwnersSaid}
 	if len(all) > 1 {
-		s.Choices = []choice{{Value: allOwners, Label: p.Say("desk.ask.owners.all"), Chosen: isAll}}
+		s.Choices = []choice{{Value: mapping.OwnAll, Label: p.Say("desk.ask.owners.all"), Chosen: isAll}}
 	}
 	for i, name := range all[:min(len(all), most)] {
 		s.Choices = append(s.Choices, choice{Value: strconv.Itoa(i), Label: words.Own(canonical.Clip(name, 2*maxCell), ""), Chosen: own[name] && (!isAll || len(all) == 1)})
 	}
-	s.Choices = append(s.Choices, choice{Value: noOwner, Label: p.Say("desk.option.none"), Chosen: isNone && p.sheet.OwnersSaid})
+	if hasUnowned {
+		isOurs := !in.Mapping.UnownedAreOthers && !s.Needed
+		s.Choices = append(s.Choices, choice{Value: mapping.OwnUnnamed, Label: p.Say("desk.ask.owners.unnamed"), Chosen: isOurs})
+		isNone = isNone && !isOurs
+	}
+	s.Choices = append(s.Choices, choice{Value: mapping.OwnNone, Label: p.Say("desk.option.none"), Chosen: isNone && p.sheet.OwnersSaid})
 	return s
 }
 
@@ -336,7 +373,7 @@ func (p *columnsPage) addSettings() {
 		return slices.ContainsFunc(s.In.Questions, func(q mapping.Question) bool { return slices.Contains(settings, q.Setting) })
 	}
 	if s.target == nil && !s.In.IsRegister() {
-		add("rows", string(m.Rows), []string{string(mapping.Systems), string(mapping.Places)}, func(v string) words.Phrase { return p.Say("desk.setting.rows." + v) })
+		add("rows", string(m.Rows), kindsOfRows, func(v string) words.Phrase { return p.Say("desk.setting.rows." + v) })
 	}
 	if len(t.Sheets) > 1 || t.HeaderRow > 0 && len(t.Sheets) > 0 {
 		var names []string
@@ -436,6 +473,9 @@ func examplesOf(t *table.Table, column int) string {
 func (p *columnsPage) addValues(c *mapping.Column) {
 	unknown, known := valueList{Head: p.quote(c.Head)}, valueList{Head: p.quote(c.Head)}
 	for _, value := range slices.Sorted(maps.Keys(c.Values)) {
+		if slices.Contains(c.Asked, value) { // It stands among the questions.
+			continue
+		}
 		s := &setting{Kind: "menu", Name: valueName(c.Head, value), Label: words.Own(value, ""), Choices: []choice{{Label: p.Say("desk.ask.values.unsaid")}}}
 		for _, term := range c.To.Terms() {
 			s.Choices = append(s.Choices, choice{Value: term, Label: p.termLabel(c.To, term), Chosen: term == c.Values[value]})
@@ -458,6 +498,8 @@ func (v *visit) termLabel(f mapping.Field, term string) words.Phrase {
 	switch value := f.EnumValue(term); {
 	case f == mapping.Type && v.Has("desk.case."+cmp.Or(caseNames[term], term)):
 		return v.Say("desk.case." + cmp.Or(caseNames[term], term))
+	case term == mapping.Unsaid:
+		return v.Say("desk.ask.values.unsaid")
 	case value != nil:
 		return words.Plain(words.Capital(v.EnumName(string(value.Name()))))
 	}
@@ -481,25 +523,30 @@ func (v *visit) fieldLabel(f mapping.Field) words.Phrase {
 // meanings returns the options of a column's menu, in groups.
 func (p *columnsPage) meanings(chosen mapping.Field) template.HTML {
 	order := []string{"system", "place", "data", "other"}
-	if p.sheet.In.Mapping.Rows == mapping.Places {
+	rows := p.sheet.In.Mapping.Rows
+	if rows == mapping.Places {
 		order[0], order[1] = order[1], order[0]
 	}
 	groups := map[string][]choice{}
 	for _, f := range p.sheet.Fields() {
 		group := "system"
 		switch {
-		case f == mapping.Note && f != chosen: // Only a shipped mapping says what a note is about.
+		case f != chosen && (f == mapping.Note || !f.Suits(rows)): // Only a shipped mapping says what a note is about.
 			continue
 		case f == mapping.Unused:
 			group = ""
 		case f.IsSite():
 			group = "place"
-		case strings.HasPrefix(f.Path(), "data_use."):
+		case strings.HasPrefix(f.Path(), "data_use."), rows == mapping.DataUses && f.Path() != "":
 			group = "data"
 		case f.Path() == "":
 			group = "other"
 		}
-		groups[group] = append(groups[group], choice{Value: tables.ColumnName(f), Label: p.fieldLabel(f), Chosen: f == chosen})
+		label := p.fieldLabel(f)
+		if f == mapping.Name && rows == mapping.DataUses {
+			label = p.Say("desk.column.name.data_use")
+		}
+		groups[group] = append(groups[group], choice{Value: tables.ColumnName(f), Label: label, Chosen: f == chosen})
 	}
 	out := string(optionsOf(groups[""]))
 	for _, group := range order {

@@ -3,6 +3,7 @@ package desk
 import (
 	"cmp"
 	"crypto/rand"
+	"sync"
 
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/mapping"
@@ -22,10 +23,16 @@ type sheet struct {
 func (v *visit) openSheet(u upload, format string, to *target) (*sheet, error) {
 	city, m := v.city(whileWriting), &mapping.Mapping{}
 	s := &sheet{Sheet: tables.New(v.desk.folder(), city.Workspace, city.Now, u.name, format, u.content), id: rand.Text(), target: to}
+	s.Options.Declared = v.declared()
 	if to != nil {
 		s.IsSites, m.Rows = true, mapping.Places
 	}
 	return s, s.Read(m)
+}
+
+// declared returns a reader of the city's published places, which works while this request lasts.
+func (v *visit) declared() func() []mapping.Position {
+	return sync.OnceValue(func() []mapping.Position { return tables.Declared(v.city(whileWriting).Records, v.attachment) })
 }
 
 // mixedCase is the value of the field case for rows of several types.
@@ -43,4 +50,9 @@ func typeNamed(name string) string {
 		}
 	}
 	return ""
+}
+
+// hasSystems reports whether the sheet gives new systems, which need a type.
+func (s *sheet) hasSystems() bool {
+	return s.target == nil && (s.In.Mapping.Rows != mapping.DataUses || len(s.In.Mapping.Systems) > 0)
 }

@@ -1,0 +1,91 @@
+package publish
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/tables"
+	"github.com/cityproof/cityproof/internal/register/coordinates"
+	"github.com/cityproof/cityproof/internal/register/mapping"
+	"github.com/cityproof/cityproof/internal/register/shorthand"
+)
+
+// ask puts the table's questions to the person at the terminal, and saves the answers in the
+// mapping. It ends at the first question that gets no fitting answer.
+func (im *importing) ask(a *app.App) error {
+	lines := bufio.NewReader(io.LimitReader(a.In, 1<<16))
+	for a.Terminal && !im.asJSON && !im.update.yes && len(im.In.Questions) > 0 {
+		q, m := im.In.Questions[0], im.In.Mapping
+		a.Note("%s", a.Fit("The file does not settle this: "+term.Line(q.String())+"."))
+		for i, r := range q.Readings {
+			a.Note("  %d  %s", i+1, term.Line(r.Value))
+		}
+		fmt.Fprint(a.Err, "Type your answer or its number, or press Enter to answer in a file: ")
+		line, _ := lines.ReadString('\n') // The end of the input is no answer.
+		answer := answerTo(q, strings.TrimSpace(line))
+		if answer == "" {
+			break
+		}
+		m.Answer(q, answer)
+		if err := im.OpenWith(m, im.isMappingNamed); err != nil {
+			return unreadable(err)
+		}
+		im.isAnswered = true
+	}
+	if !im.isAnswered || im.update.dryRun {
+		return nil
+	}
+	file, isSaved, err := im.saveMapping()
+	if err == nil && !isSaved {
+		a.Note("warning: your answers are not saved, because %s is there already. Give it with --mapping, or remove it.", term.Line(file))
+	}
+	return err
+}
+
+// answerTo returns the reading that a typed line names, or "".
+func answerTo(q mapping.Question, line string) string {
+	for i, r := range q.Readings {
+		if line == strconv.Itoa(i+1) {
+			return r.Value
+		}
+	}
+	if system, err := coordinates.Lookup(line); err == nil && q.Setting == mapping.Coordinates {
+		return system.Code
+	}
+	if tables.HasReading(q, line) {
+		return line
+	}
+	return ""
+}
+
+// declared returns a reader of the city's published places. An import needs no node, so one that
+// does not answer only gives a warning.
+func (im *importing) declared(ctx context.Context, a *app.App, ws shorthand.Workspace) func() []mapping.Position {
+	if cmp.Or(im.update.Node, ws.Node) == "" || im.byOthers || im.byCity {
+		return nil
+	}
+	return sync.OnceValue(func() []mapping.Position {
+		ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
+		defer cancel()
+		node, err := a.Dial(ctx, im.update.Connection, ws)
+		if err == nil {
+			defer node.Close()
+			var city *office.City
+			if city, err = office.ReadCity(ctx, node, nil); err == nil {
+				return tables.Declared(city.Records, city.Attachment)
+			}
+		}
+		a.Note("warning: the file's grid was not compared with the city's published places: %s", term.Line(err.Error()))
+		return nil
+	})
+}

@@ -242,7 +242,11 @@ func (v *visit) explainRetention(s *summary) {
 		return
 	}
 	s.Kept.Text = capital(v.period(s.longest))
-	if what := v.Own(s.longest.GetWhat()); len(all) == 1 || what == nil {
+	what := v.Own(s.longest.GetWhat())
+	if what != nil && what.String() == words.In(what[0].Lang).Text("import.kept.use") { // An import's stand-in says nothing.
+		what = nil
+	}
+	if len(all) == 1 || what == nil {
 		s.Kept.add(what)
 	} else { // A sign joins the lines, and "Video · Plates: 2 days" would misstate the video.
 		s.Kept.add(v.Say("pages.pair", "name", what, "value", v.period(s.longest)))

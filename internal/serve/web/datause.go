@@ -37,12 +37,15 @@ func useQuestions(l *words.Language, s *summary) []question {
 			recipients = append(recipients, labelled(l, "enum."+p.GetRole().String(), whoAndWhere(l, p.GetName(), p.GetCountry(), p.GetTransferSafeguard())))
 		}
 	}
-	more := answerOf(l, recipients, slices.Concat(access.Quotes, s.take("processor", "transfers")))
-	if access.Code == notSaid && !access.said && more.Details != nil {
+	access.quote(l, s.take("processor"))
+	access.Details, access.Quotes = append(access.Details, recipients...), append(access.Quotes, s.take("transfers")...)
+	if access.Code == notSaid && recipients != nil {
 		access.InWords = true
+	} else if access.Code == notSaid && !access.said && s.hasCell("text") {
+		access.Text = l.Say("quoted.below")
 	}
-	access.Details, access.Quotes = append(access.Details, more.Details...), more.Quotes
-	held := answerOf(l, whatIsHeld(l, u), s.take("personal_data", "recorded_items", "special_categories", "subjects", "summary"))
+	coded := whatIsHeld(l, s)
+	held := answerOf(l, coded, s.take("personal_data", "recorded_items", "special_categories", "subjects", "summary"))
 	return []question{
 		{held, l.Say("quoted.held"), "M-6-9H3l4 4V9H-6zM-3-1H4M-3 4H4"},
 		{answerOf(l, purposes, s.take("purpose", "purpose_term")), l.Say("quoted.why"), purposeSymbol},
@@ -76,14 +79,23 @@ func startsWith(text string, start words.Phrase) bool {
 	return len(start) == 1 && start[0].Own && strings.HasPrefix(oneLine(text), oneLine(strings.TrimSuffix(start[0].Text, "…")))
 }
 
-func whatIsHeld(l *words.Language, u *declarationv1.DataUse) []words.Phrase {
-	all := func(terms []*declarationv1.Term) words.Phrase {
-		var names []words.Phrase
-		for _, t := range terms {
+// codes lists terms. It puts "…" for those that only repeat parts of the cell with a meaning.
+func (s *summary) codes(l *words.Language, terms []*declarationv1.Term, meaning string) words.Phrase {
+	var names []words.Phrase
+	isQuoted := s.hasCell(meaning)
+	for _, t := range terms {
+		if t.GetOther() == nil || !isQuoted {
 			names = append(names, l.Term(t))
 		}
-		return join(" · ", names...)
 	}
+	if names != nil && len(names) < len(terms) {
+		names = append(names, words.Plain("…"))
+	}
+	return join(" · ", names...)
+}
+
+func whatIsHeld(l *words.Language, s *summary) []words.Phrase {
+	u := s.Body.GetDataUse()
 	whether := func(said *bool) words.Phrase {
 		if said == nil {
 			return nil
@@ -91,7 +103,8 @@ func whatIsHeld(l *words.Language, u *declarationv1.DataUse) []words.Phrase {
 		return l.Say(map[bool]string{true: "pages.yes", false: "pages.no"}[*said])
 	}
 	return []words.Phrase{
-		all(u.GetCategories()), l.Own(u.GetRecordedItems()), labelled(l, "field.subjects", all(u.GetSubjects())),
+		s.codes(l, u.GetCategories(), "personal_data"), l.Own(u.GetRecordedItems()),
+		labelled(l, "field.subjects", s.codes(l, u.GetSubjects(), "subjects")),
 		labelled(l, "field.special_category", whether(u.SpecialCategory)),
 		labelled(l, "field.sensitive_by_local_law", whether(u.SensitiveByLocalLaw)),
 	}
@@ -106,5 +119,5 @@ func labelled(l *words.Language, id string, value words.Phrase) words.Phrase {
 	if value == nil {
 		return nil
 	}
-	return l.Say("pages.pair", "name", l.Say(id), "value", value)
+	return l.Say("pages.pair", "name", capital(l.Say(id)), "value", value)
 }

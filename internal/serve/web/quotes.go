@@ -88,6 +88,10 @@ func (s *summary) take(meanings ...string) (out []quote) {
 	return out
 }
 
+func (s *summary) hasCell(meaning string) bool {
+	return slices.ContainsFunc(s.Unplaced, func(q quote) bool { return q.cell.Meaning == meaning })
+}
+
 // quote sets cells beside an answer. They are the answer if no code gives one.
 func (a *answer) quote(l *words.Language, cells []quote) {
 	if a.Quotes = append(a.Quotes, cells...); len(cells) > 0 && !a.InWords && (a.Code == notSaid || a.Code == index.InWords) {

@@ -68,6 +68,14 @@ func TestWordsAnswerAResident(t *testing.T) {
 	}
 }
 
+func TestWordsAreNeitherRepeatedNorCalledSilence(t *testing.T) {
+	w := newWorld(t)
+	w.say(town+"/use/1", declaration.Publish, `data_use {categories {scheme: SCHEME_DPV_PD code: "Name"} categories {code: "other" other `+english("shoe size")+`}}`+
+		ownCell("Items", "personal_data", "Name, shoe size")+ownCell("Other uses", "text", "Sent to the cobbler"))
+	w.endDay()
+	w.get(usePath, ok).says("Name · …Items “Name, shoe size”", "Who gets it? No separate answer")
+}
+
 func TestWordsOfAnObserverAnswerAResident(t *testing.T) {
 	w := newWorld(t)
 	w.observeUse("use/1", declaration.Publish, ownCell("Disposal", "retention", "Four years after")+

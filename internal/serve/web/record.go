@@ -372,7 +372,7 @@ func (v *visit) facts(s *summary) []field {
 			add("pages.fact.stored", join(" · ", words.Plain(v.Enum(at.GetWhere())), words.Plain(v.Country(at.GetCountry()))))
 		}
 		if s.alone {
-			add("field.safeguards", join(" · ", v.terms(use.GetSafeguards(), maxRelated)...))
+			add("field.safeguards", s.codes(v.Language, use.GetSafeguards(), "safeguards"))
 			add("field.requests_address", words.Own(use.GetRequestsAddress(), ""))
 		}
 	}

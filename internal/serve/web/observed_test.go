@@ -71,3 +71,17 @@ func TestMapFilesAgreeWithTheMap(t *testing.T) {
 		w.get(file+"?bbox=170,0,200,60", http.StatusOK).lacks("Quay")
 	}
 }
+
+func TestAnObservatoryNamesItsRegistersAndChartsOnlyTheirRows(t *testing.T) {
+	w := newWorld(t)
+	w.site.opts.Root = nil
+	w.say(town+"/mem/1", declaration.Publish, `member {id: "`+town+`" kind: MEMBER_KIND_OBSERVER names `+english("De Krant")+`}`)
+	w.readInMay(1, 1, declaration.Publish, "Oeverdam", "Ja")
+	w.endDay()
+	w.get("/en/", http.StatusOK).says("Registers followed").click("rows").says("System 1")
+	for _, by := range []string{byOrganisation, byStatus, byMonth} {
+		if got := w.chartFile("/en/records?by=" + by).Counted; got != 1 {
+			t.Errorf("the chart by %s counts %d, want 1", by, got)
+		}
+	}
+}

@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/observatory"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -149,7 +150,8 @@ func (o *observer) chooseTexts(s *observatory.Source, in *importer.Input, heads 
 func unusedHeads(in *importer.Input) string {
 	var heads []string
 	for _, use := range in.Columns() {
-		if use.Field == mapping.Unused && !use.Hidden {
+		isQuoted := in.IsRegister() && changes.Column(use.Head).Meaning() != "other" // whatever its mapping says
+		if use.Field == mapping.Unused && !use.Hidden && !isQuoted {
 			heads = append(heads, quoted(use.Head, 200))
 		}
 	}

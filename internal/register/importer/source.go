@@ -17,8 +17,9 @@ import (
 // Source.reader of the tables that are of no known register. Raise one when the same file begins
 // to give other cells or other sites.
 const (
-	systemsReader = 1
-	placesReader  = 3
+	systemsReader  = 1
+	workbookReader = 2 // systems or data uses in an .xlsx file
+	placesReader   = 4
 )
 
 // quotedFields are the fields of any table that an observer may publish, each under its own name.
@@ -53,6 +54,9 @@ func (r *row) source() *declarationv1.Source {
 		}
 		r.quoteFields(s, mapping.Name, mapping.Accountable, mapping.Purpose, mapping.Units, mapping.Start)
 	default:
+		if r.im.Table.Container == "xlsx" {
+			s.Reader = new(uint32(workbookReader))
+		}
 		r.quoteFields(s)
 	}
 	for _, c := range r.im.Mapping.Columns {

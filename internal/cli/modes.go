@@ -60,7 +60,7 @@ func officeModes() []app.Mode {
 		{On: "approve", When: app.With("reject"), Idle: "yes", Why: "--reject asks nothing"},
 		{On: "complaint tray, complaint erase", When: always, Idle: "grpc", Why: "the tray is reached over HTTP"},
 		{On: "import", When: noArgs, Why: "without a format and a file, the formats are only listed",
-			Idle: nodeFlags + signingFlags + "workspace out only as mapping retrieved by-city by-others force dry-run reason withdraw withdraw-missing keep confirm"},
+			Idle: nodeFlags + signingFlags + "workspace out only as mapping retrieved by-city by-others force dry-run reason withdraw withdraw-missing keep confirm add-words"},
 		{On: "import", When: app.With("dry-run"), Idle: signingFlags, Why: "--dry-run signs and publishes nothing"},
 		{On: "filing", When: noArgs, Idle: nodeFlags + "workspace lang year drafts force", Why: "without a kind, the kinds are only listed"},
 		{On: "filing", When: app.Without("out"), Idle: "force", Why: "it goes with --out"},

@@ -27,9 +27,9 @@ import (
 // updating holds the flags of import --update.
 type updating struct {
 	Publisher
-	isOn, dryRun, withdrawMissing bool
-	reason                        string
-	withdraw, keep, confirm       []string
+	isOn, dryRun, withdrawMissing, addWords bool
+	reason                                  string
+	withdraw, keep, confirm                 []string
 }
 
 func (u *updating) flags(cmd *cobra.Command) {
@@ -39,13 +39,14 @@ func (u *updating) flags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&u.reason, "reason", "", "why the records change, in their language (default: ask)")
 	cmd.Flags().StringSliceVar(&u.withdraw, "withdraw", nil, "`key` of a missing row to withdraw; may be repeated")
 	cmd.Flags().BoolVar(&u.withdrawMissing, "withdraw-missing", false, "withdraw all missing rows")
+	cmd.Flags().BoolVar(&u.addWords, "add-words", false, "add the table's own words to records that were published without them")
 	cmd.Flags().StringSliceVar(&u.keep, "keep", nil, "`key` of a changed row whose record stays as it is; may be repeated")
 	cmd.Flags().StringSliceVar(&u.confirm, "confirm", nil, "`key` of a row that holds no erased or private text, or all; may be repeated")
 }
 
 // checkFlags refuses the flags that would do nothing. Somebody who gives --yes expects to publish.
 func (u *updating) checkFlags(cmd *cobra.Command) error {
-	useless := []string{"dry-run", "reason", "withdraw", "withdraw-missing", "keep", "confirm",
+	useless := []string{"dry-run", "reason", "withdraw", "withdraw-missing", "keep", "confirm", "add-words",
 		"yes", "final", "wait", "key", "passphrase-file", "node", "grpc", "trust", "root"}
 	problem, hint := "--%s needs --update", "add --update; without it, import only writes drafts for cityproof publish"
 	if u.isOn {
@@ -71,8 +72,8 @@ func (im *importing) useSavedMapping(a *app.App) {
 	if _, err := os.Stat(file); err != nil || im.mapping != "" {
 		return
 	}
-	if m, err := readMapping(file); err == nil && im.as != "" && m.Rows == mapping.Systems {
-		a.Note("Not using the mapping in %s: its rows are systems, and --as makes them places.", term.Line(file))
+	if m, err := readMapping(file); err == nil && im.as != "" && (m.Rows == mapping.Systems || m.Rows == mapping.DataUses) {
+		a.Note("Not using the mapping in %s: its rows are %s, and --as makes them places.", term.Line(file), m.Rows)
 		return
 	}
 	im.mapping = file
@@ -135,6 +136,7 @@ func (u *updating) compare(ctx context.Context, a *app.App, im *importing) (*upd
 		return nil, office.AdviseTrust(err)
 	}
 	log, nodeErr := update.Log{Records: city.Records, Revision: city.Revision, WasOwn: city.WasOwn}, error(nil)
+	log.IsWordless = !u.client.Known().TakesWords()
 	log.Attachment = func(sum [sha256.Size]byte) ([]byte, error) {
 		data, err := city.Attachment(sum)
 		nodeErr = cmp.Or(nodeErr, err)
@@ -158,7 +160,7 @@ func (u *updating) compare(ctx context.Context, a *app.App, im *importing) (*upd
 // choices returns what the flags say. A key that no row has is an error, because the file or the
 // log has changed since somebody chose it.
 func (u *updating) choices(result *update.Result) (update.Choices, error) {
-	c := update.Choices{Reason: u.reason, Yes: map[string]bool{}, Keep: map[string]bool{}}
+	c := update.Choices{Reason: u.reason, AddWords: u.addWords, Yes: map[string]bool{}, Keep: map[string]bool{}}
 	states := map[string]update.State{}
 	for _, r := range slices.Concat(result.Lists, result.Rows) {
 		states[r.Key] = r.State
@@ -194,6 +196,9 @@ func (u *updating) publish(ctx context.Context, a *app.App, im *importing, resul
 	if err := u.confirmRows(a, result, &c, shown, mayAsk); err != nil {
 		return err
 	}
+	if err := offerWords(a, result, &c, mayAsk); err != nil {
+		return err
+	}
 	out, err := result.Drafts(c)
 	if errors.Is(err, update.ErrNoReason) {
 		if c.Reason, err = u.askReason(a, mayAsk); err == nil {
@@ -211,9 +216,10 @@ func (u *updating) publish(ctx context.Context, a *app.App, im *importing, resul
 		return err
 	}
 	shown.decide(a, c, len(out.Changed)+len(out.New))
+	shown.Cells = result.Report.Cells
 	shown.refuse(a, refused)
 	// What was shown holds only if every missing row is withdrawn, and no record is kept.
-	u.hasShownChanges = shown.stay == 0 && u.keep == nil && len(result.Rows) <= shownRows
+	u.hasShownChanges = shown.stay == 0 && u.keep == nil && !c.AddWords && len(result.Rows) <= shownRows
 	if err := u.send(ctx, a, im, out, shown); err != nil || refused == nil {
 		return err
 	}
@@ -281,6 +287,20 @@ func (u *updating) askReason(a *app.App, mayAsk bool) (string, error) {
 		return "", update.ErrNoReason
 	}
 	return askLine(a, "Why do the records change? The reason is published with them: ")
+}
+
+// offerWords asks once for all records whether they get the words that they lack.
+func offerWords(a *app.App, result *update.Result, c *update.Choices, mayAsk bool) error {
+	if result.Offers == nil || c.AddWords {
+		return nil
+	}
+	if !mayAsk {
+		a.Say("The words that the records lack are not added. To add only those, give --add-words.")
+		return nil
+	}
+	answer, err := askLine(a, "Add the words that the records lack? Their codes stay as they are. [y/N] ")
+	c.AddWords = strings.EqualFold(answer, "y") || strings.EqualFold(answer, "yes")
+	return err
 }
 
 // askMissing asks about each missing row. Any answer but a yes keeps it.

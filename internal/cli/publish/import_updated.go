@@ -25,6 +25,8 @@ type updated struct {
 	Changed     int                   `json:"changed"`
 	Missing     int                   `json:"missing"`
 	Unchanged   int                   `json:"unchanged"`
+	Differing   int                   `json:"differing"`
+	Offers      []*difference         `json:"words_offered"`
 	Differences []*difference         `json:"differences"`
 	Lists       []*difference         `json:"lists"`
 	Notes       []updateNote          `json:"notes"`
@@ -82,6 +84,7 @@ func newUpdated(im *importing, r *update.Result) *updated {
 	u.Problems, u.Refused = append([]importer.RowProblem{}, r.Report.Problems...), []refusal{}
 	u.New, u.Changed, u.Missing = r.Count(update.New), r.Count(update.Changed), r.Count(update.Missing)
 	u.Differences, u.Lists = differences(r.Rows), differences(r.Lists)
+	u.Differing, u.Offers = r.Differing, differences(r.Offers)
 	u.Private, u.Unconfirmed = differences(r.Private), differences(nil)
 	for _, n := range r.Notes {
 		u.Notes = append(u.Notes, updateNote{n.Key, n.Why, n.Line, n.Sheet, n.Name, n.Subject.String(), n.Fields, n.Nickname, n.Places})
@@ -146,6 +149,9 @@ func (u *updated) print(a *app.App, im *importing, r *update.Result) {
 	printMapping(a, im.In)
 	u.tableAccount.print(a)
 	a.Say("\n%d new, %d changed, %d missing, %d unchanged", u.New, u.Changed, u.Missing, u.Unchanged)
+	if u.Differing > 0 {
+		a.Say("%s from what is published, which stays as it is: see below.", term.Count(u.Differing, "more row differs", "more rows differ"))
+	}
 	if u.Known == 0 {
 		a.Say("No published record comes from this file.")
 	}
@@ -158,6 +164,7 @@ func (u *updated) print(a *app.App, im *importing, r *update.Result) {
 		title += ", if the missing places are withdrawn"
 	}
 	printRows(a, title, r.Lists)
+	printRows(a, "Words that the records lack, because an earlier release or node kept none", r.Offers)
 	printPrivate(a, r.Private)
 	printNotes(a, r.Notes)
 	printOmission(a, importer.Doubts(u.Problems))
@@ -170,7 +177,7 @@ func printRows(a *app.App, title string, rows []update.Row) {
 	}
 	more := 0
 	for i, r := range rows {
-		if i >= shownRows && !r.Weakens() {
+		if i >= shownRows && !r.MayWeaken() {
 			more++
 			continue
 		}
@@ -195,7 +202,7 @@ func printRowChanges(a *app.App, r update.Row) {
 	}
 	for _, line := range linesOf(r) {
 		say(string(line[0].Effect), sentenceOf(line))
-		if c := line[0]; c.Topic == changes.TopicWording && len(line) == 1 && !strings.HasSuffix(c.Field, ".name") { // Its sentence has no values.
+		if c := line[0]; (c.Topic == changes.TopicWording || c.InWords()) && len(line) == 1 && !strings.HasSuffix(c.Field, ".name") { // Its sentence has no values.
 			say("", rewordingOf(c))
 		}
 	}
@@ -205,6 +212,10 @@ func printRowChanges(a *app.App, r update.Row) {
 		say(string(changes.Neutral), "It changes "+labelsOf(r.Fields))
 	}
 	for _, c := range r.Cells {
+		if r.State == "" {
+			say("", c.Column+": "+c.Value)
+			continue
+		}
 		say("", fmt.Sprintf("The column %s has changed to %s", quoted(c.Column, 40), quoted(c.Value, 200)))
 	}
 	if r.Overrides {
@@ -272,6 +283,9 @@ var noteTitles = []struct {
 	{update.Withdrawn, "Still in the file, and withdrawn; cityproof reinstate brings one back"},
 	{update.Erased, "Still in the file, and erased; take these rows out of it"},
 	{update.Withheld, "Not updated, because the value is withheld; use cityproof amend"},
+	{update.Wordless, "Not updated, because the node is too old for a table's own words; ask its operator to upgrade it"},
+	{update.Unread, "Changed in the file and not understood, so the published value stays; correct the cell, or use cityproof amend"},
+	{update.Coded, "The new words were not understood, so the earlier value stays beside them; if it no longer holds, use cityproof amend"},
 	{update.Overlaps, "Another list has some of these places, and stays as it is; to update it instead, give its nickname with --as"},
 	{update.Dropped, "Kept, because the file lacks a column that it had, or has it empty; if that was renamed, give the new head its meaning in a mapping"},
 	{update.Emptied, "Emptied in the file and kept; to take a value away, write \"none\" for recipients or suppliers, or use cityproof amend"},

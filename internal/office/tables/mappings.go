@@ -153,7 +153,7 @@ func (s *Sheet) keepLeftOut() {
 			had[t.Column(c.Head)] = c.To
 			isRenamed = isRenamed || t.Column(c.Head) < 0 && c.To == mapping.Unused && mapping.Known(c.Head)
 		}
-		if delete(had, -1); len(had) < 2 || 2*len(had) < len(old.Columns) || old.Rows != "" && old.Rows != m.Rows {
+		if delete(had, -1); len(had) < 2 || 2*len(had) < len(old.Columns) || old.Rows != "" && (old.Rows == mapping.Places) != (m.Rows == mapping.Places) {
 			continue
 		}
 		s.keepPublishColumns(old)
@@ -170,7 +170,7 @@ func (s *Sheet) keepLeftOut() {
 	fields := map[string]mapping.Field{}
 	for _, c := range m.Columns {
 		col := t.Column(c.Head)
-		if isOut[col] && c.To.Path() != "" && c.To != mapping.Name && (s.In.IsRegister() || guess.Column(t.Columns[col].Head).To == c.To) {
+		if isOut[col] && c.To.IsPublished() && c.To != mapping.Name && (s.In.IsRegister() || guess.Column(t.Columns[col].Head).To == c.To) {
 			fields[c.Head], s.LeftOut = mapping.Unused, append(s.LeftOut, c.Head)
 		}
 	}

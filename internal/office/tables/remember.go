@@ -153,7 +153,7 @@ func (s *Sheet) recall() {
 		s.recallColumns()
 		return
 	}
-	if s.Options.IsAsGiven && old.Rows == mapping.Systems {
+	if s.Options.IsAsGiven && (old.Rows == mapping.Systems || old.Rows == mapping.DataUses) {
 		return
 	}
 	s.WasBrought, s.Signed, s.TypesDiffer = true, c.Signed, c.Mixed

@@ -58,6 +58,9 @@ func (s *Sheet) Compare(opt importer.Options, log update.Log) (*update.Result, e
 	if log.Private, err = s.folder.Private(s.ws); err != nil {
 		return nil, err
 	}
+	if len(s.Edits) > 0 || s.saved != nil { // A column that it adds is the officer's choice, and no better guess.
+		opt.Mapping = s.In.Mapping
+	}
 	return update.Compare(s.In, opt, log, memory)
 }
 
@@ -174,7 +177,7 @@ func (s *Sheet) Guess(m *mapping.Mapping) {
 // Fields lists what the sheet's columns can fill.
 func (s *Sheet) Fields() []mapping.Field {
 	return slices.DeleteFunc(mapping.Fields(), func(f mapping.Field) bool {
-		return s.IsSites && !f.IsSite() && f.Path() != ""
+		return s.IsSites && !f.IsSite() && f.IsPublished()
 	})
 }
 
@@ -213,7 +216,7 @@ func (s *Sheet) Owners() []string {
 }
 
 // IsMixed reports whether each row is asked for its type. The places of a list have one.
-func (s *Sheet) IsMixed() bool { return s.TypesDiffer && s.In.Mapping.Rows != mapping.Places }
+func (s *Sheet) IsMixed() bool { return s.TypesDiffer && s.In.Mapping.Rows == mapping.Systems }
 
 // columnNames has the values of the field column, and of the file .cityproof-columns, that are not
 // the names of their fields.

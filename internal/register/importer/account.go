@@ -170,7 +170,7 @@ func (im *importer) isOfSite(row, col int, f mapping.Field) bool {
 // Recount corrects Report.Cells for systems that are not published after all.
 func (t *Trace) Recount(why Reason, systems ...*System) {
 	for _, s := range systems {
-		t.im.rep.leftRows[s.row] = why
+		t.im.rep.leftRows[s.Row] = why
 		for _, p := range s.Places {
 			t.im.rep.leftRows[p.row] = why
 		}

@@ -30,8 +30,8 @@ type System struct {
 	// Publish is mapping.LeaveOut for a row that its table keeps private, and that Apply leaves out.
 	// It is mapping.Keep if the table says yes, and otherwise empty.
 	Publish string
-
-	row int
+	// Row is the place of its first row in the table, from 1.
+	Row int
 }
 
 // CellState says what the cells of a field hold.
@@ -145,7 +145,7 @@ func (r *row) traceSystem(drafts []*draft.Draft) {
 	if t == nil {
 		return
 	}
-	s := &System{Drafts: drafts, Line: r.at.line, Sheet: r.at.sheet, ID: RowID(r.d.Body), Places: r.places, row: r.at.row}
+	s := &System{Drafts: drafts, Line: r.at.line, Sheet: r.at.sheet, ID: RowID(r.d.Body), Places: r.places, Row: r.at.row}
 	if !r.isList {
 		s.Publish = r.publishTerm()
 	}

@@ -10,7 +10,7 @@ import (
 
 // Office returns the office that answers for a system, or "". It tells two systems of one name apart.
 func (*City) Office(body *declarationv1.Body) string {
-	for _, p := range body.GetDeployment().GetParties() {
+	for _, p := range slices.Concat(body.GetDeployment().GetParties(), body.GetDataUse().GetParties()) {
 		if p.GetRole() == declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE {
 			return cmp.Or(p.GetDepartment(), p.GetName())
 		}

@@ -33,7 +33,7 @@ func (t Table) Alike() [][]int {
 func (t Table) Kinds() [][]int {
 	return t.groupBy(func(key []byte, row *Batch) []byte {
 		system := row.Drafts[0].Body.GetDeployment()
-		watching := &declarationv1.Deployment{SensesPeople: system.SensesPeople, Tech: system.GetTech(), Capabilities: system.GetCapabilities()}
+		watching := &declarationv1.Deployment{SensesPeople: new(system.GetSensesPeople()), Tech: system.GetTech(), Capabilities: system.GetCapabilities()}
 		key = appendFields(key, watching.ProtoReflect(), everything)
 		for _, name := range system.GetDataUses() {
 			if row.city.Find(name) != nil { // It is published, so the row does not say what is in it.

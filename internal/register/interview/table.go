@@ -10,7 +10,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// Table is a file with many systems, such as an import. Each row is a system with its data uses.
+// Table is a file with many systems, such as an import. Each row is a system with its data uses,
+// or an imported data use that stands alone.
 type Table []*Batch
 
 // Table returns the batch's rows, or nil if it is neither an import nor about several new systems. A row's other
@@ -20,16 +21,25 @@ func (b *Batch) Table() (t Table) {
 		isPart := d.Kind() == declaration.DataUse || d.Kind() == declaration.Assessment && d.Provenance.Imported()
 		return d.Operation != declaration.Publish || d.Kind() != declaration.Deployment && !isPart
 	}
-	if b.Drafts[0].Kind() != declaration.Deployment || slices.ContainsFunc(b.Drafts, isOther) {
+	isLinked := map[string]bool{}
+	for _, d := range b.Drafts {
+		for _, name := range declaration.DataUses(d.Body) {
+			isLinked[name] = true
+		}
+	}
+	isRow := func(d *draft.Draft) bool {
+		return d.Kind() == declaration.Deployment || d.Kind() == declaration.DataUse && d.Body.GetSourceId() != "" && !isLinked[d.Nickname()]
+	}
+	if !isRow(b.Drafts[0]) || slices.ContainsFunc(b.Drafts, isOther) {
 		return nil
 	}
 	nicknames := map[string]bool{}
 	for _, d := range b.Drafts {
-		if nicknames[d.Nickname()] = true; d.Kind() == declaration.Deployment {
+		if nicknames[d.Nickname()] = true; isRow(d) {
 			t = append(t, &Batch{city: b.city, l: b.l, nicknames: nicknames})
 		}
 		row := t[len(t)-1]
-		if d.Kind() != declaration.Deployment && !belongsTo(d, row.Drafts[0]) {
+		if !isRow(d) && !belongsTo(d, row.Drafts[0]) {
 			return nil
 		}
 		row.Drafts = append(row.Drafts, d)
@@ -56,6 +66,16 @@ func belongsTo(part, system *draft.Draft) bool {
 func (b *Batch) imported() bool {
 	d := b.Drafts[0]
 	return d.Provenance.Imported() || d.Operation == declaration.Publish && d.Body.GetSourceId() != ""
+}
+
+// DataUses counts the rows that are data uses.
+func (t Table) DataUses() (n int) {
+	for _, row := range t {
+		if row.Drafts[0].Kind() == declaration.DataUse {
+			n++
+		}
+	}
+	return n
 }
 
 // Batch returns all rows as one batch. The table must not be empty.
@@ -176,7 +196,7 @@ func (t Table) Tallies() (out []Tally) {
 			row, derived := t[i], t[i].derive()
 			for _, p := range pages {
 				for _, q := range p.Questions {
-					if q.Name == "deployment.name" {
+					if q.Name == "deployment.name" || q.Name == "data_use.name" {
 						continue
 					}
 					tally := Tally{Page: p.ID, Name: q.Name, Question: q.Label, Values: row.Told(q)}

@@ -89,6 +89,28 @@ func (p *Pairing) ByID(fits func(old, new Row) bool) {
 	}
 }
 
+// IsRenumbered reports whether an id has gone from its row to another, so that no id can be trusted.
+// That is so if the two rows with one id differ, and the name and texts of either are under another
+// id. The name alone is enough if their texts differ too, or if the ids are bare numbers.
+func (p *Pairing) IsRenumbered(areNumbers bool) bool {
+	texts := func(r Row) string { return r.Cells["summary"] + "\x00" + r.Cells["purpose"] }
+	was, is := map[string]bool{}, map[string]bool{}
+	for _, r := range p.old {
+		was[r.Title], was[r.Title+texts(r)] = true, true
+	}
+	for _, r := range p.new {
+		is[r.Title], is[r.Title+texts(r)] = true, true
+	}
+	return slices.ContainsFunc(p.groups(func(r Row) string { return r.ID }), func(g *group) bool {
+		old, new := p.old[g.old[0]], p.new[g.new[0]]
+		a, b := old.Title+texts(old), new.Title+texts(new)
+		if old.Title != new.Title && (areNumbers || texts(old) != texts(new)) {
+			a, b = old.Title, new.Title
+		}
+		return !new.MadeUp && a != b && (is[a] || was[b])
+	})
+}
+
 // ByKey pairs two rows that alone share a key, if they fit. fits may be nil.
 func (p *Pairing) ByKey(key func(Row) string, fits func(old, new Row) bool) {
 	for _, g := range p.groups(key) {

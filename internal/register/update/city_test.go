@@ -23,11 +23,13 @@ import (
 
 // city is a log in memory, and an officer's folder.
 type city struct {
-	t         *testing.T
-	opt       importer.Options
-	revisions map[declaration.Subject][]update.Record
-	files     map[[sha256.Size]byte][]byte
-	memory    []byte
+	t          *testing.T
+	opt        importer.Options
+	revisions  map[declaration.Subject][]update.Record
+	files      map[[sha256.Size]byte][]byte
+	memory     []byte
+	private    []update.PrivateFile
+	isWordless bool
 }
 
 func newCity(t *testing.T) *city {
@@ -84,6 +86,9 @@ func (c *city) sign(drafts []*draft.Draft, files []importer.File) {
 		c.files[sha256.Sum256(f.Content)] = f.Content
 	}
 	for _, d := range drafts {
+		if c.isWordless {
+			d.Body.Words = nil
+		}
 		r := draft.Preview(d, c.opt.City, c.opt.Now)
 		r.Statement.Revision = uint32(len(c.revisions[d.Subject]) + 1)
 		if d.Operation != declaration.Publish && d.Base != c.newest(d.Subject).Leaf {
@@ -130,7 +135,7 @@ func (c *city) open(file []byte) *importer.Input {
 }
 
 func (c *city) log() update.Log {
-	log := update.Log{Attachment: c.attachment}
+	log := update.Log{Attachment: c.attachment, Private: c.private, IsWordless: c.isWordless}
 	for s := range c.revisions {
 		log.Records = append(log.Records, c.newest(s))
 	}
@@ -165,7 +170,9 @@ func (c *city) choose(r *update.Result, choices update.Choices) *update.Outcome 
 	if err != nil {
 		c.t.Fatal(err)
 	}
-	c.memory = out.Memory
+	if c.memory = out.Memory; out.Private != nil {
+		c.private = out.Private
+	}
 	return out
 }
 

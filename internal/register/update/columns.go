@@ -1,6 +1,7 @@
 package update
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -39,8 +40,8 @@ func columnsOf(m *mapping.Mapping) columns {
 
 // columnsFor returns the columns of one system. The texts flow into each other, so an empty cell
 // counts as no column there.
-func (c *comparison) columnsFor(s *importer.System) columns {
-	out := columnsOf(c.in.Mapping)
+func columnsFor(s *importer.System, m *mapping.Mapping) columns {
+	out := columnsOf(m)
 	for _, f := range []mapping.Field{mapping.Summary, mapping.Purpose} {
 		if s.Cells[f] == importer.Empty {
 			delete(out, f)
@@ -59,7 +60,7 @@ func (p *pair) had() columns {
 	if p.base.Columns == nil && p.trust != completed && was.GetSummary() != nil && (p.says.Columns[mapping.Purpose] == 0 || isOwnText) {
 		out[mapping.Summary] = 1
 	}
-	if p.trust != remembered { // A plain import notes the columns of the file, and not those of each row.
+	if p.trust != remembered && was != nil { // A plain import notes the columns of the file, and not those of each row.
 		maps.DeleteFunc(out, func(f mapping.Field, _ int) bool {
 			return f == mapping.Summary && was.GetSummary() == nil && was.GetPurposeText() == nil || f == mapping.Purpose && was.GetPurposeText() == nil
 		})
@@ -89,11 +90,13 @@ func (c *comparison) holdLost(p *pair, sc *scope) columns {
 		if next[f] = now; inFile[f] >= max(had[f], 1) {
 			why = Emptied
 		} else if isJustLost {
-			p.keep(Dropped, f.Path())
+			p.keep(Dropped, cmp.Or(pathOf(p.system, f), "words"))
 		}
 		switch {
 		case now > 0:
-			sc.restarted[f.Path()] = why
+			sc.restarted[pathOf(p.system, f)] = why
+		case f == mapping.Summary && p.kind() == declaration.DataUse:
+			sc.held["data_use.summary"] = why
 		case f == mapping.Purpose:
 			sc.held[purposePath] = why
 		case f == mapping.Summary && p.says.Columns[mapping.Purpose] == 0:

@@ -20,18 +20,22 @@ import (
 // comparison is one file held against the log.
 type comparison struct {
 	*Result
-	in       *importer.Input
-	opt      importer.Options
-	log      Log
-	memory   *memory
-	trace    *importer.Trace
-	isPlaces bool
+	in        *importer.Input
+	opt       importer.Options
+	log       Log
+	memory    *memory
+	trace     *importer.Trace
+	isPlaces  bool
+	addsWords bool  // see Choices.AddWords
+	err       error // the first from reading a revision while merging
 
 	bySubject map[string]*Record
-	systems   []*Record            // the readable deployments, the standing ones first
+	systems   []*Record            // the readable records that may be rows, the standing ones first
 	namedBy   map[string][]*Record // the standing records that link to a subject
 	nicknames map[string]bool      // of the log and the file
 	firsts    map[*Record]*Record
+	revisions map[string]publication.Record // the earlier ones that were read
+	used      []usedColumn
 	files     map[string]importer.File // the import's attachments, by their hashes
 	erasures  map[string]int           // how many notices of erasure are about a subject
 	lists     map[[sha256.Size]byte][]byte
@@ -66,10 +70,11 @@ type pair struct {
 
 // candidate is a record that a row may continue.
 type candidate struct {
-	record *Record
-	entry  *entry // nil unless the memory has it for this table
-	base   *said
-	trust  trust
+	record   *Record
+	entry    *entry // nil unless the memory has it for this table
+	base     *said
+	trust    trust
+	imported map[string]bool // see memory.Words
 }
 
 // title names a record or a draft for people.
@@ -91,7 +96,7 @@ func Compare(in *importer.Input, opt importer.Options, log Log, memory []byte) (
 		return nil, err
 	}
 	c.take()
-	steps := []func() error{c.link, c.pairSystems, c.keepPrivate, c.compareSystems, c.explain}
+	steps := []func() error{c.link, c.readTwins, c.pairSystems, c.keepPrivate, c.compareSystems, c.explain}
 	if c.isPlaces {
 		steps = []func() error{c.link, c.pairLists, c.keepPrivate, c.checkDivision, c.compareLists, c.explain}
 	}
@@ -101,11 +106,18 @@ func Compare(in *importer.Input, opt importer.Options, log Log, memory []byte) (
 		}
 	}
 	c.doubt()
+	for _, p := range c.pairs {
+		if p.offered != nil && !p.isDoubtful {
+			row := p.row("")
+			row.Cells, row.Fields, row.Overrides, row.Translations = p.offered, nil, false, false
+			c.Offers = append(c.Offers, row)
+		}
+	}
 	isLast := func(r Row) int { return count(r.State == Missing) }
 	slices.SortStableFunc(c.Rows, func(a, b Row) int {
 		return cmp.Or(isLast(a)-isLast(b), cmp.Compare(a.Sheet, b.Sheet), a.Line-b.Line)
 	})
-	return c.Result, nil
+	return c.Result, c.err
 }
 
 func count(b bool) int {
@@ -118,7 +130,7 @@ func count(b bool) int {
 func (c *comparison) index() {
 	c.bySubject, c.namedBy, c.nicknames = map[string]*Record{}, map[string][]*Record{}, map[string]bool{}
 	c.firsts, c.lists = map[*Record]*Record{}, map[[sha256.Size]byte][]byte{}
-	c.erasures = map[string]int{}
+	c.erasures, c.revisions = map[string]int{}, map[string]publication.Record{}
 	c.listed = map[*declarationv1.Body]changes.Sites{}
 	c.log.Records = slices.Clone(c.log.Records)
 	slices.SortFunc(c.log.Records, func(a, b Record) int {
@@ -128,9 +140,6 @@ func (c *comparison) index() {
 	for i := range c.log.Records {
 		r := &c.log.Records[i]
 		c.bySubject[r.Key()], c.nicknames[r.Body.GetNickname()] = r, true
-		if r.Body.GetDeployment() != nil && r.Body.GetSource() == nil { // An observer's copy follows its own source.
-			c.systems = append(c.systems, r)
-		}
 		if n := r.Body.GetNotice(); n.GetErasure() != nil {
 			for _, name := range n.GetAbout() {
 				c.erasures[name]++
@@ -140,17 +149,31 @@ func (c *comparison) index() {
 			c.namedBy[name] = append(c.namedBy[name], r)
 		}
 	}
+	for i := range c.log.Records {
+		if r := &c.log.Records[i]; r.Body != nil && c.isRow(r) && r.Body.GetSource() == nil { // An observer's copy follows its own source.
+			c.systems = append(c.systems, r)
+		}
+	}
+}
+
+func (c *comparison) addFiles(report *importer.Report) {
+	for _, f := range report.Files {
+		sum := sha256.Sum256(f.Content)
+		c.files[string(sum[:])] = f
+	}
 }
 
 // take makes a pair of each system of the file.
 func (c *comparison) take() {
 	c.Report, c.files = c.trace.Report, map[string]importer.File{}
-	for _, f := range c.Report.Files {
-		sum := sha256.Sum256(f.Content)
-		c.files[string(sum[:])] = f
+	c.addFiles(c.Report)
+	for _, column := range c.in.Mapping.Columns {
+		if at := c.in.Table.Column(column.Head); at >= 0 && column.To.IsPublished() {
+			c.used = append(c.used, usedColumn{fingerprint(table.Key(column.Head)), column.To, at})
+		}
 	}
 	for _, s := range c.trace.Systems {
-		p := &pair{system: s, says: c.saidBy(s)}
+		p := &pair{system: s, says: c.saidBy(s, c.in.Mapping)}
 		if c.isPlaces {
 			p.new = c.spotsOf(s, p)
 		}
@@ -166,7 +189,7 @@ func describe(b *declarationv1.Body) *said {
 		}
 		return ""
 	}
-	s := &said{Name: key(textOf(b.GetDeployment().GetName())), Organisation: key(changes.Organisation(b))}
+	s := &said{Name: key(textOf(declaration.Name(b))), Organisation: key(changes.Organisation(b))}
 	id := importer.RowID(b)
 	if id != "" {
 		s.ID = fingerprint(id)
@@ -176,11 +199,16 @@ func describe(b *declarationv1.Body) *said {
 }
 
 // saidBy returns what a file says of a system, but for the places of a list.
-func (c *comparison) saidBy(system *importer.System) *said {
+func (c *comparison) saidBy(system *importer.System, m *mapping.Mapping) *said {
 	s := describe(system.Drafts[0].Body)
-	s.Columns = c.columnsFor(system)
+	s.Columns, s.HasWords, s.Unread = columnsFor(system, m), true, map[mapping.Field]string{}
 	for _, d := range system.Drafts {
-		s.Bodies = append(s.Bodies, stored{blind(c.comparable(d.Body))})
+		s.Bodies = append(s.Bodies, stored{blindBody(c.comparable(d.Body))})
+	}
+	for _, column := range c.used {
+		if system.Cells[column.to] == importer.Unread && !s.quotes(string(column.to)) {
+			s.Unread[column.to] = fingerprint(s.Unread[column.to], c.cellOf(system, column))
+		}
 	}
 	if c.isPlaces {
 		s.Group = fingerprint(system.Group[:]...)
@@ -206,10 +234,15 @@ func (c *comparison) revision(r *Record, n uint32) (*declaration.Statement, *dec
 	if n == r.Statement.Revision || c.log.Revision == nil {
 		return r.Statement, r.Body, nil
 	}
+	key := fmt.Sprint(r.Key(), " ", n)
+	if read, ok := c.revisions[key]; ok {
+		return read.Statement, read.Body, nil
+	}
 	s, body, err := c.log.Revision(r.Statement.Subject, n)
 	if err != nil {
 		return nil, nil, fmt.Errorf("reading revision %d of %s: %w", n, r.Key(), err)
 	}
+	c.revisions[key] = publication.Record{Statement: s, Body: body}
 	return s, body, nil
 }
 
@@ -245,8 +278,9 @@ func (c *comparison) recall(r *Record) (*candidate, error) {
 		if s := first.Statement; s.Revision != 1 || !s.Provenance.Imported() {
 			out.trust = completed
 		}
-		out.base.Bodies = append(out.base.Bodies, stored{blind(c.comparable(first.Body))})
+		out.base.Bodies = append(out.base.Bodies, stored{blindBody(c.comparable(first.Body))})
 	}
+	out.base.HasWords = out.base.quotes() || r.Body.GetDataUse() != nil && !c.log.IsWordless
 	return out, nil
 }
 
@@ -277,7 +311,7 @@ func (c *comparison) note(p *pair, why Why, fields []string) {
 
 // noteKept adds the notes about what merging has left undone.
 func (c *comparison) noteKept(p *pair) {
-	for _, why := range []Why{Withheld, Dropped, Emptied, Needed, Shared, Corrected} {
+	for _, why := range []Why{Withheld, Wordless, Unread, Coded, Dropped, Emptied, Needed, Shared, Corrected} {
 		if fields := p.kept[why]; fields != nil {
 			c.note(p, why, fields)
 		}

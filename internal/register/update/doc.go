@@ -18,12 +18,17 @@
 // Without that memory a record's first revision stands in for its row. If that revision was
 // completed by hand, a value in it may never have been in the file, so no cell takes it away.
 //
+// A row is a system or a data use, and keeps the kind of its record. Names and comments here say
+// "system" for both.
+//
 // # Invariants
 //
 //   - A file that is brought twice gives no draft the second time.
 //   - Nothing is withdrawn, reinstated or taken off a list of places without a yes.
 //   - No private row gets into a draft that is signed, and no erased one without a yes of its own.
 //   - Neither an empty cell nor a lost column takes a value away.
+//   - A cell that is not understood removes no code, and its row is not called unchanged.
+//   - The cell of a withheld or corrected field is not restored.
 //   - No withheld value gets into a draft, and no text or position into the memory.
 //   - The memory counts a change as made only once the log has it.
 //   - The same file, log and memory give the same result (I9).

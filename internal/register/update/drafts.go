@@ -1,6 +1,7 @@
 package update
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"fmt"
 	"math"
@@ -21,6 +22,7 @@ import (
 // called by two goroutines at once.
 func (r *Result) Drafts(choices Choices) (*Outcome, error) {
 	c, out, reason := r.c, &Outcome{pairs: map[*draft.Draft]*pair{}}, reasonOf(choices.Reason)
+	c.addsWords = choices.AddWords
 	table := &known{Heads: headsOf(c.in.Table), As: c.givenName()}
 	for _, p := range c.pairs {
 		if p.isDoubtful && !choices.Confirms(p.row(New).Key) && (c.isPlaces || p.candidate == nil || !choices.Keep[p.record.Key()]) {
@@ -63,7 +65,7 @@ func (r *Result) Drafts(choices Choices) (*Outcome, error) {
 	table.Entries, out.Private = append(table.Entries, c.filed...), c.rewritten
 	var err error
 	out.Memory, err = c.remember(table).format()
-	return out, err
+	return out, cmp.Or(err, c.err)
 }
 
 func reasonOf(typed string) string { return strings.Join(strings.Fields(typed), " ") }
@@ -101,6 +103,9 @@ func (c *comparison) draftsFor(p *pair, choices Choices) (drafts []*draft.Draft,
 	}
 	if c.isPlaces && p.system != nil {
 		c.mergeList(p, func(m *move) bool { return !m.isChosen(choices) })
+	} else if c.addsWords && p.offered != nil {
+		p = new(*p) // The next call may have other choices.
+		c.merge(p, c.scopeOf(p, p.candidate, p.record))
 	}
 	for _, d := range p.drafts {
 		if !choices.Keep[p.record.Key()] {
@@ -323,7 +328,7 @@ func (c *comparison) remember(table *known) *memory {
 			}
 		}
 	}
-	out := &memory{Version: memoryVersion, Imports: c.memory.Imports, Columns: c.memory.Columns, Tables: []*known{table}}
+	out := &memory{Version: memoryVersion, Imports: c.memory.Imports, Columns: c.memory.Columns, Words: c.memory.Words, Tables: []*known{table}}
 	unpublished := 0
 	for _, t := range c.memory.Tables {
 		isPublished := slices.ContainsFunc(t.Entries, func(e *entry) bool { return e.Subject != "" })

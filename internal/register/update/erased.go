@@ -5,6 +5,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/mapping"
 )
 
 // This file finds the rows that may bring erased text back. The log no longer has that text, so no
@@ -42,9 +43,12 @@ func (c *comparison) doubt() {
 	}
 	delete(wasErased, "")
 	hasUnknown := false
+	// The data use of an erased system looks like one that stands alone.
+	hasOrphans := slices.ContainsFunc(c.log.Records, func(r Record) bool { return r.Body == nil && r.Statement.Subject.Kind == declaration.Deployment })
 	for _, r := range c.bySubject {
+		mayBeRow := c.isRow(r) && (r.Statement.Subject.Kind == declaration.Deployment || c.in.Mapping.Rows == mapping.DataUses || !hasOrphans)
 		isErased := r.Body == nil || importer.RowID(r.Body) != "" && c.erasuresOf(r) > 0
-		hasUnknown = hasUnknown || r.Statement.Subject.Kind == declaration.Deployment && isErased && !isKnown[r]
+		hasUnknown = hasUnknown || mayBeRow && isErased && !isKnown[r]
 	}
 	for _, row := range slices.Concat(c.Rows, c.Lists) {
 		isChanged[row.Key] = row.State == Changed

@@ -10,6 +10,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/importer"
 )
 
 // This file merges the lists of a record, item by item. An item keeps what the officer has added
@@ -31,7 +32,7 @@ type item struct {
 // naming has the fields that say which item a message is. Of other messages all fields do.
 var naming = map[protoreflect.Name][]protoreflect.Name{
 	"Party":      {"name", "role"},
-	"Retention":  {"duration"},
+	"Retention":  {"mode", "duration", "until", "event"},
 	"Attachment": {"sha256", "url"},
 	"Site":       {"label", "point", "area"},
 }
@@ -176,6 +177,11 @@ func (l *listMerge) follows(it *item) bool {
 	return isMapped || l.trust == remembered && it.slot != declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE.String()
 }
 
+func (l *listMerge) isUnread(it *item) bool {
+	state, _ := l.cellOf(l.path, it.blinded)
+	return state == importer.Unread
+}
+
 // replace finds the slots in which the file has one new item in the place of one of the record.
 func (l *listMerge) replace() {
 	for _, f := range l.file {
@@ -192,6 +198,7 @@ func (l *listMerge) replace() {
 		_, isRead := l.speaksOf(l.path, f.blinded)
 		var o *item
 		switch {
+		case l.isUnread(f) && !isSingle: // The old item may be in the part that was not read.
 		case len(gone) == 1 && !isOnly && (l.trust == completed || !isRead):
 		case len(gone) == 1 && gone[0].ours != nil:
 			o = gone[0].ours
@@ -212,6 +219,15 @@ func (l *listMerge) replace() {
 // put lets an item of the file take the place of one of the record.
 func (l *listMerge) put(o, f *item) {
 	switch {
+	case l.fd.Name() == "retention": // One mode has no use for the fields of another.
+		l.mergeInto(o, f)
+		for _, name := range naming["Retention"] {
+			if fd := l.fd.Message().Fields().ByName(name); name != "event" || !f.value.Message().Has(fd) {
+				copyField(o.value.Message(), f.value.Message(), fd)
+				copyField(f.blinded.Message(), f.name.Message(), fd)
+			}
+		}
+		l.change(l.path)
 	case isEditOf(f.value, o.value):
 		l.mergeInto(o, f)
 	case l.holdsWithheld(o.index, o.index):
@@ -242,9 +258,6 @@ func isEditOf(new, old protoreflect.Value) bool {
 	m, ok := old.Interface().(protoreflect.Message)
 	if !ok || slices.Contains(wholes, m.Descriptor().Name()) {
 		return false
-	}
-	if r, ok := m.Interface().(*declarationv1.Retention); ok {
-		return r.Duration != nil
 	}
 	was, is := partyOf(old), partyOf(new)
 	return was == nil || changes.Letters(was.GetName()) == changes.Letters(is.GetName()) || was.MemberId != nil && is.MemberId != nil
@@ -293,6 +306,8 @@ func (l *listMerge) addAndRemove() {
 		switch {
 		case b.file != nil || b.ours == nil:
 			continue
+		case l.isUnread(b):
+			l.keepUnread(l.path)
 		case !isRead:
 		case l.trust == completed:
 			why = Corrected

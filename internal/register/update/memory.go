@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	"google.golang.org/protobuf/proto"
@@ -37,6 +38,8 @@ type memory struct {
 	Imports [][]string `json:"imports,omitempty"` // the marks of the systems of each plain import
 	// Columns has those of each of Imports, by the fingerprint of its marks.
 	Columns map[string]columns `json:"columns,omitempty"`
+	// Words has the wordMark of each cell that they kept, likewise.
+	Words map[string]map[string]bool `json:"words,omitempty"`
 }
 
 // known is a table that was brought.
@@ -60,6 +63,11 @@ type entry struct {
 	record *Record
 }
 
+// mayBe reports whether a record is of the entry's kind.
+func (e *entry) mayBe(r *Record) bool {
+	return e.Said == nil || e.Said.Bodies == nil || e.Said.kind() == r.Statement.Subject.Kind
+}
+
 // pending is what the file said when drafts were made of it. It counts once they are signed. If it
 // counted earlier, a change whose draft is thrown away would never be offered again.
 type pending struct {
@@ -76,10 +84,24 @@ type said struct {
 	Organisation string   `json:"organisation,omitempty"`
 	Group        string   `json:"group,omitempty"`
 	Columns      columns  `json:"columns,omitempty"`
-	Bodies       []stored `json:"bodies,omitempty"` // the deployment, and then its parts
+	Bodies       []stored `json:"bodies,omitempty"` // the row's own record, and then its parts
 	// Shared names the fingerprints in the Shared of each place.
 	Shared []mapping.Field `json:"shared,omitempty"`
 	Places []savedPlace    `json:"places,omitempty"`
+	// HasWords says that the row was read by a release that keeps words.
+	HasWords bool `json:"has_words,omitempty"`
+	// Earlier has the fields in which Bodies keep an earlier release's reading, each with the
+	// fingerprint of today's.
+	Earlier map[string]string `json:"earlier,omitempty"`
+	// Unread has the fingerprints of the cells that gave neither codes nor words.
+	Unread map[mapping.Field]string `json:"unread,omitempty"`
+
+	twin *pair // the row as a record of the other kind, or nil
+}
+
+// quotes reports whether there are words with one of some meanings, or with any if none is given.
+func (s *said) quotes(meanings ...string) bool {
+	return slices.ContainsFunc(s.Bodies, func(b stored) bool { return declaration.Words(b.Body, meanings...) != nil })
 }
 
 type savedPlace struct {
@@ -156,13 +178,23 @@ func NoteImport(data []byte, drafts []*draft.Draft, read *mapping.Mapping) ([]by
 	if err != nil {
 		return nil, err
 	}
+	if m.Words == nil {
+		m.Words = map[string]map[string]bool{}
+	}
 	var marks []string
+	words := map[string]bool{}
 	for _, d := range drafts {
-		if d.Kind() == declaration.Deployment {
-			marks = append(marks, markOf(d.Body))
+		for _, c := range blindWords(d.Body) {
+			words[wordMark(d.Body, c)] = true
 		}
 	}
+	for _, d := range rowsAmong(drafts) {
+		marks = append(marks, markOf(d.Body))
+	}
 	slices.Sort(marks)
+	if _, isRepeat := m.Columns[fingerprint(marks...)]; !isRepeat { // A second import may have changes that were never published.
+		m.Words[fingerprint(marks...)] = words
+	}
 	m.Imports = slices.DeleteFunc(m.Imports, func(other []string) bool { return slices.Equal(other, marks) })
 	m.Imports = slices.Insert(m.Imports[:min(len(m.Imports), maxImports-1)], 0, marks)
 	all := map[string]columns{}
@@ -170,6 +202,7 @@ func NoteImport(data []byte, drafts []*draft.Draft, read *mapping.Mapping) ([]by
 		all[fingerprint(other...)] = m.Columns[fingerprint(other...)]
 	}
 	all[fingerprint(marks...)], m.Columns = columnsOf(read), all
+	maps.DeleteFunc(m.Words, func(key string, _ map[string]bool) bool { return all[key] == nil })
 	return m.format()
 }
 
@@ -185,7 +218,7 @@ func (c *comparison) link() error {
 		all = append(all, t.Entries...)
 	}
 	for _, e := range all {
-		if r := c.bySubject[e.Subject]; r != nil && r.Statement.Subject.Kind == declaration.Deployment && (r.Body == nil || markOf(r.Body) == e.Mark) {
+		if r := c.bySubject[e.Subject]; r != nil && slices.Contains(rowKinds, r.Statement.Subject.Kind) && (r.Body == nil || markOf(r.Body) == e.Mark) {
 			e.record, isLinked[r] = r, true
 		}
 	}
@@ -197,7 +230,7 @@ func (c *comparison) link() error {
 			if e.record != nil || e.Said == nil {
 				continue
 			}
-			if r := find(e); r != nil && !isLinked[r] {
+			if r := find(e); r != nil && !isLinked[r] && e.mayBe(r) {
 				e.record, e.Subject, e.Mark, isLinked[r] = r, r.Statement.Subject.String(), markOf(r.Body), true
 			}
 		}
@@ -223,8 +256,9 @@ func (c *comparison) linkErased(entries []*entry, isLinked map[*Record]bool) {
 		if e.record != nil || neighbour.record == nil {
 			return
 		}
-		subject := fmt.Sprintf("%s/%d", declaration.Deployment.Prefix(), int(neighbour.record.Statement.Subject.Number)+step)
-		if r := c.bySubject[subject]; r != nil && r.Body == nil && !isLinked[r] {
+		beside := neighbour.record.Statement.Subject
+		subject := fmt.Sprintf("%s/%d", beside.Kind.Prefix(), int(beside.Number)+step)
+		if r := c.bySubject[subject]; r != nil && e.mayBe(r) && r.Body == nil && !isLinked[r] {
 			e.record, e.Subject, isLinked[r] = r, subject, true
 		}
 	}

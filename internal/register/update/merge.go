@@ -32,6 +32,10 @@ type merger struct {
 	isOwn    bool // the rules want the record complete
 	keepAll  bool // nothing is taken out, because the rules would refuse the result
 	withheld []string
+	file     *declarationv1.Body
+	// Of a base without words, differing has the fields whose cells have surely changed.
+	differing []string
+	reworded  []string // see rewordedIn
 
 	*effects
 }
@@ -40,6 +44,8 @@ type merger struct {
 type effects struct {
 	changed      []string         // paths
 	kept         map[Why][]string // paths
+	offered      []Cell
+	isCitys      bool // it has changed more than the words that were offered
 	hasRemoved   bool
 	overrides    bool
 	translations bool
@@ -69,6 +75,7 @@ func (e *effects) add(other *effects) {
 			e.keep(why, path)
 		}
 	}
+	e.offered = append(e.offered, other.offered...)
 	e.overrides, e.translations = e.overrides || other.overrides, e.translations || other.translations
 }
 
@@ -100,6 +107,7 @@ func (m *merger) message(path string, s sides) {
 			if !isSameField(s.base, s.said, fd) {
 				m.keep(m.restarted[at], at)
 			}
+		case m.holdsEarlier(at, fd, s):
 		case fd.IsList():
 			m.list(at, fd, s)
 		case fd.Message() != nil && !slices.Contains(wholes, fd.Message().Name()):
@@ -143,6 +151,9 @@ func (m *merger) value(path string, fd protoreflect.FieldDescriptor, s sides) {
 		}
 		copyField(s.next, s.base, fd)
 	case why != "" || !isSaid && !m.isTakenBack(path, fd):
+		if m.states[path] == importer.Unread && s.base.Has(fd) && isUntouched {
+			m.keepUnread(path)
+		}
 		m.carry(fd, s)
 	case agree(ours, s.said, fd):
 	case agree(s.base, s.said, fd):
@@ -166,6 +177,17 @@ func (m *merger) value(path string, fd protoreflect.FieldDescriptor, s sides) {
 		m.overrides, m.hasRemoved = m.overrides || !isUntouched, true
 		s.ours.Clear(fd)
 		m.change(path)
+	}
+}
+
+// keepUnread notes codes that stay because their cell is no longer understood.
+func (m *merger) keepUnread(path string) {
+	why := Unread
+	if !m.isWordless && m.wordsOn(path) != "" {
+		why = Coded
+	}
+	if m.trust != completed {
+		m.keep(why, path)
 	}
 }
 
@@ -221,10 +243,14 @@ func (c *comparison) merged(r *Record, base, file *declarationv1.Body, sc *scope
 		for _, w := range r.Body.GetWithheld() {
 			m.withheld = append(m.withheld, w.GetFieldPath())
 		}
+		m.file, m.reworded = file, rewordedIn(ours, file)
+		base := m.rebase(base, file, ours)
 		s := newSides(base.ProtoReflect(), file.ProtoReflect(), ours.ProtoReflect())
 		m.message("", s)
+		next, m.isCitys = s.next.Interface().(*declarationv1.Body), m.changed != nil
+		next.Words = piecesOf(m.words(base, file, ours, func(word declaration.Cell) bool { return c.mayAdd(r, base, word) }))
 		if keepAll || !m.hasRemoved || c.refusals(r, ours) <= c.refusals(r, r.Body) {
-			return ours, s.next.Interface().(*declarationv1.Body), m.effects
+			return ours, next, m.effects
 		}
 	}
 }

@@ -304,7 +304,7 @@ func (c *comparison) compareList(p *pair) {
 // mergeList merges what the rows of a list say together. While a row stays that the file does not
 // show, the system keeps what that row may have said.
 func (c *comparison) mergeList(p *pair, stays func(*move) bool) {
-	sc := c.scopeOf(p.system, p.record)
+	sc := c.scopeOf(p, p.candidate, p.record)
 	for _, f := range p.emptied { // The other rows can't say what holds for this one.
 		if sc.states[f.Path()] == importer.Filled {
 			sc.states[f.Path()] = importer.Unread

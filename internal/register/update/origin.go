@@ -96,6 +96,8 @@ func (c *comparison) sortRest(o *origins, rest []*candidate, isElsewhere map[*Re
 		for _, m := range members {
 			if !isSorted[m.record] && shared > 0 && 2*shared >= min(size, rows) {
 				isSorted[m.record], m.base.Columns = true, c.memory.Columns[fingerprint(marks...)]
+				m.imported = c.memory.Words[fingerprint(marks...)]
+				m.base.HasWords = m.base.HasWords || m.imported != nil
 			}
 		}
 	}
@@ -154,10 +156,12 @@ const together = 2 * time.Second
 func (c *comparison) signedWith(loose []*candidate, isPaired map[*candidate]bool) (between, beside []*candidate) {
 	number := func(m *candidate) uint32 { return m.record.Statement.Subject.Number }
 	signed := func(m *candidate) time.Time { return c.firsts[m.record].Statement.DeclaredAt }
-	loose = slices.SortedFunc(slices.Values(loose), func(a, b *candidate) int { return cmp.Compare(number(a), number(b)) })
+	loose = slices.SortedFunc(slices.Values(loose), func(a, b *candidate) int {
+		return cmp.Or(cmp.Compare(a.kind(), b.kind()), cmp.Compare(number(a), number(b)))
+	})
 	for len(loose) > 0 {
 		n := 1
-		for n < len(loose) && number(loose[n]) == number(loose[n-1])+1 && signed(loose[n]).Sub(signed(loose[n-1])).Abs() <= together {
+		for n < len(loose) && loose[n].kind() == loose[0].kind() && number(loose[n]) == number(loose[n-1])+1 && signed(loose[n]).Sub(signed(loose[n-1])).Abs() <= together {
 			n++
 		}
 		var waiting []*candidate

@@ -94,8 +94,8 @@ func (c *comparison) merge(p *pair, sc *scope) {
 	next := *p.says
 	next.Bodies = nil
 	p.next, p.drafts, p.gone, p.effects = &next, nil, nil, effects{}
-	next.Columns = c.holdLost(p, sc)
-	system, base, e := c.merged(p.record, p.base.body(declaration.Deployment), c.comparable(p.system.Drafts[0].Body), sc, p.trust)
+	next.Columns, next.Earlier = c.holdLost(p, sc), sc.reread
+	system, base, e := c.merged(p.record, p.base.body(p.kind()), c.comparable(p.system.Drafts[0].Body), sc, p.trust)
 	p.follow(base, e)
 	isChanged := e.changed != nil
 	if use := c.mergeDataUse(p, sc); use != nil {
@@ -130,7 +130,7 @@ func (c *comparison) mergeDataUse(p *pair, sc *scope) *draft.Draft {
 	}
 	use, hasOthers := c.dataUseOf(p.record)
 	switch {
-	case base == nil && file == nil:
+	case base == nil && file == nil, p.kind() == declaration.DataUse:
 		return nil
 	case use != nil:
 		c.mergePart(p, use, base, file, sc)
@@ -138,17 +138,29 @@ func (c *comparison) mergeDataUse(p *pair, sc *scope) *draft.Draft {
 	}
 	// The record has none to amend. Unless the cells have changed, that is how the officer wants it.
 	blank := &declarationv1.Body{Record: &declarationv1.Body_DataUse{DataUse: &declarationv1.DataUse{}}}
-	_, next, e := c.merged(&Record{Record: publication.Record{Statement: p.record.Statement, Body: blank}}, base, file, sc, p.trust)
-	p.follow(next, &effects{})
+	first := *p.record.Statement
+	first.Revision = 1
+	body, next, e := c.merged(&Record{Record: publication.Record{Statement: &first, Body: blank}}, base, file, sc, p.trust)
+	p.follow(next, &effects{kept: map[Why][]string{Wordless: e.kept[Wordless]}})
 	switch {
+	case !e.isCitys && (hasOthers || base.GetDataUse().GetName() != nil): // It had one, so no words are offered.
+		return nil
 	case e.changed == nil:
+		p.offered = append(p.offered, e.offered...)
 		return nil
 	case hasOthers:
 		p.keep(Shared, string(declaration.DataUse))
 		return nil
 	}
 	p.change("deployment.data_uses")
-	return c.gain(p, files[0], "-data")
+	d := c.gain(p, files[0], "-data")
+	if !e.isCitys {
+		body.GetDataUse().Name = d.Body.GetDataUse().GetName()
+		d.Body.Record, d.Body.Words = body.Record, body.Words
+		return d
+	}
+	p.next.Bodies[len(p.next.Bodies)-1] = stored{blindBody(file)}
+	return d
 }
 
 // gain adds a new part to a published system.

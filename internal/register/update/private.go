@@ -31,7 +31,7 @@ type PrivateFile struct {
 type privateSystem struct {
 	candidate // without a record; its base is what the draft says
 	file      *PrivateFile
-	drafts    []*draft.Draft // the deployment first
+	drafts    []*draft.Draft // the row's own record first
 	mark      string
 }
 
@@ -51,13 +51,10 @@ func (c *comparison) indexPrivate() {
 				parts[d.Nickname()] = append(parts[d.Nickname()], d)
 			}
 		}
-		for _, d := range file.Drafts {
-			if d.Kind() != declaration.Deployment {
-				continue
-			}
+		for _, d := range rowsAmong(file.Drafts) {
 			s := &privateSystem{file: &file, drafts: []*draft.Draft{d}, mark: markOf(d.Body)}
 			for _, name := range slices.Concat(declaration.DataUses(d.Body), []string{d.Nickname()}) {
-				s.drafts = append(s.drafts, parts[name]...)
+				s.drafts = append(s.drafts, slices.DeleteFunc(slices.Clone(parts[name]), func(part *draft.Draft) bool { return part == d })...)
 			}
 			c.private = append(c.private, s)
 		}
@@ -77,7 +74,8 @@ func (c *comparison) matchPrivate() (map[*pair]*privateSystem, error) {
 	var all, own []*candidate
 	owner, found := map[*candidate]*privateSystem{}, map[*pair]*privateSystem{}
 	for _, s := range c.private {
-		s.base = c.saidBy(&importer.System{Drafts: s.drafts})
+		s.base = c.saidBy(&importer.System{Drafts: s.drafts}, c.in.Mapping)
+		s.base.HasWords = s.base.quotes() || s.kind() == declaration.DataUse
 		all, owner[&s.candidate] = append(all, &s.candidate), s
 		if t := c.recallPrivate(s); t != nil && t == c.table {
 			own = append(own, &s.candidate)
@@ -160,6 +158,7 @@ func (c *comparison) keepPrivate() error {
 		return err
 	}
 	var public []*pair
+	var kept []*importer.System
 	var changed []*PrivateFile
 	added, claims := &PrivateFile{ByColumn: true}, map[*privateSystem]int{}
 	for _, s := range found {
@@ -167,7 +166,7 @@ func (c *comparison) keepPrivate() error {
 	}
 	mayBePrivate := c.suspicion(claims)
 	for _, p := range c.pairs {
-		s, state := found[p], State("")
+		s, state, system := found[p], State(""), p.system
 		switch {
 		case s == nil && (p.system == nil || p.system.Publish != mapping.LeaveOut):
 			p.isDoubtful = p.candidate == nil && mayBePrivate(p.system)
@@ -187,6 +186,7 @@ func (c *comparison) keepPrivate() error {
 			state, changed = New, append(changed, added)
 			c.filed = append(c.filed, &entry{Mark: markOf(p.system.Drafts[0].Body), Said: p.says, Apart: true})
 		case s.drafts != nil && claims[s] == 1 && importer.RowID(s.drafts[0].Body) != "": // A typed draft follows no table.
+			p.takeAs(s.kind())
 			if err := c.followPrivate(p, s); err != nil {
 				return err
 			}
@@ -195,9 +195,11 @@ func (c *comparison) keepPrivate() error {
 			}
 			c.filed = append(c.filed, &entry{Mark: s.mark, Said: c.withPlaces(p, p.says, Choices{}), Apart: true})
 		}
+		kept = append(kept, system)
 		c.Private = append(c.Private, p.row(state))
 	}
 	c.pairs = public
+	c.trace.Recount(importer.Private, kept...)
 	for i, file := range changed {
 		if slices.Index(changed, file) == i {
 			c.rewritten = append(c.rewritten, *file)
@@ -237,7 +239,7 @@ func (c *comparison) suspicion(claims map[*privateSystem]int) func(*importer.Sys
 
 func wordsOfSystem(body *declarationv1.Body) map[string]bool {
 	d, words := body.GetDeployment(), map[string]bool{}
-	for _, t := range slices.Concat(d.GetName().GetTexts(), d.GetSummary().GetTexts(), d.GetPurposeText().GetTexts()) {
+	for _, t := range slices.Concat(declaration.Name(body).GetTexts(), d.GetSummary().GetTexts(), d.GetPurposeText().GetTexts(), body.GetDataUse().GetSummary().GetTexts()) {
 		for word := range strings.FieldsFuncSeq(strings.ToLower(t.GetValue()), func(r rune) bool { return !unicode.In(r, unicode.L, unicode.M) }) {
 			words[word] = true
 		}
@@ -261,7 +263,8 @@ func (c *comparison) withFiles(d *draft.Draft) *draft.Draft {
 // followPrivate merges what has changed in a row into its drafts, which keep the officer's answers.
 func (c *comparison) followPrivate(p *pair, s *privateSystem) error {
 	system, rest := s.drafts[0], slices.Clone(s.drafts)
-	sc, seen := c.scopeOf(p.system, c.recordOf(system)), map[declaration.Kind]int{}
+	sc, seen := c.scopeOf(p, &s.candidate, c.recordOf(system)), map[declaration.Kind]int{}
+	sc.isWordless, sc.addsWords = false, sc.isEarlier // Nothing is published, and the filing needs the words.
 	for _, from := range p.system.Drafts {
 		var base *declarationv1.Body
 		if all := s.base.bodies(from.Kind()); seen[from.Kind()] < len(all) {

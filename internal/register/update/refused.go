@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
@@ -17,9 +18,11 @@ type Refusal struct {
 // SetApart takes the drafts of the rows that a node would refuse out of an outcome, so that the
 // others can be signed. The memory needs no change, because it counts only what the log has.
 func (r *Result) SetApart(out *Outcome) (all []Refusal, _ error) {
+	var apart []*importer.System
 	for {
 		problems, err := r.c.problemsOf(out)
 		if len(problems) == 0 {
+			r.c.trace.Recount(importer.SetApart, apart...)
 			return all, err
 		}
 		for _, p := range r.c.pairs {
@@ -31,6 +34,9 @@ func (r *Result) SetApart(out *Outcome) (all []Refusal, _ error) {
 				row.State = New
 			} else if p.system == nil {
 				row.State = Missing
+			}
+			if p.system != nil {
+				apart = append(apart, p.system)
 			}
 			all = append(all, Refusal{row, problems[p]})
 		}

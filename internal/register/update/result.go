@@ -28,6 +28,8 @@ type Log struct {
 	Revision func(s declaration.Subject, n uint32) (*declaration.Statement, *declarationv1.Body, error)
 	// WasOwn is that method of changes.History. If it is nil, the newest revision decides.
 	WasOwn func(declaration.Subject) bool
+	// IsWordless says that the node is too old to take a table's own words.
+	IsWordless bool
 }
 
 // Result is how a file differs from what it declared.
@@ -38,6 +40,11 @@ type Result struct {
 	Known int
 	// Unchanged counts the rows that are as they were.
 	Unchanged int
+	// Differing counts the rows that give no draft, although a cell has changed or may have. Notes or
+	// Offers tell why.
+	Differing int
+	// Offers has the rows whose records were published without their words, with those as Cells.
+	Offers []Row
 	// Rows are the differences by their lines, and then the missing rows.
 	Rows []Row
 	// Lists has what changes in each list of places as a whole, if every missing row gets a yes.
@@ -105,6 +112,11 @@ func (r Row) Weakens() bool {
 	return slices.ContainsFunc(r.Changes, func(c changes.Change) bool { return c.Effect == changes.Weakens })
 }
 
+// MayWeaken is like Weakens, and also counts changed words that nobody can compare.
+func (r Row) MayWeaken() bool {
+	return r.Weakens() || slices.ContainsFunc(r.Changes, func(c changes.Change) bool { return c.Effect == changes.NotCompared })
+}
+
 // Why says why a record stays as it is.
 type Why string
 
@@ -113,6 +125,9 @@ const (
 	Corrected Why = "corrected" // the record differs from a cell that has not changed
 	Withheld  Why = "withheld"  // the cell has changed, and its value is withheld
 	Emptied   Why = "emptied"   // the cell was emptied, which does not say that there is none
+	Unread    Why = "unread"    // the cell has changed, was not understood, and is not kept as words
+	Coded     Why = "coded"     // the cell's words were not understood, so the earlier codes stay beside them
+	Wordless  Why = "wordless"  // the cell's words may have changed, and the node takes none
 	Dropped   Why = "dropped"   // the file lacks a column that it had
 	Overlaps  Why = "overlaps"  // a list of another name has some of the file's new places
 	Needed    Why = "needed"    // the cell takes a value away that a complete record needs
@@ -163,6 +178,8 @@ type Choices struct {
 	Keep map[string]bool
 	// Confirm has the keys of the Doubtful rows to publish, or All.
 	Confirm []string
+	// AddWords is the yes to Result.Offers.
+	AddWords bool
 }
 
 // All stands for every key in Choices.Confirm.

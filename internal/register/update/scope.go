@@ -37,25 +37,44 @@ type scope struct {
 	held, restarted map[string]Why
 	// onlyAdds says that some rows of a list were not read or are kept, so nothing is gone.
 	onlyAdds bool
+
+	columns               columns
+	filled                map[string]bool // see filledIn
+	imported              map[string]bool // see memory.Words
+	isWordless, addsWords bool
+	// isEarlier says that the base may come from a release that kept no words.
+	isEarlier       bool
+	earlier, reread map[string]string // said.Earlier of the base, and of the next one
+	guessed         []string          // the fields whose columns that release had before it, and did not know
 }
 
 // neverMerged are the fields of a draft that no cell fills.
-var neverMerged = []string{"nonce", "reason", "revealed", "withheld", "language", "nickname", "source_id", "source", "replaces",
+var neverMerged = []string{"nonce", "reason", "revealed", "withheld", "language", "nickname", "source_id", "source", "replaces", "words",
 	"deployment.data_uses", "deployment.assessments", "assessment.covers",
 	"deployment.parties.member_id", "deployment.parties.country", "data_use.parties.member_id", "data_use.parties.country"}
 
-func (c *comparison) scopeOf(s *importer.System, r *Record) *scope {
+func (c *comparison) scopeOf(p *pair, of *candidate, r *Record) *scope {
+	s := p.system
 	sc := &scope{cells: s.Cells, states: map[string]importer.CellState{}, ignored: slices.Clone(neverMerged)}
 	sc.held, sc.restarted = map[string]Why{}, map[string]Why{}
+	sc.columns, sc.filled, sc.imported = p.says.Columns, c.filledIn(s), of.imported
+	sc.isWordless, sc.addsWords = c.log.IsWordless, c.addsWords && !p.isDoubtful
+	sc.isEarlier, sc.earlier, sc.reread = !of.base.HasWords, of.base.Earlier, map[string]string{}
+	isGuessed := sc.isEarlier && c.opt.Mapping == nil && of.base.Columns != nil && (c.table == nil || c.table.Heads == headsOf(c.in.Table))
 	state := func(f mapping.Field, path string) {
 		if cell, isMapped := s.Cells[f]; isMapped {
 			sc.states[path] = max(sc.states[path], cell)
 		}
 	}
 	for f := range s.Cells {
-		state(f, f.Path())
+		state(f, pathOf(s, f))
+		isText := f == mapping.Summary || f == mapping.Purpose // See columnsFor.
+		if of.base.Columns[f] == 0 && (isGuessed && !isText || f == mapping.SpecialCategories) {
+			sc.guessed = append(sc.guessed, pathOf(s, f))
+		}
 	}
-	state(mapping.Contact, "deployment.parties.contact")
+	contact := string(p.says.kind()) + ".parties.contact"
+	state(mapping.Contact, contact)
 	state(mapping.PersonalData, "data_use.identifiability")
 	state(mapping.Assessment, "assessment")
 	state(mapping.Recipients, "data_use.no_recipients")
@@ -64,7 +83,7 @@ func (c *comparison) scopeOf(s *importer.System, r *Record) *scope {
 			sc.ignored = append(sc.ignored, paths...)
 		}
 	}
-	ignore(!sc.has(mapping.Contact), "deployment.parties.contact")
+	ignore(!sc.has(mapping.Contact), contact)
 	ignore(!sc.has(mapping.Type), "deployment.type")
 	ignore(c.isPlaces && !sc.has(mapping.Name), "deployment.name", "data_use.name")
 	ignore(c.isPlaces && !sc.has(mapping.Units), "deployment.units")
@@ -105,7 +124,7 @@ func (sc *scope) stays(path string, fd protoreflect.FieldDescriptor, isSaid bool
 		return sc.held[path]
 	case fd.Parent().Name() == "Site" && sc.blank.Has(fd):
 		return Emptied
-	case isMapped && state == importer.Empty && (!isSaid || path == "deployment.type" || path == "deployment.parties.contact"):
+	case isMapped && state == importer.Empty && (!isSaid || path == "deployment.type" || strings.HasSuffix(path, ".parties.contact")):
 		return Emptied
 	}
 	return ""
@@ -142,7 +161,8 @@ func (sc *scope) cellOf(path string, item protoreflect.Value) (state importer.Ce
 	see := func(cell importer.CellState, ok bool) { state, isMapped = max(state, cell), isMapped || ok }
 	switch party := partyOf(item); {
 	case party != nil && strings.HasSuffix(path, ".parties"):
-		fields := []mapping.Field{mapping.Field(strings.ToLower(strings.TrimPrefix(party.GetRole().String(), "PARTY_ROLE_")))}
+		role := strings.TrimPrefix(party.GetRole().String(), "PARTY_ROLE_")
+		fields := []mapping.Field{mapping.Field(strings.ToLower(strings.TrimPrefix(role, "DATA_")))}
 		if party.GetRole() == declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE {
 			fields = append(fields, mapping.Office)
 		}

@@ -1,7 +1,9 @@
 package update
 
 import (
+	"cmp"
 	"encoding/hex"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,7 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/pairing"
 )
 
-// This file compares a table whose rows are systems.
+// This file compares a table whose rows are systems or data uses.
 
 // row returns what package pairing needs to know.
 func (s *said) row() pairing.Row {
@@ -32,20 +34,23 @@ func (s *said) row() pairing.Row {
 		for _, fd := range fieldsOf(record) {
 			path := string(kind) + "." + string(fd.Name())
 			if record.Has(fd) && !slices.Contains(neverMerged, path) && fd.Name() != "name" {
-				r.Cells[columnOf(path)] = cellOf(record, fd)
-				content = append(content, r.Cells[columnOf(path)])
+				r.Cells[s.columnOf(path)] = cellOf(record, fd)
+				content = append(content, r.Cells[s.columnOf(path)])
 			}
+		}
+		for _, c := range declaration.Words(s.body(kind)) { // Namesakes may differ in nothing else.
+			content = append(content, c.Value)
 		}
 	}
 	r.Cells["name"], r.Content = s.Name, fingerprint(content...)
 	return r
 }
 
-func columnOf(path string) changes.Column {
-	switch path {
-	case "deployment.summary":
+func (s *said) columnOf(path string) changes.Column {
+	switch strings.TrimPrefix(path, string(s.kind())+".") {
+	case "summary":
 		return "summary"
-	case "deployment.purpose_text":
+	case "purpose_text", "purposes":
 		return "purpose"
 	}
 	return changes.Column(path)
@@ -54,47 +59,74 @@ func columnOf(path string) changes.Column {
 // cellOf is in hexadecimal, because cells are compared without case.
 func cellOf(m protoreflect.Message, fd protoreflect.FieldDescriptor) string {
 	only := m.New()
-	only.Set(fd, m.Get(fd))
+	copyField(only, m, fd)
 	return hex.EncodeToString([]byte(fingerprint(string(encoded(only.Interface())))))
 }
 
 // matching pairs the rows of a file with records, in rounds.
 type matching struct {
-	rows   []pairing.Row
-	found  []*candidate // of each row
-	listed map[string]bool
-	known  map[*candidate]pairing.Row
+	says       []*said
+	found      []*candidate // of each row
+	listed     map[string]bool
+	known      map[*said]pairing.Row
+	hasNoIDs   bool // the rows' ids don't count
+	hasNoTwins bool // a row is only read as the mapping says
+	hasNoKinds bool // a row may match a record of the other kind as it is
 }
 
 func newMatching(says []*said) *matching {
-	m := &matching{found: make([]*candidate, len(says)), listed: map[string]bool{}, known: map[*candidate]pairing.Row{}}
+	m := &matching{says: says, found: make([]*candidate, len(says)), listed: map[string]bool{}, known: map[*said]pairing.Row{}}
 	for _, s := range says {
-		m.rows, m.listed[s.Organisation] = append(m.rows, s.row()), true
+		if m.listed[s.Organisation] = true; s.twin != nil {
+			m.listed[s.twin.says.Organisation] = true
+		}
 	}
 	return m
 }
 
-func (m *matching) rowOf(c *candidate) pairing.Row {
-	if _, ok := m.known[c]; !ok {
-		m.known[c] = c.base.row()
+func (m *matching) rowOf(s *said) pairing.Row {
+	if _, ok := m.known[s]; !ok {
+		m.known[s] = s.row()
 	}
-	return m.known[c]
+	return m.known[s]
 }
 
-// round offers the rows without a record to some steps, with the records that no row has.
-func (m *matching) round(records []*candidate, steps func(*pairing.Pairing)) {
-	isTaken := map[*candidate]bool{}
-	var old, new []pairing.Row
-	var places []int
-	for j, c := range m.found {
-		if isTaken[c] = true; c == nil {
-			new, places = append(new, m.rows[j]), append(places, j)
+// open returns the rows without a record that can be read as one kind, and their places.
+func (m *matching) open(kind declaration.Kind) (rows []pairing.Row, places []int) {
+	for j, s := range m.says {
+		if s.kind() != kind && s.twin != nil && !m.hasNoTwins {
+			s = s.twin.says
+		}
+		if m.found[j] == nil && (s.kind() == kind || m.hasNoKinds) {
+			row := m.rowOf(s)
+			if m.hasNoIDs {
+				row.ID, row.MadeUp = "", true
+			}
+			rows, places = append(rows, row), append(places, j)
 		}
 	}
-	records = slices.DeleteFunc(slices.Clone(records), func(c *candidate) bool { return isTaken[c] })
-	for _, c := range records {
-		old = append(old, m.rowOf(c))
+	return rows, places
+}
+
+// round offers the rows without a record to some steps, with the records that no row has. The kind
+// of the first row goes first.
+func (m *matching) round(records []*candidate, steps func(*pairing.Pairing)) {
+	first := count(len(m.says) > 0 && m.says[0].kind() == rowKinds[1])
+	m.roundOf(rowKinds[first], records, steps)
+	m.roundOf(rowKinds[1-first], records, steps)
+}
+
+func (m *matching) roundOf(kind declaration.Kind, records []*candidate, steps func(*pairing.Pairing)) {
+	isTaken := map[*candidate]bool{}
+	for _, c := range m.found {
+		isTaken[c] = true
 	}
+	var old []pairing.Row
+	records = slices.DeleteFunc(slices.Clone(records), func(c *candidate) bool { return isTaken[c] || c.kind() != kind })
+	for _, c := range records {
+		old = append(old, m.rowOf(c.base))
+	}
+	new, places := m.open(kind)
 	p := pairing.New(old, new)
 	steps(p)
 	for n, i := range p.Partner {
@@ -122,7 +154,7 @@ func isAlike(old, new pairing.Row) bool {
 // likeness counts the records that have the name of a row, or its id and one of its texts.
 func (m *matching) likeness(records []*candidate) (shared, size int, _ error) {
 	trial := *m
-	trial.found = make([]*candidate, len(m.rows))
+	trial.found = make([]*candidate, len(m.says))
 	trial.round(records, func(p *pairing.Pairing) { p.ByID(isAlike) })
 	trial.byContent(records)
 	for _, c := range trial.found {
@@ -144,15 +176,15 @@ func (c *comparison) pairSystems() error {
 	if err != nil {
 		return err
 	}
-	if c.isRenumbered(m, slices.Concat(o.own, o.loose)) {
-		for j := range m.rows {
-			m.rows[j].ID, m.rows[j].MadeUp = "", true
-		}
-	}
+	m.hasNoIDs = c.isRenumbered(m, slices.Concat(o.own, o.loose))
 	m.round(o.own, func(p *pairing.Pairing) { p.ByID(nil) })
 	m.byContent(o.own)
+	// A system and a data use of one name are two records, unless the file as a whole is their table.
+	shared, size, _ := m.likeness(o.loose)
+	m.hasNoTwins = 2*shared < min(size, len(says))
 	m.round(o.loose, func(p *pairing.Pairing) { p.ByID(isAlike) })
 	m.byContent(o.loose)
+	m.hasNoTwins = true
 	m.round(o.others, func(p *pairing.Pairing) { p.ByKey(func(r pairing.Row) string { return r.Title }, nil) })
 	// A record that was typed, or imported without a column for its office, names the city as a whole.
 	city := describe(partyNamed(c.opt.Accountable)).Organisation
@@ -162,7 +194,9 @@ func (c *comparison) pairSystems() error {
 		})
 	})
 	for j, found := range m.found {
-		c.pairs[j].candidate = found
+		if c.pairs[j].candidate = found; found != nil {
+			c.pairs[j].takeAs(found.kind())
+		}
 	}
 	c.addUnpaired(o)
 	return nil
@@ -173,29 +207,14 @@ func isOnlyName(old, new pairing.Row) bool {
 	return old.Cells["summary"] == new.Cells["summary"] && old.Cells["purpose"] == new.Cells["purpose"]
 }
 
-// isRenumbered reports whether the file's ids are a running number that the mapping takes for an
-// id: they are numbers, and one has gone from its row to another.
-func (c *comparison) isRenumbered(m *matching, records []*candidate) bool {
-	isNumber := func(p *pair) bool {
+// isRenumbered reports whether one of the file's ids has gone from its row to another.
+func (c *comparison) isRenumbered(m *matching, records []*candidate) (is bool) {
+	areNumbers := !slices.ContainsFunc(c.pairs, func(p *pair) bool {
 		_, err := strconv.Atoi(strings.TrimPrefix(p.system.ID, importer.Table+":"))
-		return err == nil || p.says.MadeUp
-	}
-	if !c.in.Mapping.Has(mapping.ID) || slices.ContainsFunc(c.pairs, func(p *pair) bool { return !isNumber(p) }) {
-		return false
-	}
-	had, wasTitle, isTitle := map[string]string{}, map[string]bool{}, map[string]bool{}
-	for _, r := range records {
-		if row := m.rowOf(r); r.record.Stands() {
-			had[row.ID], wasTitle[row.Title] = row.Title, true
-		}
-	}
-	for _, row := range m.rows {
-		isTitle[row.Title] = true
-	}
-	return slices.ContainsFunc(m.rows, func(row pairing.Row) bool {
-		old, ok := had[row.ID]
-		return ok && old != row.Title && (wasTitle[row.Title] || isTitle[old])
+		return err != nil && !p.says.MadeUp
 	})
+	m.round(records, func(p *pairing.Pairing) { is = is || p.IsRenumbered(areNumbers) })
+	return is && c.in.Mapping.Has(mapping.ID)
 }
 
 func (c *comparison) compareSystems() error {
@@ -212,16 +231,32 @@ func (c *comparison) compareSystems() error {
 		case p.system == nil:
 			c.Rows = append(c.Rows, p.row(Missing))
 		default:
-			c.merge(p, c.scopeOf(p.system, p.record))
+			c.merge(p, c.scopeOf(p, p.candidate, p.record))
+			for _, f := range slices.Sorted(maps.Keys(p.says.Unread)) {
+				if p.trust == remembered && p.base.HasWords && p.base.Unread[f] != p.says.Unread[f] {
+					p.keep(Unread, cmp.Or(pathOf(p.system, f), f.Path(), "words"))
+					p.next.Unread = p.base.Unread // It is told until the cell is mended.
+				}
+			}
 			c.noteKept(p)
 			if p.drafts != nil {
 				c.Rows = append(c.Rows, p.row(Changed))
 			}
 			c.addGone(p)
-			c.Unchanged += count(p.drafts == nil && p.gone == nil)
+			if p.drafts == nil && p.gone == nil {
+				c.Differing += count(p.mayDiffer())
+				c.Unchanged += count(!p.mayDiffer())
+			}
 		}
 	}
 	return nil
+}
+
+// mayDiffer reports whether a cell that the record does not follow has changed, or may have. Only
+// the memory can tell a correction from a cell that has gone back to its first value.
+func (p *pair) mayDiffer() bool {
+	return p.offered != nil || p.trust != remembered && p.kept[Corrected] != nil ||
+		slices.ContainsFunc([]Why{Withheld, Wordless, Unread, Emptied, Needed, Shared}, func(why Why) bool { return p.kept[why] != nil })
 }
 
 // addGone adds a missing row for each assessment whose cell was emptied.
@@ -260,10 +295,12 @@ func (c *comparison) findLeftOutSystems() error {
 	var says []*said
 	for _, s := range all {
 		if !isUsed[line{s.Sheet, s.Line}] {
-			says = append(says, c.saidBy(s))
+			s.Row = 0 // It counts the hidden rows too.
+			says = append(says, c.saidBy(s, c.in.Mapping))
 		}
 	}
 	m := newMatching(says)
+	m.hasNoKinds = true
 	m.round(lacking, func(p *pairing.Pairing) { p.ByID(nil) })
 	m.byContent(lacking)
 	for _, p := range c.pairs {

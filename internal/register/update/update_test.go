@@ -114,7 +114,12 @@ func TestAKeptRowIsNotShownAgain(t *testing.T) {
 
 func TestOnlyACellThatSaysNoneTakesAValueAway(t *testing.T) {
 	bothWays(t, "", register, func(t *testing.T, c *city) {
-		c.unchanged(replace(register, "30 days", "as the law says", "Pilot", "half way", "2024-03-15", "ask Legal"))
+		r := c.bring(replace(register, "30 days", "as the law says", "Pilot", "half way", "2024-03-15", "ask Legal"), "changed Permits", "changed Bins")
+		c.wantNotes(r, "coded Permits data_use.retention", "coded Bins deployment.status")
+		if c.kept("use/1") != "P30D as the law says" || c.record("dep/2").Body.GetDeployment().Status == nil || c.record("asm/1").Statement.Revision != 1 {
+			t.Error("a cell that is not understood has removed a code")
+		}
+		c.bring(register, "changed Permits", "changed Bins")
 		c.unchanged(lines("ID,Name", "A-1,Permits", "A-2,Bins", "A-3,Lights"))
 		c.bring(replace(register, "Acme", "none"), "changed Permits")
 		if parties := c.record("dep/1").Body.GetDeployment().GetParties(); len(parties) != 1 {

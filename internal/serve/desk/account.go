@@ -25,12 +25,14 @@ import (
 type account struct {
 	File string `json:"file"`
 	// Rows is Used and the length of Left together.
-	Rows    int `json:"rows"`
-	Used    int `json:"used"`
-	Systems int `json:"systems"`
-	Copied  int `json:"copied"` // of the systems: those of other owners
-	Places  int `json:"places"`
-	Devices int `json:"devices"`
+	Rows     int                  `json:"rows"`
+	Used     int                  `json:"used"`
+	Systems  int                  `json:"systems"`
+	Copied   int                  `json:"copied"` // of the systems: those of other owners
+	Places   int                  `json:"places"`
+	Devices  int                  `json:"devices"`
+	DataUses int                  `json:"data_uses,omitempty"` // that stand alone
+	Cells    importer.CellAccount `json:"cells,omitzero"`
 	// Split says that the draft has only some of the file's systems.
 	Split bool `json:"split,omitempty"`
 
@@ -45,7 +47,7 @@ type account struct {
 }
 
 func newAccount(s *sheet, r *importer.Report) *account {
-	a := &account{File: s.Name, Rows: r.Rows, Used: r.Used, Places: r.Places, Devices: r.Devices,
+	a := &account{File: s.Name, Rows: r.Rows, Used: r.Used, Places: r.Places, Devices: r.Devices, Cells: r.Cells,
 		Left: r.Left, NotRows: r.NotRows, Columns: r.Columns, NotUnderstood: r.NotUnderstood, MoreRemarks: r.MoreProblems}
 	for _, p := range r.Problems {
 		a.Remarks = append(a.Remarks, importer.Cell{Line: p.Line, Sheet: p.Sheet, Column: p.Column, Value: p.Value, Rows: 1, Why: p.Why})
@@ -58,7 +60,7 @@ func newAccount(s *sheet, r *importer.Report) *account {
 
 // count takes the sums from the systems that get a draft.
 func (a *account) count(rows interview.Table) {
-	a.Systems, a.Places, a.Devices = len(rows), 0, 0
+	a.Systems, a.DataUses, a.Places, a.Devices = len(rows)-rows.DataUses(), rows.DataUses(), 0, 0
 	for _, row := range rows {
 		body := row.Drafts[0].Body
 		a.Places += declaration.CountSites(body)
@@ -121,6 +123,7 @@ type accountView struct {
 	Notes    []words.Phrase
 	Lists    []accountList
 	Unused   words.Phrase // the columns, or nil
+	Cells    words.Phrase // their sums, or nil
 	Download string
 	Omits    bool // a row or a cell is left out, or hidden
 }
@@ -159,8 +162,8 @@ func (f *file) Accounts() (out []*accountView, err error) {
 
 func (v *visit) viewOf(a *account, download string) *accountView {
 	view := &accountView{File: v.Quote(words.Own(a.File, "")), Download: download}
-	for i, n := range []int{a.Rows, a.Used, len(a.Left), a.Systems, a.Places, a.Devices} {
-		if id := strings.Fields("rows used left systems places devices")[i]; n > 0 || i < 3 {
+	for i, n := range []int{a.Rows, a.Used, len(a.Left), a.Systems, a.DataUses, a.Places, a.Devices} {
+		if id := strings.Fields("rows used left systems uses places devices")[i]; n > 0 || i < 3 {
 			view.Sums = append(view.Sums, sum{v.Number(n), v.Say("desk.account." + id)})
 		}
 	}
@@ -172,17 +175,36 @@ func (v *visit) viewOf(a *account, download string) *accountView {
 	}
 	var unused []words.Phrase
 	for _, c := range a.Columns {
-		if c.Field.Path() == "" && c.Field != mapping.Filter && c.Field != mapping.Publish {
+		if !c.Field.IsPublished() && c.Field != mapping.Filter && c.Field != mapping.Publish {
 			unused = append(unused, v.Quote(words.Own(c.Head, "")))
 		}
 	}
 	if unused != nil {
 		view.Unused = v.List(unused...)
 	}
-	view.Omits = len(a.Left)+len(a.NotUnderstood)+len(a.Hidden) > 0
-	view.Lists = slices.Concat(v.leftLists("update.hidden.used", a.Hidden), v.leftLists("desk.account.left.list", a.Left), v.cellList("desk.account.cells", a.NotUnderstood, 0),
-		v.cellList("desk.account.remarks", a.Remarks, a.MoreRemarks), v.leftLists("desk.account.other", a.NotRows))
+	isQuoted := func(c importer.Cell) bool { return c.Published && !v.desk.known.wordless }
+	lost := slices.DeleteFunc(slices.Clone(a.NotUnderstood), isQuoted)
+	quoted := slices.DeleteFunc(slices.Clone(a.NotUnderstood), func(c importer.Cell) bool { return !isQuoted(c) })
+	view.Omits = len(a.Left)+len(lost)+len(a.Hidden) > 0
+	view.Lists = slices.Concat(v.leftLists("update.hidden.used", a.Hidden), v.leftLists("desk.account.left.list", a.Left), v.cellList("desk.account.cells", lost, 0),
+		v.cellList("desk.account.quoted", quoted, 0), v.cellList("desk.account.remarks", a.Remarks, a.MoreRemarks), v.leftLists("desk.account.other", a.NotRows))
+	v.addCells(view, a.Cells)
 	return view
+}
+
+// addCells says how many cells are published, and why the others are not.
+func (v *visit) addCells(view *accountView, a importer.CellAccount) {
+	if a.Filled > 0 { // An earlier release did not count them.
+		view.Cells = v.Say("desk.account.filled", "count", v.Number(a.Filled), "published", v.Number(a.Published), "private", v.Number(a.Private), "left", v.Number(a.LeftOut))
+	}
+	list := accountList{Title: v.Say("desk.account.unpublished", "count", v.Number(a.Private+a.LeftOut)), More: max(0, len(a.Reasons)-maxListed)}
+	for _, c := range a.Reasons[:len(a.Reasons)-list.More] {
+		why := v.Say("pages.pair", "name", v.reasonOf(importer.Left{Reason: c.Reason, Why: c.Why}), "value", v.Number(c.Cells))
+		list.Lines = append(list.Lines, accountLine{Line: words.Own(c.Column, ""), Text: why})
+	}
+	if list.Lines != nil {
+		view.Lists = append(view.Lists, list)
+	}
 }
 
 func (v *visit) lineOf(line int, sheet string) words.Phrase {
@@ -280,6 +302,9 @@ func (v *visit) sendAccounts(name string, all []*account) error {
 		}
 		for _, c := range a.Remarks {
 			write("remark", c)
+		}
+		for _, c := range a.Cells.Reasons {
+			write("cells not published", importer.Cell{Rows: c.Cells, Column: c.Column, Why: c.Why})
 		}
 		for _, c := range a.Columns {
 			write("column", importer.Cell{Rows: c.Filled, Column: c.Head, Value: string(c.Field)})

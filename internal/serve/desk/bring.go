@@ -276,7 +276,7 @@ func (v *visit) leaveDrafted(r *result, s *sheet, lines []int) {
 	}
 	drafts := map[string]string{}
 	for name, d := range v.desk.unpublished(city) {
-		if d.Operation == declaration.Publish && d.Kind() == declaration.Deployment && d.Body.GetSourceId() != "" {
+		if d.Operation == declaration.Publish && d.Kind() != declaration.Assessment && d.Body.GetSourceId() != "" {
 			drafts[keyOf(d)] = name
 		}
 	}
@@ -395,7 +395,7 @@ func (v *visit) compare(s *sheet, city *interview.City, opt importer.Options) (*
 	ctx, cancel := context.WithTimeout(v.r.Context(), patience)
 	defer cancel()
 	d := v.desk
-	log := update.Log{Records: city.Records, Attachment: city.Attachment, WasOwn: city.WasOwn}
+	log := update.Log{Records: city.Records, Attachment: city.Attachment, WasOwn: city.WasOwn, IsWordless: d.known.wordless}
 	var node *client.Client // One connection serves all rows, and most files need none.
 	defer func() {
 		if node != nil {

@@ -325,6 +325,8 @@ func (v *visit) drafts() (out, kept []task, err error) {
 		switch f, err := v.open(name, whileWriting); {
 		case err != nil:
 			t.About = v.Say("desk.draft.unreadable")
+		case f.rows.DataUses() > 0:
+			t.Title, t.About = f.rowNames(), v.Say("desk.check.records", "n", len(f.rows))
 		case f.rows != nil:
 			t.Title, t.About = f.rowNames(), v.Say("desk.draft.table", "n", len(f.rows))
 		default:

@@ -234,7 +234,7 @@ func (f *file) contents() (out []content) {
 		switch {
 		case !f.IsTable():
 			c.Text = f.Batch.Name(d.Body)
-		case d.Kind() == declaration.Deployment:
+		case i == 0 || rowOf[i] != rowOf[i-1]:
 			c.link = f.rowCheck(rowOf[i])
 		default:
 			c.Text = f.rows[rowOf[i]].Name(d.Body)
@@ -260,6 +260,11 @@ func (f *file) contents() (out []content) {
 		eachTranslation(d.Body.ProtoReflect(), func(t *declarationv1.Text) {
 			add(t.GetLang(), words.Own(t.GetValue(), t.GetLang()))
 		})
+		if f.IsTable() && len(f.rows) > maxPreviews && !f.desk.known.wordless { // Not every row gets a page.
+			for _, cell := range declaration.Words(d.Body) {
+				add(cell.Head, words.Own(cell.Value, d.Body.GetLanguage()))
+			}
+		}
 		for _, line := range d.Account { // of a table that the file names under sites
 			c.More = append(c.More, words.Own(line, "en"))
 		}

@@ -76,6 +76,9 @@ func (v *visit) table() error {
 	}
 	p := &tablePage{file: f, Seal: sealOf(f.content), Action: v.desk.base + v.Here()}
 	p.Continues = v.r.URL.Query().Has("saved")
+	if query := v.r.URL.Query(); f.rows.DataUses() > 0 && !v.posted() && !p.Continues && !query.Has("question") && !f.rows.IsComplete() {
+		return v.show(http.StatusOK, "uses", v.Say("update.uses.title"), p) // Its own words answer a resident, so nothing need be asked.
+	}
 	columns, err := p.columns()
 	switch {
 	case err != nil:

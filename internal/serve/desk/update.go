@@ -60,7 +60,7 @@ func (v *visit) update() error {
 func (p *columnsPage) showUpdate() error {
 	p.sheet.isSettled = true
 	page, err := p.newUpdatePage()
-	if err == nil && (page.Same || page.found != nil && p.result.out.Private != nil) {
+	if err == nil && page.found != nil && (page.found.IsEmpty() || p.result.out.Private != nil) {
 		err = p.sheet.Remember(p.result.out)
 	}
 	if err != nil {
@@ -88,6 +88,9 @@ func (p *updatePage) seal(f *file) string {
 	for _, row := range p.found.Doubtful {
 		add("", row.Name, row.Subject)
 	}
+	for _, row := range p.found.Offers {
+		add(row.Key, fmt.Sprint(row.Cells), row.Subject)
+	}
 	for _, n := range p.found.Notes {
 		add(n.Key, n.Name, n.Subject)
 	}
@@ -100,7 +103,7 @@ func (p *updatePage) seal(f *file) string {
 // choices returns what the form says. A row that has no box on the page gets no yes of its own.
 func (p *updatePage) choices() update.Choices {
 	form := p.r.PostForm
-	c := update.Choices{Reason: p.Reason, Yes: map[string]bool{}, Keep: map[string]bool{}, Confirm: form["confirm"]}
+	c := update.Choices{Reason: p.Reason, Yes: map[string]bool{}, Keep: map[string]bool{}, Confirm: form["confirm"], AddWords: p.AddWords}
 	for _, row := range slices.Concat(p.Missing.First, p.Missing.Folded, p.Notes) {
 		c.Yes[row.Key] = row.Box != nil && row.Box.Chosen
 	}
@@ -130,6 +133,11 @@ func (p *updatePage) take() error {
 	out, err := p.found.Drafts(c)
 	if err != nil {
 		return err
+	}
+	if c.AddWords { // The page has checked only the changed rows.
+		if _, err := p.found.SetApart(out); err != nil {
+			return err
+		}
 	}
 	out.Changed = slices.DeleteFunc(out.Changed, func(d *draft.Draft) bool { return p.held[out.RowOf(d)] != nil })
 	name := p.freeName(p.city(whileWriting), workspace.NameOf(p.sheet.Name))

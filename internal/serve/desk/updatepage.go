@@ -37,13 +37,14 @@ type updatePage struct {
 	Tally                               []effect    // how many rows change each field, if some are folded
 	Lists                               differences // of places, each as a whole
 	Changed, Held, Places, New, Missing differences
-	Private, Doubtful                   differences
+	Private, Doubtful, Offers           differences
 	Notes                               []difference
 	Promises                            []link
 
 	Reason      string
 	LacksReason bool
 	AllMissing  bool
+	AddWords    bool
 	CanSign     bool // there is something that a signature could publish
 	Signing     *signing
 
@@ -121,13 +122,15 @@ func (p *columnsPage) newUpdatePage() (*updatePage, error) {
 			p.Plot.Source, p.sheet.plot = p.Link("/columns/places", "sheet", p.sheet.id), p.Plot
 		}
 	}
-	u.Same, u.Seal = u.found.IsEmpty(), u.seal(f)
+	u.Same, u.Seal = u.found.IsEmpty() && u.found.Differing+len(u.found.Offers) == 0, u.seal(f)
+	u.Offers.all, u.AddWords = slices.Clone(u.found.Offers), p.r.PostForm.Has("words")
+	u.fill(&u.Offers, listedRows)
 	u.addRows()
 	u.addPrivate()
-	if f != nil && slices.ContainsFunc(slices.Concat(u.Changed.all, u.lists), update.Row.Weakens) {
+	if f != nil && slices.ContainsFunc(slices.Concat(u.Changed.all, u.lists), update.Row.MayWeaken) {
 		u.Promises = f.promises()
 	}
-	u.CanSign = u.Changed.Count()+u.Places.Count()+u.Missing.Count()+u.Lists.Count() > 0 ||
+	u.CanSign = u.Changed.Count()+u.Places.Count()+u.Missing.Count()+u.Lists.Count()+u.Offers.Count() > 0 ||
 		slices.ContainsFunc(u.Notes, func(n difference) bool { return n.Box != nil })
 	if u.CanSign && p.Offline() == nil {
 		u.Signing = p.signing(u.Seal)
@@ -172,7 +175,7 @@ func (p *updatePage) show(status int) error {
 
 // untick empties the boxes, for a page that shows other differences than the form was about.
 func (p *updatePage) untick() {
-	p.AllMissing = false
+	p.AllMissing, p.AddWords = false, false
 	for _, row := range slices.Concat(p.Missing.First, p.Missing.Folded, p.Changed.First, p.Changed.Folded, p.Lists.First, p.Lists.Folded, p.Notes, p.Doubtful.First) {
 		if row.Box != nil {
 			row.Box.Chosen = false
@@ -215,6 +218,9 @@ func (p *updatePage) addRows() {
 			p.Sums = append(p.Sums, sum{p.Number(n), p.Say("update." + string(state))})
 		}
 	}
+	if n := p.found.Differing; n > 0 {
+		p.Sums = append(p.Sums, sum{p.Number(n), p.Say("update.differing")})
+	}
 	p.Sums = append(p.Sums, sum{p.Number(p.found.Unchanged), p.Say("update.unchanged")})
 	if p.Changed.Folded != nil {
 		p.Tally = p.tally(p.Changed.all)
@@ -239,9 +245,11 @@ func (p *updatePage) addPrivate() {
 	}
 }
 
-// HasPublishedPrivate reports whether a private row has a published record.
-func (p *updatePage) HasPublishedPrivate() bool {
-	return slices.ContainsFunc(p.found.Notes, func(n update.Note) bool { return n.Why == update.Private })
+// OpensNotes reports whether there is a note that the officer must not miss.
+func (p *updatePage) OpensNotes() bool {
+	return p.found.Differing > 0 || slices.ContainsFunc(p.found.Notes, func(n update.Note) bool {
+		return slices.Contains([]update.Why{update.Private, update.Unread, update.Coded, update.Wordless}, n.Why)
+	})
 }
 
 // NoteCount returns the number of all notes.
@@ -259,13 +267,13 @@ func (p *updatePage) HasNew() bool {
 }
 
 // IsCut reports whether a signature would cover rows that the page does not list.
-func (p *updatePage) IsCut() bool { return p.Lists.More+p.Changed.More+p.Places.More > 0 }
+func (p *updatePage) IsCut() bool { return p.Lists.More+p.Changed.More+p.Places.More+p.Offers.More > 0 }
 
 // fill puts first what the officer must not miss: what weakens, what the file hides, and what undoes
 // a correction.
 func (p *updatePage) fill(d *differences, most int) {
 	rank := func(row update.Row) int {
-		return slices.Index([]bool{row.Weakens(), p.sheet.Hides(row.Line, row.Sheet), row.Overrides, true}, true)
+		return slices.Index([]bool{row.Weakens(), row.MayWeaken(), p.sheet.Hides(row.Line, row.Sheet), row.Overrides, true}, true)
 	}
 	slices.SortStableFunc(d.all, func(a, b update.Row) int { return rank(a) - rank(b) })
 	d.More = max(0, len(d.all)-most)
@@ -292,7 +300,7 @@ func (p *updatePage) tally(rows []update.Row) (out []effect) {
 			}
 		}
 	}
-	order := []changes.Effect{changes.Weakens, changes.Strengthens, changes.Neutral}
+	order := []changes.Effect{changes.Weakens, changes.NotCompared, changes.Strengthens, changes.Neutral}
 	for _, k := range slices.SortedFunc(maps.Keys(counts), func(a, b key) int {
 		return cmp.Or(slices.Index(order, a.effect)-slices.Index(order, b.effect), counts[b]-counts[a], strings.Compare(a.field, b.field))
 	}) {
@@ -313,7 +321,7 @@ func (p *updatePage) differenceOf(row update.Row) difference {
 	if p.sheet.Hides(row.Line, row.Sheet) {
 		d.Remarks = append(d.Remarks, p.Say("update.hidden"))
 	}
-	if row.State == update.Changed || row.State == update.Missing && row.Line > 0 { // The latter is a part of its row.
+	if row.State == update.Changed || row.State == "" || row.State == update.Missing && row.Line > 0 { // The latter is a part of its row.
 		d.Values = p.valuesOf(row)
 	}
 	if row.Weakens() && row.State == update.Changed {
@@ -446,11 +454,14 @@ func (p *updatePage) sendDifferences() error {
 	for _, row := range slices.Concat(p.lists, p.found.Rows) {
 		write(p.Text("update."+string(row.State)), row.Sheet, row.Line, p.differenceOf(row))
 	}
+	for _, row := range p.Offers.all {
+		write(p.Text("update.words"), row.Sheet, row.Line, p.differenceOf(row))
+	}
 	for _, row := range p.Private.all {
 		write(p.Text("desk.kept"), row.Sheet, row.Line, p.differenceOf(row))
 	}
 	for _, n := range p.found.Notes {
-		write(p.Text("update.unchanged"), n.Sheet, n.Line, p.noteOf(n))
+		write(p.Text("update.differing"), n.Sheet, n.Line, p.noteOf(n))
 	}
 	_ = w.Close()
 	return p.send(workspace.NameOf(p.sheet.Name)+"-differences.csv", b.Bytes())

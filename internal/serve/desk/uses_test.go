@@ -1,0 +1,80 @@
+package desk_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/xuri/excelize/v2"
+)
+
+func TestDeskTakesARecordOfProcessingToItsFiling(t *testing.T) {
+	t.Parallel()
+	const name, purpose, transfers, retention = "council-article-30.xlsx", 3, 11, 12
+	file := string(read(t, "testdata/"+name))
+	book, err := excelize.OpenReader(strings.NewReader(file))
+	must(t, err)
+	sheet := book.GetSheetName(0)
+	rows, err := book.GetRows(sheet)
+	must(t, err)
+	first := len(rows) - 25
+	showsAll := func(b *tab, columns ...int) {
+		t.Helper()
+		for _, row := range rows[first:] {
+			for _, column := range columns {
+				b.shows(row[column])
+			}
+		}
+		b.lacks("contract not signed yet", "camera 12 broken")
+	}
+
+	// These are seven pages, and the file and the passphrase are the only values.
+	o := startDesk(t, true)
+	b := o.upload(name, file).shows("Data uses25", "Filled cells")
+	b.press("Continue").shows(say("update.uses.title"), "Internal notes")
+	showsAll(b.press("Continue"), transfers)
+	b.typePassphrase(passphrase).sign()
+	b = o.visit("filings").press("processing activities")
+	showsAll(b.visit(b.url.Path+"?as=html"), purpose, transfers, retention)
+
+	o.visit("records").shows("Payroll", "Body-worn cameras")
+	o.visit("change/use/1").shows("Payroll", "7 years after end of employment")
+	o.upload(name, file).shows(say("update.same"))
+	edits := map[int]string{purpose: "Choosing new colleagues", transfers: "India (standard contractual clauses)", retention: "As the archivist decides"}
+	for column, value := range edits {
+		at, _ := excelize.CoordinatesToCellName(column+1, first+column)
+		must(t, book.SetCellStr(sheet, at, value))
+	}
+	next, err := book.WriteToBuffer()
+	must(t, err)
+	o.upload(name, next.String()).counts("Changed3Unchanged22")
+	o.moveToNewFolder()
+	b = o.upload(name, next.String()).makeDrafts().counts("Changed3Unchanged22").shows(edits[purpose], edits[transfers], edits[retention])
+	b.because("The yearly review.").typePassphrase(passphrase).sign()
+	o.upload(name, next.String()).shows(say("update.same"))
+}
+
+func TestDeskCompletesATableOfDataUses(t *testing.T) {
+	t.Parallel()
+	const rows = "Processing activity;Purpose of processing;Retention period\nPayroll;Paying staff;7 years after leaving\nBurials;Recording graves;See the schedule\n"
+	o := startDesk(t, false)
+	o.upload("list.csv", rows).makeDrafts().press(say("update.uses.complete")).finishTable().press("Check and sign").sign()
+	o.ask("show", "use/2", "--json").exit(t, 0, "CITY_OWN", "See the schedule")
+	o.upload("list.csv", edited(rows, " after leaving", "")).counts("Changed1Unchanged1").because("Shorter.").sign()
+}
+
+func TestWordsAreAddedOnlyWithAYes(t *testing.T) {
+	const rows = "Name;Description;Retention\nBins;Plans rounds.;See the schedule\n"
+	for _, way := range []string{"desk", "command"} {
+		o := startDesk(t, false)
+		o.command(edited(rows, "See the schedule", "")).exit(t, 0) // A release without words made the same of it.
+		o.moveToNewFolder()
+		o.command(rows).exit(t, 0, "0 changed", "--add-words", "Nothing to publish")
+		if o.hides("schedule"); way == "desk" {
+			o.bringCameras(rows).makeDrafts().shows("See the schedule").tick(say("update.words.add")).because("Our words.").sign()
+		} else {
+			o.command(rows, "--add-words").exit(t, 0)
+		}
+		o.ask("show", "use/1", "--json").exit(t, 0, "See the schedule")
+		o.command(rows).exit(t, 0, "1 unchanged", "Nothing to publish")
+	}
+}

@@ -389,7 +389,7 @@ func formatted(path string, drafts []*draft.Draft) (texts [][]byte, err error) {
 	count := 0
 	for len(drafts) > 0 {
 		n := 1
-		for n < len(drafts) && drafts[n].Kind() != declaration.Deployment {
+		for n < len(drafts) && (drafts[n].Kind() == declaration.Assessment || slices.Contains(declaration.DataUses(drafts[0].Body), drafts[n].Nickname())) {
 			n++
 		}
 		var system, between []byte

@@ -103,7 +103,7 @@ func TestSchemasAreFrozen(t *testing.T) {
 		}
 	}
 	walk((&declarationv1.Body{}).ProtoReflect().Descriptor(), "", 1)
-	frozen := map[uint32]string{1: "3c5d86de6de14244", 2: "3dde1bc6a85055a4", 3: "608e71e0898c1f08", 4: "801798da18d59178"}
+	frozen := map[uint32]string{1: "3c5d86de6de14244", 2: "3dde1bc6a85055a4", 3: "608e71e0898c1f08", 4: "801798da18d59178", 5: "2a0d6d56a39c08e8"}
 	for schema, list := range names {
 		slices.Sort(list)
 		if got := fmt.Sprintf("%.8x", sha256.Sum256([]byte(strings.Join(list, "")))); got != frozen[schema] || schema > declaration.Schema {

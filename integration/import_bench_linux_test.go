@@ -12,42 +12,94 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
-// BenchmarkImportGrowth imports 25,000 and 250,000 places, and 1,500 and 15,000 systems, with the
-// real command. It prints how many times the processor time grows with ten times the rows, and the
-// peak memory for the larger file.
+// importedTable is an invented table for the real command.
+type importedTable struct {
+	name  string
+	rows  int
+	write func(b *testing.B, file string, rows int)
+	args  []string
+}
+
+// shortTables have no long texts.
+func shortTables() []importedTable {
+	const rest = ",Purpose,Categories of personal data,Lawful basis,Recipients,Vendor,Retention"
+	const cells = `Letting plots,"Name, address, plot",Contract,Police; courts,Oak Ltd,6 years`
+	return []importedTable{
+		{"places", testenv.Size(50, 25_000), writePlaces, []string{"--as", "cameras"}},
+		{"short-systems", testenv.Size(15, 1_500), repeatRow("Name,Status"+rest, "In use,"+cells), nil},
+		{"short-data-uses", testenv.Size(15, 1_500), repeatRow("Processing activity"+rest, cells), nil},
+	}
+}
+
+func (c importedTable) run(b *testing.B, program string, rows int) spent {
+	dir := b.TempDir()
+	c.write(b, filepath.Join(dir, "rows"), rows)
+	noError(b, os.WriteFile(filepath.Join(dir, "cityproof.yaml"), []byte("language: ko\ncountry: KR\naccountable: 해솔시\n"), 0o600))
+	cmd := exec.CommandContext(b.Context(), program, append([]string{"import", "table", "rows"}, c.args...)...)
+	cmd.Dir = dir
+	if out, err := cmd.CombinedOutput(); err != nil || !strings.Contains(string(out), fmt.Sprintf("%d rows used", rows)) {
+		b.Fatalf("%v:\n%s", err, out)
+	}
+	return spentBy(cmd.ProcessState)
+}
+
+// BenchmarkImportGrowth imports 25,000 and 250,000 places, and 1,500 and 15,000 systems or data
+// uses. It prints how many times the processor time and the peak memory grow with ten times the
+// rows, and both for the larger file.
 //
 //	go test ./integration -run xxx -bench ImportGrowth -benchtime 1x
 func BenchmarkImportGrowth(b *testing.B) {
-	for _, c := range []struct {
-		name  string
-		rows  int
-		write func(file string, rows int)
-		args  []string
-	}{
-		{"places", testenv.Size(50, 25_000), func(file string, rows int) { writePlaces(b, file, rows) }, []string{"--as", "cameras"}},
-		{"systems", testenv.Size(15, 1_500), func(file string, rows int) { writeRegister(b, file, "table", rows, 0) }, nil},
-	} {
-		run := func(b *testing.B, rows int) spent {
-			dir := b.TempDir()
-			c.write(filepath.Join(dir, "rows"), rows)
-			if err := os.WriteFile(filepath.Join(dir, "cityproof.yaml"), []byte("language: ko\ncountry: KR\naccountable: 해솔시\n"), 0o600); err != nil {
-				b.Fatal(err)
-			}
-			cmd := exec.CommandContext(b.Context(), cityproof, append([]string{"import", "table", "rows"}, c.args...)...)
-			cmd.Dir = dir
-			if out, err := cmd.CombinedOutput(); err != nil || !strings.Contains(string(out), fmt.Sprintf("%d rows used", rows)) {
-				b.Fatalf("%v:\n%s", err, out)
-			}
-			return spentBy(cmd.ProcessState)
-		}
+	prose := strings.Repeat("The file is kept while the case may be opened again. ", 12)
+	for _, c := range append(shortTables(),
+		importedTable{"systems", testenv.Size(15, 1_500), func(b *testing.B, file string, rows int) { writeRegister(b, file, "table", rows, 0) }, nil},
+		importedTable{"data-uses", testenv.Size(15, 1_500), repeatRow("Processing activity,Purpose,Recipients,Retention", prose+","+prose+","+prose), nil},
+	) {
 		b.Run(c.name, func(b *testing.B) {
 			for b.Loop() {
-				small, large := run(b, c.rows), run(b, 10*c.rows)
+				small, large := c.run(b, cityproof, c.rows), c.run(b, cityproof, 10*c.rows)
 				b.ReportMetric(large.cpu.Seconds()/small.cpu.Seconds(), "growth")
+				b.ReportMetric(float64(large.peak)/float64(small.peak), "memory-growth")
 				b.ReportMetric(large.cpu.Seconds(), "cpu-s")
 				b.ReportMetric(float64(large.peak)/1e6, "peak-MB")
 			}
 		})
+	}
+}
+
+// BenchmarkImportBesideRelease imports tables without long texts, by turns with the last release
+// and with this code. Below 1 is better.
+//
+//	go test ./integration -run NONE -bench ImportBesideRelease -benchtime 10x
+func BenchmarkImportBesideRelease(b *testing.B) {
+	programs := [2]string{filepath.Join(buildLastRelease(b), "cityproof"), cityproof}
+	for _, c := range shortTables() {
+		b.Run(c.name, func(b *testing.B) {
+			var used, peak [2]float64
+			for round := 0; b.Loop(); round++ {
+				for turn := range 2 {
+					i := (round + turn) % 2
+					s := c.run(b, programs[i], c.rows)
+					used[i], peak[i] = used[i]+s.cpu.Seconds(), peak[i]+float64(s.peak)
+				}
+			}
+			b.ReportMetric(used[1]/used[0], "processor-now/release")
+			b.ReportMetric(peak[1]/peak[0], "memory-now/release")
+		})
+	}
+}
+
+// repeatRow returns a writer of rows that differ only in their first cell, which is a name.
+func repeatRow(header, cells string) func(*testing.B, string, int) {
+	return func(b *testing.B, file string, rows int) {
+		f, err := os.Create(file)
+		noError(b, err)
+		w := bufio.NewWriter(f)
+		fmt.Fprintln(w, header)
+		for i := range rows {
+			fmt.Fprintf(w, "Allotments %d,%s\n", i, cells)
+		}
+		noError(b, w.Flush())
+		noError(b, f.Close())
 	}
 }
 

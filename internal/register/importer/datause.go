@@ -7,6 +7,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/mapping"
+	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 )
 
@@ -15,7 +16,7 @@ const maxPurpose = 2500
 
 // isDataUse reports whether the row becomes a data use that stands alone.
 func (r *row) isDataUse() bool {
-	return r.im.Mapping.Rows == mapping.DataUses
+	return r.im.Mapping.Rows == mapping.DataUses && (len(r.im.systemNames) == 0 || !r.im.systemNames[table.Key(r.peek(mapping.Name))])
 }
 
 // standAlone makes the row's own draft that of a data use. Its deployment is then in no draft.

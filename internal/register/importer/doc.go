@@ -15,6 +15,8 @@
 //
 // [Input.Trace] is Apply for package update. It also tells which rows each system was made of.
 //
+// A cell of which the fields don't say all is signed as it is written, in Body.words (words.go).
+//
 // A value that is blank, says "NA", or is not understood leaves its field absent. It is kept on
 // the draft (draft.Unknown) and counted in the Report. Where words had to be chosen (a summary
 // from a first sentence, a name cut to its limit) the draft says so with a reason that begins with

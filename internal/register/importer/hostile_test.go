@@ -103,14 +103,10 @@ func TestHostileCells(t *testing.T) {
 	case len([]rune(name(2))) != 100 || drafts[2].Body.GetDeployment().GetSummary() != nil:
 		t.Errorf("name of %d characters, summary %v", len([]rune(name(2))), drafts[2].Body.GetDeployment().GetSummary())
 	}
-	cut := 0
-	for _, p := range rep.Problems {
-		if strings.Contains(p.Why, "longer than") {
-			cut++
+	for head, want := range map[string]int{"tool_name": 5000, "publishing_body": 500, "description": 9000} {
+		if got := len(readBack(drafts[2].Body, head)); got != want {
+			t.Errorf("%s keeps %d characters, want %d", head, got, want)
 		}
-	}
-	if cut != 3 { // name, party and purpose_text
-		t.Errorf("%d shortened texts are reported, want 3: %v", cut, rep.Problems)
 	}
 }
 

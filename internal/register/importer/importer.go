@@ -30,6 +30,8 @@ type importer struct {
 	spread  coordinates.Spread
 	heads   map[string][]int // where the columns that a register's code asks for are
 	own     map[string]bool
+	// systemNames has the keys of Mapping.Systems.
+	systemNames map[string]bool
 
 	rep       *tally
 	ids       map[string]int // the line of the row that had an id first
@@ -89,6 +91,10 @@ func (in *Input) start(opt Options) (*importer, error) {
 	for _, name := range append([]string{opt.Accountable, opt.Only}, in.Mapping.Own...) {
 		name, _ = clean(name, false)
 		im.own[table.Key(name)] = name != ""
+	}
+	im.systemNames = map[string]bool{}
+	for _, name := range in.Mapping.Systems {
+		im.systemNames[table.Key(name)] = true
 	}
 	var err error
 	if im.locator, err = in.Mapping.Locator(in.Table); im.locator != nil && err == nil {

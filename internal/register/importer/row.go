@@ -213,13 +213,15 @@ func (r *row) notUnderstood(v value, why string) {
 		Cell{v.at.line, v.at.sheet, v.Head, v.To, canonical.Clip(maskMail(v.text), maxShown), v.rows, why, false})
 }
 
-// fit cuts a text to a field's limit in characters, and reports that unless the words keep it whole.
+// fit cuts a text to a field's limit in characters, and reports if it had to.
 func (r *row) fit(v value, text string, limit int, path string) string {
 	short, isCut := shorten(text, limit)
-	if isCut {
-		r.inPart(v.To)
+	if !isCut {
+		return text
 	}
-	if isCut && (r.isList || r.im.opt.Quote || !takesWords(v.To)) {
+	if r.inPart(v.To); !r.isList && !r.im.opt.Quote && takesWords(v.To) {
+		r.confirm(v, path, fmt.Sprintf("longer than %d characters: shortened here, and whole in the record's words", limit))
+	} else {
 		why := fmt.Sprintf("longer than %d characters: the end is left out", limit)
 		r.confirm(v, path, why)
 		r.problem(v, why+" of "+path)

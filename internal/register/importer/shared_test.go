@@ -53,6 +53,9 @@ func importTwice(t *testing.T, format string, data []byte, opt importer.Options)
 		t.Error("the long form differs between two imports")
 	}
 	checkRules(t, drafts)
+	if !opt.Quote {
+		checkCells(t, report)
+	}
 	if len(drafts) != report.Drafts {
 		t.Errorf("Report.Drafts = %d, want %d", report.Drafts, len(drafts))
 	}

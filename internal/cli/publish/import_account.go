@@ -62,7 +62,7 @@ func newTableAccount(in *importer.Input) tableAccount {
 		acc.Read.Sheets = append(acc.Read.Sheets, tableSheet{s.Name, s.Rows, s.Hidden, s.Used})
 	}
 	acc.Columns = in.Columns()
-	acc.Offers = in.Offers()
+	acc.Offers = slices.DeleteFunc(in.Offers(), func(o importer.Offer) bool { return slices.Contains(in.Mapping.Systems, o.Name) })
 	return acc
 }
 

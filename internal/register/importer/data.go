@@ -173,7 +173,8 @@ func (r *row) retention() {
 	cells := r.values(mapping.Retention)
 	for _, v := range cells {
 		period, err := cell.Retention(v.text, v.Unit)
-		if period.IsBare && (r.isList || len(cells) == 1) { // Of several columns, only the heads say what is kept.
+		// Of several columns, only the heads say what is kept. Places that differ have no words.
+		if period.IsBare && len(cells) == 1 || err == nil && r.isList && (len(cells) > 1 || r.hasGaps(v.To)) {
 			bare = append(bare, v)
 		}
 		period.IsBare = false

@@ -10,6 +10,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/places"
 )
 
@@ -37,7 +38,8 @@ func wantMessage(t *testing.T, got, want proto.Message, text string) {
 }
 
 func TestAProcessingRegisterFillsTheFieldsForFilings(t *testing.T) {
-	drafts, _ := importTwice(t, importer.Table, []byte(processingRegister), importer.Options{Language: "nl", Country: "NL", Accountable: "Gemeente Kanaalstad"})
+	drafts, _ := importTwice(t, importer.Table, []byte(processingRegister), importer.Options{Language: "nl", Country: "NL", Accountable: "Gemeente Kanaalstad",
+		Mapping: &mapping.Mapping{Rows: mapping.Systems}})
 	wantMessage(t, drafts[1].Body.GetDataUse(), &declarationv1.DataUse{}, `{
 		"name": {"texts": [{"lang": "nl", "value": "Parkeren"}]},
 		"subjects": [{"scheme": "SCHEME_DPV_DATA_SUBJECT", "code": "other", "other": {"texts": [{"lang": "nl", "value": "vergunninghouders"}]}}],

@@ -356,6 +356,8 @@ func (r *row) names(v value) []string {
 	names, others := cell.Names(text)
 	if slices.ContainsFunc(others, func(s string) bool { return !namesNobody(s) }) {
 		r.notUnderstood(v, "it is a sentence, and no list of names")
+	} else if yes, _ := cell.YesNoIn(text, r.lang); yes {
+		r.notUnderstood(v, "it says yes, and is no list of names")
 	}
 	items := len(names) + len(others)
 	names = slices.DeleteFunc(names, namesNobody)

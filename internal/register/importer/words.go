@@ -64,6 +64,9 @@ func (r *row) keepWords() {
 			continue
 		}
 		why := r.whyNoWords(f, cells)
+		if why == OfOnePlace && f.Vocabulary() != "" { // The code "other" has their words.
+			continue
+		}
 		for _, v := range cells {
 			if why == "" {
 				r.keep(v)
@@ -88,12 +91,12 @@ func (r *row) written(f mapping.Field) (out []value) {
 }
 
 // whyNoWords returns why the cells of a field are not published as words, or "". The words of a
-// list are those that all its places share.
+// list are those that all its places share, which it does not know of the fields that divide it.
 func (r *row) whyNoWords(f mapping.Field, cells []value) Reason {
 	switch {
 	case !takesWords(f):
 		return Unfit
-	case r.isList && (r.hasGaps(f) || len(cells) > 1 || f == mapping.Status || f == mapping.Type):
+	case r.isList && (r.hasGaps(f) || len(cells) > 1 || f == mapping.Status || f == mapping.Type || f == mapping.Office):
 		return OfOnePlace
 	}
 	return ""

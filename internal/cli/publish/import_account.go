@@ -209,7 +209,7 @@ func (acc *tableAccount) print(a *app.App) {
 	for _, o := range importer.Omissions(acc.Left, acc.NotRows, acc.NotUnderstood) {
 		printOmission(a, o)
 	}
-	offers := importer.Omission{Title: "Rows that may be systems too; to declare one so, list its name under systems in the mapping", Count: len(acc.Offers)}
+	offers := importer.Omission{Title: "Rows that may be systems too; if so, list them under systems in the mapping", Count: len(acc.Offers)}
 	for _, o := range acc.Offers[:min(len(acc.Offers), term.MaxItems)] {
 		offers.Lines = append(offers.Lines, fmt.Sprintf("line %d, %q mentions %s: %s", o.Line, o.Name, o.Technology, quoted(o.Sentence, 120)))
 	}

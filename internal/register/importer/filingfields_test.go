@@ -86,10 +86,10 @@ func TestAKoreanListKeepsEachRowsDetails(t *testing.T) {
 
 // Otherwise each of an observer's records would seem to have changed.
 func TestACopyHoldsNoFieldForFilings(t *testing.T) {
-	opt := importer.Options{Language: "nl", Country: "NL", Quote: true}
+	opt := importer.Options{Language: "nl", Country: "NL", Quote: true, Mapping: &mapping.Mapping{Rows: mapping.Systems}}
 	for _, file := range []string{processingRegister, dutchRow} {
 		drafts, _, err := importer.Import(importer.Table, strings.NewReader(file), opt)
-		if err != nil || len(drafts) != 1 || declaration.SchemaOf(drafts[0].Body) != 2 || drafts[0].Body.GetDeployment().GetSectors() != nil {
+		if err != nil || len(drafts) != 1 || declaration.SchemaOf(declaration.WithoutWords(drafts[0].Body)) != 2 || drafts[0].Body.GetDeployment().GetSectors() != nil {
 			t.Errorf("the copy is %v, %v; want one record of schema 2", drafts, err)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/mapping"
 )
 
 var cameraOptions = importer.Options{As: "plaza", Language: "nl", Accountable: "Gemeente Kanaalstad"}
@@ -127,6 +128,7 @@ func TestNoPersonalAddressAnywhere(t *testing.T) {
 
 func holdsNoAddress(t *testing.T, format, in string, opt importer.Options) {
 	t.Helper()
+	opt.Mapping = &mapping.Mapping{Own: []string{}}
 	drafts, rep, err := importer.Import(format, strings.NewReader(in), opt)
 	if err != nil || len(drafts) == 0 {
 		t.Fatalf("Import(%s) gives %d drafts, %v", format, len(drafts), err)

@@ -9,6 +9,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/mapping"
 )
 
 func TestATRSOnRecord(t *testing.T) {
@@ -156,7 +157,8 @@ func TestPerthPoliceNeverMixWithTheCity(t *testing.T) {
 		importer.Options{As: "citywatch", Language: "en", Only: "City of Perth"})
 	compare(t, []counted{{"drafts of the city only", len(only), 1}, {"left out", rep.Skipped, 51}})
 
-	nobody, _ := importShared(t, "camera-geojson", "perth-cameras/cameras_database.json", importer.Options{As: "perth", Language: "en"})
+	nobody, _ := importShared(t, "camera-geojson", "perth-cameras/cameras_database.json",
+		importer.Options{As: "perth", Language: "en", Mapping: &mapping.Mapping{OwnRows: mapping.OwnNone}})
 	for _, d := range nobody {
 		if d.Provenance != declaration.ImportedByOthers {
 			t.Errorf("%s: provenance %s, though nobody says whose it is", d.Nickname(), d.Provenance)

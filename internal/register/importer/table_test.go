@@ -255,7 +255,7 @@ func TestWhatATableGives(t *testing.T) {
 			[]string{"STATUS_SUSPENDED"}, nil},
 		{"a column that the mapping lacks is unused", "Naam;Leverancier\nMarkt;Oog BV\n", "columns: {Naam: name}", dutchSystems, nil, []string{"Oog"}},
 		{"a saved code page does not garble Unicode", "Naam\nCafé\n", "encoding: cp1252", dutchSystems, []string{"Café"}, nil},
-		{"dates in both orders", "Naam;Start\nA;31/12/2020\nB;12/31/2021\nC;03/04/2022\n", "", dutchSystems, []string{"2020-12-31", "2021-12-31"}, []string{"2022"}},
+		{"dates in both orders", "Naam;Start\nA;31/12/2020\nB;12/31/2021\nC;03/04/2022\n", "", dutchSystems, []string{"2020-12-31", "2021-12-31", "03/04/2022"}, []string{`"2022`}},
 		{"a short year stands first in Korea", "이름,시작일\n가,23.04.03\n", "", importer.Options{Language: "ko", Country: "KR"}, []string{"2023-04-03"}, nil},
 		{"an end before the start is left out", "Naam;Startdatum;Einddatum\nA;2024-01-01;2020-01-01\n", "", dutchSystems, []string{"2024-01-01"}, []string{"ends_on"}},
 		{"the data and their assessment", "Naam;Grondslag;Ontvangers;Persoonsgegevens;DPIA\nA;\"toestemming; Wet X\";Politie, OM;schoenmaatje;2024-05-01\n", "", dutchSystems,

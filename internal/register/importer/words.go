@@ -96,6 +96,8 @@ func (r *row) whyNoWords(f mapping.Field, cells []value) Reason {
 	switch {
 	case !takesWords(f):
 		return Unfit
+	case r.im.register != nil && f == mapping.Name && !slices.Contains(r.partly, f): // Its further names are fallbacks.
+		return Unfit
 	case r.isList && (r.hasGaps(f) || len(cells) > 1 || f == mapping.Status || f == mapping.Type || f == mapping.Office):
 		return OfOnePlace
 	}

@@ -75,7 +75,7 @@ func readBack(b *declarationv1.Body, head string) string {
 	case head == "purpose" && u.Purposes != nil:
 		return text(u.Purposes[0].Text)
 	case head == "retention" && u.Retention != nil:
-		return words.In("en").Duration(u.Retention[0].GetDuration())
+		return strings.ReplaceAll(words.In("en").Duration(u.Retention[0].GetDuration()), "\u00a0", " ")
 	case head == "special_categories" && u.SpecialCategory != nil:
 		return map[bool]string{true: "Yes", false: "No"}[u.GetSpecialCategory()]
 	case head == "recipients" && u.GetNoRecipients():

@@ -255,7 +255,11 @@ func (f *filler) inWords(n node) string {
 func (f *filler) messageInWords(n node) string {
 	switch m := n.message().Interface().(type) {
 	case *declarationv1.LocalizedText:
-		return f.Language.Own(m).String()
+		own := f.Language.Own(m)
+		if own != nil && n.field.Name() == "what" && own.String() == words.In(own[0].Lang).Text("import.kept.use") {
+			return "" // An import does not know what is kept, and its stand-in is not the city's word.
+		}
+		return own.String()
 	case *declarationv1.Term:
 		return f.Language.Term(m).String()
 	case *declarationv1.Attachment:

@@ -41,7 +41,7 @@ items:
     from: [words.purpose, {from: purposes, show: {from: [text, term]}}, used_by.words.purpose, used_by.purpose_text]
   - key: recorded_items
     label: {ja: 記録項目, en: Recorded items}
-    from: [words.recorded_items, recorded_items, words.personal_data]
+    all: [words.personal_data, {from: [words.recorded_items, {from: recorded_items, named: record.recorded_items}]}]
   - key: subjects
     label: {ja: 記録範囲, en: Whose data are recorded}
     from: [words.subjects, subjects]

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -226,7 +227,12 @@ var deadline = lazy.Regexp(`[._](due_on|review_on|ends_on|expires_on|closes_on|u
 
 // apply writes an answer into the records.
 func (b *Batch) apply(q *Question, values []string) {
-	for _, d := range b.Drafts { // The table's words must not contradict the new answer.
+	touched := b.Drafts
+	record, _, _ := strings.Cut(q.path, ".")
+	if place, err := strconv.Atoi(record); err == nil { // A filing's answer may go into thousands of drafts.
+		touched = touched[place : place+1]
+	}
+	for _, d := range touched { // The table's words must not contradict the new answer.
 		if before := declaration.ReadingsOf(d.Body, d.Operation != declaration.Publish); before != nil {
 			defer before.DropCorrected(d.Body)
 		}

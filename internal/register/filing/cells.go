@@ -9,6 +9,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -68,7 +69,7 @@ func (f *filler) withoutRepeats(values []value) []value {
 		}
 		said.WriteString(spaced(v.text))
 		for part := range strings.FieldsFuncSeq(v.text, unicode.IsPunct) {
-			for _, country := range mapping.Regions(part) {
+			if country := importer.CountryNamed(strings.TrimSpace(part)); country != "" {
 				said.WriteString(spaced(f.Language.Country(country)))
 			}
 		}

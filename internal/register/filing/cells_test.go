@@ -31,6 +31,7 @@ func TestWordsHideNothingThatTheCodesAdd(t *testing.T) {
 		{police, "Abroad|transfers|None", "transfers", "None"},
 		{"", "Stays in the EU?|transfers|No", "transfers", "Stays in the EU? No"},
 		{"stored: {country: JP}", "Abroad|transfers|Japon (adéquation)", "transfers", "Japon (adéquation)"},
+		{"stored: {country: US}", "Abroad|transfers|USA (clauses)", "transfers", "USA (clauses)"},
 		{"stored: {country: NE}", "Abroad|transfers|Nigeria", "transfers", "Nigeria\nNiger"},
 		{"stored: {country: JP, operator: Sky}", "Abroad|transfers|Japan", "transfers", "Japan\nJapan, Sky"},
 		{"processor: {name: Far, country: US}", "Abroad|transfers|None", "transfers", "None\nUnited States, Far | partial data_use.parties[0].transfer_safeguard"},
@@ -95,5 +96,15 @@ func TestTheSurveillanceReportHasCivilRightsAndTheSystemsID(t *testing.T) {
 	f := fill(t, "us-surveillance-report", city)
 	if rights, id := answer(f, "civil_rights"), answer(f, "reference"); rights != "No bias." || id != "dep/1" {
 		t.Errorf("got %q for %q", rights, id)
+	}
+}
+
+func TestTheReferenceIsTheTablesOwnOrTheRecords(t *testing.T) {
+	city := published(t, "use: a\nname: A")
+	for id, want := range map[string]string{"table:HR#1": "HR#1", "table:7#59b3e563a0aeb6b1": "7", "table:#59b3e563a0aeb6b1": "use/1", "table:a": "use/1", "other:7": "use/1"} {
+		city.Records[0].Body.SourceId = &id
+		if got := answer(fill(t, "gdpr-30", city), "reference"); got != want {
+			t.Errorf("the source id %q gives %q, want %q", id, got, want)
+		}
 	}
 }

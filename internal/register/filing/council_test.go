@@ -38,7 +38,7 @@ func TestARecordOfProcessingComesOutAsItWentIn(t *testing.T) {
 			for _, c := range row.Cells {
 				was := in.Rows[i].Cell(in.Column(heads[c.Item.Key]))
 				if processor := in.Rows[i].Cell(in.Column("Processor / system supplier")); c.Item.Key == "recipients" && was != "" && processor != "" {
-					was = strings.TrimPrefix(was, "None") + ";" + processor // A processor is a recipient.
+					was = strings.NewReplacer("None", "", "Not shared", "").Replace(was) + ";" + processor // A processor is a recipient.
 				}
 				for part := range strings.FieldsFuncSeq(strings.ToLower(was), func(r rune) bool { return r == ';' || r == ',' }) {
 					if c.HasGap || !strings.Contains(strings.ToLower(f.Text(c)), strings.TrimSpace(part)) {

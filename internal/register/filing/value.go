@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/register/shorthand"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -92,6 +93,8 @@ func (f *filler) gather(at node, s *Source) (y yield) {
 	return y
 }
 
+var rowDigest = lazy.Regexp(`#[0-9a-f]{16}.*`)
+
 // write applies a source's named, after, show, map and as to one value. It returns false if the
 // value has no counterpart.
 func (f *filler) write(v value, s *Source) (_ value, fits bool) {
@@ -99,7 +102,8 @@ func (f *filler) write(v value, s *Source) (_ value, fits bool) {
 		v.name += strings.Join(f.yield(v.node, part).texts(f.Language), " ")
 	}
 	if s.After != "" {
-		// An import gives a row without an id its nickname, which no other list knows.
+		// An import gives a row without an id its nickname or a digest, which no other list knows.
+		v.text = rowDigest.ReplaceAllString(v.text, "")
 		if v.text, v.coded = strings.CutPrefix(v.text, s.After); !v.coded || v.record != nil && v.text == v.record.Body.GetNickname() {
 			v.text = ""
 		}

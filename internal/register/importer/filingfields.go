@@ -111,7 +111,7 @@ func (r *row) transfers() {
 			items = []string{v.text}
 		}
 		for _, v.text = range items {
-			country := countryNamed(safeguarded.ReplaceAllString(v.text, ""))
+			country := CountryNamed(safeguarded.ReplaceAllString(v.text, ""))
 			switch {
 			case country == "":
 				r.notUnderstood(v, "it is no name of a country")
@@ -125,8 +125,8 @@ func (r *row) transfers() {
 	}
 }
 
-// countryNamed returns the code of a country, or "".
-func countryNamed(name string) string {
+// CountryNamed returns the code of a country, or "".
+func CountryNamed(name string) string {
 	for _, code := range mapping.Regions(name) {
 		if publication.IsCountry(code) {
 			return code

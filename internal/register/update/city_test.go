@@ -214,14 +214,14 @@ func (c *city) unchanged(file []byte) *update.Result {
 func (c *city) imports(file []byte, edit func([]*draft.Draft)) {
 	c.t.Helper()
 	drafts, report, err := c.open(file).Apply(c.opt)
-	if err == nil && edit != nil {
-		edit(drafts)
-	}
 	if err == nil {
 		c.memory, err = update.NoteImport(c.memory, drafts, c.open(file).Mapping)
 	}
 	if err != nil {
 		c.t.Fatal(err)
+	}
+	if edit != nil {
+		edit(drafts)
 	}
 	c.sign(drafts, report.Files)
 }

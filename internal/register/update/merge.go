@@ -186,7 +186,7 @@ func (m *merger) keepUnread(path string) {
 	if !m.isWordless && m.wordsOn(path) != "" {
 		why = Coded
 	}
-	if m.trust != completed {
+	if m.trust != completed && !m.onlyAdds {
 		m.keep(why, path)
 	}
 }

@@ -71,6 +71,7 @@ type matching struct {
 	known      map[*said]pairing.Row
 	hasNoIDs   bool // the rows' ids don't count
 	hasNoTwins bool // a row is only read as the mapping says
+	isByNewest bool // a record is known by its newest revision, and not by its base
 	hasNoKinds bool // a row may match a record of the other kind as it is
 }
 
@@ -124,7 +125,12 @@ func (m *matching) roundOf(kind declaration.Kind, records []*candidate, steps fu
 	var old []pairing.Row
 	records = slices.DeleteFunc(slices.Clone(records), func(c *candidate) bool { return isTaken[c] || c.kind() != kind })
 	for _, c := range records {
-		old = append(old, m.rowOf(c.base))
+		s := c.base
+		if m.isByNewest {
+			s = describe(c.record.Body)
+			s.Bodies = append([]stored{{blindBody(c.record.Body)}}, c.base.Bodies[1:]...)
+		}
+		old = append(old, m.rowOf(s))
 	}
 	new, places := m.open(kind)
 	p := pairing.New(old, new)
@@ -184,6 +190,9 @@ func (c *comparison) pairSystems() error {
 	m.hasNoTwins = 2*shared < min(size, len(says))
 	m.round(o.loose, func(p *pairing.Pairing) { p.ByID(isAlike) })
 	m.byContent(o.loose)
+	m.isByNewest = true // Over the years a row may have lost all that its first revision said.
+	m.round(o.loose, func(p *pairing.Pairing) { p.ByID(isAlike); p.ByContent(m.listed) })
+	m.isByNewest = false
 	m.hasNoTwins = true
 	m.round(o.others, func(p *pairing.Pairing) { p.ByKey(func(r pairing.Row) string { return r.Title }, nil) })
 	// A record that was typed, or imported without a column for its office, names the city as a whole.

@@ -127,6 +127,8 @@ func TestAColleagueSeesWordsGoBackToTheirFirstValue(t *testing.T) {
 
 func TestACellThatIsNeverQuotedIsNotCalledUnchanged(t *testing.T) {
 	c, file := newCity(t), lines("Name,Description,Contact", "Bins,Predicts.,room 4")
+	c.opt.Mapping = c.open(file).Mapping
+	c.opt.Mapping.Column("Contact").To = mapping.Contact
 	c.bring(file, "*")
 	if r := c.unchanged(replace(file, "4", "5")); r.Unchanged != 0 || r.Differing != 1 {
 		t.Errorf("%d rows are unchanged and %d differ, with the notes %q", r.Unchanged, r.Differing, notes(r))

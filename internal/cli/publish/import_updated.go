@@ -150,7 +150,7 @@ func (u *updated) print(a *app.App, im *importing, r *update.Result) {
 	u.tableAccount.print(a)
 	a.Say("\n%d new, %d changed, %d missing, %d unchanged", u.New, u.Changed, u.Missing, u.Unchanged)
 	if u.Differing > 0 {
-		a.Say("%s from what is published, which stays as it is: see below.", term.Count(u.Differing, "more row differs", "more rows differ"))
+		a.Say("%s from what is published: see below.", term.Count(u.Differing, "more row differs", "more rows differ"))
 	}
 	if u.Known == 0 {
 		a.Say("No published record comes from this file.")

@@ -72,7 +72,7 @@ func (in *Input) Offers() (out []Offer) {
 	if err != nil {
 		return nil
 	}
-	fields := slices.DeleteFunc(im.worded, func(f mapping.Field) bool { return !takesWords(f) })
+	fields := slices.DeleteFunc(im.worded, func(f mapping.Field) bool { return !TakesWords(f) })
 	for i := range in.Table.Rows {
 		r := im.row(i)
 		var texts []string

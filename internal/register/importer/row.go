@@ -219,7 +219,7 @@ func (r *row) fit(v value, text string, limit int, path string) string {
 	if !isCut {
 		return text
 	}
-	if r.inPart(v.To); !r.isList && !r.im.opt.Quote && takesWords(v.To) {
+	if r.inPart(v.To); !r.isList && !r.im.opt.Quote && TakesWords(v.To) {
 		r.confirm(v, path, fmt.Sprintf("longer than %d characters: shortened here, and whole in the record's words", limit))
 	} else {
 		why := fmt.Sprintf("longer than %d characters: the end is left out", limit)

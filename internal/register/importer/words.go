@@ -18,9 +18,9 @@ import (
 // maxPieces is the limit of Body.words.
 const maxPieces = 200
 
-// takesWords reports whether the cells of a field may be published as they are written. Those of
+// TakesWords reports whether the cells of a field may be published as they are written. Those of
 // contacts, units and sites may not: they can name a person, or show what is withheld later.
-func takesWords(f mapping.Field) bool {
+func TakesWords(f mapping.Field) bool {
 	return f == mapping.Text || f.Path() != "" && !f.IsSite() && f != mapping.Contact && f != mapping.Units
 }
 
@@ -79,7 +79,7 @@ func (r *row) keepWords() {
 
 // written is like said. In a register of data uses, "to be confirmed" is an answer too.
 func (r *row) written(f mapping.Field) (out []value) {
-	if r.im.Mapping.Rows != mapping.DataUses || f == mapping.ID || !takesWords(f) {
+	if r.im.Mapping.Rows != mapping.DataUses || f == mapping.ID || !TakesWords(f) {
 		return r.said(f)
 	}
 	for _, c := range r.im.columns[f] {
@@ -94,7 +94,7 @@ func (r *row) written(f mapping.Field) (out []value) {
 // list are those that all its places share, which it does not know of the fields that divide it.
 func (r *row) whyNoWords(f mapping.Field, cells []value) Reason {
 	switch {
-	case !takesWords(f):
+	case !TakesWords(f):
 		return Unfit
 	case r.im.register != nil && f == mapping.Name && !slices.Contains(r.partly, f): // Its further names are fallbacks.
 		return Unfit

@@ -35,6 +35,7 @@ type comparison struct {
 	nicknames map[string]bool      // of the log and the file
 	firsts    map[*Record]*Record
 	revisions map[string]publication.Record // the earlier ones that were read
+	guessed   []mapping.Field               // see findGuessed
 	used      []usedColumn
 	files     map[string]importer.File // the import's attachments, by their hashes
 	erasures  map[string]int           // how many notices of erasure are about a subject
@@ -169,7 +170,7 @@ func (c *comparison) take() {
 	c.addFiles(c.Report)
 	for _, column := range c.in.Mapping.Columns {
 		if at := c.in.Table.Column(column.Head); at >= 0 && column.To.IsPublished() {
-			c.used = append(c.used, usedColumn{fingerprint(table.Key(column.Head)), column.To, at})
+			c.used = append(c.used, usedColumn{fingerprint(table.Key(column.Head)), column.Head, column.To, at})
 		}
 	}
 	for _, s := range c.trace.Systems {
@@ -278,9 +279,12 @@ func (c *comparison) recall(r *Record) (*candidate, error) {
 		if s := first.Statement; s.Revision != 1 || !s.Provenance.Imported() {
 			out.trust = completed
 		}
+		if part == r || declaration.DataUses(c.firsts[r].Body) != nil { // A later data use may hold only offered words.
+			out.base.HasWords = out.base.HasWords || first.Body.Words != nil
+		}
 		out.base.Bodies = append(out.base.Bodies, stored{blindBody(c.comparable(first.Body))})
 	}
-	out.base.HasWords = out.base.quotes() || r.Body.GetDataUse() != nil && !c.log.IsWordless
+	out.base.HasWords = out.base.HasWords || r.Body.GetDataUse() != nil && !c.log.IsWordless
 	return out, nil
 }
 

@@ -35,6 +35,7 @@ type merger struct {
 	file     *declarationv1.Body
 	// Of a base without words, differing has the fields whose cells have surely changed.
 	differing []string
+	unknown   []string // the fields that hold what findGuessed has found
 	reworded  []string // see rewordedIn
 
 	*effects
@@ -243,6 +244,7 @@ func (c *comparison) merged(r *Record, base, file *declarationv1.Body, sc *scope
 		for _, w := range r.Body.GetWithheld() {
 			m.withheld = append(m.withheld, w.GetFieldPath())
 		}
+		file := m.withPlain(base, file, ours)
 		m.file, m.reworded = file, rewordedIn(ours, file)
 		base := m.rebase(base, file, ours)
 		s := newSides(base.ProtoReflect(), file.ProtoReflect(), ours.ProtoReflect())

@@ -5,17 +5,92 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/text/unicode/norm"
+	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/register/mapping"
 )
 
 // This file keeps a better reading of a cell from passing for a change by the city. The releases
 // before schema 5 read less of a cell, and remembered only what they read. Where that explains a
 // difference, the field keeps its codes until its cell changes.
+
+// findGuessed finds the meanings that only today's guess gives to a column: no published row has
+// them, and neither the officer nor a new head has brought them.
+func (c *comparison) findGuessed() {
+	if c.opt.Mapping != nil || c.table != nil && c.table.Heads != headsOf(c.in.Table) {
+		return
+	}
+	for _, column := range c.used {
+		if !slices.ContainsFunc(c.pairs, func(p *pair) bool { return p.candidate != nil && !p.base.HasWords && p.base.fills(column.to) }) {
+			c.guessed = append(c.guessed, column.to)
+		}
+	}
+}
+
+// fills reports whether a base had a column with a meaning, or else has a value that one would give.
+func (s *said) fills(f mapping.Field) bool {
+	if s.Columns != nil {
+		return s.Columns[f] > 0
+	}
+	return slices.ContainsFunc(s.Bodies, func(b stored) bool {
+		fd, _ := fieldOf(b.Body, declaration.Cell{Meaning: string(f)})
+		if fd == nil || fd.Name() != "parties" {
+			return fd != nil && recordIn(b.Body).Has(fd)
+		}
+		return slices.ContainsFunc(itemsOf(recordIn(b.Body).Get(fd).List()), func(v protoreflect.Value) bool {
+			p := partyOf(v)
+			return slices.Contains(fieldsFor(p), f) || f == mapping.Department && p.Department != nil || f == mapping.PostalAddress && p.Address != nil
+		})
+	})
+}
+
+// plainCells returns a system's cells that have no words, because the codes say all. It leaves out
+// those that are never quoted, and those that may hold somebody's address.
+func (c *comparison) plainCells(p *pair) (all cells) {
+	for _, column := range c.used {
+		f, text := column.to, norm.NFC.String(reasonOf(c.cellOf(p.system, column)))
+		if p.system.Cells[f] == importer.Filled && importer.TakesWords(f) && f != mapping.Assessment &&
+			cell.Said(text) && !strings.Contains(text, "@") && !p.says.quotes(string(f)) {
+			all = append(all, declaration.Cell{Head: reasonOf(column.title), Meaning: string(f), Value: text})
+		}
+	}
+	return all
+}
+
+// withPlain returns the file's body with the plain cells whose codes are held back, so that they are
+// offered as words. They stay words until they change.
+func (m *merger) withPlain(base, file, ours *declarationv1.Body) *declarationv1.Body {
+	if file == nil || file.GetAssessment() != nil {
+		return file
+	}
+	known, quoted := append(declaration.Words(base), blindWords(ours)...), declaration.Words(file)
+	file = proto.CloneOf(file)
+	for i, c := range slices.Concat(quoted, m.plain) {
+		f, isPlain := mapping.Field(c.Meaning), i >= len(quoted)
+		fd, path := fieldOf(file, c)
+		if fd == nil || c.Path(file) != f.Path() {
+			continue
+		}
+		isNew := m.isEarlier && slices.Contains(m.guessed, f) && !isSameField(recordIn(ours), recordIn(file), fd)
+		if isPlain && (isNew || slices.Contains(known, blindCell(c))) {
+			file.Words = append(file.Words, c.Pieces()...)
+		}
+		if isNew {
+			m.unknown = append(m.unknown, path)
+		}
+		if isNew && f == mapping.Purpose && !m.has(mapping.Summary) {
+			m.unknown = append(m.unknown, summaryPath)
+		}
+	}
+	return file
+}
 
 // holdsEarlier reports whether a field of the record itself keeps an earlier release's reading.
 func (m *merger) holdsEarlier(path string, fd protoreflect.FieldDescriptor, s sides) bool {
@@ -51,10 +126,10 @@ func (m *merger) isReread(path string, fd protoreflect.FieldDescriptor, s sides,
 	}
 	switch {
 	case slices.Contains(m.reworded, path):
+	case slices.Contains(m.unknown, path) && len(lost) == 0 && (fd.Name() != "parties" || areIn(textsOf(gained), changes.Letters(words))):
+		is = true
 	case fd.IsList() && len(lost)+len(gained) == 0:
 		return false
-	case slices.Contains(m.guessed, path) && len(lost) == 0:
-		is = true
 	case !s.base.Has(fd) || m.trust == completed && words != "":
 		is = words != "" || m.reach(path) == derived && m.file.GetDataUse() != nil
 	case fd.Name() == "identifiability" || fd.Name() == "no_recipients":

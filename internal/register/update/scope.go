@@ -45,7 +45,8 @@ type scope struct {
 	// isEarlier says that the base may come from a release that kept no words.
 	isEarlier       bool
 	earlier, reread map[string]string // said.Earlier of the base, and of the next one
-	guessed         []string          // the fields whose columns that release had before it, and did not know
+	guessed         []mapping.Field   // see findGuessed
+	plain           cells             // see plainCells
 }
 
 // neverMerged are the fields of a draft that no cell fills.
@@ -60,7 +61,7 @@ func (c *comparison) scopeOf(p *pair, of *candidate, r *Record) *scope {
 	sc.columns, sc.filled, sc.imported = p.says.Columns, c.filledIn(s), of.imported
 	sc.isWordless, sc.addsWords = c.log.IsWordless, c.addsWords && !p.isDoubtful
 	sc.isEarlier, sc.earlier, sc.reread = !of.base.HasWords, of.base.Earlier, map[string]string{}
-	isGuessed := sc.isEarlier && c.opt.Mapping == nil && of.base.Columns != nil && (c.table == nil || c.table.Heads == headsOf(c.in.Table))
+	sc.plain, sc.guessed = c.plainCells(p), c.guessed
 	state := func(f mapping.Field, path string) {
 		if cell, isMapped := s.Cells[f]; isMapped {
 			sc.states[path] = max(sc.states[path], cell)
@@ -68,10 +69,6 @@ func (c *comparison) scopeOf(p *pair, of *candidate, r *Record) *scope {
 	}
 	for f := range s.Cells {
 		state(f, pathOf(s, f))
-		isText := f == mapping.Summary || f == mapping.Purpose // See columnsFor.
-		if of.base.Columns[f] == 0 && (isGuessed && !isText || f == mapping.SpecialCategories) {
-			sc.guessed = append(sc.guessed, pathOf(s, f))
-		}
 	}
 	contact := string(p.says.kind()) + ".parties.contact"
 	state(mapping.Contact, contact)
@@ -161,12 +158,7 @@ func (sc *scope) cellOf(path string, item protoreflect.Value) (state importer.Ce
 	see := func(cell importer.CellState, ok bool) { state, isMapped = max(state, cell), isMapped || ok }
 	switch party := partyOf(item); {
 	case party != nil && strings.HasSuffix(path, ".parties"):
-		role := strings.TrimPrefix(party.GetRole().String(), "PARTY_ROLE_")
-		fields := []mapping.Field{mapping.Field(strings.ToLower(strings.TrimPrefix(role, "DATA_")))}
-		if party.GetRole() == declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE {
-			fields = append(fields, mapping.Office)
-		}
-		for _, f := range fields {
+		for _, f := range fieldsFor(party) {
 			see(sc.cells[f], sc.has(f))
 		}
 	case path == "attachments": // A long list of recipients is attached.
@@ -179,6 +171,15 @@ func (sc *scope) cellOf(path string, item protoreflect.Value) (state importer.Ce
 		}
 	}
 	return state, isMapped
+}
+
+// fieldsFor returns the meanings of the columns that name parties of one role.
+func fieldsFor(p *declarationv1.Party) []mapping.Field {
+	if p.GetRole() == declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE {
+		return []mapping.Field{mapping.Accountable, mapping.Office}
+	}
+	role := strings.TrimPrefix(p.GetRole().String(), "PARTY_ROLE_")
+	return []mapping.Field{mapping.Field(strings.ToLower(strings.TrimPrefix(role, "DATA_")))}
 }
 
 // partyOf returns the party that an item of a list is or names, or nil.

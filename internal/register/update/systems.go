@@ -227,6 +227,7 @@ func (c *comparison) isRenumbered(m *matching, records []*candidate) (is bool) {
 }
 
 func (c *comparison) compareSystems() error {
+	c.findGuessed()
 	if err := c.findLeftOutSystems(); err != nil {
 		return err
 	}

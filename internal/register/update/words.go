@@ -77,9 +77,9 @@ func (c *comparison) filledIn(s *importer.System) map[string]bool {
 
 // usedColumn is a column that is published, with its blinded head.
 type usedColumn struct {
-	head  string
-	to    mapping.Field
-	index int
+	head, title string
+	to          mapping.Field
+	index       int
 }
 
 func (c *comparison) cellOf(s *importer.System, column usedColumn) string {

@@ -223,6 +223,21 @@ func TestTheFirstUpdateOffersOnlyTheWords(t *testing.T) {
 	c.wantKept("use/1", "event 8 years after leaving")
 }
 
+func TestAColumnThatIsOnlyGuessedNowIsOfferedAsWords(t *testing.T) {
+	c := newCity(t)
+	c.asReleased(replace(uses, "Purpose of processing", "Xa", "Retention period", "Xb", "Transfers to third countries", "Xc", "Recipients", "Xd", "Processor", "Xe"))
+	c.unchanged(uses)
+	c.accept(c.choose(c.compare(uses), update.Choices{Reason: "Our own words.", AddWords: true}))
+	c.wantKept("use/2", "1 year")
+	for _, c.memory = range [][]byte{c.memory, nil} {
+		if r := c.unchanged(uses); r.Unchanged != 3 {
+			t.Errorf("the offers are then %v, and the notes %q", r.Offers, notes(r))
+		}
+	}
+	c.bring(replace(uses, "1 year", "2 years"), "changed Newsletter")
+	c.wantKept("use/2", "P2Y")
+}
+
 func TestAnOlderNodeGetsTheWordsOnceItIsUpgraded(t *testing.T) {
 	c, next := newCity(t), replace(uses, "the schedule", "the law")
 	c.isWordless = true

@@ -243,6 +243,8 @@ func (p *columnsPage) addAsks() {
 			kinds.Hint = p.Say("desk.columns.case.hint")
 		}
 		p.Asks = append(p.Asks, kinds)
+	} else if m.Rows == mapping.DataUses { // The answer counts again if the officer goes back to systems.
+		p.Asks = append(p.Asks, &setting{Kind: "hidden", Name: "case", Value: cmp.Or(caseNames[m.Type], m.Type)})
 	}
 	if s.target == nil && m.Rows == mapping.Places && !m.Has(mapping.Name) {
 		p.Asks = append(p.Asks, &setting{Kind: "text", Name: "name", Value: m.Name, Label: p.Say("desk.q.name"), Hint: p.Say("desk.ask.name.hint")})

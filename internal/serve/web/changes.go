@@ -79,6 +79,9 @@ func (v *visit) changes(ctx context.Context) (*page, error) {
 	if q.Effect == weakens {
 		data.Beside, err = besideWeakenings(ctx, v, q, v.Here("effect", notCompared, "page", ""))
 	}
+	if len(data.Beside.Lines) > 0 && l.Total == 0 { // "No promise weakened" would claim too much.
+		p.Title = data.Beside.Name
+	}
 	p.Data = data
 	return p, err
 }

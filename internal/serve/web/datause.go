@@ -33,7 +33,7 @@ func useQuestions(l *words.Language, s *summary) []question {
 		recipients = append(recipients, whoAndWhere(l, to.GetParty().GetName(), cmp.Or(to.GetCountry(), to.GetParty().GetCountry()), to.GetParty().GetTransferSafeguard()))
 	}
 	for _, p := range u.GetParties() {
-		if p.GetRole() == declarationv1.PartyRole_PARTY_ROLE_DATA_PROCESSOR {
+		if isProcessor(p) {
 			recipients = append(recipients, labelled(l, "enum."+p.GetRole().String(), whoAndWhere(l, p.GetName(), p.GetCountry(), p.GetTransferSafeguard())))
 		}
 	}
@@ -52,6 +52,10 @@ func useQuestions(l *words.Language, s *summary) []question {
 		{s.Kept, l.Say("pages.facet.kept"), keptSymbol},
 		{access, l.Say("quoted.who"), accessSymbol},
 	}
+}
+
+func isProcessor(p *declarationv1.Party) bool {
+	return p.GetRole() == declarationv1.PartyRole_PARTY_ROLE_DATA_PROCESSOR
 }
 
 // answerOf returns an answer of whole lines and cells. It leaves out a line that a cell repeats.

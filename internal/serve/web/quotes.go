@@ -127,6 +127,11 @@ func quoteAnswers(l *words.Language, s *summary) {
 	mayShare := func(r *index.Record) bool { return !r.Body.GetDataUse().GetNoRecipients() }
 	if s.Access.Code == notSaid && len(s.uses) > 0 && !slices.ContainsFunc(s.uses, mayShare) {
 		s.Access.Text, s.Access.said = capital(l.Say("field.no_recipients")), true
+		for _, r := range append([]*index.Record{s.Record}, s.uses...) { // A processor gets them all the same.
+			if s.hasCell("processor") || slices.ContainsFunc(slices.Concat(r.Body.GetDeployment().GetParties(), r.Body.GetDataUse().GetParties()), isProcessor) {
+				s.Access.Text = capital(l.Say("enum.PARTY_ROLE_DATA_PROCESSOR"))
+			}
+		}
 	}
 }
 

@@ -72,7 +72,9 @@ func TestWordsAreNeitherRepeatedNorCalledSilence(t *testing.T) {
 	w := newWorld(t)
 	w.say(town+"/use/1", declaration.Publish, `data_use {categories {scheme: SCHEME_DPV_PD code: "Name"} categories {code: "other" other `+english("shoe size")+`}}`+
 		ownCell("Items", "personal_data", "Name, shoe size")+ownCell("Other uses", "text", "Sent to the cobbler"))
+	w.say(town+"/use/2", declaration.Publish, `data_use {no_recipients: true parties {name: "Plotsoft" role: PARTY_ROLE_DATA_PROCESSOR}}`)
 	w.endDay()
+	w.get("/en/records", ok).says("Data processor").lacks("Nobody else")
 	w.get(usePath, ok).says("Name · …Items “Name, shoe size”", "Who gets it? No separate answer")
 }
 

@@ -2,6 +2,7 @@ package office_test
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -44,7 +45,7 @@ func (c *clerk) wantWords(heads ...string) *client.Record {
 func (c *clerk) wantRefusal(text, why string) {
 	c.t.Helper()
 	_, err := c.send(c.plan(c.write(why+".yaml", text)))
-	if broken, ok := err.(*office.RulesError); !ok || !strings.Contains(fmt.Sprint(broken.Problems), why) {
+	if broken, ok := errors.AsType[*office.RulesError](err); !ok || !strings.Contains(fmt.Sprint(broken.Problems), why) {
 		c.t.Errorf("publishing %q: %#v, want %q", text, err, why)
 	}
 }

@@ -87,6 +87,7 @@ func TestWhatIsAsked(t *testing.T) {
 		want           string
 	}{
 		{"a post", post, "", Hints{}, "Head of Parks"},
+		{"an address is not shown", "Name;Owner\nA;jo@town.example", "", Hints{}, "…@…"},
 		{"an observer has no rows", post, "", Hints{IsCopy: true}, ""},
 		{"a mapping that names no office", post, "own:", Hints{}, ""},
 		{"one owner is the city", post + "\nB;Testford", "", Hints{Accountable: "Testford"}, ""},

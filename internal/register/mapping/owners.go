@@ -84,7 +84,11 @@ func (g *guesser) owners() {
 		g.m.UnownedAreOthers = true
 		return
 	}
-	q := Question{Setting: Own, Column: head, Field: Accountable, Value: canonical.Clip(all[0], maxExample),
+	example := all[0]
+	if strings.Contains(example, "@") { // A person's address stays out of files and logs.
+		example = "…@…"
+	}
+	q := Question{Setting: Own, Column: head, Field: Accountable, Value: canonical.Clip(example, maxExample),
 		Readings: []Reading{{OwnAll, "the owners are its offices or posts"}, {OwnNone, "all rows are marked as copied"}}}
 	if g.m.HasUnowned(g.t) {
 		q.Readings = slices.Insert(q.Readings, 1, Reading{OwnUnnamed, "only the rows that name no owner"})

@@ -240,6 +240,11 @@ func rewordingOf(c changes.Change) string {
 	const short = 120 // bytes of each
 	l := words.English()
 	old, new := c.Old.Say(l).String(), c.New.Say(l).String()
+	if c.InWords() && c.Old.IsZero() { // Its codes may have said something.
+		return "now " + quoted(new, 200)
+	} else if c.InWords() && c.New.IsZero() {
+		return "was " + quoted(old, 200)
+	}
 	if edit := c.Edits.In(l); edit != nil && max(len(old), len(new)) > short {
 		return edit.Marked()
 	}

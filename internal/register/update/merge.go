@@ -187,7 +187,7 @@ func (m *merger) keepUnread(path string) {
 	if !m.isWordless && m.wordsOn(path) != "" {
 		why = Coded
 	}
-	if m.trust != completed && !m.onlyAdds {
+	if m.trust != completed && (why == Coded || !m.isList) { // A list tells of each place.
 		m.keep(why, path)
 	}
 }

@@ -21,6 +21,9 @@ import (
 // before schema 5 read less of a cell, and remembered only what they read. Where that explains a
 // difference, the field keeps its codes until its cell changes.
 
+// answers has the field that takes a yes or a no in the column of a list.
+var answers = map[string]protoreflect.Name{"data_use.categories": "identifiability", "data_use.recipients": "no_recipients"}
+
 // findGuessed finds the meanings that only today's guess gives to a column: no published row has
 // them, and neither the officer nor a new head has brought them.
 func (c *comparison) findGuessed() {
@@ -40,7 +43,10 @@ func (s *said) fills(f mapping.Field) bool {
 		return s.Columns[f] > 0
 	}
 	return slices.ContainsFunc(s.Bodies, func(b stored) bool {
-		fd, _ := fieldOf(b.Body, declaration.Cell{Meaning: string(f)})
+		fd, path := fieldOf(b.Body, declaration.Cell{Meaning: string(f)})
+		if name := answers[path]; name != "" && recordIn(b.Body).Has(fd.ContainingMessage().Fields().ByName(name)) {
+			return true
+		}
 		if fd == nil || fd.Name() != "parties" {
 			return fd != nil && recordIn(b.Body).Has(fd)
 		}
@@ -77,6 +83,9 @@ func (m *merger) withPlain(base, file, ours *declarationv1.Body) *declarationv1.
 		fd, path := fieldOf(file, c)
 		if fd == nil || c.Path(file) != f.Path() {
 			continue
+		}
+		if name := answers[path]; name != "" && !recordIn(file).Has(fd) {
+			fd = fd.ContainingMessage().Fields().ByName(name)
 		}
 		isNew := m.isEarlier && slices.Contains(m.guessed, f) && !isSameField(recordIn(ours), recordIn(file), fd)
 		if isPlain && (isNew || slices.Contains(known, blindCell(c))) {
@@ -171,9 +180,8 @@ func areIn(parts []string, text string) bool {
 
 // wordsOn joins the file's words about a field.
 func (m *merger) wordsOn(path string) (words string) {
-	also := map[string]string{"data_use.identifiability": "data_use.categories", "data_use.no_recipients": "data_use.recipients"}[path]
 	for _, c := range declaration.Words(m.file) {
-		if _, at := fieldOf(m.file, c); at == path || at == also {
+		if _, at := fieldOf(m.file, c); at == path || path == "data_use."+string(answers[at]) {
 			words += c.Value + "\n"
 		}
 	}

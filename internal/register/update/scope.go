@@ -38,10 +38,10 @@ type scope struct {
 	// onlyAdds says that some rows of a list were not read or are kept, so nothing is gone.
 	onlyAdds bool
 
-	columns               columns
-	filled                map[string]bool // see filledIn
-	imported              map[string]bool // see memory.Words
-	isWordless, addsWords bool
+	columns                       columns
+	filled                        map[string]bool // see filledIn
+	imported                      map[string]bool // see memory.Words
+	isList, isWordless, addsWords bool
 	// isEarlier says that the base may come from a release that kept no words.
 	isEarlier       bool
 	earlier, reread map[string]string // said.Earlier of the base, and of the next one
@@ -61,7 +61,7 @@ func (c *comparison) scopeOf(p *pair, of *candidate, r *Record) *scope {
 	sc.columns, sc.filled, sc.imported = p.says.Columns, c.filledIn(s), of.imported
 	sc.isWordless, sc.addsWords = c.log.IsWordless, c.addsWords && !p.isDoubtful
 	sc.isEarlier, sc.earlier, sc.reread = !of.base.HasWords, of.base.Earlier, map[string]string{}
-	sc.plain, sc.guessed = c.plainCells(p), c.guessed
+	sc.plain, sc.guessed, sc.isList = c.plainCells(p), c.guessed, c.isPlaces
 	state := func(f mapping.Field, path string) {
 		if cell, isMapped := s.Cells[f]; isMapped {
 			sc.states[path] = max(sc.states[path], cell)

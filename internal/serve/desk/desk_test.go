@@ -425,7 +425,7 @@ func TestDeskNamesUnreadCellsAndSavesTheGoodOnes(t *testing.T) {
 	t.Parallel()
 	o := startDesk(t, false)
 	b := o.visit("bring").attach("Choose a file", "list.csv", "Name,Since\nBridge,soon\nLock,later\n").press("Continue").
-		fill("What kind of system", "algorithm", "Name", "name", "Since", "start").makeDrafts().shows("not understood, and fill no answer (2)", ": soon", ": later")
+		fill("What kind of system", "algorithm", "Name", "name", "Since", "start").makeDrafts().shows("not understood, and are published as written (2)", ": soon", ": later")
 	start := func(row, value string) {
 		fields := elements(b.find(b.find(b.doc, "table", "All rows"), "tr", row), "input")
 		enter(fields[slices.IndexFunc(fields, func(f *html.Node) bool { return strings.HasPrefix(attr(f, "aria-label"), "On which day") })], value)

@@ -120,6 +120,10 @@ func TestDeskAsksAboutAFamiliarTableOnlyWhatIsInDoubt(t *testing.T) {
 		if c.asks != "" {
 			b.shows(say("desk.columns.each"), c.asks).chosen("What kind of system", "camera").press("Continue")
 		}
+		if c.asks == "Xyzzy" {
+			b.counts("Changed1Unchanged2").shows("Status: now Xyzzy", say("update.note.coded"))
+			continue
+		}
 		b.shows(say("update.same"))
 	}
 	// Another table of the city neither continues this one nor misses its rows.

@@ -362,9 +362,9 @@ func (p *updatePage) valuesOf(row update.Row) (out []changedValue) {
 		if len(v.Old.String())+len(v.New.String()) > shortTexts {
 			v.Edit = c.Edits.In(p.Language)
 		}
-		if c.Listable() && c.Old.IsZero() { // The list has other items, so it is not true that nothing was said.
+		if (c.Listable() || c.InWords()) && c.Old.IsZero() { // There are other items or codes, so it is not true that nothing was said.
 			v.Old = nil
-		} else if c.Listable() {
+		} else if c.Listable() || c.InWords() && c.New.IsZero() {
 			v.New = nil
 		}
 		out = v.addTo(out)

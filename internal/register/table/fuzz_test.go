@@ -1,6 +1,7 @@
 package table_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -32,9 +33,7 @@ func FuzzRead(f *testing.F) {
 			files = append(files, tabletest.OpenDocument("", text))
 		}
 		for _, file := range files {
-			if got, err := table.Read(file, table.Options{Known: known}); err == nil {
-				checkPromises(t, got)
-			}
+			readAny(t, file)
 		}
 	})
 }
@@ -57,4 +56,42 @@ func checkPromises(t *testing.T, got *table.Table) {
 			t.Fatalf("an error is in column %d of %d", e.Column, len(got.Columns))
 		}
 	}
+}
+
+func readAny(t *testing.T, data []byte) {
+	if got, err := table.Read(data, table.Options{Known: known}); err == nil {
+		checkPromises(t, got)
+	}
+}
+
+// fuzzPatches writes over a part of a file. Inserted bytes would only move all its offsets.
+func fuzzPatches(f *testing.F, name string) {
+	file := fixture(f, name)
+	for at := 0; at < len(file); at += 256 {
+		f.Add(uint(at), []byte{0xff})
+	}
+	f.Fuzz(func(t *testing.T, at uint, patch []byte) {
+		data := slices.Clone(file)
+		copy(data[at%uint(len(data)):], patch)
+		readAny(t, data)
+	})
+}
+
+func FuzzOldWorkbook(f *testing.F) { fuzzPatches(f, "book.xls") }
+func FuzzGeoPackage(f *testing.F)  { fuzzPatches(f, "poles.gpkg") }
+
+func FuzzShapefile(f *testing.F) {
+	parts := load(f, "testdata/poles.???")
+	shp := parts["poles.shp"]
+	ring := "\x00\x00\x00\x03\x00\x00\x00\x30\x05\x00\x00\x00" + shp[36:68] + "\x01\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00" + shp[36:84]
+	f.Add(shp, parts["poles.shx"], parts["poles.dbf"], parts["poles.cpg"])
+	f.Add(shp[:156]+ring, "", parts["poles.dbf"], "852")
+	f.Fuzz(func(t *testing.T, shapes, index, rows, page string) {
+		readAny(t, tabletest.Zip(map[string]string{"a.shp": shapes, "a.shx": index, "a.dbf": rows, "a.cpg": page}))
+	})
+}
+
+func FuzzDescription(f *testing.F) {
+	f.Add("<table><tr><th>a<th>b<tr><td>c<br>&amp;<td><table><tr><td>d<td>e</table>")
+	f.Fuzz(func(t *testing.T, html string) { readAny(t, placemark("<![CDATA["+html+"]]>")) })
 }

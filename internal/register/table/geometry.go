@@ -69,7 +69,7 @@ func appendArcGIS(out []byte, v value) ([]byte, bool) {
 		}
 		out = append(append(out, "POINT ("...), x.text()...)
 		out = append(append(out, ' '), y.text()...)
-		return append(out, ')'), x.isNumber() && y.isNumber()
+		return append(out, ')'), value(x.text()).isNumber() && value(y.text()).isNumber()
 	}
 	for key, member := range v.members() {
 		switch string(key) {

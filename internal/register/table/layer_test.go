@@ -149,3 +149,18 @@ func TestScatteredNotesAreNoHeader(t *testing.T) {
 	expect(t, book(t, nil, "S: Draft / kept by|||Parks / see|the||annex / name|kind|age|since / A|x|1|2020 / B|y|2|2021"), table.Options{Known: known},
 		"name|kind|age|since / A|x|1|2020 / B|y|2|2021 # 1 title # 2 title # 3 title")
 }
+
+func TestFormulasOfExcel95(t *testing.T) {
+	const (
+		bof, eof = "\x09\x08\x08\x00\x00\x05\x00\x00\x00\x00\x00\x00", "\x0a\x00\x00\x00"
+		cp1250   = "\x42\x00\x02\x00\xe2\x04"
+		sheet    = "\x85\x00\x08\x00\x22\x00\x00\x00\x00\x00\x01S"
+		textInA1 = "\x06\x00\x0e\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xff\xff" + "\x07\x02\x06\x00\x04\x00\xa3\xf3d\x9f"
+		zeroInA2 = "\x06\x00\x0e\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00"
+	)
+	expect(t, []byte(bof+cp1250+sheet+eof+bof+zeroInA2+textInA1+eof), table.Options{}, "Łódź / 0")
+}
+
+func TestAPointOfArcGISMayBeQuoted(t *testing.T) {
+	expect(t, []byte(`{"features":[{"attributes":{},"geometry":{"x":"1.5","y":"2"}}]}`), table.Options{}, "geometry / POINT (1.5 2)")
+}

@@ -156,7 +156,10 @@ func TestOldWorkbookAgreesWithLibreOffice(t *testing.T) {
 			sameBook(t, []byte(xlsx), []byte(files[old]))
 		}
 	}
-	expect(t, []byte(files["formulas.xls"]), table.Options{}, "name|b|c|d / A|0.25||true")
+	// LibreOffice saves 0 in place of the text.
+	if got := expect(t, []byte(files["formulas.xls"]), table.Options{}, "name|b|c|d / |0.25||true"); len(got.Errors) != 2 {
+		t.Errorf("Errors = %v, want the text and the division", got.Errors)
+	}
 }
 
 func TestGeoPackageAgreesWithSQLite(t *testing.T) {

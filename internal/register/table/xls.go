@@ -20,29 +20,30 @@ const compoundMagic = "\xd0\xcf\x11\xe0"
 
 // The records that are read, by their names in [MS-XLS] 2.3.
 const (
-	xlsFormula    = 0x006
-	xlsEOF        = 0x00a
-	xlsDate1904   = 0x022
-	xlsFilePass   = 0x02f
-	xlsContinue   = 0x03c
-	xlsCodePage   = 0x042
-	xlsColInfo    = 0x07d
-	xlsBoundSheet = 0x085
-	xlsMulRK      = 0x0bd
-	xlsRString    = 0x0d6
-	xlsXF         = 0x0e0
-	xlsMergeCells = 0x0e5
-	xlsSST        = 0x0fc
-	xlsLabelSST   = 0x0fd
-	xlsHLink      = 0x1b8
-	xlsNumber     = 0x203
-	xlsLabel      = 0x204
-	xlsBoolErr    = 0x205
-	xlsString     = 0x207
-	xlsRow        = 0x208
-	xlsRK         = 0x27e
-	xlsFormat     = 0x41e
-	xlsBOF        = 0x809
+	xlsFormula     = 0x006
+	xlsEOF         = 0x00a
+	xlsDate1904    = 0x022
+	xlsFilePass    = 0x02f
+	xlsContinue    = 0x03c
+	xlsCodePage    = 0x042
+	xlsWriteAccess = 0x05c
+	xlsColInfo     = 0x07d
+	xlsBoundSheet  = 0x085
+	xlsMulRK       = 0x0bd
+	xlsRString     = 0x0d6
+	xlsXF          = 0x0e0
+	xlsMergeCells  = 0x0e5
+	xlsSST         = 0x0fc
+	xlsLabelSST    = 0x0fd
+	xlsHLink       = 0x1b8
+	xlsNumber      = 0x203
+	xlsLabel       = 0x204
+	xlsBoolErr     = 0x205
+	xlsString      = 0x207
+	xlsRow         = 0x208
+	xlsRK          = 0x27e
+	xlsFormat      = 0x41e
+	xlsBOF         = 0x809
 )
 
 var errXLS = errors.New("the workbook (.xls) is damaged or cut short; get it again, or open it and save it as .xlsx")
@@ -95,6 +96,7 @@ type xlsReader struct {
 	room   int // no two sheets share a record, which bounds the work
 
 	isUnicode, from1904 bool
+	isCalc              bool              // LibreOffice wrote it, which may save 0 for a formula whose value is a text
 	codec               encoding.Encoding // of BIFF5
 	formats             map[int]numberFormat
 	styles              []int // the format of each
@@ -210,6 +212,8 @@ func (r *xlsReader) global(kind int) {
 		r.err = &RefusedError{"an encrypted workbook", ".xlsx without a password or protection"}
 	case xlsCodePage:
 		r.codec, _ = declaredCodec(strconv.Itoa(r.number(2)))
+	case xlsWriteAccess:
+		r.isCalc = bytes.HasPrefix(r.rest, []byte("\x04\x00\x00Calc"))
 	case xlsDate1904:
 		r.from1904 = r.number(2) == 1
 	case xlsFormat:
@@ -314,8 +318,10 @@ func (r *xlsReader) cell(s *sheet, kind int) {
 	default:
 		if peek := r.cursor; kind == xlsFormula && peek.skip(6).number(2) == 0xffff {
 			special, code = r.number(1), r.skip(1).number(1)
+		} else if n := r.float(); n == 0 && kind == xlsFormula && r.isCalc {
+			s.addError(&r.packer, line, col, "=")
 		} else {
-			text = r.styled(style, r.float())
+			text = r.styled(style, n)
 		}
 	}
 	switch special {

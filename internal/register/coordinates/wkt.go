@@ -68,8 +68,9 @@ func match(names map[string]string, n map[string]float64) string {
 	if n["PRIMEM"] != 0 || cmp.Or(n["azimuth"], 90) != 90 {
 		return ""
 	}
+	// These make ESRI's and EPSG's names of a datum alike.
 	esri := strings.NewReplacer("northamerican", "nad", "european", "ed", "belge", "bd", "kgd2002", "korea2000", "magnasirgas", "magna",
-		"geodeticcoordinatesystem", "", "estonia", "est", "19", "")
+		"geodeticcoordinatesystem", "", "ncoordinatesystemof", "", "deutscheshauptdreiecksnetz", "dhdn", "19", "")
 	key := func(name string) string { return esri.Replace(datumNoise.ReplaceAllString(strings.ToLower(name), "")) }
 	given := []string{key(names["GEOGCS"]), key(names["DATUM"])}
 	isModern, alike := strings.HasPrefix(given[1], "itrf") || strings.HasPrefix(given[1], "euref"), ""
@@ -79,7 +80,7 @@ func match(names map[string]string, n map[string]float64) string {
 		if !ok || math.Abs(d.a-n["SPHEROID"]) > 0.01 {
 			continue
 		}
-		unit := 1.0
+		unit := cmp.Or(s.unit, 1)
 		if s.IsDegrees() {
 			unit = radian
 		}
@@ -111,6 +112,10 @@ func allCodes() []int {
 			codes = append(codes, f.base+zone)
 		}
 	}
+	for _, g := range localGrids() {
+		code, _ := strconv.Atoi(strings.TrimPrefix(g.Code, "EPSG:")) // All of them have that form.
+		codes = append(codes, code)
+	}
 	return codes
 }
 
@@ -118,5 +123,5 @@ func allCodes() []int {
 func (p *projection) resembles(q projection) bool {
 	angles := max(math.Abs(p.lat0-q.lat0), math.Abs(p.lon0-q.lon0),
 		math.Abs(min(p.lat1, p.lat2)-min(q.lat1, q.lat2)), math.Abs(max(p.lat1, p.lat2)-max(q.lat1, q.lat2)))
-	return p.method == q.method && angles < 1e-6 && math.Abs(p.scale-q.scale) < 1e-8 && math.Hypot(p.x0-q.x0, p.y0-q.y0) < 0.05
+	return p.method == q.method && angles < 1e-6 && math.Abs(p.scale-q.scale) < 5e-7 && math.Hypot(p.x0-q.x0, p.y0-q.y0) < 0.05
 }

@@ -100,6 +100,8 @@ func (g *guesser) columns() {
 			types = append(types, candidate{col, r, filled[col]})
 		case (f == "" || f == Label || f == Address) && g.share(col, isShape) > 0.5:
 			found[Point] = append(found[Point], candidate{col, partly, filled[col]})
+		case (f == Label || f == Name) && g.isSerialName(col) && g.fits(col, f, r):
+			found[f] = append(found[f], candidate{col, 0, filled[col]})
 		case f != "" && (filled[col] == 0 || g.fits(col, f, r)):
 			found[f] = append(found[f], candidate{col, r, filled[col]})
 		}
@@ -270,7 +272,7 @@ func HasLetters(s string) bool { return strings.ContainsFunc(s, unicode.IsLetter
 
 // isName tells the name of a thing from a number, a link, and the markup of a map's balloon.
 func isName(s string) bool {
-	return HasLetters(s) && !strings.Contains(s, "://") && !strings.Contains(s, "<br") && !strings.Contains(s, "<t")
+	return HasLetters(s) && !strings.Contains(s, "://") && !strings.Contains(s, "<br") && !strings.Contains(strings.ToLower(s), "<t")
 }
 
 // isVaried reports whether a column tells rows apart, as names do and kinds don't.

@@ -202,7 +202,7 @@ func printRowChanges(a *app.App, r update.Row) {
 	}
 	for _, line := range linesOf(r) {
 		say(string(line[0].Effect), sentenceOf(line))
-		if c := line[0]; (c.Topic == changes.TopicWording || c.InWords()) && len(line) == 1 && !strings.HasSuffix(c.Field, ".name") { // Its sentence has no values.
+		if c := line[0]; isReworded(c) && len(line) == 1 && !strings.HasSuffix(c.Field, ".name") { // Its sentence has no values.
 			say("", rewordingOf(c))
 		}
 	}
@@ -235,16 +235,20 @@ func linesOf(r update.Row) []changes.Line {
 	}))
 }
 
+// isReworded reports whether a change needs its texts beside its sentence. That of a short cell has them.
+func isReworded(c changes.Change) bool {
+	const short = 60 // bytes
+	if c.InWords() {
+		return !c.Old.IsZero() && len(c.New.Say(words.English()).String()) > short
+	}
+	return c.Topic == changes.TopicWording
+}
+
 // rewordingOf shows two short texts whole, and of long ones the words that differ.
 func rewordingOf(c changes.Change) string {
 	const short = 120 // bytes of each
 	l := words.English()
 	old, new := c.Old.Say(l).String(), c.New.Say(l).String()
-	if c.InWords() && c.Old.IsZero() { // Its codes may have said something.
-		return "now " + quoted(new, 200)
-	} else if c.InWords() && c.New.IsZero() {
-		return "was " + quoted(old, 200)
-	}
 	if edit := c.Edits.In(l); edit != nil && max(len(old), len(new)) > short {
 		return edit.Marked()
 	}

@@ -145,6 +145,9 @@ func (m *merger) isReread(path string, fd protoreflect.FieldDescriptor, s sides,
 		is = words != "" && !s.file.Has(fd) // A no under a head that asks something else.
 	case fd.Name() == "storage":
 		is = words != "" && len(lost) == 0 // A country with a remark was not read.
+	case path == "deployment.parties" && len(lost) == 0:
+		const mostWords = 8 // A longer list of suppliers was taken for a sentence.
+		is = strings.Contains(words, ",") && len(strings.Fields(words)) > mostWords && areIn(textsOf(gained), changes.Letters(words))
 	case fd.IsList() && fd.Name() != "retention":
 		was, now := textsOf(lost), textsOf(gained)
 		is = was != nil && areIn(now, strings.Join(was, "")) && areIn(was, changes.Letters(words)+strings.Join(now, "")) ||

@@ -20,7 +20,6 @@ var (
 	ErrQueryLimit   = errors.New("the reply fills the LIMIT of its $query, so rows may be missing")
 	ErrRecordsLimit = errors.New("an Opendatasoft portal gives at most 10,000 rows in pages")
 	ErrOverpass     = errors.New("the Overpass server gave up before the end of the list")
-	ErrOverpassCSV  = errors.New("the CSV of Overpass has no errors, so a query that ran out of time looks like a whole list")
 )
 
 // Numbers of rows.
@@ -42,7 +41,7 @@ var (
 	unescaped = lazy.Regexp(`[^!-~]|["<>]`)
 )
 
-// IsOverpassCSV reports whether the source asks Overpass for CSV. See ErrOverpassCSV.
+// IsOverpassCSV reports whether the source asks Overpass for CSV, which does not tell of a timeout.
 func (s Source) IsOverpassCSV() bool { return overpassCSV.MatchString(s.From) }
 
 func escaped(address url.URL) *url.URL {

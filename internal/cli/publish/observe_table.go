@@ -72,9 +72,6 @@ func (o *observer) addTable(ctx context.Context, s *observatory.Source, how *add
 		s.Mapping = s.Mapping.Clone()
 		s.Mapping.Rows, s.Mapping.Name = mapping.Places, cmp.Or(s.Mapping.Name, how.system)
 	}
-	if s.IsOverpassCSV() {
-		return app.Usage(observatory.ErrOverpassCSV, "nothing was added; "+overpassJSONHint)
-	}
 	data, err := o.newest(ctx, *s)
 	if err != nil {
 		return app.Unknown(err, pagesHint(err, "check the address; nothing was added"))
@@ -188,8 +185,6 @@ func mappingHint(in *importer.Input, file string, hadFlag bool) string {
 	return "if the rows are places of one system, add --as NICKNAME; else give a column the meaning name in " + file + again
 }
 
-const overpassJSONHint = "begin the query with [out:json]"
-
 // pagesHint returns the advice for a source that can't be read to its end, and else the usual one.
 func pagesHint(err error, usual string) string {
 	const nothing = "nothing was read; "
@@ -212,7 +207,7 @@ func pagesHint(err error, usual string) string {
 // warnIfCut warns of a reading that may lack rows, although nothing in it says so.
 func (o *observer) warnIfCut(s observatory.Source, reading *observatory.Reading) {
 	if s.IsOverpassCSV() {
-		o.a.Note("warning: %s: %v; %s", s.Name, observatory.ErrOverpassCSV, overpassJSONHint)
+		o.a.Note("warning: %s: the CSV of Overpass has no errors, so a query that ran out of time looks like a whole list; begin the query with [out:json]", s.Name)
 	} else if reading.Account.Rows == observatory.UsualLimit {
 		o.a.Note("warning: %s has exactly 1,000 rows, where many portals cut a list without saying so; compare that with the portal's own count", s.Name)
 	}

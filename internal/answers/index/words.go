@@ -13,14 +13,11 @@ import (
 // Rules see NotSaid in its place.
 const InWords = "IN_WORDS"
 
-// maxCells limits the cells that are quoted of one body. The door allows no more.
-const maxCells = 200
-
 // Words returns the filled cells of a city's own table, or those of an observed register that have
 // a meaning. An observer's cell may hold a fingerprint in place of its text.
 func Words(b *declarationv1.Body) []declaration.Cell {
 	cells, said := declaration.Words(b), b.GetSource().GetSaid()
-	for i, c := range said[:min(len(said), maxCells)] {
+	for i, c := range said[:min(len(said), declaration.MaxPieces)] {
 		switch last := len(cells) - 1; {
 		case c.GetMeaning() == "" || c.GetValue() == "":
 		case i > 0 && last >= 0 && cells[last].Head == c.GetColumn(): // A long cell is signed in parts.
@@ -29,7 +26,7 @@ func Words(b *declarationv1.Body) []declaration.Cell {
 			cells = append(cells, declaration.Cell{Head: c.GetColumn(), Meaning: c.GetMeaning(), Value: c.GetValue()})
 		}
 	}
-	return cells[:min(len(cells), maxCells)]
+	return cells[:min(len(cells), declaration.MaxPieces)]
 }
 
 // WordsText returns the column "words" of an export. Each cell begins a line, as head: “value”.

@@ -14,9 +14,6 @@ import (
 // wordsPrefix begins the Field of a change in a cell of the city's own table. Its meaning follows.
 const wordsPrefix = "words."
 
-// maxCells is how many cells the door lets a body have.
-const maxCells = 200
-
 // InWords reports whether c is a change in a cell of the city's own table. Item is then its head.
 func (c Change) InWords() bool { return strings.HasPrefix(c.Field, wordsPrefix) }
 
@@ -47,7 +44,7 @@ func topicOfWords(meaning string) string {
 // words reports each cell that came, went or differs. The order of cells does not matter.
 func (d *differ) words(at place) {
 	cells := func(body *declarationv1.Body) (out []protoreflect.Value) {
-		for _, c := range first(declaration.Words(body), maxCells) {
+		for _, c := range first(declaration.Words(body), declaration.MaxPieces) {
 			if !c.IsWithheld(at.new) { // The cell is hidden with its field, so no notice may quote it.
 				out = append(out, protoreflect.ValueOfMessage((&declarationv1.Cell{Head: &c.Head, Meaning: &c.Meaning, Value: &c.Value}).ProtoReflect()))
 			}

@@ -18,6 +18,9 @@ const WordsSchema = 5
 // maxPiece is the number of characters that one item of Body.words holds.
 const maxPiece = 5000
 
+// MaxPieces is the number of items that Body.words holds.
+const MaxPieces = 200
+
 // Cell is a whole cell of a city's table: the pieces of Body.words, joined.
 type Cell struct {
 	Head    string `json:"head"`

@@ -151,7 +151,7 @@ func (r *row) cleaned(v value, lines bool) string {
 	if changes == nil || slices.Contains(r.told, key) {
 		return text
 	}
-	if len(r.told) < maxPieces { // A list has any number of cells.
+	if len(r.told) < declaration.MaxPieces { // A list has any number of cells.
 		r.told = append(r.told, key)
 	}
 	for _, c := range changes {

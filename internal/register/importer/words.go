@@ -15,9 +15,6 @@ import (
 	"github.com/cityproof/cityproof/internal/register/mapping"
 )
 
-// maxPieces is the limit of Body.words.
-const maxPieces = 200
-
 // TakesWords reports whether the cells of a field may be published as they are written. Those of
 // contacts, units and sites may not: they can name a person, or show what is withheld later.
 func TakesWords(f mapping.Field) bool {
@@ -132,7 +129,7 @@ func (r *row) keep(v value) {
 func isTooLong(d *draft.Draft) bool {
 	const room = 16 << 10 // bytes for a nonce, links and the reason of an amendment
 	isBlank := func(piece *declarationv1.Cell) bool { return strings.TrimSpace(piece.GetValue()) == "" }
-	if len(d.Body.Words) > maxPieces || slices.ContainsFunc(d.Body.Words, isBlank) {
+	if len(d.Body.Words) > declaration.MaxPieces || slices.ContainsFunc(d.Body.Words, isBlank) {
 		return true
 	}
 	if d.Body.Words == nil || proto.Size(d.Body) < room {

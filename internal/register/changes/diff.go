@@ -335,6 +335,9 @@ func (d *differ) text(at place, old, new *declarationv1.LocalizedText) {
 	case rules()[at.path].Weakens == Changed:
 		at.texts = rewordings(old, new)
 		d.value(at, textValue(old), textValue(new))
+	case at.path == "data_use.purposes.text" && at.item.Type == "text": // It has no term, and only its start is the same.
+		at.texts = rewordings(old, new)
+		d.add(at, at.change(textValue(old), textValue(new)).about(TopicWording).with(NotCompared))
 	default:
 		at.texts = rewordings(old, new)
 		d.add(at, at.change(textValue(old), textValue(new)).about(TopicWording).with(Neutral))

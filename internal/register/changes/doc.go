@@ -28,6 +28,7 @@
 //   - Withdrawals and reinstatements are compared like amendments.
 //   - A cell of the city's own table that comes, goes or differs is a change. If its field could
 //     weaken, its effect is [NotCompared]. Cells don't count towards the limits.
+//   - An imported purpose or term without a code that is rewritten is one change, which weakens.
 //
 // # What it does not do
 //

@@ -195,6 +195,7 @@ func (d *differ) list(at place, fd protoreflect.FieldDescriptor, old, new []prot
 		at.item = d.itemValue(fd, pair[0])
 		d.message(at, pair[0].Message(), pair[1].Message())
 	}
+	d.ownWords(at, fd, p)
 	for _, v := range p.old {
 		switch {
 		case fd.Name() == "retention":

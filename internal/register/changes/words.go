@@ -70,6 +70,35 @@ func (d *differ) words(at place) {
 	}
 }
 
+// ownWords takes from a pairing the item in which an import keeps what has no code, if that was
+// rewritten. "Loans" that becomes "Loans and marketing" is one change, and drops no purpose. It
+// weakens, because released programs score it so.
+func (d *differ) ownWords(at place, fd protoreflect.FieldDescriptor, p *pairing) {
+	if at.new.GetSourceId() == "" || !slices.Contains(ownWordLists, at.path) {
+		return
+	}
+	text := func(v protoreflect.Value) *declarationv1.LocalizedText {
+		if purpose := as[*declarationv1.Purpose](v.Message()); purpose != nil && purpose.Term == nil {
+			return purpose.GetText()
+		}
+		return as[*declarationv1.Term](v.Message()).GetOther()
+	}
+	hasText := func(v protoreflect.Value) bool { return len(text(v).GetTexts()) > 0 && len(valueOf(fd, v).Texts) > 0 }
+	if i, j := slices.IndexFunc(p.old, hasText), slices.IndexFunc(p.new, hasText); i >= 0 && j >= 0 {
+		was, is := text(p.old[i]), text(p.new[j])
+		at.texts = rewordings(was, is)
+		d.add(at, at.change(textValue(was), textValue(is)).with(Weakens))
+		p.old, p.new = slices.Delete(p.old, i, i+1), slices.Delete(p.new, j, j+1)
+	}
+}
+
+var ownWordLists = []string{"data_use.purposes", "data_use.categories", "data_use.subjects", "data_use.safeguards"}
+
+// ReplacesItem reports whether c stands for an item that went and one that came.
+func (c Change) ReplacesItem() bool {
+	return slices.Contains(ownWordLists, c.Field) && c.shape() == "changed"
+}
+
 // cellChange returns the change between two cells, of which one may be nil, and its place.
 func (p place) cellChange(old, new *declarationv1.Cell) (place, Change) {
 	text := func(s string) Value {

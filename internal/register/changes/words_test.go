@@ -75,3 +75,18 @@ func TestWordsSpendNoBudget(t *testing.T) {
 		t.Errorf("Explain() = %v, want only three replacements", all)
 	}
 }
+
+func TestARewrittenPurposeIsOneChangeAndNoGoodNews(t *testing.T) {
+	use := func(purpose string) *declarationv1.Body {
+		b := useWith()
+		b.SourceId = new("table:1")
+		b.GetDataUse().Purposes = []*declarationv1.Purpose{{Text: &declarationv1.LocalizedText{Texts: []*declarationv1.Text{{Lang: b.Language, Value: &purpose}}}}}
+		return b
+	}
+	for start, want := range map[string]changes.Effect{"Loans": changes.Weakens, strings.Repeat("Loans, ", 200): changes.NotCompared} {
+		all := changes.Explain(&declaration.Statement{Operation: declaration.Amend}, use(start+" and marketing"), changes.Alone{Old: use(start)})
+		if len(all) != 1 || all[0].Effect != want || all[0].Edits == nil {
+			t.Errorf("Explain() = %+v, want one change with edits that is %s", all, want)
+		}
+	}
+}

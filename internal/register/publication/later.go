@@ -82,6 +82,8 @@ func mayBeAnnounced(c changes.Change) bool {
 		return false
 	case c.Field == "data_use.retention" && c.New.Type != "duration" && c.New.Type != "enum": // "Until" a day or an event may be sooner.
 		return false
+	case c.ReplacesItem(): // The new words may say less.
+		return false
 	case c.Effect == changes.Weakens:
 		return slices.Contains(growing, c.Topic) && !c.New.IsZero()
 	}

@@ -17,7 +17,7 @@ func Items(s string) (items []string) {
 		parts := cutAfter(strings.TrimLeft(line, "-–•·*・● "), commas)
 		start := 0
 		for i := 1; i < len(parts) && !isClause(parts[i-1]) && !isClause(parts[i]); i++ {
-			if isShort(parts[i-1]) && isShort(parts[i]) && !continues(parts[i]) {
+			if isShort(parts[i-1]) && isShort(parts[i]) && !continues(parts[i]) && !(hasWord("of", parts[i-1]) && hasWord("plus", parts[i])) {
 				items, start = appendItem(items, parts[start:i]), i
 			}
 		}
@@ -88,6 +88,12 @@ func isClause(s string) bool {
 	return unspaced(s) && hasPart("within", s)
 }
 
+// hasWord reports whether a word of some kind follows the first word of a text.
+func hasWord(kind, s string) bool {
+	all := wordsOf(s)
+	return len(all) > 1 && slices.ContainsFunc(all[1:], func(word string) bool { return is(kind, fold(word)) })
+}
+
 // hasPart reports whether a word of some kind stands anywhere in a text.
 func hasPart(kind, s string) bool {
 	for word := range words()[kind] {
@@ -116,6 +122,9 @@ func Names(s string) (names, others []string) {
 
 func isName(s string) bool {
 	const mostWords, mostLetters = 8, 200
+	if _, remark, _ := strings.Cut(s, "("); isClause(strings.TrimSuffix(remark, ")")) { // "Police (never)"
+		return false
+	}
 	return len(strings.Fields(s)) <= mostWords && utf8.RuneCountInString(s) <= mostLetters && strings.ContainsFunc(s, unicode.IsLetter) &&
 		!isClause(s) && !slices.ContainsFunc(cutAfter(s, commas)[1:], func(part string) bool { return !continues(part) })
 }

@@ -26,6 +26,8 @@ func TestNames(t *testing.T) {
 		"Kept from:\nPolice\nCourts":                                            "",
 		"法令に基づく場合、警察":                                                           "",
 		"Office of the Deputy Town Clerk, Police":                               "",
+		"Police (never); Formerly Oak; Courts":                                  "Courts",
+		"Department for Farms, Food and Rivers; Oak":                            "Oak",
 		"1,200": "",
 	} {
 		if names, _ := cell.Names(in); strings.Join(names, "|") != want {
@@ -45,7 +47,7 @@ func TestRetention(t *testing.T) {
 			"Destroyed four years after the licence ends.", "5 jaar na afloop", "退職後5年", "탈퇴 시까지"},
 		"UNSPECIFIED": {"None", "No", "Deleted permanently", "Not permanent", "At least 6 years", "Reviewed 2 years after closure", "Current year + 6",
 			"31 days, or 6 years if used as evidence", "2 years after closure and then archived", "Until 03/04/2030", "tot 5 jaar", "Until",
-			"6 years after closure; 25 years for children", "Not retained unless flagged", "5年まで", "tot vijf jaar"},
+			"6 years after closure; 25 years for children", "Not retained unless flagged", "5年まで", "tot vijf jaar", "5 años desde el pago como mínimo"},
 	} {
 		for _, in := range cells {
 			kept, err := cell.Retention(in, "")

@@ -93,6 +93,11 @@ func reassures(f mapping.Field) bool {
 	return slices.Contains([]mapping.Field{mapping.PersonalData, mapping.SpecialCategories, mapping.Recipients, mapping.Retention, mapping.Transfers}, f)
 }
 
+// isNarrowPeriod reports whether the head may say what is kept, as "Retention of backups" does.
+func (c *column) isNarrowPeriod() bool {
+	return c.To == mapping.Retention && c.isPartly && c.Unit == ""
+}
+
 // answer reads a yes, a no or a "none". A yes may have a remark, which no field holds.
 func (r *row) answer(v value) (yes, ok bool) {
 	yes, err := cell.YesNoIn(v.text, r.lang)
@@ -174,7 +179,7 @@ func (r *row) retention() {
 	for _, v := range cells {
 		period, err := cell.Retention(v.text, v.Unit)
 		// Of several columns, only the heads say what is kept. Places that differ have no words.
-		if period.IsBare && len(cells) == 1 || err == nil && r.isList && (len(cells) > 1 || r.hasGaps(v.To)) {
+		if period.IsBare && len(cells) == 1 && !v.isNarrowPeriod() || err == nil && r.isList && (len(cells) > 1 || r.hasGaps(v.To)) {
 			bare = append(bare, v)
 		}
 		period.IsBare = false
@@ -228,6 +233,8 @@ func (r *row) keptEntry(v value, period cell.Kept, isPartial bool) *declarationv
 		what, _ = shorten(strings.TrimSpace(head+" "+period.Value), maxLabel)
 	case isPartial:
 		what = l.Text("import.kept.some", "period", l.Duration(period.Value))
+	case r.use == r.d && v.isNarrowPeriod() && head != "":
+		what, _ = shorten(head, maxLabel)
 	case r.use == r.d:
 		what = l.Text("import.kept.use")
 	}

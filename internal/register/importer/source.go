@@ -19,6 +19,7 @@ import (
 const (
 	systemsReader  = 1
 	workbookReader = 2 // systems or data uses in an .xlsx file
+	headReader     = 3 // the same with a head that is quoted before its cells
 	placesReader   = 4
 )
 
@@ -56,6 +57,11 @@ func (r *row) source() *declarationv1.Source {
 	default:
 		if r.im.Table.Container == "xlsx" {
 			s.Reader = new(uint32(workbookReader))
+		}
+		for _, f := range quotedFields {
+			if slices.ContainsFunc(r.im.columns[f], func(c *column) bool { return c.isPartly }) {
+				s.Reader = new(uint32(headReader))
+			}
 		}
 		r.quoteFields(s)
 	}
@@ -128,6 +134,10 @@ func (r *row) quoteOf(cells []value) string {
 	for _, v := range cells {
 		if _, notBare := cell.Count(v.text); v.To == mapping.Retention && v.Unit != "" && notBare == nil && !mapping.HasLetters(v.text) {
 			v.text += " " + string(v.Unit)
+		}
+		// Under our name of the field, "Personal data of children: No" would speak for everybody.
+		if slices.Contains(quotedFields, v.To) && (v.isNarrowPeriod() || v.isPartly && r.isNone(v.text)) {
+			v.text = v.Head + ": " + v.text
 		}
 		texts = append(texts, v.text)
 	}

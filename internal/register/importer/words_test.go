@@ -175,6 +175,7 @@ func TestACodeOnlyWhereItIsCertain(t *testing.T) {
 		{"retention", "Until 2030-12-31", `"until":"2030-12-31"`, "duration"},
 		{"retention", "At least 6 years", "At least 6 years", "MODE_"},
 		{"retention of audio", "Not retained", "Not retained", "MODE_"},
+		{"retention of backups", "7 days", `"head":"retention of backups"`, "UNTIL"},
 		{"special_categories", "No", `"special_category":false`, "IDENTIFIABILITY"},
 		{"special_categories", "Health; shoe size", `"special_category":true`, "IDENTIFIABILITY"},
 		{"special_categories", "No, except health", "except health", `"special_category"`},
@@ -255,5 +256,16 @@ func TestAnObservedDataUseHasASourceAndNoWords(t *testing.T) {
 	}
 	if b := drafts[0].Body; b.GetDataUse() == nil || b.Words != nil || !strings.Contains(b.GetSource().String(), "At least 6 years") {
 		t.Errorf("the copy is %v", b)
+	}
+}
+
+func TestAnObserverQuotesAHeadThatNarrowsItsAnswer(t *testing.T) {
+	for head, text := range map[string]string{"personal_data of children": "No", "retention of backups": "7 days", "recipients abroad": "None"} {
+		opt := mapped(mapping.Systems, "name", head)
+		opt.Quote = true
+		drafts, _, err := importer.Import(importer.Table, strings.NewReader("name,"+head+"\nScan,"+text+"\n"), opt)
+		if err != nil || len(drafts) != 1 || !strings.Contains(drafts[0].Body.GetSource().String(), head+": "+text) {
+			t.Errorf("the copy of %q is %v, %v", head, drafts, err)
+		}
 	}
 }

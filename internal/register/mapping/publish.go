@@ -15,7 +15,7 @@ const (
 	sureForbid = "don't publish,do not publish,not for publication,only for filings,filings only,keep private," +
 		"niet publiceren,nicht veröffentlichen,ne pas publier,no publicar,não publicar"
 	loosePublish = "public,is public,published,publication,visibility,openbaar,publicatie,öffentlich,público,公開,公表,공개,公开,发布,نشر"
-	looseForbid  = "private,confidential,internal only,not public,vertrouwelijk,niet openbaar,vertraulich,confidentiel,confidencial,非公開,非公表,비공개,不公开,سري"
+	looseForbid  = "private,confidential,withhold,withhold use case,internal only,not public,vertrouwelijk,niet openbaar,vertraulich,confidentiel,confidencial,非公開,非公表,비공개,不公开,سري"
 )
 
 // isAmong reports whether a head is in a list, without a remark such as "(yes/no)", "Y/N" or a year.

@@ -28,6 +28,7 @@ func TestWordsHideNothingThatTheCodesAdd(t *testing.T) {
 		{police, "To|recipients|Police, on request", "recipients", "Police, on request"},
 		{police, "To|recipients|Courts", "recipients", "Courts\nPolice, third party"},
 		{police, "Processor|processor|None", "recipients", "Police, third party\nProcessor: None"},
+		{police + "source_id: \"table:1\"", "Remark|text|Old", "recipients", "Police"},
 		{police, "Abroad|transfers|None", "transfers", "None"},
 		{"", "Stays in the EU?|transfers|No", "transfers", "Stays in the EU? No"},
 		{"stored: {country: JP}", "Abroad|transfers|Japon (adéquation)", "transfers", "Japon (adéquation)"},

@@ -96,7 +96,9 @@ items:
     label: {en: Recipients, nl: Ontvangers, fr: Destinataires, es: Destinatarios, ar: المتلقون, ja: 取得者, zh: 接收者, ko: 수령인}
     all:
       - words.recipients
-      - {from: recipients, show: [party.name, party.role, level], named: party.name}
+      - {from: recipients, when: ["!body.source_id"], show: [party.name, party.role, level], named: party.name}
+      # A table names no role, and an import fills in this one.
+      - {from: recipients, when: [body.source_id], show: [party.name, {from: party.role, map: {third_party: "", "*": "*"}}, level], named: party.name}
       - headed.processor
       - {all: ["parties[role=data_processor]", "used_by.parties[role=data_processor]"], show: [name, role], named: name}
       - headed.government_access

@@ -92,7 +92,10 @@ func (p *updatePage) seal(f *file) string {
 		add(row.Key, fmt.Sprint(row.Cells), row.Subject)
 	}
 	for _, n := range p.found.Notes {
-		add(n.Key, n.Name, n.Subject)
+		// Only these can be ticked. Another may be told only once, and be gone when the form comes back.
+		if n.Why == update.Untold || n.Why == update.Withdrawn {
+			add(n.Key, n.Name, n.Subject)
+		}
 	}
 	if f != nil {
 		all = append(all, f.seal()...)

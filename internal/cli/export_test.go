@@ -44,9 +44,9 @@ func TestExportForSpreadsheets(t *testing.T) {
 	book, err := excelize.OpenFile(file)
 	must(t, err)
 	defer book.Close()
-	cells, _ := book.GetRows("Data")
+	cells, _ := book.GetRows("Data") // It drops the empty cell of the words at the row's end.
 	about, _ := book.GetRows("Source")
-	if len(cells) != 2 || !slices.Equal(cells[0], rows[0]) || !slices.Equal(cells[1][8:], rows[1][8:]) || !strings.Contains(fmt.Sprint(about), "Source: ") {
+	if len(cells) != 2 || !slices.Equal(cells[0], rows[0]) || !slices.Equal(append(cells[1][8:], ""), rows[1][8:]) || !strings.Contains(fmt.Sprint(about), "Source: ") {
 		t.Errorf("the workbook has %q and %q, want %q and its source", cells, about, rows)
 	}
 

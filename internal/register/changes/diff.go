@@ -328,6 +328,7 @@ func (d *differ) text(at place, old, new *declarationv1.LocalizedText) {
 		if rules()[at.path].Weakens == Changed && len(new.GetTexts()) > len(old.GetTexts()) { // Readers of that language get other words.
 			d.add(at, at.change(textValue(old), textValue(new)).about(TopicWording).with(Neutral))
 		}
+	case at.path == "data_use.summary" && repeatsPurpose(at.old) && repeatsPurpose(at.new) && reworded(purposeOf(at.old), purposeOf(at.new)):
 	case at.path == "data_use.prohibited_uses" || at.path == "commitment.negative.term":
 		// Here the words are the promise.
 		d.value(at, textValue(old), Value{})
@@ -381,7 +382,10 @@ func (d *differ) retention(at place, old, new *declarationv1.Retention) {
 	if old == nil && new.GetIdentifiability() == declarationv1.Identifiability_IDENTIFIABILITY_NONE {
 		c.Effect = Neutral
 	}
-	if c.Old.Type != c.New.Type || c.Old.Code != c.New.Code || reworded(old.GetEvent(), new.GetEvent()) {
+	// An event may hold a period, so the change of its cell tells it, as not compared.
+	isInWords := c.Effect == Neutral && quotes(at.old, old.GetEvent()) && quotes(at.new, new.GetEvent()) &&
+		old.GetEvent().GetTexts()[0].GetValue() != new.GetEvent().GetTexts()[0].GetValue()
+	if c.Old.Type != c.New.Type || c.Old.Code != c.New.Code || !isInWords && reworded(old.GetEvent(), new.GetEvent()) {
 		period := at
 		period.texts = rewordings(old.GetEvent(), new.GetEvent())
 		d.add(period, c)

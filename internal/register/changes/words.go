@@ -92,6 +92,26 @@ func (d *differ) ownWords(at place, fd protoreflect.FieldDescriptor, p *pairing)
 	}
 }
 
+// purposeOf returns the text of an imported data use's only purpose, if that has no term.
+func purposeOf(b *declarationv1.Body) *declarationv1.LocalizedText {
+	if all := b.GetDataUse().GetPurposes(); len(all) == 1 && all[0].Term == nil && b.GetSourceId() != "" {
+		return all[0].GetText()
+	}
+	return nil
+}
+
+// repeatsPurpose reports whether an import has made the summary of that purpose. One cell is one change.
+func repeatsPurpose(b *declarationv1.Body) bool {
+	summary, purpose := b.GetDataUse().GetSummary().GetTexts(), purposeOf(b).GetTexts()
+	return len(summary) == 1 && len(purpose) == 1 && strings.HasPrefix(purpose[0].GetValue(), summary[0].GetValue())
+}
+
+// quotes reports whether a retention's event is no more than the body's cell about it.
+func quotes(b *declarationv1.Body, event *declarationv1.LocalizedText) bool {
+	cells, texts := declaration.Words(b, "retention"), event.GetTexts()
+	return len(cells) == 1 && len(texts) == 1 && cells[0].Value == texts[0].GetValue()
+}
+
 var ownWordLists = []string{"data_use.purposes", "data_use.categories", "data_use.subjects", "data_use.safeguards"}
 
 // ReplacesItem reports whether c stands for an item that went and one that came.

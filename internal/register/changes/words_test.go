@@ -81,6 +81,7 @@ func TestARewrittenPurposeIsOneChangeAndNoGoodNews(t *testing.T) {
 		b := useWith()
 		b.SourceId = new("table:1")
 		b.GetDataUse().Purposes = []*declarationv1.Purpose{{Text: &declarationv1.LocalizedText{Texts: []*declarationv1.Text{{Lang: b.Language, Value: &purpose}}}}}
+		b.GetDataUse().Summary = b.GetDataUse().Purposes[0].Text
 		return b
 	}
 	for start, want := range map[string]changes.Effect{"Loans": changes.Weakens, strings.Repeat("Loans, ", 200): changes.NotCompared} {
@@ -88,5 +89,18 @@ func TestARewrittenPurposeIsOneChangeAndNoGoodNews(t *testing.T) {
 		if len(all) != 1 || all[0].Effect != want || all[0].Edits == nil {
 			t.Errorf("Explain() = %+v, want one change with edits that is %s", all, want)
 		}
+	}
+}
+
+func TestMoreYearsAfterAnEventAreNotCalledNeutral(t *testing.T) {
+	use := func(text string) *declarationv1.Body {
+		b := useWith(declaration.Cell{Head: "Kept", Meaning: "retention", Value: text})
+		b.GetDataUse().Retention = []*declarationv1.Retention{{Mode: new(declarationv1.RetentionMode_RETENTION_MODE_UNTIL_EVENT),
+			Event: &declarationv1.LocalizedText{Texts: []*declarationv1.Text{{Lang: b.Language, Value: &text}}}}}
+		return b
+	}
+	all := changes.Explain(&declaration.Statement{Operation: declaration.Amend}, use("18 years after closure"), changes.Alone{Old: use("8 years after closure")})
+	if len(all) != 1 || all[0].Effect != changes.NotCompared {
+		t.Errorf("Explain() = %+v, want one change that is not compared", all)
 	}
 }

@@ -106,10 +106,14 @@ func whatIsHeld(l *words.Language, s *summary) []words.Phrase {
 		}
 		return l.Say(map[bool]string{true: "pages.yes", false: "pages.no"}[*said])
 	}
+	special := u.SpecialCategory
+	if !u.GetSpecialCategory() && s.hasCell("special_categories") { // The no may be older than that cell.
+		special = nil
+	}
 	return []words.Phrase{
 		s.codes(l, u.GetCategories(), "personal_data"), l.Own(u.GetRecordedItems()),
 		labelled(l, "field.subjects", s.codes(l, u.GetSubjects(), "subjects")),
-		labelled(l, "field.special_category", whether(u.SpecialCategory)),
+		labelled(l, "field.special_category", whether(special)),
 		labelled(l, "field.sensitive_by_local_law", whether(u.SensitiveByLocalLaw)),
 	}
 }

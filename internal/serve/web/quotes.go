@@ -7,6 +7,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -75,6 +76,12 @@ func (q quote) brief(l *words.Language) words.Phrase {
 	return l.Say("pages.pair", "name", shorten(q.Head, briefChars), "value", text)
 }
 
+// isNoPeriod reports whether no retention can have been read from the cell, whatever its column's unit.
+func (q quote) isNoPeriod() bool {
+	_, err := cell.Retention(q.cell.Value, cell.Days)
+	return err != nil
+}
+
 // take removes the cells with some meanings from those that have no place on the page yet.
 func (s *summary) take(meanings ...string) (out []quote) {
 	for _, meaning := range meanings {
@@ -117,6 +124,11 @@ func quoteAnswers(l *words.Language, s *summary) {
 	}
 	s.Kept.quote(l, s.take("retention"))
 	if repeats(first(s.Kept.Quotes, 1), l.Own(s.longest.GetEvent())) { // "Until" would not fit before the whole phrase.
+		s.Kept.Text, s.Kept.InWords = s.Kept.Quotes[0].brief(l), true
+	}
+	// An update leaves the earlier code beside a cell that it can't read, so such a cell comes first.
+	if len(s.Kept.Quotes) > 0 && s.Kept.Quotes[0].isNoPeriod() && !s.Kept.InWords && len(s.uses) == 1 {
+		s.Kept.add(s.Kept.Text)
 		s.Kept.Text, s.Kept.InWords = s.Kept.Quotes[0].brief(l), true
 	}
 	s.Identifies.quote(l, s.take("identifiability"))

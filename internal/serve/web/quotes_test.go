@@ -165,3 +165,12 @@ func TestT38HostileWordsStayText(t *testing.T) {
 	}
 	wantInert(t, w)
 }
+
+func TestWordsComeBeforeACodeThatTheyDontGive(t *testing.T) {
+	w := newWorld(t)
+	w.say(town+"/use/1", declaration.Publish, `data_use {special_category: false retention {mode: RETENTION_MODE_FIXED duration: "P12M"}}`+
+		ownCell("Kept", "retention", "At least 10 years")+ownCell("Special", "special_categories", "Sometimes"))
+	w.endDay()
+	w.get("/en/records", ok).says("At least 10 years")
+	w.get(usePath, ok).above(fullRecord).says("“Sometimes”").lacks("Sensitive data: No", "How long is data kept? 12 months")
+}

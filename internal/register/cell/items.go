@@ -81,7 +81,7 @@ func isClause(s string) bool {
 		isLower := word == strings.ToLower(word)
 		opens := i == 0 && (isLower || len(all) == 1 && word != strings.ToUpper(word) || len(all) > 1 && all[1] == strings.ToLower(all[1]))
 		word = strings.TrimRight(fold(word), ".")
-		if opens && is("opener", word) || (opens || isLower) && is("clause", word) {
+		if i == 0 && is("past", word) || opens && is("opener", word) || (opens || isLower) && is("clause", word) {
 			return true
 		}
 	}

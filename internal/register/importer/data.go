@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
 
 	"google.golang.org/protobuf/proto"
 
@@ -263,10 +264,10 @@ func (r *row) legalBases() {
 			r.code(v)
 		}
 		for _, item := range items {
-			if t, ok := mapping.Code(mapping.LegalBases, item); ok && len(grounds)+len(laws) < maxBases-1 {
+			if t, ok := mapping.Code(mapping.LegalBases, item); ok && !strings.Contains(item, "?") && len(grounds)+len(laws) < maxBases-1 {
 				grounds = append(grounds, &declarationv1.LegalBasis{Term: termOf(t.Scheme, t.Code)})
 				r.noteLabel(v, item, t.Label(r.lang))
-			} else if !isNobody(item) {
+			} else if !isNobody(item) && (r.use != r.d || strings.ContainsFunc(item, unicode.IsDigit)) { // "Under review" is no law.
 				citations = append(citations, item)
 			} else {
 				r.inPart(v.To)
@@ -274,7 +275,7 @@ func (r *row) legalBases() {
 		}
 		switch {
 		case citations == nil && grounds == nil:
-			r.notUnderstood(v, "it names no ground and no law")
+			r.notUnderstood(v, "it is no known ground, and no certain citation of a law")
 		case citations == nil:
 		case len(grounds)+len(laws) == maxBases:
 			r.notUnderstood(v, "a data use has at most 5 legal bases")
@@ -298,7 +299,9 @@ func (r *row) recipients() {
 	const path = "data_use.recipients"
 	if r.saysNoRecipients() {
 		r.dataUse().NoRecipients = new(true)
-		r.code(r.said(mapping.Recipients)[0])
+		if r.use != r.d { // Beside a processor, a filing and a page can only quote it.
+			r.code(r.said(mapping.Recipients)[0])
+		}
 		return
 	}
 	var names []string

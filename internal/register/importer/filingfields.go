@@ -107,7 +107,9 @@ func (r *row) transfers() {
 			continue
 		}
 		items := cell.Items(r.words(v))
-		if _, others := cell.Names(r.words(v)); others != nil || namesNobody(v.text) { // "Never to:", above some countries
+		isOther := func(item string) bool { return CountryNamed(safeguarded.ReplaceAllString(item, "")) == "" }
+		mayBeTown := strings.Contains(v.text, ",") && len(items) > 1 && isOther(items[0])           // "Atlanta, Georgia"
+		if _, others := cell.Names(r.words(v)); others != nil || mayBeTown || namesNobody(v.text) { // "Never to:", above some countries
 			items = []string{v.text}
 		}
 		for _, v.text = range items {

@@ -189,6 +189,8 @@ func TestACodeOnlyWhereItIsCertain(t *testing.T) {
 		{"vendor", "Oak, Elm", `"name":"Elm"`, `"name":"Oak, Elm"`},
 		{"transfers", "USA (standard contractual clauses)", `"country":"US"`, "MODE_"},
 		{"transfers", "India (ended)", "India (ended)", "storage"},
+		{"transfers", "Atlanta, Georgia", "Atlanta, Georgia", "storage"},
+		{"legal_basis", "Legitimate interests?", "Legitimate interests?", "SCHEME_"},
 		{"text", "Ask jo.bloggs@eastport.example", "Ask […]", "bloggs"},
 	} {
 		for _, rows := range []mapping.Rows{mapping.Systems, mapping.DataUses} {
@@ -267,5 +269,21 @@ func TestAnObserverQuotesAHeadThatNarrowsItsAnswer(t *testing.T) {
 		if err != nil || len(drafts) != 1 || !strings.Contains(drafts[0].Body.GetSource().String(), head+": "+text) {
 			t.Errorf("the copy of %q is %v, %v", head, drafts, err)
 		}
+	}
+}
+
+func TestADataUseKeepsTheseAsWords(t *testing.T) {
+	heads := []string{"name", "recipients", "legal_basis"}
+	drafts, _ := importTwice(t, importer.Table, asCSV(heads, [][]string{{"Leases", "Not shared", "Under review"}}), mapped(mapping.DataUses, heads...))
+	if b := drafts[0].Body; len(b.Words) != 2 || !b.GetDataUse().GetNoRecipients() || b.GetDataUse().LegalBasis != nil {
+		t.Errorf("the draft is %v, want two cells, no recipients and no law", b)
+	}
+}
+
+func TestLawsAreNotTakenForOwners(t *testing.T) {
+	const file = "Name,Description,Authority\nPay,Pays staff,5 USC 301\nBins,Plans rounds,48 CFR 12\n"
+	opt := importer.Options{Language: "en", Country: "US", Accountable: "Eastport"}
+	if drafts, _, err := importer.Import(importer.Table, strings.NewReader(file), opt); err == nil || !strings.Contains(err.Error(), "Authority") {
+		t.Errorf("Import() = %v, %v; want a question about that column", drafts, err)
 	}
 }

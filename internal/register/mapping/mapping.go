@@ -173,7 +173,7 @@ func (q Question) String() string {
 	case q.Setting == Coordinates:
 		return fmt.Sprintf("the coordinates %q in %q could be %s, or in another grid, whose EPSG code the file's maker knows", q.Value, q.Column, all)
 	case q.Setting == Own:
-		return fmt.Sprintf("no owner in the column %q, such as %q, is the city by name: its own rows could be %s", q.Column, q.Value, all)
+		return fmt.Sprintf("no owner in the column %q, such as %q, is the city by name: its own rows could be %s, unless the column means something else", q.Column, q.Value, all)
 	case q.Setting == Value:
 		return fmt.Sprintf("in the column %q, %q is no known %s", q.Column, q.Value, q.Field)
 	}

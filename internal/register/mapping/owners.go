@@ -80,7 +80,10 @@ func (g *guesser) owners() {
 	}
 	head := g.m.first(Accountable).Head
 	isSettled := g.hints.IsCopy || g.hints.KnowsOwners || g.m.UnownedAreOthers || g.isOpenStreetMap()
-	if isSettled || !g.m.HasUnowned(g.t) && !hasAny(tokens(head), ownerHeads) {
+	// Under a head such as "Authority" there may be laws, which have numbers as few bodies do.
+	plain := slices.DeleteFunc(slices.Clone(all), func(name string) bool { return strings.ContainsFunc(name, unicode.IsDigit) })
+	mayBeLaws := hasAny(tokens(head), "authority,autorité") && 2*len(plain) < len(all)
+	if isSettled || !mayBeLaws && !g.m.HasUnowned(g.t) && !hasAny(tokens(head), ownerHeads) {
 		g.m.UnownedAreOthers = true
 		return
 	}

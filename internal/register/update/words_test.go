@@ -151,8 +151,9 @@ func TestNoUpdateRestoresACell(t *testing.T) {
 			c := newCity(t)
 			begin(c)
 			secret := c.record("use/2").Body
-			secret.GetDataUse().Storage, secret.Words = nil, nil
+			secret.GetDataUse().Storage = nil
 			secret.Withheld = []*declarationv1.Withheld{{FieldPath: new("data_use.storage")}}
+			declaration.DropWords(secret, func(cell declaration.Cell) bool { return cell.IsWithheld(secret) })
 			for _, country := range []string{"USA", "India"} {
 				r := c.compare(replace(uses, "USA", country, "Paying", "Paying all"))
 				out := c.choose(r, update.Choices{Reason: "Review.", AddWords: true})

@@ -75,13 +75,13 @@ func (im *importing) declared(ctx context.Context, a *app.App, ws shorthand.Work
 		return nil
 	}
 	return sync.OnceValue(func() []mapping.Position {
-		ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
+		limited, cancel := context.WithTimeout(ctx, 30*time.Second)
 		defer cancel()
-		node, err := a.Dial(ctx, im.update.Connection, ws)
+		node, err := a.Dial(limited, im.update.Connection, ws)
 		if err == nil {
 			defer node.Close()
 			var city *office.City
-			if city, err = office.ReadCity(ctx, node, nil); err == nil {
+			if city, err = office.ReadCity(limited, node, nil); err == nil {
 				return tables.Declared(city.Records, city.Attachment)
 			}
 		}

@@ -244,13 +244,13 @@ func (c *comparison) merged(r *Record, base, file *declarationv1.Body, sc *scope
 		for _, w := range r.Body.GetWithheld() {
 			m.withheld = append(m.withheld, w.GetFieldPath())
 		}
-		file := m.withPlain(base, file, ours)
-		m.file, m.reworded = file, rewordedIn(ours, file)
-		base := m.rebase(base, file, ours)
-		s := newSides(base.ProtoReflect(), file.ProtoReflect(), ours.ProtoReflect())
+		m.file = m.withPlain(base, file, ours)
+		m.reworded = rewordedIn(ours, m.file)
+		rebased := m.rebase(base, m.file, ours)
+		s := newSides(rebased.ProtoReflect(), m.file.ProtoReflect(), ours.ProtoReflect())
 		m.message("", s)
 		next, m.isCitys = s.next.Interface().(*declarationv1.Body), m.changed != nil
-		next.Words = piecesOf(m.words(base, file, ours, func(word declaration.Cell) bool { return c.mayAdd(r, base, word) }))
+		next.Words = piecesOf(m.words(rebased, m.file, ours, func(word declaration.Cell) bool { return c.mayAdd(r, rebased, word) }))
 		if keepAll || !m.hasRemoved || c.refusals(r, ours) <= c.refusals(r, r.Body) {
 			return ours, next, m.effects
 		}

@@ -80,10 +80,9 @@ func TestWordsAreAddedOnlyWithAYes(t *testing.T) {
 }
 
 func TestANoteThatIsToldOnceDoesNotStopTheSigning(t *testing.T) {
-	t.Parallel()
 	const heads = "Processing activity;Purpose of processing;Retention period;Publish"
 	o := startDesk(t, false)
 	o.command(heads+";Security measures\nPay;Wages;6 years;yes;Encryption\nPets;Dogs;1 year;yes;Encryption\nFraud;Checks;2 years;no;Encryption\n").exit(t, 0)
-	o.bringCameras(heads + "\nPay;Wages;5 years;yes\nPets;Dogs;1 year;yes\nFraud;Checks;3 years;no\n").makeDrafts().because("Shorter.").sign()
+	o.upload("register.csv", heads+"\nPay;Wages;5 years;yes\nPets;Dogs;1 year;yes\nFraud;Checks;3 years;no\n").makeDrafts().because("Shorter.").sign()
 	o.ask("show", "use/1", "--json").exit(t, 0, "P5Y")
 }

@@ -118,7 +118,7 @@ func hintFor(path string, f *field) string {
 		if hint != "" {
 			hint += "        "
 		}
-		hint += "one of: " + strings.Join(valuesOf(f), ", ")
+		hint += "one of: " + f.choices
 	}
 	return hint
 }

@@ -1,6 +1,7 @@
 package publication
 
 import (
+	"strings"
 	"sync"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
@@ -58,6 +59,8 @@ type field struct {
 
 	// The rules to report for a wrong count and a wrong range; V-01 by default.
 	countRule, rangeRule string
+
+	choices string // the values of an enum, for the hint that each row of a table may need
 }
 
 // plans compiles the annotations of all messages on first use, in about a millisecond.
@@ -107,6 +110,7 @@ func compileField(fd protoreflect.FieldDescriptor, done map[protoreflect.FullNam
 	f.shape = shapeOf(fd)
 	switch f.shape {
 	case shapeEnum:
+		f.choices = strings.Join(valuesOf(&f), ", ")
 		for i := range fd.Enum().Values().Len() {
 			f.enumMax = max(f.enumMax, fd.Enum().Values().Get(i).Number())
 		}

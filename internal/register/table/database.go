@@ -163,7 +163,7 @@ func (db *database) value(c *cursor, serialType int) (v dbValue) {
 	switch {
 	case serialType <= 0:
 	case serialType <= 6:
-		size := max(serialType, 2*serialType-4) // 1, 2, 3, 4, 6 or 8 bytes
+		size := max(serialType, 2*serialType-4)                                       // 1, 2, 3, 4, 6 or 8 bytes
 		v.text = strconv.FormatInt(int64(c.bits(size))<<(64-8*size)>>(64-8*size), 10) //nolint:gosec // two's complement
 	case serialType == 7:
 		v.text = decimal(c.float())

@@ -172,13 +172,14 @@ func addQuote(l *words.Language, fields []field, name string, q quote) []field {
 	return fields
 }
 
+const maxWordsCell = 8000 // characters
+
 // wordsCell returns the cells of a record and of its data uses, for a file. A file is made in memory
 // and has thousands of rows, so a very long text is left to the record's page and receipt.
 func wordsCell(s *summary) string {
-	const most = 8000 // characters
 	var all []words.Phrase
 	for _, r := range distinct(append([]*index.Record{s.Record}, first(s.uses, maxRelated)...)) {
 		all = append(all, words.Plain(index.WordsText(r.Body)))
 	}
-	return shorten(join("\n", all...), most).String()
+	return shorten(join("\n", all...), maxWordsCell).String()
 }

@@ -69,7 +69,15 @@ func tablesGoOn(n *thawed) {
 
 	desk, stop := n.openDesk("./ --key ./officer.key" + office)
 	defer stop()
-	contains(t, textOf(bring(t, desk, "activities.csv", activitiesTable).doc), "This file changes nothing")
+	// No row has changed. A release before schema 5 kept no words, so those of one cell are offered.
+	page := textOf(bring(t, desk, "activities.csv", activitiesTable).doc)
+	if !strings.Contains(page, "This file changes nothing") {
+		contains(t, page, "in your file Different from the record 1 Unchanged 0 Words that your records lack",
+			"Allotments · line 2 Categories of individuals : now Tenants Publish these words too")
+	}
+	if strings.Contains(page, "Secret drawer") {
+		t.Error("the desk offers a column that was left out")
+	}
 	marks, err := filepath.Glob(n.file("*.filings-only"))
 	if err != nil || len(marks) != 1 {
 		t.Fatalf("the marks are %q, %v; want one", marks, err)

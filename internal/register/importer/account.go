@@ -142,7 +142,7 @@ func (im *importer) columnReasons(columns []ColumnUse) []Reason {
 	for i, c := range columns {
 		if c.Field == mapping.Number {
 			reasons[i] = RunningNumber
-		} else if c.Field.Path() == "" && c.Field != mapping.Text {
+		} else if !c.Field.IsPublished() {
 			reasons[i] = PrivateColumn
 		}
 	}

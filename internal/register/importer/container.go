@@ -36,7 +36,7 @@ func reliedOn(m *mapping.Mapping) func(head, code string) bool {
 func (im *importer) accountForLinks() {
 	for _, l := range im.Table.Links {
 		c := im.Mapping.Column(im.Table.Columns[l.Column].Head)
-		if c != nil && (c.To.Path() != "" || c.To == mapping.Text) && !mapping.IsCoordinate(c.To) {
+		if c != nil && c.To.IsPublished() && !mapping.IsCoordinate(c.To) {
 			im.rep.NotUnderstood = append(im.rep.NotUnderstood, Cell{Line: l.Line, Sheet: l.Sheet, Column: c.Head, Field: c.To, Rows: 1,
 				Value: canonical.Clip(maskMail(l.Value), maxShown), Why: "a link behind a cell is not published: to publish it, write the address into the cell"})
 		}

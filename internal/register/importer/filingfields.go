@@ -102,18 +102,18 @@ var safeguarded = lazy.Regexp(`(?i) ?\([^()]*(clause|klausel|cláusula|contract|
 // transfers takes each country that data go to as one in which they are stored. A no says nothing of
 // where they stay, so it fills no field. Either way the cell is kept as words.
 func (r *row) transfers() {
+	countryOf := func(item string) string { return CountryNamed(safeguarded.ReplaceAllString(item, "")) }
 	for _, v := range r.values(mapping.Transfers) {
 		if r.isNone(v.text) && !v.isPartly {
 			continue
 		}
 		items := cell.Items(r.words(v))
-		isOther := func(item string) bool { return CountryNamed(safeguarded.ReplaceAllString(item, "")) == "" }
-		mayBeTown := strings.Contains(v.text, ",") && len(items) > 1 && isOther(items[0])           // "Atlanta, Georgia"
+		mayBeTown := strings.Contains(v.text, ",") && len(items) > 1 && countryOf(items[0]) == ""   // "Atlanta, Georgia"
 		if _, others := cell.Names(r.words(v)); others != nil || mayBeTown || namesNobody(v.text) { // "Never to:", above some countries
 			items = []string{v.text}
 		}
 		for _, v.text = range items {
-			country := CountryNamed(safeguarded.ReplaceAllString(v.text, ""))
+			country := countryOf(v.text)
 			switch {
 			case country == "":
 				r.notUnderstood(v, "it is no name of a country")

@@ -78,7 +78,7 @@ func (in *Input) start(opt Options) (*importer, error) {
 		if im.columns[c.To] == nil && isPlain(c.To) {
 			im.plain = append(im.plain, c.To)
 		}
-		if im.columns[c.To] == nil && (c.To == mapping.Text || c.To.Path() != "" && !c.To.IsSite()) {
+		if im.columns[c.To] == nil && c.To.IsPublished() && !c.To.IsSite() {
 			im.worded = append(im.worded, c.To)
 		}
 		im.columns[c.To] = append(im.columns[c.To], &column{c, index, im.lang, map[string]string{}, "", in.register == nil && reassures(c.To) && c.IsPartly()})
@@ -248,7 +248,7 @@ func (im *importer) accountForFile() {
 		im.rep.Left = append(im.rep.Left, left)
 	}
 	for _, e := range t.Errors {
-		if c := im.Mapping.Column(t.Columns[e.Column].Head); c != nil && (c.To.Path() != "" || c.To == mapping.Text) {
+		if c := im.Mapping.Column(t.Columns[e.Column].Head); c != nil && c.To.IsPublished() {
 			im.rep.NotUnderstood = append(im.rep.NotUnderstood,
 				Cell{Line: e.Line, Sheet: e.Sheet, Column: c.Head, Field: c.To, Value: e.Value, Rows: 1, Why: "the workbook has no value in this cell"})
 		}

@@ -18,7 +18,7 @@ import (
 // TakesWords reports whether the cells of a field may be published as they are written. Those of
 // contacts, units and sites may not: they can name a person, or show what is withheld later.
 func TakesWords(f mapping.Field) bool {
-	return f == mapping.Text || f.Path() != "" && !f.IsSite() && f != mapping.Contact && f != mapping.Units
+	return f.IsPublished() && !f.IsSite() && f != mapping.Contact && f != mapping.Units
 }
 
 // code notes that the fields say all that a cell says, unless inPart is called for it. A cell of

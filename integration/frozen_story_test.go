@@ -3,6 +3,7 @@ package integration_test
 import (
 	"bytes"
 	"fmt"
+	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -11,6 +12,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -159,6 +161,14 @@ func (s *story) publishSchema4() {
 
 func (s *story) forkTown() {
 	s.town.declare(0, patience)
+	// Its own witness may be one of the three that made the head final. Once the log is frozen and
+	// its node is gone, readers get a final head only if the other three have all signed it.
+	for _, m := range s.all[:3] {
+		until(s.t, m.id+" has signed the town's newest head", func() bool {
+			_, code, _ := m.get(m, "/"+client.FinalPath(s.town.origin()))
+			return code == http.StatusOK && m.signed(s.town).Size == s.town.head("/log/checkpoint").Size
+		})
+	}
 	thiefOf(s.t, s.town.origin(), s.town.file("node/keys")).fork(s.city, func() checkpoint.Checkpoint {
 		return s.city.signed(s.town)
 	})

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cityproof/cityproof/internal/register/shorthand"
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 

@@ -18,8 +18,8 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/operate"
 	"github.com/cityproof/cityproof/internal/demo"
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
-	"github.com/cityproof/cityproof/internal/register/shorthand"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )

@@ -9,7 +9,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/cli"
 	"github.com/cityproof/cityproof/internal/cli/app"
-	"github.com/cityproof/cityproof/internal/register/update"
+	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 

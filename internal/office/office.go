@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
-	"github.com/cityproof/cityproof/internal/register/shorthand"
 )
 
 // Office is one officer's way into the city's log. All fields are required. The caller closes Node.

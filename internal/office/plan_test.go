@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/shorthand"
 	"github.com/cityproof/cityproof/internal/testkit/histories"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )

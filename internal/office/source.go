@@ -9,12 +9,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
+	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/shorthand"
-	"github.com/cityproof/cityproof/internal/register/update"
 )
 
 // Source is one file of declarations. It is published atomically if it fits in one batch.

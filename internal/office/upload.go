@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/drafting/filing"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/filing"
 	"github.com/cityproof/cityproof/internal/register/withholding"
 )
 

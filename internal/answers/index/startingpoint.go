@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/drafting/startingpoint"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/startingpoint"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/importer"
-	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 

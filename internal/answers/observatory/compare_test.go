@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -185,7 +185,7 @@ func TestEveryFormatCanBeObserved(t *testing.T) {
 	for _, f := range importer.Formats() {
 		for file := range strings.SplitSeq(files[f.Name], " ") {
 			r := &register{t: t, source: Source{Name: "x", Format: f.Name, Licence: "CC0", Organisation: "Dorp"}, now: time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC), published: Published{}}
-			data := mustRead(t, "../../register/importer/testdata", file)
+			data := mustRead(t, "../../drafting/importer/testdata", file)
 			if got := r.read(data); len(r.drafts) == 0 || len(changes.Cells(r.drafts[0].Body)) < 2 {
 				t.Fatalf("%s: %s", file, got)
 			}

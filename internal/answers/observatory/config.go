@@ -13,8 +13,8 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"github.com/cityproof/cityproof/internal/register/importer"
-	"github.com/cityproof/cityproof/internal/register/mapping"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 )
 
 // Config is the file observe.yaml.

@@ -8,7 +8,7 @@ import (
 	"net/url"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 )
 
 // commits fetches a git repository and returns the versions of the source's file in it. It

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"unique"
 
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/changes"
-	"github.com/cityproof/cityproof/internal/register/mapping"
 )
 
 // Heads are the columns that have filled a field in some file of one shape.

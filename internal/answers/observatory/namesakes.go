@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/changes"
-	"github.com/cityproof/cityproof/internal/register/importer"
-	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 

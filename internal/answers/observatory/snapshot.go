@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/register/importer"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 )
 
 // Snapshot is one version of a source's file.

@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/changes"
-	"github.com/cityproof/cityproof/internal/register/importer"
-	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/register/address"
-	"github.com/cityproof/cityproof/internal/register/shorthand"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 

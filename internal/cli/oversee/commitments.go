@@ -19,8 +19,8 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/drafting/spreadsheet"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
-	"github.com/cityproof/cityproof/internal/register/spreadsheet"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/web"
 )

@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
-	"github.com/cityproof/cityproof/internal/register/shorthand"
 )
 
 // Files in the user's settings.

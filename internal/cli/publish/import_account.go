@@ -8,8 +8,8 @@ import (
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
-	"github.com/cityproof/cityproof/internal/register/importer"
-	"github.com/cityproof/cityproof/internal/register/mapping"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 )
 
 // tableAccount says how a table was read, and what became of each of its rows, columns and cells.

@@ -13,11 +13,11 @@ import (
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/coordinates"
-	"github.com/cityproof/cityproof/internal/register/mapping"
-	"github.com/cityproof/cityproof/internal/register/shorthand"
 )
 
 // ask puts the table's questions to the person at the terminal, and saves the answers in the

@@ -13,11 +13,11 @@ import (
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/importer"
 	"github.com/cityproof/cityproof/internal/register/publication"
-	"github.com/cityproof/cityproof/internal/register/update"
 )
 
 // imported summarises an import over all organisations.

@@ -11,8 +11,8 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/cli/app"
-	"github.com/cityproof/cityproof/internal/register/interview"
-	"github.com/cityproof/cityproof/internal/register/startingpoint"
+	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/drafting/startingpoint"
 )
 
 // readOriginal returns the verified record at an address.

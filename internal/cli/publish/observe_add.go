@@ -15,8 +15,8 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/observatory"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
-	"github.com/cityproof/cityproof/internal/register/importer"
-	"github.com/cityproof/cityproof/internal/register/shorthand"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 )
 
 // adding holds the flags of observe add that are not stored as they are given.

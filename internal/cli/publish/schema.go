@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
-	"github.com/cityproof/cityproof/internal/register/shorthand"
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 )
 
 // schemaLine tells an editor where the schema of a file is.

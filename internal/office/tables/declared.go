@@ -1,8 +1,8 @@
 package tables
 
 import (
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/mapping"
 	"github.com/cityproof/cityproof/internal/register/places"
 	"github.com/cityproof/cityproof/internal/register/publication"
 )

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"io/fs"
 
+	"github.com/cityproof/cityproof/internal/drafting/filing"
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/filing"
-	"github.com/cityproof/cityproof/internal/register/shorthand"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 

@@ -10,13 +10,13 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/drafting/filing"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/filing"
-	"github.com/cityproof/cityproof/internal/register/mapping"
-	"github.com/cityproof/cityproof/internal/register/shorthand"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 

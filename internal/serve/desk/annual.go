@@ -12,8 +12,8 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/office/workspace"
-	"github.com/cityproof/cityproof/internal/register/interview"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 

@@ -19,7 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli"
 	"github.com/cityproof/cityproof/internal/cli/app"
-	"github.com/cityproof/cityproof/internal/register/shorthand"
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/serve/desk"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"

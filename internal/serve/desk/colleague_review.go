@@ -11,9 +11,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/drafting/questionnaire"
 	"github.com/cityproof/cityproof/internal/office/workspace"
-	"github.com/cityproof/cityproof/internal/register/interview"
-	"github.com/cityproof/cityproof/internal/register/questionnaire"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 

@@ -8,11 +8,11 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/coordinates"
-	"github.com/cityproof/cityproof/internal/register/mapping"
 )
 
 // This file takes the form of templates/columns.html.

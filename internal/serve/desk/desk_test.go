@@ -19,7 +19,7 @@ import (
 
 	"golang.org/x/net/html"
 
-	"github.com/cityproof/cityproof/internal/register/interview"
+	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/testkit/mailed"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"

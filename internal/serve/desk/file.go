@@ -12,10 +12,10 @@ import (
 	"strings"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/interview"
-	"github.com/cityproof/cityproof/internal/register/shorthand"
 )
 
 // file is a draft's file while a request works on it.

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/register/filing"
-	"github.com/cityproof/cityproof/internal/register/interview"
+	"github.com/cityproof/cityproof/internal/drafting/filing"
+	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/cityproof/cityproof/internal/register/interview"
+	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 

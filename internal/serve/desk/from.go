@@ -9,9 +9,9 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/drafting/startingpoint"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/interview"
-	"github.com/cityproof/cityproof/internal/register/startingpoint"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 

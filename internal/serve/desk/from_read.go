@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/drafting/startingpoint"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/interview"
-	"github.com/cityproof/cityproof/internal/register/startingpoint"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 

@@ -1,6 +1,6 @@
 package desk
 
-import "github.com/cityproof/cityproof/internal/register/interview"
+import "github.com/cityproof/cityproof/internal/drafting/interview"
 
 // stayImported lets a change of an imported record be signed although the record is still incomplete.
 // Otherwise an answer that has become untrue would stay public until all others are known.

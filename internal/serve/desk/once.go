@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/changes"
-	"github.com/cityproof/cityproof/internal/register/interview"
 	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/register/words"
 )

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/importer"
-	"github.com/cityproof/cityproof/internal/register/interview"
 )
 
 // siteList is the places that a sheet gives.

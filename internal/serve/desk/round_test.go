@@ -20,9 +20,9 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/shorthand"
 	"github.com/cityproof/cityproof/internal/serve/desk"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 )

@@ -5,8 +5,8 @@ import (
 	"crypto/rand"
 	"sync"
 
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/office/tables"
-	"github.com/cityproof/cityproof/internal/register/mapping"
 )
 
 // sheet is an uploaded table that has not become drafts yet. The desk holds one at a time.

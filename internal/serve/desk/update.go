@@ -11,12 +11,12 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/interview"
-	"github.com/cityproof/cityproof/internal/register/update"
 )
 
 // This file takes the form of templates/update.html. The differences become a draft's file only

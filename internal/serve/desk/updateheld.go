@@ -5,10 +5,10 @@ import (
 	"net/http"
 	"slices"
 
+	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/update"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 

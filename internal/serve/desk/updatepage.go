@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/drafting/spreadsheet"
+	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/changes"
-	"github.com/cityproof/cityproof/internal/register/spreadsheet"
-	"github.com/cityproof/cityproof/internal/register/update"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 

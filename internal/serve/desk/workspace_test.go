@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/register/update"
+	"github.com/cityproof/cityproof/internal/drafting/update"
 )
 
 // These tests hold the desk and the commands to one workspace. A command saves its receipts in the

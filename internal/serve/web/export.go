@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/cityproof/cityproof/internal/register/spreadsheet"
+	"github.com/cityproof/cityproof/internal/drafting/spreadsheet"
 	"github.com/cityproof/cityproof/internal/serve/manners"
 )
 

@@ -13,8 +13,8 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/shorthand"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
@@ -65,7 +65,7 @@ func examples(t testing.TB) map[declaration.Kind][]*declarationv1.Body {
 			t.Fatal(err)
 		}
 	}
-	dir, err := os.OpenRoot(filepath.Join(testenv.Root(t), "internal/register/shorthand/testdata/examples"))
+	dir, err := os.OpenRoot(filepath.Join(testenv.Root(t), "internal/drafting/shorthand/testdata/examples"))
 	check(err)
 	defer dir.Close()
 	b, err := dir.ReadFile(shorthand.WorkspaceFile)

@@ -10,6 +10,7 @@ var floors = [][]string{
 	{"internal/serve"},
 	{"internal/office"},
 	{"internal/answers", "internal/peers"},
+	{"internal/drafting"},
 	{"internal/audit", "internal/ledger"},
 	{"internal/alliance"},
 	{"internal/register"},
@@ -38,17 +39,17 @@ var pure = map[string][]string{
 	"internal/register/lazy":        {"sync"},
 	"internal/register/spelling":    {"sync"},
 	"internal/register/sighting":    nil,
-	"internal/register/spreadsheet": nil,
+	"internal/drafting/spreadsheet": nil,
 	"internal/register/table":       nil,
 	"internal/register/places":      nil,
-	"internal/register/mapping":     {"sync"},
-	"internal/register/importer":    nil,
-	"internal/register/filing":      nil,
-	"internal/register/pairing":     nil,
-	"internal/register/update":      nil,
-	"internal/register/shorthand":   nil,
-	"internal/register/oneline":     {"sync"},
-	"internal/register/interview":   nil,
+	"internal/drafting/mapping":     {"sync"},
+	"internal/drafting/importer":    nil,
+	"internal/drafting/filing":      nil,
+	"internal/drafting/pairing":     nil,
+	"internal/drafting/update":      nil,
+	"internal/drafting/shorthand":   nil,
+	"internal/drafting/oneline":     {"sync"},
+	"internal/drafting/interview":   nil,
 	"internal/register/changes":     {"sync"},
 	"internal/register/words":       {"sync"},
 	"internal/register/vocabulary":  {"sync", "io/fs"}, // io/fs reads the embedded lists
@@ -63,7 +64,7 @@ var pure = map[string][]string{
 	"internal/audit/receipt":        nil,
 	"verify":                        nil,
 
-	"internal/register/startingpoint": nil,
+	"internal/drafting/startingpoint": nil,
 }
 
 // impureImports maps what a pure package may not import to the reason. A path ending in "/" stands for all below it.

@@ -1,0 +1,140 @@
+package importer
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"google.golang.org/protobuf/proto"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/register/cell"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+)
+
+// TakesWords reports whether the cells of a field may be published as they are written. Those of
+// contacts, units and sites may not: they can name a person, or show what is withheld later.
+func TakesWords(f mapping.Field) bool {
+	return f.IsPublished() && !f.IsSite() && f != mapping.Contact && f != mapping.Units
+}
+
+// code notes that the fields say all that a cell says, unless inPart is called for it. A cell of
+// which no reader says so is kept as words.
+func (r *row) code(v value) {
+	if r.coded != nil {
+		r.coded[valueKey{v.column, v.text}] = true
+	}
+}
+
+// inPart notes that the fields say less than the cells of f.
+func (r *row) inPart(f mapping.Field) {
+	if !slices.Contains(r.partly, f) {
+		r.partly = append(r.partly, f)
+	}
+}
+
+// hasRemark reports whether a cell that stands for a term says more than that.
+func hasRemark(text string) bool {
+	const mostSpaces = 3
+	return strings.ContainsAny(text, ":(,;（、，：،\n") || strings.Contains(text, "- ") || strings.Contains(text, ". ") || strings.Count(text, " ") > mostSpaces
+}
+
+// noteLabel keeps the cell of a data use, or of a type, if we have another word for its term.
+// "ANPR" says more than "camera system".
+func (r *row) noteLabel(v value, word, label string) {
+	if (r.use == r.d || v.To == mapping.Type) && !strings.EqualFold(strings.ReplaceAll(word, "_", " "), label) {
+		r.inPart(v.To)
+	}
+}
+
+// keepWords puts on the row's drafts the cells of which the fields don't say all. It keeps all
+// cells of such a field, because a reader shows them in the place of its codes.
+func (r *row) keepWords() {
+	for _, f := range r.im.worded {
+		cells := r.written(f)
+		isPartial := slices.Contains(r.partly, f)
+		isOpen := func(v value) bool { return v.index >= 0 && (isPartial || !r.coded[valueKey{v.column, v.text}]) }
+		if !slices.ContainsFunc(cells, isOpen) {
+			continue
+		}
+		why := r.whyNoWords(f, cells)
+		if why == OfOnePlace && f.Vocabulary() != "" { // The code "other" has their words.
+			continue
+		}
+		for _, v := range cells {
+			if why == "" {
+				r.keep(v)
+			} else if isOpen(v) && !(r.isList && ofEachPlace[f] != "" && r.im.keepsDetails(r.im.opt)) {
+				r.lose(v, why)
+			}
+		}
+	}
+}
+
+// written is like said. In a register of data uses, "to be confirmed" is an answer too.
+func (r *row) written(f mapping.Field) (out []value) {
+	if r.im.Mapping.Rows != mapping.DataUses || f == mapping.ID || !TakesWords(f) {
+		return r.said(f)
+	}
+	for _, c := range r.im.columns[f] {
+		if text := r.cells.Cell(c.index); mapping.HasLetters(text) && text[0] != '#' || cell.Said(text) {
+			out = append(out, value{c, r.at, text, 1})
+		}
+	}
+	return out
+}
+
+// whyNoWords returns why the cells of a field are not published as words, or "". The words of a
+// list are those that all its places share, which it does not know of the fields that divide it.
+func (r *row) whyNoWords(f mapping.Field, cells []value) Reason {
+	switch {
+	case !TakesWords(f):
+		return Unfit
+	case r.im.register != nil && f == mapping.Name && !slices.Contains(r.partly, f): // Its further names are fallbacks.
+		return Unfit
+	case r.isList && (r.hasGaps(f) || len(cells) > 1 || f == mapping.Status || f == mapping.Type || f == mapping.Office):
+		return OfOnePlace
+	}
+	return ""
+}
+
+// keep adds a cell to the words of the record whose field it fills.
+func (r *row) keep(v value) {
+	text := r.words(v)
+	if text == "" {
+		r.lose(v, Placeholder)
+		return
+	}
+	body := r.d.Body
+	if strings.HasPrefix(v.To.Path(), "data_use.") {
+		r.dataUse()
+		body = r.use.Body
+	}
+	head, _ := clean(v.Head, false)
+	head, isCut := shorten(cmp.Or(head, "?"), maxLabel-len(" (65535)"))
+	if n := len(body.Words); isCut || n > 0 && body.Words[n-1].GetHead() == head { // Two cells would be read as one.
+		head += fmt.Sprintf(" (%d)", v.index+1)
+	}
+	body.Words = append(body.Words, declaration.Cell{Head: head, Meaning: string(v.To), Value: text}.Pieces()...)
+	r.im.rep.fates[v.cellAt()] = fate{"", v.rows}
+	if !cell.Said(v.text) {
+		r.unread = append(r.unread, v.To)
+	}
+}
+
+// isTooLong reports whether a draft has more words than a record holds.
+func isTooLong(d *draft.Draft) bool {
+	const room = 16 << 10 // bytes for a nonce, links and the reason of an amendment
+	isBlank := func(piece *declarationv1.Cell) bool { return strings.TrimSpace(piece.GetValue()) == "" }
+	if len(d.Body.Words) > declaration.MaxPieces || slices.ContainsFunc(d.Body.Words, isBlank) {
+		return true
+	}
+	if d.Body.Words == nil || proto.Size(d.Body) < room {
+		return false
+	}
+	raw, err := declaration.FormatBody(d.Body)
+	return err != nil || len(raw) > declaration.MaxBody-room
+}

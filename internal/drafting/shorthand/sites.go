@@ -1,0 +1,149 @@
+package shorthand
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/register/coordinates"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/places"
+	"github.com/cityproof/cityproof/internal/register/table"
+)
+
+// siteEndings are the endings by which a word is the name of a file of sites, and not a label that
+// has lost its key. The content decides how the file is read.
+var siteEndings = []string{"csv", "tsv", "txt", "xlsx", "xls", "ods", "json", "jsonl", "geojson", "kml", "kmz", "zip", "gpkg"}
+
+// maxSiteProblems bounds what is said of one file, because a wrong column fails in every row.
+const maxSiteProblems = 10
+
+// readSites reads a list of sites, or a file of them.
+func readSites(v value, m protoreflect.Message) {
+	if v.n.Shape != draft.Scalar || v.n.Absent {
+		v.assign(m, m.Descriptor().Fields().ByName("sites"))
+		return
+	}
+	ending := path.Ext(v.text)
+	if !slices.Contains(siteEndings, strings.ToLower(strings.TrimPrefix(ending, "."))) {
+		v.fail("this is not a file of sites", "name a file that ends in one of "+strings.Join(siteEndings, ", ")+", or write each site with label: and point:")
+		return
+	}
+	at, ok := v.into(m, "sites")
+	if !ok || !at.words("a file") {
+		return
+	}
+	stem := strings.TrimSuffix(at.text, ending)
+	in, opt, ok := at.openSites(stem + mapping.Suffix)
+	if !ok {
+		return
+	}
+	sites, report, err := in.Sites(opt)
+	if err == nil && len(sites) == 0 {
+		err = errors.New("the file lists no place")
+	}
+	if report != nil && !at.hasPoints(report) {
+		return
+	}
+	if err != nil {
+		at.fail(err.Error(), mappingAdvice(stem+mapping.Suffix))
+		return
+	}
+	d := at.rec.d
+	if _, err := places.Put(d, stem, append(d.Body.GetDeployment().GetSites(), sites...)); err != nil {
+		at.fail(err.Error(), "")
+	}
+	d.Account = slices.Concat(d.Account, account(at.text, in, report))
+}
+
+func mappingAdvice(name string) string {
+	return "say how to read it in " + name + "; cityproof import table FILE --as NICKNAME writes such a mapping"
+}
+
+// openSites reads the table that v names, with the mapping beside it if there is one.
+func (v value) openSites(mappingFile string) (*importer.Input, importer.Options, bool) {
+	ws := v.rec.ws
+	opt := importer.Options{Language: ws.Language, Country: ws.Country, Mapping: &mapping.Mapping{}}
+	data, ok := v.read(v.text)
+	if !ok {
+		return nil, opt, false
+	}
+	if text, size, err := readWithin(v.rec.files, mappingFile, draft.MaxDocument); err == nil && size > 0 {
+		if opt.Mapping, err = mapping.Parse(mappingFile, text); err != nil {
+			v.fail("its mapping can't be read: "+err.Error(), "")
+			return nil, opt, false
+		}
+	}
+	opt.Mapping.Rows = mapping.Places
+	in, err := importer.Open(importer.Table, data, opt)
+	switch {
+	case errors.Is(err, importer.ErrNoRows):
+		v.fail("the file lists no place", "")
+	case err != nil:
+		v.fail(err.Error(), "")
+	}
+	return in, opt, err == nil
+}
+
+// hasPoints refuses each row whose coordinates can't be read. Zeros are not refused, because they
+// are how registers say that they don't know the point.
+func (v value) hasPoints(report *importer.Report) bool {
+	failed := 0
+	for _, c := range report.NotUnderstood {
+		if c.Field == mapping.Point && !strings.HasSuffix(c.Why, coordinates.ErrZero.Error()) && failed < maxSiteProblems {
+			at := v.part(c.Value)
+			at.shown = fmt.Sprintf("%s, line %d", v.shown, c.Line)
+			at.fail(c.Why, "correct the row, or empty its coordinates")
+			failed++
+		}
+	}
+	return failed == 0
+}
+
+// account says what of a file is not in its sites. It is empty if the file was read plainly and whole.
+func account(file string, in *importer.Input, report *importer.Report) []string {
+	var lines []string
+	var used, unused []string
+	for col, c := range report.Columns {
+		if c.Field != mapping.Unused && c.Field != mapping.Number {
+			used = append(used, fmt.Sprintf("%q (%q) is %s", c.Head, in.Example(col), c.Field))
+		} else if c.Filled > 0 || c.Hidden {
+			unused = append(unused, fmt.Sprintf("%q", c.Head))
+		}
+	}
+	if unused != nil {
+		lines = append(lines, "unused columns: "+strings.Join(unused, ", "))
+	}
+	for _, s := range in.Table.Sheets {
+		if !s.Used {
+			lines = append(lines, fmt.Sprintf("unused sheet: %q", s.Name))
+		}
+	}
+	filled := func(all []importer.Left) []importer.Left {
+		return slices.DeleteFunc(slices.Clone(all), func(l importer.Left) bool { return l.Reason == importer.Reason(table.Empty) })
+	}
+	parts := importer.Omissions(filled(report.Left), filled(report.NotRows), report.NotUnderstood)
+	for _, o := range append(parts, importer.Doubts(report.Problems)) {
+		if o.Count == 0 {
+			continue
+		}
+		lines = append(lines, fmt.Sprintf("%s (%d):", o.Title, o.Count))
+		lines = append(lines, o.Lines...)
+		if more := o.Count - len(o.Lines); more > 0 {
+			lines = append(lines, fmt.Sprintf("and %d more; cityproof import table --json lists all", more))
+		}
+	}
+	if lines == nil && in.IsPlainList() && in.Mapping.Encoding == "" {
+		return nil
+	}
+	how := fmt.Sprintf("%s: %d rows give %d places with %d devices", file, report.Rows, report.Places, report.Devices)
+	read := fmt.Sprintf("read as %s: %s", strings.TrimSpace(cmp.Or(in.Table.Encoding, in.Table.Container)+" "+in.Mapping.Coordinates), strings.Join(used, ", "))
+	return append([]string{how, read}, lines...)
+}

@@ -1,0 +1,213 @@
+package update
+
+import (
+	"errors"
+	"slices"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/publication"
+)
+
+// Record is the newest revision of a published record. Its Body is nil if it was erased.
+type Record = publication.Published
+
+// Log is what the city has published.
+type Log struct {
+	// Records has all records, withdrawn ones too. Findings may be left out.
+	Records []Record
+	// Private has the drafts that are only for filings.
+	Private []PrivateFile
+	// Attachment returns a published list of places. It may be nil.
+	Attachment declaration.Getter
+	// Revision returns an earlier revision, whose body is nil if it was erased. If Revision is nil,
+	// the newest stands in for all others.
+	Revision func(s declaration.Subject, n uint32) (*declaration.Statement, *declarationv1.Body, error)
+	// WasOwn is that method of changes.History. If it is nil, the newest revision decides.
+	WasOwn func(declaration.Subject) bool
+	// IsWordless says that the node is too old to take a table's own words.
+	IsWordless bool
+}
+
+// Result is how a file differs from what it declared.
+type Result struct {
+	// Report is the account of the whole file.
+	Report *importer.Report
+	// Known counts the published systems that the file continues.
+	Known int
+	// Unchanged counts the rows that are as they were.
+	Unchanged int
+	// Differing counts the rows that give no draft, although a cell has changed or may have. Notes or
+	// Offers tell why.
+	Differing int
+	// Offers has the rows whose records were published without their words, with those as Cells.
+	Offers []Row
+	// Rows are the differences by their lines, and then the missing rows.
+	Rows []Row
+	// Lists has what changes in each list of places as a whole, if every missing row gets a yes.
+	Lists []Row
+	// Notes tell where the file and a record disagree, and nothing is done about it.
+	Notes []Note
+	// Private has the rows and lists that are only for filings. They are not among Rows. One is New
+	// if no draft has it yet, Changed if its draft follows it, and otherwise without a state.
+	Private []Row
+	// Doubtful has the new and changed systems that may hold erased or private text. They give no draft
+	// unless Choices confirms them.
+	Doubtful []Row
+
+	c *comparison
+}
+
+// State says how a row differs.
+type State string
+
+// The states.
+const (
+	New     State = "new"
+	Changed State = "changed"
+	Missing State = "missing"
+)
+
+// Row is one difference. In a list of places it is a place.
+type Row struct {
+	// Key names the row in Choices. The same file and log give the same keys.
+	Key   string
+	State State
+	// Line is 0 for a missing row. An assessment whose cell was emptied is missing, and has a line.
+	Line  int
+	Sheet string
+	// Name is that of the system, or a place's label, id or position.
+	Name    string
+	IsPlace bool
+	List    string // the name of a place's system
+	// Subject is zero if the record is new.
+	Subject declaration.Subject
+	Changes []changes.Change
+	// Fields has the paths of the values that change. Changes leaves out a few, such as a text of
+	// which only the capitals differ.
+	Fields []string
+	// Cells are a place's changed cells that speak of its whole system, as they are in the file.
+	Cells []Cell
+	// Overrides says that the row replaces a value that was corrected since the file last came.
+	Overrides bool
+	// Translations says that a changed text has translations, which stay as they are.
+	Translations bool
+}
+
+// FieldAssessments is among a row's Fields if its system gains an assessment. That is a new record,
+// so Changes does not tell of it.
+const FieldAssessments = "deployment.assessments"
+
+// Cell is a cell of the file.
+type Cell struct {
+	Column string `json:"column"`
+	Value  string `json:"value"`
+}
+
+// Weakens reports whether one of the row's changes weakens people's protection.
+func (r Row) Weakens() bool {
+	return slices.ContainsFunc(r.Changes, func(c changes.Change) bool { return c.Effect == changes.Weakens })
+}
+
+// MayWeaken is like Weakens, and also counts changed words that nobody can compare.
+func (r Row) MayWeaken() bool {
+	return r.Weakens() || slices.ContainsFunc(r.Changes, func(c changes.Change) bool { return c.Effect == changes.NotCompared })
+}
+
+// Why says why a record stays as it is.
+type Why string
+
+// The reasons.
+const (
+	Corrected Why = "corrected" // the record differs from a cell that has not changed
+	Withheld  Why = "withheld"  // the cell has changed, and its value is withheld
+	Emptied   Why = "emptied"   // the cell was emptied, which does not say that there is none
+	Unread    Why = "unread"    // the cell has changed, was not understood, and is not kept as words
+	Coded     Why = "coded"     // the cell's words were not understood, so the earlier codes stay beside them
+	Wordless  Why = "wordless"  // the cell's words may have changed, and the node takes none
+	Dropped   Why = "dropped"   // the file lacks a column that it had
+	Overlaps  Why = "overlaps"  // a list of another name has some of the file's new places
+	Needed    Why = "needed"    // the cell takes a value away that a complete record needs
+	Shared    Why = "shared"    // the data use is not the system's alone, or it has several
+	Unseen    Why = "unseen"    // the row is hidden, filtered or unreadable, and so not missing
+	Untold    Why = "untold"    // no row has the record, and nothing says which file it came from
+	Withdrawn Why = "withdrawn" // the row is still in the file
+	Private   Why = "private"   // the row is not to be published, and its record is
+	Erased    Why = "erased"    // the row is still in the file
+)
+
+// Note is a disagreement that is no difference.
+type Note struct {
+	Key     string
+	Why     Why
+	Line    int
+	Sheet   string
+	Name    string
+	Subject declaration.Subject
+	Fields  []string // paths such as "data_use.retention"
+	// Nickname and Places are those of a list that Overlaps, and how many places it shares.
+	Nickname string
+	Places   int
+}
+
+// Count returns how many of Rows have a state.
+func (r *Result) Count(s State) (n int) {
+	for _, row := range r.Rows {
+		if row.State == s {
+			n++
+		}
+	}
+	return n
+}
+
+// IsEmpty reports whether the file is as it was.
+func (r *Result) IsEmpty() bool { return len(r.Rows)+len(r.Lists) == 0 }
+
+// Choices are the officer's answers.
+type Choices struct {
+	// Reason is published with every amendment and withdrawal, as a text in that record's language.
+	Reason string
+	// Yes has the keys of the missing rows and Untold notes to withdraw, and of the Withdrawn notes
+	// to reinstate.
+	Yes map[string]bool
+	// Keep has the keys of the changed rows whose records stay as they are. Such a row is not shown
+	// again until it changes again.
+	Keep map[string]bool
+	// Confirm has the keys of the Doubtful rows to publish, or All.
+	Confirm []string
+	// AddWords is the yes to Result.Offers.
+	AddWords bool
+}
+
+// All stands for every key in Choices.Confirm.
+const All = "all"
+
+// Confirms reports whether a Doubtful row has its yes.
+func (c Choices) Confirms(key string) bool {
+	return slices.Contains(c.Confirm, All) || slices.Contains(c.Confirm, key)
+}
+
+// ErrNoReason means that a published record changes, and that Choices has no reason.
+var ErrNoReason = errors.New("a change of a published record needs a reason")
+
+// Outcome is what is to be signed and saved.
+type Outcome struct {
+	// New has the new systems as an import gives them, and Lines the line of each draft.
+	New   []*draft.Draft
+	Lines []int
+	// Changed has the amendments, withdrawals and reinstatements, each with its whole record and its
+	// Base. A data use or an assessment that a published system gains is among them.
+	Changed []*draft.Draft
+	// Files are the attachments that the drafts name.
+	Files []importer.File
+	// Memory is the new content of the MemoryFile. Save it before the drafts are signed, and also if
+	// there are none.
+	Memory []byte
+	// Private has the whole content of the private files that change. Save them with the memory.
+	Private []PrivateFile
+
+	pairs map[*draft.Draft]*pair
+}

@@ -1,0 +1,224 @@
+package update
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/register/cell"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/table"
+)
+
+// This file merges a table's own words, cell by cell.
+
+type cells = []declaration.Cell
+
+func blindCell(c declaration.Cell) declaration.Cell {
+	return declaration.Cell{Head: fingerprint(table.Key(c.Head)), Meaning: c.Meaning, Value: fingerprint(strings.Fields(c.Value)...)}
+}
+
+func blindWords(b *declarationv1.Body) cells {
+	all := declaration.Words(b)
+	for i, c := range all {
+		all[i] = blindCell(c)
+	}
+	return all
+}
+
+func piecesOf(all cells) (out []*declarationv1.Cell) {
+	for _, c := range all {
+		out = append(out, c.Pieces()...)
+	}
+	return out
+}
+
+// blindBody is like blind, but the cells keep their meanings.
+func blindBody(b *declarationv1.Body) *declarationv1.Body {
+	out := blind(b)
+	out.Words = piecesOf(blindWords(b))
+	return out
+}
+
+// wordMark identifies a blinded cell of one row.
+func wordMark(b *declarationv1.Body, c declaration.Cell) string {
+	return fingerprint(importer.RowID(b), c.Head, c.Value)
+}
+
+// fieldOf returns the field of a body's record in which a cell's codes are, and its path. A cell
+// without codes has no field.
+func fieldOf(b *declarationv1.Body, c declaration.Cell) (protoreflect.FieldDescriptor, string) {
+	steps := strings.Split(c.Path(b), ".")
+	if len(steps) < 2 {
+		return nil, "words"
+	}
+	return recordIn(b).Descriptor().Fields().ByName(protoreflect.Name(steps[1])), steps[0] + "." + steps[1]
+}
+
+func recordIn(b *declarationv1.Body) protoreflect.Message {
+	record, _ := declaration.Record(b)
+	return record
+}
+
+// filledIn says for the blinded head of each column in use whether a row fills it.
+func (c *comparison) filledIn(s *importer.System) map[string]bool {
+	out := map[string]bool{}
+	for _, column := range c.used {
+		out[column.head] = c.isPlaces && s.Cells[column.to] != importer.Empty || cell.Said(c.cellOf(s, column))
+	}
+	return out
+}
+
+// usedColumn is a column that is published, with its blinded head.
+type usedColumn struct {
+	head, title string
+	to          mapping.Field
+	index       int
+}
+
+func (c *comparison) cellOf(s *importer.System, column usedColumn) string {
+	if c.isPlaces || s.Row == 0 {
+		return ""
+	}
+	return c.in.Table.Rows[s.Row-1].Cell(column.index)
+}
+
+// counterpart returns the place of the blinded cell that comes from the same column as c, or -1.
+// That column may have had another head.
+func (m *merger) counterpart(all cells, c declaration.Cell) int {
+	if i := slices.IndexFunc(all, func(o declaration.Cell) bool { return o.Head == c.Head }); i >= 0 {
+		return i
+	}
+	return slices.IndexFunc(all, func(o declaration.Cell) bool {
+		_, isThere := m.filled[o.Head]
+		return !isThere && o.Meaning == c.Meaning && (o.Value == c.Value || m.columns[mapping.Field(c.Meaning)] == 1)
+	})
+}
+
+// rebase improves a base that is a first revision. A correction removes its cell, so the words that
+// the record has now, and their codes, are what the table said last. The words of a plain import
+// were said too, even if they were corrected away before the first signature.
+func (m *merger) rebase(base, file, ours *declarationv1.Body) *declarationv1.Body {
+	if m.trust == remembered || base == nil {
+		return base
+	}
+	base = proto.CloneOf(base)
+	was, says := declaration.Words(base), blindWords(file)
+	take := func(c declaration.Cell, from *declarationv1.Body, withCodes bool) {
+		if fd, _ := fieldOf(from, c); withCodes && fd != nil && fd.Name() != "parties" && !slices.Contains(was, c) { // Many columns name parties.
+			copyField(recordIn(base), blindMessage(recordIn(from)), fd)
+		}
+		was = append(slices.DeleteFunc(was, func(o declaration.Cell) bool { return o.Head == c.Head }), c)
+	}
+	for _, c := range blindWords(ours) {
+		take(c, ours, !slices.Contains(says, c))
+	}
+	for _, c := range says {
+		if !m.isEarlier && m.imported[wordMark(file, c)] && m.counterpart(was, c) < 0 {
+			take(c, file, true)
+		}
+	}
+	base.Words = piecesOf(was)
+	return base
+}
+
+// words merges the cells once the codes are merged, and returns those of the next base. mayAdd
+// reports whether the record may be offered a cell that it lacks.
+func (m *merger) words(base, file, ours *declarationv1.Body, mayAdd func(declaration.Cell) bool) (next cells) {
+	was, has, out := declaration.Words(base), blindWords(ours), declaration.Words(ours)
+	recoded := slices.Clone(m.changed)
+	for _, c := range declaration.Words(file) {
+		says := blindCell(c)
+		_, path := fieldOf(ours, c)
+		var before, published declaration.Cell
+		if i := m.counterpart(was, says); i >= 0 {
+			before, was[i] = was[i], before
+		}
+		at := m.counterpart(has, says)
+		if at >= 0 {
+			published, has[at] = has[at], published
+		}
+		mayBeOld := m.isEarlier && before.Value == "" && at < 0 && !slices.Contains(m.differing, path)
+		isOld := before.Value == says.Value && before.Meaning == c.Meaning || mayBeOld
+		switch {
+		case published.Value == says.Value && published.Meaning == c.Meaning:
+		case isOld && at >= 0:
+			m.keep(Corrected, path)
+		case isOld && (c.IsWithheld(ours) || m.isWordless && !mayBeOld):
+		case c.IsWithheld(ours):
+			m.keep(Withheld, path)
+			says = before
+		case m.isWordless:
+			if m.keep(Wordless, path); !isOld {
+				says = before
+			}
+		case isOld && !mayAdd(c):
+			m.keep(Corrected, path)
+		case isOld && !m.addsWords:
+			m.offered = append(m.offered, Cell{c.Head, c.Value})
+		default:
+			if at < 0 {
+				at, out = len(out), append(out, c)
+			}
+			out[at], m.overrides = c, m.overrides || !isOld && before.Value != published.Value
+			m.isCitys = m.isCitys || !isOld
+			m.change(path)
+		}
+		next = append(next, says)
+	}
+	for i, c := range has {
+		if _, path := fieldOf(ours, c); c.Value != "" && m.isSuperseded(c, path, slices.Contains(was, c), recoded) {
+			out[i].Value = ""
+			m.change(path)
+		}
+	}
+	ours.Words = piecesOf(out)
+	return append(next, slices.DeleteFunc(was, func(c declaration.Cell) bool { return m.filled[c.Head] && !m.onlyAdds })...)
+}
+
+// isSuperseded reports whether a published cell, of which the file has no words, gives way to codes
+// that say all. Otherwise it notes why the cell stays.
+func (m *merger) isSuperseded(c declaration.Cell, path string, wasSaid bool, recoded []string) bool {
+	isFilled, isThere := m.filled[c.Head]
+	switch {
+	case isFilled && wasSaid && !m.onlyAdds, m.cells[mapping.Field(c.Meaning)] == importer.Filled && slices.Contains(recoded, path):
+		return true
+	case isFilled:
+		m.keep(Corrected, path)
+	case isThere:
+		m.keep(Emptied, path)
+	default:
+		m.keep(Dropped, path)
+	}
+	return false
+}
+
+// mayAdd reports whether a record lacks a cell only because its release or its node kept no words:
+// nobody has corrected the field, removed the cell or erased a revision.
+func (c *comparison) mayAdd(r *Record, base *declarationv1.Body, word declaration.Cell) bool {
+	first := r.Body
+	for n := r.Statement.Revision; n > 1; n-- {
+		var err error
+		_, first, err = c.revision(r, n-1)
+		if c.err = cmp.Or(c.err, err); first == nil || declaration.Words(first, word.Meaning) != nil {
+			return false
+		}
+	}
+	fd, _ := fieldOf(r.Body, word)
+	if len(first.GetWords()) > 0 || fd == nil {
+		return len(first.GetWords()) == 0
+	}
+	ours := blindMessage(recordIn(r.Body))
+	was := ours.New()
+	if base != nil {
+		was = recordIn(base)
+	}
+	isCompleted := isSameField(recordIn(first), recordIn(r.Body), fd) && (!was.Has(fd) || includes(ours.Get(fd), was.Get(fd)))
+	return isCompleted || isSameField(ours, was, fd)
+}

@@ -78,13 +78,11 @@ func (r *Root) CheckMirrored(note []byte, log []*checkpoint.Verifier, want int, 
 	return err
 }
 
-// MirrorLines returns the valid cosignatures of the witnesses' mirrors, except those of the members in besides.
+// MirrorLines returns the valid cosignatures of the mirrors that [Root.MirrorsBesides] counts.
 func (r *Root) MirrorLines(note []byte, log []*checkpoint.Verifier, besides ...string) (lines []checkpoint.Signature, err error) {
 	var keys []*checkpoint.Verifier
-	for _, w := range r.Witnesses {
-		if !slices.Contains(besides, w.Member) && !slices.Contains(besides, w.Operator) {
-			keys = append(keys, w.MirrorKey)
-		}
+	for _, w := range r.MirrorsBesides(besides...) {
+		keys = append(keys, w.MirrorKey)
 	}
 	v, err := checkpoint.Verify(note, log, apartFrom(log, keys))
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// Limits on the number of witnesses.
+// Limits on the number of witnesses. Only a pilot has fewer: see [Root.IsPilot].
 const (
 	MinWitnesses = 4  // with fewer, one corrupt witness could decide
 	MaxWitnesses = 14 // a note has room for 16 lines, and its log takes two
@@ -239,7 +239,7 @@ func (r *Root) checkSecretariat(used map[string]string) error {
 
 func (r *Root) checkWitnesses(used map[string]string) error {
 	t := &r.Terms
-	if n := len(t.Witnesses); n < MinWitnesses || n > MaxWitnesses || t.Quorum != Quorum(n) {
+	if n := len(t.Witnesses); n < MinWitnesses && !r.IsPilot() || n > MaxWitnesses || t.Quorum != Quorum(n) {
 		return fmt.Errorf("%d witnesses and a quorum of %d, want %d to %d witnesses and a quorum of more than two thirds of them, here %d", n, t.Quorum, MinWitnesses, MaxWitnesses, Quorum(n))
 	}
 	operators := map[string]bool{}

@@ -58,6 +58,9 @@ func (r *Root) CheckNext(next *Root) error {
 	if !next.Follows(r) {
 		return fmt.Errorf("it follows another version %d than the one with the fingerprint %s", r.Version, r.ID)
 	}
+	if r.IsPilot() != next.IsPilot() {
+		return ErrCrossing
+	}
 	since := next.Version
 	if r.SameWitnesses(next) {
 		since = r.Terms.WitnessesSince

@@ -74,7 +74,7 @@ func (l *Local) witnessedNote(origin string) ([]byte, error) {
 type mirrored struct{ local *Local }
 
 // Origins implements mirror.Logs.
-func (l mirrored) Origins() (out []string) {
+func (l mirrored) Origins() []string {
 	a := l.local.alliance
 	all := []string{a.registryOrigin()}
 	r := a.Roster()
@@ -90,12 +90,14 @@ func (l mirrored) Origins() (out []string) {
 			return o != a.registryOrigin() && !slices.Contains(a.cfg.Mirror.Logs, o) && !l.copied(o)
 		})
 	}
-	for _, o := range all {
-		if o != l.local.origin {
-			out = append(out, o)
-		}
-	}
-	return out
+	return slices.DeleteFunc(all, l.skips)
+}
+
+// skips reports whether a log is left to other members' mirrors. That is the member's own, unless
+// it is a pilot's witness, whose mirror is the only one that counts.
+func (l mirrored) skips(origin string) bool {
+	v := l.local.alliance.follower.Root()
+	return origin == l.local.origin && (!v.IsPilot() || v.Witness(l.local.cfg.City) == nil)
 }
 
 // copied reports whether there is a copy of a log. An error counts as yes.
@@ -108,7 +110,7 @@ func (l mirrored) copied(origin string) bool {
 func (l mirrored) Mirrored(origin string) (mirror.Log, bool) {
 	a := l.local.alliance
 	known, ok := a.known(origin)
-	if !ok || origin == l.local.origin {
+	if !ok || l.skips(origin) {
 		return mirror.Log{}, false
 	}
 	if origin != a.registryOrigin() && a.Roster().ByOrigin(origin) == nil {

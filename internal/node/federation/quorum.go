@@ -97,7 +97,7 @@ func WitnessesOf(v *root.Root) (out []cosigning.Witness) {
 }
 
 // mirrored asks mirrors to hold a head, and returns it with their lines. A witness signs no larger
-// head without them. For a city's log, its own mirror and its operator's don't count.
+// head without them. [root.Root.MirrorsBesides] says which count for a city's log.
 func (a *Alliance) mirrored(ctx context.Context, v *root.Root, shown Head) (h cosigning.Head, err error) {
 	h.Prover, h.Held = tilesProver{shown.Tiles}, shown.held
 	if h.Note, err = checkpoint.OnlyBy(shown.Note, shown.Keys...); err != nil || shown.held != nil {
@@ -110,10 +110,8 @@ func (a *Alliance) mirrored(ctx context.Context, v *root.Root, shown Head) (h co
 		want, besides = v.Terms.Quorum, nil
 	}
 	var mirrors []cosigning.Witness
-	for _, w := range v.Witnesses {
-		if !slices.Contains(besides, w.Member) && !slices.Contains(besides, w.Operator) {
-			mirrors = append(mirrors, cosigning.Witness{Key: w.MirrorKey, URL: client.MirrorURL(w.URL, origin)})
-		}
+	for _, w := range v.MirrorsBesides(besides...) {
+		mirrors = append(mirrors, cosigning.Witness{Key: w.MirrorKey, URL: client.MirrorURL(w.URL, origin)})
 	}
 	held, err := a.collect(ctx, mirrors, want, want, h)
 	if err != nil {

@@ -1,0 +1,29 @@
+package root
+
+import (
+	"errors"
+	"slices"
+)
+
+// PilotNotice accompanies every result that rests on a pilot's root.json.
+const PilotNotice = "This is a pilot: one operator runs everything, and nobody independent has witnessed it."
+
+// ErrCrossing refuses a version that would turn a pilot into an alliance, or the reverse. One
+// operator would then for ever hold a quorum of that alliance's former or present witnesses.
+var ErrCrossing = errors.New("no version of root.json turns a pilot into an alliance, or an alliance into a pilot: " +
+	"found a new one, and let the cities join it")
+
+// IsPilot reports whether the registry's operator runs the only witness. Such a witness is no check
+// on that operator. All versions of one root.json agree in this. A nil Root is no pilot.
+func (r *Root) IsPilot() bool {
+	return r != nil && len(r.Terms.Witnesses) == 1 && r.Terms.Witnesses[0].Operator == r.Terms.Registry.Operator
+}
+
+// MirrorsBesides returns the witnesses whose mirrors count for a log that the given members own or
+// run: those of other operators. A pilot has none, so its own mirror counts, which still bars
+// entries by stopped keys.
+func (r *Root) MirrorsBesides(members ...string) []Witness {
+	return slices.DeleteFunc(slices.Clone(r.Witnesses), func(w Witness) bool {
+		return !r.IsPilot() && (slices.Contains(members, w.Member) || slices.Contains(members, w.Operator))
+	})
+}

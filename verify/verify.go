@@ -14,6 +14,9 @@ import (
 // for example, the receipt is not final yet, must be renewed, or belongs to another log.
 var ErrFalse = errors.New("the receipt is false")
 
+// ErrPilot is how ForAlliance refuses a pilot's root.json.
+var ErrPilot = errors.New("this root.json is a pilot's, which nobody independent witnesses: only ForPilot takes it")
+
 // Declaration is what a true receipt proves.
 type Declaration struct {
 	City       string // the member's id, such as "nl-kanaalstad"
@@ -35,14 +38,26 @@ type Verifier struct {
 }
 
 // ForAlliance returns a verifier for all members of an alliance. rootJSON should be its newest root.json. Anybody can make
-// such a file, so compare its fingerprint with the members first.
-func ForAlliance(rootJSON []byte) (*Verifier, error) {
+// such a file, so compare its fingerprint with the members first. For a pilot it returns ErrPilot.
+func ForAlliance(rootJSON []byte) (*Verifier, error) { return forRoot(rootJSON, false) }
+
+// ForPilot returns a verifier for the cities of a pilot. One operator runs everything there, and
+// nobody independent has witnessed it: say so wherever you show a result. It refuses an alliance's
+// root.json.
+func ForPilot(rootJSON []byte) (*Verifier, error) { return forRoot(rootJSON, true) }
+
+func forRoot(rootJSON []byte, wantPilot bool) (*Verifier, error) {
 	v, err := root.Parse(textfile.Trim(rootJSON))
 	if err == nil {
 		err = v.Verify()
 	}
-	if err != nil {
+	switch {
+	case err != nil:
 		return nil, err
+	case v.IsPilot() && !wantPilot:
+		return nil, ErrPilot
+	case !v.IsPilot() && wantPilot:
+		return nil, errors.New("this root.json is no pilot's: use ForAlliance")
 	}
 	return &Verifier{func(r *receipt.Receipt) (*receipt.Verdict, error) { return receipt.VerifyIn(r, v) }}, nil
 }

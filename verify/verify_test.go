@@ -71,3 +71,23 @@ func TestSharedCases(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyForPilotTakesAPilot(t *testing.T) {
+	root, receipt := read("testdata/pilot-root.json"), read("testdata/pilot.receipt")
+	if _, err := verify.ForAlliance(root); !errors.Is(err, verify.ErrPilot) {
+		t.Errorf("ForAlliance(a pilot) = %v, want ErrPilot", err)
+	}
+	if _, err := verify.ForPilot(read(frozen + "alliance-1/root.2.json")); err == nil {
+		t.Error("ForPilot takes an alliance")
+	}
+	v, err := verify.ForPilot(root)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := v.Verify(receipt); err != nil {
+		t.Error(err)
+	}
+	if _, err := v.Verify(bytes.Replace(receipt, []byte(`"en"`), []byte(`"eo"`), 1)); !errors.Is(err, verify.ErrFalse) {
+		t.Errorf("Verify(a changed body) = %v, want ErrFalse", err)
+	}
+}

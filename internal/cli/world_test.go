@@ -50,7 +50,10 @@ type world struct {
 }
 
 // newWorld founds an alliance. Its registry's address is in version 2 of root.json.
-func newWorld(t *testing.T) *world {
+func newWorld(t *testing.T) *world { return witnessedWorld(t, 4) }
+
+// witnessedWorld makes the first n of its four members witnesses. With one it is a pilot.
+func witnessedWorld(t *testing.T, n int) *world {
 	t.Helper()
 	w := &world{t: t, dir: t.TempDir(), settings: t.TempDir(), logs: map[string]*alliancetest.Log{}, away: map[string]bool{}}
 	server := httptest.NewServer(w)
@@ -60,7 +63,10 @@ func newWorld(t *testing.T) *world {
 	for _, id := range []string{"xx-secretariat", "nl-kanaalstad", "jp-minato", "ke-mwambao"} {
 		cities = append(cities, w.city(id))
 	}
-	w.Alliance = alliancetest.Found(t, cities...)
+	w.Alliance = alliancetest.Found(t, cities[:n]...)
+	for _, c := range cities[n:] {
+		w.Admit(c)
+	}
 	w.Next(func(d *root.Draft) { d.Terms.Registry.URL = w.url + "/registry" })
 	return w
 }

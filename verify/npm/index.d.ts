@@ -31,5 +31,11 @@ export type Verify = (receipt: Uint8Array) => Promise<Verdict>;
 /** For all members of an alliance. Anybody can make a root.json, so compare its fingerprint with the members first. */
 export function forAlliance(rootJSON: Uint8Array | string): Promise<Verify>;
 
+/**
+ * For the cities of a pilot, whose root.json forAlliance rejects. One operator runs everything, and nobody independent has
+ * witnessed it: say so wherever you show a result. It rejects an alliance's root.json.
+ */
+export function forPilot(rootJSON: Uint8Array | string): Promise<Verify>;
+
 /** For one city that is in no alliance. Unless its trust.json names witnesses, a receipt rests on the city's keys alone. */
 export function forLog(trustJSON: Uint8Array | string): Promise<Verify>;

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { forAlliance, forLog } from "@cityproof/verify";
+import { forAlliance, forLog, forPilot } from "@cityproof/verify";
 
 const read = (name) => readFileSync("../../integration/testdata/frozen/" + name, "utf8");
 
@@ -29,3 +29,13 @@ for (const { name, root, trust, receipt, replace = ["", ""], want } of JSON.pars
     }
   });
 }
+
+test("only forPilot takes a pilot", async () => {
+  const root = readFileSync("../testdata/pilot-root.json");
+  const receipt = readFileSync("../testdata/pilot.receipt", "utf8");
+  await assert.rejects(forAlliance(root), /only forPilot/);
+  await assert.rejects(forPilot(read("alliance-1/root.2.json")), /use forAlliance/);
+  const verify = await forPilot(root);
+  assert.equal((await verify(Buffer.from(receipt))).answer, "true");
+  assert.equal((await verify(Buffer.from(receipt.replace('"en"', '"eo"')))).answer, "false");
+});

@@ -40,7 +40,7 @@ type Head struct {
 	City string
 	// Time is when it was still the newest final head, or when a lone log signed it.
 	Time time.Time
-	// Witnessed is when a quorum of witnesses knew no larger head. It is zero without witnesses.
+	// Witnessed is when a quorum of witnesses knew no larger head. It is zero without independent ones.
 	Witnessed time.Time
 
 	root   *root.Root // nil for a lone log
@@ -74,6 +74,10 @@ func HeadOf(r *receipt.Receipt, v *root.Root, t *receipt.Trust) (*Head, error) {
 		return nil, err
 	}
 	h := &Head{Checkpoint: verdict.Checkpoint, City: verdict.Statement.City, root: v, member: known.Member}
+	if v.IsPilot() {
+		h.Time = verdict.LogTime
+		return h, nil
+	}
 	final, err := h.final(r.Proof.Checkpoint)
 	if err != nil {
 		return nil, err

@@ -115,10 +115,14 @@ func (v *Verdict) final(note []byte, r *root.Root, t *Trust, registry *root.Fina
 		v.untold(ClaimAuthority, "%v", err)
 		return &CouldNotTellError{ClaimAuthority, err}
 	}
-	v.tell(ClaimWitness, fmt.Sprintf("root.json, version %d: %d of its %d witnesses must sign", r.Version, r.Terms.Quorum, len(r.Witnesses)),
-		"%s saw this very log", strings.Join(f.Witnesses(), ", "))
 	when := time.Unix(f.Time(), 0).UTC()
-	v.tell(ClaimTime, "the median of the witnesses' clocks", "they saw it at %s", when.Format(time.RFC3339))
+	if r.IsPilot() {
+		v.untold(ClaimWitness, "%s runs everything in this pilot, and nobody independent has witnessed it", r.Terms.Registry.Operator)
+	} else {
+		v.tell(ClaimWitness, fmt.Sprintf("root.json, version %d: %d of its %d witnesses must sign", r.Version, r.Terms.Quorum, len(r.Witnesses)),
+			"%s saw this very log", strings.Join(f.Witnesses(), ", "))
+		v.tell(ClaimTime, "the median of the witnesses' clocks", "they saw it at %s", when.Format(time.RFC3339))
+	}
 	if r.ExpiredAt(when) {
 		v.untold(ClaimAuthority, "root.json had expired at that time: get the newest version")
 	}

@@ -45,5 +45,9 @@ func (v *Verdict) Date(r *Receipt, file []byte, by *root.Root) {
 		v.untold(ClaimDate, "its date is not proved: the proof is damaged, or today's witnesses did not sign it")
 		return
 	}
+	if by.IsPilot() {
+		v.untold(ClaimDate, "only the pilot's operator says that the entry was in the log at %s", when.Format(time.RFC3339))
+		return
+	}
 	v.tell(ClaimDate, "the median of the witnesses' clocks", "the entry was already in the log at %s", when.Format(time.RFC3339))
 }

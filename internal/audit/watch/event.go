@@ -63,6 +63,8 @@ type Event struct {
 	ID string `json:"id"`
 	// Check is a command that leads to the evidence.
 	Check string `json:"check,omitempty"`
+	// Pilot is root.PilotNotice in a pilot. Text has it too, because mails and chats show only that.
+	Pilot string `json:"pilot,omitempty"`
 
 	name   string                // from which ID is made; empty for what may happen again
 	bodies []*declarationv1.Body // in which Options.Words are looked for

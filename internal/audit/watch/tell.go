@@ -9,6 +9,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/absence"
 )
 
@@ -54,6 +55,10 @@ func (w *Watcher) emit(e Event) {
 	e.ID = digest(e.City, e.name)
 	w.count(e.Kind)
 	if w.wantsEvent(e) && w.mentions(e) {
+		if w.opts.Root.IsPilot() {
+			e.Pilot = root.PilotNotice
+			e.Text += " (" + e.Pilot + ")"
+		}
 		w.opts.Emit(e)
 	}
 }

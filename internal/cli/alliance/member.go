@@ -226,7 +226,7 @@ func checkMove(in *remote.Registry, c *changing, m *roster.Member, what *registr
 	switch {
 	case what.GetKind() != act.Move:
 	case what.End == nil && slices.ContainsFunc(m.Doubts, func(d roster.Doubt) bool { return d.Key.Name == m.Origin() }):
-		witness := in.Newest.Witnesses[slices.IndexFunc(in.Newest.Witnesses, func(w root.Witness) bool { return w.Member != m.ID() })]
+		witness := in.Newest.Witnesses[max(0, slices.IndexFunc(in.Newest.Witnesses, func(w root.Witness) bool { return w.Member != m.ID() }))] // A pilot has no other.
 		return app.Usage(fmt.Errorf("%s signed two histories, so a move must name the head at which it ends", m.Origin()),
 			"new log keys are usually enough: see --help. To move anyway, save the head that a witness signed last and give it as --end FILE: "+
 				client.WitnessURL(witness.URL, m.Origin())+"/checkpoint")

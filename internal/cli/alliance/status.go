@@ -42,7 +42,7 @@ func allianceShowCommand(a *app.App) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return term.PrintJSON(a.Out, json.RawMessage(b))
+			return a.PrintResult(json.RawMessage(b))
 		}
 		a.Say("%s: %s", m.ID(), standingOf(in, m))
 		term.Table(a.Out, append(facts(m.Member), history(m)...), a.Width())
@@ -189,7 +189,7 @@ has stopped signing. Exits with 3 if too few witnesses sign.`,
 			err = app.Unknown(errors.New("too few witnesses answer and sign, so this status may be old"), "try again when their nodes run")
 		}
 		if asJSON {
-			return cmp.Or(term.PrintJSON(a.Out, s), err)
+			return cmp.Or(a.PrintResult(s), err)
 		}
 		for _, origin := range s.Forked {
 			a.Say("%s\n", a.Red(term.Hang("FORK: ", "there is proof that the log "+origin+" signed two histories. Do not rely on its new entries.", a.Width())))

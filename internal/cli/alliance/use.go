@@ -60,7 +60,12 @@ They fetch later versions automatically and verify each against the one before.`
 // confirmRoot saves the user's first root.json, once they have compared it.
 func confirmRoot(ctx context.Context, a *app.App, host string, served *root.Root, yes bool) error {
 	sayVersion(a, served)
-	a.Say("Compare the fingerprint with two of the witnesses, by telephone or on paper. Don't ask\nthe node that you got it from.")
+	a.NotePilot(served)
+	whom := "two of the witnesses"
+	if served.IsPilot() {
+		whom = "the secretariat"
+	}
+	a.Say("Compare the fingerprint with %s, by telephone or on paper. Don't ask\nthe node that you got it from.", whom)
 	if err := a.Confirm(yes, "Is it the same?", "all later checks depend on this file", "nothing was kept"); err != nil {
 		return err
 	}

@@ -39,6 +39,8 @@ type Call struct {
 	outdated atomic.Bool                   // see CompareTrust
 	warned   atomic.Bool                   // of that
 
+	pilot atomic.Bool // see NotePilot
+
 	city   string // see Expect
 	visits bool
 }

@@ -52,6 +52,7 @@ func (a *App) KnownRoot(file string) (*root.Root, error) {
 		return nil, Usage(err, "leave out --root to use the root.json that cityproof use saved")
 	}
 	if err == nil {
+		a.NotePilot(v)
 		err = v.Verify()
 	}
 	return v, err

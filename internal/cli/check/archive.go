@@ -167,7 +167,7 @@ func addLog(ctx context.Context, w *archive.Writer, log archive.Log, from *remot
 func (r *archiver) print(a *app.App, s *archive.Summary, found *local.Logs, now time.Time) error {
 	asOf := now.UTC().Format(time.RFC3339)
 	if r.asJSON {
-		return term.PrintJSON(a.Out, struct {
+		return a.PrintResult(struct {
 			*archive.Summary
 			Folder   string `json:"folder"`
 			URL      string `json:"url"`

@@ -147,7 +147,7 @@ func runAudit(ctx context.Context, a *app.App, v *auditor, places []string) erro
 		return err
 	}
 	if v.asJSON {
-		err = term.PrintJSON(a.Out, rep)
+		err = a.PrintResult(rep)
 	} else {
 		printAudit(a, rep, v.noBodies)
 	}

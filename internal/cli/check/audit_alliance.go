@@ -77,7 +77,7 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 		a.Note("The audit took %.1f s.", took.Seconds())
 	}
 	if v.asJSON {
-		err = term.PrintJSON(a.Out, struct {
+		err = a.PrintResult(struct {
 			*audit.AllianceReport
 			Scores any `json:"scores,omitempty"`
 		}{r, scores})
@@ -85,7 +85,7 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 		if sayScores != nil {
 			sayScores()
 		}
-		printAlliance(a, r)
+		printAlliance(a, r, known.IsPilot())
 	}
 	v.recalled = a.Recalled(r.Recalled...)
 	return cmp.Or(err, keepHeads(a, v, r), explainAlliance(r.Verdict), scoreErr)
@@ -118,7 +118,7 @@ func parseAsOf(a *app.App, s string) (time.Time, error) {
 }
 
 // printAlliance prints what an audit of an alliance found, the verdict last.
-func printAlliance(a *app.App, r *audit.AllianceReport) {
+func printAlliance(a *app.App, r *audit.AllianceReport, isPilot bool) {
 	a.Say("%s, as of %s", term.Line(r.Name), r.AsOf)
 	g := &r.Registry
 	sayFound(a, g.Verdict, "the registry: %s, root.json version %d%s", term.Count(g.Size, "entry", "entries"), g.RootVersion, shownLag(g.Lag))
@@ -144,7 +144,11 @@ func printAlliance(a *app.App, r *audit.AllianceReport) {
 	a.Say("")
 	printItems(a, "Problems with the servers", troubles, uint64(len(troubles)))
 	if r.Verdict == audit.True {
-		a.Say("TRUE: the registry and these logs verify, and all copies that were read agree")
+		rest := "and all copies that were read agree"
+		if isPilot {
+			rest = "but nobody independent has witnessed this pilot"
+		}
+		a.Say("TRUE: the registry and these logs verify, %s", rest)
 		return
 	}
 	a.Say("%s: %s", strings.ToUpper(string(r.Verdict)), term.Line(strings.Join(r.Reasons, "; ")))

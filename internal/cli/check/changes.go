@@ -172,7 +172,7 @@ func (l *changeLister) run(ctx context.Context, a *app.App, v *index.View) error
 		total = shown
 	}
 	if l.asJSON {
-		return term.PrintJSON(a.Out, map[string]any{"as_of": v.Day, "total": total, "revisions": told})
+		return a.PrintResult(map[string]any{"as_of": v.Day, "total": total, "revisions": told})
 	}
 	for i, t := range told {
 		if i > 0 {

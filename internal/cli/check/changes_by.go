@@ -90,7 +90,7 @@ func (l *changeLister) count(ctx context.Context, a *app.App, v *index.View) err
 		counts = append(counts, index.Count{N: lacking})
 	}
 	if l.asJSON {
-		return term.PrintJSON(a.Out, map[string]any{"as_of": v.Day, "total": total, "by": by, "counts": counts})
+		return a.PrintResult(map[string]any{"as_of": v.Day, "total": total, "by": by, "counts": counts})
 	}
 	rows := [][]string{{"changes", by}}
 	for _, c := range counts {

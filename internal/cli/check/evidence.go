@@ -228,7 +228,7 @@ func checkEvidence(ctx context.Context, a *app.App, rootFile string, keys eviden
 		}
 	}
 	if asJSON {
-		return worst, term.PrintJSON(a.Out, all)
+		return worst, a.PrintResult(all)
 	}
 	for _, j := range all {
 		a.Say("%s: %s", strings.ToUpper(j.Verdict), term.Line(j.Name))

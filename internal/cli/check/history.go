@@ -42,7 +42,7 @@ func historyCommand(a *app.App) *cobra.Command {
 			for i, day := range daysOfReading(records) {
 				out = append(out, revisionJSON{asRecordJSON(records[i]), day})
 			}
-			return term.PrintJSON(a.Out, out)
+			return a.PrintResult(out)
 		}
 		printHistory(a, records, q.lang)
 		return nil

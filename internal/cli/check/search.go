@@ -164,7 +164,7 @@ func (s *searcher) run(ctx context.Context, a *app.App, v *index.View, q index.Q
 		if meant != "" {
 			out["did_you_mean"] = meant
 		}
-		return term.PrintJSON(a.Out, out)
+		return a.PrintResult(out)
 	}
 	rows := [][]string{{"RECORD", "IDENTIFIES", "NAME"}}
 	for _, h := range hits {

@@ -124,7 +124,7 @@ func showCommand(a *app.App) *cobra.Command {
 			out := asRecordJSON(rec)
 			out.Withheld = withheldIn(ctx, a, c, rec)
 			out.Changes = changesIn(ctx, a, c, rec, &q)
-			return term.PrintJSON(a.Out, out)
+			return a.PrintResult(out)
 		}
 		printRecord(a, rec, q.lang, q.witnesses(ctx, a, c, rec), revision == 0)
 		printChanges(a, changesIn(ctx, a, c, rec, &q), q.language())

@@ -55,7 +55,7 @@ The table city has the heads. To list the columns of a view:
 			case err != nil:
 				return err
 			case asJSON:
-				return term.PrintJSON(a.Out, map[string]any{"columns": t.Columns, "rows": append([][]any{}, t.Rows...), "more": t.More})
+				return a.PrintResult(map[string]any{"columns": t.Columns, "rows": append([][]any{}, t.Rows...), "more": t.More})
 			}
 			printTable(a, t)
 			return nil

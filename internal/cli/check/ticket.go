@@ -62,7 +62,7 @@ the city broke its word (SWALLOWED, POSTDATED). 3: the log can't tell yet
 			}
 			verdict := t.judge(c.Ticket)
 			if asJSON {
-				return errors.Join(term.PrintJSON(a.Out, t), verdict)
+				return errors.Join(a.PrintResult(t), verdict)
 			}
 			t.print(a)
 			return verdict

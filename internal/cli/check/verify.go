@@ -130,7 +130,7 @@ func runVerify(a *app.App, v *verifier, files []string) error {
 		}
 	}
 	if v.asJSON {
-		if err := term.PrintJSON(a.Out, all); err != nil {
+		if err := a.PrintResult(all); err != nil {
 			return err
 		}
 	}

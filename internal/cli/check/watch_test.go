@@ -69,7 +69,7 @@ func TestPrintAllianceSaysWhatCouldNotBeTold(t *testing.T) {
 				Log:      &audit.Report{Size: 12, LogTime: &audit.LogTime{Anchors: 1, Uncounted: 2, Below: 9, Heartbeat: "2026-11-30T01:00:00Z"}}},
 			{ID: "jp-minato", Origin: "m.example/log", Final: 4, Findings: audit.Findings{Verdict: audit.True}, Lag: &audit.ShownLag{Light: logtime.Red}},
 		},
-	})
+	}, false)
 	s := out.String()
 	for _, want := range []string{
 		"COULD NOT TELL nl-kanaalstad (has left): 12 entries, 0 of them final, AMBER (silent for 3 h 0 min)", "goes on from the log old.example/log",

@@ -48,6 +48,7 @@ func (j *joinFlags) fetchRoot(ctx context.Context, a *app.App, address string) e
 	if j.fingerprint != "" && j.fingerprint != v.ID.String() {
 		return app.Refused(fmt.Errorf("the secretariat's root.json, version %d, has another fingerprint", v.Version), "ask the other cities for that version's; if theirs is still another, tell them at once")
 	}
+	a.NotePilot(v)
 	a.Say("The fingerprint of the root.json of %s is\n  %s", term.Line(v.Terms.Name), v.ID)
 	const question = "Ask two other cities for theirs, and not the secretariat. Is it the same?"
 	if err := a.Confirm(j.yes || j.fingerprint != "", question, "better give --fingerprint, because the node trusts this file in everything", "the file was not kept"); err != nil {

@@ -137,7 +137,7 @@ func (l *commitmentLister) run(ctx context.Context, a *app.App, v *index.View, r
 	}
 	switch {
 	case l.asJSON:
-		return term.PrintJSON(a.Out, map[string]any{"as_of": v.Day, "total": len(rows), "commitments": commitmentObjects(rows)})
+		return a.PrintResult(map[string]any{"as_of": v.Day, "total": len(rows), "commitments": commitmentObjects(rows)})
 	case l.out != "":
 		a.Say("%s, in %s", total, l.out)
 	default:

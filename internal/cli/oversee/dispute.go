@@ -174,7 +174,7 @@ func listCommand(a *app.App) *cobra.Command {
 				return err
 			}
 			if asJSON {
-				return term.PrintJSON(a.Out, all)
+				return a.PrintResult(all)
 			}
 			for _, l := range all {
 				l.print(a)

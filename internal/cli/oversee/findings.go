@@ -97,7 +97,7 @@ func (f *finder) run(ctx context.Context, r *register) error {
 		return err
 	}
 	if f.asJSON {
-		return cmp.Or(term.PrintJSON(r.Out, map[string]any{"as_of": report.Day, "rule_book": report.Book.Hash, "marks": told}), unjudged(report, f.city))
+		return cmp.Or(r.PrintResult(map[string]any{"as_of": report.Day, "rule_book": report.Book.Hash, "marks": told}), unjudged(report, f.city))
 	}
 	for _, m := range told {
 		m.print(r.App, report.Day)

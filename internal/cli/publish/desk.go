@@ -88,7 +88,7 @@ type access struct {
 // options finds the folder and its workspace.
 func (o *access) options(folder string) (opts desk.Options, err error) {
 	o.trustIsNamed = o.p.Trust != "" || o.p.Root != ""
-	opts = desk.Options{Access: o, Setup: o, Keyring: o, Secretary: secretary{o}, Now: o.a.Now, Movable: o.last}
+	opts = desk.Options{Access: o, Setup: o, Keyring: o, Secretary: secretary{o}, IsPilot: o.inPilot, Now: o.a.Now, Movable: o.last}
 	if o.last {
 		if folder != "" {
 			return opts, app.Usage(errors.New("--last chooses the folder"), "leave out the folder, or --last")

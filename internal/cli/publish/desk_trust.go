@@ -52,6 +52,14 @@ func (o *access) findTrust() {
 
 func (o *access) inAlliance() bool { return o.a.UsesAlliance(o.p.Root, o.p.Trust) }
 
+func (o *access) inPilot() bool {
+	if !o.inAlliance() {
+		return false
+	}
+	v, _ := o.a.KnownRoot(o.p.Root) // Whatever needs that file reports the error.
+	return v.IsPilot()
+}
+
 // Outdated implements desk.Setup.
 func (o *access) Outdated(officers []ed25519.PublicKey, failed bool) bool {
 	if o.trustIsNamed || o.inAlliance() { // An alliance's registry proves each change of keys.

@@ -68,6 +68,8 @@ type Options struct {
 	Keyring Keyring
 	// Secretary may be nil. The desk then admits nobody.
 	Secretary Secretary
+	// IsPilot reports whether the city is in a pilot, as every page then says. It may be nil.
+	IsPilot func() bool
 	// Close ends the program, once the request that calls it is answered.
 	Close func()
 	Now   func() time.Time

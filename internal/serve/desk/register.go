@@ -20,6 +20,9 @@ import (
 // Oversees reports whether the desk is the secretariat's.
 func (v *visit) Oversees() bool { return v.desk.oversees }
 
+// Pilot reports whether one operator runs the city's whole alliance.
+func (v *visit) Pilot() bool { return v.desk.opts.IsPilot != nil && v.desk.opts.IsPilot() }
+
 // inRegister calls f with the register. If city is not empty, the page is about that city alone.
 //
 // A gap in a log is a fact about one member. So it never fails the page, and it is never passed

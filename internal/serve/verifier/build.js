@@ -33,13 +33,14 @@ if (process.argv[3] === "package") {
   process.exit();
 }
 
-// The proof line has a budget, and a site is either lone or in an alliance. So each kind gets a script without the statements
-// that have the other kind's label. Neither gets those labelled "brought", which are for files that a reader brings to the form.
+// The proof line has a budget, and a site is lone, a pilot or in an alliance. So each kind gets a script without the statements
+// that have another kind's label. None gets those labelled "brought", which are for files that a reader brings to the form.
 const shortened = { ...options, mangleProps: internal };
 await build({ ...shortened, entryPoints: ["src/start.ts", "src/form.ts", "src/save.ts", "src/wholeline.ts"] });
-await build({ ...shortened, entryPoints: ["src/line.ts"], dropLabels: ["lone", "brought"] });
+await build({ ...shortened, entryPoints: ["src/line.ts"], dropLabels: ["lone", "pilot", "brought"] });
 // Terser's names and rewrites save a further 300 compressed bytes, without which the alliance's script is over its budget.
 const line = `${options.outdir}/line.js`;
 writeFileSync(line, (await minify(readFileSync(line, "utf8"), { module: true, ecma: 2020, compress: { passes: 2 } })).code + "\n");
-await build({ ...shortened, entryPoints: { lone: "src/line.ts" }, dropLabels: ["alliance", "brought"] });
+await build({ ...shortened, entryPoints: { lone: "src/line.ts" }, dropLabels: ["alliance", "pilot", "brought"] });
+await build({ ...shortened, entryPoints: { pilot: "src/line.ts" }, dropLabels: ["alliance", "lone", "brought"] });
 await build({ ...options, entryPoints: ["src/ed25519.ts", "src/mldsa.ts", "src/standalone.ts"], footer });

@@ -40,6 +40,7 @@ func must[T any](v T, err error) T {
 func messages(lang string) []byte {
 	l := words.In(lang)
 	all := l.Patterns("proof.")
+	all["pilot"] = l.Text("pilot.notice")
 	for id, text := range l.Patterns("whole.proof.") {
 		all["whole."+id] = text
 	}
@@ -60,7 +61,7 @@ func messages(lang string) []byte {
 // scripts returns the scripts and their messages by name, and a folder that is named after their hash.
 var scripts = sync.OnceValues(func() (string, map[string][]byte) {
 	files := map[string][]byte{}
-	for _, name := range []string{"start.js", "line.js", "lone.js", "wholeline.js", "form.js", "save.js", "ed25519.js", "mldsa.js"} {
+	for _, name := range []string{"start.js", "line.js", "lone.js", "pilot.js", "wholeline.js", "form.js", "save.js", "ed25519.js", "mldsa.js"} {
 		files[name] = must(embedded.ReadFile("dist/" + name))
 	}
 	for _, lang := range words.Tags() {

@@ -21,6 +21,8 @@ type Page struct {
 	Base string
 	// Lone says that the node belongs to no alliance. Then no proof is green.
 	Lone bool
+	// Pilot says that one operator runs the whole alliance. Then none is green either.
+	Pilot bool
 }
 
 // Entry is a revision from which a page was made.

@@ -9,6 +9,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/verifier"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -32,6 +33,8 @@ func TestStandalone(t *testing.T) {
 	first := filepath.Join(testenv.Root(t), "integration", "testdata", "frozen", "first-release")
 	files["first receipt"] = string(must(os.ReadFile(filepath.Join(first, "library.receipt"))))
 	files["first trust"] = string(must(os.ReadFile(filepath.Join(first, "member", "trust.json"))))
+	pilot := worldOf(t, alliancetest.NewPilot(t))
+	files["pilot root"], files["pilot receipt"] = pilot.rootFile(), situations["final"](pilot)
 	dated, dates := dateProofs(newWorld(t))
 	files["dated"] = dated
 	run(t, "standalone.js", map[string]any{"page": page, "files": files, "dates": dates, "fingerprint": w.Roster.Roots()[0].ID.String()})

@@ -35,9 +35,10 @@ type world struct {
 	log *alliancetest.Log
 }
 
-func newWorld(t *testing.T) *world {
+func newWorld(t *testing.T) *world { return worldOf(t, alliancetest.NewInternet(t)) }
+
+func worldOf(t *testing.T, n *alliancetest.Internet) *world {
 	t.Helper()
-	n := alliancetest.NewInternet(t)
 	w := &world{n.Alliance, t, n.Logs[city]}
 	w.log.Declare(2, "officer-1")
 	w.log.Declare(1, "officer-2")

@@ -105,6 +105,8 @@ func (v *visit) logState(m member) words.Phrase {
 		return v.Say("pages.log.void")
 	case m.Unread():
 		return v.Say("pages.log.behind")
+	case v.site.opts.isPilot():
+		return v.Say("pilot.log")
 	case m.Witnessed:
 		return v.Say("pages.log.witnessed")
 	case v.site.opts.Policy != nil:

@@ -158,6 +158,9 @@ func (v *visit) writeJSON(p *page, b *bytes.Buffer) error {
 	out := v.jsonList(p.List)
 	out["title"], out["as_of"] = p.Title.String(), v.Day
 	maps.Copy(out, p.List.extra)
+	if notice := v.site.opts.pilotNotice(); notice != "" {
+		out["pilot"] = notice
+	}
 	if len(v.unknown) > 0 {
 		out["unknown_parameters"] = v.unknown
 	}

@@ -84,7 +84,8 @@ func (v *visit) writeGeoJSON(p *page, b *bytes.Buffer) error {
 		Total   int                 `json:"total"`
 		Next    string              `json:"next,omitempty"`
 		Unknown []manners.Parameter `json:"unknown_parameters,omitempty"`
-	}{"FeatureCollection", v.Day, max(f.total, len(f.all)), "", v.unknown}
+		Pilot   string              `json:"pilot,omitempty"`
+	}{"FeatureCollection", v.Day, max(f.total, len(f.all)), "", v.unknown, v.site.opts.pilotNotice()}
 	if f.next != "" {
 		head.Next = v.Absolute(f.next)
 	}

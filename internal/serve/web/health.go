@@ -36,6 +36,10 @@ func (v *visit) health(m member, anchor []byte) *health {
 	if host := standing.Entry.GetOperator(); host != m.ID {
 		h.Host = new(v.memberLink(host))
 	}
+	if v.site.opts.isPilot() {
+		h.Vouched = v.Say("pilot.notice")
+		return h
+	}
 	keys, err := standing.LogKeys(anchor)
 	if err != nil {
 		return h

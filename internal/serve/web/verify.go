@@ -32,7 +32,7 @@ func (v *visit) ProofLine(sources []*index.Record) template.HTML {
 }
 
 func (v *visit) verifierPage() verifier.Page {
-	return verifier.Page{Lang: v.Tag(), Base: v.site.opts.Base, Lone: v.Lone()}
+	return verifier.Page{Lang: v.Tag(), Base: v.site.opts.Base, Lone: v.Lone(), Pilot: v.site.opts.isPilot()}
 }
 
 func entryOf(r *index.Record) verifier.Entry {

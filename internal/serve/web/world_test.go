@@ -37,9 +37,11 @@ type world struct {
 	doubted string // the city of whose fork the node has proof
 }
 
-func newWorld(t testing.TB) *world {
+func newWorld(t testing.TB) *world { return worldOf(t, alliancetest.NewInternet(t)) }
+
+func worldOf(t testing.TB, n *alliancetest.Internet) *world {
 	t.Helper()
-	w := &world{Internet: alliancetest.NewInternet(t), t: t}
+	w := &world{Internet: n, t: t}
 	now := func() time.Time { return w.Now }
 	w.index = index.Open(t.TempDir(), index.Options{Now: now})
 	t.Cleanup(func() { _ = w.index.Close() })

@@ -37,7 +37,12 @@ type Internet struct {
 const RegistryURL = "https://secretariat.example/registry"
 
 // NewInternet founds an alliance of four, which are its witnesses. The members' logs are empty.
-func NewInternet(t testing.TB) *Internet {
+func NewInternet(t testing.TB) *Internet { return newInternet(t, 0) }
+
+// NewPilot founds a pilot of the same four members, whose secretariat is the only witness.
+func NewPilot(t testing.TB) *Internet { return newInternet(t, 3) }
+
+func newInternet(t testing.TB, firstWitness int) *Internet {
 	t.Helper()
 	n := &Internet{Logs: map[string]*Log{}, Away: map[string]bool{}, Instead: map[string][]byte{}, notes: map[string][]byte{}, t: t}
 	var cities []*City
@@ -45,7 +50,10 @@ func NewInternet(t testing.TB) *Internet {
 		cities = append(cities, NewCity(t, id))
 		n.Logs[id] = NewLog(t, cities[len(cities)-1])
 	}
-	n.Alliance = Found(t, cities...)
+	n.Alliance = Found(t, cities[firstWitness:]...)
+	for _, c := range cities[:firstWitness] {
+		n.Alliance.Admit(c)
+	}
 	return n
 }
 

@@ -8,7 +8,7 @@ import { get, getText, versionsAt } from "./fetch";
 import { basisOf, remembered } from "./founding";
 import { unpack } from "./prooffile";
 import { isRoot, maxFile, verifier } from "./receipt";
-import { type Checked, type Report, draw, stopped, tell, worst } from "./report";
+import { type Checked, type Report, draw, inPilot, stopped, tell, worst } from "./report";
 import { fallback, preload } from "./signature";
 import { lines, maxSaved, trim } from "./textfile";
 import { type LastWords, type Whole, isProven, verifyWhole } from "./whole";
@@ -82,10 +82,10 @@ async function startForm(form: HTMLElement): Promise<void> {
         }
         report.isWhole = all.every((v) => v.whole && (v.whole.about === "records" || v.statement!.kind === "commitment"));
         // Other witnesses may have signed an old head, so a date that is not proved leaves its receipt true.
-        for (const v of all) if (v.date && isRoot(by)) v.dated = await verifyDate(v, v.date, by).catch(() => undefined);
+        for (const v of all) if (v.date && isRoot(by) && !inPilot(report)) v.dated = await verifyDate(v, v.date, by).catch(() => undefined);
         report.summary = [...logs.flatMap((found) => [el("p", ...sentences(found, by)), entryList(found, about)]), ...summary(all, about, report.isWhole)];
         // The file names members' sites too, but a forger would name its own.
-        if (isRoot(by) && !report.basis.confirmed) report.summary.unshift(el("p", say("alliance", { name: by.terms.name })));
+        if (isRoot(by) && !inPilot(report) && !report.basis.confirmed) report.summary.unshift(el("p", say("alliance", { name: by.terms.name })));
         for (const v of all) v.facts = [...facts(v, all), ...read(v), ...dated(v)];
       }
       report.receipts = all;

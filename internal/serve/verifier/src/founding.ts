@@ -1,7 +1,7 @@
 // The browser's memory of the founding file.
 
 import { Untold, Wrong } from "./bytes";
-import { type Root, readRoot, verifyNext } from "./root";
+import { type Root, isPilot, readRoot, verifyNext } from "./root";
 import { type Trust, readTrust } from "./trust";
 
 /** A Basis is what a check rests on. */
@@ -44,6 +44,11 @@ export async function basisOf(file: string, getVersion?: (n: number) => Promise<
   if (!crypto.subtle) throw new Untold("insecure");
   const ofAlliance = file.startsWith('{"signatures"');
   lone: if (!ofAlliance) return { by: await readTrust(file).catch(unreadable), file };
+  // Like a lone log's keys, a pilot's are never remembered or confirmed. Its cities keep their site when they join an alliance.
+  pilot: if (ofAlliance) {
+    const by = await readRoot(file).catch(unreadable);
+    if (isPilot(by.terms)) return { by, file };
+  }
   alliance: if (ofAlliance) return rootBasis(file, getVersion);
   throw new Untold("bad_root"); // A proof line reads only its own site's kind of file: see build.js.
 }

@@ -3,7 +3,7 @@
 import { loadBundled } from "./bundled";
 import type { Bytes } from "./bytes";
 import { maxFile, verifier } from "./receipt";
-import { type Root, readRoot } from "./root";
+import { type Root, isPilot, readRoot } from "./root";
 import { fallback } from "./signature";
 import { lines, maxSaved, trim } from "./textfile";
 import { type Trust, readTrust } from "./trust";
@@ -21,5 +21,12 @@ function check(by: Root | Trust) {
   };
 }
 
-export const forAlliance = async (rootJSON: Bytes | string) => check(await readRoot(trim(rootJSON, true)));
+async function forRoot(rootJSON: Bytes | string, wantPilot: boolean) {
+  const root = await readRoot(trim(rootJSON, true));
+  if (isPilot(root.terms) === wantPilot) return check(root);
+  throw new Error(wantPilot ? "this root.json is no pilot's: use forAlliance" : "this root.json is a pilot's, which nobody independent witnesses: only forPilot takes it");
+}
+
+export const forAlliance = (rootJSON: Bytes | string) => forRoot(rootJSON, false);
+export const forPilot = (rootJSON: Bytes | string) => forRoot(rootJSON, true);
 export const forLog = async (trustJSON: Bytes | string) => check(await readTrust(trim(trustJSON, true)));

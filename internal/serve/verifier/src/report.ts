@@ -6,7 +6,7 @@ import type { JSONValue } from "./canonical";
 import { type Child, type Values, button, day, duration, el, fill, icon, link, saveButton, say } from "./dom";
 import { type Basis, remember } from "./founding";
 import { type Verdict, failure, isRoot, steps } from "./receipt";
-import type { Root } from "./root";
+import { type Root, isPilot } from "./root";
 import { newest } from "./schema.json";
 
 export interface Checked extends Verdict {
@@ -44,6 +44,7 @@ export const oldAfter = 24 * 3600;
 
 export const fingerprint = (root: Root) => el("code.cp-fp", root.id.replace(/.{8}(?!$)/g, "$& "));
 const rootOf = ({ basis }: Report) => (basis && isRoot(basis.by) ? basis.by : undefined);
+export const inPilot = (r: Report) => isPilot(rootOf(r)?.terms);
 const policyOf = ({ basis }: Report) => (basis && !isRoot(basis.by) ? basis.by.policy : undefined);
 
 /** seenAt is the median of the witnesses' times, and signedAt the log's own time. Both are NaN if there is none. */
@@ -57,6 +58,7 @@ export function stateOf(r: Report, v: Verdict): string {
   if (r.basis?.conflict) return "changed";
   if (v.answer === "false") return "failed";
   if (v.answer === "untold") return /^(early|few|policy)$/.test(v.why!) ? "notfinal" : "unknown";
+  pilot: if (inPilot(r)) return "alone";
   return !rootOf(r) ? "alone" : r.basis!.confirmed ? "proved" : "if";
 }
 
@@ -102,7 +104,13 @@ export function tell(box: HTMLElement, r: Report): void {
   const reason = state === "failed" ? `step.${v.step}.wrong` : holds || state === "changed" ? title + ".text" : "why." + v.why;
   let heading = el("b", say(title, values));
   brought: if (!r.shown) heading = el("h2", say(/proved|failed/.test(state) ? state + ".file" : title, values));
-  const sentences = [heading, " ", say(state === "if" ? "if.condition" : reason, values), state === "if" && small(reason), signed && small("values"), holds && root && !!r.shown && small("dates"), ...(holds ? warnings(r, v, values) : [])];
+  let sentences = [heading, " ", say(state === "if" ? "if.condition" : reason, values), state === "if" && small(reason), signed && small("values"), holds && root && !!r.shown && small("dates"), ...(holds ? warnings(r, v, values) : [])];
+  pilot: if (holds && inPilot(r)) {
+    sentences = [heading, " ", say("pilot"), ...warnings(r, v, values)];
+    // The witnesses' step gets no tick, as for a lone log.
+    v.held = v.held.filter((step) => step !== "witnesses");
+    v.step = v.held.at(-1)!;
+  }
   const records = holds ? [...(r.summary ?? []), ...r.receipts.map(record)] : [];
   let limit = "limit";
   brought: if (r.isWhole) limit = "whole.limit";

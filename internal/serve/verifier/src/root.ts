@@ -26,6 +26,8 @@ export interface Root {
 /** checkName refuses characters that can't be seen. */
 export const checkName = (name: unknown, max = 100) => need([...match(/^[^\p{C}\p{Zl}\p{Zp}]+$/u, name)[0]].length <= max);
 export const isRegistry = (origin: string) => origin.endsWith("/registry/log");
+/** isPilot is Root.IsPilot. It takes the terms, and any JSON in their place. */
+export const isPilot = (t: JSONValue): boolean => t?.witnesses?.length === 1 && t.witnesses[0]?.operator === t.registry?.operator;
 const checkURL = (url: unknown) => match(/^(?=[^?#]{0,199}[^?#/]$)https?:\/\/[!-~]*$/, url);
 
 function list(v: unknown, min: number, max: number): JSONValue[] {
@@ -93,7 +95,9 @@ async function readTerms(t: JSONValue, version: number, holders: Bytes[]) {
   const secretariat = list(t.secretariat.keys, 2, 16).map((k) => checkKey(unbase64(k)));
   need(ascending(secretariat.map(hex)) && between(2, t.secretariat.threshold, secretariat.length));
 
-  const parties = list(t.witnesses, 4, 14);
+  let fewest = 4;
+  pilot: if (isPilot(t)) fewest = 1;
+  const parties = list(t.witnesses, fewest, 14);
   for (const w of parties) {
     needMembers(w, "member operator name witness mirror url");
     need(checkMemberID(w.member) && checkMemberID(w.operator) && checkURL(w.url));
@@ -135,6 +139,7 @@ export async function verifyNext(root: Root, next: Root): Promise<void> {
   const witnessesOf = (r: Root) => format(r.terms.witnesses.map((w: JSONValue) => [w.member, w.witness, w.mirror]));
   const same = witnessesOf(root) === witnessesOf(next);
   need(next.version === root.version + 1 && next.previous === root.id && next.terms.alliance === root.terms.alliance);
+  pilot: need(isPilot(root.terms) === isPilot(next.terms));
   need(next.terms.witnesses_since === (same ? root.terms.witnesses_since : next.version));
   if (root.registry[0].name !== next.registry[0].name) need(same && next.registry.every((k, i) => hex(k.key) !== hex(root.registry[i].key)));
   await verifySigned(next, root);

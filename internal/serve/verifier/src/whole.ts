@@ -4,7 +4,7 @@ import { type Bytes, Wrong, between, hex, need, needSame, sha256, text, unbase64
 import type { Head } from "./checkpoint";
 import { type Statement, parseEnvelope, parseStatement, statementType } from "./declaration";
 import { type Verdict, isRoot } from "./receipt";
-import type { Root } from "./root";
+import { type Root, isPilot } from "./root";
 import type { Trust } from "./trust";
 
 export const bundleWidth = 256;
@@ -136,6 +136,7 @@ async function rootOf(level: Bytes[]): Promise<Bytes> {
 
 /** witnessedAt is the latest Unix time at or after which a quorum signed, or 0. Fewer could make an old head look new. */
 export function witnessedAt({ witnessTimes }: Head, by: Root | Trust): number {
+  if (isRoot(by) && isPilot(by.terms)) return 0;
   const isQuorum = (times: bigint[]) => (isRoot(by) ? times.filter(Boolean).length >= by.quorum : by.policy?.met(times));
   return Math.max(0, ...witnessTimes.filter((since) => isQuorum(witnessTimes.map((t) => (t >= since ? t : 0n)))).map(Number));
 }

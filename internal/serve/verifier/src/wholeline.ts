@@ -6,7 +6,7 @@ import { get, getText, versionsAt } from "./fetch";
 import { basisOf } from "./founding";
 import type { Entry } from "./line";
 import { type Verdict, isRoot, verifier } from "./receipt";
-import { type Report, actions, draw, fingerprint, oldAfter, stateOf, stopped, tell } from "./report";
+import { type Report, actions, draw, fingerprint, inPilot, oldAfter, stateOf, stopped, tell } from "./report";
 import { fallback } from "./signature";
 import { type Claim, type LastWords, bundleWidth, isProven, readLog, witnessedAt } from "./whole";
 import { cityOf, drawProgress, entryList, sentences, tellUnproven } from "./wholereport";
@@ -95,6 +95,7 @@ function tellProven(box: HTMLElement, report: Report, found: LastWords): void {
   const warn = (id: string) => el("small.cp-proof-warning", say("warning." + id, { city: cityOf(found), date: day(witnessed) }));
   const told = [
     ...sentences(found, by),
+    inPilot(report) && el("small.cp-proof-warning", say("pilot")),
     isOld && warn("old"),
     first.member?.inDoubt && warn("doubt"),
     first.member?.left && warn("left"),

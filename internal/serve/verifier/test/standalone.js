@@ -22,6 +22,13 @@ test("verifier.html", async (t) => {
     assert.deepEqual(await violations(page), []);
   });
 
+  await t.test("a pilot is never green, and does not replace the confirmed alliance", async () => {
+    await says(["pilot receipt", "pilot root"], /^alone: .*nobody independent has witnessed it(?!.*(I have compared it|1 of 1))/s);
+    assert.equal(await page.locator(".cp-chain .is-proved").count(), 4);
+    await says(["root 1"], /^unknown: /);
+    await says(["final"], /^proved: /);
+  });
+
   await t.test("it takes files that were mailed, but no changed letter", async () => {
     const windows = (text) => "\ufeff\r\n" + text.replaceAll("\n", "\r\n") + "\r\n";
     const utf16 = (text) => Buffer.from(windows(text), "utf16le");

@@ -1,0 +1,29 @@
+package web
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+)
+
+func TestPilotsPagesAndListsSaySo(t *testing.T) {
+	t.Parallel()
+	const record = "/records/" + town + "/dep/1"
+	for isPilot, w := range map[bool]*world{true: worldOf(t, alliancetest.NewPilot(t)), false: newWorld(t)} {
+		w.square()
+		says := func(path, text string, want bool) {
+			if got := strings.Contains(w.get("/en"+path, http.StatusOK).Body.String(), text); got != want {
+				t.Errorf("pilot %v: %s has %q: %v", isPilot, path, text, got)
+			}
+		}
+		for _, path := range []string{"/", record, "/about", "/verify", "/cities", "/records.json", "/changes.json", "/map.geojson"} {
+			says(path, root.PilotNotice, isPilot)
+		}
+		says(record, "/pilot.js", isPilot)
+		says("/cities", "Watched by the alliance", !isPilot)
+		says("/cities/"+town, "They vouch that", !isPilot)
+	}
+}

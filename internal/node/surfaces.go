@@ -174,14 +174,15 @@ func (n *node) siteRoutes(ctx context.Context, mux *http.ServeMux, conn *grpc.Cl
 	if err != nil {
 		return err
 	}
-	rest = http.StripPrefix(base, manners.OpenToOtherSites(n.gate.Handler(bounded(n.ownReceipts(s, rest)))))
+	rest = grpcapi.Limited(n.ownReceipts(s, rest), n.gate, time.Duration(n.cfg.Limits.RequestTimeout))
+	rest = http.StripPrefix(base, manners.OpenToOtherSites(rest))
 	rest = manners.WithMethods(rest, func(r *http.Request) bool {
 		return grpcapi.Takes(r.Method, strings.TrimPrefix(r.URL.Path, base))
 	})
 	mux.Handle(base+"/api/v1/", rest)
-	// This route has its own queue, because every publication begins with it.
+	// The metrics count this route apart, because every publication begins with it.
 	mux.Handle(base+"/api/v1/log", rest)
-	mux.Handle("GET "+base+"/api/v1/receipts/{city}/{file}", bounded(n.receipts(s)))
+	mux.Handle("GET "+base+"/api/v1/receipts/{city}/{file}", n.receipts(s))
 	mux.Handle("POST "+base+"/api/v1/complaints", http.NewCrossOriginProtection().Handler(http.HandlerFunc(s.complaints.submit)))
 	mux.Handle("POST "+base+"/api/v1/tray", http.HandlerFunc(s.complaints.serveTray))
 	mux.Handle("GET "+base+"/api/v1/openapi.json", describeAPI(publicPath(s.cfg)))
@@ -200,24 +201,8 @@ func describeAPI(path string) http.Handler {
 	})
 }
 
-// Limits of request bodies on the REST API, in bytes: base64 and JSON around what
-// gRPC bounds itself.
-const (
-	maxRESTAnswer = 16 << 20
-	maxRESTCall   = 1 << 20
-	maxRESTUpload = 96 << 20
-)
-
-func bounded(next http.Handler) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		limit := int64(maxRESTCall)
-		if r.URL.Path == "/api/v1/declarations:batch" || r.URL.Path == "/api/v1/attachments" {
-			limit = maxRESTUpload
-		}
-		r.Body = http.MaxBytesReader(w, r.Body, limit)
-		next.ServeHTTP(w, r)
-	})
-}
+// maxRESTAnswer bounds an answer of the REST API before it is written as JSON, in bytes.
+const maxRESTAnswer = 16 << 20
 
 // callsAtOnce limits the open gRPC calls on one connection. Each can hold a message in memory.
 const callsAtOnce = 8

@@ -28,7 +28,7 @@ type fence struct {
 }
 
 func (f *fence) transport() *http.Transport {
-	return &http.Transport{Proxy: f.chooseProxy, DialContext: f.dial, ForceAttemptHTTP2: true}
+	return &http.Transport{Proxy: f.chooseProxy, OnProxyConnectResponse: client.CheckTunnel, DialContext: f.dial, ForceAttemptHTTP2: true}
 }
 
 // mayLead reports whether a register at the address from may send us to the address to.
@@ -66,7 +66,7 @@ func (f *fence) dial(ctx context.Context, network, address string) (net.Conn, er
 // chooseProxy follows the environment. A proxy resolves names itself, so for its requests the
 // fence can only check what this machine takes the name for.
 func (f *fence) chooseProxy(req *http.Request) (*url.URL, error) {
-	proxy, err := http.ProxyFromEnvironment(req)
+	proxy, err := client.ChooseProxy(req)
 	if proxy == nil {
 		return nil, err
 	}

@@ -15,7 +15,6 @@ import (
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/metadata"
-	"google.golang.org/protobuf/encoding/protojson"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
@@ -28,7 +27,7 @@ type Options struct {
 	// Node is the base URL of a city's node, for example
 	// "https://kanaalstad.example". It may be empty if GRPC is given.
 	Node string
-	// GRPC is the host and port of the gRPC service; empty: the node is asked.
+	// GRPC is the host and port of the gRPC service. If it is empty, calls go to the web port.
 	GRPC string
 	// City selects the member if a node hosts several. Default: the member that the node reports.
 	City string
@@ -69,8 +68,7 @@ const (
 // maxAnswer bounds one answer over gRPC. The largest is a page of declarations.
 const maxAnswer = 16 << 20
 
-// Dial asks a node which log it has and where it takes declarations, and connects
-// to it. Close the client after use.
+// Dial asks a node which log it has. Close the client after use.
 func Dial(ctx context.Context, opts Options) (_ *Client, err error) {
 	if opts.UserAgent == "" {
 		opts.UserAgent = "cityproof"
@@ -84,9 +82,7 @@ func Dial(ctx context.Context, opts Options) (_ *Client, err error) {
 			c.Close()
 		}
 	}()
-	addr, secure := opts.GRPC, true
 	var resp *ledgerv1.GetLogResponse
-	var guard []grpc.DialOption
 	if opts.Node != "" {
 		if c.web, err = NewWeb(opts.Node, HTTPOptions{TLS: opts.TLS, UserAgent: opts.UserAgent}); err != nil {
 			return nil, err
@@ -94,15 +90,14 @@ func Dial(ctx context.Context, opts Options) (_ *Client, err error) {
 		if resp, err = c.askWeb(ctx); err != nil {
 			return nil, err
 		}
-		if addr == "" {
-			addr = resp.GetGrpcAddr()
-			if guard, err = c.guard(addr); err != nil {
-				return nil, err
-			}
-		}
-		secure = c.web.secure()
 	}
-	if err := c.connect(addr, secure, guard); err != nil {
+	if opts.GRPC == "" && c.web != nil {
+		// A gRPC address that is missing or refused only leaves the web port without a fallback.
+		if guard, err := c.guard(resp.GetGrpcAddr()); err == nil {
+			_ = c.connect(resp.GetGrpcAddr(), c.web.secure(), guard)
+		}
+		c.rpc = ledgerv1.NewLedgerServiceClient(restConn{c.web, c.conn})
+	} else if err := c.connect(opts.GRPC, c.web == nil || c.web.secure(), nil); err != nil {
 		return nil, err
 	}
 	if resp == nil {
@@ -134,7 +129,7 @@ func (c *Client) Close() {
 	}
 }
 
-// askWeb calls GetLog over REST, because the gRPC address is not known yet.
+// askWeb reads GetLog like a file, so that an address without a node gives a *NotFoundError.
 func (c *Client) askWeb(ctx context.Context) (*ledgerv1.GetLogResponse, error) {
 	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(got httptrace.GotConnInfo) {
 		if remote, ok := got.Conn.RemoteAddr().(*net.TCPAddr); ok && !proxied(c.web.host()) {
@@ -146,7 +141,7 @@ func (c *Client) askWeb(ctx context.Context) (*ledgerv1.GetLogResponse, error) {
 		return nil, fmt.Errorf("asking which log it has: %w", err)
 	}
 	resp := &ledgerv1.GetLogResponse{}
-	if err := (protojson.UnmarshalOptions{DiscardUnknown: true}).Unmarshal(data, resp); err != nil {
+	if err := readJSON(data, resp); err != nil {
 		return nil, fmt.Errorf("asking %s which log it has: %w", c.web, err)
 	}
 	return resp, nil
@@ -161,7 +156,7 @@ func (c *Client) askRPC(ctx context.Context) (*ledgerv1.GetLogResponse, error) {
 func (c *Client) guard(addr string) ([]grpc.DialOption, error) {
 	host, _, err := net.SplitHostPort(addr)
 	if err != nil {
-		return nil, fmt.Errorf("%s does not say where it takes declarations (gRPC): give its address", c.web)
+		return nil, err
 	}
 	if to, ok := literalAddr(host); ok {
 		return nil, checkReferral(c.webAddr, to)

@@ -4,8 +4,8 @@
 // A log is read in two ways. LogReader reads the static files of c2sp.org/tlog-tiles
 // with the bodies beside them, from a web server or a folder: that is all an audit
 // needs, so a dead city's archive can be audited like a living node. Client speaks
-// cityproof.ledger.v1 over gRPC: for publishing, and for single records with their
-// proofs.
+// cityproof.ledger.v1 over the web port or gRPC (rest.go): for publishing, and for
+// single records with their proofs.
 //
 // Nothing that a node says is believed: bodies are hashed, leaves are proven into a
 // tree whose checkpoint the log's keys signed, statements are verified against the

@@ -3,11 +3,14 @@ package client
 import (
 	"errors"
 	"fmt"
+	"net/http"
+	"os"
 	"strings"
 	"time"
 	"unicode"
 
 	"google.golang.org/genproto/googleapis/rpc/errdetails"
+	statuspb "google.golang.org/genproto/googleapis/rpc/status"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
@@ -128,9 +131,42 @@ type NodeError struct {
 	Message string
 	// RetryAfter is how long the node asks to wait; 0 if it doesn't say.
 	RetryAfter time.Duration
+	cause      error
 }
 
 func (e *NodeError) Error() string { return e.Message }
+
+// Unwrap returns why the web port was not reached, or nil.
+func (e *NodeError) Unwrap() error { return e.cause }
+
+func unreached(err error) error {
+	return &NodeError{Refusal: Unavailable, Message: printable(err.Error()), cause: err}
+}
+
+// restError turns a refusal at the web port into the error that gRPC gives. Only the node's own
+// status says anything about a record or a key: a proxy's 404 or 403 does not.
+func restError(resp *http.Response, data []byte) (answered bool, err error) {
+	st := &statuspb.Status{}
+	if readJSON(data, st) == nil && st.GetCode() > 0 && st.GetCode() <= int32(codes.Unauthenticated) {
+		// The REST API calls two things malformed that gRPC does not: a slow upload, and a name like dep/x.
+		switch malformed := st.GetCode() == int32(codes.InvalidArgument); {
+		case malformed && strings.HasSuffix(st.GetMessage(), os.ErrDeadlineExceeded.Error()):
+			return false, unreached(errors.New("the time for this call is over"))
+		case malformed && strings.HasPrefix(st.GetMessage(), "subject must be like"):
+			st.Code = int32(codes.NotFound)
+		}
+		return true, status.ErrorProto(st)
+	}
+	said := fmt.Sprintf("the server answers %d to %s %s", resp.StatusCode, resp.Request.Method, resp.Request.URL.Path)
+	if strings.HasPrefix(resp.Header.Get("Content-Type"), "text/plain") {
+		said += ": " + strings.TrimSpace(string(data))
+	}
+	switch resp.StatusCode {
+	case http.StatusTooManyRequests, http.StatusBadGateway, http.StatusServiceUnavailable, http.StatusGatewayTimeout:
+		return true, &NodeError{Refusal: Unavailable, Message: printable(said), RetryAfter: retryAfter(resp)}
+	}
+	return false, fmt.Errorf("%w: %s", errNotPassed, printable(said))
+}
 
 // nodeError reads a gRPC error: details first, then the code. first is the number
 // of the first submission that the call was about.
@@ -230,7 +266,7 @@ func worthRetry(err error) (after time.Duration, again bool) {
 	return e.RetryAfter, true
 }
 
-// IsMissing reports whether a node answered over gRPC that it has no such record or entry.
+// IsMissing reports whether a node answered that it has no such record or entry.
 func IsMissing(err error) bool {
 	var node *NodeError
 	return errors.As(err, &node) && node.Refusal == Missing

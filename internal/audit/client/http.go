@@ -69,7 +69,8 @@ func NewWeb(base string, opts HTTPOptions) (*Web, error) {
 	transport := opts.Transport
 	if transport == nil {
 		transport = &http.Transport{
-			Proxy:                  http.ProxyFromEnvironment,
+			Proxy:                  ChooseProxy,
+			OnProxyConnectResponse: CheckTunnel,
 			DialContext:            (&net.Dialer{Timeout: 10 * time.Second, Control: onlyLoopback(u.Scheme)}).DialContext,
 			TLSClientConfig:        tlsConfig(opts.TLS),
 			TLSHandshakeTimeout:    10 * time.Second,

@@ -407,18 +407,12 @@ func erasure(l *client.Leaf) *pb.Body {
 	}}}
 }
 
-// T-41: a node elsewhere can't send this machine to one of its own ports.
-func TestDiscoveredAddress(t *testing.T) {
-	for _, tc := range []struct{ answer, want string }{
-		{`{"origin":"a.example/log","city":"nl-a"}`, "does not say where"},
-		{`{"grpc_addr":"nonsense"}`, "does not say where"},
-		{`[]`, "asking"},
-		{`{"origin":`, "asking"},
-	} {
-		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write([]byte(tc.answer)) }))
+func TestDialRefusesWhatIsNoLog(t *testing.T) {
+	for _, answer := range []string{`{"origin":"a.example/log","city":"nl-a"}`, `{"grpc_addr":"nonsense"}`, `[]`, `{"origin":`} {
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write([]byte(answer)) }))
 		if cl, err := client.Dial(context.Background(), client.Options{Node: server.URL}); err == nil {
 			cl.Close()
-			t.Errorf("%s was dialled", tc.answer)
+			t.Errorf("%s was dialled", answer)
 		}
 		server.Close()
 	}

@@ -71,7 +71,7 @@ func checkReferral(from, to netip.Addr) error {
 	if IsPublic(to) || to == from || from.IsLoopback() || from.IsPrivate() && to.IsPrivate() {
 		return nil
 	}
-	return fmt.Errorf("the node's gRPC address %s is in a private network; if that is intended, name it with --grpc", to)
+	return fmt.Errorf("the node's gRPC address %s is in a private network", to)
 }
 
 // referralDialer applies checkReferral to each address that a host name resolves to.

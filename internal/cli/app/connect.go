@@ -26,7 +26,7 @@ type Connection struct{ Node, grpc, Trust, Workspace, Root string }
 // Flags adds the flags to cmd.
 func (c *Connection) Flags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&c.Node, "node", "", "`address` of the city's node (default: the workspace's)")
-	cmd.Flags().StringVar(&c.grpc, "grpc", "", "host:port of its gRPC service (default: ask the node)")
+	cmd.Flags().StringVar(&c.grpc, "grpc", "", "host:port of its gRPC service (default: use its web port)")
 	cmd.Flags().StringVar(&c.Trust, "trust", "", "trust `file` of a city in no alliance (default: trust.json in your settings folder)")
 	cmd.Flags().StringVar(&c.Workspace, "workspace", "", "workspace `file` (default: cityproof.yaml here or above)")
 	RootFlag(cmd, &c.Root)

@@ -55,8 +55,23 @@ const StaleTrustHint = "If the city is in an alliance, use --root: trust.json la
 
 var faultCodes = map[office.Fault]int{office.Misuse: ExitUsage, office.Refusal: ExitFalse, office.Outage: ExitUnknown}
 
-// Explain returns the exit code and the hint for an error.
+var obstacleHints = map[client.Obstacle]string{
+	client.Certificate: "this computer does not accept the server's certificate. If your office has its own certificate authority, add it to the system's, or on Linux name its file in SSL_CERT_FILE. Otherwise check the address and this computer's clock, and tell the server's operator",
+	client.Proxy:       "check the proxy's address, user and password in HTTPS_PROXY, and ask whether it lets this server through; NO_PROXY lists hosts that need no proxy",
+	client.Filter:      "ask the node's operator and your own IT whether their proxies pass GET and POST below /api/v1/; then it is safe to try again",
+}
+
+// Explain returns the exit code and the hint for an error. A proxy or a certificate in the way comes
+// before any other advice, unless something was found false or refused.
 func Explain(err error) (code int, hint string) {
+	code, hint = explainByType(err)
+	if obstacle := client.ObstacleOf(err); obstacle != "" && code != ExitFalse {
+		hint = obstacleHints[obstacle]
+	}
+	return code, hint
+}
+
+func explainByType(err error) (code int, hint string) {
 	var (
 		withHint  *HintError
 		printed   *SilentError
@@ -118,7 +133,7 @@ func Explain(err error) (code int, hint string) {
 	case errors.Is(err, context.Canceled):
 		return ExitUnknown, "interrupted; it is safe to run the same command again, even if it was publishing"
 	case errors.As(err, &network):
-		return ExitUnknown, "check the address, your network, and that the node is running"
+		return ExitUnknown, "check the address, your network, and that the node is running. An office's network may need HTTPS_PROXY"
 	}
 	return ExitUnknown, ""
 }

@@ -1,10 +1,12 @@
 package grpcapi
 
 import (
+	"io"
 	"net/http"
 	"net/url"
 	"strings"
 	"sync"
+	"time"
 	"unicode/utf8"
 
 	"github.com/grpc-ecosystem/grpc-gateway/v2/runtime"
@@ -14,10 +16,13 @@ import (
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
 	"github.com/cityproof/cityproof/internal/register/address"
 	"github.com/cityproof/cityproof/internal/serve/manners"
+	"github.com/cityproof/cityproof/internal/serve/priority"
 )
 
 // restCall is the REST address of a call, as its proto file gives it.
 type restCall struct {
+	name       string // as gRPC has it
+	isStream   bool
 	method     string
 	path       string // up to its variable, which is always the last segment
 	variable   bool
@@ -28,7 +33,8 @@ var restCalls = sync.OnceValue(func() (calls []restCall) {
 	methods := (&ledgerv1.GetLogRequest{}).ProtoReflect().Descriptor().ParentFile().Services().ByName("LedgerService").Methods()
 	for i := range methods.Len() {
 		rule := proto.GetExtension(methods.Get(i).Options(), annotations.E_Http).(*annotations.HttpRule)
-		c := restCall{method: http.MethodPost, path: rule.GetPost()}
+		c := restCall{method: http.MethodPost, path: rule.GetPost(), isStream: methods.Get(i).IsStreamingClient()}
+		c.name = "/" + ledgerv1.LedgerService_ServiceDesc.ServiceName + "/" + string(methods.Get(i).Name())
 		if rule.GetGet() != "" {
 			c.method = http.MethodGet
 			c.path, _, c.variable = strings.Cut(rule.GetGet(), "{")
@@ -56,6 +62,36 @@ func findCall(method, path string) (restCall, bool) {
 func Takes(method, path string) bool {
 	_, ok := findCall(method, path)
 	return ok
+}
+
+// Limits of request bodies, in bytes: base64 and JSON around what gRPC bounds itself.
+const (
+	maxRESTCall   = 1 << 20
+	maxRESTUpload = 96 << 20
+)
+
+// Limited gives a REST call the time and the lane at the gate that it has over gRPC, and bounds its
+// size. timeout is that of ServerOptions.
+func Limited(next http.Handler, gate *priority.Gate, timeout time.Duration) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Cache-Control", "no-store") // Officers sign on top of what they read here.
+		c, _ := findCall(r.Method, r.URL.Path)
+		r = r.WithContext(r.Context())
+		r.Pattern = c.name
+		switch {
+		case c.isStream:
+			control, end := http.NewResponseController(w), time.Now().Add(streamFactor*timeout)
+			_, _ = control.SetReadDeadline(end), control.SetWriteDeadline(end.Add(timeout))
+			r.Body = http.MaxBytesReader(w, r.Body, maxRESTUpload)
+			next.ServeHTTP(w, r)
+			// A proxy loses an early answer if the connection is closed while it still sends.
+			_, _ = io.Copy(io.Discard, r.Body)
+		case skipsGate(c.name):
+			http.MaxBytesHandler(next, maxRESTCall).ServeHTTP(w, r)
+		default:
+			gate.Handler(http.MaxBytesHandler(next, maxRESTCall)).ServeHTTP(w, r)
+		}
+	})
 }
 
 // checked refuses an address that is malformed, and names the parameters that its call ignores.

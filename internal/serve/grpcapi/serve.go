@@ -32,15 +32,14 @@ const maxMessage = declaration.MaxBody + declaration.MaxEntry + 64<<10
 const maxHeaders = 16 << 10
 
 // ServerOptions are the limits under which the API is served (invariant I8):
-// message size, streams per connection, idle and total time. observe is told of
-// each call.
+// message size, idle and total time. Each port bounds its open calls itself: a bound on the REST
+// API's one connection would let a stranger's idle uploads stop all others. observe is told of each call.
 func ServerOptions(timeout time.Duration, observe func(method string, err error), logger *slog.Logger) []grpc.ServerOption {
 	recovered := recovery.WithRecoveryHandler(func(p any) error {
 		return toStatus(fmt.Errorf("panic: %v\n%s", p, debug.Stack()), logger)
 	})
 	return []grpc.ServerOption{
 		grpc.MaxRecvMsgSize(maxMessage),
-		grpc.MaxConcurrentStreams(256),
 		grpc.MaxHeaderListSize(maxHeaders),
 		grpc.ConnectionTimeout(10 * time.Second),
 		grpc.KeepaliveParams(keepalive.ServerParameters{MaxConnectionIdle: 5 * time.Minute, Time: time.Minute, Timeout: 20 * time.Second}),
@@ -65,11 +64,16 @@ func ServerOptions(timeout time.Duration, observe func(method string, err error)
 	}
 }
 
-// Gated makes readers pass a gate. Calls that a publisher needs do not wait.
+// skipsGate reports whether a publisher needs a call, so that it must not wait among the readers.
+func skipsGate(method string) bool {
+	return method == ledgerv1.LedgerService_Publish_FullMethodName || method == ledgerv1.LedgerService_NextSubject_FullMethodName ||
+		method == ledgerv1.LedgerService_GetLog_FullMethodName
+}
+
+// Gated makes readers pass a gate.
 func Gated(gate *priority.Gate) grpc.ServerOption {
 	return grpc.ChainUnaryInterceptor(func(ctx context.Context, req any, info *grpc.UnaryServerInfo, next grpc.UnaryHandler) (any, error) {
-		switch info.FullMethod {
-		case ledgerv1.LedgerService_Publish_FullMethodName, ledgerv1.LedgerService_NextSubject_FullMethodName, ledgerv1.LedgerService_GetLog_FullMethodName:
+		if skipsGate(info.FullMethod) {
 			return next(ctx, req)
 		}
 		if !strings.HasPrefix(info.FullMethod, "/"+ledgerv1.LedgerService_ServiceDesc.ServiceName+"/") {

@@ -196,6 +196,10 @@ witnesses:
 # in case, spaces or final dots are merged.
 organisations: ""
 
+# Only for a pilot (docs/pilot.md): the folder with a node's folder for each city. This
+# node serves them all, and notices new ones while it runs. Empty: this is no pilot.
+cities: ""
+
 # Bounds of the copies that this node keeps of other members' logs (members: mirror).
 # 0 means the default.
 mirror:

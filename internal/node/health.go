@@ -40,14 +40,17 @@ type health struct {
 const readyFor = time.Second
 
 func newHealth(members *members, peers config.Peers, addr net.Addr, encrypted bool) *health {
-	h := &health{members: members, peers: peers, client: &http.Client{
-		Timeout: 5 * time.Second,
-		Transport: &http.Transport{
-			// The node calls itself by IP address, which no certificate covers. The log's
-			// signatures protect the answer.
-			TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, //nolint:gosec // see above
-		},
-	}}
+	own := newOwnPort(addr, encrypted)
+	return &health{members: members, peers: peers, base: own.url.String(), client: &http.Client{Timeout: 5 * time.Second, Transport: own.transport}}
+}
+
+// ownPort is how a node reaches its own web port.
+type ownPort struct {
+	url       url.URL
+	transport *http.Transport
+}
+
+func newOwnPort(addr net.Addr, encrypted bool) *ownPort {
 	host, port, _ := net.SplitHostPort(addr.String())
 	if ip, err := netip.ParseAddr(host); err != nil || ip.IsUnspecified() {
 		host = "127.0.0.1"
@@ -56,9 +59,11 @@ func newHealth(members *members, peers config.Peers, addr net.Addr, encrypted bo
 	if encrypted {
 		scheme = "https"
 	}
-	base := url.URL{Scheme: scheme, Host: net.JoinHostPort(host, port)} // escapes an IPv6 zone
-	h.base = base.String()
-	return h
+	return &ownPort{url.URL{Scheme: scheme, Host: net.JoinHostPort(host, port)}, &http.Transport{
+		// The node calls itself by IP address, which no certificate covers. The log's
+		// signatures protect the answer.
+		TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, //nolint:gosec // see above
+	}}
 }
 
 func (h *health) routes(mux *http.ServeMux) {
@@ -87,7 +92,7 @@ func (h *health) ready(ctx context.Context) error {
 
 func (h *health) look(ctx context.Context) error {
 	for _, a := range h.members.alliances {
-		if !h.peers.AllowPrivate && client.QuorumIsPrivate(a.Root()) {
+		if !h.peers.AllowPrivate && !a.Root().IsPilot() && client.QuorumIsPrivate(a.Root()) {
 			return errors.New("the witnesses have private addresses: set peers.allow_private in node.yaml and restart the node")
 		}
 	}

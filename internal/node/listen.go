@@ -26,14 +26,32 @@ import (
 
 // listen opens a public port, its connections counted.
 func (n *node) listen(addr string) (net.Listener, error) {
-	l, err := net.Listen("tcp", addr)
+	return n.limit(listenTCP(addr))
+}
+
+func (n *node) listenHTTP() (net.Listener, error) {
+	if n.heldPort != nil {
+		return n.limit(net.FileListener(n.heldPort))
+	}
+	return n.listen(n.cfg.HTTP.Listen)
+}
+
+func (n *node) limit(l net.Listener, err error) (net.Listener, error) {
 	if err != nil {
-		if errors.Is(err, syscall.EADDRINUSE) {
-			return nil, fmt.Errorf("listening on %s: %w: stop the program that uses this port, or choose another in the configuration", addr, err)
-		}
-		return nil, fmt.Errorf("listening on %s: %w", addr, err)
+		return nil, err
 	}
 	return crowd.Listen(l, n.cfg.Limits.Connections), nil
+}
+
+func listenTCP(addr string) (net.Listener, error) {
+	l, err := net.Listen("tcp", addr)
+	if errors.Is(err, syscall.EADDRINUSE) {
+		return nil, fmt.Errorf("listening on %s: %w: stop the program that uses this port, or choose another in the configuration", addr, err)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("listening on %s: %w", addr, err)
+	}
+	return l, nil
 }
 
 // listenPrivate opens a port that only this machine can reach: unix:PATH or a

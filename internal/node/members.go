@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/federation"
@@ -18,12 +19,13 @@ type members struct {
 	sites     []*site                // of those that are cities' logs
 	alliances []*federation.Alliance // each of them once
 	roots     []string               // the path of each alliance's root.json
+	self      *ownPort               // nil unless the node runs a pilot
 }
 
 // openMembers opens all members of a node, or none. logs holds the logs that are in a store, by
 // origin.
-func openMembers(ctx context.Context, cfg *config.Config, logs map[string]*shared, logger *slog.Logger) (*members, error) {
-	ms := &members{}
+func openMembers(ctx context.Context, cfg *config.Config, logs map[string]*shared, self *ownPort, logger *slog.Logger) (*members, error) {
+	ms := &members{self: self}
 	for _, mc := range cfg.Members {
 		m := &member{cfg: mc, whole: cfg, logger: logger, changed: wake.New(), news: wake.New()}
 		ms.all = append(ms.all, m)
@@ -62,7 +64,11 @@ func (ms *members) join(m *member, logKeys [][]string) (*allied, error) {
 		Fit:     m.fit,
 		OwnHead: m.foreignHead,
 	})
-	return &allied{member: m, alliance: a, local: local}, nil
+	joined := &allied{member: m, alliance: a, local: local}
+	if a.Root().IsPilot() {
+		joined.said = time.Now() // Its only witness starts with it, so the first rounds always fail.
+	}
+	return joined, nil
 }
 
 // allianceOf returns a member's alliance. Members with the same root.json share one, and the first
@@ -78,6 +84,9 @@ func (ms *members) allianceOf(m *member) (*federation.Alliance, error) {
 		Dial:   peerDialer(m.whole.Peers).DialContext,
 		Alert:  alerts(m.whole.Alerts, m.logger),
 		Logger: m.logger,
+	}
+	if ms.self != nil && m.cfg.Root == m.whole.Members[0].Root {
+		opts.Client.Transport, opts.Dial = ms.self, dialNobody
 	}
 	if m.shared != nil {
 		opts.Store = m.shared

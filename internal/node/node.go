@@ -29,7 +29,7 @@ type Options struct {
 	// Reload tells (SIGHUP) when to read trust and certificates again; may be nil.
 	Reload <-chan os.Signal
 	// Ready is called once the public ports answer; its error ends the node. May be
-	// nil.
+	// nil. A pilot calls it again after each change of its cities.
 	Ready func(Addresses) error
 }
 
@@ -56,6 +56,9 @@ func Run(ctx context.Context, cfg *config.Config, opts Options) error {
 	if err := folder.CheckEmbedded(cfg); err != nil {
 		return err
 	}
+	if cfg.Cities != "" {
+		return runPilot(ctx, cfg, opts)
+	}
 	n := newNode(cfg, opts)
 	if err := n.awaitRoot(ctx); err != nil || ctx.Err() != nil {
 		return err
@@ -73,7 +76,7 @@ func (n *node) run(ctx context.Context, logs map[string]*shared) (err error) {
 	if err != nil {
 		return err
 	}
-	if n.members, err = openMembers(ctx, n.cfg, logs, n.opts.Logger); err != nil {
+	if n.members, err = openMembers(ctx, n.cfg, logs, n.self, n.opts.Logger); err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, n.members.close()) }()
@@ -95,6 +98,9 @@ type node struct {
 	metrics *telemetry.Metrics
 	gate    *priority.Gate // for readers on all public ports
 	tls     *certificates
+
+	heldPort *os.File // a pilot's web port, which outlives the node; otherwise nil
+	self     *ownPort // reaches heldPort
 
 	indexers []*indexer
 	backups  []*admin.Control // of the members, or of a standby's copies
@@ -120,7 +126,7 @@ func (n *node) serve(ctx context.Context) error {
 	if n.tls, err = newCertificates(n.cfg.TLS, n.opts.Logger); err != nil {
 		return err
 	}
-	httpListener, err := n.listen(n.cfg.HTTP.Listen)
+	httpListener, err := n.listenHTTP()
 	if err != nil {
 		return err
 	}
@@ -207,7 +213,7 @@ func (n *node) start(ctx context.Context, g *errgroup.Group, httpListener, grpcL
 		stopGRPC(stop, api.public)
 		stopGRPC(stop, api.internal)
 		if err != nil {
-			return fmt.Errorf("stopping: %w", err)
+			return errors.Join(fmt.Errorf("stopping: %w", err), public.Close())
 		}
 		return errStopped
 	})

@@ -198,6 +198,9 @@ func (c *cityRole) open(context.Context) error {
 	if a := c.whole.Anchor; a.Quiet != 0 && a.Rest() == 0 {
 		c.logger.Info("anchor.quiet has no effect, because anchor.interval is under a minute", slog.String("log", c.origin))
 	}
+	if c.cfg.Folder != "" {
+		return nil // A pilot's city could only repeat the secretariat's work, on the same disk.
+	}
 	signer, err := c.site.witnessKey()
 	if err != nil {
 		return err

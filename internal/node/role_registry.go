@@ -89,6 +89,9 @@ func (r *registryRole) round(ctx context.Context) error {
 	if err := r.keeper.EnterRoot(ctx); err != nil {
 		return err
 	}
+	if err := r.admitSecretariat(ctx); err != nil {
+		return err
+	}
 	newest, err := r.beginRound(ctx)
 	if err != nil {
 		return err
@@ -114,7 +117,7 @@ func (r *registryRole) round(ctx context.Context) error {
 	if anchored || err != nil || !due {
 		return err
 	}
-	return r.anchor(ctx, r.keeper.Anchor)
+	return r.anchor(ctx, r.keeper.Append)
 }
 
 func (r *registryRole) findBeginning(ctx context.Context) {

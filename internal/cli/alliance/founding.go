@@ -30,6 +30,9 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
+// newestBook is the number of the rule book with which alliances and pilots are founded.
+const newestBook = 2
+
 // version holds the flags of the commands that write a version of root.json.
 type version struct {
 	roots, secretariat  []string // public keys
@@ -108,7 +111,7 @@ holder has a program whose cityproof rules has no --book, found with --book 1.`,
 	cmd.Flags().StringVar(&v.registry, "config", "", "configuration `file` of the node that keeps the registry")
 	cmd.Flags().StringVar(&name, "name", "", "the alliance's name")
 	cmd.Flags().StringVar(&keyDir, "make-keys", "", "make five root keys and three of the secretariat in this `folder`, not encrypted")
-	cmd.Flags().IntVar(&v.book, "book", 2, "`number` of the rule book, 1 or 2; see cityproof rules")
+	cmd.Flags().IntVar(&v.book, "book", newestBook, "`number` of the rule book, 1 or 2; see cityproof rules")
 	_ = cmd.MarkFlagRequired("config")
 	_ = cmd.MarkFlagRequired("name")
 	return cmd

@@ -53,9 +53,6 @@ func runCommand(a *app.App) *cobra.Command {
 				return app.Usage(err, "leave --clock out: it is for demos and tests")
 			}
 		}
-		if os.Getenv("GOGC") == "" {
-			debug.SetGCPercent(gcPercent)
-		}
 		return runNode(cmd.Context(), a, cfg, *addresses)
 	}
 	return cmd
@@ -63,26 +60,29 @@ func runCommand(a *app.App) *cobra.Command {
 
 // runNode runs a node until ctx ends. It writes its addresses into a file, if one is named.
 func runNode(ctx context.Context, a *app.App, cfg *config.Config, addresses string) error {
+	return runNodeWith(ctx, a, cfg, node.Options{Ready: func(listening node.Addresses) error {
+		if addresses == "" {
+			return nil
+		}
+		b, err := json.Marshal(listening)
+		if err != nil {
+			return err
+		}
+		return os.WriteFile(addresses, b, 0o644) //nolint:gosec // nothing in it is secret
+	}})
+}
+
+// runNodeWith completes opts with what belongs to the process, and runs the node.
+func runNodeWith(ctx context.Context, a *app.App, cfg *config.Config, opts node.Options) error {
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(gcPercent)
+	}
 	// gRPC would write a line to stderr for each bad request. The node logs its own errors.
 	grpclog.SetLoggerV2(grpclog.NewLoggerV2(io.Discard, io.Discard, io.Discard))
-	logger, level := cfg.Log.Logger(a.Err)
+	opts.Logger, opts.Level = cfg.Log.Logger(a.Err)
 	hup := make(chan os.Signal, 1)
 	signal.Notify(hup, syscall.SIGHUP)
 	defer signal.Stop(hup)
-	return node.Run(ctx, cfg, node.Options{
-		Version: app.Version(),
-		Logger:  logger,
-		Level:   level,
-		Reload:  hup,
-		Ready: func(listening node.Addresses) error {
-			if addresses == "" {
-				return nil
-			}
-			b, err := json.Marshal(listening)
-			if err != nil {
-				return err
-			}
-			return os.WriteFile(addresses, b, 0o644) //nolint:gosec // nothing in it is secret
-		},
-	})
+	opts.Version, opts.Reload = app.Version(), hup
+	return node.Run(ctx, cfg, opts)
 }

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
@@ -41,6 +42,8 @@ type InitOptions struct {
 	Gossip, HostedBy string
 	// Registry says that it keeps the alliance's registry too.
 	Registry bool
+	// Pilot says that it also serves the cities in ../cities.
+	Pilot bool
 	// AllowPrivate sets peers.allow_private. A URL on this machine implies it.
 	AllowPrivate bool
 }
@@ -124,7 +127,7 @@ func Init(opts InitOptions) (*Initialised, error) {
 		}
 	}
 	// Write the configuration last, so that its presence means the folder is complete.
-	if err := os.WriteFile(out.Config, []byte(text), 0o600); err != nil {
+	if err := durable.WriteFile(out.Config, []byte(text), 0o600); err != nil {
 		return nil, fmt.Errorf("writing configuration: %w", err)
 	}
 	return out, nil
@@ -257,6 +260,9 @@ func configText(opts InitOptions) string {
     url: %s/registry
     root: root.json
 `, opts.City, strings.TrimSuffix(opts.URL, "/"))
+	}
+	if opts.Pilot {
+		text += "cities: ../cities\nlog:\n  level: warn\n"
 	}
 	if opts.HTTP != "" {
 		text += "http:\n  listen: " + yamlAddress(opts.HTTP) + "\n"

@@ -42,6 +42,10 @@ type Config struct {
 	// Organisations is the file that merges the names of organisations, and gives them a kind and
 	// a region; empty: none.
 	Organisations string `yaml:"organisations"`
+	// Cities is the folder in which a pilot has a node's folder for each city; empty: this is no pilot.
+	Cities string `yaml:"cities"`
+	// Left has the own configuration of each city in that folder that has left the pilot.
+	Left []*Config `yaml:"-"`
 
 	clock func() time.Time // see SetClock
 }
@@ -78,6 +82,8 @@ type Member struct {
 	Keys          Keys `yaml:"keys"`
 	// KeepLogKeys lets the log go on with its keys after a lost disk. It is no setting, because it holds for one start.
 	KeepLogKeys bool `yaml:"-"`
+	// Folder is the member's folder in Config.Cities, or empty if the file itself lists the member.
+	Folder string `yaml:"-"`
 	// FormerRoot is what the file gives as root, if that is of the first release. Root is then empty.
 	FormerRoot string `yaml:"-"`
 	// Trillian has no effect. Older files have the key.
@@ -240,8 +246,16 @@ func (d *Duration) UnmarshalYAML(b []byte) error {
 // maxFile bounds the configuration file, in bytes.
 const maxFile = 1 << 20
 
-// Load reads and checks a configuration file and makes its paths absolute.
+// Load reads and checks a configuration file and makes its paths absolute. It adds a pilot's cities.
 func Load(file string) (*Config, error) {
+	c, err := loadFile(file)
+	if err != nil || c.Cities == "" {
+		return c, err
+	}
+	return c.WithCities()
+}
+
+func loadFile(file string) (*Config, error) {
 	b, err := userfile.ReadText(file, maxFile)
 	if err != nil {
 		return nil, fmt.Errorf("reading configuration: %w", err)
@@ -350,7 +364,7 @@ func set(field *string, value string) {
 }
 
 func (c *Config) resolve(dir string) {
-	paths := []*string{&c.TLS.Certificate, &c.TLS.Key, &c.TLS.Autocert.Cache, &c.Witnesses.Policy, &c.Store.TrillianCA, &c.Organisations}
+	paths := []*string{&c.TLS.Certificate, &c.TLS.Key, &c.TLS.Autocert.Cache, &c.Witnesses.Policy, &c.Store.TrillianCA, &c.Organisations, &c.Cities}
 	for i := range c.Members {
 		m := &c.Members[i]
 		paths = append(paths, &m.Data, &m.State, &m.Mirror, &m.Index, &m.Tray, &m.Trust, &m.Root, &m.Keys.LogEd25519, &m.Keys.LogMLDSA44, &m.Keys.NextLogEd25519, &m.Keys.NextLogMLDSA44, &m.Keys.Witness, &m.Keys.Mirror, &m.Keys.Node, &m.Keys.TLS, &m.Keys.PassphraseFile)
@@ -390,6 +404,9 @@ func (c *Config) check() error {
 			}
 			seen[f.sort+" "+f.value] = where
 		}
+	}
+	if c.Cities != "" && (c.Store.IsSet() || len(c.Members) < 2 || !c.Members[1].Registry) {
+		return errors.New("cities: it is for the node that cityproof-node pilot makes, which has no store")
 	}
 	if (c.TLS.Certificate == "") != (c.TLS.Key == "") {
 		return errors.New("tls: certificate and key go together")

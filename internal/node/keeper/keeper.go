@@ -88,9 +88,9 @@ func (k *Keeper) Routes(mux *http.ServeMux, base string) {
 	k.requests.routes(mux, base)
 }
 
-// Anchor appends a final head of the registry to the registry.
-func (k *Keeper) Anchor(ctx context.Context, note []byte) error {
-	_, err := k.door.Submit(ctx, note)
+// Append enters a file that comes from this node itself, such as an anchor.
+func (k *Keeper) Append(ctx context.Context, file []byte) error {
+	_, err := k.door.Submit(ctx, file)
 	return err
 }
 

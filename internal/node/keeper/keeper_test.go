@@ -129,7 +129,7 @@ func TestDoorAppendsOnlyWhatKeepsTheRegistryGoing(t *testing.T) {
 		t.Errorf("the registry has size %d and root %v, want only root.json and the admissions", size, root)
 	}
 	n.want(t, "POST /submit", change(t, a, "officer-1", "officer-2").Format(), http.StatusOK, "kr-busan")
-	if err := n.Anchor(t.Context(), a.RegistryHead()); err != nil {
+	if err := n.Append(t.Context(), a.RegistryHead()); err != nil {
 		t.Errorf("Anchor() = %v, want that the keeper itself may write one", err)
 	}
 }

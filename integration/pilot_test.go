@@ -1,0 +1,147 @@
+package integration_test
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/node/admin"
+	"github.com/cityproof/cityproof/internal/node/pilot"
+)
+
+// pilotServer is a server that runs cityproof-node pilot.
+type pilotServer struct {
+	t                 testing.TB
+	home              string // where commands run
+	dir, config, root string
+	url               string
+	direct            string   // the URL without any proxy
+	flags, env        []string // of the pilot, and of other commands
+	process           *exec.Cmd
+}
+
+func newPilot(t testing.TB) *pilotServer {
+	t.Helper()
+	p := &pilotServer{t: t, home: t.TempDir(), url: "http://" + freePorts(t, 1)[0], flags: []string{"--plain"}}
+	p.dir, p.direct = filepath.Join(p.home, "pilot"), p.url
+	p.config, p.root = pilot.ConfigFile(p.dir), pilot.RootFile(p.dir)
+	t.Cleanup(func() {
+		p.kill()
+		if t.Failed() {
+			t.Logf("the pilot printed:\n%s", p.output())
+		}
+	})
+	return p
+}
+
+// launch starts the process, and does not wait for it.
+func (p *pilotServer) launch() {
+	p.t.Helper()
+	out, err := os.Create(filepath.Join(p.home, "pilot.out"))
+	noError(p.t, err)
+	p.process = exec.Command(cityproofNode, append([]string{"pilot", "--name", "Harbour towns", "--url", p.url, "--dir", p.dir}, p.flags...)...)
+	p.process.Stdout, p.process.Stderr = out, out
+	noError(p.t, p.process.Start())
+	noError(p.t, out.Close())
+}
+
+// start founds the pilot or goes on with it, and waits until the secretariat's log is final.
+func (p *pilotServer) start() {
+	p.t.Helper()
+	p.launch()
+	p.await("/log/final", "")
+}
+
+// await waits for a page with a text.
+func (p *pilotServer) await(path, text string) {
+	p.t.Helper()
+	until(p.t, "the pilot serves "+path+" "+text, func() bool {
+		body, code := p.get(path)
+		return code == http.StatusOK && strings.Contains(body, text)
+	})
+}
+
+// get returns the status 0 if there is no answer.
+func (p *pilotServer) get(path string) (body string, status int) {
+	req, err := http.NewRequestWithContext(p.t.Context(), http.MethodGet, p.direct+path, nil)
+	noError(p.t, err)
+	resp, err := (&http.Client{Timeout: patience}).Do(req)
+	if err != nil {
+		return "", 0
+	}
+	defer resp.Body.Close()
+	b, _ := io.ReadAll(resp.Body)
+	return string(b), resp.StatusCode
+}
+
+func (p *pilotServer) output() string {
+	b, _ := os.ReadFile(filepath.Join(p.home, "pilot.out"))
+	return string(b)
+}
+
+func (p *pilotServer) stop() {
+	p.t.Helper()
+	noError(p.t, p.process.Process.Signal(syscall.SIGTERM))
+	noError(p.t, p.process.Wait())
+	p.process = nil
+}
+
+func (p *pilotServer) kill() {
+	if p.process != nil {
+		_ = p.process.Process.Kill()
+		_ = p.process.Wait()
+		p.process = nil
+	}
+}
+
+// must runs a program and wants its exit code. It returns what was printed.
+func (p *pilotServer) must(want int, program string, args ...string) string {
+	p.t.Helper()
+	ctx, cancel := context.WithTimeout(p.t.Context(), patience)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, program, args...)
+	cmd.Dir = p.home
+	cmd.Env = append(append(os.Environ(), "HOME="+p.home, "XDG_CONFIG_HOME="+filepath.Join(p.home, "settings")), p.env...)
+	out, err := cmd.CombinedOutput()
+	if cmd.ProcessState.ExitCode() != want {
+		p.t.Fatalf("%s %q: %v, want exit code %d\n%s", filepath.Base(program), args, err, want, out)
+	}
+	return string(out)
+}
+
+// pilotCity is a member of a pilot, with its officer's key and workspace.
+type pilotCity struct{ id, url, key, dir string }
+
+// addCity puts a city into the running pilot, and waits until it is admitted.
+func (p *pilotServer) addCity(id string) pilotCity {
+	p.t.Helper()
+	c := pilotCity{id: id, url: p.url + "/" + id, dir: filepath.Join(p.home, id), key: filepath.Join(p.home, id, "officer.key")}
+	noError(p.t, os.Mkdir(c.dir, 0o700))
+	noError(p.t, os.WriteFile(filepath.Join(c.dir, "cityproof.yaml"), []byte("language: en\ncity: "+id+"\nnode: "+c.url+"\n"), 0o600))
+	draft := filepath.Join(p.dir, "cities", ".draft")
+	_, err := admin.Init(admin.InitOptions{City: id, URL: c.url, Dir: draft, Join: p.url, HostedBy: "xx-secretariat"})
+	noError(p.t, err)
+	noError(p.t, os.Rename(draft, filepath.Join(p.dir, "cities", id)))
+	p.await("/"+id+"/log/checkpoint", "")
+	_, host, _ := strings.Cut(p.url, "://")
+	p.must(0, cityproof, "join-request", "--config", p.config, "--city", id, "--alliance", host+"/registry/log", "--name", "Town "+id,
+		"--plain", "--key", c.key, "--key", filepath.Join(c.dir, "recovery.key"))
+	p.must(0, cityproof, "alliance", "admit", id+".join.json", "--root", p.root, "--yes",
+		"--key", pilot.KeyFile(p.dir, "secretariat-1"), "--key", pilot.KeyFile(p.dir, "secretariat-2"))
+	p.await("/"+id+"/log/final", "")
+	return c
+}
+
+// publish signs a notice in a city's workspace, and waits until it is final.
+func (p *pilotServer) publish(want int, c pilotCity, word string) string {
+	p.t.Helper()
+	file := filepath.Join(c.dir, word+".yaml")
+	noError(p.t, os.WriteFile(file, []byte(notice("Report on "+word+".")), 0o600))
+	return p.must(want, cityproof, "publish", file, "--root", p.root, "--key", c.key, "--yes", "--final")
+}

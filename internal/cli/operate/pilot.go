@@ -1,0 +1,179 @@
+package operate
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/url"
+	"path/filepath"
+	"strings"
+	"sync"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/cli/alliance"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/node"
+	"github.com/cityproof/cityproof/internal/node/admin"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+type pilotFlags struct {
+	name, url, dir, id, http, passphraseFile string
+	plain                                    bool
+}
+
+func pilotCommand(a *app.App) *cobra.Command {
+	var p pilotFlags
+	cmd := &cobra.Command{
+		Use:   "pilot --name NAME --url URL --dir DIR",
+		Short: "Found and run a pilot: a whole alliance on this one server",
+		Long: `Founds a pilot in an empty folder, and runs it until you interrupt it. The same
+command goes on with it later, and then needs only --dir.
+
+A pilot has the registry, the pages and the rules of an alliance, with each city
+at URL/CITY. One operator runs all of it, so nobody independent witnesses its
+logs, and every page and check says so. Its cities can take their logs into a
+real alliance. For an https address, put a proxy in front: see docs/pilot.md.`,
+		Example: `  cityproof-node pilot --name "Harbour towns" --url https://pilot.example --dir /srv/pilot
+  cityproof-node pilot --name "Harbour towns" --url http://localhost:8080 --dir pilot --plain`,
+		Args: cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error { return p.run(cmd.Context(), a) },
+	}
+	f := cmd.Flags()
+	f.StringVar(&p.name, "name", "", "the pilot's name")
+	f.StringVar(&p.url, "url", "", "public `address`; it fixes the names of all logs for ever")
+	f.StringVar(&p.dir, "dir", "", "the pilot's `folder`")
+	f.StringVar(&p.id, "id", "", "the secretariat's member `id` (default xx-secretariat)")
+	f.StringVar(&p.http, "http", "", "`address` to listen on (default: as at the founding; there 127.0.0.1:8080, or that of an http URL)")
+	f.BoolVar(&p.plain, "plain", false, "at the founding: do not encrypt the keys in DIR/secretariat")
+	f.StringVar(&p.passphraseFile, "passphrase-file", "", "at the founding: read their passphrase from this `file`")
+	_ = cmd.MarkFlagRequired("dir")
+	return cmd
+}
+
+func (p *pilotFlags) run(ctx context.Context, a *app.App) error {
+	p.url = strings.TrimRight(p.url, "/")
+	var founding pilot.Founding
+	var err error
+	if !pilot.IsFounded(p.dir) {
+		if founding, err = p.prepare(a, a.ChoosePassphrase(p.plain, p.passphraseFile)); err != nil {
+			return err
+		}
+	}
+	lock, err := pilot.Lock(p.dir)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = lock.Close() }() // only locked
+	if founding.Dir != "" {
+		if err := pilot.Found(founding); err != nil {
+			return app.Refused(fmt.Errorf("founding the pilot: %w", err), "nothing was published; mend this and run the command again")
+		}
+	}
+	cfg, v, err := p.load()
+	if err != nil {
+		return err
+	}
+	var said sync.Once
+	return runNodeWith(ctx, a, cfg, node.Options{Ready: func(at node.Addresses) error {
+		said.Do(func() { p.sayRunning(a, v, cfg.Members[0].URL, at.HTTP) })
+		return nil
+	}})
+}
+
+// prepare checks the flags, the folder and the port, and asks for a passphrase. It writes nothing.
+func (p *pilotFlags) prepare(a *app.App, choose func() (string, error)) (f pilot.Founding, err error) {
+	if err := pilot.CheckEmpty(p.dir); err != nil {
+		return f, app.Refused(err, "nothing was changed; give --dir a new folder, or that of your pilot")
+	}
+	if p.name == "" || p.url == "" || p.dir == "" {
+		return f, app.Usage(fmt.Errorf("there is no pilot in %q", p.dir), "to found one, give --name, --url and --dir")
+	}
+	if f.Node, err = p.secretariat(a); err != nil {
+		return f, app.Usage(err, "nothing was changed; cityproof-node pilot --help has examples")
+	}
+	probe, err := net.Listen("tcp", f.Node.HTTP)
+	if err != nil {
+		return f, app.Refused(err, "nothing was changed; stop the program that uses this port, or name another: in an http --url, or behind a proxy with --http")
+	}
+	if err = probe.Close(); err == nil && choose != nil {
+		_, err = choose()
+	}
+	f.Dir = p.dir
+	f.Sign = func() ([]byte, []byte, error) {
+		return alliance.FoundPilot(a, p.name, pilot.ConfigFile(p.dir), pilot.Workspace(p.dir), func(name string) string { return pilot.KeyFile(p.dir, name) }, choose)
+	}
+	return f, err
+}
+
+// secretariat returns the id and the addresses of the pilot's own node.
+func (p *pilotFlags) secretariat(a *app.App) (admin.InitOptions, error) {
+	o := admin.InitOptions{City: cmp.Or(p.id, "xx-secretariat"), URL: p.url, GRPC: "127.0.0.1:0"}
+	_, unreachable := a.Nodes.Web(p.url)
+	_, unnamed := (&config.Member{URL: p.url}).Origin()
+	u, err := url.Parse(p.url)
+	if err := cmp.Or(unreachable, unnamed, err, declaration.CheckMemberID(o.City)); err != nil {
+		return o, err
+	}
+	if u.Path != "" || u.Port() == "0" {
+		return o, errors.New("a pilot needs a host name of its own, with no path, and not port 0")
+	}
+	// An entry must name an address for gossip, although nobody dials it in a pilot.
+	o.Gossip, o.HTTP = net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), "443")), cmp.Or(p.http, "127.0.0.1:8080")
+	if u.Scheme == "http" {
+		o.HTTP = cmp.Or(p.http, net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), "80")))
+	}
+	return o, nil
+}
+
+// load reads the pilot, and refuses one that differs from what the flags say.
+func (p *pilotFlags) load() (*config.Config, *root.Root, error) {
+	cfg, err := config.Load(pilot.ConfigFile(p.dir))
+	if err != nil {
+		return nil, nil, err
+	}
+	v, err := app.ReadRoot(pilot.RootFile(p.dir))
+	if err != nil {
+		return nil, nil, err
+	}
+	if !v.IsPilot() || cfg.Cities == "" {
+		return nil, nil, app.Refused(fmt.Errorf("%s holds a node that is no pilot", p.dir), "start it with cityproof-node run, or give --dir a new folder")
+	}
+	own := cfg.Members[0]
+	for _, f := range []struct{ flag, given, founded string }{{"name", p.name, v.Terms.Name}, {"url", p.url, own.URL}, {"id", p.id, own.City}} {
+		if f.given != "" && f.given != f.founded {
+			return nil, nil, app.Refused(fmt.Errorf("the pilot in %s was founded with --%s %q", p.dir, f.flag, f.founded),
+				"nothing was changed; leave the flag out to go on, or give --dir a new folder for another pilot")
+		}
+	}
+	cfg.HTTP.Listen = cmp.Or(p.http, cfg.HTTP.Listen)
+	return cfg, v, nil
+}
+
+func (p *pilotFlags) sayRunning(a *app.App, v *root.Root, address, listening string) {
+	dir := filepath.Clean(p.dir)
+	if strings.ContainsAny(dir, " \t'\"\\$&;()<>|*?`#![]{}") {
+		dir = "'" + strings.ReplaceAll(dir, "'", `'\''`) + "'"
+	}
+	a.Say("%s runs at %s (listening on %s).\n%s", term.Line(v.Terms.Name), address, listening, a.Fit(root.PilotNotice))
+	a.Say(`Fingerprint: %[2]s
+
+Add a city, and send its officer the link:
+  cityproof-node invite CITY --dir %[1]s
+Open the secretariat's desk, here or in a copy of that folder:
+  cd %[1]s/secretariat
+  cityproof desk --root root.json --key keys/officer-1.key
+
+Back up these parts of %[1]s, now and after each new city:
+  secretariat  node/keys  node/registry/keys  cities/*/keys
+No other server has the logs. docs/pilot.md says how to back them up.
+
+Ctrl-C stops the pilot. To go on: cityproof-node pilot --dir %[1]s`, dir, v.ID)
+}

@@ -30,6 +30,10 @@ func TestHostedCityMovesOutWithoutItsHost(t *testing.T) {
 		page, _, _ := host.get(a.all[1], "/en/cities/"+village.id)
 		return strings.Contains(string(page), "another member runs") && strings.Contains(string(page), "/cities/"+host.id)
 	})
+	hostAt := []string{"host", "--config", host.config(), "--under", t.TempDir(), "--url", "https://towns.example/village"}
+	until(t, "the host knows the city", func() bool { _, code, _ := host.get(host, "/en/cities/"+village.id); return code == http.StatusOK })
+	contains(t, host.must(2, cityproofNode, append(hostAt, village.id)...), "is taken: a member")
+	contains(t, host.must(0, cityproofNode, append(hostAt, "xx-hamlet")...), "name for ever", "reverse_proxy /village/*")
 	both := []string{"alliance", "next-root", "--root", a.root, "--out", a.file("next.json")}
 	for _, m := range a.all {
 		both = append(both, "--witness", m.id)

@@ -81,18 +81,8 @@ func (p *applicant) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	unreadable := protojson.Unmarshal(in.Entry, wish)
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	issued, state, err := p.judge(in.Code, joining.Bearer(wish))
-	if err != nil {
-		http.Error(w, unreadInvitations, http.StatusInternalServerError)
-		return
-	}
-	if state != client.InvitationOpen {
-		status := http.StatusForbidden
-		if state == client.InvitationAdmitted {
-			status = http.StatusConflict
-		}
-		refusal := &joining.ClosedError{State: state, City: p.node.City}
-		http.Error(w, refusal.Error()+"; "+refusal.Hint(), status)
+	issued, ok := p.open(w, in.Code, wish)
+	if !ok {
 		return
 	}
 	origin, url, err := p.registry()
@@ -111,6 +101,26 @@ func (p *applicant) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	reply.Private(w, client.Countersigned{Request: request.Format(), Registry: url})
 }
+
+// open returns the invitation with a code if an entry's officer may use it, and else answers why not.
+func (p *applicant) open(w http.ResponseWriter, code string, e *registryv1.Member) (joining.Issued, bool) {
+	issued, state, err := p.judge(code, joining.Bearer(e))
+	if err != nil {
+		http.Error(w, unreadInvitations, http.StatusInternalServerError)
+		return issued, false
+	}
+	if state != client.InvitationOpen {
+		status := http.StatusForbidden
+		if state == client.InvitationAdmitted {
+			status = http.StatusConflict
+		}
+		refusal := &joining.ClosedError{State: state, City: p.node.City, Pilot: p.isPilot()}
+		http.Error(w, refusal.Error()+"; "+refusal.Hint(), status)
+	}
+	return issued, state == client.InvitationOpen
+}
+
+func (p *applicant) isPilot() bool { return p.alliance != nil && p.alliance.Root().IsPilot() }
 
 // unreadInvitations tells a stranger no path. The operator's command gives the cause.
 const unreadInvitations = "the node can't read or write its file of invitations; its operator runs cityproof-node keys, and checks the file's owner"
@@ -136,7 +146,7 @@ func (p *applicant) describe(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, unreadInvitations, http.StatusInternalServerError)
 		return
 	}
-	out := client.Invited{State: state}
+	out := client.Invited{State: state, Pilot: p.isPilot()}
 	if state != client.InvitationUnknown {
 		out.City, out.Host = p.node.City, p.node.Host
 	}

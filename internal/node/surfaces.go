@@ -138,6 +138,9 @@ func (n *node) handler(ctx context.Context, conn *grpc.ClientConn, addr net.Addr
 			return nil, err
 		}
 	}
+	if err := n.routeInvitations(mux); err != nil {
+		return nil, err
+	}
 	n.robotsRoutes(mux)
 	return n.publicHandler(mux), nil
 }

@@ -29,6 +29,7 @@ type Invited struct {
 	City     string          `json:"city,omitempty"`
 	Host     string          `json:"host,omitempty"` // the member that runs the node, if not the city
 	HostName string          `json:"host_name,omitempty"`
+	Pilot    bool            `json:"pilot,omitempty"` // the invitation alone admits the city
 }
 
 // AskInvitation asks a node about the code of an invitation. Nodes of earlier releases lack this

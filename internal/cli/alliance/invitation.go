@@ -64,7 +64,7 @@ func explainRefusal(ctx context.Context, node *client.Web, code string, refusal 
 }
 
 func closed(invited *client.Invited) error {
-	err := &joining.ClosedError{State: invited.State, City: invited.City}
+	err := &joining.ClosedError{State: invited.State, City: invited.City, Pilot: invited.Pilot}
 	if invited.State == client.InvitationUnknown || invited.State == client.InvitationAdmitted {
 		return app.Unknown(err, err.Hint()) // Scripts know this exit code for both.
 	}
@@ -78,7 +78,11 @@ func sayHost(a *app.App, invited *client.Invited) {
 		host += " (" + term.Line(invited.HostName) + ")"
 	}
 	a.Say("%s is hosted by %s.", invited.City, host)
-	for _, id := range []string{"hosted.cannot", "hosted.can", "hosted.public", "hosted.compare"} {
+	ids := []string{"hosted.cannot", "hosted.can", "hosted.public", "hosted.compare"}
+	if invited.Pilot {
+		ids = []string{"invite.host", "hosted.can"}
+	}
+	for _, id := range ids {
 		a.Say("%s", a.Fit(words.English().Text(id)))
 	}
 }

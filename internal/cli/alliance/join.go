@@ -44,7 +44,8 @@ func joinRequestCommand(a *app.App) *cobra.Command {
 		Long: `Makes your key and your city's recovery key, asks the secretariat to admit your
 city, and shows a number to read aloud on the telephone. Your node's operator
 has the INVITATION: cityproof-node init --join or cityproof-node host prints it.
-cityproof desk does the same in a browser.
+cityproof desk does the same in a browser. The link of a pilot admits your city
+at once, without a number.
 
 With --config in place of an invitation, the command reads the node's key files
 and writes CITY.join.json, which you hand to the secretariat. It then needs no
@@ -140,7 +141,8 @@ type Request struct {
 	// Keys are the applicant's, in the order of their files.
 	Keys []*signingkey.Key
 
-	registry string
+	registry, code string
+	node           *client.Web
 }
 
 // Number returns what the officer reads to the secretariat.
@@ -159,7 +161,7 @@ func (p *Applicant) Sign(ctx context.Context, a *app.App, invitation joining.Inv
 	if err != nil {
 		return nil, app.Usage(err, hint)
 	}
-	r := &Request{}
+	r := &Request{node: node, code: invitation.Code}
 	if r.Root, err = client.GetRoot(ctx, node, 0); err == nil {
 		err = r.Root.Verify()
 	}
@@ -206,9 +208,34 @@ func namesItsLog(request *act.Act, address string) bool {
 	return path.Dir(m.Origin()) == place && err == nil && bytes.Equal(bare, note) && bytes.HasPrefix(note, []byte(empty))
 }
 
-// Send leaves the request at the secretariat's node.
+// Send leaves the request at the secretariat's node. A pilot admits the city at once.
 func (r *Request) Send(ctx context.Context, a *app.App) error {
-	return putRequest(ctx, a, r.registry, r.Number(), &r.Request)
+	if !r.Root.IsPilot() {
+		return putRequest(ctx, a, r.registry, r.Number(), &r.Request)
+	}
+	done, err := client.Admit(ctx, r.node, r.code, r.Act)
+	if err != nil {
+		return explainRefusal(ctx, r.node, r.code, err)
+	}
+	_, _ = a.AwaitRegistry(ctx, r.Root, done.Index+1) // The city is a member even if the witness is slow.
+	return nil
+}
+
+// joinPilot has the officer compare root.json first, because no telephone call follows.
+func joinPilot(ctx context.Context, a *app.App, r *Request, address string, yes bool) (err error) {
+	if a.UsesAlliance("", "") {
+		err = fetchRoot(ctx, a, address, yes)
+	} else {
+		err = confirmRoot(ctx, a, address, r.Root, yes)
+	}
+	if err == nil {
+		err = r.Send(ctx, a)
+	}
+	if err == nil {
+		a.Say("%s is a member, and you can publish now. Put these lines, with your own\nlanguage, into a file cityproof.yaml beside your drafts:\n", r.Member.ID())
+		a.Say("    city: %s\n    node: %s\n    country: %q\n    language: en", r.Member.ID(), address, r.Member.Entry.GetCountry())
+	}
+	return err
 }
 
 func (j *joinFlags) applicant(a *app.App) *Applicant {
@@ -237,6 +264,9 @@ func joinByNumber(ctx context.Context, a *app.App, j *joinFlags, text string) er
 	}
 	if j.out != "" {
 		return handOver(a, j.out, r.Act)
+	}
+	if r.Root.IsPilot() {
+		return joinPilot(ctx, a, r, invitation.URL, j.yes)
 	}
 	if err := r.Send(ctx, a); err != nil {
 		return app.Unknown(err, "run the same command again later, or with --out FILE to hand the request over as a file")

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/url"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
@@ -55,7 +57,7 @@ Run it as root. Running it again changes nothing, and prints the same.`,
 	}
 	f := cmd.Flags()
 	file := f.String("config", packagedState+"/cityproof/node/node.yaml", "configuration `file` of your own node")
-	f.StringVar(&opts.URL, "url", "", "the city's public `address`, in its own domain; it fixes the log's name for ever")
+	f.StringVar(&opts.URL, "url", "", "the city's public `address`, in its own domain or below your own; it fixes the log's name for ever")
 	f.StringVar(&opts.Under, "under", packagedState, "`folder` for all hosted cities; with another one, no user is made and no service is used")
 	f.StringVar(&opts.Name, "name", "", "`name` of the folder, the user and the service (default: CITY)")
 	f.IntVar(&opts.HTTPPort, "http-port", 0, "`port` behind your proxy (default: the next free one above your own)")
@@ -74,6 +76,16 @@ Run it as root. Running it again changes nothing, and prints the same.`,
 		if isPackaged {
 			opts.AddUser = func(name, home string) error { return addUser(cmd.Context(), name, home) }
 		}
+		opts.Approve = func(host config.Member, address *url.URL) error {
+			isTaken, err := index.HasMember(cmd.Context(), host.Index, opts.City)
+			if isTaken {
+				return app.Usage(fmt.Errorf("the id %s is taken: a member has or had it", opts.City), "agree on another id with the city")
+			}
+			if err != nil && !*asJSON {
+				a.Note("warning: your node's index can't be read, so see at /cities that no member has the id %s", opts.City)
+			}
+			return confirmPath(a, address)
+		}
 		c, err := hosting.Take(opts)
 		if refusal, ok := errors.AsType[*hosting.Error](err); ok {
 			return app.Usage(err, refusal.Hint)
@@ -89,6 +101,16 @@ Run it as root. Running it again changes nothing, and prints the same.`,
 		return nil
 	}
 	return cmd
+}
+
+// confirmPath says what an address with a path costs the city, and asks if somebody can answer.
+func confirmPath(a *app.App, address *url.URL) error {
+	if address.Path == "" {
+		return nil
+	}
+	a.Note("%s", a.Fit(fmt.Sprintf("%s is part of the log's name for ever, and of every receipt and street sign. "+
+		"If the city moves out, %s must go on passing this path to it.", address, address.Hostname())))
+	return a.Confirm(!a.Terminal, "Take this address?", "", "nothing was made")
 }
 
 // addUser makes a user as the package's postinst does. It succeeds if that system user exists.
@@ -130,7 +152,7 @@ func sayHosted(a *app.App, h hosted) {
 	block("The city must set this record in its DNS:", h.DNS)
 	block("If your proxy is Caddy, add this, and reload it:", h.Caddy)
 	block("If it is nginx, add this instead:", h.Nginx)
-	if h.DNS != "" {
+	if h.Caddy != "" {
 		a.Say("\nLet other members reach the TCP port %d directly.", h.GRPCPort)
 	}
 	block("Start the node:", strings.Join(h.Start, " "))

@@ -172,7 +172,7 @@ func (o *access) allianceOffer(ctx context.Context, node string, served *root.Ro
 		served = known
 	}
 	alone := o.a.ConfigFile(trustName(node)) // from before the city joined
-	offer := &desk.Offer{Node: node, Alliance: served.Terms.Name, Fingerprint: served.ID.String()}
+	offer := &desk.Offer{Node: node, Alliance: served.Terms.Name, Pilot: served.IsPilot(), Fingerprint: served.ID.String()}
 	offer.Proven = follows && !exists(alone)
 	offer.Trust = func(ctx context.Context) error {
 		defer o.findTrust()

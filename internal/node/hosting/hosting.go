@@ -46,6 +46,8 @@ type Options struct {
 	NewInvitation bool
 	// AddUser makes a system user unless it exists; nil: the node gets no user of its own.
 	AddUser func(name, home string) error
+	// Approve is asked before a new node is made, and may refuse it; nil: yes.
+	Approve func(host config.Member, address *url.URL) error
 	Now     time.Time
 }
 
@@ -103,19 +105,23 @@ func Take(o Options) (*City, error) {
 		return nil, err
 	}
 	if o.NewInvitation && !c.IsNew {
-		if err := invite(home, o.Now); err != nil {
+		if err := invite(home, "node", o.Now); err != nil {
 			return nil, err
 		}
 	}
-	m := c.Config.Members[0]
-	n, err := joining.Open(c.Config, m, func(file string) (*signingkey.Key, error) {
+	c.Invitation, err = newestInvitation(c.Config)
+	return c, err
+}
+
+func newestInvitation(cfg *config.Config) (joining.Issued, error) {
+	m := cfg.Members[0]
+	n, err := joining.Open(cfg, m, func(file string) (*signingkey.Key, error) {
 		return signingkey.ReadFile(file, folder.Passphrase(m.Keys))
 	})
 	if err != nil {
-		return nil, err
+		return joining.Issued{}, err
 	}
-	c.Invitation, err = joining.InvitationsOf(n, m).Newest()
-	return c, err
+	return joining.InvitationsOf(n, m).Newest()
 }
 
 // ownMember returns the host's city.
@@ -152,7 +158,7 @@ func (c *City) open(o *Options, own config.Member) (err error) {
 	case o.HTTPPort != 0 && o.HTTPPort != portOf(c.Config.HTTP.Listen), o.GRPCPort != 0 && o.GRPCPort != portOf(c.Config.GRPC.Listen):
 		return refuse("leave out the ports, or change them in "+c.File, "%s listens on %s and %s already", m.City, c.Config.HTTP.Listen, c.Config.GRPC.Listen)
 	}
-	if c.url, err = url.Parse(m.URL); err != nil {
+	if c.url, err = url.Parse(strings.TrimSuffix(m.URL, "/")); err != nil {
 		return err
 	}
 	c.hostURL, err = url.Parse(own.URL)
@@ -169,6 +175,9 @@ func (o *Options) make(own config.Member, name, home string, others []neighbour)
 	if err != nil {
 		return fmt.Errorf("the root.json of your own node: %w", err)
 	}
+	if v.IsPilot() {
+		return refuse("run cityproof-node invite "+o.City+" --dir DIR", "a pilot serves its cities itself")
+	}
 	if err := o.checkNames(u, v, others); err != nil {
 		return err
 	}
@@ -178,6 +187,11 @@ func (o *Options) make(own config.Member, name, home string, others []neighbour)
 	}
 	if o.AddUser != nil && len(name) > maxName {
 		return refuse(fmt.Sprintf("give --name with at most %d characters; the city keeps its id", maxName), "%s is too long for a user's name", prefix+name)
+	}
+	if o.Approve != nil {
+		if err := o.Approve(own, u); err != nil {
+			return err
+		}
 	}
 	draft, err := os.MkdirTemp(o.Under, "."+prefix)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -197,7 +211,7 @@ func (o *Options) make(own config.Member, name, home string, others []neighbour)
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(durable.WriteFile(filepath.Join(node.Dir, "root.json"), file, 0o600), invite(draft, o.Now)); err != nil {
+	if err := errors.Join(durable.WriteFile(filepath.Join(node.Dir, "root.json"), file, 0o600), invite(draft, "node", o.Now)); err != nil {
 		return err
 	}
 	if o.AddUser != nil { // The service's StateDirectory gives the folder to this user when it starts.
@@ -211,8 +225,8 @@ func (o *Options) make(own config.Member, name, home string, others []neighbour)
 	return durable.SyncDir(o.Under)
 }
 
-// address checks the city's URL. Its name goes into a proxy's configuration, so it may hold
-// nothing but the characters of a host name.
+// address checks the city's URL. It goes into a proxy's configuration, so it may hold nothing but
+// the characters of an origin.
 func (o *Options) address() (*url.URL, error) {
 	const hint = "give --url a name in the city's own domain, such as https://log.dorp.example"
 	if o.URL == "" {
@@ -225,8 +239,6 @@ func (o *Options) address() (*url.URL, error) {
 	switch {
 	case err != nil:
 		return nil, err
-	case u.Path != "":
-		return nil, refuse(hint, "%s has a path, but a hosted city needs a whole name that it can take along", o.URL)
 	case !isLocal(u) && (u.Scheme != "https" || u.Port() != "" || net.ParseIP(u.Hostname()) != nil):
 		return nil, refuse(hint, "%s is not https with a name and without a port", o.URL)
 	}
@@ -245,8 +257,10 @@ func (o *Options) checkNames(u *url.URL, v *root.Root, others []neighbour) error
 			if m.City == o.City {
 				return refuse(otherID+", or leave out --name if it is that city", "the id %s is taken by %s", o.City, other)
 			}
-			if theirs, err := url.Parse(m.URL); err == nil && theirs.Host == u.Host {
-				return refuse("ask the city for a name in its own domain", "the name %s is taken by %s", u.Host, other)
+			theirs, err := url.Parse(strings.TrimSuffix(m.URL, "/"))
+			if err == nil && theirs.Host == u.Host && (hides(u.Path, o.City, theirs.Path) || hides(theirs.Path, m.City, u.Path)) {
+				return refuse("ask the city for a name in its own domain, or give --url "+u.Scheme+"://"+u.Host+"/"+o.City,
+					"the address %s is taken by %s", u.Host+u.Path, other)
 			}
 		}
 	}
@@ -254,6 +268,12 @@ func (o *Options) checkNames(u *url.URL, v *root.Root, others []neighbour) error
 		return refuse(otherID, "the id %s is taken by a witness of the alliance", o.City)
 	}
 	return nil
+}
+
+// hides reports whether a city at a path might take addresses from the node at another. Below a
+// node, only a member's id is sure to name none of its pages, in later releases too.
+func hides(path, city, other string) bool {
+	return strings.HasPrefix(path+"/", other+"/") && path != other+"/"+city
 }
 
 // trustedRoot returns the newest root.json that the host's node has accepted. The node keeps each
@@ -278,19 +298,19 @@ func trustedRoot(own config.Member) (*root.Root, error) {
 	}
 }
 
-// invite makes a new invitation. The folder belongs to the city's user while this may run as root,
-// so no link may lead out of it, and a new file gets the owner of the keys.
-func invite(home string, now time.Time) error {
+// invite makes a new invitation for the node in a folder of home. That belongs to the city's user
+// while this may run as root, so no link may lead out of it, and a new file gets the keys' owner.
+func invite(home, node string, now time.Time) error {
 	dir, err := os.OpenRoot(home)
 	if err != nil {
 		return err
 	}
 	defer dir.Close()
-	keys, err := dir.Stat(filepath.Join("node", "keys"))
+	keys, err := dir.Stat(filepath.Join(node, "keys"))
 	if err != nil {
 		return err
 	}
-	f, err := dir.OpenFile(filepath.Join("node", "keys", joining.InvitationsFile), os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o600)
+	f, err := dir.OpenFile(filepath.Join(node, "keys", joining.InvitationsFile), os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o600)
 	if err != nil {
 		return fmt.Errorf("making an invitation: %w", err)
 	}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"net/url"
 	"os"
 	"path/filepath"
 	"strings"
@@ -91,6 +92,20 @@ func TestHostedNodeIsMadeFromTheHostsOwn(t *testing.T) {
 	}
 }
 
+func TestCitiesShareAHostNameBelowPaths(t *testing.T) {
+	o := dorp(t)
+	for _, id := range []string{"nl-dorp", "nl-dorp-aan-zee"} {
+		o.City, o.URL = id, "https://regio.example/"+id+"/"
+		c := take(t, o)
+		if c.Invitation.URL+"/" != o.URL || c.DNS() != "" || c.Config.GRPC.Public != c.Config.GRPC.Gossip {
+			t.Errorf("%s is at %s, with the record %q and gRPC %+v", id, c.Invitation.URL, c.DNS(), c.Config.GRPC)
+		}
+		if !strings.Contains(c.Caddy(), "/"+id+"/* "+c.Config.HTTP.Listen) || !strings.Contains(c.Nginx(), " /"+id+"/ {") {
+			t.Errorf("the proxies do not pass on /%s:\n%s%s", id, c.Caddy(), c.Nginx())
+		}
+	}
+}
+
 func TestRepeatingChangesOnlyWhatIsAskedFor(t *testing.T) {
 	o := dorp(t)
 	o.Name = "dorp"
@@ -139,7 +154,11 @@ func TestRefusalsNameAWayOutAndLeaveNothing(t *testing.T) {
 		{"taken by a witness", "another id", func(o *hosting.Options) { o.City = "kr-busan" }},
 		{"not a member id", "agree", func(o *hosting.Options) { o.City = "Gehucht" }},
 		{"not hosted", "--url", func(o *hosting.Options) { o.URL = "" }},
-		{"has a path", "--url", func(o *hosting.Options) { o.URL += "/register" }},
+		{"regio.example/log is taken", "https://regio.example/nl-gehucht", func(o *hosting.Options) { o.URL = "https://regio.example/log" }},
+		{"url:", "--url", func(o *hosting.Options) { o.URL += "/a;b" }},
+		{"no", "way", func(o *hosting.Options) {
+			o.Approve = func(config.Member, *url.URL) error { return &hosting.Error{What: "no", Hint: "way"} }
+		}},
 		{"not https", "--url", func(o *hosting.Options) { o.URL = "http://log.gehucht.example" }},
 		{"url:", "--url", func(o *hosting.Options) { o.URL = "https://a;b.example" }},
 		{"in no alliance", "join", func(o *hosting.Options) { o.Host = lone }},

@@ -120,6 +120,9 @@ func (o *Options) listeners(u *url.URL, others []neighbour) (node admin.InitOpti
 	if u.Scheme == "https" {
 		node.PublicGRPC = join(u.Hostname(), cmp.Or(portOf(u.Host), 443))
 		node.Gossip = join(u.Hostname(), grpcPort)
+		if u.Path != "" { // A gRPC call carries no path by which the proxy could tell the nodes apart.
+			node.PublicGRPC = node.Gossip
+		}
 	}
 	return node, nil
 }

@@ -46,17 +46,40 @@ server {
 }
 `
 
+// caddyPath and nginxPath are for a city below a path of a name that the proxy serves already.
+const (
+	caddyPath = `# Inside the entry of {host}:
+redir {path} {path}/
+reverse_proxy {path}/* {http}
+`
+	nginxPath = `# Inside the server of {host}:
+location ^~ {path}/ {
+    access_log off;
+    client_max_body_size 96m;
+    proxy_pass http://{http};
+    proxy_http_version 1.1;
+    proxy_set_header Host $http_host;
+    proxy_set_header X-Forwarded-For $remote_addr;
+    proxy_set_header X-Forwarded-Proto $scheme;
+}
+`
+)
+
 // Caddy returns the city's entry in a Caddyfile, or "" if its address needs no proxy.
-func (c *City) Caddy() string { return c.entry(caddyEntry) }
+func (c *City) Caddy() string { return c.entry(caddyEntry, caddyPath) }
 
-// Nginx returns the city's entry in nginx's http block, or "" if its address needs no proxy.
-func (c *City) Nginx() string { return c.entry(nginxEntry) }
+// Nginx returns the city's entry for nginx, or "" if its address needs no proxy.
+func (c *City) Nginx() string { return c.entry(nginxEntry, nginxPath) }
 
-func (c *City) entry(text string) string {
+func (c *City) entry(text, belowPath string) string {
 	if c.url.Scheme != "https" {
 		return ""
 	}
+	if c.url.Path != "" {
+		text = belowPath
+	}
 	return strings.NewReplacer(
+		"{path}", c.url.Path,
 		"{host}", c.url.Host,
 		"{name}", c.url.Hostname(),
 		"{port}", cmp.Or(c.url.Port(), "443"),
@@ -69,9 +92,9 @@ func (c *City) entry(text string) string {
 func (c *City) GRPCPort() int { return portOf(c.Config.GRPC.Listen) }
 
 // DNS returns the record that points the city's name at the host's own, as a line of a zone file.
-// It is empty for an address on this machine.
+// It is empty for an address on this machine, and below a path, whose name is in use already.
 func (c *City) DNS() string {
-	if isLocal(c.url) {
+	if isLocal(c.url) || c.url.Path != "" {
 		return ""
 	}
 	kind, target := "CNAME", c.hostURL.Hostname()+"."

@@ -9,6 +9,10 @@
 //
 //	POST /api/v1/invitation  {"code": "…"}
 //
+// In a pilot the invitation also admits the city, once the officer's keys have signed too:
+//
+//	POST /api/v1/admission  {"code": "…", "request": ACT}
+//
 // A city's own node has one invitation, which holds until the city is a member. A host's
 // invitations pass between organisations, so each is for one officer and expires (see Invitations).
 //

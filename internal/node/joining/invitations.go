@@ -22,8 +22,8 @@ const (
 	InvitationDays = 30
 	// InvitationsFile lies beside the node key.
 	InvitationsFile = "invitations"
-
-	maxInvitationsBytes = 64 << 10
+	// MaxInvitationsBytes bounds that file.
+	MaxInvitationsBytes = 64 << 10
 )
 
 // Invitations are those that a host has made for a node. Their file holds no code, because each
@@ -77,7 +77,7 @@ func MadeLine(now time.Time) string { return "made " + now.UTC().Format(time.RFC
 
 // read returns at least one invitation, the oldest first.
 func (v Invitations) read() (all []Issued, err error) {
-	text, err := userfile.ReadText(v.file, maxInvitationsBytes)
+	text, err := userfile.ReadText(v.file, MaxInvitationsBytes)
 	if errors.Is(err, fs.ErrNotExist) {
 		own, err := v.node.Invitation()
 		return []Issued{{Invitation: own}}, err
@@ -153,6 +153,7 @@ func (v Invitations) Use(i Issued, bearer string) error {
 type ClosedError struct {
 	State client.InvitationState
 	City  string
+	Pilot bool
 }
 
 func (e *ClosedError) Error() string {
@@ -164,7 +165,7 @@ func (e *ClosedError) Error() string {
 	case client.InvitationReplaced:
 		return "this invitation is old: the host has made a newer one"
 	case client.InvitationAdmitted:
-		return e.City + " is a member already"
+		return "this invitation was used: " + e.City + " is a member already"
 	}
 	return "this is not the node's invitation"
 }
@@ -173,6 +174,9 @@ func (e *ClosedError) Error() string {
 func (e *ClosedError) Command() string {
 	if e.State == client.InvitationUnknown || e.State == client.InvitationAdmitted {
 		return ""
+	}
+	if e.Pilot {
+		return "cityproof-node invite " + e.City + " --dir DIR --new-invitation"
 	}
 	return "cityproof-node host " + e.City + " --new-invitation"
 }
@@ -183,7 +187,7 @@ func (e *ClosedError) Hint() string {
 	case client.InvitationUnknown:
 		return "copy all of it, or ask your node's operator for it again"
 	case client.InvitationAdmitted:
-		return "a further officer runs cityproof key request"
+		return "a further officer runs cityproof key request. If nobody of your city has used it, tell the secretariat at once"
 	case client.InvitationUsed:
 		return "if no colleague used it, tell the secretariat not to admit that request. Your host makes a new one with " + e.Command()
 	}

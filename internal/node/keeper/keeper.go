@@ -198,6 +198,14 @@ func (k *Keeper) submit(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, fmt.Sprintf("the file was cut, or has more than %d bytes", maxSubmitted), http.StatusBadRequest)
 		return
 	}
+	k.Enter(w, r, file)
+}
+
+// HasMember reports whether the registry has ever admitted an id, also if that is not final yet.
+func (k *Keeper) HasMember(id string) bool { return k.door.Roster().Member(id) != nil }
+
+// Enter takes a file into the registry, and answers the request that brought it.
+func (k *Keeper) Enter(w http.ResponseWriter, r *http.Request, file []byte) {
 	if why := k.ledger.ReadOnly(); why != "" {
 		http.Error(w, "the registry is read-only: "+why, http.StatusServiceUnavailable)
 		return

@@ -60,6 +60,9 @@ func (v *visit) admit() error {
 		return errNotFound
 	}
 	v.city(whileWriting)
+	if v.Pilot() {
+		return v.invite()
+	}
 	p, status := &admitPage{Typed: v.typed("number")}, http.StatusOK
 	if v.posted() {
 		v.Trouble = v.answerRequest(p)

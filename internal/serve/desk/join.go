@@ -39,7 +39,7 @@ func (v *visit) takeInvitation(ctx context.Context, p *startPage) *trouble {
 	if err != nil {
 		return v.invitationTrouble("hosted.invitation.silent", err)
 	}
-	p.Invited, p.Host, p.HostName = true, invited.Host, invited.HostName
+	p.Invited, p.Host, p.HostName, p.ToPilot = true, invited.Host, invited.HostName, invited.Pilot
 	return nil
 }
 
@@ -77,7 +77,9 @@ func (v *visit) join(p *startPage) error {
 	default:
 		p.Invited, p.Asked = false, nil
 		v.Trouble = &trouble{Text: v.Say("desk.join.stopped")}
-		if answer == "other" {
+		if p.ToPilot {
+			v.Trouble.Text = v.Say("invite.different")
+		} else if answer == "other" {
 			v.Trouble.Text = v.Say("hosted.different.text")
 		}
 		return v.show(http.StatusOK, "start", v.Say("start.title"), p)
@@ -86,7 +88,7 @@ func (v *visit) join(p *startPage) error {
 	if v.Trouble != nil {
 		status = http.StatusUnprocessableEntity
 	}
-	if p.Asked != nil {
+	if p.Asked != nil && !p.Asked.Pilot {
 		return v.show(status, "join", v.Say("desk.join.call"), p)
 	}
 	return v.show(status, "join", v.Say("desk.join"), p)

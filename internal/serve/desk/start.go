@@ -41,6 +41,7 @@ type Setup interface {
 type Offer struct {
 	Node, City  string
 	Alliance    string // its name; empty for a lone log
+	Pilot       bool   // its secretariat is the only one to compare with
 	Fingerprint string
 	// Proven says that nobody need compare the fingerprint, because all of it follows from what
 	// is trusted already.
@@ -66,6 +67,7 @@ type startPage struct {
 
 	Offer   *Offer // waits for the comparison
 	Invited bool   // the address is an invitation
+	ToPilot bool   // which admits the city at once
 	Asked   *Asked
 	// Host and HostName say who hosts the invited city. Both are empty if it runs its own node.
 	Host, HostName string

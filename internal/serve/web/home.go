@@ -42,6 +42,9 @@ type news struct {
 }
 
 func (v *visit) home(ctx context.Context) (*page, error) {
+	if p := invitedPage(&v.site.opts, v.Language); p != nil {
+		return p, nil
+	}
 	if err := v.loadTotals(ctx); err != nil {
 		return nil, err
 	}

@@ -1,0 +1,123 @@
+package integration_test
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/node/joining"
+	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+// invite runs the secretariat's command. It returns the link, or all that was printed if there is none.
+func (p *pilotServer) invite(want int, args ...string) string {
+	p.t.Helper()
+	out := p.must(want, cityproofNode, append([]string{"invite", "--dir", p.dir}, args...)...)
+	if want != 0 {
+		return out
+	}
+	return regexp.MustCompile(`http\S+/#\w+`).FindString(out)
+}
+
+// laptop is an officer's computer, which shares no file with the pilot.
+func laptop(t *testing.T) *place { return &place{t: t, dir: t.TempDir()} }
+
+func (p *place) useLink(want int, link string, flags ...string) string {
+	p.t.Helper()
+	return p.must(want, cityproof, append([]string{"join-request", link, "--name", "Town", "--plain", "--yes"}, flags...)...)
+}
+
+func TestFiveCommandsGetThreeCitiesOfAPilotScored(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	p, ids := newPilot(t), []string{"nl-dorp", "no-vik", "jp-mura"}
+	p.start()
+	for _, id := range ids {
+		link, officer := p.invite(0, id), laptop(t)
+		p.await("/"+id+"/", "Your city is invited")
+		_, workspace, _ := strings.Cut(officer.useLink(0, link, "--name", "Town "+id), "your drafts:")
+		officer.write("cityproof.yaml", workspace)
+		officer.must(0, cityproof, "publish", officer.write("notice.yaml", notice("News of "+id+".")), "--yes", "--final")
+		p.await("/en/records/"+id+"/not/1", "News of "+id)
+		p.await("/"+id+"/", "Town "+id)
+	}
+	contains(t, p.must(0, cityproof, "scores", "--root", p.root, "--json"), ids...)
+	contains(t, laptop(t).must(0, cityproof, "audit", "--root", p.root), "TRUE")
+}
+
+func TestAPilotsLinkAdmitsOneOfficerOfOneCity(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	p, officer, finder := newPilot(t), laptop(t), laptop(t)
+	p.start()
+	lost, other := p.invite(0, "nl-dorp"), p.invite(0, "no-vik")
+	contains(t, p.invite(2, "nl-dorp"), "invited already", "--new-invitation")
+	contains(t, p.invite(2, "xx-secretariat"), "is taken")
+	contains(t, p.invite(2, "nl-drop", "--new-invitation"), "never invited")
+	contains(t, p.invite(2, "Dorp"), "not a member id")
+
+	finder.useLink(0, lost, "--out", "request.json")
+	contains(t, officer.useLink(1, lost), "used already", "cityproof-node invite nl-dorp")
+	var link client.Link
+	noError(t, json.Unmarshal([]byte(p.must(0, cityproofNode, "invite", "nl-dorp", "--dir", p.dir, "--new-invitation", "--json")), &link))
+	contains(t, finder.useLink(1, lost), "a newer one")
+	file, err := os.ReadFile(filepath.Join(finder.dir, "request.json"))
+	noError(t, err)
+	request, err := act.Parse(file)
+	noError(t, err)
+	for text, want := range map[string]string{lost: "a newer one", other: "only the invited city"} {
+		invitation, err := joining.ParseInvitation(text)
+		noError(t, err)
+		_, err = client.Admit(t.Context(), webAt(t, invitation.URL), invitation.Code, request)
+		isRefusal(t, err, want)
+	}
+	for _, field := range []string{"kind=secretariat", "address=" + p.url + "/no-vik", "grpc=" + freePorts(t, 1)[0]} {
+		contains(t, officer.useLink(3, link.Invitation, "--set", field), "only the invited city")
+	}
+	contains(t, officer.useLink(0, link.Invitation), link.Fingerprint, "nl-dorp is a member")
+	contains(t, finder.useLink(3, link.Invitation), "was used")
+	contains(t, p.invite(2, "nl-dorp", "--new-invitation"), "a member has or had it")
+
+	old := joining.MadeLine(time.Now().AddDate(0, 0, -joining.InvitationDays))
+	noError(t, os.WriteFile(filepath.Join(p.dir, "cities", "no-vik", "keys", joining.InvitationsFile), []byte(old), 0o600))
+	expired := regexp.MustCompile(`http\S+/no-vik/#\w+`).FindString(p.must(0, cityproofNode, "keys", "--config", p.config, "--city", "no-vik"))
+	contains(t, laptop(t).useLink(1, expired), "more than 30 days old")
+
+	ask := func(keyFile, id string, at time.Time) error {
+		key, err := signingkey.ReadFile(keyFile, nil)
+		noError(t, err)
+		req := client.InviteRequest{Log: strings.TrimPrefix(p.url, "http://") + "/log", At: at, City: id, Replace: true}
+		_, err = client.Invite(t.Context(), webAt(t, p.url), req, key.Signer())
+		return err
+	}
+	secretary, now := pilot.KeyFile(p.dir, "officer-1"), time.Now()
+	isRefusal(t, ask(filepath.Join(officer.dir, "settings", "cityproof", "publisher.key"), "no-vik", now), "only the secretariat")
+	isRefusal(t, ask(secretary, "no-vik", now.Add(-time.Hour)), "5 minutes")
+	isRefusal(t, ask(secretary, "../node", now), "not a member id")
+	noError(t, ask(secretary, "no-vik", now))
+	isRefusal(t, ask(secretary, "no-vik", now), "answered already")
+	p.stop()
+	contains(t, p.invite(3, "jp-mura"), "must be running")
+}
+
+func webAt(t *testing.T, address string) *client.Web {
+	t.Helper()
+	web, err := client.NewWeb(address, client.HTTPOptions{})
+	noError(t, err)
+	return web
+}
+
+func isRefusal(t *testing.T, err error, want string) {
+	t.Helper()
+	if err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("the pilot answers %v, want an error with %q", err, want)
+	}
+}

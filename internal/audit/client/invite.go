@@ -1,0 +1,69 @@
+package client
+
+import (
+	"context"
+	"crypto"
+	"encoding/json"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// InviteType is the DSSE payload type of an InviteRequest.
+const InviteType = "application/vnd.cityproof.invite.v1+json"
+
+// InviteRequest is what a pilot's secretariat signs for POST /api/v1/invite.
+type InviteRequest struct {
+	Log  string    `json:"log"` // the origin of the secretariat's log
+	At   time.Time `json:"at"`
+	City string    `json:"city"`
+	// Replace ends the invitation of a city that has not joined yet, and makes a new one.
+	Replace bool `json:"replace,omitempty"`
+}
+
+// The reasons of the *RefusedError with which a pilot answers an InviteRequest.
+const (
+	InviteTaken   = "taken"   // a member has or had the id
+	InviteWaiting = "waiting" // the city is invited already
+	InviteAbsent  = "absent"  // there is no invitation to replace
+)
+
+// Link is the answer to an InviteRequest.
+type Link struct {
+	City        string    `json:"city"`
+	URL         string    `json:"url"`
+	Invitation  string    `json:"invitation"`
+	Expires     time.Time `json:"expires"`
+	Fingerprint string    `json:"fingerprint"` // of the pilot's root.json
+}
+
+// Invite asks a pilot to add a city. The pilot begins to serve the city a moment after its answer.
+func Invite(ctx context.Context, pilot *Web, req InviteRequest, secretary crypto.Signer) (*Link, error) {
+	b, err := json.Marshal(req)
+	if err != nil {
+		return nil, err
+	}
+	signed, err := declaration.Sign(InviteType, b, secretary)
+	if err != nil {
+		return nil, err
+	}
+	link := &Link{}
+	return link, pilot.post(ctx, "api/v1/invite", signed.Format(), 4<<10, link)
+}
+
+// Admission is the body of POST /api/v1/admission.
+type Admission struct {
+	Code    string          `json:"code"`    // of the invitation
+	Request json.RawMessage `json:"request"` // an act that all of the city's keys have signed
+}
+
+// Admit has a pilot sign an invited city's request for the secretariat, and enter it.
+func Admit(ctx context.Context, node *Web, code string, request *act.Act) (*Submitted, error) {
+	b, err := json.Marshal(Admission{code, request.Format()})
+	if err != nil {
+		return nil, err
+	}
+	done := &Submitted{}
+	return done, node.post(ctx, "api/v1/admission", b, 4<<10, done)
+}

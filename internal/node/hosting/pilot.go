@@ -1,0 +1,81 @@
+package hosting
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/ledger/durable"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/node/admin"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/joining"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// Invite makes the folder of a pilot's city, or replaces its invitation. The caller has checked that
+// no member has the id, and makes one call at a time. A refusal is a *client.RefusedError.
+func Invite(pilot *config.Config, req client.InviteRequest) (none joining.Issued, err error) {
+	if err := declaration.CheckMemberID(req.City); err != nil {
+		return none, &client.RefusedError{Reason: err.Error()}
+	}
+	dir := filepath.Join(pilot.Cities, req.City)
+	_, err = os.Lstat(dir)
+	switch isNew := errors.Is(err, fs.ErrNotExist); {
+	case isNew && req.Replace:
+		err = &client.RefusedError{Reason: client.InviteAbsent}
+	case isNew:
+		err = makePilotCity(pilot, dir, req)
+	case err == nil && req.Replace:
+		err = replaceInvitation(dir, req)
+	case err == nil:
+		err = &client.RefusedError{Reason: client.InviteWaiting}
+	}
+	if err != nil {
+		return none, err
+	}
+	cfg, err := config.Load(filepath.Join(dir, "node.yaml"))
+	if err != nil {
+		return none, err
+	}
+	return newestInvitation(cfg)
+}
+
+// makePilotCity writes the node into a hidden folder, which the pilot ignores, and then renames that.
+func makePilotCity(pilot *config.Config, dir string, req client.InviteRequest) error {
+	draft, err := os.MkdirTemp(pilot.Cities, ".")
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.RemoveAll(draft) }() // It is gone after the rename.
+	own := pilot.Members[0]
+	address := strings.TrimSuffix(own.URL, "/")
+	node := admin.InitOptions{City: req.City, URL: address + "/" + req.City, Dir: draft, Join: address, HostedBy: own.City}
+	node.GRPC = "127.0.0.1:9090" // Nothing listens there while the pilot serves the city.
+	if _, err := admin.Init(node); err != nil {
+		return err
+	}
+	if err := invite(draft, ".", req.At); err != nil {
+		return err
+	}
+	return errors.Join(os.Rename(draft, dir), durable.SyncDir(pilot.Cities))
+}
+
+// replaceInvitation takes each request once, so that a copy of it neither learns nor revives a link.
+func replaceInvitation(dir string, req client.InviteRequest) error {
+	made, _ := userfile.ReadText(filepath.Join(dir, "keys", joining.InvitationsFile), joining.MaxInvitationsBytes) // A lost file is made again.
+	if strings.Contains(string(made), joining.MadeLine(req.At)) {
+		return &client.RefusedError{Reason: "this request was answered already"}
+	}
+	return invite(dir, ".", req.At)
+}
+
+// AdmissionKeys returns the files of the secretariat's keys, with which a pilot admits those whom
+// it has invited.
+func AdmissionKeys(pilot *config.Config) []string {
+	dir := filepath.Dir(pilot.Members[0].Keys.Node)
+	return []string{filepath.Join(dir, "secretariat-1.key"), filepath.Join(dir, "secretariat-2.key")}
+}

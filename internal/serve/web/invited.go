@@ -1,0 +1,15 @@
+package web
+
+import "github.com/cityproof/cityproof/internal/register/words"
+
+// invitedPage returns the first page of a pilot's city that has not joined yet, or else nil. An
+// invitation leads here. Its code follows a #, so no browser sends it.
+func invitedPage(opts *Options, in *words.Language) *page {
+	if opts.Root == nil || opts.Roster == nil || !opts.Root().IsPilot() {
+		return nil
+	}
+	if members := opts.Roster(); members.Root() == nil || members.Member(opts.City) != nil {
+		return nil
+	}
+	return &page{Template: "invited", Title: in.Say("invite.page"), Lede: in.Say("invite.once"), Data: opts.URL}
+}

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds a release of the checked-out commit: archives, Debian packages, container images, a list of the modules in each (SPDX) and checksums.
-# The same commit and the same Go give the same bytes. It needs git, GNU tar and dpkg-deb.
+# The same commit and the same Go give the same bytes. It needs git, GNU tar, zip and dpkg-deb.
 #
 #   bash deploy/release.sh FOLDER [OS/ARCH...]
 #
@@ -119,6 +119,7 @@ for target; do
   fi
   install -m 644 -t "$work/$name" README.md
   pack -C "$work" --owner=0 --group=0 -c "$name" | gzip -n >"$out/$name.tar.gz"
+  case $os in darwin | windows) bash deploy/zip.sh "$work/$name" "$target" "$version" >"$out/$name.zip" ;; esac
 done
 cd "$out"
 sha256sum "cityproof_$version"_* | tee SHA256SUMS

@@ -84,13 +84,16 @@ func serveDemo(t *testing.T, dir string) string {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = cmd.Wait() })
-	home := regexp.MustCompile(`^ +(http://[\d.:]+)/$`)
+	end := regexp.MustCompile(`(?s)\n +(http://[\d.:]+)/\n.*\n  3\. `)
 	var said []string
 	for lines := bufio.NewScanner(out); lines.Scan(); {
-		if m := home.FindStringSubmatch(lines.Text()); m != nil {
+		said = append(said, lines.Text())
+		if m := end.FindStringSubmatch(strings.Join(said, "\n")); m != nil {
+			if len(said) > 24 {
+				t.Errorf("the demo printed more than one screen:\n%s", strings.Join(said, "\n"))
+			}
 			return m[1]
 		}
-		said = append(said, lines.Text())
 	}
 	t.Fatalf("the demo printed no home page:\n%s", strings.Join(said, "\n"))
 	return ""

@@ -75,14 +75,22 @@ func TestReceiptsNeedOnlyRootJSON(t *testing.T) {
 func TestDemoGoesOn(t *testing.T) {
 	testenv.Long(t)
 	dir := filepath.Join(t.TempDir(), "demo")
-	for _, words := range []string{"The secretariat admits all who asked", "Going on with the alliance"} {
+	told := 0 // bytes of the story
+	for _, words := range []string{"Founding an alliance", "Going on with the alliance"} {
 		cmd := exec.Command(cityproofNode, "demo", "--once", "--cities", "3", "--dir", dir)
 		cmd.Env = append(os.Environ(), thrifty...)
 		out, err := cmd.CombinedOutput()
 		if err != nil {
 			t.Fatalf("the demo: %v\n%s", err, out)
 		}
-		contains(t, string(out), words, "all true and final", "FALSE:", "PROVEN:")
+		contains(t, string(out), words, "are true and final", "the others proved it")
+		story, err := os.ReadFile(filepath.Join(dir, "story.txt"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		contains(t, string(story), "The secretariat admits all who asked")
+		contains(t, string(story[told:]), "all true and final", "FALSE:", "PROVEN:")
+		told = len(story)
 	}
 	checkDemoHasAPast(t, dir)
 	var d demo.Description

@@ -117,13 +117,11 @@ func (d *demo) prepare(ctx context.Context) error {
 		return err
 	}
 	if _, err := os.Stat(d.rootFile()); err == nil {
-		d.say("Going on with the alliance in %s.", d.opts.Dir)
+		d.progress("Going on with the alliance in %s.", d.opts.Dir)
 		return d.readAddresses()
 	}
 	d.fresh = true
-	if err := os.MkdirAll(d.opts.Dir, 0o700); err != nil {
-		return err
-	}
+	d.progress("Founding an alliance of %d invented cities.", len(d.members)-1)
 	if err := writeStreets(d.opts.Dir); err != nil {
 		return err
 	}

@@ -18,7 +18,8 @@ and copy and cosign each other's logs. The demo verifies every receipt and
 audits a log. Then it forks one city's log, and the others prove that.
 
 At the end it prints the address of the home page, opens it if you are at a
-terminal, and serves it until you stop it.`,
+terminal, and serves it until you stop it. The file story.txt in its folder has
+every step, with the commands and what they printed.`,
 		Args:    cobra.NoArgs,
 		Example: "  cityproof-node demo --once\n  cityproof-node demo --dir demo --port 8080 --import nl-algorithm-register=algoritmes.json",
 	}

@@ -34,7 +34,7 @@ type Options struct {
 	Open bool
 	// Import lists further registers to publish, as FORMAT=FILE.
 	Import []string
-	// Out receives the demo's output.
+	// Out receives the demo's progress. The whole story goes into story.txt in Dir.
 	Out io.Writer
 	// Node is the program to run as node, with its first arguments; default: this
 	// one.
@@ -52,7 +52,15 @@ func Run(ctx context.Context, opts Options) (err error) {
 	if opts.Dir, err = filepath.Abs(opts.Dir); err != nil {
 		return err
 	}
-	d := &demo{opts: opts, now: time.Now, today: time.Now().UTC().Truncate(day), release: func() {}}
+	if err = os.MkdirAll(opts.Dir, 0o700); err != nil {
+		return err
+	}
+	story, err := os.OpenFile(filepath.Join(opts.Dir, "story.txt"), os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, story.Close()) }()
+	d := &demo{opts: opts, story: story, now: time.Now, today: time.Now().UTC().Truncate(day), release: func() {}}
 	defer func() { d.release() }()
 	if err = d.prepare(ctx); err != nil {
 		return err
@@ -73,6 +81,7 @@ func Run(ctx context.Context, opts Options) (err error) {
 	if err := d.show(ctx); err != nil {
 		return err
 	}
+	d.progress("%s signed two histories of its log, and the others proved it.", d.members[len(d.members)-1].name)
 	if opts.Once {
 		return nil
 	}
@@ -80,15 +89,29 @@ func Run(ctx context.Context, opts Options) (err error) {
 	home := office.url() + "/"
 	d.say("\nTo publish as the secretariat, add these flags to a command. Each city has the\nsame files in its own folder, and its address above.\n")
 	d.say("  --root %s \\\n  --workspace %s \\\n  --key %s --node %s", d.rootFile(), filepath.Join(office.declarations(), "cityproof.yaml"), office.officer(), office.url())
-	d.say("\nThe alliance goes on until you press Ctrl-C. Its home page is\n\n  %s", home)
+	fmt.Fprintf(opts.Out, lastScreen, story.Name(), home)
 	if opts.Open {
 		app.OpenBrowser(home)
 	}
 	return d.ended(ctx)
 }
 
+// lastScreen takes the story's file and the home page.
+const lastScreen = `Every step, with its commands, is in %s
+
+The alliance goes on until you press Ctrl-C. Its home page is
+
+  %s
+
+Three things to try:
+  1. Search for "square", open the cameras, and press "Check in this browser".
+  2. See who has weakened a promise: %[2]schanges
+  3. See what the cities owe:        %[2]soverdue
+`
+
 type demo struct {
 	opts    Options
+	story   io.Writer
 	today   time.Time        // midnight, UTC
 	now     func() time.Time // the clock of nodes and commands
 	members []*member
@@ -97,7 +120,11 @@ type demo struct {
 	release func()  // releases the ports
 }
 
-func (d *demo) say(format string, args ...any) { fmt.Fprintf(d.opts.Out, format+"\n", args...) }
+// say adds a line to the story.
+func (d *demo) say(format string, args ...any) { fmt.Fprintf(d.story, format+"\n", args...) }
+
+// progress prints a line. All of them and lastScreen must fit into 24 lines.
+func (d *demo) progress(format string, args ...any) { fmt.Fprintf(d.opts.Out, format+"\n", args...) }
 
 // show plays an officer, a journalist and a lying city, in that order.
 func (d *demo) show(ctx context.Context) error {
@@ -129,6 +156,7 @@ func (d *demo) show(ctx context.Context) error {
 	if err := d.forge(ctx, receipts[0]); err != nil {
 		return err
 	}
+	d.progress("All %d receipts are true and final, and a forged one was refused.", len(receipts))
 	d.say("\nA resident fetches the report of an assessment; it is the file that was signed for:")
 	if err := d.run(ctx, 0, "show", "sluisplein-pia", "--node", d.city.url(), "--trust", d.city.trust(),
 		"--attachments", filepath.Join(d.opts.Dir, "files")); err != nil {
@@ -138,6 +166,7 @@ func (d *demo) show(ctx context.Context) error {
 	if err := d.run(ctx, 0, "audit", d.copyOf(d.city, d.members[2]), "--trust", d.city.trust()); err != nil {
 		return err
 	}
+	d.progress("The log of %s passed an audit from another city's copy.", d.city.name)
 	if err := d.showAbsence(ctx); err != nil {
 		return err
 	}
@@ -176,6 +205,7 @@ func (d *demo) importRegisters(ctx context.Context) error {
 			return fmt.Errorf("--import %s: want FORMAT=FILE", spec)
 		}
 		drafts := filepath.Join(d.opts.Dir, fmt.Sprintf("import-%d.jsonl", i+1))
+		d.progress("Importing %s.", file)
 		d.say("\nThe city imports its existing register:")
 		if err := d.run(ctx, 0, "import", format, file, "--out", drafts, "--workspace", filepath.Join(d.city.declarations(), "cityproof.yaml")); err != nil {
 			return err
@@ -221,19 +251,20 @@ func (d *demo) forge(ctx context.Context, file string) error {
 	return errors.Join(err, os.Remove(forged))
 }
 
-// run runs cityproof and shows its output. It returns an error unless the exit code is want.
+// run runs cityproof and adds its output to the story. It returns an error unless the exit code is want.
 func (d *demo) run(ctx context.Context, want int, args ...string) error {
 	d.say("  $ cityproof %s", strings.Join(d.short(args), " "))
-	return d.cityproof(ctx, want, &indented{w: d.opts.Out, fresh: true}, args)
+	out, err := d.cityproof(ctx, want, args)
+	for line := range strings.Lines(out) {
+		d.say("%s", strings.TrimRight("    "+line, " \n"))
+	}
+	return err
 }
 
-// quiet runs cityproof and returns its output with any error.
+// quiet runs cityproof, which must succeed.
 func (d *demo) quiet(ctx context.Context, args ...string) error {
-	var out strings.Builder
-	if err := d.cityproof(ctx, 0, &out, args); err != nil {
-		return fmt.Errorf("%w\n%s", err, &out)
-	}
-	return nil
+	_, err := d.cityproof(ctx, 0, args)
+	return err
 }
 
 // app returns the environment of one command.
@@ -250,11 +281,13 @@ func (d *demo) app(out io.Writer) *app.App {
 	return a
 }
 
-func (d *demo) cityproof(ctx context.Context, want int, out io.Writer, args []string) error {
-	if got := cli.Main(ctx, d.app(out), args); got != want {
-		return fmt.Errorf("cityproof %s: exit code %d, want %d", args[0], got, want)
+// cityproof runs a command and returns its output, which an error also quotes.
+func (d *demo) cityproof(ctx context.Context, want int, args []string) (string, error) {
+	var out strings.Builder
+	if got := cli.Main(ctx, d.app(&out), args); got != want {
+		return out.String(), fmt.Errorf("cityproof %s: exit code %d, want %d\n%s", args[0], got, want, &out)
 	}
-	return nil
+	return out.String(), nil
 }
 
 // short leaves the demo's own folder out of file names.
@@ -264,25 +297,4 @@ func (d *demo) short(args []string) []string {
 		out[i] = strings.TrimPrefix(out[i], d.opts.Dir+string(filepath.Separator))
 	}
 	return out
-}
-
-// indented indents each line by four spaces.
-type indented struct {
-	w     io.Writer
-	fresh bool // at the start of a line
-}
-
-func (i *indented) Write(p []byte) (int, error) {
-	for _, c := range p {
-		if i.fresh && c != '\n' {
-			if _, err := io.WriteString(i.w, "    "); err != nil {
-				return 0, err
-			}
-		}
-		i.fresh = c == '\n'
-		if _, err := i.w.Write([]byte{c}); err != nil {
-			return 0, err
-		}
-	}
-	return len(p), nil
 }

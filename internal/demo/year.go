@@ -25,6 +25,9 @@ import (
 // officeOpens is the time of day (UTC) at which the officers publish.
 const officeOpens = 8 * time.Hour
 
+// progressDays is how many days are played between two lines of progress.
+const progressDays = 50
+
 // newMemberDays is how long rule book 2 gives a new member no rank.
 const newMemberDays = 90
 
@@ -70,6 +73,7 @@ func (d *demo) playYear(ctx context.Context) (err error) {
 		return err
 	}
 	d.say("\nA year passes. The cities publish, and copy and cosign each other's logs:")
+	d.progress("Playing their last year. That can take a few minutes.")
 	for ago := storyDays; ago > 0; ago-- {
 		midnight := d.today.AddDate(0, 0, -ago)
 		if err := d.playDay(ctx, midnight); err != nil {
@@ -77,6 +81,9 @@ func (d *demo) playYear(ctx context.Context) (err error) {
 		}
 		if err := d.oversee(ctx, midnight); err != nil {
 			return fmt.Errorf("on %s: %w", midnight.Format(time.DateOnly), err)
+		}
+		if ago%progressDays == 0 && storyDays-ago >= progressDays {
+			d.progress("  %3d days to go", ago)
 		}
 		// A silent log has no rank. The tour goes back a week, and a trend shows the end of each
 		// month in which the members are no longer new.

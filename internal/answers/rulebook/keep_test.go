@@ -67,6 +67,20 @@ func TestAnchorsThatDateNothingLeaveTheAccountsAlone(t *testing.T) {
 	}
 }
 
+func TestTheSecretariatDoesNotCrowdOutWhatCitiesOwe(t *testing.T) {
+	check := Mark{City: "aa-office", Rule: CheckRule, Verdict: Overdue, DueOn: "2026-01-01"}
+	pledge := Mark{City: "nl-town", Rule: PledgeRule, Verdict: Overdue, DueOn: "2026-06-01"}
+	r := &Report{Accounts: []*Account{
+		{City: check.City, Secretariat: true, Overdue: 6, Duties: slices.Repeat([]Mark{check}, 6)},
+		{City: pledge.City, Overdue: 2, Duties: []Mark{pledge, pledge}},
+	}}
+	for n, want := range map[int][]Mark{2: {pledge, pledge}, 5: {pledge, pledge, check}} {
+		if got, all := r.LongestOverdue(n); all != 8 || !cmp.Equal(got, want) {
+			t.Errorf("LongestOverdue(%d) = %v, %d, want %v, 8", n, got, all, want)
+		}
+	}
+}
+
 func TestLongestOverdueIsTheStartOfOverdue(t *testing.T) {
 	w := newWorld(t)
 	w.say(candid, oldCamera...)

@@ -141,3 +141,12 @@ func TestCityShowsWhetherAFindingIsRight(t *testing.T) {
 	}
 	w.do("alliance", "report", "2027").exit(t, 2, "2026")
 }
+
+func TestAnAllianceHasADraftReportOnItsFirstDay(t *testing.T) {
+	t.Parallel()
+	w, _ := askWorld(t)
+	year := w.Now.Format("2006")
+	w.do("alliance", "report", year, "--out", w.in("year.html")).exit(t, 0, "up to "+w.Now.Format(time.DateOnly), "marked as a draft")
+	w.do("alliance", "report", year, "--json").exit(t, 0, `"draft": true`, `"sha256": "`, `"weakened": 1`)
+	w.do("alliance", "report", "2020").exit(t, 2, "had no members")
+}

@@ -35,8 +35,11 @@ func ReportCommand(a *app.App) *cobra.Command {
 		Short: "Write the year's account of all members",
 		Long: `Writes one HTML file that needs no server and prints well: what each member did,
 who has reported on the year, what was weakened and why, what is overdue, the
-scores, and how the secretariat kept its own duties. The current year is
-reported up to yesterday. The members' own reports are read as of today.` + app.AboutIndex,
+scores, and how the secretariat kept its own duties. The members' own reports
+are read as of today.
+
+The report on the current year is marked as a draft. It goes up to yesterday,
+or up to now on 1 January and in an alliance whose cities have no scores yet.` + app.AboutIndex,
 		Example: "  cityproof alliance report 2026 --pdf",
 		Args:    cobra.ExactArgs(1),
 	}
@@ -48,19 +51,24 @@ reported up to yesterday. The members' own reports are read as of today.` + app.
 	cmd.Flags().BoolVar(&p.partial, "partial", false, "write the file even if some log can't be read to its end")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		year := args[0]
-		if _, err := time.Parse("2006", year); err != nil || year > yesterday(a)[:4] {
-			return app.Usage(fmt.Errorf("%q is not a year that has a finished day", year), "write it like "+yesterday(a)[:4])
+		if _, err := time.Parse("2006", year); err != nil || year > today(a)[:4] {
+			return app.Usage(fmt.Errorf("%q is not a year that has begun", year), "write it like "+today(a)[:4])
 		}
 		if !slices.Contains(words.Tags(), p.lang) {
 			return app.Usage(fmt.Errorf("there is no language %q", p.lang), "they are "+strings.Join(words.Tags(), ", "))
 		}
-		p.AsOf, p.out = min(year+"-12-31", yesterday(a)), cmp.Or(p.out, "report-"+year+".html")
-		return use(cmd.Context(), a, &p.Register, func(r *register) error { return p.run(cmd.Context(), r) })
+		p.out = cmp.Or(p.out, "report-"+year+".html")
+		return use(cmd.Context(), a, &p.Register, func(r *register) error { return p.run(cmd.Context(), r, year) })
 	}
 	return cmd
 }
 
-func (p *reporter) run(ctx context.Context, r *register) error {
+func (p *reporter) run(ctx context.Context, r *register, ofYear string) error {
+	accounts, err := r.judge.Year(ctx, ofYear, today(r.App), 0)
+	if err != nil {
+		return err
+	}
+	p.AsOf = accounts.Day
 	card, err := r.scorecard(ctx, p.AsOf, 0, nil)
 	if err != nil {
 		return err
@@ -69,6 +77,7 @@ func (p *reporter) run(ctx context.Context, r *register) error {
 		return app.Usage(errors.New("the alliance had no members on "+p.AsOf), "name a later year")
 	}
 	if p.asJSON {
+		card.SHA256 = card.report.Hash() // Programs rely on this key, also in a draft of today.
 		return cmp.Or(r.printYear(ctx, p.lang, card), unjudged(card.report, ""))
 	}
 	if len(r.found.Gaps) > 0 && !p.partial {
@@ -84,6 +93,9 @@ func (p *reporter) run(ctx context.Context, r *register) error {
 		return err
 	}
 	r.Say("Wrote %s: %s, up to %s.", p.out, term.Count(len(card.report.Accounts), "member", "members"), p.AsOf)
+	if year.Draft {
+		r.Say("It is marked as a draft, because %s is not over.", ofYear)
+	}
 	if p.pdf {
 		pdf := strings.TrimSuffix(p.out, ".html") + ".pdf"
 		if err := app.PrintPDF(ctx, p.out, pdf); err != nil {
@@ -130,7 +142,7 @@ func (r *register) printYear(ctx context.Context, lang string, card *scorecard) 
 	if err != nil {
 		return err
 	}
-	all := map[string]any{"scorecard": card, "overdue": overdue, "changes": changes, "secretariat": secretariat}
+	all := map[string]any{"scorecard": card, "overdue": overdue, "changes": changes, "secretariat": secretariat, "draft": year.Draft}
 	maps.Copy(all, year.Data)
 	return term.PrintJSON(r.Out, all)
 }

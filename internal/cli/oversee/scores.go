@@ -236,7 +236,24 @@ func (c *scorecard) print(a *app.App) {
 		}
 	}
 	c.printCaveats(a)
+	c.printNewMembers(a)
 	c.printHashes(a)
+}
+
+// printNewMembers shows how far the cities are that have no score yet.
+func (c *scorecard) printNewMembers(a *app.App) {
+	rows := [][]string{{"new member", "checks met so far"}}
+	for _, city := range c.Cities {
+		if s := c.report.Account(city.City).Score(0); city.NewUntil != "" {
+			rows = append(rows, []string{city.City, fmt.Sprintf("%d of %d", s.Met, s.Checks)})
+		}
+	}
+	if len(rows) > 1 {
+		a.Say("")
+		term.Columns(a.Out, rows)
+		a.Say("")
+		say(a, "%s --city shows the rules.", words.English().Text("round.so_far.note"))
+	}
 }
 
 func (c *scorecard) printCaveats(a *app.App) {
@@ -278,7 +295,7 @@ func (c *scorecard) explain(a *app.App, city string, principle int) {
 	account := c.report.Account(city)
 	s := account.Score(principle)
 	c.printCaveats(a)
-	if s.Checks == 0 || !account.HasScore() || account.Secretariat {
+	if s.Checks == 0 || account.Unranked == rulebook.Forked || account.Secretariat {
 		a.Say("%s has no such score as of %s.", city, c.AsOf)
 		return
 	}
@@ -286,7 +303,11 @@ func (c *scorecard) explain(a *app.App, city string, principle int) {
 	if c.report.Book.Few(s) {
 		score = c.report.Book.SayScore(words.English(), s).String()
 	}
-	a.Say("%s scores %s (%s) as of %s.\n", city, score, c.column(principle), c.AsOf)
+	if account.HasScore() {
+		a.Say("%s scores %s (%s) as of %s.\n", city, score, c.column(principle), c.AsOf)
+	} else {
+		a.Say("%s meets %d of %d checks (%s) as of %s.\n", city, s.Met, s.Checks, c.column(principle), c.AsOf)
+	}
 	rows := [][]string{{"rule", "met", "weight", "costs", ""}}
 	for _, t := range account.Counting(principle) {
 		rule := c.report.Book.Rule(t.Rule)
@@ -297,7 +318,9 @@ func (c *scorecard) explain(a *app.App, city string, principle int) {
 		rows = append(rows, []string{t.Rule, fmt.Sprintf("%d of %d", t.Met, t.Checks), strconv.Itoa(t.Weight), rulebook.Percent(s.Cost(t)), title})
 	}
 	term.Table(a.Out, rows, a.Width())
-	a.Say("\nThe score is the sum of each rule's percentage times its weight, %s,\ndivided by the sum of the weights, %d.", rulebook.Percent(s.Sum), s.Weight)
+	if account.HasScore() {
+		a.Say("\nThe score is the sum of each rule's percentage times its weight, %s,\ndivided by the sum of the weights, %d.", rulebook.Percent(s.Sum), s.Weight)
+	}
 	a.Say("The records: cityproof findings --city %s --show failed", city)
 	c.printHashes(a)
 }

@@ -22,6 +22,7 @@ func TestScoresAreWordedByTheirBook(t *testing.T) {
 		}},
 		{rulebook.Report{Book: rulebook.Second(), Accounts: []*rulebook.Account{fresh, old}}, []string{
 			"1 nl-old 62% 1 of 2 - - 75% - 6 (1) Privacy and disclosure", "nl-new after 2027-03-01", "scores 1 of 2 (Privacy and disclosure)",
+			"checks met so far nl-new 4 of 6 These counts are not scores", "nl-new meets 1 of 2 checks",
 		}},
 	} {
 		card := newScorecard(&c.report)
@@ -31,7 +32,12 @@ func TestScoresAreWordedByTheirBook(t *testing.T) {
 		var out strings.Builder
 		a := &app.App{Out: &out, Err: &out}
 		card.print(a)
-		card.explain(a, old.City, 1)
+		for _, account := range c.report.Accounts {
+			card.explain(a, account.City, 1)
+		}
+		if n := strings.Count(out.String(), "The score is"); n != 1 {
+			t.Errorf("%d cities have a score, want only the old one:\n%s", n, &out)
+		}
 		for _, want := range c.want {
 			if !strings.Contains(strings.Join(strings.Fields(out.String()), " "), want) {
 				t.Errorf("the scores lack %q:\n%s", want, &out)

@@ -209,8 +209,7 @@ type paperPage struct {
 	Year string
 }
 
-// yearReport shows the year's report as a page to print, or sends it as a file. The current year is
-// reported up to yesterday, because only a day that is over has scores that others can count again.
+// yearReport shows the year's report as a page to print, or sends it as a file.
 func (v *visit) yearReport() error {
 	text := v.r.PathValue("year")
 	if _, err := v.yearIn(text); err != nil {
@@ -219,9 +218,8 @@ func (v *visit) yearReport() error {
 	var report *web.YearReport
 	isPartial := v.r.URL.Query().Has("partial")
 	err := v.inRegister("", func(ctx context.Context, r *finding.Register) error {
-		day := min(text+"-12-31", r.Yesterday())
-		accounts, err := r.Judge.Report(ctx, day, 0)
-		if err == nil && len(accounts.Accounts) > 0 && strings.HasPrefix(day, text) {
+		accounts, err := r.Judge.Year(ctx, text, r.Today(), 0)
+		if err == nil && len(accounts.Accounts) > 0 {
 			report, err = v.site(r.Index).Year(ctx, v.Tag(), accounts, v.mayLack)
 		}
 		return err

@@ -156,3 +156,14 @@ func TestSecretariatRemindsTheSilentAndPrintsTheYear(t *testing.T) {
 		press(say("round.paper.partial")).shows("What members did", say("duties.ranks.partial")).lacks(say("round.state.overdue")).
 		press("Save it as a file").shows("Nothing is known about what City of busan owes")
 }
+
+func TestSecretariatHasADraftOnTheFirstDayOfAllianceAndYear(t *testing.T) {
+	t.Parallel()
+	w := newRoundWorld(t)
+	home := w.deskOf(asker)
+	w.Now = w.Now.AddDate(0, 0, -1)
+	newTab(t).visit(home+"round").shows("Ask all members").press("Open it to print").shows("Draft: ", "What members did")
+	w.Now = time.Date(2027, 1, 1, 9, 0, 0, 0, time.UTC)
+	newTab(t).visit(home+"round/report/2027").shows("Draft: ", "up to 1 January 2027")
+	newTab(t).visit(home + "round/report/2026").shows("up to 31 December 2026").lacks("Draft: ")
+}

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -102,7 +103,7 @@ func (v *visit) round(ctx context.Context, year int, unsure func(city string) bo
 
 // currentRound returns the newest round that the secretariat has asked for, so that one early
 // report on the next year does not displace it. Without one it takes the newest year with a report,
-// or else the year that has ended or is about to.
+// or else the year that has ended or is about to, but none before the first record.
 func (v *visit) currentRound(ctx context.Context, years []int) (*index.Round, error) {
 	const looked, monthsAhead = 3, 3
 	for _, year := range first(years, looked) {
@@ -113,7 +114,11 @@ func (v *visit) currentRound(ctx context.Context, years []int) (*index.Round, er
 	if len(years) > 0 {
 		return v.view.Round(ctx, years[0])
 	}
-	return v.view.Round(ctx, v.date().AddDate(0, monthsAhead, 0).Year()-1)
+	began, err := v.view.FirstDay(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return v.view.Round(ctx, max(yearOf(began), v.date().AddDate(0, monthsAhead, 0).Year()-1))
 }
 
 func (v *visit) roundRow(r *index.Round, m index.RoundMember, unsure bool) RoundRow {
@@ -140,29 +145,41 @@ func (v *visit) roundRow(r *index.Round, m index.RoundMember, unsure bool) Round
 type reportsPage struct {
 	*Round
 	Choices []choice
-	Asked   link // the secretariat's words
+	Asked   link   // the secretariat's words
+	Summary string // the address of the year's report, if there is one
+}
+
+// yearParam returns the year that the address names, or 0.
+func yearParam(v *visit) (int, error) {
+	const firstYear = 1900
+	year, err := v.number("year", 0)
+	switch {
+	case err != nil:
+	case len(v.query["year"]) > 1:
+		err = v.badRequest("search.error.several", "name", "year")
+	case v.query.Has("year") && (year < firstYear || year > v.date().Year()):
+		err = v.badRequest("round.error.year", "year", strconv.Itoa(v.date().Year()))
+	}
+	return year, err
 }
 
 func (v *visit) reports(ctx context.Context) (*page, error) {
-	const firstYear = 1900
-	year, err := v.number("year", 0)
-	if err != nil {
-		return nil, err
-	}
-	if len(v.query["year"]) > 1 {
-		return nil, v.badRequest("search.error.several", "name", "year")
-	}
-	if v.query.Has("year") && (year < firstYear || year > v.date().Year()) {
-		return nil, v.badRequest("round.error.year", "year", strconv.Itoa(v.date().Year()))
-	}
-	if err := v.chooseGroup(); err != nil {
+	year, err := yearParam(v)
+	if err = cmp.Or(err, v.chooseGroup()); err != nil {
 		return nil, err
 	}
 	r, err := v.round(ctx, year, nil)
 	if err != nil {
 		return nil, err
 	}
+	began, err := v.view.FirstDay(ctx)
+	if err != nil {
+		return nil, err
+	}
 	data := reportsPage{Round: r}
+	if !v.Lone() && r.Year >= yearOf(began) {
+		data.Summary = v.Link("/reports/summary", "year", strconv.Itoa(r.Year))
+	}
 	for _, year := range r.Years {
 		text := strconv.Itoa(year)
 		data.Choices = append(data.Choices, choice{link: link{words.Plain(text), v.Here("year", text)}, Chosen: year == r.Year})

@@ -50,6 +50,7 @@ func routes() []route {
 		{"/overdue", "overdue", (*visit).overdue, append([]string{"due", "rule"}, search...), (*visit).needReport},
 		{"/board", "overdue", (*visit).board, []string{"since", "region", "size"}, (*visit).prepareBoard},
 		{"/reports", "cities", (*visit).reports, []string{"year", "region", "size"}, nil},
+		{"/reports/summary", "cities", showYear, []string{"year"}, prepareYear},
 		{"/findings", "overdue", (*visit).findings, []string{"city", "page"}, (*visit).needReport},
 		{"/scores", "scores", (*visit).scores, []string{"principle", "city", "rule", "about", "region", "size"}, (*visit).prepareScores},
 		{trendPattern, "scores", (*visit).scoreTrend, []string{"city", "region", "size"}, (*visit).prepareTrend},

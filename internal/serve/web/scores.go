@@ -15,6 +15,9 @@ import (
 // silenceRule is the rule that counts the watched technologies.
 const silenceRule = "O-25"
 
+// namedRules limits scoreRow.Unmet.
+const namedRules = 3
+
 type scoresPage struct {
 	Table *scoreTable
 	Why   *drillDown
@@ -51,6 +54,8 @@ type scoreRow struct {
 	TooLow   bool         // the secretariat has not checked its node, and that may cost it points
 	Cells    []scoreCell  // all principles, and then each
 	Checks   int
+	Met      int    // of Checks; only for a new member
+	Unmet    []link // the rules that would cost a new member most
 	Silent   words.Phrase
 }
 
@@ -140,6 +145,12 @@ func (v *visit) scoreTable(principle int) (*scoreTable, *list) {
 			row.Rank = p.Rank
 			t.Rows = append(t.Rows, row)
 		case row.NewUntil != "":
+			row.Met = p.Score(0).Met
+			for _, tally := range first(p.Counting(0), namedRules) {
+				if tally.Met < tally.Checks {
+					row.Unmet = append(row.Unmet, link{v.RuleTitle(tally.Rule), v.Link("/rules/"+tally.Rule, "city", p.City)})
+				}
+			}
 			t.New = append(t.New, row)
 		default:
 			t.Unranked = append(t.Unranked, row)

@@ -170,6 +170,7 @@ func checkSecondBookWordsScoresAlike(t *testing.T, w *world) {
 	for path, want := range map[string]string{
 		"/scores?region=Europe&size=NOT_SAID": "The first scores come after", "/scores?city=be-nieuw": "New members",
 		"/cities/be-nieuw": "New member, scored after", "/cities/be-nieuw/badge.svg": "New member",
+		"/scores":                             "Checks met so far: ",
 		"/compare?city=be-nieuw&city=" + town: "New member, scored after",
 	} {
 		w.get(path, ok).says(want).lacks("Not ranked: it joined", "Why Nieuw", "It is silent on")

@@ -71,6 +71,8 @@ type visit struct {
 	hasTrend     bool
 	trendPending bool // they are still being counted, so the response must not be kept
 
+	year *YearReport // see prepareYear
+
 	group group // only on the pages that call chooseGroup
 
 	lookedUp map[string]index.Organisation // by the id or name that was asked for; see lookUp

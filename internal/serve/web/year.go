@@ -2,12 +2,13 @@ package web
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"html/template"
 	"slices"
+	"strconv"
 
-	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -16,17 +17,22 @@ import (
 // YearReport is the account of all members for one year.
 type YearReport struct {
 	Title words.Phrase
+	// Draft says that the year is not over.
+	Draft bool
 	// Body is the report for a page that has the site's stylesheet.
 	Body template.HTML
 	// File is the report as one HTML file that needs no server.
 	File []byte
 	// Data has what the members did and answered, by the keys of a JSON object.
 	Data map[string]any
+
+	linked template.HTML // Body with its links, which lead somewhere only on the site
 }
 
 // yearPage is the data of templates/year.html.
 type yearPage struct {
 	Report      *rulebook.Report
+	Draft       bool
 	Round       *Round
 	Members     []*memberYear
 	Figures     []yearFigure
@@ -39,6 +45,7 @@ type yearPage struct {
 	DeedChart, AnswerChart template.HTML
 
 	followed []followingData
+	roundDay string // as of which the members' own reports are read
 }
 
 // memberYear is one member's part of the year's report.
@@ -47,7 +54,7 @@ type memberYear struct {
 	Region words.Phrase
 	// Words are from its own report, and Deeds from its log.
 	Words, Deeds []yearLine
-	Weakened     []*change
+	Weakened     []*yearDecision
 	AllWeakened  int // 0 unless Weakened leaves some out
 	Overdue      []*duty
 	AllOverdue   int // 0 unless Overdue leaves some out
@@ -64,10 +71,41 @@ var (
 // Year makes the account of all members from the start of a year to the report's day. Members report
 // on a year after its end, so their own reports are read as of today. unsure is as for Site.Round,
 // and may be nil. Nothing is said about what such a member owes.
-func (s *Site) Year(ctx context.Context, lang string, report *rulebook.Report, unsure func(city string) bool) (out *YearReport, err error) {
+func (s *Site) Year(ctx context.Context, lang string, report *rulebook.Report, unsure func(city string) bool) (*YearReport, error) {
+	return s.yearAsOf(ctx, lang, "", report, unsure)
+}
+
+// prepareYear makes the year's report for the site. That takes views of two days, one after the other.
+func prepareYear(v *visit, ctx context.Context) error {
+	if v.Lone() { // It has scores, which a lone city's site does not show.
+		return v.notFound("pages.error.address")
+	}
+	number, err := yearParam(v)
+	if err != nil {
+		return err
+	}
+	year := strconv.Itoa(cmp.Or(number, yearOf(v.Day)))
+	report, err := v.usable(v.site.judge.Year(ctx, year, v.Day, v.wait(patience)))
+	if err != nil {
+		return err
+	}
+	if len(report.Accounts) == 0 {
+		return v.notFound("round.paper.none", "year", year)
+	}
+	v.year, err = v.site.yearAsOf(ctx, v.Tag(), v.AsOf, report, nil)
+	return err
+}
+
+func showYear(v *visit, _ context.Context) (*page, error) {
+	return &page{Template: "year-page", Title: v.year.Title, Data: v.year.linked}, nil
+}
+
+// yearAsOf is like Year, as the report stood on a day. That is empty for today.
+func (s *Site) yearAsOf(ctx context.Context, lang, day string, report *rulebook.Report, unsure func(city string) bool) (out *YearReport, err error) {
 	data := &yearPage{Report: report}
 	var said map[string]*memberYear
-	err = s.read(ctx, lang, "", func(v *visit) error {
+	err = s.read(ctx, lang, day, func(v *visit) error {
+		data.roundDay, data.Draft = v.Day, yearOf(v.Day) == yearOf(report.Day)
 		if data.Round, err = v.round(ctx, yearOf(report.Day), unsure); err == nil {
 			said, err = v.ownWords(ctx, data.Round)
 			data.Answers, data.AnswerChart = v.answerGroups(data.Round), v.answerChart(data.Round)
@@ -78,7 +116,7 @@ func (s *Site) Year(ctx context.Context, lang string, report *rulebook.Report, u
 		return nil, err
 	}
 	err = s.read(ctx, lang, report.Day, func(v *visit) error {
-		v.report, v.scoresAsked = withoutAccounts(report, unsure), true
+		v.report, v.scoresAsked, v.AsOf = withoutAccounts(report, unsure), true, day
 		if err := v.addYear(ctx, data, said); err != nil {
 			return err
 		}
@@ -138,16 +176,14 @@ func (v *visit) addYear(ctx context.Context, data *yearPage, said map[string]*me
 // addFailings adds a member's newest weakenings of the year, and its longest overdue duties.
 func (v *visit) addFailings(ctx context.Context, year *memberYear) (err error) {
 	const mostDuties, mostOfARule = 10, 3
-	q := index.ChangeQuery{City: year.ID, Effect: weakens, Copied: new(false), Since: v.Day[:4] + "-01-01"}
-	if year.Weakened, year.data.Weakened, err = v.changeLines(ctx, q, pageRows); err != nil {
+	if year.Weakened, year.data.Weakened, err = decisionsOf(ctx, v, year.ID, weakens, pageRows); err != nil {
 		return err
 	}
 	if year.data.Weakened > pageRows {
 		year.AllWeakened = year.data.Weakened
 	}
-	for _, c := range year.Weakened {
-		r := c.from.Record
-		year.data.Weakenings = append(year.data.Weakenings, weakeningData{r.Key(), c.Day, c.Text.String(), v.Own(r.Body.GetReason()).String()})
+	for _, d := range year.Weakened {
+		year.data.Weakenings = append(year.data.Weakenings, weakeningData{d.record, d.Day, join(" · ", d.Lines...).String(), d.plainReason})
 	}
 	if !v.isJudged(year.ID) {
 		return nil
@@ -180,7 +216,10 @@ func (p *yearPage) Owing() []*memberYear {
 
 func (v *visit) renderYear(data *yearPage) (*YearReport, error) {
 	p := &page{Title: v.Say("duties.year.title", "name", v.SiteName(), "year", v.Day[:4]), Data: data}
-	p.Lede = v.Say("round.lede", "date", v.Date(v.Day), "today", v.Date(v.Today))
+	p.Lede = v.Say("round.lede", "date", v.Date(v.Day), "today", v.Date(data.roundDay))
+	if data.Draft {
+		p.Title = v.Say("round.draft.title", "title", p.Title)
+	}
 	var body, file bytes.Buffer
 	if err := templates()[v.Tag()]().ExecuteTemplate(&body, "year.html", frame{v, p}); err != nil {
 		return nil, fmt.Errorf("rendering the report: %w", err)
@@ -189,7 +228,8 @@ func (v *visit) renderYear(data *yearPage) (*YearReport, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := &YearReport{Title: p.Title, Data: data.asData()}
+	out := &YearReport{Title: p.Title, Draft: data.Draft, Data: data.asData()}
+	out.linked = template.HTML(body.String())                                       //nolint:gosec // html/template wrote it
 	out.Body = template.HTML(hrefs.ReplaceAll(bytes.Map(Inert, body.Bytes()), nil)) //nolint:gosec // html/template wrote it
 	p.Data = struct {
 		Style template.CSS

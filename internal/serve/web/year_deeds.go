@@ -108,10 +108,9 @@ func (v *visit) addDeeds(ctx context.Context, year *memberYear) error {
 	for _, r := range first(facts.PledgesKept, namedDeeds) {
 		pledges = append(pledges, v.recordName(r))
 	}
-	q := index.ChangeQuery{City: year.ID, Effect: strengthens, Copied: new(false), Since: v.Day[:4] + "-01-01", Limit: namedDeeds}
-	changes, total, err := v.view.Changes(ctx, q)
-	for _, c := range v.lines(changes) {
-		strengthened = append(strengthened, c.Text)
+	decisions, total, err := decisionsOf(ctx, v, year.ID, strengthens, namedDeeds)
+	for _, d := range decisions {
+		strengthened = append(strengthened, join(" · ", d.Lines...))
 	}
 	year.data.Assessments, year.data.Pledges, year.data.Strengthened = keysOf(facts.Assessments), keysOf(facts.PledgesKept), total
 	year.Deeds = addLine(year.Deeds, v.Say("round.assessments"), v.andMore(assessments, len(facts.Assessments))...)

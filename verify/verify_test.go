@@ -87,7 +87,7 @@ func TestOnlyForPilotTakesAPilot(t *testing.T) {
 	if _, err := v.Verify(receipt); err != nil {
 		t.Error(err)
 	}
-	if _, err := v.Verify(bytes.Replace(receipt, []byte(`"en"`), []byte(`"eo"`), 1)); !errors.Is(err, verify.ErrFalse) {
+	if _, err := v.Verify(bytes.Replace(receipt, []byte(`"language":"`), []byte(`"language":"x`), 1)); !errors.Is(err, verify.ErrFalse) {
 		t.Errorf("Verify(a changed body) = %v, want ErrFalse", err)
 	}
 }

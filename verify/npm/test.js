@@ -37,5 +37,5 @@ test("only forPilot takes a pilot", async () => {
   await assert.rejects(forPilot(read("alliance-1/root.2.json")), /use forAlliance/);
   const verify = await forPilot(root);
   assert.equal((await verify(Buffer.from(receipt))).answer, "true");
-  assert.equal((await verify(Buffer.from(receipt.replace('"en"', '"eo"')))).answer, "false");
+  assert.equal((await verify(Buffer.from(receipt.replace('"language":"', '"language":"x')))).answer, "false");
 });

@@ -26,6 +26,7 @@ func rootCommand(a *app.App) *cobra.Command {
 data it uses, in the city's public log. It also checks any city's log without
 trusting the server.
 
+To begin:     try
 To publish:   desk  keygen  key  new  codes  validate  publish  amend
               withdraw  reinstate  erase
 To check:     show  history  verify  receipt  audit  watch

@@ -9,6 +9,7 @@ import (
 // Commands returns the commands of this package.
 func Commands(a *app.App) []*cobra.Command {
 	return []*cobra.Command{
+		tryCommand(a),
 		deskCommand(a),
 		keygenCommand(a),
 		newCommand(a),

@@ -10,8 +10,10 @@ import (
 	"net/http"
 	"net/url"
 	"os"
+	"os/signal"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -39,7 +41,8 @@ It also lists what your city owes. Drafts are YAML files in FOLDER (default:
 this one), so cityproof publish can send them too.
 
 In a folder without cityproof.yaml, the desk asks for your node's address, or
-for an invitation to join an alliance. It can also make your key.
+for an invitation to join an alliance. It can also make your key, or show a
+table as cityproof try does.
 
 On Windows and macOS, a double-click on this program does the same as --last.
 
@@ -53,7 +56,7 @@ yourself.`,
 	cmd.Flags().IntVar(&port, "port", 0, "`number` of the port (default: any free one)")
 	cmd.Flags().BoolVar(&o.last, "last", false, "open the folder that the desk remembers, or the desk that runs there")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		ctx, stop := context.WithCancel(cmd.Context())
+		ctx, stop := signal.NotifyContext(cmd.Context(), syscall.SIGHUP) // Closing the window must clean up too.
 		defer stop()
 		opts, err := o.options(strings.Join(args, ""))
 		if err != nil {
@@ -135,7 +138,12 @@ func (o *access) serve(ctx context.Context, listener net.Listener, d *desk.Desk)
 	out, errs := a.Out, a.Err
 	a.Out, a.Err, a.Terminal = io.Discard, io.Discard, false
 	defer func() { a.Out, a.Err = out, errs }()
-	server := &http.Server{Handler: d, ReadHeaderTimeout: 10 * time.Second, ReadTimeout: 5 * time.Minute, IdleTimeout: time.Minute}
+	return errors.Join(serveLocally(ctx, listener, d), d.Close())
+}
+
+// serveLocally serves the officer's own browser until ctx ends.
+func serveLocally(ctx context.Context, listener net.Listener, pages http.Handler) error {
+	server := &http.Server{Handler: pages, ReadHeaderTimeout: 10 * time.Second, ReadTimeout: 5 * time.Minute, IdleTimeout: time.Minute}
 	failed := make(chan error, 1)
 	go func() { failed <- server.Serve(listener) }()
 	select {

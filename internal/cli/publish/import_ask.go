@@ -71,7 +71,7 @@ func answerTo(q mapping.Question, line string) string {
 // declared returns a reader of the city's published places. An import needs no node, so one that
 // does not answer only gives a warning.
 func (im *importing) declared(ctx context.Context, a *app.App, ws shorthand.Workspace) func() []mapping.Position {
-	if cmp.Or(im.update.Node, ws.Node) == "" || im.byOthers || im.byCity {
+	if cmp.Or(im.update.Node, ws.Node) == "" || im.byOthers || im.byCity || im.isTrial {
 		return nil
 	}
 	return sync.OnceValue(func() []mapping.Position {

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -20,6 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
@@ -62,14 +62,16 @@ func (u *updating) checkFlags(cmd *cobra.Command) error {
 // workspaceFile returns the path of the workspace's file, or "" if there is none.
 func (u *updating) workspaceFile() string { return cmp.Or(u.Workspace, app.NearestWorkspace(".")) }
 
-// useSavedMapping makes an update read the file as the import did, unless --mapping names another way.
-// With --as the rows are places, so a mapping that takes them for systems is not about this import.
+// useSavedMapping makes an update read the file as the import did, and an import as the trial did,
+// unless --mapping names another way. With --as the rows are places, so a mapping that takes them
+// for systems is not about this import.
 func (im *importing) useSavedMapping(a *app.App) {
-	file := im.mappingPath()
+	file := baseName(im.file) + mapping.Suffix
 	if !exists(file) { // The command may run in a folder below the workspace's.
 		file = filepath.Join(filepath.Dir(im.update.workspaceFile()), file)
 	}
-	if _, err := os.Stat(file); err != nil || im.mapping != "" {
+	text, _ := app.ReadYAML(file, draft.MaxDocument) // readMapping reports it, if the file counts.
+	if !exists(file) || im.mapping != "" || !im.update.isOn && !tables.IsTried(text) {
 		return
 	}
 	if m, err := readMapping(file); err == nil && im.as != "" && (m.Rows == mapping.Systems || m.Rows == mapping.DataUses) {

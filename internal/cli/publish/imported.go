@@ -182,12 +182,19 @@ func printImported(a *app.App, im *importing, m *imported) {
 		}
 		a.Say("Drafts in %s", file)
 	}
+	force := " --force"
+	if im.isTrial {
+		force = ""
+	}
 	switch {
 	case m.Mapping == "":
 	case m.isMappingSaved:
-		a.Say("%s", term.Hang("", "The mapping is in "+m.Mapping+". To correct it, edit that file and run the command again with --mapping "+m.Mapping+" --force.", a.Width()))
+		a.Say("%s", term.Hang("", "The mapping is in "+m.Mapping+". To correct it, edit that file and run the command again with --mapping "+m.Mapping+force+".", a.Width()))
 	default:
 		a.Say("%s", term.Hang("", m.Mapping+" was not used, and stays as it is. To use it, give --mapping "+m.Mapping+".", a.Width()))
+	}
+	if im.isTrial {
+		return
 	}
 	if !im.byCity {
 		a.Say("%s", term.Hang("", "Once they are published, run the command with --update to publish what has changed in the file.", a.Width()))

@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/office/workspace"
@@ -71,9 +72,7 @@ Without arguments it lists the formats.`,
 		},
 	}
 	cmd.Flags().StringVar(&im.out, "out", "", "`file` (.jsonl or .yaml) or folder to write to (default: FILE.drafts.jsonl here, or the folder FILE.drafts where there are attachments)")
-	cmd.Flags().StringVar(&im.only, "only", "", "only rows of this `organisation`, named exactly")
-	cmd.Flags().StringVar(&im.as, "as", "", "`nickname` of the system whose places the rows are")
-	cmd.Flags().StringVar(&im.mapping, "mapping", "", "`file` that says what the columns mean (default: a guess)")
+	im.readingFlags(cmd)
 	cmd.Flags().StringVar(&im.retrieved, "retrieved", "", "`date` on which the register was read (default: the file's, or the day of signing)")
 	cmd.Flags().BoolVar(&im.byCity, "by-city", false, "write a folder for each organisation")
 	cmd.Flags().BoolVar(&im.byOthers, "by-others", false, "the words are not the city's: somebody else made the register")
@@ -93,6 +92,13 @@ Without arguments it lists the formats.`,
 		return runImport(cmd.Context(), a, &im, args[0], args[1])
 	}
 	return cmd
+}
+
+// readingFlags adds the flags that say how a table is read.
+func (im *importing) readingFlags(cmd *cobra.Command) {
+	cmd.Flags().StringVar(&im.only, "only", "", "only rows of this `organisation`, named exactly")
+	cmd.Flags().StringVar(&im.as, "as", "", "`nickname` of the system whose places the rows are")
+	cmd.Flags().StringVar(&im.mapping, "mapping", "", "`file` that says what the columns mean (default: a guess)")
 }
 
 func listFormats(a *app.App, asJSON bool) error {
@@ -117,11 +123,13 @@ func listFormats(a *app.App, asJSON bool) error {
 // importing holds the flags and the input of import.
 type importing struct {
 	out, only, as, mapping, retrieved string
+	language, country                 string // of a trial
 	byCity, byOthers, force, asJSON   bool
 
 	update         updating
 	isMappingNamed bool // by --mapping
 	isAnswered     bool // at the terminal
+	isTrial        bool // the command is try
 
 	file string
 	*tables.Sheet
@@ -136,30 +144,12 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 	if err != nil {
 		return err
 	}
-	im.isMappingNamed = im.mapping != ""
-	if im.update.isOn {
-		im.useSavedMapping(a)
-	}
 	data, err := app.ReadLimited(file, importer.MaxInput)
 	if err != nil {
 		return err
 	}
-	im.Sheet = tables.New(workspace.Folder(filepath.Dir(im.update.workspaceFile())), ws, a.Now(), filepath.Base(file), format, data)
-	if err := im.options(); err != nil {
+	if err := im.open(ctx, a, ws, format, data); err != nil {
 		return err
-	}
-	im.Options.ByOrganisation, im.Options.Declared = im.byCity, im.declared(ctx, a, ws)
-	if err := im.OpenWith(im.Options.Mapping, im.isMappingNamed); errors.Is(err, tables.ErrChoices) {
-		return app.Usage(err, "put that file back from a backup, choose the columns again at the desk, or give --mapping")
-	} else if err != nil {
-		return unreadable(err)
-	}
-	im.noteRecalled(a)
-	if err := im.ask(a); err != nil {
-		return err
-	}
-	if err := im.In.Check(); err != nil {
-		return im.stop(a, err)
 	}
 	if im.update.isOn {
 		return runUpdate(ctx, a, im, ws)
@@ -183,6 +173,31 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 		return term.PrintJSON(a.Out, done)
 	}
 	printImported(a, im, done)
+	return nil
+}
+
+// open reads the table, and settles its mapping.
+func (im *importing) open(ctx context.Context, a *app.App, ws shorthand.Workspace, format string, data []byte) error {
+	im.isMappingNamed = im.mapping != ""
+	im.useSavedMapping(a)
+	im.Sheet = tables.New(workspace.Folder(filepath.Dir(im.update.workspaceFile())), ws, a.Now(), filepath.Base(im.file), format, data)
+	im.IsTrial = im.isTrial
+	if err := im.options(); err != nil {
+		return err
+	}
+	im.Options.ByOrganisation, im.Options.Declared = im.byCity, im.declared(ctx, a, ws)
+	if err := im.OpenWith(im.Options.Mapping, im.isMappingNamed); errors.Is(err, tables.ErrChoices) {
+		return app.Usage(err, "put that file back from a backup, choose the columns again at the desk, or give --mapping")
+	} else if err != nil {
+		return unreadable(err)
+	}
+	im.noteRecalled(a)
+	if err := im.ask(a); err != nil {
+		return err
+	}
+	if err := im.In.Check(); err != nil {
+		return im.stop(a, err)
+	}
 	return nil
 }
 
@@ -223,12 +238,7 @@ func importAll(a *app.App, im *importing) (*imported, error) {
 	if err != nil {
 		return nil, app.Usage(err, im.readingHint())
 	}
-	for _, r := range found.Doubtful {
-		a.Note("warning: %s may be one of your private rows. If it is, take it out of the drafts before you publish.", nameOfRow(r))
-	}
-	drafts, done := out.New, newImported(im.In)
-	done.add(drafts, found.Report, im.Options.City, a.Now())
-	done.Private, done.private = differences(found.Private), found.Private
+	drafts, done := out.New, im.summarise(a, found, out.New)
 	if err := im.keep(out); err != nil || len(drafts) == 0 && found.Private != nil {
 		return done, err
 	}
@@ -248,6 +258,17 @@ func importAll(a *app.App, im *importing) (*imported, error) {
 		_ = im.NoteImport(drafts) // The next update then only knows less of which rows are missing.
 	}
 	return done, err
+}
+
+// summarise counts the drafts of a whole file, and warns of rows that may be private.
+func (im *importing) summarise(a *app.App, found *update.Result, drafts []*draft.Draft) *imported {
+	for _, r := range found.Doubtful {
+		a.Note("warning: %s may be one of your private rows. If it is, take it out of the drafts before you publish.", nameOfRow(r))
+	}
+	done := newImported(im.In)
+	done.add(drafts, found.Report, im.Options.City, a.Now())
+	done.Private, done.private = differences(found.Private), found.Private
+	return done
 }
 
 // keep saves an outcome in the workspace, with the choices of --mapping. The next import, here or at

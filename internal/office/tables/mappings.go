@@ -27,6 +27,9 @@ func (s *Sheet) OpenWith(m *mapping.Mapping, isNamed bool) error {
 	if m == nil {
 		s.recall()
 	}
+	if s.IsTrial && !s.WasBrought && !s.In.IsRegister() {
+		s.guessForTrial(m.Clone())
+	}
 	if isNamed && len(m.Columns) > 0 {
 		return nil
 	}
@@ -62,6 +65,17 @@ func (s *Sheet) readMapping(file string) (*mapping.Mapping, error) {
 		return nil, err
 	}
 	return mapping.Parse(file, data)
+}
+
+// openAsSaved answers the question of the sheet or the encoding from NAME.mapping.yaml, and reports
+// whether that gives a table.
+func (s *Sheet) openAsSaved(m *mapping.Mapping) bool {
+	saved, err := s.readMapping(s.mappingFile())
+	if err != nil || s.IsSites {
+		return false
+	}
+	m.Sheet, m.Encoding = cmp.Or(m.Sheet, saved.Sheet), cmp.Or(m.Encoding, saved.Encoding)
+	return s.Open(m) == nil && s.In.Table != nil
 }
 
 // useSaved reads the sheet by its NAME.mapping.yaml, unless that is about other columns.

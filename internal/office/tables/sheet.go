@@ -21,6 +21,7 @@ type Sheet struct {
 	Name    string // of its file
 	Options importer.Options
 	IsSites bool // its rows are the places of a system that has a draft
+	IsTrial bool // it is only shown, and gives no drafts
 	In      *importer.Input
 	// Edits are the meanings that the officer gave, by head. They outlast another reading of the file.
 	Edits       map[string]mapping.Field
@@ -141,10 +142,13 @@ func (s *Sheet) Open(m *mapping.Mapping) error {
 func (s *Sheet) Read(m *mapping.Mapping) error {
 	isFirst := s.In == nil || s.In.Table == nil
 	m = &mapping.Mapping{Rows: m.Rows, Type: m.Type, Name: m.Name, Encoding: m.Encoding, Sheet: m.Sheet, Header: m.Header, Hidden: m.Hidden}
-	if err := s.Open(m); err != nil || s.In.Table == nil {
+	if err := s.Open(m); err != nil {
 		return err
 	}
-	if m.Rows == "" && !s.In.IsRegister() && mapping.RowsOf(s.In.Table, s.hints()) == mapping.Places {
+	if s.In.Table == nil && (!isFirst || !s.openAsSaved(m)) {
+		return nil
+	}
+	if m.Rows == "" && s.seemsPlaces() {
 		m.Rows, m.Encoding = mapping.Places, s.In.Mapping.Encoding
 		s.Guess(m)
 	}

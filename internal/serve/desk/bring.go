@@ -242,7 +242,7 @@ func (v *visit) readRows(s *sheet, city *interview.City, opt importer.Options) (
 	if v.Offline() != nil && s.WasBrought {
 		return nil, errUncompared
 	}
-	if v.Offline() != nil {
+	if v.Offline() != nil || s.IsTrial {
 		found, out, err := s.Import(opt)
 		if err != nil {
 			return nil, err
@@ -326,6 +326,9 @@ func (p *columnsPage) finish() error {
 	if len(r.rows) == 0 && len(r.sites) == 0 {
 		p.Trouble = &trouble{Text: p.Say("desk.columns.nothing")}
 		return p.show(http.StatusUnprocessableEntity)
+	}
+	if s.IsTrial {
+		return p.showTrial()
 	}
 	save := func() (string, error) { return p.saveRows(workspace.NameOf(s.Name)) }
 	if s.target != nil {

@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"crypto/rand"
@@ -10,6 +11,7 @@ import (
 	"net/http"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/answers/finding"
@@ -24,6 +26,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/streetmap"
+	"github.com/cityproof/cityproof/internal/serve/trial"
 )
 
 // Access is what the desk needs from the program that runs it: the officer's key, and connections
@@ -82,6 +85,7 @@ type Desk struct {
 	mux  *http.ServeMux
 
 	bookmarks paging.Memory
+	trial     atomic.Pointer[trial.Site] // nil until a table was tried
 
 	mu       sync.Mutex // held for each request; guards the following, and the files
 	language *words.Language
@@ -199,6 +203,10 @@ func (d *Desk) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, words.Match(r.Header.Get("Accept-Language")).Text("desk.forbidden"), http.StatusForbidden)
 		return
 	}
+	if site := d.trial.Load(); site != nil && strings.HasPrefix(r.URL.Path, d.base+"/trial/") {
+		site.ServeHTTP(w, r)
+		return
+	}
 	http.StripPrefix(d.base, d.mux).ServeHTTP(w, r)
 }
 
@@ -217,8 +225,11 @@ func (d *Desk) serve(w http.ResponseWriter, r *http.Request, page func(*visit) e
 	if v.Language == nil {
 		v.Language = words.Match(r.Header.Get("Accept-Language"))
 	}
-	if v.NeedsSetup() && r.PathValue("tag") == "" && r.URL.Path != "/close" {
+	if v.NeedsSetup() && r.PathValue("tag") == "" && r.URL.Path != "/close" && !v.isTrying() {
 		page = (*visit).first
+	}
+	if d.sheet != nil && d.sheet.IsTrial && !v.NeedsSetup() { // It was read without the workspace.
+		d.sheet = nil
 	}
 	if err == nil {
 		err = page(v)
@@ -241,7 +252,7 @@ const (
 // ones that it knows, so that the officer can go on writing.
 func (v *visit) city(age time.Duration) *interview.City {
 	d := v.desk
-	if k := &d.known; k.at.IsZero() || time.Since(k.at) >= age {
+	if k := &d.known; !v.NeedsSetup() && (k.at.IsZero() || time.Since(k.at) >= age) {
 		ctx, cancel := context.WithTimeout(v.r.Context(), nodePatience)
 		defer cancel()
 		k.err = d.read(ctx, func(node *client.Client) error { return k.load(ctx, node) })
@@ -249,6 +260,7 @@ func (v *visit) city(age time.Duration) *interview.City {
 		k.stale = d.opts.Setup != nil && d.opts.Setup.Outdated(k.officers, isUnchecked(k.err))
 	}
 	ws := d.opts.Workspace
+	ws.Language = cmp.Or(ws.Language, v.Tag()) // A trial has no workspace.
 	if ws.City == "" {
 		ws.City = d.known.city
 	}

@@ -18,6 +18,7 @@ func routes() map[string]func(*visit) error {
 		"/round/remind/{year}/{city}":       (*visit).remind,
 		"GET /round/report/{year}":          (*visit).yearReport,
 		"/report/{year}":                    (*visit).annual,
+		"/try":                              (*visit).try,
 		"/bring":                            (*visit).bring,
 		"GET /filings":                      (*visit).filings,
 		"/filings/{kind}":                   (*visit).filing,

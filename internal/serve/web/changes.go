@@ -245,7 +245,7 @@ func (v *visit) changeList(ctx context.Context, q index.ChangeQuery) (shown []in
 				link: told.link, updated: r.KnownAt, summary: summary,
 				cells: []any{
 					loggedOn(r), r.City, r.Key(), r.Revision, string(c.Effect), c.Field, c.Old.String(), c.New.String(), told.Text.String(),
-					shorten(v.Own(r.Body.GetReason()), sentenceChars).String(), told.InDoubt, v.Absolute(v.receiptAddress(r)),
+					shorten(v.Own(r.Body.GetReason()), sentenceChars).String(), told.InDoubt, receiptURL(v, r),
 					daysCell(c.Old), daysCell(c.New),
 					r.KnownOn, r.OrganisationName, r.ByReading, r.Body.GetSource().GetRegister(), told.wordByWord().String(),
 				},

@@ -132,6 +132,9 @@ func (v *visit) recordLink(r *index.Record) link {
 }
 
 func (v *visit) receiptAddress(r *index.Record) string {
+	if v.site.opts.Trial != nil {
+		return ""
+	}
 	return v.File(fmt.Sprintf("/api/v1/receipts/%s/%d.receipt", r.City, r.Index))
 }
 
@@ -139,6 +142,14 @@ func (v *visit) receiptAddress(r *index.Record) string {
 type download struct {
 	link
 	Name string
+}
+
+// receiptURL is receiptAddress for a file that leaves the site.
+func receiptURL(v *visit, r *index.Record) string {
+	if address := v.receiptAddress(r); address != "" {
+		return v.Absolute(address)
+	}
+	return ""
 }
 
 // receipt returns a link to the receipt of r, with the message id as its text.

@@ -105,7 +105,7 @@ func (v *visit) newsItem(n index.News, row newsRow) item {
 		cells: []any{
 			string(n.What), r.KnownOn, r.OrganisationName, v.recordName(r).String(), string(r.Subject.Kind), n.Status,
 			v.description(r.Body).String(), join(" ", sentences...).String(), string(effect), n.FirstReading, r.ByReading,
-			r.Key(), r.Revision, r.City, loggedOn(r), row.InDoubt, v.Absolute(v.receiptAddress(r)),
+			r.Key(), r.Revision, r.City, loggedOn(r), row.InDoubt, receiptURL(v, r),
 			r.Body.GetSource().GetRegister(),
 		},
 	}

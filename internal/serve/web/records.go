@@ -305,7 +305,7 @@ func (v *visit) recordItem(s *summary) item {
 		cells: []any{
 			s.Key(), s.City, string(s.Subject.Kind), s.Link.Text.String(), s.What.Text.String(), description.String(),
 			s.Identifies.Code, s.Kept.Code, s.Kept.Text.String(), s.Access.Code,
-			s.Revision, loggedOn(s.Record), string(s.Provenance), s.Member.InDoubt, v.Absolute(v.receiptAddress(s.Record)), s.last.EffectiveOn,
+			s.Revision, loggedOn(s.Record), string(s.Provenance), s.Member.InDoubt, receiptURL(v, s.Record), s.last.EffectiveOn,
 			o.Name, statusCell(s), strings.ToLower(strings.ReplaceAll(s.Assessed.Code, "_", " ")), o.ID, o.Kind, o.Region, s.KnownOn,
 			s.Body.GetSource().GetRegister(), wordsCell(s),
 		},

@@ -56,6 +56,8 @@ type Options struct {
 	Streets func() Streets
 	// Look is how the city that serves the site wants it to look, and who may embed its pages.
 	Look look.Look
+	// Trial is nil unless the records are only tried out.
+	Trial *Trial
 	// Patient makes pages wait for the rules as long as they take. A site that strangers can reach must not set it.
 	Patient bool
 	// Gate is the node's gate for readers. It may be nil.
@@ -91,7 +93,7 @@ func New(x *index.Index, opts Options) *Site {
 	}
 	judge := cmp.Or(opts.Judge, rulebook.New(x, judging))
 	return &Site{
-		index: x, judge: judge, opts: opts, routes: routes(), lookFiles: newLookFiles(opts.Look),
+		index: x, judge: judge, opts: opts, routes: append(routes(), opts.Trial.routes()...), lookFiles: newLookFiles(opts.Look),
 		turns: priority.New(), exporting: make(chan struct{}, 1),
 	}
 }

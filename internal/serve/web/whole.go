@@ -20,7 +20,7 @@ const admittedEntries = 1000
 // wholeLine returns the line with which a reader checks that a page leaves nothing out. The
 // receipt of first gives the head. A page of an earlier day claims no such thing.
 func (v *visit) wholeLine(ctx context.Context, about string, first *index.Record, shown []*index.Record) template.HTML {
-	if v.AsOf != "" || v.Framed() || first.BodyState != index.Held {
+	if v.AsOf != "" || v.Framed() || v.site.opts.Trial != nil || first.BodyState != index.Held {
 		return ""
 	}
 	var entries []verifier.Entry

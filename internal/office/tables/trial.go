@@ -1,0 +1,73 @@
+package tables
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+
+	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/office/workspace"
+)
+
+// TrialMark is a comment in a mapping that the officer has answered or corrected in a trial. A first
+// import uses such a file unasked. Any other may be a mere guess about an older table of that name.
+const TrialMark = "# Chosen in a trial. While this line stands, cityproof import uses this file too."
+
+// IsTried reports whether a mapping's text has the TrialMark.
+func IsTried(text []byte) bool { return bytes.Contains(text, []byte(TrialMark)) }
+
+// SaveTried writes the sheet's mapping to its NAME.mapping.yaml, with the TrialMark.
+func (s *Sheet) SaveTried() error {
+	old, _ := s.folder.ReadFile(s.mappingFile()) // It may be new.
+	if IsTried(old) {
+		old = nil // Only a file from elsewhere needs a copy.
+	}
+	return s.folder.Rewrite(s.mappingFile(), old, fmt.Appendf(nil, "%s\n%s", TrialMark, s.In.Mapping.Format(nil)))
+}
+
+// seemsPlaces reports whether the columns are those of a list of places.
+func (s *Sheet) seemsPlaces() bool {
+	return !s.In.IsRegister() && mapping.RowsOf(s.In.Table, s.hints()) == mapping.Places
+}
+
+// guessForTrial sees by itself that the rows are places, as the desk does. Without the city's name it
+// leaves open whose they are, because a saved guess would later publish them all as copies.
+func (s *Sheet) guessForTrial(given *mapping.Mapping) {
+	if given.Rows == "" && s.seemsPlaces() {
+		given.Rows, given.Encoding = mapping.Places, s.In.Mapping.Encoding
+		s.Guess(given.Clone())
+	}
+	isSaid := given.Own != nil || given.OwnRows != "" || given.UnownedAreOthers
+	if s.Options.Accountable == "" && !isSaid && !mapping.IsOpenStreetMap(s.In.Table) {
+		s.In.Mapping.Own, s.In.Mapping.UnownedAreOthers = nil, false
+	}
+}
+
+// Try is Import for a trial, in which a list of places needs no nickname from the officer, and the
+// drafts hold their attachments. If it is open whose the rows are, they are hers.
+func (s *Sheet) Try() (*update.Result, *update.Outcome, error) {
+	opt, m := s.Options, s.In.Mapping
+	if m.Own == nil {
+		m.Own = s.Owners()
+		defer func() { m.Own = nil }()
+	}
+	if m.Rows == mapping.Places {
+		opt.As = cmp.Or(opt.As, interview.Nickname(cmp.Or(interview.Slug(m.Name), workspace.NameOf(s.Name)), "", func(string) bool { return false }))
+	}
+	found, out, err := s.Import(opt)
+	if err != nil {
+		return nil, nil, err
+	}
+	contents := map[string][]byte{}
+	for _, f := range out.Files {
+		contents[f.Name] = f.Content
+	}
+	for _, d := range out.New {
+		for i, f := range d.Files {
+			d.Files[i].Content = contents[f.Name]
+		}
+	}
+	return found, out, nil
+}

@@ -124,8 +124,7 @@ func (w *watcher) interrupt() {
 
 // T-14, T-16, T-23: whoever watches is told of what is declared and weakened, of silence, and of a lie.
 func TestWatchTellsOfDeclarationsWeakeningsAndLies(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+	testenv.Long(t) // It is not parallel: the watch must read an anchor before that is 8 s old.
 	a := newAlliance(t, 3)
 	m := a.all[1]
 	w := a.watch(t, "--amber", "8s", "--red", "10m")

@@ -144,5 +144,5 @@ func (r *register) printYear(ctx context.Context, lang string, card *scorecard) 
 	}
 	all := map[string]any{"scorecard": card, "overdue": overdue, "changes": changes, "secretariat": secretariat, "draft": year.Draft}
 	maps.Copy(all, year.Data)
-	return term.PrintJSON(r.Out, all)
+	return r.PrintResult(all)
 }

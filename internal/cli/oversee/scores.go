@@ -59,7 +59,7 @@ the secretariat's is not.` + app.AboutIndex,
 			case err != nil:
 				return err
 			case asJSON:
-				err = term.PrintJSON(a.Out, card)
+				err = a.PrintResult(card)
 			case city != "":
 				card.explain(a, city, principle)
 			default:

@@ -19,7 +19,7 @@ func TestReadersOfAPilotSaySo(t *testing.T) {
 	w.mu.Unlock()
 	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0, words, "with the secretariat")
 	w.do("archive", w.in("site"), "--lang", "en").exit(t, 0, words)
-	w.do("dossier", owner+"/not/1", "--out", w.in("dossier.html")).exit(t, 0, words)
+	w.do("dossier", owner+"/dep/1", "--out", w.in("dossier.html")).exit(t, 0, words)
 	for _, file := range []string{"site/en/index.html", "dossier.html"} {
 		if !strings.Contains(string(read(t, w.in(file))), `id="pilot">`+root.PilotNotice) {
 			t.Errorf("%s lacks the notice", file)

@@ -37,7 +37,7 @@ func (n *node) publicHandler(mux *http.ServeMux) http.Handler {
 	for _, m := range n.cfg.Members {
 		ms.all = append(ms.all, mount{publicPath(m), m.BasePath, m.City})
 	}
-	next := n.counted(manners.Handler(mux))
+	next := n.forwardLeft(n.counted(manners.Handler(mux)))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		m, r := ms.resolve(r)
 		if m.public != m.base {

@@ -18,7 +18,7 @@ func Main(ctx context.Context, a *app.App, args []string, extra ...*cobra.Comman
 	}
 	cmd.AddCommand(runCommand(a), checkCommand(a), initCommand(a), keysCommand(a), publisherCommand(a),
 		fsckCommand(a), backupCommand(a), restoreCommand(a), adoptCommand(a), moveStoreCommand(a), witnessesCommand(a), hostCommand(a))
-	cmd.AddCommand(pilotCommand(a), inviteCommand(a))
+	cmd.AddCommand(pilotCommand(a), leavePilotCommand(a), inviteCommand(a))
 	cmd.AddCommand(extra...)
 	return a.Execute(ctx, cmd, args, explain, modes()...)
 }

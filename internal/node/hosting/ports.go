@@ -52,6 +52,16 @@ func join(host string, port int) string { return net.JoinHostPort(host, strconv.
 // ports says who has each port, whether that node runs or not.
 type ports map[int]string
 
+func portsOf(others []neighbour) ports {
+	taken := ports{}
+	for _, other := range others {
+		for _, address := range []string{other.HTTP.Listen, other.GRPC.Listen, other.Debug.Listen} {
+			taken[portOf(address)] = other.String()
+		}
+	}
+	return taken
+}
+
 // check says why a node can't listen on a port.
 func (p ports) check(host string, port int) error {
 	if port < 1024 || port > lastPort {
@@ -88,12 +98,7 @@ func (p ports) take(host string, wanted, above int, hint string) (int, error) {
 // A hosted node has no certificate, so officers reach its gRPC through the proxy. Other members'
 // nodes know it by its TLS key, which the proxy lacks, so they come to its own port.
 func (o *Options) listeners(u *url.URL, others []neighbour) (node admin.InitOptions, err error) {
-	taken := ports{}
-	for _, other := range others {
-		for _, address := range []string{other.HTTP.Listen, other.GRPC.Listen, other.Debug.Listen} {
-			taken[portOf(address)] = other.String()
-		}
-	}
+	taken := portsOf(others)
 	httpHost, grpcHost := "127.0.0.1", ""
 	if isLocal(u) {
 		grpcHost = httpHost

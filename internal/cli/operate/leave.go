@@ -1,0 +1,208 @@
+package operate
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/cli/alliance"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/check"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/hosting"
+	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
+)
+
+// leaveFlags holds the flags of leave-pilot.
+type leaveFlags struct {
+	joinFlags
+	dir, join, passphraseFile string
+	httpPort, grpcPort        int
+}
+
+func leavePilotCommand(a *app.App) *cobra.Command {
+	var l leaveFlags
+	cmd := &cobra.Command{
+		Use:   "leave-pilot CITY --dir DIR --join URL",
+		Short: "Take a city out of a pilot, so that it can join an alliance",
+		Long: `Archives the running pilot, ends the city's membership, and makes its folder a
+node of its own. The city keeps its whole log and its address, which the pilot
+forwards to that node. Before it changes anything, the command names the keys
+that the city must bring along. If it is interrupted, run it again.`,
+		Example: "  cityproof-node leave-pilot nl-dorp --dir pilot --join https://secretariat.example",
+		Args:    cobra.ExactArgs(1),
+		RunE:    func(cmd *cobra.Command, args []string) error { return l.run(cmd.Context(), a, args[0]) },
+	}
+	f := cmd.Flags()
+	f.StringVar(&l.dir, "dir", "", "the pilot's `folder`")
+	f.StringVar(&l.join, "join", "", "`address` of the node of the alliance's secretariat")
+	f.StringVar(&l.fingerprint, "fingerprint", "", "the fingerprint that the alliance's root.json must have")
+	f.StringVar(&l.passphraseFile, "passphrase-file", "", "read the passphrase of the pilot's root keys from this `file`")
+	f.IntVar(&l.httpPort, "http-port", 0, "local `port` of the city's node (default: a free one)")
+	f.IntVar(&l.grpcPort, "grpc-port", 0, "`port` at which other members' nodes reach it (default: a free one)")
+	f.BoolVar(&l.yes, "yes", false, "do not ask")
+	_ = cmd.MarkFlagRequired("dir")
+	_ = cmd.MarkFlagRequired("join")
+	return cmd
+}
+
+func (l *leaveFlags) run(ctx context.Context, a *app.App, city string) error {
+	cfg, err := config.Load(pilot.ConfigFile(l.dir))
+	if err != nil {
+		return app.Usage(err, "give --dir the folder of cityproof-node pilot")
+	}
+	if i := slices.IndexFunc(cfg.Left, func(c *config.Config) bool { return c.Members[0].City == city }); i >= 0 {
+		a.Say("%s has left the pilot already, so nothing was changed.", city)
+		return sayDeparture(a, cfg.Left[i], filepath.Join(cfg.Cities, city, "node.yaml"))
+	}
+	i := slices.IndexFunc(cfg.Members, func(m config.Member) bool { return m.City == city && m.Folder != "" })
+	if i < 0 {
+		return app.Usage(fmt.Errorf("%q is no city of this pilot", city), "each has a folder in "+cfg.Cities+"; the secretariat starts a new log in the alliance")
+	}
+	departure, err := hosting.PlanDeparture(cfg, cfg.Members[i], l.join, l.httpPort, l.grpcPort)
+	if refusal, ok := errors.AsType[*hosting.Error](err); ok {
+		return app.Usage(err, refusal.Hint)
+	} else if err != nil {
+		return err
+	}
+	member, err := l.review(ctx, a, city)
+	if err != nil {
+		return err
+	}
+	trust, err := receipt.TrustIn(member)
+	if err != nil {
+		return err
+	}
+	if err := l.confirm(ctx, a, city); err != nil {
+		return err
+	}
+	if !member.Left {
+		if err := l.endMembership(ctx, a, city); err != nil {
+			return err
+		}
+	}
+	if err := errors.Join(departure.Write(trust, a.Now()), l.writeRoot(departure.Config.Members[0].Root)); err != nil {
+		return err
+	}
+	if err := pilot.Release(ctx, cfg, city); err != nil {
+		return err
+	}
+	a.Say("\n%s has left the pilot.", city)
+	return sayDeparture(a, departure.Config, departure.File)
+}
+
+// review reads the city's log, and says what an admission needs to take it over.
+func (l *leaveFlags) review(ctx context.Context, a *app.App, city string) (*roster.Member, error) {
+	logs, done, err := app.FreshRegister(pilot.RootFile(l.dir), "", nil, nil).FindLogs(ctx, a)
+	if err != nil {
+		return nil, app.Unknown(err, "the pilot must run, and this machine must reach its address")
+	}
+	defer done()
+	i := slices.IndexFunc(logs.All, func(log index.Log) bool { return log.City == city })
+	if i < 0 {
+		return nil, app.Usage(fmt.Errorf("%s has not joined the pilot, so it has no records to take along", city), "it joins the alliance with cityproof-node init --join")
+	}
+	head, err := checkpoint.Unverified(logs.All[i].Checkpoint) // FindLogs has verified it.
+	if err != nil {
+		return nil, app.Unknown(fmt.Errorf("the pilot shows no final head of %s", city), "try again later; cityproof audit says what is missing")
+	}
+	member := logs.Heads.Roster.Member(city)
+	return member, sayNeededKeys(ctx, a, member, tile.NewTree(logs.Copies[i], head.Size, head.Root))
+}
+
+// sayNeededKeys lists the keys that have published in a log. An admission names only keys that sign
+// it, and no earlier log.
+func sayNeededKeys(ctx context.Context, a *app.App, m *roster.Member, log *tile.Tree) error {
+	const anew = "the city must publish its records anew, in a new log: cityproof-node init --join"
+	if len(m.Earlier) > 0 {
+		return app.Refused(fmt.Errorf("the log of %s has moved, and an admission carries no earlier log", m.ID()), "nothing was changed; "+anew)
+	}
+	labels, seen := map[declaration.KeyID]string{}, map[declaration.KeyID]bool{}
+	for _, p := range m.Entry.GetPublishers() {
+		labels[declaration.KeyIDOf(p.GetKey())] = p.GetLabel()
+	}
+	a.Say("Each key that has published for %s must sign its request to join:", m.ID())
+	for e, err := range log.Entries(ctx, 0) {
+		if err != nil {
+			return err
+		}
+		envelope, err := declaration.ParseEnvelope(e.Bytes)
+		if err != nil { // No officer signs anchors and lists of complaints.
+			continue
+		}
+		for _, s := range envelope.Signatures {
+			if !seen[s.KeyID] {
+				a.Say("  %s  %s", s.KeyID, cmp.Or(labels[s.KeyID], "RETIRED: it would count again, until the city retires it in the alliance"))
+			}
+			seen[s.KeyID] = true
+		}
+	}
+	a.Say("%s\n", a.Fit("Ask the city first. If one is lost or stolen, stop here: "+anew+"."))
+	return nil
+}
+
+// confirm fetches the alliance's root.json, if there is one yet, and asks whether to go on.
+func (l *leaveFlags) confirm(ctx context.Context, a *app.App, city string) error {
+	switch err := l.fetchRoot(ctx, a, l.join); {
+	case errors.Is(err, errNotFounded):
+		a.NoEffect("fingerprint", err.Error())
+		a.Say("The alliance is not founded yet. The city's address shows no pages until you\nput the signed root.json beside its node.yaml.")
+	case err != nil:
+		return err
+	case l.root.IsPilot():
+		return app.Usage(fmt.Errorf("%s is a pilot", l.join), "give --join the secretariat of an alliance with independent witnesses")
+	}
+	return a.Confirm(l.yes, "Take "+city+" out of the pilot?", "this ends its membership", "nothing was changed")
+}
+
+// endMembership archives the pilot and removes the city, as the commands of cityproof do.
+func (l *leaveFlags) endMembership(ctx context.Context, a *app.App, city string) error {
+	run := func(args ...string) error {
+		cmd := &cobra.Command{SilenceErrors: true, SilenceUsage: true}
+		cmd.AddCommand(slices.Concat(check.Commands(a, nil), alliance.Commands(a))...)
+		cmd.SetArgs(append(args, "--root", pilot.RootFile(l.dir)))
+		return cmd.ExecuteContext(ctx)
+	}
+	remove := []string{"alliance", "remove", city, "--yes", "--reason", "The city leaves the pilot to join an alliance."}
+	for _, key := range []string{pilot.KeyFile(l.dir, "root-1"), pilot.KeyFile(l.dir, "root-2")} {
+		if _, err := a.ReadKey(key, l.passphraseFile); err != nil { // It stays unlocked.
+			return err
+		}
+		remove = append(remove, "--key", key)
+	}
+	archive := filepath.Join(l.dir, "archives", a.Now().UTC().Format("2006-01-02-150405-")+city)
+	if err := os.MkdirAll(filepath.Dir(archive), 0o700); err != nil {
+		return err
+	}
+	if err := run("archive", archive); err != nil {
+		return fmt.Errorf("archiving the pilot: %w", err)
+	}
+	if err := run(remove...); err != nil {
+		return err
+	}
+	in, err := a.ReadRegistry(ctx, pilot.RootFile(l.dir))
+	if err == nil && !in.Member(city).Left { // A later root.json may ask for more keys.
+		return app.Refused(fmt.Errorf("%s is still a member", city), "have the other holders of root keys sign its removal, and run this again")
+	}
+	return err
+}
+
+func sayDeparture(a *app.App, cfg *config.Config, file string) error {
+	m := cfg.Members[0]
+	a.Say("Start its node, and let other members reach %s:\n  cityproof-node run --config %s", cfg.GRPC.Public, app.ShellWord(file))
+	a.Say("The pilot forwards %s to %s.\nIf you end the pilot, your proxy must do that.\n", m.URL, cfg.HTTP.Listen)
+	a.Say("Its officers move the pilot's root.json out of their settings folder first.\nOnce the city is admitted, they run cityproof receipt renew on their receipts.")
+	return sayInvitation(a, cfg, m)
+}

@@ -66,7 +66,9 @@ func TestPilotsCityJoinsAnAllianceWithItsWholeLog(t *testing.T) {
 	// The pilot goes on, and the next city can leave it too.
 	p.root = pilotRoot
 	p.publish(0, other, "dikes")
-	has(p.must(0, cityproof, "audit", "--root", p.root), notice)
+	if out := p.must(0, cityproof, "audit", "--root", p.root); strings.Contains(out, "Problems") {
+		t.Errorf("the audit of a healthy pilot:\n%s", out)
+	}
 	leave(0, other.id, a.all[0].url, "--yes")
 
 	p.stop()

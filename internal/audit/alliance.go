@@ -137,11 +137,12 @@ func (a *allianceAuditor) logCount() (n int) {
 const smallAlliance = 100
 
 // nodes returns the nodes that serve a log, its own first: all nodes in a small alliance, otherwise the witnesses.
+// A pilot's cities keep no copies.
 func (a *allianceAuditor) nodes(own string) (out []string) {
 	all := a.opts.From
 	if len(all) == 0 {
 		all = client.NodesFor(a.follower.Root(), own)
-		if members := a.follower.Roster().Members(); len(members) <= smallAlliance {
+		if members := a.follower.Roster().Members(); len(members) <= smallAlliance && !a.follower.Root().IsPilot() {
 			for _, m := range members {
 				if !m.Left {
 					all = append(all, m.Entry.GetHttp())

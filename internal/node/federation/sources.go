@@ -63,7 +63,7 @@ func (a *Alliance) registries() []*root.Root {
 func (a *Alliance) CopiesOf(origins ...string) (out []*client.LogReader) {
 	for _, o := range origins {
 		for _, w := range a.everWitnesses() {
-			if a.local.hasCity(w.Member) {
+			if a.local.hasCity(w.Member) && !a.Root().IsPilot() { // A pilot has no other mirror.
 				continue
 			}
 			if r, err := a.nodes.Reader(client.MirrorURL(w.URL, o)); err == nil {

@@ -51,8 +51,8 @@ type part struct {
 	meaning
 }
 
-func (p part) isIn(words []string) bool {
-	return !slices.ContainsFunc(p.words, func(word string) bool { return !hasWord(words, word) })
+func (p part) isIn(words []string, joined string) bool {
+	return !slices.ContainsFunc(p.words, func(word string) bool { return !hasWord(words, joined, word) })
 }
 
 type headList struct {
@@ -102,7 +102,6 @@ func lines(file string) (out [][]string) {
 }
 
 var (
-	hump     = lazy.Regexp(`(\p{Ll})(\p{Lu})`)
 	brackets = lazy.Regexp(`[(\[（【][^()]*[)\]）】]`)
 	// question matches the number of a form's question: "4A. Stage".
 	question = lazy.Regexp(`^[0-9]+[A-Za-z]?[.)] +`)
@@ -112,7 +111,16 @@ var (
 
 // tokens returns the words of a text, without case and accents.
 func tokens(s string) []string {
-	return strings.FieldsFunc(table.Key(hump.ReplaceAllString(s, "$1 $2")), func(r rune) bool {
+	var apart strings.Builder
+	from, last := 0, ' '
+	for i, r := range s {
+		if unicode.IsUpper(r) && unicode.IsLower(last) { // toolName
+			apart.WriteString(s[from:i] + " ")
+			from = i
+		}
+		last = r
+	}
+	return strings.FieldsFunc(table.Key(apart.String()+s[from:]), func(r rune) bool {
 		return !unicode.In(r, unicode.L, unicode.N, unicode.M) && r != '#'
 	})
 }
@@ -138,7 +146,7 @@ func Names(head string, f Field) bool {
 func meaningIn(head string, rows Rows, isCopy bool) (Field, rank) {
 	list := knownHeads()
 	head = translated.ReplaceAllString(question.ReplaceAllString(head, ""), "$1")
-	forms := []string{head, brackets.ReplaceAllString(head, "")}
+	forms := slices.Compact([]string{head, brackets.ReplaceAllString(head, "")})
 	if keys := strings.Split(head, "."); len(keys) > 1 && slices.Contains(wrappers, squash(keys[len(keys)-2])) {
 		forms = append(forms, keys[len(keys)-1])
 	}
@@ -161,8 +169,9 @@ func meaningIn(head string, rows Rows, isCopy bool) (Field, rank) {
 // partOf returns the field that some of a head's words name, or Unused.
 func partOf(head string, rows Rows) Field {
 	words := tokens(head)
+	joined := strings.Join(words, "")
 	for _, p := range knownHeads().parts {
-		if p.in(rows) != "" && p.isIn(words) {
+		if p.isIn(words, joined) && p.in(rows) != "" {
 			return p.in(rows)
 		}
 	}
@@ -186,8 +195,9 @@ func (c *Column) IsPartly() bool {
 		return remark != "" && !slices.Contains(harmless, remark)
 	}
 	words := tokens(c.Head)
+	joined := strings.Join(words, "")
 	return slices.ContainsFunc(knownHeads().parts, func(p part) bool {
-		return p.in(DataUses) == c.To && p.isIn(words)
+		return p.in(DataUses) == c.To && p.isIn(words, joined)
 	})
 }
 
@@ -203,13 +213,14 @@ func isTranslation(t *table.Table, head, language string) bool {
 }
 
 // hasWord reports whether a word is among others. A short word in Latin letters must stand alone,
-// or "lat" would be found in "plate". Others may be part of a compound.
-func hasWord(words []string, word string) bool {
+// or "lat" would be found in "plate". Others may be part of a compound, and are looked for in
+// joined, which is the words without spaces.
+func hasWord(words []string, joined, word string) bool {
 	const short = 6
 	if len(word) < short && word[0] < unicode.MaxASCII {
 		return slices.Contains(words, word)
 	}
-	return strings.Contains(strings.Join(words, ""), word)
+	return strings.Contains(joined, word)
 }
 
 // Known reports whether a head names a field, for table.Options. A head that only holds a known

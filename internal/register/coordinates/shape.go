@@ -3,6 +3,7 @@ package coordinates
 import (
 	"errors"
 	"strings"
+	"unicode"
 )
 
 // Kind is what sort of geometry a shape is.
@@ -74,7 +75,7 @@ func ParseShape(s string) (Shape, error) {
 // parsePair splits s at the one place where both sides are coordinates.
 func parsePair(s string) (Shape, error) {
 	const separators = " \t\r\n,;/|"
-	if len(s) > maxCell {
+	if len(s) > maxCell || !strings.ContainsFunc(s, unicode.IsNumber) {
 		return Shape{}, errShape
 	}
 	var shape Shape

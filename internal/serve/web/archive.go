@@ -78,6 +78,9 @@ func (a *archiver) begin(ctx context.Context) error {
 	files := maps.Clone(assets().files)
 	maps.Copy(files, a.site.lookFiles.byPath)
 	for name, asset := range files {
+		if lazy, ok := asset.(lazyFile); ok {
+			asset = lazy()
+		}
 		file, ok := asset.(*response)
 		if !ok { // An archive has only the drawings, and no street map.
 			continue

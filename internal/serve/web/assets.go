@@ -34,7 +34,7 @@ type assetSet struct {
 	files  map[string]asset // by path
 }
 
-// asset is a *response or a mapFile.
+// asset is a *response, a lazyFile or a mapFile.
 type asset interface {
 	send(w http.ResponseWriter, r *http.Request)
 }
@@ -43,6 +43,11 @@ type asset interface {
 type mapFile string
 
 func (name mapFile) send(w http.ResponseWriter, r *http.Request) { streetmap.Serve(w, r, string(name)) }
+
+// lazyFile is compressed when it is first asked for, so that the first page does not wait for all.
+type lazyFile func() *response
+
+func (f lazyFile) send(w http.ResponseWriter, r *http.Request) { f().send(w, r) }
 
 var assets = sync.OnceValue(func() assetSet {
 	entries, err := static.ReadDir("static")
@@ -70,15 +75,17 @@ var assets = sync.OnceValue(func() assetSet {
 	for name, body := range bodies {
 		byPath[set.prefix+name] = body
 	}
-	best, _ := gzip.NewWriterLevel(nil, gzip.BestCompression) // the level is valid
 	for name, body := range byPath {
-		file := compressedResponse(best, assetTypes[path.Ext(name)], body)
-		if name == verifier.StandalonePath {
-			file.header.Set("Content-Disposition", "attachment")
-		} else {
-			file.header.Set("Cache-Control", forEver)
-		}
-		set.files[name] = file
+		set.files[name] = lazyFile(sync.OnceValue(func() *response {
+			best, _ := gzip.NewWriterLevel(nil, gzip.BestCompression) // the level is valid
+			file := compressedResponse(best, assetTypes[path.Ext(name)], body)
+			if name == verifier.StandalonePath {
+				file.header.Set("Content-Disposition", "attachment")
+			} else {
+				file.header.Set("Cache-Control", forEver)
+			}
+			return file
+		}))
 	}
 	return set
 })

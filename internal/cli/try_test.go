@@ -233,15 +233,16 @@ func TestTrialOfPlacesAtAnAddress(t *testing.T) {
 			return
 		}
 		fmt.Fprintln(w, "Location,Latitude,Longitude")
-		for i := range 1200 { // so many that they are attached
+		for i := range 2001 { // so many that they are attached
 			fmt.Fprintf(w, "Pole %d,52.%04[1]d,4.9\n", i)
 		}
 	}))
 	defer portal.Close()
 	run(t, "try", portal.URL+"/gone.csv").exit(t, 3, "404")
 	s := openLocally(t, "", "try", portal.URL+"/cameras.csv")
-	s.get("/en/map.geojson").want(t, http.StatusOK, "Pole 17")
-	s.get(regexp.MustCompile(`/log/attachments/\w+`).FindString(s.get("/en/records/zz-trial/dep/1").out)).want(t, http.StatusOK, "Pole 1199")
+	s.get("/en/map").want(t, http.StatusOK, "2,001 places")
+	s.get("/en/records/zz-trial/dep/1/places?q=17").want(t, http.StatusOK, "Pole 17")
+	s.get(regexp.MustCompile(`/log/attachments/\w+`).FindString(s.get("/en/records/zz-trial/dep/1").out)).want(t, http.StatusOK, "Pole 2000")
 	wantOnlyFiles(t, "cameras.mapping.yaml")
 }
 

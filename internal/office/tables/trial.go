@@ -66,7 +66,9 @@ func (s *Sheet) Try() (*update.Result, *update.Outcome, error) {
 	}
 	for _, d := range out.New {
 		for i, f := range d.Files {
-			d.Files[i].Content = contents[f.Name]
+			if f.Content == nil {
+				d.Files[i].Content = contents[f.Name]
+			}
 		}
 	}
 	return found, out, nil

@@ -53,19 +53,13 @@ func TestACityJoinsAPilotFromDeskToDesk(t *testing.T) {
 	invite("xx-secretariat").shows(say("invite.refused.taken"))
 	lost := link.FindString(invite("nl-dorp").text())
 	await("nl-dorp/api/v1/log")
-	invite("nl-dorp").shows(say("invite.refused.waiting")).check(say("invite.replace")).press(say("invite.button"))
+	invite("nl-dorp").shows(say("invite.refused.waiting")).tick(say("invite.replace")).press(say("invite.button"))
 
 	b := newTab(t).visit(openDesk(t, t.TempDir(), t.TempDir()))
 	b.fill(say("start.address"), lost).press("Continue").shows(say("hosted.invitation.replaced"), "cityproof-node invite nl-dorp")
 	b.fill(say("start.address"), link.FindString(s.text())).press("Continue").shows(say("invite.host")).lacks(say("hosted.steps"))
 	b.fill("What is your city called?", "Dorp", "Passphrase", passphrase, "Once more", passphrase).press("Ask to join")
 	b.press(say("start.sheet.done")).shows("Dorp is a member", say("invite.compare")).lacks(say("desk.join.call"))
-	b.check(say("invite.compared")).press("Continue").shows("My desk").lacks(say("start.unaccepted"))
+	b.tick(say("invite.compared")).press("Continue").shows("My desk").lacks(say("start.unaccepted"))
 	await("nl-dorp/log/final")
-}
-
-// check ticks a box that stands alone.
-func (b *tab) check(label string) *tab {
-	setAttr(b.field(b.doc, label), "checked", "checked")
-	return b
 }

@@ -35,7 +35,7 @@ func (p *place) useLink(want int, link string, flags ...string) string {
 	return p.must(want, cityproof, append([]string{"join-request", link, "--name", "Town", "--plain", "--yes"}, flags...)...)
 }
 
-func TestFiveCommandsGetThreeCitiesOfAPilotScored(t *testing.T) {
+func TestFiveCommandsGetThreeCitiesOfAPilotJudged(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
 	p, ids := newPilot(t), []string{"nl-dorp", "no-vik", "jp-mura"}
@@ -47,9 +47,30 @@ func TestFiveCommandsGetThreeCitiesOfAPilotScored(t *testing.T) {
 		officer.write("cityproof.yaml", workspace)
 		officer.must(0, cityproof, "publish", officer.write("notice.yaml", notice("News of "+id+".")), "--yes", "--final")
 		p.await("/en/records/"+id+"/not/1", "News of "+id)
-		p.await("/"+id+"/", "Town "+id)
+		until(t, "the register replaces the invitation's page", func() bool {
+			page, _ := p.get("/" + id + "/")
+			return strings.Contains(page, "Town "+id) && !strings.Contains(page, "Your city is invited")
+		})
 	}
-	contains(t, p.must(0, cityproof, "scores", "--root", p.root, "--json"), ids...)
+	// The rule book gives a new member no rank, but judges it from its first day.
+	var card struct {
+		Cities []struct {
+			NotRanked string `json:"not_ranked"`
+			Rules     []struct{ Met int }
+		}
+	}
+	out := p.must(0, cityproof, "scores", "--root", p.root, "--json")
+	_, object, _ := strings.Cut(out, "{")
+	noError(t, json.NewDecoder(strings.NewReader("{"+object)).Decode(&card))
+	judged := 0
+	for _, c := range card.Cities {
+		if c.NotRanked == "NEW_MEMBER" && len(c.Rules) > 0 && c.Rules[0].Met > 0 {
+			judged++
+		}
+	}
+	if judged != len(ids) {
+		t.Errorf("the rules have judged %d cities, want %d:\n%s", judged, len(ids), out)
+	}
 	contains(t, laptop(t).must(0, cityproof, "audit", "--root", p.root), "TRUE")
 }
 

@@ -122,7 +122,7 @@ store:
 http:
   listen: 127.0.0.1:8080
 
-# gRPC for publishing and reading; public is the host:port that others use, the
+# gRPC for other nodes and for programs; public is the host:port that others use, the
 # same as listen if empty.
 grpc:
   listen: 127.0.0.1:9090

@@ -195,6 +195,7 @@ func (w *welcome) takesIn(proxy, certificate string, trusting *http.Client) {
 	noError(t, os.WriteFile(file, []byte(notice("A bridge is planned.")), 0o600))
 	noError(t, os.WriteFile(secret, []byte(passphrase), 0o600))
 	w.must(0, "publish", file, "--final", "--yes", "--root", w.root, "--passphrase-file", secret, "--key", w.file(w.id+".officer/cityproof/publisher.key"))
+	w.must(0, "show", "not/1", "--node", village.url, "--grpc", ports[0], "--root", w.root) // the way of older commands
 	until(t, "the city's page names its host", func() bool {
 		page, _, _ := host.get(w.all[1], "/en/cities/"+w.id)
 		return strings.Contains(string(page), "another member runs") && strings.Contains(string(page), "/cities/"+host.id)

@@ -27,6 +27,9 @@ func (v *visit) WhyOffline() string {
 	if v.desk.known.stale && isUnchecked(err) {
 		return "start.unchecked"
 	}
+	if obstacle := client.ObstacleOf(err); obstacle != "" {
+		return "network." + string(obstacle)
+	}
 	if refusal, ok := errors.AsType[*client.NodeError](err); isUnchecked(err) || ok && refusal.Refusal != client.Unavailable {
 		return "desk.error.unchecked"
 	}

@@ -18,6 +18,7 @@ import (
 	"sync"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -58,7 +59,11 @@ type trouble struct {
 }
 
 func (v *visit) troubleOf(id string, err error) *trouble {
-	return &trouble{Text: v.Say(id), Details: slices.DeleteFunc(strings.Split(err.Error(), "\n"), func(s string) bool { return s == "" })}
+	t := &trouble{Text: v.Say(id), Details: slices.DeleteFunc(strings.Split(err.Error(), "\n"), func(s string) bool { return s == "" })}
+	if obstacle := string(client.ObstacleOf(err)); obstacle != "" && !strings.HasPrefix(id, "network.") {
+		t.Items = []words.Phrase{v.Say("network." + obstacle), v.Say("network." + obstacle + ".help")}
+	}
+	return t
 }
 
 // link is a text with an address.

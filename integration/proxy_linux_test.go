@@ -56,6 +56,11 @@ func TestBalancerServesAnAllianceFromAnyNode(t *testing.T) {
 	a := newAlliance(t, 3)
 	author, readers := a.all[1], []*member{a.all[0], a.all[2], a.all[3]}
 	author.declare(0, patience)
+	answer, _, err := author.get(author, "/api/v1/receipts/"+indexOf(t, author))
+	noError(t, err)
+	noError(t, os.WriteFile(a.file("answer.json"), answer, 0o600))
+	a.verify(0, a.file("answer.json"))
+	a.renew(a.file("answer.json"))
 	const record = "/en/records/" + city + "/not/1"
 	for _, m := range readers {
 		until(t, m.id+" shows the record", func() bool { _, code, _ := m.get(m, record); return code == http.StatusOK })

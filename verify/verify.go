@@ -79,7 +79,7 @@ func (v *Verifier) Verify(file []byte) (*Declaration, error) {
 	if int64(len(file)) <= textfile.MaxSaved(file, receipt.MaxFile) {
 		file = textfile.Lines(file)
 	}
-	r, err := receipt.Parse(file)
+	r, err := receipt.Read(file)
 	var verdict *receipt.Verdict
 	if err == nil {
 		verdict, err = v.verify(r)

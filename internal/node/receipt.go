@@ -110,6 +110,14 @@ func (m *member) ownHeads() (heads []*client.Final) {
 	return heads
 }
 
+// finalHead returns the head of the city's own log that has an authority, or nil.
+func (s *site) finalHead(ctx context.Context) *client.Final {
+	if log := s.role.provable(ctx, s.cfg.City); log != nil && len(log.heads) > 0 && log.heads[0].Authority != nil {
+		return log.heads[0]
+	}
+	return nil
+}
+
 // date proves when an entry was already in the log.
 func (l *provableLog) date(ctx context.Context, index uint64) ([]byte, error) {
 	size, root := l.Head()

@@ -49,7 +49,7 @@ func (n *node) newAPI(listening string) *api {
 	}
 	var members []grpcapi.Member
 	for _, s := range n.members.sites { // A registry takes files at its own address.
-		members = append(members, grpcapi.Member{Ledger: s.ledger, Publishers: s.role.publishers, Earlier: s.role.earlier})
+		members = append(members, grpcapi.Member{Ledger: s.ledger, Publishers: s.role.publishers, Earlier: s.role.earlier, Final: s.finalHead})
 	}
 	service := grpcapi.New(members, grpcapi.Options{
 		Version: n.opts.Version, Public: public, Observe: n.observePublication, Gate: n.gate, Now: n.cfg.Now, Logger: n.opts.Logger,

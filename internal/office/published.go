@@ -89,7 +89,7 @@ func readReceipt(s *Source, file string) (*receipt.Receipt, error) {
 	if err != nil {
 		return nil, err
 	}
-	r, err := receipt.Parse(textfile.Lines(b))
+	r, err := receipt.Read(textfile.Lines(b))
 	if err != nil {
 		return nil, misuse(fmt.Errorf("%s: %w", file, err), "if cityproof show does not find the records of "+s.File+", remove the receipt")
 	}

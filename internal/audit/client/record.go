@@ -149,7 +149,7 @@ func (c *Client) Receipt(ctx context.Context, index uint64) (*Record, error) {
 // leafAt gets and verifies a receipt, with its body's bytes as they came.
 func (c *Client) leafAt(ctx context.Context, index uint64) (*Leaf, []byte, error) {
 	what := fmt.Sprintf("the receipt of entry %d", index)
-	resp, err := call(ctx, c, readTimeout, what, c.rpc.GetReceipt, &ledgerv1.GetReceiptRequest{Index: index})
+	resp, err := call(ctx, c, readTimeout, what, c.rpc.GetReceipt, &ledgerv1.GetReceiptRequest{Index: index, WithoutAuthority: true})
 	if err != nil {
 		return nil, nil, err
 	}

@@ -64,8 +64,7 @@ func Parse(b []byte) (*Receipt, error) {
 		return r, nil
 	}
 	if key, ok := unknownMember(b); ok {
-		return nil, &CouldNotTellError{ClaimFile, fmt.Errorf(
-			"it has a member %s, which this program does not know: use a newer version", canonical.Quote(key))}
+		return nil, newerMember(key)
 	}
 	return nil, err
 }
@@ -171,24 +170,28 @@ func (r *Receipt) Format() ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("formatting receipt: %w", err)
 	}
-	b := make([]byte, 0, len(r.Statement)+len(r.Body)+len(text)+len(text)/16+64)
-	b = append(append(append(b, statementPrefix...), r.Statement...), ",\n"...)
-	if r.Body != nil {
-		b = append(append(append(b, bodyPrefix...), r.Body...), ",\n"...)
-	}
 	vouching := r.FormerAuthority
 	if r.Authority != nil {
 		if vouching, err = r.Authority.Format(); err != nil {
 			return nil, fmt.Errorf("formatting receipt: %w", err)
 		}
 	}
-	if vouching != nil {
-		b = append(append(append(b, authorityPrefix...), vouching...), ",\n"...)
-	}
-	b = canonical.AppendString(append(b, proofPrefix...), string(text))
-	b = append(b, "}\n"...)
+	b := join(r.Statement, r.Body, vouching, string(text))
 	if _, err := Parse(b); err != nil {
 		return nil, fmt.Errorf("formatting receipt: %w", err)
 	}
 	return b, nil
+}
+
+// join writes the lines of a file. body and vouching may be nil.
+func join(statement, body, vouching []byte, tlogProof string) []byte {
+	b := make([]byte, 0, len(statement)+len(body)+len(tlogProof)+len(tlogProof)/16+64)
+	b = append(append(append(b, statementPrefix...), statement...), ",\n"...)
+	if body != nil {
+		b = append(append(append(b, bodyPrefix...), body...), ",\n"...)
+	}
+	if vouching != nil {
+		b = append(append(append(b, authorityPrefix...), vouching...), ",\n"...)
+	}
+	return append(canonical.AppendString(append(b, proofPrefix...), tlogProof), "}\n"...)
 }

@@ -44,7 +44,7 @@ func (a *App) renewAll(ctx context.Context, wait time.Duration, files []string, 
 		if err != nil {
 			return err
 		}
-		old, err := receipt.Parse(b)
+		old, err := receipt.Read(b)
 		if err != nil {
 			return err
 		}

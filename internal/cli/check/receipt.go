@@ -141,7 +141,7 @@ func (f *fetcher) each(ctx context.Context, c *client.Client, kind declaration.K
 // isOfAnotherCity reports whether a file is the receipt of a record that is not a city's.
 func isOfAnotherCity(file, city string) bool {
 	b, _ := app.ReadSigned(file, receipt.MaxFile, textfile.Lines) // Usually there is none.
-	old, err := receipt.Parse(b)
+	old, err := receipt.Read(b)
 	if err != nil {
 		return false
 	}

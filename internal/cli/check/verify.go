@@ -268,7 +268,8 @@ func (v *verifier) isPage(begins []byte) bool {
 
 // mayBeReceipt tells a receipt, even a damaged one, from a file that was named by mistake.
 func mayBeReceipt(b []byte) bool {
-	return bytes.Contains(b, []byte(`"statement"`)) || bytes.Contains(b, []byte(`"tlog_proof"`))
+	return bytes.Contains(b, []byte(`"statement"`)) || bytes.Contains(b, []byte(`"tlog_proof"`)) ||
+		bytes.Contains(b, []byte(`"receipt"`)) && bytes.Contains(b, []byte(`"envelope"`))
 }
 
 // parse parses a receipt, or a bare proof with its entry.
@@ -282,7 +283,7 @@ func (v *verifier) parse(file string, b []byte) (*toVerify, error) {
 	case !bare && v.entry != "":
 		return nil, app.Usage(fmt.Errorf("%s is not a bare proof", file), "a receipt has its entry inside: leave --entry out")
 	case !bare:
-		r, parseErr := receipt.Parse(b)
+		r, parseErr := receipt.Read(b)
 		if parseErr == nil && v.body != "" {
 			body, err := app.ReadSigned(v.body, declaration.MaxBody, signedLine)
 			if err != nil {

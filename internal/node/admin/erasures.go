@@ -131,7 +131,7 @@ func verifyReceipt(file string, trust *receipt.Trust) (*receipt.Verdict, error) 
 	if err != nil {
 		return nil, err
 	}
-	r, err := receipt.Parse(textfile.Lines(b))
+	r, err := receipt.Read(textfile.Lines(b))
 	if err != nil {
 		return nil, err
 	}

@@ -11,6 +11,7 @@ import (
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 const defaultPage = 100
@@ -161,10 +162,31 @@ func (s *Server) GetReceipt(ctx context.Context, req *ledgerv1.GetReceiptRequest
 		return nil, err
 	}
 	r, err := s.receipt(ctx, m, req.GetIndex())
+	if err == nil && !req.GetWithoutAuthority() {
+		err = s.status(addAuthority(ctx, m, r))
+	}
 	if err != nil {
 		return nil, err
 	}
 	return &ledgerv1.GetReceiptResponse{Receipt: r}, nil
+}
+
+// addAuthority proves r under the final head that an authority belongs to, if that head has the entry.
+func addAuthority(ctx context.Context, m Member, r *ledgerv1.Receipt) error {
+	final := m.Final(ctx)
+	if final == nil {
+		return nil
+	}
+	head, err := checkpoint.Unverified(final.Checkpoint)
+	if err != nil || r.GetIndex() >= head.Size {
+		return err
+	}
+	path, _, err := m.Ledger.InclusionProof(ctx, r.GetIndex(), head.Size)
+	if err == nil {
+		r.InclusionPath, r.Checkpoint = hashes(path), final.Checkpoint
+		r.Authority, err = final.Authority.Format()
+	}
+	return err
 }
 
 func (s *Server) receipt(ctx context.Context, m Member, index uint64) (*ledgerv1.Receipt, error) {

@@ -16,6 +16,7 @@ import (
 	"google.golang.org/grpc/metadata"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -30,6 +31,8 @@ type Member struct {
 	Publishers func() []ed25519.PublicKey
 	// Earlier returns the logs that the member's log continues, oldest first.
 	Earlier func() []*ledgerv1.EarlierLog
+	// Final returns the newest final head with its authority, or nil. It does not wait.
+	Final func(context.Context) *client.Final
 }
 
 // Options configure a server. Version, Public and Logger are required.

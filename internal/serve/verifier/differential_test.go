@@ -62,7 +62,7 @@ func (check checker) answer(file []byte) string {
 	if check == nil {
 		return "bad keys"
 	}
-	r, err := receipt.Parse(file)
+	r, err := receipt.Read(file)
 	if err == nil {
 		_, err = check(r)
 	}
@@ -88,6 +88,7 @@ func TestI10BrowserAgreesWithGo(t *testing.T) {
 		ts.add("situation, outside witnesses: "+name, file, w.trustWith(w.policy()))
 	}
 	ts.tampered(newWorld(t))
+	ts.apiAnswers(newWorld(t))
 	ts.outsideWitnesses(newWorld(t))
 	ts.mldsaWitness(newWorld(t))
 	ts.signedByCity(newWorld(t))
@@ -125,6 +126,24 @@ func (ts *trials) answered() any {
 		out.Trials = append(out.Trials, row{c.Name, check.answer(c.Receipt), place(string(c.Receipt)), place(c.Keys), place(c.Before)})
 	}
 	return out
+}
+
+// apiAnswers adds a receipt as the API returns it, whole and with each member missing or wrong.
+func (ts *trials) apiAnswers(w *world) {
+	r := must(receipt.Parse([]byte(w.final())))
+	var path []string
+	for _, h := range r.Proof.Path {
+		path = append(path, h.String())
+	}
+	whole := map[string]any{"envelope": r.Statement, "body": r.Body, "authority": must(r.Authority.Format()),
+		"checkpoint": r.Proof.Checkpoint, "index": fmt.Sprint(r.Proof.Index), "inclusion_path": path}
+	for _, key := range append(slices.Sorted(maps.Keys(whole)), "Body") {
+		for i, value := range []any{whole[key], nil, "", 2, "e30=", "e30K", []int{1}} {
+			changed := maps.Clone(whole)
+			changed[key] = value
+			ts.add(fmt.Sprint("answer: ", key, i), string(must(json.Marshal(map[string]any{"receipt": changed}))), w.rootFile())
+		}
+	}
 }
 
 // tampered adds files that were changed after signing.

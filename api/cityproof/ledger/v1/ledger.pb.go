@@ -720,7 +720,10 @@ type Receipt struct {
 	Index         uint64                 `protobuf:"varint,3,opt,name=index,proto3" json:"index,omitempty"`
 	InclusionPath [][]byte               `protobuf:"bytes,4,rep,name=inclusion_path,json=inclusionPath,proto3" json:"inclusion_path,omitempty"`
 	// Signed note (C2SP tlog-checkpoint).
-	Checkpoint    []byte `protobuf:"bytes,5,opt,name=checkpoint,proto3" json:"checkpoint,omitempty"`
+	Checkpoint []byte `protobuf:"bytes,5,opt,name=checkpoint,proto3" json:"checkpoint,omitempty"`
+	// Proves the city's keys to whoever has the alliance's root.json. Only
+	// GetReceipt sets it, once the entry is final.
+	Authority     []byte `protobuf:"bytes,6,opt,name=authority,proto3" json:"authority,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -786,6 +789,13 @@ func (x *Receipt) GetInclusionPath() [][]byte {
 func (x *Receipt) GetCheckpoint() []byte {
 	if x != nil {
 		return x.Checkpoint
+	}
+	return nil
+}
+
+func (x *Receipt) GetAuthority() []byte {
+	if x != nil {
+		return x.Authority
 	}
 	return nil
 }
@@ -1794,10 +1804,12 @@ func (x *ListHistoryResponse) GetNextPageToken() string {
 }
 
 type GetReceiptRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Index         uint64                 `protobuf:"varint,1,opt,name=index,proto3" json:"index,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Index uint64                 `protobuf:"varint,1,opt,name=index,proto3" json:"index,omitempty"`
+	// Saves about 5 KB for a caller who knows the city's keys.
+	WithoutAuthority bool `protobuf:"varint,2,opt,name=without_authority,json=withoutAuthority,proto3" json:"without_authority,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *GetReceiptRequest) Reset() {
@@ -1835,6 +1847,13 @@ func (x *GetReceiptRequest) GetIndex() uint64 {
 		return x.Index
 	}
 	return 0
+}
+
+func (x *GetReceiptRequest) GetWithoutAuthority() bool {
+	if x != nil {
+		return x.WithoutAuthority
+	}
+	return false
 }
 
 type GetReceiptResponse struct {
@@ -2381,7 +2400,7 @@ const file_cityproof_ledger_v1_ledger_proto_rawDesc = "" +
 	"\x06Placed\x12\x14\n" +
 	"\x05index\x18\x01 \x01(\x04R\x05index\x12\x16\n" +
 	"\x06repeat\x18\x02 \x01(\bR\x06repeat\x12%\n" +
-	"\x0einclusion_path\x18\x03 \x03(\fR\rinclusionPath\"\x96\x01\n" +
+	"\x0einclusion_path\x18\x03 \x03(\fR\rinclusionPath\"\xb4\x01\n" +
 	"\aReceipt\x12\x1a\n" +
 	"\benvelope\x18\x01 \x01(\fR\benvelope\x12\x12\n" +
 	"\x04body\x18\x02 \x01(\fR\x04body\x12\x14\n" +
@@ -2389,7 +2408,8 @@ const file_cityproof_ledger_v1_ledger_proto_rawDesc = "" +
 	"\x0einclusion_path\x18\x04 \x03(\fR\rinclusionPath\x12\x1e\n" +
 	"\n" +
 	"checkpoint\x18\x05 \x01(\fR\n" +
-	"checkpoint\"\xd0\x01\n" +
+	"checkpoint\x12\x1c\n" +
+	"\tauthority\x18\x06 \x01(\fR\tauthority\"\xd0\x01\n" +
 	"\n" +
 	"RuleResult\x12\x12\n" +
 	"\x04rule\x18\x01 \x01(\tR\x04rule\x124\n" +
@@ -2465,9 +2485,10 @@ const file_cityproof_ledger_v1_ledger_proto_rawDesc = "" +
 	"page_token\x18\x03 \x01(\tR\tpageToken\"\x83\x01\n" +
 	"\x13ListHistoryResponse\x12D\n" +
 	"\fdeclarations\x18\x01 \x03(\v2 .cityproof.ledger.v1.DeclarationR\fdeclarations\x12&\n" +
-	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\")\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"V\n" +
 	"\x11GetReceiptRequest\x12\x14\n" +
-	"\x05index\x18\x01 \x01(\x04R\x05index\"L\n" +
+	"\x05index\x18\x01 \x01(\x04R\x05index\x12+\n" +
+	"\x11without_authority\x18\x02 \x01(\bR\x10withoutAuthority\"L\n" +
 	"\x12GetReceiptResponse\x126\n" +
 	"\areceipt\x18\x01 \x01(\v2\x1c.cityproof.ledger.v1.ReceiptR\areceipt\"D\n" +
 	"\x18GetInclusionProofRequest\x12\x14\n" +

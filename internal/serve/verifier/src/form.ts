@@ -144,7 +144,7 @@ async function startForm(form: HTMLElement): Promise<void> {
         const ticket = /^cityproof ticket v1\nabout ([a-z\d-]+\/[a-z]+\/\d+)\nreceived ([\d-]+)\nhash (\w+)(?:\n|$)/.exec(s);
         if (ticket) return leadTo(ticket);
         if (s.startsWith("<")) taken.push(...open(s));
-        else if (/"(statement|tlog_proof)"/.test(s)) taken.push({ name: f.name, file: lines(file) });
+        else if (/"(statement|tlog_proof)"|^{\s*"receipt"/.test(s)) taken.push({ name: f.name, file: lines(file) });
         else if (/"log_vkeys"/.test(s)) brought = s + "\n";
         else if (/"signed"/.test(s)) brought = s;
         else return refuse("no_receipt");

@@ -1,5 +1,6 @@
 // Verifies a receipt, in the order of package audit/receipt. That package is the reference.
 
+import { fromAnswer } from "./answer";
 import { type Member, cosigners, parseAuthority, verifyAuthority } from "./authority";
 import { type Bytes, Untold, Wrong, hex, match, need, needSame, sha256, text } from "./bytes";
 import { type JSONValue, isObject, parseCanonical, parseJSON } from "./canonical";
@@ -53,6 +54,7 @@ export function verifier(by: Root | Trust): (file: Bytes) => Promise<Verdict> {
   return async (file) => {
     const v: Verdict = { answer: "untold", step: "file", held: [] };
     try {
+      brought: if (file.length <= maxFile) file = fromAnswer(file);
       const r = parseReceipt(file);
       let check: Promise<void> | undefined;
       alliance: if (isRoot(by)) check = verifyIn(v, r, by, once);

@@ -125,7 +125,7 @@ func TestT36NoTwoStatementsShareABody(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		twins = append(twins, ledger.Submission(sub))
+		twins = append(twins, ledger.Submission{Envelope: sub.Envelope, Body: sub.Body})
 	}
 	for _, where := range []string{"batch", "log"} {
 		if _, err := l.Publish(t.Context(), twins); !errors.As(err, new(*ledger.MalformedError)) {

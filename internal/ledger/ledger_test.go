@@ -171,7 +171,7 @@ func (p *place) sign(d *draft.Draft, at draft.Place, signer crypto.Signer) ledge
 	if err != nil {
 		p.t.Fatal(err)
 	}
-	return ledger.Submission(sub)
+	return ledger.Submission{Envelope: sub.Envelope, Body: sub.Body}
 }
 
 // next makes a change to the revision whose leaf is given.

@@ -17,6 +17,23 @@ type numbers struct {
 	ctx     context.Context //nolint:containedctx // draft.Registry's methods take none; it lives for one run
 	client  *client.Client
 	earlier run
+	// taken has the nicknames in the log, for the kinds of which a source has many new records.
+	taken map[declaration.Kind]map[string]bool
+}
+
+// expect lists the nicknames in the log once, where more than so many drafts would each ask for one.
+func (r *numbers) expect(drafts []*draft.Draft, many int) (err error) {
+	count := map[declaration.Kind]int{}
+	r.taken = map[declaration.Kind]map[string]bool{}
+	for _, d := range drafts {
+		if kind := d.Kind(); d.Operation == declaration.Publish && d.Nickname() != "" && err == nil {
+			count[kind]++
+			if count[kind] == many+1 {
+				r.taken[kind], err = r.client.Nicknames(r.ctx, kind)
+			}
+		}
+	}
+	return err
 }
 
 // Next implements draft.Registry.
@@ -29,6 +46,9 @@ func (r *numbers) Next(kind declaration.Kind) (uint32, error) {
 func (r *numbers) Lookup(kind declaration.Kind, nickname string) (declaration.Subject, bool, error) {
 	if s, ok := r.earlier.named[name{kind, nickname}]; ok {
 		return s, true, nil
+	}
+	if taken := r.taken[kind]; taken != nil && !taken[nickname] {
+		return declaration.Subject{}, false, nil
 	}
 	rec, err := r.client.Newest(r.ctx, nickname, kind)
 	if client.IsMissing(err) {

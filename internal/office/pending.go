@@ -12,6 +12,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // pending is the file NAME.pending, which holds signed records. It is written before they are sent and removed
@@ -41,6 +42,8 @@ type pendingItem struct {
 	// Version 1 stores neither of these: it has the source's drafts in order, and then their notices.
 	Draft int     `json:"draft,omitempty"` // place in the source, from 1; 0 for the notice of a change
 	Entry *uint64 `json:"entry,omitempty"` // index, once it has a receipt
+
+	verified proof.Hash // as in draft.Submission; never read from a file
 }
 
 const (
@@ -57,7 +60,7 @@ const publicFile = 0o644
 func (p *pending) submissions(from, to int) []draft.Submission {
 	var out []draft.Submission
 	for _, r := range p.Records[from:to] {
-		out = append(out, draft.Submission{Envelope: r.Envelope, Body: r.Body})
+		out = append(out, draft.Submission{Envelope: r.Envelope, Body: r.Body, Verified: r.verified})
 	}
 	return out
 }

@@ -165,6 +165,9 @@ func (o *Office) prepare(ctx context.Context, p *Part, free *numbers, ahead *out
 		return err
 	}
 	p.WordsLeftOut = o.leaveOutWords(rest)
+	if err := free.expect(rest, o.chunkSize()); err != nil {
+		return err
+	}
 	if err := draft.Number(rest, free); err != nil {
 		return free.adviseReinstating(err, rest)
 	}

@@ -2,6 +2,7 @@ package office
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -10,7 +11,6 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
-	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -32,17 +32,35 @@ func (p *Part) receiptOf(r pendingItem, s declaration.Subject) string {
 	return p.Name + "." + r.Name + ".receipt"
 }
 
-// save writes the receipt of a part's record.
-func (r *Receipts) save(p *Part, record pendingItem, pl client.Placed) error {
-	b, err := receipt.New(pl.Envelope, pl.Raw, pl.Index, pl.Path, pl.Checkpoint).Format()
-	if err != nil {
-		return err
+// saveAll writes the receipts of a part's open records, and syncs each of their folders once.
+func (r *Receipts) saveAll(p *Part, placed []client.Placed) (err error) {
+	contents := make([][]byte, len(placed))
+	for i, pl := range placed {
+		if contents[i], err = pl.Receipt().Format(); err != nil {
+			return err
+		}
 	}
-	path := p.receiptOf(record, pl.Statement.Subject)
+	var dirs []string
+	for i, pl := range placed {
+		path := p.receiptOf(p.signed.Records[p.signed.Done+i], pl.Statement.Subject)
+		if dir := filepath.Dir(path); !slices.Contains(dirs, dir) {
+			dirs, err = append(dirs, dir), os.MkdirAll(dir, 0o755) //nolint:gosec // receipts are made to be handed on
+		}
+		if err = cmp.Or(err, r.save(p, path, contents[i], pl)); err != nil {
+			break
+		}
+	}
+	for _, dir := range dirs {
+		err = cmp.Or(err, durable.SyncDir(dir))
+	}
+	return err
+}
+
+func (r *Receipts) save(p *Part, path string, b []byte, pl client.Placed) error {
 	if err := r.setAside(p.Source, path, pl.Envelope); err != nil {
 		return err
 	}
-	if err := writePublic(path, b); err != nil {
+	if err := durable.WriteOneOfMany(path, b, publicFile); err != nil {
 		return err
 	}
 	if len(r.Files) == 0 || pl.Index < r.First {

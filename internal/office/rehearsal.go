@@ -72,7 +72,7 @@ func (o *Office) rehearseBatch(p *Part, batch []*draft.Draft, live *rehearsal) e
 	for _, d := range batch {
 		live.isNew[d.Subject] = d.Operation == declaration.Publish
 	}
-	records, results, err := draft.Check(batch, live, o.Node.Known().City, o.Now())
+	records, results, err := draft.CheckLive(batch, live, o.Node.Known().City, o.Now()) // prepare has run the other rules.
 	if err != nil {
 		return err
 	}

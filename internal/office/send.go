@@ -85,6 +85,7 @@ type sending struct {
 	receipts Receipts
 	placed   map[declaration.Subject]proof.Hash // the leaf of each record's last revision that was sent
 	places   map[*draft.Draft]int               // pendingItem.Draft, for the part that is being sent
+	moved    bool                               // a record has lost its planned number
 }
 
 func (s *sending) tell(step Progress) {
@@ -193,9 +194,7 @@ func (p *Part) openDrafts() (drafts []*draft.Draft) {
 // sign numbers and signs drafts and adds them to the pending file.
 func (s *sending) sign(ctx context.Context, p *Part, drafts []*draft.Draft) error {
 	info, signed := s.Node.Known(), p.signed
-	// Number the drafts again, because another publisher may have taken the numbers
-	// that were shown.
-	if err := draft.Number(drafts, &numbers{ctx: ctx, client: s.Node}); err != nil {
+	if err := s.renumber(ctx, drafts); err != nil {
 		return err
 	}
 	for _, d := range drafts {
@@ -223,14 +222,38 @@ func (s *sending) sign(ctx context.Context, p *Part, drafts []*draft.Draft) erro
 		if err != nil {
 			return err
 		}
-		signed.Records = append(signed.Records, pendingItem{Name: RecordName(d), Envelope: sub.Envelope, Body: sub.Body, Draft: s.places[d]})
+		signed.Records = append(signed.Records, pendingItem{Name: RecordName(d), Envelope: sub.Envelope, Body: sub.Body, Draft: s.places[d], verified: sub.Verified})
 	}
 	signed.of = drafts
 	return signed.write(p.PendingFile())
 }
 
+// renumber numbers drafts again if another publisher has taken a number that was shown. From then
+// on it does so for every batch, because those may link to the records that have moved.
+func (s *sending) renumber(ctx context.Context, drafts []*draft.Draft) (err error) {
+	next := map[declaration.Kind]uint32{}
+	for _, d := range drafts {
+		if kind := d.Subject.Kind; d.Operation == declaration.Publish && !s.moved {
+			if next[kind] == 0 {
+				if next[kind], err = s.Node.NextNumber(ctx, kind); err != nil {
+					return err
+				}
+			}
+			s.moved = d.Subject.Number != next[kind]
+			next[kind]++
+		}
+	}
+	if !s.moved {
+		return nil
+	}
+	return draft.Number(drafts, &numbers{ctx: ctx, client: s.Node})
+}
+
 // withhold returns a copy of d without the values that it withholds. It saves their secrets first.
 func (s *sending) withhold(in Folder, d *draft.Draft, revision uint32) (*draft.Draft, error) {
+	if len(d.Body.GetWithheld()) == 0 {
+		return d, nil
+	}
 	body, secrets, err := withholding.Hide(d.Body, d.Subject, revision, s.Rand)
 	if err != nil {
 		return nil, err
@@ -266,10 +289,8 @@ func (s *sending) sendSigned(ctx context.Context, p *Part) error {
 	if err == nil {
 		signed.arrived, signed.Held = true, false
 	}
-	for i, pl := range out.Placed {
-		if unsaved := s.receipts.save(p, signed.Records[signed.Done+i], pl); unsaved != nil {
-			return errors.Join(err, fmt.Errorf("writing receipt: %w", unsaved))
-		}
+	if unsaved := s.receipts.saveAll(p, out.Placed); unsaved != nil {
+		return errors.Join(err, fmt.Errorf("writing receipt: %w", unsaved))
 	}
 	// What has a receipt is never sent again. If it stayed, each chunk of a long file would write
 	// all earlier ones into NAME.pending once more.

@@ -2,17 +2,20 @@ package client
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"golang.org/x/sync/errgroup"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
+	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
 const (
 	// maxListed bounds the subjects that List goes through.
-	maxListed = 1_000_000
+	maxListed   = 1_000_000
+	maxNickname = 64
 	// listPage is the page size, and listAhead limits the concurrent requests for receipts. Each answer has at most
 	// maxAnswer bytes.
 	listPage  = 100
@@ -38,6 +41,27 @@ func (c *Client) Withdrawn(ctx context.Context, kind declaration.Kind, each func
 		}
 		return each(rec)
 	})
+}
+
+// Nicknames returns the nicknames that the node reports for a kind, withdrawn records included.
+// Like its answer that one nickname is free, that can't be verified.
+func (c *Client) Nicknames(ctx context.Context, kind declaration.Kind) (map[string]bool, error) {
+	req := &ledgerv1.ListDeclarationsRequest{PageSize: listPage, Kind: kind.Prefix(), IncludeWithdrawn: true}
+	names := map[string]bool{}
+	for range maxListed / listPage {
+		resp, err := call(ctx, c, readTimeout, "the list of declarations", c.rpc.ListDeclarations, req)
+		page := resp.GetDeclarations()
+		if len(page) > listPage {
+			break
+		}
+		for _, d := range page {
+			names[canonical.Clip(d.GetNickname(), maxNickname)] = true
+		}
+		if req.PageToken = resp.GetNextPageToken(); err != nil || req.PageToken == "" {
+			return names, err
+		}
+	}
+	return nil, &UnverifiedError{"the list of declarations", errors.New("it is too long")}
 }
 
 func (c *Client) list(ctx context.Context, req *ledgerv1.ListDeclarationsRequest, kind declaration.Kind, each func(*Record) error) error {

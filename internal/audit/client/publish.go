@@ -113,7 +113,7 @@ func (c *Client) publishBatch(ctx context.Context, subs []draft.Submission, firs
 
 // placed verifies the index that the node reports for a submission.
 func (c *Client) placed(ctx context.Context, sub draft.Submission, p *ledgerv1.Placed, head Head, note []byte) (*Record, error) {
-	l, err := c.keys.leaf(sub.Envelope, p.GetIndex(), p.GetInclusionPath(), head)
+	l, err := c.keys.leaf(sub.Envelope, p.GetIndex(), p.GetInclusionPath(), head, sub.Verified)
 	if err != nil && p.GetRepeat() {
 		return c.placedOther(ctx, sub, p.GetIndex())
 	}

@@ -33,8 +33,8 @@ func (k *keys) head(note []byte) (Head, error) {
 }
 
 // leaf verifies that an entry is at index in the tree of head, and that it is a statement of this log or of a log that
-// it continues.
-func (k *keys) leaf(entry []byte, index uint64, path [][]byte, head Head) (*Leaf, error) {
+// it continues. If the entry's hash is verified, its signatures are known to be good, but not their keys.
+func (k *keys) leaf(entry []byte, index uint64, path [][]byte, head Head, verified proof.Hash) (*Leaf, error) {
 	hashes, err := parseHashes(path)
 	if err != nil {
 		return nil, err
@@ -53,6 +53,12 @@ func (k *keys) leaf(entry []byte, index uint64, path [][]byte, head Head) (*Leaf
 	l.Statement = signed.Statement
 	if k.publisher == nil {
 		return l, nil
+	}
+	if signers := signed.Envelope.Signatures; l.Hash == verified && len(signers) == 1 {
+		_, ended := k.ended(signers[0].KeyID, index)
+		if _, ok := k.publisher(signers[0].KeyID, index); ok && !ended {
+			return l, nil
+		}
 	}
 	late := false
 	if err := signed.Envelope.Verify(func(id declaration.KeyID) (ed25519.PublicKey, bool) {
@@ -76,7 +82,7 @@ func (k *keys) receipt(r *ledgerv1.Receipt) (*Leaf, error) {
 	if err != nil {
 		return nil, err
 	}
-	l, err := k.leaf(r.GetEnvelope(), r.GetIndex(), r.GetInclusionPath(), head)
+	l, err := k.leaf(r.GetEnvelope(), r.GetIndex(), r.GetInclusionPath(), head, proof.Hash{})
 	if err != nil {
 		return nil, err
 	}

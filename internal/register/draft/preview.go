@@ -30,6 +30,15 @@ func Preview(d *Draft, city string, now time.Time) publication.Record {
 // Check runs the node's rules on numbered drafts, as one batch that follows the records of live. It
 // returns the preview and the results of each draft. Its errors are those of live.
 func Check(drafts []*Draft, live publication.Live, city string, now time.Time) ([]publication.Record, [][]publication.Result, error) {
+	records, results, err := CheckLive(drafts, live, city, now)
+	for i, r := range records {
+		results[i] = append(publication.CheckRecord(r, now), results[i]...)
+	}
+	return records, results, err
+}
+
+// CheckLive is Check without the rules that need only the record.
+func CheckLive(drafts []*Draft, live publication.Live, city string, now time.Time) ([]publication.Record, [][]publication.Result, error) {
 	records := make([]publication.Record, len(drafts))
 	for i, d := range drafts {
 		records[i] = Preview(d, city, now)
@@ -44,9 +53,6 @@ func Check(drafts []*Draft, live publication.Live, city string, now time.Time) (
 	results, err := publication.CheckLive(records, make([]proof.Hash, len(records)), live)
 	if err != nil {
 		return nil, nil, err
-	}
-	for i, r := range records {
-		results[i] = append(publication.CheckRecord(r, now), results[i]...)
 	}
 	return records, results, nil
 }

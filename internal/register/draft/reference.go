@@ -2,6 +2,7 @@ package draft
 
 import (
 	"fmt"
+	"sync"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
@@ -22,15 +23,33 @@ func references(body *declarationv1.Body) []reference {
 	return collect(nil, "", body.ProtoReflect())
 }
 
+// linkFields lists, for each message, the fields that are references or may hold some.
+var linkFields = sync.OnceValue(func() map[protoreflect.MessageDescriptor][]protoreflect.FieldDescriptor {
+	all := map[protoreflect.MessageDescriptor][]protoreflect.FieldDescriptor{}
+	var visit func(protoreflect.MessageDescriptor) bool
+	visit = func(m protoreflect.MessageDescriptor) bool { // No message of a body holds itself.
+		if _, seen := all[m]; !seen {
+			all[m] = nil
+			for i := range m.Fields().Len() {
+				fd := m.Fields().Get(i)
+				if fd.Message() != nil && visit(fd.Message()) || declaration.RulesOf(fd).GetFormat() == declarationv1.Format_FORMAT_SUBJECT {
+					all[m] = append(all[m], fd)
+				}
+			}
+		}
+		return len(all[m]) > 0
+	}
+	visit((&declarationv1.Body{}).ProtoReflect().Descriptor())
+	return all
+})
+
 func collect(refs []reference, prefix string, m protoreflect.Message) []reference {
-	fields := m.Descriptor().Fields()
-	for i := range fields.Len() {
-		fd := fields.Get(i)
+	for _, fd := range linkFields()[m.Descriptor()] {
 		if !m.Has(fd) {
 			continue
 		}
 		path := join(prefix, string(fd.Name()))
-		isRef := fd.Kind() == protoreflect.StringKind && declaration.RulesOf(fd).GetFormat() == declarationv1.Format_FORMAT_SUBJECT
+		isRef := fd.Kind() == protoreflect.StringKind
 		switch {
 		case fd.IsList():
 			list := m.Mutable(fd).List()

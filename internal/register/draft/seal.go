@@ -28,6 +28,8 @@ type Place struct {
 // again: a second Seal makes a different statement.
 type Submission struct {
 	Envelope, Body []byte
+	// Verified is the leaf hash of the envelope whose signatures Seal has verified in this process.
+	Verified proof.Hash `json:"-"`
 }
 
 // Seal makes a numbered draft into signed bytes: it adds the nonce (16 random
@@ -78,10 +80,7 @@ func Seal(d *Draft, place Place, nonce [16]byte, now time.Time, signers ...crypt
 		return fail(err)
 	}
 	envelope := e.Format()
-	if _, err := declaration.ParseEnvelope(envelope); err != nil { // the same key twice, too many keys
-		return fail(err)
-	}
-	return Submission{Envelope: envelope, Body: raw}, nil
+	return Submission{Envelope: envelope, Body: raw, Verified: proof.LeafHash(envelope)}, nil
 }
 
 func (d *Draft) checkSealable(place Place) error {

@@ -93,8 +93,8 @@ func (s *site) publish(number uint32, n *pb.Notice) (ledger.Submission, *declara
 		Body: &pb.Body{Language: proto.String("en"), Record: &pb.Body_Notice{Notice: n}},
 	}
 	sub := must[draft.Submission](s.t)(draft.Seal(d, draft.Place{Log: origin, City: city, Revision: 1}, [16]byte{byte(number)}, time.Now(), s.officer.Signer()))
-	must[*ledger.Outcome](s.t)(s.ledger.Publish(s.t.Context(), []ledger.Submission{ledger.Submission(sub)}))
-	return ledger.Submission(sub), must[*declaration.Signed](s.t)(declaration.ParseSigned(sub.Envelope)).Statement
+	must[*ledger.Outcome](s.t)(s.ledger.Publish(s.t.Context(), []ledger.Submission{{Envelope: sub.Envelope, Body: sub.Body}}))
+	return ledger.Submission{Envelope: sub.Envelope, Body: sub.Body}, must[*declaration.Signed](s.t)(declaration.ParseSigned(sub.Envelope)).Statement
 }
 
 func (s *site) get(path, encoding string) *httptest.ResponseRecorder {

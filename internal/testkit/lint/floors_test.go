@@ -3,7 +3,7 @@ package lint
 // floors lists the subjects, highest first, as ARCHITECTURE.md does. A package may import its own subject and
 // the subjects on lower floors. Code that must call upwards declares a small interface, and node fills it in.
 var floors = [][]string{
-	{"cmd", "verify"},
+	{"cmd", "verify", "api/client"},
 	{"internal/demo"},
 	{"internal/cli"},
 	{"internal/node"},
@@ -31,7 +31,7 @@ var pure = map[string][]string{
 	"internal/register/declaration": {"sync"},
 	"internal/register/publication": {"sync"},
 	"internal/register/address":     nil,
-	"internal/register/draft":       nil,
+	"internal/register/draft":       {"sync"},
 	"internal/register/textfile":    nil,
 	"internal/register/withholding": nil,
 	"internal/register/cell":        {"sync"},

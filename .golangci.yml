@@ -108,7 +108,7 @@ linters:
   exclusions:
     generated: strict
     paths:
-      - ^api/
+      - ^api/cityproof/
       - ^internal/thirdparty/
     rules:
       # Tests write files for themselves, run commands they build, and use fixed seeds so that a failure repeats;

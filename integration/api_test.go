@@ -13,6 +13,20 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
+// apiExamples returns the commands of api/README.md for any node, and those that need an alliance.
+func apiExamples(t *testing.T) (general, allied string) {
+	for section := range strings.SplitSeq(string(read(t, "../api/README.md")), "\n## ") {
+		for _, example := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(section, -1) {
+			if strings.HasPrefix(section, "Members and evidence") {
+				allied += example[1]
+			} else {
+				general += example[1]
+			}
+		}
+	}
+	return general, allied
+}
+
 func TestExamplesOfTheAPIRun(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
@@ -27,10 +41,9 @@ func TestExamplesOfTheAPIRun(t *testing.T) {
 	copyAll(t, m.file("node/trust.json"), m.a.file("trust.json"))
 	path := strings.Join([]string{filepath.Dir(cityproof), filepath.Dir(strings.TrimSpace(string(buf))), os.Getenv("PATH")}, ":")
 	m.a.env = []string{"NODE=" + m.url, "GRPC=" + m.grpc, "PATH=" + path}
-	var out string
-	for _, example := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(string(read(t, "../api/README.md")), -1) {
-		out += m.must(0, "sh", "-ec", example[1])
-	}
+	examples, _ := apiExamples(t)
+	out := m.must(0, "sh", "-ec", examples)
+	contains(t, string(read(t, m.a.file("entry-1.json"))), `"envelope"`)
 	contains(t, out, `"grpc_addr"`, `"swagger"`, "TRUE", "LedgerService/GetReceipt", `"declaration": {`, city+"/com/2|")
 
 	var metadata struct {

@@ -53,6 +53,8 @@ func TestRulesFindWhatTheyAreFor(t *testing.T) {
 		{"a pure package imports no other kind", "floors", "internal/audit/receipt/x.go", "package receipt\nimport _ " + ours + "internal/audit/client\"", "only pure"},
 		{"a test may import a higher floor", "floors", "internal/tlog/tile/x_test.go", "package tile\nimport _ " + ours + "internal/ledger\"", ""},
 		{"generated code is usable everywhere", "floors", "internal/tlog/tile/x.go", "package tile\nimport _ " + ours + "api/cityproof/ledger/v1\"", ""},
+		{"the public client is not generated code", "floors", "internal/cli/x.go", "package cli\nimport _ " + ours + "api/client\"", "not below"},
+		{"the public client is held to the rules", "inits", "api/client/x.go", "package client\nfunc init() {}", "init function"},
 		{"a command is imported by nobody", "floors", "internal/demo/x.go", "package demo\nimport _ " + ours + "cmd/cityproof\"", "nobody's library"},
 		{"an unlisted package is refused", "floors", "internal/util/x.go", "package util", "on no floor"},
 		{"an unlisted import is refused", "floors", "internal/tlog/tile/x.go", "package tile\nimport _ " + ours + "internal/util\"", "it is on no floor"},

@@ -52,7 +52,7 @@ func checkFloors(files []*goFile) []string {
 		}
 		for _, imp := range f.imports() {
 			dir, ours := strings.CutPrefix(imp, module)
-			if !ours || f.test || within(dir, "api") {
+			if !ours || f.test || within(dir, "api") && !within(dir, "api/client") {
 				continue
 			}
 			if problem := checkImport(f.dir, dir); problem != "" {

@@ -14,7 +14,7 @@ import (
 // module is the module's path; what it imports below this is ours.
 const module = "github.com/cityproof/cityproof/"
 
-// goFile is one parsed source file of internal/ or cmd/.
+// goFile is one parsed source file of internal/, cmd/ or api/client/.
 type goFile struct {
 	name  string // slash-separated, from the repository's root
 	dir   string
@@ -42,13 +42,13 @@ func (f *goFile) at(n ast.Node) string {
 	return fmt.Sprintf("%s:%d", f.name, f.fset.Position(n.Pos()).Line)
 }
 
-// load parses every Go file below internal/ and cmd/ that the go command would build as part of the module:
+// load parses every Go file below internal/, cmd/ and api/client/ that the go command would build as part of the module:
 // no testdata, no folder with a leading dot or underscore, no module of its own.
 func load(root fs.FS) ([]*goFile, error) {
 	var files []*goFile
-	for _, top := range []string{"internal", "cmd"} {
+	for _, top := range []string{"internal", "cmd", "api/client"} {
 		if _, err := fs.Stat(root, top); err != nil {
-			continue // cmd/ is younger than internal/; an empty tree is caught by the caller
+			continue // The caller notices an empty tree.
 		}
 		err := fs.WalkDir(root, top, func(name string, d fs.DirEntry, err error) error {
 			switch {

@@ -321,3 +321,17 @@ func TestNoReceiptOverwritesAnother(t *testing.T) {
 		t.Errorf("%d of %d entries have a receipt", got, want)
 	}
 }
+
+// A long file learns the nicknames from a list. The node itself would let that of a withdrawn record pass.
+func TestLongFileCannotTakeANickname(t *testing.T) {
+	t.Parallel()
+	c := newClerk(t)
+	c.publish("old.yaml", linked("p", make([]int, 102))) // more than a page
+	c.publish("gone.yaml", "withdraw: p101\nreason: It is over.\n")
+	c.SetChunk(1)
+	for _, taken := range []string{"p0", "p101"} {
+		if _, err := c.prepare(c.write("a.yaml", pledge("free")+"---\n"+pledge(taken))); err == nil || !strings.Contains(err.Error(), "already belongs") {
+			t.Errorf("Prepare() = %v for the nickname %s", err, taken)
+		}
+	}
+}

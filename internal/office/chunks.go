@@ -48,7 +48,7 @@ func (o *Office) divide(drafts []*draft.Draft, free *numbers, log *History) ([][
 
 // sizeOf returns the most bytes that a draft has when it is signed.
 func (o *Office) sizeOf(d *draft.Draft) (int, error) {
-	body, err := declaration.FormatBody(draft.Preview(d, "", o.Now()).Body)
+	body, err := declaration.FormatBody(draft.Peek(d, "", o.Now()).Body)
 	const envelope = 4 << 10 // ample for a statement and two signatures
 	return len(body) + envelope, err
 }

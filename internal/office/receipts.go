@@ -2,9 +2,9 @@ package office
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -32,43 +32,44 @@ func (p *Part) receiptOf(r pendingItem, s declaration.Subject) string {
 	return p.Name + "." + r.Name + ".receipt"
 }
 
-// saveAll writes the receipts of a part's open records, and syncs each of their folders once.
+// saveAll writes the receipts of a part's open records.
 func (r *Receipts) saveAll(p *Part, placed []client.Placed) (err error) {
-	contents := make([][]byte, len(placed))
-	for i, pl := range placed {
-		if contents[i], err = pl.Receipt().Format(); err != nil {
-			return err
-		}
+	atOnce := 100
+	if p.signed.Total <= fewRecords { // Two of those may have the same name.
+		atOnce = 1
 	}
-	var dirs []string
-	for i, pl := range placed {
-		path := p.receiptOf(p.signed.Records[p.signed.Done+i], pl.Statement.Subject)
-		if dir := filepath.Dir(path); !slices.Contains(dirs, dir) {
-			dirs, err = append(dirs, dir), os.MkdirAll(dir, 0o755) //nolint:gosec // receipts are made to be handed on
-		}
-		if err = cmp.Or(err, r.save(p, path, contents[i], pl)); err != nil {
-			break
-		}
-	}
-	for _, dir := range dirs {
-		err = cmp.Or(err, durable.SyncDir(dir))
+	for i := 0; i < len(placed) && err == nil; i += atOnce {
+		err = r.save(p, p.signed.Records[p.signed.Done+i:], placed[i:min(i+atOnce, len(placed))])
 	}
 	return err
 }
 
-func (r *Receipts) save(p *Part, path string, b []byte, pl client.Placed) error {
-	if err := r.setAside(p.Source, path, pl.Envelope); err != nil {
+func (r *Receipts) save(p *Part, records []pendingItem, placed []client.Placed) (err error) {
+	paths, contents := make([]string, len(placed)), make([][]byte, len(placed))
+	for i, pl := range placed {
+		paths[i] = p.receiptOf(records[i], pl.Statement.Subject)
+		if contents[i], err = pl.Receipt().Format(); err == nil {
+			err = r.setAside(p.Source, paths[i], pl.Envelope)
+		}
+		if dir := filepath.Dir(paths[i]); err == nil && (i == 0 || dir != filepath.Dir(paths[i-1])) {
+			err = os.MkdirAll(dir, 0o755) //nolint:gosec // receipts are made to be handed on
+		}
+		if err != nil {
+			return err
+		}
+	}
+	n, err := durable.ReplaceAll(paths, publicFile, func(i int, w io.Writer) error {
+		_, err := w.Write(contents[i])
 		return err
+	})
+	for i, pl := range placed[:n] {
+		if len(r.Files) == 0 || pl.Index < r.First {
+			r.First = pl.Index
+		}
+		r.Last = max(r.Last, pl.Index)
+		r.Files = append(r.Files, paths[i])
 	}
-	if err := durable.WriteOneOfMany(path, b, publicFile); err != nil {
-		return err
-	}
-	if len(r.Files) == 0 || pl.Index < r.First {
-		r.First = pl.Index
-	}
-	r.Last = max(r.Last, pl.Index)
-	r.Files = append(r.Files, path)
-	return nil
+	return err
 }
 
 // setAside renames the receipt of another statement from X.receipt to X.entry-17.receipt. The newer

@@ -75,7 +75,7 @@ func checkDrafts(drafts []*draft.Draft, city string, now time.Time) (out []Resul
 		if len(d.Set) > 0 || d.Kind() == "" {
 			continue // an amendment's record is known when it is published
 		}
-		results := publication.CheckRecord(draft.Preview(d, city, now), now)
+		results := publication.CheckRecord(draft.Peek(d, city, now), now)
 		if !slices.ContainsFunc(results, rejects) {
 			results = append(results, checkWithheld(d, city, now)...)
 		}

@@ -11,43 +11,56 @@ import (
 
 // Replace writes a file atomically: after a crash it has the old content or the new. It uses path+".new" meanwhile.
 func Replace(path string, mode fs.FileMode, write func(io.Writer) error) error {
-	if err := replace(path, mode, write); err != nil {
-		return err
-	}
-	return SyncDir(filepath.Dir(path))
+	_, err := ReplaceAll([]string{path}, mode, func(_ int, w io.Writer) error { return write(w) })
+	return err
 }
 
-func replace(path string, mode fs.FileMode, write func(io.Writer) error) error {
-	// In a shared folder, somebody may have put a link there. Opening that would overwrite the file that it points to.
-	_ = os.Remove(path + ".new") // If it stays, OpenFile says so.
-	f, err := os.OpenFile(path+".new", os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
-	if err != nil {
-		return err
+// ReplaceAll is Replace for distinct files, and returns how many it has replaced. It has all of them
+// open at once, and writes them before it syncs any, so that the blocks which they share are synced once.
+func ReplaceAll(paths []string, mode fs.FileMode, write func(i int, w io.Writer) error) (n int, err error) {
+	var files []*os.File
+	for i := 0; i < len(paths) && err == nil; i++ {
+		var f *os.File
+		if f, err = create(paths[i]+".new", mode); err == nil {
+			files, err = append(files, f), write(i, f)
+		}
 	}
-	if err = errors.Join(write(f), f.Sync(), f.Close()); err == nil {
-		err = os.Rename(f.Name(), path)
+	for _, f := range files {
+		err = errors.Join(err, f.Sync(), f.Close())
 	}
-	if err != nil {
-		return errors.Join(err, os.Remove(f.Name()))
+	dirs := map[string]bool{}
+	for i, f := range files {
+		if err == nil {
+			err = os.Rename(f.Name(), paths[i])
+		}
+		if err != nil {
+			err = errors.Join(err, os.Remove(f.Name()))
+			continue
+		}
+		n, dirs[filepath.Dir(paths[i])] = n+1, true
 	}
-	return nil
+	for dir := range dirs {
+		err = errors.Join(err, SyncDir(dir))
+	}
+	return n, err
+}
+
+// create never opens what is there already: in a shared folder, that may be somebody's link to another file.
+func create(path string, mode fs.FileMode) (*os.File, error) {
+	const flags = os.O_WRONLY | os.O_CREATE | os.O_EXCL
+	if f, err := os.OpenFile(path, flags, mode); err == nil {
+		return f, nil
+	}
+	_ = os.Remove(path) // If it stays, OpenFile says so.
+	return os.OpenFile(path, flags, mode)
 }
 
 // WriteFile is Replace for content in memory.
 func WriteFile(path string, b []byte, mode fs.FileMode) error {
-	return Replace(path, mode, writing(b))
-}
-
-// WriteOneOfMany is like WriteFile, but a crash may undo it until the caller has called SyncDir.
-func WriteOneOfMany(path string, b []byte, mode fs.FileMode) error {
-	return replace(path, mode, writing(b))
-}
-
-func writing(b []byte) func(io.Writer) error {
-	return func(w io.Writer) error {
+	return Replace(path, mode, func(w io.Writer) error {
 		_, err := w.Write(b)
 		return err
-	}
+	})
 }
 
 // SyncDir makes the names in a directory durable, if the file system supports that.

@@ -175,30 +175,25 @@ func (d *Decoder) String() (string, error) {
 	if err := d.expect('"'); err != nil {
 		return "", err
 	}
-	start, ascii := d.i, true
-	for d.i < len(d.b) {
-		switch c := d.b[d.i]; {
-		case c == '"':
-			s := d.b[start:d.i]
-			if !ascii && !utf8.Valid(s) {
-				d.i = start
-				return "", d.fail("not valid UTF-8")
-			}
-			d.i++
-			return string(s), nil
-		case c == '\\':
-			return d.escapedString(start)
-		case c < 0x20:
-			return "", d.fail("a control character must be escaped")
-		case c >= utf8.RuneSelf:
-			ascii = false
-		}
+	start := d.i
+	if s := d.plain(); d.i < len(d.b) && d.b[d.i] == '"' && utf8.Valid(s) {
 		d.i++
+		return string(s), nil
 	}
-	return "", d.fail("the text ends inside a string")
+	return d.escapedString(start)
 }
 
-// escapedString goes on where String met the first backslash.
+// plain reads the bytes of a string that stand for themselves.
+func (d *Decoder) plain() []byte {
+	rest, n := d.b[d.i:], 0
+	for n < len(rest) && rest[n] >= 0x20 && rest[n] != '"' && rest[n] != '\\' {
+		n++
+	}
+	d.i += n
+	return rest[:n]
+}
+
+// escapedString goes on where String met the first backslash or a mistake.
 func (d *Decoder) escapedString(start int) (string, error) {
 	s := append([]byte(nil), d.b[start:d.i]...)
 	for d.i < len(d.b) {
@@ -220,8 +215,7 @@ func (d *Decoder) escapedString(start int) (string, error) {
 		case c < 0x20:
 			return "", d.fail("a control character must be escaped")
 		default:
-			s = append(s, c)
-			d.i++
+			s = append(s, d.plain()...)
 		}
 	}
 	return "", d.fail("the text ends inside a string")
@@ -357,10 +351,8 @@ func (d *Decoder) Bytes() ([]byte, error) {
 // ParseBase64 decodes standard base64 with padding, nothing around it, unused
 // bits zero. Go's own strict decoder still skips line breaks, hence the check.
 func ParseBase64(s string) ([]byte, error) {
-	for i := range len(s) {
-		if s[i] == '\n' || s[i] == '\r' {
-			return nil, errors.New("base64 holds a line break")
-		}
+	if strings.Contains(s, "\n") || strings.Contains(s, "\r") {
+		return nil, errors.New("base64 holds a line break")
 	}
 	b, err := base64.StdEncoding.Strict().DecodeString(s)
 	if err != nil {

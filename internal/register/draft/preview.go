@@ -3,6 +3,7 @@ package draft
 import (
 	"time"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/withholding"
@@ -12,7 +13,28 @@ import (
 // Preview returns the record that Seal would make of a numbered draft for city at now, with
 // a placeholder nonce. It lets the publication rules run before signing.
 func Preview(d *Draft, city string, now time.Time) publication.Record {
-	body := withholding.Preview(d.Body)
+	return preview(d, withholding.Preview(d.Body), city, now)
+}
+
+// Peek is like Preview, but may share the draft's memory. Neither change nor keep the result.
+func Peek(d *Draft, city string, now time.Time) publication.Record {
+	if len(d.Body.GetWithheld()) > 0 {
+		return Preview(d, city, now)
+	}
+	return preview(d, shallowCopy(d.Body), city, now)
+}
+
+// shallowCopy returns a body that can get a nonce of its own.
+func shallowCopy(body *declarationv1.Body) *declarationv1.Body {
+	out := &declarationv1.Body{}
+	for field, value := range body.ProtoReflect().Range {
+		out.ProtoReflect().Set(field, value)
+	}
+	out.ProtoReflect().SetUnknown(body.ProtoReflect().GetUnknown())
+	return out
+}
+
+func preview(d *Draft, body *declarationv1.Body, city string, now time.Time) publication.Record {
 	body.Nonce = make([]byte, 16)
 	st := &declaration.Statement{
 		City: city, Subject: d.Subject, Revision: 1, Operation: d.Operation,

@@ -8,8 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/withholding"
@@ -46,7 +44,7 @@ func Seal(d *Draft, place Place, nonce [16]byte, now time.Time, signers ...crypt
 	if len(signers) == 0 {
 		return fail(errors.New("no key to sign with"))
 	}
-	body := proto.CloneOf(d.Body)
+	body := shallowCopy(d.Body)
 	body.Nonce = nonce[:]
 	raw, err := declaration.FormatBody(body)
 	if err != nil {

@@ -92,13 +92,12 @@ func (l *Log) readFinal(ctx context.Context, live *audit.Live, each func(audit.E
 		if err := l.updateKeys(ctx); err != nil {
 			return err
 		}
-		r := l.registry.Roster()
 		head, err := l.nodes.NewestFinal(ctx, l.registry.Root(), l.trust.Origin)
 		if err != nil || head == nil {
 			return cmp.Or(err, errors.New("the witnesses show no final head of this log yet; try again later"))
 		}
-		if r.Size() >= head.City.Registry.Head.Size {
-			return live.Update(ctx, r, r.Member(l.opts.City), l.files, head.Trimmed.Checkpoint, each)
+		if l.roster.Size() >= head.City.Registry.Head.Size {
+			return live.Update(ctx, l.roster, l.roster.Member(l.opts.City), l.files, head.Trimmed.Checkpoint, each)
 		}
 	}
 	return errors.New("the witnesses show a registry that is older than the log's head; try again later")

@@ -9,6 +9,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
@@ -45,6 +46,7 @@ type Log struct {
 	files    *client.LogReader
 	trust    *receipt.Trust
 	registry *registry.Follower // nil for a lone log
+	roster   *roster.Roster     // from which trust was made, or nil
 }
 
 // New checks the options, and sends nothing. Close the log after use.
@@ -90,7 +92,8 @@ func (l *Log) updateKeys(ctx context.Context) (err error) {
 	if _, err := remote.AskWitnesses(ctx, l.registry.Root(), ask); err != nil {
 		return err
 	}
-	m := l.registry.Roster().Member(l.opts.City)
+	l.roster = l.registry.Roster()
+	m := l.roster.Member(l.opts.City)
 	if m == nil {
 		return fmt.Errorf("the registry has no member %q", l.opts.City)
 	}

@@ -193,7 +193,7 @@ func (p *Publisher) find(id sourceID) (found *client.Record, err error) {
 func (p *Publisher) refresh(ctx context.Context) error {
 	_, note, err := p.office.Node.HeadNow(ctx)
 	if err == nil {
-		err = p.live.UpdateLone(ctx, p.log.trust, p.log.files, note, p.news.add)
+		err = p.live.UpdateOwn(ctx, p.log.roster, p.log.trust, p.log.files, note, p.news.add)
 	}
 	if err = cmp.Or(err, p.news.err); err != nil {
 		return err

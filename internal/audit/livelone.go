@@ -3,14 +3,15 @@ package audit
 import (
 	"context"
 
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// UpdateLone is Update for a log outside any alliance, whose keys are those of a trust file. The
-// caller decides whether enough outside witnesses have signed the head.
-func (l *Live) UpdateLone(ctx context.Context, trust *receipt.Trust, src *client.LogReader, note []byte, each func(Entry)) error {
+// UpdateOwn is Update for a head that only the log has signed, which is what a publisher must go by.
+// r is nil for a lone log. With it, an entry by a key that had ended keeps its place in its chain.
+func (l *Live) UpdateOwn(ctx context.Context, r *roster.Roster, trust *receipt.Trust, src *client.LogReader, note []byte, each func(Entry)) error {
 	verified, err := checkpoint.Verify(note, trust.Log, nil)
 	if err != nil {
 		return &client.DamagedError{From: src.String(), Path: "checkpoint", Err: err}
@@ -19,5 +20,11 @@ func (l *Live) UpdateLone(ctx context.Context, trust *receipt.Trust, src *client
 	if err := l.continues(ctx, src, head); err != nil {
 		return err
 	}
-	return l.advance(ctx, Options{Trust: trust}, src, head, each)
+	return l.advance(ctx, Options{Trust: trust, Roster: r}, src, head, each)
+}
+
+// UpdateLone is Update for a log outside any alliance, whose keys are those of a trust file. The
+// caller decides whether enough outside witnesses have signed the head.
+func (l *Live) UpdateLone(ctx context.Context, trust *receipt.Trust, src *client.LogReader, note []byte, each func(Entry)) error {
+	return l.UpdateOwn(ctx, nil, trust, src, note, each)
 }

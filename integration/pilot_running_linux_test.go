@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -64,7 +65,7 @@ func TestPilotBehindAProxy(t *testing.T) {
 
 	// Neither another city nor the secretariat can sign for a city.
 	for i, key := range []string{dorp.key, pilot.KeyFile(p.dir, "officer-1")} {
-		p.wantIn(p.publish(1, pilotCity{dir: stad.dir, key: key}, fmt.Sprint("forgery", i)), "key")
+		p.wantIn(p.publish(1, pilotCity{dir: stad.dir, key: key}, fmt.Sprint("forgery", i)), "a key that may not sign here")
 	}
 	p.publish(0, stad, "bridges")
 	p.await("/en/records/nl-stad/not/1", "bridges")
@@ -87,6 +88,7 @@ func TestPilotBehindAProxy(t *testing.T) {
 	p.publish(0, dorp, "locks")
 	p.await("/nl-stad/log/final", "")
 	p.must(0, cityproof, "audit", "--root", p.root)
+	p.await(client.MirrorURL("/nl-stad", strings.TrimPrefix(dorp.url, "https://")+"/log")+"/checkpoint", "nl-dorp")
 	p.must(0, cityproofNode, "backup", "copy", "--config", p.config, "--city", dorp.id)
 
 	cfg, err := config.Load(p.config)

@@ -61,6 +61,9 @@ func (ms *members) chooseRole(m *member) (role, error) {
 		return nil, err
 	}
 	city := &cityRole{allied: a, site: s, lone: alone}
+	if m.cfg.Folder != "" {
+		city.host, _ = ms.all[0].role.(*cityRole)
+	}
 	s.role = city
 	s.alliance = a.alliance
 	return city, nil

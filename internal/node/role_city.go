@@ -28,6 +28,7 @@ import (
 type cityRole struct {
 	*allied
 	site   *site
+	host   *cityRole      // the secretariat, for a city in a pilot; otherwise nil
 	lone   *loneRole      // answers for the door until the registry has admitted the city
 	mirror *mirror.Mirror // nil without its key or its heads
 	begun  atomic.Bool    // a moved log was checked to begin with the entries of the old one
@@ -198,8 +199,11 @@ func (c *cityRole) open(context.Context) error {
 	if a := c.whole.Anchor; a.Quiet != 0 && a.Rest() == 0 {
 		c.logger.Info("anchor.quiet has no effect, because anchor.interval is under a minute", slog.String("log", c.origin))
 	}
-	if c.cfg.Folder != "" {
-		return nil // A pilot's city could only repeat the secretariat's work, on the same disk.
+	if c.host != nil {
+		// Its own witness and mirror could only repeat the secretariat's work, on the same disk.
+		// Readers still expect the copies at every member's address.
+		c.mirror = c.host.mirror
+		return nil
 	}
 	signer, err := c.site.witnessKey()
 	if err != nil {

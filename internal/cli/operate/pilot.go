@@ -8,6 +8,7 @@ import (
 	"net"
 	"net/url"
 	"path/filepath"
+	"runtime/debug"
 	"strings"
 	"sync"
 
@@ -76,6 +77,7 @@ func (p *pilotFlags) run(ctx context.Context, a *app.App) error {
 		if err := pilot.Found(founding); err != nil {
 			return app.Refused(fmt.Errorf("founding the pilot: %w", err), "nothing was published; mend this and run the command again")
 		}
+		debug.FreeOSMemory() // Encrypting the keys takes several times what the node needs.
 	}
 	cfg, v, err := p.load()
 	if err != nil {
@@ -172,7 +174,7 @@ Open the secretariat's desk, here or in a copy of that folder:
   cityproof desk --root root.json --key keys/officer-1.key
 
 Back up these parts of %[1]s, now and after each new city:
-  secretariat  node/keys  node/registry/keys  cities/*/keys
+  secretariat  node/registry/keys  {node,cities/*}/{keys,*.yaml,*.json}
 No other server has the logs. docs/pilot.md says how to back them up.
 
 Ctrl-C stops the pilot. To go on: cityproof-node pilot --dir %[1]s`, dir, v.ID)

@@ -102,7 +102,7 @@ func (x *indexer) reviewDirectory(ctx context.Context) bool {
 }
 
 // logs lists all members' logs as far as this node holds them, and its own logs that are in no
-// registry.
+// registry. It leaves out the cities that a pilot has only invited, or all its sites would count them.
 func (x *indexer) logs() (out []index.Log) {
 	if a := x.alliance; a != nil {
 		r := x.alliance.Known()
@@ -124,7 +124,7 @@ func (x *indexer) logs() (out []index.Log) {
 		}
 	}
 	for _, m := range x.sites {
-		if !slices.ContainsFunc(out, func(l index.Log) bool { return l.City == m.cfg.City }) {
+		if m.cfg.Folder == "" && !slices.ContainsFunc(out, func(l index.Log) bool { return l.City == m.cfg.City }) {
 			out = append(out, index.Log{
 				City: m.cfg.City, Trust: m.trust.Current(), URL: m.cfg.URL, Checkpoint: m.publishedNote(), Source: indexedLog{m.ledger},
 			})

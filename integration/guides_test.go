@@ -41,10 +41,11 @@ var notRun = map[string]int{
 }
 
 // typedGuides lists the guides whose blocks are run. The guides of one group build on each other.
-var typedGuides = struct{ demo, lone, alliance, few []string }{
+var typedGuides = struct{ demo, lone, alliance, few, pilot []string }{
 	demo:     []string{"README.md", "docs/tour.md", "docs/overseeing.md"},
 	lone:     []string{"docs/first-city.md", "docs/importing.md", "docs/witnesses.md", "docs/desk.md", "docs/observing.md", "docs/running.md"},
 	alliance: []string{"docs/alliance.md", "docs/joining.md", "docs/keys.md"},
+	pilot:    []string{"docs/pilot.md"},
 	few:      []string{"docs/few-cities.md"},
 }
 
@@ -115,7 +116,7 @@ func (f fence) steps() []typed {
 func TestGuidesMarkWhatIsNotRun(t *testing.T) {
 	guides, err := fs.Glob(os.DirFS(".."), "docs/*.md")
 	noError(t, err)
-	isTyped := slices.Concat(typedGuides.demo, typedGuides.lone, typedGuides.alliance, typedGuides.few)
+	isTyped := slices.Concat(typedGuides.demo, typedGuides.lone, typedGuides.alliance, typedGuides.few, typedGuides.pilot)
 	marks := regexp.MustCompile(`^(|keeps running|exits \d|not run: .+)$`)
 	for _, name := range append(guides, "README.md") {
 		if name == "docs/performance.md" { // Its commands are benchmarks.

@@ -52,6 +52,7 @@ func TestPilotBehindAProxy(t *testing.T) {
 	p.publish(0, pilotCity{dir: pilot.Workspace(p.dir), key: pilot.KeyFile(p.dir, "officer-1")}, "quays")
 	dorp := p.addCity("nl-dorp")
 	p.publish(0, dorp, "ferries")
+	p.must(0, cityproofNode, "invite", "nl-later", "--dir", p.dir)
 	stad := p.addCity("nl-stad")
 	p.await("/nl-stad/en/records/nl-dorp/not/1", "ferries")
 	if out := p.output(); strings.Count(out, "\n") > 24 || strings.Contains(out, "level=") {
@@ -69,6 +70,11 @@ func TestPilotBehindAProxy(t *testing.T) {
 	}
 	p.publish(0, stad, "bridges")
 	p.await("/en/records/nl-stad/not/1", "bridges")
+	p.await("/nl-later/", "Your city is invited")
+	p.await("/en/scores.csv", stad.id)
+	if scores, _ := p.get("/en/scores.csv"); strings.Contains(scores, "nl-later") {
+		t.Errorf("a city that is only invited has a score:\n%s", scores)
+	}
 
 	stray := filepath.Join(p.dir, "cities", "photos")
 	noError(t, os.Mkdir(stray, 0o700))
@@ -81,7 +87,9 @@ func TestPilotBehindAProxy(t *testing.T) {
 	for flag, value := range map[string]string{"--name": "Hill towns", "--url": "https://other.example", "--id": "xx-office"} {
 		p.wantIn(p.must(1, cityproofNode, "pilot", "--dir", p.dir, flag, value), "was founded with "+flag)
 	}
+	noError(t, os.RemoveAll(filepath.Join(p.dir, "cities", dorp.id, "data"))) // The mirror refills it.
 	p.start()
+	p.await("/readyz", "")
 	if !bytes.Equal(first, read(t, p.root)) {
 		t.Error("the second run has another root.json")
 	}
@@ -89,7 +97,6 @@ func TestPilotBehindAProxy(t *testing.T) {
 	p.await("/nl-stad/log/final", "")
 	p.must(0, cityproof, "audit", "--root", p.root)
 	p.await(client.MirrorURL("/nl-stad", strings.TrimPrefix(dorp.url, "https://")+"/log")+"/checkpoint", "nl-dorp")
-	p.must(0, cityproofNode, "backup", "copy", "--config", p.config, "--city", dorp.id)
 
 	cfg, err := config.Load(p.config)
 	noError(t, err)
@@ -125,6 +132,13 @@ func TestPilotKilledWhileItIsFounded(t *testing.T) {
 			p.must(0, cityproof, "audit", "--root", p.root)
 		})
 	}
+}
+
+func TestGuidesOfAPilot(t *testing.T) {
+	t.Parallel()
+	r := newGuideReader(t)
+	r.swap("localhost:8080", freePorts(t, 1)[0])
+	r.follow(typedGuides.pilot, nil)
 }
 
 func TestPilotRefusesBeforeItWrites(t *testing.T) {

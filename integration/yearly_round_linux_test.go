@@ -78,7 +78,7 @@ type yearsReport struct {
 	Secretariat map[string]any
 }
 
-// reportTomorrow lets a day pass and makes the year's report, which covers only days that are over.
+// reportTomorrow lets a day pass and makes the year's report.
 // For that the nodes start again, with a clock and with anchors that don't take an hour.
 func reportTomorrow(r *guideReader, members []string, root string, year int) (report yearsReport) {
 	const day = 24 * time.Hour

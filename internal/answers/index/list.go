@@ -64,9 +64,6 @@ func pageSize(limit int) int {
 	return limit
 }
 
-// facetsOnDay is the column answer.facets with the status of the day ?1.
-const facetsOnDay = "iif(a.starts_on <= ?1, replace(a.facets, '|status=PLANNED|', '|status=IN_USE|'), a.facets)"
-
 // selection is the FROM and WHERE of a query, with its numbered arguments.
 type selection struct {
 	from, where string

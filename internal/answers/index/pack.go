@@ -46,8 +46,6 @@ const (
 	todayColumn = "today"
 	// monthColumn has the month in which a row's record was first known.
 	monthColumn = "month"
-	// startsMark stands between the status PLANNED and the day from which it counts as IN_USE.
-	startsMark = " until "
 )
 
 // pack returns the bytes of a segment from the tables, or nil if it has no rows.

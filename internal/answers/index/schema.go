@@ -174,7 +174,7 @@ func createViews(day, today string) string {
 		for _, c := range kindTables()[k].inViews() {
 			stored += c.stored()
 			if c.name == "status" {
-				onDay += ", iif(status = 'PLANNED' AND starts_on <= day, 'IN_USE', status) AS status"
+				onDay += ", " + statusOnDay + " AS status"
 			} else {
 				onDay += ", " + c.name
 			}

@@ -33,11 +33,8 @@ func (v *View) facetColumn(ctx context.Context, facet string) facetColumn {
 		c.name = strings.ToUpper(facet)
 	case "status":
 		c.value = func(stored string) string {
-			status, starts, planned := strings.Cut(stored, startsMark)
-			if planned && starts <= v.Day {
-				return "IN_USE"
-			}
-			return status
+			status, starts, _ := strings.Cut(stored, startsMark)
+			return statusOn(status, starts, v.Day)
 		}
 	case monthColumn:
 		// What no anchor covers yet counts today. A copy that was read earlier may have such a start.

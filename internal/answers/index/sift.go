@@ -137,10 +137,7 @@ func (p *sifted) organisation(r *revisionLabel) string {
 }
 
 func (p *sifted) status(r *revisionLabel) string {
-	if r.startsOn != 0 && r.startsOn <= p.today {
-		return "IN_USE"
-	}
-	return r.status
+	return statusOn(r.status, r.startsOn, p.today)
 }
 
 func oneOf(values []string, value string) bool {

@@ -73,7 +73,7 @@ func watchQuery(ofCity, ofTag string) string {
   FROM as_of, city c, watch_term w LEFT JOIN (
     SELECT r.city, t.value,
       group_concat(r.subject, ' ') FILTER (WHERE t.field = 'watch'
-        AND (ifnull(d.status, 'IN_USE') IN ('IN_USE', 'PILOT') OR d.status = 'PLANNED' AND d.starts_on <= day)) AS uses,
+        AND ` + runsOn("d", "day") + `) AS uses,
       group_concat(r.subject, ' ') FILTER (WHERE t.field = 'watch') AS has,
       group_concat(r.subject, ' ') FILTER (WHERE t.field <> 'watch' AND ` + inForce + `
         AND n.state IS NOT 'ABANDONED' AND ifnull(n.negative_until, day) >= day) AS denies,

@@ -66,14 +66,13 @@ func daysOf(year int) (first, last string) {
 //
 // A system was in use if its dates allow it, and a revision that still held when the year began
 // says that it ran. A retired system ran until its end date.
-const systemYearsSQL = withDay + `SELECT r.subject, ifnull(r.name, ''), r.id,
+var systemYearsSQL = withDay + `SELECT r.subject, ifnull(r.name, ''), r.id,
 	ifnull(f.starts_on, iif(f.start_unknown, '', (SELECT min(effective_on) FROM record_revision WHERE subject = r.subject))) <= ?5
 	AND ifnull(f.ends_on, ?4) >= ?4 AND (r.operation <> 'WITHDRAW' OR r.effective_on >= ?4)
 	AND (f.status IS 'RETIRED' AND f.ends_on IS NOT NULL OR EXISTS (
 		SELECT 1 FROM record_revision o CROSS JOIN deployment_fields g USING (id) LEFT JOIN record_revision n ON n.id = o.next_id
 		WHERE o.subject = r.subject AND o.id <= r.id AND ifnull(n.effective_on, ?4) >= ?4
-		AND (ifnull(g.status, 'IN_USE') IN ('IN_USE', 'PILOT')
-			OR g.status = 'PLANNED' AND g.starts_on <= min(day, ifnull(n.effective_on, day))))),
+		AND ` + runsOn("g", "min(day, ifnull(n.effective_on, day))") + `)),
 	(SELECT count(*) FROM ticket t WHERE t.about = r.subject AND t.logged_on <= upto AND t.id < ?6 AND t.received_on BETWEEN ?4 AND ?5),
 	(SELECT count(*) FROM link l CROSS JOIN notice_fields g ON g.id = l.id CROSS JOIN record_revision n ON n.id = l.id
 		WHERE l.target = r.subject AND l.field = 'about' AND g.type = 'INCIDENT' AND ifnull(g.occurred_on, g.discovered_on) BETWEEN ?4 AND ?5

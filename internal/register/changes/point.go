@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/coordinates"
 )
 
 // pointCode writes a point in degrees: "51.9251 4.4111".
@@ -35,10 +36,6 @@ func pointWords(code string) string {
 
 // metres returns the great-circle distance between the points with the codes a and b.
 func metres(a, b string) int {
-	const earthRadius, radian = 6371e3, math.Pi / 180
-	latA, lonA := parsePoint(a)
-	latB, lonB := parsePoint(b)
-	north, east := math.Sin((latB-latA)*radian/2), math.Sin((lonB-lonA)*radian/2)
-	h := north*north + math.Cos(latA*radian)*math.Cos(latB*radian)*east*east
-	return int(math.Round(2 * earthRadius * math.Asin(math.Sqrt(max(0, min(1, h))))))
+	from, to := coordinates.VectorAt(parsePoint(a)), coordinates.VectorAt(parsePoint(b))
+	return int(math.Round(from.Arc(to)))
 }

@@ -40,12 +40,8 @@ func Around(lat, lon int32) Spread { return Spread{lat: lat, lon: lon} }
 
 // Distance returns how far a point is from the middle, in whole kilometres.
 func (s Spread) Distance(lat, lon int32) float64 {
-	const earth = 6371 // its radius in km
-	radians := func(degreesE7 int32) float64 { return float64(degreesE7) / e7 * math.Pi / 180 }
-	north := math.Sin((radians(lat) - radians(s.lat)) / 2)
-	east := math.Sin((radians(lon) - radians(s.lon)) / 2)
-	haversine := north*north + math.Cos(radians(lat))*math.Cos(radians(s.lat))*east*east
-	return math.Round(2 * earth * math.Asin(math.Sqrt(min(haversine, 1))))
+	middle := VectorAt(float64(s.lat)/e7, float64(s.lon)/e7)
+	return math.Round(middle.Arc(VectorAt(float64(lat)/e7, float64(lon)/e7)) / 1000)
 }
 
 // IsFar reports whether a point lies so far from nearly all others that it is probably wrong.

@@ -20,7 +20,7 @@ const (
 
 // moved returns the point that lies some metres north and east of p.
 func moved(p Point, north, east float64) Point {
-	const degree = earthRadius * radian
+	const degree = 6_371_000 * radian
 	return Point{p.Latitude + north/degree, math.Remainder(p.Longitude+east/degree/math.Cos(p.Latitude*radian), 360)}
 }
 

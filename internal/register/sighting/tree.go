@@ -4,35 +4,21 @@ import (
 	"cmp"
 	"math"
 	"slices"
+
+	"github.com/cityproof/cityproof/internal/register/coordinates"
 )
 
-const (
-	earthRadius = 6_371_000 // metres
-	radian      = math.Pi / 180
-)
+const radian = math.Pi / 180
 
-// vector is a point in metres from the centre of the earth. Unlike degrees, it has no seam at the
-// date line and none at the poles.
-type vector [3]float64
-
-func vectorOf(p Point) vector {
-	up, out := math.Sincos(p.Latitude * radian)
-	east, front := math.Sincos(p.Longitude * radian)
-	return vector{earthRadius * out * front, earthRadius * out * east, earthRadius * up}
-}
-
-func (v vector) distance(w vector) float64 {
-	x, y, z := v[0]-w[0], v[1]-w[1], v[2]-w[2]
-	return math.Sqrt(x*x + y*y + z*z)
-}
+func vectorOf(p Point) coordinates.Vector { return coordinates.VectorAt(p.Latitude, p.Longitude) }
 
 // Metres returns the straight distance between two points. Up to 100 km, it is within a metre and a
 // half of that along a spherical earth.
-func Metres(a, b Point) float64 { return vectorOf(a).distance(vectorOf(b)) }
+func Metres(a, b Point) float64 { return vectorOf(a).Distance(vectorOf(b)) }
 
 // metresToArea returns the distance from p to a polygon, or 0 if p is inside.
 func metresToArea(p Point, corners []Point) float64 {
-	const degree = earthRadius * radian
+	const degree = coordinates.EarthRadius * radian
 	shrink := math.Cos(p.Latitude * radian)
 	// Longitudes are counted from the first corner, so that no edge goes round the earth.
 	from := corners[0].Longitude
@@ -63,7 +49,7 @@ func metresToArea(p Point, corners []Point) float64 {
 
 // spot is a declared site in a tree.
 type spot struct {
-	at     vector
+	at     coordinates.Vector
 	area   []Point
 	extent float64 // from at to its furthest corner
 	reach  float64
@@ -73,14 +59,14 @@ type spot struct {
 func newSpot(s Site, system int) spot {
 	out := spot{at: vectorOf(s.Point), area: s.Area, reach: s.reach(), system: system}
 	for _, corner := range s.Area {
-		out.extent = max(out.extent, out.at.distance(vectorOf(corner)))
+		out.extent = max(out.extent, out.at.Distance(vectorOf(corner)))
 	}
 	return out
 }
 
 // node is a box in a k-d tree. It has either spots or two halves.
 type node struct {
-	low, high     vector
+	low, high     coordinates.Vector
 	extent, reach float64 // the largest among all its spots
 	spots         []spot
 	halves        [2]*node
@@ -111,12 +97,12 @@ func newNode(spots []spot) *node {
 }
 
 // atLeast returns a distance below which none of the node's spots comes to a point.
-func (n *node) atLeast(v vector) float64 {
-	var nearest vector
+func (n *node) atLeast(v coordinates.Vector) float64 {
+	var nearest coordinates.Vector
 	for axis, x := range v {
 		nearest[axis] = min(max(x, n.low[axis]), n.high[axis])
 	}
-	return max(0, v.distance(nearest)-n.extent)
+	return max(0, v.Distance(nearest)-n.extent)
 }
 
 // The steps that searches may take: at once, and on average. A step is a node, a spot or a corner.
@@ -163,7 +149,7 @@ func (t *tree) find(p Point, mustReach bool) (system int, metres float64) {
 		}
 		t.steps -= 1 + len(n.spots)
 		for _, s := range n.spots {
-			gap := v.distance(s.at)
+			gap := v.Distance(s.at)
 			if s.area != nil && gap-s.extent < metres {
 				gap = metresToArea(p, s.area)
 				t.steps -= len(s.area)

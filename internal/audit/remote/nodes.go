@@ -29,6 +29,9 @@ type Nodes struct {
 // New returns Nodes whose clients have the given options.
 func New(opts client.HTTPOptions) *Nodes { return &Nodes{opts: &opts} }
 
+// Clone returns Nodes with the same options and cache, and no clients yet.
+func (n *Nodes) Clone() Nodes { return Nodes{Cache: n.Cache, opts: n.opts} }
+
 // Web returns a client for the files below a URL.
 func (n *Nodes) Web(url string) (*client.Web, error) {
 	server, err := client.Server(url)

@@ -33,6 +33,16 @@ type App struct {
 	keys  map[string]*signingkey.Key // by file name, so that each passphrase is asked for once
 }
 
+// ToStderr returns an App for the same command that prints everything to standard error, so that
+// standard output stays free for JSON. It makes its own connections.
+func (a *App) ToStderr() *App {
+	return &App{
+		In: a.In, Out: a.Err, Err: a.Err, Terminal: a.Terminal, Clicked: a.Clicked, Columns: a.Columns,
+		Now: a.Now, Rand: a.Rand, Getenv: a.Getenv, ReadPassword: a.ReadPassword,
+		Nodes: a.Nodes.Clone(), call: a.call, keys: a.keys,
+	}
+}
+
 // Process returns the App of this process.
 func Process() *App {
 	columns, _, _ := term.GetSize(int(os.Stdout.Fd())) // 0 if it is not a terminal

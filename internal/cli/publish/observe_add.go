@@ -63,13 +63,11 @@ Without --licence only facts are published, and none of the register's texts.`,
 			if !o.asJSON {
 				return o.add(cmd.Context(), s, &how)
 			}
-			out := o.a.Out
-			o.a.Out = o.a.Err
-			defer func() { o.a.Out = out }()
-			if err := o.add(cmd.Context(), s, &how); err != nil {
+			aside := &observer{a: o.a.ToStderr(), file: o.file, asJSON: true}
+			if err := aside.add(cmd.Context(), s, &how); err != nil {
 				return err
 			}
-			return term.PrintJSON(out, how.result)
+			return term.PrintJSON(o.a.Out, how.result)
 		},
 	}
 	f := cmd.Flags()

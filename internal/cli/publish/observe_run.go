@@ -3,7 +3,6 @@ package publish
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -15,20 +14,17 @@ import (
 
 	"github.com/spf13/cobra"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/observatory"
-	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/office"
-	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/office/observing"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// observing is one call of observe try or observe run.
-type observing struct {
+// observeCall is one call of observe try or observe run.
+type observeCall struct {
 	*observer
 	p     Publisher
 	dry   bool
@@ -37,7 +33,7 @@ type observing struct {
 	failOnHeld bool
 	held       []string // the sources in which something is held
 
-	declares bool // the log has systems or data uses of its own
+	sender *app.App // connects and publishes
 }
 
 // exitHeld is the exit code of --fail-on-held. No other outcome has it.
@@ -47,12 +43,12 @@ const exitHeld = 4
 // memory until they are published, and Go's default would take as much again.
 const gcPercent = 25
 
-func (r *observing) heldFlag(cmd *cobra.Command) {
+func (r *observeCall) heldFlag(cmd *cobra.Command) {
 	cmd.Flags().BoolVar(&r.failOnHeld, "fail-on-held", false, "exit with code 4 if all went well and something is held")
 }
 
 func (o *observer) tryCommand() *cobra.Command {
-	r := &observing{observer: o, dry: true}
+	r := &observeCall{observer: o, sender: o.a, dry: true}
 	cmd := &cobra.Command{
 		Use:   "try [SOURCE…]",
 		Short: "Show what would be published and held; send nothing",
@@ -71,7 +67,7 @@ a folder or a repository from that day as if nothing had been published.`,
 }
 
 func (o *observer) runCommand() *cobra.Command {
-	r := &observing{observer: o, p: Publisher{copying: true}}
+	r := &observeCall{observer: o, sender: o.a, p: Publisher{copying: true}}
 	var daily string
 	cmd := &cobra.Command{
 		Use:   "run [SOURCE…]",
@@ -85,6 +81,9 @@ minute within half an hour after that local time.`,
 		Example: "  cityproof observe run --since 2026-05-13\n  cityproof observe run --daily 07:30",
 		Args:    cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if o.asJSON {
+				r.sender = o.a.ToStderr()
+			}
 			if daily != "" {
 				return r.daily(cmd.Context(), args, daily)
 			}
@@ -101,7 +100,7 @@ minute within half an hour after that local time.`,
 }
 
 // daily reads each source once a day until ctx ends. An error waits for the next day.
-func (r *observing) daily(ctx context.Context, names []string, at string) error {
+func (r *observeCall) daily(ctx context.Context, names []string, at string) error {
 	if _, err := time.Parse("15:04", at); err != nil {
 		return app.Usage(fmt.Errorf("%q is not a time of day", at), "write it like --daily 07:30")
 	}
@@ -144,7 +143,7 @@ func nextReading(now time.Time, at string) time.Time {
 }
 
 // once reads the named sources. One that fails does not stop the others.
-func (r *observing) once(ctx context.Context, names []string) error {
+func (r *observeCall) once(ctx context.Context, names []string) error {
 	since, err := time.Parse(time.DateOnly, cmp.Or(r.since, "0001-01-01"))
 	if err != nil {
 		return app.Usage(fmt.Errorf("%q is not a day", r.since), "write it like --since 2026-05-13")
@@ -187,7 +186,7 @@ func (r *observing) once(ctx context.Context, names []string) error {
 }
 
 // source reads the new versions of one source, and notes how that went.
-func (r *observing) source(ctx context.Context, s observatory.Source, since time.Time) (err error) {
+func (r *observeCall) source(ctx context.Context, s observatory.Source, since time.Time) (err error) {
 	store, err := observatory.Open(r.dir(s))
 	if err != nil {
 		return err
@@ -208,27 +207,19 @@ func (r *observing) source(ctx context.Context, s observatory.Source, since time
 			return err
 		}
 	}
-	published := observatory.Published{}
+	run := &observing.Run{
+		Source: s, Store: store, Config: r.config, ConfigFile: r.file, Workspace: r.p.ws, Now: r.a.Now,
+		Load: func(v observatory.Snapshot) ([]byte, error) { return r.load(store, v) },
+	}
+	if !r.dry {
+		run.Publish = func(ctx context.Context, drafts *office.Source) error { return r.p.Publish(ctx, r.sender, drafts) }
+	}
 	if !r.dry || len(store.Rows) > 0 {
-		if r.p.client, err = r.a.Dial(ctx, r.p.Connection, r.p.ws); err != nil {
+		if r.p.client, err = r.sender.Dial(ctx, r.p.Connection, r.p.ws); err != nil {
 			return err
 		}
 		defer r.p.client.Close()
-		store.Attachment = func(sum [sha256.Size]byte) ([]byte, error) {
-			files, err := r.p.client.Files()
-			if err != nil {
-				return nil, err
-			}
-			return files.Attachment(ctx, sum)
-		}
-		store.IsNodeOlder = !r.p.client.Known().TakesWords()
-		recall := func(rec *client.Record) error {
-			st := rec.Statement
-			r.declares = r.declares || st.Provenance != declaration.ImportedByOthers
-			store.Recall(published, s, observatory.Record{Subject: st.Subject.String(), Withdrawn: st.Operation == declaration.Withdraw, Body: rec.Body}, st.Provenance)
-			return nil
-		}
-		if err := cmp.Or(r.p.client.List(ctx, declaration.Deployment, true, recall), r.p.client.List(ctx, declaration.DataUse, true, recall)); err != nil {
+		if err := run.Recall(ctx, r.p.client); err != nil {
 			return err
 		}
 	}
@@ -241,49 +232,40 @@ func (r *observing) source(ctx context.Context, s observatory.Source, since time
 	} else if info, err := os.Stat(s.From); !strings.HasPrefix(s.From, "git+") && (err != nil || !info.IsDir()) {
 		r.a.NoEffect("since", s.Name+" has no earlier versions, as a folder or a repository would")
 	}
-	err = r.replay(ctx, s, store, published, snapshots)
+	err = r.replay(ctx, run, snapshots)
 	if len(store.Waiting()) > 0 || store.Stopped() {
 		r.held = append(r.held, s.Name)
 	}
 	return err
 }
 
-// replay compares and publishes the snapshots in order. It skips a broken one if a later one exists.
-func (r *observing) replay(ctx context.Context, s observatory.Source, store *observatory.Store, published observatory.Published, snapshots []observatory.Snapshot) error {
+// replay reports each reading before it is sent, or in a dry run all readings together at the end.
+func (r *observeCall) replay(ctx context.Context, run *observing.Run, snapshots []observatory.Snapshot) error {
+	s, store := run.Source, run.Store
 	report := observation{Source: s.Name, From: store.Last()}
-	for i, snapshot := range snapshots {
-		var events []observatory.Event
-		reading, err := r.read(s, store, snapshot)
-		if err == nil {
-			events, err = store.Compare(published, reading, r.config.Alarm)
+	err := run.Replay(ctx, snapshots, func(step observing.Step) error {
+		if step.Skipped != nil {
+			r.a.Note("Skipped the version of %s: %s", words.English().Day(step.At), term.Line(step.Skipped.Error()))
+			return nil
 		}
-		if err != nil && i == len(snapshots)-1 {
-			return app.Unknown(err, r.unreadHint(s, err))
-		} else if err != nil {
-			r.a.Note("Skipped the version of %s: %s", words.English().Day(snapshot.At), term.Line(err.Error()))
-			continue
-		}
-		r.warnIfCut(s, reading)
+		r.warnIfCut(s, step.Reading)
 		if !r.dry {
 			report = observation{Source: s.Name, From: store.Last()}
 		}
-		report.Lost, report.Stopped = store.Lost(published, reading), store.Stopped()
-		report.add(reading, events, store.Waiting(), r.dry && len(published) == 0 && i < len(snapshots)-1)
-		if !r.dry {
-			if err := r.tell(report); err != nil {
-				return err
-			}
-			if err := r.send(ctx, s, store, reading, events); err != nil {
-				return err
-			}
+		report.Lost, report.Stopped = step.Lost, store.Stopped()
+		report.add(step.Reading, step.Events, store.Waiting(), r.dry && step.IsStart)
+		if r.dry {
+			return nil
 		}
-		store.Commit(published, reading, events)
-		store.Position = snapshot.At
+		return r.tell(report)
+	})
+	if unread, ok := errors.AsType[*observing.UnreadError](err); ok {
+		return app.Unknown(unread.Err, r.unreadHint(s, unread.Err))
 	}
-	if !r.dry {
-		return nil
+	if err != nil || !r.dry {
+		return err
 	}
-	err := r.tell(report)
+	err = r.tell(report)
 	if !r.asJSON {
 		r.say("Nothing was sent. cityproof observe run publishes it.")
 	}
@@ -306,18 +288,6 @@ func (o *observer) unreadHint(s observatory.Source, err error) string {
 	return pagesHint(err, nothing+"try again when the register has a sound one")
 }
 
-// read loads one version of a source, and keeps its raw file.
-func (r *observing) read(s observatory.Source, store *observatory.Store, snapshot observatory.Snapshot) (*observatory.Reading, error) {
-	data, err := r.load(store, snapshot)
-	if err == nil && !r.dry {
-		_, err = store.Keep(data)
-	}
-	if err != nil {
-		return nil, err
-	}
-	return s.Read(data, snapshot.At, r.a.Now())
-}
-
 // load returns one version of a source, and shows how far its pages have come.
 func (o *observer) load(store *observatory.Store, snapshot observatory.Snapshot) ([]byte, error) {
 	report, end := o.a.Progress("reading pages")
@@ -326,80 +296,4 @@ func (o *observer) load(store *observatory.Store, snapshot observatory.Snapshot)
 		report(uint64(rows), uint64(max(total, rows+1))) //nolint:gosec // not negative
 	}
 	return snapshot.Load()
-}
-
-// send publishes the drafts of a reading.
-func (r *observing) send(ctx context.Context, s observatory.Source, store *observatory.Store, reading *observatory.Reading, events []observatory.Event) error {
-	drafts, err := r.introduction(ctx)
-	if err != nil {
-		return err
-	}
-	for _, e := range events {
-		if e.Draft != nil {
-			drafts = append(drafts, e.Draft)
-		}
-	}
-	notices := map[string]observatory.Record{} // by nickname
-	err = r.p.client.List(ctx, declaration.Notice, true, func(rec *client.Record) error {
-		if name := rec.Body.GetNickname(); name == s.HeldNickname() || name == s.ReadNickname() {
-			notices[name] = observatory.Record{Subject: rec.Statement.Subject.String(), Withdrawn: rec.Statement.Operation == declaration.Withdraw, Body: rec.Body}
-		}
-		return nil
-	})
-	if err != nil {
-		return err
-	}
-	if d := s.HeldNotice(store.Waiting(), notices[s.HeldNickname()]); d != nil {
-		drafts = append(drafts, d)
-	}
-	if d := s.ReadNotice(&store.State, reading, events, notices[s.ReadNickname()]); d != nil {
-		drafts = append(drafts, d)
-	}
-	if err := store.Save(r.a.Now()); err != nil || len(drafts) == 0 {
-		return err
-	}
-	// Each attempt has its own folder. The log tells what an earlier attempt published, so its
-	// pending file must not be sent again.
-	receipts := filepath.Join(store.Dir, "receipts")
-	if err := os.MkdirAll(receipts, 0o700); err != nil {
-		return err
-	}
-	dir, err := os.MkdirTemp(receipts, reading.At.Format(time.DateOnly)+"-")
-	if err != nil {
-		return err
-	}
-	for _, f := range reading.FilesOf(drafts) {
-		if err := app.WriteFile(filepath.Join(dir, f.Name), f.Content); err != nil {
-			return err
-		}
-	}
-	if out := r.a.Out; r.asJSON {
-		r.a.Out = r.a.Err
-		defer func() { r.a.Out = out }()
-	}
-	source := &office.Source{
-		File: dir, Name: filepath.Join(dir, "row"), Folder: office.Folder(dir),
-		Data: []byte(reading.SHA256), Drafts: drafts, Copies: true,
-	}
-	return r.p.Publish(ctx, r.a, source)
-}
-
-// introduction returns the observer's member record if the log has none. The pages take the
-// observer's name and its address for objections from it. A city that copies a list gets none,
-// because it would be shown as an observer from then on.
-func (r *observing) introduction(ctx context.Context) ([]*draft.Draft, error) {
-	if r.declares {
-		return nil, nil
-	}
-	if next, err := r.p.client.NextNumber(ctx, declaration.Member); err != nil || next > 1 {
-		return nil, err
-	}
-	id, who := r.p.client.Known().City, r.config.Observer
-	prefix, _, _ := strings.Cut(id, "-")
-	member := &declarationv1.Member{Id: &id, Kind: declarationv1.MemberKind_MEMBER_KIND_OBSERVER.Enum(),
-		Names: r.p.Text(who.Name), Languages: []string{r.p.language()}, Contact: &who.Contact,
-		Country: new(cmp.Or(r.p.ws.Country, strings.ToUpper(prefix)))}
-	d := r.p.Draft(&declarationv1.Body{Record: &declarationv1.Body_Member{Member: member}})
-	d.File = r.file
-	return []*draft.Draft{d}, nil
 }

@@ -240,7 +240,7 @@ func TestT32OldRegistry(t *testing.T) {
 	wantFindings(t, "an hour before", n.audit(func(o *audit.AllianceOptions) { o.AsOf = n.Now.Add(23 * time.Hour) }).Findings, audit.True)
 	r := n.audit(func(o *audit.AllianceOptions) { o.AsOf = n.Now.Add(25 * time.Hour) })
 	wantFindings(t, "a day later", r.Registry.Findings, audit.CouldNotTell, "keys stopped, since")
-	if r.Verdict.ExitCode() != 3 || r.Registry.Lag.Light != logtime.Red {
+	if r.Verdict != audit.CouldNotTell || r.Registry.Lag.Light != logtime.Red {
 		t.Errorf("a day later: %s, lag %+v", r.Verdict, r.Registry.Lag)
 	}
 	size := n.Roster.Size()
@@ -268,7 +268,7 @@ func TestT14ForkOfTheRegistry(t *testing.T) {
 		n.Instead[client.MirrorURL(minatoNode, alliancetest.RegistryOrigin)+"/checkpoint"] = n.Lie(n.Registry.City, size)
 		r := n.audit(nil)
 		wantFindings(t, kind, r.Registry.Findings, audit.False, "two histories", "there is proof")
-		if p := r.Registry.Evidence; len(p) != 1 || p[0].Kind != kind || r.Verdict.ExitCode() != 1 {
+		if p := r.Registry.Evidence; len(p) != 1 || p[0].Kind != kind || r.Verdict != audit.False {
 			t.Errorf("proofs %+v, verdict %s; want %s", p, r.Verdict, kind)
 		}
 	}

@@ -22,18 +22,6 @@ const (
 	CouldNotTell Verdict = "could not tell"
 )
 
-// ExitCode is what a command that audits exits with.
-func (v Verdict) ExitCode() int {
-	switch v {
-	case True:
-		return 0
-	case False:
-		return 1
-	default:
-		return 3
-	}
-}
-
 // Findings holds a verdict and its reasons: failed checks first, then checks that could not be made.
 type Findings struct {
 	Verdict Verdict  `json:"verdict"`

@@ -86,7 +86,7 @@ func (l *Log) readFinal(ctx context.Context, live *audit.Live, each func(audit.E
 		if err != nil {
 			return err
 		}
-		return live.UpdateLone(ctx, l.trust, l.files, note, each)
+		return live.UpdateOwn(ctx, nil, l.trust, l.files, note, each)
 	}
 	for range 3 { // By a registry that is older than the head, a stopped key's entries would count.
 		if err := l.updateKeys(ctx); err != nil {

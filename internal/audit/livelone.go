@@ -11,6 +11,7 @@ import (
 
 // UpdateOwn is Update for a head that only the log has signed, which is what a publisher must go by.
 // r is nil for a lone log. With it, an entry by a key that had ended keeps its place in its chain.
+// The caller decides whether enough witnesses have signed the head.
 func (l *Live) UpdateOwn(ctx context.Context, r *roster.Roster, trust *receipt.Trust, src *client.LogReader, note []byte, each func(Entry)) error {
 	verified, err := checkpoint.Verify(note, trust.Log, nil)
 	if err != nil {
@@ -21,10 +22,4 @@ func (l *Live) UpdateOwn(ctx context.Context, r *roster.Roster, trust *receipt.T
 		return err
 	}
 	return l.advance(ctx, Options{Trust: trust, Roster: r}, src, head, each)
-}
-
-// UpdateLone is Update for a log outside any alliance, whose keys are those of a trust file. The
-// caller decides whether enough outside witnesses have signed the head.
-func (l *Live) UpdateLone(ctx context.Context, trust *receipt.Trust, src *client.LogReader, note []byte, each func(Entry)) error {
-	return l.UpdateOwn(ctx, nil, trust, src, note, each)
 }

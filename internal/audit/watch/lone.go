@@ -143,7 +143,7 @@ func (c *city) readAlone(ctx context.Context) (err error) {
 	}
 	c.retry(ctx, log)
 	defer c.drain(ctx, log, 0)
-	return c.live.UpdateLone(ctx, trust, log, note, func(e audit.Entry) {
+	return c.live.UpdateOwn(ctx, nil, trust, log, note, func(e audit.Entry) {
 		if e.Statement != nil && e.Void == "" {
 			c.ID = e.Statement.City
 		}

@@ -58,7 +58,7 @@ func fieldOf(b *declarationv1.Body, c declaration.Cell) (protoreflect.FieldDescr
 	if len(steps) < 2 {
 		return nil, "words"
 	}
-	return recordIn(b).Descriptor().Fields().ByName(protoreflect.Name(steps[1])), steps[0] + "." + steps[1]
+	return c.Field(b), steps[0] + "." + steps[1]
 }
 
 func recordIn(b *declarationv1.Body) protoreflect.Message {

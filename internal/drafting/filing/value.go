@@ -260,7 +260,7 @@ func (f *filler) messageInWords(n node) string {
 	switch m := n.message().Interface().(type) {
 	case *declarationv1.LocalizedText:
 		own := f.Language.Own(m)
-		if own != nil && n.field.Name() == "what" && own.String() == words.In(own[0].Lang).Text("import.kept.use") {
+		if own != nil && n.field.Name() == "what" && words.In(own[0].Lang).IsKeptStandIn(own.String()) {
 			return "" // An import does not know what is kept, and its stand-in is not the city's word.
 		}
 		return own.String()

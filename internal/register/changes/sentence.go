@@ -28,7 +28,7 @@ func (c Change) sentence(l *words.Language, city, old, new words.Phrase) words.P
 		}
 		// An import does not know what is kept, and a headline must say which system it is about.
 		if t := c.Item.Texts; len(t) > 0 && !c.Name.IsZero() &&
-			(t[0].Value == words.In(t[0].Lang).Text("import.kept") || t[0].Value == words.In(t[0].Lang).Text("import.kept.use")) {
+			(t[0].Value == words.In(t[0].Lang).Text("import.kept") || words.In(t[0].Lang).IsKeptStandIn(t[0].Value)) {
 			item = l.Say("import.kept.named", "record", l.Quote(c.Name.Say(l)))
 		}
 		a, _ := declaration.ParseDuration(c.Old.Code)

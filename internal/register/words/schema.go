@@ -87,3 +87,7 @@ func (l *Language) Every(text *declarationv1.LocalizedText) (out Phrase) {
 	}
 	return out
 }
+
+// IsKeptStandIn reports whether a text is what an import writes where a table does not say what a
+// data use keeps. Signed records have no other mark of it, so that message must not be reworded.
+func (l *Language) IsKeptStandIn(text string) bool { return text == l.Text("import.kept.use") }

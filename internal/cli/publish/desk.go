@@ -10,10 +10,8 @@ import (
 	"net/http"
 	"net/url"
 	"os"
-	"os/signal"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -56,7 +54,7 @@ yourself.`,
 	cmd.Flags().IntVar(&port, "port", 0, "`number` of the port (default: any free one)")
 	cmd.Flags().BoolVar(&o.last, "last", false, "open the folder that the desk remembers, or the desk that runs there")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		ctx, stop := signal.NotifyContext(cmd.Context(), syscall.SIGHUP) // Closing the window must clean up too.
+		ctx, stop := untilHangUp(cmd.Context())
 		defer stop()
 		opts, err := o.options(strings.Join(args, ""))
 		if err != nil {

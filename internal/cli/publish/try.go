@@ -50,12 +50,20 @@ It runs until you press Ctrl-C.`,
 	cmd.Flags().StringVar(&im.country, "country", "", "`code` of the country, such as NL, which helps to read encodings and coordinates (default: the workspace's)")
 	cmd.Flags().IntVar(&port, "port", 0, "`number` of the port (default: any free one)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		ctx, stop := signal.NotifyContext(cmd.Context(), syscall.SIGHUP) // Closing the window must clean up too.
+		ctx, stop := untilHangUp(cmd.Context())
 		defer stop()
 		im.file = args[0]
 		return im.try(ctx, a, port)
 	}
 	return cmd
+}
+
+// untilHangUp ends a context when the terminal's window is closed, so that a trial is deleted then too.
+func untilHangUp(ctx context.Context) (context.Context, context.CancelFunc) {
+	if signal.Ignored(syscall.SIGHUP) { // by nohup
+		return context.WithCancel(ctx)
+	}
+	return signal.NotifyContext(ctx, syscall.SIGHUP)
 }
 
 func (im *importing) try(ctx context.Context, a *app.App, port int) error {

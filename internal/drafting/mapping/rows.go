@@ -48,9 +48,12 @@ func (g *guesser) rows() Rows {
 // RowsOf says what a table's rows seem to be, for a caller that was not told.
 func RowsOf(t *table.Table, hints Hints) Rows {
 	g := &guesser{t: t, hints: hints}
-	rows := g.rows()
-	named, places := g.guessed(rows), g.guessed(Places)
+	rows, places := g.rows(), g.guessed(Places)
 	hasPoints := places.Has(Latitude, Northing, Point)
+	if !hasPoints && !places.Has(Label, Address, LotAddress) {
+		return rows
+	}
+	named := g.guessed(rows)
 	isDescribed := named.Has(Summary, Purpose) && named.Has(Vendor, LegalBasis, PersonalData, Assessment)
 	if hasPoints && !isDescribed || !named.Has(Name) && (rows == Systems || !named.Has(PersonalData)) && places.Has(Label, Address, LotAddress) {
 		return Places

@@ -7,7 +7,10 @@ import (
 	"crypto/sha256"
 	"io/fs"
 	"maps"
+	"runtime"
 	"time"
+
+	"golang.org/x/sync/errgroup"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
@@ -34,14 +37,22 @@ func sign(records *office.Trial, city string, now time.Time) (index.Log, error) 
 	public, officer, _ := ed25519.GenerateKey(nil) // The system's randomness does not fail.
 	_, logKey, _ := ed25519.GenerateKey(nil)
 	l := &memoryLog{files: maps.Clone(records.Files)}
+	all := make([]draft.Submission, len(records.Drafts))
+	var group errgroup.Group
+	group.SetLimit(2 * runtime.GOMAXPROCS(0))
+	for i, d := range records.Drafts {
+		group.Go(func() (err error) {
+			shown := *d
+			shown.Body = withholding.Preview(d.Body)
+			all[i], err = draft.Seal(&shown, draft.Place{Log: origin, City: city, Revision: 1}, [16]byte{}, now, officer)
+			return err
+		})
+	}
+	if err := group.Wait(); err != nil {
+		return index.Log{}, err
+	}
 	var edge tile.Edge
-	for _, d := range records.Drafts {
-		shown := *d
-		shown.Body = withholding.Preview(d.Body)
-		sealed, err := draft.Seal(&shown, draft.Place{Log: origin, City: city, Revision: 1}, [16]byte{}, now, officer)
-		if err != nil {
-			return index.Log{}, err
-		}
+	for _, sealed := range all {
 		leaf := proof.LeafHash(sealed.Envelope)
 		l.files[sha256.Sum256(sealed.Body)] = sealed.Body
 		l.entries, l.hashes[0] = append(l.entries, sealed.Envelope), append(l.hashes[0], leaf)

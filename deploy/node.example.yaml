@@ -50,14 +50,14 @@ members:
     # to join then names it, whatever the officer asks for. Empty: the city runs it.
     hosted_by: ""
     # The streets under the places on a map: a PMTiles file of the Protomaps basemap 4,
-    # which the node serves as /map.pmtiles (docs/running.md). Or a raster server, like
+    # which the node serves as /map.pmtiles (docs/look.md). Or a raster server, like
     # https://maps.city.example/{z}/{x}/{y}.png, which is asked only if a reader wants
     # it. Empty, or a bad file: the pages show the places without streets.
     map: ""
     # Whose map it is, like "© OpenStreetMap". A raster server needs it. Empty: what
     # the file says.
     map_attribution: ""
-    # The city's own look on its pages (docs/running.md). Each key may be left out.
+    # The city's own look on its pages (docs/look.md). Each key may be left out.
     look:
       # Stands in the masthead. Empty: the name that the city has published.
       name: ""

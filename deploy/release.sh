@@ -76,6 +76,7 @@ deb() {
   # The unit of a hosted city is the same, with a user and a folder of its own.
   sed -E 's,^(User|StateDirectory)=cityproof,&-%i,; s,/var/lib/cityproof,&-%i,; s,^Description=.*,& of %i,' deploy/cityproof-node.service >"$root/lib/systemd/system/cityproof-node@.service"
   install -D -m 644 -t "$root/usr/share/doc/cityproof/security" docs/security/*.md
+  install -D -m 644 -t "$root/usr/share/doc/cityproof/reference" docs/reference/*.md
   install -D -m 644 -t "$root/usr/share/doc/cityproof" docs/*.md deploy/*.yaml deploy/*.conf deploy/*.cfg deploy/*.json deploy/Caddyfile CHANGELOG.md SECURITY.md
   install -m 644 "$1/LICENSE" "$root/usr/share/doc/cityproof/copyright"
   install -D -m 755 -t "$root/DEBIAN" deploy/debian/postinst deploy/debian/prerm

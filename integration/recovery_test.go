@@ -37,7 +37,7 @@ func (m *member) killFinal() (last checkpoint.Checkpoint) {
 // keepsLogKeys gives the operator's word that all that the log has signed is final.
 func (m *member) keepsLogKeys() { m.flags = []string{"--keep-log-keys", m.id} }
 
-// replaceLogKeys does what docs/running.md says after a lost disk.
+// replaceLogKeys does what docs/runbook.md says after a lost disk.
 func (m *member) replaceLogKeys() {
 	t := m.a.t
 	t.Helper()

@@ -35,7 +35,7 @@ func checkCommand(a *app.App) *cobra.Command {
 		}
 		for _, m := range cfg.Members {
 			if _, err := os.Stat(m.State); err != nil {
-				return app.Unknown(fmt.Errorf("the state of %s: %w", m.City, err), "mount its disk; if the state is lost, see docs/running.md before you start the node")
+				return app.Unknown(fmt.Errorf("the state of %s: %w", m.City, err), "mount its disk; if the state is lost, see docs/runbook.md before you start the node")
 			}
 		}
 		for _, warning := range cfg.Warnings() {
@@ -313,7 +313,7 @@ or, for a lone log, the officers' receipts of erasures.`,
 				"Do not delete state/, or the log could sign a second history", got.Signed)
 		default:
 			a.Say("Size %d is signed already. Start the node: it gets the rest from the mirrors.\n"+
-				"If they lack its newest entries, the log needs new keys (docs/running.md).\nDo not delete state/, or the log could sign a second history.", got.Signed)
+				"If they lack its newest entries, the log needs new keys (docs/runbook.md).\nDo not delete state/, or the log could sign a second history.", got.Signed)
 		}
 		return nil
 	}

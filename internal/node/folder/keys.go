@@ -26,7 +26,7 @@ func LogKeys(keys config.Keys) (ed, pq *signingkey.Key, err error) {
 		pq, err = signingkey.ReadFile(keys.LogMLDSA44, ask)
 	}
 	if errors.Is(err, fs.ErrNotExist) {
-		err = fmt.Errorf("%w: put the log's key back from its safe copy; without one, see docs/running.md", err)
+		err = fmt.Errorf("%w: put the log's key back from its safe copy; without one, see docs/runbook.md", err)
 	}
 	return ed, pq, err
 }

@@ -1,0 +1,71 @@
+package lint
+
+import (
+	"io/fs"
+	"maps"
+	"os"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+// farPages returns the pages that two links from the README don't reach.
+func farPages(t *testing.T, tree fs.FS) []string {
+	t.Helper()
+	pages := readFiles(t, tree, ".md")
+	near := map[string]bool{"README.md": true}
+	for range 2 {
+		for name := range maps.Clone(near) {
+			for _, m := range linkTarget.FindAllStringSubmatch(fencedBlock.ReplaceAllString(pages[name], ""), -1) {
+				file, _, _ := strings.Cut(m[1]+m[2], "#")
+				near[path.Join(path.Dir(name), file)] = true
+			}
+		}
+	}
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(pages)), func(name string) bool { return near[name] })
+}
+
+func TestEveryPageIsTwoLinksFromTheREADME(t *testing.T) {
+	for _, name := range farPages(t, os.DirFS(testenv.Root(t))) {
+		t.Errorf("%s is hard to find: link to it in docs/README.md", name)
+	}
+	wantFinding(t, farPages(t, fstest.MapFS{
+		"README.md": {Data: []byte("[a](x/a.md#part)")},
+		"x/a.md":    {Data: []byte("[b](../b.md)")},
+		"b.md":      {Data: []byte("[c](c.md)")},
+		"c.md":      {},
+	}), "c.md")
+}
+
+func TestGuidesAreShort(t *testing.T) {
+	const most = 2500
+	for _, reader := range []string{"officer", "operator", "secretariat", "journalist", "developer"} {
+		guide, err := fs.ReadFile(os.DirFS(testenv.Root(t)), "docs/"+reader+".md")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if n := len(strings.Fields(string(guide))); n > most {
+			t.Errorf("the %s's guide has %d words, want at most %d: move details to a reference page", reader, n, most)
+		}
+	}
+}
+
+func TestHintsNameRealPages(t *testing.T) {
+	files := readFiles(t, os.DirFS(testenv.Root(t)), ".md", ".go", ".html", ".json", ".yaml", ".service", ".conf", ".sh")
+	page := regexp.MustCompile(`(?:^|[^/\w])(docs/[a-z/-]+\.md)(?:#([a-z-]+))?`)
+	for name, text := range files {
+		if path.Ext(name) == ".md" || strings.HasSuffix(name, "_test.go") || strings.Contains(name, "/testdata/") {
+			continue
+		}
+		for _, m := range page.FindAllStringSubmatch(text, -1) {
+			if files[m[1]] == "" || m[2] != "" && !slices.Contains(anchorsOf(files[m[1]]), m[2]) {
+				t.Errorf("%s names %q, which does not exist", name, m[0])
+			}
+		}
+	}
+}

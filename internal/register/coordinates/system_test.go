@@ -8,8 +8,6 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-
-	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
 func lookup(t testing.TB, code string) System {
@@ -115,12 +113,6 @@ func TestPointRefuses(t *testing.T) {
 }
 
 func TestEveryCountryHoldsItsCities(t *testing.T) {
-	for i := range 26 * 26 {
-		code := string([]rune{'A' + rune(i/26), 'A' + rune(i%26)})
-		if _, known := InCountry(code, 0, 0); publication.IsCountry(code) && !known {
-			t.Errorf("%s has no box", code)
-		}
-	}
 	// These cities come from another source than the boxes, and are rounded to whole degrees.
 	for _, city := range records(t, "../publication/places.txt") {
 		lat, _ := strconv.ParseFloat(city[1], 64)

@@ -18,7 +18,7 @@ func TestGuideOfFewCities(t *testing.T) {
 	a := newAlliance(t, 3)
 	r.swap("8200", strconv.Itoa(localPorts(t, 3)))
 	r.swap("https://secretariat.example", a.all[0].url)
-	const guide = "docs/few-cities.md"
+	const guide = "docs/witnesses.md"
 	r.follow([]string{guide}, map[string]string{
 		guide: fmt.Sprintf("cp %q %q %q .", a.root, a.holder("secretariat-1"), a.holder("secretariat-2")),
 	})

@@ -35,9 +35,21 @@ func TestGuidesOnTheDemo(t *testing.T) {
 	r.swap("demo --dir demo", "demo --dir demo --cities 3")
 	r.patience = 10 * patience
 	r.follow(typedGuides.demo, nil)
+	r.enter("the secretariat's commands", typed{script: `cityproof findings tell om-mina-al-lulu --root demo/root.json
+		cityproof findings verify xx-secretariat/fin/1 --root demo/root.json
+		cityproof scores --city nl-kanaalstad --root demo/root.json`}, "")
 }
 
-// TestGuidesOfALoneCity follows the guides that go on from docs/first-city.md.
+func TestGuidesOfADeveloper(t *testing.T) {
+	t.Parallel()
+	r := newGuideReader(t)
+	_, err := exec.LookPath("curl")
+	testenv.Require(t, "curl", err == nil, "the program curl")
+	r.swap("localhost:8080", "localhost:"+strconv.Itoa(localPorts(t, 1)))
+	r.follow(typedGuides.developer, nil)
+}
+
+// TestGuidesOfALoneCity follows the guides that go on from docs/operator.md.
 func TestGuidesOfALoneCity(t *testing.T) {
 	t.Parallel()
 	r := newGuideReader(t)

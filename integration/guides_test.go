@@ -34,19 +34,22 @@ var notRun = map[string]int{
 	"docs/keys.md":       1,
 	"docs/monitoring.md": 5,
 	"docs/observing.md":  4,
-	"docs/runbook.md":    1,
-	"docs/running.md":    5,
+	"docs/operator.md":   1,
+	"docs/look.md":       1,
+	"docs/runbook.md":    2,
+	"docs/running.md":    2,
 	"docs/trillian.md":   2,
 	"docs/witnesses.md":  1,
 }
 
 // typedGuides lists the guides whose blocks are run. The guides of one group build on each other.
-var typedGuides = struct{ demo, lone, alliance, few, pilot []string }{
-	demo:     []string{"README.md", "docs/tour.md", "docs/overseeing.md"},
-	lone:     []string{"docs/first-city.md", "docs/importing.md", "docs/witnesses.md", "docs/desk.md", "docs/observing.md", "docs/running.md"},
-	alliance: []string{"docs/alliance.md", "docs/joining.md", "docs/keys.md"},
-	pilot:    []string{"docs/pilot.md"},
-	few:      []string{"docs/few-cities.md"},
+var typedGuides = struct{ demo, lone, alliance, few, pilot, developer []string }{
+	demo:      []string{"README.md", "docs/journalist.md"},
+	lone:      []string{"docs/operator.md", "docs/importing.md", "docs/desk.md", "docs/observing.md", "docs/running.md"},
+	alliance:  []string{"docs/alliance.md", "docs/joining.md", "docs/keys.md"},
+	pilot:     []string{"docs/secretariat.md", "docs/pilot.md"},
+	developer: []string{"docs/developer.md"},
+	few:       []string{"docs/witnesses.md"},
 }
 
 // fence is a fenced block of a page.
@@ -116,7 +119,7 @@ func (f fence) steps() []typed {
 func TestGuidesMarkWhatIsNotRun(t *testing.T) {
 	guides, err := fs.Glob(os.DirFS(".."), "docs/*.md")
 	noError(t, err)
-	isTyped := slices.Concat(typedGuides.demo, typedGuides.lone, typedGuides.alliance, typedGuides.few, typedGuides.pilot)
+	isTyped := slices.Concat(typedGuides.demo, typedGuides.developer, typedGuides.lone, typedGuides.alliance, typedGuides.few, typedGuides.pilot)
 	marks := regexp.MustCompile(`^(|keeps running|exits \d|not run: .+)$`)
 	for _, name := range append(guides, "README.md") {
 		if name == "docs/performance.md" { // Its commands are benchmarks.

@@ -96,7 +96,7 @@ func (r *Register) directory() (index.Directory, error) {
 	}
 	d, err := index.ReadDirectory(r.organisations)
 	if err != nil {
-		return d, Usage(err, "docs/organisations.md shows such a file")
+		return d, Usage(err, "docs/observing.md shows such a file")
 	}
 	return d, nil
 }

@@ -92,7 +92,7 @@ func unjudged(report *rulebook.Report, city string) error {
 		return nil
 	}
 	return app.Unknown(fmt.Errorf("nothing is known about what %s owes", term.Clip(strings.Join(names, ", "), 300)),
-		"its log could not be read or judged in full; cityproof alliance status says whether it has one")
+		"its log could not be read or judged in full; cityproof alliance status says whether it has one. For a city that has just joined, try again in a minute")
 }
 
 // say prints a paragraph.
